@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"sort"
 	"time"
 
 	"raftscope/internal/explain/narrate"
@@ -260,8 +261,14 @@ func (c cursor) finish() trip {
 		return trip{job: &job{cmd: grammar.Finish{Machine: w.Ref()}, late: "this has not finished for a long time"}}
 	}
 	events, ok := c.run.RestOf(w.Machine)
-	if !ok || events <= c.scene.View.Events() {
+	if !ok {
 		return trip{say: "this does not finish later"}
+	}
+	if events <= c.scene.View.Events() {
+		events = ended(c.run, w.Machine)
+	}
+	if events <= c.scene.View.Events() {
+		return trip{say: "this has already finished"}
 	}
 	return c.jump(events)
 }
@@ -362,6 +369,10 @@ func ended(t *replay.Timeline, m *replay.Machine) int {
 	v := t.View()
 	if decided, ok := v.Decided(v.Outcome(m)); ok {
 		events = max(events, t.EndOfInstant(decided))
+	}
+	if v.Of(m).Failed() && v.Outcome(m).Fate == replay.FateApplied { // no answer has waited for the apply
+		later := sort.Search(v.Events()-events, func(i int) bool { return t.At(events+i).Outcome(m).Fate == replay.FateApplied })
+		events = t.EndOfInstant(events + later - 1)
 	}
 	return events
 }

@@ -60,14 +60,17 @@ type looked struct{ before, at pane.Select }
 // panes are the parts of the screen.
 type panes struct {
 	timeline timeline.Timeline
+	tree     *tree.Tree            // also while the live view has its place
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
 	views    [viewsEnd]pane.View
 }
 
 func newPanes() panes {
+	t := tree.New()
 	return panes{
+		tree:    t,
 		regions: [regionsEnd]pane.Pane{regionCluster: cluster.New(), regionExplain: explain.New(), regionWords: &words.Pane{}},
-		views:   [viewsEnd]pane.View{viewTree: tree.New(), viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
+		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
 }
 

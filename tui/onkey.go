@@ -67,6 +67,12 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 		m.message.clear()
 		m.leaveLive(a.Machine)
 		m.visit(a.Machine)
+	case pane.ListFailed:
+		m.subjects.openLists(&m.scene, m.display.view, &m.watch)
+		m.display.view = viewTree
+		m.display.panes.tree.ListFailed()
+		m.follow()
+		m.scene.Choose(pane.Select{Machine: a.Machine})
 	case pane.GoTo:
 		m.jump(a.Events)
 	case pane.Command:

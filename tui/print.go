@@ -83,7 +83,7 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	case grammar.PrintNodes:
 		err = v.NodesText(&b)
 	case grammar.PrintOutcomes:
-		err = v.OutcomesText(&b)
+		err = inspect.PrintOutcomes(&b, v, c.Options.Failed)
 	case grammar.PrintHeld:
 		err = v.HeldText(&b)
 	case grammar.PrintRules:

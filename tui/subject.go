@@ -35,6 +35,7 @@ type stop struct {
 	view              view
 	subject, selected sm.ID
 	from              *moment // where a visit began; nil if the clock stayed
+	closesLists       bool    // the way back clears watch.lists
 }
 
 // awaited is what a command will cause soon, such as an election. It becomes the subject.
@@ -176,6 +177,12 @@ func (u *subjects) leave(s *pane.Scene, v view) {
 	u.trail = append(u.trail, stop{view: v, subject: s.Subject, selected: s.Selected})
 }
 
+// openLists leaves a view for the lists of all subjects, which then take the place of the live view.
+func (u *subjects) openLists(s *pane.Scene, from view, w *watch) {
+	u.leave(s, from)
+	u.trail[len(u.trail)-1].closesLists, u.roots, w.lists = !w.lists, true, true
+}
+
 // back returns the previous subject, and forgets it. ok is false if there is none.
 func (u *subjects) back() (to stop, ok bool) {
 	n := len(u.trail)
@@ -223,9 +230,9 @@ func (m *Model) openSubject(id sm.ID) {
 func (m *Model) visit(id sm.ID) {
 	from, whole := m.moment, m.scene.Unmoved || m.moment.end
 	m.subjects.leave(&m.scene, m.display.view)
-	if events, ok := m.run.RestOf(m.run.Machine(id)); ok {
+	if _, ok := m.run.RestOf(m.run.Machine(id)); ok {
 		m.subjects.trail[len(m.subjects.trail)-1].from = &from
-		m.travelFor(m.cursor().at(events), whole)
+		m.travelFor(m.cursor().at(ended(m.run, m.run.Machine(id))), whole)
 	}
 	m.display.view = viewTree
 	m.pick(id)
@@ -253,6 +260,7 @@ func (m *Model) back() {
 		m.display.enter(regionSubject)
 		return
 	}
+	m.watch.lists = m.watch.lists && !to.closesLists
 	if to.from != nil {
 		m.travelFor(*to.from, m.scene.Unmoved)
 	}

@@ -154,5 +154,5 @@ func (m *Model) leadsToLive() bool {
 		return m.scene.Loaded
 	}
 	to := trail[len(trail)-1]
-	return to.view == viewTree && to.subject == 0 && !m.watch.lists && m.scene.Loaded
+	return to.view == viewTree && to.subject == 0 && (!m.watch.lists || to.closesLists) && m.scene.Loaded
 }

@@ -3,15 +3,19 @@ package latency
 import (
 	"cmp"
 	"slices"
+
+	"raftscope/internal/explain/facts"
 )
 
 // Failure is the writes that got the same error.
 type Failure struct {
 	Error   string `json:"error"`             // empty for all errors beyond the first errorsMax different ones
-	Unknown bool   `json:"unknown"`           // they may still be applied
+	Unknown bool   `json:"unknown"`           // their clients cannot know whether they are applied
 	Retried bool   `json:"retried,omitempty"` // they are attempts after which the client tried again
 	Writes  int    `json:"writes"`
 	Bursts
+
+	fates FateCounts // if Unknown and not Retried
 }
 
 // errorsMax is how many different errors an Index tells apart. A store can put anything into its errors.
@@ -40,10 +44,14 @@ func (x *Index) addFailure(err string, unknown bool) {
 }
 
 // failures returns the errors of the first n writes, the most frequent first.
-func (x *Index) failures(n int) (all []Failure) {
+func (x *Index) failures(n int, byFate *facts.FailedWrites) (all []Failure) {
 	for _, f := range x.failing {
 		if k := f.count(n); k > 0 {
-			all = append(all, Failure{f.err, f.unknown, f.retried, k, joinBursts(x.appendBursts(nil, &f.series, k))})
+			var fates FateCounts
+			if f.unknown && !f.retried {
+				fates = x.fatesOf(&f.series, n, byFate)
+			}
+			all = append(all, Failure{f.err, f.unknown, f.retried, k, joinBursts(x.appendBursts(nil, &f.series, k)), fates})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Failure) int { return cmp.Compare(b.Writes, a.Writes) })

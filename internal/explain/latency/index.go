@@ -26,6 +26,7 @@ type Index struct {
 	tracer  tracer
 	tails   []tail
 	failing []failing
+	fates   facts.FailureTracker
 	retried series
 	never   series // see Summary.Never
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -38,15 +39,17 @@ type Summary struct {
 	Inferred int       // how many writes begin at the leader's disk, see replay.MachineView.Inferred
 
 	Failures []Failure
+	ByFate   facts.FailedWrites
 
 	// At leaves these empty, see Measure.
 	Disks         []DiskWrites
 	StateMachines []Calls
 
-	neverAt  Bursts
-	traced   bool // the run is a trace with nodes
-	joined   bool
-	calendar replay.Calendar
+	neverAt    Bursts
+	neverFates FateCounts
+	traced     bool // the run is a trace with nodes
+	joined     bool
+	calendar   replay.Calendar
 }
 
 // At returns the figures for a view that x has read. It takes about a millisecond, so do not
@@ -60,9 +63,11 @@ func (x *Index) At(v replay.View) Summary {
 	if n > 0 {
 		s.Covers = Span{x.writes[0].exec.Born(), x.writes[n-1].end()}
 	}
-	s.Failures = x.failures(n)
+	s.ByFate = x.fates.Since(v, 0)
+	s.Failures = x.failures(n, &s.ByFate)
 	if s.Never = x.never.count(n); s.Never > 0 {
 		s.neverAt = joinBursts(x.appendBursts(nil, &x.never, s.Never))
+		s.neverFates = x.fatesOf(&x.never, n, &s.ByFate)
 		s.neverAt.Worst.From = s.neverAt.Worst.To
 	}
 	if s.joined = x.t.Joined(); s.joined {

@@ -22,8 +22,8 @@ func (s *Summary) Troubles() []string {
 }
 
 func (s *Summary) neverSentence() string {
-	return fmt.Sprintf("%s will never get an answer: raft shut down with %s in its queues at %s. Such a write may still be applied.",
-		human.Plural(s.Never, "write"), human.Pick(s.Never, "it", "them"), s.neverAt.When())
+	return fmt.Sprintf("%s will never get an answer: raft shut down with %s in its queues at %s.%s",
+		human.Plural(s.Never, "write"), human.Pick(s.Never, "it", "them"), s.neverAt.When(), s.neverFates.sentence(s.Never))
 }
 
 func (s *Summary) errorSentences() (all []string) {
@@ -37,17 +37,14 @@ func (s *Summary) errorSentences() (all []string) {
 }
 
 func (f Failure) sentence() string {
-	err, outcome := "other errors", ""
+	err := "other errors"
 	if f.Error != "" {
 		err = fmt.Sprintf("%q", human.Clip(f.Error, errorMax))
 	}
 	if f.Retried {
 		return fmt.Sprintf("Clients retried after %s got %s at %s.", human.Plural(f.Writes, "attempt"), err, f.When())
 	}
-	if f.Unknown {
-		outcome = " Such a write may still be applied."
-	}
-	return fmt.Sprintf("%s got %s at %s.%s", human.Plural(f.Writes, "write"), err, f.When(), outcome)
+	return fmt.Sprintf("%s got %s at %s.%s", human.Plural(f.Writes, "write"), err, f.When(), f.fates.sentence(f.Writes))
 }
 
 // SlowReason says why the cause in SlowHeadline delayed the writes, if there is more to say.

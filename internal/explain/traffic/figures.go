@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -21,6 +22,7 @@ type Figures struct {
 	InFlight      int     // writes
 	Failed        int     // writes, within the Span
 
+	ByFate  facts.FailedWrites // those of Failed
 	Nodes   []Node
 	Slowest []Write // within the Span, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
@@ -74,6 +76,9 @@ func (w *Window) At(v replay.View) *Figures {
 		f.Slowest[i] = w.explain(v, x.exec)
 	}
 	f.Newest = w.newest(v, open)
+	if f.Failed > 0 {
+		f.ByFate = w.failures.Since(v, min(w.t.AtTime(w.slots[0].start-1).Events(), v.Events()))
+	}
 	f.incidents = w.tracker.Since(v, w.slots[0].start, 2*max(f.Usual, f.P50))
 	if f.incidents.Last(incidents.Stall).Open {
 		f.Writes, f.P50, f.P99 = 0, 0, 0

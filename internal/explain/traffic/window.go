@@ -9,6 +9,7 @@ import (
 	"sort"
 	"sync"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -64,7 +65,8 @@ type window struct {
 	all   []*slot // of the last view, the oldest first; only the last one is incomplete
 	slots []*slot // without the spare ones
 
-	tracker incidents.Tracker
+	tracker  incidents.Tracker
+	failures facts.FailureTracker
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
 	known, stale map[*replay.Machine]Write

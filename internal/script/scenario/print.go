@@ -49,7 +49,7 @@ func (r *runner) print(c grammar.Print) error {
 	case grammar.PrintDigest:
 		fmt.Fprintf(&b, "digest %s after %d events\n", r.session.Digest(), t.Events())
 	case grammar.PrintOutcomes:
-		err = v.OutcomesText(&b)
+		err = inspect.PrintOutcomes(&b, v, c.Options.Failed)
 	case grammar.PrintHeld:
 		err = v.HeldText(&b)
 	case grammar.PrintRules:

@@ -22,9 +22,11 @@ type (
 	// Subject makes a machine the subject and selects it. The cockpit shows the tree, and
 	// remembers the way back.
 	Subject struct{ Machine sm.ID }
-	// Visit is Subject, and also moves to the moment at which the machine ended. The way back
-	// restores the moment.
+	// Visit is Subject, and also moves to the moment at which the machine ended, or its fate was
+	// decided. The way back restores the moment.
 	Visit struct{ Machine sm.ID }
+	// ListFailed shows the list of all failed writes, with the cursor on one, and remembers the way back.
+	ListFailed struct{ Machine sm.ID }
 	// Blame shows the line at fault in the source view, until the next Select.
 	Blame struct{}
 	// GoTo moves to the moment after a number of events.
@@ -49,18 +51,19 @@ type (
 	Truncate struct{ Goal grammar.Truncate }
 )
 
-func (Select) action()   {}
-func (Subject) action()  {}
-func (Visit) action()    {}
-func (Blame) action()    {}
-func (GoTo) action()     {}
-func (Command) action()  {}
-func (Prompt) action()   {}
-func (Search) action()   {}
-func (Copy) action()     {}
-func (Load) action()     {}
-func (Quit) action()     {}
-func (Truncate) action() {}
+func (Select) action()     {}
+func (Subject) action()    {}
+func (Visit) action()      {}
+func (ListFailed) action() {}
+func (Blame) action()      {}
+func (GoTo) action()       {}
+func (Command) action()    {}
+func (Prompt) action()     {}
+func (Search) action()     {}
+func (Copy) action()       {}
+func (Load) action()       {}
+func (Quit) action()       {}
+func (Truncate) action()   {}
 
 // SelectNode returns the action that selects a node.
 func SelectNode(v replay.View, node string) Select {

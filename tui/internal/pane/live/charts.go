@@ -65,7 +65,7 @@ func (p *Pane) drawCount(c grid.Canvas, name string, n int) {
 	const width = 15
 	l, figure := &p.layout, human.Thousands(n)
 	x := c.Text(l.sideAt, l.chartH-1, theme.Soft, name)
-	c.Text(max(x+1, l.sideAt+width-len(figure)), l.chartH-1, theme.Strong, figure)
+	c.Text(max(x+1, min(l.sideAt+width, l.w)-len(figure)), l.chartH-1, theme.Strong, figure)
 }
 
 // drawChart draws a column for each point, and returns the highest value. The scale begins at zero and reaches at least

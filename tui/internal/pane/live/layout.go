@@ -9,7 +9,7 @@ const (
 	pictureAt = figureEnd + 2
 )
 
-// layout depends only on the size of the pane, so nothing moves while the figures change.
+// layout depends only on the size of the pane and the number of fates, so nothing moves while the figures change.
 type layout struct {
 	w int
 
@@ -23,9 +23,10 @@ type layout struct {
 	slowest, newest int // rows of the lists
 	slowestY        int // of its header
 	newestY         int
+	fates, fatesY   int // the same for the failed writes
 }
 
-func arrange(w, h int) layout {
+func arrange(w, h, fates int) layout {
 	l := layout{w: w, points: traffic.Slots, pointW: 1, chartH: 1, axis: h >= 9, barW: max(8, min((w-pictureAt)*2/5, 56))}
 	const side, peak = 17, 14
 	room := w - pictureAt - side
@@ -54,7 +55,17 @@ func arrange(w, h int) layout {
 	if h >= 17 {
 		between = 1
 	}
+	if fates > 0 { // they matter more than the other lists, which keep at least one row
+		room := h - l.slowestY - 1
+		l.fates = max(0, min(fates, max(room-2, min(room-1, 1))))
+		h, between = h-l.fates-min(l.fates, 1), 0
+		l.fatesY = h
+	}
 	rows := h - l.slowestY - 2 - between
+	if l.fates > 0 && (rows == 0 || rows == 1) { // only the slowest fit
+		l.slowest = rows + 1
+		return l
+	}
 	if rows < 2 { // only the newest fit, without a header
 		l.newest, l.newestY = max(0, h-l.slowestY), l.slowestY-1
 		return l
@@ -62,11 +73,15 @@ func arrange(w, h int) layout {
 	l.newest = min(rows/2, traffic.NewestMax)
 	l.slowest = min(rows-l.newest, traffic.SlowestMax)
 	l.newestY = l.slowestY + 1 + l.slowest + between
+	l.fatesY = min(l.fatesY, l.newestY+l.newest+2)
 	return l
 }
 
 // rowAt returns where a row of the lists is.
 func (p *Pane) rowAt(i int) int {
+	if i >= len(p.rows) {
+		return p.layout.fatesY + 1 + i - len(p.rows)
+	}
 	if i < p.slowest {
 		return p.layout.slowestY + 1 + i
 	}

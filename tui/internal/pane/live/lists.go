@@ -21,10 +21,13 @@ func (p *Pane) drawLists(c grid.Canvas, focused bool) {
 			c.Text(c.Text(l.whyAt, l.slowestY, theme.Strong, "G"), l.slowestY, theme.Soft, " follows again")
 		}
 		p.drawHeader(c, l.slowestY, first, slow, step)
-		p.drawHeader(c, l.newestY, second, usual, usual)
+		if l.newest > 0 {
+			p.drawHeader(c, l.newestY, second, usual, usual)
+		}
 	}
 	p.drawRows(c, l.slowestY+1, slowest, slow)
 	p.drawRows(c, l.newestY+1, newest, usual)
+	pane.DrawFates(c, labelAt+1, pictureAt, l.fatesY, p.fates)
 	if focused && len(p.rows) > 0 {
 		y := p.rowAt(p.cursor)
 		c.Rune(0, y, theme.Strong, theme.Cursor)

@@ -1,4 +1,5 @@
-// Package live shows a cluster under load: the rate and the latency of writes over time, and the slowest and the newest writes.
+// Package live shows a cluster under load: the rate and the latency of writes over time, and the slowest, the newest and the
+// failed writes.
 package live
 
 import (
@@ -20,8 +21,9 @@ type Pane struct {
 	figures *traffic.Figures // that the rows are for
 	layout  layout           // of the last drawing
 
-	rows    []row // the slowest writes, then the newest
-	slowest int   // how many of the rows
+	rows    []row          // the slowest writes, then the newest
+	slowest int            // how many of the rows
+	fates   []pane.FateRow // below the rows
 	cursor  int
 	pinned  bool // the lists keep their writes
 
@@ -54,6 +56,7 @@ func (p *Pane) update(s *pane.Scene) {
 		p.pinned = false
 	}
 	p.figures = f
+	p.readFates(s)
 	if p.pinned {
 		for i, r := range p.rows {
 			if r.Open() || f.View.Of(r.Machine).Open() {
@@ -63,12 +66,29 @@ func (p *Pane) update(s *pane.Scene) {
 		return
 	}
 	slowest := f.Slowest[:min(len(f.Slowest), p.layout.slowest)]
-	newest := f.Newest[max(0, len(f.Newest)-max(1, p.layout.newest)):]
+	newest := f.Newest[max(0, len(f.Newest)-max(1-len(slowest), p.layout.newest)):]
 	p.rows = p.rows[:0]
 	for i, w := range slices.Concat(slowest, newest) {
 		p.rows = append(p.rows, p.rowOf(w, i < len(slowest), s))
 	}
 	p.slowest, p.cursor = len(slowest), max(0, len(p.rows)-1)
+}
+
+// readFates makes the rows of the failed writes. Their counts follow the run even while the other lists are pinned.
+func (p *Pane) readFates(s *pane.Scene) {
+	p.fates = pane.FateRows(s.Traffic.View, &s.Traffic.ByFate, p.layout.fates, s.Alias)
+	p.cursor = min(p.cursor, max(0, p.lines()-1))
+}
+
+// lines returns how many places the cursor has.
+func (p *Pane) lines() int { return len(p.rows) + len(p.fates) }
+
+// fate returns the row of failed writes under the cursor, or nil.
+func (p *Pane) fate() *pane.FateRow {
+	if i := p.cursor - len(p.rows); i >= 0 && i < len(p.fates) {
+		return &p.fates[i]
+	}
+	return nil
 }
 
 // textMax is how many characters of a command or an error a row keeps.
@@ -111,10 +131,13 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.Top, pane.PageUp:
 		p.move(0)
 	case pane.PageDown:
-		p.move(len(p.rows))
+		p.move(p.lines())
 	case pane.Bottom:
 		p.Follow()
 	case pane.Open:
+		if r := p.fate(); r != nil {
+			return r.Open()
+		}
 		if len(p.rows) > 0 {
 			return pane.Visit{Machine: p.rows[p.cursor].ID()}
 		}
@@ -124,7 +147,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 
 func (p *Pane) move(to int) {
 	if len(p.rows) > 0 && p.figures != nil {
-		p.cursor, p.pinned = max(0, min(to, len(p.rows)-1)), true
+		p.cursor, p.pinned = max(0, min(to, p.lines()-1)), true
 		p.version++
 	}
 }
@@ -134,12 +157,15 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 	if p.update(s); !p.pinned {
 		return pane.Select{}
 	}
+	if r := p.fate(); r != nil {
+		return pane.Select{Machine: r.Newest.ID()}
+	}
 	return pane.Select{Machine: p.rows[p.cursor].ID()}
 }
 
 // Click implements pane.Pane.
 func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
-	for i := range p.rows {
+	for i := range p.lines() {
 		if p.rowAt(i) == y {
 			p.move(i)
 		}
@@ -161,16 +187,21 @@ func (p *Pane) Copy(*pane.Scene) string {
 	if len(p.rows) == 0 {
 		return ""
 	}
+	if r := p.fate(); r != nil {
+		return r.String()
+	}
 	r := &p.rows[p.cursor]
 	return fmt.Sprintf("%s  %s  %s  %s", r.Name(), r.label, r.took, cmp.Or(r.sentence, r.why))
 }
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	if l := arrange(c.Size()); l != p.layout {
+	w, h := c.Size()
+	if l := arrange(w, h, s.Traffic.ByFate.Fates()); l != p.layout {
 		if p.layout = l; !p.pinned || !p.trim() {
 			p.Follow()
 		}
+		p.readFates(s)
 	}
 	p.update(s)
 	p.drawCharts(c)
@@ -187,5 +218,5 @@ func (p *Pane) trim() bool {
 		p.cursor -= newest - slowest
 	}
 	p.rows, p.slowest = slices.Delete(p.rows, slowest, newest), slowest
-	return true
+	return len(p.rows) > 0
 }

@@ -74,6 +74,9 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	return len(lines)
 }
 
+// tableMin is how many rows the failed writes leave for the table, once they have one.
+const tableMin = 4
+
 func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
 	w, h := c.Size()
 	t := p.table(s, w > moreEnd)
@@ -88,21 +91,38 @@ func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
 	if len(slow) > 0 {
 		list += gap + 1 + len(slow)
 	}
-	t.fold(h - list)
+	p.fates = pane.FateRows(s.Last, &p.summary.ByFate, max(1, h-list-1-tableMin), s.Alias)
+	p.above = min(p.above, len(p.fates))
+	failed := len(p.fates) + min(len(p.fates), 1) // with their header
+	hasHistogram := w >= histogramAt+24
+	if !hasHistogram && len(p.summary.Histogram) > 0 {
+		t.period += ", p99 " + human.Duration(p.summary.P99)
+	}
+	t.fold(h - list - failed)
 	y := t.draw(c, min(numberEnd, w-1))
 	if len(slow) > 0 {
 		y += gap
 		y += p.drawSlow(c.Sub(grid.Rect{Y: y, W: min(w, histogramAt-1), H: h - y}), s, slow, min(numberEnd, w-1))
 	}
-	if w >= histogramAt+24 {
+	if hasHistogram {
 		p.histogram(c.Sub(grid.Rect{X: histogramAt, W: min(w-histogramAt-1, 60), H: h}))
 	}
 	if len(p.slowest) > 0 {
 		if y > 0 {
 			y += gap
 		}
+		p.drawFates(c.Sub(grid.Rect{Y: y, W: min(moreEnd+1, w), H: failed}), focused)
+		y += failed
 		p.top, p.height = y+1, max(0, h-y-1)
-		p.drawSlowest(c, s, min(moreEnd, w-1), focused)
+		p.drawSlowest(c, s, min(moreEnd, w-1), focused && p.above == 0)
+	}
+}
+
+func (p *Pane) drawFates(c grid.Canvas, focused bool) {
+	pane.DrawFates(c, 1, barAt, 0, p.fates)
+	if w, h := c.Size(); focused && p.above > 0 {
+		c.Rune(0, h-p.above, theme.Ink, theme.Cursor)
+		c.Mark(0, h-p.above, w, grid.Selected)
 	}
 }
 

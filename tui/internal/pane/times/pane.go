@@ -23,7 +23,7 @@ import (
 const slowestMax = 100
 
 // Pane shows how long an average write was in each of its parts, how many writes took how long, and
-// a list of the slowest ones. The cursor is in the list. The zero value is ready.
+// a list of the slowest ones. The cursor is in the list, or on the failed writes above it. The zero value is ready.
 type Pane struct {
 	index   *latency.Index
 	percent int     // of the run that is read
@@ -37,6 +37,9 @@ type Pane struct {
 
 	tracker  incidents.Tracker
 	troubles []string
+
+	fates []pane.FateRow // of the last drawing, above the list
+	above int            // how many of them the cursor is above the list
 
 	list    pane.List
 	moved   bool // the user has moved the cursor since a write was selected elsewhere
@@ -56,7 +59,7 @@ func (p *Pane) Busy(s *pane.Scene) bool {
 func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	p.version++
 	if t := s.View.Timeline(); p.index == nil || p.index.Timeline() != t {
-		p.index, p.slowest = latency.NewIndex(t), nil
+		p.index, p.slowest, p.above = latency.NewIndex(t), nil, 0
 	}
 	v := s.Covered()
 	if p.percent = p.index.Read(v, budget); p.percent < 100 {
@@ -75,6 +78,9 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	at := func(m *replay.Machine) int {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}
+	if p.above > 0 {
+		return nil
+	}
 	if i := at(v.Machine(s.Selected).Machine); i >= 0 {
 		p.moved = p.moved && p.slowest[i].Exec == on
 		p.list.Set(i)
@@ -89,10 +95,22 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 
 // selected returns the write under the cursor, or nil.
 func (p *Pane) selected() *replay.Machine {
+	if p.above > 0 {
+		return p.fate().Newest
+	}
 	if p.list.At < len(p.slowest) {
 		return p.slowest[p.list.At].Exec
 	}
 	return nil
+}
+
+// fate returns the row under the cursor, which must be above the list.
+func (p *Pane) fate() pane.FateRow { return p.fates[len(p.fates)-p.above] }
+
+// setAbove moves the cursor to a row above the list, or with 0 into the list.
+func (p *Pane) setAbove(rows int) {
+	p.above = min(rows, len(p.fates))
+	p.version++
 }
 
 // skips reports whether the list leaves out the writes between the slowest ones and the selected one.
@@ -146,13 +164,18 @@ func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
 
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
-	if v == pane.Open {
-		if on := p.selected(); on != nil {
-			return pane.Visit{Machine: on.ID()}
-		}
-		return nil
+	switch {
+	case v == pane.Open && p.above > 0:
+		return p.fate().Open()
+	case v == pane.Open && p.selected() != nil:
+		return pane.Visit{Machine: p.selected().ID()}
+	case v == pane.Up && len(p.fates) > 0 && (p.above > 0 || p.list.At == 0):
+		p.setAbove(p.above + 1)
+	case v == pane.Down && p.above > 0:
+		p.setAbove(p.above - 1)
+	case p.list.Do(v, len(p.slowest), p.height):
+		p.moved, p.above = true, 0
 	}
-	p.moved = p.list.Do(v, len(p.slowest), p.height) || p.moved
 	return p.Enter(s)
 }
 
@@ -166,16 +189,21 @@ func (p *Pane) Enter(*pane.Scene) pane.Action {
 
 // Click implements pane.Pane.
 func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+	if rows := p.top - 1 - y; rows > 0 && rows <= len(p.fates) {
+		p.setAbove(rows)
+		return p.Enter(s)
+	}
 	if y -= p.top; y < 0 || y >= p.height || p.list.Top+y >= len(p.slowest) {
 		return nil
 	}
+	p.setAbove(0)
 	p.list.Set(p.inRow(y))
 	return p.Enter(s)
 }
 
 // Wheel implements pane.Pane.
 func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
-	p.moved = true
+	p.moved, p.above = true, 0
 	p.list.Wheel(lines, len(p.slowest), p.height)
 	return p.Enter(s)
 }
@@ -187,6 +215,9 @@ func (p *Pane) Version() uint64 { return p.version + p.list.Version() }
 func (p *Pane) Copy(*pane.Scene) string {
 	if p.selected() == nil {
 		return ""
+	}
+	if p.above > 0 {
+		return p.fate().String()
 	}
 	w := p.slowest[p.list.At]
 	return fmt.Sprintf("%s  %s  %s", w.Exec.Name(), grid.Clean(w.Label()), human.Duration(w.Took))

@@ -38,6 +38,17 @@ var groups = [...]group{
 	{"truncations", "All truncations", catalog.WithAliases(catalog.Truncate)},
 	{"nodes", "All nodes since each start", []*sm.Kind{catalog.Node}},
 	{"all", "All state machines", nil},
+	{"failed", "", nil},
+}
+
+// failedGroup shows a failedList. It is one key to the left of the first group.
+const failedGroup = len(groups) - 1
+
+// listing is the rows of a group: a merged or a failedList.
+type listing interface {
+	size() int
+	find(*replay.Machine) int
+	slice(dst []*replay.Machine, k, n int) []*replay.Machine
 }
 
 // raftOfDqlite are what people ask about in a trace of dqlite without any statement: it is from a test of its raft.
@@ -49,7 +60,9 @@ type roots struct {
 	list   pane.List
 	height int  // of the pane, when last drawn
 	fresh  bool // nothing has been written, and the user has not asked for another list
-	all    merged
+	all    listing
+	kinds  merged
+	failed failedList
 	window []*replay.Machine
 	labels labels
 	turned uint64 // how often the group has changed
@@ -62,30 +75,40 @@ const filteredMax = 1000
 
 // sync makes the list for the scene, and moves the cursor to the selected machine.
 func (r *roots) sync(s *pane.Scene) {
+	if r.group == failedGroup {
+		r.failed.read(s.Covered())
+		r.all, r.fresh = &r.failed, false
+	} else {
+		r.readKinds(s)
+		r.all = &r.kinds
+	}
+	r.list.At = 0
+	if m := s.Covered().Machine(s.Selected); m.Known() {
+		r.list.At = max(0, r.all.find(m.Machine))
+	}
+	r.list.Fit(r.all.size(), r.rows())
+}
+
+func (r *roots) readKinds(s *pane.Scene) {
 	written, isTrace := s.View.LastExec().Known(), s.View.Timeline().Traced() || !s.View.Timeline().HasRoles()
 	r.fresh = r.group == 0 && s.Filter.Empty() && !written && !isTrace
-	r.all = r.all[:0]
+	r.kinds = r.kinds[:0]
 	kinds := groups[r.group].kinds
 	if r.group == 0 && isTrace && !written {
 		kinds = raftOfDqlite
 	}
 	if kinds == nil {
-		r.all = append(r.all, s.View.Machines())
+		r.kinds = append(r.kinds, s.View.Machines())
 	} else {
 		for _, k := range kinds {
-			r.all = append(r.all, s.View.ByKind(k))
+			r.kinds = append(r.kinds, s.View.ByKind(k))
 		}
 	}
 	if !s.Filter.Empty() {
-		hits := slices.DeleteFunc(r.all.slice(nil, 0, filteredMax), func(m *replay.Machine) bool { return !s.Filter.Machine(s.View.Of(m)) })
+		hits := slices.DeleteFunc(r.kinds.slice(nil, 0, filteredMax), func(m *replay.Machine) bool { return !s.Filter.Machine(s.View.Of(m)) })
 		slices.Reverse(hits)
-		r.all = append(r.all[:0], hits)
+		r.kinds = append(r.kinds[:0], hits)
 	}
-	r.list.At = 0
-	if m := s.Machine(); m.Known() {
-		r.list.At = max(0, r.all.find(m.Machine))
-	}
-	r.list.Fit(r.all.size(), r.rows())
 }
 
 // head returns the number of rows above the list. In a new cluster, there are no other lists to choose.
@@ -100,6 +123,9 @@ func (r *roots) rows() int { return max(1, r.height-r.head()) }
 
 func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	r.sync(s)
+	if r.group == failedGroup {
+		return r.failed.headline()
+	}
 	if r.group == 0 && s.Filter.Empty() {
 		return headlines.Of(s.View, nil)
 	}
@@ -131,7 +157,9 @@ func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.Fold:
 		return r.turn(len(groups)-1, s)
 	case pane.Open:
-		if at, ok := r.selected().(pane.Select); ok {
+		if at, ok := r.selected().(pane.Select); ok && r.group == failedGroup {
+			return pane.Visit{Machine: at.Machine}
+		} else if ok {
 			return pane.Subject{Machine: at.Machine}
 		}
 		return nil
@@ -178,18 +206,27 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	r.window = r.all.slice(r.window[:0], r.list.Top, r.rows())
 	cols := rootColumns{label: layOut(s, w).label}
 	cols.began = min(w*42/100, 50) + 10
+	if r.group == failedGroup { // the error needs the room
+		cols.began = min(cols.began, cols.label+w/3)
+	}
 	cols.took, cols.ended = cols.began+11, cols.began+13
 	head := r.head()
 	if !r.fresh {
 		r.drawGroups(c)
 		c.Text(c.Text(1, 1, theme.Strong, "h l")+1, 1, theme.Soft, "other lists")
 	}
-	if len(r.window) > 0 {
+	if len(r.window) > 0 && r.group == failedGroup {
+		drawFailedHeader(c, cols, head-1)
+	} else if len(r.window) > 0 {
 		c.Right(cols.began, head-1, theme.Soft, "began (s)")
 		c.Right(cols.took, head-1, theme.Soft, "took (ms)")
 	}
 	for i, m := range r.window {
-		r.drawRow(c, s, cols, head+i, s.View.Of(m))
+		if r.group == failedGroup {
+			r.drawFailed(c, s, cols, head+i, r.list.Top+i)
+		} else {
+			r.drawRow(c, s, cols, head+i, s.View.Of(m))
+		}
 		if focused && r.list.Top+i == r.list.At {
 			c.Rune(0, head+i, theme.Strong, theme.Cursor)
 			c.Mark(0, head+i, w, grid.Selected)

@@ -1,0 +1,35 @@
+package tui
+
+import (
+	"testing"
+)
+
+func TestStoryFailedWrites(t *testing.T) {
+	t.Parallel()
+	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+		c := liveCockpit(t, "cluster leader=n1", size[0], size[1], "run until leader")
+		c.command("client rate=20 set=1; advance 2s; run until idle and logs equal; cut n2 n3 > n1; write n1 set lucky 1; advance 10ms; crash n1; advance 4s")
+		c.keys("backspace").shows(liveTitle)
+		c.keys("pgdown", "enter").matches(`writes failed: \d+ (was|were) applied anyway`)
+		c.keys("g", "enter").shows("was applied, although the client got an error", "lucky=1")
+		c.keys("backspace").shows("client was told", "never stored")
+		c.keys("backspace").shows(liveTitle)
+		c.keys("4").shows("applied anyway", "p99")
+		c.hides("may still be applied")
+		c.keys("g", "k", "enter").shows("client was told")
+		c.command("print outcomes failed")
+		c.keys("/", "LUCKY", "enter").shows("/LUCKY  1 line", "set lucky 1")
+	}
+}
+
+func TestTruncationShowsAnswers(t *testing.T) {
+	t.Parallel()
+	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+		c := seven(t, size[0], size[1]).keys("X", "3", "f")
+		for _, view := range []string{"1", "2"} {
+			for _, value := range []string{"2", "3", "4"} {
+				c.keys(view).matches(`demo=` + value + `.* leadership lost`)
+			}
+		}
+	}
+}
