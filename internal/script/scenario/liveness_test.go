@@ -78,6 +78,7 @@ func TestLiveness(t *testing.T) {
 		{"leader that stored its own removal", "cluster seed=7 nodes=2 start=off\n" + n1Leads + "write n1 set x 1 wait; cut n1 | n2; remove n1; advance 2s; heal",
 			"leader-exists: nobody has led for 13.2 s. All voters are healthy, but no node that may campaign can get a majority with its log"},
 		{"leader that has removed itself", three + "remove n1 wait", ""},
+		{"reloaded long timeouts", three + "reload HeartbeatTimeout=1m ElectionTimeout=1m; crash n1", ""},
 		{"no majority", three + "crash n1; crash n2", ""},
 		{"two nodes, one down", "cluster seed=7 nodes=2 start=off\n" + n1Leads + "crash n2; write n1 set x 1", ""},
 		{"removed node that does not know it", three + "crash n3; remove n3 wait; crash n1; restart n3", ""},
