@@ -13,7 +13,7 @@ func TestStoryFailedWrites(t *testing.T) {
 		c.keys("pgdown", "enter").matches(`writes failed: \d+ (was|were) applied anyway`)
 		c.keys("g", "enter").shows("was applied, although the client got an error", "lucky=1")
 		c.keys("backspace").shows("client was told", "never stored")
-		c.keys("backspace").shows(liveTitle)
+		c.keys("backspace").shows("1 live", "› never stored")
 		c.keys("4").shows("applied anyway", "p99")
 		c.hides("may still be applied")
 		c.keys("g", "k", "enter").shows("client was told")

@@ -81,7 +81,9 @@ func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
 	w, h := c.Size()
 	t := p.table(s, w > moreEnd)
 	gap, list := 0, min(len(p.slowest), 2)
-	if h >= 10 {
+	if h <= figuresMin && p.summary.ByFate.Len() > 0 { // the failed writes need these rows
+		list = min(list, 1)
+	} else if h >= 10 {
 		gap = 1
 	}
 	if len(p.slowest) > 0 {
