@@ -99,3 +99,12 @@ func TestFieldsOfANodeInTheLiveView(t *testing.T) {
 		t.Errorf("the last entry is %s in the row and %s in the fields, want %s", row, field, want)
 	}
 }
+
+func TestNoOpIsNoLag(t *testing.T) {
+	t.Parallel()
+	const remark = "no-ops are never applied"
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until commit all >= 2 ; advance 10ms").keys("tab")
+	c.shows("commit 2  applied 1", remark)
+	c.keys("w", "enter", "f", "tab").shows("commit 3  applied 3")
+	c.hides(remark)
+}

@@ -325,3 +325,11 @@ func TestImpatientLearner(t *testing.T) {
 		})
 	}
 }
+
+func TestFirstPageOnlyHasTheNodes(t *testing.T) {
+	t.Parallel()
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "one-write")), Options{}, 80, 24)
+	c.shows("n2 ★", "no-op")
+	c.hides("pre-vote", "disk write", "━")
+	c.played("space").shows("disk write", "━")
+}

@@ -75,3 +75,10 @@ func TestWhatIsFoundIsInTheTree(t *testing.T) {
 		t.Fatalf("selected is %s", c.m.scene.Machine().Name())
 	}
 }
+
+func TestMessageStaysWithItsSubject(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36).keys("w", "enter", "f", "f")
+	c.shows("already finished")
+	c.keys("backspace").hides("already finished")
+}

@@ -61,7 +61,7 @@ var ASCII = map[rune]byte{
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',
-	TimerBar: '#', Perhaps: '?', Contact: '+', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
+	TimerBar: '#', Perhaps: '?', Contact: '&', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
 	'▃': '-', '▄': '=', '▅': '=', '▇': '#',
 	'…': '~', '→': '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }
