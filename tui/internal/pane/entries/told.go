@@ -8,9 +8,6 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// ToldError is what Told puts before an error.
-const ToldError = "error, "
-
 // Told returns what the client was told whose write is in an entry. It returns "" if there is no
 // such client.
 func Told(v replay.View, e replay.MachineView) string {
@@ -27,6 +24,6 @@ func Told(v replay.View, e replay.MachineView) string {
 	case catalog.ToldOK:
 		return o.Told
 	default:
-		return ToldError + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100))
+		return "error, " + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100))
 	}
 }

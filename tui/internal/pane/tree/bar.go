@@ -165,11 +165,10 @@ func endMark(v replay.View, m replay.MachineView) (mark rune, style grid.Style, 
 
 // answerOf says what the client of an entry was told, or returns "" if it has none.
 func answerOf(v replay.View, entry replay.MachineView) string {
-	told := entries.Told(v, entry)
-	if err, failed := strings.CutPrefix(told, entries.ToldError); failed || told == catalog.ToldOK {
-		return "told " + err
+	if told := v.Outcome(v.Writer(entry.Machine).Machine).Told; told != "" {
+		return "told " + catalog.ShortError(told)
 	}
-	return told
+	return entries.Told(v, entry)
 }
 
 // shortReason returns the part of a text about a machine's end that matters most.
