@@ -36,7 +36,7 @@ type timerReader struct {
 // follow drops the readings of another branch, and says whether the scene shows heartbeats.
 func (r *timerReader) follow(s *pane.Scene, presents, slowMotion bool) {
 	r.requested = presents
-	if run := s.View.Timeline(); r.run != run {
+	if run := s.View.Timeline(); r.run != run || s.Readings == nil { // a switch to the same branch also empties the scene
 		r.run, s.Readings = run, map[string]facts.Reading{}
 	}
 	if heartbeats := presents || slowMotion && !s.Loaded; s.Heartbeats != heartbeats {
