@@ -20,7 +20,7 @@ type (
 )
 
 // NoLeader is why a command for the leader is refused.
-const NoLeader = cluster.NoLeader
+const NoLeader = grammar.NoLeader
 
 // CanCheckpoint reports whether this build can copy a cluster's process.
 const CanCheckpoint = forkproc.Supported

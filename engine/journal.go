@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
 // ErrReal means that a run happened on real servers.
@@ -59,6 +58,9 @@ func journalAfter(lines []Line, v replay.View) (*Journal, error) {
 	}
 	for _, at := range v.Commands()[len(lines):] {
 		e := v.Timeline().Event(int(at))
+		if known := len(lines) > 0 && int(at) <= lines[len(lines)-1].Start.Events; known || grammar.IsExpiry(e.Text) {
+			continue
+		}
 		c := CommandAt(v.Timeline(), int(at))
 		if c == nil {
 			return nil, fmt.Errorf("event %d is an unknown command, %q", e.Seq, human.Clip(e.Text, 60))
@@ -85,7 +87,7 @@ func momentOf(v replay.View) replay.View {
 		return v
 	}
 	n := max(1, v.Events())
-	for end := t.EndOfInstant(n - 1); n < end && t.Event(n).Type != sm.Command; {
+	for end := t.EndOfInstant(n - 1); n < end && !recorded.IsGiven(t, n); {
 		n++
 	}
 	now := max(v.Now(), t.At(n).Now())

@@ -149,7 +149,7 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 				began = action{}
 			}
 			a, ok := b.action(at)
-			if !ok || planned && counted {
+			if !ok || planned && counted || grammar.IsExpiry(e.Text) {
 				continue
 			}
 			if counted = planned; began.cmd != nil {

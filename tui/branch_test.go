@@ -66,7 +66,7 @@ func TestLookingStartsNoBranch(t *testing.T) {
 	c.keys("{", "s", "S", "f", "[", "x", "esc", "w", "esc", "m").hides("starts branch")
 	c.keys("enter")
 	c.command("step 2 ; advance 1ms ; print nodes")
-	c.keys("esc").command("restart n1") // it is refused
+	c.keys("esc").command("start n1") // it is refused
 	c.shows("PAST", "n1 is already running")
 	c.hides("branch 2")
 }
@@ -74,7 +74,7 @@ func TestLookingStartsNoBranch(t *testing.T) {
 func TestUndoAndRedo(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
-	c.command("restart n1") // a refused command is nothing to undo
+	c.command("start n1") // a refused command is nothing to undo
 	c.keys("u").shows("undid write leader set y 2 wait", "branch 2 of 2")
 	c.hasJournal("write leader set x 1 wait")
 	c.keys("u").shows("branch 2 of 2") // an empty branch does not stay
@@ -83,7 +83,7 @@ func TestUndoAndRedo(t *testing.T) {
 	c.keys("U").shows("redid write leader set x 1 wait")
 	c.hasJournal("write leader set x 1 wait")
 	c.keys("U").hides("branch 2")
-	c.hasJournal(bothWrites + " ; restart n1")
+	c.hasJournal(bothWrites + " ; start n1")
 	c.keys("U").shows("nothing to redo")
 	c.command("undo 3")
 	c.shows("only 2 commands")
@@ -120,7 +120,7 @@ func TestPrintInThePast(t *testing.T) {
 func TestUndoSkipsEarlierRefusals(t *testing.T) {
 	t.Parallel()
 	first := written(t, 120, 36)
-	for _, line := range []string{"cut n1 | n2", "restart n1", "heal n1 | n3", "advance 10ms"} {
+	for _, line := range []string{"cut n1 | n2", "start n1", "heal n1 | n3", "advance 10ms"} {
 		first.command(line)
 	}
 	c := newCockpit(t, Source{Timeline: first.m.run, Brancher: brancher{t}}, Options{}, 120, 36)

@@ -91,17 +91,36 @@ func (m *Model) showBreaks() {
 	}
 }
 
-// checkBreaks says which breakpoint the events from..to-1 meet, and at which event. The text is empty if none does.
-func (m *Model) checkBreaks(from, to int) (text string, event int) {
+// checkBreaks returns a function that goes to the first breakpoint that the events from..to-1 meet. It is nil if they meet none.
+func (m *Model) checkBreaks(from, to int) (stop func()) {
 	counts := m.local.of == nil && m.local.set.Active()
 	hit, met := m.local.check(m.run, from, to)
 	if counts {
 		m.showBreaks()
 	}
 	if !met {
-		return "", 0
+		return nil
 	}
-	return fmt.Sprintf("breakpoint %d (%s): %s", hit.N, hit.Cond, hit.Why), hit.Event
+	return func() {
+		m.goToEvent(hit.Event)
+		runScreen{m}.showHit(hit.N, hit.Cond, hit.Why)
+	}
+}
+
+// showHit says why a breakpoint has stopped at the moment on the screen. For a watch, it also shows what caused the change.
+func (s runScreen) showHit(n int, condition, why string) {
+	c, _ := cond.Parse(1, condition, s.run.Scope())
+	if watch, ok := c.(cond.Changed); ok {
+		s.changed = lastChange{} // else it would skip this change if it has shown it before
+		if s.goToChange(target{node: watch.Node, field: replay.Field(watch.Field)}) {
+			why = s.message.text
+		}
+	}
+	s.message.say(hitText(n, condition, why))
+}
+
+func hitText(n int, condition, why string) string {
+	return fmt.Sprintf("breakpoint %d (%s): %s", n, condition, why)
 }
 
 // breakLike returns the command for a breakpoint on machines like one.

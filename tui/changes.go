@@ -2,16 +2,11 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/command"
@@ -95,50 +90,6 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 		return nil
 	}
 	return then()
-}
-
-// followWatch makes a line that ends with a plain watch continue to the next change. To see the one after that, users
-// repeat the line, which must not add a second breakpoint. The wall clock has none at all.
-func (m *Model) followWatch(line []command.Command) []command.Command {
-	if len(line) == 0 {
-		return nil
-	}
-	b, _ := line[len(line)-1].(grammar.Break)
-	c, watches := b.Cond.(cond.Changed)
-	if !watches || b.Once || b.Ignore > 0 {
-		return line
-	}
-	isSet := len(line) == 1 && slices.ContainsFunc(m.local.list(), func(k breaks.Break) bool { return k.Cond == b.Cond && !k.Disabled })
-	if isSet || m.onWallClock() {
-		line = line[:len(line)-1]
-	}
-	return append(line, command.Watch{Pos: b.Pos, Node: c.Node, Field: replay.Field(c.Field)})
-}
-
-// watchField goes forward until a field differs, and shows that change.
-func (m *Model) watchField(c command.Watch, then func() tea.Cmd) tea.Cmd {
-	if m.pace.on = false; m.atNow() && m.queue.busy { // an earlier command may still change the field
-		return m.whenIdle(func() tea.Cmd { return m.watchField(c, then) })
-	}
-	t, was := m.run, m.scene.View.Field(c.Node, c.Field)
-	differs := func(events int) bool { return t.IsSettled(events) && t.At(events).Field(c.Node, c.Field) != was }
-	show := func() tea.Cmd {
-		m.look()
-		m.changed = lastChange{} // else it would skip this change if it has shown it before
-		return m.fieldChanged(command.Changed(c), then)
-	}
-	stays := func(when string) {
-		m.message.fail(fmt.Errorf("%s: %s's %s is still %s %s", c, c.Node, c.Field.Noun(), was, when))
-	}
-	if m.atNow() {
-		return m.stepUntil(func() bool { return differs(t.Events()) }, show, func(d sm.Time) { stays("after " + human.Duration(d)) })
-	}
-	return m.begin(search{
-		at: m.scene.View.Events(), label: c.String(),
-		meets: func(i int) bool { return differs(i + 1) },
-		found: func(i int) tea.Cmd { m.jump(i + 1); return show() },
-		none:  func() { stays("at the end") },
-	})
 }
 
 // goToChange moves the cursor after the last change of a target, and says what changed. It returns

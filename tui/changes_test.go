@@ -175,24 +175,23 @@ func BenchmarkBackMillion(b *testing.B) {
 func TestWatchAField(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1")
-	c.command("watch n2 commit")
-	c.shows("paused", "n2's commit index went from 2 to 3, because of n1's AppendEntries")
+	before := c.m.scene.View.Now()
+	if c.command("watch n2 commit"); c.m.scene.View.Now() != before || len(c.m.scene.Breaks) != 1 {
+		t.Errorf("watch runs until %v, and sets %v", c.m.scene.View.Now(), c.m.scene.Breaks)
+	}
+	c.command("continue")
+	c.shows("paused")
+	c.says("n2's commit index went from 2 to 3, because of n1's AppendEntries")
 	changed := c.m.scene.View.Now()
-	c.command("watch n2 term")
-	c.shows("watch n2 term: n2's term is still 2 after 30")
+	c.command("advance 1s")
 
-	c.command("goto 1.5s ; watch n2 commit")
+	c.command("goto 1.5s ; run")
 	if c.shows("PAST", "went from 2 to 3"); c.m.scene.View.Now() != changed {
 		t.Errorf("in the past, it stops at %v instead of %v", c.m.scene.View.Now(), changed)
 	}
-	c.command("watch n2 commit")
-	c.shows("is still 3 at the end")
 
 	c.command("goto end ; run back until changed n2 commitIndex")
 	c.shows("PAST", "went from 2 to 3, because of")
 	c.command("delete all ; goto 1.5s ; watch n3 commit ; run")
 	c.shows("PAST", "(changed n3 commit): n3's commit index went from 2 to 3")
-	if c.command("watch n3 commit"); len(c.m.scene.Breaks) != 1 {
-		t.Errorf("the same watch twice gives %v", c.m.scene.Breaks)
-	}
 }

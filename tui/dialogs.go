@@ -111,10 +111,10 @@ func (m *Model) promptOr(text, rest string) {
 	}))
 }
 
-// parser returns the parser for lines that the user types. Where a command needs a name, leader is the one on the screen.
+// parser returns the parser for lines that the user types.
 func (m *Model) parser() command.Parser {
 	p := m.display.files.parser(m.run)
-	p.Leader = func() string { return m.scene.View.Leader() }
+	p.Roles = true
 	return p
 }
 

@@ -53,8 +53,8 @@ func TestErrorsOfThePromptHelp(t *testing.T) {
 	c := settled(t)
 	for typed, want := range map[string]string{
 		"crash n4":               `✗ ^ got "n4", expected a node: one of n1, n2, n3; or a disk operation`,
-		"write x 5":              "For example: write leader set x 1",
-		"read n1 x":              "For example: read leader get x",
+		"write x":                "For example: write leader set x 1",
+		"read n1 x y":            "For example: read leader get x",
 		"save my run":            `Put a name with spaces in quotes: "my run"`,
 		"draw my run.svg":        `Put a name with spaces in quotes: "my run.svg"`,
 		"run until leader != n2": "type: leader and not leader n2",

@@ -102,14 +102,10 @@ func TestLeaderForAName(t *testing.T) {
 		"stop leader": "stop n1", "freeze leader": "freeze n1", "disk leader full": "disk n1 full",
 		"delay disk leader by=20ms": "delay disk n1 by=20ms", "cut leader | n2 n3": "cut n1 | n2 n3",
 	} {
-		if all, err := c.m.parser().Line(typed); err != nil || all[0].String() != want {
-			t.Errorf("%s is %v, %v, want %s", typed, all, err, want)
-		}
-	}
-	for typed, want := range map[string]string{"cut n1 | leader": "another node than n1", "advance 5s ; crash leader": "may change the leader"} {
-		c.keys(":", typed, "enter").says(want)
+		c.keys(":", typed).says("enter runs " + want)
 		c.keys("esc")
 	}
+	c.keys(":", "cut n1 | leader", "enter").says("expected another node")
 	c.keys(":", "crash lea", "tab", "enter").shows("n1 ✗ crashed")
 	c.keys(":", "crash leader", "enter").says("there is no leader")
 }

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/habit"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
@@ -28,7 +30,7 @@ func (m *Model) lineNotice(line string) string {
 		return "all others need a run, and these are only files"
 	}
 	word, _, complete := strings.Cut(strings.TrimLeft(line, " "), " ")
-	if complete && !slices.Contains(clusterVerbs(), word) && !(word == "break" && m.live()) {
+	if word = cmp.Or(habit.Verb(word), word); complete && !slices.Contains(clusterVerbs(), word) && !(word == "break" && m.live()) {
 		return ""
 	}
 	return m.branches.notice(m.branch, m.scene.View)

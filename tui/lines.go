@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
@@ -22,14 +23,31 @@ func (m *Model) line(text string) tea.Cmd {
 	if m.message.fail(err) {
 		return nil
 	}
-	return m.carryOut(m.followWatch(command.WithBookmarks(all)), m.atNow(), nil)
+	if m.parser().Rewords(text) {
+		m.message.say(resolve.Line(all))
+	}
+	return m.carryOut(command.WithBookmarks(all), m.atNow(), nil)
 }
 
 // carryOut runs commands in order and, if all succeed, calls then, which may be nil. If now is set,
 // the commands are for the live cluster, even if the user looks at the past in the meantime.
 func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) tea.Cmd {
-	for i, c := range all {
-		rest := all[i+1:]
+	for rest := all; len(rest) > 0; {
+		all, c := rest, rest[0]
+		rest = rest[1:]
+		if grammar.DependsOnState(c) && now && m.queue.busy { // the running command may change what it means
+			return m.do(job{idle: func() tea.Cmd { return m.carryOut(all, true, then) }})
+		}
+		standard, err := resolve.Command(m.momentFor(now), c)
+		if m.message.fail(err) {
+			return nil
+		}
+		if len(standard) > 1 || standard[0].String() != c.String() {
+			m.message.say(resolve.Line(standard))
+		}
+		if c = standard[0]; len(standard) > 1 {
+			rest = append(standard[1:], rest...)
+		}
 		next := func() tea.Cmd { m.look(); return m.carryOut(rest, m.atNow(), then) }
 		if m.onWallClock() {
 			if m.message.fail(commandNotOnWallClock(c, now)) {
@@ -70,7 +88,12 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		case handled:
 			return nil
 		}
-		switch {
+		run, _ := c.(grammar.Run)
+		switch endless := run.Timeout == grammar.DefaultTimeout && !m.local.set.Active() && len(rest) == 0; {
+		case endless && !m.queue.blocked(): // as in other debuggers, it runs until the user stops it
+			m.message.say("no breakpoint is enabled. Press space to stop")
+			m.pace.on = false
+			return m.runOrStop()
 		case now:
 			after := func(Report) tea.Cmd {
 				m.look()
@@ -84,10 +107,10 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			return m.do(job{cmd: c, after: after})
 		case !grammar.Waits(c) && !m.onlyLooks(c):
-			if m.message.fail(fitToMoment(all[i:], m.scene.View)) {
+			if m.message.fail(fitToMoment(all, m.scene.View)) {
 				return nil
 			}
-			return m.here(func() tea.Cmd { return m.carryOut(all[i:], true, then) })
+			return m.here(func() tea.Cmd { return m.carryOut(all, true, then) })
 		}
 		return m.past(c, next)
 	}
@@ -183,8 +206,6 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 		return m.runBack(c, then), true
 	case command.Changed:
 		return m.fieldChanged(c, then), true
-	case command.Watch:
-		return m.watchField(c, then), true
 	case command.Find:
 		return m.find(c.What, 1, then), true
 	}

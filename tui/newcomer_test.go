@@ -69,14 +69,6 @@ func TestQuietBecauseOfAFault(t *testing.T) {
 	c.keys("e").says("To heal all faults, press x and 0")
 }
 
-func TestWordsOfOtherTools(t *testing.T) {
-	c := settled(t)
-	for typed, ours := range map[string]string{"partition n1": "cut", "exit": "quit", "set y 2": "write"} {
-		c.keys(":", typed, "enter").shows(`Did you mean "` + ours + `"?`)
-		c.keys("esc")
-	}
-}
-
 func TestIdleStepsAreOneEvent(t *testing.T) {
 	c := settled(t).keys("s", "s", "s", "s", "5")
 	if n := strings.Count(c.screen(), "command: step 1"); n != 1 {

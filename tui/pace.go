@@ -363,10 +363,9 @@ func (m *Model) onward(to moment) bool {
 		m.message.say(m.cursor().edge(true))
 		return false
 	}
-	if stop, event := m.checkBreaks(here, to.events); stop != "" {
+	if stop := m.checkBreaks(here, to.events); stop != nil {
 		m.pace.on = false
-		m.goToEvent(event)
-		m.message.say(stop)
+		stop()
 		return false
 	}
 	if m.moment = to; to.later == 0 {

@@ -92,17 +92,16 @@ func (m *Model) seek(c grammar.Command, want cond.Cond, then func() tea.Cmd) tea
 		m.message.fail(fmt.Errorf("%s: no breakpoint is enabled, so nothing would stop the run. Set one, like: break kind:append", c))
 		return nil
 	}
-	stop := ""
+	var stop func()
 	return m.begin(search{
 		at: here, label: c.String(),
 		meets: func(i int) bool {
-			stop, _ = m.checkBreaks(i, i+1)
-			return stop != "" || want != nil && t.At(i+1).Holds(want)
+			stop = m.checkBreaks(i, i+1)
+			return stop != nil || want != nil && t.At(i+1).Holds(want)
 		},
 		found: func(i int) tea.Cmd {
-			if stop != "" {
-				m.goToEvent(i)
-				m.message.say(stop)
+			if stop != nil {
+				stop()
 			} else {
 				m.jump(instantEnd(t, i+1))
 			}

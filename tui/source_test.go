@@ -65,7 +65,7 @@ func TestSourceOfATruncation(t *testing.T) {
 func TestSourceOfAWatchedField(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1").keys("6")
-	for _, line := range []string{"watch n2 commitIndex", "goto 1.5s ; watch n2 commitIndex"} {
+	for _, line := range []string{"watch n2 commitIndex ; run", "goto 1.5s ; run"} {
 		c.command(line)
 		c.shows("n2 is in appendEntries. Its commit index is now 3.", "raft on n2 after this step", "ΔcommitIndex 3")
 	}

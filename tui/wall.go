@@ -67,8 +67,6 @@ func commandNotOnWallClock(c command.Command, now bool) error {
 		if !now {
 			return nil
 		}
-	case command.Watch:
-		return commandNotOnWallClock(grammar.Step{N: 1}, now)
 	case command.Undo, command.Redo, command.Branch, command.Branches, command.Diff:
 		return errWallUndo
 	case command.Share, command.Debug:
@@ -82,7 +80,7 @@ func commandNotOnWallClock(c command.Command, now bool) error {
 }
 
 // notOfferedOnWallClock are the commands that the prompt does not complete.
-var notOfferedOnWallClock = []string{"step", "break", "enable", "disable", "delete", "truncate", "disk-queue", "undo", "redo", "branch", "branches", "diff", "share", "debug"}
+var notOfferedOnWallClock = []string{"step", "break", "watch", "enable", "disable", "delete", "truncate", "disk-queue", "undo", "redo", "branch", "branches", "diff", "share", "debug"}
 
 // wallKeys explains the keys that mean something else on the wall clock.
 var wallKeys = keys.Map{Name: "wall clock", Bindings: []keys.Binding{

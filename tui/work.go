@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
@@ -146,6 +147,7 @@ func (m *Model) nextJob() (cmd tea.Cmd) {
 // finished makes the request that a command has started the subject, or what it will cause. A node
 // that could not start comes first.
 func (m *Model) finished(j job) {
+	j.cmd = grammar.Plain(j.cmd)
 	m.watchClient(j.cmd)
 	if life := failedStart(m.run, j.events); life != 0 && m.moment.end {
 		m.pick(life)
@@ -163,8 +165,8 @@ func (m *Model) finished(j job) {
 
 // stopped shows which breakpoint stopped the run, and selects the machine that met it.
 func (m *Model) stopped(s *breaks.Stop) {
-	m.message.say(fmt.Sprintf("breakpoint %d (%s): %s", s.Break, s.Cond, s.Why))
 	if !m.moment.end {
+		m.message.say(hitText(s.Break, s.Cond, s.Why))
 		return // do not move a user who is looking at the past
 	}
 	t := m.run
@@ -174,6 +176,7 @@ func (m *Model) stopped(s *breaks.Stop) {
 			m.showSelected()
 		}
 	}
+	runScreen{m}.showHit(s.Break, s.Cond, s.Why)
 }
 
 // interrupt stops whatever is running. It returns false if nothing was.

@@ -183,11 +183,11 @@ func (s stateOnly) Do(context.Context, grammar.Command) Report { return s.report
 func (s stateOnly) Now() sm.Time                               { return s.report.At }
 func (s stateOnly) State() Report                              { return s.report }
 
-// What an earlier line does is no reason to stop, however early e or watch comes.
+// What an earlier line does is no reason to stop, however early e comes. It also decides who has a role.
 func TestSeekingWaitsForEarlierCommands(t *testing.T) {
 	for want, seek := range map[string]func(*Model) tea.Cmd{
-		"leads in term 3":  func(m *Model) tea.Cmd { return m.screen().do(verbNotable) },
-		"went from 3 to 4": func(m *Model) tea.Cmd { return m.line("watch n3 last") },
+		"leads in term 3":    func(m *Model) tea.Cmd { return m.screen().do(verbNotable) },
+		"there is no leader": func(m *Model) tea.Cmd { return m.line("kill leader") },
 	} {
 		c, g := gatedCockpit(t, "")
 		c.start(g, func() tea.Cmd { return c.m.line("write n1 set x 1 wait ; advance 50ms ; crash n1") })

@@ -83,13 +83,13 @@ func TestTypedFiles(t *testing.T) {
 	const trace = "LIBDQLITE[000100] 2026-03-01T10:00:00.000000000 000101 DEBUG   sm_obs  src/lib/sm.c:25  exec pid: 100 sm_id: 1 START | \n"
 	const legacy = "raftscope: a.txt:1:5: byte 0xf6 is not UTF-8. The file may be in Windows-1252: save it as UTF-8"
 	for _, c := range []struct{ command, text, want string }{
-		{"run", begin + "write leader set x=1 wait\n", "raftscope: a.txt:3:22: the value is missing: write x 1"},
+		{"run", begin + "write leader set x wait\n", "raftscope: a.txt:3:20: the value is missing"},
 		{"run", begin + "write leader set 名前\u3000太郎 wait\nread leader get 名前 wait\n", "get 名前: told ok, 太郎"},
 		{"run", begin + "write leader set x \"wait\"\nadvance 1s\nread leader get x wait\n", "get x: told ok, wait"},
 		{"run", begin + "write leader set city “Paris” wait\n", "raftscope: a.txt:3:23: got the smart quotes"},
 		{"run", "cluster disk=10 ms\n", `raftscope: a.txt:1:14: got "10 ms": write 10ms,`},
 		{"run", "cluster net=1ms-3ms\n", `raftscope: a.txt:1:13: got "1ms-3ms": write 1ms..3ms,`},
-		{"run", begin + "expect commit n2 == 2\n", `raftscope: a.txt:3:19: got "==": write =`},
+		{"run", begin + "expect commit n2 ≥ 2\n", `raftscope: a.txt:3:18: got "≥": write >=`},
 		{"run", inUTF16(begin), "run until leader"},
 		{"run", "# St\xf6rung\n" + begin, legacy},
 		{"learn", "# St\xf6rung\none-write\n", legacy},

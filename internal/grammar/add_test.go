@@ -12,7 +12,7 @@ var runningCluster = map[string]string{
 	"add voter n4 new; crash n4":        "[add voter n4 new crash n4]",
 	"add voter n4; add voter n4":        "[add voter n4 new add voter n4]",
 	"add voter n3":                      "[add voter n3]",
-	"add voter N3":                      "expected",
+	"add voter N3":                      "[add voter n3]",
 	"add voter ../n4":                   "expected",
 	"remove n4":                         "expected",
 	"reload TrailingLogs=5":             "[reload all TrailingLogs=5]",

@@ -100,10 +100,6 @@ func checkOperands(c Command, args []words.Word) error {
 	} else if len(texts) == 1 {
 		what = "key"
 	}
-	option, advice := human.Clip(last.Text, shownMax), ""
-	if key, value, _ := strings.Cut(texts[0], "="); key != "" && value != "" {
-		advice = ": write " + human.Clip(words.Quote(key)+" "+words.Quote(value), shownMax) + ", without ="
-	}
 	return &Error{Line: c.Position().Line, Column: last.Column, Unfinished: true,
-		Problem: fmt.Sprintf("the %s is missing%s. If %s is the %[1]s, write %[3]q", what, advice, option)}
+		Problem: fmt.Sprintf("the %s is missing. If %s is the %[1]s, write %[2]q", what, human.Clip(last.Text, shownMax))}
 }

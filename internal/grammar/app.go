@@ -80,7 +80,7 @@ func (c Cluster) Refuses(cmd Command) error {
 
 // onlyBuiltIn returns the part of a command that does not work with an app, or "".
 func onlyBuiltIn(cmd Command) (what, instead string) {
-	switch c := cmd.(type) {
+	switch c := Plain(cmd).(type) {
 	case Write:
 		if c.Op != ApplyOp {
 			return string(c.Op), "Type: write " + c.Node + " apply COMMAND"

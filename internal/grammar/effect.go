@@ -2,7 +2,7 @@ package grammar
 
 // Waits reports whether a command only lets time pass.
 func Waits(c Command) bool {
-	switch c.(type) {
+	switch Plain(c).(type) {
 	case Run, RunUntil, Step, Finish, Advance:
 		return true
 	}
@@ -12,7 +12,7 @@ func Waits(c Command) bool {
 // Acts reports whether a command changes what the cluster does. Commands that wait, look, note or
 // set breakpoints do not.
 func Acts(c Command) bool {
-	switch c.(type) {
+	switch Plain(c).(type) {
 	case Cluster, Note, Break, Enable, Disable, Delete, Expect, Print:
 		return false
 	}
@@ -22,7 +22,7 @@ func Acts(c Command) bool {
 // FilesRead returns the paths of the files that commands read.
 func FilesRead(all []Command) (paths []string) {
 	for _, c := range all {
-		if forge, ok := c.(Forge); ok && forge.From != "" {
+		if forge, ok := Plain(c).(Forge); ok && forge.From != "" {
 			paths = append(paths, forge.From)
 		}
 	}

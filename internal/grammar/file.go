@@ -36,6 +36,7 @@ type Line struct {
 	Text     string // without its line break, and tidied outside of quotes
 	Saved    string // Text before it was tidied
 	Commands []Command
+	Reworded []Pos     // of the commands that are not in their standard form
 	Back     []Command // those after the mark #<, which only the cockpit runs
 }
 
@@ -133,6 +134,7 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		if l.Commands, l.Text, err = s.parse(number, line); err != nil {
 			return err
 		}
+		l.Reworded = s.reworded
 		if l.Back, err = s.back(l); err != nil {
 			return err
 		}

@@ -11,7 +11,7 @@ import (
 // unknownOptionsMax limits how often Lenient parses one line.
 const unknownOptionsMax = 4
 
-// Lenient is Recorded for readers that only describe a run. It skips the options of later releases. Of a call whose payload
+// Lenient is Recorded for readers that only describe a run. It skips for=, and the options of later releases. Of a call whose payload
 // was shortened, it keeps only the node. So never run the result. It is nil if the command cannot be read at all.
 func Lenient(text string) Command {
 	switch ClassOf(text) {
@@ -31,7 +31,7 @@ func Lenient(text string) Command {
 	for range unknownOptionsMax + 1 {
 		all, err := ParseRecorded(text)
 		if len(all) == 1 {
-			return all[0]
+			return Plain(all[0])
 		}
 		wrong, ok := errors.AsType[*Error](err)
 		if !ok {

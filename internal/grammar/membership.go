@@ -17,10 +17,11 @@ const (
 // Change asks the leader for a membership change. The clock only advances if Wait is set.
 type Change struct {
 	Pos
-	Verb ChangeVerb
-	Node string // the member
-	New  bool   // AddVoter, AddNonvoter: first start an empty node with that name
-	Wait bool   // run until the leader has answered
+	Verb   ChangeVerb
+	Node   string // the member
+	New    bool   // AddVoter, AddNonvoter: first start an empty node with that name
+	Anyway bool   // also if the members stay the same. Raft then logs the same configuration again.
+	Wait   bool   // run until the leader has answered
 }
 
 // Transfer asks the leader to hand over its leadership. The clock only advances if Wait is set.
@@ -40,7 +41,8 @@ type Elect struct {
 
 // String returns the command as text.
 func (c Change) String() string {
-	return waiting(strings.Join(appendIf([]string{string(c.Verb), c.Node}, c.New, newWord), " "), c.Wait)
+	all := appendIf([]string{string(c.Verb), c.Node}, c.New, newWord)
+	return waiting(strings.Join(appendIf(all, c.Anyway, anywayWord), " "), c.Wait)
 }
 
 // String returns the command as text.
@@ -57,3 +59,8 @@ func waiting(command string, wait bool) string {
 	}
 	return command
 }
+
+const anywayWord = "anyway"
+
+// anyway reads that word, but does not offer it, because State.Resolve adds it where it is needed.
+func (r *Reader) anyway() bool { return r.Peek().Is(anywayWord) && r.Word(anywayWord, "") }

@@ -2,9 +2,12 @@ package grammar
 
 import (
 	"cmp"
+	"errors"
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -23,9 +26,8 @@ type Parser struct {
 	// App is Cluster.App. If it is set, the parser only offers and accepts what works with that state machine.
 	App *string
 
-	// Leader returns the node that leads now, or "". If it is set, the first command of a line can say leader for that
-	// node, also where the language needs a name.
-	Leader func() string
+	// Roles makes completion offer leader and follower wherever a node is expected.
+	Roles bool
 
 	// Recorded is for text from Command.String. It is taken literally: see Typed.
 	Recorded bool
@@ -50,13 +52,22 @@ func (p Parser) Line(line int, text string) ([]Command, error) {
 	return all, err
 }
 
+// Rewords reports whether a line is valid, and has a command that is not in its standard form.
+func (p Parser) Rewords(text string) bool {
+	s := p.script()
+	_, _, err := s.parse(1, text)
+	return err == nil && len(s.reworded) > 0
+}
+
 // Complete returns the possible completions of the last word in an unfinished line. The error is
 // an *Error. It says what is expected there, or what is wrong before that word.
 func (p Parser) Complete(text string) (words.Offers, error) {
 	var offers words.Offers
 	scanner, err := words.Completing(1, plainSpaces(text), &offers)
 	if err == nil {
-		_, err = p.script().line(scanner)
+		s := p.script()
+		s.completing = true
+		_, err = s.line(scanner)
 	}
 	return offers, err
 }
@@ -66,7 +77,7 @@ func (p Parser) script() *script {
 	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
-	return &script{scope: scope, more: p.More, only: p.Only, leader: p.Leader, app: p.App, recorded: p.Recorded}
+	return &script{scope: scope, more: p.More, only: p.Only, roles: p.Roles, app: p.App, recorded: p.Recorded, strict: p.Recorded}
 }
 
 // script is what the parser knows from earlier commands.
@@ -76,9 +87,13 @@ type script struct {
 	only  bool
 	begun bool // there was a command, so cluster is no longer allowed
 
-	leader func() string // see Parser.Leader
-	app    *string       // see Parser.App
-	later  bool          // the command is not the first of its line
+	roles      bool    // see Parser.Roles
+	app        *string // see Parser.App
+	completing bool
+
+	strict   bool  // only standard forms are accepted
+	at       Pos   // if set, the position of all commands
+	reworded []Pos // the commands of this line that were not in their standard form
 
 	recorded   bool            // see Parser.Recorded
 	decomposed map[string]bool // see decomposedInQuotes
@@ -92,30 +107,54 @@ func (s *script) line(scanner *words.Scanner) ([]Command, error) {
 		if !scanner.SkipBlanks() {
 			return all, nil
 		}
-		s.later = len(all) > 0
 		c, err := s.command(scanner)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, c)
+		all = append(all, c...)
 	}
 }
 
-// command reads one command, which has at least one word.
-func (s *script) command(scanner *words.Scanner) (Command, error) {
+// command reads one command, which has at least one word. If that is not in its standard form, it can stand for several.
+func (s *script) command(scanner *words.Scanner) ([]Command, error) {
 	first, _, err := scanner.Next()
 	if err != nil {
 		return nil, err
 	}
-	at := Pos{Line: scanner.Line(), Column: first.Column}
+	at := cmp.Or(s.at, Pos{Line: scanner.Line(), Column: first.Column})
 	if first.Is(noteVerb) && !s.only {
-		return s.note(scanner, at)
+		note, err := s.note(scanner, at)
+		return []Command{note}, err
 	}
-	v, ours, known := s.verb(first)
+	v, _, known := s.verb(first)
+	if !known {
+		v, _, _ = s.verb(words.Word{Text: habit.Verb(first.Text)})
+	}
 	c, err := words.ReadCommand(scanner.TakeLabel(v.label()))
 	if err != nil {
 		return nil, err
 	}
+	start, before := *c, *s
+	command, err := s.standard(first, c, at)
+	refusal, refused := errors.AsType[*Error](err)
+	if setsUp := first.Is("cluster") && len(s.more) == 0; !refused || s.strict || setsUp { // only at the prompt is "cluster nodes" a question
+		return []Command{command}, err
+	}
+	*s = before
+	typed := append([]words.Word{first}, wordsOf(start)...)
+	switch unfinished := slices.ContainsFunc(typed, c.Completes); {
+	case unfinished && !known && v.Read != nil: // a synonym has the completions of its verb
+		_, err = s.standard(words.Word{Text: v.Name}, &start, at)
+	case !unfinished && len(typed) <= rewordedMax:
+		start.TakeAll()
+		return s.reword(typed, start.Peek().Column, refusal)
+	}
+	return nil, err
+}
+
+// standard reads a command in its standard form.
+func (s *script) standard(first words.Word, c *words.Cursor, at Pos) (Command, error) {
+	v, ours, known := s.verb(first)
 	if !known {
 		return nil, s.unknown(c, first)
 	}
@@ -124,7 +163,7 @@ func (s *script) command(scanner *words.Scanner) (Command, error) {
 		args = wordsOf(*c)
 	}
 	r := &Reader{Cursor: c, At: at, script: s}
-	command := v.Read(r)
+	command := r.timed(v)
 	r.end()
 	if r.fits(command); r.Err == nil && !s.recorded {
 		r.Err = checkOperands(command, args)
@@ -170,19 +209,17 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 			c.Offer(first, words.Choice{Text: v.Name, Doc: v.Doc})
 		}
 	}
-	if ours := otherWords[first.Text]; !first.Quoted && slices.Contains(names, ours) {
-		return c.Instead(first, ours)
+	known := names
+	if !s.strict && !s.only {
+		if slices.ContainsFunc(habit.FirstWords(), func(w string) bool { return first.Typed() != "" && strings.HasPrefix(w, first.Typed()) }) {
+			c.OfferFree(first, words.AnyText)
+		}
+		known = slices.Concat(names, habit.FirstWords())
 	}
 	if len(s.more) > 0 && !s.only {
-		return c.Unknown(first, "a command (help lists them)", names)
+		return c.Unknown(first, "a command (help lists them)", known)
 	}
-	return c.Unknown(first, "a command: "+words.OneOf(names), names)
-}
-
-// otherWords are what people type for our commands, because other tools call them so.
-var otherWords = map[string]string{
-	"partition": "cut", "isolate": "cut", "kill": "crash", "shutdown": "stop", "pause": "freeze", "slow": "delay", "lose": "drop",
-	"set": "write", "put": "write", "get": "read", "next": "step", "info": "print", "c": "run", "continue": "run", "q": "quit", "exit": "quit",
+	return c.Unknown(first, "a command: "+words.OneOf(names), known)
 }
 
 const noteVerb = "note"

@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -48,6 +49,9 @@ func (r *Reader) step() Command {
 // breakpoint reads CONDITION [once] [ignore=N].
 func (r *Reader) breakpoint() Command {
 	b := Break{Pos: r.At}
+	for _, e := range habit.Events {
+		r.Offer(r.Peek(), words.Choice{Text: e.Name, Doc: e.Doc})
+	}
 	b.Cond = r.conditionAndOptions(r.breakOptions(&b))
 	return b
 }

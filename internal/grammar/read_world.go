@@ -171,7 +171,9 @@ func (r *Reader) timeouts() Command {
 
 // change reads NODE [wait].
 func change(verb ChangeVerb) func(*Reader) Command {
-	return func(r *Reader) Command { return Change{Pos: r.At, Verb: verb, Node: r.Node(), Wait: r.wait()} }
+	return func(r *Reader) Command {
+		return Change{Pos: r.At, Verb: verb, Node: r.Node(), Anyway: r.anyway(), Wait: r.wait()}
+	}
 }
 
 // transfer reads [NODE] [wait].

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -23,7 +24,10 @@ type Reader struct {
 	column int
 }
 
-const nothingMore = "nothing more"
+const (
+	nothingMore = "nothing more"
+	forExample  = ". For example: "
+)
 
 // Fail sets the error for a word, unless there already is an error.
 func (r *Reader) Fail(w words.Word, expected string) {
@@ -43,7 +47,7 @@ func (r *Reader) explain(text string) {
 // is on the right way.
 func (r *Reader) example(command string) {
 	if !r.Done() {
-		r.explain(". For example: " + command)
+		r.explain(forExample + command)
 	}
 }
 
@@ -108,21 +112,14 @@ func (r *Reader) Uint(what string, lo, hi uint64) (n uint64) {
 // Node reads the name of a node.
 func (r *Reader) Node() string { return r.nodeOf(r.script.scope) }
 
-// nodeOf reads a node of a scope. If the parser knows the leader, it replaces that word with the name.
+// nodeOf reads a node of a scope. Roles only get this far during completion: see Deferred.
 func (r *Reader) nodeOf(scope cond.Scope) (node string) {
-	w := r.Peek()
-	switch {
+	switch w, roles := r.Peek(), r.script.completing && r.script.roles; {
 	case r.Err != nil:
-	case r.script.leader == nil || w.Text == "" || !r.Accept(LeaderNode, "the node that leads now"):
-		node, r.Err = scope.ReadNode(r.Cursor, r.or())
-	case r.script.later:
-		r.Fail(w, "a node's name, because the commands before may change the leader")
+	case roles && (r.Accept(LeaderNode, "the node that leads now") || w.Typed() != "" && r.Accept(habit.Follower, "a node that does not lead")):
+		return w.Text
 	default:
-		if node = r.script.leader(); node == "" {
-			r.Fail(w, "a node's name, because there is no leader")
-		} else if !slices.Contains(scope.Nodes, node) {
-			r.Fail(w, "another node than "+node)
-		}
+		node, r.Err = scope.ReadNode(r.Cursor, r.or())
 	}
 	return node
 }

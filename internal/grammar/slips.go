@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// slip is a common way to write something that the language writes differently. It is never accepted. It only explains an error,
+// slip is a common way to write something that the language writes differently. It only explains an error,
 // and only if the corrected text parses, so a pattern may match too much.
 type slip struct {
 	correct func(string) string
@@ -33,7 +33,7 @@ var slips = sync.OnceValue(func() []slip {
 		{width.Fold.String, ascii},
 		{replace(`(^|\s)[–—]([a-z])`, "$1--$2"), ascii},
 		{strings.NewReplacer("–", "-", "—", "-", "−", "-", "‑", "-", "…", "..", "≥", ">=", "≤", "<=", "≠", "!=", "×", "x", "→", ">").Replace, ascii},
-		{strings.NewReplacer("===", "=", "!==", "!=", "==", "=", "=>", ">=", "=<", "<=", "<>", "!=", "&&", "and", "||", "or").Replace, ""},
+		{strings.NewReplacer("===", "=", "!==", "!=", "=>", ">=", "=<", "<=", "<>", "!=").Replace, ""},
 		{replace(`\b([1-9]\d{0,2})[,_'](\d{3})(?:[,_'](\d{3}))?\b`, "$1$2$3"), "with only digits"},
 		{replace(`\b(\d+),(\d{1,2} ?[a-zµ%])`, "$1.$2"), "with a decimal point"},
 		{replace(`(\d)\s+`+unit+`\b`, "$1$2"), "without a space before the unit"},
@@ -45,7 +45,6 @@ var slips = sync.OnceValue(func() []slip {
 		{replace(`(?i)(\d)\s*(h|hrs?|hours?)\b`, "${1}h"), shortUnit},
 		{replace(`\b`+number+unit+`?\s*(?:-|~|to|\.{2,3})\s*(\d)`, "$1$2..$3"), dots},
 		{replace(`\b`+number+`\.\.`+number+unit+`\b`, "$1$3..$2$3"), "with a unit at both ends"},
-		{replace(`\b((?:set|append|incr|add)\s+[^\s=]+)\s*=\s*`, "$1 "), "with a space between key and value"},
 		{replace(`([A-Za-z])(?:\s*=\s*|:\s+)`, "$1="), "as NAME=VALUE without spaces"},
 		{replace(`,\s+`, ","), "without a space after a comma"},
 	}

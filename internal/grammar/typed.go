@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -30,18 +31,22 @@ func eachBare(line string, replace func(word string) string) string {
 
 // parse reads the commands of a line. It also returns the line as it has read it.
 func (s *script) parse(number int, line string) (all []Command, read string, err error) {
+	s.reworded = nil
 	if s.recorded || plaintext.IsASCII([]byte(line)) || words.CheckLine(number, line) != nil {
 		all, err = s.attempt(number, line)
 		return all, line, s.explain(line, err)
 	}
 	read = s.compose(eachBare(line, func(word string) string { return strings.Map(plaintext.Plain, word) }))
-	if all, err = s.attempt(number, read); err == nil {
-		return all, read, nil
-	}
 	// If an unusual space cannot separate words, it is part of one, like the wide space in a Japanese name.
 	joined := s.compose(eachBare(line, plainEnds))
-	if all, failed := s.attempt(number, joined); failed == nil && !slices.ContainsFunc(all, hidesMistake) {
-		return all, joined, nil
+	defer func(strict bool) { s.strict = strict }(s.strict)
+	for _, s.strict = range []bool{true, s.strict} { // a standard form wins, with either kind of space
+		if all, err = s.attempt(number, read); err == nil {
+			return all, read, nil
+		}
+		if all, failed := s.attempt(number, joined); failed == nil && !slices.ContainsFunc(all, hidesMistake) {
+			return all, joined, nil
+		}
 	}
 	return nil, read, s.explain(read, err)
 }
@@ -132,7 +137,7 @@ func splitWord(word string) (before, text, after string) {
 
 // Typed returns a command for a scenario or the prompt. It is String with more quotes: around all that would be tidied or refused.
 func Typed(c Command) string {
-	if is[Note](c) {
+	if is[Note](c) || is[Deferred](c) {
 		return c.String()
 	}
 	texts, at := operands(c), -1
@@ -156,7 +161,7 @@ func Resembles(text string) bool {
 	for line := range strings.Lines(text) {
 		if all := strings.Fields(line); len(all) == 0 || all[0][0] == '#' {
 			continue
-		} else if _, _, known := new(script).verb(words.Word{Text: strings.ToLower(all[0])}); known {
+		} else if _, _, known := new(script).verb(words.Word{Text: strings.ToLower(all[0])}); known || habit.Verb(all[0]) != "" {
 			commands++
 		} else {
 			others++

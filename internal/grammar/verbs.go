@@ -44,11 +44,11 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"finish", "finish MACHINE", "run until the machine finishes", func(r *Reader) Command { return Finish{r.At, r.Machine()} }},
 		{"advance", "advance DURATION", "let this much time pass", func(r *Reader) Command { return Advance{r.At, r.duration(r.Take())} }},
 		{"break", "break CONDITION [once] [ignore=N]", "set a breakpoint: time stops when the condition is met", (*Reader).breakpoint},
-		{"watch", "watch NODE role | term | vote | leader | last | commit | applied | snapshot [once] [ignore=N]", "set a breakpoint at each change of a node's field. The prompt also runs to the next one", (*Reader).watch},
+		{"watch", "watch NODE role | term | vote | leader | last | commit | applied | snapshot [once] [ignore=N]", "set a breakpoint at each change of a node's field", (*Reader).watch},
 		{"enable", "enable N", "turn a breakpoint on again", func(r *Reader) Command { return Enable{r.At, r.breakNumber()} }},
 		{"disable", "disable N", "turn a breakpoint off", func(r *Reader) Command { return Disable{r.At, r.breakNumber()} }},
 		{"delete", "delete N | all", "delete a breakpoint, or all", (*Reader).delete},
-		{"cut", "cut NODE ... | NODE ... or cut NODE ... > NODE ...", "cut the network between two groups of nodes, or in one direction", (*Reader).cut},
+		{"cut", "cut NODE ... | NODE ... or cut NODE ... > NODE ... [for=DURATION]", "cut the network between two groups of nodes, or in one direction", (*Reader).cut},
 		{"heal", "heal [NODE ... | NODE ... or NODE ... > NODE ...]", "undo all cuts, or some", (*Reader).heal},
 	}
 	for _, f := range faults {
@@ -58,17 +58,17 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"release", "release MACHINE | all", "let held operations continue", (*Reader).release},
 		{"clear", "clear N | all", "delete a fault rule, or all, and release what it holds", (*Reader).clear},
 		{"truncate", "truncate [NODE] [from=INDEX] [entries=N [distinct]] [plan]", "make a node truncate its log, by a plan of other commands", (*Reader).truncate},
-		{"freeze", "freeze NODE [fully]", "hold a node's messages, disk and state machine", readFreeze},
+		{"freeze", "freeze NODE [fully] [for=DURATION]", "hold a node's messages, disk and state machine", readFreeze},
 		{"thaw", "thaw NODE", "end a freeze", func(r *Reader) Command { return Thaw{r.At, r.Node()} }},
 		{"snapshot", "snapshot leader|NODE [wait]", "make a node take a snapshot", func(r *Reader) Command { return Snapshot{r.At, r.target(), r.wait()} }},
 		{"restore", "restore from=NODE [wait]", "ask the leader to set all data back to a node's newest snapshot", (*Reader).restore},
-		{"stop", "stop NODE [abruptly]", "shut a node down with Raft.Shutdown", func(r *Reader) Command {
+		{"stop", "stop NODE [abruptly] [for=DURATION]", "shut a node down with Raft.Shutdown", func(r *Reader) Command {
 			return Stop{r.At, r.Node(), r.Word("abruptly", "only wait for the disk, and close the connections of all clients")}
 		}},
-		{"crash", "crash NODE or crash MACHINE | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
-		{"disk", "disk NODE full | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},
+		{"crash", "crash NODE [for=DURATION] or crash MACHINE | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
+		{"disk", "disk NODE full [for=DURATION] | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},
 		{"disk-queue", "disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close", "queue disk operations of a node whose raft does not run", (*Reader).diskQueue},
-		{"restart", "restart NODE", "start a stopped or crashed node on its own files", func(r *Reader) Command { return Restart{r.At, r.Node()} }},
+		{"restart", "restart NODE", "start a node on its own files. If it runs, stop it first", func(r *Reader) Command { return Restart{r.At, r.Node()} }},
 		{"forge", "forge NODE ... [terms=T,T,... | from=PATH | empty] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]", "write the log, term, vote and snapshot of nodes that are down", (*Reader).forge},
 		{"recover", "recover NODE ... [peers=NODE,...]", "force new members on nodes that are down, like peers.json", (*Reader).recover},
 		{"address", "address NODE ADDRESS", "give a node that is down another address", (*Reader).address},
@@ -130,13 +130,17 @@ func (n Node) Refuses(c Command) error {
 			all = []reason{{n.Leads, "NODE is already the leader"}, outside}
 		}
 	case Change:
+		lastVoter := reason{(c.Verb == Demote || c.Verb == Remove) && n.OnlyVoter, "NODE is the last voter, and the cluster needs one"}
+		if c.Anyway {
+			all = []reason{lastVoter}
+			break
+		}
 		if c.Verb == AddVoter || c.Verb == AddNonvoter {
 			all = []reason{{n.Suffrage != "" && !n.Moved, "NODE is already a " + n.Suffrage}}
 			break
 		}
 		all = []reason{outside, {c.Verb == Promote && n.Suffrage == VoterWord, "NODE is already a voter"},
-			{c.Verb == Demote && n.Suffrage != VoterWord, "NODE has no vote"},
-			{c.Verb != Promote && n.OnlyVoter, "NODE is the last voter, and the cluster needs one"}}
+			{c.Verb == Demote && n.Suffrage != VoterWord, "NODE has no vote"}, lastVoter}
 	}
 	for _, r := range all {
 		if r.holds {

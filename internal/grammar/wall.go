@@ -24,7 +24,7 @@ func (c *Cluster) wallConflict() (conflict, bool) {
 // NotOnWallClock says why a command does not work on the wall clock, and what to type instead. It
 // returns nil if the command works there.
 func NotOnWallClock(c Command) error {
-	switch c := c.(type) {
+	switch c := Plain(c).(type) {
 	case Step:
 		return errors.New("the wall clock cannot stop, so it has no steps. To wait for something, type: run until CONDITION")
 	case Run, Break, Enable, Disable, Delete:

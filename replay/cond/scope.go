@@ -28,6 +28,18 @@ func (k Kind) has(state string) bool {
 	return slices.ContainsFunc(k.States, func(name string) bool { return strings.EqualFold(name, state) })
 }
 
+// explain returns the first sentence that the catalog has about a state.
+func (k Kind) explain(state string) string {
+	for _, model := range catalog.All() {
+		if s, ok := model.State(state); ok && model.Name() == k.Name {
+			sentence, _, _ := strings.Cut(model.States()[s].Doc+" ", ". ")
+			sentence, _, _ = strings.Cut(sentence, " (")
+			return sentence
+		}
+	}
+	return "a state of " + k.Name
+}
+
 // currentState returns today's name for a former name of a state. If kind is empty, the state can be of
 // any kind.
 func (s Scope) currentState(kind, state string) string {

@@ -1,6 +1,7 @@
 package cond
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -180,12 +181,22 @@ func (p *parser) offerStates(w words.Word, suffix string) {
 	if !p.Completes(w) {
 		return
 	}
+	var named []Kind // they come first, because their meaning of a state is the one that counts
+	for _, atom := range p.atoms {
+		if k, ok := p.scope.kind(strings.TrimPrefix(atom.Text, "kind:")); ok {
+			named = append(named, k)
+		}
+	}
 	seen := map[string]bool{}
-	for _, k := range p.scope.Kinds {
+	for i, k := range slices.Concat(named, p.scope.Kinds) {
 		for _, state := range k.States {
 			if !seen[state] {
 				seen[state] = true
-				p.OfferClashing(w, words.Choice{Text: state + suffix, Doc: "a state"})
+				choice := words.Choice{Text: state + suffix, Doc: "a state, for example of " + k.Name}
+				if i < len(named) {
+					choice.Doc = k.explain(state)
+				}
+				p.OfferClashing(w, choice)
 			}
 		}
 	}

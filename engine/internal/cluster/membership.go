@@ -75,6 +75,14 @@ func (w *World) change(cmd grammar.Change) error {
 	return w.awaitAdmin(cmd.Wait, a.over.Load)
 }
 
+// plainChange removes the word anyway unless the change needs it. So a change that earlier releases accepted keeps its digest.
+func (w *World) plainChange(c grammar.Change) grammar.Change {
+	c.Anyway = false
+	leader := w.nodes[w.leader()]
+	c.Anyway = leader != nil && w.refusesMember(leader, c.Node, c) != nil
+	return c
+}
+
 // refusesMember refuses a command that does not fit the leader's newest configuration.
 func (w *World) refusesMember(leader *node, name string, cmd grammar.Command) error {
 	if w.bare {

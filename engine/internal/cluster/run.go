@@ -81,7 +81,8 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 			}
 			to = time.Now().Add(min(left, time.Until(end)))
 		}
-		w.next(to)
+		w.next(w.expiries.before(to))
+		w.expire()
 	}
 }
 

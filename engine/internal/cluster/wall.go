@@ -28,9 +28,10 @@ const (
 func (w *World) Idle(stop <-chan struct{}) error {
 	w.past.begin()
 	for end := time.Now().Add(wallTick); w.err == nil && time.Now().Before(end); {
-		if !w.gather(end, stop) {
+		if !w.gather(w.expiries.before(end), stop) {
 			break
 		}
+		w.expire()
 	}
 	return w.err
 }

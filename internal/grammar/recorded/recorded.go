@@ -73,6 +73,12 @@ func At(t Timeline, event int) Command {
 	return c
 }
 
+// IsGiven reports whether an event is a command that the cluster was given. See grammar.IsExpiry for the others.
+func IsGiven(t Timeline, event int) bool {
+	e := t.Event(event)
+	return e.Type == sm.Command && !grammar.IsExpiry(e.Text)
+}
+
 // Parse is At for the text of a command, which does not tell whether it was refused. Each text is parsed once.
 func Parse(t Timeline, text string) Command {
 	s := t.store()

@@ -9,6 +9,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -69,7 +70,9 @@ func (r *runner) run() *outcome {
 			break
 		}
 		r.begun = append(r.begun, r.view().Events())
-		if cmd, ok := r.adapt(st); ok && !r.over() {
+		if r.mode == strict {
+			r.doAsTyped(st)
+		} else if cmd, ok := r.adapt(st); ok && !r.over() {
 			r.do(st, cmd)
 		}
 	}
@@ -90,11 +93,25 @@ func (r *runner) run() *outcome {
 	return r.outcome()
 }
 
+// doAsTyped runs a step as a scenario does. Later runs get its standard form.
+func (r *runner) doAsTyped(st step) {
+	all, err := resolve.Command(r.view(), st.cmd)
+	r.noteFailure(st.cmd, err)
+	for _, cmd := range all {
+		if !r.over() {
+			r.do(st, cmd)
+		}
+	}
+}
+
+func (r *runner) noteFailure(cmd grammar.Command, err error) {
+	if err != nil && r.failure == "" {
+		r.failure = fmt.Sprintf("Line %d failed: %v", cmd.Position().Line, err)
+	}
+}
+
 // adapt returns the command that does in this run what a step did in its own. ok is false if there is none.
 func (r *runner) adapt(st step) (cmd grammar.Command, ok bool) {
-	if r.mode == strict {
-		return st.cmd, true
-	}
 	if st.before.leader() >= 0 && !st.waits() {
 		r.awaitLeader()
 	}
@@ -168,9 +185,7 @@ func (r *runner) do(planned step, cmd grammar.Command) {
 	breaks := len(r.session.Breaks()) > 0
 	err := r.send(planned, cmd)
 	st.took, st.to = r.now()-st.at, r.view().Events()
-	if err != nil && r.failure == "" {
-		r.failure = fmt.Sprintf("Line %d failed: %v", cmd.Position().Line, err)
-	}
+	r.noteFailure(cmd, err)
 	var refused *engine.CommandError
 	switch {
 	case err != nil && !errors.As(err, &refused) && !errors.Is(err, engine.ErrInterrupted):

@@ -32,7 +32,7 @@ type step struct {
 func scriptOf(f *grammar.File) script {
 	s := script{cluster: f.Cluster}
 	for _, cmd := range f.Commands() {
-		switch cmd.(type) {
+		switch grammar.Plain(cmd).(type) {
 		case grammar.Cluster, grammar.Print, grammar.Expect, grammar.Note:
 		default:
 			s.steps = append(s.steps, step{cmd: cmd})
@@ -120,7 +120,7 @@ func (st step) undoes() bool {
 
 // isRule reports whether a command sets a rule for faults.
 func isRule(cmd grammar.Command) bool {
-	f, ok := cmd.(grammar.Fault)
+	f, ok := grammar.Plain(cmd).(grammar.Fault)
 	return ok && f.Machine.Form == 0
 }
 

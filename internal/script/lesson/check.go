@@ -7,6 +7,8 @@ import (
 	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -71,11 +73,29 @@ func records(e sm.Event, c grammar.Command) bool {
 // of the run.
 func (r *homework) next(c grammar.Command) (at int, ok bool) {
 	for at = r.at; at < r.t.Events(); at++ {
-		if e := r.t.Event(at); e.Type == sm.Command && (c == nil || records(e, c)) {
+		if e := r.t.Event(at); recorded.IsGiven(r.t, at) && (c == nil || records(e, r.standard(c, at)[0])) {
 			return at, true
 		}
 	}
 	return at, false
+}
+
+// standard returns what a run records for a command of the lesson that begins at an event.
+func (r *homework) standard(c grammar.Command, at int) []grammar.Command {
+	if all, err := resolve.Command(r.t.At(at), c); err == nil && !records(r.t.Event(at), c) {
+		return all
+	}
+	return []grammar.Command{c}
+}
+
+// pass reads such a command.
+func (r *homework) pass(c grammar.Command, at int) {
+	r.at = at
+	for _, part := range r.standard(c, at) {
+		if at, ok := r.next(part); ok {
+			r.at = at + 1
+		}
+	}
 }
 
 // follow reads on until the run has had some commands of the lesson.
@@ -88,7 +108,7 @@ func (r *homework) follow(commands []grammar.Command) {
 			r.followPlan(truncate)
 		} else if at, ok := r.next(c); ok {
 			r.extra = append(r.extra, Actions(r.t, r.at, at)...)
-			r.at = at + 1
+			r.pass(c, at)
 		} else {
 			r.lacks = c
 		}
@@ -134,8 +154,8 @@ func (r *homework) grade(task *Task) Grade {
 	case gaveUp:
 		r.at = to + 1
 		for _, c := range task.Steps() { // the learner's copy of the lesson may lack them
-			if at, ok := r.next(nil); ok && records(r.t.Event(at), c) {
-				r.at = at + 1
+			if at, ok := r.next(nil); ok && records(r.t.Event(at), r.standard(c, at)[0]) {
+				r.pass(c, at)
 			}
 		}
 		return Grade{Text: "not solved. The learner skipped it, or asked for the solution."}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 )
 
@@ -49,6 +50,18 @@ func (h *Handout) Markdown(l *Lesson) (string, error) {
 	return strings.Join(front, "\n\n") + "\n", nil
 }
 
+// run runs a command in its standard form.
+func (h *Handout) run(c grammar.Command) error {
+	all, err := resolve.Command(h.Timeline.View(), c)
+	if err != nil {
+		return fmt.Errorf("line %d: %w", c.Position().Line, err)
+	}
+	for i := 0; i < len(all) && err == nil; i++ {
+		err = h.Do(all[i])
+	}
+	return err
+}
+
 // page runs a page and returns its blocks of Markdown.
 func (h *Handout) page(p Page) (blocks []string, err error) {
 	if h.back = h.back || p.Solves != nil && p.Solves.GoesBack; h.back {
@@ -58,7 +71,7 @@ func (h *Handout) page(p Page) (blocks []string, err error) {
 		return nil, nil
 	}
 	for _, c := range p.Commands {
-		if err := h.Do(c); err != nil {
+		if err := h.run(c); err != nil {
 			return nil, err
 		}
 		if q := p.Answers; q != nil && q.Expect == c.Position() {

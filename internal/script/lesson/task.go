@@ -51,10 +51,10 @@ func (task *Task) Began(t *replay.Timeline, shown int) (events int, ok bool) {
 			if Silent(c) {
 				continue
 			}
-			if !more || t.Event(events).Text != c.String() {
+			if !more || t.Event(events).Text != r.standard(c, events)[0].String() {
 				return events, r.lacks == nil
 			}
-			r.at = events + 1
+			r.pass(c, events)
 			events, more = r.next(nil)
 		}
 	}
@@ -147,7 +147,7 @@ func Actions(t *replay.Timeline, from, to int) (all []string) {
 func commands(t *replay.Timeline, from, to int) iter.Seq2[int, grammar.Command] {
 	return func(yield func(int, grammar.Command) bool) {
 		for _, at := range t.At(to).Commands()[len(t.At(min(from, to)).Commands()):] {
-			if c := recorded.At(t, int(at)).Typed; c != nil && !yield(int(at), c) {
+			if c := recorded.At(t, int(at)).Typed; c != nil && recorded.IsGiven(t, int(at)) && !yield(int(at), c) {
 				return
 			}
 		}

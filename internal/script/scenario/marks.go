@@ -7,6 +7,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -33,7 +34,7 @@ func place(j *engine.Journal, marks []Mark) (all []placed) {
 		}
 		n := max(1, m.Events)
 		at := max(m.At, t.Event(n-1).At)
-		for n < past.Events() && t.Event(n).At <= at && t.Event(n).Type != sm.Command {
+		for n < past.Events() && t.Event(n).At <= at && !recorded.IsGiven(t, n) {
 			n++
 		}
 		if n < past.Events() {

@@ -3,6 +3,7 @@ package scenario
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"raftscope/engine"
@@ -16,7 +17,8 @@ import (
 // the run did not come from commands. It fails if the commands are not enough: some are missing or cannot be read,
 // or they need files.
 func Recorded(v replay.View) (lines []string, err error) {
-	t, at := v.Timeline(), v.Commands()
+	t := v.Timeline()
+	at := slices.DeleteFunc(slices.Clone(v.Commands()), func(i uint32) bool { return !recorded.IsGiven(t, int(i)) })
 	if len(at) > 0 && v.Missing() > 0 {
 		return nil, errors.New("events are missing")
 	}

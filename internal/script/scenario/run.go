@@ -19,6 +19,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -156,7 +157,7 @@ func (r *runner) run() error {
 	for _, line := range r.file.Lines {
 		r.w.line(line)
 		for _, cmd := range line.Commands {
-			if err := r.command(cmd); err != nil {
+			if err := r.typed(cmd, slices.Contains(line.Reworded, cmd.Position())); err != nil {
 				return &PlaceError{File: r.file.Name, Pos: cmd.Position(), Err: err}
 			}
 			if r.w.err != nil && r.opt.Out == nil { // the recording continues without a transcript
@@ -165,6 +166,20 @@ func (r *runner) run() error {
 		}
 	}
 	return r.recordTime()
+}
+
+// typed runs a command of the file. If its standard form differs, the transcript shows that first.
+func (r *runner) typed(cmd grammar.Command, reworded bool) error {
+	all, err := resolve.Command(r.session.Timeline().View(), cmd)
+	for _, c := range all {
+		if reworded || len(all) > 1 || c.String() != cmd.String() {
+			r.w.say("> %s", grammar.Typed(c))
+		}
+		if err := r.command(c); err != nil {
+			return err
+		}
+	}
+	return err
 }
 
 func (r *runner) command(cmd grammar.Command) error {
@@ -192,7 +207,7 @@ func (r *runner) command(cmd grammar.Command) error {
 		return err
 	}
 	r.stop(cmd)
-	if c, ok := cmd.(grammar.Fault); ok && err == nil {
+	if c, ok := grammar.Plain(cmd).(grammar.Fault); ok && err == nil {
 		r.ruleNumber(c)
 	}
 	if _, ok := cmd.(grammar.Clear); ok {
@@ -249,7 +264,7 @@ func (r *runner) narrate() {
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
 		l := eventLine{r.told, e.At, narrate.Line(t, r.told)}
-		if e.Type == sm.Command && r.planned && grammar.ClassOf(e.Text) != grammar.NoteClass {
+		if e.Type == sm.Command && (r.planned && grammar.ClassOf(e.Text) != grammar.NoteClass || grammar.IsExpiry(e.Text)) {
 			l.text = "> " + e.Text
 		}
 		if l.text != "" {
@@ -271,7 +286,7 @@ func (r *runner) explain(t *replay.Timeline) {
 			r.tellBroken(t.At(part.From).Later(e.At))
 			if !part.Command {
 				r.explainPart(t, part.From, part.To)
-			} else if r.planned {
+			} else if r.planned || grammar.IsExpiry(e.Text) {
 				r.w.event(e.At, "> "+e.Text)
 			} else if text := narrate.Line(t, part.From); text != "" {
 				r.w.event(e.At, text)
@@ -318,7 +333,7 @@ func (r *runner) steps(from int) {
 // durations.
 func (r *runner) visible(e sm.Event) bool {
 	real := e.Type == sm.Attributed && sm.IsReal(e.Key)
-	return e.Type != sm.Command && e.Type != sm.Log && (!real || r.opt.Print.Real)
+	return (e.Type != sm.Command || grammar.IsExpiry(e.Text)) && e.Type != sm.Log && (!real || r.opt.Print.Real)
 }
 
 // transcript writes the output of a run. It keeps the writer's first error.

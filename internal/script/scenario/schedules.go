@@ -80,7 +80,7 @@ func runSchedule(ctx context.Context, f *grammar.File, schedule uint64, opt Opti
 func expectations(f *grammar.File) (all []check) {
 	for _, line := range f.Lines {
 		for _, cmd := range line.Commands {
-			if _, ok := cmd.(grammar.Expect); ok {
+			if _, ok := grammar.Plain(cmd).(grammar.Expect); ok {
 				all = append(all, check{cmd: cmd})
 			}
 		}

@@ -35,3 +35,13 @@ func TestReleasedLineStopsAbruptly(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// The first release refused "restart n3", "add voter n1 wait" and "promote n3" in this run.
+func TestReleasedRefusalsRepeat(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
+	if err := play(t, parse(t, "rs1.ACLX_iGFk7S-A8KpG-Z6I7BfkKIKqfA3RCv8jbHaCVYEAA")); err != nil {
+		t.Error(err)
+	}
+}

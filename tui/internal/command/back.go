@@ -20,12 +20,6 @@ type Changed struct {
 	Field replay.Field // required
 }
 
-// Watch goes forward to the next change of a node's field. It has no verb: the prompt adds it after the grammar's watch.
-type Watch Changed
-
-// String returns the command as text.
-func (c Watch) String() string { return "watch " + c.Node + " " + string(c.Field) }
-
 // String returns the command as text.
 func (c RunBack) String() string { return grammar.RunBackVerb + " until " + c.Cond.String() }
 

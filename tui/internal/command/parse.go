@@ -22,8 +22,8 @@ type Parser struct {
 	Servers []words.Choice
 	NoRun   bool // only accept the commands that work without a run
 
-	App    *string       // as in grammar.Parser
-	Leader func() string // as in grammar.Parser; may be nil
+	App   *string // as in grammar.Parser
+	Roles bool    // as in grammar.Parser
 }
 
 // ParserOf returns a parser that knows the nodes and kinds of a timeline. While the timeline is
@@ -40,11 +40,14 @@ func ParserOf(t *replay.Timeline) Parser {
 // Line parses the commands of a line. The error is a *words.Error.
 func (p Parser) Line(text string) ([]Command, error) { return p.grammar().Line(1, text) }
 
+// Rewords is grammar.Parser.Rewords.
+func (p Parser) Rewords(text string) bool { return p.grammar().Rewords(text) }
+
 // Complete returns the possible completions at the end of a line, like grammar.Parser.Complete.
 func (p Parser) Complete(text string) (words.Offers, error) { return p.grammar().Complete(text) }
 
 func (p Parser) grammar() grammar.Parser {
-	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra(p.Verbs()), Only: p.NoRun, Leader: p.Leader, App: p.App}
+	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra(p.Verbs()), Only: p.NoRun, Roles: p.Roles, App: p.App}
 }
 
 const (

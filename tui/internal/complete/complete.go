@@ -1,12 +1,15 @@
 package complete
 
 import (
+	"cmp"
 	"errors"
 	"regexp"
 	"slices"
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/habit"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm"
@@ -39,6 +42,7 @@ type Result struct {
 	Free       bool        // any text, number or time is also valid
 	Hint       string      // what is expected here; may be empty
 	Usage      string      // usage of the command, if its name is complete
+	Standard   string      // the whole line in its standard form, if it is valid and has another one
 
 	// Err is an error before the cursor. It is nil if the line can still become valid.
 	Err *words.Error
@@ -82,7 +86,7 @@ func Complete(text string, cursor int, s Scope) Result {
 	span := spans[len(spans)-1]
 	p := &place{s: s, line: line[:cursor], at: cursor}
 	p.readWords(span)
-	r.Usage = usage(s.Parser, p.verb)
+	r.Usage, r.Standard = cmp.Or(usage(s.Parser, p.verb), usage(s.Parser, habit.Verb(p.verb))), s.standard(text)
 	switch {
 	case span.Comment >= 0:
 		r.Hint, r.Free = "a comment", true
@@ -96,6 +100,20 @@ func Complete(text string, cursor int, s Scope) Result {
 		trimTwice(r.Candidates, line[r.To:])
 	}
 	return r
+}
+
+// standard returns Result.Standard. Only the first command gets its nodes, because it may change the roles.
+func (s Scope) standard(line string) string {
+	if !s.Parser.Rewords(line) {
+		return ""
+	}
+	all, _ := s.Parser.Line(line)
+	if s.View.Timeline() != nil {
+		if first, err := resolve.Command(s.View, all[0]); err == nil {
+			all = append(first, all[1:]...)
+		}
+	}
+	return resolve.Line(all)
 }
 
 // wordEnd returns the end of the word at the cursor.

@@ -271,9 +271,6 @@ func (p *Prompt) accept() Result {
 	if place, ok := p.place(); ok {
 		text = command.GoTo{Place: place}.String()
 	}
-	if strings.TrimSpace(text) == "q" { // as in vim
-		text = command.Quit{}.String()
-	}
 	all, err := p.o.Parser.Line(text)
 	if err != nil {
 		p.failed = newProblem(p.line.Text(), err)

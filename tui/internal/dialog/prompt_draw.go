@@ -139,6 +139,8 @@ func (p *Prompt) note(line prompt.Layout, w int) note {
 		n.lines = grid.Wrap(grid.Clean(p.says), w, noteRows)
 	case p.o.Rest != "":
 		n.lines = grid.Wrap("enter runs "+grid.Clean(p.line.Text()+p.o.Rest), w, noteRows)
+	case p.found.Standard != "" && p.taken == nil:
+		n.lines = grid.Wrap("enter runs "+grid.Clean(p.found.Standard), w, noteRows)
 	case wrong == nil:
 		n.lines = grid.Wrap(grid.Clean(p.found.WithExample(p.found.Hint)), w, noteRows)
 		if usage := grid.Clean(p.found.Usage); usage != "" && p.found.Hint != p.found.Usage {

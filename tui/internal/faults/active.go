@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -47,7 +48,7 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 	}
 	released, marked := false, false
 	for _, h := range b.Held() {
-		if frozenOnly(h.By) {
+		if resolve.FrozenOnly(h.By) {
 			continue
 		}
 		if !released {

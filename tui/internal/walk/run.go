@@ -3,10 +3,12 @@ package walk
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -87,6 +89,10 @@ func (w *Walk) Continue(last replay.View, stopped bool) (all []Action) {
 	w.events = last.Timeline().Events()
 	for ; w.done < len(p.Commands); w.done++ {
 		p.ran(w.done, w.events)
+		if err := w.resolve(p, last); err != nil {
+			w.busy = false
+			return append(all, w.Explain(err))
+		}
 		switch c := p.Commands[w.done].(type) {
 		case grammar.Expect:
 			all = append(all, w.expect(p, c, last))
@@ -115,6 +121,19 @@ func (w *Walk) Continue(last replay.View, stopped bool) (all []Action) {
 		}
 	}
 	return append(all, Finish{})
+}
+
+// resolve replaces the next command of a page with its standard form.
+func (w *Walk) resolve(p *page, last replay.View) error {
+	c := p.Commands[w.done]
+	if _, deferred := c.(grammar.Deferred); !grammar.DependsOnState(c) || !deferred && w.changed { // the learner may have done it already
+		return nil
+	}
+	standard, err := resolve.Command(last, c)
+	if err == nil {
+		p.Commands = slices.Concat(p.Commands[:w.done], standard, p.Commands[w.done+1:])
+	}
+	return err
 }
 
 // Ran continues after a command has succeeded.

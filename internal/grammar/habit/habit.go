@@ -1,0 +1,183 @@
+// Package habit rewords what people type from habit into raftscope's standard commands.
+//
+//	isolate the leader for 2 seconds    cut n2 | n1 n3 for=2s
+//
+// A table of synonyms gives the verb, and a rule for each family of verbs puts the other words in their places. Words
+// are never corrected. One that no rule knows stays in the result, where package grammar refuses it.
+package habit
+
+import (
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Cluster is what the meaning of a command can depend on.
+type Cluster interface {
+	IsNode(word string) bool
+	IsSetting(word string) bool // a field of raft.Config
+	IsMessage(kind string) bool
+	IsOperation(kind string) bool // what a fault rule can select
+	HasApp() bool
+
+	// The answers to these change during a run.
+
+	Nodes(role string) []string
+	IsUp(node string) bool
+	HasLoad() bool
+}
+
+// Roles stand for nodes.
+const (
+	Leader    = "leader"
+	Follower  = "follower"
+	Followers = "followers"
+	Minority  = "minority"
+	Majority  = "majority"
+	All       = "all"
+)
+
+func isRole(word string) bool {
+	return slices.Contains([]string{Leader, Follower, Followers, Minority, Majority, All}, word)
+}
+
+// Reading is what a command means. It is zero if the command is not understood.
+type Reading struct {
+	Commands []string // still to be checked. They may have leader and follower in place of a name.
+	Advice   string   // what to do instead, if there are no commands
+	Example  string   // a valid command of this kind; may be empty
+}
+
+func means(words ...string) Reading { return Reading{Commands: []string{join(words...)}} }
+
+func (r *Reading) add(words ...string) { r.Commands = append(r.Commands, join(words...)) }
+
+// join joins the words that are not empty.
+func join(words ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), " ")
+}
+
+// sentence is a command whose verb is known.
+type sentence struct {
+	Cluster
+	verb    string
+	implied []string // what the synonym adds to the verb
+	typed   []string // the other words
+}
+
+// Read rewords one command. Quoted words must still have their quotes.
+func Read(typed []string, c Cluster) Reading {
+	meaning, rest, found := synonyms.find(typed, c)
+	if _, after, ok := preambles.find(typed, c); ok && len(after) > 0 {
+		_, left, hasVerb := synonyms.find(after, c)
+		if !found || hasVerb && len(left) <= len(rest) { // "make leader slow" is not "make leader"
+			return Read(after, c)
+		}
+	}
+	if !found {
+		return inspection(sentence{Cluster: c, typed: typed})
+	}
+	if advice, ok := strings.CutPrefix(meaning, adviceMark); ok {
+		return Reading{Advice: strings.TrimSpace(strings.ReplaceAll(advice, "...", join(rest...)))}
+	}
+	all := tidy(typed)
+	if n := len(all); n > 3 && (all[n-2] == "in" || all[n-2] == "after") && isDuration(all[n-1]) {
+		return Reading{Advice: join("to do that later, type: advance", all[n-1], ";", join(all[:n-2]...))}
+	}
+	if i := slices.Index(typed, "then"); i > 0 && i < len(typed)-1 {
+		return Reading{Advice: join("type:", strings.TrimSuffix(join(typed[:i]...), " and"), ";", join(typed[i+1:]...))}
+	}
+	head := strings.Fields(meaning)
+	s := sentence{c, head[0], head[1:], rest}
+	rule, ok := rules[s.verb]
+	if !ok {
+		return means(meaning, join(rest...))
+	}
+	r := rule.read(s)
+	r.Example = rule.example
+	return r
+}
+
+// Verb returns the standard verb for a word, or "".
+func Verb(word string) string {
+	for _, p := range synonyms() {
+		if len(p.words) == 1 && p.words[0] == word && !p.alone && !strings.HasPrefix(p.meaning, adviceMark) {
+			verb, _, _ := strings.Cut(p.meaning, " ")
+			if standard, ok := variants[verb]; ok {
+				return standard
+			}
+			return verb
+		}
+	}
+	return ""
+}
+
+// FirstWords returns the words that a command can begin with, except abbreviations. The caller must not change them.
+var FirstWords = sync.OnceValue(func() (all []string) {
+	for _, p := range slices.Concat(synonyms(), topics(), preambles()) {
+		if w := p.words[0]; len(w) > 2 && !slices.Contains(all, w) {
+			all = append(all, w)
+		}
+	}
+	return all
+})
+
+// variants are verbs that have a rule of their own, but no command.
+var variants = map[string]string{"isolate": "cut", "wipe": "forge", "load": "client", "sleep": "advance", "speed": "pace", "rewind": "goto"}
+
+// rules has the rule for each verb. Other verbs keep their words as they are.
+var rules = map[string]struct {
+	read    func(sentence) Reading
+	example string
+}{
+	"write":  {call, "write leader set x 1"},
+	"read":   {call, "read leader get x"},
+	"delete": {deletion, "delete 1"},
+	"load":   {load, "client rate=500 set=1"},
+	"client": {load, "client rate=500 set=1"},
+	"reload": {reload, "reload all TrailingLogs=5"},
+
+	"crash":    {eachNode, "crash leader for=2s"},
+	"stop":     {eachNode, "stop leader for=2s"},
+	"freeze":   {eachNode, "freeze leader for=2s"},
+	"disk":     {eachNode, "disk leader full for=2s"},
+	"thaw":     {eachNode, "thaw all"},
+	"restart":  {eachNode, "restart follower"},
+	"start":    {eachNode, "start all"},
+	"wipe":     {eachNode, "wipe follower"},
+	"snapshot": {eachNode, "snapshot leader"},
+	"timeouts": {eachNode, "timeouts follower x2"},
+	"add":      {eachNode, "add voter n4"},
+	"remove":   {eachNode, "remove follower"},
+	"promote":  {eachNode, "promote n4"},
+	"demote":   {eachNode, "demote follower"},
+	"elect":    {oneNode, "elect follower"},
+	"transfer": {oneNode, "transfer follower"},
+	"restore":  {restore, "restore from=leader"},
+	"forge":    {nodeList, "forge n1 empty"},
+	"recover":  {nodeList, "recover n1 n2"},
+
+	"cut":       {partition, "cut n1 | n2 n3 for=2s"},
+	"isolate":   {partition, "cut leader for=2s"},
+	"heal":      {partition, "heal"},
+	"delay":     {faultRule, "delay message leader>all by=50ms"},
+	"drop":      {faultRule, "drop message leader>all p=0.1"},
+	"duplicate": {faultRule, "duplicate message leader>all"},
+	"reorder":   {faultRule, "reorder message leader>all"},
+	"hold":      {faultRule, "hold disk leader"},
+	"fail":      {faultRule, "fail disk leader count=1"},
+	"corrupt":   {faultRule, "corrupt fsm follower"},
+
+	"run":     {passTime, "run until leader"},
+	"step":    {passTime, "step 10"},
+	"advance": {passTime, "advance 2s"},
+	"sleep":   {passTime, "advance 2s"},
+	"rewind":  {travel, "goto -1s"},
+	"goto":    {travel, "goto 1.5s"},
+	"speed":   {speed, "pace 2x"},
+	"break":   {conditional, "break election"},
+	"expect":  {conditional, "expect commit all >= 3"},
+	"watch":   {watch, "watch leader term"},
+	"print":   {inspection, "print data leader"},
+	"help":    {help, "help cut"},
+}

@@ -1,0 +1,225 @@
+package habit
+
+// adviceMark begins a meaning that is no command, but says what to do. In it, ... stands for the other words.
+const adviceMark = "!"
+
+const (
+	useDelve = "raft's lines, functions and local variables need Delve. Type: debug"
+	useOpen  = "that starts another run. In a shell, type: raftscope open "
+)
+
+// preambles can come before a verb, and mean nothing.
+var preambles = newTable([]row{{"", `please|a|an|now|make|let|force|trigger|take|do|cause|inject|simulate|create|sudo,
+	etcdctl|redis-cli|consul|vault|nomad|kv|operator|raft|cluster|nemesis|docker|kubectl|systemctl|network|net,
+	tc|netem|root|dev|eth0, qdisc add|change|replace`}})
+
+// synonyms has the verbs of debuggers, fault injectors, key-value stores, plain English and raftscope's own screens.
+// Options in a meaning are defaults.
+var synonyms = newTable([]row{
+	{"write", "write|w|propose"},
+	{"write set", "set|put|store|insert|update, set var|variable"},
+	{"write del", "unset, delete|remove key, kv delete"},
+	{"write incr", "incr|inc|increment|incrby"},
+	{"write decr", "decr|decrement|decrby"},
+	{"write cas", "cas|compare-and-swap|compare-and-set"},
+	{"write append", "append"},
+	{"write apply", "apply"},
+	{"read", "read"},
+	{"read get", "get|fetch|lookup|exists"},
+	{"read get stale", "stale read|get, read stale"},
+	{"client", "client, start|add client"},
+	{"load", "load|workload|bench|benchmark|rate|traffic, start|set|add|run|generate load|workload|traffic, start writes|writing"},
+	{"client stop", `unload, client stop|off, load|workload|traffic|clients off|stop|none|0,
+		stop|no|end|pause|kill load|workload|traffic|client|clients|writes|writing, stop all clients|load|writes`},
+	{"reload", "reload|reconfigure, config set, set|reload config"},
+
+	{"crash", "crash|kill|pkill|die|down|poweroff, kill|pkill -9|-kill|-sigkill, power off, bring down"},
+	{"stop", "stop|shutdown|halt|terminate, shut down, turn off, kill -15|-term|-sigterm|-int, gracefully stop"},
+	{"restart", "restart|reboot|bounce"},
+	{"start", "start|revive|boot|up|resurrect, bring|start up|back, bring back up|online, power|turn on"},
+	{"freeze", "freeze"},
+	{"freeze fully", "pause|suspend|hang|sigstop, kill -stop|-sigstop|-19"},
+	{"thaw", "thaw|resume|unpause|unfreeze|wake|sigcont, wake up, kill -cont|-sigcont|-18"},
+	{"wipe", "wipe|erase, wipe|erase|lose|format disk|data"},
+	{"disk", "disk"},
+	{"disk full", "fill|enospc|disk-full, fill|full disk, fill up disk, disk full, disk is full"},
+	{"disk heal", "heal|fix|repair|free disk, disk heal|ok"},
+	{"timeouts", "timeouts"},
+	{"forge", "forge"},
+	{"recover", "recover"},
+
+	{"cut", "cut|partition|split|netsplit|disconnect|block|sever|separate|start-partition, start partition"},
+	{"isolate", "isolate|unplug|blackhole, cut|partition|split off"},
+	{"isolate minority", "partition|split|netsplit|split-brain|start-partition|partition-halves|partition-random-halves., partition|split halves|half|brain, start partition."},
+	{"isolate follower", "partition-one|partition-random-node, partition one|random."},
+	{"heal", `heal|reconnect|connect|rejoin|uncut|unpartition|unisolate|unblock|stop-partition, iptables -f|--flush,
+		heal|fix|repair|restore|stop|end|remove|clear partition|partitions|cut|cuts, fix|repair|restore network`},
+	{"delay", "delay|latency|lag, add latency|delay|lag, add latency|delay|lag to, add of latency to, set latency|delay"},
+	{"delay by=50ms", "slow|slowdown, slow down"},
+	{"delay disk by=50ms", "slow-disk, disk slow|delay|latency"},
+	{"drop", "drop|lose|loss|packet-loss, packet|add loss, add packet loss"},
+	{"drop p=0.2", "flaky|lossy"},
+	{"duplicate", "duplicate|dup"},
+	{"reorder", "reorder"},
+	{"hold", "hold|stall"},
+	{"hold disk", "hang|freeze|pause|block disk, disk hang|stall"},
+	{"fail", "fail"},
+	{"fail disk", "disk fail|error|failure"},
+	{"corrupt", "corrupt"},
+	{"release all", "release everything"},
+	{"clear", "clear|delete|remove rule"},
+	{"clear all", "fast., clear|delete|remove rules|delays, clear|delete|remove all rules, delay|drop|slow|loss|latency off"},
+
+	{"add voter", "add|join|add-peer|add-voter|addvoter|meet, add voter, add as voter, member add"},
+	{"add nonvoter", "add-nonvoter|addnonvoter, add nonvoter|non-voter|learner, add as nonvoter|non-voter|learner, member add --learner"},
+	{"remove", "remove|leave|force-leave|remove-peer|removeserver|evict|kick|decommission|forget, member remove, remove voter|nonvoter"},
+	{"promote", "promote, member promote, promote to voter, make voter"},
+	{"demote", "demote, demote to nonvoter|non-voter|learner, make nonvoter|non-voter|learner"},
+	{"transfer", `transfer|move-leader|transfer-leader|transfer-leadership|handover, transfer|move|change|switch leader|leadership, make leader,
+		promote to leader, failover to, hand over, failover|stepdown|step-down|resign., step down., step down leader., stepdown leader., leader step down., leader stepdown.`},
+	{"elect", "elect|election|campaign, start|call|new election, start|call an election, elect leader, elect as|new leader, elect a new leader"},
+	{"snapshot", "snapshot|snap|compact|bgsave, snapshot save, compact log|logs"},
+	{"restore", "restore, snapshot restore, restore snapshot"},
+
+	{"run", "run|continue|cont|c|go|play, resume."},
+	{"run until", "until|await, run|continue|c|wait|advance|step until|till|to"},
+	{"step", "step|s|next|n|si|ni|stepi|nexti|tick, step over|into|forward"},
+	{"advance", "advance|forward|skip|ff, fast forward, advance time|clock"},
+	{"sleep", "sleep|wait"},
+	{"finish exec@last", "finish|fin|stepout|so., step out."},
+	{"break", "break|b|br|bp|breakpoint|catch, set|add breakpoint, set|add a breakpoint, stop|pause on|when|at|if"},
+	{"break once", "tbreak|tb"},
+	{"watch", "watch|watchpoint"},
+	{"delete", "delete|del|d|rm, delete|clear|remove breakpoint|break|bp"},
+	{"delete all", "clearall, delete|clear|remove breakpoints|breaks., delete|clear|remove all breakpoints"},
+	{"enable", "enable breakpoint"},
+	{"disable", "disable breakpoint"},
+	{"expect", "expect|assert|check|verify"},
+	{"print", "print|p|show|info|i|display|dump|inspect|describe|list|ls|l|view|what|who|which"},
+	{"print nodes", "info|ls., get nodes|pods|members., member list"},
+	{"print leader", "get leader."},
+	{"print breaks", "bp."},
+	{"print history", "check|verify., check|verify linearizability|linearizable|history|consistency"},
+
+	{"goto", "goto|jump|seek, go|jump|rewind|back to, go back to"},
+	{"goto home", "rewind|home., goto start|beginning., go|jump|rewind to start|beginning."},
+	{"goto end", "end., goto now|present., go to now|present."},
+	{"rewind", "rewind|back, go back"},
+	{"speed", "speed, set speed|pace"},
+	{"bt", "backtrace|where|stack, info stack."},
+	{"list", "l."},
+	{"debug", "dlv|delve"},
+	{"find", "search|grep"},
+	{"note", "bookmark|annotate|comment|mark"},
+	{"undo", "u"},
+	{"save", "record, save as|to"},
+	{"draw", "screenshot"},
+	{"theme", "set theme"},
+	{"help", "help|h|?|man"},
+	{"quit", "q|exit|bye"},
+
+	{"!" + useDelve, "locals|args|vars|frame|regs|disassemble|whatis, up|down., info locals|args|frame|registers"},
+	{"!to run or stop the clock, press space. To pause a node, type: freeze leader fully", "pause|halt."},
+	{"!to go back one step, press [. Or type: goto -10ms", "back., prev|rev|reverse-step|reverse-next|rs|rn, step back"},
+	{"!say how far, for example: run back until kind:node state:leader", "reverse-continue|rc"},
+	{"!to make the leader step down, type: transfer. To choose the next one, type: transfer NODE", "stepdown|step-down|resign|failover, step down"},
+	{"!a breakpoint cannot change. Set another one, for example: break term n1 > 2 ignore=3", "cond|condition|ignore"},
+	{"!press + or -, or type: pace 2x", "faster|slower, speed up, slow down., slow motion"},
+	{"!all nodes share one clock. To make a node's timers fast, type: timeouts follower x0.5", "skew|clock|clock-skew|bump|strobe|drift"},
+	{"!to end all rules, type: clear all. To end all cuts, type: heal", "reset|unslow|undelay, qdisc del, clear faults, clear|heal all faults"},
+	{"!to block a link, type: cut n1 > n2", "iptables|bridge"},
+	{"!for many writes at once, type: set x 1 x100. For a steady stream, type: load 100", "send|burst"},
+	{"!a write has one key. Type: set a 1 ; set b 2", "mset|txn|multi"},
+	{"!a read has one key. Type: get a ; get b", "mget"},
+	{"!to delete a key, type: del KEY. To erase all disks, type: crash all ; wipe all ; start all", "flushall|flushdb"},
+	{"!to start a branch, act in the past. To mark this moment, type: note TEXT", "checkpoint|fork"},
+	{"!" + useOpen + "...", "open|replay"},
+	{"!the course is another run. In a shell, type: raftscope learn", "learn|tutorial|lesson"},
+	{"!first type: save run.rsc. Then, in a shell: raftscope export run.rsc --to html -o run.html", "export"},
+	{"!first type: save run.rsc. Then, in a shell: raftscope report run.rsc", "report"},
+})
+
+// topics are what you can look at, with or without a verb. NODE stands for each node that is named, or else the leader.
+var topics = newTable([]row{
+	{"print nodes", `nodes|members|peers|servers|voters|membership|cluster|list-peers|ps|ping|health|roles|replication|quorum|leads,
+		status|state|role|term|terms|commit|applied|all., endpoint|cluster status|health|state, commit index.`},
+	{"print node NODE", "status|state|role|term|commit|applied|vote|last|timers, commit index"},
+	{"print logs", "logs|log|entries, raft log"},
+	{"print data NODE", "data|keys|kv|fsm|scan|values, keys *, state machine"},
+	{"print raft NODE", "raft|r|*r|variables|stats"},
+	{"print goroutines NODE", "goroutines|threads|grs"},
+	{"print breaks", "breaks|breakpoints|break|b|bp|watchpoints"},
+	{"print rules", "rules|faults, qdisc show"},
+	{"print held", "held"},
+	{"print settings", "settings|config|configuration|options, config get|show, config get *"},
+	{"print outcomes", "outcomes|writes"},
+	{"print outcomes failed", "errors|failures|failed, failed writes"},
+	{"print history", "history|linearizable|linearizability"},
+	{"print events", "events"},
+	{"print digest", "digest"},
+	{"view tree", "tree|timeline"},
+	{"view messages", "messages|rpcs"},
+	{"view time", "time|latency|latencies"},
+	{"view source", "source|code"},
+	{"branches", "branches"},
+	{"notes", "notes|bookmarks"},
+})
+
+// Event is something that happens in a run, and has a plain name.
+type Event struct{ Name, Doc, condition, otherNames string }
+
+// Events are those that break and run until know by name.
+var Events = []Event{
+	{"election", "a node becomes a candidate", "kind:node state:candidate", "elections|elect|candidate|campaign, election timeout|starts|start, new|leader election"},
+	{"new-leader", "a node wins an election", "kind:node state:leader", "elected|leader-change|failover, new leader, new leader elected, leader|leadership change|changes|elected"},
+	{"step-down", "a leader becomes a follower", "kind:node move:leader>follower", "stepdown, step|steps down"},
+	{"rejection", "a node rejects an AppendEntries", "kind:append-follower state:REJECTED", "reject|rejected|rejects|rejections, append|appendentries rejected, rejected append|appendentries"},
+	{"truncation", "a node has truncated its log", "kind:truncate state:DONE", "truncate|truncated|truncates, log truncation"},
+	{"snapshot", "a node has taken or installed a snapshot", "(kind:snapshot or kind:install) state:DONE", "snapshots"},
+	{"install", "a node has installed a snapshot", "kind:install state:DONE", "installsnapshot|install-snapshot, install|installed snapshot, snapshot install|installed"},
+	{"error", "a client gets an error", "(kind:exec or kind:read) state:FAILED", "errors|fail|failed|failure, failed write, write|client fails|failed|error|failure"},
+	{"crash", "a node crashes, or raft panics", "kind:node state:CRASHED", "crashes|crashed|panic"},
+	{"stop", "a node has shut down", "kind:node state:STOPPED", "stops|stopped|shutdown"},
+	{"start", "a node starts", "kind:node type:born", "starts|restart|restarts"},
+	{"membership", "a change of members ends", "kind:config-change (state:DONE or state:FAILED)", "config-change, membership|config|configuration change"},
+	{"transfer", "a leadership transfer ends", "kind:transfer (state:DONE or state:FAILED)", "leadership transfer"},
+	{"restore", "the restore of a backup ends", "kind:user-restore (state:DONE or state:FAILED)", "restored"},
+	{"stuck", "a leader never sends to a peer again", "kind:replication state:stuck", "replication stuck"},
+	{"fault", "a fault hits an operation", "type:attr text:fault", "faults"},
+	{"committed", "a node commits an entry", "kind:entry state:committed", "commit|commits"},
+	{"apply", "a node has applied an entry", "kind:entry state:APPLIED", "applied|applies"},
+	{"write", "a client sends a write", "kind:exec type:born", "writes"},
+	{"vote", "a candidate asks for a vote", "kind:vote-rpc type:born", "votes|requestvote"},
+	{"append-entries", "a leader sends an AppendEntries", "kind:append-rpc type:born", "appendentries|append-rpc|append"},
+	{"fsync", "a node has written entries to its disk", "kind:append state:DONE", "disk write"},
+}
+
+var events = func() table {
+	var rows []row
+	for _, e := range Events {
+		rows = append(rows, row{e.condition, e.Name + "," + e.otherNames})
+	}
+	return newTable(rows)
+}()
+
+// nouns are other words for roles, links and operations.
+var nouns = byWord(map[string]string{
+	Leader: "primary primaries master", Follower: "replica secondary", Followers: "replicas secondaries", All: "everyone everybody everything every cluster",
+	others: "rest other", bothWays: "<> <-> <=> / -- vs", oneWay: "-> =>",
+	"message": "messages msg msgs packet packets traffic network net link links rpc rpcs requests", "heartbeat": "heartbeats", "answers": "replies responses acks",
+	"append-rpc": "appendentries append-entries replication", "append": "appends", "vote-rpc": "vote votes requestvote", "prevote-rpc": "prevote prevotes pre-vote",
+	"install-rpc": "install installsnapshot", "disk": "disks fsync io storage", "fsm": "apply applies",
+})
+
+// fields are raft's names for the numbers of a node.
+var fields = byWord(map[string]string{
+	"term": "term currentterm", "commit": "commit commitindex", "applied": "applied lastapplied appliedindex", "last": "last lastindex lastlogindex",
+})
+
+var units = byWord(map[string]string{
+	"us": "us µs usec microsecond microseconds", "ms": "ms msec millis millisecond milliseconds", "s": "s sec secs second seconds",
+	"m": "m min mins minute minutes", "h": "h hr hour hours", "%": "% percent",
+})
+
+// fillers change nothing in a command about nodes. "in", "at" and "after" would: they can name a time.
+var fillers = setOf("the a an one both node nodes server member peer on of by with is current random new now again away gracefully dev eth0")

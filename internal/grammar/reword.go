@@ -1,0 +1,140 @@
+package grammar
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/habit"
+	"raftscope/replay/cond/words"
+)
+
+// rewordedMax is how many words a command can have if it is not in its standard form.
+const rewordedMax = 40
+
+// reword reads a command that the standard grammar has refused with an error. end is the column after its words.
+func (s *script) reword(typed []words.Word, end int, refusal *Error) ([]Command, error) {
+	d := Deferred{Pos: Pos{Line: refusal.Line, Column: typed[0].Column}, script: *s}
+	for _, w := range typed {
+		if w.Quoted {
+			w.Text = w.Label + strconv.Quote(w.Text)
+		}
+		d.words = append(d.words, w.Text)
+	}
+	// The command is valid if it works with some leader.
+	var first rewording
+	for i := range min(len(s.scope.Nodes), NodesMax) {
+		roles := &casting{script: s, State: supposedState(s.scope.Nodes, i)}
+		r := d.reword(roles)
+		if r.err == nil && len(r.commands) > 0 {
+			*s = r.after
+			s.reworded = append(s.reworded, d.Pos)
+			if d.example = r.commands[len(r.commands)-1]; roles.asked {
+				return []Command{d}, nil
+			}
+			return r.commands, nil
+		}
+		if i == 0 {
+			first = r
+		}
+		if !roles.asked {
+			break
+		}
+	}
+	return nil, first.explain(typed, end, refusal)
+}
+
+// rewording is an attempt to give a command its standard form.
+type rewording struct {
+	habit.Reading
+	commands []Command
+	after    script
+	err      *Error // its column is in the standard form
+}
+
+// reword first only replaces roles, so that a synonym never changes what a standard command means.
+func (d Deferred) reword(roles *casting) rewording {
+	before := *roles
+	plain := d.parse(habit.Reading{Commands: []string{d.String()}}, roles)
+	if plain.err == nil {
+		return plain
+	}
+	asked := roles.asked
+	*roles = before
+	r := d.parse(habit.Read(d.words, roles), roles)
+	if len(r.Commands) == 0 && asked {
+		r.err, roles.asked = plain.err, true
+	}
+	return r
+}
+
+// parse parses standard commands. Wherever the grammar stumbles over leader or follower, it tries that node's name.
+func (d Deferred) parse(reading habit.Reading, roles *casting) rewording {
+	r := rewording{Reading: reading, after: d.script}
+	r.after.strict, r.after.completing, r.after.at = true, false, d.Pos
+	for _, text := range reading.Commands {
+		all, err := r.after.attempt(d.Line, text)
+		for tries := 0; err != nil; tries++ {
+			wrong, _ := errors.AsType[*Error](err)
+			if r.err == nil || wrong.Column != r.err.Column { // otherwise no node fits there either
+				r.err = wrong
+			}
+			head := string([]rune(text)[:min(wrong.Column-1, len([]rune(text)))])
+			tail, found := strings.CutPrefix(text[len(head):], wrong.Word)
+			if !found || wrong.Word != habit.Leader && wrong.Word != habit.Follower || tries == rewordedMax || ClassOf(text) == SetupClass {
+				return r
+			}
+			text = head + roles.Nodes(wrong.Word)[0] + tail
+			all, err = r.after.attempt(d.Line, text)
+		}
+		r.commands, r.err = append(r.commands, all...), nil
+	}
+	r.after.strict, r.after.completing, r.after.at = false, d.script.completing, Pos{}
+	return r
+}
+
+// explain returns the error of the reading that has understood more of the typed words.
+func (r rewording) explain(typed []words.Word, end int, refusal *Error) error {
+	last, unknownVerb := typed[len(typed)-1], refusal.Column == typed[0].Column && refusal.Problem == ""
+	if r.Advice != "" {
+		return &Error{Line: refusal.Line, Column: typed[0].Column, Problem: human.Clip(r.Advice, 4*shownMax), Unfinished: true}
+	}
+	if r.err != nil && refusal.Problem == "" && (unknownVerb || refusal.Suggestion() == "") {
+		e := *r.err
+		isCockpitVerb := e.Column == 1 && e.Problem == ""
+		e.Column = columnOf(e.Word, typed, end, refusal.Column)
+		switch {
+		case isCockpitVerb:
+			return refusal
+		case e.Column > refusal.Column && refusal.Word != "":
+			if e.Unfinished = e.Column >= last.Column; r.Example != "" && !strings.Contains(e.Expected, forExample) {
+				e.Expected += forExample + r.Example
+			}
+			return &e
+		}
+	}
+	switch {
+	case r.Example == "":
+	case unknownVerb:
+		return &Error{Line: refusal.Line, Column: refusal.Column, Unfinished: true, Problem: "this needs other words" + forExample + r.Example}
+	case strings.HasPrefix(refusal.Expected, "a node:"): // the form is right
+	case refusal.Word != "" && refusal.Column == typed[min(1, len(typed)-1)].Column && !strings.Contains(refusal.Expected, forExample):
+		refusal.Expected += forExample + r.Example // not even the first argument fits
+	}
+	return refusal
+}
+
+// columnOf returns where a text was typed, from a column on, or 0. A missing word is at the end.
+func columnOf(text string, typed []words.Word, end, from int) int {
+	if text == "" {
+		return end
+	}
+	i := slices.IndexFunc(typed[1:], func(w words.Word) bool { return w.Column+len(w.Text) > from && strings.Contains(w.Text, text) })
+	if i < 0 {
+		return 0
+	}
+	before, _, _ := strings.Cut(typed[1+i].Text, text)
+	return typed[1+i].Column + len([]rune(before))
+}

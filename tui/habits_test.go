@@ -1,0 +1,18 @@
+package tui
+
+import "testing"
+
+func TestHabitsAtThePrompt(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader", "advance 300ms")
+	c.command("transfer n3 wait ; sleep 100ms ; isolate leader 1s")
+	c.shows("cut n3 | n1 n2 for=1s")
+	c.command("run 1s")
+	c.shows("heal n3 | n1 n2 # time is up")
+	c.keys("u").shows("undid cut n3 | n1 n2")
+
+	c.command("goto -150ms ; restart leader")
+	if v := c.m.scene.View; v.Node("n1").Life != 2 || v.Node("n3").Life != 1 {
+		t.Errorf("the leader of that moment has not restarted: %+v", v.Node("n1"))
+	}
+}

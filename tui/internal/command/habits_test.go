@@ -1,0 +1,79 @@
+package command
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/testing/golden"
+	"raftscope/replay/cond/words"
+)
+
+// habitsFile has typed lines. Below each one, indented, is what it means or why it is refused.
+const habitsFile = "testdata/habits.txt"
+
+func habits(t testing.TB) (lines []string) {
+	text, err := os.ReadFile(habitsFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(text)) {
+		if line[0] != ' ' {
+			lines = append(lines, strings.TrimSpace(line))
+		}
+	}
+	return lines
+}
+
+var threeNodes = Parser{Nodes: []string{"n1", "n2", "n3"}, Kinds: grammar.Kinds(), App: new("")}
+
+// standardForm reads a line while n2 leads.
+func standardForm(line string) (all []Command, err error) {
+	var state grammar.State
+	for _, name := range threeNodes.Nodes {
+		state.All = append(state.All, grammar.Node{Name: name, Up: true, Leads: name == "n2", Suffrage: grammar.VoterWord})
+	}
+	typed, err := threeNodes.Line(line)
+	for _, c := range typed {
+		standard, err := state.Resolve(c)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, standard...)
+	}
+	return all, err
+}
+
+func TestHabits(t *testing.T) {
+	var got strings.Builder
+	for _, line := range habits(t) {
+		fmt.Fprintln(&got, line)
+		if all, err := standardForm(line); err != nil {
+			fmt.Fprintln(&got, "    refused:", err)
+		} else if all != nil {
+			fmt.Fprintln(&got, "   ", resolve.Line(all))
+		}
+	}
+	golden.Same(t, habitsFile, got.String())
+}
+
+func FuzzHabits(f *testing.F) {
+	for _, line := range habits(f) {
+		f.Add(line)
+	}
+	f.Fuzz(func(t *testing.T, line string) {
+		threeNodes.Complete(line)
+		all, err := standardForm(line)
+		if err != nil && (len(err.Error()) > 2000 || words.CheckLine(1, err.Error()) != nil) {
+			t.Errorf("not one clear line: %q", err)
+		}
+		for _, c := range all {
+			if text := c.String(); grammar.ClassOf(text) != grammar.UnknownClass && !strings.HasPrefix(text, grammar.RunBackVerb) && fmt.Sprint(grammar.Recorded(text)) != text {
+				t.Errorf("%q is no standard form", text)
+			}
+		}
+	})
+}
