@@ -85,7 +85,8 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	defer p.closeBranches(all, &err)
 	file, saved := in.saved(io.Discard)
 	all.Opened = live.Opened{
-		Run: l.Timeline(), File: file, Inputs: slices.Concat(in.servers, in.traces), Header: func() recorder.Header { return copyHeader(l) },
+		Run: l.Timeline(), File: file, Inputs: slices.Concat(in.servers, in.traces),
+		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l) },
 	}
 	if len(saved.Branches) > 0 {
 		src.Saved = saved.Only(saved.Recorded) // the others would have to run

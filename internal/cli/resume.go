@@ -64,7 +64,7 @@ func newResume(s streams) *cobra.Command {
 				}
 				wantsItBack := isKept(args[0]) && at == "" && record.Path == "" && c.Context().Err() == nil
 				if why, ok := errors.AsType[notLive](err); ok && wantsItBack {
-					notice = sentences(notice, "it cannot continue live: "+human.Clip(human.OneLine(why), 100))
+					notice = "your run is back, but it cannot continue live: " + human.Clip(human.OneLine(why), 100)
 					return p.showRecording(c.Context(), &runFiles{paths: args}, tui.Source{Return: true, Notice: notice})
 				}
 				return err

@@ -21,6 +21,7 @@ type Options struct {
 
 	Investigation Investigation // may be zero
 	Original      *File         // the recording that the events come from, or nil. The copy has its digest
+	Partial       bool          // the run has more events than were read, so the file must not look complete
 }
 
 // Write saves all events up to a view as a closed recording, which only its owner can read. The
@@ -72,7 +73,10 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investiga
 
 // End closes a recording from Begin that has all events up to a view.
 func End(rec *recorder.File, v replay.View, opt Options) error {
-	if wire.SetEnd(rec, v.Now()); opt.Original != nil {
+	switch wire.SetEnd(rec, v.Now()); {
+	case opt.Partial:
+		return rec.CloseAs(recorder.Ending{})
+	case opt.Original != nil:
 		return rec.CloseAs(opt.Original.endingOf(v))
 	}
 	return rec.Close()

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/script/scenario"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/load"
 	"raftscope/tui"
 )
 
@@ -33,10 +34,11 @@ type Saver struct {
 
 // Opened is the recording that a cockpit shows. It is zero if there is none.
 type Opened struct {
-	Run    *replay.Timeline
-	File   *save.File             // nil for traces and the recordings of servers
-	Inputs []string               // their files
-	Header func() recorder.Header // for a copy
+	Run     *replay.Timeline
+	File    *save.File             // nil for traces and the recordings of servers
+	Inputs  []string               // their files
+	Header  func() recorder.Header // for a copy
+	Loading func() load.Progress
 }
 
 // Save writes an investigation as a recording. If that is the opened one, it only changes the notes in it.
@@ -78,7 +80,7 @@ func (s *Saver) allowed(work save.Investigation) save.Investigation {
 // origin returns the options for a file with the events of a branch.
 func (s *Saver) origin(b save.Branch) save.Options {
 	if b.Run.Timeline() == s.Opened.Run {
-		return save.Options{Header: s.Opened.Header(), Original: s.Opened.File}
+		return save.Options{Header: s.Opened.Header(), Original: s.Opened.File, Partial: !s.Opened.Loading().Complete}
 	}
 	return save.Options{Header: s.Header, Payload: s.payload}
 }
