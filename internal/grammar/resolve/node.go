@@ -54,13 +54,9 @@ func isLeaving(v replay.View, name string) bool {
 		replay.Configuration{Newest: newest, Committed: committed}.IsCommitted() && newest.Of(name) != replay.Voter
 }
 
-// nextAddress returns the address that a node has got since it went down, or "". Until it starts, only the command says so.
+// nextAddress returns the newest address that a command has given to a node, or "". While it is down, only the command says so.
 func nextAddress(v replay.View, name string) string {
-	life := v.Newest(catalog.Node, name)
 	for _, at := range slices.Backward(v.Commands()) {
-		if life.Known() && at < slices.Max(life.Events()) {
-			break
-		}
 		if c, ok := recorded.At(v.Timeline(), int(at)).Done().(grammar.Address); ok && c.Node == name {
 			return c.Address
 		}
