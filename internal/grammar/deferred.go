@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"raftscope/internal/base/majority"
 	"raftscope/internal/grammar/habit"
+	"raftscope/replay/cond/words"
 )
 
 // Deferred is a command whose standard form depends on the moment at which it runs, like "crash leader". A cluster never
@@ -168,7 +170,9 @@ func (c *casting) IsNode(word string) bool { return slices.Contains(c.script.sco
 func (c *casting) HasApp() bool            { return c.script.hasApp() }
 
 func (*casting) IsMessage(kind string) bool   { return kind == AnyMessage || isMessageKind(kind) }
-func (*casting) IsOperation(kind string) bool { return Hold.Meets(kind) }
+func (*casting) IsOperation(kind string) bool { return slices.Contains(operationKinds(), kind) }
+
+var operationKinds = sync.OnceValue(func() []string { return words.Texts(operations(Hold)) })
 
 func (*casting) IsSetting(word string) bool {
 	return slices.ContainsFunc(raftOptions(), func(o Option) bool { return strings.EqualFold(o.Name, word) })

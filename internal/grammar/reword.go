@@ -57,9 +57,11 @@ type rewording struct {
 // reword first only replaces roles, so that a synonym never changes what a standard command means.
 func (d Deferred) reword(roles *casting) rewording {
 	before := *roles
-	plain := d.parse(habit.Reading{Commands: []string{d.String()}}, roles)
-	if plain.err == nil {
-		return plain
+	var plain rewording
+	if _, _, known := d.script.verb(words.Word{Text: d.words[0]}); known {
+		if plain = d.parse(habit.Reading{Commands: []string{d.String()}}, roles); plain.err == nil {
+			return plain
+		}
 	}
 	asked := roles.asked
 	*roles = before

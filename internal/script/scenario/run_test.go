@@ -37,7 +37,7 @@ func TestPlaceErrors(t *testing.T) {
 		{"unmet", "cluster nodes=3\nrun until leader\n  run until commit n2 >= 99 timeout=2s\nnote never", "test.txt:3:3: ", "timeout",
 			[]string{`expected "commit n2 >= 99"`, "timed out after 2s", "but n2 has committed "}},
 		{"refused", "cluster nodes=3\nnote a ; restart n1", "test.txt:2:1: ", "", nil}, // a note takes the whole line
-		{"second of a line", "cluster nodes=3\nadvance 1ms ; restart n1 ; advance 1s", "test.txt:2:15: ", "refused", []string{"n1 is already running"}},
+		{"second of a line", "cluster nodes=3\nadvance 1ms ; start n1 ; advance 1s", "test.txt:2:15: ", "refused", []string{"n1 is already running"}},
 		{"no leader", "write leader set x 1", "test.txt:1:1: ", "refused", []string{"there is no leader"}},
 		{"no machine", "print tree exec@7", "test.txt:1:1: ", "refused", []string{"there is no exec@7"}},
 		{"nothing visible", "cluster nodes=1\nrun until leader\nrun until idle\nadvance 1s\nstep", "test.txt:5:1: ", "timeout",

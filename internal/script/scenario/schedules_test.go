@@ -50,8 +50,8 @@ func TestSchedules(t *testing.T) {
 // A command that always fails is printed with its reason.
 func TestSchedulesSayWhy(t *testing.T) {
 	var out strings.Builder
-	always, err := Schedules(context.Background(), parseText(t, "run until leader\nrestart n1"), 2, &out, Options{})
-	if err != nil || always || !strings.Contains(out.String(), "never       line 2: restart n1 (n1 is already running)\n") {
+	always, err := Schedules(context.Background(), parseText(t, "run until leader\nstart n1"), 2, &out, Options{})
+	if err != nil || always || !strings.Contains(out.String(), "never       line 2: start n1 (n1 is already running)\n") {
 		t.Errorf("always %v, %v:\n%s", always, err, out.String())
 	}
 }

@@ -65,7 +65,7 @@ func TestDifference(t *testing.T) {
 
 // An error of a run ends the verification.
 func TestVerifyFails(t *testing.T) {
-	_, v, err := Verify(context.Background(), parseText(t, "restart n1"), 3, io.Discard, io.Discard, Options{})
+	_, v, err := Verify(context.Background(), parseText(t, "start n1"), 3, io.Discard, io.Discard, Options{})
 	var at *PlaceError
 	if !errors.As(err, &at) || v.Runs != 0 {
 		t.Errorf("got %+v, %v, want a PlaceError and no runs", v, err)

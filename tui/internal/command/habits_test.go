@@ -2,7 +2,9 @@ package command
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -64,16 +66,32 @@ func FuzzHabits(f *testing.F) {
 	for _, line := range habits(f) {
 		f.Add(line)
 	}
-	f.Fuzz(func(t *testing.T, line string) {
-		threeNodes.Complete(line)
-		all, err := standardForm(line)
-		if err != nil && (len(err.Error()) > 2000 || words.CheckLine(1, err.Error()) != nil) {
-			t.Errorf("not one clear line: %q", err)
+	f.Fuzz(checkHabit)
+}
+
+func checkHabit(t *testing.T, line string) {
+	threeNodes.Complete(line)
+	all, err := standardForm(line)
+	if err != nil && (len(err.Error()) > 2000 || words.CheckLine(1, err.Error()) != nil) {
+		t.Errorf("not one clear line: %q", err)
+	}
+	for _, c := range all {
+		if text := c.String(); grammar.ClassOf(text) != grammar.UnknownClass && !strings.HasPrefix(text, grammar.RunBackVerb) && fmt.Sprint(grammar.Recorded(text)) != text {
+			t.Errorf("%q is no standard form", text)
 		}
-		for _, c := range all {
-			if text := c.String(); grammar.ClassOf(text) != grammar.UnknownClass && !strings.HasPrefix(text, grammar.RunBackVerb) && fmt.Sprint(grammar.Recorded(text)) != text {
-				t.Errorf("%q is no standard form", text)
-			}
+	}
+}
+
+// The fuzzer changes bytes, and rarely finds a new order of known words.
+func TestShuffledHabits(t *testing.T) {
+	lines, random := habits(t), rand.New(rand.NewPCG(1, 1))
+	known := strings.Fields(strings.Join(lines, " "))
+	for range 2000 {
+		all := strings.Fields(lines[random.IntN(len(lines))])
+		for range 1 + random.IntN(2) {
+			at := random.IntN(len(all))
+			all = slices.Replace(all, at, at+random.IntN(2), known[random.IntN(len(known))])
 		}
-	})
+		checkHabit(t, strings.Join(all[:len(all)-random.IntN(2)], " "))
+	}
 }
