@@ -77,7 +77,7 @@ func (m *Model) selectedChanged() {
 		of = m.changed.of
 	}
 	if of.node == "" && !m.scene.View.Machine(of.machine).Known() {
-		m.message.say("first select a machine, a node or an entry that exists at this moment")
+		m.message.say("first select an operation, a node or an entry that exists at this moment")
 		return
 	}
 	m.goToChange(of)
@@ -144,7 +144,7 @@ func (of target) lastChange(v replay.View) (c replay.Change, text string, ok boo
 	switch {
 	case of.node == "":
 		if c, ok = v.Machine(of.machine).LastChange(); !ok {
-			return c, "this machine", false
+			return c, "this operation", false
 		}
 		return c, narrate.MachineChange(t, c), true
 	case of.index > 0:

@@ -35,10 +35,10 @@ func TestChangesOfAMachine(t *testing.T) {
 	for _, c := range []*cockpit{live, newCockpit(t, Source{Timeline: live.m.run}, Options{}, 120, 36).keys("end")} {
 		c.command("root exec@1")
 		c.changes(`"set x 1" on n1 went from proposed to done`, "from executed to proposed", "from start to executed",
-			`"set x 1" on n1 began`, "there is no earlier change of this machine")
+			`"set x 1" on n1 began`, "there is no earlier change of this operation")
 		c.keys("end", "j", "j")
 		c.changes("n1 applied entry 3 of term 2", "n1 began to apply entry 3", "n1 marked entry 3 of term 2 as committed", "n1 stored entry 3")
-		c.keys("home", "<").shows("first select a machine")
+		c.keys("home", "<").shows("first select an operation")
 	}
 }
 

@@ -220,7 +220,7 @@ func (c cursor) step() trip {
 func (c cursor) stepThis() trip {
 	w := c.scene.Machine()
 	if !w.Known() {
-		return trip{say: "no machine is selected"}
+		return trip{say: "no operation is selected"}
 	}
 	if c.now {
 		if w.Abandoned() || !w.Open() && len(w.Kind().States()[w.State()].Next) == 0 {
@@ -248,7 +248,7 @@ func (c cursor) finish() trip {
 		}
 	}
 	if !w.Known() {
-		return trip{say: "no machine is selected"}
+		return trip{say: "no operation is selected"}
 	}
 	if c.now {
 		if v := c.scene.View; v.Outcome(w.Machine).Fate == replay.FateUndecided && !w.Open() {
@@ -301,7 +301,7 @@ func (c cursor) command(cmd grammar.Command) (t trip, ok bool) {
 func (c cursor) toMove(cmd grammar.Command, which cond.Ref) trip {
 	w, here := c.scene.View.Find(which), c.scene.View.Events()
 	if !w.Known() {
-		return trip{err: fmt.Errorf("%s: there is no such machine at this moment", cmd)}
+		return trip{err: fmt.Errorf("%s: there is no such operation at this moment", cmd)}
 	}
 	events, ok := c.run.NextMove(w.Machine, here)
 	if _, finish := cmd.(grammar.Finish); finish {

@@ -45,7 +45,7 @@ func (s *Source) debugger(ctx context.Context, q peek.Question, at *peek.Place) 
 		at = &a.Places[a.Start]
 	}
 	if at.Event == 0 {
-		return nil, errors.New("debug: select a machine first, like a row of the tree. Delve stops at its latest move")
+		return nil, errors.New("debug: select an operation first, like a row of the tree. Delve stops at its latest move")
 	}
 	return s.Debug(ctx, q.At.Timeline(), at.Event)
 }

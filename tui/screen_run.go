@@ -231,7 +231,7 @@ func (s runScreen) copy() tea.Cmd {
 func (s runScreen) hold() tea.Cmd {
 	w := s.scene.Machine()
 	if !w.Known() {
-		s.message.say("no machine is selected")
+		s.message.say("no operation is selected")
 		return nil
 	}
 	if o := faults.Operation(s.scene.View, w); o.Known() {

@@ -42,13 +42,13 @@ var faults = []struct {
 	usage, doc string
 	to         targets
 }{
-	{Hold, "hold MACHINE | KIND FROM>TO [answers] | KIND NODE [OPTION ...]", "hold an operation, or all new ones of a kind", requests | answers | disks | applies},
-	{Fail, "fail MACHINE | KIND FROM>TO [answers] | KIND NODE [with=ERROR] [after | wrote=N] [OPTION ...]", "make operations fail", requests | answers | disks | applies},
-	{Drop, "drop MACHINE | KIND FROM>TO [answers] [OPTION ...]", "lose messages", requests | answers},
-	{Delay, "delay MACHINE | KIND FROM>TO [answers] | KIND NODE by=DURATION [OPTION ...]", "make operations take longer", requests | answers | disks | applies},
-	{Duplicate, "duplicate MACHINE | KIND FROM>TO [by=DURATION] [OPTION ...]", "make requests arrive twice", requests},
-	{Reorder, "reorder MACHINE | KIND FROM>TO [OPTION ...]", "let later requests overtake earlier ones", requests},
-	{Corrupt, "corrupt MACHINE | fsm NODE [OPTION ...]", "make a state machine apply entries with a wrong result", applies},
+	{Hold, "hold OPERATION | KIND FROM>TO [answers] | KIND NODE [OPTION ...]", "hold an operation, or all new ones of a kind", requests | answers | disks | applies},
+	{Fail, "fail OPERATION | KIND FROM>TO [answers] | KIND NODE [with=ERROR] [after | wrote=N] [OPTION ...]", "make operations fail", requests | answers | disks | applies},
+	{Drop, "drop OPERATION | KIND FROM>TO [answers] [OPTION ...]", "lose messages", requests | answers},
+	{Delay, "delay OPERATION | KIND FROM>TO [answers] | KIND NODE by=DURATION [OPTION ...]", "make operations take longer", requests | answers | disks | applies},
+	{Duplicate, "duplicate OPERATION | KIND FROM>TO [by=DURATION] [OPTION ...]", "make requests arrive twice", requests},
+	{Reorder, "reorder OPERATION | KIND FROM>TO [OPTION ...]", "let later requests overtake earlier ones", requests},
+	{Corrupt, "corrupt OPERATION | fsm NODE [OPTION ...]", "make a state machine apply entries with a wrong result", applies},
 }
 
 func (v FaultVerb) targets() targets {

@@ -179,7 +179,7 @@ func (r *Reader) chance(v words.Word) float64 {
 	return chance
 }
 
-// release reads MACHINE or all.
+// release reads OPERATION or all.
 func (r *Reader) release() Command {
 	if r.atMachine(words.Held, string(Hold)) {
 		return Release{Pos: r.At, Machine: r.ref()}

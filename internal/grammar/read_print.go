@@ -18,7 +18,7 @@ type PrintChoice struct {
 // Prints lists all subjects of print.
 func Prints() []PrintChoice {
 	return []PrintChoice{
-		{PrintTree, "MACHINE: what it caused, on all nodes", []string{"--moves", "--all", "--depth", "--kind", "--json", "--real"}},
+		{PrintTree, "OPERATION: what it caused, on all nodes", []string{"--moves", "--all", "--depth", "--kind", "--json", "--real"}},
 		{PrintNode, "NODE: its vote, timers, log and followers", nil},
 		{PrintData, "NODE: its keys and values", nil},
 		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
@@ -33,7 +33,7 @@ func Prints() []PrintChoice {
 		{PrintRules, "the rules, and how often each matched", nil},
 		{PrintBreaks, "the breakpoints, and how often each was hit", nil},
 		{PrintGoroutines, "NODE: where each goroutine is in raft, and what it waits for", nil},
-		{PrintStack, "MACHINE: raft's stack at its latest move", nil},
+		{PrintStack, "OPERATION: raft's stack at its latest move", nil},
 		{PrintRaft, "NODE: raft's own fields", nil},
 	}
 }
@@ -42,7 +42,7 @@ func isPrintWord(word string) bool {
 	return slices.ContainsFunc(Prints(), func(p PrintChoice) bool { return string(p.What) == word })
 }
 
-// print reads NODE, MACHINE, or WHAT with its argument and options. If a node has the name of a subject, the subject
+// print reads NODE, OPERATION, or WHAT with its argument and options. If a node has the name of a subject, the subject
 // wins, and print node NAME prints the node. The subjects about the source only win if their argument follows.
 func (r *Reader) print() Command {
 	var known []words.Choice

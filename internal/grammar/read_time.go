@@ -34,7 +34,7 @@ func (r *Reader) run() Command {
 	return Run{Pos: r.At, Timeout: timeout}
 }
 
-// step reads [N | MACHINE].
+// step reads [N | OPERATION].
 func (r *Reader) step() Command {
 	switch {
 	case r.Done():

@@ -40,8 +40,8 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"write", "write leader|NODE set KEY VALUE | del KEY | incr KEY [N] | add KEY [N] | cas KEY OLD NEW | append KEY TEXT | apply COMMAND [xN] [timeout=DURATION] [retry] [wait]", "send a write, or the same write from N clients at once", (*Reader).write},
 		{"read", "read leader|NODE get KEY [stale] [retry] [wait]", "read a key", (*Reader).read},
 		{"client", "client [NAME=VALUE ...] or client stop [N]", "start a background client, or stop one or all", (*Reader).client},
-		{"step", "step [N | MACHINE]", "run to the next visible instant, or until the machine moves", (*Reader).step},
-		{"finish", "finish MACHINE", "run until the machine finishes", func(r *Reader) Command { return Finish{r.At, r.Machine()} }},
+		{"step", "step [N | OPERATION]", "run to the next visible instant, or until the operation moves", (*Reader).step},
+		{"finish", "finish OPERATION", "run until the operation finishes", func(r *Reader) Command { return Finish{r.At, r.Machine()} }},
 		{"advance", "advance DURATION", "let this much time pass", func(r *Reader) Command { return Advance{r.At, r.duration(r.Take())} }},
 		{"break", "break CONDITION [once] [ignore=N]", "set a breakpoint: time stops when the condition is met", (*Reader).breakpoint},
 		{"watch", "watch NODE role | term | vote | leader | last | commit | applied | snapshot [once] [ignore=N]", "set a breakpoint at each change of a node's field", (*Reader).watch},
@@ -55,7 +55,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		all = append(all, Verb{string(f.verb), f.usage, f.doc, fault(f.verb)})
 	}
 	return append(all, []Verb{
-		{"release", "release MACHINE | all", "let held operations continue", (*Reader).release},
+		{"release", "release OPERATION | all", "let held operations continue", (*Reader).release},
 		{"clear", "clear N | all", "delete a fault rule, or all, and release what it holds", (*Reader).clear},
 		{"truncate", "truncate [NODE] [from=INDEX] [entries=N [distinct]] [plan]", "make a node truncate its log, by a plan of other commands", (*Reader).truncate},
 		{"freeze", "freeze NODE [fully] [for=DURATION]", "hold a node's messages, disk and state machine", readFreeze},
@@ -65,7 +65,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"stop", "stop NODE [abruptly] [for=DURATION]", "shut a node down with Raft.Shutdown", func(r *Reader) Command {
 			return Stop{r.At, r.Node(), r.Word("abruptly", "only wait for the disk, and close the connections of all clients")}
 		}},
-		{"crash", "crash NODE [for=DURATION] or crash MACHINE | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
+		{"crash", "crash NODE [for=DURATION] or crash OPERATION | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
 		{"disk", "disk NODE full [for=DURATION] | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},
 		{"disk-queue", "disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close", "queue disk operations of a node whose raft does not run", (*Reader).diskQueue},
 		{"restart", "restart NODE", "start a node on its own files. If it runs, stop it first", func(r *Reader) Command { return Restart{r.At, r.Node()} }},
@@ -82,7 +82,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"transfer", "transfer [NODE] [wait]", "ask the leader to hand over its leadership", (*Reader).transfer},
 		{"elect", "elect NODE [wait]", "make a node start an election now", func(r *Reader) Command { return Elect{r.At, r.Node(), r.wait()} }},
 		{"expect", "expect CONDITION", "fail the run if the condition does not hold now", readExpect},
-		{"print", "print NODE | MACHINE | data NODE | tree MACHINE | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack MACHINE | raft NODE [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
+		{"print", "print NODE | OPERATION | data NODE | tree OPERATION | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack OPERATION | raft NODE [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
 		{noteVerb, "note TEXT", "put the rest of the line on this moment: a bookmark at the prompt, an event in a scenario", nil},
 	}...)
 })

@@ -87,7 +87,7 @@ func operators() []words.Choice {
 	}
 }
 
-// machineState reads MACHINE STATE.
+// machineState reads OPERATION STATE.
 func (p *parser) machineState() (Ref, string, error) {
 	m, err := p.ref()
 	if err != nil {
@@ -101,7 +101,7 @@ func (p *parser) machineState() (Ref, string, error) {
 	return m, p.scope.currentState(m.Kind, w.Text), nil
 }
 
-// ref reads MACHINE.
+// ref reads OPERATION.
 func (p *parser) ref() (Ref, error) {
 	p.scope.OfferRef(p.Cursor, words.Machine, "")
 	return ReadRef(p.Cursor, p.scope)
@@ -115,7 +115,7 @@ func equal(c Cond) func(*parser) (Cond, error) {
 	}
 }
 
-// attr reads MACHINE KEY OP VALUE after "attr".
+// attr reads OPERATION KEY OP VALUE after "attr".
 func (p *parser) attr() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {
@@ -212,7 +212,7 @@ func (p *parser) count() (Cond, error) {
 	return c, err
 }
 
-// told reads MACHINE ANSWER after "told".
+// told reads OPERATION ANSWER after "told".
 func (p *parser) told() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {
@@ -222,7 +222,7 @@ func (p *parser) told() (Cond, error) {
 	return Told{Machine: m, What: Answer(max(0, slices.Index(answerNames[:], word)))}, err
 }
 
-// fate reads MACHINE FATE after "fate".
+// fate reads OPERATION FATE after "fate".
 func (p *parser) fate() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {
@@ -232,7 +232,7 @@ func (p *parser) fate() (Cond, error) {
 	return Fate{Machine: m, Fate: fate}, err
 }
 
-// order reads MACHINE STATE < MACHINE STATE [< ...] after "order".
+// order reads OPERATION STATE < OPERATION STATE [< ...] after "order".
 func (p *parser) order() (Cond, error) {
 	var c Order
 	for {

@@ -46,7 +46,7 @@ func SpentParts() []words.Choice {
 	}
 }
 
-// spent reads MACHINE PART OP DURATION after "spent".
+// spent reads OPERATION PART OP DURATION after "spent".
 func (p *parser) spent() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {

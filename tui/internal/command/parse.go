@@ -188,6 +188,6 @@ const (
 )
 
 func labels(r *grammar.Reader) Command {
-	name := r.Choose("", []words.Choice{{Text: wordsWord, Doc: "what each machine does"}, {Text: namesWord, Doc: "the names to type, like append#94"}})
+	name := r.Choose("", []words.Choice{{Text: wordsWord, Doc: "what each operation does"}, {Text: namesWord, Doc: "the names to type, like append#94"}})
 	return Labels{Pos: r.At, Names: name == namesWord}
 }

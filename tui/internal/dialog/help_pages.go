@@ -50,16 +50,16 @@ func keyBlocks(maps []keys.Map) (all []helpBlock) {
 // stages explains the path of a write, in the terms of the Raft paper and hashicorp/raft.
 var stages = []helpBlock{
 	{
-		head: "the path of a write", about: "What happens to a write in a cluster of hashicorp/raft, and which machines show it.",
+		head: "the path of a write", about: "What happens to a write in a cluster of hashicorp/raft, and which operations show it.",
 		entries: []helpEntry{
 			{"client", theme.Ink, "A client sends a command to the leader. The leader runs it on its own data, passes the resulting write set " +
-				"to Raft.ApplyLog, and waits for the future. Machines: exec, apply."},
+				"to Raft.ApplyLog, and waits for the future. Operations: exec, apply."},
 			{"leader main", theme.Strong, "The leader's main goroutine (leaderLoop) takes all waiting requests from applyCh. It gives them their index " +
-				"and term, and writes them to its own disk before it sends them (dispatchLogs). Machines: entry, append."},
+				"and term, and writes them to its own disk before it sends them (dispatchLogs). Operations: entry, append."},
 			{"replicate", theme.Ink, "For each other node, one goroutine sends AppendEntries. It has the new entries, and the index and term of " +
-				"the previous entry (replicateTo, pipelineSend). Machine: append-rpc."},
+				"the previous entry (replicateTo, pipelineSend). Operation: append-rpc."},
 			{"follower main", theme.Ink, "The follower's main goroutine (appendEntries) rejects the request if its term is old, or if the previous " +
-				"entry is missing. It truncates conflicting entries and stores new ones. Then it answers. Machines: append-follower, truncate, append, entry."},
+				"entry is missing. It truncates conflicting entries and stores new ones. Then it answers. Operations: append-follower, truncate, append, entry."},
 			{"commit", theme.Good, "When a majority has an entry of the leader's own term on disk, the leader commits it and all entries before it. " +
 				"From then on, they are safe. A majority with an entry of an older term is not enough (figure 8 of the paper). The other nodes learn of the commit with the next message, or after CommitTimeout. State committed of entry and apply."},
 			{"fsm", theme.Ink, "On each node, the FSM goroutine (runFSM) applies committed entries, in the order of the log. States applying and APPLIED of entry."},
@@ -79,22 +79,22 @@ var stages = []helpBlock{
 		entries: []helpEntry{
 			{"instant", theme.Soft, "A moment at which something visible happened. Each step goes to the next one."},
 			{"present", theme.Strong, "The newest event of a running cluster. If you look at an earlier moment, the header says PAST."},
-			{"machine", theme.Ink, "Anything that takes time and has states: a write, an entry, a message, a disk operation, an election, a node from its start to its end. " +
+			{"operation", theme.Ink, "Anything that takes time and has states: a write, an entry, a message, a disk operation, an election, a node from its start to its end. " +
 				"Its name is its kind and number: append#57."},
-			{"final state", theme.Good, "A machine in a final state has finished. Most final states are in capitals."},
+			{"final state", theme.Good, "An operation in a final state has finished. Most final states are in capitals."},
 		},
 	},
 }
 
 const (
 	keysPage     = "keys"
-	pathPage     = "path of a write"
-	machinesPage = "machines"
+	pathPage     = "write path"
+	machinesPage = "operations"
 )
 
 // realClient replaces the first of the stages on real servers, where raftscope's own client does not run.
 const realClient = "The application passes a command to Raft.Apply on the leader, and waits for the future. If it uses Recorder.Apply, the write " +
-	"begins with that call. Otherwise it begins when the leader stores the entry, and its answer is derived. Machines: exec, apply."
+	"begins with that call. Otherwise it begins when the leader stores the entry, and its answer is derived. Operations: exec, apply."
 
 func kindBlocks(kinds []sm.KindSpec) (all []helpBlock) {
 	for _, k := range kinds {
@@ -160,12 +160,12 @@ func named(usage string) (all []helpEntry) {
 // placeholders explains the words in capitals in usages.
 var placeholders = []helpEntry{
 	{"NODE", theme.Strong, "a node by its name: n1"},
-	{"MACHINE", theme.Ink, "a machine by its number: exec#12. The newest of its kind: exec@last, or on a node: append@n2. An entry by node, term and index: entry n3:2/4"},
+	{"OPERATION", theme.Ink, "an operation by its number: exec#12. The newest of its kind: exec@last, or on a node: append@n2. An entry by node, term and index: entry n3:2/4"},
 	{"CONDITION", theme.Ink, "about a moment: leader, answered, idle, commit n2 >= 5, append@n2 writing, logs equal. About an event: " +
 		"node:n2 kind:append state:writing slow>5ms text:\"lost\". Combine conditions with and, or, not and parentheses"},
 	{"DURATION", theme.Soft, "a duration: 500ms, 1.5s, 100us"},
 	{"TIME", theme.Soft, "time since the start of the run: 1.318s"},
-	{"KIND", theme.Ink, "a kind of machine, see the page machines. message, disk and fsm mean several kinds"},
+	{"KIND", theme.Ink, "a kind of operation, see the page operations. message, disk and fsm mean several kinds"},
 	{"FROM", theme.Strong, "the node that sends a request, or all"},
 	{"TO", theme.Strong, "the node that receives it, or all"},
 	{"OPTION", theme.Ink, "an option of a rule: skip=N ignores the first N matches, count=N acts at most N times, p=P acts with probability P. Completion lists all options"},

@@ -55,7 +55,7 @@ var raftWords = []helpBlock{
 	{
 		head: "raftscope's words",
 		entries: []helpEntry{
-			{"machine", theme.Strong, "A row of the tree: a request, an entry, a message or a disk operation. It is born, and then moves from state to state."},
+			{"operation", theme.Strong, "A row of the tree: a request, an entry, a message or a disk write. It moves from state to state, so events and exports call it a machine."},
 			{"execute", theme.Strong, "The leader turns a client's request into an entry. Its data does not change before the entry is applied."},
 			{"life", theme.Strong, "The time from a start of a node until it stops or crashes."},
 			{"rule", theme.Strong, "A fault that hits future operations, such as every write to a disk. Press x to see the rules."},

@@ -30,7 +30,7 @@ type Pane struct {
 // Keys says what the keys of pane.Motion do here.
 var Keys = keys.Map{Name: "source", Bindings: []keys.Binding{
 	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Help: "show the goroutines of the next node"},
-	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "show the previous node, or the selected machine again"},
+	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "show the previous node, or the selected operation again"},
 	{Verb: pane.Open, Keys: []string{"enter"}, Help: "move the cursor into the stack, or back"},
 	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "scroll the source down"},
 	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "scroll it up"},
