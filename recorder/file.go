@@ -53,6 +53,7 @@ type FileOptions struct {
 type File struct {
 	//lint:ignore U1000 package wire calls its method
 	runEnd
+	//lint:ignore U1000 package wire calls its method
 	attached
 	opt FileOptions
 

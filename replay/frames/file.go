@@ -30,6 +30,7 @@ type File struct {
 
 // contents is what a File knows about its frames.
 type contents struct {
+	//lint:ignore U1000 package wire calls its method
 	attached
 	kinds    []frameInfo
 	events   []frameInfo  // by sequence number, without overlaps
