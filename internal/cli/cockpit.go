@@ -78,9 +78,9 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: userfile.State("history"), Settings: userfile.Config("settings")}
 	if src.Controller != nil {
 		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
-		if isNew := src.Lesson == nil && len(src.Saved.Branches) == 0; isNew && p.term.watched {
-			src.Notice = sentences(src.Notice, keptNotice())
-		}
+	}
+	if src.Lesson == nil && p.term.watched && (src.Controller != nil || src.File != "") {
+		src.Notice = sentences(src.Notice, keptNotice(src.File != "" || len(src.Saved.Branches) > 0))
 	}
 	if p.flags.stats {
 		opt.Stats = stats

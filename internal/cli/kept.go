@@ -18,9 +18,13 @@ func isKept(path string) bool { return live.Kept(filepath.Dir(absolute(path))) =
 
 const keptTime = "Jan 2 15:04"
 
-// keptNotice mentions the newest unsaved run that the user has not heard of, or returns "".
-func keptNotice() string {
+// keptNotice mentions the newest unsaved run that the user has not heard of, or returns "". A cockpit that opens a file only
+// mentions the very last run, which may have later work on that file.
+func keptNotice(opensFile bool) string {
 	runs, _ := keptRuns().Runs()
+	if opensFile {
+		runs = runs[:min(1, len(runs))]
+	}
 	for _, r := range runs {
 		if r.Announce() {
 			return fmt.Sprintf("your run of %s is kept. To continue it, quit and type: %s", r.Ended.Format(keptTime), resumeLine(r.Path))

@@ -36,9 +36,12 @@ type recording struct {
 	warn     io.Writer
 }
 
-// notes returns the notes in the file.
+// notes returns the notes of the recorded branch.
 func (r *recording) notes() notes.List {
 	_, saved := r.in.saved(r.warn)
+	if n := len(saved.Notes()) - len(saved.Main().Notes); n > 0 {
+		fmt.Fprintf(r.warn, "Left out: %s on other branches. For those, resume the file, and save that branch.\n", human.Count(n, "note"))
+	}
 	return saved.Main().Notes
 }
 

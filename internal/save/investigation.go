@@ -62,6 +62,14 @@ func InvestigationOf(run replay.View) Investigation {
 // Main returns the recorded branch, or the zero Branch.
 func (v Investigation) Main() Branch { return v.branch(v.Recorded) }
 
+// Notes returns the notes of all branches.
+func (v Investigation) Notes() (all notes.List) {
+	for _, b := range v.Branches {
+		all = append(all, b.Notes...)
+	}
+	return all.With()
+}
+
 func (v Investigation) branch(number int) Branch {
 	if i := slices.IndexFunc(v.Branches, func(b Branch) bool { return b.Number == number }); i >= 0 {
 		return v.Branches[i]

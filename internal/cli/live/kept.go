@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/files/filelock"
+	"raftscope/internal/save"
 )
 
 // Limits of the kept runs. Each open cockpit can take KeptBytesMax in addition.
@@ -107,6 +108,9 @@ func (r KeptRun) Announce() bool { return os.Remove(stem(r.Path)+lockEnd) == nil
 // prune removes the oldest runs beyond the limits. A saved run only stays while it is the newest, and displaces no unsaved one.
 func (k Kept) prune() {
 	runs, _ := k.Runs()
+	if len(runs) > KeptMax {
+		annotatedFirst(runs[1:])
+	}
 	count, size := 0, int64(0)
 	for _, saved := range []bool{false, true} {
 		for i, r := range runs {
@@ -127,6 +131,19 @@ func (k Kept) prune() {
 			os.Remove(lock)
 		}
 	}
+}
+
+// annotatedFirst moves the runs with notes to the front, so that a few quick tries do not displace an investigation.
+func annotatedFirst(runs []KeptRun) {
+	var annotated, others []KeptRun
+	for _, r := range runs {
+		if file, err := save.Open(r.Path); err == nil && len(file.Investigation.Notes()) > 0 {
+			annotated = append(annotated, r)
+		} else {
+			others = append(others, r)
+		}
+	}
+	copy(runs, append(annotated, others...))
 }
 
 // files returns the files of all slots with one end. It leaves out those that the user has put there.

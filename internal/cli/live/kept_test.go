@@ -1,11 +1,16 @@
 package live
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 	"time"
+
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+	"raftscope/replay"
 )
 
 func TestKeptRuns(t *testing.T) {
@@ -49,5 +54,31 @@ func TestKeptRuns(t *testing.T) {
 	begin(KeptBytesMax - 7).release(Interrupted)
 	if expect("after a large run", KeptBytesMax-7, 7); !exists(own) {
 		t.Error("the user's own file is gone")
+	}
+}
+
+func TestRunWithNotesOutlastsQuickTries(t *testing.T) {
+	k, first := Kept(t.TempDir()), ""
+	for i := range 2 * KeptMax {
+		s, err := k.NewSlot()
+		if err != nil {
+			t.Fatal(err)
+		}
+		work := save.InvestigationOf(replay.NewTimeline().View())
+		if i == 0 {
+			first, work.Branches[0].Notes = s.Path, notes.List{{Text: "keep me"}}
+		}
+		file, err := save.Begin(s.Path, work.Main().Run.Timeline(), save.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		ended := time.Now().Add(time.Duration(i) * time.Minute)
+		if err := errors.Join(work.Attach(file), file.Close(), os.Chtimes(s.Path, ended, ended)); err != nil {
+			t.Fatal(err)
+		}
+		s.release(Interrupted)
+	}
+	if runs, _ := k.Runs(); len(runs) != KeptMax || !exists(first) {
+		t.Errorf("got %v, want %d runs with %s", runs, KeptMax, first)
 	}
 }
