@@ -174,8 +174,14 @@ func (*casting) IsOperation(kind string) bool { return slices.Contains(operation
 
 var operationKinds = sync.OnceValue(func() []string { return words.Texts(operations(Hold)) })
 
-func (*casting) IsSetting(word string) bool {
-	return slices.ContainsFunc(raftOptions(), func(o Option) bool { return strings.EqualFold(o.Name, word) })
+func (*casting) Setting(word string) string {
+	word = strings.ReplaceAll(strings.ReplaceAll(word, "_", ""), "-", "")
+	for _, o := range raftOptions() {
+		if strings.EqualFold(o.Name, word) {
+			return o.Name
+		}
+	}
+	return ""
 }
 
 func (c *casting) IsUp(node string) bool {

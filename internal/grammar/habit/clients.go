@@ -47,7 +47,7 @@ func call(s sentence) (r Reading) {
 			op = "set"
 		}
 	}
-	if name, _, _ := strings.Cut(at(all, 0), "="); op == "set" && len(s.implied) > 0 && s.IsSetting(name) {
+	if name, _, _ := strings.Cut(at(all, 0), "="); op == "set" && len(s.implied) > 0 && s.Setting(name) != "" {
 		return reload(s)
 	}
 	all = splitAssignment(op, all)

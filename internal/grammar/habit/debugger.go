@@ -179,7 +179,7 @@ func inspection(s sentence) (r Reading) {
 	command, rest, found := topics.find(all, s)
 	nodes, rest := s.subjects(rest)
 	switch word := join(rest...); {
-	case s.IsSetting(word):
+	case s.Setting(word) != "":
 		return means("print settings")
 	case found:
 	case len(nodes) > 0 && word == "":

@@ -15,7 +15,7 @@ import (
 // Cluster is what the meaning of a command can depend on.
 type Cluster interface {
 	IsNode(word string) bool
-	IsSetting(word string) bool // a field of raft.Config
+	Setting(word string) string // the field of raft.Config that a word like trailing_logs names, or ""
 	IsMessage(kind string) bool
 	IsOperation(kind string) bool // what a fault rule can select
 	HasApp() bool

@@ -228,10 +228,11 @@ func reload(s sentence) (r Reading) {
 	for _, w := range except(s.pieces(), []string{"=", "to", ",", "and"}) {
 		if last := len(settings) - 1; nodeWord(w, s) != "" {
 			nodes = append(nodes, w)
-		} else if s.IsSetting(at(settings, last)) {
+		} else if s.Setting(at(settings, last)) != "" {
 			settings[last] += "=" + w
 		} else {
-			settings = append(settings, w)
+			name, _, _ := strings.Cut(w, "=")
+			settings = append(settings, cmp.Or(s.Setting(name), name)+w[len(name):])
 		}
 	}
 	if nodes == nil {

@@ -134,6 +134,8 @@ var synonyms = newTable([]row{
 	{"!to delete a key, type: del KEY. To erase all disks, type: crash all ; wipe all ; start all", "flushall|flushdb"},
 	{"!to start a branch, act in the past. To mark this moment, type: note TEXT", "checkpoint|fork"},
 	{"!" + useOpen + "...", "open|replay"},
+	{"!type: notes ... delete", "del|delete|remove|rm note"},
+	{"!type: save run.rsc ; quit", "wq"},
 	{"!the course is another run. In a shell, type: raftscope learn", "learn|tutorial|lesson"},
 	{"!first type: save run.rsc. Then, in a shell: raftscope export run.rsc --to html -o run.html", "export"},
 	{"!first type: save run.rsc. Then, in a shell: raftscope report run.rsc", "report"},
