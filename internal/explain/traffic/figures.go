@@ -84,12 +84,14 @@ func (w *Window) At(v replay.View) *Figures {
 		f.Writes, f.P50, f.P99 = 0, 0, 0
 	}
 
-	leader := v.Node(v.NewestLeader())
+	leader := v.NewestLeader()
 	f.Nodes = make([]Node, len(v.Roster()))
 	for i, name := range v.Roster() {
 		n := &f.Nodes[i]
 		if n.NodeState = v.Node(name); !n.Unseen {
-			n.Behind = leader.Last - min(leader.Last, n.Last)
+			if leader != "" {
+				n.Behind = facts.LagOf(v, leader, name).Entries()
+			}
 			n.Busy, n.Batch = w.diskOf(v, name)
 		}
 	}
