@@ -23,10 +23,11 @@ func PrintSettings(w io.Writer, v replay.View) error {
 	section := func(title string, reloadable bool) {
 		tab.AddLine(title)
 		for _, o := range grammar.Options() {
-			if o.Reloadable() != reloadable {
+			value := settingText(v, o)
+			misleads := value == o.Default && (o.Name == "voters" || o.Name == "leader") // "0" and "none" only mean that the user did not choose
+			if o.Reloadable() != reloadable || misleads {
 				continue
 			}
-			value := settingText(v, o)
 			if value != o.Default {
 				value += " (default " + o.Default + ")"
 			}
