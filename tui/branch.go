@@ -29,11 +29,12 @@ type branch struct {
 	undone bool // it began with an undo
 	again  int  // the page that it starts again, from 1; 0: none
 
-	savedAt  int     // number of events in the last saved file
-	refusals []int   // the commands that the cluster refused, as positions of their events
-	unseen   stretch // the events whose commands ran elsewhere, so that refusals may lack some
-	marks    []Mark  // what the user expects
-	newMarks int     // how many of the last ones are in no file
+	savedAt  int       // number of events in the last saved file
+	refusals []int     // the commands that the cluster refused, as positions of their events
+	unseen   stretch   // the events whose commands ran elsewhere, so that refusals may lack some
+	together []stretch // each has the commands that one typed command stood for
+	marks    []Mark    // what the user expects
+	newMarks int       // how many of the last ones are in no file
 	notes    notes.List
 	walks    []*walk.Walk
 	local    breakpoints
@@ -83,6 +84,7 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 	next.began = next.end().Now()
 	next.notes = b.notes.Until(notes.MomentOf(next.end()))
 	next.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
+	next.together = slices.DeleteFunc(slices.Clone(b.together), func(s stretch) bool { return s.to > n })
 	next.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > next.began })
 	if w := b.scenario(); w != nil {
 		next.walks = []*walk.Walk{w.Until(next.end())}
@@ -133,6 +135,7 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 		var plan catalog.Plan // what is left of it
 		var began action      // the plan, if nothing else has happened since its note
 		counted := false      // the plan was the last action
+		last := -1            // the position of the last action
 		for _, at := range commands {
 			e := b.run.Event(int(at))
 			if next, ok := recorded.At(b.run, int(at)).Plan(); ok {
@@ -149,9 +152,11 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 				began = action{}
 			}
 			a, ok := b.action(at)
-			if !ok || planned && counted || grammar.IsExpiry(e.Text) {
+			withLast := slices.ContainsFunc(b.together, func(s stretch) bool { return s.from <= last && int(at) < s.to })
+			if !ok || planned && counted || withLast || grammar.IsExpiry(e.Text) {
 				continue
 			}
+			last = int(at)
 			if counted = planned; began.cmd != nil {
 				a = began
 			}

@@ -318,3 +318,13 @@ func TestActWhileNothingHappens(t *testing.T) {
 		t.Errorf("[ has skipped an instant:\n%s", c.screen())
 	}
 }
+
+func TestUndoTakesBackWhatWasTyped(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	for _, line := range []string{"slow n2", "kill n1 n3", "restart n2"} {
+		c.command(line)
+		c.keys("u").hasJournal(bothWrites)
+	}
+	c.keys("U").hasJournal(bothWrites + " ; stop n2 ; restart n2")
+}

@@ -56,7 +56,11 @@ func (m *Model) here(act func() tea.Cmd) tea.Cmd {
 			return nil
 		}
 		return m.fork(from, at, func() tea.Cmd {
-			m.message.say(fmt.Sprintf("you are on branch %d now. Press | to see all branches", m.number))
+			more := "Press | to see all branches"
+			if len(from.last.Breaks) > len(m.last.Breaks) {
+				more = fmt.Sprintf("Later breakpoints stay on branch %d", from.number)
+			}
+			m.message.say(fmt.Sprintf("you are on branch %d now. %s", m.number, more))
 			if m.parent == from {
 				m.branches.forked = m.branch
 			}

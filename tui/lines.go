@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -23,10 +25,15 @@ func (m *Model) line(text string) tea.Cmd {
 	if m.message.fail(err) {
 		return nil
 	}
-	if m.parser().Rewords(text) {
+	reworded := m.parser().Rewords(text)
+	if reworded {
 		m.message.say(resolve.Line(all))
 	}
-	return m.carryOut(command.WithBookmarks(all), m.atNow(), nil)
+	var then func() tea.Cmd
+	if mayExpand := reworded || slices.ContainsFunc(all, grammar.DependsOnState); mayExpand && !strings.Contains(text, ";") && !m.queue.blocked() {
+		then = asOneAction(m)
+	}
+	return m.carryOut(command.WithBookmarks(all), m.atNow(), then)
 }
 
 // carryOut runs commands in order and, if all succeed, calls then, which may be nil. If now is set,

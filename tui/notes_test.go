@@ -52,3 +52,14 @@ func TestSavedPositionsOutsideTheRun(t *testing.T) {
 	c := newCockpit(t, src, Options{}, 120, 36)
 	c.keys(")", "U", "|", "esc", "B").shows("branch 2 of 2", "stops at")
 }
+
+func TestDeletingANoteAsksFirst(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 80, 24)
+	c.keys("M", "first", "enter", "M", "second", "enter").command("notes")
+	c.keys("d").shows("press d again to delete: second")
+	c.keys("up", "d").shows("press d again to delete: first")
+	if c.keys("d"); len(c.m.notes) != 1 || c.m.notes[0].Text != "second" {
+		t.Errorf("got %v, want the second note", c.m.notes)
+	}
+}

@@ -81,3 +81,14 @@ func (m *Model) forkUndone(from *branch, at replay.View, message string, then fu
 		return then()
 	})
 }
+
+// asOneAction makes one undo take back all commands from now until end is called, such as both of "kill n1 n3".
+func asOneAction(m *Model) (end func() tea.Cmd) {
+	began, now, from := m.branch, m.atNow(), m.scene.View.Events()
+	return func() tea.Cmd {
+		if forkedHere := m.parent == began && m.shared == from; forkedHere || now && m.branch == began {
+			m.together = append(m.together, stretch{from, m.run.Events()})
+		}
+		return nil
+	}
+}

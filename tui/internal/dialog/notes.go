@@ -22,12 +22,13 @@ type Notes struct {
 	list   pane.List
 	area   grid.Rect    // of the list when it was last drawn
 	edited *prompt.Line // the text of the selected note while it is edited, else nil
+	doomed *Note        // the note that the next d deletes, or nil. Undo is for the cluster, and cannot bring a note back
 }
 
 var notesKeys = keys.Map{Name: "notes", Bindings: slices.Concat(listKeys, []keys.Binding{
 	{Verb: "go", Keys: []string{"enter"}, Short: "go there", Help: "go to the note's moment"},
 	{Verb: "edit", Keys: []string{"e"}, Short: "edit", Help: "edit the note"},
-	{Verb: "delete", Keys: []string{"d", "delete"}, Short: "delete", Help: "delete the note"},
+	{Verb: "delete", Keys: []string{"d", "delete"}, Short: "delete", Help: "delete the note, if you press it twice"},
 	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close", Help: "close"},
 })}
 
@@ -50,11 +51,15 @@ func (d *Notes) Key(key, text string) Result {
 	if d.edited != nil {
 		return d.edit(key, text)
 	}
+	doomed := d.doomed
+	d.doomed = nil
 	switch v := notesKeys.Verb(key); {
 	case v == "close" || len(d.all) == 0:
 		return Result{Close: true}
 	case v == "go":
 		return Result{Close: true, Action: d.run(command.Notes{})}
+	case v == "delete" && doomed != &d.all[d.list.At]:
+		d.doomed = &d.all[d.list.At]
 	case v == "delete":
 		return Result{Close: len(d.all) == 1, Action: d.run(command.Notes{Delete: true})}
 	case v == "edit":
@@ -141,6 +146,8 @@ func (d *Notes) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			line := d.edited.Layout(area.W-text-1, 1)
 			in.Text(text, row, theme.Ink, line.Rows[0])
 			x, y, cursor = area.X+text+line.X, area.Y+row, true
+		} else if i == d.list.At && d.doomed == &d.all[i] {
+			in.Cut(text, row, area.W-text, theme.Bad, "press d again to delete: "+grid.Clean(d.all[i].Text))
 		} else {
 			in.Cut(text, row, area.W-text, theme.Ink, grid.Clean(d.all[i].Text))
 		}
