@@ -16,7 +16,7 @@ var (
 	keywords   = strings.Fields("set append cas del incr add get apply leader follower")
 	callFlags  = byWord(map[string]string{"stale": "-stale --stale --consistency=s", "wait": "--wait", "retry": "--retry"})
 	notAKey    = regexp.MustCompile(`^(\d+$|n\d)`)
-	beforeNode = setOf("on from at to via")
+	beforeNode = setOf("on from at to via --node")
 )
 
 // call reads a write or a read. It goes to the leader, unless a node comes first or last. Keys and values stay as they are.
@@ -51,6 +51,9 @@ func call(s sentence) (r Reading) {
 		return reload(s)
 	}
 	all = splitAssignment(op, all)
+	if name := s.Setting(at(all, 0) + "Timeout"); op == "set" && len(s.implied) > 0 && name != "" && isDuration(at(all, 1)) {
+		return Reading{Advice: "for the setting, type: reload " + name + "=" + all[1] + ". For a key, type: write " + join(all...)}
+	}
 	n := min(operands[op], len(all))
 	data, options := all[:n], []string(nil)
 	for i, more := 0, all[n:]; i < len(more); i++ {

@@ -101,6 +101,8 @@ func (s sentence) condition(typed []string) string {
 			out, i = append(out, fields[fold(next)], node), i+1
 		case begins && s.IsNode(node) && states[fold(next)] != "":
 			out, i = append(out, "state", node, states[fold(next)]), i+1
+		case begins && node != "" && (next == "state" || next == "role") && i+3 < len(all) && strings.Trim(all[i+2], "=") == "":
+			out, i = append(out, "state", node, cmp.Or(states[fold(all[i+3])], all[i+3])), i+3
 		case begins && w == Leader && (next == "=" || next == "==") && i+2 < len(all):
 			out, i = append(out, w), i+1
 		case begins && fields[fold(w)] != "" && comparison.MatchString(next) && i+2 < len(all):
@@ -181,6 +183,8 @@ func inspection(s sentence) (r Reading) {
 	switch word := join(rest...); {
 	case s.Setting(word) != "":
 		return means("print settings")
+	case command == "print settings" && s.verb == "" && (len(rest) > 1 || strings.Contains(word, "=")): // with a value
+		return reload(sentence{Cluster: s.Cluster, typed: slices.Concat(nodes, rest)})
 	case found:
 	case len(nodes) > 0 && word == "":
 		command = "print node NODE"

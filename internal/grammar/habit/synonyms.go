@@ -9,7 +9,7 @@ const (
 )
 
 // preambles can come before a verb, and mean nothing.
-var preambles = newTable([]row{{"", `please|a|an|now|make|let|force|trigger|take|do|cause|inject|simulate|create|sudo,
+var preambles = newTable([]row{{"", `please|a|an|now|make|let|force|trigger|take|do|cause|inject|simulate|fault|create|sudo,
 	etcdctl|redis-cli|consul|vault|nomad|kv|operator|raft|cluster|nemesis|docker|kubectl|systemctl|network|net,
 	tc|netem|root|dev|eth0, qdisc add|change|replace`}})
 
@@ -98,6 +98,7 @@ var synonyms = newTable([]row{
 	{"print", "print|p|show|info|i|display|dump|inspect|describe|list|ls|l|view|what|who|which"},
 	{"print nodes", "info|ls., get nodes|pods|members., member list"},
 	{"print leader", "get leader."},
+	{"print logs", "snapshots., snapshot list|ls|status., list|show snapshots."},
 	{"print breaks", "bp."},
 	{"print history", "check|verify., check|verify linearizability|linearizable|history|consistency"},
 
