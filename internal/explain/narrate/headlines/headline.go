@@ -19,7 +19,7 @@ func Of(v replay.View, m *replay.Machine) narrate.Headline {
 // Describe returns the results of HeadlineOf and Explain, at the cost of one. path is that of m, or nil if the caller has none.
 func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
 	f := findingOf(v, m, path)
-	return narrate.Headline{human.Clean(f.Text), human.Clean(f.More), human.Clean(f.Side), human.Clean(f.Value)}, human.Clean(f.Why)
+	return narrate.Headline{Text: human.Clean(f.Text), More: human.Clean(f.More), Side: human.Clean(f.Side), Value: human.Clean(f.Value)}, human.Clean(f.Why)
 }
 
 // Explain says why a machine is where it is and what must happen next, in one to three short
