@@ -23,7 +23,8 @@ type Blocker struct {
 func BlockerOf(v replay.View, node string) (b Blocker) {
 	now, life := v.Now(), v.Node(node).Life
 	MainWork(v, node, now, now+1, func(m *replay.Machine, _, _ sm.Time) {
-		if m != nil && (m.Life() == life || m.Kind().Model() == catalog.UserRestore) { // a damaged recording can lack the end of a life; a request belongs to none
+		// A damaged recording can lack the end of a life. A user's restore belongs to no life.
+		if ofThisLife := m != nil && (m.Life() == life || m.Kind().Model() == catalog.UserRestore); ofThisLife {
 			b.Main = v.Of(m)
 		}
 	})

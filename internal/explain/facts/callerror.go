@@ -74,7 +74,9 @@ const (
 func TimeoutStageOf(v replay.View, write replay.MachineView) TimeoutStage {
 	timeout := sm.Time(write.Number(catalog.AttrTimeout))
 	_, took := write.Motion()
-	if timeout == 0 || !write.Open() && took <= timeout || catalog.ParseFailure(write.Text(catalog.AttrTold)) == catalog.FailEnqueueTimeout {
+	endedInTime := !write.Open() && took <= timeout
+	timedOut := catalog.ParseFailure(write.Text(catalog.AttrTold)) == catalog.FailEnqueueTimeout
+	if timeout == 0 || endedInTime || timedOut {
 		return 0
 	}
 	apply := EffectAs(v, write, catalog.Proposes)

@@ -21,7 +21,12 @@ func ShutdownWait(v replay.View, n replay.NodeState) (last replay.MachineView) {
 	}
 	var all []replay.MachineView
 	for _, kind := range catalog.DiskKinds() {
-		if m := v.Newest(kind, n.Name); m.Known() && m.Life() == n.Life && m.Open() && (m.IsHeld() || m.Due() != 0 || !RecordsOf(v.Timeline()).Repeatable) {
+		m := v.Newest(kind, n.Name)
+		if !m.Known() || m.Life() != n.Life || !m.Open() {
+			continue
+		}
+		// Only a simulated disk says when an operation is due.
+		if hasTheDisk := m.IsHeld() || m.Due() != 0 || !RecordsOf(v.Timeline()).Repeatable; hasTheDisk {
 			all = append(all, m)
 		}
 	}

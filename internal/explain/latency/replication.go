@@ -64,7 +64,9 @@ func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 		rpc = causes[0].Machine
 	}
 	r := t.request(rpc)
-	if p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to) || r.state == catalog.Done && !facts.RecordsOf(t.v.Timeline()).Arrivals {
+	delivered := p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to)
+	answeredUnseen := r.state == catalog.Done && !facts.RecordsOf(t.v.Timeline()).Arrivals // the answer proves that it arrived
+	if delivered || answeredUnseen {
 		t.onNetwork(r, p.Stage == Reply, true, from, to, nil)
 		return
 	}
