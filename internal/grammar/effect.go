@@ -19,6 +19,38 @@ func Acts(c Command) bool {
 	return !Waits(c)
 }
 
+// WithoutWait returns a command without its option wait. It returns nil if the command does not have it.
+func WithoutWait(c Command) (without Command) {
+	waits := false
+	switch c := c.(type) {
+	case Write:
+		waits, c.Wait = c.Wait, false
+		without = c
+	case Read:
+		waits, c.Wait = c.Wait, false
+		without = c
+	case Change:
+		waits, c.Wait = c.Wait, false
+		without = c
+	case Transfer:
+		waits, c.Wait = c.Wait, false
+		without = c
+	case Elect:
+		waits, c.Wait = c.Wait, false
+		without = c
+	case Restore:
+		waits, c.Wait = c.Wait, false
+		without = c
+	case Snapshot:
+		waits, c.Wait = c.Wait, false
+		without = c
+	}
+	if !waits {
+		return nil
+	}
+	return without
+}
+
 // FilesRead returns the paths of the files that commands read.
 func FilesRead(all []Command) (paths []string) {
 	for _, c := range all {

@@ -24,7 +24,8 @@ func Lenient(text string) Command {
 		}
 		return *c
 	case WorkClass:
-		if call := shortenedCall(text); call != nil {
+		call, payload := RecordedCall(text)
+		if _, shortened := catalog.ParseClipped(payload); shortened {
 			return call
 		}
 	}
@@ -54,17 +55,17 @@ func withoutOption(line string, column int) (rest string, ok bool) {
 	return string(runes[:column-1]) + after, strings.Contains(option, "=")
 }
 
-// shortenedCall returns a write or a read whose payload the recorder has cut, or else nil.
-func shortenedCall(text string) Command {
+// RecordedCall returns a write or a read with only its node, and the text that a recorder may have shortened.
+// call is nil for other commands.
+func RecordedCall(text string) (call Command, payload string) {
 	verb, rest, _ := strings.Cut(text, " ")
-	node, payload, _ := strings.Cut(rest, " ")
-	switch _, shortened := catalog.ParseClipped(payload); {
-	case shortened && verb == "write":
-		return Write{Node: node}
-	case shortened && verb == "read":
-		return Read{Node: node}
+	switch node, payload, _ := strings.Cut(rest, " "); verb {
+	case "write":
+		return Write{Node: node}, payload
+	case "read":
+		return Read{Node: node}, payload
 	}
-	return nil
+	return nil, ""
 }
 
 // LenientCluster is Lenient for the command cluster. It returns nil if the line does not say which nodes there are.

@@ -1,8 +1,6 @@
 package diff
 
 import (
-	"strings"
-
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 )
@@ -71,11 +69,19 @@ func sameEvent(a, b sm.Event) bool {
 
 // sameCommand reports whether two commands do the same. The word wait only lets time pass.
 func sameCommand(a, b string) bool {
-	if strings.TrimSuffix(a, " wait") == strings.TrimSuffix(b, " wait") {
+	if withoutWait(a) == withoutWait(b) {
 		return true
 	}
-	x, y := strings.SplitN(a, " ", 3), strings.SplitN(b, " ", 3) // verb, node and payload
-	return len(x) == 3 && len(y) == 3 && x[0] == y[0] && x[1] == y[1] && sameText(x[2], y[2])
+	callA, payloadA := grammar.RecordedCall(a)
+	callB, payloadB := grammar.RecordedCall(b)
+	return callA != nil && callB != nil && callA.String() == callB.String() && sameText(payloadA, payloadB)
+}
+
+func withoutWait(text string) string {
+	if c := grammar.WithoutWait(grammar.Recorded(text)); c != nil {
+		return c.String()
+	}
+	return text
 }
 
 // isPassive reports whether an event is a note, or a command that does nothing to the cluster.

@@ -59,7 +59,7 @@ func (d *draft) write(lines []ended, marks []placed) string {
 
 // line adds a line of the journal, and the marks during and after it.
 func (d *draft) line(l ended, marks []placed) {
-	did := withoutWait(l.Command)
+	did := grammar.WithoutWait(l.Command)
 	waits := did != nil || grammar.Waits(l.Command)
 	finished := !l.failed && !l.interrupted && !(waits && l.breakpoint != "")
 	splits := len(marks) > 0 && marks[0].splits

@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"strings"
 	"time"
 
 	"raftscope/internal/grammar"
@@ -11,19 +10,10 @@ import (
 // the command did before it waited, and the time that it took. The command itself would end the scenario
 // with an error, or wait for too long. The last command is always an advance.
 func Unfinished(cmd grammar.Command, took time.Duration) (all []grammar.Command) {
-	if did := withoutWait(cmd); did != nil {
+	if did := grammar.WithoutWait(cmd); did != nil {
 		all = append(all, did)
 	}
 	return append(all, advances(took)...)
-}
-
-// withoutWait removes the option wait from a command. It returns nil if there is none.
-func withoutWait(cmd grammar.Command) grammar.Command {
-	text, waits := strings.CutSuffix(cmd.String(), " wait")
-	if _, note := cmd.(grammar.Note); note || !waits {
-		return nil
-	}
-	return grammar.Recorded(text) // nil if "wait" was a key or a value
 }
 
 // advances returns the commands that let some time pass. It rounds up to the shortest duration.
