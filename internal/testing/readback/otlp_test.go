@@ -159,7 +159,7 @@ func compareSpans(t *testing.T, spans map[pcommon.SpanID]otlpSpan, timeline *rep
 				t.Fatalf("%s has no span", m.Name())
 			}
 			delete(byName, m.Name())
-			compareSpan(t, s, m, start)
+			compareSpan(t, s, timeline.View(), m, start)
 			compareCauses(t, s, m, spans)
 			if e.Node != "" && s.service != e.Node {
 				t.Fatalf("%s is on %s, its span on %s", m.Name(), e.Node, s.service)
@@ -171,8 +171,8 @@ func compareSpans(t *testing.T, spans map[pcommon.SpanID]otlpSpan, timeline *rep
 	}
 }
 
-func compareSpan(t *testing.T, s otlpSpan, m replay.MachineView, start sm.Time) {
-	motion, took := m.Motion()
+func compareSpan(t *testing.T, s otlpSpan, end replay.View, m replay.MachineView, start sm.Time) {
+	motion, took := end.Motion(m)
 	if outcome := attributeOf(s.Attributes(), "raftscope.outcome"); (outcome == "running") != (motion == replay.Running) ||
 		(outcome == "interrupted") != (motion == replay.Ended) {
 		t.Fatalf("%s has the motion %d, but the outcome %q", m.Name(), motion, outcome)
