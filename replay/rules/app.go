@@ -136,7 +136,7 @@ func (w *Watcher) appAttribute(e *sm.Event) {
 
 // entryClause names the entry that a machine stands for, unless the sentence does.
 func (w *Watcher) entryClause(id sm.ID, b catalog.Broken) string {
-	if x, ok := w.machines[id].(*entry); ok && b.Rule != catalog.RuleStateVisible && !strings.Contains(b.Sentence, "entry "+x.String()) {
+	if x, ok := w.subject(id).(*entry); ok && b.Rule != catalog.RuleStateVisible && !strings.Contains(b.Sentence, "entry "+x.String()) {
 		return fmt.Sprintf(", at entry %s", x)
 	}
 	return ""

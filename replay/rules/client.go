@@ -46,10 +46,10 @@ func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
 		return
 	}
 	p := w.placeOf(x.entry.index)
-	if p.acked != nil && w.unedited(p.acked.entry) != nil {
+	if w.unedited(p.acked) != nil {
 		return
 	}
-	p.acked, p.ackedSeq, p.lossReported = x, e.Seq, false
+	p.acked, p.ackedBy, p.ackedSeq, p.lossReported = x.entry, x.id, e.Seq, false
 	n := x.entry.node
 	if n.term == 0 || !n.up {
 		return
@@ -63,8 +63,8 @@ func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
 // lostCopy handles an entry that its node no longer has on disk. If a client was told ok for it,
 // a majority must still have it.
 func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
-	p := w.index[x.index]
-	if p == nil || p.acked == nil || !p.acked.entry.same(x) || p.lossReported {
+	p := w.findPlace(x.index)
+	if p == nil || p.acked == nil || !p.acked.same(x) || p.lossReported {
 		return
 	}
 	var holders []string
@@ -88,5 +88,5 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 		left = fmt.Sprintf("only %d of %d nodes may still have it: %s", len(holders), others, strings.Join(holders, ", "))
 	}
 	w.found(AcknowledgedWrite, "a client had been told ok for entry %s, but %s %s, and %s", x, x.node.name, how, left).
-		event(p.ackedSeq, nil).event(seq, x.node).machine(p.acked.id, x.id).report()
+		event(p.ackedSeq, nil).event(seq, x.node).machine(p.ackedBy, x.id).report()
 }

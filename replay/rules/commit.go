@@ -66,7 +66,7 @@ func (w *Watcher) compareState(n *node, hash, term, index, seq uint64, machine s
 		}
 	}
 	if len(w.divergences) > 0 {
-		w.compareDiverged(index)
+		w.compareDiverged(p, index)
 	}
 }
 

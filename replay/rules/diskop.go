@@ -103,11 +103,9 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 		return
 	}
 	x, next := n.log.first(), uint64(0)
-	for _, at := range n.log.slots { // the log may still have entries that are in the snapshot
-		if at.entry != nil && at.index > s.index {
-			x, next = at.entry, at.index
-			break
-		}
+	for y := range n.log.after(s.index) { // the log may still have entries that are in the snapshot
+		x, next = y, y.index
+		break
 	}
 	if n.untracked.First > s.index {
 		next = n.untracked.First

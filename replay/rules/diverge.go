@@ -83,18 +83,28 @@ func (x *entry) followData(w *Watcher, hash string) {
 		n.diverge(w, x.wrong)
 	}
 	x.wrong = nil
-	if _, seen := w.wrongStates[hash]; n.diverged != nil && !seen {
-		w.wrongStates[hash] = wrongState{n.diverged, x.index}
+	if n.diverged != nil {
+		w.wrongStates.add(hashed("hash", hash), wrongState{n.diverged, x.index})
 	}
 }
 
 // loadData handles data up to an index that the node gets from a snapshot, or finds on its disk.
 func (n *node) loadData(w *Watcher, hash string, index uint64) {
-	s := w.wrongStates[hash]
-	if index < s.from { // a failed apply leaves data that was right before
+	s, known := w.wrongStates.find(hashed("hash", hash))
+	switch gone := w.wrongStates.forgotten; {
+	case index < s.from: // a failed apply leaves data that was right before
 		s.origin = nil
+	case !known && hash != "" && index > 0 && index <= gone.from && !w.isIntact(hash, index):
+		s.origin = gone.origin
+		w.cannotDecide(StateMachineSafety, "a node loads data from a time long ago when data had diverged, so it counts as diverged")
 	}
 	n.diverge(w, s.origin)
+}
+
+// isIntact reports whether an intact node is known to have held this data after the entry at index.
+func (w *Watcher) isIntact(hash string, index uint64) bool {
+	p := w.places.find(index)
+	return p != nil && p.hash == hashed("hash", hash)
 }
 
 // diverge sets the origin of the node's wrong data. nil means that the data is right.
@@ -114,8 +124,7 @@ func (n *node) diverge(w *Watcher, origin *wrongApply) {
 }
 
 // compareDiverged compares diverged nodes whose newest entry is at index with an intact one.
-func (w *Watcher) compareDiverged(index uint64) {
-	p := w.placeOf(index)
+func (w *Watcher) compareDiverged(p *place, index uint64) {
 	for _, n := range w.order {
 		s, origin := n.uncompared, n.diverged
 		if origin == nil || s.index != index || p.hash == 0 || p.hashTerm != s.term {

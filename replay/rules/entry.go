@@ -3,6 +3,7 @@ package rules
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -47,7 +48,8 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 	if !ok || p.Term == 0 || p.Index == 0 || e.Life != n.life || !n.up {
 		return
 	}
-	x := &entry{node: n, index: p.Index, term: p.Term, label: e.Text, born: e.Seq, id: e.Machine, life: e.Life, state: at}
+	label := strings.Clone(e.Text) // the text of an event keeps those of its whole frame in memory
+	x := &entry{node: n, index: p.Index, term: p.Term, label: label, born: e.Seq, id: e.Machine, life: e.Life, state: at}
 	_, x.cut = catalog.ParseClipped(e.Text)
 	w.machines[e.Machine] = x
 	if at == stateCreated {
@@ -130,9 +132,9 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 		if n.log.remove(x) {
 			n.snapshotIndex = max(n.snapshotIndex, x.index)
 		}
-		delete(w.machines, x.id)
+		w.release(x)
 	case stateFailed:
-		delete(w.machines, x.id)
+		w.release(x)
 		n.configFailed(w, x, e)
 		if was != stateCreated {
 			n.log.remove(x)
@@ -166,9 +168,7 @@ func (x *entry) addEarly(w *Watcher) {
 
 func (x *entry) ended(w *Watcher, e *sm.Event) {
 	x.endApply()
-	if x.state == stateCreated { // the next start shows whether it reached the disk
-		delete(w.machines, x.id)
-	}
+	delete(w.machines, x.id) // if it was being written, the next start shows whether it reached the disk
 }
 
 // addToLog adds a stored entry to its node's log, and compares it with those of other nodes.
@@ -184,7 +184,7 @@ func (x *entry) addToLog(w *Watcher) {
 	last := n.log.last()
 	old, seq := n.log.find(x.index), w.seq
 	if old != nil {
-		delete(w.machines, old.id) // the new entry arrived before the old one's removal
+		w.release(old) // the new entry arrived before the old one's removal
 	} else if n.replaced != nil && n.replaced.index == x.index {
 		old, seq = n.replaced, n.replacedBy
 	}
@@ -193,6 +193,8 @@ func (x *entry) addToLog(w *Watcher) {
 		n.known = false
 		return
 	}
+	delete(w.machines, x.id)
+	*w.logged.add(uint64(x.id)) = address{n, x.index}
 	if old != nil && !n.alone {
 		x.replaces(w, old, seq)
 	}
@@ -254,7 +256,7 @@ func indexRange(from, to uint64) string {
 // removed handles an entry that was truncated or overwritten.
 func (x *entry) removed(w *Watcher, e *sm.Event) {
 	n := x.node
-	delete(w.machines, x.id)
+	w.release(x)
 	n.configRemoved(w, x, e)
 	if !n.log.remove(x) {
 		return

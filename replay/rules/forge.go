@@ -67,6 +67,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	if !f.log {
 		return
 	}
+	w.drop(n)
 	n.forget()
 	n.edited, n.allForged, n.maxIndex, n.snapshotIndex = userEdit{seq: w.seq}, true, 0, 0
 	if f.empty {
@@ -82,8 +83,8 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 		}
 	}
 	// All nodes have forged files, so this is a new cluster.
-	clear(w.index)
 	clear(w.leaders)
+	w.places, w.forgottenTerm = places{}, 0
 	w.committed, w.acked, w.mismatches, w.overrides = nil, nil, nil, [causes]override{}
 }
 

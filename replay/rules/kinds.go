@@ -107,7 +107,7 @@ func (w *Watcher) linked(e *sm.Event) {
 			a.of, x.entry = x, a.entry
 		}
 	case catalog.Becomes:
-		x, _ := w.machines[e.Machine].(*entry)
+		x, _ := w.subject(e.Machine).(*entry)
 		a, _ := w.machines[e.Other].(*apply)
 		if x != nil && a != nil {
 			a.entry = x

@@ -24,6 +24,10 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 	l := &leadership{n: n, term: n.term, seq: seq, machine: machine}
 	n.leads = l
 	if other := w.leaders[n.term]; other == nil {
+		if n.term <= w.forgottenTerm {
+			w.cannotDecide(ElectionSafety, "a leader is elected in a term so old that its first leader is no longer known")
+		}
+		w.forgetLeaders()
 		w.leaders[n.term] = l
 	} else if other.n != n {
 		w.found(ElectionSafety, "%s and %s were both elected leader of term %d", other.n.name, n.name, n.term).
@@ -33,7 +37,8 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 	// match, check each entry.
 	if m, ok := w.committed.below(n.term); ok {
 		w.checkLeader(LeaderCompleteness, l, m)
-		for _, p := range w.mismatches {
+		for _, index := range w.mismatches {
+			p := w.placeOf(index)
 			if x := p.committed; x != nil && m.covers(x) {
 				w.checkLeader(LeaderCompleteness, l, mark{term: m.term, of: x, seq: p.committedSeq})
 			}
@@ -41,9 +46,9 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 	}
 	if m, ok := w.acked.below(n.term); ok {
 		w.checkLeader(AcknowledgedWrite, l, m)
-		for _, p := range w.mismatches {
-			if p.acked != nil && m.covers(p.acked.entry) {
-				w.checkLeader(AcknowledgedWrite, l, mark{m.term, p.acked.entry, p.ackedSeq, p.acked.id})
+		for _, index := range w.mismatches {
+			if p := w.placeOf(index); p.acked != nil && m.covers(p.acked) {
+				w.checkLeader(AcknowledgedWrite, l, mark{m.term, p.acked, p.ackedSeq, p.ackedBy})
 			}
 		}
 	}

@@ -1,24 +1,21 @@
 package rules
 
 import (
-	"cmp"
+	"iter"
 	"slices"
 
 	"raftscope/sm"
 )
 
-// log is a node's log on disk, as far as the events show it. The slots are in the order of the
-// indexes. A removed entry leaves an empty slot until it is at an end of the log, because
-// truncations and compactions remove one entry at a time.
+// log is a node's log on disk, as far as the events show it.
 type log struct {
-	slots      []slot
-	outOfOrder int       // entries that arrived after one with a higher index
-	removals   []removal // removals that are in progress or failed
-}
+	entries table[*entry] // by index
 
-type slot struct {
-	index uint64
-	entry *entry
+	// order has the numbers of the pages, sorted. That of a removed page stays until it is at an
+	// end, because truncations and compactions remove one entry at a time.
+	order      []uint64
+	outOfOrder int       // pages that were added after one with higher indexes
+	removals   []removal // removals that are in progress or failed
 }
 
 // removal is a range of indexes that an operation removes.
@@ -27,74 +24,107 @@ type removal struct {
 	from, to uint64
 }
 
-// Limits for damaged recordings. Moving slots and searching removals takes time.
+// Limits for damaged recordings. Moving pages and searching removals takes time.
 const (
 	outOfOrderMax = 256
 	removalsMax   = 64
 )
 
-func (l *log) at(index uint64) (int, bool) {
-	if n := len(l.slots); n == 0 || l.slots[n-1].index < index {
-		return n, false
-	}
-	return slices.BinarySearchFunc(l.slots, index, func(s slot, index uint64) int { return cmp.Compare(s.index, index) })
-}
-
 // find returns the entry at an index, or nil.
 func (l *log) find(index uint64) *entry {
-	if i, ok := l.at(index); ok {
-		return l.slots[i].entry
+	if x := l.entries.find(index); x != nil {
+		return *x
 	}
 	return nil
 }
 
 // put adds an entry. It reports false if too many entries came out of order.
 func (l *log) put(x *entry) bool {
-	i, ok := l.at(x.index)
-	switch {
-	case ok:
-		l.slots[i].entry = x
-	case i < len(l.slots) && l.outOfOrder >= outOfOrderMax:
+	if l.entries.pageOf(x.index) == nil && !l.addPage(pageNumber(x.index)) {
 		return false
-	default:
-		if i < len(l.slots) {
-			l.outOfOrder++
-		}
-		l.slots = slices.Insert(l.slots, i, slot{x.index, x})
 	}
+	*l.entries.add(x.index) = x
 	return true
+}
+
+func (l *log) addPage(number uint64) bool {
+	i, listed := slices.BinarySearch(l.order, number)
+	if listed {
+		return true
+	}
+	if i < len(l.order) {
+		if l.outOfOrder >= outOfOrderMax {
+			return false
+		}
+		l.outOfOrder++
+	}
+	l.order = slices.Insert(l.order, i, number)
+	return true
+}
+
+// holds reports whether this very entry is in the log, and not just an equal one.
+func (l *log) holds(x *entry) bool {
+	y := l.find(x.index)
+	return y != nil && y.born == x.born
 }
 
 // remove removes an entry. It reports false if the entry is not in the log.
 func (l *log) remove(x *entry) bool {
-	i, ok := l.at(x.index)
-	if !ok || l.slots[i].entry != x {
+	if !l.holds(x) {
 		return false
 	}
-	l.slots[i].entry = nil
-	for n := len(l.slots); n > 0 && l.slots[n-1].entry == nil; n-- {
-		l.slots = l.slots[:n-1]
+	if l.entries.remove(x.index); l.entries.pageOf(x.index) != nil {
+		return true
 	}
-	for len(l.slots) > 0 && l.slots[0].entry == nil {
-		l.slots = l.slots[1:]
+	for n := len(l.order); n > 0 && l.entries.pages[l.order[n-1]] == nil; n-- {
+		l.order = l.order[:n-1]
+	}
+	for len(l.order) > 0 && l.entries.pages[l.order[0]] == nil {
+		l.order = l.order[1:]
 	}
 	return true
 }
 
-// first and last return the ends of the log, or nil if it is empty. The slots at both ends are
-// never empty.
+// first and last return the ends of the log, or nil if it is empty.
 func (l *log) first() *entry {
-	if len(l.slots) == 0 {
-		return nil
+	for x := range l.after(0) {
+		return x
 	}
-	return l.slots[0].entry
+	return nil
 }
 
 func (l *log) last() *entry {
-	if len(l.slots) == 0 {
+	if len(l.order) == 0 {
 		return nil
 	}
-	return l.slots[len(l.slots)-1].entry
+	return l.find(l.entries.pageOf(l.order[len(l.order)-1] << pageBits).lastKey())
+}
+
+// after returns the entries above an index, in order.
+func (l *log) after(index uint64) iter.Seq[*entry] {
+	return func(yield func(*entry) bool) {
+		from, _ := slices.BinarySearch(l.order, pageNumber(index))
+		for _, number := range l.order[from:] {
+			for key := range l.entries.pages[number].keys() {
+				if key > index && !yield(l.find(key)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// backward returns all entries, the last one first.
+func (l *log) backward() iter.Seq[*entry] {
+	return func(yield func(*entry) bool) {
+		for _, number := range slices.Backward(l.order) {
+			for _, key := range slices.Backward(slices.Collect(l.entries.pages[number].keys())) {
+				if !yield(l.find(key)) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // startRemoval records that an operation will remove a range.

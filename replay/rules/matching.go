@@ -1,6 +1,10 @@
 package rules
 
-import "slices"
+import (
+	"slices"
+
+	"raftscope/sm"
+)
 
 // place has everything that the nodes ever had at one index.
 type place struct {
@@ -16,7 +20,8 @@ type place struct {
 	hashNode *node
 	hashSeq  uint64
 
-	acked        *exec // the write whose client was told ok, if any
+	acked        *entry // the entry for which a client was told ok, if any
+	ackedBy      sm.ID  // the client's write
 	ackedSeq     uint64
 	lossReported bool // the loss was reported
 }
@@ -28,19 +33,6 @@ type variant struct {
 	by      *entry // the first node that had it
 	prevBy  *entry // the node that prev comes from
 	differs bool   // a difference was reported
-}
-
-// placeOf returns the place of an index.
-func (w *Watcher) placeOf(index uint64) *place {
-	p := w.index[index]
-	if p == nil {
-		if w.joined && len(w.index) >= placesMax {
-			w.forgetPlaces(index)
-		}
-		p = &place{}
-		w.index[index] = p
-	}
-	return p
 }
 
 // variant returns the entry of a term, and whether it was known before.
@@ -64,9 +56,9 @@ const mismatchesMax = 64
 
 // addMismatch remembers an index at which two logs differ although the terms are equal, there or
 // at the next entry. raft does not notice that.
-func (w *Watcher) addMismatch(p *place) {
-	if len(w.mismatches) < mismatchesMax && !slices.Contains(w.mismatches, p) {
-		w.mismatches = append(w.mismatches, p)
+func (w *Watcher) addMismatch(index uint64) {
+	if len(w.mismatches) < mismatchesMax && !slices.Contains(w.mismatches, index) {
+		w.mismatches = append(w.mismatches, index)
 	}
 }
 
@@ -79,7 +71,7 @@ func (w *Watcher) checkMatching(x *entry) {
 	}
 	same := v.by.same(x)
 	if !same {
-		w.addMismatch(p)
+		w.addMismatch(x.index)
 	}
 	if !same && !v.differs {
 		v.differs = true
@@ -126,7 +118,7 @@ func (w *Watcher) checkPrevious(x, before *entry) {
 	if v.prev == before.term {
 		return
 	}
-	w.addMismatch(w.placeOf(before.index))
+	w.addMismatch(before.index)
 	if !v.differs {
 		v.differs = true
 		w.found(LogMatching, "%s and %s both have entry %s, but before it one has entry %d/%d and the other %s",

@@ -117,10 +117,8 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 
 // drop removes the machines of the node's log. The next life creates new ones.
 func (w *Watcher) drop(n *node) {
-	for _, x := range n.log.slots {
-		if x.entry != nil {
-			delete(w.machines, x.entry.id)
-		}
+	for x := range n.log.after(0) {
+		w.release(x)
 	}
 }
 
@@ -150,6 +148,7 @@ func (l *nodeLife) end(w *Watcher) {
 	if n.loading {
 		w.loading--
 		n.loading = false
+		w.drop(n)
 		n.log, n.known, n.before = n.before, n.beforeKnown, log{} // the node had not read it completely
 	}
 	delete(w.machines, n.machine)

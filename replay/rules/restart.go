@@ -1,6 +1,9 @@
 package rules
 
 import (
+	"cmp"
+	"iter"
+
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -45,22 +48,15 @@ func (n *node) doneLoading(w *Watcher) {
 	if !n.beforeKnown {
 		return
 	}
-	var lost []*entry
-	for _, at := range before.slots {
-		x := at.entry
-		if x == nil || before.mayLack(x.index) {
-			continue
-		}
-		if y := n.log.find(x.index); y == nil || !y.same(x) {
-			lost = append(lost, x)
-		}
+	var first, last *entry
+	for x := range n.lacks(&before) {
+		first, last = cmp.Or(first, x), x
 	}
-	if len(lost) == 0 {
+	if first == nil {
 		return
 	}
-	first, last := lost[0], lost[len(lost)-1]
 	what := "entry " + first.String()
-	if len(lost) > 1 {
+	if last != first {
 		what = "entries " + first.String() + " to " + last.String()
 	}
 	f := w.found(DurableLog, "%s had stored %s, and does not find that on its disk after a restart", n.name, what)
@@ -69,7 +65,19 @@ func (n *node) doneLoading(w *Watcher) {
 		f.machine(y.id)
 	}
 	f.report()
-	for _, x := range lost {
+	for x := range n.lacks(&before) {
 		w.lostCopy(x, w.seq, "does not find it after a restart")
+	}
+}
+
+// lacks returns the entries that an earlier log of the node had for certain, and its log does not have.
+func (n *node) lacks(before *log) iter.Seq[*entry] {
+	return func(yield func(*entry) bool) {
+		for x := range before.after(0) {
+			y := n.log.find(x.index)
+			if lost := (y == nil || !y.same(x)) && !before.mayLack(x.index); lost && !yield(x) {
+				return
+			}
+		}
 	}
 }

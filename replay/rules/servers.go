@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"maps"
-
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -71,9 +69,9 @@ func (n *node) checkKept(w *Watcher, before *log) {
 // mustKeep returns the highest entry of an earlier log that raft cannot have truncated since, or nil. That is a committed entry,
 // or any entry if the server has not run in between.
 func (n *node) mustKeep(w *Watcher, before *log) *entry {
-	for i := len(before.slots) - 1; i >= 0; i-- {
-		switch x := before.slots[i].entry; {
-		case x == nil, before.mayLack(x.index), x.state == stateReplaced:
+	for x := range before.backward() {
+		switch {
+		case before.mayLack(x.index), x.state == stateReplaced:
 		case x.loaded && x.state == stateStored: // its write may have been in progress when the recording began
 		case n.beforeKnown && n.complete, w.isCommitted(x):
 			return x
@@ -83,7 +81,7 @@ func (n *node) mustKeep(w *Watcher, before *log) *entry {
 }
 
 func (w *Watcher) isCommitted(x *entry) bool {
-	p := w.index[x.index]
+	p := w.findPlace(x.index)
 	return p != nil && p.committed != nil && p.committed.same(x)
 }
 
@@ -94,12 +92,4 @@ func (n *node) end() uint64 {
 		end = max(end, last.index)
 	}
 	return end
-}
-
-// placesMax limits the memory for the recordings of real servers, which can have any length.
-const placesMax = 1 << 19
-
-// forgetPlaces makes room for a new index. It keeps what the nodes had at the indexes just below.
-func (w *Watcher) forgetPlaces(index uint64) {
-	maps.DeleteFunc(w.index, func(i uint64, _ *place) bool { return i > index || index-i > placesMax/2 })
 }

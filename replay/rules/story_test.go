@@ -12,7 +12,7 @@ import (
 
 // story writes the events of a run. They may show things that raft would never do.
 type story struct {
-	t       *testing.T
+	t       testing.TB
 	tracker *sm.Tracker
 	now     sm.Time
 	events  []sm.Event
@@ -38,7 +38,7 @@ func (s *story) Take(events []sm.Event) error {
 }
 
 // newStory starts with nodes that have the same first entry, the configuration, on disk.
-func newStory(t *testing.T, nodes int) *story {
+func newStory(t testing.TB, nodes int) *story {
 	s := &story{t: t, nodes: map[string]*told{}}
 	s.tracker = sm.NewTracker(sm.Options{Clock: s, Sink: s})
 	for i := range nodes {

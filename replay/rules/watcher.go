@@ -12,7 +12,8 @@ import (
 type Watcher struct {
 	kinds    map[string]*sm.Kind // by name in the events
 	states   map[*sm.Kind]*states
-	machines map[sm.ID]subject // machines that a rule still needs
+	machines map[sm.ID]subject // machines that a rule still needs, except those in logged
+	logged   table[address]    // the machines of the entries in the logs, by ID
 	nodes    map[string]*node
 	order    []*node // in the order of their first start
 	last     *node   // node of the last event
@@ -24,23 +25,24 @@ type Watcher struct {
 	configsToCheck []*node  // waiting for checkConfig
 	loading        int      // number of nodes that read their log
 
-	index        map[uint64]*place      // by log index
-	mismatches   []*place               // indexes at which logs do not match
-	leaders      map[uint64]*leadership // by term
-	committed    frontier
-	acked        frontier
-	forgeCommand forgeCommand
-	overrides    [causes]override
-	joined       bool // the run is joined from the recordings of real servers
-	gaps         bool // events were lost
-	snapshots    bool // a node may have a snapshot
-	installs     bool // the events show installed and restored snapshots
+	places        places
+	mismatches    []uint64               // indexes at which logs do not match
+	leaders       map[uint64]*leadership // by term
+	forgottenTerm uint64                 // leaders may lack the terms up to this one
+	committed     frontier
+	acked         frontier
+	forgeCommand  forgeCommand
+	overrides     [causes]override
+	joined        bool // the run is joined from the recordings of real servers
+	gaps          bool // events were lost
+	snapshots     bool // a node may have a snapshot
+	installs      bool // the events show installed and restored snapshots
 
 	app   appRun
 	trace *trace // nil unless the events come from a trace
 
 	divergences []Divergence
-	wrongStates map[string]wrongState // by hash
+	wrongStates wrongStates
 
 	kept      []Violation
 	count     int
@@ -58,11 +60,33 @@ type subject interface {
 	ended(w *Watcher, e *sm.Event)
 }
 
+// address says where an entry is.
+type address struct {
+	node  *node
+	index uint64
+}
+
+// subject returns a machine, or nil if no rule needs it.
+func (w *Watcher) subject(id sm.ID) subject {
+	if at := w.logged.find(uint64(id)); at != nil {
+		if x := at.node.log.find(at.index); x != nil && x.id == id {
+			return x
+		}
+	}
+	return w.machines[id]
+}
+
+// release drops the machine of an entry.
+func (w *Watcher) release(x *entry) {
+	delete(w.machines, x.id)
+	w.logged.remove(uint64(x.id))
+}
+
 // NewWatcher returns a Watcher for a new run.
 func NewWatcher() *Watcher {
 	return &Watcher{
 		kinds: make(map[string]*sm.Kind), states: make(map[*sm.Kind]*states), machines: make(map[sm.ID]subject), nodes: make(map[string]*node),
-		index: make(map[uint64]*place), leaders: make(map[uint64]*leadership), wrongStates: make(map[string]wrongState),
+		leaders: make(map[uint64]*leadership),
 	}
 }
 
@@ -101,6 +125,7 @@ func (w *Watcher) Take(e *sm.Event) int {
 		w.trace.take(w, e)
 		return w.count - before
 	}
+	w.forgetPlaces()
 	if len(w.newEntries) > 0 || w.loading > 0 {
 		w.catchUp(e)
 	}
@@ -108,20 +133,20 @@ func (w *Watcher) Take(e *sm.Event) int {
 	case sm.Born:
 		w.born(e)
 	case sm.Moved, sm.Failed:
-		if s := w.machines[e.Machine]; s != nil {
+		if s := w.subject(e.Machine); s != nil {
 			s.entered(w, e, w.stateOf(s.machineKind(), e.State))
 		}
 	case sm.Linked:
 		w.linked(e)
 	case sm.Attributed:
 		w.appAttribute(e)
-		if s := w.machines[e.Machine]; s != nil {
+		if s := w.subject(e.Machine); s != nil {
 			s.attribute(w, e)
 		} else if e.Key == catalog.AttrReaches {
 			w.nodeOf(e.Node).misaddresses(w, e.Text, e.Seq)
 		}
 	case sm.Closed, sm.Abandoned:
-		if s := w.machines[e.Machine]; s != nil {
+		if s := w.subject(e.Machine); s != nil {
 			s.ended(w, e)
 		}
 	case sm.Violation:
@@ -181,6 +206,7 @@ func (w *Watcher) eventsLost(next uint64) {
 		w.trace.forgetTerms()
 	}
 	clear(w.machines)
+	w.logged = table[address]{}
 	w.newEntries, w.cachedToCheck, w.configsToCheck, w.loading = nil, nil, nil, 0
 	w.gaps, w.snapshots = true, true
 	for _, n := range w.order {

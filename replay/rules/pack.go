@@ -1,0 +1,193 @@
+package rules
+
+import (
+	"encoding/binary"
+	"math/bits"
+	"slices"
+
+	"raftscope/sm"
+)
+
+// packed is the rows of a page as bytes.
+type packed struct {
+	data     []byte
+	pointers []any // data refers to them by position, from 1
+}
+
+// packer writes or reads packed rows. Neighbors are alike, so it stores only how each one differs
+// from the one before. The fields hold the values of that one.
+type packer struct {
+	packed
+	entry   [8]uint64
+	label   string
+	place   [9]uint64
+	variant [3]uint64
+	address [2]uint64
+}
+
+// put writes a bit for each number that has changed, and then the differences.
+func (p *packer) put(last []uint64, numbers ...uint64) {
+	var changed uint64
+	for i, n := range numbers {
+		if n != last[i] {
+			changed |= 1 << i
+		}
+	}
+	p.data = binary.AppendUvarint(p.data, changed)
+	for ; changed != 0; changed &= changed - 1 {
+		i := bits.TrailingZeros64(changed)
+		p.data = binary.AppendVarint(p.data, int64(numbers[i]-last[i]))
+		last[i] = numbers[i]
+	}
+}
+
+// get reads what put wrote into last, and returns last.
+func (p *packer) get(last []uint64) []uint64 {
+	for changed := p.uvarint(); changed != 0; changed &= changed - 1 {
+		difference, n := binary.Varint(p.data)
+		p.data = p.data[n:]
+		last[bits.TrailingZeros64(changed)] += uint64(difference)
+	}
+	return last
+}
+
+func (p *packer) uvarint() uint64 {
+	v, n := binary.Uvarint(p.data)
+	p.data = p.data[n:]
+	return v
+}
+
+// putLabel writes how many bytes a label shares with the one before, and then the rest.
+func (p *packer) putLabel(label string) {
+	shared := 0
+	for shared < min(len(label), len(p.label)) && label[shared] == p.label[shared] {
+		shared++
+	}
+	p.data = binary.AppendUvarint(p.data, uint64(shared))
+	p.data = binary.AppendUvarint(p.data, uint64(len(label)-shared))
+	p.data = append(p.data, label[shared:]...)
+	p.label = label
+}
+
+func (p *packer) getLabel() string {
+	shared, rest := p.uvarint(), p.uvarint()
+	p.label, p.data = p.label[:shared]+string(p.data[:rest]), p.data[rest:]
+	return p.label
+}
+
+// refer returns the number that stands for a pointer. That of nil is 0.
+func refer[T any](p *packer, pointer *T) uint64 {
+	if pointer == nil {
+		return 0
+	}
+	i := slices.Index(p.pointers, any(pointer))
+	if i < 0 {
+		i, p.pointers = len(p.pointers), append(p.pointers, pointer)
+	}
+	return uint64(i + 1)
+}
+
+// resolve undoes refer.
+func resolve[T any](p *packer, number uint64) *T {
+	if number == 0 {
+		return nil
+	}
+	return p.pointers[number-1].(*T)
+}
+
+// bitsOf returns a number with a bit for each flag, the first one lowest.
+func bitsOf(flags ...bool) (n uint64) {
+	for i, set := range flags {
+		if set {
+			n |= 1 << i
+		}
+	}
+	return n
+}
+
+// setFlags undoes bitsOf.
+func setFlags(n uint64, flags ...*bool) {
+	for i, flag := range flags {
+		*flag = n&(1<<i) != 0
+	}
+}
+
+// The numbers that change most often come first, so that their bits fit into one byte.
+
+func (x *entry) pack(p *packer) {
+	flags := uint64(x.state)<<8 | bitsOf(x.loaded, x.added, x.config, x.cut, x.applying, x.early)
+	p.put(p.entry[:], x.born, uint64(x.id), uint64(x.size), flags, refer(p, x.node), x.term, uint64(x.life), refer(p, x.wrong))
+	p.putLabel(x.label)
+}
+
+func (*entry) unpack(p *packer, index uint64) *entry {
+	n := p.get(p.entry[:])
+	x := &entry{
+		index: index, born: n[0], id: sm.ID(n[1]), size: int64(n[2]), state: state(n[3] >> 8), node: resolve[node](p, n[4]),
+		term: n[5], life: uint32(n[6]), wrong: resolve[wrongApply](p, n[7]), label: p.getLabel(),
+	}
+	setFlags(n[3], &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early)
+	return x
+}
+
+func (a address) pack(p *packer) { p.put(p.address[:], a.index, refer(p, a.node)) }
+
+func (address) unpack(p *packer, _ uint64) address {
+	n := p.get(p.address[:])
+	return address{resolve[node](p, n[1]), n[0]}
+}
+
+// packEntries writes those entries that are not nil.
+func (p *packer) packEntries(entries ...*entry) {
+	for _, x := range entries {
+		if x != nil {
+			x.pack(p)
+		}
+	}
+}
+
+// entryIf reads an entry if one was written.
+func (p *packer) entryIf(written bool, index uint64) (x *entry) {
+	if written {
+		x = x.unpack(p, index)
+	}
+	return x
+}
+
+func (v *variant) pack(p *packer) {
+	p.put(p.variant[:], v.term, v.prev, bitsOf(v.differs, v.by != nil, v.prevBy != nil))
+	p.packEntries(v.by, v.prevBy)
+}
+
+func (v *variant) unpack(p *packer, index uint64) {
+	var by, prevBy bool
+	n := p.get(p.variant[:])
+	setFlags(n[2], &v.differs, &by, &prevBy)
+	v.term, v.prev, v.by, v.prevBy = n[0], n[1], p.entryIf(by, index), p.entryIf(prevBy, index)
+}
+
+func (at place) pack(p *packer) {
+	flags := bitsOf(at.conflictReported, at.lossReported, at.committed != nil, at.acked != nil)
+	p.put(p.place[:], at.committedSeq, at.hash, at.hashSeq, at.ackedSeq, uint64(at.ackedBy), refer(p, at.hashNode), flags, at.hashTerm, uint64(len(at.more)))
+	at.first.pack(p)
+	for i := range at.more {
+		at.more[i].pack(p)
+	}
+	p.packEntries(at.committed, at.acked)
+}
+
+func (place) unpack(p *packer, index uint64) place {
+	var committed, acked bool
+	n := p.get(p.place[:])
+	at := place{
+		committedSeq: n[0], hash: n[1], hashSeq: n[2], ackedSeq: n[3], ackedBy: sm.ID(n[4]), hashNode: resolve[node](p, n[5]),
+		hashTerm: n[7], more: make([]variant, n[8]),
+	}
+	setFlags(n[6], &at.conflictReported, &at.lossReported, &committed, &acked)
+	at.first.unpack(p, index)
+	for i := range at.more {
+		at.more[i].unpack(p, index)
+	}
+	at.committed, at.acked = p.entryIf(committed, index), p.entryIf(acked, index)
+	return at
+}

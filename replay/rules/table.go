@@ -1,0 +1,174 @@
+package rules
+
+import (
+	"cmp"
+	"iter"
+	"math/bits"
+	"slices"
+)
+
+// Between two snapshots, a busy node has half a million entries in its log, and nearly all of them
+// stay as they are until a compaction removes them. So a table keeps only the pages in use as Go
+// values. It packs the others, which takes a tenth of the memory and loses nothing.
+
+// Tests make these limits tiny.
+var (
+	pageBits = pageBitsMax // a page has the keys that only differ in this many low bits
+	openMax  = 32          // pages of a table that are not packed
+)
+
+const pageBitsMax = 8
+
+// row is a value in a table.
+type row[T any] interface {
+	pack(p *packer)
+	// unpack returns the next row of p. It ignores its receiver.
+	unpack(p *packer, key uint64) T
+}
+
+// table is a map from numbers that lie close together, such as log indexes. The zero value is empty.
+//
+// A pointer into a table is stale once openMax other pages have been used. It still has the old
+// value then, but changes to it are lost.
+type table[T row[T]] struct {
+	pages  map[uint64]*page[T] // by number; none is empty
+	open   []*page[T]
+	recent *page[T] // the open page that was used last, or nil
+	clock  uint64   // counts the changes of recent
+}
+
+// page has the rows of consecutive keys.
+type page[T any] struct {
+	number  uint64
+	present [1 << pageBitsMax / 64]uint64 // a bit for each key
+	used    uint64                        // the table's clock when it was used last
+	rows    []T                           // nil while it is packed
+	packed  packed
+}
+
+func pageNumber(key uint64) uint64 { return key >> pageBits }
+func slotOf(key uint64) int        { return int(key & (1<<pageBits - 1)) }
+
+func (p *page[T]) has(slot int) bool   { return p.present[slot/64]&(1<<(slot%64)) != 0 }
+func (p *page[T]) key(slot int) uint64 { return p.number<<pageBits | uint64(slot) }
+func (p *page[T]) isEmpty() bool       { return p.present == [len(p.present)]uint64{} }
+
+// keys returns the keys that have a row, in order. A nil page has none.
+func (p *page[T]) keys() iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		if p == nil {
+			return
+		}
+		for i, word := range p.present {
+			for ; word != 0; word &= word - 1 {
+				if !yield(p.key(i*64 + bits.TrailingZeros64(word))) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// lastKey returns the highest key that has a row.
+func (p *page[T]) lastKey() uint64 {
+	i := len(p.present) - 1
+	for p.present[i] == 0 {
+		i--
+	}
+	return p.key(i*64 + bits.Len64(p.present[i]) - 1)
+}
+
+// pageOf returns the page of a key, or nil.
+func (t *table[T]) pageOf(key uint64) *page[T] {
+	if p := t.recent; p != nil && p.number == pageNumber(key) {
+		return p
+	}
+	return t.pages[pageNumber(key)]
+}
+
+// find returns the row of a key, or nil.
+func (t *table[T]) find(key uint64) *T {
+	p := t.pageOf(key)
+	if p == nil || !p.has(slotOf(key)) {
+		return nil
+	}
+	t.use(p)
+	return &p.rows[slotOf(key)]
+}
+
+// add returns the row of a key. A new one has the zero value.
+func (t *table[T]) add(key uint64) *T {
+	p, slot := t.pageOf(key), slotOf(key)
+	if p == nil {
+		if t.pages == nil {
+			t.pages = make(map[uint64]*page[T])
+		}
+		p = &page[T]{number: pageNumber(key)}
+		t.pages[p.number] = p
+	}
+	t.use(p)
+	p.present[slot/64] |= 1 << (slot % 64)
+	return &p.rows[slot]
+}
+
+// remove removes the row of a key, if there is one.
+func (t *table[T]) remove(key uint64) {
+	r := t.find(key)
+	if r == nil {
+		return
+	}
+	var zero T
+	p, slot := t.recent, slotOf(key)
+	*r = zero
+	if p.present[slot/64] &^= 1 << (slot % 64); p.isEmpty() {
+		t.removePage(p)
+	}
+}
+
+func (t *table[T]) removePage(p *page[T]) {
+	delete(t.pages, p.number)
+	t.leaveOpen(p)
+}
+
+// leaveOpen takes a page off the list of open ones.
+func (t *table[T]) leaveOpen(p *page[T]) {
+	t.open = slices.DeleteFunc(t.open, func(q *page[T]) bool { return q == p })
+	if t.recent == p {
+		t.recent = nil
+	}
+}
+
+// use opens a page. If too many are open, it packs the one that has been idle the longest.
+func (t *table[T]) use(p *page[T]) {
+	if p == t.recent {
+		return
+	}
+	if p.rows == nil {
+		if len(t.open) >= openMax {
+			idle := slices.MinFunc(t.open, func(a, b *page[T]) int { return cmp.Compare(a.used, b.used) })
+			t.leaveOpen(idle)
+			pack(idle)
+		}
+		unpack(p)
+		t.open = append(t.open, p)
+	}
+	t.clock++
+	t.recent, p.used = p, t.clock
+}
+
+func pack[T row[T]](p *page[T]) {
+	to := packer{packed: packed{data: make([]byte, 0, 16*len(p.rows))}}
+	for key := range p.keys() {
+		p.rows[slotOf(key)].pack(&to)
+	}
+	p.rows, p.packed = nil, packed{slices.Clone(to.data), to.pointers}
+}
+
+func unpack[T row[T]](p *page[T]) {
+	from := packer{packed: p.packed}
+	p.rows, p.packed = make([]T, 1<<pageBits), packed{}
+	for key := range p.keys() {
+		r := &p.rows[slotOf(key)]
+		*r = (*r).unpack(&from, key)
+	}
+}
