@@ -115,6 +115,31 @@ func TestSetAside(t *testing.T) {
 	})
 }
 
+func TestObserveAndIsolate(t *testing.T) {
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	s := runtimeseed.New(1, 0)
+	both := func() { selects(); rand.Uint64() }
+	for _, c := range []struct {
+		name string
+		f    func()
+		want runtimeseed.Drawn
+	}{
+		{"nothing", func() {}, runtimeseed.Drawn{}},
+		{"a select", func() { selects() }, runtimeseed.Drawn{Turns: true}},
+		{"math/rand", func() { rand.Uint64() }, runtimeseed.Drawn{Numbers: true}},
+		{"both, isolated", func() { s.Isolate(both) }, runtimeseed.Drawn{}},
+	} {
+		got := s.Observe(c.f)
+		for try := 0; try < tries && got != c.want; try++ {
+			got = s.Observe(c.f)
+		}
+		if got != c.want {
+			t.Errorf("%s: got %+v, want %+v", c.name, got, c.want)
+		}
+	}
+}
+
 func BenchmarkSeed(b *testing.B) {
 	s, me := runtimeseed.New(1, 0), runtimeseed.Name("me")
 	for b.Loop() {

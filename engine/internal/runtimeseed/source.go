@@ -106,6 +106,27 @@ func (s *Source) PutBackDuring(wait func()) {
 	s.SetAside()
 }
 
+// Drawn says which of the runtime's generators a function has used.
+type Drawn struct {
+	Turns   bool // that of selects, timers and type assertions
+	Numbers bool // that of maps and math/rand
+}
+
+// Observe calls f, which must not block or seed, and reports what it draws. A generator that s cannot seed counts as unused.
+func (s *Source) Observe(f func()) Drawn {
+	before := s.at.state()
+	f()
+	after := s.at.state()
+	return Drawn{Turns: after.cheaprand != before.cheaprand, Numbers: after.chacha8 != before.chacha8}
+}
+
+// Isolate calls f, which must not block. What it draws has no effect on the run. Unlike SetAside, it works on any goroutine.
+func (s *Source) Isolate(f func()) {
+	defer s.at.setState(s.at.state())
+	s.at.setCheaprand(s.at.quiet)
+	f()
+}
+
 // Close ends the goroutine that PutBackDuring has started.
 func (s *Source) Close() {
 	if s.ask != nil {
