@@ -12,7 +12,7 @@ const movesPerFlush = 64
 
 var discard = sinkFunc(func([]sm.Event) error { return nil })
 
-func benchMachine(b *testing.B, clock sm.Clock) (*sm.Tracker, *sm.Machine) {
+func benchMachine(b testing.TB, clock sm.Clock) (*sm.Tracker, *sm.Machine) {
 	b.Helper()
 	t := sm.NewTracker(sm.Options{Clock: clock, Sink: discard, Strict: true})
 	m := t.Buffer("n1", 1).Born(pingPong, ping, 1, "1", "bench")

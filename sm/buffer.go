@@ -215,11 +215,10 @@ func (b *Buffer) add(typ EventType, m *Machine) *record {
 	if n == 0 {
 		b.tracker.dirty.Store(true)
 	}
-	if n < cap(b.recs) {
-		b.recs = b.recs[:n+1] // already zero: the flush clears what it took
-	} else {
-		b.recs = append(b.recs, record{})
+	if n == cap(b.recs) {
+		b.recs = slices.Grow(b.recs, n+1) // append would leave four times as much garbage after a large compaction
 	}
+	b.recs = b.recs[:n+1] // already zero: the flush clears what it took
 	r := &b.recs[n]
 	at, wall := b.tracker.clock.Now()
 	b.last = max(b.last, at)

@@ -16,14 +16,27 @@ func (t *Tracker) Flush() (n int, err error) {
 	defer t.flushing.Unlock()
 	t.dirty.Store(false) // before taking, so that the next flush sees later records
 	t.take()
-	t.events = t.events[:0]
+	t.events = slices.Grow(t.events[:0], t.order.records())
 	for t.order.instant(t.number) {
 	}
 	t.releaseBatches()
-	if len(t.events) == 0 || t.sink == nil {
-		return len(t.events), nil
+	events := t.events
+	t.events, t.order.slots = reuse(events), reuse(t.order.slots)
+	if len(events) == 0 || t.sink == nil {
+		return len(events), nil
 	}
-	return len(t.events), t.sink.Take(t.events)
+	return len(events), t.sink.Take(events)
+}
+
+// reusedMax is the capacity up to which a flush keeps its slices for the next one. A compaction can move half a million
+// entries at one instant, and the room for that would stay in memory forever.
+const reusedMax = 1 << 14
+
+func reuse[E any](s []E) []E {
+	if cap(s) > reusedMax {
+		return nil
+	}
+	return s[:0]
 }
 
 // take moves the buffers' records into batches, and drops the buffers that ended.
@@ -62,7 +75,7 @@ func (t *Tracker) releaseBatches() {
 		b := &t.order.batches[i]
 		clear(b.recs)
 		b.buf.mu.Lock()
-		b.buf.spare = b.recs[:0]
+		b.buf.spare = reuse(b.recs)
 		b.buf.mu.Unlock()
 		*b = batch{}
 	}
@@ -102,9 +115,6 @@ func (t *Tracker) number(b *Buffer, r *record) {
 // every field.
 func (t *Tracker) event() *Event {
 	n := len(t.events)
-	if n == cap(t.events) {
-		t.events = slices.Grow(t.events, 1)
-	}
 	t.events = t.events[:n+1]
 	return &t.events[n]
 }

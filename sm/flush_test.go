@@ -215,3 +215,23 @@ func TestFlushWhileRecording(t *testing.T) {
 		t.Errorf("got %v", counts)
 	}
 }
+
+func TestLargeInstantLeavesNoMemory(t *testing.T) {
+	const moves, allowed = 100_000, 1 << 20
+	heap := func() int64 {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int64(m.HeapAlloc)
+	}
+	tracker, m := benchMachine(t, &stepClock{})
+	before := heap()
+	for i := range moves {
+		m.SetLane(sm.Lane(i & 1))
+		m.Move(sm.State((i + 1) & 1))
+	}
+	flush(t, tracker)
+	if kept := heap() - before; kept > allowed || tracker.Totals().Events < moves {
+		t.Errorf("%d events have left %d bytes in memory", tracker.Totals().Events, kept)
+	}
+}

@@ -39,6 +39,14 @@ type orderer struct {
 	queues  []queue
 }
 
+// records returns how many records the batches have.
+func (o *orderer) records() (n int) {
+	for i := range o.batches {
+		n += len(o.batches[i].recs)
+	}
+	return n
+}
+
 // instant calls emit for each record of the next instant, in order. It returns
 // false when no instant is left.
 func (o *orderer) instant(emit func(b *Buffer, r *record)) bool {
