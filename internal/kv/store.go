@@ -1,6 +1,8 @@
 package kv
 
 import (
+	"encoding/binary"
+	"encoding/hex"
 	"fmt"
 	"sync"
 
@@ -108,5 +110,5 @@ func (s *Store) Applied() uint64 {
 func (s *Store) Hash() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return fmt.Sprintf("%016x", s.hash)
+	return hex.EncodeToString(binary.BigEndian.AppendUint64(make([]byte, 0, 8), s.hash))
 }
