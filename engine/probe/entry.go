@@ -66,7 +66,7 @@ func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role stri
 	if log.Type != raft.LogCommand {
 		label = typeName(log.Type)
 	}
-	e := &entry{term: log.Term, index: log.Index, exec: log.Exec}
+	e := p.unused.new(log)
 	if log.Members != nil {
 		e.config = &config{*log.Members, log.Index}
 		label = catalog.Label{Form: catalog.LabelConfiguration, Text: ConfigText(e.config.Configuration)}.String()
@@ -77,6 +77,20 @@ func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role stri
 	if log.Exec > 0 {
 		e.machine.Attr(catalog.AttrExec, log.Exec)
 	}
+	return e
+}
+
+// entryBlock allocates entries together. A busy log has half a million, and the garbage collector reaches them in the
+// random order of a map. One by one, each would be a cache miss.
+type entryBlock []entry
+
+func (b *entryBlock) new(log *Log) *entry {
+	if len(*b) == 0 {
+		*b = make(entryBlock, 64)
+	}
+	e := &(*b)[0]
+	*b = (*b)[1:]
+	e.term, e.index, e.exec = log.Term, log.Index, log.Exec
 	return e
 }
 
