@@ -14,9 +14,9 @@ import (
 
 const (
 	checkpointsMax = 16
-	// checkpointBytesMax bounds the memory and the folders of all checkpoints. Pages that they share
-	// count once for each, so they really use much less.
-	checkpointBytesMax = 1 << 30
+	// checkpointBytesMax bounds the memory and the folders of all checkpoints. It has room for all of them in a run of
+	// 100,000 events. Pages that they share count once for each, but a busy cluster soon writes to most of its pages.
+	checkpointBytesMax = 384 << 20
 	// failuresMax is how many checkpoints may fail before all are turned off.
 	failuresMax = 3
 )

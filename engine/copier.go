@@ -53,7 +53,8 @@ func (c *copier) due(work time.Duration) bool {
 }
 
 // plan sets the pause after a checkpoint. It begins short, because users expect more of a short run.
-// It is longer if the process is large, or could not be copied.
+// It is longer if the process is large, or could not be copied. A process that has outgrown
+// checkpointBytesMax leaves no more, because its heap and its files hardly ever shrink.
 func (c *copier) plan(size forkproc.Size, failed error) {
 	const shortest, longest = 2, 8 // times every
 	const large = 64 << 20
@@ -62,6 +63,9 @@ func (c *copier) plan(size forkproc.Size, failed error) {
 	if failed != nil {
 		c.pause *= 2
 		return
+	}
+	if size.Memory+size.Folder > checkpointBytesMax {
+		c.every = 0
 	}
 	pause := min(max(c.last, shortest*c.every), longest*c.every)
 	c.pause = time.Duration(float64(pause) * max(1, float64(size.Memory+folderWeight*size.Folder)/large))
