@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -291,10 +292,14 @@ func (s *server) do(cmd grammar.Command, limit cluster.Moment) error {
 
 // Take implements sm.Sink.
 func (s *server) Take(events []sm.Event) error {
-	s.events = append(s.events, events...)
 	s.taken += len(events)
 	s.trace()
-	if !s.armTrap() && len(s.events) < recorder.FrameEvents && rawio.Now()-s.wrote < writeEvery {
+	trapped := s.armTrap()
+	if len(events) >= recorder.FrameEvents { // the room for a copy would stay in memory
+		return cmp.Or(s.write(), s.enc.WriteEvents(events))
+	}
+	s.events = append(s.events, events...)
+	if !trapped && len(s.events) < recorder.FrameEvents && rawio.Now()-s.wrote < writeEvery {
 		return nil
 	}
 	return s.write()
