@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/base/files/datadir"
 	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
@@ -143,6 +144,21 @@ func TestCopyContinues(t *testing.T) {
 	}
 	if n := len(opt.Checkpoints.list()); n > checkpointsMax {
 		t.Errorf("%d checkpoints, expected at most %d", n, checkpointsMax)
+	}
+}
+
+// A checkpoint in the middle of a command has some entries only in memory. Its copy writes them to its own files.
+func TestCopyHasCurrentFiles(t *testing.T) {
+	opt := withCheckpoints(t)
+	first := start(t, "cluster", opt)
+	do(t, first, heavyLoad+" ; advance 1500ms")
+	first.Close()
+	all := opt.Checkpoints.list()
+	newest := all[len(all)-1].at
+	s := onCopy(t, first.Timeline().At(newest.Events).Later(newest.At), opt)
+	logs := enginetest.StoredLogs(t, filepath.Join(s.dir, "n1", nodedir.Database))
+	if stored := s.Timeline().View().LogSpan("n1").Stored; uint64(len(logs)) != stored {
+		t.Errorf("the file has %d entries, expected %d", len(logs), stored)
 	}
 }
 

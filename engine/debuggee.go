@@ -192,8 +192,10 @@ func (s *server) serve() error {
 		return err
 	}
 	s.began = rawio.Now()
-	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, AtLimit: s.atLimit, Alive: s.pulse(), GC: !c.Wall})
 	s.trap = trapPoint()
+	s.world = cluster.New(c, cluster.Options{
+		Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, AtLimit: s.atLimit, Alive: s.pulse(), GC: !c.Wall, WriteThrough: s.trap != nil,
+	})
 	s.armTrap()
 	for {
 		if err := s.report("done", nil); err != nil {

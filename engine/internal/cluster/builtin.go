@@ -24,8 +24,11 @@ func (builtIn) machine(l *life) stateMachine {
 
 func (builtIn) scratch(*node) (raft.FSM, func(), error) { return kv.New(), func() {}, nil }
 
-func (b builtIn) openLog(l *life) (err error) {
-	l.log, err = b.openStoppedLog(l.node)
+func (b builtIn) openLog(l *life) error {
+	file, err := b.openStoppedLog(l.node)
+	if err == nil {
+		l.log = l.world.withTail(l.node, file)
+	}
 	return err
 }
 

@@ -35,7 +35,7 @@ func (d backgroundDisk) Defer(op probe.Op, began func(due sm.Time), call func() 
 }
 
 // disk simulates the disk of one life of a node. Operations wait in a queue, and each takes a
-// random time. The real bbolt call comes last, so the file contains exactly what the events call
+// random time. The real call comes last, so the store contains exactly what the events call
 // stored. Faults take effect before that call.
 //
 // On the wall clock, only faults add time. A real call that has begun when the node crashes still

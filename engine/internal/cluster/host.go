@@ -20,8 +20,12 @@ func (l *life) hostFailed(err error) {
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrExist) {
 		return
 	}
-	l.world.fail(HostError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another folder)",
-		l.node.name, err, l.world.home(), datadir.Env)})
+	l.world.fail(l.world.hostError(l.node, err))
+}
+
+func (w *World) hostError(n *node, err error) error {
+	return HostError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another folder)",
+		n.name, err, w.home(), datadir.Env)}
 }
 
 // home returns the folder that has the world's folder.

@@ -39,6 +39,7 @@ type node struct {
 	wake  *vtime.Stream
 
 	fileSize atomic.Int64 // as last measured, with file-size=on
+	tail     *tailLog     // of the raft.db that a life opened last; may be nil
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
