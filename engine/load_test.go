@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/race"
 )
 
 const heavyLoad = "run until leader ; client rate=2000 set=1"
@@ -14,6 +15,9 @@ const heavyLoad = "run until leader ; client rate=2000 set=1"
 // Delve's process writes each append to raft.db at once, and all others write batches. Their runs must be equal. This needs
 // new processes, in which raft-boltdb still draws random numbers.
 func TestBatchedWritesKeepTheRun(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
 	const unreached = `{"Events":-1}`
 	for _, seed := range []string{"1", "2"} {
 		cluster := "cluster SnapshotThreshold=500 SnapshotInterval=300ms TrailingLogs=300 leader=n1 seed=" + seed
