@@ -133,6 +133,7 @@ func findFormat(name string, names []string) (exportFormat, error) {
 // All others already name the file.
 func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	sink := &exportSink{run: export.Run{Name: human.Clean(j.in.title())}, to: to}
+	defer sink.close()
 	got, err := j.read(ctx, sink)
 	if failed, ok := errors.AsType[*writeError](err); ok {
 		return failed
@@ -246,6 +247,12 @@ func loggedStart(h recorder.Header, e *sm.Event) (start time.Time, ok bool) {
 	}
 	start, err := time.Parse(time.RFC3339Nano, e.Text)
 	return start.UTC(), err == nil
+}
+
+func (s *exportSink) close() {
+	if s.exporter != nil {
+		s.exporter.Close()
+	}
 }
 
 func (s *exportSink) begin() error {

@@ -4,9 +4,10 @@
 // the events of each machine, and gives both to a [Writer]:
 //
 //	x := export.New(run, perfetto.New(file))
+//	defer x.Close()
 //	err := x.AddKinds(kinds)
 //	err = x.Take(events) // as often as necessary
 //	err = x.End(export.Ending{Complete: true})
 //
-// Soon after a machine has finished, it keeps only 8 bytes of it. So a run can be much larger than memory.
+// Soon after a machine has finished, it keeps only 8 bytes of it, and later moves those to a temporary file. So a run can have any length.
 package export

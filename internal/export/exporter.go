@@ -50,7 +50,7 @@ func New(run Run, to Writer) *Exporter {
 // AddKinds adds kinds of machines. Call it before Take. If two have the same name, the first one counts. It fails with sm.ErrKind.
 func (x *Exporter) AddKinds(specs []sm.KindSpec) error { return x.register.AddKinds(specs) }
 
-// Take implements sm.Sink. It fails with the error of the Writer.
+// Take implements sm.Sink. It fails with the error of the Writer, or of the temporary file.
 func (x *Exporter) Take(events []sm.Event) error {
 	if err := x.begin(); err != nil {
 		return err
@@ -60,6 +60,9 @@ func (x *Exporter) Take(events []sm.Event) error {
 		x.now = max(x.now, e.At)
 		if e.Refused = refused != ""; !e.Refused {
 			x.follow(&e)
+		}
+		if err := x.register.Err(); err != nil {
+			return err
 		}
 		if err := x.to.Event(e); err != nil {
 			return err
@@ -71,7 +74,7 @@ func (x *Exporter) Take(events []sm.Event) error {
 	return nil
 }
 
-// End writes the remaining machines, and ends the Writer. It fails with the error of the Writer.
+// End writes the remaining machines, and ends the Writer. It fails with the error of the Writer, or of the temporary file.
 func (x *Exporter) End(e Ending) error {
 	x.now = max(x.now, e.At)
 	if err := x.begin(); err != nil {
@@ -85,6 +88,9 @@ func (x *Exporter) End(e Ending) error {
 	}
 	return x.to.End(e)
 }
+
+// Close removes the temporary file that a long run needs.
+func (x *Exporter) Close() { x.register.Close() }
 
 func (x *Exporter) begin() error {
 	if x.begun {
@@ -200,6 +206,9 @@ func (x *Exporter) write(m *Machine) error {
 	}
 	if m.Reason == "" && m.Outcome() == Failed { // a rejection or a crash
 		m.Reason = m.Attribute(catalog.AttrReason).Text
+	}
+	if err := x.register.Err(); err != nil {
+		return err
 	}
 	return x.to.Machine(m)
 }

@@ -3,6 +3,8 @@ package export_test
 import (
 	"errors"
 	"os"
+	"path/filepath"
+	"reflect"
 	"runtime"
 	"testing"
 
@@ -31,6 +33,7 @@ func (writer) End(export.Ending) error           { return nil }
 func start(t *testing.T, w writer) *export.Exporter {
 	t.Helper()
 	x := export.New(export.Run{}, w)
+	t.Cleanup(x.Close)
 	must(t, x.AddKinds(engine.KindSpecs()))
 	return x
 }
@@ -73,6 +76,31 @@ func TestMachinesAreThoseOfTheTimeline(t *testing.T) {
 			if parent, has := got[m.Parent]; has && m.Root != parent.Root || !has && m.Root != m.ID {
 				t.Fatalf("%s: %s has the root %d, but its parent has %d", name, m.Name(), m.Root, parent.Root)
 			}
+		}
+	}
+}
+
+// The machines are the same if most of the register is in its file, or if there can be no such file.
+func TestRegisterOfALongRun(t *testing.T) {
+	timeline := scenariotest.Run(t, "stress")
+	exported := func() (all []export.Machine, inMemory int) {
+		x := start(t, func(m *export.Machine) error {
+			all = append(all, export.Machine{Ref: m.Ref, Parent: m.Parent, Causes: m.Causes, Effects: m.Effects})
+			return nil
+		})
+		for i := range timeline.Events() {
+			must(t, x.Take([]sm.Event{timeline.Event(i)}))
+		}
+		must(t, x.End(export.Ending{}))
+		return all, x.SlotsInMemory()
+	}
+	want, machines := exported()
+	export.SetRecentMax(t, 6)
+	for folder, wantInMemory := range map[string]int{t.TempDir(): 6, filepath.Join(t.TempDir(), "missing"): machines} {
+		t.Setenv("TMPDIR", folder)
+		t.Setenv("TMP", folder)
+		if got, inMemory := exported(); !reflect.DeepEqual(got, want) || inMemory > wantInMemory {
+			t.Errorf("in %s: the machines differ, or %d of them are in memory", folder, inMemory)
 		}
 	}
 }

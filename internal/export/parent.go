@@ -31,7 +31,7 @@ func (x *Exporter) adopt(m *Machine, cause Ref, role string) {
 		}
 	}
 	if parent.ID < m.ID {
-		x.register.find(m.ID).root = uint32(parent.Root)
+		x.register.setRoot(m.ID, parent.Root)
 		m.Parent, m.Root = parent.ID, parent.Root
 	}
 }

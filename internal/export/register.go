@@ -11,21 +11,16 @@ import (
 )
 
 // Register remembers the Ref of every machine, in 8 bytes each. A link can name a machine of any age: a leader sends old entries to a
-// follower that was down. The zero value is ready.
+// follower that was down. The old ones of a long run go to a temporary file, so check Err, and call Close. The zero value is ready.
 type Register struct {
 	kinds []*sm.Kind
 	kind  map[string]uint16 // positions in kinds
 	nodes []string          // the first one is empty
 	node  map[string]uint16 // positions in nodes
 
-	slots  []slot // in the order of birth
+	slots  slots // in the order of birth
 	blocks []block
 	lastID sm.ID
-}
-
-type slot struct {
-	root       uint32
-	kind, node uint16
 }
 
 // block is the start of some slots with consecutive IDs. Only a damaged or edited recording has more than one.
@@ -115,48 +110,67 @@ func (r *Register) add(e *sm.Event) (refused string) {
 		node = uint16(len(r.nodes))
 		r.node[name], r.nodes = node, append(r.nodes, name)
 	}
-	if len(r.slots) == 0 || e.Machine != r.lastID+1 {
-		r.blocks = append(r.blocks, block{uint32(e.Machine), uint32(len(r.slots))})
+	if r.slots.len() == 0 || e.Machine != r.lastID+1 {
+		r.blocks = append(r.blocks, block{uint32(e.Machine), uint32(r.slots.len())})
 	}
-	r.lastID, r.slots = e.Machine, append(r.slots, slot{uint32(e.Machine), kind, node})
+	r.lastID = e.Machine
+	r.slots.add(slot{uint32(e.Machine), kind, node})
 	return ""
 }
 
+// Err returns the first error of the temporary file. All answers since then may be wrong.
+func (r *Register) Err() error { return r.slots.err }
+
+// Close removes the temporary file.
+func (r *Register) Close() { r.slots.close() }
+
 // Ref returns what is known about a machine.
 func (r *Register) Ref(id sm.ID) Ref {
-	s := r.find(id)
-	if s == nil {
+	i, ok := r.find(id)
+	if !ok {
 		return Ref{ID: id}
 	}
-	return Ref{ID: id, Kind: r.kinds[s.kind], Node: r.nodes[s.node], Root: r.root(s)}
+	s := r.slots.get(i)
+	return Ref{ID: id, Kind: r.kinds[s.kind], Node: r.nodes[s.node], Root: r.root(i, s)}
 }
 
-// root returns the root of a slot's machine. The one in the slot may have got a parent since. It shortens the path for next time.
-func (r *Register) root(s *slot) sm.ID {
+// root returns the root of the machine in slot i. The one in the slot may have got a parent since. It shortens the path for next time.
+func (r *Register) root(i int, s slot) sm.ID {
 	for {
-		above := r.find(sm.ID(s.root))
-		if above.root == s.root {
+		next, _ := r.find(sm.ID(s.root))
+		above := r.slots.get(next)
+		if above.root == s.root || r.Err() != nil {
 			return sm.ID(s.root)
 		}
-		s.root, s = above.root, above
+		s.root = above.root
+		r.slots.set(i, s)
+		i, s = next, above
 	}
 }
 
-// find returns the slot of a machine, or nil.
-func (r *Register) find(id sm.ID) *slot {
+// setRoot sets the root of a known machine.
+func (r *Register) setRoot(id, root sm.ID) {
+	i, _ := r.find(id)
+	s := r.slots.get(i)
+	s.root = uint32(root)
+	r.slots.set(i, s)
+}
+
+// find returns the position of a machine's slot. ok is false if it has none.
+func (r *Register) find(id sm.ID) (position int, ok bool) {
 	if id == 0 || id > r.lastID {
-		return nil
+		return 0, false
 	}
-	next, end := len(r.blocks), sm.ID(len(r.slots))
+	next, end := len(r.blocks), sm.ID(r.slots.len())
 	if id < sm.ID(r.blocks[next-1].id) {
 		if next = sort.Search(next, func(i int) bool { return sm.ID(r.blocks[i].id) > id }); next == 0 {
-			return nil
+			return 0, false
 		}
 		end = sm.ID(r.blocks[next].slot)
 	}
 	b := r.blocks[next-1]
 	if i := sm.ID(b.slot) + id - sm.ID(b.id); i < end {
-		return &r.slots[i]
+		return int(i), true
 	}
-	return nil
+	return 0, false
 }

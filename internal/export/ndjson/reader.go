@@ -60,7 +60,7 @@ func (p *Problem) add(count uint64, line int, why string) {
 	p.Count += count
 }
 
-// Reader reads the lines of one run. It keeps one line in memory, and 8 bytes for each machine. Its errors are an *Error. After one,
+// Reader reads the lines of one run. It keeps one line in memory, and an export.Register of the machines. Its errors are an *Error. After one,
 // do not call it again.
 type Reader struct {
 	in     *bufio.Scanner
@@ -112,7 +112,7 @@ func (r *Reader) Next() (sm.Event, error) {
 	var e sm.Event
 	err := r.readEvent(&e)
 	if err == nil {
-		err = r.finishLine()
+		err = cmp.Or(r.register.Err(), r.finishLine())
 	}
 	if err != nil {
 		return sm.Event{}, r.failed(err)

@@ -13,6 +13,7 @@ import (
 // Save writes the events that r reads into a new recording, which only its owner can read. The same lines give the same bytes. It
 // fails with an *Error, with fs.ErrExist if there is a file, or with an error of the system. Then it may leave a part of the recording.
 func Save(path string, r *Reader) error {
+	defer r.register.Close()
 	file, err := recorder.Create(path, recorder.FileOptions{Header: r.header, Copy: true})
 	if err != nil {
 		return err
