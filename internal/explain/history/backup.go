@@ -8,7 +8,7 @@ import (
 
 // setBack returns the name of a user's restore that may have set a key back before an answer that
 // no order explains, or "". A restore changes values on purpose, and no client knows to what.
-func (h *History) setBack(k *KeyVerdict, calls []*Call) string {
+func (h *setting) setBack(k *KeyVerdict, calls []*Call) string {
 	if k.Result != NotLinearizable || k.Offending == nil || h.view.Timeline() == nil {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -63,6 +64,7 @@ type Call struct {
 	saw      observation
 	from, to int    // event numbers of the start and the answer; to is open without an answer
 	index    uint64 // index of its log entry; 0 if it has none, or if it is not committed
+	fate     string // of its log entry; empty if it has none
 	problem  string // why the check cannot use the call
 }
 
@@ -93,48 +95,73 @@ var ops = map[string]struct {
 
 // History has all calls of all clients, in the order in which they started.
 type History struct {
-	Calls   []Call
-	view    replay.View
-	problem string // why no key can be checked
-	forged  forged
+	Calls []Call
+	setting
 }
 
 // Of returns the history up to the moment of a view.
 func Of(v replay.View) History {
-	h := History{Calls: make([]Call, 0, len(v.ByKind(catalog.Exec))+len(v.ByKind(catalog.Read))), view: v}
-	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Read} {
-		for _, m := range v.ByKind(kind) {
-			c := callOf(v.Of(m), kind == catalog.Read)
-			if kind == catalog.Exec && (c.Effect == Took || c.Effect == MayTake) {
-				c.index = c.indexOf(v.Outcome(m))
-			}
-			h.Calls = append(h.Calls, c)
+	h := History{Calls: callsSince(v, 0)}
+	h.setting.update(v, h.Calls)
+	return h
+}
+
+// callsSince returns the calls that started at an event or later, in order.
+func callsSince(v replay.View, event int) []Call {
+	since := func(kind *sm.Kind) []*replay.Machine {
+		all := v.ByKind(kind)
+		return all[sort.Search(len(all), func(i int) bool { return all[i].BornEvent() >= event }):]
+	}
+	machines := slices.Concat(since(catalog.Exec), since(catalog.Read))
+	calls := make([]Call, len(machines))
+	for i, m := range machines {
+		calls[i] = callIn(v, m)
+	}
+	slices.SortFunc(calls, func(a, b Call) int { return cmp.Compare(a.from, b.from) })
+	return calls
+}
+
+// callIn returns a call, with what the log says about it.
+func callIn(v replay.View, m *replay.Machine) Call {
+	read := m.Kind().Name() == catalog.Read.Name()
+	c := callOf(v.Of(m), read)
+	if !read && (c.Effect == Took || c.Effect == MayTake) {
+		o := v.Outcome(m)
+		if c.index = c.indexOf(o); o.Entry != nil {
+			c.fate = o.Fate
 		}
 	}
-	slices.SortFunc(h.Calls, func(a, b Call) int { return cmp.Compare(a.from, b.from) })
-	if v.Timeline().Partial() {
-		h.problem = "real servers record neither their reads nor what their commands mean"
-		return h
-	}
-	if v.Timeline().App() != "" {
-		h.problem = "raftscope does not know what an app's commands mean"
-		return h
+	return c
+}
+
+// setting is what the check needs to know about a run, besides its calls.
+type setting struct {
+	view    replay.View
+	problem string // why no key can be checked
+	keyless string // why the key of a call is unknown, for the first such call
+	forged  forged
+}
+
+// update moves the setting to a later view. calls are those that started since the last one.
+func (s *setting) update(v replay.View, calls []Call) {
+	s.view = v
+	if i := slices.IndexFunc(calls, func(c Call) bool { return c.Key == "" }); i >= 0 && s.keyless == "" {
+		s.keyless = calls[i].Name + ": " + calls[i].problem
 	}
 	// A gap in the event numbers is a lost event. It could have explained an answer.
-	if seq, n := v.Seq(), uint64(v.Events()); seq > n {
-		h.problem = fmt.Sprintf("%d of the run's events are lost", seq-n)
-	} else if n := v.Timeline().Damage().Events; n > 0 {
-		h.problem = fmt.Sprintf("%d of the recording's events make no sense", n)
+	switch t := v.Timeline(); {
+	case t.Partial():
+		s.problem = "real servers record neither their reads nor what their commands mean"
+	case t.App() != "":
+		s.problem = "raftscope does not know what an app's commands mean"
+	case v.Seq() > uint64(v.Events()):
+		s.problem = fmt.Sprintf("%d of the run's events are lost", v.Seq()-uint64(v.Events()))
+	case t.Damage().Events > 0:
+		s.problem = fmt.Sprintf("%d of the recording's events make no sense", t.Damage().Events)
+	default:
+		s.forged.update(v)
+		s.problem = cmp.Or(s.forged.problem, s.keyless)
 	}
-	if h.forged = forgedIn(v); h.problem == "" {
-		h.problem = h.forged.problem
-	}
-	for i := range h.Calls {
-		if c := &h.Calls[i]; h.problem == "" && c.Key == "" {
-			h.problem = c.Name + ": " + c.problem
-		}
-	}
-	return h
 }
 
 // indexOf returns the index of the write's log entry. It is 0 if the write is not known to

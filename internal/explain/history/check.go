@@ -31,6 +31,9 @@ type Verdict struct {
 	Calls  int
 	Stale  int // stale reads, which were left out
 	Keys   []KeyVerdict
+
+	// Beyond counts the calls that were not checked, because a long run has too many keys. Keys lacks theirs.
+	Beyond int
 }
 
 // OK reports whether no violation was found. It is also true if nothing could be checked or
@@ -85,33 +88,36 @@ func (c *checker) check(h *History) Verdict {
 	}
 	v.Keys = make([]KeyVerdict, 0, len(keys))
 	for _, key := range keys {
-		k := KeyVerdict{Key: key, Calls: len(byKey[key]), Result: NotChecked, Reason: h.forged.why(key)}
-		if k.Reason == "" {
-			k = c.checkKey(key, byKey[key])
+		calls := byKey[key]
+		k := KeyVerdict{Key: key, Calls: len(calls)}
+		if h.forged.why(key) == "" {
+			k = c.checkKey(key, calls)
+			h.findCause(&k, calls)
 		}
-		if h.forged.excuses(&k, byKey[key]) {
-			k = KeyVerdict{Key: key, Calls: k.Calls, Result: NotChecked, Reason: "the log of " + h.forged.node + " was forged after clients had used it"}
-		}
-		if by := h.setBack(&k, byKey[key]); by != "" {
-			k = KeyVerdict{Key: key, Calls: k.Calls, Result: NotChecked, Reason: by + " set it back to a backup"}
-		}
-		if k.Result == NotLinearizable {
-			k.Reason += h.lostInRecovery(byKey[key])
-			h.blameDivergence(&k, byKey[key])
-		}
-		v.Keys = append(v.Keys, k)
-		v.Result = max(v.Result, k.Result)
+		v.add(h.forged.limit(k, calls[0].from))
 	}
 	return v
 }
 
+func (v *Verdict) add(k KeyVerdict) {
+	v.Keys, v.Result = append(v.Keys, k), max(v.Result, k.Result)
+}
+
+// findCause adds to a key that is not linearizable what a user did to make it so. After a restore, the key is not checked.
+func (h *setting) findCause(k *KeyVerdict, calls []*Call) {
+	if by := h.setBack(k, calls); by != "" {
+		k.Result, k.Reason = NotChecked, by+" set it back to a backup"
+	} else if k.Result == NotLinearizable {
+		k.Reason += h.lostInRecovery(calls)
+		h.blameDivergence(k, calls)
+	}
+}
+
 func (c *checker) checkKey(key string, calls []*Call) KeyVerdict {
 	k := KeyVerdict{Key: key, Calls: len(calls)}
-	for _, call := range calls {
-		if call.Effect != None && call.problem != "" {
-			k.Result, k.Reason = NotChecked, call.problem
-			return k
-		}
+	if k.Reason = problemOf(calls); k.Reason != "" {
+		k.Result = NotChecked
+		return k
 	}
 	calls = slices.DeleteFunc(slices.Clone(calls), func(c *Call) bool { return c.Effect == None })
 	g := &keyCheck{checker: c, calls: calls}
@@ -119,6 +125,16 @@ func (c *checker) checkKey(key string, calls []*Call) KeyVerdict {
 		g.judge(&k, all)
 	}
 	return k
+}
+
+// problemOf says why the first call that matters cannot be checked, or returns "".
+func problemOf(calls []*Call) string {
+	for _, c := range calls {
+		if c.Effect != None && c.problem != "" {
+			return c.problem
+		}
+	}
+	return ""
 }
 
 // keyCheck is the check of one key.

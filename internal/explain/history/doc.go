@@ -35,6 +35,9 @@
 // same result. A key that needs more is "not decided". That can only happen if the order of the
 // log does not explain its answers.
 //
+// A run that comes in windows has a [Long] history, which forgets old calls. If the order of the
+// log does not explain one of its keys, only a contradiction among the newer calls decides it.
+//
 // A key is "not checked" if the events do not say enough: the recording has no payload or lost
 // events, an argument is too long, or a forged log writes the key. The recordings of real servers
 // are never checked.

@@ -28,8 +28,8 @@ const (
 	forgedKeysMax  = 1 << 17
 )
 
-// forgedIn finds the forged logs with which nodes started.
-func forgedIn(v replay.View) (f forged) {
+// update adds the forged logs with which nodes started.
+func (f *forged) update(v replay.View) {
 	lives := map[string]bool{} // lives that started with a forged log
 	life := func(m *replay.Machine) string { return m.Node() + " " + strconv.FormatUint(uint64(m.Life()), 10) }
 	for _, m := range v.ByKind(catalog.Node) {
@@ -41,7 +41,9 @@ func forgedIn(v replay.View) (f forged) {
 		if !ok {
 			continue
 		}
-		f.node, f.at = m.Node(), m.BornEvent()
+		if m.BornEvent() >= f.at {
+			f.node, f.at = m.Node(), m.BornEvent()
+		}
 		covered, _ := n.Attr(catalog.AttrForgedSnapshot)
 		f.upTo = max(f.upTo, uint64(max(covered.Num, 0)))
 		if entries.Num > 0 || covered.Num > 0 {
@@ -49,9 +51,11 @@ func forgedIn(v replay.View) (f forged) {
 		}
 	}
 	if len(lives) == 0 {
-		return f
+		return
 	}
-	f.keys = map[string]string{}
+	if f.keys == nil {
+		f.keys = map[string]string{}
+	}
 	for _, m := range v.ByKind(catalog.Entry) {
 		if _, loaded := v.Of(m).Attr(catalog.AttrLoaded); loaded && lives[life(m)] {
 			f.writes(m)
@@ -65,7 +69,6 @@ func forgedIn(v replay.View) (f forged) {
 			f.problem = "a snapshot of " + m.Node() + " was forged, and nobody told what it holds"
 		}
 	}
-	return f
 }
 
 // writes adds the key that an entry writes. Labels are "set KEY=VALUE", "add KEY N" and "del KEY". The key
@@ -102,8 +105,15 @@ func (f *forged) why(key string) string {
 	return ""
 }
 
-// excuses reports whether the answers for a key may only contradict each other because a log
-// was forged between them.
-func (f *forged) excuses(k *KeyVerdict, calls []*Call) bool {
-	return k.Result == NotLinearizable && f.node != "" && k.Offending != nil && k.Offending.to > f.at && calls[0].from < f.at
+// limit returns the verdict on a key, unless a forged log makes it void. first is the event at which the key's first call started.
+func (f *forged) limit(k KeyVerdict, first int) KeyVerdict {
+	if why := f.why(k.Key); why != "" {
+		k.Result, k.Reason = NotChecked, why
+	} else if k.Offending != nil && f.node != "" && first < f.at && f.at < k.Offending.to { // between the answers that contradict each other
+		k.Result, k.Reason = NotChecked, "the log of "+f.node+" was forged after clients had used it"
+	}
+	if k.Result == NotChecked {
+		return KeyVerdict{Key: k.Key, Calls: k.Calls, Result: NotChecked, Reason: k.Reason}
+	}
+	return k
 }

@@ -11,7 +11,7 @@ import (
 // run. Fields never change their name or meaning, but there may be new ones.
 type JSON struct {
 	Verdict string     `json:"verdict"`          // linearizable, not linearizable, not decided, not checked
-	Reason  string     `json:"reason,omitempty"` // why nothing was checked
+	Reason  string     `json:"reason,omitempty"` // why nothing, or not every key, was checked
 	Stale   int        `json:"stale"`            // how many stale reads the check left out
 	Keys    []KeyJSON  `json:"keys"`
 	Calls   []CallJSON `json:"calls"`
@@ -48,7 +48,16 @@ type CallJSON struct {
 
 // JSON returns the history with its verdict v.
 func (h *History) JSON(v Verdict) JSON {
-	j := JSON{Verdict: v.Result.String(), Reason: v.Reason, Stale: v.Stale, Keys: []KeyJSON{}, Calls: []CallJSON{}}
+	j := v.JSON()
+	for i := range h.Calls {
+		j.Calls = append(j.Calls, h.Calls[i].JSON())
+	}
+	return j
+}
+
+// JSON returns the verdict, with an empty list of calls.
+func (v Verdict) JSON() JSON {
+	j := JSON{Verdict: v.Result.String(), Reason: cmp.Or(v.Reason, v.whyBeyond()), Stale: v.Stale, Keys: []KeyJSON{}, Calls: []CallJSON{}}
 	for _, k := range v.Keys {
 		kj := KeyJSON{Key: k.Key, Calls: k.Calls, Verdict: k.Result.String(), Reason: k.Reason, Against: names(k.Against), Beside: names(k.Concurrent), AgainstUnknown: k.AgainstUnknown}
 		if k.Offending != nil {
@@ -59,14 +68,15 @@ func (h *History) JSON(v Verdict) JSON {
 	if len(v.Keys) > 0 && !slices.ContainsFunc(v.Keys, func(k KeyVerdict) bool { return k.Result != NotChecked }) {
 		j.Reason = cmp.Or(j.Reason, v.Keys[0].Reason)
 	}
-	for i := range h.Calls {
-		c := &h.Calls[i]
-		cj := CallJSON{Machine: c.Name, Call: c.Ordinal, Node: c.Node, Client: c.Client, Command: c.Command, Key: c.Key,
-			Start: c.Start, Told: c.Told, Result: c.Result, Stored: c.Stored, Effect: c.Effect.String()}
-		if c.Answered {
-			cj.End = &c.End
-		}
-		j.Calls = append(j.Calls, cj)
+	return j
+}
+
+// JSON returns the call as JSON.
+func (c *Call) JSON() CallJSON {
+	j := CallJSON{Machine: c.Name, Call: c.Ordinal, Node: c.Node, Client: c.Client, Command: c.Command, Key: c.Key,
+		Start: c.Start, Told: c.Told, Result: c.Result, Stored: c.Stored, Effect: c.Effect.String()}
+	if c.Answered {
+		j.End = &c.End
 	}
 	return j
 }

@@ -33,12 +33,29 @@ func (o *operation) answered() bool { return o.deadline != open }
 // contradicts the answer.
 func (o *operation) next(v value) (value, bool) {
 	after, ok := o.apply(v)
+	if after.unknown && o.answered() {
+		return o.reveals(), true
+	}
 	return after, !o.answered() || ok && o.saw.matches(after)
+}
+
+// reveals returns the value after a call that was told ok, as far as its answer shows it.
+func (c *Call) reveals() value {
+	if c.op == opCAS {
+		return c.leaves
+	}
+	if v, ok := c.saw.value(); ok {
+		return v
+	}
+	return value{unknown: true}
 }
 
 // apply returns the value after the call, if it was v before. It reports false if the state
 // machine refuses the call and keeps v.
 func (c *Call) apply(v value) (value, bool) {
+	if v.unknown && c.op != opSet && c.op != opDel {
+		return v, true
+	}
 	switch c.op {
 	case opSet:
 		return c.leaves, true

@@ -2,6 +2,7 @@ package history
 
 import (
 	"bufio"
+	"bytes"
 	"fmt"
 	"io"
 	"strings"
@@ -24,74 +25,80 @@ const sentencesMax = 10
 
 // Text prints a table of all calls in the order in which they started. It returns w's error.
 func (h *History) Text(w io.Writer) error {
-	var widths [8]int
-	h.rows(func(cells []string) {
-		for i, cell := range cells {
-			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
-		}
-	})
+	var t table
+	for i := range h.Calls {
+		t.measure(&h.Calls[i])
+	}
 	out := bufio.NewWriter(w)
-	h.rows(func(cells []string) {
-		var line strings.Builder
-		for i, cell := range cells {
-			fmt.Fprintf(&line, "%-*s  ", widths[i], cell)
-		}
-		fmt.Fprintln(out, strings.TrimRight(line.String(), " "))
-	})
+	t.write(out, header)
+	for i := range h.Calls {
+		t.write(out, h.Calls[i].cells())
+	}
 	return out.Flush()
 }
 
-// rows calls do for the header and each line of the table. Text does this twice, because the
-// lines need more memory than the calls.
-func (h *History) rows(do func(cells []string)) {
-	client, key := false, false
-	for i := range h.Calls {
-		client = client || h.Calls[i].Client != ""
-		key = key || h.Calls[i].Effect != Took
+// cells is a line of the table. They need more memory than the calls, so each is made twice: to measure it, and to write it.
+type cells [8]string
+
+var header = cells{"call", "node", "client", "command", "start", "end", "client was told", "and it"}
+
+// The columns that the table only has if they say something.
+const (
+	clientColumn = 2
+	effectColumn = 7
+)
+
+// table has the layout for some calls.
+type table struct {
+	widths          [len(header)]int
+	clients, others bool // a call comes from a background client, or did not simply take effect
+}
+
+func (t *table) measure(c *Call) {
+	t.clients, t.others = t.clients || c.Client != "", t.others || c.Effect != Took
+	for i, cell := range c.cells() {
+		t.widths[i] = max(t.widths[i], utf8.RuneCountInString(cell))
 	}
-	row := func(call, node, by, command, start, end, told, effect string) {
-		cells := []string{call, node}
-		if client {
-			cells = append(cells, by)
+}
+
+// write writes a line. out keeps its error.
+func (t *table) write(out *bufio.Writer, row cells) {
+	line := out.AvailableBuffer()
+	for i, cell := range row {
+		if i == clientColumn && !t.clients || i == effectColumn && !t.others {
+			continue
 		}
-		cells = append(cells, command, start, end, told)
-		if key {
-			cells = append(cells, effect)
-		}
-		do(cells)
+		line = fmt.Appendf(line, "%-*s  ", max(t.widths[i], len(header[i])), cell)
 	}
-	row("call", "node", "client", "command", "start", "end", "client was told", "and it")
-	for i := range h.Calls {
-		c := &h.Calls[i]
-		end, told := "", "nothing yet"
-		if c.never {
-			told = "nothing, ever"
-		}
-		if c.Answered {
-			end, told = human.Instant(c.End), c.Told
-			if c.Told == catalog.ToldOK && c.Result != "" && c.op != opSet {
-				told += ": " + c.Result
-			}
-		}
-		row(c.Name, c.Node, human.Clip(c.Client, clientMax), human.Clip(c.Command, commandMax), human.Instant(c.Start), end, human.Clip(told, toldMax), h.effect(c))
+	out.Write(append(bytes.TrimRight(line, " "), '\n'))
+}
+
+func (c *Call) cells() cells {
+	end, told := "", "nothing yet"
+	if c.never {
+		told = "nothing, ever"
 	}
+	if c.Answered {
+		end, told = human.Instant(c.End), c.Told
+		if c.Told == catalog.ToldOK && c.Result != "" && c.op != opSet {
+			told += ": " + c.Result
+		}
+	}
+	return cells{c.Name, c.Node, human.Clip(c.Client, clientMax), human.Clip(c.Command, commandMax), human.Instant(c.Start), end, human.Clip(told, toldMax), c.effect()}
 }
 
 // effect completes the sentence "and it ...". If the outcome is unknown to the client, it says
 // what became of the log entry.
-func (h *History) effect(c *Call) string {
-	if c.Effect == MayTake {
-		switch o := h.view.Outcome(h.view.Machine(c.ID).Machine); {
-		case o.Entry == nil || o.Fate == replay.FateUndecided:
-		case o.Fate == replay.FateApplied || o.Fate == replay.FateCommitted:
-			return "took effect"
-		case o.Fate == replay.FateLost:
-			return "is lost: a conflicting entry is committed"
-		default:
-			return "is lost: its entry was " + o.Fate
-		}
+func (c *Call) effect() string {
+	switch {
+	case c.Effect != MayTake || c.fate == "" || c.fate == replay.FateUndecided:
+		return [...]string{Took: "took effect", MayTake: "may have taken effect, or may yet", None: "had no effect", Stale: "promises nothing"}[c.Effect]
+	case c.fate == replay.FateApplied || c.fate == replay.FateCommitted:
+		return "took effect"
+	case c.fate == replay.FateLost:
+		return "is lost: a conflicting entry is committed"
 	}
-	return [...]string{Took: "took effect", MayTake: "may have taken effect, or may yet", None: "had no effect", Stale: "promises nothing"}[c.Effect]
+	return "is lost: its entry was " + c.fate
 }
 
 // Lines returns a summary, and a line for each key that is not linearizable, not checked or not
@@ -109,6 +116,9 @@ func (v Verdict) Lines() []string {
 		head += "; " + human.Plural(v.Stale, "stale read") + " left out"
 	}
 	lines := []string{head}
+	if v.Beyond > 0 {
+		lines = append(lines, v.whyBeyond())
+	}
 	more := 0
 	for _, k := range v.Keys {
 		switch {
@@ -127,6 +137,14 @@ func (v Verdict) Lines() []string {
 	return lines
 }
 
+// whyBeyond says that some calls were not checked, or returns "".
+func (v Verdict) whyBeyond() string {
+	if v.Beyond == 0 {
+		return ""
+	}
+	return fmt.Sprintf("only the first %d keys fit into memory, so %s on other keys are not checked", len(v.Keys), human.Plural(v.Beyond, "call"))
+}
+
 // summary counts the keys by result.
 func (v Verdict) summary() string {
 	if v.Reason != "" {
@@ -136,7 +154,7 @@ func (v Verdict) summary() string {
 	for _, k := range v.Keys {
 		counts[k.Result]++
 	}
-	if counts[v.Result] == len(v.Keys) {
+	if counts[v.Result] == len(v.Keys) && v.Beyond == 0 {
 		return v.Result.words()
 	}
 	var parts []string

@@ -118,7 +118,7 @@ func (c *Call) answer() string {
 }
 
 // lostInRecovery names the first acknowledged write that a recovery has lost, or returns "".
-func (h *History) lostInRecovery(calls []*Call) string {
+func (h *setting) lostInRecovery(calls []*Call) string {
 	for _, c := range calls {
 		if c.Effect != Took || c.index == 0 || h.view.Timeline() == nil {
 			continue
@@ -131,7 +131,7 @@ func (h *History) lostInRecovery(calls []*Call) string {
 }
 
 // blameDivergence names the first diverged state machine that gave an answer up to the offending one.
-func (h *History) blameDivergence(k *KeyVerdict, calls []*Call) {
+func (h *setting) blameDivergence(k *KeyVerdict, calls []*Call) {
 	if k.Offending == nil || h.view.Timeline() == nil {
 		return
 	}

@@ -15,7 +15,10 @@ const (
 	memoryMax = 128 << 20  // bytes for the states of one search
 )
 
-type checker struct{ left int } // steps for the rest of the history
+type checker struct {
+	left    int   // steps for the rest of the history
+	initial value // of the key before the calls that are checked
+}
 
 // search lets porcupine look for an order that explains all answers for one key. It uses at most
 // a quarter of the steps that are left, because more searches may follow.
@@ -28,7 +31,7 @@ func (c *checker) search(all []operation) Result {
 	}
 	steps, limit := 0, states*perState
 	ok := porcupine.CheckEvents(porcupine.Model{
-		Init: func() any { return state{} },
+		Init: func() any { return state{value: c.initial} },
 		Step: func(from, input, _ any) (bool, any) {
 			// porcupine only has a timeout. To stop it at the limit, every operation
 			// succeeds with a new state, so that the search soon reaches its end.

@@ -5,10 +5,11 @@ import "strings"
 // value is the value of a key. Long values are compared by beginning, size and hash, so that
 // a search needs little memory. Up to headMax bytes, this is exact.
 type value struct {
-	exists bool
-	size   int
-	head   string // the first headMax bytes
-	sum    uint64 // FNV-1a of all bytes
+	exists  bool
+	unknown bool // it can be anything, and the other fields are zero
+	size    int
+	head    string // the first headMax bytes
+	sum     uint64 // FNV-1a of all bytes
 }
 
 const (
@@ -61,7 +62,7 @@ func observe(t shown, hash string) observation {
 // matches reports whether v may be the observed value.
 func (s *observation) matches(v value) bool {
 	switch {
-	case !s.known:
+	case !s.known, v.unknown:
 		return true
 	case s.none || !v.exists:
 		return s.none == !v.exists

@@ -13,13 +13,13 @@ func (c *checker) explainedByLog(all []operation) bool {
 		return false
 	}
 	order, ok := c.logOrder(all)
-	return ok && explains(order)
+	return ok && c.explains(order)
 }
 
 // explains reports whether the operations can take effect in this order, each between its start
 // and its answer, so that all answers are right.
-func explains(order []*operation) bool {
-	held, now := value{}, 0
+func (c *checker) explains(order []*operation) bool {
+	held, now := c.initial, 0
 	for _, o := range order {
 		now = max(now, o.from)
 		after, ok := o.next(held)
@@ -48,7 +48,7 @@ func (c *checker) logOrder(all []operation) (order []*operation, ok bool) {
 		}
 	}
 	slices.SortStableFunc(writes, func(a, b *operation) int { return cmp.Compare(a.index, b.index) })
-	held := make([]value, 1, len(writes)+1) // held[n] is the value after n writes
+	held := append(make([]value, 0, len(writes)+1), c.initial) // held[n] is the value after n writes
 	for i, w := range writes {
 		w.writes = i + 1
 		after, _ := w.apply(held[i])
