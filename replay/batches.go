@@ -14,6 +14,7 @@ func (v View) Batches() iter.Seq[[]sm.Event] { return v.BatchesFrom(0) }
 
 // BatchesFrom is Batches without a number of events at the beginning.
 func (v View) BatchesFrom(skip int) iter.Seq[[]sm.Event] {
+	skip = max(skip, v.t.origin.Events)
 	return func(yield func([]sm.Event) bool) {
 		batch := make([]sm.Event, 0, min(batchEvents, max(0, v.Events()-skip)))
 		for from := skip; from < v.Events(); from += len(batch) {

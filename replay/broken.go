@@ -23,7 +23,7 @@ func (t *Timeline) noteBroken(n int) {
 	all := t.watcher.Violations()
 	n = min(n, len(all)-len(t.broken.all()))
 	for _, v := range all[len(all)-max(0, n):] {
-		t.broken.append(brokenAt{at, v})
+		t.found(findingOf(v, at))
 	}
 	t.markNotable(at)
 }
@@ -34,9 +34,8 @@ func (t *Timeline) noteOverdue(v rules.Violation) {
 		return
 	}
 	next := uint32(t.rows.length)
-	t.broken.append(brokenAt{next, v})
+	t.found(findingOf(v, next))
 	t.overdue.Store(int64(v.At))
-	t.markNotable(next)
 }
 
 // BrokenRules returns the violations found so far, in order. Package rules keeps only the first

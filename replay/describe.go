@@ -27,7 +27,7 @@ func (t *Timeline) appendDescription(b []byte, i int, real bool) []byte {
 		b = append(append(b, e.Key...), ": "...)
 		return append(b, e.Text...)
 	}
-	m := t.machine(e.Machine)
+	m := t.named(e.Machine)
 	if m == nil {
 		b = append(append(b, e.Type.String()...), " of machine "...)
 		return strconv.AppendUint(b, uint64(e.Machine), 10)
@@ -59,7 +59,7 @@ func (t *Timeline) appendWhat(b []byte, m *Machine, e *sm.Event, real bool) []by
 		return human.AppendClip(append(b, ": "...), e.Text, reasonMax)
 	case sm.Linked:
 		b = append(b, "caused by "...)
-		if c := t.machine(e.Other); c != nil {
+		if c := t.named(e.Other); c != nil {
 			b = c.appendName(b)
 		} else {
 			b = strconv.AppendUint(append(b, "machine "...), uint64(e.Other), 10)
@@ -104,7 +104,7 @@ func (t *Timeline) What(i int, real bool, width int) string {
 	width = max(0, width-1)
 	e.Text, e.Key = human.Clip(e.Text, width), human.Clip(e.Key, width) // a value can have a million characters
 	b := make([]byte, 0, 128)
-	switch m := t.machine(e.Machine); {
+	switch m := t.named(e.Machine); {
 	case e.Type == sm.Note || e.Type == sm.Command:
 		b = append(append(append(b, e.Type.String()...), ": "...), e.Text...)
 	case e.Type == sm.Log:

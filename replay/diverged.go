@@ -1,15 +1,15 @@
 package replay
 
-import "raftscope/replay/rules"
+import (
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay/rules"
+)
 
 // noteDivergences keeps what the watcher has found out about wrong data at the newest event.
 func (t *Timeline) noteDivergences() {
 	all := t.watcher.Divergences()
 	for ; t.diverged < len(all); t.diverged++ {
-		d := &all[t.diverged]
-		if n := t.roster.Load().find(d.Node); n != nil {
-			set(&n.diverged, uint32(max(0, int(t.rows.length)-1)), d)
-		}
+		t.found(keyframe.Finding{Event: max(0, t.rows.length-1), Divergence: new(all[t.diverged])})
 	}
 }
 

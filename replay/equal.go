@@ -161,10 +161,10 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 // covers reports whether a snapshot replaces what the log has at index. That may be nothing, or an
 // old entry that stayed on the disk when the snapshot was installed. next is the first entry at or
 // after index. Raft itself uses such an old entry only at the last index of the snapshot.
-// Untracked entries cannot be compared either.
+// Untracked and forgotten entries cannot be compared either.
 func (l lifeView) covers(next *Machine, index uint64) bool {
 	if next == nil || next.key.Index != index {
-		return index <= max(l.covered(), l.untracked().Last)
+		return index <= max(l.covered(), l.untracked().Last) || l.forgottenTerm(index) > 0
 	}
 	return index < l.snapshot().Index && MachineView{next, l.n}.role() == roleReplaced
 }

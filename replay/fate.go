@@ -29,6 +29,9 @@ func (v View) fate(entry *Machine) string {
 			alive = alive || c.mayComeBack()
 		}
 	}
+	if !had.committed && v.hasForgotten(entry) {
+		return FateApplied
+	}
 	if v.t.Joined() {
 		return v.fateOnServers(entry, had, alive)
 	}

@@ -12,8 +12,11 @@ type group struct {
 	node     string
 	machines list[*Machine] // in order of birth
 	changes  list[change]
-	marks    list[uint32]    // the tally before every changesPerMark-th change, one number per state
-	tally    []atomic.Uint32 // machines per state at the newest event
+	marks    list[int32]    // the tally before every changesPerMark-th change, one number per state
+	tally    []atomic.Int32 // machines per state at the newest event
+
+	skipped   skipped
+	forgotten []int // how many machines per state a keyframe has left out; nil without one
 }
 
 // change is a birth, which has no earlier state, or the entry into a state.
@@ -35,14 +38,22 @@ func (g *group) change(event uint32, from, to sm.State) {
 	}
 	g.changes.append(change{event, from, to})
 	if from != noState {
-		g.tally[from].Add(^uint32(0))
+		g.tally[from].Add(-1)
 	}
 	g.tally[to].Add(1)
 }
 
-// count returns how many machines were in state s after n events. The writer stores a change
-// before the tally. So if no change is too new, the tally is not too new either.
+// count returns how many machines were in state s after n events.
 func (g *group) count(s sm.State, n uint32) int {
+	if g.forgotten != nil {
+		return g.forgotten[s] + g.changed(s, n)
+	}
+	return g.changed(s, n)
+}
+
+// changed is count without the forgotten machines. It is negative if more of those have left the state than others are in it.
+// The writer stores a change before the tally. So if no change is too new, the tally is not too new either.
+func (g *group) changed(s sm.State, n uint32) int {
 	now := g.tally[s].Load()
 	if last, ok := g.changes.last(); !ok || last.event < n {
 		return int(now)

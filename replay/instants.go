@@ -16,12 +16,22 @@ import (
 func isVisible(typ sm.EventType) bool { return typ != sm.Log && typ != sm.Command }
 
 // Instants returns the number of instants so far.
-func (v View) Instants() int { return before(v.t.instants.all(), v.n) }
+func (v View) Instants() int {
+	o := &v.t.origin
+	if v.Events() < o.Events { // a window can only estimate that
+		return int(uint64(o.Instants) * uint64(v.n) / uint64(o.Events))
+	}
+	return o.Instants + before(v.t.instants.all(), v.n)
+}
 
 // AtInstant returns the view after that many instants.
 func (t *Timeline) AtInstant(n int) View {
-	if starts := t.instants.all(); n < len(starts) {
-		return t.At(int(starts[max(0, n)]))
+	n, o := max(0, n), &t.origin
+	if n < o.Instants {
+		return t.At(int(uint64(o.Events) * uint64(n) / uint64(o.Instants)))
+	}
+	if starts := t.instants.all(); n-o.Instants < len(starts) {
+		return t.At(int(starts[n-o.Instants]))
 	}
 	return t.View()
 }
@@ -73,7 +83,7 @@ func (t *Timeline) NextVisible(cursor, dir int) (next int, ok bool) {
 // visibleFrom returns the first visible row from i on and before n, or -1. However far away that
 // is, it reads at most two chunks.
 func (r *rows) visibleFrom(i, n int) int {
-	for i < n {
+	for i = max(i, int(r.first)); i < n; {
 		end := min(n, (i|(chunkRows-1))+1)
 		for ; i < end; i++ {
 			if isVisible(r.at(uint32(i)).typ) {
@@ -95,8 +105,8 @@ func (r *rows) visibleFrom(i, n int) int {
 
 // visibleBefore returns the last visible row before i, or -1.
 func (r *rows) visibleBefore(i int) int {
-	for i > 0 {
-		start := (i - 1) &^ (chunkRows - 1)
+	for i > int(r.first) {
+		start := max((i-1)&^(chunkRows-1), int(r.first))
 		for ; i > start; i-- {
 			if isVisible(r.at(uint32(i - 1)).typ) {
 				return i - 1

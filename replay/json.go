@@ -43,7 +43,7 @@ func (t *Timeline) EventJSON(i int, real bool) EventJSON {
 		j.Wall = e.Wall
 	}
 	state := func(s sm.State) string { return "" }
-	if m := t.machine(e.Machine); m != nil {
+	if m := t.named(e.Machine); m != nil {
 		j.Machine, j.Kind, state = m.Name(), m.kindName(), m.group.kind.StateName
 	}
 	switch e.Type {
@@ -57,7 +57,7 @@ func (t *Timeline) EventJSON(i int, real bool) EventJSON {
 		j.To = state(e.State)
 	case sm.Linked:
 		j.Role = e.Key
-		if cause := t.machine(e.Other); cause != nil {
+		if cause := t.named(e.Other); cause != nil {
 			j.Cause = cause.Name()
 		}
 	case sm.Attributed:

@@ -24,7 +24,8 @@ type Kind struct {
 	spec     sm.KindSpec
 	roles    [sm.StatesMax]role // of the states; only for entries
 	machines list[*Machine]     // in order of birth
-	groups   list[*group]       // by node, in order of their first machine
+	skipped  skipped
+	groups   list[*group] // by node, in order of their first machine
 	openings openings
 	model    *sm.Kind // the kind in package catalog, or nil
 	ordinary *sm.Kind // see Ordinary
@@ -80,14 +81,16 @@ func (k *Kind) Is(s sm.State, flags sm.Flags) bool {
 }
 
 // Machines returns how many machines of the kind were born.
-func (k *Kind) Machines() int { return len(k.machines.all()) }
+func (k *Kind) Machines() int { return len(k.machines.all()) + k.skipped.count }
 
 // AddKinds defines kinds. A timeline ignores machines of unknown kinds. Defining a kind again with
 // the same states is fine. At the first kind that is not valid, AddKinds stops and returns
 // ErrKind.
 func (t *Timeline) AddKinds(specs []sm.KindSpec) error {
 	kinds := maps.Clone(*t.kinds.Load())
-	t.watcher.AddKinds(specs)
+	if t.watcher != nil {
+		t.watcher.AddKinds(specs)
+	}
 	defer func() { t.kinds.Store(&kinds) }()
 	for _, spec := range specs {
 		if err := t.addKind(kinds, spec); err != nil {
@@ -146,7 +149,7 @@ func (t *Timeline) Kind(name string) *Kind { return (*t.kinds.Load())[name] }
 func (k *Kind) on(node string) *group {
 	g, ok := k.byNode[node]
 	if !ok {
-		g = &group{kind: k, node: node, tally: make([]atomic.Uint32, len(k.spec.States))}
+		g = &group{kind: k, node: node, tally: make([]atomic.Int32, len(k.spec.States))}
 		k.byNode[node] = g
 		k.groups.append(g)
 	}

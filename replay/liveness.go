@@ -44,6 +44,9 @@ func (l *liveness) moved(m *Machine, e *sm.Event) {
 // one was broken. All events before now must have been appended. Only the goroutine that appends may call it.
 func (t *Timeline) Reach(now sm.Time) (broken bool) {
 	l := &t.live
+	if t.watcher == nil {
+		return t.recallOverdue(now)
+	}
 	if now <= t.now || now < l.next && l.installed == "" || now > math.MaxInt64/2 {
 		return false
 	}
@@ -63,11 +66,14 @@ func (t *Timeline) Reach(now sm.Time) (broken bool) {
 				skipTo = max(l.next, min(now, l.calm.since))
 			}
 		}
-		step := max(second, least/checksPerPatience/second*second)
+		step := checkEvery(least)
 		l.next += (1 + (skipTo-l.next)/step) * step
 	}
 	return t.watcher.Count() > before
 }
+
+// checkEvery returns the time between two checks of a cluster with this leastPatience.
+func checkEvery(least sm.Time) sm.Time { return max(second, least/checksPerPatience/second*second) }
 
 // check checks all liveness rules at the time of v. least is its leastPatience.
 func (l *liveness) check(v View, least sm.Time) {

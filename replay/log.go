@@ -44,6 +44,8 @@ type log struct {
 	firsts list[step[uint64]]
 	lasts  list[step[*Machine]] // nil: the log is empty
 
+	forgotten forgottenLog
+
 	now  []slot // the entries in the log at the newest event; for the writer
 	late int    // how many cells were inserted between others; for the writer
 }
@@ -70,7 +72,7 @@ func (l *life) entryBorn(m *Machine, event uint32) {
 	m.key.gone.Store(event)
 	if !r.gone() && l.log.place(m) {
 		m.key.gone.Store(never)
-		if len(l.log.now) == 0 && m.key.Index > 0 { // the entries before the first one were compacted
+		if len(l.log.now) == 0 && len(l.log.forgotten.now) == 0 && m.key.Index > 0 { // the entries before the first one were compacted
 			untracked, _ := l.untrackeds.last()
 			l.compact(event, cmp.Or(untracked.value.First, m.key.Index)-1)
 		}
@@ -110,6 +112,7 @@ func (t *Timeline) removeReplaced(removal MachineView, event uint32) {
 	}
 	deleted, _ := catalog.ParseRange(removal.subject)
 	g := &removal.life.log
+	g.dropForgotten(deleted, event)
 	from, _ := slices.BinarySearchFunc(g.now, deleted.First, bySlot)
 	to, _ := slices.BinarySearchFunc(g.now, deleted.Last+1, bySlot)
 	for _, s := range slices.Clone(g.now[from:max(from, to)]) {
@@ -202,6 +205,9 @@ func (g *log) ends(event uint32) {
 	var last *Machine
 	if n := len(g.now); n > 0 {
 		first, last = g.now[0].index, g.now[n-1].m
+	}
+	if old := g.forgotten.now; len(old) > 0 && (first == 0 || old[0].First < first) {
+		first = old[0].First
 	}
 	if s, ok := g.firsts.last(); !ok || s.value != first {
 		set(&g.firsts, event, first)

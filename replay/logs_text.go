@@ -50,6 +50,12 @@ func (v *logView) choose(width int) {
 			v.indexes = append(v.indexes, c.m.key.Index)
 			term = max(term, c.m.key.Term)
 		}
+		for _, part := range l.forgottenTerms() { // only the end of a part can be on the screen
+			v.indexes = append(v.indexes, part.First)
+			for back := range min(part.Last-part.First, uint64(max(0, width))) {
+				v.indexes = append(v.indexes, part.Last-back)
+			}
+		}
 	}
 	slices.Sort(v.indexes)
 	v.indexes = withGaps(slices.Compact(v.indexes))
@@ -155,6 +161,8 @@ func (v *logView) cells(l lifeView) string {
 		cell := ""
 		if m := l.slot(index); m != nil {
 			cell = mark(MachineView{m, l.n}, index >= conflict || v.leader.life != nil && v.leader.contradicts(m))
+		} else if term := l.forgottenTerm(index); term > 0 {
+			cell = "[" + TermText(term) + "]"
 		} else if l.untracked().Has(index) {
 			cell = "? "
 		} else if index <= l.covered() {

@@ -18,7 +18,9 @@ func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
 	t.unproven = nil
 	before, c := View{t: t, n: at}, recorded.Parse(t, e.Text)
 	switch line := before.clusterLine(); {
-	case line == nil || e.Seq != uint64(at)+1 || c.Class.Passive(): // without all events, the state is not known
+	case t.carrying && recorded.At(t, int(at)).Refused: // the keyframe has said so
+		return
+	case t.carrying || line == nil || e.Seq != uint64(at)+1 || c.Class.Passive(): // without all events, the state is not known
 	case before.refuses(c.Typed), !line.wall && before.showsAtOnce(c.Typed):
 		recorded.SetRefused(t, int(at), true)
 		if !line.wall { // the wall clock brings events anyway

@@ -42,7 +42,16 @@ type rows struct {
 	backs  list[step[sm.Time]] // events with a time before an earlier event's, with the latest time so far
 	loud   list[uint32]        // chunks with a visible event
 	length int                 // only for the writer
+
+	// In a window, the chunks begin with the one that has the position first. Before that, there are only the rows of a keyframe.
+	first     uint32
+	carried   []row
+	positions []uint32 // of carried
+	ahead     uint64   // by how much the number of the newest event exceeds its position; only for the writer
 }
+
+// noRow stands for an event that a window lacks.
+var noRow row
 
 // wholeEvent is an event that does not fit into a row.
 type wholeEvent struct {
@@ -56,38 +65,64 @@ type jump struct {
 	seq uint64
 }
 
-func (r *rows) at(i uint32) *row { return &backOf(&r.chunks)[i>>chunkBits][i&(chunkRows-1)] }
+func (r *rows) at(i uint32) *row {
+	if i < r.first {
+		return r.carriedAt(i)
+	}
+	return &backOf(&r.chunks)[i>>chunkBits-r.first>>chunkBits][i&(chunkRows-1)]
+}
 
-// add appends w, whose event has the number seq, and returns its position. follows says that seq is
-// the number after the last one.
-func (r *rows) add(w *row, seq uint64, follows bool) uint32 {
+func (r *rows) carriedAt(i uint32) *row {
+	if k, ok := slices.BinarySearch(r.positions, i); ok {
+		return &r.carried[k]
+	}
+	return &noRow
+}
+
+// add appends w, whose event has the number seq, and returns its position.
+func (r *rows) add(w *row, seq uint64) uint32 {
 	i := uint32(r.length)
-	if i&(chunkRows-1) == 0 {
+	r.length++
+	if ahead := seq - uint64(i); ahead != r.ahead {
+		r.ahead = ahead
+		r.jumps.append(jump{i, seq})
+	}
+	if i < r.first {
+		r.carried, r.positions = append(r.carried, *w), append(r.positions, i)
+		return i
+	}
+	if i&(chunkRows-1) == 0 || i == r.first {
 		r.chunks.append(make([]row, chunkRows))
 	}
 	*r.at(i) = *w
-	if !follows {
-		r.jumps.append(jump{i, seq})
-	}
 	if isVisible(w.typ) {
 		if last, ok := r.loud.last(); !ok || last != i>>chunkBits {
 			r.loud.append(i >> chunkBits)
 		}
 	}
-	r.length++
 	return i
 }
 
 // seq returns the number of the event at position i.
 func (r *rows) seq(i uint32) uint64 {
 	jumps := r.jumps.all()
-	last := jumps[sort.Search(len(jumps), func(k int) bool { return jumps[k].row > i })-1]
-	return last.seq + uint64(i-last.row)
+	k := sort.Search(len(jumps), func(k int) bool { return jumps[k].row > i })
+	if k == 0 { // before the first event that a keyframe carries
+		return uint64(i) + 1
+	}
+	return jumps[k-1].seq + uint64(i-jumps[k-1].row)
 }
 
 // latest returns the latest time up to row i. It is the row's own time unless the recording is
-// damaged.
+// damaged, or a window lacks the row.
 func (r *rows) latest(i uint32) sm.Time {
+	if i < r.first {
+		k := before(r.positions, i+1)
+		if k == 0 {
+			return 0
+		}
+		i = r.positions[k-1]
+	}
 	if backs := r.backs.all(); len(backs) > 0 {
 		k, ok := slices.BinarySearchFunc(backs, i, func(s step[sm.Time], i uint32) int { return cmp.Compare(s.event, i) })
 		if ok {
@@ -148,6 +183,9 @@ func (t *Timeline) Event(i int) sm.Event {
 		whole := t.rows.whole.all()
 		k, _ := slices.BinarySearchFunc(whole, uint32(i), func(e wholeEvent, i uint32) int { return cmp.Compare(e.row, i) })
 		return whole[k].event
+	}
+	if w == &noRow {
+		return sm.Event{Seq: t.rows.seq(uint32(i)), At: t.rows.latest(uint32(i))}
 	}
 	place := &t.places.all()[w.place]
 	e := sm.Event{Seq: t.rows.seq(uint32(i)), At: w.at, Wall: w.wall, Node: place.node, Life: place.life,

@@ -16,12 +16,15 @@ func (t *Timeline) eventAt(at uint32) (*row, *Machine) {
 	if w.machine == 0 {
 		return w, nil
 	}
-	return w, t.machine(sm.ID(w.machine))
+	return w, t.named(sm.ID(w.machine))
 }
 
 // eventFits reports whether the event at a position meets c.
 func (t *Timeline) eventFits(at uint32, c cond.Cond) bool {
 	w, m := t.eventAt(at)
+	if w == &noRow {
+		return false
+	}
 	switch c := c.(type) {
 	case cond.NodeIs:
 		return t.places.all()[w.place].node == c.Node
@@ -37,7 +40,7 @@ func (t *Timeline) eventFits(at uint32, c cond.Cond) bool {
 		d, ok := timeInState(w, m, at)
 		return ok && d > sm.Time(c.Than)
 	case cond.HasAttr:
-		return m != nil && MachineView{m, at + 1}.attrCompares(c.Key, c.Op, c.Value)
+		return m != nil && !m.onlyNamed() && MachineView{m, at + 1}.attrCompares(c.Key, c.Op, c.Value)
 	case cond.Says:
 		var room [lineRoom]byte
 		line := t.appendDescription(room[:0], int(at), false)
@@ -112,7 +115,7 @@ func (k *Kind) isMove(w *row, c cond.MoveIs) bool {
 // timeInState returns how long the machine was in the state that the event at a position leaves. It
 // returns false if the event leaves none.
 func timeInState(w *row, m *Machine, at uint32) (d sm.Time, ok bool) {
-	if m == nil || !w.leavesState() {
+	if m == nil || m.onlyNamed() || !w.leavesState() {
 		return 0, false
 	}
 	return w.at - MachineView{m, at}.Since(), true

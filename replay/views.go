@@ -223,20 +223,21 @@ func (v View) storeCell(l *LogViews) string {
 // spans returns the ranges of indexes in a node's log, such as "1..4". An installed snapshot can
 // leave a gap between them.
 func (v View) spans(node string, to uint64) (spans []string) {
-	var first, last uint64
-	end := func() {
-		if first > 0 {
-			spans = append(spans, fmt.Sprintf("%d..%d", first, last))
+	l := v.life(node)
+	if l.life == nil {
+		return nil
+	}
+	var all []catalog.Range
+	for _, part := range l.logTerms() {
+		if n := len(all); n > 0 && all[n-1].Last+1 == part.First {
+			all[n-1].Last = min(part.Last, to)
+		} else if part.First <= to && part.Last > 0 {
+			all = append(all, catalog.Range{First: max(1, part.First), Last: min(part.Last, to)})
 		}
 	}
-	for _, m := range v.LogBetween(node, 1, to) {
-		if m.key.Index != last+1 || first == 0 {
-			end()
-			first = m.key.Index
-		}
-		last = m.key.Index
+	for _, r := range all {
+		spans = append(spans, fmt.Sprintf("%d..%d", r.First, r.Last))
 	}
-	end()
 	return spans
 }
 

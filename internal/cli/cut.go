@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -9,15 +10,18 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
-// cutFlags are the flags that keep only a part of the recordings of servers.
+// cutFlags are the flags that keep only a part of a run.
 type cutFlags struct{ from, to bound }
 
 func (f *cutFlags) add(c *cobra.Command) {
-	c.Flags().Var(&f.from, "from", "join the servers' recordings from this `TIME`: 16:39 (UTC), 90s after their start, or -5m before their end")
-	c.Flags().Var(&f.to, "to", "join them up to this `TIME`")
+	c.Flags().Var(&f.from, "from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers")
+	c.Flags().Var(&f.to, "to", "end at this `TIME`")
 }
 
 func (f cutFlags) given() bool { return f.from.text != "" || f.to.text != "" }
@@ -35,9 +39,16 @@ func (f cutFlags) words() (text string) {
 
 // times returns the part to keep of recordings that go from first to last. It fails if that is nothing.
 func (f cutFlags) times(first, last time.Time) (from, to time.Time, err error) {
-	first, last = first.UTC(), last.UTC()
+	return f.within(first.UTC(), last.UTC(), spanText(first.UTC(), last.UTC()))
+}
+
+func spanText(first, last time.Time) string {
+	return fmt.Sprintf("the recordings go from %s to %s UTC", first.Format(time.DateTime), last.Format(time.DateTime))
+}
+
+// within is times. span says when the run begins and ends.
+func (f cutFlags) within(first, last time.Time, span string) (from, to time.Time, err error) {
 	from, to = cmp.Or(f.from.time(first, last), first), cmp.Or(f.to.time(first, last), last)
-	span := fmt.Sprintf("the recordings go from %s to %s UTC", first.Format(time.DateTime), last.Format(time.DateTime))
 	switch {
 	case from.After(last):
 		err = fmt.Errorf("--from: there is nothing after %s, %s", f.from.text, span)
@@ -47,6 +58,46 @@ func (f cutFlags) times(first, last time.Time) (from, to time.Time, err error) {
 		err = errors.New("expected --from before --to, and " + span)
 	}
 	return from, to, err
+}
+
+// cutsLater reports whether a part is to be taken from the whole run. The join of servers leaves the rest out by itself.
+func (in *runFiles) cutsLater() bool { return in.cut.given() && in.servers == nil }
+
+// part returns the position of the first event that --from keeps, and the moment of --to. That is zero without the flag.
+func (r *recording) part(ctx context.Context) (from int, to replay.View, err error) {
+	if !r.in.cutsLater() {
+		return 0, to, nil
+	}
+	begin, end, err := r.in.cut.offsets(ctx, r.run)
+	if err == nil && begin > 0 {
+		var before replay.View
+		before, err = r.run.AtTime(ctx, sm.Time(begin)-1)
+		from = before.Events()
+	}
+	if err == nil && sm.Time(end) < r.run.Last().At {
+		to, err = r.viewAtTime(ctx, end)
+	}
+	return from, to, err
+}
+
+// offsets is times for a whole run, since its start.
+func (f cutFlags) offsets(ctx context.Context, run *window.Run) (from, to time.Duration, err error) {
+	start, length := time.Unix(0, 0).UTC(), time.Duration(run.Last().At)
+	span := "the run ends at " + human.Instant(sm.Time(length))
+	if day := cmp.Or(f.from.day, f.to.day); day != nil {
+		first, err := run.At(ctx, 0)
+		if err != nil {
+			return 0, 0, err
+		}
+		j := first.Timeline().Join()
+		if j == nil {
+			return 0, 0, fmt.Errorf("got %s, but only recordings of real servers have times of day. Expected a time like 90s or -5m", day)
+		}
+		start = j.Start.UTC()
+		span = spanText(start, start.Add(length))
+	}
+	begin, end, err := f.within(start, start.Add(length), span)
+	return begin.Sub(start), end.Sub(start), err
 }
 
 // bound is the value of --from or --to. It implements pflag.Value.

@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/cli/live"
 	"raftscope/internal/script/scenario"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 )
 
@@ -47,7 +48,7 @@ func debugAt(ctx context.Context, s streams, paths []string, at string) error {
 	if err != nil {
 		return err
 	}
-	v, err := r.viewAt("at", at)
+	v, err := r.viewAt(ctx, "at", at)
 	if err != nil {
 		return err
 	}
@@ -55,7 +56,7 @@ func debugAt(ctx context.Context, s streams, paths []string, at string) error {
 		return fmt.Errorf("--at: there is no event at %s or before it", at)
 	}
 	all := live.NewPool(live.Options{Base: base, Origin: live.Origin(r.header)})
-	debugger, err := all.Debug(ctx, r.timeline, v.Events()-1)
+	debugger, err := all.Debug(ctx, v.Timeline(), v.Events()-1)
 	if err := cmp.Or(err, all.Close()); err != nil {
 		return fmt.Errorf("%s: %w", paths[0], err)
 	}
@@ -103,5 +104,5 @@ func runSilently(ctx context.Context, s streams, term *terminal, name string) (*
 	if err != nil {
 		fmt.Fprintln(s.err, "raftscope: warning: the run ends early:", human.OneLine(err))
 	}
-	return &recording{header: recorder.Header{Versions: engine.Versions()}, timeline: verdict.Kept, warn: s.err}, nil
+	return &recording{header: recorder.Header{Versions: engine.Versions()}, run: window.RunOf(verdict.Kept), timeline: verdict.Kept, warn: s.err}, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/cli/live"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"
@@ -39,12 +40,13 @@ func (r *recording) noRoles() error {
 	return fmt.Errorf("%s: %w", r.in, errNoRoles)
 }
 
-// viewAtDayTime returns the state of a run with a calendar at a time of day. An error names the flag.
-func viewAtDayTime(t *replay.Timeline, flag string, d replay.DayTime) (replay.View, error) {
+// viewAtDayTime returns the state of a run with a calendar at a time of day. t has its end. An error names the flag.
+func viewAtDayTime(ctx context.Context, t *replay.Timeline, flag string, d replay.DayTime) (replay.View, error) {
 	c := t.Calendar()
 	at, ok := c.Find(d, 0)
 	if !ok {
 		return replay.View{}, fmt.Errorf("--%s: there is nothing at %s, the run goes from %s to %s", flag, d, c.Full(0), c.Full(t.Now()))
 	}
-	return t.AtTime(at).Later(at), nil
+	v, err := window.RunOf(t).AtTime(ctx, at)
+	return v.Later(at), err
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -66,7 +67,7 @@ func newDraw(s streams) *cobra.Command {
 				return r.noRoles()
 			}
 			f.options.File = r.in.String()
-			picture, err := f.draw(r, root)
+			picture, err := f.draw(c.Context(), r, root)
 			if err != nil {
 				return err
 			}
@@ -136,7 +137,7 @@ func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 }
 
 // draw makes the picture.
-func (f *drawFlags) draw(r *recording, root string) (*scene.Scene, error) {
+func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*scene.Scene, error) {
 	if r.view.Events() == 0 {
 		return nil, fmt.Errorf("%s has no events: there is nothing to draw", human.Clean(f.options.File))
 	}
@@ -144,35 +145,39 @@ func (f *drawFlags) draw(r *recording, root string) (*scene.Scene, error) {
 		return nil, err
 	}
 	if f.view == draw.MessagesView {
-		from, to, err := f.part(r)
+		from, to, err := f.part(ctx, r)
 		if err != nil {
 			return nil, err
 		}
 		return draw.Messages(r.view, from, to, f.options), nil
 	}
-	moments, err := f.moments(r)
+	moments, err := f.moments(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	if f.view == draw.LogsView {
 		return draw.Logs(moments, f.options), nil
 	}
-	r.view = moments[0]
-	m, err := r.root(root)
+	r.view, r.timeline = moments[0], moments[0].Timeline()
+	m, err := r.root(ctx, root)
 	if err != nil {
 		return nil, err
 	}
-	return draw.Tree(r.view, m, f.options), nil
+	then, m, err := r.whileRunning(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	return draw.Tree(then, m, f.options), nil
 }
 
 // moments returns the run at each --at, or else at its end.
-func (f *drawFlags) moments(r *recording) ([]replay.View, error) {
+func (f *drawFlags) moments(ctx context.Context, r *recording) ([]replay.View, error) {
 	if f.at == nil {
 		return []replay.View{r.view}, nil
 	}
 	var all []replay.View
 	for _, at := range f.at {
-		v, err := r.viewAt("at", at)
+		v, err := r.viewAt(ctx, "at", at)
 		if err != nil {
 			return nil, err
 		}
@@ -198,21 +203,28 @@ func (f *drawFlags) checkNodes(known []string) error {
 }
 
 // part returns the times of --from and --to. Both are 0 if neither is given.
-func (f *drawFlags) part(r *recording) (from, to sm.Time, err error) {
+func (f *drawFlags) part(ctx context.Context, r *recording) (from, to sm.Time, err error) {
 	if f.from == "" && f.to == "" {
 		return 0, 0, nil
 	}
 	begin, end := r.timeline.At(0), r.timeline.View()
 	if f.from != "" {
-		begin, err = r.viewAt("from", f.from)
+		begin, err = r.viewAt(ctx, "from", f.from)
 	}
 	if f.to != "" && err == nil {
-		end, err = r.viewAt("to", f.to)
+		end, err = r.viewAt(ctx, "to", f.to)
 	}
 	from, to = begin.Now(), end.Now()
 	if err == nil && from >= to {
 		err = fmt.Errorf("the picture would begin at %s and end at %s: expected --from before --to",
 			human.Instant(from), human.Instant(to))
+	}
+	if err != nil || !r.run.Long() {
+		return from, to, err
+	}
+	t, err := r.run.Load(ctx, begin.Events(), min(end.Events(), begin.Events()+runningMax)) // no picture has room for more
+	if err == nil {
+		r.view = t.View()
 	}
 	return from, to, err
 }

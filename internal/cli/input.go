@@ -23,6 +23,7 @@ import (
 	"raftscope/internal/incident/store"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/retrace"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
@@ -67,9 +68,6 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*runFiles, er
 	}
 	in := &runFiles{paths: paths, traces: traces, cut: cut}
 	if traces != nil || len(paths) == 1 && !holdsServers(paths[0]) {
-		if cut.given() {
-			return nil, cannotCut(paths[0])
-		}
 		return in, nil
 	}
 	var runs []string
@@ -98,14 +96,6 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*runFiles, er
 		return nil, fmt.Errorf("%s is the recording of a whole run, expected it alone, or only recordings of servers", runs[0])
 	}
 	return in, nil
-}
-
-// cannotCut says why --from and --to do not work on a file.
-func cannotCut(path string) error {
-	if err := checkRun(path); err != nil {
-		return notRecording(path, err)
-	}
-	return fmt.Errorf("%s is a whole run, like a merged file, and cannot be cut. Use --from and --to with the servers' own files, or their folder", path)
 }
 
 // failedDownload explains a file of the kind input.FailedDownload.
@@ -212,6 +202,20 @@ func (in *runFiles) loader(follow bool, terminal io.Writer) (*load.Loader, error
 		return nil, notRecording(in.paths[0], err)
 	}
 	return withinMemory(l), nil
+}
+
+// reader is loader for a run of any length.
+func (in *runFiles) reader(follow bool, opt window.Options, terminal io.Writer) (*window.Reader, error) {
+	l, err := in.loader(follow, terminal)
+	if err != nil {
+		return nil, err
+	}
+	path := ""
+	if in.servers == nil && in.traces == nil {
+		path = in.paths[0]
+	}
+	opt.Fresh = opt.Fresh || follow
+	return window.NewReader(l, path, opt), nil
 }
 
 // withinMemory makes a loader stop before memory is full.

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/script/logfile"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
@@ -83,7 +84,14 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 			if !asJSON {
 				return text(r.view, s.out)
 			}
-			return writeJSON(s.out, r.view.NodesJSON(r.timeline.View().Roster(), logs))
+			end, err := r.run.End(c.Context())
+			if err == nil && logs {
+				r.view, err = window.WithLogs(c.Context(), r.view)
+			}
+			if err != nil {
+				return err
+			}
+			return writeJSON(s.out, r.view.NodesJSON(end.Roster(), logs))
 		},
 		ValidArgsFunction: completeRecordings,
 	}

@@ -5,11 +5,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync"
 	"time"
 
 	"github.com/charmbracelet/x/term"
 
+	"raftscope/internal/window"
 	"raftscope/replay/load"
+	"raftscope/sm"
 )
 
 // withProgress returns a source that shows on w how far a join is: see showProgress.
@@ -40,6 +43,38 @@ func showProgress(w io.Writer, doing string, to load.Sink) (shown load.Sink, era
 		}
 	}
 }
+
+// showIndexing is showProgress for a long recording without an index. Sources show their own progress.
+func showIndexing(w io.Writer, in *runFiles, l *window.Reader) (erase func()) {
+	if in.servers != nil || in.traces != nil || !isTerminal(w) {
+		return func() {}
+	}
+	line, erase := showProgress(w, "reading "+in.title(), nowhere{})
+	ctx, cancel := context.WithCancel(context.Background())
+	var showing sync.WaitGroup
+	showing.Go(func() {
+		for tick := time.Tick(slowAfter / 4); ctx.Err() == nil; {
+			select {
+			case <-tick:
+				if p := l.Progress(); p.Read < p.Size {
+					line.Reached(p.Read, p.Size)
+				}
+			case <-ctx.Done():
+			}
+		}
+	})
+	return func() {
+		cancel()
+		showing.Wait()
+		erase()
+	}
+}
+
+// nowhere is a load.Sink that keeps nothing.
+type nowhere struct{ unwatched }
+
+func (nowhere) AddKinds([]sm.KindSpec) error { return nil }
+func (nowhere) Take([]sm.Event) error        { return nil }
 
 func isTerminal(stream any) bool {
 	file, ok := stream.(*os.File)

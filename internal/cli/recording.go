@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -26,13 +27,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// recording is a recording that is loaded into memory.
+// recording is a run, with one moment of it in memory.
 type recording struct {
 	in       *runFiles
 	header   recorder.Header
-	timeline *replay.Timeline
-	progress load.Progress // says what is missing
-	view     replay.View   // at the event or time asked for
+	run      *window.Run
+	timeline *replay.Timeline // that of view. If the run is long, it is only a window
+	progress load.Progress    // says what is missing
+	view     replay.View      // at the event or time asked for
+	from     int              // position of the first event that --from keeps
+	at       string           // the value of --at
 	warn     io.Writer
 }
 
@@ -68,15 +72,36 @@ func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Wri
 
 // read is readRecording for an input that is already found.
 func (in *runFiles) read(ctx context.Context, at string, warn io.Writer) (*recording, error) {
-	l, err := in.loader(false, warn)
+	r, err := in.readWith(ctx, at, window.Options{}, warn)
+	if errors.Is(err, window.ErrStale) {
+		return in.readWith(ctx, at, window.Options{Verify: true}, warn)
+	}
+	return r, err
+}
+
+func (in *runFiles) readWith(ctx context.Context, at string, opt window.Options, warn io.Writer) (*recording, error) {
+	r, err := in.index(ctx, opt, warn, (*window.Reader).Read)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.seek(ctx, at); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// index opens a run and reads it, but not at any moment yet.
+func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Writer, read func(*window.Reader, context.Context) error) (*recording, error) {
+	l, err := in.reader(false, opt, warn)
 	if err != nil {
 		return nil, err
 	}
 	defer l.Close()
-	if err := l.Run(ctx); err != nil {
+	erase := showIndexing(warn, in, l)
+	err = read(l, ctx)
+	if erase(); err != nil {
 		return nil, in.explain(err, l.Timeline())
 	}
-	warnOfJoin(warn, l.Timeline().Join())
 	p := l.Progress()
 	for _, reason := range p.Damage.Reasons() {
 		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, reason)
@@ -84,11 +109,68 @@ func (in *runFiles) read(ctx context.Context, at string, warn io.Writer) (*recor
 	if !p.Complete && !p.Damage.Cut { // else the damage already says so
 		warnNotClosed(warn, in)
 	}
-	r := &recording{in: in, header: l.Header(), timeline: l.Timeline(), progress: p, warn: warn}
-	if r.view, err = r.viewAt("at", at); err != nil {
+	return &recording{in: in, header: l.Header(), run: l.Run(), progress: p, warn: warn}, nil
+}
+
+// seek goes to the moment of --at, or else to that of --to, or to the end.
+func (r *recording) seek(ctx context.Context, at string) (err error) {
+	var to replay.View
+	if r.from, to, err = r.part(ctx); err != nil {
+		return err
+	}
+	if r.view, r.at = to, at; at != "" || to.Timeline() == nil {
+		if r.view, err = r.viewAt(ctx, "at", at); err != nil {
+			return err
+		}
+	}
+	if to.Timeline() != nil && r.view.Events() > to.Events() || r.view.Events() < r.from {
+		return fmt.Errorf("--at: %s is outside of the part that%s keeps", at, r.in.cut.words())
+	}
+	r.timeline = r.view.Timeline()
+	warnOfJoin(r.warn, r.timeline.Join())
+	return nil
+}
+
+// scan calls do with a run part by part, from --from up to the moment of seek. A short run has one part. scan returns the run at
+// the end of the last one.
+func (in *runFiles) scan(ctx context.Context, at string, opt window.Options, warn io.Writer, do func(window.Part) error) (*recording, error) {
+	opt.Verify = true // do cannot begin again
+	if at != "" || in.cutsLater() {
+		opt.Forget = false
+		r, err := in.readWith(ctx, at, opt, warn)
+		if err != nil {
+			return nil, err
+		}
+		end := r.view
+		r.view, r.timeline = replay.View{}, nil // they would take as much memory as a part
+		return r, r.run.Scan(ctx, r.from, end.Events(), r.ending(end.Now(), do))
+	}
+	var last window.Part
+	r, err := in.index(ctx, opt, warn, func(l *window.Reader, ctx context.Context) error {
+		return l.Scan(ctx, func(p window.Part) error {
+			if last = p; p.Last { // the warnings come first
+				return nil
+			}
+			last = window.Part{}
+			return do(p)
+		})
+	})
+	if err != nil {
 		return nil, err
 	}
-	return r, nil
+	warnOfJoin(warn, last.Timeline().Join())
+	return r, r.ending(last.Now(), do)(last)
+}
+
+// ending returns do, and makes the last part the moment of r, at a time.
+func (r *recording) ending(at sm.Time, do func(window.Part) error) func(window.Part) error {
+	return func(p window.Part) error {
+		if p.Last {
+			p.View = p.Later(at)
+			r.view, r.timeline = p.View, p.Timeline()
+		}
+		return do(p)
+	}
 }
 
 func warnNotClosed(w io.Writer, in *runFiles) {
@@ -158,32 +240,43 @@ func notRecording(path string, err error) error {
 
 // viewAt returns the state at an event ("412") or a time ("1.5s"), or at the end if at is
 // empty. A time after the end gives the end, with a warning. Errors and warnings name the flag.
-func (r *recording) viewAt(flag, at string) (replay.View, error) {
-	t := r.timeline
+func (r *recording) viewAt(ctx context.Context, flag, at string) (replay.View, error) {
+	last := r.run.Last()
 	if at == "" {
-		return t.View(), nil
+		return r.run.End(ctx)
 	}
 	if seq, err := strconv.ParseUint(at, 10, 64); err == nil {
-		if seq > t.LastSeq() {
-			return replay.View{}, fmt.Errorf("--%s: there is no event %d, the last one is %d", flag, seq, t.LastSeq())
+		if seq > last.Seq {
+			return replay.View{}, fmt.Errorf("--%s: there is no event %d, the last one is %d", flag, seq, last.Seq)
 		}
-		return t.AtSeq(seq), nil
+		return r.run.AtSeq(ctx, seq)
 	}
-	if d, ok := replay.ParseDayTime(at); ok && t.Dated() {
-		return viewAtDayTime(t, flag, d)
+	if d, ok := replay.ParseDayTime(at); ok {
+		end, err := r.run.End(ctx)
+		if err != nil {
+			return end, err
+		}
+		if end.Timeline().Dated() {
+			return viewAtDayTime(ctx, end.Timeline(), flag, d)
+		}
 	}
 	if d, err := time.ParseDuration(at); err == nil && d >= 0 {
-		asked := sm.Time(d)
-		if last := t.View().Now(); asked > last {
-			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the end counts, at %s\n", flag, at, human.Instant(last))
-			return t.View(), nil
+		if sm.Time(d) > last.At {
+			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the end counts, at %s\n", flag, at, human.Instant(last.At))
+			return r.run.End(ctx)
 		}
-		if d%time.Microsecond == 0 {
-			d += time.Microsecond - 1 // times are printed to the microsecond, so include all of it
-		}
-		return t.AtTime(sm.Time(d)).Later(asked), nil
+		return r.viewAtTime(ctx, d)
 	}
 	return replay.View{}, fmt.Errorf("--%s: got %q, expected the number of an event, like 412, or a time since the start, like 1.5s", flag, at)
+}
+
+func (r *recording) viewAtTime(ctx context.Context, asked time.Duration) (replay.View, error) {
+	until := asked
+	if asked%time.Microsecond == 0 {
+		until += time.Microsecond - 1 // times are printed to the microsecond, so include all of it
+	}
+	v, err := r.run.AtTime(ctx, sm.Time(until))
+	return v.Later(sm.Time(asked)), err
 }
 
 // addAt adds the flag --at.
@@ -203,7 +296,8 @@ func wrongText(what string, err error) error {
 
 // root returns the root of the tree: the machine with a name, or else the first finding in server logs, or the newest write or
 // election. Tests of dqlite's raft have none of them, but they have disk operations.
-func (r *recording) root(name string) (*replay.Machine, error) {
+// In a long run, root changes the timeline of r to one that has all of the tree.
+func (r *recording) root(ctx context.Context, name string) (*replay.Machine, error) {
 	if r.view.Events() == 0 {
 		return nil, errors.New("there are no events here, so there is no ROOT")
 	}
@@ -213,7 +307,7 @@ func (r *recording) root(name string) (*replay.Machine, error) {
 		}
 		for _, kind := range []*sm.Kind{catalog.Exec, catalog.Election} {
 			if m := r.view.Newest(kind, ""); m.Known() {
-				return m.Machine, nil
+				return r.find(ctx, m.Ref())
 			}
 		}
 		if m := dqliteRoot(r.view); m.Known() {
@@ -225,11 +319,60 @@ func (r *recording) root(name string) (*replay.Machine, error) {
 	if err != nil {
 		return nil, wrongText("ROOT", err)
 	}
-	if m := r.view.Find(ref); m.Known() {
+	return r.find(ctx, ref)
+}
+
+// find is root for a name that is parsed.
+func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, error) {
+	v, whole, err := window.With(ctx, r.view, ref)
+	if errors.Is(err, window.ErrStale) {
+		var again *recording
+		if again, err = r.in.readWith(ctx, r.at, window.Options{Verify: true}, r.warn); err == nil {
+			*r = *again
+			v, whole, err = window.With(ctx, r.view, ref)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	if !whole {
+		fmt.Fprintf(r.warn, "raftscope: %s has caused more than %s operations, so the later ones are left out\n", ref, human.Thousands(window.PinnedMax))
+	}
+	r.view, r.timeline = v, v.Timeline()
+	if m := v.Find(ref); m.Known() {
 		return m.Machine, nil
 	}
 	return nil, fmt.Errorf(`ROOT: there is no %s here. To list all, type: raftscope events --filter "kind:%s type:born" %s`, ref, ref.Kind, r.in.words())
 }
+
+// whileRunning returns the last moment up to that of r at which the run has all that happened around a machine while it ran, and the
+// machine there. In a short run, these are the moment of r and the same machine.
+func (r *recording) whileRunning(ctx context.Context, m *replay.Machine) (replay.View, *replay.Machine, error) {
+	if m.BornEvent() >= window.Own(r.timeline) {
+		return r.view, m, nil
+	}
+	end, finished := r.timeline.RestOf(m)
+	if !finished || end > r.view.Events() {
+		end = r.view.Events()
+	}
+	if end-m.BornEvent() > runningMax {
+		return r.view, m, nil
+	}
+	t, err := r.run.Load(ctx, m.BornEvent(), min(end+afterRunning, r.view.Events()))
+	if err != nil {
+		return r.view, m, err
+	}
+	if t.Events() < r.view.Events() {
+		return t.At(t.Events()), t.Machine(m.ID()), nil
+	}
+	return t.At(r.view.Events()).Later(r.view.Now()), t.Machine(m.ID()), nil
+}
+
+// In events: the longest time that whileRunning loads, and how much more it loads for what follows at once.
+const (
+	runningMax   = 2 << 20
+	afterRunning = 1 << 16
+)
 
 // dqliteRoot returns the newest disk operation of dqlite. It prefers one that did something: many end only because a test does.
 func dqliteRoot(v replay.View) replay.MachineView {

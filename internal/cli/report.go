@@ -49,7 +49,7 @@ func newReport(s streams) *cobra.Command {
 				root, why = report.Pick(r.view)
 			}
 			if root == nil {
-				if root, err = r.root(name); err != nil {
+				if root, err = r.root(c.Context(), name); err != nil {
 					return err
 				}
 			}

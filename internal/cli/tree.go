@@ -40,7 +40,7 @@ func newTree(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			root, err := r.root(name)
+			root, err := r.root(c.Context(), name)
 			if err != nil {
 				return err
 			}
@@ -50,7 +50,11 @@ func newTree(s streams) *cobra.Command {
 				}
 			}
 			options.Story = !asJSON // programs rely on the rows of JSON
-			options.Waits = bars.TreeWaits(r.view, root)
+			then, running, err := r.whileRunning(c.Context(), root)
+			if err != nil {
+				return err
+			}
+			options.Waits = bars.TreeWaits(then, running)
 			tree := r.view.Tree(root, options)
 			if up {
 				tree = r.view.UpTree(root, options)
@@ -58,11 +62,11 @@ func newTree(s streams) *cobra.Command {
 			if asJSON {
 				return tree.JSON(s.out, style)
 			}
-			if err := tree.Text(s.out, style); err != nil || facts.MissedBy(r.view, r.view.Of(root)).Writes == 0 {
+			if err := tree.Text(s.out, style); err != nil || facts.MissedBy(then, then.Of(running)).Writes == 0 {
 				return err
 			}
 			// A read causes nothing, so its rows cannot show what it has missed.
-			h, why := headlines.Describe(r.view, root, nil)
+			h, why := headlines.Describe(then, running, nil)
 			_, err = fmt.Fprintf(s.out, "\n%s\n%s\n", strings.TrimSpace(h.Text+" "+h.More), why)
 			return err
 		},

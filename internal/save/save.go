@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/wire"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -41,7 +42,7 @@ func write(ctx context.Context, path string, v replay.View, opt Options) error {
 		if err != nil {
 			return err
 		}
-		return errors.Join(fill(ctx, rec, v, opt.Investigation), End(rec, v, opt))
+		return errors.Join(fill(ctx, rec, v, opt.Investigation, opt.Payload), End(rec, v, opt))
 	})
 }
 
@@ -55,12 +56,16 @@ func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, erro
 }
 
 // fill writes all events. If the recorder itself fails, only Close returns that error.
-func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investigation) error {
+func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investigation, payload recorder.Payload) error {
 	w := NewWriter(rec)
-	for events := range v.Batches() {
-		if err := ctx.Err(); err != nil || w.Take(events) != nil {
-			return err
+	if err := window.Events(ctx, v, 0, w.Take); err != nil {
+		if rec.Err() != nil {
+			return nil
 		}
+		return err
+	}
+	if payload == (recorder.Payload{}) && v.Missing() == 0 {
+		window.Attach(rec, v) // a reader can do without the index
 	}
 	if !work.Main().Recording { // its digest must not change
 		w.Take(v.Ending()) // the file keeps its error

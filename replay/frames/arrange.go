@@ -38,11 +38,9 @@ func (f *File) lastEnd() int64 {
 
 // add adds a frame to the list. It ignores frames of unknown kinds.
 func (f *File) add(info frameInfo) {
-	switch info.Kind {
-	case wire.FrameKinds:
+	wire.List(f, wire.Located{Offset: info.offset, IndexEntry: info.IndexEntry})
+	if info.Kind == wire.FrameKinds {
 		f.kinds = append(f.kinds, info)
-	case wire.FrameInvestigation, wire.FrameJournal:
-		wire.ListAttachment(f, info.offset)
 	}
 	if info.Kind != wire.FrameEvents {
 		return

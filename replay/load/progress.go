@@ -40,7 +40,7 @@ func (l *Loader) show() {
 	} else {
 		p.Complete, p.Stale = !p.Following, l.stale()
 	}
-	if bad := l.timeline.Damage(); bad.Events != p.Damage.leftOut {
+	if bad := l.Timeline().Damage(); bad.Events != p.Damage.leftOut {
 		p.Damage.leftOut, p.Damage.contradiction = bad.Events, bad.Reasons[0]
 	}
 	shown := *p

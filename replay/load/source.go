@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/window/divert"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -38,15 +39,17 @@ func From(src Source) *Loader {
 }
 
 func newLoader(opt Options) *Loader {
-	return &Loader{opt: opt, timeline: replay.NewTimeline(), next: 1, progress: Progress{grew: time.Now()},
+	l := &Loader{opt: opt, next: 1, progress: Progress{grew: time.Now()},
 		limits: limits{memory: MemoryMax, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
+	divert.To(l, whole{replay.NewTimeline()})
+	return l
 }
 
 // readSource reads the source from its beginning, and skips the events that the timeline already has.
 func (l *Loader) readSource(ctx context.Context) error {
 	err := l.source.Read(ctx, filler{ctx, l})
 	if err == nil || ctx.Err() == nil { // else Run may continue in the middle of an instant
-		l.timeline.EndInstant()
+		divert.Of(l).EndInstant()
 	}
 	p := &l.progress
 	p.Following, p.Awaited = false, ""
@@ -63,7 +66,7 @@ type filler struct {
 }
 
 // AddKinds implements Sink.
-func (f filler) AddKinds(kinds []sm.KindSpec) error { return f.timeline.AddKinds(kinds) }
+func (f filler) AddKinds(kinds []sm.KindSpec) error { return divert.Of(f).AddKinds(kinds) }
 
 // Take implements Sink.
 func (f filler) Take(events []sm.Event) error {
@@ -74,7 +77,7 @@ func (f filler) Take(events []sm.Event) error {
 		return f.ctx.Err()
 	}
 	// A few bytes of a server's recording can rightly stand for many events. So only the limit counts here.
-	if err := f.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, f.limits.memory, f.limits.memory); err != nil {
+	if err := f.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, f.memoryMax(), f.memoryMax()); err != nil {
 		return err
 	}
 	if !f.progress.Following {
@@ -95,7 +98,7 @@ func (f filler) Reached(done, total int64) {
 
 // Waits implements Sink.
 func (f filler) Waits(awaited string) {
-	f.timeline.EndInstant()
+	divert.Of(f).EndInstant()
 	f.progress.Following, f.progress.Awaited = f.next > 1, awaited // before the first event, most of the reading is still ahead
 	f.show()
 }

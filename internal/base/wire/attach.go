@@ -1,12 +1,19 @@
 package wire
 
-import "fmt"
+import (
+	"encoding/binary"
+	"fmt"
+	"hash"
+	"hash/fnv"
+)
 
-// Attachments gives package save access to the frames of a recording that are not part of its run. recorder.File and
+// Attachments gives the packages save and window access to the frames of a recording that are not part of its run. recorder.File and
 // frames.File embed it, like RunEnd.
 type Attachments struct {
 	write   func(frame []byte) error
 	offsets []int64
+	windows []Located
+	layout  hash.Hash64
 }
 
 // Attacher is a *recorder.File or a *frames.File.
@@ -20,10 +27,40 @@ func OnAttach(w Attacher, write func(frame []byte) error) { w.attachments().writ
 // Attach appends a frame from NewFrame to a *recorder.File.
 func Attach(w Attacher, frame []byte) error { return w.attachments().write(frame) }
 
-// ListAttachment adds a frame to those that Attached returns.
-func ListAttachment(r Attacher, offset int64) {
-	a := r.attachments()
-	a.offsets = append(a.offsets, offset)
+// Located is a frame of a recording.
+type Located struct {
+	Offset int64
+	IndexEntry
+}
+
+// List tells the functions below of the next frame of a *frames.File.
+func List(r Attacher, frame Located) {
+	switch a := r.attachments(); frame.Kind {
+	case FrameInvestigation, FrameJournal:
+		a.offsets = append(a.offsets, frame.Offset)
+	case FrameSummary, FrameKeyframe:
+		a.windows = append(a.windows, frame)
+	case FrameEvents:
+		if a.layout == nil {
+			a.layout = fnv.New64a()
+		}
+		b := make([]byte, 0, 5*8)
+		for _, n := range [...]uint64{frame.First, uint64(frame.Count), uint64(frame.Length), uint64(frame.From), uint64(frame.To)} {
+			b = binary.LittleEndian.AppendUint64(b, n)
+		}
+		a.layout.Write(b)
+	}
+}
+
+// WindowFrames returns the summary frames and the keyframes of a *frames.File, in order.
+func WindowFrames(r Attacher) []Located { return r.attachments().windows }
+
+// Layout returns a hash of the numbers, times and sizes of a *frames.File's events frames.
+func Layout(r Attacher) uint64 {
+	if h := r.attachments().layout; h != nil {
+		return h.Sum64()
+	}
+	return 0
 }
 
 // Attached returns the offsets of the investigation frames and journal frames of a *frames.File, in order.

@@ -48,8 +48,10 @@ const (
 	FrameEnd    FrameKind = 5
 	FrameCalls  FrameKind = 6 // in a server's recording, see package calls
 
-	FrameInvestigation FrameKind = 7 // notes, branches and breakpoints, see package save
-	FrameJournal       FrameKind = 8 // the commands of another branch
+	FrameInvestigation FrameKind = 7  // notes, branches and breakpoints, see package save
+	FrameJournal       FrameKind = 8  // the commands of another branch
+	FrameSummary       FrameKind = 9  // of a window of a long run, see package window
+	FrameKeyframe      FrameKind = 10 // the one after that window
 )
 
 // Compression says how a payload is compressed.

@@ -40,6 +40,19 @@ func Config(name string) string {
 	return filepath.Join(folder, "raftscope", name)
 }
 
+// Cache returns the path of a file that raftscope can make again. It is raftscope/NAME in $XDG_CACHE_HOME or os.UserCacheDir, or
+// empty if there is no such folder.
+func Cache(name string) string {
+	folder := os.Getenv("XDG_CACHE_HOME")
+	if !filepath.IsAbs(folder) {
+		folder, _ = os.UserCacheDir()
+	}
+	if !filepath.IsAbs(folder) {
+		return ""
+	}
+	return filepath.Join(folder, "raftscope", name)
+}
+
 // ErrNoFile means that a path is empty, or that something other than a file is there.
 var ErrNoFile = errors.New("not a regular file")
 

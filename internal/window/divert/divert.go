@@ -1,0 +1,40 @@
+// Package divert gives the events of a load.Loader to something other than one timeline. That is no method of the loader,
+// because its names are promised to other programs.
+package divert
+
+import (
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Target is what a loader appends to. It has the methods of a replay.Timeline.
+type Target interface {
+	AddKinds([]sm.KindSpec) error
+	AppendPart([]sm.Event) error
+	EndInstant()
+	// Timeline returns the one with the newest events. Any goroutine may call it.
+	Timeline() *replay.Timeline
+}
+
+// Switch is what a loader embeds for this package.
+type Switch struct {
+	target Target
+	skips  bool
+}
+
+// Loader is a *load.Loader.
+type Loader interface{ diversion() *Switch }
+
+func (s *Switch) diversion() *Switch { return s }
+
+// To sets the target of a loader that has not run yet.
+func To(l Loader, t Target) { l.diversion().target = t }
+
+// Of returns the target of a loader.
+func Of(l Loader) Target { return l.diversion().target }
+
+// Skip makes a loader of a recording leave out all events. It still reports the damage that shows without reading them.
+func Skip(l Loader) { l.diversion().skips = true }
+
+// Skips reports whether Skip was called.
+func Skips(l Loader) bool { return l.diversion().skips }

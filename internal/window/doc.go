@@ -1,0 +1,25 @@
+// Package window reads and keeps runs of any length in bounded memory.
+//
+// A long [Run] is cut into windows of about half a million events. Each has a [Summary], and ends with a keyframe: a selection of
+// the events so far, see package keyframe. A timeline that begins at a keyframe is an ordinary replay.Timeline, and has the
+// positions, IDs and counts of the whole run:
+//
+//	0                      keyframe.First(t)    Own(t)                           t.Events()
+//	| . . what the keyframe carries . . |-- run-up --|-- every answer is the whole run's --|
+//
+// So a position or an ID is valid in every timeline of a run, and a *replay.Machine or a replay.View in only one. Before First,
+// the timeline has what is still open, the newest machines of each kind, the commands with a lasting effect, and samples of
+// each node's state. Other events there have no type, and ByKind lacks their machines. Later events can be about forgotten
+// entries, so Timeline.Machine can be nil for any event.
+//
+// A [Roller] takes the events of a run as they come, and replaces its timeline from time to time. It hands the rules from one
+// timeline to the next. A [Reader] does that for a recording or a source, unless it finds an index: the summaries and keyframes
+// in the recording, or in the cache. Then it reads nothing until somebody asks:
+//
+//   - [Run.Load], [Run.At], [Run.AtTime] and [Run.End] give any moment.
+//   - [With] adds old machines to a moment, with their trees.
+//   - [Reader.Scan] gives the whole run part by part.
+//   - [Events] and [Commands] give all events or commands up to a view.
+//
+// A short run is one whole timeline, and all functions work on it too.
+package window

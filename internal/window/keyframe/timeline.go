@@ -1,0 +1,57 @@
+package keyframe
+
+import (
+	"raftscope/replay/rules"
+	"raftscope/sm"
+)
+
+// Timeline is a *replay.Timeline.
+type Timeline interface{ bridge() *Bridge }
+
+// Bridge is what a timeline embeds for this package. It has no exported methods, so the timeline gains none.
+type Bridge struct{ window Window }
+
+func (b *Bridge) bridge() *Bridge { return b }
+
+// Bind sets what Of returns. Only package replay calls it.
+func Bind(t Timeline, w Window) { t.bridge().window = w }
+
+// Of returns a timeline as a window of its run.
+func Of(t Timeline) Window { return t.bridge().window }
+
+// First returns the position from which a timeline has every event. It is 0 unless the run is long. Before it, the timeline
+// only has what its keyframe carries, and other events have no type. So begin each loop over events here.
+func First(t Timeline) int { return Of(t).First() }
+
+// Window is a timeline that may lack the beginning of its run. Positions, counts and IDs are those of the whole run.
+type Window interface {
+	// Any goroutine may call these.
+
+	First() int
+	// Point returns the moment after a number of events, which is at least First.
+	Point(events int) Point
+	// Forgotten returns the term of an entry that a node has applied and still stores, but that has no machine here. Otherwise it
+	// returns 0.
+	Forgotten(events int, node string, index uint64) (term uint64)
+	// Touched returns the machines up to an ID that the events between two positions are about, in no order and with repeats.
+	Touched(from, to int, upTo sm.ID) []sm.ID
+	// Findings returns what the rules have found since the start of the run.
+	Findings() []Finding
+	// Owner returns what SetOwner has set, or nil.
+	Owner() any
+	SetOwner(any)
+
+	// Only the goroutine that appends may call these.
+
+	// Keyframe returns the keyframe after the newest instant. ok is false if only the next event shows whether a command has run.
+	Keyframe() (k Keyframe, ok bool)
+	// Begin makes a timeline that has only its kinds continue from a keyframe, which may be zero. It then checks no rules, and
+	// shows the findings as it reaches their events.
+	Begin(k Keyframe, found []Finding) error
+	// Know replaces the findings of Begin with a longer list.
+	Know(found []Finding)
+	// TakeOver makes it check the rules in place of a timeline with the same last event. That one must get no more events.
+	TakeOver(from Window)
+	// Watcher returns what checks the safety rules, or nil.
+	Watcher() *rules.Watcher
+}

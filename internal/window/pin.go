@@ -1,0 +1,333 @@
+package window
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sort"
+	"strconv"
+
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// PinnedMax is how many machines With adds to a timeline.
+const PinnedMax = 100_000
+
+// With returns the same moment in a timeline that also has some machines, however old they are. Each comes with all that it has
+// caused so far, with its causes, and with the other copies of its entries. whole is false if these are more than PinnedMax.
+// With ignores a ref without a machine, and returns v if nothing is missing. It fails like Run.Load.
+func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
+	t := v.Timeline()
+	first := keyframe.First(t)
+	refs = slices.DeleteFunc(slices.Clone(refs), func(ref cond.Ref) bool {
+		m := v.Find(ref)
+		isNewCall := m.Known() && m.BornEvent() >= first && (m.Kind().Model() == catalog.Exec || m.Kind().Model() == catalog.Read)
+		return first == 0 || isNewCall // all that a call causes is younger
+	})
+	if len(refs) == 0 {
+		return v, true, nil
+	}
+	p := newPins(ctx, v)
+	for _, ref := range refs {
+		id, err := p.find(ref)
+		if err != nil {
+			return v, false, err
+		}
+		p.add(id, causes|effects)
+	}
+	if err := p.follow(); err != nil {
+		return v, false, err
+	}
+	v, err = p.load()
+	return v, len(p.order) < PinnedMax, err
+}
+
+// WithLogs is With for all entries in the logs. Its memory grows with them.
+func WithLogs(ctx context.Context, v replay.View) (replay.View, error) {
+	if keyframe.First(v.Timeline()) == 0 {
+		return v, nil
+	}
+	p, logs := newPins(ctx, v), map[string]replay.LogSpan{}
+	for _, node := range v.Nodes() {
+		logs[node] = v.LogSpan(node)
+	}
+	for n := range p.windows {
+		born := p.windows[n].Entries
+		overlaps := func(node string) bool { return born.First <= logs[node].Last && logs[node].First <= born.Last }
+		if !slices.ContainsFunc(v.Nodes(), overlaps) {
+			continue
+		}
+		err := p.each(n, func(e *sm.Event) {
+			if at, ok := entryOf(e); ok && at.Index >= logs[e.Node].First && e.Life == logs[e.Node].Life {
+				p.links[e.Machine], p.order = 0, append(p.order, e.Machine)
+			}
+		})
+		if err != nil {
+			return v, err
+		}
+	}
+	p.bare = true
+	return p.load()
+}
+
+// direction says which links of a machine lead to more pins.
+type direction uint8
+
+const (
+	causes direction = 1 << iota
+	effects
+)
+
+// pins finds the events of old machines.
+type pins struct {
+	ctx     context.Context
+	run     *Run
+	view    replay.View
+	windows []Summary
+
+	links   map[sm.ID]direction
+	order   []sm.ID // each time that one was added, or got a direction
+	entries map[catalog.Position]bool
+	bare    bool // only births and moves are needed
+}
+
+func newPins(ctx context.Context, v replay.View) *pins {
+	r := RunOf(v.Timeline())
+	return &pins{ctx: ctx, run: r, view: v, windows: r.now().upTo(v), links: map[sm.ID]direction{}, entries: map[catalog.Position]bool{}}
+}
+
+// each calls do with the events of a window.
+func (p *pins) each(window int, do func(*sm.Event)) error {
+	w := &p.windows[window]
+	return p.run.each(p.ctx, w.From.Seq, func(events []sm.Event) error {
+		for i := range events {
+			if events[i].Seq > w.To.Seq {
+				return errEnough
+			}
+			do(&events[i])
+		}
+		return nil
+	})
+}
+
+// births calls do with the events of a window, and the ordinals of each birth.
+func (p *pins) births(window int, do func(c keyframe.Carried)) error {
+	type group struct{ kind, node string }
+	var before Summary
+	if window > 0 {
+		before = p.windows[window-1]
+	}
+	born, lost := map[group]int{}, int(before.To.Seq)-before.To.Events
+	count := func(g group) int {
+		born[g]++
+		return before.Born[g.kind][g.node] + born[g]
+	}
+	return p.each(window, func(e *sm.Event) {
+		c := keyframe.Carried{Event: *e, Position: int(e.Seq) - 1 - lost}
+		if e.Type == sm.Born {
+			if c.Nth = count(group{e.Kind, ""}); e.Node != "" {
+				c.NthOn = count(group{e.Kind, e.Node})
+			}
+		}
+		do(c)
+	})
+}
+
+func entryOf(e *sm.Event) (at catalog.Position, ok bool) {
+	if e.Type != sm.Born || e.Kind != catalog.Entry.Name() {
+		return at, false
+	}
+	return catalog.ParsePosition(e.Key)
+}
+
+// find returns the machine that a ref names, or 0.
+func (p *pins) find(ref cond.Ref) (id sm.ID, err error) {
+	var mayHave func(*Summary) bool
+	var is func(keyframe.Carried) bool
+	known := p.view.Find(ref)
+	isCall := ref.Kind == catalog.Exec.Name() || ref.Kind == catalog.Read.Name()
+	switch {
+	case ref.Form == cond.ByID:
+		return sm.ID(ref.ID), nil
+	case known.Known() && (ref.Form != cond.EntryAt || known.BornEvent() >= keyframe.First(p.view.Timeline())):
+		return known.ID(), nil
+	case ref.Form == cond.EntryAt:
+		mayHave = func(s *Summary) bool { return s.Entries.Has(ref.Index) }
+		is = func(c keyframe.Carried) bool {
+			at, ok := entryOf(&c.Event)
+			return ok && at == catalog.Position{Term: ref.Term, Index: ref.Index} && (ref.Node == "" || c.Node == ref.Node)
+		}
+	case ref.Form == cond.Nth && isCall:
+		mayHave = p.firstWith(func(s *Summary) bool { return s.Calls >= ref.N })
+		ordinal := strconv.FormatUint(ref.N, 10)
+		is = func(c keyframe.Carried) bool { return c.Kind == ref.Kind && c.Key == ordinal }
+	case ref.Form == cond.Nth:
+		mayHave = p.firstWith(func(s *Summary) bool { return uint64(s.Born[ref.Kind][""]) >= ref.N })
+		is = func(c keyframe.Carried) bool { return c.Kind == ref.Kind && uint64(c.Nth) == ref.N }
+	case ref.Form == cond.NthOn:
+		mayHave = p.firstWith(func(s *Summary) bool { return uint64(s.Born[ref.Kind][ref.Node]) >= ref.N })
+		is = func(c keyframe.Carried) bool {
+			return c.Kind == ref.Kind && c.Node == ref.Node && uint64(c.NthOn) == ref.N
+		}
+	default:
+		return 0, nil
+	}
+	for n := len(p.windows) - 1; n >= 0 && id == 0 && err == nil; n-- {
+		if mayHave(&p.windows[n]) {
+			err = p.births(n, func(c keyframe.Carried) {
+				if c.Type == sm.Born && is(c) {
+					id = c.Machine
+				}
+			})
+		}
+	}
+	return id, err
+}
+
+// firstWith returns a test for the first window that has something, and for the one after it: calls can begin out of order.
+func (p *pins) firstWith(has func(*Summary) bool) func(*Summary) bool {
+	n := sort.Search(len(p.windows), func(i int) bool { return has(&p.windows[i]) })
+	return func(s *Summary) bool {
+		return n < len(p.windows) && s == &p.windows[n] || n+1 < len(p.windows) && s == &p.windows[n+1]
+	}
+}
+
+// add pins a machine, and reports whether that is news.
+func (p *pins) add(id sm.ID, d direction) bool {
+	had, pinned := p.links[id]
+	if id == 0 || pinned && had&d == d || len(p.order) >= PinnedMax {
+		return false
+	}
+	if m := p.view.Machine(id); d == causes && m.Known() && m.Kind().Model() == catalog.Node {
+		return false // the timeline has it, and every window is about it
+	}
+	p.links[id], p.order = had|d, append(p.order, id)
+	return true
+}
+
+// follow pins all that the pins lead to. It reads a window again if a later one has led back to it.
+func (p *pins) follow() error {
+	asked := make([]int, len(p.windows)) // how many of p.order each window has been read for
+	copies := make([]int, len(p.windows))
+	for more := true; more; {
+		more = false
+		for n := range p.windows {
+			w := &p.windows[n]
+			mayCopy := copies[n] < len(p.entries) && p.hasEntryIn(w.Entries)
+			if mayCopy || slices.ContainsFunc(p.order[asked[n]:], w.isAbout) {
+				if err := p.followIn(n); err != nil {
+					return err
+				}
+				more = true
+			}
+			asked[n], copies[n] = len(p.order), len(p.entries)
+		}
+	}
+	return nil
+}
+
+func (p *pins) hasEntryIn(r catalog.Range) bool {
+	for at := range p.entries {
+		if r.Has(at.Index) {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *pins) followIn(window int) error {
+	type link struct{ cause, effect sm.ID }
+	type entry struct {
+		id sm.ID
+		at catalog.Position
+	}
+	var links []link
+	var entries []entry
+	err := p.each(window, func(e *sm.Event) {
+		if at, ok := entryOf(e); ok {
+			entries = append(entries, entry{e.Machine, at})
+		} else if e.Type == sm.Linked {
+			links = append(links, link{e.Other, e.Machine})
+		}
+	})
+	for more := err == nil; more; {
+		more = false
+		for _, l := range links {
+			more = p.links[l.cause]&effects != 0 && p.add(l.effect, effects) || more
+		}
+		for _, l := range slices.Backward(links) {
+			more = p.links[l.effect]&causes != 0 && p.add(l.cause, causes) || more
+		}
+	}
+	for _, e := range entries {
+		if _, pinned := p.links[e.id]; pinned {
+			p.entries[e.at] = true
+		}
+	}
+	for _, e := range entries {
+		if p.entries[e.at] {
+			p.add(e.id, 0)
+		}
+	}
+	return err
+}
+
+// load returns the view in a timeline whose keyframe also carries the pins.
+func (p *pins) load() (replay.View, error) {
+	v, t := p.view, p.view.Timeline()
+	k, own, err := p.run.keyframeFor(max(Own(t), v.Events()-p.run.slack()))
+	old := slices.DeleteFunc(slices.Clone(p.order), func(id sm.ID) bool { return id > max(k.Machine, keyframe.Of(t).Point(keyframe.First(t)).Machine) })
+	if err != nil || len(old) == 0 {
+		return v, err
+	}
+	has := map[sm.ID]bool{}
+	for _, c := range k.Carried {
+		has[c.Machine] = has[c.Machine] || c.Type == sm.Born
+	}
+	for _, id := range p.order {
+		has[id] = true
+	}
+	for n := range p.windows {
+		if w := &p.windows[n]; w.To.Events > k.Events || !slices.ContainsFunc(old, w.isAbout) {
+			continue
+		}
+		err := p.births(n, func(c keyframe.Carried) {
+			if p.needs(&c.Event, has) {
+				k.Carried = append(k.Carried, c)
+			}
+		})
+		if err != nil {
+			return v, err
+		}
+	}
+	k.Carried = inOrder(k.Carried)
+	with, err := p.run.loadFrom(p.ctx, k, own, min(t.Events(), v.Events()+p.run.slack()))
+	if err != nil {
+		return v, err
+	}
+	return with.At(v.Events()).Later(v.Now()), nil
+}
+
+// needs reports whether an event belongs to a pin. A link needs both of its ends.
+func (p *pins) needs(e *sm.Event, has map[sm.ID]bool) bool {
+	_, pinned := p.links[e.Machine]
+	if e.Type != sm.Linked {
+		return pinned && (!p.bare || e.Type != sm.Attributed)
+	}
+	_, causes := p.links[e.Other]
+	return !p.bare && (pinned || causes) && has[e.Machine] && has[e.Other]
+}
+
+// inOrder sorts events, and drops the repeated ones. After lost events, a position is only a guess, and gives way to the next event.
+func inOrder(all []keyframe.Carried) []keyframe.Carried {
+	slices.SortStableFunc(all, func(a, b keyframe.Carried) int { return cmp.Compare(a.Seq, b.Seq) })
+	all = slices.CompactFunc(all, func(a, b keyframe.Carried) bool { return a.Seq == b.Seq })
+	for i := len(all) - 2; i >= 0; i-- {
+		all[i].Position = min(all[i].Position, all[i+1].Position-1)
+	}
+	return all
+}

@@ -1,0 +1,145 @@
+package window
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"sort"
+	"sync"
+
+	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/wire"
+	"raftscope/internal/window/keyframe"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+)
+
+// ErrDisk means that the disk does not take the past of a long run.
+var ErrDisk = errors.New("cannot keep the past of this long run on disk")
+
+// scratch is a file without a name, for the windows of a growing run. The system removes it when the run is garbage, or the
+// process ends. One goroutine adds while others read.
+type scratch struct {
+	file interface {
+		io.ReaderAt
+		io.WriterAt
+	}
+	folder string
+	packer wire.Packer
+
+	mu        sync.Mutex
+	size      int64
+	keyframes []wire.Located
+	events    []wire.Located
+}
+
+// newScratch prefers the cache, because the folder for temporary files is often in memory.
+func newScratch() (*scratch, error) {
+	folder := userfile.Cache("")
+	file, err := createNameless(folder)
+	if err != nil {
+		var second error
+		if file, second = createNameless(os.TempDir()); second != nil {
+			return nil, diskError(cmp.Or(folder, os.TempDir()), err)
+		}
+		folder = os.TempDir()
+	}
+	return &scratch{file: file, folder: folder}, nil
+}
+
+func diskError(folder string, err error) error {
+	return fmt.Errorf("%w, in %s: %w. Make room there, or set XDG_CACHE_HOME to another folder", ErrDisk, folder, safefile.Reason(err))
+}
+
+// add appends a window: its keyframe, and the events of a view from a position on. The zero view has none. If add fails, the file
+// is as it was.
+func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) error {
+	w := scratchWriter{scratch: s, end: s.size}
+	payload, err := encodeKeyframe(k)
+	for _, frame := range framesOf(wire.FrameKeyframe, window, payload) {
+		_, failed := w.Write(frame)
+		err = cmp.Or(err, failed)
+	}
+	if v.Events() > 0 {
+		enc := recorder.NewEncoder(&w)
+		for events := range v.BatchesFrom(from) {
+			for i := 0; i < len(events) && err == nil; i++ {
+				err = enc.Add(&events[i])
+			}
+		}
+		err = cmp.Or(err, enc.Flush())
+	}
+	if err != nil {
+		return diskError(s.folder, cmp.Or(w.failed, err))
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.size = w.end
+	for _, frame := range w.written {
+		if frame.Kind == wire.FrameEvents {
+			s.events = append(s.events, frame)
+		} else {
+			s.keyframes = append(s.keyframes, frame)
+		}
+	}
+	return nil
+}
+
+// scratchWriter compresses frames, and writes them after the end of the file.
+type scratchWriter struct {
+	*scratch
+	end     int64
+	written []wire.Located
+	failed  error
+}
+
+// Write implements io.Writer for one whole frame.
+func (w *scratchWriter) Write(frame []byte) (int, error) {
+	packed, err := w.packer.Pack(frame)
+	if err != nil {
+		return 0, err
+	}
+	if _, w.failed = w.file.WriteAt(packed, w.end); w.failed != nil {
+		return 0, w.failed
+	}
+	h, err := wire.ParseFrameHeader(packed)
+	w.written = append(w.written, wire.Located{Offset: w.end, IndexEntry: wire.EntryOf(h)})
+	w.end += int64(len(packed))
+	return len(frame), err
+}
+
+func (s *scratch) payload(kind wire.FrameKind, window int) ([]byte, error) {
+	s.mu.Lock()
+	all := s.keyframes
+	s.mu.Unlock()
+	return readPayload(s.file, all, kind, window)
+}
+
+func (s *scratch) each(_ context.Context, after uint64, do func([]sm.Event) error) error {
+	s.mu.Lock()
+	all, size := s.events, s.size
+	s.mu.Unlock()
+	i := sort.Search(len(all), func(i int) bool { return all[i].Next() > after+1 })
+	if i == len(all) {
+		return nil
+	}
+	header, err := wire.AppendHeader(nil, wire.Header{})
+	r := frames.NewReader(io.MultiReader(bytes.NewReader(header), io.NewSectionReader(s.file, all[i].Offset, size-all[i].Offset)))
+	for err == nil {
+		var f frames.Frame
+		if f, err = r.Next(); err == nil {
+			err = do(f.Events[max(f.Events[0].Seq, after+1)-f.Events[0].Seq:])
+		}
+	}
+	if errors.Is(err, io.EOF) {
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,231 @@
+package replay
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window/keyframe"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// A window derives its state from the events that its keyframe carries, as any timeline does. This file has the facts for which
+// that is not enough, because they also depend on what is left out. selection.go chooses the events.
+
+func (l *life) indexSteps() map[string]*list[step[uint64]] {
+	return map[string]*list[step[uint64]]{
+		"commit": &l.commits, "commit-peak": &l.commitPeaks, "compacted": &l.compacts, "first": &l.log.firsts, "differs": &l.app.differs,
+	}
+}
+
+func (l *life) positionSteps() map[string]*list[step[catalog.Position]] {
+	return map[string]*list[step[catalog.Position]]{"snapshot": &l.snapshots, "below-leftovers": &l.belowLeftovers}
+}
+
+func (l *life) memberSteps() map[string]*list[step[*Members]] {
+	return map[string]*list[step[*Members]]{"newest": &l.members.newest, "committed": &l.members.committed}
+}
+
+func (t asWindow) Keyframe() (k keyframe.Keyframe, ok bool) {
+	if t.unproven != nil {
+		return k, false
+	}
+	v := t.At(t.Events())
+	positions := v.selection()
+	damage := t.Damage()
+	k = keyframe.Keyframe{Point: t.Point(v.Events()), Unborn: slices.Clip(t.unborn), LeftOut: damage.Events, Reasons: damage.Reasons}
+	k.Carried = make([]keyframe.Carried, len(positions))
+	for i, at := range positions {
+		c := keyframe.Carried{Event: t.Event(int(at)), Position: int(at)}
+		c.Key, c.Text = strings.Clone(c.Key), strings.Clone(c.Text) // or else each keeps the texts of its whole frame
+		if c.Type == sm.Born {
+			c.Nth, c.NthOn = t.machine(c.Machine).ordinals()
+		}
+		if c.Type == sm.Command && recorded.At(t.Timeline, c.Position).Refused {
+			k.Refused = append(k.Refused, c.Position)
+		}
+		k.Carried[i] = c
+	}
+	for _, kind := range t.kindList.all() {
+		for _, g := range kind.groups.all() {
+			tally := keyframe.Tally{Kind: kind.Name(), Node: g.node}
+			for s := range g.tally {
+				tally.States = append(tally.States, g.count(sm.State(s), v.n))
+			}
+			k.Tallies = append(k.Tallies, tally)
+		}
+	}
+	for l := range v.eachLife {
+		k.Lives = append(k.Lives, v.factsOf(l, positions))
+	}
+	for m := range t.awaited {
+		k.Awaited = append(k.Awaited, m.ID())
+	}
+	slices.Sort(k.Awaited)
+	return k, true
+}
+
+func (v View) factsOf(l lifeView, carried []uint32) keyframe.Life {
+	f := keyframe.Life{
+		Node: l.node.name, Log: l.logTerms(), Saved: l.saved, FoundTerm: l.foundTerm, Accepted: l.accepted,
+		Indexes:   stepsAmong(l.indexSteps(), carried, itself),
+		Positions: stepsAmong(l.positionSteps(), carried, itself),
+		Members:   stepsAmong(l.memberSteps(), carried, (*Members).String),
+	}
+	if s, ok := l.catchUps.last(); ok {
+		c := keyframe.CatchUp{First: s.value.First.ID(), Last: s.value.Last.ID(), From: s.value.From, Has: s.value.Has, Commit: s.value.Commit}
+		if s.value.Start != nil {
+			c.Start = s.value.Start.ID()
+		}
+		f.CatchUp = &keyframe.Step[keyframe.CatchUp]{Event: int(s.event), Value: c}
+	}
+	if v.t.App() != "" {
+		s := v.AppState(l.node.name)
+		f.App = &keyframe.App{Fields: s.Fields, Partial: s.Partial, Clipped: s.Clipped}
+	}
+	return f
+}
+
+func itself[T any](v T) T { return v }
+
+// stepsAmong returns the steps of some lists that carried events have made.
+func stepsAmong[T, S any](lists map[string]*list[step[T]], carried []uint32, stored func(T) S) map[string][]keyframe.Step[S] {
+	all := map[string][]keyframe.Step[S]{}
+	for name, steps := range lists {
+		for _, s := range steps.all() {
+			if _, ok := slices.BinarySearch(carried, s.event); ok {
+				all[name] = append(all[name], keyframe.Step[S]{Event: int(s.event), Value: stored(s.value)})
+			}
+		}
+	}
+	return all
+}
+
+// restoreSteps replaces some lists with the result of stepsAmong.
+func restoreSteps[T, S any](lists map[string]*list[step[T]], all map[string][]keyframe.Step[S], end int, value func(S) T) {
+	for name, steps := range lists {
+		*steps = list[step[T]]{}
+		for _, s := range all[name] {
+			set(steps, uint32(max(0, min(s.Event, end-1))), value(s.Value))
+		}
+	}
+}
+
+var errKeyframe = errors.New("the keyframe contradicts itself")
+
+func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
+	t.watcher, t.known = nil, found
+	if k.Events == 0 {
+		return nil
+	}
+	if n := len(k.Carried); n == 0 || k.Carried[n-1].Position != k.Events-1 || k.Events >= never || k.Instants < 0 || k.Instants > k.Events {
+		return errKeyframe
+	}
+	t.origin.Point, t.origin.unborn, t.unborn, t.rows.first = k.Point, k.Unborn, slices.Clip(k.Unborn), uint32(k.Events)
+	for _, at := range k.Refused {
+		recorded.SetRefused(t.Timeline, at, true)
+	}
+	if err := t.carry(k.Carried); err != nil {
+		return err
+	}
+	for _, tally := range k.Tallies {
+		kind := t.Kind(tally.Kind)
+		if kind == nil || len(tally.States) != len(kind.spec.States) || kind.group(tally.Node) == nil {
+			return errKeyframe
+		}
+		kind.on(tally.Node).restore(tally.States)
+	}
+	for _, f := range k.Lives {
+		l := (View{t: t.Timeline, n: uint32(k.Events)}).life(f.Node)
+		if l.life == nil || !t.restore(l, f) {
+			return errKeyframe
+		}
+	}
+	clear(t.awaited)
+	for _, id := range k.Awaited {
+		t.awaited[t.machine(id)] = true
+	}
+	set(&t.retrying, uint32(k.Events-1), uint32(len(t.awaited)))
+	for _, reason := range k.Reasons {
+		t.reasons.append(reason)
+	}
+	t.damaged.Store(int64(k.LeftOut))
+	t.EndInstant()
+	return nil
+}
+
+// carry takes the events of a keyframe, each at its own position.
+func (t *Timeline) carry(events []keyframe.Carried) error {
+	t.carrying = true
+	defer func() { t.carrying = false }()
+	for i := range events {
+		c := &events[i]
+		if c.Position < t.rows.length || c.Position >= t.origin.Events {
+			return errKeyframe
+		}
+		t.rows.length = c.Position
+		t.recall(c.Position)
+		if t.add(&c.Event); t.rows.length == c.Position {
+			return fmt.Errorf("%w: %s", errKeyframe, t.Damage().Reasons[0])
+		}
+		if c.Type == sm.Born {
+			g := t.machine(c.Machine).group
+			g.skipped.ordinals, g.kind.skipped.ordinals = append(g.skipped.ordinals, c.NthOn), append(g.kind.skipped.ordinals, c.Nth)
+		}
+	}
+	t.recall(t.rows.length)
+	return nil
+}
+
+// restore counts the machines that a keyframe has left out. states has the tally of all.
+func (g *group) restore(states []int) {
+	g.forgotten = make([]int, len(states))
+	for s, n := range states {
+		g.forgotten[s] = n - int(g.tally[s].Load())
+		g.skipped.count += g.forgotten[s]
+		g.kind.skipped.count += g.forgotten[s]
+	}
+}
+
+// restore gives a life the facts of a keyframe. It reports false if they cannot be true.
+func (t *Timeline) restore(l lifeView, f keyframe.Life) bool {
+	for i, part := range f.Log {
+		if part.First > part.Last || i > 0 && part.First <= f.Log[i-1].Last {
+			return false
+		}
+	}
+	end, valid := t.origin.Events, true
+	l.saved, l.foundTerm, l.accepted = f.Saved, f.FoundTerm, f.Accepted
+	restoreSteps(l.indexSteps(), f.Indexes, end, itself)
+	restoreSteps(l.positionSteps(), f.Positions, end, itself)
+	restoreSteps(l.memberSteps(), f.Members, end, func(text string) *Members {
+		m := parseMembers(text)
+		valid = valid && m != nil
+		return m
+	})
+	l.log.forget(f.Log)
+	l.catchUps = list[step[CatchUp]]{}
+	if s := f.CatchUp; s != nil {
+		c := CatchUp{First: t.machine(s.Value.First), Last: t.machine(s.Value.Last), Start: t.machine(s.Value.Start), From: s.Value.From, Has: s.Value.Has, Commit: s.Value.Commit}
+		set(&l.catchUps, uint32(max(0, min(s.Event, end-1))), c)
+		valid = valid && c.First != nil && c.Last != nil
+	}
+	if f.App != nil {
+		l.app.restore(*f.App, uint32(end-1))
+	}
+	return valid
+}
+
+// restore replaces the changes so far with their result.
+func (h *appHistory) restore(state keyframe.App, event uint32) {
+	h.parsed, h.fields = len(h.changes.all()), map[string][]step[string]{}
+	for path, value := range state.Fields {
+		h.fields[path] = []step[string]{{event, value}}
+	}
+	if state.Partial {
+		h.gaps = []step[bool]{{event, state.Clipped}}
+	}
+}

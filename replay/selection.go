@@ -1,0 +1,339 @@
+package replay
+
+import (
+	"maps"
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// How much of the past a keyframe carries, besides all that is still open.
+const (
+	busyKept   = 8      // machines of a kind on a node, if each write makes some
+	rareKept   = 64     // the same for the other kinds, and the newest violations
+	streakKept = 10_001 // operations that have failed in a row; package stuck counts one fewer
+	marginKept = 64     // entries before a node's applied index, and after its last one
+	eventsKept = 256    // the newest ones of a machine, and the newest routine commands
+)
+
+// selector chooses the events of a keyframe.
+type selector struct {
+	View
+	machines map[*Machine]reach
+	events   map[uint32]bool
+}
+
+// reach says which links of a kept machine have been followed.
+type reach uint8
+
+const (
+	toCauses reach = 1 << iota
+	toEffects
+	toCopies
+)
+
+// selection returns the positions of the events that a keyframe after v carries, ascending. Only the writer may call it.
+func (v View) selection() []uint32 {
+	s := selector{v, map[*Machine]reach{}, map[uint32]bool{}}
+	s.event(v.n - 1)
+	s.operations()
+	s.commandsAndNotes()
+	for l := range v.eachLife {
+		s.log(l)
+		s.replication(l)
+	}
+	for _, then := range v.samples() {
+		s.state(then)
+	}
+	s.remembered()
+	for m := range s.machines {
+		s.eventsOf(MachineView{m, v.n})
+	}
+	return slices.Sorted(maps.Keys(s.events))
+}
+
+// keep keeps a machine, which may be nil, and those that it reaches.
+func (s *selector) keep(m *Machine, far reach) {
+	had, kept := s.machines[m]
+	if m == nil || kept && had&far == far {
+		return
+	}
+	s.machines[m] = had | far
+	w, more := MachineView{m, s.n}, far&^had
+	if more&toCopies != 0 && m.model() == catalog.Entry && m.key != nil {
+		s.index(m.key.Index, m.key.Index)
+	}
+	for _, direction := range []reach{toCauses, toEffects} {
+		if more&direction == 0 {
+			continue
+		}
+		left := eventsKept // a node or a compaction can have any number of effects
+		w.linksBack(direction == toEffects, func(l Link) bool {
+			s.keep(l.Machine, direction|far&toCopies)
+			left--
+			return left > 0
+		})
+	}
+}
+
+// event keeps an event, with its machine.
+func (s *selector) event(at uint32) {
+	w := s.t.rows.at(at)
+	if w == &noRow {
+		return
+	}
+	s.events[at] = true
+	s.keep(s.t.machine(sm.ID(w.machine)), 0)
+}
+
+// index keeps all entries that any node has ever had at some indexes.
+func (s *selector) index(from, to uint64) {
+	for _, n := range s.t.roster.Load().nodes {
+		lives := n.lives.all()
+		for _, life := range lives[max(0, len(lives)-rareKept):] {
+			cells := life.value.log.cells.Load()
+			if cells == nil {
+				continue
+			}
+			all := cells.all()
+			for _, c := range all[cellAt(all, from):] {
+				if c.index > to {
+					break
+				}
+				for m := c.first.key.top.Load(); m != nil; m = m.key.below {
+					s.keep(m, 0)
+				}
+			}
+		}
+	}
+}
+
+func isBusy(k *Kind) bool {
+	switch k.model {
+	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Entry, catalog.Append, catalog.AppendRPC, catalog.AppendFollower, catalog.Heartbeat:
+		return true
+	}
+	return false
+}
+
+// operations keeps the machines that may still move, and the newest ones of each kind.
+func (s *selector) operations() {
+	for _, k := range s.t.kindList.all() {
+		far := toCauses | toEffects | toCopies
+		if k.model == catalog.Node || k.model == catalog.Replication { // all that happens on a node is their effect
+			far = 0
+		}
+		if k.model != catalog.Entry { // a restarted node's entries stay open although its snapshot has them
+			for _, m := range k.openings.open {
+				s.keep(m, far)
+			}
+		}
+		if far != 0 && !isBusy(k) {
+			far = toCauses
+		}
+		for _, g := range k.groups.all() {
+			s.newest(g, far)
+		}
+	}
+	for _, m := range s.t.held.open {
+		s.keep(m, toCauses|toEffects|toCopies)
+	}
+	for m := range s.t.awaited {
+		s.keep(m, toCauses|toEffects|toCopies)
+	}
+}
+
+// newest keeps the newest machines of a group, and the late messages in it.
+func (s *selector) newest(g *group, far reach) {
+	all, busy := g.machines.all(), isBusy(g.kind)
+	count := rareKept
+	if busy {
+		count = busyKept
+	}
+	for _, m := range all[max(0, len(all)-count):] {
+		s.keep(m, far)
+	}
+	if !busy {
+		s.streak(all, func(m MachineView) bool { return !m.Open() && !m.Failed() })
+	}
+	if failed, ok := g.kind.State(catalog.Failed); ok && catalog.IsMessage(g.kind.model) {
+		for _, m := range all {
+			if unpackState(m.now.Load()) != failed {
+				continue
+			}
+			if _, late := s.Late(m); late || s.Of(m).effect(catalog.AppendFollower, "").isOpen() {
+				s.keep(m, toCauses|toEffects)
+			}
+		}
+	}
+}
+
+func (m MachineView) isOpen() bool { return m.Known() && m.Open() }
+
+// streak keeps the newest of some machines, back to the first one that has ended well.
+func (s *selector) streak(all []*Machine, endedWell func(MachineView) bool) {
+	for _, m := range slices.Backward(all[max(0, len(all)-streakKept):]) {
+		if s.keep(m, 0); endedWell(MachineView{m, s.n}) {
+			return
+		}
+	}
+}
+
+// commandsAndNotes keeps the commands whose effect lasts, the newest of the others, and all notes.
+func (s *selector) commandsAndNotes() {
+	all := s.Commands()
+	for i, at := range all {
+		c := recorded.At(s.t, int(at))
+		_, writes := c.Typed.(grammar.Write)
+		_, reads := c.Typed.(grammar.Read)
+		if routine := writes || reads || c.Class == grammar.WaitClass; !routine || len(all)-i <= eventsKept {
+			s.event(at)
+		}
+	}
+	for _, at := range s.t.notes.all() {
+		s.event(at)
+	}
+}
+
+// log keeps the part of all logs in which a node has not applied everything, or differs from another one.
+func (s *selector) log(l lifeView) {
+	end := l.end().Index
+	from := min(max(l.applied(), l.snapshot().Index), end)
+	s.index(from-min(from, marginKept), max(end, stepAt(&l.log.firsts, l.n))+marginKept)
+	if last := l.last(); last != nil && last.key.Index < from { // its snapshot ends after its log
+		s.index(last.key.Index-min(last.key.Index, marginKept), last.key.Index)
+	}
+	if first := stepAt(&l.log.firsts, l.n); first > 0 {
+		s.keep(l.slot(first), 0)
+	}
+	for _, m := range s.LogBetween(l.node.name, max(from, l.commit())+1, end) { // its fate is open
+		s.keep(m, toCauses)
+	}
+	for other := range s.eachLife {
+		if d, same := s.t.sameEntries(l, other); !same {
+			s.index(d.index-min(d.index, marginKept), d.index+marginKept)
+		}
+	}
+}
+
+// replication keeps what a node knows of its peers, and how it has caught up itself.
+func (s *selector) replication(l lifeView) {
+	for _, to := range l.replications.all() {
+		if a, ok := to.answers.last(); ok {
+			s.event(a.value.event)
+			s.event(a.value.matched)
+		}
+		requests := to.requests.all()
+		for _, m := range requests[max(0, len(requests)-2*closedBack):] {
+			s.keep(m, 0)
+		}
+		s.streak(requests, func(m MachineView) bool { return m.model() == catalog.AppendRPC && m.StateName() == catalog.Done })
+	}
+	if c := stepAt(&l.catchUps, l.n); c.First != nil {
+		s.keep(c.First, 0)
+		s.keep(c.Last, 0)
+	}
+}
+
+// samples returns the moments that later questions compare with: v itself, those at which the next checks of liveness begin, and
+// those around each node's last change of role and its last progress.
+func (v View) samples() []View {
+	all := []View{v}
+	for l := range v.eachLife {
+		changes := []int{lastStep(&l.log.lasts, v.n), lastStep(&l.commits, v.n), lastStep(&l.applies, v.n)}
+		if m, ok := l.machine(); ok {
+			events := m.events()
+			changes = append(changes, int(events[m.lastMove(events)]))
+		}
+		for _, at := range changes {
+			all = append(all, v.t.At(at), v.t.At(at+1))
+		}
+	}
+	least := sm.Time(v.leastPatience())
+	back, every := max(least+least/4, 4*v.Overdue()), checkEvery(least)
+	first := v.t.live.next - least
+	for at := first + (v.Now()-first)/every*every; at > max(0, v.Now()-back) && len(all) < 8*(NodesMax+checksPerPatience); at -= every {
+		all = append(all, v.t.AtTime(at))
+	}
+	return all
+}
+
+// state keeps what Node and RaftEnd need to be exact at a moment.
+func (s *selector) state(then View) {
+	for l := range then.eachLife {
+		steps := []int{lastStep(&l.log.lasts, l.n), lastStep(&l.applies, l.n), lastStep(&l.leaders, l.n), lastStep(&l.terms, l.n), lastStep(&l.app.changes, l.n)}
+		for _, list := range l.indexSteps() {
+			steps = append(steps, lastStep(list, l.n))
+		}
+		for _, list := range l.positionSteps() {
+			steps = append(steps, lastStep(list, l.n))
+		}
+		for _, list := range l.memberSteps() {
+			steps = append(steps, lastStep(list, l.n))
+		}
+		for _, at := range steps {
+			if at >= 0 {
+				s.event(uint32(at))
+			}
+		}
+		s.keep(stepAt(&l.machines, l.n), 0)
+		s.keep(l.last(), 0)
+		s.keep(l.slot(then.LogSpan(l.node.name).Stored), 0)
+		s.keep(then.Newest(catalog.Append, l.node.name).Machine, 0)
+		if write := then.Newest(catalog.Exec, l.node.name); write.Known() {
+			s.keep(write.Machine, 0)
+			s.keep(s.Of(write.Machine).effect(catalog.Apply, "").Machine, 0)
+		}
+	}
+}
+
+// remembered keeps what the timeline holds on to for the whole run.
+func (s *selector) remembered() {
+	t := s.t
+	for _, m := range slices.Concat(t.backups.all(), t.recoveries.all(), s.ByKind(catalog.JoinedServer)) {
+		s.keep(m, 0)
+	}
+	s.keep(s.SlowestWrite().Machine, 0)
+	s.keep(s.LastExec().Machine, toEffects|toCopies)
+	for _, index := range t.twins.all() {
+		s.index(index, index)
+	}
+	broken := t.brokenBefore(s.n)
+	for i, b := range broken {
+		if i >= rareKept && len(broken)-i > rareKept { // the first ones name the bug
+			continue
+		}
+		s.event(b.event)
+		for _, id := range b.v.Machines {
+			s.keep(t.machine(id), toCauses|toCopies)
+		}
+	}
+}
+
+// eventsOf keeps a machine's newest events, and the last one of each sort. It leaves out links to machines that are not kept.
+func (s *selector) eventsOf(m MachineView) {
+	type sort struct {
+		typ   sm.EventType
+		key   uint32
+		state sm.State
+	}
+	seen, left := map[sort]bool{}, eventsKept
+	if m.model() == catalog.Join || m.model() == catalog.JoinedServer { // their attributes are lists
+		left += joinFilesMax
+	}
+	for _, at := range slices.Backward(m.events()) {
+		w := m.row(at)
+		if w.typ == sm.Linked {
+			if _, kept := s.machines[s.t.machine(sm.ID(w.aux))]; !kept || w.machine != m.id {
+				continue
+			}
+		}
+		what := sort{w.typ, w.key, w.state}
+		if left--; left >= 0 || !seen[what] {
+			s.events[at], seen[what] = true, true
+		}
+	}
+}

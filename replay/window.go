@@ -1,0 +1,140 @@
+package replay
+
+import (
+	"math"
+	"slices"
+	"sync/atomic"
+
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// windowBridge lets a Timeline embed the bridge without an exported field.
+type windowBridge = keyframe.Bridge
+
+// origin is where a timeline begins in its run. It is zero unless the timeline has begun at a keyframe.
+type origin struct {
+	keyframe.Point
+	unborn []keyframe.IDs // before it
+	owner  atomic.Value
+}
+
+// unbornMax limits the gaps between machines that a timeline remembers. Only a damaged recording has any.
+const unbornMax = 1024
+
+// asWindow implements keyframe.Window.
+type asWindow struct{ *Timeline }
+
+func (t asWindow) First() int                   { return t.origin.Events }
+func (t asWindow) Findings() []keyframe.Finding { return t.findings.all() }
+func (t asWindow) Owner() any                   { return t.origin.owner.Load() }
+func (t asWindow) SetOwner(owner any)           { t.origin.owner.Store(owner) }
+func (t asWindow) Watcher() *rules.Watcher      { return t.watcher }
+
+func (t asWindow) Point(events int) keyframe.Point {
+	v := t.At(events)
+	p := keyframe.Point{Events: v.Events(), Seq: v.Seq(), At: v.Now(), Instants: v.Instants(), Machine: t.origin.Machine}
+	if all := v.Machines(); len(all) > 0 {
+		p.Machine = max(p.Machine, all[len(all)-1].ID())
+	}
+	return p
+}
+
+func (t asWindow) Forgotten(events int, node string, index uint64) uint64 {
+	if l := t.At(events).life(node); l.life != nil {
+		return l.forgottenTerm(index)
+	}
+	return 0
+}
+
+func (t asWindow) Touched(from, to int, upTo sm.ID) (ids []sm.ID) {
+	for i := from; i < to; i++ {
+		w := t.rows.at(uint32(i))
+		if id := sm.ID(w.machine); id != 0 && id <= upTo {
+			ids = append(ids, id)
+		}
+		if w.typ == sm.Linked && sm.ID(w.aux) <= upTo {
+			ids = append(ids, sm.ID(w.aux))
+		}
+	}
+	return ids
+}
+
+func (t asWindow) TakeOver(from keyframe.Window) {
+	old := from.(asWindow)
+	t.Know(old.Findings())
+	t.recall(math.MaxInt)
+	t.watcher, t.diverged, t.live, t.known = old.watcher, old.diverged, old.live, nil
+	old.watcher = nil
+}
+
+// skipped numbers a list of machines from which a keyframe has left some out.
+type skipped struct {
+	count    int
+	ordinals []int // of those that the keyframe carries, which begin the list
+}
+
+// ordinal returns the ordinal of the machine at a position of the list.
+func (s *skipped) ordinal(i int) int {
+	if i < len(s.ordinals) {
+		return s.ordinals[i]
+	}
+	return s.count + i + 1
+}
+
+// ordinals returns those of keyframe.Carried.
+func (m *Machine) ordinals() (nth, nthOn int) {
+	k := m.group.kind
+	return k.skipped.ordinal(len(born(k.machines.all(), m.born))), m.group.skipped.ordinal(len(born(m.group.machines.all(), m.born)))
+}
+
+// position returns the position of the nth machine in the list, or -1 if it is left out.
+func (s *skipped) position(n int) int {
+	if n > s.count+len(s.ordinals) {
+		return n - s.count - 1
+	}
+	return slices.Index(s.ordinals, n)
+}
+
+// isForgotten reports whether the keyframe has left out a machine that the timeline does not have.
+func (t *Timeline) isForgotten(id sm.ID) bool {
+	return id != 0 && id <= t.origin.Machine && !slices.ContainsFunc(t.origin.unborn, func(r keyframe.IDs) bool { return r.Has(id) })
+}
+
+// aboutForgotten reports whether all that e lacks is forgotten machines. m is its machine, or nil.
+func (t *Timeline) aboutForgotten(e *sm.Event, m *Machine) bool {
+	if e.Type == sm.Linked && t.machine(e.Other) == nil {
+		return t.isForgotten(e.Other) && (m != nil || t.isForgotten(e.Machine))
+	}
+	return m == nil && t.isForgotten(e.Machine)
+}
+
+// takeForgotten handles an event about a forgotten machine. Of these, only applied entries still move.
+func (t *Timeline) takeForgotten(e *sm.Event, at uint32) {
+	k := t.Kind(catalog.Entry.Name())
+	moves := e.Type == sm.Moved || e.Type == sm.Failed
+	if !moves || t.carrying || k == nil || int(max(e.From, e.State)) >= len(k.spec.States) || k.group(e.Node) == nil {
+		return
+	}
+	k.on(e.Node).change(at, e.From, e.State)
+	if l := t.lives[t.rows.at(at).place]; l != nil {
+		l.forgottenMoved(k.roles[e.State], at)
+	}
+}
+
+// named is machine, but for a forgotten entry it returns a machine that only has a name and a kind.
+func (t *Timeline) named(id sm.ID) *Machine {
+	m := t.machine(id)
+	if m != nil || !t.isForgotten(id) {
+		return m
+	}
+	if entry := t.Kind(catalog.Entry.Name()); entry != nil {
+		return &Machine{id: uint32(id), group: &group{kind: entry}}
+	}
+	return nil
+}
+
+// onlyNamed reports whether a machine from named has no events.
+func (m *Machine) onlyNamed() bool { return m.life == nil }
