@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"sort"
 
-	"raftscope/internal/base/memory"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window/keyframe"
@@ -17,7 +16,7 @@ import (
 
 // Load returns a timeline that answers for all moments from one number of events to another. Its memory grows with their distance.
 // Unless it is Newest, it ends soon after the second one, and stays as it is. Load fails with ErrStale, ctx's error, or if the
-// disk or the memory does.
+// disk does.
 func (r *Run) Load(ctx context.Context, from, to int) (*replay.Timeline, error) {
 	s := r.now()
 	if s.newest != nil && from >= Own(s.newest) {
@@ -62,7 +61,6 @@ func (r *Run) loadFrom(ctx context.Context, k keyframe.Keyframe, own, to int) (*
 		return nil, fmt.Errorf("%w: %w", ErrStale, err)
 	}
 	keyframe.Of(t).SetOwner(place{r, own})
-	var guard memory.Guard
 	at, taken := k.At, k.Events+k.LeftOut
 	err = r.each(ctx, k.Seq, func(events []sm.Event) error {
 		for len(events) > 0 {
@@ -78,7 +76,7 @@ func (r *Run) loadFrom(ctx context.Context, k keyframe.Keyframe, own, to int) (*
 			}
 			events = events[n:]
 		}
-		return guard.Check(0)
+		return nil
 	})
 	if err != nil {
 		return nil, err
@@ -196,12 +194,11 @@ func (r *Run) Scan(ctx context.Context, from, to int, do func(Part) error) error
 		p.From = max(p.From, from)
 		return do(p)
 	}
-	var guard memory.Guard
 	err = r.each(ctx, k.Seq, func(events []sm.Event) error {
 		if roller.now.Events() >= to {
 			return errEnough
 		}
-		return cmp.Or(roller.AppendPart(events), guard.Check(0))
+		return roller.AppendPart(events)
 	})
 	if errors.Is(err, errScanned) {
 		return nil
