@@ -5,16 +5,13 @@ import (
 	"slices"
 
 	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
 // Part is a part of a run, with the past that it needs.
-type Part struct {
-	replay.View     // after its last event
-	From        int // position of its first event
-	Last        bool
-}
+type Part = parts.Part
 
 // RollerOptions are the options of NewRoller.
 type RollerOptions struct {

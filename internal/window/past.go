@@ -1,0 +1,25 @@
+package window
+
+import (
+	"context"
+
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+var _ parts.Past = place{}
+
+func (p place) Own() int { return p.own }
+
+func (p place) Load(ctx context.Context, from, to int) (*replay.Timeline, error) {
+	return p.run.Load(ctx, from, to)
+}
+
+func (p place) Scan(ctx context.Context, from, to int, do func(Part) error) error {
+	return p.run.Scan(ctx, from, to, do)
+}
+
+func (place) Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) error) error {
+	return Events(ctx, v, skip, do)
+}
