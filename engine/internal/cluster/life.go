@@ -38,8 +38,8 @@ type node struct {
 	apply *vtime.Stream
 	wake  *vtime.Stream
 
-	fileSize atomic.Int64 // as last measured, with file-size=on
-	tail     *tailLog     // of the raft.db that a life opened last; may be nil
+	fileSize atomic.Int64            // as last measured, with file-size=on
+	tail     atomic.Pointer[tailLog] // of the raft.db that a life opened last; may be nil
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read

@@ -43,19 +43,19 @@ func (w *World) withTail(n *node, file nodeLog) nodeLog {
 	if w.writeThrough || w.cfg.Wall || w.cfg.FileSize || w.cfg.Pipelined {
 		return file
 	}
-	n.tail = &tailLog{nodeLog: file, chance: w.chance}
-	return n.tail
+	t := &tailLog{nodeLog: file, chance: w.chance}
+	n.tail.Store(t)
+	return t
 }
 
 // writeTails makes each raft.db current, for those who read it between commands.
 func (w *World) writeTails() {
 	for _, name := range w.names {
 		n := w.nodes[name]
-		if n.tail == nil {
-			continue
-		}
-		if err := n.tail.flush(); err != nil && w.err == nil {
-			w.err = w.hostError(n, err)
+		if t := n.tail.Load(); t != nil {
+			if err := t.flush(); err != nil && w.err == nil {
+				w.err = w.hostError(n, err)
+			}
 		}
 	}
 }

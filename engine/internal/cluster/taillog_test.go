@@ -8,11 +8,11 @@ import (
 	"reflect"
 	"runtime"
 	"slices"
-	"syscall"
 	"testing"
 	"time"
 
 	"github.com/hashicorp/raft"
+	bolterrors "go.etcd.io/bbolt/errors"
 
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/base/files/nodedir"
@@ -153,13 +153,19 @@ func TestTailLeavesOutNoCallThatDraws(t *testing.T) {
 	}
 }
 
+func (t *tailLog) hasWaiting() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.waiting() > 0
+}
+
 // underLoad runs writes until entries wait in each node's tail during a command.
 func (w *testWorld) underLoad() {
 	w.t.Helper()
 	waited := map[string]bool{}
 	w.poll = func() error {
 		for name, n := range w.nodes {
-			if n.tail != nil && n.tail.waiting() > 0 {
+			if t := n.tail.Load(); t != nil && t.hasWaiting() {
 				waited[name] = true
 			}
 		}
@@ -207,24 +213,19 @@ func TestFilesAreCurrentBetweenCommands(t *testing.T) {
 	})
 }
 
-// fullFile is a raft.db on a full disk of this computer.
-type fullFile struct{ nodeLog }
-
-func (fullFile) StoreLogs([]*raft.Log) error { return syscall.ENOSPC }
-
+// A write that fails at the end of a command ends the run, as on a full disk of this computer.
 func TestLateWriteFails(t *testing.T) {
 	inWorld(t, "cluster", func(w *testWorld) {
 		w.underLoad()
-		tail := w.nodes["n2"].tail
-		tail.nodeLog = fullFile{tail.nodeLog}
-		w.fails(syscall.ENOSPC, "advance 20ms", "write the files of n2")
+		w.nodes["n2"].tail.Load().nodeLog.Close()
+		w.fails(bolterrors.ErrDatabaseNotOpen, "advance 20ms", "write the files of n2")
 	})
 }
 
 func TestWithoutTail(t *testing.T) {
 	for _, options := range []string{"file-size=on", "disk-mode=pipelined"} {
 		inWorld(t, "cluster "+options, func(w *testWorld) {
-			if w.do("run until leader"); slices.ContainsFunc(w.names, func(name string) bool { return w.nodes[name].tail != nil }) {
+			if w.do("run until leader"); slices.ContainsFunc(w.names, func(name string) bool { return w.nodes[name].tail.Load() != nil }) {
 				t.Errorf("with %s, a node has a tail", options)
 			}
 		})
