@@ -76,7 +76,7 @@ func isIntact(path string) bool {
 	var h wire.FrameHeader
 	for b := make([]byte, wire.FrameHeaderLen); err == nil; {
 		if _, err = io.ReadFull(in, b[:wire.FrameHeaderLen]); err == nil {
-			h, err = wire.ParseFrameHeader(b)
+			h, err = wire.ParseFrameHeader(b[:wire.FrameHeaderLen])
 		}
 		if err == nil {
 			b = slices.Grow(b[:0], int(h.Length))
