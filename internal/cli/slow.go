@@ -3,11 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
-	"runtime/debug"
-	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -16,6 +12,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
+	"raftscope/internal/window"
 )
 
 // slowestMax is the largest number of slow writes that raftscope lists.
@@ -30,10 +27,6 @@ type slowJSON struct {
 	LeaderChanges []incidents.LeaderChange `json:"leader_changes,omitempty"`
 	Downtimes     []incidents.Downtime     `json:"downtimes,omitempty"`
 }
-
-// readingGCPercent makes garbage collections rare. A timeline keeps almost all that it allocates, so they cost a tenth of the time
-// and free little. Joining the recordings of servers leaves more garbage.
-const readingGCPercent = 400
 
 func newSlow(s streams) *cobra.Command {
 	var read readFlags
@@ -50,26 +43,26 @@ func newSlow(s streams) *cobra.Command {
 			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			if os.Getenv("GOGC") == "" && !slices.ContainsFunc(args, holdsServers) {
-				defer debug.SetGCPercent(debug.SetGCPercent(readingGCPercent))
+			survey, tracker := latency.Survey{Top: top}, incidents.Tracker{}
+			in, err := findInput(c.Context(), args, read.cut)
+			if err != nil {
+				return err
 			}
-			r, err := readRecording(c.Context(), args, read, s.err)
+			r, err := in.scan(c.Context(), read.at, window.Options{}, s.err, func(p window.Part) error {
+				if p.Timeline().Derived() {
+					return nil
+				}
+				tracker.Add(p)
+				return survey.Add(c.Context(), p)
+			})
 			if err != nil {
 				return err
 			}
 			if r.timeline.Derived() {
 				return r.noRoles()
 			}
-			x := latency.NewIndex(r.timeline)
-			for x.Read(r.view, time.Second) < 100 {
-				if err := c.Context().Err(); err != nil {
-					return err
-				}
-			}
-			figures, slowest := x.At(r.view), x.Slowest(r.view, top)
-			figures.Measure(r.view)
+			figures, slowest := survey.Summary, survey.Slowest
 			hanging := stuck.At(stuck.End(r.view))
-			var tracker incidents.Tracker
 			all := tracker.At(r.view)
 			if asJSON {
 				all = append(all, incidents.FullBatches(figures.Phases)...)

@@ -23,14 +23,28 @@ func CallOf(v replay.View, attempt *replay.Machine) (c Call) {
 			c.Applied = append(c.Applied, m)
 		}
 	}
-	last := c.Last()
-	_, took := last.Motion()
-	end := last.Born() + took
-	if c.Pending = last.Open() || IsRetried(last); c.Pending {
-		c.Told, end = "", v.Now()
+	if c.Took, c.Pending = Waited(v, c.Attempts[0].Machine, c.Last()); c.Pending {
+		c.Told = ""
 	}
-	c.Took = end - c.Attempts[0].Born()
 	return c
+}
+
+// Waited returns the Took and the Pending of a call.
+func Waited(v replay.View, first *replay.Machine, last replay.MachineView) (took sm.Time, pending bool) {
+	if last.Open() || IsRetried(last) {
+		return v.Now() - first.Born(), true
+	}
+	_, took = last.Motion()
+	return last.Born() + took - first.Born(), false
+}
+
+// LastAttempt returns the newest attempt of a call.
+func LastAttempt(v replay.View, attempt *replay.Machine) replay.MachineView {
+	last := v.Of(attempt)
+	for next := v.RetriedAs(attempt); next.Known(); next = v.RetriedAs(next.Machine) {
+		last = next
+	}
+	return last
 }
 
 // Last returns the newest attempt.

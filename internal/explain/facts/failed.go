@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -21,6 +22,9 @@ const (
 	NeverStored
 	fates
 )
+
+// Decided reports whether a fate is final. Only a node that starts on other files can change it then.
+func (f Fate) Decided() bool { return f == AppliedAnyway || f >= Lost }
 
 // FailedWrite is the last attempt of a write that failed.
 type FailedWrite struct {
@@ -62,8 +66,10 @@ type proposal struct {
 	events, lives int // of the run when the fate was derived
 }
 
-// Since returns the writes that failed from an event on, with their fates in a view.
+// Since returns the writes that failed from an event on, with their fates in a view. In a long run, it only has those that
+// failed in the view's timeline.
 func (k *FailureTracker) Since(v replay.View, event int) (all FailedWrites) {
+	event = min(max(event, keyframe.First(v.Timeline())), max(event, v.Events()))
 	if k.t != v.Timeline() || event < k.from || event > k.to {
 		*k = FailureTracker{t: v.Timeline(), from: event, to: event}
 	}
@@ -94,16 +100,21 @@ func (k *FailureTracker) read(v replay.View) {
 	k.to = max(k.to, v.Events())
 }
 
-// update derives the fate for a view. Only a node that starts on other files can change a fate that is decided.
+// update derives the fate for a view.
 func (p *proposal) update(v replay.View, lives int) {
-	decided := p.fate == AppliedAnyway || p.fate >= Lost
-	if p.events == v.Events() || decided && p.events < v.Events() && p.lives == lives {
+	if p.events == v.Events() || p.fate.Decided() && p.events < v.Events() && p.lives == lives {
 		return
 	}
-	p.fate, p.events, p.lives = NeverStored, v.Events(), lives
-	for m := v.Of(p.Machine); m.Known(); m = v.RetryOf(m.Machine) {
-		p.fate = min(p.fate, fateOf(v.Outcome(m.Machine)))
+	p.fate, p.events, p.lives = FateOf(v, p.Machine), v.Events(), lives
+}
+
+// FateOf returns the fate of a failed write, given its last attempt.
+func FateOf(v replay.View, last *replay.Machine) Fate {
+	fate := NeverStored
+	for m := v.Of(last); m.Known(); m = v.RetryOf(m.Machine) {
+		fate = min(fate, fateOf(v.Outcome(m.Machine)))
 	}
+	return fate
 }
 
 func fateOf(o replay.Outcome) Fate {

@@ -41,6 +41,9 @@ type StepDown struct {
 	Peer     string
 	PeerTerm uint64
 
+	Detour     replay.Detour // of OwnRequest
+	DoneAnyway bool          // StoreError: the disk has the entries
+
 	Lease  sm.Time   // zero if it is not recorded
 	Silent []Silence // the voters that let the lease expire
 }
@@ -143,7 +146,7 @@ func (s *StepDown) read(v replay.View, e *sm.Event) {
 		case state == catalog.Processing:
 			s.readRequest(v, m)
 		case state == catalog.Failed && m.Kind().Model() == catalog.Append:
-			s.Cause, s.By = StoreError, m
+			s.Cause, s.By, s.DoneAnyway = StoreError, m, m.DoneAnyway()
 		}
 	}
 }
@@ -188,7 +191,7 @@ func (s *StepDown) readRequest(v replay.View, m replay.MachineView) {
 	case asksForVote:
 		s.Cause = NewerCandidate
 	case kind == catalog.AppendFollower && astray && detour.From == s.Node:
-		s.Cause = OwnRequest
+		s.Cause, s.Detour = OwnRequest, detour
 	case kind == catalog.AppendFollower && term >= s.Term, kind == catalog.Install && term > s.Term:
 		s.Cause = OtherLeader
 	default:

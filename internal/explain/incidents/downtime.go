@@ -18,16 +18,17 @@ type Downtime struct {
 	CaughtUp     sm.Time `json:"caught_up,omitempty"` // when a real server had the entries that it missed
 	Behind       bool    `json:"behind,omitempty"`    // it is back, but still lacks some of them
 
-	Life *replay.Machine `json:"-"` // that ended
+	Reason string `json:"-"` // of a crash
 }
 
 // turn is a notable event that begins or ends a downtime.
 type turn struct {
 	event  int
 	at     sm.Time
-	of     *replay.Machine
+	node   string
 	kind   turnKind
 	ending Ending // of stops
+	reason string
 }
 
 type turnKind uint8
@@ -44,7 +45,9 @@ func (k *Tracker) noteTurn(i int) {
 	if m == nil {
 		return
 	}
-	add := func(kind turnKind, ending Ending) { k.turns = append(k.turns, turn{i, e.At, m, kind, ending}) }
+	add := func(kind turnKind, ending Ending) {
+		k.turns = append(k.turns, turn{i, e.At, m.Node(), kind, ending, m.Now().Text(catalog.AttrReason)})
+	}
 	switch kind := m.Kind(); {
 	case kind.Model() == catalog.AppendFollower && t.Joined():
 		if c, ok := t.At(t.EndOfInstant(i)).CatchUp(m.Node()); ok && c.Done() && c.Last == m && c.Start != nil {
@@ -65,11 +68,11 @@ func (k *Tracker) Downtimes(v replay.View) (all []Downtime) {
 	k.read(v)
 	newest := map[string]int{}
 	for _, x := range k.turns {
-		i, was := newest[x.of.Node()]
+		i, was := newest[x.node]
 		switch {
 		case x.event >= v.Events():
 		case x.kind == stops:
-			newest[x.of.Node()], all = len(all), append(all, Downtime{Node: x.of.Node(), Ending: x.ending, Span: latency.Span{From: x.at, To: v.Now()}, Life: x.of})
+			newest[x.node], all = len(all), append(all, Downtime{Node: x.node, Ending: x.ending, Span: latency.Span{From: x.at, To: v.Now()}, Reason: x.reason})
 		case !was:
 		case x.kind == starts && !all[i].Back:
 			all[i].To, all[i].Back = x.at, true
@@ -77,7 +80,7 @@ func (k *Tracker) Downtimes(v replay.View) (all []Downtime) {
 			all[i].CaughtUp = x.at
 		}
 	}
-	all = slices.DeleteFunc(all, func(d Downtime) bool { return !d.Back && endsRun(v, d.Ending, d.From) })
+	all = slices.DeleteFunc(all, func(d Downtime) bool { return !d.Back && endsRun(v, d.Ending, d.From) || d.To < k.start })
 	later := map[string]bool{}
 	for i, d := range slices.Backward(all) {
 		all[i].Behind = k.t.Joined() && !later[d.Node] && d.Back && d.CaughtUp == 0 && isBehind(v, d)

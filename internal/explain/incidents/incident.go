@@ -70,6 +70,14 @@ type Details struct {
 	Slow     latency.Slow  // SlowWrites of real servers
 }
 
+// ifKnown returns a machine for Details.Machines, unless it belongs to an earlier part of a long run.
+func ifKnown(v replay.View, id sm.ID) []*replay.Machine {
+	if m := v.Machine(id); m.Known() {
+		return []*replay.Machine{m.Machine}
+	}
+	return nil
+}
+
 // Took returns how long an incident has lasted.
 func (x Incident) Took() sm.Time { return x.To - x.From }
 

@@ -29,18 +29,22 @@ type Follower struct {
 	facts.Lag
 	At     sm.Time // when that was measured
 	Down   bool
-	Disk   bool        // its disk was busy nearly all the time
-	Pause  replay.Wait // of its leader: a backoff or a deadlock; zero unless it is the cause
-	Needed bool        // at some time, the leader had no majority without the followers that lagged
+	Needed bool // at some time, the leader had no majority without the followers that lagged
+
+	// Only the follower of an incident has these.
+	State      replay.NodeState // at that time
+	Disk       bool             // its disk was busy nearly all the time
+	Backoff    bool             // one pause of its leader is the cause
+	Deadlocked bool             // the replication to it is
 
 	leader, node string
 	since        sm.Time // when the leader could have sent the oldest entry that it lacks
 }
 
-// sampled returns the samples since a time. Of a time without events, it only has the first and the last.
-func (k *Tracker) sampled(v replay.View, from sm.Time) (all []sample) {
+// sampled returns the samples since a time, and the time of the next one. Of a time without events, it only has the first and the last.
+func (k *Tracker) sampled(v replay.View, from sm.Time) (all []sample, at sm.Time) {
 	end := min(v.Now(), timeMax)
-	for at := max(0, from) / sampleEvery * sampleEvery; at < end; {
+	for at = max(0, from) / sampleEvery * sampleEvery; at < end; {
 		then, next := viewAt(v, at), end-1
 		s, known := k.samples[at]
 		if !known {
@@ -52,7 +56,7 @@ func (k *Tracker) sampled(v replay.View, from sm.Time) (all []sample) {
 		}
 		all, at = append(all, s), max(at+sampleEvery, next/sampleEvery*sampleEvery)
 	}
-	return all
+	return all, at
 }
 
 func sampleOf(v replay.View) sample {
@@ -94,59 +98,90 @@ func (s sample) needsLagging(v replay.View, lagMin sm.Time) bool {
 	})
 }
 
+// lagging is what the samples before a time show.
+type lagging struct {
+	next    sm.Time
+	over    List
+	streaks map[string]streak // by node
+}
+
+// streak sums up consecutive samples in which a follower lags.
+type streak struct {
+	first, last, worst Follower
+	needed             bool
+}
+
 // lags returns the times in which followers lagged. For a node that is down, it only has the present: Down has its past.
-func lags(v replay.View, samples []sample, lagMin sm.Time) (all List) {
+func (k *Tracker) lags(v replay.View, from, lagMin sm.Time) List {
+	if k.start > 0 { // an earlier sample would lack its events
+		from = max(from, k.start+sampleEvery-1)
+	}
+	samples, next := k.sampled(v, max(from, k.past.lagging.next))
+	l, open := lagging{next, slices.Clone(k.past.lagging.over), map[string]streak{}}, List(nil)
 	for _, node := range v.Nodes() {
-		var streak []Follower
-		end := func(until replay.View, newest bool) {
-			if x, ok := lagOf(until, streak, newest); ok {
-				all = append(all, x)
-			}
-			streak = streak[:0]
-		}
+		run, lags := k.past.lagging.streaks[node]
 		for _, s := range samples {
 			f, ok := s.lagging(node, lagMin)
-			if len(streak) > 0 && (!ok || f.Down != streak[0].Down) {
-				end(viewAt(v, s.at), false)
+			if lags && (!ok || f.Down != run.first.Down) {
+				l.over, lags = run.appendTo(l.over, viewAt(v, s.at), false), false
 			}
-			if ok {
-				f.Needed = v.Suffrage(node) == replay.Voter && s.needsLagging(v, lagMin)
-				streak = append(streak, f)
+			if !ok {
+				continue
+			}
+			if f.Needed = v.Suffrage(node) == replay.Voter && s.needsLagging(v, lagMin); !lags {
+				run, lags = streak{first: f, worst: f}, true
+			}
+			if run.last, run.needed = f, run.needed || f.Needed; f.Entries() > run.worst.Entries() {
+				run.worst = f
 			}
 		}
-		if len(streak) > 0 {
-			end(v, true)
+		if lags {
+			run.last, run.worst = run.last.described(v), run.worst.described(v)
+			l.streaks[node], open = run, run.appendTo(open, v, true)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Incident) int { return cmp.Compare(a.From, b.From) })
+	if k.past.closing {
+		k.past.lagging = l
+	}
+	all := slices.Concat(l.over, open)
+	slices.SortStableFunc(all, func(a, b Incident) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.Node, b.Node)) })
 	return all
 }
 
-// lagOf sums up consecutive samples of a follower. v is the next sample, or the present if they are the newest.
-func lagOf(v replay.View, streak []Follower, newest bool) (x Incident, ok bool) {
-	first, last := streak[0], streak[len(streak)-1]
+// described adds the State and the Disk, unless an earlier part has.
+func (f Follower) described(v replay.View) Follower {
+	if f.State.Name == "" {
+		then := viewAt(v, f.At)
+		f.State, f.Disk = then.Node(f.node), isSaturated(then, f.node)
+	}
+	return f
+}
+
+// appendTo appends the incident of a streak, if it is one. v is the next sample, or the present if the streak is the newest.
+func (s streak) appendTo(all List, v replay.View, newest bool) List {
+	first, last := s.first, s.last
 	x, now := Incident{Kind: Lag, Node: last.node}, facts.LagOf(v, last.leader, last.node)
 	x.Open = newest && v.NewestLeader() == last.leader && now.Entries() > 0 && v.Node(x.Node).Up != last.Down
 	switch byChance := !last.Down && last.At-first.since < sampleEvery; {
 	case byChance, last.Down && !x.Open:
-		return x, false
+		return all
 	case x.Open:
-		x.To, x.Follower = v.Now(), last
+		x.To, x.Follower = v.Now(), last.described(v)
 		x.Follower.Lag = now
 	default:
 		caughtUp := func(then replay.View) bool { return facts.LagOf(then, last.leader, x.Node).Has >= last.Goal }
 		x.To = max(last.At, facts.First(v, viewAt(v, last.At).Events(), caughtUp).Now())
-		x.Follower = slices.MaxFunc(streak, func(a, b Follower) int { return cmp.Compare(a.Entries(), b.Entries()) })
-		x.Follower.Needed = slices.ContainsFunc(streak, func(f Follower) bool { return f.Needed })
+		x.Follower = s.worst.described(v)
+		x.Follower.Needed = s.needed
 	}
-	x.From, x.Count, x.Follower.Disk = first.since, int(x.Follower.Entries()), isSaturated(viewAt(v, x.Follower.At), x.Node)
+	x.From, x.Count = first.since, int(x.Follower.Entries())
 	// Pauses between requests that keep failing are a result of the trouble. Only one pause that spans most of the lag is its cause.
 	pause, paused := viewAt(v, x.From+x.Took()/8).Paused(x.Node)
 	later, _ := viewAt(v, x.To-x.Took()/4).Paused(x.Node)
 	if paused && pause == later {
-		x.Follower.Pause = pause
+		x.Follower.Deadlocked, x.Follower.Backoff = pause.Stuck, !pause.Stuck
 	}
-	return x, true
+	return append(all, x)
 }
 
 // isSaturated reports whether a node's disk has lately stored entries for nine tenths of the time.

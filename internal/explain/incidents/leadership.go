@@ -48,8 +48,18 @@ type LeaderChange struct {
 	HadMajority bool           `json:"-"` // of voters that ran, and that it could reach
 	RoundTrip   sm.Time        `json:"-"` // of Old's requests, if its lease expired; 0 if unknown
 
-	began sm.Time // when Old was first seen to lead
+	began     sm.Time // when Old was first seen to lead
+	roundTrip sm.Time // becomes RoundTrip in Flapping
 }
+
+// leadership names the one that a change ends.
+type leadership struct {
+	node  string
+	began sm.Time
+}
+
+// standing is how a leader stood when it lost its role.
+type standing struct{ cutOff, hadMajority bool }
 
 // Gap returns how long there was no leader, or 0 if that is not known.
 func (c LeaderChange) Gap() sm.Time {
@@ -73,7 +83,7 @@ func (k *Tracker) LeaderChanges(v replay.View) (all []LeaderChange) {
 		if i+1 < len(tenures) {
 			c.New, c.To, c.Elected = tenures[i+1].Node, tenures[i+1].From, tenures[i+1].Elected
 		}
-		if c.New != "" || c.Ending != "" && !endsRun(v, c.Ending, c.From) {
+		if changed := c.New != "" || c.Ending != "" && !endsRun(v, c.Ending, c.From); changed && c.To >= k.start {
 			all = append(all, c)
 		}
 	}
@@ -95,7 +105,7 @@ func (k *Tracker) Leadership(v replay.View, from sm.Time) (all List) {
 			all, changes = append(all, flapping(v, changes[:n])), changes[n:]
 			continue
 		}
-		all, changes = append(all, failover(v, changes[0])), changes[1:]
+		all, changes = append(all, k.failover(v, changes[0])), changes[1:]
 	}
 	return all
 }
@@ -114,22 +124,30 @@ func (c LeaderChange) isForced() bool {
 
 // explain adds why a leader lost its role.
 func (k *Tracker) explain(v replay.View, c *LeaderChange) {
-	then := viewAt(v, c.span().From)
-	q := then.Quorum(c.Old)
-	c.CutOff, c.HadMajority = then.CutOff(c.Old), q.Majority(q.Reaches)
+	old := leadership{c.Old, c.began}
+	s := k.past.standings.at(&k.past, c.span().From, old, func() standing {
+		then := viewAt(v, c.span().From)
+		q := then.Quorum(c.Old)
+		return standing{then.CutOff(c.Old), q.Majority(q.Reaches)}
+	})
+	c.CutOff, c.HadMajority = s.cutOff, s.hadMajority
 	if c.Ending != SteppedDown || !facts.RecordsOf(k.t).Raft {
 		return
 	}
 	var known bool
 	if c.Why, known = k.stepDowns[c.From]; !known {
 		c.Why, _ = facts.StepDownAfter(k.t.View(), c.Old, viewAt(v, c.From-1).Events())
+		c.Why.By = replay.MachineView{} // it would keep its timeline in memory
 		k.stepDowns[c.From] = c.Why
+	}
+	if c.Why.Cause == facts.LeaseExpired {
+		c.roundTrip = k.past.roundTrips.at(&k.past, c.To, old, func() sm.Time { return roundTrip(viewAt(v, c.To), c.Old) })
 	}
 }
 
-func failover(v replay.View, c LeaderChange) Incident {
+func (k *Tracker) failover(v replay.View, c LeaderChange) Incident {
 	x := Incident{Kind: Failover, Span: c.span(), Open: c.New == "", Node: c.Old, Details: Details{Change: c}}
-	if won := viewAt(v, c.To).Newest(catalog.Election, c.New); c.Elected && won.Known() {
+	if won := viewAt(v, c.To).Newest(catalog.Election, c.New); c.Elected && won.Known() && c.To >= k.past.until {
 		x.Machines = []*replay.Machine{won.Machine}
 	}
 	return x
@@ -149,9 +167,7 @@ func flapping(v replay.View, changes []LeaderChange) Incident {
 		}
 	}
 	x.Open = v.Now()-last.To <= 2*longest // the newest leader has not yet clearly outlasted the others
-	if x.Change.Why.Cause == facts.LeaseExpired {
-		x.Change.RoundTrip = roundTrip(viewAt(v, x.Change.To), x.Change.Old)
-	}
+	x.Change.RoundTrip = x.Change.roundTrip
 	return x
 }
 

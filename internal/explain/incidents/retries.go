@@ -20,7 +20,7 @@ type Calls struct {
 type burst struct {
 	latency.Span
 	Calls
-	first *replay.Machine // nil if there is no burst
+	first sm.ID // 0 if there is no burst
 }
 
 const burstPause sm.Time = 5e9
@@ -33,11 +33,11 @@ func (w *writes) noteRetry(v replay.View, m replay.MachineView, ok bool) {
 	}
 	switch again, isRetry := facts.IsRetried(m), v.RetryOf(m.Machine).Known(); {
 	case again && !isRetry:
-		if b.first != nil && b.Pending == 0 && m.Born()-b.To > burstPause {
+		if b.first != 0 && b.Pending == 0 && m.Born()-b.To > burstPause {
 			w.bursts, *b = append(w.bursts, *b), burst{}
 		}
-		if b.first == nil || m.Born() < b.From {
-			b.first, b.From = m.Machine, m.Born()
+		if b.first == 0 || m.Born() < b.From {
+			b.first, b.From = m.ID(), m.Born()
 		}
 		b.Pending++
 	case isRetry && !again && b.Pending > 0:
@@ -55,7 +55,7 @@ func (w *writes) noteRetry(v replay.View, m replay.MachineView, ok bool) {
 }
 
 func (w *writes) retries(v replay.View) (all List) {
-	if w.burst.first == nil {
+	if w.burst.first == 0 {
 		return nil
 	}
 	for _, b := range append(slices.Clip(w.bursts), w.burst) {
@@ -63,7 +63,7 @@ func (w *writes) retries(v replay.View) (all List) {
 			b.To = v.Now()
 		}
 		all = append(all, Incident{Kind: Retries, Span: b.Span, Open: b.Pending > 0, Count: b.OK + b.Failed + b.Pending,
-			Details: Details{Calls: b.Calls, Machines: []*replay.Machine{b.first}}})
+			Details: Details{Calls: b.Calls, Machines: ifKnown(v, b.first)}})
 	}
 	return all
 }

@@ -25,8 +25,8 @@ type gap struct {
 	latency.Span
 	open, resumed bool // neither, if the clients gave up
 	failed        int
-	exec          *replay.Machine // the write that waited longest in it; nil if there is no gap
-	waited        sm.Time
+	exec          sm.ID   // the write that waited longest in it; 0 if there is no gap
+	born, waited  sm.Time // of that write
 }
 
 // isIdle reports whether the clients had given up by some time, because they paused for much longer than before.
@@ -41,15 +41,15 @@ func (g *gap) isIdle(at sm.Time) bool {
 // noteGap adds a write that waited until end.
 func (w *writes) noteGap(exec *replay.Machine, end sm.Time, ok bool) {
 	g := &w.gap
-	if g.exec != nil && g.isIdle(exec.Born()) {
+	if g.exec != 0 && g.isIdle(exec.Born()) {
 		w.closeGap()
 	}
 	start := max(exec.Born(), w.settled)
-	if g.exec == nil || start < g.From {
+	if g.exec == 0 || start < g.From {
 		g.From = start
 	}
-	if g.To = end; g.exec == nil || end-start > g.waited {
-		g.exec, g.waited = exec, end-start
+	if g.To = end; g.exec == 0 || end-start > g.waited {
+		g.exec, g.born, g.waited = exec.ID(), exec.Born(), end-start
 	}
 	if g.resumed = ok; ok {
 		w.closeGap()
@@ -78,7 +78,7 @@ func (w writes) gapsSince(v replay.View, from sm.Time) []gap {
 			break
 		}
 	}
-	if g := &w.gap; g.exec != nil && !g.isIdle(v.Now()) {
+	if g := &w.gap; g.exec != 0 && !g.isIdle(v.Now()) {
 		g.open, g.To = true, v.Now()
 	}
 	w.closeGap()
@@ -87,22 +87,18 @@ func (w writes) gapsSince(v replay.View, from sm.Time) []gap {
 
 // stalls returns the gaps that the cluster is to blame for. Writes that only went to the wrong node are no stall.
 func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List) {
-	writes := v.ByKind(catalog.Exec)
-	bornBefore := func(at sm.Time) int {
-		return sort.Search(len(writes), func(i int) bool { return writes[i].Born() >= at })
-	}
 	for _, g := range k.writes.gapsSince(v, from) {
 		for len(leadership) > 0 && leadership[0].To < g.From-answersAfter {
 			leadership = leadership[1:]
 		}
-		first, end := bornBefore(min(g.From, g.exec.Born())), bornBefore(g.To)
-		x := Incident{Kind: Stall, Span: g.Span, Open: g.open, Count: end - first}
-		x.Machines, x.GaveUp = []*replay.Machine{g.exec}, !g.open && !g.resumed
+		start, exec := min(g.From, g.born), v.Machine(g.exec)
+		x := Incident{Kind: Stall, Span: g.Span, Open: g.open, Count: k.bornBefore(v, g.To) - k.bornBefore(v, start)}
+		x.Machines, x.GaveUp = ifKnown(v, g.exec), !g.open && !g.resumed
 		changed := len(leadership) > 0 && leadership[0].From <= g.To
 		// On a slow cluster, a long wait is normal.
 		blocked := g.waited >= x.Took()/2 && g.waited >= v.Overdue()-stallMin
 		switch {
-		case x.Count < triesMin && !g.resumed && !v.Of(g.exec).Open(): // a write or two failed, and their errors say that
+		case x.Count < triesMin && !g.resumed && !(exec.Known() && exec.Open()): // a write or two failed, and their errors say that
 			continue
 		case blocked && !(changed && leadership[0].Change.CutOff):
 			x.Blame = k.waitOf(v, g)
@@ -111,32 +107,47 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 		default:
 			continue
 		}
-		x.Buffered = outlastedTimeout(v, writes[first:max(first, end)])
+		x.Buffered = k.past.buffered.at(&k.past, g.To, start, func() bool {
+			return k.past.buffered[start] || outlastedTimeout(v, start, g.To)
+		})
 		all = append(all, x)
 	}
 	return all
 }
 
+// bornBefore returns how many writes began before a time. Each attempt counts.
+func (k *Tracker) bornBefore(v replay.View, at sm.Time) int {
+	return k.past.writesBefore.at(&k.past, at, at, func() int {
+		return v.Count(catalog.Exec, "") - len(bornSince(v.ByKind(catalog.Exec), at))
+	})
+}
+
+func bornSince(all []*replay.Machine, at sm.Time) []*replay.Machine {
+	return all[sort.Search(len(all), func(i int) bool { return all[i].Born() >= at }):]
+}
+
 // outlastedTimeout reports whether one of a stall's writes sat in the buffer of BatchApplyCh beyond its timeout. Only the first ones can:
 // the main goroutine has one batch, and the buffer holds another.
-func outlastedTimeout(v replay.View, writes []*replay.Machine) bool {
+func outlastedTimeout(v replay.View, from, to sm.Time) bool {
+	writes := bornSince(v.ByKind(catalog.Exec), from)
 	return slices.ContainsFunc(writes[:min(len(writes), 3*facts.ApplyBuffer(v))], func(m *replay.Machine) bool {
-		return facts.TimeoutStageOf(v, v.Of(m)) == facts.InBuffer
+		return m.Born() < to && facts.TimeoutStageOf(v, v.Of(m)) == facts.InBuffer
 	})
 }
 
 // waitOf returns what the longest wait in a gap was for.
 func (k *Tracker) waitOf(v replay.View, g gap) latency.Blame {
-	blame, known := k.waits[g.exec]
-	if v.Of(g.exec).Open() {
-		if s := latency.Pending(v, g.exec); s.Took > 0 {
+	exec := v.Machine(g.exec)
+	if exec.Known() && exec.Open() {
+		if s := latency.Pending(v, exec.Machine); s.Took > 0 {
 			return latency.Blame{Causes: []latency.Cause{s.Cause}}
 		}
 		return latency.Blame{}
 	}
-	if !known {
-		if path := slices.DeleteFunc(latency.Path(v, g.exec), func(s latency.Stretch) bool { return s.From+s.Took < g.From }); len(path) > 0 {
-			blame = latency.CausesOf(v, latency.Traced{Exec: g.exec, Path: path})
+	blame, known := k.waits[g.exec]
+	if !known && exec.Known() {
+		if path := slices.DeleteFunc(latency.Path(v, exec.Machine), func(s latency.Stretch) bool { return s.From+s.Took < g.From }); len(path) > 0 {
+			blame = latency.CausesOf(v, latency.Traced{Exec: exec.Machine, Path: path})
 		}
 		k.waits[g.exec] = blame
 	}

@@ -10,7 +10,7 @@ import (
 
 // writes is what the finished writes up to an event show. Its slices only grow, so a copy is a checkpoint.
 type writes struct {
-	next, count int // the event to continue at, and the writes before it
+	next, count int // the event to continue at, and the writes of this timeline before it
 
 	gaps    []gap
 	gap     gap     // the current one
@@ -25,7 +25,8 @@ const checkpointEvery = 1024
 
 func (k *Tracker) readWrites(v replay.View) {
 	w := &k.writes
-	nearest := k.checkpoints[sort.Search(len(k.checkpoints), func(i int) bool { return k.checkpoints[i].next > v.Events() })-1]
+	later := sort.Search(len(k.checkpoints), func(i int) bool { return k.checkpoints[i].next > v.Events() })
+	nearest := k.checkpoints[max(0, later-1)]
 	if w.next > v.Events() || w.next < nearest.next {
 		*w = nearest
 	}

@@ -76,14 +76,23 @@ type burst struct {
 	writes int
 }
 
-// appendBursts appends the bursts of the first k writes of a series.
-func (x *Index) appendBursts(all []burst, s *series, k int) []burst {
+// addSeries adds those of the first n writes that are in a series. A burst of an earlier part can continue.
+func (x *Index) addSeries(to *flock, s *series, n int) {
+	k := s.count(n)
 	starts, _ := slices.BinarySearch(s.starts, k)
-	for _, first := range slices.Backward(s.starts[:starts]) {
-		all = append(all, burst{Span{x.writes[s.writes[first]].exec.Born(), x.writes[s.writes[k-1]].end()}, k - first})
-		k = first
+	for i, first := range s.starts[:starts] {
+		end := k
+		if i+1 < starts {
+			end = s.starts[i+1]
+		}
+		b := burst{Span{x.writes[s.writes[first]].exec.Born(), x.writes[s.writes[end-1]].end()}, end - first}
+		if last := len(to.bursts) - 1; last >= 0 && b.From-to.bursts[last].To <= burstGap {
+			to.bursts[last].To, to.bursts[last].writes = b.To, to.bursts[last].writes+b.writes
+		} else {
+			to.bursts = append(to.bursts, b)
+		}
 	}
-	return all
+	to.writes += k
 }
 
 // joinBursts joins the bursts of several series. There must be at least one.

@@ -3,6 +3,7 @@ package latency
 import (
 	"slices"
 
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -30,57 +31,124 @@ type Spread struct {
 	Longest sm.Time `json:"longest"`
 }
 
-// spreadOf sorts some durations. There must be at least one.
-func spreadOf(d []sm.Time) Spread {
-	slices.Sort(d)
-	return Spread{d[len(d)/2], d[len(d)*99/100], d[len(d)-1]}
+// durations are exact until they are folded.
+type durations struct {
+	count  int
+	exact  []sm.Time
+	folded spectrum
 }
 
-// Measure fills in the Disks and the StateMachines, sorted by node. It reads all entries, so do not call it for
-// every frame.
-func (s *Summary) Measure(v replay.View) {
+func (d *durations) fold() {
+	for _, took := range d.exact {
+		d.folded.add(took)
+	}
+	d.exact = d.exact[:0]
+}
+
+// spread needs at least one duration.
+func (d *durations) spread() Spread {
+	nth := func(k int) sm.Time { return d.exact[k] }
+	if d.folded == nil {
+		slices.Sort(d.exact)
+	} else {
+		d.fold()
+		nth = d.folded.nth
+	}
+	return Spread{nth(d.count / 2), nth(d.count * 99 / 100), nth(d.count - 1)}
+}
+
+// The methods of a state machine. A disk has none.
+const (
+	methodApply    = "FSM.Apply"
+	methodSnapshot = "FSM.Snapshot"
+)
+
+type callee struct{ node, method string }
+
+// callTimes has how long the disks and the state machines took.
+type callTimes struct {
+	took      map[callee]*durations
+	lastApply map[string]Span // by node
+
+	stores, applies, captures parts.Backlog[callTime]
+}
+
+// callTime is zero until a call counts.
+type callTime struct {
+	node string
+	Span
+}
+
+func (c *callTimes) add(p parts.Part) {
+	if c.took == nil {
+		c.took, c.lastApply = map[callee]*durations{}, map[string]Span{}
+	}
+	c.stores.AddAll(p.Born(p.ByKind(catalog.Append)))
+	c.stores.Settle(p, func(m replay.MachineView, t *callTime) bool {
+		// A write that has not finished counts with its time so far. But a trace may have lost the line of its end.
+		if motion, took := m.Motion(); motion == replay.Finished || !p.Timeline().Traced() {
+			*t = callTime{m.Node(), Span{To: took}}
+		}
+		return !m.Open()
+	}, func(t callTime) { c.count(t, "") })
+
+	c.applies.AddAll(p.Born(p.ByKind(catalog.Entry)))
+	c.applies.Settle(p, func(m replay.MachineView, t *callTime) bool {
+		call, returned := applyCall(m)
+		if returned {
+			*t = callTime{m.Node(), call}
+		}
+		return call.To > 0
+	}, func(t callTime) {
+		if t.Span != c.lastApply[t.node] { // the entries of a batch share a call
+			c.lastApply[t.node] = t.Span
+			c.count(t, methodApply)
+		}
+	})
+
+	c.captures.AddAll(p.Born(p.ByKind(catalog.Snapshot)))
+	c.captures.Settle(p, func(m replay.MachineView, t *callTime) bool {
+		took, returned := m.Attr(catalog.AttrCaptured)
+		if returned {
+			*t = callTime{m.Node(), Span{To: sm.Time(took.Num)}}
+		}
+		return returned || !m.Open()
+	}, func(t callTime) { c.count(t, methodSnapshot) })
+
+	if !p.Last {
+		for _, d := range c.took {
+			d.fold()
+		}
+	}
+}
+
+func (c *callTimes) count(t callTime, method string) {
+	if t.node == "" {
+		return
+	}
+	d := c.took[callee{t.node, method}]
+	if d == nil {
+		d = new(durations)
+		c.took[callee{t.node, method}] = d
+	}
+	d.count, d.exact = d.count+1, append(d.exact, max(0, t.To-t.From))
+}
+
+// measure fills in the Disks and the StateMachines.
+func (s *Summary) measure(c *callTimes, nodes []string) {
 	if !s.joined && !s.traced && len(s.Waits) == 0 {
 		return
 	}
-	stores, captures := storeTimes(v), captureTimes(v)
-	s.Disks, s.StateMachines = nil, nil
-	for _, node := range v.Nodes() {
-		if d := stores[node]; len(d) > 0 {
-			s.Disks = append(s.Disks, DiskWrites{node, len(d), spreadOf(d)})
+	for _, node := range nodes {
+		if d := c.took[callee{node, ""}]; d != nil {
+			s.Disks = append(s.Disks, DiskWrites{node, d.count, d.spread()})
 		}
-		if d := applyTimes(v, node); len(d) > 0 {
-			s.StateMachines = append(s.StateMachines, Calls{node, "FSM.Apply", len(d), spreadOf(d)})
-		}
-		if d := captures[node]; len(d) > 0 {
-			s.StateMachines = append(s.StateMachines, Calls{node, "FSM.Snapshot", len(d), spreadOf(d)})
+		for _, method := range [...]string{methodApply, methodSnapshot} {
+			if d := c.took[callee{node, method}]; d != nil {
+				s.StateMachines = append(s.StateMachines, Calls{node, method, d.count, d.spread()})
+			}
 		}
 	}
-}
-
-// storeTimes counts a write that has not finished with its time so far.
-func storeTimes(v replay.View) map[string][]sm.Time {
-	took := map[string][]sm.Time{}
-	for _, m := range v.ByKind(catalog.Append) {
-		motion, d := v.Of(m).Motion()
-		if motion != replay.Finished && v.Timeline().Traced() { // the line of its end may be lost
-			continue
-		}
-		took[m.Node()] = append(took[m.Node()], max(0, d))
-	}
-	return took
-}
-
-// applyTimes only has the calls that have returned.
-func applyTimes(v replay.View, node string) []sm.Time {
-	entries := v.ByKindOn(catalog.Entry, node)
-	took := make([]sm.Time, 0, len(entries))
-	var last Span
-	for _, m := range entries {
-		if call, returned := applyCall(v.Of(m)); returned && call != last { // the entries of a batch share a call
-			took, last = append(took, max(0, call.To-call.From)), call
-		}
-	}
-	return took
 }
 
 // applyCall returns when the state machine first got an entry, and when it returned. From is 0 if it has not got it.
@@ -95,15 +163,4 @@ func applyCall(entry replay.MachineView) (call Span, returned bool) {
 		}
 	}
 	return call, false
-}
-
-// captureTimes only has the calls that have returned.
-func captureTimes(v replay.View) map[string][]sm.Time {
-	took := map[string][]sm.Time{}
-	for _, m := range v.ByKind(catalog.Snapshot) {
-		if d, ok := v.Of(m).Attr(catalog.AttrCaptured); ok {
-			took[m.Node()] = append(took[m.Node()], sm.Time(max(0, d.Num)))
-		}
-	}
-	return took
 }

@@ -17,7 +17,7 @@
 //	s := x.At(v)
 //	fmt.Println(s.Headline()) // A write takes 9.38 ms. Half of that is two disk writes, one after the other.
 //
-// A Summary also has the leader changes, the downtimes and the errors.
+// An Index covers one timeline. A Survey adds up the indexes of all parts of a run, and only keeps values.
 //
 // PhasesOf splits a run where the latency changes, and BlameOf says why the writes of a time were slow. blame_text.go has the
 // one wording of that.

@@ -1,7 +1,6 @@
 package latency
 
 import (
-	"cmp"
 	"slices"
 
 	"raftscope/internal/explain/facts"
@@ -21,39 +20,55 @@ type Failure struct {
 // errorsMax is how many different errors an Index tells apart. A store can put anything into its errors.
 const errorsMax = 32
 
-// failing has the writes of a Failure.
-type failing struct {
-	err     string
-	unknown bool
-	retried bool
-	series
+type failureKey struct {
+	err              string
+	unknown, retried bool
+}
+
+// failing has the writes of a Failure in an Index, and failureTally those in a tally.
+type (
+	failing struct {
+		failureKey
+		series
+	}
+	failureTally struct {
+		failureKey
+		flock
+	}
+)
+
+func (k failureKey) key() failureKey { return k }
+
+// find returns the position of a failure, or -1, and its key within errorsMax.
+func find[F interface{ key() failureKey }](all []F, key failureKey) (int, failureKey) {
+	same := func(f F) bool { return f.key() == key }
+	if len(all) >= errorsMax && !slices.ContainsFunc(all, same) {
+		key.err = ""
+	}
+	return slices.IndexFunc(all, same), key
 }
 
 // addFailure adds the newest write, which got an error.
 func (x *Index) addFailure(err string, unknown bool) {
-	retried := x.writes[len(x.writes)-1].retried
-	same := func(f failing) bool { return f.err == err && f.unknown == unknown && f.retried == retried }
-	if len(x.failing) >= errorsMax && !slices.ContainsFunc(x.failing, same) {
-		err = ""
-	}
-	i := slices.IndexFunc(x.failing, same)
+	i, key := find(x.failing, failureKey{err, unknown, x.writes[len(x.writes)-1].retried})
 	if i < 0 {
-		i, x.failing = len(x.failing), append(x.failing, failing{err: err, unknown: unknown, retried: retried})
+		i, x.failing = len(x.failing), append(x.failing, failing{failureKey: key})
 	}
 	x.extend(&x.failing[i].series)
 }
 
-// failures returns the errors of the first n writes, the most frequent first.
-func (x *Index) failures(n int, byFate *facts.FailedWrites) (all []Failure) {
+// addFailures adds the errors of the first n writes.
+func (x *Index) addFailures(t *tally, n int, byFate *facts.FailedWrites) {
 	for _, f := range x.failing {
-		if k := f.count(n); k > 0 {
-			var fates FateCounts
-			if f.unknown && !f.retried {
-				fates = x.fatesOf(&f.series, n, byFate)
-			}
-			all = append(all, Failure{f.err, f.unknown, f.retried, k, joinBursts(x.appendBursts(nil, &f.series, k)), fates})
+		if f.count(n) == 0 {
+			continue
+		}
+		i, key := find(t.failures, f.failureKey)
+		if i < 0 {
+			i, t.failures = len(t.failures), append(t.failures, &failureTally{failureKey: key})
+		}
+		if x.addSeries(&t.failures[i].flock, &f.series, n); f.unknown && !f.retried {
+			x.addFates(t, &t.failures[i].flock, &f.series, n, byFate)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Failure) int { return cmp.Compare(b.Writes, a.Writes) })
-	return all
 }

@@ -62,15 +62,18 @@ func ErrorOf(write replay.MachineView) string {
 	return cmp.Or(write.Text(catalog.AttrTold), "no answer")
 }
 
-// fatesOf counts the fates of the first n writes of a series.
-func (x *Index) fatesOf(s *series, n int, all *facts.FailedWrites) (c FateCounts) {
+// addFates counts the fates of those of the first n writes that are in a series. A later part may decide some.
+func (x *Index) addFates(t *tally, to *flock, s *series, n int, all *facts.FailedWrites) {
 	byEvent := func(w facts.FailedWrite, event uint32) int { return cmp.Compare(w.Event, int(event)) }
 	for _, number := range s.writes[:s.count(n)] {
-		for fate, writes := range all {
-			if _, found := slices.BinarySearchFunc(writes, x.writes[number].event, byEvent); found {
-				c[fate]++
+		for i, writes := range all {
+			switch at, found := slices.BinarySearchFunc(writes, x.writes[number].event, byEvent); {
+			case !found:
+			case t.rough && !facts.Fate(i).Decided():
+				t.undecided.Add(writes[at].Machine, fateIn{facts.Fate(i), to})
+			default:
+				to.fates[i]++
 			}
 		}
 	}
-	return c
 }

@@ -18,11 +18,11 @@ const (
 	outliersAt = 3
 )
 
-// histogram groups those of the first n writes that were answered ok.
-func (x *Index) histogram(n int, median, p99 sm.Time) []Bar {
+// histogram groups the durations of writes.
+func (s spectrum) histogram(median, p99 sm.Time) []Bar {
 	least, most := -1, 0
-	for g := range x.ok {
-		if (shortest(g)/outliersAt <= median || shortest(g) <= p99) && len(x.ok.first(uint32(n), g)) > 0 {
+	for g := range s {
+		if (shortest(g)/outliersAt <= median || shortest(g) <= p99) && s[g].count > 0 {
 			if least < 0 {
 				least = g
 			}
@@ -34,8 +34,8 @@ func (x *Index) histogram(n int, median, p99 sm.Time) []Bar {
 		bars = growingBars(shortest(least), min(shortest(most), stepMax))
 	}
 	at := 0
-	for g := least; g < len(x.ok); g++ {
-		writes := len(x.ok.first(uint32(n), g))
+	for g := least; g < len(s); g++ {
+		writes := s[g].count
 		for writes > 0 && bars[at].To > 0 && shortest(g) >= bars[at].To {
 			if at++; at == len(bars) {
 				bars = append(bars, Bar{From: bars[at-1].To})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -16,6 +17,7 @@ import (
 // answers questions about every moment up to where it has read. It is not safe for concurrent use.
 type Index struct {
 	t      *replay.Timeline
+	from   int      // the event at which it begins
 	next   int      // the event to continue at
 	writes []finish // in order of their ends
 	ok     ranking  // the writes that were answered ok
@@ -45,9 +47,11 @@ func (f finish) end() sm.Time { return f.exec.Born() + f.took }
 // writesPerSum is how many writes At must add up again at most. This takes less than a millisecond.
 const writesPerSum = 64
 
-// NewIndex returns an index that has read nothing yet.
-func NewIndex(t *replay.Timeline) *Index {
-	return &Index{t: t, sums: make([]sum, 1), tracer: tracer{ledgers: map[string]*ledger{}}}
+// NewIndex returns an index that has read nothing yet. In a long run, it only covers the writes that end in that timeline.
+func NewIndex(t *replay.Timeline) *Index { return newIndex(t, keyframe.First(t)) }
+
+func newIndex(t *replay.Timeline, from int) *Index {
+	return &Index{t: t, from: from, next: from, sums: make([]sum, 1), tracer: tracer{ledgers: map[string]*ledger{}}}
 }
 
 // Timeline returns the run that x reads.
@@ -60,7 +64,7 @@ func (x *Index) Read(v replay.View, budget time.Duration) (percent int) {
 	for event, exec := range v.Finished(catalog.Exec, x.next) {
 		x.add(uint32(event), exec)
 		if x.next = event + 1; time.Since(began) > budget && x.next < v.Events() {
-			return int(100 * int64(x.next) / int64(v.Events()))
+			return int(100 * int64(x.next-x.from) / int64(v.Events()-x.from))
 		}
 	}
 	x.next = max(x.next, v.Events())
@@ -124,10 +128,32 @@ const (
 	chainsMax    = 2000 // stretches; after these, a write only gets chains if it is the first with its longest wait
 )
 
+// chainCost is what the chains of a write count for these limits.
+type chainCost struct {
+	most      stepKey // of its longest wait
+	stretches int
+}
+
+// chainBudget keeps to these limits.
+type chainBudget struct {
+	stretches int
+	explained []stepKey
+}
+
+// allows reports whether the write at a position of the list gets chains.
+func (b *chainBudget) allows(i int, most stepKey) bool {
+	return i < explainedMax && (b.stretches < chainsMax || !slices.Contains(b.explained, most))
+}
+
+func (b *chainBudget) spend(c chainCost) {
+	b.stretches, b.explained = b.stretches+c.stretches, append(b.explained, c.most)
+}
+
 // Slowest returns the n slowest writes that had finished in a view, the slowest first. They include
 // writes that failed.
-func (x *Index) Slowest(v replay.View, n int) []Write {
-	var found []finish
+func (x *Index) Slowest(v replay.View, n int) []Write { return x.explain(x.slowest(v, n)) }
+
+func (x *Index) slowest(v replay.View, n int) (found []finish) {
 	end := x.finished(v)
 	for g := len(x.all) - 1; g >= 0 && len(found) < n; g-- {
 		for _, i := range x.all.first(uint32(end), g) {
@@ -135,21 +161,27 @@ func (x *Index) Slowest(v replay.View, n int) []Write {
 		}
 	}
 	slices.SortStableFunc(found, func(a, b finish) int { return cmp.Compare(b.took, a.took) })
-	var slowest []Write
+	return found[:min(n, len(found))]
+}
+
+func (x *Index) explain(found []finish) (all []Write) {
 	now := x.t.View()
 	x.tracer.v = now
-	explainer, explained := tracer{v: now, explains: true}, map[stepKey]bool{}
-	for i, f := range found[:min(n, len(found))] {
+	explainer := tracer{v: now, explains: true}
+	var budget chainBudget
+	for i, f := range found {
 		path, last := x.tracer.call(f.exec)
-		waits := waitsOf(f.exec, path)
-		if i < explainedMax {
-			most := Longest(path)
-			if key := (stepKey{stage: most.Stage, cause: most.Cause}); explainer.added < chainsMax || !explained[key] {
-				path, _ = explainer.call(f.exec)
-				explained[key] = true
-			}
+		w := Write{
+			Exec: f.exec, Answer: callAnswer(now, last), Took: f.took, Parts: callParts(now, f.exec), Waits: waitsOf(f.exec, path),
+			Path: slices.Clone(path), Never: neverAnswered(now, last), Call: facts.CallOf(now, f.exec), joined: x.t.Joined(),
 		}
-		slowest = append(slowest, Write{f.exec, callAnswer(now, last), f.took, callParts(now, f.exec), waits, slices.Clone(path), neverAnswered(now, last), facts.CallOf(now, f.exec)})
+		if w.chains.most = Longest(path).key(); budget.allows(i, w.chains.most) {
+			explainer.added = 0
+			path, _ = explainer.call(f.exec)
+			w.plain, w.Path, w.chains.stretches = w.Path, slices.Clone(path), explainer.added
+			budget.spend(w.chains)
+		}
+		all = append(all, w)
 	}
-	return slowest
+	return all
 }

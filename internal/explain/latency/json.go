@@ -33,6 +33,8 @@ type JSON struct {
 
 	Pending int         `json:"pending,omitempty"`
 	Phases  []PhaseJSON `json:"phases,omitempty"`
+
+	PercentileError float64 `json:"percentile_error,omitempty"` // the share by which each median and p99 can be too high
 }
 
 // PhaseJSON is a Phase. Only a slow one has a text.
@@ -93,12 +95,14 @@ type StretchJSON struct {
 }
 
 // ToJSON returns a summary and the slowest writes.
-func ToJSON(s Summary, slowest []Write) JSON {
-	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: s.partsJSON(s.Parts), Median: s.Median, P99: s.P99,
+func ToJSON(s Summary, slowest []Listed) JSON {
+	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts, s.joined), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures}
-	j.Pending = s.Pending
+	if j.Pending = s.Pending; s.Rough {
+		j.PercentileError = roughness
+	}
 	for i, p := range s.Phases {
 		if j.Phases = append(j.Phases, PhaseJSON{Span: p.Span, Median: p.Median}); p.Blame.Known() {
 			j.Phases[i].Text = s.Phases.sentence(i)
@@ -111,20 +115,21 @@ func ToJSON(s Summary, slowest []Write) JSON {
 		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
-		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, s.partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits), max(0, len(w.Call.Attempts)-1)})
+		w.json.Path = w.stretches
+		j.Slowest = append(j.Slowest, w.json)
 	}
 	return j
 }
 
 // partsJSON keeps the meaning that programs rely on: queue includes the key queue and, except on real servers, applying includes
 // the FSM queue. The path tells them apart.
-func (s *Summary) partsJSON(parts []Part) []PartJSON {
+func partsJSON(parts []Part, joined bool) []PartJSON {
 	all := []PartJSON{}
 	for _, p := range parts {
 		switch {
 		case p.Stage == KeyQueue:
 			p.Stage = Queue
-		case p.Stage == FSMQueue && !s.joined:
+		case p.Stage == FSMQueue && !joined:
 			p.Stage = Applying
 		}
 		i := slices.IndexFunc(all, func(j PartJSON) bool { return j.Part == p.Stage.String() })

@@ -107,7 +107,7 @@ func TestDamaged(t *testing.T) {
 		for range 20 {
 			v := tl.At(r.IntN(tl.Events() + 1))
 			s := x.At(v)
-			if err := latency.WriteText(new(strings.Builder), s, x.Slowest(v, 5)); err != nil {
+			if err := latency.WriteText(new(strings.Builder), s, latency.List(x.Slowest(v, 5))); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -36,6 +36,9 @@ func Longest(path []Stretch) (most Stretch) {
 	return most
 }
 
+// key tells the reasons of stretches apart that have no chains.
+func (s Stretch) key() stepKey { return stepKey{stage: s.Stage, cause: s.Cause} }
+
 // Root returns the last blocker, or nil.
 func (s Stretch) Root() Blocker {
 	if len(s.Chain) == 0 {

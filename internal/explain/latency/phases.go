@@ -1,15 +1,13 @@
 package latency
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"sort"
 
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // Phase is a part of a run in which successful writes took about the same time, or ever more or less.
@@ -20,7 +18,7 @@ type Phase struct {
 	Drifts  bool    // the latency keeps rising or falling, so the median is not typical
 	Blame   Blame   // zero unless the writes were slow
 
-	sample []finish
+	sample []timed
 }
 
 // Phases divides a run where the latency of its writes changes. They are in the order of time.
@@ -35,21 +33,25 @@ const (
 )
 
 // PhasesOf returns the phases of a run, and why the slow ones were slow. It returns nil for a few writes, for a single burst, and
-// for traces of dqlite. It reads a sample, so its cost does not grow with the run.
+// for traces of dqlite. It reads a sample, so its cost does not grow with the run. In a long run, it only covers the timeline of v.
 func PhasesOf(v replay.View) Phases {
-	sample := sampleWrites(v)
-	if len(sample) < phaseMin || sample[len(sample)-1].exec.Born()-sample[0].exec.Born() < phaseBrief {
+	return phasesOf(attemptsOf(parts.Only(v)), func(p Phase) Blame { return p.blame(v) })
+}
+
+func phasesOf(writes attempts, blame func(Phase) Blame) Phases {
+	sample := sampleWrites(writes)
+	if len(sample) < phaseMin || sample[len(sample)-1].born-sample[0].born < phaseBrief {
 		return nil
 	}
 	all := split(sample, splitsDepth).merged()
 	all[len(all)-1].To = sample[len(sample)-1].end()
 	usual := all[0].Median
 	for i := 1; i < len(all); i++ {
-		all[i].From = change(v, all[i-1], all[i])
+		all[i].From = change(writes, all[i-1], all[i])
 		all[i-1].To, usual = all[i].From, min(usual, all[i].Median)
 	}
 	for _, i := range all.worstFirst()[:min(len(all), blamedMax)] {
-		if b := BlameOf(v, all[i].traced(v)); b.Evident || all[i].Median/slowFactor >= usual {
+		if b := blame(all[i]); b.Evident || all[i].Median/slowFactor >= usual {
 			all[i].Blame = b
 		}
 	}
@@ -77,45 +79,30 @@ func (all Phases) joinSlopes() Phases {
 
 // sampleWrites returns successful writes in the order of their births. Clients that wait for each answer send few writes while
 // those are slow, so half of the sample is spread over the time.
-func sampleWrites(v replay.View) (sample []finish) {
-	all := v.ByKind(catalog.Exec)
-	if len(all) == 0 || all[0].Kind().Model() != catalog.Exec {
+func sampleWrites(all attempts) (sample []timed) {
+	n := all.len()
+	if n == 0 {
 		return nil
 	}
-	from, to := all[0].Born(), all[len(all)-1].Born()
-	picks := append(make([]int, 0, 2*sampleMax+1), len(all)-1)
+	from, to := all.born(0), all.born(n-1)
+	picks := append(make([]int, 0, 2*sampleMax+1), n-1)
 	for i := range sampleMax {
-		picks = append(picks, i*len(all)/sampleMax, min(len(all)-1, bornUntil(all, from+(to-from)/sampleMax*sm.Time(i))))
+		picks = append(picks, i*n/sampleMax, min(n-1, attemptsUntil(all, from+(to-from)/sampleMax*sm.Time(i))))
 	}
 	slices.Sort(picks)
-	var previous *replay.Machine
 	for _, i := range slices.Compact(picks) {
-		first := nextCall(v, all[i:])
-		if first == nil || first == previous {
-			continue
-		}
-		previous = first
-		if c := facts.CallOf(v, first); c.Told == catalog.ToldOK && c.Took > 0 {
-			sample = append(sample, finish{exec: first, took: c.Took})
+		if first, ok := nextCall(all, i, n); ok {
+			if w := all.call(first); w.ok && w.took > 0 {
+				sample = append(sample, w)
+			}
 		}
 	}
-	return sample
-}
-
-// nextCall returns the first of some attempts that is no retry, or nil if none is near.
-func nextCall(v replay.View, attempts []*replay.Machine) *replay.Machine {
-	const near = 32
-	for _, m := range attempts[:min(len(attempts), near)] {
-		if !v.RetryOf(m).Known() {
-			return m
-		}
-	}
-	return nil
+	return slices.Compact(sample)
 }
 
 // split cuts a sample where the mean logarithms of the latencies differ most (binary segmentation). It cuts too often on purpose:
 // a slow phase in the middle only stands out after two cuts.
-func split(sample []finish, depth int) Phases {
+func split(sample []timed, depth int) Phases {
 	n := len(sample)
 	if depth == 0 || n < 2*phaseMin {
 		return Phases{phaseOf(sample)}
@@ -134,19 +121,19 @@ func split(sample []finish, depth int) Phases {
 	return append(split(sample[:cut], depth-1), split(sample[cut:], depth-1)...)
 }
 
-func phaseOf(sample []finish) Phase {
+func phaseOf(sample []timed) Phase {
 	n := len(sample)
 	early, middle, late := percentile(sample[:n/3], 50), percentile(sample[n/3:n-n/3], 50), percentile(sample[n-n/3:], 50)
 	low, high := min(early, late), max(early, late)
 	return Phase{
-		Span:   Span{sample[0].exec.Born(), sample[n-1].exec.Born()},
+		Span:   Span{sample[0].born, sample[n-1].born},
 		Median: percentile(sample, 50), Longest: percentile(sample, 100),
 		Drifts: middle > low+low/4 && high > middle+middle/4,
 		sample: sample,
 	}
 }
 
-func percentile(sample []finish, percent int) sm.Time {
+func percentile(sample []timed, percent int) sm.Time {
 	took := make([]sm.Time, len(sample))
 	for i, w := range sample {
 		took[i] = w.took
@@ -202,31 +189,41 @@ func (p Phase) slopes() bool {
 }
 
 // change returns when a phase began. In a long run, many writes lie between two of the sample.
-func change(v replay.View, before, after Phase) sm.Time {
-	all := v.ByKind(catalog.Exec)
-	all = all[bornUntil(all, before.To):]
-	all = all[:bornUntil(all, after.From)]
+func change(all attempts, before, after Phase) sm.Time {
+	from := attemptsUntil(all, before.To)
+	to := max(from, attemptsUntil(all, after.From))
 	middle := sm.Time(math.Sqrt(float64(before.Median) * float64(after.Median)))
-	i := sort.Search(len(all), func(i int) bool {
-		took := facts.CallOf(v, cmp.Or(nextCall(v, all[i:]), all[i])).Took
-		return took > middle == (after.Median > middle)
+	i := from + sort.Search(to-from, func(i int) bool {
+		first, _ := nextCall(all, from+i, to)
+		return all.call(first).took > middle == (after.Median > middle)
 	})
-	if i == len(all) {
+	if i == to {
 		return after.From
 	}
-	return all[i].Born()
+	return all.born(i)
 }
 
-// traced returns some writes from all over a phase. It stops early if each has waited behind many others.
-func (p Phase) traced(v replay.View) (all []Traced) {
-	t := tracer{v: v, explains: true}
+// spread returns some writes from all over a phase, the most typical ones first.
+func (p Phase) spread() (all []timed) {
 	for _, eighth := range [...]int{4, 6, 2, 5, 3, 1, 7} {
-		if exec := p.sample[eighth*len(p.sample)/8].exec; t.added < chainsMax {
-			path, last := t.call(exec)
-			all = append(all, Traced{last, slices.Clone(path)})
+		if len(p.sample) > 0 {
+			all = append(all, p.sample[eighth*len(p.sample)/8])
 		}
 	}
 	return all
+}
+
+// blame traces some writes of a phase. It stops early if each has waited behind many others.
+func (p Phase) blame(v replay.View) Blame {
+	t := tracer{v: v, explains: true}
+	var all []Traced
+	for _, w := range p.spread() {
+		if exec := v.Machine(w.id); exec.Known() && t.added < chainsMax {
+			path, last := t.call(exec.Machine)
+			all = append(all, Traced{last, slices.Clone(path)})
+		}
+	}
+	return BlameOf(v, all)
 }
 
 // worstFirst returns the positions of the phases, the one with the highest latency first.

@@ -47,7 +47,7 @@ func TestScenarios(t *testing.T) {
 			for x.Read(v, math.MaxInt64) < 100 {
 			}
 			var b strings.Builder
-			if err := latency.WriteText(&b, x.At(v), x.Slowest(v, 8)); err != nil {
+			if err := latency.WriteText(&b, x.At(v), latency.List(x.Slowest(v, 8))); err != nil {
 				t.Fatal(err)
 			}
 			golden.Same(t, "testdata/"+name+".txt", b.String())

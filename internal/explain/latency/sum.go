@@ -85,17 +85,34 @@ func (s *sum) add(t *tracer, exec *replay.Machine) Answer {
 	}
 	for i := range path {
 		x := &path[i]
-		key := stepKey{x.Stage, x.Own, x.Cause, x.Node}
-		k := slices.IndexFunc(s.steps, func(s step) bool { return s.stage == key.stage && s.stepKey == key })
-		if k < 0 {
-			k, s.steps = len(s.steps), append(s.steps, step{stepKey: key})
-		}
-		s.steps[k].took += x.Took
+		s.addStep(stepKey{x.Stage, x.Own, x.Cause, x.Node}, x.Took)
 	}
 	for _, w := range t.waits {
 		s.waits.add(w.Cause, w.Took)
 	}
 	return a
+}
+
+func (s *sum) addStep(key stepKey, took sm.Time) {
+	k := slices.IndexFunc(s.steps, func(s step) bool { return s.stage == key.stage && s.stepKey == key })
+	if k < 0 {
+		k, s.steps = len(s.steps), append(s.steps, step{stepKey: key})
+	}
+	s.steps[k].took += took
+}
+
+// merge adds the sum of later writes.
+func (s *sum) merge(later sum) {
+	for a, n := range later.counts {
+		s.counts[a] += n
+	}
+	for _, x := range later.steps {
+		s.addStep(x.stepKey, x.took)
+	}
+	for _, w := range later.waits {
+		s.waits.add(w.Cause, w.Took)
+	}
+	s.inferred += later.inferred
 }
 
 func (s sum) clone() sum {

@@ -5,11 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // Summary has the figures for the writes that had finished at a moment. The times are those of the
@@ -29,6 +28,7 @@ type Summary struct {
 	Parts     []Part  // of an average write; they add up to Took
 	Median    sm.Time
 	P99       sm.Time
+	Rough     bool  // the run is long, so the percentiles can be too high by roughness
 	Histogram []Bar // nil for a few writes, which have no distribution
 
 	// Traces of dqlite show no causes, so they have no Waits and no Slow.
@@ -39,9 +39,9 @@ type Summary struct {
 	Inferred int       // how many writes begin at the leader's disk, see replay.MachineView.Inferred
 
 	Failures []Failure
-	ByFate   facts.FailedWrites
+	ByFate   facts.FailedWrites // of a Survey: only those of the last part
 
-	// At leaves these empty, see Measure.
+	// Only a Survey has these. They are sorted by node.
 	Disks         []DiskWrites
 	StateMachines []Calls
 
@@ -55,36 +55,9 @@ type Summary struct {
 // At returns the figures for a view that x has read. It takes about a millisecond, so do not
 // ask again in every frame.
 func (x *Index) At(v replay.View) Summary {
-	n := x.finished(v)
-	sum := x.sum(n)
-	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
-	s.traced = x.t.Traced() && x.t.HasRoles()
-	s.Pending, s.Phases = len(v.Unfinished(catalog.Exec))+x.pausing(v, n), PhasesOf(v)
-	if n > 0 {
-		s.Covers = Span{x.writes[0].exec.Born(), x.writes[n-1].end()}
-	}
-	s.ByFate = x.fates.Since(v, 0)
-	s.Failures = x.failures(n, &s.ByFate)
-	if s.Never = x.never.count(n); s.Never > 0 {
-		s.neverAt = joinBursts(x.appendBursts(nil, &x.never, s.Never))
-		s.neverFates = x.fatesOf(&x.never, n, &s.ByFate)
-		s.neverAt.Worst.From = s.neverAt.Worst.To
-	}
-	if s.joined = x.t.Joined(); s.joined {
-		s.calendar = x.t.Calendar()
-	}
-	s.Parts, s.Took = sum.parts()
-	s.Path = sum.path()
-	if s.OK > 0 {
-		s.Median, s.P99 = x.nth(n, s.OK/2), x.nth(n, s.OK*99/100)
-		if s.Waits = sum.waits.average(s.OK); len(s.Waits) > 0 {
-			s.Limit = human.Step(slowFactor * min(s.Median, stepMax))
-			s.Slow = x.slow(n, s.Limit)
-		}
-		if s.OK >= histogramMin {
-			s.Histogram = x.histogram(n, s.Median, s.P99)
-		}
-	}
+	all := parts.Part{View: v, From: min(x.from, v.Events()), Last: true}
+	s := x.summary(new(tally), all)
+	s.Phases = PhasesOf(v)
 	return s
 }
 

@@ -68,24 +68,47 @@ func (x *Index) addToTail(waited []Wait) {
 // stepMax keeps Step from overflowing. It is about a day.
 const stepMax = 1e14
 
-// slow returns those of the first n writes that took longer than a limit, which is a Step. The cause of most time comes first.
-func (x *Index) slow(n int, limit sm.Time) (all []Slow) {
-	bursts := map[Cause][]burst{}
+// tailTally is a tail as values.
+type tailTally struct {
+	tailKey
+	flock
+	totals
+}
+
+// addTails adds the first n writes.
+func (x *Index) addTails(to *tally, n int) {
 	for _, t := range x.tails {
 		k := t.count(n)
-		if k == 0 || t.most <= limit {
+		if k == 0 {
 			continue
 		}
-		i := slices.IndexFunc(all, func(s Slow) bool { return s.Cause == t.cause })
+		i := slices.IndexFunc(to.tails, func(other tailTally) bool { return other.tailKey == t.tailKey })
 		if i < 0 {
-			i, all = len(all), append(all, Slow{Cause: t.cause})
+			i, to.tails = len(to.tails), append(to.tails, tailTally{tailKey: t.tailKey})
 		}
-		s, sum := &all[i], t.totals[k-1]
-		s.Writes, s.Took, s.applied = s.Writes+k, s.Took+sum.took, s.applied+sum.applied
-		if t.onFollower {
-			s.onFollower += k
+		sum := &to.tails[i]
+		sum.took, sum.applied = sum.took+t.totals[k-1].took, sum.applied+t.totals[k-1].applied
+		x.addSeries(&sum.flock, &t.series, n)
+	}
+}
+
+// slow returns the writes that took longer than a limit, which is a Step. The cause of most time comes first.
+func (t *tally) slow(limit sm.Time) (all []Slow) {
+	bursts := map[Cause][]burst{}
+	for _, x := range t.tails {
+		if x.most <= limit {
+			continue
 		}
-		bursts[t.cause] = x.appendBursts(bursts[t.cause], &t.series, k)
+		i := slices.IndexFunc(all, func(s Slow) bool { return s.Cause == x.cause })
+		if i < 0 {
+			i, all = len(all), append(all, Slow{Cause: x.cause})
+		}
+		s := &all[i]
+		s.Writes, s.Took, s.applied = s.Writes+x.writes, s.Took+x.took, s.applied+x.applied
+		if x.onFollower {
+			s.onFollower += x.writes
+		}
+		bursts[x.cause] = append(bursts[x.cause], x.bursts...)
 	}
 	for i := range all {
 		all[i].Bursts = joinBursts(bursts[all[i].Cause])

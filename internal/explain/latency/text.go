@@ -16,7 +16,7 @@ import (
 const barCells = 32
 
 // WriteText prints a summary, the sentences about the incidents of its run, and the slowest writes. It returns w's error.
-func WriteText(w io.Writer, s Summary, slowest []Write, incidents ...string) error {
+func WriteText(w io.Writer, s Summary, slowest []Listed, incidents ...string) error {
 	var b strings.Builder
 	if s.Never > 0 {
 		fmt.Fprintf(&b, "%s\n\n", s.neverSentence())
@@ -54,8 +54,6 @@ func WriteText(w io.Writer, s Summary, slowest []Write, incidents ...string) err
 	_, err := io.WriteString(w, b.String())
 	return err
 }
-
-func fullName(node string) string { return node }
 
 // pathText prints the path of an average write.
 func (s *Summary) pathText(b *strings.Builder) {
@@ -142,41 +140,35 @@ func (s *Summary) histogramText(b *strings.Builder) {
 	fmt.Fprintf(b, "median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
 }
 
-func slowestText(b *strings.Builder, slowest []Write, unit human.Unit) {
+func slowestText(b *strings.Builder, slowest []Listed, unit human.Unit) {
 	labels, names := []string{"the slowest"}, []string{"longest part"}
 	times := []string{unit.Name}
 	for _, x := range slowest {
 		name, took := "", ""
-		if most, d := x.Longest(fullName); d > 0 {
-			name, took = most, unit.Text(d)
+		if x.mostTook > 0 {
+			name, took = x.most, unit.Text(x.mostTook)
 		}
-		labels, names, times = append(labels, x.Label()), append(names, name), append(times, took)
+		labels, names, times = append(labels, x.label), append(names, name), append(times, took)
 	}
 	label, name := widest(labels), widest(names)
 	fmt.Fprintf(b, "\n%-*s  %6s  %-*s  %6s\n", label, labels[0], unit.Name, name, names[0], times[0])
 	for i, x := range slowest {
-		fmt.Fprintf(b, "%-*s  %6s  %-*s  %6s  %s\n", label, labels[i+1], unit.Text(x.Took), name, names[i+1], times[i+1], x.Exec.Name())
+		fmt.Fprintf(b, "%-*s  %6s  %-*s  %6s  %s\n", label, labels[i+1], unit.Text(x.Took), name, names[i+1], times[i+1], x.json.Machine)
 	}
 }
 
 // reasonsText says why the slowest writes were slow. Of those with the same stage and cause, it only has the first.
-func reasonsText(b *strings.Builder, slowest []Write) {
+func reasonsText(b *strings.Builder, slowest []Listed) {
 	const most = 3
-	var told []Stretch
+	var told []stepKey
 	for _, w := range slowest {
-		s := Longest(w.Path)
-		same := func(other Stretch) bool { return other.Stage == s.Stage && other.Cause == s.Cause }
-		if len(s.Chain) == 0 || len(told) == most || slices.ContainsFunc(told, same) {
+		if w.why == "" || len(told) == most || slices.Contains(told, w.mostKey) {
 			continue
 		}
-		if told = append(told, s); len(told) == 1 {
+		if told = append(told, w.mostKey); len(told) == 1 {
 			b.WriteByte('\n')
 		}
-		fmt.Fprintf(b, "%s %s.", w.Exec.Name(), s.Sentence())
-		if op := s.Operation(); op != nil {
-			fmt.Fprintf(b, " See %s.", op.Name())
-		}
-		b.WriteByte('\n')
+		fmt.Fprintf(b, "%s %s\n", w.json.Machine, w.why)
 	}
 }
 
@@ -209,6 +201,9 @@ func Round(step sm.Time) string { return human.UnitOf(step).Tick(step, step) }
 
 // Limits says in sentences what the figures cannot show.
 func (s *Summary) Limits() (all []string) {
+	if s.Rough {
+		all = append(all, fmt.Sprintf("The run is long, so each median and p99 comes from a histogram, and can be up to %g%% too high.", 100*roughness))
+	}
 	if s.traced && slices.ContainsFunc(s.Parts, func(p Part) bool { return p.Class() == Network }) {
 		all = append(all, "The links between nodes are inferred. The way to a node includes the wait until it reads the message.")
 	}

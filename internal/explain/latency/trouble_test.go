@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/explain/summary"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -29,10 +30,13 @@ func downtimesOf(v replay.View) []incidents.Downtime { return new(incidents.Trac
 // slowSays checks that the text of `slow` matches each pattern, or does not match it if it begins with "!".
 func slowSays(t *testing.T, v replay.View, patterns ...string) {
 	t.Helper()
-	s := summaryOf(v)
-	s.Measure(v)
+	survey := latency.Survey{Top: 3}
+	if err := survey.Add(t.Context(), parts.Only(v)); err != nil {
+		t.Fatal(err)
+	}
+	s := survey.Summary
 	var b strings.Builder
-	if err := latency.WriteText(&b, s, indexOf(v).Slowest(v, 3), summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...); err != nil {
+	if err := latency.WriteText(&b, s, survey.Slowest, summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...); err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range patterns {

@@ -19,6 +19,10 @@ type Write struct {
 	Path   []Stretch // and these; without chains beyond explainedMax and chainsMax
 	Never  bool      // see Summary.Never
 	Call   facts.Call
+
+	plain  []Stretch // Path without chains, if it has any
+	chains chainCost
+	joined bool
 }
 
 // Longest returns the name of the longest stretch, and its time. short renames its nodes.

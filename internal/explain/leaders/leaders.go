@@ -18,6 +18,7 @@ type Turn struct {
 	Leader
 	event   int
 	at      sm.Time
+	several bool   // nodes act as leader after the event
 	elected bool   // the leader has won in this instant
 	node    string // whose event it is
 	state   string // that the node enters; empty if the event does not show the end of a role
@@ -33,7 +34,7 @@ func (h *History) Note(t *replay.Timeline, i int) bool {
 	if m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.LoggedServer {
 		return false
 	}
-	x, then := Turn{event: i, at: e.At, node: m.Node()}, t.At(t.EndOfInstant(i))
+	x, then := Turn{event: i, at: e.At, node: m.Node(), several: acting(t.At(i+1)) > 1}, t.At(t.EndOfInstant(i))
 	x.Leader, x.elected = leaderOf(then)
 	if m.Kind().Model() == catalog.Node && (e.Type == sm.Moved || e.Type == sm.Failed) && !then.Unseen(x.node) {
 		x.state = m.Kind().StateName(e.State)
@@ -98,7 +99,7 @@ func (h History) Overlap(v replay.View) (from, to sm.Time) {
 	for _, x := range h {
 		if x.event < v.Events() {
 			extend(x.at)
-			several = acting(v.Timeline().At(x.event+1)) > 1
+			several = x.several
 		}
 	}
 	extend(v.Now())

@@ -43,10 +43,9 @@ func WhyStepsDown(s facts.StepDown) string {
 		}
 		return s.Peer + " leads in " + newer
 	case facts.OwnRequest:
-		d, _ := s.By.Detour()
-		return "its request for " + d.To + " went to " + human.Clip(d.Address, LabelMax) + ", so it got it itself"
+		return "its request for " + s.Detour.To + " went to " + human.Clip(s.Detour.Address, LabelMax) + ", so it got it itself"
 	case facts.StoreError:
-		if s.By.DoneAnyway() {
+		if s.DoneAnyway {
 			return "its own disk reports an error"
 		}
 		return "it cannot store entries on its own disk"

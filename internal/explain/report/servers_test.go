@@ -23,6 +23,7 @@ import (
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -54,12 +55,13 @@ func TestServers(t *testing.T) {
 		part("notable events", nil)
 		part("nodes", v.NodesText(&b))
 		part("logs", v.LogsText(&b, 120))
-		x := latency.NewIndex(run)
-		for x.Read(v, time.Second) < 100 {
+		survey := latency.Survey{Top: 3}
+		err := survey.Add(t.Context(), parts.Only(v))
+		if err != nil {
+			t.Fatal(err)
 		}
-		s := x.At(v)
-		s.Measure(v)
-		part("slow", latency.WriteText(&b, s, x.Slowest(v, 3), summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...))
+		s := survey.Summary
+		part("slow", latency.WriteText(&b, s, survey.Slowest, summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...))
 		h := history.Of(v)
 		part("history", h.Check().WriteLines(&b))
 		if w := v.SlowestWrite(); w.Known() {

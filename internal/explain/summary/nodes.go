@@ -28,8 +28,8 @@ func down(v replay.View, x incidents.Incident) Text {
 	if d.Back {
 		t.Clause += " and came back"
 	}
-	if why := v.Of(d.Life).Text(catalog.AttrReason); catalog.ParseCrash(why).IsPanic() {
-		t.More = "The reason: “" + human.Clip(why, reasonMax) + "”."
+	if catalog.ParseCrash(d.Reason).IsPanic() {
+		t.More = "The reason: “" + human.Clip(d.Reason, reasonMax) + "”."
 	}
 	return t
 }
@@ -38,13 +38,13 @@ func lag(v replay.View, x incidents.Incident) Text {
 	t := Text{Clause: x.Node + " was behind for " + lasting(x.Took()), When: when(v, x)}
 	t.Line = x.Node + tense(x, human.Pick(x.Count, " was ", " was up to "), " is ") + human.Count(x.Count, "entry") + " behind"
 	then := v.Timeline().AtTime(x.Follower.At)
-	if state := cmp.Or(narrate.Down(then, then.Node(x.Node)), narrate.FaultOn(then, then.Node(x.Node))); state != "" {
+	if state := cmp.Or(narrate.Down(then, x.Follower.State), narrate.FaultOn(then, x.Follower.State)); state != "" {
 		t.Line += " (" + state + ")"
 	} else if x.Follower.Disk {
 		t.Line += " because of its disk"
-	} else if x.Follower.Pause.Stuck {
+	} else if x.Follower.Deadlocked {
 		t.Line += " because the replication to it deadlocked"
-	} else if x.Follower.Pause.Replication != nil {
+	} else if x.Follower.Backoff {
 		t.Line += " because of the leader's backoff after failed requests"
 	}
 	if x.Follower.Needed {

@@ -1,0 +1,156 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/hunt/random"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/replay"
+)
+
+// borderScenarios have incidents that last for several parts, if the windows are tiny.
+var borderScenarios = map[string]string{
+	"faults": windowtest.Faults,
+	"outage": `run until leader
+client rate=20 incr=1 retry=on
+advance 4s
+cut leader
+advance 5s
+heal
+advance 5s
+crash n1
+crash n2
+advance 12s
+restart n1
+restart n2
+advance 12s
+cut leader
+advance 900ms
+`,
+	"slow disks": `run until leader
+client rate=30 set=1
+advance 5s
+delay append on n3 by 400ms
+advance 10s
+delay append on n2 by 40ms
+advance 8s
+clear all
+advance 8s
+hold append on leader
+advance 9s
+clear all
+advance 6s
+`,
+	"flapping": `run until leader
+client rate=20 set=1
+advance 2s
+delay message by 400ms
+advance 30s
+clear all
+advance 15s
+`,
+}
+
+// eachRun calls do with runs under faults, and a size of windows that makes each one long.
+func eachRun(t *testing.T, do func(t *testing.T, run *replay.Timeline, size int)) {
+	needsEqualRuns(t)
+	for name, lines := range borderScenarios {
+		t.Run(name, func(t *testing.T) { do(t, scenariotest.Lines(t, lines), 1500) })
+	}
+	var trials []random.Trial
+	length := time.Duration(tier.Size(8)) * time.Minute
+	if err := random.Run(t.Context(), 1, length, random.Options{Runs: true}, func(trial random.Trial) { trials = append(trials, trial) }); err != nil {
+		t.Fatal(err)
+	}
+	for _, trial := range trials {
+		t.Run(fmt.Sprint(trial.Number), func(t *testing.T) { do(t, trial.Run, max(100, trial.Events/40)) })
+	}
+}
+
+// printed returns the exit status and the output of each command line. The paths follow the first word.
+func printed(t *testing.T, lines []string, paths ...string) (all []string) {
+	for _, line := range lines {
+		name, rest, _ := strings.Cut(line, " ")
+		status, out, errs := command(t, append(append([]string{name}, paths...), strings.Fields(rest)...)...)
+		if status == 2 {
+			t.Fatalf("%s: %s", line, errs)
+		}
+		all = append(all, fmt.Sprintf("%s\nstatus %d\n", out, status))
+	}
+	return all
+}
+
+// sameLines reports the first line that differs.
+func sameLines(t *testing.T, what, whole, inParts string) {
+	t.Helper()
+	want, got := strings.Split(whole, "\n"), strings.Split(inParts, "\n")
+	for i := range min(len(want), len(got)) {
+		if want[i] != got[i] {
+			from := max(0, i-3)
+			t.Errorf("%s, as a whole:\n%s\nin parts:\n%s", what, strings.Join(want[from:min(len(want), i+3)], "\n"), strings.Join(got[from:min(len(got), i+3)], "\n"))
+			return
+		}
+	}
+}
+
+var (
+	changesInJSON     = regexp.MustCompile(`"text": "there (is|was) no leader.*`) // the reason may be from before --from
+	percentilesInJSON = regexp.MustCompile(`"(median|p99)": ?\d+|,\s*"percentile_error": ?0.01`)
+	percentilesInText = regexp.MustCompile(`(?m)^median .*|median (successful )?write takes [\d.]+|^n\d's (disk|FSM\.\w+) +\d+ +[\d.]+ \S+ +[\d.]+ \S+ +[\d.]+ \S+$|\n?^The run is long.*\n`)
+)
+
+func TestSlowInParts(t *testing.T) {
+	eachRun(t, func(t *testing.T, run *replay.Timeline, size int) {
+		path := windowtest.Save(t, run)
+		lines := []string{"slow --json --top 60", "slow", fmt.Sprint("slow --json --at ", run.Events()*3/4), fmt.Sprint("slow --json --from ", time.Duration(run.Now()/4))}
+		whole := printed(t, lines, path)
+		windowtest.Tiny(t, size)
+		inParts := printed(t, lines, path) // the first one builds the index, and the others use it
+		for i, line := range lines {
+			mask := func(s string) string {
+				if strings.Contains(line, "--from") {
+					s = changesInJSON.ReplaceAllString(s, "")
+				}
+				s = percentilesInText.ReplaceAllString(percentilesInJSON.ReplaceAllString(s, ""), "")
+				return strings.ReplaceAll(s, "\n\n", "\n")
+			}
+			sameLines(t, line, mask(whole[i]), mask(inParts[i]))
+		}
+		exact, rough := slowOf(t, whole[0]), slowOf(t, inParts[0])
+		for _, p := range [][2]float64{{float64(exact.Median), float64(rough.Median)}, {float64(exact.P99), float64(rough.P99)}} {
+			if p[1] < p[0] || p[1] > p[0]*(1+rough.PercentileError) || exact.PercentileError != 0 {
+				t.Errorf("a percentile of %v has become %v, with a stated error of %v", p[0], p[1], rough.PercentileError)
+			}
+		}
+		if run.Now() > 20e9 && (rough.PercentileError == 0 || !strings.Contains(inParts[1], "up to 1% too high")) {
+			t.Error("the precision is not stated")
+		}
+	})
+}
+
+func slowOf(t *testing.T, out string) (j slowJSON) {
+	t.Helper()
+	if err := json.NewDecoder(strings.NewReader(out)).Decode(&j); err != nil {
+		t.Fatal(err)
+	}
+	return j
+}
+
+func TestSlowFromOnlyCountsThatPart(t *testing.T) {
+	path := windowtest.Save(t, scenariotest.Lines(t, "run until leader\nclient rate=20 set=1\nadvance 2s\ncrash leader\nadvance 10s\n"))
+	out := printed(t, []string{"slow --json", "slow --json --to -3s", "slow --json --from -3s"}, path)
+	all, before, after := slowOf(t, out[0]), slowOf(t, out[1]), slowOf(t, out[2])
+	if after.OK == 0 || before.OK == 0 || before.OK+after.OK != all.OK {
+		t.Errorf("%d writes before and %d after, of %d", before.OK, after.OK, all.OK)
+	}
+	if len(all.LeaderChanges) != 1 || len(after.LeaderChanges) != 0 || len(after.Downtimes) != 1 {
+		t.Errorf("after the failover: %+v, %+v", after.LeaderChanges, after.Downtimes)
+	}
+}

@@ -1,0 +1,74 @@
+package latency
+
+import (
+	"context"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// PhaseFinder is PhasesOf for a run that comes in parts. The zero value is ready.
+type PhaseFinder struct {
+	Phases Phases // after the last part
+
+	log attemptLog
+}
+
+// Add adds the next part. After the last one, it loads a little of each slow phase again, and fails like parts.Load.
+func (f *PhaseFinder) Add(ctx context.Context, p parts.Part) (err error) {
+	var all attempts = attemptsOf(p)
+	if !p.Last || f.log.len() > 0 {
+		f.log.add(p)
+		all = &f.log
+	}
+	if p.Last {
+		f.Phases = phasesOf(all, func(phase Phase) (b Blame) {
+			if err == nil {
+				b, err = phase.blameAgain(ctx, p.View)
+			}
+			return b
+		})
+	}
+	return err
+}
+
+// blameEvents is how much of a phase blameAgain loads.
+const blameEvents = 1 << 18
+
+// blameAgain is blame for a phase that the last view may lack. Of a long one, it only looks at the middle.
+func (p Phase) blameAgain(ctx context.Context, last replay.View) (Blame, error) {
+	from, to := last.Events(), 0
+	for _, w := range p.spread() {
+		from, to = min(from, int(w.from)), max(to, int(w.to)+1)
+	}
+	long := to-from > blameEvents && !parts.Has(last, from)
+	if long {
+		middle := int(p.sample[len(p.sample)/2].to)
+		from, to = max(0, middle-blameEvents/2), middle+blameEvents/2
+	}
+	v, err := parts.Load(ctx, last, from, to)
+	if err != nil {
+		return Blame{}, err
+	}
+	if long {
+		p.sample = p.endedBetween(v, from, to)
+	}
+	return p.blame(v), nil
+}
+
+// endedBetween returns the successful writes of a phase that ended between two positions.
+func (p Phase) endedBetween(v replay.View, from, to int) (all []timed) {
+	for event, exec := range v.Finished(catalog.Exec, from) {
+		if event >= to {
+			break
+		}
+		if exec.Born() >= p.From && exec.Born() <= p.To {
+			if w, _ := timeOf(v, facts.FirstAttempt(v, exec)); w.ok {
+				all = append(all, w)
+			}
+		}
+	}
+	return all
+}

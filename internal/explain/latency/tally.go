@@ -1,0 +1,116 @@
+package latency
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// tally has the figures of finished writes as values, so that those of the parts of a long run add up.
+type tally struct {
+	sum
+	writes   int // each attempt counts
+	covers   Span
+	ok       spectrum
+	rough    bool // there are several parts, so ok stands in for the durations
+	tails    []tailTally
+	failures []*failureTally
+	never    flock // see Summary.Never
+
+	undecided parts.Backlog[fateIn]
+	retried   []sm.ID // the newest attempts that will be retried
+}
+
+// flock is a series as values.
+type flock struct {
+	writes int
+	bursts []burst
+	fates  FateCounts
+}
+
+// fateIn is the fate of one write of a flock.
+type fateIn struct {
+	fate facts.Fate
+	of   *flock
+}
+
+// addTo adds the writes that x has read up to the end of a part. It returns the failed ones.
+func (x *Index) addTo(t *tally, p parts.Part) facts.FailedWrites {
+	n, byFate := x.finished(p.View), x.fates.Since(p.View, x.from)
+	if n > 0 {
+		if t.writes == 0 {
+			t.covers.From = x.writes[0].exec.Born()
+		}
+		t.writes, t.covers.To = t.writes+n, x.writes[n-1].end()
+	}
+	t.sum.merge(x.sum(n))
+	t.rough = t.rough || !p.Last
+	x.addDurations(t, n)
+	x.addTails(t, n)
+	x.addFailures(t, n, &byFate)
+	x.addSeries(&t.never, &x.never, n)
+	x.addFates(t, &t.never, &x.never, n, &byFate)
+	t.undecided.Settle(p, func(m replay.MachineView, f *fateIn) bool {
+		f.fate = facts.FateOf(p.View, m.Machine)
+		return f.fate.Decided()
+	}, func(f fateIn) { f.of.fates[f.fate]++ })
+	t.retried = x.pausing(p.View, n, t.retried)
+	return byFate
+}
+
+func (x *Index) addDurations(t *tally, n int) {
+	t.ok.grow(len(x.ok))
+	for g := range x.ok {
+		same := x.ok.first(uint32(n), g)
+		if !t.rough { // a live view has no time to look at each
+			t.ok[g].count = len(same)
+			continue
+		}
+		for _, number := range same {
+			t.ok.add(x.writes[number].took)
+		}
+	}
+}
+
+// summary returns the figures up to the last part.
+func (x *Index) summary(t *tally, last parts.Part) Summary {
+	s := Summary{ByFate: x.addTo(t, last), Rough: t.rough}
+	s.OK, s.Failed, s.Unknown, s.Unseen, s.Inferred = t.counts[OK], t.counts[Failed], t.counts[Unknown], t.counts[Unseen], t.inferred
+	s.traced = x.t.Traced() && x.t.HasRoles()
+	s.Pending, s.Covers = len(last.Unfinished(catalog.Exec))+len(t.retried), t.covers
+	for _, f := range t.failures {
+		s.Failures = append(s.Failures, Failure{f.err, f.unknown, f.retried, f.writes, joinBursts(f.bursts), f.fates})
+	}
+	slices.SortStableFunc(s.Failures, func(a, b Failure) int { return cmp.Compare(b.Writes, a.Writes) })
+	if s.Never = t.never.writes; s.Never > 0 {
+		s.neverAt, s.neverFates = joinBursts(t.never.bursts), t.never.fates
+		s.neverAt.Worst.From = s.neverAt.Worst.To
+	}
+	if s.joined = x.t.Joined(); s.joined {
+		s.calendar = x.t.Calendar()
+	}
+	s.Parts, s.Took = t.parts()
+	s.Path = t.path()
+	if s.OK == 0 {
+		return s
+	}
+	nth := t.ok.nth
+	if !t.rough {
+		nth = func(k int) sm.Time { return x.nth(x.finished(last.View), k) }
+	}
+	s.Median, s.P99 = nth(s.OK/2), nth(s.OK*99/100)
+	if s.Waits = t.waits.average(s.OK); len(s.Waits) > 0 {
+		s.Limit = human.Step(slowFactor * min(s.Median, stepMax))
+		s.Slow = t.slow(s.Limit)
+	}
+	if s.OK >= histogramMin {
+		s.Histogram = t.ok.histogram(s.Median, s.P99)
+	}
+	return s
+}
