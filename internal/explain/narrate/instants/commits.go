@@ -8,7 +8,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -24,6 +26,7 @@ func (s *scene) describeCommits() {
 		if len(indexes) == 0 {
 			continue
 		}
+		indexes = s.withForgottenCommits(node, indexes)
 		applies := s.applies(node)
 		if s.after.Node(node).Role == catalog.Leader {
 			s.describeLeaderCommits(node, indexes, applies)
@@ -31,6 +34,24 @@ func (s *scene) describeCommits() {
 			s.describeFollowerCommits(node, indexes, applies)
 		}
 	}
+}
+
+// withForgottenCommits adds the entries that a window of a long run has no machines for. They are older, and commits leave no gaps.
+func (s *scene) withForgottenCommits(node string, known []uint64) []uint64 {
+	count, last := len(known), slices.Max(known)
+	for i := s.from; i < s.to && keyframe.First(s.t) > 0; i++ {
+		if e := s.t.Event(i); e.Type == sm.Moved && e.Node == node && e.State == catalog.EntryCommitted && !s.after.Machine(e.Machine).Known() {
+			count++
+		}
+	}
+	if count == len(known) || uint64(count) > last {
+		return known
+	}
+	all := make([]uint64, count)
+	for i := range all {
+		all[i] = last - uint64(count-1-i)
+	}
+	return all
 }
 
 // applies says which entry the state machine begins to apply. Raft may have handed it more, which follow one by one.
