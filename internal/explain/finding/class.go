@@ -56,4 +56,6 @@ func (c Class) String() string {
 type Diagnosis struct {
 	Class     Class           `json:"class"`
 	Violation rules.Violation `json:"violation"`
+
+	inWindow bool // it was made without the beginning of the run
 }

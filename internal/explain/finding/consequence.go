@@ -13,6 +13,7 @@ import (
 type damage struct {
 	cause
 	reaches func(later *scene) bool
+	local   bool // reaches needs the timeline of the violation
 }
 
 // remember keeps the damage that a violation does.
@@ -31,11 +32,12 @@ func (r *run) remember(s *scene, c cause) {
 	d := damage{cause: c}
 	switch {
 	case s.breaks(rules.StateMachineSafety) && len(entries) == 2: // the second entry was lost, and is committed anyway
-		d.reaches = func(later *scene) bool { return later.touches(entries[1]) }
+		d.local, d.reaches = true, func(later *scene) bool { return later.touches(entries[1]) }
 	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.LogMatching, rules.OneConfiguration):
 		// The history has forked: two leaders disagree on what is committed, or two logs differ where raft cannot see it.
 		d.reaches = func(*scene) bool { return true }
 	case s.differentData():
+		d.local = true
 		d.reaches = func(later *scene) bool {
 			return later.breaks(HistoryRule) && slices.ContainsFunc(s.comparedData(), later.servesFrom)
 		}
@@ -44,7 +46,8 @@ func (r *run) remember(s *scene, c cause) {
 			return rules.IsLiveness(later.Rule) && slices.ContainsFunc(later.Violation.Nodes, func(node string) bool { return usesPhantom(later.View, node) })
 		}
 	case s.lacksEntry():
-		d.reaches = func(later *scene) bool { return later.needsGapOf(s.culprit()) }
+		node := s.culprit()
+		d.reaches = func(later *scene) bool { return later.needsGapOf(node) }
 	default:
 		return
 	}

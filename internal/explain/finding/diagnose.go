@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"context"
 	"slices"
 
 	"raftscope/internal/explain/history"
@@ -12,8 +13,7 @@ import (
 // One bug can break many rules in a row. So once a finding was reported, it is only reported again
 // for its Rules.
 func Diagnose(v replay.View) (all []Diagnosis) {
-	h := history.Of(v)
-	for _, d := range Explain(v, h.Check()) {
+	for _, d := range Explain(v, history.CheckRun(context.Background(), v)) {
 		if !d.Class.NearMiss && !repeats(d.Class, all) {
 			all = append(all, d)
 		}
@@ -23,18 +23,10 @@ func Diagnose(v replay.View) (all []Diagnosis) {
 
 // Explain returns the first violation of each class in a run, in the order in which they happened.
 // Violations that a user caused are left out, like those after a forced recovery.
-func Explain(v replay.View, verdict history.Verdict) (all []Diagnosis) {
-	if v.Timeline().Traced() { // all findings are about hashicorp/raft
-		return nil
-	}
-	r := &run{}
-	for _, broken := range violations(v, verdict) {
-		d, matters := r.diagnose(sceneOf(v, broken))
-		if matters && !slices.ContainsFunc(all, func(o Diagnosis) bool { return o.Class.Equal(d.Class) }) {
-			all = append(all, d)
-		}
-	}
-	return all
+func Explain(v replay.View, verdict history.Verdict) []Diagnosis {
+	var e Explainer
+	e.take(v, verdict)
+	return e.all
 }
 
 // repeats reports whether a class adds nothing to the diagnoses before it.

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/history"
 	"raftscope/replay"
 )
 
@@ -41,15 +40,9 @@ func Names(all []Diagnosis) (names []string) {
 	return names
 }
 
-// ExplainRules is Explain for a recording, without its history. Real servers and damaged recordings may lack the events of a
-// mechanism. For them, it does not claim that no known bug explains a violation.
+// ExplainRules is Explain for a recording, without its history: see Explainer.Diagnoses.
 func ExplainRules(v replay.View) []Diagnosis {
-	if v.CountBroken("") == 0 {
-		return nil
-	}
-	all := Explain(v, history.Verdict{})
-	if len(v.Commands()) == 0 || v.Missing() > 0 {
-		all = slices.DeleteFunc(all, func(d Diagnosis) bool { return d.Class.New() })
-	}
-	return all
+	var e Explainer
+	e.Take(v)
+	return e.Diagnoses()
 }

@@ -62,6 +62,8 @@ func ofHistory(v replay.View, key history.KeyVerdict) rules.Violation {
 		moves := call.Moves()
 		answer := v.Timeline().Event(moves[len(moves)-1].Event)
 		out.At, out.Seq = answer.At, answer.Seq
+	} else { // it is in an earlier window; a run whose history is checked has lost no events
+		out.At, out.Seq = key.Offending.End, uint64(key.Offending.AnswerEvent())+1
 	}
 	out.Events = []uint64{out.Seq}
 	for _, call := range append([]*history.Call{key.Offending}, key.Against...) {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -68,6 +69,9 @@ type Call struct {
 	problem  string // why the check cannot use the call
 }
 
+// AnswerEvent returns the position of the answer's event, if Answered.
+func (c *Call) AnswerEvent() int { return c.to }
+
 // open is the event number of an answer that has not arrived.
 const open = math.MaxInt
 
@@ -99,10 +103,14 @@ type History struct {
 	setting
 }
 
-// Of returns the history up to the moment of a view.
+// Of returns the history up to the moment of a view. In a window of a long run, it only has the newest calls, and cannot be checked:
+// see CheckRun.
 func Of(v replay.View) History {
-	h := History{Calls: callsSince(v, 0)}
-	h.setting.update(v, h.Calls)
+	from := parts.Only(v).From
+	h := History{Calls: callsSince(v, from)}
+	if h.update(v, h.Calls); from > 0 && h.problem == "" {
+		h.problem = "these are only the newest calls of a long run. raftscope history checks all of its recording"
+	}
 	return h
 }
 

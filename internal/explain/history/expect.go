@@ -1,6 +1,7 @@
 package history
 
 import (
+	"context"
 	"strings"
 
 	"raftscope/replay"
@@ -13,8 +14,7 @@ func Expect(v replay.View, c cond.Cond) (holds bool, saw string) {
 	if c != cond.NotLinearizable() {
 		return v.Holds(c), v.Saw(c)
 	}
-	h := Of(v)
-	verdict := h.Check()
+	verdict := CheckRun(context.Background(), v)
 	if verdict.Calls == 0 {
 		return false, "no client has made a call"
 	}

@@ -3,11 +3,13 @@ package history
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"io"
 	"maps"
 	"slices"
 	"strings"
 
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -17,6 +19,20 @@ var (
 	callsMax = 1 << 16 // of about 600 bytes
 	keysMax  = 1 << 18 // of about 200 bytes
 )
+
+// CheckRun checks the history of a run of any length, up to the moment of a view. It reads a long run again. If that fails, or ctx
+// ends, the verdict says so.
+func CheckRun(ctx context.Context, v replay.View) Verdict {
+	if parts.Has(v, 0) {
+		h := Of(v)
+		return h.Check()
+	}
+	var l Long
+	if err := parts.Scan(ctx, v, func(p parts.Part) error { l.Take(p.View); return nil }); err != nil {
+		return Verdict{Result: NotChecked, Reason: err.Error(), Calls: len(Of(v).Calls)}
+	}
+	return l.Check()
+}
 
 // Long checks the history of a run that comes in windows. Up to callsMax calls and one window, it checks them as a History does. After that, it
 // forgets the older half whenever its memory is full: see longKey. The zero value is ready.
@@ -207,16 +223,17 @@ func (c *Call) ending() ending {
 // Listing lists the calls of a long run as they ended. It needs the same windows again, because the calls do not fit into memory.
 type Listing struct {
 	of     *Long
-	events int // how many it has seen
+	events int  // how many it has seen or skipped
+	begun  bool // Text has printed the header
 }
 
-// Listing returns a new listing. Call it after Check.
-func (l *Long) Listing() *Listing { return &Listing{of: l} }
+// Listing returns a listing of the calls that start at an event or later. Call it after Check.
+func (l *Long) Listing(from int) *Listing { return &Listing{of: l, events: from} }
 
 // Calls returns the calls that started in the next window, in order.
 func (l *Listing) Calls(v replay.View) []Call {
 	calls := callsSince(v, l.events)
-	l.events = v.Events()
+	l.events = max(l.events, v.Events())
 	for i := range calls {
 		c := &calls[i]
 		if e, ok := l.of.endings[c.ID]; ok {
@@ -229,7 +246,8 @@ func (l *Listing) Calls(v replay.View) []Call {
 // Text prints the part of History.Text that belongs to the next window. It returns w's error.
 func (l *Listing) Text(w io.Writer, v replay.View) error {
 	out, t := bufio.NewWriter(w), &l.of.table
-	if l.events == 0 {
+	if !l.begun {
+		l.begun = true
 		t.write(out, header)
 	}
 	for _, c := range l.Calls(v) {

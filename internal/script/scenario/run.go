@@ -111,8 +111,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		r.w.stopped(err)
 		return v, err
 	}
-	h := history.Of(s.Timeline().View())
-	v.History, v.Anomaly = h.Check(), slices.Contains(r.expects, cond.Linearizability)
+	v.History, v.Anomaly = history.CheckRun(ctx, s.Timeline().View()), slices.Contains(r.expects, cond.Linearizability)
 	r.w.history(v.History)
 	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
 	for _, line := range finding.Summary(v.Diagnoses) {
