@@ -29,7 +29,7 @@ heal; advance 12s
 crash vault-1; advance 3s
 restart vault-1; advance 4s
 transfer wait; advance 1s`)
-	paths, err := logfile.Save(t.TempDir(), run.View(), logfile.Options{
+	paths, err := logfile.Save(t.Context(), t.TempDir(), run.View(), logfile.Options{
 		Start: time.Date(2026, 3, 1, 16, 39, 50, 0, time.FixedZone("", 2*3600)), Ahead: map[string]time.Duration{"vault-2": 1200 * time.Millisecond},
 	})
 	if err != nil {

@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
@@ -22,7 +21,6 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // checkJSON is the output of `check --json` for a recording. Fields never change their
@@ -46,6 +44,7 @@ type checkJSON struct {
 	diagnoses []finding.Diagnosis
 	rules     int     // how many apply to the run
 	last      sm.Time // of the last event
+	part      string  // the flags that keep only a part of a whole run
 }
 
 func newCheck(s streams) *cobra.Command {
@@ -59,7 +58,8 @@ func newCheck(s streams) *cobra.Command {
 			"If a recording is damaged or incomplete, the intact part is checked, and the\n" +
 			"last line says what is missing. The exit status is 1 if a rule is broken.\n\n" +
 			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
-			"or their folder, are joined and checked as one run.",
+			"or their folder, are joined and checked as one run. With --from and --to, only\n" +
+			"the violations in that part count.",
 		Example: "  raftscope check run.rsc\n" +
 			"  raftscope check n1.rsc n2.rsc n3.rsc\n" +
 			"  raftscope check --rules",
@@ -128,80 +128,6 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 	if broken {
 		return errFailed
 	}
-	return nil
-}
-
-// check checks a run as a stream. Only livenessCheck keeps a part of it in memory.
-func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
-	c := &checker{watcher: rules.NewWatcher(), liveness: newLivenessCheck(pastBytesMax)}
-	file, err := in.stream(ctx, c, warn)
-	if errors.Is(err, errNoRoles) {
-		err = fmt.Errorf("%s: %w", in, errNoRoles)
-	}
-	if err != nil {
-		return nil, err
-	}
-	w, got := c.watcher, &c.got
-	w.EndInstant()
-	got.File, got.Count, got.Join = in.String(), w.Count(), c.facts.Join()
-	got.rules = len(w.Rules())
-	if w.Traced() {
-		for _, r := range w.Rules() {
-			got.Checked = append(got.Checked, r.Name)
-		}
-	}
-	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
-	got.Violations = append([]rules.Violation{}, w.Violations()...)
-	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
-	c.liveness.addTo(got, file.end)
-	if got.Derived {
-		for _, r := range rules.All() {
-			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})
-		}
-	}
-	for _, d := range got.Damage {
-		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, human.Clean(d.What))
-	}
-	warnOfJoin(warn, got.Join)
-	return got, nil
-}
-
-// checker is the load.Sink that checks the rules.
-type checker struct {
-	unwatched
-	watcher *rules.Watcher
-	facts   replay.JoinReader
-	got     checkJSON
-
-	liveness *livenessCheck
-}
-
-// AddKinds implements load.Sink. It fails with errNoRoles.
-func (c *checker) AddKinds(kinds []sm.KindSpec) error {
-	switch {
-	case len(kinds) == 0: // their frame is damaged
-		kinds = engine.KindSpecs()
-	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
-		c.got.Derived = true
-	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDqlite(catalog.Of(k)) }):
-		c.liveness.past = nil // no rule for traces needs it
-	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
-		return errNoRoles
-	}
-	c.watcher.AddKinds(kinds)
-	c.liveness.addKinds(kinds)
-	return nil
-}
-
-// Take implements load.Sink.
-func (c *checker) Take(events []sm.Event) error {
-	for i := range events {
-		c.watcher.Take(&events[i])
-		c.facts.Take(&events[i])
-		c.got.last = max(c.got.last, events[i].At)
-	}
-	c.got.Events += uint64(len(events))
-	c.liveness.take(events)
 	return nil
 }
 
@@ -297,11 +223,14 @@ func (c *checkJSON) writeChecked(b *strings.Builder) {
 
 // limits says which part of the recording could not be checked, if any.
 func (c *checkJSON) limits() (text string) {
+	if c.part != "" {
+		text = "; only" + c.part
+	}
 	switch {
 	case c.Lost > 0:
-		text = "; damaged, at least " + human.Plural(c.Lost, "event") + " lost"
+		text += "; damaged, at least " + human.Plural(c.Lost, "event") + " lost"
 	case len(c.Damage) > 0:
-		text = "; damaged"
+		text += "; damaged"
 	}
 	if !c.Complete {
 		text += "; not closed, so the end may be missing"

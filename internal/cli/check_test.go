@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"raftscope/engine"
 	"raftscope/internal/base/wire"
@@ -19,7 +18,6 @@ import (
 	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/replay/rules"
-	"raftscope/sm"
 )
 
 const violations = "../../testdata/violations"
@@ -166,22 +164,6 @@ func TestCheckCutRecording(t *testing.T) {
 		if got.Complete != (test.keep == len(data)) || got.Lost > 0 != test.lost || len(got.Damage) > 0 != test.lost || got.Damage == nil {
 			t.Errorf("%d of %d bytes: %s", test.keep, len(data), out)
 		}
-	}
-}
-
-// TestLivenessCheckStaysInItsMemory gives the check a run that it has no room for.
-func TestLivenessCheckStaysInItsMemory(t *testing.T) {
-	l := newLivenessCheck(1 << 10)
-	l.take([]sm.Event{{Seq: 1, Type: sm.Command, Text: "cluster"}})
-	for i := range 100 {
-		l.take([]sm.Event{{Seq: uint64(i + 2), At: sm.Time(time.Second), Type: sm.Note, Text: "a note"}})
-	}
-	if l.past != nil {
-		t.Errorf("it keeps %d events", l.past.Events())
-	}
-	var got checkJSON
-	if l.addTo(&got, 0); len(got.Undecided) != 2 || !strings.HasPrefix(got.Undecided[0].Reason, "only checked up to ") {
-		t.Errorf("not decided: %+v", got.Undecided)
 	}
 }
 

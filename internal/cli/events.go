@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -10,6 +11,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -40,25 +42,27 @@ func newEvents(s streams) *cobra.Command {
 			if err := notBoth(c.Flags(), "explain", "filter", "notable", "real", "json"); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			r, err := readRecording(c.Context(), args, f.read, s.err)
+			r, err := readParts(c.Context(), args, f.read, s.err)
 			if err != nil {
 				return err
-			}
-			if f.explain {
-				return writeExplained(s.out, r.view)
 			}
 			filter, err := r.timeline.ParseFilter(f.filter)
 			if err != nil {
 				return wrongText("--filter", err)
 			}
-			if first := r.timeline.NextNotable(-1, 1); f.notable && (first < 0 || first >= r.view.Events()) {
+			out, notable := bufio.NewWriter(s.out), false
+			err = r.run.Scan(c.Context(), r.from, r.leave(), func(p window.Part) error {
+				if f.explain {
+					return writeExplained(out, p)
+				}
+				next := p.Timeline().NextNotable(p.From-1, 1)
+				notable = notable || next >= 0 && next < p.Events()
+				return writeEvents(out, p, filter, f)
+			})
+			if err == nil && f.notable && !notable {
 				fmt.Fprintln(s.err, "There are no important events here.")
 			}
-			out := bufio.NewWriter(s.out)
-			if err := writeEvents(out, r.view, filter, f); err != nil {
-				return err
-			}
-			return out.Flush()
+			return cmp.Or(out.Flush(), err)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
@@ -73,10 +77,9 @@ func newEvents(s streams) *cobra.Command {
 }
 
 // writeExplained prints the commands, and what happened at each instant and why.
-func writeExplained(w io.Writer, v replay.View) error {
+func writeExplained(out *bufio.Writer, v window.Part) error {
 	t := v.Timeline()
-	out := bufio.NewWriter(w)
-	for i := 0; i < v.Events(); {
+	for i := v.From; i < v.Events(); {
 		_, to := narrate.Bounds(t, i)
 		to = max(i+1, min(to, v.Events()))
 		for part := range instants.Parts(t, i, to) {
@@ -92,11 +95,11 @@ func writeExplained(w io.Writer, v replay.View) error {
 	return out.Flush()
 }
 
-func writeEvents(w io.Writer, v replay.View, filter replay.Filter, f eventFlags) error {
+func writeEvents(w io.Writer, v window.Part, filter replay.Filter, f eventFlags) error {
 	t := v.Timeline()
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
-	for i := range v.Events() {
+	for i := v.From; i < v.Events(); i++ {
 		e := t.Event(i)
 		if !filter.Event(t, i) || !f.real && !f.asJSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
 			continue

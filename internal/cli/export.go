@@ -48,7 +48,8 @@ type exportJob struct {
 	force  bool
 	endNow bool
 	s      streams
-	events uint64 // how many were exported
+	events uint64     // how many were exported
+	part   *recording // see readPart
 }
 
 // toAddress reports whether the output is a URL.
@@ -56,7 +57,8 @@ func (j *exportJob) toAddress() bool { return strings.Contains(j.output, "://") 
 
 func newExport(s streams) *cobra.Command {
 	job := exportJob{s: s}
-	var to string
+	var cut cutFlags
+	to := formatOrEnd{end: &cut.to}
 	var names []string
 	var list strings.Builder
 	for _, f := range exportFormats() {
@@ -69,11 +71,11 @@ func newExport(s streams) *cobra.Command {
 		Long:  "Write a recording in a format that other programs read. FORMAT is one of:\n" + list.String() + "\n" + filesHelp,
 		Example: "  raftscope export run.rsc --to html -o run.html\n" +
 			"  raftscope export run.rsc --to otlp -o http://localhost:4318\n" +
-			"  raftscope export recordings/ --to parquet -o tables\n" +
+			"  raftscope export recordings/ --to parquet -o tables --from 16:39 --to 16:45\n" +
 			"  raftscope export run.rsc --to ndjson -o - | jq 'select(.type == \"failed\")'",
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			format, err := findFormat(to, names)
+			format, err := findFormat(to.format, names)
 			if err == nil && job.output == "" {
 				err = fmt.Errorf("missing -o OUT: where to write it, like -o %s", format.example)
 			}
@@ -90,7 +92,7 @@ func newExport(s streams) *cobra.Command {
 				warnUnused(c, "without a file to overwrite", "force")
 			}
 			return cleanly(c, s, func() error {
-				if job.in, err = findInput(c.Context(), args, cutFlags{}); err != nil {
+				if job.in, err = findInput(c.Context(), args, cut); err != nil {
 					return err
 				}
 				next, err := format.run(c.Context(), &job)
@@ -104,7 +106,8 @@ func newExport(s streams) *cobra.Command {
 		ValidArgsFunction: completeRecordings,
 	}
 	flags := c.Flags()
-	flags.StringVar(&to, "to", "", "write this `FORMAT`")
+	flags.Var(&to, "to", "write this `FORMAT`. A second --to, with a time, ends the export there")
+	flags.Var(&cut.from, "from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers")
 	flags.StringVarP(&job.output, "output", "o", "", "write to `OUT`. With -, write to standard output")
 	flags.BoolVar(&job.force, "force", false, "overwrite OUT")
 	flags.BoolVar(&job.endNow, "end-now", false, "with otlp, move all times so that the run ends now")
@@ -119,12 +122,8 @@ func findFormat(name string, names []string) (exportFormat, error) {
 		}
 	}
 	expected := human.OneOf(names)
-	switch {
-	case name == "":
+	if name == "" {
 		return exportFormat{}, errors.New("missing --to FORMAT: expected " + expected)
-	case strings.ContainsAny(name[:1], "+-0123456789"): // as in merge --to 5s
-		return exportFormat{}, fmt.Errorf("--to: got %.40q, expected a format: %s. To export a part of your servers' recordings, "+
-			"first cut it out with raftscope merge", name, strings.Join(names, ", "))
 	}
 	return exportFormat{}, fmt.Errorf("--to: unknown format %.40q, expected %s", name, expected)
 }
@@ -140,7 +139,9 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	} else if err != nil {
 		return err
 	}
-	j.events = sink.events
+	if j.events = sink.events; j.in.cutsLater() { // readPart has warned
+		return nil
+	}
 	warnOfJoin(j.s.err, sink.facts.Join())
 	for _, text := range sink.warnings {
 		warnOfTrace(j.s.err, text)
@@ -156,6 +157,12 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	switch path := j.in.paths[0]; {
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
+	case j.in.cutsLater():
+		var r *recording
+		if r, err = j.readPart(ctx); err == nil {
+			sink.run.Header, got.complete, got.end = r.header, r.progress.Complete, r.view.Now()
+			err = r.streamPart(ctx, shown)
+		}
 	case j.in.traces != nil:
 		traces := load.Traces{Paths: j.in.traces, Warn: func(text string) { sink.warnings = append(sink.warnings, text) }}
 		if sink.run.Header, err = traces.Header(ctx); err == nil {

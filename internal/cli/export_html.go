@@ -2,21 +2,29 @@ package cli
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"io"
+	"math"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/memory"
 	"raftscope/internal/export/html"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
+	"raftscope/replay/frames"
 )
 
-// exportHTML writes a page for a browser. Unlike the other formats, it needs the whole run in memory.
+// exportHTML writes a page for a browser. Unlike the other formats, it needs all that it shows in memory.
 func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	var page *html.Page
 	err = j.toFile(func(w io.Writer) error {
-		r, err := j.in.read(ctx, "", j.s.err)
+		r, err := j.readPage(ctx)
 		if err != nil {
 			return err
 		}
-		if j.events = uint64(r.view.Events()); j.events == 0 {
+		if j.events = uint64(r.view.Events() - r.from); j.events == 0 {
 			return j.noEvents(len(r.progress.Damage.Reasons()) > 0)
 		}
 		if page, err = html.New(ctx, r.view, pageSource(r)); err != nil {
@@ -34,6 +42,31 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	return "Open " + human.Clean(j.output) + " in a browser, or send it to somebody.", nil
 }
 
+// pageBytesPerEvent is about the memory that making a page takes, with the garbage.
+const pageBytesPerEvent = 200
+
+// readPage loads all of a run, or of the part that --from and --to keep. If that is too long for memory, it says what to type.
+func (j *exportJob) readPage(ctx context.Context) (*recording, error) {
+	const advice = "A page needs all that it shows in memory. To show a shorter part, add flags like --from 90s --to 100s"
+	if !j.in.cutsLater() {
+		r, err := j.in.readWith(ctx, "", window.Options{Fresh: true, Size: math.MaxInt}, j.s.err)
+		if errors.Is(err, memory.ErrFull) || errors.Is(err, frames.ErrTooLarge) {
+			err = fmt.Errorf("%w. %s", err, advice)
+		}
+		return r, err
+	}
+	r, err := j.readPart(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if events := r.view.Events() - r.from; int64(events)*pageBytesPerEvent > memory.Tightest(0).Room() {
+		return nil, fmt.Errorf("this part of %s has %s. %s", j.in, human.Count(events, "event"), advice)
+	}
+	r.view, err = parts.Load(ctx, r.view, r.from, r.view.Events())
+	r.timeline = r.view.Timeline()
+	return r, err
+}
+
 func pageSource(r *recording) html.Source {
 	var files []string // without their folders: the reader has other ones
 	for _, path := range r.in.paths {
@@ -42,6 +75,10 @@ func pageSource(r *recording) html.Source {
 	src := html.Source{Name: r.in.title(), Files: shellWords(files), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
+	}
+	if first := keyframe.First(r.timeline); first > 0 {
+		src.Warnings = append(src.Warnings, "this is a part of a long run. Of the time before "+human.Instant(r.timeline.At(first).Now())+
+			", the page only has a few operations, and its figures leave out the others")
 	}
 	return src
 }

@@ -134,7 +134,7 @@ func TestExportUsage(t *testing.T) {
 	for want, flags := range map[string][]string{
 		"missing --to FORMAT: expected one of " + all:        {"-o", "x"},
 		`unknown format "perfeto", expected one of ` + all:   {"--to", "perfeto"},
-		"first cut it out with raftscope merge":              {"--to", "5s"},
+		"missing --to FORMAT: expected one":                  {"--to", "5s"},
 		"missing -o OUT: where to write it, like -o run.ndj": {"--to", "ndjson"},
 		"--output: only --to otlp can send to an address":    {"--to", "parquet", "-o", "s3://key:secret@bucket/run"},
 		"--output: . is a folder, expected a file":           {"--to", "ndjson", "-o", ".", "--force"},

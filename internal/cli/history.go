@@ -1,9 +1,18 @@
 package cli
 
 import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"io"
+
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/window"
+	"raftscope/replay"
 )
 
 func newHistory(s streams) *cobra.Command {
@@ -14,29 +23,78 @@ func newHistory(s streams) *cobra.Command {
 		Short: "Print all client calls, and check that they are linearizable",
 		Long: "Print all client calls of a recording, and check that they are linearizable.\n\n" +
 			"They are if each call can take effect at one moment between its start and its\n" +
-			"answer, so that all answers are right. If not, the exit status is 1.",
+			"answer, so that all answers are right. If not, the exit status is 1.\n" +
+			"--from only shortens the list. The check begins at the start of the run.",
 		Example: "  raftscope history run.rsc",
 		Args:    arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readCluster(c.Context(), args, read, s.err)
+			r, err := readParts(c.Context(), args, read, s.err)
+			if err == nil {
+				err = r.needCluster()
+			}
 			if err != nil {
 				return err
 			}
-			h := history.Of(r.view)
-			v := h.Check()
-			if asJSON {
-				err = writeJSON(s.out, h.JSON(v))
-			} else if err = h.Text(s.out); err == nil {
-				err = v.WriteLines(s.out)
-			}
-			if err == nil && !v.OK() {
-				err = errFailed
-			}
-			return err
+			return printHistory(c.Context(), s.out, r, asJSON)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
+}
+
+// printHistory reads a run twice: to check its calls, and to list them. The check always begins at the start of the run, because
+// only there the values of the keys are known.
+func printHistory(ctx context.Context, w io.Writer, r *recording, asJSON bool) error {
+	var calls history.Long
+	to := r.leave()
+	err := r.run.Scan(ctx, 0, to, func(p window.Part) error { calls.Take(p.View); return nil })
+	if err != nil {
+		return err
+	}
+	verdict, listing := calls.Check(), calls.Listing(r.from)
+	each := func(do func(replay.View) error) error { // from the start again, to get the same parts
+		return r.run.Scan(ctx, 0, to, func(p window.Part) error { return do(p.View) })
+	}
+	if asJSON {
+		err = printHistoryJSON(w, verdict, listing, each)
+	} else if err = each(func(v replay.View) error { return listing.Text(w, v) }); err == nil {
+		err = verdict.WriteLines(w)
+	}
+	if err == nil && !verdict.OK() {
+		return errFailed
+	}
+	return err
+}
+
+// printHistoryJSON is writeJSON for a history.JSON whose calls do not fit into memory. They are its last field.
+func printHistoryJSON(w io.Writer, verdict history.Verdict, listing *history.Listing, each func(func(replay.View) error) error) error {
+	var text bytes.Buffer
+	if err := writeJSON(&text, verdict.JSON()); err != nil {
+		return err
+	}
+	const end = "]\n}\n"
+	out, before, after := bufio.NewWriter(w), "\n    ", end
+	out.Write(bytes.TrimSuffix(text.Bytes(), []byte(end)))
+	enc := json.NewEncoder(&text)
+	enc.SetIndent("    ", "  ")
+	enc.SetEscapeHTML(false)
+	err := each(func(v replay.View) error {
+		for _, call := range listing.Calls(v) {
+			text.Reset()
+			if err := enc.Encode(call.JSON()); err != nil {
+				return err
+			}
+			out.WriteString(before)
+			out.Write(human.CleanJSON(bytes.TrimSpace(text.Bytes())))
+			before, after = ",\n    ", "\n  "+end
+		}
+		return out.Flush()
+	})
+	if err != nil {
+		return err
+	}
+	out.WriteString(after)
+	return out.Flush()
 }

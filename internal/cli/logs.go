@@ -52,11 +52,15 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 			return printEntries(c, args)
 		}
 		opt.JSON, _ = flags.GetBool("json")
-		r, err := readCluster(c.Context(), args, *read, s.err)
+		r, err := readParts(c.Context(), args, *read, s.err)
+		if err == nil {
+			err = r.needCluster()
+		}
 		if err != nil {
 			return err
 		}
-		paths, err := logfile.Save(dir, r.view, opt)
+		opt.From = r.from
+		paths, err := logfile.Save(c.Context(), dir, r.view, opt)
 		for _, path := range paths {
 			fmt.Fprintln(s.out, human.Clean(path))
 		}

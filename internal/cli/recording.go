@@ -194,11 +194,37 @@ func readNodes(ctx context.Context, paths []string, f readFlags, warn io.Writer)
 
 // readCluster is readNodes for questions about a cluster of hashicorp/raft. It also fails with errTraced.
 func readCluster(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
-	r, err := readNodes(ctx, paths, f, warn)
-	if err == nil && r.timeline.Traced() {
-		return nil, fmt.Errorf("%s: %w", r.in, errTraced)
+	r, err := readRecording(ctx, paths, f, warn)
+	if err == nil {
+		err = r.needCluster()
 	}
 	return r, err
+}
+
+// needCluster fails with errNoRoles or errTraced, unless the run is a cluster of hashicorp/raft.
+func (r *recording) needCluster() error {
+	switch {
+	case !r.timeline.HasRoles():
+		return r.noRoles()
+	case r.timeline.Traced():
+		return fmt.Errorf("%s: %w", r.in, errTraced)
+	}
+	return nil
+}
+
+// readParts is readRecording for a command that then prints as it reads on. It cannot begin again, so damage must show first.
+func readParts(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
+	in, err := findInput(ctx, paths, f.cut)
+	if err != nil {
+		return nil, err
+	}
+	return in.readWith(ctx, f.at, window.Options{Verify: true}, warn)
+}
+
+// leave frees the moment of r, which takes as much memory as a part of a scan. It returns the number of events up to that moment.
+func (r *recording) leave() (events int) {
+	events, r.view, r.timeline = r.view.Events(), replay.View{}, nil
+	return events
 }
 
 // refuseServers fails if a path stands for the recordings of servers. It spares the user the wait for a join.

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -27,6 +28,9 @@ type streamed struct {
 	lost     uint64 // events
 }
 
+// errEnough is what a sink returns if it needs no more events of a recording or a trace.
+var errEnough = errors.New("enough events")
+
 // stream gives a run to a sink, and keeps none of it. It shows the progress of a long join on a terminal.
 func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer) (streamed, error) {
 	if in.servers == nil && in.traces == nil {
@@ -44,7 +48,10 @@ func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer
 		if got.header, err = traces.Header(ctx); err != nil {
 			return got, err
 		}
-		return got, traces.Read(ctx, to)
+		if err = traces.Read(ctx, to); errors.Is(err, errEnough) {
+			err = nil
+		}
+		return got, err
 	}
 	return got, withProgress(in.source(false), terminal).Read(ctx, to)
 }
@@ -55,7 +62,7 @@ func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, 
 		return streamed{}, err // it already names the file
 	}
 	defer file.Close()
-	if err := streamFrames(ctx, file, to); err != nil {
+	if err := streamFrames(ctx, file, to); err != nil && !errors.Is(err, errEnough) {
 		return streamed{}, fmt.Errorf("read %s: %w", path, err)
 	}
 	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), end: wire.EndOf(file), lost: file.Lost(), damage: []damageJSON{}}
@@ -68,6 +75,10 @@ func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, 
 	return got, nil
 }
 
+// streamSlack is how many times more content a stream may have than a file that is kept in memory. An honest run reaches that limit
+// if all its calls are refused, and it has no payload. A bomb has thousands of times more.
+const streamSlack = 4
+
 func streamFrames(ctx context.Context, file *frames.File, to load.Sink) error {
 	kinds, err := file.Kinds()
 	if err == nil {
@@ -78,7 +89,7 @@ func streamFrames(ctx context.Context, file *frames.File, to load.Sink) error {
 	}
 	var room frames.Room
 	return file.EachFrame(0, func(f frames.Frame) error {
-		if err := room.Take(&f, file.Size(), 0); err != nil {
+		if err := room.Take(&f, streamSlack*file.Size(), 0); err != nil {
 			return err
 		}
 		to.Reached(f.Offset+int64(f.Length), file.Size())

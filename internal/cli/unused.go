@@ -32,10 +32,14 @@ func warnRepeated(root *cobra.Command, args []string) {
 	last := map[string]string{}
 	flags.ParseAll(args, func(f *pflag.Flag, value string) error { // the command reports errors
 		_, isList := f.Value.(pflag.SliceValue)
-		if before, ok := last[f.Name]; ok && before != value && !isList {
+		name := f.Name
+		if _, both := f.Value.(*formatOrEnd); both && isTime(value) {
+			name += " TIME"
+		}
+		if before, ok := last[name]; ok && before != value && !isList {
 			fmt.Fprintf(root.ErrOrStderr(), "raftscope: warning: --%s is given again, and only its last value counts\n", f.Name)
 		}
-		last[f.Name] = value
+		last[name] = value
 		return nil
 	})
 }

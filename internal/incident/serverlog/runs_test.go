@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 // storyOf writes the logs of a run and reads them.
 func storyOf(t *testing.T, run *replay.Timeline, opt logfile.Options) *Story {
 	t.Helper()
-	paths, err := logfile.Save(t.TempDir(), run.View(), opt)
+	paths, err := logfile.Save(t.Context(), t.TempDir(), run.View(), opt)
 	if err != nil {
 		t.Fatal(err)
 	}

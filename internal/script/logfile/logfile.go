@@ -2,12 +2,13 @@
 //
 // So you can try a tool that reads such logs on a run whose truth is known.
 //
-//	paths, err := logfile.Save(dir, timeline.View(), logfile.Options{Level: "INFO"})
+//	paths, err := logfile.Save(ctx, dir, timeline.View(), logfile.Options{Level: "INFO"})
 package logfile
 
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -26,6 +28,8 @@ type Options struct {
 	JSON  bool
 	Level string    // the lowest level to write, like INFO; empty means all lines that the run has
 	Start time.Time // when the run began; zero means 2000-01-01 UTC, as in virtual time
+
+	From int // position of the first event that counts
 
 	// Ahead says by how much the clock of each node is ahead of the true time.
 	Ahead map[string]time.Duration
@@ -42,31 +46,35 @@ func (o Options) level() (hclog.Level, error) {
 	return level, nil
 }
 
-// Write writes the log of one node, with all its lives. It fails with ErrLevel or the error of w.
-func Write(w io.Writer, run replay.View, node string, opt Options) error {
+// Write writes the log of one node, with all its lives. It fails with ErrLevel, the error of w, or like window.Events.
+func Write(ctx context.Context, w io.Writer, run replay.View, node string, opt Options) error {
 	level, err := opt.level()
 	if err != nil {
 		return err
 	}
 	start := cmp.Or(opt.Start, time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)).Add(opt.Ahead[node])
 	out := bufio.NewWriter(w) // it keeps the first error, which hclog drops
-	var e sm.Event
+	var at sm.Time
 	log := hclog.New(&hclog.LoggerOptions{
 		Name: "raft", Level: level, Output: out, JSONFormat: opt.JSON,
-		TimeFn: func() time.Time { return start.Add(time.Duration(e.At)) },
+		TimeFn: func() time.Time { return start.Add(time.Duration(at)) },
 	})
-	for i := range run.Events() {
-		if e = run.Timeline().Event(i); e.Type == sm.Log && e.Node == node {
-			message, args := parse(e.Text)
-			log.Log(hclog.LevelFromString(e.Key), message, args...)
+	err = window.Events(ctx, run, opt.From, func(events []sm.Event) error {
+		for i := range events {
+			if e := &events[i]; e.Type == sm.Log && e.Node == node {
+				message, args := parse(e.Text)
+				at = e.At
+				log.Log(hclog.LevelFromString(e.Key), message, args...)
+			}
 		}
-	}
-	return out.Flush()
+		return nil
+	})
+	return cmp.Or(err, out.Flush())
 }
 
 // Save writes the log of each node into the new file dir/NODE.log, and returns the paths. It creates dir if necessary. It fails with
 // ErrLevel, with fs.ErrExist if one of the files exists, or with an error of the system.
-func Save(dir string, run replay.View, opt Options) (paths []string, err error) {
+func Save(ctx context.Context, dir string, run replay.View, opt Options) (paths []string, err error) {
 	if _, err := opt.level(); err != nil {
 		return nil, err
 	}
@@ -83,7 +91,7 @@ func Save(dir string, run replay.View, opt Options) (paths []string, err error) 
 		if err != nil {
 			return paths, err
 		}
-		if err := errors.Join(Write(file, run, node, opt), file.Close()); err != nil {
+		if err := errors.Join(Write(ctx, file, run, node, opt), file.Close()); err != nil {
 			return paths, err
 		}
 		paths = append(paths, path)

@@ -151,7 +151,7 @@ func TestLinesAreThoseOfHclog(t *testing.T) {
 		for _, n := range nodes {
 			for asJSON, real := range map[bool]string{false: n.text.String(), true: n.json.String()} {
 				var b strings.Builder
-				if err := Write(&b, v, n.name, Options{JSON: asJSON}); err != nil {
+				if err := Write(t.Context(), &b, v, n.name, Options{JSON: asJSON}); err != nil {
 					t.Fatal(err)
 				}
 				got, want := sorted(b.String()), sorted(real)
@@ -179,7 +179,7 @@ func TestSave(t *testing.T) {
 		}
 		v, dir := r.view(t), t.TempDir()
 		opt := Options{Level: "info", Start: time.Date(2026, 3, 1, 23, 59, 0, 0, time.UTC), Ahead: map[string]time.Duration{"n2": time.Minute}}
-		paths, err := Save(dir, v, opt)
+		paths, err := Save(t.Context(), dir, v, opt)
 		got := ""
 		for _, path := range paths {
 			text, _ := os.ReadFile(path)
@@ -190,10 +190,10 @@ func TestSave(t *testing.T) {
 		if err != nil || got != want {
 			t.Errorf("got %v and\n%s", err, got)
 		}
-		if _, err := Save(dir, v, opt); !errors.Is(err, fs.ErrExist) {
+		if _, err := Save(t.Context(), dir, v, opt); !errors.Is(err, fs.ErrExist) {
 			t.Errorf("over the files: %v", err)
 		}
-		if _, err := Save(dir, v, Options{Level: "loud"}); !errors.Is(err, ErrLevel) {
+		if _, err := Save(t.Context(), dir, v, Options{Level: "loud"}); !errors.Is(err, ErrLevel) {
 			t.Errorf("wrong level: %v", err)
 		}
 	})

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io/fs"
 	"os"
@@ -32,6 +33,6 @@ func copyFiles(s *engine.Session, nodes []string, work string) error {
 			return fmt.Errorf("copy the files of %s: %w", node, err)
 		}
 	}
-	_, err := logfile.Save(work, s.Timeline().View(), logfile.Options{})
+	_, err := logfile.Save(context.Background(), work, s.Timeline().View(), logfile.Options{})
 	return err
 }

@@ -99,7 +99,7 @@ func randomRun(t *testing.T, seed uint64) replay.View {
 // readLogs writes the logs of a run, and reads them.
 func readLogs(t *testing.T, run replay.View, opt logfile.Options) *serverlog.Story {
 	opt.Start = began
-	paths, err := logfile.Save(t.TempDir(), run, opt)
+	paths, err := logfile.Save(t.Context(), t.TempDir(), run, opt)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,205 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"raftscope/engine"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/memory"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/stuck"
+	"raftscope/internal/grammar/runend"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
+	"raftscope/replay/load"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// check checks a run of any length.
+//
+// The safety rules always get every event. Liveness, what is stuck and known bugs also need timelines, which cost twice as much as
+// all the rest. If the run has an index, that has already paid for them. Otherwise the events go through one window after the other.
+func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
+	c := &checker{watcher: rules.NewWatcher()}
+	if err := c.useIndex(ctx, in, warn); err != nil {
+		return nil, err
+	}
+	shown, erase := load.Sink(c), func() {}
+	if in.servers == nil { // a join shows its own progress
+		shown, erase = showProgress(warn, "checking "+in.title(), c)
+	}
+	file, err := in.stream(ctx, shown, warn)
+	if erase(); errors.Is(err, errNoRoles) {
+		err = fmt.Errorf("%s: %w", in, errNoRoles)
+	}
+	if err != nil {
+		return nil, err
+	}
+	got := &c.got
+	got.File, got.Join, got.Damage, got.Lost, got.Complete = in.String(), c.facts.Join(), file.damage, file.lost, file.complete
+	c.finish(file.end)
+	if !in.cutsLater() { // else useIndex has warned
+		for _, d := range got.Damage {
+			fmt.Fprintf(warn, "raftscope: %s: %s\n", in, human.Clean(d.What))
+		}
+		warnOfJoin(warn, got.Join)
+	}
+	return got, nil
+}
+
+// checker is the load.Sink that checks the rules. It has either a watcher or a roller.
+type checker struct {
+	unwatched
+	facts replay.JoinReader
+	bugs  finding.Explainer
+	guard memory.Guard
+	got   checkJSON
+
+	watcher *rules.Watcher
+	roller  *window.Roller
+
+	end         replay.View // of the part to check; zero without an index
+	first, last uint64      // the events of that part, or 0 for the ends of the run
+	earlier     int         // violations before that part
+	unfollowed  string      // why the run has no timelines
+}
+
+// useIndex sets c.end if the run has an index, or needs one to find the part that --from and --to keep.
+func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) error {
+	if in.cutsLater() {
+		r, err := in.readWith(ctx, "", window.Options{Verify: true}, warn)
+		if err != nil {
+			return err
+		}
+		before, err := r.run.At(ctx, r.from)
+		c.end, c.first, c.got.part = r.view, before.Seq()+1, in.cut.words()
+		if c.bugs.From = c.first; r.view.Events() < r.run.Last().Events {
+			c.last = max(1, r.view.Seq())
+		}
+		return err
+	}
+	if in.servers != nil || in.traces != nil {
+		return nil
+	}
+	l, err := in.reader(false, window.Options{Verify: true}, warn)
+	if err != nil {
+		return nil // the stream says what is wrong
+	}
+	defer l.Close()
+	if l.Run().Newest() == nil {
+		c.end, _ = l.Run().End(ctx) // if the index is stale, do without it
+	}
+	return nil
+}
+
+// AddKinds implements load.Sink. It fails with errNoRoles.
+func (c *checker) AddKinds(kinds []sm.KindSpec) error {
+	traced := false
+	switch {
+	case len(kinds) == 0: // their frame is damaged
+		kinds = engine.KindSpecs()
+	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
+		c.got.Derived = true
+	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDqlite(catalog.Of(k)) }):
+		traced, c.end = true, replay.View{} // no rule for traces needs a timeline
+	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
+		return errNoRoles
+	}
+	if !traced && c.end.Timeline() == nil {
+		r := window.NewRoller(window.RollerOptions{Forget: true, Retired: func(p window.Part) error { c.bugs.Take(p.View); return nil }})
+		err := r.AddKinds(kinds)
+		if err == nil {
+			c.roller, c.watcher = r, nil
+			return nil
+		}
+		c.unfollowed = err.Error()
+	}
+	c.watcher.AddKinds(kinds)
+	return nil
+}
+
+// Take implements load.Sink.
+func (c *checker) Take(events []sm.Event) error {
+	for i := range events {
+		e := &events[i]
+		if c.last > 0 && e.Seq > c.last {
+			return errEnough
+		}
+		if c.watcher != nil {
+			c.watcher.Take(e)
+		}
+		c.facts.Take(e)
+		if c.got.last = max(c.got.last, e.At); e.Seq >= c.first {
+			c.got.Events++
+		} else if e.Seq == c.first-1 {
+			c.watcher.EndInstant()
+			c.earlier = c.watcher.Count()
+		}
+	}
+	if c.roller == nil {
+		return nil
+	}
+	return cmp.Or(c.roller.AppendPart(events), c.guard.Check(0))
+}
+
+// finish completes the result, after the last event. ended is when the recording says that the run ended, or 0.
+func (c *checker) finish(ended sm.Time) {
+	got, w := &c.got, c.watcher
+	var overdue []rules.Violation // that w does not have
+	if c.roller != nil {
+		c.roller.EndInstant()
+		t := c.roller.Timeline()
+		if got.Complete && got.Lost == 0 {
+			runend.Set(t, ended)
+		}
+		c.end, w = t.View(), keyframe.Of(t).Watcher()
+	} else if w.EndInstant(); c.end.Timeline() != nil {
+		overdue = slices.DeleteFunc(c.end.BrokenRules(), func(v rules.Violation) bool { return !rules.IsLiveness(v.Rule) || v.Seq+1 < c.first })
+	}
+	kept := w.Violations()
+	got.Violations = append(append([]rules.Violation{}, kept[min(c.earlier, len(kept)):]...), overdue...)
+	slices.SortStableFunc(got.Violations, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
+	got.Count, got.rules = w.Count()-c.earlier+len(overdue), len(w.Rules())
+	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
+	if w.Traced() {
+		for _, r := range w.Rules() {
+			got.Checked = append(got.Checked, r.Name)
+		}
+	}
+	noLiveness := c.unfollowed
+	if v := c.end; v.Timeline() != nil {
+		c.bugs.Take(v)
+		got.Stuck, got.Diverged, got.diagnoses = stuck.At(stuck.End(v)), finding.Diverged(v), c.bugs.Diagnoses()
+		got.Bugs, noLiveness = finding.Names(got.diagnoses), whyNoPatience(v)
+	}
+	if got.Derived {
+		for _, r := range rules.All() {
+			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})
+		}
+	} else if noLiveness != "" {
+		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.Liveness, Reason: noLiveness, Times: 1})
+	}
+}
+
+// whyNoPatience says why the liveness rules cannot be decided at the end of a run. It returns "" if they can.
+func whyNoPatience(v replay.View) string {
+	switch {
+	case v.Timeline().Joined():
+		return "the faults of real servers are unknown, so nothing counts as too slow"
+	case v.Timeline().WallClock():
+		return "on the wall clock, a busy computer can delay anything"
+	case len(v.Commands()) == 0 || v.Patience() > 0:
+		return ""
+	case v.Missing() > 0:
+		return "the lost events may have had faults"
+	}
+	return "the timeouts are too short for the latencies of this cluster"
+}
