@@ -49,7 +49,7 @@ func showIndexing(w io.Writer, in *runFiles, l *window.Reader) (erase func()) {
 	if in.servers != nil || in.traces != nil || !isTerminal(w) {
 		return func() {}
 	}
-	line, erase := showProgress(w, "reading "+in.title(), nowhere{})
+	line, eraseLine := showProgress(w, "reading "+in.title(), nowhere{})
 	ctx, cancel := context.WithCancel(context.Background())
 	var showing sync.WaitGroup
 	showing.Go(func() {
@@ -66,7 +66,7 @@ func showIndexing(w io.Writer, in *runFiles, l *window.Reader) (erase func()) {
 	return func() {
 		cancel()
 		showing.Wait()
-		erase()
+		eraseLine()
 	}
 }
 
