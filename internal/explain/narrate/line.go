@@ -37,12 +37,17 @@ func Line(t *replay.Timeline, i int) string {
 		}
 		return "note: " + e.Text
 	case sm.Abandoned:
-		if IsCall(m.Kind().Model()) && v.Outcome(m.Machine).Never {
+		if m.Known() && IsCall(m.Kind().Model()) && v.Outcome(m.Machine).Never {
 			return m.Name() + " " + m.Label() + ": will never get an answer"
 		}
 	case sm.Attributed:
-		return attributeLine(t.At(i+1), &e)
+		if m.Known() {
+			return attributeLine(t.At(i+1), &e)
+		}
 	case sm.Born, sm.Moved, sm.Failed:
+		if !m.Known() { // an old entry, which a long run has forgotten
+			return ""
+		}
 		if catalog.IsDerived(m.Kind().Model()) {
 			return DerivedLine(m, &e)
 		}
