@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"regexp"
 	"runtime"
@@ -10,21 +11,21 @@ import (
 	"raftscope/internal/base/files/datadir"
 )
 
-// memoryError is a memory.ErrFull. It is also an ErrHost, because it says nothing about the cluster.
-type memoryError struct{ error }
+// fullError makes an error an ErrFull, and keeps its text.
+type fullError struct{ error }
 
-func (e memoryError) Unwrap() []error { return []error{e.error, ErrHost} }
+func (e fullError) Unwrap() []error { return []error{e.error, ErrFull} }
 
-// checkMemory fails if the run must not grow any more. A cluster on the wall clock cannot pause, so it ends then.
-func (s *Session) checkMemory() error {
-	err := s.guard.Check(s.process.Pid)
+// checkRoom fails if the run must not grow any more. A cluster on the wall clock cannot pause, so it ends then.
+func (s *Session) checkRoom() error {
+	err := cmp.Or(s.events.Store(), s.guard.Check(s.process.Pid))
 	if err == nil {
 		return nil
 	}
-	err = memoryError{err}
-	if s.timeline.WallClock() {
+	err = fullError{err}
+	if s.Timeline().WallClock() {
 		s.full = err
-		s.timeline.EndInstant()
+		s.events.EndInstant()
 		return errors.Join(err, s.Close())
 	}
 	return err

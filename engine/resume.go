@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -26,7 +27,7 @@ const TriesMax = 3
 func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	t, copied := replay.NewTimeline(), make(chan error, 1)
+	t, copied := opt.newRoller(), make(chan error, 1)
 	go func() { copied <- fill(ctx, t, j.past) }()
 	s, err := j.reach(ctx, opt)
 	if err != nil {
@@ -36,7 +37,7 @@ func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, erro
 		err = s.adopt(t)
 	}
 	if err == nil && opt.Out != nil {
-		err = s.Record(opt.Out)
+		err = s.Record(ctx, opt.Out)
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
@@ -47,7 +48,7 @@ func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, erro
 // Reopen returns a session that continues where a closed one has stopped, with the same timeline and
 // options. It fails like Resume.
 func (s *Session) Reopen(ctx context.Context) (*Session, error) {
-	j, err := JournalOf(s.timeline.View().Later(s.Now()))
+	j, err := JournalOf(s.Timeline().View().Later(s.Now()))
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +57,7 @@ func (s *Session) Reopen(ctx context.Context) (*Session, error) {
 		return nil, err
 	}
 	next.opt.Out = s.opt.Out
-	if err := next.adopt(s.timeline); err != nil {
+	if err := next.adopt(s.events); err != nil {
 		return nil, errors.Join(err, next.Close())
 	}
 	return next, nil
@@ -92,25 +93,21 @@ func (s *Session) Tries() int { return s.tries }
 // Skipped returns how many events the session did not have to repeat, because it began at a checkpoint.
 func (s *Session) Skipped() int { return s.skipped }
 
-// fill copies a run into an empty timeline.
-func fill(ctx context.Context, t *replay.Timeline, past replay.View) error {
+// fill copies a run into an empty roller.
+func fill(ctx context.Context, t *window.Roller, past replay.View) error {
 	defer t.EndInstant()
 	var guard memory.Guard
-	err := t.AddKinds(KindSpecs())
-	for events := range past.Batches() {
-		if err != nil || ctx.Err() != nil {
-			break
-		}
-		err = cmp.Or(t.AppendPart(events), guard.Check(0))
+	if err := t.AddKinds(KindSpecs()); err != nil {
+		return err
 	}
-	return errors.Join(err, ctx.Err())
+	return window.Events(ctx, past, 0, func(events []sm.Event) error { return cmp.Or(t.AppendPart(events), t.Store(), guard.Check(0)) })
 }
 
 // adopt ends a repetition. t has the events that were repeated.
-func (s *Session) adopt(t *replay.Timeline) error {
+func (s *Session) adopt(t *window.Roller) error {
 	defer t.EndInstant()
 	rest := s.again.rest
-	s.timeline, s.again = t, nil
+	s.events, s.again = t, nil
 	return cmp.Or(s.showOutput(), s.keep(rest))
 }
 

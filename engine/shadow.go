@@ -92,7 +92,7 @@ func (s *Session) peek() ([]source.Node, error) {
 
 // Present returns the goroutines of a node on the wall clock, right now. In virtual time, ask a Looker.
 func (s *Session) Present(name string) (source.Node, error) {
-	if !s.timeline.WallClock() {
+	if !s.Timeline().WallClock() {
 		return source.Node{}, errors.New("looking into a cluster in virtual time could change its run")
 	}
 	nodes, err := s.peek()
@@ -100,6 +100,6 @@ func (s *Session) Present(name string) (source.Node, error) {
 		return source.Node{}, err
 	}
 	n, err := nodeAmong(nodes, name)
-	peek.Explain(s.timeline.View(), n)
+	peek.Explain(s.Timeline().View(), n)
 	return n, err
 }

@@ -62,7 +62,7 @@ func (s *Session) Follow(ctx context.Context, reported func()) error {
 			if _, err := s.take(r); err != nil {
 				return errors.Join(err, s.Close())
 			}
-			if err := s.checkMemory(); err != nil {
+			if err := s.checkRoom(); err != nil {
 				return err
 			}
 			if r.status == nil {

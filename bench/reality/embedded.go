@@ -22,7 +22,7 @@ type embeddedCluster struct {
 }
 
 func startEmbedded(opt grammar.Cluster) (cluster, error) {
-	s, err := engine.Start(opt, engine.SessionOptions{})
+	s, err := engine.Start(opt, engine.SessionOptions{Whole: true})
 	if err != nil {
 		return nil, fmt.Errorf("start the embedded cluster: %w", err)
 	}

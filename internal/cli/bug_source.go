@@ -53,7 +53,7 @@ func (b bug) culprit(ctx context.Context) (finding.Culprit, error) {
 	if err != nil {
 		return finding.Culprit{}, err
 	}
-	verdict, err := scenario.Run(ctx, file, io.Discard, scenario.Options{})
+	verdict, err := scenario.Run(ctx, file, io.Discard, scenario.Options{Whole: true})
 	if ctx.Err() != nil || verdict.Kept == nil { // with another release of raft, a command after the damage may fail
 		return finding.Culprit{}, cmp.Or(ctx.Err(), err)
 	}

@@ -25,7 +25,7 @@ import (
 
 // printHandout runs a lesson and prints it as Markdown. The logs are pictures in a folder, or text if there is none.
 func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder string, force bool) error {
-	session, err := engine.Start(l.File.Cluster, engine.SessionOptions{Base: filepath.Dir(l.File.Name)})
+	session, err := engine.Start(l.File.Cluster, engine.SessionOptions{Base: filepath.Dir(l.File.Name), Whole: true})
 	if err != nil {
 		return err
 	}

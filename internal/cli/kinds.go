@@ -101,7 +101,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 			return err
 		}
 		reachOf(c.Context(), file).name(s.err)
-		verdict, err := scenario.Run(c.Context(), file, io.Discard, scenario.Options{})
+		verdict, err := scenario.Run(c.Context(), file, io.Discard, scenario.Options{Whole: true})
 		if err != nil {
 			return err
 		}

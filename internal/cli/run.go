@@ -191,6 +191,9 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	}
 	opt.Out = rec
 	verdict, err := scenario.Run(ctx, file, s.out, opt)
+	if verdict.Kept != nil {
+		rec.Index(verdict.Kept.View())
+	}
 	wire.SetEnd(rec, verdict.Status.At)
 	broken := rec.Err()
 	if closed := rec.Close(); err == nil {

@@ -11,7 +11,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/memory"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/tui"
@@ -139,7 +138,7 @@ func (c *cluster) end() error {
 	return c.session.Load().Close()
 }
 
-// report returns the result of a command. After a refused command, or if memory is full, the cluster
+// report returns the result of a command. After a refused command, or if memory or the disk is full, the cluster
 // stays as it is. After any other error, it is dead.
 func (c *cluster) report(err error) tui.Report {
 	status := c.session.Load().Status()
@@ -152,7 +151,7 @@ func (c *cluster) report(err error) tui.Report {
 	case err == nil:
 	case errors.Is(err, engine.ErrInterrupted):
 		r.Interrupted = true
-	case errors.Is(err, memory.ErrFull):
+	case errors.Is(err, engine.ErrFull):
 		r.Err, r.Full = plainError(err), true
 	case errors.As(err, &refused):
 		r.Err, r.Refused, r.TimedOut = plainError(err), true, refused.TimedOut()

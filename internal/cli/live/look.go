@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/source"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -63,7 +64,7 @@ func (p *Pool) clusterOf(run *replay.Timeline) *cluster {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, c := range p.all {
-		if c.session.Load().Timeline() == run {
+		if c.session.Load().Run() == window.RunOf(run) {
 			return c
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"
@@ -169,16 +170,16 @@ func (p *Pool) Drop(dropped tui.Controller) {
 func (p *Pool) stop(c *cluster, work save.Investigation) {
 	p.stopping.Go(func() {
 		c.end()
-		run := c.session.Load().Timeline()
+		run := c.session.Load().Run()
 		var attached save.Investigation
-		if i := slices.IndexFunc(work.Branches, func(b save.Branch) bool { return b.Run.Timeline() == run }); i >= 0 && c.record.name() != "" {
+		if i := slices.IndexFunc(work.Branches, func(b save.Branch) bool { return window.RunOf(b.Run.Timeline()) == run }); i >= 0 && c.record.name() != "" {
 			work.Recorded = work.Branches[i].Number
 			if c.record.branch > 0 { // only the file that the user has named brings back all branches
 				work = work.Only(work.Recorded)
 			}
 			attached = p.options(work).Investigation
 		}
-		err := c.record.close(run.View(), attached)
+		err := c.record.close(run.Newest().View(), attached)
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.broken = cmp.Or(p.broken, err)

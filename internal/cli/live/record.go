@@ -2,6 +2,7 @@ package live
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -30,6 +32,15 @@ type File struct {
 	*recorder.File
 	path   string // where it is
 	target string // where it belongs
+	isCut  bool   // it lacks some of the payload
+}
+
+// Index adds the index of a long run, whose last event must be in the file. Readers build their own if that fails, or if the
+// payload is cut: keyframes have all of it.
+func (r *File) Index(run replay.View) {
+	if !r.isCut && r.Err() == nil {
+		window.Attach(r.File, run)
+	}
 }
 
 // Settle gives a closed recording its final name, unless the run has failed. Then it says where the recording is.
@@ -49,7 +60,7 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 // Create starts a recording. If it stops early, failed is called once, and the run
 // continues.
 func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
-	rec = &File{path: t.Path, target: t.Path}
+	rec = &File{path: t.Path, target: t.Path, isCut: t.Payload != recorder.Payload{}}
 	if t.Force {
 		rec.path = atomicwrite.Draft(t.Path)
 	}
@@ -117,7 +128,7 @@ func (r *recording) start(s *engine.Session) {
 	}
 	file, err := r.target.Create(r.seed, s.Timeline().WallClock(), r.fail)
 	if err == nil {
-		r.file, err = file, s.Record(file)
+		r.file, err = file, s.Record(context.Background(), file)
 	}
 	if err != nil {
 		r.fail(err)
@@ -160,6 +171,7 @@ func (r *recording) close(run replay.View, work save.Investigation) (err error) 
 		return nil
 	}
 	if r.file != nil {
+		r.file.Index(run)
 		r.file.Take(run.Ending()) // the file keeps its error
 		wire.SetEnd(r.file, run.Now())
 		if len(work.Branches) > 0 {

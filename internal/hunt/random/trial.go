@@ -67,7 +67,7 @@ func (t *trial) starter() *action {
 
 // run plays the trial. It fails if ctx ends, or if this computer cannot run the cluster.
 func (t *trial) run() (Trial, error) {
-	session, err := engine.Start(t.cluster, engine.SessionOptions{Reads: t.opt.From})
+	session, err := engine.Start(t.cluster, engine.SessionOptions{Reads: t.opt.From, Whole: true})
 	if err != nil {
 		return Trial{}, err
 	}

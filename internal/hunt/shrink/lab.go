@@ -78,7 +78,7 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 
 // run runs a script. The outcome is nil if the class does not show. Errors are those of ctx and of this computer.
 func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
-	session, err := engine.Start(s.cluster, engine.SessionOptions{Base: l.base, Reads: grammar.FilesRead(s.commands())})
+	session, err := engine.Start(s.cluster, engine.SessionOptions{Base: l.base, Reads: grammar.FilesRead(s.commands()), Whole: true})
 	if err != nil {
 		return nil, err
 	}
@@ -139,7 +139,7 @@ func (l *lab) check(ctx context.Context, text, name string) error {
 	if err != nil {
 		return err
 	}
-	v, err := scenario.Run(ctx, file, io.Discard, scenario.Options{})
+	v, err := scenario.Run(ctx, file, io.Discard, scenario.Options{Whole: true})
 	switch {
 	case v.Kept == nil || errors.Is(err, engine.ErrHost):
 		return err

@@ -13,13 +13,13 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/memory"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -38,6 +38,9 @@ type Options struct {
 	// events.
 	Explain bool
 
+	// Whole keeps the run in one timeline, however long it gets.
+	Whole bool
+
 	failFast bool // an expectation that fails ends the run, like an error
 }
 
@@ -53,7 +56,7 @@ type Verdict struct {
 	Digest       string
 	Events       int
 	Status       engine.Status
-	Kept         *replay.Timeline // the run
+	Kept         *replay.Timeline // the run, or the end of a long one
 
 	Diagnoses []finding.Diagnosis // which bugs explain the violations
 
@@ -87,16 +90,16 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return Verdict{}, err
 	}
 	files := filesOf(f)
-	s, err := engine.Start(f.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: opt.Out, Base: files.Base, Reads: files.Reads})
+	r := &runner{ctx: ctx, looker: engine.NewLooker(files), file: f, opt: opt, w: newTranscript(out)}
+	defer r.looker.Close()
+	s, err := engine.Start(f.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: opt.Out, Base: files.Base, Reads: files.Reads, Whole: opt.Whole, Retired: r.retire})
 	if err != nil {
 		return Verdict{}, err
 	}
 	defer s.Close()
 	stop := context.AfterFunc(ctx, s.Interrupt)
 	defer stop()
-	looker := engine.NewLooker(files)
-	defer looker.Close()
-	r := &runner{ctx: ctx, session: s, looker: looker, file: f, opt: opt, w: newTranscript(out)}
+	r.session = s
 	err = r.run()
 	if err == nil && opt.Files != "" {
 		err = saveFiles(s, s.Timeline().View().Roster(), opt.Files)
@@ -107,11 +110,12 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	v := r.verdict
 	v.Broken, v.Violations = r.broken()
 	v.Digest, v.Events, v.Status, v.Kept = s.Digest().String(), s.Timeline().Events(), s.Status(), s.Timeline()
-	if errors.Is(err, context.Canceled) || errors.Is(err, memory.ErrFull) { // the checks below need memory too
+	if errors.Is(err, context.Canceled) || errors.Is(err, engine.ErrFull) { // the checks below need room too
 		r.w.stopped(err)
 		return v, err
 	}
-	v.History, v.Anomaly = history.CheckRun(ctx, s.Timeline().View()), slices.Contains(r.expects, cond.Linearizability)
+	r.history.Take(s.Timeline().View())
+	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
 	r.w.history(v.History)
 	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
 	for _, line := range finding.Summary(v.Diagnoses) {
@@ -146,10 +150,19 @@ type runner struct {
 	w          *transcript
 	verdict    Verdict
 	repeats    repeats
+	history    history.Long
 	told       int      // events printed so far
 	toldBroken int      // violations printed so far
 	expects    []string // rules that the scenario expects to be broken; "" means any
 	planned    bool     // the command is a plan, whose commands are printed
+	stepping   bool     // the command is a step, whose events are all printed
+}
+
+// retire takes what the transcript needs from a timeline that is about to be forgotten.
+func (r *runner) retire(p window.Part) error {
+	r.tell(p.Timeline())
+	r.history.Take(p.View)
+	return nil
 }
 
 func (r *runner) run() error {
@@ -191,17 +204,17 @@ func (r *runner) command(cmd grammar.Command) error {
 	case grammar.Print:
 		return r.print(c)
 	}
-	before, rules := r.session.Timeline().Events(), r.session.Status().Rules
+	rules := r.session.Status().Rules
 	_, r.planned = cmd.(grammar.Truncate)
+	step, _ := cmd.(grammar.Step)
+	if r.stepping = step.N > 0 && !r.opt.Explain; r.stepping {
+		r.told = r.session.Timeline().Events()
+	}
 	err := r.session.Do(cmd)
 	if ctxErr := r.ctx.Err(); ctxErr != nil {
 		return ctxErr
 	}
-	if step, ok := cmd.(grammar.Step); ok && step.N > 0 && !r.opt.Explain {
-		r.steps(before)
-	} else {
-		r.narrate()
-	}
+	r.narrate()
 	if errors.Is(err, engine.ErrDied) {
 		return err
 	}
@@ -252,14 +265,31 @@ func (r *runner) expect(c grammar.Expect) error {
 	return nil
 }
 
-// narrate prints the notable events since the last call, and counts those that repeat.
+// narrate prints the rest of what a command has caused.
 func (r *runner) narrate() {
 	t := r.session.Timeline()
-	defer r.tellBroken(t.View())
-	if r.opt.Explain {
-		r.explain(t)
-		return
+	r.tell(t)
+	for _, l := range r.repeats.flush() {
+		r.tellBroken(t.At(l.event).Later(l.at))
+		r.w.event(l.at, l.text)
 	}
+	r.tellBroken(t.View())
+}
+
+// tell prints or collects the lines for the events since the last call.
+func (r *runner) tell(t *replay.Timeline) {
+	switch {
+	case r.stepping:
+		r.steps(t)
+	case r.opt.Explain:
+		r.explain(t)
+	default:
+		r.collect(t)
+	}
+}
+
+// collect keeps the lines of the notable events, and counts those that repeat.
+func (r *runner) collect(t *replay.Timeline) {
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
 		l := eventLine{r.told, e.At, narrate.Line(t, r.told)}
@@ -269,10 +299,6 @@ func (r *runner) narrate() {
 		if l.text != "" {
 			r.repeats.add(sortOf(t, l), l)
 		}
-	}
-	for _, l := range r.repeats.flush() {
-		r.tellBroken(t.At(l.event).Later(l.at))
-		r.w.event(l.at, l.text)
 	}
 }
 
@@ -315,17 +341,14 @@ func (r *runner) explainPart(t *replay.Timeline, from, to int) {
 }
 
 // steps prints all events of a step.
-func (r *runner) steps(from int) {
-	t := r.session.Timeline()
-	for i := from; i < t.Events(); i++ {
-		e := t.Event(i)
-		r.tellBroken(t.At(i).Later(e.At))
+func (r *runner) steps(t *replay.Timeline) {
+	for ; r.told < t.Events(); r.told++ {
+		e := t.Event(r.told)
+		r.tellBroken(t.At(r.told).Later(e.At))
 		if r.visible(e) {
-			r.w.event(e.At, t.Describe(i, r.opt.Print.Real))
+			r.w.event(e.At, t.Describe(r.told, r.opt.Print.Real))
 		}
 	}
-	r.tellBroken(t.View())
-	r.told = t.Events()
 }
 
 // visible reports whether steps prints an event. It leaves out commands, raft's log and real

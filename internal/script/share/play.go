@@ -37,7 +37,7 @@ func (s *Story) Play(ctx context.Context, opt engine.SessionOptions) (*engine.Se
 			continue
 		}
 		if opt.Out != nil {
-			if err := session.Record(opt.Out); err != nil {
+			if err := session.Record(ctx, opt.Out); err != nil {
 				return nil, errors.Join(err, session.Close())
 			}
 		}

@@ -41,7 +41,7 @@ func run(t testing.TB, name string, in io.Reader) *replay.Timeline {
 	if err != nil {
 		t.Fatal(err)
 	}
-	v, err := scenario.Run(context.Background(), file, io.Discard, scenario.Options{})
+	v, err := scenario.Run(context.Background(), file, io.Discard, scenario.Options{Whole: true})
 	if err != nil || !v.OK() {
 		t.Fatalf("%s: %v, %d expectations failed, %d violations", name, err, v.Failed, v.Violations)
 	}
