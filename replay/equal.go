@@ -111,13 +111,19 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 	if !termsOnly {
 		defer func() { keepAgreed(a, b, from, to) }()
 	}
+	unseen, hasUnseen := forgottenDifference(a, b)
 	x, y := a.entries(), b.entries()
 	x.skipTo(1)
 	y.skipTo(1)
 	for x.m != nil || y.m != nil {
 		i, iTerm := x.at()
 		j, jTerm := y.at()
-		d.index, d.terms = min(i, j), [2]uint64{}
+		if d.index = min(i, j); hasUnseen && unseen.index < d.index {
+			return unseen, false
+		}
+		if i != j {
+			d.terms = [2]uint64{a.forgottenTerm(d.index), b.forgottenTerm(d.index)}
+		}
 		if i == d.index {
 			d.terms[0] = iTerm
 		}
@@ -125,7 +131,8 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 			d.terms[1] = jTerm
 		}
 		equal := i == j && iTerm == jTerm && (termsOnly || x.m.same(y.m))
-		if !equal && !a.covers(x.m, d.index) && !b.covers(y.m, d.index) {
+		oneIsForgotten := i != j && d.terms[0] == d.terms[1] && d.terms[0] > 0
+		if !equal && !oneIsForgotten && !a.covers(x.m, d.index) && !b.covers(y.m, d.index) {
 			if i == j && iTerm == jTerm {
 				d.entries = [2]*Machine{x.m, y.m}
 			}
@@ -152,6 +159,9 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 			y.next()
 		}
 	}
+	if hasUnseen {
+		return unseen, false
+	}
 	if i, j := a.reach(), b.reach(); i != j {
 		return difference{a: a, b: b, index: min(i, j) + 1}, false
 	}
@@ -161,10 +171,10 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 // covers reports whether a snapshot replaces what the log has at index. That may be nothing, or an
 // old entry that stayed on the disk when the snapshot was installed. next is the first entry at or
 // after index. Raft itself uses such an old entry only at the last index of the snapshot.
-// Untracked and forgotten entries cannot be compared either.
+// Untracked entries cannot be compared either.
 func (l lifeView) covers(next *Machine, index uint64) bool {
 	if next == nil || next.key.Index != index {
-		return index <= max(l.covered(), l.untracked().Last) || l.forgottenTerm(index) > 0
+		return index <= max(l.covered(), l.untracked().Last)
 	}
 	return index < l.snapshot().Index && MachineView{next, l.n}.role() == roleReplaced
 }

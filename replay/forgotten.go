@@ -125,6 +125,30 @@ func (l lifeView) logTerms() (parts []keyframe.Terms) {
 	return parts
 }
 
+// forgottenDifference returns the first index at which two logs differ without a machine on either side. It can only be where a
+// part of one log begins or ends.
+func forgottenDifference(a, b lifeView) (first difference, differ bool) {
+	if len(a.log.forgotten.terms)+len(b.log.forgotten.terms) == 0 {
+		return first, false
+	}
+	for _, l := range [...]lifeView{a, b} {
+		borders := []uint64{l.covered() + 1, l.untracked().Last + 1, l.reach() + 1}
+		for _, part := range l.forgottenTerms() {
+			borders = append(borders, part.First, part.Last+1)
+		}
+		for _, index := range borders {
+			d := difference{a: a, b: b, index: index, terms: [2]uint64{a.forgottenTerm(index), b.forgottenTerm(index)}}
+			if d.terms[0] == d.terms[1] || differ && first.index < index || a.slot(index) != nil || b.slot(index) != nil {
+				continue
+			}
+			if lacksA, lacksB := d.terms[0] == 0, d.terms[1] == 0; !(lacksA && a.covers(nil, index) || lacksB && b.covers(nil, index)) {
+				first, differ = d, true
+			}
+		}
+	}
+	return first, differ
+}
+
 // hasForgotten reports whether a node has a forgotten copy of an entry.
 func (v View) hasForgotten(entry *Machine) bool {
 	for l := range v.eachLife {

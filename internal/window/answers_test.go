@@ -15,7 +15,6 @@ import (
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/testing/race"
-	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -231,7 +230,7 @@ func refsIn(v replay.View, r *rand.Rand) (all []cond.Ref) {
 
 func TestWindowsAnswerAsTheWholeRun(t *testing.T) {
 	t.Parallel()
-	checkAnswers(t, scenariotest.Lines(t, windowtest.Faults), 3000, rand.New(rand.NewPCG(1, 0)))
+	checkAnswers(t, faultyRun(t), tiny, rand.New(rand.NewPCG(1, 0)))
 }
 
 func TestWindowsAnswerAsTheWholeRunUnderRandomFaults(t *testing.T) {
