@@ -1,21 +1,112 @@
 package join
 
 import (
+	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
+
+	"raftscope/internal/base/human"
 )
+
+const (
+	// endReach is how much of the beginning and the end of a life tells its clock, before the rest is read.
+	endReach = 6 * time.Second
+	// surveyedMax is how many bytes are surveyed in a moment. Only a survey of all of them notices every pause and step of a clock.
+	surveyedMax = 4 << 20
+	// keptShare is which part of Options.WritesMax is kept of more writes, so that the run opens in seconds.
+	keptShare = 64
+)
+
+// limitWrites chooses a cut if the files have more writes than Options.WritesMax.
+func (r *Run) limitWrites() {
+	oldest, newest := ^uint64(0), uint64(0)
+	for _, l := range r.lives {
+		for _, e := range l.found {
+			if !e.skimmed {
+				oldest, newest = min(oldest, e.newest), max(newest, e.newest)
+			}
+		}
+	}
+	most := r.options.WritesMax
+	if most == 0 || r.options.Cut != nil || newest < oldest || newest-oldest <= most {
+		return
+	}
+	r.options.Cut = func(first, last time.Time) (from, to time.Time, err error) {
+		kept := max(scale(last.Sub(first), float64(most)/keptShare/float64(newest-oldest)).Round(time.Second), time.Second)
+		r.shortened = fmt.Sprintf("Only the last %s of %s are open, because the files have %s. To choose another part, add --from and --to. They begin at %s UTC.",
+			human.Lasting(kept), human.Lasting(last.Sub(first)), human.Count(int(newest-oldest), "entry"), first.Format(time.DateTime))
+		return last.Add(-kept), last, nil
+	}
+}
+
+// cutEarly spares the survey the batches that cut would drop. Wall clocks can be hours apart, so it first aligns the clocks by
+// the two ends of each life.
+func (r *Run) cutEarly(ctx context.Context) error {
+	if r.options.Cut == nil || r.total/3 <= surveyedMax {
+		return nil
+	}
+	all := map[*life][]entry{}
+	for _, l := range r.lives {
+		all[l] = l.takeFound()
+	}
+	keep := func(wanted func(*life, entry) bool) {
+		for _, l := range r.lives {
+			found := all[l]
+			for _, e := range found {
+				if atEnd := e.at < found[0].at+endReach || e.until > found[len(found)-1].until-endReach; atEnd || wanted(l, e) {
+					l.found = append(l.found, e)
+				}
+			}
+		}
+	}
+	keep(func(*life, entry) bool { return false })
+	for _, f := range r.files {
+		defer func(before file) { f.damaged, f.first = before.damaged, before.first }(*f) // the survey finds it again
+	}
+	if err := r.surveyAll(ctx); err != nil {
+		return err
+	}
+	if err := r.align(); err != nil || len(r.lives) == 0 {
+		return err
+	}
+	from, to, err := r.part()
+	if err != nil {
+		return err
+	}
+	keep(func(l *life, e entry) bool {
+		at, margin := l.clock.read(e.at)
+		margin += endReach + e.until - e.at
+		return date(at+margin).After(from) && date(at-margin).Before(to)
+	})
+	r.total = r.read
+	for _, l := range r.lives {
+		r.released += len(all[l]) - len(l.found)
+		l.survey, l.batches = survey{}, nil
+		for _, e := range l.found {
+			r.total += 2 * int64(e.length)
+		}
+	}
+	clear(r.confirmed)
+	return nil
+}
+
+// part returns the part that Options.Cut asks for.
+func (r *Run) part() (from, to time.Time, err error) {
+	first, last := never, -never
+	for _, l := range r.lives {
+		first, last = min(first, l.begin()), max(last, l.end())
+	}
+	return r.options.Cut(date(first), date(last))
+}
 
 // cut keeps the part of the run that Options.Cut asks for.
 func (r *Run) cut() error {
 	if r.options.Cut == nil {
 		return nil
 	}
-	first, last := never, -never
-	for _, l := range r.lives {
-		first, last = min(first, l.begin()), max(last, l.end())
-	}
-	from, to, err := r.options.Cut(date(first), date(last))
+	from, to, err := r.part()
 	if err != nil {
 		return err
 	}

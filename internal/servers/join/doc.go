@@ -8,7 +8,8 @@
 // # Files
 //
 // Open lists the batches of all files by life and number (scan.go). So files can be rotated, appended to each other, damaged or
-// given twice. It then reads each life once, and keeps a bounded summary (survey.go).
+// given twice. It then reads each life once, and keeps a bounded summary (survey.go). Of large files, it only reads the part that
+// is asked for (cut.go).
 //
 // # Clocks
 //

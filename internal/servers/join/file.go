@@ -160,19 +160,28 @@ func (r *reader) bytes(f *file, offset int64, n int) ([]byte, error) {
 	return r.buf[:n], err
 }
 
-// frame returns the frame at an offset, with its payload unpacked. It fails with a *wire.Bad if there is no intact frame.
-func (r *reader) frame(f *file, offset int64) (h wire.FrameHeader, payload []byte, err error) {
+// header returns the header of the frame at an offset. It fails with a *wire.Bad if there is no intact one.
+func (r *reader) header(f *file, offset int64) (h wire.FrameHeader, err error) {
 	b, err := r.bytes(f, offset, wire.FrameHeaderLen)
 	if err != nil {
-		return h, nil, err
+		return h, err
 	}
 	if h, err = wire.ParseFrameHeader(b); err != nil {
-		return wire.FrameHeader{}, nil, err
+		return wire.FrameHeader{}, err
 	}
 	if max(h.Length, h.Unpacked) > calls.BatchMax {
-		return wire.FrameHeader{}, nil, &wire.Bad{What: "batch too long", Want: "at most 4 MiB"}
+		return wire.FrameHeader{}, &wire.Bad{What: "batch too long", Want: "at most 4 MiB"}
 	}
-	if b, err = r.bytes(f, offset+wire.FrameHeaderLen, int(h.Length)); err != nil {
+	return h, nil
+}
+
+// frame returns the frame at an offset, with its payload unpacked. It fails with a *wire.Bad if there is no intact frame.
+func (r *reader) frame(f *file, offset int64) (h wire.FrameHeader, payload []byte, err error) {
+	if h, err = r.header(f, offset); err != nil {
+		return h, nil, err
+	}
+	b, err := r.bytes(f, offset+wire.FrameHeaderLen, int(h.Length))
+	if err != nil {
 		return h, nil, err
 	}
 	if len(b) < int(h.Length) || wire.Checksum(b) != h.PayloadCRC {
@@ -185,6 +194,9 @@ func (r *reader) frame(f *file, offset int64) (h wire.FrameHeader, payload []byt
 // batch reads a batch that a scan has found. It fails with a *wire.Bad if its records are damaged.
 func (r *reader) batch(e *entry) (*calls.Batch, error) {
 	h, payload, err := r.frame(e.file, e.offset)
+	if isBad(err) && e.skimmed && h.PayloadCRC == e.sum {
+		return nil, err
+	}
 	if isBad(err) || err == nil && h.PayloadCRC != e.sum {
 		err = frames.ErrReplaced
 	}

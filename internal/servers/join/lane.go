@@ -1,6 +1,7 @@
 package join
 
 import (
+	"slices"
 	"time"
 
 	"raftscope/internal/servers/calls"
@@ -99,7 +100,20 @@ func (m *merger) load(l *lane) error {
 	l.stretch.until = life.clock.at(e.until)
 	m.push(l, items)
 	m.endStretch(l)
+	if m.following && l.next > 2*batchesKept {
+		m.run.released += l.release()
+	}
 	return nil
+}
+
+// batchesKept is how many of its batches a lane remembers, if it follows the files. That is about three minutes.
+const batchesKept = 1 << 10
+
+// release forgets old batches, and returns their number. The first one stays, because the life begins with it.
+func (l *lane) release() int {
+	n := l.next - batchesKept
+	l.life.batches, l.next = slices.Delete(l.life.batches, 1, 1+n), l.next-n
+	return n
 }
 
 // endStretch ends the lane's stretch, if the last batch that was read is its last.

@@ -42,39 +42,51 @@ type entry struct {
 	before, dropped uint64 // Head.Operations and Head.Dropped
 	oldest, newest  uint64 // the indexes in the log
 	operations      uint32 // how many begin in it; set by the survey
+	skimmed         bool   // the scan has only read its frame's header, so the fields of its head are set by the survey
 }
 
 // wallMax keeps sums and differences of wall clocks far from an overflow.
 const wallMax = 150 * 365 * 24 * time.Hour
 
-// addBatch adds a batch to its life. e says where it is.
-func (r *Run) addBatch(b *calls.Batch, e entry) error {
+// lifeFor returns the life of a batch.
+func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 	key := lifeKey{b.Server.ID, b.Life}
-	l := r.lifeOf[key]
-	switch {
-	case r.batches == batchesMax:
+	if l := r.lifeOf[key]; l != nil {
+		return l, nil
+	}
+	if len(r.lifeOf) == livesMax {
+		return nil, fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
+	}
+	s, err := r.roster.recorded(b.Server)
+	if err != nil {
+		return nil, err
+	}
+	r.lifeOf[key] = &life{number: len(r.lifeOf), server: s}
+	return r.lifeOf[key], nil
+}
+
+// addBatch adds a batch to its life.
+func (r *Run) addBatch(l *life, e entry) error {
+	if r.batches-r.released == batchesMax {
 		return fmt.Errorf("%w: more than %d batches. Open fewer files", frames.ErrTooLarge, batchesMax)
-	case l == nil && len(r.lifeOf) == livesMax:
-		return fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
-	case l == nil:
-		s, err := r.roster.recorded(b.Server)
-		if err != nil {
-			return err
-		}
-		l = &life{number: len(r.lifeOf), server: s}
-		r.lifeOf[key] = l
 	}
 	if l.grew = r.polled; !l.listed {
 		l.listed, r.lives, l.server.lives = true, append(r.lives, l), append(l.server.lives, l)
 	}
-	e.number, e.at, e.until, e.after, e.before, e.dropped = b.Number, b.At, b.Until, b.After, b.Operations, b.Dropped
-	e.oldest, e.newest, e.stop = b.State.First, b.State.End, b.Stop
-	e.wall = min(max(time.Duration(b.Wall.UnixNano()), 0), wallMax)
 	l.found = append(l.found, e)
 	r.batches++
 	e.file.batches++
-	r.roster.addFile(l.server, e.file.path)
+	if !e.skimmed {
+		r.roster.addFile(l.server, e.file.path)
+	}
 	return nil
+}
+
+// describe sets the fields that come from the head of a batch.
+func (e *entry) describe(b *calls.Batch) {
+	e.number, e.at, e.until, e.after, e.before, e.dropped = b.Number, b.At, b.Until, b.After, b.Operations, b.Dropped
+	e.oldest, e.newest, e.stop, e.skimmed = b.State.First, b.State.End, b.Stop, false
+	e.wall = min(max(time.Duration(b.Wall.UnixNano()), 0), wallMax)
 }
 
 type lifeKey struct {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
@@ -58,11 +59,12 @@ func (r *Run) openFile(path string) (*file, error) {
 // last intact frame are not damage: the server was killed, or it still writes.
 func (r *Run) scan(ctx context.Context, f *file, size int64) error {
 	budget := int64(searchMax)
+	var last scanned
 	for at := f.scanned; at < size && budget > 0; {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		h, length, err := r.scanAt(f, at)
+		h, length, err := r.scanAt(f, at, size, &last)
 		if isBad(err) {
 			// The header of a torn frame is intact, but the next frame begins inside of its payload.
 			budget -= int64(max(h.Length, h.Unpacked))
@@ -83,9 +85,32 @@ func (r *Run) scan(ctx context.Context, f *file, size int64) error {
 	return nil
 }
 
+// scanned is the batch that a scan has found last.
+type scanned struct {
+	life *life
+	entry
+}
+
+// skim returns the header of the frame at an offset if it continues a batch, and another frame follows it. Then it is of the same
+// life and not torn, so the scan need not unpack it. Most batches of a long recording are never needed.
+func (r *Run) skim(f *file, at, size int64, last *scanned) (h wire.FrameHeader, ok bool) {
+	h, err := r.reader.header(f, at)
+	continues := last.life != nil && h.Kind == wire.FrameCalls && h.First == last.number+1 && time.Duration(h.From) == last.until
+	next := at + wire.FrameHeaderLen + int64(h.Length)
+	if err != nil || !continues || h.To < h.From || next >= size {
+		return h, false
+	}
+	following, err := r.reader.header(f, next)
+	return h, err == nil && following.First == h.First+1 && next+wire.FrameHeaderLen+int64(following.Length) < size
+}
+
 // scanAt takes the frame or the magic at an offset, and returns its length.
-func (r *Run) scanAt(f *file, at int64) (h wire.FrameHeader, length int64, err error) {
-	h, payload, err := r.reader.frame(f, at)
+func (r *Run) scanAt(f *file, at, size int64, last *scanned) (h wire.FrameHeader, length int64, err error) {
+	var payload []byte
+	h, skimmed := r.skim(f, at, size, last)
+	if !skimmed {
+		h, payload, err = r.reader.frame(f, at)
+	}
 	if isBad(err) {
 		if b, _ := r.reader.bytes(f, at, len(calls.Magic)); string(b) == calls.Magic {
 			return h, int64(len(b)), nil
@@ -102,11 +127,19 @@ func (r *Run) scanAt(f *file, at int64) (h wire.FrameHeader, length int64, err e
 	if h.Kind != wire.FrameCalls { // a later version may add other frames
 		return h, length, nil
 	}
-	b, err := calls.DecodeHead(h, payload, human.Clean)
-	if err != nil {
-		return h, 0, err
+	e := entry{file: f, offset: at, length: uint32(length), sum: h.PayloadCRC, number: h.First, at: time.Duration(h.From), until: time.Duration(h.To), skimmed: true}
+	if !skimmed {
+		b, err := calls.DecodeHead(h, payload, human.Clean)
+		if err != nil {
+			return h, 0, err
+		}
+		e.describe(b)
+		if last.life, err = r.lifeFor(b); err != nil {
+			return h, 0, err
+		}
 	}
-	return h, length, r.addBatch(b, entry{file: f, offset: at, length: uint32(length), sum: h.PayloadCRC})
+	last.entry = e
+	return h, length, r.addBatch(last.life, e)
 }
 
 // search returns the offset of the next magic of a frame, or size.

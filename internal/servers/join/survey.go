@@ -97,13 +97,14 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 		return nil
 	}
 	b, err := r.reader.batch(&e)
-	if isBad(err) || err == nil && len(l.batches) > 0 && e.at < l.last().at {
+	if isBad(err) || err == nil && !l.canHave(r, b) {
 		e.file.damage(e.offset)
 		return nil
 	}
 	if err != nil {
 		return err
 	}
+	e.describe(b)
 	if n := storedIn(b); n > calls.StoredMax {
 		return e.file.fail(fmt.Errorf("%w: one batch stores %d entries, expected at most %d. No recorder writes that", frames.ErrTooLarge, n, calls.StoredMax))
 	}
@@ -129,6 +130,11 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 	}
 	l.batches = append(l.batches, e)
 	return nil
+}
+
+// canHave reports whether a batch can be the next one of a life.
+func (l *life) canHave(r *Run, b *calls.Batch) bool {
+	return r.lifeOf[lifeKey{b.Server.ID, b.Life}] == l && (len(l.batches) == 0 || b.At >= l.last().at)
 }
 
 // storedIn counts the entries that a batch stores. Each can become a write, which needs 4 kB in a timeline.

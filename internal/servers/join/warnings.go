@@ -20,6 +20,9 @@ func (r *Run) warn() {
 	if r.replaced != 0 {
 		all = append(all, "The files also have an earlier cluster, which is left out. It ran until "+date(r.replaced).Format(time.DateTime)+" UTC.")
 	}
+	if r.shortened != "" {
+		all = append(all, r.shortened)
+	}
 	for _, path := range r.options.Ignored {
 		all = append(all, human.Clean(path)+" is not a recording, so it is left out.")
 	}
