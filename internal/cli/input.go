@@ -58,6 +58,9 @@ type runFiles struct {
 	traces  []string // nil unless all paths are traces
 	ignored []string // files in its folders that end in .rsc, but are no recordings
 	cut     cutFlags
+
+	writesMax uint64 // see join.Options
+	streams   bool   // the command reads every event anyway, so there is no such limit
 }
 
 // findInput finds out what some paths are. If there is only one, and it is a file, it may still turn out to be unusable.
@@ -182,7 +185,7 @@ func shellWords(texts []string) string {
 
 // source returns the run of the servers.
 func (in *runFiles) source(follow bool) load.Source {
-	opt := join.Options{Follow: follow, Ignored: in.ignored}
+	opt := join.Options{Follow: follow, Ignored: in.ignored, WritesMax: in.writesMax}
 	if in.cut.given() {
 		opt.Cut = in.cut.times
 	}
@@ -206,15 +209,17 @@ func (in *runFiles) loader(follow bool, terminal io.Writer) (*load.Loader, error
 
 // reader is loader for a run of any length.
 func (in *runFiles) reader(follow bool, opt window.Options, terminal io.Writer) (*window.Reader, error) {
+	if opt.Fresh = opt.Fresh || follow; in.servers != nil {
+		return in.joinReader(follow, opt, terminal)
+	}
 	l, err := in.loader(follow, terminal)
 	if err != nil {
 		return nil, err
 	}
 	path := ""
-	if in.servers == nil && in.traces == nil {
+	if in.traces == nil {
 		path = in.paths[0]
 	}
-	opt.Fresh = opt.Fresh || follow
 	return window.NewReader(l, path, opt), nil
 }
 
@@ -225,16 +230,13 @@ func withinMemory(l *load.Loader) *load.Loader {
 	return l
 }
 
-// explain says what to do if a joined run does not fit into memory. It returns other errors as they are.
+// explain says what to do if a run has more events than there are positions. It returns other errors as they are.
 func (in *runFiles) explain(err error, t *replay.Timeline) error {
-	switch {
-	case !t.Joined() || !errors.Is(err, frames.ErrTooLarge) && !errors.Is(err, replay.ErrFull) && !errors.Is(err, memory.ErrFull):
+	if !errors.Is(err, replay.ErrFull) {
 		return err
-	case in.servers == nil:
-		return fmt.Errorf("%w. Merge a shorter time, with --from and --to", err)
 	}
-	return fmt.Errorf("the run is too long for memory, which is full at %s. To keep only a part, type for example: raftscope merge %s --from -5m -o part.rsc",
-		t.Calendar().Rough(t.Now()), shellWords(in.paths))
+	return fmt.Errorf("%s: a run can have %s events, and this one has them after %s. To choose a part, add --from and --to",
+		in, human.Thousands(t.Events()), human.Roughly(t.Now()))
 }
 
 // warnOfJoin prints what is wrong with the recordings of a joined run. j is nil for other runs.

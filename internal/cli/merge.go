@@ -27,7 +27,7 @@ type mergeJSON struct {
 	File   string       `json:"file"`
 	Events uint64       `json:"events"`
 	Last   sm.Time      `json:"last"` // time of the last event, ns
-	Fits   bool         `json:"fits"` // it is small enough for the commands that keep a run in memory
+	Fits   bool         `json:"fits"` // load.Open can keep it in memory
 	Join   *replay.Join `json:"join"`
 }
 
@@ -40,10 +40,9 @@ func newMerge(s streams) *cobra.Command {
 		Short: "Join the recordings of your servers into one recording",
 		Long: "Join the recordings of your servers into one recording, and print how exact their\n" +
 			"clocks are and what is missing. FILE is a server's recording, or a folder of them.\n\n" +
-			"The other commands join these files too, but they do it each time. A merged\n" +
-			"recording opens faster, and is one file to send.\n\n" +
-			"The files can be larger than memory. To look at the result, it must fit: about 40\n" +
-			"million events. So cut out the time that matters, with --from and --to.",
+			"The other commands join these files too, and cache long ones. A merged\n" +
+			"recording is one file to send, and can have notes. To keep only the time that\n" +
+			"matters, add --from and --to.",
 		Example: "  raftscope merge n1.rsc n2.rsc n3.rsc -o all.rsc\n" +
 			"  raftscope merge recordings/ --from -5m -o last.rsc\n" +
 			"  raftscope merge recordings/ --from 16:35 --to 16:42 -o outage.rsc",
@@ -172,9 +171,6 @@ func (m *merger) close() error {
 // write prints the result for people.
 func (got *mergeJSON) write(w io.Writer) error {
 	next := human.Advice("To look at it, type: raftscope replay ") + human.ShellWord(got.File)
-	if !got.Fits {
-		next = "Only check, info and export can read that many. To look at a part, merge again with --from and --to."
-	}
 	_, err := fmt.Fprintf(w, "%s\nMerged %s. %s\n", narrate.JoinSummary(got.Join, got.Last), human.Plural(got.Events, "event"), next)
 	return err
 }

@@ -134,7 +134,7 @@ func (r *recording) seek(ctx context.Context, at string) (err error) {
 // scan calls do with a run part by part, from --from up to the moment of seek. A short run has one part. scan returns the run at
 // the end of the last one.
 func (in *runFiles) scan(ctx context.Context, at string, opt window.Options, warn io.Writer, do func(window.Part) error) (*recording, error) {
-	opt.Verify = true // do cannot begin again
+	opt.Verify, in.streams = true, true // do cannot begin again
 	if at != "" || in.cutsLater() {
 		opt.Forget = false
 		r, err := in.readWith(ctx, at, opt, warn)

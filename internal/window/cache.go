@@ -19,7 +19,7 @@ import (
 
 // The cache keeps the files that were used last.
 const (
-	cacheBytesMax = 2 << 30
+	CacheBytesMax = 2 << 30
 	cacheAgeMax   = 30 * 24 * time.Hour
 )
 
@@ -85,7 +85,7 @@ func prune(folder string) {
 	slices.SortFunc(all, func(a, b os.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
 	var total int64
 	for _, info := range all {
-		if total += info.Size(); total > cacheBytesMax || time.Since(info.ModTime()) > cacheAgeMax {
+		if total += info.Size(); total > CacheBytesMax || time.Since(info.ModTime()) > cacheAgeMax {
 			os.Remove(filepath.Join(folder, info.Name()))
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"raftscope/internal/window/divert"
+	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -27,6 +28,9 @@ type Reader struct {
 	run    *Run
 	roller *Roller // nil if there is an index
 	cache  string  // where a new index belongs, or ""
+
+	// Keep is called when all of a long source is read, to store it for the next time. It may be nil.
+	Keep func(ctx context.Context, end replay.View)
 }
 
 // NewReader takes over a loader that has not run yet. path is that of its recording, or empty for a source. A recording that is
@@ -44,6 +48,14 @@ func NewReader(l *load.Loader, path string, opt Options) *Reader {
 	}
 	divert.To(l, storing{r.roller})
 	return r
+}
+
+// HasIndex reports whether there is a recording at a path, with an index that a Reader would use.
+func HasIndex(path string, opt Options) bool {
+	var r Reader
+	opt.Fresh = false
+	r.useIndex(path, opt)
+	return r.run != nil
 }
 
 // verifiedMax is the size in bytes up to which checking all of a recording takes no noticeable time.
@@ -96,6 +108,9 @@ func (r *Reader) Run() *Run { return r.run }
 func (r *Reader) Read(ctx context.Context) error {
 	if err := r.Loader.Run(ctx); err != nil || r.roller == nil || !r.run.Long() || r.roller.opt.Forget {
 		return err
+	}
+	if r.Keep != nil {
+		r.Keep(ctx, r.Timeline().View())
 	}
 	// Damage inside a frame only shows when it is read. Such a recording is read again each time, so that each command reports it.
 	if end := r.Timeline().View(); end.Missing() == 0 && r.Timeline().Damage().Events == 0 && r.hasOnlyCut() {

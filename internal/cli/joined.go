@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"raftscope/engine"
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/replay/load"
+	"raftscope/sm/catalog"
+)
+
+const (
+	// openWritesMax is how many writes of real servers are joined to show one moment. That takes a few minutes.
+	openWritesMax = 4 << 20
+	// bytesPerEvent is more than a recording takes.
+	bytesPerEvent = 8
+)
+
+// joinReader is reader for the recordings of servers. It caches a long run as one recording, because a join takes far longer than
+// loading a window.
+func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writer) (*window.Reader, error) {
+	if !in.streams {
+		in.writesMax = openWritesMax
+	}
+	cached := in.cachedJoin(in.writesMax)
+	for _, path := range slices.Compact([]string{in.cachedJoin(0), cached}) { // the whole run is better than its end
+		if follow || !window.HasIndex(path, opt) {
+			continue
+		}
+		if l, err := load.Open(path, load.Options{}); err == nil {
+			window.Used(path)
+			return window.NewReader(withinMemory(l), path, opt), nil
+		}
+	}
+	l, err := in.loader(follow, terminal)
+	if err != nil {
+		return nil, err
+	}
+	r := window.NewReader(l, "", opt)
+	r.Keep = func(ctx context.Context, end replay.View) {
+		if follow || in.cachedJoin(in.writesMax) != cached || end.Events() > window.CacheBytesMax/bytesPerEvent {
+			return
+		}
+		// Without it, the next command joins the files again.
+		window.Cache(cached, joinedHeader(end.Timeline().Join()), func(file *recorder.File) error {
+			return cmp.Or(file.WriteKinds(catalog.JoinedSpecs()), window.Events(ctx, end, 0, save.NewWriter(file).Take), window.Attach(file, end))
+		})
+	}
+	return r, nil
+}
+
+// cachedJoin returns where the cache has the run of the servers' files as they are now. Another build may join them differently.
+func (in *runFiles) cachedJoin(writesMax uint64) string {
+	facts := []any{engine.Versions(), in.cut.words(), in.ignored, writesMax}
+	for _, path := range in.servers {
+		full, _ := filepath.Abs(path)
+		info, err := os.Stat(path)
+		if err != nil {
+			return ""
+		}
+		facts = append(facts, path, full, info.Size(), info.ModTime().UnixNano())
+	}
+	return window.Cached(facts...)
+}
