@@ -197,7 +197,7 @@ func TestServersBadInput(t *testing.T) {
 		"slow all.rsc runs/run.rsc":                 "all.rsc and runs/run.rsc are recordings of whole runs",
 		"slow empty":                                "the folder empty has no recordings",
 		"replay runs":                               "the folder runs has no recordings of servers",
-		"slow all.rsc --from 1s":                    "like a merged file, and cannot be cut",
+		"slow all.rsc --from 5m":                    "--from: there is nothing after 5m, the run ends at",
 		"slow .failed/n4.rsc":                       `but the text "404 page not found"`,
 		"slow n1.rsc .failed/n4.rsc":                "curl -f",
 		"slow .failed":                              "n4.rsc only has the name of one",
