@@ -150,6 +150,9 @@ func (s *Summary) follows(before Summary) bool {
 			return false
 		}
 	}
+	if !s.Overview.Fits(s.From.Events, s.To.Events) {
+		return false
+	}
 	grows := s.To.Events >= s.From.Events && s.To.Seq >= s.From.Seq && s.To.At >= s.From.At && s.To.Machine >= s.From.Machine
 	return s.Version == version() && s.From == before.To && grows && uint64(s.To.Events) <= s.To.Seq
 }

@@ -12,6 +12,8 @@ var _ parts.Past = place{}
 
 func (p place) Own() int { return p.own }
 
+func (p place) Whole() any { return p.run }
+
 func (p place) Load(ctx context.Context, from, to int) (*replay.Timeline, error) {
 	return p.run.Load(ctx, from, to)
 }

@@ -218,7 +218,7 @@ func (p *pins) follow() error {
 		for n := range p.windows {
 			w := &p.windows[n]
 			mayCopy := copies[n] < len(p.entries) && p.hasEntryIn(w.Entries)
-			if mayCopy || slices.ContainsFunc(p.order[asked[n]:], w.isAbout) {
+			if mayCopy || slices.ContainsFunc(p.order[asked[n]:], w.IsAbout) {
 				if err := p.followIn(n); err != nil {
 					return err
 				}
@@ -292,7 +292,7 @@ func (p *pins) load() (replay.View, error) {
 		has[id] = true
 	}
 	for n := range p.windows {
-		if w := &p.windows[n]; w.To.Events > k.Events || !slices.ContainsFunc(old, w.isAbout) {
+		if w := &p.windows[n]; w.To.Events > k.Events || !slices.ContainsFunc(old, w.IsAbout) {
 			continue
 		}
 		err := p.births(n, func(c keyframe.Carried) {
@@ -305,7 +305,7 @@ func (p *pins) load() (replay.View, error) {
 		}
 	}
 	k.Carried = inOrder(k.Carried)
-	with, err := p.run.loadFrom(p.ctx, k, own, min(t.Events(), v.Events()+p.run.slack()))
+	with, err := p.run.loadFrom(p.ctx, k, own, min(t.Events(), v.Events()+p.run.reach()))
 	if err != nil {
 		return v, err
 	}

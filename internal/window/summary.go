@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/overview"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -25,6 +26,8 @@ type Summary struct {
 
 	Commands []Command          `json:"commands,omitempty"`
 	Findings []keyframe.Finding `json:"findings,omitempty"`
+
+	Overview overview.Digest `json:"overview"` // for the time bar
 }
 
 // Command is the event of a command.
@@ -60,6 +63,7 @@ func summarize(from keyframe.Point, v replay.View, final bool) Summary {
 	}
 	s.Touches = rangesOf(w.Touched(from.Events, v.Events(), from.Machine))
 	s.Commands = commandsFrom(v, from.Events)
+	s.Overview = overview.DigestOf(v, from.Events)
 	for _, f := range w.Findings() {
 		if f.Event >= from.Events && (f.Event < v.Events() || final && f.Event == v.Events()) {
 			s.Findings = append(s.Findings, f)
@@ -100,8 +104,8 @@ func rangesOf(ids []sm.ID) (all []keyframe.IDs) {
 	}
 }
 
-// isAbout reports whether an event of the window may be about a machine.
-func (s *Summary) isAbout(id sm.ID) bool {
+// IsAbout reports whether an event of the window may be about a machine.
+func (s *Summary) IsAbout(id sm.ID) bool {
 	if id > s.From.Machine {
 		return id <= s.To.Machine
 	}

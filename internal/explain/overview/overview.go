@@ -22,6 +22,7 @@ type Mark uint8
 // The marks. The zero value means that there is nothing to mark.
 const (
 	MarkFault      Mark = 1 + iota // a user injected a fault
+	MarkSlow                       // a write took much longer than usual; only in an Outline
 	MarkTruncation                 // a node truncated its log
 	MarkFailure                    // a node crashed, a client got an error, or a rule was broken
 	marksEnd

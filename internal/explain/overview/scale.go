@@ -4,6 +4,7 @@ import (
 	"sort"
 
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Scale divides a run into columns. Much can happen in a millisecond, and nothing in a second. So
@@ -20,10 +21,10 @@ const (
 )
 
 // Column returns the column of a moment. The end of the run is in the last one.
-func (s Scale) Column(v replay.View) int { return s.column(v, v.Instants(), s.Run.Instants()) }
+func (s Scale) Column(v replay.View) int { return s.column(v.Now(), v.Instants(), s.Run.Instants()) }
 
-func (s Scale) column(v replay.View, instants, all int) int {
-	place := timePart*share(v.Now(), s.Run.Now()) + instantPart*share(instants, all)
+func (s Scale) column(at sm.Time, instants, all int) int {
+	place := timePart*share(at, s.Run.Now()) + instantPart*share(instants, all)
 	return int(place*float64(s.Width-1) + 0.5)
 }
 
@@ -33,7 +34,7 @@ func (s Scale) At(column int) replay.View {
 		return s.Run
 	}
 	t, all := s.Run.Timeline(), s.Run.Instants()
-	return t.AtInstant(sort.Search(all, func(n int) bool { return s.column(t.AtInstant(n+1), n+1, all) > column }))
+	return t.AtInstant(sort.Search(all, func(n int) bool { return s.column(t.AtInstant(n+1).Now(), n+1, all) > column }))
 }
 
 // share returns which part of all has passed, from 0 to 1.

@@ -30,6 +30,7 @@ func (p Part) Born(all []*replay.Machine) []*replay.Machine {
 // Past is the owner of a timeline that lacks the beginning of its run. Package window describes these methods.
 type Past interface {
 	Own() int
+	Whole() any // the run, only for comparing
 	Load(ctx context.Context, from, to int) (*replay.Timeline, error)
 	Scan(ctx context.Context, from, to int, do func(Part) error) error
 	Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) error) error
@@ -42,6 +43,13 @@ func pastOf(v replay.View) Past {
 	}
 	past, _ := keyframe.Of(v.Timeline()).Owner().(Past)
 	return past
+}
+
+// SameRun reports whether two timelines are of one long run.
+func SameRun(a, b *replay.Timeline) bool {
+	x, known := keyframe.Of(a).Owner().(Past)
+	y, both := keyframe.Of(b).Owner().(Past)
+	return known && both && x.Whole() == y.Whole()
 }
 
 // Has reports whether a view answers as the whole run does from a position on.
