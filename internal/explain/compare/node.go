@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -94,13 +95,18 @@ func (n *Node) stored() uint64 {
 
 // termAt returns the term of an entry, or 0 if the log does not have it.
 func (n *Node) termAt(index uint64) (term uint64) {
-	if term = n.Forged.At(index); term == 0 {
+	if term = max(n.Forged.At(index), n.Forgotten(index)); term == 0 {
 		var found [1]*replay.Machine
 		for _, e := range n.view.AppendLog(found[:0], n.Name, index, index) {
 			term, _, _ = e.Position()
 		}
 	}
 	return term
+}
+
+// Forgotten returns the term of an applied entry that the timeline of a long run has no machine for. Otherwise it returns 0.
+func (n *Node) Forgotten(index uint64) (term uint64) {
+	return keyframe.Of(n.view.Timeline()).Forgotten(n.view.Events(), n.Name, index)
 }
 
 // forge shows the log of a node that has never started.

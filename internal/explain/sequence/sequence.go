@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -72,7 +73,7 @@ const pendingMax = 256
 func Of(v replay.View, from, to int) *Sequence {
 	t := v.Timeline()
 	to = max(0, min(to, v.Events()))
-	from = max(0, min(from, to))
+	from = min(max(keyframe.First(t), from), to)
 	start, end := t.At(from), t.At(to)
 	const usual = 64 // notes and so on of a screen
 	b := &builder{Sequence: &Sequence{

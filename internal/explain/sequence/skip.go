@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,7 +20,7 @@ func Skip(t *replay.Timeline, event, n int) int {
 	}
 	for range most {
 		switch {
-		case n < 0 && event > 0:
+		case n < 0 && event > keyframe.First(t):
 			event--
 			if matters(t, event) {
 				n++

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -15,6 +16,10 @@ import (
 // have stopped, Writes, P50 and P99 are 0. Figures never change, so any goroutine can read them.
 type Figures struct {
 	View replay.View
+
+	// In a long run, the events of the Span may not all be loaded. Then the figures only cover the last Counted of it, and the lists
+	// the last Listed.
+	Counted, Listed sm.Time
 
 	Writes, Reads int     // per second; the writes have succeeded
 	P50, P99      sm.Time // 0 if no write has
@@ -55,6 +60,7 @@ func (w *Window) At(v replay.View) *Figures {
 	w.read(v)
 	open, now := v.Unfinished(catalog.Exec), pointOf(w.recent())
 	f := &survey{Figures: &Figures{View: v, P50: now.P50, P99: now.P99, Usual: now.P50, InFlight: len(open)}, window: w}
+	f.Counted, f.Listed = w.covered(v.Now())
 	f.Writes = f.perSecond(now.OK, v.ByKind(catalog.Exec))
 	reads := v.ByKind(catalog.Read)
 	f.Reads = f.perSecond(len(bornSince(reads, w.recent()[0].start)), reads)
@@ -77,7 +83,7 @@ func (w *Window) At(v replay.View) *Figures {
 	}
 	f.Newest = w.newest(v, open)
 	if f.Failed > 0 {
-		f.ByFate = w.failures.Since(v, min(w.t.AtTime(w.slots[0].start-1).Events(), v.Events()))
+		f.ByFate = w.failures.Since(v, min(max(keyframe.First(w.t), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
 	}
 	f.incidents = w.tracker.Since(v, w.slots[0].start, 2*max(f.Usual, f.P50))
 	if f.incidents.Last(incidents.Stall).Open {
@@ -100,6 +106,21 @@ func (w *Window) At(v replay.View) *Figures {
 	}
 	f.Findings = f.findings()
 	return f.Figures
+}
+
+// covered returns Figures.Counted and Listed, in whole seconds.
+func (w *Window) covered(now sm.Time) (counted, listed sm.Time) {
+	since := func(at sm.Time) sm.Time { return min(Span, max(1, (now-at)/1e9)*1e9) }
+	counted, listed = Span, Span
+	for _, s := range w.slots {
+		if s.unknown {
+			counted = since(s.start + slotTime)
+		}
+	}
+	if at := unloaded(w.t); at >= 0 {
+		listed = since(at)
+	}
+	return counted, listed
 }
 
 // newest has only one open write. Under load, the newest ones have all just begun, and would show nothing.

@@ -1,7 +1,6 @@
 package traffic
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -59,7 +58,7 @@ func (f *survey) findings() (all []string) {
 		say(f.slowestWrite())
 	}
 	if len(all) == 0 && f.Writes > 0 && !slices.ContainsFunc(f.Nodes, func(n Node) bool { return n.Unseen }) {
-		say("The cluster keeps up, and no write has failed in the last " + lasting(Span))
+		say("The cluster keeps up, and no write has failed in the last " + lasting(f.Counted))
 	}
 	if len(all) == 0 || f.Writes > 0 {
 		say(f.rate())
@@ -83,7 +82,7 @@ func (f *survey) rate() string {
 func (f *survey) slowWrites() string {
 	var writes []latency.Traced
 	for _, s := range slices.Backward(f.window.recent()) {
-		if len(s.took) > 0 {
+		if s.first.exec != nil {
 			writes = append(writes, latency.Traced{Exec: s.first.exec, Path: f.window.explain(f.View, s.first.exec).Path})
 		}
 	}
@@ -135,12 +134,12 @@ func (f *survey) outage() string {
 	if x := f.incidents.Last(incidents.Failover); text == "" && !x.Open {
 		text = f.word(x)
 	}
-	failures := human.Count(f.Failed, "write") + " failed in the last " + lasting(Span)
+	failures := human.Count(f.Failed, "write") + " failed in the last " + lasting(f.Counted)
 	for _, s := range slices.Backward(f.window.slots) {
 		switch {
-		case s.failure == nil:
+		case s.failure == "":
 		case text == "":
-			return failures + ". The last error: " + human.Clip(cmp.Or(f.View.Of(s.failure).Reason(), "no answer"), errorMax)
+			return failures + ". The last error: " + human.Clip(s.failure, errorMax)
 		default:
 			return text + " " + failures
 		}

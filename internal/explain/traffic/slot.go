@@ -1,10 +1,12 @@
 package traffic
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -12,15 +14,17 @@ import (
 
 // slot has the writes and the disk writes that ended in a part of the time.
 type slot struct {
-	start sm.Time
-	next  int // the event to continue at
+	start   sm.Time
+	next    int  // the event to continue at
+	done    bool // it has all of its time
+	unknown bool // its events are not loaded
 
 	took    []sm.Time         // of the writes that succeeded, sorted
 	first   finish            // of those
 	slowest ranking           // of all writes
 	newest  []*replay.Machine // of all writes, in the order in which they ended
 	failed  int
-	failure *replay.Machine // the newest
+	failure string // the error of the newest
 	disks   []diskUse
 }
 
@@ -40,6 +44,29 @@ type diskUse struct {
 
 func (s *slot) reset(start sm.Time, event int) {
 	*s = slot{start: start, next: event, took: s.took[:0], slowest: s.slowest[:0], newest: s.newest[:0], disks: s.disks[:0]}
+}
+
+// move keeps the figures, and those writes that another timeline of the run has.
+func (s *slot) move(to *replay.Timeline) {
+	same := func(m *replay.Machine) *replay.Machine {
+		if m == nil || m.BornEvent() < keyframe.First(to) {
+			return nil
+		}
+		return to.Machine(m.ID())
+	}
+	s.first.exec = same(s.first.exec)
+	slowest, newest := s.slowest, s.newest
+	s.slowest, s.newest = nil, nil
+	for _, f := range slowest {
+		if f.exec = same(f.exec); f.exec != nil {
+			s.slowest = append(s.slowest, f)
+		}
+	}
+	for _, m := range newest {
+		if m = same(m); m != nil {
+			s.newest = append(s.newest, m)
+		}
+	}
 }
 
 // read reads up to the end of a view.
@@ -70,7 +97,7 @@ func (s *slot) addWrite(v replay.View, m replay.MachineView) {
 	case m.Interrupted(): // nobody knows how it ended
 		return
 	case m.Failed():
-		s.failed, s.failure = s.failed+1, m.Machine
+		s.failed, s.failure = s.failed+1, cmp.Or(m.Reason(), "no answer")
 	default:
 		if len(s.took) == 0 {
 			s.first = f
@@ -127,11 +154,13 @@ func (r *ranking) add(f finish) bool {
 type Point struct {
 	OK, Failed int
 	P50, P99   sm.Time // of those that succeeded
+	Unknown    bool    // that time is not loaded
 }
 
 func pointOf(slots []*slot) (p Point) {
 	for _, s := range slots {
 		p.OK, p.Failed = p.OK+len(s.took), p.Failed+s.failed
+		p.Unknown = p.Unknown || s.unknown
 	}
 	if p.OK > 0 {
 		p.P50, p.P99 = nth(slots, p.OK/2), nth(slots, p.OK*99/100)

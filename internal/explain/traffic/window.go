@@ -12,6 +12,8 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -75,12 +77,39 @@ type window struct {
 	lastBlame latency.Blame
 }
 
+// Move lets go of the last timeline. If the next one is of the same run, the charts keep the time before its first event.
+func (w *Window) Move(to *replay.Timeline) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.move(to)
+}
+
+func (w *Window) move(to *replay.Timeline) {
+	if w.t == to {
+		return
+	}
+	next := window{t: to, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
+	for i, s := range w.ring {
+		if s.done && s.start <= unloaded(to) && parts.SameRun(w.t, to) {
+			s.move(to)
+			next.ring[i] = s
+		}
+	}
+	w.window = next
+}
+
+// unloaded returns the time up to which a timeline may lack events, or -1.
+func unloaded(t *replay.Timeline) sm.Time {
+	if first := keyframe.First(t); first > 0 {
+		return t.At(first).Now()
+	}
+	return -1
+}
+
 // read moves the window to a view.
 func (w *Window) read(v replay.View) {
 	t := v.Timeline()
-	if w.t != t {
-		w.window = window{t: t, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
-	}
+	w.move(t)
 	w.known, w.stale = w.stale, w.known
 	clear(w.known)
 
@@ -90,14 +119,29 @@ func (w *Window) read(v replay.View) {
 	w.all = w.all[:0]
 	for n, from := oldest, eventsBefore(oldest); n <= newest; n++ {
 		s, to := &w.ring[n%len(w.ring)], eventsBefore(n+1)
-		if start := sm.Time(n) * slotTime; s.start != start || s.next > to || s.next < from {
-			s.reset(start, from)
+		switch start := sm.Time(n) * slotTime; {
+		case start <= unloaded(t) && n < newest:
+			if s.start != start || !s.done {
+				s.reset(start, from)
+				s.unknown = true
+			}
+		case s.start != start || s.next > to || s.next < from:
+			s.reset(start, max(from, keyframe.First(t)))
+			fallthrough
+		default:
+			s.read(t.At(to))
+			s.done = n < newest && start > unloaded(t)
 		}
-		s.read(t.At(to))
 		w.all, from = append(w.all, s), to
 	}
 	w.slots = w.all[max(0, len(w.all)-Slots-1):]
 }
 
 // recent returns the slots that count for the current figures.
-func (w *Window) recent() []*slot { return w.slots[max(0, len(w.slots)-1-recentSlots):] }
+func (w *Window) recent() []*slot {
+	recent := w.slots[max(0, len(w.slots)-1-recentSlots):]
+	for recent[0].unknown { // the last one never is
+		recent = recent[1:]
+	}
+	return recent
+}
