@@ -6,9 +6,11 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/overview"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,9 +21,9 @@ import (
 // branch is one run, and where the user is in it.
 type branch struct {
 	number     int
-	run        *replay.Timeline
-	controller Controller // nil for a recording
-	last       Report     // the newest one
+	run        *replay.Timeline // has its end. If the run is long, the screen can show another one: see paging
+	controller Controller       // nil for a recording
+	last       Report           // the newest one
 
 	parent *branch // nil for the first one
 	shared int     // events that it has in common with its parent
@@ -39,6 +41,7 @@ type branch struct {
 	walks    []*walk.Walk
 	local    breakpoints
 	clients  clients
+	outline  overview.Outline
 
 	writes perMoment[string] // what became of them
 	rules  perMoment[[]Rule] // in the past
@@ -68,6 +71,21 @@ func (p *perMoment[T]) of(v replay.View, work func(replay.View) T) T {
 func (b *branch) end() replay.View {
 	v := b.run.View()
 	return v.Later(max(v.Now(), b.last.At))
+}
+
+// whole returns the run, with its past on disk.
+func (b *branch) whole() *window.Run { return window.RunOf(b.run) }
+
+// outlineUpTo returns the outline of a long run, or nil.
+func (b *branch) outlineUpTo(end replay.View) *overview.Outline {
+	if !b.whole().Long() {
+		return nil
+	}
+	for _, w := range b.whole().Windows()[b.outline.Parts():] {
+		b.outline.Add(w.Overview, w.To)
+	}
+	b.outline.Read(end)
+	return &b.outline
 }
 
 // empty reports whether a branch is only a moment of its parent, so that nothing is lost without it.
@@ -116,47 +134,50 @@ type action struct {
 	before replay.View
 }
 
-// action returns the command whose event is at a position. ok is false if it did not change the cluster.
-func (b *branch) action(at uint32) (a action, ok bool) {
-	a = action{recorded.At(b.run, int(at)).Done(), b.run.At(int(at)).Later(b.run.Event(int(at)).At)}
-	return a, a.cmd != nil && grammar.Acts(a.cmd) && !slices.Contains(b.refusals, int(at))
+// commands returns the commands between two positions.
+func (b *branch) commands(from, to int) []window.Command { return window.Commands(b.run.At(to), from) }
+
+// action returns a command as an action. ok is false if it did not change the cluster.
+func (b *branch) action(c window.Command) (a action, ok bool) {
+	a = action{recorded.Parse(b.run, c.Text).Typed, b.run.At(c.Event).Later(c.At)}
+	refused := recorded.At(b.run, c.Event).Refused || slices.Contains(b.refusals, c.Event)
+	return a, a.cmd != nil && grammar.Acts(a.cmd) && !refused
 }
 
 // mayBeRefused reports whether an action ran elsewhere, and has no events that prove that the cluster did it.
 func (b *branch) mayBeRefused(a action) bool {
 	at := a.before.Events()
-	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.run.Events() || b.run.Event(at+1).Type == sm.Command)
+	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.run.Events() || len(b.commands(at+1, at+2)) > 0)
 }
 
 // actions yields the actions among some commands, the oldest first. The commands of a plan are one action, unless
 // the user has done something else in between.
-func (b *branch) actions(commands []uint32) iter.Seq[action] {
+func (b *branch) actions(commands []window.Command) iter.Seq[action] {
 	return func(yield func(action) bool) {
 		var plan catalog.Plan // what is left of it
 		var began action      // the plan, if nothing else has happened since its note
 		counted := false      // the plan was the last action
 		last := -1            // the position of the last action
-		for _, at := range commands {
-			e := b.run.Event(int(at))
-			if next, ok := recorded.At(b.run, int(at)).Plan(); ok {
+		for _, c := range commands {
+			if next, ok := recorded.Parse(b.run, c.Text).Plan(); ok {
 				if !plan.Depends || len(plan.Lines) > 0 {
-					began, counted = action{grammar.Truncate{}, b.run.At(int(at)).Later(e.At)}, false
+					began, counted = action{grammar.Truncate{}, b.run.At(c.Event).Later(c.At)}, false
 				}
 				plan = next
 				continue
 			}
-			planned := len(plan.Lines) > 0 && plan.Lines[0] == e.Text
+			planned := len(plan.Lines) > 0 && plan.Lines[0] == c.Text
 			if planned {
 				plan.Lines = plan.Lines[1:]
 			} else {
 				began = action{}
 			}
-			a, ok := b.action(at)
-			withLast := slices.ContainsFunc(b.together, func(s stretch) bool { return s.from <= last && int(at) < s.to })
-			if !ok || planned && counted || withLast || grammar.IsExpiry(e.Text) {
+			a, ok := b.action(c)
+			withLast := slices.ContainsFunc(b.together, func(s stretch) bool { return s.from <= last && c.Event < s.to })
+			if !ok || planned && counted || withLast || grammar.IsExpiry(c.Text) {
 				continue
 			}
-			last = int(at)
+			last = c.Event
 			if counted = planned; began.cmd != nil {
 				a = began
 			}
@@ -169,14 +190,14 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 
 // actionsBefore returns up to n actions before a moment, the newest one first.
 func (b *branch) actionsBefore(events, n int) []action {
-	all := slices.Collect(b.actions(b.run.At(events).Commands()))
+	all := slices.Collect(b.actions(b.commands(0, events)))
 	slices.Reverse(all)
 	return all[:min(n, len(all))]
 }
 
 // actionsAfter returns the first n actions after a moment, or fewer.
 func (b *branch) actionsAfter(events, n int) (all []action) {
-	for a := range b.actions(b.run.View().Commands()[len(b.run.At(events).Commands()):]) {
+	for a := range b.actions(b.commands(events, b.run.Events())) {
 		if all = append(all, a); len(all) == n {
 			break
 		}
@@ -187,8 +208,8 @@ func (b *branch) actionsAfter(events, n int) (all []action) {
 // rulesAt returns the fault rules that the commands up to a moment have left. The commands do not say how often they fired.
 func (b *branch) rulesAt(v replay.View) (rules []Rule) {
 	made := 0
-	for _, at := range v.Commands() {
-		a, ok := b.action(at)
+	for _, at := range v.Commands() { // a long run keeps these in every timeline
+		a, ok := b.action(window.Command{Event: int(at), Text: v.Timeline().Event(int(at)).Text})
 		if f, is := a.cmd.(grammar.Fault); ok && is && f.Machine.Form == 0 {
 			made++
 			rules = append(rules, Rule{N: made, Text: f.String()})
@@ -268,6 +289,9 @@ func (b *branch) beganWith(name string) string {
 	case b.undone:
 		return "undo " + b.parent.actionsAfter(b.shared, 1)[0].cmd.String()
 	case b.run.Events() > b.shared:
+		if first := b.commands(b.shared, b.shared+1); len(first) > 0 {
+			return first[0].Text
+		}
 		return b.run.Event(b.shared).Text
 	}
 	return "nothing yet"
@@ -275,9 +299,9 @@ func (b *branch) beganWith(name string) string {
 
 // onlyWatched reports whether the user has only let time pass since the branch was saved or opened.
 func (b *branch) onlyWatched() bool {
-	return !slices.ContainsFunc(b.run.View().Commands(), func(at uint32) bool {
-		_, acts := b.action(at)
-		return acts && int(at) >= b.savedAt
+	return !slices.ContainsFunc(b.commands(b.savedAt, b.run.Events()), func(c window.Command) bool {
+		_, acts := b.action(c)
+		return acts
 	})
 }
 

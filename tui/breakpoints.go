@@ -92,9 +92,9 @@ func (m *Model) showBreaks() {
 }
 
 // checkBreaks returns a function that goes to the first breakpoint that the events from..to-1 meet. It is nil if they meet none.
-func (m *Model) checkBreaks(from, to int) (stop func()) {
+func (m *Model) checkBreaks(t *replay.Timeline, from, to int) (stop func()) {
 	counts := m.local.of == nil && m.local.set.Active()
-	hit, met := m.local.check(m.run, from, to)
+	hit, met := m.local.check(t, from, to)
 	if counts {
 		m.showBreaks()
 	}

@@ -42,7 +42,7 @@ func (m *Model) seekBug() tea.Cmd {
 		return nil
 	}
 	if ran := w.Progress().Ran; ran > 0 {
-		switch step, ok, err := m.src.Bug.StepIn(m.scene.Last); {
+		switch step, ok, err := m.src.Bug.StepIn(m.scene.End); {
 		case m.message.fail(err):
 			return nil
 		case ok:

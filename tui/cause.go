@@ -23,11 +23,11 @@ func because(v replay.View, cause replay.MachineView) string {
 
 // showNewTerm makes the cause the subject if the event at position i is how a node enters a new term, and reports whether it is.
 func (m *Model) showNewTerm(i int) bool {
-	e := m.run.Event(i)
-	if w := m.run.Machine(e.Machine); w != nil && w.Kind().Model() != catalog.Node && w.Kind().Model() != catalog.Meta {
+	e := m.paging.part.Event(i)
+	if w := m.paging.part.Machine(e.Machine); w != nil && w.Kind().Model() != catalog.Node && w.Kind().Model() != catalog.Meta {
 		return false
 	}
-	cause := m.scene.View.Of(causeOf(m.run, i, e.Node, []replay.Field{replay.FieldTerm}).Machine)
+	cause := m.scene.View.Of(causeOf(m.paging.part, i, e.Node, []replay.Field{replay.FieldTerm}).Machine)
 	if cause.Known() {
 		m.pick(cause.ID())
 	}
@@ -36,9 +36,9 @@ func (m *Model) showNewTerm(i int) bool {
 
 // showNewTermAt is showNewTerm for all events in the instant that ends at a moment.
 func (m *Model) showNewTermAt(events int) {
-	from, _ := narrate.Bounds(m.run, events-1)
+	from, _ := narrate.Bounds(m.paging.part, events-1)
 	for i := from; i < events; i++ {
-		if e := m.run.Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrTerm && m.showNewTerm(i) {
+		if e := m.paging.part.Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrTerm && m.showNewTerm(i) {
 			return
 		}
 	}

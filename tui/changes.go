@@ -1,11 +1,14 @@
 package tui
 
 import (
+	"context"
 	"fmt"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -89,7 +92,7 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 	if !m.goToChange(target{node: c.Node, field: c.Field}) {
 		return nil
 	}
-	return then()
+	return pager{m}.then(then)
 }
 
 // goToChange moves the cursor after the last change of a target, and says what changed. It returns
@@ -97,20 +100,37 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 func (m *Model) goToChange(of target) bool {
 	v := m.scene.View
 	if m.changed.holds(&m.display) && m.changed.of == of {
-		v = m.run.At(m.changed.From)
+		v = v.Timeline().At(m.changed.From)
 	}
+	return of.goBack(m, v)
+}
+
+// goBack is goToChange for the last change in a view.
+func (of target) goBack(m *Model, v replay.View) bool {
+	t := v.Timeline()
 	c, text, ok := of.lastChange(v)
-	if !ok {
+	switch {
+	case !ok && of.index > 0 && keyframe.First(t) > 0: // a keyframe has the last change of everything else
+		m.message.say("there is no change of " + m.scene.Alias.In(text) + " " + pane.Loaded(v))
+		return false
+	case !ok:
 		m.take(none(-1, "change of "+m.scene.Alias.In(text)))
 		return false
+	case c.Event+1 < window.Own(t):
+		whole, before := m.whole(), v.Events()
+		pager{m}.visit(func(ctx context.Context) (replay.View, error) { return with(ctx, of.machine)(whole.At(ctx, c.Event+1)) }, func() {
+			part := m.paging.part
+			of.goBack(m, part.At(min(before, part.EndOfInstant(c.Event))))
+		})
+		return true
 	}
 	events, cause := c.Event+1, replay.MachineView{}
 	if of.node != "" && of.index == 0 {
-		for events < v.Events() && !m.run.IsSettled(events) { // half an instant shows a state that never existed
+		for events < v.Events() && !t.IsSettled(events) { // half an instant shows a state that never existed
 			events++
 		}
-		if cause = m.run.At(events).Of(causeOf(m.run, c.Event, of.node, of.fields()).Machine); cause.Known() {
-			text += because(m.run.At(events), cause)
+		if cause = t.At(events).Of(causeOf(t, c.Event, of.node, of.fields()).Machine); cause.Known() {
+			text += because(t.At(events), cause)
 		}
 	}
 	m.take(m.cursor().jumpBack(events))
@@ -132,7 +152,7 @@ func (m *Model) goToChange(of target) bool {
 	if of.machine != 0 && m.display.view == viewTree && m.display.focus == regionSubject && !m.subjects.roots {
 		m.showSelected()
 	}
-	m.changed = lastChange{c, m.run, events, of, m.display.target()}
+	m.changed = lastChange{c, m.paging.part, events, of, m.display.target()}
 	m.message.say(m.scene.Alias.In(text))
 	return true
 }

@@ -23,7 +23,7 @@ const widthTimed, widthDated = 80, 120
 
 // joinedParts returns the first parts of the header, given the state of the run.
 func (st *status) joinedParts(state headerPart) (parts []headerPart) {
-	switch c, now := st.run.Calendar(), st.scene.View.Now(); {
+	switch c, now := st.end.Calendar(), st.scene.View.Now(); {
 	case st.width >= widthDated:
 		parts = []headerPart{{c.Full(now) + " " + c.Zone(), theme.Ink}}
 	case st.width >= widthTimed:
@@ -66,6 +66,6 @@ func (d *display) showClocks() {
 			}
 		}
 	}
-	b.WriteString("\n" + narrate.JoinSummary(j, d.scene.Last.Now()))
+	b.WriteString("\n" + narrate.JoinSummary(j, d.scene.End.Now()))
 	d.dialogs.showText("Servers and clocks", strings.TrimSpace(b.String()))
 }

@@ -2,9 +2,11 @@ package tui
 
 import (
 	"context"
+	"errors"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -52,7 +54,7 @@ type Report struct {
 	Interrupted bool // the user interrupted the command
 	Refused     bool // Err comes from the cluster, which has not done the command, or not all of it
 	TimedOut    bool // Err says that the command waited too long, in virtual time
-	Full        bool // Err says that memory is nearly full. A cluster on the wall clock has ended then
+	Full        bool // Err says that memory is nearly full, or is window.ErrDisk. A cluster on the wall clock has ended then
 
 	Stop   *breaks.Stop   // the breakpoint or condition that stopped the run, or nil
 	Breaks []breaks.State // all breakpoints
@@ -70,6 +72,9 @@ type Report struct {
 
 // recorded reports whether the whole run is in a file.
 func (r Report) recorded() bool { return r.Recording != "" && r.Unrecorded == "" }
+
+// diskFull reports whether the disk does not take the past of a long run.
+func (r Report) diskFull() bool { return r.Full && errors.Is(r.Err, window.ErrDisk) }
 
 // Rule is a fault rule.
 type Rule = grammar.RuleState

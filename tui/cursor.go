@@ -1,12 +1,16 @@
 package tui
 
 import (
+	"context"
 	"fmt"
 	"sort"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/overview"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -39,7 +43,8 @@ func momentAt(v replay.View) moment {
 
 // cursor is where the user is in a run. Its methods work out trips from there, and change nothing.
 type cursor struct {
-	run    *replay.Timeline
+	run    *replay.Timeline // has the moment
+	end    *replay.Timeline // has the end of the run. It only differs if that is long
 	moment moment
 	scene  pane.Scene
 
@@ -48,6 +53,8 @@ type cursor struct {
 	now     bool // time commands run it
 	wall    bool // it runs on the wall clock
 	reading bool // more events of a recording may follow
+
+	usual sm.Time // how long most writes of a long run take
 }
 
 // trip is what comes of a wish to go elsewhere in time.
@@ -58,12 +65,18 @@ type trip struct {
 	job   *job  // for the cluster, or nil
 	say   string
 	err   error
+
+	far    func(context.Context) trip // works out the trip in the background, because it needs events that are not loaded
+	near   sm.Time                    // how far that has come
+	in     *replay.Timeline           // what it has loaded for the moment
+	pinned sm.ID                      // the old machine that this has; may be 0
+	then   func()                     // is called once the moment is on the screen; may be nil
 }
 
 // at returns the moment after a number of events. After the last event, it is the end, and follows new events. While a
 // recording is still being read, its last event is not the end, so that the cursor stays there.
 func (c cursor) at(events int) moment {
-	if events >= c.run.Events() && !c.reading {
+	if events >= c.end.Events() && !c.reading {
 		return moment{end: true}
 	}
 	return moment{events: max(0, events)}
@@ -74,7 +87,7 @@ func (c cursor) jump(events int) trip { return trip{moves: true, to: c.at(events
 
 // jumpBack is jump, but the last event is in the past too if time has passed since.
 func (c cursor) jumpBack(events int) trip {
-	if c.run.At(events).Now() < c.scene.Last.Now() {
+	if c.run.At(events).Now() < c.scene.End.Now() {
 		return trip{moves: true, to: moment{events: events}}
 	}
 	return c.jump(events)
@@ -82,11 +95,19 @@ func (c cursor) jumpBack(events int) trip {
 
 // toTime goes to a time, even if nothing happens then. The user may want to act there.
 func (c cursor) toTime(at sm.Time) trip {
+	if c.hasTime(at) {
+		return c.toLoadedTime(at)
+	}
+	whole := c.whole()
+	return c.via(func(ctx context.Context) (replay.View, error) { return whole.AtTime(ctx, at) }, func(c cursor) trip { return c.toLoadedTime(at) })
+}
+
+func (c cursor) toLoadedTime(at sm.Time) trip {
 	v := c.run.AtTime(at)
 	if time.Duration(at)%time.Microsecond == 0 { // times are shown to the microsecond, so include all of it
 		v = c.run.AtTime(at + sm.Time(time.Microsecond) - 1)
 	}
-	if v.Now() < at && at < c.scene.Last.Now() {
+	if v.Now() < at && at < c.scene.End.Now() {
 		return trip{moves: true, to: moment{events: v.Events(), later: at}}
 	}
 	return c.jump(v.Events())
@@ -97,10 +118,10 @@ func (c cursor) toDayTime(d replay.DayTime) trip {
 	if !c.run.Dated() {
 		return trip{err: fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d)}
 	}
-	days := c.run.Calendar()
+	days := c.end.Calendar()
 	at, ok := days.Find(d, c.scene.View.Now())
 	if !ok {
-		return trip{err: fmt.Errorf("goto %s: the run goes from %s to %s", d, days.Full(0), days.Full(c.scene.Last.Now()))}
+		return trip{err: fmt.Errorf("goto %s: the run goes from %s to %s", d, days.Full(0), days.Full(c.scene.End.Now()))}
 	}
 	return c.toTime(at)
 }
@@ -110,19 +131,27 @@ func (c cursor) toDayTime(d replay.DayTime) trip {
 func (c cursor) hop(dir int) trip {
 	t, here := c.run, c.scene.View.Events()
 	to, ok := t.NextVisible(here, dir)
-	isPast := func(events int) bool { return (c.live || !c.cluster) && t.At(events).Now() < c.scene.Last.Now() }
-	if dir < 0 && (c.now || c.moment.later > 0 || c.moment.end && isPast(here)) {
+	isPast := func(events int) bool { return (c.live || !c.cluster) && t.At(events).Now() < c.scene.End.Now() }
+	timePassed := c.now || c.moment.later > 0 || c.moment.end && isPast(here)
+	switch first := keyframe.First(t); {
+	case dir > 0 && !ok && !c.hasEnd():
+		return c.beyond(1, nil, func(c cursor) trip { return c.hop(1) })
+	case dir < 0 && first > 0 && (!ok || to <= first):
+		last, found := lastVisible(t, here)
+		return c.hopFarBack(!timePassed || found && t.At(last).Now() >= c.scene.View.Now())
+	}
+	if dir < 0 && timePassed {
 		if last, found := t.NextVisible(to, 1); found && t.At(last).Now() < c.scene.View.Now() {
 			to, ok = last, true
 		}
 	}
 	switch {
-	case ok && to == t.Events() && isPast(to):
+	case ok && to == c.end.Events() && isPast(to):
 		return trip{moves: true, to: moment{events: to}}
 	case ok:
 		return c.jump(to)
 	case dir > 0 && (here < t.Events() || (c.live || isPast(here)) && !c.moment.end):
-		return c.jump(t.Events())
+		return c.jump(c.end.Events())
 	default:
 		return trip{say: c.edge(dir > 0)}
 	}
@@ -177,12 +206,59 @@ func (c cursor) notable(dir int) int {
 	return i
 }
 
+// toNotable goes to the next notable event. In a long run, it also stops at slow writes.
+func (c cursor) toNotable(dir int) trip {
+	var slow *overview.Incident
+	if o := c.scene.Outline; o != nil {
+		if x, ok := o.NextSlow(c.scene.View.Now(), dir); ok {
+			slow = &x
+		}
+	}
+	return c.toNearer(c.notable(dir), slow, dir)
+}
+
+// toNearer goes to the notable event at position i, or to a slow write if that comes first. i is -1 if the loaded events have none.
+func (c cursor) toNearer(i int, slow *overview.Incident, dir int) trip {
+	reached, found := i, i >= keyframe.First(c.run)
+	if !found {
+		reached = c.border(dir, hasNotable)
+	}
+	switch {
+	case slow != nil && (dir > 0 && slow.Event < reached || dir < 0 && slow.Event >= reached):
+		return c.toIncident(*slow)
+	case found:
+		return c.toIncident(overview.Incident{Event: i})
+	case !c.goesOn(reached, dir):
+		return c.noneYet(dir, "event that matters")
+	}
+	return c.beyond(dir, hasNotable, func(c cursor) trip {
+		return c.toNearer(nextStop(c.run, c.scene.View.Events()-max(0, dir), dir), slow, dir)
+	})
+}
+
+// toIncident goes to the end of an incident's instant, and makes its machine the root of the tree.
+func (c cursor) toIncident(x overview.Incident) trip {
+	if whole := c.whole(); !c.has(x.Event + 1) {
+		return c.via(func(ctx context.Context) (replay.View, error) { return whole.At(ctx, x.Event+1) }, func(c cursor) trip { return c.toIncident(x) })
+	}
+	t := c.jump(c.run.EndOfInstant(x.Event))
+	if t.pick = x.Write; t.pick == 0 {
+		t.pick = subjectAt(c.run, x.Event)
+	} else {
+		t.say = fmt.Sprintf("this write took %s. Most writes of the run take %s", human.Duration(x.Took), human.Duration(c.usual))
+	}
+	return t
+}
+
 // toWrite goes to another request.
 func (c cursor) toWrite(dir int) trip {
 	if c.run.Joined() {
 		return c.toAnswer(dir)
 	}
 	w := c.run.NextWrite(c.scene.View.Events(), dir)
+	if far, ok := c.toFarWrite(w, dir); ok {
+		return far
+	}
 	if w == nil {
 		return c.noneYet(dir, "write or read")
 	}
@@ -198,14 +274,25 @@ func (c cursor) toAnswer(dir int) trip {
 		}
 	}
 	w := t.NextWrite(from, dir)
+	if far, ok := c.toFarWrite(w, dir); ok {
+		return far
+	}
 	if w == nil {
 		return c.noneYet(dir, "write")
 	}
-	end, ok := t.RestOf(w)
-	if !ok {
-		end = t.Events()
+	return c.toRest(w.ID())
+}
+
+// toRest goes to where a machine has come to rest, or else to the end, and makes it the subject.
+func (c cursor) toRest(id sm.ID) trip {
+	end, ok := c.run.RestOf(c.run.Machine(id))
+	switch {
+	case !ok && !c.hasEnd():
+		return c.follow(id, func(c cursor) trip { return c.toRest(id) })
+	case !ok:
+		end = c.run.Events()
 	}
-	return trip{moves: true, to: c.at(end), pick: w.ID()}
+	return trip{moves: true, to: c.at(end), pick: id}
 }
 
 // step advances by a visible instant.
@@ -229,6 +316,9 @@ func (c cursor) stepThis() trip {
 		return trip{job: &job{cmd: grammar.Step{Machine: w.Ref()}, late: "this has not changed for a long time"}}
 	}
 	events, ok := c.run.NextMove(w.Machine, c.scene.View.Events())
+	if !ok && !c.hasEnd() {
+		return c.follow(w.ID(), cursor.stepThis)
+	}
 	if !ok {
 		return trip{say: "this does not change later"}
 	}
@@ -261,10 +351,16 @@ func (c cursor) finish() trip {
 		return trip{job: &job{cmd: grammar.Finish{Machine: w.Ref()}, late: "this has not finished for a long time"}}
 	}
 	events, ok := c.run.RestOf(w.Machine)
+	if !ok && !c.hasEnd() {
+		return c.follow(w.ID(), cursor.finish)
+	}
 	if !ok {
 		return trip{say: "this does not finish later"}
 	}
 	if events <= c.scene.View.Events() {
+		if !c.hasEnd() && c.run.View().Outcome(w.Machine).Fate == replay.FateUndecided {
+			return c.beyond(1, nil, cursor.finish)
+		}
 		events = ended(c.run, w.Machine)
 	}
 	if events <= c.scene.View.Events() {
@@ -281,8 +377,11 @@ func (c cursor) command(cmd grammar.Command) (t trip, ok bool) {
 			return c.toMove(cmd, cmd.Machine), true
 		}
 		here := c.scene.View.Events()
-		for range cmd.N {
+		for ; cmd.N > 0; cmd.N-- {
 			to, ok := c.run.NextVisible(here, 1)
+			if !ok && !c.hasEnd() {
+				return c.beyond(1, nil, func(c cursor) trip { t, _ := c.command(cmd); return t }), true
+			}
 			if !ok {
 				return trip{moves: true, to: c.at(here), say: c.edge(true)}, true
 			}
@@ -310,6 +409,9 @@ func (c cursor) toMove(cmd grammar.Command, which cond.Ref) trip {
 		}
 		events, ok = c.run.RestOf(w.Machine)
 	}
+	if id := w.ID(); !ok && !c.hasEnd() {
+		return c.follow(id, func(c cursor) trip { return c.toMove(cmd, c.run.Machine(id).Ref()) })
+	}
 	if !ok || events <= here {
 		return trip{err: fmt.Errorf("%s: this does not happen later", cmd)}
 	}
@@ -324,15 +426,19 @@ const openingEvents = 100
 // events that are not read yet may change that.
 func (c cursor) opening() (_ trip, final bool) {
 	t := c.run
-	if j := t.Join(); j != nil && len(j.Marks) > 0 && !c.reading { // if a flight recorder wrote the files, the trouble is just before it
+	if j := c.end.Join(); j != nil && len(j.Marks) > 0 && !c.reading { // if a flight recorder wrote the files, the trouble is just before it
 		mark := j.Marks[len(j.Marks)-1]
-		to := c.at(t.EndOfInstant(t.AtSeq(mark.Seq).Events() - 1))
-		return trip{moves: true, to: to, say: fmt.Sprintf("this is the last mark, from %s: %s", mark.Node, mark.Text)}, true
+		to, final := c.afterInstant(c.end.AtSeq(mark.Seq).Events() - 1)
+		return trip{moves: true, to: to, say: fmt.Sprintf("this is the last mark, from %s: %s", mark.Node, mark.Text)}, final
 	}
-	if w := t.View().SlowestWrite(); w.Known() && !c.reading {
+	if w := c.end.View().SlowestWrite(); w.Known() && !c.reading {
 		answered, _, _ := w.Entered(w.State())
 		const text = "this is the slowest write. Press 4 to see where the time of all writes went"
-		return trip{moves: true, to: c.at(t.EndOfInstant(answered)), pick: w.ID(), say: text}, true
+		to, final := c.afterInstant(answered)
+		return trip{moves: true, to: to, pick: w.ID(), say: text}, final
+	}
+	if keyframe.First(t) > 0 {
+		return c.jump(0), false
 	}
 	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents && !t.Traced(); i, n = t.NextNotable(i, 1), n+1 {
 		// The node's own state counts. The others may learn of the leader much later.
@@ -349,6 +455,14 @@ func (c cursor) opening() (_ trip, final bool) {
 	}
 	to, ok := t.NextVisible(0, 1)
 	return trip{moves: ok, to: c.at(to)}, true
+}
+
+// afterInstant returns the end of the instant of an event. If that is not loaded, it returns a moment to load, and false.
+func (c cursor) afterInstant(event int) (_ moment, exact bool) {
+	if !c.has(event + 1) {
+		return moment{events: event + 1}, false
+	}
+	return c.at(c.run.EndOfInstant(event)), true
 }
 
 // instantEnd returns the number of events at the end of the current instant.

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"reflect"
 	"testing"
 
 	"raftscope/internal/grammar"
@@ -12,7 +13,7 @@ import (
 
 // cursorAt returns a cursor after some events of a recording.
 func cursorAt(run *replay.Timeline, events int) cursor {
-	return cursor{run: run, moment: moment{events: events}, scene: pane.Scene{View: run.At(events), Last: run.View()}}
+	return cursor{run: run, end: run, moment: moment{events: events}, scene: pane.Scene{View: run.At(events), Last: run.View(), End: run.View()}}
 }
 
 func TestCursorAtTheEdges(t *testing.T) {
@@ -29,7 +30,7 @@ func TestCursorAtTheEdges(t *testing.T) {
 		"this is the end: the cluster's process died here": dead.step(),
 		"this is the present: s steps":                     present.hop(1),
 	} {
-		if got != (trip{say: want}) {
+		if !reflect.DeepEqual(got, trip{say: want}) {
 			t.Errorf("%+v, expected only %q", got, want)
 		}
 	}

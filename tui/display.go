@@ -106,6 +106,27 @@ func (d *display) fit(t *replay.Timeline) {
 
 func (d *display) run() *replay.Timeline { return d.scene.Last.Timeline() }
 
+// move lets go of all timelines but one.
+func (d *display) move(to *replay.Timeline) {
+	move := func(p pane.Pane) {
+		if p, ok := p.(pane.Mover); ok {
+			p.Move(to)
+		}
+	}
+	move(d.panes.tree)
+	for r := range regionsEnd {
+		move(d.panes.regions[r])
+	}
+	for v := viewTree + 1; v < viewsEnd; v++ {
+		move(d.panes.views[v])
+	}
+	if _, ok := d.panes.views[viewTime].(*times.Pane); ok && d.view != viewTime { // on the screen, its figures stay until there are new ones
+		d.panes.views[viewTime] = &times.Pane{}
+	}
+	d.frame.stuck = worstStuck{}
+	d.scene.Move()
+}
+
 // tooSmall reports whether the screen is too small to show anything useful.
 func (d *display) tooSmall() bool { return d.size.W < widthMin || d.size.H < heightMin }
 

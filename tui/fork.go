@@ -70,8 +70,8 @@ func (m *Model) here(act func() tea.Cmd) tea.Cmd {
 }
 
 // fitToMoment adapts commands to a moment before a node was added. The prompt knows the nodes of the whole run.
-func fitToMoment(all []command.Command, v replay.View) (err error) {
-	nodes, later := v.Roster(), v.Timeline().View().Roster()
+func fitToMoment(all []command.Command, v, end replay.View) (err error) {
+	nodes, later := v.Roster(), end.Roster()
 	for i := 0; i < len(all) && err == nil && len(v.Roster()) < len(later); i++ {
 		all[i], err = grammar.ForNodes(all[i], nodes)
 		nodes = grammar.NodesAfter(all[i], nodes)
@@ -87,6 +87,10 @@ func (m *Model) fork(from *branch, at replay.View, then func() tea.Cmd) tea.Cmd 
 	number, brancher := m.branches.next(m.branch), m.branches.brancher
 	return m.do(job{cmd: command.GoTo{Place: command.Place{Form: command.AtTime, Time: at.Now()}}, forks: true,
 		task: func(ctx context.Context) finish {
+			at, err := loaded(ctx, at)
+			if err != nil {
+				return followedBy(err, nil)
+			}
 			run, c, err := brancher.Branch(ctx, at, number)
 			return func(stopped bool) (func() tea.Cmd, error) {
 				switch {
@@ -109,6 +113,9 @@ func (m *Model) switchTo(b *branch) {
 	m.branch = b
 	m.pace.on, m.opening, m.queue.later = false, false, nil
 	m.search.stop()
+	m.paging.reset()
+	m.watch.pane.Follow()
+	m.watch.move(b.run)
 	s := &m.scene
 	*s = pane.Scene{
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,

@@ -73,7 +73,7 @@ func (d *display) draw(st *status) {
 	f.cursor = nil
 	if w, h := f.screen.Size(); w != d.size.W || h != d.size.H {
 		f.screen.Resize(d.size.W, d.size.H)
-	} else {
+	} else if !st.waits {
 		f.screen.Clear()
 	}
 	c := f.screen.All()
@@ -84,6 +84,10 @@ func (d *display) draw(st *status) {
 		for y, line := range grid.Wrap(text, d.size.W, d.size.H) {
 			c.Cut(0, y, d.size.W, theme.Ink, line)
 		}
+	case st.waits: // the rest stays as it is, because the scene is between two moments
+		header := c.Sub(grid.Rect{W: d.size.W, H: 1})
+		header.Clear()
+		d.drawHeader(header, st)
 	default:
 		sheet := d.sheet(st)
 		if d.layout = arrange(d.shape(st, sheet)); d.focus != regionSubject && d.layout.region(d.focus).Empty() {

@@ -116,7 +116,7 @@ func (st *status) headerParts() []headerPart {
 		parts = append(parts, headerPart{st.branch, theme.Ink})
 	}
 	if st.scene.Mode == pane.History && !st.pace.on {
-		parts = append(parts, headerPart{endReturns + timeline.End(st.scene.Last), theme.Soft})
+		parts = append(parts, headerPart{endReturns + timeline.End(st.scene.End), theme.Soft})
 	}
 	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
@@ -186,7 +186,7 @@ func (st *status) problems() (out []string) {
 	if l.Err != nil {
 		out = append(out, "reading stopped: "+oneLine(l.Err.Error()))
 	}
-	switch d := st.run.Damage(); {
+	switch d := st.end.Damage(); {
 	case l.Damage.String() != "":
 		out = append(out, oneLine(l.Damage.String()))
 	case l.Done && !l.Complete && !l.Following:

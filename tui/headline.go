@@ -128,7 +128,7 @@ func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool
 // headline of that call would look like an all-clear.
 func (d *display) stuckBehindSubject() string {
 	v, known := d.scene.View, &d.frame.stuck
-	if d.view != viewTree || d.showsLive() || v.Events() < d.scene.Last.Events() {
+	if d.view != viewTree || d.showsLive() || v.Events() < d.scene.End.Events() {
 		return ""
 	}
 	if m := v.Machine(d.scene.Subject); !m.Known() || m.Open() || !catalog.IsCall(m.Kind().Model()) {

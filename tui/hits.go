@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"time"
@@ -8,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
@@ -25,9 +27,12 @@ type hits struct {
 	at      int         // position of the hit on the screen, or -1
 	what    string      // what happened there
 
-	seeking bool // for the next hit after the event at from or, if dir is negative, before it
+	scouted *find.Index // of another part of a long run, while it is seeking there
+	seeking bool        // for the next hit after the event at from or, if dir is negative, before it
 	from    int
 	dir     int
+	start   int            // where it began
+	events  int            // of the run
 	wrapped bool           // it has already continued at the other end of the run
 	then    func() tea.Cmd // called at the hit; may be nil
 	said    string         // the message about this search
@@ -62,6 +67,10 @@ func (m *Model) searchFor(text string) tea.Cmd {
 	began := m.hits.began
 	m.moment, m.subjects.chosen, m.subjects.roots = began.moment, began.chosen, began.roots
 	m.look()
+	if p := (pager{m}); p.waits() {
+		m.hits = &hits{began: began}
+		return p.then(func() tea.Cmd { return m.searchFor(text) })
+	}
 	m.scene.Choose(began.selected)
 	f, err := m.run.ParseFilter(text)
 	m.hits = &hits{began: began}
@@ -70,19 +79,19 @@ func (m *Model) searchFor(text string) tea.Cmd {
 		m.hits.problem = wrong.Message()
 	}
 	if !f.Empty() {
-		return m.find(f, 1, nil)
+		return m.find(m.hits.next(m.scene.View, f, 1), nil)
 	}
 	m.scene.Found = began.found
 	m.scene.Touch()
 	return nil
 }
 
-// find goes to the next event that matches a filter, or to the previous one if dir is negative. At the
+// find goes to the next event that matches a filter, or to the previous one. At the
 // end of the run, it continues at the other end. Then it calls then, which may be nil.
-func (m *Model) find(f replay.Filter, dir int, then func() tea.Cmd) tea.Cmd {
-	m.scene.Found = f
+func (m *Model) find(what pane.Find, then func() tea.Cmd) tea.Cmd {
+	m.scene.Found = what.Filter
 	m.scene.Touch()
-	m.hits = m.hits.again(m.scene.View, f, dir)
+	m.hits = m.hits.again(m.paging.part, what)
 	m.hits.then = then
 	return m.onHits(hitsMsg{m.hits})
 }
@@ -93,7 +102,7 @@ func (m *Model) next(dir int) tea.Cmd {
 		m.message.say("press / to search first")
 		return nil
 	}
-	return m.find(m.scene.Found, dir, nil)
+	return m.find(m.hits.next(m.scene.View, m.scene.Found, dir), nil)
 }
 
 // onHits does a slice of the search. Once the hit is on the screen, it counts the others.
@@ -105,14 +114,23 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 	next := func() tea.Msg { return msg }
 	found := false
 	if h.seeking {
-		found = h.seek(m.run)
+		var beyond bool
+		if found, beyond = h.seek(m.run.Events()); beyond {
+			filter := h.index.Filter()
+			h.scouted = nil
+			return pager{m}.scout(max(0, h.from+max(0, h.dir)), h.dir, func(t *replay.Timeline) tea.Cmd {
+				h.scouted = find.NewIndex(t, filter)
+				return m.onHits(msg)
+			})
+		}
 	} else if !h.index.Work(sliceTime) {
 		next = nil
 	}
 	if found {
+		pager{m}.show(h.index.Timeline())
 		m.goToEvent(h.at)
 		if m.display.view != viewEvents { // the others show what an event has caused at once
-			m.jump(m.run.EndOfInstant(h.at))
+			m.jump(m.paging.part.EndOfInstant(h.at))
 			m.look()
 		}
 		if m.display.view == viewEvents || !m.showNewTerm(h.at) {
@@ -129,34 +147,55 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 	return next
 }
 
-// again returns the search for the next hit of a filter after a moment, or before it if dir is negative.
-func (h *hits) again(v replay.View, f replay.Filter, dir int) *hits {
-	t, from, index := v.Timeline(), v.Events()-1, h.index
-	if index != nil && h.at >= 0 && t.EndOfInstant(h.at) == from+1 {
-		from = h.at // there can be more hits in this instant
+// next returns what to find for the next hit of a filter after a moment, or before it if dir is negative.
+func (h *hits) next(v replay.View, f replay.Filter, dir int) pane.Find {
+	if h.index != nil && h.at >= 0 && h.at < v.Timeline().Events() && v.Timeline().EndOfInstant(h.at) == v.Events() {
+		return pane.Find{Filter: f, From: h.at, Dir: dir} // there can be more hits in this instant
 	}
-	if !index.Is(t, f) {
-		index = find.NewIndex(t, f)
-	}
-	return &hits{index: index, at: -1, seeking: true, from: from, dir: dir, began: h.began}
+	return pane.Find{Filter: f, From: v.Events() - 1, Dir: dir}
 }
 
-// seek looks for the next hit, for a slice of time. It reports whether it has found it.
-func (h *hits) seek(t *replay.Timeline) bool {
-	i, state := h.index.Next(h.from, h.dir, time.Now().Add(sliceTime))
-	switch {
-	case state == find.Found:
-		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(t, h.index.Filter(), i), whatMax)
-	case state == find.None && h.wrapped:
-		h.seeking = false
-	case state == find.None:
-		h.wrapped = true
-		h.from = -1
-		if h.dir < 0 {
-			h.from = t.Events()
-		}
+// again returns a new search, which keeps what this one has found if the filter is the same.
+func (h *hits) again(t *replay.Timeline, what pane.Find) *hits {
+	index := h.index
+	if !index.Is(t, what.Filter) {
+		index = find.NewIndex(t, what.Filter)
 	}
-	return state == find.Found
+	return &hits{index: index, at: -1, seeking: true, from: what.From, start: what.From, dir: what.Dir, began: h.began}
+}
+
+// seek looks for the next hit in a run with some events, for a slice of time. It reports whether it has found it, or needs the
+// timeline beyond h.from.
+func (h *hits) seek(events int) (found, beyond bool) {
+	index := cmp.Or(h.scouted, h.index)
+	t := index.Timeline()
+	first, end := max(0, window.Own(t)-1), t.Events() // the moment after an event counts
+	if h.events = events; h.from+1 < first || h.from > end {
+		return false, true
+	}
+	i, state := index.Next(h.from, h.dir, time.Now().Add(sliceTime))
+	switch {
+	case state == find.More:
+		return false, false
+	case state == find.Found && i >= first:
+		h.index, h.scouted = index, nil
+		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(t, index.Filter(), i), whatMax)
+		return true, false
+	}
+	if h.from = first; h.dir > 0 {
+		h.from = end - 1
+	}
+	switch ends := h.dir > 0 && end >= events || h.dir < 0 && first == 0; {
+	case h.wrapped && (ends || (h.from-h.start)*h.dir >= 0):
+		h.seeking, h.scouted = false, nil
+	case !ends:
+		return false, true
+	case h.dir < 0:
+		h.wrapped, h.from = true, events
+	default:
+		h.wrapped, h.from = true, -1
+	}
+	return false, false
 }
 
 // tell updates the message about the search. It never replaces another message, or one that a key has removed.
@@ -204,13 +243,43 @@ func (h *hits) String() string {
 	rank, ok := h.index.Rank(h.at)
 	switch {
 	case h.seeking:
-		return "searching…"
+		return h.progress()
 	case h.at < 0:
 		return nothingFound(h.index.Filter())
 	case !ok:
-		return all + " hits  " + h.what
+		return all + " hits" + h.counted() + "  " + h.what
 	}
-	return human.Thousands(rank) + " of " + all + "  " + h.what
+	return human.Thousands(rank) + " of " + all + h.counted() + "  " + h.what
+}
+
+// counted says in which part of a long run the hits are counted. It is empty for a short one.
+func (h *hits) counted() string {
+	if t := h.index.Timeline(); pane.IsPart(t.View()) {
+		return " " + pane.Loaded(t.View())
+	}
+	return ""
+}
+
+// progress says how much of a long run is searched.
+func (h *hits) progress() string {
+	if !pane.IsPart(h.index.Timeline().View()) {
+		return "searching…"
+	}
+	done := (h.from - h.start) * h.dir
+	if h.wrapped {
+		done += h.events
+	}
+	return fmt.Sprintf("searching… %d%%, esc stops", max(0, min(99, 100*int64(done)/int64(max(1, h.events)))))
+}
+
+// move is that of a pane.Mover.
+func (h *hits) move(to *replay.Timeline) {
+	if h.index != nil && h.index.Timeline() != to {
+		if h.seeking && h.scouted == nil {
+			h.scouted = h.index
+		}
+		h.index = find.NewIndex(to, h.index.Filter())
+	}
 }
 
 func nothingFound(f replay.Filter) string {

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
+	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/pane"
 )
@@ -73,6 +74,10 @@ func (v investigation) restoreBranches() {
 		return
 	}
 	main.number = saved.Recorded
+	v.src.Saved.Branches = slices.Clone(saved.Branches)
+	for i := range saved.Branches {
+		v.src.Saved.Branches[i].Run = replay.View{} // a long run replaces its timeline
+	}
 	for _, s := range saved.Branches {
 		b := main
 		if t := s.Run.Timeline(); s.Number != saved.Recorded {
@@ -146,7 +151,7 @@ func (b *branch) restorePosition(s save.Branch) {
 	if b.moment = (moment{end: true}); s.Cursor != nil {
 		b.moment = momentAt(s.Cursor.In(b.end()))
 	}
-	if b.run.Machine(s.Subject) != nil {
+	if hasHad(b.run, s.Subject) {
 		b.subjects.chosen = s.Subject
 	}
 	if b.selected = (pane.Select{Machine: s.Selected}); slices.Contains(b.end().Roster(), s.Node) {

@@ -12,7 +12,10 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
@@ -41,6 +44,9 @@ func (m *Model) line(text string) tea.Cmd {
 func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) tea.Cmd {
 	for rest := all; len(rest) > 0; {
 		all, c := rest, rest[0]
+		if p := (pager{m}); !now && p.waits() {
+			return p.then(func() tea.Cmd { return m.carryOut(all, m.atNow(), then) })
+		}
 		rest = rest[1:]
 		if grammar.DependsOnState(c) && now && m.queue.busy { // the running command may change what it means
 			return m.do(job{idle: func() tea.Cmd { return m.carryOut(all, true, then) }})
@@ -67,7 +73,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			m.look()
 			if _, moves := c.(command.GoTo); moves {
-				now = m.atNow()
+				now = m.atNow() && m.paging.far == nil
 			}
 			continue
 		}
@@ -114,7 +120,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			return m.do(job{cmd: c, after: after})
 		case !grammar.Waits(c) && !m.onlyLooks(c):
-			if m.message.fail(fitToMoment(all, m.scene.View)) {
+			if m.message.fail(fitToMoment(all, m.scene.View, m.scene.End)) {
 				return nil
 			}
 			return m.here(func() tea.Cmd { return m.carryOut(all, true, then) })
@@ -214,7 +220,7 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 	case command.Changed:
 		return m.fieldChanged(c, then), true
 	case command.Find:
-		return m.find(c.What, 1, then), true
+		return m.find(m.hits.next(m.scene.View, c.What, 1), then), true
 	}
 	return nil, false
 }
@@ -228,27 +234,37 @@ func (m *Model) machineCommand(c command.Command) bool {
 		which = s.Machine
 	}
 	w := m.scene.View.Find(which)
+	show := func(id sm.ID) {
+		if isRoot {
+			m.openSubject(id)
+		} else {
+			m.scene.Choose(pane.Select{Machine: id})
+			m.showSelected()
+		}
+	}
+	isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.paging.part) // another copy may be meant
+	if m.whole().Long() && (!w.Known() || isOldEntry) {
+		m.take(m.cursor().toMachine(which, show))
+		return true
+	}
 	if !w.Known() {
 		if w = m.run.View().Find(which); !w.Known() {
-			m.message.fail(fmt.Errorf("there is no %s", which))
+			m.message.fail(errNoMachine(which))
 			return false
 		}
 		m.jump(ended(m.run, w.Machine))
 		m.look()
 	}
-	if isRoot {
-		m.openSubject(w.ID())
-	} else {
-		m.scene.Choose(pane.Select{Machine: w.ID()})
-		m.showSelected()
-	}
+	show(w.ID())
 	return true
 }
+
+func errNoMachine(which cond.Ref) error { return fmt.Errorf("there is no %s", which) }
 
 // momentFor returns the moment that a command is about.
 func (m *Model) momentFor(now bool) replay.View {
 	if now {
-		return m.scene.Last
+		return m.scene.End
 	}
 	return m.scene.View
 }

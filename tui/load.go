@@ -3,7 +3,6 @@ package tui
 import (
 	"fmt"
 	"strconv"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -21,8 +20,8 @@ var loads = []struct {
 }{{20, 900}, {200, 7_000}, {2_000, 37_000}}
 
 const (
-	// bytesPerEvent is how much a cockpit and its cluster grow with each event.
-	bytesPerEvent = 200
+	// bytesPerEvent is how much of the disk an event takes.
+	bytesPerEvent = 6
 	// writesPerRead is the mix of a load with reads.
 	writesPerRead = 4
 )
@@ -32,15 +31,14 @@ func (s runScreen) chooseLoad() {
 	if s.message.fail(s.canAct()) {
 		return
 	}
-	s.memory.check()
-	menu := loadMenu(s.clients.rate(s.scene.View) > 0, s.display.frame.nodes, s.memory.limit.Room(), s.run.App() != "")
+	menu := loadMenu(s.clients.rate(s.scene.View) > 0, s.display.frame.nodes, s.run.App() != "")
 	menu.Notice = s.branches.notice(s.branch, s.scene.View)
 	s.pace.on = s.pace.on && s.pace.live // the moment stays while the user chooses
 	s.display.dialogs.open(menu)
 }
 
-// loadMenu returns the menu for a cluster whose run may grow by room bytes. An app has no reads, and draws its own writes.
-func loadMenu(loaded bool, nodes int, room int64, ofApp bool) *dialog.Menu {
+// loadMenu returns the menu for a cluster. An app has no reads, and draws its own writes.
+func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
 	off := dialog.Item{Key: "0", Label: "off", Command: grammar.ClientStop{}.String(), Effect: "Calls in flight still get their answers.", Action: pane.Load{}}
 	first := ""
 	if loaded {
@@ -58,9 +56,9 @@ func loadMenu(loaded bool, nodes int, room int64, ofApp bool) *dialog.Menu {
 	only, mixed := dialog.Column{Name: "writes a second"}, dialog.Column{Name: "with reads"}
 	for i, l := range loads {
 		writes, reads := human.Thousands(l.writes), l.writes/writesPerRead
-		lasts := roughly(time.Duration(room/int64(l.events*max(1, nodes)*bytesPerEvent)) * time.Second)
-		effect := "The run keeps every event. It stops when memory is full, in about " + lasts + "."
-		only.Items = append(only.Items, item(1+i, fmt.Sprintf("%-5s  memory for %s", writes, lasts), l.writes, grammar.Mix{Set: 1}, effect))
+		grows := fmt.Sprintf("%d MB a minute", max(1, (l.events*nodes*bytesPerEvent*60+5e5)/1e6))
+		effect := "A long run keeps its past on disk, about " + grows + ". It pauses if the disk is full."
+		only.Items = append(only.Items, item(1+i, fmt.Sprintf("%-5s  %s", writes, grows), l.writes, grammar.Mix{Set: 1}, effect))
 		mixed.Items = append(mixed.Items, item(1+len(loads)+i, fmt.Sprintf("%s and %d reads", writes, reads), l.writes+reads, grammar.Mix{Set: writesPerRead, Get: 1}, effect))
 	}
 	only.Items = append(only.Items, off)
@@ -69,19 +67,6 @@ func loadMenu(loaded bool, nodes int, room int64, ofApp bool) *dialog.Menu {
 		columns = append(columns, mixed)
 	}
 	return dialog.NewMenu(dialog.Page{Title: "load", About: "runs in real time", First: "2", Columns: columns})
-}
-
-// roughly formats an estimate, without digits that would only be noise.
-func roughly(d time.Duration) string {
-	switch {
-	case d >= 2*time.Hour:
-		d = d.Round(time.Hour)
-	case d >= 20*time.Minute:
-		d = d.Round(6 * time.Minute)
-	case d >= 20*time.Second:
-		d = d.Round(10 * time.Second)
-	}
-	return human.Lasting(max(d, time.Second))
 }
 
 // setLoad replaces the clients in the background with another one, and runs in real time. With nil, it only stops them.

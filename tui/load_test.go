@@ -8,7 +8,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/base/memory"
 	"raftscope/sm"
 )
 
@@ -34,9 +33,8 @@ func (c *cockpit) wantActions(want ...string) {
 // Start load on the first screen, change it, stop it, and undo that.
 func TestStoryLoad(t *testing.T) {
 	c := seven(t, 80, 24)
-	c.m.memory = memoryUse{limit: memory.Limit{Left: 8 << 30}, checked: time.Now().Add(time.Hour)}
 	c.shows("L load")
-	c.keys("L").shows("20     memory for 4 h", "2,000  memory for 5 min", "2,000 and 500 reads", "client rate=200 set=1")
+	c.keys("L").shows("20     1 MB a minute", "2,000  40 MB a minute", "2,000 and 500 reads", "client rate=200 set=1")
 	c.keys("0").shows("There is no load.")
 	c.keys("2").runFor(100 * time.Millisecond)
 	c.shows("running 1x  load 200/s", "+ - pace")

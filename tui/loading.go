@@ -66,6 +66,12 @@ func damaged(reasons []string) error {
 func (m *Model) findOpening() {
 	switch d := &m.display; {
 	case !m.opening || m.run.Events() == 0:
+	case m.src.OpenAt != nil && !d.derived():
+		if at := *m.src.OpenAt; m.loading.Done || m.run.Now() > at {
+			m.opening = false
+			m.scene.End = m.run.View()
+			m.take(m.cursor().toTime(at))
+		}
 	case !d.derived():
 		t, final := m.cursor().opening()
 		if m.opening = !final; t.moves {

@@ -19,10 +19,12 @@ func (u *memoryUse) check() {
 	}
 }
 
-// warning says how much memory the run takes if that is more than is left, else it is empty.
-func (u *memoryUse) warning(full bool) string {
+// warning says what is full, or how much memory the run takes if that is more than is left. Else it is empty.
+func (u *memoryUse) warning(last Report) string {
 	switch {
-	case full:
+	case last.diskFull():
+		return "the past is not on disk"
+	case last.Full:
 		return memory.ErrFull.Error()
 	case u.limit.Used > u.limit.Left:
 		return "uses " + memory.Size(u.limit.Used) + " of memory"

@@ -36,6 +36,7 @@ type Model struct {
 	watch    watch
 	peeking  peeking
 	timers   timerReader
+	paging   paging
 	search   search
 	hits     *hits
 	entered  *prompt.History // lines of the prompt
@@ -94,7 +95,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		m.unseen.to = math.MaxInt
 		m.scene.Mode = pane.Replay
 		m.moment = moment{end: src.Follow}
-		m.opening = !src.Follow
+		m.opening = !src.Follow || src.OpenAt != nil
 	}
 	m.look()
 	m.display.enter(regionSubject)
@@ -120,27 +121,36 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
-	cmd := tea.Batch(m.load(), m.play(m.walk(), m.walk().Start()...), m.seekBug(), tea.RequestBackgroundColor)
+	cmd := tea.Batch(m.load(), m.play(m.walk(), m.walk().Start()...), m.seekBug(), pager{m}.load(), tea.RequestBackgroundColor)
 	if m.onWallClock() {
 		return tea.Batch(cmd, m.frames())
 	}
 	return cmd
 }
 
-// look updates the scene from the timeline and the current moment.
+// look updates the scene from the timeline and the current moment. Until that is loaded, the scene keeps the last one.
 func (m *Model) look() {
-	t, s := m.run, &m.scene
+	s := &m.scene
+	loaded := pager{m}.place()
 	before, when, mode := s.View.Events(), s.View.Now(), s.Mode
 	if w := m.walk(); w.IsPlan() && w.Over() && m.moment.end {
 		m.leaveWalk(w)
 	}
-	m.display.fit(t)
-	m.findOpening()
-	s.Last = t.View()
-	s.View = m.moment.view(t)
+	m.display.fit(m.run)
+	if loaded {
+		m.findOpening()
+		loaded = pager{m}.place()
+	}
+	switch s.End = m.run.View(); {
+	case loaded:
+		s.Last, s.View = m.paging.part.View(), m.moment.view(m.paging.part)
+		m.paging.shown = m.moment
+	case s.View.Timeline() == nil: // nothing is drawn of it
+		s.Last, s.View = s.End, s.End
+	}
 	s.Refused, s.Notes, s.Fork = m.refusals, m.notes, replay.View{}
 	if m.parent != nil {
-		s.Fork = t.At(m.shared).Later(m.began)
+		s.Fork = m.run.At(m.shared).Later(m.began)
 	}
 	switch {
 	case m.controller == nil:
@@ -156,7 +166,9 @@ func (m *Model) look() {
 	s.Unmoved = s.Mode == pane.Replay && m.moment == m.placed
 	if s.Mode != pane.Replay {
 		now := max(m.last.At, m.controller.Now()) // the clock also advances without events
-		s.Last = s.Last.Later(now)
+		if s.End = s.End.Later(now); s.Last.Events() >= s.End.Events() {
+			s.Last = s.Last.Later(now)
+		}
 		if s.Mode == pane.Live {
 			s.View = s.View.Later(now)
 		}
@@ -165,13 +177,17 @@ func (m *Model) look() {
 			s.Touch()
 		}
 	}
-	if nodes := s.Last.Roster(); s.Alias == nil || len(nodes) != m.display.frame.nodes {
+	s.Outline = m.outlineUpTo(s.End)
+	if nodes := s.End.Roster(); s.Alias == nil || len(nodes) != m.display.frame.nodes {
 		s.Alias = pane.NewAliases(nodes)
 		m.display.frame.nodes = len(nodes)
 		if short, _ := s.Alias.Legend(); len(short) > 0 {
 			m.message.say("the screen shortens the long names of the nodes. Press ? to see them in full")
 		}
 		s.Touch()
+	}
+	if !loaded {
+		return
 	}
 	if m.display.derived() {
 		m.display.followStory()

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -119,10 +120,13 @@ func (n notebook) goTo(note notes.Note, then func() tea.Cmd) tea.Cmd {
 func (n notebook) moveTo(note notes.Note) {
 	c, v := n.cursor(), note.In(n.scene.Last)
 	switch {
-	case c.reading && note.Seq > n.scene.Last.Seq():
+	case c.reading && note.Seq > n.scene.End.Seq():
 		n.message.say(c.edge(true))
 		return
-	case notes.MomentOf(v) == notes.MomentOf(n.scene.Last) && !c.wall && !c.reading:
+	case !c.hasSeq(note.Seq):
+		pager(n).visit(func(ctx context.Context) (replay.View, error) { return c.whole().AtSeq(ctx, note.Seq) }, func() { n.moveTo(note) })
+		return
+	case notes.MomentOf(v) == notes.MomentOf(n.scene.End) && !c.wall && !c.reading:
 		n.jump(v.Events())
 	default:
 		n.take(trip{moves: true, to: momentAt(v)})

@@ -75,6 +75,12 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 		m.scene.Choose(pane.Select{Machine: a.Machine})
 	case pane.GoTo:
 		m.jump(a.Events)
+	case pane.GoToTime:
+		m.take(m.cursor().toTime(a.At))
+	case pane.GoToIncident:
+		m.take(m.cursor().toIncident(a.Incident))
+	case pane.Find:
+		return m.find(a, nil)
 	case pane.Command:
 		return m.line(a.Line)
 	case pane.Prompt:

@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/load"
+	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -23,7 +24,7 @@ import (
 
 // Source is what the cockpit shows.
 type Source struct {
-	Timeline   *replay.Timeline // required, unless there are Files
+	Timeline   *replay.Timeline // required, unless there are Files. Of a long run, any that has its end so far
 	Controller Controller       // nil for a recording
 	Brancher   Brancher         // nil: the user cannot act in the past
 	Target     source.Target    // nil: there are no stacks, goroutines or variables
@@ -61,7 +62,8 @@ type Source struct {
 	// nil for a live cluster.
 	Load    func(ctx context.Context) error
 	Loading func() load.Progress
-	Follow  bool // stay at the newest event while more are read
+	OpenAt  *sm.Time // where a recording opens; nil: where there is something to see
+	Follow  bool     // stay at the newest event while more are read
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
 	QuitIfEmpty bool
 

@@ -208,20 +208,22 @@ func (m *Model) playFrom(events int) tea.Cmd {
 	}
 	m.moment = moment{events: events}
 	m.look()
-	first := m.pace.start(false, hurryFrom(m.run, events))
-	m.pace.countdown.least = (m.scene.Last.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
-	return m.onPace(first)
+	return pager{m}.then(func() tea.Cmd {
+		first := m.pace.start(false, hurryFrom(m.paging.part, events, m.run.Events()))
+		m.pace.countdown.least = (m.scene.End.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
+		return m.onPace(first)
+	})
 }
 
 // hurryFrom returns how fast to play from a moment to the end.
-func hurryFrom(t *replay.Timeline, events int) hurry {
+func hurryFrom(t *replay.Timeline, events, end int) hurry {
 	const steps = pageSeconds * pageRate
 	n := 0
 	for at, ok := t.NextVisible(events, 1); ok && n <= steps; n++ {
 		at, ok = t.NextVisible(at, 1)
 	}
-	if n > steps {
-		return hurry{rate: pageRate, events: (t.Events()-events)/steps + 1}
+	if n > steps || t.Events() < end {
+		return hurry{rate: pageRate, events: (end-events)/steps + 1}
 	}
 	return hurry{rate: max(1, (n+pageSeconds-1)/pageSeconds)}
 }
@@ -239,7 +241,7 @@ func (m *Model) runOrStop() tea.Cmd {
 	m.pace.suit(m.playsLoad())
 	first := m.pace.start(m.atNow(), hurry{})
 	if m.stage().Task() != nil && m.atNow() {
-		m.pace.forTask(m.scene.Last.Now(), m.display.frame.nodes)
+		m.pace.forTask(m.scene.End.Now(), m.display.frame.nodes)
 	}
 	return m.onPace(first)
 }
@@ -260,8 +262,11 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 		m.pace.on = false
 		return nil
 	}
+	if m.paging.waiting() || !m.pace.live && m.cursor().atBorder() && !m.paging.failed {
+		return m.after(frameEvery, msg)
+	}
 	m.message.expire()
-	if m.pace.until > 0 && m.scene.Last.Now() > m.pace.until {
+	if m.pace.until > 0 && m.scene.End.Now() > m.pace.until {
 		m.pace.on = false
 		m.message.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
 		return nil
@@ -319,7 +324,7 @@ func (m *Model) runSlice(next paceMsg) tea.Cmd {
 	if !m.onward(to) {
 		return nil
 	}
-	wait := m.pace.slices.passed(time.Duration(to.view(m.run).Now()-c.scene.View.Now()), factor, began, time.Now())
+	wait := m.pace.slices.passed(time.Duration(to.view(c.run).Now()-c.scene.View.Now()), factor, began, time.Now())
 	if factor == 0 {
 		wait = frameEvery
 	}
@@ -347,7 +352,7 @@ func (c cursor) afterEvents(n int) moment {
 	return moment{events: t.Events()}
 }
 
-// afterTime returns the moment that is some time later, or that of the last event if the run ends before.
+// afterTime returns the moment that is some time later, or that of the last loaded event if that comes first.
 func (c cursor) afterTime(d time.Duration) moment {
 	if at := c.scene.View.Now() + sm.Time(d); at < c.scene.Last.Now() {
 		return moment{events: c.run.AtTime(at).Events(), later: at}
@@ -357,13 +362,17 @@ func (c cursor) afterTime(d time.Duration) moment {
 
 // onward moves the cursor forward to a moment. It returns false if a breakpoint or the end has stopped it.
 func (m *Model) onward(to moment) bool {
-	t, here := m.run, m.scene.View.Events()
+	t, here := m.paging.part, m.scene.View.Events()
+	if m.cursor().atBorder() { // loading has failed, and the message says why
+		m.pace.on = false
+		return false
+	}
 	if here >= t.Events() && !m.live() {
 		m.pace.on = false
 		m.message.say(m.cursor().edge(true))
 		return false
 	}
-	if stop := m.checkBreaks(here, to.events); stop != nil {
+	if stop := m.checkBreaks(t, here, to.events); stop != nil {
 		m.pace.on = false
 		stop()
 		return false

@@ -14,7 +14,7 @@ import (
 // stage returns the current walk at the moment on the screen.
 func (m *Model) stage() walk.Stage {
 	return walk.Stage{
-		Walk: m.walk(), View: m.scene.View, Last: m.scene.Last, End: m.moment.end, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
+		Walk: m.walk(), View: m.scene.View, Last: m.scene.End, End: m.moment.end, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
 	}
 }
 
@@ -37,7 +37,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 			m.message.fail(m.queue.errBusy())
 		}
 	case walk.Continue:
-		return m.play(w, w.Continue(m.scene.Last, m.queue.stopped)...)
+		return m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
 	case walk.Run:
 		return m.carryOut([]command.Command{a.Cmd}, true, func() tea.Cmd { return m.play(w, w.Ran(a)...) })
 	case walk.GiveUp:
@@ -46,11 +46,11 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 		m.look()
 		return m.undo(a.Cmd.N, func() tea.Cmd { return m.play(m.walk(), m.walk().Undone(a, w, m.run.Events())...) })
 	case walk.Finish:
-		return m.play(w, w.Finish(m.scene.Last, m.subjects.chosen)...)
+		return m.play(w, w.Finish(m.scene.End, m.subjects.chosen)...)
 	case walk.Rest:
 		return m.play(w, w.Rest(m.message.bad)...)
 	case walk.Print:
-		return m.print(a.Cmd, m.scene.Last, func(text string) tea.Cmd { w.Printed(a, text); return nil })
+		return m.print(a.Cmd, m.scene.End, func(text string) tea.Cmd { w.Printed(a, text); return nil })
 	case walk.Replan:
 		m.leaveWalk(w)
 		if w.Hurrying() {

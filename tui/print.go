@@ -16,8 +16,11 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/peek"
 )
 
@@ -104,10 +107,12 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 		printEvents(&b, v, func(e sm.Event) bool { return e.Type == sm.Log })
 	case grammar.PrintDigest:
 		var d sm.Digest
-		for i := range v.Events() {
-			e := v.Timeline().Event(i)
-			d.Add(&e)
-		}
+		err = window.Events(ctx, v, 0, func(events []sm.Event) error {
+			for i := range events {
+				d.Add(&events[i])
+			}
+			return nil
+		})
 		fmt.Fprintf(&b, "digest %s after %d events\n", d, v.Events())
 	default:
 		err = fmt.Errorf("%s: the cockpit cannot print this", c)
@@ -145,13 +150,15 @@ func printTree(b *bytes.Buffer, v replay.View, c grammar.Print) error {
 func printEvents(b *bytes.Buffer, v replay.View, want func(sm.Event) bool) {
 	t := v.Timeline()
 	var lines []string
-	for i := v.Events() - 1; i >= 0 && len(lines) < printMax; i-- {
+	for i := v.Events() - 1; i >= keyframe.First(t) && len(lines) < printMax; i-- {
 		if e := t.Event(i); want(e) {
 			lines = append(lines, fmt.Sprintf("%s  %s", human.Seconds(e.At), t.Describe(i, false)))
 		}
 	}
 	if len(lines) == printMax {
 		lines = append(lines, fmt.Sprintf("... only the last %d. Press %d to see all events", printMax, viewEvents))
+	} else if keyframe.First(t) > 0 {
+		lines = append(lines, fmt.Sprintf("... only those %s. Press %d to see all events", pane.Loaded(v), viewEvents))
 	}
 	for i := len(lines) - 1; i >= 0; i-- {
 		fmt.Fprintln(b, lines[i])

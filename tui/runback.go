@@ -13,15 +13,15 @@ import (
 // runBack moves the cursor to the last earlier moment at which a condition became true. Stopping
 // wherever it holds would only go back one step at a time, for as long as it holds.
 func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
-	t, here := m.run, m.scene.View
+	here := m.scene.View
 	latest := here.Events() - 1 // the latest moment before this one
-	if t.At(here.Events()).Now() < here.Now() {
+	if here.Timeline().At(here.Events()).Now() < here.Now() {
 		latest++
 	}
 	m.pace.on = false
 	since := -1 // the earliest moment so far at which the condition holds
 	s := search{at: latest, back: true, label: c.String()}
-	s.meets = func(events int) bool {
+	s.meets = func(t *replay.Timeline, events int) bool {
 		if !t.IsSettled(events) {
 			return false
 		}
@@ -34,25 +34,27 @@ func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
 	s.found = func(int) tea.Cmd {
 		m.take(m.cursor().jumpBack(since))
 		m.look()
-		m.showNewTermAt(since)
-		when := "became true here"
-		if since == 0 {
-			when = "was true from the beginning"
-		}
-		m.message.say(fmt.Sprintf("%q %s", c.Cond, when))
-		return then()
+		return pager{m}.then(func() tea.Cmd {
+			m.showNewTermAt(since)
+			when := "became true here"
+			if since == 0 {
+				when = "was true from the beginning"
+			}
+			m.message.say(fmt.Sprintf("%q %s", c.Cond, when))
+			return then()
+		})
 	}
 	s.none = func() {
 		m.message.fail(fmt.Errorf("%s: this was never true before this moment (%s)", c, here.Saw(c.Cond)))
 	}
 	if cond.AboutEvent(c.Cond) { // it only holds for one event, so each match counts
 		s.at = latest - 1
-		s.meets = func(i int) bool { return replay.Filter{Cond: c.Cond}.Event(t, i) }
+		s.meets = func(t *replay.Timeline, i int) bool { return replay.Filter{Cond: c.Cond}.Event(t, i) }
 		s.found = func(i int) tea.Cmd {
 			m.goToEvent(i)
 			m.take(m.cursor().jumpBack(i + 1))
 			m.look()
-			m.message.say(m.scene.Alias.In(t.At(i + 1).Met(c.Cond)))
+			m.message.say(m.scene.Alias.In(m.paging.part.At(i + 1).Met(c.Cond)))
 			return then()
 		}
 		s.none = func() { m.message.fail(fmt.Errorf("%s: no earlier event matches", c)) }

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -100,7 +101,7 @@ func (bs *branches) markSaved(all []saving) {
 	var written notes.List
 	for _, s := range all {
 		for _, in := range s.work.Branches {
-			for _, b := range bs.those(func(b *branch) bool { return b.run == in.Run.Timeline() }) {
+			for _, b := range bs.those(func(b *branch) bool { return b.whole() == window.RunOf(in.Run.Timeline()) }) {
 				b.savedAt = in.Run.Events()
 			}
 			written = written.With(in.Notes...)

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/find"
@@ -18,12 +19,13 @@ import (
 type search struct {
 	on    bool
 	gen   int
-	at    int  // the next event to look at
-	back  bool // it searches toward the beginning
+	in    *replay.Timeline // the part of the run that it is in; nil while the next one is loading
+	at    int              // the next event to look at
+	back  bool             // it searches toward the beginning
 	label string
-	meets func(i int) bool    // whether the event at i is a match
-	found func(i int) tea.Cmd // called with the match
-	none  func()              // called if there is no match
+	meets func(t *replay.Timeline, i int) bool // whether the event at i is a match
+	found func(i int) tea.Cmd                  // called with the match, once the screen has its timeline
+	none  func()                               // called if there is no match
 }
 
 // sliceTime is the largest duration of a slice of a search, or of the work of a pane.
@@ -32,12 +34,12 @@ const sliceTime = 8 * time.Millisecond
 // searchMsg asks for the next slice.
 type searchMsg struct{ gen int }
 
-func (s *search) stop() { s.on = false }
+func (s *search) stop() { *s = search{gen: s.gen} }
 
 // begin starts a search.
 func (m *Model) begin(s search) tea.Cmd {
 	s.gen = m.search.gen + 1
-	s.on = true
+	s.on, s.in = true, m.paging.part
 	m.search = s
 	return m.onSearch(searchMsg{s.gen})
 }
@@ -48,21 +50,34 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 	if !s.on || msg.gen != s.gen {
 		return nil
 	}
-	all := m.run.Events()
-	dir, end := 1, all
+	t, all := s.in, m.run.Events()
+	dir, from, to := 1, 0, t.Events()
+	more := to < all
 	if s.back {
-		dir, end = -1, all+1 // it can also check the moment after the last event
+		dir, from, to = -1, window.Own(t), to+1 // it can also check the moment after the last event
+		more = from > 0
 	}
-	i, state := find.Scan(end, s.meets, s.at-dir, dir, sliceTime)
-	switch state {
-	case find.None:
-		s.on = false
-		s.none()
-	case find.Found:
-		s.on = false
+	i, state := find.Scan(from, to, func(i int) bool { return s.meets(t, i) }, s.at-dir, dir, sliceTime)
+	switch ended := *s; {
+	case state == find.None && more:
+		if s.in, s.at = nil, to; s.back {
+			s.at = from - 1
+		}
+		return pager{m}.scout(s.at+max(0, -dir), dir, func(t *replay.Timeline) tea.Cmd {
+			if s.on && s.gen == msg.gen {
+				s.in = t
+			}
+			return m.onSearch(msg)
+		})
+	case state == find.None:
+		s.stop()
+		ended.none()
+	case state == find.Found:
+		s.stop()
 		m.message.clear() // removes the progress
-		return s.found(i)
-	case find.More:
+		pager{m}.show(t)
+		return ended.found(i)
+	default:
 		s.at = i + dir
 		done := s.at
 		if s.back {
@@ -87,7 +102,7 @@ func (m *Model) setFilter(f replay.Filter) {
 // seek moves the cursor to where a run until want would have stopped. If want is nil, only
 // a breakpoint stops it.
 func (m *Model) seek(c grammar.Command, want cond.Cond, then func() tea.Cmd) tea.Cmd {
-	t, here := m.run, m.scene.View.Events()
+	here := m.scene.View.Events()
 	if want == nil && !m.local.set.Active() {
 		m.message.fail(fmt.Errorf("%s: no breakpoint is enabled, so nothing would stop the run. Set one, like: break kind:append", c))
 		return nil
@@ -95,28 +110,31 @@ func (m *Model) seek(c grammar.Command, want cond.Cond, then func() tea.Cmd) tea
 	var stop func()
 	return m.begin(search{
 		at: here, label: c.String(),
-		meets: func(i int) bool {
-			stop = m.checkBreaks(i, i+1)
+		meets: func(t *replay.Timeline, i int) bool {
+			stop = m.checkBreaks(t, i, i+1)
 			return stop != nil || want != nil && t.At(i+1).Holds(want)
 		},
 		found: func(i int) tea.Cmd {
 			if stop != nil {
 				stop()
 			} else {
-				m.jump(instantEnd(t, i+1))
+				m.jump(instantEnd(m.paging.part, i+1))
 			}
 			m.look()
 			m.showNewTerm(i)
 			return then()
 		},
 		none: func() {
-			m.jump(t.Events())
+			m.jump(m.run.Events())
 			m.look()
-			why := "no breakpoint was met"
-			if want != nil {
-				why = m.scene.View.Saw(want)
-			}
-			m.message.fail(fmt.Errorf("%s: this did not happen before the end (%s)", c, why))
+			pager{m}.then(func() tea.Cmd {
+				why := "no breakpoint was met"
+				if want != nil {
+					why = m.scene.View.Saw(want)
+				}
+				m.message.fail(fmt.Errorf("%s: this did not happen before the end (%s)", c, why))
+				return nil
+			})
 		},
 	})
 }

@@ -66,8 +66,8 @@ func (m *Model) askSource() tea.Cmd {
 	if m.queue.busy && m.moment.end && !runs || !p.due(q, runs) {
 		return nil
 	}
-	if back := m.cursor().hop(-1); back.moves && !s.Hurried && !m.run.WallClock() {
-		q.Before = back.to.view(m.run)
+	if back := m.cursor().hop(-1); back.moves && covers(s.View.Timeline(), m.run, back.to) && !s.Hurried && !m.run.WallClock() {
+		q.Before = back.to.view(s.View.Timeline())
 	}
 	p.stop()
 	ctx, cancel := context.WithCancel(m.ctx)

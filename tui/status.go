@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"cmp"
+
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
@@ -20,6 +22,7 @@ type status struct {
 	last    Report
 	busy    bool   // a job is running
 	doing   string // what the user waits for, or empty
+	waits   bool   // for a moment to be loaded
 	awaits  bool   // a command will soon cause the next subject
 	toLive  bool   // backspace shows the live view
 	planned bool   // a plan has just ended, so space does nothing
@@ -41,9 +44,12 @@ func (m *Model) status() status {
 		screen: m.screen(), cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
 		canAct: m.canAct() == nil, last: m.last,
 		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
-		pace: m.pace, load: m.clients.rate(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last.Full),
+		pace: m.pace, load: m.clients.rate(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last),
 		branch: m.branches.name(m.branch, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
 		toLive: m.leadsToLive(), planned: m.overshoot,
+	}
+	if st.waits = m.paging.waiting(); st.waits {
+		st.doing = cmp.Or(m.paging.doing(), st.doing)
 	}
 	if st.doing == "" && m.search.on {
 		st.doing = "searching, esc stops"

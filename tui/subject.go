@@ -2,6 +2,7 @@ package tui
 
 import (
 	"raftscope/internal/grammar"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -24,10 +25,18 @@ type subjects struct {
 // until returns the subjects of a branch that begins at the end of a run.
 func (u *subjects) until(run *replay.Timeline) subjects {
 	next := subjects{roots: u.roots, opened: min(u.opened, run.Events())}
-	if run.Machine(u.chosen) != nil { // else its number will be given to another machine
+	if hasHad(run, u.chosen) { // else its number will be given to another machine
 		next.chosen = u.chosen
 	}
 	return next
+}
+
+// hasHad reports whether a machine was born before the end of a timeline, even if that has forgotten it.
+func hasHad(t *replay.Timeline, id sm.ID) bool { return t.Machine(id) != nil || isOlder(id, t) }
+
+// isOlder reports whether a machine was born before the first event of a timeline.
+func isOlder(id sm.ID, t *replay.Timeline) bool {
+	return id != 0 && id <= keyframe.Of(t).Point(keyframe.First(t)).Machine
 }
 
 // stop is an earlier subject, and the view and the selection at that time.
@@ -126,6 +135,11 @@ func (u *subjects) follow(s *pane.Scene, logs *story.Story) {
 	default:
 		id = u.newest(s, logs)
 	}
+	showSubject(s, id)
+}
+
+// showSubject gives a scene its subject. The selection goes along if it was on the last one.
+func showSubject(s *pane.Scene, id sm.ID) {
 	if id == s.Subject {
 		return
 	}
@@ -194,6 +208,10 @@ func (u *subjects) back() (to stop, ok bool) {
 
 // follow keeps the subject up to date.
 func (m *Model) follow() {
+	if (pager{m}).lacksSubject() { // no other one may take its place meanwhile
+		showSubject(&m.scene, m.subjects.chosen)
+		return
+	}
 	if m.watchLoad() {
 		return
 	}
@@ -230,9 +248,9 @@ func (m *Model) openSubject(id sm.ID) {
 func (m *Model) visit(id sm.ID) {
 	from, whole := m.moment, m.scene.Unmoved || m.moment.end
 	m.subjects.leave(&m.scene, m.display.view)
-	if _, ok := m.run.RestOf(m.run.Machine(id)); ok {
+	if t := m.paging.part; t.Machine(id) != nil && !t.View().Machine(id).Open() {
 		m.subjects.trail[len(m.subjects.trail)-1].from = &from
-		m.travelFor(m.cursor().at(ended(m.run, m.run.Machine(id))), whole)
+		m.travelFor(m.cursor().at(ended(t, t.Machine(id))), whole)
 	}
 	m.display.view = viewTree
 	m.pick(id)

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -60,9 +62,9 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 		if m.atNow() {
 			return m.whenIdle(m.runToNotable), true // else what an earlier command does would stop it
 		}
-		m.jumpToNotable(1)
+		m.take(c.toNotable(1))
 	case verbNotableBack:
-		m.jumpToNotable(-1)
+		m.take(c.toNotable(-1))
 	case verbNextNote:
 		notebook{m}.hop(1)
 	case verbPreviousNote:
@@ -82,13 +84,18 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 // cursor returns where the user is.
 func (m *Model) cursor() cursor {
 	return cursor{
-		run: m.run, moment: m.moment, scene: m.scene,
+		run: cmp.Or(m.paging.part, m.run), end: m.run, moment: m.moment, scene: m.scene,
 		cluster: m.controller != nil, live: m.live(), now: m.atNow(), wall: m.onWallClock(), reading: !m.loading.Done,
+		usual: m.outline.Usual(),
 	}
 }
 
 // take carries out a trip.
 func (m *Model) take(t trip) tea.Cmd {
+	if t.far != nil {
+		m.paging.far, m.paging.near, m.pace.on = t.far, t.near, false
+		return nil
+	}
 	if t.moves {
 		m.moveTo(t.to)
 		m.pace.on = false
@@ -125,33 +132,18 @@ func (m *Model) turn(dir int) tea.Cmd {
 	return m.take(m.cursor().toWrite(dir))
 }
 
-// jumpToNotable goes to the end of the instant with the next notable event, and makes its machine the root of the tree.
-func (m *Model) jumpToNotable(dir int) {
-	i := m.cursor().notable(dir)
-	if i < 0 {
-		m.take(m.cursor().noneYet(dir, "event that matters"))
-		return
-	}
-	m.goToEvent(i)
-	m.jump(m.run.EndOfInstant(i))
-	m.look()
-	if id := subjectAt(m.run, i); id != 0 {
-		m.pick(id)
-	}
-}
-
 // quietMax is the virtual time after which stepUntil gives up.
 const quietMax = sm.Time(30 * time.Second)
 
 // stepUntil steps the cluster until done reports true, and then calls then. If that takes too long, it calls late with the time
 // that has passed.
 func (m *Model) stepUntil(done func() bool, then func() tea.Cmd, late func(sm.Time)) tea.Cmd {
-	since := m.scene.Last.Now()
+	since := m.scene.End.Now()
 	m.queue.seeking = true
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
 		return m.do(job{cmd: grammar.Step{N: 1}, quiet: true, after: func(Report) tea.Cmd {
-			switch quiet := m.scene.Last.Now() - since; {
+			switch quiet := m.scene.End.Now() - since; {
 			case done():
 				m.queue.seeking = false
 				return then()
@@ -186,11 +178,11 @@ func quietText(v replay.View, quiet sm.Time) string {
 	return text
 }
 
-// goToEvent moves the cursor after the event at position i and selects its machine.
+// goToEvent moves the cursor after the event at position i, which must be loaded, and selects its machine.
 func (m *Model) goToEvent(i int) {
 	m.jump(i + 1)
 	m.look()
-	if id := m.run.Event(i).Machine; id != 0 {
+	if id := m.paging.part.Event(i).Machine; id != 0 {
 		m.scene.Choose(pane.Select{Machine: id})
 	}
 }
@@ -202,7 +194,7 @@ func (m *Model) past(c grammar.Command, then func() tea.Cmd) tea.Cmd {
 		if m.take(t); t.err != nil {
 			return nil
 		}
-		return then()
+		return pager{m}.then(then)
 	}
 	switch c := c.(type) {
 	case grammar.RunUntil:
@@ -227,10 +219,10 @@ func (m *Model) past(c grammar.Command, then func() tea.Cmd) tea.Cmd {
 
 // place moves the cursor to a place. It returns false on an error.
 func (m *Model) place(p command.Place) bool {
-	t, c := m.run, m.cursor()
+	t, c := m.paging.part, m.cursor()
 	switch p.Form {
 	case command.AtTime:
-		if m.take(c.toTime(p.Time)); p.Time > m.scene.Last.Now() {
+		if m.take(c.toTime(p.Time)); p.Time > m.scene.End.Now() {
 			m.message.say(c.edge(true))
 		}
 	case command.AtDayTime:
@@ -244,13 +236,15 @@ func (m *Model) place(p command.Place) bool {
 	case command.AtEvent:
 		v := t.AtSeq(p.Seq)
 		switch {
+		case p.Seq <= m.run.LastSeq() && !c.hasSeq(p.Seq):
+			pager{m}.visit(func(ctx context.Context) (replay.View, error) { return c.whole().AtSeq(ctx, p.Seq) }, func() { m.place(p) })
 		case v.Seq() == p.Seq:
 			m.goToEvent(v.Events() - 1)
-		case p.Seq < t.LastSeq():
+		case p.Seq < m.run.LastSeq():
 			m.jump(v.Events())
 			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
 		default:
-			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, t.LastSeq()))
+			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, m.run.LastSeq()))
 			return false
 		}
 	case command.AtHome:

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -63,7 +64,7 @@ func TestSearchTellsNothingWhenItFound(t *testing.T) {
 	slow := 0
 	c.begin(c.m.begin(search{
 		label: "find it", found: func(i int) tea.Cmd { c.m.goToEvent(i); return nil },
-		meets: func(i int) bool { time.Sleep(sliceTime / 8); slow++; return slow > 48 },
+		meets: func(_ *replay.Timeline, i int) bool { time.Sleep(sliceTime / 8); slow++; return slow > 48 },
 	}))
 	c.settle()
 	c.hides("searched")

@@ -58,18 +58,18 @@ func (m *Model) finishPlan() tea.Cmd {
 // truncate runs a whole plan, shows what it has removed, and calls then.
 func (m *Model) truncate(goal grammar.Truncate, then func(Report) tea.Cmd) tea.Cmd {
 	scripted, before := m.walk().Busy(), m.run.Events() // a page must do the same as a run of its scenario
-	if m.pace.on = false; !scripted && m.scene.Last.RunningClients() > 0 {
+	if m.pace.on = false; !scripted && m.scene.End.RunningClients() > 0 {
 		goal.Entries = max(1, goal.Entries) // else the plan waits for equal logs
 	}
 	if !scripted {
 		goal = distinct(goal)
 	}
 	return m.do(job{cmd: goal, after: func(r Report) tea.Cmd {
-		removal := walk.RemovalOf(m.scene.Last, goal, before)
+		removal := walk.RemovalOf(m.scene.End, goal, before)
 		m.showRemoval(removal)
 		var rest func(Report) tea.Cmd
 		rest = func(r Report) tea.Cmd {
-			c := removal.Rest(m.scene.Last)
+			c := removal.Rest(m.scene.End)
 			if c == nil || scripted || m.queue.stopped || r.Stop != nil && r.Stop.Break > 0 {
 				return then(r)
 			}

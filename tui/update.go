@@ -26,7 +26,7 @@ type resumeMsg func() tea.Cmd
 
 // Update implements tea.Model. It passes each message to its handler.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if m.queue.typeAhead(msg) {
+	if m.paging.typeAhead(msg) || m.queue.typeAhead(msg) {
 		return m, nil
 	}
 	stale := m.display.frame.stale // an earlier change is not drawn yet
@@ -43,7 +43,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyPressMsg:
 		m.stats.key()
 		m.message.key()
-		cmd = m.onKey(msg.String(), msg.Text)
+		if !(pager{m}).cancels(msg) {
+			cmd = m.onKey(msg.String(), msg.Text)
+		}
 	case tea.PasteMsg:
 		cmd = m.onPaste(msg.Content)
 	case tea.MouseClickMsg:
@@ -82,6 +84,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	investigation{m}.restoreRest()
 	m.look()
+	cmd = tea.Batch(cmd, pager{m}.load())
 	if !m.queue.busy { // a plan may have hidden the task until now
 		cmd = tea.Batch(cmd, m.checkGoal())
 	}
@@ -147,7 +150,7 @@ func (m *Model) onFrame() tea.Cmd {
 
 // running reports whether the timeline may grow, or a search continue, without a key.
 func (m *Model) running() bool {
-	return m.queue.busy || m.search.on || !m.loading.Done
+	return m.queue.busy || m.search.on || !m.loading.Done || m.paging.waiting()
 }
 
 // paneWork lets a visible pane do a slice of its background work.

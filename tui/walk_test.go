@@ -90,7 +90,7 @@ func TestPageTime(t *testing.T) {
 		c := liveCockpit(t, "cluster seed=7", 80, 24, commands...)
 		c.m.moment = moment{}
 		c.m.look()
-		h := hurryFrom(c.m.run, 0)
+		h := hurryFrom(c.m.run, 0, c.m.run.Events())
 		steps := 0
 		for ; !c.m.moment.end; steps++ {
 			c.m.onward(c.m.cursor().afterEvents(h.events))

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/grammar"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -31,6 +32,12 @@ type watch struct {
 
 	lists   bool // the user has gone from the live view to the lists of all subjects
 	resumes bool // opening a write has stopped the clock
+}
+
+// move is that of a pane.Mover.
+func (w *watch) move(to *replay.Timeline) {
+	w.window.Move(to)
+	w.pane.Move(to)
 }
 
 // showsLive reports whether the live view is on the screen.
@@ -63,7 +70,7 @@ func (m *Model) watchLoad() bool {
 	if s.Node != "" {
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
-	if was == nil || was.View.Timeline() != m.run || was.View != s.View && !runs {
+	if was == nil || was.View.Timeline() != s.View.Timeline() || was.View != s.View && !runs {
 		m.showFigures(w.window.At(s.View))
 	}
 	w.due = s.Traffic.View != s.View && time.Since(w.read) >= figuresEvery

@@ -153,7 +153,7 @@ func (m *Model) finished(j job) {
 		m.pick(life)
 		return
 	}
-	if kind := causes(j.cmd, m.scene.Last); kind != nil {
+	if kind := causes(j.cmd, m.scene.End); kind != nil {
 		m.subjects.awaited = awaited{kind, j.events}
 		m.follow()
 		return
@@ -194,7 +194,7 @@ func (m *Model) halt() {
 	m.pace.on = false
 }
 
-// clusterEnded says that the cluster's process has died, or has filled the memory. For the latter it opens no dialog, in
+// clusterEnded says that the cluster's process has died, or has filled the memory or the disk. For the latter it opens no dialog, in
 // which a key that the user is just typing could discard the run.
 func (m *Model) clusterEnded() {
 	m.halt()
@@ -208,6 +208,10 @@ func (m *Model) clusterEnded() {
 	what, next := "paused", "The run is recorded in "+m.last.Recording
 	if m.onWallClock() {
 		what = "the cluster has ended"
+	}
+	if m.last.diskFull() { // it says what to do, and saving needs room too
+		m.message.fail(fmt.Errorf("%s: %w. Nothing is lost", what, m.last.Err))
+		return
 	}
 	if !m.last.recorded() {
 		next = fmt.Sprintf("Press q to save the run and quit, or type: %s", m.branches.withUnusedName(command.Save{File: m.src.fileName()}))

@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/incident/store"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
@@ -47,7 +48,7 @@ func reachOf(ctx context.Context, f *grammar.File) *reach {
 
 // addRecorded adds what some commands of a recording read. Their paths begin in the current folder.
 func (r *reach) addRecorded(ctx context.Context, run replay.View, first int) {
-	for _, at := range run.Commands()[first:] {
+	for _, at := range run.Commands()[len(run.Timeline().At(first).Commands()):] {
 		if forge, ok := recorded.At(run.Timeline(), int(at)).Typed.(grammar.Forge); ok && forge.From != "" {
 			r.addStore(ctx, ".", forge.From)
 		}
@@ -166,22 +167,23 @@ func (s streams) allow(ctx context.Context, term *terminal, all ...*reach) error
 // unasked keeps a replayed recording from continuing live if it reads files outside its folder. The cockpit opens before all of it is
 // loaded, so there was no chance to ask.
 type unasked struct {
-	recording *replay.Timeline
+	recording *window.Run
+	end       func() replay.View // of the recording
 	mu        sync.Mutex
 	reach     *reach
-	commands  int // that reach has
+	events    int // whose commands reach has
 }
 
 // refuse fails if running up to a moment needs the user's consent. The commands of later branches are the user's own.
 func (u *unasked) refuse(at replay.View) error {
-	if at.Timeline() != u.recording {
+	if window.RunOf(at.Timeline()) != u.recording {
 		return nil
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	run := u.recording.View()
-	u.reach.addRecorded(context.Background(), run, u.commands)
-	u.commands = len(run.Commands())
+	run := u.end()
+	u.reach.addRecorded(context.Background(), run, u.events)
+	u.events = run.Events()
 	if len(u.reach.outside) == 0 {
 		return nil
 	}

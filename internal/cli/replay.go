@@ -14,8 +14,10 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/recorder"
-	"raftscope/replay/load"
+	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui"
 )
 
@@ -66,7 +68,13 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, paths []string,
 // showRecording shows a recording until the user quits. The cockpit opens before all of it
 // is read. src has the first message, and says where it opens.
 func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Source) (err error) {
-	l, err := in.loader(src.Follow, nil)
+	if src.OpenAt, err = in.opening(ctx, p.s.err); err != nil {
+		return err
+	}
+	l, end, err := in.openAtEnd(ctx, src.Follow, window.Options{})
+	if errors.Is(err, window.ErrStale) {
+		l, end, err = in.openAtEnd(ctx, src.Follow, window.Options{Verify: true})
+	}
 	if err != nil {
 		return err
 	}
@@ -78,15 +86,15 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		defer reading.Unlock()
 		defer closeFile() // Windows cannot save notes into an open file
 		defer context.AfterFunc(shown, stop)()
-		return in.explain(l.Run(wanted), l.Timeline())
+		return in.explain(l.Read(wanted), l.Timeline())
 	}
-	outside := &unasked{recording: l.Timeline(), reach: newReach(in.paths[0])}
+	outside := &unasked{recording: l.Run(), end: end, reach: newReach(in.paths[0])}
 	all := live.NewPool(live.Options{Seed: l.Header().Seed, Origin: live.Origin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
 	file, saved := in.saved(io.Discard)
 	all.Opened = live.Opened{
-		Run: l.Timeline(), File: file, Inputs: slices.Concat(in.servers, in.traces),
-		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l) },
+		Run: end().Timeline(), File: file, Inputs: slices.Concat(in.servers, in.traces),
+		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l.Header(), end().Timeline()) },
 	}
 	if len(saved.Branches) > 0 {
 		src.Saved = saved.Only(saved.Recorded) // the others would have to run
@@ -96,7 +104,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 			src.File = file.Path
 		}
 	}
-	src.Timeline, src.Name, src.Seed = l.Timeline(), in.title(), l.Header().Seed
+	src.Timeline, src.Name, src.Seed = end().Timeline(), in.title(), l.Header().Seed
 	src.Load, src.Loading, src.QuitIfEmpty = read, l.Progress, in.servers != nil
 	err = p.showBranches(ctx, all, src)
 	stop()
@@ -109,9 +117,41 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	return errors.Join(err, closeFile())
 }
 
-// copyHeader returns the header for a copy of what a loader reads.
-func copyHeader(l *load.Loader) recorder.Header {
-	switch h, j := l.Header(), l.Timeline().Join(); {
+// openAtEnd returns a reader that has not run yet, and a function for the newest view of its run.
+func (in *runFiles) openAtEnd(ctx context.Context, follow bool, opt window.Options) (*window.Reader, func() replay.View, error) {
+	l, err := in.reader(follow, opt, nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	if l.Run().Newest() != nil {
+		return l, func() replay.View { return l.Run().Newest().View() }, nil
+	}
+	tail, err := l.Run().Tail(ctx)
+	if err != nil {
+		return nil, nil, errors.Join(err, l.Close())
+	}
+	return l, tail.View, nil
+}
+
+// opening returns the time of --from, or else of --to. It is nil without them, and if the join of servers leaves the rest out.
+func (in *runFiles) opening(ctx context.Context, progress io.Writer) (*sm.Time, error) {
+	if !in.cutsLater() {
+		return nil, nil
+	}
+	r, err := in.index(ctx, window.Options{}, progress, (*window.Reader).Read) // a time can count from the end
+	if err != nil {
+		return nil, err
+	}
+	at, to, err := in.cut.offsets(ctx, r.run)
+	if in.cut.from.text == "" {
+		at = to
+	}
+	return new(sm.Time(max(0, at))), err
+}
+
+// copyHeader returns the header for a copy of a run that was read with one.
+func copyHeader(h recorder.Header, run *replay.Timeline) recorder.Header {
+	switch j := run.Join(); {
 	case h.Versions != nil:
 		return h
 	case j != nil:

@@ -22,6 +22,7 @@ var signs = []struct {
 		{theme.Good, "done", []rune{theme.Done}},
 		{theme.Bad, "failed, down, or lost on the way", []rune{theme.Failed}},
 		{theme.Strong, "you did this: cut, held, frozen, slow", []rune{theme.Fault}},
+		{theme.Spike, "in a long run: writes were much slower than usual", []rune{theme.Slow}},
 		{theme.Soft, "text is cut here. The explanation has all of it", []rune{grid.Ellipsis}},
 	}},
 	{"nodes and logs", []sign{

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 )
 
@@ -13,6 +14,7 @@ import (
 type Index struct {
 	t      *replay.Timeline
 	f      replay.Filter
+	first  int // position at which the first piece begins
 	pieces []piece
 	looked int // number of checked events
 	found  int // number of matches
@@ -29,7 +31,15 @@ type piece struct {
 const pieceEvents = 1024
 
 // NewIndex returns an empty index.
-func NewIndex(t *replay.Timeline, f replay.Filter) *Index { return &Index{t: t, f: f} }
+func NewIndex(t *replay.Timeline, f replay.Filter) *Index {
+	return &Index{t: t, f: f, first: keyframe.First(t)}
+}
+
+// Timeline returns the timeline of the index.
+func (x *Index) Timeline() *replay.Timeline { return x.t }
+
+// events returns how many the timeline has.
+func (x *Index) events() int { return x.t.Events() - x.first }
 
 // Is reports whether the index is for this timeline and filter.
 func (x *Index) Is(t *replay.Timeline, f replay.Filter) bool {
@@ -45,6 +55,9 @@ func (x *Index) Count() (wanted, looked int) { return x.found, x.looked }
 // Rank returns the number of matches up to and including position i. It returns false until all
 // events up to there are checked.
 func (x *Index) Rank(i int) (n int, ok bool) {
+	if i -= x.first; i < 0 {
+		return 0, false
+	}
 	last := i / pieceEvents
 	for p := range min(last+1, len(x.pieces)) {
 		c, size := &x.pieces[p], pieceEvents
@@ -61,20 +74,21 @@ func (x *Index) Rank(i int) (n int, ok bool) {
 }
 
 // Done reports whether all events are checked.
-func (x *Index) Done() bool { return x.looked == x.t.Events() }
+func (x *Index) Done() bool { return x.looked == x.events() }
 
 // Next returns the position of the nearest match after position i or, if dir is negative,
 // before it. If the time is up first, it returns More. Call it again to continue.
 func (x *Index) Next(i, dir int, until time.Time) (pos int, state State) {
 	x.grow()
-	i = max(-1, min(i, x.t.Events()))
-	if dir < 0 {
-		return x.before(i, until)
+	if i = max(-1, min(i-x.first, x.events())); dir < 0 {
+		pos, state = x.before(i, until)
+	} else {
+		pos, state = x.after(i+1, until)
 	}
-	return x.after(i+1, until)
+	return x.first + pos, state
 }
 
-// after is Next for position i and later ones.
+// after is Next for position i and later ones. Like before, it counts from x.first.
 func (x *Index) after(i int, until time.Time) (int, State) {
 	for p := i / pieceEvents; p < len(x.pieces); p++ {
 		whole := x.look(p, until)
@@ -126,13 +140,13 @@ func (x *Index) Work(budget time.Duration) (more bool) {
 
 // grow adds pieces for new events.
 func (x *Index) grow() {
-	for len(x.pieces)*pieceEvents < x.t.Events() {
+	for len(x.pieces)*pieceEvents < x.events() {
 		x.pieces = append(x.pieces, piece{})
 	}
 }
 
 // size returns the number of events in a piece.
-func (x *Index) size(p int) int { return min(pieceEvents, x.t.Events()-p*pieceEvents) }
+func (x *Index) size(p int) int { return min(pieceEvents, x.events()-p*pieceEvents) }
 
 // look checks a piece that was requested.
 func (x *Index) look(p int, until time.Time) (whole bool) {
@@ -148,7 +162,7 @@ func (x *Index) lookAt(p int, until time.Time) (whole bool) {
 		if i > first && i%clockEvery == 0 && time.Now().After(until) { // check at least a few, to make progress
 			return false
 		}
-		if matches(x.t, x.f, p*pieceEvents+i) {
+		if matches(x.t, x.f, x.first+p*pieceEvents+i) {
 			c.wanted = append(c.wanted, uint16(i))
 			x.found++
 		}

@@ -113,10 +113,11 @@ func isCalled(t *replay.Timeline, i int, text string) bool {
 		l := narrate.LabelOf(t.At(events), m)
 		return hasWords(l.What+" "+l.Detail, text)
 	}
-	switch e.Type {
-	case sm.Born:
+	switch {
+	case m == nil:
+	case e.Type == sm.Born:
 		return called(t.EndOfInstant(i)) // its fields are set by then
-	case sm.Moved:
+	case e.Type == sm.Moved:
 		return called(i+1) && !called(i)
 	}
 	return false

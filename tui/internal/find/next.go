@@ -3,6 +3,7 @@ package find
 import (
 	"time"
 
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 )
 
@@ -27,15 +28,15 @@ const clockEvery = 8
 // i is the position of the match. After More, pass i as from to continue. After None, it is
 // from.
 func Next(t *replay.Timeline, f replay.Filter, from, dir int, budget time.Duration) (i int, state State) {
-	return Scan(t.Events(), func(i int) bool { return matches(t, f, i) }, from, dir, budget)
+	return Scan(keyframe.First(t), t.Events(), func(i int) bool { return matches(t, f, i) }, from, dir, budget)
 }
 
-// Scan is Next for any condition on the events of a run. events is their number.
-func Scan(events int, meets func(i int) bool, from, dir int, budget time.Duration) (i int, state State) {
+// Scan is Next for any condition on the events of a run. It looks at the positions from first up to events.
+func Scan(first, events int, meets func(i int) bool, from, dir int, budget time.Duration) (i int, state State) {
 	dir = sign(dir)
-	from = max(-1, min(from, events))
+	from = max(first-1, min(from, events))
 	end := time.Now().Add(budget)
-	for i = from + dir; i >= 0 && i < events; i += dir {
+	for i = from + dir; i >= first && i < events; i += dir {
 		if meets(i) {
 			return i, Found
 		}

@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"raftscope/internal/explain/overview"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -31,6 +32,18 @@ type (
 	Blame struct{}
 	// GoTo moves to the moment after a number of events.
 	GoTo struct{ Events int }
+
+	// GoToTime moves to a time.
+	GoToTime struct{ At sm.Time }
+
+	// GoToIncident moves to the end of an incident's instant, and makes what it is about the subject.
+	GoToIncident struct{ overview.Incident }
+
+	// Find goes to the next event after a position that matches a filter, or before it if Dir is negative.
+	Find struct {
+		Filter    replay.Filter
+		From, Dir int
+	}
 	// Command runs a line of the prompt, as if the user had typed it.
 	Command struct{ Line string }
 	// Prompt opens the prompt with the beginning of a command.
@@ -51,19 +64,22 @@ type (
 	Truncate struct{ Goal grammar.Truncate }
 )
 
-func (Select) action()     {}
-func (Subject) action()    {}
-func (Visit) action()      {}
-func (ListFailed) action() {}
-func (Blame) action()      {}
-func (GoTo) action()       {}
-func (Command) action()    {}
-func (Prompt) action()     {}
-func (Search) action()     {}
-func (Copy) action()       {}
-func (Load) action()       {}
-func (Quit) action()       {}
-func (Truncate) action()   {}
+func (Select) action()       {}
+func (Subject) action()      {}
+func (Visit) action()        {}
+func (ListFailed) action()   {}
+func (Blame) action()        {}
+func (GoTo) action()         {}
+func (GoToTime) action()     {}
+func (GoToIncident) action() {}
+func (Find) action()         {}
+func (Command) action()      {}
+func (Prompt) action()       {}
+func (Search) action()       {}
+func (Copy) action()         {}
+func (Load) action()         {}
+func (Quit) action()         {}
+func (Truncate) action()     {}
 
 // SelectNode returns the action that selects a node.
 func SelectNode(v replay.View, node string) Select {

@@ -3,6 +3,7 @@ package pane
 import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/overview"
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
@@ -41,9 +42,12 @@ func (m Mode) String() string {
 // Panes only read it. All panes of a frame get the same one, so they always agree.
 type Scene struct {
 	View replay.View // the moment on the screen
-	Last replay.View // the newest event
+	Last replay.View // the newest event of its timeline
+	End  replay.View // the newest event of the run. If that is long, it can have another timeline
 	Mode Mode
-	Fork replay.View // where this branch began; zero if it is the first one
+
+	Outline *overview.Outline // of a long run, else nil
+	Fork    replay.View       // where this branch began; zero if it is the first one
 
 	Notes notes.List // of this branch; they do not change Version
 
@@ -73,7 +77,7 @@ type Scene struct {
 	Theme   *theme.Theme
 	Alias   *Aliases
 
-	// Version changes with every field except View and Last. So two scenes are equal
+	// Version changes with every field except View, Last and End. So two scenes are equal
 	// if View.Events(), Last.Events() and Version are equal.
 	Version uint64
 

@@ -10,6 +10,7 @@ const (
 	Done      = '✓' // finished
 	Failed    = '✗' // failed, or lost on the way
 	Fault     = '◆' // the user did this: cut, held, frozen, slow
+	Slow      = '▲' // writes took much longer than usual
 	Now       = '●' // the moment on the screen
 	Cursor    = '›' // keys act on this
 	Changed   = 'Δ' // the last step changed this variable
@@ -57,7 +58,7 @@ var TimerEnds = [...]rune{'▏', '▎', '▍', '▌', '▋', '▊', TimerBar}
 
 // ASCII has the signs for terminals and fonts that only know ASCII.
 var ASCII = map[rune]byte{
-	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Now: 'O', Cursor: '>', Changed: '^',
+	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Slow: 'A', Now: 'O', Cursor: '>', Changed: '^',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/entries"
@@ -21,6 +22,9 @@ type Pane struct {
 
 // New returns the pane. The cursor is on the first node.
 func New() *Pane { return &Pane{} }
+
+// Move implements pane.Mover.
+func (p *Pane) Move(*replay.Timeline) { p.logs, p.nodes = entries.Logs{}, nil }
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {

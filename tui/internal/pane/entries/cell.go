@@ -42,7 +42,7 @@ func (l *Logs) ContentsW(to, n uint64, least, most int) int {
 func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, picked bool, signs *Signs) {
 	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
 	e, removed := l.At(n, index)
-	sign, end, term := ' ', w-1, n.Forged.At(index)
+	sign, end, term := ' ', w-1, max(n.Forged.At(index), n.Forgotten(index))
 	switch {
 	case term > 0:
 	case e.Known() && e.OrdinaryState() == catalog.Created:

@@ -3,6 +3,8 @@ package entries
 import (
 	"raftscope/internal/base/human"
 	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -14,6 +16,15 @@ func (l *Logs) Select(node string, index uint64) pane.Select {
 		return pane.Select{Machine: e.ID()}
 	}
 	return pane.SelectNode(l.View, node)
+}
+
+// OpenForgotten returns the action that loads an old entry of a long run, and makes it the subject. It is nil for all others.
+func (l *Logs) OpenForgotten(node string, index uint64) pane.Action {
+	if n := l.Find(node); n != nil && n.Forgotten(index) > 0 {
+		entry := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: node, Term: n.Forgotten(index), Index: index}
+		return pane.Command{Line: "root " + entry.String()}
+	}
+	return nil
 }
 
 // Next returns the node that comes a number of nodes after another one, or before it if by is

@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/window/keyframe"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -73,7 +75,7 @@ func columnsOf(s *pane.Scene) columns {
 	for _, name := range s.Last.Roster() {
 		node = max(node, min(nodeMax, grid.Width(grid.CleanFor(s.Alias.Of(name), nodeMax))))
 	}
-	machines := len(strconv.Itoa(len(s.Last.Machines())))
+	machines := len(strconv.Itoa(int(keyframe.Of(s.End.Timeline()).Point(s.End.Events()).Machine)))
 	for _, k := range s.Last.Timeline().Kinds() {
 		if k.Machines() > 0 {
 			kind = max(kind, min(kindMax, len(k.Name()))+1+machines)
@@ -83,7 +85,7 @@ func columnsOf(s *pane.Scene) columns {
 	if t := s.Last.Timeline(); t.Derived() {
 		c.time, c.unit = t.Calendar().Short, "time"
 	}
-	c.node = 3 + len(c.time(s.Last.Now())) + 2
+	c.node = 3 + len(c.time(s.End.Now())) + 2
 	c.machine = c.node + node + 2
 	c.what = c.machine + kind + 2
 	return c
@@ -99,10 +101,14 @@ func (cols columns) drawHead(c grid.Canvas) {
 // drawNames draws the event's node and machine.
 func (cols columns) drawNames(c grid.Canvas, s *pane.Scene, e *sm.Event) {
 	c.Cut(cols.node, 0, nodeMax, theme.Strong, grid.CleanFor(s.Alias.Of(e.Node), nodeMax))
-	if m := s.Last.Timeline().Machine(e.Machine); m != nil {
-		x := c.Cut(cols.machine, 0, kindMax, theme.Ink, grid.CleanFor(m.Kind().Name(), kindMax))
-		c.Int(c.Rune(x, 0, theme.Soft, '#'), 0, theme.Soft, int64(m.ID()))
+	t, kind := s.Last.Timeline(), catalog.Entry.Name() // only entries still have events after a long run has forgotten them
+	if m := t.Machine(e.Machine); m != nil {
+		kind = m.Kind().Name()
+	} else if e.Machine == 0 || keyframe.First(t) == 0 {
+		return
 	}
+	x := c.Cut(cols.machine, 0, kindMax, theme.Ink, grid.CleanFor(kind, kindMax))
+	c.Int(c.Rune(x, 0, theme.Soft, '#'), 0, theme.Soft, int64(e.Machine))
 }
 
 // drawWhat draws what happened. Moves stand out from details.

@@ -1,10 +1,12 @@
 package events
 
 import (
+	"math"
 	"strconv"
 	"time"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/find"
@@ -58,6 +60,21 @@ func filterOf(s *pane.Scene) replay.Filter {
 		return s.Found
 	}
 	return s.Filter
+}
+
+// Move implements pane.Mover. The cursor stays on its event if the timeline has that, and else returns to the moment.
+func (p *Events) Move(to *replay.Timeline) {
+	l := &p.list
+	if l.t == nil {
+		return
+	}
+	if l.t, l.rows, p.search = to, l.rows[:0], nil; l.index != nil {
+		l.index = find.NewIndex(to, l.index.Filter())
+	}
+	if at := max(keyframe.First(to), min(l.at, to.Events()-1)); at != l.at {
+		l.at, l.unsure, p.moment = at, true, math.MaxInt
+	}
+	p.version++
 }
 
 // follow updates the list for a new scene.
@@ -141,6 +158,9 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	until := time.Now().Add(keyBudget)
 	l.settle(until)
 	p.search = nil
+	if far := p.leave(v, s, until); far != nil {
+		return far
+	}
 	switch v {
 	case pane.Up:
 		l.move(-1, until)
@@ -163,6 +183,34 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return nil
 	}
 	return p.selection(s)
+}
+
+// leave returns the action for a verb that leads out of the loaded part of a long run, or nil. The moment then follows the cursor.
+func (p *Events) leave(v keys.Verb, s *pane.Scene, until time.Time) pane.Action {
+	l, dir, from := &p.list, 1, p.list.at
+	switch v {
+	case pane.Up, pane.PageUp:
+		dir = -1
+	case pane.Down, pane.PageDown:
+	case pane.Top:
+		dir, from = -1, -1
+	case pane.Bottom:
+		from = s.End.Events()
+	default:
+		return nil
+	}
+	if goesOn := dir < 0 && keyframe.First(l.t) > 0 || dir > 0 && s.Last.Events() < s.End.Events(); !goesOn {
+		return nil
+	}
+	if v == pane.Top || v == pane.Bottom {
+		dir = -dir
+	} else if _, state := l.next(from, dir, until); state != find.None {
+		return nil
+	}
+	if f := filterOf(s); !f.Empty() {
+		return pane.Find{Filter: f, From: from, Dir: dir}
+	}
+	return pane.GoTo{Events: from + dir + 1}
 }
 
 // seek moves the cursor to the result of a search. If that takes long, Work continues it.

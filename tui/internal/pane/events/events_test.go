@@ -33,7 +33,7 @@ func filter(tb testing.TB, tl *replay.Timeline, text string) replay.Filter {
 
 func scene(v replay.View) *pane.Scene {
 	last := v.Timeline().View()
-	return &pane.Scene{View: v, Last: last, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(last.Roster())}
+	return &pane.Scene{View: v, Last: last, End: last, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(last.Roster())}
 }
 
 // drawn returns the view with its headline.

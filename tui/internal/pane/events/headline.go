@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -25,19 +26,22 @@ func (p *Events) Headline(s *pane.Scene) narrate.Headline {
 	if !l.has() {
 		return narrate.Headline{Text: "Nothing has happened yet."}
 	}
-	number := human.Thousands(int(l.t.Event(l.at).Seq)) + " of " + human.Thousands(int(l.t.LastSeq()))
+	number := human.Thousands(int(l.t.Event(l.at).Seq)) + " of " + human.Thousands(int(s.End.Seq()))
 	return narrate.Headline{Text: p.sentence(), Side: "event", Value: number}
 }
 
 // matches returns a sentence like "12 of 2,000 events match node:n2."
 func matches(l *list) string {
-	all := human.Thousands(l.t.Events())
+	all := human.Thousands(l.t.Events() - keyframe.First(l.t))
 	f := l.index.Filter()
 	one, many, what := "matches", "match", f.String()
 	if text, ok := f.Cond.(cond.Says); ok {
 		one, many, what = "contains", "contain", `"`+text.Text+`"`
 	}
 	what = grid.Clean(human.Clip(what, filterMax))
+	if pane.IsPart(l.t.View()) {
+		what += " " + pane.Loaded(l.t.View())
+	}
 	switch n, _ := l.index.Count(); {
 	case !l.index.Done():
 		return fmt.Sprintf("%s events %s %s so far.", human.Thousands(n), many, what)

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/tui/internal/find"
 )
@@ -39,14 +40,14 @@ func (l *list) filter(f replay.Filter) (changed bool) {
 		l.index = find.NewIndex(l.t, f)
 	}
 	l.unsure = true
-	l.at = max(0, l.at)
+	l.at = max(keyframe.First(l.t), l.at)
 	return true
 }
 
 // goTo moves the cursor to an event, or to the nearest one that matches. The window only scrolls
 // if the event is outside of it.
 func (l *list) goTo(i int) {
-	i = max(0, min(i, l.t.Events()-1))
+	i = max(keyframe.First(l.t), min(i, l.t.Events()-1))
 	if k, ok := slices.BinarySearch(l.rows, i); ok {
 		l.row = k
 	} else if i > l.at {
@@ -62,7 +63,7 @@ func (l *list) next(i, dir int, until time.Time) (int, find.State) {
 	if l.index != nil {
 		return l.index.Next(i, dir, until)
 	}
-	for i += dir; i >= 0 && i < l.t.Events(); i += dir {
+	for i += dir; i >= keyframe.First(l.t) && i < l.t.Events(); i += dir {
 		if !l.repeats(i) {
 			return i, find.Found
 		}
@@ -87,7 +88,7 @@ func (l *list) settle(until time.Time) {
 		return
 	}
 	for _, dir := range []int{-1, 1} {
-		switch i, state := l.next(max(0, l.at)-dir, dir, until); state {
+		switch i, state := l.next(max(keyframe.First(l.t), l.at)-dir, dir, until); state {
 		case find.More:
 			return
 		case find.Found:

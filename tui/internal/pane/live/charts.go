@@ -78,6 +78,9 @@ func (p *Pane) drawChart(c grid.Canvas, value func(traffic.Point) float64, least
 	steps := len(theme.Levels)
 	levels := float64(l.chartH*steps - l.chartH - 1) // a little room to the chart above
 	for i, x := range p.series.Points {
+		if x.Unknown {
+			continue
+		}
 		if x.OK == 0 {
 			c.Fill(pictureAt+i*l.pointW, l.chartH-1, l.pointW, theme.Line, theme.Waiting)
 			continue

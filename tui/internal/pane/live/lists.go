@@ -1,6 +1,8 @@
 package live
 
 import (
+	"time"
+
 	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -15,7 +17,7 @@ func (p *Pane) drawLists(c grid.Canvas, focused bool) {
 	slow := (longest(slowest) + step - 1) / step * step
 	usual := human.Step(max(longest(newest), p.figures.P50*3/2)) // so that the usual spread does not change it
 	if l.slowest > 0 {
-		first, second := "slowest of the last 30 s", "newest"
+		first, second := "slowest of the last "+human.Lasting(time.Duration(p.figures.Listed)), "newest"
 		if p.pinned {
 			first, second = "slowest (frozen)", "newest (frozen)"
 			c.Text(c.Text(l.whyAt, l.slowestY, theme.Strong, "G"), l.slowestY, theme.Soft, " follows again")

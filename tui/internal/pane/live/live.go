@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/traffic"
+	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -45,6 +46,21 @@ func (p *Pane) Follow() {
 	p.version++
 }
 
+// Move implements pane.Mover. The lists stay frozen if the timeline has their writes.
+func (p *Pane) Move(to *replay.Timeline) {
+	rows := slices.Clone(p.rows)
+	for i := range rows {
+		m := pane.Same(rows[i].Machine, to)
+		if p.pinned = p.pinned && m != nil && !m.Now().Open(); p.pinned {
+			rows[i].Write = traffic.Explain(to.View(), m)
+		}
+	}
+	if !p.pinned {
+		rows, p.slowest = nil, 0
+	}
+	p.rows, p.fates, p.figures = rows, nil, nil
+}
+
 // update brings the rows up to date.
 func (p *Pane) update(s *pane.Scene) {
 	f := s.Traffic
@@ -52,7 +68,7 @@ func (p *Pane) update(s *pane.Scene) {
 		return
 	}
 	gone := func(r row) bool { return !f.View.Of(r.Machine).Known() }
-	if p.pinned && (f.View.Timeline() != p.figures.View.Timeline() || slices.ContainsFunc(p.rows, gone)) {
+	if p.pinned && (p.figures != nil && f.View.Timeline() != p.figures.View.Timeline() || slices.ContainsFunc(p.rows, gone)) {
 		p.pinned = false
 	}
 	p.figures = f

@@ -79,6 +79,9 @@ func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.Unfold:
 		at.node = p.logs.Next(at.node, 1)
 	case pane.Open:
+		if open := p.logs.OpenForgotten(at.node, at.index); open != nil {
+			return open
+		}
 		if a, ok := p.pick(at).(pane.Select); ok && a.Machine != 0 {
 			return pane.Subject{Machine: a.Machine}
 		}

@@ -28,6 +28,11 @@ type View struct {
 // New returns the view. It shows the newest entries until the user moves.
 func New() *View { return &View{logs: entries.Logs{Recalls: true}} }
 
+// Move implements pane.Mover.
+func (p *View) Move(*replay.Timeline) {
+	p.logs, p.facts, p.peers = entries.Logs{Recalls: true}, nil, nil
+}
+
 // Draw implements pane.Pane.
 func (p *View) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	c.Clear()

@@ -73,6 +73,9 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	return h
 }
 
+// Move implements pane.Mover.
+func (p *Pane) Move(*replay.Timeline) { p.from, p.picture = drawnFrom{}, nil }
+
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	c.Clear()

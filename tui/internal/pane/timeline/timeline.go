@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/overview"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -17,8 +18,9 @@ import (
 type Timeline struct {
 	run   *replay.Timeline
 	cells *overview.Overview
-	left  int            // the first column of the line
-	scale overview.Scale // of the last drawing, which is what clicks are about
+	long  *overview.Outline // takes the place of both; may be nil
+	left  int               // the first column of the line
+	scale overview.Scale    // of the last drawing, which is what clicks are about
 }
 
 // start is the label at the left end.
@@ -27,15 +29,15 @@ const start = " 0 s "
 // Draw draws the row.
 func (p *Timeline) Draw(c grid.Canvas, s *pane.Scene) {
 	w, _ := c.Size()
-	end := End(s.Last)
+	end := End(s.End)
 	p.draw(c, s, len(start), w-len(start)-len(end)-2, start, end)
 }
 
 // DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
 func (p *Timeline) DrawDated(c grid.Canvas, s *pane.Scene, x, width int) {
-	calendar := s.Last.Timeline().Calendar()
+	calendar := s.End.Timeline().Calendar()
 	start := calendar.Rough(0) + " "
-	p.draw(c, s, x, width, start, calendar.Rough(s.Last.Now()))
+	p.draw(c, s, x, width, start, calendar.Rough(s.End.Now()))
 	if note := "not to scale"; len(note)+len(start)+2 <= x { // with times of day, people expect an even axis
 		c.Text(1, 0, theme.Soft, note)
 	}
@@ -43,30 +45,47 @@ func (p *Timeline) DrawDated(c grid.Canvas, s *pane.Scene, x, width int) {
 
 func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, end string) {
 	c.Clear()
-	if t := s.Last.Timeline(); p.run != t {
+	if t := s.End.Timeline(); s.Outline != nil {
+		p.run, p.cells = nil, nil
+	} else if p.run != t {
 		p.run, p.cells = t, overview.NewOverview(t)
 	}
-	p.left, p.scale = left, overview.Scale{Run: s.Last, Width: width}
+	p.long, p.left, p.scale = s.Outline, left, overview.Scale{Run: s.End, Width: width}
 	if p.scale.Width <= 0 {
 		return
 	}
 	c.Right(left, 0, theme.Soft, start)
 	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
 	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
-	cells, now := p.cells.Cells(p.scale), p.scale.Column(s.View)
+	cells, now := p.columns(), p.scale.Column(s.View)
 	drawLine(line, cells)
 	drawMarks(line, cells)
 	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
 	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
-		line.Rune(max(0, p.scale.Column(s.Fork)-1), 0, theme.Strong, theme.Fork)
+		line.Rune(max(0, p.column(s.Fork)-1), 0, theme.Strong, theme.Fork)
 	}
 	for _, n := range s.Notes {
-		if n.Seq <= s.Last.Seq() { // else it is not loaded yet
-			line.Rune(p.scale.Column(n.In(s.Last)), 0, theme.Strong, theme.Note)
+		if n.Seq <= s.End.Seq() { // else it is not loaded yet
+			line.Rune(p.column(n.In(s.End)), 0, theme.Strong, theme.Note)
 		}
 	}
 	line.Rune(now, 0, theme.Strong, theme.Now)
 	drawNames(line, cells, now, s.Alias)
+}
+
+func (p *Timeline) columns() []overview.Cell {
+	if p.long != nil {
+		return p.long.Cells(p.scale)
+	}
+	return p.cells.Cells(p.scale)
+}
+
+// column returns the column of a view, whose timeline may lack the events around it.
+func (p *Timeline) column(v replay.View) int {
+	if p.long != nil && v.Events() < keyframe.First(v.Timeline()) {
+		return p.long.Column(p.scale, v.Now())
+	}
+	return p.scale.Column(v)
 }
 
 // drawLine draws who led, as colors.
@@ -125,6 +144,8 @@ func drawMarks(c grid.Canvas, cells []overview.Cell) {
 		switch cell.Mark {
 		case overview.MarkFault:
 			c.Rune(x, 0, theme.Strong, theme.Fault)
+		case overview.MarkSlow:
+			c.Rune(x, 0, theme.Spike, theme.Slow)
 		case overview.MarkTruncation:
 			c.Rune(x, 0, theme.Bad, theme.Removed)
 		case overview.MarkFailure:
@@ -133,12 +154,23 @@ func drawMarks(c grid.Canvas, cells []overview.Cell) {
 	}
 }
 
-// Click goes to the moment at a column.
+// Click goes to the moment at a column. A column of a long run can be minutes wide, so there it goes to what the column is marked for.
 func (p *Timeline) Click(x int) pane.Action {
-	if p.scale.Width <= 0 {
+	switch x -= p.left; {
+	case p.scale.Width <= 0:
 		return nil
+	case p.long == nil:
+		return pane.GoTo{Events: p.scale.At(x).Events()}
 	}
-	return pane.GoTo{Events: p.scale.At(x - p.left).Events()}
+	switch incident, marked := p.long.Marked(x); {
+	case marked:
+		return pane.GoToIncident{Incident: incident}
+	case x <= 0:
+		return pane.GoTo{}
+	case x >= p.scale.Width-1:
+		return pane.GoTo{Events: p.scale.Run.Events()}
+	}
+	return pane.GoToTime{At: p.long.Time(p.scale, x)}
 }
 
 // End returns the time at the right end of the line, with three digits: 510 ms, 3.32 s, 12.4 s.

@@ -18,7 +18,7 @@ import (
 )
 
 func scene(v, last replay.View) *pane.Scene {
-	return &pane.Scene{View: v, Last: last, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(last.Roster())}
+	return &pane.Scene{View: v, Last: last, End: last, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(last.Roster())}
 }
 
 func TestDraw(t *testing.T) {

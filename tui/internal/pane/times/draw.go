@@ -25,7 +25,7 @@ const (
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.height, p.focused = 0, focused
-	if p.percent < 100 {
+	if p.addsUp() {
 		return
 	}
 	w, h := c.Size()

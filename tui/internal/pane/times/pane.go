@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -31,6 +32,7 @@ type Pane struct {
 	now     sm.Time // and their time: waits grow without events
 	summary latency.Summary
 	period  string   // that the summary covers, after a comma
+	part    string   // of a long run, which is all that the figures are about; else empty
 	phases  []string // see latency.Summary.OtherPhases
 	slowest []latency.Write
 	stuck   []stuck.Item
@@ -59,15 +61,21 @@ func (p *Pane) Busy(s *pane.Scene) bool {
 func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	p.version++
 	if t := s.View.Timeline(); p.index == nil || p.index.Timeline() != t {
-		p.index, p.slowest, p.above = latency.NewIndex(t), nil, 0
+		if p.index == nil || !parts.SameRun(p.index.Timeline(), t) {
+			p.slowest, p.above, p.part = nil, 0, ""
+		}
+		p.index = latency.NewIndex(t)
 	}
 	v := s.Covered()
 	if p.percent = p.index.Read(v, budget); p.percent < 100 {
 		return nil
 	}
-	on := p.selected()
+	on := pane.Same(p.selected(), v.Timeline())
 	p.moment, p.summary, p.slowest = v.Events(), p.index.At(v), p.index.Slowest(v, slowestMax)
 	p.period, p.phases = ", "+p.summary.Period(), p.summary.OtherPhases()
+	if pane.IsPart(v) {
+		p.part = pane.Loaded(v)
+	}
 	p.now, p.stuck = v.Now(), stuck.At(v)
 	all := summary.Besides(v, p.tracker.At(v), p.stuck)
 	ofNodes := func(x incidents.Incident) bool { return x.Kind == incidents.Down || x.Kind == incidents.Lag }
@@ -92,6 +100,9 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	}
 	return nil
 }
+
+// addsUp reports whether there are no figures yet. Those of the last part of a long run stay until the next ones are ready.
+func (p *Pane) addsUp() bool { return p.percent < 100 && p.part == "" }
 
 // selected returns the write under the cursor, or nil.
 func (p *Pane) selected() *replay.Machine {
@@ -127,7 +138,7 @@ func (p *Pane) inRow(y int) int {
 
 // Headline implements pane.View.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
-	if p.percent < 100 {
+	if p.addsUp() {
 		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
 	}
 	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
@@ -136,7 +147,9 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	}
 	if n := p.summary.Finished() + p.summary.Pending; p.summary.Finished() > 0 {
 		h.Side, h.Value = human.Count(n, "write"), "all ok"
-		if p.moment > s.View.Events() {
+		if p.part != "" {
+			h.Side += " " + p.part
+		} else if p.moment > s.View.Events() {
 			h.Side += " in the recording"
 		}
 		if ok := p.summary.OK; ok < n || len(p.stuck) > 0 {
@@ -146,7 +159,9 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 			h.Value += ", " + human.Thousands(p.summary.Pending) + " pending"
 		}
 	}
-	if p.summary.Finished() == 0 && p.moment < s.Last.Events() && s.Last.LastExec().Known() {
+	if p.summary.Finished() == 0 && p.part != "" {
+		h.Side, h.Value = "this covers", p.part
+	} else if p.summary.Finished() == 0 && p.moment < s.Last.Events() && s.Last.LastExec().Known() {
 		h.More = "Press end to cover the whole run."
 	}
 	return h

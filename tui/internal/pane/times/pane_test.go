@@ -26,7 +26,7 @@ func TestMain(m *testing.M) {
 
 // scene returns a scene with the newest write as the subject.
 func scene(v replay.View) *pane.Scene {
-	s := &pane.Scene{View: v, Last: v, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(v.Nodes())}
+	s := &pane.Scene{View: v, Last: v, End: v, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(v.Nodes())}
 	if m := v.Newest(catalog.Exec, ""); m.Known() {
 		s.Subject = m.ID()
 	}

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -24,7 +25,7 @@ type failedList struct {
 
 func (l *failedList) read(v replay.View) {
 	if v != l.view {
-		l.view, l.writes = v, l.tracker.Since(v, 0)
+		l.view, l.writes = v, l.tracker.Since(v, keyframe.First(v.Timeline()))
 	}
 }
 
@@ -61,10 +62,14 @@ func (l *failedList) at(k int) (*replay.Machine, string) {
 }
 
 func (l *failedList) headline() narrate.Headline {
-	if l.size() == 0 {
-		return narrate.Headline{Text: "No write has failed."}
+	when := ""
+	if pane.IsPart(l.view) {
+		when = " " + pane.Loaded(l.view)
 	}
-	return narrate.Headline{Text: human.Count(l.size(), "write") + " failed: " + latency.CountFates(&l.writes).String() + "."}
+	if l.size() == 0 {
+		return narrate.Headline{Text: "No write has failed" + when + "."}
+	}
+	return narrate.Headline{Text: human.Count(l.size(), "write") + " failed" + when + ": " + latency.CountFates(&l.writes).String() + "."}
 }
 
 // ListFailed chooses the failed writes as the list that shows without a subject.

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -130,6 +131,9 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 		return headlines.Of(s.View, nil)
 	}
 	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.all.size())}
+	if keyframe.First(s.View.Timeline()) > 0 {
+		h.More = "The list is complete " + pane.Loaded(s.View) + "."
+	}
 	if !s.Filter.Empty() {
 		h.More = "The filter checks the newest " + human.Thousands(filteredMax) + "."
 	}

@@ -32,6 +32,18 @@ func New() *Tree {
 	return t
 }
 
+// Move implements pane.Mover.
+func (t *Tree) Move(to *replay.Timeline) {
+	folds := map[*replay.Machine]int{}
+	for m, shown := range t.folds {
+		folds[pane.Same(m, to)] = shown
+	}
+	t.grower, t.root, t.folds = grower{checked: map[*replay.Machine]bool{}}, pane.Same(t.root, to), folds
+	t.walk.Place, t.walk.All = t.place, t.asked
+	r := &t.roots
+	t.labels, *r = labels{}, roots{group: r.group, list: r.list, height: r.height, turned: r.turned, labels: labels{}}
+}
+
 // Keys implements pane.Pane.
 func (t *Tree) Keys() *keys.Map { return &pane.NoKeys }
 

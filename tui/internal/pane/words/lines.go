@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -41,7 +42,7 @@ const (
 // lines from there.
 func past(s *pane.Scene, n int, old []line) (lines []line) {
 	v, t := s.View, s.View.Timeline()
-	for to, tries := wholeInstant(v), 0; to > 0 && tries < instantsBack && len(lines) < n; tries++ {
+	for to, tries := wholeInstant(v), 0; to > keyframe.First(t) && tries < instantsBack && len(lines) < n; tries++ {
 		from, _ := narrate.Bounds(t, to-1)
 		told := false // a command needs no line if its effects have one
 		for _, part := range slices.Backward(slices.Collect(instants.Parts(t, max(from, to-eventsBack), to))) {

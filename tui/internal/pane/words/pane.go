@@ -3,8 +3,10 @@
 package words
 
 import (
+	"slices"
 	"strings"
 
+	"raftscope/replay"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
@@ -19,6 +21,15 @@ type Pane struct {
 	cursor  int // relative to the present
 	top     int // the first visible row
 	version uint64
+}
+
+// Move implements pane.Mover.
+func (p *Pane) Move(to *replay.Timeline) {
+	p.shown.timeline, p.digest = nil, digest{}
+	p.lines = slices.Clone(p.lines)
+	for i := range p.lines {
+		p.lines[i].machine = pane.Same(p.lines[i].machine, to)
+	}
 }
 
 // Keys implements pane.Pane.

@@ -1,0 +1,218 @@
+package tui
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+	"weak"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/theme"
+)
+
+const tinyWindow = 3000
+
+// faultyRun returns a whole run with load, faults and a quiet end.
+func faultyRun(t testing.TB) *replay.Timeline {
+	return startSession(t, "cluster seed=3 SnapshotInterval=4s SnapshotThreshold=100 TrailingLogs=300", "run until leader",
+		"client rate=30 set=1", "advance 4s", "crash n1", "advance 3s", "restart n1", "advance 4s", "cut n2 | n1 n3", "advance 2s", "heal",
+		"advance 5s", "client stop", "advance 20s", "write leader set last 1 wait", "advance 5s").Timeline()
+}
+
+// slowRun returns a whole run with one slow disk write of a majority in the middle.
+func slowRun(t testing.TB) *replay.Timeline {
+	return startSession(t, "cluster seed=3", "run until leader", "client rate=30 set=1", "advance 8s",
+		"delay disk n1 by=300ms count=1", "delay disk n2 by=300ms count=1", "advance 8s").Timeline()
+}
+
+// longCockpit shows a whole run as a long one.
+func longCockpit(t testing.TB, whole *replay.Timeline) *cockpit {
+	return newCockpit(t, Source{Timeline: windowtest.Roll(t, whole, tinyWindow, nil).Newest()}, Options{}, 140, 40)
+}
+
+// inPart matches what a long run says about its loaded part, and the counts that are about it.
+var inPart = regexp.MustCompile(`from [0-9.]+ m?s to [0-9.]+ m?s`)
+
+// sameEverywhere returns the screen without the time bar, which has more marks in a long run. It is empty if the screen is a summary.
+func (c *cockpit) sameEverywhere(oldSubject bool) string {
+	rows := strings.Split(c.screen(), "\n")
+	l := &c.m.display.layout
+	if oldSubject { // the entries next to its own only show their terms
+		clear(rows[l.cluster.Y:][:l.cluster.H])
+	}
+	if m := c.m.scene.View.Machine(c.m.scene.Subject); oldSubject && m.Known() && m.Kind().Model() == catalog.Node { // it counts the loaded effects
+		return ""
+	}
+	rows[l.timeline.Y] = ""
+	if s := &c.m.scene; s.Hurried || s.Subject == 0 || inPart.MatchString(c.screen()) {
+		return ""
+	}
+	if c.m.display.view == viewEvents { // its list may have scrolled differently
+		return strings.Fields(c.m.display.focused().Copy(&c.m.scene) + " - -")[1]
+	}
+	return strings.Join(rows, "\n")
+}
+
+func differingRows(got, want string) (text string) {
+	others := strings.Split(want, "\n")
+	for y, row := range strings.Split(got, "\n") {
+		if y < len(others) && row != others[y] {
+			text += "got      " + row + "\nexpected " + others[y] + "\n"
+		}
+	}
+	return text
+}
+
+func (c *cockpit) where() string {
+	s := &c.m.scene
+	return fmt.Sprintf("after event %d at %v, with subject %d", s.View.Events(), time.Duration(s.View.Now()), c.m.subjects.chosen)
+}
+
+func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
+	whole := faultyRun(t)
+	for seed := range uint64(3) {
+		short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+		r, parts, compared := rand.New(rand.NewPCG(seed, 1)), map[int]bool{}, 0
+		line := func(format string, args ...any) []string { return []string{":", fmt.Sprintf(format, args...), "enter"} }
+		keys := []string{"[", "[", "]", "s", "S", "f", "{", "}", "e", "E", "n", "N", "(", ")", "<", "home", "end", "1", "1", "3", "5"}
+		for range 100 {
+			press := []string{keys[r.IntN(len(keys))]}
+			if commands := [][]string{
+				line("goto %dms", r.IntN(45_000)), line("goto %d", 1+r.IntN(whole.Events())), line("goto -%dms", r.IntN(9000)),
+				line("root exec@%d", 1+r.IntN(500)), line("step %d", 1+r.IntN(900)), line("note here"), line("find kind:election"),
+				line("run until kind:snapshot"), line("run back until leader n2"),
+			}; r.IntN(3) == 0 {
+				press = commands[r.IntN(len(commands))]
+			}
+			if short.m.display.view == viewEvents || press[0] == "5" { // with a filter, this view only lists the loaded hits
+				press = slices.Concat([]string{"esc"}, press, []string{"esc"})
+			}
+			short.keys(press...)
+			for long.keys(press...); strings.Contains(long.m.message.text, "this write took"); { // only a long run stops there
+				if long.keys(press...); strings.Contains(long.m.message.text, "there is no") {
+					press = line("goto 1s ; root exec@1")
+					short.keys(press...)
+					long.keys(press...)
+				}
+			}
+			if got, want := long.where(), short.where(); got != want {
+				t.Fatalf("seed %d, %q: %s, expected %s\n%s", seed, press, got, want, differingRows(long.screen(), short.screen()))
+			}
+			parts[window.Own(long.m.paging.part)] = true
+			old := isOlder(long.m.scene.Subject, long.m.paging.part)
+			if got, want := long.sameEverywhere(old), short.sameEverywhere(old); got != "" && got != want {
+				t.Errorf("seed %d, %q, %s:\n%s", seed, press, long.where(), differingRows(got, want))
+			} else if got != "" {
+				compared++
+			}
+		}
+		if len(parts) < 10 || compared < 30 {
+			t.Errorf("seed %d: %d screens were compared, in %d parts", seed, compared, len(parts))
+		}
+	}
+}
+
+func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
+	whole := slowRun(t)
+	isThere := func(c *cockpit) {
+		t.Helper()
+		c.shows("this write took 3", "Most writes of the run take")
+		if _, took := c.m.scene.View.Machine(c.m.scene.Subject).Motion(); took < 300e6 {
+			t.Errorf("the subject took %v", time.Duration(took))
+		}
+	}
+	c := longCockpit(t, whole)
+	c.screen()
+	y := c.m.display.layout.timeline.Y
+	bar := []rune(c.line(y))
+	x := slices.Index(bar, theme.Slow)
+	if x < len(bar)/3 || x > 2*len(bar)/3 || slices.Contains(bar[x+5:], theme.Slow) {
+		t.Fatalf("the time bar is %s", string(bar))
+	}
+	c.tell(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft})
+	isThere(c)
+	for _, x := range []int{20, 100, 60} {
+		if c.tell(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft}); []rune(c.line(y))[x] != theme.Now {
+			t.Errorf("after a click on column %d, the time bar is %s", x, c.line(y))
+		}
+	}
+	c = longCockpit(t, whole)
+	for range 3 { // the first stops are the hits of the rules
+		if c.keys("e"); strings.Contains(c.m.message.text, "took") {
+			break
+		}
+	}
+	isThere(c)
+	isThere(longCockpit(t, whole).keys("end", "E"))
+}
+
+func TestLongRunPlaysAcrossParts(t *testing.T) {
+	whole := slowRun(t)
+	short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+	var parts []weak.Pointer[replay.Timeline]
+	for _, view := range []string{"2", "3", "4", "5", "1"} {
+		long.keys(":", "goto 3s", "enter", view).screen()
+	}
+	long.keys("home", ":", "pace 10x", "enter", "space")
+	for deadline := time.After(time.Minute); long.m.pace.on; long.one(deadline) {
+		if part := weak.Make(long.m.paging.part); !slices.Contains(parts, part) {
+			parts = append(parts, part)
+		}
+		long.screen()
+	}
+	long.settle()
+	if long.shows("the recording ends here"); len(parts) < 5 {
+		t.Errorf("it has played %d parts", len(parts))
+	}
+	got, want := long.m.scene.Traffic, short.keys("end").m.scene.Traffic
+	if !slices.Equal(got.Series(60).Points, want.Series(60).Points) {
+		t.Errorf("the charts have\n%v, expected\n%v", got.Series(60), want.Series(60))
+	}
+	runtime.GC()
+	if kept := slices.DeleteFunc(parts, func(p weak.Pointer[replay.Timeline]) bool { return p.Value() == nil }); len(kept) > 1 {
+		t.Errorf("%d parts are still in memory", len(kept))
+	}
+	runtime.KeepAlive(long)
+}
+
+func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
+	c := longCockpit(t, slowRun(t)).keys(":", "goto 14s", "enter")
+	c.hides("the last 30 s")
+	c.shows("slowest of the last 2 s")
+	if c.keys("4"); !inPart.MatchString(c.screen()) {
+		t.Errorf("view 4 does not say what it covers:\n%s", c.screen())
+	}
+	c.keys("2", "g", "j", "j", "j", "j", "j").shows("t2")
+	c.hides("older")
+	if c.keys("enter"); c.m.scene.View.Machine(c.m.scene.Subject).Born() > 2e9 || c.m.display.view != viewTree {
+		t.Errorf("an old entry does not open:\n%s", c.screen())
+	}
+	c.keys("5", "g").shows("cluster seed=3")
+}
+
+func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
+	c := longCockpit(t, slowRun(t)).keys(":", "goto 9s", "enter")
+	before := c.where()
+	c.update(pressOf("home"))
+	c.update(pressOf("5"))
+	c.m.paging.since = c.m.paging.since.Add(-time.Second)
+	c.m.display.frame.stale = true
+	c.shows("loading, esc stops")
+	if c.keys("esc").shows("interrupted"); c.where() != before || c.m.display.view != viewTree {
+		t.Errorf("it is %s, expected %s", c.where(), before)
+	}
+	c.update(pressOf("home"))
+	if c.keys("5"); c.m.scene.View.Events() != 0 || c.m.display.view != viewEvents {
+		t.Errorf("it is %s, in view %d", c.where(), c.m.display.view)
+	}
+}
