@@ -28,7 +28,7 @@ func CheckRun(ctx context.Context, v replay.View) Verdict {
 		return h.Check()
 	}
 	var l Long
-	if err := parts.Scan(ctx, v, func(p parts.Part) error { l.Take(p.View); return nil }); err != nil {
+	if err := parts.Scan(ctx, v, func(p parts.Part) error { l.Take(p); return nil }); err != nil {
 		return Verdict{Result: NotChecked, Reason: err.Error(), Calls: len(Of(v).Calls)}
 	}
 	return l.Check()
@@ -38,7 +38,6 @@ func CheckRun(ctx context.Context, v replay.View) Verdict {
 // forgets the older half whenever its memory is full: see longKey. The zero value is ready.
 type Long struct {
 	setting
-	events  int    // how many it has seen
 	pending []Call // may still get an answer, or another fate
 	keys    map[string]*longKey
 	held    int     // calls in keys
@@ -48,12 +47,11 @@ type Long struct {
 	endings map[sm.ID]ending // of the calls that were pending at the end of their first window
 }
 
-// Take takes the next window, up to the moment of v. The calls that were pending at the end of the last one must be in it.
-func (l *Long) Take(v replay.View) {
-	l.makeRoom()
-	started := callsSince(v, l.events)
+// Take takes the next part of the run.
+func (l *Long) Take(p parts.Part) {
+	v, started := p.View, callsSince(p.View, p.From)
 	l.update(v, started)
-	l.events = v.Events()
+	l.makeRoom()
 	earlier := l.pending
 	l.pending = nil
 	for _, c := range earlier {
@@ -70,6 +68,9 @@ func (l *Long) Take(v replay.View) {
 		} else {
 			l.add(c)
 		}
+	}
+	if !p.Last {
+		l.view = replay.View{} // it would stay in memory next to the following part
 	}
 }
 
@@ -184,7 +185,7 @@ func (l *Long) makeRoom() {
 	}
 }
 
-// Check returns the verdict, after the last window. Call it only once.
+// Check returns the verdict, after the last part. Call it only once.
 func (l *Long) Check() Verdict {
 	for _, c := range l.pending {
 		l.finish(c)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/window/parts"
 )
 
 func limit(t *testing.T, at *int, to int) {
@@ -73,7 +74,7 @@ func TestTooManyKeysAreNoAllClear(t *testing.T) {
 		s.do("get "+key, noValue)
 	}
 	var l Long
-	l.Take(s.view(t))
+	l.Take(parts.Only(s.view(t)))
 	v := l.Check()
 	if got := strings.Join(v.Lines(), "\n"); v.Result != NotChecked || !strings.Contains(got, "so 2 calls on other keys are not checked") || v.JSON().Reason == "" {
 		t.Errorf("%s: %s", v.Result, got)

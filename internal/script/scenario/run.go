@@ -114,7 +114,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		r.w.stopped(err)
 		return v, err
 	}
-	r.history.Take(s.Timeline().View())
+	r.history.Take(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
 	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
 	r.w.history(v.History)
 	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
@@ -161,7 +161,7 @@ type runner struct {
 // retire takes what the transcript needs from a timeline that is about to be forgotten.
 func (r *runner) retire(p window.Part) error {
 	r.tell(p.Timeline())
-	r.history.Take(p.View)
+	r.history.Take(p)
 	return nil
 }
 
