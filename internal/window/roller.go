@@ -2,6 +2,7 @@ package window
 
 import (
 	"cmp"
+	"runtime"
 	"slices"
 
 	"raftscope/internal/window/keyframe"
@@ -135,6 +136,9 @@ func (r *Roller) turn() error {
 	if r.next != nil && r.nextIsReady() {
 		if err := r.retire(); err != nil {
 			return err
+		}
+		if isScan := r.opt.Forget && r.opt.Retired != nil; isScan && r.run.size >= usualSize {
+			runtime.GC() // or else the old timeline stays until the new one is as large
 		}
 	}
 	if r.taken < r.due {
