@@ -62,6 +62,7 @@ func TestFormatDocNumbers(t *testing.T) {
 		"frame kind kinds": uint64(FrameKinds), "frame kind events": uint64(FrameEvents), "frame kind status": uint64(FrameStatus),
 		"frame kind index": uint64(FrameIndex), "frame kind end": uint64(FrameEnd), "frame kind calls": uint64(FrameCalls),
 		"frame kind investigation": uint64(FrameInvestigation), "frame kind journal": uint64(FrameJournal),
+		"frame kind summary": uint64(FrameSummary), "frame kind keyframe": uint64(FrameKeyframe),
 		"compression none": uint64(CompressionNone), "compression zstd": uint64(CompressionZstd),
 	}
 	want, masks := map[string]string{}, map[string]string{}
