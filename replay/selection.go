@@ -3,6 +3,7 @@ package replay
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -44,6 +45,7 @@ func (v View) selection() []uint32 {
 	for l := range v.eachLife {
 		s.log(l)
 		s.replication(l)
+		s.stepDown(l)
 	}
 	for _, then := range v.samples() {
 		s.state(then)
@@ -73,6 +75,9 @@ func (s *selector) keep(m *Machine, far reach) {
 		left := eventsKept // a node or a compaction can have any number of effects
 		w.linksBack(direction == toEffects, func(l Link) bool {
 			s.keep(l.Machine, direction|far&toCopies)
+			if l.Role == catalog.RetriedAs { // an attempt's entry decides what a retry means
+				s.keep(l.Machine, toEffects|toCopies)
+			}
 			left--
 			return left > 0
 		})
@@ -235,6 +240,31 @@ func (s *selector) replication(l lifeView) {
 	if c := stepAt(&l.catchUps, l.n); c.First != nil {
 		s.keep(c.First, 0)
 		s.keep(c.Last, 0)
+	}
+}
+
+// stepDown keeps what a node did at the end of its newest leadership, which tells why it ended.
+func (s *selector) stepDown(l lifeView) {
+	const slack = sm.Time(2 * time.Millisecond) // on a real clock, the events of one step of raft differ in time
+	m, ok := l.machine()
+	if !ok {
+		return
+	}
+	won, _, led := m.Entered(catalog.NodeLeader)
+	events := m.events()
+	next := slices.IndexFunc(events, func(at uint32) bool { return int(at) > won && m.row(at).typ == sm.Moved })
+	if !led || next < 0 {
+		return
+	}
+	ended := int(events[next])
+	when := s.t.Event(ended).At
+	for at := max(0, ended-eventsKept); at < min(ended+eventsKept, int(s.n)); at++ {
+		if e := s.t.Event(at); e.Node == l.node.name && e.At >= when-slack && e.At <= when+slack {
+			s.event(uint32(at))
+			if m := s.t.machine(e.Machine); m != nil && (m.model() == catalog.Vote || m.model() == catalog.AppendFollower) {
+				s.keep(m, toCauses)
+			}
+		}
 	}
 }
 

@@ -1,10 +1,13 @@
 package window_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -13,7 +16,10 @@ import (
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
+	"raftscope/internal/script/scenario"
+	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -103,7 +109,7 @@ func ofMoment(v replay.View) map[string]any {
 			all[fmt.Sprint("sentence ", part.From)] = instants.Tell(t, part.From, part.To)
 		}
 	}
-	if call := v.LastExec(); call.Known() && call.BornEvent() >= v.Events()-200 && !call.Failed() {
+	if call := v.LastExec(); call.Known() && call.BornEvent() >= v.Events()-200 {
 		headline, why := headlines.Describe(v, call.Machine, nil)
 		all["headline"] = []any{headline.Text, headline.More, why}
 		for i, wait := range bars.TreeWaits(v, call.Machine) {
@@ -246,5 +252,38 @@ func TestWindowsAnswerAsTheWholeRunUnderRandomFaults(t *testing.T) {
 	})
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// The known bugs get some load, so that a liveness rule breaks many windows after its trouble began.
+func TestWindowsAnswerAsTheWholeRunInEachScenario(t *testing.T) {
+	t.Parallel()
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	for i, path := range golden.Scenarios(t) {
+		name, isBug := filepath.Base(path), filepath.Base(filepath.Dir(path)) == "findings"
+		isStuck := isBug && strings.HasPrefix(name, "stuck-")
+		if !tier.Has(i) && !isStuck {
+			continue
+		}
+		t.Run(name, func(t *testing.T) {
+			text, err := os.ReadFile(path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if isBug {
+				text = append(text, "\nclient rate=20 set=1\nadvance 20s\n"...)
+			}
+			file, err := grammar.ParseFile(path, bytes.NewReader(text))
+			if err != nil {
+				t.Fatal(err)
+			}
+			verdict, _ := scenario.Run(t.Context(), file, io.Discard, scenario.Options{}) // some end with a panic of raft
+			if isStuck && len(verdict.Kept.BrokenRules()) == 0 {
+				t.Error("the run breaks no rule")
+			}
+			checkAnswers(t, verdict.Kept, max(20, verdict.Kept.Events()/40), rand.New(rand.NewPCG(uint64(i), 0)))
+		})
 	}
 }

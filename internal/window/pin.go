@@ -240,7 +240,10 @@ func (p *pins) hasEntryIn(r catalog.Range) bool {
 }
 
 func (p *pins) followIn(window int) error {
-	type link struct{ cause, effect sm.ID }
+	type link struct {
+		cause, effect sm.ID
+		back          direction // what the cause leads to
+	}
 	type entry struct {
 		id sm.ID
 		at catalog.Position
@@ -250,8 +253,10 @@ func (p *pins) followIn(window int) error {
 	err := p.each(window, func(e *sm.Event) {
 		if at, ok := entryOf(e); ok {
 			entries = append(entries, entry{e.Machine, at})
+		} else if e.Type == sm.Linked && e.Key == catalog.RetriedAs { // an attempt's entry decides what a retry means
+			links = append(links, link{e.Other, e.Machine, causes | effects})
 		} else if e.Type == sm.Linked {
-			links = append(links, link{e.Other, e.Machine})
+			links = append(links, link{e.Other, e.Machine, causes})
 		}
 	})
 	for more := err == nil; more; {
@@ -260,7 +265,7 @@ func (p *pins) followIn(window int) error {
 			more = p.links[l.cause]&effects != 0 && p.add(l.effect, effects) || more
 		}
 		for _, l := range slices.Backward(links) {
-			more = p.links[l.effect]&causes != 0 && p.add(l.cause, causes) || more
+			more = p.links[l.effect]&causes != 0 && p.add(l.cause, l.back) || more
 		}
 	}
 	for _, e := range entries {
