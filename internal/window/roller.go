@@ -194,11 +194,9 @@ func (r *Roller) Store() error {
 }
 
 // store moves the waiting windows to the disk.
-func (r *Roller) store() (err error) {
+func (r *Roller) store() error {
 	if r.scratch == nil && len(r.waiting) > 0 {
-		if r.scratch, err = newScratch(); err != nil {
-			return err
-		}
+		r.scratch = &scratch{file: new(Spool)}
 	}
 	for len(r.waiting) > 0 {
 		w, number := r.waiting[0], len(r.run.Windows())

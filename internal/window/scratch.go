@@ -5,14 +5,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
-	"os"
 	"sort"
 	"sync"
 
-	"raftscope/internal/base/files/safefile"
-	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/window/keyframe"
 	"raftscope/recorder"
@@ -21,41 +17,18 @@ import (
 	"raftscope/sm"
 )
 
-// ErrDisk means that the disk does not take the past of a long run.
-var ErrDisk = errors.New("cannot keep the past of this long run on disk")
-
-// scratch is a file without a name, for the windows of a growing run. The system removes it when the run is garbage, or the
-// process ends. One goroutine adds while others read.
+// scratch has the windows of a growing run in a Spool. One goroutine adds while others read.
 type scratch struct {
 	file interface {
 		io.ReaderAt
 		io.WriterAt
 	}
-	folder string
 	packer wire.Packer
 
 	mu        sync.Mutex
 	size      int64
 	keyframes []wire.Located
 	events    []wire.Located
-}
-
-// newScratch prefers the cache, because the folder for temporary files is often in memory.
-func newScratch() (*scratch, error) {
-	folder := userfile.Cache("")
-	file, err := createNameless(folder)
-	if err != nil {
-		var second error
-		if file, second = createNameless(os.TempDir()); second != nil {
-			return nil, diskError(cmp.Or(folder, os.TempDir()), err)
-		}
-		folder = os.TempDir()
-	}
-	return &scratch{file: file, folder: folder}, nil
-}
-
-func diskError(folder string, err error) error {
-	return fmt.Errorf("%w, in %s: %w. Make room there, or set XDG_CACHE_HOME to another folder", ErrDisk, folder, safefile.Reason(err))
 }
 
 // add appends a window: its keyframe, and the events of a view from a position on. The zero view has none. If add fails, the file
@@ -77,7 +50,7 @@ func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) 
 		err = cmp.Or(err, enc.Flush())
 	}
 	if err != nil {
-		return diskError(s.folder, cmp.Or(w.failed, err))
+		return cmp.Or(w.failed, err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -1,0 +1,85 @@
+package window
+
+import (
+	"context"
+	"errors"
+	"iter"
+
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Cursor gives the events of a whole run by position, up to the end of one of its timelines. It reads old ones from the disk, which
+// is only fast in ascending order.
+type Cursor struct {
+	ctx   context.Context
+	t     *replay.Timeline
+	batch []sm.Event
+	from  int // the position of the batch
+	next  func() ([]sm.Event, bool)
+	stop  func()
+	err   error
+}
+
+// NewCursor returns a cursor, which the caller must close.
+func NewCursor(ctx context.Context, t *replay.Timeline) *Cursor { return &Cursor{ctx: ctx, t: t} }
+
+// Event is Timeline.Event. After a failure, old events are zero: see Err.
+func (c *Cursor) Event(i int) sm.Event {
+	if i >= keyframe.First(c.t) {
+		return c.t.Event(i)
+	}
+	if c.err == nil && (c.next == nil || i < c.from) {
+		c.seek(i)
+	}
+	for c.err == nil && i >= c.from+len(c.batch) {
+		var more bool
+		c.from += len(c.batch)
+		if c.batch, more = c.next(); !more && c.err == nil {
+			c.err = ErrStale
+		}
+	}
+	if c.err != nil {
+		return sm.Event{}
+	}
+	return c.batch[i-c.from]
+}
+
+func (c *Cursor) seek(i int) {
+	c.Close()
+	c.from = i
+	c.next, c.stop = iter.Pull(func(yield func([]sm.Event) bool) {
+		err := Events(c.ctx, c.t.At(keyframe.First(c.t)), i, func(events []sm.Event) error {
+			if !yield(events) {
+				return errEnough
+			}
+			return nil
+		})
+		if !errors.Is(err, errEnough) {
+			c.err = err
+		}
+	})
+}
+
+// Err returns why an event could not be read, as Events does.
+func (c *Cursor) Err() error { return c.err }
+
+// Close closes what the cursor has opened. It accepts nil.
+func (c *Cursor) Close() {
+	if c != nil && c.stop != nil {
+		c.stop()
+		c.batch, c.next, c.stop = nil, nil, nil
+	}
+}
+
+// Digest returns the digest of a run up to a view. It fails like Events.
+func Digest(ctx context.Context, v replay.View) (d sm.Digest, err error) {
+	err = Events(ctx, v, 0, func(events []sm.Event) error {
+		for i := range events {
+			d.Add(&events[i])
+		}
+		return nil
+	})
+	return d, err
+}
