@@ -9,6 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
 )
 
 // Attributes of a node's machine.
@@ -28,7 +30,7 @@ func (w *World) doDisk(c grammar.Disk) error {
 	case grammar.DiskFull:
 		full = w.faults.SetFull(n.name)
 	case grammar.DiskUnreadable:
-		if v := w.Timeline().View(); len(v.LogBetween(n.name, c.Index, c.Index)) == 0 && !v.LogSpan(n.name).Untracked.Has(c.Index) {
+		if !hasEntry(w.Timeline().View(), n.name, c.Index) {
 			return refuse("%s has no entry %d", n.name, c.Index)
 		}
 		if !w.faults.SetUnreadable(n.name, c.Index) {
@@ -104,4 +106,10 @@ func (s badLog) GetLog(index uint64, log *raft.Log) error {
 func (s badLog) LastIndex() (uint64, error) {
 	s.life.awake()
 	return s.LogStore.LastIndex()
+}
+
+// hasEntry reports whether a node stores an entry, with or without a machine.
+func hasEntry(v replay.View, node string, index uint64) bool {
+	isForgotten := keyframe.Of(v.Timeline()).Forgotten(v.Events(), node, index) != 0
+	return len(v.LogBetween(node, index, index)) > 0 || v.LogSpan(node).Untracked.Has(index) || isForgotten
 }

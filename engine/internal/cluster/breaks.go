@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
@@ -20,6 +21,14 @@ type watch struct {
 
 // active reports whether there is anything to check for.
 func (a *watch) active() bool { return a.goal != nil || a.breaks.Active() }
+
+// named returns the machines that the breakpoints name.
+func (a *watch) named() (all []cond.Ref) {
+	for _, b := range a.breaks.List() {
+		all = append(all, window.NamedIn(b.Cond)...)
+	}
+	return all
+}
 
 // skipTo ignores the events so far.
 func (a *watch) skipTo(t *replay.Timeline) { a.seen = t.Events() }

@@ -1,88 +1,153 @@
 package cluster
 
 import (
-	"bytes"
-	"errors"
-	"fmt"
-	"io"
+	"cmp"
+	"context"
+	"os"
+	"slices"
 
-	"raftscope/recorder"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 )
 
+// pastWindow is smaller than the usual window, because commands only ask about the present.
+const pastWindow = 1 << 16
+
 // past has the events of a run. Building the timeline costs half as much as all of raft, and most
-// commands never read it. So events are kept encoded until somebody needs the timeline.
+// commands never read it. So events wait until somebody needs the timeline.
 type past struct {
-	timeline *replay.Timeline
-	inUse    bool // the current command has read the timeline, so its events go there directly
-	events   int
-	alive    func() // see Options.Alive
+	roller  *window.Roller
+	waiting *waiting // nil if no events wait
+	inUse   bool     // the current command has read the timeline, so its events go there directly
+	events  int
+	alive   func() // see Options.Alive
+	collect func() // collects garbage
 
-	waiting waiting
-	enc     *recorder.Encoder // writes to waiting; nil if no events wait
+	named   []cond.Ref       // the machines that the command and the breakpoints ask about
+	checked *replay.Timeline // the roller's timeline, if it is known whether that has them
+	pinned  *replay.Timeline // gets the same events, and has them; nil unless checked lacks some
 }
 
-// waiting is encoded events, one element per Write. It grows without copying.
-type waiting [][]byte
-
-func (w *waiting) Write(b []byte) (int, error) {
-	*w = append(*w, bytes.Clone(b))
-	return len(b), nil
-}
-
-func (w waiting) reader() io.Reader {
-	all := make([]io.Reader, len(w))
-	for i, b := range w {
-		all[i] = bytes.NewReader(b)
+func newPast(alive func()) *past {
+	opt := window.RollerOptions{Size: pastWindow}
+	if os.Getenv(window.SizeEnv) != "" {
+		opt.Size = 0
 	}
-	return io.MultiReader(all...)
+	return &past{roller: window.NewRoller(opt), alive: alive}
 }
-
-func newPast(alive func()) *past { return &past{timeline: replay.NewTimeline(), alive: alive} }
 
 // begin is called before each command.
-func (p *past) begin() { p.inUse = false }
+func (p *past) begin(named []cond.Ref) {
+	p.inUse = false
+	p.name(named)
+}
+
+// name sets the machines that the timeline must have, however old they are.
+func (p *past) name(named []cond.Ref) {
+	if !slices.Equal(p.named, named) {
+		p.named, p.checked, p.pinned = named, nil, nil
+	}
+}
 
 // take adds the events of an instant. It does not keep the slice.
 func (p *past) take(events []sm.Event) error {
 	p.events += len(events)
 	if p.inUse {
-		return p.timeline.Append(events)
+		defer p.endInstant()
+		return p.appendPart(events)
 	}
-	if p.enc == nil {
-		p.enc = recorder.NewEncoder(&p.waiting)
-		if err := p.enc.WriteHeader(recorder.Header{}); err != nil {
-			return err
-		}
+	if p.waiting == nil {
+		p.waiting = newWaiting()
 	}
-	for i := range events {
-		if err := p.enc.Add(&events[i]); err != nil {
-			return err
-		}
-	}
-	return nil
+	return p.waiting.add(events)
 }
 
-// read returns the timeline with all events.
+// appendPart ignores a full disk: the main process pauses the run then, and the timeline grows until it does.
+func (p *past) appendPart(events []sm.Event) error {
+	err := p.roller.AppendPart(events)
+	if p.checked != p.roller.Timeline() {
+		p.checked, p.pinned = nil, nil
+	}
+	if p.pinned != nil {
+		p.shareFindings()
+		err = cmp.Or(err, p.pinned.AppendPart(events))
+	}
+	return err
+}
+
+func (p *past) endInstant() {
+	if p.roller.EndInstant(); p.pinned != nil {
+		p.shareFindings()
+		p.pinned.EndInstant()
+	}
+}
+
+// reach is Timeline.Reach, after read.
+func (p *past) reach(now sm.Time) bool {
+	found := p.roller.Timeline().Reach(now)
+	if p.pinned != nil {
+		p.shareFindings()
+		p.pinned.Reach(now)
+	}
+	return found
+}
+
+// shareFindings is needed because only the roller's timeline checks the rules.
+func (p *past) shareFindings() { keyframe.Of(p.pinned).Know(keyframe.Of(p.checked).Findings()) }
+
+// read returns a timeline with the newest events and the named machines. It may collect garbage, so nothing else must be able to run.
 func (p *past) read() (*replay.Timeline, error) {
 	p.inUse = true
-	if p.enc == nil {
-		return p.timeline, nil
+	err := p.catchUp()
+	t := p.roller.Timeline()
+	if err == nil && p.checked == nil {
+		p.checked = t
+		err = p.pin()
 	}
-	err := p.enc.Flush()
-	for r := frames.NewReader(p.waiting.reader()); err == nil; {
+	return cmp.Or(p.pinned, t), err
+}
+
+func (p *past) catchUp() error {
+	waiting := p.waiting
+	if waiting == nil {
+		return nil
+	}
+	p.waiting = nil
+	defer p.endInstant()
+	first := keyframe.First(p.roller.Timeline())
+	return waiting.each(func(events []sm.Event) error {
 		p.alive()
-		var f frames.Frame
-		if f, err = r.Next(); err == nil {
-			err = p.timeline.AppendPart(f.Events)
+		err := p.appendPart(events)
+		if now := keyframe.First(p.roller.Timeline()); now != first { // the timeline before is garbage
+			first = now
+			p.collect()
 		}
+		return err
+	})
+}
+
+func (p *past) pin() error {
+	v, err := window.ForCondition(p.context(), p.checked.View(), p.named...)
+	if err == nil && v.Timeline() != p.checked {
+		p.pinned = v.Timeline()
+		recorded.SetEnd(p.pinned, 0) // the run continues
 	}
-	p.timeline.EndInstant()
-	p.enc, p.waiting = nil, nil
-	if !errors.Is(err, io.EOF) {
-		return p.timeline, fmt.Errorf("read the events that wait: %w", err)
-	}
-	return p.timeline, nil
+	return err
+}
+
+// context returns one for reading old windows. It never ends, but gives a sign of life each time that it is asked.
+func (p *past) context() context.Context { return living{context.Background(), p.alive} }
+
+type living struct {
+	context.Context
+	alive func()
+}
+
+func (c living) Err() error {
+	c.alive()
+	return nil
 }

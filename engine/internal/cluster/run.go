@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 )
 
 // Errors of commands.
@@ -39,11 +40,17 @@ const (
 // advances the clock. After limit, it returns ErrTimeout.
 func (w *World) until(limit time.Duration, done func() bool) error {
 	return w.untilDone(limit, func() bool {
-		if w.watch.stop == nil && w.watch.active() && w.Timeline().Reach(w.Now()) {
+		if w.watch.stop == nil && w.watch.active() && w.breaksInSilence() {
 			w.watch.checkSilence(w.Timeline().View())
 		}
 		return w.watch.stop != nil || done()
 	})
+}
+
+// breaksInSilence reports whether a liveness rule has broken since the last event.
+func (w *World) breaksInSilence() bool {
+	w.Timeline()
+	return w.past.reach(w.Now())
 }
 
 // untilDone is until without breakpoints, for operations that must not stop halfway.
@@ -162,12 +169,30 @@ func (w *World) stepMachine(cmd grammar.Step) error {
 	if m.Abandoned() || !m.Open() && len(m.Kind().States()[m.State()].Next) == 0 {
 		return refuse("%s is %s, which is its last state", m.Name(), m.StateName())
 	}
-	moves, open := len(m.Moves()), m.Open()
-	err := w.until(answerMax, func() bool { return len(m.Now().Moves()) != moves || m.Now().Open() != open })
+	moved, open, now := lastMove(m), m.Open(), w.follow(m.Machine)
+	err := w.until(answerMax, func() bool { return lastMove(now()) != moved || now().Open() != open })
 	if errors.Is(err, ErrTimeout) {
-		return fmt.Errorf("%w: %s is still %s", err, m.Name(), m.Now().StateName())
+		return fmt.Errorf("%w: %s is still %s", err, now().Name(), now().StateName())
 	}
 	return err
+}
+
+// lastMove returns the position of the event of a machine's newest move.
+func lastMove(m replay.MachineView) int {
+	moves := m.Moves()
+	return moves[len(moves)-1].Event
+}
+
+// follow returns a function for the state of a machine during this command. The timeline may be another one by then.
+func (w *World) follow(m *replay.Machine) func() replay.MachineView {
+	id, had := m.ID(), w.Timeline()
+	w.past.name(append(w.watch.named(), cond.Ref{Form: cond.ByID, Kind: m.Kind().Name(), ID: uint64(id)}))
+	return func() replay.MachineView {
+		if now := w.Timeline().View().Machine(id); now.Known() {
+			return now
+		}
+		return had.View().Machine(id) // the disk has failed, which ends the command
+	}
 }
 
 // finish runs until a machine is in a final state.
@@ -180,9 +205,10 @@ func (w *World) finish(cmd grammar.Finish) error {
 }
 
 func (w *World) finishMachine(m *replay.Machine) error {
-	err := w.until(answerMax, func() bool { return !m.Now().Open() })
+	now := w.follow(m)
+	err := w.until(answerMax, func() bool { return !now().Open() })
 	if errors.Is(err, ErrTimeout) {
-		return fmt.Errorf("%w: %s is still %s", err, m.Name(), m.Now().StateName())
+		return fmt.Errorf("%w: %s is still %s", err, now().Name(), now().StateName())
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/plan"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/sm/catalog"
 )
 
@@ -80,8 +81,12 @@ func (w *World) plan(cmd grammar.Truncate) (plan.Plan, error) {
 	if err := w.clear(); err != nil {
 		return plan.Plan{}, err
 	}
+	v, err := window.WithLogs(w.past.context(), w.Timeline().View())
+	if err != nil {
+		return plan.Plan{}, err
+	}
 	p, err := plan.Truncation(plan.Cluster{
-		View: w.Timeline().View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
+		View: v, Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
 		PreVote: !w.cfg.Raft.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	if cmd.Distinct {
