@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -23,7 +24,7 @@ var longLease = Finding{
 // lease is the cluster's LeaderLeaseTimeout.
 func LongLease(v replay.View, lease time.Duration) (f Finding, happened bool) {
 	for election := range newestFirst(v, catalog.Election, "") {
-		if at, won := entered(election, catalog.Won); won {
+		if at, won := entered(election, catalog.Won); won && parts.Has(v, at) {
 			then := v.Timeline().At(at)
 			if slices.ContainsFunc(then.Nodes(), func(node string) bool { return node != election.Node() && outlivesLease(then, node, lease) }) {
 				return longLease, true
