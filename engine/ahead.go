@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 )
 
@@ -14,7 +15,7 @@ import (
 const restAfter = 200 * time.Millisecond
 
 // Ahead resumes a run while the user still looks at its past, so that the session is ready when the
-// user acts. It prepares one moment at a time. Its methods may be called from any goroutine.
+// user acts. It prepares one moment at a time, and none late in a long run: that takes minutes. Its methods may be called from any goroutine.
 type Ahead struct {
 	Options SessionOptions
 
@@ -27,12 +28,12 @@ type Ahead struct {
 
 // attempt is a Resume in the background.
 type attempt struct {
-	at      replay.View
-	journal atomic.Pointer[Journal] // nil until it begins
-	cancel  context.CancelFunc
-	hurry   chan struct{} // closed when somebody waits for the session
-	done    chan resumed  // not buffered: if nobody takes the session, the attempt closes it
-	over    <-chan struct{}
+	at       replay.View              // zero once it is taken
+	progress atomic.Pointer[progress] // nil until it begins
+	cancel   context.CancelFunc
+	hurry    chan struct{} // closed when somebody waits for the session
+	done     chan resumed  // not buffered: if nobody takes the session, the attempt closes it
+	over     <-chan struct{}
 }
 
 type resumed struct {
@@ -65,7 +66,7 @@ func (a *Ahead) prepare(at replay.View) {
 	ctx, cancel := context.WithCancel(context.Background())
 	next := &attempt{at: at, cancel: cancel, hurry: make(chan struct{}), done: make(chan resumed), over: ctx.Done()}
 	a.newest = next
-	a.running.Go(func() { next.run(ctx, a.Options) })
+	a.running.Go(func() { next.run(ctx, at, a.Options) })
 }
 
 // Resume returns a session at a moment. It fails like JournalOf and Resume.
@@ -73,7 +74,9 @@ func (a *Ahead) Resume(ctx context.Context, at replay.View) (*Session, error) {
 	a.mu.Lock()
 	a.prepare(at)
 	t := a.newest
-	a.newest, a.taken = nil, t
+	if a.newest, a.taken = nil, t; t != nil {
+		t.at = replay.View{}
+	}
 	a.mu.Unlock()
 	if t == nil {
 		return nil, context.Canceled // it is closed
@@ -94,10 +97,10 @@ func (a *Ahead) Resume(ctx context.Context, at replay.View) (*Session, error) {
 func (a *Ahead) Progress() float64 {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.taken == nil || a.taken.journal.Load() == nil {
+	if a.taken == nil {
 		return 0
 	}
-	return a.taken.journal.Load().Progress()
+	return a.taken.progress.Load().share()
 }
 
 // Close ends everything that is being prepared or resumed, and waits for that.
@@ -112,17 +115,21 @@ func (a *Ahead) Close() {
 	a.running.Wait()
 }
 
-func (t *attempt) run(ctx context.Context, opt SessionOptions) {
+func (t *attempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
+	var rested <-chan time.Time
+	if keyframe.First(at.Timeline()) == 0 {
+		rested = time.After(restAfter)
+	}
 	select {
 	case <-ctx.Done():
 		return
 	case <-t.hurry:
-	case <-time.After(restAfter):
+	case <-rested:
 	}
 	var s *Session
-	j, err := JournalOf(t.at)
+	j, err := journalAfter(ctx, nil, at)
 	if err == nil {
-		t.journal.Store(j)
+		t.progress.Store(j.progress)
 		s, err = Resume(ctx, j, opt)
 	}
 	select {

@@ -18,6 +18,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 )
 
@@ -38,7 +40,7 @@ func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*D
 	if Resumable(all) != nil { // the damage may come after the event
 		all = run.At(event + 1)
 	}
-	j, err := JournalOf(all)
+	j, err := journalAfter(ctx, nil, all)
 	if err != nil {
 		return nil, err
 	}
@@ -53,6 +55,10 @@ func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*D
 	if d.program, err = dlv.Find(); err != nil {
 		return nil, err
 	}
+	if all, err = parts.Load(ctx, all, event, event+1); err != nil {
+		return nil, err
+	}
+	run = all.Timeline()
 	e := run.Event(event)
 	d.target.Frame = site.stack[slices.IndexFunc(site.stack, func(f source.Frame) bool { return !f.Entry })]
 	d.target.Title = fmt.Sprintf("Event %d, at %s: %s", e.Seq, human.Instant(e.At), human.Clean(human.Clip(run.Describe(event, false), 200)))
@@ -68,7 +74,7 @@ func (l *Looker) suggestNear(ctx context.Context, in replay.View, event int, err
 	run := in.Timeline()
 	for distance := 1; distance <= distanceMax; distance++ {
 		for _, near := range []int{event + distance, event - distance} {
-			if near < 0 || near >= in.Events() {
+			if near < keyframe.First(run) || near >= in.Events() {
 				continue
 			}
 			if stack, failed := l.Stack(ctx, in, near); failed == nil {
@@ -138,7 +144,7 @@ const overtime = 10 * time.Second
 // feed sends the debuggee each line when it is ready for it, and returns when it has exited. Unlike Do, it has no
 // timeout and ignores the events, because the user may stop the process and set its variables.
 func (s *Session) feed(lines []Line) {
-	end, extended := s.again.journal.past.Now(), false
+	end, extended := s.again.journal.end.At, false
 	for r := range s.frames {
 		var st Status
 		if json.Unmarshal(r.status, &st) != nil || st.Phase != "done" {

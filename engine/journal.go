@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"sort"
@@ -10,7 +11,10 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // ErrReal means that a run happened on real servers.
@@ -22,9 +26,29 @@ type Journal struct {
 	Cluster grammar.Cluster
 	Lines   []Line
 
-	past    replay.View
-	course  *course      // nil unless a shadow runs the journal
-	reached atomic.Int64 // virtual time, while the journal runs
+	past     replay.View // a shadow drops it, because it keeps a timeline in memory
+	end      cluster.Moment
+	course   *course // nil unless a shadow runs the journal
+	progress *progress
+}
+
+// progress is how far Resume has come, in virtual time. It repeats the commands, and copies the past at the same time.
+type progress struct {
+	end              sm.Time
+	repeated, copied atomic.Int64
+}
+
+func newProgress(end sm.Time) *progress {
+	p := &progress{end: end}
+	p.copied.Store(int64(end)) // only Resume copies
+	return p
+}
+
+func (p *progress) share() float64 {
+	if p == nil {
+		return 0
+	}
+	return min(1, float64(min(p.repeated.Load(), p.copied.Load()))/float64(max(1, p.end)))
 }
 
 // Line is a command of a journal.
@@ -38,34 +62,37 @@ type Line struct {
 // JournalOf returns the journal up to a moment. A command cannot take effect in the middle of an
 // instant, so the journal may have a few more events: see Journal.Past. JournalOf fails if events are
 // missing, or if the run did not come from commands that this version knows.
-func JournalOf(v replay.View) (*Journal, error) { return journalAfter(nil, v) }
+func JournalOf(v replay.View) (*Journal, error) { return journalAfter(context.Background(), nil, v) }
 
 // extend returns the journal up to a later moment of the same run. It only reads the new commands.
-func (j *Journal) extend(v replay.View) (*Journal, error) {
-	return journalAfter(append([]Line{{Command: j.Cluster}}, j.Lines...), v)
+func (j *Journal) extend(ctx context.Context, v replay.View) (*Journal, error) {
+	return journalAfter(ctx, append([]Line{{Command: j.Cluster}}, j.Lines...), v)
 }
-
-// end returns the journal's moment.
-func (j *Journal) end() cluster.Moment { return endOf(j.past) }
 
 func endOf(v replay.View) cluster.Moment { return cluster.Moment{At: v.Now(), Events: v.Events()} }
 
 // journalAfter is JournalOf for a run whose first lines are known, including that of the cluster.
-func journalAfter(lines []Line, v replay.View) (*Journal, error) {
+func journalAfter(ctx context.Context, lines []Line, v replay.View) (*Journal, error) {
 	v = momentOf(v)
 	if err := Resumable(v); err != nil {
 		return nil, err
 	}
-	for _, at := range v.Commands()[len(lines):] {
-		e := v.Timeline().Event(int(at))
-		if known := len(lines) > 0 && int(at) <= lines[len(lines)-1].Start.Events; known || grammar.IsExpiry(e.Text) {
+	from := 0
+	if len(lines) > 0 {
+		from = lines[len(lines)-1].Start.Events + 1
+	}
+	for _, e := range window.Commands(v, from) {
+		if grammar.IsExpiry(e.Text) {
 			continue
 		}
-		c := CommandAt(v.Timeline(), int(at))
-		if c == nil {
-			return nil, fmt.Errorf("event %d is an unknown command, %q", e.Seq, human.Clip(e.Text, 60))
+		c, err := CommandOf(ctx, v.Timeline(), e)
+		if err != nil {
+			return nil, err
 		}
-		start := cluster.Moment{At: e.At, Events: int(at)}
+		if c == nil {
+			return nil, fmt.Errorf("event %d is an unknown command, %q", e.Event+1, human.Clip(e.Text, 60))
+		}
+		start := cluster.Moment{At: e.At, Events: e.Event}
 		if n := len(lines); n > 0 {
 			lines[n-1].End = start
 		}
@@ -76,7 +103,7 @@ func journalAfter(lines []Line, v replay.View) (*Journal, error) {
 	if !ok {
 		return nil, errors.New("the run does not begin with the command cluster")
 	}
-	return &Journal{Cluster: c, Lines: lines[1:], past: v}, nil
+	return &Journal{Cluster: c, Lines: lines[1:], past: v, end: endOf(v), progress: newProgress(v.Now())}, nil
 }
 
 // momentOf returns the first moment from v on at which a command can take effect: the end of the
@@ -101,8 +128,12 @@ func momentOf(v replay.View) replay.View {
 // Resumable says why a run has no journal up to a moment, or returns nil. It is fast, because it does
 // not read the commands.
 func Resumable(v replay.View) error {
+	first := keyframe.First(v.Timeline())
+	if v.Events() < first {
+		v = v.Timeline().At(first)
+	}
 	v = momentOf(v)
-	intact := sort.Search(v.Events(), func(i int) bool { return v.Timeline().At(i+1).Missing() > 0 })
+	intact := first + sort.Search(v.Events()-first, func(i int) bool { return v.Timeline().At(first+i+1).Missing() > 0 })
 	switch {
 	case v.Events() == 0:
 		return errors.New("the run has no events")
@@ -110,6 +141,8 @@ func Resumable(v replay.View) error {
 		return ErrReal
 	case v.Timeline().WallClock():
 		return ErrWallClock
+	case first > 0 && v.Timeline().At(first).Missing() > 0:
+		return fmt.Errorf("events are missing before event %d, expected a moment before them", v.Timeline().At(first).Seq())
 	case intact == 0:
 		return errors.New("the first events of the run are missing")
 	case intact < v.Events():
@@ -134,6 +167,4 @@ func (j *Journal) Files() []string {
 
 // Progress returns how much of its virtual time a running journal has repeated, from 0 to 1. It may
 // be called from any goroutine.
-func (j *Journal) Progress() float64 {
-	return min(1, float64(j.reached.Load())/float64(max(1, j.past.Now())))
-}
+func (j *Journal) Progress() float64 { return j.progress.share() }

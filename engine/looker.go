@@ -10,6 +10,9 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 )
 
@@ -32,7 +35,7 @@ type Looker struct {
 	close  context.CancelFunc
 	turn   chan struct{} // a lock that a context can stop waiting for; guards what follows
 
-	run     *replay.Timeline
+	run     *window.Run
 	shadows []*shadow // the one that was used last is at the end
 	sites   map[int]site
 	moments map[cluster.Moment][]source.Node
@@ -71,6 +74,9 @@ func (l *Looker) Stack(ctx context.Context, in replay.View, event int) (source.S
 func (l *Looker) site(ctx context.Context, in replay.View, event int) (s site, err error) {
 	if event < 0 || event >= in.Events() {
 		return s, fmt.Errorf("there is no event %d, expected 1 to %d", event+1, in.Events())
+	}
+	if in, err = parts.Load(ctx, in, event, event+1); err != nil {
+		return s, err
 	}
 	t := in.Timeline()
 	err = l.ask(ctx, t.At(event+1), func(ctx context.Context) (err error) {
@@ -147,7 +153,7 @@ func (l *Looker) goesBack(to cluster.Moment) bool {
 // stepsUpTo returns a moment, after those to which the next steps back from it lead.
 func stepsUpTo(at replay.View) []replay.View {
 	t, way := at.Timeline(), []replay.View{at}
-	for events, ok := at.Events(), true; ok && len(way) <= peekedBefore; events, ok = t.NextVisible(events, -1) {
+	for events, ok := at.Events(), true; ok && events >= keyframe.First(t) && len(way) <= peekedBefore; events, ok = t.NextVisible(events, -1) {
 		if step := momentOf(t.At(events)); step.Now() < way[len(way)-1].Now() {
 			way = append(way, step)
 		}
@@ -158,7 +164,7 @@ func stepsUpTo(at replay.View) []replay.View {
 
 // peekAt advances the shadow that was used last to a moment, and remembers its nodes there.
 func (l *Looker) peekAt(sh *shadow, at replay.View) error {
-	if sh.journal.end() != endOf(momentOf(at)) {
+	if sh.journal.end != endOf(momentOf(at)) {
 		if err := sh.advance(l.closed, at); err != nil {
 			l.shadows = l.shadows[:len(l.shadows)-1]
 			return err
@@ -193,13 +199,13 @@ func (l *Looker) ask(ctx context.Context, at replay.View, question func(context.
 	if err := cmp.Or(ctx.Err(), l.closed.Err()); err != nil {
 		return err
 	}
-	if l.run != at.Timeline() {
-		l.reset(at.Timeline())
+	if run := window.RunOf(at.Timeline()); l.run != run {
+		l.reset(run)
 	}
 	return question(ctx)
 }
 
-func (l *Looker) reset(run *replay.Timeline) {
+func (l *Looker) reset(run *window.Run) {
 	for _, sh := range l.shadows {
 		sh.session.Close() // if its folder stays, the next run removes it
 	}
@@ -214,7 +220,8 @@ func (l *Looker) shadowAt(ctx context.Context, at replay.View, first int) (sh *s
 			l.shadows[0].session.Close()
 			l.shadows = l.shadows[1:]
 		}
-		before := l.run.AtTime(l.run.At(at.Events()).Now() - 1) // the last instant
+		t := at.Timeline()
+		before := t.AtTime(t.At(at.Events()).Now() - 1) // the last instant
 		if sh, err = newShadow(ctx, at, before.Events()-tracedBefore, l.opt); err != nil {
 			return nil, err
 		}
@@ -239,7 +246,7 @@ func (l *Looker) takeSites(sh *shadow) {
 // takeNearest removes the shadow with the shortest way to a moment that passes the event first. It may return nil.
 func (l *Looker) takeNearest(to cluster.Moment, first int) (best *shadow) {
 	for _, sh := range l.shadows {
-		if at := sh.journal.end(); sh.near(to) && at.Events <= first && (best == nil || at.At > best.journal.end().At) {
+		if at := sh.journal.end; sh.near(to) && at.Events <= first && (best == nil || at.At > best.journal.end.At) {
 			best = sh
 		}
 	}

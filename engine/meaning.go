@@ -1,37 +1,43 @@
 package engine
 
 import (
+	"context"
 	"slices"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// CommandAt returns the command of an event, or nil if this version does not know it. Some commands had another meaning
-// in earlier releases, and only the events after them say which one they have: see grammar.EventText.
-func CommandAt(t *replay.Timeline, at int) grammar.Command {
-	switch c := grammar.Recorded(t.Event(at).Text).(type) {
+// CommandOf returns the command of an event in the run of a timeline, or nil if this version does not know it. Some commands had
+// another meaning in earlier releases, and only the events after them say which one they have: see grammar.EventText. It fails
+// like window.Events.
+func CommandOf(ctx context.Context, t *replay.Timeline, e window.Command) (_ grammar.Command, err error) {
+	switch c := grammar.Recorded(e.Text).(type) {
 	case grammar.Stop:
-		c.Abrupt = isAbrupt(t, at)
-		return c
+		c.Abrupt, err = isAbrupt(ctx, t, e.Event)
+		return c, err
 	case grammar.Cluster:
-		c.Compat = needsCompat(t, c)
-		return c
+		c.Compat, err = needsCompat(ctx, t.View(), c)
+		return c, err
 	default:
-		return c
+		return c, nil
 	}
 }
 
 // isAbrupt reports whether the stop of an event was abrupt. One that was refused counts as abrupt, and is refused again.
-func isAbrupt(t *replay.Timeline, at int) bool {
-	for i := at + 1; i < t.Events() && t.Event(i).Type != sm.Command; i++ {
-		if e := t.Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrStopping {
-			return false
+func isAbrupt(ctx context.Context, t *replay.Timeline, at int) (bool, error) {
+	run := window.NewCursor(ctx, t)
+	defer run.Close()
+	for i := at + 1; i < t.Events() && run.Err() == nil && run.Event(i).Type != sm.Command; i++ {
+		if e := run.Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrStopping {
+			return false, nil
 		}
 	}
-	return true
+	return true, run.Err()
 }
 
 // meaning is what a part of a run says about the option compat. Most runs give the same events with and without it.
@@ -43,15 +49,23 @@ const (
 	current // it wins, because only it has events that the other lacks
 )
 
+// eventsAfterLife is how much of a long run needsCompat loads after the end of an old life.
+const eventsAfterLife = 1 << 14
+
 // needsCompat reports whether a run only repeats with compat=on.
-func needsCompat(t *replay.Timeline, c grammar.Cluster) bool {
-	v, found := t.View(), either
+func needsCompat(ctx context.Context, v replay.View, c grammar.Cluster) (bool, error) {
+	found := either
 	for _, node := range v.ByKind(catalog.Node) {
 		last := v
 		if life := v.Of(node); !life.Open() {
 			moves := life.Moves()
-			last = t.At(moves[len(moves)-1].Event)
-			found = max(found, meaningOfHolds(last, v, node.Node()))
+			end := moves[len(moves)-1].Event
+			after, err := parts.Load(ctx, v, end, end+eventsAfterLife)
+			if err != nil {
+				return false, err
+			}
+			last = after.Timeline().At(end)
+			found = max(found, meaningOfHolds(last, after, node.Node()))
 		}
 		if n := last.Node(node.Node()); c.ShutdownOnRemove && n.Role == catalog.Leader && removedItself(last, n.Name) {
 			found = max(found, earlier)
@@ -60,7 +74,7 @@ func needsCompat(t *replay.Timeline, c grammar.Cluster) bool {
 			}
 		}
 	}
-	return found == earlier
+	return found == earlier, nil
 }
 
 // meaningOfHolds looks at the requests that were held just before their sender went down.

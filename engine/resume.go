@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/window"
-	"raftscope/replay"
+	"raftscope/internal/window/parts"
 	"raftscope/sm"
 )
 
@@ -28,7 +28,8 @@ func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, erro
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	t, copied := opt.newRoller(), make(chan error, 1)
-	go func() { copied <- fill(ctx, t, j.past) }()
+	j.progress.copied.Store(0)
+	go func() { copied <- j.copyPast(ctx, t) }()
 	s, err := j.reach(ctx, opt)
 	if err != nil {
 		return nil, err
@@ -93,14 +94,18 @@ func (s *Session) Tries() int { return s.tries }
 // Skipped returns how many events the session did not have to repeat, because it began at a checkpoint.
 func (s *Session) Skipped() int { return s.skipped }
 
-// fill copies a run into an empty roller.
-func fill(ctx context.Context, t *window.Roller, past replay.View) error {
+// copyPast copies the journal's run into an empty roller. A keyframe would not do, because the rules need all events.
+func (j *Journal) copyPast(ctx context.Context, t *window.Roller) error {
+	defer j.progress.copied.Store(int64(j.end.At))
 	defer t.EndInstant()
 	var guard memory.Guard
 	if err := t.AddKinds(KindSpecs()); err != nil {
 		return err
 	}
-	return window.Events(ctx, past, 0, func(events []sm.Event) error { return cmp.Or(t.AppendPart(events), t.Store(), guard.Check(0)) })
+	return window.Events(ctx, j.past, 0, func(events []sm.Event) error {
+		j.progress.copied.Store(int64(events[0].At))
+		return cmp.Or(t.AppendPart(events), t.Store(), guard.Check(0))
+	})
 }
 
 // adopt ends a repetition. t has the events that were repeated.
@@ -118,7 +123,7 @@ func (j *Journal) reach(ctx context.Context, opt SessionOptions) (*Session, erro
 	if err != nil {
 		return nil, err
 	}
-	for _, from := range j.shortcuts(opt.Checkpoints.list(), setup) {
+	for _, from := range j.shortcuts(ctx, opt.Checkpoints.list(), setup) {
 		s, err := j.tryFrom(ctx, from, opt)
 		switch {
 		case err == nil:
@@ -174,10 +179,11 @@ func (j *Journal) try(ctx context.Context, opt SessionOptions, results []error) 
 func (j *Journal) run(ctx context.Context, s *Session, lines func() error) (*Session, error) {
 	stop := context.AfterFunc(ctx, s.Kill)
 	err := lines()
+	s.again.closePast()
 	switch {
 	case !stop():
 		err = ctx.Err()
-	case err == nil && s.again.events < j.past.Events():
+	case err == nil && s.again.events < j.end.Events:
 		err = s.again.diverged()
 	}
 	if err != nil {
@@ -211,24 +217,39 @@ func unexpected(err error) error {
 // repetition compares the events of a debuggee with those of an earlier run.
 type repetition struct {
 	journal *Journal
-	events  int        // how many were equal
-	rest    []sm.Event // of the last instant, if the earlier run was cut off in the middle of it
+	past    *window.Cursor // nil while no line runs
+	events  int            // how many were equal
+	rest    []sm.Event     // of the last instant, if the earlier run was cut off in the middle of it
 }
 
 func (r *repetition) take(events []sm.Event) error {
-	past := r.journal.past
+	end := r.journal.end
+	if r.past == nil {
+		r.past = window.NewCursor(context.Background(), r.journal.past.Timeline()) // a canceled repetition is killed
+	}
 	for _, e := range events {
 		switch {
-		case r.events == past.Events() && e.At <= past.Now():
+		case r.events == end.Events && e.At <= end.At:
 			r.rest = append(r.rest, e)
-		case r.events == past.Events() || !repeats(e, past.Timeline().Event(r.events)):
+		case r.events == end.Events || !repeats(e, r.past.Event(r.events)):
+			if err := r.past.Err(); err != nil {
+				return err
+			}
 			return r.diverged()
 		default:
 			r.events++
 		}
-		r.journal.reached.Store(int64(e.At))
+		r.journal.progress.repeated.Store(int64(e.At))
 	}
 	return nil
+}
+
+// closePast closes what take has opened. It accepts nil.
+func (r *repetition) closePast() {
+	if r != nil {
+		r.past.Close()
+		r.past = nil
+	}
 }
 
 // repeats reports whether an event equals a recorded one. Earlier releases for Windows logged paths with backslashes.
@@ -241,12 +262,17 @@ func repeats(e, recorded sm.Event) bool {
 
 // diverged returns the error about the next event.
 func (r *repetition) diverged() error {
-	t, why := r.journal.past.Timeline(), WhyRunsDiffer(r.journal.Cluster)
-	if r.events == r.journal.past.Events() {
+	why := WhyRunsDiffer(r.journal.Cluster)
+	if r.events == r.journal.end.Events {
 		return fmt.Errorf("%w: it has more than %s%s", ErrDiverged, human.Plural(r.events, "event"), why)
 	}
+	around, err := parts.Load(context.Background(), r.journal.past, r.events, r.events+1)
+	if err != nil {
+		return err
+	}
+	t := around.Timeline()
 	e := t.Event(r.events)
-	err := fmt.Errorf("%w from event %d on, at %s%s", ErrDiverged, e.Seq, human.Instant(e.At), why)
+	err = fmt.Errorf("%w from event %d on, at %s%s", ErrDiverged, e.Seq, human.Instant(e.At), why)
 	if files := r.journal.Files(); len(files) > 0 {
 		return fmt.Errorf("%w. They read %s, which may have changed or moved since then", err, human.Clip(files[0], 200))
 	}

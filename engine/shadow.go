@@ -30,21 +30,22 @@ const (
 
 // newShadow returns a shadow at a moment. It has the stacks from the first instant on that begins at traceFrom or later.
 func newShadow(ctx context.Context, at replay.View, traceFrom int, opt SessionOptions) (*shadow, error) {
-	j, err := JournalOf(at)
+	j, err := journalAfter(ctx, nil, at)
 	if err != nil {
 		return nil, err
 	}
-	j.course = &course{Goal: j.end(), TraceFrom: traceFrom}
+	j.course = &course{Goal: j.end, TraceFrom: traceFrom}
 	s, err := j.reach(ctx, opt)
 	if err != nil {
 		return nil, err
 	}
+	j.past = replay.View{}
 	return &shadow{session: s, journal: j}, nil
 }
 
 // near reports whether the shadow should advance to a moment.
 func (sh *shadow) near(to cluster.Moment) bool {
-	at := sh.journal.end()
+	at := sh.journal.end
 	events, passed := to.Events-at.Events, to.At-at.At
 	return 0 <= events && events <= nearEvents && 0 <= passed && passed <= nearTime && sh.peeks < peeksMax
 }
@@ -52,11 +53,11 @@ func (sh *shadow) near(to cluster.Moment) bool {
 // advance continues to a later moment of the same run. If it fails, the shadow is closed.
 func (sh *shadow) advance(ctx context.Context, to replay.View) error {
 	s, begun := sh.session, len(sh.journal.Lines)
-	j, err := sh.journal.extend(to)
+	j, err := sh.journal.extend(ctx, to)
 	if err != nil {
 		return errors.Join(err, s.Close())
 	}
-	c := course{Goal: j.end()}
+	c := course{Goal: j.end}
 	if begun > 0 {
 		c.Limit = j.Lines[begun-1].End
 	}
@@ -71,6 +72,7 @@ func (sh *shadow) advance(ctx context.Context, to replay.View) error {
 		}
 		return runLines(s, j.Lines[begun:], nil)
 	})
+	j.past = replay.View{}
 	return err
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/window"
 	"raftscope/sm"
 )
 
@@ -16,9 +17,10 @@ type shortcut struct {
 
 // shortcuts returns the checkpoints on the journal's way, the newest first. all must be in the order of
 // their events.
-func (j *Journal) shortcuts(all []*checkpoint, with setup) (found []shortcut) {
+func (j *Journal) shortcuts(ctx context.Context, all []*checkpoint, with setup) (found []shortcut) {
 	var digest sm.Digest
-	events := 0
+	events, past := 0, window.NewCursor(ctx, j.past.Timeline())
+	defer past.Close()
 	for _, c := range all {
 		line := sort.Search(len(j.Lines), func(i int) bool { return j.Lines[i].Start.Events >= c.at.Events }) - 1
 		if line < 0 || c.setup != with || j.course != nil && c.at.Events > j.course.TraceFrom {
@@ -29,8 +31,8 @@ func (j *Journal) shortcuts(all []*checkpoint, with setup) (found []shortcut) {
 		if c.at != end && (!c.inside || c.at.Events > end.Events || c.at.At > end.At) {
 			continue
 		}
-		for ; events < c.at.Events; events++ {
-			e := j.past.Timeline().Event(events)
+		for ; events < c.at.Events && past.Err() == nil; events++ {
+			e := past.Event(events)
 			digest.Add(&e)
 		}
 		if digest == c.digest {
@@ -57,7 +59,7 @@ func (j *Journal) tryFrom(ctx context.Context, from shortcut, opt SessionOptions
 	if err := s.startCopy(ctx, from.checkpoint, note); err != nil {
 		return nil, err
 	}
-	j.reached.Store(int64(from.at.At))
+	j.progress.repeated.Store(int64(from.at.At))
 	stuck := s.opt.stuck
 	s.opt.stuck = min(stuck, opt.Checkpoints.Patience+opt.Pause)
 	defer func() { s.opt.stuck = stuck }()

@@ -85,7 +85,7 @@ func TestBrokenDisks(t *testing.T) {
 				seen[what] += n
 			}
 			if again, other := playBroken(t, cluster, text, pauseLongest); other != digest {
-				t.Errorf("the second run parts at %s", difference(first, again))
+				t.Errorf("the second run parts at %s", difference(t.Context(), first, again))
 			}
 			if t.Failed() {
 				t.Logf("the story:\n%s\n%s", cluster, strings.Join(text, "\n"))

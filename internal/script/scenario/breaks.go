@@ -8,6 +8,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/window"
+	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -48,7 +50,7 @@ func (r *runner) stop(cmd grammar.Command) {
 		return
 	}
 	until, ok := cmd.(grammar.RunUntil)
-	if s.Break == 0 && len(s.Also) == 0 && (!ok || t.View().Holds(until.Cond)) {
+	if s.Break == 0 && len(s.Also) == 0 && (!ok || r.viewFor(until.Cond).Holds(until.Cond)) {
 		return
 	}
 	next := t.AtSeq(s.Seq).Events()
@@ -69,6 +71,15 @@ func (r *runner) stop(cmd grammar.Command) {
 	if step, ok := cmd.(grammar.Step); !ok || step.N == 0 { // a step by instants has already shown everything
 		r.rest(next, at)
 	}
+}
+
+// viewFor returns the present, with the machines that a condition names. If they cannot be loaded, a remark is missing at worst.
+func (r *runner) viewFor(c cond.Cond) replay.View {
+	now := r.session.Timeline().View()
+	if v, err := window.ForCondition(r.ctx, now, window.NamedIn(c)...); err == nil {
+		return v
+	}
+	return now
 }
 
 // rest shows the events of an instant from a position on.
@@ -100,8 +111,8 @@ func (r *runner) isSet(c grammar.Break) {
 		return
 	}
 	text := fmt.Sprintf("breakpoint %d", all[len(all)-1].N)
-	if t := r.session.Timeline(); !cond.AboutEvent(c.Cond) && t.View().Holds(c.Cond) {
-		text += ": already true, so it is met when it becomes true again; " + t.View().Saw(c.Cond)
+	if v := r.viewFor(c.Cond); !cond.AboutEvent(c.Cond) && v.Holds(c.Cond) {
+		text += ": already true, so it is met when it becomes true again; " + v.Saw(c.Cond)
 	}
 	r.w.say("%s", text)
 }

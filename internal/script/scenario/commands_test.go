@@ -173,7 +173,7 @@ func TestRandomCommands(t *testing.T) {
 			checkSentences(t, first.kept)
 			for n := 2; n <= *runs; n++ {
 				if again := playStory(t, cluster, text, pauseLongest); again.digest != first.digest {
-					t.Errorf("run %d parts at %s", n, difference(first.kept, again.kept))
+					t.Errorf("run %d parts at %s", n, difference(t.Context(), first.kept, again.kept))
 				}
 			}
 			most := 40 + 25*c.nodes

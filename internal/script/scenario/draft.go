@@ -10,6 +10,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -20,6 +22,7 @@ import (
 // It has no breakpoints. They would stop the commands that replace others, and some of them count
 // commands that are left out.
 type draft struct {
+	events  *window.Cursor // of the journal
 	journal *engine.Journal
 	base    string // the absolute folder in which relative paths begin
 	plain   bool   // prefer advance, which is hard to read but always ends at the right time
@@ -95,7 +98,7 @@ func (d *draft) line(l ended, marks []placed) {
 
 // rest returns a command that says what a line waits for, from a moment on. It returns nil if there is none.
 func (d *draft) rest(l ended, from engine.Moment, finished bool) grammar.Command {
-	if d.plain {
+	if d.plain || !parts.Has(d.journal.Past(), l.Start.Events) { // early in a long run, only the time remains
 		return nil
 	}
 	cmd := l.Command
@@ -142,7 +145,7 @@ func (d *draft) pass(l ended, from, to engine.Moment) {
 	took := time.Duration(to.At - from.At)
 	step, _ := l.Command.(grammar.Step)
 	if step.N > 0 && !d.plain || took+d.waited < grammar.DurationMin {
-		if n, last := steps(d.journal.Past().Timeline(), from, to); n > 0 && last == to.At {
+		if n, last := steps(d.events.Event, from, to); n > 0 && last == to.At {
 			d.add(grammar.Step{N: n})
 			return
 		}
@@ -151,10 +154,10 @@ func (d *draft) pass(l ended, from, to engine.Moment) {
 }
 
 // steps counts the instants between two moments at which step stops. It also returns the time of the last.
-func steps(t *replay.Timeline, from, to engine.Moment) (n int, last sm.Time) {
+func steps(event func(int) sm.Event, from, to engine.Moment) (n int, last sm.Time) {
 	last = from.At
 	for i := from.Events; i < to.Events; i++ {
-		if e := t.Event(i); e.At > last && e.Type != sm.Log {
+		if e := event(i); e.At > last && e.Type != sm.Log {
 			n, last = n+1, e.At
 		}
 	}

@@ -45,7 +45,7 @@ func TestJournalsRunAgain(t *testing.T) {
 			first := runOnce(t, path).verdict
 			s := again(t, first.Kept)
 			if s.Digest().String() != first.Digest {
-				t.Errorf("the journal's run parts at %s", difference(first.Kept, s.Timeline()))
+				t.Errorf("the journal's run parts at %s", difference(t.Context(), first.Kept, s.Timeline()))
 			}
 			sameDatabases(t, s, parse(t, path).Cluster.NodeNames())
 		})
@@ -90,7 +90,7 @@ func TestInterruptedJournalsRunAgain(t *testing.T) {
 			}
 		}
 		if other := again(t, s.Timeline()); other.Digest() != s.Digest() {
-			t.Errorf("round %d: the journal's run parts at %s", round, difference(s.Timeline(), other.Timeline()))
+			t.Errorf("round %d: the journal's run parts at %s", round, difference(t.Context(), s.Timeline(), other.Timeline()))
 		}
 	}
 	if interrupted < enough {

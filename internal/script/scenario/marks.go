@@ -2,12 +2,15 @@ package scenario
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"sort"
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -25,23 +28,32 @@ type placed struct {
 }
 
 // place moves marks to the end of their instants, and sorts them. It leaves out those that are outside the
-// journal, or that do not hold.
-func place(j *engine.Journal, marks []Mark) (all []placed) {
-	past, t := j.Past(), j.Past().Timeline()
+// journal, or that do not hold. It fails like parts.Load.
+func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, err error) {
+	past := j.Past()
 	for i, m := range marks {
 		if m.Cond == nil || m.Events < 0 || m.Events > past.Events() || m.At > past.Now() {
 			continue
 		}
 		n := max(1, m.Events)
+		around, err := parts.Load(ctx, past, n-1, n+1)
+		if err != nil {
+			return nil, err
+		}
+		t := around.Timeline()
 		at := max(m.At, t.Event(n-1).At)
-		for n < past.Events() && t.Event(n).At <= at && !recorded.IsGiven(t, n) {
+		for n < around.Events() && t.Event(n).At <= at && !recorded.IsGiven(t, n) {
 			n++
 		}
-		if n < past.Events() {
+		if n < around.Events() {
 			at = min(at, t.Event(n).At)
 		}
+		v, err := window.ForCondition(ctx, t.At(n).Later(at), window.NamedIn(m.Cond)...)
+		if err != nil {
+			return nil, err
+		}
 		parser := grammar.Parser{Nodes: t.At(n).Roster(), Kinds: grammar.Kinds(), Recorded: true}
-		if _, err := parser.Line(1, grammar.Expect{Cond: m.Cond}.String()); err != nil || !t.At(n).Later(at).Holds(m.Cond) {
+		if _, err := parser.Line(1, grammar.Expect{Cond: m.Cond}.String()); err != nil || !v.Holds(m.Cond) {
 			continue
 		}
 		line := sort.Search(len(j.Lines), func(k int) bool { return j.Lines[k].Start.Events >= n }) - 1
@@ -55,7 +67,7 @@ func place(j *engine.Journal, marks []Mark) (all []placed) {
 		all = append(all, placed{Moment: engine.Moment{At: at, Events: n}, cond: m.Cond, index: i, line: line, splits: at < end.At})
 	}
 	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Or(cmp.Compare(a.Events, b.Events), cmp.Compare(a.At, b.At)) })
-	return all
+	return all, nil
 }
 
 // leftOf returns the marks that were not kept.

@@ -16,6 +16,8 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -26,9 +28,15 @@ const printWidth = 120
 // print runs a print command.
 func (r *runner) print(c grammar.Print) error {
 	t, opt := r.session.Timeline(), c.Options.WithDefaults(r.opt.Print)
-	v := t.View().Later(r.session.Now())
+	v, err := r.viewToPrint(c)
+	if err != nil {
+		return err
+	}
 	var b bytes.Buffer
-	var err error
+	flush := func() { // for what grows with the run
+		r.indented(b.String())
+		b.Reset()
+	}
 	switch c.What {
 	case grammar.PrintTree:
 		err = printTree(&b, v, c, opt)
@@ -55,11 +63,11 @@ func (r *runner) print(c grammar.Print) error {
 	case grammar.PrintRules:
 		r.printRules(&b)
 	case grammar.PrintHistory:
-		err = printHistory(&b, v, opt)
+		err = printHistory(r.ctx, &b, flush, v, opt)
 	case grammar.PrintEvents:
-		err = printEvents(&b, t, opt, func(e *sm.Event) bool { return true })
+		err = printEvents(r.ctx, &b, flush, v, opt, func(e *sm.Event) bool { return true })
 	case grammar.PrintLog:
-		err = printEvents(&b, t, opt, func(e *sm.Event) bool { return e.Type == sm.Log })
+		err = printEvents(r.ctx, &b, flush, v, opt, func(e *sm.Event) bool { return e.Type == sm.Log })
 	case grammar.PrintBreaks:
 		printBreaks(&b, r.session.Breaks())
 	case grammar.PrintGoroutines:
@@ -74,8 +82,32 @@ func (r *runner) print(c grammar.Print) error {
 	if err != nil {
 		return cmp.Or(r.ctx.Err(), err)
 	}
-	r.indented(b.String())
+	flush()
 	return nil
+}
+
+// wholeEventsMax is the longest run whose outcomes or data can be printed. That needs all of it in memory, about 4 GiB.
+const wholeEventsMax = 40_000_000
+
+// viewToPrint returns the present, with as much of a long run's past as a command needs.
+func (r *runner) viewToPrint(c grammar.Print) (v replay.View, err error) {
+	v = r.session.Timeline().View().Later(r.session.Now())
+	needsAll := c.What == grammar.PrintOutcomes || c.What == grammar.PrintData && v.Timeline().App() == ""
+	switch {
+	case parts.Has(v, 0):
+	case c.What == grammar.PrintTree, c.What == grammar.PrintMachine, c.What == grammar.PrintStack:
+		var whole bool
+		if v, whole, err = window.With(r.ctx, v, c.Machine); err == nil && !whole {
+			r.w.say("%s has caused more than %s operations, so the later ones are left out", c.Machine, human.Thousands(window.PinnedMax))
+		}
+	case c.What == grammar.PrintLogs:
+		return window.WithLogs(r.ctx, v)
+	case needsAll && v.Events() > wholeEventsMax:
+		return v, refuse("print %s needs the whole run in memory, and that has more than %s events. Use print history", c.What, human.Thousands(wholeEventsMax))
+	case needsAll:
+		return parts.Load(r.ctx, v, 0, v.Events())
+	}
+	return v, err
 }
 
 // target returns what looks into raft.
@@ -122,24 +154,48 @@ func printTree(w io.Writer, v replay.View, c grammar.Print, opt grammar.PrintOpt
 	return tree.Text(w, style)
 }
 
-func printHistory(w io.Writer, view replay.View, opt grammar.PrintOptions) error {
-	h := history.Of(view)
-	v := h.Check()
-	if opt.JSON {
-		enc := json.NewEncoder(w)
-		enc.SetEscapeHTML(false)
-		return enc.Encode(h.JSON(v))
-	}
-	if err := h.Text(w); err != nil {
+// printHistory reads a long run twice: to check its calls, and to list them. It calls flush after each part of the text.
+func printHistory(ctx context.Context, w io.Writer, flush func(), v replay.View, opt grammar.PrintOptions) error {
+	var calls history.Long
+	if err := parts.Scan(ctx, v, func(p parts.Part) error { calls.Take(p); return nil }); err != nil {
 		return err
 	}
-	return v.WriteLines(w)
+	verdict, listing := calls.Check(), calls.Listing(0)
+	all := verdict.JSON()
+	err := parts.Scan(ctx, v, func(p parts.Part) error {
+		if !opt.JSON {
+			defer flush()
+			return listing.Text(w, p.View)
+		}
+		for _, call := range listing.Calls(p.View) {
+			all.Calls = append(all.Calls, call.JSON())
+		}
+		return nil
+	})
+	switch {
+	case err != nil:
+		return err
+	case opt.JSON:
+		enc := json.NewEncoder(w)
+		enc.SetEscapeHTML(false)
+		return enc.Encode(all)
+	}
+	return verdict.WriteLines(w)
 }
 
-func printEvents(w io.Writer, t *replay.Timeline, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
+// printEvents calls flush after each part of a run.
+func printEvents(ctx context.Context, w io.Writer, flush func(), v replay.View, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
+	return parts.Scan(ctx, v, func(p parts.Part) error {
+		defer flush()
+		return printPart(w, p, opt, show)
+	})
+}
+
+func printPart(w io.Writer, p parts.Part, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
+	t := p.Timeline()
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
-	for i := range t.Events() {
+	for i := p.From; i < p.Events(); i++ {
 		e := t.Event(i)
 		if !show(&e) || !opt.Real && !opt.JSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
 			continue

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,6 +11,8 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 )
 
@@ -17,33 +20,74 @@ import (
 // the run did not come from commands. It fails if the commands are not enough: some are missing or cannot be read,
 // or they need files.
 func Recorded(v replay.View) (lines []string, err error) {
-	t := v.Timeline()
-	at := slices.DeleteFunc(slices.Clone(v.Commands()), func(i uint32) bool { return !recorded.IsGiven(t, int(i)) })
-	if len(at) > 0 && v.Missing() > 0 {
+	ctx := context.Background()
+	all := slices.DeleteFunc(window.Commands(v, 0), func(c window.Command) bool { return grammar.IsExpiry(c.Text) })
+	if len(all) == 0 {
+		return nil, nil
+	}
+	if v.Missing() > 0 {
 		return nil, errors.New("events are missing")
 	}
 	var s script
-	for k, i := range at {
-		e, after, end := t.Event(int(i)), v, v.Now()
-		if k+1 < len(at) {
-			after, end = t.At(int(at[k+1])), t.Event(int(at[k+1])).At
+	var last *given
+	err = parts.Scan(ctx, v, func(p parts.Part) error {
+		t := p.Timeline()
+		for ; len(all) > 0 && all[0].Event < p.Events(); all = all[1:] {
+			cmd, err := standalone(ctx, v.Timeline(), all[0])
+			if err != nil {
+				return err
+			}
+			s.add(last, t.At(all[0].Event).Later(all[0].At))
+			last = newGiven(cmd, t, all[0].Event)
 		}
-		cmd := engine.CommandAt(t, int(i))
-		if cmd == nil {
-			return nil, fmt.Errorf("it has an unknown command, %q", e.Text)
+		if p.Last {
+			s.add(last, p.View)
+		} else {
+			s.follow(last, p.View)
 		}
-		if forge, ok := cmd.(grammar.Forge); ok && forge.From != "" {
-			return nil, fmt.Errorf("it starts from the file %s", forge.From)
-		}
-		if recorded.At(t, int(i)).Refused && end == e.At {
-			continue
-		}
-		s.add(cmd, t.At(int(i)+1), after.Later(end))
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	for _, cmd := range s.commands {
 		lines = append(lines, grammar.Typed(cmd))
 	}
 	return lines, nil
+}
+
+// standalone returns the command of an event. It fails if that is unknown, or needs a file.
+func standalone(ctx context.Context, t *replay.Timeline, e window.Command) (grammar.Command, error) {
+	cmd, err := engine.CommandOf(ctx, t, e)
+	if cmd == nil {
+		return nil, fmt.Errorf("it has an unknown command, %q", e.Text)
+	}
+	if forge, ok := cmd.(grammar.Forge); ok && forge.From != "" {
+		return nil, fmt.Errorf("it starts from the file %s", forge.From)
+	}
+	return cmd, err
+}
+
+// given is a command, and what has happened since. In a long run, it can last for several timelines.
+type given struct {
+	cmd     grammar.Command
+	start   engine.Moment // after its own event
+	refused bool
+	canStop bool // it is a stop, and its node was running
+
+	seen     engine.Moment // up to this event; the time is that of the last step
+	steps    int
+	hitBreak bool
+}
+
+func newGiven(cmd grammar.Command, t *replay.Timeline, event int) *given {
+	before := t.At(event + 1)
+	start := engine.Moment{At: before.Now(), Events: before.Events()}
+	g := &given{cmd: cmd, start: start, seen: start, refused: recorded.At(t, event).Refused}
+	if c, ok := cmd.(grammar.Stop); ok {
+		g.canStop = before.Node(c.Node).Up && !before.Node(c.Node).Stopping
+	}
+	return g
 }
 
 // script collects the commands of a run. It adds up steps, and advances.
@@ -53,11 +97,28 @@ type script struct {
 	closed   int        // how many commands cannot grow, because a breakpoint would stop them
 }
 
-// add adds a command that ran between two views. A scenario ends at its first error. So add leaves out
+// follow reads what a command has caused up to a view. It accepts nil.
+func (s *script) follow(g *given, to replay.View) {
+	if g == nil {
+		return
+	}
+	_, hit := s.breaks.Check(to.Timeline(), g.seen.Events, to.Events())
+	if _, isStep := g.cmd.(grammar.Step); isStep {
+		n, last := steps(to.Timeline().Event, g.seen, engine.Moment{Events: to.Events()})
+		g.steps, g.seen.At = g.steps+n, last
+	}
+	g.seen.Events, g.hitBreak = to.Events(), g.hitBreak || hit
+}
+
+// add adds a command that ran up to a view. It accepts nil. A scenario ends at its first error. So add leaves out
 // commands that were refused: nothing happened. If a run was interrupted or timed out, only the time that it took remains.
-func (s *script) add(cmd grammar.Command, before, after replay.View) {
-	took, nothing := time.Duration(after.Now()-before.Now()), before.Events() == after.Events()
-	_, stopped := s.breaks.Check(after.Timeline(), before.Events(), after.Events())
+func (s *script) add(g *given, after replay.View) {
+	if g == nil || g.refused && after.Now() == g.start.At {
+		return
+	}
+	s.follow(g, after)
+	cmd, stopped := g.cmd, g.hitBreak
+	took, nothing := time.Duration(after.Now()-g.start.At), g.start.Events == after.Events()
 	finished := true
 	switch c := cmd.(type) {
 	case grammar.Note: // it changes nothing
@@ -67,15 +128,13 @@ func (s *script) add(cmd grammar.Command, before, after replay.View) {
 	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Finish, grammar.Run:
 		finished = !nothing
 	case grammar.Stop: // it takes effect later
-		n := before.Node(c.Node)
-		finished = n.Up && !n.Stopping
+		finished = g.canStop
 	case grammar.RunUntil:
 		finished = after.Holds(c.Cond)
 	case grammar.Advance:
 		finished, stopped = false, s.breaks.Active() && took < c.Duration
 	case grammar.Step:
-		n, last := steps(after.Timeline(), engine.Moment{At: before.Now(), Events: before.Events()}, engine.Moment{At: after.Now(), Events: after.Events()})
-		finished = !nothing && (took == 0 || n >= c.N && last == after.Now())
+		finished = !nothing && (took == 0 || g.steps >= c.N && g.seen.At == after.Now())
 	}
 	if finished {
 		s.append(cmd)

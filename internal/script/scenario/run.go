@@ -114,15 +114,15 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		r.w.stopped(err)
 		return v, err
 	}
-	r.history.Take(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
+	r.review(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
 	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
 	r.w.history(v.History)
 	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
 	for _, line := range finding.Summary(v.Diagnoses) {
 		r.w.summary(line)
 	}
-	if bug, happened := finding.LongLease(s.Timeline().View(), f.Cluster.LeaderLeaseTimeout); happened {
-		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + bug.Name)
+	if r.twoLeaders != "" {
+		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + r.twoLeaders)
 	}
 	if err != nil {
 		r.w.stopped(err)
@@ -151,6 +151,7 @@ type runner struct {
 	verdict    Verdict
 	repeats    repeats
 	history    history.Long
+	twoLeaders string   // the bug that let two nodes lead at once, if one did
 	told       int      // events printed so far
 	toldBroken int      // violations printed so far
 	expects    []string // rules that the scenario expects to be broken; "" means any
@@ -161,8 +162,16 @@ type runner struct {
 // retire takes what the transcript needs from a timeline that is about to be forgotten.
 func (r *runner) retire(p window.Part) error {
 	r.tell(p.Timeline())
-	r.history.Take(p)
+	r.review(p)
 	return nil
+}
+
+// review adds the newest timeline to the checks at the end of the run.
+func (r *runner) review(p window.Part) {
+	r.history.Take(p)
+	if bug, happened := finding.LongLease(p.View, r.file.Cluster.LeaderLeaseTimeout); happened {
+		r.twoLeaders = bug.Name
+	}
 }
 
 func (r *runner) run() error {
@@ -247,9 +256,13 @@ func (r *runner) clients() {
 func (r *runner) expect(c grammar.Expect) error {
 	r.verdict.Expectations++
 	t := r.session.Timeline()
-	holds, saw := history.Expect(t.View(), c.Cond)
+	v, err := window.ForCondition(r.ctx, t.View(), window.NamedIn(c.Cond)...)
+	if err != nil {
+		return err
+	}
+	holds, saw := history.Expect(v, c.Cond)
 	if holds {
-		r.expects = append(r.expects, cond.Expects(c.Cond, t.View().Holds)...)
+		r.expects = append(r.expects, cond.Expects(c.Cond, v.Holds)...)
 		r.w.say("ok")
 		return nil
 	}

@@ -164,6 +164,6 @@ func (c *check) explain(ctx context.Context, f *grammar.File, out io.Writer, opt
 		return err
 	}
 	_, err = fmt.Fprintf(out, "              holds with schedule=%d, fails with schedule=%d; the latter first differs at %s\n",
-		c.held[0], c.failed[0], difference(held.Kept, failed.Kept))
+		c.held[0], c.failed[0], difference(ctx, held.Kept, failed.Kept))
 	return err
 }

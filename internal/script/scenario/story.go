@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -38,9 +40,14 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 	if err != nil {
 		return "", nil, err
 	}
-	kept := place(j, marks)
+	kept, err := place(ctx, j, marks)
+	if err != nil {
+		return "", nil, err
+	}
+	events := window.NewCursor(ctx, j.Past().Timeline()) // if it fails, so does runDraft
+	defer events.Close()
 	for plain := 0; ; {
-		d := draft{journal: j, base: base, plain: plain > 0}
+		d := draft{journal: j, events: events, base: base, plain: plain > 0}
 		text = d.write(lines, kept)
 		v, err := runDraft(ctx, text, j.Past(), opt)
 		switch {
@@ -75,7 +82,8 @@ type ended struct {
 
 // endsOf runs a journal to see how each line ends. Journal.Rerun would not tell about breakpoints.
 func endsOf(ctx context.Context, j *engine.Journal, opt engine.SessionOptions) (all []ended, err error) {
-	same := &sameEvents{past: j.Past()}
+	same := newSameEvents(ctx, j.Past())
+	defer same.events.Close()
 	opt.Out = same
 	opt.Reads = j.Files()
 	s, err := engine.Start(j.Cluster, opt)
@@ -106,7 +114,8 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 	if err != nil {
 		return Verdict{}, err
 	}
-	same := &sameEvents{past: past}
+	same := newSameEvents(ctx, past)
+	defer same.events.Close()
 	v, err := Run(ctx, file, io.Discard, Options{Pause: opt.Pause, Out: same})
 	if err != nil {
 		return v, err
@@ -116,8 +125,13 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 
 // sameEvents compares events with those of an earlier run. It ignores commands, and the numbers of events.
 type sameEvents struct {
-	past replay.View
-	next int // the position in past
+	past   replay.View
+	events *window.Cursor
+	next   int // the position in past
+}
+
+func newSameEvents(ctx context.Context, past replay.View) *sameEvents {
+	return &sameEvents{past: past, events: window.NewCursor(ctx, past.Timeline())}
 }
 
 // Take implements sm.Sink.
@@ -140,7 +154,7 @@ func (s *sameEvents) Take(events []sm.Event) error {
 // expected returns the next event that is no command.
 func (s *sameEvents) expected() (e sm.Event, ok bool) {
 	for ; s.next < s.past.Events(); s.next++ {
-		if e := s.past.Timeline().Event(s.next); e.Type != sm.Command {
+		if e := s.events.Event(s.next); e.Type != sm.Command {
 			return e, true
 		}
 	}
@@ -156,5 +170,5 @@ func (s *sameEvents) end() error {
 }
 
 func (s *sameEvents) diverged() error {
-	return fmt.Errorf("%w from event %d on", engine.ErrDiverged, s.next+1)
+	return cmp.Or(s.events.Err(), fmt.Errorf("%w from event %d on", engine.ErrDiverged, s.next+1))
 }

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -8,6 +9,8 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -37,22 +40,29 @@ func Verify(ctx context.Context, f *grammar.File, n int, first, out io.Writer, o
 			v.Equal++
 			continue
 		}
-		fmt.Fprintf(out, "run %d differs from the first at %s%s\n", v.Runs, difference(verdict.Kept, again.Kept), engine.WhyRunsDiffer(f.Cluster))
+		fmt.Fprintf(out, "run %d differs from the first at %s%s\n", v.Runs, difference(ctx, verdict.Kept, again.Kept), engine.WhyRunsDiffer(f.Cluster))
 	}
 	return verdict, v, nil
 }
 
-// difference describes the first event that differs between two runs.
-func difference(a, b *replay.Timeline) string {
+// difference describes the first event that differs between the runs of two timelines.
+func difference(ctx context.Context, a, b *replay.Timeline) string {
+	x, y := window.NewCursor(ctx, a), window.NewCursor(ctx, b)
+	defer x.Close()
+	defer y.Close()
 	i := 1
-	for i < a.Events() && i < b.Events() && sm.SameEvent(a.Event(i), b.Event(i)) {
+	for i < a.Events() && i < b.Events() && sm.SameEvent(x.Event(i), y.Event(i)) && x.Err() == nil {
 		i++
 	}
 	in := func(t *replay.Timeline) string {
 		if i >= t.Events() {
 			return "the end"
 		}
-		return human.Instant(t.Event(i).At) + " " + t.Describe(i, false)
+		around, err := parts.Load(ctx, t.View(), i, i+1)
+		if err = cmp.Or(x.Err(), y.Err(), err); err != nil {
+			return human.OneLine(err)
+		}
+		return human.Instant(around.Timeline().Event(i).At) + " " + around.Timeline().Describe(i, false)
 	}
 	return fmt.Sprintf("event %d: %s, instead of %s", i+1, in(b), in(a))
 }

@@ -57,7 +57,7 @@ func TestDifference(t *testing.T) {
 		{"another seed", strings.Replace(verified, "seed=4", "seed=5", 1), "event "},
 		{"longer", verified + "\nwrite leader set x 2", fmt.Sprintf("event %d: 1.", first.Events()+1)},
 	} {
-		if got := difference(first, kept(c.text)); !strings.HasPrefix(got, c.want) {
+		if got := difference(t.Context(), first, kept(c.text)); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: they differ at %s, want %s", c.name, got, c.want)
 		}
 	}

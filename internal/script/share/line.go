@@ -8,6 +8,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window"
 )
 
 // Line returns the line for a journal, with the notes up to its moment. It runs the journal, because a run does not say which commands
@@ -33,11 +34,11 @@ func Line(ctx context.Context, j *engine.Journal, opt engine.SessionOptions, not
 		}
 		s.add(line.Command, at)
 	}
-	sum := digester{covers: past.Events()}
-	for events := range past.Batches() {
-		sum.add(events)
+	digest, err := window.Digest(ctx, past)
+	if err != nil {
+		return "", err
 	}
-	word := packed{text: s.text(), events: uint64(past.Events()), digest: uint32(sum.digest)}.word()
+	word := packed{text: s.text(), events: uint64(past.Events()), digest: uint32(digest)}.word()
 	if len(word) > lineMax {
 		return "", fmt.Errorf("the line would have %d characters, expected at most %d. Send the recording instead", len(word), lineMax)
 	}

@@ -1,0 +1,68 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
+)
+
+// aboutThePast names machines that both processes have forgotten, if windows are tiny.
+const aboutThePast = `cluster SnapshotInterval=20s SnapshotThreshold=100 TrailingLogs=20
+run until leader
+write leader set x 1 wait
+step 3
+client rate=20 set=1
+advance 4s
+stop follower
+advance 7s
+expect exec@1 done and fate exec@1 applied
+break exec@1 done and count exec >= 250
+advance 9s
+delete all
+finish exec@1
+run until exec@3 done and count exec >= 300
+disk leader unreadable 5
+disk leader heal
+print tree exec@1
+print stack append@n2@3
+print data leader
+print nodes
+print logs
+print outcomes
+print history
+print log
+`
+
+func TestTranscriptOfLongRun(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
+	want, whole, err := runText(t, aboutThePast, Options{})
+	if err != nil || !whole.OK() {
+		t.Fatalf("%v\n%s", err, want)
+	}
+	windowtest.Tiny(t, 1000)
+	got, long, err := runText(t, aboutThePast, Options{})
+	if err != nil || !window.RunOf(long.Kept).Long() {
+		t.Fatalf("got %v, expected a long run", err)
+	}
+	a, b := strings.Split(got, "\n"), strings.Split(want, "\n")
+	for i := range min(len(a), len(b)) {
+		if a[i] != b[i] && !strings.HasPrefix(b[i], "= client") {
+			t.Fatalf("line %d is\n%s\nexpected\n%s", i+1, a[i], b[i])
+		}
+	}
+	lines, err := Recorded(long.Kept.View())
+	if wanted, _ := Recorded(whole.Kept.View()); err != nil || !slices.Equal(lines, wanted) {
+		t.Errorf("its commands are %q and %v, expected %q", lines, err, wanted)
+	}
+	marks := []Mark{markFirst(t, journalAt(t, whole.Kept.View()), "count exec >= 40")}
+	if _, left := saved(t, journalAt(t, long.Kept.View()), marks, engine.SessionOptions{}); len(left) > 0 {
+		t.Errorf("its story lacks %v", left)
+	}
+}
