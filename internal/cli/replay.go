@@ -93,7 +93,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	defer p.closeBranches(all, &err)
 	file, saved := in.saved(io.Discard)
 	all.Opened = live.Opened{
-		Run: end().Timeline(), File: file, Inputs: slices.Concat(in.servers, in.traces),
+		Run: l.Run(), File: file, Inputs: slices.Concat(in.servers, in.traces),
 		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l.Header(), end().Timeline()) },
 	}
 	if len(saved.Branches) > 0 {

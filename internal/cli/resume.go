@@ -99,10 +99,14 @@ func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, err
 		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
 	}
 	run := liveRun{cluster: j.Cluster, name: filepath.Base(path), reach: newReach(path)}
-	run.reach.addRecorded(ctx, r.timeline.View(), 0)
-	if j.Past().Events() < r.timeline.Events() {
-		run.resumed = r.timeline
+	end := r.timeline.View()
+	if j.Past().Events() < r.run.Last().Events {
+		if end, err = r.run.End(ctx); err != nil {
+			return liveRun{}, fmt.Errorf("%s: %w", path, err)
+		}
+		run.resumed = end.Timeline()
 	}
+	run.reach.addRecorded(ctx, end, 0)
 	switch {
 	case len(saved.Branches) == 0:
 	case at != "":

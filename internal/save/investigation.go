@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// BranchesMax is how many branches a cockpit can have. Each one keeps all its events in memory.
+	// BranchesMax is how many branches a cockpit can have. Each one keeps its newest events in memory.
 	BranchesMax = 99
 
 	investigationVersion  = 1

@@ -64,9 +64,7 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investiga
 		}
 		return err
 	}
-	if payload == (recorder.Payload{}) && v.Missing() == 0 {
-		window.Attach(rec, v) // a reader can do without the index
-	}
+	Index(rec, v, payload)
 	if !work.Main().Recording { // its digest must not change
 		w.Take(v.Ending()) // the file keeps its error
 	}
@@ -74,6 +72,14 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investiga
 		return nil
 	}
 	return work.Attach(rec)
+}
+
+// Index adds the index of a long run to a recording that has all events up to a view. Readers build their own if that fails, or if
+// the payload is cut: keyframes have all of it.
+func Index(rec *recorder.File, v replay.View, payload recorder.Payload) {
+	if payload == (recorder.Payload{}) && v.Missing() == 0 && rec.Err() == nil {
+		window.Attach(rec, v)
+	}
 }
 
 // End closes a recording from Begin that has all events up to a view.

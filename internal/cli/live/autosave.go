@@ -12,7 +12,9 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/recorder"
+	"raftscope/sm"
 )
 
 // autosave keeps a copy of the investigation on disk. It works in the background, so that no key waits for it. It appends new
@@ -90,7 +92,7 @@ func (a *autosave) update(ctx context.Context, work save.Investigation) error {
 func sameJournals(a, b save.Investigation) bool {
 	return a.Recorded == b.Recorded && slices.EqualFunc(a.Branches, b.Branches, func(x, y save.Branch) bool {
 		mayGrow := x.Number == a.Recorded || x.Recording // a followed recording would start the file again and again
-		return x.Number == y.Number && x.Run.Timeline() == y.Run.Timeline() && (mayGrow || x.End == y.End)
+		return x.Number == y.Number && window.RunOf(x.Run.Timeline()) == window.RunOf(y.Run.Timeline()) && (mayGrow || x.End == y.End)
 	})
 }
 
@@ -123,7 +125,9 @@ func (a *autosave) close() {
 	switch main := a.has.Main(); {
 	case a.file == nil:
 	case main.Run.Events() == a.events:
-		save.End(a.file, main.Run, a.from.origin(main))
+		opt := a.from.origin(main)
+		save.Index(a.file, main.Run, opt.Payload)
+		save.End(a.file, main.Run, opt)
 	default:
 		a.file.CloseAs(recorder.Ending{}) // it must not look complete
 	}
@@ -132,10 +136,7 @@ func (a *autosave) close() {
 
 func (a *autosave) catchUp(ctx context.Context, work save.Investigation) error {
 	a.has = work
-	for events := range work.Main().Run.BatchesFrom(a.events) {
-		if err := ctx.Err(); err != nil {
-			return err
-		}
+	err := window.Events(ctx, work.Main().Run, a.events, func(events []sm.Event) error {
 		if a.file.Size() >= a.bytesMax {
 			return fmt.Errorf("the run takes more than %d MiB", a.bytesMax>>20)
 		}
@@ -143,6 +144,10 @@ func (a *autosave) catchUp(ctx context.Context, work save.Investigation) error {
 			return err
 		}
 		a.events += len(events)
+		return nil
+	})
+	if err != nil {
+		return err
 	}
 	return cmp.Or(a.file.Flush(), a.file.Err())
 }

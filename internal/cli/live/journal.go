@@ -2,6 +2,7 @@ package live
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui"
@@ -30,20 +32,15 @@ func journalText(run replay.View) []byte {
 	if err != nil {
 		return nil
 	}
-	text := fmt.Appendf(nil, "%d %d %s\n", j.Past().Events(), int64(digestOf(j.Past())), j.Cluster)
+	digest, err := window.Digest(context.Background(), j.Past())
+	if err != nil {
+		return nil
+	}
+	text := fmt.Appendf(nil, "%d %d %s\n", j.Past().Events(), int64(digest), j.Cluster)
 	for _, line := range j.Lines {
 		text = fmt.Appendf(text, "%d %d %s\n", line.End.Events, int64(line.End.At), line.Command)
 	}
 	return text
-}
-
-func digestOf(run replay.View) (d sm.Digest) {
-	for events := range run.Batches() {
-		for i := range events {
-			d.Add(&events[i])
-		}
-	}
-	return d
 }
 
 // journalLinesMax bounds the memory for a parsed journal. A cockpit that runs in real time for a day stays below it.
@@ -89,11 +86,13 @@ func (p *Pool) Restore(ctx context.Context, j *Journal, number int) (replay.View
 			return replay.View{}, nil, err
 		}
 		err = j.run(ctx, s)
-		if t := s.Timeline(); ctx.Err() == nil && digestOf(t.At(j.events)) == j.digest { // even if it has died again
+		t := s.Timeline()
+		digest, unread := window.Digest(ctx, t.At(j.events))
+		if ctx.Err() == nil && unread == nil && digest == j.digest { // even if it has died again
 			c, err := p.add(s, p.recording(number))
 			return t.View().Later(s.Now()), c, err
 		}
-		if err := errors.Join(err, ctx.Err(), s.Close()); err != nil {
+		if err := errors.Join(err, cmp.Or(ctx.Err(), unread), s.Close()); err != nil {
 			return replay.View{}, nil, err
 		}
 	}

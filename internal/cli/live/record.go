@@ -15,7 +15,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -30,18 +29,13 @@ type Target struct {
 // File is a recording that is being written. If it is to overwrite a file, it has another name until the run has succeeded.
 type File struct {
 	*recorder.File
-	path   string // where it is
-	target string // where it belongs
-	isCut  bool   // it lacks some of the payload
+	path    string // where it is
+	target  string // where it belongs
+	payload recorder.Payload
 }
 
-// Index adds the index of a long run, whose last event must be in the file. Readers build their own if that fails, or if the
-// payload is cut: keyframes have all of it.
-func (r *File) Index(run replay.View) {
-	if !r.isCut && r.Err() == nil {
-		window.Attach(r.File, run)
-	}
-}
+// Index is save.Index.
+func (r *File) Index(run replay.View) { save.Index(r.File, run, r.payload) }
 
 // Settle gives a closed recording its final name, unless the run has failed. Then it says where the recording is.
 func (r *File) Settle(w io.Writer, failed bool) (err error) {
@@ -60,7 +54,7 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 // Create starts a recording. If it stops early, failed is called once, and the run
 // continues.
 func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
-	rec = &File{path: t.Path, target: t.Path, isCut: t.Payload != recorder.Payload{}}
+	rec = &File{path: t.Path, target: t.Path, payload: t.Payload}
 	if t.Force {
 		rec.path = atomicwrite.Draft(t.Path)
 	}

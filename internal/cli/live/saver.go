@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -34,7 +35,7 @@ type Saver struct {
 
 // Opened is the recording that a cockpit shows. It is zero if there is none.
 type Opened struct {
-	Run     *replay.Timeline
+	Run     *window.Run
 	File    *save.File             // nil for traces and the recordings of servers
 	Inputs  []string               // their files
 	Header  func() recorder.Header // for a copy
@@ -79,7 +80,7 @@ func (s *Saver) allowed(work save.Investigation) save.Investigation {
 
 // origin returns the options for a file with the events of a branch.
 func (s *Saver) origin(b save.Branch) save.Options {
-	if b.Run.Timeline() == s.Opened.Run {
+	if s.Opened.Run != nil && window.RunOf(b.Run.Timeline()) == s.Opened.Run {
 		return save.Options{Header: s.Opened.Header(), Original: s.Opened.File, Partial: !s.Opened.Loading().Complete}
 	}
 	return save.Options{Header: s.Header, Payload: s.payload}

@@ -1,12 +1,15 @@
 package live
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"sync/atomic"
 
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
+	"raftscope/replay"
 	"raftscope/tui"
 )
 
@@ -29,7 +32,10 @@ func (w *work) Keep(now save.Investigation) (err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.now = now; len(w.opened.Branches) == 0 {
-		w.opened = now
+		w.opened.Branches = slices.Clone(now.Branches)
+		for i := range w.opened.Branches {
+			w.opened.Branches[i].Run = replay.View{} // it would keep the first timeline of a long run in memory
+		}
 	}
 	err, w.unreported = w.unreported, nil
 	return err
@@ -57,7 +63,7 @@ func (w *work) newest() (now save.Investigation, changed bool) {
 	now = w.now
 	now.Branches = slices.Clone(now.Branches)
 	for i, b := range now.Branches {
-		if run := b.Run.Timeline().View(); run.Events() > b.Run.Events() {
+		if run := cmp.Or(window.RunOf(b.Run.Timeline()).Newest(), b.Run.Timeline()).View(); run.Events() > b.Run.Events() {
 			now.Branches[i].Run, now.Branches[i].End = run, notes.MomentOf(run)
 		}
 	}
