@@ -62,7 +62,7 @@ func TestTranscriptOfLongRun(t *testing.T) {
 		t.Errorf("its commands are %q and %v, expected %q", lines, err, wanted)
 	}
 	marks := []Mark{markFirst(t, journalAt(t, whole.Kept.View()), "count exec >= 40")}
-	if _, left := saved(t, journalAt(t, long.Kept.View()), marks, engine.SessionOptions{}); len(left) > 0 {
-		t.Errorf("its story lacks %v", left)
+	if _, left, err := Story(t.Context(), journalAt(t, long.Kept.View()), marks, engine.SessionOptions{}); err != nil || len(left) > 0 {
+		t.Errorf("its story lacks %v: %v", left, err)
 	}
 }

@@ -37,14 +37,15 @@ func Recorded(v replay.View) (lines []string, err error) {
 			if err != nil {
 				return err
 			}
-			s.add(last, t.At(all[0].Event).Later(all[0].At))
+			if err := s.end(ctx, last, t.At(all[0].Event).Later(all[0].At)); err != nil {
+				return err
+			}
 			last = newGiven(cmd, t, all[0].Event)
 		}
 		if p.Last {
-			s.add(last, p.View)
-		} else {
-			s.follow(last, p.View)
+			return s.end(ctx, last, p.View)
 		}
+		s.follow(last, p.View)
 		return nil
 	})
 	if err != nil {
@@ -110,13 +111,24 @@ func (s *script) follow(g *given, to replay.View) {
 	g.seen.Events, g.hitBreak = to.Events(), g.hitBreak || hit
 }
 
-// add adds a command that ran up to a view. It accepts nil. A scenario ends at its first error. So add leaves out
-// commands that were refused: nothing happened. If a run was interrupted or timed out, only the time that it took remains.
-func (s *script) add(g *given, after replay.View) {
+// end follows a command to its end, and adds it. It accepts nil, and fails like window.With.
+func (s *script) end(ctx context.Context, g *given, after replay.View) (err error) {
 	if g == nil || g.refused && after.Now() == g.start.At {
-		return
+		return nil
 	}
 	s.follow(g, after)
+	if until, ok := g.cmd.(grammar.RunUntil); ok {
+		after, err = window.ForCondition(ctx, after, window.NamedIn(until.Cond)...)
+	}
+	if err == nil {
+		s.add(g, after)
+	}
+	return err
+}
+
+// add adds a command that ran up to a view. A scenario ends at its first error. So add leaves out
+// commands that were refused: nothing happened. If a run was interrupted or timed out, only the time that it took remains.
+func (s *script) add(g *given, after replay.View) {
 	cmd, stopped := g.cmd, g.hitBreak
 	took, nothing := time.Duration(after.Now()-g.start.At), g.start.Events == after.Events()
 	finished := true
