@@ -68,6 +68,10 @@ func (s *selector) keep(m *Machine, far reach) {
 	if more&toCopies != 0 && m.model() == catalog.Entry && m.key != nil {
 		s.index(m.key.Index, m.key.Index)
 	}
+	if !kept && (m.model() == catalog.Exec || m.model() == catalog.Read) { // the outcome of a call depends on all of its attempts
+		s.keep(w.retried(false).Machine, toEffects|toCopies)
+		s.keep(w.retried(true).Machine, toEffects|toCopies)
+	}
 	for _, direction := range []reach{toCauses, toEffects} {
 		if more&direction == 0 {
 			continue
@@ -75,9 +79,6 @@ func (s *selector) keep(m *Machine, far reach) {
 		left := eventsKept // a node or a compaction can have any number of effects
 		w.linksBack(direction == toEffects, func(l Link) bool {
 			s.keep(l.Machine, direction|far&toCopies)
-			if l.Role == catalog.RetriedAs { // an attempt's entry decides what a retry means
-				s.keep(l.Machine, toEffects|toCopies)
-			}
 			left--
 			return left > 0
 		})
