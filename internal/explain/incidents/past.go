@@ -43,7 +43,7 @@ func (m *memo[K, V]) at(p *past, at sm.Time, key K, derive func() V) V {
 
 // Add reads the next part of a run. After the last one, ask about its view: the answers cover all parts.
 func (k *Tracker) Add(p parts.Part) {
-	if k.t == nil {
+	if k.checkpoints == nil {
 		k.begin(p.Timeline(), p.From)
 	} else {
 		k.turnTo(p.Timeline())
@@ -54,6 +54,6 @@ func (k *Tracker) Add(p parts.Part) {
 	k.past.closing = true
 	k.Since(p.View, 0, p.Overdue())
 	k.bornBefore(p.View, k.writes.settled) // the next stall can begin there
-	k.past.closing, k.past.until = false, p.Now()-overlap
+	k.t, k.past.closing, k.past.until = nil, false, p.Now()-overlap
 	maps.DeleteFunc(k.stepDowns, func(at sm.Time, _ facts.StepDown) bool { return at >= k.past.until })
 }

@@ -6,7 +6,10 @@ import (
 )
 
 // Backlog has machines with a value each, until that is final. So a machine that crosses a border counts once. The zero value is ready.
-type Backlog[T any] struct{ open []waiting[T] }
+type Backlog[T any] struct {
+	open  []waiting[T]
+	added []*replay.Machine // see AddAll
+}
 
 type waiting[T any] struct {
 	id    sm.ID
@@ -18,25 +21,28 @@ func (b *Backlog[T]) Add(m *replay.Machine, value T) {
 	b.open = append(b.open, waiting[T]{m.ID(), value})
 }
 
-// AddAll adds machines with the zero value.
-func (b *Backlog[T]) AddAll(all []*replay.Machine) {
-	var zero T
-	for _, m := range all {
-		b.Add(m, zero)
-	}
-}
+// AddAll adds machines with the zero value, after the others. Call it once, right before Settle.
+func (b *Backlog[T]) AddAll(all []*replay.Machine) { b.added = all }
 
 // Settle updates each value for the end of a part, and hands the final ones to take. All are final in the last part, and so are
 // those of the machines that the part has forgotten.
 func (b *Backlog[T]) Settle(p Part, update func(m replay.MachineView, value *T) (final bool), take func(T)) {
 	var left []waiting[T]
-	for i := range b.open {
-		w := &b.open[i]
-		if m := p.Machine(w.id); !m.Known() || update(m, &w.value) || p.Last {
-			take(w.value)
+	var value, zero T
+	settle := func(id sm.ID, m replay.MachineView) {
+		if !m.Known() || update(m, &value) || p.Last {
+			take(value)
 		} else {
-			left = append(left, *w)
+			left = append(left, waiting[T]{id, value})
 		}
 	}
-	b.open = left
+	for _, w := range b.open {
+		value = w.value
+		settle(w.id, p.Machine(w.id))
+	}
+	for _, m := range b.added {
+		value = zero
+		settle(m.ID(), p.Of(m))
+	}
+	b.open, b.added = left, nil
 }
