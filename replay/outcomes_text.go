@@ -25,14 +25,15 @@ var fateMeanings = []struct{ fate, means string }{
 // OutcomesText prints a table of all calls: what the client was told, and what happened to the
 // entry. Below it, it explains the fates that occur. It returns w's error.
 func (v View) OutcomesText(w io.Writer) error {
-	if !v.Exec(1).Known() {
+	first := 1 + int(v.t.At(min(v.t.origin.Events, v.Events())).Calls())
+	if first == 1 && !v.Exec(1).Known() {
 		_, err := io.WriteString(w, "no client has made a call\n")
 		return err
 	}
 	tab := human.Table{Sparse: true}
 	tab.Add("call", "node", "command", "client was told", "entry", "its fate", "retry of", "by client")
 	occurs := map[string]bool{}
-	for n := 1; v.Exec(n).Known(); n++ {
+	for n := first; v.Exec(n).Known(); n++ {
 		m := v.Exec(n)
 		o := v.outcome(m)
 		if r := v.LostInRecovery(o.Entry); r != nil {
@@ -66,6 +67,9 @@ func (v View) OutcomesText(w io.Writer) error {
 			by = strconv.Itoa(n)
 		}
 		tab.Add(m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by)
+	}
+	if first > 1 {
+		tab.AddLine("The run is long, so this leaves out its first " + human.Count(first-1, "call") + ".")
 	}
 	for _, f := range fateMeanings {
 		if occurs[f.fate] {

@@ -70,6 +70,25 @@ func IsLost(v replay.View, write *replay.Machine, o replay.Outcome) bool {
 	return o.IsGone() && (o.Told == catalog.ToldOK || len(CallOf(v, write).Applied) == 0)
 }
 
+// IsSettled reports whether a call has ended, and it is decided what became of each of its attempts.
+func IsSettled(v replay.View, attempt *replay.Machine) bool {
+	last := LastAttempt(v, attempt)
+	if last.Open() || IsRetried(last) {
+		return false
+	}
+	for m := last; m.Known(); m = v.RetryOf(m.Machine) {
+		if !IsFinal(v.Outcome(m.Machine).Fate) {
+			return false
+		}
+	}
+	return true
+}
+
+// IsFinal reports whether a fate of package replay stays as it is, unless a node starts on other files. A lost entry is yet to be removed.
+func IsFinal(fate string) bool {
+	return fate != replay.FateUndecided && fate != replay.FateCommitted && fate != replay.FateLost
+}
+
 // IsRetried reports whether an attempt has failed without ending its call. The retry may still be to come.
 func IsRetried(attempt replay.MachineView) bool {
 	return attempt.StateName() == catalog.Failed && attempt.Number(catalog.AttrRetry) > 0

@@ -130,8 +130,10 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	}
 	r.w.unused(v.Status.Rules)
 	r.diverged()
-	r.clients()
-	r.summarize(v.Status.At)
+	if err := r.summarize(v.Status.At); err != nil {
+		r.w.stopped(err)
+		return v, err
+	}
 	r.w.end(v)
 	return v, r.w.err
 }
@@ -150,6 +152,7 @@ type runner struct {
 	w          *transcript
 	verdict    Verdict
 	repeats    repeats
+	survey     survey
 	history    history.Long
 	twoLeaders string   // the bug that let two nodes lead at once, if one did
 	told       int      // events printed so far
@@ -163,7 +166,7 @@ type runner struct {
 func (r *runner) retire(p window.Part) error {
 	r.tell(p.Timeline())
 	r.review(p)
-	return nil
+	return r.survey.add(r.ctx, p)
 }
 
 // review adds the newest timeline to the checks at the end of the run.
@@ -241,15 +244,6 @@ func (r *runner) command(cmd grammar.Command) error {
 		r.isSet(c)
 	}
 	return err
-}
-
-// clients summarizes the calls of background clients, and retries.
-func (r *runner) clients() {
-	var b strings.Builder
-	r.session.Timeline().View().ClientsText(&b) // a Builder never fails
-	for line := range strings.Lines(b.String()) {
-		r.w.summary(strings.TrimSuffix(line, "\n"))
-	}
 }
 
 // expect checks a condition.

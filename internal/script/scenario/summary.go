@@ -1,27 +1,77 @@
 package scenario
 
 import (
+	"context"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
-// summarize prints the incidents that the lines of a transcript do not show, why writes were slow, and what is stuck at the end.
-func (r *runner) summarize(end sm.Time) {
-	v := r.session.Timeline().View().Later(end)
+// survey has what the summary needs from each part of a run.
+type survey struct {
+	clients clientTally
+	tracker incidents.Tracker
+	phases  latency.PhaseFinder
+}
+
+func (s *survey) add(ctx context.Context, p window.Part) error {
+	s.clients.add(p)
+	s.tracker.Add(p)
+	return s.phases.Add(ctx, p)
+}
+
+// summarize prints each client's tally, the incidents that the lines of a transcript do not show, why writes were slow, and what is
+// stuck at the end. It fails like latency.PhaseFinder.Add.
+func (r *runner) summarize(end sm.Time) error {
+	t, s := r.session.Timeline(), &r.survey
+	v := t.View().Later(end)
+	if err := s.add(r.ctx, window.Part{View: v, From: window.Own(t), Last: true}); err != nil {
+		return err
+	}
+	for line := range strings.Lines(s.clients.Text()) {
+		r.w.summary(strings.TrimSuffix(line, "\n"))
+	}
 	hanging := stuck.At(v)
-	for _, line := range summary.Lines(v, summary.Besides(v, incidents.Of(v), hanging).Where(isHardToSee)) {
+	for _, line := range summary.Lines(v, summary.Besides(v, s.tracker.At(v), hanging).Where(isHardToSee)) {
 		r.w.summary(line)
 	}
-	for _, text := range latency.PhasesOf(v).Sentences() {
+	for _, text := range s.phases.Phases.Sentences() {
 		r.w.summary("slow: " + text)
 	}
 	for _, x := range hanging {
 		r.w.summary("stuck: " + x.Line)
 	}
+	return nil
+}
+
+// clientTally counts each call once it is settled.
+type clientTally struct {
+	calls.Tally
+	open parts.Backlog[calls.Call]
+}
+
+func (t *clientTally) add(p window.Part) {
+	for _, m := range slices.Concat(p.Born(p.ByKind(catalog.Exec)), p.Born(p.ByKind(catalog.Read))) {
+		if !p.RetryOf(m).Known() {
+			t.open.Add(m, calls.Call{})
+		}
+	}
+	t.open.Settle(p, func(first replay.MachineView, c *calls.Call) bool {
+		*c = keyframe.Of(p.Timeline()).Call(p.Events(), first.ID())
+		return p.Last || facts.IsSettled(p.View, first.Machine)
+	}, t.Add)
 }
 
 // isHardToSee reports whether an incident is spread over many lines, or has none. A crash, an election and a single slow write

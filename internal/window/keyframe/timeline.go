@@ -1,6 +1,7 @@
 package keyframe
 
 import (
+	"raftscope/internal/base/calls"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )
@@ -35,6 +36,8 @@ type Window interface {
 	Forgotten(events int, node string, index uint64) (term uint64)
 	// Touched returns the machines up to an ID that the events between two positions are about, in no order and with repeats.
 	Touched(from, to int, upTo sm.ID) []sm.ID
+	// Call returns a client's call after a number of events. Its first attempt must be there.
+	Call(events int, first sm.ID) calls.Call
 	// Findings returns what the rules have found since the start of the run.
 	Findings() []Finding
 	// Owner returns what SetOwner has set, or nil.
