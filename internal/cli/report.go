@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -19,6 +20,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/script/scenario"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
@@ -40,26 +42,30 @@ func newReport(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			r, err := readRecording(c.Context(), paths, read, s.err)
+			in, err := findInput(c.Context(), paths, read.cut)
 			if err != nil {
 				return err
 			}
-			root, why := (*replay.Machine)(nil), ""
-			if name == "" {
-				root, why = report.Pick(r.view)
+			var survey report.Survey
+			r, err := in.survey(c.Context(), read.at, s.err, func(p window.Part) error { return survey.Add(c.Context(), p) })
+			if err != nil {
+				return err
 			}
-			if root == nil {
-				if root, err = r.root(c.Context(), name); err != nil {
-					return err
-				}
+			root, why, err := rootOfPage(c.Context(), r, name, &survey)
+			if err != nil {
+				return err
 			}
-			picture, err := savePicture(r.view, root, r.in, force)
+			near, err := report.Near(c.Context(), r.view, root)
+			if err != nil {
+				return err
+			}
+			picture, err := savePicture(near, near.Machine(root.ID()).Machine, r.in, force)
 			if err != nil {
 				return err
 			}
 			src := report.Source{
 				File: r.in.names(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
-				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err), Notes: r.notes(),
+				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err), Notes: r.notes(), Survey: &survey, Near: near,
 			}
 			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {
 				return err
@@ -75,6 +81,16 @@ func newReport(s streams) *cobra.Command {
 	read.add(c)
 	c.Flags().BoolVar(&force, "force", false, "overwrite the picture")
 	return c
+}
+
+// rootOfPage returns the machine with a name. Without one, it returns the one that a survey has picked, and says why.
+func rootOfPage(ctx context.Context, r *recording, name string, s *report.Survey) (root *replay.Machine, why string, err error) {
+	if name != "" || s.Why == "" {
+		root, err = r.root(ctx, name)
+		return root, "", err
+	}
+	root, err = r.find(ctx, s.Picked)
+	return root, s.Why, err
 }
 
 // savePicture draws a machine and returns the name of the file.

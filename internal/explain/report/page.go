@@ -1,6 +1,8 @@
 package report
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,9 +12,10 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,28 +29,38 @@ type Source struct {
 	Copies   []string          // the raft.db files that the nodes started with: "n1 with alpha.db"
 	Commands []string          // the lines of a scenario that gives the same run, as package grammar prints them; nil if there is none
 	Notes    notes.List
+
+	// A long run needs these too.
+	Survey *Survey
+	Near   replay.View // see Near
 }
 
 // Page returns a page about a machine: what became of it and why, what kind of run it is from, where the time went,
 // what happened, and how to get the same run.
 func Page(v replay.View, m *replay.Machine, src Source) string {
+	if src.Survey == nil {
+		src.Survey = new(Survey)
+		src.Survey.Add(context.Background(), parts.Only(v)) // one part needs no loading
+	}
+	near := cmp.Or(src.Near, v)
+	m = near.Machine(m.ID()).Machine
 	var b strings.Builder
-	h := headlines.Of(v, m)
+	h := headlines.Of(near, m)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
-	paragraph(&b, prose(h.More+" "+headlines.Explain(v, m))+answer(v, m)+alsoLost(v, m))
-	for _, text := range latency.PhasesOf(v).Sentences() {
-		paragraph(&b, prose(text))
+	paragraph(&b, prose(h.More+" "+headlines.Explain(near, m))+answer(near, m)+src.Survey.picker.lost.besides(near, m))
+	if _, first, _ := subjects(near, m); first < keyframe.First(near.Timeline()) {
+		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
-	summarize(&b, v)
+	b.WriteString(src.Survey.text.String())
 	for _, line := range finding.Diverged(v) {
 		paragraph(&b, prose(human.Sentence(line)))
 	}
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
 	brokenRules(&b, v)
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
-	times(&b, v, m)
-	happened(&b, v, m)
+	times(&b, near, m)
+	happened(&b, near, m)
 	for _, rule := range latency.Legend(v, b.String()) {
 		paragraph(&b, prose(human.Capital(rule)))
 	}
@@ -110,21 +123,32 @@ func answers(c facts.Call) string {
 // alsoLostMax is how many other lost writes a page names.
 const alsoLostMax = 8
 
-// alsoLost names the other writes that got lost, if the page is about a lost one.
-func alsoLost(v replay.View, m *replay.Machine) string {
+// lostWrites counts the lost writes of a run, and has the first ones.
+type lostWrites struct {
+	count int
+	first []attempt
+}
+
+func (l *lostWrites) add(a attempt) {
+	l.count, l.first = l.count+1, append(l.first, a)
+	slices.SortFunc(l.first, func(a, b attempt) int { return cmp.Compare(a.id, b.id) })
+	l.first = l.first[:min(l.count, alsoLostMax+1)] // a page may be about one of them
+}
+
+// besides names the other writes that got lost, if the page is about a lost one.
+func (l *lostWrites) besides(v replay.View, m *replay.Machine) string {
 	if !facts.IsLost(v, m, v.Outcome(m)) {
 		return ""
 	}
 	var names []string
-	more := 0
-	for _, w := range v.ByKind(catalog.Exec) {
-		switch {
-		case w == m || !facts.IsLost(v, w, v.Outcome(w)):
-		case len(names) == alsoLostMax:
-			more++
-		default:
-			names = append(names, prose(narrate.LabelOf(v, w).What)+" ("+code(w.Name())+")")
+	for _, a := range l.first {
+		if a.id != m.ID() && len(names) < alsoLostMax {
+			names = append(names, a.lost)
 		}
+	}
+	more := l.count - len(names)
+	if m.Kind().Name() == catalog.Exec.Name() {
+		more--
 	}
 	if more > 0 {
 		names = append(names, fmt.Sprintf("%d more", more))

@@ -1,9 +1,14 @@
 package report
 
 import (
+	"cmp"
+
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -13,39 +18,95 @@ import (
 // as failed if the client has tried again. If none failed, Pick prefers a removal of entries: copies of raft.db files can
 // have some that nobody wrote in this run. Without any of this, Pick returns nil.
 func Pick(v replay.View) (m *replay.Machine, why string) {
-	if twice, _ := v.Doubtful(); len(twice) > 0 && len(v.BrokenRules()) == 0 {
-		return twice[len(twice)-1][0], "the newest write that was applied more than once"
+	var p picker
+	p.add(parts.Only(v))
+	ref, why := p.pick(v)
+	return v.Machine(sm.ID(ref.ID)).Machine, why
+}
+
+// picker has the candidates of all parts so far. A newer machine has a higher ID, and 0 is none.
+type picker struct {
+	twice, stored, refused, slowest attempt
+	removal                         cond.Ref
+	lost                            lostWrites
+
+	open parts.Backlog[attempt]
+}
+
+// attempt is what a picker knows of an attempt to write.
+type attempt struct {
+	id, first sm.ID
+	twice     sm.ID // the first attempt that was applied, if this one begins a call of which several were
+	took      sm.Time
+	failed    bool
+	stored    bool
+	timedOut  bool
+	lost      string // its name in a list of lost writes; empty for others
+}
+
+func (k *picker) add(p parts.Part) {
+	k.open.AddAll(p.Born(p.ByKind(catalog.Exec)))
+	k.open.Settle(p, func(m replay.MachineView, a *attempt) bool {
+		*a = attemptOf(p.View, m)
+		return p.Last || facts.IsSettled(p.View, m.Machine)
+	}, k.take)
+	if m := removal(p.View); m != nil && uint64(m.ID()) > k.removal.ID {
+		k.removal = m.Ref()
 	}
-	var refused, slowest *replay.Machine
-	longest := sm.Time(-1)
-	writes := v.ByKind(catalog.Exec)
-	for i := len(writes) - 1; i >= 0; i-- {
-		w := writes[i]
-		if o := v.Outcome(w); facts.IsLost(v, w, o) || hasFailed(v, w, o) {
-			if o.Fate != replay.FateNeverStored {
-				return w, "the newest write that failed or got lost after a node had stored it"
-			}
-			if refused == nil {
-				refused = w
-			}
-		}
-		if first, took := facts.Elapsed(v, v.Of(w)); took > longest {
-			slowest, longest = first, took
+}
+
+func attemptOf(v replay.View, m replay.MachineView) attempt {
+	o := v.Outcome(m.Machine)
+	first, took := facts.Elapsed(v, m)
+	a := attempt{id: m.ID(), first: first.ID(), took: took, failed: hasFailed(v, m.Machine, o), stored: o.Fate != replay.FateNeverStored}
+	a.timedOut = a.failed && catalog.ParseFailure(o.Told) == catalog.FailEnqueueTimeout
+	if facts.IsLost(v, m.Machine, o) {
+		a.failed, a.lost = true, prose(narrate.LabelOf(v, m.Machine).What)+" ("+code(m.Name())+")"
+	}
+	if !v.RetryOf(m.Machine).Known() && v.RetriedAs(m.Machine).Known() {
+		if applied := facts.CallOf(v, m.Machine).Applied; len(applied) > 1 {
+			a.twice = applied[0].ID()
 		}
 	}
-	// A write that timed out has waited for the same thing, and its page also says what that did to a client.
-	timedOut := refused != nil && catalog.ParseFailure(v.Outcome(refused).Told) == catalog.FailEnqueueTimeout
+	return a
+}
+
+func (k *picker) take(a attempt) {
+	keepNewer := func(kept *attempt, counts bool) {
+		if counts && a.id > kept.id {
+			*kept = a
+		}
+	}
+	keepNewer(&k.twice, a.twice != 0)
+	keepNewer(&k.stored, a.failed && a.stored)
+	keepNewer(&k.refused, a.failed && !a.stored)
+	if cmp.Or(cmp.Compare(a.took, k.slowest.took), cmp.Compare(a.id, k.slowest.id)) > 0 {
+		k.slowest = a
+	}
+	if a.lost != "" {
+		k.lost.add(a)
+	}
+}
+
+// pick is Pick after the last part, which has this view.
+func (k *picker) pick(v replay.View) (ref cond.Ref, why string) {
+	write := func(id sm.ID) cond.Ref { return cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(id)} }
 	switch open := v.Unfinished(catalog.Exec); {
-	case !timedOut && len(open) > 0 && stuck.End(v).Now()-open[0].Born() >= v.Overdue():
-		return open[0].Machine, "the oldest write without an answer"
-	case refused != nil:
-		return refused, "the newest write that failed"
-	case removal(v) != nil:
-		return removal(v), "the newest entries that a node removed"
-	case slowest != nil:
-		return slowest, "the slowest write"
+	case k.twice.id != 0 && len(v.BrokenRules()) == 0:
+		return write(k.twice.twice), "the newest write that was applied more than once"
+	case k.stored.id != 0:
+		return write(k.stored.id), "the newest write that failed or got lost after a node had stored it"
+	// A write that timed out has waited for the same thing, and its page also says what that did to a client.
+	case !k.refused.timedOut && len(open) > 0 && stuck.End(v).Now()-open[0].Born() >= v.Overdue():
+		return open[0].Ref(), "the oldest write without an answer"
+	case k.refused.id != 0:
+		return write(k.refused.id), "the newest write that failed"
+	case k.removal.ID != 0:
+		return k.removal, "the newest entries that a node removed"
+	case k.slowest.id != 0:
+		return write(k.slowest.first), "the slowest write"
 	}
-	return nil, ""
+	return ref, ""
 }
 
 // removal returns the newest removal of entries with data, or nil.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -60,11 +63,11 @@ func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
 }
 
 // StoryOf returns what happened until it was decided what became of a machine. The story is empty if it would have to read more than
-// eventsMax events.
+// eventsMax events, or some that the timeline lacks.
 func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 	t, clock := v.Timeline(), clockOf(v, m)
 	about, first, last := subjects(v, m)
-	if last-first > eventsMax {
+	if last-first > eventsMax || first < keyframe.First(t) {
 		return s
 	}
 	for i := first; i < last; i++ {
@@ -88,6 +91,22 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 		}
 	}
 	return s
+}
+
+// In events: the longest story that Near loads, and how much more it loads for what follows at once.
+const (
+	nearMax   = 1 << 20
+	nearAfter = 1 << 16
+)
+
+// Near returns a view up to v that has all that happened during the story of a machine. That is v, unless the run is long.
+// v must have the machine's tree. Near also returns v if the story is too long, and fails like parts.Load.
+func Near(ctx context.Context, v replay.View, m *replay.Machine) (replay.View, error) {
+	_, first, last := subjects(v, m)
+	if last-first > nearMax {
+		return v, nil
+	}
+	return parts.Load(ctx, v, first, last+nearAfter)
 }
 
 // subject is a machine that a story is about, with its entry if it has one.
