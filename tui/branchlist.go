@@ -31,8 +31,12 @@ func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 			return nil
 		}
 		left, right, width := a.named(), b.named(), m.display.size.W-4
-		return m.do(job{cmd: c, task: func(context.Context) finish {
-			text := strings.TrimRight(diff.Of(left, right).Text(width, human.Advice(seeAll)), "\n")
+		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
+			d, err := diff.Of(ctx, left, right)
+			if err != nil {
+				return followedBy(err, then)
+			}
+			text := strings.TrimRight(d.Text(width, human.Advice(seeAll)), "\n")
 			return followedBy(nil, func() tea.Cmd {
 				m.display.dialogs.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
 				return then()

@@ -42,8 +42,10 @@ func newDiff(s streams) *cobra.Command {
 				}
 				runs[i] = diff.Run{Name: shortPath(path, args[1-i]), View: r.view}
 			}
-			d := diff.Of(runs[0], runs[1])
-			var err error
+			d, err := diff.Of(c.Context(), runs[0], runs[1])
+			if err != nil {
+				return err
+			}
 			if asJSON {
 				err = writeJSON(s.out, d.JSON())
 			} else {

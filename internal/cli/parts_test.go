@@ -13,6 +13,8 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // borderScenarios have incidents that last for several parts, if the windows are tiny.
@@ -133,6 +135,65 @@ func TestSlowInParts(t *testing.T) {
 			t.Error("the precision is not stated")
 		}
 	})
+}
+
+func TestReportInParts(t *testing.T) {
+	eachRun(t, func(t *testing.T, run *replay.Timeline, size int) {
+		path, v := windowtest.Save(t, run), run.View()
+		t.Chdir(t.TempDir())
+		lines := []string{"report --force"}
+		for _, kind := range []*sm.Kind{catalog.Exec, catalog.Election, catalog.Truncate} {
+			if all := v.ByKind(kind); len(all) > 0 {
+				lines = append(lines, "report --force "+all[len(all)/3].Name())
+			}
+		}
+		whole := printed(t, lines, path)
+		windowtest.Tiny(t, size)
+		for i, page := range printed(t, lines, path) {
+			sameLines(t, lines[i], whole[i], page)
+		}
+	})
+}
+
+func TestDiffInParts(t *testing.T) {
+	needsEqualRuns(t)
+	save := func(lines string) string { return windowtest.Save(t, scenariotest.Lines(t, lines)) }
+	a := save(windowtest.Faults)
+	for name, b := range map[string]string{
+		"the same":            a,
+		"while it is cut off": save(strings.Replace(windowtest.Faults, "advance 4s\nheal", "advance 200ms\nheal", 1)),
+		"early":               save(strings.Replace(windowtest.Faults, "crash n1", "crash n2\nrestart n2\ncrash n1", 1)),
+		"at the end":          save(windowtest.Faults + "write leader set x 1 wait\n"),
+		"a short run":         save("run until leader\n"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			lines := []string{"diff", "diff --json"}
+			whole := printed(t, lines, a, b)
+			windowtest.Tiny(t, 1500)
+			for i, out := range printed(t, lines, a, b) {
+				sameLines(t, lines[i], whole[i], out)
+			}
+		})
+	}
+}
+
+func TestSummaryOfRunInParts(t *testing.T) {
+	needsEqualRuns(t)
+	for name, lines := range borderScenarios {
+		t.Run(name, func(t *testing.T) {
+			summary := func() string {
+				_, out, errs := call(t.Context(), lines, "run", "-")
+				_, summary, ok := strings.Cut(out, "\n= client 1: ")
+				if !ok {
+					t.Fatalf("there is no tally: %s", errs)
+				}
+				return summary
+			}
+			whole := summary()
+			windowtest.Tiny(t, 1500)
+			sameLines(t, "run", whole, summary())
+		})
+	}
 }
 
 func slowOf(t *testing.T, out string) (j slowJSON) {

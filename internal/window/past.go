@@ -25,3 +25,10 @@ func (p place) Scan(ctx context.Context, from, to int, do func(Part) error) erro
 func (place) Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) error) error {
 	return Events(ctx, v, skip, do)
 }
+
+func (place) Commands(v replay.View, from int) (all []parts.Command) {
+	for _, c := range Commands(v, from) {
+		all = append(all, parts.Command(c))
+	}
+	return all
+}

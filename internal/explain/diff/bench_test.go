@@ -13,7 +13,7 @@ func BenchmarkDiff(b *testing.B) {
 	y := Run{"b", scenariotest.Lines(b, half+"crash n2\nadvance 12s").View()}
 	b.Logf("%d and %d events", x.View.Events(), y.View.Events())
 	for name, do := range map[string]func(){
-		"Text":    func() { Of(x, y).Text(80, seeAll) },
+		"Text":    func() { mustOf(x, y).Text(80, seeAll) },
 		"Parting": func() { Parting(x, x, 0) },
 		"Writes":  func() { Writes(x.View) },
 	} {

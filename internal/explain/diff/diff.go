@@ -1,8 +1,13 @@
 package diff
 
 import (
+	"context"
+
 	"raftscope/internal/base/human"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Run is one of the two runs.
@@ -31,25 +36,66 @@ type Diff struct {
 	runs    [2]Run
 	parting parting // at the first command or event that differs
 	effect  parting // at the first event that differs and is no command
-	items   [2]items
-	calls   []pair
-	entries []pair
-	leaders []pair
+	sides   [2]side
+	items   [2]*items
+	calls   pairing
+	entries pairing
+	leaders pairing
 }
 
-// Of compares two runs. The time that it takes grows in proportion to their length.
-func Of(a, b Run) *Diff {
-	d := &Diff{runs: ready(a, b)}
-	d.parting = part(d.runs, [2]int{}, isPassive)
-	d.effect = part(d.runs, d.parting.next, isRemark)
-	x, y := itemsOf(d.runs[0].View), itemsOf(d.runs[1].View)
-	d.items = [2]items{x, y}
-	kept := min(x.kept, y.kept)
-	d.calls = pairs(x.calls, y.calls, kept)
-	if d.haveRoles() {
-		d.entries, d.leaders = pairs(x.entries, y.entries, kept), pairs(x.leaders, y.leaders, whole)
+// side is what one run does at the parting.
+type side struct {
+	command, event     *replay.EventJSON // see RunJSON
+	sentence, verbatim string            // about that event
+	since              sm.Time           // see listedSince
+}
+
+// Of compares two runs. The time that it takes grows in proportion to their length. It reads a long run again, and fails like
+// parts.Scan.
+func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
+	d = &Diff{runs: ready(a, b)}
+	if d.parting, err = part(ctx, d.runs, [2]int{}, isPassive); err != nil {
+		return nil, err
 	}
-	return d
+	if d.effect, err = part(ctx, d.runs, [2]int{d.parting.places[0].next, d.parting.places[1].next}, isRemark); err != nil {
+		return nil, err
+	}
+	for s := range d.runs {
+		if d.sides[s], err = d.sideOf(ctx, s); err != nil {
+			return nil, err
+		}
+	}
+	for s, r := range d.runs {
+		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
+		if err := parts.Scan(ctx, r.View, d.items[s].add); err != nil {
+			return nil, err
+		}
+	}
+	x, y := d.items[0], d.items[1]
+	kept := min(x.kept, y.kept)
+	d.calls = pairingOf(&x.calls, &y.calls, kept)
+	if d.haveRoles() {
+		d.entries, d.leaders = pairingOf(&x.entries, &y.entries, kept), pairingOf(&x.leaders, &y.leaders, whole)
+	}
+	return d, nil
+}
+
+func (d *Diff) sideOf(ctx context.Context, s int) (x side, err error) {
+	end, i := d.runs[s].View, d.effect.places[s].next
+	v, err := parts.Load(ctx, end, i, i+1)
+	if err != nil {
+		return x, err
+	}
+	if x.since = listedSince(v.Timeline().At(i)); !d.effect.ended(s) {
+		x.event = new(v.Timeline().EventJSON(i, false))
+		x.sentence, x.verbatim = firstSentence(v, i), v.Timeline().Describe(i, false)
+	}
+	if c, acts := d.parting.command(s); acts {
+		if v, err = parts.Load(ctx, end, c.Event, c.Event+1); err == nil {
+			x.command = new(v.Timeline().EventJSON(c.Event, false))
+		}
+	}
+	return x, err
 }
 
 // Same reports whether both runs have the same events. Notes do not count, nor do the commands that

@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"context"
 	"encoding/json"
 	"math/rand/v2"
 	"os"
@@ -55,7 +56,15 @@ func sets(keys string) (text string) {
 
 func run(t *testing.T, text string) replay.View { return scenariotest.Lines(t, text).View() }
 
-func of(a, b replay.View) *Diff { return Of(Run{"a.rsc", a}, Run{"b.rsc", b}) }
+func of(a, b replay.View) *Diff { return mustOf(Run{"a.rsc", a}, Run{"b.rsc", b}) }
+
+func mustOf(a, b Run) *Diff {
+	d, err := Of(context.Background(), a, b)
+	if err != nil {
+		panic(err)
+	}
+	return d
+}
 
 // edited returns a run whose events went through edit.
 func edited(t *testing.T, v replay.View, edit func([]sm.Event) []sm.Event) replay.View {
@@ -187,7 +196,7 @@ func TestHostile(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 10 {
 		a, b := timelinetest.Hostile(t, r, 3), timelinetest.Hostile(t, r, 5)
-		fits(t, Of(Run{"\x1b[2J\n", a.View()}, Run{strings.Repeat("b", 500), b.View()}))
+		fits(t, mustOf(Run{"\x1b[2J\n", a.View()}, Run{strings.Repeat("b", 500), b.View()}))
 		fits(t, of(a.View(), a.At(r.IntN(a.Events()))))
 	}
 }

@@ -4,8 +4,8 @@
 // and the leaders. It never aligns messages or disk operations: one retry, or another leader,
 // shifts them all.
 //
-//	d := diff.Of(diff.Run{Name: "a.rsc", View: a}, diff.Run{Name: "b.rsc", View: b})
-//	if !d.Same() {
+//	d, err := diff.Of(ctx, diff.Run{Name: "a.rsc", View: a}, diff.Run{Name: "b.rsc", View: b})
+//	if err == nil && !d.Same() {
 //		fmt.Print(d.Text(80, "To list all differences, add --json."))
 //	}
 package diff

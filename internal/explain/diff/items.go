@@ -3,7 +3,10 @@ package diff
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -32,89 +35,170 @@ type Item struct {
 	Term    uint64  `json:"term,omitempty"`
 	Index   uint64  `json:"index,omitempty"`
 	Moved   bool    `json:"moved,omitempty"` // only in the second run: it has another place in the order
+
+	reached []string // of an entry: the nodes that have ever stored it
 }
 
 // items is what a diff compares of one run.
 type items struct {
-	calls, entries, leaders []Item
+	calls, entries, leaders listing
+	writes                  resultCounts
+	reads                   int
 	barriers                int // entries that are left out: they hold nothing, and there can be one for each call
 	kept                    int // how many bytes of each label the recording has kept, or whole
+
+	openCalls, openEntries parts.Backlog[openItem]
+	indexes                map[uint64]catalog.Range // of the entries of earlier parts, by term
+	listed                 map[identity]int         // positions in entries
+	leading                map[sm.ID]int            // positions in leaders, by life
 }
 
-func itemsOf(v replay.View) items {
-	all := items{kept: whole}
-	type identity struct {
-		term, index uint64
-		label       string
+type identity struct {
+	term, index uint64
+	label       string
+}
+
+// openItem is an item that may still change.
+type openItem struct {
+	Item
+	slot   int    // see listing.reserve
+	result string // of a write
+}
+
+// newItems only lists the calls and the entries since a time. For a long run, it also limits their number.
+func newItems(since sm.Time, long bool) *items {
+	all := &items{kept: whole, writes: resultCounts{}, indexes: map[uint64]catalog.Range{}, listed: map[identity]int{}, leading: map[sm.ID]int{}}
+	all.calls.since, all.entries.since = since, since
+	if long {
+		all.calls.room, all.entries.room = listedMax, listedMax
 	}
-	seen := map[identity]bool{}
-	for _, m := range v.Machines() {
-		switch model := m.Kind().Model(); {
-		case catalog.IsCall(catalog.Ordinary(model)):
-			all.calls = append(all.calls, callOf(v, m))
-		case model == catalog.Entry:
-			term, index, ok := m.Position()
-			id := identity{term, index, m.Label()}
-			if !ok || seen[id] {
-				continue
-			}
-			if seen[id] = true; m.Label() == catalog.TypeBarrier {
-				all.barriers++
-			} else {
-				all.entries = append(all.entries, Item{Type: typeEntry, Label: m.Label(), At: m.Born(), Fate: v.Fate(m), Term: term, Index: index, Machine: m.Name()})
-			}
-		case model == catalog.Node:
-			all.leaders = appendLeaders(all.leaders, v, m)
-			continue
-		default:
-			continue
-		}
-		if begin, length := uncut(m.Label()); len(begin) < length {
-			all.kept = min(all.kept, len(begin))
-		}
-	}
-	byPosition := func(a, b Item) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) }
-	slices.SortStableFunc(all.entries, byPosition)
-	slices.SortStableFunc(all.leaders, byPosition)
 	return all
 }
 
-func callOf(v replay.View, m *replay.Machine) Item {
-	o := v.Outcome(m)
-	it := Item{Type: typeWrite, Label: m.Label(), Node: m.Node(), At: m.Born(), Ended: o.Answered, Told: o.Told, Result: o.Result, Fate: o.Fate, Machine: m.Name()}
+// add adds the next part of the run. It never fails.
+func (all *items) add(p parts.Part) error {
+	seen := map[identity]bool{}
+	for _, m := range p.Machines() {
+		switch model := m.Kind().Model(); {
+		case model == catalog.Node:
+			all.addLeaders(p, m)
+		case m.BornEvent() < p.From:
+		case catalog.IsCall(catalog.Ordinary(model)):
+			all.openCalls.Add(m, openItem{slot: all.calls.reserve(m.Born())})
+			all.noteLabel(m)
+		case model == catalog.Entry:
+			all.addEntry(m, seen)
+		}
+	}
+	for id := range seen {
+		had, ok := all.indexes[id.term]
+		if !ok {
+			had.First = id.index
+		}
+		all.indexes[id.term] = catalog.Range{First: min(had.First, id.index), Last: max(had.Last, id.index)}
+	}
+	all.settle(p)
+	all.noteReached(p.View)
+	if p.Last {
+		byPosition := func(a, b Item) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) }
+		slices.SortStableFunc(all.entries.items, byPosition)
+		slices.SortStableFunc(all.leaders.items, byPosition)
+	}
+	return nil
+}
+
+func (all *items) noteLabel(m *replay.Machine) {
+	if begin, length := uncut(m.Label()); len(begin) < length {
+		all.kept = min(all.kept, len(begin))
+	}
+}
+
+// addEntry adds an entry if this is its first copy. seen has those of this part.
+func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
+	term, index, ok := m.Position()
+	id := identity{term, index, m.Label()}
+	if earlier, had := all.indexes[term]; !ok || seen[id] || had && earlier.Has(index) {
+		return
+	}
+	all.noteLabel(m)
+	if seen[id] = true; m.Label() == catalog.TypeBarrier {
+		all.barriers++
+		return
+	}
+	slot := all.entries.reserve(m.Born())
+	if id.label = strings.Clone(id.label); slot >= 0 {
+		all.listed[id] = slot
+	}
+	all.openEntries.Add(m, openItem{Item: Item{Type: typeEntry, Label: id.label, At: m.Born(), Term: term, Index: index, Machine: m.Name()}, slot: slot})
+}
+
+func (all *items) settle(p parts.Part) {
+	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
+		o := p.Outcome(m.Machine)
+		if it.Item = callOf(m, o); m.Kind().Ordinary() == catalog.Exec {
+			it.result = resultOf(o)
+		}
+		return o.Answered && facts.IsFinal(o.Fate)
+	}, func(it openItem) {
+		if all.writes[it.result]++; it.Type == typeRead {
+			all.reads++
+		}
+		all.calls.put(it.slot, it.Item)
+	})
+	all.openEntries.Settle(p, func(m replay.MachineView, it *openItem) bool {
+		it.Fate = p.Fate(m.Machine)
+		return facts.IsFinal(it.Fate)
+	}, func(it openItem) { all.entries.put(it.slot, it.Item) })
+}
+
+// noteReached goes by the newest copy of an entry on each node.
+func (all *items) noteReached(v replay.View) {
+	for _, m := range v.ByKind(catalog.Entry) {
+		term, index, _ := m.Position()
+		slot, listed := all.listed[identity{term, index, m.Label()}]
+		if !listed {
+			continue
+		}
+		nodes := &all.entries.items[slot].reached
+		_, _, stored := v.Of(m).Entered(catalog.EntryStored)
+		if i, had := slices.BinarySearch(*nodes, m.Node()); stored && !had {
+			*nodes = slices.Insert(*nodes, i, m.Node())
+		} else if had && !stored {
+			*nodes = slices.Delete(*nodes, i, i+1)
+		}
+	}
+}
+
+// callOf copies the texts, each of which would keep those of its whole frame in memory.
+func callOf(m replay.MachineView, o replay.Outcome) Item {
+	it := Item{
+		Type: typeWrite, Label: strings.Clone(m.Label()), Node: m.Node(), At: m.Born(), Ended: o.Answered,
+		Told: strings.Clone(o.Told), Result: strings.Clone(o.Result), Fate: o.Fate, Machine: m.Name(),
+	}
 	if o.Fate == "" {
 		it.Type = typeRead
 	}
 	if o.Answered {
-		_, it.Took = v.Of(m).Motion()
+		_, it.Took = m.Motion()
 	}
 	return it
 }
 
-// appendLeaders appends an item for each time that a node led in one of its lives.
-func appendLeaders(all []Item, v replay.View, node *replay.Machine) []Item {
-	leads := false
-	for mv := range v.Of(node).EachMove {
-		if leads {
-			last := &all[len(all)-1]
-			last.Ended, last.Took = true, mv.At-last.At
+// addLeaders adds an item for each time that a node begins to lead in one of its lives, and ends the one before.
+func (all *items) addLeaders(p parts.Part, life *replay.Machine) {
+	for mv := range p.Of(life).EachMove {
+		if mv.Event < p.From {
+			continue
 		}
-		if leads = node.Kind().StateName(mv.State) == catalog.Leader; leads {
-			term := v.Timeline().At(mv.Event + 1).Node(node.Node()).Term
-			all = append(all, Item{Type: typeLeader, Node: node.Node(), At: mv.At, Term: term, Machine: node.Name()})
+		if slot, led := all.leading[life.ID()]; led {
+			it := &all.leaders.items[slot]
+			it.Ended, it.Took = true, mv.At-it.At
+			delete(all.leading, life.ID())
 		}
-	}
-	return all
-}
-
-// reached returns the nodes that have ever stored an entry.
-func reached(v replay.View, entry *Item) (nodes []string) {
-	for _, name := range v.Nodes() {
-		if m := v.Entry(name, entry.Term, entry.Index); m.Known() && m.Label() == entry.Label {
-			if _, _, ok := m.Entered(catalog.EntryStored); ok {
-				nodes = append(nodes, name)
-			}
+		if life.Kind().StateName(mv.State) == catalog.Leader {
+			slot, term := all.leaders.reserve(mv.At), p.Timeline().At(mv.Event+1).Node(life.Node()).Term
+			all.leaders.put(slot, Item{Type: typeLeader, Node: life.Node(), At: mv.At, Term: term, Machine: life.Name()})
+			all.leading[life.ID()] = slot
 		}
 	}
-	return nodes
 }

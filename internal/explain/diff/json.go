@@ -40,7 +40,7 @@ type PairJSON struct {
 	B *Item `json:"b,omitempty"`
 }
 
-// JSON returns the diff with all of its differences.
+// JSON returns the diff with all of its differences, except for what the caveats say.
 func (d *Diff) JSON() JSON {
 	j := JSON{Same: d.Same(), Sentence: d.parting.sentence(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
 	if !j.Same && d.parting.shared {
@@ -54,19 +54,12 @@ func (d *Diff) JSON() JSON {
 
 func (d *Diff) runJSON(s int) RunJSON {
 	r := d.runs[s]
-	j := RunJSON{Name: r.Name, Events: r.View.Events(), Last: r.View.Now()}
-	if i := d.parting.command(s); i >= 0 {
-		j.Command = new(r.View.Timeline().EventJSON(i, false))
-	}
-	if !d.effect.ended(s) {
-		j.Event = new(r.View.Timeline().EventJSON(d.effect.next[s], false))
-	}
-	return j
+	return RunJSON{Name: r.Name, Events: r.View.Events(), Last: r.View.Now(), Command: d.sides[s].command, Event: d.sides[s].event}
 }
 
-func listJSON(all []pair) ListJSON {
-	j := ListJSON{Differences: []PairJSON{}}
-	for _, p := range all {
+func listJSON(all pairing) ListJSON {
+	j := ListJSON{Equal: all.earlier.total(), Differences: []PairJSON{}}
+	for _, p := range all.pairs {
 		switch p.likeness() {
 		case equal:
 			j.Equal++

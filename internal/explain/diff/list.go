@@ -16,7 +16,14 @@ const (
 )
 
 // list adds a row for each pair that differs, and folds the others.
-func (d *Diff) list(t *table, all []pair) {
+func (d *Diff) list(t *table, compared pairing) {
+	all, same := compared.pairs, compared.earlier
+	for ; len(all) > 0 && all[0].likeness() == equal; all = all[1:] {
+		same.add(all[0].item().Type)
+	}
+	if same.total() > 0 {
+		t.note(same.text("is", "are") + " the same")
+	}
 	for shown := 0; len(all) > 0; {
 		if n := leading(all, func(p pair) bool { return p.likeness() != different }); n > 0 {
 			d.fold(t, all[:n])
@@ -91,22 +98,23 @@ func (d *Diff) fold(t *table, all []pair) {
 	t.note(text)
 }
 
-// counted returns how many items of each type there are, with a verb: "2 writes and 1 read are".
 func counted(all []pair, one, many string) string {
-	counts := map[string]int{}
+	var counts typeCounts
 	for _, p := range all {
-		counts[p.item().Type]++
+		counts.add(p.item().Type)
 	}
+	return counts.text(one, many)
+}
+
+// text says how many items of each type there are, with a verb: "2 writes and 1 read are".
+func (c typeCounts) text(one, many string) string {
 	var parts []string
-	for _, typ := range []string{typeWrite, typeRead, typeEntry, typeLeader} {
-		if counts[typ] > 0 {
-			parts = append(parts, human.Plural(counts[typ], typ))
+	for i, n := range c {
+		if n > 0 {
+			parts = append(parts, human.Plural(n, types[i]))
 		}
 	}
-	if len(all) == 1 {
-		return parts[0] + " " + one
-	}
-	return human.JoinAnd(parts) + " " + many
+	return human.JoinAnd(parts) + " " + human.Pick(c.total(), one, many)
 }
 
 // cell describes the item of a pair in run s.
@@ -121,7 +129,7 @@ func (d *Diff) cell(p pair, s int) string {
 		return short(it.Node) + " since " + seconds(it.At)
 	case it.Type == typeEntry:
 		text := fmt.Sprintf("%d of term %d: %s", it.Index, it.Term, it.Fate)
-		if nodes := reached(v, it); len(nodes) > 0 && len(nodes) < len(v.Nodes()) {
+		if nodes := it.reached; len(nodes) > 0 && len(nodes) < len(v.Nodes()) {
 			text += ", reached " + short(strings.Join(nodes, " "))
 		}
 		return text

@@ -1,58 +1,50 @@
 package diff
 
 import (
+	"cmp"
+	"context"
+	"slices"
+
 	"raftscope/internal/grammar"
+	"raftscope/internal/window/parts"
 	"raftscope/sm"
 )
 
 // parting is the place where two runs stop being the same.
 type parting struct {
 	runs    [2]Run
-	next    [2]int  // position of each run's first event that differs, or the run's length
-	gap     [2]bool // events are missing right before next
-	shared  bool    // some events before next are the same
-	passive bool    // the runs differ before next, but only in events that were skipped
+	places  [2]place // at each run's first event that differs, or at its end
+	gap     [2]bool  // events are missing right before that
+	shared  bool     // some events before it are the same
+	passive bool     // the runs differ before it, but only in events that were skipped
 }
 
-// part compares the runs from these positions on, without the events that skip reports.
-func part(runs [2]Run, from [2]int, skip func(*sm.Event) bool) parting {
-	p := parting{runs: runs, next: from, shared: from[0] > 0}
+// part compares the runs from these positions on, without the events that skip reports. It fails like parts.Events.
+func part(ctx context.Context, runs [2]Run, from [2]int, skip func(*sm.Event) bool) (parting, error) {
+	p := parting{runs: runs, shared: from[0] > 0}
+	readers := [2]*reader{newReader(ctx, runs[0].View, from[0]), newReader(ctx, runs[1].View, from[1])}
+	a, b := readers[0], readers[1]
+	defer a.stop()
+	defer b.stop()
+	var skipped [2][]sm.Event
 	for {
-		last := p.next
-		var e [2]sm.Event
-		for s, r := range runs {
-			for ; !p.ended(s); p.next[s]++ {
-				if e[s] = r.View.Timeline().Event(p.next[s]); !skip(&e[s]) {
-					break
-				}
+		missing := [2]uint64{a.missing, b.missing}
+		for s, r := range readers {
+			for skipped[s] = skipped[s][:0]; !r.ended && skip(&r.event); r.advance() {
+				skipped[s] = append(skipped[s], r.event)
 			}
 		}
-		p.passive = p.passive || p.next != last && !p.sameSince(last)
-		if p.ended(0) || p.ended(1) || !sameEvent(e[0], e[1]) {
-			for s, r := range runs {
-				t := r.View.Timeline()
-				p.gap[s] = !p.ended(s) && t.At(p.next[s]+1).Missing() > t.At(last[s]).Missing()
+		p.passive = p.passive || !slices.EqualFunc(skipped[0], skipped[1], sameEvent)
+		if a.ended || b.ended || !sameEvent(a.event, b.event) {
+			for s, r := range readers {
+				p.places[s], p.gap[s] = r.place, !r.ended && r.missingWith(r.next+1) > missing[s]
 			}
-			return p
+			return p, cmp.Or(a.err, b.err)
 		}
-		p.next[0]++
-		p.next[1]++
+		a.advance()
+		b.advance()
 		p.shared = true
 	}
-}
-
-// sameSince reports whether the events from these positions up to next are the same.
-func (p *parting) sameSince(from [2]int) bool {
-	n := p.next[0] - from[0]
-	if n != p.next[1]-from[1] {
-		return false
-	}
-	for i := range n {
-		if !sameEvent(p.event(0, from[0]+i), p.event(1, from[1]+i)) {
-			return false
-		}
-	}
-	return true
 }
 
 // sameEvent is sm.SameEvent without the numbers of the events, which every skipped command shifts.
@@ -92,10 +84,8 @@ func isPassive(e *sm.Event) bool {
 // isRemark reports whether an event is a note or a command, and not something that the cluster did.
 func isRemark(e *sm.Event) bool { return e.Type == sm.Command || e.Type == sm.Note }
 
-func (p *parting) event(s, i int) sm.Event { return p.runs[s].View.Timeline().Event(i) }
-
 // ended reports whether run s has no more events.
-func (p *parting) ended(s int) bool { return p.next[s] >= p.runs[s].View.Events() }
+func (p *parting) ended(s int) bool { return p.places[s].ended }
 
 func (p *parting) same() bool { return p.ended(0) && p.ended(1) }
 
@@ -107,26 +97,22 @@ func (p *parting) at() sm.Time {
 		case p.ended(s):
 			at[s] = r.View.Now()
 		case p.gap[s]:
-			at[s] = r.View.Timeline().At(p.next[s]).Now()
+			at[s] = p.places[s].now
 		default:
-			at[s] = p.event(s, p.next[s]).At
+			at[s] = p.places[s].event.At
 		}
 	}
 	return min(at[0], at[1])
 }
 
-// command returns the position of the first command that acts in run s after the parting, or -1.
-func (p *parting) command(s int) int {
-	v := p.runs[s].View
-	for i := p.next[s]; i < v.Events(); i++ {
-		if v.Timeline().At(i+1).LastType() != sm.Command {
-			continue
-		}
-		if e := p.event(s, i); !isPassive(&e) {
-			return i
+// command returns the first command that acts in run s after the parting.
+func (p *parting) command(s int) (c parts.Command, ok bool) {
+	for _, c := range parts.Commands(p.runs[s].View, p.places[s].next) {
+		if !grammar.ClassOf(c.Text).Passive() {
+			return c, true
 		}
 	}
-	return -1
+	return c, false
 }
 
 // acts reports whether run s runs a command right at the parting.
@@ -134,6 +120,6 @@ func (p *parting) acts(s int) bool {
 	if p.ended(s) || p.gap[s] {
 		return false
 	}
-	e := p.event(s, p.next[s])
+	e := p.places[s].event
 	return e.Type == sm.Command && e.At == p.at()
 }

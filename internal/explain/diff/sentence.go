@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"context"
 	"fmt"
 
 	"raftscope/internal/base/human"
@@ -12,7 +13,10 @@ import (
 // from events must be equal. Pass 0 if you do not know.
 func Parting(a, b Run, from int) string {
 	from = max(0, min(from, a.View.Events(), b.View.Events()))
-	p := part(ready(a, b), [2]int{from, from}, isPassive)
+	p, err := part(context.Background(), ready(a, b), [2]int{from, from}, isPassive)
+	if err != nil {
+		return "The runs cannot be compared: " + human.OneLine(err) + "."
+	}
 	return p.sentence()
 }
 
@@ -71,11 +75,11 @@ func (p *parting) there() string {
 
 // does says what run s does after the parting.
 func (p *parting) does(s int) string {
-	r, i := p.runs[s], p.command(s)
-	if i < 0 {
+	r := p.runs[s]
+	e, acts := p.command(s)
+	if !acts {
 		return r.Name + " just continues until " + seconds(r.View.Now())
 	}
-	e := p.event(s, i)
 	if e.At > p.at() {
 		return r.Name + " waits until " + seconds(e.At) + " to run " + short(e.Text)
 	}

@@ -3,10 +3,12 @@ package diff
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate/instants"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -36,9 +38,9 @@ func (d *Diff) Text(width int, seeAll string) string {
 		t.add("first difference", d.firstDifference)
 	}
 	t.say("")
-	t.add("writes", func(s int) string { return Writes(d.runs[s].View) })
-	if d.reads(0)+d.reads(1) > 0 {
-		t.add("reads", func(s int) string { return count(d.reads(s)) })
+	t.add("writes", func(s int) string { return d.items[s].writes.String() })
+	if d.items[0].reads+d.items[1].reads > 0 {
+		t.add("reads", func(s int) string { return count(d.items[s].reads) })
 	}
 	d.list(&t, d.calls)
 	if d.haveRoles() {
@@ -46,7 +48,7 @@ func (d *Diff) Text(width int, seeAll string) string {
 		t.add("entries", d.countEntries)
 		d.list(&t, d.entries)
 		t.say("")
-		t.add("leaders", func(s int) string { return count(len(d.items[s].leaders)) })
+		t.add("leaders", func(s int) string { return count(d.items[s].leaders.count) })
 		d.list(&t, d.leaders)
 	}
 	if t.shortened {
@@ -70,6 +72,7 @@ func (d *Diff) caveats() (all []string) {
 			all = append(all, fmt.Sprintf("Keys and values are shortened in %s, so only their lengths and beginnings are compared.", r.Name))
 		}
 	}
+	all = slices.Concat(all, d.calls.caveats("calls"), d.entries.caveats("entries"))
 	if !d.haveRoles() && !d.Same() {
 		all = append(all, "Entries and leaders are not compared, because a trace has no logs and terms.")
 	}
@@ -78,17 +81,15 @@ func (d *Diff) caveats() (all []string) {
 
 // firstDifference says what happens at the first event of run s that differs and is no command.
 func (d *Diff) firstDifference(s int) string {
-	i, what := d.effect.next[s], d.firstSentence(s)
-	if what == "" || what == d.firstSentence(1-s) { // the difference is too small for a sentence
-		what = human.Clip(d.runs[s].View.Timeline().Describe(i, false), 2*textMax)
+	e, what := d.effect.places[s].event, d.sides[s].sentence
+	if what == "" || what == d.sides[1-s].sentence { // the difference is too small for a sentence
+		what = human.Clip(d.sides[s].verbatim, 2*textMax)
 	}
-	e := d.effect.event(s, i)
 	return fmt.Sprintf("at %s (event %d)\n%s", seconds(e.At), e.Seq, human.Clean(what))
 }
 
 // firstSentence is about that event, and the rest of its instant up to the next command.
-func (d *Diff) firstSentence(s int) string {
-	v, i := d.runs[s].View, d.effect.next[s]
+func firstSentence(v replay.View, i int) string {
 	t, end := v.Timeline(), i+1
 	for end < v.Events() && t.Event(end).At == t.Event(i).At && t.Event(end).Type != sm.Command {
 		end++
@@ -97,20 +98,11 @@ func (d *Diff) firstSentence(s int) string {
 }
 
 func (d *Diff) countEntries(s int) string {
-	text := count(len(d.items[s].entries))
+	text := count(d.items[s].entries.count)
 	if n := d.items[s].barriers; n > 0 {
 		text += ", not counting " + human.Plural(n, "barrier")
 	}
 	return text
-}
-
-func (d *Diff) reads(s int) (n int) {
-	for _, it := range d.items[s].calls {
-		if it.Type == typeRead {
-			n++
-		}
-	}
-	return n
 }
 
 func count(n int) string {

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -15,26 +17,37 @@ var results = []string{"ok", "failed", "failed but committed", "lost", "undecide
 // Writes counts the writes of a run by what became of them: "3 ok, 1 failed, 3 lost", or "none". A
 // lost write was stored somewhere, and a failed one was not. An undecided one got an error, but can
 // still be committed. A pending one has no answer yet.
+// In a long run, it only counts those of the view's timeline, and says so.
 func Writes(v replay.View) string {
 	if v.Timeline() == nil {
 		return "none"
 	}
-	counts := map[string]int{}
+	recent, counts := parts.Only(v), resultCounts{}
 	for _, kind := range v.Timeline().Kinds() {
 		if kind.Ordinary() != catalog.Exec {
 			continue
 		}
-		for _, m := range v.ByKind(kind) {
+		for _, m := range recent.Born(v.ByKind(kind)) {
 			counts[resultOf(v.Outcome(m))]++
 		}
 	}
-	var parts []string
+	if recent.From > 0 {
+		return counts.String() + " since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1)
+	}
+	return counts.String()
+}
+
+// resultCounts counts writes by resultOf.
+type resultCounts map[string]int
+
+func (counts resultCounts) String() string {
+	var texts []string
 	for _, word := range results {
 		if n := counts[word]; n > 0 {
-			parts = append(parts, strconv.Itoa(n)+" "+word)
+			texts = append(texts, strconv.Itoa(n)+" "+word)
 		}
 	}
-	return cmp.Or(strings.Join(parts, ", "), "none")
+	return cmp.Or(strings.Join(texts, ", "), "none")
 }
 
 // resultOf returns one of results, or "" for a statement of dqlite that wrote nothing.

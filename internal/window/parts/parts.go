@@ -34,6 +34,14 @@ type Past interface {
 	Load(ctx context.Context, from, to int) (*replay.Timeline, error)
 	Scan(ctx context.Context, from, to int, do func(Part) error) error
 	Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) error) error
+	Commands(v replay.View, from int) []Command
+}
+
+// Command is the event of a command.
+type Command struct {
+	Event int // its position
+	At    sm.Time
+	Text  string
 }
 
 // pastOf returns nil if a view has its whole run.
@@ -99,4 +107,18 @@ func Events(ctx context.Context, v replay.View, from int, do func([]sm.Event) er
 		}
 	}
 	return nil
+}
+
+// Commands returns the commands of the whole run from a position up to a view.
+func Commands(v replay.View, from int) (all []Command) {
+	if past := pastOf(v); past != nil {
+		return past.Commands(v, from)
+	}
+	for _, at := range v.Commands() {
+		if int(at) >= from {
+			e := v.Timeline().Event(int(at))
+			all = append(all, Command{int(at), e.At, e.Text})
+		}
+	}
+	return all
 }
