@@ -137,7 +137,7 @@ func (r *Roller) turn() error {
 		if err := r.retire(); err != nil {
 			return err
 		}
-		if isScan := r.opt.Forget && r.opt.Retired != nil; isScan && r.run.size >= usualSize {
+		if inParts := r.opt.Retired != nil; inParts && r.run.size >= usualSize {
 			runtime.GC() // or else the old timeline stays until the new one is as large
 		}
 	}
