@@ -53,7 +53,7 @@ func TestTranscriptOfLongRun(t *testing.T) {
 	}
 	a, b := strings.Split(got, "\n"), strings.Split(want, "\n")
 	for i := range min(len(a), len(b)) {
-		if a[i] != b[i] && !strings.HasPrefix(b[i], "= client") {
+		if a[i] != b[i] {
 			t.Fatalf("line %d is\n%s\nexpected\n%s", i+1, a[i], b[i])
 		}
 	}
