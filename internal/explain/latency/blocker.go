@@ -153,11 +153,18 @@ func (h Halted) after(before Blocker, is string) string {
 }
 
 // Unexplained ends a chain whose root the events do not show.
-type Unexplained struct{}
+type Unexplained struct {
+	Unloaded bool // they may, but the timeline of a long run lacks that time
+}
 
 // Noun implements Blocker.
-func (Unexplained) Noun() string { return "something that is not recorded" }
+func (u Unexplained) Noun() string { return "something that is not " + u.lack() }
 
-func (Unexplained) after(Blocker, string) string {
-	return ", for a reason that is not recorded"
+func (u Unexplained) after(Blocker, string) string { return ", for a reason that is not " + u.lack() }
+
+func (u Unexplained) lack() string {
+	if u.Unloaded {
+		return "loaded"
+	}
+	return "recorded"
 }

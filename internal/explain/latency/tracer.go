@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -106,7 +107,15 @@ func (t *tracer) untilHalt(parts []Part) (before []Part, after Part, halt Halted
 }
 
 // wait adds a time in which the write waits for a chain of blockers.
-func (t *tracer) wait(c Cause, from, to sm.Time, chain ...Blocker) { t.add(c, false, from, to, chain) }
+func (t *tracer) wait(c Cause, from, to sm.Time, chain ...Blocker) {
+	if n := len(chain); n > 0 {
+		if _, unexplained := chain[n-1].(Unexplained); unexplained {
+			run := t.v.Timeline()
+			chain[n-1] = Unexplained{Unloaded: from < run.At(keyframe.First(run)).Now()}
+		}
+	}
+	t.add(c, false, from, to, chain)
+}
 
 // own adds the write's own work in an operation, with the faults that delay or hold it.
 func (t *tracer) own(c Cause, op *replay.Machine, from, to sm.Time) {
