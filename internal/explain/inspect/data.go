@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/kv/pair"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -38,6 +39,9 @@ func dataOf(v replay.View, node string, limit int) Data {
 		return Data{Unknown: "not recorded: the state machine is the application's own"}
 	case !life.Known():
 		return Data{Unknown: "not known before the node starts"}
+	}
+	if !parts.Has(v, 0) && limit < math.MaxInt { // older entries have gaps, and would give old values
+		limit = min(limit, len(parts.Only(v).Born(v.ByKindOn(catalog.Entry, node))))
 	}
 	h := lineage{left: limit, writes: make([]write, 0, glimpseEntries)}
 	h.trace(v, life, math.MaxUint64)
