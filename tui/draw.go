@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,6 +11,7 @@ import (
 
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
@@ -29,7 +31,11 @@ func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 	c.File = cmp.Or(c.File, name)
 	m.message.say("drawing " + c.File)
 	return guarded(func() tea.Msg {
-		warning, err := draw.Save(c.File, picture(), draw.Look{}, c.Force)
+		var warning string
+		drawn, err := picture(m.ctx)
+		if err == nil {
+			warning, err = draw.Save(c.File, drawn, draw.Look{}, c.Force)
+		}
 		text, err := drawnText(c, warning, err)
 		return resumeMsg(func() tea.Cmd {
 			if m.message.fail(err) {
@@ -67,7 +73,7 @@ func (v view) drawn() string {
 
 // picture returns a function that draws a view as it is now, and the usual name for the file. run is the
 // file of the run, or empty.
-func (d *display) picture(view, run string, seed uint64) (picture func() *scene.Scene, name string, err error) {
+func (d *display) picture(view, run string, seed uint64) (picture func(context.Context) (*scene.Scene, error), name string, err error) {
 	s, v := d.scene, d.scene.View
 	if v.Events() == 0 {
 		return nil, "", errors.New("nothing has happened yet: there is nothing to draw")
@@ -83,9 +89,15 @@ func (d *display) picture(view, run string, seed uint64) (picture func() *scene.
 		if d.view == viewMessages {
 			from, to, opt.Nodes = d.panes.views[viewMessages].(*messages.Pane).Part(s)
 		}
-		return func() *scene.Scene { return draw.Messages(v, from, to, opt) }, draw.Name(run, nil, "-messages.svg"), nil
+		return func(context.Context) (*scene.Scene, error) { return draw.Messages(v, from, to, opt), nil }, draw.Name(run, nil, "-messages.svg"), nil
 	case draw.LogsView:
-		return func() *scene.Scene { return draw.Logs([]replay.View{v}, opt) }, draw.Name(run, nil, "-logs.svg"), nil
+		return func(ctx context.Context) (*scene.Scene, error) {
+			v, err := window.WithLogs(ctx, v)
+			if err != nil {
+				return nil, err
+			}
+			return draw.Logs([]replay.View{v}, opt), nil
+		}, draw.Name(run, nil, "-logs.svg"), nil
 	}
 	root := s.Machine()
 	if s.Node != "" || !root.Known() {
@@ -105,7 +117,7 @@ func (d *display) picture(view, run string, seed uint64) (picture func() *scene.
 	if justBegun(v, root) {
 		return nil, "", errors.New("this has just begun: there is nothing to draw yet")
 	}
-	return func() *scene.Scene { return draw.Tree(v, root.Machine, opt) }, draw.Name(run, root.Machine, ".svg"), nil
+	return func(context.Context) (*scene.Scene, error) { return draw.Tree(v, root.Machine, opt), nil }, draw.Name(run, root.Machine, ".svg"), nil
 }
 
 func justBegun(v replay.View, m replay.MachineView) bool {

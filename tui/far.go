@@ -188,6 +188,8 @@ func (c cursor) toMachine(which cond.Ref, show func(sm.ID)) trip {
 		switch {
 		case m == nil:
 			return trip{err: window.ErrStale}
+		case !later && isOlder(id, c.run):
+			t.say = "this is from long before this moment. To see what it waited for, press < to go there"
 		case !later:
 		case m.Now().Open() && !c.hasEnd() && catalog.IsCall(m.Kind().Model()):
 			return c.follow(id, arrive)

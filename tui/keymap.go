@@ -79,7 +79,7 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbForward, Keys: []string{"]"}, Short: "forward", Help: "go forward one step, up to the present"},
 	{Verb: verbEarlier, Keys: []string{"{"}, Help: "go to the previous write or read, or to the previous page of a scenario"},
 	{Verb: verbLater, Keys: []string{"}"}, Help: "go to the next write or read, or to the next page of a scenario. In a lesson, it skips a question or a task"},
-	{Verb: verbNotable, Keys: []string{"e"}, Short: "next event that matters", Help: "go to the next event that matters: a new leader, a rejection, a truncation, an installed snapshot, an error, a crash. At the present, run until then"},
+	{Verb: verbNotable, Keys: []string{"e"}, Short: "next event that matters", Help: "go to the next event that matters: a new leader, a rejection, a truncation, an installed snapshot, an error, a crash, or slow writes in a long run. At the present, run until then"},
 	{Verb: verbNotableBack, Keys: []string{"E"}, Help: "go to the previous event that matters"},
 	{Verb: verbChanged, Keys: []string{"<"}, Short: "last change", Help: "go back to the last change of what is selected"},
 	{Verb: verbGoTo, Keys: []string{"t"}, Help: "go to a time (1.5s, on real servers 16:39:53) or an event (412)"},

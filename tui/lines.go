@@ -95,6 +95,9 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 				return stay()
 			})
 		}
+		if e, ok := c.(grammar.Expect); ok && e.Cond == cond.NotLinearizable() && m.whole().Long() {
+			return m.expectLater(e, m.momentFor(now), stay)
+		}
 		switch handled, ok := m.ask(c, m.momentFor(now)); {
 		case handled && ok:
 			continue
@@ -279,18 +282,36 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 		return true, notebook{m}.add(c.Text, v)
 	case grammar.Expect:
 		holds, saw := history.Expect(v, c.Cond)
-		if !holds {
-			m.message.fail(fmt.Errorf("%s: no, %s", c, saw))
-			return true, false
-		}
-		if m.run.WallClock() { // no scenario can keep it
-			m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
-			return true, true
-		}
-		m.marks, m.newMarks = append(m.marks, Mark{Events: v.Events(), At: v.Now(), Cond: c.Cond}), m.newMarks+1
-		m.message.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
-	default:
-		return false, false
+		return true, m.expected(c, v, holds, saw, &m.message)
 	}
-	return true, true
+	return false, false
+}
+
+// expectLater is ask for an expectation that reads all of a long run.
+func (m *Model) expectLater(c grammar.Expect, v replay.View, then func() tea.Cmd) tea.Cmd {
+	b := m.branch
+	m.message.say(c.String() + ": checking the whole run")
+	return guarded(func() tea.Msg {
+		holds, saw := history.Expect(v, c.Cond)
+		return resumeMsg(func() tea.Cmd {
+			if b.expected(c, v, holds, saw, &m.message) {
+				return then()
+			}
+			return nil
+		})
+	})
+}
+
+// expected says whether an expectation holds, and returns that. If so, it becomes a mark.
+func (b *branch) expected(c grammar.Expect, v replay.View, holds bool, saw string, g *message) bool {
+	switch {
+	case !holds:
+		g.fail(fmt.Errorf("%s: no, %s", c, saw))
+	case b.run.WallClock(): // no scenario can keep it
+		g.say(fmt.Sprintf("%s: yes, %s", c, saw))
+	default:
+		b.marks, b.newMarks = append(b.marks, Mark{Events: v.Events(), At: v.Now(), Cond: c.Cond}), b.newMarks+1
+		g.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
+	}
+	return holds
 }

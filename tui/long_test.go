@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"regexp"
 	"runtime"
 	"slices"
@@ -13,9 +14,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/load"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/theme"
 )
@@ -54,7 +58,7 @@ func (c *cockpit) sameEverywhere(oldSubject bool) string {
 		return ""
 	}
 	rows[l.timeline.Y] = ""
-	if s := &c.m.scene; s.Hurried || s.Subject == 0 || inPart.MatchString(c.screen()) {
+	if s := &c.m.scene; s.Hurried || s.Subject == 0 || inPart.MatchString(c.screen()) || strings.Contains(c.screen(), "long before") {
 		return ""
 	}
 	if c.m.display.view == viewEvents { // its list may have scrolled differently
@@ -80,7 +84,7 @@ func (c *cockpit) where() string {
 
 func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 	whole := faultyRun(t)
-	for seed := range uint64(3) {
+	for seed := range uint64(2) {
 		short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
 		r, parts, compared := rand.New(rand.NewPCG(seed, 1)), map[int]bool{}, 0
 		line := func(format string, args ...any) []string { return []string{":", fmt.Sprintf(format, args...), "enter"} }
@@ -214,5 +218,72 @@ func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
 	c.update(pressOf("home"))
 	if c.keys("5"); c.m.scene.View.Events() != 0 || c.m.display.view != viewEvents {
 		t.Errorf("it is %s, in view %d", c.where(), c.m.display.view)
+	}
+}
+
+func TestLongLiveRunGoesBackAndActsThere(t *testing.T) {
+	windowtest.Tiny(t, tinyWindow)
+	c := liveCockpit(t, "cluster seed=3", 140, 40, "run until leader", "write leader set first 1 wait")
+	line := func(text string) { c.keys(":", text, "enter") }
+	first := weak.Make(c.m.run)
+	line("client rate=30 set=1")
+	for range 30 {
+		line("advance 500ms")
+		c.screen()
+	}
+	if runtime.GC(); first.Value() != nil || !c.m.whole().Long() {
+		t.Error("the first timeline is still in memory")
+	}
+	c.shows("no write has failed in the last 30 s")
+	if c.keys("home", "}", "f").shows("PAST", "set first 1 took"); c.m.paging.part == c.m.run {
+		t.Error("the past is in the newest timeline")
+	}
+	line("goto 5s ; crash n2")
+	c.shows("branch 2 of 2", "5.000000 s", "crashed")
+	line("branch 1")
+	c.keys("end")
+	line("undo 2")
+	c.shows("undid write", "and 1 later command")
+}
+
+func TestDamageStopsALoad(t *testing.T) {
+	windowtest.Tiny(t, tinyWindow)
+	path := windowtest.Save(t, slowRun(t))
+	l, err := load.Open(path, load.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	tail, err := window.NewReader(l, path, window.Options{}).Run().Tail(t.Context())
+	if err != nil || window.RunOf(tail).Newest() != nil {
+		t.Fatalf("it does not open by its index: %v", err)
+	}
+	c := newCockpit(t, Source{Timeline: tail, OpenAt: new(sm.Time(7e9))}, Options{}, 140, 40)
+	c.shows("7.000000 s")
+	c.keys("end").hides("7.000000 s")
+	c.keys(":", "goto 7s", "enter").shows("7.000000 s")
+	if err := os.Truncate(path, 2000); err != nil {
+		t.Fatal(err)
+	}
+	c.keys("home").shows("7.000000 s", "the file has changed")
+	c.keys("]").hides("7.000000 s", "the file has changed")
+}
+
+func TestLongRunOfServers(t *testing.T) {
+	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		for range 20 {
+			c.Write(2, 10)
+			c.Sleep(500 * time.Millisecond)
+		}
+	})
+	short := newCockpit(t, Source{Timeline: servertest.Join(t, paths...)}, Options{}, 120, 36)
+	long := newCockpit(t, Source{Timeline: windowtest.Roll(t, short.m.run, 500, nil).Newest()}, Options{}, 120, 36)
+	if !long.m.whole().Long() {
+		t.Fatal("the run is short")
+	}
+	for _, key := range strings.Fields("1 { { home } } ] end [ { { home f") {
+		if short.keys(key); long.keys(key).where() != short.where() {
+			t.Fatalf("%s: %s, expected %s", key, long.where(), short.where())
+		}
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
@@ -29,6 +30,9 @@ const (
 	printWidth = 120
 	printMax   = 2000
 )
+
+// dataEventsMax is the longest run whose data can be printed. It takes about 4 GiB.
+const dataEventsMax = 40_000_000
 
 // printer holds what print commands show. Nothing in it changes, so printing can run in the
 // background.
@@ -63,9 +67,15 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 
 // print returns the output of a print command.
 func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
-	v := p.view
+	v, err := p.withPast(ctx, c)
+	if err != nil {
+		return "", err
+	}
+	p.view = v
 	var b bytes.Buffer
-	var err error
+	if lists := c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory; lists && keyframe.First(v.Timeline()) > 0 {
+		fmt.Fprintf(&b, "The run is long, so this only has all calls %s.\n", pane.Loaded(v))
+	}
 	switch c.What {
 	case grammar.PrintTree:
 		err = printTree(&b, v, c)
@@ -96,7 +106,7 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	case grammar.PrintHistory:
 		h := history.Of(v)
 		if err = h.Text(&b); err == nil {
-			err = h.Check().WriteLines(&b)
+			err = history.CheckRun(ctx, v).WriteLines(&b)
 		}
 	case grammar.PrintEvents:
 		printEvents(&b, v, func(sm.Event) bool { return true })
@@ -118,6 +128,22 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 		err = fmt.Errorf("%s: the cockpit cannot print this", c)
 	}
 	return strings.TrimRight(b.String(), "\n"), err
+}
+
+// withPast returns the moment, with as much of a long run's past as a command needs.
+func (p printer) withPast(ctx context.Context, c grammar.Print) (v replay.View, err error) {
+	switch v = p.view; {
+	case c.What == grammar.PrintTree, c.What == grammar.PrintMachine, c.What == grammar.PrintStack:
+		v, _, err = window.With(ctx, v, c.Machine)
+	case c.What == grammar.PrintLogs:
+		return window.WithLogs(ctx, v)
+	case c.What == grammar.PrintData && keyframe.First(v.Timeline()) > 0 && v.Timeline().App() == "" && !v.Timeline().Dated():
+		if v.Events() > dataEventsMax {
+			return v, fmt.Errorf("%s: that needs the whole run in memory, and it has more than %s events. Press i on the node for its newest keys", c, human.Thousands(dataEventsMax))
+		}
+		return parts.Load(ctx, v, 0, v.Events())
+	}
+	return v, err
 }
 
 func (p printer) printSource(ctx context.Context, b *bytes.Buffer, c grammar.Print) error {

@@ -17,6 +17,8 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
 	"raftscope/sm"
 	"raftscope/tui"
 )
@@ -253,5 +255,26 @@ func TestReplayFollows(t *testing.T) {
 	}, "replay", "--follow", path)
 	if status != 0 || errs != "" {
 		t.Errorf("status %d, errors %q", status, errs)
+	}
+}
+
+func TestReplayOpensALongRecordingAtATime(t *testing.T) {
+	windowtest.Tiny(t, 1000)
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("s.txt", []byte("run until leader\nclient rate=40 set=1\nadvance 8s\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	command(t, "run", "--record", "long.rsc", "s.txt")
+	for flags, before := range map[string]sm.Time{"--from -2s": 2e9, "--to -3s": 3e9} {
+		shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+			run := window.RunOf(src.Timeline)
+			if end := run.Last(); run.Newest() != nil || src.Timeline.Events() != end.Events || *src.OpenAt != end.At-before {
+				t.Errorf("%s: it opens at %v, with %d events. The run ends at %+v", flags, *src.OpenAt, src.Timeline.Events(), end)
+			}
+			return src.Load(ctx)
+		}, strings.Fields("replay long.rsc "+flags)...)
+	}
+	if status, errs := onTerminal(t, nil, "replay", "--from", "1h", "long.rsc"); status != 2 || !strings.Contains(errs, "there is nothing after 1h") {
+		t.Errorf("status %d: %s", status, errs)
 	}
 }
