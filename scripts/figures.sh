@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures docs/figures.md and bench/reality/results.md in one run. Keep the machine quiet for half an hour.
+# Measures docs/figures.md and bench/reality/results.md in one run. Keep the machine quiet for an hour.
 # It needs the git history, GNU time, and 3 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -10,15 +10,26 @@ release=b6274385 # the baseline
 
 # measure PACKAGE BENCHMARKS [FLAG...]
 measure() { go test -vet=off "$1" -run '^$' -bench "$2" -benchmem "${@:3}" | grep -E '^(Benchmark|--- FAIL|    )'; }
-baseline() { (cd "$tmp/released" && measure "$@") | sed "s/^/$release /"; }
+baseline() { (cd "$tmp/$release.src" && measure "$@") | sed "s/^/$release /"; }
 both() { baseline "$@"; measure "$@"; }
+
+# build COMMIT builds a release.
+build() {
+  git archive --prefix="$1.src/" "$1" | tar -x -C "$tmp"
+  GOGC=400 go -C "$tmp/$1.src" build -o "$tmp/$1" ./cmd/raftscope
+}
+
+# once PROGRAM ARG... times a command.
+once() {
+  rm -rf "$tmp"/out*
+  env time -o "$tmp/took" -f '%e s, %U s of CPU, %M KiB' "$tmp/$1" "${@:2}" &> /dev/null
+  echo "${*##*/}: $(cat "$tmp/took")"
+}
 
 # compare ARG... times a command of the baseline and of this build, three times in turns.
 compare() {
   for program in {,,}{"$release",raftscope}; do
-    rm -rf "$tmp"/out*
-    env time -o "$tmp/took" -f '%e s, %U s of CPU, %M KiB' "$tmp/$program" "$@" &> /dev/null
-    echo "$program ${*##*/}: $(cat "$tmp/took")"
+    once "$program" "$@"
   done
 }
 
@@ -77,6 +88,24 @@ END
   done
 }
 
+long() {
+  local release=4fd448ac # the last one that kept a whole run in memory
+  build "$release"
+  export XDG_CACHE_HOME=$tmp/cache
+  printf 'run until leader\nclient rate=2000 set=1\nadvance 90s\n' > "$tmp/10m.txt"
+  sed s/90s/900s/ "$tmp/10m.txt" > "$tmp/100m.txt"
+  once "$release" run --record "$tmp/old.rsc" "$tmp/10m.txt"
+  once raftscope tree "$tmp/old.rsc" # builds the index
+  for events in 10m 100m; do
+    once raftscope run --record "$tmp/$events.rsc" "$tmp/$events.txt"
+  done
+  wc -c "$tmp"/{old,10m,100m}.rsc
+  for command in tree slow check; do
+    compare "$command" "$tmp/10m.rsc"
+    once raftscope "$command" "$tmp/100m.rsc"
+  done
+}
+
 recording() { go run -C bench ./cost -run bolt -time 6m; }
 
 reality() {
@@ -87,9 +116,8 @@ reality() {
 
 go version
 go build -o "$raftscope" ./cmd/raftscope
-git archive --prefix=released/ "$release" | tar -x -C "$tmp"
-GOGC=400 go -C "$tmp/released" build -o "$tmp/$release" ./cmd/raftscope
-[ $# -gt 0 ] || set -- events screens cluster travel files search exports recording reality
+build "$release"
+[ $# -gt 0 ] || set -- events screens cluster travel files search exports long recording reality
 for section; do
   printf '\n== %s (%d s so far)\n' "$section" "$SECONDS"
   "$section"

@@ -47,7 +47,7 @@ func newReport(s streams) *cobra.Command {
 				return err
 			}
 			var survey report.Survey
-			r, err := in.survey(c.Context(), read.at, s.err, func(p window.Part) error { return survey.Add(c.Context(), p) })
+			r, err := in.scan(c.Context(), read.at, window.Options{}, s.err, func(p window.Part) error { return survey.Add(c.Context(), p) })
 			if err != nil {
 				return err
 			}

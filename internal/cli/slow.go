@@ -1,11 +1,8 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"io"
-	"os"
-	"runtime/debug"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -51,7 +48,7 @@ func newSlow(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r, err := in.survey(c.Context(), read.at, s.err, func(p window.Part) error {
+			r, err := in.scan(c.Context(), read.at, window.Options{}, s.err, func(p window.Part) error {
 				if p.Timeline().Derived() {
 					return nil
 				}
@@ -94,22 +91,6 @@ func newSlow(s streams) *cobra.Command {
 	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
-}
-
-// partsGCPercent keeps the peak below 512 MiB. A part and what is kept of the earlier ones have up to 250 MiB.
-const partsGCPercent = 75
-
-// survey is scan for commands that keep figures of each part.
-func (in *runFiles) survey(ctx context.Context, at string, warn io.Writer, do func(window.Part) error) (*recording, error) {
-	restore, tuned := func() {}, os.Getenv("GOGC") != ""
-	defer func() { restore() }()
-	return in.scan(ctx, at, window.Options{}, warn, func(p window.Part) error {
-		if !p.Last && !tuned {
-			before := debug.SetGCPercent(partsGCPercent)
-			restore, tuned = func() { debug.SetGCPercent(before) }, true
-		}
-		return do(p)
-	})
 }
 
 // writeStuck prints what is stuck as a paragraph. It comes first, because the figures only count what has finished.

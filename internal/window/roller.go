@@ -2,9 +2,9 @@ package window
 
 import (
 	"cmp"
-	"runtime"
 	"slices"
 
+	"raftscope/internal/base/memory"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
@@ -137,8 +137,8 @@ func (r *Roller) turn() error {
 		if err := r.retire(); err != nil {
 			return err
 		}
-		if inParts := r.opt.Retired != nil; inParts && r.run.size >= usualSize {
-			runtime.GC() // or else the old timeline stays until the new one is as large
+		if r.run.size >= usualSize {
+			memory.CollectSooner() // or else the old timeline stays until the new one is as large
 		}
 	}
 	if r.taken < r.due {
