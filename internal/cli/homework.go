@@ -55,7 +55,11 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	case r.view.Missing() > 0 || r.view.Events() == 0:
 		return fmt.Errorf("%s: events are missing, expected a complete recording", path)
 	}
-	grades, err := l.Check(r.timeline)
+	whole, err := r.run.Load(ctx, 0, r.view.Events()) // a task can be solved at any moment
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	grades, err := l.Check(whole)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
