@@ -114,7 +114,10 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 		return errNoRoles
 	}
 	if !traced && c.end.Timeline() == nil {
-		r := window.NewRoller(window.RollerOptions{Forget: true, Retired: func(p window.Part) error { c.bugs.Take(p.View); return nil }})
+		r := window.NewRoller(window.RollerOptions{
+			Forget: true, Garbage: memory.CollectSooner,
+			Retired: func(p window.Part) error { c.bugs.Take(p.View); return nil },
+		})
 		err := r.AddKinds(kinds)
 		if err == nil {
 			c.roller, c.watcher = r, nil

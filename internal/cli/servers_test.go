@@ -17,7 +17,6 @@ import (
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/skewtest"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -267,8 +266,8 @@ func TestFullTimelineSaysWhatToDo(t *testing.T) {
 		t.Fatal(err)
 	}
 	paths := []string{"n1.rsc", "my n2.rsc"}
-	got := (&runFiles{paths: paths, servers: paths}).explain(frames.ErrTooLarge, run)
-	if !strings.HasSuffix(got.Error(), "raftscope merge n1.rsc 'my n2.rsc' --from -5m -o part.rsc") {
+	got := (&runFiles{paths: paths, servers: paths}).explain(replay.ErrFull, run)
+	if !strings.HasSuffix(got.Error(), "To choose a part, add --from and --to") {
 		t.Errorf("got %v", got)
 	}
 }

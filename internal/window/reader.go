@@ -19,6 +19,8 @@ type Options struct {
 	Fresh  bool // ignore any index, and check the rules again
 	Verify bool // look for damage in all of a large recording before trusting its index. Otherwise it shows as ErrStale later
 	Forget bool // see RollerOptions. Only Scan makes sense then
+
+	Garbage func() // see RollerOptions
 }
 
 // Reader reads a run of any length. It is a loader whose Timeline is replaced from time to time, and stays empty if there is an
@@ -39,10 +41,11 @@ func NewReader(l *load.Loader, path string, opt Options) *Reader {
 	r := &Reader{Loader: l}
 	events := r.useIndex(path, opt)
 	if r.run != nil {
+		r.run.garbage = opt.Garbage
 		divert.Skip(l)
 		return r
 	}
-	r.roller = NewRoller(RollerOptions{Size: opt.Size, Forget: opt.Forget})
+	r.roller = NewRoller(RollerOptions{Size: opt.Size, Forget: opt.Forget, Garbage: opt.Garbage})
 	if r.run = r.roller.run; events != nil {
 		r.roller.recorded, r.run.events = true, events
 	}

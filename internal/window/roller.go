@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/memory"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
@@ -19,6 +18,7 @@ type RollerOptions struct {
 	Size    int              // events in a window; 0 is the default, or the value of SizeEnv
 	Forget  bool             // keep nothing on disk. Then only the newest timeline can be asked
 	Retired func(Part) error // gets each timeline but the last, when it is replaced; may be nil
+	Garbage func()           // is told each time that a large timeline becomes garbage, so that the program can collect it; may be nil
 
 	known []keyframe.Finding // all of the run, if the timelines check no rules
 }
@@ -52,7 +52,7 @@ type closedWindow struct {
 
 // NewRoller returns the roller of a new run.
 func NewRoller(opt RollerOptions) *Roller {
-	r := &Roller{opt: opt, run: &Run{size: sizeOf(opt.Size)}}
+	r := &Roller{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage}}
 	r.owner, r.due = r.run, int(r.run.size)
 	r.show(replay.NewTimeline(), 0)
 	return r
@@ -137,8 +137,8 @@ func (r *Roller) turn() error {
 		if err := r.retire(); err != nil {
 			return err
 		}
-		if r.run.size >= usualSize {
-			memory.CollectSooner() // or else the old timeline stays until the new one is as large
+		if r.owner.garbage != nil && r.run.size >= usualSize {
+			r.owner.garbage()
 		}
 	}
 	if r.taken < r.due {

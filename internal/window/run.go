@@ -21,7 +21,8 @@ var errEnough = errors.New("enough")
 
 // Run is a whole run, most of which may be on disk. Any goroutine may use it, also while it grows. It needs no closing.
 type Run struct {
-	size size
+	garbage func() // see RollerOptions
+	size    size
 
 	mu sync.Mutex
 	state

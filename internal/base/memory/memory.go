@@ -90,7 +90,8 @@ func (g *Guard) Check(cluster int) error {
 	return g.err
 }
 
-// CollectSooner limits garbage to half of the live heap from now on. It does nothing if the user or the program has set GOGC.
+// CollectSooner limits garbage to half of the live heap from now on. Otherwise the old timeline of a long run would stay until
+// the new one is as large. It does nothing if the user or the program has set GOGC.
 func CollectSooner() {
 	percent := []metrics.Sample{{Name: "/gc/gogc:percent"}}
 	if metrics.Read(percent); percent[0].Value.Uint64() == 100 && os.Getenv("GOGC") == "" {
