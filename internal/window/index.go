@@ -125,7 +125,11 @@ func (r *recording) summaries(last uint64) (windows []Summary, err error) {
 			var s Summary
 			own := byWindow[len(windows)]
 			payload, err := readPayload(file, own, wire.FrameSummary, len(windows))
-			if err != nil || decodeJSON(payload, &s) != nil || !s.follows(before) || !s.Final && own[len(own)-1].Kind != wire.FrameKeyframe {
+			if err != nil || decodeJSON(payload, &s) != nil || !s.follows(before) {
+				return ErrStale
+			}
+			hasKeyframe := own[len(own)-1].Kind == wire.FrameKeyframe
+			if !s.Final && !hasKeyframe { // the next window could not be loaded
 				return ErrStale
 			}
 			windows, before = append(windows, s), s

@@ -19,7 +19,7 @@ var ErrStale = errors.New("this part of the recording is damaged, or the file ha
 // errEnough ends a loop over events.
 var errEnough = errors.New("enough")
 
-// Run is a whole run, most of which may be on disk. Any goroutine may use it, also while it grows. It needs no closing.
+// Run is a whole run. Most of it may be on disk. Any goroutine may use it, even while it grows. You need not close it.
 type Run struct {
 	garbage func() // see RollerOptions
 	size    size

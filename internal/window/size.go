@@ -26,7 +26,7 @@ const (
 	lookBack = sm.Time(2 * time.Second)
 )
 
-// sizeOf returns the size for an option, of which 0 is the default.
+// sizeOf returns the size for an option. 0 means the default.
 func sizeOf(events int) size {
 	if events <= 0 {
 		events, _ = strconv.Atoi(os.Getenv(SizeEnv))

@@ -169,7 +169,7 @@ func (all *items) noteReached(v replay.View) {
 	}
 }
 
-// callOf copies the texts, each of which would keep those of its whole frame in memory.
+// callOf copies the texts. Otherwise each one would keep all of its frame's texts in memory.
 func callOf(m replay.MachineView, o replay.Outcome) Item {
 	it := Item{
 		Type: typeWrite, Label: strings.Clone(m.Label()), Node: m.Node(), At: m.Born(), Ended: o.Answered,

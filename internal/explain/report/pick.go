@@ -36,7 +36,7 @@ type picker struct {
 // attempt is what a picker knows of an attempt to write.
 type attempt struct {
 	id, first sm.ID
-	twice     sm.ID // the first attempt that was applied, if this one begins a call of which several were
+	twice     sm.ID // if this attempt begins a call that was applied more than once: the first attempt that was applied
 	took      sm.Time
 	failed    bool
 	stored    bool
