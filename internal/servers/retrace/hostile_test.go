@@ -51,6 +51,9 @@ func forge(t *testing.T, ratio int, members []calls.Member, script func(*forger)
 	return path
 }
 
+// neededMax is the most memory that a small file may need, in bytes.
+const neededMax = 200 << 20
+
 // meter is a load.Sink that measures the heap, and the memory that a timeline would need.
 type meter struct {
 	timeline frames.Room
@@ -63,7 +66,10 @@ func (*meter) Waits(string)                 {}
 
 func (m *meter) Take(events []sm.Event) error {
 	var stats runtime.MemStats
-	runtime.ReadMemStats(&stats)
+	if runtime.ReadMemStats(&stats); stats.HeapAlloc > neededMax { // how much of that is garbage depends on GOGC, and on luck
+		runtime.GC()
+		runtime.ReadMemStats(&stats)
+	}
 	m.timeline.Add(events)
 	m.heap = max(m.heap, stats.HeapAlloc)
 	return nil
@@ -133,7 +139,7 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 			if (err == nil) != (test.want == "") || err != nil && !(errors.Is(err, frames.ErrTooLarge) && strings.Contains(err.Error(), test.want)) {
 				t.Errorf("error %v, expected %q", err, test.want)
 			}
-			if m.heap > 200<<20 || m.timeline.Used() > 200<<20 {
+			if m.heap > neededMax || m.timeline.Used() > neededMax {
 				t.Errorf("%d MB of heap, and %d MB for a timeline", m.heap>>20, m.timeline.Used()>>20)
 			}
 		})
