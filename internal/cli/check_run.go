@@ -86,7 +86,7 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 		}
 		return err
 	}
-	if in.servers != nil || in.traces != nil {
+	if in.servers != nil && in.joinedBefore() == "" || in.traces != nil {
 		return nil
 	}
 	l, err := in.reader(false, window.Options{Verify: true}, warn)

@@ -61,6 +61,7 @@ type runFiles struct {
 
 	writesMax uint64 // see join.Options
 	streams   bool   // the command reads every event anyway, so there is no such limit
+	shortened bool   // that limit has left something out
 }
 
 // findInput finds out what some paths are. If there is only one, and it is a file, it may still turn out to be unusable.
@@ -185,7 +186,7 @@ func shellWords(texts []string) string {
 
 // source returns the run of the servers.
 func (in *runFiles) source(follow bool) load.Source {
-	opt := join.Options{Follow: follow, Ignored: in.ignored, WritesMax: in.writesMax}
+	opt := join.Options{Follow: follow, Ignored: in.ignored, WritesMax: in.writesMax, Shortens: func() { in.shortened = true }}
 	if in.cut.given() {
 		opt.Cut = in.cut.times
 	}

@@ -27,11 +27,11 @@ const (
 // joinReader is reader for the recordings of servers. It caches a long run as one recording, because a join takes far longer than
 // loading a window.
 func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writer) (*window.Reader, error) {
+	usable := []string{in.cachedJoin(false)} // the whole run is better than its end
 	if !in.streams {
-		in.writesMax = openWritesMax
+		in.writesMax, usable = openWritesMax, append(usable, in.cachedJoin(true))
 	}
-	cached := in.cachedJoin(in.writesMax)
-	for _, path := range slices.Compact([]string{in.cachedJoin(0), cached}) { // the whole run is better than its end
+	for _, path := range usable {
 		if follow || !window.HasIndex(path, opt) {
 			continue
 		}
@@ -46,7 +46,9 @@ func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writ
 	}
 	r := window.NewReader(l, "", opt)
 	r.Keep = func(ctx context.Context, end replay.View) {
-		if follow || in.cachedJoin(in.writesMax) != cached || end.Events() > window.CacheBytesMax/bytesPerEvent {
+		cached := in.cachedJoin(in.shortened)
+		haveChanged := !slices.Contains(usable, cached) // the files, while they were joined
+		if follow || haveChanged || end.Events() > window.CacheBytesMax/bytesPerEvent {
 			return
 		}
 		// Without it, the next command joins the files again.
@@ -57,9 +59,18 @@ func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writ
 	return r, nil
 }
 
-// cachedJoin returns where the cache has the run of the servers' files as they are now. Another build may join them differently.
-func (in *runFiles) cachedJoin(writesMax uint64) string {
-	facts := []any{engine.Versions(), in.cut.words(), in.ignored, writesMax}
+// joinedBefore returns the intact recording in the cache that has the whole run of the servers, or "".
+func (in *runFiles) joinedBefore() string {
+	if path := in.cachedJoin(false); in.servers != nil && window.HasIndex(path, window.Options{Verify: true}) {
+		return path
+	}
+	return ""
+}
+
+// cachedJoin returns where the cache has the run of the servers' files as they are now, or only its end. Another build may join
+// them differently.
+func (in *runFiles) cachedJoin(shortened bool) string {
+	facts := []any{engine.Versions(), in.cut.words(), in.ignored, shortened}
 	for _, path := range in.servers {
 		full, _ := filepath.Abs(path)
 		info, err := os.Stat(path)

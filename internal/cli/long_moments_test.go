@@ -51,7 +51,8 @@ func TestMomentsOfLongRecording(t *testing.T) {
 	}
 }
 
-func TestMomentsOfLongServers(t *testing.T) {
+// recordLongServers changes to a folder with recordings of servers that fill several tiny windows.
+func recordLongServers(t *testing.T) {
 	paths := servertest.Record(t, servertest.Options{Tell: true}, func(c *servertest.Cluster) {
 		for range 20 {
 			c.Write(4, 10)
@@ -59,5 +60,9 @@ func TestMomentsOfLongServers(t *testing.T) {
 		}
 	})
 	t.Chdir(filepath.Dir(paths[0]))
-	sameInWindows(t, "tree .", "tree . exec@7", "logs . --at 5s", "nodes . --at 00:00:08")
+}
+
+func TestMomentsOfLongServers(t *testing.T) {
+	recordLongServers(t)
+	sameInWindows(t, "tree .", "tree . exec@7", "logs . --at 5s", "nodes . --at 00:00:08", "check . --json", "info .", "export . --to ndjson -o -")
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -62,7 +63,29 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, paths []string,
 		return err
 	}
 	p := &cockpit{s: s, term: term, flags: look}
-	return cleanly(c, s, func() error { return p.showRecording(c.Context(), in, tui.Source{Follow: follow}) })
+	return cleanly(c, s, func() error {
+		for src := (tui.Source{Follow: follow}); ; {
+			err := p.showRecording(c.Context(), in, src)
+			if !errors.Is(err, errNoRoom) {
+				return err
+			}
+			in.cut.from = followedAgain
+			src.Notice = errNoRoom.Error() + ", so it begins again at the last minute. To open an earlier part, use --from and --to"
+		}
+	})
+}
+
+// errNoRoom ends a cockpit that follows servers. They can run for months, and their files have the past anyway.
+var errNoRoom = errors.New("there was no room for more of this run")
+
+// followedAgain is where the next cockpit begins.
+var followedAgain = bound{text: "-1m", offset: -time.Minute}
+
+// canBeginAgain reports whether beginning at followedAgain gets past the error that has ended the following of a run.
+func (in *runFiles) canBeginAgain(err error, t *replay.Timeline) bool {
+	lacksRoom := errors.Is(err, replay.ErrFull) || errors.Is(err, window.ErrDisk)
+	isShorter := in.cut.from != followedAgain || time.Duration(t.Now()) > -2*followedAgain.offset // else it would fail at once again
+	return in.servers != nil && lacksRoom && isShorter
 }
 
 // showRecording shows a recording until the user quits. The cockpit opens before all of it
@@ -79,6 +102,8 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		return err
 	}
 	closeFile := sync.OnceValue(l.Close)
+	ctx, leave := context.WithCancelCause(ctx)
+	defer leave(nil)
 	wanted, stop := context.WithCancel(ctx)
 	var reading sync.Mutex // held while the loader runs
 	read := func(shown context.Context) error {
@@ -86,7 +111,11 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		defer reading.Unlock()
 		defer closeFile() // Windows cannot save notes into an open file
 		defer context.AfterFunc(shown, stop)()
-		return in.explain(l.Read(wanted), l.Timeline())
+		err := l.Read(wanted)
+		if src.Follow && in.canBeginAgain(err, l.Timeline()) {
+			leave(errNoRoom)
+		}
+		return in.explain(err, l.Timeline())
 	}
 	outside := &unasked{recording: l.Run(), end: end, reach: newReach(in.paths[0])}
 	all := live.NewPool(live.Options{Seed: l.Header().Seed, Origin: live.Origin(l.Header()), Refuse: outside.refuse})

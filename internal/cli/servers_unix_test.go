@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
 	"raftscope/tui"
 )
 
@@ -47,5 +49,23 @@ func TestServersFollowed(t *testing.T) {
 	}, "replay", "--follow", ".")
 	if status != 0 || errs != "" {
 		t.Errorf("status %d, errors %q", status, errs)
+	}
+}
+
+func TestFollowedServersBeginAgainWithoutRoom(t *testing.T) {
+	recordLongServers(t)
+	windowtest.Tiny(t, 4000)
+	for _, name := range []string{"XDG_CACHE_HOME", "TMPDIR", "HOME"} {
+		t.Setenv(name, "/dev/null")
+	}
+	var notices []string
+	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+		notices = append(notices, src.Notice)
+		src.Load(ctx)
+		return nil
+	}, "replay", "--follow", ".")
+	// All of this run is in its last minute, so a third try would not get further.
+	if len(notices) != 2 || !strings.Contains(notices[1], "begins again") || status == 0 || !strings.Contains(errs, window.ErrDisk.Error()) {
+		t.Errorf("the cockpits said %q. Status %d, errors %q", notices, status, errs)
 	}
 }

@@ -53,6 +53,12 @@ func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer
 		}
 		return got, err
 	}
+	if cached := in.joinedBefore(); cached != "" {
+		shown, erase := showProgress(terminal, "reading "+in.title(), to)
+		defer erase()
+		_, err := streamRecording(ctx, cached, shown)
+		return got, err
+	}
 	return got, withProgress(in.source(false), terminal).Read(ctx, to)
 }
 

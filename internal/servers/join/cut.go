@@ -33,6 +33,9 @@ func (r *Run) limitWrites() {
 	if most == 0 || r.options.Cut != nil || newest < oldest || newest-oldest <= most {
 		return
 	}
+	if r.options.Shortens != nil {
+		r.options.Shortens()
+	}
 	r.options.Cut = func(first, last time.Time) (from, to time.Time, err error) {
 		kept := max(scale(last.Sub(first), float64(most)/keptShare/float64(newest-oldest)).Round(time.Second), time.Second)
 		r.shortened = fmt.Sprintf("Only the last %s of %s are open, because the files have %s. To choose another part, add --from and --to. They begin at %s UTC.",
