@@ -1,15 +1,11 @@
 package cli
 
 import (
-	"bufio"
-	"bytes"
 	"context"
-	"encoding/json"
 	"io"
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -68,33 +64,16 @@ func printHistory(ctx context.Context, w io.Writer, r *recording, asJSON bool) e
 	return err
 }
 
-// printHistoryJSON is writeJSON for a history.JSON whose calls do not fit into memory. They are its last field.
+// printHistoryJSON is writeJSON for a history.JSON whose calls do not fit into memory.
 func printHistoryJSON(w io.Writer, verdict history.Verdict, listing *history.Listing, each func(func(replay.View) error) error) error {
-	var text bytes.Buffer
-	if err := writeJSON(&text, verdict.JSON()); err != nil {
-		return err
-	}
-	const end = "]\n}\n"
-	out, before, after := bufio.NewWriter(w), "\n    ", end
-	out.Write(bytes.TrimSuffix(text.Bytes(), []byte(end)))
-	enc := json.NewEncoder(&text)
-	enc.SetIndent("    ", "  ")
-	enc.SetEscapeHTML(false)
-	err := each(func(v replay.View) error {
-		for _, call := range listing.Calls(v) {
-			text.Reset()
-			if err := enc.Encode(call.JSON()); err != nil {
-				return err
+	return writeJSONLists(w, verdict.JSON(), 1, "calls", func(_ int, add func(any) error) error {
+		return each(func(v replay.View) error {
+			for _, call := range listing.Calls(v) {
+				if err := add(call.JSON()); err != nil {
+					return err
+				}
 			}
-			out.WriteString(before)
-			out.Write(human.CleanJSON(bytes.TrimSpace(text.Bytes())))
-			before, after = ",\n    ", "\n  "+end
-		}
-		return out.Flush()
+			return nil
+		})
 	})
-	if err != nil {
-		return err
-	}
-	out.WriteString(after)
-	return out.Flush()
 }

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -89,17 +91,26 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 				return text(r.view, s.out)
 			}
 			end, err := r.run.End(c.Context())
-			if err == nil && logs {
-				r.view, err = window.WithLogs(c.Context(), r.view)
-			}
 			if err != nil {
 				return err
 			}
-			return writeJSON(s.out, r.view.NodesJSON(end.Roster(), logs))
+			return printNodesJSON(c.Context(), s.out, r.view, end.Roster(), logs)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
+}
+
+// printNodesJSON prints View.NodesJSON. A window lacks the older entries of a log, but never all of them.
+func printNodesJSON(ctx context.Context, w io.Writer, v replay.View, names []string, logs bool) error {
+	all := v.NodesJSON(names, logs)
+	withLog := slices.DeleteFunc(slices.Clone(all), func(n replay.NodeJSON) bool { return len(n.Log) == 0 })
+	return writeJSONLists(w, all, 2, "log", func(nth int, add func(any) error) error {
+		return window.EachEntry(ctx, v, withLog[nth].Node, func(m replay.MachineView) error {
+			term, index, _ := m.Position()
+			return add(replay.EntryJSON{Machine: m.Name(), Term: term, Index: index, State: m.StateName(), Label: m.Label()})
+		})
+	})
 }

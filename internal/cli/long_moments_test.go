@@ -34,7 +34,8 @@ func sameInWindows(t *testing.T, lines ...string) {
 func TestMomentsOfLongRecording(t *testing.T) {
 	t.Chdir(filepath.Dir(windowtest.Save(t, scenariotest.Lines(t, windowtest.Faults))))
 	sameInWindows(t, "tree run.rsc", "tree run.rsc exec@7 --moves", "tree run.rsc exec@700 --json", "tree run.rsc election@1", "tree run.rsc --up n2:2/40",
-		"tree run.rsc --at 20s", "tree run.rsc --to -5s", "logs run.rsc --views --at 12.5s", "logs run.rsc --json --at 30s", "nodes run.rsc --at 41234",
+		"tree run.rsc --at 20s", "tree run.rsc --to -5s", "logs run.rsc --views --at 12.5s", "logs run.rsc --json --at 30s",
+		"logs run.rsc --json --at 9s", "logs run.rsc --json --at 12s", "logs run.rsc --json", "nodes run.rsc --at 41234",
 		"nodes run.rsc --json --from 3s --to 9s", "draw run.rsc --view logs --at 5s --at 25s", "draw run.rsc --view messages --from 20s --to 20.05s")
 	for line, want := range map[string]string{
 		"tree run.rsc exec@99999":          "there is no exec@99999 here",

@@ -46,34 +46,6 @@ func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, 
 	return v, len(p.order) < PinnedMax, err
 }
 
-// WithLogs is With for all entries in the logs. Its memory grows with them.
-func WithLogs(ctx context.Context, v replay.View) (replay.View, error) {
-	if keyframe.First(v.Timeline()) == 0 {
-		return v, nil
-	}
-	p, logs := newPins(ctx, v), map[string]replay.LogSpan{}
-	for _, node := range v.Nodes() {
-		logs[node] = v.LogSpan(node)
-	}
-	for n := range p.windows {
-		born := p.windows[n].Entries
-		overlaps := func(node string) bool { return born.First <= logs[node].Last && logs[node].First <= born.Last }
-		if !slices.ContainsFunc(v.Nodes(), overlaps) {
-			continue
-		}
-		err := p.each(n, func(e *sm.Event) {
-			if at, ok := entryOf(e); ok && at.Index >= logs[e.Node].First && e.Life == logs[e.Node].Life {
-				p.links[e.Machine], p.order = 0, append(p.order, e.Machine)
-			}
-		})
-		if err != nil {
-			return v, err
-		}
-	}
-	p.bare = true
-	return p.load()
-}
-
 // direction says which links of a machine lead to more pins.
 type direction uint8
 
