@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Target says where and how to record a run.
@@ -32,6 +33,15 @@ type File struct {
 	path    string // where it is
 	target  string // where it belongs
 	payload recorder.Payload
+	writer  *save.Writer
+}
+
+// Take implements sm.Sink, and keeps the file readable however well it compresses. The run continues if the recording has stopped.
+func (r *File) Take(events []sm.Event) error {
+	if err := r.writer.Take(events); errors.Is(err, recorder.ErrClosed) {
+		return err
+	}
+	return nil
 }
 
 // Index is save.Index.
@@ -68,6 +78,7 @@ func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, e
 	if err != nil {
 		return nil, err
 	}
+	rec.writer = save.NewWriter(rec.File)
 	if err := rec.WriteKinds(engine.KindSpecsOn(wall)); err != nil {
 		return nil, errors.Join(err, rec.Close())
 	}
