@@ -14,6 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/tui"
 )
 
@@ -64,7 +65,7 @@ func execute(ctx context.Context, args []string, s streams) int {
 	root := newRoot(s)
 	nameProgram(root)
 	args, err := expandWildcards(s.system, root, args)
-	if err != nil {
+	if err = cmp.Or(window.CheckSizeEnv(), err); err != nil {
 		return printError(err, s.err)
 	}
 	root.SetArgs(append([]string{}, args...)) // with nil, cobra would read os.Args

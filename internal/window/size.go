@@ -1,6 +1,7 @@
 package window
 
 import (
+	"fmt"
 	"os"
 	"strconv"
 	"time"
@@ -25,6 +26,15 @@ const (
 	// lookBack is how far the questions about a moment look into the past, unless the keyframe has samples for them.
 	lookBack = sm.Time(2 * time.Second)
 )
+
+// CheckSizeEnv fails if SizeEnv is set to something that is no size.
+func CheckSizeEnv() error {
+	text := os.Getenv(SizeEnv)
+	if events, err := strconv.Atoi(text); text != "" && (err != nil || events <= 0) {
+		return fmt.Errorf("%s: got %q, expected a number of events, like %d", SizeEnv, text, usualSize)
+	}
+	return nil
+}
 
 // sizeOf returns the size for an option. 0 means the default.
 func sizeOf(events int) size {
