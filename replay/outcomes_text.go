@@ -5,7 +5,9 @@ import (
 	"io"
 	"strconv"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -25,56 +27,59 @@ var fateMeanings = []struct{ fate, means string }{
 // OutcomesText prints a table of all calls: what the client was told, and what happened to the
 // entry. Below it, it explains the fates that occur. It returns w's error.
 func (v View) OutcomesText(w io.Writer) error {
-	first := 1 + int(v.t.At(min(v.t.origin.Events, v.Events())).Calls())
-	if first == 1 && !v.Exec(1).Known() {
-		_, err := io.WriteString(w, "no client has made a call\n")
-		return err
+	leftOut, remark := int(v.t.At(min(v.t.origin.Events, v.Events())).Calls()), ""
+	if leftOut > 0 {
+		remark = "The run is long, so this leaves out its first " + human.Count(leftOut, "call") + "."
 	}
-	tab := human.Table{Sparse: true}
-	tab.Add("call", "node", "command", "client was told", "entry", "its fate", "retry of", "by client")
-	occurs := map[string]bool{}
-	for n := first; v.Exec(n).Known(); n++ {
-		m := v.Exec(n)
-		o := v.outcome(m)
-		if r := v.LostInRecovery(o.Entry); r != nil {
-			o.Fate += " in the recovery of " + r.Node()
+	return calls.PrintTable(w, remark, func(add func(calls.Row)) error {
+		for n := leftOut + 1; v.Exec(n).Known(); n++ {
+			add(v.outcomeRow(v.Exec(n)))
 		}
-		occurs[o.Fate] = true
-		told, entry := "nothing yet", ""
-		switch {
-		case o.Told == catalog.ToldOK && m.model() == catalog.Read:
-			told = "ok: " + human.Clip(o.Result, aboutMax)
-		case o.Told != "":
-			told = human.Clip(o.Told, reasonMax)
-		case o.Never:
-			told = "nothing, ever: raft shut down"
-		case m.Interrupted():
-			told = "not recorded"
-		case o.Answered:
-			told = "nothing: its node went down"
-		}
-		if o.Entry != nil {
-			entry = o.Entry.Subject()
-			if term, index, ok := o.Entry.Position(); ok {
-				entry = fmt.Sprintf("%d of term %d", index, term)
-			}
-		}
-		before, by := "", ""
-		if b := m.retried(false); b.Known() {
-			before = b.Name()
-		}
-		if n := m.client(); n > 0 {
-			by = strconv.Itoa(n)
-		}
-		tab.Add(m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by)
+		return nil
+	})
+}
+
+func (t asWindow) OutcomeRow(events int, call sm.ID) calls.Row {
+	v := t.At(events)
+	return v.outcomeRow(v.Machine(call))
+}
+
+func (v View) outcomeRow(m MachineView) calls.Row {
+	o := v.outcome(m)
+	if r := v.LostInRecovery(o.Entry); r != nil {
+		o.Fate += " in the recovery of " + r.Node()
 	}
-	if first > 1 {
-		tab.AddLine("The run is long, so this leaves out its first " + human.Count(first-1, "call") + ".")
+	told, entry := "nothing yet", ""
+	switch {
+	case o.Told == catalog.ToldOK && m.model() == catalog.Read:
+		told = "ok: " + human.Clip(o.Result, aboutMax)
+	case o.Told != "":
+		told = human.Clip(o.Told, reasonMax)
+	case o.Never:
+		told = "nothing, ever: raft shut down"
+	case m.Interrupted():
+		told = "not recorded"
+	case o.Answered:
+		told = "nothing: its node went down"
 	}
-	for _, f := range fateMeanings {
-		if occurs[f.fate] {
-			tab.AddLine(f.fate + ": " + f.means)
+	if o.Entry != nil {
+		entry = o.Entry.Subject()
+		if term, index, ok := o.Entry.Position(); ok {
+			entry = fmt.Sprintf("%d of term %d", index, term)
 		}
 	}
-	return tab.Print(w)
+	before, by := "", ""
+	if b := m.retried(false); b.Known() {
+		before = b.Name()
+	}
+	if n := m.client(); n > 0 {
+		by = strconv.Itoa(n)
+	}
+	row := calls.Row{Cells: []string{m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by}}
+	for rank, f := range fateMeanings {
+		if f.fate == o.Fate {
+			row.Rank, row.Legend = rank, f.fate+": "+f.means
+		}
+	}
+	return row
 }

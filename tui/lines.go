@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -95,7 +97,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 				return stay()
 			})
 		}
-		if e, ok := c.(grammar.Expect); ok && e.Cond == cond.NotLinearizable() && m.whole().Long() {
+		if e, ok := c.(grammar.Expect); ok && m.whole().Long() {
 			return m.expectLater(e, m.momentFor(now), stay)
 		}
 		switch handled, ok := m.ask(c, m.momentFor(now)); {
@@ -281,24 +283,28 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 	case command.Bookmark:
 		return true, notebook{m}.add(c.Text, v)
 	case grammar.Expect:
-		holds, saw := history.Expect(v, c.Cond)
-		return true, m.expected(c, v, holds, saw, &m.message)
+		holds, saw, err := history.Expect(m.ctx, v, c.Cond)
+		return true, !m.message.fail(err) && m.expected(c, v, holds, saw, &m.message)
 	}
 	return false, false
 }
 
-// expectLater is ask for an expectation that reads all of a long run.
+// expectLater is ask for an expectation about a long run, which may have to read all of it.
 func (m *Model) expectLater(c grammar.Expect, v replay.View, then func() tea.Cmd) tea.Cmd {
+	var holds bool
+	var saw string
 	b := m.branch
-	m.message.say(c.String() + ": checking the whole run")
-	return guarded(func() tea.Msg {
-		holds, saw := history.Expect(v, c.Cond)
-		return resumeMsg(func() tea.Cmd {
-			if b.expected(c, v, holds, saw, &m.message) {
-				return then()
-			}
-			return nil
-		})
+	return m.await(func(ctx context.Context) error {
+		with, err := window.ForCondition(ctx, v, window.NamedIn(c.Cond)...)
+		if err == nil {
+			holds, saw, err = history.Expect(ctx, with, c.Cond)
+		}
+		return err
+	}, func() tea.Cmd {
+		if b.expected(c, v, holds, saw, &m.message) {
+			return then()
+		}
+		return nil
 	})
 }
 

@@ -18,7 +18,6 @@ import (
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
@@ -31,8 +30,8 @@ const (
 	printMax   = 2000
 )
 
-// dataEventsMax is the longest run whose data can be printed. It takes about 4 GiB.
-const dataEventsMax = 40_000_000
+// printsOfWholeRun are the print commands that read a run from its start.
+var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, grammar.PrintHistory, grammar.PrintDigest}
 
 // printer holds what print commands show. Nothing in it changes, so printing can run in the
 // background.
@@ -54,6 +53,13 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 	} else if p.later = m.live(); c.What == grammar.PrintRules {
 		p.rules = m.rulesAt(v)
 	}
+	if readsAll := slices.Contains(printsOfWholeRun, c.What); readsAll && m.whole().Long() {
+		var text string
+		return m.await(func(ctx context.Context) (err error) {
+			text, err = p.print(ctx, c)
+			return err
+		}, func() tea.Cmd { return then(text) })
+	}
 	return guarded(func() tea.Msg {
 		text, err := p.print(m.ctx, c)
 		return resumeMsg(func() tea.Cmd {
@@ -65,6 +71,12 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 	})
 }
 
+// await does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.
+func (m *Model) await(work func(context.Context) error, then func() tea.Cmd) tea.Cmd {
+	m.take(trip{near: m.scene.View.Now(), far: func(ctx context.Context) trip { return trip{err: work(ctx)} }})
+	return pager{m}.then(then)
+}
+
 // print returns the output of a print command.
 func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	v, err := p.withPast(ctx, c)
@@ -73,9 +85,6 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	}
 	p.view = v
 	var b bytes.Buffer
-	if lists := c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory; lists && keyframe.First(v.Timeline()) > 0 {
-		fmt.Fprintf(&b, "The run is long, so this only has all calls %s.\n", pane.Loaded(v))
-	}
 	switch c.What {
 	case grammar.PrintTree:
 		err = printTree(&b, v, c)
@@ -84,7 +93,7 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	case grammar.PrintNode:
 		err = inspect.PrintNode(&b, v, c.Node)
 	case grammar.PrintData:
-		err = inspect.PrintData(&b, v, c.Node)
+		err = inspect.PrintData(ctx, &b, v, c.Node)
 	case grammar.PrintGoroutines, grammar.PrintStack, grammar.PrintRaft:
 		err = p.printSource(ctx, &b, c)
 	case grammar.PrintLogs:
@@ -96,7 +105,7 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	case grammar.PrintNodes:
 		err = v.NodesText(&b)
 	case grammar.PrintOutcomes:
-		err = inspect.PrintOutcomes(&b, v, c.Options.Failed)
+		err = inspect.PrintOutcomes(ctx, &b, v, c.Options.Failed)
 	case grammar.PrintHeld:
 		err = v.HeldText(&b)
 	case grammar.PrintRules:
@@ -104,10 +113,7 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	case grammar.PrintBreaks:
 		p.printBreaks(&b)
 	case grammar.PrintHistory:
-		h := history.Of(v)
-		if err = h.Text(&b); err == nil {
-			err = history.CheckRun(ctx, v).WriteLines(&b)
-		}
+		err = history.PrintRun(ctx, &b, v, false)
 	case grammar.PrintEvents:
 		printEvents(&b, v, func(sm.Event) bool { return true })
 	case grammar.PrintLog:
@@ -130,18 +136,10 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	return strings.TrimRight(b.String(), "\n"), err
 }
 
-// withPast returns the moment, with as much of a long run's past as a command needs.
+// withPast returns the moment, with the machine that a command is about.
 func (p printer) withPast(ctx context.Context, c grammar.Print) (v replay.View, err error) {
-	switch v = p.view; {
-	case c.What == grammar.PrintTree, c.What == grammar.PrintMachine, c.What == grammar.PrintStack:
+	if v = p.view; c.What == grammar.PrintTree || c.What == grammar.PrintMachine || c.What == grammar.PrintStack {
 		v, _, err = window.With(ctx, v, c.Machine)
-	case c.What == grammar.PrintLogs:
-		return window.WithLogs(ctx, v)
-	case c.What == grammar.PrintData && keyframe.First(v.Timeline()) > 0 && v.Timeline().App() == "" && !v.Timeline().Dated():
-		if v.Events() > dataEventsMax {
-			return v, fmt.Errorf("%s: that needs the whole run in memory, and it has more than %s events. Press i on the node for its newest keys", c, human.Thousands(dataEventsMax))
-		}
-		return parts.Load(ctx, v, 0, v.Events())
 	}
 	return v, err
 }

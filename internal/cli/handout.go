@@ -37,7 +37,8 @@ func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder s
 	}
 	h.Do = func(c grammar.Command) (err error) {
 		if e, ok := c.(grammar.Expect); ok {
-			if holds, saw := history.Expect(h.Timeline.View(), e.Cond); !holds {
+			holds, saw, failed := history.Expect(ctx, h.Timeline.View(), e.Cond)
+			if err = failed; err == nil && !holds {
 				err = fmt.Errorf("expected %q, but %s", e.Cond, saw)
 			}
 		} else if !lesson.Silent(c) {

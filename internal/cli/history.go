@@ -45,7 +45,7 @@ func newHistory(s streams) *cobra.Command {
 func printHistory(ctx context.Context, w io.Writer, r *recording, asJSON bool) error {
 	var calls history.Long
 	to := r.leave()
-	err := r.run.Scan(ctx, 0, to, func(p window.Part) error { calls.Take(p); return nil })
+	err := r.run.Scan(ctx, 0, to, func(p window.Part) error { return calls.TakeToList(ctx, p) })
 	if err != nil {
 		return err
 	}

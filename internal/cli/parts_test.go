@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -193,6 +194,88 @@ func TestSummaryOfRunInParts(t *testing.T) {
 			windowtest.Tiny(t, 1500)
 			sameLines(t, "run", whole, summary())
 		})
+	}
+}
+
+// samePrints compares the transcripts of a scenario that ends with each print command that reads a whole run.
+func samePrints(t *testing.T, lines string, size int) (whole string) {
+	const prints = "print outcomes\nprint outcomes failed\nprint data n1\nprint data n2\nprint history\nprint history --json\nprint logs --views\n"
+	transcript := func() string {
+		status, out, errs := call(t.Context(), lines+prints, "run", "-")
+		if status == statusInput {
+			t.Fatal(errs)
+		}
+		return out
+	}
+	whole = transcript()
+	windowtest.Tiny(t, size)
+	sameLines(t, "run", whole, transcript())
+	return whole
+}
+
+func TestPrintInParts(t *testing.T) {
+	needsEqualRuns(t)
+	if whole := samePrints(t, windowtest.Faults, 5000); strings.Count(whole, "checked against its state hash") != 2 {
+		t.Error("the data is not known")
+	}
+}
+
+// beforeWipe has writes of each fate, long before the end. One fails, and is applied anyway.
+const beforeWipe = `run until leader
+client rate=20 set=1 incr=1
+advance 2s
+snapshot n2
+advance 1s
+cut leader
+advance 2s
+heal
+advance 1s
+delay message by 100ms
+advance 1s
+crash leader
+clear all
+advance 3s
+start all
+advance 9s
+print outcomes failed
+`
+
+func TestWritesThatAreLostMuchLater(t *testing.T) {
+	needsEqualRuns(t)
+	const stop = "stop n1\nstop n2\nstop n3\n"
+	for name, c := range map[string]struct {
+		wipe  string
+		loses bool
+	}{
+		"all nodes": {stop + "forge n1 n2 n3 terms=1,1\nstart all\n", true},
+		"one node":  {"stop n1\nforge n1 empty\nstart n1\n", false},
+		"a backup":  {"restore from=n2\n", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			scenario := beforeWipe + c.wipe + "advance 3s\n"
+			t.Chdir(t.TempDir())
+			if status, _, errs := call(t.Context(), scenario, "run", "--record", "run.rsc", "-"); status == statusInput {
+				t.Fatal(errs)
+			}
+			lines := []string{"slow --json", "report --force"}
+			whole := printed(t, lines, "run.rsc")
+			before, after, _ := strings.Cut(samePrints(t, scenario, 3000), c.wipe[:strings.Index(c.wipe, "\n")])
+			if !strings.Contains(before, "applied anyway") || strings.Contains(after, "applied anyway  ") == c.loses {
+				t.Errorf("the scenario does not show what it should:\n%s", before)
+			}
+			for i, out := range printed(t, lines, "run.rsc") {
+				sameLines(t, lines[i], percentilesInJSON.ReplaceAllString(whole[i], ""), percentilesInJSON.ReplaceAllString(out, ""))
+			}
+		})
+	}
+}
+
+func TestBadSizeOfWindow(t *testing.T) {
+	for _, size := range []string{"many", "0", "-5", "1e6"} {
+		t.Setenv(window.SizeEnv, size)
+		if status, _, errs := command(t, "nodes", "run.rsc"); status != statusInput || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, window.SizeEnv) {
+			t.Errorf("%s: status %d, errors %q", size, status, errs)
+		}
 	}
 }
 

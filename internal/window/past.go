@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 )
 
@@ -31,4 +32,8 @@ func (place) Commands(v replay.View, from int) (all []parts.Command) {
 		all = append(all, parts.Command(c))
 	}
 	return all
+}
+
+func (place) With(ctx context.Context, v replay.View, refs ...cond.Ref) (replay.View, bool, error) {
+	return With(ctx, v, refs...)
 }

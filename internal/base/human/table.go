@@ -12,7 +12,10 @@ type Table struct {
 	Margin string // before each row
 	Right  []bool // which columns are right-aligned
 	Sparse bool   // a column is also empty if it has only a header
-	rows   []row
+
+	rows    []row
+	lines   int
+	columns []column
 }
 
 type row struct {
@@ -20,49 +23,64 @@ type row struct {
 	plain string // a line without columns, if there are no cells
 }
 
+type column struct {
+	width  int
+	filled bool // below the header
+}
+
 // Add adds a row.
-func (t *Table) Add(cells ...string) { t.rows = append(t.rows, row{cells: cells}) }
+func (t *Table) Add(cells ...string) {
+	t.Measure(cells...)
+	t.rows = append(t.rows, row{cells: cells})
+}
 
 // AddLine adds a line that runs across the columns, and does not widen them.
-func (t *Table) AddLine(s string) { t.rows = append(t.rows, row{plain: s}) }
+func (t *Table) AddLine(s string) {
+	t.Measure()
+	t.rows = append(t.rows, row{plain: s})
+}
 
-// columns returns the width of each column, and which are not empty.
-func (t *Table) columns() (widths []int, used []bool) {
-	for n, row := range t.rows {
-		for i, cell := range row.cells {
-			if i == len(widths) {
-				widths, used = append(widths, 0), append(used, false)
-			}
-			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
-			used[i] = used[i] || cell != "" && !(t.Sparse && n == 0)
+// Measure makes room for a row, but does not keep it. It is for tables that do not fit into memory: see Line.
+func (t *Table) Measure(cells ...string) {
+	for i, cell := range cells {
+		if i == len(t.columns) {
+			t.columns = append(t.columns, column{})
+		}
+		c := &t.columns[i]
+		c.width, c.filled = max(c.width, utf8.RuneCountInString(cell)), c.filled || cell != "" && t.lines > 0
+	}
+	t.lines++
+}
+
+// Line returns a measured row as it is printed, with its line break.
+func (t *Table) Line(cells ...string) string { return t.line(row{cells: cells}) }
+
+func (t *Table) line(r row) string {
+	var b strings.Builder
+	b.WriteString(t.Margin + r.plain)
+	for i, cell := range r.cells {
+		c := t.columns[i]
+		if c.width == 0 || t.Sparse && !c.filled {
+			continue
+		}
+		if i > 0 {
+			b.WriteString("  ")
+		}
+		pad := strings.Repeat(" ", c.width-utf8.RuneCountInString(cell))
+		if i < len(t.Right) && t.Right[i] {
+			b.WriteString(pad + cell)
+		} else {
+			b.WriteString(cell + pad)
 		}
 	}
-	return widths, used
+	return strings.TrimRight(b.String(), " ") + "\n"
 }
 
 // Print writes the table. It returns w's error.
 func (t *Table) Print(w io.Writer) error {
 	out := bufio.NewWriter(w)
-	widths, used := t.columns()
-	for _, row := range t.rows {
-		var b strings.Builder
-		b.WriteString(t.Margin + row.plain)
-		for i, cell := range row.cells {
-			if !used[i] {
-				continue
-			}
-			if i > 0 {
-				b.WriteString("  ")
-			}
-			pad := strings.Repeat(" ", widths[i]-utf8.RuneCountInString(cell))
-			if i < len(t.Right) && t.Right[i] {
-				b.WriteString(pad + cell)
-			} else {
-				b.WriteString(cell + pad)
-			}
-		}
-		out.WriteString(strings.TrimRight(b.String(), " "))
-		out.WriteByte('\n')
+	for _, r := range t.rows {
+		out.WriteString(t.line(r))
 	}
 	return out.Flush()
 }

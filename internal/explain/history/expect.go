@@ -9,14 +9,17 @@ import (
 )
 
 // Expect judges the condition of an expect command, and says what is the case. Unlike View.Holds,
-// it knows cond.NotLinearizable.
-func Expect(v replay.View, c cond.Cond) (holds bool, saw string) {
+// it knows cond.NotLinearizable. For that, it reads a long run again, and fails like parts.Scan.
+func Expect(ctx context.Context, v replay.View, c cond.Cond) (holds bool, saw string, err error) {
 	if c != cond.NotLinearizable() {
-		return v.Holds(c), v.Saw(c)
+		return v.Holds(c), v.Saw(c), nil
 	}
-	verdict := CheckRun(context.Background(), v)
-	if verdict.Calls == 0 {
-		return false, "no client has made a call"
+	verdict, err := checkRun(ctx, v)
+	switch {
+	case err != nil:
+		return false, "", err
+	case verdict.Calls == 0:
+		return false, "no client has made a call", nil
 	}
-	return !verdict.OK(), strings.Join(verdict.Lines(), ". ")
+	return !verdict.OK(), strings.Join(verdict.Lines(), ". "), nil
 }

@@ -9,9 +9,12 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // What a Long keeps in memory. Tests make these limits tiny.
@@ -23,15 +26,23 @@ var (
 // CheckRun checks the history of a run of any length, up to the moment of a view. It reads a long run again. If that fails, or ctx
 // ends, the verdict says so.
 func CheckRun(ctx context.Context, v replay.View) Verdict {
+	verdict, err := checkRun(ctx, v)
+	if err != nil {
+		return Verdict{Result: NotChecked, Reason: err.Error(), Calls: len(Of(v).Calls)}
+	}
+	return verdict
+}
+
+func checkRun(ctx context.Context, v replay.View) (Verdict, error) {
 	if parts.Has(v, 0) {
 		h := Of(v)
-		return h.Check()
+		return h.Check(), nil
 	}
 	var l Long
 	if err := parts.Scan(ctx, v, func(p parts.Part) error { l.Take(p); return nil }); err != nil {
-		return Verdict{Result: NotChecked, Reason: err.Error(), Calls: len(Of(v).Calls)}
+		return Verdict{}, err
 	}
-	return l.Check()
+	return l.Check(), nil
 }
 
 // Long checks the history of a run that comes in windows. Up to callsMax calls and one window, it checks them as a History does. After that, it
@@ -45,6 +56,7 @@ type Long struct {
 
 	table   table
 	endings map[sm.ID]ending // of the calls that were pending at the end of their first window
+	applied []cond.Ref       // the writes that took effect although their clients cannot know
 }
 
 // Take takes the next part of the run.
@@ -95,16 +107,32 @@ func (c *Call) isPending(v replay.View) bool {
 
 // finish is add for a call that was pending.
 func (l *Long) finish(c Call) {
+	l.noteEnding(c)
+	l.add(c)
+}
+
+func (l *Long) noteEnding(c Call) {
 	if l.endings == nil {
 		l.endings = map[sm.ID]ending{}
 	}
 	l.endings[c.ID] = c.ending()
-	l.add(c)
+}
+
+// TakeToList is Take for a Listing, which also says if a write was lost long after it took effect. It fails like parts.Visit.
+func (l *Long) TakeToList(ctx context.Context, p parts.Part) error {
+	earlier := l.applied
+	if l.Take(p); !p.Last || !facts.MayUnsettle(p.View) {
+		return nil
+	}
+	return parts.Visit(ctx, p.View, earlier, func(v replay.View, m *replay.Machine) { l.noteEnding(callIn(v, m)) })
 }
 
 // add adds a call that no longer changes.
 func (l *Long) add(c Call) {
 	l.table.measure(&c)
+	if c.Effect == MayTake && c.fate == replay.FateApplied {
+		l.applied = append(l.applied, cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(c.ID)})
+	}
 	l.counts.Calls++
 	if c.Effect == Stale {
 		l.counts.Stale++

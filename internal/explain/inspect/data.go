@@ -2,11 +2,14 @@ package inspect
 
 import (
 	"cmp"
+	"context"
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftscope/internal/kv/pair"
+	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -28,11 +31,24 @@ type Pair struct{ Key, Value string }
 
 func (p Pair) String() string { return p.Key + " = " + p.Value }
 
-// DataOf derives a node's data from the entries that it has applied, and from those behind its snapshot.
-func DataOf(v replay.View, node string) Data { return dataOf(v, node, math.MaxInt) }
+// DataOf derives a node's data from the entries that it has applied, and from those behind its snapshot. It reads a long run part
+// by part, and fails like parts.Scan.
+func DataOf(ctx context.Context, v replay.View, node string) (Data, error) {
+	h := lineage{left: math.MaxInt, past: &longPast{ctx: ctx, end: v}}
+	d := h.data(v, node)
+	return d, h.past.err
+}
 
-// dataOf is DataOf, but looks at no more than limit machines.
+// dataOf is DataOf, but looks at no more than limit machines, and loads nothing.
 func dataOf(v replay.View, node string, limit int) Data {
+	if !parts.Has(v, 0) { // older entries have gaps, and would give old values
+		limit = min(limit, len(parts.Only(v).Born(v.ByKindOn(catalog.Entry, node))))
+	}
+	h := lineage{left: limit, writes: make([]write, 0, glimpseEntries)}
+	return h.data(v, node)
+}
+
+func (h *lineage) data(v replay.View, node string) Data {
 	life := v.Newest(catalog.Node, node)
 	switch {
 	case v.Timeline().Dated() || v.Timeline().Traced() || !v.Timeline().HasRoles():
@@ -40,15 +56,15 @@ func dataOf(v replay.View, node string, limit int) Data {
 	case !life.Known():
 		return Data{Unknown: "not known before the node starts"}
 	}
-	if !parts.Has(v, 0) && limit < math.MaxInt { // older entries have gaps, and would give old values
-		limit = min(limit, len(parts.Only(v).Born(v.ByKindOn(catalog.Entry, node))))
-	}
-	h := lineage{left: limit, writes: make([]write, 0, glimpseEntries)}
 	h.trace(v, life, math.MaxUint64)
+	values := make(values, min(len(h.writes), glimpseEntries))
+	if values.apply(h.writes, h.left < 0); h.past != nil {
+		h.applyStretches(values)
+	}
 	if h.unknown != "" {
 		return Data{Unknown: h.unknown}
 	}
-	d := Data{Pairs: apply(h.writes, h.left < 0), Applied: v.Node(node).Applied, partial: h.left < 0}
+	d := Data{Pairs: values.pairs(), Applied: v.Node(node).Applied, partial: h.left < 0}
 	if d.Applied == 0 {
 		d.Applied = life.Number(catalog.AttrData)
 	}
@@ -85,6 +101,57 @@ type lineage struct {
 	hash    string  // the newest recorded one
 	left    int     // how many more machines it may look at; negative if it has given up
 	unknown string
+	past    *longPast // nil if it only looks at one timeline. Otherwise it notes stretches instead of writes
+}
+
+// stretch is the entries that a life has applied between two positions: those after one index, up to another.
+type stretch struct {
+	node          string
+	born          int // the position of the life's birth
+	from, to      int
+	covered, upTo uint64
+	hasHash       bool // the lineage had a hash from a later stretch
+}
+
+// longPast is what a lineage needs for a run of any length.
+type longPast struct {
+	ctx       context.Context
+	end       replay.View
+	stretches []stretch // the newest first
+	err       error
+}
+
+// at returns the moment after a number of events. t is the timeline that has led there.
+func (h *lineage) at(t *replay.Timeline, events int) replay.View {
+	if h.past != nil && !parts.Has(t.View(), events) {
+		v, err := parts.Load(h.past.ctx, h.past.end, events, events)
+		if t = v.Timeline(); err != nil {
+			h.past.err, h.unknown = err, err.Error()
+		}
+	}
+	return t.At(events)
+}
+
+// applyStretches applies the writes of all stretches, the oldest first. So only the keys need to fit into memory.
+func (h *lineage) applyStretches(to values) {
+	for _, s := range slices.Backward(h.past.stretches) {
+		if h.past.err != nil {
+			return
+		}
+		h.past.err = parts.ScanBetween(h.past.ctx, h.past.end, s.from, s.to, func(p parts.Part) error {
+			part := lineage{left: math.MaxInt}
+			s.from = p.From
+			part.entries(p.View, s)
+			for i, w := range part.writes { // a label keeps the texts of a whole frame in memory
+				part.writes[i].Pair = Pair{strings.Clone(w.Key), strings.Clone(w.Value)}
+			}
+			to.apply(part.writes, false)
+			if h.unknown = cmp.Or(part.unknown, h.unknown); !s.hasHash {
+				h.hash = cmp.Or(part.hash, h.hash)
+			}
+			return nil
+		})
+	}
 }
 
 // spend reports whether the lineage may look at one more machine.
@@ -97,13 +164,21 @@ func (h *lineage) spend() bool {
 func (h *lineage) trace(v replay.View, life replay.MachineView, upTo uint64) {
 	for life.Known() && h.spend() {
 		restore := h.lastRestore(v, life)
-		h.entries(v, life, restore, upTo)
+		s := stretch{node: life.Node(), born: life.BornEvent(), from: life.BornEvent(), to: v.Events(), upTo: upTo, hasHash: h.hash != ""}
+		if restore.Known() {
+			s.from, s.covered = restore.BornEvent(), restore.Number(catalog.AttrIndex)
+		}
+		if h.past != nil {
+			h.past.stretches = append(h.past.stretches, s)
+		} else {
+			h.entries(v, s)
+		}
 		switch found := life.Text(catalog.AttrHash); {
 		case h.left < 0 || h.unknown != "":
 			return
 		case restore.Known():
 			h.hash = cmp.Or(h.hash, restore.Text(catalog.AttrHash))
-			v, life, upTo = h.snapshotOf(v.Timeline().At(restore.BornEvent()), restore)
+			v, life, upTo = h.snapshotOf(h.at(v.Timeline(), restore.BornEvent()), restore)
 		case life.Text(catalog.AttrUntracked) != "":
 			h.unknown = "not known: the older entries of its log are not recorded"
 		case found != "" && found != emptyHash:
@@ -128,21 +203,16 @@ func (h *lineage) lastRestore(v replay.View, life replay.MachineView) replay.Mac
 	return replay.MachineView{}
 }
 
-// entries adds the entries that a life has applied since a restore, or since its start. A node applies entries in the order
-// of their births.
-func (h *lineage) entries(v replay.View, life, restore replay.MachineView, upTo uint64) {
-	since, covered := life.BornEvent(), uint64(0)
-	if restore.Known() {
-		since, covered = restore.BornEvent(), restore.Number(catalog.AttrIndex)
-	}
-	for _, m := range slices.Backward(v.ByKindOn(catalog.Entry, life.Node())) {
+// entries adds the entries of a stretch, up to a view. A node applies entries in the order of their births.
+func (h *lineage) entries(v replay.View, s stretch) {
+	for _, m := range slices.Backward(v.ByKindOn(catalog.Entry, s.node)) {
 		_, index, _ := m.Position()
-		if m.BornEvent() < life.BornEvent() || index <= covered || !h.spend() {
+		if m.BornEvent() < s.born || index <= s.covered || !h.spend() {
 			return
 		}
 		entry := v.Of(m)
 		event, _, applied := entry.Entered(catalog.EntryApplied)
-		if !applied || event < since || index > upTo {
+		if !applied || event < s.from || index > s.upTo {
 			continue
 		}
 		h.hash = cmp.Or(h.hash, entry.Text(catalog.AttrHash))
@@ -168,9 +238,12 @@ func (h *lineage) snapshotOf(v replay.View, restore replay.MachineView) (_ repla
 		own, index := s.Text(catalog.AttrHash), s.Number(catalog.AttrIndex)
 		if own != "" && (own == hash || hash == "" && index == restore.Number(catalog.AttrIndex)) { // a restore that fails at its end has no hash
 			h.hash = cmp.Or(h.hash, own)
-			then := v.Timeline().At(m.BornEvent())
+			then := h.at(v.Timeline(), m.BornEvent())
 			return then, then.Newest(catalog.Node, m.Node()), index
 		}
+	}
+	if first := keyframe.First(v.Timeline()); h.past != nil && first > 0 && h.unknown == "" { // a window only has the newest snapshots
+		return h.snapshotOf(h.at(v.Timeline(), first), restore)
 	}
 	h.unknown = "not known: it comes from a forged or copied snapshot, whose contents are not recorded"
 	return v, life, 0
@@ -179,7 +252,7 @@ func (h *lineage) snapshotOf(v replay.View, restore replay.MachineView) (_ repla
 // lifeThatLeft finds the earlier life whose data a life has found on disk, at its end.
 func (h *lineage) lifeThatLeft(t *replay.Timeline, life replay.MachineView, hash string) (replay.View, replay.MachineView) {
 	for {
-		v := t.At(life.BornEvent())
+		v := h.at(t, life.BornEvent())
 		if life = v.Newest(catalog.Node, life.Node()); !life.Known() {
 			h.unknown = "not known: the events do not say where the data on its disk comes from"
 		}

@@ -2,6 +2,7 @@ package inspect_test
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -52,7 +53,11 @@ func TestDataEqualsReads(t *testing.T) {
 				continue
 			}
 			reads++
-			d, key, got := inspect.DataOf(tl.At(event), m.Node()), catalog.ParseRequest(m.Label()).Args, catalog.ResultNone
+			d, err := inspect.DataOf(t.Context(), tl.At(event), m.Node())
+			if err != nil {
+				t.Fatal(err)
+			}
+			key, got := catalog.ParseRequest(m.Label()).Args, catalog.ResultNone
 			key, _, _ = strings.Cut(key, " ")
 			if i := slices.IndexFunc(d.Pairs, func(p inspect.Pair) bool { return p.Key == key }); i >= 0 {
 				got = d.Pairs[i].Value
@@ -69,7 +74,7 @@ func TestDataEqualsReads(t *testing.T) {
 
 func printedData(v replay.View, node string) string {
 	var b strings.Builder
-	if err := inspect.PrintData(&b, v, node); err != nil {
+	if err := inspect.PrintData(context.Background(), &b, v, node); err != nil {
 		return err.Error()
 	}
 	return b.String()

@@ -1,31 +1,86 @@
 package inspect
 
 import (
+	"bufio"
+	"cmp"
+	"context"
 	"io"
+	"slices"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 )
 
-// PrintOutcomes prints all calls with their outcomes, or only the failed writes by fate.
-func PrintOutcomes(w io.Writer, v replay.View, onlyFailed bool) error {
-	if !onlyFailed {
-		return v.OutcomesText(w)
+// PrintOutcomes prints all calls with their outcomes, or only the failed writes by fate. It reads a long run several times, and
+// fails like parts.Scan.
+func PrintOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed bool) error {
+	if onlyFailed {
+		return printFailed(ctx, w, end)
 	}
-	all := new(facts.FailureTracker).Since(v, 0)
-	if all.Len() == 0 {
-		_, err := io.WriteString(w, "no write has failed\n")
+	return calls.PrintTable(w, "", func(add func(calls.Row)) error {
+		next := 1
+		inOrder := func(p parts.Part) (all []*replay.Machine) {
+			for ; p.Exec(next).Known(); next++ {
+				all = append(all, p.Exec(next).Machine)
+			}
+			return all
+		}
+		return facts.EachFinal(ctx, end, 0, inOrder, func(v replay.View, m *replay.Machine) {
+			add(keyframe.Of(v.Timeline()).OutcomeRow(v.Events(), m.ID()))
+		})
+	})
+}
+
+// printFailed reads the run once to measure the table, and once for each fate that occurs.
+func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
+	const commandMax, errorMax = 40, 80
+	each := func(do func(facts.Fate, []string)) error {
+		return facts.EachFinal(ctx, end, 0, failedIn, func(v replay.View, m *replay.Machine) {
+			fate := facts.FateOf(v, m)
+			do(fate, []string{m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], human.Clip(latency.ErrorOf(v.Of(m)), errorMax)})
+		})
+	}
+	var tab human.Table
+	var counts latency.FateCounts
+	header := []string{"call", "node", "command", "fate", "client was told"}
+	tab.Measure(header...)
+	if err := each(func(fate facts.Fate, cells []string) { tab.Measure(cells...); counts[fate]++ }); err != nil {
 		return err
 	}
-	const commandMax, errorMax = 40, 80
-	var tab human.Table
-	tab.Add("call", "node", "command", "fate", "client was told")
-	for fate, writes := range all {
-		for _, m := range writes {
-			tab.Add(m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], human.Clip(latency.ErrorOf(v.Of(m.Machine)), errorMax))
+	out := bufio.NewWriter(w)
+	if counts == (latency.FateCounts{}) {
+		out.WriteString("no write has failed\n")
+		return out.Flush()
+	}
+	out.WriteString(tab.Line(header...))
+	for listed, n := range counts {
+		if n == 0 {
+			continue
+		}
+		err := each(func(fate facts.Fate, cells []string) {
+			if int(fate) == listed {
+				out.WriteString(tab.Line(cells...))
+			}
+		})
+		if err != nil {
+			return err
 		}
 	}
-	return tab.Print(w)
+	return out.Flush()
+}
+
+// failedIn returns the writes that have failed in a part, in the order in which they ended.
+func failedIn(p parts.Part) (all []*replay.Machine) {
+	byFate := new(facts.FailureTracker).Since(p.View, p.From)
+	failed := slices.Concat(byFate[:]...)
+	slices.SortFunc(failed, func(a, b facts.FailedWrite) int { return cmp.Compare(a.Event, b.Event) })
+	for _, w := range failed {
+		all = append(all, w.Machine)
+	}
+	return all
 }

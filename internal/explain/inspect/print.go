@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"math"
@@ -34,7 +35,7 @@ func PrintNode(w io.Writer, v replay.View, node string) error {
 }
 
 // PrintData is PrintNode for the node's keys and values. For an app, it prints the fields of all nodes.
-func PrintData(w io.Writer, v replay.View, node string) error {
+func PrintData(ctx context.Context, w io.Writer, v replay.View, node string) error {
 	if app := v.Timeline().App(); app != "" {
 		var s Sheet
 		s.states(v, math.MaxInt)
@@ -44,7 +45,10 @@ func PrintData(w io.Writer, v replay.View, node string) error {
 	if err != nil {
 		return err
 	}
-	d := DataOf(v, node)
+	d, err := DataOf(ctx, v, node)
+	if err != nil {
+		return err
+	}
 	if d.Unknown != "" {
 		return Sheet{}.print(w, node+"'s data is "+d.Unknown)
 	}

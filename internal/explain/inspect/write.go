@@ -83,13 +83,14 @@ func faultOf(t *replay.Timeline, entry replay.MachineView, applied int) string {
 	return ""
 }
 
-// apply returns the pairs that writes leave, which are the newest first. If they are partial, the data had unknown keys before.
-func apply(writes []write, partial bool) []Pair {
-	const deleted = "" // an empty value is quoted
-	values := make(map[string]string, min(len(writes), glimpseEntries))
+// values has the value of each key that was written. That of a deleted key is "", since an empty value is quoted.
+type values map[string]string
+
+// apply applies writes, which are the newest first. If they are partial, the data had unknown keys before.
+func (all values) apply(writes []write, partial bool) {
 	for _, w := range slices.Backward(writes) {
 		value, ok := w.Value, w.fault != catalog.FaultFails && w.fault != catalog.FaultFailed
-		if old, known := values[w.Key]; ok && w.verb == catalog.VerbAdd {
+		if old, known := all[w.Key]; ok && w.verb == catalog.VerbAdd {
 			value, ok = add(cmp.Or(old, "0"), w.Value)
 			ok = ok && (known || !partial)
 		}
@@ -97,12 +98,16 @@ func apply(writes []write, partial bool) []Pair {
 			value = corrupt(value)
 		}
 		if ok {
-			values[w.Key] = value
+			all[w.Key] = value
 		}
 	}
-	pairs := make([]Pair, 0, len(values))
-	for key, value := range values {
-		if value != deleted {
+}
+
+// pairs returns the keys that exist, in order.
+func (all values) pairs() []Pair {
+	pairs := make([]Pair, 0, len(all))
+	for key, value := range all {
+		if value != "" {
 			pairs = append(pairs, Pair{key, value})
 		}
 	}

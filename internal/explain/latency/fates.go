@@ -70,9 +70,9 @@ func (x *Index) addFates(t *tally, to *flock, s *series, n int, all *facts.Faile
 			switch at, found := slices.BinarySearchFunc(writes, x.writes[number].event, byEvent); {
 			case !found:
 			case t.rough && !facts.Fate(i).Decided():
-				t.undecided.Add(writes[at].Machine, fateIn{facts.Fate(i), to})
+				t.undecided.Add(writes[at].Machine, fateIn{facts.Fate(i), to, writes[at].Ref()})
 			default:
-				to.fates[i]++
+				t.count(fateIn{facts.Fate(i), to, writes[at].Ref()})
 			}
 		}
 	}

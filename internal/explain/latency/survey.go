@@ -36,6 +36,9 @@ func (s *Survey) Add(ctx context.Context, p parts.Part) error {
 		x.addTo(&s.tally, p)
 		return s.phases.Add(ctx, p)
 	}
+	if err := s.tally.recount(ctx, p.View); err != nil {
+		return err
+	}
 	s.Summary = x.summary(&s.tally, p)
 	s.Summary.measure(&s.calls, p.Nodes())
 	err := s.phases.Add(ctx, p)

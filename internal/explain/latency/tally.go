@@ -2,12 +2,15 @@ package latency
 
 import (
 	"cmp"
+	"context"
+	"maps"
 	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -24,7 +27,8 @@ type tally struct {
 	never    flock // see Summary.Never
 
 	undecided parts.Backlog[fateIn]
-	retried   []sm.ID // the newest attempts that will be retried
+	applied   map[cond.Ref][]*flock // the writes that count as applied anyway. A wipe can still lose them
+	retried   []sm.ID               // the newest attempts that will be retried
 }
 
 // flock is a series as values.
@@ -36,8 +40,34 @@ type flock struct {
 
 // fateIn is the fate of one write of a flock.
 type fateIn struct {
-	fate facts.Fate
-	of   *flock
+	fate  facts.Fate
+	of    *flock
+	write cond.Ref
+}
+
+// count counts a fate.
+func (t *tally) count(f fateIn) {
+	f.of.fates[f.fate]++
+	if t.rough && f.fate == facts.AppliedAnyway {
+		if t.applied == nil {
+			t.applied = map[cond.Ref][]*flock{}
+		}
+		t.applied[f.write] = append(t.applied[f.write], f.of)
+	}
+}
+
+// recount looks again at the writes of earlier parts that were applied anyway, if they may be lost by now. It fails like parts.Visit.
+func (t *tally) recount(ctx context.Context, end replay.View) error {
+	if len(t.applied) == 0 || !facts.MayUnsettle(end) {
+		return nil
+	}
+	writes := slices.SortedFunc(maps.Keys(t.applied), func(a, b cond.Ref) int { return cmp.Compare(a.ID, b.ID) })
+	return parts.Visit(ctx, end, writes, func(v replay.View, m *replay.Machine) {
+		for _, of := range t.applied[m.Ref()] {
+			of.fates[facts.AppliedAnyway]--
+			of.fates[facts.FateOf(v, m)]++
+		}
+	})
 }
 
 // addTo adds the writes that x has read up to the end of a part. It returns the failed ones.
@@ -59,7 +89,7 @@ func (x *Index) addTo(t *tally, p parts.Part) facts.FailedWrites {
 	t.undecided.Settle(p, func(m replay.MachineView, f *fateIn) bool {
 		f.fate = facts.FateOf(p.View, m.Machine)
 		return f.fate.Decided()
-	}, func(f fateIn) { f.of.fates[f.fate]++ })
+	}, t.count)
 	t.retried = x.pausing(p.View, n, t.retried)
 	return byFate
 }

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"context"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
@@ -30,7 +31,8 @@ type picker struct {
 	removal                         cond.Ref
 	lost                            lostWrites
 
-	open parts.Backlog[attempt]
+	open        parts.Backlog[attempt]
+	from, parts int // where the first part begins, and how many there were
 }
 
 // attempt is what a picker knows of an attempt to write.
@@ -45,7 +47,10 @@ type attempt struct {
 }
 
 func (k *picker) add(p parts.Part) {
-	k.open.AddAll(p.Born(p.ByKind(catalog.Exec)))
+	if k.parts++; k.parts == 1 {
+		k.from = p.From
+	}
+	k.open.AddAll(writesOf(p))
 	k.open.Settle(p, func(m replay.MachineView, a *attempt) bool {
 		*a = attemptOf(p.View, m)
 		return p.Last || facts.IsSettled(p.View, m.Machine)
@@ -53,6 +58,17 @@ func (k *picker) add(p parts.Part) {
 	if m := removal(p.View); m != nil && uint64(m.ID()) > k.removal.ID {
 		k.removal = m.Ref()
 	}
+}
+
+func writesOf(p parts.Part) []*replay.Machine { return p.Born(p.ByKind(catalog.Exec)) }
+
+// review reads the writes again after the last part, if those of earlier parts may be lost by now. It fails like parts.Scan.
+func (k *picker) review(ctx context.Context, end replay.View) error {
+	if k.parts == 1 || !facts.MayUnsettle(end) {
+		return nil
+	}
+	*k = picker{removal: k.removal, from: k.from}
+	return facts.EachFinal(ctx, end, k.from, writesOf, func(v replay.View, m *replay.Machine) { k.take(attemptOf(v, v.Of(m))) })
 }
 
 func attemptOf(v replay.View, m replay.MachineView) attempt {

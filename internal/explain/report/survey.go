@@ -34,6 +34,9 @@ func (s *Survey) Add(ctx context.Context, p parts.Part) error {
 	if err := s.phases.Add(ctx, p); err != nil || !p.Last {
 		return err
 	}
+	if err := s.picker.review(ctx, p.View); err != nil {
+		return err
+	}
 	s.Picked, s.Why = s.picker.pick(p.View)
 	s.summarize(p.View)
 	s.tracker = incidents.Tracker{} // it has the last part

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"context"
 	"slices"
 
 	"raftscope/internal/explain/history"
@@ -17,7 +18,7 @@ func Expectations(run replay.View) (all []grammar.Command) {
 			seen, all = append(seen, v.Rule), append(all, grammar.Expect{Cond: cond.Violation{Rule: v.Rule}})
 		}
 	}
-	if holds, _ := history.Expect(run, cond.NotLinearizable()); holds {
+	if holds, _, _ := history.Expect(context.Background(), run, cond.NotLinearizable()); holds {
 		all = append(all, grammar.Expect{Cond: cond.NotLinearizable()})
 	}
 	return all

@@ -1,6 +1,8 @@
 package scenario
 
 import (
+	"context"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -65,4 +67,28 @@ func TestTranscriptOfLongRun(t *testing.T) {
 	if _, left, err := Story(t.Context(), journalAt(t, long.Kept.View()), marks, engine.SessionOptions{}); err != nil || len(left) > 0 {
 		t.Errorf("its story lacks %v: %v", left, err)
 	}
+}
+
+func TestExpectOfLongRunCanBeCanceled(t *testing.T) {
+	windowtest.Tiny(t, 1000)
+	f := parseText(t, "run until leader\nclient rate=20 set=1\nadvance 12s\nexpect violation linearizability\n")
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	verdict, err := Run(ctx, f, cancelAtLine{"> expect", cancel}, Options{})
+	if !errors.Is(err, context.Canceled) || verdict.Failed > 0 {
+		t.Errorf("got %v and %d failed expectations, expected an interruption before the answer", err, verdict.Failed)
+	}
+}
+
+// cancelAtLine is a transcript that cancels the run at a line.
+type cancelAtLine struct {
+	prefix string
+	cancel func()
+}
+
+func (c cancelAtLine) Write(line []byte) (int, error) {
+	if strings.HasPrefix(string(line), c.prefix) {
+		c.cancel()
+	}
+	return len(line), nil
 }

@@ -7,7 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"strings"
+	"unicode/utf8"
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
@@ -33,10 +33,7 @@ func (r *runner) print(c grammar.Print) error {
 		return err
 	}
 	var b bytes.Buffer
-	flush := func() { // for what grows with the run
-		r.indented(b.String())
-		b.Reset()
-	}
+	out := &indenter{to: r.w} // for what grows with the run
 	switch c.What {
 	case grammar.PrintTree:
 		err = printTree(&b, v, c, opt)
@@ -45,7 +42,7 @@ func (r *runner) print(c grammar.Print) error {
 	case grammar.PrintNode:
 		err = refused(inspect.PrintNode(&b, v, c.Node))
 	case grammar.PrintData:
-		err = refused(inspect.PrintData(&b, v, c.Node))
+		err = refused(inspect.PrintData(r.ctx, &b, v, c.Node))
 	case grammar.PrintLogs:
 		if err = v.LogsText(&b, printWidth); err == nil && opt.Views {
 			err = v.ViewsText(&b)
@@ -57,17 +54,17 @@ func (r *runner) print(c grammar.Print) error {
 	case grammar.PrintDigest:
 		fmt.Fprintf(&b, "digest %s after %d events\n", r.session.Digest(), t.Events())
 	case grammar.PrintOutcomes:
-		err = inspect.PrintOutcomes(&b, v, c.Options.Failed)
+		err = inspect.PrintOutcomes(r.ctx, out, v, c.Options.Failed)
 	case grammar.PrintHeld:
 		err = v.HeldText(&b)
 	case grammar.PrintRules:
 		r.printRules(&b)
 	case grammar.PrintHistory:
-		err = printHistory(r.ctx, &b, flush, v, opt)
+		err = history.PrintRun(r.ctx, out, v, opt.JSON)
 	case grammar.PrintEvents:
-		err = printEvents(r.ctx, &b, flush, v, opt, func(e *sm.Event) bool { return true })
+		err = printEvents(r.ctx, out, v, opt, func(e *sm.Event) bool { return true })
 	case grammar.PrintLog:
-		err = printEvents(r.ctx, &b, flush, v, opt, func(e *sm.Event) bool { return e.Type == sm.Log })
+		err = printEvents(r.ctx, out, v, opt, func(e *sm.Event) bool { return e.Type == sm.Log })
 	case grammar.PrintBreaks:
 		printBreaks(&b, r.session.Breaks())
 	case grammar.PrintGoroutines:
@@ -79,33 +76,24 @@ func (r *runner) print(c grammar.Print) error {
 	default:
 		err = refuse("cannot print %q", c.What)
 	}
-	if err != nil {
+	if err == nil {
+		b.WriteTo(out) // the transcript keeps its error
+	}
+	if out.end(); err != nil {
 		return cmp.Or(r.ctx.Err(), err)
 	}
-	flush()
 	return nil
 }
 
-// wholeEventsMax is the longest run whose outcomes or data can be printed. That needs all of it in memory, about 4 GiB.
-const wholeEventsMax = 40_000_000
-
-// viewToPrint returns the present, with as much of a long run's past as a command needs.
-func (r *runner) viewToPrint(c grammar.Print) (v replay.View, err error) {
-	v = r.session.Timeline().View().Later(r.session.Now())
-	needsAll := c.What == grammar.PrintOutcomes || c.What == grammar.PrintData && v.Timeline().App() == ""
-	switch {
-	case parts.Has(v, 0):
-	case c.What == grammar.PrintTree, c.What == grammar.PrintMachine, c.What == grammar.PrintStack:
-		var whole bool
-		if v, whole, err = window.With(r.ctx, v, c.Machine); err == nil && !whole {
-			r.w.say("%s has caused more than %s operations, so the later ones are left out", c.Machine, human.Thousands(window.PinnedMax))
-		}
-	case c.What == grammar.PrintLogs:
-		return window.WithLogs(r.ctx, v)
-	case needsAll && v.Events() > wholeEventsMax:
-		return v, refuse("print %s needs the whole run in memory, and that has more than %s events. Use print history", c.What, human.Thousands(wholeEventsMax))
-	case needsAll:
-		return parts.Load(r.ctx, v, 0, v.Events())
+// viewToPrint returns the present, with the machine that a command is about.
+func (r *runner) viewToPrint(c grammar.Print) (replay.View, error) {
+	v := r.session.Timeline().View().Later(r.session.Now())
+	if c.What != grammar.PrintTree && c.What != grammar.PrintMachine && c.What != grammar.PrintStack {
+		return v, nil
+	}
+	v, whole, err := window.With(r.ctx, v, c.Machine)
+	if err == nil && !whole {
+		r.w.say("%s has caused more than %s operations, so the later ones are left out", c.Machine, human.Thousands(window.PinnedMax))
 	}
 	return v, err
 }
@@ -154,41 +142,8 @@ func printTree(w io.Writer, v replay.View, c grammar.Print, opt grammar.PrintOpt
 	return tree.Text(w, style)
 }
 
-// printHistory reads a long run twice: to check its calls, and to list them. It calls flush after each part of the text.
-func printHistory(ctx context.Context, w io.Writer, flush func(), v replay.View, opt grammar.PrintOptions) error {
-	var calls history.Long
-	if err := parts.Scan(ctx, v, func(p parts.Part) error { calls.Take(p); return nil }); err != nil {
-		return err
-	}
-	verdict, listing := calls.Check(), calls.Listing(0)
-	all := verdict.JSON()
-	err := parts.Scan(ctx, v, func(p parts.Part) error {
-		if !opt.JSON {
-			defer flush()
-			return listing.Text(w, p.View)
-		}
-		for _, call := range listing.Calls(p.View) {
-			all.Calls = append(all.Calls, call.JSON())
-		}
-		return nil
-	})
-	switch {
-	case err != nil:
-		return err
-	case opt.JSON:
-		enc := json.NewEncoder(w)
-		enc.SetEscapeHTML(false)
-		return enc.Encode(all)
-	}
-	return verdict.WriteLines(w)
-}
-
-// printEvents calls flush after each part of a run.
-func printEvents(ctx context.Context, w io.Writer, flush func(), v replay.View, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
-	return parts.Scan(ctx, v, func(p parts.Part) error {
-		defer flush()
-		return printPart(w, p, opt, show)
-	})
+func printEvents(ctx context.Context, w io.Writer, v replay.View, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
+	return parts.Scan(ctx, v, func(p parts.Part) error { return printPart(w, p, opt, show) })
 }
 
 func printPart(w io.Writer, p parts.Part, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
@@ -213,9 +168,41 @@ func printPart(w io.Writer, p parts.Part, opt grammar.PrintOptions, show func(*s
 	return nil
 }
 
-// indented prints text below its command.
-func (r *runner) indented(text string) {
-	for line := range strings.Lines(text) {
-		r.w.say("%s", strings.TrimRight(line, "\n"))
+// indenter prints text below its command, as it comes. A line of JSON can be too long for memory.
+type indenter struct {
+	to      *transcript
+	rest    []byte // of the current line; not printed yet
+	started bool   // the beginning of that line is printed
+}
+
+// pieceBytes is how many bytes of a line an indenter collects.
+const pieceBytes = 4096
+
+// Write never fails, because the transcript keeps its error.
+func (w *indenter) Write(text []byte) (int, error) {
+	for line := range bytes.Lines(text) {
+		line, ends := bytes.CutSuffix(line, []byte("\n"))
+		if w.rest = append(w.rest, line...); ends {
+			w.print("\n")
+		} else if n := len(w.rest); n >= pieceBytes && w.rest[n-1] < utf8.RuneSelf { // no character is cut in two
+			w.print("")
+		}
+	}
+	return len(text), nil
+}
+
+func (w *indenter) print(end string) {
+	margin := indent
+	if w.started {
+		margin = ""
+	}
+	w.to.printf("%s%s%s", margin, human.Clean(string(w.rest)), end)
+	w.rest, w.started = w.rest[:0], end == ""
+}
+
+// end ends an unfinished line.
+func (w *indenter) end() {
+	if w.started || len(w.rest) > 0 {
+		w.print("\n")
 	}
 }

@@ -254,7 +254,10 @@ func (r *runner) expect(c grammar.Expect) error {
 	if err != nil {
 		return err
 	}
-	holds, saw := history.Expect(v, c.Cond)
+	holds, saw, err := history.Expect(r.ctx, v, c.Cond)
+	if err != nil {
+		return err
+	}
 	if holds {
 		r.expects = append(r.expects, cond.Expects(c.Cond, v.Holds)...)
 		r.w.say("ok")

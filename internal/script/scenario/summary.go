@@ -40,6 +40,9 @@ func (r *runner) summarize(end sm.Time) error {
 	if err := s.add(r.ctx, window.Part{View: v, From: window.Own(t), Last: true}); err != nil {
 		return err
 	}
+	if err := s.clients.review(r.ctx, v); err != nil {
+		return err
+	}
 	for line := range strings.Lines(s.clients.Text()) {
 		r.w.summary(strings.TrimSuffix(line, "\n"))
 	}
@@ -62,12 +65,25 @@ type clientTally struct {
 	open parts.Backlog[calls.Call]
 }
 
-func (t *clientTally) add(p window.Part) {
-	for _, m := range slices.Concat(p.Born(p.ByKind(catalog.Exec)), p.Born(p.ByKind(catalog.Read))) {
-		if !p.RetryOf(m).Known() {
-			t.open.Add(m, calls.Call{})
-		}
+// firstAttempts returns those of the calls that begin in a part.
+func firstAttempts(p window.Part) []*replay.Machine {
+	all := slices.Concat(p.Born(p.ByKind(catalog.Exec)), p.Born(p.ByKind(catalog.Read)))
+	return slices.DeleteFunc(all, func(m *replay.Machine) bool { return p.RetryOf(m).Known() })
+}
+
+// review counts the calls of a long run again at its end, if settled ones may be lost by now. It fails like parts.Scan.
+func (t *clientTally) review(ctx context.Context, end replay.View) error {
+	if keyframe.First(end.Timeline()) == 0 || !facts.MayUnsettle(end) {
+		return nil
 	}
+	t.Tally = calls.Tally{}
+	return facts.EachFinal(ctx, end, 0, firstAttempts, func(v replay.View, first *replay.Machine) {
+		t.Add(keyframe.Of(v.Timeline()).Call(v.Events(), first.ID()))
+	})
+}
+
+func (t *clientTally) add(p window.Part) {
+	t.open.AddAll(firstAttempts(p))
 	t.open.Settle(p, func(first replay.MachineView, c *calls.Call) bool {
 		*c = keyframe.Of(p.Timeline()).Call(p.Events(), first.ID())
 		return p.Last || facts.IsSettled(p.View, first.Machine)

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 )
 
@@ -35,6 +36,7 @@ type Past interface {
 	Scan(ctx context.Context, from, to int, do func(Part) error) error
 	Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) error) error
 	Commands(v replay.View, from int) []Command
+	With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error)
 }
 
 // Command is the event of a command.
@@ -84,16 +86,50 @@ func Load(ctx context.Context, v replay.View, from, to int) (replay.View, error)
 
 // Scan calls do with the whole run up to a view, part by part.
 func Scan(ctx context.Context, v replay.View, do func(Part) error) error {
+	return ScanBetween(ctx, v, 0, v.Events(), do)
+}
+
+// ScanBetween is Scan from one position to another.
+func ScanBetween(ctx context.Context, v replay.View, from, to int, do func(Part) error) error {
+	if to < v.Events() {
+		v = v.Timeline().At(to)
+	}
 	past, now := pastOf(v), v.Now()
 	if past == nil {
-		return do(Only(v))
+		return do(Part{View: v, From: min(max(from, Only(v).From), to), Last: true})
 	}
-	return past.Scan(ctx, 0, v.Events(), func(p Part) error {
+	return past.Scan(ctx, from, to, func(p Part) error {
 		if p.Last {
 			p.View = p.Later(now)
 		}
 		return do(p)
 	})
+}
+
+// visitedMax is how many machines Visit loads at a time, with all that they have caused.
+const visitedMax = 1 << 12
+
+// Visit calls do with some machines in turn, however old they are. Each comes with the moment of v in a timeline that has its tree.
+func Visit(ctx context.Context, v replay.View, all []cond.Ref, do func(replay.View, *replay.Machine)) (err error) {
+	for n := visitedMax; len(all) > 0; {
+		some, with, whole := all[:min(n, len(all))], v, true
+		if past := pastOf(v); past != nil {
+			if with, whole, err = past.With(ctx, v, some...); err != nil {
+				return err
+			}
+		}
+		if !whole && n > 1 {
+			n /= 2
+			continue
+		}
+		for _, ref := range some {
+			if m := with.Find(ref); m.Known() {
+				do(with, m.Machine)
+			}
+		}
+		all = all[len(some):]
+	}
+	return nil
 }
 
 // Events calls do with the events of the whole run from a position up to a view.

@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -151,9 +152,9 @@ func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 	if p.solved || p.Unsolved() {
 		return nil // it is about the author's solution, which has not run
 	}
-	holds, saw := history.Expect(last, c.Cond)
-	if holds {
-		return nil
+	holds, saw, err := history.Expect(context.Background(), last, c.Cond)
+	if holds || err != nil {
+		return err
 	}
 	p.unfit = w.changed
 	return w.Explain(fmt.Errorf("%s: no, %s", c, saw))

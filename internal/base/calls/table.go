@@ -1,0 +1,50 @@
+package calls
+
+import (
+	"bufio"
+	"io"
+	"maps"
+	"slices"
+
+	"raftscope/internal/base/human"
+)
+
+// Row is an attempt in the table of outcomes.
+type Row struct {
+	Cells  []string
+	Legend string // explains its fate; may be empty
+	Rank   int    // of that fate, the best first
+}
+
+// PrintTable prints the table of outcomes, a remark unless that is empty, and the legend. It calls each twice, so that the rows
+// need not fit into memory. It returns the error of each or w.
+func PrintTable(w io.Writer, remark string, each func(add func(Row)) error) error {
+	header := []string{"call", "node", "command", "client was told", "entry", "its fate", "retry of", "by client"}
+	tab, legend, empty := human.Table{Sparse: true}, map[int]string{}, remark == ""
+	tab.Measure(header...)
+	err := each(func(r Row) {
+		tab.Measure(r.Cells...)
+		if empty = false; r.Legend != "" {
+			legend[r.Rank] = r.Legend
+		}
+	})
+	if err != nil {
+		return err
+	}
+	out := bufio.NewWriter(w)
+	if empty {
+		out.WriteString("no client has made a call\n")
+		return out.Flush()
+	}
+	out.WriteString(tab.Line(header...))
+	if err := each(func(r Row) { out.WriteString(tab.Line(r.Cells...)) }); err != nil {
+		return err
+	}
+	if remark != "" {
+		out.WriteString(remark + "\n")
+	}
+	for _, rank := range slices.Sorted(maps.Keys(legend)) {
+		out.WriteString(legend[rank] + "\n")
+	}
+	return out.Flush()
+}

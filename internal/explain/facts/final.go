@@ -1,0 +1,86 @@
+package facts
+
+import (
+	"context"
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// MayUnsettle reports whether something has happened that can change the fate of a settled call: a user has written a node's
+// files or restored a backup, or raft has broken a safety rule.
+func MayUnsettle(v replay.View) bool {
+	edits := func(at uint32) bool { return grammar.ClassOf(v.Timeline().Event(int(at)).Text) == grammar.EditClass }
+	isSafety := func(broken rules.Violation) bool { return !rules.IsLiveness(broken.Rule) }
+	return v.Newest(catalog.UserRestore, "").Known() || slices.ContainsFunc(v.Commands(), edits) || slices.ContainsFunc(v.BrokenRules(), isSafety)
+}
+
+// EachFinal reads a run from a position up to a view, and calls do with the calls that pick returns for each part, in that
+// order. Each comes with a view that tells what has become of it in the end. EachFinal fails like parts.Scan.
+func EachFinal(ctx context.Context, end replay.View, from int, pick func(parts.Part) []*replay.Machine, do func(replay.View, *replay.Machine)) error {
+	return parts.ScanBetween(ctx, end, from, end.Events(), func(p parts.Part) error {
+		calls := pick(p)
+		later, err := decidedLater(ctx, p, end, calls)
+		if err != nil {
+			return err
+		}
+		err = parts.Visit(ctx, end, later, func(v replay.View, m *replay.Machine) {
+			for ; calls[0].ID() != m.ID(); calls = calls[1:] {
+				do(p.View, calls[0])
+			}
+			calls = calls[1:]
+			do(v, m)
+		})
+		if err != nil {
+			return err
+		}
+		for _, m := range calls {
+			do(p.View, m)
+		}
+		return nil
+	})
+}
+
+// decidedLater returns those of some calls about which a part does not have the last word.
+func decidedLater(ctx context.Context, p parts.Part, end replay.View, calls []*replay.Machine) (later []cond.Ref, err error) {
+	if p.Last {
+		return nil, nil
+	}
+	undone := false
+	if MayUnsettle(end) {
+		err = parts.Visit(ctx, end, appliedEnds(p.View, calls), func(v replay.View, m *replay.Machine) {
+			undone = undone || v.Outcome(m).Fate != replay.FateApplied
+		})
+	}
+	for _, m := range calls {
+		if undone || !IsSettled(p.View, m) {
+			later = append(later, m.Ref())
+		}
+	}
+	return later, err
+}
+
+// appliedEnds returns the attempts of some calls with the oldest and the newest applied entry. A log loses its entries from the
+// end, so if these two are still applied later, so are those between them.
+func appliedEnds(v replay.View, calls []*replay.Machine) (ends []cond.Ref) {
+	var oldest, newest *replay.Machine
+	for _, call := range calls {
+		for m := v.Of(call); m.Known(); m = v.RetryOf(m.Machine) {
+			switch o := v.Outcome(m.Machine); {
+			case o.Fate != replay.FateApplied || o.Entry == nil:
+			case ends == nil:
+				oldest, newest, ends = o.Entry, o.Entry, []cond.Ref{m.Ref(), m.Ref()}
+			case o.Entry.ID() < oldest.ID():
+				oldest, ends[0] = o.Entry, m.Ref()
+			case o.Entry.ID() > newest.ID():
+				newest, ends[1] = o.Entry, m.Ref()
+			}
+		}
+	}
+	return ends
+}
