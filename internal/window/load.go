@@ -43,14 +43,22 @@ func (r *Run) keyframeFor(position int) (k keyframe.Keyframe, own int, err error
 	if n == 0 {
 		return k, 0, nil
 	}
-	payload, err := s.index.payload(wire.FrameKeyframe, n-1)
-	if err != nil {
+	if k, err = s.keyframeAfter(n - 1); err != nil {
 		return k, 0, err
 	}
-	if k, err = decodeKeyframe(payload); err != nil || k.Point != s.windows[n-1].To {
-		return k, 0, ErrStale
-	}
 	return k, min(position, k.Events+int(max(r.size, usualSize)/2)), nil
+}
+
+// keyframeAfter returns the keyframe at the end of a window.
+func (s state) keyframeAfter(window int) (k keyframe.Keyframe, err error) {
+	payload, err := s.index.payload(wire.FrameKeyframe, window)
+	if err != nil {
+		return k, err
+	}
+	if k, err = decodeKeyframe(payload); err != nil || k.Point != s.windows[window].To {
+		return k, ErrStale
+	}
+	return k, nil
 }
 
 // loadFrom returns the timeline from a keyframe to the end of the instant at a position.

@@ -21,6 +21,15 @@ const PinnedMax = 100_000
 // caused so far, with its causes, and with the other copies of its entries. whole is false if these are more than PinnedMax.
 // With ignores a ref without a machine, and returns v if nothing is missing. It fails like Run.Load.
 func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
+	return with(ctx, v, false, refs)
+}
+
+// WithWaits is With, but a write also comes with the operations that moved while it was open. It may have waited for these.
+func WithWaits(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
+	return with(ctx, v, true, refs)
+}
+
+func with(ctx context.Context, v replay.View, waits bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
 	t := v.Timeline()
 	first := keyframe.First(t)
 	refs = slices.DeleteFunc(slices.Clone(refs), func(ref cond.Ref) bool {
@@ -34,6 +43,9 @@ func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, 
 	p := newPins(ctx, v)
 	for _, ref := range refs {
 		id, err := p.find(ref)
+		if err == nil && waits {
+			err = p.addMeanwhile(id)
+		}
 		if err != nil {
 			return v, false, err
 		}
@@ -179,6 +191,51 @@ func (p *pins) add(id sm.ID, d direction) bool {
 	}
 	p.links[id], p.order = had|d, append(p.order, id)
 	return true
+}
+
+// meanwhileMax is how many events after the birth of a write addMeanwhile looks at.
+const meanwhileMax = 1 << 15
+
+// addMeanwhile pins the operations that moved between the birth of a write and its last move. It ignores other machines.
+func (p *pins) addMeanwhile(write sm.ID) error {
+	first := sort.Search(len(p.windows), func(i int) bool { return p.windows[i].To.Machine >= write })
+	brief := map[sm.ID]bool{} // the others have events for as long as a node runs or leads
+	note := func(e *sm.Event) {
+		if e.Type == sm.Born && e.Kind != catalog.Node.Name() && e.Kind != catalog.Replication.Name() {
+			brief[e.Machine] = true
+		}
+	}
+	if 0 < first && first < len(p.windows) {
+		k, err := p.run.now().keyframeAfter(first - 1)
+		if err != nil {
+			return err
+		}
+		for i := range k.Carried {
+			note(&k.Carried[i].Event)
+		}
+	}
+	var moved []sm.ID
+	began, until := false, 0
+	for n := first; n < len(p.windows) && (n == first || began && len(moved) < meanwhileMax && p.windows[n].IsAbout(write)); n++ {
+		err := p.each(n, func(e *sm.Event) {
+			note(e)
+			began = began || e.Machine == write && e.Type == sm.Born && e.Kind == catalog.Exec.Name()
+			if began && len(moved) < meanwhileMax {
+				if moved = append(moved, e.Machine); e.Machine == write {
+					until = len(moved)
+				}
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	for _, id := range moved[:until] {
+		if brief[id] {
+			p.add(id, 0)
+		}
+	}
+	return nil
 }
 
 // follow pins all that the pins lead to. It reads a window again if a later one has led back to it.
