@@ -106,36 +106,41 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		case handled:
 			return nil
 		}
-		run, _ := c.(grammar.Run)
-		switch endless := run.Timeout == grammar.DefaultTimeout && !m.local.set.Active() && len(rest) == 0; {
-		case endless && !m.queue.blocked(): // as in other debuggers, it runs until the user stops it
-			m.message.say("no breakpoint is enabled. Press space to stop")
-			m.pace.on = false
-			return m.runOrStop()
-		case now:
-			after := func(Report) tea.Cmd {
-				m.look()
-				if m.queue.stopped && len(rest) > 0 {
-					return nil
-				}
-				return m.carryOut(rest, true, then)
-			}
-			if goal, ok := c.(grammar.Truncate); ok && !goal.Plan {
-				return m.truncate(goal, after)
-			}
-			return m.do(job{cmd: c, after: after})
-		case !grammar.Waits(c) && !m.onlyLooks(c):
-			if m.message.fail(fitToMoment(all, m.scene.View, m.scene.End)) {
-				return nil
-			}
-			return m.here(func() tea.Cmd { return m.carryOut(all, true, then) })
-		}
-		return m.past(c, next)
+		return m.forCluster(c, all, rest, now, then)
 	}
 	if then != nil {
 		return then()
 	}
 	return nil
+}
+
+// forCluster is carryOut for a command that needs the cluster, or its past. all is c as it was typed, and the rest.
+func (m *Model) forCluster(c grammar.Command, all, rest []command.Command, now bool, then func() tea.Cmd) tea.Cmd {
+	run, _ := c.(grammar.Run)
+	switch endless := run.Timeout == grammar.DefaultTimeout && !m.local.set.Active() && len(rest) == 0; {
+	case endless && !m.queue.blocked(): // as in other debuggers, it runs until the user stops it
+		m.message.say("no breakpoint is enabled. Press space to stop")
+		m.pace.on = false
+		return m.runOrStop()
+	case now:
+		after := func(Report) tea.Cmd {
+			m.look()
+			if m.queue.stopped && len(rest) > 0 {
+				return nil
+			}
+			return m.carryOut(rest, true, then)
+		}
+		if goal, ok := c.(grammar.Truncate); ok && !goal.Plan {
+			return m.truncate(goal, after)
+		}
+		return m.do(job{cmd: c, after: after})
+	case !grammar.Waits(c) && !m.onlyLooks(c):
+		if m.message.fail(fitToMoment(all, m.scene.View, m.scene.End)) {
+			return nil
+		}
+		return m.here(func() tea.Cmd { return m.carryOut(all, true, then) })
+	}
+	return m.past(c, func() tea.Cmd { m.look(); return m.carryOut(rest, m.atNow(), then) })
 }
 
 // staying returns a function that calls rest, which runs n commands, after work in the background. If the user has left the
