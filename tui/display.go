@@ -120,9 +120,6 @@ func (d *display) move(to *replay.Timeline) {
 	for v := viewTree + 1; v < viewsEnd; v++ {
 		move(d.panes.views[v])
 	}
-	if _, ok := d.panes.views[viewTime].(*times.Pane); ok && d.view != viewTime { // on the screen, its figures stay until there are new ones
-		d.panes.views[viewTime] = &times.Pane{}
-	}
 	d.frame.stuck = worstStuck{}
 	d.scene.Move()
 }

@@ -110,10 +110,20 @@ func (c cursor) follow(id sm.ID, ask func(cursor) trip) trip {
 func with(ctx context.Context, id sm.ID) func(replay.View, error) (replay.View, error) {
 	return func(v replay.View, err error) (replay.View, error) {
 		if err == nil && lacks(v.Timeline(), id) {
-			v, _, err = window.With(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
+			v, _, err = window.WithWaits(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
 		}
 		return v, err
 	}
+}
+
+// withSelected loads the selected machine without moving the cursor. A list of the whole run can select one that is not loaded.
+func (c cursor) withSelected(subject sm.ID) trip {
+	here, stay := c.scene.View, c.moment
+	refs := []cond.Ref{{Form: cond.ByID, ID: uint64(c.scene.Selected)}, {Form: cond.ByID, ID: uint64(subject)}}
+	return c.via(func(ctx context.Context) (replay.View, error) {
+		v, _, err := window.WithWaits(ctx, here, refs...)
+		return v, err
+	}, func(cursor) trip { return trip{moves: true, to: stay, pinned: subject} })
 }
 
 // lacks reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
@@ -164,10 +174,10 @@ func (c cursor) toMachine(which cond.Ref, show func(sm.ID)) trip {
 	var id sm.ID
 	var later bool
 	load := func(ctx context.Context) (replay.View, error) {
-		v, _, err := window.With(ctx, here, which)
+		v, _, err := window.WithWaits(ctx, here, which)
 		if later = err == nil && !v.Find(which).Known(); later {
 			if v, err = whole.End(ctx); err == nil {
-				v, _, err = window.With(ctx, v, which)
+				v, _, err = window.WithWaits(ctx, v, which)
 			}
 		}
 		if err != nil {
@@ -188,8 +198,6 @@ func (c cursor) toMachine(which cond.Ref, show func(sm.ID)) trip {
 		switch {
 		case m == nil:
 			return trip{err: window.ErrStale}
-		case !later && isOlder(id, c.run):
-			t.say = "this is from long before this moment. To see what it waited for, press < to go there"
 		case !later:
 		case m.Now().Open() && !c.hasEnd() && catalog.IsCall(m.Kind().Model()):
 			return c.follow(id, arrive)

@@ -121,6 +121,7 @@ func (m *Model) switchTo(b *branch) {
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
 	}
 	m.display.panes, m.hits, m.display.looked = newPanes(), &hits{}, looked{}
+	m.scene.Matches = nil
 	m.look()
 	if b.selected.Node != "" || s.View.Machine(b.selected.Machine).Known() {
 		m.scene.Choose(b.selected)

@@ -27,6 +27,9 @@ type hits struct {
 	at      int         // position of the hit on the screen, or -1
 	what    string      // what happened there
 
+	all *pane.Matches // in a long run, else nil
+	hit find.Hit      // the one at at, for all
+
 	scouted *find.Index // of another part of a long run, while it is seeking there
 	seeking bool        // for the next hit after the event at from or, if dir is negative, before it
 	from    int
@@ -34,6 +37,7 @@ type hits struct {
 	start   int            // where it began
 	events  int            // of the run
 	wrapped bool           // it has already continued at the other end of the run
+	stops   bool           // it must not
 	then    func() tea.Cmd // called at the hit; may be nil
 	said    string         // the message about this search
 
@@ -92,7 +96,11 @@ func (m *Model) find(what pane.Find, then func() tea.Cmd) tea.Cmd {
 	m.scene.Found = what.Filter
 	m.scene.Touch()
 	m.hits = m.hits.again(m.paging.part, what)
-	m.hits.then = then
+	if m.hits.then = then; m.whole().Long() {
+		m.hits.all = &pane.Matches{}
+		m.countMatches()
+		m.showMatches()
+	}
 	return m.onHits(hitsMsg{m.hits})
 }
 
@@ -123,7 +131,7 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 				return m.onHits(msg)
 			})
 		}
-	} else if !h.index.Work(sliceTime) {
+	} else if h.all != nil || !h.index.Work(sliceTime) {
 		next = nil
 	}
 	if found {
@@ -161,7 +169,7 @@ func (h *hits) again(t *replay.Timeline, what pane.Find) *hits {
 	if !index.Is(t, what.Filter) {
 		index = find.NewIndex(t, what.Filter)
 	}
-	return &hits{index: index, at: -1, seeking: true, from: what.From, start: what.From, dir: what.Dir, began: h.began}
+	return &hits{index: index, at: -1, seeking: true, from: what.From, start: what.From, dir: what.Dir, stops: what.Stops, began: h.began}
 }
 
 // seek looks for the next hit in a run with some events, for a slice of time. It reports whether it has found it, or needs the
@@ -180,13 +188,16 @@ func (h *hits) seek(events int) (found, beyond bool) {
 	case state == find.Found && i >= first:
 		h.index, h.scouted = index, nil
 		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(t, index.Filter(), i), whatMax)
+		if h.all != nil {
+			h.hit = find.HitAt(t, index.Filter(), i)
+		}
 		return true, false
 	}
 	if h.from = first; h.dir > 0 {
 		h.from = end - 1
 	}
 	switch ends := h.dir > 0 && end >= events || h.dir < 0 && first == 0; {
-	case h.wrapped && (ends || (h.from-h.start)*h.dir >= 0):
+	case h.stops && ends, h.wrapped && (ends || (h.from-h.start)*h.dir >= 0):
 		h.seeking, h.scouted = false, nil
 	case !ends:
 		return false, true
@@ -208,7 +219,7 @@ func (h *hits) tell(g *message, files bool) {
 
 // about says what the search has found. Without a hit, it points to the files of the servers, if these are open.
 func (h *hits) about(files bool) string {
-	if files && h.index != nil && !h.seeking && h.at < 0 {
+	if files && h.index != nil && !h.seeking && h.at < 0 && !h.stops {
 		return h.String() + " To search the entries in the files, press 2 first."
 	}
 	return h.String()
@@ -236,33 +247,32 @@ func (h *hits) String() string {
 		return h.problem
 	}
 	n, _ := h.index.Count()
+	rank, ok := h.index.Rank(h.at)
+	done := h.index.Done()
+	if h.all != nil {
+		rank, ok = h.all.Rank(h.hit)
+		n, done = max(h.all.Found, rank, 1), h.all.Done
+	}
 	all := human.Thousands(n)
-	if !h.index.Done() {
+	if !done {
 		all += "+"
 	}
-	rank, ok := h.index.Rank(h.at)
 	switch {
 	case h.seeking:
 		return h.progress()
+	case h.at < 0 && h.stops:
+		return "the list ends here"
 	case h.at < 0:
 		return nothingFound(h.index.Filter())
 	case !ok:
-		return all + " hits" + h.counted() + "  " + h.what
+		return all + " hits  " + h.what
 	}
-	return human.Thousands(rank) + " of " + all + h.counted() + "  " + h.what
-}
-
-// counted says in which part of a long run the hits are counted. It is empty for a short one.
-func (h *hits) counted() string {
-	if t := h.index.Timeline(); pane.IsPart(t.View()) {
-		return " " + pane.Loaded(t.View())
-	}
-	return ""
+	return human.Thousands(rank) + " of " + all + "  " + h.what
 }
 
 // progress says how much of a long run is searched.
 func (h *hits) progress() string {
-	if !pane.IsPart(h.index.Timeline().View()) {
+	if h.all == nil {
 		return "searching…"
 	}
 	done := (h.from - h.start) * h.dir

@@ -21,6 +21,7 @@ import (
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -57,14 +58,38 @@ func (c *cockpit) sameEverywhere(oldSubject bool) string {
 	if m := c.m.scene.View.Machine(c.m.scene.Subject); oldSubject && m.Known() && m.Kind().Model() == catalog.Node { // it counts the loaded effects
 		return ""
 	}
-	rows[l.timeline.Y] = ""
-	if s := &c.m.scene; s.Hurried || s.Subject == 0 || inPart.MatchString(c.screen()) || strings.Contains(c.screen(), "long before") {
+	if rows[l.timeline.Y] = ""; c.m.display.view == viewTime {
+		return c.sums()
+	}
+	if s := &c.m.scene; s.Hurried || s.Subject == 0 || inPart.MatchString(c.screen()) {
 		return ""
 	}
 	if c.m.display.view == viewEvents { // its list may have scrolled differently
 		return strings.Fields(c.m.display.focused().Copy(&c.m.scene) + " - -")[1]
 	}
 	return strings.Join(rows, "\n")
+}
+
+// rough matches what comes from a histogram in a long run.
+var rough = regexp.MustCompile(`(median|p99) [0-9.,]+ \S*s,?|both up to 1% too high`)
+
+// sums returns the headline and the subject, which are about the whole run.
+func (c *cockpit) sums() string {
+	rows, l := strings.Split(c.screen(), "\n"), &c.m.display.layout
+	rows = rows[l.headline.Y : l.subject.Y+l.subject.H]
+	for y, row := range rows {
+		rows[y] = strings.TrimRight(rough.ReplaceAllString(string([]rune(row + strings.Repeat(" ", l.subject.W))[:l.subject.W]), ""), " ")
+	}
+	return strings.Join(rows, "\n")
+}
+
+// listsOf returns what a cockpit says about the failed writes and the matches of a filter, and leaves it as it was.
+func listsOf(c *cockpit) string {
+	first, _, _ := strings.Cut(c.keys(":", "filter kind:election", "enter", "5").sums(), ".")
+	c.keys("esc", "1")
+	c.tell(resumeMsg(func() tea.Cmd { return c.m.act(pane.ListFailed{}) }))
+	defer c.keys("backspace")
+	return first + "\n" + c.sums()
 }
 
 func differingRows(got, want string) (text string) {
@@ -88,8 +113,8 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 		short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
 		r, parts, compared := rand.New(rand.NewPCG(seed, 1)), map[int]bool{}, 0
 		line := func(format string, args ...any) []string { return []string{":", fmt.Sprintf(format, args...), "enter"} }
-		keys := []string{"[", "[", "]", "s", "S", "f", "{", "}", "e", "E", "n", "N", "(", ")", "<", "home", "end", "1", "1", "3", "5"}
-		for range 100 {
+		keys := []string{"[", "[", "]", "s", "S", "f", "{", "}", "e", "E", "n", "N", "(", ")", "<", "home", "end", "1", "1", "3", "4", "4", "5"}
+		for step := range 100 {
 			press := []string{keys[r.IntN(len(keys))]}
 			if commands := [][]string{
 				line("goto %dms", r.IntN(45_000)), line("goto %d", 1+r.IntN(whole.Events())), line("goto -%dms", r.IntN(9000)),
@@ -98,7 +123,7 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 			}; r.IntN(3) == 0 {
 				press = commands[r.IntN(len(commands))]
 			}
-			if short.m.display.view == viewEvents || press[0] == "5" { // with a filter, this view only lists the loaded hits
+			if short.m.display.view == viewEvents || press[0] == "5" { // with a filter, its cursor stays among the loaded hits
 				press = slices.Concat([]string{"esc"}, press, []string{"esc"})
 			}
 			short.keys(press...)
@@ -119,10 +144,71 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 			} else if got != "" {
 				compared++
 			}
+			if step%20 == 19 {
+				if got, want := listsOf(long), listsOf(short); got != want {
+					t.Errorf("seed %d, the lists %s:\n%s", seed, long.where(), differingRows(got, want))
+				}
+			}
 		}
 		if len(parts) < 10 || compared < 30 {
 			t.Errorf("seed %d: %d screens were compared, in %d parts", seed, compared, len(parts))
 		}
+	}
+}
+
+func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
+	whole := faultyRun(t)
+	short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+	both := func(keys ...string) {
+		t.Helper()
+		short.keys(keys...).screen()
+		if long.keys(keys...).screen(); long.where() != short.where() {
+			t.Fatalf("%q: %s, expected %s\n%s", keys, long.where(), short.where(), long.screen())
+		}
+	}
+	same := func(text func(*cockpit) string) {
+		t.Helper()
+		if got, want := text(long), text(short); got != want {
+			t.Errorf("%s:\n%s", long.where(), differingRows(got, want))
+		}
+	}
+	both("4") // all of the recording, from its beginning
+	same((*cockpit).sums)
+	both("end")
+	both("g")
+	both("j")
+	same((*cockpit).sums)
+	if long.m.paging.part.Machine(long.m.scene.Selected) != nil {
+		t.Fatal("the selected write is loaded")
+	}
+	both("enter")
+	both("backspace")
+	same((*cockpit).sums)
+	both("k", "k", "enter") // the failed writes
+	both("j")
+	long.shows("writes failed: ")
+	same((*cockpit).sums)
+	both("enter")
+
+	both("end", ":", "find kind:election", "enter")
+	for range 4 {
+		both("N")
+		same(func(c *cockpit) string { return c.m.message.text })
+	}
+
+	long.keys("esc", "end", ":", "filter kind:election", "enter", "5").shows("Scroll up")
+	hits := long.m.scene.Matches.Found
+	for range hits {
+		long.keys("k")
+	}
+	first := short.keys("esc", ":", "filter kind:election", "enter", "5", "g").m.display.focused().Copy(&short.m.scene)
+	if got := long.keys("k", "k").m.display.focused().Copy(&long.m.scene); got != first {
+		t.Errorf("%d rows up is %q, expected %q", hits, got, first)
+	}
+	long.keys("end").screen()
+	at := long.m.display.layout.subject
+	if long.tell(tea.MouseWheelMsg{X: at.X + 5, Y: at.Y + 2, Button: tea.MouseWheelUp}); long.m.moment.end {
+		t.Errorf("the wheel does not lead to earlier matches:\n%s", long.screen())
 	}
 }
 
@@ -193,10 +279,9 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 	c := longCockpit(t, slowRun(t)).keys(":", "goto 14s", "enter")
 	c.hides("the last 30 s")
 	c.shows("slowest of the last 2 s")
-	if c.keys("4"); !inPart.MatchString(c.screen()) {
-		t.Errorf("view 4 does not say what it covers:\n%s", c.screen())
-	}
-	c.keys("2", "g", "j", "j", "j", "j", "j").shows("t2")
+	c.keys("4").shows("up to 1% too high")
+	c.keys("2", "g").screen()
+	c.keys("j", "j", "j", "j", "j").shows("t2 no-op", "=c1-1")
 	c.hides("older")
 	if c.keys("enter"); c.m.scene.View.Machine(c.m.scene.Subject).Born() > 2e9 || c.m.display.view != viewTree {
 		t.Errorf("an old entry does not open:\n%s", c.screen())

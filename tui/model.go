@@ -37,6 +37,7 @@ type Model struct {
 	peeking  peeking
 	timers   timerReader
 	paging   paging
+	scans    scans
 	search   search
 	hits     *hits
 	entered  *prompt.History // lines of the prompt

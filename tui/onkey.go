@@ -66,7 +66,7 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Visit:
 		m.message.clear()
 		m.leaveLive(a.Machine)
-		m.visit(a.Machine)
+		m.visit(a)
 	case pane.ListFailed:
 		m.subjects.openLists(&m.scene, m.display.view, &m.watch)
 		m.display.view = viewTree

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -66,7 +67,7 @@ func (s runScreen) verbOf(key string) (keys.Verb, tea.Cmd) {
 	if s.src.Bug != nil && global == "" {
 		global = bugKeys.Verb(key)
 	}
-	if global == "" || s.lookAround(global) {
+	if waits := global == verbExplain && s.lacksSelected(); global == "" || !waits && s.lookAround(global) {
 		return "", nil
 	}
 	s.message.clear()
@@ -85,6 +86,21 @@ func (s runScreen) do(v keys.Verb) tea.Cmd {
 			return nil
 		}
 	}
+	if s.lacksSelected() && slices.Contains(onSelected, v) {
+		s.take(s.cursor().withSelected(s.subjects.chosen))
+		return pager{s.Model}.then(func() tea.Cmd { return s.carryOutVerb(v) })
+	}
+	return s.carryOutVerb(v)
+}
+
+// onSelected are the verbs that need the selected machine.
+var onSelected = []keys.Verb{verbChanged, verbFinish, verbStepThis, verbExplain, verbMark, verbBreak}
+
+func (s runScreen) lacksSelected() bool {
+	return isOlder(s.scene.Selected, s.scene.View.Timeline()) && !s.scene.Machine().Known()
+}
+
+func (s runScreen) carryOutVerb(v keys.Verb) tea.Cmd {
 	if cmd, ok := s.travel(v); ok {
 		return cmd
 	}

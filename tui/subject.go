@@ -245,15 +245,22 @@ func (m *Model) openSubject(id sm.ID) {
 }
 
 // visit opens a machine at the moment at which it ended. If summaries covered the whole recording, they still do.
-func (m *Model) visit(id sm.ID) {
-	from, whole := m.moment, m.scene.Unmoved || m.moment.end
+func (m *Model) visit(a pane.Visit) {
+	id, from, whole := a.Machine, m.moment, m.scene.Unmoved || m.moment.end
 	m.subjects.leave(&m.scene, m.display.view)
-	if t := m.paging.part; t.Machine(id) != nil && !t.View().Machine(id).Open() {
-		m.subjects.trail[len(m.subjects.trail)-1].from = &from
-		m.travelFor(m.cursor().at(ended(t, t.Machine(id))), whole)
+	open := func() {
+		if t := m.paging.part; t.Machine(id) != nil && !t.View().Machine(id).Open() {
+			m.subjects.trail[len(m.subjects.trail)-1].from = &from
+			m.travelFor(m.cursor().at(ended(t, t.Machine(id))), whole)
+		}
+		m.display.view = viewTree
+		m.pick(id)
 	}
-	m.display.view = viewTree
-	m.pick(id)
+	if a.Event > 0 && !m.cursor().has(a.Event+1) {
+		pager{m}.visit(loadBeyond(m.whole(), a.Event, 1), open)
+	} else {
+		open()
+	}
 }
 
 // travelFor moves the cursor on the user's behalf. whole says that summaries keep covering the whole recording.

@@ -92,6 +92,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if midCommand := m.queue.busy && m.moment.end; !midCommand && m.display.showsTimers() {
 		cmd = tea.Batch(cmd, m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
+	cmd = tea.Batch(cmd, m.scan())
 	m.prepare()
 	investigation{m}.keep()
 	if m.quits {
@@ -100,7 +101,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.drawnWithSlice(msg) {
 		m.display.frame.stale = stale
 	}
-	if m.display.busyPane() != nil {
+	_, isFrame := msg.(frameMsg)
+	mayNeedOld := !isFrame && m.display.view == viewLogs && m.whole().Long() // that only shows once it is drawn
+	if m.display.busyPane() != nil || mayNeedOld {
 		cmd = tea.Batch(cmd, m.frames())
 	}
 	return m, cmd

@@ -2,6 +2,7 @@ package incidents
 
 import (
 	"maps"
+	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/window/parts"
@@ -39,6 +40,19 @@ func (m *memo[K, V]) at(p *past, at sm.Time, key K, derive func() V) V {
 		(*m)[key] = value
 	}
 	return value
+}
+
+// Clone returns a copy that continues on its own. Call it between two parts.
+func (k *Tracker) Clone() Tracker {
+	c := *k
+	c.leaders, c.turns = slices.Clone(k.leaders), slices.Clone(k.turns)
+	c.writes.gaps, c.writes.bursts = slices.Clone(k.writes.gaps), slices.Clone(k.writes.bursts)
+	c.stepDowns, c.waits = maps.Clone(k.stepDowns), maps.Clone(k.waits)
+	p := &c.past
+	p.standings, p.roundTrips = maps.Clone(p.standings), maps.Clone(p.roundTrips)
+	p.writesBefore, p.buffered = maps.Clone(p.writesBefore), maps.Clone(p.buffered)
+	p.lagging.over, p.lagging.streaks = slices.Clone(p.lagging.over), maps.Clone(p.lagging.streaks)
+	return c
 }
 
 // Add reads the next part of a run. After the last one, ask about its view: the answers cover all parts.

@@ -68,7 +68,7 @@ func (x *Index) addFailures(t *tally, n int, byFate *facts.FailedWrites) {
 			i, t.failures = len(t.failures), append(t.failures, &failureTally{failureKey: key})
 		}
 		if x.addSeries(&t.failures[i].flock, &f.series, n); f.unknown && !f.retried {
-			x.addFates(t, &t.failures[i].flock, &f.series, n, byFate)
+			x.addFates(t, i, &f.series, n, byFate)
 		}
 	}
 }

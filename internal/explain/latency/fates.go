@@ -63,16 +63,16 @@ func ErrorOf(write replay.MachineView) string {
 }
 
 // addFates counts the fates of those of the first n writes that are in a series. A later part may decide some.
-func (x *Index) addFates(t *tally, to *flock, s *series, n int, all *facts.FailedWrites) {
+func (x *Index) addFates(t *tally, flock int, s *series, n int, all *facts.FailedWrites) {
 	byEvent := func(w facts.FailedWrite, event uint32) int { return cmp.Compare(w.Event, int(event)) }
 	for _, number := range s.writes[:s.count(n)] {
 		for i, writes := range all {
 			switch at, found := slices.BinarySearchFunc(writes, x.writes[number].event, byEvent); {
 			case !found:
 			case t.rough && !facts.Fate(i).Decided():
-				t.undecided.Add(writes[at].Machine, fateIn{facts.Fate(i), to, writes[at].Ref()})
+				t.undecided.Add(writes[at].Machine, fateIn{facts.Fate(i), flock, writes[at].Ref()})
 			default:
-				t.count(fateIn{facts.Fate(i), to, writes[at].Ref()})
+				t.count(fateIn{facts.Fate(i), flock, writes[at].Ref()})
 			}
 		}
 	}

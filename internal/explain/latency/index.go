@@ -174,6 +174,7 @@ func (x *Index) explain(found []finish) (all []Write) {
 		w := Write{
 			Exec: f.exec, Answer: callAnswer(now, last), Took: f.took, Parts: callParts(now, f.exec), Waits: waitsOf(f.exec, path),
 			Path: slices.Clone(path), Never: neverAnswered(now, last), Call: facts.CallOf(now, f.exec), joined: x.t.Joined(),
+			event: int(f.event),
 		}
 		if w.chains.most = Longest(path).key(); budget.allows(i, w.chains.most) {
 			explainer.added = 0

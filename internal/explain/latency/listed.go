@@ -8,10 +8,9 @@ import (
 
 // Listed is a Write in words, as a list of the slowest ones needs it. It outlives its timeline.
 type Listed struct {
-	Took sm.Time
+	Brief
 
-	label string
-	json  WriteJSON // without its path
+	json WriteJSON // without its path
 	pathWords
 	plain  *pathWords // without chains; nil if it has none anyway
 	chains chainCost
@@ -29,7 +28,7 @@ type pathWords struct {
 // List words some writes.
 func List(writes []Write) (all []Listed) {
 	for _, w := range writes {
-		l := Listed{Took: w.Took, label: strings.Clone(w.Label()), pathWords: wordsOf(w.Path, w.Waits), chains: w.chains}
+		l := Listed{Brief: w.Brief(), pathWords: wordsOf(w.Path, w.Waits), chains: w.chains}
 		l.json = WriteJSON{
 			Machine: w.Exec.Name(), Label: strings.Clone(w.Exec.Label()), Answer: w.Answer.String(), Took: w.Took,
 			Parts: partsJSON(w.Parts, w.joined), Waits: waitsJSON(w.Waits), Retries: max(0, len(w.Call.Attempts)-1),

@@ -5,6 +5,9 @@ import "raftscope/sm"
 // roughness is by how much a percentile of a spectrum can be too high.
 const roughness = 0.01
 
+// Roughness says that in words.
+const Roughness = "up to 1% too high"
+
 // spectrum counts any number of durations by their group.
 type spectrum []band
 

@@ -20,6 +20,14 @@ type Survey struct {
 	tally  tally
 	calls  callTimes
 	phases PhaseFinder
+	forked bool
+}
+
+// Fork returns a copy that continues on its own. Like that of an Index, its Summary has no Disks and no StateMachines.
+func (s *Survey) Fork() Survey {
+	f := Survey{Top: s.Top, Slowest: slices.Clone(s.Slowest), tally: s.tally.clone(), phases: s.phases, forked: true}
+	f.phases.log.kept = slices.Clone(s.phases.log.kept)
+	return f
 }
 
 // Add adds the next part. It fails like PhaseFinder.Add.
@@ -31,7 +39,9 @@ func (s *Survey) Add(ctx context.Context, p parts.Part) error {
 		}
 	}
 	s.addSlowest(x, p)
-	s.calls.add(p)
+	if !s.forked {
+		s.calls.add(p)
+	}
 	if !p.Last {
 		x.addTo(&s.tally, p)
 		return s.phases.Add(ctx, p)
@@ -40,7 +50,9 @@ func (s *Survey) Add(ctx context.Context, p parts.Part) error {
 		return err
 	}
 	s.Summary = x.summary(&s.tally, p)
-	s.Summary.measure(&s.calls, p.Nodes())
+	if !s.forked {
+		s.Summary.measure(&s.calls, p.Nodes())
+	}
 	err := s.phases.Add(ctx, p)
 	s.Summary.Phases = s.phases.Phases
 	return err

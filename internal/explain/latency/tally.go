@@ -27,8 +27,8 @@ type tally struct {
 	never    flock // see Summary.Never
 
 	undecided parts.Backlog[fateIn]
-	applied   map[cond.Ref][]*flock // the writes that count as applied anyway. A wipe can still lose them
-	retried   []sm.ID               // the newest attempts that will be retried
+	applied   map[cond.Ref][]int // the writes that count as applied anyway. A wipe can still lose them
+	retried   []sm.ID            // the newest attempts that will be retried
 }
 
 // flock is a series as values.
@@ -41,18 +41,18 @@ type flock struct {
 // fateIn is the fate of one write of a flock.
 type fateIn struct {
 	fate  facts.Fate
-	of    *flock
+	of    int // see tally.flock
 	write cond.Ref
 }
 
 // count counts a fate.
 func (t *tally) count(f fateIn) {
-	f.of.fates[f.fate]++
+	t.flock(f.of).fates[f.fate]++
 	if t.rough && f.fate == facts.AppliedAnyway {
 		if t.applied == nil {
-			t.applied = map[cond.Ref][]*flock{}
+			t.applied = map[cond.Ref][]int{}
 		}
-		t.applied[f.write] = append(t.applied[f.write], f.of)
+		t.applied[f.write] = append(slices.Clip(t.applied[f.write]), f.of)
 	}
 }
 
@@ -64,10 +64,34 @@ func (t *tally) recount(ctx context.Context, end replay.View) error {
 	writes := slices.SortedFunc(maps.Keys(t.applied), func(a, b cond.Ref) int { return cmp.Compare(a.ID, b.ID) })
 	return parts.Visit(ctx, end, writes, func(v replay.View, m *replay.Machine) {
 		for _, of := range t.applied[m.Ref()] {
-			of.fates[facts.AppliedAnyway]--
-			of.fates[facts.FateOf(v, m)]++
+			t.flock(of).fates[facts.AppliedAnyway]--
+			t.flock(of).fates[facts.FateOf(v, m)]++
 		}
 	})
+}
+
+// ofNever is the position of tally.never among the flocks.
+const ofNever = -1
+
+// flock returns the failures at a position, or else never.
+func (t *tally) flock(i int) *flock {
+	if i == ofNever {
+		return &t.never
+	}
+	return &t.failures[i].flock
+}
+
+func (t tally) clone() tally {
+	t.sum, t.ok, t.retried, t.applied = t.sum.clone(), slices.Clone(t.ok), slices.Clone(t.retried), maps.Clone(t.applied)
+	t.tails, t.failures, t.never.bursts = slices.Clone(t.tails), slices.Clone(t.failures), slices.Clone(t.never.bursts)
+	for i := range t.tails {
+		t.tails[i].bursts = slices.Clone(t.tails[i].bursts)
+	}
+	for i, f := range t.failures {
+		t.failures[i] = new(*f)
+		t.failures[i].bursts = slices.Clone(f.bursts)
+	}
+	return t
 }
 
 // addTo adds the writes that x has read up to the end of a part. It returns the failed ones.
@@ -85,7 +109,7 @@ func (x *Index) addTo(t *tally, p parts.Part) facts.FailedWrites {
 	x.addTails(t, n)
 	x.addFailures(t, n, &byFate)
 	x.addSeries(&t.never, &x.never, n)
-	x.addFates(t, &t.never, &x.never, n, &byFate)
+	x.addFates(t, ofNever, &x.never, n, &byFate)
 	t.undecided.Settle(p, func(m replay.MachineView, f *fateIn) bool {
 		f.fate = facts.FateOf(p.View, m.Machine)
 		return f.fate.Decided()

@@ -148,7 +148,7 @@ func slowestText(b *strings.Builder, slowest []Listed, unit human.Unit) {
 		if x.mostTook > 0 {
 			name, took = x.most, unit.Text(x.mostTook)
 		}
-		labels, names, times = append(labels, x.label), append(names, name), append(times, took)
+		labels, names, times = append(labels, x.Label), append(names, name), append(times, took)
 	}
 	label, name := widest(labels), widest(names)
 	fmt.Fprintf(b, "\n%-*s  %6s  %-*s  %6s\n", label, labels[0], unit.Name, name, names[0], times[0])
@@ -202,7 +202,7 @@ func Round(step sm.Time) string { return human.UnitOf(step).Tick(step, step) }
 // Limits says in sentences what the figures cannot show.
 func (s *Summary) Limits() (all []string) {
 	if s.Rough {
-		all = append(all, fmt.Sprintf("The run is long, so each median and p99 comes from a histogram, and can be up to %g%% too high.", 100*roughness))
+		all = append(all, "The run is long, so each median and p99 comes from a histogram, and can be "+Roughness+".")
 	}
 	if s.traced && slices.ContainsFunc(s.Parts, func(p Part) bool { return p.Class() == Network }) {
 		all = append(all, "The links between nodes are inferred. The way to a node includes the wait until it reads the message.")

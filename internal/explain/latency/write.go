@@ -2,6 +2,8 @@ package latency
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -23,10 +25,35 @@ type Write struct {
 	plain  []Stretch // Path without chains, if it has any
 	chains chainCost
 	joined bool
+	event  int
+}
+
+// Brief is a Write as a row of a list. It outlives its timeline.
+type Brief struct {
+	ID            sm.ID
+	Event         int // at which it ended
+	Name, Command string
+	Label         string
+	Answer        Answer
+	Took          sm.Time
+	Waits         []Wait
+	Path          []Stretch // without machines and chains
+}
+
+// Brief returns the write as values.
+func (w *Write) Brief() Brief {
+	b := Brief{
+		ID: w.Exec.ID(), Event: w.event, Name: w.Exec.Name(), Command: strings.Clone(w.Exec.Command()), Label: strings.Clone(w.Label()),
+		Answer: w.Answer, Took: w.Took, Waits: w.Waits, Path: slices.Clone(w.Path),
+	}
+	for i := range b.Path {
+		b.Path[i].Machine, b.Path[i].Chain = nil, nil
+	}
+	return b
 }
 
 // Longest returns the name of the longest stretch, and its time. short renames its nodes.
-func (w *Write) Longest(short func(node string) string) (name string, took sm.Time) {
+func (w *Brief) Longest(short func(node string) string) (name string, took sm.Time) {
 	most := Longest(w.Path)
 	most.Node, most.Cause.Node = short(most.Node), short(most.Cause.Node)
 	return most.Name(), most.Took

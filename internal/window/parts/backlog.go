@@ -1,11 +1,14 @@
 package parts
 
 import (
+	"slices"
+
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
 // Backlog has machines with a value each, until that is final. So a machine that crosses a border counts once. The zero value is ready.
+// After Settle, a copy continues on its own.
 type Backlog[T any] struct {
 	open  []waiting[T]
 	added []*replay.Machine // see AddAll
@@ -44,5 +47,5 @@ func (b *Backlog[T]) Settle(p Part, update func(m replay.MachineView, value *T) 
 		value = zero
 		settle(m.ID(), p.Of(m))
 	}
-	b.open, b.added = left, nil
+	b.open, b.added = slices.Clip(left), nil
 }

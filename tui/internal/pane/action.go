@@ -25,7 +25,10 @@ type (
 	Subject struct{ Machine sm.ID }
 	// Visit is Subject, and also moves to the moment at which the machine ended, or its fate was
 	// decided. The way back restores the moment.
-	Visit struct{ Machine sm.ID }
+	Visit struct {
+		Machine sm.ID
+		Event   int // at which it ended, for one that may not be loaded; else 0
+	}
 	// ListFailed shows the list of all failed writes, with the cursor on one, and remembers the way back.
 	ListFailed struct{ Machine sm.ID }
 	// Blame shows the line at fault in the source view, until the next Select.
@@ -43,6 +46,7 @@ type (
 	Find struct {
 		Filter    replay.Filter
 		From, Dir int
+		Stops     bool // at the end of the run, instead of continuing at the other one
 	}
 	// Command runs a line of the prompt, as if the user had typed it.
 	Command struct{ Line string }

@@ -1,40 +1,36 @@
 package pane
 
 import (
-	"cmp"
-
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
 
 // FateRow counts the failed writes of one fate, and shows the newest of them.
 type FateRow struct {
-	Newest *replay.Machine
+	Newest Visit
 
 	fate, count, about string
 	writes             int
 }
 
 // FateRows returns at most n rows. If there are more fates, the last row stands for the rest.
-func FateRows(v replay.View, all *facts.FailedWrites, n int, alias *Aliases) (rows []FateRow) {
+func FateRows(all *Failures, n int, alias *Aliases) (rows []FateRow) {
 	const commandMax, errorMax = 24, 200
-	for fate, writes := range all {
-		if len(writes) == 0 || n <= 0 {
+	for fate, writes := range all.Counts {
+		if writes == 0 || n <= 0 {
 			continue
 		}
 		if len(rows) < n {
-			m := v.Of(writes[len(writes)-1].Machine)
-			about := grid.Clean(human.Clip(cmp.Or(m.Command(), m.Name()), commandMax)) + "  " + grid.CleanFor(alias.In(latency.ErrorOf(m)), errorMax)
-			rows = append(rows, FateRow{Newest: m.Machine, fate: latency.FateNames[fate], about: about})
+			w := all.Newest(fate, 0)
+			about := grid.Clean(human.Clip(w.Label, commandMax)) + "  " + grid.CleanFor(alias.In(w.Told), errorMax)
+			rows = append(rows, FateRow{Newest: w.Visit, fate: latency.FateNames[fate], about: about})
 		} else {
 			rows[n-1].fate = human.Pick(n, "all fates", "other fates")
 		}
 		last := &rows[len(rows)-1]
-		last.writes += len(writes)
+		last.writes += writes
 		last.count = human.Thousands(last.writes)
 	}
 	return rows
@@ -43,9 +39,9 @@ func FateRows(v replay.View, all *facts.FailedWrites, n int, alias *Aliases) (ro
 // Open returns the action that opens the row's write, or the list if there are several.
 func (r FateRow) Open() Action {
 	if r.writes == 1 {
-		return Visit{r.Newest.ID()}
+		return r.Newest
 	}
-	return ListFailed{r.Newest.ID()}
+	return ListFailed{r.Newest.Machine}
 }
 
 // String returns the row as text.

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/tui/internal/find"
 	"raftscope/tui/internal/peek"
 	"raftscope/tui/internal/theme"
 )
@@ -68,9 +69,10 @@ type Scene struct {
 	Selected sm.ID  // the machine under the cursor; 0: none
 	Node     string // the node under the cursor, if it is on a node
 
-	Filter replay.Filter // which machines and events are shown
-	Found  replay.Filter // what was searched for; the zero value: nothing
-	Names  bool          // the tree shows names like append#94 instead of words
+	Filter  replay.Filter // which machines and events are shown
+	Found   replay.Filter // what was searched for; the zero value: nothing
+	Matches *Matches      // of Listed in a long run, else nil
+	Names   bool          // the tree shows names like append#94 instead of words
 
 	Breaks  []breaks.Break // the cluster's or the recording's
 	Refused []int          // the commands that the cluster refused, as positions of their events
@@ -87,6 +89,28 @@ type Scene struct {
 
 // Machine returns the selected machine at the scene's moment.
 func (s *Scene) Machine() replay.MachineView { return s.View.Machine(s.Selected) }
+
+// Matches is what is counted of the matches of a filter.
+type Matches struct {
+	find.Count
+	Done bool
+}
+
+// Listed returns which events a list shows. A search filters it, too.
+func (s *Scene) Listed() replay.Filter {
+	if !s.Found.Empty() {
+		return s.Found
+	}
+	return s.Filter
+}
+
+// Summed is Covered for the whole run. If that is long, its timeline can be another one than that of View.
+func (s *Scene) Summed() replay.View {
+	if s.Unmoved {
+		return s.End
+	}
+	return s.View
+}
 
 // Covered returns the moment up to which summaries count.
 func (s *Scene) Covered() replay.View {

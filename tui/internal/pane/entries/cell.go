@@ -30,11 +30,19 @@ func (l *Logs) ContentsW(to, n uint64, least, most int) int {
 		for _, e := range l.recent {
 			w = max(w, min(len(compare.Contents(e)), most))
 		}
+		for index := to - min(to, n) + 1; index <= to && l.Old != nil; index++ {
+			w = max(w, min(len(l.old(&l.Nodes[i], index)), most))
+		}
 	}
 	if w <= least {
 		return least
 	}
 	return min((w+step-1)/step*step, most)
+}
+
+// old returns the contents of a forgotten entry, if they have been read.
+func (l *Logs) old(n *compare.Node, index uint64) string {
+	return l.Old[catalog.Position{Term: n.Forgotten(index), Index: index}]
 }
 
 // Draw draws what a node has at a loaded index in w columns: "~t3 x=20", with ! at the end if the
@@ -87,6 +95,8 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	at := 2 + l.TermW
 	if room := w - at - 2; room >= ContentsMin && e.Known() {
 		at = c.Cut(at+1, 0, room, style, Contents(e.Machine, room))
+	} else if room >= ContentsMin && l.old(n, index) != "" {
+		at = c.Cut(at+1, 0, room, style, grid.CleanFor(l.old(n, index), room))
 	}
 	if conflict {
 		signs.Conflict = true

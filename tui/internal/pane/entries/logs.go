@@ -3,6 +3,7 @@ package entries
 import (
 	"raftscope/internal/explain/compare"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -13,6 +14,8 @@ type Logs struct {
 	TermW int // columns that the number of a term needs
 
 	Recalls bool // while a truncation is the subject, the entries that it removed stay
+
+	Old map[catalog.Position]string // the contents of entries that a long run has forgotten; may be nil
 
 	recent []*replay.Machine // see ContentsW
 }

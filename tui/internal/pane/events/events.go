@@ -54,14 +54,6 @@ const (
 	keyBudget  = 8 * time.Millisecond // the user waits for it
 )
 
-// filterOf returns what the list shows. A search filters it, too.
-func filterOf(s *pane.Scene) replay.Filter {
-	if !s.Found.Empty() {
-		return s.Found
-	}
-	return s.Filter
-}
-
 // Move implements pane.Mover. The cursor stays on its event if the timeline has that, and else returns to the moment.
 func (p *Events) Move(to *replay.Timeline) {
 	l := &p.list
@@ -85,7 +77,7 @@ func (p *Events) follow(s *pane.Scene) {
 	}
 	if p.scene != s.Version {
 		p.scene = s.Version
-		if p.list.filter(filterOf(s)) {
+		if p.list.filter(s.Listed()) {
 			p.search = nil
 		}
 	}
@@ -103,7 +95,7 @@ func (p *Events) follow(s *pane.Scene) {
 func (p *Events) newest(s *pane.Scene) int {
 	t, last := s.Last.Timeline(), s.View.Events()-1
 	start, end := narrate.Bounds(t, last)
-	if end > last+1 || !filterOf(s).Empty() {
+	if end > last+1 || !s.Listed().Empty() {
 		return last
 	}
 	best := last
@@ -158,7 +150,7 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	until := time.Now().Add(keyBudget)
 	l.settle(until)
 	p.search = nil
-	if far := p.leave(v, s, until); far != nil {
+	if far := p.leave(v, l.at, s, until); far != nil {
 		return far
 	}
 	switch v {
@@ -171,9 +163,9 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.PageDown:
 		l.page(1, until)
 	case pane.Top:
-		return p.seek(s, find.NewSearch(l.t, filterOf(s), -1, 1))
+		return p.seek(s, find.NewSearch(l.t, s.Listed(), -1, 1))
 	case pane.Bottom:
-		return p.seek(s, find.NewSearch(l.t, filterOf(s), l.t.Events(), -1))
+		return p.seek(s, find.NewSearch(l.t, s.Listed(), l.t.Events(), -1))
 	case pane.Open:
 		if l.has() {
 			return pane.GoTo{Events: l.at + 1}
@@ -185,9 +177,13 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	return p.selection(s)
 }
 
-// leave returns the action for a verb that leads out of the loaded part of a long run, or nil. The moment then follows the cursor.
-func (p *Events) leave(v keys.Verb, s *pane.Scene, until time.Time) pane.Action {
-	l, dir, from := &p.list, 1, p.list.at
+// leave returns the action for a verb that leads from an event out of the loaded part of a long run, or nil. The moment then follows
+// the cursor.
+func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until time.Time) pane.Action {
+	l, dir := &p.list, 1
+	if !l.has() { // no loaded event matches
+		from = s.View.Events() - 1
+	}
 	switch v {
 	case pane.Up, pane.PageUp:
 		dir = -1
@@ -207,8 +203,8 @@ func (p *Events) leave(v keys.Verb, s *pane.Scene, until time.Time) pane.Action 
 	} else if _, state := l.next(from, dir, until); state != find.None {
 		return nil
 	}
-	if f := filterOf(s); !f.Empty() {
-		return pane.Find{Filter: f, From: from, Dir: dir}
+	if f := s.Listed(); !f.Empty() {
+		return pane.Find{Filter: f, From: from, Dir: dir, Stops: true}
 	}
 	return pane.GoTo{Events: from + dir + 1}
 }
@@ -271,7 +267,20 @@ func (p *Events) Click(_, y int, s *pane.Scene) pane.Action {
 func (p *Events) Wheel(lines int, s *pane.Scene) pane.Action {
 	p.follow(s)
 	p.version++
-	if p.list.scroll(lines, time.Now().Add(keyBudget)) {
+	l, until := &p.list, time.Now().Add(keyBudget)
+	toward, edge := pane.Down, l.at
+	if lines < 0 {
+		toward = pane.Up
+	}
+	if n := len(l.rows); n > 0 && lines < 0 {
+		edge = l.rows[0]
+	} else if n > 0 {
+		edge = l.rows[n-1]
+	}
+	if far := p.leave(toward, edge, s, until); far != nil {
+		return far
+	}
+	if l.scroll(lines, until) {
 		return p.selection(s)
 	}
 	return nil

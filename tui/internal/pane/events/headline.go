@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -20,8 +19,11 @@ func (p *Events) Headline(s *pane.Scene) narrate.Headline {
 	p.follow(s)
 	l := &p.list
 	p.said = l.progress()
+	if areElsewhere := s.Matches != nil && s.Matches.Found > 0; l.index != nil && !l.has() && areElsewhere {
+		return narrate.Headline{Text: matches(l, s.Matches), More: "None is near this moment. Scroll up or down to the next one."}
+	}
 	if l.index != nil {
-		return narrate.Headline{Text: matches(l), More: p.sentence()}
+		return narrate.Headline{Text: matches(l, s.Matches), More: p.sentence()}
 	}
 	if !l.has() {
 		return narrate.Headline{Text: "Nothing has happened yet."}
@@ -31,19 +33,21 @@ func (p *Events) Headline(s *pane.Scene) narrate.Headline {
 }
 
 // matches returns a sentence like "12 of 2,000 events match node:n2."
-func matches(l *list) string {
-	all := human.Thousands(l.t.Events() - keyframe.First(l.t))
+func matches(l *list, inLongRun *pane.Matches) string {
+	n, _ := l.index.Count()
+	events, done := l.t.Events(), l.index.Done()
+	if m := inLongRun; m != nil {
+		n, events, done = m.Found, m.Events, m.Done
+	}
+	all := human.Thousands(events)
 	f := l.index.Filter()
 	one, many, what := "matches", "match", f.String()
 	if text, ok := f.Cond.(cond.Says); ok {
 		one, many, what = "contains", "contain", `"`+text.Text+`"`
 	}
 	what = grid.Clean(human.Clip(what, filterMax))
-	if pane.IsPart(l.t.View()) {
-		what += " " + pane.Loaded(l.t.View())
-	}
-	switch n, _ := l.index.Count(); {
-	case !l.index.Done():
+	switch {
+	case !done:
 		return fmt.Sprintf("%s events %s %s so far.", human.Thousands(n), many, what)
 	case n == 0:
 		return fmt.Sprintf("No event %s %s.", one, what)

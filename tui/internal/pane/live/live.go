@@ -92,7 +92,7 @@ func (p *Pane) update(s *pane.Scene) {
 
 // readFates makes the rows of the failed writes. Their counts follow the run even while the other lists are pinned.
 func (p *Pane) readFates(s *pane.Scene) {
-	p.fates = pane.FateRows(s.Traffic.View, &s.Traffic.ByFate, p.layout.fates, s.Alias)
+	p.fates = pane.FateRows(new(pane.FailuresIn(s.Traffic.View, s.Traffic.ByFate)), p.layout.fates, s.Alias)
 	p.cursor = min(p.cursor, max(0, p.lines()-1))
 }
 
@@ -174,7 +174,7 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 		return pane.Select{}
 	}
 	if r := p.fate(); r != nil {
-		return pane.Select{Machine: r.Newest.ID()}
+		return pane.Select{Machine: r.Newest.Machine}
 	}
 	return pane.Select{Machine: p.rows[p.cursor].ID()}
 }

@@ -17,6 +17,8 @@ type View struct {
 	top     uint64 // the first entry on the screen; 0: the newest ones are
 	version uint64
 
+	unreadable bool // reading old entries has failed
+
 	// Of the last drawing:
 	focused bool
 	logs    entries.Logs
@@ -30,7 +32,7 @@ func New() *View { return &View{logs: entries.Logs{Recalls: true}} }
 
 // Move implements pane.Mover.
 func (p *View) Move(*replay.Timeline) {
-	p.logs, p.facts, p.peers = entries.Logs{Recalls: true}, nil, nil
+	p.logs, p.facts, p.peers = entries.Logs{Recalls: true, Old: p.logs.Old}, nil, nil
 }
 
 // Draw implements pane.Pane.

@@ -54,7 +54,7 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	}
 	for i, x := range slices.Backward(p.stuck) {
 		if i > 0 || !p.leadsWithStuck() {
-			lines = slices.Insert(lines, 0, s.Alias.In(human.Sentence(x.Line)))
+			lines = slices.Insert(lines, 0, s.Alias.In(x))
 		}
 	}
 	room := max(0, (h-figuresMin+1)/2)
@@ -81,7 +81,7 @@ func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
 	w, h := c.Size()
 	t := p.table(s, w > moreEnd)
 	gap, list := 0, min(len(p.slowest), 2)
-	if h <= figuresMin && p.summary.ByFate.Len() > 0 { // the failed writes need these rows
+	if h <= figuresMin && p.failed.Len() > 0 { // the failed writes need these rows
 		list = min(list, 1)
 	} else if h >= 10 {
 		gap = 1
@@ -93,12 +93,14 @@ func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
 	if len(slow) > 0 {
 		list += gap + 1 + len(slow)
 	}
-	p.fates = pane.FateRows(s.Last, &p.summary.ByFate, max(1, h-list-1-tableMin), s.Alias)
+	p.fates = pane.FateRows(&p.failed, max(1, h-list-1-tableMin), s.Alias)
 	p.above = min(p.above, len(p.fates))
 	failed := len(p.fates) + min(len(p.fates), 1) // with their header
 	hasHistogram := w >= histogramAt+24
 	if !hasHistogram && len(p.summary.Histogram) > 0 {
-		t.period += ", p99 " + human.Duration(p.summary.P99)
+		if t.period += ", p99 " + human.Duration(p.summary.P99); p.summary.Rough {
+			t.period += " ±1%"
+		}
 	}
 	t.fold(h - list - failed)
 	y := t.draw(c, min(numberEnd, w-1))
@@ -159,6 +161,9 @@ func (p *Pane) histogram(c grid.Canvas) {
 		c.Text(x, i+1, theme.Ink, human.Thousands(b.Writes))
 	}
 	c.Text(0, len(bars)+2, theme.Soft, "median "+human.Duration(median)+", p99 "+human.Duration(p.summary.P99))
+	if p.summary.Rough {
+		c.Text(0, len(bars)+3, theme.Soft, "both "+latency.Roughness)
+	}
 }
 
 // drawSlow draws what the slow writes of real servers waited for, and returns its height. The numbers end before column end.
@@ -213,7 +218,7 @@ func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) 
 	c.Right(end, header, theme.Soft, unit.Name)
 	for i := range min(p.height, len(p.slowest)-p.list.Top) {
 		y, w := p.top+i, &p.slowest[p.inRow(i)]
-		c.Cut(1, y, barAt-4, theme.Ink, grid.Clean(cmp.Or(w.Exec.Command(), w.Exec.Name())))
+		c.Cut(1, y, barAt-4, theme.Ink, grid.Clean(cmp.Or(w.Command, w.Name)))
 		if w.Answer == latency.Failed || w.Answer == latency.Unknown {
 			c.Rune(barAt-2, y, theme.Bad, theme.Failed)
 		}

@@ -10,9 +10,6 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/stuck"
-	"raftscope/internal/explain/summary"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -26,19 +23,13 @@ const slowestMax = 100
 // Pane shows how long an average write was in each of its parts, how many writes took how long, and
 // a list of the slowest ones. The cursor is in the list, or on the failed writes above it. The zero value is ready.
 type Pane struct {
-	index   *latency.Index
-	percent int     // of the run that is read
-	moment  int     // number of events that the figures are for
-	now     sm.Time // and their time: waits grow without events
-	summary latency.Summary
-	period  string   // that the summary covers, after a comma
-	part    string   // of a long run, which is all that the figures are about; else empty
-	phases  []string // see latency.Summary.OtherPhases
-	slowest []latency.Write
-	stuck   []stuck.Item
+	figures
+	percent int // of the run that is read
 
-	tracker  incidents.Tracker
-	troubles []string
+	index   *latency.Index // nil in a long run, unless its beginning is loaded
+	tracker incidents.Tracker
+	scan    pane.Scan[survey]
+	scanned *survey // the result that has the figures, or nil
 
 	fates []pane.FateRow // of the last drawing, above the list
 	above int            // how many of them the cursor is above the list
@@ -51,68 +42,103 @@ type Pane struct {
 	version uint64
 }
 
+// Move implements pane.Mover.
+func (p *Pane) Move(*replay.Timeline) {
+	if p.index != nil {
+		p.index, p.tracker, p.failed, p.percent = nil, incidents.Tracker{}, pane.Failures{}, 0
+	}
+}
+
+// Scan implements pane.Scanner.
+func (p *Pane) Scan(s *pane.Scene) pane.Step {
+	if v := s.Summed(); pane.NeedsScan(v) {
+		return p.scan.Toward(v)
+	}
+	return pane.Step{}
+}
+
 // Busy implements pane.Worker.
 func (p *Pane) Busy(s *pane.Scene) bool {
-	v := s.Covered()
+	v := s.Summed()
+	if pane.NeedsScan(v) {
+		result, percent := p.scanResult(v)
+		return p.scanned != result || p.percent != percent
+	}
 	return p.index == nil || p.index.Timeline() != v.Timeline() || p.percent < 100 || p.moment != v.Events() || p.now != v.Now()
+}
+
+// scanResult returns the figures to show for a view, or nil and the progress toward them.
+func (p *Pane) scanResult(v replay.View) (_ *survey, percent int) {
+	if p.scan.Near(v) {
+		return p.scan.Result(), 100
+	}
+	percent, _ = p.scan.Progress(v)
+	return nil, percent
+}
+
+// read works toward the figures of a view.
+func (p *Pane) read(v replay.View, budget time.Duration) {
+	if pane.NeedsScan(v) {
+		p.Move(nil)
+		if p.scanned, p.percent = p.scanResult(v); p.scanned != nil {
+			p.figures = p.scanned.figures
+		}
+		return
+	}
+	if t := v.Timeline(); p.index == nil || p.index.Timeline() != t {
+		p.index, p.scanned, p.slowest, p.above = latency.NewIndex(t), nil, nil, 0
+	}
+	if p.percent = p.index.Read(v, budget); p.percent < 100 {
+		return
+	}
+	sum := p.index.At(v)
+	p.figures = figuresAt(v, sum, p.tracker.At(v), pane.FailuresIn(v, sum.ByFate))
+	for _, w := range p.index.Slowest(v, slowestMax) {
+		p.slowest = append(p.slowest, w.Brief())
+	}
+}
+
+// place returns the position of a write in the list, or -1.
+func (p *Pane) place(id sm.ID) int {
+	return slices.IndexFunc(p.slowest, func(w latency.Brief) bool { return w.ID == id })
 }
 
 // Work implements pane.Worker.
 func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	p.version++
-	if t := s.View.Timeline(); p.index == nil || p.index.Timeline() != t {
-		if p.index == nil || !parts.SameRun(p.index.Timeline(), t) {
-			p.slowest, p.above, p.part = nil, 0, ""
-		}
-		p.index = latency.NewIndex(t)
-	}
-	v := s.Covered()
-	if p.percent = p.index.Read(v, budget); p.percent < 100 {
+	on := p.selected().Machine
+	if p.read(s.Summed(), budget); p.addsUp() {
+		p.slowest, p.fates, p.above = nil, nil, 0 // keys must not act on rows that are not shown
 		return nil
-	}
-	on := pane.Same(p.selected(), v.Timeline())
-	p.moment, p.summary, p.slowest = v.Events(), p.index.At(v), p.index.Slowest(v, slowestMax)
-	p.period, p.phases = ", "+p.summary.Period(), p.summary.OtherPhases()
-	if pane.IsPart(v) {
-		p.part = pane.Loaded(v)
-	}
-	p.now, p.stuck = v.Now(), stuck.At(v)
-	all := summary.Besides(v, p.tracker.At(v), p.stuck)
-	ofNodes := func(x incidents.Incident) bool { return x.Kind == incidents.Down || x.Kind == incidents.Lag }
-	p.troubles = slices.Concat( // a small screen only has room for the first ones
-		[]string{summary.WhyNeeded(v, all, &p.summary)},
-		summary.Sentences(v, slices.DeleteFunc(slices.Clone(all), ofNodes)), p.summary.Troubles(), summary.Sentences(v, all.Where(ofNodes)),
-	)
-	at := func(m *replay.Machine) int {
-		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}
 	if p.above > 0 {
 		return nil
 	}
-	if i := at(v.Machine(s.Selected).Machine); i >= 0 {
-		p.moved = p.moved && p.slowest[i].Exec == on
+	if i := p.place(s.Selected); i >= 0 {
+		p.moved = p.moved && p.slowest[i].ID == on
 		p.list.Set(i)
-	} else if i := at(on); i >= 0 {
+	} else if i := p.place(on); i >= 0 {
 		p.list.Set(i) // slower writes may have come before it
 	}
-	if on := p.selected(); p.focused && on != nil && on.ID() != s.Selected {
+	if on := p.selected().Machine; p.focused && on != 0 && on != s.Selected {
 		return p.Enter(s) // keys act on what the cursor is on
 	}
 	return nil
 }
 
-// addsUp reports whether there are no figures yet. Those of the last part of a long run stay until the next ones are ready.
-func (p *Pane) addsUp() bool { return p.percent < 100 && p.part == "" }
+// addsUp reports whether there are no figures yet.
+func (p *Pane) addsUp() bool { return p.percent < 100 }
 
-// selected returns the write under the cursor, or nil.
-func (p *Pane) selected() *replay.Machine {
+// selected returns the write under the cursor. It is zero if there is none.
+func (p *Pane) selected() pane.Visit {
 	if p.above > 0 {
 		return p.fate().Newest
 	}
 	if p.list.At < len(p.slowest) {
-		return p.slowest[p.list.At].Exec
+		w := &p.slowest[p.list.At]
+		return pane.Visit{Machine: w.ID, Event: w.Event}
 	}
-	return nil
+	return pane.Visit{}
 }
 
 // fate returns the row under the cursor, which must be above the list.
@@ -139,16 +165,16 @@ func (p *Pane) inRow(y int) int {
 // Headline implements pane.View.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	if p.addsUp() {
-		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
+		return pane.AddingUp(p.percent, p.scan.Err())
 	}
 	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
 	if p.leadsWithStuck() {
-		h.Text, h.More = human.Sentence(p.stuck[0].Line), h.Text
+		h.Text, h.More = p.stuck[0], h.Text
 	}
 	if n := p.summary.Finished() + p.summary.Pending; p.summary.Finished() > 0 {
 		h.Side, h.Value = human.Count(n, "write"), "all ok"
-		if p.part != "" {
-			h.Side += " " + p.part
+		if p.scanned != nil && p.moment != s.Summed().Events() {
+			h.Side += " up to " + human.Rounded(p.now, 3)
 		} else if p.moment > s.View.Events() {
 			h.Side += " in the recording"
 		}
@@ -159,9 +185,7 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 			h.Value += ", " + human.Thousands(p.summary.Pending) + " pending"
 		}
 	}
-	if p.summary.Finished() == 0 && p.part != "" {
-		h.Side, h.Value = "this covers", p.part
-	} else if p.summary.Finished() == 0 && p.moment < s.Last.Events() && s.Last.LastExec().Known() {
+	if p.summary.Finished() == 0 && p.moment < s.End.Events() && s.End.LastExec().Known() {
 		h.More = "Press end to cover the whole run."
 	}
 	return h
@@ -182,8 +206,8 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	switch {
 	case v == pane.Open && p.above > 0:
 		return p.fate().Open()
-	case v == pane.Open && p.selected() != nil:
-		return pane.Visit{Machine: p.selected().ID()}
+	case v == pane.Open && p.selected().Machine != 0:
+		return p.selected()
 	case v == pane.Up && len(p.fates) > 0 && (p.above > 0 || p.list.At == 0):
 		p.setAbove(p.above + 1)
 	case v == pane.Down && p.above > 0:
@@ -196,8 +220,8 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 
 // Enter implements pane.Pane.
 func (p *Pane) Enter(*pane.Scene) pane.Action {
-	if on := p.selected(); on != nil {
-		return pane.Select{Machine: on.ID()}
+	if on := p.selected().Machine; on != 0 {
+		return pane.Select{Machine: on}
 	}
 	return nil
 }
@@ -228,12 +252,12 @@ func (p *Pane) Version() uint64 { return p.version + p.list.Version() }
 
 // Copy implements pane.Pane.
 func (p *Pane) Copy(*pane.Scene) string {
-	if p.selected() == nil {
+	if p.selected().Machine == 0 {
 		return ""
 	}
 	if p.above > 0 {
 		return p.fate().String()
 	}
 	w := p.slowest[p.list.At]
-	return fmt.Sprintf("%s  %s  %s", w.Exec.Name(), grid.Clean(w.Label()), human.Duration(w.Took))
+	return fmt.Sprintf("%s  %s  %s", w.Name, grid.Clean(w.Label), human.Duration(w.Took))
 }

@@ -64,24 +64,40 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 		}
 		column++
 	}
-	v := s.Covered()
-	m := v.Machine(s.Selected)
-	if !pane.IsWrite(m) {
-		m = v.Machine(s.Subject)
-	}
-	if pane.IsWrite(m) && (wide || column == 0) {
-		label := human.Clip(grid.Clean(cmp.Or(m.Command(), m.Name())), labelMax)
-		if t.more = label; column == 0 {
-			t.title, t.more = label, ""
-		}
-		if joined {
-			t.addWaits(latency.Waits(v, m.Machine), s.Alias, column)
-		} else {
-			t.add(latency.Path(v, m.Machine), s.Alias, column)
+	if wide || column == 0 {
+		if w, ok := p.single(s); ok {
+			label := human.Clip(grid.Clean(cmp.Or(w.Command, w.Name)), labelMax)
+			if t.more = label; column == 0 {
+				t.title, t.more = label, ""
+			}
+			if joined {
+				t.addWaits(w.Waits, s.Alias, column)
+			} else {
+				t.add(w.Path, s.Alias, column)
+			}
 		}
 	}
 	slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.stage, b.stage) })
 	return t
+}
+
+// single returns what the table needs of its one write.
+func (p *Pane) single(s *pane.Scene) (w latency.Brief, ok bool) {
+	v := s.Covered()
+	for _, id := range [...]sm.ID{s.Selected, s.Subject} {
+		if i := p.place(id); i >= 0 && p.scanned != nil { // it may not be loaded
+			return p.slowest[i], true
+		}
+		if m := v.Machine(id); pane.IsWrite(m) {
+			if w.Command, w.Name = m.Command(), m.Name(); v.Timeline().Joined() {
+				w.Waits = latency.Waits(v, m.Machine)
+			} else {
+				w.Path = latency.Path(v, m.Machine)
+			}
+			return w, true
+		}
+	}
+	return w, false
 }
 
 // add puts a path into a column of the table. If a stretch belongs to different nodes in the two

@@ -1,16 +1,14 @@
 package tree
 
 import (
-	"cmp"
-	"slices"
 	"strconv"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -18,58 +16,77 @@ import (
 
 // failedList lists the failed writes by fate, and then the newest first.
 type failedList struct {
+	writes  pane.Failures
+	percent int // of the run that is read
+
 	tracker facts.FailureTracker
-	view    replay.View
-	writes  facts.FailedWrites
+	view    replay.View // that the tracker has read
+	scan    pane.Scan[pane.Failures]
 }
 
 func (l *failedList) read(v replay.View) {
-	if v != l.view {
-		l.view, l.writes = v, l.tracker.Since(v, keyframe.First(v.Timeline()))
+	switch {
+	case !pane.NeedsScan(v):
+		if v != l.view {
+			l.view, l.writes, l.percent = v, pane.FailuresIn(v, l.tracker.Since(v, 0)), 100
+		}
+	case l.scan.Near(v):
+		*l = failedList{scan: l.scan, writes: *l.scan.Result(), percent: 100}
+	default:
+		*l = failedList{scan: l.scan}
+		l.percent, _ = l.scan.Progress(v)
 	}
 }
 
-func (l *failedList) size() int { return l.writes.Len() }
+// Scan implements pane.Scanner.
+func (t *Tree) Scan(s *pane.Scene) pane.Step {
+	if v := s.Summed(); s.Subject == 0 && t.roots.group == failedGroup && pane.NeedsScan(v) {
+		return t.roots.failed.scan.Toward(v)
+	}
+	return pane.Step{}
+}
 
-func (l *failedList) find(m *replay.Machine) int {
-	end := 0
-	for _, writes := range l.writes {
-		end += len(writes)
-		if i := slices.IndexFunc(writes, func(w facts.FailedWrite) bool { return w.Machine == m }); i >= 0 {
-			return end - 1 - i
+func (l *failedList) size() (n int) {
+	for fate := range l.writes.Counts {
+		n += l.writes.Listed(fate)
+	}
+	return n
+}
+
+func (l *failedList) find(id sm.ID) int {
+	start := 0
+	for fate := range l.writes.Counts {
+		if k := l.writes.Find(fate, id); k >= 0 {
+			return start + k
 		}
+		start += l.writes.Listed(fate)
 	}
 	return -1
 }
 
-func (l *failedList) slice(dst []*replay.Machine, k, n int) []*replay.Machine {
-	for i := k; i < min(k+n, l.size()); i++ {
-		m, _ := l.at(i)
-		dst = append(dst, m)
-	}
-	return dst
-}
-
-// at returns the write at a place, and the name of its fate.
-func (l *failedList) at(k int) (*replay.Machine, string) {
-	for fate, writes := range l.writes {
-		if k < len(writes) {
-			return writes[len(writes)-1-k].Machine, latency.FateNames[fate]
+// at returns the write at a place, and the name of its fate. Both are zero after the last place.
+func (l *failedList) at(k int) (pane.Failure, string) {
+	for fate, name := range latency.FateNames {
+		if k < l.writes.Listed(fate) {
+			return l.writes.Newest(fate, k), name
 		}
-		k -= len(writes)
+		k -= l.writes.Listed(fate)
 	}
-	return nil, ""
+	return pane.Failure{}, ""
 }
 
-func (l *failedList) headline() narrate.Headline {
-	when := ""
-	if pane.IsPart(l.view) {
-		when = " " + pane.Loaded(l.view)
+func (l *failedList) headline() (h narrate.Headline) {
+	n := l.writes.Len()
+	switch {
+	case l.percent < 100:
+		return pane.AddingUp(l.percent, l.scan.Err())
+	case n == 0:
+		return narrate.Headline{Text: "No write has failed."}
+	case n > l.size():
+		h.More = "The list has the newest " + human.Thousands(pane.ListedMax) + " of each fate."
 	}
-	if l.size() == 0 {
-		return narrate.Headline{Text: "No write has failed" + when + "."}
-	}
-	return narrate.Headline{Text: human.Count(l.size(), "write") + " failed" + when + ": " + latency.CountFates(&l.writes).String() + "."}
+	h.Text = human.Count(n, "write") + " failed: " + l.writes.Counts.String() + "."
+	return h
 }
 
 // ListFailed chooses the failed writes as the list that shows without a subject.
@@ -90,11 +107,11 @@ func drawFailedHeader(c grid.Canvas, cols rootColumns, y int) {
 // drawFailed draws the write at a place of the list.
 func (r *roots) drawFailed(c grid.Canvas, s *pane.Scene, cols rootColumns, y, place int) {
 	w, _ := c.Size()
-	exec, fate := r.failed.at(place)
-	m, told := r.failed.view.Of(exec), cols.began+2+fateWidth
-	c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(m.Node()), cols.label))
-	end := c.Right(cols.began, y, theme.Soft, strconv.FormatFloat(float64(m.Born())/1e9, 'f', 3, 64))
-	c.Cut(cols.label, y, end-cols.label-1, theme.Ink, grid.CleanFor(cmp.Or(m.Command(), m.Name()), w))
+	m, fate := r.failed.at(place)
+	told := cols.began + 2 + fateWidth
+	c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(m.Node), cols.label))
+	end := c.Right(cols.began, y, theme.Soft, strconv.FormatFloat(float64(m.Born)/1e9, 'f', 3, 64))
+	c.Cut(cols.label, y, end-cols.label-1, theme.Ink, grid.CleanFor(m.Label, w))
 	c.Text(cols.began+2, y, theme.Ink, fate)
-	c.Cut(told, y, w-told, theme.Soft, grid.CleanFor(s.Alias.In(latency.ErrorOf(m)), w))
+	c.Cut(told, y, w-told, theme.Soft, grid.CleanFor(s.Alias.In(m.Told), w))
 }

@@ -45,13 +45,6 @@ var groups = [...]group{
 // failedGroup shows a failedList. It is one key to the left of the first group.
 const failedGroup = len(groups) - 1
 
-// listing is the rows of a group: a merged or a failedList.
-type listing interface {
-	size() int
-	find(*replay.Machine) int
-	slice(dst []*replay.Machine, k, n int) []*replay.Machine
-}
-
 // raftOfDqlite are what people ask about in a trace of dqlite without any statement: it is from a test of its raft.
 var raftOfDqlite = catalog.WithAliases(catalog.AppendFollower, catalog.Append, catalog.Truncate)
 
@@ -61,7 +54,6 @@ type roots struct {
 	list   pane.List
 	height int  // of the pane, when last drawn
 	fresh  bool // nothing has been written, and the user has not asked for another list
-	all    listing
 	kinds  merged
 	failed failedList
 	window []*replay.Machine
@@ -76,18 +68,24 @@ const filteredMax = 1000
 
 // sync makes the list for the scene, and moves the cursor to the selected machine.
 func (r *roots) sync(s *pane.Scene) {
+	r.list.At = 0
 	if r.group == failedGroup {
-		r.failed.read(s.Covered())
-		r.all, r.fresh = &r.failed, false
+		r.failed.read(s.Summed())
+		r.list.At, r.fresh = max(0, r.failed.find(s.Selected)), false
 	} else {
 		r.readKinds(s)
-		r.all = &r.kinds
+		if m := s.Covered().Machine(s.Selected); m.Known() {
+			r.list.At = max(0, r.kinds.find(m.Machine))
+		}
 	}
-	r.list.At = 0
-	if m := s.Covered().Machine(s.Selected); m.Known() {
-		r.list.At = max(0, r.all.find(m.Machine))
+	r.list.Fit(r.size(), r.rows())
+}
+
+func (r *roots) size() int {
+	if r.group == failedGroup {
+		return r.failed.size()
 	}
-	r.list.Fit(r.all.size(), r.rows())
+	return r.kinds.size()
 }
 
 func (r *roots) readKinds(s *pane.Scene) {
@@ -130,7 +128,7 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	if r.group == 0 && s.Filter.Empty() {
 		return headlines.Of(s.View, nil)
 	}
-	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.all.size())}
+	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.size())}
 	if keyframe.First(s.View.Timeline()) > 0 {
 		h.More = "The list is complete " + pane.Loaded(s.View) + "."
 	}
@@ -142,7 +140,13 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 
 // selected selects the machine at the cursor.
 func (r *roots) selected() pane.Action {
-	for _, m := range r.all.slice(nil, r.list.At, 1) {
+	if r.group == failedGroup {
+		if w, _ := r.failed.at(r.list.At); w.Machine != 0 {
+			return pane.Select{Machine: w.Machine}
+		}
+		return nil
+	}
+	for _, m := range r.kinds.slice(nil, r.list.At, 1) {
 		return pane.Select{Machine: m.ID()}
 	}
 	return nil
@@ -162,13 +166,14 @@ func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
 		return r.turn(len(groups)-1, s)
 	case pane.Open:
 		if at, ok := r.selected().(pane.Select); ok && r.group == failedGroup {
-			return pane.Visit{Machine: at.Machine}
+			w, _ := r.failed.at(r.list.At)
+			return w.Visit
 		} else if ok {
 			return pane.Subject{Machine: at.Machine}
 		}
 		return nil
 	}
-	r.list.Do(v, r.all.size(), r.rows())
+	r.list.Do(v, r.size(), r.rows())
 	return r.selected()
 }
 
@@ -181,7 +186,7 @@ func (r *roots) turn(by int, s *pane.Scene) pane.Action {
 
 func (r *roots) click(y int, s *pane.Scene) pane.Action {
 	r.sync(s)
-	if at := r.list.Top + y - r.head(); at >= r.list.Top && at < r.all.size() {
+	if at := r.list.Top + y - r.head(); at >= r.list.Top && at < r.size() {
 		r.list.Set(at)
 	}
 	return r.selected()
@@ -189,7 +194,7 @@ func (r *roots) click(y int, s *pane.Scene) pane.Action {
 
 func (r *roots) wheel(lines int, s *pane.Scene) pane.Action {
 	r.sync(s)
-	r.list.Wheel(lines, r.all.size(), r.rows())
+	r.list.Wheel(lines, r.size(), r.rows())
 	return r.selected()
 }
 
@@ -207,7 +212,10 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	w, h := c.Size()
 	r.height = h
 	r.sync(s)
-	r.window = r.all.slice(r.window[:0], r.list.Top, r.rows())
+	shown := max(0, min(r.rows(), r.size()-r.list.Top))
+	if r.group != failedGroup {
+		r.window = r.kinds.slice(r.window[:0], r.list.Top, shown)
+	}
 	cols := rootColumns{label: layOut(s, w).label}
 	cols.began = min(w*42/100, 50) + 10
 	if r.group == failedGroup { // the error needs the room
@@ -219,17 +227,17 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		r.drawGroups(c)
 		c.Text(c.Text(1, 1, theme.Strong, "h l")+1, 1, theme.Soft, "other lists")
 	}
-	if len(r.window) > 0 && r.group == failedGroup {
+	if shown > 0 && r.group == failedGroup {
 		drawFailedHeader(c, cols, head-1)
-	} else if len(r.window) > 0 {
+	} else if shown > 0 {
 		c.Right(cols.began, head-1, theme.Soft, "began (s)")
 		c.Right(cols.took, head-1, theme.Soft, "took (ms)")
 	}
-	for i, m := range r.window {
+	for i := range shown {
 		if r.group == failedGroup {
 			r.drawFailed(c, s, cols, head+i, r.list.Top+i)
 		} else {
-			r.drawRow(c, s, cols, head+i, s.View.Of(m))
+			r.drawRow(c, s, cols, head+i, s.View.Of(r.window[i]))
 		}
 		if focused && r.list.Top+i == r.list.At {
 			c.Rune(0, head+i, theme.Strong, theme.Cursor)
@@ -238,12 +246,12 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	switch leader := s.View.Leader(); {
 	case r.fresh && leader != "" && s.Mode == pane.Live && !s.View.CutOff(leader):
-		drawOffers(c, head+len(r.window)+1, grid.CleanFor(s.Alias.Of(leader), nameMax), s.View.Timeline().App())
-	case r.fresh && len(r.window) == 0:
+		drawOffers(c, head+shown+1, grid.CleanFor(s.Alias.Of(leader), nameMax), s.View.Timeline().App())
+	case r.fresh && shown == 0:
 		for y, line := range grid.Wrap(s.Alias.In(headlines.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0) {
 			c.Text(1, y, theme.Ink, line)
 		}
-	case len(r.window) == 0:
+	case shown == 0 && (r.group != failedGroup || r.failed.percent == 100):
 		c.Text(1, head, theme.Soft, "nothing yet")
 	}
 }

@@ -1,0 +1,167 @@
+package pane
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Scanner is a pane that needs more of a long run than is loaded. While it is on the screen, the cockpit runs its steps.
+type Scanner interface {
+	Scan(s *Scene) Step
+}
+
+// Step reads one part of a run, usually for a Scan. The zero value means that there is nothing to do.
+type Step struct {
+	Of any // what it is for, only for comparing
+	// Run works in the background. Unless ctx has ended, the cockpit then calls done on its own goroutine.
+	Run func(ctx context.Context) (done func() error)
+}
+
+// Sum is what the parts of a run add up to. It never changes, and has no timeline.
+type Sum[T any] interface {
+	With(ctx context.Context, next parts.Part) (T, error)
+}
+
+// NeedsScan reports whether the timeline of a view lacks the beginning of its run.
+func NeedsScan(v replay.View) bool { return keyframe.First(v.Timeline()) > 0 }
+
+// Scan adds up a long run to a moment. It keeps a few sums on the way, so that another moment only needs the events since one of them.
+type Scan[T Sum[T]] struct {
+	Empty T // the sum of no events
+
+	run    *window.Run
+	marks  []mark[T] // ascending
+	result *mark[T]  // nil until there is one
+	err    error
+}
+
+// mark is the sum up to a moment.
+type mark[T any] struct {
+	sum    T
+	events int
+	now    sm.Time
+}
+
+// marksMax limits the memory of a Scan. A sum can have several megabytes.
+const marksMax = 6
+
+// Result returns the newest complete sum, or nil. It can be that of another moment. A new result has a new address.
+func (s *Scan[T]) Result() *T {
+	if s.result == nil {
+		return nil
+	}
+	return &s.result.sum
+}
+
+// Near reports whether the result is about a moment that the timeline of a view has. It may then stand in until the next one is ready.
+func (s *Scan[T]) Near(v replay.View) bool {
+	t := v.Timeline()
+	return s.result != nil && s.run == window.RunOf(t) && keyframe.First(t) <= s.result.events && s.result.events <= t.Events()
+}
+
+// Progress returns how much of the run up to a view is added up, and its sum.
+func (s *Scan[T]) Progress(v replay.View) (percent int, soFar T) {
+	from := s.before(v)
+	return min(99, int(100*int64(from.events)/int64(max(1, v.Events())))), from.sum
+}
+
+// Err returns why the scan has stopped for this run, or nil.
+func (s *Scan[T]) Err() error { return s.err }
+
+// AddingUp returns the headline of a pane that waits for its sum. err is that of its Scan.
+func AddingUp(percent int, err error) narrate.Headline {
+	if err != nil {
+		return narrate.Headline{Text: "The writes cannot be added up.", More: human.Sentence(err.Error())}
+	}
+	return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", percent)}
+}
+
+// before returns the last mark up to a view.
+func (s *Scan[T]) before(v replay.View) mark[T] {
+	for _, m := range slices.Backward(s.marks) {
+		if m.events <= v.Events() {
+			return m
+		}
+	}
+	return mark[T]{sum: s.Empty}
+}
+
+// Toward returns the next step to the sum up to a view.
+func (s *Scan[T]) Toward(v replay.View) Step {
+	run := window.RunOf(v.Timeline())
+	if s.run != run {
+		*s = Scan[T]{Empty: s.Empty, run: run}
+	}
+	if r := s.result; s.err != nil || r != nil && r.events == v.Events() && r.now == v.Now() {
+		return Step{}
+	}
+	from := s.before(v)
+	return Step{s, func(ctx context.Context) func() error {
+		var sum T
+		p, err := nextPart(ctx, from.events, v)
+		if err == nil {
+			sum, err = from.sum.With(ctx, p)
+		}
+		if err != nil {
+			return func() error { s.err = err; return err }
+		}
+		to, last := mark[T]{sum, p.Events(), p.Now()}, p.Last
+		return func() error {
+			if s.run == run && last {
+				s.result = &to
+			} else if s.run == run {
+				s.keep(to)
+			}
+			return nil
+		}
+	}}
+}
+
+// nextPart returns the part from a position toward a view. The last one is short, because each moment has its own.
+func nextPart(ctx context.Context, from int, v replay.View) (p parts.Part, err error) {
+	t, own := v.Timeline(), window.Own(v.Timeline())
+	run, to := window.RunOf(t), v.Events()
+	if own <= to { // else it is the tail of a recording, which cannot answer for its own end
+		if own <= from && to-from <= 2*run.Margin() {
+			return parts.Part{View: v, From: from, Last: true}, nil
+		}
+		to = min(to, t.EndOfInstant(max(own, to-run.Margin())-1))
+	}
+	if from < own {
+		if t, err = run.Beyond(ctx, from, 1); err != nil {
+			return p, err
+		}
+	}
+	switch to = min(to, t.Events()); {
+	case own > v.Events() && to == v.Events():
+		return parts.Part{View: t.At(to).Later(v.Now()), From: from, Last: true}, nil
+	case to <= from:
+		return p, window.ErrStale
+	}
+	return parts.Part{View: t.At(to), From: from}, nil
+}
+
+// keep adds a mark. If there are too many, it drops the other one that leaves the smallest gap.
+func (s *Scan[T]) keep(m mark[T]) {
+	at, _ := slices.BinarySearchFunc(s.marks, m.events, func(m mark[T], events int) int { return m.events - events })
+	if s.marks = slices.Insert(s.marks, at, m); len(s.marks) <= marksMax {
+		return
+	}
+	drop, least, before := 0, s.marks[marksMax].events, 0
+	for i, other := range s.marks[:marksMax] {
+		if gap := s.marks[i+1].events - before; gap < least && i != at && i != at-1 { // a step back needs the one before
+			drop, least = i, gap
+		}
+		before = other.events
+	}
+	s.marks = slices.Delete(s.marks, drop, drop+1)
+}
