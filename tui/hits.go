@@ -98,8 +98,8 @@ func (m *Model) find(what pane.Find, then func() tea.Cmd) tea.Cmd {
 	m.hits = m.hits.again(m.paging.part, what)
 	if m.hits.then = then; m.whole().Long() {
 		m.hits.all = &pane.Matches{}
-		m.countMatches()
-		m.showMatches()
+		scanner{m}.countMatches()
+		scanner{m}.showMatches()
 	}
 	return m.onHits(hitsMsg{m.hits})
 }

@@ -19,6 +19,9 @@ type scans struct {
 	matches *pane.Scan[find.Count]
 }
 
+// scanner runs the steps of the scans.
+type scanner struct{ *Model }
+
 // scanRest is the pause after a step while the clock runs. Each frame then asks for another moment.
 const scanRest = 250 * time.Millisecond
 
@@ -26,7 +29,7 @@ const scanRest = 250 * time.Millisecond
 const collectAfter = 100 * time.Millisecond
 
 // scan starts the step that is due, or cancels the one that is not.
-func (m *Model) scan() tea.Cmd {
+func (m scanner) scan() tea.Cmd {
 	w, step := &m.scans, m.dueStep()
 	if w.of != nil && w.of != step.Of {
 		w.cancel()
@@ -52,7 +55,7 @@ func (m *Model) scan() tea.Cmd {
 				m.message.fail(fmt.Errorf("cannot read the whole run: %w", err))
 			}
 			m.scene.Touch()
-			if m.showMatches(); m.pace.on {
+			if m.showMatches(); m.pace.on && !step.Loads {
 				return m.after(scanRest, over)
 			}
 			return over()
@@ -61,12 +64,12 @@ func (m *Model) scan() tea.Cmd {
 }
 
 // dueStep returns the next step for what is on the screen. Other loads come first, because each takes much memory.
-func (m *Model) dueStep() (step pane.Step) {
+func (m scanner) dueStep() (step pane.Step) {
 	if !m.whole().Long() {
 		return step
 	}
 	m.countMatches()
-	if m.paging.job != nil || m.search.on || m.hits.seeking {
+	if m.paging.waiting() || m.search.on || m.hits.seeking {
 		return step
 	}
 	if p, ok := m.display.panes.views[m.display.view].(pane.Scanner); ok {
@@ -76,11 +79,14 @@ func (m *Model) dueStep() (step pane.Step) {
 	if step.Of == nil && showsCount && !m.scene.Listed().Empty() {
 		step = m.scans.matches.Toward(m.scene.End)
 	}
+	if step.Loads && m.paging.job != nil {
+		return pane.Step{}
+	}
 	return step
 }
 
 // countMatches begins another count if the filter or the run has changed.
-func (m *Model) countMatches() {
+func (m scanner) countMatches() {
 	if f := m.scene.Listed(); m.scene.Matches == nil || m.scene.Matches.Filter.String() != f.String() {
 		m.scans.matches = &pane.Scan[find.Count]{Empty: find.Count{Filter: f}}
 		m.showMatches()
@@ -88,7 +94,7 @@ func (m *Model) countMatches() {
 }
 
 // showMatches passes on what is counted of the filter's matches.
-func (m *Model) showMatches() {
+func (m scanner) showMatches() {
 	scan, s := m.scans.matches, &m.scene
 	_, soFar := scan.Progress(s.End)
 	s.Matches = &pane.Matches{Count: soFar}
@@ -96,7 +102,7 @@ func (m *Model) showMatches() {
 		s.Matches = &pane.Matches{Count: *all, Done: true}
 	}
 	if h := m.hits; h.index != nil && h.index.Filter().String() == soFar.Filter.String() {
-		if h.all = s.Matches; h.said != "" && !m.display.dialogs.searching() {
+		if h.all = s.Matches; h.said == m.message.text && !m.display.dialogs.searching() {
 			h.tell(&m.message, m.src.Files != nil)
 		}
 	}

@@ -92,7 +92,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if midCommand := m.queue.busy && m.moment.end; !midCommand && m.display.showsTimers() {
 		cmd = tea.Batch(cmd, m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
-	cmd = tea.Batch(cmd, m.scan())
+	cmd = tea.Batch(cmd, scanner{m}.scan())
 	m.prepare()
 	investigation{m}.keep()
 	if m.quits {

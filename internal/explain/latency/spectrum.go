@@ -1,12 +1,16 @@
 package latency
 
-import "raftscope/sm"
+import (
+	"fmt"
+
+	"raftscope/sm"
+)
 
 // roughness is by how much a percentile of a spectrum can be too high.
 const roughness = 0.01
 
 // Roughness says that in words.
-const Roughness = "up to 1% too high"
+var Roughness = fmt.Sprintf("up to %g%% too high", 100*roughness)
 
 // spectrum counts any number of durations by their group.
 type spectrum []band

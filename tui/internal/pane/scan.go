@@ -21,7 +21,8 @@ type Scanner interface {
 
 // Step reads one part of a run, usually for a Scan. The zero value means that there is nothing to do.
 type Step struct {
-	Of any // what it is for, only for comparing
+	Of    any  // what it is for, only for comparing
+	Loads bool // it needs the memory for another timeline
 	// Run works in the background. Unless ctx has ended, the cockpit then calls done on its own goroutine.
 	Run func(ctx context.Context) (done func() error)
 }
@@ -45,7 +46,7 @@ type Scan[T Sum[T]] struct {
 }
 
 // mark is the sum up to a moment.
-type mark[T any] struct {
+type mark[T Sum[T]] struct {
 	sum    T
 	events int
 	now    sm.Time
@@ -105,25 +106,39 @@ func (s *Scan[T]) Toward(v replay.View) Step {
 		return Step{}
 	}
 	from := s.before(v)
-	return Step{s, func(ctx context.Context) func() error {
-		var sum T
-		p, err := nextPart(ctx, from.events, v)
-		if err == nil {
-			sum, err = from.sum.With(ctx, p)
+	loads := from.events < window.Own(v.Timeline())
+	return Step{Of: s, Loads: loads, Run: func(ctx context.Context) func() error {
+		to, last, err := from.next(ctx, v)
+		result := to
+		if err == nil && !last && !loads { // at once, or it would never catch up with a clock that runs
+			result, last, err = to.next(ctx, v)
 		}
-		if err != nil {
-			return func() error { s.err = err; return err }
-		}
-		to, last := mark[T]{sum, p.Events(), p.Now()}, p.Last
 		return func() error {
-			if s.run == run && last {
-				s.result = &to
-			} else if s.run == run {
+			if s.run != run {
+				return nil
+			}
+			if s.err = err; err != nil {
+				return err
+			}
+			if !last || to.events < result.events {
 				s.keep(to)
+			}
+			if last {
+				s.result = &result
 			}
 			return nil
 		}
 	}}
+}
+
+// next adds a part toward a view, and reports whether that was the last one.
+func (m mark[T]) next(ctx context.Context, v replay.View) (_ mark[T], last bool, err error) {
+	p, err := nextPart(ctx, m.events, v)
+	if err != nil {
+		return m, false, err
+	}
+	sum, err := m.sum.With(ctx, p)
+	return mark[T]{sum, p.Events(), p.Now()}, p.Last, err
 }
 
 // nextPart returns the part from a position toward a view. The last one is short, because each moment has its own.

@@ -23,7 +23,7 @@ func (p *View) Scan(s *pane.Scene) pane.Step {
 		return pane.Step{}
 	}
 	run := window.RunOf(s.View.Timeline())
-	return pane.Step{Of: p, Run: func(ctx context.Context) func() error {
+	return pane.Step{Of: p, Loads: true, Run: func(ctx context.Context) func() error {
 		found, err := contentsAround(ctx, run, at)
 		return func() error {
 			if p.logs.Old == nil || len(p.logs.Old) > oldMax {

@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -131,7 +132,7 @@ func TestCursor(t *testing.T) {
 	if got := p.Enter(late); got != on {
 		t.Errorf("later, %v is selected, want %v", got, on)
 	}
-	if got := p.Do(pane.Open, late); got != (pane.Visit{Machine: on.Machine}) {
+	if got := p.Do(pane.Open, late); visited(got) != on.Machine {
 		t.Errorf("enter does %v, want the write %d as the subject", got, on.Machine)
 	}
 	if got := p.Copy(late); got != first {
@@ -163,4 +164,9 @@ func TestSlowestStay(t *testing.T) {
 	if got := p.Click(5, strings.Count(above, "\n")+1, s); got != slowest {
 		t.Errorf("a click on the first row selects %v, expected %v", got, slowest)
 	}
+}
+
+func visited(a pane.Action) sm.ID {
+	v, _ := a.(pane.Visit)
+	return v.Machine
 }
