@@ -45,15 +45,20 @@ func (s *Saver) Autosave(slot *Slot) (stop func(Exit)) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var working sync.WaitGroup
 	working.Go(func() {
-		for pause := recorder.FlushAfter; ; {
+		for retry := (time.Time{}); ; {
 			select {
 			case <-ctx.Done():
 				return
-			case <-time.After(pause):
+			case <-time.After(recorder.FlushAfter):
 			}
-			pause = recorder.FlushAfter
-			if work, changed := s.work.newest(); changed && s.work.report(a.update(ctx, work)) {
-				pause = retryAfter
+			switch work, changed := s.work.newest(); {
+			case !changed:
+			case time.Now().Before(retry):
+				if sameJournals(a.has, work) {
+					a.has = work // or a replaced timeline would stay in memory until then
+				}
+			case s.work.report(a.update(ctx, work)):
+				retry = time.Now().Add(retryAfter)
 			}
 		}
 	})
