@@ -69,7 +69,7 @@ func (m scanner) dueStep() (step pane.Step) {
 		return step
 	}
 	m.countMatches()
-	if m.paging.waiting() || m.search.on || m.hits.seeking {
+	if m.paging.job != nil || m.search.on || m.hits.seeking {
 		return step
 	}
 	if p, ok := m.display.panes.views[m.display.view].(pane.Scanner); ok {
@@ -78,9 +78,6 @@ func (m scanner) dueStep() (step pane.Step) {
 	showsCount := m.display.view == viewEvents || m.hits.index != nil && (m.display.dialogs.searching() || m.hits.said == m.message.text)
 	if step.Of == nil && showsCount && !m.scene.Listed().Empty() {
 		step = m.scans.matches.Toward(m.scene.End)
-	}
-	if step.Loads && m.paging.job != nil {
-		return pane.Step{}
 	}
 	return step
 }
