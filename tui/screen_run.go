@@ -88,7 +88,7 @@ func (s runScreen) do(v keys.Verb) tea.Cmd {
 	}
 	if s.lacksSelected() && slices.Contains(onSelected, v) {
 		s.take(s.cursor().withSelected(s.subjects.chosen))
-		return pager{s.Model}.then(func() tea.Cmd { return s.carryOutVerb(v) })
+		return pager(s).then(func() tea.Cmd { return s.carryOutVerb(v) })
 	}
 	return s.carryOutVerb(v)
 }
