@@ -2,7 +2,6 @@ package pane
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 )
@@ -26,9 +25,6 @@ func Same(m *replay.Machine, in *replay.Timeline) *replay.Machine {
 	}
 	return in.Machine(m.ID())
 }
-
-// IsPart reports whether the timeline of a view is only a part of its run.
-func IsPart(v replay.View) bool { return window.RunOf(v.Timeline()).Long() }
 
 // Loaded returns which time of a long run a view has all events of, as in "from 10.2 s to 14.1 s".
 func Loaded(v replay.View) string {
