@@ -109,6 +109,11 @@ var (
 	percentilesInText = regexp.MustCompile(`(?m)^median .*|median (successful )?write takes [\d.]+|^n\d's (disk|FSM\.\w+) +\d+ +[\d.]+ \S+ +[\d.]+ \S+ +[\d.]+ \S+$|\n?^The run is long.*\n`)
 )
 
+func withoutPercentiles(s string) string {
+	s = percentilesInText.ReplaceAllString(percentilesInJSON.ReplaceAllString(s, ""), "")
+	return strings.ReplaceAll(s, "\n\n", "\n")
+}
+
 func TestSlowInParts(t *testing.T) {
 	eachRun(t, func(t *testing.T, run *replay.Timeline, size int) {
 		path := windowtest.Save(t, run)
@@ -121,8 +126,7 @@ func TestSlowInParts(t *testing.T) {
 				if strings.Contains(line, "--from") {
 					s = changesInJSON.ReplaceAllString(s, "")
 				}
-				s = percentilesInText.ReplaceAllString(percentilesInJSON.ReplaceAllString(s, ""), "")
-				return strings.ReplaceAll(s, "\n\n", "\n")
+				return withoutPercentiles(s)
 			}
 			sameLines(t, line, mask(whole[i]), mask(inParts[i]))
 		}
@@ -257,14 +261,14 @@ func TestWritesThatAreLostMuchLater(t *testing.T) {
 			if status, _, errs := call(t.Context(), scenario, "run", "--record", "run.rsc", "-"); status == statusInput {
 				t.Fatal(errs)
 			}
-			lines := []string{"slow --json", "report --force"}
+			lines := []string{"slow", "report --force"}
 			whole := printed(t, lines, "run.rsc")
 			before, after, _ := strings.Cut(samePrints(t, scenario, 3000), c.wipe[:strings.Index(c.wipe, "\n")])
 			if !strings.Contains(before, "applied anyway") || strings.Contains(after, "applied anyway  ") == c.loses {
 				t.Errorf("the scenario does not show what it should:\n%s", before)
 			}
 			for i, out := range printed(t, lines, "run.rsc") {
-				sameLines(t, lines[i], percentilesInJSON.ReplaceAllString(whole[i], ""), percentilesInJSON.ReplaceAllString(out, ""))
+				sameLines(t, lines[i], withoutPercentiles(whole[i]), withoutPercentiles(out))
 			}
 		})
 	}
