@@ -62,6 +62,23 @@ func (p *Probe) background() BackgroundDevice {
 	return l
 }
 
+// sizedDevice is a Device on which a snapshot can count for more bytes than it has.
+type sizedDevice interface{ SnapshotSize(real int64) int64 }
+
+func (p *Probe) snapshotSize(real int64) int64 {
+	if p.sized == nil {
+		return real
+	}
+	return p.sized.SnapshotSize(real)
+}
+
+// showBytes shows how many bytes something counts for, and how many of them are not real.
+func showBytes(m *sm.Machine, bytes, modelled int64) {
+	if m.Attr(catalog.AttrBytes, bytes); modelled != 0 {
+		m.Attr(catalog.AttrModelled, modelled)
+	}
+}
+
 // do runs an operation on the probe's device, and adds the real duration of call to the machine.
 func (p *Probe) do(op Op, m *sm.Machine, began func(due sm.Time), call func() error) error {
 	op.Machine = m

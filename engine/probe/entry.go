@@ -5,6 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -39,6 +40,8 @@ type Log struct {
 	Members *raft.Configuration // of a configuration entry that can be decoded
 	Exec    int64               // the number of the write that it comes from, or zero
 	Apply   *Apply              // the call that it comes from, on the leader
+
+	modelled int // of Bytes
 }
 
 // SizeLabel returns the label of a command that nobody has described.
@@ -47,7 +50,8 @@ func SizeLabel(bytes int) string {
 }
 
 func (p *Probe) logOf(log *raft.Log) Log {
-	l := Log{Position: catalog.Position{Term: log.Term, Index: log.Index}, Type: log.Type, Bytes: len(log.Data), Exec: ordinal(log.Extensions)}
+	l := Log{Position: catalog.Position{Term: log.Term, Index: log.Index}, Type: log.Type, Bytes: tap.Size(log), Exec: ordinal(log.Extensions)}
+	l.modelled = l.Bytes - len(log.Data)
 	switch c := configOf(log); {
 	case c != nil:
 		l.Members = &c.Configuration
@@ -73,7 +77,7 @@ func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role stri
 	}
 	e.machine = p.opt.Buffer.BornOf(cause, role, catalog.Entry, state, laneMain, subject(log.Term, log.Index), label)
 	e.machine.AttrText(catalog.AttrType, typeName(log.Type))
-	e.machine.Attr(catalog.AttrBytes, int64(log.Bytes))
+	showBytes(e.machine, int64(log.Bytes), int64(log.modelled))
 	if log.Exec > 0 {
 		e.machine.Attr(catalog.AttrExec, log.Exec)
 	}
@@ -162,13 +166,14 @@ func (e *entry) commit() {
 
 // extension begins the Log.Extensions of a write. With it, other nodes know which client call an
 // entry comes from.
-const extension = "exec@"
+const extension = tap.WritePrefix
 
 // Extension returns the Log.Extensions of the write with this number.
 func Extension(ordinal int) []byte { return []byte(extension + strconv.Itoa(ordinal)) }
 
 // ordinal returns the number in the result of Extension, or zero.
 func ordinal(ext []byte) int64 {
+	ext, _ = tap.CutSize(ext)
 	if len(ext) <= len(extension) || len(ext) > len(extension)+19 || string(ext[:len(extension)]) != extension {
 		return 0
 	}

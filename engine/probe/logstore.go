@@ -89,7 +89,8 @@ type appending struct {
 	machine *sm.Machine
 	entries []*entry
 	request *Request // the AppendEntries that brought the entries; nil on a leader
-	bytes   int
+
+	bytes, modelled int
 }
 
 func (w *appending) began(due sm.Time) { w.machine.MoveDue(catalog.AppendWriting, due) }
@@ -132,7 +133,7 @@ func (p *Probe) addEntry(w *appending, log *Log) {
 		e = p.bornEntry(log, catalog.EntryCreated, nil, "")
 	}
 	w.entries = append(w.entries, e)
-	w.bytes += log.Bytes
+	w.bytes, w.modelled = w.bytes+log.Bytes, w.modelled+log.modelled
 }
 
 // bornAppend creates the machine of the disk write. Its cause is the AppendEntries or, on a leader,
@@ -151,7 +152,7 @@ func (p *Probe) bornAppend(w *appending) {
 			w.machine.LinkFrom(e.machine, catalog.StoredBy)
 		}
 	}
-	w.machine.Attr(catalog.AttrBytes, int64(w.bytes))
+	showBytes(w.machine, int64(w.bytes), int64(w.modelled))
 	w.machine.LinkFrom(p.blocker(), catalog.Blocks)
 	w.machine.Move(catalog.AppendPending)
 }

@@ -113,7 +113,7 @@ func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 	w := &restoring{request: p.handledInstall()}
 	var name string
 	if meta != nil {
-		w.at, w.bytes = catalog.Position{Term: meta.Term, Index: meta.Index}, int(meta.Size)
+		w.at, w.bytes = catalog.Position{Term: meta.Term, Index: meta.Index}, int(p.snapshotSize(meta.Size))
 		name = subject(meta.Term, meta.Index)
 	}
 	buf := p.opt.Buffer
@@ -131,7 +131,7 @@ func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 	if meta != nil {
 		w.machine.Attr(catalog.AttrIndex, int64(meta.Index))
 		w.machine.Attr(catalog.AttrTerm, int64(meta.Term))
-		w.machine.Attr(catalog.AttrBytes, meta.Size)
+		showBytes(w.machine, int64(w.bytes), int64(w.bytes)-meta.Size)
 		w.machine.AttrText(catalog.AttrConfiguration, ConfigText(meta.Configuration))
 	}
 	return w

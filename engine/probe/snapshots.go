@@ -202,8 +202,9 @@ func (s *snapshotSink) Close() error {
 	}
 	s.closed = true
 	p, m := s.probe, s.machine
-	m.Attr(catalog.AttrBytes, int64(s.bytes))
-	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: s.bytes, Main: s.install, Unreported: s.unreported}, m,
+	size := p.snapshotSize(int64(s.bytes))
+	showBytes(m, size, size-int64(s.bytes))
+	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: int(size), Main: s.install, Unreported: s.unreported}, m,
 		func(due sm.Time) { m.MoveDue(catalog.SnapshotWriting, due) }, s.SnapshotSink.Close)
 	p.endSnapshot(m, s.index, s.term, s.install, err)
 	if err != nil {

@@ -30,7 +30,7 @@ var verbsByClass = [...][]string{
 	QueryClass:      {"expect", "print"},
 	NoteClass:       {noteVerb},
 	WorkClass:       {"write", "read", "client", "snapshot"},
-	FaultClass:      {"cut", "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "truncate", "freeze", "stop", "crash", "disk", "timeouts"},
+	FaultClass:      {"cut", "bandwidth", "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "truncate", "freeze", "stop", "crash", "disk", "timeouts"},
 	RepairClass:     {"heal", "release", "clear", "thaw", "restart", "start"},
 	AdminClass:      {"restore", "address", "add", "promote", "demote", "remove", "transfer", "elect", "reload"},
 	EditClass:       {"forge", "recover", "disk-queue"},

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/quantity"
 	"raftscope/replay/cond/words"
 )
 
@@ -26,8 +27,9 @@ type Client struct {
 	Keys  int
 	Mix   Mix
 	Retry bool
-	Node  string // LeaderNode or a node
-	Calls int    // 0: no limit
+	Node  string        // LeaderNode or a node
+	Calls int           // 0: no limit
+	Size  quantity.Size // of its writes; 0: the real one
 }
 
 // Mix has a weight for each kind of call. A call with weight 30 of 100 is 30% of all calls. The
@@ -73,6 +75,11 @@ func clientOptions() []clientOption {
 			"Weight of writes that set a key if it still holds what the client last saw. At first, they just set it."),
 		weight("append", func(m *Mix) *int { return &m.Append }, "Weight of writes that append to a key. Every text is new."),
 		weight("get", func(m *Mix) *int { return &m.Get }, "Weight of reads."),
+		{
+			Name: "size", Default: realWord, Range: entrySizes + ", or " + realWord, Doc: "How many bytes the entry of each write counts for.",
+			set: func(c *Client, w words.Word, _ *script) bool { return setSize(&c.Size, w.Text, entryMax) },
+			get: func(c *Client) string { return sizeText(c.Size) },
+		},
 		{
 			Name: "retry", Default: "off", Range: "on or off", Doc: "Retry calls that fail with an error that may be temporary.",
 			set: func(c *Client, w words.Word, _ *script) bool {

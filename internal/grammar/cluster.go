@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/nodename"
+	"raftscope/internal/base/quantity"
 )
 
 // NodesMax is the largest cluster.
@@ -57,6 +58,12 @@ type Cluster struct {
 	FileSize   bool
 	Compat     bool // the run is from an earlier release: see EventText
 	Start      bool
+
+	// Zero means no limit, or the real size.
+
+	Bandwidth    quantity.Rate
+	DiskRate     quantity.Rate
+	SnapshotSize quantity.Size
 
 	// Fields of raft.Config.
 

@@ -3,6 +3,7 @@ package grammar
 import (
 	"time"
 
+	"raftscope/internal/base/quantity"
 	"raftscope/replay/cond"
 )
 
@@ -110,6 +111,7 @@ type Write struct {
 	Key     string
 	Args    []string      // see Op
 	Times   int           // number of clients, from 2 to TimesMax; 0 for one
+	Size    quantity.Size // that its entry counts for; 0: the real one
 	Timeout time.Duration // how long it waits until raft takes it; 0: forever
 	Retry   bool          // retry after a temporary error
 	Wait    bool          // run until all clients have an answer

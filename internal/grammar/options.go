@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"raftscope/internal/base/quantity"
 )
 
 // Option describes an option of a cluster.
@@ -68,6 +70,11 @@ func worldOptions() []Option {
 			"How long a message takes, one way."),
 		delay("disk", "1ms..4ms", func(c *Cluster) *Range { return &c.Disk },
 			"How long a disk operation takes."),
+		rate("bandwidth", func(c *Cluster) *quantity.Rate { return &c.Bandwidth }, quantity.Rate.String,
+			"How fast each direction of each link carries bytes. Its connections share that."),
+		rate("disk-rate", func(c *Cluster) *quantity.Rate { return &c.DiskRate }, quantity.Rate.InBytes,
+			"How fast a disk writes and reads bytes. That time adds to each operation."),
+		snapshotSize("How many bytes each snapshot counts for, on disks and links."),
 		toggle("disk-mode", "sync", "pipelined", "sync", func(c *Cluster) *bool { return &c.Pipelined },
 			"With sync, raft waits for each disk operation. With pipelined, truncations run in the background."),
 		toggle("snapshot-disk", "own", "shared", "own", func(c *Cluster) *bool { return &c.SharedDisk },

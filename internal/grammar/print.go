@@ -74,6 +74,7 @@ func (c Write) String() string {
 	if c.Times != 0 {
 		all = append(all, "x"+strconv.Itoa(c.Times))
 	}
+	all = appendIf(all, c.Size != 0, sizePrefix+c.Size.String())
 	all = appendIf(all, c.Timeout != 0, timeoutPrefix+FormatDuration(c.Timeout))
 	return strings.Join(appendIf(appendIf(all, c.Retry, retryWord), c.Wait, waitWord), " ")
 }

@@ -46,7 +46,7 @@ func (r *Reader) writeOp() Op {
 	return Op(op)
 }
 
-// write reads NODE OP KEY [ARGUMENT ...] and then xN, timeout=, retry and wait, in any order.
+// write reads NODE OP KEY [ARGUMENT ...] and then xN, size=, timeout=, retry and wait, in any order.
 func (r *Reader) write() Command {
 	w := Write{Pos: r.At, Node: r.target()}
 	if r.Err == nil && r.Peek().Is(Get) && !r.script.hasApp() {
@@ -76,6 +76,7 @@ func (r *Reader) write() Command {
 		case !w.Retry && r.retry():
 			w.Retry = true
 		case w.Times == 0 && r.times(&w.Times):
+		case w.Size == 0 && r.entrySize(&w.Size):
 		case w.Timeout == 0 && r.enqueueTimeout(&w.Timeout):
 		default:
 			return w

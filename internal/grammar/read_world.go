@@ -12,7 +12,7 @@ import (
 
 // cut reads SIDE | SIDE or SIDE > SIDE.
 func (r *Reader) cut() Command {
-	left, right, oneWay := r.sides()
+	left, right, oneWay := r.sides(r.done)
 	return Cut{Pos: r.At, Left: left, Right: right, OneWay: oneWay}
 }
 
@@ -21,12 +21,14 @@ func (r *Reader) heal() Command {
 	if r.Done() {
 		return Heal{Pos: r.At}
 	}
-	left, right, oneWay := r.sides()
+	left, right, oneWay := r.sides(r.done)
 	return Heal{Pos: r.At, Left: left, Right: right, OneWay: oneWay}
 }
 
-// sides reads two lists of nodes, separated by | or >. No node can occur twice.
-func (r *Reader) sides() (left, right []string, oneWay bool) {
+func (r *Reader) done() bool { return r.Done() }
+
+// sides reads two lists of nodes, separated by | or >, until ends is true. No node can occur twice.
+func (r *Reader) sides(ends func() bool) (left, right []string, oneWay bool) {
 	const bothWays = "|"
 	r.Cursor = r.Split(bothWays, arrow)
 	for r.Err == nil {
@@ -41,7 +43,7 @@ func (r *Reader) sides() (left, right []string, oneWay bool) {
 			r.Fail(r.Peek(), "| or >, and the nodes on the other side")
 		}
 	}
-	for r.Err == nil && (len(right) == 0 || !r.Done()) {
+	for r.Err == nil && (len(right) == 0 || !ends()) {
 		right = append(right, r.otherNode(append(right, left...)...))
 	}
 	return left, right, oneWay

@@ -35,8 +35,9 @@ var slips = sync.OnceValue(func() []slip {
 		{strings.NewReplacer("–", "-", "—", "-", "−", "-", "‑", "-", "…", "..", "≥", ">=", "≤", "<=", "≠", "!=", "×", "x", "→", ">").Replace, ascii},
 		{strings.NewReplacer("===", "=", "!==", "!=", "=>", ">=", "=<", "<=", "<>", "!=").Replace, ""},
 		{replace(`\b([1-9]\d{0,2})[,_'](\d{3})(?:[,_'](\d{3}))?\b`, "$1$2$3"), "with only digits"},
-		{replace(`\b(\d+),(\d{1,2} ?[a-zµ%])`, "$1.$2"), "with a decimal point"},
+		{replace(`\b(\d+),(\d{1,2} ?[a-zA-Zµ%])`, "$1.$2"), "with a decimal point"},
 		{replace(`(\d)\s+`+unit+`\b`, "$1$2"), "without a space before the unit"},
+		{replace(`(?i)(\d)\s+([kmgt]i?b(?:its?|ytes?|ps)?)\b`, "$1$2"), "without a space before the unit"},
 		{replace(`(\d)\s+%`, "$1%"), "without a space before the unit"},
 		{replace(`(?i)(\d)\s*(us|usecs?|microseconds?)\b`, "${1}us"), shortUnit},
 		{replace(`(?i)(\d)\s*(ms|msecs?|millis|milliseconds?)\b`, "${1}ms"), shortUnit},
@@ -47,6 +48,7 @@ var slips = sync.OnceValue(func() []slip {
 		{replace(`\b`+number+`\.\.`+number+unit+`\b`, "$1$3..$2$3"), "with a unit at both ends"},
 		{replace(`([A-Za-z])(?:\s*=\s*|:\s+)`, "$1="), "as NAME=VALUE without spaces"},
 		{replace(`,\s+`, ","), "without a space after a comma"},
+		{replace(`(\d)(?:([KMGTkg])|([KMGTkmgt])(?:b|BPS))(?:/s)?(\s|$)`, "$1$2${3}bit$4"), "if it means bits. For bytes, write the unit like MB"},
 	}
 })
 

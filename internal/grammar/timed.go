@@ -32,7 +32,7 @@ func IsExpiry(text string) bool {
 // canEnd reports whether another command undoes a command.
 func canEnd(c Command) bool {
 	switch c := c.(type) {
-	case Cut, Freeze, Crash, Stop, Client:
+	case Cut, Bandwidth, Freeze, Crash, Stop, Client:
 		return true
 	case Fault:
 		return c.Machine.Form == 0

@@ -37,7 +37,7 @@ var verbs = sync.OnceValue(func() []Verb {
 	all := []Verb{
 		{"cluster", "cluster [NAME=VALUE ...]", "set the cluster's options, as the first command", (*Reader).cluster},
 		{"run", "run [until CONDITION] [timeout=DURATION]", "run until the condition holds or a breakpoint is met", (*Reader).run},
-		{"write", "write leader|NODE set KEY VALUE | del KEY | incr KEY [N] | add KEY [N] | cas KEY OLD NEW | append KEY TEXT | apply COMMAND [xN] [timeout=DURATION] [retry] [wait]", "send a write, or the same write from N clients at once", (*Reader).write},
+		{"write", "write leader|NODE set KEY VALUE | del KEY | incr KEY [N] | add KEY [N] | cas KEY OLD NEW | append KEY TEXT | apply COMMAND [xN] [size=SIZE] [timeout=DURATION] [retry] [wait]", "send a write, or the same write from N clients at once", (*Reader).write},
 		{"read", "read leader|NODE get KEY [stale] [retry] [wait]", "read a key", (*Reader).read},
 		{"client", "client [NAME=VALUE ...] or client stop [N]", "start a background client, or stop one or all", (*Reader).client},
 		{"step", "step [N | OPERATION]", "run to the next visible instant, or until the operation moves", (*Reader).step},
@@ -49,6 +49,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"disable", "disable N", "turn a breakpoint off", func(r *Reader) Command { return Disable{r.At, r.breakNumber()} }},
 		{"delete", "delete N | all", "delete a breakpoint, or all", (*Reader).delete},
 		{"cut", "cut NODE ... | NODE ... or cut NODE ... > NODE ... [for=DURATION]", "cut the network between two groups of nodes, or in one direction", (*Reader).cut},
+		{"bandwidth", "bandwidth NODE ... > NODE ... RATE or bandwidth NODE ... | NODE ... RATE [for=DURATION]", "change the bandwidth of some links, in one direction or in both", (*Reader).bandwidth},
 		{"heal", "heal [NODE ... | NODE ... or NODE ... > NODE ...]", "undo all cuts, or some", (*Reader).heal},
 	}
 	for _, f := range faults {

@@ -25,6 +25,7 @@ const (
 
 	// Of operations of a disk.
 	AttrBytes      = "bytes"
+	AttrModelled   = "modelled"    // how many of those bytes only cost time; also of entries and messages
 	AttrReal       = "real"        // how long the real disk took
 	AttrWrote      = "wrote"       // how many entries a failed write left on the disk
 	AttrBlocks     = "blocks"      // flag of a barrier: later writes wait for the removal
@@ -47,6 +48,9 @@ const (
 	AttrLastIndex      = "last-index"
 	AttrLastTerm       = "last-term"
 	AttrSize           = "size"
+	AttrRate           = "rate"    // of the link, in bits per second, if it has a limit and the request has entries or a snapshot
+	AttrWire           = "wire"    // of such a request: how long it took until its last byte had left
+	AttrArrived        = "arrived" // of such a snapshot: how many bytes have arrived so far
 	AttrConfiguration  = "configuration"
 	AttrTransfer       = "transfer"    // flag of a vote: a leader asked for the election
 	AttrTimeoutNow     = "timeout-now" // the same for an election
@@ -98,7 +102,7 @@ const (
 // IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
 func IsTime(key string) bool {
 	switch key {
-	case AttrReal, AttrCaptured, AttrCaptureDue, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
+	case AttrReal, AttrWire, AttrCaptured, AttrCaptureDue, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
 		return true
 	}
 	return false

@@ -141,6 +141,10 @@ func (b *background) next() *request {
 		b.world.fail(err)
 		return nil
 	}
+	if write, ok := cmd.(grammar.Write); ok && b.cmd.Size > 0 {
+		write.Size = b.cmd.Size
+		cmd = write
+	}
 	b.open++
 	r := &request{world: b.world, client: b.n, retry: b.cmd.Retry, cmd: cmd}
 	r.onFinish = func(c *call, err error) { b.finished(r, c, err) }

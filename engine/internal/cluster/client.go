@@ -9,7 +9,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/engine/probe"
+	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 	"raftscope/sm"
@@ -83,6 +85,7 @@ type call struct {
 	machine *sm.Machine
 	request *request
 	timeout time.Duration // until raft takes an entry; zero means none
+	size    quantity.Size // of a write; zero means the real one
 
 	value  string // the key's value, according to the response
 	exists bool
@@ -119,7 +122,7 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeou
 // write sends a client's write to a node. It runs in the background.
 func (w *World) write(n *node, r *request, cmd grammar.Write) {
 	c := w.newCall(n, r, catalog.Exec, w.writeLabel(cmd), cmd.Timeout)
-	if c.life == nil {
+	if c.size = cmd.Size; c.life == nil {
 		c.fail(catalog.ExecFailed, errNodeDown, catalog.StoredNever)
 		return
 	}
@@ -215,7 +218,7 @@ func (c *call) submit(data []byte, label string) (response any, ok bool) {
 		c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
 		return nil, false
 	}
-	future := r.ApplyLog(raft.Log{Data: data, Extensions: probe.Extension(c.n)}, c.timeout)
+	future := r.ApplyLog(raft.Log{Data: data, Extensions: tap.WithSize(probe.Extension(c.n), int64(c.size))}, c.timeout)
 	err, ok := l.await(future)
 	if !ok {
 		c.fail(catalog.ExecFailed, err, catalog.StoredUnknown)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"runtime"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
+	"raftscope/internal/base/quantity"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -53,6 +55,9 @@ type disk struct {
 	wall   bool                // the real call takes real time
 	queue  diskQueue
 
+	rate         quantity.Rate
+	snapshotSize quantity.Size // zero: the real one
+
 	measure func(probe.Op) error // called after a successful real call; nil without file-size=on
 }
 
@@ -66,6 +71,9 @@ func (d *disk) Do(op probe.Op, began func(due sm.Time), call func() error) error
 	at.leave(err)
 	return err
 }
+
+// SnapshotSize tells the probe how many bytes a snapshot counts for.
+func (d *disk) SnapshotSize(real int64) int64 { return cmp.Or(int64(d.snapshotSize), real) }
 
 // enter adds an operation to the queue and registers it with the faults.
 func (d *disk) enter(op probe.Op) (*place, *fault.Op) {
@@ -119,7 +127,7 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 		return d.failed(o, op, call)
 	}
 	at.begin()
-	took := d.stream.Draw(d.time.Plus(o.Extra()))
+	took := d.stream.Draw(d.time.Plus(o.Extra())) + d.rate.Time(quantity.Size(op.Bytes))
 	if d.wall {
 		began(0)
 	} else {

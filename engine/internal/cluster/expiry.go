@@ -59,6 +59,8 @@ func (w *World) doTimed(c grammar.Timed) error {
 	e := expiry{due: time.Now().Add(c.For)}
 	if cut, ok := c.Command.(grammar.Cut); ok {
 		e.undo = w.cutUntil(cut, e.due)
+	} else if limit, ok := c.Command.(grammar.Bandwidth); ok {
+		e.undo = w.limitForNow(limit)
 	} else if err := w.do(c.Command); err != nil {
 		return err
 	}
@@ -116,6 +118,23 @@ func (w *World) cutUntil(c grammar.Cut, due time.Time) func() []grammar.Command 
 			}
 		}
 		return heals
+	}
+}
+
+// limitForNow sets the bandwidth of links, and returns how to restore that of those that nothing has changed since.
+func (w *World) limitForNow(c grammar.Bandwidth) func() []grammar.Command {
+	var before []grammar.Bandwidth
+	for _, l := range linksOf(c.Links()) {
+		before = append(before, grammar.Bandwidth{Left: []string{l.from}, Right: []string{l.to}, OneWay: true, Rate: w.net.Rate(l.from, l.to)})
+		w.net.SetRate(l.from, l.to, c.Rate)
+	}
+	return func() (undo []grammar.Command) {
+		for _, b := range before {
+			if w.net.Rate(b.Left[0], b.Right[0]) == c.Rate {
+				undo = append(undo, b)
+			}
+		}
+		return undo
 	}
 }
 

@@ -298,5 +298,5 @@ func (w *World) awaitAdmin(wait bool, over func() bool) error {
 	if !wait {
 		return nil
 	}
-	return w.until(answerMax, over)
+	return w.until(w.answerMax(), over)
 }

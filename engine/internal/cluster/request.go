@@ -124,7 +124,7 @@ func (w *World) await(all []*request, wait bool) error {
 		return nil
 	}
 	next := 0 // all requests before it are finished
-	err := w.until(answerMax, func() bool {
+	err := w.until(w.answerMax(), func() bool {
 		for next < len(all) && all[next].over.Load() {
 			next++
 		}

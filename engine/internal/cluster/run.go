@@ -29,12 +29,8 @@ func (r refusal) Unwrap() error { return r.error }
 // refuse returns an ErrRefused with a reason.
 func refuse(format string, args ...any) error { return refusal{fmt.Errorf(format, args...)} }
 
-const (
-	// quietMax is how long a step waits for something visible.
-	quietMax = 2 * time.Second
-	// answerMax is how long `wait`, `finish` and a step to a machine wait.
-	answerMax = grammar.DefaultTimeout
-)
+// quietMax is how long a step waits for something visible.
+const quietMax = 2 * time.Second
 
 // until runs the cluster until done returns true or a breakpoint matches. It checks done before it
 // advances the clock. After limit, it returns ErrTimeout.
@@ -170,7 +166,7 @@ func (w *World) stepMachine(cmd grammar.Step) error {
 		return refuse("%s is %s, which is its last state", m.Name(), m.StateName())
 	}
 	moved, open, now := lastMove(m), m.Open(), w.follow(m.Machine)
-	err := w.until(answerMax, func() bool { return lastMove(now()) != moved || now().Open() != open })
+	err := w.until(w.answerMax(), func() bool { return lastMove(now()) != moved || now().Open() != open })
 	if errors.Is(err, ErrTimeout) {
 		return fmt.Errorf("%w: %s is still %s", err, now().Name(), now().StateName())
 	}
@@ -206,7 +202,7 @@ func (w *World) finish(cmd grammar.Finish) error {
 
 func (w *World) finishMachine(m *replay.Machine) error {
 	now := w.follow(m)
-	err := w.until(answerMax, func() bool { return !now().Open() })
+	err := w.until(w.answerMax(), func() bool { return !now().Open() })
 	if errors.Is(err, ErrTimeout) {
 		return fmt.Errorf("%w: %s is still %s", err, now().Name(), now().StateName())
 	}

@@ -23,7 +23,7 @@ func (w *World) snapshot(c grammar.Snapshot) error {
 	if !c.Wait {
 		return nil
 	}
-	err = w.until(answerMax, func() bool { return !l.snapshotting.Load() || l.isDead() })
+	err = w.until(w.answerMax(), func() bool { return !l.snapshotting.Load() || l.isDead() })
 	if errors.Is(err, ErrTimeout) {
 		return fmt.Errorf("wait for the snapshot of %s: %w", n.name, err)
 	}

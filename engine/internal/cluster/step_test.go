@@ -89,8 +89,8 @@ func TestStepMachineTimeout(t *testing.T) {
 		before := w.Now()
 		w.fails(ErrTimeout, "step node@n1", "timed out after 30s of virtual time")
 		w.fails(ErrTimeout, "finish node@n1", "timed out after 30s of virtual time")
-		if got := time.Duration(w.Now() - before); got != 2*answerMax {
-			t.Errorf("both took %v, want %v", got, 2*answerMax)
+		if got := time.Duration(w.Now() - before); got != 2*w.answerMax() {
+			t.Errorf("both took %v, want %v", got, 2*w.answerMax())
 		}
 	})
 }

@@ -3,7 +3,6 @@ package simnet
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"reflect"
 	"runtime"
 	"time"
@@ -11,8 +10,10 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/tap"
 	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
+	"raftscope/internal/base/quantity"
 	"raftscope/sm/catalog"
 )
 
@@ -28,23 +29,37 @@ type message struct {
 	copied   bool          // nobody waits for the response to a second copy
 	call     *probe.Call
 	route    route
+
+	entries int        // in the request
+	out     *departure // nil if its bytes take no time
+
+	// These are only set for an InstallSnapshot.
+	streamed quantity.Size // what the snapshot counts for
+	hungUp   chan struct{} // closed when the sender has closed the connection
+	patient  bool          // it waits out a cut, as TCP does. If it were lost, its deadline would keep the leader waiting for hours
 }
 
-// encode fixes the message's bytes, latency and faults, and reports it to the sender's probe.
-func (e *Endpoint) encode(to route, m *message, pipelined bool) error {
+// encode fixes the message's bytes, latency and faults, and reports it to the sender's probe. on is nil for a call.
+func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
 	var err error
 	if m.encoded, err = e.net.wire.encode(m.request); err != nil {
 		return err
 	}
+	real := quantity.Size(1 + len(m.encoded))
+	size := real
 	if r, ok := m.request.(*raft.AppendEntriesRequest); ok {
-		m.beat = probe.IsHeartbeat(r)
+		m.beat, m.entries = probe.IsHeartbeat(r), len(r.Entries)
+		for _, log := range r.Entries {
+			size += quantity.Size(tap.Size(log) - len(log.Data))
+		}
 	}
 	m.route = to
 	there := direction{e.name, to.node}
 	stream := e.net.stream(there)
 	m.op = e.net.opt.Faults.Begin(e.what(to, m, false), stream)
 	m.latency = stream.Draw(e.net.opt.Latency.Plus(m.op.Extra()))
-	sending := probe.Sending{Bytes: 1 + len(m.encoded) + len(m.snapshot), Pipelined: pipelined, Shown: m.op.Affected()}
+	m.out = e.net.depart(there, on, size)
+	sending := probe.Sending{Bytes: int(size + m.streamed), Pipelined: on != nil, Shown: m.op.Affected()}
 	if to.astray {
 		sending.Address = to.address
 	}
@@ -52,9 +67,15 @@ func (e *Endpoint) encode(to route, m *message, pipelined bool) error {
 		sending.Reaches = to.node
 	}
 	if m.op.HasDue() {
-		sending.Due = e.net.due(there, m.latency)
+		sending.Due = e.net.due(there, m.out.takes()+m.latency)
 	}
 	m.call = e.probe.SendAs(to.id, m.request, sending)
+	if modelled := int64(size+m.streamed-real) - int64(len(m.snapshot)); modelled != 0 {
+		m.call.Attr(catalog.AttrModelled, modelled)
+	}
+	if m.out != nil && (m.entries > 0 || m.snapshot != nil) {
+		m.call.Attr(catalog.AttrRate, int64(e.net.Rate(there.from, there.to)))
+	}
 	again := func(after time.Duration) { go e.net.copy(there, *m, after) }
 	m.op.SetMachine(m.call, again)
 	for _, after := range m.op.Copies() {
@@ -87,18 +108,24 @@ func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) e
 	if !e.leave(to) {
 		runtime.Goexit()
 	}
-	if err := e.encode(to, m, false); err != nil {
+	if err := e.encode(to, m, nil); err != nil {
 		return err
 	}
 	deadline := time.NewTimer(timeout)
 	defer deadline.Stop()
+	if err := e.write(m, limits{deadline: deadline.C}); err != nil {
+		if isClosed(e.dead) {
+			runtime.Goexit()
+		}
+		return err
+	}
 	back := make(chan reply, 1)
 	go e.roundTrip(to, m, back)
 	var r reply
 	select {
 	case r = <-back:
 	case <-deadline.C:
-		r.err = fmt.Errorf("%w after %s", ErrTimeout, timeout)
+		r.err = timedOut(timeout)
 	case <-e.dead:
 		runtime.Goexit()
 	}
@@ -155,7 +182,14 @@ func isClosed(c <-chan struct{}) bool {
 func (e *Endpoint) roundTrip(to route, m *message, back chan<- reply) {
 	defer m.op.EndCall()
 	there, home := direction{e.name, to.node}, direction{to.node, e.name}
-	switch e.net.carry(there, m.op, m.latency) {
+	carry := e.net.carry
+	if m.patient {
+		carry = e.net.carryPatiently
+	}
+	if m.out != nil {
+		m.drain()
+	}
+	switch carry(there, m.op, m.latency) {
 	case fault.Arrived:
 	case fault.Failed:
 		back <- reply{err: m.op.Err()}
@@ -163,9 +197,13 @@ func (e *Endpoint) roundTrip(to route, m *message, back chan<- reply) {
 	default:
 		return
 	}
-	r := e.net.deliver(there, m, e.net.at(to.node))
+	peer := e.net.at(to.node)
+	if m.out != nil { // a new life does not get the rest of what the old one was reading
+		peer = m.out.peer
+	}
+	r := e.net.deliver(there, m, peer)
 	op, latency := e.answered(to, m, r)
-	switch e.net.carry(home, op, latency) {
+	switch carry(home, op, latency) {
 	case fault.Arrived:
 	case fault.Failed:
 		r = reply{err: op.Err()}
@@ -181,7 +219,7 @@ func (e *Endpoint) answered(from route, m *message, r reply) (*fault.Op, time.Du
 	home := direction{from.node, e.name}
 	stream := e.net.stream(home)
 	op := e.net.opt.Faults.Begin(e.what(from, m, true), stream)
-	latency := stream.Draw(e.net.opt.Latency.Plus(op.Extra()))
+	latency := stream.Draw(e.net.opt.Latency.Plus(op.Extra())) + e.net.Rate(home.from, home.to).Time(quantity.Size(len(r.encoded)))
 	if !r.broken {
 		due := e.net.due(home, latency)
 		if !op.HasDue() {
@@ -208,6 +246,14 @@ func (n *Network) carry(d direction, op *fault.Op, latency time.Duration) fault.
 	return fault.Dropped
 }
 
+// carryPatiently is carry for a message that no cut loses.
+func (n *Network) carryPatiently(d direction, op *fault.Op, latency time.Duration) fault.Outcome {
+	defer op.End()
+	outcome := op.Wait(latency, nil)
+	n.awaitHeal(d)
+	return outcome
+}
+
 // copy delivers a second copy of a message on a connection of its own. It arrives when the given
 // time has passed since the original arrived or was lost.
 func (n *Network) copy(d direction, m message, after time.Duration) {
@@ -223,7 +269,7 @@ func (n *Network) copy(d direction, m message, after time.Duration) {
 		return
 	}
 	m.answer = reflect.New(reflect.TypeOf(m.answer).Elem()).Interface()
-	m.copied = true
+	m.copied, m.hungUp = true, nil
 	n.deliver(d, &m, n.at(d.to))
 }
 
@@ -251,6 +297,9 @@ func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 	rpc := raft.RPC{Command: m.answer, RespChan: answers}
 	if m.snapshot != nil {
 		rpc.Reader = bytes.NewReader(m.snapshot)
+		if n.Rate(d.from, d.to) > 0 {
+			rpc.Reader = &stream{m: m, way: d, receiver: e}
+		}
 	}
 	if !e.hand(d.from, m, rpc) {
 		return reset

@@ -1,6 +1,7 @@
 package simnet
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/probe"
+	"raftscope/internal/base/quantity"
 	"raftscope/sm/catalog"
 )
 
@@ -23,6 +25,8 @@ var (
 	// connection.
 	ErrClosed = errors.New(string(catalog.FailConnectionClosed))
 )
+
+func timedOut(after time.Duration) error { return fmt.Errorf("%w after %s", ErrTimeout, after) }
 
 // Disconnect is the error of a call that nobody takes, or whose receiver goes down.
 type Disconnect catalog.Disconnect
@@ -149,13 +153,23 @@ func (e *Endpoint) TimeoutNow(id raft.ServerID, to raft.ServerAddress, req *raft
 	return <-ended
 }
 
+// deadlineMax keeps the deadline of a huge snapshot from overflowing.
+const deadlineMax = 100_000 * time.Hour
+
 // InstallSnapshot implements raft.Transport. The snapshot travels in one message with
-// its request, and a large one has more time (net_transport.go, InstallSnapshot).
+// its request, unless the link has a rate: see stream. A large one has more time (net_transport.go, InstallSnapshot).
 func (e *Endpoint) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, req *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
 	body, err := io.ReadAll(io.LimitReader(data, req.Size))
 	if err != nil {
 		return fmt.Errorf("read snapshot for %s: %w", to, err)
 	}
-	timeout := e.net.opt.Timeout * max(1, time.Duration(req.Size/raft.DefaultTimeoutScale))
-	return e.call(e.route(id, to), &message{request: req, answer: new(raft.InstallSnapshotRequest), snapshot: body}, resp, timeout)
+	n, route := e.net, e.route(id, to)
+	m := &message{request: req, answer: new(raft.InstallSnapshotRequest), snapshot: body, hungUp: make(chan struct{})}
+	defer close(m.hungUp)
+	m.streamed = cmp.Or(n.opt.SnapshotSize, quantity.Size(len(body)))
+	scale := min(int64(cmp.Or(n.opt.SnapshotSize, quantity.Size(req.Size)))/raft.DefaultTimeoutScale, int64(deadlineMax/n.opt.Timeout))
+	if m.patient = n.opt.SnapshotSize > 0 || n.Rate(e.name, route.node) > 0; m.patient && n.IsCut(e.name, route.node) {
+		m.patient, scale = false, 1 // no connection comes about, and the dial has the plain timeout (net_transport.go, getConn)
+	}
+	return e.call(route, m, resp, n.opt.Timeout*time.Duration(max(1, scale)))
 }

@@ -7,6 +7,7 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/vtime"
+	"raftscope/internal/base/quantity"
 	"raftscope/sm"
 )
 
@@ -20,6 +21,9 @@ type Options struct {
 	Latency  vtime.Range         // of a message, one way
 	Timeout  time.Duration       // how long a call waits for its response
 	InFlight int                 // AppendEntries in flight on a pipeline; below 2 there are no pipelines
+
+	Bandwidth    quantity.Rate // of each direction, until SetRate changes it
+	SnapshotSize quantity.Size // that each snapshot counts for; zero means its real size
 
 	// Wall means that the network runs on the wall clock, where raft and the encoder take real time.
 	Wall bool
@@ -51,6 +55,7 @@ type link struct {
 	stream *vtime.Stream
 	cut    bool
 	cuts   int // how many times it was cut
+	capacity
 }
 
 func New(opt Options) *Network {
@@ -64,13 +69,13 @@ func New(opt Options) *Network {
 func (n *Network) link(d direction) *link {
 	l := n.links[d]
 	if l == nil {
-		l = &link{stream: vtime.NewStream(n.opt.Seed, "net "+d.from+">"+d.to)}
+		l = &link{stream: vtime.NewStream(n.opt.Seed, "net "+d.from+">"+d.to), capacity: capacity{rate: n.opt.Bandwidth}}
 		n.links[d] = l
 	}
 	return l
 }
 
-// SetCut cuts or heals one direction. A cut loses the messages in flight.
+// SetCut cuts or heals one direction. A cut loses the messages in flight. Bytes that wait for the bandwidth wait for the heal.
 func (n *Network) SetCut(from, to string, cut bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -78,7 +83,7 @@ func (n *Network) SetCut(from, to string, cut bool) {
 	if cut && !l.cut {
 		l.cuts++
 	}
-	l.cut = cut
+	l.change(func() { l.cut = cut })
 }
 
 // IsCut reports whether a direction is cut.

@@ -1,7 +1,6 @@
 package simnet
 
 import (
-	"fmt"
 	"sync"
 	"time"
 
@@ -25,6 +24,7 @@ type pipeline struct {
 	broken   chan struct{}          // closed when the connection breaks
 	closed   chan struct{}          // closed when raft is done with the pipeline
 	once     sync.Once
+	breaks   sync.Once
 	blocked  deadlock
 }
 
@@ -78,10 +78,16 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 		start:   time.Now(), args: args, resp: resp,
 		back: make(chan reply, 1), resolved: make(chan struct{}),
 	}
-	if err := p.from.encode(p.to, &f.message, true); err != nil {
+	if err := p.from.encode(p.to, &f.message, p); err != nil {
 		return nil, err
 	}
 	f.op.SetConnection(p)
+	if f.out != nil { // the write has a deadline of its own. That of the response begins later, in resolve
+		if err := p.from.write(&f.message, limits{deadline: time.After(p.from.net.opt.Timeout), closed: p.broken}); err != nil {
+			p.breakOff()
+			return nil, err
+		}
+	}
 	f.arrives = f.start.Add(f.latency)
 	p.outgoing <- f // never full: waiting below admits fewer
 	defer p.blocked.waits(&p.blocked.sender)()
@@ -149,6 +155,9 @@ func (p *pipeline) discard(carry func(*inFlight)) {
 // the connection broke.
 func (p *pipeline) carry(f *inFlight) bool {
 	there, home := direction{p.from.name, p.to.node}, direction{p.to.node, p.from.name}
+	if f.out != nil {
+		f.arrives = f.drain().Add(f.latency)
+	}
 	switch p.from.net.carry(there, f.op, max(time.Until(f.arrives), 0)) {
 	case fault.Arrived:
 	case fault.Failed:
@@ -212,7 +221,7 @@ func (p *pipeline) resolve(f *inFlight) bool {
 	select {
 	case r = <-f.back:
 	case <-deadline.C:
-		r.err = fmt.Errorf("%w after %s", ErrTimeout, p.from.net.opt.Timeout)
+		r.err = timedOut(p.from.net.opt.Timeout)
 	case <-p.broken:
 		r.err = ErrClosed
 	case <-p.closed:
@@ -228,8 +237,8 @@ func (p *pipeline) resolve(f *inFlight) bool {
 	if r.err == nil {
 		r.err = p.from.net.wire.decode(r.encoded, f.resp)
 	}
-	if r.err != nil && !r.said && !isClosed(p.broken) {
-		close(p.broken)
+	if r.err != nil && !r.said {
+		p.breakOff()
 	}
 	f.err = r.err
 	f.call.Done(f.resp, r.err)
@@ -245,6 +254,8 @@ func (p *pipeline) resolve(f *inFlight) bool {
 		return false
 	}
 }
+
+func (p *pipeline) breakOff() { p.breaks.Do(func() { close(p.broken) }) }
 
 // Consumer implements raft.AppendPipeline.
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }

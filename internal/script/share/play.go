@@ -105,6 +105,8 @@ func (d *digester) Take(events []sm.Event) error {
 	for i := range events {
 		if e := &events[i]; e.Type == sm.Attributed && e.Key == catalog.AttrBytes {
 			d.bytes += e.Num
+		} else if e.Type == sm.Attributed && e.Key == catalog.AttrModelled {
+			d.bytes -= e.Num
 		}
 	}
 	if d.add(events); (d.seen > eventsMax || d.bytes > bytesMax) && !d.over {

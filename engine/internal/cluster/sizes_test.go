@@ -1,0 +1,102 @@
+package cluster
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// takes checks how long a machine has taken. The usual delays come on top of what its bytes take.
+func (w *testWorld) takes(m *replay.Machine, want time.Duration) {
+	w.t.Helper()
+	if got := time.Duration(m.Now().Since() - m.Born()); m.Now().Open() || got < want || got > want+50*time.Millisecond {
+		w.t.Errorf("%s is %s after %s, expected it to end after %s", m.Name(), m.Now().StateName(), got, want)
+	}
+}
+
+func TestEntryKeepsItsSize(t *testing.T) {
+	inWorld(t, "cluster leader=n1 bandwidth=100Mbit disk-rate=100MB/s rpc-timeout=10s", func(w *testWorld) {
+		w.do("run until leader", "crash n3", "write n1 set a 1 size=10MB wait")
+		w.takes(w.call(1), (100+800+100)*time.Millisecond) // the leader's disk, the link, the follower's disk
+		w.do("crash n1", "crash n2", "restart n2", "restart n3", "run until last n3 >= 4 timeout=1m")
+		entry := w.Timeline().View().Entry("n3", 2, 3)
+		if got := entry.Number(catalog.AttrBytes); got != 10e6 || got-entry.Number(catalog.AttrModelled) != uint64(len(`set "a" "1"`)) || entry.Number(catalog.AttrExec) != 1 {
+			t.Errorf("after a restart and a resend, the entry has %d bytes, %d of them modelled", got, entry.Number(catalog.AttrModelled))
+		}
+	})
+}
+
+// The lease is far shorter than the request takes, so heartbeats must get past it.
+func TestBandwidthOfOneDirection(t *testing.T) {
+	inWorld(t, "cluster nodes=2 leader=n1 rpc-timeout=1m", func(w *testWorld) {
+		w.do("run until leader", "bandwidth n2>n1 1Mbit", "write n1 set a 1 size=1MB wait")
+		w.takes(w.call(1), 0)
+		w.do("bandwidth n1>n2 1Mbit for=4s", "write n1 set a 2 size=1MB wait")
+		w.takes(w.call(2), 4*time.Second) // the rest has no limit
+		w.do("bandwidth n1|n2 1Mbit", "write n1 set a 3 size=1MB", "advance 4s", "bandwidth n1>n2 2Mbit", "finish exec@3")
+		if got := time.Duration(w.call(3).Now().Since() - w.call(3).Born()); got < 6*time.Second || got > 6200*time.Millisecond {
+			t.Errorf("half at 1 Mbit and half at 2 Mbit took %s", got)
+		}
+		w.expect("leader n1", "term n1 = 2")
+	})
+}
+
+// A call has one deadline. A pipeline has one for the write, and then another one for the response.
+func TestDeadlinesOfLargeRequests(t *testing.T) {
+	for _, test := range []struct {
+		options, size string
+		commits       bool
+	}{
+		{"inflight=1", "12MB", true}, {"inflight=1", "13MB", false}, {"inflight=2", "13MB", true}, {"inflight=2", "15MB", false},
+	} {
+		inWorld(t, "cluster leader=n1 bandwidth=100Mbit rpc-timeout=1s "+test.options, func(w *testWorld) {
+			w.do("run until leader", "write n1 set a 1 wait", "advance 100ms", "write n1 set a 2 size="+test.size, "advance 10s")
+			if w.call(2).Now().Open() == test.commits {
+				t.Errorf("%+v: the write is %s", test, w.call(2).Now().StateName())
+			}
+			w.expect("leader n1")
+		})
+	}
+}
+
+// needsSnapshot restarts n3, which then needs a snapshot of 10 GB over a link that carries it in 80 s.
+func needsSnapshot(t *testing.T, f func(w *testWorld)) {
+	inWorld(t, "cluster leader=n1 bandwidth=1Gbit snapshot-size=10GB TrailingLogs=1 SnapshotInterval=1h", func(w *testWorld) {
+		w.do("run until leader", "crash n3", "write n1 set a 1 x5 wait", "snapshot n1 wait", "restart n3", "run until kind:install", "advance 41s")
+		f(w)
+	})
+}
+
+func TestLargeSnapshotStreams(t *testing.T) {
+	needsSnapshot(t, func(w *testWorld) {
+		request := w.last(catalog.InstallRPC, "n1")
+		if got := request.Now(); got.Number(catalog.AttrArrived) != 5e9 || got.Number(catalog.AttrSize) != 10e9 {
+			t.Errorf("%d of %d bytes have arrived", got.Number(catalog.AttrArrived), got.Number(catalog.AttrSize))
+		}
+		w.do("cut n1|n3 for=500ms", "finish install-rpc@last")
+		w.takes(request, 80500*time.Millisecond)
+		w.expect("count install n3 DONE = 1", "term n3 = 2")
+	})
+}
+
+func TestLargeSnapshotEndsWithItsNodes(t *testing.T) {
+	needsSnapshot(t, func(w *testWorld) {
+		request := w.last(catalog.InstallRPC, "n1")
+		w.do("crash n3", "run until install-rpc@last FAILED timeout=10ms")
+		if reason, _, _ := request.Now().Failure(); !strings.Contains(reason, "n3 went down") {
+			t.Errorf("the request is %s, with %q", request.Now().StateName(), reason)
+		}
+		w.do("restart n3", "run until states equal timeout=2m")
+	})
+	needsSnapshot(t, func(w *testWorld) {
+		install := w.last(catalog.Install, "n3")
+		w.do("crash n1", "run until install@last FAILED timeout=10ms")
+		if reason, _, _ := install.Now().Failure(); reason != "short read" {
+			t.Errorf("the install is %s, with %q", install.Now().StateName(), reason)
+		}
+		w.do("run until leader n2")
+	})
+}

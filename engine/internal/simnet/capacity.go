@@ -1,0 +1,137 @@
+package simnet
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/base/quantity"
+)
+
+// capacity is the bandwidth of one direction. The connections that have something to send get equal shares of it. It has no
+// goroutine: whoever looks at it first catches up with the time.
+type capacity struct {
+	rate    quantity.Rate
+	queue   []share       // in the order of sending
+	at      time.Time     // up to which queue is current
+	changed chan struct{} // closed when a transfer may end sooner than its forecast; nil if nobody waits
+}
+
+// transfer is some bytes that a connection sends, after those before them.
+type transfer struct {
+	connection any
+	sent       time.Time // when the last byte left; zero until then
+}
+
+// share is what is left of a transfer, as the time that it would take alone.
+type share struct {
+	*transfer
+	left time.Duration
+}
+
+// sending returns the first share of each connection, and the one that ends first.
+func sending(queue []share) (all []*share, least *share) {
+	for i := range queue {
+		s := &queue[i]
+		if slices.ContainsFunc(all, func(before *share) bool { return before.connection == s.connection }) {
+			continue
+		}
+		if all = append(all, s); least == nil || s.left < least.left {
+			least = s
+		}
+	}
+	return all, least
+}
+
+// spend sends until a transfer ends, and returns it. It returns nil if none ends by a time. Zero stands for any time.
+func (c *capacity) spend(by time.Time) *transfer {
+	all, least := sending(c.queue)
+	if least == nil {
+		c.at = by
+		return nil
+	}
+	each, ways := least.left, time.Duration(len(all))
+	if !by.IsZero() {
+		each = min(each, by.Sub(c.at)/ways)
+	}
+	for _, s := range all {
+		s.left -= each
+	}
+	if c.at = c.at.Add(each * ways); least.left > 0 {
+		return nil
+	}
+	ended := least.transfer
+	c.remove(ended)
+	return ended
+}
+
+func (c *capacity) remove(t *transfer) {
+	c.queue = slices.DeleteFunc(c.queue, func(s share) bool { return s.transfer == t })
+}
+
+// catchUp accounts for the time since its last call. Nothing leaves while the link is cut.
+func (l *link) catchUp() {
+	now := time.Now()
+	if l.cut {
+		l.at = now
+		return
+	}
+	for t := l.spend(now); t != nil; t = l.spend(now) {
+		t.sent = l.at
+	}
+}
+
+// add begins a transfer.
+func (l *link) add(connection any, bytes quantity.Size) *transfer {
+	l.catchUp()
+	t := &transfer{connection: connection}
+	l.queue = append(l.queue, share{t, l.rate.Time(bytes)})
+	return t
+}
+
+// forecast returns when a transfer ends unless others begin. It is zero if the link is cut.
+func (l *link) forecast(t *transfer) time.Time {
+	if l.catchUp(); !t.sent.IsZero() || l.cut {
+		return t.sent
+	}
+	future := capacity{queue: slices.Clone(l.queue), at: l.at}
+	for len(future.queue) > 0 && future.spend(time.Time{}) != t {
+	}
+	return future.at
+}
+
+// change changes a link or its queue, and tells those who wait.
+func (l *link) change(do func()) {
+	l.catchUp()
+	if do(); l.changed != nil {
+		close(l.changed)
+		l.changed = nil
+	}
+}
+
+// changes returns a channel that the next change closes.
+func (c *capacity) changes() <-chan struct{} {
+	if c.changed == nil {
+		c.changed = make(chan struct{})
+	}
+	return c.changed
+}
+
+// SetRate sets the bandwidth of one direction, also for what is on its way. Zero removes the limit.
+func (n *Network) SetRate(from, to string, rate quantity.Rate) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	l := n.link(direction{from, to})
+	l.change(func() {
+		for i := range l.queue {
+			l.queue[i].left = l.rate.Retime(l.queue[i].left, rate)
+		}
+		l.rate = rate
+	})
+}
+
+// Rate returns the bandwidth of one direction.
+func (n *Network) Rate(from, to string) quantity.Rate {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.link(direction{from, to}).rate
+}

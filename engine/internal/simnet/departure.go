@@ -1,0 +1,199 @@
+package simnet
+
+import (
+	"io"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/base/quantity"
+	"raftscope/sm/catalog"
+)
+
+// sendBuffer returns how much of a write the sender's kernel takes before it has left. Linux adapts that to the link, up to the
+// default of tcp_wmem.
+func sendBuffer(rate quantity.Rate) quantity.Size {
+	return min(max(rate.In(100*time.Millisecond), 64<<10), 4<<20)
+}
+
+// departure is a request that leaves over a link with a rate.
+type departure struct {
+	net   *Network
+	link  *link
+	peer  *Endpoint
+	began time.Time
+	head  *transfer // what the sender must wait for; nil if the kernel takes it all
+	tail  *transfer
+}
+
+// depart begins to send some bytes on a pipeline, or on a new connection if that is nil. It returns nil if they take no time: the link
+// has no limit, or no connection comes about.
+func (n *Network) depart(d direction, on *pipeline, bytes quantity.Size) *departure {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	l, peer := n.link(d), n.endpoints[d.to]
+	if l.rate == 0 || l.cut || peer == nil {
+		return nil
+	}
+	out := &departure{net: n, link: l, peer: peer, began: time.Now()}
+	var connection any = out
+	if on != nil {
+		connection = on
+	}
+	buffered := min(bytes, sendBuffer(l.rate))
+	if bytes > buffered {
+		out.head = l.add(connection, bytes-buffered)
+	}
+	out.tail = l.add(connection, buffered)
+	return out
+}
+
+// takes returns how long it will take until all has left, unless other requests follow. out may be nil.
+func (out *departure) takes() time.Duration {
+	if out == nil {
+		return 0
+	}
+	out.net.mu.Lock()
+	defer out.net.mu.Unlock()
+	return max(0, time.Until(out.link.forecast(out.tail)))
+}
+
+// limits are what ends a sender's wait. Each may be nil.
+type limits struct {
+	deadline     <-chan time.Time
+	closed, dead <-chan struct{} // its connection, and its node
+}
+
+// await waits until a transfer has left, or the peer has gone down. That resets the connection, which deliver reports.
+func (out *departure) await(t *transfer, until limits) (err error) {
+	n, l := out.net, out.link
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for err == nil && !isClosed(out.peer.dead) {
+		ends := l.forecast(t)
+		if !t.sent.IsZero() {
+			return nil
+		}
+		var due <-chan time.Time
+		if !ends.IsZero() {
+			due = time.After(time.Until(ends))
+		}
+		changed := l.changes()
+		n.mu.Unlock()
+		select {
+		case <-due:
+		case <-changed:
+		case <-out.peer.dead:
+		case <-until.deadline:
+			err = timedOut(n.opt.Timeout)
+		case <-until.closed:
+			err = ErrClosed
+		case <-until.dead:
+			err = raft.ErrPipelineShutdown
+		case <-n.opt.Faults.Closed():
+			err = ErrClosed
+		}
+		n.mu.Lock()
+	}
+	l.change(func() {
+		l.remove(out.head)
+		l.remove(out.tail)
+	})
+	return err
+}
+
+// write waits until the kernel has taken a request, as the write of raft's transport does (net_transport.go, sendRPC). If that
+// fails, the request never arrives.
+func (e *Endpoint) write(m *message, until limits) error {
+	if m.out == nil || m.out.head == nil {
+		return nil
+	}
+	until.dead = e.dead
+	err := m.out.await(m.out.head, until)
+	if e.Awake(); err != nil {
+		m.op.End()
+		m.op.EndCall()
+		m.call.Done(nil, err)
+	}
+	return err
+}
+
+// drain waits until the last byte of a request has left, and returns when that was.
+func (m *message) drain() time.Time {
+	m.out.await(m.out.tail, limits{})
+	m.out.net.mu.Lock()
+	sent := m.out.tail.sent
+	m.out.net.mu.Unlock()
+	if !sent.IsZero() && m.entries > 0 {
+		m.call.Attr(catalog.AttrWire, int64(sent.Sub(m.out.began)))
+	}
+	return sent
+}
+
+// streamPieces is in how many steps a snapshot shows its progress.
+const streamPieces = 20
+
+// stream is a snapshot on a link with a rate. It only flows while raft reads it, and keeps raft's main goroutine for that long
+// (raft.go, installSnapshot). Its real bytes arrive in proportion, so that the progress in raft's log is right.
+type stream struct {
+	m        *message
+	way      direction
+	receiver *Endpoint
+
+	began  time.Time
+	pieces int    // that have arrived
+	unread []byte // of them
+	ended  bool
+}
+
+// Read implements io.Reader. If an end of the connection is gone, the snapshot ends early.
+func (s *stream) Read(b []byte) (int, error) {
+	defer s.receiver.seed(s.way.from)
+	for len(s.unread) == 0 {
+		if s.ended = s.ended || s.pieces == streamPieces || !s.receive(); s.ended {
+			return 0, io.EOF
+		}
+	}
+	n := copy(b, s.unread)
+	s.unread = s.unread[n:]
+	return n, nil
+}
+
+// receive waits for the next piece, and reports whether it has arrived.
+func (s *stream) receive() bool {
+	n, m := s.receiver.net, s.m
+	if s.pieces == 0 {
+		s.began = time.Now()
+	}
+	upTo := func(pieces int) quantity.Size { return m.streamed * quantity.Size(pieces) / streamPieces }
+	n.mu.Lock()
+	out := &departure{net: n, link: n.link(s.way), peer: s.receiver}
+	out.tail = out.link.add(s, upTo(s.pieces+1)-upTo(s.pieces))
+	n.mu.Unlock()
+	err := out.await(out.tail, limits{closed: m.hungUp})
+	if s.receiver.Awake(); err != nil || isClosed(s.receiver.dead) {
+		return false
+	}
+	s.unread = m.snapshot[len(m.snapshot)*s.pieces/streamPieces : len(m.snapshot)*(s.pieces+1)/streamPieces]
+	if s.pieces++; m.copied {
+		return true
+	}
+	if m.call.Attr(catalog.AttrArrived, int64(upTo(s.pieces))); s.pieces == streamPieces {
+		m.call.Attr(catalog.AttrWire, int64(time.Since(s.began)))
+	}
+	return true
+}
+
+// awaitHeal waits while a direction is cut.
+func (n *Network) awaitHeal(d direction) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for l := n.link(d); l.cut && !isClosed(n.opt.Faults.Closed()); n.mu.Lock() {
+		changed := l.changes()
+		n.mu.Unlock()
+		select {
+		case <-changed:
+		case <-n.opt.Faults.Closed():
+		}
+	}
+}
