@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/command"
@@ -109,10 +110,21 @@ func (m *Model) goToChange(of target) bool {
 func (of target) goBack(m *Model, v replay.View) bool {
 	t := v.Timeline()
 	c, text, ok := of.lastChange(v)
-	switch {
-	case !ok && of.index > 0 && keyframe.First(t) > 0: // a keyframe has the last change of everything else
-		m.message.say("there is no change of " + m.scene.Alias.In(text) + " " + pane.Loaded(v))
-		return false
+	switch term := keyframe.Of(t).Forgotten(v.Events(), of.node, of.index); {
+	case !ok && term > 0: // a keyframe has the last change of everything else
+		entry := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: of.node, Term: term, Index: of.index}
+		pager{m}.visit(func(ctx context.Context) (replay.View, error) {
+			pinned, _, err := window.With(ctx, v, entry)
+			if err != nil {
+				return pinned, err
+			}
+			c, ok := pinned.CellChange(of.node, of.index)
+			if !ok {
+				return pinned, window.ErrStale
+			}
+			return window.RunOf(t).At(ctx, c.Event+1)
+		}, func() { of.goBack(m, m.scene.View) })
+		return true
 	case !ok:
 		m.take(none(-1, "change of "+m.scene.Alias.In(text)))
 		return false

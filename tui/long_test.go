@@ -289,6 +289,18 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 	c.keys("5", "g").shows("cluster seed=3")
 }
 
+func TestLastChangeOfAForgottenEntry(t *testing.T) {
+	whole := slowRun(t)
+	short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+	for _, c := range []*cockpit{short, long} {
+		c.keys(":", "goto 14s", "enter", "2", "g").screen()
+		c.keys("j", "j", "j", "j", "j", "<")
+	}
+	if got, want := long.m.scene.View.Events(), short.m.scene.View.Events(); got != want || long.m.message.text != short.m.message.text || want > tinyWindow {
+		t.Errorf("it is at event %d with %q, expected %d with %q", got, long.m.message.text, want, short.m.message.text)
+	}
+}
+
 func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
 	c := longCockpit(t, slowRun(t)).keys(":", "goto 9s", "enter")
 	before := c.where()
