@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -33,15 +34,39 @@ const stillRuns = math.MaxInt
 // notesWithin is how long after a command its notes come, on the wall clock.
 const notesWithin = sm.Time(time.Second)
 
-// rate returns the calls per second of all clients that run at a moment.
-func (cs *clients) rate(v replay.View) (perSecond int) {
+// demand is what some clients ask of the cluster.
+type demand struct {
+	perSecond int // calls of those that do not wait
+	callers   int // of those that do. Their rate is a result.
+}
+
+func (d demand) exists() bool { return d != demand{} }
+
+// String returns the demand like "200/s" or "8 callers".
+func (d demand) String() string {
+	rate, callers := human.Thousands(d.perSecond)+"/s", human.Count(d.callers, "caller")
+	switch {
+	case d.callers == 0:
+		return rate
+	case d.perSecond == 0:
+		return callers
+	}
+	return rate + " + " + callers
+}
+
+// demand returns that of all clients that run at a moment.
+func (cs *clients) demand(v replay.View) (d demand) {
 	cs.readUpTo(v)
 	for _, c := range cs.all {
-		if c.from < v.Events() && v.Events() <= c.to {
-			perSecond += c.Rate
+		switch {
+		case v.Events() <= c.from || c.to < v.Events():
+		case c.Concurrency > 0:
+			d.callers += c.Concurrency
+		default:
+			d.perSecond += c.Rate
 		}
 	}
-	return perSecond
+	return d
 }
 
 // readUpTo reads the new events. While no note can come, it only reads commands.

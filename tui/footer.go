@@ -104,7 +104,7 @@ func (st *status) likelyKeys() []keys.Binding {
 		switch {
 		case !st.pace.live:
 			all = append(all, bothWays, paceKeys)
-		case st.load > 0:
+		case st.load.exists():
 			all = append(all, binding(verbFaults), paceKeys, binding(verbLoad), bothWays)
 		case st.scene.View.NewestLeader() == "":
 			all = append(all, bothWays, binding(verbPresent), binding(verbFaults), paceKeys)
@@ -148,7 +148,7 @@ func (st *status) likelyKeys() []keys.Binding {
 	if st.planned {
 		all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbRun })
 	}
-	if all = append(all, binding(verbFaults)); st.load > 0 || st.scene.View.Calls() == 0 {
+	if all = append(all, binding(verbFaults)); st.load.exists() || st.scene.View.Calls() == 0 {
 		all = append(all, binding(verbLoad))
 	}
 	all = append(st.withBranches(all), bothWays)

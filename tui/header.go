@@ -55,7 +55,7 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 	if all := st.problems(); len(all) > 0 {
 		needed += 2 + grid.Width(all[0])
 	}
-	if st.load > 0 {
+	if st.load.exists() {
 		needed += 2 + len(st.loadText())
 	}
 	wanted := x + 1
@@ -92,7 +92,7 @@ func (st *status) time() string {
 	return seconds(st.scene.View.Now())
 }
 
-func (st *status) loadText() string { return "load " + human.Thousands(st.load) + "/s" }
+func (st *status) loadText() string { return "load " + st.load.String() }
 
 // seconds returns a virtual time as text: 3.322899 s.
 func seconds(at sm.Time) string { return human.Micros(max(0, at)) + " s" }
@@ -121,7 +121,7 @@ func (st *status) headerParts() []headerPart {
 	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
 	}
-	if st.load > 0 {
+	if st.load.exists() {
 		parts = append(parts, headerPart{st.loadText(), theme.Ink})
 	}
 	parts = append(parts, st.trustParts()...)

@@ -31,7 +31,7 @@ func (s runScreen) chooseLoad() {
 	if s.message.fail(s.canAct()) {
 		return
 	}
-	menu := loadMenu(s.clients.rate(s.scene.View) > 0, s.display.frame.nodes, s.run.App() != "")
+	menu := loadMenu(s.clients.demand(s.scene.View).exists(), s.display.frame.nodes, s.run.App() != "")
 	menu.Notice = s.branches.notice(s.branch, s.scene.View)
 	s.pace.on = s.pace.on && s.pace.live // the moment stays while the user chooses
 	s.display.dialogs.open(menu)
@@ -73,7 +73,7 @@ func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
 func (m *Model) setLoad(c *grammar.Client) tea.Cmd {
 	replace := func() tea.Cmd {
 		var all []command.Command
-		if m.clients.rate(m.run.View()) > 0 { // only known now: the cluster ran while the menu was open
+		if m.clients.demand(m.run.View()).exists() { // only known now: the cluster ran while the menu was open
 			all = append(all, grammar.ClientStop{})
 		}
 		if c == nil {

@@ -27,7 +27,7 @@ type status struct {
 	toLive  bool   // backspace shows the live view
 	planned bool   // a plan has just ended, so space does nothing
 	pace    pace
-	load    int // calls per second of the clients in the background
+	load    demand // of the clients in the background
 	loading Loading
 	memory  string // a warning, or empty
 
@@ -44,7 +44,7 @@ func (m *Model) status() status {
 		screen: m.screen(), cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
 		canAct: m.canAct() == nil, last: m.last,
 		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
-		pace: m.pace, load: m.clients.rate(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last),
+		pace: m.pace, load: m.clients.demand(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last),
 		branch: m.branches.name(m.branch, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
 		toLive: m.leadsToLive(), planned: m.overshoot,
 	}

@@ -47,7 +47,7 @@ func (d *display) showsLive() bool { return d.view == viewTree && d.scene.Traffi
 func (m *Model) watchLoad() bool {
 	w, u, s := &m.watch, &m.subjects, &m.scene
 	page := m.walk() != nil && (m.walk().IsLesson() || !m.walk().Over()) // its text is about the tree
-	s.Loaded = !page && (m.clients.rate(s.View) > 0 || m.run.Joined() && traffic.Steady(s.View))
+	s.Loaded = !page && (m.clients.demand(s.View).exists() || m.run.Joined() && traffic.Steady(s.View))
 	on := s.Loaded && (u.roots && !w.lists || !u.roots && !s.View.Machine(u.chosen).Known())
 	runs := m.pace.on || m.queue.busy || m.moment.end && (m.onWallClock() && m.live() || !m.loading.Done)
 	races := m.pace.on && !page && (m.pace.rate() == 0 || m.pace.rate() > readableRate)

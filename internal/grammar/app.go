@@ -91,6 +91,9 @@ func onlyBuiltIn(cmd Command) (what, instead string) {
 		if c.Mix != defaultMix || c.Keys != DefaultClient().Keys {
 			return "a client with keys or weights", "Without them, it draws from App.Command"
 		}
+		if c.Stale {
+			return "a client with stale reads", "Its clients only write"
+		}
 	case Fault:
 		if c.Verb == Corrupt || c.Verb == Fail && (c.kind() == FSM || c.kind() == catalog.Entry.Name()) {
 			return "a failed or corrupted apply", "You can hold or delay its applies"

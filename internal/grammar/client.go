@@ -3,6 +3,7 @@ package grammar
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"raftscope/internal/base/quantity"
 	"raftscope/replay/cond/words"
@@ -14,6 +15,7 @@ const (
 	ClientKeysMax  = 1_000_000
 	WeightMax      = 1_000
 	ClientCallsMax = 1_000_000
+	ConcurrencyMax = 10_000
 	// ClientsMax is how many clients may run at once.
 	ClientsMax = 16
 )
@@ -23,13 +25,18 @@ const (
 type Client struct {
 	Pos
 
-	Rate  int // calls per second
+	Concurrency int // callers that wait for their answers; 0: the client does not wait
+
+	Rate  int // calls per second. With Concurrency it is a limit, and 0 means none
 	Keys  int
 	Mix   Mix
 	Retry bool
 	Node  string        // LeaderNode or a node
 	Calls int           // 0: no limit
 	Size  quantity.Size // of its writes; 0: the real one
+
+	Timeout time.Duration // of its writes, and of a caller's wait; 0: none
+	Stale   bool          // its reads are stale
 }
 
 // Mix has a weight for each kind of call. A call with weight 30 of 100 is 30% of all calls. The
@@ -60,11 +67,15 @@ type clientOption struct {
 	get    func(*Client) string                    // returns the value as text
 }
 
+const rateOption = "rate"
+
 // clientOptions lists all options of a background client, in the order of String.
 func clientOptions() []clientOption {
 	return []clientOption{
-		clientNumber("rate", "10", RateMax, func(c *Client) *int { return &c.Rate },
-			"Average number of calls per virtual second, at random intervals."),
+		clientNumber("concurrency", noneWord, ConcurrencyMax, func(c *Client) *int { return &c.Concurrency },
+			"Number of callers. Each sends its next call after its answer, so the rate is a result."),
+		clientNumber(rateOption, "10", RateMax, func(c *Client) *int { return &c.Rate },
+			"Average number of calls per virtual second, at random intervals. With concurrency, it is a limit, and there is none by default."),
 		clientNumber("keys", "10", ClientKeysMax, func(c *Client) *int { return &c.Keys },
 			"Number of keys: k1, k2 and so on. incr and add use i1 and so on, appends s1 and so on."),
 		weight("set", func(m *Mix) *int { return &m.Set }, "Weight of writes that set a key. Every value is new, such as c1-17."),
@@ -80,19 +91,9 @@ func clientOptions() []clientOption {
 			set: func(c *Client, w words.Word, _ *script) bool { return setSize(&c.Size, w.Text, entryMax) },
 			get: func(c *Client) string { return sizeText(c.Size) },
 		},
-		{
-			Name: "retry", Default: "off", Range: "on or off", Doc: "Retry calls that fail with an error that may be temporary.",
-			set: func(c *Client, w words.Word, _ *script) bool {
-				c.Retry = w.Text == "on"
-				return c.Retry || w.Text == "off"
-			},
-			get: func(c *Client) string {
-				if c.Retry {
-					return "on"
-				}
-				return "off"
-			},
-		},
+		clientTimeout("How long a write waits until raft takes it. With concurrency, also how long a caller waits for an answer."),
+		clientToggle(staleWord, func(c *Client) *bool { return &c.Stale }, "Read from the node itself, even if it is not the leader."),
+		clientToggle(retryWord, func(c *Client) *bool { return &c.Retry }, "Retry calls that fail with an error that may be temporary."),
 		{
 			Name: "node", Default: LeaderNode, Range: "leader or a node",
 			Doc: "Where the calls go: to the current leader, or always to the same node.",
@@ -124,7 +125,7 @@ func clientOptions() []clientOption {
 	}
 }
 
-// clientNumber returns an option with a number from 1 to hi.
+// clientNumber returns an option with a number from 1 to hi. Its field is 0 for none.
 func clientNumber(name, normal string, hi int, field func(*Client) *int, doc string) clientOption {
 	return clientOption{
 		Name: name, Default: normal, Range: "1 to " + strconv.Itoa(hi), Doc: doc,
@@ -135,7 +136,53 @@ func clientNumber(name, normal string, hi int, field func(*Client) *int, doc str
 			}
 			return ok
 		},
-		get: func(c *Client) string { return strconv.Itoa(*field(c)) },
+		get: func(c *Client) string {
+			if *field(c) == 0 {
+				return noneWord
+			}
+			return strconv.Itoa(*field(c))
+		},
+	}
+}
+
+// clientToggle returns an option that is off by default.
+func clientToggle(name string, field func(*Client) *bool, doc string) clientOption {
+	return clientOption{
+		Name: name, Default: "off", Range: "on or off", Doc: doc,
+		set: func(c *Client, w words.Word, _ *script) bool {
+			*field(c) = w.Text == "on"
+			return *field(c) || w.Text == "off"
+		},
+		get: func(c *Client) string {
+			if *field(c) {
+				return "on"
+			}
+			return "off"
+		},
+	}
+}
+
+// timeoutMin is the shortest timeout of a client. Callers that give up sooner would only flood the run.
+const timeoutMin = time.Millisecond
+
+func clientTimeout(doc string) clientOption {
+	return clientOption{
+		Name: "timeout", Default: noneWord, Range: FormatDuration(timeoutMin) + " to " + FormatDuration(DurationMax) + ", or " + noneWord, Doc: doc,
+		set: func(c *Client, w words.Word, _ *script) bool {
+			d, ok := parseDuration(w.Text, timeoutMin, DurationMax)
+			if ok {
+				c.Timeout = d
+			} else if ok = w.Text == noneWord; ok {
+				c.Timeout = 0
+			}
+			return ok
+		},
+		get: func(c *Client) string {
+			if c.Timeout == 0 {
+				return noneWord
+			}
+			return FormatDuration(c.Timeout)
+		},
 	}
 }
 
@@ -168,9 +215,12 @@ func (c Client) String() string {
 	all := []string{"client"}
 	for _, o := range clientOptions() {
 		v, written := o.get(&c), false
-		if o.weight != nil {
+		switch {
+		case o.weight != nil:
 			written = c.Mix != defaultMix && v != "0"
-		} else {
+		case o.Name == rateOption && c.Concurrency > 0:
+			written = c.Rate > 0
+		default:
 			written = v != o.Default
 		}
 		if written {

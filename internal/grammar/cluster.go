@@ -57,6 +57,7 @@ type Cluster struct {
 	Quiet      bool
 	FileSize   bool
 	Compat     bool // the run is from an earlier release: see EventText
+	SendReads  bool // snapshot-read; it is off in runs of earlier releases: see EventText
 	Start      bool
 
 	// Zero means no limit, or the real size.
@@ -111,6 +112,9 @@ func (c *Cluster) Name(names []string) error {
 	c.Nodes, c.Names = len(names), strings.Join(names, ",")
 	return nil
 }
+
+// ReadsToSend reports whether a leader's read of the snapshot that it sends can be a disk operation.
+func (c Cluster) ReadsToSend() bool { return c.SendReads && !c.Compat }
 
 // NodeNames returns the names of the nodes, in order.
 func (c Cluster) NodeNames() []string {

@@ -61,15 +61,15 @@ func FilesRead(all []Command) (paths []string) {
 	return paths
 }
 
-// EventText returns a command as a run records it. An abrupt stop and a cluster with compat=on have the text
-// that earlier releases gave them, so that their runs repeat exactly.
+// EventText returns a command as a run records it. An abrupt stop and a cluster with compat=on or snapshot-read=off
+// have the text that earlier releases gave them, so that their runs repeat exactly.
 func EventText(c Command) string {
 	switch c := c.(type) {
 	case Stop:
 		c.Abrupt = false
 		return c.String()
 	case Cluster:
-		c.Compat = false
+		c.Compat, c.SendReads = false, true
 		return c.String()
 	}
 	return c.String()

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/sm/catalog"
 )
 
 // FaultVerb is what a Fault does to an operation.
@@ -80,6 +81,9 @@ type Ops struct {
 	Node     string // disks and state machines: a node, or cond.AllNodes
 	Answers  bool   // messages: the answers instead of the requests
 }
+
+// IncludesReads reports whether the operations include the reads of snapshots.
+func (o Ops) IncludesReads() bool { return o.Kind == AnyDisk || o.Kind == catalog.Restore.Name() }
 
 // Fault injects a fault into one pending operation. Or it sets a rule, which injects the fault
 // into future operations.

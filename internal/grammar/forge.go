@@ -10,7 +10,7 @@ import (
 )
 
 // Forge writes the files of nodes that are down. With Terms, Empty or From, it replaces
-// everything. Otherwise, it only changes the term or the vote.
+// everything. Otherwise, it only deletes a part of them, or changes the term or the vote.
 type Forge struct {
 	Pos
 	Nodes []string // required
@@ -19,6 +19,9 @@ type Forge struct {
 	Empty   bool     // no files, like a new node
 	From    string   // path of a server's files to copy
 	Servers []string // From: IDs of its servers, in the order of our nodes; nil: its latest members
+
+	NoLog       bool // delete raft.db, which also has the term and the vote
+	NoSnapshots bool // delete all snapshots
 
 	Term       uint64 // the current term; 0: the term of the last entry or of the vote, whichever is later
 	Vote       string // a node; empty: keep the vote, or no vote if everything is replaced
@@ -65,6 +68,8 @@ func (c Forge) String() string {
 	option := func(given bool, prefix, value string) { all = appendIf(all, given, prefix+value) }
 	number := func(prefix string, n uint64) { option(n != 0, prefix, strconv.FormatUint(n, 10)) }
 	all = appendIf(all, c.Empty, emptyWord)
+	option(c.NoLog, logPrefix, noneWord)
+	option(c.NoSnapshots, snapshotsPrefix, noneWord)
 	option(c.From != "", fromPrefix, words.Quote(c.From))
 	option(len(c.Servers) > 0, serversPrefix, serversText(c.Servers))
 	option(len(c.Terms) > 0, termsPrefix, TermsText(c.Terms))

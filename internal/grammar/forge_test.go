@@ -46,7 +46,7 @@ func TestForgeParses(t *testing.T) {
 func TestForgeRefuses(t *testing.T) {
 	for text, want := range map[string]string{
 		"forge":                               `1:6: got nothing, expected a node`,
-		"forge n1":                            "terms=1,1,2, from=PATH, empty, term=TERM or vote=NODE@TERM",
+		"forge n1":                            "terms=1,1,2, from=PATH, empty, log=none, snapshots=none, term=TERM or vote=NODE@TERM",
 		"forge n1 n1 terms=1":                 "another node",
 		"forge n1 terms=":                     "a term, from 1 to 2^62",
 		"forge n1 terms=0":                    "a term, from 1 to 2^62",

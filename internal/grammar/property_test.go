@@ -143,7 +143,10 @@ func (m maker) client() Command {
 		return ClientStop{N: pick(m, 0, 1+m.Intn(20))}
 	}
 	c := Client{Rate: 1 + m.Intn(RateMax), Keys: 1 + m.Intn(ClientKeysMax), Mix: defaultMix, Retry: m.yes(),
-		Node: pick(m, LeaderNode, m.node()), Calls: pick(m, 0, 1+m.Intn(ClientCallsMax))}
+		Node: pick(m, LeaderNode, m.node()), Calls: pick(m, 0, 1+m.Intn(ClientCallsMax)), Stale: m.yes(), Timeout: pick(m, 0, timeoutMin+time.Duration(m.Intn(1e9)))}
+	if m.yes() {
+		c.Concurrency, c.Rate = 1+m.Intn(ConcurrencyMax), pick(m, 0, DefaultClient().Rate, c.Rate)
+	}
 	if m.yes() {
 		weight := func() int { return pick(m, 0, m.Intn(WeightMax+1)) }
 		c.Mix = Mix{Set: weight(), Del: weight(), Incr: weight(), Add: weight(), CAS: weight(), Append: weight(), Get: 1 + m.Intn(WeightMax)}
@@ -243,13 +246,15 @@ func (m maker) command() Command {
 		m.write(), read, m.client(), m.print(),
 		Step{N: 1 + m.Intn(StepsMax)}, Step{Machine: m.ref()}, Finish{Machine: m.ref()}, Advance{Duration: m.duration()},
 		Cut{Left: left, Right: right, OneWay: m.yes()}, Heal{Left: left, Right: right, OneWay: m.yes()}, Heal{},
+		Bandwidth{Left: left, Right: right, OneWay: m.yes(), Rate: pick(m, 0, rateMin, 1e8, rateMax)},
 		m.fault(), m.fault(), Release{Machine: m.ref()}, Release{All: true}, Clear{Rule: 1 + m.Intn(99)}, Clear{All: true},
 		Truncate{}, Truncate{Node: pick(m, "", m.node()), From: pick(m, 0, m.Uint64()>>2), Entries: pick(m, 0, 3, EntriesMax), Plan: m.yes()},
 		Freeze{Node: m.node()}, Disk{Node: m.node(), State: pick(m, DiskFull, DiskHeal)}, DiskQueue{Node: m.node(), Op: QueueAppend, N: 1 + m.Intn(QueueEntriesMax)},
 		DiskQueue{Node: m.node(), Op: pick(m, QueueTruncate, QueueCompact), Index: 1 + m.Uint64()>>3}, DiskQueue{Node: m.node(), Op: QueueClose}, Disk{Node: m.node(), State: DiskUnreadable, Index: 1 + m.Uint64()>>3}, Thaw{Node: m.node()},
 		Snapshot{Node: pick(m, LeaderNode, m.node()), Wait: m.yes()},
 		Stop{Node: m.node()}, Crash{Node: m.node()}, Restart{Node: m.node()},
-		m.forge(), m.forge(), Address{Node: m.node(), Address: pick(m, "10.0.0.9:8300", "[::1]:80", m.node())}, Restore{From: m.node(), Wait: m.yes()}, Recover{Nodes: left}, Recover{Nodes: left, Peers: right}, Start{}, Start{Nodes: left}, Timeouts{Node: m.node(), Factor: float64(1+m.Intn(9999)) / 100},
+		m.forge(), m.forge(), Forge{Nodes: left, NoLog: true, NoSnapshots: m.yes()}, Forge{Nodes: left, NoSnapshots: true, Term: 7},
+		Address{Node: m.node(), Address: pick(m, "10.0.0.9:8300", "[::1]:80", m.node())}, Restore{From: m.node(), Wait: m.yes()}, Recover{Nodes: left}, Recover{Nodes: left, Peers: right}, Start{}, Start{Nodes: left}, Timeouts{Node: m.node(), Factor: float64(1+m.Intn(9999)) / 100},
 		Change{Verb: pick(m, AddVoter, AddNonvoter, Promote, Demote, Remove), Node: m.node(), Wait: m.yes()},
 		Change{Verb: AddVoter, Node: m.node(), New: true, Wait: m.yes()},
 		Reload{Node: pick(m, cond.AllNodes, m.node()), Values: map[string]string{"TrailingLogs": fmt.Sprint(m.Uint64()), "ElectionTimeout": "2s"}},

@@ -208,7 +208,7 @@ func (r *Reader) client() Command {
 		if o.weight != nil {
 			weights = append(weights, name)
 		}
-		hidden := r.script.hasApp() && (o.weight != nil || o.Name == "keys")
+		hidden := r.script.hasApp() && (o.weight != nil || o.Name == "keys" || o.Name == staleWord)
 		all = append(all, option{name: name, hidden: hidden, doc: o.Doc, values: o.Range, set: func(v words.Word) {
 			if o.weight != nil && !weighted {
 				c.Mix, weighted = Mix{}, true
@@ -218,6 +218,9 @@ func (r *Reader) client() Command {
 		}})
 	}
 	given := r.options(all)
+	if _, limited := given[rateOption+"="]; c.Concurrency > 0 && !limited {
+		c.Rate = 0
+	}
 	if c.Mix.Sum() == 0 && r.Err == nil {
 		// The last weight is wrong: it made the sum 0.
 		last := slices.MaxFunc(weights, func(a, b string) int { return given[a].Column - given[b].Column })

@@ -12,22 +12,32 @@ import (
 
 // The words of forge, start and timeouts.
 const (
-	emptyWord      = "empty"
-	noneWord       = "none"
-	termsPrefix    = "terms="
-	termPrefix     = "term="
-	votePrefix     = "vote="
-	snapshotPrefix = "snapshot="
-	firstPrefix    = "from-index="
-	serversPrefix  = "servers="
-	voteAt         = "@"
-	timesMark      = "x"
+	emptyWord       = "empty"
+	noneWord        = "none"
+	termsPrefix     = "terms="
+	termPrefix      = "term="
+	votePrefix      = "vote="
+	snapshotPrefix  = "snapshot="
+	logPrefix       = "log="
+	snapshotsPrefix = "snapshots="
+	firstPrefix     = "from-index="
+	serversPrefix   = "servers="
+	voteAt          = "@"
+	timesMark       = "x"
 )
 
 // forgeOptions lists the options of forge.
 func (r *Reader) forgeOptions(f *Forge) []option {
 	index := func(what string) func(words.Word) uint64 {
 		return func(v words.Word) uint64 { return r.number(v, what, 1, ForgedMax+1) }
+	}
+	lost := func(name, doc string, field *bool) option {
+		return option{name: name, doc: noneWord + ": " + doc, values: noneWord, set: func(v words.Word) {
+			r.Offer(v, words.Choice{Text: noneWord, Doc: doc})
+			if *field = v.Is(noneWord); !*field {
+				r.Fail(v, noneWord+", to "+doc)
+			}
+		}, unless: []string{termsPrefix, fromPrefix, emptyWord, snapshotPrefix, firstPrefix, serversPrefix}}
 	}
 	return []option{
 		{name: termsPrefix, doc: "1,1,2: the terms of the entries, from index 1; 2x9 is nine entries of term 2",
@@ -40,10 +50,17 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 		}},
 		{name: emptyWord, doc: "no files, like a new node", set: func(words.Word) { f.Empty = true },
 			unless: []string{termsPrefix, fromPrefix, termPrefix, votePrefix, snapshotPrefix, firstPrefix, serversPrefix}},
+		lost(logPrefix, "delete raft.db, with the term and the vote", &f.NoLog),
+		lost(snapshotsPrefix, "delete the snapshots", &f.NoSnapshots),
 		{name: termPrefix, doc: "the current term", set: func(v words.Word) { f.Term = r.term(v) }},
 		{name: votePrefix, doc: "NODE@TERM, or none", set: func(v words.Word) { r.vote(f, v) }},
 		{name: snapshotPrefix, doc: "the last index in a snapshot", unless: []string{fromPrefix},
-			set: func(v words.Word) { f.Snapshot = index("the last index in the snapshot,")(v) }},
+			set: func(v words.Word) {
+				if v.Is(noneWord) {
+					r.Fail(v, "the last index in the snapshot. To delete the snapshots, type: "+snapshotsPrefix+noneWord)
+				}
+				f.Snapshot = index("the last index in the snapshot,")(v)
+			}},
 		{name: firstPrefix, doc: "the first index in the log", unless: []string{fromPrefix},
 			set: func(v words.Word) { f.FirstIndex = index("the first index in the log,")(v) }},
 		{name: serversPrefix, doc: "the names of the store's servers, in the order of our nodes", unless: []string{termsPrefix, snapshotPrefix, firstPrefix},
@@ -56,7 +73,7 @@ func (r *Reader) forge() Command {
 	f := Forge{Pos: r.At}
 	all := r.forgeOptions(&f)
 	for i, o := range all {
-		all[i].hidden = r.script.hasApp() && o.name != emptyWord && o.name != termPrefix && o.name != votePrefix
+		all[i].hidden = r.script.hasApp() && !slices.Contains([]string{emptyWord, logPrefix, snapshotsPrefix, termPrefix, votePrefix}, o.name)
 	}
 	for r.Err == nil && (len(f.Nodes) == 0 || !r.Done() && !strings.Contains(r.Peek().Text, "=") && !r.Peek().Is(emptyWord) && r.Peek().Label == "") {
 		if len(f.Nodes) > 0 {
@@ -140,7 +157,7 @@ func (r *Reader) servers(v words.Word) []string {
 func (f Forge) check(r *Reader, given map[string]words.Word) {
 	is := func(option string) bool { _, ok := given[option]; return ok }
 	last := uint64(len(f.Terms))
-	contents := last > 0 || f.Empty || f.From != ""
+	contents := last > 0 || f.Empty || f.From != "" || f.NoLog || f.NoSnapshots
 	for _, needs := range []struct{ option, other string }{{snapshotPrefix, termsPrefix}, {firstPrefix, termsPrefix}, {serversPrefix, fromPrefix}} {
 		if is(needs.option) && !is(needs.other) {
 			r.Fail(r.Peek(), needs.other+", which "+needs.option+" needs")
@@ -148,7 +165,7 @@ func (f Forge) check(r *Reader, given map[string]words.Word) {
 	}
 	switch {
 	case !contents && f.Term == 0 && f.Vote == "" && !f.NoVote:
-		r.Fail(r.Peek(), termsPrefix+"1,1,2, "+fromPrefix+"PATH, "+emptyWord+", "+termPrefix+"TERM or "+votePrefix+"NODE@TERM")
+		r.Fail(r.Peek(), termsPrefix+"1,1,2, "+fromPrefix+"PATH, "+emptyWord+", "+logPrefix+noneWord+", "+snapshotsPrefix+noneWord+", "+termPrefix+"TERM or "+votePrefix+"NODE@TERM")
 	case is(termPrefix) && f.Term < f.LastTerm():
 		r.Fail(given[termPrefix], fmt.Sprintf("a term of at least %d, the term of the last entry", f.LastTerm()))
 	case is(votePrefix) && f.Term != 0 && f.VoteTerm > f.Term:

@@ -70,7 +70,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"disk", "disk NODE full [for=DURATION] | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},
 		{"disk-queue", "disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close", "queue disk operations of a node whose raft does not run", (*Reader).diskQueue},
 		{"restart", "restart NODE", "start a node on its own files. If it runs, stop it first", func(r *Reader) Command { return Restart{r.At, r.Node()} }},
-		{"forge", "forge NODE ... [terms=T,T,... | from=PATH | empty] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]", "write the log, term, vote and snapshot of nodes that are down", (*Reader).forge},
+		{"forge", "forge NODE ... [terms=T,T,... | from=PATH | empty | log=none | snapshots=none] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]", "write the log, term, vote and snapshot of nodes that are down", (*Reader).forge},
 		{"recover", "recover NODE ... [peers=NODE,...]", "force new members on nodes that are down, like peers.json", (*Reader).recover},
 		{"address", "address NODE ADDRESS", "give a node that is down another address", (*Reader).address},
 		{"start", "start NODE ... | all", "start nodes that are down", (*Reader).start},

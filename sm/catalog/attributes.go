@@ -51,6 +51,8 @@ const (
 	AttrRate           = "rate"    // of the link, in bits per second, if it has a limit and the request has entries or a snapshot
 	AttrWire           = "wire"    // of such a request: how long it took until its last byte had left
 	AttrArrived        = "arrived" // of such a snapshot: how many bytes have arrived so far
+	AttrRead           = "read"    // of an install-rpc: how long its sender has read the snapshot, if that was a disk operation
+	AttrReading        = "reading" // of a replication: the size of the snapshot that it is reading from the disk; 0 when that is over
 	AttrConfiguration  = "configuration"
 	AttrTransfer       = "transfer"    // flag of a vote: a leader asked for the election
 	AttrTimeoutNow     = "timeout-now" // the same for an election
@@ -102,7 +104,7 @@ const (
 // IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
 func IsTime(key string) bool {
 	switch key {
-	case AttrReal, AttrWire, AttrCaptured, AttrCaptureDue, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
+	case AttrReal, AttrWire, AttrRead, AttrCaptured, AttrCaptureDue, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
 		return true
 	}
 	return false

@@ -12,7 +12,7 @@ import (
 )
 
 // background is a background client. It makes calls at random moments without waiting for
-// responses. It has no goroutine: timers wake it.
+// responses, or it has callers that wait. It has no goroutine: timers wake it.
 type background struct {
 	world  *World
 	n      int // its number
@@ -20,10 +20,10 @@ type background struct {
 	stream *vtime.Stream
 
 	mu    sync.Mutex
-	timer *time.Timer
-	due   time.Time // of the next call
-	made  int       // without retries
-	open  int       // not finished
+	timer *time.Timer // nil if it has callers
+	due   time.Time   // of the next call
+	made  int         // without retries
+	open  int         // not finished
 	ended bool
 	known map[string]known // the last known value of each key
 }
@@ -60,7 +60,11 @@ func (w *World) startClient(cmd grammar.Client) error {
 	w.buffer.Note(catalog.Client{N: b.n, Starts: true}.String())
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.schedule()
+	if cmd.Concurrency > 0 {
+		b.startCallers()
+	} else {
+		b.schedule()
+	}
 	return nil
 }
 
@@ -94,7 +98,9 @@ func (b *background) stop() bool {
 		return false
 	}
 	b.ended = true
-	b.timer.Stop()
+	if b.timer != nil {
+		b.timer.Stop()
+	}
 	return true
 }
 
@@ -131,18 +137,30 @@ func (b *background) next() *request {
 	if b.ended {
 		return nil
 	}
-	if b.open >= openMax || b.world.unread() {
+	if b.isSwamped() {
 		b.schedule()
 		return nil
 	}
+	r := b.newRequest()
+	if r != nil && !b.ended {
+		b.schedule()
+	}
+	return r
+}
+
+// isSwamped reports whether the client must leave out a call. b.mu is held.
+func (b *background) isSwamped() bool { return b.open >= openMax || b.world.unread() }
+
+// newRequest draws the client's next request. It returns nil if the app fails. b.mu is held.
+func (b *background) newRequest() *request {
 	b.made++
 	cmd, err := b.world.app.adapt(b.choose(), b.stream)
 	if err != nil {
 		b.world.fail(err)
 		return nil
 	}
-	if write, ok := cmd.(grammar.Write); ok && b.cmd.Size > 0 {
-		write.Size = b.cmd.Size
+	if write, ok := cmd.(grammar.Write); ok {
+		write.Size, write.Timeout = b.cmd.Size, b.cmd.Timeout
 		cmd = write
 	}
 	b.open++
@@ -151,9 +169,7 @@ func (b *background) next() *request {
 	if b.made == b.cmd.Calls {
 		b.ended = true
 		b.world.buffer.Note(catalog.ClientDone{N: b.n, Calls: b.made}.String())
-		return r
 	}
-	b.schedule()
 	return r
 }
 
@@ -185,7 +201,7 @@ func (b *background) choose() grammar.Command {
 	case under(m.Append):
 		return grammar.Write{Node: b.cmd.Node, Op: grammar.Append, Key: fmt.Sprintf("s%d", k), Args: []string{value + ","}}
 	default:
-		return grammar.Read{Node: b.cmd.Node, Op: grammar.Get, Key: key}
+		return grammar.Read{Node: b.cmd.Node, Op: grammar.Get, Key: key, Stale: b.cmd.Stale}
 	}
 }
 

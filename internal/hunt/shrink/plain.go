@@ -50,7 +50,11 @@ func plainerWrites(w grammar.Write) (all []grammar.Command) {
 			all = append(all, plain)
 		}
 	}
-	plain.Times = w.Times
+	if plain.Times = w.Times; w.Size > 0 {
+		small := plain
+		small.Size = 0
+		all = append(all, small)
+	}
 	return append(all, plain)
 }
 
@@ -58,10 +62,15 @@ func plainerWrites(w grammar.Write) (all []grammar.Command) {
 func plainerClients(c grammar.Client) (all []grammar.Command) {
 	plain := grammar.DefaultClient()
 	all = append(all, plain)
-	plain.Rate = c.Rate
+	plain.Rate, plain.Concurrency = c.Rate, c.Concurrency
 	all = append(all, plain)
 	plain.Node, plain.Calls, plain.Mix = c.Node, c.Calls, grammar.Mix{Set: 1}
-	return append(all, plain)
+	all = append(all, plain)
+	if c.Size > 0 || c.Timeout > 0 {
+		plain.Size, plain.Timeout = c.Size, c.Timeout
+		all = append(all, plain)
+	}
+	return all
 }
 
 // diskError is the error of a disk that fails, by default.

@@ -116,6 +116,12 @@ func load(c grammar.Client) string {
 		call = "read"
 	}
 	text := "load of " + human.Count(c.Rate, call) + " a second"
+	if c.Concurrency > 0 {
+		text = "load of " + call + "s from " + human.Count(c.Concurrency, "caller")
+	}
+	if c.Concurrency > 0 && c.Rate > 0 {
+		text += ", at most " + human.Thousands(c.Rate) + " a second"
+	}
 	if c.Node != grammar.LeaderNode {
 		text += " on " + c.Node
 	}
