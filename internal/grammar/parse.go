@@ -87,6 +87,8 @@ type script struct {
 	only  bool
 	begun bool // there was a command, so cluster is no longer allowed
 
+	base *Cluster // what a cluster command changes; nil: the default
+
 	roles      bool    // see Parser.Roles
 	app        *string // see Parser.App
 	completing bool

@@ -16,6 +16,9 @@ func (r *Reader) cluster() Command {
 			Problem: "cluster must be the first command of a scenario, and can only occur once"}
 	}
 	c := DefaultCluster()
+	if r.script.base != nil {
+		c = *r.script.base
+	}
 	c.Pos = r.At
 	if r.script.hasApp() {
 		c.App = *r.script.app
@@ -55,6 +58,7 @@ func (r *Reader) cluster() Command {
 func (r *Reader) names(c *Cluster, v words.Word) {
 	r.OfferFree(v, words.AnyText)
 	if v.Is(noneWord) {
+		c.Names = ""
 		return
 	}
 	all, column := strings.Split(v.Text, ","), v.Column
