@@ -1,0 +1,75 @@
+package figures_test
+
+import (
+	"math"
+	"os"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/figures"
+	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
+)
+
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+const load = "cluster leader=n1\nrun until leader\nclient rate=20 set=1\nadvance 1s\n"
+
+func of(t *testing.T, scenario string) figures.Run {
+	t.Helper()
+	r, err := figures.Of(t.Context(), scenariotest.Lines(t, scenario).View())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestFailoverInOneAndManyParts(t *testing.T) {
+	run := scenariotest.Lines(t, load+"crash n1\nadvance 20s")
+	var slow latency.Survey
+	if err := slow.Add(t.Context(), parts.Only(run.View())); err != nil {
+		t.Fatal(err)
+	}
+	s, gap := slow.Summary, new(incidents.Tracker).LeaderChanges(run.View())[0].Gap()
+	whole, err := figures.Of(t.Context(), run.View())
+	if err != nil || whole.OK != s.OK || whole.Failed != s.Failed+s.Unknown || whole.Failed == 0 || whole.P50 != s.Median || whole.P99 != s.P99 || whole.Leaderless != gap {
+		t.Errorf("got %+v, %v\nslow has %+v, and %d without a leader", whole, err, s, gap)
+	}
+	if whole.Cause.Kind != string(incidents.Failover) || !strings.Contains(whole.Cause.Text, "n1 crashed") || whole.Behind != 0 {
+		t.Errorf("got %+v", whole)
+	}
+
+	var tally figures.Tally
+	end := windowtest.Roll(t, run, 500, func(p window.Part) error { return tally.Add(t.Context(), p) }).Newest()
+	if err := tally.Add(t.Context(), window.Part{View: end.View(), From: window.Own(end), Last: true}); err != nil {
+		t.Fatal(err)
+	}
+	long := tally.Run
+	if !long.Rough || long.OK != whole.OK || long.Failed != whole.Failed || long.Loaded != whole.Loaded || long.Leaderless != gap || long.Cause != whole.Cause {
+		t.Errorf("in parts: %+v\nas a whole: %+v", long, whole)
+	}
+}
+
+func TestHangingWritesLowerTheRate(t *testing.T) {
+	healthy, hung := of(t, load), of(t, load+"hold fsm n1\nadvance 9s")
+	if rate, _ := healthy.Rate(); math.Abs(rate-20) > 8 || healthy.Unanswered != 0 || healthy.Cause.Stuck {
+		t.Errorf("healthy: %v a second, %+v", rate, healthy)
+	}
+	if rate, _ := hung.Rate(); rate > 3 || hung.Unanswered+hung.Failed < 100 || !hung.Cause.Stuck {
+		t.Errorf("hung: %v a second, %+v", rate, hung)
+	}
+}
+
+func TestRunWithoutAnyLeader(t *testing.T) {
+	if r := of(t, "crash n1 ; crash n2 ; advance 5s"); r.Leaderless < 4e9 || r.Writes() != 0 {
+		t.Errorf("got %+v", r)
+	}
+}
