@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
+	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
 )
 
@@ -18,6 +19,7 @@ import (
 // time. Snapshots are files of their own.
 type disk struct {
 	time grammar.Range
+	rate quantity.Rate
 	bolt sync.Mutex // held during a write
 
 	mu      sync.Mutex
@@ -25,7 +27,7 @@ type disk struct {
 	appends []int // how many entries each write had
 }
 
-func newDisk(time grammar.Range) *disk { return &disk{time: time} }
+func newDisk(opt grammar.Cluster) *disk { return &disk{time: opt.Disk, rate: opt.DiskRate} }
 
 // add adds a rule: from now on, operations of a kind take longer or fail.
 func (d *disk) add(rule grammar.Fault) {
@@ -40,6 +42,12 @@ func (d *disk) spend(kind string) error {
 	took, err := d.apply(kind)
 	time.Sleep(draw(d.time) + took)
 	return err
+}
+
+// transfer sleeps until some bytes have passed at the disk's rate. The time since the real call began is part of that, or the disk
+// would be slower than the workload says.
+func (d *disk) transfer(bytes int64, began time.Time) {
+	time.Sleep(timeFor(bytes, d.rate) - time.Since(began))
 }
 
 // apply applies all rules to an operation. It returns the time that they add.
@@ -86,13 +94,16 @@ type slowStore struct {
 	disk *disk
 }
 
-func (s slowStore) write(kind string, call func() error) error {
+func (s slowStore) write(kind string, bytes int, call func() error) error {
 	s.disk.bolt.Lock()
 	defer s.disk.bolt.Unlock()
 	if err := s.disk.spend(kind); err != nil {
 		return err
 	}
-	return call()
+	began := time.Now()
+	err := call()
+	s.disk.transfer(int64(bytes), began)
+	return err
 }
 
 // StoreLog implements raft.LogStore.
@@ -101,26 +112,30 @@ func (s slowStore) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Lo
 // StoreLogs implements raft.LogStore.
 func (s slowStore) StoreLogs(logs []*raft.Log) error {
 	s.disk.begin(len(logs))
-	return s.write("append", func() error { return s.BoltStore.StoreLogs(logs) })
+	bytes := 0
+	for _, log := range logs {
+		bytes += len(log.Data)
+	}
+	return s.write("append", bytes, func() error { return s.BoltStore.StoreLogs(logs) })
 }
 
 // DeleteRange implements raft.LogStore.
 func (s slowStore) DeleteRange(from, to uint64) error {
-	return s.write("delete", func() error { return s.BoltStore.DeleteRange(from, to) })
+	return s.write("delete", 0, func() error { return s.BoltStore.DeleteRange(from, to) })
 }
 
 // Set implements raft.StableStore.
 func (s slowStore) Set(key, value []byte) error {
-	return s.write("meta", func() error { return s.BoltStore.Set(key, value) })
+	return s.write("meta", 0, func() error { return s.BoltStore.Set(key, value) })
 }
 
 // SetUint64 implements raft.StableStore.
 func (s slowStore) SetUint64(key []byte, value uint64) error {
-	return s.write("meta", func() error { return s.BoltStore.SetUint64(key, value) })
+	return s.write("meta", 0, func() error { return s.BoltStore.SetUint64(key, value) })
 }
 
-// slowSnapshots are the snapshots on a disk. Writing one takes its time when raft
-// closes it, reading one when raft opens it.
+// slowSnapshots are the snapshots on a disk. Writing one takes the time for its bytes as they come, and the disk's delay when raft
+// closes it. Reading one takes both when raft opens it: the store then reads it all for its checksum, which fills the page cache.
 type slowSnapshots struct {
 	raft.SnapshotStore
 	disk *disk
@@ -131,7 +146,7 @@ func (s slowSnapshots) Create(version raft.SnapshotVersion, index, term uint64, 
 	membersIndex uint64, transport raft.Transport,
 ) (raft.SnapshotSink, error) {
 	sink, err := s.SnapshotStore.Create(version, index, term, members, membersIndex, transport)
-	return &slowSink{SnapshotSink: sink, disk: s.disk}, err
+	return &slowSink{SnapshotSink: sink, disk: s.disk, pace: pace{rate: s.disk.rate}}, err
 }
 
 // Open implements raft.SnapshotStore.
@@ -139,18 +154,32 @@ func (s slowSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error
 	if err := s.disk.spend("restore"); err != nil {
 		return nil, nil, err
 	}
-	return s.SnapshotStore.Open(id)
+	began := time.Now()
+	meta, r, err := s.SnapshotStore.Open(id)
+	if err == nil {
+		s.disk.transfer(meta.Size, began)
+	}
+	return meta, r, err
 }
 
 // slowSink is a snapshot that is being written.
 type slowSink struct {
 	raft.SnapshotSink
-	disk *disk
-	once sync.Once // the state machine closes it, and then raft does
+	disk    *disk
+	pace    pace
+	written time.Time // when the disk has all bytes so far
+	once    sync.Once // the state machine closes it, and then raft does
+}
+
+// Write implements raft.SnapshotSink.
+func (s *slowSink) Write(b []byte) (int, error) {
+	s.written = s.pace.pass(len(b))
+	return s.SnapshotSink.Write(b)
 }
 
 // Close implements raft.SnapshotSink.
 func (s *slowSink) Close() (err error) {
+	time.Sleep(time.Until(s.written))
 	s.once.Do(func() { err = s.disk.spend("snapshot") })
 	return errors.Join(err, s.SnapshotSink.Close())
 }

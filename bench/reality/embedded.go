@@ -19,6 +19,9 @@ type embeddedCluster struct {
 	node  string
 	start sm.Time // of the workload
 	from  int     // events before it
+
+	restartAt   sm.Time // of the node
+	restartFrom int     // events before that; zero without a restart
 }
 
 func startEmbedded(opt grammar.Cluster) (cluster, error) {
@@ -34,7 +37,12 @@ func (c *embeddedCluster) leader() (string, error) {
 	return c.Timeline().View().Leader(), err
 }
 
-func (c *embeddedCluster) do(command grammar.Command) error { return c.Do(command) }
+func (c *embeddedCluster) do(command grammar.Command) error {
+	if r, ok := command.(grammar.Restart); ok && r.Node == c.node {
+		c.restartAt, c.restartFrom = c.Now(), c.Timeline().Events()
+	}
+	return c.Do(command)
+}
 
 func (c *embeddedCluster) line(text string) error {
 	all, err := grammar.ParseLine(1, text)
@@ -50,7 +58,7 @@ func (c *embeddedCluster) watch(node string) {
 
 func (c *embeddedCluster) look() (outcome, error) {
 	end := c.Timeline().View()
-	o := outcome{Last: lastIndex(end, c.node), Commit: end.Node(c.node).Commit, Changes: c.changes(end)}
+	o := outcome{Last: lastIndex(end, c.node), Commit: end.Node(c.node).Commit, Changes: c.changes(end), CatchUp: c.catchUp(end)}
 	for _, m := range end.ByKind(catalog.Append) {
 		if m.Node() == c.node && m.BornEvent() >= c.from {
 			var n int
@@ -65,7 +73,7 @@ func (c *embeddedCluster) look() (outcome, error) {
 	v := c.Timeline().View()
 	for _, m := range v.ByKind(catalog.Exec) {
 		_, took := v.Of(m).Motion()
-		a := answer{Told: v.Outcome(m).Told, Took: time.Duration(took)}
+		a := answer{Told: v.Outcome(m).Told, Asked: time.Duration(m.Born() - c.start), Took: time.Duration(took)}
 		if a.Told == "" {
 			a = answer{Told: noAnswer, Took: answerTime}
 		}
@@ -104,6 +112,22 @@ func (c *embeddedCluster) changes(end replay.View) (found []change) {
 		last = now
 	}
 	return found
+}
+
+// catchUp returns outcome.CatchUp.
+func (c *embeddedCluster) catchUp(end replay.View) time.Duration {
+	if c.restartFrom == 0 {
+		return 0
+	}
+	t := end.Timeline()
+	for i := c.restartFrom; i < end.Events(); {
+		i = t.EndOfInstant(i)
+		v := t.At(i)
+		if leader := v.Leader(); leader != "" && lastIndex(v, c.node) >= v.Node(leader).Commit {
+			return time.Duration(v.Now() - c.restartAt)
+		}
+	}
+	return never
 }
 
 // lastIndex is the end of a node's log as raft sees it: without what is still

@@ -3,11 +3,12 @@
 //
 //	go run ./reality > reality/results.md
 //
-// The real cluster runs on the wall clock, so this takes about six minutes.
+// The real cluster runs on the wall clock, so this takes about ten minutes.
 // README.md says how the two clusters are built.
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"os"
 	"regexp"
 	"runtime"
+	"strings"
 	"sync"
 	"time"
 
@@ -28,6 +30,7 @@ func main() {
 	flag.IntVar(&opt.runs, "runs", 10, "how often each workload runs in each cluster")
 	flag.StringVar(&opt.only, "run", "", "only workloads whose names match this `REGEXP`")
 	flag.StringVar(&opt.kept, "real", "", "keep what the real clusters did in this `FILE`, and take from there what it has already")
+	flag.StringVar(&opt.into, "into", "", "instead of printing the tables, replace them in this `FILE`, and keep its others")
 	flag.Parse()
 	if err := compare(os.Stdout, os.Stderr, opt); err != nil {
 		fmt.Fprintln(os.Stderr, "reality:", err)
@@ -39,28 +42,54 @@ type options struct {
 	runs int
 	only string
 	kept string
+	into string
 }
 
-// compare runs the workloads and writes the page. The embedded runs come first: they
-// keep all processors busy, which would slow the real ones down.
+// compare runs the workloads and writes the page.
 func compare(w, progress io.Writer, opt options) error {
 	wanted, err := regexp.Compile(opt.only)
 	if err != nil {
 		return err
 	}
-	before, err := load(opt.kept)
+	chosen, err := choose(wanted, opt.into != "")
 	if err != nil {
 		return err
 	}
-	var all []comparison
-	for _, work := range workloads() {
-		if !wanted.MatchString(work.name) {
-			continue
+	var old []byte
+	if opt.into != "" {
+		if old, err = os.ReadFile(opt.into); err != nil {
+			return err
 		}
+	}
+	page := string(old)
+	for _, p := range chosen {
+		all, err := measure(progress, p.workloads, opt)
+		if err != nil {
+			return err
+		}
+		var text strings.Builder
+		p.write(&text, all)
+		page = p.replace(page, text.String())
+	}
+	if opt.into != "" {
+		return os.WriteFile(opt.into, []byte(page), 0o644)
+	}
+	_, err = io.WriteString(w, page)
+	return err
+}
+
+// measure runs workloads in both clusters. The embedded runs come first: they
+// keep all processors busy, which would slow the real ones down.
+func measure(progress io.Writer, works []workload, opt options) (all []comparison, err error) {
+	before, err := load(opt.kept)
+	if err != nil {
+		return nil, err
+	}
+	for _, work := range works {
 		fmt.Fprintln(progress, "embedded:", work.name)
 		outcomes, err := runAll(work, opt.runs, runtime.NumCPU(), startEmbedded)
 		if err != nil {
-			return fmt.Errorf("%s in the embedded cluster: %w", work.name, err)
+			return nil, fmt.Errorf("%s in the embedded cluster: %w", work.name, err)
 		}
 		all = append(all, comparison{workload: work, embedded: outcomes})
 	}
@@ -70,19 +99,15 @@ func compare(w, progress io.Writer, opt options) error {
 			continue
 		}
 		fmt.Fprintln(progress, "real:", c.name)
-		atOnce := opt.runs
-		if c.heavy {
-			atOnce = 1
-		}
-		if c.real, err = runAll(c.workload, opt.runs, atOnce, startReal); err != nil {
-			return fmt.Errorf("%s in the real cluster: %w", c.name, err)
+		if c.real, err = runAll(c.workload, opt.runs, cmp.Or(c.atOnce, opt.runs), startReal); err != nil {
+			return nil, fmt.Errorf("%s in the real cluster: %w", c.name, err)
 		}
 		before[c.name] = c.real
 		if err := save(opt.kept, before); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return writePage(w, all)
+	return all, nil
 }
 
 // starter starts a cluster.

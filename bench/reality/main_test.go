@@ -40,7 +40,7 @@ func TestEmbedded(t *testing.T) {
 // TestWorkloads parses all workloads.
 func TestWorkloads(t *testing.T) {
 	roles := strings.NewReplacer(leader, "n1", follower, "n2", other, "n3")
-	for _, work := range workloads() {
+	for _, work := range append(workloads(), loadWorkloads()...) {
 		if _, err := work.cluster(1); err != nil {
 			t.Error(err)
 		}

@@ -9,12 +9,13 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
 )
 
 // network is a TCP proxy between the real nodes. Raft's own transport dials a
 // listener of the proxy for each node that it wants to reach. The proxy passes on
-// all bytes after a latency, in order.
+// all bytes after a latency, in order, and no faster than the bandwidth.
 type network struct {
 	latency grammar.Range
 	links   map[direction]*link
@@ -30,13 +31,14 @@ type direction struct{ from, to string }
 // raft's transport asks for its own address too.
 type link struct {
 	listener net.Listener // for connections that begin in this direction
+	wire     pace         // of all bytes in this direction, whichever node has dialed
 
 	// The network's lock guards what follows.
 	isCut bool
 	cuts  int // so far
 }
 
-func newNetwork(nodes []string, latency grammar.Range) (*network, error) {
+func newNetwork(nodes []string, latency grammar.Range, bandwidth quantity.Rate) (*network, error) {
 	n := &network{latency: latency, addrs: map[string]string{}, links: map[direction]*link{}}
 	for _, from := range nodes {
 		for _, to := range nodes {
@@ -44,7 +46,7 @@ func newNetwork(nodes []string, latency grammar.Range) (*network, error) {
 			if err != nil {
 				return nil, errors.Join(fmt.Errorf("listen for connections %s>%s: %w", from, to, err), n.close())
 			}
-			n.links[direction{from, to}] = &link{listener: l}
+			n.links[direction{from, to}] = &link{listener: l, wire: pace{rate: bandwidth}}
 		}
 	}
 	for d, l := range n.links {
@@ -164,14 +166,21 @@ type chunk struct {
 // raft times out before that.
 func (n *network) carry(d direction, in, out net.Conn) {
 	const room = 1024 // chunks on their way
+	wire, most := &n.links[d].wire, 64<<10
+	if wire.rate != 0 {
+		// Connections take turns in small chunks. The proxy's receive buffer is in front of the bottleneck, where a real link has
+		// none, and the kernel would let it grow to many megabytes.
+		most = 8 << 10
+		in.(*net.TCPConn).SetReadBuffer(128 << 10) // if that fails, the connection is closed, which Read reports
+	}
 	way := make(chan chunk, room)
 	go func() {
 		defer close(way)
 		for {
-			b := make([]byte, 64<<10)
+			b := make([]byte, most)
 			k, err := in.Read(b)
 			cuts, _ := n.cuts(d)
-			way <- chunk{b[:k], time.Now().Add(draw(n.latency)), cuts}
+			way <- chunk{b[:k], wire.pass(k).Add(draw(n.latency)), cuts}
 			if err != nil {
 				return
 			}

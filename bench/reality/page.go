@@ -1,8 +1,6 @@
 package main
 
 import (
-	"bufio"
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -20,9 +18,8 @@ type comparison struct {
 	real, embedded []outcome
 }
 
-// page is the text above the table.
-const page = `# Real raft and the embedded cluster
-
+// page is the text above the first table.
+const page = `
 raftscope runs raft in virtual time, with a simulated network and simulated disks. Does raft still behave as in real time?
 **%[7]d of %[8]d workloads give the same results, apart from tail latency, which is not compared.**
 
@@ -35,39 +32,49 @@ Both had the same delays. [README.md](README.md) says how the two clusters are b
 - "Differs" means that the values of the two clusters do not overlap and are well apart. The most entries in one write and the
   slowest answer do not count, because a single stall of the machine decides them.
 
-` + "`%[4]s`" + ` writes this page, in the folder bench.
+` + "`%[4]s`" + ` writes this part, in the folder bench.
 The machine (%[5]s) stalled the real clusters for up to %[6]s.
 
 `
 
-// writePage writes results.md.
-func writePage(w io.Writer, all []comparison) error {
-	if len(all) == 0 {
-		return errors.New("no workload has such a name")
+// writeDelays writes the first part of results.md.
+func writeDelays(w io.Writer, all []comparison) {
+	same, stall := tally(all, comparison.verdict)
+	fmt.Fprintf(w, page, len(all[0].real), raftVersion(), len(all[0].embedded),
+		commandLine(), machine(), seconds(stall.Seconds()), same, len(all))
+	io.WriteString(w, "| workload | node |")
+	for _, f := range figures {
+		io.WriteString(w, " "+f.name+" |")
 	}
-	var stall time.Duration
-	same := 0
+	io.WriteString(w, " other answers | what happened to the node |\n|---|---|"+strings.Repeat("---:|", len(figures))+"---|---|\n")
+	for _, c := range all {
+		role := strings.ToLower(c.node)
+		writeRow(w, c.about, "real "+role, c.real)
+		writeRow(w, c.verdict(), "embedded "+role, c.embedded)
+	}
+}
+
+// tally returns how many workloads give the same results, and the longest stall of all.
+func tally(all []comparison, verdict func(comparison) string) (same int, stall time.Duration) {
 	for _, c := range all {
 		stall = max(stall, longestStall(c.real))
-		if c.verdict() == theSame {
+		if verdict(c) == theSame {
 			same++
 		}
 	}
-	b := bufio.NewWriter(w)
-	command := strings.Join(append([]string{"go run ./reality"}, os.Args[1:]...), " ")
-	fmt.Fprintf(b, page, len(all[0].real), raftVersion(), len(all[0].embedded),
-		command, machine(), seconds(stall.Seconds()), same, len(all))
-	b.WriteString("| workload | node |")
-	for _, f := range figures {
-		b.WriteString(" " + f.name + " |")
+	return same, stall
+}
+
+// commandLine returns how this program was started, for a shell.
+func commandLine() string {
+	line := "go run ./reality"
+	for _, arg := range os.Args[1:] {
+		if strings.ContainsAny(arg, ` |^$*?()[]\`) {
+			arg = "'" + arg + "'"
+		}
+		line += " " + arg
 	}
-	b.WriteString(" other answers | what happened to the node |\n|---|---|" + strings.Repeat("---:|", len(figures)) + "---|---|\n")
-	for _, c := range all {
-		role := strings.ToLower(c.node)
-		writeRow(b, c.about, "real "+role, c.real)
-		writeRow(b, c.verdict(), "embedded "+role, c.embedded)
-	}
-	return b.Flush()
+	return line
 }
 
 func writeRow(w io.Writer, first, node string, runs []outcome) {
@@ -82,14 +89,19 @@ const theSame = "*the same*"
 
 // verdict says in which figures the clusters differ.
 func (c comparison) verdict() string {
-	if stall := longestStall(c.real); stall > stallMax {
-		return "*not compared*: the machine stalled the real cluster for " + seconds(stall.Seconds())
-	}
 	var all []string
 	for _, f := range figures {
 		if f.differs(c.real, c.embedded) {
 			all = append(all, f.name)
 		}
+	}
+	return c.verdictOf(all)
+}
+
+// verdictOf words the names of the figures that differ.
+func (c comparison) verdictOf(all []string) string {
+	if stall := longestStall(c.real); stall > stallMax {
+		return "*not compared*: the machine stalled the real cluster for " + seconds(stall.Seconds())
 	}
 	if all == nil {
 		return theSame

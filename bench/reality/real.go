@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -28,13 +29,14 @@ type realCluster struct {
 
 	// due is when the last command was due. Steady writes keep their rate because
 	// each Advance counts from there.
-	due     time.Time
-	clients sync.WaitGroup
-	watched *watch
+	due         time.Time
+	clients     sync.WaitGroup
+	asked       atomic.Int64
+	callersStop atomic.Bool
+	watched     *watch
 
 	mu      sync.Mutex
 	answers []answer
-	asked   int
 }
 
 type realNode struct {
@@ -53,11 +55,11 @@ func startReal(opt grammar.Cluster) (cluster, error) {
 		return nil, err
 	}
 	c := &realCluster{opt: opt, dir: dir, nodes: map[string]*realNode{}}
-	if c.net, err = newNetwork(opt.NodeNames(), opt.Net); err != nil {
+	if c.net, err = newNetwork(opt.NodeNames(), opt.Net, opt.Bandwidth); err != nil {
 		return nil, errors.Join(err, c.close())
 	}
 	for _, name := range opt.NodeNames() {
-		c.nodes[name] = &realNode{name: name, disk: newDisk(opt.Disk)}
+		c.nodes[name] = &realNode{name: name, disk: newDisk(opt)}
 		if err := c.start(c.nodes[name]); err != nil {
 			return nil, errors.Join(fmt.Errorf("start %s: %w", name, err), c.close())
 		}
@@ -103,7 +105,8 @@ func (c *realCluster) start(n *realNode) (err error) {
 		n.booted = true
 	}
 	store := slowStore{n.store, n.disk}
-	n.raft, err = raft.NewRaft(config, &slowFSM{Store: kv.New(), rules: n.disk}, store, store, slowSnapshots{snapshots, n.disk}, transport)
+	fsm := &slowFSM{Store: kv.New(), rules: n.disk, snapshotSize: c.opt.SnapshotSize}
+	n.raft, err = raft.NewRaft(config, fsm, store, store, slowSnapshots{snapshots, n.disk}, transport)
 	return err
 }
 
@@ -113,6 +116,7 @@ func (c *realCluster) config(name string, log hclog.Logger) *raft.Config {
 	config.LocalID = raft.ServerID(name)
 	config.Logger = log
 	config.TrailingLogs = c.opt.TrailingLogs
+	config.MaxAppendEntries = c.opt.MaxAppendEntries
 	return config
 }
 
@@ -150,6 +154,10 @@ func (c *realCluster) do(command grammar.Command) error {
 			c.clients.Wait()
 			c.due = time.Now()
 		}
+	case grammar.Client:
+		return c.startCallers(command)
+	case grammar.ClientStop:
+		c.callersStop.Store(true)
 	case grammar.Fault:
 		if command.Verb != grammar.Delay && command.Verb != grammar.Fail || command.Ops.Node == "" {
 			return errors.New("the real cluster only delays and fails operations of disks and state machines")
@@ -172,34 +180,27 @@ func (c *realCluster) do(command grammar.Command) error {
 		down := n.raft.Shutdown()
 		go func() { n.stopped <- errors.Join(down.Error(), n.store.Close()) }() // the clients continue
 	case grammar.Restart:
-		n := c.nodes[command.Node]
-		if err := <-n.stopped; err != nil {
-			return err
-		}
-		return c.start(n)
+		return c.restart(c.nodes[command.Node])
 	default:
 		return errors.New("the real cluster has no such command")
 	}
 	return nil
 }
 
-// write has a client send a write. It keeps the answer.
-func (c *realCluster) write(r *raft.Raft, w grammar.Write) {
-	data := kv.WriteSet{Op: kv.OpSet, Key: w.Key, Value: w.Args[0]}.Encode()
-	c.mu.Lock()
-	c.asked++
-	c.mu.Unlock()
-	c.clients.Go(func() {
-		start := time.Now()
-		err := r.Apply(data, 0).Error()
-		a := answer{Told: ok, Took: time.Since(start)}
-		if err != nil {
-			a.Told = err.Error()
+func (c *realCluster) restart(n *realNode) error {
+	if err := <-n.stopped; err != nil {
+		return err
+	}
+	began := time.Now()
+	if err := c.start(n); err != nil {
+		return err
+	}
+	for _, other := range c.nodes {
+		if n == c.watched.node && other.raft.State() == raft.Leader {
+			c.watched.follow(other.raft, began)
 		}
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		c.answers = append(c.answers, a)
-	})
+	}
+	return nil
 }
 
 func (c *realCluster) watch(node string) { c.watched = newWatch(c.nodes[node]) }
@@ -210,7 +211,7 @@ func (c *realCluster) look() (outcome, error) {
 	o := outcome{Last: r.LastIndex(), Appends: w.node.disk.counted()[w.appends:]}
 	o.Commit = max(r.CommitIndex(), r.AppliedIndex()) // a snapshot only raises the latter
 	w.end()
-	o.Changes, o.Stall = w.found, w.stall
+	o.Changes, o.CatchUp, o.Stall = w.found, w.catchUp, w.stall
 	told := make(chan struct{})
 	go func() {
 		c.clients.Wait()
@@ -223,7 +224,7 @@ func (c *realCluster) look() (outcome, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	o.Answers = append(o.Answers, c.answers...)
-	for range c.asked - len(c.answers) {
+	for range int(c.asked.Load()) - len(c.answers) {
 		o.Answers = append(o.Answers, answer{Told: noAnswer, Took: answerTime})
 	}
 	return o, nil

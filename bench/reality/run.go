@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -29,8 +30,12 @@ type outcome struct {
 	Changes      []change // what became of the node meanwhile
 	Answers      []answer // of all writes
 
+	CatchUp time.Duration // from the node's restart until it had all committed entries, or never; zero without a restart
+
 	Stall time.Duration // how long the machine stalled a real cluster, at most
 }
+
+const never time.Duration = math.MaxInt64
 
 // change is a moment at which the node stopped leading or its log got shorter.
 type change struct {
@@ -46,8 +51,9 @@ const (
 
 // answer is what a client was told, and how long after it asked.
 type answer struct {
-	Told string // ok, an error, or noAnswer
-	Took time.Duration
+	Told  string        // ok, an error, or noAnswer
+	Asked time.Duration // since the workload began
+	Took  time.Duration
 }
 
 const (

@@ -12,23 +12,25 @@ import (
 type watch struct {
 	node    *realNode
 	appends int // how many writes its disk had before
+	start   time.Time
 	stop    chan struct{}
 	done    sync.WaitGroup
 	found   []change
+	catchUp time.Duration
 	stall   time.Duration // the longest time without a look
 }
 
 func newWatch(n *realNode) *watch {
-	w := &watch{node: n, appends: len(n.disk.counted()), stop: make(chan struct{})}
+	w := &watch{node: n, appends: len(n.disk.counted()), start: time.Now(), stop: make(chan struct{})}
 	r := n.raft // of this life: the workload may restart the node
 	w.done.Go(func() { w.run(r) })
 	return w
 }
 
 func (w *watch) run(r *raft.Raft) {
-	start, tick := time.Now(), time.NewTicker(time.Millisecond)
+	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
-	before := start
+	before := w.start
 	led, last := r.State() == raft.Leader, r.LastIndex()
 	for {
 		select {
@@ -36,7 +38,7 @@ func (w *watch) run(r *raft.Raft) {
 			return
 		case <-tick.C:
 		}
-		leads, now, at := r.State() == raft.Leader, r.LastIndex(), time.Since(start)
+		leads, now, at := r.State() == raft.Leader, r.LastIndex(), time.Since(w.start)
 		if led && !leads && r.State() != raft.Shutdown {
 			w.found = append(w.found, change{What: stepsDown, At: at})
 		}
@@ -48,7 +50,23 @@ func (w *watch) run(r *raft.Raft) {
 	}
 }
 
-// end stops watching. After it, found and stall may be read.
+// follow measures how long the node needs to catch up with the leader, after a restart.
+func (w *watch) follow(leader *raft.Raft, restart time.Time) {
+	r := w.node.raft
+	w.catchUp = never
+	w.done.Go(func() {
+		for r.LastIndex() < leader.CommitIndex() {
+			select {
+			case <-w.stop:
+				return
+			case <-time.After(time.Millisecond):
+			}
+		}
+		w.catchUp = time.Since(restart)
+	})
+}
+
+// end stops watching. After it, found, catchUp and stall may be read.
 func (w *watch) end() {
 	close(w.stop)
 	w.done.Wait()

@@ -17,7 +17,7 @@ type workload struct {
 	options string   // of the cluster, in addition to common
 	node    string   // whose log and disk the table describes: LEADER or FOLLOWER
 	lines   []string // the commands
-	heavy   bool     // its real clusters run one after the other, because they would wait for each other's processors
+	atOnce  int      // how many of its real clusters may run at once without waiting for each other's processors; zero for all
 }
 
 // common are the options of every cluster. Executing a command and applying an
@@ -63,7 +63,7 @@ func script(parts ...any) (lines []string) {
 	return lines
 }
 
-// workloads returns all rows of the table, in order.
+// workloads returns all rows of the first table, in order.
 func workloads() []workload {
 	all := []workload{
 		{
@@ -134,7 +134,7 @@ func workloads() []workload {
 		},
 		workload{
 			name: "group-commit", about: "64 clients write at once, and again when all have their answers, 100 times",
-			node: leader, heavy: true, lines: repeat(100, "write LEADER set x 1 x64 wait"),
+			node: leader, atOnce: 1, lines: repeat(100, "write LEADER set x 1 x64 wait"),
 		},
 	)
 }
