@@ -20,31 +20,34 @@ type figure struct {
 	text   func(float64) string
 
 	higherIsBetter bool
-	rare           bool // it is left out if it is zero in all runs
+	matters        func(Run) bool // the text only has the figure if it matters in some run; nil: always
 }
 
 // never is the latency of a run in which no write succeeded. It is the worst, so that such a run cannot improve a median.
 var never = math.Inf(1)
 
 var columns = []figure{
-	{key: "rate", header: "writes/s", noun: "rate", text: threeDigits, higherIsBetter: true, of: Run.Rate},
+	{key: "rate", header: "writes/s", noun: "rate", text: threeDigits, higherIsBetter: true, of: Run.Rate, matters: Run.hasLoad},
 	{key: "p50", header: "p50", noun: "p50", text: duration,
 		of: func(r Run) (float64, bool) { return r.latency(r.P50) }},
 	{key: "p99", header: "p99", noun: "p99", text: duration,
 		of: func(r Run) (float64, bool) { return r.latency(r.P99) }},
 	{key: "failed", header: "failed", noun: "failed writes", text: count,
 		of: func(r Run) (float64, bool) { return float64(r.Failed), r.Writes() > 0 }},
-	{key: "unanswered", header: "no answer", noun: "unanswered writes", text: count, rare: true,
-		legend: "writes that were overdue at the end, or never answered.",
-		of:     func(r Run) (float64, bool) { return float64(r.Unanswered), true }},
+	{key: "unanswered", header: "no answer", noun: "unanswered writes", text: count,
+		matters: func(r Run) bool { return r.Unanswered > 0 },
+		legend:  "writes that were overdue at the end, or never answered.",
+		of:      func(r Run) (float64, bool) { return float64(r.Unanswered), true }},
 	{key: "leaderless", header: "no leader", noun: "time without a leader", text: duration,
 		of: func(r Run) (float64, bool) { return float64(r.Leaderless), r.LeadersKnown }},
-	{key: "installs", header: "installs", noun: "snapshot installs", text: count, rare: true,
-		legend: "snapshots that followers installed.",
-		of:     func(r Run) (float64, bool) { return float64(r.Installs), true }},
-	{key: "behind", header: "behind", noun: "entries behind", text: count, rare: true,
-		legend: "entries that the slowest follower lacks at the end.",
-		of:     func(r Run) (float64, bool) { return float64(r.Behind), true }},
+	{key: "installs", header: "installs", noun: "snapshot installs", text: count,
+		matters: func(r Run) bool { return r.Installs > 0 },
+		legend:  "snapshots that followers installed.",
+		of:      func(r Run) (float64, bool) { return float64(r.Installs), true }},
+	{key: "behind", header: "behind", noun: "entries behind", text: count,
+		matters: func(r Run) bool { return r.Behind > 0 },
+		legend:  "entries that the slowest follower lacks at the end.",
+		of:      func(r Run) (float64, bool) { return float64(r.Behind), true }},
 }
 
 func (r Run) latency(took sm.Time) (value float64, known bool) {
@@ -87,14 +90,14 @@ func (f figure) beats(a, b spread) bool {
 	return a.runs > 0 && b.runs > 0 && a.high < b.low && f.text(a.high) != f.text(b.low)
 }
 
-// rangeText returns "165..291 ms", or "" if both ends look the same.
+// rangeText returns "165..291", or "" if both ends look the same. It only has units if they are not all that of the median.
 func (f figure) rangeText(s spread) string {
 	low, high := f.text(s.low), f.text(s.high)
 	if low == high {
 		return ""
 	}
-	if _, unit, ok := strings.Cut(high, " "); ok {
-		low = strings.TrimSuffix(low, " "+unit)
+	if _, unit, ok := strings.Cut(high, " "); ok && strings.HasSuffix(low, " "+unit) {
+		low, high = strings.TrimSuffix(low, " "+unit), strings.TrimSuffix(high, " "+unit)
 	}
 	return low + ".." + high
 }

@@ -88,7 +88,7 @@ func (r Run) json() RunJSON {
 	j := RunJSON{Outcome: r.Outcome, OK: r.OK, Figures: map[string]*float64{}, Average: r.Average, Rough: r.Rough, Cause: r.Cause}
 	j.Parts = latency.ToJSON(latency.Summary{Parts: r.Parts}, nil).Parts
 	for _, f := range columns {
-		if value, known := f.of(r); known {
+		if value, known := f.of(r); known && finished(r) {
 			j.Figures[f.key] = orNull(value)
 		}
 	}

@@ -6,6 +6,7 @@ package figures
 
 import (
 	"cmp"
+	"time"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/sm"
@@ -40,6 +41,7 @@ type Run struct {
 // Outcome says which run it was, and what went wrong with its scenario. Each text is one line, or empty.
 type Outcome struct {
 	Seed    uint64 `json:"seed"`
+	Digest  string `json:"digest,omitempty"`
 	Stopped string `json:"stopped,omitempty"` // why it ended early. Its figures then count for nothing
 	Broke   string `json:"broke,omitempty"`   // the first rule that it broke unexpectedly
 	Missed  string `json:"missed,omitempty"`  // the first expectation that failed
@@ -61,13 +63,18 @@ const (
 // Writes returns how many writes the figures count.
 func (r Run) Writes() int { return r.OK + r.Failed + r.Unanswered }
 
-// Rate returns the successful writes per second. ok is false for a few quick writes, which say nothing about a rate.
+// Rate returns the successful writes per second. ok is false if there was no write.
 func (r Run) Rate() (perSecond float64, ok bool) {
-	const fewWrites, second = 10, sm.Time(1e9)
-	if r.Loaded <= 0 || r.Writes() < fewWrites && r.Loaded < second {
+	if r.Loaded <= 0 {
 		return 0, false
 	}
-	return float64(r.OK) * float64(second) / float64(r.Loaded), true
+	return float64(r.OK) / time.Duration(r.Loaded).Seconds(), true
+}
+
+// hasLoad is false for a few quick writes, which say nothing about a rate.
+func (r Run) hasLoad() bool {
+	const fewWrites = 10
+	return r.Writes() >= fewWrites || r.Writes() > 0 && time.Duration(r.Loaded) >= time.Second
 }
 
 // Passed reports whether the run reached its end, broke no rule and met its expectations.

@@ -34,6 +34,11 @@ func finished(r Run) bool { return r.Stopped == "" }
 func broke(r Run) bool    { return r.Broke != "" }
 func missed(r Run) bool   { return r.Missed != "" }
 
+// explained leaves out a run that stopped before anything stood out.
+func explained(r Run) bool {
+	return finished(r) || r.Cause.Kind != usualWrites && r.Cause.Kind != noWrites
+}
+
 // CommonCause is the main cause of some runs of a row, in the words of the worst of them.
 type CommonCause struct {
 	Cause
@@ -46,7 +51,7 @@ func (r Row) causes() (all []CommonCause) {
 	runs := r.where(func(run Run) bool { return run.Cause.Stuck }).Runs
 	anyStuck := len(runs) > 0
 	if !anyStuck {
-		runs = r.where(finished).Runs
+		runs = r.where(explained).Runs
 	}
 	slices.SortStableFunc(runs, func(a, b Run) int { return byHarm(b, a) })
 	for _, run := range runs {
@@ -75,8 +80,8 @@ func (t Table) Passed() bool { return !t.has(func(r Run) bool { return !r.Passed
 func (t Table) shown() []figure {
 	return slices.DeleteFunc(slices.Clone(columns), func(f figure) bool {
 		return !t.has(func(r Run) bool {
-			value, known := f.of(r)
-			return known && finished(r) && (value != 0 || !f.rare)
+			_, known := f.of(r)
+			return known && finished(r) && (f.matters == nil || f.matters(r))
 		})
 	})
 }

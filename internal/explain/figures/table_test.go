@@ -34,19 +34,22 @@ func TestTableText(t *testing.T) {
 		table     figures.Table
 		want, not string // parts, separated by |
 	}{
-		"apart":       {figures.Table{row("a", 10, 20, 29), slow()}, "Row 1 is better than row 2 in p99.|10.0..29.0 ms|other figures", "installs"},
+		"apart":       {figures.Table{row("a", 10, 20, 29), slow()}, "Row 1 is better than row 2 in p99.|10.0..29.0|other figures", "installs"},
 		"touching":    {figures.Table{row("a", 10, 20, 30), slow()}, "All ranges overlap", "better than"},
 		"four rows":   {figures.Table{slow(), row("a", 10, 11, 12), row("b", 13, 14, 15), row("c", 11, 14, 15)}, "Row 2 is better than rows 1 and 3 in p99.", ""},
 		"few runs":    {figures.Table{row("a", 10, 11), slow()}, "Row 1 cannot be compared|runs", "better than|overlap"},
 		"single runs": {figures.Table{row("a", 10), row("b", 1260)}, "10.0 ms|1.26 s|Main cause: All", "..|better|Row"},
 		"no success":  {figures.Table{row("a", 0, 0, 10), slow()}, "10.0 ms..none|none: no write", "better than"},
 		"stopped": {figures.Table{with(row("a", 1, 10, 11, 12), stop), slow()},
-			"3 of 4|10.0..12.0 ms|Stopped early in 1 of 4 runs. Seed 1: line 2|Row 1 cannot count as better", "better than"},
+			"3 of 4|10.0..12.0|Stopped early in 1 of 4 runs. Seed 1: line 2|Row 1 cannot count as better", "better than"},
 		"broken": {figures.Table{with(row("a", 10, 11, 12), func(r *figures.Run) { r.Broke = "a rule" }), slow()}, "Broke a rule in 1 of 3", "better than"},
 		"stuck once": {figures.Table{with(slow(), func(r *figures.Run) {
 			r.Installs, r.Cause = 7, figures.Cause{Stuck: true, Kind: "install", Text: "Again."}
 		})},
 			"Stuck at the end in 1 of 3 runs. Seed 1: Again.|installs|0..7", "All is well"},
+		"all columns": {figures.Table{with(slow(), func(r *figures.Run) {
+			r.Failed, r.Unanswered, r.Installs, r.Behind, r.Leaderless, r.P50, r.OK = 1e6, 1e6, 1e6, 1e6, 1e9, 1e9, 1e6
+		})}, "writes/s|behind|0..1,000,000", ""},
 		"long names": {figures.Table{row(strings.Repeat("inflight=2 ", 12)+"\x1b[2J", 1, 2, 3), slow()}, "\n2  slow\n", "\x1b"},
 	} {
 		text := c.table.Text(80)

@@ -27,24 +27,35 @@ func (t Table) Text(width int) string {
 	return strings.Join(slices.DeleteFunc(paragraphs, func(p string) bool { return p == "" }), "\n")
 }
 
-// Grid returns only the figures: the median of each row, and below it the range if its runs differ. A name that leaves no room
-// for them gets a line of its own.
+// Grid returns only the figures: the median of each row, and below it the range if its runs differ. If that is too wide, each name
+// gets a line of its own, and then the last columns move into a second grid.
 func (t Table) Grid(width int) string {
-	grid := t.grid(func(i int, _ *human.Table) string { return t.label(i) })
-	for line := range strings.Lines(grid) {
-		if utf8.RuneCountInString(line)-len("\n") > width {
-			return t.grid(func(i int, grid *human.Table) string {
-				grid.AddLine(strings.TrimSuffix(t.heading(i, width), "\n"))
-				return ""
-			})
-		}
+	shown := t.shown()
+	if grid := t.grid(shown, func(i int, _ *human.Table) string { return t.label(i) }); fits(grid, width) {
+		return grid
 	}
-	return grid
+	headed := func(i int, grid *human.Table) string {
+		grid.AddLine(strings.TrimSuffix(t.heading(i, width), "\n"))
+		return ""
+	}
+	var grids []string
+	for len(grids) == 0 || len(shown) > 0 {
+		n := len(shown)
+		for n > 1 && !fits(t.grid(shown[:n], headed), width) {
+			n--
+		}
+		grids, shown = append(grids, t.grid(shown[:n], headed)), shown[n:]
+	}
+	return strings.Join(grids, "\n")
 }
 
-// grid lays out the figures. begin returns the first cell of a row, and may add a line above it.
-func (t Table) grid(begin func(row int, grid *human.Table) string) string {
-	shown, uneven := t.shown(), t.isUneven()
+func fits(text string, width int) bool {
+	return !slices.ContainsFunc(strings.Split(text, "\n"), func(line string) bool { return utf8.RuneCountInString(line) > width })
+}
+
+// grid lays out some figures. begin returns the first cell of a row, and may add a line above it.
+func (t Table) grid(shown []figure, begin func(row int, grid *human.Table) string) string {
+	uneven := t.isUneven()
 	header := []string{"", ""}
 	if uneven {
 		header[1] = "runs"
