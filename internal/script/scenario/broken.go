@@ -30,16 +30,18 @@ func (r *runner) recordTime() error {
 	return nil
 }
 
-// broken counts the violations, and those that the scenario does not expect. A scenario can expect
-// a violation to show a bug in raft.
-func (r *runner) broken() (all, unexpected int) {
+// broken counts the violations, and those that the scenario does not expect, and words the first of these. A scenario can
+// expect a violation to show a bug in raft.
+func (r *runner) broken() (all, unexpected int, first string) {
 	found := r.session.Timeline().BrokenRules()
 	for _, v := range found {
 		if !slices.Contains(r.expects, v.Rule) && !slices.Contains(r.expects, "") {
-			unexpected++
+			if unexpected++; first == "" {
+				first = v.Rule + ": " + v.Sentence
+			}
 		}
 	}
-	return len(found), unexpected
+	return len(found), unexpected, first
 }
 
 // brokenText returns the number of violations for the last line.

@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/figures"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
@@ -42,6 +43,9 @@ type Options struct {
 	Whole bool
 
 	failFast bool // an expectation that fails ends the run, like an error
+
+	// tally gets all parts of the run but the last. The transcript then lacks the events and the summary.
+	tally *figures.Tally
 }
 
 // Verdict is the result of a run.
@@ -61,6 +65,8 @@ type Verdict struct {
 	Diagnoses []finding.Diagnosis // which bugs explain the violations
 
 	missedAfter int // events before the first expectation that failed
+
+	firstMissed, firstBroken string // that expectation, and the first unexpected violation
 }
 
 // OK reports whether all expectations held, all violations were expected, and the history is
@@ -108,7 +114,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		err = e
 	}
 	v := r.verdict
-	v.Broken, v.Violations = r.broken()
+	v.Broken, v.Violations, v.firstBroken = r.broken()
 	v.Digest, v.Events, v.Status, v.Kept = s.Digest().String(), s.Timeline().Events(), s.Status(), s.Timeline()
 	if errors.Is(err, context.Canceled) || errors.Is(err, engine.ErrFull) { // the checks below need room too
 		r.w.stopped(err)
@@ -127,6 +133,9 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	if err != nil {
 		r.w.stopped(err)
 		return v, err
+	}
+	if opt.tally != nil {
+		return v, nil
 	}
 	r.w.unused(v.Status.Rules)
 	r.diverged()
@@ -166,6 +175,9 @@ type runner struct {
 func (r *runner) retire(p window.Part) error {
 	r.tell(p.Timeline())
 	r.review(p)
+	if r.opt.tally != nil {
+		return r.opt.tally.Add(r.ctx, p)
+	}
 	return r.survey.add(r.ctx, p)
 }
 
@@ -265,6 +277,7 @@ func (r *runner) expect(c grammar.Expect) error {
 	}
 	r.verdict.Failed++
 	r.verdict.missedAfter = cmp.Or(r.verdict.missedAfter, t.Events())
+	r.verdict.firstMissed = cmp.Or(r.verdict.firstMissed, fmt.Sprintf("line %d: %s", c.Line, saw))
 	r.verdict.Missed = append(r.verdict.Missed, c.Position())
 	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, saw)
 	r.w.say("%s", failure)
@@ -289,6 +302,7 @@ func (r *runner) narrate() {
 // tell prints or collects the lines for the events since the last call.
 func (r *runner) tell(t *replay.Timeline) {
 	switch {
+	case r.opt.tally != nil:
 	case r.stepping:
 		r.steps(t)
 	case r.opt.Explain:

@@ -5,9 +5,6 @@ import (
 	"errors"
 	"io"
 	"iter"
-	"runtime"
-	"sync"
-	"sync/atomic"
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
@@ -45,31 +42,10 @@ func try(ctx context.Context, f grammar.File, c grammar.Cluster) trial {
 // trials tries a scenario with each cluster, on all processors. The results come in the order of the clusters. When the
 // loop ends, so have all processes.
 func trials(ctx context.Context, f *grammar.File, clusters []grammar.Cluster) iter.Seq[trial] {
-	return func(yield func(trial) bool) {
-		var workers sync.WaitGroup
-		defer workers.Wait()
-		ctx, cancel := context.WithCancel(ctx)
-		defer cancel()
-		results := make([]chan trial, len(clusters))
-		for i := range results {
-			results[i] = make(chan trial, 1)
+	return inParallel(ctx, len(clusters), func(ctx context.Context, i int) trial {
+		if err := ctx.Err(); err != nil {
+			return trial{err: err}
 		}
-		var begun atomic.Int64
-		for range runtime.GOMAXPROCS(0) {
-			workers.Go(func() {
-				for i := int(begun.Add(1)) - 1; i < len(clusters); i = int(begun.Add(1)) - 1 {
-					if err := ctx.Err(); err != nil {
-						results[i] <- trial{err: err}
-					} else {
-						results[i] <- try(ctx, *f, clusters[i])
-					}
-				}
-			})
-		}
-		for _, result := range results {
-			if !yield(<-result) {
-				return
-			}
-		}
-	}
+		return try(ctx, *f, clusters[i])
+	})
 }

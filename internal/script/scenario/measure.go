@@ -1,0 +1,72 @@
+package scenario
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/figures"
+	"raftscope/internal/grammar"
+	"raftscope/internal/window"
+)
+
+// Measure runs each scenario with some seeds, from its own on. It returns the figures of each scenario's runs, in the order of
+// their seeds. Any goroutine may call done, after each run.
+//
+// A run that a command stops is a result. The error is ctx's, or says that this computer cannot continue. The runs that have
+// ended are then returned too.
+func Measure(ctx context.Context, files []*grammar.File, seeds int, done func()) (runs [][]figures.Run, err error) {
+	type result struct {
+		file int
+		run  figures.Run
+		err  error
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	runs = make([][]figures.Run, len(files))
+	// The scenarios take turns, so that each has about as many runs after an interruption.
+	for r := range inParallel(ctx, len(files)*seeds, func(ctx context.Context, i int) result {
+		f := *files[i%len(files)]
+		f.Cluster.Seed += uint64(i / len(files))
+		run, err := measure(ctx, &f)
+		if err == nil {
+			done()
+		}
+		return result{i % len(files), run, err}
+	}) {
+		if r.err == nil {
+			runs[r.file] = append(runs[r.file], r.run)
+		} else {
+			err = cmp.Or(err, r.err)
+			stop()
+		}
+	}
+	return runs, err
+}
+
+func measure(ctx context.Context, f *grammar.File) (figures.Run, error) {
+	if err := ctx.Err(); err != nil {
+		return figures.Run{}, err
+	}
+	var tally figures.Tally
+	v, err := Run(ctx, f, io.Discard, Options{tally: &tally})
+	stopped, byCommand := errors.AsType[*PlaceError](err)
+	if err != nil && (ctx.Err() != nil || !byCommand || errors.Is(err, engine.ErrHost)) {
+		return figures.Run{}, cmp.Or(ctx.Err(), err)
+	}
+	if err := tally.Add(ctx, window.Part{View: v.Kept.View().Later(v.Status.At), From: window.Own(v.Kept), Last: true}); err != nil {
+		return figures.Run{}, err
+	}
+	r := tally.Run
+	r.Outcome = figures.Outcome{Seed: f.Cluster.Seed, Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
+	if byCommand {
+		r.Stopped = fmt.Sprintf("line %d: %s", stopped.Pos.Line, stopped.Err)
+	}
+	if !v.History.OK() && !v.Anomaly {
+		r.Broke = cmp.Or(r.Broke, "the clients' answers are not linearizable")
+	}
+	return r, nil
+}

@@ -1,0 +1,49 @@
+package scenario
+
+import (
+	"context"
+	"errors"
+	"runtime"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/windowtest"
+)
+
+func TestMeasureKeepsFinishedRuns(t *testing.T) {
+	f, err := grammar.ParseFile("f", strings.NewReader("run until leader ; write leader set x 1 wait"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	var done atomic.Int64
+	runs, err := Measure(ctx, []*grammar.File{f, f}, 2*runtime.GOMAXPROCS(0), func() {
+		if done.Add(1) == 2 {
+			interrupt()
+		}
+	})
+	all := append(runs[0], runs[1]...)
+	if !errors.Is(err, context.Canceled) || len(all) != int(done.Load()) || len(all) < 2 {
+		t.Fatalf("got %d runs of %d, %v", len(all), done.Load(), err)
+	}
+	for _, r := range all {
+		if r.OK != 1 || !r.Passed() {
+			t.Errorf("got %+v", r)
+		}
+	}
+}
+
+func TestMeasureCountsAllPartsOfALongRun(t *testing.T) {
+	windowtest.Tiny(t, 500)
+	f, err := grammar.ParseFile("f", strings.NewReader("run until leader ; client rate=10 set=1 ; advance 25s"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	runs, err := Measure(t.Context(), []*grammar.File{f}, 1, func() {})
+	if err != nil || !runs[0][0].Rough || runs[0][0].OK < 200 || runs[0][0].Loaded < 24e9 {
+		t.Errorf("got %+v, %v", runs, err)
+	}
+}
