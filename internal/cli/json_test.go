@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/dqlite"
 	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/figures"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/incidents"
@@ -29,6 +30,8 @@ func TestJSONIsDocumented(t *testing.T) {
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
 		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.StretchJSON{}, incidents.LeaderChange{},
 		slowJSON{}, incidents.Incident{}, summary.JSON{},
+		tableJSON{}, figures.JSON{}, figures.RowJSON{}, figures.SpreadJSON{}, figures.RunJSON{}, figures.AdvantageJSON{}, figures.Outcome{},
+		figures.Cause{}, figures.CommonCause{},
 		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
 		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
 		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, finding.Class{},

@@ -24,6 +24,8 @@ func newOpen(s streams) *cobra.Command {
 	var look cockpitFlags
 	var record recordFlags
 	var files incidentFlags
+	var with []string
+	var given clusterFlags
 	c := &cobra.Command{
 		Use:   "open [flags] [SCENARIO | PATH... | LINE]",
 		Short: "Open a scenario, a recording, data directories or server logs",
@@ -44,10 +46,11 @@ func newOpen(s streams) *cobra.Command {
 			"  raftscope open --text consul-*.log\n" +
 			"  raftscope open --as vault-1=a/raft.db --as vault-2=b/raft.db",
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := cmp.Or(look.check(), record.check(c.Flags())); err != nil {
+			changed, err := oneVariant(c.Flags(), with, given.cluster.Seed)
+			if err := cmp.Or(err, look.check(), record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			return files.withCopies(c, s, args, func(s streams, args []string) error { return open(c, s, args, look, record, files) })
+			return files.withCopies(c, s, args, func(s streams, args []string) error { return open(c, s, args, look, record, files, changed) })
 		},
 		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -58,19 +61,25 @@ func newOpen(s streams) *cobra.Command {
 	}
 	files.add(c)
 	c.Flags().StringVar(&files.entries, "entries", "", "print these entries of the servers: `FIRST..LAST`, or all")
+	given.addSeed(c, "run a scenario with seed `N`")
+	c.Flags().StringArrayVar(&with, withFlag, nil, "run a scenario with these `OPTIONS` of the cluster")
+	c.RegisterFlagCompletionFunc(withFlag, cobra.NoFileCompletions)
 	look.add(c)
 	record.add(c.Flags())
 	return c
 }
 
 // open opens the arguments as what they turn out to be.
-func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record recordFlags, files incidentFlags) error {
+func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record recordFlags, files incidentFlags, changed variant) error {
 	prints := files.text || files.asJSON || files.entries != ""
 	kind, piped := kindToOpen(c.Context(), files.copies, args, prints)
 	// A missing file may be a mistyped scenario, and the user wants to hear of the mistake in a bad one.
 	isRun := slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.ShareLine}, kind)
 	isRecording := kind == input.Recording || kind == input.ServerRecording || kind == input.Trace
+	isScenario := isRun && kind != input.ShareLine && len(args) > 0 && len(files.as) == 0
 	switch {
+	case changed != variant{} && !isScenario:
+		return &usageError{c.CommandPath(), errors.New("--seed and --with need a scenario")}
 	case piped && (isRecording || kind == input.NDJSON):
 		return fmt.Errorf("%s has a recording, an export or a trace. Save it to a file first", args[0])
 	case kind == input.NDJSON:
@@ -91,7 +100,7 @@ func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record 
 	case isRecording:
 		return replayFiles(c, s, look, args, cutFlags{}, false)
 	}
-	run, err := opened(strings.Join(args, ""), files.copies, record, s.err)
+	run, err := opened(strings.Join(args, ""), changed, files.copies, record, s.err)
 	if err != nil {
 		return err
 	}
@@ -132,7 +141,7 @@ func kindToOpen(ctx context.Context, copies *archive.Copies, args []string, prin
 }
 
 // opened returns the run of a scenario or of a shared line.
-func opened(what string, copies *archive.Copies, record recordFlags, w io.Writer) (liveRun, error) {
+func opened(what string, changed variant, copies *archive.Copies, record recordFlags, w io.Writer) (liveRun, error) {
 	if share.IsLine(what) {
 		return shared(what, w)
 	}
@@ -141,6 +150,9 @@ func opened(what string, copies *archive.Copies, record recordFlags, w io.Writer
 		return liveRun{}, errors.New(copies.Shown(err.Error()))
 	}
 	file.Name = copies.Shown(file.Name)
+	if file, err = changed.of(file); err != nil {
+		return liveRun{}, err
+	}
 	if file.Cluster.Wall {
 		return liveRun{}, errNoPages(file)
 	}

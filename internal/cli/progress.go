@@ -37,11 +37,7 @@ func showProgress(w io.Writer, doing string, to load.Sink) (shown load.Sink, era
 		return to, func() {}
 	}
 	line := &progressLine{Sink: to, terminal: w, doing: doing, due: time.Now().Add(slowAfter)}
-	return line, func() {
-		if line.width > 0 {
-			fmt.Fprintf(w, "\r%*s\r", line.width+len("^C"), "")
-		}
-	}
+	return line, func() { eraseLine(w, line.width) }
 }
 
 // showIndexing is showProgress for a long recording without an index. Sources show their own progress.
@@ -49,16 +45,42 @@ func showIndexing(w io.Writer, in *runFiles, l *window.Reader) (erase func()) {
 	if in.servers != nil || in.traces != nil || !isTerminal(w) {
 		return func() {}
 	}
-	line, eraseLine := showProgress(w, "reading "+in.title(), nowhere{})
+	line, eraseProgress := showProgress(w, "reading "+in.title(), nowhere{})
+	stop := repeatedly(func() {
+		if p := l.Progress(); p.Read < p.Size {
+			line.Reached(p.Read, p.Size)
+		}
+	})
+	return func() {
+		stop()
+		eraseProgress()
+	}
+}
+
+// showCount shows on w how many things are done, and for how long it has waited. Like showProgress, it needs a terminal.
+func showCount(w io.Writer, things string, done func() int64, total int) (erase func()) {
+	if !isTerminal(w) {
+		return func() {}
+	}
+	began, width := time.Now(), 0
+	stop := repeatedly(func() {
+		width, _ = fmt.Fprintf(w, "\rraftscope: %d of %d %s after %d s. Ctrl-C prints what is done", done(), total, things, time.Since(began)/time.Second)
+	})
+	return func() {
+		stop()
+		eraseLine(w, width)
+	}
+}
+
+// repeatedly updates a line of progress until stop returns.
+func repeatedly(update func()) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var showing sync.WaitGroup
 	showing.Go(func() {
 		for tick := time.Tick(slowAfter / 4); ctx.Err() == nil; {
 			select {
 			case <-tick:
-				if p := l.Progress(); p.Read < p.Size {
-					line.Reached(p.Read, p.Size)
-				}
+				update()
 			case <-ctx.Done():
 			}
 		}
@@ -66,7 +88,13 @@ func showIndexing(w io.Writer, in *runFiles, l *window.Reader) (erase func()) {
 	return func() {
 		cancel()
 		showing.Wait()
-		eraseLine()
+	}
+}
+
+// eraseLine also erases the echo of Ctrl-C.
+func eraseLine(w io.Writer, width int) {
+	if width > 0 {
+		fmt.Fprintf(w, "\r%*s\r", width+len("^C"), "")
 	}
 }
 

@@ -28,7 +28,7 @@ func addReseed(flags *pflag.FlagSet, to *bool) {
 // checkReseed refuses the flags that are about a transcript or a single run.
 func checkReseed(given *pflag.FlagSet) error {
 	return notBoth(given, "reseed", "verify", "schedules", "record", "files", "explain", "stats", "pause",
-		"real", "moves", "all", "depth", "kind", "json", grammar.ClockOption)
+		"real", "moves", "all", "depth", "kind", "json", seedFlag, grammar.ClockOption)
 }
 
 // reseed prints a scenario with the first seed that passes, up to last.

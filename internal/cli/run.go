@@ -34,6 +34,7 @@ type runFlags struct {
 	print   grammar.PrintOptions
 	record  recordFlags
 	files   string
+	table   tableFlags
 }
 
 func newRun(s streams) *cobra.Command {
@@ -45,43 +46,24 @@ func newRun(s streams) *cobra.Command {
 		Long: "Run a scenario and print what happens: each line with its effects.\n\n" +
 			"SCENARIO is a file, the name of a scenario that ships with raftscope, or - for\n" +
 			"standard input. Press ? in the cockpit for a list of its commands. The source\n" +
-			"code and the release archive have the reference, docs/grammar.md.",
+			"code and the release archive have the reference, docs/grammar.md.\n\n" +
+			"With --seeds or --with, it prints a table instead: the rate, the latency, failed\n" +
+			"writes and the time without a leader. Each --with is a row, whose options replace\n" +
+			"those of the scenario's cluster command. With --seed, it prints one run of a row.",
 		Example: "  raftscope run scenario.txt\n" +
 			"  raftscope run truncation\n" +
 			"  raftscope run --clock=wall scenario.txt\n" +
+			"  raftscope run scenario.txt --seeds 20 --with '' --with 'net=30ms..60ms'\n" +
 			"  echo 'run until leader; write leader set x 1 wait' | raftscope run -",
 		Args: random.checkArgs,
 		RunE: func(c *cobra.Command, args []string) error {
-			if len(args) == 0 {
+			switch {
+			case len(args) == 0:
 				return random.run(c, s, f)
+			case f.table.asked(c.Flags()):
+				return f.table.run(c, s, args[0], f.print.JSON)
 			}
-			if err := cmp.Or(checkReseed(c.Flags()), f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
-				return &usageError{c.CommandPath(), err}
-			}
-			if f.many > 0 {
-				warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "all", "depth", "kind", "json")
-			}
-			if f.files == "" {
-				warnUnused(c, "without a folder", "files")
-			}
-			file, err := input.ReadScenario(args[0], s.in)
-			if err != nil {
-				return err
-			}
-			if c.Flags().Changed(grammar.ClockOption) {
-				file.Cluster.Wall = random.explore.cluster.cluster.Wall
-				if err := file.Cluster.Check(); err != nil {
-					return fmt.Errorf("%s: %w", file.Name, err)
-				}
-			}
-			if len(file.Commands()) == 0 {
-				fmt.Fprintf(s.err, "raftscope: warning: %s has no commands, so nothing is checked\n", human.Clean(file.Name))
-			}
-			if err := f.record.checkInputs(file); err != nil {
-				return err
-			}
-			reachOf(c.Context(), file).name(s.err)
-			return cleanly(c, s, func() error { return run(c.Context(), s, f, file) })
+			return f.runScenario(c, s, args[0], random.explore.cluster.cluster)
 		},
 		ValidArgsFunction: completeScenario,
 	}
@@ -97,11 +79,50 @@ func newRun(s streams) *cobra.Command {
 	flags.BoolVar(&f.print.All, "all", false, "print trees with other writes' entries and the past of older ones")
 	addNumber(flags, &f.print.Depth, "depth", 0, grammar.DepthMax, "print only `N` levels of trees (default: all)")
 	flags.StringSliceVar(&f.print.Kinds, "kind", nil, "print only these `KINDS` in trees, like exec,append")
-	flags.BoolVar(&f.print.JSON, "json", false, "print trees and events as JSON")
+	flags.BoolVar(&f.print.JSON, "json", false, "print trees, events and the table as JSON")
 	flags.StringVar(&f.files, "files", "", "put each node's data folder and log into a new `DIR`")
+	f.table.add(c)
 	f.record.add(flags)
 	random.add(c)
 	return c
+}
+
+// runScenario runs the command for a single scenario. given has the values of --seed and --clock.
+func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given grammar.Cluster) error {
+	if err := cmp.Or(checkReseed(c.Flags()), f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
+		return &usageError{c.CommandPath(), err}
+	}
+	if f.many > 0 {
+		warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "all", "depth", "kind", "json")
+	}
+	if f.files == "" {
+		warnUnused(c, "without a folder", "files")
+	}
+	changed, err := oneVariant(c.Flags(), f.table.with, given.Seed)
+	if err != nil {
+		return &usageError{c.CommandPath(), err}
+	}
+	file, err := input.ReadScenario(arg, s.in)
+	if err == nil {
+		file, err = changed.of(file)
+	}
+	if err != nil {
+		return err
+	}
+	if c.Flags().Changed(grammar.ClockOption) {
+		file.Cluster.Wall = given.Wall
+		if err := file.Cluster.Check(); err != nil {
+			return fmt.Errorf("%s: %w", file.Name, err)
+		}
+	}
+	if len(file.Commands()) == 0 {
+		fmt.Fprintf(s.err, "raftscope: warning: %s has no commands, so nothing is checked\n", human.Clean(file.Name))
+	}
+	if err := f.record.checkInputs(file); err != nil {
+		return err
+	}
+	reachOf(c.Context(), file).name(s.err)
+	return cleanly(c, s, func() error { return run(c.Context(), s, f, file) })
 }
 
 // check refuses flags that do not work together, and unknown kinds.

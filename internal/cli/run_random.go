@@ -49,9 +49,12 @@ func (f *randomFlags) add(c *cobra.Command) {
 	flags.VisitAll(func(flag *pflag.Flag) { flag.Hidden = true })
 	c.Flags().AddFlagSet(flags)
 	for _, o := range grammar.Options() {
-		f.explore.cluster.addOption(c, o.Name)
-		c.Flags().Lookup(o.Name).Hidden = o.Name != grammar.ClockOption
+		if o.Name != seedFlag {
+			f.explore.cluster.addOption(c, o.Name)
+			c.Flags().Lookup(o.Name).Hidden = o.Name != grammar.ClockOption
+		}
 	}
+	f.explore.cluster.addSeed(c, "run once with seed `N`, and the options of one --with")
 }
 
 // checkArgs refuses what only works with --random, or only without it.
@@ -59,10 +62,13 @@ func (f *randomFlags) checkArgs(c *cobra.Command, args []string) (err error) {
 	flags := c.Flags()
 	asked := flags.Changed("random")
 	flags.Visit(func(flag *pflag.Flag) {
+		_, isOption := flag.Value.(*clusterFlag)
 		switch {
+		case flag.Hidden && !asked && isOption:
+			err = cmp.Or(err, fmt.Errorf("--%s does not work with a scenario. To change its cluster, type --with %s", flag.Name, human.ShellWord(flag.Name+"="+flag.Value.String())))
 		case flag.Hidden && !asked:
-			err = cmp.Or(err, fmt.Errorf("--%s does not work with a scenario, whose cluster line has the options. For random faults, use raftscope explore", flag.Name))
-		case asked && !flag.Hidden && !slices.Contains([]string{"stats", "record", "payload", "force", grammar.ClockOption}, flag.Name):
+			err = cmp.Or(err, fmt.Errorf("--%s does not work with a scenario. For random faults, use raftscope explore", flag.Name))
+		case asked && !flag.Hidden && !slices.Contains([]string{"stats", "record", "payload", "force", seedFlag, grammar.ClockOption}, flag.Name):
 			err = cmp.Or(err, notBoth(flags, flag.Name, "random"))
 		}
 	})

@@ -1,0 +1,182 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"sync/atomic"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
+	"raftscope/internal/explain/figures"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/scenario"
+)
+
+const (
+	seedsDefault = 6 // the ranges of two equal rows then fail to overlap once in 462 times
+	seedsMax     = 1000
+)
+
+// tableFlags are the flags of run that ask for a table.
+type tableFlags struct {
+	seeds int
+	with  []string
+}
+
+func (f *tableFlags) add(c *cobra.Command) {
+	addNumber(c.Flags(), &f.seeds, "seeds", 1, seedsMax, "run `N` seeds, and print a table of their figures")
+	c.Flags().StringArrayVar(&f.with, withFlag, nil, "add a row with these `OPTIONS` of the cluster to the table")
+	c.RegisterFlagCompletionFunc(withFlag, cobra.NoFileCompletions)
+}
+
+// asked reports whether run prints a table. With --seed, it prints one run of a row.
+func (f *tableFlags) asked(given *pflag.FlagSet) bool {
+	return given.Changed("seeds") || given.Changed(withFlag) && !given.Changed(seedFlag)
+}
+
+// check refuses the flags that are about a single run.
+func (f *tableFlags) check(given *pflag.FlagSet) error {
+	single := []string{"verify", "schedules", "reseed", "record", "payload", "force", "files", "explain", "stats", "pause",
+		"real", "moves", "all", "depth", "kind", grammar.ClockOption}
+	if i := slices.IndexFunc(single, given.Changed); i >= 0 {
+		return fmt.Errorf("--%s is for a single run, not for a table. For one run of a row, type --seed N --with OPTIONS", single[i])
+	}
+	return notBoth(given, seedFlag, "seeds")
+}
+
+// tableJSON is the output of `run --seeds --json`.
+type tableJSON struct {
+	Scenario string `json:"scenario"`
+	Seeds    int    `json:"seeds"`    // for each row
+	Complete bool   `json:"complete"` // each row has that many runs
+	figures.JSON
+}
+
+// tableRun runs a scenario with each variant and seed.
+type tableRun struct {
+	arg      string // names the scenario on the command line
+	file     *grammar.File
+	variants []variant
+	files    []*grammar.File // of each variant
+	seeds    int
+	implied  bool // the user has not chosen seeds
+}
+
+// run runs the command. It checks all rows before it runs any.
+func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (err error) {
+	if err := f.check(c.Flags()); err != nil {
+		return &usageError{c.CommandPath(), err}
+	}
+	t := tableRun{arg: arg, seeds: cmp.Or(f.seeds, seedsDefault), implied: f.seeds == 0}
+	if t.file, err = input.ReadScenario(arg, s.in); err != nil {
+		return err
+	}
+	if len(t.file.Commands()) == 0 {
+		return fmt.Errorf("%s has no commands, so there is nothing to measure", t.file.Name)
+	}
+	rows := f.with
+	if len(rows) == 0 {
+		rows = []string{""}
+	}
+	for _, options := range rows {
+		if err := t.addRow(variant{options: strings.TrimSpace(options)}); err != nil {
+			return err
+		}
+	}
+	reachOf(c.Context(), t.file).name(s.err)
+	return cleanly(c, s, func() error { return t.run(c.Context(), s, asJSON) })
+}
+
+var errTableOnWallClock = errors.New("a table needs virtual time, because a run on the wall clock cannot be opened again")
+
+func (t *tableRun) addRow(v variant) error {
+	file, err := v.of(t.file)
+	switch {
+	case err != nil:
+		return err
+	case file.Cluster.Wall && v.sets(grammar.ClockOption):
+		return v.wrong(errTableOnWallClock)
+	case file.Cluster.Wall:
+		return fmt.Errorf("%s: %w", file.Name, errTableOnWallClock)
+	}
+	t.variants, t.files = append(t.variants, v), append(t.files, file)
+	return nil
+}
+
+// run prints the runs that have ended, even if others have not.
+func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
+	var done atomic.Int64
+	erase := showCount(s.err, "runs", done.Load, len(t.files)*t.seeds)
+	runs, stopped := scenario.Measure(ctx, t.files, t.seeds, func() { done.Add(1) })
+	erase()
+	var table figures.Table
+	for i, v := range t.variants {
+		row := figures.Row{Name: cmp.Or(v.options, "as written"), Runs: runs[i]}
+		if worst, ok := row.Worst(); ok {
+			v.seed = &worst.Seed
+			row.Open = t.openCommand(v)
+		}
+		table = append(table, row)
+	}
+	var err error
+	if asJSON {
+		err = writeJSON(s.out, tableJSON{t.file.Name, t.seeds, stopped == nil, table.JSON()})
+	} else if done.Load() > 0 {
+		_, err = io.WriteString(s.out, t.text(table, int(done.Load()), columns(s.out)))
+	}
+	if err = cmp.Or(stopped, err); err == nil && !table.Passed() {
+		return errFailed
+	}
+	return err
+}
+
+func (t *tableRun) text(table figures.Table, done, width int) string {
+	first, all := t.file.Cluster.Seed, len(t.files)*t.seeds
+	title := fmt.Sprintf("%s, seed %d.", t.file.Name, first)
+	if t.seeds > 1 {
+		title = fmt.Sprintf("%s, seeds %d to %d: the median, and below it the range.", t.file.Name, first, first+uint64(t.seeds)-1)
+	}
+	if t.implied {
+		title += fmt.Sprintf(" For more or fewer than %d seeds, add --seeds N.", t.seeds)
+	}
+	if done < all {
+		var counts []int
+		for _, row := range table {
+			counts = append(counts, len(row.Runs))
+		}
+		title += fmt.Sprintf(" Incomplete: only %d of %d runs have ended. Runs of each row: %s.", done, all, human.JoinNumbers(counts))
+	}
+	const caveat = "The tail latency (p99) of the simulation has not been compared with real raft."
+	return human.Indent("", human.Clean(title), width) + "\n" + table.Text(width) + "\n" + human.Indent("", caveat, width)
+}
+
+// pastedMax is the length of the longest scenario that a command includes.
+const pastedMax = 2000
+
+// openCommand returns the command that opens a run. A pipe cannot be read again, so the command then includes the scenario.
+func (t *tableRun) openCommand(v variant) string {
+	open := human.Advice("raftscope open ")
+	switch {
+	case input.IsStream(t.arg) || t.arg == "/dev/stdin":
+	case strings.HasPrefix(t.arg, "-"):
+		return open + human.ShellWord("./"+t.arg) + v.flags()
+	default:
+		return open + human.ShellWord(t.arg) + v.flags()
+	}
+	var lines []string
+	for _, c := range t.file.Commands() {
+		lines = append(lines, grammar.Typed(c))
+	}
+	if pasted := shellWords(lines); len(pasted) <= pastedMax {
+		return `printf '%s\n' ` + pasted + " | " + open + input.Stdin + v.flags()
+	}
+	return open + "FILE" + v.flags() + "  # first save the scenario as FILE"
+}

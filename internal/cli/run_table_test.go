@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+const shortLoad = "cluster seed=5 leader=n1\nrun until leader timeout=3s\nclient rate=20 set=1\nadvance 500ms\nexpect leader n1\n"
+
+func tableOf(t *testing.T, wantStatus int, text string, args ...string) (table tableJSON) {
+	t.Helper()
+	status, out, errs := call(t.Context(), text, append([]string{"run", "--json"}, args...)...)
+	if err := json.Unmarshal([]byte(out), &table); err != nil || status != wantStatus {
+		t.Fatalf("status %d, %v\n%s%s", status, err, out, errs)
+	}
+	return table
+}
+
+func TestRunTable(t *testing.T) {
+	status, out, errs := call(t.Context(), shortLoad, "run", "-", "--with", "", "--with", "net=20ms..21ms")
+	for _, want := range []string{"seeds 5 to 10", "add --seeds N", "1  as written", "Row 1 is better than row 2 in p50 and p99.", "Main cause in", "real raft"} {
+		if status != statusOK || !strings.Contains(out, want) {
+			t.Fatalf("status %d, want %q in\n%s%s", status, want, out, errs)
+		}
+	}
+}
+
+func TestRunTableCountsWhatFails(t *testing.T) {
+	table := tableOf(t, statusFailed, shortLoad, "-", "--seeds", "2", "--with", "leader=n2", "--with", "start=off")
+	missed, stopped := table.Rows[0], table.Rows[1]
+	if missed.Missed != 2 || missed.Stopped != 0 || missed.Figures["p50"].Median == nil || !strings.HasPrefix(missed.Runs[0].Missed, "line 5: ") {
+		t.Errorf("with a failed expectation: %+v", missed)
+	}
+	if stopped.Stopped != 2 || len(stopped.Figures) > 0 || !strings.HasPrefix(stopped.Runs[1].Stopped, "line 2: ") {
+		t.Errorf("with a timeout: %+v", stopped)
+	}
+}
+
+// TestRunTableShowsEndlessInstalls: sizes and load alone keep a follower behind, unless the leader keeps enough entries.
+func TestRunTableShowsEndlessInstalls(t *testing.T) {
+	needsEqualRuns(t)
+	const text = "cluster leader=n1 bandwidth=1Gbit snapshot-size=500MB SnapshotThreshold=5 SnapshotInterval=1s\n" +
+		"run until leader ; client rate=5 set=1 ; advance 1s ; stop n3 ; advance 6s ; restart n3 ; advance 25s"
+	_, out, errs := call(t.Context(), text, "run", "-", "--seeds", "1", "--with", "TrailingLogs=2", "--with", "TrailingLogs=200")
+	few, many, _ := strings.Cut(out, "\nTrailingLogs=200\n   Main cause")
+	if !strings.Contains(few, "installs  behind") || !strings.Contains(few, "Stuck at the end: n3 has installed") || many == "" {
+		t.Errorf("got\n%s%s", out, errs)
+	}
+}
+
+// TestRunTableOpensItsWorstRun lets a shell read the command, and runs what raftscope would get.
+func TestRunTableOpensItsWorstRun(t *testing.T) {
+	needsEqualRuns(t)
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip(err)
+	}
+	t.Chdir(t.TempDir())
+	const name, text = "-it's $a.txt", "run until leader # first\nwrite leader set k \"it's $x; \\\\n\" wait\nnote 100% done; or not\n"
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, arg := range []string{name, "-"} {
+		row := tableOf(t, statusOK, text, "--seeds", "2", "--with", "nodes=5 net=2ms..9ms", "--", arg).Rows[0]
+		got, err := exec.Command("sh", "-c", `raftscope() { printf '%s\0' "$@"; cat; }; `+row.Open).Output()
+		words := strings.Split(string(got), "\x00")
+		if err != nil || words[0] != "open" {
+			t.Fatalf("%s: %q, %v", row.Open, got, err)
+		}
+		last := len(words) - 1
+		_, out, errs := call(t.Context(), words[last], append([]string{"run"}, words[1:last]...)...)
+		if digest := row.Runs[*row.Worst-1].Digest; digest == "" || !strings.HasSuffix(out, "digest "+digest+"\n") {
+			t.Errorf("%s: want digest %s in\n%s%s", row.Open, digest, out, errs)
+		}
+	}
+}
+
+func TestRunTableRefuses(t *testing.T) {
+	for args, want := range map[string]string{
+		"run --with= --with bandwidth=100Mb": "--with bandwidth=100Mb: ",
+		"run --with bandwidth=0Mbit":         "--with bandwidth=0Mbit: ",
+		"run --with TrailingLog=1":           `Did you mean "TrailingLogs"?`,
+		"run --with HeartbeatTimeout=100ms":  "--with HeartbeatTimeout=100ms: expected LeaderLeaseTimeout (500ms) to be at most",
+		"run --with nodes=1":                 "--with nodes=1: stdin:2:7: ",
+		"run --with seed=1":                  "--with seed=1: expected no seed=",
+		"run --with clock=wall":              "--with clock=wall: a table needs virtual time",
+		"run --with app=nosuch":              "--with app=nosuch: this program does not have the app",
+		"run --seeds 0":                      "from 1 to 1000",
+		"run --seeds 2 --record run.rsc":     "--record is for a single run",
+		"run --with= --verify 2":             "--verify is for a single run",
+		"run --seeds 2 --seed 3":             "--seed and --seeds do not work together",
+		"run --seed 3 --with= --with=":       "a single run takes only one",
+		"run --nodes 5":                      "type --with nodes=5",
+		"open --with nodes=1":                "--with nodes=1: stdin:2:7: ",
+		"open --seed 2 " + keptRecording:     "--seed and --with need a scenario",
+	} {
+		status, out, errs := call(t.Context(), "step\ncrash n3", append(strings.Fields(args), "-")...)
+		if line, _, _ := strings.Cut(errs, "\n"); status != statusInput || out != "" || !strings.Contains(line, want) {
+			t.Errorf("%s: status %d, %q, want %q", args, status, out+errs, want)
+		}
+	}
+}
