@@ -134,7 +134,8 @@ func (c Bandwidth) String() string {
 // bandwidth reads what cut reads, and a rate.
 func (r *Reader) bandwidth() Command {
 	c := Bandwidth{Pos: r.At}
-	c.Left, c.Right, c.OneWay = r.sides(func() bool { return !r.script.scope.HasNode(r.Peek()) })
+	// Where the nodes are not known, as in a recording, a rate is a valid name too.
+	c.Left, c.Right, c.OneWay = r.sides(func() bool { return !r.script.scope.HasNode(r.Peek()) || setRate(&c.Rate, r.Peek().Text) })
 	w := r.Take()
 	r.Offer(w, words.Choice{Text: "10Mbit", Doc: "a thin link"}, words.Choice{Text: noneWord, Doc: "no limit"})
 	r.OfferFree(w, words.AnyText)
