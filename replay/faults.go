@@ -13,6 +13,12 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	switch typed := c.Typed.(type) {
 	case grammar.Cut, grammar.Heal:
 		t.cutting.append(at)
+	case grammar.Bandwidth:
+		recorded.AddBandwidth(t, int(at), typed)
+	case grammar.Write:
+		t.noteSize(typed.Size, at)
+	case grammar.Client:
+		t.noteSize(typed.Size, at)
 	case grammar.Cluster:
 		t.readClusterLine(e, at)
 	case grammar.Reload:

@@ -41,7 +41,7 @@ func (w window) stalls() (all []rules.Violation) {
 
 // noLeader checks rules.LeaderExists. Nobody has led in the window.
 func (w window) noLeader() (found rules.Violation, broken bool) {
-	if w.now.clusterLine().reserved && w.now.Count(catalog.Election, catalog.Won) == 0 {
+	if w.now.clusterLine().reserved && w.now.Count(catalog.Election, catalog.Won) == 0 || slices.ContainsFunc(w.healthy, w.isOccupied) {
 		return found, false
 	}
 	found = rules.Violation{Rule: rules.LeaderExists, Sentence: "nobody has led for " + human.Roughly(w.length())}
@@ -88,7 +88,7 @@ func (w window) canWin(candidate string) bool {
 
 // noCommit checks rules.WriteCommits.
 func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
-	if advanced(w.then.Node(leader), w.now.Node(leader)) {
+	if advanced(w.then.Node(leader), w.now.Node(leader)) || w.commitWaitsForBytes(leader) {
 		return found, false
 	}
 	var why string
@@ -107,6 +107,12 @@ func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
 	}
 	found.Sentence = fmt.Sprintf("%s leads, but has committed no write for %s: %s", leader, human.Roughly(w.length()), why)
 	return found, true
+}
+
+// commitWaitsForBytes reports whether bytes explain that a leader commits nothing. They do not if its disk hangs.
+func (w window) commitWaitsForBytes(leader string) bool {
+	isFed := func(voter string) bool { return voter != leader && w.has(voter) && w.isFed(leader, voter) }
+	return !w.hung[leader].Known() && (w.movesBytes(leader) || slices.ContainsFunc(w.now.Voters(leader), isFed))
 }
 
 // oldestWaiting returns the oldest write that has waited for the leader during the whole window, or the zero view.
@@ -160,11 +166,16 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 	if members == nil || members.Of(follower) == Outside || advanced(then, now) || now.Last > then.Last {
 		return found, false
 	}
+	inVain := w.more(catalog.Install, follower, catalog.Done) >= installsInVain
+	// A leader sends its newest entries when its own disk has them.
+	if !inVain && (w.isFed(leader, follower) || max(now.Commit, now.Snapshot) >= goal.Commit && w.movesBytes(leader)) {
+		return found, false
+	}
 	var ahead string
 	switch {
 	case max(now.Commit, now.Snapshot) < goal.Commit:
 		ahead = fmt.Sprintf("is at %d", w.now.Node(leader).Commit)
-	case w.lacksEntries(now, goal), w.more(catalog.Install, follower, catalog.Done) >= installsInVain:
+	case w.lacksEntries(now, goal), inVain:
 		// If the majority depends on this follower, the leader's commit index cannot get ahead.
 		ahead = fmt.Sprintf("has entries up to %d", goal.Last)
 	default:

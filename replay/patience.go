@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
@@ -15,6 +16,7 @@ type timing struct {
 	heartbeat, election, commit, rpc time.Duration // timeouts
 	net, disk, exec, apply           time.Duration // latencies
 	batch                            uint64        // MaxAppendEntries
+	diskRate                         quantity.Rate
 }
 
 const (
@@ -31,8 +33,20 @@ const (
 func timingOf(c *grammar.Cluster) timing {
 	return timing{
 		heartbeat: c.HeartbeatTimeout, election: c.ElectionTimeout, commit: c.CommitTimeout, rpc: c.RPCTimeout,
-		net: c.Net.Hi, disk: c.Disk.Hi, exec: c.Exec.Hi, apply: c.Apply.Hi, batch: uint64(c.MaxAppendEntries),
+		net: c.Net.Hi, disk: c.Disk.Hi, exec: c.Exec.Hi, apply: c.Apply.Hi, batch: uint64(c.MaxAppendEntries), diskRate: c.DiskRate,
 	}
+}
+
+// smallMessage is more than the size of a vote, a heartbeat or a request with one small entry. It counts twice, because a large
+// transfer can take half of its link.
+const smallMessage quantity.Size = 2 * 256
+
+// timing returns that of a simulated cluster, with the time that its current rates add to a small request.
+func (v View) timing() timing {
+	t := v.clusterLine().timing
+	t.net += v.slowestLink().Time(smallMessage)
+	t.disk += t.diskRate.Time(smallMessage)
+	return t
 }
 
 // request returns the time for the slowest request. It travels both ways, and takes up to six disk operations: a new term, a
@@ -48,28 +62,31 @@ func (v View) Patience() time.Duration {
 		return 0
 	}
 	// A leader finds the end of a conflict by going back one entry per request.
-	t := v.clusterLine().timing
+	t := v.timing()
 	return seconds(patience.Seconds() + float64(v.longestConflict())*(2*t.net+t.disk).Seconds())
 }
 
-// Overdue returns after how long a write or a request takes longer than the latencies of the cluster explain. It is at least a
-// second, which is raft's default election timeout.
+// Overdue returns after how long a write or a request takes longer than the latencies and rates of the cluster explain. It is
+// at least a second, which is raft's default election timeout.
 func (v View) Overdue() sm.Time {
 	c := v.clusterLine()
 	if c == nil || !c.timed {
 		return hungAfter
 	}
-	t := c.timing
-	return max(hungAfter, sm.Time(t.exec+2*t.commit+t.request()+2*t.apply))
+	t := v.timing()
+	return max(hungAfter, sm.Time(t.exec+2*t.commit+t.request()+2*t.apply)) + sm.Time(v.largestWriteTime(t))
 }
 
 // leastPatience is Patience without conflicting entries. It does not read the logs.
 func (v View) leastPatience() time.Duration {
 	c := v.clusterLine()
-	if c == nil || !c.timed || c.wall || v.Missing() > 0 || c.timing.request() > c.timing.rpc {
+	if c == nil || !c.timed || c.wall || v.Missing() > 0 {
 		return 0
 	}
-	t := c.timing
+	t := v.timing()
+	if t.request() > t.rpc {
+		return 0
+	}
 	heartbeat, fast, slow := v.timeouts(t)
 	// A vote splits if another node campaigns before the first one has stored its term and vote, and its request has arrived.
 	tie := float64(max(1, len(v.Roster())-1)) * (2*t.net + 3*t.disk).Seconds() / fast

@@ -199,6 +199,9 @@ func (s *selector) commandsAndNotes() {
 			s.event(at)
 		}
 	}
+	if largest := lastStep(&s.t.sizes, s.n); largest >= 0 {
+		s.event(uint32(largest))
+	}
 	for _, at := range s.t.notes.all() {
 		s.event(at)
 	}
@@ -288,6 +291,20 @@ func (v View) samples() []View {
 	first := v.t.live.next - least
 	for at := first + (v.Now()-first)/every*every; at > max(0, v.Now()-back) && len(all) < 8*(NodesMax+checksPerPatience); at -= every {
 		all = append(all, v.t.AtTime(at))
+	}
+	return append(all, v.aroundInstalls()...)
+}
+
+// aroundInstalls returns the moments at which the newest installs began and ended, if rates can make a loop of them last long.
+func (v View) aroundInstalls() (all []View) {
+	if !recorded.HasRates(v.t) {
+		return nil
+	}
+	for request := range v.Recent(catalog.InstallRPC, v.NewestLeader(), rareKept) {
+		if install := request.effect(catalog.Install, ""); install.Known() {
+			events := request.events()
+			all = append(all, v.t.At(request.BornEvent()), v.t.AtTime(install.Born()-1), v.t.At(int(events[len(events)-1])+1))
+		}
 	}
 	return all
 }

@@ -189,6 +189,9 @@ func (b *branch) remark(blocker string) string {
 	if reason != "" {
 		parts = append(parts, human.Clip(reason, reasonMax))
 	}
+	if p := b.m.payload(); p.Known() {
+		parts = append(parts, "("+p.WithWire()+")")
+	}
 	if fate := cmp.Or(b.m.AfterRestart(), b.m.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}

@@ -36,7 +36,7 @@ var rooms = []room{
 	{[]string{"replay/load", "internal/dqlite"}, "open recordings and traces", nil},
 
 	{[]string{"internal/base/source"}, "stacks, goroutines, variables, and the lines of raft's source", nil},
-	{[]string{"replay", "internal/grammar", "internal/base/calls", "internal/window/keyframe", "internal/window/parts", "internal/window/divert"}, "the timeline, its queries, raft's rules, and the language of commands", nil},
+	{[]string{"replay", "internal/grammar", "internal/payload", "internal/base/calls", "internal/window/keyframe", "internal/window/parts", "internal/window/divert"}, "the timeline, its queries, raft's rules, and the language of commands", nil},
 	{[]string{"internal/base/human", "internal/base/nodename"}, "plurals, durations, tables, clean text", nil},
 	{[]string{"recorder", "internal/base/wire"}, "the format of recordings", nil},
 	{[]string{"sm"}, "tracked state machines, and their kinds", nil},

@@ -30,6 +30,7 @@ type storeHolder interface{ store() *Store }
 type Store struct {
 	options atomic.Pointer[grammar.Cluster]
 	reloads atomic.Pointer[[]reloaded]
+	limits  atomic.Pointer[[]limit]
 	parsed  sync.Map     // Command by text
 	bytes   atomic.Int64 // of the texts in parsed
 	refused sync.Map     // the keys are positions of events
@@ -86,7 +87,7 @@ func Parse(t Timeline, text string) Command {
 		return c.(Command)
 	}
 	c := Command{Typed: grammar.Lenient(text), Class: grammar.ClassOf(text)}
-	if disk, ok := c.Typed.(grammar.Disk); ok && disk.State == grammar.DiskHeal {
+	if repairs(t, c.Typed) {
 		c.Class = grammar.RepairClass
 	}
 	if s.bytes.Add(int64(len(text))) <= cachedBytesMax {

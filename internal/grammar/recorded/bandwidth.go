@@ -1,0 +1,60 @@
+package recorded
+
+import (
+	"slices"
+
+	"raftscope/internal/base/quantity"
+	"raftscope/internal/grammar"
+)
+
+// limit is a bandwidth command, and its position.
+type limit struct {
+	grammar.Bandwidth
+	event int
+}
+
+func (l limit) covers(from, to string) bool {
+	leads := func(a, b string) bool { return slices.Contains(l.Left, a) && slices.Contains(l.Right, b) }
+	return leads(from, to) || !l.OneWay && leads(to, from)
+}
+
+func (s *Store) limited() []limit {
+	if all := s.limits.Load(); all != nil {
+		return *all
+	}
+	return nil
+}
+
+// Bandwidth returns the rate of one direction of a link after some events. Zero means that it has no limit.
+func Bandwidth(t Timeline, events int, from, to string) quantity.Rate {
+	for _, l := range slices.Backward(t.store().limited()) {
+		if l.event < events && l.covers(from, to) {
+			return l.Rate
+		}
+	}
+	options, _ := Cluster(t)
+	return options.Bandwidth
+}
+
+// HasRates reports whether bytes can take time anywhere in a run so far.
+func HasRates(t Timeline) bool {
+	options, _ := Cluster(t)
+	return options.Bandwidth > 0 || options.DiskRate > 0 || len(t.store().limited()) > 0
+}
+
+// AddBandwidth changes what Bandwidth returns after an event. Only package replay calls it, in the order of the events.
+func AddBandwidth(t Timeline, event int, c grammar.Bandwidth) {
+	t.store().limits.Store(new(append(t.store().limited(), limit{c, event})))
+}
+
+// repairs reports whether a command of a verb for faults ends one.
+func repairs(t Timeline, c grammar.Command) bool {
+	switch c := c.(type) {
+	case grammar.Disk:
+		return c.State == grammar.DiskHeal
+	case grammar.Bandwidth:
+		options, _ := Cluster(t)
+		return c.Rate == 0 || c.Rate == options.Bandwidth
+	}
+	return false
+}

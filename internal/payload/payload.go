@@ -1,0 +1,137 @@
+// Package payload says how many bytes a machine of a simulated run carries, and how long they take. It only does so where they
+// matter: they have a modeled size, or a rate makes them take time.
+package payload
+
+import (
+	"cmp"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/quantity"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Noticeable is the shortest time for which bytes matter.
+const Noticeable = 100 * time.Microsecond
+
+// Payload is the bytes of an entry, a request or a disk operation. The zero value means that they do not matter.
+type Payload struct {
+	Size   quantity.Size
+	Rate   quantity.Rate // of the link or the disk; zero if it has no limit
+	OnDisk bool
+
+	// These are for a request on a link with a rate.
+	Began   quantity.Rate // the link's rate when the request began, if that has changed since
+	Leaving bool          // not all of its bytes have left, and it has not ended
+	Arrived quantity.Size // of a snapshot that has not arrived whole
+	Wire    time.Duration // until its last byte had left; zero before that
+}
+
+// Machine is a replay.MachineView.
+type Machine interface {
+	Number(key string) uint64
+	Ends() (from, to string, ok bool)
+	Events() []uint32
+	Open() bool
+}
+
+// Of returns the payload of a machine of a kind, in the view that has some events.
+func Of(t recorded.Timeline, events int, kind *sm.Kind, m Machine) (p Payload) {
+	options, simulated := recorded.Cluster(t)
+	if !simulated {
+		return p
+	}
+	p.Size = quantity.Size(cmp.Or(m.Number(catalog.AttrSize), m.Number(catalog.AttrBytes)))
+	modeled := m.Number(catalog.AttrModelled) > 0
+	switch {
+	case kind == catalog.AppendRPC, kind == catalog.InstallRPC:
+		p.readLink(t, events, m)
+	case kind == catalog.Replication:
+		p = Payload{Size: quantity.Size(m.Number(catalog.AttrReading)), Rate: options.DiskRate, OnDisk: true}
+		modeled = options.SnapshotSize > 0
+	case kind == catalog.Install:
+		modeled = options.SnapshotSize > 0
+	case catalog.IsDisk(kind):
+		p.Rate, p.OnDisk = options.DiskRate, true
+	}
+	if p.Size == 0 || !modeled && max(p.Time(), p.Wire) < Noticeable {
+		return Payload{}
+	}
+	return p
+}
+
+func (p *Payload) readLink(t recorded.Timeline, events int, m Machine) {
+	began, arrived := quantity.Rate(m.Number(catalog.AttrRate)), quantity.Size(m.Number(catalog.AttrArrived))
+	if began == 0 && arrived == 0 {
+		return
+	}
+	p.Wire = time.Duration(m.Number(catalog.AttrWire))
+	if p.Leaving = p.Wire == 0 && m.Open(); arrived < p.Size {
+		p.Arrived = arrived
+	}
+	if !p.Leaving {
+		events = leftAt(t, m)
+	}
+	from, to, _ := m.Ends()
+	if p.Rate = cmp.Or(recorded.Bandwidth(t, events, from, to), began); p.Rate != began {
+		p.Began = began
+	}
+}
+
+// leftAt returns the position at which a request had left, or else that of its newest event.
+func leftAt(t recorded.Timeline, m Machine) (at int) {
+	for _, event := range m.Events() {
+		if at = int(event); t.Event(at).Key == catalog.AttrWire {
+			break
+		}
+	}
+	return at
+}
+
+// Known reports whether the bytes matter.
+func (p Payload) Known() bool { return p.Size > 0 }
+
+// Time returns how long the bytes take at their rate, if nothing else shares it.
+func (p Payload) Time() time.Duration { return p.Rate.Time(p.Size) }
+
+// Amount returns "15 MB", or "4 GB of 10 GB" for a snapshot that has arrived in part. It is empty for the zero value.
+func (p Payload) Amount() string {
+	switch {
+	case !p.Known():
+		return ""
+	case p.Arrived > 0:
+		return p.Arrived.Rounded() + " of " + p.Size.Rounded()
+	}
+	return p.Size.Rounded()
+}
+
+// Pace returns the rate as users type it, "100Mbit" or "200MB/s". It is empty without a limit.
+func (p Payload) Pace() string {
+	switch {
+	case p.Rate == 0:
+		return ""
+	case p.OnDisk:
+		return p.Rate.InBytes()
+	case p.Began > 0:
+		return p.Began.String() + ", then " + p.Rate.String()
+	}
+	return p.Rate.String()
+}
+
+// String returns "15 MB at 100Mbit".
+func (p Payload) String() string {
+	if p.Rate == 0 {
+		return p.Amount()
+	}
+	return p.Amount() + " at " + p.Pace()
+}
+
+// WithWire is String with the time on the wire, which tells that from the link's delay.
+func (p Payload) WithWire() string {
+	if p.Wire == 0 {
+		return p.String()
+	}
+	return p.String() + ", " + human.Duration(sm.Time(p.Wire)) + " on the wire"
+}

@@ -1,0 +1,136 @@
+package replay
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/base/quantity"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/payload"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file keeps the time that bytes take from looking like a stall. A patience does not cover it, because sizes have no limit.
+
+func (m MachineView) payload() payload.Payload { return payload.Of(m.t(), int(m.n), m.model(), m) }
+
+// noteSize remembers the size that a command gives its writes, if it is the largest so far.
+func (t *Timeline) noteSize(size quantity.Size, at uint32) {
+	if largest, _ := t.sizes.last(); size > largest.value {
+		set(&t.sizes, at, size)
+	}
+}
+
+// slowestLink returns the lowest rate of all links, or zero if none has a limit.
+func (v View) slowestLink() (slowest quantity.Rate) {
+	if !recorded.HasRates(v.t) {
+		return 0
+	}
+	nodes := v.Roster()
+	for _, from := range nodes {
+		for _, to := range nodes {
+			if r := recorded.Bandwidth(v.t, v.Events(), from, to); from != to && r > 0 && (slowest == 0 || r < slowest) {
+				slowest = r
+			}
+		}
+	}
+	return slowest
+}
+
+// largestWriteTime returns how long the bytes of the largest write take on two disks and the slowest link. It cannot be on the
+// link for longer than the two deadlines of a pipeline.
+func (v View) largestWriteTime(t timing) time.Duration {
+	size := stepAt(&v.t.sizes, v.n)
+	if size == 0 {
+		return 0
+	}
+	return min(2*t.diskRate.Time(size)+min(v.slowestLink().Time(size), 2*t.rpc), durationMax)
+}
+
+// long returns from which time on bytes can explain a stall: they take a second, or they make a request miss its deadline.
+func (w window) long() time.Duration {
+	t := w.now.timing()
+	return min(time.Duration(hungAfter), t.rpc-t.request())
+}
+
+// overlaps reports whether an operation was open at some time in the window.
+func (w window) overlaps(op MachineView) bool { return op.Open() || op.Since() > w.then.Now() }
+
+// movesBytes reports whether a node's raft has waited in the window for a disk operation with many bytes.
+func (w window) movesBytes(node string) bool {
+	options, _ := recorded.Cluster(w.now.t)
+	if options.DiskRate == 0 {
+		return false
+	}
+	for _, kind := range []*sm.Kind{catalog.Append, catalog.Snapshot, catalog.Restore} {
+		for op := range w.now.Recent(kind, node, busyKept) {
+			why := op.Text(catalog.AttrWhy)
+			inBackground := kind == catalog.Snapshot && why != catalog.WhyInstall && why != catalog.WhyBackup && !options.SharedDisk
+			if w.overlaps(op) && !inBackground && !op.IsHeld() && op.payload().Time() >= w.long() {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isOccupied reports whether bytes have kept a node from voting or campaigning in the window.
+func (w window) isOccupied(node string) bool {
+	install := w.now.Newest(catalog.Install, node)
+	streams := install.Known() && w.overlaps(install) && w.isSlowRequest(install.cause(catalog.ArrivesAs))
+	return streams || w.movesBytes(node)
+}
+
+// isFed reports whether bytes explain that a follower has got nothing in the window. They are on their way, or they miss their
+// deadline, which is a matter of settings.
+func (w window) isFed(leader, follower string) bool {
+	options, _ := recorded.Cluster(w.now.t)
+	if !recorded.HasRates(w.now.t) && options.SnapshotSize == 0 {
+		return false
+	}
+	all := w.now.Requests(leader, follower)
+	newest := all[max(0, len(all)-2*closedBack):]
+	if wait, ok := w.now.Paused(follower); ok && wait.Stuck || w.isRefusedAgain(newest) {
+		return false
+	}
+	return w.isOccupied(follower) || w.readsSnapshot(leader, follower) ||
+		slices.ContainsFunc(newest, func(m *Machine) bool { return w.isSlowRequest(w.now.Of(m)) })
+}
+
+// readsSnapshot reports whether a leader is reading a large snapshot for a follower.
+func (w window) readsSnapshot(leader, follower string) bool {
+	return slices.ContainsFunc(w.now.Unfinished(catalog.Replication), func(m MachineView) bool {
+		from, to, _ := m.Ends()
+		return from == leader && to == follower && m.payload().Time() > 0
+	})
+}
+
+// isSlowRequest reports whether a request was open in the window, and slow because of its bytes. It may be the zero view.
+func (w window) isSlowRequest(request MachineView) bool {
+	if !request.Known() || !w.overlaps(request) {
+		return false
+	}
+	p := request.payload()
+	_, took := w.now.Motion(request)
+	if request.model() == catalog.InstallRPC { // its deadline grows with its size
+		return p.Known() && (request.Open() || time.Duration(took) >= w.long())
+	}
+	onWire := p.Wire
+	if p.Rate > 0 && p.Wire == 0 {
+		onWire = max(p.Time(), time.Duration(took))
+	}
+	return onWire+w.now.timing().diskRate.Time(p.Size) >= w.long()
+}
+
+// isRefusedAgain reports whether the last two answers to some requests reject the same one. More bytes will not help then.
+func (w window) isRefusedAgain(requests []*Machine) bool {
+	ended := slices.DeleteFunc(slices.Clone(requests), func(m *Machine) bool { return w.now.Of(m).Open() })
+	if len(ended) < 2 {
+		return false
+	}
+	a, b := w.now.Of(ended[len(ended)-2]), w.now.Of(ended[len(ended)-1])
+	qa, qb := a.request(), b.request()
+	qa.entries = qb.entries // the leader may have more by now
+	return a.StateName() == catalog.Rejected && b.StateName() == catalog.Rejected && qa == qb && !qa.pipelined
+}
