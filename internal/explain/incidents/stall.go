@@ -140,7 +140,7 @@ func (k *Tracker) waitOf(v replay.View, g gap) latency.Blame {
 	exec := v.Machine(g.exec)
 	if exec.Known() && exec.Open() {
 		if s := latency.Pending(v, exec.Machine); s.Took > 0 {
-			return latency.Blame{Causes: []latency.Cause{s.Cause}}
+			return latency.Blame{Causes: []latency.Cause{s.Cause}, Payload: s.Payload}
 		}
 		return latency.Blame{}
 	}

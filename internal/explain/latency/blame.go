@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/payload"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -11,9 +12,10 @@ import (
 
 // Blame is why some writes took as long as they did. Every view takes the cause of slow writes from it.
 type Blame struct {
-	Causes []Cause     // one on the leader, or one for each slow follower; none if the Limit alone is to blame
-	Needs  int         // how many of these followers a commit needs; 0 if the cause is on the leader
-	Limit  facts.Limit // the settings that cost the writes time
+	Causes  []Cause          // one on the leader, or one for each slow follower; none if the Limit alone is to blame
+	Needs   int              // how many of these followers a commit needs; 0 if the cause is on the leader
+	Limit   facts.Limit      // the settings that cost the writes time
+	Payload *payload.Payload // the largest that these writes waited for, if the cause is a rate
 
 	// Evident says that the cause stands out without faster writes to compare with: it is a fault, a setting, or nearly all the time.
 	Evident bool
@@ -29,7 +31,9 @@ type Traced struct {
 }
 
 // BlameOf returns the cause of most of the time of some successful writes. A handful is enough.
-func BlameOf(v replay.View, writes []Traced) (b Blame) {
+func BlameOf(v replay.View, writes []Traced) Blame { return blameOf(v, writes).withPayload(writes) }
+
+func blameOf(v replay.View, writes []Traced) (b Blame) {
 	s := sharesOf(writes)
 	if s.total <= 0 {
 		return b
@@ -46,6 +50,7 @@ func BlameOf(v replay.View, writes []Traced) (b Blame) {
 		return b
 	}
 	switch limit := facts.LimitOf(v, leader, s.From, s.To); {
+	case onFollowers.Resource.isRate(): // no setting of raft makes bytes faster
 	case limit.MaxAppendEntries > 0 && s.unsent > s.total/3:
 		// A real server has no injected faults. Its disk is to blame as well if it takes most of each round trip.
 		if b.Limit, b.Evident = limit, true; !byFault && onFollowers.Resource != OnDisk {
@@ -65,10 +70,10 @@ func CausesOf(v replay.View, w Traced) Blame {
 	main := MainCause(w.Path).Cause
 	if main.Node != w.Exec.Node() {
 		if causes, needs := slowFollowers(v, []Traced{w}); slices.Contains(causes, main) {
-			return Blame{Causes: causes, Needs: needs}
+			return Blame{Causes: causes, Needs: needs}.withPayload([]Traced{w})
 		}
 	}
-	return Blame{Causes: []Cause{main}}
+	return Blame{Causes: []Cause{main}}.withPayload([]Traced{w})
 }
 
 // shares divides the time of some writes.

@@ -31,9 +31,11 @@ func (b Blame) Name() string {
 	}
 	names := make([]string, len(b.Causes))
 	for i, c := range b.Causes {
-		names[i] = c.Name()
+		if names[i] = c.Name(); i > 0 && c.Resource == OnBandwidth && b.Causes[i-1].Resource == OnBandwidth {
+			names[i] = c.Node
+		}
 	}
-	return human.JoinAnd(names)
+	return human.JoinAnd(names) + inParentheses(b.Payload)
 }
 
 func (b Blame) limit() string {

@@ -41,6 +41,8 @@ const (
 	OnBatches                       // earlier requests to a follower are full, and no fault slows them down
 	OnElection                      // a client waits to retry while no node leads
 	OnRetry                         // it waits although one does
+	OnBandwidth                     // the bytes of a request leave at the rate of their link
+	OnDiskRate                      // a disk writes the bytes of entries at its rate
 	resources
 )
 
@@ -75,6 +77,8 @@ var resourceWords = [resources]struct {
 	OnBatches:       {"MaxAppendEntries", "full batches to @", Waiting},
 	OnElection:      {"election", "waiting for a leader", Waiting},
 	OnRetry:         {"client's backoff", "the client's backoff", Waiting},
+	OnBandwidth:     {"bandwidth", "the bandwidth to @", Network},
+	OnDiskRate:      {"disk rate", "@'s disk rate", Disk},
 }
 
 // String returns the name of a resource in JSON.

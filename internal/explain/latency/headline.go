@@ -47,6 +47,9 @@ func (s *Summary) mostOfAverage() (share, what string) {
 	if len(s.Waits) > 0 && (s.joined || s.mostlyWaits()) {
 		causes = causesOf(s.Waits)
 	}
+	if len(s.Waits) > 0 && s.Waits[0].Resource.isRate() {
+		causes = s.rateCauses()
+	}
 	took, what := causes[0].took, causes[0].alone
 	if s.traced { // its disks work at the same time
 		what = causes[0].name
@@ -59,6 +62,19 @@ func (s *Summary) mostOfAverage() (share, what string) {
 		share = fmt.Sprintf("%d%%", 100*took/s.Took)
 	}
 	return share, what
+}
+
+// rateCauses returns the causes if the longest is a rate. That counts as one for all nodes, because followers take turns.
+func (s *Summary) rateCauses() []cause {
+	name := "the bandwidth"
+	if s.Waits[0].Resource == OnDiskRate {
+		name = "the rate of the disks"
+	}
+	name += inParentheses(s.Payload)
+	rate := cause{name: name, alone: name}
+	others := slices.DeleteFunc(slices.Clone(s.Waits), func(w Wait) bool { return w.Resource == s.Waits[0].Resource })
+	rate.took = s.Took - waits(others).total()
+	return append([]cause{rate}, causesOf(others)...)
 }
 
 // mostlyWaits reports whether an average write waits for more than a third of its time. Otherwise its stages say enough.

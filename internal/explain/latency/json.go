@@ -151,7 +151,7 @@ func pathJSON(path []Stretch, waits []Wait) (all []StretchJSON) {
 	}
 	for _, s := range path {
 		j := StretchJSON{Part: s.Stage.String(), WaitJSON: WaitJSON{s.Cause.Resource.String(), s.Cause.Node, s.Took}, Own: s.Own}
-		if len(s.Chain) > 0 {
+		if s.HasReason() {
 			j.Reason = s.Reason()
 		}
 		if op := s.Operation(); op != nil {

@@ -44,7 +44,7 @@ func List(writes []Write) (all []Listed) {
 func wordsOf(path []Stretch, waits []Wait) pathWords {
 	most := Longest(path)
 	w := pathWords{stretches: pathJSON(path, waits), most: most.Name(), mostTook: most.Took, mostKey: most.key()}
-	if len(most.Chain) > 0 {
+	if most.HasReason() {
 		w.why = most.Sentence() + "."
 		if op := most.Operation(); op != nil {
 			w.why += " See " + op.Name() + "."

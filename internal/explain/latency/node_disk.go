@@ -13,12 +13,16 @@ func (t *tracer) disk(op *replay.Machine, from, to sm.Time, via ...Blocker) {
 	if t.explains {
 		queued = t.then(via, operation(op, 0))
 	}
-	t.diskQueue(op, from, to, queued, func(from, to sm.Time) { t.behind(Cause{OnDisk, op.Node()}, op, from, to, via...) })
+	t.diskQueue(op, from, to, queued, func(from, to sm.Time) {
+		t.byDiskRate(op, from, to, func(c Cause, from, to sm.Time) { t.behind(c, op, from, to, via...) })
+	})
 }
 
 // ownDisk is disk for an operation that stores the write's own entry.
 func (t *tracer) ownDisk(op *replay.Machine, from, to sm.Time) {
-	t.diskQueue(op, from, to, nil, func(from, to sm.Time) { t.own(Cause{OnDisk, op.Node()}, op, from, to) })
+	t.diskQueue(op, from, to, nil, func(from, to sm.Time) {
+		t.byDiskRate(op, from, to, func(c Cause, from, to sm.Time) { t.own(c, op, from, to) })
+	})
 }
 
 // diskQueue adds the times in which an operation waits for earlier ones, and calls runs for the others.
@@ -28,7 +32,7 @@ func (t *tracer) diskQueue(op *replay.Machine, from, to sm.Time, via []Blocker, 
 		case ahead == nil:
 			runs(from, to)
 		case ahead.Kind().Model() == catalog.Snapshot:
-			t.behind(Cause{OnPersist, node}, ahead, from, to, t.then(via, SharedDisk{node})...)
+			t.withPayload(t.payloadOf(ahead), func() { t.behind(Cause{OnPersist, node}, ahead, from, to, t.then(via, SharedDisk{node})...) })
 		case ahead.Kind().Model() == catalog.Compact:
 			t.behind(Cause{OnCompaction, node}, ahead, from, to, via...)
 		default:

@@ -42,7 +42,7 @@ func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest fun
 			case m == nil:
 				rest(from, to)
 			case m.Kind().Model() == catalog.Restore:
-				t.behind(Cause{OnRestore, node}, m, from, to, via...)
+				t.withPayload(t.payloadOf(m), func() { t.behind(Cause{OnRestore, node}, m, from, to, via...) })
 			case catalog.IsDisk(m.Kind().Model()):
 				t.disk(m, from, to, via...)
 			default:
@@ -64,7 +64,11 @@ func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker
 		if n := t.at(from).Node(c.Node); n.Commit > n.Applied && from < end {
 			t.applies(c, from, end, t.then(via, StateMachine{c.Node}))
 		} else if from < end {
-			t.wait(c, from, end, via...)
+			var request *replay.Machine // its snapshot streams
+			if causes := t.v.Of(m).Causes(); len(causes) > 0 {
+				request = causes[0].Machine
+			}
+			t.withPayload(t.payloadOf(request), func() { t.wait(c, from, end, via...) })
 		}
 	}
 	for _, link := range t.v.Of(m).Effects() {
@@ -75,7 +79,8 @@ func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker
 				if ahead != nil && ahead.Kind().Model() == catalog.Snapshot {
 					t.behind(c, ahead, from, to, t.then(via, SharedDisk{c.Node})...)
 				} else {
-					t.behind(c, cmp.Or(ahead, step), from, to, via...)
+					op := cmp.Or(ahead, step)
+					t.withPayload(t.payloadOf(op), func() { t.behind(c, op, from, to, via...) })
 				}
 			})
 			from = end

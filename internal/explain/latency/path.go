@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/payload"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -15,6 +16,8 @@ type Stretch struct {
 	Own   bool      // it is the write's own work
 	Open  bool      // the write is still in it
 	Chain []Blocker // of a wait: the direct blocker first, the root last; of own work: at most a Fault
+
+	Payload *payload.Payload // the bytes that take this time at a rate; nil for other causes, and without chains
 }
 
 // Path returns the critical path of a write, or nil for other machines. Each stretch begins where the last one ended, from the
@@ -60,6 +63,9 @@ func (s Stretch) Operation() *replay.Machine {
 	return nil
 }
 
+// HasReason reports whether Reason says more than Name.
+func (s Stretch) HasReason() bool { return len(s.Chain) > 0 || s.Payload != nil }
+
 // Unnamed reports whether the events do not say what the write waited for.
 func (s Stretch) Unnamed() bool {
 	_, unknown := s.Root().(Unexplained)
@@ -87,7 +93,7 @@ func (s Stretch) Name() string {
 	}
 	name := s.Cause.Name()
 	switch prefix := waitingFor[s.Stage]; {
-	case s.Own && s.Cause.Resource == OnApply: // its cause says more than the stage
+	case s.Own && (s.Cause.Resource == OnApply || s.Cause.Resource.isRate()): // its cause says more than the stage
 	case s.Own:
 		name = Part{Stage: s.Stage, Node: s.Node}.Name()
 	case prefix != "" && s.Cause.Resource != OnRaft && s.Cause.Resource != OnReplication:
@@ -122,11 +128,11 @@ func (s Stretch) Sentence() string {
 func (s Stretch) Reason() string {
 	switch {
 	case s.Own:
-		return s.ownWork() + clauses(nil, s.Chain, s.Open)
+		return s.ownWork() + inParentheses(s.Payload) + clauses(nil, s.Chain, s.Open)
 	case len(s.Chain) == 0:
 		return s.Cause.Name()
 	}
-	return s.Chain[0].Noun() + clauses(s.Chain[0], s.Chain[1:], s.Open)
+	return s.Chain[0].Noun() + clauses(s.Chain[0], s.Chain[1:], s.Open) + inParentheses(s.Payload)
 }
 
 func (s Stretch) ownWork() string {
@@ -136,6 +142,9 @@ func (s Stretch) ownWork() string {
 	case ToSend, Majority:
 		return "preparing the request"
 	case ToFollower:
+		if s.Cause.Resource == OnBandwidth {
+			return "on the wire to " + s.Node
+		}
 		return "on the way to " + s.Node
 	case Reply:
 		return "on the way back from " + s.Node
@@ -160,6 +169,9 @@ func (s *Stretch) absorb(next Stretch) bool {
 		if m, ok := b.(merger); ok {
 			s.Chain[i] = m.merge(next.Chain[i])
 		}
+	}
+	if s.Payload != nil && next.Payload != nil && next.Payload.Size > s.Payload.Size {
+		s.Payload = next.Payload
 	}
 	s.Took, s.Open = s.Took+next.Took, next.Open
 	return true

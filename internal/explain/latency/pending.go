@@ -104,7 +104,7 @@ func (s Stretch) RootReason() string {
 	if s.Own && s.Machine != nil {
 		s.Chain = slices.Insert(slices.Clone(s.Chain), 0, Blocker(operation(s.Machine, s.Took)))
 	} else if s.Own {
-		return s.Cause.Name() + clauses(nil, s.Chain, s.Open)
+		return s.Cause.Name() + inParentheses(s.Payload) + clauses(nil, s.Chain, s.Open)
 	}
 	s.Own = false
 	if _, over := s.Root().(Setback); over { // that request has ended, and the timer before it is what blocks now

@@ -236,6 +236,12 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 
 // onNetwork adds a time in which a request or its answer is on its way, with the fault that delays or holds it.
 func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	if !back {
+		var all bool
+		if from, all = t.onWire(r, own, from, to, via); all {
+			return
+		}
+	}
 	if t.blamesBatches(r.Machine, from, to) {
 		return
 	}

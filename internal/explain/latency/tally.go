@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/payload"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -132,6 +133,20 @@ func (x *Index) addDurations(t *tally, n int) {
 	}
 }
 
+// newestPayload returns the most bytes that the newest writes have waited for at a rate. It is nil for other resources.
+func (x *Index) newestPayload(v replay.View, r Resource) *payload.Payload {
+	if !r.isRate() {
+		return nil
+	}
+	const sample = 8
+	var writes []Traced
+	n := x.finished(v)
+	for _, w := range x.writes[max(0, n-sample):n] {
+		writes = append(writes, Traced{w.exec, Path(v, w.exec)})
+	}
+	return payloadFor(r, writes)
+}
+
 // summary returns the figures up to the last part.
 func (x *Index) summary(t *tally, last parts.Part) Summary {
 	s := Summary{ByFate: x.addTo(t, last), Rough: t.rough}
@@ -162,6 +177,7 @@ func (x *Index) summary(t *tally, last parts.Part) Summary {
 	if s.Waits = t.waits.average(s.OK); len(s.Waits) > 0 {
 		s.Limit = human.Step(slowFactor * min(s.Median, stepMax))
 		s.Slow = t.slow(s.Limit)
+		s.Payload = x.newestPayload(last.View, s.Waits[0].Resource)
 	}
 	if s.OK >= histogramMin {
 		s.Histogram = t.ok.histogram(s.Median, s.P99)

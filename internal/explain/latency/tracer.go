@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/payload"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -29,6 +30,7 @@ type tracer struct {
 	presence []presence                // see presenceAt
 	handling handling                  // see handlingOf
 	full     FullBatches               // see behindFull
+	payload  *payload.Payload          // see withPayload
 	added    int                       // how many stretches have got a chain
 
 	exec *replay.Machine
@@ -168,7 +170,7 @@ func (t *tracer) add(c Cause, own bool, from, to sm.Time, chain []Blocker) {
 	s := Stretch{Part: t.part, Cause: c, Own: own}
 	s.From, s.Took, s.Behind = from, to-from, ""
 	if t.explains {
-		s.Chain = slices.Clone(chain)
+		s.Chain, s.Payload = slices.Clone(chain), t.payload
 		t.added++
 		f, _ := s.Root().(Fault)
 		s.Held = f.Held

@@ -1,0 +1,108 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"raftscope/internal/base/quantity"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/payload"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// PayloadOf returns the bytes of a machine, if they matter. m may be the zero view.
+func PayloadOf(v replay.View, m replay.MachineView) payload.Payload {
+	if !m.Known() {
+		return payload.Payload{}
+	}
+	return payload.Of(v.Timeline(), v.Events(), m.Kind().Model(), m)
+}
+
+// Shipment is a snapshot on its way from a leader's disk into a follower's state machine.
+type Shipment struct {
+	From, To string
+	// Step is the replication that reads it, the request that sends it, or the follower's write or restore.
+	Step replay.MachineView
+	payload.Payload
+}
+
+// ShipmentTo returns the snapshot that a follower is getting, if its bytes matter.
+func ShipmentTo(v replay.View, leader, follower string) (s Shipment, ok bool) {
+	if options, _ := recorded.Cluster(v.Timeline()); options.SnapshotSize == 0 && !recorded.HasRates(v.Timeline()) || !v.Node(follower).Up {
+		return s, false
+	}
+	s = Shipment{From: leader, To: follower, Step: shipmentStep(v, leader, follower)}
+	s.Payload = PayloadOf(v, s.Step)
+	return s, s.Known()
+}
+
+func shipmentStep(v replay.View, leader, follower string) (step replay.MachineView) {
+	for _, m := range slices.Concat(v.Unfinished(catalog.Replication), v.Unfinished(catalog.InstallRPC)) {
+		if from, to, _ := m.Ends(); from == leader && to == follower {
+			step = m
+		}
+	}
+	if !step.Known() || step.Kind().Model() != catalog.InstallRPC {
+		return step
+	}
+	install := EffectAs(v, step, catalog.ArrivesAs)
+	if install.Known() && !install.Open() { // only the answer is missing
+		return replay.MachineView{}
+	}
+	hasBytes := func(op replay.MachineView, _ string) bool {
+		return catalog.IsDisk(op.Kind().Model()) && op.Number(catalog.AttrBytes) > 0
+	}
+	return cmp.Or(Effect(v, install, hasBytes), step)
+}
+
+// Oversized is a batch that needs longer on its link than its deadline allows. Raft sends the same entries again, or more.
+type Oversized struct {
+	Request replay.MachineView // the newest attempt
+	payload.Payload
+	Entries  int
+	Deadline time.Duration
+	Limit    int // MaxAppendEntries
+}
+
+// OversizedFor returns the next batch for a follower, if it can never meet its deadline.
+func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool) {
+	rate, all := recorded.Bandwidth(v.Timeline(), v.Events(), leader, follower), v.Requests(leader, follower)
+	if rate == 0 || len(all) == 0 || !Follows(v, v, leader, follower) {
+		return b, false
+	}
+	r := v.Of(all[len(all)-1])
+	// A pipeline has two deadlines, and raft gives it up after a failure.
+	if r.Kind().Model() != catalog.AppendRPC || r.Number(catalog.AttrPipelined) != 0 || r.Number(catalog.AttrTerm) != v.Node(leader).Term {
+		return b, false
+	}
+	if began := quantity.Rate(r.Number(catalog.AttrRate)); r.Open() && began > 0 {
+		rate = max(rate, began)
+	} else if r.StateName() != catalog.Failed {
+		return b, false
+	}
+	options, _ := recorded.Settings(v.Timeline(), v.Events(), leader)
+	b = Oversized{
+		Request: r, Payload: payload.Payload{Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate},
+		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout, Limit: options.MaxAppendEntries,
+	}
+	roundTrip := 2 * options.Net.Lo
+	return b, b.Entries > 0 && roundTrip < b.Deadline && b.Time()+roundTrip > b.Deadline
+}
+
+// OversizedForMajority returns an oversized batch without which a leader has no majority.
+func OversizedForMajority(v replay.View, leader string) (b Oversized, ok bool) {
+	if !recorded.HasRates(v.Timeline()) {
+		return b, false
+	}
+	q := v.Quorum(leader)
+	var starved []string
+	for _, voter := range v.Voters(leader) {
+		if batch, is := OversizedFor(v, leader, voter); is && q.Reaches(voter) {
+			b, starved = batch, append(starved, voter)
+		}
+	}
+	getsEntries := func(voter string) bool { return q.Reaches(voter) && !slices.Contains(starved, voter) }
+	return b, q.Majority(q.Reaches) && !q.Majority(getsEntries)
+}

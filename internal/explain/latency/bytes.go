@@ -1,0 +1,107 @@
+package latency
+
+import (
+	"time"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/payload"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file tells the time that bytes take at a rate from the delay of their link or disk.
+
+// isRate reports whether the time for a resource is that of bytes at a rate.
+func (r Resource) isRate() bool { return r == OnBandwidth || r == OnDiskRate }
+
+// payloadOf returns the bytes of an operation, if a rate makes them take time.
+func (t *tracer) payloadOf(op *replay.Machine) (p payload.Payload) {
+	if recorded.HasRates(t.v.Timeline()) {
+		p = facts.PayloadOf(t.v, t.v.Of(op))
+	}
+	if p.Rate == 0 {
+		return payload.Payload{}
+	}
+	return p
+}
+
+// withPayload names some bytes in the stretches that add adds.
+func (t *tracer) withPayload(p payload.Payload, add func()) {
+	if t.explains && p.Known() {
+		t.payload = new(p)
+	}
+	add()
+	t.payload = nil
+}
+
+// onWire adds the part of a time in which the bytes of a request leave. It returns where that ends, and whether it was all.
+func (t *tracer) onWire(r request, own bool, from, to sm.Time, via []Blocker) (rest sm.Time, all bool) {
+	p := t.payloadOf(r.Machine)
+	if !p.Known() || p.Wire > 0 && p.Wire < payload.Noticeable {
+		return from, false
+	}
+	left := forever
+	if p.Wire > 0 {
+		left = r.Born() + sm.Time(p.Wire)
+	}
+	if left <= from || r.IsHeld() && !p.Leaving {
+		return from, false
+	}
+	rest = min(left, to)
+	if !own {
+		via = t.then(via, r.operation(rest-from), Wire{Peer: r.peer})
+	}
+	t.withPayload(p, func() { t.add(Cause{OnBandwidth, r.peer}, own, from, rest, via) })
+	return rest, rest == to
+}
+
+// byDiskRate divides the time in which a disk runs an operation. It calls add with OnDiskRate for the time of the bytes, and with
+// OnDisk for the rest.
+func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cause, from, to sm.Time)) {
+	p, delay := t.payloadOf(op), Cause{OnDisk, op.Node()}
+	began := forever
+	if p.Time() >= payload.Noticeable {
+		began = facts.Entered(t.v, op, catalog.Writing)
+	}
+	if began == forever {
+		add(delay, from, to)
+		return
+	}
+	ended := began + sm.Time(p.Time())
+	facts.Overlap(from, to, -forever, began, func(from, to sm.Time) { add(delay, from, to) })
+	facts.Overlap(from, to, began, ended, func(from, to sm.Time) {
+		t.withPayload(p, func() { add(Cause{OnDiskRate, op.Node()}, from, to) })
+	})
+	facts.Overlap(from, to, ended, forever, func(from, to sm.Time) { add(delay, from, to) })
+}
+
+// withPayload adds the bytes that took longest for its cause.
+func (b Blame) withPayload(writes []Traced) Blame {
+	if len(b.Causes) > 0 {
+		b.Payload = payloadFor(b.Causes[0].Resource, writes)
+	}
+	return b
+}
+
+// payloadFor returns the bytes that took longest for a resource, or nil.
+func payloadFor(r Resource, writes []Traced) (p *payload.Payload) {
+	var longest time.Duration
+	for _, w := range writes {
+		for _, s := range w.Path {
+			if s.Payload != nil && s.Cause.Resource == r && s.Payload.Time() > longest {
+				p, longest = s.Payload, s.Payload.Time()
+			}
+		}
+	}
+	return p
+}
+
+// inParentheses returns " (15 MB at 100Mbit)", or "" for nil.
+func inParentheses(p *payload.Payload) string {
+	if p == nil {
+		return ""
+	}
+	return " (" + p.String() + ")"
+}
