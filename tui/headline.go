@@ -124,8 +124,8 @@ func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool
 	return true
 }
 
-// stuckBehindSubject returns the worst thing that is stuck at the end of the run, if the tree shows a call that has ended. The
-// headline of that call would look like an all-clear.
+// stuckBehindSubject returns the worst thing that is stuck at the end of the run, or else a large snapshot, if the tree shows
+// a call that has ended. The headline of that call would look like an all-clear.
 func (d *display) stuckBehindSubject() string {
 	v, known := d.scene.View, &d.frame.stuck
 	if d.view != viewTree || d.showsLive() || v.Events() < d.scene.End.Events() {
@@ -138,6 +138,8 @@ func (d *display) stuckBehindSubject() string {
 		*known = worstStuck{timeline: v.Timeline(), events: v.Events(), now: v.Now()}
 		if worst, ok := stuck.On(v, ""); ok {
 			known.line = "Stuck: " + worst.Line + "."
+		} else if all := narrate.Shipments(v, ""); len(all) > 0 {
+			known.line = all[0] + "."
 		}
 	}
 	return known.line

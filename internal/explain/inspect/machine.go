@@ -153,7 +153,7 @@ func (in *inspector) entry() {
 	if term, index, ok := in.m.Position(); ok {
 		in.add(Field{"index", Number(index)}, Field{"term", Number(term)}, in.on())
 	}
-	in.add(in.field("type", catalog.AttrType), in.field("size", catalog.AttrBytes))
+	in.add(in.field("type", catalog.AttrType), in.size())
 	if label := in.m.Label(); label != in.m.Text(catalog.AttrType) {
 		in.add(textField("contents", label))
 	}
@@ -230,7 +230,8 @@ func (in *inspector) operation() {
 			what = entriesField(first, last)
 		}
 	}
-	in.add(in.on(), what, in.field("size", catalog.AttrBytes))
+	in.add(in.on(), what, in.size())
+	in.pace()
 	if in.m.Kind().Model() == catalog.Restore {
 		in.changes()
 	}

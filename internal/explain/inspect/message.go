@@ -38,11 +38,8 @@ func (in *inspector) message() {
 			entries = entriesField(prev+1, prev+n)
 		}
 	}
-	size := in.field("size", catalog.AttrBytes)
-	if snapshot := in.field("size", catalog.AttrSize); snapshot.Value != nil {
-		size = snapshot
-	}
-	in.add(entries, size, in.field("pipelined", catalog.AttrPipelined))
+	in.add(entries, in.size(), in.field("pipelined", catalog.AttrPipelined))
+	in.pace()
 	in.answer()
 	from, to, _ := in.m.Ends()
 	in.add(textField("from", from), textField("to", to))

@@ -97,6 +97,15 @@ func briefNetwork(command grammar.Command) string {
 			return "the network works again"
 		}
 		return List(c.Left) + " can reach " + List(c.Right) + " again"
+	case grammar.Bandwidth:
+		link := "the link between " + List(c.Left) + " and " + List(c.Right)
+		if c.OneWay {
+			link = "the link from " + List(c.Left) + " to " + List(c.Right)
+		}
+		if c.Rate == 0 {
+			return link + " has no limit anymore"
+		}
+		return link + " is limited to " + c.Rate.String()
 	case grammar.Cut:
 		if c.OneWay {
 			return "messages from " + List(c.Left) + " no longer reach " + List(c.Right)

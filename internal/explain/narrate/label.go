@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -32,6 +33,11 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 		return Label{}
 	}
 	l := PlainLabel(w)
+	if p := facts.PayloadOf(v, w); p.Known() && w.Kind().Model() == catalog.Entry {
+		l.Detail = strings.TrimSuffix(p.Amount()+", "+l.Detail, ", ")
+	} else if p.Known() { // the entry above it says which ones
+		l.Detail = p.String()
+	}
 	return Label{human.Clean(human.Clip(l.What, wordsMax)), human.Clean(human.Clip(l.Detail, wordsMax))}
 }
 

@@ -124,8 +124,8 @@ func (b *builder) held(e *sm.Event, m *replay.Machine) {
 	}
 }
 
-// command adds a command about faults. Those that cut links or freeze nodes also get a note. What the others do shows
-// in what happens next.
+// command adds a command about faults. Those that cut or limit links, or freeze nodes, also get a note. What the others do
+// shows in what happens next.
 func (b *builder) command(e *sm.Event, before replay.View) {
 	c, text := recorded.At(before.Timeline(), before.Events()), human.Clip(e.Text, labelMax)
 	noteOn := func(node string) {
@@ -133,6 +133,8 @@ func (b *builder) command(e *sm.Event, before replay.View) {
 	}
 	switch done := c.Done().(type) {
 	case grammar.Cut:
+		noteOn(done.Left[0])
+	case grammar.Bandwidth:
 		noteOn(done.Left[0])
 	case grammar.Heal:
 		if len(done.Left) == 0 {

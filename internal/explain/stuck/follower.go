@@ -30,7 +30,10 @@ func (m moment) follower(node string) (Item, bool) {
 	if !m.follows(m.View, node) || !m.follows(m.then, node) {
 		return Item{}, false
 	}
-	has := m.lag(m.View, node).Has
+	has, moving := m.lag(m.View, node).Has, m.movesBytes(node)
+	if moving && (has >= facts.Stored(m.then, m.leader) || m.lag(m.then, node).Has >= has) {
+		return Item{}, false
+	}
 	if has >= facts.Stored(m.then, m.leader) {
 		return m.uninformed(node)
 	}
@@ -146,6 +149,9 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	if why, absence := m.obstacle(node); why != "" {
 		return why, Cause{Absence: absence}
 	}
+	if batch, ok := facts.OversizedFor(m.View, m.leader, node); ok {
+		return m.whyOversized(batch), Cause{Operation: batch.Request.Machine}
+	}
 	if op := facts.BlockerOf(m.View, node).Root; op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
 		return m.busyText(op), m.causedBy(op)
 	}
@@ -163,7 +169,7 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	if failed.last.StateName() == catalog.Rejected {
 		why = fmt.Sprintf("it has rejected %s from %s, with %s", failed.requests(), m.leader, m.why(failed.last))
 	}
-	return why + m.healed(failed.last) + m.backoff(node), m.causedBy(failed.last)
+	return why + m.ofBytes(failed.last) + m.healed(failed.last) + m.backoff(node), m.causedBy(failed.last)
 }
 
 // whySlow names the part of the last request to a follower that limits its pace.
@@ -185,10 +191,10 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 		for write := range m.Recent(catalog.Append, node, 2) {
 			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
 			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
-				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), ByUser(write)) + full, write
+				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), m.ofBytes(write)+ByUser(write)) + full, write
 			}
 		}
-		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), ByUser(request)) + full, request
+		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), m.ofBytes(request)+ByUser(request)) + full, request
 	}
 	why, _ := m.obstacle(node)
 	return cmp.Or(why, "it gets too few entries from "+m.leader), replay.MachineView{}

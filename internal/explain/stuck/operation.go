@@ -21,7 +21,7 @@ func (m moment) busyText(op replay.MachineView) string {
 // leaderDisk reports a leader whose disk hangs.
 func (m moment) leaderDisk(node string) (Item, bool) {
 	op := m.Hung(node)
-	if !op.Known() || op.Born() > m.then.Now() {
+	if !op.Known() || op.Born() > m.then.Now() || m.movesBytes(node) {
 		return Item{}, false
 	}
 	root := cmp.Or(facts.BlockerOf(m.View, node).Root, op)

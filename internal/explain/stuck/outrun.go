@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -16,6 +17,11 @@ func (m moment) outrun(node string) (Item, bool) {
 	}
 	sent := m.snapshotsInARow(node)
 	if len(sent) < again || sent[len(sent)-1].Born() > m.then.Now() || m.hasObstacle(node) || m.isHeld(node) {
+		return Item{}, false
+	}
+	// A large snapshot takes so long that a second one is common. It is only a loop if the leader's log does not continue after that.
+	isLast := m.LogSpan(m.leader).First <= sent[0].Number(catalog.AttrLastIndex)+1
+	if len(sent) == again && isLast && m.installBytes(sent[1]) != "" {
 		return Item{}, false
 	}
 	installed := sent
@@ -34,7 +40,7 @@ func (m moment) outrun(node string) (Item, bool) {
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",
 		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(m.lag(m.View, node).Entries()), "entry"),
-		lasting(took(slow)), ByUser(culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View, m.leader))
+		lasting(sm.Time(slow.Number(catalog.AttrRead))+took(slow)), m.installBytes(slow)+ByUser(culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View, m.leader))
 	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line, m.causedBy(culprit)}, true
 }
 

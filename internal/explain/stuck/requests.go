@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -39,7 +40,12 @@ func (m moment) requests(known []Item) (all []Item) {
 			line := fmt.Sprintf(human.Pick(n, "%s %s on %s has had no answer for %s", "%s %s on %s have had no answer for up to %s"),
 				human.Thousands(n), human.Pick(n, r.one, r.many), node, m.since(oldest.Born()))
 			s := latency.PendingRequest(m.View, oldest)
-			if len(s.Chain) > 0 && !s.Unnamed() {
+			if m.waitsForBytes(s) {
+				continue
+			}
+			if batch, ok := facts.OversizedForMajority(m.View, node); ok && s.Cause.Resource == latency.OnBandwidth {
+				line += human.Pick(n, ", and waits for ", ". The oldest waits for ") + Oversized(batch)
+			} else if len(s.Chain) > 0 && !s.Unnamed() {
 				line += human.Pick(n, ", and waits for ", ". The oldest waits for ") + s.RootReason()
 			}
 			all = append(all, Item{Requests, node, n, oldest.Born(), line, m.causedBy(m.Of(s.Operation()))})

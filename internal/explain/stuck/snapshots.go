@@ -51,7 +51,7 @@ func (m moment) installs(node string) (Item, bool) {
 	case healed != "":
 		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s%s%s", m.leader, node, times, m.why(last), healed, m.backoff(node))
 	case install.Known() && install.Born() <= last.Since() && (install.Open() || install.Since() > last.Since()):
-		line = fmt.Sprintf("%s, %s gives up after %s (%s) and has sent it %s", m.installTime(node), m.leader, lasting(took(last)), m.timeoutName(), times)
+		line = fmt.Sprintf("%s, %s gives up after %s (%s) and has sent it %s", m.installTime(node), m.leader, lasting(took(last)), m.timeoutName(), times) + m.sizeAdvice()
 	default:
 		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s", m.leader, node, times, m.why(last))
 	}

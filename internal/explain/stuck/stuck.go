@@ -1,7 +1,8 @@
 // Package stuck says what is stuck at a moment of a run: elections without a winner, writes without an answer, and nodes
 // that do not follow. Summaries begin with it, because averages only count what has finished.
 //
-// Nothing is stuck before replay.View.Overdue has passed, or before it has failed twice. A node that is down is not stuck.
+// Nothing is stuck before replay.View.Overdue has passed, or before it has failed twice. A node that is down is not stuck,
+// and neither is one that waits for many bytes that move.
 // Unlike the liveness rules, this package does not ask whether raft is to blame.
 package stuck
 
@@ -77,6 +78,7 @@ func At(v replay.View) []Item {
 	m := moment{View: v, records: records, leader: leaderOf(v)}
 	m.then = m.ago(v.Overdue())
 	all := slices.Concat(m.shutdowns(), m.elections(), m.writes())
+	m.writesAreStuck = slices.ContainsFunc(all, func(x Item) bool { return x.Kind == Writes })
 	for _, node := range v.Roster() {
 		// A node gets one line for one trouble, and the writes that wait for a leader have named it.
 		if !slices.ContainsFunc(all, func(x Item) bool { return x.Node == node }) {
@@ -110,6 +112,8 @@ type moment struct {
 	records facts.Records
 	then    replay.View // what was not done by then is overdue
 	leader  string      // empty if no recorded node leads
+
+	writesAreStuck bool
 }
 
 // leaderOf returns the node that leads, or "". One that is shutting down only keeps the name of its role.

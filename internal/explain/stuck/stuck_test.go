@@ -88,7 +88,8 @@ func TestAt(t *testing.T) {
 		{"slow disk", "delay append n1 by=700ms; client rate=150 set=1; advance 3500ms",
 			"lag: n1 is # entries and # s behind, and falls further behind: its disk takes # ms for # entries (delayed by rule 1), and MaxAppendEntries=64 allows no more"},
 
-		{"install that times out", installLoop, "install: n1 needs 3 s to install a snapshot, n2 gives up after 500 ms (rpc-timeout) and has sent it # times"},
+		{"install that times out", installLoop, "install: n1 needs 3 s to install a snapshot, n2 gives up after 500 ms (rpc-timeout) and has sent it # times. " +
+			"Raft's deadline grows with the snapshot's size, so model a large one with snapshot-size="},
 		{"install that hangs", n1Late + "hold restore n1; restart n1; advance 3s", "install: n1 has been installing a snapshot for # s (held by rule 1), n2 gives up …"},
 		{"two installs for two partitions", "cut n1 | n2 n3; write n2 set a 1 x10 wait; snapshot n2 wait; heal; run until states equal; cut n1 | n2 n3; " +
 			"write n2 set a 1 x10 wait; advance 2s; snapshot n2 wait; heal; run until count install n1 DONE = 2; advance 4ms", ""},

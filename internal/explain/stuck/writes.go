@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -18,6 +19,7 @@ type group struct {
 	ByUser    bool            // reason names a fault
 	oldest    replay.MachineView
 	count     int
+	moving    bool // bytes that move explain the wait
 
 	full    latency.FullQueue
 	outside int // how many are blocked by that queue
@@ -68,8 +70,12 @@ func (m moment) writes() (all []Item) {
 				queue = append(queue, write)
 			}
 		}
-		for _, g := range withoutPassing(m.groups(queue)) {
-			if g.oldest.Born() <= m.then.Now() {
+		groups := withoutPassing(m.groups(queue))
+		if batch, ok := facts.OversizedForMajority(m.View, node); ok && len(queue) > 0 { // no entry after it can be committed either
+			groups = []group{{reason: Oversized(batch), operation: batch.Request.Machine, oldest: queue[0], count: len(queue)}}
+		}
+		for _, g := range groups {
+			if g.oldest.Born() <= m.then.Now() && !g.moving {
 				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), m.causedBy(m.Of(g.operation))})
 			}
 		}
@@ -87,11 +93,11 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		at := placeOf(s)
 		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
 		if i < 0 {
-			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason(), operation: s.Operation()})
+			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason(), operation: s.Operation(), moving: m.waitsForBytes(s)})
 		}
 		g := &all[i]
 		if _, ByUser := s.Root().(latency.Fault); ByUser && !g.ByUser { // in a batch, only one entry has the fault
-			g.reason, g.operation, g.ByUser = s.RootReason(), s.Operation(), true
+			g.reason, g.operation, g.ByUser, g.moving = s.RootReason(), s.Operation(), true, false
 		}
 		if g.count += n; at.full != (latency.FullQueue{}) {
 			g.full, g.outside = at.full, g.outside+n

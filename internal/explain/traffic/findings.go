@@ -48,6 +48,9 @@ func (f *survey) findings() (all []string) {
 	if !slowFirst {
 		say(slow)
 	}
+	for _, text := range narrate.Shipments(f.View, "") {
+		say(text)
+	}
 	if len(items) == 0 {
 		say(f.lag())
 	}

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
 	"raftscope/internal/window"
@@ -55,6 +56,9 @@ func (r *runner) summarize(end sm.Time) error {
 	}
 	for _, x := range hanging {
 		r.w.summary("stuck: " + x.Line)
+	}
+	for _, text := range narrate.Shipments(v, "") {
+		r.w.summary(text)
 	}
 	return nil
 }

@@ -19,11 +19,11 @@ const (
 	blockedShare = 3
 )
 
-// blocker returns the longest reason of a path that is a wait or has a fault. ok is false if that does not matter.
+// blocker returns the longest reason of a path that is a wait, or has a fault or many bytes. ok is false if that does not matter.
 func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 	var took, blocked sm.Time
 	for _, s := range path {
-		if took += s.Took; len(s.Chain) > 0 {
+		if took += s.Took; s.HasReason() {
 			blocked += s.Took
 		}
 	}
@@ -31,7 +31,7 @@ func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 	if blocked < least {
 		return most, false
 	}
-	for _, r := range latency.Reasons(path, func(s latency.Stretch) bool { return len(s.Chain) > 0 && s.Took > 0 }) {
+	for _, r := range latency.Reasons(path, func(s latency.Stretch) bool { return s.HasReason() && s.Took > 0 }) {
 		if r.Took > most.Took {
 			most = r.Stretch
 		}

@@ -1,0 +1,125 @@
+package stuck
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/quantity"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// large is how long the bytes of one operation must take for it to count as progress. Behind smaller ones, a long wait is a backlog.
+const large = 500 * time.Millisecond
+
+func (m moment) isLarge(op replay.MachineView) bool {
+	return facts.PayloadOf(m.View, op).Time() >= large
+}
+
+// movesBytes reports whether a node only waits for bytes that are moving, or that have just arrived.
+func (m moment) movesBytes(node string) bool {
+	if !recorded.HasRates(m.Timeline()) || m.Node(node).Frozen {
+		return false
+	}
+	if op := facts.BlockerOf(m.View, node).Root; op.Known() && facts.FaultOn(op).Slows() {
+		return false
+	} else if m.isLarge(op) {
+		return true
+	}
+	if _, never := facts.OversizedFor(m.View, m.leader, node); never || node == m.leader || m.hasObstacle(node) {
+		return false
+	}
+	if s, ok := facts.ShipmentTo(m.View, m.leader, node); ok {
+		return s.Rate > 0 && !s.Step.IsHeld()
+	}
+	if failed := m.failures(node); failed.count >= again && m.isLarge(failed.last) && !m.isSearching(node) && catalog.IsTimeout(failed.last.Reason()) {
+		return false
+	}
+	return slices.ContainsFunc(m.Progress(m.leader, node).Requests, func(r *replay.Machine) bool {
+		request := m.Of(r)
+		p := facts.PayloadOf(m.View, request)
+		return p.Time() >= large && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.then.Now())
+	})
+}
+
+// hasJustMoved reports whether a large operation has just succeeded. What has waited for it is old, but needs no more than its usual time.
+func (m moment) hasJustMoved() bool {
+	const back = 8
+	for _, kind := range []*sm.Kind{catalog.Append, catalog.AppendRPC, catalog.InstallRPC} {
+		for op := range m.Recent(kind, m.leader, back) {
+			if op.StateName() == catalog.Done && op.Since() > m.then.Now() && m.isLarge(op) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// waitsForBytes reports whether bytes that move explain the wait of a call.
+func (m moment) waitsForBytes(s latency.Stretch) bool {
+	if _, byUser := s.Root().(latency.Fault); byUser || m.leader == "" || !recorded.HasRates(m.Timeline()) {
+		return false
+	}
+	if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // it waits for other writes
+		return m.hasJustMoved() || slices.ContainsFunc(m.Voters(m.leader), m.movesBytes)
+	}
+	return m.hasJustMoved() || s.Cause.Node != "" && m.movesBytes(s.Cause.Node)
+}
+
+// Oversized says why a batch can never meet its deadline, in a noun and a sentence without its period.
+func Oversized(b facts.Oversized) string {
+	takes := fmt.Sprintf("%s at %s, but rpc-timeout is %s", human.Lasting(b.Time()), b.Pace(), human.Lasting(b.Deadline))
+	if b.Entries == 1 {
+		return fmt.Sprintf("an entry that can never meet its deadline: %s take %s. Raft's deadline does not grow with an entry's size", b.Amount(), takes)
+	}
+	return fmt.Sprintf("a batch that can never meet its deadline: %s with %s take %s. Raft limits a batch by MaxAppendEntries (%d), not by bytes",
+		human.Count(b.Entries, "entry"), b.Amount(), takes, b.Limit)
+}
+
+// whyOversized is Oversized for the line of a follower. It leaves the figures to the line of the writes, if there is one.
+func (m moment) whyOversized(b facts.Oversized) string {
+	if _, blocksAll := facts.OversizedForMajority(m.View, m.leader); blocksAll && m.writesAreStuck {
+		return "its next request can never meet its deadline"
+	}
+	return "it waits for " + Oversized(b)
+}
+
+// ofBytes returns " (15 MB at 100Mbit)" for an operation whose bytes take time, or else "".
+func (m moment) ofBytes(op replay.MachineView) string {
+	if p := facts.PayloadOf(m.View, op); p.Rate > 0 {
+		return " (" + p.String() + ")"
+	}
+	return ""
+}
+
+// installBytes says what the bytes of a finished install have cost: " (10 GB: 80 s at 1Gbit, 60 s on disks)". It is empty if nothing.
+func (m moment) installBytes(request replay.MachineView) string {
+	p := facts.PayloadOf(m.View, request)
+	options, _ := recorded.Cluster(m.Timeline())
+	const passes = 2 // the follower writes it, and restores it
+	disks := time.Duration(request.Number(catalog.AttrRead)) + passes*options.DiskRate.Time(quantity.Size(request.Number(catalog.AttrSize)))
+	link, disk := human.Lasting(p.Wire)+" at "+p.Pace(), human.Lasting(disks)+" on disks"
+	switch {
+	case !p.Known() || p.Wire == 0 && disks == 0:
+		return ""
+	case p.Wire == 0:
+		link = disk
+	case disks > 0:
+		link += ", " + disk
+	}
+	return " (" + p.Amount() + ": " + link + ")"
+}
+
+// sizeAdvice returns a sentence to append if a simulated snapshot has missed a deadline that a large one would not have.
+func (m moment) sizeAdvice() string {
+	if options, simulated := recorded.Cluster(m.Timeline()); !simulated || options.SnapshotSize > 0 {
+		return ""
+	}
+	return ". Raft's deadline grows with the snapshot's size, so model a large one with snapshot-size="
+}
