@@ -48,8 +48,8 @@ func newRun(s streams) *cobra.Command {
 			"standard input. Press ? in the cockpit for a list of its commands. The source\n" +
 			"code and the release archive have the reference, docs/grammar.md.\n\n" +
 			"With --seeds or --with, it prints a table instead: the rate, the latency, failed\n" +
-			"writes and the time without a leader. Each --with is a row, whose options replace\n" +
-			"those of the scenario's cluster command. With --seed, it prints one run of a row.",
+			"writes and the time without a leader. Each --with is a row. Its options replace\n" +
+			"those of the cluster command. With --seed, you get one run of a row.",
 		Example: "  raftscope run scenario.txt\n" +
 			"  raftscope run truncation\n" +
 			"  raftscope run --clock=wall scenario.txt\n" +

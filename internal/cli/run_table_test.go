@@ -2,10 +2,17 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/app"
+	"raftscope/internal/grammar"
 )
 
 const shortLoad = "cluster seed=5 leader=n1\nrun until leader timeout=3s\nclient rate=20 set=1\nadvance 500ms\nexpect leader n1\n"
@@ -73,6 +80,20 @@ func TestRunTableOpensItsWorstRun(t *testing.T) {
 		_, out, errs := call(t.Context(), words[last], append([]string{"run"}, words[1:last]...)...)
 		if digest := row.Runs[*row.Worst-1].Digest; digest == "" || !strings.HasSuffix(out, "digest "+digest+"\n") {
 			t.Errorf("%s: want digest %s in\n%s%s", row.Open, digest, out, errs)
+		}
+	}
+}
+
+func TestRowsFitTheConfigOfAnApp(t *testing.T) {
+	base := grammar.DefaultCluster()
+	base.App = app.Register(app.App{Name: "rows", Config: func(c *raft.Config) { c.TrailingLogs, c.LeaderLeaseTimeout = 7, time.Second }}, nil)
+	for options, want := range map[string]string{
+		"TrailingLogs=8":         "<nil>",
+		"TrailingLogs=10240":     "App.Config sets TrailingLogs to 7",
+		"HeartbeatTimeout=600ms": "LeaderLeaseTimeout (1s) to be at most",
+	} {
+		if _, err := (variant{options: options}).cluster(base); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v, want %s", options, err, want)
 		}
 	}
 }

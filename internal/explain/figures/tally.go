@@ -116,6 +116,8 @@ func mainCause(v replay.View, s *latency.Summary, all incidents.List) Cause {
 		return Cause{Kind: string(incidents.FailedWrites), Text: human.Clean(troubles[0])}
 	case slow:
 		return Cause{Kind: string(incidents.SlowWrites), Text: human.Clean(s.Headline())}
+	case s.Finished()+s.Pending == 0:
+		return Cause{Kind: noWrites, Text: "The run has no writes."}
 	case s.Finished() == 0:
 		return Cause{Kind: noWrites, Text: "No write has finished."}
 	}

@@ -277,7 +277,7 @@ func (r *runner) expect(c grammar.Expect) error {
 	}
 	r.verdict.Failed++
 	r.verdict.missedAfter = cmp.Or(r.verdict.missedAfter, t.Events())
-	r.verdict.firstMissed = cmp.Or(r.verdict.firstMissed, fmt.Sprintf("line %d: %s", c.Line, saw))
+	r.verdict.firstMissed = cmp.Or(r.verdict.firstMissed, fmt.Sprintf("line %d: expected %q, but %s", c.Line, c.Cond, saw))
 	r.verdict.Missed = append(r.verdict.Missed, c.Position())
 	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, saw)
 	r.w.say("%s", failure)
