@@ -35,7 +35,7 @@ func (w *Watcher) command(line string) {
 		case word == "empty":
 			f.log, f.empty = true, true
 		case option == word: // a node
-		case option == "terms":
+		case option == "terms", option == "log", option == "snapshots":
 			f.log = true
 		case option == "from":
 			f.log, f.snapshot = true, true // the copied files may include a snapshot

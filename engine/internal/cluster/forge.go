@@ -86,7 +86,7 @@ func (n *node) install(f *forge.Files) error {
 		return fmt.Errorf("put the forged files of %s in place: %w", n.name, err)
 	}
 	n.booted = true
-	if !f.SameLog {
+	if !f.SameLog && !f.OwnEntries {
 		n.copied, n.untracked = f.Copied, f.Untracked
 	}
 	return nil
@@ -96,6 +96,8 @@ func (n *node) install(f *forge.Files) error {
 func (n *node) hasForged(f *forge.Files) {
 	if before := n.forged; before != nil && f.SameLog { // the kept log can itself be forged
 		f.SameLog, f.Entries, f.Snapshot = before.SameLog, before.Entries, before.Snapshot
+	} else if before != nil && f.OwnEntries {
+		f.Entries = before.Entries
 	}
 	n.forged = f
 }

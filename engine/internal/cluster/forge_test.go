@@ -148,3 +148,21 @@ func TestTimeouts(t *testing.T) {
 		})
 	}
 }
+
+func TestNodeLosesAPartOfItsFiles(t *testing.T) {
+	for _, c := range []struct{ trailing, loss, down, up string }{
+		{"2", "log=none", "term n3 = 0", "states equal"},
+		{"2", "snapshots=none", "term n3 = 2", "state n3 CRASHED"},
+		{"100", "snapshots=none", "last n3 = 12", "states equal"},
+	} {
+		inWorld(t, "cluster leader=n1 TrailingLogs="+c.trailing, func(w *testWorld) {
+			w.do("run until leader", "write n1 set a 1 x10 wait", "advance 200ms", "snapshot n3 wait", "crash n3", "forge n3 "+c.loss)
+			w.expect(c.down)
+			w.do("restart n3", "write n1 set b 2 wait", "advance 1s")
+			w.expect(c.up, "count install n3 DONE = 0")
+			if broken := w.Timeline().BrokenRules(); len(broken) > 0 {
+				t.Errorf("%s: %v", c.loss, broken)
+			}
+		})
+	}
+}

@@ -1,7 +1,7 @@
 // Package forge builds the files of a node that is not running.
 //
-// The node gets an invented log with entries of given terms, a copy of a real server's files, no files, or
-// its own log with another term or vote. This way, a cluster can start in any state, even in one
+// The node gets an invented log with entries of given terms, a copy of a real server's files, no files, a part of
+// its own files, or its own log with another term or vote. This way, a cluster can start in any state, even in one
 // that would take hours to reach.
 package forge
 
@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strconv"
 
 	"github.com/hashicorp/raft"
@@ -48,10 +49,11 @@ type Files struct {
 	Dir  string
 	Text string // what they are, in words
 
-	Term     uint64
-	SameLog  bool   // the log is a copy of the node's
-	Entries  int    // in a new log
-	Snapshot uint64 // the last entry in the snapshot of an invented log, or zero
+	Term       uint64
+	SameLog    bool   // the log is a copy of the node's
+	OwnEntries bool   // the log is a copy of the node's, but the snapshots that it relies on are gone
+	Entries    int    // in a new log
+	Snapshot   uint64 // the last entry in the snapshot of an invented log, or zero
 
 	Copied    bool            // the log is a real one
 	Untracked probe.Untracked // its old entries, if it is long
@@ -84,6 +86,8 @@ func (b *Builder) Build(ctx context.Context, n Node, cmd grammar.Forge) (*Files,
 		err = b.invent(f, cmd)
 	case cmd.From != "":
 		err = b.copy(ctx, f, cmd)
+	case cmd.NoLog || cmd.NoSnapshots:
+		err = keepPart(f, n, cmd)
 	default:
 		err = keepLog(f, n, cmd)
 	}
@@ -150,11 +154,8 @@ func (b *Builder) snapshot(dir string, logs []*raft.Log) error {
 
 // keepLog copies the node's files and changes the term or the vote.
 func keepLog(f *Files, n Node, cmd grammar.Forge) error {
-	if !n.Started {
-		return refuse("%s has no log yet. Add terms=, from= or empty", f.node)
-	}
-	if err := os.CopyFS(f.Dir, os.DirFS(n.Dir)); err != nil {
-		return fmt.Errorf("copy the files of %s: %w", f.node, err)
+	if err := f.keepFiles(n); err != nil {
+		return err
 	}
 	db, err := f.syncs.Open(f.Dir)
 	if err != nil {
@@ -163,6 +164,58 @@ func keepLog(f *Files, n Node, cmd grammar.Forge) error {
 	defer db.Close()
 	f.Text, f.SameLog = "the log it had", true
 	return f.writeTerm(db, cmd, false)
+}
+
+// keepPart copies the node's files, except for its raft.db, its snapshots, or both.
+func keepPart(f *Files, n Node, cmd grammar.Forge) error {
+	if err := f.keepFiles(n); err != nil {
+		return err
+	}
+	if cmd.NoLog {
+		if err := os.RemoveAll(filepath.Join(f.Dir, nodedir.Database)); err != nil {
+			return fmt.Errorf("delete the log of %s: %w", f.node, err)
+		}
+	}
+	if cmd.NoSnapshots {
+		if err := os.RemoveAll(filepath.Join(f.Dir, snapshotsDir)); err != nil {
+			return fmt.Errorf("delete the snapshots of %s: %w", f.node, err)
+		}
+	}
+	covered, _, err := nodedir.NewestSnapshot(f.Dir)
+	if err != nil {
+		return err
+	}
+	db, err := f.syncs.Open(f.Dir)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	log, snapshots := "the log it had", "no snapshots"
+	if f.OwnEntries = !cmd.NoLog; cmd.NoLog {
+		log = "no raft.db"
+	}
+	if covered > 0 {
+		snapshots = fmt.Sprintf("its snapshot up to %d", covered)
+	}
+	f.Text = log + ", " + snapshots
+	if cmd.NoLog && cmd.Term == 0 && cmd.Vote == "" {
+		f.Text += ", term 0, no vote" // lower than that of its snapshot, which writeTerm would refuse
+		return nil
+	}
+	return f.writeTerm(db, cmd, cmd.NoLog)
+}
+
+// snapshotsDir is where raft's FileSnapshotStore keeps its files.
+const snapshotsDir = "snapshots"
+
+func (f *Files) keepFiles(n Node) error {
+	if !n.Started {
+		return refuse("%s has no log yet. Add terms=, from= or empty", f.node)
+	}
+	if err := os.CopyFS(f.Dir, os.DirFS(n.Dir)); err != nil {
+		return fmt.Errorf("copy the files of %s: %w", f.node, err)
+	}
+	return nil
 }
 
 // writeTerm writes the term and the vote after the log and the snapshot. If the command has no
