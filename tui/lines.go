@@ -60,6 +60,9 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		if len(standard) > 1 || standard[0].String() != c.String() {
 			m.message.say(resolve.Line(standard))
 		}
+		if remark := grammar.Remark(standard[0]); remark != "" {
+			m.message.say(remark)
+		}
 		if c = standard[0]; len(standard) > 1 {
 			rest = append(standard[1:], rest...)
 		}

@@ -234,6 +234,9 @@ func (r *runner) command(cmd grammar.Command) error {
 	if r.stepping = step.N > 0 && !r.opt.Explain; r.stepping {
 		r.told = r.session.Timeline().Events()
 	}
+	if remark := grammar.Remark(cmd); remark != "" {
+		r.w.say("%s", remark)
+	}
 	err := r.session.Do(cmd)
 	if ctxErr := r.ctx.Err(); ctxErr != nil {
 		return ctxErr
