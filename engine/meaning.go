@@ -21,7 +21,9 @@ func CommandOf(ctx context.Context, t *replay.Timeline, e window.Command) (_ gra
 		c.Abrupt, err = isAbrupt(ctx, t, e.Event)
 		return c, err
 	case grammar.Cluster:
-		c.Compat, err = needsCompat(ctx, t.View(), c)
+		if c.Compat, err = needsCompat(ctx, t.View(), c); err == nil && !c.Compat {
+			c.SendReads, err = rulesMeetReads(ctx, t.View(), c)
+		}
 		return c, err
 	default:
 		return c, nil

@@ -22,6 +22,9 @@ type replication struct {
 	refused  *sm.Machine // the first request on this pipeline that the peer refused
 	due      sm.Time     // the end of the backoff
 
+	goroutine int64         // that sends its requests; only known with a readingDevice
+	readFor   time.Duration // how long it has read the snapshot that it sends next
+
 	// Raft begins a backoff only when it has something to send, or after CommitTimeout.
 	idle   bool      // raft waits for something to send
 	news   bool      // entries were stored since raft last checked
@@ -77,9 +80,9 @@ func (p *Probe) replicationSends(c *Call) {
 		return // this leadership is over
 	}
 	c.replication = r
-	r.requests++
-	r.sent++
-	r.idle = false
+	if r.begin(); r.goroutine == 0 && p.reading != nil {
+		r.goroutine = GoroutineID()
+	}
 	if c.pipelined {
 		r.news = false
 		if r.sent == 1 { // the pipeline began before the recording
@@ -88,6 +91,13 @@ func (p *Probe) replicationSends(c *Call) {
 	} else {
 		r.move(state)
 	}
+}
+
+// begin counts a request, or the read of a snapshot. Raft only notices the end of the replication after it.
+func (r *replication) begin() {
+	r.requests++
+	r.sent++
+	r.idle = false
 }
 
 // move moves the machine, unless the replication is ending.
@@ -124,11 +134,16 @@ func (p *Probe) replicationAnswered(c *Call, resp any, err error) {
 		p.replicationPauses(r, true)
 	default:
 		r.failures = 0
-		r.checkNews()
-		r.move(catalog.ReplicationSequential)
-		if r.machine.State() == catalog.ReplicationEnding { // raft checks for that now
-			p.replicationStopped(r)
-		}
+		r.rest(p)
+	}
+}
+
+// rest records that raft waits for something to send, without a backoff. p.mu is held.
+func (r *replication) rest(p *Probe) {
+	r.checkNews()
+	r.move(catalog.ReplicationSequential)
+	if r.machine.State() == catalog.ReplicationEnding { // raft checks for that now
+		p.replicationStopped(r)
 	}
 }
 

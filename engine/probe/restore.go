@@ -16,6 +16,9 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	if err != nil || meta == nil {
 		return meta, r, err
 	}
+	if err := s.readToSend(r, meta.Size); err != nil {
+		return nil, nil, err
+	}
 	return meta, &snapshotReader{r, meta}, nil
 }
 

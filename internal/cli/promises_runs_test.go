@@ -32,7 +32,7 @@ func TestPromiseDigests(t *testing.T) {
 
 func TestPromiseRunsRepeat(t *testing.T) {
 	needsReleasedRuns(t)
-	for _, name := range []string{"emptied-log", "options", "remove-leader"} {
+	for _, name := range []string{"emptied-log", "options", "remove-leader", "unread-snapshot"} {
 		succeeds(t, "share", released(thirdRelease, "recordings/"+name+".rsc")) // it runs the commands, and compares the events
 	}
 	for _, lesson := range []string{"majority", released(thirdRelease, "homework/majority.txt")} {

@@ -129,7 +129,7 @@ func TestPromiseDepthInScenario(t *testing.T) {
 
 func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 13, secondRelease, "*/*.rsc")...)
-	paths = append(paths, releasedFiles(t, 6, thirdRelease, "*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 7, thirdRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool

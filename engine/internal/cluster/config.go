@@ -35,6 +35,7 @@ type config struct {
 	ShowQuiet    bool
 	FileSize     bool
 	Compat       bool // compat=on
+	ReadsToSend  bool // see grammar.Cluster
 	Start        bool // start the nodes at once
 	Bandwidth    quantity.Rate
 	DiskRate     quantity.Rate
@@ -51,7 +52,7 @@ func configOf(c grammar.Cluster) config {
 		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Leader: c.Leader, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
 		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
-		Batching: c.Batching, Monotonic: c.Monotonic, LogCache: c.LogCache, Compat: c.Compat,
+		Batching: c.Batching, Monotonic: c.Monotonic, LogCache: c.LogCache, Compat: c.Compat, ReadsToSend: c.ReadsToSend(),
 		SharedDisk: c.SharedDisk, Capture: vtime.Range(c.Capture), Bandwidth: c.Bandwidth, DiskRate: c.DiskRate, SnapshotSize: c.SnapshotSize,
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),

@@ -57,6 +57,7 @@ type disk struct {
 
 	rate         quantity.Rate
 	snapshotSize quantity.Size // zero: the real one
+	readsFail    bool          // rules apply to the read of a snapshot that is sent
 
 	measure func(probe.Op) error // called after a successful real call; nil without file-size=on
 }
@@ -74,6 +75,13 @@ func (d *disk) Do(op probe.Op, began func(due sm.Time), call func() error) error
 
 // SnapshotSize tells the probe how many bytes a snapshot counts for.
 func (d *disk) SnapshotSize(real int64) int64 { return cmp.Or(int64(d.snapshotSize), real) }
+
+// ReadsToSend tells the probe whether the read of a snapshot that is sent is an operation. Without a rate or a rule it takes no
+// time, so that runs of earlier releases repeat.
+func (d *disk) ReadsToSend() bool {
+	read := fault.What{Class: fault.Disk, Kind: catalog.Restore.Name(), Node: d.node, Reads: true}
+	return d.rate > 0 || d.readsFail && d.faults.HasRuleFor(read)
+}
 
 // enter adds an operation to the queue and registers it with the faults.
 func (d *disk) enter(op probe.Op) (*place, *fault.Op) {

@@ -159,7 +159,7 @@ func (w *World) newLife(n *node) *life {
 func (l *life) disk() *disk {
 	w := l.world
 	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
-	d.rate, d.snapshotSize = w.cfg.DiskRate, w.cfg.SnapshotSize
+	d.rate, d.snapshotSize, d.readsFail = w.cfg.DiskRate, w.cfg.SnapshotSize, w.cfg.ReadsToSend
 	d.queue.pipelined, d.queue.shared = w.cfg.Pipelined, w.cfg.SharedDisk
 	if w.cfg.FileSize {
 		d.measure = l.measureFile

@@ -123,6 +123,13 @@ func (b *Board) Rules() []grammar.RuleState {
 	return all
 }
 
+// HasRuleFor reports whether a rule can still apply to an operation.
+func (b *Board) HasRuleFor(w What) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return slices.ContainsFunc(b.rules, func(r *rule) bool { return !r.spent() && r.For.matches(w) })
+}
+
 // InTheWay returns a rule that can still hold or lose operations.
 func (b *Board) InTheWay() (r grammar.RuleState, ok bool) {
 	b.mu.Lock()

@@ -11,15 +11,19 @@ import (
 // recentMax is how many of a node's newest replications or requests ShutdownWait looks at.
 const recentMax = 64
 
-// ShutdownWait returns what keeps a goroutine of a stopping node from ending: a deadlocked replication, a disk operation, an entry
-// in FSM.Apply, FSM.Snapshot or a request. Of several, it returns the one that lasts longest. It returns the zero view if no event shows one.
+// ShutdownWait returns what keeps a goroutine of a stopping node from ending: a deadlocked replication, one that reads a
+// snapshot, a disk operation, an entry in FSM.Apply, FSM.Snapshot or a request. Of several, it returns the one that lasts longest.
+// It returns the zero view if no event shows one.
 func ShutdownWait(v replay.View, n replay.NodeState) (last replay.MachineView) {
+	var all []replay.MachineView
 	for m := range v.Recent(catalog.Replication, n.Name, recentMax) {
 		if m.Life() == n.Life && (m.StateName() == catalog.Stuck || m.Kind().StateName(m.StateBefore()) == catalog.Stuck) {
 			return m
 		}
+		if IsReading(m) {
+			all = append(all, m)
+		}
 	}
-	var all []replay.MachineView
 	for _, kind := range catalog.DiskKinds() {
 		m := v.Newest(kind, n.Name)
 		if !m.Known() || m.Life() != n.Life || !m.Open() {

@@ -261,6 +261,9 @@ func sendingWords(m replay.MachineView) string {
 	case catalog.Backoff:
 		return "waiting to retry"
 	case catalog.SendingSnapshot:
+		if facts.IsReading(m) {
+			return "reading a snapshot to send"
+		}
 		return "sending a snapshot"
 	case catalog.Stuck:
 		return "stuck"

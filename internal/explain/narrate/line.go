@@ -175,15 +175,18 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 // v is the view right after the event.
 func attributeLine(v replay.View, e *sm.Event) string {
 	m, node := v.Machine(e.Machine), e.Node
-	value := human.Clip(e.Text, ReasonMax)
+	value, operation := human.Clip(e.Text, ReasonMax), m.Name()+" "+m.About()
+	if m.Kind().Model() == catalog.Replication {
+		operation = m.Name() + ", " + OperationWords(v, m, false)
+	}
 	switch e.Key {
 	case catalog.AttrRollsBack:
 		return node + " goes back from configuration " + value
 	case catalog.AttrFault:
-		return m.Name() + " " + m.About() + ": " + value + v.HungLeader(m.Machine)
+		return operation + ": " + value + v.HungLeader(m.Machine)
 	case catalog.AttrHeld:
 		if e.Num == 0 && !v.FreezeExplains(m) && !m.Fault().Over() {
-			return m.Name() + " " + m.About() + " continues"
+			return operation + " continues"
 		}
 	case catalog.AttrRaftLastIndex:
 		if e.Num != 0 {

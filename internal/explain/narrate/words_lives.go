@@ -123,6 +123,8 @@ func ShutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	}
 	_, peer := Ends(m)
 	switch kind := m.Kind().Model(); {
+	case facts.IsReading(m):
+		w.What, w.Why = "its disk to read the snapshot for "+peer, "Raft does not interrupt a disk operation."
 	case kind == catalog.Replication:
 		return shutdownWait{"its deadlocked replication to " + peer, "That never ends, and its heartbeats can keep " + peer + " from voting. Crash " + n.Name + ".", m.Machine}, true
 	case kind == catalog.Entry:

@@ -103,6 +103,8 @@ func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
 		what = from + "'s " + Covering(m)
 	case catalog.TimeoutNow:
 		what = from + "'s TimeoutNow"
+	case catalog.Replication: // that is its only operation
+		return from + "'s read of its snapshot for " + to
 	case catalog.Entry:
 		_, index, _ := m.Position()
 		return m.Node() + "'s apply of entry " + itoa(index)

@@ -33,6 +33,8 @@ func (m moment) awaitedText(op replay.MachineView) string {
 	}
 	_, peer, _ := op.Ends()
 	switch kind := op.Kind().Model(); {
+	case facts.IsReading(op):
+		return "its disk to read the snapshot for " + peer + ByUser(op)
 	case kind == catalog.Replication:
 		return "its deadlocked replication to " + peer + " (see raftscope bug stuck-replication)"
 	case kind == catalog.Entry:

@@ -76,6 +76,9 @@ func (s *Story) text() string {
 		if dependsOnCompat(c.Command) && !s.Cluster.Compat {
 			b.WriteString(noCompat)
 		}
+		if meetsReads(c.Command) && s.Cluster.SendReads {
+			b.WriteString(alsoReads)
+		}
 	}
 	return b.String()
 }
@@ -85,8 +88,9 @@ const notesComment = " # notes "
 
 // These comments follow commands that had another meaning in earlier releases, whose lines do not say so.
 const (
-	callsShutdown = " # Shutdown" // a stop that is not abrupt
-	noCompat      = " # current"  // see dependsOnCompat
+	callsShutdown = " # Shutdown"   // a stop that is not abrupt
+	noCompat      = " # current"    // see dependsOnCompat
+	alsoReads     = " # also reads" // see meetsReads
 )
 
 // dependsOnCompat reports whether the option compat can change the effect of a command: it may hold requests, or remove the leader.
@@ -98,6 +102,12 @@ func dependsOnCompat(c grammar.Command) bool {
 		return c.Verb == grammar.Remove || c.Verb == grammar.Demote
 	}
 	return false
+}
+
+// meetsReads reports whether the option snapshot-read can change the effect of a command.
+func meetsReads(c grammar.Command) bool {
+	f, ok := grammar.Plain(c).(grammar.Fault)
+	return ok && f.Ops.IncludesReads()
 }
 
 // writtenMax bounds what the writes of a story contain, in bytes. Each of up to nine nodes keeps several copies.
@@ -143,6 +153,9 @@ func Parse(word string) (*Story, error) {
 		}
 		if dependsOnCompat(c.Command) && !strings.HasSuffix(line, noCompat) {
 			s.Cluster.Compat = true
+		}
+		if meetsReads(c.Command) && !strings.HasSuffix(line, alsoReads) {
+			s.Cluster.SendReads = false
 		}
 		if w, ok := c.Command.(grammar.Write); ok {
 			written += int64(len(line)) * int64(c.times) * int64(max(1, w.Times))

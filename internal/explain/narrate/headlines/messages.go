@@ -221,6 +221,9 @@ func replicationFinding(v replay.View, m replay.MachineView) narrate.Finding {
 		}
 		return f
 	case catalog.SendingSnapshot:
+		if facts.IsReading(m) {
+			return narrate.Found(from+" is reading its snapshot, to send it to "+to, human.Sentence(narrate.WhySnapshotSent(v, from, to)))
+		}
 		return narrate.Found(from+" is sending "+to+" a snapshot", human.Sentence(narrate.WhySnapshotSent(v, from, to)))
 	case catalog.Stuck:
 		return narrate.Found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")

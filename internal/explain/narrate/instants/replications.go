@@ -3,6 +3,7 @@ package instants
 import (
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -18,7 +19,16 @@ func (s *scene) describeReplications() {
 		c.described = true
 		leader, peer := narrate.Ends(c.m)
 		wait, backs := c.moveTo(catalog.Backoff)
+		_, reads := c.attr(catalog.AttrReading)
 		switch {
+		case reads && facts.IsReading(c.m):
+			s.say(rankOther, leader, " begins to read its snapshot, to send it to ", peer)
+		case reads && facts.StoppedAtRead(s.after, leader, peer).Known():
+			s.important = true
+			s.say(rankOther, leader, " could not read its snapshot for ", peer, "; it will try again")
+		case reads && c.m.StateName() == catalog.SendingSnapshot:
+			s.say(rankDetail, leader, " has read its snapshot for ", peer)
+		case facts.IsReading(c.m): // describeInterventions covers a fault of the read
 		case c.entered(catalog.Stuck):
 			s.important = true
 			s.say(rankRole, narrate.Deadlocked(c.m))
