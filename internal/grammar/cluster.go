@@ -149,3 +149,13 @@ func (c Cluster) String() string {
 	}
 	return b.String()
 }
+
+// Changes returns the options whose values differ from those of another cluster, like "inflight=16".
+func (c Cluster) Changes(other Cluster) (all []string) {
+	for _, o := range options() {
+		if v := o.get(&c); v != o.get(&other) {
+			all = append(all, o.Name+"="+v)
+		}
+	}
+	return all
+}

@@ -23,23 +23,7 @@ func (r *Reader) cluster() Command {
 	if r.script.hasApp() {
 		c.App = *r.script.app
 	}
-	var all []option
-	for _, o := range options() {
-		next := option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
-			r.setting(v, o.Name, o.Default, o.Range, func(text string) bool { return o.set(&c, text) })
-		}}
-		if o.Name == namesOption {
-			next.unless, next.set = []string{nodesOption + "="}, func(v words.Word) { r.names(&c, v) }
-		}
-		if o.Name == leaderOption {
-			next.set = func(v words.Word) { r.firstLeader(&c, o, v) }
-		}
-		if o.Name == AppOption {
-			next.set = func(v words.Word) { r.app(&c, o, v) }
-		}
-		all = append(all, next)
-	}
-	given := r.options(all)
+	given := r.options(r.optionsOf(&c))
 	if conflict, ok := c.conflict(); ok {
 		// The error is about the later of the two words, or the only one.
 		w := given[conflict.low+"="]
@@ -52,6 +36,45 @@ func (r *Reader) cluster() Command {
 		r.script.scope.Nodes, r.script.app = c.NodeNames(), &c.App
 	}
 	return c
+}
+
+// ClusterOptions reads at least one option of a cluster, and returns them as text for Cluster.With. Only that can tell whether they
+// fit together.
+func (r *Reader) ClusterOptions() string {
+	c := DefaultCluster()
+	all := r.optionsOf(&c)
+	if r.Done() {
+		r.Offer(r.Peek(), choices(all)...)
+		r.Fail(r.Peek(), "an option of the cluster, like MaxAppendEntries=4")
+	}
+	given := r.options(all)
+	var texts []string
+	for _, o := range options() {
+		if _, ok := given[o.Name+"="]; ok {
+			texts = append(texts, o.Name+"="+o.get(&c))
+		}
+	}
+	return strings.Join(texts, " ")
+}
+
+// optionsOf returns the options that set the fields of a cluster.
+func (r *Reader) optionsOf(c *Cluster) (all []option) {
+	for _, o := range options() {
+		next := option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
+			r.setting(v, o.Name, o.Default, o.Range, func(text string) bool { return o.set(c, text) })
+		}}
+		if o.Name == namesOption {
+			next.unless, next.set = []string{nodesOption + "="}, func(v words.Word) { r.names(c, v) }
+		}
+		if o.Name == leaderOption {
+			next.set = func(v words.Word) { r.firstLeader(c, o, v) }
+		}
+		if o.Name == AppOption {
+			next.set = func(v words.Word) { r.app(c, o, v) }
+		}
+		all = append(all, next)
+	}
+	return all
 }
 
 // names reads names for the nodes, separated by commas. An error points at the first wrong one.
