@@ -95,7 +95,7 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*runFiles, er
 	}
 	switch {
 	case len(runs) > 1:
-		return nil, fmt.Errorf("%s and %s are recordings of whole runs, expected only one. Only the recordings of servers can be joined", runs[0], runs[1])
+		return nil, fmt.Errorf("%s and %s are recordings of whole runs, expected only one. To compare them, type: raftscope diff %s", runs[0], runs[1], shellWords(runs[:2]))
 	case len(runs) > 0:
 		return nil, fmt.Errorf("%s is the recording of a whole run, expected it alone, or only recordings of servers", runs[0])
 	}

@@ -1,9 +1,12 @@
 package diff
 
 import (
+	"cmp"
 	"context"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/figures"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
@@ -38,6 +41,7 @@ type Diff struct {
 	effect  parting // at the first event that differs and is no command
 	sides   [2]side
 	items   [2]*items
+	figures [2]figures.Run
 	calls   pairing
 	entries pairing
 	leaders pairing
@@ -67,9 +71,14 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 	}
 	for s, r := range d.runs {
 		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
-		if err := parts.Scan(ctx, r.View, d.items[s].add); err != nil {
+		var tally figures.Tally
+		add := func(p parts.Part) error { return cmp.Or(d.items[s].add(p), tally.Add(ctx, p)) }
+		if err := parts.Scan(ctx, r.View, add); err != nil {
 			return nil, err
 		}
+		options, _ := recorded.Cluster(r.View.Timeline())
+		d.figures[s] = tally.Run
+		d.figures[s].Seed = options.Seed
 	}
 	x, y := d.items[0], d.items[1]
 	kept := min(x.kept, y.kept)

@@ -82,8 +82,8 @@ func edited(t *testing.T, v replay.View, edit func([]sm.Event) []sm.Event) repla
 	return tl.View()
 }
 
-// recorded returns a run as a recording with that much payload has it.
-func recorded(t *testing.T, v replay.View, payload recorder.Payload) replay.View {
+// withPayload returns a run as a recording with that much payload has it.
+func withPayload(t *testing.T, v replay.View, payload recorder.Payload) replay.View {
 	path := t.TempDir() + "/run.rsc"
 	if err := save.Write(t.Context(), path, v, save.Options{Payload: payload}); err != nil {
 		t.Fatal(err)
@@ -107,7 +107,7 @@ func TestText(t *testing.T) {
 		{name: "unrelated", a: a, b: run(t, "cluster nodes=3 seed=7\nrun until leader\n"+sets("abcdefg"))},
 		{name: "prefix", a: a.Timeline().AtTime(a.Exec(2).Born() + 1e6), b: a},
 		{name: "no-effect", a: five, b: run(t, leads+"heal\n"+sets("abcde"))},
-		{name: "no-payload", a: recorded(t, a, recorder.PayloadPrefix(0)), b: b},
+		{name: "no-payload", a: withPayload(t, a, recorder.PayloadPrefix(0)), b: b},
 		{name: "damaged", a: five, b: edited(t, five, func(e []sm.Event) []sm.Event { return slices.Delete(e, len(e)-90, len(e)-80) })},
 		{name: "no-command", a: five, b: edited(t, five, func(e []sm.Event) []sm.Event { e[len(e)-1].At++; return e })},
 		{name: "traces", a: trace.View(), b: trace.At(30)},
@@ -116,8 +116,8 @@ func TestText(t *testing.T) {
 		{name: "both-empty", same: true},
 		{name: "same", a: five, b: run(t, leads+sets("abcde")), same: true},
 		{name: "steps", a: run(t, leads+"write leader set a 1\nstep\nstep\nstep\nnote look\nrun until answered\n"+sets("bcde")), b: five, same: true},
-		{name: "same-without-payload", a: a, b: recorded(t, a, recorder.PayloadPrefix(0)), same: true},
-		{name: "same-with-prefixes", a: recorded(t, a, recorder.PayloadPrefix(5)), b: a, same: true},
+		{name: "same-without-payload", a: a, b: withPayload(t, a, recorder.PayloadPrefix(0)), same: true},
+		{name: "same-with-prefixes", a: withPayload(t, a, recorder.PayloadPrefix(5)), b: a, same: true},
 	}
 	var all strings.Builder
 	for _, tt := range tests {
@@ -150,6 +150,9 @@ func fits(t *testing.T, d *Diff) {
 	}
 	for _, width := range []int{0, 41, 80, 120} {
 		lines := strings.Split(d.Text(width, seeAll), "\n")
+		if width < 80 { // the figures do not wrap
+			lines = strings.Split(d.details(max(width, widthMin), seeAll), "\n")
+		}
 		if width >= 80 && len(lines) > 200 {
 			t.Errorf("%d lines at width %d", len(lines), width)
 		}

@@ -1,8 +1,8 @@
 // Package diff compares two runs side by side.
 //
-// It finds the moment at which they part, and then compares what clients were told, the entries
-// and the leaders. It never aligns messages or disk operations: one retry, or another leader,
-// shifts them all.
+// It begins with their figures, and the part of a write's time that grew. Then it finds the moment at which they part, and compares
+// what clients were told, the entries and the leaders.
+// It never aligns messages or disk operations: one retry, or another leader, shifts them all.
 //
 //	d, err := diff.Of(ctx, diff.Run{Name: "a.rsc", View: a}, diff.Run{Name: "b.rsc", View: b})
 //	if err == nil && !d.Same() {

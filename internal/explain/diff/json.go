@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"raftscope/internal/explain/figures"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -16,6 +17,9 @@ type JSON struct {
 	Calls     ListJSON  `json:"calls"`
 	Entries   *ListJSON `json:"entries,omitempty"`
 	Leaders   *ListJSON `json:"leaders,omitempty"`
+
+	Table *figures.JSON `json:"table,omitempty"` // if a run has writes
+	Grew  *Growth       `json:"grew,omitempty"`  // if the writes of one run are clearly slower
 }
 
 // RunJSON is one of the two runs.
@@ -23,6 +27,7 @@ type RunJSON struct {
 	Name    string            `json:"name"`
 	Events  int               `json:"events"`
 	Last    sm.Time           `json:"last"`
+	Options []string          `json:"options,omitempty"` // of its cluster, if the other run has other values
 	Command *replay.EventJSON `json:"command,omitempty"` // the first that acts after the runs part
 	Event   *replay.EventJSON `json:"event,omitempty"`   // the first that differs and is no command
 }
@@ -49,12 +54,17 @@ func (d *Diff) JSON() JSON {
 	if d.haveRoles() {
 		j.Entries, j.Leaders = new(listJSON(d.entries)), new(listJSON(d.leaders))
 	}
+	if d.hasWrites() {
+		j.Table, j.Grew = new(d.table().JSON()), d.growth()
+	}
 	return j
 }
 
 func (d *Diff) runJSON(s int) RunJSON {
 	r := d.runs[s]
-	return RunJSON{Name: r.Name, Events: r.View.Events(), Last: r.View.Now(), Command: d.sides[s].command, Event: d.sides[s].event}
+	return RunJSON{
+		Name: r.Name, Events: r.View.Events(), Last: r.View.Now(), Options: optionsOf(d.runs)[s], Command: d.sides[s].command, Event: d.sides[s].event,
+	}
 }
 
 func listJSON(all pairing) ListJSON {

@@ -49,6 +49,9 @@ func (p *parting) fromStart() string {
 			return "The first events of " + r.Name + " are missing."
 		}
 	}
+	if own := optionsOf(p.runs); len(own[0]) > 0 {
+		return fmt.Sprintf("The runs differ from the start: %s has %s, and %s has %s.", p.runs[0].Name, optionsText(own[0]), p.runs[1].Name, optionsText(own[1]))
+	}
 	if p.acts(0) && p.acts(1) {
 		return "The runs differ from the start: " + p.there() + "."
 	}

@@ -53,7 +53,6 @@ func (t *table) widths(width int) (first, other int) {
 
 // text clips the first column, and wraps everything else.
 func (t *table) text(width int) string {
-	width = max(width, widthMin)
 	first, other := t.widths(width)
 	var b strings.Builder
 	put := func(about, left, right string) {
