@@ -1,9 +1,11 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 
 	"raftscope/internal/explain/diff"
 	"raftscope/internal/explain/overview"
@@ -30,6 +32,8 @@ type branch struct {
 	began  sm.Time
 	undone bool // it began with an undo
 	again  int  // the page that it starts again, from 1; 0: none
+
+	misfits []string // if it repeats a run with other options: see Repeated
 
 	savedAt  int       // number of events in the last saved file
 	refusals []int     // the commands that the cluster refused, as positions of their events
@@ -108,6 +112,22 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 		next.walks = []*walk.Walk{w.Until(next.end())}
 	}
 	return next
+}
+
+// repeatedAs returns a child that has run the commands of b with other options. They have no event in common.
+func (b *branch) repeatedAs(number int, r Repeated) *branch {
+	return &branch{
+		number: number, run: r.Run, controller: r.Controller, last: r.Controller.State(), parent: b,
+		misfits: r.Misfits, refusals: r.Refused, moment: moment{end: true}, subjects: subjects{opened: r.Run.Events()},
+	}
+}
+
+// seed returns the seed of its cluster, or else the given one.
+func (b *branch) seed(otherwise uint64) uint64 {
+	if options, ok := recorded.Cluster(b.run); ok {
+		return options.Seed
+	}
+	return otherwise
 }
 
 // keepMarks takes over the new marks of an empty child.
@@ -282,6 +302,10 @@ func (b *branch) beganWith(name string) string {
 		return "the recording " + name
 	case b.parent == nil && len(all) > 0:
 		return b.run.Event(int(all[0])).Text
+	case b.parent != nil && b.shared == 0:
+		was, _ := recorded.Cluster(b.parent.run)
+		is, _ := recorded.Cluster(b.run)
+		return cmp.Or(strings.Join(is.Changes(*was), " "), is.String())
 	case b.again > 0: // its first commands are the same as those of its parent
 		return fmt.Sprintf("page %d again", b.again)
 	case len(own) > 0:

@@ -30,19 +30,30 @@ func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 		if m.message.fail(err) {
 			return nil
 		}
-		left, right, width := a.named(), b.named(), m.display.size.W-4
-		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
-			d, err := diff.Of(ctx, left, right)
-			if err != nil {
-				return followedBy(err, then)
-			}
-			text := strings.TrimRight(d.Text(width, human.Advice(seeAll)), "\n")
-			return followedBy(nil, func() tea.Cmd {
-				m.display.dialogs.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
-				return then()
-			})
-		}})
+		return m.showDiff(c, a.named(), b.named(), misfitsOf(a, b), then)
 	})
+}
+
+// showDiff compares two runs in the background. The misfits come first, because they say how far the figures compare.
+func (m *Model) showDiff(c command.Diff, left, right diff.Run, misfits []string, then func() tea.Cmd) tea.Cmd {
+	width, text := m.display.size.W-4, ""
+	for _, line := range misfits {
+		text += human.Indent("", line, max(width, 40))
+	}
+	if text != "" {
+		text += "\n"
+	}
+	return m.do(job{cmd: c, task: func(ctx context.Context) finish {
+		d, err := diff.Of(ctx, left, right)
+		if err != nil {
+			return followedBy(err, then)
+		}
+		text += strings.TrimRight(d.Text(width, human.Advice(seeAll)), "\n")
+		return followedBy(nil, func() tea.Cmd {
+			m.display.dialogs.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
+			return then()
+		})
+	}})
 }
 
 // branchCommand goes to the end of a branch, or drops it.

@@ -24,7 +24,7 @@ type Controller interface {
 	Now() sm.Time
 }
 
-// Brancher starts clusters at earlier moments of runs. Only Branch and Refused are called in the background,
+// Brancher starts clusters at earlier moments of runs. Only Branch, Repeat and Refused are called in the background,
 // and all other methods return at once.
 type Brancher interface {
 	// Check says why no branch can begin at a moment, or returns nil.
@@ -34,13 +34,23 @@ type Brancher interface {
 	// Branch returns a cluster that stands at a moment, or at the end of its instant, and its run so far.
 	// There is only one call at a time, and no command runs meanwhile.
 	Branch(ctx context.Context, at replay.View, number int) (*replay.Timeline, Controller, error)
+	// Repeat runs the commands of a run on a cluster with other options. It is called like Branch.
+	Repeat(ctx context.Context, run replay.View, with grammar.Cluster, number int) (Repeated, error)
 	// Refused runs the commands up to a moment again, and returns those that the cluster refuses, as positions of
 	// their events.
 	Refused(ctx context.Context, at replay.View) ([]int, error)
-	// Progress returns how far Branch has come, from 0 to 1.
+	// Progress returns how far Branch or Repeat has come, from 0 to 1.
 	Progress() float64
 	// Drop stops a cluster that is no longer needed.
 	Drop(Controller)
+}
+
+// Repeated is a run with the commands of another one.
+type Repeated struct {
+	Run        *replay.Timeline
+	Controller Controller
+	Refused    []int    // see Brancher.Refused
+	Misfits    []string // a sentence for each command that did something else here
 }
 
 // Mark is a condition that the user expects at a moment.

@@ -132,7 +132,7 @@ func (m *Model) completion() complete.Scope {
 		s.Without = slices.DeleteFunc(clusterVerbs(), func(name string) bool { return m.display.files.view != nil && name == command.Recover{}.String() })
 	}
 	if m.display.derived() {
-		s.Without = append(s.Without, "run", "finish", "break", "watch", "enable", "disable", "delete", "print", "expect", "undo", "redo", "branch", "diff", "share")
+		s.Without = append(s.Without, "run", "finish", "break", "watch", "enable", "disable", "delete", "print", "expect", "undo", "redo", "branch", "diff", "with", "share")
 	}
 	if m.onWallClock() {
 		s.Without = append(s.Without, notOfferedOnWallClock...)

@@ -21,7 +21,7 @@ import (
 // drawPicture draws what a view shows, and writes it to a file in the background.
 func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 	c.View = cmp.Or(c.View, m.display.view.drawn())
-	picture, name, err := m.display.picture(c.View, cmp.Or(m.last.Recording, m.src.Name), m.src.Seed)
+	picture, name, err := m.display.picture(c.View, cmp.Or(m.last.Recording, m.src.Name), m.seed(m.src.Seed))
 	if m.message.fail(err) {
 		return nil
 	}

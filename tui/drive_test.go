@@ -76,6 +76,24 @@ func (b brancher) Branch(ctx context.Context, at replay.View, _ int) (*replay.Ti
 	return s.Timeline(), session{s}, nil
 }
 
+func (b brancher) Repeat(ctx context.Context, run replay.View, with grammar.Cluster, _ int) (r Repeated, err error) {
+	j, err := engine.JournalOf(run)
+	if err != nil {
+		return r, err
+	}
+	v := j.With(with)
+	s, err := v.Run(ctx, engine.SessionOptions{})
+	if err != nil {
+		return r, err
+	}
+	b.t.Cleanup(func() { s.Close() })
+	r = Repeated{Run: s.Timeline(), Controller: session{s}, Refused: v.Refused}
+	for _, m := range v.Misfits {
+		r.Misfits = append(r.Misfits, m.String())
+	}
+	return r, nil
+}
+
 func (brancher) Refused(ctx context.Context, at replay.View) ([]int, error) {
 	j, err := engine.JournalOf(at)
 	if err != nil {

@@ -110,6 +110,9 @@ func (m *Model) fork(from *branch, at replay.View, then func() tea.Cmd) tea.Cmd 
 func (m *Model) switchTo(b *branch) {
 	m.selected = m.scene.Selection()
 	m.branches.leave(m.branch, b)
+	if !slices.Equal(m.run.View().Roster(), b.run.View().Roster()) {
+		m.scene.Alias = nil
+	}
 	m.branch = b
 	m.pace.on, m.opening, m.queue.later = false, false, nil
 	m.search.stop()

@@ -222,6 +222,8 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 		return m.branchCommand(c, then), true
 	case command.Diff:
 		return m.compare(c, then), true
+	case command.With:
+		return m.with(c, then), true
 	case command.Draw:
 		return m.drawPicture(c, then), true
 	case command.Again:
@@ -286,7 +288,7 @@ func (m *Model) momentFor(now bool) replay.View {
 func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 	switch c := c.(type) {
 	case grammar.Cluster:
-		m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead()))
+		m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.branches.canFork(m.branch, m.end()) == nil)))
 		return true, false
 	case command.Bookmark:
 		return true, notebook{m}.add(c.Text, v)

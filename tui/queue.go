@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
 )
 
@@ -236,6 +237,8 @@ func (q *queue) doing(b Brancher) string {
 	case !q.busy || took <= busyShown:
 	case q.stopped:
 		return "stopping, waiting for the cluster"
+	case q.job.forks && isWith(q.job.cmd):
+		return fmt.Sprintf("repeating the run: %.0f%%, esc stops", 100*b.Progress())
 	case q.job.forks:
 		return fmt.Sprintf("going back: %.0f%%, esc stops", 100*b.Progress())
 	case !q.job.pace:
@@ -260,6 +263,11 @@ func runningFor(d time.Duration) string {
 func isStep(cmd grammar.Command) bool {
 	s, ok := cmd.(grammar.Step)
 	return ok && s.N == 1
+}
+
+func isWith(cmd grammar.Command) bool {
+	_, ok := cmd.(command.With)
+	return ok
 }
 
 // isCall reports whether a command starts a write or a read.

@@ -41,7 +41,7 @@ type status struct {
 // status takes the copy.
 func (m *Model) status() status {
 	st := status{
-		screen: m.screen(), cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
+		screen: m.screen(), cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.seed(m.src.Seed),
 		canAct: m.canAct() == nil, last: m.last,
 		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
 		pace: m.pace, load: m.clients.demand(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last),

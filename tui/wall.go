@@ -69,7 +69,7 @@ func commandNotOnWallClock(c command.Command, now bool) error {
 		}
 	case command.Undo, command.Redo, command.Branch, command.Branches, command.Diff:
 		return errWallUndo
-	case command.Share, command.Debug:
+	case command.Share, command.Debug, command.With:
 		return errWallOnce
 	case command.Save:
 		if strings.HasSuffix(c.File, storyEnd) {
@@ -80,7 +80,7 @@ func commandNotOnWallClock(c command.Command, now bool) error {
 }
 
 // notOfferedOnWallClock are the commands that the prompt does not complete.
-var notOfferedOnWallClock = []string{"step", "break", "watch", "enable", "disable", "delete", "truncate", "disk-queue", "undo", "redo", "branch", "branches", "diff", "share", "debug"}
+var notOfferedOnWallClock = []string{"step", "break", "watch", "enable", "disable", "delete", "truncate", "disk-queue", "undo", "redo", "branch", "branches", "diff", "with", "share", "debug"}
 
 // wallKeys explains the keys that mean something else on the wall clock.
 var wallKeys = keys.Map{Name: "wall clock", Bindings: []keys.Binding{

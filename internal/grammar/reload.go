@@ -53,7 +53,7 @@ func (r *Reader) reload() Command {
 		all = append(all, option{name: o.Name + "=", doc: o.Doc, values: o.Range, hidden: !o.Reloadable(), set: func(v words.Word) {
 			if !o.Reloadable() {
 				r.Err = &Error{Line: r.At.Line, Column: v.Column - len(o.Name+"="),
-					Problem: o.Name + " cannot change while raft runs. To start another cluster, type: raftscope --" + o.Name + "=" + words.Quote(v.Text)}
+					Problem: o.Name + " cannot change while raft runs. " + r.otherCluster(o.Name+"="+words.Quote(v.Text))}
 				return
 			}
 			var parsed Cluster
@@ -72,15 +72,33 @@ func (r *Reader) reload() Command {
 	return c
 }
 
-// Instead says what to type in place of a cluster command once a cluster is running.
-func (c Cluster) Instead() string {
+// otherCluster says how to get a cluster with an option. Only the cockpit has the command with.
+func (r *Reader) otherCluster(option string) string {
+	if known := slices.ContainsFunc(r.script.more, func(v Verb) bool { return v.Name == WithVerb }); known && !strings.HasPrefix(option, ClockOption+"=") {
+		return repeatWith + option
+	}
+	return "To start another cluster, type: raftscope --" + option
+}
+
+// WithVerb is the cockpit's command that repeats a run with other options.
+const WithVerb = "with"
+
+const repeatWith = "To repeat this run with it, type: " + WithVerb + " "
+
+// Instead says what to type in place of a cluster command once a cluster is running. repeatable says whether its run can
+// be repeated with other options.
+func (c Cluster) Instead(repeatable bool) string {
 	reload, flags := Reload{Node: cond.AllNodes, Values: map[string]string{}}, strings.Fields(c.String())[1:]
 	for _, flag := range flags {
 		name, value, _ := strings.Cut(flag, "=")
-		if !slices.Contains(reloadable, name) {
+		switch {
+		case slices.Contains(reloadable, name):
+			reload.Values[name] = value
+		case repeatable && !c.Wall:
+			return repeatWith + strings.Join(flags, " ")
+		default:
 			return "To start another one, type: raftscope --" + strings.Join(flags, " --")
 		}
-		reload.Values[name] = value
 	}
 	if len(flags) == 0 {
 		return "To see its options, type: print settings"

@@ -12,6 +12,7 @@ import (
 	"io"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"raftscope/engine"
@@ -43,6 +44,8 @@ type Pool struct {
 	ahead  engine.Ahead
 	looker *engine.Looker
 	first  *File // the recording of the cluster from Adopt, or nil
+
+	varying atomic.Pointer[engine.Variation] // while Repeat runs
 
 	mu       sync.Mutex
 	all      []*cluster // the one that was used last is at the end
@@ -122,7 +125,12 @@ func (p *Pool) Check(at replay.View) error {
 func (p *Pool) Prepare(at replay.View) { p.ahead.Prepare(at) }
 
 // Progress implements tui.Brancher.
-func (p *Pool) Progress() float64 { return p.ahead.Progress() }
+func (p *Pool) Progress() float64 {
+	if v := p.varying.Load(); v != nil {
+		return v.Progress()
+	}
+	return p.ahead.Progress()
+}
 
 // Branch implements tui.Brancher.
 func (p *Pool) Branch(ctx context.Context, at replay.View, number int) (*replay.Timeline, tui.Controller, error) {

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -90,7 +91,6 @@ func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, e
 // that the run is not recorded.
 type recording struct {
 	target  Target
-	seed    uint64
 	branch  int // 0: it gets the file that the user has named
 	started bool
 	file    *File // nil if it has not started, or could not
@@ -106,7 +106,7 @@ func (p *Pool) recording(branch int) *recording {
 	if p.opt.Record.Path == "" {
 		return nil
 	}
-	r := &recording{target: p.opt.Record, seed: p.opt.Seed, branch: branch}
+	r := &recording{target: p.opt.Record, branch: branch}
 	r.target.Force = r.target.Force && branch == 0
 	return r
 }
@@ -131,7 +131,8 @@ func (r *recording) start(s *engine.Session) {
 	if r.started = true; r.branch > 0 {
 		r.target.Path = unusedFile(r.target.Path, r.branch)
 	}
-	file, err := r.target.Create(r.seed, s.Timeline().WallClock(), r.fail)
+	options, _ := recorded.Cluster(s.Timeline())
+	file, err := r.target.Create(options.Seed, s.Timeline().WallClock(), r.fail)
 	if err == nil {
 		r.file, err = file, s.Record(context.Background(), file)
 	}

@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/window"
@@ -83,7 +84,11 @@ func (s *Saver) origin(b save.Branch) save.Options {
 	if s.Opened.Run != nil && window.RunOf(b.Run.Timeline()) == s.Opened.Run {
 		return save.Options{Header: s.Opened.Header(), Original: s.Opened.File, Partial: !s.Opened.Loading().Complete}
 	}
-	return save.Options{Header: s.Header, Payload: s.payload}
+	header := s.Header
+	if options, ok := recorded.Cluster(b.Run.Timeline()); ok { // branches can have different seeds
+		header.Seed = options.Seed
+	}
+	return save.Options{Header: header, Payload: s.payload}
 }
 
 // options returns the options for a file with an investigation. It reads all events of the other branches.

@@ -28,6 +28,12 @@ type Diff struct {
 	Number int // 0: the current branch's parent
 }
 
+// With repeats the current branch with other options of the cluster.
+type With struct {
+	grammar.Pos
+	Options string // as for the command cluster; not empty
+}
+
 // Share shows the run up to the moment on the screen as one line.
 type Share struct{ grammar.Pos }
 
@@ -46,6 +52,8 @@ func diff(r *grammar.Reader) Command {
 	}
 	return Diff{Pos: r.At, Number: branchNumber(r)}
 }
+
+func with(r *grammar.Reader) Command { return With{Pos: r.At, Options: r.ClusterOptions()} }
 
 func branchNumber(r *grammar.Reader) int { return int(r.Uint("the number of a branch", 1, numberMax)) }
 
@@ -70,6 +78,9 @@ func (c Diff) String() string {
 	}
 	return "diff " + strconv.Itoa(c.Number)
 }
+
+// String returns the command as text.
+func (c With) String() string { return grammar.WithVerb + " " + c.Options }
 
 // String returns the command as text.
 func (Share) String() string { return "share" }

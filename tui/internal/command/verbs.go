@@ -29,6 +29,7 @@ func init() {
 		{"branches", "branches", "list the branches", func(r *grammar.Reader) Command { return Branches{r.At} }},
 		{"branch", "branch N [drop]", "go to a branch, or drop it", branch},
 		{"diff", "diff [N]", "compare this branch with its parent, or with branch N", diff},
+		{grammar.WithVerb, "with NAME=VALUE ...", "repeat this run with other options of the cluster, as a new branch, and compare the two", with},
 		{"notes", "notes [N [delete | edit TEXT]]", "list the notes, or go to one, delete it or edit it", readNotes},
 		{"view", "view N | tree | logs | messages | time | events | source", "show another view", view},
 		{"list", "list", "show the source of what is selected", list},
