@@ -160,6 +160,9 @@ func TestReportInParts(t *testing.T) {
 	})
 }
 
+// roughInDiff matches the percentiles, which a long run only knows roughly. In the text, that is the grid with its legend.
+var roughInDiff = regexp.MustCompile(`(?s)\A[^\n]* p50 .*?\n\n((p50 and p99|no answer|installs|behind): [^\n]*\n+)*|"p(50|99)": (\{.*?\}|\d+)|\s*"rough": true,`)
+
 func TestDiffInParts(t *testing.T) {
 	needsEqualRuns(t)
 	save := func(lines string) string { return windowtest.Save(t, scenariotest.Lines(t, lines)) }
@@ -176,7 +179,7 @@ func TestDiffInParts(t *testing.T) {
 			whole := printed(t, lines, a, b)
 			windowtest.Tiny(t, 1500)
 			for i, out := range printed(t, lines, a, b) {
-				sameLines(t, lines[i], whole[i], out)
+				sameLines(t, lines[i], roughInDiff.ReplaceAllString(whole[i], ""), roughInDiff.ReplaceAllString(out, ""))
 			}
 		})
 	}

@@ -150,9 +150,6 @@ func fits(t *testing.T, d *Diff) {
 	}
 	for _, width := range []int{0, 41, 80, 120} {
 		lines := strings.Split(d.Text(width, seeAll), "\n")
-		if width < 80 { // the figures do not wrap
-			lines = strings.Split(d.details(max(width, widthMin), seeAll), "\n")
-		}
 		if width >= 80 && len(lines) > 200 {
 			t.Errorf("%d lines at width %d", len(lines), width)
 		}

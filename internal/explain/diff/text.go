@@ -13,7 +13,7 @@ import (
 )
 
 // Text returns the diff as lines of at most width characters, without colors. It is at least 40
-// characters wide, and a row of figures can need 80. It shows the first differences and counts the others, so even huge runs give only
+// characters wide. It shows the first differences and counts the others, so even huge runs give only
 // a few pages. If it leaves some out, it ends with the sentence seeAll.
 func (d *Diff) Text(width int, seeAll string) string {
 	width = max(width, widthMin)

@@ -42,7 +42,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		GoTo{Place: Place{Form: AtHome}}, GoTo{Place: Place{Form: AtEnd}}, GoTo{Place: Place{Form: AtTime}},
 		Find{What: mustFilter(t, `kind:append writing or "a;b # c"`)}, Filter{}, Filter{What: mustFilter(t, "node:n2 append#57 slow>5ms not leader n1")},
 		View{Name: "tree"}, View{Name: "logs"}, View{Name: "events"}, Root{Machine: exec}, Root{Machine: entry}, Select{Machine: entry},
-		Undo{N: 1}, Undo{N: 3}, Redo{}, Branches{}, Branch{Number: 2}, Branch{Number: 2, Drop: true}, Diff{}, Diff{Number: 3}, Share{}, Debug{},
+		Undo{N: 1}, Undo{N: 3}, Redo{}, Branches{}, Branch{Number: 2}, Branch{Number: 2, Drop: true}, Diff{}, Diff{Number: 3}, With{Options: "net=1ms..2ms inflight=3"}, Share{}, Debug{},
 		Save{File: "all", All: true, Force: true}, Notes{}, Notes{Number: 2}, Notes{Number: 2, Delete: true}, Notes{Number: 2, Text: `n1's “vote”; # "b"`},
 		RunBack{Cond: cond.Leader{Node: "n1"}}, Changed{Node: "n2", Field: replay.FieldTerm},
 		Theme{Name: "dark"}, Labels{}, Labels{Names: true}, Pace{}, Pace{PerSecond: 4}, Pace{Factor: 1}, Pace{Factor: FactorMin}, Pace{Factor: 2.5}, Zoom{}, Help{}, Help{About: KeysTopic}, Help{About: "write"}, Help{About: "filter"},
