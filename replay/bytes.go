@@ -48,6 +48,18 @@ func (v View) largestWriteTime(t timing) time.Duration {
 	return min(2*t.diskRate.Time(size)+min(v.slowestLink().Time(size), 2*t.rpc), durationMax)
 }
 
+// neverLeaves reports whether the sender of a request gives up before its kernel has taken all of it, so that it does not arrive when it
+// is due. The kernel takes what the link carries in 100 ms, or 64 KiB (docs/simulation.md).
+func (m MachineView) neverLeaves(due sm.Time) bool {
+	if !recorded.HasRates(m.t()) || m.model() != catalog.AppendRPC {
+		return false
+	}
+	options, _ := recorded.Cluster(m.t())
+	p := m.payload()
+	afterWrite := max(100*time.Millisecond, p.Rate.Time(64<<10)) + options.Net.Hi
+	return p.Rate > 0 && p.Wire == 0 && time.Duration(due-m.Born()) > options.RPCTimeout+afterWrite && p.Time() > options.RPCTimeout
+}
+
 // long returns from which time on bytes can explain a stall: they take a second, or they make a request miss its deadline.
 func (w window) long() time.Duration {
 	t := w.now.timing()

@@ -70,7 +70,7 @@ func (v View) Late(m *Machine) (p Pending, ok bool) {
 	if _, lost := then.Lost(m); p.Due == 0 && !p.Held && !lost {
 		p.Due = before.continuesAt()
 	}
-	return p, p.Held || p.Due > v.Now()
+	return p, p.Held || p.Due > v.Now() && !w.neverLeaves(p.Due)
 }
 
 // updatePending updates the lists of pending and held machines. Under load, thousands of machines
@@ -123,6 +123,9 @@ func (m MachineView) pending() (p Pending, ok bool) {
 	due, held := m.continuesAt(), m.IsHeld()
 	if !held && due == 0 && !catalog.IsMessage(m.model()) {
 		return Pending{}, false
+	}
+	if m.neverLeaves(due) {
+		due = 0
 	}
 	return Pending{m.Machine, m.Node(), m.StateName(), due, m.Since(), held}, true
 }
