@@ -57,6 +57,26 @@ func (t *tracer) onWire(r request, own bool, from, to sm.Time, via []Blocker) (r
 	return rest, rest == to
 }
 
+// dueAfterWire corrects when a request arrives. That was a forecast, and its link may have been shared or slowed down since.
+func (t *tracer) dueAfterWire(r request, due sm.Time) sm.Time {
+	switch p := t.payloadOf(r.Machine); {
+	case !p.Known():
+		return due
+	case p.Wire == 0:
+		return forever
+	default:
+		return max(due, r.Born()+sm.Time(p.Wire)+t.roundTrip()/2)
+	}
+}
+
+// behindWrite adds the part of a time in which a pipeline with room still writes its last request. It returns like onWire.
+func (t *tracer) behindWrite(u round, paced bool, from, to sm.Time) (rest sm.Time, all bool) {
+	if paced && t.payloadOf(u.last).Time() < 2*t.timer(CommitTimer, u.peer).Set { // that timer is the longer wait
+		return from, false
+	}
+	return t.onWire(t.request(u.last), false, from, to, t.then(nil, Connection{u.peer}))
+}
+
 // byDiskRate divides the time in which a disk runs an operation. It calls add with OnDiskRate for the time of the bytes, and with
 // OnDisk for the rest.
 func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cause, from, to sm.Time)) {

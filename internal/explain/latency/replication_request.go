@@ -149,6 +149,8 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 		}
 		if r.Number(catalog.AttrPipelined) == 0 {
 			due = forever
+		} else if !back {
+			due = t.dueAfterWire(r, due)
 		}
 		facts.Overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
 		facts.Overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
