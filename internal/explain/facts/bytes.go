@@ -48,7 +48,7 @@ func shipmentStep(v replay.View, leader, follower string) (step replay.MachineVi
 		return step
 	}
 	install := EffectAs(v, step, catalog.ArrivesAs)
-	if install.Known() && !install.Open() { // only the answer is missing
+	if _, lost := v.Lost(step.Machine); lost || install.Known() && !install.Open() { // at most an answer is on its way
 		return replay.MachineView{}
 	}
 	hasBytes := func(op replay.MachineView, _ string) bool {

@@ -44,6 +44,7 @@ func doing(v replay.View, node string) Activity {
 	}
 	disk := facts.BlockerOf(v, node).Root
 	_, misplaced := v.DetourTo(node)
+	snapshot, _ := facts.ShipmentTo(v, n.Leader, node)
 	switch behind := CatchingUp(v, n); {
 	case n.Stopping:
 		w, _ := ShutdownWaits(v, n)
@@ -57,6 +58,8 @@ func doing(v replay.View, node string) Activity {
 	case n.Role == catalog.Candidate && (!disk.Known() || disk.Kind().Model() == catalog.Meta):
 		election, _ := newestOpen(v, n, catalog.Election)
 		return Activity{Campaigning, election.Machine}
+	case snapshot.Leaving:
+		return Activity{"receiving " + snapshot.Amount(), snapshot.Step.Machine}
 	case disk.Known():
 		return Activity{diskText(disk), disk.Machine}
 	case v.CutOff(node):

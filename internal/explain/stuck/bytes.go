@@ -36,7 +36,7 @@ func (m moment) movesBytes(node string) bool {
 		return false
 	}
 	if s, ok := facts.ShipmentTo(m.View, m.leader, node); ok {
-		return s.Rate > 0 && !s.Step.IsHeld()
+		return s.Rate > 0 && !facts.FaultOn(s.Step).Slows()
 	}
 	if failed := m.failures(node); failed.count >= again && m.isLarge(failed.last) && !m.isSearching(node) && catalog.IsTimeout(failed.last.Reason()) {
 		return false
@@ -44,7 +44,8 @@ func (m moment) movesBytes(node string) bool {
 	return slices.ContainsFunc(m.Progress(m.leader, node).Requests, func(r *replay.Machine) bool {
 		request := m.Of(r)
 		p := facts.PayloadOf(m.View, request)
-		return p.Time() >= large && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.then.Now())
+		_, lost := m.Lost(r)
+		return p.Time() >= large && !lost && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.then.Now())
 	})
 }
 
@@ -114,6 +115,17 @@ func (m moment) installBytes(request replay.MachineView) string {
 		link += ", " + disk
 	}
 	return " (" + p.Amount() + ": " + link + ")"
+}
+
+// tooThin says why a snapshot can never meet its deadline on its link, or returns "". The deadline grows with the size, so only the
+// rate decides (net_transport.go, InstallSnapshot).
+func (m moment) tooThin(request replay.MachineView, node string) string {
+	p := facts.PayloadOf(m.View, request)
+	p.Rate, p.Began, p.Arrived = recorded.Bandwidth(m.Timeline(), m.Events(), m.leader, node), 0, 0
+	if !catalog.IsTimeout(request.Reason()) || sm.Time(p.Time()) <= took(request) {
+		return ""
+	}
+	return fmt.Sprintf("%s take %s at %s, but its deadline is %s (one rpc-timeout for each 256 KiB)", p.Amount(), human.Lasting(p.Time()), p.Pace(), lasting(took(request)))
 }
 
 // sizeAdvice returns a sentence to append if a simulated snapshot has missed a deadline that a large one would not have.

@@ -77,12 +77,25 @@ func TestOversizedBatch(t *testing.T) {
 	if h := headlines.Of(v, v.Newest(catalog.Exec, "").Machine); !strings.Contains(h.Text, "6 MB take 4.8 s at 10Mbit") {
 		t.Errorf("the headline of a write is %q", h.Text)
 	}
+	for _, r := range v.Requests("n1", "n2") {
+		p, _ := v.PendingOf(r)
+		if _, late := v.Late(r); late || p.Known() {
+			t.Errorf("%s is said to arrive", r.Name())
+		}
+	}
 	one := end(t, sized("rpc-timeout=2s MaxAppendEntries=4")+"bandwidth n1 > n3 10Mbit; "+burst)
 	expect(t, stuck.At(one), "follower: n3 is # entries behind, and has made no progress for # s: it waits for "+why)
 	if n := v.CountBroken("") + one.CountBroken(""); n > 0 {
 		t.Errorf("%d violations", n)
 	}
 	expect(t, stuck.At(end(t, sized("bandwidth=10Mbit rpc-timeout=2s")+"write n1 set a 1 size=6MB; advance 9s; bandwidth n1 | n2 n3 none; advance 3s")), "")
+}
+
+func TestSnapshotsThatDoNotArrive(t *testing.T) {
+	expect(t, stuck.At(end(t, sized("bandwidth=1Mbit snapshot-size=1MiB TrailingLogs=2")+n3Late+"advance 16s")),
+		"install: n1 has sent n3 a snapshot # times: 1 MB take 8.4 s at 1Mbit, but its deadline is 2 s (one rpc-timeout for each 256 KiB)")
+	dropped := end(t, sized(largeSnapshots)+n3Late+"drop install-rpc n1>n3; advance 15s")
+	expect(t, stuck.At(dropped), "follower: n3 is # entries behind, …: n1 has had no answer to install-rpc# for # s (dropped by rule 1)")
 }
 
 func TestLoopOfLargeSnapshots(t *testing.T) {
@@ -138,6 +151,14 @@ func TestViewsShowBytes(t *testing.T) {
 	}
 	contains(t, strings.Join(reasons, "\n"), "disk rate: spent 75.0 ms on n1's disk (15 MB at 200MB/s)", "bandwidth: spent 1.20 s on the wire to n", "(15 MB at 100Mbit)\nnetwork: spent ")
 	contains(t, describe(v, v.Newest(catalog.Append, "n1")), "size 15 MB, modeled", "15 MB at 200MB/s")
+
+	v = end(t, sized("bandwidth=100Mbit rpc-timeout=10s")+"write n1 set a 1 size=15MB; advance 200ms; write n1 set a 2 size=15MB; "+
+		"advance 2s; bandwidth n1 > n2 n3 10Mbit; advance 5s")
+	write := v.Newest(catalog.Exec, "")
+	_, took := write.Motion()
+	if most := latency.MainCause(latency.Path(v, write.Machine)); most.Resource != latency.OnBandwidth || most.Took < took/100*99 {
+		t.Errorf("behind another write, on a link that slows down, %v of %v are %s", most.Took, took, most.Name())
+	}
 
 	v = end(t, sized("bandwidth=1Gbit snapshot-size=10GB TrailingLogs=2")+n3Late+"advance 35s")
 	contains(t, describe(v, v.Newest(catalog.InstallRPC, "n1")), "arrived 4 GB of 10 GB", "4 GB of 10 GB at 1Gbit")

@@ -159,7 +159,8 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && !paused && len(open) == 0 {
 		return "it waits for " + u.Noun(), Cause{}
 	}
-	if failed.count == 0 {
+	// The deadline of a large snapshot is hours away, so earlier failures no longer matter.
+	if failed.count == 0 || len(open) > 0 && open[0].Kind().Model() == catalog.InstallRPC && facts.PayloadOf(m.View, m.Of(open[0])).Known() {
 		if len(open) > 0 {
 			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
 		}
@@ -174,6 +175,9 @@ func (m moment) whyStalled(node string) (string, Cause) {
 
 // whySlow names the part of the last request to a follower that limits its pace.
 func (m moment) whySlow(node string) (string, replay.MachineView) {
+	if batch, ok := facts.OversizedFor(m.View, m.leader, node); ok {
+		return m.whyOversized(batch), batch.Request
+	}
 	if entry := facts.BlockingApply(m.View, node); entry.Known() {
 		return "the queue of its state machine is full" + ByUser(entry), entry
 	}

@@ -50,6 +50,8 @@ func (m moment) installs(node string) (Item, bool) {
 		line = fmt.Sprintf("%s has sent %s a snapshot %s, but %[2]s rejects the entries after it with %[4]s", m.leader, node, times, m.why(m.refusal(node)))
 	case healed != "":
 		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s%s%s", m.leader, node, times, m.why(last), healed, m.backoff(node))
+	case m.tooThin(last, node) != "":
+		line = fmt.Sprintf("%s has sent %s a snapshot %s: %s", m.leader, node, times, m.tooThin(last, node))
 	case install.Known() && install.Born() <= last.Since() && (install.Open() || install.Since() > last.Since()):
 		line = fmt.Sprintf("%s, %s gives up after %s (%s) and has sent it %s", m.installTime(node), m.leader, lasting(took(last)), m.timeoutName(), times) + m.sizeAdvice()
 	default:

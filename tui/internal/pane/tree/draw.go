@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/payload"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -186,6 +188,9 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 	sign := foldSign(hidden(r), end-from-grid.Width(l.What))
 	folded, end = folded+sign, end-len(sign)
 	x := c.Cut(from, y, end-from, theme.Ink, keepReceiver(l.What, end-from))
+	if !s.Names && !grid.Fits(l.Detail, end-x-1) && r.Kind().Model() != catalog.Entry {
+		l.Detail = briefBytes(facts.PayloadOf(s.View, r.MachineView), end-x-1)
+	}
 	room, detail := end-x-1, grid.Width(l.Detail)
 	if isEntry := r.Kind().Model() == catalog.Entry; detail > 0 && (detail <= room || isEntry && room >= detailMin) {
 		x = c.Cut(x+1, y, room, theme.Soft, l.Detail)
@@ -194,6 +199,14 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 		c.Mark(from, y, x-from, theme.Found|grid.Underline)
 	}
 	c.Text(c.Text(x, y, theme.Strong, fault), y, theme.Soft, folded)
+}
+
+// briefBytes returns some bytes without their rate. The progress of a snapshot is a percentage if there is no room for more.
+func briefBytes(p payload.Payload, room int) string {
+	if p.Arrived > 0 && !grid.Fits(p.Amount(), room) {
+		return fmt.Sprintf("%d %%", 100*p.Arrived/p.Size)
+	}
+	return p.Amount()
 }
 
 // foldSign returns the sign for folded rows. It only has its brackets if they fit into the room after the label.
