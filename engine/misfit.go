@@ -52,7 +52,8 @@ func fit(ctx context.Context, line Line, old, now replay.View) (what string, run
 	if i := slices.IndexFunc(machines, func(r cond.Ref) bool { return isAnother(r, old, now) }); i >= 0 {
 		return fmt.Sprintf("is left out, because %s is not the same operation here, or does not exist", machines[i]), false, nil
 	}
-	return cmp.Or(otherLeader(c, nodes, old, now), uncutNodes(c, old, now), overriddenOption(c, old, now)), true, nil
+	remarks := []string{otherLeader(c, nodes, old, now), uncutNodes(c, old, now), overriddenOption(c, old, now)}
+	return strings.Join(slices.DeleteFunc(remarks, func(r string) bool { return r == "" }), ". It also "), true, nil
 }
 
 // nodesIn returns the nodes that a command acts on.

@@ -97,7 +97,7 @@ func TestVariationMisfits(t *testing.T) {
 		{"leader=n1", "crash n3; write leader set n2 1", ""},
 		{"leader=n1", "run until leader n2 timeout=1s", `"run until leader n2 timeout=1s" timed out after 1s`},
 		{"nodes=2", "crash n3", `"crash n3" is left out: `},
-		{"nodes=4", "cut n1 | n2 n3", "leaves n4 connected to both sides."},
+		{"nodes=4 leader=n1", "cut n1 | n2 n3", "here n1 leads. It also leaves n4 connected to both sides."},
 		{"nodes=4", "add voter n4", `"add voter n4 new" is refused: n4 is already a voter`},
 		{"nodes=5", "write leader set a 1; step; hold append#43", "append#43 is not the same operation here, or does not exist."},
 		{"TrailingLogs=5", "reload TrailingLogs=9", "replaces TrailingLogs=5."},
