@@ -114,14 +114,6 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 	return next
 }
 
-// repeatedAs returns a child that has run the commands of b with other options. They have no event in common.
-func (b *branch) repeatedAs(number int, r Repeated) *branch {
-	return &branch{
-		number: number, run: r.Run, controller: r.Controller, last: r.Controller.State(), parent: b,
-		misfits: r.Misfits, refusals: r.Refused, moment: moment{end: true}, subjects: subjects{opened: r.Run.Events()},
-	}
-}
-
 // seed returns the seed of its cluster, or else the given one.
 func (b *branch) seed(otherwise uint64) uint64 {
 	if options, ok := recorded.Cluster(b.run); ok {

@@ -16,7 +16,7 @@ import (
 // with repeats the current branch with other options of the cluster, as a new branch. Then it compares the two.
 func (m *Model) with(c command.With, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
-		options, err := m.optionsWith(c)
+		options, err := optionsWith(m, c)
 		if m.message.fail(err) {
 			return nil
 		}
@@ -32,7 +32,7 @@ func (m *Model) with(c command.With, then func() tea.Cmd) tea.Cmd {
 				case stopped:
 					brancher.Drop(r.Controller)
 				default:
-					m.switchTo(m.branches.add(from.repeatedAs(number, r)))
+					m.switchTo(m.branches.add(repeatedBranch(from, number, r)))
 				}
 				return func() tea.Cmd {
 					if m.last.Dead != nil || m.last.Full {
@@ -48,7 +48,7 @@ func (m *Model) with(c command.With, then func() tea.Cmd) tea.Cmd {
 }
 
 // optionsWith returns the options for the new branch, or says why there cannot be one.
-func (m *Model) optionsWith(c command.With) (grammar.Cluster, error) {
+func optionsWith(m *Model, c command.With) (grammar.Cluster, error) {
 	if !m.loading.Done && !m.src.Follow && m.controller == nil {
 		return grammar.Cluster{}, errors.New("with: the recording is still loading. Try again when it is complete")
 	}
@@ -66,6 +66,14 @@ func (m *Model) optionsWith(c command.With) (grammar.Cluster, error) {
 		return options, fmt.Errorf("with: this run already has %s. To see its options, type: print settings", c.Options)
 	}
 	return options, nil
+}
+
+// repeatedBranch returns a child that has run the commands of its parent with other options. They have no event in common.
+func repeatedBranch(parent *branch, number int, r Repeated) *branch {
+	return &branch{
+		number: number, run: r.Run, controller: r.Controller, last: r.Controller.State(), parent: parent,
+		misfits: r.Misfits, refusals: r.Refused, moment: moment{end: true}, subjects: subjects{opened: r.Run.Events()},
+	}
 }
 
 // misfitsMax is how many commands that no longer fit a comparison names.

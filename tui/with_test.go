@@ -1,8 +1,13 @@
 package tui
 
 import (
+	"context"
 	"strings"
 	"testing"
+	"time"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
 )
 
 func TestWithRepeatsAndCompares(t *testing.T) {
@@ -19,6 +24,25 @@ func TestWithRepeatsAndCompares(t *testing.T) {
 	c.shows("diff of branch 2 and branch 3")
 	c.keys("esc").command("branch 1")
 	c.shows("seed 1")
+}
+
+func TestWithCanBeCanceled(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36)
+	c.m.branches.brancher = endlessRepeat{}
+	c.begin(c.m.line("with inflight=3"))
+	c.m.queue.since, c.m.display.frame.stale = time.Time{}, true
+	c.shows("repeating the run: 40%, esc stops")
+	c.keys("esc").shows("interrupted")
+	c.hides("branch 2")
+}
+
+// endlessRepeat repeats a run until the user stops it.
+type endlessRepeat struct{ brancher }
+
+func (endlessRepeat) Repeat(ctx context.Context, _ replay.View, _ grammar.Cluster, _ int) (Repeated, error) {
+	<-ctx.Done()
+	return Repeated{}, ctx.Err()
 }
 
 func TestWithRefusesBeforeAnythingRuns(t *testing.T) {
