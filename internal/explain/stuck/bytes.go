@@ -41,12 +41,23 @@ func (m moment) movesBytes(node string) bool {
 	if failed := m.failures(node); failed.count >= again && m.isLarge(failed.last) && !m.isSearching(node) && catalog.IsTimeout(failed.last.Reason()) {
 		return false
 	}
-	return slices.ContainsFunc(m.Progress(m.leader, node).Requests, func(r *replay.Machine) bool {
-		request := m.Of(r)
-		p := facts.PayloadOf(m.View, request)
-		_, lost := m.Lost(r)
-		return p.Time() >= large && !lost && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.then.Now())
-	})
+	all := m.Requests(m.leader, node)
+	return slices.ContainsFunc(all[max(0, len(all)-facts.InFlightMax):], m.isMoving)
+}
+
+// isMoving reports whether a large request is leaving, or has just left.
+func (m moment) isMoving(r *replay.Machine) bool {
+	request := m.Of(r)
+	if !request.Open() {
+		return m.hasJustEnded(request)
+	}
+	p := facts.PayloadOf(m.View, request)
+	_, lost := m.Lost(r)
+	return p.Time() >= large && !lost && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.then.Now())
+}
+
+func (m moment) hasJustEnded(op replay.MachineView) bool {
+	return op.StateName() == catalog.Done && op.Since() > m.then.Now() && m.isLarge(op)
 }
 
 // hasJustMoved reports whether a large operation has just succeeded. What has waited for it is old, but needs no more than its usual time.
@@ -54,7 +65,7 @@ func (m moment) hasJustMoved() bool {
 	const back = 8
 	for _, kind := range []*sm.Kind{catalog.Append, catalog.AppendRPC, catalog.InstallRPC} {
 		for op := range m.Recent(kind, m.leader, back) {
-			if op.StateName() == catalog.Done && op.Since() > m.then.Now() && m.isLarge(op) {
+			if m.hasJustEnded(op) {
 				return true
 			}
 		}

@@ -40,7 +40,8 @@ func TestMovingBytesAreProgress(t *testing.T) {
 	for name, text := range map[string]string{
 		"snapshot":           sized(largeSnapshots) + n3Late + "advance 35s",
 		"commit needs it":    sized(largeSnapshots) + n3Late + "crash n2; write n1 set b 1; advance 35s",
-		"pipelined batch":    sized("bandwidth=100Mbit rpc-timeout=1s") + "bandwidth n1 > n2 n3 1Gbit; write n1 set a 1 size=100MB x2; advance 4s",
+		"large batch":        sized("bandwidth=100Mbit rpc-timeout=30s") + "write n1 set a 1 size=15MB x20; advance 30s",
+		"large append":       sized("disk-rate=50MB/s rpc-timeout=30s") + "write n1 set a 1 size=15MB x20; advance 15s",
 		"slow disks":         sized("disk-rate=10MB/s rpc-timeout=20s") + "write n1 set a 1 size=350MB; advance 75s",
 		"restores at starts": sized("disk-rate=100MB/s snapshot-size=2GB") + "write n1 set a 1 wait; snapshot n1 wait; crash n3; crash n1; restart n1; advance 30s",
 		"link that slows":    sized(largeSnapshots) + n3Late + "advance 8s; bandwidth n1 > n3 400Mbit; advance 45s",
