@@ -189,6 +189,9 @@ func (b *branch) remark(blocker string) string {
 	if reason != "" {
 		parts = append(parts, human.Clip(reason, reasonMax))
 	}
+	if read := b.m.Number(catalog.AttrRead); read > 0 {
+		parts = append(parts, "(after "+human.Duration(sm.Time(read))+" to read it)")
+	}
 	if p := b.m.payload(); p.Known() {
 		parts = append(parts, "("+p.WithWire()+")")
 	}

@@ -9,7 +9,7 @@ import (
 
 // IsReading reports whether a machine is a replication that is reading the snapshot that it will send.
 func IsReading(m replay.MachineView) bool {
-	return m.Kind().Model() == catalog.Replication && m.Open() && m.Number(catalog.AttrReading) > 0
+	return m.Known() && m.Kind().Model() == catalog.Replication && m.Open() && m.Number(catalog.AttrReading) > 0
 }
 
 // StoppedAtRead returns a leader's replication to a peer, if its last try has not got past the read of a snapshot: that is still
@@ -19,12 +19,29 @@ func StoppedAtRead(v replay.View, leader, peer string) replay.MachineView {
 		if from, to, _ := m.Ends(); from != leader || to != peer {
 			continue
 		}
-		attrs, requests := m.Attrs(), v.Requests(leader, peer)
-		i := slices.IndexFunc(attrs, func(a replay.Attr) bool { return a.Key == catalog.AttrReading })
-		if i >= 0 && (len(requests) == 0 || requests[len(requests)-1].BornEvent() < attrs[i].Event) {
+		read, requests := setAt(m, catalog.AttrReading), v.Requests(leader, peer)
+		if read > 0 && (len(requests) == 0 || requests[len(requests)-1].BornEvent() < read) {
 			return m
 		}
 		break
 	}
 	return replay.MachineView{}
+}
+
+// ReadError returns the error with which the read of a result of StoppedAtRead has failed, or will fail. Otherwise, it is empty.
+func ReadError(m replay.MachineView) string {
+	if !m.Known() || IsReading(m) && setAt(m, catalog.AttrFault) < setAt(m, catalog.AttrReading) { // that fault is of an earlier read
+		return ""
+	}
+	return m.Fault().Error
+}
+
+// setAt returns the position of the event that has last set an attribute, or 0.
+func setAt(m replay.MachineView, key string) int {
+	for _, a := range m.Attrs() {
+		if a.Key == key {
+			return a.Event
+		}
+	}
+	return 0
 }

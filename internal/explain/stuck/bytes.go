@@ -36,7 +36,7 @@ func (m moment) movesBytes(node string) bool {
 		return false
 	}
 	if s, ok := facts.ShipmentTo(m.View, m.leader, node); ok {
-		return s.Rate > 0 && !facts.FaultOn(s.Step).Slows()
+		return s.Rate > 0 && !facts.FaultOn(s.Step).Slows() && facts.ReadError(facts.StoppedAtRead(m.View, m.leader, node)) == ""
 	}
 	if failed := m.failures(node); failed.count >= again && m.isLarge(failed.last) && !m.isSearching(node) && catalog.IsTimeout(failed.last.Reason()) {
 		return false

@@ -155,6 +155,11 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	if op := facts.BlockerOf(m.View, node).Root; op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
 		return m.busyText(op), m.causedBy(op)
 	}
+	if read := facts.StoppedAtRead(m.View, m.leader, node); facts.IsReading(read) && facts.Slowing(read).Slows() {
+		return m.leader + " is still reading the snapshot for it" + ByUser(read), m.causedBy(read)
+	} else if err := facts.ReadError(read); err != "" {
+		return m.leader + " cannot read the snapshot for it, with " + quote(err) + ByUser(read), m.causedBy(read)
+	}
 	failed, open := m.failures(node), m.Progress(m.leader, node).Requests
 	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && !paused && len(open) == 0 {
 		return "it waits for " + u.Noun(), Cause{}

@@ -90,6 +90,10 @@ func TestAt(t *testing.T) {
 
 		{"install that times out", installLoop, "install: n1 needs 3 s to install a snapshot, n2 gives up after 500 ms (rpc-timeout) and has sent it # times. " +
 			"Raft's deadline grows with the snapshot's size, so model a large one with snapshot-size="},
+		{"snapshot that cannot be read", n1Late + "fail restore n2; restart n1; advance 3s",
+			`follower: n1 is # entries behind, and has made no progress for # s: n2 cannot read the snapshot for it, with "input/output error" (rule 1)`},
+		{"snapshot whose read hangs", n1Late + "hold restore n2; restart n1; advance 3s",
+			"follower: n1 is # entries behind, and has made no progress for # s: n2 is still reading the snapshot for it (held by rule 1)"},
 		{"install that hangs", n1Late + "hold restore n1; restart n1; advance 3s", "install: n1 has been installing a snapshot for # s (held by rule 1), n2 gives up …"},
 		{"two installs for two partitions", "cut n1 | n2 n3; write n2 set a 1 x10 wait; snapshot n2 wait; heal; run until states equal; cut n1 | n2 n3; " +
 			"write n2 set a 1 x10 wait; advance 2s; snapshot n2 wait; heal; run until count install n1 DONE = 2; advance 4ms", ""},

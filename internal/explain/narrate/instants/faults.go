@@ -122,6 +122,9 @@ func (s *scene) faultWords(c *change, f fault) string {
 	}
 	switch f.Verb {
 	case catalog.FaultHeld:
+		if c.kind == catalog.Replication {
+			return by + " holds that"
+		}
 		work, _ := catalog.DiskWorkOf(c.kind)
 		return by + " holds that: " + work.Undone + ", and " + s.whoWaits(c) + " waits for it" + s.after.HungLeader(c.m.Machine)
 	case catalog.FaultDelayed:

@@ -82,6 +82,8 @@ func (c *change) began(answer bool) bool {
 		return c.entered(catalog.Answered)
 	case c.kind == catalog.Entry:
 		return c.entered(catalog.Applying)
+	case c.kind == catalog.Replication: // its only operation is the read of a snapshot
+		return c.born || c.num(catalog.AttrReading) > 0
 	case c.kind == catalog.Snapshot: // a requested snapshot begins when raft takes it
 		_, began := c.attr(catalog.AttrIndex)
 		return c.born || began

@@ -22,7 +22,7 @@ func (s *scene) describeReplications() {
 		_, reads := c.attr(catalog.AttrReading)
 		switch {
 		case reads && facts.IsReading(c.m):
-			s.say(rankOther, leader, " begins to read its snapshot, to send it to ", peer)
+			s.say(rankOther, leader, " begins to read its snapshot, to send it to ", peer, s.withFault(c, false))
 		case reads && facts.StoppedAtRead(s.after, leader, peer).Known():
 			s.important = true
 			s.say(rankOther, leader, " could not read its snapshot for ", peer, "; it will try again")
