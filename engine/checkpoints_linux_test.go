@@ -21,6 +21,7 @@ import (
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 var kills = flag.Int("kills", 3, "how often TestKilledAtRandom kills a parent, and the children of one")
@@ -354,4 +355,22 @@ func processesIn(dir string) (found []string) {
 		}
 	}
 	return found
+}
+
+func TestCheckpointInTheMiddleOfASnapshot(t *testing.T) {
+	opt := withCheckpoints(t)
+	s := start(t, "cluster leader=n1 TrailingLogs=2 snapshot-size=1GB bandwidth=100Mbit disk-rate=1GB/s", opt)
+	do(t, s, "run until leader ; crash n3 ; write n1 set a 1 x4 wait ; snapshot n1 wait ; restart n3 ; advance 3s ; client concurrency=2 rate=5 size=40KB")
+	for had := len(opt.Checkpoints.list()); len(opt.Checkpoints.list()) == had && s.Now() < sm.Time(time.Minute); {
+		do(t, s, "advance 2s")
+	}
+	do(t, s, "advance 1s")
+	enginetest.Expect(t, s.Timeline(), "count install n3 DONE = 0")
+	again := onCopy(t, s.Timeline().View().Later(s.Now()), opt)
+	for _, s := range []*Session{s, again} {
+		do(t, s, "client stop ; run until states equal timeout=5m")
+	}
+	if s.Digest() != again.Digest() {
+		t.Errorf("the copy has the digest %s, want %s", again.Digest(), s.Digest())
+	}
 }

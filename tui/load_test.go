@@ -91,3 +91,17 @@ func TestLoadOnTheWallClock(t *testing.T) {
 		t.Errorf("the header is %q", header)
 	}
 }
+
+func TestLoadOfCallers(t *testing.T) {
+	c := seven(t, 120, 30)
+	c.command("client concurrency=8 set=1")
+	c.shows("load 8 callers")
+	c.command("client rate=5")
+	c.shows("load 5/s + 8 callers")
+}
+
+func TestMessageSaysThatASizeWasTakenAsTheValue(t *testing.T) {
+	c := seven(t, 120, 30)
+	c.command("write leader set dump size=15MB")
+	c.shows("size=15MB was taken as the value")
+}

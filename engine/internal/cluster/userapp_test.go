@@ -382,3 +382,14 @@ func TestCommandsFitTheApp(t *testing.T) {
 		}
 	})
 }
+
+func TestCallersOfAnAppAreLimitedByTheBandwidth(t *testing.T) {
+	withApp(t, planted.Named("memory"), "bandwidth=8Mbit", func(w *testWorld) {
+		before := w.Timeline().View().Count(catalog.Exec, catalog.Done)
+		w.do("client concurrency=4 size=50KB for=1s", "advance 2s")
+		if done := w.Timeline().View().Count(catalog.Exec, catalog.Done) - before; done < 18 || done > 24 {
+			t.Errorf("%d writes of 50 KB in a second at 1 MB/s, and 4 more in flight", done)
+		}
+		w.expect("states equal")
+	})
+}
