@@ -77,6 +77,11 @@ var Topics = []Topic{
 		"snapshot-twice",
 		"file-growth",
 	}},
+	{"Sizes and settings", []string{
+		"wide-network",
+		"large-snapshot",
+		"large-entries",
+	}},
 	{"Membership and leadership transfer", []string{
 		"new-node",
 		"nonvoter",
