@@ -65,11 +65,11 @@ func (p *Probe) background() BackgroundDevice {
 // sizedDevice is a Device on which a snapshot can count for more bytes than it has.
 type sizedDevice interface{ SnapshotSize(real int64) int64 }
 
-func (p *Probe) snapshotSize(real int64) int64 {
-	if p.sized == nil {
+func snapshotSize(on sizedDevice, real int64) int64 {
+	if on == nil {
 		return real
 	}
-	return p.sized.SnapshotSize(real)
+	return on.SnapshotSize(real)
 }
 
 // showBytes shows how many bytes something counts for, and how many of them are not real.

@@ -116,7 +116,7 @@ func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 	w := &restoring{request: p.handledInstall()}
 	var name string
 	if meta != nil {
-		w.at, w.bytes = catalog.Position{Term: meta.Term, Index: meta.Index}, int(p.snapshotSize(meta.Size))
+		w.at, w.bytes = catalog.Position{Term: meta.Term, Index: meta.Index}, int(snapshotSize(p.sized, meta.Size))
 		name = subject(meta.Term, meta.Index)
 	}
 	buf := p.opt.Buffer

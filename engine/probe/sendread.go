@@ -20,7 +20,7 @@ func (s *snapshotStore) readToSend(file io.Closer, size int64) error {
 	if p.reading == nil || !p.reading.ReadsToSend() {
 		return nil
 	}
-	size = p.snapshotSize(size)
+	size = snapshotSize(p.sized, size)
 	r := s.beginRead(size)
 	if r == nil {
 		return nil

@@ -202,7 +202,7 @@ func (s *snapshotSink) Close() error {
 	}
 	s.closed = true
 	p, m := s.probe, s.machine
-	size := p.snapshotSize(int64(s.bytes))
+	size := snapshotSize(p.sized, int64(s.bytes))
 	showBytes(m, size, size-int64(s.bytes))
 	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: int(size), Main: s.install, Unreported: s.unreported}, m,
 		func(due sm.Time) { m.MoveDue(catalog.SnapshotWriting, due) }, s.SnapshotSink.Close)
