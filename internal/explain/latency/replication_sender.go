@@ -190,7 +190,7 @@ func (t *tracer) pipeline(u round, unsent bool, from, to sm.Time) {
 	default: // a real server's limit only shows in when it sends
 		full = u.open > 1 && u.next >= r.ended && (u.next == forever || u.next-r.ended < promptly)
 	}
-	if unsent && !full && recorded.HasRates(t.v.Timeline()) {
+	if (unsent || paced) && !full && recorded.HasRates(t.v.Timeline()) {
 		var all bool
 		if from, all = t.behindWrite(u, paced, from, to); all {
 			return

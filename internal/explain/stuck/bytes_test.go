@@ -126,6 +126,18 @@ func TestLoopOfLargeSnapshots(t *testing.T) {
 	}
 }
 
+// The pipeline has room for the next batch, but its sender is still writing the last one.
+func TestFullBatchesWaitForTheBandwidth(t *testing.T) {
+	v := end(t, sized("bandwidth=100Mbit rpc-timeout=10s MaxAppendEntries=4")+"client concurrency=12 set=1 size=15MB for=20s; advance 40s")
+	for _, write := range v.ByKind(catalog.Exec) {
+		for _, c := range latency.CausesOf(v, latency.Traced{Exec: write, Path: latency.Path(v, write)}).Causes {
+			if c.Resource != latency.OnBandwidth {
+				t.Errorf("%s is blamed on %s", write.Name(), c.Resource)
+			}
+		}
+	}
+}
+
 func contains(t *testing.T, got string, want ...string) {
 	t.Helper()
 	for _, w := range want {
