@@ -26,7 +26,7 @@ var rooms = []room{
 	{[]string{"internal/script"}, "run scenarios, lessons and share lines", []string{"engine", "internal/incident/evidence", "internal/window", "internal/explain", "internal/app"}},
 	{[]string{"internal/export"}, "other formats", []string{"internal/draw", "internal/explain", "internal/save"}},
 	{[]string{"internal/draw"}, "pictures", []string{"internal/explain"}},
-	{[]string{"engine", "internal/kv"}, "the cluster's process: raft, network, disks, faults", []string{"engine/probe", "internal/incident", "internal/window", "internal/app"}},
+	{[]string{"engine", "internal/kv"}, "the cluster's process: raft, network, disks, faults", []string{"engine/probe", "engine/internal/tap", "internal/incident", "internal/window", "internal/app"}},
 	{[]string{"engine/record", "internal/servers"}, "record real servers, and join their recordings", []string{"engine/probe", "engine/internal/tap", "replay/load"}},
 	{[]string{"engine/probe", "engine/internal/tap"}, "turn raft's calls into events", nil},
 	{[]string{"internal/incident", "engine/store", "replay/evidence"}, "read an operator's data folders and logs", []string{"internal/explain/latency", "replay/load"}},
