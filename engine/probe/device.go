@@ -73,9 +73,9 @@ func snapshotSize(on sizedDevice, real int64) int64 {
 }
 
 // showBytes shows how many bytes something counts for, and how many of them are not real.
-func showBytes(m *sm.Machine, bytes, modelled int64) {
-	if m.Attr(catalog.AttrBytes, bytes); modelled != 0 {
-		m.Attr(catalog.AttrModelled, modelled)
+func showBytes(m *sm.Machine, bytes, modeled int64) {
+	if m.Attr(catalog.AttrBytes, bytes); modeled != 0 {
+		m.Attr(catalog.AttrModeled, modeled)
 	}
 }
 

@@ -41,7 +41,7 @@ type Log struct {
 	Exec    int64               // the number of the write that it comes from, or zero
 	Apply   *Apply              // the call that it comes from, on the leader
 
-	modelled int // of Bytes
+	modeled int // of Bytes
 }
 
 // SizeLabel returns the label of a command that nobody has described.
@@ -51,7 +51,7 @@ func SizeLabel(bytes int) string {
 
 func (p *Probe) logOf(log *raft.Log) Log {
 	l := Log{Position: catalog.Position{Term: log.Term, Index: log.Index}, Type: log.Type, Bytes: tap.Size(log), Exec: ordinal(log.Extensions)}
-	l.modelled = l.Bytes - len(log.Data)
+	l.modeled = l.Bytes - len(log.Data)
 	switch c := configOf(log); {
 	case c != nil:
 		l.Members = &c.Configuration
@@ -77,7 +77,7 @@ func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role stri
 	}
 	e.machine = p.opt.Buffer.BornOf(cause, role, catalog.Entry, state, laneMain, subject(log.Term, log.Index), label)
 	e.machine.AttrText(catalog.AttrType, typeName(log.Type))
-	showBytes(e.machine, int64(log.Bytes), int64(log.modelled))
+	showBytes(e.machine, int64(log.Bytes), int64(log.modeled))
 	if log.Exec > 0 {
 		e.machine.Attr(catalog.AttrExec, log.Exec)
 	}

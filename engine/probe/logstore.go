@@ -90,7 +90,7 @@ type appending struct {
 	entries []*entry
 	request *Request // the AppendEntries that brought the entries; nil on a leader
 
-	bytes, modelled int
+	bytes, modeled int
 }
 
 func (w *appending) began(due sm.Time) { w.machine.MoveDue(catalog.AppendWriting, due) }
@@ -133,7 +133,7 @@ func (p *Probe) addEntry(w *appending, log *Log) {
 		e = p.bornEntry(log, catalog.EntryCreated, nil, "")
 	}
 	w.entries = append(w.entries, e)
-	w.bytes, w.modelled = w.bytes+log.Bytes, w.modelled+log.modelled
+	w.bytes, w.modeled = w.bytes+log.Bytes, w.modeled+log.modeled
 }
 
 // bornAppend creates the machine of the disk write. Its cause is the AppendEntries or, on a leader,
@@ -152,7 +152,7 @@ func (p *Probe) bornAppend(w *appending) {
 			w.machine.LinkFrom(e.machine, catalog.StoredBy)
 		}
 	}
-	showBytes(w.machine, int64(w.bytes), int64(w.modelled))
+	showBytes(w.machine, int64(w.bytes), int64(w.modeled))
 	w.machine.LinkFrom(p.blocker(), catalog.Blocks)
 	w.machine.Move(catalog.AppendPending)
 }

@@ -104,7 +104,7 @@ func worldOptions() []Option {
 		toggle("compat", "off", "on", "off", func(c *Cluster) *bool { return &c.Compat },
 			"Behave like earlier releases: a node that goes down releases its held requests, and a removed leader ends abruptly."),
 		toggle("snapshot-read", "on", "on", "off", func(c *Cluster) *bool { return &c.SendReads },
-			"With off, or with compat, a leader reads the snapshot that it sends in no time and without faults, like earlier releases."),
+			"With off, no fault rule hits a leader that reads a snapshot to send it, as in earlier releases."),
 		toggle("start", "on", "on", "off", func(c *Cluster) *bool { return &c.Start },
 			"Start all nodes right away. Otherwise, use the start command."),
 	}

@@ -8,7 +8,7 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// Limits of modelled sizes and rates. bbolt takes no larger value than entryMax.
+// Limits of modeled sizes and rates. bbolt takes no larger value than entryMax.
 const (
 	entryMax    quantity.Size = 2e9
 	snapshotMax quantity.Size = 10e12
@@ -72,7 +72,7 @@ func rate(name string, field func(*Cluster) *quantity.Rate, format func(quantity
 	}
 }
 
-// snapshotSize returns the option with the modelled size of snapshots.
+// snapshotSize returns the option with the modeled size of snapshots.
 func snapshotSize(doc string) Option {
 	return Option{
 		Name: "snapshot-size", Default: realWord, Unit: "size", Range: fmt.Sprintf("1B to %s, like 10GB or 1.5GiB, or %s", snapshotMax, realWord), Doc: doc,

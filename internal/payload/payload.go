@@ -44,7 +44,7 @@ func Of(t recorded.Timeline, events int, kind *sm.Kind, m Machine) (p Payload) {
 		return p
 	}
 	p.Size = quantity.Size(cmp.Or(m.Number(catalog.AttrSize), m.Number(catalog.AttrBytes)))
-	modeled := m.Number(catalog.AttrModelled) > 0
+	modeled := m.Number(catalog.AttrModeled) > 0
 	switch {
 	case kind == catalog.AppendRPC, kind == catalog.InstallRPC:
 		p.readLink(t, events, m)

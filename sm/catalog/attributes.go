@@ -25,7 +25,7 @@ const (
 
 	// Of operations of a disk.
 	AttrBytes      = "bytes"
-	AttrModelled   = "modelled"    // how many of those bytes only cost time; also of entries and messages
+	AttrModeled    = "modeled"     // how many of those bytes only cost time; also of entries and messages
 	AttrReal       = "real"        // how long the real disk took
 	AttrWrote      = "wrote"       // how many entries a failed write left on the disk
 	AttrBlocks     = "blocks"      // flag of a barrier: later writes wait for the removal

@@ -23,8 +23,8 @@ func TestEntryKeepsItsSize(t *testing.T) {
 		w.takes(w.call(1), (100+800+100)*time.Millisecond) // the leader's disk, the link, the follower's disk
 		w.do("crash n1", "crash n2", "restart n2", "restart n3", "run until last n3 >= 4 timeout=1m")
 		entry := w.Timeline().View().Entry("n3", 2, 3)
-		if got := entry.Number(catalog.AttrBytes); got != 10e6 || got-entry.Number(catalog.AttrModelled) != uint64(len(`set "a" "1"`)) || entry.Number(catalog.AttrExec) != 1 {
-			t.Errorf("after a restart and a resend, the entry has %d bytes, %d of them modelled", got, entry.Number(catalog.AttrModelled))
+		if got := entry.Number(catalog.AttrBytes); got != 10e6 || got-entry.Number(catalog.AttrModeled) != uint64(len(`set "a" "1"`)) || entry.Number(catalog.AttrExec) != 1 {
+			t.Errorf("after a restart and a resend, the entry has %d bytes, %d of them modeled", got, entry.Number(catalog.AttrModeled))
 		}
 	})
 }

@@ -70,8 +70,8 @@ func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
 		sending.Due = e.net.due(there, m.out.takes()+m.latency)
 	}
 	m.call = e.probe.SendAs(to.id, m.request, sending)
-	if modelled := int64(size+m.streamed-real) - int64(len(m.snapshot)); modelled != 0 {
-		m.call.Attr(catalog.AttrModelled, modelled)
+	if modeled := int64(size+m.streamed-real) - int64(len(m.snapshot)); modeled != 0 {
+		m.call.Attr(catalog.AttrModeled, modeled)
 	}
 	if m.out != nil && (m.entries > 0 || m.snapshot != nil) {
 		m.call.Attr(catalog.AttrRate, int64(e.net.Rate(there.from, there.to)))

@@ -10,7 +10,7 @@
 // Every call has its own connection, so calls can overtake each other. A pipeline is one ordered
 // connection, and a lost message breaks it.
 //
-// A link can have a rate, which its connections share: see capacity. Modelled sizes only count there, and take no memory.
+// A link can have a rate, which its connections share: see capacity. Modeled sizes only count there, and take no memory.
 //
 // The package starts goroutines. Use it inside a synctest bubble, or set Options.Wall.
 package simnet

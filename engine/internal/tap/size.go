@@ -7,10 +7,10 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// sizeMark separates the modelled size of an entry from the rest of its Log.Extensions. There, raft stores and sends it.
+// sizeMark separates the modeled size of an entry from the rest of its Log.Extensions. There, raft stores and sends it.
 var sizeMark = []byte(" size=")
 
-// WithSize adds a modelled size to the extensions of an entry, unless it is zero.
+// WithSize adds a modeled size to the extensions of an entry, unless it is zero.
 func WithSize(extensions []byte, size int64) []byte {
 	if size == 0 {
 		return extensions

@@ -17,7 +17,7 @@ func (in *inspector) size() Field {
 		return exact
 	}
 	text := p.Size.Rounded()
-	if _, ok := in.take(catalog.AttrModelled); ok {
+	if _, ok := in.take(catalog.AttrModeled); ok {
 		text += ", modeled"
 	}
 	in.take(catalog.AttrReading)

@@ -105,7 +105,7 @@ func (d *digester) Take(events []sm.Event) error {
 	for i := range events {
 		if e := &events[i]; e.Type == sm.Attributed && e.Key == catalog.AttrBytes {
 			d.bytes += e.Num
-		} else if e.Type == sm.Attributed && e.Key == catalog.AttrModelled {
+		} else if e.Type == sm.Attributed && e.Key == catalog.AttrModeled {
 			d.bytes -= e.Num
 		}
 	}
