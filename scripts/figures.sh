@@ -106,6 +106,23 @@ long() {
   done
 }
 
+whatif() {
+  local cluster='cluster leader=n1 bandwidth=10Gbit disk-rate=1GB/s rpc-timeout=10s TrailingLogs=10'
+  for size in 1KB 15MB; do
+    echo "$cluster ; run until leader ; write n1 set a 1 size=$size x1000 wait" > "$tmp/entries-$size.txt"
+  done
+  for size in 1KB 10GB; do
+    echo "$cluster snapshot-size=$size ; run until leader ; stop n3 ; write n1 set a 1 x100 wait ; snapshot n1 wait ; restart n3 ; advance 1m" > "$tmp/snapshot-$size.txt"
+  done
+  for scenario in "$tmp"/{entries,snapshot}-*.txt; do
+    once raftscope run "$scenario"
+  done
+  for _ in 1 2 3; do
+    GOMAXPROCS=1 once raftscope run wide-network --seeds 20 --with '' --with inflight=2
+    once raftscope run wide-network --seeds 20 --with '' --with inflight=2
+  done
+}
+
 recording() { go run -C bench ./cost -run bolt -time 6m; }
 
 reality() {
@@ -117,7 +134,7 @@ reality() {
 go version
 go build -o "$raftscope" ./cmd/raftscope
 build "$release"
-[ $# -gt 0 ] || set -- events screens cluster travel files search exports long recording reality
+[ $# -gt 0 ] || set -- events screens cluster travel files search exports long whatif recording reality
 for section; do
   printf '\n== %s (%d s so far)\n' "$section" "$SECONDS"
   "$section"
