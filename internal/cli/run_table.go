@@ -154,7 +154,7 @@ func (t *tableRun) text(table figures.Table, done, width int) string {
 		}
 		title += fmt.Sprintf(" Incomplete: only %d of %d runs have ended. Runs of each row: %s.", done, all, human.JoinNumbers(counts))
 	}
-	const caveat = "The tail latency (p99) of the simulation has not been compared with real raft."
+	const caveat = "The tail latency (p99) has not been compared with real raft, except in a few short runs. There, it was mostly too low."
 	return human.Indent("", human.Clean(title), width) + "\n" + table.Text(width) + "\n" + human.Indent("", caveat, width)
 }
 

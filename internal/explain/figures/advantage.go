@@ -14,10 +14,12 @@ type advantage struct {
 // hasRange reports whether a row can be compared with others.
 func (r Row) hasRange() bool { return len(r.where(finished).Runs) >= runsMin }
 
-// mayWin reports whether the figures tell the whole story of a row.
-func (r Row) mayWin() bool {
-	return r.hasRange() && !slices.ContainsFunc(r.Runs, stopped) && !slices.ContainsFunc(r.Runs, broke)
+// isTainted reports whether the figures of a row hide something. The latency of a stuck run only counts the writes before that.
+func (r Row) isTainted() bool {
+	return slices.ContainsFunc(r.Runs, func(run Run) bool { return stopped(run) || broke(run) || run.Cause.Stuck })
 }
+
+func (r Row) mayWin() bool { return r.hasRange() && !r.isTainted() }
 
 // advantages returns what separates the rows. Figures that separate the same rows share one.
 func (t Table) advantages() (all []advantage) {

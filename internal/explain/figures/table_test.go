@@ -42,7 +42,8 @@ func TestTableText(t *testing.T) {
 		"no success":  {figures.Table{row("a", 0, 0, 10), slow()}, "10.0 ms..none|none: no write", "better than"},
 		"stopped": {figures.Table{with(row("a", 1, 10, 11, 12), stop), slow()},
 			"3 of 4|10.0..12.0|Stopped early in 1 of 4 runs. Seed 1: line 2|Row 1 cannot count as better", "better than"},
-		"broken": {figures.Table{with(row("a", 10, 11, 12), func(r *figures.Run) { r.Broke = "a rule" }), slow()}, "Broke a rule in 1 of 3", "better than"},
+		"broken":          {figures.Table{with(row("a", 10, 11, 12), func(r *figures.Run) { r.Broke = "a rule" }), slow()}, "Broke a rule in 1 of 3", "better than"},
+		"stuck and quick": {figures.Table{with(row("a", 10, 11, 12), func(r *figures.Run) { r.Cause.Stuck = true }), slow()}, "Row 1 cannot count as better", "better than"},
 		"stuck once": {figures.Table{with(slow(), func(r *figures.Run) {
 			r.Installs, r.Cause = 7, figures.Cause{Stuck: true, Kind: "install", Text: "Again."}
 		})},

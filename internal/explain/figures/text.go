@@ -152,14 +152,14 @@ func (t Table) verdict() (sentences []string) {
 	}
 	var tainted, few []int
 	for i, row := range t {
-		if slices.ContainsFunc(row.Runs, stopped) || slices.ContainsFunc(row.Runs, broke) {
+		if row.isTainted() {
 			tainted = append(tainted, i)
 		} else if !row.hasRange() {
 			few = append(few, i)
 		}
 	}
 	if len(tainted) > 0 {
-		sentences = append(sentences, human.Capital(rows(tainted))+" cannot count as better, because runs stopped early or broke a rule.")
+		sentences = append(sentences, human.Capital(rows(tainted))+" cannot count as better, because runs got stuck, stopped early or broke a rule.")
 	}
 	if len(few) > 0 {
 		sentences = append(sentences, fmt.Sprintf("%s cannot be compared with fewer than %d runs.", human.Capital(rows(few)), runsMin))
