@@ -198,7 +198,7 @@ func commandsIn(text string) (all [][]string) {
 	end := regexp.MustCompile(` [#|<>&;].*`) // after the command
 	word := regexp.MustCompile(`('[^']*'|[^' ])+`)
 	for _, code := range block.FindAllStringSubmatch(text, -1) {
-		for _, m := range line.FindAllStringSubmatch(code[1], -1) {
+		for _, m := range line.FindAllStringSubmatch(strings.ReplaceAll(code[1], "\\\n", ""), -1) {
 			args := word.FindAllString(end.ReplaceAllString(m[1], ""), -1)
 			for i := range args {
 				args[i] = strings.ReplaceAll(args[i], "'", "")

@@ -241,7 +241,9 @@ func (r *Reader) setting(v words.Word, name, byDefault, values string, set func(
 				r.Offer(v, words.Choice{Text: text})
 			}
 		}
-		if strings.ContainsAny(values, words.Digits) {
+		if isQuantity(values) {
+			r.OfferFree(v, words.AnyText)
+		} else if strings.ContainsAny(values, words.Digits) {
 			r.OfferFree(v, words.Times)
 		}
 	}

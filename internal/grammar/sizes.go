@@ -18,13 +18,17 @@ const (
 
 const (
 	sizePrefix = "size="
+	leastSize  = "1B"
 	realWord   = "real" // the default of a size
 )
 
 var (
-	entrySizes = fmt.Sprintf("1B to %s, like 40KB or 1.5MiB", entryMax)
+	entrySizes = fmt.Sprintf("%s to %s, like 40KB or 1.5MiB", leastSize, entryMax)
 	rates      = fmt.Sprintf("%s to %s, like 100Mbit or 200MB/s, or %s", rateMin, rateMax, noneWord)
 )
+
+// isQuantity reports whether the allowed values of an option are sizes or rates. Their units have many spellings.
+func isQuantity(values string) bool { return values == rates || strings.HasPrefix(values, leastSize) }
 
 func parseSize(text string, most quantity.Size) (quantity.Size, bool) {
 	s, ok := quantity.ParseSize(text)
@@ -75,7 +79,7 @@ func rate(name string, field func(*Cluster) *quantity.Rate, format func(quantity
 // snapshotSize returns the option with the modeled size of snapshots.
 func snapshotSize(doc string) Option {
 	return Option{
-		Name: "snapshot-size", Default: realWord, Unit: "size", Range: fmt.Sprintf("1B to %s, like 10GB or 1.5GiB, or %s", snapshotMax, realWord), Doc: doc,
+		Name: "snapshot-size", Default: realWord, Unit: "size", Range: fmt.Sprintf("%s to %s, like 10GB or 1.5GiB, or %s", leastSize, snapshotMax, realWord), Doc: doc,
 		set: func(c *Cluster, s string) bool { return setSize(&c.SnapshotSize, s, snapshotMax) },
 		get: func(c *Cluster) string { return sizeText(c.SnapshotSize) },
 	}
@@ -93,8 +97,8 @@ func (r *Reader) entrySize(size *quantity.Size) bool {
 		return false
 	}
 	r.Take()
+	r.OfferFree(v, words.AnyText)
 	if *size, ok = parseSize(v.Text, entryMax); !ok {
-		r.OfferFree(v, words.AnyText)
 		r.Fail(v, "a size from "+entrySizes)
 	}
 	return r.Err == nil

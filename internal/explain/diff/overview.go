@@ -44,10 +44,12 @@ type Growth struct {
 	To     sm.Time `json:"to"`
 }
 
+// manyWrites is from how many writes on a run is about load, and not about what became of each.
+const manyWrites = 30
+
 // slower returns the run whose writes take longer. ok is false if chance can explain that: with another seed, the average of many
 // writes moves by up to a tenth, and that of a few by half.
 func slower(runs [2]figures.Run) (s int, ok bool) {
-	const manyWrites = 30
 	if runs[1].Average > runs[0].Average {
 		s = 1
 	}
@@ -106,7 +108,10 @@ func (d *Diff) overview(width int) string {
 	if d.Same() || !d.hasWrites() {
 		return ""
 	}
-	text := d.table().Text(width) + "\n"
+	text := d.table().Grid(width) + "\n"
+	if max(d.figures[0].Writes(), d.figures[1].Writes()) >= manyWrites { // else the causes would push the first difference off the screen
+		text = d.table().Text(width) + "\n"
+	}
 	if sentence := d.growthSentence(); sentence != "" {
 		text += human.Indent("", sentence, width) + "\n"
 	}

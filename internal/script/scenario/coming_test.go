@@ -9,10 +9,14 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate/forecast"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // comingTold are the scenarios with a golden file of what comes next.
@@ -51,6 +55,17 @@ func TestComing(t *testing.T) {
 	}
 }
 
+// queueTime returns how long an AppendEntries can wait for others, which its due time does not include: for the one before it
+// on a deep pipeline, or for those that share a link with a rate.
+func queueTime(v replay.View, m *replay.Machine) sm.Time {
+	options, _ := recorded.Cluster(v.Timeline())
+	isCrowded := options.Inflight > grammar.DefaultCluster().Inflight || options.Bandwidth > 0
+	if m == nil || m.Kind().Model() != catalog.AppendRPC || !isCrowded {
+		return 0
+	}
+	return sm.Time(options.Net.Hi - options.Net.Lo + options.Disk.Hi)
+}
+
 // comingStory lists what comes next at each visible instant. It leaves out the times, and lines
 // that were there before. The line surprise may come late once.
 func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
@@ -73,7 +88,7 @@ func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 		if at, ok = tl.NextVisible(at, 1); !ok || next[0].At == 0 {
 			continue
 		}
-		if late := tl.At(at).Now() - next[0].At; late > sendTime {
+		if late := tl.At(at).Now() - next[0].At; late > sendTime+queueTime(v, next[0].Machine) {
 			if surprise != "" && !golden.Reference() {
 				continue // with other selects, the deadlock begins at another entry
 			}

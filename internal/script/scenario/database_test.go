@@ -177,6 +177,7 @@ func entryOf(log *raft.Log) entry {
 func machineOf(m *replay.Machine) entry {
 	kind, _ := m.Now().Attr("type")
 	bytes, _ := m.Now().Attr("bytes")
+	modeled, _ := m.Now().Attr("modeled")
 	exec, _ := m.Now().Attr("exec")
-	return entry{subject: m.Subject(), kind: kind.Text, label: m.Label(), bytes: bytes.Num, exec: exec.Num}
+	return entry{subject: m.Subject(), kind: kind.Text, label: m.Label(), bytes: bytes.Num - modeled.Num, exec: exec.Num}
 }

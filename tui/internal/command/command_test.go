@@ -107,7 +107,8 @@ func TestNothingIsShadowed(t *testing.T) {
 			continue
 		}
 		for i, c := range want {
-			if !reflect.DeepEqual(got[i], Command(c)) {
+			_, keepsParser := c.(grammar.Deferred)
+			if keepsParser && got[i].String() != c.String() || !keepsParser && !reflect.DeepEqual(got[i], Command(c)) {
 				t.Errorf("%q: %#v, want %#v", line, got[i], c)
 			}
 		}

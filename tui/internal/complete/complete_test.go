@@ -44,7 +44,7 @@ func TestComplete(t *testing.T) {
 		{"fi|", "finish find filter .", ""},
 		{"write | set x 1", "leader n1 n2 n3 .", "leader or a node: one of n1, n2, n3"},
 		{"write leader |", "set del incr add cas append .", "one of set, del, incr, add, cas, append"},
-		{"write leader set |", "x key3 key2 key1 .", ""}, {"write leader set x wa|", "", "the new value"}, {"write leader set x 1 |", "wait retry x2 timeout= .", ""},
+		{"write leader set |", "x key3 key2 key1 .", ""}, {"write leader set x wa|", "", "the new value"}, {"write leader set x 1 |", "wait retry x2 size= timeout= .", ""},
 		{"watch n2 |", "role term vote leader last commit applied snapshot .", "a field (raft's names, like commitIndex, work too)"},
 		{"read n2 get x |", "wait retry stale .", ""},
 		{"step 3 ; cras|", "crash .", ""}, {"step 3;|", "run write read", "a command (help lists them)"},

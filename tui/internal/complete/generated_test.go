@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
@@ -193,6 +194,7 @@ func (m maker) command() grammar.Command {
 		grammar.Reload{Node: pick(m, cond.AllNodes, m.node()), Values: map[string]string{"TrailingLogs": "5", "SnapshotInterval": "2s"}},
 		grammar.Restore{From: m.node(), Wait: m.yes()},
 		grammar.Fault{Verb: grammar.Corrupt, Ops: grammar.Ops{Kind: grammar.FSM, Node: m.node()}, Count: 1, Chance: 1},
+		grammar.Bandwidth{Left: []string{"n1"}, Right: []string{"n2", "n3"}, OneWay: m.yes(), Rate: pick[quantity.Rate](m, 0, 25e8)},
 		grammar.Start{}, grammar.Start{Nodes: []string{"n2", "n1"}}, grammar.Timeouts{Node: m.node(), Factor: 0.5},
 		grammar.Change{Verb: pick(m, grammar.AddVoter, grammar.AddNonvoter), Node: m.node(), Wait: m.yes()}, grammar.Change{Verb: grammar.Promote, Node: m.node(), Wait: m.yes()},
 		grammar.Change{Verb: grammar.Demote, Node: m.node(), Wait: m.yes()}, grammar.Change{Verb: grammar.Remove, Node: m.node(), Wait: m.yes()},
