@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"flag"
 	"fmt"
 	"regexp"
 	"strings"
@@ -17,6 +18,8 @@ import (
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
+
+var long = flag.Bool("long", false, "send ten times as many random inputs to the program, and read four times as many random runs in parts")
 
 // borderScenarios have incidents that last for several parts, if the windows are tiny.
 var borderScenarios = map[string]string{
@@ -68,7 +71,10 @@ func eachRun(t *testing.T, do func(t *testing.T, run *replay.Timeline, size int)
 		t.Run(name, func(t *testing.T) { do(t, scenariotest.Lines(t, lines), 1500) })
 	}
 	var trials []random.Trial
-	length := time.Duration(tier.Size(8)) * time.Minute
+	length := time.Duration(tier.Size(2)) * time.Minute
+	if *long {
+		length *= 4
+	}
 	if err := random.Run(t.Context(), 1, length, random.Options{Runs: true}, func(trial random.Trial) { trials = append(trials, trial) }); err != nil {
 		t.Fatal(err)
 	}

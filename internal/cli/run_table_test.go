@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -15,6 +14,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 )
@@ -130,7 +130,7 @@ func TestRunTableRefuses(t *testing.T) {
 
 // Each command of the page prints the table below it.
 func TestDocsWhatIf(t *testing.T) {
-	if race.Enabled || !strings.HasPrefix(runtime.Version(), "go1.26") {
+	if race.Enabled || !golden.Reference() {
 		t.Skip("select picks differently with the race detector, and in other releases of Go")
 	}
 	page, err := os.ReadFile("../../docs/what-if.md")

@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"flag"
 	"fmt"
 	"maps"
 	"os"
@@ -14,8 +13,6 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 )
-
-var long = flag.Bool("long", false, "send 1,000 random inputs to the program, not 100")
 
 // soakKeys are pressed more often than others, to make progress.
 const soakKeys = "ssssSffwxXHbB:nNeE[]{},.trzy126jkhlgG/?+-"
