@@ -75,7 +75,8 @@ func (m scanner) dueStep() (step pane.Step) {
 	if p, ok := m.display.panes.views[m.display.view].(pane.Scanner); ok {
 		step = p.Scan(&m.scene)
 	}
-	showsCount := m.display.view == viewEvents || m.hits.index != nil && (m.display.dialogs.searching() || m.hits.said == m.message.text)
+	showsHits := m.hits.index != nil && (m.display.dialogs.searching() || m.hits.said == m.message.text)
+	showsCount := m.display.view == viewEvents || showsHits
 	if step.Of == nil && showsCount && !m.scene.Listed().Empty() {
 		step = m.scans.matches.Toward(m.scene.End)
 	}
@@ -104,4 +105,10 @@ func (m scanner) showMatches() {
 		}
 	}
 	s.Touch()
+}
+
+// mayNeedOldEntries reports whether a message can have scrolled the logs to forgotten entries. That only shows once they are drawn.
+func (m scanner) mayNeedOldEntries(msg tea.Msg) bool {
+	_, isFrame := msg.(frameMsg)
+	return !isFrame && m.display.view == viewLogs && m.whole().Long()
 }

@@ -101,9 +101,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.drawnWithSlice(msg) {
 		m.display.frame.stale = stale
 	}
-	_, isFrame := msg.(frameMsg)
-	mayNeedOld := !isFrame && m.display.view == viewLogs && m.whole().Long() // that only shows once it is drawn
-	if m.display.busyPane() != nil || mayNeedOld {
+	if m.display.busyPane() != nil || (scanner{m}).mayNeedOldEntries(msg) {
 		cmd = tea.Batch(cmd, m.frames())
 	}
 	return m, cmd
