@@ -8,7 +8,7 @@ import (
 )
 
 // capacity is the bandwidth of one direction. The connections that have something to send get equal shares of it. It has no
-// goroutine: whoever looks at it first catches up with the time.
+// goroutine, so each use first accounts for the time since the last one.
 type capacity struct {
 	rate    quantity.Rate
 	queue   []share       // in the order of sending

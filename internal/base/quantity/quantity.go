@@ -119,7 +119,8 @@ func exact(n int64) (shortest string) {
 	for _, p := range prefixes {
 		x := big.NewRat(n, p.factor)
 		decimals, isFinite := x.FloatPrec()
-		if s := x.FloatString(decimals) + p.text; isFinite && (n >= p.factor || p.factor == 1) && (shortest == "" || len(s) < len(shortest)) {
+		isUsable := isFinite && (n >= p.factor || p.factor == 1) // nobody writes 0.5KB
+		if s := x.FloatString(decimals) + p.text; isUsable && (shortest == "" || len(s) < len(shortest)) {
 			shortest = s
 		}
 	}

@@ -30,7 +30,9 @@ type Shipment struct {
 
 // ShipmentTo returns the snapshot that a follower is getting, if its bytes matter.
 func ShipmentTo(v replay.View, leader, follower string) (s Shipment, ok bool) {
-	if options, _ := recorded.Cluster(v.Timeline()); options.SnapshotSize == 0 && !recorded.HasRates(v.Timeline()) || !v.Node(follower).Up {
+	options, _ := recorded.Cluster(v.Timeline())
+	bytesMatter := options.SnapshotSize > 0 || recorded.HasRates(v.Timeline())
+	if !bytesMatter || !v.Node(follower).Up {
 		return s, false
 	}
 	s = Shipment{From: leader, To: follower, Step: shipmentStep(v, leader, follower)}

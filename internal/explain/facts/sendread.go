@@ -30,8 +30,11 @@ func StoppedAtRead(v replay.View, leader, peer string) replay.MachineView {
 
 // ReadError returns the error with which the read of a result of StoppedAtRead has failed, or will fail. Otherwise, it is empty.
 func ReadError(m replay.MachineView) string {
-	if !m.Known() || IsReading(m) && setAt(m, catalog.AttrFault) < setAt(m, catalog.AttrReading) { // that fault is of an earlier read
+	if !m.Known() {
 		return ""
+	}
+	if ofEarlierRead := IsReading(m) && setAt(m, catalog.AttrFault) < setAt(m, catalog.AttrReading); ofEarlierRead {
+		return "" // a replication keeps its last fault
 	}
 	return m.Fault().Error
 }

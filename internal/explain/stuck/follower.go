@@ -165,7 +165,8 @@ func (m moment) whyStalled(node string) (string, Cause) {
 		return "it waits for " + u.Noun(), Cause{}
 	}
 	// The deadline of a large snapshot is hours away, so earlier failures no longer matter.
-	if failed.count == 0 || len(open) > 0 && open[0].Kind().Model() == catalog.InstallRPC && facts.PayloadOf(m.View, m.Of(open[0])).Known() {
+	awaitsLargeSnapshot := len(open) > 0 && open[0].Kind().Model() == catalog.InstallRPC && facts.PayloadOf(m.View, m.Of(open[0])).Known()
+	if failed.count == 0 || awaitsLargeSnapshot {
 		if len(open) > 0 {
 			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
 		}
