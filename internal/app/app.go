@@ -38,6 +38,18 @@ type App struct {
 	Store func(dir string) (Store, error)
 	// Config changes raft's configuration.
 	Config func(*raft.Config)
+	// Answer returns the part of an answer that counts.
+	Answer func(answer any) any
+	// Old is New of the previous release.
+	Old func(node, dir string) (raft.FSM, error)
+}
+
+// AnswerOf returns the fields of an answer that count. It fails with a *Panic of App.Answer.
+func (a *App) AnswerOf(answer any) (fields State, err error) {
+	if a.Answer != nil && answer != nil {
+		err = Guard("App.Answer", func() { answer = a.Answer(answer) }, nil)
+	}
+	return Flatten(answer), err
 }
 
 // Store is a log store and a stable store.

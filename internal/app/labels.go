@@ -2,9 +2,9 @@ package app
 
 import "unsafe"
 
-// unlabeled runs f without the caller's pprof labels. The goroutines that a twin starts would otherwise be listed as those
+// Unlabeled runs f without the caller's pprof labels. The goroutines that a twin starts would otherwise be listed as those
 // of the node that has called it.
-func unlabeled(f func()) {
+func Unlabeled(f func()) {
 	defer setLabels(labels())
 	setLabels(nil)
 	f()

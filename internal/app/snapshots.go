@@ -1,9 +1,8 @@
 package app
 
 import (
-	"bytes"
 	"cmp"
-	"io"
+	"errors"
 	"runtime"
 	"strconv"
 	"sync/atomic"
@@ -26,7 +25,7 @@ func (t *Twin) test(log *raft.Log) error {
 	}
 	var early, late *image // both are taken before the command, but late is persisted after it
 	if t.commands == 1 {
-		err = apply(t.own.FSM, log) // raft takes no snapshot of a new state machine
+		err = apply(t.own, log) // raft takes no snapshot of a new state machine
 	} else if early, err = t.save(before.State); err == nil {
 		late, err = t.applyDuringSnapshot(log, before.State)
 	}
@@ -45,7 +44,7 @@ func (t *Twin) test(log *raft.Log) error {
 	if err := t.checkHidden(early, now); err != nil {
 		return err
 	}
-	err = t.withNew(func(fsm raft.FSM) error {
+	err = t.withNew(func(fsm *Spare) error {
 		if err := t.restore(fsm, late, SnapshotFrozen); err != nil {
 			return err
 		}
@@ -59,7 +58,7 @@ func (t *Twin) test(log *raft.Log) error {
 	}
 	// A snapshot that does not even restore into a new state machine fails the other tests too.
 	for _, im := range []*image{now, early} {
-		if simpler := t.withNew(func(fsm raft.FSM) error { return t.restore(fsm, im, SnapshotRestores) }); simpler != nil {
+		if simpler := t.withNew(func(fsm *Spare) error { return t.restore(fsm, im, SnapshotRestores) }); simpler != nil {
 			return simpler
 		}
 	}
@@ -68,7 +67,7 @@ func (t *Twin) test(log *raft.Log) error {
 
 // snapshot calls Snapshot. That may refuse at times, and the result is then nil.
 func (t *Twin) snapshot() (s raft.FSMSnapshot, err error) {
-	if p := Guard("Snapshot", func() { s, err = t.own.Snapshot() }, nil); p != nil {
+	if p := Guard("Snapshot", func() { s, err = t.own.FSM.Snapshot() }, nil); p != nil {
 		return nil, p
 	}
 	if err != nil {
@@ -111,7 +110,7 @@ func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
 		return nil, err
 	}
 	if s == nil {
-		return nil, apply(t.own.FSM, log)
+		return nil, apply(t.own, log)
 	}
 	var (
 		im                 *image
@@ -130,7 +129,7 @@ func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
 			im, err = t.persist(s, state, SnapshotFrozen)
 		}
 	}()
-	panicked := apply(t.own.FSM, log)
+	panicked := apply(t.own, log)
 	blocked := claimed.Swap(true)
 	close(applied)
 	switch {
@@ -150,29 +149,30 @@ var afterRestore = map[Rule]string{
 	RestoreReplaces:  "after Restore over older data",
 }
 
-func (t *Twin) restore(fsm raft.FSM, im *image, rule Rule) (err error) {
+func (t *Twin) restore(fsm *Spare, im *image, rule Rule) (err error) {
 	if im == nil {
 		return nil
 	}
-	if p := Guard("Restore", func() { err = fsm.Restore(io.NopCloser(bytes.NewReader(im.data))) }, nil); p != nil {
-		return p
+	err = fsm.Restore(im.data)
+	if _, panicked := errors.AsType[*Panic](err); panicked {
+		return err
 	}
 	if err != nil {
 		return violation(rule, "Restore fails on a snapshot of %d bytes: %v", len(im.data), err)
 	}
-	got, err := t.StateOf(fsm)
+	got, err := t.StateOf(fsm.FSM)
 	if err != nil || got.Equal(im.state) {
 		return err
 	}
 	text := Contrast(im.state, "at the snapshot", got, afterRestore[rule])
-	if rule == SnapshotRestores && t.mayBeShape(fsm, im, got) {
+	if rule == SnapshotRestores && t.mayBeShape(fsm.FSM, im, got) {
 		return violation(Unseen, "%s. That may only be the shape of a tree. Return its elements from App.State", text)
 	}
 	return violation(rule, "%s", text)
 }
 
 // repeat applies a command again, as a client's retry does. It uses a restored state machine, which must know the command too.
-func (t *Twin) repeat(fsm raft.FSM, log *raft.Log, once State) error {
+func (t *Twin) repeat(fsm *Spare, log *raft.Log, once State) error {
 	if !t.app.Once {
 		return nil
 	}
@@ -181,7 +181,7 @@ func (t *Twin) repeat(fsm raft.FSM, log *raft.Log, once State) error {
 	if err := apply(fsm, &again); err != nil {
 		return err
 	}
-	twice, err := t.StateOf(fsm)
+	twice, err := t.StateOf(fsm.FSM)
 	if err != nil {
 		return err
 	}

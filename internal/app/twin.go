@@ -3,9 +3,6 @@ package app
 import (
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"strconv"
 	"sync"
 
 	"github.com/hashicorp/raft"
@@ -50,9 +47,8 @@ const (
 // without faults. So the tests cannot disturb a node, even if Snapshot has side effects.
 type Twin struct {
 	reader
-	dir  string
-	own  instance
-	made int // instances
+	spares *Spares
+	own    *Spare
 
 	commands, spent int
 	snapshots       int  // that were taken
@@ -68,18 +64,12 @@ type Twin struct {
 	}
 }
 
-// instance is a state machine of a twin.
-type instance struct {
-	raft.FSM
-	dir string
-}
-
 // NewTwin returns a twin that keeps its files below dir. It fails if App.New does.
 // first is the new state machine of the first node. It shows which fields belong to a node.
 func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
-	t := &Twin{reader: reader{app: a, walker: newWalker()}, dir: dir}
+	t := &Twin{reader: reader{app: a, walker: newWalker()}, spares: NewSpares(a, dir)}
 	var err error
-	if t.own, err = t.create(); err != nil {
+	if t.own, err = t.spares.New(Current); err != nil {
 		return nil, err
 	}
 	if a.State == nil {
@@ -89,48 +79,24 @@ func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
 }
 
 // Close closes the twin's state machine, and removes its files.
-func (t *Twin) Close() { t.own.discard() }
-
-func (t *Twin) create() (in instance, err error) {
-	t.made++
-	name := "n" + strconv.Itoa(1000+t.made) // New may parse it, like the name of a node
-	in.dir = filepath.Join(t.dir, "twin-"+name)
-	if err := os.MkdirAll(in.dir, 0o700); err != nil {
-		return in, err
-	}
-	if p := Guard("App.New", func() { unlabeled(func() { in.FSM, err = t.app.New(name, in.dir) }) }, nil); p != nil {
-		return in, p
-	}
-	if err != nil {
-		return in, fmt.Errorf("App.New fails: %w", err)
-	}
-	if in.FSM == nil {
-		return in, errors.New("App.New returns no state machine")
-	}
-	return in, nil
-}
-
-func (in instance) discard() {
-	_ = Guard("Close", func() { Close(in.FSM) }, nil) // a node reports that when it stops
-	os.RemoveAll(in.dir)
-}
+func (t *Twin) Close() { t.own.Discard() }
 
 // withNew runs a test on a new state machine.
-func (t *Twin) withNew(test func(raft.FSM) error) error {
-	in, err := t.create()
+func (t *Twin) withNew(test func(*Spare) error) error {
+	in, err := t.spares.New(Current)
 	if err != nil {
 		return err
 	}
-	err = test(in.FSM)
+	err = test(in)
 	in.after(err)
-	in.discard()
+	in.Discard()
 	return err
 }
 
-// after gives up a state machine that has panicked. It may still hold a lock that Close needs.
-func (in *instance) after(err error) {
+// after notes a panic in any call, such as App.State.
+func (s *Spare) after(err error) {
 	if _, panicked := errors.AsType[*Panic](err); panicked {
-		in.FSM = nil
+		s.panicked = true
 	}
 }
 
@@ -172,19 +138,11 @@ func (t *Twin) take(log *raft.Log) error {
 			return t.test(log)
 		}
 	}
-	return apply(t.own.FSM, log)
+	return apply(t.own, log)
 }
 
-// apply hands an entry to a state machine as raft does.
-func apply(fsm raft.FSM, log *raft.Log) error {
-	if batching, ok := fsm.(raft.BatchingFSM); ok {
-		return Guard("ApplyBatch", func() { batching.ApplyBatch([]*raft.Log{CopyLog(log)}) }, nil)
-	}
-	if log.Type == raft.LogCommand {
-		return Guard("Apply", func() { fsm.Apply(CopyLog(log)) }, nil)
-	}
-	if store, ok := fsm.(raft.ConfigurationStore); ok && log.Type == raft.LogConfiguration {
-		return Guard("StoreConfiguration", func() { store.StoreConfiguration(log.Index, raft.DecodeConfiguration(log.Data)) }, nil)
-	}
-	return nil
+// apply is Spare.Apply without the answer.
+func apply(s *Spare, log *raft.Log) error {
+	_, err := s.Apply(log)
+	return err
 }

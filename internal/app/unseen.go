@@ -24,7 +24,7 @@ func (t *Twin) checkVisible(before, after reading) error {
 			return violation(Unseen, "%s differs between new state machines, and commands change it. Start it equal, or leave it out with App.State", c.Path)
 		}
 	}
-	return fs.WalkDir(os.DirFS(t.own.dir), ".", func(path string, d fs.DirEntry, err error) error {
+	return fs.WalkDir(os.DirFS(t.own.Dir), ".", func(path string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
 			return violation(Unseen, "the file %q has data that raftscope cannot see. Return the data from App.State", path)
 		}

@@ -1,0 +1,115 @@
+package app
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+
+	"github.com/hashicorp/raft"
+)
+
+// Release is a version of the user's code.
+type Release int
+
+// The releases of an app.
+const (
+	Current  Release = iota // App.New
+	Previous                // App.Old
+)
+
+// Constructor returns the function that makes a release's state machines, and its name for messages.
+func (a *App) Constructor(r Release) (create func(node, dir string) (raft.FSM, error), name string) {
+	if r == Previous && a.Old != nil {
+		return a.Old, "App.Old"
+	}
+	return a.New, "App.New"
+}
+
+// Spares makes state machines that belong to no node. Only one goroutine may use it at a time.
+type Spares struct {
+	app  *App
+	dir  string
+	made int
+}
+
+// NewSpares returns spares that keep their files below dir.
+func NewSpares(a *App, dir string) *Spares { return &Spares{app: a, dir: dir} }
+
+// Spare is a state machine that belongs to no node. If a call panics, its method returns a *Panic.
+type Spare struct {
+	FSM       raft.FSM
+	Name, Dir string
+
+	panicked bool // it may still hold a lock that Close needs
+}
+
+// New returns an empty state machine. Discard it after use.
+func (s *Spares) New(r Release) (_ *Spare, err error) {
+	s.made++
+	name := "n" + strconv.Itoa(1000+s.made) // New may parse it, like the name of a node
+	in := &Spare{Name: name, Dir: filepath.Join(s.dir, "twin-"+name)}
+	if err := os.MkdirAll(in.Dir, 0o700); err != nil {
+		return nil, err
+	}
+	create, call := s.app.Constructor(r)
+	switch p := Guard(call, func() { Unlabeled(func() { in.FSM, err = create(name, in.Dir) }) }, nil); {
+	case p != nil:
+		return nil, p
+	case err != nil:
+		return nil, fmt.Errorf("%s fails: %w", call, err)
+	case in.FSM == nil:
+		return nil, errors.New(call + " returns no state machine")
+	}
+	return in, nil
+}
+
+func (s *Spare) guard(call string, f func()) error {
+	return Guard(call, f, func(*Panic) { s.panicked = true })
+}
+
+// Apply hands an entry to the state machine as raft does, and returns the answer.
+func (s *Spare) Apply(log *raft.Log) (answer any, err error) {
+	batching, batches := s.FSM.(raft.BatchingFSM)
+	store, configures := s.FSM.(raft.ConfigurationStore)
+	switch {
+	case batches:
+		err = s.guard("ApplyBatch", func() {
+			if answers := batching.ApplyBatch([]*raft.Log{CopyLog(log)}); len(answers) > 0 {
+				answer = answers[0]
+			}
+		})
+	case log.Type == raft.LogCommand:
+		err = s.guard("Apply", func() { answer = s.FSM.Apply(CopyLog(log)) })
+	case configures && log.Type == raft.LogConfiguration:
+		err = s.guard("StoreConfiguration", func() { store.StoreConfiguration(log.Index, raft.DecodeConfiguration(log.Data)) })
+	}
+	return answer, err
+}
+
+// Save takes a snapshot, and returns the bytes that Restore needs.
+func (s *Spare) Save() (data []byte, err error) {
+	if p := s.guard("Snapshot", func() { data, err = Save(s.FSM) }); p != nil {
+		return nil, p
+	}
+	return data, err
+}
+
+// Restore restores what Save has returned.
+func (s *Spare) Restore(data []byte) (err error) {
+	if p := s.guard("Restore", func() { err = s.FSM.Restore(io.NopCloser(bytes.NewReader(data))) }); p != nil {
+		return p
+	}
+	return err
+}
+
+// Discard closes the state machine, and removes its files.
+func (s *Spare) Discard() {
+	if !s.panicked {
+		_ = s.guard("Close", func() { Close(s.FSM) }) // a node reports that when it stops
+	}
+	os.RemoveAll(s.Dir)
+}
