@@ -12,7 +12,6 @@ package app
 
 import (
 	"bytes"
-	"errors"
 	"io"
 	"math/rand/v2"
 
@@ -88,52 +87,4 @@ func Close(fsm raft.FSM) {
 	case interface{ Close() }:
 		c.Close()
 	}
-}
-
-// Save takes a snapshot and returns its bytes. That takes no virtual time, so the snapshot may hold locks.
-func Save(fsm raft.FSM) ([]byte, error) {
-	snapshot, err := fsm.Snapshot()
-	if err != nil {
-		return nil, err
-	}
-	return persist(snapshot)
-}
-
-func persist(snapshot raft.FSMSnapshot) ([]byte, error) {
-	if snapshot == nil {
-		return nil, errors.New("the snapshot is nil")
-	}
-	var sink memorySink
-	err := snapshot.Persist(&sink)
-	snapshot.Release()
-	if err == nil && sink.canceled {
-		err = errors.New("it cancels the snapshot, but returns no error")
-	}
-	return sink.data, err
-}
-
-// memorySink is a raft.SnapshotSink. As in raft's file store, the first Close or Cancel counts.
-type memorySink struct {
-	data             []byte
-	closed, canceled bool
-}
-
-func (s *memorySink) ID() string { return "memory" }
-
-func (s *memorySink) Write(p []byte) (int, error) {
-	if s.closed {
-		return 0, errors.New("write to a closed snapshot")
-	}
-	s.data = append(s.data, p...)
-	return len(p), nil
-}
-
-func (s *memorySink) Close() error {
-	s.closed = true
-	return nil
-}
-
-func (s *memorySink) Cancel() error {
-	s.canceled = s.canceled || !s.closed
-	return s.Close()
 }

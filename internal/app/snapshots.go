@@ -92,7 +92,7 @@ func (t *Twin) save(state State) (*image, error) {
 
 func (t *Twin) persist(s raft.FSMSnapshot, state State, rule Rule) (im *image, err error) {
 	im = &image{state: state}
-	if p := Guard("Persist", func() { im.data, err = persist(s) }, nil); p != nil {
+	if p := Guard("Persist", func() { im.data, err = persistInMemory(s, t.own.term, t.own.index) }, nil); p != nil {
 		return nil, p
 	}
 	if err != nil {
@@ -165,7 +165,7 @@ func (t *Twin) restore(fsm *Spare, im *image, rule Rule) (err error) {
 		return err
 	}
 	text := Contrast(im.state, "at the snapshot", got, afterRestore[rule])
-	if rule == SnapshotRestores && t.mayBeShape(fsm.FSM, im, got) {
+	if rule == SnapshotRestores && t.mayBeShape(fsm, im, got) {
 		return violation(Unseen, "%s. That may only be the shape of a tree. Return its elements from App.State", text)
 	}
 	return violation(rule, "%s", text)

@@ -1,10 +1,8 @@
 package app
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -44,7 +42,8 @@ type Spare struct {
 	FSM       raft.FSM
 	Name, Dir string
 
-	panicked bool // it may still hold a lock that Close needs
+	term, index uint64 // of its last entry
+	panicked    bool   // it may still hold a lock that Close needs
 }
 
 // New returns an empty state machine. Discard it after use.
@@ -73,6 +72,7 @@ func (s *Spare) guard(call string, f func()) error {
 
 // Apply hands an entry to the state machine as raft does, and returns the answer.
 func (s *Spare) Apply(log *raft.Log) (answer any, err error) {
+	s.term, s.index = max(s.term, log.Term), log.Index // a configuration may lack its term
 	batching, batches := s.FSM.(raft.BatchingFSM)
 	store, configures := s.FSM.(raft.ConfigurationStore)
 	switch {
@@ -92,15 +92,24 @@ func (s *Spare) Apply(log *raft.Log) (answer any, err error) {
 
 // Save takes a snapshot, and returns the bytes that Restore needs.
 func (s *Spare) Save() (data []byte, err error) {
-	if p := s.guard("Snapshot", func() { data, err = Save(s.FSM) }); p != nil {
+	if p := s.guard("Snapshot", func() { data, err = Save(s.FSM, s.term, s.index) }); p != nil {
 		return nil, p
 	}
 	return data, err
 }
 
 // Restore restores what Save has returned.
-func (s *Spare) Restore(data []byte) (err error) {
-	if p := s.guard("Restore", func() { err = s.FSM.Restore(io.NopCloser(bytes.NewReader(data))) }); p != nil {
+func (s *Spare) Restore(data []byte) error { return s.restore(data, false) }
+
+// restore is Restore, perhaps with short reads.
+func (s *Spare) restore(data []byte, short bool) (err error) {
+	source := newMemorySource(data)
+	defer source.Close()
+	r := &Source{Reader: source, Opened: source}
+	if short {
+		r.Reader = &shortReader{Reader: source}
+	}
+	if p := s.guard("Restore", func() { err = s.FSM.Restore(r) }); p != nil {
 		return p
 	}
 	return err

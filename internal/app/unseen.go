@@ -3,8 +3,6 @@ package app
 import (
 	"io/fs"
 	"os"
-
-	"github.com/hashicorp/raft"
 )
 
 // checkVisible looks for signs that a command has effects that raftscope does not compare.
@@ -45,14 +43,17 @@ func (t *Twin) checkHidden(before, after *image) error {
 }
 
 // mayBeShape reports whether a restored state only differs inside trees, and has the same snapshot.
-func (t *Twin) mayBeShape(restored raft.FSM, im *image, got State) bool {
+func (t *Twin) mayBeShape(restored *Spare, im *image, got State) bool {
 	inTrees := t.app.State == nil
 	diff(im.state, got, func(_ Change, f field) bool {
 		inTrees = inTrees && f.inTree
 		return inTrees
 	})
-	var data []byte
-	return inTrees && Guard("Snapshot", func() { data, _ = Save(restored) }, nil) == nil && len(data) > 0 && sameBytes(data, im.data)
+	if !inTrees {
+		return false
+	}
+	data, err := restored.Save()
+	return err == nil && len(data) > 0 && sameBytes(data, im.data)
 }
 
 // sameBytes ignores the order, since many encoders write a map in a random one.

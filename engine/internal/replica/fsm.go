@@ -27,6 +27,7 @@ type FSM struct {
 	err     error // why it has crashed the node; the user's code is not called again
 
 	applied uint64 // the last entry that it has applied or restored
+	term    uint64 // of that entry
 	found   uint64 // the last entry that may have been in its data before raft passed it
 	observation
 }
@@ -148,7 +149,7 @@ func (f *FSM) StoreConfiguration(index uint64, c raft.Configuration) {
 
 // apply makes one call for some entries, and checks its outcome.
 func (f *FSM) apply(name string, logs []*raft.Log, code func() []any) []any {
-	f.advance(logs[len(logs)-1].Index)
+	f.advance(positionOf(logs[len(logs)-1]))
 	f.group.calls.Add(1)
 	f.checkSteady(0)
 	var answers []any
@@ -163,9 +164,9 @@ func (f *FSM) apply(name string, logs []*raft.Log, code func() []any) []any {
 }
 
 // advance precedes a call that brings the data to an index, since the node can crash in the middle of it.
-func (f *FSM) advance(index uint64) {
-	if f.applied = index; !f.scratch {
-		f.group.reach(f.node.Name, index)
+func (f *FSM) advance(to catalog.Position) {
+	if f.term, f.applied = max(f.term, to.Term), to.Index; !f.scratch {
+		f.group.reach(f.node.Name, to.Index)
 	}
 }
 
@@ -173,7 +174,7 @@ func (f *FSM) advance(index uint64) {
 // while the simulated disk works, and stop virtual time. The twin tests a late Persist.
 func (f *FSM) Snapshot() (_ raft.FSMSnapshot, err error) {
 	var data []byte
-	f.call(fmt.Sprintf("Snapshot after entry %d", f.applied), nil, func() { data, err = app.Save(f.inner) })
+	f.call(fmt.Sprintf("Snapshot after entry %d", f.applied), nil, func() { data, err = app.Save(f.inner, f.term, f.applied) })
 	f.group.snapshotReach(f.applied, f.found)
 	return saved(data), cmp.Or(f.err, err)
 }
@@ -197,15 +198,26 @@ func (f *FSM) Restore(r io.ReadCloser) (err error) {
 		at = catalog.Position{Term: meta.Term, Index: meta.Index}
 		name += " of snapshot " + at.String()
 	}
-	f.advance(at.Index)
+	f.advance(at)
 	switch {
-	case !f.call(name, nil, func() { err = f.inner.Restore(r) }), f.scratch:
+	case !f.call(name, nil, func() { err = f.inner.Restore(&app.Source{Reader: r, Opened: opened(r)}) }), f.scratch:
 	case err != nil:
 		f.node.Crash(catalog.Broken{Rule: catalog.RuleSnapshotRestores, Sentence: name + " fails: " + err.Error()})
 	default:
 		f.checkRestored(at, starts)
 	}
 	return cmp.Or(f.err, err)
+}
+
+// opened returns the reader of the snapshot store, without the wrappers of raft and of the probe.
+func opened(r io.ReadCloser) io.ReadCloser {
+	for {
+		w, wraps := r.(raft.ReadCloserWrapper)
+		if _, counts := r.(raft.CountingReader); !wraps || !counts && probe.SnapshotOf(r) == nil {
+			return r
+		}
+		r = w.WrappedReadCloser()
+	}
 }
 
 // Lacks reports whether the data that Open has found differs from a snapshot.
