@@ -40,6 +40,10 @@ type App struct {
 	// Config changes raft's default timeouts and limits. The options of a scenario or a random cluster win.
 	Config func(config *raft.Config)
 
+	// Old is New of your previous release. Nodes begin with it, and are upgraded one by one, on the same
+	// files. State gets the state machines of both releases, and must return the same form for them.
+	Old func(node, dir string) (raft.FSM, error)
+
 	// Name identifies the app in scenarios and recordings. The default comes from the package of New.
 	Name string
 }
@@ -74,6 +78,7 @@ func (a App) check() error {
 
 func (a App) internal() app.App {
 	inner := app.App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Describe: a.Describe, Once: a.Once, Config: a.Config}
+	inner.Old = a.Old
 	if a.Store != nil {
 		inner.Store = func(dir string) (app.Store, error) { return a.Store(dir) }
 	}

@@ -8,6 +8,8 @@ import (
 	"strconv"
 
 	"github.com/hashicorp/raft"
+
+	"raftscope/sm/catalog"
 )
 
 // Release is a version of the user's code.
@@ -19,12 +21,20 @@ const (
 	Previous                // App.Old
 )
 
+// FirstRelease returns the release that a node runs until it is upgraded.
+func (a *App) FirstRelease() Release {
+	if a.Old != nil {
+		return Previous
+	}
+	return Current
+}
+
 // Constructor returns the function that makes a release's state machines, and its name for messages.
 func (a *App) Constructor(r Release) (create func(node, dir string) (raft.FSM, error), name string) {
 	if r == Previous && a.Old != nil {
-		return a.Old, "App.Old"
+		return a.Old, catalog.ReleaseOld
 	}
-	return a.New, "App.New"
+	return a.New, catalog.ReleaseNew
 }
 
 // Spares makes state machines that belong to no node. Only one goroutine may use it at a time.

@@ -69,6 +69,9 @@ func (c Cluster) Refuses(cmd Command) error {
 	if w, ok := cmd.(Write); ok && w.Op == ApplyOp && c.App == "" {
 		return errors.New("apply needs your own state machine: cluster app=NAME. For the built-in one, type: write " + w.Node + " set KEY VALUE")
 	}
+	if r, ok := cmd.(Restart); ok && r.Upgraded && c.App == "" {
+		return errors.New("upgraded needs your own state machine with App.Old. For the built-in one, type: restart " + r.Node)
+	}
 	if c.App == "" {
 		return nil
 	}
@@ -128,6 +131,17 @@ func (r *Reader) fits(cmd Command) {
 	if err := (Cluster{App: *r.script.app}).Refuses(cmd); err != nil {
 		r.Err = &Error{Line: r.At.Line, Column: r.At.Column, Problem: err.Error()}
 	}
+}
+
+const upgradedWord = "upgraded"
+
+// restart reads NODE [upgraded]. Only a cluster with an app offers that word.
+func (r *Reader) restart() Command {
+	c := Restart{Pos: r.At, Node: r.Node()}
+	if r.script.hasApp() || r.Peek().Is(upgradedWord) {
+		c.Upgraded = r.Word(upgradedWord, "run App.New instead of App.Old from now on")
+	}
+	return c
 }
 
 // appCommand reads the bytes of a command for an app.

@@ -184,6 +184,8 @@ type Crash struct {
 type Restart struct {
 	Pos
 	Node string
+	// Upgraded makes the node run App.New instead of App.Old from now on.
+	Upgraded bool
 }
 
 // Expect fails the run if the condition does not hold now. The run still continues to its end.

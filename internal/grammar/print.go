@@ -131,7 +131,12 @@ func (c Stop) String() string {
 func (c Crash) String() string { return "crash " + c.Node }
 
 // String returns the command as text.
-func (c Restart) String() string { return "restart " + c.Node }
+func (c Restart) String() string {
+	if c.Upgraded {
+		return "restart " + c.Node + " " + upgradedWord
+	}
+	return "restart " + c.Node
+}
 
 // String returns the command as text.
 func (c Expect) String() string { return "expect " + c.Cond.String() }

@@ -69,7 +69,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"crash", "crash NODE [for=DURATION] or crash OPERATION | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
 		{"disk", "disk NODE full [for=DURATION] | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},
 		{"disk-queue", "disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close", "queue disk operations of a node whose raft does not run", (*Reader).diskQueue},
-		{"restart", "restart NODE", "start a node on its own files. If it runs, stop it first", func(r *Reader) Command { return Restart{r.At, r.Node()} }},
+		{"restart", "restart NODE [upgraded]", "start a node on its own files. If it runs, stop it first", (*Reader).restart},
 		{"forge", "forge NODE ... [terms=T,T,... | from=PATH | empty | log=none | snapshots=none] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]", "write the log, term, vote and snapshot of nodes that are down", (*Reader).forge},
 		{"recover", "recover NODE ... [peers=NODE,...]", "force new members on nodes that are down, like peers.json", (*Reader).recover},
 		{"address", "address NODE ADDRESS", "give a node that is down another address", (*Reader).address},

@@ -14,6 +14,15 @@ const (
 	AttrBroken  = "broken"  // a Broken
 )
 
+// AttrRelease is the code that a node runs in a life: ReleaseOld or ReleaseNew. Only an app with App.Old has it.
+const AttrRelease = "release"
+
+// Values of AttrRelease.
+const (
+	ReleaseOld = "App.Old"
+	ReleaseNew = "App.New"
+)
+
 // The rules that a Broken can name. Package rules explains them.
 const (
 	RuleSameAnswer       = "same-answer"

@@ -16,6 +16,8 @@ import (
 
 // application is what the nodes run on top of raft: builtIn, or a userApp.
 type application interface {
+	// firstRelease returns what a node runs until it is upgraded.
+	firstRelease() app.Release
 	// machine returns the state machine of a new life.
 	machine(l *life) stateMachine
 	// scratch returns an empty state machine, which discard throws away.

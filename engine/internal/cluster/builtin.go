@@ -8,6 +8,7 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/vtime"
+	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 	"raftscope/sm"
@@ -47,6 +48,8 @@ func (builtIn) adapt(call grammar.Command, _ *vtime.Stream) (grammar.Command, er
 }
 
 func (builtIn) refuses(cmd grammar.Command) error { return grammar.Cluster{}.Refuses(cmd) }
+
+func (builtIn) firstRelease() app.Release { return app.Current }
 
 func (builtIn) close() {}
 

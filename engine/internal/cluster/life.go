@@ -20,6 +20,7 @@ import (
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
+	"raftscope/internal/app"
 	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
@@ -57,6 +58,8 @@ type node struct {
 	quiet      uint64      // heartbeats in earlier lives
 
 	outside bool // not a member at first, so it starts without a configuration
+
+	release app.Release // of its next life
 }
 
 // up returns the node's life if it is running, otherwise nil.
@@ -82,6 +85,7 @@ func (n *node) replacedTo() uint64 {
 type life struct {
 	world    *World
 	node     *node
+	release  app.Release
 	dead     chan struct{} // closed when the life ends
 	gone     chan struct{} // closed when it has closed its files
 	started  atomic.Bool   // on the wall clock: raft's goroutines may run
@@ -115,7 +119,7 @@ type life struct {
 // newLife prepares a life. Nothing runs before start.
 func (w *World) newLife(n *node) *life {
 	n.lives++
-	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{})}
+	l := &life{world: w, node: n, release: n.release, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{})}
 	l.machine = w.app.machine(l)
 	l.lease = w.raftConfig(n).LeaderLeaseTimeout
 	l.yields.Store(w.reservedAgainst(n))

@@ -10,7 +10,7 @@ import (
 // addNode creates a node that has not started yet.
 func (w *World) addNode(name string) *node {
 	n := &node{
-		name: name, dir: filepath.Join(w.dir, name), syncs: w.syncMode(), alive: w.alive,
+		name: name, dir: filepath.Join(w.dir, name), syncs: w.syncMode(), alive: w.alive, release: w.app.firstRelease(),
 		outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
 		disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name), wake: w.stream("wake " + name),
 	}

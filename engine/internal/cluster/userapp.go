@@ -30,7 +30,7 @@ type userApp struct {
 
 // host returns a node for package replica.
 func (u *userApp) host(n *node, crash func(catalog.Broken)) replica.Node {
-	return replica.Node{Name: n.name, Dir: n.dir, Crash: crash, Garbage: func(bytes int64) {
+	return replica.Node{Name: n.name, Dir: n.dir, Release: n.release, Crash: crash, Garbage: func(bytes int64) {
 		u.world.garbage.Add(bytes)
 		u.world.alive()
 	}}
@@ -54,6 +54,8 @@ func (l *life) blameApp(b catalog.Broken) {
 		l.crash(catalog.Crash{Cause: catalog.CrashApp, Text: b.Sentence}.String())
 	}
 }
+
+func (u *userApp) firstRelease() app.Release { return u.app.FirstRelease() }
 
 func (u *userApp) machine(l *life) stateMachine {
 	return userMachine{u.group.FSM(u.host(l.node, l.blameApp)), l}
@@ -121,6 +123,9 @@ func (u *userApp) adapt(call grammar.Command, random *vtime.Stream) (grammar.Com
 }
 
 func (u *userApp) refuses(cmd grammar.Command) error {
+	if r, ok := cmd.(grammar.Restart); ok && r.Upgraded && u.app.Old == nil {
+		return fmt.Errorf("upgraded needs App.Old, but %s has none. Type: restart %s", u.app.Name, r.Node)
+	}
 	if err := (grammar.Cluster{App: u.app.Name}).Refuses(cmd); err != nil || u.app.Store == nil {
 		return err
 	}
@@ -151,6 +156,9 @@ func (s userMachine) leave() {
 }
 
 func (s userMachine) open() error {
+	if release := s.Release(); release != "" {
+		s.life.probe.Machine().AttrText(catalog.AttrRelease, release)
+	}
 	s.enter()
 	if err := s.Open(); err != nil {
 		return HostError{fmt.Errorf("open the data of %s: %w", s.life.node.name, err)}

@@ -42,7 +42,7 @@ func (g *Group) Scratch(n Node) *FSM {
 	return &FSM{group: g, node: n, dir: directory{path: filepath.Join(n.Dir, "scratch")}, scratch: true}
 }
 
-// Open calls App.New. If that fails, the node crashes. Only errors of this computer's disk are returned.
+// Open calls App.New or App.Old. If that fails, the node crashes. Only errors of this computer's disk are returned.
 func (f *FSM) Open() error {
 	if !f.scratch && !f.dir.exists() {
 		f.group.forget(f.node.Name)
@@ -52,12 +52,13 @@ func (f *FSM) Open() error {
 		return err
 	}
 	f.opened.Store(true)
+	create, name := f.group.app.Constructor(f.node.Release)
 	switch {
-	case !f.call("App.New", nil, func() { f.inner, err = f.group.app.New(f.node.Name, f.dir.path) }):
+	case !f.call(name, nil, func() { f.inner, err = create(f.node.Name, f.dir.path) }):
 	case err != nil:
-		f.fail("App.New fails: " + err.Error())
+		f.fail(name + " fails: " + err.Error())
 	case f.inner == nil:
-		f.fail("App.New returns no state machine")
+		f.fail(name + " returns no state machine")
 	default:
 		f.begin(used)
 	}

@@ -17,6 +17,7 @@ import (
 // Node is one life of a node. All fields are required.
 type Node struct {
 	Name, Dir string
+	Release   app.Release
 	// Crash ends the life because of the user's code. After a panic, its frames are still on the stack.
 	Crash func(catalog.Broken)
 	// Garbage counts bytes that the comparisons have allocated.
