@@ -15,4 +15,6 @@
 // only if that program runs one goroutine at a time: GOMAXPROCS=1, no preemption
 // ([HoldMonitor]), no garbage collection at moments of its own, and no heap profile,
 // whose samples draw random numbers too.
+//
+// For code that blocks under a mutex, [IdleMutexes] and [SetMutexClock] bring mutexes into virtual time.
 package runtimeseed
