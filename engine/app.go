@@ -7,6 +7,7 @@ import (
 	"os/exec"
 
 	"raftscope/engine/internal/peek"
+	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -78,4 +79,11 @@ func watchApp() {
 	log.SetFlags(log.Lshortfile) // for log.Fatal where trapExit does not work
 	trapExit()
 	app.OnOverdue(peek.CallMax, peek.DieIfHung)
+}
+
+// admitMutexes lets an app block under a mutex, where the runtime allows that. The built-in store never does.
+func admitMutexes() {
+	if runtimeseed.IdleMutexes() {
+		runtimeseed.SetMutexClock(peek.CodeOf)
+	}
 }

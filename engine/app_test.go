@@ -19,6 +19,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/app"
 	"raftscope/internal/base/source"
 	"raftscope/internal/base/source/listing"
@@ -72,6 +73,20 @@ func (u *unruly) Apply(l *raft.Log) any {
 			defer u.mu.Unlock()
 		}()
 		time.Sleep(time.Millisecond)
+	case "relock":
+		u.mu.Lock()
+		u.mu.Lock() // at fault: relock
+	case "order":
+		var other sync.RWMutex
+		u.mu.Lock()
+		go func() {
+			other.Lock()
+			u.mu.Lock()
+		}()
+		time.Sleep(time.Millisecond)
+		other.RLock() // at fault: order
+	case "contend":
+		fmt.Println("order", contend(&u.mu))
 	case "loop":
 		fmt.Printf("looping in %d.\n", os.Getpid())
 		for i := uint(0); i%2 == 0; i += 2 { // at fault: loop
@@ -150,7 +165,9 @@ func TestAppIsBlamed(t *testing.T) {
 		stuck bool
 		says  string
 	}{
-		"lock":      {source.CauseLock, true, "so the sleep at app_test.go:"},
+		"lock":      {source.CauseLock, true, "unruly.Apply, which sleeps at app_test.go:"},
+		"relock":    {source.CauseHang, false, "on the cluster's clock, and waits for a lock"},
+		"order":     {source.CauseHang, false, "which waits for a lock too at app_test.go:"},
 		"loop":      {source.CauseHang, true, "unruly.Apply is still running"},
 		"receive":   {source.CauseHang, false, "has not returned after 10s"},
 		"twin":      {source.CauseHang, false, "has not returned after 10s"},
@@ -166,7 +183,14 @@ func TestAppIsBlamed(t *testing.T) {
 			if runtime.GOOS != "linux" && (command == "exit" || command == "fatal") {
 				t.Skip("only Linux shows the stack of an exit")
 			}
-			t.Parallel()
+			if (command == "relock" || command == "order") && !runtimeseed.CanIdleMutexes() {
+				t.Skip("here a mutex stops virtual time")
+			}
+			if command == "lock" {
+				t.Setenv("RAFTSCOPE_UNSEEDED", "monitor") // as with a runtime that is not known
+			} else {
+				t.Parallel()
+			}
 			s := start(t, withApp(t), SessionOptions{})
 			do(t, s, "run until leader", `write n1 apply "print" wait`, fmt.Sprintf("write n1 apply %q", command))
 			if want.stuck {

@@ -57,13 +57,16 @@ func MaybeDebuggee() {
 	if !isDebuggee {
 		return
 	}
+	wall := os.Getenv(wallEnv) != ""
 	if name != "" {
 		if _, err := app.Lookup(name); err != nil {
 			return
 		}
 		watchApp()
+		if !wall {
+			admitMutexes()
+		}
 	}
-	wall := os.Getenv(wallEnv) != ""
 	runtime.MemProfileRate = 0 // profiling draws random numbers
 	if !wall {
 		runtimeseed.Quiet()

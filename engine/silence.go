@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"raftscope/engine/internal/runtimeseed"
 )
 
 // patienceEnv replaces the limits of a patience.
@@ -32,10 +34,14 @@ func appPatience() (patience, error) {
 		}
 		return patience{d, d, math.MaxInt64}, nil
 	}
-	if detectsRaces() {
-		return patience{2 * time.Second, stuckAfter, 4 << 30}, nil
+	asleep := 2 * time.Second
+	if !runtimeseed.CanIdleMutexes() {
+		asleep = 500 * time.Millisecond // any lock can stop virtual time, so say that soon
 	}
-	return patience{2 * time.Second, 5 * time.Second, 1 << 30}, nil
+	if detectsRaces() {
+		return patience{asleep, stuckAfter, 4 << 30}, nil
+	}
+	return patience{asleep, 5 * time.Second, 1 << 30}, nil
 }
 
 var detectsRaces = sync.OnceValue(func() bool {

@@ -212,7 +212,7 @@ func (w *walker) walkInterface(v reflect.Value) {
 	}
 }
 
-// walkStruct holds the struct's locks if they are free, since the state machine may have goroutines. Waiting would stop virtual time.
+// walkStruct holds the struct's locks if they are free, since the state machine may have goroutines. Waiting could stop virtual time.
 func (w *walker) walkStruct(v reflect.Value, l *layout) {
 	for _, i := range l.locks {
 		switch lock := fieldOf(v, i).Addr().Interface().(type) {

@@ -79,6 +79,9 @@ func (c Crash) Blame(silent time.Duration) *source.Blame {
 		return nil
 	case strings.Contains(c.Reason, hung):
 		g, _ := hungCall(all)
+		if g.waitsForLock() {
+			return g.blame(source.CauseHang, "has not returned after %s on the cluster's clock, and waits for a lock%s", CallMax, g.holderWords(all))
+		}
 		return g.blame(source.CauseHang, "has not returned after %s on the cluster's clock (%s)", CallMax, g.state)
 	case silent > 0, strings.Contains(c.Reason, "all goroutines are asleep"):
 		return blameSilence(all, silent)
@@ -101,8 +104,8 @@ func blameSilence(all []goroutine, silent time.Duration) *source.Blame {
 		switch {
 		case g.state == "runnable":
 			return g.blameBusy(silent)
-		case strings.Contains(g.state, "Mutex"):
-			return g.blame(source.CauseLock, "waits for a lock, which stops virtual time%s. Its holder must unlock it before it sleeps, blocks or returns", sleeper(all))
+		case g.waitsForLock():
+			return g.blame(source.CauseLock, "waits for a lock, which stops virtual time with this build%s. %s", g.holderWords(all), useChannel)
 		case g.state == "IO wait":
 			return g.blame(source.CauseOutside, "waits for a real socket or pipe, which stops virtual time. Replace it in App.New")
 		}
@@ -116,18 +119,11 @@ func (g goroutine) blameBusy(silent time.Duration) *source.Blame {
 	return g.blame(source.CauseHang, "is still running after %s, and virtual time cannot pass meanwhile. If it needs longer, set RAFTSCOPE_PATIENCE", silent)
 }
 
-// sleeper names a goroutine that may hold a lock. A mutex does not record its owner.
-func sleeper(all []goroutine) string {
-	if g, found := first(all, func(g goroutine) bool { return g.bubbled && g.state == "sleep" && g.inApp() }); found {
-		at, _ := g.culprit()
-		return fmt.Sprintf(", so the sleep at %s never ends", at.Position())
-	}
-	return ""
-}
-
 // hungCall returns a goroutine on which raftscope has called the app. One that sleeps is the least likely to hang.
 func hungCall(all []goroutine) (goroutine, bool) {
-	called := func(g goroutine) bool { return g.inApp() && slices.ContainsFunc(g.frames, source.Frame.InRaftscope) }
+	called := func(g goroutine) bool {
+		return g.inApp() && slices.ContainsFunc(g.frames, source.Frame.InRaftscope) && !g.queuesBehindSimulation(all)
+	}
 	if g, found := first(all, func(g goroutine) bool { return called(g) && g.state != "sleep" }); found {
 		return g, true
 	}

@@ -59,3 +59,37 @@ func TestEmptyLoopHasItsLine(t *testing.T) {
 	}
 	t.Error("no instruction of the loop has the bogus line")
 }
+
+// ownFile returns the path of a file of raftscope.
+func ownFile() string {
+	f := runtime.FuncForPC(reflect.ValueOf(DieIfHung).Pointer())
+	file, _ := f.FileLine(f.Entry())
+	return file
+}
+
+// waitsForMutex is a call of the app that waits for a mutex, and a goroutine that runs the bubble.
+func waitsForMutex(state string) string {
+	return strings.ReplaceAll("goroutine 1 [synctest.Run (durable), synctest bubble 1]:\nraftscope/engine.run()\n\tOWN:1\nshop.Test()\n\texample.com/shop/test.go:1\n\n"+
+		"goroutine 2 ["+state+", synctest bubble 1]:\nshop.Apply()\n\texample.com/shop/cart.go:12\nraftscope/engine.call()\n\tOWN:1\n\n", "OWN", ownFile())
+}
+
+func TestLockBehindTheSimulationIsNoHang(t *testing.T) {
+	waiter := waitsForMutex("sync.Mutex.Lock (durable)")
+	persist := "goroutine 3 [sleep (durable), synctest bubble 1]:\nraftscope/engine.write()\n\t" + ownFile() + ":1\nshop.Persist()\n\texample.com/shop/cart.go:30\n"
+	if _, hangs := hungCall(parseTraceback(waiter)); !hangs {
+		t.Error("a lock that nobody unlocks is no hang")
+	}
+	if g, hangs := hungCall(parseTraceback(waiter + persist)); hangs {
+		t.Errorf("goroutine %d hangs, although Persist waits for the disk", g.id)
+	}
+}
+
+func TestHolderThatWaitsForRaftIsNamed(t *testing.T) {
+	const others = "goroutine 3 [sleep (durable), synctest bubble 1]:\nshop.tick()\n\texample.com/shop/tick.go:3\n\n" +
+		"goroutine 4 [chan receive (durable), synctest bubble 1]:\ngithub.com/hashicorp/raft.(*deferError).Error()\n\tgithub.com/hashicorp/raft@v1.7.3/future.go:1\n" +
+		"shop.buy()\n\texample.com/shop/buy.go:7\n"
+	got := ParseCrash("SIGQUIT: quit\n\n"+waitsForMutex("sync.RWMutex.RLock")+others, 2).Blame(1)
+	if got == nil || !strings.HasPrefix(got.Sentence, "cart.go:12: ") || !strings.Contains(got.Sentence, "waits for raft at buy.go:7") {
+		t.Errorf("got %v", got)
+	}
+}

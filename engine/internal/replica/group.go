@@ -104,7 +104,7 @@ func (g *Group) snapshotReach(index, reached uint64) uint64 {
 	return g.ahead[index]
 }
 
-// turn is a lock for calls of the user's code, which may sleep. Waiting for a mutex would stop virtual time.
+// turn is a lock for calls of the user's code, which may sleep. With some runtimes, waiting for a mutex would stop virtual time.
 type turn chan struct{}
 
 func (t turn) take() { t <- struct{}{} }

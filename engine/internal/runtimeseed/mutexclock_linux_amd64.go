@@ -17,7 +17,7 @@ import (
 func SetMutexClock(codeOf func(function string) (from, to uintptr)) {
 	const jump, jumpSize = 0xe9, 5 // with a distance of 32 bits
 	from, to := codeOf("internal/sync.runtime_nanotime")
-	if to-from < jumpSize || !CanIdleMutexes() {
+	if to-from < jumpSize {
 		return
 	}
 	target := reflect.ValueOf(mutexClock).UnsafePointer()

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"raftscope/internal/base/source"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -9,15 +10,20 @@ import (
 const (
 	inFSM   = "your state machine"
 	inStore = "your log store"
+	atLock  = "your lock" // it stops virtual time, and the code may be correct
 )
 
 // InApp reports whether the user's code is to blame, and not raft.
-func (c Class) InApp() bool { return c.Place == inFSM || c.Place == inStore }
+func (c Class) InApp() bool { return c.Place == inFSM || c.Place == inStore || c.Place == atLock }
 
 // Blame says whose fault a class is for which InApp holds, and what usually causes it.
 func (c Class) Blame() string {
 	if c.Rule == catalog.RuleStateVisible {
 		return "The nodes' states were not compared. Set App.State to a function that returns your data, and keep that small."
+	}
+	if c.Place == atLock {
+		return "If the holder unlocks it later, this is no bug in your code, and none in raft. " +
+			"raftscope can only wait for a mutex in virtual time with Go 1.26 or 1.27, on amd64 or arm64."
 	}
 	return "The cause is in " + c.Place + ", not in raft." + map[string]string{
 		rules.StateMachineSafety: " Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?" +
@@ -30,12 +36,15 @@ func (c Class) Blame() string {
 	}[c.Rule]
 }
 
-// DeathClass returns the class for a cluster's process that has died or is stuck. byApp says that the user's code did it.
-func DeathClass(byApp bool) Class {
-	if byApp {
-		return Class{Rule: ProcessRule, Place: inFSM}
+// DeathClass returns the class for a cluster's process that has died or is stuck. blame is nil unless the user's code did it.
+func DeathClass(blame *source.Blame) Class {
+	switch {
+	case blame == nil:
+		return Class{Rule: ProcessRule}
+	case blame.Cause == source.CauseLock:
+		return Class{Rule: ProcessRule, Place: atLock}
 	}
-	return Class{Rule: ProcessRule}
+	return Class{Rule: ProcessRule, Place: inFSM}
 }
 
 // placeInApp returns the part of the user's code that a violation is about.

@@ -113,10 +113,11 @@ func (t *trial) scenario() string {
 func (t *trial) death() finding.Diagnosis {
 	broken := rules.Violation{Rule: finding.ProcessRule, Sentence: t.err.Error(), At: t.view().Now(), Seq: t.view().Seq()}
 	d := t.session.Death()
-	if d != nil {
-		broken.Sentence = d.Reason
+	if d == nil {
+		return finding.Diagnosis{Class: finding.DeathClass(nil), Violation: broken}
 	}
-	return finding.Diagnosis{Class: finding.DeathClass(d != nil && d.Blame != nil), Violation: broken}
+	broken.Sentence = d.Reason
+	return finding.Diagnosis{Class: finding.DeathClass(d.Blame), Violation: broken}
 }
 
 // now returns the virtual time.

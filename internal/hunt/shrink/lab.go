@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
@@ -117,8 +118,8 @@ func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
 }
 
 // diagnoseDeath is diagnose for a process that has died.
-func (l *lab) diagnoseDeath(v replay.View, reason string, byApp bool) (d finding.Diagnosis, ok bool) {
-	d.Class = finding.DeathClass(byApp)
+func (l *lab) diagnoseDeath(v replay.View, reason string, blame *source.Blame) (d finding.Diagnosis, ok bool) {
+	d.Class = finding.DeathClass(blame)
 	d.Violation = rules.Violation{Rule: finding.ProcessRule, Sentence: reason, At: v.Now(), Seq: v.Seq()}
 	wanted := l.class.Rule == "" || l.class.Rule == finding.ProcessRule
 	return d, wanted && (l.death == "" || l.death == manner(reason))

@@ -83,9 +83,9 @@ func (r *runner) run() *outcome {
 		r.diagnosis, r.found = r.lab.diagnose(r.view())
 	}
 	if death := r.session.Death(); !r.found && death != nil {
-		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), death.Reason, death.Blame != nil)
+		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), death.Reason, death.Blame)
 	} else if !r.found && r.err != nil {
-		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), r.err.Error(), false)
+		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), r.err.Error(), nil)
 	}
 	if !r.found {
 		return nil
