@@ -34,10 +34,16 @@ func TestAppSleepsUnderAMutex(t *testing.T) {
 	if !runtimeseed.CanIdleMutexes() {
 		t.Skip("here a mutex stops virtual time")
 	}
-	s := start(t, withApp(t), SessionOptions{})
-	do(t, s, "run until leader", `write n1 apply "lock" wait`, `write n1 apply "contend" wait`, "advance 11s")
+	line := withApp(t)
+	s, again := start(t, line, SessionOptions{}), start(t, line, SessionOptions{})
+	for _, s := range []*Session{s, again} {
+		do(t, s, "run until leader", `write n1 apply "lock" wait`, `write n1 apply "contend" wait`, "advance 11s")
+	}
 	if runtime.GOOS != "linux" || runtime.GOARCH != "amd64" || race.Enabled {
 		return
+	}
+	if s.Digest() != again.Digest() {
+		t.Errorf("got the digests %v and %v", s.Digest(), again.Digest())
 	}
 	// Each wait is longer than 1 ms in virtual time only. On the real clock, a goroutine would keep the mutex for all its turns.
 	s.Close()

@@ -86,7 +86,9 @@ func (u *unruly) Apply(l *raft.Log) any {
 		time.Sleep(time.Millisecond)
 		other.RLock() // at fault: order
 	case "contend":
-		fmt.Println("order", contend(&u.mu))
+		order := contend(&u.mu)
+		fmt.Println("order", order)
+		return order
 	case "loop":
 		fmt.Printf("looping in %d.\n", os.Getpid())
 		for i := uint(0); i%2 == 0; i += 2 { // at fault: loop
