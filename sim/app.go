@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -44,6 +45,14 @@ type App struct {
 	// files. State gets the state machines of both releases, and must return the same form for them.
 	Old func(node, dir string) (raft.FSM, error)
 
+	// Serve runs your code that calls raft, at each start of a node. It may start goroutines, which must end with ctx.
+	// Command then draws requests for the handler, including reads. Each answer must be one that a single server gives.
+	// That server is your own: Serve also runs on spare state machines, each with a raft of one node.
+	Serve func(ctx context.Context, node Node) Handler
+
+	// Stale reports whether a request reads an old state on purpose. Its answer must have been right at some time.
+	Stale func(request []byte) bool
+
 	// Name identifies the app in scenarios and recordings. The default comes from the package of New.
 	Name string
 }
@@ -79,6 +88,9 @@ func (a App) check() error {
 func (a App) internal() app.App {
 	inner := app.App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Describe: a.Describe, Once: a.Once, Config: a.Config}
 	inner.Old = a.Old
+	if inner.Stale = a.Stale; a.Serve != nil {
+		inner.Serve = func(ctx context.Context, n app.Node) Handler { return a.Serve(ctx, Node(n)) }
+	}
 	if a.Store != nil {
 		inner.Store = func(dir string) (app.Store, error) { return a.Store(dir) }
 	}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"context"
 	"flag"
 	"io"
 	"io/fs"
@@ -24,6 +25,9 @@ var length = flag.Duration("length", 20*time.Second, "virtual time that each cor
 
 func public(a app.App) App {
 	out := App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Describe: a.Describe, Once: a.Once, Config: a.Config}
+	if out.Stale, out.Old = a.Stale, a.Old; a.Serve != nil {
+		out.Serve = func(ctx context.Context, n Node) Handler { return a.Serve(ctx, app.Node(n)) }
+	}
 	if a.Store != nil {
 		out.Store = func(dir string) (Store, error) { return a.Store(dir) }
 	}

@@ -22,6 +22,7 @@ type search struct {
 	clusters int
 	virtual  time.Duration
 	known    []finding.Diagnosis // by raft's own bugs
+	calls    callCounts
 	failure  *failure
 }
 
@@ -50,6 +51,9 @@ func (s *search) run(ctx context.Context, length time.Duration) error {
 func (s *search) take(seed uint64, t random.Trial) {
 	s.clusters++
 	s.virtual += max(t.Virtual, time.Second)
+	if s.app.Serve != nil {
+		s.calls.add(t.Run.View())
+	}
 	damaged := false
 	for _, d := range t.Found {
 		if !d.Class.New() {
@@ -67,6 +71,9 @@ func (s *search) String() string {
 	if names := finding.Names(s.known); len(names) > 0 {
 		slices.Sort(names)
 		text += " (ignoring raft's known bugs: " + strings.Join(names, ", ") + ")"
+	}
+	if s.app.Serve != nil {
+		text += ". " + s.calls.String()
 	}
 	return text
 }

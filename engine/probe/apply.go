@@ -16,6 +16,7 @@ type Apply struct {
 	entry   *sm.Machine // nil until StoreLogs gets the entry
 	data    []byte
 	barrier bool
+	log     *raft.Log // see Match
 }
 
 // Apply records that raft.ApplyLog is about to be called with data. StoreLogs gets the same bytes
@@ -29,6 +30,30 @@ func (p *Probe) Apply(cause *sm.Machine, n int, data []byte, label string) *Appl
 // the calls.
 func (p *Probe) Barrier(cause *sm.Machine, n int) *Apply {
 	return p.apply(cause, n, nil, "barrier", catalog.TypeBarrier)
+}
+
+// Unmatched records that raft.ApplyLog or raft.Barrier is being called, by code that does not tell its data. Follow it
+// with Match.
+func Unmatched(p *Probe, cause *sm.Machine, n int, label string, barrier bool) *Apply {
+	if p == nil {
+		return nil
+	}
+	role := catalog.Proposes
+	if barrier {
+		role = catalog.TypeBarrier
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return &Apply{probe: p, machine: p.opt.Buffer.BornOf(cause, role, catalog.Apply, catalog.ApplyQueued, ClientLane(n), "", label)}
+}
+
+// Match names the entry of an Unmatched call, just before StoreLogs gets it.
+func (a *Apply) Match(log *raft.Log) {
+	if a != nil {
+		a.probe.mu.Lock()
+		defer a.probe.mu.Unlock()
+		a.log, a.probe.matched = log, append(a.probe.matched, a)
+	}
 }
 
 func (p *Probe) apply(cause *sm.Machine, n int, data []byte, label, role string) *Apply {
@@ -57,6 +82,8 @@ func AdminLane(n int) sm.Lane { return laneClient + 30000 + sm.Lane(n%1000) }
 func (p *Probe) claim(log *raft.Log) *Apply {
 	var a *Apply
 	switch {
+	case len(p.matched) > 0 && p.matched[0].log == log:
+		a, p.matched = p.matched[0], p.matched[1:]
 	case log.Type == raft.LogCommand && len(log.Data) > 0:
 		a = p.applies[&log.Data[0]]
 		delete(p.applies, &log.Data[0])

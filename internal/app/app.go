@@ -12,6 +12,7 @@ package app
 
 import (
 	"bytes"
+	"context"
 	"io"
 	"math/rand/v2"
 
@@ -39,6 +40,10 @@ type App struct {
 	Config func(*raft.Config)
 	// Answer returns the part of an answer that counts.
 	Answer func(answer any) any
+	// Serve returns a node's handler for what Command draws.
+	Serve func(ctx context.Context, node Node) Handler
+	// Stale reports whether a request may read an old state.
+	Stale func(request []byte) bool
 	// Old is New of the previous release.
 	Old func(node, dir string) (raft.FSM, error)
 }
@@ -72,10 +77,15 @@ func (a *App) Label(command []byte) (label string) {
 	return label
 }
 
-// CopyLog returns an entry that a state machine may keep or change. It lacks the probe's mark in Extensions.
+// mark begins the Extensions that raftscope gives an entry that has none.
+const mark = "exec@"
+
+// CopyLog returns an entry that a state machine may keep or change. It has the app's Extensions, but not the probe's mark.
 func CopyLog(log *raft.Log) *raft.Log {
 	c := *log
-	c.Data, c.Extensions = bytes.Clone(log.Data), nil
+	if c.Data, c.Extensions = bytes.Clone(log.Data), nil; len(log.Extensions) > 0 && !bytes.HasPrefix(log.Extensions, []byte(mark)) {
+		c.Extensions = bytes.Clone(log.Extensions)
+	}
 	return &c
 }
 

@@ -24,10 +24,15 @@ func (p *Panic) Error() string {
 
 // Guard runs f, which calls the user's code, and returns a *Panic if that panics. onPanic may be nil.
 // It runs while the frames of the panic are still on the stack.
-func Guard(call string, f func(), onPanic func(*Panic)) (err error) {
+func Guard(call string, f func(), onPanic func(*Panic)) error {
 	if overdue.alarm != nil {
 		defer time.AfterFunc(overdue.after, overdue.alarm).Stop()
 	}
+	return Recover(call, f, onPanic)
+}
+
+// Recover is Guard for code that may wait for as long as a fault lasts.
+func Recover(call string, f func(), onPanic func(*Panic)) (err error) {
 	defer func() {
 		value := recover()
 		if value == nil {

@@ -10,6 +10,9 @@ func Unlabeled(f func()) {
 	f()
 }
 
+// LabelSet identifies the caller's pprof labels. Goroutines inherit the set of the one that starts them.
+func LabelSet() unsafe.Pointer { return labels() }
+
 // Package pprof cannot read a goroutine's labels. Go keeps these symbols for programs that link to them (go.dev/issue/67401).
 
 //go:linkname labels runtime/pprof.runtime_getProfLabel

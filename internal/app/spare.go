@@ -19,6 +19,7 @@ type Release int
 const (
 	Current  Release = iota // App.New
 	Previous                // App.Old
+	Releases                // how many there are
 )
 
 // FirstRelease returns the release that a node runs until it is upgraded.

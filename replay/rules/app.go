@@ -61,6 +61,27 @@ var ofApps = []Rule{
 		Beyond: "A call that hangs, or a panic on another goroutine. Both end the run with an error.",
 	},
 	{
+		Name:   catalog.RuleOneServer,
+		Doc:    "With App.Serve, clients get the answers of a single server that takes one request at a time.",
+		Source: "Herlihy and Wing: linearizability",
+		Needs:  needsBroken,
+		Beyond: "Errors, answers that are marked as unchecked, and bugs that a single server has too.",
+	},
+	{
+		Name:   catalog.RuleServesAgain,
+		Doc:    "With App.Serve, an idle leader answers what a single server answers.",
+		Source: "raft paper, section 2: available with a majority",
+		Needs:  needsBroken,
+		Beyond: "Requests that only fail on followers.",
+	},
+	{
+		Name:   catalog.RuleHandlerReturns,
+		Doc:    "App.Serve and its handler do not panic, and leave no goroutines behind.",
+		Source: "package sim: App.Serve",
+		Needs:  needsBroken,
+		Beyond: "A panic on another goroutine, which ends the run with an error.",
+	},
+	{
 		Name:   catalog.RuleLogStore,
 		Doc:    "App.Store returns what was stored, and nothing that was deleted.",
 		Source: "hashicorp/raft, log.go: LogStore",

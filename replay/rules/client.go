@@ -14,6 +14,7 @@ import (
 type exec struct {
 	id    sm.ID
 	entry *entry // nil until it is appended
+	waits bool   // raft has not confirmed that entry
 }
 
 // apply is a request to raft in flight.
@@ -35,6 +36,9 @@ func (a *apply) entered(w *Watcher, e *sm.Event, to state) {
 	if to.finished() {
 		delete(w.machines, e.Machine)
 	}
+	if a.of != nil && a.of.entry == a.entry {
+		a.of.waits = to != stateDone
+	}
 }
 
 func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
@@ -42,7 +46,7 @@ func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
 		return
 	}
 	delete(w.machines, e.Machine)
-	if to != stateDone || x.entry == nil {
+	if byHandler := w.app.runs && x.waits; to != stateDone || x.entry == nil || byHandler { // raft has not promised that ok
 		return
 	}
 	p := w.placeOf(x.entry.index)

@@ -112,7 +112,7 @@ func (w *Watcher) linked(e *sm.Event) {
 		if x != nil && a != nil {
 			a.entry = x
 			if a.of != nil {
-				a.of.entry = x
+				a.of.entry, a.of.waits = x, true
 			}
 		}
 	}

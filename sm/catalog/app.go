@@ -23,6 +23,13 @@ const (
 	ReleaseNew = "App.New"
 )
 
+// Attributes of an exec that a handler of App.Serve gets. After its answer, it has one of the first two, or AttrBroken.
+const (
+	AttrChecked   = "checked"   // flag: a single server gives this answer
+	AttrUnchecked = "unchecked" // why the answer is not compared with a single server's
+	AttrForwarded = "forwarded" // the node to which the handler has passed the request
+)
+
 // The rules that a Broken can name. Package rules explains them.
 const (
 	RuleSameAnswer       = "same-answer"
@@ -31,6 +38,9 @@ const (
 	RuleRestoreReplaces  = "restore-replaces"
 	RuleAppliedOnce      = "applied-once"
 	RuleFSMReturns       = "fsm-returns"
+	RuleOneServer        = "one-server"
+	RuleServesAgain      = "serves-again"
+	RuleHandlerReturns   = "handler-returns"
 	RuleLogStore         = "log-store"
 	RuleStateVisible     = "state-visible"
 )

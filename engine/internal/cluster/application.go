@@ -79,5 +79,7 @@ func applicationOf(c grammar.Cluster, w *World) (application, grammar.Cluster, e
 		c.Start = false
 		return builtIn{}, c, err
 	}
-	return &userApp{app: &a.App, world: w, group: replica.NewGroup(&a.App, w.dir)}, c, nil
+	own := withOwnMetrics(a.App)
+	w.service = newService(own, w, c.Wall || w.bare)
+	return &userApp{app: own, world: w, group: replica.NewGroup(own, w.dir)}, c, nil
 }

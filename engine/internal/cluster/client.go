@@ -169,6 +169,12 @@ func (c *call) fail(state sm.State, err error, stored string) {
 
 // done ends a successful call. show adds the response to its machine.
 func (c *call) done(state sm.State, show func()) {
+	c.succeed(state, show)
+	c.request.finish(nil)
+}
+
+// succeed ends the machine of a successful call.
+func (c *call) succeed(state sm.State, show func()) {
 	w := c.request.world
 	w.buffer.Hold()
 	c.showPath()
@@ -176,7 +182,6 @@ func (c *call) done(state sm.State, show func()) {
 	show()
 	c.machine.Move(state)
 	w.buffer.Release()
-	c.request.finish(nil)
 }
 
 // exec turns a write into a write set and proposes it. In the same way, dqlite's leader runs the
@@ -235,6 +240,10 @@ func (c *call) submit(data []byte, label string) (response any, ok bool) {
 
 // apply passes a command for an app to raft and returns the answer to the client.
 func (c *call) apply(data []byte) {
+	if c.life.server != nil {
+		c.serve(data)
+		return
+	}
 	response, ok := c.submit(data, c.life.world.app.describe(data))
 	if !ok {
 		return

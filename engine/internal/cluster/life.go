@@ -101,6 +101,7 @@ type life struct {
 	machine  stateMachine
 	store    *kv.Store // the data of the built-in application, for its clients
 	raft     *raft.Raft
+	server   *server
 	clients  clients
 	applying applying
 	shut     atomic.Bool // raft has shut itself down, and nobody waits for its goroutines: see leave
@@ -121,6 +122,7 @@ func (w *World) newLife(n *node) *life {
 	n.lives++
 	l := &life{world: w, node: n, release: n.release, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{})}
 	l.machine = w.app.machine(l)
+	l.server = w.service.newServer(l)
 	l.lease = w.raftConfig(n).LeaderLeaseTimeout
 	l.yields.Store(w.reservedAgainst(n))
 	l.device, l.labels = l.disk(), peek.NewLabels(n.name, n.lives)
@@ -202,6 +204,7 @@ func (l *life) start() error {
 	if l.yields.Load() {
 		cfg.HeartbeatTimeout, cfg.ElectionTimeout = never, never
 	}
+	l.server.configure(&cfg)
 	cfg.LocalID = raft.ServerID(l.node.name)
 	cfg.Logger = l.probe.Logger(hclog.LevelFromString(cfg.LogLevel))
 	snaps, err := l.node.syncs.Snapshots(l.node.dir, cfg.Logger)
@@ -255,6 +258,7 @@ func (l *life) start() error {
 		r.RegisterObserver(l.candidateObserver())
 		go l.yield()
 	}
+	l.server.start()
 	return nil
 }
 
@@ -354,6 +358,7 @@ func (l *life) end(state sm.State, reason string) {
 				l.raft.Shutdown().Error()
 			}
 			l.closing.await()
+			l.server.stop()
 			if l.shut.Load() {
 				time.Sleep(time.Millisecond) // a second Shutdown does not wait for raft's goroutines
 			}

@@ -25,6 +25,9 @@ func (l *life) stores() (logs raft.LogStore, stable raft.StableStore) {
 	if size := l.world.cfg.LogCache; size > 0 {
 		logs, _ = raft.NewLogCache(size, logs) // it only refuses a size below 1
 	}
+	if l.server != nil {
+		logs = matchingLog{logs, l.server}
+	}
 	return logs, l.probe.StableStore(stable)
 }
 

@@ -33,6 +33,7 @@ func (w *World) recover(c grammar.Recover) error {
 			return err
 		}
 	}
+	w.service.dataIsReplaced()
 	for _, n := range nodes {
 		if err := w.untilDone(recoveryTime, func() bool { return false }); !errors.Is(err, ErrTimeout) {
 			return err

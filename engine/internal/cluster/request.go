@@ -46,10 +46,15 @@ func (r *request) send(n *node) {
 
 // finish ends the request: the client will not retry.
 func (r *request) finish(err error) {
+	r.tell(err)
+	r.over.Store(true)
+}
+
+// tell gives the client the last response.
+func (r *request) tell(err error) {
 	if r.onFinish != nil {
 		r.onFinish(r.call, err)
 	}
-	r.over.Store(true)
 }
 
 // attemptsMax is how many times a client tries.

@@ -37,6 +37,7 @@ func (w *World) restore(c grammar.Restore) error {
 	if n.life.restoring.Swap(true) {
 		return refuse("%s is already restoring a backup", n.name)
 	}
+	w.service.dataIsReplaced()
 	w.buffer.Hold()
 	a := w.newAdminRequest(n, catalog.UserRestore, catalog.UserRestoreFailed, fmt.Sprintf("restore %s's snapshot up to entry %d", from.name, b.meta.Index))
 	a.machine.Attr(catalog.AttrBackup, int64(b.meta.Index))

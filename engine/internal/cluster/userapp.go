@@ -136,7 +136,10 @@ func (u *userApp) refuses(cmd grammar.Command) error {
 	return nil
 }
 
-func (u *userApp) close() { u.group.Close() }
+func (u *userApp) close() {
+	u.world.service.close()
+	u.group.Close()
+}
 
 // userMachine is the stateMachine of a userApp. The life can end in any call of it.
 type userMachine struct {
@@ -152,6 +155,7 @@ func (s userMachine) leave() {
 	if s.life.isDead() && !s.life.probe.AwaitsRestore() {
 		runtime.Goexit()
 	}
+	s.life.server.hasApplied(s.Applied())
 	s.life.seed()
 }
 
@@ -195,6 +199,7 @@ func (s userMachine) skipRestore(snaps raft.SnapshotStore, newest *raft.Snapshot
 
 // apply ignores the outcome, because failed and corrupted applies are refused.
 func (s userMachine) apply(logs []*raft.Log, _ fault.Outcome, _ error) (responses []any) {
+	s.life.world.service.applies(logs...)
 	s.enter()
 	if batches, _ := s.Offers(); batches {
 		responses = s.ApplyBatch(logs)
@@ -206,6 +211,7 @@ func (s userMachine) apply(logs []*raft.Log, _ fault.Outcome, _ error) (response
 }
 
 func (s userMachine) StoreConfiguration(index uint64, c raft.Configuration) {
+	s.life.world.service.applies(&raft.Log{Index: index, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(c)})
 	s.enter()
 	s.FSM.StoreConfiguration(index, c)
 	s.leave()

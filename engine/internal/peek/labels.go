@@ -42,7 +42,14 @@ func (l *Labels) Set(peer string) {
 	i := slices.Index(l.peers, peer)
 	if i < 0 {
 		i, l.peers = len(l.peers), append(l.peers, peer)
-		l.sets = append(l.sets, pprof.WithLabels(context.Background(), pprof.Labels(lifeKey, l.life, nodeKey, l.node, peerKey, peer)))
+		l.sets = append(l.sets, l.newSet(peer))
 	}
 	pprof.SetGoroutineLabels(l.sets[i])
+}
+
+// SetNew is Set without a peer, with a set of labels that no other goroutine has. See app.LabelSet.
+func (l *Labels) SetNew() { pprof.SetGoroutineLabels(l.newSet("")) }
+
+func (l *Labels) newSet(peer string) context.Context {
+	return pprof.WithLabels(context.Background(), pprof.Labels(lifeKey, l.life, nodeKey, l.node, peerKey, peer))
 }

@@ -70,7 +70,8 @@ type symbols struct {
 // NewTracer returns a tracer for a run that has flushed so many events.
 func NewTracer(events int, now func() sm.Time, app *App) *Tracer {
 	t := &Tracer{events: events, now: now, app: app, known: map[callers]symbols{}}
-	listenToMetrics(t)
+	sink.tracer.Store(t)
+	TakeMetrics()
 	return t
 }
 

@@ -3,9 +3,8 @@ package peek
 import (
 	"slices"
 	"strings"
-	"time"
 
-	metrics "github.com/hashicorp/go-metrics/compat"
+	"raftscope/internal/app"
 )
 
 // witness supplies the stack for events that raft causes without a call to us. For example, the probe notices a commit
@@ -45,28 +44,15 @@ func (w *witness) find(calls []call, event int) int {
 	return event
 }
 
-// metricSink passes raft's metrics to a Tracer.
-type metricSink struct {
-	metrics.BlackholeSink
-	tracer *Tracer
-}
-
-func listenToMetrics(t *Tracer) {
-	// This cannot fail, and starts no goroutine.
-	metrics.NewGlobal(&metrics.Config{FilterDefault: true, TimerGranularity: time.Millisecond}, &metricSink{tracer: t})
-}
-
-func (s *metricSink) AddSampleWithLabels(key []string, _ float32, _ []metrics.Label) { s.emitted(key) }
-
-func (s *metricSink) IncrCounterWithLabels(key []string, _ float32, _ []metrics.Label) {
-	s.emitted(key)
-}
-
-func (s *metricSink) emitted(key []string) {
+// witness takes the stack of a metric, if a witness needs it. The tracer may be nil.
+func (t *Tracer) witness(key []string) {
+	if t == nil || app.LabelSet() == nil { // a raft without labels is a model, which has no events
+		return
+	}
 	name := strings.Join(key, ".")
 	for _, w := range witnesses {
 		if slices.Contains(w.metrics, name) {
-			s.tracer.take(w)
+			t.take(w)
 		}
 	}
 }

@@ -115,7 +115,8 @@ func (f *FSM) checkSteady(wait time.Duration) {
 	}
 }
 
-// check compares the outcome of entries with the other nodes, and passes them to the twin. It returns the answers as text.
+// check compares the outcome of entries with the other nodes, and passes them to the twin. It returns the answers as text,
+// unless a handler needs the real ones.
 func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 	f.read(appliedChangesMax)
 	f.checkSteady(time.Nanosecond) // in virtual time, the app's goroutines run until they block
@@ -128,7 +129,9 @@ func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 			o.state, o.hasState = f.state, true
 		}
 		text := o.answer.String()
-		texts[i] = text
+		if texts[i] = text; f.group.app.Serve != nil {
+			texts[i] = answers[i]
+		}
 		f.note(log.Index, catalog.AttrAnswer, text)
 		// Data on disk may skip an entry that it has. And different answers of different states are no second bug.
 		if log.Index > f.found {

@@ -83,6 +83,12 @@ func (f *FSM) begin(hasFiles bool) {
 // Unwrap returns what App.New has returned.
 func (f *FSM) Unwrap() raft.FSM { return f.inner }
 
+// Dir returns the directory that App.New has got.
+func (f *FSM) Dir() string { return f.dir.path }
+
+// Applied returns the last entry that raft has passed in this life, perhaps in a snapshot.
+func (f *FSM) Applied() uint64 { return f.applied }
+
 // Found returns the last entry that may be in the data that Open has found, or zero.
 func (f *FSM) Found() uint64 { return f.found }
 

@@ -56,10 +56,17 @@ func Name(names ...string) Who {
 // before returning into raft. Random numbers that were drawn before, for example for a log line,
 // then have no effect on what raft does next.
 func (s *Source) Seed(who Who) {
+	if s.at.chacha8 != 0 {
+		s.SeedAt(who, time.Now())
+	}
+}
+
+// SeedAt repeats what Seed does at another time.
+func (s *Source) SeedAt(who Who, t time.Time) {
 	if s.at.chacha8 == 0 {
 		return
 	}
-	now := mix(uint64(time.Now().UnixNano())) + uint64(who)
+	now := mix(uint64(t.UnixNano())) + uint64(who)
 	s.at.set(s.turns^now, s.draws^now)
 	s.at.skipFunctions()
 }

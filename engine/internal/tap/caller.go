@@ -15,6 +15,7 @@ const (
 	InstallSnapshot     Function = "installSnapshot"     // raft.go: on the main goroutine
 	AppendEntries       Function = "appendEntries"       // raft.go: on the main goroutine, or for a heartbeat
 	ProcessHeartbeat    Function = "processHeartbeat"    // raft.go: on a goroutine of the transport
+	DispatchLogs        Function = "dispatchLogs"        // raft.go: on the main goroutine
 	ProcessLogs         Function = "processLogs"         // raft.go: on the main goroutine
 	RestoreUserSnapshot Function = "restoreUserSnapshot" // raft.go: on the main goroutine
 	Run                 Function = "run"                 // raft.go: the main goroutine

@@ -8,13 +8,16 @@ import (
 
 // Places in the user's code.
 const (
-	inFSM   = "your state machine"
-	inStore = "your log store"
-	atLock  = "your lock" // it stops virtual time, and the code may be correct
+	inFSM    = "your state machine"
+	inStore  = "your log store"
+	inServer = "your code that calls raft"
+	atLock   = "your lock" // it stops virtual time, and the code may be correct
 )
 
 // InApp reports whether the user's code is to blame, and not raft.
-func (c Class) InApp() bool { return c.Place == inFSM || c.Place == inStore || c.Place == atLock }
+func (c Class) InApp() bool {
+	return c.Place == inFSM || c.Place == inServer || c.Place == inStore || c.Place == atLock
+}
 
 // Blame says whose fault a class is for which InApp holds, and what usually causes it.
 func (c Class) Blame() string {
@@ -32,7 +35,9 @@ func (c Class) Blame() string {
 		catalog.RuleSnapshotRestores: " Persist must write the field, and Restore must read it. If the field may differ, leave it out with App.State.",
 		catalog.RuleSnapshotFrozen:   " Snapshot must copy the data, because raft calls Persist later.",
 		catalog.RuleRestoreReplaces:  " Restore must discard the old data first.",
-		catalog.RuleAppliedOnce:      " App.Once promises that Apply recognizes a retry.",
+		catalog.RuleOneServer: " Does it read without VerifyLeader, or on a new leader before a Barrier? Does it check before Apply, or repeat an Apply?" +
+			" If the read may be stale, say so with App.Stale.",
+		catalog.RuleAppliedOnce: " App.Once promises that Apply recognizes a retry.",
 	}[c.Rule]
 }
 
@@ -52,6 +57,9 @@ func (s *scene) placeInApp() string {
 	if s.breaks(catalog.RuleLogStore) {
 		return inStore
 	}
+	if s.breaks(catalog.RuleOneServer, catalog.RuleServesAgain, catalog.RuleHandlerReturns) {
+		return inServer
+	}
 	return inFSM
 }
 
@@ -67,6 +75,10 @@ func (r *run) causeInApp(s *scene) cause {
 		return cause{byUser: true}
 	case failedInstall.explains(s), s.breaks(catalog.RuleFSMReturns) && (data{s.View, s.culprit()}).hasFailedInstall():
 		return cause{finding: &failedInstall}
+	case s.breaks(catalog.RuleOneServer) && lateAnswer.explains(s):
+		return cause{finding: &lateAnswer}
+	case s.breaks(catalog.RuleOneServer) && nonvoterRead.explains(s):
+		return cause{finding: &nonvoterRead}
 	case s.differsByBackup():
 		return cause{finding: &lostRestore}
 	}

@@ -37,11 +37,11 @@ var nonvoterRead = Finding{
 // could honestly confirm the leader when the read began, including the leader. For other
 // violations, all results are 0.
 func (s *scene) stillFollowing() (voters, nonvoters, quorum int) {
-	if !s.breaks(HistoryRule) || len(s.Violation.Machines) == 0 {
+	if !s.breaks(HistoryRule, catalog.RuleOneServer) || len(s.Violation.Machines) == 0 {
 		return 0, 0, 0
 	}
 	read := s.Machine(s.Violation.Machines[0])
-	if !is(read, catalog.Read) || read.Text(catalog.AttrPath) != catalog.PathVerify {
+	if !is(read, catalog.Read) && !is(read, catalog.Exec) || read.Text(catalog.AttrPath) != catalog.PathVerify {
 		return 0, 0, 0
 	}
 	v, leader := s.before(read), read.Node()

@@ -44,6 +44,9 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 	if opt.app != nil {
 		families = forApp(families)
 	}
+	if opt.serves() {
+		families = append(families, callsFamily())
+	}
 	steer := newSteering(families)
 	unproven := opt.app != nil // no trial has shown that the app's state is visible
 	for number := 1; length > 0 || unproven; number++ {

@@ -1,0 +1,160 @@
+package cluster
+
+import (
+	"bytes"
+	"fmt"
+	"strconv"
+	"sync"
+	"time"
+
+	"raftscope/engine/internal/peek"
+	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/app"
+	"raftscope/internal/app/oneserver"
+	"raftscope/internal/base/human"
+	"raftscope/sm/catalog"
+)
+
+// served is a client's call that goes to a handler of App.Serve.
+type served struct {
+	*call
+	label  string
+	record *oneserver.Call
+
+	mu       sync.Mutex
+	over     bool // the client has its answer, so what the call's goroutines still do is their own
+	proposed bool // its machine is in that state
+	entries  int  // commands that raft has taken
+	wrote    bool // one of them is applied
+}
+
+// response is what a handler has returned.
+type response struct {
+	answer any
+	err    error
+}
+
+// serve passes a request to the node's handler, and checks the answer.
+func (c *call) serve(request []byte) {
+	l, w := c.life, c.life.world
+	who, began := runtimeseed.Name("call", strconv.Itoa(c.n)), time.Now()
+	s := &served{call: c, label: w.app.describe(request)}
+	s.record = w.service.history.Begin(oneserver.Request{
+		Data: request, Release: l.release,
+		Seed: func() { w.chance.SeedAt(who, began) }, // calls at one instant must not draw the same ID
+	}, l.server.applied.Load())
+
+	r := l.server.handle(s, request)
+	s.mu.Lock()
+	s.over = true
+	s.mu.Unlock()
+	var fields app.State
+	if r.err == nil {
+		if fields, r.err = w.service.app.AnswerOf(r.answer); r.err != nil {
+			l.blameApp(catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: r.err.Error()})
+		}
+	}
+	if r.err != nil {
+		c.fail(catalog.ExecFailed, r.err, s.stored(r.err))
+		return
+	}
+	check := s.record.Returns(fields)
+	s.propose()
+	c.succeed(catalog.ExecDone, func() {
+		if s.wrote {
+			c.machine.AttrText(catalog.AttrStored, catalog.StoredYes)
+		}
+		if fields.Len() > 0 {
+			c.machine.AttrText(catalog.AttrResult, fields.String())
+		}
+	})
+	// The check takes nanoseconds, unless the handler sleeps. Clients go on meanwhile, but `wait` waits for it.
+	c.request.tell(nil)
+	s.show(check())
+	c.request.over.Store(true)
+}
+
+func (s *served) show(v oneserver.Verdict) {
+	switch {
+	case v.Wrong != nil:
+		sentence := v.Wrong.Sentence(fmt.Sprintf("%q on %s", s.label, s.life.node.name))
+		s.machine.AttrText(catalog.AttrBroken, catalog.Broken{Rule: catalog.RuleOneServer, Sentence: human.Clean(sentence)}.String())
+	case v.Unchecked != "":
+		s.machine.AttrText(catalog.AttrUnchecked, string(v.Unchecked))
+	default:
+		s.machine.Attr(catalog.AttrChecked, 1)
+	}
+}
+
+// stored says what a client can know about its write after an error.
+func (s *served) stored(err error) string {
+	if s.entries > 0 || !isRefusal(err) {
+		return catalog.StoredUnknown
+	}
+	return catalog.StoredNever
+}
+
+// propose moves the call's machine on, at its first Apply or at its answer.
+func (s *served) propose() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.proposed {
+		s.proposed = true
+		s.machine.Move(catalog.ExecExecuted)
+		s.machine.Move(catalog.ExecProposed)
+	}
+}
+
+// isOpen reports whether the client still waits. The call may be nil.
+func (s *served) isOpen() bool {
+	if s == nil {
+		return false
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return !s.over
+}
+
+// forwards shows that the call goes to another node.
+func (s *served) forwards(to *node) {
+	if s.isOpen() {
+		s.machine.AttrText(catalog.AttrForwarded, to.name)
+	}
+}
+
+// handle runs the handler. That has a goroutine of its own, because raft may never answer after a crash. c is nil for a
+// request that another goroutine of the app has forwarded.
+func (s *server) handle(c *served, request []byte) response {
+	l, lost := s.life, response{err: errConnection}
+	select {
+	case <-s.ready:
+	case <-l.dead:
+	}
+	if l.awake(); l.isDead() {
+		return lost
+	}
+	returned := make(chan response, 1)
+	go func() {
+		r := lost // after a panic or runtime.Goexit
+		defer func() { returned <- r }()
+		defer s.enter(c)()
+		if c == nil {
+			l.world.seedApp(l.node)
+		} else {
+			c.record.Reaches(s.applied.Load())
+			c.record.Seed()
+		}
+		peek.TakeMetrics()
+		_ = app.Recover("the handler", func() { r.answer, r.err = s.handler(bytes.Clone(request)) }, s.blamePanic)
+	}()
+	var r response
+	select {
+	case r = <-returned:
+	case <-l.dead:
+	}
+	if l.awake(); l.isDead() {
+		return lost
+	}
+	s.settle(c, r.err)
+	return r
+}

@@ -1,0 +1,205 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/peek"
+	"raftscope/internal/app"
+	"raftscope/internal/app/oneserver"
+	"raftscope/sm/catalog"
+)
+
+// service is what the servers of a cluster share. Without App.Serve, it is nil, and its methods do nothing.
+type service struct {
+	app     *app.App
+	history *oneserver.History
+	traces  bool // it can tell which call an entry comes from
+
+	mu     sync.Mutex
+	owners map[catalog.Position]*oneserver.Call // of the entries that no node has applied yet
+}
+
+// newService returns a service. If it is blind, as on the wall clock, it does not look into raft's futures.
+func newService(a *app.App, w *World, blind bool) *service {
+	if a.Serve == nil {
+		return nil
+	}
+	s := &service{app: a, traces: !blind && peek.SeesFutures(), owners: map[catalog.Position]*oneserver.Call{}}
+	s.history = oneserver.New(a, w.dir, func(bytes int64) {
+		w.garbage.Add(bytes)
+		w.alive()
+	})
+	if s.traces {
+		peek.OnMethod(callsRaft)
+	}
+	return s
+}
+
+// owns notes which call has made an entry.
+func (s *service) owns(log *raft.Log, c *oneserver.Call) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.owners[catalog.Position{Term: log.Term, Index: log.Index}] = c
+}
+
+// applies precedes each call of a state machine.
+func (s *service) applies(logs ...*raft.Log) {
+	if s == nil {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, log := range logs {
+		at := catalog.Position{Term: log.Term, Index: log.Index}
+		s.history.Applies(log, s.owners[at])
+		delete(s.owners, at)
+	}
+}
+
+// dataIsReplaced ends the checks, because the log no longer explains the state.
+func (s *service) dataIsReplaced() {
+	if s != nil {
+		s.history.Stop(oneserver.Replaced)
+	}
+}
+
+func (s *service) close() {
+	if s != nil {
+		s.history.Close()
+	}
+}
+
+// server is the user's code that calls raft, in one life. Without App.Serve, it is nil, and its methods do nothing.
+type server struct {
+	life     *life
+	notifyCh chan bool
+	cancel   context.CancelFunc
+	ready    chan struct{} // closed when handler is set
+	handler  app.Handler
+	applied  atomic.Uint64 // its state machine has at least the entries up to here
+	submissions
+}
+
+// leadershipsMax is the room in NotifyCh. Raft blocks if that is full, and not every app reads it.
+const leadershipsMax = 1 << 16
+
+func (s *service) newServer(l *life) *server {
+	if s == nil {
+		return nil
+	}
+	return &server{life: l, notifyCh: make(chan bool, leadershipsMax), cancel: func() {}, ready: make(chan struct{})}
+}
+
+// hasApplied follows each call of the state machine.
+func (s *server) hasApplied(index uint64) {
+	if s != nil {
+		s.applied.Store(index)
+	}
+}
+
+func (s *server) configure(c *raft.Config) {
+	if s != nil {
+		c.NotifyCh = s.notifyCh
+	}
+}
+
+// start calls App.Serve. That may block, for example until there is a leader.
+func (s *server) start() {
+	if s == nil || s.life.isDead() {
+		return
+	}
+	l, fsm := s.life, s.life.machine.(userMachine)
+	ctx, cancel := context.WithCancel(context.Background())
+	s.cancel = cancel
+	node := app.Node{Name: l.node.name, Dir: fsm.Dir(), FSM: fsm.Unwrap(), Raft: l.raft, NotifyCh: s.notifyCh, Forward: s.forward}
+	go func() {
+		forget := s.enter(nil)
+		go func() {
+			<-l.gone
+			time.Sleep(peek.CallMax) // so that callsRaft still ends the goroutines that outlive the node
+			forget()
+		}()
+		l.world.seedApp(l.node)
+		if app.Recover("App.Serve", func() { s.handler = l.world.service.app.Serve(ctx, node) }, s.blamePanic) != nil {
+			return
+		}
+		if s.handler == nil {
+			l.blameApp(catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: "App.Serve returns no handler"})
+			return
+		}
+		close(s.ready)
+	}()
+}
+
+func (s *server) blamePanic(p *app.Panic) {
+	s.life.blameApp(catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: p.Error()})
+}
+
+// stop lets the user's goroutines end, before their state machine is closed.
+func (s *server) stop() {
+	if s != nil {
+		s.cancel()
+		time.Sleep(stopTime)
+	}
+}
+
+// forward implements app.Node.Forward.
+func (s *server) forward(to raft.ServerID, request []byte) (any, error) {
+	w, from := s.life.world, currentActor()
+	w.roster.RLock()
+	peer := w.nodes[string(to)]
+	w.roster.RUnlock()
+	if peer == nil {
+		return nil, fmt.Errorf("cannot forward to the unknown server %q", to)
+	}
+	c := from.call
+	c.forwards(peer)
+	request = append([]byte{}, request...)
+	var r response
+	err := s.life.endpoint.Exchange(peer.name, func() bool {
+		l := peer.up()
+		if l != nil {
+			r = l.server.handle(c, request)
+		}
+		return l != nil && !l.isDead()
+	})
+	from.endIfDead()
+	w.seedApp(s.life.node)
+	if err == nil && r.err == nil {
+		return r.answer, nil
+	}
+	if c != nil {
+		c.record.AttemptFailed()
+	}
+	if err == nil {
+		err = r.err
+	}
+	return nil, err
+}
+
+// withOwnMetrics returns an app after whose constructors raftscope gets raft's metrics again.
+func withOwnMetrics(a app.App) *app.App {
+	wrap := func(create func(node, dir string) (raft.FSM, error)) func(node, dir string) (raft.FSM, error) {
+		if create == nil {
+			return nil
+		}
+		return func(node, dir string) (raft.FSM, error) {
+			defer peek.TakeMetrics()
+			return create(node, dir)
+		}
+	}
+	a.New, a.Old = wrap(a.New), wrap(a.Old)
+	if serve := a.Serve; serve != nil {
+		a.Serve = func(ctx context.Context, n app.Node) app.Handler {
+			defer peek.TakeMetrics()
+			return serve(ctx, n)
+		}
+	}
+	return &a
+}

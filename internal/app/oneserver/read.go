@@ -1,0 +1,58 @@
+package oneserver
+
+// lookBackMax is how many states are tried to explain a wrong read.
+const lookBackMax = 100
+
+// positionOfRead returns a position that explains a call without entries. Unless the call may be stale, it is the first one.
+func (q *inquiry) positionOfRead(v *version, stale bool) (at int, ok bool) {
+	first := q.floors[q.known]
+	if stale {
+		first = min(first, q.saw)
+	}
+	for at := first; at <= q.ended && q.broken == nil && q.excuse == ""; at++ {
+		if q.readsAt(v, at) {
+			return at, true
+		}
+	}
+	for at := first - 1; stale && at >= 0 && q.broken == nil && q.excuse == ""; at-- {
+		if q.readsAt(v, at) {
+			return at, true
+		}
+	}
+	return 0, false
+}
+
+// readsAt reports whether the request gets the answer at a position, without a write.
+func (q *inquiry) readsAt(v *version, at int) bool {
+	ask := question{version: v, at: at}
+	switch {
+	case !q.serve(ask).writes:
+		return q.agrees(ask)
+	case q.ended > q.began: // any of these entries may have carried the request
+		q.excuse = Unowned
+	}
+	return false
+}
+
+// wrongRead describes a call without entries that fits no position. reproduced says that the real log explains it.
+func (q *inquiry) wrongRead() (_ *Wrong, reproduced bool) {
+	v, floor := q.versions[0], q.floors[q.known]
+	want := q.serve(question{version: v, at: floor})
+	wrong := &Wrong{Got: q.answer, Want: want.answer, WantErr: want.err}
+	for at := q.ended; at >= max(0, floor-lookBackMax) && q.broken == nil; at-- {
+		switch {
+		case !q.readsAt(q.real, at):
+			continue
+		case at >= floor:
+			wrong.Distorted = q.entryBefore(v.firstChange())
+		default:
+			wrong.Missed = q.entryBefore(at + 1)
+		}
+		return wrong, true
+	}
+	if q.excuse == Unowned {
+		return nil, false
+	}
+	wrong.Unapplied = want.writes && want.err == nil
+	return wrong, wrong.Unapplied
+}

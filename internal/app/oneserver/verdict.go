@@ -1,0 +1,70 @@
+package oneserver
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftscope/internal/app"
+	"raftscope/internal/base/human"
+	"raftscope/sm/catalog"
+)
+
+// Reason says why an answer is not checked.
+type Reason string
+
+// The reasons. Each completes "not checked, because ...".
+const (
+	Varies    Reason = "the answer depends on more than the state, see App.Answer"
+	Unowned   Reason = "another goroutine has written for the call"
+	Several   Reason = "the request takes several entries"
+	NoModel   Reason = "the handler fails on a single server"
+	Replaced  Reason = "a backup or a recovery has replaced the data"
+	TooCostly Reason = "too many entries were applied during the call"
+	TooMany   Reason = "too many answers waited for their checks"
+	TooLong   Reason = "the run is too long"
+)
+
+// Verdict is the result of a check. The zero value means that the answer is right.
+type Verdict struct {
+	Unchecked Reason
+	Wrong     *Wrong
+}
+
+// Wrong is an answer that no single server gives.
+type Wrong struct {
+	Got, Want app.State
+	WantErr   error // instead of Want
+
+	// At most one of these explains it.
+	Unapplied bool             // the request is a write, but the call has no entry
+	Repeats   int              // how many entries have carried the request, if more than one
+	Missed    catalog.Position // the first entry that the handler has not seen
+	Distorted catalog.Position // an earlier entry that has not done what its request does on a single server
+}
+
+// Sentence describes the answer. call is like `"get k0" on n1`.
+func (w *Wrong) Sentence(call string) string {
+	if w.Unapplied {
+		return call + " answers " + shown(w.Got) + ", but its write is not applied"
+	}
+	var text string
+	switch {
+	case w.WantErr != nil:
+		text = fmt.Sprintf("%s answers %s, but a single server fails with %q", call, shown(w.Got), human.Clip(w.WantErr.Error(), 100))
+	case w.Got.Len() > 1 || w.Want.Len() > 1:
+		text = call + ": " + app.Contrast(w.Got, "in its answer", w.Want, "in that of a single server")
+	default:
+		text = fmt.Sprintf("%s answers %s, but a single server answers %s", call, shown(w.Got), shown(w.Want))
+	}
+	switch {
+	case w.Repeats > 0:
+		text += fmt.Sprintf(". The request was applied %d times", w.Repeats)
+	case w.Missed.Index > 0:
+		text += ". The handler has read the state from before entry " + w.Missed.String()
+	case w.Distorted.Index > 0:
+		text += ". Entry " + w.Distorted.String() + " has repeated a request, or was made from an old state"
+	}
+	return text
+}
+
+func shown(answer app.State) string { return cmp.Or(answer.String(), "nothing") }

@@ -1,0 +1,72 @@
+package random
+
+import "time"
+
+// serves reports whether requests go to a handler of the user's.
+func (o *Options) serves() bool { return o.app != nil && o.app.Serve != nil }
+
+// callsFamily has the moments that only matter to the code that calls raft. Every search with App.Serve has it.
+func callsFamily() family {
+	return family{name: "calls", actions: []action{
+		{name: "call a new leader", weight: 20, fault: faultSlow, do: (*trial).callNewLeader},
+		{name: "call a replaced leader", weight: 20, fault: faultCut, do: (*trial).callReplacedLeader},
+		{name: "call a follower", weight: 15, fault: faultCut, do: (*trial).callFollower},
+		{name: "elect the same leader again", weight: 15, fault: faultElect, do: (*trial).reelect},
+	}}
+}
+
+// burst is enough requests for one of each kind on most keys.
+const burst = 5
+
+// callNewLeader calls a leader whose state machine lacks writes that clients know of.
+func (t *trial) callNewLeader() {
+	next := t.successor()
+	if !t.on(next, "delay fsm %s by=300ms count=2") {
+		return
+	}
+	t.apply(t.leader(), burst, true)
+	if t.do("transfer %s", next) && t.until(time.Second, "leader %s", next) {
+		t.apply(next, burst, true)
+	}
+}
+
+// callReplacedLeader calls a leader that has not heard of its successor.
+func (t *trial) callReplacedLeader() {
+	old, next := t.leader(), t.successor()
+	t.apply(old, 3, true)
+	if old == "" || !t.on(next, "transfer %s") || !t.until(time.Second, "state %s candidate", next) {
+		return
+	}
+	if t.cut([]string{old}, "|", without(t.nodes, old)) && t.until(time.Second, "leader %s", next) {
+		t.do("advance 50ms")
+		t.apply(next, burst, true)
+		t.apply(old, burst, true)
+	}
+	t.heal()
+}
+
+// callFollower calls a node that is behind. It may not hear the leader either, so a forwarded request gets no response.
+func (t *trial) callFollower() {
+	leader, follower := t.leader(), t.successor()
+	if leader == "" || follower == "" {
+		return
+	}
+	deaf := t.chance(2) && t.cut([]string{leader}, ">", []string{follower})
+	t.apply(leader, burst, true)
+	if t.apply(follower, burst, !deaf); deaf {
+		t.do("advance 100ms")
+		t.heal()
+		t.until(answer, "answered")
+		t.write()
+	}
+}
+
+// reelect fails writes whose entries are committed later, under the node that may retry them.
+func (t *trial) reelect() {
+	if old, _ := t.strand(); old != "" && t.until(time.Second, "not leader %s", old) {
+		t.heal()
+		t.do("elect %s", old)
+		t.do("advance 500ms")
+		t.write()
+	}
+}

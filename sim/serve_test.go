@@ -1,0 +1,58 @@
+package sim
+
+import (
+	"flag"
+	"regexp"
+	"testing"
+	"time"
+
+	"raftscope/internal/testing/planted/service"
+	"raftscope/internal/testing/tier"
+)
+
+var (
+	seeds    = flag.Int("seeds", 1, "with how many seeds each planted bug of a server must be found")
+	clusters = flag.Int("clusters", 1, "how many clusters each correct server must pass")
+)
+
+func TestBugsOfServersAreFound(t *testing.T) {
+	for i, bug := range service.Bugs() {
+		t.Run(bug.App.Name, func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
+			a := register(t, public(bug.App))
+			for seed := range uint64(*seeds) {
+				s := &search{app: a, first: 1 + 1000*seed}
+				if err := s.run(t.Context(), 10*time.Minute); err != nil || s.failure == nil {
+					t.Errorf("no failure in %s: %v", s, err)
+					continue
+				}
+				f := s.failure
+				t.Logf("%s: %s", s, f.Violation)
+				if f.Class.Rule != bug.Rule || !f.Class.InApp() || !regexp.MustCompile(bug.Says).MatchString(f.Violation.Sentence) {
+					t.Errorf("want %s in the app, with %s", bug.Rule, bug.Says)
+				}
+			}
+		})
+	}
+}
+
+func TestCorrectServersPass(t *testing.T) {
+	for i, a := range service.Correct() {
+		t.Run(a.Name, func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
+			s := &search{app: register(t, public(a))}
+			for s.first = 1; s.clusters < *clusters; s.first++ {
+				if err := s.run(t.Context(), s.virtual+min(10*time.Minute, time.Duration(*clusters-s.clusters)*5*time.Second)); err != nil {
+					t.Fatal(err)
+				}
+				if s.failure != nil {
+					s.failure.shrink(t.Context())
+					t.Fatal(s.failure.report(t))
+				}
+			}
+			t.Log(s)
+		})
+	}
+}
