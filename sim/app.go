@@ -29,6 +29,10 @@ type App struct {
 	// reflection. Set it if your data is on disk, or to leave out caches and metrics.
 	State func(fsm raft.FSM) any
 
+	// Answer returns the part of an answer that must be equal on all nodes. The default is all of it.
+	// Set it to leave out a node's name or a duration. It is not called for nil, and must not change its argument.
+	Answer func(answer any) any
+
 	// Describe returns a short label for a command.
 	Describe func(command []byte) string
 
@@ -87,7 +91,7 @@ func (a App) check() error {
 
 func (a App) internal() app.App {
 	inner := app.App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Describe: a.Describe, Once: a.Once, Config: a.Config}
-	inner.Old = a.Old
+	inner.Old, inner.Answer = a.Old, a.Answer
 	if inner.Stale = a.Stale; a.Serve != nil {
 		inner.Serve = func(ctx context.Context, n app.Node) Handler { return a.Serve(ctx, Node(n)) }
 	}

@@ -24,7 +24,7 @@ import (
 var length = flag.Duration("length", 20*time.Second, "virtual time that each correct state machine must pass, like 1h")
 
 func public(a app.App) App {
-	out := App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Describe: a.Describe, Once: a.Once, Config: a.Config}
+	out := App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Answer: a.Answer, Describe: a.Describe, Once: a.Once, Config: a.Config}
 	if out.Stale, out.Old = a.Stale, a.Old; a.Serve != nil {
 		out.Serve = func(ctx context.Context, n Node) Handler { return a.Serve(ctx, app.Node(n)) }
 	}

@@ -48,7 +48,10 @@ func appendQuoted(b []byte, s string) []byte {
 		return b
 	}
 	sum := sha256.Sum256(unsafe.Slice(unsafe.StringData(s), len(s)))
-	return hex.AppendEncode(append(b, "…#"...), sum[:6])
+	b = append(b, hashMark...)
+	start, b = len(b), hex.AppendEncode(b, sum[:6])
+	keepLong(b[start:], s)
+	return b
 }
 
 func needsNoEscape(s string) bool {

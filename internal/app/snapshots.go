@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"runtime"
+	"slices"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -11,47 +12,54 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// image is a snapshot, and the state that it must bring back.
+// image is a snapshot, and the state that it must bring back. A nil image is one that the state machine has refused.
 type image struct {
-	data  []byte
-	state State
+	data        []byte
+	state       State
+	term, index uint64
 }
 
-// test applies a command between snapshots, and restores them. A nil image is one that the state machine has refused.
-func (t *Twin) test(log *raft.Log) error {
+// test applies a command between snapshots, and restores them. It returns the snapshot after the command.
+func (t *Twin) test(log *raft.Log) (now *image, err error) {
 	before, err := t.read(t.own.FSM)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var early, late *image // both are taken before the command, but late is persisted after it
-	if t.commands == 1 {
-		err = apply(t.own, log) // raft takes no snapshot of a new state machine
+	if t.tests++; t.tests == 1 {
+		err = t.apply(log) // raft takes no snapshot of a new state machine
 	} else if early, err = t.save(before.State); err == nil {
 		late, err = t.applyDuringSnapshot(log, before.State)
 	}
 	if err != nil {
-		return err
+		return nil, err
 	}
 	after, err := t.read(t.own.FSM)
 	if err = cmp.Or(err, t.checkVisible(before, after)); err != nil {
-		return err
+		return nil, err
 	}
 	t.spent += testCost + after.Len()
-	now, err := t.save(after.State)
-	if now == nil {
-		return err
+	if now, err = t.insist(after.State); now == nil {
+		return nil, err
 	}
 	if err := t.checkHidden(early, now); err != nil {
-		return err
+		return nil, err
 	}
-	err = t.withNew(func(fsm *Spare) error {
+	if err := t.testRestores(early, late, log, now); err != nil {
+		return nil, err
+	}
+	return now, t.testAbort(early, log, now)
+}
+
+func (t *Twin) testRestores(early, late *image, log *raft.Log, now *image) error {
+	err := t.withNew(func(fsm *Spare) error {
 		if err := t.restore(fsm, late, SnapshotFrozen); err != nil {
 			return err
 		}
 		if err := t.restore(fsm, now, RestoreReplaces); err != nil {
 			return err
 		}
-		return t.repeat(fsm, log, after.State)
+		return t.repeat(fsm, log, now.state)
 	})
 	if err == nil {
 		return nil
@@ -71,7 +79,7 @@ func (t *Twin) snapshot() (s raft.FSMSnapshot, err error) {
 		return nil, p
 	}
 	if err != nil {
-		if t.refusals++; t.snapshots == 0 && t.refusals >= 2*testsMin {
+		if t.snapshots == 0 && t.commands >= testsMin {
 			return nil, violation(SnapshotRestores, "Snapshot always fails: %v", err)
 		}
 		return nil, nil
@@ -87,19 +95,39 @@ func (t *Twin) save(state State) (*image, error) {
 	if s == nil {
 		return nil, err
 	}
-	return t.persist(s, state, SnapshotRestores)
+	return t.persist(s, t.imageOf(state), SnapshotRestores)
 }
 
-func (t *Twin) persist(s raft.FSMSnapshot, state State, rule Rule) (im *image, err error) {
-	im = &image{state: state}
-	if p := Guard("Persist", func() { im.data, err = persistInMemory(s, t.own.term, t.own.index) }, nil); p != nil {
+// insist is save, but Persist must not keep failing. Raft tries again too, and its log grows until it succeeds.
+func (t *Twin) insist(state State) (*image, error) {
+	const tries = 3
+	for range tries {
+		t.unsaved = nil
+		if im, err := t.save(state); t.unsaved == nil {
+			return im, err
+		}
+	}
+	return nil, violation(SnapshotRestores, "Persist fails: %v", t.unsaved)
+}
+
+// imageOf returns an image of the twin's current state, still without data.
+func (t *Twin) imageOf(state State) image {
+	return image{state: state, term: t.own.term, index: t.own.index}
+}
+
+// persist returns nil if Persist fails, as it may at times.
+func (t *Twin) persist(s raft.FSMSnapshot, im image, rule Rule) (_ *image, err error) {
+	switch p := Guard("Persist", func() { im.data, err = persistInMemory(s, im.term, im.index) }, nil); {
+	case p != nil:
 		return nil, p
-	}
-	if err != nil {
+	case errors.Is(err, errCanceled):
 		return nil, violation(rule, "Persist fails: %v", err)
+	case err != nil:
+		t.unsaved = err
+		return nil, nil
 	}
-	t.garbage.Add(4 * int64(len(im.data)+state.Size()))
-	return im, nil
+	t.garbage.Add(4 * int64(len(im.data)+im.state.Size()))
+	return &im, nil
 }
 
 // applyDuringSnapshot calls Snapshot, Apply and then Persist. But Apply may wait until the snapshot is released.
@@ -110,10 +138,11 @@ func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
 		return nil, err
 	}
 	if s == nil {
-		return nil, apply(t.own, log)
+		return nil, t.apply(log)
 	}
 	var (
 		im                 *image
+		taken              = t.imageOf(state)
 		claimed            atomic.Bool
 		applied, persisted = make(chan struct{}), make(chan struct{})
 	)
@@ -126,10 +155,10 @@ func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
 			}
 		}
 		if !claimed.Swap(true) {
-			im, err = t.persist(s, state, SnapshotFrozen)
+			im, err = t.persist(s, taken, SnapshotFrozen)
 		}
 	}()
-	panicked := apply(t.own, log)
+	panicked := t.apply(log)
 	blocked := claimed.Swap(true)
 	close(applied)
 	switch {
@@ -139,7 +168,7 @@ func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
 		<-persisted
 		return im, err
 	}
-	return t.persist(s, state, SnapshotFrozen)
+	return t.persist(s, taken, SnapshotFrozen)
 }
 
 // afterRestore says what each rule does with a snapshot.
@@ -149,11 +178,31 @@ var afterRestore = map[Rule]string{
 	RestoreReplaces:  "after Restore over older data",
 }
 
-func (t *Twin) restore(fsm *Spare, im *image, rule Rule) (err error) {
+func (s *Spare) restoreImage(im *image) error {
+	s.term, s.index = im.term, im.index
+	return s.Restore(im.data)
+}
+
+func (t *Twin) restore(fsm *Spare, im *image, rule Rule) error {
 	if im == nil {
 		return nil
 	}
-	err = fsm.Restore(im.data)
+	return t.checkRestored(fsm, im, rule, fsm.restoreImage(im))
+}
+
+// restoreInPieces restores a snapshot into a new state machine, with short reads.
+func (t *Twin) restoreInPieces(fsm *Spare, im *image) error {
+	trial := func(s *Spare) error { return t.checkRestored(s, im, SnapshotRestores, s.restore(im.data, true)) }
+	control := func(s *Spare) error { return t.restore(s, im, SnapshotRestores) }
+	err := fsm.after(trial(fsm))
+	if err != nil && t.onlyFails(trial, control) {
+		return violation(SnapshotRestores, "%v, if Read returns only a few bytes at a time (use io.ReadFull or io.ReadAll)", err)
+	}
+	return err
+}
+
+// checkRestored checks a state machine whose Restore has returned err.
+func (t *Twin) checkRestored(fsm *Spare, im *image, rule Rule, err error) error {
 	if _, panicked := errors.AsType[*Panic](err); panicked {
 		return err
 	}
@@ -178,17 +227,18 @@ func (t *Twin) repeat(fsm *Spare, log *raft.Log, once State) error {
 	}
 	again := *log
 	again.Index += 1000 // far enough not to be mistaken for a count
-	if err := apply(fsm, &again); err != nil {
+	if _, err := fsm.Apply(&again); err != nil {
 		return err
 	}
 	twice, err := t.StateOf(fsm.FSM)
 	if err != nil {
 		return err
 	}
-	for c := range Diff(once, twice) {
-		if c.New != strconv.FormatUint(again.Index, 10) { // the last applied index may advance
-			return violation(AppliedOnce, "%s", c.contrast("after the command", "after its retry"))
-		}
+	changed := slices.DeleteFunc(slices.Collect(Diff(once, twice)), func(c Change) bool {
+		return c.New == strconv.FormatUint(again.Index, 10) // the last applied index may advance
+	})
+	if len(changed) == 0 {
+		return nil
 	}
-	return nil
+	return violation(AppliedOnce, "%s", choose(slices.Values(changed)).Contrast("after the command", "after its retry"))
 }

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"strings"
@@ -80,16 +79,4 @@ func diff(a, b State, yield func(Change, field) bool) {
 			i, j = i+1, j+1
 		}
 	}
-}
-
-// Contrast describes the first field that differs, as in `Counts["k0"] is 4 on n3, but 5 on n1`. Equal states give "".
-func Contrast(a State, whereA string, b State, whereB string) string {
-	for c := range Diff(a, b) {
-		return c.contrast(whereA, whereB)
-	}
-	return ""
-}
-
-func (c Change) contrast(whereOld, whereNew string) string {
-	return fmt.Sprintf("%s is %s %s, but %s %s", c.Path, cmp.Or(c.Old, "missing"), whereOld, cmp.Or(c.New, "missing"), whereNew)
 }

@@ -50,9 +50,17 @@ type Twin struct {
 	spares *Spares
 	own    *Spare
 
+	answer  any   // of own, to its last entry
+	unsaved error // why its Persist has failed
+
+	followers []*follower
+	erratic   bool // equal histories have had different effects, so followers prove nothing. The nodes will differ too
+
 	commands, spent int
+	tests           int  // of commands
+	recruits        int  // followers so far
+	aborted         int  // snapshots so far
 	snapshots       int  // that were taken
-	refusals        int  // of Snapshot
 	changed         bool // a command has changed what raftscope sees
 
 	inbox struct {
@@ -78,8 +86,11 @@ func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
 	return t, nil
 }
 
-// Close closes the twin's state machine, and removes its files.
-func (t *Twin) Close() { t.own.Discard() }
+// Close closes the twin's state machines, and removes their files.
+func (t *Twin) Close() {
+	t.dismiss(func(*follower) bool { return true })
+	t.own.Discard()
+}
 
 // withNew runs a test on a new state machine.
 func (t *Twin) withNew(test func(*Spare) error) error {
@@ -87,17 +98,17 @@ func (t *Twin) withNew(test func(*Spare) error) error {
 	if err != nil {
 		return err
 	}
-	err = test(in)
-	in.after(err)
+	err = in.after(test(in))
 	in.Discard()
 	return err
 }
 
-// after notes a panic in any call, such as App.State.
-func (s *Spare) after(err error) {
+// after notes a panic in any call, such as App.State. It returns err.
+func (s *Spare) after(err error) error {
 	if _, panicked := errors.AsType[*Panic](err); panicked {
 		s.panicked = true
 	}
+	return err
 }
 
 // Apply applies and tests a command or a configuration, unless its index is old. Only the first violation is returned.
@@ -114,8 +125,7 @@ func (t *Twin) Apply(log *raft.Log) *Violation {
 	for !in.busy && !in.done && len(in.logs) > 0 {
 		log, in.logs, in.busy = in.logs[0], in.logs[1:], true
 		in.Unlock() // the user's code may sleep
-		err = t.take(log)
-		t.own.after(err)
+		err = t.own.after(t.take(log))
 		in.Lock()
 		in.busy, in.done = false, err != nil
 	}
@@ -123,26 +133,49 @@ func (t *Twin) Apply(log *raft.Log) *Violation {
 	if err == nil {
 		return nil
 	}
-	rule := Panics
+	return &Violation{ruleOf(err, Panics), log.Term, log.Index, err.Error()}
+}
+
+// ruleOf returns the rule that an error of a test breaks.
+func ruleOf(err error, otherwise Rule) Rule {
 	if v, ok := errors.AsType[*Violation](err); ok {
-		rule = v.Rule
-	} else if errors.Is(err, ErrTooLarge) {
-		rule = Unseen
+		return v.Rule
 	}
-	return &Violation{rule, log.Term, log.Index, err.Error()}
+	if _, panicked := errors.AsType[*Panic](err); panicked {
+		return Panics
+	}
+	if errors.Is(err, ErrTooLarge) {
+		return Unseen
+	}
+	return otherwise
 }
 
-func (t *Twin) take(log *raft.Log) error {
-	if log.Type == raft.LogCommand {
-		if t.commands++; t.commands <= testsMin || t.spent < testBudget || t.commands%testPeriod == 0 {
-			return t.test(log)
-		}
+func (t *Twin) take(log *raft.Log) (err error) {
+	var now *image
+	if t.isDue(log) {
+		now, err = t.test(log)
+	} else {
+		err = t.apply(log)
 	}
-	return apply(t.own, log)
+	if err == nil {
+		err = t.follow(log)
+	}
+	if err != nil || now == nil || t.erratic {
+		return err
+	}
+	return t.recruit(now)
 }
 
-// apply is Spare.Apply without the answer.
-func apply(s *Spare, log *raft.Log) error {
-	_, err := s.Apply(log)
+// isDue counts a command, and reports whether to test it.
+func (t *Twin) isDue(log *raft.Log) bool {
+	if log.Type != raft.LogCommand {
+		return false
+	}
+	t.commands++
+	return t.commands <= testsMin || t.spent < testBudget || t.commands%testPeriod == 0
+}
+
+func (t *Twin) apply(log *raft.Log) (err error) {
+	t.answer, err = t.own.Apply(log)
 	return err
 }

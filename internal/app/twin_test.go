@@ -163,7 +163,7 @@ func TestTwinOfHabits(t *testing.T) {
 func TestSnapshotTestsAreAmortized(t *testing.T) {
 	made := 0
 	report := feed(t, customApp(func(c *custom, _, _ string) { c.extra = make([]int, 1000); made++ }), 1000)
-	if report != "" || made < 30 || made > 50 {
+	if report != "" || made < 80 || made > 130 {
 		t.Errorf("1000 commands made %d state machines: %s", made, report)
 	}
 }

@@ -44,16 +44,21 @@ func (t *Twin) checkHidden(before, after *image) error {
 
 // mayBeShape reports whether a restored state only differs inside trees, and has the same snapshot.
 func (t *Twin) mayBeShape(restored *Spare, im *image, got State) bool {
-	inTrees := t.app.State == nil
-	diff(im.state, got, func(_ Change, f field) bool {
-		inTrees = inTrees && f.inTree
-		return inTrees
-	})
-	if !inTrees {
+	if !t.differsInTrees(im.state, got) {
 		return false
 	}
 	data, err := restored.Save()
 	return err == nil && len(data) > 0 && sameBytes(data, im.data)
+}
+
+// differsInTrees reports whether two states differ, but only in fields whose paths may depend on the order of insertions.
+func (t *Twin) differsInTrees(a, b State) bool {
+	inTrees := t.app.State == nil && !a.Equal(b)
+	diff(a, b, func(_ Change, f field) bool {
+		inTrees = inTrees && f.inTree
+		return inTrees
+	})
+	return inTrees
 }
 
 // sameBytes ignores the order, since many encoders write a map in a random one.

@@ -140,7 +140,7 @@ func TestEqual(t *testing.T) {
 		"nanosecond":        {now, now.Add(1), false},
 	} {
 		a, b := Flatten(c.a), Flatten(c.b)
-		if text := Contrast(a, "here", b, "there"); (a.Hash() == b.Hash()) != c.equal || (text == "") != c.equal || len(text) > 250 {
+		if text := Contrast(a, "here", b, "there"); (a.Hash() == b.Hash()) != c.equal || (text == "") != c.equal || len(text) > 600 {
 			t.Errorf("%s: hashes %s and %s, difference %q", name, a.Hash(), b.Hash(), text)
 		}
 	}

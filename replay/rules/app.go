@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,12 +22,12 @@ var ofApps = []Rule{
 		Doc:    "Apply returns the same result for an entry on every node, and in every replay.",
 		Source: "hashicorp/raft, fsm.go: FSM.Apply",
 		Needs:  needsBroken,
-		Beyond: "Entries that a node's data on disk already has.",
+		Beyond: "Entries that a node's data on disk already has. What App.Answer leaves out.",
 	},
 	{
 		Name:   catalog.RuleSnapshotRestores,
-		Doc:    "A new state machine that restores a snapshot has the state from which it was taken.",
-		Source: "raft paper, section 7",
+		Doc:    "A new state machine that restores a snapshot has the state from which it was taken, and continues like the original. A snapshot that fails or is dropped does no harm.",
+		Source: "raft paper, section 7, and hashicorp/raft, snapshot.go: takeSnapshot",
 		Needs:  needsBroken,
 		Beyond: onlySampled,
 	},
@@ -144,7 +143,7 @@ func (w *Watcher) appAttribute(e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrDiffers:
 		n := w.nodeOf(e.Node)
-		n.difference, _ = catalog.ParseDifference(e.Text) // --payload may have cut it
+		n.difference, _ = catalog.ParseDifferences(e.Text) // --payload may have cut it
 		n.differenceAt = e.Machine
 	case catalog.AttrBroken:
 		if b, ok := catalog.ParseBroken(e.Text); ok && Known(b.Rule) {
@@ -163,7 +162,7 @@ func (w *Watcher) entryClause(id sm.ID, b catalog.Broken) string {
 	return ""
 }
 
-// fieldDiffers says in which field the node differs from another one, or returns "" if that is not recorded.
+// fieldDiffers says in which fields the node differs from another one, or returns "" if that is not recorded.
 func (n *node) fieldDiffers(s stateAt) string {
 	d := n.difference
 	if n.differenceAt != s.machine || d.Node == "" {
@@ -173,6 +172,5 @@ func (n *node) fieldDiffers(s stateAt) string {
 	if d.Node == n.name {
 		there = "before its restart"
 	}
-	return fmt.Sprintf("%s is %s on %s, but %s %s, after entry %d/%d",
-		cmp.Or(d.Path, "the state"), cmp.Or(d.Here, "missing"), n.name, cmp.Or(d.There, "missing"), there, s.term, s.index)
+	return fmt.Sprintf("%s, after entry %d/%d", d.Fields.Contrast("on "+n.name, there), s.term, s.index)
 }

@@ -17,6 +17,7 @@ func TestAnAppsBugIsReportedOnce(t *testing.T) {
 		want      []string
 	}{
 		{catalog.AttrDiffers, catalog.Difference{Path: "n", Here: "4", Node: "n1"}.String(), []string{"n is 4 on n2, but missing on n1, after entry 1/1"}},
+		{catalog.AttrDiffers, "`n` `4` `5` `n1`; `m` `1` ``; +3", []string{"n is 4 on n2, but 5 on n1 (also m: 1 vs. missing, and 3 more), after entry 1/1"}},
 		{catalog.AttrDiffers, "cut", []string{plain}},
 		{catalog.AttrBroken, frozen, []string{"n is 4, but 5, at entry 1/1"}},
 		{catalog.AttrBroken, unseen, []string{"it is on disk", plain}},

@@ -44,8 +44,8 @@ type node struct {
 	applying     int
 	stateDiffers bool // a difference was reported in this life
 
-	difference   catalog.Difference // the first field in which an app's state differs
-	differenceAt sm.ID              // the entry or restore after which it does
+	difference   catalog.Differences // the fields in which an app's state differs
+	differenceAt sm.ID               // the entry or restore after which it does
 
 	diverged   *wrongApply // why its data is wrong; nil if it is right
 	uncompared stateAt     // its newest wrong data, until an intact node has applied the same entry

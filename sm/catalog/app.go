@@ -1,6 +1,8 @@
 package catalog
 
 import (
+	"cmp"
+	"fmt"
 	"strconv"
 	"strings"
 )
@@ -10,7 +12,7 @@ import (
 const (
 	AttrChanges = "changes" // Changes since the life's previous state; on a node, all fields
 	AttrAnswer  = "answer"  // what Apply returned, unless that was nil
-	AttrDiffers = "differs" // a Difference, where a life begins to differ
+	AttrDiffers = "differs" // Differences, where a life begins to differ
 	AttrBroken  = "broken"  // a Broken
 )
 
@@ -86,6 +88,30 @@ func ParseChanges(text string) (c Changes, ok bool) {
 	return c, true
 }
 
+// Contrast describes two states that differ by c, as in "a is 4 on n3, but 5 on n1 (also b: 1 vs. 2, and 3 more)".
+// It returns "" if the list is empty.
+func (c Changes) Contrast(whereOld, whereNew string) string {
+	var b strings.Builder
+	for i, x := range c.List {
+		path, was, is := cmp.Or(x.Path, "the state"), cmp.Or(x.Old, "missing"), cmp.Or(x.New, "missing")
+		switch i {
+		case 0:
+			fmt.Fprintf(&b, "%s is %s %s, but %s %s", path, was, whereOld, is, whereNew)
+		case 1:
+			fmt.Fprintf(&b, " (also %s: %s vs. %s", path, was, is)
+		default:
+			fmt.Fprintf(&b, ", %s: %s vs. %s", path, was, is)
+		}
+	}
+	if len(c.List) > 1 {
+		if c.More > 0 {
+			fmt.Fprintf(&b, ", and %d more", c.More)
+		}
+		b.WriteByte(')')
+	}
+	return b.String()
+}
+
 // Difference is the first field in which a node differs from Node, which applied the same entry first. That can be
 // the node itself in an earlier life. An empty value means that the field is missing.
 type Difference struct{ Path, Here, There, Node string }
@@ -93,11 +119,45 @@ type Difference struct{ Path, Here, There, Node string }
 // String returns the four fields as Go string literals.
 func (d Difference) String() string { return literals(d.Path, d.Here, d.There, d.Node) }
 
-// ParseDifference parses the result of String.
+// ParseDifference parses the result of String, or returns the first of Differences.
 func ParseDifference(text string) (d Difference, ok bool) {
-	if rest, ok := cutLiterals(text, &d.Path, &d.Here, &d.There, &d.Node); !ok || rest != "" {
+	all, ok := ParseDifferences(text)
+	if !ok {
 		return Difference{}, false
 	}
+	return all.first(), true
+}
+
+// Differences is like Difference, for all fields. Fields has at least one: Old is the value here, and New that on Node.
+type Differences struct {
+	Fields Changes
+	Node   string
+}
+
+func (d Differences) first() Difference {
+	x := d.Fields.List[0]
+	return Difference{x.Path, x.Old, x.New, d.Node}
+}
+
+// String returns the first field as a Difference, and any others as Changes after a semicolon.
+func (d Differences) String() string {
+	if len(d.Fields.List) == 0 {
+		return ""
+	}
+	others := Changes{d.Fields.List[1:], d.Fields.More}
+	return strings.TrimSuffix(d.first().String()+"; "+others.String(), "; ")
+}
+
+// ParseDifferences parses the result of String.
+func ParseDifferences(text string) (d Differences, ok bool) {
+	var first Change
+	if text, ok = cutLiterals(text, &first.Path, &first.Old, &first.New, &d.Node); ok {
+		d.Fields, ok = ParseChanges(strings.TrimPrefix(text, "; "))
+	}
+	if !ok {
+		return Differences{}, false
+	}
+	d.Fields.List = append([]Change{first}, d.Fields.List...)
 	return d, true
 }
 

@@ -39,6 +39,9 @@ func reparse(like fmt.Stringer, text string) fmt.Stringer {
 	case Difference:
 		d, _ := ParseDifference(text)
 		return d
+	case Differences:
+		d, _ := ParseDifferences(text)
+		return d
 	case Broken:
 		b, _ := ParseBroken(text)
 		return b
@@ -105,6 +108,7 @@ var written = []wordingCase{
 
 	{"`m[\"a; b\"]` `` `5`; `s` \"`\" \"\\n\\xff\"; +3", Changes{[]Change{{`m["a; b"]`, "", "5"}, {"s", "`", "\n\xff"}}, 3}},
 	{"`n` `4` `` `n1`", Difference{"n", "4", "", "n1"}},
+	{"`n` `4` `` `n1`; `m` `1` `2`; +3", Differences{Changes{[]Change{{"n", "4", ""}, {"m", "1", "2"}}, 3}, "n1"}},
 	{"log-store: GetLog: EOF", Broken{RuleLogStore, "GetLog: EOF"}},
 
 	{"the app fails: New panics", Crash{Cause: CrashApp, Text: "New panics"}},
@@ -215,7 +219,7 @@ func FuzzTexts(f *testing.F) {
 		f.Add(c.text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		types := []fmt.Stringer{Label{}, Request{}, Config{}, Rollback{}, Factor(1), Rejection{}, Refusal{}, Crash{}, Holds{}, Disconnect{}, Changes{}, Difference{}, Broken{}}
+		types := []fmt.Stringer{Label{}, Request{}, Config{}, Rollback{}, Factor(1), Rejection{}, Refusal{}, Crash{}, Holds{}, Disconnect{}, Changes{}, Difference{}, Differences{}, Broken{}}
 		if _, ok := ParseClipped(text); ok {
 			types = append(types, Clipped{})
 		}

@@ -232,6 +232,16 @@ func TestNodesAreCompared(t *testing.T) {
 	}
 }
 
+func TestOnlyAPartOfAnAnswerCounts(t *testing.T) {
+	a := counting(func(c hookCall) any { return []any{c.fsm.N, c.node} })
+	a.Answer = func(answer any) any { return answer.([]any)[0] }
+	withApp(t, a, "", func(w *testWorld) {
+		w.do(someCommands)
+		w.notes(catalog.AttrAnswer, `n2 [0]: 1, [1]: "n2"`)
+		w.raisesNoAlarm()
+	})
+}
+
 func TestAPanicCrashesOneNode(t *testing.T) {
 	for _, c := range []struct{ node, call, line, want string }{
 		{"n1", "Apply", "write n1 apply x", "Apply of entry 2/4"},

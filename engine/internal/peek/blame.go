@@ -156,5 +156,16 @@ func (g goroutine) blame(cause source.Cause, does string, args ...any) *source.B
 	if !found {
 		return nil
 	}
-	return &source.Blame{Cause: cause, At: at, Sentence: human.Clean(at.Position() + ": " + at.Name() + " " + fmt.Sprintf(does, args...))}
+	return &source.Blame{Cause: cause, At: at, Sentence: human.Clean(at.Position() + ": " + at.Name() + " " + fmt.Sprintf(does, args...) + g.aftermath())}
+}
+
+// aftermath returns a sentence about the aborted snapshot whose effects the goroutine is testing, or "".
+func (g goroutine) aftermath() string {
+	switch {
+	case g.frames.has("raftscope/internal/app.(*Spare).skipPersist"):
+		return ". The last snapshot was released without a call of Persist, as raft may do. Clean up in Release"
+	case g.frames.has("raftscope/internal/app.(*Spare).fillDisk"):
+		return ". The sink of the last snapshot has failed, as on a full disk. Clean up in Release"
+	}
+	return ""
 }

@@ -124,11 +124,11 @@ func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 	f.compareState(positionOf(last))
 	texts := make([]any, len(logs))
 	for i, log := range logs {
-		o := outcome{node: f.node.Name, answer: app.Flatten(answers[i])}
+		answer, text := f.answerOf(answers[i])
+		o := outcome{node: f.node.Name, answer: answer}
 		if log == last && f.visible {
 			o.state, o.hasState = f.state, true
 		}
-		text := o.answer.String()
 		if texts[i] = text; f.group.app.Serve != nil {
 			texts[i] = answers[i]
 		}
@@ -163,7 +163,7 @@ func (f *FSM) checkRestored(at catalog.Position, starts bool) {
 	f.compareState(at)
 }
 
-// compareState notes the field in which the life begins to differ.
+// compareState notes the fields in which the life begins to differ.
 func (f *FSM) compareState(at catalog.Position) {
 	r, ok := f.group.history.find(at)
 	if !ok || r.detail == nil || !r.detail.hasState || !f.visible || at.Index < f.found {
@@ -173,10 +173,7 @@ func (f *FSM) compareState(at catalog.Position) {
 	if f.differs = !f.state.Equal(r.detail.state); differed {
 		return
 	}
-	for c := range app.Diff(r.detail.state, f.state) {
-		f.note(at.Index, catalog.AttrDiffers, catalog.Difference{Path: c.Path, Here: c.New, There: c.Old, Node: r.detail.node}.String())
-		break
-	}
+	f.note(at.Index, catalog.AttrDiffers, catalog.Differences{Fields: app.Differences(f.state, r.detail.state), Node: r.detail.node}.String())
 }
 
 func (f *FSM) compareAnswer(at catalog.Position, answer app.State) {
@@ -185,23 +182,25 @@ func (f *FSM) compareAnswer(at catalog.Position, answer app.State) {
 		return
 	}
 	here := "on " + f.node.Name
-	sentence := "Apply returns " + shown(answer) + " " + here + ", but something else the first time"
+	sentence := "Apply returns " + answer.Answer() + " " + here + ", but something else the first time"
 	if first := r.detail; first != nil {
 		there := "on " + first.node
 		if first.node == f.node.Name {
 			there = "the first time"
 		}
-		sentence = "Apply returns " + shown(answer) + " " + here + ", but " + shown(first.answer) + " " + there
-		if answer.Len() > 1 || first.answer.Len() > 1 {
-			sentence = app.Contrast(answer, here, first.answer, there) + ", in what Apply returns"
-		}
+		sentence = app.ContrastAnswers(answer, here, first.answer, there)
 	}
 	f.report(at.Index, catalog.RuleSameAnswer, sentence)
 }
 
-func shown(answer app.State) string {
-	if answer.Len() == 0 {
-		return "nothing"
+// answerOf returns the part of an answer that counts, and the text of all of it.
+func (f *FSM) answerOf(answer any) (counts app.State, text string) {
+	counts, err := f.group.app.AnswerOf(answer)
+	if err != nil && f.err == nil {
+		f.fail(err.Error())
 	}
-	return answer.String()
+	if f.group.app.Answer == nil {
+		return counts, counts.String()
+	}
+	return counts, app.Flatten(answer).String()
 }

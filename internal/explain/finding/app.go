@@ -31,13 +31,14 @@ func (c Class) Blame() string {
 	return "The cause is in " + c.Place + ", not in raft." + map[string]string{
 		rules.StateMachineSafety: " Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?" +
 			" If the field may differ, leave it out with App.State.",
-		catalog.RuleSameAnswer:       " Does the result depend on the clock, random numbers or the order of a map?",
-		catalog.RuleSnapshotRestores: " Persist must write the field, and Restore must read it. If the field may differ, leave it out with App.State.",
-		catalog.RuleSnapshotFrozen:   " Snapshot must copy the data, because raft calls Persist later.",
-		catalog.RuleRestoreReplaces:  " Restore must discard the old data first.",
+		catalog.RuleSameAnswer: " Does the result depend on the clock, random numbers or the order of a map? If a part of it may differ, leave that out with App.Answer.",
+		catalog.RuleSnapshotRestores: " Persist must write everything that Apply uses, and Restore must read all of it." +
+			" Persist must return the sink's errors, and Release must clean up. If a field may differ, leave it out with App.State.",
+		catalog.RuleSnapshotFrozen:  " Snapshot must copy the data, because raft calls Persist later.",
+		catalog.RuleRestoreReplaces: " Restore must discard the old data first, including caches.",
+		catalog.RuleAppliedOnce:     " App.Once promises that Apply recognizes a retry.",
 		catalog.RuleOneServer: " Does it read without VerifyLeader, or on a new leader before a Barrier? Does it check before Apply, or repeat an Apply?" +
 			" If the read may be stale, say so with App.Stale.",
-		catalog.RuleAppliedOnce: " App.Once promises that Apply recognizes a retry.",
 	}[c.Rule]
 }
 

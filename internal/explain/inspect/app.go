@@ -44,9 +44,14 @@ func (in *inspector) changes() {
 		in.add(textField("changed", human.Count(more, "more field")))
 	}
 	in.add(in.field("returned", catalog.AttrAnswer))
-	if d, ok := catalog.ParseDifference(in.m.Text(catalog.AttrDiffers)); ok {
+	if d, ok := catalog.ParseDifferences(in.m.Text(catalog.AttrDiffers)); ok {
 		in.take(catalog.AttrDiffers)
-		in.add(textField("differs", cmp.Or(d.Path, wholeState)), textField("here", cmp.Or(d.Here, noField)), textField("on "+d.Node, cmp.Or(d.There, noField)))
+		for _, c := range d.Fields.List {
+			in.add(textField("differs", cmp.Or(c.Path, wholeState)), textField("here", cmp.Or(c.Old, noField)), textField("on "+d.Node, cmp.Or(c.New, noField)))
+		}
+		if d.Fields.More > 0 {
+			in.add(textField("differs", human.Count(d.Fields.More, "more field")))
+		}
 	}
 }
 

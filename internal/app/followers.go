@@ -1,0 +1,153 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/base/human"
+)
+
+// How many entries a follower gets after a restore. Only the first one gets many, which bounds the cost.
+const (
+	followsFirst = 64
+	follows      = 4
+)
+
+// follower is a spare that has restored a snapshot of the twin, and gets the twin's next entries. It must keep up in state
+// and answers, or else Apply uses memory that the snapshot lacks. Then it falls behind, restores a newer snapshot
+// over its data, and follows once more.
+type follower struct {
+	*Spare
+	rule    Rule // which its last restore has tested
+	history []step
+	entries int // since that restore, including those that it has missed
+	limit   int // of the entries that it gets
+}
+
+// step is a restore or an entry.
+type step struct {
+	image *image
+	log   *raft.Log
+}
+
+// effect is what an entry has led to.
+type effect struct{ state, answer State }
+
+func (e effect) equal(other effect) bool {
+	return e.state.Equal(other.state) && e.answer.Equal(other.answer)
+}
+
+func (t *Twin) effectOn(s *Spare, answer any) (e effect, err error) {
+	if e.answer, err = t.app.AnswerOf(answer); err == nil {
+		e.state, err = t.StateOf(s.FSM)
+	}
+	return e, err
+}
+
+// recruit restores a snapshot into a new follower, and into those that have fallen behind.
+func (t *Twin) recruit(now *image) error {
+	spare, err := t.spares.New(Current)
+	if err != nil {
+		return err
+	}
+	recruit := &follower{Spare: spare, rule: SnapshotRestores, history: []step{{image: now}}, limit: follows}
+	if t.recruits++; t.recruits == 1 {
+		recruit.limit = followsFirst
+	}
+	t.followers = append(t.followers, recruit)
+	if err := t.restoreInPieces(spare, now); err != nil {
+		return err
+	}
+	for _, f := range t.followers {
+		if f.entries > f.limit {
+			f.rule, f.history, f.entries, f.limit = RestoreReplaces, append(f.history, step{image: now}), 0, follows
+			if err := f.after(t.restore(f.Spare, now, RestoreReplaces)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// follow gives the followers an entry that the twin has applied. The newest comes first, since its history is the simplest.
+func (t *Twin) follow(log *raft.Log) error {
+	var want *effect
+	for _, f := range slices.Backward(t.followers) {
+		if f.entries++; f.entries > f.limit {
+			continue
+		}
+		if want == nil {
+			e, err := t.effectOn(t.own, t.answer)
+			if err != nil {
+				return err
+			}
+			want = &e
+		}
+		if err := f.after(t.keepsUp(f, log, *want)); err != nil {
+			return err
+		}
+	}
+	t.dismiss(func(f *follower) bool { return t.erratic || f.rule == RestoreReplaces && f.entries >= f.limit })
+	return nil
+}
+
+func (t *Twin) dismiss(done func(*follower) bool) {
+	t.followers = slices.DeleteFunc(t.followers, func(f *follower) bool {
+		if !done(f) {
+			return false
+		}
+		f.Discard()
+		return true
+	})
+}
+
+func (t *Twin) keepsUp(f *follower, log *raft.Log, want effect) error {
+	f.history = append(f.history, step{log: log})
+	got, err := t.perform(f.Spare, step{log: log})
+	if err == nil && (t.erratic || got.equal(want)) {
+		return nil
+	}
+	where := human.Plural(f.entries, "entry") + " " + afterRestore[f.rule]
+	switch {
+	case err != nil:
+		return fmt.Errorf("%w, %s", err, where)
+	case t.differsInTrees(want.state, got.state) || !t.alwaysEndsIn(f.history, got):
+		t.erratic = true
+		return nil
+	case got.state.Equal(want.state):
+		return violation(f.rule, "%s", ContrastAnswers(want.answer, "without a restore", got.answer, "at "+where))
+	}
+	return violation(f.rule, "%s", Contrast(want.state, "without a restore", got.state, "at "+where))
+}
+
+// perform applies an entry and returns its effect, or restores a snapshot.
+func (t *Twin) perform(s *Spare, st step) (effect, error) {
+	if st.image != nil {
+		return effect{}, s.Restore(st.image.data)
+	}
+	answer, err := s.Apply(st.log)
+	if err != nil {
+		return effect{}, err
+	}
+	return t.effectOn(s, answer)
+}
+
+// alwaysEndsIn reports whether a history is deterministic. If it is not, the restore is not to blame.
+func (t *Twin) alwaysEndsIn(history []step, want effect) bool {
+	const repeats = 32 // the order of a small map can be the same in 7 of 8 tries
+	for range repeats {
+		var got effect
+		err := t.withNew(func(s *Spare) (err error) {
+			for i := 0; i < len(history) && err == nil; i++ {
+				got, err = t.perform(s, history[i])
+			}
+			return err
+		})
+		if err != nil || !got.equal(want) {
+			return false
+		}
+	}
+	return true
+}
