@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -135,6 +136,14 @@ func TestAnAbortedSnapshotDoesNoHarm(t *testing.T) {
 			return err
 		}
 	})
+}
+
+func TestASlowAppGetsFewerTests(t *testing.T) {
+	applies := 0
+	expectMatch(t, "slow", "", func(c *tally) { c.apply = func() any { applies++; time.Sleep(time.Second); return nil } })
+	if applies > 14 {
+		t.Errorf("12 commands took %d calls of Apply", applies)
+	}
 }
 
 func TestHabitsOfRestore(t *testing.T) {

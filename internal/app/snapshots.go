@@ -48,7 +48,7 @@ func (t *Twin) test(log *raft.Log) (now *image, err error) {
 	if err := t.testRestores(early, late, log, now); err != nil {
 		return nil, err
 	}
-	return now, t.testAbort(early, log, now)
+	return now, t.ifQuick(func() error { return t.testAbort(early, log, now) })
 }
 
 func (t *Twin) testRestores(early, late *image, log *raft.Log, now *image) error {

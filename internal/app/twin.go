@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -41,6 +42,8 @@ const (
 	testBudget = 4_000 // in fields
 	testCost   = 100   // besides the fields of the state
 	testPeriod = 31    // commands. It is prime, so that it does not keep step with a workload
+
+	sleepMax = time.Second
 )
 
 // Twin is a state machine that belongs to no node. It gets each entry once, and its snapshots are tested
@@ -53,6 +56,7 @@ type Twin struct {
 	answer  any   // of own, to its last entry
 	unsaved error // why its Persist has failed
 
+	slept     time.Duration // in ifQuick
 	followers []*follower
 	erratic   bool // equal histories have had different effects, so followers prove nothing. The nodes will differ too
 
@@ -158,12 +162,23 @@ func (t *Twin) take(log *raft.Log) (err error) {
 		err = t.apply(log)
 	}
 	if err == nil {
-		err = t.follow(log)
+		err = t.ifQuick(func() error { return t.follow(log) })
 	}
 	if err != nil || now == nil || t.erratic {
 		return err
 	}
-	return t.recruit(now)
+	return t.ifQuick(func() error { return t.recruit(now) })
+}
+
+// ifQuick runs a test of followers or aborts, unless those have used up their virtual time. A node waits for the twin,
+// so an app that sleeps would otherwise stall its cluster.
+func (t *Twin) ifQuick(test func() error) error {
+	if t.slept >= sleepMax {
+		return nil
+	}
+	began := time.Now()
+	defer func() { t.slept += time.Since(began) }()
+	return test()
 }
 
 // isDue counts a command, and reports whether to test it.

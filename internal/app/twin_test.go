@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -26,6 +27,11 @@ import (
 func feed(t *testing.T, a app.App, n uint64) (report string) {
 	t.Helper()
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // as in the cluster's process
+	synctest.Test(t, func(t *testing.T) { report = feedInBubble(t, a, n) })
+	return report
+}
+
+func feedInBubble(t *testing.T, a app.App, n uint64) (report string) {
 	first, err := a.New("n1", t.TempDir())
 	if err != nil {
 		t.Fatal(err)
