@@ -56,3 +56,21 @@ func TestCorrectServersPass(t *testing.T) {
 		})
 	}
 }
+
+// Raft answers VerifyLeader in the order of a map by address, and blocks under a lock at 64 calls.
+func TestServedRunsRepeat(t *testing.T) {
+	needRepeatableRuns(t)
+	for i, name := range []string{"global-metrics", "forward", "mutex"} {
+		t.Run(name, func(t *testing.T) {
+			tier.Sample(t, i)
+			text := "cluster leader=n1 app=" + register(t, public(service.Named(name))).Name + `
+				run until leader; write n1 apply "add k0 1" x10 wait; write n1 apply "get k0" x200 wait
+				write n2 apply "add k0 1" x5; write n1 apply "add k0 1" x5; advance 2ms; cut n1 > n2; advance 1s; heal; advance 3s
+				write leader apply "get k0" wait`
+			first, second := run(t, text), run(t, text)
+			if !first.OK() || first.Broken > 0 || first.Digest != second.Digest {
+				t.Errorf("got %+v\nand %+v", first, second)
+			}
+		})
+	}
+}

@@ -250,8 +250,8 @@ func (q *inquiry) run(ask question, vary variation) (out outcome) {
 	request, first, term := q.Request, s.place.Index, max(s.place.Term, 2)
 	if vary != (variation{}) {
 		request.Seed, term = nil, term+1
-		if first++; vary.skew > 0 { // then it is the first server whose index was wrong
-			first = s.place.Index - min(vary.skew, s.place.Index)
+		if vary.skew > 0 { // then the first server had the wrong index. This one has a barrier more
+			first -= min(vary.skew+1, first)
 		}
 	}
 	out, q.broken = s.serve(request, first, term)

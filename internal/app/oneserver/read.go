@@ -37,7 +37,7 @@ func (q *inquiry) readsAt(v *version, at int) bool {
 // wrongRead describes a call without entries that fits no position. reproduced says that the real log explains it.
 func (q *inquiry) wrongRead() (_ *Wrong, reproduced bool) {
 	v, floor := q.versions[0], q.floors[q.known]
-	want := q.serve(question{version: v, at: floor})
+	want := q.serve(question{version: v, at: q.ended})
 	wrong := &Wrong{Got: q.answer, Want: want.answer, WantErr: want.err}
 	for at := q.ended; at >= max(0, floor-lookBackMax) && q.broken == nil; at-- {
 		switch {

@@ -18,6 +18,9 @@ import (
 // serverBytes is about what a raft allocates for one request.
 const serverBytes = 64 << 10
 
+// lagsToLead is how many appends a server has time for before the request: its no-op, and those of a leader loop.
+const lagsToLead = 8
+
 // patience is how long a single server may take. Without faults and latency, only the app's own sleeps count.
 const patience = 5 * time.Second
 
@@ -41,7 +44,7 @@ type server struct {
 	spare *app.Spare
 	place *raft.Log // where its first command belongs in the cluster's log
 	lends bool      // that command is replaced by the one in place
-	lag   time.Duration
+	lag   time.Duration // of its disk
 
 	mu      sync.Mutex
 	open    bool // commands of a leader loop are dropped before the request: the cluster's log has them
@@ -70,14 +73,14 @@ func (s *server) run(request Request, first, term uint64) error {
 
 	const noops = 1
 	start := origin{raft.SnapshotMeta{
-		Version: raft.SnapshotVersionMax, Index: max(first, noops+2) - noops - 1, Term: term - 1, ConfigurationIndex: 1,
+		Version: raft.SnapshotVersionMax, Index: max(first, noops+1) - noops - 1, Term: term - 1, ConfigurationIndex: 1,
 		Configuration: raft.Configuration{Servers: []raft.Server{{ID: id, Address: address}}},
 	}}
 	store := raft.NewInmemStore()
 	if err := store.SetUint64([]byte("CurrentTerm"), start.meta.Term); err != nil {
 		return err
 	}
-	r, err := raft.NewRaft(config, serverFSM{s, first}, store, store, start, transport)
+	r, err := raft.NewRaft(config, serverFSM{s, first}, slowStore{store, s.lag}, store, start, transport)
 	if err != nil {
 		return err
 	}
@@ -111,10 +114,13 @@ func (s *server) run(request Request, first, term uint64) error {
 
 func (s *server) handle(ctx context.Context, node app.Node, request Request) error {
 	handler := s.app.Serve(ctx, node)
-	time.Sleep(2*time.Nanosecond + s.lag) // it wins, and the app's leader loop gets ready
+	time.Sleep(2*time.Nanosecond + lagsToLead*s.lag) // it wins, and the app's leader loop gets ready
 	s.mu.Lock()
 	s.open = true
 	s.mu.Unlock()
+	if s.lag > 0 {
+		node.Raft.Barrier(0) // keeps raft busy, so that VerifyLeader takes time, too
+	}
 	if request.Seed != nil {
 		request.Seed()
 	}
@@ -138,7 +144,6 @@ func (f serverFSM) Apply(log *raft.Log) any {
 	if !ok {
 		return nil
 	}
-	time.Sleep(f.lag)
 	answer, err := f.spare.Apply(entry)
 	if err != nil {
 		f.mu.Lock()
@@ -175,6 +180,18 @@ func (serverFSM) Snapshot() (raft.FSMSnapshot, error) { return nil, errNoSnapsho
 
 // Restore implements raft.FSM.
 func (serverFSM) Restore(io.ReadCloser) error { return errNoSnapshots }
+
+// slowStore takes time for each append.
+type slowStore struct {
+	raft.LogStore
+	lag time.Duration
+}
+
+// StoreLogs implements raft.LogStore.
+func (s slowStore) StoreLogs(logs []*raft.Log) error {
+	time.Sleep(s.lag)
+	return s.LogStore.StoreLogs(logs)
+}
 
 // origin is a raft.SnapshotStore that only tells a raft where its log begins.
 type origin struct{ meta raft.SnapshotMeta }
