@@ -2,7 +2,6 @@ package replica
 
 import (
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -63,27 +62,13 @@ func (d *directory) copyEntry(path string, entry fs.DirEntry, err error) error {
 	case info.IsDir():
 		err = os.Mkdir(to, info.Mode().Perm()|0o700)
 	case info.Mode().IsRegular():
-		err = copyFile(to, path, info.Mode().Perm())
+		err = copyFile(to, path, info)
 	case info.Mode()&fs.ModeSymlink != 0:
 		if path, err = os.Readlink(path); err == nil {
 			err = os.Symlink(path, to)
 		}
 	}
 	return unlessMissing(err)
-}
-
-func copyFile(to, from string, perm fs.FileMode) error {
-	src, err := os.Open(from)
-	if err != nil {
-		return err
-	}
-	defer src.Close()
-	dst, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, perm)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(dst, src)
-	return errors.Join(err, dst.Close())
 }
 
 func unlessMissing(err error) error {
