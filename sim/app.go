@@ -42,6 +42,11 @@ type App struct {
 	// Store opens a node's log in dir, at each of its starts. The default is raft-boltdb.
 	Store func(dir string) (Store, error)
 
+	// Snapshots opens a node's snapshot store, at each of its starts. The default is raft's file store. It runs right
+	// before New and gets the same dir, so New can look up the store by dir. Persist then gets this store's sinks, and
+	// Restore gets its readers in a raft.ReadCloserWrapper. If the store is an io.Closer, it is closed after use.
+	Snapshots func(dir string) (raft.SnapshotStore, error)
+
 	// Config changes raft's default timeouts and limits. The options of a scenario or a random cluster win.
 	Config func(config *raft.Config)
 
@@ -91,7 +96,7 @@ func (a App) check() error {
 
 func (a App) internal() app.App {
 	inner := app.App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Describe: a.Describe, Once: a.Once, Config: a.Config}
-	inner.Old, inner.Answer = a.Old, a.Answer
+	inner.Old, inner.Answer, inner.Snapshots = a.Old, a.Answer, a.Snapshots
 	if inner.Stale = a.Stale; a.Serve != nil {
 		inner.Serve = func(ctx context.Context, n app.Node) Handler { return a.Serve(ctx, Node(n)) }
 	}

@@ -28,6 +28,7 @@ func public(a app.App) App {
 	if out.Stale, out.Old = a.Stale, a.Old; a.Serve != nil {
 		out.Serve = func(ctx context.Context, n Node) Handler { return a.Serve(ctx, app.Node(n)) }
 	}
+	out.Snapshots = a.Snapshots
 	if a.Store != nil {
 		out.Store = func(dir string) (Store, error) { return a.Store(dir) }
 	}

@@ -193,6 +193,13 @@ func (s *snapshotSink) Write(b []byte) (int, error) {
 	return n, err
 }
 
+// Lend lets a state machine write to the wrapped sink, if it needs that very one.
+func (s *snapshotSink) Lend(write func(raft.SnapshotSink) (bytes int64, err error)) error {
+	n, err := write(s.SnapshotSink)
+	s.bytes += int(n)
+	return err
+}
+
 // Close implements raft.SnapshotSink. It completes the snapshot, so this is the disk operation. If
 // the operation fails, the snapshot is removed. After the state machine has closed a sink, raft
 // closes it again.

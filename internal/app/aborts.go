@@ -35,7 +35,9 @@ func (t *Twin) testAbort(before *image, log *raft.Log, after *image) error {
 		return nil
 	}
 	a := aborts[t.aborted%len(aborts)]
-	t.aborted++
+	if t.aborted++; t.own.store != nil {
+		a = aborts[0] // the sinks of its own store cannot be made to fail
+	}
 	continues := func(s *Spare) error { return t.continues(s, log, after.state) }
 	trial := func(s *Spare) error {
 		if err := s.restoreImage(before); err != nil {

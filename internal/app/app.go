@@ -36,6 +36,8 @@ type App struct {
 	Once bool
 	// Store opens a node's log in dir. The default is raft-boltdb.
 	Store func(dir string) (Store, error)
+	// Snapshots opens a node's snapshot store, before New and with the same dir. The default is raft's file store.
+	Snapshots func(dir string) (raft.SnapshotStore, error)
 	// Config changes raft's configuration.
 	Config func(*raft.Config)
 	// Answer returns the part of an answer that counts.

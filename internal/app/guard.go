@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"regexp"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -13,13 +14,30 @@ type Panic struct {
 	Call  string // such as "Apply"
 	Value string
 	At    string // the user's line, if it is known
+
+	wantsStore bool // a type assertion has failed on a sink or a reader
 }
 
-func (p *Panic) Error() string {
-	if p.At == "" {
-		return fmt.Sprintf("%s panics: %s", p.Call, p.Value)
+// Rule returns the rule that the panic breaks.
+func (p *Panic) Rule() Rule {
+	if p.wantsStore {
+		return OwnSnapshots
 	}
-	return fmt.Sprintf("%s panics: %s (%s)", p.Call, p.Value, p.At)
+	return Panics
+}
+
+// ofSnapshot matches the runtime's text for a failed type assertion on a sink or a reader that raftscope passes.
+var ofSnapshot = regexp.MustCompile(`^interface conversion: ((raft\.SnapshotSink|io\.\w+) is )?\*?(app\.\w*(Sink|Source)|raft\.bufferedFile|io\.nopCloser\w*)\b`)
+
+func (p *Panic) Error() string {
+	text := fmt.Sprintf("%s panics: %s", p.Call, p.Value)
+	if p.At != "" {
+		text += " (" + p.At + ")"
+	}
+	if p.wantsStore {
+		text += ". " + "For sinks and readers of your own, set App.Snapshots, and unwrap the raft.ReadCloserWrapper"
+	}
+	return text
 }
 
 // Guard runs f, which calls the user's code, and returns a *Panic if that panics. onPanic may be nil.
@@ -39,6 +57,7 @@ func Recover(call string, f func(), onPanic func(*Panic)) (err error) {
 			return
 		}
 		p := &Panic{Call: call, Value: human.Clean(human.Clip(fmt.Sprint(value), 300))}
+		p.wantsStore = ofSnapshot.MatchString(p.Value)
 		if at, found := source.Here().Culprit(); found {
 			p.At = human.Clean(at.Position())
 		}

@@ -9,7 +9,8 @@ import (
 )
 
 // Save takes a snapshot after an entry, and returns its bytes. That takes no virtual time, so the snapshot may hold locks.
-func Save(fsm raft.FSM, term, index uint64) ([]byte, error) {
+// store is the state machine's own one, or nil.
+func Save(fsm raft.FSM, store *SnapshotStore, term, index uint64) ([]byte, error) {
 	snapshot, err := fsm.Snapshot()
 	if err != nil {
 		return nil, err
@@ -17,7 +18,7 @@ func Save(fsm raft.FSM, term, index uint64) ([]byte, error) {
 	if snapshot == nil {
 		return nil, errors.New("the snapshot is nil")
 	}
-	return persistInMemory(snapshot, term, index)
+	return store.save(snapshot, term, index)
 }
 
 // persist makes the calls of raft's takeSnapshot. If it succeeds, raft compacts its log.

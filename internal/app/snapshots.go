@@ -117,7 +117,7 @@ func (t *Twin) imageOf(state State) image {
 
 // persist returns nil if Persist fails, as it may at times.
 func (t *Twin) persist(s raft.FSMSnapshot, im image, rule Rule) (_ *image, err error) {
-	switch p := Guard("Persist", func() { im.data, err = persistInMemory(s, im.term, im.index) }, nil); {
+	switch p := Guard("Persist", func() { im.data, err = t.own.store.save(s, im.term, im.index) }, nil); {
 	case p != nil:
 		return nil, p
 	case errors.Is(err, errCanceled):

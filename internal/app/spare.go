@@ -3,6 +3,7 @@ package app
 import (
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -43,6 +44,8 @@ type Spares struct {
 	app  *App
 	dir  string
 	made int
+
+	storeBug error // the last bug of a spare's snapshot store
 }
 
 // NewSpares returns spares that keep their files below dir.
@@ -53,17 +56,27 @@ type Spare struct {
 	FSM       raft.FSM
 	Name, Dir string
 
-	term, index uint64 // of its last entry
-	panicked    bool   // it may still hold a lock that Close needs
+	spares      *Spares
+	store       *SnapshotStore // nil without App.Snapshots
+	storeFiles  []string       // that App.Snapshots has created
+	term, index uint64         // of its last entry
+	panicked    bool           // it may still hold a lock that Close needs
 }
 
 // New returns an empty state machine. Discard it after use.
 func (s *Spares) New(r Release) (_ *Spare, err error) {
 	s.made++
 	name := "n" + strconv.Itoa(1000+s.made) // New may parse it, like the name of a node
-	in := &Spare{Name: name, Dir: filepath.Join(s.dir, "twin-"+name)}
+	in := &Spare{Name: name, Dir: filepath.Join(s.dir, "twin-"+name), spares: s}
 	if err := os.MkdirAll(in.Dir, 0o700); err != nil {
 		return nil, err
+	}
+	if s.app.Snapshots != nil {
+		if in.store, err = s.app.OpenSnapshots(in.Dir, new(SnapshotLedger), func(bug error) { s.storeBug = bug }); err != nil {
+			in.Discard()
+			return nil, err
+		}
+		in.storeFiles = filesIn(in.Dir)
 	}
 	create, call := s.app.Constructor(r)
 	switch p := Guard(call, func() { Unlabeled(func() { in.FSM, err = create(name, in.Dir) }) }, nil); {
@@ -103,10 +116,18 @@ func (s *Spare) Apply(log *raft.Log) (answer any, err error) {
 
 // Save takes a snapshot, and returns the bytes that Restore needs.
 func (s *Spare) Save() (data []byte, err error) {
-	if p := s.guard("Snapshot", func() { data, err = Save(s.FSM, s.term, s.index) }); p != nil {
+	if p := s.guard("Snapshot", func() { data, err = Save(s.FSM, s.store, s.term, s.index) }); p != nil {
 		return nil, p
 	}
 	return data, err
+}
+
+// open returns a reader for a snapshot, from the spare's own store if it has one.
+func (s *Spare) open(data []byte) (io.ReadCloser, error) {
+	if s.store == nil {
+		return newMemorySource(data), nil
+	}
+	return s.store.Install(data, s.term, s.index)
 }
 
 // Restore restores what Save has returned.
@@ -114,9 +135,12 @@ func (s *Spare) Restore(data []byte) error { return s.restore(data, false) }
 
 // restore is Restore, perhaps with short reads.
 func (s *Spare) restore(data []byte, short bool) (err error) {
-	source := newMemorySource(data)
+	source, err := s.open(data)
+	if err != nil {
+		return err
+	}
 	defer source.Close()
-	r := &Source{Reader: source, Opened: source}
+	r := &Source{Reader: source, Opened: UnwrapReader(source)}
 	if short {
 		r.Reader = &shortReader{Reader: source}
 	}
@@ -130,6 +154,9 @@ func (s *Spare) restore(data []byte, short bool) (err error) {
 func (s *Spare) Discard() {
 	if !s.panicked {
 		_ = s.guard("Close", func() { Close(s.FSM) }) // a node reports that when it stops
+	}
+	if s.store != nil && !s.panicked {
+		_ = s.store.Close(s.FSM, func() {})
 	}
 	os.RemoveAll(s.Dir)
 }

@@ -19,6 +19,7 @@ const (
 	RestoreReplaces  Rule = "restore-replaces"
 	AppliedOnce      Rule = "applied-once"
 	Panics           Rule = "fsm-returns"
+	OwnSnapshots     Rule = "snapshot-store"
 	Unseen           Rule = "state-visible"
 )
 
@@ -137,6 +138,9 @@ func (t *Twin) Apply(log *raft.Log) *Violation {
 	if err == nil {
 		return nil
 	}
+	if bug := t.spares.storeBug; bug != nil { // the failed test is only its consequence
+		err = violation(OwnSnapshots, "%v", bug)
+	}
 	return &Violation{ruleOf(err, Panics), log.Term, log.Index, err.Error()}
 }
 
@@ -145,8 +149,8 @@ func ruleOf(err error, otherwise Rule) Rule {
 	if v, ok := errors.AsType[*Violation](err); ok {
 		return v.Rule
 	}
-	if _, panicked := errors.AsType[*Panic](err); panicked {
-		return Panics
+	if p, panicked := errors.AsType[*Panic](err); panicked {
+		return p.Rule()
 	}
 	if errors.Is(err, ErrTooLarge) {
 		return Unseen

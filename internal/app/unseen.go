@@ -3,6 +3,7 @@ package app
 import (
 	"io/fs"
 	"os"
+	"slices"
 )
 
 // checkVisible looks for signs that a command has effects that raftscope does not compare.
@@ -22,12 +23,26 @@ func (t *Twin) checkVisible(before, after reading) error {
 			return violation(Unseen, "%s differs between new state machines, and commands change it. Start it equal, or leave it out with App.State", c.Path)
 		}
 	}
-	return fs.WalkDir(os.DirFS(t.own.Dir), ".", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && !d.IsDir() {
+	if t.own.store != nil && t.snapshots > 0 {
+		return nil // any new file may belong to the store
+	}
+	for _, path := range filesIn(t.own.Dir) {
+		if !slices.Contains(t.own.storeFiles, path) {
 			return violation(Unseen, "the file %q has data that raftscope cannot see. Return the data from App.State", path)
+		}
+	}
+	return nil
+}
+
+// filesIn returns the files below a directory, relative to it.
+func filesIn(dir string) (paths []string) {
+	_ = fs.WalkDir(os.DirFS(dir), ".", func(path string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			paths = append(paths, path)
 		}
 		return nil
 	})
+	return paths
 }
 
 // checkHidden notices data in closures, globals and goroutines: a command changes the snapshot, but none has changed a field.

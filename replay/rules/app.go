@@ -16,6 +16,9 @@ const (
 	onlySampled = "Entries after which no snapshot was tested. Fields that App.State leaves out."
 )
 
+// SnapshotStore is the name of the rule for App.Snapshots.
+const SnapshotStore = "snapshot-store"
+
 var ofApps = []Rule{
 	{
 		Name:   catalog.RuleSameAnswer,
@@ -82,8 +85,15 @@ var ofApps = []Rule{
 	},
 	{
 		Name:   catalog.RuleLogStore,
-		Doc:    "App.Store returns what was stored, and nothing that was deleted.",
+		Doc:    "App.Store returns what was stored, and nothing that was truncated. Compacted entries may stay readable.",
 		Source: "hashicorp/raft, log.go: LogStore",
+		Needs:  needsBroken,
+		Beyond: "Power failures, and the store's handling of disk errors.",
+	},
+	{
+		Name:   SnapshotStore,
+		Doc:    "App.Snapshots lists the newest snapshot first, and none that is incomplete, also after a restart.",
+		Source: "hashicorp/raft, snapshot.go: SnapshotStore",
 		Needs:  needsBroken,
 		Beyond: "Power failures, and the store's handling of disk errors.",
 	},

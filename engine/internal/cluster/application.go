@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/fault"
@@ -26,6 +27,10 @@ type application interface {
 	openLog(l *life) error
 	// openStoppedLog opens the log of a node that is not running.
 	openStoppedLog(n *node) (nodeLog, error)
+	// openSnapshots returns the snapshot store of a starting life. It may crash the node and end the goroutine.
+	openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, error)
+	// borrowSnapshots returns the snapshot store of any node, until done is called.
+	borrowSnapshots(n *node) (snaps raft.SnapshotStore, done func(), err error)
 	// describe returns the label of a command entry.
 	describe(data []byte) string
 	// adapt returns what to send instead of a call that the cluster has made up for the built-in store.

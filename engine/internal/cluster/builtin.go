@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
@@ -39,6 +40,22 @@ func (builtIn) openStoppedLog(n *node) (nodeLog, error) {
 		return nil, HostError{err}
 	}
 	return boltLog{db}, nil
+}
+
+func (builtIn) openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, error) {
+	snaps, err := l.node.syncs.Snapshots(l.node.dir, log)
+	if err != nil {
+		return nil, HostError{err}
+	}
+	return hostSnapshots{snaps, l.hostFailed}, nil
+}
+
+func (builtIn) borrowSnapshots(n *node) (raft.SnapshotStore, func(), error) {
+	snaps, err := n.syncs.Snapshots(n.dir, hclog.NewNullLogger())
+	if err != nil {
+		return nil, nil, HostError{err}
+	}
+	return snaps, func() {}, nil
 }
 
 func (builtIn) describe(data []byte) string { return describe(data) }

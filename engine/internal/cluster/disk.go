@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"cmp"
-	"errors"
 	"runtime"
 	"time"
 
@@ -159,7 +158,7 @@ func (d *disk) real(op probe.Op, call func() error) error {
 	if err == nil && d.measure != nil {
 		err = d.measure(op)
 	}
-	if err != nil && !op.Reads && !errors.As(err, new(storeRefusal)) {
+	if err != nil && !op.Reads && !isStoreError(err) {
 		d.host(err)
 	}
 	return err

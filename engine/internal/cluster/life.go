@@ -115,6 +115,8 @@ type life struct {
 	snapshotting atomic.Bool   // a user's snapshot is in progress
 	restoring    atomic.Bool   // a user's restore is in progress
 	lease        time.Duration // LeaderLeaseTimeout, which raft only reads when it starts
+
+	snapshots atomic.Pointer[app.SnapshotStore] // nil without App.Snapshots
 }
 
 // newLife prepares a life. Nothing runs before start.
@@ -207,9 +209,9 @@ func (l *life) start() error {
 	l.server.configure(&cfg)
 	cfg.LocalID = raft.ServerID(l.node.name)
 	cfg.Logger = l.probe.Logger(hclog.LevelFromString(cfg.LogLevel))
-	snaps, err := l.node.syncs.Snapshots(l.node.dir, cfg.Logger)
+	snaps, err := l.world.app.openSnapshots(l, cfg.Logger)
 	if err != nil {
-		return HostError{err}
+		return err
 	}
 	if !l.node.booted && !l.node.outside {
 		if err := raft.BootstrapCluster(&cfg, l.log, l.log, snaps, l.endpoint, *l.world.first); err != nil {
@@ -240,9 +242,12 @@ func (l *life) start() error {
 	} else {
 		l.endpoint.Open() // as with raft's own transport, requests wait until raft runs
 	}
-	r, err := raft.NewRaft(&cfg, l.fsm(), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), transport)
+	r, err := raft.NewRaft(&cfg, l.fsm(), logs, stable, l.probe.SnapshotStore(snaps), transport)
 	if err != nil && (err.Error() == noSnapshotLoads || strings.HasPrefix(err.Error(), noLastEntry)) {
 		l.crash(catalog.Crash{Cause: catalog.CrashNoStart, Text: err.Error()}.String())
+		return nil
+	}
+	if isStoreError(err) && l.isDead() { // its snapshot store has crashed it
 		return nil
 	}
 	if err != nil {

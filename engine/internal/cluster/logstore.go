@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/probe"
+	"raftscope/internal/app"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -39,6 +41,11 @@ type monotonicLog struct{ raft.LogStore }
 type storeRefusal string
 
 func (e storeRefusal) Error() string { return string(e) }
+
+// isStoreError reports whether an error comes from a store, and not from this computer's disk.
+func isStoreError(err error) bool {
+	return errors.As(err, new(storeRefusal)) || errors.As(err, new(*app.StoreError))
+}
 
 // IsMonotonic implements raft.MonotonicLogStore.
 func (monotonicLog) IsMonotonic() bool { return true }

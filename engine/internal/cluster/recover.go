@@ -60,9 +60,11 @@ func (w *World) withFiles(n *node, members raft.Configuration, step func(*recove
 		return HostError{fmt.Errorf("make the folder of %s: %w", n.name, err)}
 	}
 	r := &recovery{world: w, node: n, members: members}
-	if r.snaps, err = n.syncs.Snapshots(n.dir, hclog.NewNullLogger()); err != nil {
-		return HostError{err}
+	var done func()
+	if r.snaps, done, err = w.app.borrowSnapshots(n); err != nil {
+		return err
 	}
+	defer done()
 	if r.log, err = w.app.openStoppedLog(n); err != nil {
 		return err
 	}

@@ -6,10 +6,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -30,7 +28,7 @@ func (w *World) restore(c grammar.Restore) error {
 	if err != nil {
 		return err
 	}
-	b, err := from.backup()
+	b, err := from.backup(w.app)
 	if err != nil {
 		return err
 	}
@@ -47,11 +45,12 @@ func (w *World) restore(c grammar.Restore) error {
 }
 
 // backup reads the node's newest snapshot.
-func (n *node) backup() (b backup, err error) {
-	snaps, err := nodedir.Snapshots(n.dir, hclog.NewNullLogger())
+func (n *node) backup(a application) (b backup, err error) {
+	snaps, done, err := a.borrowSnapshots(n)
 	if err != nil {
-		return b, HostError{err}
+		return b, err
 	}
+	defer done()
 	all, err := snaps.List() // newest first
 	if err != nil || len(all) == 0 {
 		return b, refuse("%s has no snapshot. To take one, type: snapshot %[1]s wait", n.name)
@@ -61,6 +60,9 @@ func (n *node) backup() (b backup, err error) {
 		defer r.Close()
 		b.meta = meta
 		b.data, err = io.ReadAll(r)
+	}
+	if isStoreError(err) {
+		return b, refuse("read the snapshot of %s: %w", n.name, err)
 	}
 	if err != nil {
 		return b, HostError{fmt.Errorf("read the snapshot of %s: %w", n.name, err)}

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/fault"
@@ -92,6 +93,40 @@ func (u *userApp) openStoppedLog(n *node) (_ nodeLog, err error) {
 	return store, nil
 }
 
+func (u *userApp) openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, error) {
+	if u.app.Snapshots == nil {
+		return builtIn{}.openSnapshots(l, log)
+	}
+	s := l.machine.(userMachine)
+	s.enter()
+	snaps, err := s.OpenSnapshots(true)
+	s.leave()
+	if err != nil {
+		return nil, HostError{fmt.Errorf("open the snapshots of %s: %w", l.node.name, err)}
+	}
+	l.snapshots.Store(snaps)
+	return snaps, nil
+}
+
+func (u *userApp) borrowSnapshots(n *node) (raft.SnapshotStore, func(), error) {
+	if u.app.Snapshots == nil {
+		return builtIn{}.borrowSnapshots(n)
+	}
+	if l := n.life; l != nil && !isClosed(n.gone) { // a second store on its files would disturb it
+		if snaps := l.snapshots.Load(); snaps != nil {
+			return snaps, func() {}, nil
+		}
+		return nil, nil, refuse("%s is still starting. Type: advance 1s", n.name)
+	}
+	files := u.group.FSM(u.stoppedHost(n))
+	snaps, err := files.OpenSnapshots(false)
+	if err != nil {
+		files.Close()
+		return nil, nil, refuse("open the snapshot store of %s: %w", n.name, err)
+	}
+	return snaps, func() { files.Close() }, nil
+}
+
 // describe returns the app's label, or else the command itself. If that is clipped, a hash tells it from others.
 func (u *userApp) describe(data []byte) string {
 	const labelMax = 120
@@ -126,11 +161,14 @@ func (u *userApp) refuses(cmd grammar.Command) error {
 	if r, ok := cmd.(grammar.Restart); ok && r.Upgraded && u.app.Old == nil {
 		return fmt.Errorf("upgraded needs App.Old, but %s has none. Type: restart %s", u.app.Name, r.Node)
 	}
-	if err := (grammar.Cluster{App: u.app.Name}).Refuses(cmd); err != nil || u.app.Store == nil {
+	if err := (grammar.Cluster{App: u.app.Name}).Refuses(cmd); err != nil {
 		return err
 	}
 	forge, forges := cmd.(grammar.Forge)
-	if _, queues := cmd.(grammar.DiskQueue); queues || forges && !forge.Empty {
+	if forges && !forge.Empty && u.app.Snapshots != nil {
+		return fmt.Errorf("this command needs raft's snapshot files, but %s has its own snapshot store. Leave out App.Snapshots to use it", u.app.Name)
+	}
+	if _, queues := cmd.(grammar.DiskQueue); u.app.Store != nil && (queues || forges && !forge.Empty) {
 		return fmt.Errorf("this command edits raft.db, but %s has its own log store. Leave out App.Store to use it", u.app.Name)
 	}
 	return nil
@@ -188,10 +226,13 @@ func (s userMachine) skipRestore(snaps raft.SnapshotStore, newest *raft.Snapshot
 		lacks, err = s.Lacks(r)
 		s.leave()
 	}
-	if err != nil {
+	if err != nil && !s.life.isDead() {
 		return HostError{fmt.Errorf("read the snapshot of %s: %w", s.life.node.name, err)}
 	}
 	if lacks {
+		if s.CheckUnrestored(newest); s.life.isDead() {
+			runtime.Goexit()
+		}
 		s.life.probe.Skips(s.Given()+1, newest.Index)
 	}
 	return nil

@@ -351,14 +351,13 @@ func TestABadStoreIsBlamed(t *testing.T) {
 		return a
 	}
 	for want, a := range map[string]app.App{
-		"AppendedAt from GetLog(2)":                           planted.Named("store-time"),
-		"instead of raft.ErrLogNotFound, after DeleteRange(1": planted.Named("store-range"),
+		"AppendedAt from GetLog(":                             planted.Named("store-time"),
 		"instead of raft.ErrLogNotFound itself":               wrap(9, func(err error) error { return errors.Join(err) }),
 		"GetLog panics: boom (":                               wrap(9, func(error) error { panic("boom") }),
 		`GetUint64("CurrentTerm") returns "1" instead of "2"`: wrap(1, func(err error) error { return err }),
 	} {
 		withApp(t, a, "TrailingLogs=2 SnapshotThreshold=4 SnapshotInterval=100ms", func(w *testWorld) {
-			if w.do(someCommands); w.nodes["n2"].up() != nil {
+			if w.do(`write n1 apply "lease k9"`, someCommands); w.nodes["n2"].up() != nil {
 				w.do("crash n2")
 			}
 			w.do("restart n2 ; advance 1s")

@@ -173,6 +173,7 @@ func (f *FSM) compareState(at catalog.Position) {
 	if f.differs = !f.state.Equal(r.detail.state); differed {
 		return
 	}
+	f.blameLostTime("the state")
 	f.note(at.Index, catalog.AttrDiffers, catalog.Differences{Fields: app.Differences(f.state, r.detail.state), Node: r.detail.node}.String())
 }
 
@@ -181,6 +182,7 @@ func (f *FSM) compareAnswer(at catalog.Position, answer app.State) {
 	if !ok || r.answer == digest(answer) || r.detail != nil && r.detail.suspect {
 		return
 	}
+	f.blameLostTime("the answer")
 	here := "on " + f.node.Name
 	sentence := "Apply returns " + answer.Answer() + " " + here + ", but something else the first time"
 	if first := r.detail; first != nil {
@@ -203,4 +205,13 @@ func (f *FSM) answerOf(answer any) (counts app.State, text string) {
 		return counts, counts.String()
 	}
 	return counts, app.Flatten(answer).String()
+}
+
+// blameLostTime crashes the node if a log store may have caused a difference. Raft does not need AppendedAt, so a store
+// only has to keep it if the state machine reads it.
+func (f *FSM) blameLostTime(differs string) {
+	if index := f.group.lostTime.Load(); index > 0 && !f.scratch {
+		sentence := changed("AppendedAt", index).Error() + ", and " + differs + " differs between nodes. Keep it if Apply reads it"
+		f.node.Crash(catalog.Broken{Rule: catalog.RuleLogStore, Sentence: sentence})
+	}
 }

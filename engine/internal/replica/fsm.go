@@ -26,6 +26,10 @@ type FSM struct {
 	scratch bool  // it is thrown away, so it is not compared
 	err     error // why it has crashed the node; the user's code is not called again
 
+	hasFiles  bool               // when the life began
+	snapshots *app.SnapshotStore // nil without App.Snapshots
+	panicked  atomic.Bool        // in Persist or Release, on raft's snapshot goroutine
+
 	applied uint64 // the last entry that it has applied or restored
 	term    uint64 // of that entry
 	found   uint64 // the last entry that may have been in its data before raft passed it
@@ -44,14 +48,13 @@ func (g *Group) Scratch(n Node) *FSM {
 
 // Open calls App.New or App.Old. If that fails, the node crashes. Only errors of this computer's disk are returned.
 func (f *FSM) Open() error {
-	if !f.scratch && !f.dir.exists() {
-		f.group.forget(f.node.Name)
+	err := f.prepare()
+	if err == nil && f.scratch && f.group.app.Snapshots != nil {
+		_, err = f.OpenSnapshots(false)
 	}
-	used, err := f.dir.open()
 	if err != nil {
 		return err
 	}
-	f.opened.Store(true)
 	create, name := f.group.app.Constructor(f.node.Release)
 	switch {
 	case !f.call(name, nil, func() { f.inner, err = create(f.node.Name, f.dir.path) }):
@@ -60,9 +63,22 @@ func (f *FSM) Open() error {
 	case f.inner == nil:
 		f.fail(name + " returns no state machine")
 	default:
-		f.begin(used)
+		f.begin(f.hasFiles)
 	}
 	return nil
+}
+
+// prepare creates the directory, once.
+func (f *FSM) prepare() (err error) {
+	if f.opened.Load() {
+		return nil
+	}
+	if !f.scratch && !f.dir.exists() {
+		f.group.forget(f.node.Name)
+	}
+	f.hasFiles, err = f.dir.open()
+	f.opened.Store(err == nil)
+	return err
 }
 
 // begin reads the first state of a life.
@@ -106,7 +122,7 @@ func (f *FSM) Offers() (batches, configurations bool) {
 func (f *FSM) call(name string, logs []*raft.Log, code func()) bool {
 	return f.err == nil && app.Guard(name, code, func(p *app.Panic) {
 		p.Call += ofEntries(logs)
-		f.fail(p.Error())
+		f.breaks(string(p.Rule()), p.Error())
 	}) == nil
 }
 
@@ -126,9 +142,11 @@ func positionOf(log *raft.Log) catalog.Position {
 	return catalog.Position{Term: log.Term, Index: log.Index}
 }
 
-func (f *FSM) fail(sentence string) {
+func (f *FSM) fail(sentence string) { f.breaks(catalog.RuleFSMReturns, sentence) }
+
+func (f *FSM) breaks(rule, sentence string) {
 	f.err = errors.New(sentence)
-	f.node.Crash(catalog.Broken{Rule: catalog.RuleFSMReturns, Sentence: sentence})
+	f.node.Crash(catalog.Broken{Rule: rule, Sentence: sentence})
 }
 
 // Apply implements raft.FSM. It returns the answer as a string: even an error means that the entry is applied.
@@ -177,13 +195,12 @@ func (f *FSM) advance(to catalog.Position) {
 	}
 }
 
-// Snapshot implements raft.FSM. It persists the user's snapshot at once, into memory. Otherwise, that could hold a lock
-// while the simulated disk works, and stop virtual time. The twin tests a late Persist.
-func (f *FSM) Snapshot() (_ raft.FSMSnapshot, err error) {
-	var data []byte
-	f.call(fmt.Sprintf("Snapshot after entry %d", f.applied), nil, func() { data, err = app.Save(f.inner, f.term, f.applied) })
+// Snapshot implements raft.FSM.
+func (f *FSM) Snapshot() (s raft.FSMSnapshot, err error) {
+	name := fmt.Sprintf("Snapshot after entry %d", f.applied)
+	f.call(name, nil, func() { s, err = f.snapshot(name) })
 	f.group.snapshotReach(f.applied, f.found)
-	return saved(data), cmp.Or(f.err, err)
+	return s, cmp.Or(f.err, err)
 }
 
 // saved is a snapshot in memory.
@@ -207,7 +224,7 @@ func (f *FSM) Restore(r io.ReadCloser) (err error) {
 	}
 	f.advance(at)
 	switch {
-	case !f.call(name, nil, func() { err = f.inner.Restore(&app.Source{Reader: r, Opened: opened(r)}) }), f.scratch:
+	case !f.call(name, nil, func() { err = f.restore(r, at) }), f.scratch:
 	case err != nil:
 		f.node.Crash(catalog.Broken{Rule: catalog.RuleSnapshotRestores, Sentence: name + " fails: " + err.Error()})
 	default:
@@ -241,16 +258,21 @@ func (f *FSM) Lacks(snapshot io.ReadCloser) (bool, error) {
 
 // Kill keeps the files as they are now, whatever the state machine still writes.
 func (f *FSM) Kill() {
-	if f.opened.Load() {
+	if f.opened.Load() && !f.scratch {
 		f.dir.freeze()
+		f.group.snapshotsOf(f.node.Name).Freeze()
 	}
 }
 
 // Close closes the user's state machine, unless it has panicked and may hold a lock. The error is an *app.Panic, or
 // comes from this computer's disk.
 func (f *FSM) Close() (err error) {
-	if f.inner != nil && f.err == nil {
+	sound := f.err == nil && !f.panicked.Load()
+	if f.inner != nil && sound {
 		err = app.Guard("Close", func() { app.Close(f.inner) }, nil)
+	}
+	if f.snapshots != nil && sound {
+		err = cmp.Or(err, f.snapshots.Close(f.inner, f.Kill))
 	}
 	if f.scratch {
 		return os.RemoveAll(f.dir.path)

@@ -33,6 +33,8 @@ type Group struct {
 	calls atomic.Int64 // that have applied entries, on all nodes
 	blind atomic.Bool  // the states cannot be compared, and that was reported
 
+	lostTime atomic.Uint64 // the first entry that a log store has returned with another AppendedAt, or zero
+
 	making turn // guards the creation of twin
 	twin   *app.Twin
 
@@ -41,6 +43,8 @@ type Group struct {
 	reached  map[string]uint64  // by node: the highest entry that may be in its files
 	ahead    map[uint64]uint64  // by the index of a snapshot that was taken during a replay: what its data had reached
 	ledgers  map[string]*ledger // by node
+
+	snapshots map[string]*app.SnapshotLedger // by node
 }
 
 // NewGroup returns a group that keeps files of its own below dir.
@@ -48,6 +52,7 @@ func NewGroup(a *app.App, dir string) *Group {
 	return &Group{
 		app: a, dir: dir, making: make(turn, 1),
 		reported: map[string]bool{}, reached: map[string]uint64{}, ahead: map[uint64]uint64{}, ledgers: map[string]*ledger{},
+		snapshots: map[string]*app.SnapshotLedger{},
 	}
 }
 
@@ -92,6 +97,7 @@ func (g *Group) forget(node string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	delete(g.reached, node)
+	delete(g.snapshots, node)
 }
 
 // snapshotReach is reach for the snapshots at an index. It returns zero unless one has later entries too.

@@ -11,9 +11,14 @@ import (
 
 // ledger is what a node's store must hold, across restarts.
 type ledger struct {
-	entries []summary // by index; a snapshot can leave a gap
-	values  map[string]string
-	numbers map[string]uint64
+	entries   []summary          // by index; a snapshot can leave a gap
+	compacted map[uint64]summary // raft does not need them to be gone, so a store may free them later, or never
+	values    map[string]string
+	numbers   map[string]uint64
+}
+
+func newLedger() *ledger {
+	return &ledger{compacted: map[uint64]summary{}, values: map[string]string{}, numbers: map[string]uint64{}}
 }
 
 // summary stands for an entry.
@@ -22,13 +27,14 @@ type summary struct {
 	kind             raft.LogType
 	data, extensions uint32 // checksums
 	appendedAt       time.Time
+	mark             []byte // the probe's Extensions, which the store does not get
 }
 
 func summarize(log *raft.Log) summary {
-	return summary{log.Index, log.Term, log.Type, crc32.ChecksumIEEE(log.Data), crc32.ChecksumIEEE(log.Extensions), log.AppendedAt}
+	return summary{log.Index, log.Term, log.Type, crc32.ChecksumIEEE(log.Data), crc32.ChecksumIEEE(log.Extensions), log.AppendedAt, nil}
 }
 
-// wrongField returns the first field of raft.Log that got has wrong, or "". A store may round times to seconds.
+// wrongField returns the first field of raft.Log that got has wrong, or "". Raft does not need AppendedAt.
 func (s summary) wrongField(got summary) string {
 	switch {
 	case got.index != s.index:
@@ -41,8 +47,6 @@ func (s summary) wrongField(got summary) string {
 		return "Data"
 	case got.extensions != s.extensions:
 		return "Extensions"
-	case !s.appendedAt.IsZero() && got.appendedAt.Sub(s.appendedAt).Abs() >= time.Second:
-		return "AppendedAt"
 	}
 	return ""
 }
@@ -51,17 +55,25 @@ func (l *ledger) search(index uint64) (at int, found bool) {
 	return slices.BinarySearchFunc(l.entries, index, func(s summary, index uint64) int { return cmp.Compare(s.index, index) })
 }
 
-func (l *ledger) put(log *raft.Log) {
-	if at, found := l.search(log.Index); found {
-		l.entries[at] = summarize(log)
+func (l *ledger) put(s summary) {
+	delete(l.compacted, s.index)
+	if at, found := l.search(s.index); found {
+		l.entries[at] = s
 	} else {
-		l.entries = slices.Insert(l.entries, at, summarize(log))
+		l.entries = slices.Insert(l.entries, at, s)
 	}
 }
 
-// remove deletes a range, including both ends.
+// remove deletes a range, including both ends. If that includes the last entry, it may be a conflict, which must be gone.
 func (l *ledger) remove(from, to uint64) {
-	l.entries = slices.DeleteFunc(l.entries, func(s summary) bool { return from <= s.index && s.index <= to })
+	_, last := l.bounds()
+	l.entries = slices.DeleteFunc(l.entries, func(s summary) bool {
+		removed := from <= s.index && s.index <= to
+		if removed && to < last {
+			l.compacted[s.index] = s
+		}
+		return removed
+	})
 }
 
 // bounds returns the first and the last index, or zeros.

@@ -1,14 +1,17 @@
 package replica
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/internal/app"
 	"raftscope/sm/catalog"
 )
@@ -25,7 +28,8 @@ type Store struct {
 	inner     app.Store
 	want      *ledger
 	monotonic bool
-	err       error // why it has crashed the node
+	cut       uint64 // where the last change has cut off the end of the log, or zero
+	err       error  // why it has crashed the node
 }
 
 // Store returns the store of a life. The user's code does not run before Open. After the crash, all methods except
@@ -39,7 +43,7 @@ func (g *Group) ledgerOf(node string, hasFiles bool) *ledger {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if !hasFiles || g.ledgers[node] == nil {
-		g.ledgers[node] = &ledger{values: map[string]string{}, numbers: map[string]uint64{}}
+		g.ledgers[node] = newLedger()
 	}
 	return g.ledgers[node]
 }
@@ -111,6 +115,7 @@ func after(err error, format string, args ...any) error {
 }
 
 // checkBounds checks both ends of the log. FirstIndex may be too low: raft only begins its compactions there.
+// LastIndex may point into a gap before a cut, as in raft's InmemStore: raft only reads that entry when it starts.
 func (s *Store) checkBounds() error {
 	wantFirst, wantLast := s.want.bounds()
 	first, firstErr := s.inner.FirstIndex()
@@ -118,9 +123,9 @@ func (s *Store) checkBounds() error {
 	switch {
 	case firstErr != nil || lastErr != nil:
 		return cmp.Or(fails("FirstIndex", firstErr), fails("LastIndex", lastErr))
-	case last != wantLast:
+	case last < wantLast || last > wantLast && last >= s.cut:
 		return fmt.Errorf("LastIndex returns %d instead of %d", last, wantLast)
-	case last > 0 && first > wantFirst:
+	case wantLast > 0 && first > wantFirst:
 		return fmt.Errorf("FirstIndex returns %d instead of %d", first, wantFirst)
 	}
 	return nil
@@ -129,19 +134,46 @@ func (s *Store) checkBounds() error {
 // get reads an entry and checks it.
 func (s *Store) get(index uint64, log *raft.Log) (found bool, err error) {
 	at, found := s.want.search(index)
-	switch err := s.inner.GetLog(index, log); {
-	case found && err != nil:
+	err = s.inner.GetLog(index, log)
+	switch {
+	case !found:
+		return false, s.checkMissing(index, log, err)
+	case err != nil:
 		return false, fmt.Errorf("GetLog(%d) returns %q for a stored entry", index, err)
-	case found:
-		if field := s.want.entries[at].wrongField(summarize(log)); field != "" {
-			return false, fmt.Errorf("%s from GetLog(%d) is not what StoreLogs got", field, index)
-		}
-	case err == nil:
-		return false, fmt.Errorf("GetLog(%d) returns an entry instead of raft.ErrLogNotFound", index)
-	case err != raft.ErrLogNotFound: // raft does not unwrap it (replication.go, replicateTo)
-		return false, fmt.Errorf("GetLog(%d) returns %q instead of raft.ErrLogNotFound itself", index, err)
 	}
-	return found, nil
+	want := s.want.entries[at]
+	if field := want.wrongField(summarize(log)); field != "" {
+		return false, changed(field, index)
+	}
+	if !log.AppendedAt.Equal(want.appendedAt) {
+		s.group.lostTime.CompareAndSwap(0, index)
+	}
+	if want.mark != nil {
+		log.Extensions = want.mark
+	}
+	return true, nil
+}
+
+func changed(field string, index uint64) error {
+	return fmt.Errorf("%s from GetLog(%d) is not what StoreLogs got", field, index)
+}
+
+// checkMissing checks what GetLog has returned for an index that is not in the log.
+func (s *Store) checkMissing(index uint64, log *raft.Log, err error) error {
+	old, compacted := s.want.compacted[index]
+	_, last := s.want.bounds()
+	switch {
+	case err == nil && !compacted:
+		return fmt.Errorf("GetLog(%d) returns an entry instead of raft.ErrLogNotFound", index)
+	case err == nil:
+		if field := old.wrongField(summarize(log)); field != "" {
+			return changed(field, index)
+		}
+	case err != raft.ErrLogNotFound && index < last:
+		// Only this very error makes a leader send a snapshot (replication.go, replicateTo). After the end, any will do.
+		return fmt.Errorf("GetLog(%d) returns %q instead of raft.ErrLogNotFound itself", index, err)
+	}
+	return nil
 }
 
 // IsMonotonic implements raft.MonotonicLogStore. To raft, false is the same as lacking the method.
@@ -184,36 +216,65 @@ func (s *Store) GetLog(index uint64, log *raft.Log) error {
 
 // StoreLog implements raft.LogStore.
 func (s *Store) StoreLog(log *raft.Log) error {
-	return s.store("StoreLog", []*raft.Log{log}, func() error { return s.inner.StoreLog(log) })
+	return s.store("StoreLog", []*raft.Log{log}, func(logs []*raft.Log) error { return s.inner.StoreLog(logs[0]) })
 }
 
 // StoreLogs implements raft.LogStore.
 func (s *Store) StoreLogs(logs []*raft.Log) error {
-	return s.store("StoreLogs", logs, func() error { return s.inner.StoreLogs(logs) })
+	return s.store("StoreLogs", logs, func(logs []*raft.Log) error { return s.inner.StoreLogs(logs) })
 }
 
-func (s *Store) store(call string, logs []*raft.Log, code func() error) error {
+func (s *Store) store(call string, logs []*raft.Log, code func([]*raft.Log) error) error {
 	call += ofEntries(logs)
+	plain, marks := withoutMarks(logs)
 	return s.call(call, func() error {
-		if err := code(); err != nil {
+		if err := code(plain); err != nil {
 			return fails(call, err)
 		}
-		for _, log := range logs {
-			s.want.put(log)
+		for i, log := range plain {
+			entry := summarize(log)
+			entry.mark = marks[i]
+			s.want.put(entry)
 		}
+		s.cut = 0
 		return after(s.checkBounds(), "%s", call)
 	})
 }
 
-// DeleteRange implements raft.LogStore. It reads the entries on both sides of each end.
+// withoutMarks returns entries as the app has made them, and the Extensions that the probe has added to each.
+func withoutMarks(logs []*raft.Log) (plain []*raft.Log, marks [][]byte) {
+	plain, marks = slices.Clone(logs), make([][]byte, len(logs))
+	for i, log := range logs {
+		if bytes.HasPrefix(log.Extensions, []byte(tap.WritePrefix)) {
+			c := *log
+			plain[i], marks[i], c.Extensions = &c, c.Extensions, nil
+		}
+	}
+	return plain, marks
+}
+
+// DeleteRange implements raft.LogStore. Raft gets the exact first index from s, but would begin at the one that the
+// user's store reports.
 func (s *Store) DeleteRange(from, to uint64) error {
+	err := s.call("FirstIndex", func() (err error) {
+		if first, _ := s.want.bounds(); from <= first {
+			from, err = s.inner.FirstIndex()
+		}
+		return fails("FirstIndex", err)
+	})
+	if err != nil || from > to {
+		return err
+	}
 	call := fmt.Sprintf("DeleteRange(%d, %d)", from, to)
 	return s.call(call, func() error {
 		if err := s.inner.DeleteRange(from, to); err != nil {
 			return fails(call, err)
 		}
+		if _, last := s.want.bounds(); to >= last {
+			s.cut = from
+		}
 		s.want.remove(from, to)
-		for _, index := range []uint64{max(from, 1) - 1, from, to, to + 1} {
+		for _, index := range []uint64{max(from, 1) - 1, from, to, to + 1} { // both sides of each end
 			if _, err := s.get(max(index, 1), new(raft.Log)); err != nil {
 				return after(err, "%s", call)
 			}

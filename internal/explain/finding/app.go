@@ -8,15 +8,16 @@ import (
 
 // Places in the user's code.
 const (
-	inFSM    = "your state machine"
-	inStore  = "your log store"
-	inServer = "your code that calls raft"
-	atLock   = "your lock" // it stops virtual time, and the code may be correct
+	inFSM       = "your state machine"
+	inStore     = "your log store"
+	inServer    = "your code that calls raft"
+	inSnapshots = "your snapshot store"
+	atLock      = "your lock" // it stops virtual time, and the code may be correct
 )
 
 // InApp reports whether the user's code is to blame, and not raft.
 func (c Class) InApp() bool {
-	return c.Place == inFSM || c.Place == inServer || c.Place == inStore || c.Place == atLock
+	return c.Place == inFSM || c.Place == inServer || c.Place == inStore || c.Place == inSnapshots || c.Place == atLock
 }
 
 // Blame says whose fault a class is for which InApp holds, and what usually causes it.
@@ -36,6 +37,7 @@ func (c Class) Blame() string {
 			" Persist must return the sink's errors, and Release must clean up. If a field may differ, leave it out with App.State.",
 		catalog.RuleSnapshotFrozen:  " Snapshot must copy the data, because raft calls Persist later.",
 		catalog.RuleRestoreReplaces: " Restore must discard the old data first, including caches.",
+		rules.SnapshotStore:         " raftscope only uses that store if App.Snapshots opens it.",
 		catalog.RuleAppliedOnce:     " App.Once promises that Apply recognizes a retry.",
 		catalog.RuleOneServer: " Does it read without VerifyLeader, or on a new leader before a Barrier? Does it check before Apply, or repeat an Apply?" +
 			" If the read may be stale, say so with App.Stale.",
@@ -58,6 +60,9 @@ func (s *scene) placeInApp() string {
 	if s.breaks(catalog.RuleLogStore) {
 		return inStore
 	}
+	if s.breaks(rules.SnapshotStore) {
+		return inSnapshots
+	}
 	if s.breaks(catalog.RuleOneServer, catalog.RuleServesAgain, catalog.RuleHandlerReturns) {
 		return inServer
 	}
@@ -68,7 +73,7 @@ func (s *scene) placeInApp() string {
 // The detectors of most findings only fit raft's own rules, so they are not asked.
 func (r *run) causeInApp(s *scene) cause {
 	switch {
-	case s.breaks(catalog.RuleStateVisible, catalog.RuleLogStore):
+	case s.breaks(catalog.RuleStateVisible, catalog.RuleLogStore, rules.SnapshotStore):
 		return cause{}
 	case r.misled != nil:
 		return *r.misled
