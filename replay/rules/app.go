@@ -16,9 +16,6 @@ const (
 	onlySampled = "Entries after which no snapshot was tested. Fields that App.State leaves out."
 )
 
-// SnapshotStore is the name of the rule for App.Snapshots.
-const SnapshotStore = "snapshot-store"
-
 var ofApps = []Rule{
 	{
 		Name:   catalog.RuleSameAnswer,
@@ -91,7 +88,7 @@ var ofApps = []Rule{
 		Beyond: "Power failures, and the store's handling of disk errors.",
 	},
 	{
-		Name:   SnapshotStore,
+		Name:   catalog.RuleSnapshotStore,
 		Doc:    "App.Snapshots lists the newest snapshot first, and none that is incomplete, also after a restart.",
 		Source: "hashicorp/raft, snapshot.go: SnapshotStore",
 		Needs:  needsBroken,

@@ -44,6 +44,7 @@ const (
 	RuleServesAgain      = "serves-again"
 	RuleHandlerReturns   = "handler-returns"
 	RuleLogStore         = "log-store"
+	RuleSnapshotStore    = "snapshot-store"
 	RuleStateVisible     = "state-visible"
 )
 

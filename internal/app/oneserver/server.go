@@ -42,8 +42,8 @@ type outcome struct {
 type server struct {
 	app   *app.App
 	spare *app.Spare
-	place *raft.Log // where its first command belongs in the cluster's log
-	lends bool      // that command is replaced by the one in place
+	place *raft.Log     // where its first command belongs in the cluster's log
+	lends bool          // that command is replaced by the one in place
 	lag   time.Duration // of its disk
 
 	mu      sync.Mutex

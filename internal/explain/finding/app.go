@@ -37,7 +37,7 @@ func (c Class) Blame() string {
 			" Persist must return the sink's errors, and Release must clean up. If a field may differ, leave it out with App.State.",
 		catalog.RuleSnapshotFrozen:  " Snapshot must copy the data, because raft calls Persist later.",
 		catalog.RuleRestoreReplaces: " Restore must discard the old data first, including caches.",
-		rules.SnapshotStore:         " raftscope only uses that store if App.Snapshots opens it.",
+		catalog.RuleSnapshotStore:   " raftscope only uses that store if App.Snapshots opens it.",
 		catalog.RuleAppliedOnce:     " App.Once promises that Apply recognizes a retry.",
 		catalog.RuleOneServer: " Does it read without VerifyLeader, or on a new leader before a Barrier? Does it check before Apply, or repeat an Apply?" +
 			" If the read may be stale, say so with App.Stale.",
@@ -60,7 +60,7 @@ func (s *scene) placeInApp() string {
 	if s.breaks(catalog.RuleLogStore) {
 		return inStore
 	}
-	if s.breaks(rules.SnapshotStore) {
+	if s.breaks(catalog.RuleSnapshotStore) {
 		return inSnapshots
 	}
 	if s.breaks(catalog.RuleOneServer, catalog.RuleServesAgain, catalog.RuleHandlerReturns) {
@@ -73,7 +73,7 @@ func (s *scene) placeInApp() string {
 // The detectors of most findings only fit raft's own rules, so they are not asked.
 func (r *run) causeInApp(s *scene) cause {
 	switch {
-	case s.breaks(catalog.RuleStateVisible, catalog.RuleLogStore, rules.SnapshotStore):
+	case s.breaks(catalog.RuleStateVisible, catalog.RuleLogStore, catalog.RuleSnapshotStore):
 		return cause{}
 	case r.misled != nil:
 		return *r.misled
