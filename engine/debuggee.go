@@ -135,6 +135,8 @@ type server struct {
 	taken    int // events so far
 	commands int // so far
 	copyFrom int // the running command can be copied once there are this many events
+
+	drawn []byte // by Session.Draw, until the next status
 }
 
 // Status is what a debuggee reports: when the cluster is ready, regularly while a command runs, and
@@ -158,7 +160,8 @@ type statusFrame struct {
 	Status
 	Copy   *copyReport `json:"copy,omitempty"`
 	Sight  *sight      `json:"sight,omitempty"`
-	Memory int64       `json:"memory"` // bytes, see memory.Own
+	Drawn  []byte      `json:"drawn,omitempty"` // see Session.Draw
+	Memory int64       `json:"memory"`          // bytes, see memory.Own
 }
 
 // Stats are the numbers for --stats.
@@ -252,6 +255,9 @@ func parseLimit(text string) (limit cluster.Moment, err error) {
 // process.
 func (s *server) command(line string) (err error) {
 	if ok, err := s.lookAt(line); ok {
+		return err
+	}
+	if ok, err := s.draw(line); ok {
 		return err
 	}
 	limit := cluster.Moment{At: math.MaxInt64, Events: math.MaxInt}
@@ -379,7 +385,9 @@ func (s *server) status(phase string, failed error) statusFrame {
 	if failed != nil {
 		st.Error, st.Class = failed.Error(), class(failed)
 	}
-	return statusFrame{Status: st, Sight: s.look.sight(), Memory: memory.Own()}
+	drawn := s.drawn
+	s.drawn = nil
+	return statusFrame{Status: st, Sight: s.look.sight(), Drawn: drawn, Memory: memory.Own()}
 }
 
 func (s *server) send(st statusFrame) error {

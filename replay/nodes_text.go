@@ -78,6 +78,9 @@ func (v View) roleText(n *NodeState) string {
 	if n.Stopping { // raft has left that role, but its goroutines may still act in it
 		role = "shutting down, was " + role
 	}
+	if v.Newest(catalog.Node, n.Name).Upgraded() {
+		role += ", upgraded"
+	}
 	if n.Frozen {
 		role += ", frozen"
 	}

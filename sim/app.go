@@ -25,6 +25,11 @@ type App struct {
 	// Use few keys, so that commands conflict and the state stays small.
 	Command func(r *rand.Rand) []byte
 
+	// Next returns a command that builds on earlier answers, such as the renewal of a lease with its token.
+	// If it returns nil, Command is used. earlier has the cluster's last 1 to 32 answered calls, oldest first.
+	// It must draw only from r, and must not change the answers.
+	Next func(r *rand.Rand, earlier []Call) []byte
+
 	// State returns what must be equal on all nodes. The default is the state machine itself, read by
 	// reflection. Set it if your data is on disk, or to leave out caches and metrics.
 	State func(fsm raft.FSM) any
@@ -66,6 +71,12 @@ type App struct {
 	Name string
 }
 
+// Call is a command that has got an answer.
+type Call struct {
+	Command []byte
+	Answer  any // the value that your code has returned
+}
+
 // Store keeps a node's log, term and vote.
 type Store interface {
 	raft.LogStore
@@ -99,6 +110,15 @@ func (a App) internal() app.App {
 	inner.Old, inner.Answer, inner.Snapshots = a.Old, a.Answer, a.Snapshots
 	if inner.Stale = a.Stale; a.Serve != nil {
 		inner.Serve = func(ctx context.Context, n app.Node) Handler { return a.Serve(ctx, Node(n)) }
+	}
+	if a.Next != nil {
+		inner.Next = func(r *rand.Rand, earlier []app.Call) []byte {
+			calls := make([]Call, len(earlier))
+			for i, c := range earlier {
+				calls[i] = Call(c)
+			}
+			return a.Next(r, calls)
+		}
 	}
 	if a.Store != nil {
 		inner.Store = func(dir string) (app.Store, error) { return a.Store(dir) }

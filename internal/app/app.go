@@ -28,6 +28,8 @@ type App struct {
 	New func(node, dir string) (raft.FSM, error)
 	// Command returns a random command. It must draw only from r.
 	Command func(r *rand.Rand) []byte
+	// Next returns a command that builds on earlier answers, or nil.
+	Next func(r *rand.Rand, earlier []Call) []byte
 	// State returns what must be equal on all nodes. The default is the state machine itself.
 	State func(raft.FSM) any
 	// Describe returns a short label for a command.

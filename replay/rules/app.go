@@ -1,7 +1,9 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -128,6 +130,8 @@ func (w *Watcher) Rules() []Rule {
 type appRun struct {
 	runs   bool // the cluster has one
 	blamed bool // one bug breaks several rules on several nodes, so only the first violation counts
+
+	twoReleases bool // it has App.Old
 }
 
 // command handles a command that may be the cluster line.
@@ -153,12 +157,35 @@ func (w *Watcher) appAttribute(e *sm.Event) {
 		n.difference, _ = catalog.ParseDifferences(e.Text) // --payload may have cut it
 		n.differenceAt = e.Machine
 	case catalog.AttrBroken:
-		if b, ok := catalog.ParseBroken(e.Text); ok && Known(b.Rule) {
-			f := w.found(b.Rule, "%s%s", b.Sentence, w.entryClause(e.Machine, b))
-			f.v.App = true
-			f.event(e.Seq, w.nodeOf(e.Node)).machine(e.Machine).report()
-		}
+		w.recorded(e)
 	}
+}
+
+// unreadableRule stands for the rule of a recorded violation that does not name one.
+const unreadableRule = "unknown"
+
+var ruleName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,39}$`)
+
+// recorded reports a violation that the run itself has found. A newer raftscope may have more rules, or another
+// form for them. Dropping those would give a false all-clear.
+func (w *Watcher) recorded(e *sm.Event) {
+	b, ok := catalog.ParseBroken(e.Text)
+	if !ok || !ruleName.MatchString(b.Rule) {
+		if !w.app.runs {
+			return // a program's own machines may have an attribute of this name
+		}
+		b = catalog.Broken{Rule: unreadableRule, Sentence: cmp.Or(e.Text, "the run has recorded a violation")}
+	}
+	n := w.nodeOf(e.Node)
+	f := w.found(b.Rule, "%s%s", b.Sentence, w.entryClause(e.Machine, b))
+	if e.Machine == n.machine && b.Rule != catalog.RuleStateVisible {
+		f.v.Sentence += w.releasesNow(n)
+	}
+	if !Known(b.Rule) {
+		f.v.Sentence += ". A newer raftscope knows this rule"
+	}
+	f.v.App = true
+	f.event(e.Seq, n).machine(e.Machine).report()
 }
 
 // entryClause names the entry that a machine stands for, unless the sentence does.

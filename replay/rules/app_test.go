@@ -11,6 +11,7 @@ import (
 func TestAnAppsBugIsReportedOnce(t *testing.T) {
 	frozen := catalog.Broken{Rule: catalog.RuleSnapshotFrozen, Sentence: "n is 4, but 5"}.String()
 	unseen := catalog.Broken{Rule: catalog.RuleStateVisible, Sentence: "it is on disk"}.String()
+	const newer = ". A newer raftscope knows this rule"
 	const plain = "the state machines of n1 and n2 hold different contents after the same entry 1/1"
 	for _, c := range []struct {
 		key, text string
@@ -20,6 +21,9 @@ func TestAnAppsBugIsReportedOnce(t *testing.T) {
 		{catalog.AttrDiffers, "`n` `4` `5` `n1`; `m` `1` ``; +3", []string{"n is 4 on n2, but 5 on n1 (also m: 1 vs. missing, and 3 more), after entry 1/1"}},
 		{catalog.AttrDiffers, "cut", []string{plain}},
 		{catalog.AttrBroken, frozen, []string{"n is 4, but 5, at entry 1/1"}},
+		{catalog.AttrBroken, "later-rule: n is odd", []string{"n is odd, at entry 1/1" + newer}},
+		{catalog.AttrBroken, "[34 bytes]", []string{"[34 bytes], at entry 1/1" + newer}},
+		{catalog.AttrBroken, `{"rule": "x"}`, []string{`{"rule": "x"}, at entry 1/1` + newer}},
 		{catalog.AttrBroken, unseen, []string{"it is on disk", plain}},
 	} {
 		s := newStory(t, 3)

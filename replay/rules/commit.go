@@ -77,6 +77,6 @@ func (w *Watcher) statesDiffer(n *node, p *place, s stateAt) *finding {
 		who = n.name + " now and in an earlier life"
 	}
 	f := w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %d/%d", who, s.term, s.index)
-	f.v.Sentence, f.v.App = cmp.Or(n.fieldDiffers(s), f.v.Sentence), w.app.runs
+	f.v.Sentence, f.v.App = cmp.Or(n.fieldDiffers(s), f.v.Sentence)+w.releasesCompared(n, p.hashNode, p.hashSeq), w.app.runs
 	return f.event(p.hashSeq, p.hashNode).event(s.seq, n).machine(s.machine)
 }

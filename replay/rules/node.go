@@ -47,6 +47,8 @@ type node struct {
 	difference   catalog.Differences // the fields in which an app's state differs
 	differenceAt sm.ID               // the entry or restore after which it does
 
+	upgradedAt uint64 // the event from which it runs App.New instead of App.Old
+
 	diverged   *wrongApply // why its data is wrong; nil if it is right
 	uncompared stateAt     // its newest wrong data, until an intact node has applied the same entry
 	foundData  uint64      // the last entry in the data that it found on its disk
@@ -174,6 +176,8 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	case catalog.AttrHash:
 		n.stateKnown = n.stateKnown || w.app.runs
 		n.loadData(w, e.Text, n.foundData)
+	case catalog.AttrRelease:
+		n.runsRelease(w, e.Text, e.Seq)
 	case catalog.AttrSkipped:
 		n.skips(w, e.Seq)
 	case catalog.AttrRecovery:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/replica"
 	"raftscope/engine/internal/tap"
 	"raftscope/engine/probe"
 	"raftscope/internal/base/quantity"
@@ -248,10 +249,12 @@ func (c *call) apply(data []byte) {
 	if !ok {
 		return
 	}
+	answer, _ := response.(replica.Answer)
+	c.life.world.rememberAnswer(data, answer.Value)
 	c.done(catalog.ExecDone, func() {
 		c.machine.AttrText(catalog.AttrStored, catalog.StoredYes)
-		if answer, _ := response.(string); answer != "" {
-			c.machine.AttrText(catalog.AttrResult, answer)
+		if answer.Text != "" {
+			c.machine.AttrText(catalog.AttrResult, answer.Text)
 		}
 	})
 }

@@ -157,6 +157,7 @@ func (w *World) newLife(n *node) *life {
 			WouldPanic: l.wouldPanic,
 		})
 		n.showChanges(l.probe)
+		l.showRelease()
 	}
 	l.showDisk(w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0)
 	l.endpoint = w.net.Endpoint(n.name, l.probe, l.dead)

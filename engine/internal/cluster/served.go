@@ -59,6 +59,7 @@ func (c *call) serve(request []byte) {
 		return
 	}
 	check := s.record.Returns(fields)
+	w.rememberAnswer(request, r.answer)
 	s.propose()
 	c.succeed(catalog.ExecDone, func() {
 		if s.wrote {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"math/rand/v2"
 	"runtime"
 
 	"github.com/hashicorp/go-hclog"
@@ -27,6 +26,8 @@ type userApp struct {
 	app   *app.App
 	world *World
 	group *replica.Group
+
+	answered app.Calls // for App.Next
 }
 
 // host returns a node for package replica.
@@ -60,6 +61,13 @@ func (u *userApp) firstRelease() app.Release { return u.app.FirstRelease() }
 
 func (u *userApp) machine(l *life) stateMachine {
 	return userMachine{u.group.FSM(u.host(l.node, l.blameApp)), l}
+}
+
+// showRelease records which release a new life runs, if there are two.
+func (l *life) showRelease() {
+	if m, ok := l.machine.(userMachine); ok && m.Release() != "" {
+		l.probe.Machine().AttrText(catalog.AttrRelease, m.Release())
+	}
 }
 
 func (u *userApp) scratch(n *node) (raft.FSM, func(), error) {
@@ -142,12 +150,9 @@ func (u *userApp) describe(data []byte) string {
 }
 
 func (u *userApp) adapt(call grammar.Command, random *vtime.Stream) (grammar.Command, error) {
-	data, err := u.app.Draw(rand.New(rand.NewPCG(uint64(random.IntN(math.MaxInt32)), uint64(random.IntN(math.MaxInt32)))))
+	data, err := u.draw(uint64(random.IntN(math.MaxInt32)), uint64(random.IntN(math.MaxInt32)))
 	if err != nil {
 		return nil, err
-	}
-	if len(data) == 0 || len(data) > grammar.CommandBytesMax {
-		return nil, fmt.Errorf("App.Command returns %d bytes, expected 1 to %d", len(data), grammar.CommandBytesMax)
 	}
 	write, _ := call.(grammar.Write)
 	if read, ok := call.(grammar.Read); ok {
@@ -198,9 +203,6 @@ func (s userMachine) leave() {
 }
 
 func (s userMachine) open() error {
-	if release := s.Release(); release != "" {
-		s.life.probe.Machine().AttrText(catalog.AttrRelease, release)
-	}
 	s.enter()
 	if err := s.Open(); err != nil {
 		return HostError{fmt.Errorf("open the data of %s: %w", s.life.node.name, err)}

@@ -115,7 +115,7 @@ func (f *FSM) checkSteady(wait time.Duration) {
 	}
 }
 
-// check compares the outcome of entries with the other nodes, and passes them to the twin. It returns the answers as text,
+// check compares the outcome of entries with the other nodes, and passes them to the twin. It returns an Answer for each,
 // unless a handler needs the real ones.
 func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 	f.read(appliedChangesMax)
@@ -125,11 +125,12 @@ func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 	texts := make([]any, len(logs))
 	for i, log := range logs {
 		answer, text := f.answerOf(answers[i])
-		o := outcome{node: f.node.Name, answer: answer}
+		o := outcome{node: f.node.Name, release: f.Release(), answer: answer}
 		if log == last && f.visible {
 			o.state, o.hasState = f.state, true
 		}
-		if texts[i] = text; f.group.app.Serve != nil {
+		texts[i] = Answer{answers[i], text}
+		if f.group.app.Serve != nil {
 			texts[i] = answers[i]
 		}
 		f.note(log.Index, catalog.AttrAnswer, text)
@@ -145,7 +146,7 @@ func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 			continue
 		}
 		if v := f.group.twin.Apply(log); v != nil {
-			f.report(log.Index, string(v.Rule), v.Text)
+			f.report(log.Index, string(v.Rule), v.Text+f.group.inTwin(v.Rule))
 		}
 	}
 	return texts
@@ -192,7 +193,7 @@ func (f *FSM) compareAnswer(at catalog.Position, answer app.State) {
 		}
 		sentence = app.ContrastAnswers(answer, here, first.answer, there)
 	}
-	f.report(at.Index, catalog.RuleSameAnswer, sentence)
+	f.report(at.Index, catalog.RuleSameAnswer, sentence+f.against(r.detail))
 }
 
 // answerOf returns the part of an answer that counts, and the text of all of it.

@@ -90,6 +90,9 @@ func (f *FSM) begin(hasFiles bool) {
 	if f.scratch {
 		return
 	}
+	if err := f.group.twin.Comparable(f.inner, f.node.Release); err != nil {
+		f.giveUp(err.Error())
+	}
 	if hasFiles {
 		f.found = f.Given()
 	}
@@ -149,7 +152,13 @@ func (f *FSM) breaks(rule, sentence string) {
 	f.node.Crash(catalog.Broken{Rule: rule, Sentence: sentence})
 }
 
-// Apply implements raft.FSM. It returns the answer as a string: even an error means that the entry is applied.
+// Answer wraps what the user's Apply has returned: even an error means that the entry is applied.
+type Answer struct {
+	Value any
+	Text  string // of Value, when it was returned
+}
+
+// Apply implements raft.FSM. It returns an Answer.
 func (f *FSM) Apply(log *raft.Log) any {
 	return f.apply("Apply", []*raft.Log{log}, func() []any { return []any{f.inner.Apply(app.CopyLog(log))} })[0]
 }

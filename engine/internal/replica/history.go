@@ -18,6 +18,7 @@ const (
 // outcome is what an entry led to on one node.
 type outcome struct {
 	node     string
+	release  string // see FSM.Release
 	answer   app.State
 	state    app.State
 	hasState bool // false inside a batch

@@ -1,7 +1,10 @@
 package finding
 
 import (
+	"slices"
+
 	"raftscope/internal/base/source"
+	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -28,6 +31,13 @@ func (c Class) Blame() string {
 	if c.Place == atLock {
 		return "If the holder unlocks it later, this is no bug in your code, and none in raft. " +
 			"raftscope can only wait for a mutex in virtual time with Go 1.26 or 1.27, on amd64 or arm64."
+	}
+	if !rules.Known(c.Rule) && c.Rule != ProcessRule {
+		return "This raftscope is too old to explain the rule."
+	}
+	if c.Upgrade {
+		return "The cause is in your upgrade, not in raft. App.Old and App.New must give each command the same effect, and read each" +
+			" other's snapshots. App.New must also read the old files. If a difference is intended, hide it with App.State or App.Answer."
 	}
 	return "The cause is in " + c.Place + ", not in raft." + map[string]string{
 		rules.StateMachineSafety: " Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?" +
@@ -67,6 +77,13 @@ func (s *scene) placeInApp() string {
 		return inServer
 	}
 	return inFSM
+}
+
+// followsUpgrade reports whether nodes differ or fail after one has been upgraded. The spare state machines only run one release.
+func (s *scene) followsUpgrade() bool {
+	nodeFails := s.breaks(catalog.RuleFSMReturns, catalog.RuleSnapshotRestores) && len(s.involved(catalog.Node)) > 0
+	return s.Violation.App && (nodeFails || s.breaks(rules.StateMachineSafety, catalog.RuleSameAnswer)) &&
+		slices.ContainsFunc(s.ByKind(catalog.Node), func(life *replay.Machine) bool { return s.Of(life).Upgraded() })
 }
 
 // causeInApp is causeOf for a violation by the user's code. That code is excused if raft has given it wrong entries or data.

@@ -28,6 +28,9 @@ type Class struct {
 
 	// NearMiss says that a disk error has made raft's memory differ from its log, but no finding's damage has come of it.
 	NearMiss bool `json:"-"`
+	// Upgrade says that the two releases of an app do not fit together. Equal ignores it, so that shrinking can drop a
+	// needless upgrade.
+	Upgrade bool `json:"-"`
 }
 
 // New reports whether nothing explains the class.

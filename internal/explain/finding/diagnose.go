@@ -53,7 +53,7 @@ func (r *run) diagnose(s *scene) (d Diagnosis, matters bool) {
 	if f := c.finding; f != nil {
 		d.Class.Findings, d.Class.Place = []string{f.Name}, f.Place
 	} else if !c.nearMiss {
-		d.Class.Place = s.place()
+		d.Class.Place, d.Class.Upgrade = s.place(), s.followsUpgrade()
 	}
 	return d, !c.byUser && !c.echo
 }

@@ -12,7 +12,13 @@ import (
 
 func UsedAlone(node string) string { return node + "'s disk is in use without raft" }
 
-func StartsAgain(m replay.MachineView) string { return m.Node() + " starts again" + atAddress(m) }
+func StartsAgain(m replay.MachineView) string {
+	text := m.Node() + " starts again" + atAddress(m)
+	if m.Upgraded() {
+		text += ", upgraded"
+	}
+	return text
+}
 
 // EndOf is the verb for a state in which a node's life has ended, or "".
 func EndOf(state string) string {

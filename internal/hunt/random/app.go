@@ -89,8 +89,7 @@ func (t *trial) fill() {
 // apply sends n of the app's commands to a node at once. With wait, it waits for the last answer.
 func (t *trial) apply(node string, n int, wait bool) {
 	for ; n > 0 && node != "" && t.err == nil; n-- {
-		// The app gets a stream of its own, so the faults do not depend on how much it draws.
-		command, err := t.opt.app.Draw(rand.New(rand.NewPCG(t.rnd.Uint64(), uint64(t.value()))))
+		command, err := t.command()
 		if err == nil && (len(command) == 0 || len(command) > grammar.CommandBytesMax) {
 			err = fmt.Errorf("App.Command returned %d bytes, expected 1 to %d", len(command), grammar.CommandBytesMax)
 		}
@@ -100,6 +99,15 @@ func (t *trial) apply(node string, n int, wait bool) {
 		}
 		t.do("%s", grammar.Write{Node: node, Op: grammar.ApplyOp, Key: string(command), Wait: wait && n == 1})
 	}
+}
+
+// command draws one of the app's commands. The app gets a stream of its own, so the faults do not depend on how much it draws.
+func (t *trial) command() ([]byte, error) {
+	seed, stream := t.rnd.Uint64(), uint64(t.value())
+	if t.opt.app.Next != nil {
+		return t.session.Draw(seed, stream) // the answers are in the cluster's process
+	}
+	return t.opt.app.Draw(rand.New(rand.NewPCG(seed, stream)))
 }
 
 // changesState reports whether any command has changed an app's visible state.

@@ -33,6 +33,7 @@ func (t *trial) play() {
 		t.trouble()
 		t.settle()
 	}
+	t.finishUpgrade()
 }
 
 // trouble injects a few faults. They overlap, because only some are repaired in between.
@@ -53,6 +54,7 @@ func (t *trial) trouble() {
 			t.accompany(a)
 		}
 		t.act(a)
+		t.continueUpgrade()
 		t.interlude()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/engine"
+	"raftscope/internal/grammar"
 )
 
 // later adds a repair for a fault that repairs cannot see in the cluster's state.
@@ -60,11 +61,11 @@ func (t *trial) restartAll() {
 	}
 }
 
-// revive restarts a node. If its shutdown hangs, it kills it first, as an operator would.
-func (t *trial) revive(node string) {
-	if !t.do("restart %s", node) && t.view().Node(node).Stopping && t.do("crash %s", node) {
-		t.do("restart %s", node)
-	}
+func (t *trial) revive(node string) { t.restart(grammar.Restart{Node: node}) }
+
+// restart reports whether a node has restarted. If its shutdown hangs, it kills it first, as an operator would.
+func (t *trial) restart(c grammar.Restart) bool {
+	return t.do("%s", c) || t.view().Node(c.Node).Stopping && t.do("crash %s", c.Node) && t.do("%s", c)
 }
 
 // repairAll ends all faults. A repair can fail, or let a node crash, so it gives up after a while.

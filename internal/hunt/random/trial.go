@@ -30,15 +30,16 @@ type trial struct {
 	nodes   []string
 	session *engine.Session
 
-	script  []grammar.Command // repeats the trial so far
-	steps   []step
-	undo    []func()      // see later
-	target  string        // the last victim
-	aimed   bool          // the next victim must be target
-	looping bool          // see loopBreak
-	writes  int           // so far, without those of background clients
-	down    time.Duration // spent in long outages
-	err     error         // why the trial has ended: errDamaged, or an error of the session
+	script   []grammar.Command // repeats the trial so far
+	steps    []step
+	undo     []func()      // see later
+	upgraded []string      // nodes that run App.New instead of App.Old
+	target   string        // the last victim
+	aimed    bool          // the next victim must be target
+	looping  bool          // see loopBreak
+	writes   int           // so far, without those of background clients
+	down     time.Duration // spent in long outages
+	err      error         // why the trial has ended: errDamaged, or an error of the session
 }
 
 // errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.

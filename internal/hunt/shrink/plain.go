@@ -30,6 +30,8 @@ func plainerCommands(o *outcome, i int) (all []script) {
 		others = append(others, c)
 	case grammar.Freeze:
 		others = append(others, grammar.Freeze{Node: c.Node})
+	case grammar.Restart:
+		others = append(others, grammar.Restart{Node: c.Node})
 	case grammar.Stop:
 		others = append(others, grammar.Crash{Node: c.Node})
 	}

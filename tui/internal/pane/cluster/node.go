@@ -18,6 +18,8 @@ type node struct {
 	doing string // empty: nothing
 	held  bool   // the user holds or delays what it is doing
 
+	upgraded bool
+
 	tally   tally
 	timer   pane.Timer // zero: none
 	silence sm.Time    // since its last contact; negative: unknown
@@ -29,6 +31,7 @@ func (p *Pane) read(s *pane.Scene) {
 	p.nodes = p.nodes[:0]
 	for i := range p.logs.Nodes {
 		n := node{Node: &p.logs.Nodes[i]}
+		n.upgraded = s.View.Newest(catalog.Node, n.Name).Upgraded()
 		if n.State.Up && !n.State.Frozen {
 			n.read(s)
 		} else if n.State.Unseen {
@@ -124,6 +127,9 @@ func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
 		draw(theme.Fault, theme.Ink, n.doing, theme.Strong)
 	} else {
 		draw(0, 0, n.doing, theme.Soft)
+	}
+	if n.upgraded {
+		draw(0, 0, "upgraded", theme.Soft)
 	}
 	return x
 }
