@@ -120,11 +120,19 @@ func (w window) commitWaitsForBytes(leader string) bool {
 func (w window) oldestWaiting(leader string) MachineView {
 	life := w.now.Newest(catalog.Node, leader)
 	for _, write := range w.now.Unfinished(catalog.Exec) {
-		if write.Node() == leader && life.Known() && write.born > life.born && w.then.Of(write.Machine).Known() {
+		if write.Node() == leader && life.Known() && write.born > life.born && w.then.Of(write.Machine).Known() && w.waitsForRaft(write) {
 			return write
 		}
 	}
 	return MachineView{}
+}
+
+// waitsForRaft reports whether raft has owed an open write its answer during the whole window. The handler of an app can
+// wait for anything.
+func (w window) waitsForRaft(write MachineView) bool {
+	return w.now.t.App() == "" || slices.ContainsFunc(write.Effects(), func(l Link) bool {
+		return l.Machine.model() == catalog.Apply && w.now.Of(l.Machine).Open() && w.then.Of(l.Machine).Known()
+	})
 }
 
 // refusedBack is among how many writes refused looks. Those that fail because of their value must not hide the others.

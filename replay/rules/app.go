@@ -70,17 +70,17 @@ var ofApps = []Rule{
 	},
 	{
 		Name:   catalog.RuleServesAgain,
-		Doc:    "With App.Serve, an idle leader answers what a single server answers.",
+		Doc:    "Without faults, a request that a single server answers does not keep failing for 30 s.",
 		Source: "raft paper, section 2: available with a majority",
 		Needs:  needsBroken,
-		Beyond: "Requests that only fail on followers.",
+		Beyond: "Requests that a single server fails too, or that a follower refuses without Node.Forward.",
 	},
 	{
 		Name:   catalog.RuleHandlerReturns,
-		Doc:    "App.Serve and its handler do not panic, and leave no goroutines behind.",
+		Doc:    "App.Serve and its handler do not panic, hang for 30 s without a fault, or leak goroutines.",
 		Source: "package sim: App.Serve",
 		Needs:  needsBroken,
-		Beyond: "A panic on another goroutine, which ends the run with an error.",
+		Beyond: "A panic on another goroutine, which ends the run with an error. Goroutines that a library starts, or that only stay blocked after ctx.",
 	},
 	{
 		Name:   catalog.RuleLogStore,

@@ -24,7 +24,11 @@ type request struct {
 	attempt int   // calls made so far
 	call    *call // the newest
 	over    atomic.Bool
+	checks  atomic.Int32 // of its errors, in progress
 }
+
+// isSettled reports whether `wait` is done with the request.
+func (r *request) isSettled() bool { return r.over.Load() && r.checks.Load() == 0 }
 
 // request sends a client's request to n.
 func (w *World) request(n *node, cmd grammar.Command, retry bool) *request {
@@ -130,7 +134,7 @@ func (w *World) await(all []*request, wait bool) error {
 	}
 	next := 0 // all requests before it are finished
 	err := w.until(w.answerMax(), func() bool {
-		for next < len(all) && all[next].over.Load() {
+		for next < len(all) && all[next].isSettled() {
 			next++
 		}
 		return next == len(all)
@@ -140,7 +144,7 @@ func (w *World) await(all []*request, wait bool) error {
 	}
 	missing := 0
 	for _, r := range all[next:] {
-		if !r.over.Load() {
+		if !r.isSettled() {
 			missing++
 		}
 	}

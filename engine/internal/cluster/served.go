@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"raftscope/engine/internal/peek"
@@ -20,6 +21,8 @@ type served struct {
 	*call
 	label  string
 	record *oneserver.Call
+
+	forwarded, responses atomic.Int32 // requests to other nodes, and what has come back
 
 	mu       sync.Mutex
 	over     bool // the client has its answer, so what the call's goroutines still do is their own
@@ -44,6 +47,7 @@ func (c *call) serve(request []byte) {
 		Seed: func() { w.chance.SeedAt(who, began) }, // calls at one instant must not draw the same ID
 	}, l.server.applied.Load())
 
+	calm := l.server.calmReign()
 	r := l.server.handle(s, request)
 	s.mu.Lock()
 	s.over = true
@@ -55,9 +59,10 @@ func (c *call) serve(request []byte) {
 		}
 	}
 	if r.err != nil {
-		c.fail(catalog.ExecFailed, r.err, s.stored(r.err))
+		s.failWith(r.err, calm)
 		return
 	}
+	l.server.refusals.forget(request)
 	check := s.record.Returns(fields)
 	w.rememberAnswer(request, r.answer)
 	s.propose()
@@ -119,6 +124,7 @@ func (s *served) isOpen() bool {
 // forwards shows that the call goes to another node.
 func (s *served) forwards(to *node) {
 	if s.isOpen() {
+		s.forwarded.Add(1)
 		s.machine.AttrText(catalog.AttrForwarded, to.name)
 	}
 }
@@ -138,6 +144,7 @@ func (s *server) handle(c *served, request []byte) response {
 	go func() {
 		r := lost // after a panic or runtime.Goexit
 		defer func() { returned <- r }()
+		defer s.returns.Add(1)
 		defer s.enter(c)()
 		if c == nil {
 			l.world.seedApp(l.node)

@@ -21,6 +21,8 @@ type service struct {
 	history *oneserver.History
 	traces  bool // it can tell which call an entry comes from
 
+	watchdog watchdog
+
 	mu     sync.Mutex
 	owners map[catalog.Position]*oneserver.Call // of the entries that no node has applied yet
 }
@@ -35,6 +37,7 @@ func newService(a *app.App, w *World, blind bool) *service {
 		w.garbage.Add(bytes)
 		w.alive()
 	})
+	s.watchdog.world, s.watchdog.stopped = w, !s.traces
 	if s.traces {
 		peek.OnMethod(callsRaft)
 	}
@@ -71,6 +74,7 @@ func (s *service) dataIsReplaced() {
 
 func (s *service) close() {
 	if s != nil {
+		s.watchdog.stop()
 		s.history.Close()
 	}
 }
@@ -83,6 +87,8 @@ type server struct {
 	ready    chan struct{} // closed when handler is set
 	handler  app.Handler
 	applied  atomic.Uint64 // its state machine has at least the entries up to here
+	returns  atomic.Int64  // of its handler
+	refusals refusals
 	submissions
 }
 
@@ -117,6 +123,7 @@ func (s *server) start() {
 	l, fsm := s.life, s.life.machine.(userMachine)
 	ctx, cancel := context.WithCancel(context.Background())
 	s.cancel = cancel
+	l.world.service.watchdog.begins(s)
 	node := app.Node{Name: l.node.name, Dir: fsm.Dir(), FSM: fsm.Unwrap(), Raft: l.raft, NotifyCh: s.notifyCh, Forward: s.forward}
 	go func() {
 		forget := s.enter(nil)
@@ -145,6 +152,7 @@ func (s *server) blamePanic(p *app.Panic) {
 func (s *server) stop() {
 	if s != nil {
 		s.cancel()
+		s.life.world.service.watchdog.ends(s)
 		time.Sleep(stopTime)
 	}
 }
@@ -171,6 +179,9 @@ func (s *server) forward(to raft.ServerID, request []byte) (any, error) {
 	})
 	from.endIfDead()
 	w.seedApp(s.life.node)
+	if err == nil && c != nil {
+		c.responses.Add(1)
+	}
 	if err == nil && r.err == nil {
 		return r.answer, nil
 	}

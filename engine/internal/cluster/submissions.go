@@ -3,6 +3,7 @@ package cluster
 import (
 	"runtime"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -35,7 +36,12 @@ var actors sync.Map
 
 // enter makes the calling goroutine an actor.
 func (s *server) enter(c *served) (leave func()) {
-	s.life.labels.SetNew()
+	name := app.ActorNode
+	if c != nil {
+		name = strconv.Itoa(c.n)
+	}
+	s.life.labels.SetNew(name)
+	s.life.world.service.watchdog.stir()
 	labels, a := app.LabelSet(), &actor{server: s, call: c, verified: make(chan struct{})}
 	actors.Store(labels, a)
 	return func() {

@@ -119,10 +119,10 @@ func (g goroutine) blameBusy(silent time.Duration) *source.Blame {
 	return g.blame(source.CauseHang, "is still running after %s, and virtual time cannot pass meanwhile. If it needs longer, set RAFTSCOPE_PATIENCE", silent)
 }
 
-// hungCall returns a goroutine on which raftscope has called the app. One that sleeps is the least likely to hang.
+// hungCall returns a goroutine on which raftscope has called the app, except for a handler. One that sleeps is the least likely to hang.
 func hungCall(all []goroutine) (goroutine, bool) {
 	called := func(g goroutine) bool {
-		return g.inApp() && slices.ContainsFunc(g.frames, source.Frame.InRaftscope) && !g.queuesBehindSimulation(all)
+		return g.inApp() && slices.ContainsFunc(g.frames, source.Frame.InRaftscope) && !g.handles() && !g.queuesBehindSimulation(all)
 	}
 	if g, found := first(all, func(g goroutine) bool { return called(g) && g.state != "sleep" }); found {
 		return g, true
@@ -156,7 +156,7 @@ func (g goroutine) blame(cause source.Cause, does string, args ...any) *source.B
 	if !found {
 		return nil
 	}
-	return &source.Blame{Cause: cause, At: at, Sentence: human.Clean(at.Position() + ": " + at.Name() + " " + fmt.Sprintf(does, args...) + g.aftermath())}
+	return &source.Blame{Cause: cause, At: at, Serves: g.serves(), Sentence: human.Clean(at.Position() + ": " + at.Name() + " " + fmt.Sprintf(does, args...) + g.aftermath())}
 }
 
 // aftermath returns a sentence about the aborted snapshot whose effects the goroutine is testing, or "".

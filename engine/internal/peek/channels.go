@@ -39,6 +39,18 @@ func (all selects) addChannels(in reflect.Value) {
 
 // addTimers adds the goroutines that wait for a timer of the caller's bubble.
 func (all selects) addTimers() {
+	for timer, left := range timers {
+		for _, id := range queued(hchan(field(timer, "arg")), "recvq") {
+			if s := all[id]; s.timer == 0 || left < s.timer {
+				s.timer = left
+				all[id] = s
+			}
+		}
+	}
+}
+
+// timers yields the pending timers of the caller's bubble, and the time until they fire.
+func timers(yield func(timer reflect.Value, left time.Duration) bool) {
 	heap := field(hchan(reflect.ValueOf(make(chan int))), "bubble.timers.heap")
 	if heap.Kind() != reflect.Slice {
 		return
@@ -48,12 +60,8 @@ func (all selects) addTimers() {
 		if !when.CanInt() {
 			return
 		}
-		left := time.Until(time.Unix(0, when.Int()))
-		for _, id := range queued(hchan(field(entry, "timer.arg")), "recvq") {
-			if s := all[id]; left > 0 && (s.timer == 0 || left < s.timer) {
-				s.timer = left
-				all[id] = s
-			}
+		if left := time.Until(time.Unix(0, when.Int())); left > 0 && !yield(field(entry, "timer"), left) {
+			return
 		}
 	}
 }

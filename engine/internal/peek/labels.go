@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+
+	"raftscope/internal/app"
 )
 
 // The keys of the labels. Delve shows them too: goroutines -l.
@@ -47,8 +49,11 @@ func (l *Labels) Set(peer string) {
 	pprof.SetGoroutineLabels(l.sets[i])
 }
 
-// SetNew is Set without a peer, with a set of labels that no other goroutine has. See app.LabelSet.
-func (l *Labels) SetNew() { pprof.SetGoroutineLabels(l.newSet("")) }
+// SetNew is Set without a peer, with a set of labels that no other goroutine has. See app.LabelSet and app.ActorKey.
+func (l *Labels) SetNew(actor string) {
+	showLabels() // for the report of a crash
+	pprof.SetGoroutineLabels(pprof.WithLabels(l.newSet(""), pprof.Labels(app.ActorKey, actor)))
+}
 
 func (l *Labels) newSet(peer string) context.Context {
 	return pprof.WithLabels(context.Background(), pprof.Labels(lifeKey, l.life, nodeKey, l.node, peerKey, peer))

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"raftscope/internal/app"
 	"raftscope/internal/base/source"
 )
 
@@ -20,6 +21,7 @@ type goroutine struct {
 	creator    source.Frame // its go statement
 	owner      owner
 	peer       string
+	actor      string
 	frames     frames
 }
 
@@ -103,6 +105,8 @@ func parseHeader(line string) (g goroutine) {
 			g.owner.life = value
 		case peerKey:
 			g.peer = value
+		case app.ActorKey:
+			g.actor = value
 		}
 	}
 	return g

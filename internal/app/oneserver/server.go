@@ -96,6 +96,7 @@ func (s *server) run(request Request, first, term uint64) error {
 		Forward: func(raft.ServerID, []byte) (any, error) { return nil, errForward }}
 	returned := make(chan error, 1)
 	go func() {
+		app.OnSingleServer()
 		err := errHangs // stays after runtime.Goexit
 		defer func() { returned <- err }()
 		if p := app.Recover("the handler", func() { err = s.handle(ctx, node, request) }, nil); p != nil {

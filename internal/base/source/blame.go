@@ -5,6 +5,7 @@ type Blame struct {
 	Cause    Cause
 	At       Frame  // in the app; zero if the process left no stack
 	Sentence string // one clean line, with At
+	Serves   bool   // the code is that of App.Serve, not the state machine
 }
 
 // Error returns the sentence.

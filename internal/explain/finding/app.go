@@ -49,6 +49,9 @@ func (c Class) Blame() string {
 		catalog.RuleRestoreReplaces: " Restore must discard the old data first, including caches.",
 		catalog.RuleSnapshotStore:   " raftscope only uses that store if App.Snapshots opens it.",
 		catalog.RuleAppliedOnce:     " App.Once promises that Apply recognizes a retry.",
+		catalog.RuleServesAgain:     " Has a leader loop ended, or missed a change of the leader? It must get ready in each term, and retry after an error.",
+		catalog.RuleHandlerReturns: " A handler must return, so give a wait for another request a timeout. Goroutines must end with their call," +
+			" or else with ctx, because Serve runs many times in one process.",
 		catalog.RuleOneServer: " Does it read without VerifyLeader, or on a new leader before a Barrier? Does it check before Apply, or repeat an Apply?" +
 			" If the read may be stale, say so with App.Stale.",
 	}[c.Rule]
@@ -61,6 +64,8 @@ func DeathClass(blame *source.Blame) Class {
 		return Class{Rule: ProcessRule}
 	case blame.Cause == source.CauseLock:
 		return Class{Rule: ProcessRule, Place: atLock}
+	case blame.Serves:
+		return Class{Rule: ProcessRule, Place: inServer}
 	}
 	return Class{Rule: ProcessRule, Place: inFSM}
 }

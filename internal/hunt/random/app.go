@@ -97,7 +97,8 @@ func (t *trial) apply(node string, n int, wait bool) {
 			t.err = fmt.Errorf("%w: %w", errCommand, err)
 			return
 		}
-		t.do("%s", grammar.Write{Node: node, Op: grammar.ApplyOp, Key: string(command), Wait: wait && n == 1})
+		t.drawn = string(command)
+		t.do("%s", grammar.Write{Node: node, Op: grammar.ApplyOp, Key: t.drawn, Wait: wait && n == 1})
 	}
 }
 

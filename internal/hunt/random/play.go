@@ -34,6 +34,9 @@ func (t *trial) play() {
 		t.settle()
 	}
 	t.finishUpgrade()
+	if t.lingers && !t.looping {
+		t.linger()
+	}
 }
 
 // trouble injects a few faults. They overlap, because only some are repaired in between.

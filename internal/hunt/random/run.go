@@ -57,6 +57,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 			return errUnchanged
 		}
 		t := newTrial(ctx, &opt, steer, rand.New(rand.NewPCG(seed, uint64(number))))
+		t.lingers = opt.serves() && number%lingerEvery == 1
 		result, err := t.run()
 		if err != nil {
 			return err

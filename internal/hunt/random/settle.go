@@ -46,6 +46,9 @@ func (t *trial) endure() {
 // unless something is wrong. A leader may refuse writes until it has had its time, so the second
 // write decides.
 func (t *trial) recover() bool {
+	if t.opt.serves() {
+		return t.servesAgain()
+	}
 	for range 2 {
 		if !t.await("leader") {
 			return false
@@ -68,7 +71,11 @@ func (t *trial) recover() bool {
 // rotate lets each voter lead once. Some damage only shows in a leader.
 func (t *trial) rotate() {
 	voters, _ := t.members()
-	for _, node := range without(voters, t.leader()) {
+	next := without(voters, t.leader())
+	if t.opt.serves() && len(next) > 0 {
+		next = append(next, t.leader()) // a leader loop may not survive its first term
+	}
+	for _, node := range next {
 		if !t.ask(node, "transfer %s") || !t.recover() {
 			return
 		}

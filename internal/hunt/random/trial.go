@@ -37,8 +37,10 @@ type trial struct {
 	target   string        // the last victim
 	aimed    bool          // the next victim must be target
 	looping  bool          // see loopBreak
+	lingers  bool          // it looks for leaks at its end
+	drawn    string        // the app's last command
 	writes   int           // so far, without those of background clients
-	down     time.Duration // spent in long outages
+	down     time.Duration // spent in long outages, or in linger
 	err      error         // why the trial has ended: errDamaged, or an error of the session
 }
 

@@ -1,0 +1,251 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"raftscope/engine/internal/peek"
+	"raftscope/internal/app"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
+	"raftscope/sm/catalog"
+)
+
+const (
+	// censusesPerGrace is after how many further censuses a goroutine is overdue.
+	censusesPerGrace = 2
+	// censusEvery is odd, so that a census does not fall on an instant at which the app's timers fire.
+	censusEvery = app.Grace/censusesPerGrace + 137*time.Nanosecond
+	// sleepMax is how far away the timer of a waiting handler may be, as that of a long poll or a backoff.
+	sleepMax = 10 * time.Minute
+	// workersMax ends the censuses, which would take longer than the run. Harmless goroutines of single servers add up.
+	workersMax = 20_000
+)
+
+// watchdog finds the goroutines of App.Serve that hang or leak. It compares censuses, and takes them only while something happens.
+type watchdog struct {
+	world *World
+
+	mu      sync.Mutex
+	timer   *time.Timer // nil while it rests
+	left    int         // censuses until it rests
+	stopped bool
+	servers []*server  // whose ctx has not ended
+	seen    []sighting // in the last census, by ID
+}
+
+// sighting is a goroutine with what earlier censuses have shown.
+type sighting struct {
+	peek.Worker
+	situation
+	age   int // censuses since the first one in this situation
+	wakes int // how many of them have found it with a new timer
+}
+
+// situation is what a goroutine's server was like at a census.
+type situation struct {
+	server  *server // nil if it has ended
+	reign   reign
+	returns int64 // of its handler so far. While these go on, a call may just be in a long queue
+}
+
+// isOverdue reports whether the goroutine has had its time without an excuse.
+func (s sighting) isOverdue() bool {
+	return s.age >= censusesPerGrace && (s.server == nil || s.reign != reign{})
+}
+
+// loops reports whether the goroutine keeps waking up. One that only sleeps for long may end after that.
+func (s sighting) loops() bool { return s.wakes >= censusesPerGrace }
+
+// begins notes that a server's ctx is made.
+func (d *watchdog) begins(s *server) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.servers = append(d.servers, s)
+}
+
+// ends notes that it has ended.
+func (d *watchdog) ends(s *server) {
+	d.stir()
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.servers = slices.DeleteFunc(d.servers, func(other *server) bool { return other == s })
+}
+
+// stir notes that the app's code runs, or is told to end.
+func (d *watchdog) stir() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.left = 1 + censusesPerGrace; d.timer == nil && !d.stopped {
+		d.timer = time.AfterFunc(censusEvery, d.look)
+	} else {
+		d.left++ // the next one may come too soon to count
+	}
+}
+
+func (d *watchdog) stop() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.stopped = true; d.timer != nil {
+		d.timer.Stop()
+	}
+}
+
+func (d *watchdog) look() {
+	d.world.alive()
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.seen = d.compare(peek.Census())
+	if d.report() || len(d.seen) > workersMax {
+		d.stopped = true
+	}
+	// The fault for which a handler waits may end at any time.
+	waits := slices.ContainsFunc(d.seen, func(s sighting) bool { return s.Handles && s.server != nil })
+	if d.left--; d.stopped || d.left <= 0 && !waits {
+		d.timer = nil
+		return
+	}
+	d.timer.Reset(censusEvery)
+}
+
+// compare returns the sightings of a new census.
+func (d *watchdog) compare(workers []peek.Worker) (all []sighting) {
+	situations := make([]situation, len(d.servers))
+	for i, s := range d.servers {
+		situations[i] = situation{s, s.calmReign(), s.returns.Load()}
+	}
+	slices.SortFunc(workers, func(a, b peek.Worker) int { return cmp.Compare(a.ID, b.ID) })
+	for _, w := range workers {
+		now := sighting{Worker: w}
+		if i := slices.IndexFunc(d.servers, func(s *server) bool { return s.life.labels.Owns(w) }); i >= 0 {
+			if now.situation = situations[i]; !w.Handles {
+				now.returns = 0
+			}
+		}
+		i, found := slices.BinarySearchFunc(d.seen, w.ID, func(s sighting, id uint64) int { return cmp.Compare(s.ID, id) })
+		if found && d.seen[i].situation == now.situation {
+			before := d.seen[i]
+			if now.age, now.wakes = before.age+1, before.wakes; !w.Wakes.Equal(before.Wakes) {
+				now.wakes++
+			}
+		}
+		all = append(all, now)
+	}
+	return all
+}
+
+// report records the first hang or leak, and says whether there is one.
+func (d *watchdog) report() bool {
+	broken := func(sentence string) catalog.Broken {
+		return catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: human.Clean(sentence)}
+	}
+	survivor := survivorOf(d.of(nil)) // a server that has ended has no events, so another one reports it
+	for _, s := range d.servers {
+		if s.life.isDead() {
+			continue
+		}
+		own := d.of(s)
+		if sentence := hangOf(own); sentence != "" {
+			s.life.blameApp(broken(sentence))
+			return true
+		}
+		if sentence := cmp.Or(pileOf(own), survivor); sentence != "" {
+			s.life.probe.Machine().AttrText(catalog.AttrBroken, broken(sentence).String())
+			return true
+		}
+	}
+	return false
+}
+
+// of returns the goroutines of a server, ordered by their code. With nil, they are those of all servers that have ended.
+func (d *watchdog) of(s *server) []sighting {
+	own := slices.DeleteFunc(slices.Clone(d.seen), func(g sighting) bool { return g.server != s })
+	slices.SortStableFunc(own, func(a, b sighting) int { return cmp.Or(byPlace(a.Start, b.Start), byPlace(a.At, b.At)) })
+	return own
+}
+
+func byPlace(a, b source.Frame) int { return cmp.Or(strings.Compare(a.File, b.File), a.Line-b.Line) }
+
+// hangOf describes a handler that will not return, or returns "". Nothing shows whom a goroutine waits for, so any one of its
+// node can excuse it: by waiting for raft, or for a call's timer that has not fired yet.
+func hangOf(own []sighting) string {
+	excuses := func(g sighting) bool {
+		forCall := g.Handles || g.Actor != "" && g.Actor != app.ActorNode
+		return g.Blocked || forCall && !g.loops() && !g.Wakes.IsZero() && time.Until(g.Wakes) < sleepMax
+	}
+	if slices.ContainsFunc(own, excuses) {
+		return ""
+	}
+	hung := slices.DeleteFunc(slices.Clone(own), func(g sighting) bool { return !g.Handles || !g.isOverdue() || g.At.File == "" })
+	if len(hung) == 0 {
+		return ""
+	}
+	// The others may only queue behind one that does not wait for a lock.
+	g := hung[max(0, slices.IndexFunc(hung, func(g sighting) bool { return !g.Locks }))]
+	who := "the handler"
+	if !isClosed(g.server.ready) {
+		who = "App.Serve"
+	}
+	return fmt.Sprintf("%s has not returned on %s for %s, although there is no fault and raft is idle. %s %s at %s",
+		who, g.server.life.node.name, app.Grace, g.At.Name(), g.does(), g.At.Position())
+}
+
+// pileOf describes goroutines that the calls of a running server leave behind, or returns "".
+func pileOf(own []sighting) string {
+	if slices.ContainsFunc(own, func(g sighting) bool { return g.Blocked || g.Handles }) {
+		return ""
+	}
+	stays := func(g sighting) bool { return g.Actor != app.ActorNode && (g.Wakes.IsZero() || g.loops()) }
+	for _, pile := range leaks(own, stays) {
+		var calls []string
+		for _, g := range pile {
+			calls = append(calls, g.Actor)
+		}
+		slices.Sort(calls)
+		if g, n := pile[0], len(slices.Compact(calls)); n >= app.LeaksMin {
+			return fmt.Sprintf("%d calls on %s have each left a goroutine behind for %s. It is started at %s, and %s at %s",
+				n, g.server.life.node.name, app.Grace, g.Start.Position(), g.does(), g.At.Position())
+		}
+	}
+	return ""
+}
+
+// survivorOf describes a goroutine that keeps running after its server has ended, or returns "". One that stays blocked, as on
+// a channel of its dead raft, costs nothing. A single one may belong to the whole process.
+func survivorOf(ended []sighting) string {
+	for _, pile := range leaks(ended, sighting.loops) {
+		if g := pile[0]; len(pile) > 1 {
+			return fmt.Sprintf("a goroutine still runs %s after the ctx of App.Serve has ended. It is started at %s, and %s at %s",
+				app.Grace, g.Start.Position(), g.does(), g.At.Position())
+		}
+	}
+	return ""
+}
+
+// leaks returns the overdue goroutines of App.Serve for which stays holds, grouped by their go statement.
+func leaks(sorted []sighting, stays func(sighting) bool) (piles [][]sighting) {
+	for _, g := range sorted {
+		switch last := len(piles) - 1; {
+		case g.Actor == "" || g.Start.File == "" || g.At.File == "" || !g.isOverdue() || !stays(g):
+		case last >= 0 && byPlace(piles[last][0].Start, g.Start) == 0:
+			piles[last] = append(piles[last], g)
+		default:
+			piles = append(piles, []sighting{g})
+		}
+	}
+	return piles
+}
+
+func (s sighting) does() string {
+	switch {
+	case s.loops():
+		return "waits in a loop"
+	case s.Locks:
+		return "waits for a lock"
+	}
+	return "waits (" + s.State + ")"
+}
