@@ -53,11 +53,12 @@ type inquiry struct {
 		question
 		outcome
 	}
-	broken  error  // why the model has stopped working
-	excuse  Reason // why the answer may be right although nothing fits
-	foreign bool   // a single server does not make the call's command from any state
-	lenient bool   // fields that vary on a single server are ignored
-	partly  bool   // all fields of a fitting answer were ignored
+	broken   error  // why the model has stopped working
+	excuse   Reason // why the answer may be right although nothing fits
+	foreign  bool   // a single server does not make the call's command from any state
+	lenient  bool   // fields that vary on a single server are ignored
+	uncached bool   // outcomes of earlier inquiries are not used
+	partly   bool   // all fields of a fitting answer were ignored
 }
 
 // fit is an explanation of an answer.
@@ -129,6 +130,11 @@ func (q *inquiry) keep(fits []fit) {
 func (q *inquiry) misfit() Verdict {
 	var wrong *Wrong
 	var reproduced bool
+	// An answer may have the time in whole seconds. Then only outcomes of this second show what the state explains.
+	late := q.second != thisSecond()
+	if late {
+		q.lenient, q.uncached = false, true
+	}
 	switch {
 	case q.broken != nil || q.excuse == Several || q.excuse == Unowned:
 	case len(q.entries) > 0:
@@ -148,7 +154,7 @@ func (q *inquiry) misfit() Verdict {
 	case reproduced:
 	case wrong.WantErr != nil:
 		return Verdict{Unchecked: NoModel}
-	case q.excuse != "", q.second != thisSecond(): // a clock may count whole seconds
+	case q.excuse != "", late:
 		return Verdict{Unchecked: Varies}
 	}
 	q.versions = append(q.versions[:0], q.real) // so that one bug is reported once
@@ -209,7 +215,7 @@ func (q *inquiry) serve(ask question) outcome {
 	}
 	out, ok := im.outcomes[string(q.Data)]
 	switch {
-	case ok && ask.entry == nil:
+	case ok && ask.entry == nil && !q.uncached:
 		return out
 	case q.last.question == ask:
 		return q.last.outcome

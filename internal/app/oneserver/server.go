@@ -18,9 +18,6 @@ import (
 // serverBytes is about what a raft allocates for one request.
 const serverBytes = 64 << 10
 
-// lagsToLead is how many appends a server has time for before the request: its no-op, and those of a leader loop.
-const lagsToLead = 8
-
 // patience is how long a single server may take. Without faults and latency, only the app's own sleeps count.
 const patience = 5 * time.Second
 
@@ -80,7 +77,7 @@ func (s *server) run(request Request, first, term uint64) error {
 	if err := store.SetUint64([]byte("CurrentTerm"), start.meta.Term); err != nil {
 		return err
 	}
-	r, err := raft.NewRaft(config, serverFSM{s, first}, slowStore{store, s.lag}, store, start, transport)
+	r, err := raft.NewRaft(config, serverFSM{s, first}, slowStore{store, s}, store, start, transport)
 	if err != nil {
 		return err
 	}
@@ -115,7 +112,7 @@ func (s *server) run(request Request, first, term uint64) error {
 
 func (s *server) handle(ctx context.Context, node app.Node, request Request) error {
 	handler := s.app.Serve(ctx, node)
-	time.Sleep(2*time.Nanosecond + lagsToLead*s.lag) // it wins, and the app's leader loop gets ready
+	time.Sleep(2 * time.Nanosecond) // it wins, and the app's leader loop gets ready
 	s.mu.Lock()
 	s.open = true
 	s.mu.Unlock()
@@ -182,15 +179,20 @@ func (serverFSM) Snapshot() (raft.FSMSnapshot, error) { return nil, errNoSnapsho
 // Restore implements raft.FSM.
 func (serverFSM) Restore(io.ReadCloser) error { return errNoSnapshots }
 
-// slowStore takes time for each append.
+// slowStore takes time for each append of the request.
 type slowStore struct {
 	raft.LogStore
-	lag time.Duration
+	server *server
 }
 
 // StoreLogs implements raft.LogStore.
 func (s slowStore) StoreLogs(logs []*raft.Log) error {
-	time.Sleep(s.lag)
+	s.server.mu.Lock()
+	open := s.server.open
+	s.server.mu.Unlock()
+	if open {
+		time.Sleep(s.server.lag)
+	}
 	return s.LogStore.StoreLogs(logs)
 }
 

@@ -27,6 +27,7 @@ func (t *trial) callNewLeader() {
 	t.apply(t.leader(), burst, true)
 	if t.do("transfer %s", next) && t.until(time.Second, "leader %s", next) {
 		t.apply(next, burst, true)
+		t.apply(next, burst, true) // these read what the others have written
 	}
 }
 
