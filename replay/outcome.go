@@ -106,15 +106,17 @@ func (v View) outcome(exec MachineView) Outcome {
 	if kind := exec.model(); kind == catalog.Read || kind == catalog.Transfer || kind == catalog.UserRestore {
 		return o
 	}
-	o.Fate = FateUndecided
 	apply, entry := exec.entryOf()
-	o.Entry = entry
+	if !apply.Known() && exec.Number(catalog.AttrServed) > 0 { // a handler has not called Apply, so it may be a read
+		return o
+	}
+	o.Fate, o.Entry = FateUndecided, entry
 	switch {
 	case o.Entry != nil:
 		if o.Entry.key != nil {
 			o.Fate = v.fate(o.Entry)
 		}
-	case exec.Interrupted():
+	case exec.Interrupted(), o.Told == catalog.ToldOK && apply.Known() && apply.Abandoned(): // a handler need not wait for its entry
 		o.Fate = FateUnknown
 	case !exec.Open() && (!apply.Known() || !apply.Open()):
 		o.Fate = FateNeverStored

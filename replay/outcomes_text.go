@@ -51,7 +51,7 @@ func (v View) outcomeRow(m MachineView) calls.Row {
 	}
 	told, entry := "nothing yet", ""
 	switch {
-	case o.Told == catalog.ToldOK && m.model() == catalog.Read:
+	case o.Told == catalog.ToldOK && (m.model() == catalog.Read || m.Number(catalog.AttrServed) > 0 && o.Result != ""):
 		told = "ok: " + human.Clip(o.Result, aboutMax)
 	case o.Told != "":
 		told = human.Clip(o.Told, reasonMax)

@@ -22,7 +22,7 @@ type search struct {
 	clusters int
 	virtual  time.Duration
 	known    []finding.Diagnosis // by raft's own bugs
-	calls    callCounts
+	calls    finding.Answers
 	failure  *failure
 }
 
@@ -52,7 +52,8 @@ func (s *search) take(seed uint64, t random.Trial) {
 	s.clusters++
 	s.virtual += max(t.Virtual, time.Second)
 	if s.app.Serve != nil {
-		s.calls.add(t.Run.View())
+		s.calls.Add(t.Run.View(), 0)
+		s.calls.EndRun()
 	}
 	damaged := false
 	for _, d := range t.Found {
@@ -72,8 +73,8 @@ func (s *search) String() string {
 		slices.Sort(names)
 		text += " (ignoring raft's known bugs: " + strings.Join(names, ", ") + ")"
 	}
-	if s.app.Serve != nil {
-		text += ". " + s.calls.String()
+	if calls := s.calls.String(); calls != "" {
+		text += ". " + calls
 	}
 	return text
 }

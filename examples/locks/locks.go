@@ -1,4 +1,4 @@
-// Package locks is a replicated lock service with fencing tokens. It has one bug, which its test finds.
+// Package locks is a replicated lock service with fencing tokens. It has two bugs, which its test finds.
 package locks
 
 import (

@@ -42,6 +42,7 @@ type checkJSON struct {
 	Checked    []string          `json:"checked,omitempty"`  // of a trace: the rules that it can decide
 
 	diagnoses []finding.Diagnosis
+	answers   finding.Answers
 	rules     int     // how many apply to the run
 	last      sm.Time // of the last event
 	part      string  // the flags that keep only a part of a whole run
@@ -154,6 +155,9 @@ func (c *checkJSON) write(w io.Writer) error {
 	}
 	for _, x := range c.Stuck {
 		fmt.Fprintf(&b, "%s: stuck at the end: %s\n", name, x.Line)
+	}
+	if text := c.answers.String(); text != "" {
+		fmt.Fprintf(&b, "%s: %s\n", name, text)
 	}
 	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"

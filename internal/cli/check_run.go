@@ -142,6 +142,7 @@ func (c *checker) Take(events []sm.Event) error {
 		c.facts.Take(e)
 		if c.got.last = max(c.got.last, e.At); e.Seq >= c.first {
 			c.got.Events++
+			c.got.answers.Take(e)
 		} else if e.Seq == c.first-1 {
 			c.watcher.EndInstant()
 			c.earlier = c.watcher.Count()

@@ -114,11 +114,10 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 
 // meaning returns the first sentence about a state, for a tooltip.
 func meaning(m replay.MachineView, state sm.State) string {
-	states := m.Kind().States()
-	if int(state) >= len(states) || states[state].Doc == "" {
+	doc, _, _ := strings.Cut(narrate.StateDoc(m, state), ". ")
+	if doc == "" {
 		return ""
 	}
-	doc, _, _ := strings.Cut(states[state].Doc, ". ")
 	return ". " + strings.TrimSuffix(clean(doc), ".") + "."
 }
 

@@ -25,8 +25,9 @@ const (
 	ReleaseNew = "App.New"
 )
 
-// Attributes of an exec that a handler of App.Serve gets. After its answer, it has one of the first two, or AttrBroken.
+// Attributes of an exec that a handler of App.Serve gets. After its answer, it has AttrChecked, AttrUnchecked or AttrBroken.
 const (
+	AttrServed    = "served"    // flag, from its birth
 	AttrChecked   = "checked"   // flag: a single server gives this answer
 	AttrUnchecked = "unchecked" // why the answer is not compared with a single server's
 	AttrForwarded = "forwarded" // the node to which the handler has passed the request

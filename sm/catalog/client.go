@@ -20,8 +20,9 @@ var Exec = sm.MustBuild(sm.KindSpec{
 		"The exec ends when the client gets its answer. Whether its entry is committed may be decided later.",
 	States: []sm.StateSpec{
 		ExecStart: {
-			Name: "start", Flags: sm.Initial, Next: []string{"queued", "await-fsm", "executed", "FAILED"},
-			Doc: "The node has the client's command. If the command reads nothing (set, del), the node runs it at once. How long that takes is simulated.",
+			Name: "start", Flags: sm.Initial, Next: []string{"queued", "await-fsm", "executed", "DONE", "FAILED"},
+			UnreachedNext: map[string]string{"DONE": "Only the handler of an app answers without a write."},
+			Doc:           "The node has the client's command. If the command reads nothing (set, del), the node runs it at once. How long that takes is simulated.",
 		},
 		ExecQueued: {
 			Name: "queued", Next: []string{"await-fsm", "executed", "FAILED"},

@@ -107,6 +107,9 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeou
 		before = r.call.machine
 	}
 	c.machine = w.tracker.Buffer(n.name, 0).BornOf(before, catalog.RetriedAs, kind, kind.Initial()[0], probe.ClientLane(c.n), strconv.Itoa(c.n), label)
+	if w.service != nil && kind == catalog.Exec {
+		c.machine.Attr(catalog.AttrServed, 1)
+	}
 	if r.client > 0 {
 		c.machine.Attr(catalog.AttrClient, int64(r.client))
 	}

@@ -65,7 +65,6 @@ func (c *call) serve(request []byte) {
 	l.server.refusals.forget(request)
 	check := s.record.Returns(fields)
 	w.rememberAnswer(request, r.answer)
-	s.propose()
 	c.succeed(catalog.ExecDone, func() {
 		if s.wrote {
 			c.machine.AttrText(catalog.AttrStored, catalog.StoredYes)
@@ -100,7 +99,7 @@ func (s *served) stored(err error) string {
 	return catalog.StoredNever
 }
 
-// propose moves the call's machine on, at its first Apply or at its answer.
+// propose moves the call's machine on, at its first Apply.
 func (s *served) propose() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -140,6 +140,7 @@ func (s *server) start() {
 			l.blameApp(catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: "App.Serve returns no handler"})
 			return
 		}
+		l.world.methods.SetHandler(s.handler)
 		close(s.ready)
 	}()
 }

@@ -2,16 +2,17 @@ package peek
 
 import (
 	"reflect"
+	"slices"
 	"sync"
 
 	"raftscope/internal/base/source"
 )
 
-// App knows where the methods of a user's state machine and store are declared. The probe records its events before and
-// after these calls, so their frames are never on an event's stack. The zero value has no methods.
+// App knows where a user's handler, and the methods of their state machine and store are declared. The probe records its events
+// before and after these calls, so their frames are never on an event's stack. The zero value has no methods.
 type App struct {
-	mu         sync.Mutex
-	fsm, store reflect.Value
+	mu                  sync.Mutex
+	fsm, store, handler reflect.Value
 }
 
 // SetFSM names the state machine.
@@ -20,20 +21,31 @@ func (a *App) SetFSM(fsm any) { a.set(&a.fsm, fsm) }
 // SetStore names the log and stable store.
 func (a *App) SetStore(store any) { a.set(&a.store, store) }
 
+// SetHandler names what App.Serve has returned.
+func (a *App) SetHandler(handler any) { a.set(&a.handler, handler) }
+
 func (a *App) set(field *reflect.Value, to any) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	*field = reflect.ValueOf(to)
 }
 
+// aroundHandler are our functions that record the events of a client's call.
+var aroundHandler = []string{"cluster.(*World).write", "cluster.(*call).serve"}
+
 // shown returns the frames that users see. If raft is in our wrapper of an app's method, its declaration comes first.
 func (a *App) shown(all frames) source.Stack {
 	stack := all.shown()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if len(stack) == 0 && a.handler.IsValid() && slices.ContainsFunc(aroundHandler, all.has) {
+		if entry := source.EntryOf(a.handler); entry.InApp() {
+			return source.Stack{entry}
+		}
+	}
 	if len(stack) == 0 || !stack[0].InRaft() {
 		return stack
 	}
-	a.mu.Lock()
-	defer a.mu.Unlock()
 	name, receiver := methodCalled(all.callees()), a.store
 	if resourceOf(name) == source.FSM {
 		receiver = a.fsm

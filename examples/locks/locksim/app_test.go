@@ -7,5 +7,5 @@ import (
 	"raftscope/sim"
 )
 
-// TestLocks fails until you fix the bug.
+// TestLocks fails until you fix both bugs.
 func TestLocks(t *testing.T) { sim.Test(t, App, 2*time.Minute) }

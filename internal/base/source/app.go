@@ -86,11 +86,23 @@ func Here() (stack Stack) {
 
 // EntryOf returns the declaration of a function.
 func EntryOf(function reflect.Value) Frame {
-	calls := runtime.CallersFrames([]uintptr{function.Pointer() + 1})
+	calls := runtime.CallersFrames([]uintptr{behindMethodValue(function.Pointer()) + 1})
 	f, _ := calls.Next()
 	// Without a prologue, the first instruction belongs to the body.
 	if start := reflect.ValueOf(f).FieldByName("startLine"); start.CanInt() {
 		f.Line = int(start.Int())
 	}
 	return Frame{Function: f.Function, File: f.File, Line: f.Line, Entry: true}
+}
+
+// behindMethodValue returns the method for the wrapper that the compiler writes for x.Method, and otherwise pc. The
+// runtime cannot look up a name, but the linker puts a method before its wrappers, unless they have inlined it.
+func behindMethodValue(pc uintptr) uintptr {
+	name, isWrapper := strings.CutSuffix(runtime.FuncForPC(pc).Name(), "-fm")
+	for f := runtime.FuncForPC(pc); isWrapper && f != nil; f = runtime.FuncForPC(f.Entry() - 1) {
+		if runtime.FuncForPC(f.Entry()).Name() == name {
+			return f.Entry()
+		}
+	}
+	return pc
 }

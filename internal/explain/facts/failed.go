@@ -86,7 +86,7 @@ func (k *FailureTracker) Since(v replay.View, event int) (all FailedWrites) {
 }
 
 func (k *FailureTracker) read(v replay.View) {
-	for event, exec := range v.Finished(catalog.Exec, k.to) {
+	for event, exec := range FinishedWrites(v, k.to) {
 		m, w := v.Of(exec), FailedWrite{exec, event}
 		if !m.Failed() || m.Interrupted() || IsRetried(m) {
 			continue

@@ -61,7 +61,7 @@ func (c *Census) addWrites(figures *latency.Summary) {
 	shortest, longest := sm.Time(math.MaxInt64), sm.Time(0)
 	for _, exec := range c.v.ByKind(catalog.Exec) {
 		switch m, o := c.v.Of(exec), c.v.Outcome(exec); {
-		case catalog.IsDqliteExec(m.Kind().Model()) && o.Entry == nil && !m.Failed():
+		case catalog.IsDqliteExec(m.Kind().Model()) && o.Entry == nil && !m.Failed(), facts.ProposesNothing(c.v, m):
 			continue // it only read something
 		case facts.IsRetried(m) && c.v.RetriedAs(exec).Known():
 			continue // its last attempt stands for the call

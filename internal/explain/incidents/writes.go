@@ -3,6 +3,7 @@ package incidents
 import (
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -34,7 +35,9 @@ func (k *Tracker) readWrites(v replay.View) {
 		then := k.t.At(event + 1)
 		if m := then.Of(exec); m.Known() && !m.Interrupted() { // otherwise, nobody knows how it ended
 			ok := m.StateName() == catalog.Done
-			w.noteGap(exec, m.Since(), ok)
+			if !ok || !facts.ProposesNothing(then, m) { // a read can succeed while all writes are refused
+				w.noteGap(exec, m.Since(), ok)
+			}
 			w.noteRetry(then, m, ok)
 		}
 		w.next, w.count = event+1, w.count+1

@@ -55,6 +55,17 @@ func (in *inspector) changes() {
 	}
 }
 
+// served adds what has become of a call of a handler.
+func (in *inspector) served() {
+	in.take(catalog.AttrServed)
+	in.add(in.field("forwarded to", catalog.AttrForwarded))
+	if _, ok := in.take(catalog.AttrChecked); ok {
+		in.add(textField("checked", "a single server gives this answer"))
+	}
+	in.add(in.field("not checked", catalog.AttrUnchecked))
+	in.add(in.field("breaks", catalog.AttrBroken))
+}
+
 // batch adds where the changes of an entry are, if it was applied in one call with others. All of those begin in the same instant.
 func (in *inspector) batch() {
 	_, index, _ := in.m.Position()

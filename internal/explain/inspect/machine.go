@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -197,12 +198,16 @@ func (in *inspector) request() {
 		}
 	}
 	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.fate(), in.stored())
+	in.served()
 	in.Sheet = append(in.Sheet, changes...)
 }
 
 // stored returns what the answer told the client about its entry.
 func (in *inspector) stored() Field {
 	f := in.field("stored", catalog.AttrStored)
+	if facts.ProposesNothing(in.v, in.m) {
+		return Field{}
+	}
 	if in.m.Text(catalog.AttrStored) == catalog.StoredUnknown {
 		return Field{Name: "the client could not know"}
 	}

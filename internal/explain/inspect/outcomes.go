@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
@@ -22,9 +23,12 @@ func PrintOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed
 	if onlyFailed {
 		return printFailed(ctx, w, end)
 	}
-	return calls.PrintTable(w, "", func(add func(calls.Row)) error {
+	var answers finding.Answers
+	err := calls.PrintTable(w, "", func(add func(calls.Row)) error {
 		next := 1
+		answers = finding.Answers{} // the table may be read twice
 		inOrder := func(p parts.Part) (all []*replay.Machine) {
+			answers.Add(p.View, p.From)
 			for ; p.Exec(next).Known(); next++ {
 				all = append(all, p.Exec(next).Machine)
 			}
@@ -34,6 +38,10 @@ func PrintOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed
 			add(keyframe.Of(v.Timeline()).OutcomeRow(v.Events(), m.ID()))
 		})
 	})
+	if text := answers.String(); err == nil && text != "" {
+		_, err = io.WriteString(w, text+"\n")
+	}
+	return err
 }
 
 // printFailed reads the run once to measure the table, and once for each fate that occurs.

@@ -132,13 +132,13 @@ func (s Stretch) rootCause() Cause {
 // the follower that completed the majority, but each slower one would have done as well.
 func slowFollowers(v replay.View, writes []Traced) (causes []Cause, needs int) {
 	t := tracer{v: v, explains: true}
-	leader, then := writes[0].Exec.Node(), t.at(writes[0].Exec.Born())
+	leader, then := facts.Proposer(t.v, writes[0].Exec), t.at(writes[0].Exec.Born())
 	voters := then.Voters(leader)
 	late, kept, asked := make([]int, len(voters)), make([]waits, len(voters)), 0
 	for _, w := range writes {
 		t.exec, t.part = w.Exec, replicationOf(w.Path)
 		entry := t.entry()
-		if entry == nil || w.Exec.Node() != leader || t.part.Took <= 0 || t.added >= chainsMax {
+		if entry == nil || t.proposer() != leader || t.part.Took <= 0 || t.added >= chainsMax {
 			continue
 		}
 		asked++

@@ -61,7 +61,7 @@ func (x *Index) Timeline() *replay.Timeline { return x.t }
 // done, in percent.
 func (x *Index) Read(v replay.View, budget time.Duration) (percent int) {
 	began := time.Now()
-	for event, exec := range v.Finished(catalog.Exec, x.next) {
+	for event, exec := range facts.FinishedWrites(v, x.next) {
 		x.add(uint32(event), exec)
 		if x.next = event + 1; time.Since(began) > budget && x.next < v.Events() {
 			return int(100 * int64(x.next-x.from) / int64(v.Events()-x.from))

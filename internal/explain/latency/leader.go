@@ -6,7 +6,7 @@ import (
 
 // leader explains a part in which a write only depends on its own node.
 func (t *tracer) leader(p Part) {
-	node, from, to := t.exec.Node(), p.From, p.end()
+	node, from, to := t.proposer(), p.From, p.end()
 	switch p.Stage {
 	case KeyQueue:
 		t.keyQueue(p)

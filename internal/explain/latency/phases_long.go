@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
-	"raftscope/sm/catalog"
 )
 
 // PhaseFinder is PhasesOf for a run that comes in parts. The zero value is ready.
@@ -60,7 +59,7 @@ func (p Phase) blameAgain(ctx context.Context, last replay.View) (Blame, error) 
 
 // endedBetween returns the successful writes of a phase that ended between two positions.
 func (p Phase) endedBetween(v replay.View, from, to int) (all []timed) {
-	for event, exec := range v.Finished(catalog.Exec, from) {
+	for event, exec := range facts.FinishedWrites(v, from) {
 		if event >= to {
 			break
 		}

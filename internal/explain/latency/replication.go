@@ -188,7 +188,7 @@ type standing struct {
 
 // standingAt keeps its last answer, because a leader that steps down fails all its writes at once.
 func (t *tracer) standingAt(at sm.Time) *standing {
-	s, leader := &t.standing, t.exec.Node()
+	s, leader := &t.standing, t.proposer()
 	if s.leader == leader && s.at == at && s.events == t.v.Events() {
 		return s
 	}

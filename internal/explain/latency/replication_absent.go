@@ -110,7 +110,7 @@ func (t *tracer) noMajority(peer string, gone Absent, from, to sm.Time) {
 		t.wait(gone.cause(), from, to)
 		return
 	}
-	leader := t.exec.Node()
+	leader := t.proposer()
 	then := t.at(from)
 	voters := then.Voters(leader)
 	all := []Absent{gone}

@@ -47,8 +47,8 @@ func (t *tracer) shared(key ledgerKey, from, to sm.Time, explain func(t *tracer,
 		l = new(linkLedger)
 		t.links[key] = l
 	}
-	if l.leader != t.exec.Node() || from < l.From || from > l.To {
-		l.leader, l.Span, l.accounts = t.exec.Node(), Span{from, from}, l.accounts[:0]
+	if l.leader != t.proposer() || from < l.From || from > l.To {
+		l.leader, l.Span, l.accounts = t.proposer(), Span{from, from}, l.accounts[:0]
 	}
 	if l.To < to {
 		// Without ledgers, the stretches are in the order of time.

@@ -23,7 +23,7 @@ type link struct {
 }
 
 func (t *tracer) link(peer string) link {
-	v, leader := t.v, t.exec.Node()
+	v, leader := t.v, t.proposer()
 	lives := v.ByKindOn(catalog.Node, leader)
 	if n := bornUntil(lives, t.part.From); n > 0 && !v.Of(lives[n-1]).Open() {
 		events := v.Of(lives[n-1]).Events()

@@ -42,6 +42,9 @@ type tracer struct {
 	waits    []Wait    // see sum.add
 }
 
+// proposer returns the node that leads for the write.
+func (t *tracer) proposer() string { return facts.Proposer(t.v, t.exec) }
+
 // stretchesMax is how many stretches a part can have before those with the same reason become one.
 const stretchesMax = 8
 

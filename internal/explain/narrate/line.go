@@ -163,6 +163,8 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 		line := m.Name() + " " + m.Label() + ": told ok"
 		if path := m.Text(catalog.AttrPath); path != "" {
 			line += ", " + m.Text(catalog.AttrResult) + " (" + path + ")"
+		} else if result := m.Text(catalog.AttrResult); result != "" && facts.IsServed(m) {
+			line += ", " + human.Clip(result, ReasonMax)
 		}
 		return line
 	case state == catalog.Failed:

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // Incident is an event that the overview of a long run shows. Without a Mark, it says who leads from there on.
@@ -96,7 +96,7 @@ func (r *digester) read(v replay.View) (took []sm.Time) {
 	for _, i := range faults[old:] {
 		r.mark(t, int(i), MarkFault)
 	}
-	for i, exec := range v.Finished(catalog.Exec, r.next) {
+	for i, exec := range facts.FinishedWrites(v, r.next) {
 		if m := v.Of(exec); m.Known() && !m.Interrupted() {
 			_, d := m.Motion()
 			if x := r.place(i, sortWrite); x.Write == 0 || d > x.Took {

@@ -74,7 +74,7 @@ func (s *slot) read(v replay.View) {
 	if s.next >= v.Events() {
 		return
 	}
-	for _, exec := range v.Finished(catalog.Exec, s.next) {
+	for _, exec := range facts.FinishedWrites(v, s.next) {
 		s.addWrite(v, v.Of(exec))
 	}
 	for _, op := range v.Finished(catalog.Append, s.next) {

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -23,12 +24,14 @@ import (
 // survey has what the summary needs from each part of a run.
 type survey struct {
 	clients clientTally
+	answers finding.Answers
 	tracker incidents.Tracker
 	phases  latency.PhaseFinder
 }
 
 func (s *survey) add(ctx context.Context, p window.Part) error {
 	s.clients.add(p)
+	s.answers.Add(p.View, p.From)
 	s.tracker.Add(p)
 	return s.phases.Add(ctx, p)
 }
@@ -46,6 +49,9 @@ func (r *runner) summarize(end sm.Time) error {
 	}
 	for line := range strings.Lines(s.clients.Text()) {
 		r.w.summary(strings.TrimSuffix(line, "\n"))
+	}
+	if text := s.answers.String(); text != "" {
+		r.w.summary(text)
 	}
 	hanging := stuck.At(v)
 	for _, line := range summary.Lines(v, summary.Besides(v, s.tracker.At(v), hanging).Where(isHardToSee)) {

@@ -41,6 +41,8 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 		f = interruptedCall(m, what, o)
 	case !o.Answered && m.Abandoned():
 		f = withBlocker(path, narrate.Found(what+" got no answer, because "+m.Node()+" went down", ""), o)
+	case facts.ProposesNothing(v, m):
+		f = handlerFinding(v, m, what, o)
 	case !o.Answered && o.IsGone():
 		f = fateFinding(v, what, o)
 	case !o.Answered:
@@ -50,7 +52,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	default:
 		f = withBlocker(path, refused(v, m, what, o), o)
 	}
-	f.Why = joinSentences(f.Why, timeoutWords(v, m))
+	f.Why = joinSentences(narrate.Comparison(m), f.Why, timeoutWords(v, m))
 	f.Side, f.Value = "client", told(m, o)
 	return f
 }
@@ -107,7 +109,7 @@ func writeWaits(v replay.View, m replay.MachineView, what string) narrate.Findin
 		return awaitApplied(v, m, what)
 	}
 	apply := narrate.NewestEffect(v, m, catalog.Apply, catalog.Proposes)
-	return applyWaits(v, apply, what, node)
+	return applyWaits(v, apply, what, facts.Proposer(v, m.Machine))
 }
 
 // readWaits describes a read that has not been answered.

@@ -31,6 +31,9 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 	case facts.QueueTimeout:
 		return joinSentences(itsTimeout(m)+" ended before raft took it, so the client can safely try again.", fullBuffer(v))
 	case facts.Rejected:
+		if facts.IsServed(m) {
+			return "The handler returned an error: " + human.Sentence(human.Clip(told, narrate.ReasonMax))
+		}
 		return "The application refused the command before it reached raft: " + human.Sentence(human.Clip(told, narrate.ReasonMax))
 	}
 	why := replay.Refusal(told)

@@ -33,6 +33,11 @@ func (s *scene) describeAnswers() {
 }
 
 func (s *scene) describeWriteOK(c *change) {
+	if facts.ProposesNothing(s.after, c.m) {
+		s.markApply(c, catalog.WaitsFor)
+		s.say(rankAnswer, c.node, "'s handler ", narrate.Answers(c.m), " to ", narrate.Called(c.m))
+		return
+	}
 	o := s.after.Outcome(c.m.Machine)
 	result := ""
 	if r := c.text(catalog.AttrResult); r != "" && !narrate.IsSet(c.m) {
@@ -45,7 +50,7 @@ func (s *scene) describeWriteOK(c *change) {
 			ec.described = true
 		}
 		if _, index, ok := e.Position(); ok {
-			why = ": entry " + itoa(index) + " is committed, and " + c.node + "'s state machine " + narrate.HasApplied(e, "it")
+			why = ": entry " + itoa(index) + " is committed, and " + e.Node() + "'s state machine " + narrate.HasApplied(e, "it")
 		}
 	}
 	s.markApply(c, catalog.Proposes)
@@ -90,7 +95,7 @@ func (s *scene) describeErrors(c *change) {
 		if o.described || o.kind != catalog.Exec && o.kind != catalog.Read || o.node != c.node || !o.entered(catalog.Failed) || o.toldError() != told || o.text(catalog.AttrStored) != stored && o.kind == c.kind {
 			continue
 		}
-		if (o.kind == catalog.Read) != (c.kind == catalog.Read) && stored != catalog.StoredNever {
+		if s.isRead(o) != s.isRead(c) && stored != catalog.StoredNever {
 			continue
 		}
 		o.described = true
@@ -118,6 +123,11 @@ func (s *scene) describeErrors(c *change) {
 	s.mark(catalog.Apply, c.node, catalog.Failed)
 	s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), narrate.List(names), human.Pick(len(names), " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, open, safe, lost, never == len(names)),
 		retrying(again, len(names)))
+}
+
+// isRead reports whether a call has nothing to store.
+func (s *scene) isRead(c *change) bool {
+	return c.kind == catalog.Read || facts.ProposesNothing(s.after, c.m)
 }
 
 // retrying says how many of the clients will retry.
@@ -157,7 +167,7 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 		refused = " (" + human.Clip(n.Leader, narrate.LabelMax) + " is, as far as " + c.node + " knows)"
 	}
 	switch {
-	case c.kind == catalog.Read:
+	case s.isRead(c):
 		return refused
 	case stored == catalog.StoredNever:
 		return refused + ": nothing was stored"
@@ -198,8 +208,13 @@ func (s *scene) describeClients() {
 		if a := s.after.Newest(catalog.Append, c.node); a.Known() && a.Born() == s.at && waits == "" {
 			rank = rankDetail // its effect is the news
 		}
+		if facts.IsServed(c.m) {
+			s.say(rank, facts.Proposer(s.after, c.m.Machine), "'s handler calls Apply for ", narrate.Called(c.m), waits)
+			return
+		}
 		s.say(rank, c.node, " has executed ", narrate.Called(c.m), " and proposes its write to raft", waits)
 	})
+	s.describeHandlers()
 	s.find(catalog.Exec, "", "", func(c *change) {
 		c.described = true
 		switch {
@@ -232,10 +247,29 @@ func (s *scene) describeClients() {
 	})
 }
 
+// describeHandlers describes what the handlers of an app do, besides Apply.
+func (s *scene) describeHandlers() {
+	for _, c := range s.changes {
+		switch {
+		case c.described || c.m.App() == "":
+		case c.kind == catalog.Exec:
+			if to := c.text(catalog.AttrForwarded); to != "" && to != s.before.Of(c.m.Machine).Text(catalog.AttrForwarded) {
+				c.described = true
+				s.say(rankClient, c.node, "'s handler forwards ", narrate.Called(c.m), " to ", to)
+			}
+		case c.kind == catalog.Apply && c.born:
+			if call := narrate.CauseIn(s.after, c.m, catalog.WaitsFor); facts.IsServed(call) {
+				c.described = true
+				s.say(rankClient, c.node, "'s handler calls Barrier for ", narrate.Called(call))
+			}
+		}
+	}
+}
+
 // markApply marks the apply that belongs to a client's request: its write (catalog.Proposes) or
 // its barrier (catalog.WaitsFor).
 func (s *scene) markApply(c *change, role string) (found bool) {
-	s.find(catalog.Apply, c.node, "", func(a *change) {
+	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *change) {
 		if m := narrate.CauseIn(s.after, a.m, role); m.Known() && m.Machine == c.m.Machine {
 			a.described, found = true, true
 		}

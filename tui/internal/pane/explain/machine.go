@@ -99,7 +99,7 @@ func (p *page) doing(node string) {
 // It leaves out what the meaning says too.
 func (p *page) why(m replay.MachineView) {
 	p.gap()
-	meaning := stateDoc(m)
+	meaning := narrate.StateDoc(m, m.State())
 	add := func(text string) {
 		if !strings.HasPrefix(meaning, strings.TrimSuffix(text, ".")) {
 			p.text(theme.Ink, text)
@@ -114,14 +114,6 @@ func (p *page) why(m replay.MachineView) {
 		p.gap()
 		p.text(theme.Soft, meaning)
 	}
-}
-
-// stateDoc returns what the machine's state means.
-func stateDoc(m replay.MachineView) string {
-	if states := m.Kind().States(); int(m.State()) < len(states) {
-		return states[m.State()].Doc
-	}
-	return ""
 }
 
 // unitOf returns the unit that the tree has too: milliseconds below 10 s.

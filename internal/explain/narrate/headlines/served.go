@@ -1,0 +1,27 @@
+package headlines
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// handlerFinding describes a call for which a handler has not called Apply. It may be a read.
+func handlerFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome) narrate.Finding {
+	node, to := m.Node(), m.Text(catalog.AttrForwarded)
+	switch barrier := narrate.NewestEffect(v, m, catalog.Apply, catalog.WaitsFor); {
+	case o.Told == catalog.ToldOK:
+		_, took := m.Motion()
+		return narrate.Found(what+" "+narrate.Answers(m)+" after "+human.Duration(took), "")
+	case o.Answered:
+		return refused(v, m, what, o)
+	case barrier.Known() && barrier.Open():
+		return awaitApplied(v, m, what)
+	case to != "":
+		return narrate.Found(node+"'s handler has forwarded "+what+" to "+to, "")
+	case v.Node(node).Frozen, v.Node(node).Stopping:
+		return callWaits(v, m, what, nil)
+	}
+	return narrate.Found(node+" is handling "+what, "")
+}
