@@ -114,7 +114,7 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 
 // meaning returns the first sentence about a state, for a tooltip.
 func meaning(m replay.MachineView, state sm.State) string {
-	doc, _, _ := strings.Cut(narrate.StateDoc(m, state), ". ")
+	doc, _, _ := strings.Cut(narrate.StateMeaning(m, state), ". ")
 	if doc == "" {
 		return ""
 	}

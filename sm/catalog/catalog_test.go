@@ -15,7 +15,7 @@ import (
 
 // want lists the kinds with their states and moves. A plus marks initial states.
 const want = `
-exec: +start>queued,await-fsm,executed,FAILED queued>await-fsm,executed,FAILED await-fsm>executed,FAILED executed>proposed proposed>DONE,FAILED DONE FAILED
+exec: +start>queued,await-fsm,executed,DONE,FAILED queued>await-fsm,executed,FAILED await-fsm>executed,FAILED executed>proposed proposed>DONE,FAILED DONE FAILED
 read: +start>verifying,DONE,FAILED verifying>DONE,await-fsm,FAILED await-fsm>DONE,FAILED DONE FAILED
 apply: +queued>appending,FAILED appending>replicating,FAILED replicating>committed,FAILED committed>DONE,FAILED DONE FAILED
 config-change: +start>appended,FAILED appended>committed,FAILED committed>DONE,FAILED DONE FAILED

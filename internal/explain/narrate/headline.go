@@ -41,10 +41,8 @@ func Found(text, why string) Finding {
 
 // StateDoc is the first sentence about the machine's state in the run's own list of kinds.
 func StateDoc(m replay.MachineView) string {
-	for i, s := range m.Kind().States() {
-		if i == int(m.State()) {
-			return human.Sentence(FirstClause(s.Doc))
-		}
+	if doc := StateMeaning(m, m.State()); doc != "" {
+		return human.Sentence(FirstClause(doc))
 	}
 	return ""
 }

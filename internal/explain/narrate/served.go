@@ -17,8 +17,8 @@ var servedDocs = map[string]string{
 	catalog.Failed:   "The handler has returned an error, or the connection broke. The client cannot know whether its request has taken effect.",
 }
 
-// StateDoc returns what a state of a machine means, or "".
-func StateDoc(m replay.MachineView, state sm.State) string {
+// StateMeaning returns what a state of a machine means, or "".
+func StateMeaning(m replay.MachineView, state sm.State) string {
 	states := m.Kind().States()
 	switch {
 	case int(state) >= len(states):

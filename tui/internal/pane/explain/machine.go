@@ -99,7 +99,7 @@ func (p *page) doing(node string) {
 // It leaves out what the meaning says too.
 func (p *page) why(m replay.MachineView) {
 	p.gap()
-	meaning := narrate.StateDoc(m, m.State())
+	meaning := narrate.StateMeaning(m, m.State())
 	add := func(text string) {
 		if !strings.HasPrefix(meaning, strings.TrimSuffix(text, ".")) {
 			p.text(theme.Ink, text)
