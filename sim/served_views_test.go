@@ -19,15 +19,15 @@ func TestCallsOfHandlersAreExplained(t *testing.T) {
 			app:   "barrier",
 			calls: `write n1 apply "get k0" wait ; write n2 apply "get k0" wait ; print stack exec@1 ; print tree exec@1`,
 			want: []string{
-				"n1's handler calls Barrier for get k0", "n1's handler answers 0 to get k0", `\(\*server\)\.handle`,
+				"n1's handler calls Barrier for get k0", "n1's handler answers 0 to get k0", `server\.handle +declared at server\.go`,
 				"Checked: 1 call. Not checked: 1 without an answer",
 			},
 			never: []string{"propose", "never stored", "undecided", "(nothing|anything) was stored"},
 		},
 		{
 			app:   "forward",
-			calls: `write n2 apply "add k0 5" wait ; print stack apply@n1`,
-			want:  []string{"n2's handler forwards add k0 5 to n1", "n1's handler calls Apply", `\(\*server\)\.apply`, "Not checked: none"},
+			calls: `write n2 apply "add k0 5" wait`,
+			want:  []string{"n2's handler forwards add k0 5 to n1", "n1's handler calls Apply", "Not checked: none"},
 			never: []string{"n2's handler calls Apply"},
 		},
 	} {

@@ -30,15 +30,20 @@ func (a *App) set(field *reflect.Value, to any) {
 	*field = reflect.ValueOf(to)
 }
 
-// aroundHandler are our functions that record the events of a client's call.
-var aroundHandler = []string{"cluster.(*World).write", "cluster.(*call).serve"}
+// recordsCall reports whether a stack records an event of a client's call, before or after its handler runs.
+func recordsCall(all frames) bool {
+	return all.has("cluster.(*World).write") || all.has("cluster.(*call).serve") && !all.has("cluster.(*server).settle")
+}
 
 // shown returns the frames that users see. If raft is in our wrapper of an app's method, its declaration comes first.
 func (a *App) shown(all frames) source.Stack {
 	stack := all.shown()
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if len(stack) == 0 && a.handler.IsValid() && slices.ContainsFunc(aroundHandler, all.has) {
+	if caller := slices.IndexFunc(stack, source.Frame.InApp); caller > 0 && all.callees().has("cluster.callsRaft") {
+		return stack[caller:] // raft's method has done nothing yet
+	}
+	if len(stack) == 0 && a.handler.IsValid() && recordsCall(all) {
 		if entry := source.EntryOf(a.handler); entry.InApp() {
 			return source.Stack{entry}
 		}

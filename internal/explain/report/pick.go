@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
@@ -60,7 +61,11 @@ func (k *picker) add(p parts.Part) {
 	}
 }
 
-func writesOf(p parts.Part) []*replay.Machine { return p.Born(p.ByKind(catalog.Exec)) }
+func writesOf(p parts.Part) []*replay.Machine {
+	return slices.DeleteFunc(slices.Clone(p.Born(p.ByKind(catalog.Exec))), func(m *replay.Machine) bool {
+		return facts.ProposesNothing(p.View, p.Of(m))
+	})
+}
 
 // review reads the writes again after the last part, if those of earlier parts may be lost by now. It fails like parts.Scan.
 func (k *picker) review(ctx context.Context, end replay.View) error {

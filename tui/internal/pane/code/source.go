@@ -50,7 +50,7 @@ func (p *Pane) drawHeading(c grid.Canvas, s *pane.Scene, f source.Frame) {
 	if f.Nearby {
 		x = c.Text(x, 0, theme.Soft, "(a line nearby) ")
 	} else if f.Entry {
-		x = c.Text(x, 0, theme.Soft, "(the method that raft calls) ")
+		x = c.Text(x, 0, theme.Soft, "(its declaration) ")
 	}
 	switch {
 	case !s.SourceIsCurrent():
