@@ -131,9 +131,10 @@ func (v View) field(node string, f Field) (value string, event int) {
 }
 
 // vote is field for the last vote that a node wrote to its disk. Raft writes the term of a vote
-// first, and then the candidate (persistVote).
+// first, and then the candidate (persistVote). A changed raft may do it the other way around.
 func (v View) vote(node string) (value string, event int) {
 	event = -1
+	var later MachineView // the term that it has stored after its last candidate
 	for _, m := range slices.Backward(v.on(catalog.Meta.Name(), node)) {
 		write := MachineView{m, v.n}
 		if label := catalog.ParseLabel(m.Label()); label.Form == catalog.LabelVoteFor && event < 0 && (write.StateName() == catalog.Done || write.DoneAnyway()) {
@@ -142,8 +143,14 @@ func (v View) vote(node string) (value string, event int) {
 				events := write.events()
 				event = int(events[len(events)-1])
 			}
+			if why := write.cause(catalog.Persists); why.Known() && later.Known() && later.cause(catalog.Persists).Machine == why.Machine {
+				c, _ = later.LastChange()
+				return value + " in term " + strconv.FormatUint(catalog.ParseLabel(later.Label()).Term, 10), c.Event
+			}
 		} else if label.Form == catalog.LabelVoteTerm && event >= 0 {
 			return value + " in term " + strconv.FormatUint(label.Term, 10), event
+		} else if label.Form == catalog.LabelVoteTerm && write.StateName() == catalog.Done {
+			later = write
 		}
 	}
 	return value, event

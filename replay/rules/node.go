@@ -61,7 +61,7 @@ type node struct {
 	baked      log  // the entries that recoveries have moved into its snapshot
 
 	votes    []vote
-	voteTerm uint64 // term of the vote that is being written
+	halfVote voteRecord // what it has written of its next vote
 
 	config       string // label of the entry with its configuration
 	configIndex  uint64 // index of that entry; 0 if it has no configuration
@@ -80,7 +80,7 @@ type node struct {
 func (n *node) forget() {
 	n.baked, n.writing, n.untried = log{}, nil, false
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
-	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.voteTerm, n.replaced = 0, nil, 0, 0, false, 0, nil
+	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.halfVote, n.replaced = 0, nil, 0, 0, false, voteRecord{}, nil
 	n.cachedDiffers, n.cachedQueued, n.cachedReported, n.configQueued = false, false, false, false
 }
 
@@ -106,7 +106,7 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	w.loading++
 	n.life, n.up, n.machine, n.known = e.Life, true, e.Machine, false
 	n.alone, n.allForged, n.recovering = in == stateAlone, false, false
-	n.term, n.leads, n.gapReported, n.logOps, n.voteTerm, n.replaced = 0, nil, false, 0, 0, nil
+	n.term, n.leads, n.gapReported, n.logOps, n.halfVote, n.replaced = 0, nil, false, 0, voteRecord{}, nil
 	n.stateKnown, n.applying, n.stateDiffers = false, 0, false
 	n.diverge(w, nil)
 	n.cachedDiffers, n.cachedReported = false, false

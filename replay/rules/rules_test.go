@@ -117,6 +117,22 @@ func TestOtherViolations(t *testing.T) {
 			s.votesForItself("n3", 2)
 			s.votes("n3", "n1", 2, "")
 		}},
+		{"a vote for another and one for itself", rules.OneVote, func(s *story) {
+			s.votes("n3", "n1", 2, "")
+			s.votesForItself("n3", 2)
+		}},
+		{"the same with the candidate stored first", rules.OneVote, func(s *story) {
+			s.votes("n3", "n1", 2, "")
+			s.storesCandidateFirst("n3", "n3", 2)
+		}},
+		{"votes in three terms with the candidate stored first", "", func(s *story) {
+			for i, candidate := range []string{"n1", "n3", "n2"} {
+				s.storesCandidateFirst("n3", candidate, 2+i)
+				if candidate != "n3" {
+					s.votes("n3", candidate, 2+i, "")
+				}
+			}
+		}},
 		{"raft needs an entry that is gone", rules.DurableLog, func(s *story) {
 			s.stores("2/2 set x=1", "n3")
 			s.nodes["n3"].node.AttrText("reason", "raft would panic here: apply entry 2: log not found")

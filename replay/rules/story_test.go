@@ -256,6 +256,12 @@ func (s *story) votesForItself(name string, term int) {
 	s.sets(n, "LastVoteCand", "vote for "+name)
 }
 
+// storesCandidateFirst writes a vote to disk in the opposite order from raft's.
+func (s *story) storesCandidateFirst(name, candidate string, term int) {
+	s.sets(s.nodes[name], "LastVoteCand", "vote for "+candidate)
+	s.sets(s.nodes[name], "LastVoteTerm", fmt.Sprintf("vote in term %d", term))
+}
+
 func (s *story) sets(n *told, key, label string) {
 	m := n.buf.Born(catalog.Meta, catalog.MetaStart, 1, key, label)
 	m.Move(catalog.MetaWriting)

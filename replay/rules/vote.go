@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"cmp"
+
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -45,11 +47,17 @@ func (b *voteRequest) entered(w *Watcher, e *sm.Event, to state) {
 func (b *voteRequest) attribute(*Watcher, *sm.Event) {}
 func (b *voteRequest) ended(w *Watcher, e *sm.Event) { delete(w.machines, e.Machine) }
 
-// voteWrite is a write of a node's vote to disk. The term comes first, then the candidate.
+// voteRecord is a vote on a disk. It takes two writes, and is no vote until both are done. Raft writes the term first,
+// but a changed raft may begin with the candidate.
+type voteRecord struct {
+	term uint64
+	who  string
+}
+
+// voteWrite is the write of one half of a voteRecord.
 type voteWrite struct {
-	n    *node
-	term uint64 // term of the vote
-	who  string // candidate; empty if this is the write of the term
+	n *node
+	voteRecord
 }
 
 func (s *voteWrite) machineKind() *sm.Kind { return catalog.Meta }
@@ -57,9 +65,9 @@ func (s *voteWrite) machineKind() *sm.Kind { return catalog.Meta }
 func (w *Watcher) bornMeta(e *sm.Event) {
 	switch label := catalog.ParseLabel(e.Text); {
 	case label.Form == catalog.LabelVoteTerm:
-		w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), term: label.Term}
+		w.machines[e.Machine] = &voteWrite{w.nodeOf(e.Node), voteRecord{term: label.Term}}
 	case label.Form == catalog.LabelVoteFor && label.Text != "":
-		w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), who: label.Text}
+		w.machines[e.Machine] = &voteWrite{w.nodeOf(e.Node), voteRecord{who: label.Text}}
 	}
 }
 
@@ -68,13 +76,18 @@ func (s *voteWrite) entered(w *Watcher, e *sm.Event, to state) {
 		return
 	}
 	delete(w.machines, e.Machine)
-	switch n := s.n; {
+	n := s.n
+	record := voteRecord{cmp.Or(s.term, n.halfVote.term), cmp.Or(s.who, n.halfVote.who)}
+	n.halfVote = voteRecord{}
+	// If events are missing, the halves may belong to different votes. So expect raft's order then, and ignore a record
+	// below the node's term.
+	switch {
 	case to != stateDone || e.Life != n.life:
-		n.voteTerm = 0
-	case s.who == "":
-		n.voteTerm = s.term
-	case n.voteTerm != 0 && s.who == n.name: // votes for others count when the node answers
-		n.recordVote(w, s.who, n.voteTerm, e)
+	case record.who == "", record.term == 0 && n.complete:
+		n.halfVote = record
+	case record.term == 0, record.term < n.term && !n.complete:
+	case record.who == n.name: // votes for others count when the node answers
+		n.recordVote(w, record.who, record.term, e)
 	}
 }
 
