@@ -16,6 +16,7 @@ func crashFamily() family {
 			{name: "fail over", weight: 2, fault: faultCrash, do: (*trial).failOver},
 			{name: "crash the leader with unsent entries", weight: 2, fault: faultCrash, stages: onTakeover, do: (*trial).crashStranded},
 			{name: "elect with a stale candidate", weight: 4, fault: faultCrash, stages: onElection, do: (*trial).rollOutage},
+			{name: "interrupt new leaders", weight: 10, fault: faultCrash, do: (*trial).duelWithWrites, shape: smallBatches},
 			{name: "crash at a disk write", weight: 3, fault: faultCrash, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
 			{name: "crash at a term or vote", weight: 6, fault: faultCrash, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
 			{name: "stop a node", weight: 1, fault: faultStop, brief: true, do: (*trial).stopOne},

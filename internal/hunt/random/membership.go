@@ -13,6 +13,8 @@ func membershipFamily() family {
 		actions: []action{
 			{name: "add a node", weight: 2, fault: faultMembers, brief: true, do: (*trial).addOne, shape: spareNodes},
 			{name: "change the members", weight: 4, fault: faultMembers, stages: onChange, do: (*trial).changeMembers},
+			{name: "change the members without a node", weight: 4, fault: faultMembers, traps: onAbsence, do: (*trial).changeOthers, shape: spareNodes},
+			{name: "interrupt leaders that change the members", weight: 10, fault: faultMembers, do: (*trial).duelWithChanges, shape: evenVoters},
 		},
 	}
 }
@@ -40,6 +42,14 @@ func (t *trial) changeMembers() {
 		return
 	}
 	t.request(t.one(voters...), t.one("remove %s", "remove %s", "demote %s"))
+}
+
+// changeOthers makes a change that the last victim misses.
+func (t *trial) changeOthers() {
+	voters, _ := t.members()
+	if node := t.one(without(t.nodes, voters...)...); node != t.target {
+		t.ask(node, "add voter %s")
+	}
 }
 
 // addOne adds a node, or promotes a nonvoter.

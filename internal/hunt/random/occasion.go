@@ -12,6 +12,7 @@ const (
 	onTakeover                      // a new leader stores its first entry
 	onChange                        // a leader stores a new configuration
 	onInstall                       // a node needs a snapshot
+	onAbsence                       // a node is away, and will only learn from a snapshot what happens now
 )
 
 // trap usually runs one of the trial's traps for an occasion, against the node that will do the work.

@@ -16,6 +16,7 @@ func transfersFamily() family {
 			{name: "transfer to an unreachable node", weight: 3, fault: faultTransfer, do: (*trial).transferAway, shape: patientRPCs},
 			{name: "cut the leader off during a transfer", weight: 2, fault: faultCut, do: (*trial).transferCut, shape: someNonvoters},
 			{name: "force an election", weight: 3, fault: faultElect, brief: true, do: (*trial).elect},
+			{name: "force elections on an isolated node", weight: 3, fault: faultElect, do: (*trial).electAlone, shape: noSpareVote},
 		},
 	}
 }
@@ -62,6 +63,27 @@ func (t *trial) transferAway() {
 }
 
 func (t *trial) elect() { t.on(t.victim(), "elect %s") }
+
+// electAlone leaves a node with the highest term and an old log.
+func (t *trial) electAlone() {
+	node := t.successor()
+	if node == "" || !t.cut([]string{node}, "|", without(t.nodes, node)) {
+		return
+	}
+	t.target = node
+	t.writeOn(t.leader(), 1, false)
+	for range pick(t.rnd, 1, 2, 3) {
+		t.do("elect %s", node)
+		t.do("advance %s", 2*t.cluster.ElectionTimeout) // a candidate ignores the next one
+	}
+}
+
+// noSpareVote often has two voters, so that the cluster needs each.
+func noSpareVote(rnd *rand.Rand, c *grammar.Cluster) {
+	if rnd.IntN(2) == 0 {
+		c.Nodes, c.Voters, c.Nonvoters = 2, 0, 0
+	}
+}
 
 // transferCut strands the leader while its successor campaigns. So two nodes lead until the lease of
 // the old one ends, and clients use both.
