@@ -6,15 +6,19 @@ import (
 	"reflect"
 	"runtime"
 	"runtime/debug"
+	"slices"
+	"strings"
 
 	"raftscope/internal/app"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // shownModules are the modules whose versions are in recordings and in `raftscope version`.
 var shownModules = []string{
-	"github.com/hashicorp/raft", "github.com/hashicorp/raft-boltdb/v2", "go.etcd.io/bbolt",
+	source.RaftModule, "github.com/hashicorp/raft-boltdb/v2", "go.etcd.io/bbolt",
 }
 
 // BuildKey is the name of the program's hash in Versions.
@@ -24,8 +28,8 @@ const BuildKey = "build"
 const SystemKey = "system"
 
 // Versions returns the versions of raftscope, Go and shownModules by name, the system, and the program's hash.
-// A module that go.mod replaces has the version of its replacement. A user's program also has the
-// version of its own module, and the name of its app.
+// A module that go.mod replaces has the version of its replacement, and a raft from a directory has listing.LocalCopy.
+// A user's program also has the version of its own module, and the name of its app.
 func Versions() map[string]string {
 	v := map[string]string{"go": runtime.Version(), SystemKey: runtime.GOOS + "/" + runtime.GOARCH}
 	if hash, err := Build(); err == nil {
@@ -37,7 +41,25 @@ func Versions() map[string]string {
 	if info, ok := debug.ReadBuildInfo(); ok {
 		addModules(v, info)
 	}
+	if raft := listing.Release(); raft == listing.LocalCopy {
+		v[source.RaftModule] = raft
+	}
 	return v
+}
+
+// versionsIdentify reports whether no other source gives a program with the same versions.
+func versionsIdentify(info *debug.BuildInfo) bool {
+	// Go has no checksum for a module from a directory: a replacement, a workspace or vendor.
+	editable := func(m *debug.Module) bool { return cmp.Or(m.Replace, m).Sum == "" }
+	committed := strings.HasPrefix(info.Main.Version, "v") && !strings.HasSuffix(info.Main.Version, "+dirty")
+	return committed && !slices.ContainsFunc(info.Deps, editable)
+}
+
+// Editable reports whether somebody can change this program's source without changing its versions. Then only Build
+// tells it from other programs.
+func Editable() bool {
+	info, ok := debug.ReadBuildInfo()
+	return !ok || !versionsIdentify(info)
 }
 
 func addModules(v map[string]string, info *debug.BuildInfo) {

@@ -2,9 +2,7 @@ package releases
 
 import (
 	"bytes"
-	"errors"
 	"flag"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,17 +17,12 @@ import (
 
 var build = flag.String("build", "", "build these releases, with commas between them, or all, and run the findings on them")
 
-const (
-	page = "../docs/bugs.md"
-	// seedsMax is how many other seeds a scenario gets. A release that draws its timeouts in another
-	// order elects other leaders, and then the scenario's own seed proves nothing.
-	seedsMax = 100
-)
+const page = "../docs/bugs.md"
 
 var (
 	tableBlock = regexp.MustCompile(`(?s)(<!-- releases: .*? -->\n)(.*?)(<!-- end of releases -->)`)
 	pinned     = regexp.MustCompile(`(?m)github\.com/hashicorp/raft (v\S+)$`)
-	seedOption = regexp.MustCompile(`(?m)^(cluster\b.*?)(?: seed=\d+|$)`)
+	shownSeed  = regexp.MustCompile(`(?:still there,|passes) with (?:its )?seed (\d+)`)
 )
 
 // release is a release of raft, and the module that builds raftscope with it.
@@ -55,18 +48,18 @@ func all(t *testing.T) (releases []release) {
 
 // bug is a row of the table.
 type bug struct {
-	finding.Finding
-	scenario []byte
+	name, scenario string
+	older          bool // only older releases have it
 }
 
 // bugs returns the findings, and then the bugs in testdata, which only older releases have.
-func bugs(t *testing.T) (all []bug) {
+func bugs() (all []bug) {
 	for _, f := range finding.All() {
-		all = append(all, bug{f, read(t, "../testdata/scenarios/findings/"+f.Name+".txt")})
+		all = append(all, bug{f.Name, "../testdata/scenarios/findings/" + f.Name + ".txt", false})
 	}
 	fixed, _ := filepath.Glob("testdata/*.txt")
 	for _, path := range fixed {
-		all = append(all, bug{finding.Finding{Name: strings.TrimSuffix(filepath.Base(path), ".txt")}, read(t, path)})
+		all = append(all, bug{strings.TrimSuffix(filepath.Base(path), ".txt"), path, true})
 	}
 	return all
 }
@@ -86,26 +79,26 @@ func TestTable(t *testing.T) {
 		head, line = head+" "+r.version+" |", line+"---|"
 		if r.wanted() {
 			program := r.build(t)
-			for _, b := range bugs(t) {
-				cells[cell{b.Name, r.version}] = try(t, program, b)
+			for _, b := range bugs() {
+				cells[cell{b.name, r.version}] = try(t, program, b)
 			}
 		}
 	}
 	var rows []string              // the cells after the first
 	names := map[string][]string{} // findings with the same results share a row
-	for _, f := range bugs(t) {
+	for _, f := range bugs() {
 		row := ""
 		for _, r := range releases {
-			result, ok := cells[cell{f.Name, r.version}]
+			result, ok := cells[cell{f.name, r.version}]
 			if !ok {
-				t.Fatalf("%s has not been tried on %s: run go test ./releases -build all -update", f.Name, r.version)
+				t.Fatalf("%s has not been tried on %s: run go test ./releases -build all -update", f.name, r.version)
 			}
 			row += " " + result + " |"
 		}
 		if names[row] == nil {
 			rows = append(rows, row)
 		}
-		names[row] = append(names[row], "`"+f.Name+"`")
+		names[row] = append(names[row], "`"+f.name+"`")
 	}
 	table := head + "\n" + line + "\n"
 	for _, row := range rows {
@@ -147,32 +140,24 @@ func (r release) build(t *testing.T) string {
 	return program
 }
 
-// try says whether a program shows a bug, as a cell of the table.
+// try says whether a program shows a bug, as a cell of the table. The program does not know the bugs of older releases, so
+// their scenarios must pass instead.
 func try(t *testing.T, program string, b bug) string {
-	if shows(t, program, b.Finding, b.scenario) {
-		return "yes"
+	run := exec.Command(program, "bug", "--check", b.name)
+	if b.older {
+		run = exec.Command(program, "run", "--reseed", b.scenario)
 	}
-	for seed := 1; seed <= seedsMax; seed++ {
-		if shows(t, program, b.Finding, seedOption.ReplaceAll(b.scenario, fmt.Appendf(nil, "$1 seed=%d", seed))) {
-			return fmt.Sprintf("yes, seed %d", seed)
-		}
+	out, err := run.CombinedOutput()
+	seed := shownSeed.FindSubmatch(out)
+	switch {
+	case err != nil && run.ProcessState.ExitCode() != 1:
+		t.Fatalf("%v: %v\n%s", run.Args, err, out)
+	case seed == nil:
+		return "not seen"
+	case !regexp.MustCompile(`(?m)^cluster .*\bseed=` + string(seed[1]) + `\b`).Match(read(t, b.scenario)):
+		return "yes, seed " + string(seed[1])
 	}
-	return "not seen"
-}
-
-// shows reports whether the finding explains a violation in the scenario. If the finding breaks no
-// rule, all expectations must hold instead.
-func shows(t *testing.T, program string, f finding.Finding, scenario []byte) bool {
-	run := exec.Command(program, "run", "-")
-	run.Stdin = bytes.NewReader(scenario)
-	out, err := run.Output()
-	if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
-		t.Fatal(err)
-	}
-	if len(f.Rules) == 0 {
-		return err == nil
-	}
-	return bytes.Contains(out, []byte("raftscope bug "+f.Name+"\n"))
+	return "yes"
 }
 
 func read(t *testing.T, path string) []byte {

@@ -14,6 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
@@ -72,7 +73,7 @@ func (f *failure) report(t *testing.T) string {
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return strings.TrimSpace(b.String()) // the sentence says what to do
 	}
-	why := "Nothing points at your code, and no known bug explains this. " + shrink.Advice
+	why := "Nothing points at your code, and no known bug explains this. " + finding.Advice(listing.Release())
 	if f.Class.InApp() {
 		why = f.Class.Blame()
 	}

@@ -78,14 +78,14 @@ func (m *Model) showBug() tea.Cmd {
 	})
 }
 
-// offerCulprit lets the source view show the line at fault at the two moments around the damage.
+// offerCulprit lets the source view show the line at fault at the two moments around the damage, and the changes to raft.
 func (m *Model) offerCulprit() {
 	var culprit *finding.Culprit
 	if b := m.bugView(); b.before || b.after {
 		culprit = m.bug.culprit
 	}
-	if s := &m.scene; s.Culprit != culprit {
-		s.Culprit = culprit
+	if s := &m.scene; s.Culprit != culprit || s.Diff != m.src.Diff {
+		s.Culprit, s.Diff = culprit, m.src.Diff
 		s.Touch()
 	}
 }

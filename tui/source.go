@@ -88,7 +88,8 @@ func (m *Model) askSource() tea.Cmd {
 
 // showSource shows the source view for a node or a machine.
 func (m *Model) showSource(t peek.Topic) {
-	if m.show(viewSource); t.Node != "" {
+	m.show(viewSource)
+	if m.display.blame(false); t.Node != "" {
 		m.scene.Choose(pane.SelectNode(m.scene.View, t.Node))
 		m.display.looked.at = m.scene.Selection() // the next view is about the subject again
 	} else {

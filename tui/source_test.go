@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/tui/internal/peek"
@@ -190,4 +191,23 @@ expect told exec@last ok
 	c.page().shows("n2 is in appendEntries")
 	c.pointsAt("StoreLogs")
 	c.keys("{").shows("[n1]", "replicate n2")
+}
+
+func TestSourceOpensOnTheUsersChange(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 80, 24).keys("w", "enter", "s", "6")
+	edit := listing.Edit{Frame: c.m.scene.Source.Places[0].Stack[0], Lines: 1, Was: []listing.Line{{{Text: "  old()"}}}}
+	c.m.src.Diff = &listing.Diff{Release: "v1.7.3", Edits: []listing.Edit{edit}}
+	c.keys("1", "s", "6")
+	for range 2 {
+		c.shows("[your change]", "Raft v1.7.3 has here: old()", "▶Δ", edit.Position(), "raft on n1")
+		c.keys("s")
+	}
+	c.keys("l").shows(" your change [")
+	c.keys("h").shows("[your change]")
+}
+
+func TestNodesThatHaveNotStarted(t *testing.T) {
+	t.Parallel()
+	liveCockpit(t, "cluster start=off", 80, 24, "forge n1 terms=1,2", "start n2").shows("not started")
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,14 +12,19 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/input"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/script/lesson"
 )
 
+// bugFlags are the flags of bug.
+type bugFlags struct {
+	look                cockpitFlags
+	text, source, check bool
+}
+
 func newBug(s streams) *cobra.Command {
-	var look cockpitFlags
-	var text, source bool
+	var f bugFlags
 	c := &cobra.Command{
 		Use:   "bug [flags] [NAME | WORDS]",
 		Short: "Show a known bug of hashicorp/raft, one step before its damage",
@@ -27,57 +33,67 @@ func newBug(s streams) *cobra.Command {
 			"see it happen, and a to read how you can notice, repair and avoid it. The cluster\n" +
 			"is live, so you can also go back and act differently.\n\n" +
 			"Without a NAME, the command lists the bugs. Other WORDS search their titles, symptoms,\n" +
-			"log lines and issue numbers. Without a terminal, the command prints the text.",
+			"log lines and issue numbers. Without a terminal, the command prints the text.\n\n" +
+			"--check is for a changed raft. It runs a bug's scenario with up to 100 seeds, until\n" +
+			"one shows the bug. The exit status is 1 if a bug is not seen, or if a rule breaks\n" +
+			"that no known bug explains. docs/break-raft.md says how to change raft.",
 		Example: "  raftscope bug\n" +
 			"  raftscope bug torn-vote\n" +
 			"  raftscope bug \"Installed remote snapshot\"\n" +
-			"  raftscope bug --text --source hung-disk",
-		Args: cobra.ArbitraryArgs,
-		RunE: func(c *cobra.Command, args []string) error {
-			if err := look.check(); err != nil {
-				return &usageError{c.CommandPath(), err}
-			}
-			if source && len(args) == 0 {
-				return &usageError{c.CommandPath(), errors.New("--source needs the NAME of a bug")}
-			}
-			if text || source || len(args) == 0 {
-				warnUnused(c, "without the cockpit", lookFlags...)
-			}
-			all := bugs()
-			if len(args) == 0 {
-				return listBugs(s.out, columns(s.out), all)
-			}
-			query := strings.Join(args, " ")
-			i := slices.IndexFunc(all, func(b bug) bool { return b.Name == query })
-			if i < 0 {
-				warnUnused(c, "in a search", "source")
-				return searchBugs(s.out, columns(s.out), all, query)
-			}
-			b := all[i]
-			if source {
-				return cleanly(c, s, func() error { return b.writeSource(c.Context(), s.out, columns(s.out), text) })
-			}
-			term, err := s.terminal("")
-			if err != nil || text {
-				_, err = io.WriteString(s.out, b.text(columns(s.out)))
-				return err
-			}
-			run, err := b.run()
-			if err != nil {
-				return err
-			}
-			if err := cleanly(c, s, func() error { return (&cockpit{s: s, term: term, flags: look}).showLive(c.Context(), run) }); err != nil {
-				return err
-			}
-			_, err = io.WriteString(s.out, notesText(columns(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them
-			return err
-		},
+			"  raftscope bug --text --source hung-disk\n" +
+			"  raftscope bug --check",
+		Args:              cobra.ArbitraryArgs,
+		RunE:              func(c *cobra.Command, args []string) error { return f.run(c, s, args) },
 		ValidArgsFunction: completeBug,
 	}
-	c.Flags().BoolVar(&text, "text", false, "print the text instead of opening the cockpit")
-	c.Flags().BoolVar(&source, "source", false, "run the bug, and print the line at fault with its stacks")
-	look.add(c)
+	c.Flags().BoolVar(&f.text, "text", false, "print the text instead of opening the cockpit")
+	c.Flags().BoolVar(&f.source, "source", false, "run the bug, and print the line at fault with its stacks")
+	c.Flags().BoolVar(&f.check, "check", false, "say if this build's raft still has the bug, or each of them")
+	f.look.add(c)
 	return c
+}
+
+func (f *bugFlags) run(c *cobra.Command, s streams, args []string) error {
+	if err := cmp.Or(f.look.check(), notBoth(c.Flags(), "check", "text", "source")); err != nil {
+		return &usageError{c.CommandPath(), err}
+	}
+	if f.source && len(args) == 0 {
+		return &usageError{c.CommandPath(), errors.New("--source needs the NAME of a bug")}
+	}
+	if f.text || f.source || f.check || len(args) == 0 {
+		warnUnused(c, "without the cockpit", lookFlags...)
+	}
+	all := bugs()
+	if f.check {
+		chosen, err := bugsNamed(all, args)
+		if err != nil {
+			return err
+		}
+		return cleanly(c, s, func() error { return checkBugs(c.Context(), s, chosen) })
+	}
+	if len(args) == 0 {
+		return listBugs(s.out, columns(s.out), all)
+	}
+	query := strings.Join(args, " ")
+	i := slices.IndexFunc(all, func(b bug) bool { return b.Name == query })
+	if i < 0 {
+		warnUnused(c, "in a search", "source")
+		return searchBugs(s.out, columns(s.out), all, query)
+	}
+	b := all[i]
+	if f.source {
+		return cleanly(c, s, func() error { return b.writeSource(c.Context(), s, f.text) })
+	}
+	term, err := s.terminal("")
+	if err != nil || f.text {
+		_, err = io.WriteString(s.out, b.text(columns(s.out)))
+		return err
+	}
+	if err := cleanly(c, s, func() error { return b.show(c.Context(), &cockpit{s: s, term: term, flags: f.look}) }); err != nil {
+		return err
+	}
+	_, err = io.WriteString(s.out, notesText(columns(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them
+	return err
 }
 
 // bug is a finding in the gallery.
@@ -95,6 +111,20 @@ func bugs() (all []bug) {
 	}
 	slices.SortStableFunc(all, func(a, b bug) int { return cmp.Compare(a.Harm, b.Harm) })
 	return all
+}
+
+// bugsNamed returns the bugs with these names, or all if there are none.
+func bugsNamed(all []bug, names []string) ([]bug, error) {
+	var known []string
+	for _, b := range all {
+		known = append(known, b.Name)
+	}
+	for _, name := range names {
+		if !slices.Contains(known, name) {
+			return nil, human.Unknown("bug", name, known)
+		}
+	}
+	return slices.DeleteFunc(all, func(b bug) bool { return len(names) > 0 && !slices.Contains(names, b.Name) }), nil
 }
 
 // searchBugs lists the bugs that match a query. It fails if there are none.
@@ -132,13 +162,16 @@ func (b bug) matches(query string) bool {
 	return len(wanted) > 0 && !slices.ContainsFunc(wanted, func(word string) bool { return !strings.Contains(text, word) })
 }
 
-// run returns the bug's scenario. A file of the same name in the working folder must not replace it.
-func (b bug) run() (liveRun, error) {
-	file, err := input.ShippedScenario(b.Name)
-	if err != nil {
-		return liveRun{}, err
+// show opens the cockpit one step before the damage.
+func (b bug) show(ctx context.Context, p *cockpit) error {
+	own, err := b.scenario()
+	if err == nil && listing.Release() != listing.Pinned {
+		own.File, _, err = b.stage(ctx, p.s.err)
 	}
-	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: b.Name, bug: &b.Exhibit}, nil
+	if err != nil {
+		return err
+	}
+	return p.showLive(ctx, liveRun{cluster: own.File.Cluster, lesson: lesson.Of(own.File), name: b.Name, bug: &b.Exhibit})
 }
 
 // listBugs prints bugs by their harm. width is the largest length of a line.
@@ -158,6 +191,9 @@ func listBugs(w io.Writer, width int, all []bug) error {
 		out.WriteString(hanging(width, column, "  "+b.Name, b.Title))
 	}
 	advise(&out, "\nThese are bugs in hashicorp/raft v1.7.3. To see one happen, type:\n  raftscope bug %s\n", all[0].Name)
+	if raft := listing.Release(); raft != listing.Pinned {
+		advise(&out, "To see which of them raft %s has, type:\n  raftscope bug --check\n", raft)
+	}
 	_, err := io.WriteString(w, out.String())
 	return err
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -12,17 +11,19 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
 	"raftscope/internal/base/source/listing"
-	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/script/scenario"
 )
 
 // excerptLines is how many lines an excerpt has on each side of its own.
 const excerptLines = 5
 
 // writeSource runs the bug's scenario, and prints the line at fault with the stacks that lead there.
-func (b bug) writeSource(ctx context.Context, w io.Writer, width int, withText bool) error {
-	culprit, err := b.culprit(ctx)
+func (b bug) writeSource(ctx context.Context, s streams, withText bool) error {
+	_, step, err := b.stage(ctx, s.err)
+	if err != nil {
+		return err
+	}
+	culprit, err := b.CulpritIn(step)
 	if err != nil {
 		return err
 	}
@@ -32,7 +33,7 @@ func (b bug) writeSource(ctx context.Context, w io.Writer, width int, withText b
 	if err != nil {
 		return err
 	}
-	heading := "The line at fault"
+	width, heading := columns(s.out), "The line at fault"
 	if !trace.Exact {
 		heading = "The nearest call to the fault"
 	}
@@ -44,24 +45,8 @@ func (b bug) writeSource(ctx context.Context, w io.Writer, width int, withText b
 	if withText {
 		parts = slices.Insert(parts, 0, b.text(width))
 	}
-	_, err = io.WriteString(w, strings.Join(parts, "\n"))
+	_, err = io.WriteString(s.out, strings.Join(parts, "\n"))
 	return err
-}
-
-func (b bug) culprit(ctx context.Context) (finding.Culprit, error) {
-	file, err := input.ShippedScenario(b.Name)
-	if err != nil {
-		return finding.Culprit{}, err
-	}
-	verdict, err := scenario.Run(ctx, file, io.Discard, scenario.Options{Whole: true})
-	if ctx.Err() != nil || verdict.Kept == nil { // with another release of raft, a command after the damage may fail
-		return finding.Culprit{}, cmp.Or(ctx.Err(), err)
-	}
-	step, ok, err := b.StepIn(verdict.Kept.View())
-	if !ok {
-		return finding.Culprit{}, cmp.Or(err, fmt.Errorf("with raft %s, the scenario ends without its damage. See: raftscope run %s", listing.Release(), b.Name))
-	}
-	return b.CulpritIn(step)
 }
 
 // excerpt returns the lines around a frame. Without the source, it returns a link and what to do.

@@ -43,6 +43,7 @@ type checkJSON struct {
 
 	diagnoses []finding.Diagnosis
 	answers   finding.Answers
+	raft      string  // the version that has made the recording
 	rules     int     // how many apply to the run
 	last      sm.Time // of the last event
 	part      string  // the flags that keep only a part of a whole run
@@ -149,6 +150,9 @@ func (c *checkJSON) write(w io.Writer) error {
 	}
 	for _, line := range finding.Summary(c.diagnoses) {
 		fmt.Fprintf(&b, "%s: %s\n", name, line)
+	}
+	if finding.SuspectsCopy(c.raft, c.diagnoses) {
+		fmt.Fprintf(&b, "%s: %s\n", name, finding.Advice(c.raft))
 	}
 	for _, line := range c.Diverged {
 		fmt.Fprintf(&b, "%s: %s\n", name, human.Clean(line))

@@ -11,6 +11,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
+	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar/runend"
@@ -45,6 +46,7 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	}
 	got := &c.got
 	got.File, got.Join, got.Damage, got.Lost, got.Complete = in.String(), c.facts.Join(), file.damage, file.lost, file.complete
+	got.raft = file.header.Versions[source.RaftModule]
 	c.finish(file.end)
 	if !in.cutsLater() { // else useIndex has warned
 		for _, d := range got.Damage {

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/base/files/datadir"
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/cli/live"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
@@ -170,7 +171,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	return p.showBranches(ctx, all, tui.Source{
 		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: sentences(append(run.saved.problems, run.notice, notice)...), FromFiles: run.fromFiles,
 		Saved: run.saved.Investigation, Clusters: others, Return: run.resumed == nil,
-		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Bug: run.bug, Course: run.course,
+		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: listing.Changes(),
 	})
 }
 

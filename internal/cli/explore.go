@@ -82,6 +82,9 @@ func newExplore(s streams) *cobra.Command {
 				return err
 			}
 			defer search.Close()
+			if search.SetAside != "" {
+				fmt.Fprintf(s.err, "raftscope: this is another build, so the search starts again. The earlier results are now in %s\n", human.ShellWord(search.SetAside))
+			}
 			return cleanly(c, s, func() error { return f.search(c.Context(), s, search, opt.Length) })
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {

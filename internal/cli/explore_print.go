@@ -8,11 +8,13 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
-	"raftscope/internal/hunt/shrink"
 )
 
 // gapsMax is how many unfinished shards the summary lists.
@@ -34,7 +36,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		advise(&b, "     raftscope open %s\n\n", human.ShellWord(bug.File))
 	}
 	if slices.ContainsFunc(sum.New, func(bug explore.Bug) bool { return !bug.Classes[0].InApp() }) {
-		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+shrink.Advice)
+		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+finding.Advice(sum.Versions[source.RaftModule]))
 		b.WriteByte('\n')
 	}
 	if len(sum.Known) > 0 {
@@ -80,6 +82,9 @@ func writeExplored(b *strings.Builder, sum explore.Summary) {
 		options += " --shard " + sum.Shard
 	}
 	fmt.Fprintf(b, "options   %s\n", options)
+	if raft := sum.Versions[source.RaftModule]; raft == listing.LocalCopy {
+		fmt.Fprintf(b, "raft      %s\n", raft)
+	}
 	switch {
 	case sum.Shard != "" && sum.SeedsPlanned == 0:
 		fmt.Fprintf(b, "explored  nothing: this shard has no seed. DURATION needs %s for each shard\n", virtualWords(random.SeedLength))

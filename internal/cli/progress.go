@@ -59,12 +59,17 @@ func showIndexing(w io.Writer, in *runFiles, l *window.Reader) (erase func()) {
 
 // showCount shows on w how many things are done, and for how long it has waited. Like showProgress, it needs a terminal.
 func showCount(w io.Writer, things string, done func() int64, total int) (erase func()) {
+	return showStatus(w, func() string { return fmt.Sprintf("%d of %d %s", done(), total, things) })
+}
+
+// showStatus is showCount for any words. They must not get shorter.
+func showStatus(w io.Writer, status func() string) (erase func()) {
 	if !isTerminal(w) {
 		return func() {}
 	}
 	began, width := time.Now(), 0
 	stop := repeatedly(func() {
-		width, _ = fmt.Fprintf(w, "\rraftscope: %d of %d %s after %d s. Ctrl-C prints what is done", done(), total, things, time.Since(began)/time.Second)
+		width, _ = fmt.Fprintf(w, "\rraftscope: %s after %d s. Ctrl-C prints what is done", status(), time.Since(began)/time.Second)
 	})
 	return func() {
 		stop()

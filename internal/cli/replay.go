@@ -134,6 +134,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		}
 	}
 	src.Timeline, src.Name, src.Seed = end().Timeline(), in.title(), l.Header().Seed
+	src.Diff = live.Origin(l.Header()).Changes()
 	src.Load, src.Loading, src.QuitIfEmpty = read, l.Progress, in.servers != nil
 	err = p.showBranches(ctx, all, src)
 	stop()

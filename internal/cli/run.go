@@ -180,6 +180,9 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 		verdict, err = runOnce(ctx, file, s, f.record, opt)
 	}
 	blameFirstElection(ctx, s.err, file, verdict, err)
+	if ctx.Err() == nil {
+		blameOtherRaft(s.err, file, verdict, err)
+	}
 	if f.stats {
 		writeStats(s.err, verdict, file.Cluster.Wall)
 	}

@@ -9,6 +9,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/script/share"
 	"raftscope/recorder"
@@ -51,9 +53,13 @@ func otherBuild(theirs, ours map[string]string) string {
 	differs := func(name string) string {
 		return fmt.Sprintf("%s %q, and this is %q", name, human.Clip(theirs[name], 60), ours[name])
 	}
-	const raft = "github.com/hashicorp/raft"
+	const raft = source.RaftModule
 	text := "another build of raftscope"
 	switch hash := theirs[engine.BuildKey]; {
+	case theirs[raft] == listing.LocalCopy && hash != ours[engine.BuildKey]:
+		text += ", whose raft was a local copy"
+	case ours[raft] == listing.LocalCopy && hash != ours[engine.BuildKey]:
+		text += ", and raft is now a local copy"
 	case theirs["raftscope"] != ours["raftscope"]:
 		text = differs("raftscope")
 	case theirs[raft] != ours[raft] && ours[raft] != "": // a test binary does not know its dependencies
@@ -75,6 +81,14 @@ func otherBuild(theirs, ours map[string]string) string {
 func goRelease(v string) string {
 	v, _, _ = strings.Cut(v, " ") // experiments follow
 	return human.Clip(version.Lang(v), 20)
+}
+
+// Changes returns how the run's raft differs from its release, or nil. Only the build that has made a run knows that.
+func (o Origin) Changes() *listing.Diff {
+	if otherBuild(o.Versions, engine.Versions()) != "" {
+		return nil
+	}
+	return listing.Changes()
 }
 
 // Explain adds the likely reason to the error of a run that has diverged.

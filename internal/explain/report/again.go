@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/replay"
 )
 
@@ -22,6 +24,9 @@ func again(b *strings.Builder, m *replay.Machine, src Source) {
 	with := ""
 	if version := src.Versions["raftscope"]; strings.HasPrefix(version, "v") {
 		with = " with raftscope " + prose(version)
+	}
+	if src.Versions[source.RaftModule] == listing.LocalCopy {
+		with += ", if raft has the same local changes"
 	}
 	if app := m.App(); app != "" {
 		with += ", in a program that has the app " + code(app)

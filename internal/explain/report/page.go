@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
@@ -57,7 +58,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 		paragraph(&b, prose(human.Sentence(line)))
 	}
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
-	brokenRules(&b, v)
+	brokenRules(&b, v, src.Versions[source.RaftModule])
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, near, m)
 	happened(&b, near, m)
@@ -159,13 +160,10 @@ func (l *lostWrites) besides(v replay.View, m *replay.Machine) string {
 	return " This run also lost " + human.JoinAnd(names) + "."
 }
 
-// raftModule is the name of hashicorp/raft in Source.Versions.
-const raftModule = "github.com/hashicorp/raft"
-
 // Origin says in plain text what kind of run this is, and what raftscope is.
 func Origin(v replay.View, src Source) string {
 	t := v.Timeline()
-	raft := strings.TrimSpace("hashicorp/raft " + src.Versions[raftModule])
+	raft := strings.TrimSpace("hashicorp/raft " + src.Versions[source.RaftModule])
 	switch {
 	case t.Derived():
 		return "This is derived from the logs of servers by raftscope, a debugger for raft."
@@ -199,8 +197,8 @@ func inferredLinks(v replay.View) string {
 // brokenMax is how many broken rules a page has.
 const brokenMax = 3
 
-// brokenRules writes which of raft's rules the run breaks.
-func brokenRules(b *strings.Builder, v replay.View) {
+// brokenRules writes which of raft's rules the run breaks. raft is the version that has made it.
+func brokenRules(b *strings.Builder, v replay.View, raft string) {
 	all := v.BrokenRules()
 	if len(all) == 0 {
 		return
@@ -216,8 +214,12 @@ func brokenRules(b *strings.Builder, v replay.View) {
 	if n := v.CountBroken("") - brokenMax; n > 0 {
 		fmt.Fprintf(b, "- %d more\n", n)
 	}
-	for _, line := range finding.Summary(finding.ExplainRules(v)) {
+	diagnoses := finding.ExplainRules(v)
+	for _, line := range finding.Summary(diagnoses) {
 		paragraph(b, prose(human.Sentence(line)))
+	}
+	if finding.SuspectsCopy(raft, diagnoses) {
+		paragraph(b, finding.Advice(raft))
 	}
 }
 

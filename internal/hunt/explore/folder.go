@@ -95,6 +95,23 @@ func (f *folder) close() error {
 	return cmp.Or(evenWithoutLocks(filelock.Unlock(f.lock.Fd())), f.lock.Close())
 }
 
+// setAside closes the folder, and gives it a new name like DIR-old1, which it returns.
+func (f *folder) setAside() (string, error) {
+	if err := f.close(); err != nil { // Windows cannot rename it while it is open
+		return "", err
+	}
+	for n, dir := 1, filepath.Clean(f.dir); ; n++ {
+		name := fmt.Sprintf("%s-old%d", dir, n)
+		if _, err := os.Lstat(name); err == nil {
+			continue
+		}
+		if os.Rename(dir, name) != nil {
+			return "", fmt.Errorf("%s has the results of another build, and cannot be renamed. Choose another folder with --out", f.dir)
+		}
+		return name, nil
+	}
+}
+
 // evenWithoutLocks lets a search run on a file system that cannot lock.
 func evenWithoutLocks(err error) error {
 	if errors.Is(err, errors.ErrUnsupported) {

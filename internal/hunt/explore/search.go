@@ -16,6 +16,9 @@ import (
 
 // Search is a search with its folder. Progress and Summary may be called while Run runs.
 type Search struct {
+	// SetAside is where Open has moved the folder, because it had the results of another build. It is "" otherwise.
+	SetAside string
+
 	opt    Options
 	random random.Options
 	tools  tools
@@ -67,7 +70,7 @@ func open(opt Options, id identity, t tools) (*Search, error) {
 		return nil, err
 	}
 	s.random.Scenarios = opt.Counted != nil
-	if s.folder, s.state, err = openFolder(opt.Dir); err != nil {
+	if err = s.takeFolder(id); err != nil {
 		return nil, err
 	}
 	if err = s.plan(id); err == nil {
@@ -80,6 +83,18 @@ func open(opt Options, id identity, t tools) (*Search, error) {
 	}
 	s.before = s.live().Virtual
 	return s, nil
+}
+
+// takeFolder opens the folder. After a rebuild, its results say nothing about this program, and it starts a new one. A
+// search by a release is too valuable to restart unasked, so plan refuses another release.
+func (s *Search) takeFolder(id identity) (err error) {
+	if s.folder, s.state, err = openFolder(s.opt.Dir); err != nil || s.state == nil || !id.rebuilt(s.state.identity) {
+		return err
+	}
+	if s.SetAside, err = s.folder.setAside(); err == nil {
+		s.folder, s.state, err = openFolder(s.opt.Dir)
+	}
+	return err
 }
 
 // plan makes the state fit the options, or says why it cannot.

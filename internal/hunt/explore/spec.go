@@ -95,14 +95,22 @@ func identify(s Spec) (id identity, err error) {
 	// The shards of a release may run on different systems.
 	delete(id.Versions, engine.BuildKey)
 	delete(id.Versions, engine.SystemKey)
-	if v := id.Versions["raftscope"]; !strings.HasPrefix(v, "v") || strings.HasSuffix(v, "+dirty") { // many builds share such a version
+	if engine.Editable() {
 		program, err := engine.Build()
 		if err != nil {
 			return id, fmt.Errorf("find the version of raftscope: %w", err)
 		}
-		id.Versions["raftscope"] = strings.TrimSpace(v + " build " + program)
+		id.Versions["raftscope"] = strings.TrimSpace(id.Versions["raftscope"] + " " + buildWord + program)
 	}
 	return id, nil
+}
+
+// buildWord precedes the program's hash in the version of raftscope.
+const buildWord = "build "
+
+// rebuilt reports whether another program has made other, and one of the two is no release.
+func (id identity) rebuilt(other identity) bool {
+	return !maps.Equal(id.Versions, other.Versions) && strings.Contains(id.Versions["raftscope"]+other.Versions["raftscope"], buildWord)
 }
 
 // digest returns a short hash of the regular files in and below paths, or "" without paths.

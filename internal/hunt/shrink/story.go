@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
@@ -20,9 +21,6 @@ import (
 // sentencesMax is how many things a comment lists. The cockpit shows it as one page.
 const sentencesMax = 12
 
-// Advice says what to do with a violation that no finding explains.
-const Advice = "It may be a bug in raft, or a mistake in raftscope. Please report it to raftscope first, with the scenario. CONTRIBUTING.md says how."
-
 // explanation returns the title for a class, and paragraphs about its cause.
 func explanation(class finding.Class) (title string, why []string) {
 	if class.NearMiss {
@@ -32,7 +30,7 @@ func explanation(class finding.Class) (title string, why []string) {
 		return "A run that breaks " + class.Rule, []string{class.Blame()}
 	}
 	if class.New() {
-		text := "No known bug explains this. " + Advice
+		text := "No known bug explains this. " + finding.Advice(listing.Release())
 		if class.Place != "" {
 			text += " To look for the cause in raft, begin at " + class.Place + "."
 		}

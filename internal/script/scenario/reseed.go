@@ -33,13 +33,7 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, progress func(fai
 	if f.Cluster.Wall {
 		return 0, errors.New("a seed does not decide what happens on the wall clock, expected a scenario in virtual time")
 	}
-	clusters := []grammar.Cluster{f.Cluster}
-	for seed := uint64(1); seed <= last; seed++ {
-		if c := f.Cluster; seed != c.Seed {
-			c.Seed = seed
-			clusters = append(clusters, c)
-		}
-	}
+	clusters := append([]grammar.Cluster{f.Cluster}, otherSeeds(f.Cluster, last)...)
 	none, furthest, failed := &NoSeedError{Last: last}, grammar.Pos{}, 0
 	for t := range trials(ctx, f, clusters) {
 		if t.err != nil || t.passed() {
@@ -59,6 +53,17 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, progress func(fai
 		progress(failed)
 	}
 	return 0, none
+}
+
+// otherSeeds returns a cluster with the seeds from 1 to last, except its own.
+func otherSeeds(own grammar.Cluster, last uint64) (all []grammar.Cluster) {
+	for seed := uint64(1); seed <= last; seed++ {
+		if c := own; seed != c.Seed {
+			c.Seed = seed
+			all = append(all, c)
+		}
+	}
+	return all
 }
 
 func comparePos(a, b grammar.Pos) int {

@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/overview"
@@ -60,7 +61,8 @@ type Scene struct {
 
 	Source  *peek.Answer     // nil unless the user looks into raft; it stays until the next one has arrived
 	Culprit *finding.Culprit // around the damage of a bug, else nil
-	Blames  bool             // the source view shows the culprit, if there is one, instead of the selection
+	Diff    *listing.Diff    // how raft differs from its release, or nil
+	Blames  bool             // the source view shows the Suspect, if there is one, instead of the selection
 
 	Heartbeats bool                     // followers that hear their leader show their timers too
 	Readings   map[string]facts.Reading // of the timers, by node; see Timer

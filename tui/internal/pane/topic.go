@@ -8,8 +8,8 @@ import (
 
 // Topic returns what the source is shown for: a culprit, the selection, or else the subject, the leader or the first node.
 func (s *Scene) Topic() peek.Topic {
-	if s.Blames && s.Culprit != nil {
-		return peek.Topic{Culprit: s.Culprit}
+	if t, ok := s.Suspect(); ok && s.Blames {
+		return t
 	}
 	if s.Node != "" {
 		return peek.Topic{Node: s.Node}
@@ -26,6 +26,14 @@ func (s *Scene) Topic() peek.Topic {
 		node = all[0]
 	}
 	return peek.Topic{Node: node}
+}
+
+// Suspect returns the code to look at first: the fault of a known bug, or else what the user has changed in raft.
+func (s *Scene) Suspect() (t peek.Topic, ok bool) {
+	if s.Culprit != nil {
+		return peek.Topic{Culprit: s.Culprit}, true
+	}
+	return peek.Topic{Diff: s.Diff}, s.Diff != nil
 }
 
 // SourceIsCurrent reports whether Source is about this moment and this selection. The wall clock's present

@@ -17,11 +17,12 @@ import (
 	"raftscope/sm"
 )
 
-// Topic is a node, a machine or the fault of a bug.
+// Topic is a node, a machine, the fault of a bug, or the changes to raft.
 type Topic struct {
 	Node    string
 	Machine sm.ID
 	Culprit *finding.Culprit
+	Diff    *listing.Diff
 }
 
 // Question is a topic at a moment. It is comparable.
@@ -95,6 +96,8 @@ func Ask(ctx context.Context, t source.Target, q Question) *Answer {
 		a.Err = ErrNoTarget
 	case q.Culprit != nil:
 		a.Err = a.culprit(ctx)
+	case q.Diff != nil:
+		a.edits(ctx)
 	case q.Node != "":
 		a.Err = a.goroutines(ctx)
 	case m.Known() && q.Change.Node != "":

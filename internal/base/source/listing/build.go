@@ -21,6 +21,12 @@ const (
 	devel          = "(devel)"     // Go's word for a module without a version
 )
 
+// Values of Release.
+const (
+	Pinned    = "v1.7.3"       // the release of the default build, for which the scenarios were written
+	LocalCopy = "(local copy)" // raft comes from a directory, so it may have any change. Recordings have this text
+)
+
 var (
 	pseudoVersion = regexp.MustCompile(`\d{14}-([0-9a-f]{12})$`)
 	capital       = regexp.MustCompile(`[A-Z]`) // the module cache spells A as !a
@@ -30,6 +36,7 @@ var (
 type build struct {
 	module, version string // after any replacement
 	sum             string // as in go.sum, or "" if Go has not recorded it
+	replaces        string // the version that a replacement stands for, or ""
 }
 
 var thisBuild = sync.OnceValue(func() build {
@@ -43,20 +50,36 @@ var thisBuild = sync.OnceValue(func() build {
 func buildOf(deps []*debug.Module) build {
 	for _, m := range deps {
 		if m.Path == source.RaftModule {
-			m = cmp.Or(m.Replace, m)
-			return build{m.Path, cmp.Or(m.Version, devel), m.Sum}
+			used := cmp.Or(m.Replace, m)
+			b := build{module: used.Path, version: used.Version, sum: used.Sum}
+			if b.version == "" || b.version == devel {
+				b.version = LocalCopy
+			}
+			if m.Replace != nil {
+				b.replaces = m.Version
+			}
+			return b
 		}
 	}
-	for file, functions := range compiled() { // a test binary may list no modules
-		if _, version, ok := strings.Cut(path.Base(path.Dir(file)), "@"); ok && functions[0].InRaft() {
-			return build{module: source.RaftModule, version: version}
+	origin := raftOrigin() // a test binary may list no modules
+	if _, version, ok := strings.Cut(path.Base(origin), "@"); ok {
+		return build{module: source.RaftModule, version: version}
+	}
+	return build{module: source.RaftModule, version: LocalCopy}
+}
+
+// raftOrigin returns the directory in which the compiler saw raft, or "".
+func raftOrigin() string {
+	for file, functions := range compiled() {
+		if path.Base(file) == "raft.go" && functions[0].InRaft() {
+			return path.Dir(file)
 		}
 	}
-	return build{module: source.RaftModule, version: devel}
+	return ""
 }
 
 func (b build) link(f source.Frame) string {
-	if !f.InRaft() || b.version == devel || !strings.HasPrefix(b.module, "github.com/") {
+	if !f.InRaft() || b.version == LocalCopy || !strings.HasPrefix(b.module, "github.com/") {
 		return ""
 	}
 	ref := b.version
@@ -78,13 +101,15 @@ func (b build) find(origin string) (tree, error) {
 			return t, nil
 		case err == nil && dir == b.inCache():
 			problem = "raft's source has changed in the module cache, which go clean -modcache empties"
+		case err == nil && b.version == LocalCopy:
+			problem = human.Clean(dir) + " has changed since this program was built"
 		case err == nil:
 			problem = fmt.Sprintf("%s is not an exact copy of raft %s", human.Clean(dir), b.version)
 		case dir == chosen:
 			problem = fmt.Sprintf("%s=%s is not raft's source", sourceVariable, human.ShellWord(dir))
 		}
 	}
-	if b.version == devel {
+	if b.version == LocalCopy {
 		return nil, fmt.Errorf("%s. Build again, or set %s to the source of this build", problem, sourceVariable)
 	}
 	advice := fmt.Sprintf("Run go mod download %s@%s, or set %s to a clean checkout of it", b.module, b.version, sourceVariable)
@@ -96,7 +121,11 @@ func (b build) find(origin string) (tree, error) {
 
 // places returns the directories that may have the source.
 func (b build) places(origin string) (dirs []string) {
-	for _, dir := range []string{origin, b.inArchive(), b.inCache()} {
+	elsewhere := b.inCache()
+	if b.version == LocalCopy { // with -trimpath, only the replacement's path is left
+		elsewhere, _ = filepath.Abs(b.module)
+	}
+	for _, dir := range []string{origin, b.inArchive(), elsewhere} {
 		if filepath.IsAbs(dir) {
 			dirs = append(dirs, dir)
 		}

@@ -6,5 +6,5 @@
 //
 // Go records no checksum for vendored modules, for replacements by a directory, and for the main
 // module. There, each function must begin on the same line as in the running program. An edit that
-// moves no function goes unnoticed.
+// moves no function goes unnoticed. [Changes] compares such a copy with the release.
 package listing

@@ -76,7 +76,7 @@ func read(file string) ([]byte, error) {
 	return os.ReadFile(file)
 }
 
-// Release returns the version of raft in this program, like v1.7.3. It is "(devel)" for a raft from a directory.
+// Release returns the version of raft in this program, like v1.7.3. It is LocalCopy for a raft from a directory.
 func Release() string { return thisBuild().version }
 
 // Link returns the address of a frame's line on GitHub. It is "" outside of raft, and for a raft that is not published there.

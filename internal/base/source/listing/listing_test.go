@@ -79,7 +79,7 @@ func trimmed(t *testing.T) (tree, build) {
 	}
 	t.Setenv("GOMODCACHE", t.TempDir())
 	t.Setenv(sourceVariable, "")
-	return maps.Clone(files), build{source.RaftModule, Release(), string(sum[1])}
+	return maps.Clone(files), build{module: source.RaftModule, version: Release(), sum: string(sum[1])}
 }
 
 func TestFindInACheckout(t *testing.T) {

@@ -55,6 +55,7 @@ func (p *Pane) follow(s *pane.Scene) *peek.Place {
 	switch {
 	case was == nil || a.Topic != old.Topic:
 		p.places, p.inStack = pane.List{At: a.Start}, false
+	case a.Diff != nil: // its places never change
 	case a.Parked:
 		p.places.At = max(0, slices.IndexFunc(a.Places, func(g peek.Place) bool { return g.Name == was.Name }))
 	default:

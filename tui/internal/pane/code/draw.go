@@ -40,7 +40,7 @@ func (p *Pane) drawPlaces(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.places.Fit(len(all), h)
 	nodes, names, lines := 0, 0, 0
 	for _, at := range all {
-		if p.answer.Node == "" {
+		if p.answer.Node == "" && p.answer.Diff == nil {
 			nodes = max(nodes, grid.Width(shown(s, at.Node))+1)
 		}
 		names, lines = max(names, grid.Width(shown(s, at.Name))), max(lines, positionWidth(at.Stack[0]))

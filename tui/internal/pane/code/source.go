@@ -37,6 +37,9 @@ func (p *Pane) drawSource(c grid.Canvas, s *pane.Scene, f source.Frame) {
 		number := top + y + 1
 		c.Int(margin-1-digits(number), y, theme.Soft, int64(number))
 		drawLine(c.Sub(grid.Rect{X: margin, Y: y, W: w - margin, H: 1}), line, shared)
+		if s.Diff.Has(f.File, number) {
+			c.Rune(1, y, theme.Spike|grid.Strong, theme.Changed)
+		}
 		if number == f.Line {
 			c.Rune(0, y, theme.Strong, theme.Head)
 			c.Mark(0, y, w, grid.Strong)

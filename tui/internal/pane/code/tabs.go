@@ -12,7 +12,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// tab is a topic in the first row: the fault of a bug, a machine, and then each node.
+// tab is a topic in the first row: the scene's suspect, a machine, and then each node.
 type tab struct {
 	peek.Topic
 	text string
@@ -26,8 +26,10 @@ const tabMax = 22
 func (p *Pane) listTabs(s *pane.Scene) int {
 	now := s.Topic()
 	p.tabs = p.tabs[:0]
-	if s.Culprit != nil {
-		p.tabs = append(p.tabs, tab{Topic: peek.Topic{Culprit: s.Culprit}, text: "the bug"})
+	if t, ok := s.Suspect(); t.Culprit != nil {
+		p.tabs = append(p.tabs, tab{Topic: t, text: "the bug"})
+	} else if ok {
+		p.tabs = append(p.tabs, tab{Topic: t, text: "your change"})
 	}
 	for _, t := range []peek.Topic{now, {Machine: p.machine}, {Machine: s.Subject}} {
 		if m := s.View.Machine(t.Machine); m.Known() && m.Kind().Model() != catalog.Node {
@@ -60,7 +62,7 @@ func (p *Pane) clickTab(s *pane.Scene, x int) pane.Action {
 }
 
 func (t tab) selection(s *pane.Scene) pane.Action {
-	if t.Culprit != nil {
+	if t.Culprit != nil || t.Diff != nil {
 		return pane.Blame{}
 	}
 	if t.Node != "" {

@@ -248,7 +248,7 @@ func (p *page) blockers(m replay.MachineView) {
 // source writes the line of each goroutine of a node, or the line at which the source view opens for a machine.
 func (p *page) source() {
 	switch a := p.s.Source; {
-	case !p.s.SourceIsCurrent() || a.Err != nil || a.Culprit != nil:
+	case !p.s.SourceIsCurrent() || a.Err != nil || a.Culprit != nil || a.Diff != nil:
 	case a.Parked:
 		p.heading("goroutines", "")
 		for _, g := range a.Places {

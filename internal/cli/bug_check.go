@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+
+	"raftscope/engine"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source/listing"
+	"raftscope/internal/cli/input"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/scenario"
+)
+
+// scenario returns the bug with its scenario. A file of the same name in the working folder must not replace that.
+func (b bug) scenario() (scenario.Bug, error) {
+	file, err := input.ShippedScenario(b.Name)
+	return scenario.Bug{Finding: b.Finding, File: file}, err
+}
+
+// checkBugs says which bugs this program's raft still has. It prints what is done, even if the rest is not.
+func checkBugs(ctx context.Context, s streams, all []bug) (stopped error) {
+	if err := engine.Reproducible(); err != nil {
+		return err
+	}
+	bugs := make([]scenario.Bug, len(all))
+	for i, b := range all {
+		var err error
+		if bugs[i], err = b.scenario(); err != nil {
+			return err
+		}
+	}
+	var done []scenario.Sighting
+	var finished, runs atomic.Int64
+	erase := showStatus(s.err, func() string {
+		return fmt.Sprintf("%d of %s, %s", finished.Load(), human.Plural(len(all), "bug"), human.Plural(int(runs.Load()), "run"))
+	})
+	for sighting, err := range scenario.Check(ctx, bugs, func() { runs.Add(1) }) {
+		if stopped = err; err == nil {
+			done = append(done, sighting)
+			finished.Add(1)
+		}
+	}
+	erase()
+	text, asKnown := sightingsText(done, len(all))
+	switch _, err := io.WriteString(s.out, human.Advice(text)); {
+	case stopped != nil:
+		return stopped
+	case err == nil && !asKnown:
+		return errFailed
+	default:
+		return err
+	}
+}
+
+// sightingsText words the results so far. asKnown means that each bug is still there, and that nothing else has shown.
+func sightingsText(all []scenario.Sighting, planned int) (text string, asKnown bool) {
+	var table human.Table
+	var b strings.Builder
+	seen, fresh := 0, 0
+	for _, s := range all {
+		if s.Seen {
+			seen++
+			table.Add(s.Name, fmt.Sprintf("still there, with seed %d", s.Seed), repeatLine(s.Name, s.Seed))
+		} else {
+			table.Add(s.Name, "not seen in "+human.Plural(s.Tried, "seed"))
+		}
+		for _, u := range s.New {
+			fresh++
+			fmt.Fprintf(&b, "\nNEW  %s\n     %s\n", u.Class, repeatLine(s.Name, u.Seed))
+		}
+	}
+	if fresh > 0 {
+		b.WriteByte('\n')
+		writeWrapped(&b, "", "No known bug explains what is NEW. "+finding.Advice(listing.Release()))
+	}
+	if seen < len(all) {
+		b.WriteString("\nA bug that is not seen may still exist: its scenario is only one way to reach it.\nTo try other ways, type: raftscope explore\n")
+	}
+	fmt.Fprintf(&b, "= raft %s: %d of %d still there", listing.Release(), seen, planned)
+	if seen < len(all) {
+		fmt.Fprintf(&b, ", %d not seen", len(all)-seen)
+	}
+	if len(all) < planned {
+		fmt.Fprintf(&b, ", %d not checked", planned-len(all))
+	}
+	if fresh > 0 {
+		b.WriteString(", " + human.Plural(fresh, "new violation"))
+	}
+	return table.String() + b.String() + "\n", seen == planned && fresh == 0
+}
+
+func repeatLine(bug string, seed uint64) string {
+	return "raftscope run " + bug + variant{seed: &seed}.flags()
+}
+
+// stage returns the bug's scenario with a seed that shows its damage with this program's raft, and the step that does it.
+func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, finding.Step, error) {
+	own, err := b.scenario()
+	if err != nil {
+		return nil, finding.Step{}, err
+	}
+	done := sayIfSlow(progress, "looking for a seed that shows "+b.Name)
+	s, step, err := own.Stage(ctx, b.Exhibit)
+	if done(); err != nil {
+		return nil, step, err
+	}
+	if !s.Seen {
+		return nil, step, fmt.Errorf("with raft %s, none of %d seeds runs the scenario up to its damage. To see if the bug shows in another way, type: raftscope bug --check %s",
+			listing.Release(), s.Tried, b.Name)
+	}
+	file, err := variant{seed: &s.Seed}.of(own.File)
+	return file, step, err
+}
+
+// blameOtherRaft says what a run means if raft is not the release that the scenarios were written for. It takes what the run
+// has returned.
+func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict, stopped error) {
+	raft := listing.Release()
+	if raft == listing.Pinned {
+		return
+	}
+	if finding.SuspectsCopy(raft, v.Diagnoses) {
+		fmt.Fprintln(w, "raftscope:", finding.Advice(raft))
+	}
+	f, known := finding.Named(strings.TrimSuffix(filepath.Base(file.Name), input.ScenarioEnd))
+	if known && !(scenario.Bug{Finding: f}).ShownBy(v, stopped) {
+		advise(w, "raftscope: with raft %s, the bug may need another seed. To try them, type: raftscope bug --check %s\n", raft, f.Name)
+	}
+}
