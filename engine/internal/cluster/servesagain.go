@@ -47,7 +47,7 @@ func (s *server) calmReign() reign {
 	if slices.ContainsFunc(members, isCutOff) || !slices.ContainsFunc(members, func(m raft.Server) bool { return string(m.ID) == l.node.name }) {
 		return reign{}
 	}
-	return reign{leader, leader.raft.CurrentTerm()}
+	return reign{leader, currentTerm(leader.raft)}
 }
 
 // soundLife returns the life of a node whose raft runs without a fault of its own, or else nil.
