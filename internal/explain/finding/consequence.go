@@ -107,38 +107,3 @@ func dataIncludes(v replay.View, node string, entry replay.MachineView) bool {
 	}
 	return false
 }
-
-// stuckMajority returns a scene for each follower that keeps a leader from committing, as if that
-// follower were the violation. It returns nothing if the other voters are a majority.
-func (s *scene) stuckMajority() (stuck []*scene) {
-	leader := s.culprit()
-	if !s.breaks(rules.WriteCommits) || leader == "" {
-		return nil
-	}
-	current := 0
-	for _, node := range s.Voters(leader) {
-		switch n := s.Node(node); {
-		case !n.Up:
-		case n.Term == s.Node(leader).Term && n.Last == s.Node(leader).Last && n.LastTerm == n.Term && !s.refuses(node):
-			current++
-		default:
-			follower := *s
-			follower.Violation = rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{node, leader}}
-			stuck = append(stuck, &follower)
-		}
-	}
-	if current >= s.Quorum(leader).Needs() {
-		return nil
-	}
-	return stuck
-}
-
-// refuses reports whether a node has refused the last request of its leader.
-func (s *scene) refuses(node string) bool {
-	for m := range newestFirst(s.View, catalog.AppendFollower, node) {
-		if !m.Open() {
-			return m.StateName() == catalog.Rejected
-		}
-	}
-	return false
-}

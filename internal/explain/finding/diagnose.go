@@ -80,10 +80,8 @@ func (r *run) causeOf(s *scene) cause {
 	if f, ok := s.finding(); ok {
 		return cause{finding: &f}
 	}
-	for _, follower := range s.stuckMajority() {
-		if f, ok := follower.finding(); ok {
-			return cause{finding: &f}
-		}
+	if f, ok := s.stuckMajority(); ok {
+		return cause{finding: &f}
 	}
 	if s.isNearMiss() {
 		return cause{nearMiss: true}

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -20,17 +21,29 @@ var hungDisk = Finding{
 
 // leaderHangs reports whether a leader that makes no progress is waiting for its own disk, for entries or a backup.
 func (s *scene) leaderHangs() bool {
-	hangs := func(leader string) bool {
-		forBackup := func(m replay.MachineView) bool {
-			return m.Known() && m.Open() && m.Text(catalog.AttrWhy) == catalog.WhyBackup
-		}
-		return s.Hung(leader).Known() || forBackup(s.Newest(catalog.Snapshot, leader)) || forBackup(s.Newest(catalog.Restore, leader))
+	if s.breaks(rules.LeaderExists) {
+		return slices.ContainsFunc(s.Roster(), s.hangsInShutdown)
 	}
-	// Raft.Shutdown waits for the disk too, and the heartbeats continue meanwhile.
-	stopping := func(node string) bool {
-		n, write := s.Node(node), s.Newest(catalog.Append, node)
-		return n.Stopping && n.Role == catalog.Leader && write.Known() && write.Open()
+	// The violation only names an operation of the disk if that hangs. A disk that is just slow stops no leader.
+	hangs := slices.ContainsFunc(s.Violation.Machines, func(id sm.ID) bool {
+		m := s.Machine(id)
+		return m.Known() && catalog.IsDisk(m.Kind().Model())
+	})
+	forBackup := func(kind *sm.Kind) bool {
+		m := s.Newest(kind, s.culprit())
+		return s.isOverdue(m) && m.Text(catalog.AttrWhy) == catalog.WhyBackup
 	}
-	return s.breaks(rules.LeaderExists) && slices.ContainsFunc(s.Roster(), stopping) ||
-		s.breaks(rules.WriteCommits) && hangs(s.culprit()) || s.breaks(rules.FollowerCatchesUp) && hangs(s.leader())
+	return s.breaks(rules.WriteCommits) && hangs && (s.Hung(s.culprit()).Known() || forBackup(catalog.Snapshot) || forBackup(catalog.Restore))
+}
+
+// hangsInShutdown reports whether a leader's Raft.Shutdown waits for its disk, while its heartbeats keep a healthy node from campaigning.
+func (s *scene) hangsInShutdown(leader string) bool {
+	follows := func(node string) bool { return s.Node(node).Leader == leader }
+	n := s.Node(leader)
+	return n.Stopping && n.Role == catalog.Leader && s.isOverdue(s.Newest(catalog.Append, leader)) && slices.ContainsFunc(s.Violation.Nodes, follows)
+}
+
+// isOverdue reports whether an operation is still running after more time than the cluster's latencies explain.
+func (s *scene) isOverdue(m replay.MachineView) bool {
+	return m.Known() && m.Open() && s.Now()-m.Born() >= s.Overdue()
 }

@@ -33,8 +33,11 @@ var stuckFollower = Finding{
 		if s.breaks(rules.CachedLastEntry, rules.StoredConfiguration) {
 			return s.missedTruncation() && s.refusesLater(lacksStored) || s.lastEntryUnknown() && s.refusesLater(s.storeRefuses)
 		}
-		return s.missedTruncation() ||
-			s.breaks(rules.FollowerCatchesUp) && s.lastEntryUnknown() && slices.ContainsFunc(s.refusals(), s.storeRefuses)
+		if s.breaks(rules.FollowerCatchesUp) {
+			refusals := s.refusals()
+			return len(refusals) > 0 && s.missedTruncation() || s.lastEntryUnknown() && slices.ContainsFunc(refusals, s.storeRefuses)
+		}
+		return s.missedTruncation()
 	},
 }
 
@@ -101,13 +104,14 @@ func (s *scene) missedTruncation() bool {
 		_, last, _ := truncate.Range()
 		request := causeOf(s.View, truncate, catalog.TruncatesBy)
 		removed := truncate.StateName() == catalog.Done || truncate.StateName() == catalog.Failed && truncate.DoneAnyway()
-		if !removed || !request.Known() || request.StateName() != catalog.Rejected {
+		if !removed || !request.Known() || rejection(request).Cause != catalog.RejectStoreFailed {
 			continue
 		}
 		if !s.lacksEntry() {
 			return truncate.Life() == n.Life && s.remembers(n, last)
 		}
-		if last > n.Snapshot && !inLog(s.View, n.Name, last) && !s.hadSince(n.Name, last, request) {
+		lasts := truncate.Life() == n.Life || s.hadSince(n.Name, last+1, request) // a restart repairs raft's memory, but no gap
+		if lasts && last > n.Snapshot && !inLog(s.View, n.Name, last) && !s.hadSince(n.Name, last, request) {
 			return true
 		}
 	}

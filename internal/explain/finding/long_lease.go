@@ -26,7 +26,11 @@ func LongLease(v replay.View, lease time.Duration) (f Finding, happened bool) {
 	for election := range newestFirst(v, catalog.Election, "") {
 		if at, won := entered(election, catalog.Won); won && parts.Has(v, at) {
 			then := v.Timeline().At(at)
-			if slices.ContainsFunc(then.Nodes(), func(node string) bool { return node != election.Node() && outlivesLease(then, node, lease) }) {
+			outlives := func(node string) bool {
+				answered, counted := hasLease(then, node, lease)
+				return node != election.Node() && !answered && counted && !ignoresLease(v, then, node, lease)
+			}
+			if slices.ContainsFunc(then.Nodes(), outlives) {
 				return longLease, true
 			}
 		}
@@ -34,25 +38,45 @@ func LongLease(v replay.View, lease time.Duration) (f Finding, happened bool) {
 	return longLease, false
 }
 
-// outlivesLease reports whether a node leads although no majority has answered it within its lease,
-// because it counts the failed requests of a pipeline as answers.
-func outlivesLease(v replay.View, leader string, lease time.Duration) bool {
-	if n := v.Node(leader); !n.Up || n.Role != catalog.Leader {
-		return false
+// hasLease reports whether a node leads, and a majority has answered it within its lease. counted is the same if the failed
+// requests of a pipeline count as answers.
+func hasLease(v replay.View, leader string, lease time.Duration) (answered, counted bool) {
+	if !leads(v, leader) {
+		return false, false
 	}
 	since := v.Now() - sm.Time(lease)
-	answered, counted := map[string]bool{leader: true}, map[string]bool{leader: true}
+	answers, counts := map[string]bool{leader: true}, map[string]bool{leader: true}
 	for _, kind := range []*sm.Kind{catalog.Heartbeat, catalog.AppendRPC, catalog.InstallRPC} {
 		for m := range v.Recent(kind, leader, leaseRequests) {
 			if _, to, _ := m.Ends(); !m.Open() && m.Since() >= since {
 				failed := m.StateName() == catalog.Failed
-				answered[to] = answered[to] || !failed
-				counted[to] = counted[to] || !failed || m.Number(catalog.AttrPipelined) != 0
+				answers[to] = answers[to] || !failed
+				counts[to] = counts[to] || !failed || m.Number(catalog.AttrPipelined) != 0
 			}
 		}
 	}
 	q := v.Quorum(leader)
-	return !q.Majority(func(node string) bool { return answered[node] }) && q.Majority(func(node string) bool { return counted[node] })
+	return q.Majority(func(node string) bool { return answers[node] }), q.Majority(func(node string) bool { return counts[node] })
+}
+
+// ignoresLease reports whether a node that leads at some moment of a run still does when even its renewed lease is over.
+// Raft only checks the lease from time to time, and not while it writes entries.
+func ignoresLease(run, then replay.View, leader string, lease time.Duration) bool {
+	lease += lease / 4
+	end := then.Now() + sm.Time(lease)
+	if end > run.Now() {
+		return false
+	}
+	later := run.Timeline().AtTime(end).Later(end)
+	n, write := later.Node(leader), later.Newest(catalog.Append, leader)
+	isBusy := n.Frozen || write.Known() && write.Open()
+	_, counted := hasLease(later, leader, lease)
+	return leads(later, leader) && n.Term == then.Node(leader).Term && !counted && !isBusy
+}
+
+func leads(v replay.View, node string) bool {
+	n := v.Node(node)
+	return n.Up && n.Role == catalog.Leader
 }
 
 // leaseRequests is how many requests of each kind show whom a leader has heard from.

@@ -32,11 +32,14 @@ var stuckRemoval = Finding{
 	explains: func(s *scene) bool { return s.anyCandidate(s.isHalfRemoved) },
 }
 
-// anyCandidate reports whether nobody leads although a healthy node has the log to win, and is
-// hindered in some way.
+// anyCandidate reports whether nobody leads because a healthy node that has the log to win is hindered in some way.
+// That explains nothing if raft could elect another one.
 func (s *scene) anyCandidate(hindered func(node string) bool) bool {
 	return s.breaks(rules.LeaderExists) && slices.ContainsFunc(s.Violation.Nodes, func(node string) bool {
-		return s.Quorum(node).Majority(func(voter string) bool { return s.supports(voter, node) }) && hindered(node)
+		// Each vote that a node grants restarts its timer, so it may never campaign itself.
+		couldLead := func(rival string) bool { return s.isElectable(rival) && !s.backs(rival, node) }
+		return s.Quorum(node).Majority(func(voter string) bool { return s.supports(voter, node) }) && hindered(node) &&
+			!slices.ContainsFunc(s.Violation.Nodes, couldLead)
 	})
 }
 
@@ -45,27 +48,54 @@ func (s *scene) supports(voter, node string) bool {
 	return slices.Contains(s.Violation.Nodes, voter) && s.Quorum(node).UpToDate(voter)
 }
 
-// isUnknownToVoter reports whether a candidate lacks a majority because of voters that refuse it for
-// not being a voter.
+// knows reports whether the configuration in a voter's log and snapshot lets it vote for a candidate. An empty one does.
+func (s *scene) knows(voter, candidate string) bool {
+	members, _ := s.Members(voter)
+	return members == nil || len(members.Voters) == 0 || members.Of(candidate) == replay.Voter
+}
+
+// isElectable reports whether a node can win by raft's own rules.
+func (s *scene) isElectable(node string) bool {
+	members, _ := s.Members(node)
+	return members != nil && s.Quorum(node).CanWin(func(voter string) bool { return s.supports(voter, node) && s.knows(voter, node) })
+}
+
+// lastAnswer returns the newest request of a candidate that a voter has answered, or the zero view.
+func (s *scene) lastAnswer(voter, candidate string) replay.MachineView {
+	for vote := range newestFirst(s.View, catalog.Vote, voter) {
+		if from, _, _ := vote.Ends(); from == candidate && !vote.Open() {
+			return vote
+		}
+	}
+	return replay.MachineView{}
+}
+
+// backs reports whether a voter has lately granted a candidate's last request, and that was no pre-vote.
+func (s *scene) backs(voter, candidate string) bool {
+	vote := s.lastAnswer(voter, candidate)
+	return vote.Known() && s.isRecent(vote) && vote.StateName() == catalog.Done && catalog.ParseLabel(vote.Label()).Form != catalog.LabelPreVote
+}
+
+// isUnknownToVoter reports whether a candidate lacks a majority because of voters that refuse it for not being a voter.
+// A voter that has stored the change has not missed it. If it refuses anyway, that is another bug.
 func (s *scene) isUnknownToVoter(candidate string) bool {
 	refuses := func(voter string) bool {
-		for vote := range newestFirst(s.View, catalog.Vote, voter) {
-			if from, _, _ := vote.Ends(); from == candidate && !vote.Open() {
-				cause := rejection(vote).Cause
-				return cause == catalog.RejectNotMember || cause == catalog.RejectNotVoter
-			}
+		vote := s.lastAnswer(voter, candidate)
+		if !vote.Known() || s.knows(voter, candidate) {
+			return false
 		}
-		return false
+		cause := rejection(vote).Cause
+		return cause == catalog.RejectNotMember || cause == catalog.RejectNotVoter
 	}
 	q := s.Quorum(candidate)
 	return q.HasVote() && !q.Majority(func(voter string) bool { return s.supports(voter, candidate) && !refuses(voter) })
 }
 
-// isHalfRemoved reports whether a node has lost its vote by a change that it does not know to be
+// isHalfRemoved reports whether a node does not campaign, after it has lost its vote by a change that it does not know to be
 // committed, and no healthy voter has as good a log.
 func (s *scene) isHalfRemoved(node string) bool {
 	newest, committed := s.Members(node)
-	if newest == nil || committed == nil || newest.Of(node) == replay.Voter || committed.Of(node) != replay.Voter {
+	if newest == nil || committed == nil || newest.Of(node) == replay.Voter || committed.Of(node) != replay.Voter || s.Node(node).Role != catalog.Follower {
 		return false
 	}
 	return !slices.ContainsFunc(s.Voters(node), func(voter string) bool { return s.supports(voter, node) && s.Quorum(voter).UpToDate(node) })

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -45,17 +46,66 @@ var trailingZero = Finding{
 // snapshot covers. They differ in where the snapshot came from, and in what follows it in the log.
 
 // refusesCovered reports whether a follower that is behind keeps refusing requests because of an entry
-// that its snapshot covers.
+// that its snapshot covers, although both ends follow raft's other rules.
 func (s *scene) refusesCovered() bool {
 	if !s.breaks(rules.FollowerCatchesUp) {
 		return false
 	}
+	refusals := slices.DeleteFunc(s.refusals(), s.isOver)
+	return slices.ContainsFunc(refusals, s.isCovered) && !slices.ContainsFunc(refusals, s.ignoresSnapshot) && !neverGoesBack(refusals)
+}
+
+// isOver reports whether a refusal is too old to explain why a follower is behind now. In a loop, each install leads to another one.
+func (s *scene) isOver(refusal replay.MachineView) bool {
+	last := refusal
+	for install := range s.Recent(catalog.Install, refusal.Node(), 2) {
+		if install.BornEvent() < refusal.BornEvent() {
+			break
+		}
+		if last != refusal {
+			return true
+		}
+		last = install
+	}
+	return !s.isRecent(last)
+}
+
+// isRecent reports whether a machine ran in the time for which a liveness rule has waited.
+func (s *scene) isRecent(m replay.MachineView) bool {
+	return m.Open() || s.Now()-m.Since() <= sm.Time(s.Patience())
+}
+
+// isCovered reports whether a request was refused because of an entry that the follower's snapshot covers. A log that
+// begins too late for all of its snapshots has lost entries for another reason.
+func (s *scene) isCovered(refusal replay.MachineView) bool {
 	covered := s.Node(s.culprit()).Snapshot
-	return slices.ContainsFunc(s.refusals(), func(m replay.MachineView) bool {
-		cause := rejection(m).Cause
-		return cause == catalog.RejectPrevCompacted || cause == catalog.RejectCompacted ||
-			cause == catalog.RejectPrevDiffers && m.Number(catalog.AttrPrevIndex) <= covered
-	})
+	switch r := rejection(refusal); r.Cause {
+	case catalog.RejectPrevDiffers:
+		return refusal.Number(catalog.AttrPrevIndex) <= covered
+	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
+		for snapshot := range newestFirst(s.View, catalog.Snapshot, s.culprit()) {
+			covered = max(covered, snapshot.Number(catalog.AttrIndex)) // an install can take a node back to an older one
+		}
+		return r.First <= covered+1
+	}
+	return false
+}
+
+// ignoresSnapshot reports whether a follower without entries after its snapshot has refused to continue from there. Raft does
+// compare with the snapshot in that case (state.go, getLastEntry).
+func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
+	n, cause := s.Timeline().At(int(lastEvent(refusal))).Node(refusal.Node()), rejection(refusal).Cause
+	return refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot &&
+		(cause == catalog.RejectPrevCompacted || cause == catalog.RejectPrevDiffers && s.installed())
+}
+
+// neverGoesBack reports whether a leader repeats a request that was refused, instead of trying older entries or a snapshot.
+func neverGoesBack(refusals []replay.MachineView) bool {
+	if len(refusals) < recentRequests {
+		return false
+	}
+	prev := refusals[0].Number(catalog.AttrPrevIndex)
+	return prev > 0 && !slices.ContainsFunc(refusals, func(m replay.MachineView) bool { return m.Number(catalog.AttrPrevIndex) != prev })
 }
 
 // installed reports whether the follower's last snapshot came from a leader.

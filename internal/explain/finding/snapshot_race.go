@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -28,5 +29,17 @@ func (s *scene) leaderForgotSnapshot() bool {
 		return false
 	}
 	loaded := restore.Number(catalog.AttrIndex)
-	return leader.Snapshot < loaded && !inLog(s.View, leader.Name, loaded) && s.installed() && s.Node(s.culprit()).Snapshot == loaded
+	return leader.Snapshot < loaded && s.overlaps(restore, leader.Snapshot) && !inLog(s.View, leader.Name, loaded) &&
+		s.installed() && s.Node(s.culprit()).Snapshot == loaded
+}
+
+// overlaps reports whether a node began its snapshot up to an index before a restore ended, and completed it after that began.
+func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
+	for own := range newestFirst(s.View, catalog.Snapshot, restore.Node()) {
+		if done, ok := entered(own, catalog.Done); ok && own.Number(catalog.AttrIndex) == index && done > restore.BornEvent() &&
+			own.BornEvent() < int(lastEvent(restore)) {
+			return true
+		}
+	}
+	return false
 }

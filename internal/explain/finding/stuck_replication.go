@@ -2,6 +2,7 @@ package finding
 
 import (
 	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
 var stuckReplication = Finding{
@@ -15,8 +16,25 @@ var stuckReplication = Finding{
 	explains: (*scene).isPipelineStuck,
 }
 
-// isPipelineStuck reports whether the leader's pipeline to a follower that is behind has deadlocked.
+// isPipelineStuck reports whether the leader's pipeline to a follower that is behind has deadlocked, after a request
+// without success. Only then does raft stop reading the answers.
 func (s *scene) isPipelineStuck() bool {
 	w, ok := s.Waits(s.culprit())
-	return s.breaks(rules.FollowerCatchesUp) && ok && w.Stuck && w.Leader == s.leader()
+	if !s.breaks(rules.FollowerCatchesUp) || !ok || !w.Stuck || w.Leader != s.leader() {
+		return false
+	}
+	replication := s.Of(w.Replication)
+	if causeOf(s.View, replication, catalog.Blocks).Known() { // a refusal
+		return true
+	}
+	opened, _ := entered(replication, catalog.Pipelining)
+	for request := range newestFirst(s.View, catalog.AppendRPC, w.Leader) {
+		if request.BornEvent() < opened {
+			break
+		}
+		if _, to, _ := request.Ends(); to == s.culprit() && request.StateName() == catalog.Failed {
+			return true
+		}
+	}
+	return false
 }

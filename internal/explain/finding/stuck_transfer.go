@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -15,18 +16,42 @@ var stuckTransfer = Finding{
 	explains: (*scene).isTransferStuck,
 }
 
-// isTransferStuck reports whether a leader refuses writes because of a transfer that ended while it
-// waited for replication.
+// isTransferStuck reports whether a leader refuses writes because of a transfer that ended while it waited for room in the
+// channel of a replication. Only an earlier transfer of the same term can have filled that.
 func (s *scene) isTransferStuck() bool {
 	writes := s.involved(catalog.Exec)
-	if !s.breaks(rules.WriteCommits) || len(writes) == 0 || catalog.ParseFailure(writes[0].Text(catalog.AttrTold)) != catalog.FailTransferring {
+	if !s.breaks(rules.WriteCommits) || len(writes) == 0 || told(writes[0]) != catalog.FailTransferring {
 		return false
 	}
+	var stuck replay.MachineView
 	for transfer := range newestFirst(s.View, catalog.Transfer, s.culprit()) {
-		if _, began := entered(transfer, catalog.CatchingUp); began { // raft has refused the later ones
-			_, sent := entered(transfer, catalog.Sent)
-			return transfer.BornEvent() > s.Newest(catalog.Node, s.culprit()).BornEvent() && !transfer.Open() && !sent
+		_, began := entered(transfer, catalog.CatchingUp)
+		_, sent := entered(transfer, catalog.Sent)
+		switch {
+		case transfer.BornEvent() < s.Newest(catalog.Node, s.culprit()).BornEvent():
+			return false
+		case !began: // raft has refused it
+		case !stuck.Known():
+			if stuck = transfer; sent || stuck.Open() {
+				return false
+			}
+		case !sent && told(transfer) == catalog.FailTransferTimeout && s.shareReplication(transfer, stuck):
+			return true
 		}
 	}
 	return false
+}
+
+// shareReplication reports whether two transfers can have waited for the same replication. Raft does not say which target it picks.
+func (s *scene) shareReplication(a, b replay.MachineView) bool {
+	term := func(transfer replay.MachineView) uint64 {
+		began, _ := entered(transfer, catalog.CatchingUp)
+		return s.Timeline().At(began).Node(transfer.Node()).Term
+	}
+	return term(a) == term(b) && (a.Label() == b.Label() || a.Label() == catalog.LabelAnyPeer || b.Label() == catalog.LabelAnyPeer)
+}
+
+// told returns the error that a caller got.
+func told(call replay.MachineView) catalog.Failure {
+	return catalog.ParseFailure(call.Text(catalog.AttrTold))
 }
