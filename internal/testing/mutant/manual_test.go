@@ -147,4 +147,5 @@ func (c clone) doExercises(copied, search string, exercises [][]string) {
 		}
 		write(change.file, released)
 	}
+	c.run(build, 0)
 }
