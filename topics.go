@@ -27,6 +27,7 @@ var Topics = []Topic{
 		"leader-crash-after",
 		"leader-crash-committed",
 		"figure8-committed",
+		"old-term",
 		"figure7",
 		"follower-batch",
 		"restart-replay",

@@ -42,14 +42,15 @@ func (s *scene) hasBorrowedTerm() bool {
 	return slices.ContainsFunc(suspects, s.isBorrowed)
 }
 
-// leadsBorrowed reports whether a node last became leader after it had given up its election.
+// leadsBorrowed reports whether a node last became leader after it had given up its election, with the term of a heartbeat.
 func (s *scene) leadsBorrowed(life replay.MachineView) bool {
 	elected, ok := entered(life, catalog.Leader)
-	return ok && s.Timeline().At(elected).Node(life.Node()).Role == catalog.Follower
+	then := s.Timeline().At(elected).Node(life.Node())
+	return ok && then.Role == catalog.Follower && s.tookFromHeartbeat(life, then.Term)
 }
 
-// isBorrowed reports whether a node created an entry itself, with a later term than the last one in
-// which it was elected.
+// isBorrowed reports whether a node created an entry itself, after a heartbeat had made it a follower in a later term
+// than the last one in which it was elected.
 func (s *scene) isBorrowed(entry replay.MachineView) bool {
 	if !entry.Known() || causeOf(s.View, entry, catalog.Brings).Known() {
 		return false
@@ -59,6 +60,19 @@ func (s *scene) isBorrowed(entry replay.MachineView) bool {
 		return false
 	}
 	elected, ok := entered(life, catalog.Leader)
+	if !ok {
+		return false
+	}
 	term, _, _ := entry.Position()
-	return ok && s.Timeline().At(elected+1).Node(entry.Node()).Term < term
+	then := s.Timeline().At(elected)
+	steppedDown := life.StateName() != catalog.Leader || then.Node(entry.Node()).Role == catalog.Follower // late votes can undo that
+	return s.Timeline().At(elected+1).Node(entry.Node()).Term < term && steppedDown && s.tookFromHeartbeat(life, term)
+}
+
+// tookFromHeartbeat reports whether a node has stored a term for a heartbeat, of which its main loop knew nothing.
+func (s *scene) tookFromHeartbeat(life replay.MachineView, term uint64) bool {
+	return slices.ContainsFunc(s.termWrites(life.Machine, term), func(write replay.MachineView) bool {
+		request := causeOf(s.View, write, catalog.Persists)
+		return request.Known() && request.Number(catalog.AttrFast) != 0
+	})
 }

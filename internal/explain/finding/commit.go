@@ -37,7 +37,7 @@ func (s *scene) commitsTooFar() replay.MachineView {
 	}
 	for _, entry := range s.involved(catalog.Entry) {
 		request := s.committedBy(entry)
-		if _, index, _ := entry.Position(); !request.Known() || lastOf(request) >= index {
+		if _, index, _ := entry.Position(); !request.Known() || lastOf(request) >= index || !s.mayAccept(request) {
 			continue
 		}
 		sent := causeOf(s.View, request, catalog.ArrivesAs)
@@ -46,6 +46,14 @@ func (s *scene) commitsTooFar() replay.MachineView {
 		}
 	}
 	return replay.MachineView{}
+}
+
+// mayAccept reports whether a request passes raft's checks of its term and of the entry before. Raft compares that entry with its
+// memory, so one that the node has had is enough.
+func (s *scene) mayAccept(request replay.MachineView) bool {
+	node, index := request.Node(), request.Number(catalog.AttrPrevIndex)
+	differs := inLog(s.View, node, index) && index > s.Node(node).Snapshot && !s.Entry(node, request.Number(catalog.AttrPrevTerm), index).Known()
+	return !differs && request.Number(catalog.AttrTerm) >= s.before(request).Node(node).Term
 }
 
 // committedBy returns the request that told a follower to commit an entry, or the zero view.

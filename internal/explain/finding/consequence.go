@@ -59,12 +59,22 @@ func (r *run) earlierCause(s *scene) cause {
 	if s.breaks(rules.OneVote, rules.CachedLastEntry, rules.LeaderAppendOnly) { // each node keeps these by itself
 		return cause{}
 	}
+	if s.electedBySameVoters() { // that takes a second vote or a wrong count, whatever the logs have
+		return cause{}
+	}
 	for _, d := range r.damages {
 		if d.reaches(s) {
 			return d.cause
 		}
 	}
 	return cause{}
+}
+
+// electedBySameVoters reports whether the violation is that two nodes have won a term with the same configuration.
+func (s *scene) electedBySameVoters() bool {
+	nodes, events := s.Violation.Nodes, s.Violation.Events
+	voters := func(i int) []string { return s.Timeline().AtSeq(events[i]).Voters(nodes[i]) }
+	return s.breaks(rules.ElectionSafety) && len(nodes) == 2 && len(events) == 2 && slices.Equal(voters(0), voters(1))
 }
 
 // servesFrom reports whether the data of a node of the violation comes from some earlier data.

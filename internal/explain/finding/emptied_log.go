@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -41,10 +42,12 @@ type deletion struct {
 }
 
 func (s *scene) deletions(node string) (all []deletion) {
+	if options, known := recorded.Cluster(s.Timeline()); known && !options.Monotonic { // raft only compacts other stores
+		return nil
+	}
 	for compact := range newestFirst(s.View, catalog.Compact, node) {
 		install := causeOf(s.View, compact, catalog.CompactsBy)
-		done := compact.StateName() == catalog.Done || compact.DoneAnyway()
-		if _, last, _ := compact.Range(); is(install, catalog.Install) && done && last > install.Number(catalog.AttrLastIndex) {
+		if _, last, _ := compact.Range(); is(install, catalog.Install) && isOnDisk(compact) && last > install.Number(catalog.AttrLastIndex) {
 			all = append(all, deletion{compact, catalog.Range{First: install.Number(catalog.AttrLastIndex) + 1, Last: last}})
 		}
 	}

@@ -20,7 +20,7 @@ var fallingTerm = Finding{
 	explains: func(s *scene) bool { return slices.ContainsFunc(s.falls(), s.followsFrom) },
 }
 
-// fall is an event with which the term of a running node went down.
+// fall is an event with which the term of a running node went down, because two writes of the term have raced.
 type fall struct {
 	node     string
 	event    int
@@ -34,13 +34,31 @@ func (f fall) spans(term uint64) bool { return f.to <= term && term <= f.from }
 func (s *scene) falls() (all []fall) {
 	for _, life := range s.ByKind(catalog.Node) {
 		var term uint64
+		var since int // the event that stored it
 		for _, i := range s.Of(life).Events() {
 			if e := s.Timeline().Event(int(i)); e.Type == sm.Attributed && e.Key == catalog.AttrTerm {
-				if uint64(e.Num) < term {
+				if uint64(e.Num) < term && s.wasStoring(life, uint64(e.Num), since) {
 					all = append(all, fall{life.Node(), int(i), term, uint64(e.Num)})
 				}
-				term = uint64(e.Num)
+				term, since = uint64(e.Num), int(i)
 			}
+		}
+	}
+	return all
+}
+
+// wasStoring reports whether a node had begun to write a term before an event, and finished after it.
+func (s *scene) wasStoring(life *replay.Machine, term uint64, event int) bool {
+	return slices.ContainsFunc(s.termWrites(life, term), func(write replay.MachineView) bool {
+		return write.BornEvent() < event && event < int(lastEvent(write))
+	})
+}
+
+// termWrites returns the writes with which a node has stored a term as its current one, in one life.
+func (s *scene) termWrites(life *replay.Machine, term uint64) (all []replay.MachineView) {
+	for write := range newestFirst(s.View, catalog.Meta, life.Node()) {
+		if write.Life() == life.Life() && write.Subject() == catalog.KeyCurrentTerm && catalog.ParseLabel(write.Label()).Term == term {
+			all = append(all, write)
 		}
 	}
 	return all

@@ -29,13 +29,13 @@ func (s *scene) differsByBackup() bool {
 		return false
 	}
 	first, second := backups(pair[0].view, pair[0].node), backups(pair[1].view, pair[1].node)
-	return isLost(first, second) || isLost(second, first)
+	return s.isLost(first, second) || s.isLost(second, first)
 }
 
 // isStuckAtBackup reports whether a follower ignores or refuses entries because of a backup that its
 // leader never had.
 func (s *scene) isStuckAtBackup() bool {
-	return s.breaks(rules.FollowerCatchesUp) && isLost(backups(s.View, s.culprit()), backups(s.View, s.leader())) &&
+	return s.breaks(rules.FollowerCatchesUp) && s.isLost(backups(s.View, s.culprit()), backups(s.View, s.leader())) &&
 		(s.Node(s.culprit()).Snapshot >= s.Node(s.leader()).Commit || s.refusesCovered())
 }
 
@@ -66,9 +66,13 @@ func (s *scene) endsWithBackup() bool {
 	return false
 }
 
-// isLost reports whether the newest backup of one node is missing from those of another.
-func isLost(own, others []*replay.Machine) bool {
-	return len(own) > 0 && !slices.Contains(others, own[0])
+// isLost reports whether the newest backup of one node is missing from those of another, and its leader can no longer send it.
+func (s *scene) isLost(own, others []*replay.Machine) bool {
+	if len(own) == 0 || slices.Contains(others, own[0]) {
+		return false
+	}
+	restorer := own[0].Node()
+	return s.Leader() != restorer || s.Node(restorer).Term != s.Of(own[0]).Number(catalog.AttrTerm)
 }
 
 // backups returns the snapshots of the backups in the past of a node's data, newest first.

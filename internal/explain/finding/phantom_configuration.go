@@ -28,7 +28,7 @@ func (s *scene) hasPhantom() bool {
 	case s.breaks(rules.LeaderExists):
 		return slices.ContainsFunc(s.Violation.Nodes, uses)
 	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety, HistoryRule):
-		return slices.ContainsFunc(s.Violation.Nodes, s.wonWithPhantom) && !s.differentData()
+		return slices.ContainsFunc(s.Violation.Nodes, s.wonWithPhantom) && !s.differentData() && !s.electedBySameVoters()
 	}
 	return false
 }

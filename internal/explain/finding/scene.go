@@ -70,6 +70,9 @@ func newestDone(v replay.View, kind *sm.Kind, node string) replay.MachineView {
 	return replay.MachineView{}
 }
 
+// isOnDisk reports whether a disk has done an operation, even if it then reported an error.
+func isOnDisk(op replay.MachineView) bool { return op.StateName() == catalog.Done || op.DoneAnyway() }
+
 // causeOf returns the first cause of a machine that has this role, or the zero view.
 func causeOf(v replay.View, m replay.MachineView, role string) replay.MachineView {
 	if m.Known() {

@@ -36,7 +36,8 @@ func (s *scene) sentStale(node string, entry replay.MachineView) bool {
 	_, index, _ := entry.Position()
 	for snapshot := range newestFirst(s.View, catalog.Snapshot, node) {
 		covers := snapshot.Number(catalog.AttrIndex)
-		if snapshot.Text(catalog.AttrWhy) != catalog.WhyInstall || covers < index || !copyOn(s.before(snapshot), node, entry).Known() {
+		installed := snapshot.Text(catalog.AttrWhy) == catalog.WhyInstall && isOnDisk(snapshot)
+		if !installed || covers < index || !copyOn(s.before(snapshot), node, entry).Known() {
 			continue
 		}
 		for sent := range newestFirst(s.View, catalog.AppendRPC, node) {

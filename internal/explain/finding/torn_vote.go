@@ -25,7 +25,7 @@ func (s *scene) electedByTornVote() bool {
 	leader := s.incompleteLeader()
 	return s.electedBy(leader, func(vote replay.MachineView) bool {
 		v := s.Timeline().At(int(lastEvent(vote)))
-		return isTorn(v, vote.Node(), leader.Number(catalog.AttrTerm)) && !v.Quorum(leader.Node()).UpToDate(vote.Node())
+		return isTorn(v, vote) && !v.Quorum(leader.Node()).UpToDate(vote.Node())
 	})
 }
 
@@ -53,16 +53,24 @@ func (s *scene) votesFor(leader string, term uint64) (all []replay.MachineView) 
 	return all
 }
 
-// isTorn reports whether the last thing that a node stored of its vote is this term, without the
-// candidate.
-func isTorn(v replay.View, node string, term uint64) bool {
-	for write := range newestFirst(v, catalog.Meta, node) {
-		switch stored := write.StateName() == catalog.Done || write.DoneAnyway(); {
-		case write.Subject() == catalog.KeyLastVoteCand && stored:
+// isTorn reports whether a crash or a disk error has left a voter with the term of one vote, and the candidate of an earlier one.
+func isTorn(v replay.View, vote replay.MachineView) bool {
+	candidate, _, _ := vote.Ends()
+	var torn, failed bool
+	for write := range newestFirst(v, catalog.Meta, vote.Node()) {
+		label := catalog.ParseLabel(write.Label())
+		failed = failed || write.StateName() == catalog.Failed
+		switch {
+		case !isOnDisk(write) && !write.Abandoned():
+		case label.Form == catalog.LabelVoteFor && torn && label.Text == candidate:
+			return true
+		case label.Form == catalog.LabelVoteFor && isOnDisk(write):
 			return false
-		case write.Subject() == catalog.KeyLastVoteTerm && (stored || write.Abandoned()):
-			return catalog.ParseLabel(write.Label()) == catalog.Label{Form: catalog.LabelVoteTerm, Term: term}
+		case label.Form == catalog.LabelVoteTerm && !torn:
+			if torn = label.Term == vote.Number(catalog.AttrTerm) && (failed || write.Life() < vote.Life()); !torn {
+				return false
+			}
 		}
 	}
-	return false
+	return torn // the candidate is from forged files
 }

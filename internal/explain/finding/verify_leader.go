@@ -1,7 +1,11 @@
 package finding
 
 import (
+	"slices"
+
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -13,10 +17,7 @@ var lateAnswer = Finding{
 	Cause: "VerifyLeader counts every answer that arrives after the call, even if the request was sent before it (replication.go, " +
 		"notifyAll). If such an answer is late, or the leader's process pauses, a successor may have committed writes meanwhile. " +
 		"The read misses them. Ongaro's dissertation asks for a new round of heartbeats (section 6.4).",
-	explains: func(s *scene) bool {
-		voters, nonvoters, quorum := s.stillFollowing()
-		return voters+nonvoters < quorum
-	},
+	explains: func(s *scene) bool { c := s.confirmations(); return c.tips(c.voters+c.nonvoters, c.late) },
 }
 
 var nonvoterRead = Finding{
@@ -27,37 +28,109 @@ var nonvoterRead = Finding{
 	Cause: "VerifyLeader needs as many answers as a majority of the voters, but it also asks and counts the non-voters (raft.go, " +
 		"verifyLeader). A leader that reaches only non-voters serves reads until its lease expires, even if it has a successor. " +
 		"With the default timeouts, the lease usually expires before an election. A leadership transfer does not wait for that.",
-	explains: func(s *scene) bool {
-		voters, nonvoters, quorum := s.stillFollowing()
-		return voters < quorum && voters+nonvoters >= quorum
-	},
+	explains: func(s *scene) bool { c := s.confirmations(); return c.tips(c.voters, c.nonvoters) },
 }
 
-// stillFollowing is about a wrong read that VerifyLeader has confirmed. It counts the members that
-// could honestly confirm the leader when the read began, including the leader. For other
-// violations, all results are 0.
-func (s *scene) stillFollowing() (voters, nonvoters, quorum int) {
+// confirmations counts the members whose answers VerifyLeader can have counted for a read, including the leader.
+type confirmations struct {
+	voters, nonvoters int // they still followed the leader when the read began
+	late              int // they had moved on by then
+	quorum            int
+}
+
+// tips reports whether some confirmations only make a quorum together with the extra ones.
+func (c confirmations) tips(some, extra int) bool { return some < c.quorum && some+extra >= c.quorum }
+
+// confirmations is about a wrong read that VerifyLeader has confirmed. For other violations, it counts nothing.
+func (s *scene) confirmations() (c confirmations) {
 	if !s.breaks(HistoryRule, catalog.RuleOneServer) || len(s.Violation.Machines) == 0 {
-		return 0, 0, 0
+		return c
 	}
 	read := s.Machine(s.Violation.Machines[0])
 	if !is(read, catalog.Read) && !is(read, catalog.Exec) || read.Text(catalog.AttrPath) != catalog.PathVerify {
-		return 0, 0, 0
+		return c
 	}
-	v, leader := s.before(read), read.Node()
-	members, _ := v.Members(leader)
+	before, wait := s.before(read), s.waitOf(read)
+	members, _ := before.Members(wait.leader)
 	if members == nil {
-		return 0, 0, 0
+		return c
 	}
-	return following(v, leader, members.Voters), following(v, leader, members.Others), v.Quorum(leader).Needs()
-}
-
-// following counts the nodes that run, can answer a leader, and know of no later term.
-func following(v replay.View, leader string, nodes []string) (count int) {
-	for _, name := range nodes {
-		if n := v.Node(name); n.Up && n.Term <= v.Node(leader).Term && !v.IsCut(leader, name) && !v.IsCut(name, leader) {
-			count++
+	c.quorum = before.Quorum(wait.leader).Needs()
+	peers := slices.DeleteFunc(slices.Concat(members.Voters, members.Others), func(node string) bool {
+		return node == wait.leader || !wait.showsAnswer(node) && !wait.fitsQuietAnswer(node)
+	})
+	for _, node := range append(peers, wait.leader) { // raft counts the leader even if it is no member
+		switch {
+		case !wait.follows(before, node):
+			c.late++
+		case slices.Contains(members.Voters, node):
+			c.voters++
+		default:
+			c.nonvoters++
 		}
 	}
-	return count
+	return c
+}
+
+// verifyWait is the time in which a leader's VerifyLeader call waits for answers.
+type verifyWait struct {
+	leader string
+	term   uint64
+	from   sm.Time     // answers that arrive from then on count
+	end    replay.View // when the client is answered
+}
+
+// waitOf returns the wait of a read. The call of an app's handler does not show when it verifies, so all of it counts.
+func (s *scene) waitOf(read replay.MachineView) verifyWait {
+	w := verifyWait{leader: read.Node(), term: s.before(read).Node(read.Node()).Term, from: read.Born()}
+	moves := read.Moves()
+	w.end = s.Timeline().At(moves[len(moves)-1].Event)
+	if is(read, catalog.Read) {
+		if _, at, ok := read.Entered(catalog.ReadVerifying); ok {
+			w.from = at
+		}
+	}
+	return w
+}
+
+// follows reports whether a node runs, and knows of no later term than the leader's.
+func (w verifyWait) follows(v replay.View, node string) bool {
+	n := v.Node(node)
+	return n.Up && n.Term <= w.term
+}
+
+// showsAnswer reports whether the events show that a peer's success has arrived during the wait.
+func (w verifyWait) showsAnswer(peer string) bool {
+	for _, kind := range []*sm.Kind{catalog.Heartbeat, catalog.AppendRPC, catalog.InstallRPC} {
+		for m := range newestFirst(w.end, kind, w.leader) {
+			if _, to, _ := m.Ends(); to == peer && m.StateName() == catalog.Done && m.Since() >= w.from && m.Number(catalog.AttrTerm) == w.term {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// fitsQuietAnswer reports whether a peer's success can have arrived during the wait without any events. Heartbeats and empty
+// requests have none, unless they meet a fault, a pause or a refusal. So such an answer has only taken the time of the network.
+func (w verifyWait) fitsQuietAnswer(peer string) bool {
+	t := w.end.Timeline()
+	options, _ := recorded.Cluster(t)
+	latency := options.Net.Hi
+	if options.Wall || recorded.HasRates(t) {
+		latency = options.RPCTimeout
+	}
+	return w.end.Now() > w.from && w.everSince(w.from, func(v replay.View) bool { return !v.IsCut(peer, w.leader) }) &&
+		w.everSince(w.from-sm.Time(latency), func(v replay.View) bool { return w.follows(v, peer) })
+}
+
+// everSince reports whether something is true at any moment from a time until the end of the wait.
+func (w verifyWait) everSince(from sm.Time, holds func(replay.View) bool) bool {
+	t := w.end.Timeline()
+	for i := t.AtTime(from - 1).Events(); i <= w.end.Events(); i++ {
+		if holds(t.At(i)) {
+			return true
+		}
+	}
+	return false
 }
