@@ -60,8 +60,9 @@ type node struct {
 	recovering bool // RecoverCluster runs in this life
 	baked      log  // the entries that recoveries have moved into its snapshot
 
-	votes    []vote
-	halfVote voteRecord // what it has written of its next vote
+	votes     []vote
+	halfVote  voteRecord // what it has written of its next vote
+	wholeLife bool       // no event of this life is missing
 
 	config       string // label of the entry with its configuration
 	configIndex  uint64 // index of that entry; 0 if it has no configuration
@@ -78,7 +79,7 @@ type node struct {
 
 // forget drops everything that may have changed in lost events.
 func (n *node) forget() {
-	n.baked, n.writing, n.untried = log{}, nil, false
+	n.baked, n.writing, n.untried, n.wholeLife = log{}, nil, false, false
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
 	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.halfVote, n.replaced = 0, nil, 0, 0, false, voteRecord{}, nil
 	n.cachedDiffers, n.cachedQueued, n.cachedReported, n.configQueued = false, false, false, false
@@ -105,7 +106,7 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n.log, n.loading = log{}, true
 	w.loading++
 	n.life, n.up, n.machine, n.known = e.Life, true, e.Machine, false
-	n.alone, n.allForged, n.recovering = in == stateAlone, false, false
+	n.alone, n.allForged, n.recovering, n.wholeLife = in == stateAlone, false, false, true
 	n.term, n.leads, n.gapReported, n.logOps, n.halfVote, n.replaced = 0, nil, false, 0, voteRecord{}, nil
 	n.stateKnown, n.applying, n.stateDiffers = false, 0, false
 	n.diverge(w, nil)

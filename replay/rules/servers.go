@@ -27,7 +27,7 @@ func (n *node) bornOnServer(in state) {
 
 // resumes handles a stretch that begins while the server is running.
 func (n *node) resumes(w *Watcher) {
-	n.complete, w.snapshots = false, true
+	n.complete, n.wholeLife, w.snapshots = false, false, true
 	w.cannotDecide(AnyRule, n.name+" is not checked before its recording began, or in a gap")
 }
 

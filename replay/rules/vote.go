@@ -83,9 +83,9 @@ func (s *voteWrite) entered(w *Watcher, e *sm.Event, to state) {
 	// below the node's term.
 	switch {
 	case to != stateDone || e.Life != n.life:
-	case record.who == "", record.term == 0 && n.complete:
+	case record.who == "", record.term == 0 && n.wholeLife:
 		n.halfVote = record
-	case record.term == 0, record.term < n.term && !n.complete:
+	case record.term == 0, record.term < n.term && !n.wholeLife:
 	case record.who == n.name: // votes for others count when the node answers
 		n.recordVote(w, record.who, record.term, e)
 	}
