@@ -59,6 +59,9 @@ func (s *scene) confirmations() (c confirmations) {
 	peers := slices.DeleteFunc(slices.Concat(members.Voters, members.Others), func(node string) bool {
 		return node == wait.leader || !wait.showsAnswer(node) && !wait.fitsQuietAnswer(node)
 	})
+	if is(read, catalog.Read) && wait.onlyForWakeUp(peers) {
+		return c
+	}
 	for _, node := range append(peers, wait.leader) { // raft counts the leader even if it is no member
 		switch {
 		case !wait.follows(before, node):
@@ -77,20 +80,32 @@ type verifyWait struct {
 	leader string
 	term   uint64
 	from   sm.Time     // answers that arrive from then on count
-	end    replay.View // when the client is answered
+	end    replay.View // after the instant in which the client is answered
 }
 
 // waitOf returns the wait of a read. The call of an app's handler does not show when it verifies, so all of it counts.
 func (s *scene) waitOf(read replay.MachineView) verifyWait {
 	w := verifyWait{leader: read.Node(), term: s.before(read).Node(read.Node()).Term, from: read.Born()}
 	moves := read.Moves()
-	w.end = s.Timeline().At(moves[len(moves)-1].Event)
+	w.end = s.Timeline().At(s.Timeline().EndOfInstant(moves[len(moves)-1].Event))
 	if is(read, catalog.Read) {
 		if _, at, ok := read.Entered(catalog.ReadVerifying); ok {
 			w.from = at
 		}
 	}
 	return w
+}
+
+// onlyForWakeUp reports whether the wait ends while the leader wakes up from a pause, and neither with an answer nor with a disk
+// write. Then the call has only waited for the main goroutine, and the answers before were a coincidence.
+func (w verifyWait) onlyForWakeUp(peers []string) bool {
+	options, _ := recorded.Cluster(w.end.Timeline())
+	now, last := w.end.Now(), w
+	last.from = now
+	wakesUp := slices.ContainsFunc(w.end.Pauses(w.leader, now-sm.Time(options.Net.Hi), now), func(p replay.Hold) bool { return p.From <= w.from })
+	write := w.end.Newest(catalog.Append, w.leader)
+	hasWritten := write.Known() && write.Since() >= w.from
+	return wakesUp && !hasWritten && !slices.ContainsFunc(peers, last.showsAnswer) && !slices.ContainsFunc(peers, w.fitsQuietAnswer)
 }
 
 // follows reports whether a node runs, and knows of no later term than the leader's.
