@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/engine"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
@@ -48,7 +47,8 @@ func TestSymptomAloneNamesNoBug(t *testing.T) {
 		{"emptied-log", "a monotonic store", replaceText("log-store=monotonic", "log-store=bolt")},
 	} {
 		t.Run(c.bug+" without "+c.without, func(t *testing.T) {
-			v := edited(t, scenariotest.Run(t, c.bug), c.edit)
+			run := scenariotest.Run(t, c.bug)
+			v := rewritten(t, run, func(e *sm.Event) { c.edit(e, run.View().Machine(e.Machine)) })
 			if claims := finding.Claims(v); slices.Contains(claims, c.bug) {
 				t.Errorf("the run is explained by %v", claims)
 			}
@@ -73,21 +73,4 @@ func setAttr(key string, value int64) edit {
 			e.Num = value
 		}
 	}
-}
-
-// edited returns a copy of a run with changed events.
-func edited(t *testing.T, run *replay.Timeline, change edit) replay.View {
-	events := make([]sm.Event, run.Events())
-	for i := range events {
-		events[i] = run.Event(i)
-		change(&events[i], run.View().Machine(events[i].Machine))
-	}
-	out := replay.NewTimeline()
-	if err := out.AddKinds(engine.KindSpecs()); err != nil {
-		t.Fatal(err)
-	}
-	if err := out.Append(events); err != nil {
-		t.Fatal(err)
-	}
-	return out.View()
 }
