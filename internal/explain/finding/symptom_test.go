@@ -64,7 +64,7 @@ func TestStallWithoutMechanism(t *testing.T) {
 		scenario        string // if it is not the bug's own
 		change          func(*sm.Event)
 	}{
-		{bug: "unknown-candidate", name: "the voter has stored the change", rule: rules.LeaderExists, 
+		{bug: "unknown-candidate", name: "the voter has stored the change", rule: rules.LeaderExists,
 			change: func(e *sm.Event) { e.Text = strings.Replace(e.Text, "1: n1 n2 n3", "1: n1 n3 n4", 1) }},
 		{bug: "stuck-removal", name: "the other node could win", rule: rules.LeaderExists, change: rewords("n2", "1: n1 n2", "1: n2")},
 		{bug: "stuck-transfer", name: "no earlier transfer had this target", rule: rules.WriteCommits,
