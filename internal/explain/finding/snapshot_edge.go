@@ -75,16 +75,21 @@ func (s *scene) isRecent(m replay.MachineView) bool {
 	return m.Open() || s.Now()-m.Since() <= sm.Time(s.Patience())
 }
 
-// isCovered reports whether a request was refused because of an entry that the follower's snapshot covers. A log that
-// begins too late for all of its snapshots has lost entries for another reason.
+// isCovered reports whether a request was refused because of an entry that the follower's snapshot covers. If the log
+// has lost entries after all of its snapshots, that is another bug.
 func (s *scene) isCovered(refusal replay.MachineView) bool {
-	covered := s.Node(s.culprit()).Snapshot
+	n := s.Node(s.culprit())
+	covered := n.Snapshot
 	switch r := rejection(refusal); r.Cause {
 	case catalog.RejectPrevDiffers:
 		return refusal.Number(catalog.AttrPrevIndex) <= covered
 	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
 		for snapshot := range newestFirst(s.View, catalog.Snapshot, s.culprit()) {
 			covered = max(covered, snapshot.Number(catalog.AttrIndex)) // an install can take a node back to an older one
+		}
+		if r.First == 0 && n.RaftLast > covered { // only an install empties a monotonic log beyond the snapshot
+			install := newestDone(s.View, catalog.Install, n.Name)
+			return install.Known() && install.Life() == n.Life
 		}
 		return r.First <= covered+1
 	}
