@@ -59,7 +59,7 @@ func (o *Options) configured(drawn grammar.Cluster) grammar.Cluster {
 func forApp(all []family) []family {
 	for i, f := range all {
 		if f.name == crashFamily().name {
-			all[i].actions = append(f.actions, action{name: "stay down for long", weight: 20, fault: faultCrash, do: (*trial).outage})
+			all[i].actions = append(f.actions, action{name: "stay down for long", weight: 20, do: (*trial).outage})
 		}
 	}
 	return slices.DeleteFunc(all, func(f family) bool { return f.name == forgedFamily().name })

@@ -6,9 +6,9 @@ func clocksFamily() family {
 	return family{
 		name: "clocks", doc: "processes that pause, and timeouts that are too short or too long",
 		actions: []action{
-			{name: "pause a node", weight: 2, fault: faultClock, do: (*trial).pauseOne},
-			{name: "pause the leader until it is replaced", weight: 2, fault: faultClock, do: (*trial).pauseLeader},
-			{name: "scale timeouts", weight: 1, fault: faultClock, brief: true, do: (*trial).scaleTimeouts},
+			{name: "pause a node", weight: 2, do: (*trial).pauseOne},
+			{name: "pause the leader until it is replaced", weight: 2, do: (*trial).pauseLeader},
+			{name: "scale timeouts", weight: 1, do: (*trial).scaleTimeouts},
 		},
 	}
 }

@@ -2,7 +2,6 @@ package random
 
 import (
 	"encoding/json"
-	"math/rand/v2"
 	"reflect"
 	"slices"
 	"testing"
@@ -97,22 +96,4 @@ func FuzzCoverage(f *testing.F) {
 			t.Errorf("%d cells are covered, but only %d exist", c.Covered(), covered)
 		}
 	})
-}
-
-func TestSteeringFillsGaps(t *testing.T) {
-	s := newSteering(families())
-	a, row := s.actions[0], rowOf()[stateOf(catalog.Append, "writing")]
-	s.effects[a][row] = true
-	s.coverage = Coverage{make([]faultSet, len(rows()))}
-	s.coverage.faults[row] = (1<<faultCount - 1) &^ (1 << faultReset)
-	rnd := rand.New(rand.NewPCG(1, 0))
-	for range 20 {
-		if got := s.companion(rnd, a); got == nil || got.fault != faultReset {
-			t.Fatalf("got %+v, expected an action that resets connections", got)
-		}
-	}
-	s.coverage.faults[row] |= 1 << faultReset
-	if got := s.companion(rnd, a); got != nil {
-		t.Errorf("got %q, although no cell is missing", got.name)
-	}
 }

@@ -11,17 +11,17 @@ func crashFamily() family {
 	return family{
 		name: "crash", doc: "nodes that crash, stop, freeze, or lose power together",
 		actions: []action{
-			{name: "crash a node", weight: 3, fault: faultCrash, do: (*trial).crashOne},
-			{name: "restart a node", weight: 2, fault: faultCrash, brief: true, do: (*trial).bounce},
-			{name: "fail over", weight: 2, fault: faultCrash, do: (*trial).failOver},
-			{name: "crash the leader with unsent entries", weight: 2, fault: faultCrash, stages: onTakeover, do: (*trial).crashStranded},
-			{name: "elect with a stale candidate", weight: 4, fault: faultCrash, stages: onElection, do: (*trial).rollOutage},
-			{name: "interrupt new leaders", weight: 10, fault: faultCrash, do: (*trial).duelWithWrites, shape: smallBatches},
-			{name: "crash at a disk write", weight: 3, fault: faultCrash, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
-			{name: "crash at a term or vote", weight: 6, fault: faultCrash, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
-			{name: "stop a node", weight: 1, fault: faultStop, brief: true, do: (*trial).stopOne},
-			{name: "freeze a node", weight: 2, fault: faultFreeze, brief: true, do: (*trial).freezeOne},
-			{name: "lose power", weight: 1, fault: faultCrash, do: (*trial).losePower},
+			{name: "crash a node", weight: 3, do: (*trial).crashOne},
+			{name: "restart a node", weight: 2, do: (*trial).bounce},
+			{name: "fail over", weight: 2, do: (*trial).failOver},
+			{name: "crash the leader with unsent entries", weight: 2, stages: onTakeover, do: (*trial).crashStranded},
+			{name: "elect with a stale candidate", weight: 4, stages: onElection, do: (*trial).rollOutage},
+			{name: "interrupt new leaders", weight: 10, do: (*trial).duelWithWrites, shape: smallBatches},
+			{name: "crash at a disk write", weight: 3, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
+			{name: "crash at a term or vote", weight: 6, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
+			{name: "stop a node", weight: 1, do: (*trial).stopOne},
+			{name: "freeze a node", weight: 2, do: (*trial).freezeOne},
+			{name: "lose power", weight: 1, do: (*trial).losePower},
 		},
 	}
 }

@@ -11,14 +11,14 @@ func diskFamily() family {
 	return family{
 		name: "disk", doc: "disks that fail, are full, are slow, or hang",
 		actions: []action{
-			{name: "fail an append", weight: 5, fault: faultFail, traps: onConflict | onChange, do: (*trial).failAppend},
-			{name: "fail a truncation", weight: 4, fault: faultFail, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches},
-			{name: "fail a term or vote", weight: 3, fault: faultFail, traps: onElection, do: (*trial).failVote, shape: plainElections},
-			{name: "fail any disk operation", weight: 1, fault: faultFail, brief: true, do: (*trial).failAny},
-			{name: "fill a disk", weight: 1, fault: faultFull, brief: true, do: (*trial).fillDisk},
-			{name: "slow a disk down", weight: 2, fault: faultSlow, brief: true, traps: onElection | onConflict, do: (*trial).slowDisk},
-			{name: "stall an append", weight: 2, fault: faultSlow, traps: onTakeover | onChange, do: (*trial).stallAppend},
-			{name: "hang a disk", weight: 4, fault: faultHold, brief: true, do: (*trial).hangDisk},
+			{name: "fail an append", weight: 5, traps: onConflict | onChange, do: (*trial).failAppend},
+			{name: "fail a truncation", weight: 4, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches},
+			{name: "fail a term or vote", weight: 3, traps: onElection, do: (*trial).failVote, shape: plainElections},
+			{name: "fail any disk operation", weight: 1, do: (*trial).failAny},
+			{name: "fill a disk", weight: 1, do: (*trial).fillDisk},
+			{name: "slow a disk down", weight: 2, traps: onElection | onConflict, do: (*trial).slowDisk},
+			{name: "stall an append", weight: 2, traps: onTakeover | onChange, do: (*trial).stallAppend},
+			{name: "hang a disk", weight: 4, do: (*trial).hangDisk},
 		},
 	}
 }

@@ -10,8 +10,8 @@
 // Each trial uses only a few of all actions. This is swarm testing (Groce and others, ISSTA 2012):
 // a fault that often triggers a known bug is missing in most trials, so it cannot hide other bugs.
 // Some actions stage rare work, and others set traps for it: see occasion.
-// Earlier trials of the same seed steer the later ones: see steering. Seeds do not learn from
-// each other, so any split of the seeds gives the same result.
+// Trials do not learn from each other, so any split of the seeds gives the same result. TestMutants
+// measures how soon they find a bug.
 //
 // To add a fault, add an action to a family. Each family has a file, and families lists them.
 package random

@@ -20,8 +20,6 @@ type family struct {
 type action struct {
 	name   string // unique among all families
 	weight int    // how many trials use it, compared to other actions; 2 is usual
-	fault  fault  // what it injects
-	brief  bool   // it takes little or no time, so steering may add it to another action
 
 	stages occasion // what it brings about; it calls trial.trap right before
 	traps  occasion // what its rule is worth setting for
@@ -56,6 +54,16 @@ func families() []family {
 		clocksFamily(),
 		forgedFamily(),
 	}
+}
+
+// actionsOf returns the actions of some families.
+func actionsOf(families []family) (all []*action) {
+	for _, f := range families {
+		for i := range f.actions {
+			all = append(all, &f.actions[i])
+		}
+	}
+	return all
 }
 
 // AllFamilies stands for all families.

@@ -10,10 +10,10 @@ func forgedFamily() family {
 	return family{
 		name: "forged", doc: "clusters that start with conflicting logs: figures 7 and 8 of the raft paper, or random ones",
 		actions: []action{
-			{name: "start from figure 7", weight: 1, fault: faultForge, start: (*trial).startFigure7, shape: allVote(7)},
-			{name: "start from figure 8", weight: 1, fault: faultForge, start: (*trial).startFigure8, shape: allVote(5)},
-			{name: "start from random logs", weight: 3, fault: faultForge, start: (*trial).startRandom},
-			{name: "start from random logs and snapshots", weight: 2, fault: faultForge, start: (*trial).startCompacted, shape: shortLogs},
+			{name: "start from figure 7", weight: 1, start: (*trial).startFigure7, shape: allVote(7)},
+			{name: "start from figure 8", weight: 1, start: (*trial).startFigure8, shape: allVote(5)},
+			{name: "start from random logs", weight: 3, start: (*trial).startRandom},
+			{name: "start from random logs and snapshots", weight: 2, start: (*trial).startCompacted, shape: shortLogs},
 		},
 	}
 }

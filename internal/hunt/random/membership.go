@@ -11,10 +11,10 @@ func membershipFamily() family {
 	return family{
 		name: "membership", doc: "nodes that are added, promoted, demoted or removed",
 		actions: []action{
-			{name: "add a node", weight: 2, fault: faultMembers, brief: true, do: (*trial).addOne, shape: spareNodes},
-			{name: "change the members", weight: 4, fault: faultMembers, stages: onChange, do: (*trial).changeMembers},
-			{name: "change the members without a node", weight: 4, fault: faultMembers, traps: onAbsence, do: (*trial).changeOthers, shape: spareNodes},
-			{name: "interrupt leaders that change the members", weight: 10, fault: faultMembers, do: (*trial).duelWithChanges, shape: evenVoters},
+			{name: "add a node", weight: 2, do: (*trial).addOne, shape: spareNodes},
+			{name: "change the members", weight: 4, stages: onChange, do: (*trial).changeMembers},
+			{name: "change the members without a node", weight: 4, traps: onAbsence, do: (*trial).changeOthers, shape: spareNodes},
+			{name: "interrupt leaders that change the members", weight: 10, do: (*trial).duelWithChanges, shape: evenVoters},
 		},
 	}
 }

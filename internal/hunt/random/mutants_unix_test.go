@@ -70,7 +70,7 @@ func untilNew(t *testing.T) string {
 	defer stop()
 	found, trials := "missed", 0
 	for seed := *yieldFirst; ctx.Err() == nil; seed++ {
-		err := Run(ctx, seed, SeedLength, Options{blind: *yieldBlind}, func(r Trial) {
+		err := Run(ctx, seed, SeedLength, Options{}, func(r Trial) {
 			trials++
 			for _, d := range r.Found {
 				if d.Class.New() && ctx.Err() == nil {

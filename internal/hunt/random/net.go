@@ -9,15 +9,15 @@ func netFamily() family {
 	return family{
 		name: "net", doc: "cut links, and lost, late, duplicated or reordered messages",
 		actions: []action{
-			{name: "depose the leader", weight: 8, fault: faultCut, stages: onConflict, do: (*trial).depose},
-			{name: "isolate a node", weight: 3, fault: faultCut, do: (*trial).isolate},
-			{name: "isolate a node at work", weight: 2, fault: faultCut, traps: onChange, do: (*trial).isolate},
-			{name: "cut some links", weight: 2, fault: faultCut, brief: true, do: (*trial).cutSome},
-			{name: "lose messages", weight: 2, fault: faultDrop, brief: true, traps: onConflict | onInstall, do: (*trial).lose},
-			{name: "break connections", weight: 1, fault: faultReset, brief: true, do: (*trial).reset},
-			{name: "delay messages", weight: 1, fault: faultDelay, brief: true, do: (*trial).slow},
-			{name: "duplicate messages", weight: 1, fault: faultDuplicate, brief: true, do: (*trial).double},
-			{name: "reorder messages", weight: 1, fault: faultReorder, brief: true, do: (*trial).overtake},
+			{name: "depose the leader", weight: 8, stages: onConflict, do: (*trial).depose},
+			{name: "isolate a node", weight: 3, do: (*trial).isolate},
+			{name: "isolate a node at work", weight: 2, traps: onChange, do: (*trial).isolate},
+			{name: "cut some links", weight: 2, do: (*trial).cutSome},
+			{name: "lose messages", weight: 2, traps: onConflict | onInstall, do: (*trial).lose},
+			{name: "break connections", weight: 1, do: (*trial).reset},
+			{name: "delay messages", weight: 1, do: (*trial).slow},
+			{name: "duplicate messages", weight: 1, do: (*trial).double},
+			{name: "reorder messages", weight: 1, do: (*trial).overtake},
 		},
 	}
 }

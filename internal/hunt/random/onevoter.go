@@ -10,8 +10,8 @@ func oneVoterFamily() family {
 	return family{
 		name: "one-voter", doc: "clusters that shrink to one voter, and grow again",
 		actions: []action{
-			{name: "shrink to one voter", weight: 2, fault: faultMembers, stages: onChange, do: (*trial).shrinkToOne},
-			{name: "grow from one voter", weight: 1, fault: faultMembers, do: (*trial).grow, shape: oneVoter},
+			{name: "shrink to one voter", weight: 2, stages: onChange, do: (*trial).shrinkToOne},
+			{name: "grow from one voter", weight: 1, do: (*trial).grow, shape: oneVoter},
 		},
 	}
 }

@@ -21,7 +21,6 @@ type Options struct {
 
 	app   *app.Registered   // that Cluster names; nil for the built-in store
 	first []grammar.Command // start the nodes from these files; see withFiles
-	blind bool              // turns steering off, to measure what it gains
 }
 
 // Check returns an error if Run would refuse the options. It reads the files in From.

@@ -53,9 +53,6 @@ func (t *trial) trouble() {
 		if a.traps != 0 { // its occasions set it too
 			a = pick(t.rnd, usable...)
 		}
-		if t.chance(3) {
-			t.accompany(a)
-		}
 		t.act(a)
 		t.continueUpgrade()
 		t.interlude()
@@ -64,7 +61,6 @@ func (t *trial) trouble() {
 
 // act runs an action. Sometimes it repeats it with the same choices, as an operator or a script would.
 func (t *trial) act(a *action) {
-	t.steps = append(t.steps, step{a, t.view().Events()})
 	rnd, seed := t.rnd, t.rnd.Uint64()
 	for range pick(rnd, 1, 1, 1, 1, 1, 1, 2, 3) {
 		t.rnd = rand.New(rand.NewPCG(seed, 0))
@@ -73,13 +69,6 @@ func (t *trial) act(a *action) {
 		}
 	}
 	t.rnd = rnd
-}
-
-// accompany injects a fault that the coverage lacks for the next action.
-func (t *trial) accompany(next *action) {
-	if extra := t.steer.companion(t.rnd, next); extra != nil {
-		extra.do(t)
-	}
 }
 
 // interlude lets the cluster work between two faults.

@@ -4,8 +4,8 @@ func restoresFamily() family {
 	return family{
 		name: "restores", doc: "backups that a leader restores, also under load",
 		actions: []action{
-			{name: "restore a backup", weight: 2, fault: faultRestore, brief: true, do: (*trial).restore},
-			{name: "restore a backup under load", weight: 1, fault: faultRestore, do: (*trial).restoreLoaded, shape: shortLogs},
+			{name: "restore a backup", weight: 2, do: (*trial).restore},
+			{name: "restore a backup under load", weight: 1, do: (*trial).restoreLoaded, shape: shortLogs},
 		},
 	}
 }

@@ -47,7 +47,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 	if opt.serves() {
 		families = append(families, callsFamily())
 	}
-	steer := newSteering(families)
+	actions := actionsOf(families)
 	unproven := opt.app != nil // no trial has shown that the app's state is visible
 	for number := 1; length > 0 || unproven; number++ {
 		if err := ctx.Err(); err != nil {
@@ -56,7 +56,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 		if unproven && number > unchangedMax {
 			return errUnchanged
 		}
-		t := newTrial(ctx, &opt, steer, rand.New(rand.NewPCG(seed, uint64(number))))
+		t := newTrial(ctx, &opt, actions, rand.New(rand.NewPCG(seed, uint64(number))))
 		t.lingers = opt.serves() && number%lingerEvery == 1
 		result, err := t.run()
 		if err != nil {
@@ -64,9 +64,6 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 		}
 		result.Number = number
 		unproven = unproven && !changesState(t.view()) && !slices.ContainsFunc(result.Found, func(d finding.Diagnosis) bool { return d.Class.InApp() })
-		if !opt.blind {
-			steer.learn(t.steps, t.view(), result.Coverage)
-		}
 		each(result)
 		length -= max(result.Virtual, time.Second) // a cluster may die at once
 	}

@@ -48,7 +48,7 @@ func TestSameSeedSameTrials(t *testing.T) {
 	}
 }
 
-// trialWith returns a trial with the usual steering and these options of the cluster.
+// trialWith returns a trial with all families and these options of the cluster.
 func trialWith(t *testing.T, seed uint64, options string) *trial {
 	opt := Options{Cluster: grammar.DefaultCluster()}
 	set(&opt.Cluster, options)
@@ -56,7 +56,7 @@ func trialWith(t *testing.T, seed uint64, options string) *trial {
 		name, _, _ := strings.Cut(word, "=")
 		opt.Given = append(opt.Given, name)
 	}
-	return newTrial(t.Context(), &opt, newSteering(families()), rand.New(rand.NewPCG(seed, 0)))
+	return newTrial(t.Context(), &opt, actionsOf(families()), rand.New(rand.NewPCG(seed, 0)))
 }
 
 // scripted runs a trial whose only action does this once, in a cluster with only these options.
@@ -207,7 +207,7 @@ func TestReportsDeadProcess(t *testing.T) {
 func TestActionsInAnyCluster(t *testing.T) {
 	for _, before := range []string{"run until leader", "crash n1"} {
 		tr := trialWith(t, 1, "nodes=1 voters=0 nonvoters=0")
-		all := tr.steer.actions
+		all := actionsOf(families())
 		tr.cluster.Start = false
 		tr.actions = []*action{{start: func(tr *trial) {
 			for _, a := range all {

@@ -8,10 +8,10 @@ func (o *Options) serves() bool { return o.app != nil && o.app.Serve != nil }
 // callsFamily has the moments that only matter to the code that calls raft. Every search with App.Serve has it.
 func callsFamily() family {
 	return family{name: "calls", actions: []action{
-		{name: "call a new leader", weight: 20, fault: faultSlow, do: (*trial).callNewLeader},
-		{name: "call a replaced leader", weight: 20, fault: faultCut, do: (*trial).callReplacedLeader},
-		{name: "call a follower", weight: 15, fault: faultCut, do: (*trial).callFollower},
-		{name: "elect the same leader again", weight: 15, fault: faultElect, do: (*trial).reelect},
+		{name: "call a new leader", weight: 20, do: (*trial).callNewLeader},
+		{name: "call a replaced leader", weight: 20, do: (*trial).callReplacedLeader},
+		{name: "call a follower", weight: 15, do: (*trial).callFollower},
+		{name: "elect the same leader again", weight: 15, do: (*trial).reelect},
 	}}
 }
 

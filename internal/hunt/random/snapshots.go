@@ -10,10 +10,10 @@ func snapshotsFamily() family {
 	return family{
 		name: "snapshots", doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
 		actions: []action{
-			{name: "take snapshots", weight: 5, fault: faultSnapshot, brief: true, do: (*trial).snapshot, shape: shortLogs},
-			{name: "leave a node behind", weight: 3, fault: faultCrash, stages: onInstall | onAbsence, do: (*trial).leaveBehind, shape: shortLogs},
-			{name: "disturb an install", weight: 2, fault: faultDuplicate, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},
-			{name: "disturb a snapshot's files", weight: 1, fault: faultFail, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
+			{name: "take snapshots", weight: 5, do: (*trial).snapshot, shape: shortLogs},
+			{name: "leave a node behind", weight: 3, stages: onInstall | onAbsence, do: (*trial).leaveBehind, shape: shortLogs},
+			{name: "disturb an install", weight: 2, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},
+			{name: "disturb a snapshot's files", weight: 1, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
 		},
 	}
 }

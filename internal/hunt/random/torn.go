@@ -4,8 +4,8 @@ func tornFamily() family {
 	return family{
 		name: "torn", doc: "appends that store only the first entries of a batch",
 		actions: []action{
-			{name: "tear a batch", weight: 1, fault: faultFail, do: (*trial).tearBatch},
-			{name: "tear a batch and crash", weight: 1, fault: faultFail, do: (*trial).tearAndCrash},
+			{name: "tear a batch", weight: 1, do: (*trial).tearBatch},
+			{name: "tear a batch and crash", weight: 1, do: (*trial).tearAndCrash},
 		},
 	}
 }

@@ -11,12 +11,12 @@ func transfersFamily() family {
 	return family{
 		name: "transfers", doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
 		actions: []action{
-			{name: "transfer", weight: 3, fault: faultTransfer, brief: true, do: (*trial).transfer},
-			{name: "transfer under load", weight: 1, fault: faultTransfer, do: (*trial).transferLoaded},
-			{name: "transfer to an unreachable node", weight: 3, fault: faultTransfer, do: (*trial).transferAway, shape: patientRPCs},
-			{name: "cut the leader off during a transfer", weight: 2, fault: faultCut, do: (*trial).transferCut, shape: someNonvoters},
-			{name: "force an election", weight: 3, fault: faultElect, brief: true, do: (*trial).elect},
-			{name: "force elections on an isolated node", weight: 3, fault: faultElect, do: (*trial).electAlone, shape: noSpareVote},
+			{name: "transfer", weight: 3, do: (*trial).transfer},
+			{name: "transfer under load", weight: 1, do: (*trial).transferLoaded},
+			{name: "transfer to an unreachable node", weight: 3, do: (*trial).transferAway, shape: patientRPCs},
+			{name: "cut the leader off during a transfer", weight: 2, do: (*trial).transferCut, shape: someNonvoters},
+			{name: "force an election", weight: 3, do: (*trial).elect},
+			{name: "force elections on an isolated node", weight: 3, do: (*trial).electAlone, shape: noSpareVote},
 		},
 	}
 }

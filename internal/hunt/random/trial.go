@@ -23,7 +23,6 @@ import (
 type trial struct {
 	ctx     context.Context
 	opt     *Options
-	steer   *steering
 	rnd     *rand.Rand
 	actions []*action // the few that this trial uses
 	cluster grammar.Cluster
@@ -31,17 +30,16 @@ type trial struct {
 	session *engine.Session
 
 	script   []grammar.Command // repeats the trial so far
-	steps    []step
-	undo     []func()      // see later
-	upgraded []string      // nodes that run App.New instead of App.Old
-	target   string        // the last victim
-	aimed    bool          // the next victim must be target
-	looping  bool          // see loopBreak
-	lingers  bool          // it looks for leaks at its end
-	drawn    string        // the app's last command
-	writes   int           // so far, without those of background clients
-	down     time.Duration // spent in long outages, or in linger
-	err      error         // why the trial has ended: errDamaged, or an error of the session
+	undo     []func()          // see later
+	upgraded []string          // nodes that run App.New instead of App.Old
+	target   string            // the last victim
+	aimed    bool              // the next victim must be target
+	looping  bool              // see loopBreak
+	lingers  bool              // it looks for leaks at its end
+	drawn    string            // the app's last command
+	writes   int               // so far, without those of background clients
+	down     time.Duration     // spent in long outages, or in linger
+	err      error             // why the trial has ended: errDamaged, or an error of the session
 }
 
 // errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.
@@ -52,8 +50,8 @@ var errDamaged = errors.New("a rule is broken")
 // script does not need it.
 const loopBreak = "break count install DONE >= 30 once"
 
-func newTrial(ctx context.Context, opt *Options, steer *steering, rnd *rand.Rand) *trial {
-	t := &trial{ctx: ctx, opt: opt, steer: steer, rnd: rnd, actions: swarm(rnd, steer.actions)}
+func newTrial(ctx context.Context, opt *Options, actions []*action, rnd *rand.Rand) *trial {
+	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actions)}
 	t.cluster = clusterOf(rnd, opt, t.actions)
 	t.cluster.Start = t.starter() == nil && len(opt.first) == 0
 	t.nodes = t.cluster.NodeNames()

@@ -6,8 +6,8 @@ func unreadableFamily() family {
 	return family{
 		name: "unreadable", doc: "log entries that a disk cannot read",
 		actions: []action{
-			{name: "spoil an entry", weight: 1, fault: faultUnreadable, brief: true, do: (*trial).spoilEntry},
-			{name: "spoil an entry that a follower needs", weight: 1, fault: faultUnreadable, do: (*trial).spoilNeeded},
+			{name: "spoil an entry", weight: 1, do: (*trial).spoilEntry},
+			{name: "spoil an entry that a follower needs", weight: 1, do: (*trial).spoilNeeded},
 		},
 	}
 }

@@ -18,7 +18,6 @@ import (
 var (
 	yieldFirst    = flag.Uint64("first", 1, "the first of these seeds")
 	yieldFamilies = flag.String("families", AllFamilies, "the families for these seeds")
-	yieldBlind    = flag.Bool("blind", false, "turn steering off")
 	yieldKeep     = flag.String("keep", "", "write the shortest scenario of each class into this folder")
 )
 
@@ -29,7 +28,7 @@ func TestYield(t *testing.T) {
 	if *yieldSeeds == 0 {
 		t.Skip("needs -seeds")
 	}
-	opt := Options{Families: strings.Split(*yieldFamilies, ","), blind: *yieldBlind}
+	opt := Options{Families: strings.Split(*yieldFamilies, ",")}
 	hits, shortest := map[string]int{}, map[string]string{}
 	var all Coverage
 	var trials, events, perSeed int
