@@ -69,8 +69,7 @@ files() {
 }
 
 search() {
-  go test -vet=off ./internal/hunt/random -run Yield -v -first 401 -seeds 2
-  go test -vet=off ./internal/hunt/random -run Yield -v -first 401 -seeds 2 -blind
+  go test -vet=off ./internal/hunt/random -run Mutants -v -timeout 0 -mutants . -seeds 3
 }
 
 exports() {

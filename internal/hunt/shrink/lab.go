@@ -20,6 +20,8 @@ import (
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Work measures runs by what happens in them, so that it is the same on every computer. One unit is
@@ -40,6 +42,7 @@ type lab struct {
 	base    string        // the folder in which relative paths begin
 	class   finding.Class // zero: any, until the first run has shown one
 	death   string        // for finding.ProcessRule: how the process must die, see manner
+	ofWrite bool          // a new violation must be about a lost write, not just a no-op, since the first one was
 	failure string        // of the first command that failed in the last run
 	excused bool          // a run has broken rules, but not through raft's fault
 	runs    int
@@ -74,7 +77,16 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 	if l.class = o.diagnosis.Class; l.class.Rule == finding.ProcessRule {
 		l.death = manner(o.diagnosis.Violation.Sentence)
 	}
+	l.ofWrite = l.class.New() && losesWrite(o.view, o.diagnosis.Violation)
 	return o, nil
+}
+
+// losesWrite reports whether a leader lacks a committed entry of a client.
+func losesWrite(v replay.View, broken rules.Violation) bool {
+	return broken.Rule == rules.LeaderCompleteness && slices.ContainsFunc(broken.Machines, func(id sm.ID) bool {
+		m := v.Machine(id)
+		return m.Known() && m.Text(catalog.AttrType) == catalog.TypeCommand
+	})
 }
 
 // run runs a script. The outcome is nil if the class does not show. Errors are those of ctx and of this computer.
@@ -111,7 +123,7 @@ func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
 		all = slices.DeleteFunc(all, func(d finding.Diagnosis) bool { return d.Class.NearMiss }) // keep the damage
 	}
 	i := slices.IndexFunc(all, func(d finding.Diagnosis) bool { return l.class.Rule == "" || d.Class.Equal(l.class) })
-	if i < 0 {
+	if i < 0 || l.ofWrite && !losesWrite(v, all[i].Violation) {
 		return d, false
 	}
 	return all[i], true
