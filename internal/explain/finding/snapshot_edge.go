@@ -101,7 +101,17 @@ func (s *scene) isCovered(refusal replay.MachineView) bool {
 func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
 	n, cause := s.Timeline().At(int(lastEvent(refusal))).Node(refusal.Node()), rejection(refusal).Cause
 	return refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot &&
-		(cause == catalog.RejectPrevCompacted || cause == catalog.RejectPrevDiffers && s.installed())
+		(cause == catalog.RejectPrevCompacted || cause == catalog.RejectPrevDiffers && s.installed() && !s.hadEntry(n.Name, n.Snapshot))
+}
+
+// hadEntry reports whether a node has ever stored an entry at an index. If its log ends there, raft prefers that to the snapshot.
+func (s *scene) hadEntry(node string, index uint64) bool {
+	for entry := range newestFirst(s.View, catalog.Entry, node) {
+		if _, at, _ := entry.Position(); at == index {
+			return true
+		}
+	}
+	return false
 }
 
 // neverGoesBack reports whether a leader repeats a request that was refused, instead of trying older entries or a snapshot.
