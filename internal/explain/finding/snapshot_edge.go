@@ -55,19 +55,22 @@ func (s *scene) refusesCovered() bool {
 	return slices.ContainsFunc(refusals, s.isCovered) && !slices.ContainsFunc(refusals, s.ignoresSnapshot) && !neverGoesBack(refusals)
 }
 
-// isOver reports whether a refusal is too old to explain why a follower is behind now. In a loop, each install leads to another one.
+// isOver reports whether a refusal is too old to explain why a follower is behind now. In a loop, each install leads to
+// another refusal, unless it fails. That happens if the follower has newer snapshots, so that its store reaps this one at once.
 func (s *scene) isOver(refusal replay.MachineView) bool {
-	last := refusal
+	last, installed := refusal, 0
 	for install := range s.Recent(catalog.Install, refusal.Node(), 2) {
 		if install.BornEvent() < refusal.BornEvent() {
 			break
 		}
-		if last != refusal {
-			return true
+		if last == refusal {
+			last = install
 		}
-		last = install
+		if install.Open() || install.StateName() == catalog.Done {
+			installed++
+		}
 	}
-	return !s.isRecent(last)
+	return installed > 1 || !s.isRecent(last)
 }
 
 // isRecent reports whether a machine ran in the time for which a liveness rule has waited.
