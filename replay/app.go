@@ -22,7 +22,9 @@ func (t *Timeline) App() string {
 func (m *Machine) App() string { return m.group.kind.t.App() }
 
 // Upgraded reports whether the machine is a life in which a node runs App.New instead of App.Old.
-func (m MachineView) Upgraded() bool { return m.Text(catalog.AttrRelease) == catalog.ReleaseNew }
+func (m MachineView) Upgraded() bool {
+	return m.Known() && m.Text(catalog.AttrRelease) == catalog.ReleaseNew
+}
 
 // AppViolation returns the first violation so far that the user's application has caused.
 func (v View) AppViolation() (found rules.Violation, ok bool) {

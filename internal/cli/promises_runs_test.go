@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"encoding/json"
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -58,13 +60,35 @@ func TestPromiseShareLine(t *testing.T) {
 	}
 }
 
+const locksWithoutServe = `package main
+
+import (
+	"raftscope/examples/locks/locksim"
+	"raftscope/sim"
+	"raftscope/sim/cli"
+)
+
+func main() {
+	locksim.App.Serve = nil
+	sim.Use(locksim.App)
+	cli.Main()
+}
+`
+
 func TestPromiseRunsOfAnApp(t *testing.T) {
 	needsReleasedRuns(t)
 	t.Parallel()
+	// The example had no handler when these runs were saved.
+	dir := t.TempDir()
+	program, overlay := filepath.Join(dir, "main.go"), filepath.Join(dir, "overlay.json")
+	replace, _ := json.Marshal(map[string]any{"Replace": map[string]string{"cmd/debug/main.go": program}})
+	if err := errors.Join(os.WriteFile(program, []byte(locksWithoutServe), 0o666), os.WriteFile(overlay, replace, 0o666)); err != nil {
+		t.Fatal(err)
+	}
 	for verb, name := range map[string]string{"run": "locks/snapshot-restores.txt", "share": "locks/snapshot-restores.rsc"} {
 		path, _ := filepath.Abs(released(thirdRelease, name))
 		// Unlike go build, go run keeps the linked program in its cache.
-		cmd := exec.CommandContext(t.Context(), "go", "run", "-C", "../../examples/locks", "./cmd/debug", verb, path)
+		cmd := exec.CommandContext(t.Context(), "go", "run", "-C", "../../examples/locks", "-overlay", overlay, "./cmd/debug", verb, path)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Errorf("%s %s: %v\n%s", verb, name, err, out)
 		}

@@ -88,7 +88,8 @@ func (s *scene) isCovered(refusal replay.MachineView) bool {
 		return refusal.Number(catalog.AttrPrevIndex) <= covered
 	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
 		for snapshot := range newestFirst(s.View, catalog.Snapshot, s.culprit()) {
-			covered = max(covered, snapshot.Number(catalog.AttrIndex)) // an install can take a node back to an older one
+			// An install can take a node back to an older snapshot, also from one that it has started with.
+			covered = max(covered, snapshot.Number(catalog.AttrIndex), s.before(snapshot).Node(n.Name).Snapshot)
 		}
 		if r.First == 0 && n.RaftLast > covered { // only an install empties a monotonic log beyond the snapshot
 			install := newestDone(s.View, catalog.Install, n.Name)
