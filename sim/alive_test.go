@@ -13,7 +13,7 @@ import (
 func TestStuckServersAreFound(t *testing.T) {
 	for i, bug := range service.Stuck() {
 		t.Run(bug.App.Name, func(t *testing.T) {
-			tier.Sample(t, i)
+			sampleServer(t, i)
 			t.Parallel()
 			a := register(t, public(bug.App))
 			for seed := range uint64(*seeds) {
@@ -45,7 +45,7 @@ func TestDeadLeaderLoopIsShrunk(t *testing.T) {
 func TestPatientServersPass(t *testing.T) {
 	for i, a := range service.Patient() {
 		t.Run(a.Name, func(t *testing.T) {
-			tier.Sample(t, i)
+			sampleServer(t, i)
 			t.Parallel()
 			Test(t, public(a), time.Duration(*clusters)*5*time.Second)
 		})

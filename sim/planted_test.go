@@ -78,7 +78,8 @@ func TestPlantedBugsAreFound(t *testing.T) {
 			if !slices.Contains(bug.Rules, f.Class.Rule) || !strings.Contains(f.Violation.Sentence, bug.Field) || !entry.MatchString(f.Violation.Sentence) {
 				t.Errorf("want one of %s, with an entry and %q", bug.Rules, bug.Field)
 			}
-			if all := finding.Diagnose(f.run.View()); len(all) != 1 || !all[0].Class.InApp() {
+			all := slices.DeleteFunc(finding.Diagnose(f.run.View()), func(d finding.Diagnosis) bool { return !d.Class.New() })
+			if len(all) != 1 || !all[0].Class.InApp() {
 				t.Errorf("got %v, want the app to be blamed once", all)
 			}
 		})

@@ -11,14 +11,22 @@ import (
 )
 
 var (
-	seeds    = flag.Int("seeds", 1, "with how many seeds each planted bug of a server must be found")
+	seeds    = flag.Int("seeds", 1, "with how many seeds each planted bug of a server or an upgrade must be found")
 	clusters = flag.Int("clusters", 1, "how many clusters each correct server must pass")
 )
+
+// sampleServer skips two of three servers, unless a flag asks for more seeds or clusters. .ci/long runs them all.
+func sampleServer(t *testing.T, i int) {
+	if i%3 != 0 && *seeds == 1 && *clusters == 1 {
+		t.Skip("needs -seeds or -clusters")
+	}
+	tier.Sample(t, i)
+}
 
 func TestBugsOfServersAreFound(t *testing.T) {
 	for i, bug := range service.Bugs() {
 		t.Run(bug.App.Name, func(t *testing.T) {
-			tier.Sample(t, i)
+			sampleServer(t, i)
 			t.Parallel()
 			a := register(t, public(bug.App))
 			for seed := range uint64(*seeds) {
@@ -40,7 +48,7 @@ func TestBugsOfServersAreFound(t *testing.T) {
 func TestCorrectServersPass(t *testing.T) {
 	for i, a := range service.Correct() {
 		t.Run(a.Name, func(t *testing.T) {
-			tier.Sample(t, i)
+			sampleServer(t, i)
 			t.Parallel()
 			s := &search{app: register(t, public(a))}
 			for s.first = 1; s.clusters < *clusters; s.first++ {

@@ -31,8 +31,7 @@ func (p *Pane) read(s *pane.Scene) {
 	p.nodes = p.nodes[:0]
 	for i := range p.logs.Nodes {
 		n := node{Node: &p.logs.Nodes[i]}
-		life := s.View.Newest(catalog.Node, n.Name) // unknown before the first start
-		n.upgraded = life.Known() && life.Upgraded()
+		n.upgraded = s.View.Newest(catalog.Node, n.Name).Upgraded()
 		if n.State.Up && !n.State.Frozen {
 			n.read(s)
 		} else if n.State.Unseen {
