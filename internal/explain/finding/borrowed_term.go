@@ -69,7 +69,7 @@ func (s *scene) isBorrowed(entry replay.MachineView) bool {
 	return s.Timeline().At(elected+1).Node(entry.Node()).Term < term && steppedDown && s.tookFromHeartbeat(life, term)
 }
 
-// tookFromHeartbeat reports whether a node has stored a term for a heartbeat, of which its main loop knew nothing.
+// tookFromHeartbeat reports whether a node took a term from a heartbeat. Raft handles those outside its main loop.
 func (s *scene) tookFromHeartbeat(life replay.MachineView, term uint64) bool {
 	return slices.ContainsFunc(s.termWrites(life.Machine, term), func(write replay.MachineView) bool {
 		request := causeOf(s.View, write, catalog.Persists)

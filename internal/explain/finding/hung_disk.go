@@ -33,14 +33,20 @@ func (s *scene) leaderHangs() bool {
 		m := s.Newest(kind, s.culprit())
 		return s.isOverdue(m) && m.Text(catalog.AttrWhy) == catalog.WhyBackup
 	}
-	return s.breaks(rules.WriteCommits) && hangs && (s.Hung(s.culprit()).Known() || forBackup(catalog.Snapshot) || forBackup(catalog.Restore))
+	if !s.breaks(rules.WriteCommits) || !hangs {
+		return false
+	}
+	// Raft's main loop stores entries, and it also stores and restores a backup (raft.go, restoreUserSnapshot).
+	restoresBackup := forBackup(catalog.Snapshot) || forBackup(catalog.Restore)
+	return s.Hung(s.culprit()).Known() || restoresBackup
 }
 
 // hangsInShutdown reports whether a leader's Raft.Shutdown waits for its disk, while its heartbeats keep a healthy node from campaigning.
 func (s *scene) hangsInShutdown(leader string) bool {
 	follows := func(node string) bool { return s.Node(node).Leader == leader }
 	n := s.Node(leader)
-	return n.Stopping && n.Role == catalog.Leader && s.isOverdue(s.Newest(catalog.Append, leader)) && slices.ContainsFunc(s.Violation.Nodes, follows)
+	stillLeads := n.Stopping && n.Role == catalog.Leader // Shutdown waits for the main loop, which ends the heartbeats
+	return stillLeads && s.isOverdue(s.Newest(catalog.Append, leader)) && slices.ContainsFunc(s.Violation.Nodes, follows)
 }
 
 // isOverdue reports whether an operation is still running after more time than the cluster's latencies explain.

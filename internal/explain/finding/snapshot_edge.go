@@ -104,8 +104,13 @@ func (s *scene) isCovered(refusal replay.MachineView) bool {
 // compare with the snapshot in that case (state.go, getLastEntry).
 func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
 	n, cause := s.Timeline().At(int(lastEvent(refusal))).Node(refusal.Node()), rejection(refusal).Cause
-	return refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot &&
-		(cause == catalog.RejectPrevCompacted || cause == catalog.RejectPrevDiffers && s.installed() && !s.hadEntry(n.Name, n.Snapshot))
+	continuesSnapshot := refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot
+	if !continuesSnapshot {
+		return false
+	}
+	// A snapshot from a leader has the right term, so only an entry of the node's own could differ.
+	cannotDiffer := s.installed() && !s.hadEntry(n.Name, n.Snapshot)
+	return cause == catalog.RejectPrevCompacted || cause == catalog.RejectPrevDiffers && cannotDiffer
 }
 
 // hadEntry reports whether a node has ever stored an entry at an index. If its log ends there, raft prefers that to the snapshot.

@@ -34,7 +34,10 @@ func (s *scene) stuckMajority() (first Finding, ok bool) {
 // keepsUp reports whether a follower does its part for its leader's next commit.
 func (s *scene) keepsUp(follower, leader string) bool {
 	n, l := s.Node(follower), s.Node(leader)
-	return n.Term == l.Term && n.LastTerm == l.Term && (s.Progress(leader, follower).Match > l.Commit || n.Last == l.Last && !s.refuses(follower))
+	inTerm := n.Term == l.Term && n.LastTerm == l.Term
+	counted := s.Progress(leader, follower).Match > l.Commit // the leader only waits for others
+	hasAll := n.Last == l.Last && !s.refuses(follower)       // the leader has nothing more to send
+	return inTerm && (counted || hasAll)
 }
 
 // refuses reports whether a node has refused the last request of its leader.
