@@ -22,7 +22,7 @@ func usedPaths(found store.Found, files evidence.Files, story *serverlog.Story) 
 	}
 	if story != nil {
 		for _, f := range story.Files {
-			if f.RaftLines > 0 {
+			if f.Used() {
 				used = append(used, f.Path)
 			}
 		}

@@ -134,6 +134,9 @@ func (d *directory) byMismatch(v *server, _ string) ref {
 
 // byElimination finds the only member of the cluster that a server can be.
 func (d *directory) byElimination(v *server, _ string) ref {
+	if !v.ranRaft() { // it may be no member at all
+		return ref{}
+	}
 	// A server that campaigns is in its own configuration.
 	var members []Member
 	for _, rec := range v.records {
@@ -150,7 +153,7 @@ func (d *directory) byElimination(v *server, _ string) ref {
 	// log may be waiting for the last ID.
 	listed := false
 	for _, other := range d.servers {
-		if other == v {
+		if other == v || !other.ranRaft() {
 			continue
 		}
 		if other.ids == nil && other.addresses == nil && !v.led() {

@@ -3,6 +3,7 @@
 // Read works in steps:
 //
 //  1. It finds raft's lines, whatever wraps them (package envelope), and gives each a Kind (wording.go).
+//     Of the other lines, it keeps deaths, failed starts and errors about raft (alarm.go, blame.go).
 //  2. It folds repeats, and thins out the most frequent lines if there are too many (fold.go).
 //  3. It decides which server wrote a line, and which server a line mentions (hosts.go, group.go, who.go).
 //  4. It follows each server's role, and marks the gaps (roles.go).

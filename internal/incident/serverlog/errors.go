@@ -49,7 +49,7 @@ func withError(e *Event) string {
 // fullErrors quotes the errors of some lines, unless a text has them in full. A screen cuts the lines themselves.
 func fullErrors(lines events, text string) string {
 	var quotes []string
-	for _, same := range lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch }).commonest(gistOf) {
+	for _, same := range lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch && e.Reason != Exited }).commonest(gistOf) {
 		if !strings.Contains(text, same[0].Err) {
 			quotes = append(quotes, "“"+same[0].Err+"”")
 		}
@@ -102,5 +102,24 @@ func diagnosis(failed events) string {
 // attemptOf returns a message without its values: "failed to append to logs".
 func attemptOf(e *Event) string {
 	message, _, _ := strings.Cut(e.Line.Text, ": ")
+	message, _, _ = strings.Cut(message, " error=")
 	return strings.TrimSpace(strings.Replace(message, "Failed", "failed", 1))
+}
+
+// textOfLine returns a message with its error, or else with its values, as a sentence.
+func textOfLine(e *Event) string {
+	if e.Err != "" {
+		return attemptOf(e) + withError(e)
+	}
+	return strings.TrimSuffix(e.Line.Text, ".") + "."
+}
+
+func quoteOf(e *Event) string { return human.Clip(textOfLine(e), maxGist) }
+
+// messageOf is quoteOf without the values of a message that has a Kind.
+func messageOf(e *Event) string {
+	if e.Err == "" && e.Kind != Other && !isAlarm(e.Kind) {
+		return human.Clip(attemptOf(e), maxGist)
+	}
+	return quoteOf(e)
 }

@@ -2,7 +2,7 @@ package serverlog
 
 import "time"
 
-// Event is a line of raft's log, or several that say the same. Each Kind lists the fields that it sets.
+// Event is a line of raft's log or about a failure of its process, or several that say the same. Each Kind lists the fields that it sets.
 // A field is zero if the line does not have it, as in older versions of raft.
 type Event struct {
 	At     time.Time `json:"at"`
@@ -24,10 +24,23 @@ type Event struct {
 	Silence time.Duration `json:"silence_ns,omitempty"`
 	Err     string        `json:"error,omitempty"`
 	Members []Member      `json:"members,omitempty"`
+	Percent float64       `json:"percent,omitempty"`
+	Crash   *Crash        `json:"crash,omitempty"`
 
 	Line Line `json:"line"` // one of its lines: the first in the file
 
 	order int // its index in Story.Events
+}
+
+// Crash is what the lines tell about the end of a process, besides its error.
+type Crash struct {
+	Program  string `json:"program,omitempty"`
+	Function string `json:"function,omitempty"` // the innermost call on the stack, outside Go's runtime
+	Caller   string `json:"caller,omitempty"`   // raft's innermost call, if Function is not raft's
+
+	host    string // that the message names
+	untimed bool   // the line has the time of the one before it
+	unnamed bool   // the line has the server of the one before it, and the file has several
 }
 
 // Line is a line of a file.
@@ -64,12 +77,20 @@ type Kind string
 const (
 	Started         Kind = "started"          // "initial configuration": Members, and the Index of their entry
 	Recovered       Kind = "recovered"        // the application recovers from peers.json
-	Panicked        Kind = "panicked"         // raft ends the process: Err
 	BecameFollower  Kind = "became-follower"  // Leader
 	BecameCandidate Kind = "became-candidate" // Term is the one it wants. With pre-votes, it is not in that term yet.
 	BecameLeader    Kind = "became-leader"    // Term, from the lines before
 	SteppedDown     Kind = "stepped-down"     // a leader gives up. Reason: NoQuorum, NewerTerm, Removed, Shutdown
 	Transferring    Kind = "transferring"     // a leader starts to transfer its leadership: Peer, if one was named
+)
+
+// Lines that others than raft write. All have Err, if they say why.
+const (
+	Panicked       Kind = "panicked"        // Crash
+	Died           Kind = "died"            // Crash. Reason: OutOfMemory, Fatal, Exited
+	StartFailed    Kind = "start-failed"    // Crash. Reason: Exited, if a supervisor says it
+	AppError       Kind = "app-error"       // the application complains about raft, or about its host's memory or disk
+	NeighborFailed Kind = "neighbor-failed" // any of these, but of another program on the host: Crash
 )
 
 // Lines about elections. PreVote is set on those about pre-votes.
@@ -112,6 +133,8 @@ const (
 	SnapshotTaken     Kind = "snapshot-taken"     // Index
 	Compacted         Kind = "compacted"          // Index to Last
 	SendingSnapshot   Kind = "sending-snapshot"   // Peer; Term and Index from the snapshot's ID
+	SnapshotArriving  Kind = "snapshot-arriving"  // from the leader: Percent
+	Restoring         Kind = "restoring"          // its state machine reads a snapshot: Percent
 	InstalledSnapshot Kind = "installed-snapshot" // from the leader
 	Restored          Kind = "restored"           // from its own snapshot, at the start: Term, Index
 	UserRestored      Kind = "user-restored"      // from a snapshot that a user gave it: Index
@@ -142,4 +165,7 @@ const (
 	Append      Reason = "append"
 	Vote        Reason = "vote" // raft logs failed requests for pre-votes with the same words
 	Snapshot    Reason = "snapshot"
+	OutOfMemory Reason = "out-of-memory"
+	Fatal       Reason = "fatal"  // the process says why it ends
+	Exited      Reason = "exited" // a supervisor only says that it has ended
 )

@@ -38,6 +38,9 @@ type file struct {
 	path    string // the last one that grep has put before a line
 	stem    []byte // of path
 
+	latest *stream // that has raft's latest line
+	trace  trace
+
 	cut     int  // of RaftLines, those longer than maxMessage
 	guessed bool // a date does not tell the month from the day
 }
@@ -75,6 +78,7 @@ func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 	counts, err := scan(contextReader{ctx, src}, math.MaxInt64, &envelope.Scanner{
 		Vocabulary: r.vocabulary,
 		Found:      func(l envelope.Line) { r.readLine(f, &l) },
+		Other:      func(l envelope.Line) bool { return r.readOther(f, &l) },
 		Missed: func(number int, text []byte) {
 			f.skip(UnreadForm, 1, Line{File: f.Path, Number: number, Text: clipped(text)})
 		},
@@ -83,7 +87,7 @@ func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 		return ctx.Err()
 	}
 	r.decide(f)
-	f.Lines = max(counts.Lines, f.RaftLines) // one line of JSON can have them all
+	f.Lines = max(counts.Lines, f.RaftLines+f.Failures) // one line of JSON can have them all
 	if err != nil {
 		f.skip(UnreadDamage, 0, Line{File: f.Path, Number: counts.Lines, Text: err.Error()})
 	}
@@ -120,18 +124,25 @@ func scan(src io.Reader, limit int64, s *envelope.Scanner) (envelope.Counts, err
 
 func clipped(text []byte) string { return human.Clean(string(text[:min(len(text), maxMessage)])) }
 
+func (f *file) newRecord(l *envelope.Line) record {
+	return record{Event: Event{Count: 1, Line: Line{File: f.Path, Number: l.Number, Level: l.Level, Text: clipped(l.Message)}}, paste: l.Paste}
+}
+
 // readLine parses a message. One that is damaged counts as unread, and is only used if it still says who did what.
 func (r *reader) readLine(f *file, l *envelope.Line) {
-	event := Event{Count: 1, Line: Line{File: f.Path, Number: l.Number, Level: l.Level, Text: clipped(l.Message)}}
-	rec := record{Event: event}
-	if r.words.parse(event.Line.Text, &rec); rec.torn {
-		event.Line.Text = plainQuotes.Replace(event.Line.Text)
-		rec = record{Event: event}
-		r.words.parse(event.Line.Text, &rec)
+	if l.Fatal { // raft has no such level
+		r.readOther(f, l)
+		return
+	}
+	rec := f.newRecord(l)
+	if r.words.parse(rec.Line.Text, &rec); rec.torn {
+		rec = f.newRecord(l)
+		rec.Line.Text = plainQuotes.Replace(rec.Line.Text)
+		r.words.parse(rec.Line.Text, &rec)
 	}
 	rafts := f.isRafts(l, &rec)
 	switch {
-	case rec.Kind == Other && (r.vocabulary.Resembles(l.Message) || rafts && r.words.isCutOff(event.Line.Text)):
+	case rec.Kind == Other && (r.vocabulary.Resembles(l.Message) || rafts && r.words.isCutOff(rec.Line.Text)):
 		f.skip(UnreadForm, 1, rec.Line)
 		return
 	case rafts && len(l.Message) > maxMessage:
@@ -142,24 +153,46 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 			return
 		}
 	}
-	if !f.decided {
-		if f.sample = append(f.sample, newSampled(l, &rec)); len(f.sample) == sampleSize {
+	r.admit(f, l, &rec)
+}
+
+// admit keeps a line if it is raft's or an alarm. The first lines of a file wait until it is known how they name their server.
+func (r *reader) admit(f *file, l *envelope.Line, rec *record) {
+	switch {
+	case !f.decided:
+		if f.sample = append(f.sample, newSampled(l, rec)); len(f.sample) == sampleSize {
 			r.decide(f)
 		}
-	} else if rafts {
-		r.keep(f, l, &rec)
+	case !isAlarm(rec.Kind) && f.isRafts(l, rec):
+		r.keep(f, l, rec)
+	case isAlarm(rec.Kind) || f.borrows(l, rec):
+		r.keepAlarm(f, l, rec)
 	}
 }
 
 // decide finds where the lines of a file name their server, and keeps those that have waited for that.
 func (r *reader) decide(f *file) {
-	sample := slices.DeleteFunc(f.sample, func(s *sampled) bool { return !f.isRafts(&s.line, &s.rec) })
-	if f.sample = nil; len(sample) == 0 {
+	sample := f.sample
+	f.sample = nil
+	rafts := slices.DeleteFunc(slices.Clone(sample), func(s *sampled) bool { return isAlarm(s.rec.Kind) || !f.isRafts(&s.line, &s.rec) })
+	switch {
+	case len(rafts) > 0:
+		f.places = rankPlaces(rafts)
+	case slices.ContainsFunc(sample, func(s *sampled) bool { return isAlarm(s.rec.Kind) || f.borrows(&s.line, &s.rec) }):
+		f.places = rankPlaces(sample)
+	default:
 		return
 	}
-	f.places, f.decided = rankPlaces(sample), true
+	f.decided = true
+	for _, s := range rafts { // an alarm can come before the first line of its server
+		if own := r.streamOf(f, &s.line, &s.rec); own != nil && !own.process.seen {
+			own.process.see(&s.line)
+			own.timeOf(s.line.Time)
+			f.latest = cmp.Or(f.latest, own)
+		}
+	}
 	for _, s := range sample {
-		r.keep(f, &s.line, &s.rec)
+		r.admit(f, &s.line, &s.rec)
 	}
 }
 
@@ -167,9 +200,12 @@ func (r *reader) decide(f *file) {
 func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
 	s := r.streamOf(f, l, rec)
 	if s == nil {
+		f.skip(UnreadLimit, 1, rec.Line)
 		return
 	}
 	f.RaftLines++
+	f.latest = s
+	s.process.see(l)
 	f.guessed = f.guessed || l.Time.Guessed
 	rec.At = s.timeOf(l.Time)
 	rec.Until = rec.At
@@ -179,7 +215,7 @@ func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
 // isRafts reports whether raft wrote a line. An application can give raft's logger any name.
 func (f *file) isRafts(l *envelope.Line, rec *record) bool {
 	switch k := rec.Kind; {
-	case l.FromRaft(), k == Recovered, k == Panicked, k == NoContact && rec.Silence > 0, k == Won && rec.Tally > 0:
+	case l.FromRaft(), k == Recovered, k == NoContact && rec.Silence > 0, k == Won && rec.Tally > 0:
 		return true
 	case !onlyRaftSays(k):
 		return f.loggers[string(l.Logger)]
@@ -194,7 +230,7 @@ func (f *file) isRafts(l *envelope.Line, rec *record) bool {
 
 // finish puts the streams of a file in order, and notes what was odd about it.
 func (r *reader) finish(f *file, counts envelope.Counts) {
-	if f.RaftLines == 0 && len(f.Unread) == 0 {
+	if !f.Used() && len(f.Unread) == 0 {
 		r.note("%s has no line of raft's.", f.Path)
 	}
 	if counts.Binary > 0 {

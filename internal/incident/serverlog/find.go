@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-
-	"raftscope/internal/base/human"
 )
 
 // Topic is the kind of a finding, for scripts.
@@ -19,6 +17,14 @@ const (
 	TopicLoopback      Topic = "loopback-address"
 	TopicSameAddress   Topic = "same-address"
 	TopicPanic         Topic = "panic"
+	TopicDeath         Topic = "death"
+	TopicFailedStart   Topic = "failed-start"
+	TopicLoneVoter     Topic = "only-voter"
+	TopicUnfinished    Topic = "unfinished"
+	TopicAppErrors     Topic = "application-errors"
+	TopicNeighbors     Topic = "other-programs"
+	TopicLeftovers     Topic = "other-warnings"
+	TopicUndecided     Topic = "undecided"
 	TopicDisk          Topic = "disk-error"
 	TopicTwoLeaders    Topic = "two-leaders"
 	TopicFlapping      Topic = "flapping"
@@ -48,10 +54,10 @@ const (
 // importance orders the findings of one severity: causes come before what they lead to.
 var importance = []Topic{
 	TopicUnread, TopicClusters, TopicSameTerm, TopicLoopback, TopicSameAddress,
-	TopicPanic, TopicDisk, TopicLostData, TopicTwoLeaders, TopicFlapping, TopicNotMember,
+	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicLoneVoter, TopicTwoLeaders, TopicFlapping, TopicNotMember,
 	TopicLostLeader, TopicPartition, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable,
-	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicErrors,
-	TopicRecovery, TopicHealthy, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders,
+	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicNeighbors,
+	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeftovers, TopicLeaders,
 }
 
 // maxCited is how many lines a finding shows.
@@ -66,6 +72,7 @@ type scene struct {
 	where    string // how sentences refer to it
 	servers  []*Server
 	events   events
+	aside    events            // alarms that say nothing about a server's role
 	by       map[string]events // the lines of each server
 	about    map[string]events // the lines of others that have it as their peer
 	reigns   []*reign
@@ -97,13 +104,13 @@ func find(s *Story) (all []Finding) {
 		all = append(all, c.findings...)
 	}
 	if len(scenes) > 1 {
-		all = append(slices.DeleteFunc(all, func(f Finding) bool { return f.Topic == TopicHealthy }), mixed(scenes))
+		all = append(slices.DeleteFunc(all, func(f Finding) bool { return f.Topic == TopicHealthy || f.Topic == TopicUndecided }), mixed(scenes))
 	}
 	if unread := unreadIn(s.Files); unread != nil {
 		all = append(all, s.unreadFinding(unread))
 	}
 	rank := func(f Finding) int {
-		if f.Severity == Notice && f.Topic != TopicRecovery && f.Topic != TopicHealthy {
+		if f.Severity == Notice && f.Topic != TopicRecovery && f.Topic != TopicHealthy && f.Topic != TopicUndecided {
 			return len(importance) + slices.Index(importance, f.Topic)
 		}
 		return slices.Index(importance, f.Topic)
@@ -125,6 +132,10 @@ func scenesOf(s *Story) (scenes []*scene) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		c := of[e.Server]
+		if e.Kind == AppError || e.Kind == NeighborFailed {
+			c.aside = append(c.aside, e)
+			continue
+		}
 		c.events, c.by[e.Server] = append(c.events, e), append(c.by[e.Server], e)
 		if e.Peer != "" && e.Peer != e.Server {
 			c.about[e.Peer] = append(c.about[e.Peer], e)
@@ -149,7 +160,7 @@ func newFinding(severity Severity, topic Topic, headline, detail string, lines e
 	if cited != nil {
 		f.At = cited[0].At
 	}
-	if severity == Problem || topic == TopicRequests || topic == TopicErrors {
+	if severity == Problem || topic == TopicRequests || topic == TopicErrors || topic == TopicAppErrors {
 		f.Detail = sentences(detail, fullErrors(cited, headline+detail))
 	}
 	slices.SortFunc(cited, inOrder)
@@ -178,44 +189,6 @@ func mixed(scenes []*scene) Finding {
 	}
 	return newFinding(Problem, TopicClusters, fmt.Sprintf("These logs are of %d clusters that have no member in common.", len(scenes)),
 		sentences(append(groups, "If they should be one cluster, they may have been bootstrapped separately. Otherwise, open them one by one.")...), lines)
-}
-
-// summary lists the leaders, and says so if nothing is wrong.
-func (c *scene) summary() {
-	var absent []string
-	for _, v := range c.servers {
-		if !v.HasLog() {
-			absent = append(absent, v.Name)
-		}
-	}
-	unseen := ""
-	if absent != nil {
-		unseen = fmt.Sprintf("There is no log of %s, so raftscope cannot know what %s did.", list(absent), human.Pick(len(absent), "it", "they"))
-	}
-	c.leaders(unseen)
-	if !c.allClear() {
-		return
-	}
-	gaps := ""
-	if slices.ContainsFunc(c.servers, func(v *Server) bool {
-		return slices.ContainsFunc(v.Gaps, func(g Gap) bool { return g.Why != GapRestart })
-	}) {
-		gaps = "The logs have gaps, which may hide a problem."
-	}
-	c.report(Notice, TopicHealthy, "These lines show nothing wrong.",
-		sentences("Raft does not log slow writes, and a server that is killed logs nothing.", gaps))
-}
-
-func (c *scene) hasProblem() bool {
-	return slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem })
-}
-
-// allClear reports whether every line was read, none is an error, and no warning is left open.
-func (c *scene) allClear() bool {
-	open := func(f Finding) bool {
-		return slices.Contains([]Topic{TopicNoLeader, TopicUnreachable, TopicRequests, TopicMismatch, TopicErrors}, f.Topic)
-	}
-	return unreadIn(c.Files) == nil && !c.hasProblem() && !slices.ContainsFunc(c.events, isError) && !slices.ContainsFunc(c.findings, open)
 }
 
 // sameClock reports whether the times of two servers can be compared to within a second or two.

@@ -23,9 +23,13 @@ func (c *scene) sameTerm() {
 	winners := map[uint64]*reign{}
 	for _, r := range c.reigns {
 		if other := winners[r.term]; other != nil && r.term > 0 && other.leader != r.leader {
+			both := ""
+			if until := slices.MinFunc(events{other.lastSeen(), r.lastSeen()}, inOrder); until.At.After(r.start().At) {
+				both = fmt.Sprintf("Both lead from %s to %s.", c.timeText(r.start().At), c.timeText(until.At))
+			}
 			c.report(Problem, TopicSameTerm, fmt.Sprintf("Both %s and %s won term %d.", other.leader, r.leader, r.term),
-				"That cannot happen within one cluster. They may have had different configurations, as after a separate bootstrap "+
-					"or recovery, or a voter may have lost its data.", r.start(), other.start())
+				sentences("That cannot happen within one cluster. They may have had different configurations, as after a separate bootstrap "+
+					"or recovery, or a voter may have lost its data.", both), r.start(), other.start())
 			return
 		}
 		winners[r.term] = r
@@ -86,9 +90,14 @@ func (r *reign) String() string {
 func (c *scene) successor(r *reign) string {
 	next := r.next
 	if next == nil {
-		named := c.events.after(r.end).where(func(e *Event) bool { return e.Leader != "" && e.Leader != r.leader })
+		named := append(events{r.end}, c.events.after(r.end)...).where(func(e *Event) bool { return e.Leader != "" && e.Leader != r.leader })
 		if named != nil {
 			return fmt.Sprintf("Later, %s names %s as its leader.", named[0].Server, named[0].Leader)
+		}
+		if i := slices.IndexFunc(c.reigns, func(other *reign) bool {
+			return other.leader != r.leader && other.lastSeen().At.Sub(r.end.At) > maxError
+		}); i >= 0 {
+			return fmt.Sprintf("%s still logs as the leader after that.", c.reigns[i])
 		}
 		if newer := c.by[r.leader].after(r.end).of(PeerNewerTerm); newer != nil && r.how == endLease {
 			return fmt.Sprintf("No line shows who leads after that. %s later answers an old request with a newer term.", newer[0].Peer)
@@ -170,6 +179,11 @@ func (c *scene) newerTerm(r *reign) {
 			sentences(c.successor(r), c.paused(r)), r.cause, r.next.won(), r.end)
 		return
 	}
+	if r.start() == r.end { // it may have stepped down before that line
+		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s had been the leader, but %s answered with a newer term.", r.leader, peer),
+			sentences("Such an answer ends a leadership.", c.successor(r)), r.cause, r.end, r.next.won())
+		return
+	}
 	added := r.lines.of(Reconfigured).during(r.end.At.Add(-repeatWindow), r.end.At).
 		where(func(e *Event) bool { return e.Peer == peer && e.Reason != Removed }).last()
 	campaign := c.by[peer].of(BecameCandidate).during(r.end.At.Add(-time.Minute), r.end.At.Add(time.Minute))
@@ -197,6 +211,9 @@ func (c *scene) steppedDown(r *reign) {
 	case r.cause != nil:
 		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because a candidate asked for its vote in a newer term.", r.leader),
 			c.successor(r), r.cause, r.end, r.next.won())
+	case r.end.Leader != "" && r.end.Leader != r.leader:
+		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because it heard from the leader %s.", r.leader, r.end.Leader),
+			"", r.end, r.next.won())
 	default:
 		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down, and its lines do not say why.", r.leader),
 			sentences("It may have got a request from a newer leader, or from a candidate.", c.successor(r)), r.end, r.next.won())
@@ -303,22 +320,43 @@ func (c *scene) leaders(unseen string) {
 		}
 		lines = append(lines, r.start())
 	}
+	others := slices.DeleteFunc(c.events.names(leaderOf), func(name string) bool {
+		return slices.ContainsFunc(c.reigns, func(r *reign) bool { return r.leader == name })
+	})
+	if len(others) > 0 {
+		unseen = sentences(fmt.Sprintf("Some lines name %s as leader.", list(others)), unseen)
+	}
 	if names == nil {
-		if named := c.events.names(leaderOf); named != nil {
-			unseen = sentences(fmt.Sprintf("They name %s as leader.", list(named)), unseen)
+		headline := "No server logs as the leader %s."
+		if c.events.where(func(e *Event) bool { return e.Kind == PeerNewerTerm || e.Kind == Won && !e.PreVote }) != nil {
+			headline = "No leadership begins %s."
+		} else if c.events.where(func(e *Event) bool { return !isAlarm(e.Kind) }) == nil {
+			headline = "Raft itself logs nothing %s."
 		}
-		c.report(Notice, TopicLeaders, fmt.Sprintf("No server logs as the leader %s.", c.where), unseen)
+		c.report(Notice, TopicLeaders, fmt.Sprintf(headline, c.where), unseen)
 		return
 	}
-	overlap := slices.ContainsFunc(c.reigns, func(r *reign) bool {
-		if r.next != nil && (r.end == nil || r.how == endStopped) {
-			return r.lines.end().After(r.next.start().At)
-		}
-		return r.next != nil && r.next.start().order < r.end.order
-	})
-	if !overlap {
+	if !c.leadersOverlap() && !c.hasFinding(TopicSameTerm, TopicTwoLeaders) {
 		unseen = sentences("No line shows two leaders at the same time.", unseen)
 	}
 	headline := fmt.Sprintf(human.Pick(len(names), "The only leader %s is %s.", "The leaders %s are %s."), c.where, list(names))
+	if len(others) > 0 {
+		headline = fmt.Sprintf("%s %s as the leader %s.", list(names), human.Pick(len(names), "logs", "log"), c.where)
+	}
 	c.report(Notice, TopicLeaders, headline, unseen, lines[:min(len(lines), 5)]...)
+}
+
+// leadersOverlap reports whether a leadership begins before an earlier one is known to have ended.
+func (c *scene) leadersOverlap() bool {
+	for i, r := range c.reigns[:len(c.reigns)-1] {
+		next := c.reigns[i+1].start()
+		if r.end == nil || r.how == endStopped {
+			if r.lines.end().After(next.At) {
+				return true
+			}
+		} else if next.order < r.end.order {
+			return true
+		}
+	}
+	return false
 }

@@ -47,6 +47,29 @@ func (c *scene) outsider(v *Server) {
 	}
 }
 
+// loneVoter reports a server that wins with its own vote although it has peers, unless it gives one a vote later.
+func (c *scene) loneVoter(v *Server) {
+	lines := c.by[v.Name]
+	won := lines.where(func(e *Event) bool { return e.Kind == Won && !e.PreVote }).last()
+	if won == nil || won.Tally != 1 || lines.after(won).because(AddVoter) != nil {
+		return
+	}
+	var added events
+	for _, e := range lines.after(won) {
+		if e.Kind == Reconfigured || e.At.Sub(won.At) > time.Second {
+			break
+		}
+		if e.Kind == AddedPeer {
+			added = append(added, e)
+		}
+	}
+	if peers := added.names(peerOf); peers != nil {
+		c.report(Problem, TopicLoneVoter, fmt.Sprintf("%s won with its own vote alone, although it has %s.", v.Name, human.Count(len(peers), "peer")),
+			fmt.Sprintf("So it is the only voter, which may be a mistake. It commits without %s, and nobody can take over if it fails.", list(peers)),
+			append(events{won}, added...)...)
+	}
+}
+
 // membership lists the changes of the configuration.
 func (c *scene) membership() {
 	changes := c.events.of(Reconfigured)
@@ -131,12 +154,18 @@ func (c *scene) restarts(v *Server) {
 		}
 		ran = ran || !atStart(e.Kind)
 	}
+	guess := func(text string) string { // a death says more
+		if c.by[v.Name].of(Panicked, Died, StartFailed) != nil {
+			return ""
+		}
+		return text
+	}
 	switch loop := largest(starts.spells(5*time.Minute, nil)); {
 	case loop.lines() >= 3:
 		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s in %s.", v.Name, human.Times(loop.lines()), human.Lasting(loop.duration())),
-			"It may be crashing. Look at the other lines of its log before each start.", loop[0], loop.last())
+			guess("It may be crashing. Look at the other lines of its log before each start."), loop[0], loop.last())
 	case starts != nil:
 		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted raft %s.", v.Name, human.Times(starts.lines())),
-			"Raft logs nothing when it stops. The process may have restarted, or only raft within it, as when Vault is unsealed.", starts[0], starts.last())
+			guess("Raft logs nothing when it stops. The process may have restarted, or only raft within it, as when Vault is unsealed."), starts[0], starts.last())
 	}
 }

@@ -210,7 +210,7 @@ func (c *scene) unreachable(v *Server) {
 		outcome = fmt.Sprintf("%s removes it at %s.", removal.Server, c.timeText(removal.At))
 	}
 	// It runs if it logs, or if its requests arrive.
-	running := slices.Concat(c.by[v.Name], c.about[v.Name].of(RefusedVote)).during(from.Add(to.Sub(from)/4), to) != nil
+	running := slices.Concat(c.by[v.Name].where(func(e *Event) bool { return !endsProcess(e.Kind) }), c.about[v.Name].of(RefusedVote)).during(from.Add(to.Sub(from)/4), to) != nil
 	why := c.whyUnreachable(v, spell, running)
 	restart := c.by[v.Name].of(Started).during(from, to.Add(repeatWindow)).first()
 	if restart == nil || back != nil && back.order < restart.order || running && restart.At.After(to) {

@@ -14,11 +14,11 @@ const maxPaste = 20
 
 // rest reports the failures that fit no pattern, as what they are. It leaves out routine warnings if a long log has a problem to show.
 func (c *scene) rest() {
-	rules := []func(*Server){c.failedRequests, c.otherErrors}
+	rules := []func(*Server){c.failedRequests, c.otherErrors, c.loneVoter}
 	if !c.hasProblem() || len(c.events) <= maxPaste {
 		rules = append(rules, c.newerPeers, c.slowPeers, c.refusals, c.mismatches)
 	}
-	for _, rule := range rules {
+	for _, rule := range append(rules, c.unfinished, c.appErrors, c.neighbors) {
 		for _, v := range c.servers {
 			rule(v)
 		}
@@ -90,7 +90,7 @@ func (c *scene) newerPeers(v *Server) {
 	ended := slices.ContainsFunc(c.reigns, func(r *reign) bool { return r.leader == v.Name && r.end != nil })
 	if newer := c.untold(v, PeerNewerTerm); newer != nil && !ended {
 		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s had been the leader, but %s answered with a newer term.", v.Name, peersIn(newer)),
-			"A leader steps down at such an answer.", newer.firstOfEach(peerOf)...)
+			"Such an answer ends a leadership.", newer.firstOfEach(peerOf)...)
 	}
 }
 
@@ -147,10 +147,9 @@ func isError(e *Event) bool {
 
 // otherErrors quotes the errors and warnings that have no Kind.
 func (c *scene) otherErrors(v *Server) {
-	message := func(e *Event) string { return withoutDigits(attemptOf(e) + gistOf(e)) }
 	lines := c.by[v.Name].of(Other)
 	warnings := lines.where(func(e *Event) bool { return e.Line.Level == "WARN" })
-	for _, same := range append(lines.where(isError).commonest(message), warnings.commonest(message)...) {
+	for _, same := range append(lines.where(isError).commonest(subjectOf), warnings.commonest(subjectOf)...) {
 		e := same[0]
 		severity, what := Notice, "a warning"
 		meaning, routine := meaningOf(e)
@@ -159,30 +158,28 @@ func (c *scene) otherErrors(v *Server) {
 				severity = Problem
 			}
 		}
-		text := strings.TrimSuffix(e.Line.Text, ".") + "."
-		if e.Err != "" {
-			text = attemptOf(e) + withError(e)
-		}
-		if len(text) > maxGist {
+		if len(textOfLine(e)) > maxGist {
 			meaning = sentences(meaning, "The full line is “"+e.Line.Text+"”.")
 		}
-		c.report(severity, TopicErrors, fmt.Sprintf("%s logged %s %s: %s", v.Name, what, human.Times(same.lines()), human.Clip(text, maxGist)), meaning, e, same.last())
+		c.report(severity, TopicErrors, fmt.Sprintf("%s logged %s %s: %s", v.Name, what, human.Times(same.lines()), quoteOf(e)), meaning, e, same.last())
 	}
 }
 
 // meaningOf explains a line that has no Kind, and reports whether a healthy server logs it too.
 func meaningOf(e *Event) (meaning string, routine bool) {
-	switch message := strings.ToLower(attemptOf(e)); {
-	case isPostponed(e.Err):
+	if isPostponed(e.Err) {
 		return "It was too early for a snapshot. Raft tries again later.", true
-	case strings.HasPrefix(message, "failed to get log") && strings.Contains(e.Line.Text, "log not found"):
-		return "If a follower needs that entry, a leader sends a snapshot instead. If the server needs it itself, raft panics.", e.Role == Leader
-	case message == "failed to decode incoming command":
-		return "A connection to its raft port broke, or the caller does not speak raft's protocol.", false
-	case strings.HasPrefix(message, "unable to get address for"):
-		return "The application does not know that server, so raft calls the address in its configuration.", false
-	case strings.HasPrefix(message, "installsnapshot"):
-		return "The follower did not install the snapshot. Its log may say why.", false
+	}
+	message := strings.ToLower(attemptOf(e)) // older versions capitalize it, and can have values in it
+	for _, w := range wordings {
+		begins := func(text string) bool {
+			first, _, _ := strings.Cut(strings.ToLower(text), " server,")
+			return strings.HasPrefix(message, first)
+		}
+		if w.kind == Other && slices.ContainsFunc(w.texts, begins) {
+			compacted := strings.HasPrefix(message, "failed to get log") && strings.Contains(e.Line.Text, "log not found")
+			return w.meaning, compacted && e.Role == Leader
+		}
 	}
 	return "", false
 }

@@ -9,13 +9,10 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// failures reports a server's panics, and the errors of its disk and its snapshots.
+// failures reports a server's deaths, and the errors of its disk and its snapshots.
 func (c *scene) failures(v *Server) {
+	c.deaths(v)
 	lines := c.by[v.Name]
-	if panics := lines.of(Panicked); panics != nil {
-		c.report(Problem, TopicPanic, fmt.Sprintf("%s panicked %s: %s.", v.Name, human.Times(panics.lines()), gist(panics[0].Line.Text)),
-			"A panic has no time of its own, so it has that of raft's line before it.", panics[0], panics.last())
-	}
 	if failed := lines.of(DiskFailed); failed != nil {
 		err := cmp.Or(failed.commonError(), failed[0])
 		c.report(Problem, TopicDisk, fmt.Sprintf("The storage of %s failed %s%s", v.Name, human.Times(failed.lines()), withError(err)),

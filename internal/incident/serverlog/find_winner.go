@@ -13,7 +13,7 @@ import (
 // endsElections reports whether a line shows that the elections before it had a winner.
 func endsElections(e *Event) bool {
 	switch e.Kind {
-	case LogMismatch, Truncated, InstalledSnapshot:
+	case LogMismatch, Truncated, SnapshotArriving, InstalledSnapshot:
 		return true
 	case Won:
 		return !e.PreVote
@@ -79,12 +79,17 @@ func (c *scene) scatteredElections() {
 // maxSplitVote is how long a split vote can delay an election. Consul's election timeout is up to 10 s.
 const maxSplitVote = 20 * time.Second
 
-// openElection reports even one election without a winner, if no other finding says that something is wrong.
+// openElection reports even one election without a winner. It is only a problem if no other finding is.
 func (c *scene) openElection() {
+	open := c.openRounds()
 	if c.hasProblem() {
+		if open != nil && !c.explained[open.last()] && !c.cites(open.last(), TopicNoLeader) {
+			c.report(Notice, TopicUnfinished, fmt.Sprintf("The last election is open: %s campaigned, and no later line shows a winner.", list(open.names(writerOf))),
+				"", open[0], open.last())
+		}
 		return
 	}
-	if open := c.openRounds(); open != nil {
+	if open != nil {
 		c.noLeader(open)
 	} else if asked := c.events.of(DuplicateVote, AskedInNewerTerm).last(); asked != nil && c.reigns == nil && c.events.after(asked).where(endsElections) == nil {
 		c.report(Problem, TopicNoLeader, asked.Server+" was asked for its vote, and no later line shows a leader.", "The candidate's log may say who won.", asked)

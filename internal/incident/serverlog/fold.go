@@ -26,7 +26,7 @@ func (r *record) sameness() sameness {
 
 func (r *record) hashWords() uint64 {
 	text := r.Err
-	if r.Kind == Other {
+	if r.Kind == Other || isAlarm(r.Kind) {
 		text = r.Line.Text
 	}
 	words := uint64(14695981039346656037) // FNV-1a
@@ -65,7 +65,7 @@ const maxOpen = 256
 func (r *reader) add(s *stream, rec *record) {
 	var key sameness
 	switch rec.Kind {
-	case RequestFailed, NoContact, DiskFailed, SnapshotFailed, Other:
+	case RequestFailed, NoContact, DiskFailed, SnapshotFailed, Other, AppError, NeighborFailed:
 		key = rec.sameness()
 		if first := s.open[key]; first != nil && rec.At.Sub(first.Until) < repeatWindow && first.At.Sub(rec.At) < repeatWindow &&
 			(rec.Kind != NoContact || (rec.Silence > first.Silence) == (s.forward >= s.back)) {

@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -25,12 +26,13 @@ type logged struct {
 	At                   time.Time
 	Host, Level, Message string
 	values               []string // keys and values alternate
+	bare                 string   // the line, if raft has not written it
 }
 
 func (l logged) ISO() string     { return l.At.Format("2006-01-02T15:04:05.000Z") }
 func (l logged) Seconds() string { return fmt.Sprint(l.At.Unix(), l.At.Format(".000")) }
 func (l logged) Text() string    { return strings.TrimSuffix(l.Message+": "+l.Pairs(), ": ") }
-func (l logged) Line() string    { return l.ISO() + " [" + l.Level + "]  raft: " + l.Text() }
+func (l logged) Line() string    { return cmp.Or(l.bare, l.ISO()+" ["+l.Level+"]  raft: "+l.Text()) }
 
 func (l logged) Pairs() string {
 	var all []string
@@ -60,7 +62,7 @@ func incident(hosts [3]string) (log []logged) {
 	at := time.Date(2025, 12, 3, 10, 0, 0, 0, time.UTC)
 	say := func(host int, level, message string, values ...string) {
 		at = at.Add(130 * time.Millisecond)
-		log = append(log, logged{len(log) + 1, at, hosts[host], level, message, values})
+		log = append(log, logged{len(log) + 1, at, hosts[host], level, message, values, ""})
 	}
 	node := func(host int, role string) string { return fmt.Sprintf("Node at 192.0.2.%d:7 [%s]", host, role) }
 	elect := func(host int, term string) {

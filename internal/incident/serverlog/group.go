@@ -42,11 +42,7 @@ func (r *reader) untangle() (all []*stream) {
 		}
 		var parts [][]*record
 		for _, run := range runs(s.records) {
-			if !interleaved(run) {
-				parts = append(parts, run)
-				continue
-			}
-			own, rest := bySelf(run)
+			own, rest := byWriter(run)
 			parts = append(parts, own...)
 			s.skip(UnreadWriter, rest)
 		}
@@ -67,7 +63,7 @@ func (r *reader) untangle() (all []*stream) {
 func (s *stream) skip(why UnreadCause, records []*record) {
 	for _, rec := range records {
 		s.file.skip(why, rec.Count, rec.Line)
-		s.file.RaftLines -= rec.Count
+		s.file.count(rec, -rec.Count)
 	}
 }
 
@@ -125,6 +121,29 @@ func interleaved(records []*record) bool {
 		}
 	}
 	return false
+}
+
+// byWriter sorts the lines of a run by their servers, and returns those that any of them may have written too.
+// Between two pastes with prose between them, the server can change.
+func byWriter(run []*record) (own [][]*record, rest []*record) {
+	if !interleaved(run) {
+		return [][]*record{run}, nil
+	}
+	start := 0
+	for i := 1; i <= len(run); i++ {
+		if i < len(run) && (run[i].paste == run[i-1].paste || isAlarm(run[i].Kind)) {
+			continue
+		}
+		paste := run[start:i:i]
+		if ids, addresses := selves(paste); (ids != nil || addresses != nil) && !interleaved(paste) && len(own) < maxLogs/2 {
+			own = append(own, paste)
+		} else {
+			rest = append(rest, paste...)
+		}
+		start = i
+	}
+	named, rest := bySelf(rest)
+	return append(own, named...), rest
 }
 
 // bySelf sorts the lines that have their server's address by it, and returns the others too.
@@ -303,6 +322,11 @@ func (v *server) app() string {
 		}
 	}
 	return ""
+}
+
+// ranRaft reports whether the server's log has a line of raft's, and not only alarms.
+func (v *server) ranRaft() bool {
+	return slices.ContainsFunc(v.streams, func(s *stream) bool { return s.process.seen })
 }
 
 // timed reports whether all the server's files have times.

@@ -116,7 +116,7 @@ func rankPlaces(sample []*sampled) (places hostPlaces) {
 	whole, members := newColumn(envelope.Place{}), map[string]bool{}
 	mention := func(to ref) { members[to.id], members[shortHost(to.address)] = true, true }
 	for _, s := range sample {
-		if s.rec.Kind == Recovered || s.rec.Kind == Panicked { // other components write these
+		if s.rec.Kind == Recovered { // another component writes it
 			continue
 		}
 		whole.add("", s)

@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"bytes"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +17,7 @@ type record struct {
 	Event
 	self, peer, leader ref
 	words              uint64 // see sameness; zero until it is needed
+	paste              int32  // see envelope.Line
 	thinned            bool   // it stands for lines that were far apart
 	afterDrop          bool   // lines before it were dropped
 	torn               bool   // a value is cut off or garbled
@@ -82,7 +84,7 @@ func (d dictionary) isCutOff(text string) bool {
 	copy(key[:], text)
 	text = strings.TrimRight(text, ">.…$\\ ") // pagers mark the cut
 	return slices.ContainsFunc(d[key], func(p phrase) bool {
-		return strings.HasPrefix(p.parts[0], text) || len(p.parts) > 1 && p.parts[1] == "self" && strings.HasPrefix(text, p.parts[0])
+		return p.kind != Other && strings.HasPrefix(p.parts[0], text) || len(p.parts) > 1 && p.parts[1] == "self" && strings.HasPrefix(text, p.parts[0])
 	})
 }
 
@@ -108,7 +110,7 @@ func (d dictionary) parse(text string, r *record) {
 	var key [keyLength]byte
 	copy(key[:], text)
 	for _, p := range d[key] {
-		if !p.match(text, nil) {
+		if p.kind == Other || !p.match(text, nil) {
 			continue
 		}
 		r.Kind, r.Reason, r.PreVote = p.kind, p.reason, p.preVote
@@ -125,10 +127,18 @@ func (d dictionary) parse(text string, r *record) {
 		id, _, _ = strings.Cut(id, ",")
 		r.self.id = strings.Trim(id, `\"`)
 	}
-	if at := strings.Index(text, " error="); at >= 0 {
-		value, _ := cutValue(text[at+len(" error="):])
-		r.Err = value
+	r.Err = errorIn(text)
+}
+
+// errorIn returns the error among the values of a message, if it has one.
+func errorIn(text string) string {
+	for _, key := range []string{" error=", " err="} {
+		if _, raw, ok := strings.Cut(text, key); ok {
+			value, _ := cutValue(raw)
+			return value
+		}
 	}
+	return ""
 }
 
 // isPostponed reports whether the error of a snapshot only means that it is too early for one (snapshot.go, takeSnapshot).
@@ -200,7 +210,7 @@ func isTorn(key, raw, value string) bool {
 	case value == "":
 		return false
 	case key == "term" || key == "tally":
-		return value != "0" && number(value) == 0
+		return strings.Trim(value, "0.") != "" && number(value) == 0
 	case raw[0] == '"':
 		return raw[len(raw)-1] != '"' || raw[1] == '"'
 	}
@@ -284,6 +294,10 @@ func (r *record) set(key, value string) {
 		}
 	case "error":
 		r.Err = value
+	case "percent-complete":
+		if percent, _ := strconv.ParseFloat(strings.TrimSuffix(value, "%"), 64); percent >= 0.01 && percent <= 100 { // an empty snapshot has NaN
+			r.Percent = percent
+		}
 	case "servers":
 		r.Members = parseMembers(value)
 	case "command":
@@ -320,18 +334,20 @@ func (r *record) setID(value string) {
 	}
 }
 
-// number returns 0 if value is not a number.
+// number returns 0 if value is not a whole number. Some collectors pass numbers through floats, and write 4.0 or 1.2e+06.
 func number(value string) uint64 {
-	n, err := strconv.ParseUint(value, 10, 64)
-	if err != nil {
-		return 0
+	if n, err := strconv.ParseUint(value, 10, 64); err == nil {
+		return n
 	}
-	return n
+	if f, err := strconv.ParseFloat(value, 64); err == nil && f > 0 && f <= 1<<53 && f == math.Trunc(f) {
+		return uint64(f)
+	}
+	return 0
 }
 
 // changeOf reads a ConfigurationChangeCommand, which is a number in JSON. AddStaging is the old name of AddVoter.
 func changeOf(command string) Reason {
-	switch command {
+	switch strings.TrimSuffix(command, ".0") {
 	case "AddVoter", "AddStaging", "Promote", "0", "4":
 		return AddVoter
 	case "AddNonvoter", "1":

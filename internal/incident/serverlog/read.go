@@ -49,7 +49,7 @@ func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 // apart than this. So if a user names a text file, give it to Read anyway, and look at File.RaftLines.
 const RecognizeSize = 4 << 20
 
-// Recognize reports whether the beginning of a file has a line of raft's, even in a form that cannot be read.
+// Recognize reports whether the beginning of a file has a line of raft's, even in a form that cannot be read, or an alarm.
 func Recognize(begin []byte) bool {
 	r, f := newReader(), &file{}
 	ctx, found := context.WithCancel(context.Background())
@@ -62,6 +62,12 @@ func Recognize(begin []byte) bool {
 			if r.words.parse(clipped(l.Message), &rec); rec.Kind != Other && f.isRafts(&l, &rec) {
 				found()
 			}
+		},
+		Other: func(l envelope.Line) bool {
+			if f.provesLog(&l) {
+				found()
+			}
+			return f.trace.crash != nil
 		},
 		Missed: func(_ int, text []byte) {
 			if timeOfDay.Match(text) { // a scenario or a note can quote raft too
@@ -90,7 +96,7 @@ type reader struct {
 
 func newReader() *reader {
 	r := &reader{words: newDictionary(), budget: 20 << 20}
-	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins)
+	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
 	return r
 }
 

@@ -100,6 +100,7 @@ func checkStory(t testing.TB, s *Story) {
 	if len(s.Findings) == 0 {
 		t.Error("there is no finding")
 	}
+	checkConsistent(t, s)
 }
 
 const (

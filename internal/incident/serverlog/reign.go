@@ -39,6 +39,14 @@ func (r *reign) lost() bool {
 
 func (r *reign) start() *Event { return r.lines[0] }
 
+// lastSeen returns the last line up to which the server is known to have led.
+func (r *reign) lastSeen() *Event {
+	if r.end == nil || r.how == endStopped || r.how == endMissing || r.how == endThinned {
+		return r.lines.last()
+	}
+	return r.end
+}
+
 // findReigns returns all leaderships by time.
 func (c *scene) findReigns() (all []*reign) {
 	for _, v := range c.servers {
@@ -61,6 +69,9 @@ func (c *scene) findReigns() (all []*reign) {
 		}
 		all = append(all, bareStepDowns(c.by[v.Name])...)
 	}
+	for _, r := range all {
+		r.endAtNewerTerm(c.by[r.leader])
+	}
 	slices.SortFunc(all, func(a, b *reign) int { return inOrder(a.start(), b.start()) })
 	for i, r := range all {
 		// Without aligned clocks, a later line can be of an earlier term.
@@ -72,6 +83,27 @@ func (c *scene) findReigns() (all []*reign) {
 		}
 	}
 	return all
+}
+
+// endAtNewerTerm ends a leadership at an answer with a newer term, if the log lacks the step-down, as one without INFO does.
+func (r *reign) endAtNewerTerm(own events) {
+	if r.how != endUnseen && r.how != endMissing && r.how != endStopped {
+		return
+	}
+	from := r.start()
+	if proof := r.lines.of(AddedPeer, NoContact, Reconfigured, Pipelining).last(); proof != nil {
+		from = proof
+	}
+	i, _ := slices.BinarySearchFunc(own, from, inOrder)
+	for _, e := range own[i:] {
+		if e == r.end {
+			return
+		}
+		if e.Kind == PeerNewerTerm {
+			r.how, r.cause, r.end = endNewerTerm, e, e
+			return
+		}
+	}
 }
 
 // bareStepDowns returns the leaderships that only their last line shows.
@@ -99,7 +131,7 @@ func (r *reign) finish(v *Server, end *Event, next events) {
 	switch {
 	case thinned || end.Count > 1:
 		r.how = endThinned
-	case end.Kind == Started || end.Kind == Panicked:
+	case end.Kind == Started || endsProcess(end.Kind):
 		r.how = endStopped
 	case end.Kind == SteppedDown && end.Reason == NoQuorum:
 		r.how, r.cause = endLease, end

@@ -35,7 +35,7 @@ func roleRule(r *record) (needs, leaves Role) {
 			return Leader, Stopped
 		}
 		return Leader, Follower
-	case Panicked:
+	case Panicked, Died, StartFailed:
 		return "", Stopped
 	}
 	return "", ""
@@ -47,7 +47,7 @@ func likelyRole(r *record) Role {
 	case r.Reason == HasLeader && r.Leader == r.Server,
 		r.Kind == Pipelining, r.Kind == AppendRejected, r.Kind == SendingSnapshot, r.Kind == PeerNewerTerm, r.Kind == RequestFailed && r.Reason != Vote:
 		return Leader
-	case r.Reason == HasLeader, r.Kind == LogMismatch, r.Kind == Truncated, r.Kind == InstalledSnapshot:
+	case r.Reason == HasLeader, r.Kind == LogMismatch, r.Kind == Truncated, r.Kind == SnapshotArriving, r.Kind == InstalledSnapshot:
 		return Follower
 	}
 	return ""
@@ -96,11 +96,11 @@ func (v *server) followRoles() {
 			if rec.Kind != ElectionTimeout {
 				proven = rec.Until
 			}
-		} else if role == "" {
+		} else if role == "" || role == Stopped && !atStart(rec.Kind) {
 			role, proven = likelyRole(rec), rec.At
 		}
 		rec.Role = role
-		if !atStart(rec.Kind) {
+		if !atStart(rec.Kind) || endsProcess(rec.Kind) && !alive.IsZero() {
 			alive = later(alive, rec.Until)
 		}
 	}
@@ -113,7 +113,7 @@ func (v *server) followRoles() {
 
 // atStart reports whether a process can log such a line before "initial configuration".
 func atStart(k Kind) bool {
-	return k == Other || k == Restored || k == Recovered || k == SnapshotFailed || k == DiskFailed
+	return k == Other || isAlarm(k) || k == Restoring || k == Restored || k == Recovered || k == SnapshotFailed || k == DiskFailed
 }
 
 // addGap adds a gap, or extends the last one. Gaps do not overlap.

@@ -71,6 +71,8 @@ func TestScenarios(t *testing.T) {
 			if got := s.Findings[0].Topic; got != first {
 				t.Errorf("the first finding is %s, expected %s", got, first)
 			}
+			checkStory(t, s)
+			checkStory(t, storyOf(t, run, logfile.Options{Level: "WARN"}))
 			golden.Same(t, "testdata/runs/"+name+".golden", textOf(t, s))
 			if got, want := topics(storyOf(t, run, logfile.Options{Level: "INFO", JSON: true})), topics(s); !reflect.DeepEqual(got, want) {
 				t.Errorf("JSON gives %q, text gives %q", got, want)

@@ -84,8 +84,23 @@ type File struct {
 	Path      string `json:"path"`
 	Lines     int    `json:"lines"`
 	RaftLines int    `json:"raft_lines"`
+	Failures  int    `json:"failure_lines,omitempty"` // other lines that tell of a crash, a failed start or an error about raft
 
 	Unread []Unread `json:"unread,omitempty"` // one for each cause
+
+	firstError *Line // among the lines that are skipped
+}
+
+// Used reports whether any line of the file is part of the story.
+func (f *File) Used() bool { return f.RaftLines+f.Failures > 0 }
+
+// count adds to the number of lines of a record's sort.
+func (f *File) count(rec *record, lines int) {
+	if isAlarm(rec.Kind) {
+		f.Failures += lines
+	} else {
+		f.RaftLines += lines
+	}
 }
 
 // Finding is something that the lines show.

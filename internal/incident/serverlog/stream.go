@@ -17,6 +17,7 @@ type stream struct {
 	host    string // empty if the lines do not say
 	app     string // consul, nomad or vault; empty for others
 	part    bool   // the file has other servers with the same host
+	process process
 	records []*record
 	open    map[sameness]*record // those that can take a repeat
 
@@ -33,21 +34,17 @@ func (r *reader) streamOf(f *file, l *envelope.Line, rec *record) *stream {
 	if len(host) == 0 && k != Recovered {
 		host = hostOfLogger(l.Logger)
 	}
+	return r.streamAt(f, host, app)
+}
+
+// streamAt returns the stream of a host and an application. It adds it, or returns nil if there are too many.
+func (r *reader) streamAt(f *file, host []byte, app string) *stream {
 	host = host[:min(len(host), maxName)]
-	if k == Panicked { // it has no logger, and only counts in a process that runs raft
-		for _, s := range slices.Backward(r.streams) {
-			if s.file == f && s.host == string(host) {
-				return s
-			}
-		}
-		return nil
-	}
 	f.key = append(append(append(f.key[:0], host...), ' '), app...)
 	if s := f.streams[string(f.key)]; s != nil {
 		return s
 	}
 	if len(r.streams) >= maxStreams {
-		f.skip(UnreadLimit, 1, rec.Line)
 		return nil
 	}
 	if f.streams == nil {

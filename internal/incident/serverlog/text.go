@@ -78,12 +78,16 @@ func (s *Server) clockText() string {
 
 // summary says what was read.
 func (s *Story) summary() string {
-	lines, rafts := 0, 0
+	lines, rafts, failures := 0, 0, 0
 	for _, f := range s.Files {
-		lines, rafts = lines+f.Lines, rafts+f.RaftLines
+		lines, rafts, failures = lines+f.Lines, rafts+f.RaftLines, failures+f.Failures
 	}
-	text := fmt.Sprintf("Derived from %s of raft in %s.", human.Count(rafts, "line"), human.Count(len(s.Files), "file"))
-	if other := lines - rafts; other > 0 {
+	used := human.Count(rafts, "line") + " of raft"
+	if failures > 0 {
+		used += " and " + human.Count(failures, "line") + human.Pick(failures, " about a failure", " about failures")
+	}
+	text := fmt.Sprintf("Derived from %s in %s.", used, human.Count(len(s.Files), "file"))
+	if other := lines - rafts - failures; other > 0 {
 		text += fmt.Sprintf(" %s %s skipped.", human.Count(other, "other line"), human.Pick(other, "is", "are"))
 	}
 	if s.NoYear {

@@ -112,7 +112,7 @@ func (s *Story) unreadFinding(all []Unread) Finding {
 
 // Lacks withdraws the all-clear because of a file that cannot be opened and may hold a log. what ends "PATH is ...".
 func (s *Story) Lacks(path, what string) {
-	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicHealthy }); i >= 0 {
+	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicHealthy || f.Topic == TopicUndecided }); i >= 0 {
 		f := newFinding(Problem, TopicUnread, human.Clean(path)+" was not read, so the findings may be incomplete.", human.Clean("It is "+what+"."), nil)
 		s.Findings = slices.Insert(slices.Delete(s.Findings, i, i+1), 0, f)
 	}

@@ -190,7 +190,7 @@ func (d *directory) resolve(logs []*server, wishes []string, known []Known) (ano
 		*m.name = m.of.Name
 	}
 	for _, v := range logs {
-		if v.ID == "" && v.Address == "" {
+		if v.ID == "" && v.Address == "" && v.ranRaft() {
 			anonymous = append(anonymous, v.Name)
 		}
 	}

@@ -9,6 +9,7 @@ type wording struct {
 	reason  Reason
 	preVote bool
 	texts   []string
+	meaning string // of a message without a Kind of its own
 }
 
 func says(kind Kind, reason Reason, texts ...string) wording {
@@ -19,17 +20,21 @@ func preVoteSays(kind Kind, reason Reason, texts ...string) wording {
 	return wording{kind: kind, reason: reason, preVote: true, texts: texts}
 }
 
-// bare are the beginnings of messages that are logged without a level.
-var bare = []string{"panic: ", "node recovered successfully"}
+// means is the wording of warnings and errors that no rule needs. They are quoted with their meaning.
+func means(meaning string, texts ...string) wording {
+	return wording{kind: Other, texts: texts, meaning: meaning}
+}
 
-// wordings are the messages that have a Kind. The first that matches counts.
+// bare are the beginnings of messages that are logged without a level.
+var bare = []string{"node recovered successfully"}
+
+// wordings are the messages that raftscope knows. The first that matches counts.
 var wordings = []wording{
 	says(Started, "", "initial configuration", "Initial configuration (index={index}): {servers}"),
 	says(Recovered, "",
 		"deleted peers.json file after successful recovery", // Consul and Nomad
 		"raft recovery deleted peers.json",                  // Vault
 		"node recovered successfully using {path}"),         // rqlite
-	says(Panicked, "", "panic: failed to save current term: {error}", "panic: log not found{rest}"),
 	says(BecameFollower, "", "entering follower state",
 		`Node at {self} [{state}] entering Follower state (Leader: "{leader}")`, "Node at {self} [{state}] entering Follower state"),
 	says(BecameCandidate, "", "entering candidate state",
@@ -104,6 +109,8 @@ var wordings = []wording{
 	says(SnapshotTaken, "", "snapshot complete up to", "Snapshot to {index} complete"),
 	says(Compacted, "", "compacting logs", "Compacting logs from {from} to {to}"),
 	says(SendingSnapshot, "", "installing snapshot on"),
+	says(SnapshotArriving, "", "snapshot network transfer progress"),
+	says(Restoring, "", "starting restore from snapshot", "snapshot restore progress", "copied to local snapshot", "Copied {bytes} bytes to local snapshot"),
 	says(InstalledSnapshot, "", "Installed remote snapshot"),
 	says(Restored, "", "restored from snapshot", "Restored from snapshot {id}"),
 	says(UserRestored, "", "restored user snapshot", "Restored user snapshot (index {index})"),
@@ -119,6 +126,29 @@ var wordings = []wording{
 		"Failed to persist vote{space}: {error}", "Failed to get last {what}: {error}", "Failed to get log entry {index}: {error}",
 		"Failed to compact logs: {error}", "Failed to list snapshots: {error}", "Failed to open snapshot {id}: {error}",
 		"Failed to create snapshot to install: {error}", "Failed to finalize snapshot: {error}", "CRC checksum failed ({sums})"),
+
+	means("If a follower needs that entry, a leader sends a snapshot instead. If the server needs it itself, raft panics.", "failed to get log"),
+	means("The follower could not use a configuration in the leader's entries, so it rejected them.", "failed to append entry"),
+	means("Raft was asked to apply entries that it had already applied, and ignored them.", "skipping application of old log"),
+	means("Raft was shutting down when the application asked for its statistics.", "could not get configuration for stats"),
+	means("Without pre-votes, a server that was cut off can unseat the leader when it returns.", "pre-vote is disabled because it is not supported by the Transport"),
+	means("That server runs an older raft. Elections still work.", "target does not support pre-vote RPC, treating as granted"),
+	means("The transport passed on a request that raft does not know. The servers may run different versions.", "got unexpected command", "expected heartbeat, got"),
+	means("The follower did not install the snapshot. Its log may say why.", "installSnapshot rejected to", "failed to install snapshot"),
+
+	means("The application does not know that server, so raft calls the address in its configuration.", "unable to get address for server, using fallback address"),
+	means("While that lasts, other servers cannot connect to it.", "failed to accept connection"),
+	means("A connection to its raft port broke, or the caller does not speak raft's protocol.", "failed to decode incoming command"),
+	means("The caller had closed the connection. It may have given up because the answer took too long.", "failed to flush response"),
+
+	means("A snapshot is being written, or a crash has left it unfinished. Raft ignores it, but it takes up space.", "found temporary snapshot"),
+	means("Raft ignores that snapshot. If it is the only one and the log was compacted, the server cannot restart.",
+		"failed to read metadata", "snapshot version not supported"),
+	means("The snapshot was not saved, so the log is not compacted.", "failed to make snapshot directly", "failed to write metadata",
+		"failed to create state file", "failed to move snapshot into place", "failed to open snapshot parent directory", "failed syncing parent directory"),
+	means("The server cannot read its snapshots, so it can neither restore nor send one.", "failed to get snapshots", "failed to scan snapshot directory",
+		"failed to get meta data to open snapshot", "failed to open state file", "failed to read state file", "state file seek failed"),
+	means("The old files stay, and can fill the disk.", "failed to reap snapshot", "failed to delete temporary snapshot directory"),
 }
 
 // onlyRaftSays reports whether the messages of a kind are raft's under any logger. Other programs

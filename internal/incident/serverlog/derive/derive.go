@@ -106,7 +106,7 @@ func (b *builder) line(s *server, st *step) machine {
 // weight returns how much a line matters, as a state of catalog.LoggedLine.
 func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 	switch e.Kind {
-	case serverlog.Panicked, serverlog.DiskFailed, serverlog.SnapshotFailed, serverlog.Truncated:
+	case serverlog.Panicked, serverlog.Died, serverlog.StartFailed, serverlog.DiskFailed, serverlog.SnapshotFailed, serverlog.Truncated:
 		return catalog.LineProblem
 	case serverlog.SteppedDown:
 		if e.Reason == serverlog.NoQuorum {
@@ -114,7 +114,7 @@ func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 		}
 		return catalog.LineNotable
 	case serverlog.Started, serverlog.Recovered, serverlog.BecameLeader, serverlog.Transferring, serverlog.HeartbeatTimeout,
-		serverlog.PeerNewerTerm, serverlog.Reconfigured, serverlog.InstalledSnapshot, serverlog.UserRestored:
+		serverlog.PeerNewerTerm, serverlog.Reconfigured, serverlog.InstalledSnapshot, serverlog.UserRestored, serverlog.AppError:
 		return catalog.LineNotable
 	}
 	if isFailure(e) && b.silenceOf(s, e.Peer) == nil {

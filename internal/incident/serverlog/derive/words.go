@@ -26,6 +26,12 @@ func roleWords(e *serverlog.Event) string {
 		return "recovers from peers.json"
 	case serverlog.Panicked:
 		return "panics" + after(": ", e.Err)
+	case serverlog.Died:
+		return "dies" + after(": ", e.Err)
+	case serverlog.StartFailed:
+		return "fails to start" + after(": ", e.Err)
+	case serverlog.NeighborFailed:
+		return "shares its host with " + e.Crash.Program + ", which fails: " + e.Line.Text
 	case serverlog.BecameFollower:
 		return "becomes a follower" + after(" of ", e.Leader)
 	case serverlog.BecameCandidate:
@@ -176,6 +182,10 @@ func snapshotWords(e *serverlog.Event) string {
 		return "compacts " + entries(e)
 	case serverlog.SendingSnapshot:
 		return "sends " + cmp.Or(e.Peer, "a server") + " its snapshot" + upTo
+	case serverlog.SnapshotArriving:
+		return "receives a snapshot" + progress(e)
+	case serverlog.Restoring:
+		return "restores a snapshot" + progress(e)
 	case serverlog.InstalledSnapshot:
 		return "has installed a snapshot from the leader"
 	case serverlog.Restored:
@@ -184,6 +194,13 @@ func snapshotWords(e *serverlog.Event) string {
 		return "has restored a user's snapshot" + after(" as entry ", count(e.Index))
 	}
 	return "" // raft's own words say best what has failed
+}
+
+func progress(e *serverlog.Event) string {
+	if e.Percent == 0 {
+		return ""
+	}
+	return ", and is at " + strconv.FormatFloat(e.Percent, 'g', 3, 64) + " %"
 }
 
 // gapWords says why a server's role is unknown.

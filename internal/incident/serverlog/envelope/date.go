@@ -58,7 +58,7 @@ func (c *cursor) date() (d date) {
 // klogLevel returns the level that klog and glog put before the date, if text begins with both.
 func klogLevel(text []byte) string {
 	if i := strings.IndexByte("IWEF", text[0]); i >= 0 && digits(text[1:]) == 4 {
-		return [...]string{"INFO", "WARN", "ERROR", "ERROR"}[i]
+		return [...]string{"INFO", "WARN", "ERROR", fatal}[i]
 	}
 	return ""
 }

@@ -36,9 +36,23 @@ type Line struct {
 	Logger  []byte
 	Message []byte // with its values. Those in fields are written as hclog writes them in text.
 	Torn    bool   // a part of its record is missing
+	Fatal   bool   // its level says that the program ends. Level is ERROR then.
+	Paste   int32  // lines with prose between them have different numbers
 
 	nesting int
 	values  []byte // from the fields around it, for a message that has none
+}
+
+// Logged reports whether a line has a time, a level or a record around it, as prose does not.
+func (l *Line) Logged() bool { return l.Level != "" || l.Time.Form != NoTime || l.nesting > 0 }
+
+// fatal is the level of a line until it is reported.
+const fatal = "FATAL"
+
+func (l *Line) settleLevel() {
+	if l.Level == fatal {
+		l.Level, l.Fatal = "ERROR", true
+	}
 }
 
 // Scanner reads one file, in constant memory.
@@ -48,12 +62,19 @@ type Scanner struct {
 	Found func(Line)
 	// Missed gets text that looks like raft's, but has no message that can be read.
 	Missed func(number int, text []byte)
+	// Other gets the remaining lines with a word from the vocabulary, and the first error. They can be prose.
+	// If it returns true, it also gets the next line that is not raft's. It can be nil.
+	Other func(Line) (next bool)
 
-	in       input
-	table    *table // since its header
-	heading  []byte // the name above these lines
-	reported int    // calls of Found and Missed
-	names    [maxNames]Name
+	in        input
+	table     *table // since its header
+	heading   []byte // the name above these lines
+	paste     int32
+	reported  int  // calls of Found, Missed and Other
+	others    int  // calls of Other
+	following bool // Other has asked for the next line
+	sawError  bool // Other has got an error
+	names     [maxNames]Name
 }
 
 // Counts says how much a Scanner has read.
@@ -77,7 +98,7 @@ func (s *Scanner) Scan(src io.Reader) (Counts, error) {
 			s.readEntry()
 		case s.table != nil:
 			s.readRow()
-		case s.reported == 0 && s.in.Lines <= maxTitle && s.readHeader(text):
+		case s.reported == s.others && s.in.Lines <= maxTitle && s.readHeader(text):
 			s.in.take()
 		default:
 			s.readLine(s.in.take())
@@ -92,13 +113,19 @@ func (s *Scanner) Scan(src io.Reader) (Counts, error) {
 func (s *Scanner) readLine(text []byte) {
 	if name := headingOf(text); name != nil {
 		s.heading = bytes.Clone(name)
-	} else if s.Vocabulary.mentions(text) && !s.openText(s.newLine(), text) {
-		s.miss(s.in.Lines, text)
+	} else if s.wants(text) {
+		if s.openText(s.newLine(), text) {
+			return
+		}
+		s.passOn(s.newLine(), text)
+	}
+	if !s.following && !hasClock(text) {
+		s.paste++
 	}
 }
 
 func (s *Scanner) newLine() Line {
-	l := Line{Number: s.in.Lines, Names: s.names[:0]}
+	l := Line{Number: s.in.Lines, Paste: s.paste, Names: s.names[:0]}
 	l.addName(Heading, "", s.heading)
 	return l
 }

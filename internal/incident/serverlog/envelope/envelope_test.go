@@ -179,7 +179,7 @@ func FuzzOpen(f *testing.F) {
 				t.Errorf("there is no line %d", number)
 			}
 		}
-		s := Scanner{Vocabulary: vocabulary, Missed: check, Found: func(l Line) {
+		s := Scanner{Vocabulary: vocabulary, Missed: check, Other: func(l Line) bool { check(l.Number, nil); return true }, Found: func(l Line) {
 			if check(l.Number, nil); l.Time.Form != NoTime && (l.Time.Time.Year() < 1969 || l.Time.Time.Year() > 2113) {
 				t.Errorf("the time is %v", l.Time.Time)
 			}
@@ -188,4 +188,14 @@ func FuzzOpen(f *testing.F) {
 			t.Error(err)
 		}
 	})
+}
+
+func TestWordsAreFoundAnywhere(t *testing.T) {
+	for _, word := range []string{"raft", "Raft", "SNAPSHOT"} {
+		for before := range 4 {
+			if text := strings.Repeat("/", before) + word; !vocabulary.words.has([]byte(text), false) || vocabulary.words.has([]byte(text[:len(text)-1]+"x"), false) {
+				t.Errorf("%q is not told from other words", text)
+			}
+		}
+	}
 }

@@ -22,7 +22,7 @@ func startsJSON(text []byte) bool {
 // readDocument reads a JSON value of any size from the input, up to its end or its first error.
 func (s *Scanner) readDocument() {
 	line := bytes.TrimSpace(s.in.rest())
-	if s.in.atStart() && !s.in.partial && line[0] == '{' && line[len(line)-1] == '}' && !s.Vocabulary.mentions(line) && !hasByteArray(line) {
+	if s.in.atStart() && !s.in.partial && line[0] == '{' && line[len(line)-1] == '}' && !s.wants(line) && !hasByteArray(line) {
 		s.in.take()
 		return
 	}
@@ -48,7 +48,7 @@ func (s *Scanner) skipToObject() {
 	s.in.at += n
 }
 
-// openJSON opens an object within a line. It reports whether it has called Found or Missed.
+// openJSON opens an object within a line. It reports whether it has reported a line.
 func (s *Scanner) openJSON(l Line, text []byte) bool {
 	before := s.reported
 	d := s.newDocument(l, bytes.NewReader(text))
@@ -165,7 +165,7 @@ func (d *document) object(f field, depth int) {
 		return
 	}
 	suffrage, id, address := "Nonvoter", lookup(own, "ID"), lookup(own, "Address")
-	if s := lookup(own, "Suffrage"); s == "0" || s == "Voter" {
+	if s := lookup(own, "Suffrage"); s == "0" || s == "0.0" || s == "Voter" {
 		suffrage = "Voter"
 	}
 	if d.drop(start); f.key != "servers" {

@@ -3,7 +3,6 @@ package envelope
 import (
 	"bytes"
 	"net/netip"
-	"regexp"
 	"unicode"
 	"unicode/utf8"
 )
@@ -99,24 +98,6 @@ func isName(word []byte) bool {
 // isHexID reports whether a word can be the ID of a container, or a UUID.
 func isHexID(word []byte) bool {
 	return len(word) >= 8 && len(bytes.Trim(word, "0123456789abcdef-")) == 0
-}
-
-// heading matches "==> s1.log <==", "## s1", "**s1**" and "s1:".
-var heading = regexp.MustCompile(`^(?:[-=#*>]+ *([\w./][-\w./]*\w)[-=#*<: ]*|([-\w./]+):)\s*$`)
-
-// headingOf returns the name in a line that has nothing else, or nil.
-func headingOf(line []byte) []byte {
-	if len(line) == 0 || len(line) > 32 && line[0] != '=' || isDigit(line[0]) {
-		return nil
-	}
-	if m := heading.FindSubmatch(line); m != nil {
-		for _, name := range m[1:] {
-			if isName(name) {
-				return name
-			}
-		}
-	}
-	return nil
 }
 
 func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }

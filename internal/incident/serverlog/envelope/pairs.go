@@ -6,7 +6,7 @@ import (
 	"github.com/go-logfmt/logfmt"
 )
 
-// openLogfmt opens the rest of a line as logfmt. It reports whether it has called Found or Missed.
+// openLogfmt opens the rest of a line as logfmt. It reports whether it has reported a line.
 func (s *Scanner) openLogfmt(l Line, text []byte) bool {
 	text = withoutRemark(text)
 	d := logfmt.NewDecoderSize(bytes.NewReader(text), len(text)+1)

@@ -163,7 +163,7 @@ func cutContext(word, text []byte) (_ []byte, n int) {
 		return word[:at+len(".log")], at + len(".log-")
 	}
 	if n = digits(word); n > 0 && n < 8 && word[n] == '-' {
-		if _, length := readStamp(text[n+1:]); length > 0 || hasPrefix(trimLeft(text[len(word):]), "|") {
+		if _, length := readStamp(text[n+1:]); length > 0 || beginsCrash(text[n+1:]) || hasPrefix(trimLeft(text[len(word):]), "|") {
 			return word[:n], n
 		}
 	}
@@ -181,8 +181,10 @@ func levelOf(word []byte) string {
 		return "INFO"
 	case "warn", "wrn", "warning":
 		return "WARN"
-	case "error", "err", "erro", "crit", "critical", "fatal", "ftl":
+	case "error", "err", "erro", "crit", "critical":
 		return "ERROR"
+	case "fatal", "fata", "ftl", "panic", "pani":
+		return fatal
 	}
 	return ""
 }

@@ -23,10 +23,11 @@ func (s *Scanner) appendField(fields []field, f field) []field {
 }
 
 // openRecord finds the message in fields[own:]. The fields before these belong to the records around it.
-// It reports whether it has called Found or Missed.
+// It reports whether it has reported a line.
 func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 	at := s.messageIn(fields[own:])
 	if at < 0 {
+		s.openReason(l, fields[own:])
 		return false
 	}
 	message, before := fields[own+at], s.reported
@@ -47,10 +48,12 @@ func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 	for text := range bytes.Lines(message.value) {
 		switch {
 		case s.openText(l, text):
-		case l.FromRaft() && s.reported == before:
+		case l.FromRaft() && s.reported == before && !beginsCrash(text):
 			s.finish(&prefix{Line: l, text: text})
+		case s.reported > before: // the level and the values belong to the first line
+			s.passOn(Line{Number: l.Number, Paste: l.Paste, Time: l.Time, Names: l.Names, Program: l.Program}, text)
 		default:
-			s.miss(l.Number, text)
+			s.passOn(l, text)
 		}
 	}
 	for i, f := range fields[own:] { // collectors often keep a copy of the message
@@ -66,7 +69,7 @@ var valueParents = []string{"fields", "Fields", "attributes", "context", "data",
 
 // messageIn returns the index of the field that most likely has a message of raft's, or -1.
 func (s *Scanner) messageIn(fields []field) int {
-	if !slices.ContainsFunc(fields, func(f field) bool { return s.Vocabulary.mentions(f.value) }) {
+	if !slices.ContainsFunc(fields, func(f field) bool { return s.wants(f.value) }) {
 		return -1
 	}
 	best, bestScore := -1, 0
@@ -92,7 +95,7 @@ func (s *Scanner) messageIn(fields []field) int {
 
 // isLine reports whether a value can be a line of raft's, and not just a name with "raft" in it.
 func (s *Scanner) isLine(value []byte) bool {
-	return contains(value, " ") && s.Vocabulary.mentions(value)
+	return contains(value, " ") && s.wants(value)
 }
 
 // timeIn returns the time that is most likely that of a message, and the index of its field or -1.

@@ -11,6 +11,7 @@ type Stamp struct {
 	Time    time.Time // in UTC. A time without a zone is taken as UTC, one without a year as in AnyYear.
 	Form    Form
 	East    time.Duration // how far the zone in which it was written is ahead of UTC
+	Syslog  time.Duration // how far the zone of a time without a year around it is ahead of East
 	Whole   bool          // it has no fraction of a second
 	Guessed bool          // its date is like 3/1/2026, and the month is taken to come first
 }
@@ -36,6 +37,11 @@ func better(outer, inner Stamp) Stamp {
 	case outer.Form == Zoned && inner.Form == NoZone && (outer.Whole || !inner.Whole):
 		inner.East = inner.Time.Sub(outer.Time).Round(15 * time.Minute)
 		inner.Time, inner.Form = inner.Time.Add(-inner.East), Zoned
+	case outer.Form == NoYear && inner.Form > NoYear:
+		const day, quarter = 24 * 60 * 60, 15 * 60
+		ahead := (outer.Time.Unix() - inner.Time.Add(inner.East).Unix()) % day
+		ahead = (ahead+day+day/2+quarter/2)%day/quarter*quarter - day/2
+		inner.Syslog = time.Duration(ahead) * time.Second
 	case outer.Form > inner.Form:
 		return outer
 	}

@@ -86,7 +86,7 @@ func (s *Scanner) readRow() {
 }
 
 func (s *Scanner) openRow(l Line, row []byte) {
-	if !s.Vocabulary.mentions(row) {
+	if !s.wants(row) {
 		if !slices.ContainsFunc(row, isDigit) {
 			s.readHeader(row) // of another export in the same file
 		}
@@ -110,6 +110,6 @@ func (s *Scanner) openRow(l Line, row []byte) {
 		}
 	}
 	if !s.openRecord(l, fields, 0) && !s.openText(l, row) {
-		s.miss(l.Number, row)
+		s.passOn(l, row)
 	}
 }

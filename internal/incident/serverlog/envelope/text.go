@@ -10,7 +10,7 @@ import (
 )
 
 // openText finds the message in a line, or the record that has it. l is what the records around the line say.
-// It reports whether it has called Found or Missed.
+// It reports whether it has reported a line.
 func (s *Scanner) openText(l Line, text []byte) bool {
 	p := prefix{Line: l, text: plaintext.Tidy(uncolored(text))}
 	tryJSON, tryLogfmt := l.nesting < maxNesting, l.nesting < maxNesting
@@ -36,6 +36,8 @@ func (s *Scanner) openText(l Line, text []byte) bool {
 			}
 		}
 		switch {
+		case beginsCrash(rest) && !(p.rafts && p.leveled):
+			return false
 		case p.landmark(word, after):
 		case p.due || s.Vocabulary.begins(rest):
 			if !s.isMessage(&p) {
@@ -57,7 +59,7 @@ func (s *Scanner) openText(l Line, text []byte) bool {
 // isMessage tells a message from a sentence that mentions raft or quotes it.
 func (s *Scanner) isMessage(p *prefix) bool {
 	rest := p.text[p.at:]
-	logged := p.Level != "" || p.Time.Form != NoTime || p.nesting > 0
+	logged := p.Logged()
 	switch {
 	case !p.rafts:
 		return p.prose == 0 && logged && !p.follows('"') || !p.leveled && s.Vocabulary.beginsBare(rest)
@@ -91,6 +93,7 @@ func (s *Scanner) finish(p *prefix) {
 		p.Message = slices.Concat(p.Message, p.values)
 	}
 	s.reported++
+	p.settleLevel()
 	s.Found(p.Line)
 }
 

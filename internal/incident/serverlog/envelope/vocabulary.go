@@ -27,6 +27,7 @@ type Vocabulary struct {
 	begins func(text []byte) bool
 	filter [1 << hashBits / 8]byte // a bit for the hash of each key of grams
 	grams  map[uint64][]gramOf
+	words  wordIndex
 }
 
 type gramOf struct {
@@ -34,9 +35,16 @@ type gramOf struct {
 	offset int
 }
 
-// NewVocabulary indexes clues. begins reports whether a text begins with a message.
-func NewVocabulary(clues []Clue, begins func(text []byte) bool) *Vocabulary {
-	v := &Vocabulary{begins: begins, grams: map[uint64][]gramOf{}}
+// NewVocabulary indexes clues. begins reports whether a text begins with a message. words have at least 4 bytes,
+// and choose the lines for Scanner.Other.
+func NewVocabulary(clues []Clue, begins func(text []byte) bool, words ...string) *Vocabulary {
+	v := &Vocabulary{begins: begins, grams: map[uint64][]gramOf{}, words: wordIndex{grams: map[uint32][]wordAt{}}}
+	for _, word := range append([]string{"raft", snapshotLogger}, words...) {
+		v.words.add(word, false)
+	}
+	for _, word := range errorLevels {
+		v.words.add(word, true)
+	}
 	for i, c := range clues {
 		for offset := max(len(c.Text)-MinClue, 0); offset+gram <= len(c.Text); offset++ { // many begin with "failed to"
 			g := binary.LittleEndian.Uint64([]byte(c.Text[offset:]))
@@ -67,11 +75,6 @@ func (v *Vocabulary) find(text []byte) (found *Clue) {
 	return found
 }
 
-// mentions reports whether a text is worth parsing.
-func (v *Vocabulary) mentions(text []byte) bool {
-	return contains(text, "raft") || contains(text, snapshotLogger) || v.find(text) != nil
-}
-
 // Resembles reports whether a text has words that only raft logs, or one of its messages and its logger.
 func (v *Vocabulary) Resembles(text []byte) bool {
 	c := v.find(text)
@@ -83,14 +86,14 @@ func (v *Vocabulary) beginsBare(text []byte) bool {
 	return c != nil && c.Bare && hasPrefix(text, c.Text)
 }
 
-// snapshotLogger is the default logger of raft's snapshot store. Other programs use that name too, so only its errors count.
+// snapshotLogger is the default logger of raft's snapshot store. Other programs use that name too, so only its warnings and errors count.
 const snapshotLogger = "snapshot"
 
 // FromRaft reports whether the line's logger is one of raft.
 func (l *Line) FromRaft() bool { return IsRafts(l.Logger) || l.isSnapshotError(l.Logger) }
 
 func (l *Line) isSnapshotError(logger []byte) bool {
-	return string(logger) == snapshotLogger && l.Level == "ERROR"
+	return string(logger) == snapshotLogger && (l.Level == "ERROR" || l.Level == "WARN")
 }
 
 // IsRafts reports whether a logger's name is one that raft, its transport or its snapshot store usually have.

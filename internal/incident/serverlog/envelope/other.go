@@ -1,0 +1,132 @@
+package envelope
+
+import (
+	"bytes"
+	"slices"
+
+	"raftscope/internal/base/files/plaintext"
+)
+
+// errorLevels are the ways in which the formats say that a line is an error.
+var errorLevels = []string{"[error", "[err]", `:"error"`, "l=error", "\terror\t", " error ", " err ", "erro["}
+
+// wants reports whether a text is worth parsing.
+func (s *Scanner) wants(text []byte) bool {
+	return s.following || s.Vocabulary.words.has(text, s.Other != nil && !s.sawError) || s.Vocabulary.find(text) != nil
+}
+
+// passOn reports a text in which openText has found nothing.
+func (s *Scanner) passOn(l Line, text []byte) {
+	if s.Other == nil || s.Vocabulary.Resembles(text) && !contains(text, "panic: ") {
+		s.miss(l.Number, text)
+		return
+	}
+	p := otherPrefix(l, plaintext.Tidy(uncolored(text)))
+	message := bytes.TrimSpace(p.text[p.at:])
+	if p.quoted {
+		message = unquoted(message)
+	}
+	if at := bytes.Index(message, []byte("\t{\"")); at > 0 { // zap's console format
+		message, p.values = message[:at], s.valuesOfJSON(&p.Line, message[at+1:])
+	}
+	p.Message = withoutRemark(message)
+	if at := bytes.Index(p.values, []byte(" err")); at >= 0 { // the other fields may be a collector's
+		p.Message = slices.Concat(p.Message, []byte(":"), p.values[at:])
+	}
+	if len(p.Message) > 0 {
+		s.reported, s.others = s.reported+1, s.others+1
+		p.settleLevel()
+		s.sawError = s.sawError || p.Level == "ERROR"
+		s.following = s.Other(p.Line)
+	}
+}
+
+// beginsCrash reports whether a text begins with the last words of Go's runtime. They have no time and no level.
+func beginsCrash(text []byte) bool {
+	return hasPrefix(text, "panic: ") || hasPrefix(text, "fatal error: ")
+}
+
+// openings begin messages, and would pass for a host, a level or a tag.
+var openings = []string{"failed ", "Failed ", "cannot ", "unable ", "could ", "Error ", "[signal ", "# ", "// "}
+
+// maxUnknown is how many words that mean nothing by themselves can be part of a prefix, like the namespace, pod and container from stern.
+const maxUnknown = 3
+
+// otherPrefix reads the prefix of a message that is not in the vocabulary. It ends with its last sure part, such as a time or a logger.
+func otherPrefix(l Line, text []byte) (sure prefix) {
+	p := prefix{Line: l, text: text}
+	sure = p
+	for unknown, end := 0, min(len(text), maxPrefix); p.at < end && unknown <= maxUnknown; {
+		rest := text[p.at:]
+		n := wordLen(rest)
+		word, after := rest[:n], rest[n:]
+		known := false
+		switch {
+		case beginsCrash(rest) && (unknown <= 1 || slices.ContainsFunc(text[sure.at:p.at], isDigit)):
+			return p
+		case opensMessage(rest):
+			return sure
+		case n == 0 || rest[0] == '-':
+			known = unknown == 0 || !p.leveled && (rest[0] == '|' || rest[0] == '\t' || p.timed && hasPrefix(rest, "- "))
+			p.punctuation()
+		case p.stamp():
+			known = true
+		case p.isLandmark(word, after, unknown) && p.landmark(word, after):
+			known = true
+		case p.leveled && !p.isComponent(word, after):
+			return sure
+		case hasPrefix(after, "=") && unknown == 0:
+			p.label(word, after)
+			known = true
+		default:
+			if known = p.knownWord(word, unknown); !known && digits(word) < len(word) {
+				unknown++
+			}
+		}
+		if known {
+			sure, unknown = p, 0
+		}
+	}
+	return sure
+}
+
+// opensMessage reports whether a text cannot continue a prefix. A call on a stack and a key in JSON cannot either.
+func opensMessage(text []byte) bool {
+	if text[0] == '"' {
+		return hasPrefix(text[1+wordLen(text[1:]):], `":`)
+	}
+	n := wordLen(text)
+	return n > 0 && hasPrefix(text[n:], "(") || beginsCrash(text) || slices.ContainsFunc(openings, func(o string) bool { return hasPrefix(text, o) })
+}
+
+// knownWord reads a word, and reports whether it is surely a part of the prefix. unknown words come right before it.
+func (p *prefix) knownWord(word []byte, unknown int) bool {
+	before, program := len(p.Names), p.Program
+	p.word(word)
+	named := len(p.Names) > before && p.Names[before].Place.Source != Word && p.Names[before].Place.Source != Tag
+	if p.leveled || named || !bytes.Equal(program, p.Program) {
+		return true
+	}
+	enclosed := p.at < len(p.text) && bytes.IndexByte([]byte("])>"), p.text[p.at]) >= 0
+	return unknown == 0 && (enclosed || !isName(word) && !IsRafts(word))
+}
+
+// isLandmark tells a level from the first word of a sentence, like "Panic after the upgrade".
+func (p *prefix) isLandmark(word, after []byte, unknown int) bool {
+	if levelOf(word) == "" {
+		return p.leveled || unknown == 0 && p.timed
+	}
+	return word[1] < 'a' || p.follows('[') || unknown == 0 && (p.timed || hasPrefix(after, ":"))
+}
+
+// isComponent reports whether a word after the level is a logger, a tag or a process ID, and not the message.
+func (p *prefix) isComponent(word, after []byte) bool {
+	return p.follows('[') || digits(word) == len(word) || p.Logger == nil && (hasPrefix(after, ": ") || hasPrefix(after, "\t") && !hasPrefix(after, "\t{"))
+}
+
+// openReason reports why a container has ended, from a record of Kubernetes that has no message.
+func (s *Scanner) openReason(l Line, fields []field) {
+	if reason := lookup(fields, "reason"); s.Other != nil && s.wants([]byte(reason)) {
+		s.passOn(l, []byte("reason: "+reason))
+	}
+}

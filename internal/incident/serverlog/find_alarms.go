@@ -1,0 +1,198 @@
+package serverlog
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+)
+
+// deathWindow is the longest time between lines about one death, as from the runtime, the kernel and systemd.
+const deathWindow = 10 * time.Second
+
+// death is the lines about one end of a process.
+type death struct {
+	lines events
+	led   bool // the server was the leader
+}
+
+// cause returns the line that says best why the process ended.
+func (d death) cause() *Event {
+	rank := func(e *Event) int {
+		switch {
+		case e.Crash.Function != "":
+			return 0
+		case e.Reason != Exited:
+			return 1
+		case e.Kind == Died:
+			return 2
+		}
+		return 3
+	}
+	return slices.MinFunc(d.lines, func(a, b *Event) int { return cmp.Compare(rank(a), rank(b)) })
+}
+
+// continues reports whether the server's next line is about the same death. A supervisor can report one much later.
+func (d death) continues(e *Event) bool {
+	repeats := slices.ContainsFunc(d.lines, func(old *Event) bool { return withoutDigits(old.Line.Text) == withoutDigits(e.Line.Text) })
+	return !repeats && (e.Reason == Exited || e.At.Sub(d.lines.end()) < deathWindow) && len(d.lines) < maxCited
+}
+
+func (c *scene) deathsOf(v *Server) (all []death) {
+	var before *Event
+	for _, e := range c.by[v.Name] {
+		switch n := len(all); {
+		case !endsProcess(e.Kind):
+		case n > 0 && endsProcess(before.Kind) && all[n-1].continues(e):
+			all[n-1].lines = append(all[n-1].lines, e)
+		default:
+			all = append(all, death{events{e}, before != nil && before.Role == Leader})
+		}
+		before = e
+	}
+	return all
+}
+
+// deaths reports each cause for which a server's process ended, or did not start.
+func (c *scene) deaths(v *Server) {
+	var causes events
+	deathOf := map[*Event]death{}
+	for _, d := range c.deathsOf(v) {
+		causes, deathOf[d.cause()] = append(causes, d.cause()), d
+		for _, e := range d.lines {
+			c.explained[e] = e != d.cause()
+		}
+	}
+	groups := causes.groups(func(e *Event) string { return string(e.Kind) + withoutDigits(gistOf(e)) })
+	if len(groups) > maxLosses {
+		groups = append(groups[:maxLosses-1], groups[len(groups)-1])
+	}
+	for _, same := range groups {
+		e := same[0]
+		topic, verb := TopicDeath, "died"
+		switch {
+		case e.Kind == Panicked:
+			topic, verb = TopicPanic, "panicked"
+		case e.Kind == StartFailed && mentionsRaft(e.Line.Text):
+			topic, verb = TopicFailedStart, "failed to start raft"
+		case e.Kind == StartFailed:
+			topic, verb = TopicFailedStart, "failed to start"
+		}
+		if same.lines() > 1 {
+			verb += " " + human.Times(same.lines())
+		}
+		if e.Kind == Panicked && e.Crash.Function != "" {
+			verb += " in " + e.Crash.Function
+		}
+		c.report(Problem, topic, v.Name+" "+verb+withCause(e), sentences(meaningOfDeath(e), c.circumstances(deathOf[e]), c.aftermath(same.last())),
+			slices.Concat(events{e, same.last()}, deathOf[e].lines)...)
+	}
+}
+
+// withCause is withError without the words that the start of the sentence has.
+func withCause(e *Event) string {
+	cause := Event{Err: e.Err}
+	if all := failedStart.FindAllStringIndex(e.Err, -1); e.Kind == StartFailed && all != nil {
+		cause.Err = strings.TrimSpace(e.Err[all[len(all)-1][1]:])
+	}
+	return withError(&cause)
+}
+
+func meaningOfDeath(e *Event) string {
+	switch why := strings.ToLower(e.Err); {
+	case e.Kind == Panicked && strings.Contains(why, "log not found"):
+		return "Raft needs an entry that neither its log nor its snapshot has. The data directory may be damaged or incomplete."
+	case strings.HasPrefix(why, "failed to save current term"):
+		return "Raft ends the process if it cannot store its term."
+	case strings.Contains(why, "invalid database"):
+		return "A Bolt file, such as raft.db, may be damaged."
+	case e.Reason == Exited && hasAny(why, []string{"137", "kill"}):
+		return "That is SIGKILL, which the kernel also sends if memory runs out."
+	case e.Reason == Exited:
+		return "The process itself may have logged why."
+	}
+	return ""
+}
+
+// circumstances says where a process was when it died, and what raftscope had to assume.
+func (c *scene) circumstances(d death) string {
+	e := d.cause()
+	var all []string
+	if e.Kind != Panicked && e.Crash.Function != "" {
+		all = append(all, fmt.Sprintf("It was in %s.", e.Crash.Function))
+	}
+	if e.Crash.Caller != "" {
+		all = append(all, fmt.Sprintf("Raft's %s had called that code.", e.Crash.Caller))
+	}
+	if d.led && e.Kind != StartFailed {
+		all = append(all, "It was the leader.")
+	}
+	if program := e.Crash.Program; program != "" && !hasAny(strings.ToLower(program), raftPrograms) {
+		all = append(all, fmt.Sprintf("The line is about %s, which is taken to be the server's program.", program))
+	}
+	if e.Crash.unnamed {
+		all = append(all, "The line names no server, so it may be another one's.")
+	}
+	if e.Crash.untimed && c.by[e.Server][0].order < d.lines[0].order {
+		all = append(all, "The line has no time of its own, so it has that of the line before it.")
+	}
+	return sentences(all...)
+}
+
+// aftermath says whether a server runs again after a death.
+func (c *scene) aftermath(death *Event) string {
+	if next := c.by[death.Server].after(death).where(func(e *Event) bool { return !atStart(e.Kind) }).first(); next != nil {
+		return fmt.Sprintf("It runs again at %s.", c.timeText(next.At))
+	}
+	return "No later line shows that it runs again."
+}
+
+// appErrors quotes the application's own errors about raft.
+func (c *scene) appErrors(v *Server) {
+	for _, same := range c.aside.of(AppError).where(func(e *Event) bool { return e.Server == v.Name }).commonest(subjectOf) {
+		e, severity, what := same[0], Problem, "an error"
+		if e.Line.Level == "WARN" {
+			severity, what = Notice, "a warning"
+		}
+		meaning, leaderless := meaningOfAppError(e)
+		leader := c.events.after(same.last()).where(showsLeader).first()
+		if leaderless && leader != nil && leader.At.After(same.end()) {
+			meaning = sentences(meaning, c.leadsBy(leader))
+			if same.duration() <= maxSplitVote {
+				severity = Notice
+			}
+		}
+		c.report(severity, TopicAppErrors, fmt.Sprintf("The application on %s logged %s %s: %s", v.Name, what, howOften(same.lines(), same.duration()), quoteOf(e)),
+			meaning, e, same.last())
+	}
+}
+
+// meaningOfAppError explains an error that raft has returned (api.go), and reports whether every election causes it.
+func meaningOfAppError(e *Event) (meaning string, leaderless bool) {
+	switch text := strings.ToLower(e.Line.Text); {
+	case hasAny(text, []string{"no cluster leader", "no leader", "no known leader", "leader not found"}):
+		return "It knew no leader at that time.", true
+	case strings.Contains(text, "leadership lost"):
+		return "It lost the leadership during a write. That write may still have been committed.", false
+	case hasAny(text, []string{"not the leader", "not leader"}):
+		return "A request reached a server that did not lead.", true
+	case strings.Contains(text, "timed out enqueuing"):
+		return "Raft's main loop was too busy to take a request. The disk or the state machine may be slow.", false
+	}
+	return "", false
+}
+
+// neighbors quotes the failures of other programs on a server's host.
+func (c *scene) neighbors(v *Server) {
+	failed := c.aside.of(NeighborFailed).where(func(e *Event) bool { return e.Server == v.Name })
+	if failed == nil {
+		return
+	}
+	programOf := func(e *Event) string { return e.Crash.Program }
+	programs := failed.names(programOf)
+	c.report(Notice, TopicNeighbors, fmt.Sprintf("%s failed on the host of %s: %s.", human.Pick(len(programs), "Another program", "Other programs"), v.Name, list(programs)),
+		"Raft's lines come from a program with a different name, so this may be unrelated.", failed.firstOfEach(programOf)...)
+}

@@ -1,0 +1,96 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+)
+
+// progressInterval is how often raft logs the progress of a snapshot (progress.go).
+const progressInterval = 10 * time.Second
+
+// unfinished reports what a server has begun, if no line shows its end.
+func (c *scene) unfinished(v *Server) {
+	c.unfinishedInstall(v)
+	lines := c.by[v.Name]
+	if e := lines.of(SnapshotStarted, SnapshotTaken, SnapshotFailed, Started).last(); e != nil && e.Kind == SnapshotStarted {
+		c.report(Notice, TopicUnfinished, v.Name+" began to take a snapshot, and no line shows its end.",
+			"Until it ends, the log is not compacted.", e)
+	}
+	if e := lines.of(Transferring).last(); e != nil && !slices.ContainsFunc(lines.after(e), func(e *Event) bool { return e.Role != Leader }) {
+		c.report(Notice, TopicUnfinished, v.Name+" began to transfer its leadership, and no line shows that it steps down.",
+			"A leader refuses writes during a transfer, and gives up after an election timeout.", e)
+	}
+}
+
+// unfinishedInstall reports a snapshot that is on its way to a server, or that the server restores.
+func (c *scene) unfinishedInstall(v *Server) {
+	var steps events
+	for _, e := range c.by[v.Name] {
+		switch e.Kind {
+		case SnapshotArriving, Restoring:
+			if last := steps.last(); last != nil && (last.Kind != e.Kind || last.Percent > e.Percent) {
+				steps = nil
+			}
+			steps = append(steps, e)
+		case InstalledSnapshot, Restored, UserRestored, SnapshotFailed, DiskFailed, Started, BecameCandidate, SnapshotTaken:
+			steps = nil
+		}
+	}
+	arrived := func(after *Event) bool {
+		return slices.ContainsFunc(c.about[v.Name].after(after), func(e *Event) bool { return e.Kind == Pipelining })
+	}
+	if steps != nil && !arrived(steps.last()) {
+		c.slowSnapshot(steps)
+		return
+	}
+	sent := c.about[v.Name].of(SendingSnapshot).last()
+	if sent == nil || arrived(sent) || c.about[v.Name].after(sent).because(Snapshot) != nil ||
+		c.by[v.Name].of(InstalledSnapshot, SnapshotFailed).during(sent.At.Add(-maxError), c.events.end()) != nil {
+		return
+	}
+	c.report(Notice, TopicUnfinished, fmt.Sprintf("%s began to send a snapshot to %s, and no line shows that it is installed.", sent.Server, v.Name),
+		fmt.Sprintf("Until then, %s stores no new entries.", v.Name), sent)
+}
+
+// slowSnapshot reports the lines about the progress of one snapshot.
+func (c *scene) slowSnapshot(steps events) {
+	first, last := steps[0], steps.last()
+	lasted := steps.duration()
+	if strings.Contains(first.Line.Text, " progress") && first.Percent < 100 {
+		lasted += progressInterval
+	}
+	died := slices.ContainsFunc(c.by[last.Server].after(last), func(e *Event) bool { return endsProcess(e.Kind) })
+	has, is := "has been", "is"
+	if died {
+		has, is = "had been", "was"
+	}
+	headline := fmt.Sprintf("A snapshot %s arriving at %s for %s", has, last.Server, human.Lasting(lasted))
+	switch {
+	case lasted < time.Second && last.Kind == Restoring:
+		headline = last.Server + " began to restore a snapshot"
+	case lasted < time.Second:
+		headline = "A snapshot began to arrive at " + last.Server
+	case last.Kind == Restoring:
+		headline = fmt.Sprintf("%s %s restoring a snapshot for %s", last.Server, has, human.Lasting(lasted))
+	}
+	if strings.Contains(last.Line.Text, " progress") {
+		headline += fmt.Sprintf(", and %s at %.3g %%", is, last.Percent)
+	}
+	severity, outlook := Notice, ""
+	if lasted > repeatWindow || died {
+		severity = Problem
+	}
+	switch stalled := steps.where(func(e *Event) bool { return e.Percent == last.Percent }); {
+	case died:
+		outlook = "Then the process ended."
+	case stalled.duration() > repeatWindow:
+		outlook = fmt.Sprintf("It has made no progress for %s.", human.Lasting(stalled.duration()))
+	case last.Percent > 0 && last.Percent < 100:
+		outlook = fmt.Sprintf("At that rate, it needs another %s.", human.Lasting(time.Duration(float64(lasted)*(100/last.Percent-1))))
+	}
+	c.report(severity, TopicUnfinished, headline+".", sentences("No line shows its end, and until then the server stores no new entries.", outlook), last, first)
+}
