@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -9,6 +8,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
 
@@ -38,12 +38,11 @@ func docsPart(marker string) string {
 		signs, _, _ := strings.Cut(page, "\nnumbers and colors\n")
 		return "```text\n" + signs
 	case "keys":
-		return "\n" + keyTables(append(KeyMaps(), mouseActions)) + "\n"
+		return "\n" + keyTables([]keys.Map{{Name: "main keys", Bindings: mainKeys}, mouseActions}) + "\n"
 	}
-	var b strings.Builder
-	b.WriteString("| command | what it does |\n|---|---|\n")
+	var names []string
 	for _, v := range command.Verbs() {
-		fmt.Fprintf(&b, "| `%s` | %s |\n", strings.ReplaceAll(v.Usage, "|", `\|`), v.Doc)
+		names = append(names, "`"+v.Name+"`")
 	}
-	return b.String()
+	return strings.Join(names, ", ") + "\n"
 }

@@ -19,9 +19,6 @@ func keyTables(maps []keys.Map) string {
 			out.WriteByte('\n')
 		}
 		heading := strings.ToUpper(m.Name[:1]) + m.Name[1:]
-		if strings.HasPrefix(m.Name, "raftscope ") {
-			heading = "In `" + m.Name + "`"
-		}
 		out.WriteString("**" + heading + "**\n\n| key | does |\n|---|---|\n")
 		for _, b := range m.Bindings {
 			var shown []string

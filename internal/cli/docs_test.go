@@ -42,7 +42,7 @@ func readDoc(t *testing.T, page string) string {
 //
 //	<!-- transcript FILE first="TEXT" lines=N -->   N lines of a golden transcript, from the first line with TEXT
 //	<!-- screen STORY/NAME first="TEXT" lines=N --> the same of a screen in a story of the terminal
-//	<!-- commands -->                               the commands of the command line
+//	<!-- commands -->                               the commands of the command line by group
 //	<!-- scenarios -->                              the scenarios by topic
 //	<!-- bugs -->                                   the known bugs by their harm
 var generated = []string{"transcript", "screen", "commands", "scenarios", "bugs"}
@@ -92,9 +92,15 @@ func generate(marker, args string) (string, error) {
 		}
 		return "```text\n" + strings.Join(lines[i:i+n], ""), nil
 	case "commands":
-		b.WriteString("| command | what it does |\n|---|---|\n")
-		for _, c := range newRoot(streams{}).Commands() {
-			fmt.Fprintf(&b, "| `%s` | %s |\n", c.Name(), c.Short)
+		root := newRoot(streams{})
+		for _, group := range root.Groups() {
+			var names []string
+			for _, c := range root.Commands() {
+				if c.GroupID == group.ID {
+					names = append(names, "`"+c.Name()+"`")
+				}
+			}
+			fmt.Fprintf(&b, "- **%s:** %s\n", group.Title, strings.Join(names, ", "))
 		}
 	case "scenarios":
 		for _, topic := range raftscope.Topics {

@@ -58,42 +58,21 @@ func TestDocExamplesParse(t *testing.T) {
 	}
 }
 
-func TestDocOptionsAreCurrent(t *testing.T) {
-	var own, config []string
-	for _, o := range Options() {
-		setting := "`" + o.Name + "=" + o.Default + "`"
-		if o.Name == strings.ToLower(o.Name) {
-			own = append(own, setting)
-		} else {
-			config = append(config, setting)
-		}
-	}
-	current(t, "options", fmt.Sprintf("| options | defaults |\n|---|---|\n| of the simulation | %s |\n| of `raft.Config` | %s |\n",
-		strings.Join(own, ", "), strings.Join(config, ", ")))
-}
-
+// TestDocClientOptionsAreCurrent compares the table of a client's options with the code. With -update, it writes the table.
 func TestDocClientOptionsAreCurrent(t *testing.T) {
+	const begin = "<!-- client options: this table is written by go test ./internal/grammar -run Doc -update -->\n"
+	const end = "<!-- end of client options -->"
+	before, rest, ok := strings.Cut(readDoc(t), begin)
+	_, after, alsoOK := strings.Cut(rest, end)
+	if !ok || !alsoOK {
+		t.Fatal("docs/grammar.md has no place for the table of a client's options")
+	}
 	var table strings.Builder
 	table.WriteString("| option | default | meaning |\n|---|---|---|\n")
 	for _, o := range clientOptions() {
 		fmt.Fprintf(&table, "| `%s` | %s | %s |\n", o.Name, o.Default, o.Doc)
 	}
-	current(t, "client options", table.String())
-}
-
-// current checks that the documentation has the current version of a table. With -update, it writes
-// the table.
-func current(t *testing.T, name, table string) {
-	t.Helper()
-	begin := "<!-- " + name + ": this table is written by go test ./internal/grammar -run Doc -update -->\n"
-	end := "<!-- end of " + name + " -->"
-	doc := readDoc(t)
-	before, rest, ok := strings.Cut(doc, begin)
-	_, after, alsoOK := strings.Cut(rest, end)
-	if !ok || !alsoOK {
-		t.Fatalf("docs/grammar.md has no place for the table of %s", name)
-	}
-	golden.Same(t, docFile, before+begin+table+end+after)
+	golden.Same(t, docFile, before+begin+table.String()+end+after)
 }
 
 func TestOptionDefaults(t *testing.T) {

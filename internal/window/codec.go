@@ -32,7 +32,7 @@ var version = sync.OnceValue(func() string {
 	return fmt.Sprintf("%d.%08x", indexVersion, wire.Checksum(names))
 })
 
-// encodeKeyframe returns the payload of a keyframe. docs/format.md describes it.
+// encodeKeyframe returns the payload of a keyframe: its JSON and its events' places in the run, each after its length, then the events as a stream.
 func encodeKeyframe(k keyframe.Keyframe) ([]byte, error) {
 	facts, err := json.Marshal(k)
 	var stream bytes.Buffer

@@ -23,7 +23,8 @@ func TestDocHasTheRules(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("| rule | what must hold |\n|---|---|\n")
 	for _, r := range rules.All() {
-		fmt.Fprintf(&b, "| `%s` | %s |\n", r.Name, r.Doc)
+		first, _, _ := strings.Cut(r.Doc, ". ") // check --rules prints the rest
+		fmt.Fprintf(&b, "| `%s` | %s. |\n", r.Name, strings.TrimSuffix(first, "."))
 	}
 	b.WriteString("\nWith [your own state machine](own-fsm.md), these apply too. A run reports only its first bug.\n\n| rule | what must hold |\n|---|---|\n")
 	for _, r := range rules.OfApps() {

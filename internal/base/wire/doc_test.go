@@ -3,8 +3,8 @@ package wire
 import (
 	"encoding/hex"
 	"fmt"
+	"math/bits"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -21,64 +21,37 @@ func formatDoc(t *testing.T) string {
 	return string(b)
 }
 
-// table returns the columns of the first table after a line.
-func table(t *testing.T, doc, below string) map[string]string {
-	t.Helper()
-	_, rest, ok := strings.Cut(doc, below)
-	if !ok {
-		t.Fatalf("docs/format.md has no %q", below)
-	}
-	rest = strings.TrimLeft(rest, "\n")
-	rest, _, _ = strings.Cut(rest, "\n\n")
-	rows := map[string]string{}
-	for _, m := range regexp.MustCompile(`(?m)^\| ([^|]+) \| ([^|]+) \|$`).FindAllStringSubmatch(rest, -1)[1:] {
-		rows[m[1]] = m[2]
-	}
-	return rows
-}
-
-func same(t *testing.T, what string, got, want map[string]string) {
-	t.Helper()
-	for name, value := range want {
-		if got[name] != value {
-			t.Errorf("%s: docs/format.md says %s is %q, the code %q", what, name, got[name], value)
-		}
-	}
-	for name := range got {
-		if _, ok := want[name]; !ok {
-			t.Errorf("%s: docs/format.md has %s, the code does not", what, name)
-		}
-	}
-}
-
+// TestFormatDocNumbers compares the documented limits, kinds of frames and types of events with the code.
 func TestFormatDocNumbers(t *testing.T) {
 	doc := formatDoc(t)
-	numbers := map[string]uint64{
-		"version": Version, "header fixed length": HeaderFixedLen, "header body max": HeaderBodyMax, "versions max": versionsMax,
-		"frame header length": FrameHeaderLen, "payload max, packed and unpacked": PayloadMax,
-		"events in a frame max": eventsMax, "strings an event max": stringsPerEvent, "sequence number max": SeqMax,
-		"kinds in a frame max": kindsMax, "payload of a kinds frame max": KindsBytesMax, "name of a node, kind or state max": NameMax, "index entries in a frame max": IndexEntriesMax, "frames in a recording max": FramesMax,
-		"end frame max": EndMax, "trailer length": TrailerLen,
-		"frame kind kinds": uint64(FrameKinds), "frame kind events": uint64(FrameEvents), "frame kind status": uint64(FrameStatus),
-		"frame kind index": uint64(FrameIndex), "frame kind end": uint64(FrameEnd), "frame kind calls": uint64(FrameCalls),
-		"frame kind investigation": uint64(FrameInvestigation), "frame kind journal": uint64(FrameJournal),
-		"frame kind summary": uint64(FrameSummary), "frame kind keyframe": uint64(FrameKeyframe),
-		"compression none": uint64(CompressionNone), "compression zstd": uint64(CompressionZstd),
-	}
-	want, masks := map[string]string{}, map[string]string{}
-	for name, n := range numbers {
-		want[name] = fmt.Sprint(n)
-	}
-	for typ := sm.Born; typ <= sm.Violation; typ++ {
-		want["event "+typ.String()] = fmt.Sprint(uint8(typ))
-		masks[typ.String()] = fmt.Sprintf("%02x", usual[typ])
-	}
-	same(t, "numbers", table(t, doc, "## Numbers\n"), want)
-	same(t, "masks", table(t, doc, "A row without a mask has the usual mask of its type:\n"), masks)
-	for _, magic := range []string{Magic, ServerMagic, FrameMagic, endMagic} {
-		if text := fmt.Sprintf("`% X`", magic); !strings.Contains(doc, text) {
-			t.Errorf("docs/format.md lacks the magic %s", text)
+	want := func(format string, numbers ...any) {
+		t.Helper()
+		if text := fmt.Sprintf(format, numbers...); !strings.Contains(doc, text) {
+			t.Errorf("docs/format.md lacks %q", text)
 		}
+	}
+	want("version of the format: %d.", Version)
+	want("length of the body, at most %d |\n| %d | length | body |", HeaderBodyMax, HeaderFixedLen)
+	want("number of versions (uvarint, at most %d)", versionsMax)
+	want("| %d | length | payload |", FrameHeaderLen)
+	want("payload as stored, at most %d |", PayloadMax)
+	want("kind: %d kinds, %d events, %d status, %d index, %d end, %d calls, %d investigation, %d journal, %d summary, %d keyframe |",
+		FrameKinds, FrameEvents, FrameStatus, FrameIndex, FrameEnd, FrameCalls, FrameInvestigation, FrameJournal, FrameSummary, FrameKeyframe)
+	want("compression: %d none, %d zstd |", CompressionNone, CompressionZstd)
+	want("at most %d per event", stringsPerEvent)
+	want("first event, 1 to 2^%d |", bits.TrailingZeros64(SeqMax))
+	want("one per event, at most %d.", eventsMax)
+	want("records, at most %d in %d bytes", kindsMax, KindsBytesMax)
+	want("kind or state has at most %d bytes", NameMax)
+	want("entries, at most %d,", IndexEntriesMax)
+	want("at most %d frames", FramesMax)
+	want("the frame has at most %d bytes", EndMax)
+	want("| length - %d | 4 | length of the whole end frame", TrailerLen)
+	for typ := sm.Born; typ <= sm.Violation; typ++ {
+		want("| %d | `%s` | %02x |", uint8(typ), typ, usual[typ])
+	}
+	for _, magic := range []string{Magic, ServerMagic, FrameMagic, endMagic} {
+		want("`% X`", magic)
 	}
 }
 
