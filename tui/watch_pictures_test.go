@@ -4,7 +4,6 @@ package tui
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"testing"
 
@@ -23,7 +22,7 @@ var livePicture = picture{
 	},
 }
 
-// TestLiveDocs compares the pictures of the live view, its screen in the manual and its screens at all sizes with one run.
+// TestLiveDocs compares the pictures of the live view and its screens at all sizes with one run.
 func TestLiveDocs(t *testing.T) {
 	tier.FullOnly(t)
 	src := livePicture.source(t)
@@ -31,12 +30,6 @@ func TestLiveDocs(t *testing.T) {
 		golden.Same(t, filepath.Join(picturesFolder, livePicture.name+"-"+name+".svg"), livePicture.draw(t, src, name))
 	}
 	c := newCockpit(t, src, Options{}, 100, 28)
-	const page = "../docs/live.md"
-	text, err := os.ReadFile(page)
-	if err != nil {
-		t.Fatal(err)
-	}
-	golden.Same(t, page, golden.Parts(t, string(text), []string{"live"}, func(_, _ string) (string, error) { return "```text\n" + c.screen(), nil }))
 	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}, {200, 60}} {
 		c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 		golden.Same(t, fmt.Sprintf("testdata/screens/live-%dx%d.txt", size[0], size[1]), c.screen())

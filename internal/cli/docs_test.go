@@ -103,16 +103,17 @@ func generate(marker, args string) (string, error) {
 			fmt.Fprintf(&b, "- **%s:** %s\n", group.Title, strings.Join(names, ", "))
 		}
 	case "scenarios":
+		b.WriteString("| topic | scenarios |\n|---|---|\n")
 		for _, topic := range raftscope.Topics {
 			if slices.ContainsFunc(bugs(), func(b bug) bool { return b.Name == topic.Scenarios[0] }) {
 				continue // docs/bugs.md lists these
 			}
-			fmt.Fprintf(&b, "\n## %s\n\n| scenario | question |\n|---|---|\n", topic.Title)
+			var links []string
 			for _, name := range topic.Scenarios {
-				fmt.Fprintf(&b, "| [%s](../testdata/scenarios/%[1]s.txt) | %s |\n", name, raftscope.Question(name))
+				links = append(links, fmt.Sprintf("[%s](../testdata/scenarios/%[1]s.txt)", name))
 			}
+			fmt.Fprintf(&b, "| %s | %s |\n", topic.Title, strings.Join(links, ", "))
 		}
-		b.WriteByte('\n')
 	case "bugs":
 		all := bugs()
 		for i, bug := range all {
