@@ -103,13 +103,13 @@ func writeJSON(w io.Writer, v any) error {
 
 // checkFiles checks runs one after the other. It stops at one that cannot be read.
 func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, asJSON bool) error {
-	perRun := 1
-	if slices.ContainsFunc(paths, holdsServers) || input.OfAll(ctx, paths) == input.Trace {
-		perRun = len(paths)
+	all, err := s.files.All(ctx, paths, input.Runs...)
+	if err != nil {
+		return err
 	}
 	broken := false
-	for run := range slices.Chunk(paths, perRun) {
-		in, err := findInput(ctx, run, cut)
+	for _, run := range separateRuns(all) {
+		in, err := s.runOf(ctx, run, cut)
 		if err != nil {
 			return err
 		}
@@ -131,6 +131,24 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 		return errFailed
 	}
 	return nil
+}
+
+// separateRuns groups inputs by run. The recordings of servers are one run, and so are traces.
+func separateRuns(all []input.Input) (runs [][]input.Input) {
+	hasServers := slices.ContainsFunc(all, func(a input.Input) bool { return a.Kind == input.ServerRecording })
+	if hasServers || !slices.ContainsFunc(all, func(a input.Input) bool { return a.Kind != input.Trace }) {
+		return [][]input.Input{all}
+	}
+	for _, a := range all {
+		if a.Kind != input.Recording || len(a.Files) == 1 {
+			runs = append(runs, []input.Input{a})
+			continue
+		}
+		for _, name := range a.Files {
+			runs, a.Problems = append(runs, []input.Input{{Arg: name, Kind: a.Kind, Files: []string{name}, Problems: a.Problems}}), nil
+		}
+	}
+	return runs
 }
 
 // write prints the result for people.

@@ -39,7 +39,7 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	}
 	file, err := in.stream(ctx, shown, warn)
 	if erase(); errors.Is(err, errNoRoles) {
-		err = fmt.Errorf("%s: %w", in, errNoRoles)
+		err = in.unfit(errNoRoles)
 	}
 	if err != nil {
 		return nil, err

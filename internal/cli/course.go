@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -20,6 +22,30 @@ import (
 
 // noLesson is the position in a course that stands for its list of lessons.
 const noLesson = -1
+
+// findCourse is readCourse, but also reads a packed or piped lesson, and says what to do with other inputs.
+func (s streams) findCourse(ctx context.Context, args []string, allow func(*reach) error) (*lesson.Course, int, error) {
+	all, at, err := readCourse(args, allow)
+	if err == nil || len(args) == 0 {
+		return all, at, err
+	}
+	in, unread := s.files.Resolve(ctx, args[0], input.Scenario)
+	switch isCopy := s.files.Real(in.Name()) != in.Name(); {
+	case unread != nil:
+		return nil, 0, unread
+	case !mayBeScenario(in):
+		return nil, 0, cmp.Or(s.files.Refusal("a lesson", in), err)
+	case !isCopy:
+		return nil, 0, err
+	}
+	f, err := s.files.Scenario(ctx, args[0])
+	if err != nil {
+		return nil, 0, err
+	} else if f.Cluster.Wall {
+		return nil, 0, errNoPages(f)
+	}
+	return courseOf(f)
+}
 
 // readCourse returns the course that the first argument names or belongs to, and the position of the lesson that it
 // names. Any other scenario is a course of one lesson. Before it reads the lessons of a course, it calls allow.
@@ -48,9 +74,14 @@ func readCourse(args []string, allow func(*reach) error) (all *lesson.Course, at
 	if err != nil {
 		return nil, 0, err
 	}
+	return courseOf(f)
+}
+
+// courseOf returns a course of one lesson, and its position.
+func courseOf(f *grammar.File) (*lesson.Course, int, error) {
 	l := lesson.Of(f)
 	if len(l.Pages) == 0 {
-		return nil, 0, fmt.Errorf("%s has no text and no commands, expected a lesson", name)
+		return nil, 0, fmt.Errorf("%s has no text and no commands, expected a lesson", f.Name)
 	}
 	return &lesson.Course{Lessons: []*lesson.Lesson{l}}, 0, nil
 }

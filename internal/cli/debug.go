@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -58,36 +59,33 @@ func debugAt(ctx context.Context, s streams, paths []string, at string) error {
 	all := live.NewPool(live.Options{Base: base, Origin: live.Origin(r.header)})
 	debugger, err := all.Debug(ctx, v.Timeline(), v.Events()-1)
 	if err := cmp.Or(err, all.Close()); err != nil {
-		return fmt.Errorf("%s: %w", paths[0], err)
+		return fmt.Errorf("%s: %w", input.NameOf(paths[0]), err)
 	}
-	return debugger(ctx, s.in, s.out)
+	return debugger(ctx, s.keys(), s.out)
 }
 
 // debugged returns the run of a recording or a scenario, and the folder for the relative paths in its commands.
 func debugged(ctx context.Context, s streams, paths []string) (r *recording, base string, err error) {
-	if paths[0] == input.Stdin {
-		return nil, "", errors.New("debug cannot read a scenario from standard input, which is Delve's: expected a file")
+	all, err := s.files.All(ctx, paths, append(slices.Clip(input.Runs), input.Scenario)...)
+	if err != nil {
+		return nil, "", err
 	}
 	term, _ := s.terminal("") // Delve also works without one
-	switch input.OfAll(ctx, paths) {
-	case input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.Pipe:
+	if len(all) == 1 && mayBeScenario(all[0]) {
 		r, err = runSilently(ctx, s, term, paths[0])
 		return r, filepath.Dir(paths[0]), err
 	}
-	if err := refuseServers(ctx, paths); err != nil {
+	if r, err = s.readSimulated(ctx, paths, ""); err != nil {
 		return nil, "", err
 	}
-	if r, err = readRecording(ctx, paths, readFlags{}, s.err); err != nil {
-		return nil, "", err
-	}
-	reach := newReach(paths[0])
+	reach := r.in.reach()
 	reach.addRecorded(ctx, r.view, 0)
 	return r, "", s.allow(ctx, term, reach)
 }
 
 // runSilently returns the run of a scenario, even if that fails: the failure may be what the user is debugging.
 func runSilently(ctx context.Context, s streams, term *terminal, name string) (*recording, error) {
-	file, err := input.ReadScenario(name, nil)
+	file, err := s.files.Scenario(ctx, name)
 	if err != nil {
 		return nil, err
 	}

@@ -59,7 +59,6 @@ func TestDebugRefuses(t *testing.T) {
 	refused(run, "0", "there is no event")
 	refused("election", "99999", "there is no event 99999")
 	refused(wall, "5", "wall clock")
-	refused("-", "5", "standard input")
 	refused(released+"servers", "5", "real servers")
 	refused(released+"recordings/payload-off.rsc", "5", "--payload")
 	near := regexp.MustCompile(`Try event (\d+)`).FindStringSubmatch(refused(run, "1", "no line of raft caused event 1. Try event "))

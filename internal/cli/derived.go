@@ -30,14 +30,14 @@ func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
 }
 
 // errDerived: server logs cannot answer a question.
-var errDerived = errors.New("this recording is derived from server logs, which do not show entries, messages and answers to clients. To see what they show, use events, tree or replay")
+var errDerived = errors.New("this recording is derived from server logs, which do not show entries, messages and answers to clients")
 
 // noRoles returns the error for a question that a recording without roles cannot answer.
 func (r *recording) noRoles() error {
 	if r.timeline.Derived() {
-		return fmt.Errorf("%s: %w", r.in, errDerived)
+		return r.in.unfit(errDerived)
 	}
-	return fmt.Errorf("%s: %w", r.in, errNoRoles)
+	return r.in.unfit(errNoRoles)
 }
 
 // viewAtDayTime returns the state of a run with a calendar at a time of day. t has its end. An error names the flag.

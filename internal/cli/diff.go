@@ -1,8 +1,8 @@
 package cli
 
 import (
+	"context"
 	"errors"
-	"fmt"
 	"io"
 	"path/filepath"
 
@@ -13,7 +13,7 @@ import (
 )
 
 // errRealDiff: two runs of real servers have no common beginning, and no command that makes them part.
-var errRealDiff = errors.New("real servers recorded this run, and diff only compares simulated ones. To compare the logs of the servers, use logs")
+var errRealDiff = errors.New("real servers recorded this run, and diff only compares simulated ones")
 
 func newDiff(s streams) *cobra.Command {
 	var asJSON bool
@@ -31,17 +31,11 @@ func newDiff(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			var runs [2]diff.Run
 			for i, path := range args {
-				if input.IsServer(path) {
-					return fmt.Errorf("%s: %w", path, errRealDiff)
-				}
-				r, err := readRecording(c.Context(), []string{path}, readFlags{}, s.err)
+				r, err := s.readCompared(c.Context(), path)
 				if err != nil {
 					return err
 				}
-				if r.timeline.Joined() {
-					return fmt.Errorf("%s: %w", path, errRealDiff)
-				}
-				runs[i] = diff.Run{Name: shortPath(path, args[1-i]), View: r.view}
+				runs[i] = diff.Run{Name: shortPath(input.NameOf(path), input.NameOf(args[1-i])), View: r.view}
 			}
 			d, err := diff.Of(c.Context(), runs[0], runs[1])
 			if err != nil {
@@ -63,6 +57,21 @@ func newDiff(s streams) *cobra.Command {
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
+}
+
+// readCompared reads one of the runs.
+func (s streams) readCompared(ctx context.Context, path string) (*recording, error) {
+	in, err := s.findInput(ctx, []string{path}, cutFlags{})
+	if err != nil {
+		return nil, err
+	} else if in.servers != nil {
+		return nil, in.unfit(errRealDiff)
+	}
+	r, err := in.read(ctx, "", s.err)
+	if err == nil && r.timeline.Joined() {
+		return nil, in.unfit(errRealDiff)
+	}
+	return r, err
 }
 
 // shortPath returns the shortest end of a path that tells it from the other one, like old/run.rsc.

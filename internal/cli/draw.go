@@ -59,7 +59,7 @@ func newDraw(s streams) *cobra.Command {
 			if err := f.needsFile(s); err != nil {
 				return err
 			}
-			r, err := readRecording(c.Context(), paths, readFlags{}, s.err)
+			r, err := s.readRecording(c.Context(), paths, readFlags{})
 			if err != nil {
 				return err
 			}

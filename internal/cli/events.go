@@ -42,7 +42,7 @@ func newEvents(s streams) *cobra.Command {
 			if err := notBoth(c.Flags(), "explain", "filter", "notable", "real", "json"); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			r, err := readParts(c.Context(), args, f.read, s.err)
+			r, err := s.readParts(c.Context(), args, f.read)
 			if err != nil {
 				return err
 			}

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/export"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -92,7 +93,7 @@ func newExport(s streams) *cobra.Command {
 				warnUnused(c, "without a file to overwrite", "force")
 			}
 			return cleanly(c, s, func() error {
-				if job.in, err = findInput(c.Context(), args, cut); err != nil {
+				if job.in, err = s.findInput(c.Context(), args, cut); err != nil {
 					return err
 				}
 				next, err := format.run(c.Context(), &job)
@@ -154,7 +155,7 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, err error) {
 	shown, erase := showProgress(j.s.err, "exporting", sink)
 	defer erase()
-	switch path := j.in.paths[0]; {
+	switch path := j.in.file; {
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
 	case j.in.cutsLater():
@@ -164,7 +165,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 			err = r.streamPart(ctx, shown)
 		}
 	case j.in.traces != nil:
-		traces := load.Traces{Paths: j.in.traces, Warn: func(text string) { sink.warnings = append(sink.warnings, text) }}
+		traces := load.Traces{Paths: j.in.traces, Warn: func(text string) { sink.warnings = append(sink.warnings, j.in.copies.Shown(text)) }}
 		if sink.run.Header, err = traces.Header(ctx); err == nil {
 			got.complete, err = true, traces.Read(ctx, shown)
 		}
@@ -193,7 +194,7 @@ func (j *exportJob) noEvents(damaged bool) error {
 }
 
 func recordedHeader(path string) (recorder.Header, error) {
-	file, err := openRecording(path)
+	file, err := frames.OpenFile(path)
 	if err != nil {
 		return recorder.Header{}, err // it already names the file
 	}

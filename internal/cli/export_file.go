@@ -89,7 +89,7 @@ func buffered(w io.Writer, fill func(io.Writer) error) error {
 
 // checkOutput refuses to overwrite a file that is being exported, even with --force.
 func (j *exportJob) checkOutput(path string) error {
-	if input.Overwrites(path, slices.Concat(j.in.paths, j.in.servers)...) {
+	if input.Overwrites(path, slices.Concat(j.in.paths, j.in.servers, j.in.traces, []string{j.in.file})...) {
 		return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
 	}
 	return nil

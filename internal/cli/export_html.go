@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/export/html"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
@@ -72,7 +73,7 @@ func pageSource(r *recording) html.Source {
 	for _, path := range r.in.paths {
 		files = append(files, titleOf([]string{path}))
 	}
-	src := html.Source{Name: r.in.title(), Files: shellWords(files), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
+	src := html.Source{Name: r.in.title(), Files: input.Words(files...), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
 	}

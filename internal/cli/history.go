@@ -24,7 +24,7 @@ func newHistory(s streams) *cobra.Command {
 		Example: "  raftscope history run.rsc",
 		Args:    arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readParts(c.Context(), args, read, s.err)
+			r, err := s.readParts(c.Context(), args, read)
 			if err == nil {
 				err = r.needCluster()
 			}

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
@@ -45,11 +46,14 @@ func checkClass(ctx context.Context, s streams, l *lesson.Lesson, paths []string
 
 // checkHomework prints a line for each task of a lesson. It fails with errFailed unless the recording solves all of them.
 func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string) error {
-	r, err := readCluster(ctx, []string{path}, readFlags{}, s.err)
+	r, err := s.readSimulated(ctx, []string{path}, "")
+	if err == nil {
+		err = r.needCluster()
+	}
 	if err != nil {
 		return err
 	}
-	switch {
+	switch path = input.NameOf(path); {
 	case r.header.Payload != "":
 		return fmt.Errorf("%s lacks what the clients wrote, expected a recording without --payload", path)
 	case r.view.Missing() > 0 || r.view.Events() == 0:

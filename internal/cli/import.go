@@ -113,19 +113,25 @@ type tracesJSON struct {
 func importTraces(ctx context.Context, s streams, paths []string, to string, force bool) (tracesJSON, error) {
 	var traces, previews []io.Reader
 	var names []string
+	var all []input.Input
 	for _, path := range distinctFiles(paths) {
-		trace, name := s.in, "stdin"
-		if path != input.Stdin {
-			name = path
-			file, err := openImported(path, "trace", to)
+		in, err := findImported(ctx, s, path, input.Trace, "a trace of dqlite", to)
+		if err != nil {
+			return tracesJSON{}, err
+		}
+		for _, name := range in.Files {
+			file, err := s.files.Open(in, name)
 			if err != nil {
 				return tracesJSON{}, err
 			}
 			defer file.Close()
-			trace = file
+			preview := previewOf(file)
+			if path == input.Stdin && s.files.Real(name) == name {
+				preview = previewOf(s.in)
+			}
+			previews, traces = append(previews, input.Cancelable(ctx, preview)), append(traces, input.Cancelable(ctx, file))
 		}
-		previews = append(previews, canceledReader{ctx, previewOf(trace)})
-		traces, names = append(traces, canceledReader{ctx, trace}), append(names, name)
+		all, names = append(all, in), append(names, in.Files...)
 	}
 	clocks, err := dqlite.CompareClocks(previews...)
 	if err != nil {
@@ -134,6 +140,8 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 	r := clocks.NewReader(traces...)
 	err = atomicwrite.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
+	case errors.Is(unread, dqlite.ErrNoMachines) && all[0].Kind == input.Log:
+		return tracesJSON{}, s.files.Refusal("a trace of dqlite", all...)
 	case errors.Is(unread, dqlite.ErrNoMachines):
 		return tracesJSON{}, fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
 	case unread != nil:
@@ -160,37 +168,13 @@ func previewOf(r io.Reader) io.Reader {
 	return strings.NewReader("")
 }
 
-// openImported opens a file to import. It refuses the file that the recording would overwrite, and calls it what.
-func openImported(path, what, to string) (*os.File, error) {
-	if input.Overwrites(to, path) {
-		return nil, fmt.Errorf("--output: %s is the %s, expected another file", to, what)
+// findImported finds the files to import. It refuses the file that the recording would overwrite.
+func findImported(ctx context.Context, s streams, path string, want input.Kind, expected, to string) (input.Input, error) {
+	in, err := s.files.Text(ctx, path, want, expected)
+	if err == nil && input.Overwrites(to, append(s.real(in.Files), path)...) {
+		err = fmt.Errorf("--output: %s is the %s, expected another file", to, map[input.Kind]string{input.Trace: "trace", input.NDJSON: "input"}[want])
 	}
-	return os.Open(path)
-}
-
-// canceledReader fails when the context ends, even if nothing arrives. Then it must not be used again.
-type canceledReader struct {
-	ctx context.Context
-	io.Reader
-}
-
-// Read implements io.Reader.
-func (r canceledReader) Read(b []byte) (int, error) {
-	type result struct {
-		n   int
-		err error
-	}
-	done := make(chan result, 1)
-	go func() {
-		n, err := r.Reader.Read(b)
-		done <- result{n, err}
-	}()
-	select {
-	case got := <-done:
-		return got.n, got.err
-	case <-r.ctx.Done():
-		return 0, r.ctx.Err()
-	}
+	return in, err
 }
 
 // writeCounts says in sentences what was imported, and what to do with it.

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"path/filepath"
-	"strings"
 
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
@@ -18,17 +16,28 @@ import (
 
 // importNDJSON writes a recording with the lines of a file, and warns of what is odd about them. If it fails, it leaves no file.
 func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (got ndjson.Summary, err error) {
-	in, name := s.in, "stdin"
-	if path != input.Stdin {
-		file, err := openImported(path, "input", to)
-		if err != nil {
-			return got, err
-		}
-		defer file.Close()
-		in, name = file, path
+	in, err := findImported(ctx, s, path, input.NDJSON, anExport, to)
+	if err != nil {
+		return got, err
 	}
+	name, err := s.files.Only(in)
+	if err != nil {
+		return got, err
+	}
+	return saveNDJSON(ctx, s, in, name, to, force)
+}
+
+const anExport = "an export in NDJSON"
+
+// saveNDJSON is importNDJSON for one of the files of an input.
+func saveNDJSON(ctx context.Context, s streams, in input.Input, name, to string, force bool) (got ndjson.Summary, err error) {
+	file, err := s.files.Open(in, name)
+	if err != nil {
+		return got, err
+	}
+	defer file.Close()
 	err = atomicwrite.File(to, force, func(part string) error {
-		r, err := ndjson.NewReader(canceledReader{ctx, in})
+		r, err := ndjson.NewReader(input.Cancelable(ctx, file))
 		if err == nil {
 			err = ndjson.Save(part, r)
 			got = r.Summary()
@@ -36,6 +45,8 @@ func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (
 		return cmp.Or(err, ctx.Err()) // Ctrl-C also ends the program that feeds a pipe, which then looks complete
 	})
 	switch wrong, unread := errors.AsType[*ndjson.Error](err); {
+	case unread && (in.Kind == input.Log || in.Kind == input.Trace):
+		return got, s.files.Refusal(anExport, in)
 	case unread:
 		return got, fmt.Errorf("%s:%d: %w", name, wrong.Line, wrong.Err)
 	case errors.Is(err, fs.ErrExist):
@@ -59,10 +70,4 @@ func warnOfLines(w io.Writer, name string, got ndjson.Summary) {
 	if got.Changed {
 		fmt.Fprintf(w, "raftscope: %s: the events are not those of the export, so the recording has a new digest\n", name)
 	}
-}
-
-// mustImport returns an error that says how to import a file of NDJSON.
-func mustImport(path string) error {
-	to := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)) + input.RecordingEnd
-	return fmt.Errorf("%s is NDJSON. To turn it into a recording, type: raftscope import ndjson %s -o %s", path, human.ShellWord(path), human.ShellWord(to))
 }

@@ -21,8 +21,7 @@ func TestImportNDJSON(t *testing.T) {
 		status int
 		want   string
 	}{
-		{"", []string{"open", path}, statusInput, "type: raftscope import ndjson " + path + " -o run.rsc"},
-		{"", []string{"events", path}, statusInput, "type: raftscope import ndjson "},
+		{"", []string{"events", path}, statusOK, "exec#2 born START"},
 		{"", []string{"import", "ndjson", path, path, "-o", to}, statusInput, "got 2 files, expected one"},
 		{"", []string{"import", "ndjson", path, "-o", path, "--force"}, statusInput, "is the input, expected another file"},
 		{bare + `{"type":"note","at":0}`, []string{"import", "ndjson", "-", "-o", to}, statusInput, "raftscope: stdin:2: the file is cut off"},

@@ -61,7 +61,7 @@ func TestImportFails(t *testing.T) {
 	}{
 		{[]string{silent, "-o", to}, silent + ": there are no lines about state machines here. To make dqlite print them, set LIBDQLITE_TRACE=1. For dqlite's own tests, also add --show-stderr"},
 		{[]string{silent, "--force", "-o", old}, "there are no lines about state machines here"},
-		{[]string{dir, "-o", to}, "read " + dir + ": "},
+		{[]string{t.TempDir(), "-o", to}, " is a folder, expected a trace of dqlite"},
 		{[]string{trace, "-o", old}, old + " already exists. To overwrite it, add --force"},
 		{[]string{trace, "-o", trace, "--force"}, "--output: " + trace + " is the trace, expected another file"},
 		{[]string{trace, "-o", dir}, "write " + dir + ": not a regular file"},

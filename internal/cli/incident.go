@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +14,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/incident"
@@ -29,8 +29,6 @@ type incidentFlags struct {
 	as           []string
 	text, asJSON bool
 	entries      string // only of open
-
-	copies *archive.Copies // set by withCopies
 }
 
 func (f *incidentFlags) add(c *cobra.Command) {
@@ -40,8 +38,8 @@ func (f *incidentFlags) add(c *cobra.Command) {
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
 }
 
-// open reads the files.
-func (f *incidentFlags) open(c *cobra.Command, s streams, paths []string) (*incident.Incident, error) {
+// open reads the files. If they have nothing that it can use, its error ends with what is expected.
+func (f *incidentFlags) open(c *cobra.Command, s streams, all []input.Input, expected string) (*incident.Incident, error) {
 	names, err := incident.ParseNames(f.as)
 	switch {
 	case err != nil:
@@ -49,15 +47,37 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, paths []string) (*inci
 	case f.text && f.asJSON:
 		return nil, &usageError{c.CommandPath(), errors.New("got --text and --json, expected one of them")}
 	}
-	for _, name := range names {
-		if _, err := os.Stat(f.copies.Real(name.Path)); err != nil && !errors.Is(err, syscall.ENOTDIR) { // that may be in an archive
+	for i, name := range names {
+		if err := s.files.SpoolStream(c.Context(), name.Path); err != nil {
+			return nil, err
+		}
+		names[i].Path = input.NameOf(name.Path)
+		if _, err := os.Stat(name.Path); err != nil && !input.IsStream(name.Path) && !errors.Is(err, syscall.ENOTDIR) { // that may be in an archive
 			return nil, fmt.Errorf("--as: %w", err)
 		}
 	}
 	if _, err := s.terminal(""); err == nil {
 		defer sayIfSlow(s.err, "reading the files")()
 	}
-	return incident.OpenPacked(c.Context(), f.copies, paths, names)
+	in, err := incident.OpenPacked(c.Context(), &s.files.Copies, namesOf(all), names)
+	if err == nil || c.Context().Err() != nil {
+		return in, err
+	}
+	isOwn := func(in input.Input) bool { return in.Kind == input.Database || in.Kind == input.Log }
+	if len(all) > 0 && len(names) == 0 && !slices.ContainsFunc(all, isOwn) {
+		err = cmp.Or(s.files.Refusal(expected, all...), err)
+	}
+	if text, ok := strings.CutSuffix(err.Error(), incident.ErrNothing.Error()); ok && expected != "" {
+		err = errors.New(text + "expected " + expected)
+	}
+	return nil, err
+}
+
+func namesOf(all []input.Input) (names []string) {
+	for _, in := range all {
+		names = append(names, in.Name())
+	}
+	return names
 }
 
 // cockpit returns the cockpit for the result, or nil if it is printed.
@@ -70,15 +90,22 @@ func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
 }
 
 // openIncident shows or prints what the files of real servers say.
-func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlags, paths []string) error {
+func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlags, all []input.Input) error {
 	wanted, ok := parseEntries(f.entries)
 	if err := notBoth(c.Flags(), "entries", "json"); err != nil {
 		return &usageError{c.CommandPath(), err}
 	} else if !ok && f.entries != "" {
 		return &usageError{c.CommandPath(), fmt.Errorf("--entries: got %q, expected an index, a range like 291..302, or all", f.entries)}
 	}
+	expected := ""
+	if len(all) > 1 || len(f.as) > 0 || all[0].Kind == input.Log && all[0].In != input.Other { // other inputs only open alone
+		expected = "data folders or server logs"
+	}
 	return cleanly(c, s, func() error {
-		in, err := f.open(c, s, paths)
+		in, err := f.open(c, s, all, expected)
+		if err == nil {
+			s.files.Warn(all...)
+		}
 		switch p := f.cockpit(s, look); {
 		case err != nil:
 			return err
@@ -87,7 +114,7 @@ func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlag
 		case ok:
 			return in.Cluster.WriteEntries(c.Context(), s.out, wanted)
 		case p != nil:
-			return p.showIncident(c.Context(), in, titleOf(paths), nil)
+			return p.showIncident(c.Context(), in, titleOf(namesOf(all)), nil)
 		case f.asJSON:
 			return writeJSON(s.out, in)
 		}
@@ -110,7 +137,7 @@ func parseEntries(text string) (r catalog.Range, ok bool) {
 // titleOf returns the name of some paths for the header.
 func titleOf(paths []string) string {
 	if len(paths) == 1 {
-		abs, _ := filepath.Abs(paths[0]) // "." needs a name
+		abs, _ := filepath.Abs(input.NameOf(paths[0])) // "." needs a name
 		return filepath.Base(abs)
 	}
 	return human.Plural(len(paths), "path")
@@ -122,6 +149,9 @@ func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name 
 	src := tui.Source{Name: name}
 	if slices.ContainsFunc(in.Unused, func(u evidence.Unused) bool { return input.IsServer(u.Path) }) {
 		src.Notice = "These servers also have recordings. To see them, type raftscope replay in place of open."
+	}
+	if i := slices.IndexFunc(in.Unused, func(u evidence.Unused) bool { return u.Partly }); i >= 0 {
+		src.Notice = human.Clean(in.Unused[i].Path) + " is " + in.Unused[i].What
 	}
 	if in.Story != nil {
 		if src.Timeline, err = derive.Timeline(in.Story); err != nil {

@@ -63,7 +63,7 @@ func newInfo(s streams) *cobra.Command {
 			"  raftscope info n1.rsc n2.rsc n3.rsc",
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			in, err := findInput(c.Context(), args, cut)
+			in, err := s.findInput(c.Context(), args, cut)
 			if err != nil {
 				return err
 			}

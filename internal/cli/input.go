@@ -2,25 +2,22 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/incident/store"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/retrace"
 	"raftscope/internal/window"
@@ -30,14 +27,15 @@ import (
 )
 
 // filesHelp explains FILE... in the help of a command.
-const filesHelp = "FILE is a recording. If your own servers made the recordings, name them all, or\n" +
-	"their folder. raftscope joins them into one run."
+const filesHelp = "FILE is a recording or a shared line. It can be in an archive, and - is standard\n" +
+	"input. If your own servers made the recordings, name them all, or their folder.\n" +
+	"raftscope joins them into one run."
 
 // splitRoot separates the files of a command from its ROOT, which is empty if there is none. The last of several arguments is the
-// ROOT, unless it is a file or a folder, or ends in .rsc. "write 448", as other commands print it, means exec@448.
+// ROOT, unless it is an input, or ends in .rsc. "write 448", as other commands print it, means exec@448.
 func splitRoot(args []string) (paths []string, root string) {
 	last := args[len(args)-1]
-	if _, err := os.Lstat(last); err == nil || len(args) == 1 || strings.HasSuffix(last, input.RecordingEnd) {
+	if !isMissing(last) || len(args) == 1 || last == input.Stdin || strings.HasSuffix(last, input.RecordingEnd) {
 		return args, ""
 	}
 	paths = args[:len(args)-1]
@@ -53,53 +51,116 @@ func splitRoot(args []string) (paths []string, root string) {
 
 // runFiles is what a command reads as one run: a recording, traces of dqlite, or the recordings of real servers.
 type runFiles struct {
-	paths   []string // as the user typed them
-	servers []string // the files with recordings of servers; nil if the only path is something else
+	paths   []string // as the user typed them. Only messages use them
+	file    string   // the recording of a whole run, unless there are servers or traces
+	servers []string // the files with recordings of servers
 	traces  []string // nil unless all paths are traces
 	ignored []string // files in its folders that end in .rsc, but are no recordings
 	cut     cutFlags
+
+	copies   *archive.Copies // some of these files are temporary; may be nil
+	problems []string        // see input.Input
+	advice   string          // how to look at the run
 
 	writesMax uint64 // see join.Options
 	streams   bool   // the command reads every event anyway, so there is no such limit
 	shortened bool   // that limit has left something out
 }
 
-// findInput finds out what some paths are. If there is only one, and it is a file, it may still turn out to be unusable.
-func findInput(ctx context.Context, paths []string, cut cutFlags) (*runFiles, error) {
-	traces, err := findTraces(paths, cut)
+// findInput finds the run that some arguments stand for.
+func (s streams) findInput(ctx context.Context, args []string, cut cutFlags) (*runFiles, error) {
+	all, err := s.files.All(ctx, args, input.Runs...)
 	if err != nil {
 		return nil, err
 	}
-	in := &runFiles{paths: paths, traces: traces, cut: cut}
-	if traces != nil || len(paths) == 1 && !holdsServers(paths[0]) {
-		return in, nil
-	}
-	var runs []string
-	for _, path := range paths {
-		switch kind, err := input.Of(path), checkRun(path); {
-		case kind.IsFolder():
-			found, ignored, err := serversIn(ctx, path)
-			if err != nil {
+	return s.runOf(ctx, all, cut)
+}
+
+// runOf is findInput for arguments that are resolved. If there is only one, and it is a file, it may still turn out to be unusable.
+func (s streams) runOf(ctx context.Context, all []input.Input, cut cutFlags) (*runFiles, error) {
+	in := &runFiles{cut: cut, copies: &s.files.Copies}
+	var whole []input.Input
+	for i, a := range all {
+		in.paths, in.problems = append(in.paths, a.Arg), append(in.problems, a.Problems...)
+		switch {
+		case a.Kind == input.ServerRecording:
+			in.servers, in.ignored = append(in.servers, s.real(a.Files)...), append(in.ignored, a.Ignored...)
+		case a.Kind == input.Trace:
+			in.traces = append(in.traces, s.real(a.Files)...)
+		case a.Kind.IsRun():
+			whole = append(whole, a)
+		default:
+			in.file = s.files.Real(a.Name())
+			switch err := s.noRun(all[i:]); {
+			case err != nil:
 				return nil, err
+			case len(all) == 1: // it may be about to get its header: see load.Options.Follow
+				return in, nil
+			case a.Kind == input.Missing:
+				return nil, checkRun(in.file)
 			}
-			in.servers, in.ignored = append(in.servers, found...), append(in.ignored, ignored...)
-		case err == nil:
-			runs = append(runs, path)
-		case errors.Is(err, fs.ErrNotExist):
-			return nil, err // it already names the file
-		case kind == input.FailedDownload:
-			return nil, failedDownload(path)
-		default: // the join says what is wrong with it
-			in.servers = append(in.servers, path)
+			return nil, cmp.Or(checkTraces(all, cut), checkRun(in.file))
 		}
 	}
+	err := checkTraces(all, cut)
 	switch {
-	case len(runs) > 1:
-		return nil, fmt.Errorf("%s and %s are recordings of whole runs, expected only one. To compare them, type: raftscope diff %s", runs[0], runs[1], shellWords(runs[:2]))
-	case len(runs) > 0:
-		return nil, fmt.Errorf("%s is the recording of a whole run, expected it alone, or only recordings of servers", runs[0])
+	case err != nil:
+	case len(whole) > 1:
+		err = fmt.Errorf("%s and %s are recordings of whole runs, expected only one. To compare them, type: raftscope diff %s",
+			whole[0].Name(), whole[1].Name(), input.Words(whole[0].Arg, whole[1].Arg))
+	case len(whole) > 0 && len(all) > 1:
+		err = fmt.Errorf("%s is the recording of a whole run, expected it alone. %s", whole[0].Name(), s.files.Advice(whole[0]))
+	case len(whole) > 0:
+		in.file, err = s.recordingOf(ctx, whole[0])
 	}
+	if err != nil {
+		return nil, err
+	}
+	in.traces, in.advice = distinctFiles(in.traces), s.files.Advice(all...)
+	s.files.Warn(all...)
 	return in, nil
+}
+
+// real returns the files with the contents of some paths.
+func (s streams) real(paths []string) (files []string) {
+	for _, path := range paths {
+		files = append(files, s.files.Real(path))
+	}
+	return files
+}
+
+// noRun says why the first input is no run. It returns nil if only the attempt to open it can tell.
+func (s streams) noRun(all []input.Input) error {
+	a := all[0]
+	switch err, what := s.files.Refusal(input.ARecording, all...), map[input.Kind]string{input.Folder: "folder", input.Archive: "archive"}[a.Kind]; {
+	case err != nil:
+		return err
+	case a.Kind == input.ExploreFolder:
+		return notResults(a.Name())
+	case a.Kind == input.FailedDownload:
+		return failedDownload(s.files.Real(a.Name()))
+	case what != "" && len(a.Ignored) > 0:
+		return fmt.Errorf("the %s %s has no recordings. %s only has the name of one", what, a.Name(), a.Ignored[0])
+	case what != "":
+		return fmt.Errorf("the %s %s has no recordings", what, a.Name())
+	}
+	return nil
+}
+
+// recordingOf returns the file with the recording of a whole run. It makes a temporary one from an export or a shared line.
+func (s streams) recordingOf(ctx context.Context, a input.Input) (string, error) {
+	name, err := s.files.Only(a)
+	switch {
+	case err != nil:
+	case a.Kind == input.NDJSON:
+		err = s.files.Add(name, func(to string) error {
+			_, err := saveNDJSON(ctx, s, a, name, to, false)
+			return err
+		})
+	case a.Kind == input.ShareLine:
+		err = s.files.Add(name, func(to string) error { return recordLine(ctx, s.files.Line(a, name), to, s.err) })
+	}
+	return s.files.Real(name), err
 }
 
 // failedDownload explains a file of the kind input.FailedDownload.
@@ -117,55 +178,25 @@ func checkRun(path string) error {
 	return file.Close()
 }
 
-// holdsServers reports whether a path can only stand for recordings of servers.
-func holdsServers(path string) bool { return input.IsServer(path) || input.Of(path).IsFolder() }
-
-// serversIn returns the recordings of servers in a folder and below it, and the files that only have the name of a recording.
-// It fails if there are no recordings of servers.
-func serversIn(ctx context.Context, folder string) (files, ignored []string, err error) {
-	found, err := store.Find(ctx, folder)
-	if err != nil {
-		return nil, nil, err
-	}
-	ignored = found.Texts
-	for _, other := range found.Others {
-		ignored = append(ignored, other.Path)
-	}
-	ignored = slices.DeleteFunc(ignored, func(path string) bool { return !strings.HasSuffix(path, input.RecordingEnd) })
-	for _, path := range found.Recordings {
-		if input.IsServer(path) {
-			files = append(files, path)
-		}
-	}
-	switch {
-	case len(files) > 0:
-		return files, ignored, nil
-	case len(found.Recordings) > 0:
-		return nil, nil, fmt.Errorf("the folder %s has no recordings of servers. To read another recording, name it: %s", folder, human.ShellWord(found.Recordings[0]))
-	case len(ignored) > 0:
-		return nil, nil, fmt.Errorf("the folder %s has no recordings. %s only has the name of one", folder, ignored[0])
-	}
-	return nil, nil, fmt.Errorf("the folder %s has no recordings", folder)
-}
-
 // String names the input in a message.
 func (in *runFiles) String() string {
+	name := human.Clean(input.NameOf(in.paths[0]))
 	if more := len(in.paths) - 1; more > 0 {
-		return fmt.Sprintf("%s and %d more", human.Clean(in.paths[0]), more)
+		return fmt.Sprintf("%s and %d more", name, more)
 	}
-	return human.Clean(in.paths[0])
+	return name
 }
 
 // title names the input where there is little room.
 func (in *runFiles) title() string {
 	if more := len(in.paths) - 1; more > 0 {
-		return fmt.Sprintf("%s +%d", filepath.Base(in.paths[0]), more)
+		return fmt.Sprintf("%s +%d", titleOf(in.paths[:1]), more)
 	}
 	return titleOf(in.paths)
 }
 
 // words returns the arguments that give another command the same run.
-func (in *runFiles) words() string { return shellWords(in.paths) + in.cut.words() }
+func (in *runFiles) words() string { return input.Words(in.paths...) + in.cut.words() }
 
 // names is words without the folders, for somebody who gets the files.
 func (in *runFiles) names() string {
@@ -176,17 +207,15 @@ func (in *runFiles) names() string {
 	return strings.Join(names, " ") + in.cut.words()
 }
 
-func shellWords(texts []string) string {
-	words := make([]string, len(texts))
-	for i, text := range texts {
-		words[i] = human.ShellWord(text)
-	}
-	return strings.Join(words, " ")
-}
+// isCopy reports whether one of its files is temporary.
+func (in *runFiles) isCopy(file string) bool { return in.copies.Shown(file) != file }
+
+// unfit returns the error for a run that a command cannot use. It names one that can.
+func (in *runFiles) unfit(why error) error { return fmt.Errorf("%s: %w. %s", in, why, in.advice) }
 
 // source returns the run of the servers.
 func (in *runFiles) source(follow bool) load.Source {
-	opt := join.Options{Follow: follow, Ignored: in.ignored, WritesMax: in.writesMax, Shortens: func() { in.shortened = true }}
+	opt := join.Options{Follow: follow, Ignored: in.ignored, Name: in.copies.Shown, WritesMax: in.writesMax, Shortens: func() { in.shortened = true }}
 	if in.cut.given() {
 		opt.Cut = in.cut.times
 	}
@@ -198,12 +227,15 @@ func (in *runFiles) loader(follow bool, terminal io.Writer) (*load.Loader, error
 	if in.servers != nil {
 		return withinMemory(load.From(withProgress(in.source(follow), terminal))), nil
 	}
-	if in.traces != nil && !follow { // else Open refuses them
+	if in.traces != nil && follow {
+		return nil, fmt.Errorf("%s is a trace of dqlite. Only recordings can be followed", in)
+	}
+	if in.traces != nil {
 		return withinMemory(load.From(in.traceSource(terminal))), nil
 	}
-	l, err := load.Open(in.paths[0], load.Options{Follow: follow, Kinds: engine.KindSpecs()})
+	l, err := load.Open(in.file, load.Options{Follow: follow, Kinds: engine.KindSpecs()})
 	if err != nil {
-		return nil, notRecording(in.paths[0], err)
+		return nil, err // it already names the file
 	}
 	return withinMemory(l), nil
 }
@@ -218,11 +250,7 @@ func (in *runFiles) reader(follow bool, opt window.Options, terminal io.Writer) 
 	if err != nil {
 		return nil, err
 	}
-	path := ""
-	if in.traces == nil {
-		path = in.paths[0]
-	}
-	return window.NewReader(l, path, opt), nil
+	return window.NewReader(l, in.file, opt), nil
 }
 
 // withinMemory makes a loader stop before memory is full.

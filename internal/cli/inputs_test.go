@@ -5,6 +5,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"errors"
 	"io"
 	"os"
@@ -16,6 +17,7 @@ import (
 
 	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident"
 	"raftscope/internal/script/scenario"
@@ -43,6 +45,11 @@ s2  | 2026-03-01T10:00:31.221Z [INFO]  raft: entering leader state: leader="Node
 `
 	lostQuorum = "s1 lost its quorum and stepped down: s2 and s3 had not answered for 500 ms."
 )
+
+// readRecording reads a run as a command does.
+func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
+	return streams{err: warn, files: &input.Resolver{Err: warn}}.readRecording(ctx, paths, f)
+}
 
 func inUTF16(text string) string {
 	saved, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(text)
@@ -149,6 +156,7 @@ func TestArchivesAndStandardInput(t *testing.T) {
 	packFolder(t, "both/x.zip", "both/x")
 	packFolder(t, "nested.zip", "packed")
 	whole := packFolder(t, "all.tar", "incident")
+	saveAs(t, "short.tar", whole[:len(whole)-1024])
 	const peers = `[{"id": "alpha", "address": "alpha", "non_voter": false}]`
 	saveAs(t, "bom/peers.json", "\ufeff"+peers)
 	packFolder(t, "bom.zip", "bom")
@@ -171,7 +179,12 @@ func TestArchivesAndStandardInput(t *testing.T) {
 		{"", "open packed --as b=packed/beta.tgz/none", "raftscope: packed/beta.tgz/none: no such file"},
 		{"", "open both", "both/x.zip/raft.db: the same as both/x/raft.db"},
 		{"", "open a.zip", "raftscope: a.zip/b.zip/c.zip/d.zip is a zip archive (unpack it first)"},
-		{"", "run all.tar", "raftscope: all.tar is an archive, expected a scenario"},
+		{"", "run all.tar", "raftscope: all.tar is an archive with the data of servers, expected a scenario"},
+		{"", "recover short.tar --keep alpha", "! short.tar is cut off: it lacks its end, so something may be missing. Copy it again before you recover."},
+		{"", "recover short.tar", "raftscope cannot rule out a loss"},
+		{"", "recover short.tar/alpha --peers", "short.tar is cut off"},
+		{"", "open bom.zip all.tar/alpha.log", "alpha lost its quorum"},
+		{"", "recover bom.zip", "raftscope: bom.zip/peers.json is unreadable: it begins with a byte order mark (BOM)"},
 		{whole, "recover --keep alpha -", loses},
 		{peers, "recover incident -", loses},
 		{inUTF16(peers), "recover incident -", "raftscope: stdin is unreadable: it looks like UTF-16. Raft refuses that"},

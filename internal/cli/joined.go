@@ -74,7 +74,7 @@ func (in *runFiles) cachedJoin(shortened bool) string {
 	for _, path := range in.servers {
 		full, _ := filepath.Abs(path)
 		info, err := os.Stat(path)
-		if err != nil {
+		if err != nil || in.isCopy(path) { // no later command would have that copy
 			return ""
 		}
 		facts = append(facts, path, full, info.Size(), info.ModTime().UnixNano())

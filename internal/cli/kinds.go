@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/input"
 	"raftscope/internal/script/scenario"
 	"raftscope/sm/catalog"
 )
@@ -33,7 +32,8 @@ func newKinds(s streams) *cobra.Command {
 			case coverage:
 				return cleanly(c, s, func() error { return writeCoverage(c, s, args) })
 			case len(args) > 0:
-				return &usageError{c.CommandPath(), fmt.Errorf("unexpected argument %q: only --coverage takes a SCENARIO", args[0])}
+				err := fmt.Errorf("unexpected argument %q: only --coverage takes a SCENARIO", args[0])
+				return s.misdirected(c.Context(), args, "no argument without --coverage", &usageError{c.CommandPath(), err})
 			case asJSON:
 				return writeJSON(s.out, catalog.Specs())
 			}
@@ -96,7 +96,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 	coverage := scenario.NewCoverage()
 	failed := false
 	for _, name := range names {
-		file, err := input.ReadScenario(name, s.in)
+		file, err := s.files.Scenario(c.Context(), name)
 		if err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/tui"
@@ -48,16 +49,20 @@ func newLearn(s streams) *cobra.Command {
 			if err := look.check(); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			var term *terminal
+			allow := func(reads ...*reach) error {
+				term, _ := s.terminal("")
+				if check || handout {
+					term = nil
+				}
+				return s.allow(c.Context(), term, reads...)
+			}
 			if check || handout {
 				warnUnused(c, "without the cockpit", lookFlags...)
-			} else {
-				term, _ = s.terminal("")
 			}
 			if pictures == "" {
 				warnUnused(c, "without --pictures FOLDER", "force")
 			}
-			all, at, err := readCourse(args, func(r *reach) error { return s.allow(c.Context(), term, r) })
+			all, at, err := s.findCourse(c.Context(), args, func(r *reach) error { return allow(r) })
 			if err != nil {
 				return err
 			}
@@ -65,7 +70,7 @@ func newLearn(s streams) *cobra.Command {
 			for _, l := range all.Lessons {
 				reads = append(reads, reachOf(c.Context(), l.File))
 			}
-			if err := s.allow(c.Context(), term, reads...); err != nil {
+			if err := allow(reads...); err != nil {
 				return err
 			}
 			return cleanly(c, s, func() error {
@@ -77,7 +82,7 @@ func newLearn(s streams) *cobra.Command {
 				case handout:
 					return printHandout(c.Context(), s.out, all.Lessons[at], pictures, force)
 				}
-				return learn(c.Context(), s, look, all, at)
+				return learn(c.Context(), s, look, all, at, args)
 			})
 		},
 		ValidArgsFunction: completeLesson,
@@ -91,8 +96,8 @@ func newLearn(s streams) *cobra.Command {
 }
 
 // learn shows a course from a lesson on, or its list. Without a terminal, it prints the list.
-func learn(ctx context.Context, s streams, look cockpitFlags, all *lesson.Course, at int) error {
-	term, err := s.terminal("raftscope learn --handout LESSON")
+func learn(ctx context.Context, s streams, look cockpitFlags, all *lesson.Course, at int, args []string) error {
+	term, err := s.terminal("raftscope learn --handout " + input.Words(args...))
 	p := &cockpit{s: s, term: term, flags: look}
 	switch {
 	case err == nil && at == noLesson:

@@ -24,7 +24,7 @@ func newLogs(s streams) *cobra.Command {
 	c := newState(s, &read, "logs", "Print the raft logs of all nodes side by side", true,
 		func(v replay.View, w io.Writer) error {
 			if views && v.Timeline().Traced() {
-				return fmt.Errorf("--views: %w", errTraced)
+				return fmt.Errorf("--views: %w. To see what it has, use tree, logs or events", errTraced)
 			}
 			if err := v.LogsText(w, logsWidth); err != nil || !views {
 				return err
@@ -54,7 +54,7 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 			return printEntries(c, args)
 		}
 		opt.JSON, _ = flags.GetBool("json")
-		r, err := readParts(c.Context(), args, *read, s.err)
+		r, err := s.readParts(c.Context(), args, *read)
 		if err == nil {
 			err = r.needCluster()
 		}
@@ -83,7 +83,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 		Example: "  raftscope " + name + " run.rsc --at 1.5s",
 		Args:    arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readNodes(c.Context(), args, *read, s.err)
+			r, err := s.readNodes(c.Context(), args, *read)
 			if err != nil {
 				return err
 			}

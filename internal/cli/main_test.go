@@ -49,8 +49,8 @@ func TestWrongUsageAndInput(t *testing.T) {
 		hint string // the second
 	}{
 		{name: "no terminal", want: "raftscope: the cockpit needs a terminal, but standard input is not one. To print to any output, type: raftscope run SCENARIO"},
-		{name: "replay without a terminal", args: []string{"replay", "x.rsc"}, want: "raftscope: the cockpit needs a terminal, but standard input is not one. To print to any output, type: raftscope events FILE"},
-		{name: "open without a terminal", args: []string{"open", "truncation"}, want: "raftscope: the cockpit needs a terminal, but standard input is not one. To print to any output, type: raftscope run SCENARIO"},
+		{name: "replay without a terminal", args: []string{"replay", "x.rsc"}, want: "raftscope: the cockpit needs a terminal, but standard input is not one. To print to any output, type: raftscope events x.rsc"},
+		{name: "open without a terminal", args: []string{"open", "truncation"}, want: "raftscope: the cockpit needs a terminal, but standard input is not one. To print to any output, type: raftscope run truncation"},
 		{name: "too many nodes", args: []string{"--nodes", "99"}, want: `raftscope: --nodes: got "99", expected 1 to 9`, hint: "For help, type: raftscope help cluster"},
 		{name: "no delay", args: []string{"--net=3ms..1ms\x1b[2J"}, want: `raftscope: --net: got "3ms..1ms\x1b[2J", expected 1us to 10s, LO not above HI`, hint: "For help, type: raftscope help cluster"},
 		{name: "timeouts that clash", args: []string{"--HeartbeatTimeout", "2s"}, want: "raftscope: --HeartbeatTimeout: expected HeartbeatTimeout (2s) to be at most ElectionTimeout (1s)", hint: "For help, type: raftscope help cluster"},

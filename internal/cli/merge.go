@@ -52,10 +52,7 @@ func newMerge(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), errors.New("missing -o FILE: where to write the recording")}
 			}
 			return cleanly(c, s, func() error {
-				in, err := findInput(c.Context(), args, cut)
-				if err == nil {
-					err = checkMerge(in, to)
-				}
+				in, err := s.findMerged(c.Context(), args, cut, to)
 				if err != nil {
 					return err
 				}
@@ -80,18 +77,32 @@ func newMerge(s streams) *cobra.Command {
 	return c
 }
 
-// checkMerge fails if there is nothing to merge, or if the result would replace what only a server can write.
-func checkMerge(in *runFiles, to string) error {
-	if in.traces != nil {
-		return fmt.Errorf("merge is for the recordings of servers. For traces, type: raftscope import dqlite %s -o %s", in.words(), human.ShellWord(to))
+// findMerged is findInput. It fails if there is nothing to merge, or if the result would replace what only a server can write.
+func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to string) (*runFiles, error) {
+	all, err := s.files.All(ctx, args, input.Runs...)
+	if err != nil {
+		return nil, err
 	}
-	if in.servers == nil {
-		return cmp.Or(checkRun(in.paths[0]), fmt.Errorf("%s is already the recording of a whole run, expected recordings of servers", in))
+	switch first := all[0]; {
+	case first.Kind == input.Trace:
+		return nil, fmt.Errorf("merge is for the recordings of servers. For traces, type: raftscope import dqlite %s -o %s", input.Words(args...), human.ShellWord(to))
+	case first.Kind == input.Recording && len(all) == 1:
+		return nil, fmt.Errorf("%s. That is already a whole run, so there is nothing to merge. %s", first.Is(), s.files.Advice(first))
+	case first.Kind != input.ServerRecording && first.Kind != input.Recording:
+		if err := s.files.Refusal("the recordings of servers", all...); err != nil {
+			return nil, err
+		}
 	}
-	if input.IsServer(to) {
-		return fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
+	in, err := s.runOf(ctx, all, cut)
+	switch {
+	case err != nil:
+		return nil, err
+	case in.servers == nil:
+		return nil, cmp.Or(checkRun(in.file), fmt.Errorf("%s is no recording of a server", in))
+	case input.IsServer(to) || input.Overwrites(to, args...):
+		return nil, fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
 	}
-	return nil
+	return in, nil
 }
 
 // merge writes a joined run as a recording. If it fails, it leaves no file.

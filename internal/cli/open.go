@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope"
-	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
@@ -36,9 +35,8 @@ func newOpen(s streams) *cobra.Command {
 			"PATH is a file or a folder from your servers: a raft.db, a raft-wal folder, a data\n" +
 			"folder, a peers.json or a log. raftscope compares the servers, and tells what their\n" +
 			"logs show. It writes nothing there. Without a terminal, it prints the result.\n" +
-			"It reads .tar, .tar.gz and .zip, up to 8 GiB unpacked. - is standard input.\n" +
 			"A recording, the recordings of your servers or a trace of dqlite open as with\n" +
-			"raftscope replay.\n\n" +
+			"raftscope replay. Anything can be in a zip, tar or gzip file. - is standard input.\n\n" +
 			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
 			"run, live, at the moment that was shared.",
 		Example: "  raftscope open election\n" +
@@ -50,7 +48,7 @@ func newOpen(s streams) *cobra.Command {
 			if err := cmp.Or(err, look.check(), record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			return files.withCopies(c, s, args, func(s streams, args []string) error { return open(c, s, args, look, record, files, changed) })
+			return open(c, s, args, look, record, files, changed)
 		},
 		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -72,43 +70,71 @@ func newOpen(s streams) *cobra.Command {
 // open opens the arguments as what they turn out to be.
 func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record recordFlags, files incidentFlags, changed variant) error {
 	prints := files.text || files.asJSON || files.entries != ""
-	kind, piped := kindToOpen(c.Context(), files.copies, args, prints)
-	// A missing file may be a mistyped scenario, and the user wants to hear of the mistake in a bad one.
-	isRun := slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.ShareLine}, kind)
-	isRecording := kind == input.Recording || kind == input.ServerRecording || kind == input.Trace
-	isScenario := isRun && kind != input.ShareLine && len(args) > 0 && len(files.as) == 0
+	want := []input.Kind{input.Database}
+	if s.files.Terminal = s.files.Terminal && !prints; !s.files.Terminal { // logs can be printed, unlike the recordings next to them
+		want = append(want, input.Log)
+	}
+	all, err := s.files.All(c.Context(), args, want...)
+	if err != nil {
+		return err
+	}
+	only := input.Input{}
+	if len(all) == 1 && len(files.as) == 0 {
+		only = all[0]
+	}
+	// Text that is no valid scenario may be an operator's notes, or a log in which raft is silent for long.
+	isNotes := only.Kind == input.BadScenario && (prints || !input.ResemblesScenario(s.files.Real(only.Name())))
+	isScenario := mayBeScenario(only) && !isNotes
+	isLive := isScenario || only.Kind == input.ShareLine
 	switch {
 	case changed != variant{} && !isScenario:
 		return &usageError{c.CommandPath(), errors.New("--seed and --with need a scenario")}
-	case piped && (isRecording || kind == input.NDJSON):
-		return fmt.Errorf("%s has a recording, an export or a trace. Save it to a file first", args[0])
-	case kind == input.NDJSON:
-		return mustImport(args[0])
-	case kind == input.ExploreFolder:
+	case only.Kind == input.ExploreFolder:
 		return notResults(args[0])
 	case len(args) == 0 && len(files.as) == 0 && !prints:
 		warnUnused(c, "without a SCENARIO", append(lookFlags, "record")...)
 		return listScenarios(s.out, columns(s.out))
 	case len(args) == 0 && len(files.as) == 0:
 		return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
-	case !isRun && c.Flags().Changed("record"):
+	case prints && len(files.as) == 0 && only.Kind != input.Missing && (isLive || isOneRun(all)):
+		return fmt.Errorf("--text, --json and --entries are for the files of servers. %s. %s", all[0].Is(), s.files.Advice(all...))
+	case isLive:
+		return openLive(c, s, only, look, record, changed)
+	case c.Flags().Changed("record"):
 		return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
-	case !isRun && !isRecording || len(files.as) > 0:
-		return openIncident(c, s, look, files, args)
-	case isRecording && prints:
-		return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWords(args))
-	case isRecording:
-		return replayFiles(c, s, look, args, cutFlags{}, false)
+	case !isOneRun(all) || len(files.as) > 0:
+		return openIncident(c, s, look, files, all)
 	}
-	run, err := opened(strings.Join(args, ""), changed, files.copies, record, s.err)
+	in, err := s.runOf(c.Context(), all, cutFlags{})
 	if err != nil {
 		return err
 	}
-	if prints {
-		return errors.New("--text, --json and --entries are for the files of servers. To print a scenario's run, type: raftscope run SCENARIO")
+	return replayFiles(c, s, look, in, false)
+}
+
+// mayBeScenario includes a missing file, which may be a mistyped scenario. The user also wants to hear of the mistake in a bad one.
+func mayBeScenario(in input.Input) bool {
+	return slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing}, in.Kind)
+}
+
+// isOneRun reports whether the user means a run, and not the data and logs of an incident.
+func isOneRun(all []input.Input) bool {
+	namesServer := slices.ContainsFunc(all, func(in input.Input) bool { return in.Kind == input.ServerRecording && in.In == input.Other })
+	return namesServer || !slices.ContainsFunc(all, func(in input.Input) bool { return !in.Kind.IsRun() })
+}
+
+// openLive opens a scenario or a shared line.
+func openLive(c *cobra.Command, s streams, in input.Input, look cockpitFlags, record recordFlags, changed variant) error {
+	run, err := s.opened(c.Context(), in, changed, record)
+	if err != nil {
+		return err
+	}
+	printing := "raftscope run " + input.Words(in.Arg) + changed.flags()
+	if in.Kind == input.ShareLine {
+		printing = "raftscope events " + input.Words(in.Arg)
 	}
 	run.record = record
-	term, err := s.terminal("raftscope run SCENARIO")
+	term, err := s.terminal(printing)
 	if err != nil {
 		return err
 	}
@@ -121,35 +147,20 @@ func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record 
 	return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
 }
 
-// kindToOpen returns what the arguments are, and whether they are one pipe. Text that is no valid scenario only counts as a bad one
-// if it resembles one. It may be an operator's notes, or a log in which raft is silent for long.
-func kindToOpen(ctx context.Context, copies *archive.Copies, args []string, prints bool) (kind input.Kind, piped bool) {
-	if len(args) != 1 {
-		return input.OfAll(ctx, args), false
-	}
-	path := copies.Real(args[0])
-	kind, piped = input.OfAll(ctx, []string{path}), path != args[0]
-	if piped && kind == input.Other {
-		if text, _ := input.ReadText(path); text != "" && !strings.ContainsRune(text, 0) {
-			kind = input.BadScenario
-		}
-	}
-	if kind == input.BadScenario && (prints || !input.ResemblesScenario(path)) {
-		return input.Other, piped
-	}
-	return kind, piped
-}
-
 // opened returns the run of a scenario or of a shared line.
-func opened(what string, changed variant, copies *archive.Copies, record recordFlags, w io.Writer) (liveRun, error) {
-	if share.IsLine(what) {
-		return shared(what, w)
+func (s streams) opened(ctx context.Context, in input.Input, changed variant, record recordFlags) (liveRun, error) {
+	if in.Kind == input.ShareLine {
+		name, err := s.files.Only(in)
+		if err != nil {
+			return liveRun{}, err
+		}
+		s.files.Warn(in)
+		return shared(s.files.Line(in, name), s.err)
 	}
-	file, err := input.ReadScenario(copies.Real(what), nil)
+	file, err := s.files.Scenario(ctx, in.Arg)
 	if err != nil {
-		return liveRun{}, errors.New(copies.Shown(err.Error()))
+		return liveRun{}, err
 	}
-	file.Name = copies.Shown(file.Name)
 	if file, err = changed.of(file); err != nil {
 		return liveRun{}, err
 	}

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
@@ -11,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"raftscope/tui"
 )
 
 // People type open <(journalctl -u consul).
@@ -38,15 +41,42 @@ func TestCockpitAfterAPipe(t *testing.T) {
 	noCopiesIn(t, p.data)
 }
 
+// A note must not go into the temporary copy.
+func TestPackedRecordingInTheCockpit(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "run.zip")
+	data, err := os.ReadFile(keptRecording)
+	if err != nil {
+		t.Fatal(err)
+	}
+	saveAs(t, path, zipped("run.rsc", string(data)))
+	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+		if err := src.Load(ctx); err != nil || src.Name != "run.zip" || src.File != "" || src.Timeline.Events() == 0 {
+			t.Errorf("%s has %d events and saves into %q: %v", src.Name, src.Timeline.Events(), src.File, err)
+		}
+		return nil
+	}, "open", path)
+	if status != statusOK {
+		t.Error(errs)
+	}
+	p := startCommand(t, scriptedCockpit, exec.Command("sh", "-c", `cat "$1" | "$0" replay -`, os.Args[0], path))
+	go io.Copy(&p.out, p.tty)
+	p.await("ready")
+	p.typed("quit")
+	p.ended(statusOK)
+	noCopiesIn(t, p.data)
+}
+
 func TestInterruptedPipeLeavesNothing(t *testing.T) {
 	silent := filepath.Join(t.TempDir(), "pipe")
 	if err := syscall.Mkfifo(silent, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	p := startCommand(t, scriptedCockpit, exec.Command(os.Args[0], "open", silent))
-	go io.Copy(&p.out, p.tty)
-	until(t, "the copy begins", func() bool { all, _ := os.ReadDir(p.data); return len(all) > 0 })
-	p.typed("\x03")
-	p.ended(statusInterrupted)
-	noCopiesIn(t, p.data)
+	for _, name := range []string{"open", "events"} {
+		p := startCommand(t, scriptedCockpit, exec.Command(os.Args[0], name, silent))
+		go io.Copy(&p.out, p.tty)
+		until(t, "the copy begins", func() bool { all, _ := os.ReadDir(p.data); return len(all) > 0 })
+		p.typed("\x03")
+		p.ended(statusInterrupted)
+		noCopiesIn(t, p.data)
+	}
 }

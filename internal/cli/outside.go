@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/incident/store"
@@ -36,6 +38,9 @@ func newReach(file string) *reach {
 	home := absolute(filepath.Dir(file))
 	return &reach{file: file, home: home, realHome: withoutLinks(home), seen: map[string]bool{}}
 }
+
+// reach returns the empty reach of a recording.
+func (in *runFiles) reach() *reach { return newReach(cmp.Or(in.copies.Shown(in.file), in.paths[0])) }
 
 // reachOf returns the reach of a scenario.
 func reachOf(ctx context.Context, f *grammar.File) *reach {
@@ -151,7 +156,7 @@ func (s streams) allow(ctx context.Context, term *terminal, all ...*reach) error
 	}
 	fmt.Fprint(w, "Allow this? [y/N] ")
 	answer := make([]byte, 4096) // a terminal gives one line for each read
-	n, err := canceledReader{ctx, term.in}.Read(answer)
+	n, err := input.Cancelable(ctx, term.in).Read(answer)
 	if err != nil {
 		fmt.Fprintln(w)
 	}

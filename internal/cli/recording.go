@@ -5,23 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"path/filepath"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -61,13 +56,13 @@ func (f *readFlags) add(c *cobra.Command) {
 }
 
 // readRecording loads a run: see findInput. It skips damaged parts, and prints a warning about them
-// or a missing end to warn.
-func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
-	in, err := findInput(ctx, paths, f.cut)
+// or a missing end.
+func (s streams) readRecording(ctx context.Context, paths []string, f readFlags) (*recording, error) {
+	in, err := s.findInput(ctx, paths, f.cut)
 	if err != nil {
 		return nil, err
 	}
-	return in.read(ctx, f.at, warn)
+	return in.read(ctx, f.at, s.err)
 }
 
 // read is readRecording for an input that is already found.
@@ -178,27 +173,39 @@ func warnNotClosed(w io.Writer, in *runFiles) {
 }
 
 // errNoRoles: an imported trace cannot answer a question.
-var errNoRoles = errors.New("this recording does not contain roles, terms, logs and answers to clients. To see what it contains, use events or tree")
+var errNoRoles = errors.New("this recording does not contain roles, terms, logs and answers to clients")
 
 // errTraced: a trace has nodes, but a question needs more.
-var errTraced = errors.New("a trace of dqlite does not have the commands, answers and internals that this needs. To see what it has, use tree, logs or events")
+var errTraced = errors.New("a trace of dqlite does not have the commands, answers and internals that this needs")
 
 // readNodes is readRecording for questions about roles and logs. It fails with errNoRoles.
-func readNodes(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
-	r, err := readRecording(ctx, paths, f, warn)
+func (s streams) readNodes(ctx context.Context, paths []string, f readFlags) (*recording, error) {
+	r, err := s.readRecording(ctx, paths, f)
 	if err == nil && !r.timeline.HasRoles() {
 		return nil, r.noRoles()
 	}
 	return r, err
 }
 
-// readCluster is readNodes for questions about a cluster of hashicorp/raft. It also fails with errTraced.
-func readCluster(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
-	r, err := readRecording(ctx, paths, f, warn)
-	if err == nil {
-		err = r.needCluster()
+// readSimulated is readRecording for a command that runs the cluster again. It refuses real servers, traces and logs.
+func (s streams) readSimulated(ctx context.Context, paths []string, at string) (*recording, error) {
+	in, err := s.findInput(ctx, paths, cutFlags{})
+	if err != nil {
+		return nil, err
 	}
-	return r, err
+	if in.servers != nil { // that spares the user the wait for a join
+		return nil, in.unfit(engine.ErrReal)
+	}
+	r, err := in.read(ctx, at, s.err)
+	switch {
+	case err != nil:
+		return nil, err
+	case r.timeline.Joined():
+		return nil, in.unfit(engine.ErrReal)
+	case r.timeline.Traced() || r.timeline.Derived():
+		return nil, r.needCluster()
+	}
+	return r, nil
 }
 
 // needCluster fails with errNoRoles or errTraced, unless the run is a cluster of hashicorp/raft.
@@ -207,61 +214,24 @@ func (r *recording) needCluster() error {
 	case !r.timeline.HasRoles():
 		return r.noRoles()
 	case r.timeline.Traced():
-		return fmt.Errorf("%s: %w", r.in, errTraced)
+		return r.in.unfit(errTraced)
 	}
 	return nil
 }
 
 // readParts is readRecording for a command that then prints as it reads on. It cannot begin again, so damage must show first.
-func readParts(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
-	in, err := findInput(ctx, paths, f.cut)
+func (s streams) readParts(ctx context.Context, paths []string, f readFlags) (*recording, error) {
+	in, err := s.findInput(ctx, paths, f.cut)
 	if err != nil {
 		return nil, err
 	}
-	return in.readWith(ctx, f.at, window.Options{Verify: true}, warn)
+	return in.readWith(ctx, f.at, window.Options{Verify: true}, s.err)
 }
 
 // leave frees the moment of r, which takes as much memory as a part of a scan. It returns the number of events up to that moment.
 func (r *recording) leave() (events int) {
 	events, r.view, r.timeline = r.view.Events(), replay.View{}, nil
 	return events
-}
-
-// refuseServers fails if a path stands for the recordings of servers. It spares the user the wait for a join.
-func refuseServers(ctx context.Context, paths []string) error {
-	in, err := findInput(ctx, paths, cutFlags{})
-	if err == nil && in.servers != nil {
-		return fmt.Errorf("%s: %w. To look at it, type: raftscope replay %s", in, engine.ErrReal, in.words())
-	}
-	return err
-}
-
-// openRecording opens a recording that is read frame by frame. A trace has no frames.
-func openRecording(path string) (*frames.File, error) {
-	file, err := frames.OpenFile(path)
-	return file, notRecording(path, err)
-}
-
-// notRecording returns the error of opening a recording, which names the file. If path is something else that we
-// know, it says what to type.
-func notRecording(path string, err error) error {
-	if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, frames.ErrNotRecording) {
-		return err
-	}
-	switch input.Of(path) {
-	case input.Database:
-		return fmt.Errorf("%s is a database, expected a recording. To look into it, type: raftscope open %s", path, human.ShellWord(path))
-	case input.Trace:
-		return fmt.Errorf("%s is a trace of dqlite. To turn it into a recording, type: raftscope import dqlite %s -o FILE", path, human.ShellWord(path))
-	case input.NDJSON:
-		return mustImport(path)
-	case input.FailedDownload:
-		return failedDownload(path)
-	case input.Scenario, input.Shipped:
-		to := strings.TrimSuffix(filepath.Base(path), input.ScenarioEnd) + input.RecordingEnd
-		return fmt.Errorf("%s is a scenario. To record it, type: raftscope run --record %s %s", path, human.ShellWord(to), human.ShellWord(path))
-	}
-	return err
 }
 
 // viewAt returns the state at an event ("412") or a time ("1.5s"), or at the end if at is

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/incident/evidence"
 )
@@ -29,8 +28,8 @@ func newRecover(s streams) *cobra.Command {
 			"DIR is the data folder of a server, or a folder with several. Add those of lost\n" +
 			"servers if you have them: they show what you would lose. Without --keep, the\n" +
 			"command keeps the servers of a peers.json in DIR, or else all. It refuses a wrong\n" +
-			"peers.json, and first names each file that it cannot use. Archives and - work as\n" +
-			"with raftscope open.\n\n" +
+			"peers.json, and first names each file that it cannot use. DIR can also be an\n" +
+			"archive, or - for standard input.\n\n" +
 			"In a terminal, press space to try the recovery on copies, in virtual time.",
 		Example: "  raftscope recover incident --keep consul-1 consul-3\n" +
 			"  raftscope recover incident --keep consul-3 --peers > peers.json",
@@ -44,9 +43,7 @@ func newRecover(s streams) *cobra.Command {
 			case peers && (files.text || files.asJSON):
 				return &usageError{c.CommandPath(), errors.New("got --peers with --text or --json, expected one of them")}
 			}
-			return files.withCopies(c, s, paths, func(s streams, paths []string) error {
-				return predictRecovery(c, s, look, files, paths, servers, peers)
-			})
+			return predictRecovery(c, s, look, files, paths, servers, peers)
 		},
 	}
 	keep.args = c.Flags().NArg
@@ -60,12 +57,17 @@ func newRecover(s streams) *cobra.Command {
 // predictRecovery shows or prints the recovery that keeps some servers, or only its peers.json.
 func predictRecovery(c *cobra.Command, s streams, look cockpitFlags, files incidentFlags, paths, servers []string, peers bool) error {
 	return cleanly(c, s, func() error {
-		in, err := files.open(c, s, paths)
+		const expected = "data folders"
+		all, err := s.files.All(c.Context(), paths)
+		if err != nil {
+			return err
+		}
+		in, err := files.open(c, s, all, expected)
 		if err != nil {
 			return err
 		}
 		if in.Cluster == nil {
-			return fmt.Errorf("there are only server logs in %s, expected data folders", human.JoinAnd(paths))
+			return noData(s, all, expected)
 		}
 		r, err := in.Cluster.Recover(servers)
 		switch p := files.cockpit(s, look); {
@@ -81,6 +83,16 @@ func predictRecovery(c *cobra.Command, s streams, look cockpitFlags, files incid
 		_, err = io.WriteString(s.out, r.Report(columns(s.out)))
 		return err
 	})
+}
+
+// noData returns the error for inputs that only have server logs.
+func noData(s streams, all []input.Input, expected string) error {
+	for i := range all {
+		if err := s.files.Refusal(expected, all[i:]...); err != nil {
+			return err
+		}
+	}
+	return errors.New("there are only server logs, expected " + expected)
 }
 
 // writePeers prints a peers.json for a script, and its warnings to standard error.

@@ -7,17 +7,20 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/cli/live"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/tui"
 )
@@ -42,7 +45,11 @@ func newReplay(s streams) *cobra.Command {
 			if err := cmp.Or(look.check(), notBoth(c.Flags(), "follow", "to")); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			return replayFiles(c, s, look, args, cut, follow)
+			in, err := s.findInput(c.Context(), args, cut)
+			if err != nil {
+				return err
+			}
+			return replayFiles(c, s, look, in, follow)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
@@ -52,19 +59,15 @@ func newReplay(s streams) *cobra.Command {
 	return c
 }
 
-// replayFiles opens a run in the terminal: see findInput.
-func replayFiles(c *cobra.Command, s streams, look cockpitFlags, paths []string, cut cutFlags, follow bool) error {
-	in, err := findInput(c.Context(), paths, cut)
-	if err != nil {
-		return err
-	}
-	term, err := s.terminal("raftscope events FILE")
+// replayFiles opens a run in the terminal.
+func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, follow bool) error {
+	term, err := s.terminal("raftscope events " + in.words())
 	if err != nil {
 		return err
 	}
 	p := &cockpit{s: s, term: term, flags: look}
 	return cleanly(c, s, func() error {
-		for src := (tui.Source{Follow: follow}); ; {
+		for src := (tui.Source{Follow: follow, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
 			err := p.showRecording(c.Context(), in, src)
 			if !errors.Is(err, errNoRoom) {
 				return err
@@ -115,9 +118,14 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		if src.Follow && in.canBeginAgain(err, l.Timeline()) {
 			leave(errNoRoom)
 		}
-		return in.explain(err, l.Timeline())
+		return in.copies.ShownError(in.explain(err, l.Timeline()))
 	}
-	outside := &unasked{recording: l.Run(), end: end, reach: newReach(in.paths[0])}
+	loading := func() load.Progress {
+		p := l.Progress()
+		p.Err = in.copies.ShownError(p.Err)
+		return p
+	}
+	outside := &unasked{recording: l.Run(), end: end, reach: in.reach()}
 	all := live.NewPool(live.Options{Seed: l.Header().Seed, Origin: live.Origin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
 	file, saved := in.saved(io.Discard)
@@ -129,13 +137,13 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		src.Saved = saved.Only(saved.Recorded) // the others would have to run
 	}
 	if file != nil {
-		if src.Notice = sentences(src.Notice, savedNotice(file)); file.CanAnnotate() == nil && !isKept(file.Path) {
+		if src.Notice = sentences(src.Notice, savedNotice(file, in)); file.CanAnnotate() == nil && !isKept(file.Path) && !in.isCopy(file.Path) {
 			src.File = file.Path
 		}
 	}
 	src.Timeline, src.Name, src.Seed = end().Timeline(), in.title(), l.Header().Seed
 	src.Diff = live.Origin(l.Header()).Changes()
-	src.Load, src.Loading, src.QuitIfEmpty = read, l.Progress, in.servers != nil
+	src.Load, src.Loading, src.QuitIfEmpty = read, loading, in.servers != nil
 	err = p.showBranches(ctx, all, src)
 	stop()
 	reading.Lock()
@@ -191,7 +199,7 @@ func copyHeader(h recorder.Header, run *replay.Timeline) recorder.Header {
 }
 
 // savedNotice says what a recording has besides its events, or returns "".
-func savedNotice(file *save.File) string {
+func savedNotice(file *save.File, in *runFiles) string {
 	var all []string
 	if file.Unreadable != nil {
 		all = append(all, human.OneLine(file.Unreadable))
@@ -200,7 +208,7 @@ func savedNotice(file *save.File) string {
 		all = append(all, "this recording has "+human.Count(n, "note")+". Press ) for the next one, or type :notes")
 	}
 	if n := len(file.Investigation.Branches); n > 1 {
-		all = append(all, fmt.Sprintf("to get all its %d branches, type: raftscope resume %s", n, human.ShellWord(file.Path)))
+		all = append(all, fmt.Sprintf("to get all its %d branches, type: raftscope resume %s", n, input.Words(in.paths...)))
 	}
 	return sentences(all...)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/narrate/headlines"
@@ -42,7 +43,7 @@ func newReport(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			in, err := findInput(c.Context(), paths, read.cut)
+			in, err := s.findInput(c.Context(), paths, read.cut)
 			if err != nil {
 				return err
 			}
@@ -95,7 +96,7 @@ func rootOfPage(ctx context.Context, r *recording, name string, s *report.Survey
 
 // savePicture draws a machine and returns the name of the file.
 func savePicture(v replay.View, root *replay.Machine, in *runFiles, force bool) (name string, err error) {
-	name = draw.Name(in.paths[0], root, ".png")
+	name = draw.Name(input.NameOf(in.paths[0]), root, ".png")
 	options := draw.Options{File: in.String()}
 	picture := draw.Tree(v, root, options)
 	if moments := report.Moments(v, root); moments != nil {

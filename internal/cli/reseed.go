@@ -74,7 +74,7 @@ func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v 
 		return
 	}
 	name := human.ShellWord(file.Name)
-	if file.Name == "stdin" {
+	if file.Name == input.NameOf(input.Stdin) {
 		name = input.Stdin
 	}
 	fmt.Fprintln(w, human.Clean(fmt.Sprintf("raftscope: %s won the first election, but line %d passes if %s wins it.",

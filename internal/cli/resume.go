@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -47,11 +46,12 @@ func newResume(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), err}
 			}
 			return cleanly(c, s, func() error {
-				if err := refuseServers(c.Context(), args); err != nil {
+				r, err := s.readSimulated(c.Context(), args, at)
+				if err != nil {
 					return err
 				}
-				run, err := resumed(c.Context(), args[0], at, s.err)
-				term, noTerminal := s.terminal("raftscope events FILE")
+				run, err := resumed(c.Context(), r, s.err)
+				term, noTerminal := s.terminal("raftscope events " + r.in.words())
 				if noTerminal != nil {
 					return cmp.Or(err, noTerminal)
 				}
@@ -65,7 +65,7 @@ func newResume(s streams) *cobra.Command {
 				wantsItBack := isKept(args[0]) && at == "" && record.Path == "" && c.Context().Err() == nil
 				if why, ok := errors.AsType[notLive](err); ok && wantsItBack {
 					notice = "your run is back, but it cannot continue live: " + human.Clip(human.OneLine(why), 100)
-					return p.showRecording(c.Context(), &runFiles{paths: args}, tui.Source{Return: true, Notice: notice})
+					return p.showRecording(c.Context(), r.in, tui.Source{Return: true, Notice: notice})
 				}
 				return err
 			})
@@ -84,11 +84,8 @@ type notLive struct{ error }
 func (e notLive) Unwrap() error { return e.error }
 
 // resumed returns the run that continues a recording.
-func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, error) {
-	r, err := readRecording(ctx, []string{path}, readFlags{at: at}, warn)
-	if err != nil {
-		return liveRun{}, err
-	}
+func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err error) {
+	path, at := r.in.String(), r.at
 	file, saved := r.in.saved(warn)
 	if end := saved.Main().End; at == "" && !r.progress.Complete && end.Seq == r.view.Seq() { // a killed cockpit has left no end frame
 		r.view = r.view.Later(max(end.At, r.view.Now()))
@@ -98,7 +95,7 @@ func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, err
 	if err != nil {
 		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
 	}
-	run := liveRun{cluster: j.Cluster, name: filepath.Base(path), reach: newReach(path)}
+	run := liveRun{cluster: j.Cluster, name: r.in.title(), reach: r.in.reach()}
 	end := r.timeline.View()
 	if j.Past().Events() < r.run.Last().Events {
 		if end, err = r.run.End(ctx); err != nil {
@@ -117,7 +114,7 @@ func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, err
 		run.saved.readJournals(ctx, file, run.reach)
 	}
 	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
-		defer sayIfSlow(warn, "running the commands of "+human.Clean(path)+" again")()
+		defer sayIfSlow(warn, "running the commands of "+path+" again")()
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
 			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.Explain(err)})
 		}

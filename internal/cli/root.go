@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/tui"
@@ -46,6 +47,9 @@ type streams struct {
 	cockpit func(context.Context, tui.Source, tui.Options) error     // nil: tui.Run
 	signals func(context.Context) (ctx context.Context, stop func()) // nil: signals are not handled
 
+	files    *input.Resolver // set by withFiles
+	keyboard func() *os.File // likewise; see keys
+
 	shortfall func() string // nil: nothing is said about this system
 	watched   bool          // the process is raftscope itself, so screens get a watchdog
 	system    string        // a GOOS; empty counts as Unix
@@ -62,22 +66,32 @@ func execute(ctx context.Context, args []string, s streams) int {
 	if s.shortfall == nil {
 		s.shortfall = func() string { return "" }
 	}
+	return printError(s.withFiles(ctx, func(ctx context.Context, s streams) error { return dispatch(ctx, args, s) }), s.err)
+}
+
+// dispatch runs the command that a command line names.
+func dispatch(ctx context.Context, args []string, s streams) error {
 	root := newRoot(s)
 	nameProgram(root)
 	args, err := expandWildcards(s.system, root, args)
 	if err = cmp.Or(window.CheckSizeEnv(), err); err != nil {
-		return printError(err, s.err)
+		return err
 	}
 	root.SetArgs(append([]string{}, args...)) // with nil, cobra would read os.Args
 	root.SetIn(s.in)
 	root.SetOut(s.out)
 	root.SetErr(s.err)
 	warnRepeated(root, args)
-	err = root.ExecuteContext(ctx)
+	c, err := root.ExecuteContextC(ctx)
 	if line := s.shortfall(); line != "" {
 		fmt.Fprintln(s.err, "raftscope:", line)
 	}
-	return printError(err, s.err)
+	if expected := notFiles[c.Name()]; expected != "" {
+		return s.misdirected(ctx, c.Flags().Args(), expected, err)
+	} else if c == root {
+		return s.misdirected(ctx, c.Flags().Args(), "a command", err)
+	}
+	return err
 }
 
 // printError prints an error on one line, with a hint if the usage was wrong, and returns the
@@ -205,7 +219,7 @@ func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 func unknownCommand(c *cobra.Command, args ...string) error {
 	word := args[0]
 	if _, err := os.Stat(word); err == nil {
-		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, shellWords(args))
+		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, input.Words(args...))
 	}
 	return &usageError{c.CommandPath(), human.Unknown("command", word, commandNames(c))}
 }

@@ -15,7 +15,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
-	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 )
@@ -102,7 +101,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 	if err != nil {
 		return &usageError{c.CommandPath(), err}
 	}
-	file, err := input.ReadScenario(arg, s.in)
+	file, err := s.files.Scenario(c.Context(), arg)
 	if err == nil {
 		file, err = changed.of(file)
 	}

@@ -76,7 +76,7 @@ func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (
 		return &usageError{c.CommandPath(), err}
 	}
 	t := tableRun{arg: arg, seeds: cmp.Or(f.seeds, seedsDefault), implied: f.seeds == 0}
-	if t.file, err = input.ReadScenario(arg, s.in); err != nil {
+	if t.file, err = s.files.Scenario(c.Context(), arg); err != nil {
 		return err
 	}
 	if len(t.file.Commands()) == 0 {
@@ -164,18 +164,14 @@ const pastedMax = 2000
 // openCommand returns the command that opens a run. A pipe cannot be read again, so the command then includes the scenario.
 func (t *tableRun) openCommand(v variant) string {
 	open := human.Advice("raftscope open ")
-	switch {
-	case input.IsStream(t.arg) || t.arg == "/dev/stdin":
-	case strings.HasPrefix(t.arg, "-"):
-		return open + human.ShellWord("./"+t.arg) + v.flags()
-	default:
-		return open + human.ShellWord(t.arg) + v.flags()
+	if !input.IsStream(t.arg) {
+		return open + input.Words(t.arg) + v.flags()
 	}
 	var lines []string
 	for _, c := range t.file.Commands() {
 		lines = append(lines, grammar.Typed(c))
 	}
-	if pasted := shellWords(lines); len(pasted) <= pastedMax {
+	if pasted := input.Words(lines...); len(pasted) <= pastedMax {
 		return `printf '%s\n' ` + pasted + " | " + open + input.Stdin + v.flags()
 	}
 	return open + "FILE" + v.flags() + "  # first save the scenario as FILE"

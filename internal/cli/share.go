@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/cli/live"
 	"raftscope/internal/save"
 	"raftscope/internal/script/share"
+	"raftscope/recorder"
 )
 
 func newShare(s streams) *cobra.Command {
@@ -30,10 +31,10 @@ func newShare(s streams) *cobra.Command {
 		Args: arguments(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
-				if err := refuseServers(c.Context(), args); err != nil {
-					return err
+				r, err := s.readSimulated(c.Context(), args, at)
+				if err == nil {
+					err = r.needCluster()
 				}
-				r, err := readCluster(c.Context(), args, readFlags{at: at}, s.err)
 				if err != nil {
 					return err
 				}
@@ -54,8 +55,7 @@ func newShare(s streams) *cobra.Command {
 // commandsShown is how many commands of a shared line are printed before they run.
 const commandsShown = 40
 
-// shared returns the run of a shared line. It prints the commands to w before it runs them, because they come from
-// somebody else and may take long.
+// shared returns the run of a shared line.
 func shared(line string, w io.Writer) (liveRun, error) {
 	story, err := share.Parse(line)
 	if err != nil {
@@ -63,19 +63,49 @@ func shared(line string, w io.Writer) (liveRun, error) {
 	}
 	saved := save.Investigation{Recorded: 1, Current: 1, Branches: []save.Branch{{Number: 1, Notes: story.Notes}}}
 	return liveRun{cluster: story.Cluster, saved: restoration{Investigation: saved}, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
-		all := append([]string{story.Cluster.String()}, story.Commands()...)
-		fmt.Fprintln(w, "The line runs these commands:")
-		for _, text := range all[:min(len(all), commandsShown)] {
-			fmt.Fprintln(w, " ", human.Clean(human.Clip(text, 200)))
-		}
-		if more := len(all) - commandsShown; more > 0 {
-			fmt.Fprintf(w, "  and %d more\n", more)
-		}
-		defer sayIfSlow(w, "they are still running")()
-		s, err := story.Play(ctx, opt)
+		s, err := play(ctx, story, opt, w)
 		if s != nil && err != nil {
-			return s, "this is not what the sender saw: " + human.OneLine(err), nil
+			return s, notSendersRun + human.OneLine(err), nil
 		}
 		return s, "this is the shared moment, with the same events as the sender's. Press [ to look back", err
 	}}, nil
+}
+
+const notSendersRun = "this is not what the sender saw: "
+
+// play is story.Play. It first prints the commands to w, because they come from somebody else and may take long.
+func play(ctx context.Context, story *share.Story, opt engine.SessionOptions, w io.Writer) (*engine.Session, error) {
+	all := append([]string{story.Cluster.String()}, story.Commands()...)
+	fmt.Fprintln(w, "The line runs these commands:")
+	for _, text := range all[:min(len(all), commandsShown)] {
+		fmt.Fprintln(w, " ", human.Clean(human.Clip(text, 200)))
+	}
+	if more := len(all) - commandsShown; more > 0 {
+		fmt.Fprintf(w, "  and %d more\n", more)
+	}
+	defer sayIfSlow(w, "they are still running")()
+	return story.Play(ctx, opt)
+}
+
+// recordLine runs a shared line, and saves it as a recording. Only a terminal gets its commands.
+func recordLine(ctx context.Context, line, to string, w io.Writer) error {
+	story, err := share.Parse(line)
+	if err != nil {
+		return err
+	}
+	commands := io.Discard
+	if isTerminal(w) {
+		commands = w
+	}
+	s, err := play(ctx, story, engine.SessionOptions{}, commands)
+	if s == nil {
+		return err
+	} else if err != nil {
+		fmt.Fprintln(w, "raftscope: warning:", notSendersRun+human.OneLine(err))
+	}
+	defer s.Close()
+	end := s.Timeline().View().Later(s.Now())
+	work := save.InvestigationOf(end)
+	work.Branches[0].Notes = story.Notes
+	return save.Write(ctx, to, end, save.Options{Header: recorder.Header{Seed: story.Cluster.Seed, Versions: engine.Versions()}, Investigation: work})
 }

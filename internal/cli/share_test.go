@@ -56,7 +56,7 @@ func TestShare(t *testing.T) {
 		}
 	}
 
-	r, err := readCluster(t.Context(), []string{keptRecording}, readFlags{}, io.Discard)
+	r, err := readRecording(t.Context(), []string{keptRecording}, readFlags{}, io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,6 @@ import (
 
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/shrink"
@@ -41,7 +40,7 @@ func newShrink(s streams) *cobra.Command {
 			if f.output == "" {
 				warnUnused(c, "without --output FILE", "force")
 			}
-			file, err := input.ReadScenario(args[0], s.in)
+			file, err := s.files.Scenario(c.Context(), args[0])
 			if err != nil {
 				return err
 			}

@@ -33,7 +33,11 @@ func cleanly(c *cobra.Command, s streams, run func() error) error {
 	ctx, stop := s.signals(c.Context())
 	defer stop()
 	c.SetContext(ctx)
-	err := run()
+	return signalOr(ctx, run())
+}
+
+// signalOr returns the signal that has ended ctx, if err only says that it has ended.
+func signalOr(ctx context.Context, err error) error {
 	var sig *signalError
 	if errors.Is(err, context.Canceled) && errors.As(context.Cause(ctx), &sig) {
 		return sig

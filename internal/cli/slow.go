@@ -44,7 +44,7 @@ func newSlow(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			survey, tracker := latency.Survey{Top: top}, incidents.Tracker{}
-			in, err := findInput(c.Context(), args, read.cut)
+			in, err := s.findInput(c.Context(), args, read.cut)
 			if err != nil {
 				return err
 			}

@@ -34,7 +34,7 @@ var errEnough = errors.New("enough events")
 // stream gives a run to a sink, and keeps none of it. It shows the progress of a long join on a terminal.
 func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer) (streamed, error) {
 	if in.servers == nil && in.traces == nil {
-		return streamRecording(ctx, in.paths[0], to)
+		return streamRecording(ctx, in.file, to)
 	}
 	got := streamed{header: recorder.Header{Versions: map[string]string{}}, complete: true, damage: []damageJSON{}}
 	for _, path := range slices.Concat(in.servers, in.traces) {
@@ -63,7 +63,7 @@ func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer
 }
 
 func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, error) {
-	file, err := openRecording(path)
+	file, err := frames.OpenFile(path)
 	if err != nil {
 		return streamed{}, err // it already names the file
 	}

@@ -20,7 +20,7 @@ type terminal struct {
 // terminal returns the terminal. If there is none, the error names a command that works
 // without one.
 func (s streams) terminal(without string) (*terminal, error) {
-	in, _ := s.in.(*os.File)
+	in, _ := s.keys().(*os.File)
 	out, _ := s.out.(*os.File)
 	var problem string
 	switch {

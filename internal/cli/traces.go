@@ -3,33 +3,23 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
 	"slices"
 
 	"raftscope/internal/cli/input"
 	"raftscope/replay/load"
 )
 
-func isTrace(path string) bool { return input.Of(path) == input.Trace }
-
-// findTraces returns the paths if they are traces of dqlite, and nil if none is. It refuses a mix.
-func findTraces(paths []string, cut cutFlags) ([]string, error) {
-	first := slices.IndexFunc(paths, isTrace)
-	if first < 0 {
-		return nil, nil
+// checkTraces refuses traces of dqlite with any other input, or with a cut.
+func checkTraces(all []input.Input, cut cutFlags) error {
+	trace := slices.IndexFunc(all, func(a input.Input) bool { return a.Kind == input.Trace })
+	other := slices.IndexFunc(all, func(a input.Input) bool { return a.Kind != input.Trace })
+	switch {
+	case trace >= 0 && other >= 0:
+		return fmt.Errorf("%s is a trace of dqlite, but %s is not. Traces only join with each other", all[trace].Name(), all[other].Name())
+	case trace >= 0 && cut.given():
+		return fmt.Errorf("%s is a trace of dqlite, and cannot be cut. --from and --to are for the recordings of servers", all[trace].Name())
 	}
-	for _, path := range paths {
-		if _, err := os.Stat(path); err != nil {
-			return nil, err // it already names the file
-		}
-		if !isTrace(path) {
-			return nil, fmt.Errorf("%s is a trace of dqlite, but %s is not. Traces only join with each other", paths[first], path)
-		}
-	}
-	if cut.given() {
-		return nil, fmt.Errorf("%s is a trace of dqlite, and cannot be cut. --from and --to are for the recordings of servers", paths[first])
-	}
-	return distinctFiles(paths), nil
+	return nil
 }
 
 // distinctFiles drops further names of the same file. A trace that is read twice would double its nodes.
@@ -46,7 +36,7 @@ func distinctFiles(paths []string) (distinct []string) {
 func (in *runFiles) traceSource(warn io.Writer) load.Traces {
 	t := load.Traces{Paths: in.traces}
 	if warn != nil {
-		t.Warn = func(text string) { warnOfTrace(warn, text) }
+		t.Warn = func(text string) { warnOfTrace(warn, in.copies.Shown(text)) }
 	}
 	return t
 }

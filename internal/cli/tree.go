@@ -36,7 +36,7 @@ func newTree(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			r, err := readRecording(c.Context(), paths, read, s.err)
+			r, err := s.readRecording(c.Context(), paths, read)
 			if err != nil {
 				return err
 			}

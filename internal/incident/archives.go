@@ -18,8 +18,21 @@ import (
 // nestingMax is how many archives a file may be in. A bundle often has an archive for each server.
 const nestingMax = 3
 
-// find is store.Find, but also searches archives unless copies is nil. All paths are those that the user knows.
-func find(ctx context.Context, copies *archive.Copies, paths []string, nesting int) (store.Found, error) {
+// Find is store.Find, but also searches archives unless copies is nil. All paths are those that the user knows. Found.Archives lists
+// the archives that are damaged, too large or too deep.
+func Find(ctx context.Context, copies *archive.Copies, paths ...string) (store.Found, error) {
+	found, err := find(ctx, copies, paths)
+	if copies != nil {
+		for _, s := range copies.Skipped(paths...) {
+			if found.Others = append(found.Others, store.Other{Path: s.Path, What: s.What}); s.What == archive.CutOff {
+				found.Archives = append(found.Archives, s.Path)
+			}
+		}
+	}
+	return found, err
+}
+
+func find(ctx context.Context, copies *archive.Copies, paths []string) (store.Found, error) {
 	found, err := store.Find(ctx, mapped(paths, copies.Real)...)
 	if err != nil || copies == nil {
 		return found, err
@@ -27,39 +40,39 @@ func find(ctx context.Context, copies *archive.Copies, paths []string, nesting i
 	for _, list := range lists(&found) {
 		*list = mapped(*list, copies.Shown)
 	}
-	others := found.Others
-	found.Others = nil
+	others, archives := found.Others, found.Archives
+	found.Others, found.Archives = nil, nil
 	for _, other := range others {
-		isArchive := slices.Contains(found.Archives, other.Path)
-		if other.Path = copies.Shown(other.Path); !isArchive || nesting == nestingMax {
-			found.Others = append(found.Others, other)
-		} else if err := addArchive(ctx, copies, &found, other.Path, nesting); err != nil {
-			other.What = fmt.Sprintf("an archive that cannot be unpacked (%v)", err)
-			found.Others = append(found.Others, other)
+		other.Path = copies.Shown(other.Path)
+		if slices.Contains(archives, other.Path) {
+			if copies.Depth(other.Path) < nestingMax {
+				if err = addArchive(ctx, copies, &found, other.Path); err == nil {
+					continue
+				}
+				other.What = fmt.Sprintf("an archive that cannot be unpacked (%v)", err)
+			}
+			found.Archives = append(found.Archives, other.Path)
 		}
+		found.Others = append(found.Others, other)
 	}
 	return found, ctx.Err()
 }
 
 // addArchive unpacks an archive, and adds what it has to found.
-func addArchive(ctx context.Context, copies *archive.Copies, found *store.Found, path string, nesting int) error {
-	skipped, err := copies.Unpack(ctx, path)
-	if err != nil {
+func addArchive(ctx context.Context, copies *archive.Copies, found *store.Found, path string) error {
+	if err := copies.Unpack(ctx, path); err != nil {
 		return err
 	}
-	inside, err := find(ctx, copies, []string{path}, nesting+1)
+	inside, err := find(ctx, copies, []string{path})
 	for i, list := range lists(found) {
 		*list = append(*list, *lists(&inside)[i]...)
 	}
 	found.Others = append(found.Others, inside.Others...)
-	for _, s := range skipped {
-		found.Others = append(found.Others, store.Other{Path: s.Path, What: s.What, Role: store.MayBeData})
-	}
 	return err
 }
 
 func lists(f *store.Found) []*[]string {
-	return []*[]string{&f.Stores, &f.Peers, &f.Recordings, &f.Texts}
+	return []*[]string{&f.Stores, &f.Peers, &f.Recordings, &f.Texts, &f.Archives}
 }
 
 func mapped(texts []string, change func(string) string) (all []string) {

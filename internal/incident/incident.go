@@ -40,7 +40,7 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 // OpenPacked is Open, but also unpacks archives into copies, and reads the pipes that are there. Close them after the last use of the result.
 func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, names Names) (*Incident, error) {
 	paths = slices.Concat(paths, names.outside(paths))
-	found, err := find(ctx, copies, paths, 0)
+	found, err := Find(ctx, copies, paths...)
 	if err := cmp.Or(err, checkNames(copies, names)); err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func addOthers(files *evidence.Files, found store.Found) {
 		files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a recording, which opens with raftscope replay"})
 	}
 	for _, other := range found.Others {
-		u := evidence.Unused{Path: other.Path, What: other.What, Matters: other.Role == store.MayBeData}
+		u := evidence.Unused{Path: other.Path, What: other.What, Matters: other.Role == store.MayBeData, Partly: other.What == archive.CutOff}
 		if isRaftDB(other.Path) {
 			files.Unreadable = append(files.Unreadable, u)
 		} else {

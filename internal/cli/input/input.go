@@ -1,23 +1,24 @@
-// Package input says what a path on the command line is. Contents count, and a name only decides where they cannot. A file of the
-// user always hides a scenario that ships with the program.
+// Package input says what an argument of a command is, and finds the files that it stands for: see [Resolver]. Contents count, and a
+// name only decides where they cannot. A file of the user always hides a scenario that ships with the program.
 package input
 
 import (
 	"bytes"
-	"context"
 	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/dqlite"
 	"raftscope/internal/export/ndjson"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
-	"raftscope/internal/incident"
 	"raftscope/internal/incident/magic"
-	"raftscope/internal/incident/store"
+	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/script/share"
-	"raftscope/replay/load"
 )
 
 // Kind is what a path is.
@@ -25,21 +26,21 @@ type Kind int
 
 // The kinds.
 const (
-	Other           Kind = iota // a device, or a file that is none of these
+	Other           Kind = iota // a pipe, a device, or a file that is none of these
 	Missing                     // or out of reach
 	Shipped                     // the name of a scenario or a lesson that ships with the program
-	ShareLine                   // even a damaged one
-	Pipe                        // it can only be read once, so its contents are unknown
+	ShareLine                   // even a damaged one, or a file with only that
 	Folder                      // with the data, logs or recordings of servers, if anything
 	ExploreFolder               // with the results of a search
 	Recording                   // of a whole run, even a damaged one
 	ServerRecording             // of one real server
-	Database                    // of bbolt
-	Archive                     // tar or zip. With gzip, it is a Log or Other.
+	Database                    // of bbolt. In a folder, any store of a server
+	Archive                     // or a compressed file that is none of the other kinds
+	Unreadable                  // an Archive that cannot be unpacked. Only a Resolver finds that out
 	NDJSON                      // an export
 	Trace                       // of dqlite
 	Scenario                    // with at least one command
-	Log                         // with lines of raft near its beginning
+	Log                         // with lines of raft near its beginning, or text with the name of a log
 	BadScenario                 // it has the name of a scenario, but a mistake or no command
 	FailedDownload              // it has the name of a recording, but is one short line of text
 )
@@ -53,7 +54,7 @@ const (
 // IsFolder reports whether the path is any folder.
 func (k Kind) IsFolder() bool { return k == Folder || k == ExploreFolder }
 
-// Of returns what a path is. It only reads regular files, and only a limited part of them.
+// Of returns what a path is, or what gzip has compressed in it. It only reads regular files, and only a limited part of them.
 func Of(path string) Kind {
 	switch info, err := os.Stat(path); {
 	case err != nil && shipped(path) != nil:
@@ -67,8 +68,6 @@ func Of(path string) Kind {
 			return ExploreFolder
 		}
 		return Folder
-	case info.Mode()&os.ModeNamedPipe != 0:
-		return Pipe
 	case !info.Mode().IsRegular():
 		return Other
 	}
@@ -78,30 +77,71 @@ func Of(path string) Kind {
 // ofBytes returns the kind that the first bytes prove, or Other.
 func ofBytes(begin []byte) Kind {
 	format, _ := magic.Of(begin)
-	return map[magic.Format]Kind{magic.Recording: Recording, magic.ServerRecording: ServerRecording, magic.Bolt: Database, magic.Tar: Archive, magic.Zip: Archive}[format]
+	return map[magic.Format]Kind{
+		magic.Recording: Recording, magic.ServerRecording: ServerRecording, magic.Bolt: Database,
+		magic.Tar: Archive, magic.Zip: Archive, magic.Gzip: Archive, magic.Packed: Archive,
+	}[format]
+}
+
+// ofBinary is ofBytes for a file. It reads less than Of.
+func ofBinary(path string) Kind {
+	begin, _, _ := archive.Head(path, magic.Size)
+	return ofBytes(begin)
 }
 
 // ofFile tries the cheap and certain signs first. If the file cannot be read, only its name counts.
 func ofFile(path string) Kind {
-	begin, _ := safefile.Head(path, magic.Size) // the command reports the error when it reads the file
-	if kind := ofBytes(begin); kind != Other {
+	if kind := ofBinary(path); kind != Other {
 		return kind
 	}
-	switch text, _ := safefile.Head(path, grammar.FileBytesMax+1); {
+	text, compressed, _ := archive.Head(path, max(grammar.FileBytesMax+1, serverlog.RecognizeSize))
+	if kind := ofText(path, text); kind != Other || !compressed {
+		return kind
+	}
+	return Archive
+}
+
+// traceHead is how many bytes may come before the first line of a trace, as in load.IsTrace.
+const traceHead = 64 << 10
+
+// ofText returns the kind of a file with this name and beginning.
+func ofText(name string, text []byte) Kind {
+	switch name = strings.ToLower(filepath.Base(name)); {
 	case ndjson.IsExport(bytes.NewReader(text)):
 		return NDJSON
-	case load.IsTrace(path):
+	case dqlite.IsTrace(text[:min(len(text), traceHead)]):
 		return Trace
 	case isScenario(text):
 		return Scenario
-	case incident.IsLog(path):
+	case lineIn(text) != "":
+		return ShareLine
+	case serverlog.Recognize(text):
 		return Log
-	case strings.HasSuffix(strings.ToLower(path), ScenarioEnd):
+	case strings.HasSuffix(name, ScenarioEnd):
 		return BadScenario
-	case strings.HasSuffix(path, RecordingEnd) && isErrorText(text):
+	case strings.HasSuffix(name, RecordingEnd) && isErrorText(text):
 		return FailedDownload
+	case logName.MatchString(name) && len(text) > 0: // a healthy raft is silent for days
+		return Log
 	}
 	return Other
+}
+
+var logName = regexp.MustCompile(`\.log\b`)
+
+// savedLine matches a shared line without its spaces and line breaks. The command that opens it may come first, as share prints it.
+var savedLine = regexp.MustCompile(`^(?:.{0,200}open)?(rs\d+\.[\w-]+)$`)
+
+// lineIn returns the shared line that is all of a text, or "".
+func lineIn(text []byte) string {
+	const bytesMax = 16 << 10 // more than the longest line takes in UTF-32
+	if len(text) > bytesMax {
+		return ""
+	}
+	if m := savedLine.FindSubmatch(bytes.Join(bytes.Fields(plaintext.Tidy(plaintext.Decode(text))), nil)); m != nil {
+		return string(m[1])
+	}
+	return ""
 }
 
 func isScenario(text []byte) bool {
@@ -118,31 +158,7 @@ func isErrorText(data []byte) bool {
 }
 
 // IsServer reports whether a path is a ServerRecording. It reads less than Of, for long lists of files.
-func IsServer(path string) bool {
-	begin, _ := safefile.Head(path, magic.Size)
-	return ofBytes(begin) == ServerRecording
-}
-
-// OfAll returns what some paths are together. Folders stand for the recordings of servers in them, unless they also have raft's own
-// files. Logs do not count, because the recordings have their lines too. Any other mix is Other.
-func OfAll(ctx context.Context, paths []string) Kind {
-	switch {
-	case len(paths) > 0 && share.IsLine(paths[0]): // it may have been broken into several words
-		return ShareLine
-	case slices.ContainsFunc(paths, IsServer):
-		return ServerRecording
-	case len(paths) == 1 && Of(paths[0]) != Folder:
-		return Of(paths[0])
-	case len(paths) > 1 && !slices.ContainsFunc(paths, func(path string) bool { return Of(path) != Trace }):
-		return Trace
-	case len(paths) == 0 || slices.ContainsFunc(paths, func(path string) bool { return !Of(path).IsFolder() }):
-		return Other
-	}
-	if found, err := store.Find(ctx, paths...); err == nil && len(found.Stores) == 0 && slices.ContainsFunc(found.Recordings, IsServer) {
-		return ServerRecording
-	}
-	return Folder
-}
+func IsServer(path string) bool { return ofBinary(path) == ServerRecording }
 
 // Overwrites reports whether writing to output would replace one of the files that a command reads.
 func Overwrites(output string, reads ...string) bool {

@@ -30,7 +30,8 @@ func inSamples(t *testing.T) {
 		"export.txt": sample("released/b6274385/cockpit.ndjson"), "trace.txt": sample("traces/dqlite.trace"),
 		"story": "run until leader\n", "story.rsc": "step\n", "typo.txt": "run untl leader\n", "typo": "run untl leader\n",
 		"empty.txt": "", "empty.rsc": "", "log.txt": log, "freeze": log, "404.rsc": "404 page not found\n",
-		"long.rsc": strings.Repeat("x", ErrorTextMax+1), "a.zip": "PK\x03\x04",
+		"long.rsc": strings.Repeat("x", ErrorTextMax+1), "a.zip": "PK\x03\x04", "quiet.log.1": "hello\n", "my.log.txt": "stpe\n",
+		"line.txt": "\ufeffraftscope open rs1.abc\r\n  def\r\n", "host": "rs1.example.com is down\n",
 		"recorded/n1": server, "recorded/n1.log": log, "both/n1": server, "both/raft.db": db, "runs/run.rsc": wire.Magic,
 	}
 	t.Chdir(t.TempDir())
@@ -52,11 +53,11 @@ func TestKinds(t *testing.T) {
 	inSamples(t)
 	line := share.Prefix + "abc"
 	for want, paths := range map[Kind][]string{
-		Other:           {"typo", "empty.rsc", "long.rsc", os.DevNull},
+		Other:           {"typo", "empty.rsc", "long.rsc", "host", os.DevNull},
 		Archive:         {"a.zip"},
 		Missing:         {"none", "none.txt", "runs/election", Stdin, ""},
 		Shipped:         {"election", "election.txt", "lessons/election"},
-		ShareLine:       {line},
+		ShareLine:       {line, "line.txt"},
 		Folder:          {"recorded", "both", "runs"},
 		ExploreFolder:   {"found"},
 		Recording:       {"run", "cut.rsc"},
@@ -65,8 +66,8 @@ func TestKinds(t *testing.T) {
 		NDJSON:          {"export.txt"},
 		Trace:           {"trace.txt"},
 		Scenario:        {"story", "story.rsc"},
-		Log:             {"log.txt", "freeze"}, // which hides the shipped scenario
-		BadScenario:     {"typo.txt", "empty.txt"},
+		Log:             {"log.txt", "quiet.log.1", "freeze"}, // which hides the shipped scenario
+		BadScenario:     {"typo.txt", "empty.txt", "my.log.txt"},
 		FailedDownload:  {"404.rsc"},
 	} {
 		for _, path := range paths {
@@ -75,21 +76,31 @@ func TestKinds(t *testing.T) {
 			}
 		}
 	}
-	for paths, want := range map[string]Kind{
-		"":                    Other,
-		"story":               Scenario,
-		"found":               ExploreFolder,
-		"story log.txt":       Other,
-		line + " def":         ShareLine,
-		"log.txt recorded/n1": ServerRecording,
-		"recorded":            ServerRecording,
-		"recorded runs":       ServerRecording,
-		"recorded log.txt":    Other,
-		"recorded both":       Folder,
-		"runs":                Folder,
+}
+
+func TestResolve(t *testing.T) {
+	inSamples(t)
+	for _, c := range []struct {
+		args  string
+		want  []Kind
+		kind  Kind
+		files string
+	}{
+		{"story", nil, Scenario, "story"},
+		{"found", nil, ExploreFolder, "found"},
+		{share.Prefix + "abc def", nil, ShareLine, share.Prefix + "abcdef"},
+		{"recorded", nil, ServerRecording, "recorded/n1"},
+		{"recorded", []Kind{Log}, Log, "recorded/n1.log"},
+		{"both", nil, Database, "both/raft.db"},
+		{"both", Runs, ServerRecording, "both/n1"},
+		{"runs", nil, Recording, "runs/run.rsc"},
+		{"a.zip", nil, Unreadable, ""},
+		{"a.zip/run.rsc", nil, Unreadable, ""},
 	} {
-		if got := OfAll(t.Context(), strings.Fields(paths)); got != want {
-			t.Errorf("%q are together of kind %d, want %d", paths, got, want)
+		r := new(Resolver)
+		all, err := r.All(t.Context(), strings.Fields(c.args), c.want...)
+		if r.Close(); err != nil || len(all) != 1 || all[0].Kind != c.kind || filepath.ToSlash(strings.Join(all[0].Files, " ")) != c.files {
+			t.Errorf("%s: got %+v, %v, want %q of kind %d", c.args, all, err, c.files, c.kind)
 		}
 	}
 }

@@ -14,7 +14,7 @@ func TestPipeIsNotOpened(t *testing.T) {
 	if err := syscall.Mkfifo(path, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if got := OfAll(t.Context(), []string{path}); got != Pipe {
-		t.Errorf("got kind %d, want %d", got, Pipe)
+	if got := Of(path); got != Other || !IsStream(path) {
+		t.Errorf("got kind %d, want a stream of kind %d", got, Other)
 	}
 }

@@ -1,8 +1,8 @@
 package input
 
 import (
-	"bufio"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -16,36 +16,49 @@ import (
 	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/incident/magic"
-	"raftscope/internal/script/share"
 )
 
-// Stdin means standard input on the command line.
-const Stdin = "-"
-
-// IsStream reports whether a path is Stdin or a Pipe.
-func IsStream(path string) bool {
-	info, err := os.Stat(path)
-	return path == Stdin || err == nil && info.Mode()&os.ModeNamedPipe != 0
+// Scenario reads the scenario that an argument stands for.
+func (r *Resolver) Scenario(ctx context.Context, arg string) (*grammar.File, error) {
+	const expected = "a scenario"
+	if f := shippedFor(arg); f != nil {
+		return f, nil
+	}
+	in, err := r.Text(ctx, arg, Scenario, expected)
+	if err != nil {
+		return nil, err
+	} else if in.Kind == Missing {
+		return ReadScenario(in.Name(), nil)
+	}
+	name, err := r.Only(in)
+	if err != nil {
+		return nil, err
+	}
+	text, err := r.Open(in, name)
+	if err != nil {
+		return nil, err
+	}
+	defer text.Close()
+	var seen strings.Builder
+	f, err := parse(name, io.TeeReader(text, &seen))
+	// A scenario with a mistake looks like a log if its comments quote one.
+	if hasMistake := strings.Count(seen.String(), "\n") > 1 && grammar.Resembles(seen.String()); err != nil && in.Kind != Scenario && !hasMistake {
+		return nil, cmp.Or(r.Refusal(expected, in), err)
+	}
+	return f, err
 }
 
-// ReadScenario reads the file with the given name. If there is none, it reads the scenario
-// or else the lesson with this name that ships with the program. So these never hide a file
-// of the user.
+// ReadScenario reads a scenario from a plain file, or from in if the name is Stdin. If there is no such file, it reads the scenario
+// or else the lesson with this name that ships with the program.
 func ReadScenario(name string, in io.Reader) (*grammar.File, error) {
 	if name == Stdin {
-		return parse("stdin", in)
+		return parse(NameOf(name), in)
 	}
-	if info, err := os.Stat(name); err != nil || info.IsDir() {
-		if f := shipped(name); f != nil {
-			return f, nil
-		}
+	if f := shippedFor(name); f != nil {
+		return f, nil
 	}
 	f, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) && !strings.ContainsRune(name, os.PathSeparator) {
-		if share.IsLine(name) {
-			return nil, errors.New("got a shared line, expected a scenario. To open it, type raftscope open before it")
-		}
 		if near := human.Nearest(strings.TrimSuffix(name, ScenarioEnd), ScenarioNames()); near != "" {
 			return nil, fmt.Errorf("there is no scenario or file %q. Did you mean %q?", name, near)
 		}
@@ -55,20 +68,15 @@ func ReadScenario(name string, in io.Reader) (*grammar.File, error) {
 		return nil, err // it already names the file
 	}
 	defer f.Close()
-	if info, err := f.Stat(); err == nil && info.IsDir() {
-		return nil, fmt.Errorf("%s is a folder, expected a scenario", name)
+	return parse(name, f)
+}
+
+// shippedFor is shipped, unless a file has that name.
+func shippedFor(name string) *grammar.File {
+	if info, err := os.Stat(name); err == nil && !info.IsDir() {
+		return nil
 	}
-	text := bufio.NewReader(f) // not Of, because it may be a pipe
-	begin, _ := text.Peek(magic.Size)
-	switch ofBytes(begin) {
-	case Recording, ServerRecording:
-		return nil, fmt.Errorf("%s is a recording, expected a scenario. To open it, type: raftscope open %s", name, human.ShellWord(name))
-	case Archive:
-		return nil, fmt.Errorf("%s is an archive, expected a scenario. To look into it, type: raftscope open %s", name, human.ShellWord(name))
-	case Database:
-		return nil, fmt.Errorf("%s is a database, expected a scenario. To look into it, type: raftscope open %s", name, human.ShellWord(name))
-	}
-	return parse(name, text)
+	return shipped(name)
 }
 
 // parse reads a user's scenario, which may be for this program's app.

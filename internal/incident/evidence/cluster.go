@@ -31,6 +31,7 @@ type Unused struct {
 	What string `json:"what"` // like "a gzip file"
 
 	Matters bool `json:"-"` // it may have a server's data, or the user has asked for it
+	Partly  bool `json:"-"` // its beginning does play a part
 }
 
 func (u Unused) sentence() string { return show(u.Path) + " is " + cleanSentences(u.What) }

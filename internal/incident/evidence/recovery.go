@@ -215,7 +215,10 @@ func (c *Cluster) better(outcomes []Outcome, partial bool) (all []Choice) {
 func (r *Recovery) doubt() {
 	c := r.cluster
 	for _, u := range c.Unused {
-		if u.Matters {
+		switch {
+		case u.Partly:
+			r.Unread, r.Doubts = append(r.Unread, u), append(r.Doubts, u.sentence()+" Copy it again before you recover.")
+		case u.Matters:
 			r.Unread, r.Doubts = append(r.Unread, u), append(r.Doubts, u.sentence()+" It is left out.")
 		}
 	}

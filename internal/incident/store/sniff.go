@@ -2,12 +2,10 @@ package store
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"math"
 	"os"
@@ -16,6 +14,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/incident/boltfile"
@@ -127,12 +126,7 @@ func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", safefi
 const unpack = " (unpack it first)"
 
 func sniffGzip(path string) (kind, string) {
-	packed, _ := safefile.Head(path, 1<<20)
-	z, err := gzip.NewReader(bytes.NewReader(packed))
-	if err != nil {
-		return kindOther, "a damaged gzip file"
-	}
-	begin, _ := io.ReadAll(io.LimitReader(z, magic.Size)) // a file that is cut off still has a beginning
+	begin, _, cut := archive.Head(path, magic.Size)
 	switch format, _ := magic.Of(begin); {
 	case format == magic.Tar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
 		return kindOther, "a backup made by snapshot save, which has no log"
@@ -140,6 +134,10 @@ func sniffGzip(path string) (kind, string) {
 		return kindArchive, "a compressed tar archive" + unpack
 	case isText(begin):
 		return kindText, "compressed text"
+	case cut:
+		return kindOther, "a gzip file that is cut off or damaged"
+	case len(begin) == 0:
+		return kindOther, "a damaged gzip file"
 	}
 	return kindOther, "a gzip file" + unpack
 }

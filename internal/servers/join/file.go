@@ -18,6 +18,7 @@ import (
 // file is one of the files of a run.
 type file struct {
 	path string
+	name string      // see Options.Name
 	info fs.FileInfo // identifies it, even if it is renamed
 	open *os.File    // nil while it is closed
 
@@ -63,7 +64,7 @@ func (f *file) fail(err error) error {
 	if named, ok := errors.AsType[*fs.PathError](err); ok {
 		err = named.Err
 	}
-	return fmt.Errorf("open recording %s: %w", human.Clean(f.path), err)
+	return fmt.Errorf("open recording %s: %w", f.name, err)
 }
 
 func openRegular(path string) (*os.File, fs.FileInfo, error) {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/servers/calls"
 	"raftscope/replay/frames"
 )
@@ -77,7 +76,7 @@ func (r *Run) addBatch(l *life, e entry) error {
 	r.batches++
 	e.file.batches++
 	if !e.skimmed {
-		r.roster.addFile(l.server, e.file.path)
+		r.roster.addFile(l.server, e.file.name)
 	}
 	return nil
 }
@@ -105,7 +104,7 @@ func (l *life) takeFound() []entry {
 func (l *life) first() *entry { return &l.batches[0] }
 func (l *life) last() *entry  { return &l.batches[len(l.batches)-1] }
 
-func (l *life) path() string { return human.Clean(l.first().file.path) }
+func (l *life) path() string { return l.first().file.name }
 
 // begin and end return the times of the life's first and last step on the axis.
 func (l *life) begin() time.Duration { return l.clock.at(l.first().at) }

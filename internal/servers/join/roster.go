@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sync"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
 	"raftscope/internal/servers/calls"
 	"raftscope/replay"
@@ -49,11 +48,11 @@ func (r *roster) recorded(head calls.Server) (*server, error) {
 	return s, nil
 }
 
-func (r *roster) addFile(s *server, path string) {
+func (r *roster) addFile(s *server, name string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if n := len(s.Files); n == 0 || s.Files[n-1] != human.Clean(path) && !slices.Contains(s.Files, human.Clean(path)) {
-		s.Files = append(s.Files, human.Clean(path))
+	if n := len(s.Files); n == 0 || s.Files[n-1] != name && !slices.Contains(s.Files, name) {
+		s.Files = append(s.Files, name)
 	}
 }
 

@@ -43,7 +43,7 @@ func (r *Run) addFile(path string) error {
 }
 
 func (r *Run) openFile(path string) (*file, error) {
-	f := &file{path: path}
+	f := &file{path: path, name: r.nameOf(path)}
 	open, err := r.reader.use(f)
 	if err == nil {
 		err = checkMagic(open)

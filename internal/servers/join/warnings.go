@@ -39,7 +39,7 @@ func (r *Run) warn() {
 }
 
 func (f *file) warnings(grows bool) []string {
-	switch path := human.Clean(f.path); {
+	switch path := f.name; {
 	case f.damaged > 0:
 		return []string{fmt.Sprintf("%s is damaged in %s, first at byte %d.", path, human.Plural(f.damaged, "place"), f.first)}
 	case grows:

@@ -67,7 +67,7 @@ func unpacked(t *testing.T, c *Copies, data []byte) string {
 		return err.Error()
 	}
 	spooled := c.Real("x")
-	skipped, err := c.Unpack(t.Context(), "x")
+	err := c.Unpack(t.Context(), "x")
 	var all []string
 	filepath.WalkDir(base, func(path string, d fs.DirEntry, _ error) error {
 		if !d.IsDir() && path != spooled && path != filepath.Join(c.dir, datadir.LockName) {
@@ -82,7 +82,7 @@ func unpacked(t *testing.T, c *Copies, data []byte) string {
 	if err != nil {
 		return err.Error()
 	}
-	for _, s := range skipped {
+	for _, s := range c.Skipped("x") {
 		all = append(all, filepath.ToSlash(s.Path)+" is "+s.What)
 	}
 	return strings.Join(all, "; ")
@@ -110,6 +110,12 @@ func TestUnpack(t *testing.T) {
 		"incremental":  {data: tarOf(h{Name: "a", Typeflag: 'V'}, h{Name: "a/", Typeflag: 'D', Size: 2}, h{Name: "a/b"}), want: "x/a/b=a/b"},
 		"later volume": {data: tarOf(h{Name: "a", Typeflag: 'M', Size: 1}), want: "it continues another volume. Unpack them with tar -M"},
 		"cut":          {data: plain[:1026], want: "it is cut off or damaged"},
+		"no end":       {data: plain[:len(plain)-1024], want: "x/a/b=./a/b; x is " + CutOff},
+		"half an end":  {data: gzipped(plain[:len(plain)-512]), want: "x/a/b=./a/b; x is " + CutOff},
+		"in padding":   {data: plain[:1100], want: "x/a/b=./a/b; x is " + CutOff},
+		"cut gzip":     {data: flipped[:len(flipped)-8], want: "it is cut off or damaged"},
+		"no directory": {data: zipOf(zip.FileHeader{Name: "a"})[:50], want: "it is cut off or damaged"},
+		"litter":       {data: tarOf(h{Name: "__MACOSX/._a"}, h{Name: "Thumbs.db"}, h{Name: "Desktop.ini"}, h{Name: "a:Zone.Identifier"}, h{Name: "a"}), want: "x/a=a"},
 		"checksum":     {data: flipped, want: "gzip: invalid checksum"},
 		"concatenated": {data: bytes.Repeat(gzipped(plain), 2), want: "it has more data after its end"},
 		"password":     {data: zipOf(zip.FileHeader{Name: "a", Flags: 1}), want: "it needs a password"},
@@ -123,6 +129,20 @@ func TestUnpack(t *testing.T) {
 	}
 	if got := filepath.ToSlash(inside("/var/lib/raft.db")); got != "var/lib/raft.db" {
 		t.Errorf("an absolute name becomes %s", got)
+	}
+}
+
+// Creating the members would take seconds.
+func TestTooManyAreOnlyCounted(t *testing.T) {
+	many := tarOf(tar.Header{Name: "a"}, tar.Header{Name: "b"}, tar.Header{Name: "c"})
+	for _, data := range [][]byte{many, gzipped(many), zipOf(make([]zip.FileHeader, 3)...)} {
+		c := &Copies{members: MembersMax - 2}
+		if got := unpacked(t, c, data); got != "archives may hold at most 20,000 files in all" || c.bytes != int64(len(data)) {
+			t.Errorf("got %q after %d bytes were unpacked", got, c.bytes-int64(len(data)))
+		}
+		if got := unpacked(t, &Copies{members: MembersMax - 3}, data); got == ErrTooMany.Error() {
+			t.Errorf("exactly the limit: %s", got)
+		}
 	}
 }
 
@@ -152,7 +172,7 @@ func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	c.Spool(ctx, "x", bytes.NewReader(tarOf(tar.Header{Name: "a"})))
 	cancel()
-	if _, err := c.Unpack(ctx, "x"); !errors.Is(err, context.Canceled) {
+	if err := c.Unpack(ctx, "x"); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -26,14 +26,17 @@ const (
 // The errors for these limits.
 var (
 	ErrTooLarge = fmt.Errorf("archives and pipes may hold at most %d GiB in all", BytesMax>>30)
-	ErrTooMany  = fmt.Errorf("archives may hold at most %d files in all", MembersMax)
+	ErrTooMany  = fmt.Errorf("archives may hold at most %d,000 files in all", MembersMax/1000)
 )
 
 // Copies owns a private folder, which it creates when it is first needed. If the process is killed, the next one that needs such a
 // folder removes it. The zero value is ready to use. Real and Shown also work on nil.
 type Copies struct {
+	BeforeFirst func() // if it is set, it is called before there is anything to remove
+
 	dir     string
 	places  []place
+	tried   []attempt
 	bytes   int64 // written so far, even if they were removed again
 	members int
 }
@@ -56,6 +59,12 @@ func (c *Copies) Real(path string) string {
 	return path
 }
 
+// within reports whether a path is a folder, or below it.
+func within(path, folder string) bool {
+	rest, err := filepath.Rel(folder, path)
+	return err == nil && filepath.IsLocal(rest)
+}
+
 // Shown replaces the paths of copies in a path or a message.
 func (c *Copies) Shown(text string) string {
 	if c != nil {
@@ -66,9 +75,25 @@ func (c *Copies) Shown(text string) string {
 	return text
 }
 
+// ShownError is Shown for an error, which may be nil.
+func (c *Copies) ShownError(err error) error {
+	if err == nil || c.Shown(err.Error()) == err.Error() {
+		return err
+	}
+	return shownError{c.Shown(err.Error()), err}
+}
+
+type shownError struct {
+	text string
+	err  error
+}
+
+func (e shownError) Error() string { return e.text }
+func (e shownError) Unwrap() error { return e.err }
+
 // Spool copies a stream to its end. Then Real knows its name.
 func (c *Copies) Spool(ctx context.Context, name string, from io.Reader) error {
-	return c.add(name, func(real string) error {
+	return c.Add(name, func(real string) error {
 		to, err := os.OpenFile(real, createNew, 0o600)
 		if err != nil {
 			return err
@@ -79,9 +104,12 @@ func (c *Copies) Spool(ctx context.Context, name string, from io.Reader) error {
 
 const createNew = os.O_WRONLY | os.O_CREATE | os.O_EXCL
 
-// add has create make the copy of a path. Each copy is alone in a folder, because readers look next to a raft.db.
-func (c *Copies) add(path string, create func(real string) error) error {
+// Add has create make the file or folder to which Real then leads from a path. Each copy is alone in a folder, because readers look next to a raft.db.
+func (c *Copies) Add(path string, create func(real string) error) error {
 	if c.dir == "" {
+		if c.BeforeFirst != nil {
+			c.BeforeFirst()
+		}
 		dir := datadir.NewNameOnDisk().Of(os.Getpid())
 		datadir.ClearLeftovers(filepath.Dir(dir))
 		if err := datadir.Make(dir); err != nil {

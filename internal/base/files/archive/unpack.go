@@ -14,6 +14,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/files/safefile"
@@ -24,37 +25,65 @@ var extension = regexp.MustCompile(`(?i)\.(tar\.gz|tgz|tar|zip)$`)
 // Stem returns a name without the extension of an archive.
 func Stem(name string) string { return extension.ReplaceAllString(name, "") }
 
-// Skipped is a member that was not unpacked.
+// Skipped is a member that was not unpacked, or an archive that is CutOff.
 type Skipped struct {
 	Path string // as it is shown
 	What string // completes "PATH is ..."
 }
 
+// CutOff describes a file whose beginning can be used. A tar file that ends between two members only lacks its two empty blocks.
+const CutOff = "cut off: it lacks its end, so something may be missing"
+
+// attempt is the result of Unpack.
+type attempt struct {
+	archive string
+	skipped []Skipped
+	err     error
+}
+
+// Skipped lists what is missing from the copies of some paths.
+func (c *Copies) Skipped(paths ...string) (all []Skipped) {
+	for _, a := range c.tried {
+		for _, s := range a.skipped {
+			if a.err == nil && slices.ContainsFunc(paths, func(path string) bool { return within(s.Path, path) || within(path, s.Path) }) {
+				all = append(all, s)
+			}
+		}
+	}
+	return all
+}
+
+// Depth returns how many archives are around a path.
+func (c *Copies) Depth(path string) (n int) {
+	for _, a := range c.tried {
+		if within(filepath.Dir(path), a.archive) {
+			n++
+		}
+	}
+	return n
+}
+
 // Unpack copies the members of a zip file, or of a tar file that may be compressed with gzip. Then Real takes its path for a folder.
+// It only tries each archive once.
 //
 // It creates only folders and regular files, replaces none, and cannot leave its own folder, whatever the members are called.
 // If it fails, it keeps nothing: half of a data folder would look like a server that has lost data. Errors do not name the archive.
-func (c *Copies) Unpack(ctx context.Context, archive string) ([]Skipped, error) {
-	file, info, err := safefile.Open(c.Real(archive))
-	if err != nil {
-		return nil, err
+func (c *Copies) Unpack(ctx context.Context, archive string) error {
+	if i := slices.IndexFunc(c.tried, func(a attempt) bool { return a.archive == archive }); i >= 0 {
+		return c.tried[i].err
 	}
-	defer file.Close()
 	u := &unpacker{Copies: c, ctx: ctx, archive: archive}
-	err = c.add(archive, func(real string) (err error) {
-		if err = os.Mkdir(real, 0o700); err == nil {
-			u.root, err = os.OpenRoot(real)
-		}
-		if err != nil {
-			return c.writeError(err)
-		}
-		defer u.root.Close()
-		return u.read(file, info.Size())
-	})
+	err := plainly(u.unpack())
+	c.tried = append(c.tried, attempt{archive, u.skipped, err})
+	return err
+}
+
+// plainly words the errors that all formats give for a file that ends too early.
+func plainly(err error) error {
 	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, zip.ErrFormat) {
-		return nil, errors.New("it is cut off or damaged")
+		return errors.New("it is cut off or damaged")
 	}
-	return u.skipped, err
+	return err
 }
 
 // unpacker unpacks one archive.
@@ -74,19 +103,64 @@ type member struct {
 	data   io.Reader
 }
 
-func (u *unpacker) read(file *os.File, size int64) error {
-	in := bufio.NewReaderSize(file, 64<<10)
-	switch magic, _ := in.Peek(4); {
-	case string(magic) == "PK\x03\x04":
-		return u.readZip(file, size)
-	case !strings.HasPrefix(string(magic), "\x1f\x8b"):
-		return u.readTar(in)
-	}
-	unzipped, err := gzip.NewReader(in)
+func (u *unpacker) unpack() error {
+	file, info, err := safefile.Open(u.Real(u.archive))
 	if err != nil {
 		return err
 	}
-	return u.readTar(unzipped)
+	defer file.Close()
+	return u.Add(u.archive, func(real string) (err error) {
+		if err = os.Mkdir(real, 0o700); err == nil {
+			u.root, err = os.OpenRoot(real)
+		}
+		if err != nil {
+			return u.writeError(err)
+		}
+		defer u.root.Close()
+		if begins(file, "PK\x03\x04") {
+			return u.readZip(file, info.Size())
+		}
+		if u.hasTooMany(file, info.Size()) {
+			return ErrTooMany
+		}
+		in, err := gunzipped(file, info.Size())
+		if err != nil {
+			return err
+		}
+		return u.readTar(&endWatcher{Reader: bufio.NewReaderSize(in, 64<<10)})
+	})
+}
+
+// countedMax is how many bytes of a compressed tar file are inflated twice, to count its members first.
+const countedMax = 64 << 20
+
+// hasTooMany counts the members of a tar file, which is far faster than creating them. It leaves all errors to readTar.
+func (u *unpacker) hasTooMany(file io.ReaderAt, size int64) bool {
+	if begins(file, gzipMagic) {
+		size = min(size, countedMax)
+	}
+	in, err := gunzipped(file, size)
+	r, members, bytes := tar.NewReader(in), u.members, uint64(0)
+	for (err == nil || errors.Is(err, tar.ErrInsecurePath)) && members <= MembersMax && u.fits(bytes) && u.ctx.Err() == nil {
+		var h *tar.Header
+		if h, err = r.Next(); h != nil {
+			members, bytes = members+1, bytes+uint64(h.Size)
+		}
+	}
+	return members > MembersMax
+}
+
+// endWatcher notices a read past the end. Package tar takes that for the end of the archive, even without its empty blocks.
+type endWatcher struct {
+	io.Reader
+	passed bool
+}
+
+// Read implements io.Reader.
+func (w *endWatcher) Read(p []byte) (int, error) {
+	n, err := w.Reader.Read(p)
+	w.passed = w.passed || n == 0 && err == io.EOF
+	return n, err
 }
 
 // The types of GNU tar that package tar takes for regular files.
@@ -96,10 +170,13 @@ const (
 	gnuContinued = 'M' // tar -M
 )
 
-func (u *unpacker) readTar(in io.Reader) error {
+func (u *unpacker) readTar(in *endWatcher) error {
 	for r := tar.NewReader(in); ; {
 		h, err := r.Next()
 		switch {
+		case err == io.EOF && in.passed:
+			u.skipped = append(u.skipped, Skipped{u.archive, CutOff})
+			return nil
 		case err == io.EOF:
 			return u.readPadding(in)
 		case err != nil && !errors.Is(err, tar.ErrInsecurePath):
@@ -168,6 +245,9 @@ func (u *unpacker) readZip(file io.ReaderAt, size int64) error {
 	return nil
 }
 
+// litter matches the files that macOS and Windows add.
+var litter = regexp.MustCompile(`(?i)^(\._.*|\.DS_Store|Thumbs\.db|desktop\.ini|.*Zone\.Identifier)$`)
+
 // levelsMax limits the folders that one member can create.
 const levelsMax = 32
 
@@ -177,9 +257,8 @@ func (u *unpacker) take(m member) error {
 	}
 	name := inside(m.name)
 	skip := func(what string) { u.skipped = append(u.skipped, Skipped{filepath.Join(u.archive, name), what}) }
-	switch base := filepath.Base(name); {
-	case m.mode.IsDir(), strings.HasSuffix(m.name, `\`):
-	case strings.HasPrefix(base, "._"), base == ".DS_Store": // macOS adds these
+	switch {
+	case m.mode.IsDir(), strings.HasSuffix(m.name, `\`), litter.MatchString(filepath.Base(name)):
 	case m.mode&fs.ModeSymlink != 0:
 		skip("a symbolic link, which is not followed in an archive")
 	case !m.mode.IsRegular(): // pipes and devices have no contents
