@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/wire"
+	"raftscope/internal/strip"
 	"raftscope/sm"
 )
 
@@ -60,8 +61,8 @@ type File struct {
 	mu      sync.Mutex
 	file    output
 	enc     *Encoder
-	cutter  *cutter     // nil: payload is kept
-	timer   *time.Timer // calls Flush; runs while events are pending
+	strip   *strip.Stripper // nil: payload is kept
+	timer   *time.Timer     // calls Flush; runs while events are pending
 	index   []wire.IndexEntry
 	start   int64 // offset of the first frame
 	size    int64
@@ -143,7 +144,7 @@ func newFile(file output, opt FileOptions) (*File, error) {
 	}
 	if opt.Payload.limited {
 		h.Payload = opt.Payload.String()
-		f.cutter = &cutter{payload: opt.Payload, clients: make(map[sm.ID]bool)}
+		f.strip = strip.New(strip.Limit(opt.Payload.bytes))
 	}
 	f.sum.Seed = h.Seed
 	if err := f.enc.WriteHeader(h); err != nil {
@@ -202,10 +203,11 @@ func (f *File) WriteKinds(kinds []sm.KindSpec) error {
 func (f *File) Take(events []sm.Event) error {
 	return f.with(func() error {
 		waiting := f.enc.Pending() > 0
-		for i := range events {
-			if err := f.take(&events[i]); err != nil {
-				return err
-			}
+		if f.strip != nil {
+			events = f.strip.Strip(events)
+		}
+		if err := f.take(events); err != nil {
+			return err
 		}
 		if !waiting && f.enc.Pending() > 0 && !f.opt.Copy {
 			f.timer.Reset(FlushAfter)
@@ -214,13 +216,14 @@ func (f *File) Take(events []sm.Event) error {
 	})
 }
 
-func (f *File) take(e *sm.Event) error {
-	f.count(e)
-	if f.cutter != nil {
-		kept := f.cutter.cut(*e)
-		e = &kept
+func (f *File) take(events []sm.Event) error {
+	for i := range events {
+		f.count(&events[i])
+		if err := f.enc.Add(&events[i]); err != nil {
+			return err
+		}
 	}
-	return f.enc.Add(e)
+	return nil
 }
 
 func (f *File) count(e *sm.Event) {
@@ -298,7 +301,7 @@ func (f *File) Close() error { return f.close(f.finish) }
 // Ending says how a recording ends.
 type Ending struct {
 	Complete bool      // it has an end frame, which keeps the other two fields
-	Digest   sm.Digest // of the run, before any payload was cut or any event was lost
+	Digest   sm.Digest // of the original, before any event was lost. Zero means that of the copy
 	Lost     uint64    // how many events are missing after the last one
 }
 
@@ -308,7 +311,9 @@ func (f *File) CloseAs(e Ending) error {
 		if !e.Complete {
 			return cmp.Or(f.enc.Flush(), f.sync())
 		}
-		f.sum.Digest, f.sum.Events = e.Digest, f.sum.Events+e.Lost
+		if f.sum.Events += e.Lost; e.Digest != 0 && f.strip == nil { // the original's would let a reader test guesses
+			f.sum.Digest = e.Digest
+		}
 		return f.finish()
 	})
 }
@@ -321,6 +326,9 @@ func (f *File) close(finish func() error) error {
 	}
 	f.closed = true
 	f.timer.Stop()
+	if f.err == nil && f.strip != nil {
+		f.stop(f.take(f.strip.Rest()))
+	}
 	if f.err == nil {
 		f.stop(finish())
 	}

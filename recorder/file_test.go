@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"runtime"
 	"strings"
 	"sync"
@@ -202,7 +203,7 @@ func TestPayload(t *testing.T) {
 		{Type: sm.Attributed, Machine: 1, Key: "result", Text: secret, IsText: true},
 		{Type: sm.Attributed, Machine: 1, Key: "told", Text: "ok", IsText: true},
 		{Type: sm.Attributed, Machine: 1, Key: "type", Text: "command", IsText: true},
-		{Type: sm.Failed, Machine: 4, Text: "no space left"},
+		{Type: sm.Failed, Machine: 4, Text: "input/output error"},
 		{Type: sm.Failed, Machine: 1, Text: "cas " + secret},
 		{Type: sm.Born, Machine: 5, Kind: "read", Key: "2", Text: "get grüße"},
 	}
@@ -210,8 +211,8 @@ func TestPayload(t *testing.T) {
 		events[i].Seq = uint64(i + 1)
 	}
 	tests := []struct{ payload, want string }{
-		{"off", "write leader [20 bytes];advance 5s;[15 bytes];[15 bytes];no-op;2 entries;[9 bytes];ok;command;no space left;[13 bytes];[11 bytes]"},
-		{"prefix=7", "write leader set geh...[20 bytes];advance 5s;set geh...[15 bytes];set geh...[15 bytes];no-op;2 entries;geheimn...[9 bytes];ok;command;no space left;cas geh...[13 bytes];get gr...[11 bytes]"},
+		{"off", "write leader [20 bytes];advance 5s;[15 bytes];[15 bytes] #TAG;no-op;2 entries;[9 bytes];ok;command;input/output error;[13 bytes];[11 bytes]"},
+		{"prefix=7", "write leader set geh...[20 bytes];advance 5s;set geh...[15 bytes];set geh...[15 bytes] #TAG;no-op;2 entries;geheimn...[9 bytes];ok;command;input/output error;cas geh...[13 bytes];get gr...[11 bytes]"},
 		{"whole", ""},
 	}
 	for _, test := range tests {
@@ -227,11 +228,11 @@ func TestPayload(t *testing.T) {
 		var digest sm.Digest
 		var texts []string
 		for i := range got {
-			digest.Add(&events[i])
-			texts = append(texts, got[i].Text)
+			digest.Add(&got[i])
+			texts = append(texts, regexp.MustCompile(`#[0-9a-f]{8}$`).ReplaceAllString(got[i].Text, "#TAG"))
 		}
 		if d, ok := r.Digest(); !ok || d != digest {
-			t.Errorf("%s: digest %s, expected the run's own %s", test.payload, d, digest)
+			t.Errorf("%s: digest %s, expected that of its own events, %s", test.payload, d, digest)
 		}
 		if test.want == "" {
 			if !reflect.DeepEqual(got, events) || r.Header().Payload != "" {

@@ -41,7 +41,7 @@ func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 			if m.message.fail(err) {
 				return nil
 			}
-			m.message.say(text)
+			m.message.say(m.src.despitePayload(text))
 			return then()
 		})
 	})

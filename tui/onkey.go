@@ -94,9 +94,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Copy:
 		text := clip(a.Text)
 		if len(text) < len(a.Text) {
-			m.message.say(fmt.Sprintf("copied the first %s of %s bytes", human.Thousands(len(text)), human.Thousands(len(a.Text))))
+			m.message.say(m.src.despitePayload(fmt.Sprintf("copied the first %s of %s bytes", human.Thousands(len(text)), human.Thousands(len(a.Text)))))
 		} else {
-			m.message.say("copied " + human.Count(strings.Count(strings.TrimSpace(text), "\n")+1, "line"))
+			m.message.say(m.src.despitePayload("copied " + human.Count(strings.Count(strings.TrimSpace(text), "\n")+1, "line")))
 		}
 		return tea.SetClipboard(text)
 	case pane.Quit:

@@ -83,6 +83,17 @@ type Source struct {
 	Debug func(ctx context.Context, run *replay.Timeline, event int) (Debugger, error)
 }
 
+// hidesValues reports whether the screen has keys and values that the user wants to keep out of files.
+func (s *Source) hidesValues() bool { return s.Redacted && s.Controller != nil }
+
+// despitePayload puts a warning before the message about something that needs the keys and values.
+func (s *Source) despitePayload(message string) string {
+	if !s.hidesValues() {
+		return message
+	}
+	return "with keys and values, despite --payload: " + message
+}
+
 // fileName returns the name that the cockpit suggests for a recording.
 func (s *Source) fileName() string { return fmt.Sprintf("run-%d.rsc", s.Seed) }
 

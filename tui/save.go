@@ -71,6 +71,9 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 			return func(bool) (func() tea.Cmd, error) {
 				m.branches.markSaved(all)
 				text, incomplete := saved(all, c, m.src.Redacted)
+				if story && text != "" {
+					text = m.src.despitePayload(text)
+				}
 				m.message.say(text)
 				return then, cmp.Or(err, incomplete)
 			}
@@ -177,7 +180,7 @@ func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
 		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
 			line, err := m.src.Share(ctx, at, noted...)
 			return followedBy(err, func() tea.Cmd {
-				m.display.dialogs.open(dialog.NewLine("share", about, line))
+				m.display.dialogs.open(dialog.NewLine("share", m.src.despitePayload(about), line))
 				return tea.Batch(tea.SetClipboard(line), then())
 			})
 		}})

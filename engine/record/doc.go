@@ -30,6 +30,8 @@
 //   - [Recorder.Apply] adds the wait in raft's queue, and the error that your client got, also up to 5 s after a shutdown.
 //   - [Recorder.Mark] adds a remark.
 //
+// An error can quote your data. Options.PayloadOff prevents that.
+//
 // To record less, set Options.Sample, or use [Recorder.Off] and [Recorder.On] while the program runs.
 //
 // # Files

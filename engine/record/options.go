@@ -19,6 +19,10 @@ type Options struct {
 	// to 128 bytes. Raft's main goroutine waits for Describe on every server, so keep it fast. It must be safe for concurrent use,
 	// and must not change data.
 	Describe func(data []byte) string
+	// PayloadOff cuts errors and log lines that raftscope does not know to their lengths, because those of your stores and your state
+	// machine can quote keys and values. It also drops the labels of Describe. Such files join with all others.
+	PayloadOff bool
+
 	// Sample records one block of 1,000 entries in this many, from the leader's disk to the state machines. Give all servers the
 	// same number, and they record the same writes. Elections and errors are always recorded. 0 and 1 record everything.
 	Sample int
@@ -47,5 +51,5 @@ type Options struct {
 }
 
 func (o Options) forSpool() spool.Options {
-	return spool.Options{DiskMax: o.DiskMax, FileAge: o.FileAge, OnlyDumps: o.OnlyDumps, Window: o.Window, MemoryMax: o.MemoryMax}
+	return spool.Options{DiskMax: o.DiskMax, FileAge: o.FileAge, OnlyDumps: o.OnlyDumps, Window: o.Window, MemoryMax: o.MemoryMax, Strip: o.PayloadOff}
 }

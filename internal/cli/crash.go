@@ -13,11 +13,15 @@ import (
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
+	"raftscope/internal/strip"
 	"raftscope/tui"
 )
 
 // crashFiles are the paths of what remains of a crash.
-type crashFiles struct{ Details, Run string }
+type crashFiles struct {
+	Details, Run string
+	Redacted     bool // the details must not have keys and values
+}
 
 // newCrashFiles creates the file for the details, in the user's folder for state or else in the temporary one.
 func newCrashFiles() (c crashFiles, details *os.File, err error) {
@@ -50,6 +54,13 @@ func (c crashFiles) report() string {
 	return line
 }
 
+// redact removes what a panic may have quoted from the details. Call it when nothing more is written there.
+func (c crashFiles) redact() {
+	if details, err := os.ReadFile(c.Details); err == nil && c.Redacted {
+		os.WriteFile(c.Details, []byte(strip.Crash(string(details))), 0o600)
+	}
+}
+
 // crashReason returns the line in which Go says why a program ends, in parentheses, or nothing.
 func crashReason(details string) string {
 	for line := range strings.Lines(details) {
@@ -72,6 +83,7 @@ func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (er
 	}
 	stopAutosave := func(live.Exit) {}
 	if run != nil {
+		files.Redacted = run.Redacts()
 		if slot, err := keptRuns().NewSlot(); err == nil { // else not even the details could be created
 			files.Run, stopAutosave = slot.Path, run.Autosave(slot)
 		}
@@ -99,6 +111,7 @@ func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (er
 			fmt.Fprintln(details, err)
 			end(live.Crashed)
 			err = errors.New(files.report())
+			files.redact()
 		default:
 			end(live.Interrupted)
 			if hint := keptHint(files.Run); hint != "" {

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/export"
+	"raftscope/internal/strip"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -39,18 +40,20 @@ func exportFormats() []exportFormat {
 		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
 		{ndjsonFormat, "a line of JSON per event, for jq. raftscope import reads it back", "run.ndjson", exportNDJSON},
 		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},
+		{"recording", "a copy for raftscope, to share it after --payload off", "copy.rsc", exportRecording},
 	}
 }
 
 // exportJob is one use of the command export.
 type exportJob struct {
-	in     *runFiles
-	output string // as the user typed it
-	force  bool
-	endNow bool
-	s      streams
-	events uint64     // how many were exported
-	part   *recording // see readPart
+	in      *runFiles
+	output  string // as the user typed it
+	force   bool
+	endNow  bool
+	payload recorder.Payload
+	s       streams
+	events  uint64     // how many were exported
+	part    *recording // see readPart
 }
 
 // toAddress reports whether the output is a URL.
@@ -71,6 +74,7 @@ func newExport(s streams) *cobra.Command {
 		Short: "Write a recording for Perfetto, a collector, SQL or a browser",
 		Long:  "Write a recording in a format that other programs read. FORMAT is one of:\n" + list.String() + "\n" + filesHelp,
 		Example: "  raftscope export run.rsc --to html -o run.html\n" +
+			"  raftscope export run.rsc --to recording --payload off -o share.rsc\n" +
 			"  raftscope export run.rsc --to otlp -o http://localhost:4318\n" +
 			"  raftscope export recordings/ --to parquet -o tables --from 16:39 --to 16:45\n" +
 			"  raftscope export run.rsc --to ndjson -o - | jq 'select(.type == \"failed\")'",
@@ -110,6 +114,7 @@ func newExport(s streams) *cobra.Command {
 	flags.Var(&to, "to", "write this `FORMAT`. A second --to, with a time, ends the export there")
 	flags.Var(&cut.from, "from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers")
 	flags.StringVarP(&job.output, "output", "o", "", "write to `OUT`. With -, write to standard output")
+	addPayload(flags, &job.payload)
 	flags.BoolVar(&job.force, "force", false, "overwrite OUT")
 	flags.BoolVar(&job.endNow, "end-now", false, "with otlp, move all times so that the run ends now")
 	c.RegisterFlagCompletionFunc("to", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
@@ -153,6 +158,9 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 
 // read gives the input to the sink and ends it. It shows the progress on a terminal.
 func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, err error) {
+	if bytes, limited := j.payload.Limit(); limited {
+		sink.payload, sink.strip = j.payload, strip.New(strip.Limit(bytes))
+	}
 	shown, erase := showProgress(j.s.err, "exporting", sink)
 	defer erase()
 	switch path := j.in.file; {
@@ -173,6 +181,10 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 		if sink.run.Header, err = recordedHeader(path); err == nil {
 			got, err = j.in.stream(ctx, shown, nil)
 		}
+	}
+	if err == nil && sink.strip != nil {
+		err = sink.take(sink.strip.Rest())
+		got.digest = sink.digest // the original's would let a reader test guesses
 	}
 	if err != nil {
 		return got, err
@@ -218,6 +230,9 @@ type exportSink struct {
 	unwatched
 	run      export.Run
 	to       export.Writer
+	payload  recorder.Payload
+	strip    *strip.Stripper // nil if all of the payload is kept
+	digest   sm.Digest       // of the stripped events
 	kinds    []sm.KindSpec
 	facts    replay.JoinReader
 	events   uint64
@@ -232,11 +247,21 @@ func (s *exportSink) AddKinds(kinds []sm.KindSpec) error {
 
 // Take implements load.Sink.
 func (s *exportSink) Take(events []sm.Event) error {
+	if s.strip != nil {
+		events = s.strip.Strip(events)
+	}
+	return s.take(events)
+}
+
+func (s *exportSink) take(events []sm.Event) error {
 	if len(events) == 0 {
 		return nil
 	}
 	s.events += uint64(len(events))
 	for i := range events {
+		if s.strip != nil {
+			s.digest.Add(&events[i])
+		}
 		s.facts.Take(&events[i])
 		if start, ok := loggedStart(s.run.Header, &events[i]); ok {
 			s.run.Header.Start = start
@@ -270,9 +295,22 @@ func (s *exportSink) begin() error {
 	if j := s.facts.Join(); j != nil && s.run.Header.Start.IsZero() {
 		s.run.Header = joinedHeader(j)
 	}
+	if s.strip != nil {
+		s.run.Header.Payload = lesser(s.run.Header.Payload, s.payload).String()
+	}
 	if len(s.kinds) == 0 { // they are in a damaged part
 		s.kinds = engine.KindSpecs()
 	}
 	s.exporter = export.New(s.run, s.to)
 	return s.exporter.AddKinds(s.kinds)
+}
+
+// lesser returns what is left of the payload in a header after a limit.
+func lesser(stated string, limit recorder.Payload) recorder.Payload {
+	before, _ := recorder.ParsePayload(stated) // a header without one has all of it
+	kept, limited := before.Limit()
+	if now, _ := limit.Limit(); limited && kept < now {
+		return before
+	}
+	return limit
 }

@@ -44,6 +44,20 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 		}
 		return buffered(j.s.out, fill)
 	}
+	return j.toPath(func(name string) error {
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return writing(err)
+		}
+		if err = buffered(file, fill); err == nil {
+			err = writing(file.Sync())
+		}
+		return cmp.Or(err, writing(file.Close()))
+	})
+}
+
+// toPath is toFile for an output that is a path. create makes the file under another name.
+func (j *exportJob) toPath(create func(name string) error) error {
 	if err := j.checkOutput(j.output); err != nil {
 		return err
 	}
@@ -56,17 +70,11 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	}
 	var unread error
 	err := atomicwrite.File(j.output, j.force, func(name string) error {
-		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-		if err != nil {
-			return err
-		}
-		if err = buffered(file, fill); err == nil {
-			err = writing(file.Sync())
-		}
+		err := create(name)
 		if _, written := errors.AsType[*writeError](err); !written {
 			unread = err
 		}
-		return cmp.Or(err, file.Close())
+		return err
 	})
 	switch {
 	case unread != nil:

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
@@ -21,7 +22,7 @@ import (
 func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	var page *html.Page
 	err = j.toFile(func(w io.Writer) error {
-		r, err := j.readPage(ctx)
+		r, err := j.readStrippedPage(ctx)
 		if err != nil {
 			return err
 		}
@@ -45,6 +46,30 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 
 // pageBytesPerEvent is about the memory that making a page takes, with the garbage.
 const pageBytesPerEvent = 200
+
+// readStrippedPage is readPage with the job's payload. A page asks a timeline, so that must be loaded from a stripped copy.
+func (j *exportJob) readStrippedPage(ctx context.Context) (r *recording, err error) {
+	if _, limited := j.payload.Limit(); !limited {
+		return j.readPage(ctx)
+	}
+	whole, page := *j, *j
+	whole.in, page.in, page.s.err = new(*j.in), &runFiles{}, io.Discard // copying has warned
+	if j.in.cutsLater() {
+		whole.in.cut, page.in.cut = cutFlags{}, j.in.cut
+	}
+	err = whole.withCopy(ctx, func(path string) error {
+		page.in.paths = []string{path}
+		if r, err = page.readPage(ctx); err != nil && strings.Contains(err.Error(), path) {
+			return errors.New(strings.ReplaceAll(err.Error(), path, j.in.String()))
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	r.in, r.warn = j.in, j.s.err
+	return r, nil
+}
 
 // readPage loads all of a run, or of the part that --from and --to keep. If that is too long for memory, it says what to type.
 func (j *exportJob) readPage(ctx context.Context) (*recording, error) {

@@ -98,7 +98,7 @@ func readInfo(ctx context.Context, in *runFiles, warn io.Writer) (*infoJSON, err
 	info.Nodes = slices.AppendSeq([]string{}, maps.Keys(c.nodes))
 	slices.Sort(info.Nodes)
 	if info.Join = c.facts.Join(); info.Join != nil {
-		info.Start, info.Payload = info.Join.Start, "labels"
+		info.Start, info.Payload = info.Join.Start, cmp.Or(h.Payload, "labels")
 	}
 	warnOfJoin(warn, info.Join)
 	return info, nil
@@ -184,7 +184,7 @@ func (info *infoJSON) write(w io.Writer) error {
 	row("violations", "%d", info.Violations)
 	row("nodes", "%s", strings.Join(info.Nodes, " "))
 	row("digest", "%s", info.Digest)
-	if simulated {
+	if info.Payload != "labels" {
 		row("payload", "%s", info.Payload)
 	}
 	for _, name := range slices.Sorted(maps.Keys(info.Versions)) {

@@ -3,10 +3,12 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 
 	"github.com/spf13/pflag"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
@@ -18,8 +20,12 @@ type recordFlags struct{ live.Target }
 
 func (f *recordFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Path, "record", "", "record the run into `FILE`, for raftscope replay")
-	flags.VarPF((*payloadFlag)(&f.Payload), "payload", "", "keys/values to `KEEP`: whole (default), off or prefix=BYTES").DefValue = ""
+	addPayload(flags, &f.Payload)
 	flags.BoolVar(&f.Force, "force", false, "overwrite the FILE of --record")
+}
+
+func addPayload(flags *pflag.FlagSet, p *recorder.Payload) {
+	flags.VarPF((*payloadFlag)(p), "payload", "", "keys/values to `KEEP`: whole (default), off or prefix=BYTES").DefValue = ""
 }
 
 // payloadFlag is the value of --payload. It implements pflag.Value.
@@ -49,6 +55,13 @@ func (f *recordFlags) check(flags *pflag.FlagSet) error {
 		}
 	}
 	return nil
+}
+
+// warnOfValues says that another output of the run has what --payload keeps out of its recording.
+func (f *recordFlags) warnOfValues(w io.Writer, path string) {
+	if _, limited := f.Payload.Limit(); limited {
+		fmt.Fprintf(w, "raftscope: warning: %s has keys and values, despite --payload\n", human.Clean(path))
+	}
 }
 
 // checkInputs fails if the recording would overwrite a file that the run reads.

@@ -189,6 +189,7 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 		return err
 	}
 	if f.files != "" {
+		f.record.warnOfValues(s.err, f.files)
 		advise(s.out, "= the files are saved. To look at them, type: raftscope open %s\n", human.ShellWord(f.files))
 	}
 	if !verdict.OK() || !equal {

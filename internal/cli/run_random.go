@@ -201,6 +201,7 @@ func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Tria
 		if err := writeText(path, true, t.Scenario); err != nil {
 			return err
 		}
+		r.record.warnOfValues(r.s.err, path)
 		advise(r.s.out, "! %s is broken in epoch %d, cluster %d: %s\n! to see it: raftscope run %s\n",
 			broken.Rule, number, r.clusters, human.Clean(broken.Sentence), human.ShellWord(path))
 		if !r.flags.keepGoing {

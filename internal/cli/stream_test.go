@@ -114,6 +114,12 @@ func TestExportOfAPart(t *testing.T) {
 	for _, f := range exportFormats() {
 		out := filepath.Join(t.TempDir(), f.example)
 		status, says, errs := command(t, "export", path, "--to", f.name, "-o", out, "--from", "30s", "--to", "31s")
+		if f.name == "recording" { // it needs the beginning
+			if status != statusInput {
+				t.Errorf("a recording without its beginning: status %d", status)
+			}
+			status, says, errs = command(t, "export", path, "--to", f.name, "-o", out, "--to", "31s")
+		}
 		if status != statusOK || strings.Contains(errs, "warning") {
 			t.Errorf("%s: status %d\n%s%s", f.name, status, says, errs)
 		}

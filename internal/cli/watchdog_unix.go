@@ -38,6 +38,7 @@ func maybeWatchdog() {
 	(&terminal{in: os.Stdin, out: os.Stdout, before: orders.Before}).rescue()
 	fmt.Fprintln(os.Stderr, "raftscope:", orders.Files.report())
 	io.Copy(io.Discard, report)
+	orders.Files.redact()
 	os.Exit(0)
 }
 
@@ -59,7 +60,7 @@ func startWatchdog(t *terminal, files crashFiles, details *os.File) (dismiss fun
 	if err != nil {
 		return dismiss
 	}
-	orders, _ := json.Marshal(watchdogOrders{t.before, files}) // only numbers and a string
+	orders, _ := json.Marshal(watchdogOrders{t.before, files}) // only numbers and strings
 	dog := exec.Command(self)
 	dog.Env = append(os.Environ(), watchdogEnv+"="+string(orders))
 	dog.Stdin, dog.Stdout, dog.Stderr, dog.ExtraFiles = t.in, t.out, os.Stderr, []*os.File{far}

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/sm"
 )
@@ -31,6 +32,15 @@ type Ending struct {
 	Digest   sm.Digest // the one that it states, or zero
 	Lost     uint64    // how many events are known to be lost, because it is damaged
 	At       sm.Time   // when the run ended, or zero if the recording does not state it
+}
+
+// LostAtEnd returns how many events are lost after the last one, which has the number last. The numbers of the events show all other
+// losses.
+func (e Ending) LostAtEnd(events, last uint64) uint64 {
+	if gaps := last - events; e.Complete && e.Lost > gaps {
+		return min(e.Lost-gaps, wire.SeqMax-max(last, 1))
+	}
+	return 0
 }
 
 // Event is an event, with the machines that it names. Their Root can still change, unless it is Late.

@@ -38,7 +38,7 @@ var rooms = []room{
 	{[]string{"internal/base/source"}, "stacks, goroutines, variables, and the lines of raft's source", nil},
 	{[]string{"replay", "internal/grammar", "internal/payload", "internal/base/calls", "internal/window/keyframe", "internal/window/parts", "internal/window/divert"}, "the timeline, its queries, raft's rules, and the language of commands", nil},
 	{[]string{"internal/base/human", "internal/base/nodename"}, "plurals, durations, tables, clean text", nil},
-	{[]string{"recorder", "internal/base/wire"}, "the format of recordings", nil},
+	{[]string{"recorder", "internal/base/wire", "internal/strip"}, "the format of recordings, and what --payload leaves out", nil},
 	{[]string{"sm"}, "tracked state machines, and their kinds", nil},
 	{[]string{"internal/base", "internal/kv/pair"}, "files, memory, system calls, the size of a majority, the state hash", nil},
 }

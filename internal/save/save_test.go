@@ -242,8 +242,8 @@ func TestPayload(t *testing.T) {
 		}
 	}
 	var digest sm.Digest
-	for i := range events {
-		digest.Add(&events[i])
+	for i := range got {
+		digest.Add(&got[i])
 	}
 	if d, _ := f.Digest(); f.Header().Payload != "off" || d != digest {
 		t.Errorf("payload %q, digest %s, expected %s", f.Header().Payload, d, digest)

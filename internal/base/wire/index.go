@@ -109,7 +109,7 @@ type Summary struct {
 	Attributes uint64
 	Violations uint64
 	Seed       uint64
-	Digest     sm.Digest // of all events, before payload is removed
+	Digest     sm.Digest // of all events
 	Last       sm.Time   // of the newest event
 	End        sm.Time   // when the run ended; 0: not stored
 }

@@ -123,7 +123,7 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []tui.Mark, pat
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)
 	}
-	p.saved(human.Advice("Saved. To run the scenario, type: raftscope run ") + human.ShellWord(path))
+	p.saved(p.payloadWarning("The scenario") + human.Advice("Saved. To run the scenario, type: raftscope run ") + human.ShellWord(path))
 	return left, nil
 }
 
@@ -135,8 +135,16 @@ func (p *Pool) Share(ctx context.Context, at replay.View, noted ...notes.Note) (
 	if err != nil {
 		return "", plainError(fmt.Errorf("share: %w", err))
 	}
-	p.saved("To open " + human.Instant(at.Now()) + " of this run on any computer, type:\n" + line)
+	p.saved(p.payloadWarning("The line") + "To open " + human.Instant(at.Now()) + " of this run on any computer, type:\n" + line)
 	return line, nil
+}
+
+// payloadWarning returns a line that says that something has the keys and values, or "" if the user does not mind.
+func (s *Saver) payloadWarning(what string) string {
+	if !s.Redacts() {
+		return ""
+	}
+	return what + " has keys and values, despite --payload.\n"
 }
 
 func (s *Saver) saved(line string) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/strip"
 	"raftscope/internal/window/parts"
 	"raftscope/sm"
 )
@@ -56,7 +57,7 @@ func sameEvent(a, b sm.Event) bool {
 	if a.Text != b.Text && (sameText(a.Text, b.Text) || a.Type == sm.Command && sameCommand(a.Text, b.Text)) {
 		a.Text = b.Text
 	}
-	return sm.SameEvent(a, b)
+	return sm.SameEvent(a, b) || strip.Alike(a, b)
 }
 
 // sameCommand reports whether two commands do the same. The word wait only lets time pass.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"strings"
 
-	"raftscope/sm/catalog"
+	"raftscope/internal/strip"
 )
 
 // whole is how many bytes of each text a recording keeps if it has all of its payload.
@@ -12,7 +12,7 @@ const whole = math.MaxInt
 
 // uncut returns the beginning of a text and its full length. See recorder.Payload.
 func uncut(text string) (begin string, length int) {
-	c, _ := catalog.ParseClipped(text)
+	c, _ := strip.ParseClipped(text)
 	return c.Kept, c.Bytes
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftscope/internal/kv/pair"
+	"raftscope/internal/strip"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
@@ -68,7 +69,7 @@ func (h *lineage) data(v replay.View, node string) Data {
 	if d.Applied == 0 {
 		d.Applied = life.Number(catalog.AttrData)
 	}
-	if !d.partial {
+	if !d.partial && !strip.IsKeyed(h.hash) {
 		d.check(cmp.Or(h.hash, emptyHash))
 	}
 	return d

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/strip"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -21,7 +22,7 @@ type write struct {
 
 // writeOf reads an entry that was applied at an event. If it cannot, it says why.
 func writeOf(v replay.View, entry replay.MachineView, applied int) (w write, unknown string) {
-	if _, clipped := catalog.ParseClipped(entry.Label()); clipped {
+	if _, clipped := strip.ParseClipped(entry.Label()); clipped {
 		return w, "not known: the recording leaves out the payload"
 	}
 	request := catalog.ParseRequest(entry.Label())

@@ -112,8 +112,8 @@ func TestRoundTrip(t *testing.T) {
 	}{
 		{"whole", whole, `"complete":true`},
 		{"no events", recorded(t, recorder.Payload{}), `"digest":"0000000000000000"`},
-		{"no payload", recorded(t, recorder.PayloadPrefix(0), events), `"digest_of_lines"`},
-		{"a prefix of the payload", recorded(t, recorder.PayloadPrefix(2), events), `"digest_of_lines"`},
+		{"no payload", recorded(t, recorder.PayloadPrefix(0), events), `"complete":true`},
+		{"a prefix of the payload", recorded(t, recorder.PayloadPrefix(2), events), `"complete":true`},
 		{"births are lost", damaged(2), `"digest_of_lines"`},
 		{"the last events are lost", damaged(4), `"lost_at_end"`},
 		{"not closed", whole[:len(bytes.Join(pieces[:4], nil))+9], `"complete":false`},

@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/export"
 	"raftscope/sm"
 )
@@ -144,10 +143,7 @@ func (w *Writer) End(e export.Ending) error {
 		o.text("digest_of_lines", w.digest.String())
 	}
 	o.someInt("ended", int64(e.At))
-	// The numbers of the events show all other losses.
-	if gaps := w.last - w.events; e.Complete && e.Lost > gaps {
-		o.someInt("lost_at_end", int64(min(e.Lost-gaps, wire.SeqMax-max(w.last, 1))))
-	}
+	o.someInt("lost_at_end", int64(e.LostAtEnd(w.events, w.last)))
 	return w.finish()
 }
 

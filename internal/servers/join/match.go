@@ -113,6 +113,7 @@ func (m *matcher) add(msg *message, key route) {
 	if key.from == nil || key.to == nil || key.from == key.to || len(open) == operationsMax || open[msg.op] != nil {
 		return
 	}
+	key.request.Size = 0 // it is rounded in a stripped file
 	t := m.twins[key]
 	if t == nil {
 		t = &twins{key: key, crowded: -never}

@@ -14,6 +14,7 @@ type Options struct {
 	OnlyDumps bool          // write no continuous file
 	Window    time.Duration // how far back the ring reaches; 5 minutes by default
 	MemoryMax int           // bytes in the ring; 16 MiB by default
+	Strip     bool          // cut what may be users' data from every batch
 
 	// OpenFile replaces os.OpenFile, so that tests can make a disk hang or fail.
 	OpenFile func(path string, flag int, mode fs.FileMode) (File, error)

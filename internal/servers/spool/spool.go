@@ -52,6 +52,7 @@ type Spool struct {
 
 	packing sync.Mutex // guards packer and spare; taken before mu
 	packer  wire.Packer
+	strip   bool
 	spare   []byte
 
 	mu          sync.Mutex // never held while compressing or writing, so Put can take it
@@ -86,7 +87,7 @@ type batch struct {
 func Open(ctx context.Context, path string, o Options) (*Spool, error) {
 	o = o.withDefaults()
 	s := &Spool{path: path, continuous: path != "" && !o.OnlyDumps, ring: ring{window: o.Window, sizeMax: o.MemoryMax},
-		packer: wire.Packer{RatioMax: calls.RatioMax},
+		packer: wire.Packer{RatioMax: calls.RatioMax}, strip: o.Strip,
 		toPack: make(chan struct{}, 1), toWrite: make(chan struct{}, 1), dumps: make(chan dump),
 		closing: make(chan struct{}), finished: make(chan struct{})}
 	go s.packLoop()
@@ -200,6 +201,9 @@ func (s *Spool) pack() {
 	for _, a := range arrivals {
 		frame := inbox[:a.size]
 		inbox = inbox[a.size:]
+		if s.strip {
+			frame = stripped(frame)
+		}
 		if packed, err := s.packer.Pack(frame); err == nil {
 			frame = packed
 		}
@@ -214,6 +218,13 @@ func (s *Spool) pack() {
 		}
 		s.mu.Unlock()
 	}
+}
+
+// stripped returns a frame without users' data. If it cannot read the frame, it returns nothing, and readers see a gap.
+func stripped(frame []byte) []byte {
+	h, _ := wire.ParseFrameHeader(frame) // Decode refuses a wrong one
+	left, _ := calls.Strip(h, frame[wire.FrameHeaderLen:], 0)
+	return left
 }
 
 func wake(c chan<- struct{}) {

@@ -73,6 +73,9 @@ func (m *machine) Apply(*raft.Log) any {
 }
 
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
+	if err := m.server.refusal.Swap(nil); err != nil {
+		return nil, *err
+	}
 	time.Sleep(time.Duration(m.server.capture.Load()))
 	return m, nil
 }

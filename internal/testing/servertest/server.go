@@ -21,9 +21,10 @@ type Server struct {
 
 	store     *raft.InmemStore
 	snapshots *raft.InmemSnapshotStore
-	diskTime  atomic.Int64 // of one write, in nanoseconds
-	applyTime atomic.Int64 // of one entry
-	capture   atomic.Int64 // how long FSM.Snapshot takes
+	diskTime  atomic.Int64          // of one write, in nanoseconds
+	applyTime atomic.Int64          // of one entry
+	capture   atomic.Int64          // how long FSM.Snapshot takes
+	refusal   atomic.Pointer[error] // of the next snapshot
 	isCut     atomic.Bool
 
 	life  *life // nil while it is down
@@ -87,6 +88,12 @@ func (s *Server) Cut(off bool) { s.isCut.Store(off) }
 
 // Snapshot takes a snapshot, and compacts the log.
 func (s *Server) Snapshot() { s.cluster.check(s.life.raft.Snapshot().Error()) }
+
+// FailSnapshot asks for a snapshot that the state machine refuses with an error.
+func (s *Server) FailSnapshot(err error) {
+	s.refusal.Store(&err)
+	s.life.raft.Snapshot().Error() // it is that error
+}
 
 // Start starts a server that is down.
 func (s *Server) Start() {

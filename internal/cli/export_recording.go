@@ -1,0 +1,121 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
+	copied "raftscope/internal/export/recording"
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+	"raftscope/internal/servers/join"
+	"raftscope/internal/strip"
+)
+
+func exportRecording(ctx context.Context, j *exportJob) (next string, err error) {
+	_, limited := j.payload.Limit()
+	switch {
+	case j.in.cutsLater() && j.in.cut.from.text != "":
+		return "", errors.New("--from: a recording needs the beginning of its run, expected only --to, or another format")
+	case input.IsServer(j.output):
+		return "", fmt.Errorf("--output: %s is the recording of a server, expected another file", human.Clean(j.output))
+	case limited && len(j.in.paths) == 1 && input.IsServer(j.in.paths[0]) && !j.in.cut.given():
+		err = j.toFile(func(w io.Writer) error { return j.stripServer(ctx, w) })
+		return "It is still a server's recording, so it joins with those of the others.", err
+	case j.output == input.Stdin:
+		err = j.toFile(func(w io.Writer) error {
+			return j.withCopy(ctx, func(path string) error { return copyFile(w, path) })
+		})
+	default:
+		err = j.toPath(func(name string) error { return j.copyRun(ctx, name) })
+	}
+	return human.Advice("To look at it, type: raftscope replay ") + human.ShellWord(j.output), err
+}
+
+// copyRun writes the run as a new recording. It fails like stream.
+func (j *exportJob) copyRun(ctx context.Context, path string) error {
+	work, err := j.investigation(ctx)
+	if err != nil {
+		return err
+	}
+	to := &copied.Writer{Path: path, Work: work}
+	defer to.Close()
+	return j.stream(ctx, to)
+}
+
+// investigation returns what a copy gets besides its events. The other branches are commands, so they need all of the payload and
+// all of the run.
+func (j *exportJob) investigation(ctx context.Context) (save.Investigation, error) {
+	file, work := j.in.saved(j.s.err)
+	if len(work.Branches) == 0 {
+		return work, nil
+	}
+	if _, limited := j.payload.Limit(); !limited && !j.in.cutsLater() {
+		return work, file.ReadJournals()
+	}
+	if others := len(work.Branches) - 1; others > 0 {
+		fmt.Fprintf(j.s.err, "Left out: %d of %d branches, with their notes. To export one, resume the file, and save that branch.\n", others, others+1)
+	}
+	work = work.Redacted()
+	if main := &work.Branches[0]; j.in.cutsLater() {
+		r, err := j.readPart(ctx)
+		if err != nil {
+			return work, err
+		}
+		main.End, main.Cursor = notes.MomentOf(r.view), nil
+		main.Notes = main.Notes.Until(main.End)
+	}
+	return work, nil
+}
+
+// withCopy calls use with a temporary recording of the run.
+func (j *exportJob) withCopy(ctx context.Context, use func(path string) error) error {
+	folder, err := os.MkdirTemp("", "raftscope-export-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(folder)
+	path := filepath.Join(folder, "run"+input.RecordingEnd)
+	if err := j.copyRun(ctx, path); err != nil {
+		return err
+	}
+	return use(path)
+}
+
+func copyFile(w io.Writer, path string) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	_, err = io.Copy(w, file)
+	return writing(err)
+}
+
+// stripServer strips the recording of one server without joining it.
+func (j *exportJob) stripServer(ctx context.Context, w io.Writer) error {
+	bytes, _ := j.payload.Limit()
+	records, damaged, err := join.Strip(ctx, markedWriter{w}, j.in.paths[0], strip.Limit(bytes))
+	switch j.events = records; {
+	case err != nil:
+		return err
+	case records == 0:
+		return j.noEvents(damaged)
+	case damaged:
+		advise(j.s.err, "raftscope: %s: the recording is damaged, so calls are missing. For details, type: raftscope info %s\n", j.in, j.in.words())
+	}
+	return nil
+}
+
+// markedWriter returns its errors as a *writeError.
+type markedWriter struct{ io.Writer }
+
+func (w markedWriter) Write(b []byte) (int, error) {
+	n, err := w.Writer.Write(b)
+	return n, writing(err)
+}

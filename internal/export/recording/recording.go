@@ -1,0 +1,62 @@
+// Package recording exports a run in raftscope's own format.
+package recording
+
+import (
+	"cmp"
+
+	"raftscope/internal/base/wire"
+	"raftscope/internal/export"
+	"raftscope/internal/save"
+	"raftscope/recorder"
+	"raftscope/sm"
+)
+
+// Writer is the export.Writer of the format. Call Close, even after an error.
+type Writer struct {
+	Path string             // of a new file
+	Work save.Investigation // may be zero
+
+	file   *recorder.File
+	out    *save.Writer
+	events uint64
+	last   uint64 // the number of the last event
+	one    [1]sm.Event
+}
+
+// Begin implements export.Writer.
+func (w *Writer) Begin(run export.Run) (err error) {
+	if w.file, err = recorder.Create(w.Path, recorder.FileOptions{Header: run.Header, Copy: true}); err != nil {
+		return err
+	}
+	var kinds []sm.KindSpec
+	for _, k := range run.Kinds {
+		kinds = append(kinds, k.Spec())
+	}
+	w.out = save.NewWriter(w.file)
+	return w.file.WriteKinds(kinds)
+}
+
+// Event implements export.Writer.
+func (w *Writer) Event(e export.Event) error {
+	w.events, w.last, w.one[0] = w.events+1, e.Seq, *e.Event
+	return w.out.Take(w.one[:])
+}
+
+// Machine implements export.Writer. The events say everything.
+func (w *Writer) Machine(*export.Machine) error { return nil }
+
+// End implements export.Writer.
+func (w *Writer) End(e export.Ending) (err error) {
+	if len(w.Work.Branches) > 0 {
+		err = w.Work.Attach(w.file)
+	}
+	wire.SetEnd(w.file, e.At)
+	return cmp.Or(err, w.file.CloseAs(recorder.Ending{Complete: e.Complete, Digest: e.Digest, Lost: e.LostAtEnd(w.events, w.last)}))
+}
+
+// Close closes the file, unless End has.
+func (w *Writer) Close() {
+	if w.file != nil {
+		w.file.CloseAs(recorder.Ending{})
+	}
+}

@@ -1,0 +1,69 @@
+package calls
+
+import (
+	"raftscope/internal/base/wire"
+	"raftscope/internal/strip"
+)
+
+// Strip returns the frame of a batch without users' data, and without compression. It takes what Decode takes, and fails like it.
+// A batch has no hashes, and a join compares no texts. So each file can be stripped alone, and needs no secret.
+func Strip(h wire.FrameHeader, payload []byte, limit strip.Limit) (frame []byte, err error) {
+	b, err := Decode(h, payload, nil)
+	if err != nil {
+		return nil, err
+	}
+	var e Encoder
+	b.State.Last.Label = stripLabel(b.State.Last.Label, limit)
+	e.Begin(nil, &b.Head)
+	e.Stop(b.Stop)
+	for _, r := range b.Records {
+		Add(&e, r.At, stripCall(r.Call, limit))
+	}
+	return e.Finish(b.Until), nil
+}
+
+func stripCall(call Call, limit strip.Limit) Call {
+	switch c := call.(type) {
+	case Store:
+		for i := range c.Entries {
+			c.Entries[i].Label = stripLabel(c.Entries[i].Label, limit)
+		}
+	case Propose:
+		c.Label = stripLabel(c.Label, limit)
+		return c
+	case Restore:
+		c.Size = strip.Size(c.Size)
+		return c
+	case Done:
+		c.Size, c.Err = strip.Size(c.Size), limit.Error(c.Err)
+		return c
+	case Send:
+		c.Request.Size = strip.Size(c.Request.Size)
+		return c
+	case Receive:
+		c.Request.Size = strip.Size(c.Request.Size)
+		return c
+	case Answer:
+		c.Err = limit.Error(c.Err)
+		return c
+	case Line:
+		for i, a := range c.Args {
+			if !a.Server {
+				c.Args[i].Value = limit.Argument(a.Key, a.Value)
+			}
+		}
+		c.Message = limit.Error(c.Message)
+		return c
+	case Mark:
+		return Mark{limit.Mark(c.Text)}
+	}
+	return call
+}
+
+// stripLabel drops a label if nothing of it stays. Readers then show the size of the command.
+func stripLabel(label string, limit strip.Limit) string {
+	if limit == 0 {
+		return ""
+	}
+	return limit.Text(label)
+}

@@ -1,0 +1,139 @@
+package strip
+
+import (
+	"math"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"raftscope/sm/catalog"
+)
+
+// Limit is how many bytes of a user's text stay. Its methods give the same result if you apply them twice.
+type Limit int
+
+// labelHash matches the hash of a long value in its label.
+var labelHash = lazy(` #[0-9a-f]{8}| B, [0-9a-f]{8}\)`)
+
+// Text cuts a user's text: "set p...[16 bytes]", or "[16 bytes]" if nothing stays.
+func (l Limit) Text(s string) string {
+	c, _ := ParseClipped(s)
+	keep := min(int(l), len(c.Kept))
+	if keep > 0 {
+		if at := labelHash().FindStringIndex(c.Kept); at != nil {
+			keep = min(keep, at[0])
+		}
+	}
+	if keep == c.Bytes {
+		return s
+	}
+	for 0 < keep && keep < len(c.Kept) && !utf8.RuneStart(c.Kept[keep]) {
+		keep--
+	}
+	return catalog.Clipped{Kept: c.Kept[:keep], Bytes: c.Bytes}.String()
+}
+
+// colon joins the parts of an error, and precedes the arguments of a log line.
+const colon = ": "
+
+// Error keeps the known parts at the beginning of an error, and a cause from the system at its end. It cuts what is between them:
+// "failed to persist snapshot: [31 bytes]: no space left on device".
+func (l Limit) Error(s string) string {
+	known, rest := cutKnown(s)
+	if at := strings.LastIndex(rest, colon); at >= 0 && causes().has(rest[at+len(colon):]) {
+		return known + l.Text(rest[:at]) + rest[at:]
+	}
+	return known + l.Text(rest)
+}
+
+// cutKnown splits a text after its known parts and their colons.
+func cutKnown(s string) (known, rest string) {
+	for rest = s; rest != ""; {
+		n := max(phrases().begins(rest), causes().begins(rest))
+		if n == 0 {
+			break
+		}
+		rest = strings.TrimPrefix(rest[n:], colon)
+	}
+	return s[:len(s)-len(rest)], rest
+}
+
+var logArgument = lazy(`^( ?)([a-zA-Z][a-zA-Z -]*)=("(?:[^"\\]|\\.)*"|[^ "]*)`)
+
+// line strips a line of raft's log: "message: key=value key=value".
+func (l Limit) line(s string) string {
+	kept, rest := cutKnown(s)
+	first := len(kept)
+	for kept != "" {
+		found := logArgument().FindStringSubmatch(rest)
+		if found == nil || logKeys[found[2]] == unknownValue {
+			break
+		}
+		key, written := found[2], found[3]
+		value, err := strconv.Unquote(written)
+		if err != nil {
+			value = written
+		}
+		if left := l.Argument(key, value); left != value {
+			if written = left; strings.ContainsAny(left, ` "`) {
+				written = strconv.Quote(left)
+			}
+		}
+		kept, rest = kept+found[1]+key+"="+written, rest[len(found[0]):]
+	}
+	if more, spaced := strings.CutPrefix(rest, " "); spaced && len(kept) > first {
+		kept, rest = kept+" ", more
+	}
+	return kept + l.Error(rest)
+}
+
+// Argument strips the value of an argument in a line of raft's log.
+func (l Limit) Argument(key, value string) string {
+	switch logKeys[key] {
+	case plainValue:
+		return value
+	case errorValue:
+		return l.Error(value)
+	case sizeValue:
+		if n, err := strconv.ParseInt(value, 10, 64); err == nil {
+			return strconv.FormatInt(Size(n), 10)
+		}
+	}
+	return l.Text(value)
+}
+
+var storageError = lazy(`storage error: .*? cannot [a-z ]+: `)
+
+// Mark strips a mark in a server's recording. Marks are notes, so they stay, except for an error that the recorder has quoted.
+func (l Limit) Mark(s string) string {
+	if at := storageError().FindStringIndex(s); at != nil {
+		return s[:at[1]] + l.Error(s[at[1]:])
+	}
+	return s
+}
+
+// sizeStep is the precision of a snapshot's size, in bytes.
+const sizeStep = 1 << 10
+
+// Size rounds the size of a snapshot up. If an application compresses its snapshots, their exact sizes depend on the values.
+func Size(bytes int64) int64 {
+	return (min(bytes, math.MaxInt64-sizeStep) + sizeStep - 1) &^ (sizeStep - 1)
+}
+
+var (
+	stackLine = lazy(`^(?:goroutine \d+ .*\]:|\t.*\.(?:go|s):\d+(?: .*)?|created by \S+(?: in goroutine \d+)?|(?:fatal error|panic: runtime error): .*)$`)
+	stackCall = lazy(`^(\S+\.\S+|panic)\((?:0x[0-9a-f]+|[{}, ?._])*\)$`)
+)
+
+// Crash returns Go's report of a crash with only the stacks and the runtime's own errors. The arguments of calls are left out.
+func Crash(report string) string {
+	lines := strings.Split(report, "\n")
+	for i, line := range lines {
+		if call := stackCall().FindStringSubmatch(line); call != nil {
+			lines[i] = call[1] + "(...)"
+		} else if !stackLine().MatchString(line) {
+			lines[i] = Limit(0).Error(line)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
