@@ -16,6 +16,14 @@ func uncut(text string) (begin string, length int) {
 	return c.Kept, c.Bytes
 }
 
+// withoutTag returns the label of an entry without its keyed hash, which says nothing about another recording.
+func withoutTag(label string) string {
+	if c, cut := strip.ParseClipped(label); cut {
+		return c.String()
+	}
+	return label
+}
+
 // sameText reports whether two texts are equal, as far as the recordings have kept them.
 func sameText(a, b string) bool {
 	a, m := uncut(a)
