@@ -100,6 +100,9 @@ func newExport(s streams) *cobra.Command {
 				if job.in, err = s.findInput(c.Context(), args, cut); err != nil {
 					return err
 				}
+				if _, limited := job.payload.Limit(); limited && input.IsLine(args[0]) {
+					job.in.paths[0] = "shared-line" // an export has the name of its input, and this one has a digest
+				}
 				next, err := format.run(c.Context(), &job)
 				if err != nil || job.output == input.Stdin {
 					return err

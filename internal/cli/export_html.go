@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
@@ -53,15 +52,13 @@ func (j *exportJob) readStrippedPage(ctx context.Context) (r *recording, err err
 		return j.readPage(ctx)
 	}
 	whole, page := *j, *j
-	whole.in, page.in, page.s.err = new(*j.in), &runFiles{}, io.Discard // copying has warned
+	whole.in, page.in, page.s.err = new(*j.in), &runFiles{paths: j.in.paths}, io.Discard // copying has warned
 	if j.in.cutsLater() {
 		whole.in.cut, page.in.cut = cutFlags{}, j.in.cut
 	}
-	err = whole.withCopy(ctx, func(path string) error {
-		page.in.paths = []string{path}
-		if r, err = page.readPage(ctx); err != nil && strings.Contains(err.Error(), path) {
-			return errors.New(strings.ReplaceAll(err.Error(), path, j.in.String()))
-		}
+	err = whole.withCopy(ctx, func(path string) (err error) {
+		page.in.file = path
+		r, err = page.readPage(ctx)
 		return err
 	})
 	if err != nil {

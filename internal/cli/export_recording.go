@@ -24,7 +24,7 @@ func exportRecording(ctx context.Context, j *exportJob) (next string, err error)
 		return "", errors.New("--from: a recording needs the beginning of its run, expected only --to, or another format")
 	case input.IsServer(j.output):
 		return "", fmt.Errorf("--output: %s is the recording of a server, expected another file", human.Clean(j.output))
-	case limited && len(j.in.paths) == 1 && input.IsServer(j.in.paths[0]) && !j.in.cut.given():
+	case limited && len(j.in.servers) == 1 && !j.in.cut.given():
 		err = j.toFile(func(w io.Writer) error { return j.stripServer(ctx, w) })
 		return "It is still a server's recording, so it joins with those of the others.", err
 	case j.output == input.Stdin:
@@ -100,7 +100,7 @@ func copyFile(w io.Writer, path string) error {
 // stripServer strips the recording of one server without joining it.
 func (j *exportJob) stripServer(ctx context.Context, w io.Writer) error {
 	bytes, _ := j.payload.Limit()
-	records, damaged, err := join.Strip(ctx, markedWriter{w}, j.in.paths[0], strip.Limit(bytes))
+	records, damaged, err := join.Strip(ctx, markedWriter{w}, j.in.servers[0], strip.Limit(bytes))
 	switch j.events = records; {
 	case err != nil:
 		return err

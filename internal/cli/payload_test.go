@@ -115,6 +115,10 @@ func TestPayloadOffLeavesNothing(t *testing.T) {
 			t.Errorf("%s has %q", f.name, found)
 		}
 	}
+	line := strings.Fields(succeed(t, "share whole.rsc"))[2]
+	if succeed(t, "export "+line+" --payload off --to csv -o shared"); leaks(unpacked(t, "shared"), append(secrets, line[:12])) != nil {
+		t.Error("the export of a shared line has a part of it")
+	}
 	for _, file := range []string{"off.rsc", "off-copy.rsc"} {
 		var printed []byte
 		for _, line := range []string{"info", "check", "events", "events --explain", "tree", "logs", "nodes", "history", "slow", "diff whole.rsc"} {
