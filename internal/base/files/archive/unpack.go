@@ -131,20 +131,22 @@ func (u *unpacker) unpack() error {
 	})
 }
 
-// countedMax is how many bytes of a compressed tar file are inflated twice, to count its members first.
-const countedMax = 64 << 20
+// countedMin is how many bytes of a compressed tar file are inflated twice, to count its members first.
+const countedMin = 256 << 20
 
-// hasTooMany counts the members of a tar file, which is far faster than creating them. It leaves all errors to readTar.
+// hasTooMany counts the members of a tar file, which is far faster than creating them. It leaves all errors to readTar. In a compressed
+// one, it gives up if the members are so large that BytesMax would be reached first.
 func (u *unpacker) hasTooMany(file io.ReaderAt, size int64) bool {
-	if begins(file, gzipMagic) {
-		size = min(size, countedMax)
-	}
 	in, err := gunzipped(file, size)
-	r, members, bytes := tar.NewReader(in), u.members, uint64(0)
-	for (err == nil || errors.Is(err, tar.ErrInsecurePath)) && members <= MembersMax && u.fits(bytes) && u.ctx.Err() == nil {
+	_, skipsAtOnce := in.(io.Seeker)
+	r, members, bytes := tar.NewReader(in), u.members, int64(0)
+	for (err == nil || errors.Is(err, tar.ErrInsecurePath)) && members <= MembersMax && u.ctx.Err() == nil {
 		var h *tar.Header
 		if h, err = r.Next(); h != nil {
-			members, bytes = members+1, bytes+uint64(h.Size)
+			members, bytes = members+1, bytes+min(h.Size, BytesMax)
+		}
+		if !skipsAtOnce && bytes > countedMin+int64(members)*(BytesMax/MembersMax) {
+			break
 		}
 	}
 	return members > MembersMax
