@@ -187,20 +187,23 @@ func TestEveryCommandWithEveryInput(t *testing.T) {
 	for _, name := range []string{"XDG_STATE_HOME", "XDG_CACHE_HOME"} {
 		t.Setenv(name, t.TempDir())
 	}
-	table := &inputTable{t: t, temporary: t.TempDir(), tried: map[string]bool{}}
+	table := &inputTable{temporary: t.TempDir(), tried: map[string]bool{}}
 	t.Setenv(datadir.Env, table.temporary)
 	samples := inSamples(t)
 	for row, name := range names {
 		if usages[name] == nil {
 			t.Errorf("the table lacks the command %s", name)
 		}
-		for _, u := range usages[name] {
-			for column, in := range samples {
-				if tier.Full() || (row+column)%cellStride == 0 {
-					table.check(u, in)
+		t.Run(name, func(t *testing.T) {
+			table.t = t
+			for _, u := range usages[name] {
+				for column, in := range samples {
+					if tier.Full() || (row+column)%cellStride == 0 {
+						table.check(u, in)
+					}
 				}
 			}
-		}
+		})
 	}
 }
 
@@ -236,13 +239,15 @@ func (x *inputTable) check(u usage, in sample) {
 	}
 	hasRead := status != statusInput || u.then != "" && strings.Contains(errs, u.then)
 	m := gotAndExpected.FindStringSubmatch(errs)
+	contradicts := m != nil && strings.Contains(" "+m[2], " "+m[1])
+	isOneLine := all == errs && (strings.Count(errs, "\n") == 1 || in.cut) // a warning may come first
 	switch {
 	case hasRead != slices.Contains(strings.Fields(u.reads), in.kind):
 		x.t.Errorf("%q with %s: status %d, %s", args, in.kind, status, errs)
 	case in.cut && !strings.Contains(all, "cut off"):
 		x.t.Errorf("%q does not say that it is cut off: %s", args, errs)
 	case hasRead:
-	case strings.Count(errs, "\n") != 1 && !in.cut || all != errs || !strings.Contains(errs, in.says) || m != nil && strings.Contains(m[2], m[1]):
+	case !isOneLine || !strings.Contains(errs, in.says) || contradicts:
 		x.t.Errorf("%q with %s: expected one line that says what it is, got %s", args, in.kind, all)
 	case in.kind != "broken":
 		x.follow(args, errs, in, needsTerminal)
