@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"raftscope/internal/incident/serverlog/envelope"
 )
@@ -16,7 +17,7 @@ func isAlarm(k Kind) bool { return endsProcess(k) || k == AppError || k == Neigh
 
 func endsProcess(k Kind) bool { return k == Panicked || k == Died || k == StartFailed }
 
-// deathWording is how the runtime, the kernel or a supervisor says that a process has ended. Its pattern can have
+// deathWording is how the runtime, the kernel or a supervisor says that a process has ended, or is about to. Its pattern can have
 // the groups "why", "program" and "host". Without "why", the whole match says why.
 type deathWording struct {
 	word    string // in lower case; every match has it
@@ -32,12 +33,12 @@ func dies(word string, kind Kind, reason Reason, pattern string) deathWording {
 const (
 	unit = `(?:(?P<program>\S+)\.(?:service|scope):? .*)?`
 	// podState comes before a state of Kubernetes in kubectl's output and kubelet's log, but not in a sentence.
-	podState = `(?:^"?|(?P<host>\S+)\s+\d+/\d+\s+|(?i:reason|status|state)\W+|[(=]"?|(?:with|[Tt]erminated:?) )`
+	podState = `(?:^"?|(?P<host>\S+)\s+\d+/\d+\s+|(?i:reason|status|state)\W+|[(=]"?|(?:with|[Tt]erminated:?|^(?i:container|pod)(?: \S+)?(?: was)?) )`
 )
 
 var deathWordings = []deathWording{
-	dies("panic", Panicked, "", `^panic: (?P<why>.+?)(?: \[recovered.*\])?$`),
-	dies("fatal", Died, Fatal, `^fatal error: (?P<why>.+)`),
+	dies("panic: ", Panicked, "", `^panic: (?P<why>.+?)(?: \[recovered.*\])?$`),
+	dies("fatal error", Died, Fatal, `^fatal error: (?P<why>.+)`),
 	dies("out of memory", Died, OutOfMemory, `^runtime: out of memory`),
 	dies("sigsegv", Died, Fatal, `^SIGSEGV: .+`),
 	dies("sigbus", Died, Fatal, `^SIGBUS: .+`),
@@ -47,9 +48,12 @@ var deathWordings = []deathWording{
 	dies("killed", Died, OutOfMemory, `Killed process \d+ \((?P<program>[^)]+)\)`),
 	dies("out of memory", Died, OutOfMemory, `Kill process \d+ \((?P<program>[^)]+)\)`),
 	dies("oom-kill", Died, OutOfMemory, `oom-kill:.*task=(?P<program>[^,]+)`),
+	dies("oom-kill", AppError, "", `invoked oom-killer`),
 	dies("segfault", Died, Exited, `^(?P<why>segfault) at `),
 
 	dies("killed", Died, OutOfMemory, unit+`killed by the OOM killer`),
+	dies("memory pressure", Died, OutOfMemory, `Killed \S*/(?P<program>[^/]+)\.(?:service|scope) due to memory pressure`),
+	dies("watchdog", Died, Exited, unit+`(?P<why>Watchdog timeout)`),
 	dies("exited", Died, Exited, unit+`(?P<why>[Mm]ain process exited, code=\w+, status=[\w/]+)`),
 	dies("with result", Died, Exited, unit+`(?P<why>Failed with result '[\w-]+')`),
 	dies("(result", Died, Exited, `Active: .*\((?P<why>Result: [\w-]+)\)`),
@@ -60,14 +64,15 @@ var deathWordings = []deathWording{
 	dies("crashloop", Died, Exited, podState+`(?P<why>CrashLoopBackOff)`),
 	dies("back-off", Died, Exited, `Back-off restarting failed container`),
 	dies("liveness", Died, Exited, `Container (?P<program>\S+) (?P<why>failed liveness probe)`),
+	dies("liveness", AppError, "", `Liveness probe failed`),
 	dies("evicted", Died, Exited, podState+`(?P<why>Evicted)\b`),
-	dies("exit code", Died, Exited, `^Exit Code:\s+\d+`),
+	dies("exit code", Died, Exited, `^Exit Code:\s+\d+|terminated with exit code \d+`),
 
 	dies("exited", Died, Exited, `^(?P<host>\S+) (?P<why>exited with code \d+)`),
 	dies("exited", Died, Exited, `(?P<why>Exited \(\d+\)) .* ago`),
 	dies("not expected", Died, Exited, `(?P<program>\S+) \((?P<why>[^;]+); not expected\)`),
 	dies("killed", Died, Exited, `(?:^|: +\d+ |^signal: )(?P<why>[Kk]illed)(?:$|  )`),
-	dies("segmentation", Died, Exited, `(?:^|: +\d+ )(?P<why>Segmentation fault)(?:$|  | \()`),
+	dies("segmentation", Died, Exited, `(?:^|: +\d+ |^signal: )(?P<why>[Ss]egmentation fault)(?:$|  | \()`),
 	dies("exit status", Died, Exited, `^exit status \d+$`),
 }
 
@@ -86,18 +91,29 @@ var (
 
 // Words in lower case that choose the errors of an application.
 var (
-	raftErrors   = []string{"leader", "quorum", "enqueuing", "log not found", "for barrier"}
-	hostErrors   = []string{"out of memory", "allocate memory", "no space left", "open files", "panic"}
+	raftErrors = []string{"cluster leader", "no leader", "the leader", "not leader", "known leader", "leader not", "leadership", "quorum",
+		"enqueuing", "log not found", "for barrier", "apply log", "only works on new clusters"}
+	hostErrors   = []string{"out of memory", "allocate memory", "no space left", "open files", "panic:", "panic "}
 	startWords   = []string{"start", "initiali", "open store"}
-	failureWords = []string{"failed", "failure", "error:", "error ", "error=", "err=", "cannot ", "could not ", "unable to "}
+	failureWords = []string{"failed", "failure", "error:", "error ", "error=", "err=", "cannot ", "could not ", "unable to ", "panic "}
 )
+
+// deathWords has the word of each of the deathWordings.
+var deathWords = func() (words []string) {
+	for _, w := range deathWordings {
+		words = addNew(words, w.word)
+	}
+	return words
+}()
+
+var deathIndex = sync.OnceValue(func() *envelope.Words { return envelope.NewWords(deathWords...) })
 
 // alarmWords returns words of which every alarm has one, unless it mentions raft.
 func alarmWords() []string {
-	words := slices.Concat(raftErrors, hostErrors, []string{"fata", "[ftl]", " ftl ", "goroutine",
+	words := slices.Concat(deathWords, raftErrors, hostErrors, []string{"goroutine", "fata[0", "[ftl] ", "z ftl ", "m ftl ",
 		"t start", "to start", "r starting", "t initiali", "to initiali", "r initiali", "open store"})
-	for _, w := range deathWordings {
-		words = addNew(words, w.word)
+	for _, end := range " :]\"\t\x1b" { // of a level
+		words = append(words, "fatal"+string(end), "panic"+string(end))
 	}
 	return words
 }
@@ -109,12 +125,19 @@ func hasAny(text string, words []string) bool {
 // parseAlarm gives a Kind to a line that is not raft's. It reports whether the line is an alarm.
 func parseAlarm(l *envelope.Line, r *record) bool {
 	text := r.Line.Text
-	lower := strings.ToLower(text)
-	if parseDeath(l, r, lower) {
+	if deathIndex().In([]byte(text)) && parseDeath(l, r) {
 		return true
 	}
-	routine := l.Level != "" && l.Level != "ERROR" && l.Level != "WARN"
-	if routine || l.Level != "ERROR" && !hasAny(lower, failureWords) || isFrame(text) {
+	if program, ok := strings.CutPrefix(text, "Failed to start "); ok && string(l.Program) == "systemd" {
+		r.Kind, r.Reason, r.Crash = StartFailed, Exited, &Crash{Program: strings.TrimSuffix(program, ".")}
+		return true
+	}
+	if l.Level != "" && l.Level != "ERROR" && l.Level != "WARN" {
+		return false
+	}
+	lower := strings.ToLower(text)
+	complains := l.Level == "ERROR" || l.Level == "WARN" && mentionsRaft(text) || hasAny(lower, failureWords)
+	if !complains || isFrame(text) {
 		return false
 	}
 	// Without a time and a level, only the form tells an error from a sentence about one.
@@ -123,20 +146,30 @@ func parseAlarm(l *envelope.Line, r *record) bool {
 		return false
 	}
 	aboutRaft := mentionsRaft(text) || mentionsRaft(string(l.Logger)) || hasAny(lower, raftErrors)
+	var start []int
+	if l.Level != "WARN" && (mentionsRaft(text) || hasAny(lower, startWords)) {
+		start = failedStart.FindStringIndex(text)
+	}
 	switch r.Err = errorIn(text); {
-	case l.Level != "WARN" && (mentionsRaft(text) || hasAny(lower, startWords)) && failedStart.MatchString(text):
+	case start != nil && (l.Fatal || mentionsRaft(text) || isWholeServer(text[:start[0]]) && isWholeServer(string(l.Logger))):
 		r.Kind, r.Err, r.Crash = StartFailed, cmp.Or(r.Err, text), &Crash{}
 	case l.Fatal:
 		r.Kind, r.Reason, r.Err, r.Crash = Died, Fatal, withItsError(text, r.Err), &Crash{}
-	case aboutRaft && (l.Logged() || mentionsRaft(text)), l.Logged() && l.Level != "WARN" && hasAny(lower, hostErrors):
+	case start != nil, aboutRaft && (l.Logged() || mentionsRaft(text)), l.Logged() && l.Level != "WARN" && hasAny(lower, hostErrors):
 		r.Kind = AppError
 	}
 	return r.Kind != ""
 }
 
+// isWholeServer reports whether a logger, or the words before "failed to start", mean the server and not a part like its telemetry.
+func isWholeServer(subject string) bool {
+	subject = strings.ToLower(strings.Trim(subject, "=>:[] "))
+	return slices.Contains(raftPrograms, subject) || slices.Contains([]string{"", "agent", "server", "node", "core", "main", "app"}, subject)
+}
+
 // parseDeath reads a line that has one of the deathWordings.
-func parseDeath(l *envelope.Line, r *record, lower string) bool {
-	text := r.Line.Text
+func parseDeath(l *envelope.Line, r *record) bool {
+	text, lower := r.Line.Text, strings.ToLower(r.Line.Text)
 	for _, w := range deathWordings {
 		if !strings.Contains(lower, w.word) {
 			continue
@@ -158,17 +191,16 @@ func parseDeath(l *envelope.Line, r *record, lower string) bool {
 			return false
 		}
 		r.Kind, r.Reason, r.Err = w.kind, w.reason, strings.Join(strings.Fields(why), " ")
+		if w.kind == AppError {
+			r.Err = ""
+		}
 		r.Crash = &Crash{Program: group("program"), host: group("host")}
 		if w.kind == Died && (w.reason == OutOfMemory || hasAny(why, []string{"out of memory", "cannot allocate memory", "oom-kill"})) {
 			r.Reason, r.Err = OutOfMemory, "out of memory"
 		}
 		return true
 	}
-	if string(l.Program) == "systemd" && strings.HasPrefix(text, "Failed to start ") {
-		program := strings.TrimSuffix(strings.TrimPrefix(text, "Failed to start "), ".")
-		r.Kind, r.Reason, r.Crash = StartFailed, Exited, &Crash{Program: program}
-	}
-	return r.Kind != ""
+	return false
 }
 
 // withItsError returns a message with its error, and without its other values.

@@ -56,6 +56,12 @@ func TestAlarms(t *testing.T) {
 		{`"OOMKilled": true,`, "a died: out of memory.", ""},
 		{"a   0/1   CrashLoopBackOff   5   3m", "a died: CrashLoopBackOff.", ""},
 		{"  Warning  BackOff  2m (x9 over 5m)  kubelet  Back-off restarting failed container", "a died: Back-off restarting failed container.", ""},
+		{`E0309 10:00:05.000000 1 pod.go:19] "Error syncing pod" err="failed with CrashLoopBackOff: 5m"`, "a died: CrashLoopBackOff.", ""},
+		{"Container db was OOMKilled", "a died: out of memory.", ""},
+		{"command terminated with exit code 137", "a died: terminated with exit code 137.", ""},
+		{systemd + "db.service: Watchdog timeout (limit 30s)!", "died: Watchdog timeout.", ""},
+		{"[81.25] db invoked oom-killer: order=0", "The host of a logged an error once: db invoked oom-killer: order=0.", ""},
+		{"2025/03/09 10:00:05 http: panic serving 192.0.2.9: nil map", "logged an error once: http: panic serving 192.0.2.9: nil map.", ""},
 		{"a exited with code 137", "a died: exited with code 137.", "SIGKILL"},
 		{"sh: line 5:    81 Killed    db serve", "a died: Killed.", ""},
 
@@ -67,6 +73,8 @@ func TestAlarms(t *testing.T) {
 		{at5 + `[ERROR] agent: sync failed: error="No cluster leader"`, "The application on a logged an error once: sync failed: No cluster leader.", "knew no leader"},
 		{`time=2025-03-09T10:00:05Z level=error msg="Raft apply failed" err="timed out enqueuing operation"`,
 			"The application on a logged an error once: Raft apply failed: timed out enqueuing operation.", "too busy"},
+		{at5 + "[ERROR] main: metrics failed to start: port in use", "The application on a logged an error once: metrics failed to start: port in use.", ""},
+		{at5 + "[ERROR] dns: cannot start: port in use", "The application on a logged an error once: cannot start: port in use.", ""},
 		{at5 + "[ERROR] rpc: panic: nil map", "The application on a logged an error once: panic: nil map.", ""},
 	} {
 		for _, log := range []string{leads + c.line + "\n", c.line} {
@@ -150,5 +158,23 @@ func TestDeathInAFileOfItsOwn(t *testing.T) {
 	}
 	if slices.ContainsFunc(s.Servers, func(v Server) bool { return v.ID == "s2" && v.HasLog() }) || s.Findings[0].Topic != TopicDeath {
 		t.Errorf("got\n%s", textOf(t, s))
+	}
+}
+
+// Nothing says which of the pods could not start. It is still a finding.
+func TestAlarmWithoutAServer(t *testing.T) {
+	s := storyIn(t, "==> Error starting agent: Failed to start Raft: locked\ndb-0  0/1  CrashLoopBackOff  3  1m\ndb-1  0/1  CrashLoopBackOff  3  1m\n")
+	checkFirst(t, s, "db-0 died: CrashLoopBackOff.", "again and again")
+	if got := s.Findings[2].Headline; got != "server failed to start raft: locked." {
+		t.Errorf("got %q", got)
+	}
+}
+
+// The application writes local times without a zone, and raft writes its zone.
+func TestTwoFormsOfTime(t *testing.T) {
+	s := storyIn(t, "[store] 2025/03/09 10:00:00 node recovered successfully using peers.json\n"+strings.ReplaceAll(leads, "Z", "-0500")+
+		"[db] 2025/03/09 10:00:09 failed to open store: locked\n")
+	if first, last := s.timeText(s.Servers[0].First), s.timeText(s.Servers[0].Last); first != "10:00:00.000" || last != "10:00:09.000" {
+		t.Errorf("the lines last from %s to %s", first, last)
 	}
 }

@@ -88,7 +88,7 @@ func (r *reader) keepAlarm(f *file, l *envelope.Line, rec *record) {
 		rec.Kind, rec.Reason, rec.Crash = NeighborFailed, "", &Crash{Program: human.Clean(program)}
 	}
 	f.count(rec, 1)
-	rec.At = s.timeOfAlarm(l.Time)
+	rec.At = s.timeOfOther(l.Time)
 	rec.Until = rec.At
 	r.add(s, rec)
 }
@@ -150,8 +150,8 @@ func (s *stream) runs(program string) bool {
 	})
 }
 
-// timeOfAlarm returns the time of an alarm in the form of raft's times. It does not change that form.
-func (s *stream) timeOfAlarm(stamp envelope.Stamp) time.Time {
+// timeOfOther returns the time of a line that is not raft's in the form of raft's times. It does not change that form.
+func (s *stream) timeOfOther(stamp envelope.Stamp) time.Time {
 	if !s.process.seen {
 		return s.timeOf(stamp)
 	}

@@ -43,6 +43,9 @@ func withError(e *Event) string {
 	if e == nil || e.Err == "" {
 		return "."
 	}
+	if cause := gist(e.Err); strings.HasSuffix(cause, "…") {
+		return ": " + cause
+	}
 	return ": " + gist(e.Err) + "."
 }
 

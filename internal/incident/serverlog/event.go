@@ -89,7 +89,7 @@ const (
 	Panicked       Kind = "panicked"        // Crash
 	Died           Kind = "died"            // Crash. Reason: OutOfMemory, Fatal, Exited
 	StartFailed    Kind = "start-failed"    // Crash. Reason: Exited, if a supervisor says it
-	AppError       Kind = "app-error"       // the application complains about raft, or about its host's memory or disk
+	AppError       Kind = "app-error"       // the application complains about raft, or about its host. Crash, if the host does.
 	NeighborFailed Kind = "neighbor-failed" // any of these, but of another program on the host: Crash
 )
 

@@ -185,7 +185,7 @@ func (r *reader) decide(f *file) {
 	}
 	f.decided = true
 	for _, s := range rafts { // an alarm can come before the first line of its server
-		if own := r.streamOf(f, &s.line, &s.rec); own != nil && !own.process.seen {
+		if own := r.streamOf(f, &s.line, &s.rec); own != nil && !own.process.seen && s.rec.Kind != Recovered {
 			own.process.see(&s.line)
 			own.timeOf(s.line.Time)
 			f.latest = cmp.Or(f.latest, own)
@@ -205,9 +205,13 @@ func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
 	}
 	f.RaftLines++
 	f.latest = s
-	s.process.see(l)
 	f.guessed = f.guessed || l.Time.Guessed
-	rec.At = s.timeOf(l.Time)
+	if rec.Kind == Recovered { // the application's logger can have another form of time
+		rec.At = s.timeOfOther(l.Time)
+	} else {
+		s.process.see(l)
+		rec.At = s.timeOf(l.Time)
+	}
 	rec.Until = rec.At
 	r.add(s, rec)
 }

@@ -57,7 +57,7 @@ var importance = []Topic{
 	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicLoneVoter, TopicTwoLeaders, TopicFlapping, TopicNotMember,
 	TopicLostLeader, TopicPartition, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable,
 	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicNeighbors,
-	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeftovers, TopicLeaders,
+	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers,
 }
 
 // maxCited is how many lines a finding shows.

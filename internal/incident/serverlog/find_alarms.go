@@ -38,6 +38,9 @@ func (d death) cause() *Event {
 // continues reports whether the server's next line is about the same death. A supervisor can report one much later.
 func (d death) continues(e *Event) bool {
 	repeats := slices.ContainsFunc(d.lines, func(old *Event) bool { return withoutDigits(old.Line.Text) == withoutDigits(e.Line.Text) })
+	if last := d.lines.last(); last.Reason != Exited && e.Reason != Exited && (last.Kind == StartFailed) != (e.Kind == StartFailed) {
+		return false
+	}
 	return !repeats && (e.Reason == Exited || e.At.Sub(d.lines.end()) < deathWindow) && len(d.lines) < maxCited
 }
 
@@ -103,8 +106,12 @@ func withCause(e *Event) string {
 
 func meaningOfDeath(e *Event) string {
 	switch why := strings.ToLower(e.Err); {
-	case e.Kind == Panicked && strings.Contains(why, "log not found"):
-		return "Raft needs an entry that neither its log nor its snapshot has. The data directory may be damaged or incomplete."
+	case strings.Contains(why, "log not found"):
+		return "Its log lacks an entry that it needs. The data directory may be damaged or incomplete."
+	case strings.Contains(why, "any existing snapshots"):
+		return "It has snapshots, but can restore none of them. Raft logs the reason for each."
+	case hasAny(why, []string{"crashloop", "back-off"}):
+		return "It ends again and again, so Kubernetes delays its restarts. kubectl logs --previous may say why."
 	case strings.HasPrefix(why, "failed to save current term"):
 		return "Raft ends the process if it cannot store its term."
 	case strings.Contains(why, "invalid database"):
@@ -165,7 +172,11 @@ func (c *scene) appErrors(v *Server) {
 				severity = Notice
 			}
 		}
-		c.report(severity, TopicAppErrors, fmt.Sprintf("The application on %s logged %s %s: %s", v.Name, what, howOften(same.lines(), same.duration()), quoteOf(e)),
+		writer := "The application on"
+		if e.Crash != nil { // the kernel or a supervisor
+			writer = "The host of"
+		}
+		c.report(severity, TopicAppErrors, fmt.Sprintf("%s %s logged %s %s: %s", writer, v.Name, what, howOften(same.lines(), same.duration()), quoteOf(e)),
 			meaning, e, same.last())
 	}
 }

@@ -61,6 +61,16 @@ func (c *scene) loopback() {
 	}
 }
 
+// callsItself reports a candidate that gets its own request for a vote, although no line shows a wrong address.
+func (c *scene) callsItself(v *Server) {
+	own := c.by[v.Name].of(DuplicateVote).where(func(e *Event) bool { return e.Peer == v.Name })
+	if own != nil && !c.hasFinding(TopicLoopback, TopicSameAddress) {
+		c.report(Problem, TopicLoopback, fmt.Sprintf("%s was asked for its vote by its own address %s, so it may be calling itself.", v.Name, human.Times(own.lines())),
+			"The address of a peer may lead back to it. It then counts its own answer as a second vote. As the leader, it gets its own heartbeat and steps down.",
+			own[0], own.last())
+	}
+}
+
 // isWildcard reports whether an address is one to listen on, like [::]:8201. Any number of servers can have it.
 func isWildcard(address string) bool { return net.ParseIP(hostOf(address)).IsUnspecified() }
 

@@ -14,7 +14,7 @@ const maxPaste = 20
 
 // rest reports the failures that fit no pattern, as what they are. It leaves out routine warnings if a long log has a problem to show.
 func (c *scene) rest() {
-	rules := []func(*Server){c.failedRequests, c.otherErrors, c.loneVoter}
+	rules := []func(*Server){c.failedRequests, c.otherErrors, c.loneVoter, c.callsItself}
 	if !c.hasProblem() || len(c.events) <= maxPaste {
 		rules = append(rules, c.newerPeers, c.slowPeers, c.refusals, c.mismatches)
 	}

@@ -80,6 +80,8 @@ func TestPastes(t *testing.T) {
 		{paste(lacks, lacks, lacks),
 			"a rejected entries from the leader 3 times, because it cannot get entry 9 from its log, which ends at 7: log not found.", "may be stuck"},
 		{paste(`ERROR failed to accept connection: error="too many open files"`), "a logged an error once: failed to accept connection: too many open files.", ""},
+		{paste(`INFO entering candidate state: node="Node at h1:1 [Candidate]" term=2`, "WARN duplicate requestVote from: candidate=h1:1"),
+			"a was asked for its vote by its own address once, so it may be calling itself.", "second vote"},
 		{paste("WARN words of a later release"), "a logged a warning once: words of a later release.", ""},
 	} {
 		s, err := readFiles(t, Options{}, "a.log", c.log)

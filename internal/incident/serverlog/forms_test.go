@@ -237,6 +237,11 @@ func TestEveryClueCanBeFound(t *testing.T) {
 			t.Errorf("%q is too short", c.Text)
 		}
 	}
+	for _, word := range alarmWords() {
+		if len(word) < envelope.MinWord {
+			t.Errorf("%q is too short", word)
+		}
+	}
 }
 
 func TestTornGzip(t *testing.T) {

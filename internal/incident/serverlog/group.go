@@ -29,7 +29,7 @@ func (r *reader) untangle() (all []*stream) {
 	hosts := hostsOf(r.streams)
 	for _, s := range r.streams {
 		ids, addresses := selves(s.records)
-		if named := hosts[s.file]; s.host == "" && ids == nil && addresses == nil && len(named) > 0 {
+		if named := hosts[s.file]; s.host == "" && ids == nil && addresses == nil && len(named) > 0 && s.process.seen {
 			if len(named) > 1 {
 				s.skip(UnreadWriter, s.records)
 				continue

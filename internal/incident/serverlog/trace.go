@@ -43,8 +43,8 @@ func (t *trace) read(text string) {
 		return
 	}
 	function, inRaft := m[2], strings.HasSuffix(m[1], "hashicorp/") && strings.HasPrefix(m[2], "raft.")
-	if inRaft {
-		function, _, _ = strings.Cut(strings.NewReplacer("raft.(*Raft).", "", "raft.", "").Replace(function), ".func")
+	if inRaft { // Markdown can turn the star into an underscore
+		function, _, _ = strings.Cut(strings.NewReplacer("raft.(*Raft).", "", "raft.(_Raft).", "", "raft.", "").Replace(function), ".func")
 	}
 	switch {
 	case t.crash.Function == "":

@@ -191,10 +191,14 @@ func FuzzOpen(f *testing.F) {
 }
 
 func TestWordsAreFoundAnywhere(t *testing.T) {
-	for _, word := range []string{"raft", "Raft", "SNAPSHOT"} {
-		for before := range 4 {
-			if text := strings.Repeat("/", before) + word; !vocabulary.words.has([]byte(text), false) || vocabulary.words.has([]byte(text[:len(text)-1]+"x"), false) {
-				t.Errorf("%q is not told from other words", text)
+	for _, word := range []string{"killed", "panic: ", "snapshot", "out of memory"} {
+		words := NewWords(word)
+		for before := range 2 * stride {
+			for _, after := range []string{"", "\n", "(x)"} {
+				text := strings.Repeat("/", before) + strings.ToUpper(word) + after
+				if !words.In([]byte(text)) || words.In([]byte(strings.Replace(text, strings.ToUpper(word[:1]), "x", 1))) {
+					t.Errorf("%q is not told from other words", text)
+				}
 			}
 		}
 	}

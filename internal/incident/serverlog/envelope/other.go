@@ -8,11 +8,21 @@ import (
 )
 
 // errorLevels are the ways in which the formats say that a line is an error.
-var errorLevels = []string{"[error", "[err]", `:"error"`, "l=error", "\terror\t", " error ", " err ", "erro["}
+var errorLevels = []string{"[error]", "[error ", " [err]", "[crit]", "critical", `:"error"`, "level=error", "\terror\t", " error ", "z err ", "erro[0"}
 
-// wants reports whether a text is worth parsing.
+// wants reports whether a text is worth parsing. Most lines of a log are not, so this must be fast.
 func (s *Scanner) wants(text []byte) bool {
-	return s.following || s.Vocabulary.words.has(text, s.Other != nil && !s.sawError) || s.Vocabulary.find(text) != nil
+	words := s.Vocabulary.words
+	if s.Other != nil && !s.sawError {
+		words = s.Vocabulary.wordsAndErrors
+	}
+	return s.following || hasRaft(text) || words.In(text) || s.Vocabulary.find(text) != nil
+}
+
+// wantsLevel reports whether a value is a level that makes its record worth parsing.
+func (s *Scanner) wantsLevel(value []byte) bool {
+	level := levelOf(value)
+	return s.Other != nil && (level == fatal || level == "ERROR" && !s.sawError)
 }
 
 // passOn reports a text in which openText has found nothing.
@@ -23,7 +33,9 @@ func (s *Scanner) passOn(l Line, text []byte) {
 	}
 	p := otherPrefix(l, plaintext.Tidy(uncolored(text)))
 	message := bytes.TrimSpace(p.text[p.at:])
-	if p.quoted {
+	if p.leveled && p.follows('"') { // klog quotes the message, and its values follow
+		message = bytes.Replace(message, []byte(`"`), nil, 1)
+	} else if p.quoted {
 		message = unquoted(message)
 	}
 	if at := bytes.Index(message, []byte("\t{\"")); at > 0 { // zap's console format
@@ -104,7 +116,10 @@ func (p *prefix) knownWord(word []byte, unknown int) bool {
 	before, program := len(p.Names), p.Program
 	p.word(word)
 	named := len(p.Names) > before && p.Names[before].Place.Source != Word && p.Names[before].Place.Source != Tag
-	if p.leveled || named || !bytes.Equal(program, p.Program) {
+	if !bytes.Equal(program, p.Program) { // syslog has only the host before it
+		return unknown <= 1 || hasPrefix(p.text[p.at:], "[")
+	}
+	if p.leveled || named {
 		return true
 	}
 	enclosed := p.at < len(p.text) && bytes.IndexByte([]byte("])>"), p.text[p.at]) >= 0

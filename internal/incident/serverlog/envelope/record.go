@@ -69,7 +69,7 @@ var valueParents = []string{"fields", "Fields", "attributes", "context", "data",
 
 // messageIn returns the index of the field that most likely has a message of raft's, or -1.
 func (s *Scanner) messageIn(fields []field) int {
-	if !slices.ContainsFunc(fields, func(f field) bool { return s.wants(f.value) }) {
+	if !slices.ContainsFunc(fields, func(f field) bool { return s.wants(f.value) || s.wantsLevel(f.value) }) {
 		return -1
 	}
 	best, bestScore := -1, 0

@@ -50,7 +50,9 @@ func (s *Scanner) openText(l Line, text []byte) bool {
 		case hasPrefix(after, "="):
 			p.label(word, after)
 		default:
-			p.word(word)
+			if p.word(word); p.leveled && p.prose == 1 && !contains(after, `{"`) && !s.Vocabulary.mentions(rest) {
+				return false // another logger's message has begun
+			}
 		}
 	}
 	return false

@@ -3,6 +3,7 @@ package envelope
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
 )
 
 // Clue is a constant part of a message.
@@ -25,9 +26,11 @@ const (
 // Vocabulary recognizes raft's messages in any format. Lines without one are never parsed.
 type Vocabulary struct {
 	begins func(text []byte) bool
-	filter [1 << hashBits / 8]byte // a bit for the hash of each key of grams
+	filter [1 << hashBits / 64]uint64 // a bit for the hash of each key of grams
 	grams  map[uint64][]gramOf
-	words  wordIndex
+
+	words          *Words
+	wordsAndErrors *Words
 }
 
 type gramOf struct {
@@ -35,20 +38,15 @@ type gramOf struct {
 	offset int
 }
 
-// NewVocabulary indexes clues. begins reports whether a text begins with a message. words have at least 4 bytes,
+// NewVocabulary indexes clues. begins reports whether a text begins with a message. words have at least MinWord bytes,
 // and choose the lines for Scanner.Other.
 func NewVocabulary(clues []Clue, begins func(text []byte) bool, words ...string) *Vocabulary {
-	v := &Vocabulary{begins: begins, grams: map[uint64][]gramOf{}, words: wordIndex{grams: map[uint32][]wordAt{}}}
-	for _, word := range append([]string{"raft", snapshotLogger}, words...) {
-		v.words.add(word, false)
-	}
-	for _, word := range errorLevels {
-		v.words.add(word, true)
-	}
+	words = append(slices.Clip(words), snapshotLogger)
+	v := &Vocabulary{begins: begins, grams: map[uint64][]gramOf{}, words: NewWords(words...), wordsAndErrors: NewWords(append(words, errorLevels...)...)}
 	for i, c := range clues {
 		for offset := max(len(c.Text)-MinClue, 0); offset+gram <= len(c.Text); offset++ { // many begin with "failed to"
 			g := binary.LittleEndian.Uint64([]byte(c.Text[offset:]))
-			v.filter[hash(g)/8] |= 1 << (hash(g) % 8)
+			v.filter[hash(g)/64] |= 1 << (hash(g) % 64)
 			v.grams[g] = append(v.grams[g], gramOf{&clues[i], offset})
 		}
 	}
@@ -59,9 +57,9 @@ func hash(g uint64) uint64 { return g * 0x9e3779b97f4a7c15 >> (64 - hashBits) }
 
 // find returns the first sure clue in text, or else any, or nil.
 func (v *Vocabulary) find(text []byte) (found *Clue) {
-	for i := 0; i+gram <= len(text); i += stride {
-		g := binary.LittleEndian.Uint64(text[i : i+gram])
-		if h := hash(g); v.filter[h/8]&(1<<(h%8)) == 0 {
+	for i := 0; i < len(text)-gram+1; i += stride {
+		g := binary.LittleEndian.Uint64(text[i:])
+		if h := hash(g); v.filter[h/64]&(1<<(h%64)) == 0 {
 			continue
 		}
 		for _, of := range v.grams[g] {
@@ -73,6 +71,11 @@ func (v *Vocabulary) find(text []byte) (found *Clue) {
 		}
 	}
 	return found
+}
+
+// mentions reports whether a text can have a message of raft's.
+func (v *Vocabulary) mentions(text []byte) bool {
+	return hasRaft(text) || contains(text, snapshotLogger) || v.find(text) != nil
 }
 
 // Resembles reports whether a text has words that only raft logs, or one of its messages and its logger.
