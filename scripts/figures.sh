@@ -61,9 +61,11 @@ travel() {
 files() {
   baseline ./engine/store '^BenchmarkRead$' -benchtime 3x -entries 200000
   measure ./internal/incident/store '^BenchmarkRead$' -benchtime 3x -entries 200000
-  measure ./internal/incident/serverlog '^BenchmarkRead$' -benchtime 1x -log-mib 256 -log-dir "$tmp" > /dev/null
-  compare open --text "$tmp/one-percent.log"
-  compare open --text "$tmp/only-raft.log"
+  for mib in 256 1024; do
+    measure ./internal/incident/serverlog '^BenchmarkRead$' -benchtime 1x -log-mib "$mib" -log-dir "$tmp" > /dev/null
+    compare open --text "$tmp/one-percent.log"
+    compare open --text "$tmp/only-raft.log"
+  done
   measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb 200 -traces "$tmp" > /dev/null
   compare import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"
 }

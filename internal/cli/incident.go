@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -56,10 +57,9 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, all []input.Input, exp
 			return nil, fmt.Errorf("--as: %w", err)
 		}
 	}
-	if _, err := s.terminal(""); err == nil {
-		defer sayIfSlow(s.err, "reading the files")()
-	}
-	in, err := incident.OpenPacked(c.Context(), &s.files.Copies, namesOf(all), names)
+	progress, erase := showReading(s)
+	in, err := incident.OpenPacked(c.Context(), &s.files.Copies, namesOf(all), names, progress)
+	erase()
 	if err == nil || c.Context().Err() != nil {
 		return in, err
 	}
@@ -71,6 +71,23 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, all []input.Input, exp
 		err = errors.New(text + "expected " + expected)
 	}
 	return nil, err
+}
+
+// showReading says that reading the files takes a while, and then how far the logs are.
+func showReading(s streams) (progress func(done, total int64), erase func()) {
+	quiet := func() {}
+	if _, err := s.terminal(""); err == nil {
+		quiet = sync.OnceFunc(sayIfSlow(s.err, "reading the files"))
+	}
+	line, eraseLine := showProgress(s.err, "reading the logs", nowhere{})
+	progress = func(done, total int64) {
+		quiet() // so only one of them writes
+		line.Reached(done, total)
+	}
+	return progress, func() {
+		quiet()
+		eraseLine()
+	}
 }
 
 func namesOf(all []input.Input) (names []string) {

@@ -204,7 +204,7 @@ func TestArchivesAndStandardInput(t *testing.T) {
 func rehearsePacked(t *testing.T, path string) {
 	var copies archive.Copies
 	defer copies.Close()
-	in, err := incident.OpenPacked(t.Context(), &copies, []string{path}, nil)
+	in, err := incident.OpenPacked(t.Context(), &copies, []string{path}, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"sort"
 	"sync"
 
+	"raftscope/internal/base/files/nameless"
 	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/base/files/userfile"
 )
@@ -63,10 +64,10 @@ func sizeOnDisk(file *os.File) int64 {
 // addPiece prefers the cache, because the folder for temporary files is often in memory.
 func (s *Spool) addPiece(from int64) error {
 	folder := userfile.Cache("")
-	file, err := createNameless(folder)
+	file, err := nameless.Create(folder)
 	if err != nil {
 		var second error
-		if file, second = createNameless(os.TempDir()); second != nil {
+		if file, second = nameless.Create(os.TempDir()); second != nil {
 			return diskError(cmp.Or(folder, os.TempDir()), err)
 		}
 		folder = os.TempDir()

@@ -82,8 +82,10 @@ func (d *directory) byLabel(v *server, _ string) ref {
 func (d *directory) byLeadership(v *server, _ string) ref {
 	leads := false
 	for _, rec := range v.records {
-		if needs, leaves := roleRule(rec); needs != "" || leaves != "" {
-			leads = leaves == Leader && !rec.thinned
+		if needs, leaves := roleRule(&rec.Event); needs != "" || leaves != "" {
+			leads = leaves == Leader
+		} else if rec.afterDrop {
+			leads = false
 		}
 		if leads && rec.Reason == HasLeader && v.addresses == nil && !d.hasLog(rec.leader.address) {
 			return rec.leader

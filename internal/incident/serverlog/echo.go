@@ -84,10 +84,11 @@ type match struct {
 
 // pairing holds the possible matches between two logs.
 type pairing struct {
-	a, b    *server
-	window  time.Duration // in which the true matches lie
-	matches []match       // by offset
-	must    uint64        // the echoes that must have a cause
+	a, b      *server
+	window    time.Duration // in which the true matches lie
+	canBeSame bool          // the certain bounds allow that the clocks agree
+	matches   []match       // by offset
+	must      uint64        // the echoes that must have a cause
 }
 
 // echoBounds returns the certain bounds, narrowed by the echoes.
@@ -96,13 +97,14 @@ func echoBounds(logs []*server, certain bounds) bounds {
 	for a := range logs[:min(len(logs), maxEchoLogs)] {
 		for b := range a {
 			p := pairing{a: logs[a], b: logs[b], window: maxDelay + logs[a].resolution() + logs[b].resolution()}
+			p.canBeSame = certain[a][b] >= 0 && certain[b][a] >= 0
 			p.collect(p.a, p.b, 0, 1)
 			p.collect(p.b, p.a, maxEchoes, -1)
 			p.matches = slices.DeleteFunc(p.matches, func(x match) bool {
 				return x.offset > certain[a][b]+p.window || x.offset < -certain[b][a]-p.window
 			})
 			slices.SortFunc(p.matches, func(x, y match) int { return cmp.Compare(x.offset, y.offset) })
-			if center, ok := p.agree(certain[a][b] >= 0 && certain[b][a] >= 0); ok {
+			if center, ok := p.agree(); ok {
 				lo, hi := p.narrow(center)
 				m[a][b], m[b][a] = min(m[a][b], hi), min(m[b][a], -lo)
 			}
@@ -114,10 +116,16 @@ func echoBounds(logs []*server, certain bounds) bounds {
 // collect adds the matches of some of to's echoes with all of from's causes.
 func (p *pairing) collect(from, to *server, firstBit int, sign time.Duration) {
 	var causes [messages][]time.Time
+	var classes [messages][]*class
 	for _, rec := range from.records {
 		if m := sends(rec, to.Name); m != noMessage && len(causes[m]) < maxCauses {
-			causes[m] = append(causes[m], rec.At)
+			causes[m], classes[m] = append(causes[m], rec.At), addNew(classes[m], rec.class)
 		}
+	}
+	// An echo whose cause was left out would speak against equal clocks.
+	unfair := func(m message, at time.Time) bool {
+		return p.canBeSame && (len(causes[m]) == maxCauses && at.After(causes[m][maxCauses-1]) ||
+			slices.ContainsFunc(classes[m], func(c *class) bool { return c.mayLack(at, p.window) }))
 	}
 	var echoes []*record
 	var taken [messages]int
@@ -125,7 +133,7 @@ func (p *pairing) collect(from, to *server, firstBit int, sign time.Duration) {
 		if rec.Kind == BecameFollower && (i == 0 || to.records[i-1].Role == Follower) {
 			continue // it starts, or it has said why it steps down
 		}
-		if m, _ := receives(rec, from.Name); causes[m] != nil && taken[m] < maxCauses/2 {
+		if m, _ := receives(rec, from.Name); causes[m] != nil && taken[m] < maxCauses/2 && !unfair(m, rec.At) {
 			echoes = append(echoes, rec)
 			taken[m]++
 		}
@@ -168,7 +176,7 @@ func (p *pairing) support(offset time.Duration) int {
 
 // agree returns the offset that the echoes agree on. It takes less to confirm that two clocks are the
 // same, or whole time zones apart, than to shift one.
-func (p *pairing) agree(canBeSame bool) (offset time.Duration, ok bool) {
+func (p *pairing) agree() (offset time.Duration, ok bool) {
 	best, second := 0, 0
 	supports := make([]int, len(p.matches))
 	for i, x := range p.matches {
@@ -183,7 +191,7 @@ func (p *pairing) agree(canBeSame bool) (offset time.Duration, ok bool) {
 	}
 	zone := offset.Round(zoneStep)
 	switch {
-	case canBeSame && p.support(0) >= max(best, 1):
+	case p.canBeSame && p.support(0) >= max(best, 1):
 		return 0, true
 	case zone != 0 && zone.Abs() < 26*time.Hour && p.support(zone) > second:
 		return zone, true

@@ -36,7 +36,13 @@ func isOperation(part string) bool {
 	return strings.HasPrefix(part, "failed to ")
 }
 
-func gistOf(e *Event) string { return gist(e.Err) }
+// gistOf remembers its result, because many rules ask for it.
+func gistOf(e *Event) string {
+	if e.gist == "" && e.Err != "" {
+		e.gist = gist(e.Err)
+	}
+	return e.gist
+}
 
 // withError returns the end of a sentence about a failure.
 func withError(e *Event) string {

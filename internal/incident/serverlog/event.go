@@ -29,7 +29,13 @@ type Event struct {
 
 	Line Line `json:"line"` // one of its lines: the first in the file
 
-	order int // its index in Story.Events
+	// Thinned is set if it counts similar lines of a long log, between which others were written. Its numbers are those of the first.
+	Thinned bool `json:"thinned,omitempty"`
+
+	gist  string // of Err; see gistOf
+	kept  bool   // a finder needs it as it is
+	marks mark
+	order int // among all events, also those that were thinned out
 }
 
 // Crash is what the lines tell about the end of a process, besides its error.

@@ -74,8 +74,10 @@ func (r *reader) readFile(ctx context.Context, in Input) error {
 }
 
 func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
+	ctx, r.stop = context.WithCancel(ctx)
+	defer r.stop()
 	r.files = append(r.files, f)
-	counts, err := scan(contextReader{ctx, src}, math.MaxInt64, &envelope.Scanner{
+	counts, err := scan(contextReader{ctx, io.TeeReader(src, &r.progress)}, math.MaxInt64, &envelope.Scanner{
 		Vocabulary: r.vocabulary,
 		Found:      func(l envelope.Line) { r.readLine(f, &l) },
 		Other:      func(l envelope.Line) bool { return r.readOther(f, &l) },
@@ -83,10 +85,9 @@ func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 			f.skip(UnreadForm, 1, Line{File: f.Path, Number: number, Text: clipped(text)})
 		},
 	})
-	if ctx.Err() != nil {
-		return ctx.Err()
+	if r.decide(f); ctx.Err() != nil {
+		return cmp.Or(r.failure, ctx.Err())
 	}
-	r.decide(f)
 	f.Lines = max(counts.Lines, f.RaftLines+f.Failures) // one line of JSON can have them all
 	if err != nil {
 		f.skip(UnreadDamage, 0, Line{File: f.Path, Number: counts.Lines, Text: err.Error()})
@@ -149,7 +150,7 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 		f.cut++
 	case rafts && (rec.torn || l.Torn):
 		f.skip(UnreadForm, 1, rec.Line)
-		if _, leaves := roleRule(&rec); rec.Kind == Started || leaves == "" && rec.peer == (ref{}) {
+		if _, leaves := roleRule(&rec.Event); rec.Kind == Started || leaves == "" && rec.peer == (ref{}) {
 			return
 		}
 	}

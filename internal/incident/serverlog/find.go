@@ -75,20 +75,24 @@ type scene struct {
 	aside    events            // alarms that say nothing about a server's role
 	by       map[string]events // the lines of each server
 	about    map[string]events // the lines of others that have it as their peer
+	missed   map[string]events // the heartbeat timeouts that name it as the leader
 	reigns   []*reign
 	findings []Finding
 
 	explained map[*Event]bool // lines that an earlier finding covers
+	history   *history
+	past      *past
 }
 
 // find returns the findings, most important first.
-func find(s *Story) (all []Finding) {
-	scenes := scenesOf(s)
+func find(s *Story, h *history) (all []Finding) {
+	scenes := scenesOf(s, h)
 	for i, c := range scenes {
 		if c.where = "in these lines"; len(scenes) > 1 {
 			c.where = fmt.Sprintf("in the lines of cluster %d", i+1)
 		}
 		c.reigns = c.findReigns()
+		c.addWinners()
 		for _, rule := range []func(){c.loopback, c.sameAddress, c.sameTerm, c.lostLeaders, c.elections, c.scatteredElections, c.partitions, c.membership} {
 			rule()
 		}
@@ -101,6 +105,7 @@ func find(s *Story) (all []Finding) {
 		c.rest()
 		c.openElection()
 		c.summary()
+		c.settleReigns()
 		all = append(all, c.findings...)
 	}
 	if len(scenes) > 1 {
@@ -119,24 +124,32 @@ func find(s *Story) (all []Finding) {
 	return all
 }
 
-func scenesOf(s *Story) (scenes []*scene) {
-	of := map[string]*scene{}
+func scenesOf(s *Story, h *history) (scenes []*scene) {
+	servers := map[string]*Server{}
 	for i := range s.Servers {
 		v := &s.Servers[i]
-		for len(scenes) <= v.Cluster {
-			scenes = append(scenes, &scene{Story: s, by: map[string]events{}, about: map[string]events{}, explained: map[*Event]bool{}})
+		for n := len(scenes); n <= v.Cluster; n++ {
+			h.pasts[n] = cmp.Or(h.pasts[n], &past{spells: map[string]*pastSpells{}})
+			scenes = append(scenes, &scene{
+				Story: s, history: h, past: h.pasts[n], by: map[string]events{}, about: map[string]events{},
+				missed: map[string]events{}, explained: map[*Event]bool{},
+			})
 		}
-		of[v.Name] = scenes[v.Cluster]
-		of[v.Name].servers = append(of[v.Name].servers, v)
+		servers[v.Name], scenes[v.Cluster].servers = v, append(scenes[v.Cluster].servers, v)
 	}
-	for i := range s.Events {
-		e := &s.Events[i]
-		c := of[e.Server]
+	for _, e := range h.lines {
+		v := servers[e.Server]
+		v.doubtRole(e)
+		e.kept = false
+		c := scenes[v.Cluster]
 		if e.Kind == AppError || e.Kind == NeighborFailed {
 			c.aside = append(c.aside, e)
 			continue
 		}
 		c.events, c.by[e.Server] = append(c.events, e), append(c.by[e.Server], e)
+		if e.Kind == HeartbeatTimeout {
+			c.missed[e.Leader] = append(c.missed[e.Leader], e)
+		}
 		if e.Peer != "" && e.Peer != e.Server {
 			c.about[e.Peer] = append(c.about[e.Peer], e)
 		}

@@ -64,9 +64,12 @@ func (c *scene) deaths(v *Server) {
 	var causes events
 	deathOf := map[*Event]death{}
 	for _, d := range c.deathsOf(v) {
-		causes, deathOf[d.cause()] = append(causes, d.cause()), d
 		for _, e := range d.lines {
-			c.explained[e] = e != d.cause()
+			if c.recall(e, causesDeath, e == d.cause()) {
+				causes, deathOf[e] = append(causes, e), d
+			} else {
+				c.explained[e] = true
+			}
 		}
 	}
 	groups := causes.groups(func(e *Event) string { return string(e.Kind) + withoutDigits(gistOf(e)) })

@@ -14,33 +14,13 @@ const minRounds = 3
 
 // campaignsOf returns a server's longest series of campaigns: the lines that start them.
 func (c *scene) campaignsOf(name string) events {
+	// A server had a leader since its last campaign if it names one, also when it times out.
 	settled := func(e *Event) bool {
-		return e.Count == 1 && (e.Kind == BecameLeader || e.Kind == InstalledSnapshot || e.Kind == Truncated ||
-			e.Leader != "" && e.Kind != HeartbeatTimeout)
+		return e.Kind == BecameLeader || e.Kind == InstalledSnapshot || e.Kind == Truncated || e.Leader != ""
 	}
-	var lines events
-	for _, e := range c.by[name] {
-		if e.Kind == HeartbeatTimeout && e.Leader != "" && e.Count == 1 { // it had a leader since the last campaign
-			lines = append(lines, &Event{At: e.At, Count: 1, Kind: BecameLeader})
-		} else if e.Kind == BecameCandidate || settled(e) {
-			lines = append(lines, e)
-		}
-	}
-	var best events
-	for _, spell := range lines.spells(unbounded, settled) {
-		// A follower that has found a leader logs nothing. So a long pause ends a series, unless the terms rose in it.
-		start := 0
-		for i := 1; i <= len(spell); i++ {
-			if i < len(spell) && (spell[i].At.Sub(spell[i-1].Until) < time.Minute || c.keptCampaigning(spell[i-1], spell[i])) {
-				continue
-			}
-			if spell[start:i].lines() > best.lines() {
-				best = spell[start:i]
-			}
-			start = i
-		}
-	}
-	return best
+	lines := c.by[name].where(func(e *Event) bool { return e.Kind == BecameCandidate || settled(e) })
+	// A follower that has found a leader logs nothing. So a long pause ends a series, unless the terms rose in it.
+	return c.heaviest(lines, spellRule{name: "campaigns of " + name, pause: time.Minute - 1, ends: settled, joins: c.keptCampaigning})
 }
 
 // keptCampaigning reports whether a server is a candidate on both sides of lines that its log lacks, with far more terms between
@@ -186,12 +166,9 @@ func (c *scene) silentLeader(v *Server) {
 		}
 	}
 	slices.SortFunc(changes, time.Time.Compare)
-	timeouts := c.events.where(func(e *Event) bool {
-		if e.Kind != HeartbeatTimeout || e.Leader != v.Name || c.explained[e] {
-			return false
-		}
+	timeouts := c.missed[v.Name].where(func(e *Event) bool {
 		i, _ := slices.BinarySearchFunc(changes, e.At.Add(-time.Minute), time.Time.Compare)
-		return i == len(changes) || changes[i].Sub(e.At) > time.Minute
+		return !c.recall(e, nearChange, i < len(changes) && changes[i].Sub(e.At) <= time.Minute) && !c.explained[e]
 	})
 	if timeouts == nil {
 		return

@@ -36,16 +36,43 @@ func (c *scene) sameTerm() {
 	}
 }
 
+// endsToTell returns the first leaderships that ended and the last one. Planned ends and restarts are chosen apart, and
+// each way to end is told at least once. So routine changes cannot hide a loss.
+func (c *scene) endsToTell() (told []*reign) {
+	type way struct {
+		how       ending
+		overtaken bool
+	}
+	groups, seen := map[ending][]*reign{}, map[way]bool{}
+	for _, r := range c.reigns {
+		unlogged := r.how == endUnseen || r.how == endStopped || r.how == endMissing
+		if unlogged && (r.next == nil || r.next.leader == r.leader) {
+			continue
+		}
+		w, group := way{r.how, r.end != nil && r.overtaken()}, endUnseen
+		if c.transferred(r) {
+			w.how = endOnPurpose
+		}
+		if w.how == endOnPurpose || w.how == endStopped {
+			group = w.how
+		}
+		if groups[group] = append(groups[group], r); !seen[w] || len(groups[group]) < maxLosses {
+			seen[w], told = true, append(told, r)
+		}
+	}
+	for _, group := range groups {
+		told = addNew(told, group[len(group)-1])
+	}
+	slices.SortFunc(told, func(a, b *reign) int { return a.number - b.number })
+	for _, r := range told {
+		keep(r.start())
+	}
+	return told
+}
+
 // lostLeaders reports how leaderships ended.
 func (c *scene) lostLeaders() {
-	ended := slices.DeleteFunc(slices.Clone(c.reigns), func(r *reign) bool {
-		unlogged := r.how == endUnseen || r.how == endStopped || r.how == endMissing
-		return r.how == endThinned || unlogged && (r.next == nil || r.next.leader == r.leader)
-	})
-	if len(ended) > maxLosses {
-		ended = append(ended[:maxLosses-1], ended[len(ended)-1])
-	}
-	for _, r := range ended {
+	for _, r := range c.endsToTell() {
 		switch r.how {
 		case endLease:
 			c.lostLease(r)
@@ -230,7 +257,7 @@ func (c *scene) transferred(r *reign) bool {
 	i, _ := slices.BinarySearchFunc(lines, won, inOrder)
 	before := lines[max(i-50, 0):i].of(BecameCandidate, HeartbeatTimeout, ElectionTimeout, BecameFollower).during(won.At.Add(-repeatWindow), won.At)
 	n := len(before)
-	return n > 0 && before[n-1].Kind == BecameCandidate && (n == 1 || before[n-2].Kind == BecameFollower)
+	return c.recall(r.end, endsByTransfer, n > 0 && before[n-1].Kind == BecameCandidate && (n == 1 || before[n-2].Kind == BecameFollower))
 }
 
 func (c *scene) missingStepDown(r *reign) {
@@ -271,16 +298,12 @@ func (c *scene) vanished(r *reign) {
 
 // flapping finds the time in which the leadership was lost most often.
 func (c *scene) flapping() {
-	var ends, silent events
 	for _, r := range c.reigns {
-		if r.lost() && !c.transferred(r) {
-			ends = append(ends, r.end)
+		if r.end != nil {
+			c.recall(r.end, endsByLoss, r.lost() && !c.transferred(r))
 		}
 	}
-	// Of thinned lines, only their number is known.
-	ends = append(ends, c.events.of(SteppedDown).because(NoQuorum).where(func(e *Event) bool { return e.Count > 1 })...)
-	slices.SortFunc(ends, inOrder)
-	spell := largest(ends.spells(flapPause, nil))
+	spell := c.heaviest(c.events.where(func(e *Event) bool { return e.marks&endsByLoss != 0 }), spellRule{name: "losses", pause: flapPause})
 	if spell.lines() < 2 {
 		return
 	}
@@ -297,7 +320,7 @@ func (c *scene) flapping() {
 	} else if spell.lines() < 3 {
 		return
 	}
-	silent = c.events.of(NoContact).during(from, to)
+	silent := c.events.of(NoContact).during(from, to)
 	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s in %s.", human.Times(spell.lines()), human.Lasting(to.Sub(from)))
 	if shortLease(silent) != "" {
 		headline = headline[:len(headline)-1] + ", and the timeouts may be too short."
@@ -314,14 +337,20 @@ func (c *scene) flapping() {
 func (c *scene) leaders(unseen string) {
 	var names []string
 	var lines events
+	termless := map[string]bool{}
 	for _, r := range c.reigns {
-		if r.term > 0 || r.next == nil || r.next.leader != r.leader {
-			names = addNew(names, r.String())
+		continued := r.term == 0 && r.next != nil && r.next.leader == r.leader
+		if !continued && (len(names) < maxListed || r.term == 0 && !termless[r.leader]) {
+			if names = addNew(names, r.String()); r.term == 0 {
+				termless[r.leader] = true
+			}
+			keep(r.start())
 		}
 		lines = append(lines, r.start())
 	}
+	count := c.past.winners.count + len(termless)
 	others := slices.DeleteFunc(c.events.names(leaderOf), func(name string) bool {
-		return slices.ContainsFunc(c.reigns, func(r *reign) bool { return r.leader == name })
+		return c.anyReign(func(r *reign) bool { return r.leader == name })
 	})
 	if len(others) > 0 {
 		unseen = sentences(fmt.Sprintf("Some lines name %s as leader.", list(others)), unseen)
@@ -339,9 +368,9 @@ func (c *scene) leaders(unseen string) {
 	if !c.leadersOverlap() && !c.hasFinding(TopicSameTerm, TopicTwoLeaders) {
 		unseen = sentences("No line shows two leaders at the same time.", unseen)
 	}
-	headline := fmt.Sprintf(human.Pick(len(names), "The only leader %s is %s.", "The leaders %s are %s."), c.where, list(names))
+	headline := fmt.Sprintf(human.Pick(count, "The only leader %s is %s.", "The leaders %s are %s."), c.where, listOf(names, count))
 	if len(others) > 0 {
-		headline = fmt.Sprintf("%s %s as the leader %s.", list(names), human.Pick(len(names), "logs", "log"), c.where)
+		headline = fmt.Sprintf("%s %s as the leader %s.", listOf(names, count), human.Pick(count, "logs", "log"), c.where)
 	}
 	c.report(Notice, TopicLeaders, headline, unseen, lines[:min(len(lines), 5)]...)
 }
@@ -350,11 +379,9 @@ func (c *scene) leaders(unseen string) {
 func (c *scene) leadersOverlap() bool {
 	for i, r := range c.reigns[:len(c.reigns)-1] {
 		next := c.reigns[i+1].start()
-		if r.end == nil || r.how == endStopped {
-			if r.lines.end().After(next.At) {
-				return true
-			}
-		} else if next.order < r.end.order {
+		unseen := r.end == nil || r.how == endStopped
+		if unseen && r.lines.end().After(next.At) || !unseen && next.order < r.end.order {
+			keep(r.start(), next)
 			return true
 		}
 	}

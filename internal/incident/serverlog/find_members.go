@@ -79,6 +79,9 @@ func (c *scene) membership() {
 		words  string
 	}{{AddNonvoter, "add %s without a vote"}, {AddVoter, "give %s a vote"}, {Demote, "take the vote from %s"}, {Removed, "remove %s"}} {
 		if names := changes.because(change.reason).names(peerOf); names != nil {
+			if slices.ContainsFunc(changes, func(e *Event) bool { return e.Reason == change.reason && e.Peer == "" }) { // too many to name
+				names = append(names[:min(len(names), maxListed-1)], "others")
+			}
 			parts = append(parts, fmt.Sprintf(change.words, list(names)))
 		}
 	}
@@ -100,7 +103,7 @@ func (c *scene) recoveries() {
 				said, recovery = append(said, e), e
 			case e.Kind == Started && recovery != nil:
 				starts, recovery = append(starts, e), nil
-			case e.Kind == Started && e.Index == 1 && e.Members != nil && previous != nil && !sameMembers(previous.Members, e.Members):
+			case e.Kind == Started && e.Index == 1 && e.Members != nil && previous != nil && c.recall(e, changesMembers, !sameMembers(previous.Members, e.Members)):
 				guessed = append(guessed, e, previous)
 			}
 			// A leader's proposal does not count: it can be rolled back.
@@ -139,14 +142,14 @@ func sameMembers(a, b []Member) bool {
 func (c *scene) restarts(v *Server) {
 	var starts events
 	var hadData *Event
-	ran := false
+	ran, lost := false, false
 	for _, e := range c.by[v.Name] {
 		if e.Kind == Started && ran {
 			starts = append(starts, e)
-			if e.Index == 0 && hadData != nil {
+			if e.Index == 0 && hadData != nil && !lost {
 				c.report(Problem, TopicLostData, fmt.Sprintf("%s restarted without a configuration, so it may have lost its data.", v.Name),
 					"If it keeps its ID, it can vote twice in a term, and it lacks entries that it had acknowledged.", e, hadData)
-				hadData = nil
+				lost = true
 			}
 		}
 		if e.Kind == Started && e.Index > 0 || e.Kind == BecameCandidate || e.Kind == SnapshotTaken {
@@ -160,7 +163,7 @@ func (c *scene) restarts(v *Server) {
 		}
 		return text
 	}
-	switch loop := largest(starts.spells(5*time.Minute, nil)); {
+	switch loop := c.heaviest(starts, spellRule{name: "starts of " + v.Name, pause: 5 * time.Minute}); {
 	case loop.lines() >= 3:
 		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s in %s.", v.Name, human.Times(loop.lines()), human.Lasting(loop.duration())),
 			guess("It may be crashing. Look at the other lines of its log before each start."), loop[0], loop.last())

@@ -19,14 +19,26 @@ func isLoopback(address string) bool {
 
 // loopback finds a member with a loopback address in a cluster that is not on one host.
 func (c *scene) loopback() {
+	loopbacks := map[string]bool{}
+	looped := func(address string) bool {
+		is, known := loopbacks[address]
+		if !known {
+			is = isLoopback(address)
+			loopbacks[address] = is
+		}
+		return is
+	}
+	suspects := c.events.where(func(e *Event) bool {
+		return e.Address != "" && looped(e.Address) || slices.ContainsFunc(e.Members, func(m Member) bool { return looped(m.Address) })
+	})
 	for _, v := range c.servers {
 		address := ""
-		mentions := c.events.where(func(e *Event) bool {
+		mentions := suspects.where(func(e *Event) bool {
 			own := addressIn(e, v.Name)
-			if own == "" || !isLoopback(own) || e.Server == v.Name && e.Members == nil {
+			if own == "" || !looped(own) || e.Server == v.Name && e.Members == nil {
 				return false
 			}
-			remote := func(address string) bool { return hostOf(address) != address && !isLoopback(address) }
+			remote := func(address string) bool { return hostOf(address) != address && !looped(address) }
 			if !remote(c.Server(e.Server).Address) && !slices.ContainsFunc(e.Members, func(m Member) bool { return remote(m.Address) }) {
 				return false
 			}
@@ -34,7 +46,7 @@ func (c *scene) loopback() {
 			return true
 		})
 		// A leader that calls itself steps down at its first heartbeat. So the address works if one stays.
-		works := slices.ContainsFunc(c.reigns, func(r *reign) bool {
+		works := mentions != nil && c.anyReign(func(r *reign) bool {
 			used := r.lines.where(func(e *Event) bool { return e.Kind == Pipelining && e.Peer == v.Name && e.Address == address }).first()
 			return used != nil && (r.end == nil || r.end.At.Sub(used.At) > 10*time.Second)
 		})
@@ -141,12 +153,18 @@ func (c *scene) partitions() {
 		lost := func(e *Event) bool { return fails(e) && e.Peer != "" && !strings.Contains(e.Err, "connection refused") }
 		ends := func(e *Event) bool { return e.Kind == Started || hearsOthers(e) }
 		incoming := c.about[v.Name].where(lost)
-		spells := c.by[v.Name].where(func(e *Event) bool { return lost(e) || ends(e) }).spells(2*repeatWindow, ends)
-		slices.SortStableFunc(spells, func(a, b events) int { return cmp.Compare(len(b), len(a)) })
+		spells, _ := c.spells(c.by[v.Name].where(func(e *Event) bool { return lost(e) || ends(e) }), spellRule{
+			name: "requests of " + v.Name, pause: 2 * repeatWindow, ends: ends, spare: 3, weight: func(out events) int {
+				if !slices.ContainsFunc(out, func(e *Event) bool { return e.Peer != out[0].Peer }) {
+					return 0
+				}
+				return out.lines()
+			},
+		})
 		for _, out := range spells[:min(len(spells), maxSpells)] {
 			peers := out.names(peerOf)
 			in := incoming.during(out[0].At, out.end().Add(maxError)).where(func(e *Event) bool { return slices.Contains(peers, e.Server) })
-			if len(peers) > 1 && in != nil {
+			if in != nil {
 				cuts = append(cuts, cut{v.Name, out, in})
 			}
 		}
@@ -198,15 +216,18 @@ func (c *scene) outcome(back *Event) string {
 // unreachable reports the longest time in which requests to a server failed.
 func (c *scene) unreachable(v *Server) {
 	ends := func(e *Event) bool { return answered(e) || e.Kind == Started }
-	lines := slices.Concat(c.about[v.Name], c.by[v.Name].of(Started)).where(func(e *Event) bool { return ends(e) || fails(e) && !c.explained[e] })
+	lines := slices.Concat(c.about[v.Name], c.by[v.Name].of(Started)).where(func(e *Event) bool { return ends(e) || fails(e) })
 	slices.SortFunc(lines, inOrder)
-	spells := slices.DeleteFunc(lines.spells(2*repeatWindow, ends), func(spell events) bool {
-		return spell.lines() < 3 || spell.of(RequestFailed).lines() < 5 && max(spell.duration(), longestSilence(spell)) < time.Second
-	})
-	spell := largest(spells)
-	if spell == nil {
+	spells, times := c.spells(lines, spellRule{name: "requests to " + v.Name, pause: 2 * repeatWindow, ends: ends, unexplained: true, weight: func(spell events) int {
+		if spell.lines() < 3 || spell.of(RequestFailed).lines() < 5 && max(spell.duration(), longestSilence(spell)) < time.Second {
+			return 0
+		}
+		return spell.lines()
+	}})
+	if spells == nil {
 		return
 	}
+	spell := spells[0]
 	from, to, callers := spell[0].At, spell.end(), spell.names(writerOf)
 	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, human.Lasting(longestSilence(spell)))
 	err, tried := spell.commonError(), ""
@@ -227,12 +248,12 @@ func (c *scene) unreachable(v *Server) {
 		restart = nil
 	} else {
 		why = fmt.Sprintf("%s starts at %s, so it may have been down until then.", v.Name, c.timeText(restart.At))
-		if back != nil && len(spells) == 1 {
+		if back != nil && times == 1 {
 			severity = Notice
 		}
 	}
-	if len(spells) > 1 {
-		outcome += fmt.Sprintf(" This is the worst of %d such times.", len(spells))
+	if times > 1 {
+		outcome += fmt.Sprintf(" This is the worst of %d such times.", times)
 	}
 	c.report(severity, TopicUnreachable, headline, sentences(tried, why, outcome), spell[0], err, spell.last(), restart, back)
 }

@@ -36,7 +36,7 @@ func (c *scene) untold(v *Server, kind Kind) events {
 			}
 		}
 	}
-	return c.by[v.Name].of(kind).where(func(e *Event) bool { return !c.explained[e] && !told[subject{e.Peer, gist(e.Err)}] })
+	return c.by[v.Name].of(kind).where(func(e *Event) bool { return !c.explained[e] && !told[subject{e.Peer, gistOf(e)}] })
 }
 
 // allBack returns the line by which all the peers of some failures are in contact again, or nil.
@@ -87,7 +87,7 @@ func (c *scene) slowPeers(v *Server) {
 }
 
 func (c *scene) newerPeers(v *Server) {
-	ended := slices.ContainsFunc(c.reigns, func(r *reign) bool { return r.leader == v.Name && r.end != nil })
+	ended := c.anyReign(func(r *reign) bool { return r.leader == v.Name && r.end != nil })
 	if newer := c.untold(v, PeerNewerTerm); newer != nil && !ended {
 		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s had been the leader, but %s answered with a newer term.", v.Name, peersIn(newer)),
 			"Such an answer ends a leadership.", newer.firstOfEach(peerOf)...)

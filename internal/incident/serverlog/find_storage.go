@@ -3,6 +3,7 @@ package serverlog
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -37,12 +38,14 @@ func snapshotVerb(e *Event) string {
 
 // snapshots reports a follower that is sent snapshots.
 func (c *scene) snapshots(v *Server) {
-	lines := c.events.where(func(e *Event) bool {
-		return e.Server == v.Name && (e.Kind == InstalledSnapshot || e.Kind == Started) ||
-			e.Peer == v.Name && (e.Kind == SendingSnapshot || e.Kind == Pipelining || e.Reason == Snapshot)
-	})
+	lines := append(c.by[v.Name].of(InstalledSnapshot, Started), c.about[v.Name].where(func(e *Event) bool {
+		return e.Kind == SendingSnapshot || e.Kind == Pipelining || e.Reason == Snapshot
+	})...)
+	slices.SortFunc(lines, inOrder)
 	// A leader pipelines as soon as a follower has caught up.
-	spell := largest(lines.spells(time.Hour, func(e *Event) bool { return e.Kind == Pipelining || e.Kind == Started }))
+	spell := c.heaviest(lines, spellRule{
+		name: "snapshots for " + v.Name, pause: time.Hour, ends: func(e *Event) bool { return e.Kind == Pipelining || e.Kind == Started },
+	})
 	if spell == nil {
 		return
 	}

@@ -106,6 +106,15 @@ func TestGist(t *testing.T) {
 	}
 }
 
+// findIn runs the finders on the events of a short story.
+func findIn(s *Story) []Finding {
+	h := &history{pasts: map[int]*past{}, clashes: map[uint64]bool{}}
+	for i := range s.Events {
+		h.lines = append(h.lines, &s.Events[i])
+	}
+	return find(s, h)
+}
+
 func TestUnreadComesFirst(t *testing.T) {
 	for _, log := range []string{follows, paste(`ERROR failed to commit logs: error="disk full"`)} {
 		s, err := readFiles(t, Options{}, "a.log", log)
@@ -114,7 +123,7 @@ func TestUnreadComesFirst(t *testing.T) {
 		}
 		s.Files[0].skip(UnreadForm, 1, Line{Number: 2, Text: "<election won>"})
 		s.Files[0].skip(UnreadForm, 2, Line{Number: 3, Text: "another"})
-		s.Findings = find(s)
+		s.Findings = findIn(s)
 		const want = "a.log has 3 lines of raft in an unknown form, like line 2: “<election won>”"
 		checkFirst(t, s, "3 lines that look like raft's were not read, so the findings may be incomplete or wrong.", want)
 		if err := nothingRead(s.Files); !errors.Is(err, ErrNoLines) || err.Error() != want {

@@ -84,7 +84,8 @@ func (c *scene) slowSnapshot(steps events) {
 	if lasted > repeatWindow || died {
 		severity = Problem
 	}
-	switch stalled := steps.where(func(e *Event) bool { return e.Percent == last.Percent }); {
+	stalled := steps.where(func(e *Event) bool { return e.Percent == last.Percent })
+	switch keep(stalled[0]); {
 	case died:
 		outlook = "Then the process ended."
 	case stalled.duration() > repeatWindow:

@@ -27,11 +27,11 @@ func wrapped(e *Event) bool {
 }
 
 // roundsIn returns a line for each campaign. A log without INFO has only the timeouts, and a paste can begin in the middle of one.
-func roundsIn(lines events) (rounds events) {
+func (c *scene) roundsIn(lines events) (rounds events) {
 	for _, own := range lines.groups(writerOf) {
 		starts := own.of(HeartbeatTimeout, ElectionTimeout, BecameCandidate)
 		for i, e := range starts {
-			if e.Kind == BecameCandidate || i+1 == len(starts) || starts[i+1].Kind != BecameCandidate {
+			if e.Kind == BecameCandidate || !c.recall(e, beforeCandidacy, i+1 < len(starts) && starts[i+1].Kind == BecameCandidate) {
 				rounds = append(rounds, e)
 			}
 		}
@@ -47,32 +47,41 @@ func roundsIn(lines events) (rounds events) {
 func (c *scene) openRounds() events {
 	lines := c.events
 	if sign := lines.where(endsElections).last(); sign != nil {
+		keep(sign)
 		lines = lines.after(sign)
 	}
 	won := map[uint64]bool{}
 	for _, r := range c.reigns {
 		won[r.term] = r.term > 0
 	}
-	return roundsIn(lines).where(func(e *Event) bool { return !won[e.Term] })
+	return c.roundsIn(lines).where(func(e *Event) bool { return e.Thinned || !won[e.Term] })
 }
 
 // scatteredElections reports campaigns without a winner that are no series of one server.
 func (c *scene) scatteredElections() {
+	many := func(rounds events) bool { return rounds.lines() >= minRounds || slices.ContainsFunc(rounds, wrapped) }
 	fresh := func(rounds events) bool {
-		return (rounds.lines() >= minRounds || slices.ContainsFunc(rounds, wrapped)) && !slices.ContainsFunc(rounds, func(e *Event) bool { return c.explained[e] })
+		return many(rounds) && !slices.ContainsFunc(rounds, func(e *Event) bool { return c.explained[e] })
 	}
-	if open := c.openRounds(); fresh(open) {
+	open := c.openRounds()
+	long, _ := c.spells(c.events, spellRule{name: "no leader", pause: flapPause, ends: endsElections, spare: 3, weight: func(spell events) int {
+		if spell.duration() <= maxSplitVote {
+			return 0
+		}
+		if rounds := c.roundsIn(spell); many(rounds) && rounds.duration() > maxSplitVote {
+			return rounds.lines()
+		}
+		return 0
+	}})
+	if fresh(open) {
 		c.noLeader(open)
 		return
 	}
-	var long []events
-	for _, spell := range c.events.spells(flapPause, endsElections) {
-		if rounds := roundsIn(spell); fresh(rounds) && rounds.duration() > maxSplitVote {
-			long = append(long, rounds)
+	for _, spell := range long {
+		if rounds := c.roundsIn(spell); fresh(rounds) {
+			c.noLeader(rounds)
+			return
 		}
-	}
-	if long != nil {
-		c.noLeader(largest(long))
 	}
 }
 

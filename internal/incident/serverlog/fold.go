@@ -1,11 +1,10 @@
 package serverlog
 
 import (
+	"cmp"
 	"slices"
 	"time"
 	"unsafe"
-
-	"raftscope/internal/base/human"
 )
 
 // sameness is what lines have in common if one repeats the other.
@@ -17,11 +16,8 @@ type sameness struct {
 	words              uint64 // a hash of the error, or of the text of an unknown line
 }
 
-func (r *record) sameness() sameness {
-	if r.words == 0 {
-		r.words = r.hashWords()
-	}
-	return sameness{r.Kind, r.Reason, r.PreVote, r.self, r.peer, r.leader, r.words}
+func (r *record) sameness(words uint64) sameness {
+	return sameness{r.Kind, r.Reason, r.PreVote, r.self, r.peer, r.leader, words}
 }
 
 func (r *record) hashWords() uint64 {
@@ -38,18 +34,22 @@ func (r *record) hashWords() uint64 {
 	return words
 }
 
-// weight is about the bytes that a record takes.
-func (r *record) weight() int {
-	return int(unsafe.Sizeof(*r)) + len(r.Line.Text) + len(r.Err) + len(r.Members)*int(unsafe.Sizeof(Member{}))
+// weight is about the bytes that an event takes.
+func (e *Event) weight() int {
+	return int(unsafe.Sizeof(*e)) + len(e.Line.Text) + len(e.Err) + len(e.Members)*int(unsafe.Sizeof(Member{}))
 }
 
-// absorb makes r stand for other's lines too.
-func (r *record) absorb(other *record) {
-	r.Count += other.Count
-	r.Silence = max(r.Silence, other.Silence)
-	r.Until = later(r.Until, other.Until)
-	if other.At.Before(r.At) {
-		r.At = other.At
+func (r *record) weight() int {
+	return r.Event.weight() + int(unsafe.Sizeof(*r)-unsafe.Sizeof(r.Event))
+}
+
+// absorb makes e stand for other's lines too.
+func (e *Event) absorb(other *Event) {
+	e.Count += other.Count
+	e.Silence = max(e.Silence, other.Silence)
+	e.Until = later(e.Until, other.Until)
+	if other.At.Before(e.At) {
+		e.At = other.At
 	}
 }
 
@@ -66,125 +66,76 @@ func (r *reader) add(s *stream, rec *record) {
 	var key sameness
 	switch rec.Kind {
 	case RequestFailed, NoContact, DiskFailed, SnapshotFailed, Other, AppError, NeighborFailed:
-		key = rec.sameness()
+		key = rec.sameness(rec.hashWords())
 		if first := s.open[key]; first != nil && rec.At.Sub(first.Until) < repeatWindow && first.At.Sub(rec.At) < repeatWindow &&
 			(rec.Kind != NoContact || (rec.Silence > first.Silence) == (s.forward >= s.back)) {
-			first.absorb(rec)
+			first.absorb(&rec.Event)
 			return
 		}
 	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining:
 		clear(s.open)
 	}
-	kept := new(record)
-	*kept = *rec
-	s.records = append(s.records, kept)
+	if rec.Kind == Started {
+		s.starts++
+	}
+	kept := r.pool.copyOf(rec)
+	kept.place, kept.life = s.places.high+1, s.starts
+	s.places.high++
+	s.unsaved = append(s.unsaved, kept)
+	r.sample.add(s, kept, r.budget)
 	if key.kind != "" {
 		if len(s.open) >= maxOpen {
 			clear(s.open)
 		}
 		s.open[key] = kept
 	}
-	if r.weight += kept.weight(); r.weight > r.budget {
-		r.thin()
+	if r.unsaved += kept.weight(); r.unsaved > r.budget/8 {
+		r.saveAll()
 	}
 }
 
-// thin frees half of the budget. Of the most frequent lines it keeps the first and the last ones, and
-// folds those between them into one. So rare lines stay, and all counts stay exact.
-func (r *reader) thin() {
-	r.thinned = true
-	var groups [][]*record
+// saveAll adds the new records to the spill.
+func (r *reader) saveAll() {
+	waiting := 0
 	for _, s := range r.streams {
-		clear(s.open)
-		index := map[sameness]int{}
-		for _, rec := range s.records {
-			key := rec.sameness()
-			i, ok := index[key]
-			if !ok {
-				i, index[key], groups = len(groups), len(groups), append(groups, nil)
-			}
-			groups[i] = append(groups[i], rec)
+		for _, rec := range s.open {
+			waiting += rec.weight()
 		}
 	}
-	ends := 1 << 14 // how many records stay at each end of a group
-	for ends > 1 && weightOfEnds(groups, ends) > r.budget/2 {
-		ends = ends * 3 / 4
-	}
-	for _, g := range groups {
-		for i := ends + 1; i < len(g)-ends; i++ {
-			g[ends].absorb(g[i])
-			g[ends].thinned = true
-			g[ends].afterDrop = g[ends].afterDrop || g[i].afterDrop
-			g[i].Count = 0
-		}
-	}
-	r.sweep(func(rec *record) bool { return rec.Count == 0 })
-	if r.weight > r.budget*3/4 {
-		r.drop()
-	}
-}
-
-// weightOfEnds estimates what the groups weigh if they keep so many records at each end.
-func weightOfEnds(groups [][]*record, ends int) (weight int) {
-	for _, g := range groups {
-		weight += min(len(g), 2*ends+1) * g[len(g)-1].weight()
-	}
-	return weight
-}
-
-// sweep removes records, and weighs the rest.
-func (r *reader) sweep(remove func(*record) bool) {
-	r.weight = 0
 	for _, s := range r.streams {
-		s.records = slices.DeleteFunc(s.records, remove)
-		if len(s.records) < cap(s.records)/4 {
-			s.records = slices.Clone(s.records)
+		if waiting > r.budget/2 {
+			clear(s.open)
 		}
-		for _, rec := range s.records {
-			r.weight += rec.weight()
+		r.save(s)
+	}
+	if r.unsaved = 0; len(r.spill.pending) > r.budget/4 {
+		if r.failure = cmp.Or(r.failure, r.spill.flush()); r.failure != nil {
+			r.stop()
 		}
 	}
 }
 
-// drop is the last resort if too many lines are all different. It removes the unknown lines, and
-// if that is not enough, the middle of each stream.
-func (r *reader) drop() {
-	for _, s := range r.streams {
-		for _, rec := range s.records {
-			if rec.Kind == Other {
-				r.discard(s, rec)
-			}
-		}
+// save adds the records of a stream to the spill, except those that can still take a repeat or a stack.
+func (r *reader) save(s *stream) {
+	open := map[*record]bool{}
+	for _, rec := range s.open {
+		open[rec] = true
 	}
-	r.sweep(func(rec *record) bool { return rec.Count == 0 })
-	if r.weight <= r.budget*3/4 {
+	var waiting []*record
+	done := slices.DeleteFunc(s.unsaved, func(rec *record) bool {
+		if awaitsStack := rec.Crash != nil && rec.Crash == s.file.trace.crash; !awaitsStack && !open[rec] {
+			return false
+		}
+		waiting = append(waiting, rec)
+		return true
+	})
+	if s.unsaved = waiting; len(done) == 0 {
 		return
 	}
-	for _, s := range r.streams {
-		if n := len(s.records); n > 2 {
-			from, to := max(n/4, 1), n-max(n/4, 1)
-			for _, rec := range s.records[from:to] {
-				r.discard(s, rec)
-			}
-			s.records[to].afterDrop = true
-		}
-	}
-	r.sweep(func(rec *record) bool { return rec.Count == 0 })
-}
-
-// discard counts a record as unread, and marks it for the next sweep.
-func (r *reader) discard(s *stream, rec *record) {
-	s.file.skip(UnreadLimit, rec.Count, rec.Line)
-	r.dropped += rec.Count
-	rec.Count = 0
-}
-
-func (r *reader) noteThinning() {
-	if r.thinned {
-		r.note("There are too many lines to keep them all. Of the most frequent ones, the first and the last are kept, " +
-			"and those between them are only counted. For more detail, open a shorter part of the logs.")
-	}
-	if r.dropped > 0 {
-		r.note("Too many lines differ from each other, so %s had to be dropped.", human.Count(r.dropped, "line"))
+	direction := s.file.direction()
+	slices.SortFunc(done, func(a, b *record) int { return cmp.Or(a.At.Compare(b.At), direction*(a.place-b.place)) })
+	s.batches = append(s.batches, r.spill.add(done))
+	for _, rec := range done {
+		rec.release(&r.pool)
 	}
 }

@@ -35,14 +35,12 @@ func endlessElections(i int) string {
 
 func readWithin(t testing.TB, budget int, src io.Reader) *Story {
 	r := newReader()
+	defer r.spill.close()
 	r.budget = budget
 	if err := r.readFrom(t.Context(), &file{File: File{Path: "a.log"}}, src); err != nil {
 		t.Fatal(err)
 	}
-	if r.weight > budget {
-		t.Errorf("the records take %d bytes, expected at most %d", r.weight, budget)
-	}
-	s, err := r.story(Options{})
+	s, err := r.story(t.Context(), Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,7 +76,7 @@ func TestThinningKeepsWhatMatters(t *testing.T) {
 	for _, e := range s.Events {
 		lines += e.Count
 	}
-	if gaps := s.Server("a").Gaps; lines != 30000 || len(gaps) != 1 || gaps[0].Why != GapThinned || s.Events[len(s.Events)-3].Term != 10001 {
+	if gaps := s.Server("a").Gaps; lines != 30000 || len(gaps) == 0 || gaps[0].Why != GapThinned || s.Events[len(s.Events)-3].Term != 10001 {
 		t.Errorf("the events stand for %d lines, and the gaps are %v", lines, gaps)
 	}
 	for i, want := range []string{
@@ -110,7 +108,7 @@ func TestAllLinesDiffer(t *testing.T) {
 		return fmt.Sprintf("[INFO]  raft: added peer, starting replication: peer=p%d", i)
 	})))
 	checkStory(t, s)
-	if notes := strings.Join(s.Notes, " "); len(s.Servers) != maxServers || !strings.Contains(notes, "had to be dropped") {
+	if notes := strings.Join(s.Notes, " "); len(s.Servers) != maxServers || !strings.Contains(notes, "too many servers") || len(s.Events) > 5000 {
 		t.Errorf("got %d servers and %q", len(s.Servers), notes)
 	}
 }

@@ -22,6 +22,7 @@ type server struct {
 	given     string   // the name that the user gave it
 	ids       []string // oldest first
 	addresses []string
+	mentions  map[ref]*server // whom its lines refer to
 }
 
 // untangle returns the streams, with those split that have the lines of several servers but no hosts.
@@ -31,7 +32,7 @@ func (r *reader) untangle() (all []*stream) {
 		ids, addresses := selves(s.records)
 		if named := hosts[s.file]; s.host == "" && ids == nil && addresses == nil && len(named) > 0 && s.process.seen {
 			if len(named) > 1 {
-				s.skip(UnreadWriter, s.records)
+				s.unread = UnreadWriter
 				continue
 			}
 			s.host = named[0]
@@ -40,31 +41,19 @@ func (r *reader) untangle() (all []*stream) {
 			all = append(all, s)
 			continue
 		}
-		var parts [][]*record
+		var parts []*stream
 		for _, run := range runs(s.records) {
-			own, rest := byWriter(run)
-			parts = append(parts, own...)
-			s.skip(UnreadWriter, rest)
-		}
-		for i, records := range parts {
-			if i >= maxLogs {
-				s.skip(UnreadLimit, records)
-				continue
+			if parts = append(parts, s.only(run).byWriter()...); len(parts) > maxLogs {
+				parts, s.unread = parts[:maxLogs], UnreadLimit
+				break
 			}
-			part := *s
-			part.records, part.part = records, len(parts) > 1
-			all = append(all, &part)
 		}
+		for _, part := range parts {
+			part.part = len(parts) > 1
+		}
+		all = append(all, parts...)
 	}
 	return all
-}
-
-// skip counts records as unread.
-func (s *stream) skip(why UnreadCause, records []*record) {
-	for _, rec := range records {
-		s.file.skip(why, rec.Count, rec.Line)
-		s.file.count(rec, -rec.Count)
-	}
 }
 
 // hostsOf returns the hosts that each file names.
@@ -113,51 +102,59 @@ func interleaved(records []*record) bool {
 		}
 		return was != "" && was != *old
 	}
-	for _, rec := range records {
-		if rec.Kind == Started || rec.thinned || rec.afterDrop {
+	for i, rec := range records {
+		if i > 0 && rec.life != records[i-1].life {
 			self = ref{}
-		} else if changes(&self.id, rec.self.id) || changes(&self.address, rec.self.address) {
+		}
+		if changes(&self.id, rec.self.id) || changes(&self.address, rec.self.address) {
 			return true
 		}
 	}
 	return false
 }
 
-// byWriter sorts the lines of a run by their servers, and returns those that any of them may have written too.
+// only returns the part of a stream that has some neighboring records.
+func (s *stream) only(records []*record) *stream {
+	part := *s
+	part.records, part.places = records, placesOf(records)
+	return &part
+}
+
+// byWriter cuts a run into the parts of its servers. Lines that any of them may have written belong to none.
 // Between two pastes with prose between them, the server can change.
-func byWriter(run []*record) (own [][]*record, rest []*record) {
+func (s *stream) byWriter() (parts []*stream) {
+	run := s.records
 	if !interleaved(run) {
-		return [][]*record{run}, nil
+		return []*stream{s}
 	}
-	start := 0
+	s.origin.unread = UnreadWriter
+	rest, start := *s, 0
+	rest.records = nil
 	for i := 1; i <= len(run); i++ {
 		if i < len(run) && (run[i].paste == run[i-1].paste || isAlarm(run[i].Kind)) {
 			continue
 		}
 		paste := run[start:i:i]
-		if ids, addresses := selves(paste); (ids != nil || addresses != nil) && !interleaved(paste) && len(own) < maxLogs/2 {
-			own = append(own, paste)
+		if ids, addresses := selves(paste); (ids != nil || addresses != nil) && !interleaved(paste) && len(parts) < maxLogs/2 {
+			parts, rest.except = append(parts, s.only(paste)), append(rest.except, placesOf(paste))
 		} else {
-			rest = append(rest, paste...)
+			rest.records = append(rest.records, paste...)
 		}
 		start = i
 	}
-	named, rest := bySelf(rest)
-	return append(own, named...), rest
+	return append(parts, rest.bySelf()...)
 }
 
-// bySelf sorts the lines that have their server's address by it, and returns the others too.
-func bySelf(records []*record) (own [][]*record, rest []*record) {
-	_, addresses := selves(records)
-	own = make([][]*record, len(addresses))
-	for _, rec := range records {
-		if i := slices.Index(addresses, rec.self.address); i >= 0 {
-			own[i] = append(own[i], rec)
-		} else {
-			rest = append(rest, rec)
-		}
+// bySelf returns a part for each address that lines give as their server's own.
+func (s *stream) bySelf() (parts []*stream) {
+	_, addresses := selves(s.records)
+	for _, address := range addresses {
+		part := *s
+		part.address = address
+		part.records = slices.DeleteFunc(slices.Clone(s.records), func(rec *record) bool { return !part.has(rec) })
+		parts = append(parts, &part)
 	}
-	return own, rest
+	return parts
 }
 
 // source is a stream, with what tells which server wrote it.
@@ -182,11 +179,11 @@ func (r *reader) group(streams []*stream) (all []*server) {
 		case len(groups) < maxLogs:
 			groups = append(groups, []source{s})
 		default:
-			s.skip(UnreadLimit, s.records)
+			s.origin.unread = UnreadLimit
 		}
 	}
 	for _, g := range groups {
-		all = append(all, r.merge(g))
+		all = append(all, merge(g))
 	}
 	return all
 }
@@ -201,7 +198,11 @@ func (r *reader) sources(streams []*stream) (all []source) {
 	}
 	for _, s := range streams {
 		if jumps := len(runs(s.records)) - 1; jumps > 0 {
-			r.note("In %s, the time goes back %s. Its lines are sorted by time.", s.file.Path, human.Times(jumps))
+			times := human.Times(jumps)
+			if s.sampled {
+				times = "at least " + times
+			}
+			r.note("In %s, the time goes back %s. Its lines are sorted by time.", s.file.Path, times)
 		}
 		sortByTime(s.records)
 		src := source{stream: s, stem: stemOf(s.file.Path)}
@@ -252,7 +253,8 @@ func (a source) otherServer(b source) bool {
 		return false
 	}
 	differ := func(a, b []string) bool { return len(a) > 0 && len(b) > 0 && !shareAny(a, b) }
-	return differ(a.ids, b.ids) || differ(a.addresses, b.addresses) || shared(a, b) == 0
+	mayShare := (a.sampled || b.sampled) && shareAny(a.addresses, b.addresses) // in lines that the samples lack
+	return differ(a.ids, b.ids) || differ(a.addresses, b.addresses) || !mayShare && shared(a, b) == 0
 }
 
 func shareAny(a, b []string) bool {
@@ -284,25 +286,13 @@ func shared(a, b source) (n int) {
 	return n
 }
 
-// merge makes a server from its sources. A line that several of them have counts once.
-func (r *reader) merge(sources []source) *server {
+// merge makes a server from its sources.
+func merge(sources []source) *server {
 	v := &server{}
-	seen := map[lineKey]*stream{}
+	from := map[*record]*stream{}
 	for _, s := range sources {
-		var original *stream
-		copies := 0
 		for _, rec := range s.records {
-			if other := seen[rec.key()]; other != nil && other != s.stream {
-				original, copies = other, copies+rec.Count
-				continue
-			}
-			if len(sources) > 1 {
-				seen[rec.key()] = s.stream
-			}
-			v.records = append(v.records, rec)
-		}
-		if copies > 0 {
-			r.note("%s repeats %s of %s. Each line counts once.", s.file.Path, human.Count(copies, "line"), original.file.Path)
+			v.records, from[rec] = append(v.records, rec), s.stream
 		}
 		if s.given != "" {
 			v.given = s.given
@@ -310,8 +300,59 @@ func (r *reader) merge(sources []source) *server {
 		v.streams, v.Files = append(v.streams, s.stream), addNew(v.Files, s.file.Path)
 	}
 	sortByTime(v.records)
+	c := newCopies(v)
+	v.records = slices.DeleteFunc(v.records, func(rec *record) bool { return c.repeats(from[rec], rec) })
 	v.ids, v.addresses = selves(v.records)
 	return v
+}
+
+// copies finds the lines that several streams of a server have.
+type copies struct {
+	now   int64              // in milliseconds
+	seen  map[string]*stream // the lines of that time
+	found map[*stream]copied // nil if there is only one stream
+}
+
+// copied is what a stream repeats.
+type copied struct {
+	lines int
+	of    *stream
+}
+
+func newCopies(v *server) (c copies) {
+	if len(v.streams) > 1 {
+		c.found = map[*stream]copied{}
+	}
+	return c
+}
+
+// repeats reports whether another stream had a record. It must get them by time.
+func (c *copies) repeats(s *stream, rec *record) bool {
+	const few, most = 8, 1 << 14 // lines in one millisecond
+	if c.found == nil {
+		return false
+	}
+	switch now := rec.At.UnixMilli(); {
+	case c.seen == nil, now != c.now && len(c.seen) > few, len(c.seen) > most:
+		c.now, c.seen = now, map[string]*stream{}
+	case now != c.now:
+		c.now = now
+		clear(c.seen)
+	}
+	if other := c.seen[rec.Line.Text]; other != nil && other != s {
+		c.found[s] = copied{c.found[s].lines + rec.Count, other}
+		return true
+	}
+	c.seen[rec.Line.Text] = s
+	return false
+}
+
+func (r *reader) noteCopies(streams []*stream, c copies) {
+	for _, s := range streams {
+		if found, ok := c.found[s]; ok {
+			r.note("%s repeats %s of %s. Each line counts once.", s.file.Path, human.Count(found.lines, "line"), found.of.file.Path)
+		}
+	}
 }
 
 // app returns the application that wrote the server's log, if its lines tell.

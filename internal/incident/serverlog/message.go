@@ -16,10 +16,14 @@ import (
 type record struct {
 	Event
 	self, peer, leader ref
-	words              uint64 // see sameness; zero until it is needed
 	paste              int32  // see envelope.Line
-	thinned            bool   // it stands for lines that were far apart
-	afterDrop          bool   // lines before it were dropped
+	members            string // the list that Members is parsed from
+	place              int    // among the records of its stream, from 1
+	life               int    // how many starts its stream has up to here
+	class              *class // in the sample
+	atJump             bool   // it stays in the sample, because the time jumps next to it
+	afterDrop          bool   // the sample lacks the lines before it
+	released           bool   // see release
 	torn               bool   // a value is cut off or garbled
 }
 
@@ -299,7 +303,7 @@ func (r *record) set(key, value string) {
 			r.Percent = percent
 		}
 	case "servers":
-		r.Members = parseMembers(value)
+		r.Members, r.members = parseMembers(value), value
 	case "command":
 		r.Reason = changeOf(value)
 	}

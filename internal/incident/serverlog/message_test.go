@@ -61,7 +61,8 @@ func TestWordings(t *testing.T) {
 	} {
 		for _, text := range c.texts {
 			var got record
-			if newDictionary().parse(text, &got); !reflect.DeepEqual(got, c.want) {
+			newDictionary().parse(text, &got)
+			if got.members = ""; !reflect.DeepEqual(got, c.want) {
 				t.Errorf("%s\n got %+v\nwant %+v", text, got, c.want)
 			}
 		}

@@ -2,9 +2,11 @@ package serverlog
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"time"
@@ -22,6 +24,8 @@ type Input struct {
 // Options are what the caller knows apart from the logs.
 type Options struct {
 	Known []Known
+	// Progress is optional. It is called often, with how much of the work is done.
+	Progress func(done, total int64)
 }
 
 // Known is a server that is known from other files. Any part can be empty. A server in the logs that has
@@ -33,16 +37,26 @@ type Known struct {
 // ErrNoLines is the error of Read if no input has a line of raft's.
 var ErrNoLines = errors.New(`no line of hashicorp/raft was found, expected lines like "raft: entering follower state"`)
 
-// Read reads logs and tells their story. It needs less than 100 MiB of memory, however long they are.
+// Read reads logs and tells their story. Its memory does not grow with their length, but long ones need a temporary file.
 // It fails if a file cannot be opened. If a file is damaged, a note says so, and its intact part counts.
 func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
-	r := newReader()
+	return newReader().read(ctx, inputs, opts)
+}
+
+func (r *reader) read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
+	defer r.spill.close()
+	r.progress.tell = opts.Progress
+	for _, in := range inputs {
+		if info, err := os.Stat(cmp.Or(in.From, in.Path)); err == nil { // readFile has the error
+			r.progress.size += info.Size()
+		}
+	}
 	for _, in := range inputs {
 		if err := r.readFile(ctx, in); err != nil {
 			return nil, err
 		}
 	}
-	return r.story(opts)
+	return r.story(ctx, opts)
 }
 
 // RecognizeSize is how many bytes Recognize should get. In a busy server's log, raft's lines can be further
@@ -88,14 +102,21 @@ type reader struct {
 	streams    []*stream
 	notes      []string
 
-	budget  int // bytes that the records may take
-	weight  int // bytes that they take
-	thinned bool
-	dropped int // lines that not even a count stands for
+	progress progress
+
+	spill   spill
+	failure error  // of the spill
+	stop    func() // ends the reading of a file
+
+	budget  int // bytes for the sample, and later for the events
+	unsaved int // bytes of the records that are not in the spill yet
+	sample  sample
+	pool    pool[record]
 }
 
 func newReader() *reader {
-	r := &reader{words: newDictionary(), budget: 20 << 20}
+	r := &reader{words: newDictionary(), budget: 16 << 20}
+	r.sample.pool = &r.pool
 	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
 	return r
 }
@@ -105,54 +126,74 @@ func (r *reader) note(format string, args ...any) {
 }
 
 // story takes the steps that follow reading.
-func (r *reader) story(opts Options) (*Story, error) {
+func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
+	r.sample.distribute(r.streams)
 	s := &Story{}
-	r.noteThinning()
 	s.NoYear = r.completeTimes()
 	s.Zone = r.zone()
 	logs := r.group(r.untangle())
+	if err := r.countUnread(ctx, logs); err != nil {
+		return nil, err
+	}
 	for _, f := range r.files {
 		s.Files = append(s.Files, f.File)
 	}
 	if logs == nil {
 		return nil, nothingRead(s.Files)
 	}
-	all := r.identify(logs, opts.Known)
-	for _, v := range all {
+	d := r.identify(logs, opts.Known)
+	for _, v := range logs {
 		v.followRoles()
 	}
-	r.noteGaps(all)
-	divide(all)
-	r.align(all)
-	s.collect(all)
+	divide(d.servers)
+	beforeClocks := len(r.notes)
+	r.align(d.servers)
+	clocks := slices.Clone(r.notes[beforeClocks:])
+	r.dropSample(logs)
+	t, err := r.tell(ctx, s, d)
+	if err != nil {
+		return nil, err
+	}
+	r.notes = r.notes[:beforeClocks]
+	r.noteTold(t, d)
+	r.notes = append(r.notes, clocks...)
 	r.noteApart(s.Servers)
-	s.Findings = find(s)
 	s.Notes = r.notes
 	return s, nil
 }
 
-// collect fills in the servers and their events, in aligned time.
-func (s *Story) collect(all []*server) {
-	var records []*record
-	for _, v := range all {
-		shift := func(t *time.Time) { *t = t.Add(-v.Clock.Offset) }
-		for _, rec := range v.records {
-			shift(&rec.At)
-			shift(&rec.Until)
-		}
-		for i := range v.Gaps {
-			shift(&v.Gaps[i].From)
-			shift(&v.Gaps[i].To)
-		}
-		v.First, v.Last = span(v.records)
-		records = append(records, v.records...)
-		s.Servers = append(s.Servers, v.Server)
+// dropSample makes room for the events.
+func (r *reader) dropSample(logs []*server) {
+	r.pool = nil
+	for _, s := range r.streams {
+		s.records = nil
 	}
-	sortByTime(records)
-	s.Events = make([]Event, len(records))
-	for i, rec := range records {
-		rec.order = i
-		s.Events[i] = rec.Event
+	for _, v := range logs {
+		v.records = nil
+		for _, s := range v.streams {
+			s.records = nil
+		}
+	}
+}
+
+// noteTold notes what only all lines can tell.
+func (r *reader) noteTold(t *teller, d *directory) {
+	for _, v := range t.logs {
+		r.noteCopies(v.streams, v.copies)
+		r.noteGaps(&v.roles)
+	}
+	if d.full {
+		r.note("The lines mention too many servers. Some of them have no names.")
+	}
+	if slices.ContainsFunc(t.lines, func(e *Event) bool { return e.Thinned }) {
+		r.note("The findings come from all lines. There are too many to show them all, so those far from a finding are only counted. " +
+			"To see them, open a shorter part of the logs.")
+	}
+	for _, p := range t.pasts {
+		if p.winners.forgot {
+			r.note("There are too many terms to remember all winners. Only those of nearby terms are compared.")
+			break
+		}
 	}
 }
 

@@ -223,13 +223,14 @@ func FuzzRead(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, a, b string, small bool) {
 		r := newReader()
+		defer r.spill.close()
 		if small {
 			r.budget = 10 << 10
 		}
 		for i, text := range []string{a, b} {
 			r.readFrom(t.Context(), &file{File: File{Path: "ab"[i : i+1]}}, strings.NewReader(text))
 		}
-		if s, err := r.story(Options{}); err == nil {
+		if s, err := r.story(t.Context(), Options{}); err == nil {
 			checkStory(t, s)
 		}
 	})

@@ -11,10 +11,12 @@ type reign struct {
 	leader string
 	term   uint64 // 0 if its start is not in the log
 	lines  events // that it wrote as the leader
-	end    *Event // its first line in another role; nil if the log ends first
+	left   *Event // its first line in another role; nil if the log ends first
+	end    *Event // that line, or an earlier one that shows the end
 	how    ending
 	cause  *Event // the line that says why it ended, if there is one
 	next   *reign // the next one in the cluster
+	number int    // among all in the cluster
 }
 
 // ending is how a leadership ended.
@@ -22,7 +24,6 @@ type ending int
 
 const (
 	endUnseen    ending = iota // the log ends first
-	endThinned                 // in lines that were only counted
 	endMissing                 // in lines that the log lacks
 	endStopped                 // the server stopped or crashed
 	endLease                   // it heard from no quorum
@@ -39,46 +40,55 @@ func (r *reign) lost() bool {
 
 func (r *reign) start() *Event { return r.lines[0] }
 
+// open reports whether the server still has the role before the line with an order.
+func (r *reign) open(order int) bool { return r.left == nil || r.left.order >= order }
+
 // lastSeen returns the last line up to which the server is known to have led.
 func (r *reign) lastSeen() *Event {
-	if r.end == nil || r.how == endStopped || r.how == endMissing || r.how == endThinned {
+	if r.end == nil || r.how == endStopped || r.how == endMissing {
 		return r.lines.last()
 	}
 	return r.end
 }
 
-// findReigns returns all leaderships by time.
-func (c *scene) findReigns() (all []*reign) {
-	for _, v := range c.servers {
-		var r *reign
-		for _, e := range c.by[v.Name] {
-			if r != nil && (e.Role != Leader && e.Role != "" || e.Kind == BecameLeader) {
-				r.finish(v, e, c.by[v.Name].after(e))
-				r = nil
-			}
-			if e.Role != Leader || e.Count > 1 && e.Kind == BecameLeader {
-				continue
-			}
-			if r == nil {
-				r = &reign{leader: v.Name}
-				if all = append(all, r); e.Kind == BecameLeader {
-					r.term = e.Term
-				}
-			}
-			r.lines = append(r.lines, e)
+// findReigns returns the leaderships by time. Of those that began in settled lines, only some remain: see settleReigns.
+func (c *scene) findReigns() []*reign {
+	all, settled := slices.Clone(c.past.reigns), c.history.settled
+	open := map[string]*reign{}
+	for _, r := range all {
+		end := settled
+		if r.open(settled) {
+			r.end, r.left, r.how, r.cause, open[r.leader] = nil, nil, endUnseen, nil, r
+		} else {
+			end = r.left.order
 		}
-		all = append(all, bareStepDowns(c.by[v.Name])...)
+		rest := c.by[r.leader].after(r.start()).before(end)
+		r.lines = append(r.lines[:1:1], rest.where(func(e *Event) bool { return e.Role == Leader })...)
+		if r.next != nil && r.next.start().order >= settled {
+			r.next = nil
+		}
+	}
+	for _, v := range c.servers {
+		all = append(append(all, c.newReigns(v, open[v.Name])...), bareStepDowns(c.by[v.Name], settled)...)
 	}
 	for _, r := range all {
-		r.endAtNewerTerm(c.by[r.leader])
+		if r.open(settled) {
+			r.endAtNewerTerm(c.by[r.leader])
+		}
 	}
-	slices.SortFunc(all, func(a, b *reign) int { return inOrder(a.start(), b.start()) })
+	fresh := all[len(c.past.reigns):]
+	slices.SortFunc(fresh, func(a, b *reign) int { return inOrder(a.start(), b.start()) })
+	for i, r := range fresh {
+		r.number = c.past.reignCount + i
+	}
 	for i, r := range all {
 		// Without aligned clocks, a later line can be of an earlier term.
-		for _, next := range all[i+1 : min(len(all), i+1+maxLogs)] {
+		for _, next := range all[i+1:] {
+			if r.next != nil || next.number > r.number+maxLogs {
+				break
+			}
 			if next.term == 0 || next.term > r.term {
 				r.next = next
-				break
 			}
 		}
 	}
@@ -106,13 +116,35 @@ func (r *reign) endAtNewerTerm(own events) {
 	}
 }
 
-// bareStepDowns returns the leaderships that only their last line shows.
-func bareStepDowns(lines events) (all []*reign) {
+// newReigns returns the leaderships of a server that begin after the settled lines. r is the one that it has there, or nil.
+func (c *scene) newReigns(v *Server, r *reign) (all []*reign) {
+	lines := c.by[v.Name].from(c.history.settled)
+	for i, e := range lines {
+		if r != nil && (e.Role != Leader && e.Role != "" || e.Kind == BecameLeader) {
+			r.finish(e, lines[i+1:])
+			r = nil
+		}
+		if e.Role != Leader {
+			continue
+		}
+		if r == nil {
+			r = &reign{leader: v.Name}
+			if all = append(all, r); e.Kind == BecameLeader {
+				r.term = e.Term
+			}
+		}
+		r.lines = append(r.lines, e)
+	}
+	return all
+}
+
+// bareStepDowns returns the leaderships that only their last line shows, from an order on.
+func bareStepDowns(lines events, from int) (all []*reign) {
 	var role Role
 	for _, e := range lines {
-		if e.Kind == SteppedDown && role != Leader && e.Count == 1 {
+		if e.Kind == SteppedDown && role != Leader && e.order >= from {
 			r := &reign{leader: e.Server, lines: events{e}}
-			r.finish(&Server{}, e, nil)
+			r.finish(e, nil)
 			all = append(all, r)
 		}
 		if e.Role != "" {
@@ -123,14 +155,11 @@ func bareStepDowns(lines events) (all []*reign) {
 }
 
 // finish records the line that ends a leadership, and finds out why.
-func (r *reign) finish(v *Server, end *Event, next events) {
-	r.end = end
+func (r *reign) finish(end *Event, next events) {
+	r.end, r.left = end, end
 	// The lines of different goroutines can change places.
 	recent := append(r.lines.during(end.At.Add(-time.Second), end.At), next[:min(len(next), 8)].during(end.At, end.At)...)
-	thinned := slices.ContainsFunc(v.gapsIn(r.start().At, end.At.Add(1)), func(g Gap) bool { return g.Why == GapThinned })
 	switch {
-	case thinned || end.Count > 1:
-		r.how = endThinned
 	case end.Kind == Started || endsProcess(end.Kind):
 		r.how = endStopped
 	case end.Kind == SteppedDown && end.Reason == NoQuorum:

@@ -1,7 +1,6 @@
 package serverlog
 
 import (
-	"slices"
 	"sort"
 	"time"
 
@@ -12,7 +11,7 @@ import (
 // Either is empty if the line does not tell.
 //
 // Only lines of raft's main goroutine count. The goroutines that replicate can log long after a step-down.
-func roleRule(r *record) (needs, leaves Role) {
+func roleRule(r *Event) (needs, leaves Role) {
 	switch r.Kind {
 	case Started, BecameFollower:
 		return "", Follower
@@ -53,61 +52,77 @@ func likelyRole(r *record) Role {
 	return ""
 }
 
-// followRoles sets the role in each record, and finds the gaps.
+// follower follows the role of a server from line to line, and finds the gaps.
+type follower struct {
+	*server
+	role     Role
+	campaign uint64    // the term of the current candidacy
+	previous time.Time // of the last line
+	proven   time.Time // when a line last showed the role
+	alive    time.Time // when the process last logged something that it does not log while it starts
+
+	missing   int  // gaps for which lines are missing
+	talkative bool // a line is neither a warning nor an error
+}
+
+// followRoles sets the role in each record in memory.
 func (v *server) followRoles() {
-	var (
-		role     Role
-		campaign uint64    // the term of the current candidacy
-		proven   time.Time // when a line last showed the role
-		alive    time.Time // when the process last logged something that it does not log while it starts
-	)
-	for i, rec := range v.records {
-		needs, leaves := roleRule(rec)
-		if rec.afterDrop && i > 0 {
-			v.addGap(v.records[i-1].At, rec.At, GapThinned)
-			role = ""
-		}
-		switch {
-		case rec.thinned && leaves != "" && needs != leaves:
-			v.addGap(rec.At, rec.Until, GapThinned)
-		case rec.Kind == Started && !alive.IsZero():
-			v.addGap(alive, rec.At, GapRestart)
-		case role != "" && needs != "" && needs != role,
-			rec.Kind == BecameCandidate && role == Leader,
-			// A candidate that learns of a newer term becomes a follower first.
-			rec.Kind == BecameCandidate && campaign > 0 && rec.Term > campaign+1:
-			v.addGap(proven, rec.At, GapMissing)
-			campaign = 0
-		}
-		switch {
-		case rec.Kind == BecameCandidate && !rec.thinned:
-			campaign = rec.Term
-		case rec.Kind == Won && !rec.PreVote && rec.Term > 0:
-			campaign = rec.Term
-		case rec.Kind == Won && !rec.PreVote, rec.Kind == BecameLeader:
-			if !v.gapIn(rec.At, rec.At) {
-				rec.Term = campaign
-			}
-		case leaves != "" && leaves != Candidate, rec.thinned && leaves != "":
-			campaign = 0
-		}
-		if leaves != "" {
-			role = leaves
-			if rec.Kind != ElectionTimeout {
-				proven = rec.Until
-			}
-		} else if role == "" || role == Stopped && !atStart(rec.Kind) {
-			role, proven = likelyRole(rec), rec.At
-		}
-		rec.Role = role
-		if !atStart(rec.Kind) || endsProcess(rec.Kind) && !alive.IsZero() {
-			alive = later(alive, rec.Until)
-		}
+	f := follower{server: v}
+	for _, rec := range v.records {
+		f.follow(rec)
 	}
 	for _, rec := range v.records {
-		if _, leaves := roleRule(rec); leaves == "" && v.gapIn(rec.At, rec.At) {
-			rec.Role = ""
+		v.doubtRole(&rec.Event)
+	}
+}
+
+// follow sets the role in the next record.
+func (f *follower) follow(rec *record) {
+	needs, leaves := roleRule(&rec.Event)
+	if rec.afterDrop && !f.previous.IsZero() {
+		f.addGap(f.previous, rec.At, GapThinned)
+		f.role, f.campaign = "", 0
+	}
+	switch {
+	case rec.Kind == Started && !f.alive.IsZero():
+		f.addGap(f.alive, rec.At, GapRestart)
+	case f.role != "" && needs != "" && needs != f.role,
+		rec.Kind == BecameCandidate && f.role == Leader,
+		// A candidate that learns of a newer term becomes a follower first.
+		rec.Kind == BecameCandidate && f.campaign > 0 && rec.Term > f.campaign+1:
+		before := len(f.Gaps)
+		f.addGap(f.proven, rec.At, GapMissing)
+		f.campaign, f.missing = 0, f.missing+len(f.Gaps)-before
+	}
+	switch {
+	case rec.Kind == BecameCandidate, rec.Kind == Won && !rec.PreVote && rec.Term > 0:
+		f.campaign = rec.Term
+	case rec.Kind == Won && !rec.PreVote, rec.Kind == BecameLeader:
+		if !f.gapIn(rec.At, rec.At) {
+			rec.Term = f.campaign
 		}
+	case leaves != "" && leaves != Candidate:
+		f.campaign = 0
+	}
+	if leaves != "" {
+		f.role = leaves
+		if rec.Kind != ElectionTimeout {
+			f.proven = rec.Until
+		}
+	} else if f.role == "" || f.role == Stopped && !atStart(rec.Kind) {
+		f.role, f.proven = likelyRole(rec), rec.At
+	}
+	rec.Role, f.previous = f.role, rec.At
+	if !atStart(rec.Kind) || endsProcess(rec.Kind) && !f.alive.IsZero() {
+		f.alive = later(f.alive, rec.Until)
+	}
+	f.talkative = f.talkative || rec.Line.Level != "WARN" && rec.Line.Level != "ERROR"
+}
+
+// doubtRole removes the role from a line in a gap, unless the line itself shows it. Only later lines reveal a gap.
+func (s *Server) doubtRole(e *Event) {
+	if _, leaves := roleRule(e); leaves == "" && s.gapIn(e.At, e.At) {
+		e.Role = ""
 	}
 }
 
@@ -117,7 +132,7 @@ func atStart(k Kind) bool {
 }
 
 // addGap adds a gap, or extends the last one. Gaps do not overlap.
-func (v *server) addGap(from, to time.Time, why GapCause) {
+func (v *Server) addGap(from, to time.Time, why GapCause) {
 	if from.After(to) {
 		from = to
 	}
@@ -131,21 +146,12 @@ func (v *server) addGap(from, to time.Time, why GapCause) {
 	v.Gaps = append(v.Gaps, Gap{from, to, why})
 }
 
-func (r *reader) noteGaps(all []*server) {
-	for _, v := range all {
-		missing := 0
-		for _, g := range v.Gaps {
-			if g.Why == GapMissing {
-				missing++
-			}
-		}
-		quiet := !slices.ContainsFunc(v.records, func(rec *record) bool { return rec.Line.Level != "WARN" && rec.Line.Level != "ERROR" })
-		switch {
-		case missing > 0 && quiet:
-			r.note("The log of %s has only warnings and errors. Raft logs changes of role as INFO, so its role is often unknown.", v.Name)
-		case missing > 0:
-			r.note("The log of %s lacks lines in %s. Its role is unknown there.", v.Name, human.Count(missing, "place"))
-		}
+func (r *reader) noteGaps(f *follower) {
+	switch {
+	case f.missing > 0 && !f.talkative:
+		r.note("The log of %s has only warnings and errors. Raft logs changes of role as INFO, so its role is often unknown.", f.Name)
+	case f.missing > 0:
+		r.note("The log of %s lacks lines in %s. Its role is unknown there.", f.Name, human.Count(f.missing, "place"))
 	}
 }
 

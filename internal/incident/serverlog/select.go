@@ -27,13 +27,25 @@ func (all events) because(reason Reason) events {
 	return all.where(func(e *Event) bool { return e.Reason == reason })
 }
 
+// during returns the events in a time. One that is thinned must lie within it, or it would count lines that do not.
 func (all events) during(from, to time.Time) events {
-	return all.where(func(e *Event) bool { return !e.Until.Before(from) && !e.At.After(to) })
+	return all.where(func(e *Event) bool {
+		if e.Thinned {
+			return !e.At.Before(from) && !e.Until.After(to)
+		}
+		return !e.Until.Before(from) && !e.At.After(to)
+	})
 }
 
 // after returns the events that follow one, which need not be among them.
-func (all events) after(e *Event) events {
-	return all[sort.Search(len(all), func(i int) bool { return all[i].order > e.order }):]
+func (all events) after(e *Event) events { return all.from(e.order + 1) }
+
+// before returns the events before an order.
+func (all events) before(order int) events { return all[:len(all)-len(all.from(order))] }
+
+// from returns the events from an order on.
+func (all events) from(order int) events {
+	return all[sort.Search(len(all), func(i int) bool { return all[i].order >= order }):]
 }
 
 // first returns nil if there is none, and so does last.
@@ -89,7 +101,7 @@ func (all events) commonError() (common *Event) {
 	counts, firsts := map[string]int{}, map[string]*Event{}
 	most := 0
 	for _, e := range all {
-		if err := gist(e.Err); err != "" {
+		if err := gistOf(e); err != "" {
 			firsts[err] = cmp.Or(firsts[err], e)
 			if counts[err] += e.Count; counts[err] > most {
 				common, most = firsts[err], counts[err]
@@ -102,12 +114,16 @@ func (all events) commonError() (common *Event) {
 // groups sorts events by the value of a field. The groups are in the order of their first events.
 func (all events) groups(field func(*Event) string) (groups []events) {
 	index := map[string]int{}
+	previous, i := "", -1
 	for _, e := range all {
-		value := field(e)
-		if _, ok := index[value]; !ok {
-			index[value], groups = len(groups), append(groups, nil)
+		if value := field(e); i < 0 || value != previous {
+			var known bool
+			if i, known = index[value]; !known {
+				i, index[value], groups = len(groups), len(groups), append(groups, nil)
+			}
+			previous = value
 		}
-		groups[index[value]] = append(groups[index[value]], e)
+		groups[i] = append(groups[i], e)
 	}
 	return groups
 }
@@ -127,36 +143,6 @@ func (all events) firstOfEach(field func(*Event) string) (firsts events) {
 		firsts = append(firsts, group[0])
 	}
 	return firsts
-}
-
-// spells cuts events into stretches. One ends after a pause, or at an event that ends it and belongs to none.
-func (all events) spells(pause time.Duration, ends func(*Event) bool) (spells []events) {
-	var spell events
-	var end time.Time
-	for _, e := range all {
-		over := ends != nil && ends(e)
-		if spell != nil && (over || e.At.Sub(end) > pause) {
-			spells, spell = append(spells, spell), nil
-		}
-		if !over {
-			spell, end = append(spell, e), later(end, e.Until)
-		}
-	}
-	if spell != nil {
-		spells = append(spells, spell)
-	}
-	return spells
-}
-
-// largest returns the spell with the most lines, or nil.
-func largest(spells []events) (best events) {
-	most := 0
-	for _, spell := range spells {
-		if n := spell.lines(); n > most {
-			best, most = spell, n
-		}
-	}
-	return best
 }
 
 func inOrder(a, b *Event) int { return cmp.Compare(a.order, b.order) }

@@ -16,6 +16,8 @@ type Story struct {
 	Zone *time.Location `json:"-"`
 	// NoYear is set if no line has a year. The times are then in the year 2000.
 	NoYear bool `json:"no_year,omitempty"`
+
+	first, last time.Time // of the events
 }
 
 // Server returns the server with this name, or nil.
@@ -76,7 +78,7 @@ type GapCause string
 const (
 	GapRestart GapCause = "restart" // the server stopped at some time in the gap, and started at its end
 	GapMissing GapCause = "missing" // the line at its end cannot follow the line at its start
-	GapThinned GapCause = "thinned" // there were too many changes of role to keep them all
+	GapThinned GapCause = "thinned" // the log is long, and its lines here are only counted
 )
 
 // File is an input, and how much of it was raft's.

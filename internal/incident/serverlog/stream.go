@@ -18,14 +18,32 @@ type stream struct {
 	app     string // consul, nomad or vault; empty for others
 	part    bool   // the file has other servers with the same host
 	process process
-	records []*record
-	open    map[sameness]*record // those that can take a repeat
 
-	form          envelope.Form // the least complete of its times
-	whole         bool          // its times are whole seconds
-	east          time.Duration // of its first time
-	previous      time.Time
-	forward, back int // how often the time moves in each direction
+	open    map[sameness]*record // the records that can take a repeat
+	unsaved []*record            // those that are not in the spill yet
+	batches []batch
+	starts  int // lines of kind Started
+
+	records               []*record // all, or a sample
+	sampled               bool      // some are missing
+	classes               map[sameness]*class
+	newest                *record
+	jumpsAhead, jumpsBack int // see markJump
+
+	// A part has only some of the records in its batches.
+	origin  *stream // as it was read
+	places  places
+	except  []places
+	address string      // that they give as their own, if that tells the parts apart
+	unread  UnreadCause // of the records that belong to no part
+
+	form            envelope.Form // the least complete of its times
+	whole           bool          // its times are whole seconds
+	east            time.Duration // of its first time
+	first, previous time.Time
+	years           int // that times without a year must be moved by
+	direction       int // -1 if the newest line comes first, or else 1
+	forward, back   int // how often the time moves in each direction
 }
 
 // streamOf returns the stream that a line belongs to, or nil if there is none.
@@ -50,7 +68,8 @@ func (r *reader) streamAt(f *file, host []byte, app string) *stream {
 	if f.streams == nil {
 		f.streams = map[string]*stream{}
 	}
-	s := &stream{file: f, host: human.Clean(string(host)), app: app, open: map[sameness]*record{}}
+	s := &stream{file: f, host: human.Clean(string(host)), app: app, open: map[sameness]*record{}, classes: map[sameness]*class{}}
+	s.origin = s
 	f.streams[string(f.key)] = s
 	r.streams = append(r.streams, s)
 	return s
@@ -104,8 +123,8 @@ func (s *stream) timeOf(stamp envelope.Stamp) time.Time {
 	}
 	t := stamp.Time
 	if s.form == envelope.NoTime {
-		s.form, s.east, s.whole, s.previous = stamp.Form, stamp.East, true, t
-		for _, rec := range s.records {
+		s.form, s.east, s.whole, s.first, s.previous = stamp.Form, stamp.East, true, t, t
+		for _, rec := range s.unsaved {
 			rec.At, rec.Until = t, t
 		}
 	}
@@ -138,20 +157,56 @@ func nearestYear(t, to time.Time) time.Time {
 	return t.AddDate(years, 0, 0)
 }
 
-// order turns the streams of a file around if its newest line comes first.
-func (r *reader) order(f *file) {
+// direction returns -1 if the newest line of a file comes first, or else 1.
+func (f *file) direction() int {
 	forward, back := 0, 0
 	for _, s := range f.streams {
 		forward, back = forward+s.forward, back+s.back
-		s.open = nil
 	}
-	if back <= 2*forward {
-		return
+	if back > 2*forward {
+		return -1
 	}
-	r.note("%s has its newest line first. It is read from the end.", f.Path)
-	for _, s := range f.streams {
-		slices.Reverse(s.records)
+	return 1
+}
+
+// order saves the last records of a file, and finds out in which direction it runs.
+func (r *reader) order(f *file) {
+	f.trace = trace{}
+	direction := f.direction()
+	if direction < 0 {
+		r.note("%s has its newest line first. It is read from the end.", f.Path)
 	}
+	for _, s := range r.streams {
+		if s.file == f {
+			s.open, s.direction = nil, direction
+			r.save(s)
+		}
+	}
+}
+
+// has reports whether a record in the batches of a stream belongs to it.
+func (s *stream) has(rec *record) bool {
+	return s.places.has(rec) && (s.address == "" || s.address == rec.self.address) &&
+		!slices.ContainsFunc(s.except, func(p places) bool { return p.has(rec) })
+}
+
+// date returns the complete time of a line.
+func (s *stream) date(t time.Time, line int) time.Time {
+	if s.form == envelope.NoTime {
+		return s.first.Add(time.Duration(line) * time.Millisecond)
+	}
+	if t.IsZero() { // it was saved before the first line with a time
+		t = s.first
+	}
+	if s.years != 0 {
+		t = t.AddDate(s.years, 0, 0)
+	}
+	return t
+}
+
+// complete adds what a record does not have until its file is read.
+func (s *stream) complete(rec *record) {
+	rec.At, rec.Until, rec.Line.File = s.date(rec.At, rec.Line.Number), s.date(rec.Until, rec.Line.Number), s.file.Path
 }
 
 // completeTimes gives a year to the streams that have none, and a time to those without any.
@@ -161,7 +216,7 @@ func (r *reader) completeTimes() (noYear bool) {
 	anchor, best := time.Date(envelope.AnyYear, 1, 1, 0, 0, 0, 0, time.UTC), envelope.NoTime
 	for _, s := range r.streams {
 		if s.form > best {
-			anchor, best = s.records[0].At, s.form
+			anchor, best = s.date(s.records[0].At, 0), s.form
 		}
 	}
 	var files [envelope.Zoned + 1][]string
@@ -171,15 +226,15 @@ func (r *reader) completeTimes() (noYear bool) {
 		if s.whole {
 			whole = addNew(whole, s.file.Path)
 		}
-		years := nearestYear(s.records[0].At, anchor).Year() - s.records[0].At.Year()
+		switch s.form {
+		case envelope.NoTime:
+			s.first = anchor
+		case envelope.NoYear:
+			first := s.date(s.records[0].At, 0)
+			s.years = nearestYear(first, anchor).Year() - first.Year()
+		}
 		for _, rec := range s.records {
-			switch s.form {
-			case envelope.NoTime:
-				rec.At = anchor.Add(time.Duration(rec.Line.Number) * time.Millisecond)
-				rec.Until = rec.At
-			case envelope.NoYear:
-				rec.At, rec.Until = rec.At.AddDate(years, 0, 0), rec.Until.AddDate(years, 0, 0)
-			}
+			s.complete(rec)
 		}
 	}
 	if paths := files[envelope.NoTime]; paths != nil {

@@ -93,12 +93,12 @@ func (s *Story) summary() string {
 	if s.NoYear {
 		return text
 	}
-	return text + fmt.Sprintf(" Times are in %s, from %s.", s.Zone, s.day(s.Events[0].At))
+	return text + fmt.Sprintf(" Times are in %s, from %s.", s.Zone, s.day(s.first))
 }
 
 // timeText returns a time, with its day if the story has several.
 func (s *Story) timeText(t time.Time) string {
-	if s.day(s.Events[0].At) != s.day(s.Events[len(s.Events)-1].Until) {
+	if s.day(s.first) != s.day(s.last) {
 		return t.In(s.Zone).Format("Jan 2 15:04:05.000")
 	}
 	return t.In(s.Zone).Format("15:04:05.000")

@@ -21,7 +21,7 @@ type UnreadCause string
 const (
 	UnreadForm   UnreadCause = "form"   // they have raft's words in an unknown form
 	UnreadWriter UnreadCause = "writer" // nothing tells which server wrote them
-	UnreadLimit  UnreadCause = "limit"  // there are too many servers, or too many different lines
+	UnreadLimit  UnreadCause = "limit"  // there are too many servers
 	UnreadDamage UnreadCause = "damage" // the rest of the file is unreadable. The example has the last line's number, and the error.
 )
 
@@ -47,7 +47,7 @@ func (u Unread) String() string {
 	case UnreadWriter:
 		what = "that any of several servers may have written"
 	case UnreadLimit:
-		what = "beyond the limits on servers and memory"
+		what = "beyond the limit on servers"
 	}
 	return fmt.Sprintf("%s of raft %s, like line %d: “%s”", human.Count(u.Lines, "line"), what, u.Example.Number, u.Example.Text)
 }

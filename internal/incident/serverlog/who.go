@@ -24,13 +24,15 @@ type pair struct {
 // directory finds servers by their IDs and addresses.
 type directory struct {
 	servers []*server
-	pairs   []pair // by time
-	full    bool   // a server did not fit
+	pairs   []pair          // by time
+	full    bool            // a server did not fit
+	known   map[string]bool // all IDs and addresses, once the servers are named
+	named   bool            // so no server can be added
 }
 
 // identify finds the IDs and addresses of the servers that have logs, adds the servers that they mention,
-// and names them all. The result is sorted by name.
-func (r *reader) identify(logs []*server, known []Known) []*server {
+// and names them all. It sorts them by name.
+func (r *reader) identify(logs []*server, known []Known) *directory {
 	known = slices.Clone(known)
 	for i, k := range known {
 		known[i] = Known{k.Name, human.Clean(k.ID), human.Clean(k.Address)}
@@ -55,11 +57,8 @@ func (r *reader) identify(logs []*server, known []Known) []*server {
 		}
 	}
 	r.noteAnonymous(d.resolve(logs, wishes, known))
-	if d.full {
-		r.note("The lines mention more than %d servers. The others have no names.", maxServers)
-	}
 	slices.SortStableFunc(d.servers, func(a, b *server) int { return strings.Compare(a.Name, b.Name) })
-	return d.servers
+	return d
 }
 
 func (v *server) adopt(self ref) {
@@ -103,6 +102,10 @@ func (r *record) eachRef(do func(ref)) {
 
 // lookup returns the server that a line of from's refers to at some time. It adds one if there is none.
 func (d *directory) lookup(to ref, from *server, at time.Time) *server {
+	if d.named && !d.known[to.id] && !d.known[to.address] {
+		d.full = true
+		return nil
+	}
 	if to.id == "" {
 		for _, p := range d.pairs { // the last to get this address before the line, or else the first
 			if p.address == to.address && (to.id == "" || !p.at.After(at) && p.by == from) {
@@ -132,69 +135,112 @@ func (d *directory) lookup(to ref, from *server, at time.Time) *server {
 		}
 	}
 	if best == nil {
-		if len(d.servers) >= maxServers {
+		if len(d.servers) >= maxServers || d.named {
 			d.full = true
 			return nil
 		}
 		best = &server{}
 		d.servers = append(d.servers, best)
 	}
-	if !best.HasLog() && len(best.addresses) < maxLogs {
+	if !d.named && !best.HasLog() && len(best.addresses) < maxLogs {
 		best.adopt(to)
 	}
 	return best
 }
 
+// namer finds the servers that the lines of one log mention. It must get the lines by time.
+type namer struct {
+	*directory
+	from    *server
+	holders map[string]*server // of the addresses, which can change hands
+}
+
+func (d *directory) namer(from *server) namer { return namer{d, from, map[string]*server{}} }
+
+// maxMentions is how many results of lookup are remembered for a log.
+const maxMentions = 4096
+
+// nameOf returns "" if the server is unknown, or has no name yet.
+func (n namer) nameOf(to ref, at time.Time) string {
+	if to == (ref{}) {
+		return ""
+	}
+	var of *server
+	ok := false
+	if to.id == "" {
+		of, ok = n.holders[to.address]
+	}
+	if !ok {
+		of, ok = n.from.mentions[to]
+	}
+	if !ok {
+		if of = n.lookup(to, n.from, at); len(n.from.mentions) < maxMentions {
+			n.from.mentions[to] = of
+		}
+	}
+	if to.id != "" && to.address != "" {
+		if len(n.holders) >= maxMentions {
+			clear(n.holders)
+		}
+		n.holders[to.address] = of
+	}
+	// Another server can have the same wildcard address as this one.
+	if of == nil || to.id == "" && slices.Contains(n.from.addresses, to.address) && isWildcard(to.address) {
+		return ""
+	}
+	return of.Name
+}
+
+// name writes the names into an event.
+func (n namer) name(rec *record) {
+	rec.Server, rec.Address = n.from.Name, rec.peer.address
+	rec.Peer, rec.Leader = n.nameOf(rec.peer, rec.At), n.nameOf(rec.leader, rec.At)
+	for i, m := range rec.Members {
+		rec.Members[i].Name = n.nameOf(ref{m.ID, m.Address}, rec.At)
+	}
+}
+
 // resolve names all servers, and writes the names into the events. It returns the servers whose logs
 // tell neither ID nor address.
 func (d *directory) resolve(logs []*server, wishes []string, known []Known) (anonymous []string) {
-	type mention struct {
-		name *string
-		of   *server
-	}
-	var mentions []mention
-	for _, v := range logs {
-		cache := map[ref]*server{}
-		for _, rec := range v.records {
-			refer := func(name *string, to ref) {
-				if to == (ref{}) {
-					return
-				}
-				of, ok := cache[to]
-				if !ok {
-					of = d.lookup(to, v, rec.At)
-					cache[to] = of
-				}
-				if to.id != "" && to.address != "" {
-					cache[ref{address: to.address}] = of // the address may have changed hands
-				}
-				// Another server can have the same wildcard address as this one.
-				if of != nil && (to.id != "" || !isWildcard(to.address) || !slices.Contains(v.addresses, to.address)) {
-					mentions = append(mentions, mention{name, of})
-				}
-			}
-			mentions = append(mentions, mention{&rec.Server, v})
-			rec.Address = rec.peer.address
-			refer(&rec.Peer, rec.peer)
-			refer(&rec.Leader, rec.leader)
-			for i, m := range rec.Members {
-				refer(&rec.Members[i].Name, ref{m.ID, m.Address})
+	nameAll := func() {
+		for _, v := range logs {
+			n := d.namer(v)
+			for _, rec := range v.records {
+				n.name(rec)
 			}
 		}
 	}
+	for _, v := range logs {
+		v.mentions = map[ref]*server{}
+	}
+	nameAll() // adds the servers without logs
 	for _, v := range d.servers {
 		d.complete(v)
 	}
 	giveNames(d.servers, wishes, known)
-	for _, m := range mentions {
-		*m.name = m.of.Name
-	}
+	d.close()
+	nameAll()
 	for _, v := range logs {
 		if v.ID == "" && v.Address == "" && v.ranRaft() {
 			anonymous = append(anonymous, v.Name)
 		}
 	}
 	return anonymous
+}
+
+// close ends the adding of servers.
+func (d *directory) close() {
+	d.named, d.known = true, map[string]bool{}
+	for _, p := range d.pairs {
+		d.known[p.id], d.known[p.address] = true, true
+	}
+	for _, v := range d.servers {
+		for _, word := range slices.Concat(v.ids, v.addresses) {
+			d.known[word] = true
+		}
+	}
+	delete(d.known, "")
 }
 
 // complete sets a server's newest ID and address.

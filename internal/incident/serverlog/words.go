@@ -4,15 +4,21 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"raftscope/internal/base/human"
 )
 
-// list returns "a, b and c". It names at most six.
-func list(all []string) string {
-	if len(all) > 6 {
-		all = append(all[:5:5], human.Count(len(all)-5, "other"))
+// maxListed is how many things a list names.
+const maxListed = 6
+
+// list returns "a, b and c".
+func list(all []string) string { return listOf(all, len(all)) }
+
+// listOf is list for the first ones of n things.
+func listOf(all []string, n int) string {
+	if n > maxListed {
+		named := min(len(all), maxListed-1)
+		all = append(all[:named:named], human.Count(n-named, "other"))
 	}
 	return human.JoinAnd(all)
 }
@@ -32,7 +38,13 @@ func sentences(all ...string) string {
 
 // withoutDigits returns what texts have in common if they only differ in numbers.
 func withoutDigits(text string) string {
-	return strings.Join(strings.FieldsFunc(text, unicode.IsDigit), "")
+	rest := make([]byte, 0, 128)
+	for i := range len(text) {
+		if c := text[i]; c < '0' || c > '9' {
+			rest = append(rest, c)
+		}
+	}
+	return string(rest)
 }
 
 // howOften returns "3 times in 2 s". Lines that all have the same time get no duration.

@@ -117,6 +117,21 @@ func TestTwoLeadersThatLog(t *testing.T) {
 	}
 }
 
+// Failures that are only counted are one silence, unless the peer has answered between them.
+func TestThinnedFailures(t *testing.T) {
+	at := func(seconds int) time.Time { return time.Unix(1e9+int64(seconds), 0) }
+	for answer, silences := range map[int]int{50: 0, 150: 1} {
+		story := &serverlog.Story{Servers: []serverlog.Server{{Name: "a", Files: []string{"a.log"}, Last: at(200)}, {Name: "b"}}, Events: []serverlog.Event{
+			{Server: "a", Kind: serverlog.RequestFailed, Peer: "b", At: at(0), Until: at(100), Count: 100, Thinned: true},
+			{Server: "a", Kind: serverlog.SnapshotTaken, At: at(10), Until: at(10), Count: 1},
+			{Server: "a", Kind: serverlog.Pipelining, Peer: "b", At: at(answer), Until: at(answer), Count: 1},
+		}}
+		if got := timeline(t, story).AtTime(20e9).LoggedServer("a").Unreached; len(got) != silences {
+			t.Errorf("with an answer after %d s, a fails to reach %v", answer, got)
+		}
+	}
+}
+
 func TestFindDayTime(t *testing.T) {
 	c := timeline(t, storyOf(t, "a", logOfA)).Calendar()
 	for text, want := range map[string]string{

@@ -21,12 +21,12 @@ func isFailure(e *serverlog.Event) bool {
 	return e.Peer != "" && (e.Kind == serverlog.NoContact || e.Kind == serverlog.RequestFailed && e.Reason != serverlog.Snapshot)
 }
 
-// failsUntil returns how long a failure lasts: until its last repeat, unless the repeats are too far apart to be one silence.
-func failsUntil(e *serverlog.Event) time.Time {
-	if e.Count > 1 && e.Until.Sub(e.At)/time.Duration(e.Count-1) <= retryMax {
-		return e.Until
+// failsUntil returns how long a failure lasts: until its last repeat, unless the repeats are not one silence.
+func failsUntil(st *step) time.Time {
+	if st.Count > 1 && !st.interrupted && st.Until.Sub(st.At)/time.Duration(st.Count-1) <= retryMax {
+		return st.Until
 	}
-	return e.At
+	return st.At
 }
 
 // isAnswer reports whether a line says that a peer has answered.
@@ -66,8 +66,8 @@ func (b *builder) followSilences(s *server, st *step, line machine) {
 		b.silences = append(b.silences, q)
 	}
 	b.link(q.machine, line)
-	if q.ending = st.lastFailure; failsUntil(st.Event).After(q.until) {
-		q.until = failsUntil(st.Event)
+	if q.ending = st.lastFailure; failsUntil(st).After(q.until) {
+		q.until = failsUntil(st)
 	}
 }
 

@@ -15,6 +15,7 @@ type step struct {
 
 	next        time.Time // of the server's next step; zero if there is none
 	lastFailure bool      // it is a failure to reach a peer, and no other one follows soon
+	interrupted bool      // it counts failures between which the peer may have answered
 }
 
 // logEnds is the cause of the gap after a server's last line.
@@ -33,6 +34,7 @@ func stepsOf(story *serverlog.Story) []step {
 		}
 	}
 	slices.SortStableFunc(steps, func(a, b step) int { return a.At.Compare(b.At) }) // a gap stays after the lines of its time
+	markInterrupted(steps)
 	lookAhead(steps)
 	return steps
 }
@@ -72,6 +74,21 @@ func linesOf(story *serverlog.Story) []step {
 	return steps
 }
 
+// markInterrupted finds the thinned failures that overlap with an answer.
+func markInterrupted(steps []step) {
+	answers := map[[2]string][]*serverlog.Event{}
+	for _, st := range steps {
+		if link := [2]string{st.Server, st.Peer}; isAnswer(st.Event) {
+			answers[link] = append(answers[link], st.Event)
+		}
+	}
+	for i, st := range steps {
+		steps[i].interrupted = st.Thinned && isFailure(st.Event) && slices.ContainsFunc(answers[[2]string{st.Server, st.Peer}], func(e *serverlog.Event) bool {
+			return !e.Until.Before(st.At) && !e.At.After(st.Until)
+		})
+	}
+}
+
 // retryMax is the longest time between two failures of one silence. Raft waits up to 10.24 s before it retries (backoff in util.go),
 // and the timeout of a transport is usually 10 s.
 const retryMax = 30 * time.Second
@@ -85,7 +102,7 @@ func lookAhead(steps []step) {
 		switch link := [2]string{st.Server, st.Peer}; {
 		case isFailure(st.Event):
 			again, ok := failsAgain[link]
-			st.lastFailure, failsAgain[link] = !ok || again.Sub(failsUntil(st.Event)) > retryMax, st.At
+			st.lastFailure, failsAgain[link] = !ok || again.Sub(failsUntil(st)) > retryMax, st.At
 		case isAnswer(st.Event):
 			delete(failsAgain, link)
 		}

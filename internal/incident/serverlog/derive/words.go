@@ -211,7 +211,7 @@ func gapWords(why serverlog.GapCause) string {
 	case serverlog.GapRestart:
 		return "stops at some time before its next start, so its role is unknown"
 	case serverlog.GapThinned:
-		return "changes its role too often to keep all lines, so its role is unknown"
+		return "has too many lines to show them all, so its role is not shown"
 	}
 	return "has lines missing here, so its role is unknown"
 }

@@ -1,18 +1,18 @@
 //go:build !windows
 
-package window
+package nameless
 
 import (
 	"errors"
 	"os"
 )
 
-// createNameless creates a file in a folder, which the system removes when it is closed.
-func createNameless(folder string) (*os.File, error) {
+// Create creates a file in a folder, which the system removes when it is closed.
+func Create(folder string) (*os.File, error) {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return nil, err
 	}
-	file, err := os.CreateTemp(folder, "past")
+	file, err := os.CreateTemp(folder, "raftscope-")
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,118 @@
+package serverlog
+
+import (
+	"context"
+	"slices"
+	"time"
+)
+
+// The finders see every line, with the lines around it, but never more than fit into memory. So they run again after each
+// chapter, on that chapter and on what remains of the earlier ones. Only the findings of the last run count, which ends where the
+// logs end. The runs before it decide what remains (thin.go):
+//
+//   - Lines that a finding cites or that a finder keeps remain as they are, with their neighbors.
+//   - Between those, similar lines become three events: the first, the last, and one that counts the others.
+//
+// So a finder can count lines, and look for the first or the last one of a sort, also before or after a line that it cites.
+// It cannot tell which earlier lines were neighbors. For that, it has scene.spells, scene.reigns and scene.recall (past.go).
+
+// history is the events that the finders see.
+type history struct {
+	lines events // by time
+	pasts map[int]*past
+
+	// The finders have seen the lines before the order settled for the last time with all their neighbors.
+	// In this run, that becomes true for those before settling.
+	settled, settling int
+
+	clashes map[uint64]bool // terms that two servers have won
+	lacks   bool            // the first winner of such a term was thinned out before the second one came
+}
+
+// teller passes all events to the finders.
+type teller struct {
+	history
+	story  *Story // so far
+	logs   []*logReader
+	all    []*server
+	next   int   // the order of the next event
+	budget int   // bytes for the events
+	room   int   // that are left for this chapter
+	rest   int64 // bytes of the events to come
+	pool   pool[Event]
+}
+
+// tell fills in the servers, the events and the findings of a story.
+func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, error) {
+	clashes := map[uint64]bool{}
+	for {
+		t := &teller{history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers, budget: r.budget, room: r.budget / 8, rest: r.spill.weight}
+		for _, v := range d.servers {
+			v.Gaps, v.First, v.Last = nil, time.Time{}, time.Time{}
+			if v.HasLog() {
+				t.logs = append(t.logs, &logReader{server: v, copies: newCopies(v), names: d.namer(v), roles: follower{server: v}})
+			}
+		}
+		if err := r.inOrder(ctx, t.logs, t.add); err != nil {
+			return nil, err
+		}
+		if !t.lacks {
+			t.find()
+		}
+		if !t.lacks { // otherwise, the next attempt keeps both winners
+			t.show()
+			return t, nil
+		}
+	}
+}
+
+// add reports whether it is worth continuing.
+func (t *teller) add(e *Event) bool {
+	e = t.pool.copyOf(e)
+	e.order = t.next
+	t.lines, t.next = append(t.lines, e), t.next+1
+	// Chapters that fit into the processor's cache are fastest. The last one is shown in full, so it is as long as possible.
+	if t.room, t.rest = t.room-e.weight(), t.rest-int64(e.weight()); t.room > 0 || t.rest < int64(t.budget) {
+		return true
+	}
+	// The newest lines wait for those that follow them.
+	t.settling = t.next - (t.next-t.settled)/6
+	t.find()
+	t.thin()
+	t.settled = t.settling
+	left := 0
+	for _, e := range t.lines {
+		left += e.weight()
+	}
+	t.room = max(t.budget/8, 2*left) // if much remains, longer chapters keep the time linear
+	return !t.lacks
+}
+
+// find runs the finders on the lines so far.
+func (t *teller) find() {
+	s := t.story
+	s.Servers = s.Servers[:0]
+	for _, v := range t.all {
+		s.Servers = append(s.Servers, v.Server)
+	}
+	s.first, s.last = t.lines[0].At, t.lines.last().Until
+	s.Findings = find(s, &t.history)
+}
+
+// show fills in the events. A server's role is unknown where its lines are only counted.
+func (t *teller) show() {
+	s := t.story
+	s.Events = make([]Event, len(t.lines))
+	for i, e := range t.lines {
+		s.Events[i] = *e
+	}
+	for name, thinned := range thinnedGaps(t.lines) {
+		v := s.Server(name)
+		gaps := slices.Concat(v.Gaps, thinned)
+		slices.SortStableFunc(gaps, func(a, b Gap) int { return a.From.Compare(b.From) })
+		v.Gaps = nil
+		for _, g := range gaps {
+			v.addGap(g.From, g.To, g.Why)
+		}
+	}
+}

@@ -1,0 +1,161 @@
+package serverlog
+
+import (
+	"cmp"
+	"container/heap"
+	"context"
+	"io"
+	"slices"
+	"time"
+)
+
+// logReader turns the records of a server into events, in the order of their times.
+type logReader struct {
+	*server
+	copies copies
+	names  namer
+	roles  follower
+}
+
+// cursor is a place in a batch.
+type cursor struct {
+	log    *logReader
+	stream *stream
+	rank   int // of the stream, among lines of the same time
+	batch  batch
+
+	at    time.Time // aligned
+	place int       // negative if the newest line comes first
+	in    *batchReader
+	rec   *record
+}
+
+// cursors is a heap. A batch is only opened when its time has come, so few are open at once.
+type cursors []*cursor
+
+func (h cursors) Len() int      { return len(h) }
+func (h cursors) Swap(i, j int) { h[i], h[j] = h[j], h[i] }
+func (h *cursors) Push(any)     { panic("all cursors exist from the start") }
+
+func (h cursors) Less(i, j int) bool {
+	a, b := h[i], h[j]
+	return cmp.Or(a.at.Compare(b.at), a.rank-b.rank, a.place-b.place) < 0
+}
+
+func (h *cursors) Pop() any {
+	last := len(*h) - 1
+	(*h)[last], *h = nil, (*h)[:last]
+	return nil
+}
+
+func cursorsOf(logs []*logReader) *cursors {
+	var h cursors
+	rank := 0
+	for _, log := range logs {
+		for _, s := range log.streams {
+			rank++
+			for _, b := range s.batches {
+				if b.places.low <= s.places.high && s.places.low <= b.places.high {
+					h = append(h, &cursor{
+						log: log, stream: s, rank: rank, batch: b,
+						at:    s.date(b.at, b.number).Add(-log.Clock.Offset),
+						place: min(s.direction*b.places.low, s.direction*b.places.high),
+					})
+				}
+			}
+		}
+	}
+	heap.Init(&h)
+	return &h
+}
+
+// advance reads the next record of the cursor's stream.
+func (c *cursor) advance(from *spill) error {
+	if c.in == nil {
+		c.in, c.rec = from.open(c.batch), &record{}
+	}
+	for {
+		if err := c.in.read(c.rec); err != nil {
+			return err
+		}
+		if c.stream.has(c.rec) {
+			c.stream.complete(c.rec)
+			c.at, c.place = c.rec.At.Add(-c.log.Clock.Offset), c.stream.direction*c.rec.place
+			return nil
+		}
+	}
+}
+
+// inOrder calls do with the events of all logs, by aligned time, until it returns false. An event is only valid during the call. It also fills in the times and the gaps
+// of the servers.
+func (r *reader) inOrder(ctx context.Context, logs []*logReader, do func(*Event) bool) error {
+	h := cursorsOf(logs)
+	for done := int64(0); h.Len() > 0; done++ {
+		if done%1024 == 0 {
+			if r.progress.found(done, r.spill.records); ctx.Err() != nil {
+				return ctx.Err()
+			}
+		}
+		c := (*h)[0]
+		if c.rec != nil && !c.log.copies.repeats(c.stream, c.rec) && !do(c.log.event(c.rec)) {
+			return nil
+		}
+		switch err := c.advance(&r.spill); err {
+		case nil:
+			heap.Fix(h, 0)
+		case io.EOF:
+			heap.Pop(h)
+		default:
+			return err
+		}
+	}
+	return nil
+}
+
+// event gives the next record of a server its names, its aligned time and its role.
+func (v *logReader) event(rec *record) *Event {
+	v.names.name(rec)
+	rec.At, rec.Until = rec.At.Add(-v.Clock.Offset), rec.Until.Add(-v.Clock.Offset)
+	v.roles.follow(rec)
+	if v.First.IsZero() {
+		v.First = rec.At
+	}
+	v.Last = later(v.Last, rec.Until)
+	return &rec.Event
+}
+
+// countUnread counts the records that belong to no server's log as unread.
+func (r *reader) countUnread(ctx context.Context, logs []*server) error {
+	parts := map[*stream][]*stream{}
+	for _, v := range logs {
+		for _, s := range v.streams {
+			parts[s.origin] = append(parts[s.origin], s)
+		}
+	}
+	for _, s := range r.streams {
+		if s.unread == "" {
+			continue
+		}
+		for _, b := range s.batches {
+			if err := cmp.Or(ctx.Err(), s.countUnread(r.spill.open(b), parts[s])); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *stream) countUnread(in *batchReader, parts []*stream) error {
+	var rec record
+	for {
+		if err := in.read(&rec); err == io.EOF {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(parts, func(part *stream) bool { return part.has(&rec) }) {
+			s.file.skip(s.unread, rec.Count, rec.Line)
+			s.file.count(&rec, -rec.Count)
+		}
+	}
+}

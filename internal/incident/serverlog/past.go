@@ -1,0 +1,250 @@
+package serverlog
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// past is what the finders of a cluster have learned from the order of lines that are now thinned: see chapters.go.
+type past struct {
+	spells map[string]*pastSpells
+
+	reigns     []*reign // those that remain, by time
+	reignCount int      // of all that began in settled lines
+	winners    winners
+	clashed    bool // a term has two winners
+}
+
+// keep makes lines remain as they are, although no finding cites them. So does the leadership that they belong to.
+func keep(lines ...*Event) {
+	for _, e := range lines {
+		if e != nil {
+			e.kept = true
+		}
+	}
+}
+
+// mark is a fact about a line that follows from its neighbors.
+type mark uint8
+
+const (
+	beforeCandidacy mark = 1 << iota // a timeout that "entering candidate state" follows
+	nearChange                       // a timeout around a change of the leader
+	endsByTransfer                   // the end of a leadership that was transferred
+	endsByLoss                       // or lost
+	causesDeath                      // the line that says best why a process ended
+	changesMembers                   // a start with other members than the one before
+)
+
+// recall returns is, unless a line has lost its neighbors. Then it returns what it was told before that.
+func (c *scene) recall(e *Event, m mark, is bool) bool {
+	if e.order >= c.history.settled {
+		if e.marks &^= m; is {
+			e.marks |= m
+		}
+	}
+	return e.marks&m != 0
+}
+
+// spellRule says how to cut events into stretches.
+type spellRule struct {
+	name   string                 // unique in a scene
+	pause  time.Duration          // a longer one ends a spell
+	ends   func(*Event) bool      // optional: such an event ends a spell, and belongs to none
+	joins  func(a, b *Event) bool // optional: the spell continues in spite of the pause between these
+	weight func(events) int       // optional: 0 if a spell does not count. The default is its lines.
+	spare  int                    // how many more than the heaviest spell are needed
+
+	unexplained bool // leave out the lines that a finding covers
+}
+
+// pastSpells is what remains of the spells of one rule.
+type pastSpells struct {
+	spans   [][2]int // the orders of the first and the last line of each
+	dropped int
+}
+
+// spells returns spells, the heaviest first, and how many there are. Of a long log, it only returns the heaviest and the newest.
+// Call it in every run, or it misses those of that chapter.
+func (c *scene) spells(lines events, rule spellRule) (spells []events, count int) {
+	p := cmp.Or(c.past.spells[rule.name], &pastSpells{})
+	var all []weighed
+	var newest *Event // the start of the last spell that begins in settling lines: it may still grow
+	for _, spell := range rule.cut(lines, p.spans, c.history.settled) {
+		if all = append(all, c.weigh(spell, rule)); spell[0].order < c.history.settling {
+			newest = spell[0]
+		}
+	}
+	all = slices.DeleteFunc(all, func(w weighed) bool { return w.weight == 0 && w.first != newest && !w.partial })
+	slices.SortStableFunc(all, func(a, b weighed) int { return cmp.Compare(b.weight, a.weight) })
+	next, partial := &pastSpells{dropped: p.dropped}, 0
+	for _, w := range all {
+		if w.weight > 0 {
+			spells = append(spells, w.lines)
+		}
+		if w.partial { // it grows if a later finding takes the place of the one that explains it
+			partial++
+		}
+		switch {
+		case w.first.order >= c.history.settling:
+		case len(next.spans) <= rule.spare || w.first == newest || w.partial && partial <= maxLosses:
+			keep(w.first, w.last)
+			next.spans = append(next.spans, [2]int{w.first.order, w.last.order})
+		case w.weight > 0:
+			next.dropped++
+		}
+	}
+	slices.SortFunc(next.spans, func(a, b [2]int) int { return a[0] - b[0] })
+	c.past.spells[rule.name] = next
+	return spells, len(spells) + p.dropped
+}
+
+// weighed is a spell.
+type weighed struct {
+	first, last *Event
+	lines       events // that count
+	partial     bool   // there are others
+	weight      int
+}
+
+func (c *scene) weigh(spell events, rule spellRule) weighed {
+	w := weighed{first: spell[0], last: spell.last(), lines: spell}
+	if rule.unexplained {
+		w.lines = spell.where(func(e *Event) bool { return !c.explained[e] })
+		w.partial = len(w.lines) < len(spell)
+	}
+	if w.weight = w.lines.lines(); w.weight > 0 && rule.weight != nil {
+		w.weight = rule.weight(w.lines)
+	}
+	return w
+}
+
+// heaviest returns the first result of spells, or nil.
+func (c *scene) heaviest(lines events, rule spellRule) events {
+	if spells, _ := c.spells(lines, rule); spells != nil {
+		return spells[0]
+	}
+	return nil
+}
+
+// cut returns the spells by time. Settled lines only belong to those with the given spans.
+func (rule spellRule) cut(lines events, spans [][2]int, settled int) (spells []events) {
+	start := 0 // of the current spell
+	var end time.Time
+	for i, e := range lines {
+		outside, begins := rule.ends != nil && rule.ends(e), false
+		if e.order < settled {
+			for len(spans) > 0 && spans[0][1] < e.order {
+				spans, begins = spans[1:], true
+			}
+			outside = outside || len(spans) == 0 || e.order < spans[0][0]
+		} else if i > start && e.At.Sub(end) > rule.pause {
+			begins = rule.joins == nil || !rule.joins(lines[i-1], e)
+		}
+		if (outside || begins) && i > start {
+			spells, start = append(spells, lines[start:i:i]), i
+		}
+		if outside {
+			start = i + 1
+		} else {
+			end = later(end, e.Until)
+		}
+	}
+	if start < len(lines) {
+		spells = append(spells, slices.Clip(lines[start:]))
+	}
+	return spells
+}
+
+// settleReigns decides which leaderships the next run gets. Call it after the finders.
+func (c *scene) settleReigns() {
+	settling := c.history.settling
+	for _, f := range c.findings {
+		for _, cited := range f.Events {
+			keep(c.events.from(cited.order).first())
+		}
+	}
+	n, _ := slices.BinarySearchFunc(c.reigns, settling, func(r *reign, order int) int { return r.start().order - order })
+	if n == 0 {
+		return
+	}
+	var remain []*reign
+	newest := c.reigns[n-1]
+	for i, r := range c.reigns[:n] {
+		recent := i >= n-maxLosses || i >= n-maxLogs && newest.start().At.Sub(r.start().At) < 2*time.Minute
+		needed := r.end != nil && r.end.kept || slices.ContainsFunc(r.lines, func(e *Event) bool { return e.kept })
+		if r.open(settling) || recent || needed || c.history.clashes[r.term] {
+			remain = append(remain, r)
+		}
+	}
+	for i, r := range remain {
+		keep(r.start(), r.lines.last(), r.left, r.end, r.cause, r.next.won())
+		if r.next != nil && !slices.Contains(remain[i:], r.next) { // only its start remains
+			r.next = &reign{leader: r.next.leader, term: r.next.term, lines: events{r.next.start()}}
+		}
+	}
+	c.past.reigns, c.past.reignCount = remain, max(c.past.reignCount, newest.number+1)
+}
+
+// anyReign reports whether a leadership passes a test, also in later runs.
+func (c *scene) anyReign(test func(*reign) bool) bool {
+	i := slices.IndexFunc(c.reigns, test)
+	if i >= 0 {
+		keep(c.reigns[i].start())
+	}
+	return i >= 0
+}
+
+// winners remembers who has won which terms, in a bit for each.
+type winners struct {
+	pages  map[uint64][]winnerPage // by term / 64
+	count  int
+	forgot bool
+}
+
+type winnerPage struct {
+	leader string
+	terms  uint64
+}
+
+// maxWinnerPages is enough for 8 million terms in a row.
+const maxWinnerPages = 1 << 17
+
+// add reports whether another server has won the term too.
+func (w *winners) add(leader string, term uint64) (clash bool) {
+	if w.pages == nil || len(w.pages) > maxWinnerPages {
+		w.pages, w.forgot = map[uint64][]winnerPage{}, w.pages != nil
+	}
+	pages, bit, own := w.pages[term/64], uint64(1)<<(term%64), -1
+	for i, p := range pages {
+		if p.leader == leader {
+			own = i
+		} else if p.terms&bit != 0 {
+			clash = true
+		}
+	}
+	if own < 0 {
+		own, pages = len(pages), append(pages, winnerPage{leader: leader})
+		w.pages[term/64] = pages
+	}
+	if pages[own].terms&bit == 0 {
+		pages[own].terms |= bit
+		w.count++
+	}
+	return clash
+}
+
+// addWinners records the winners of new terms. At the first term with two, it makes sure that the finders get both.
+func (c *scene) addWinners() {
+	p := c.past
+	for _, r := range c.reigns {
+		if r.term == 0 || r.start().order < c.history.settled || !p.winners.add(r.leader, r.term) || p.clashed {
+			continue
+		}
+		p.clashed, c.history.clashes[r.term] = true, true
+		if !slices.ContainsFunc(c.reigns, func(rival *reign) bool { return rival.term == r.term && rival.leader != r.leader }) {
+			c.history.lacks = true
+		}
+	}
+}

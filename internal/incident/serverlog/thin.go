@@ -1,0 +1,240 @@
+package serverlog
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// maxNeighbors is how many lines remain on each side of one that is kept, if there is room.
+const maxNeighbors = 50
+
+// thin replaces the settled lines that no finder needs by counts.
+func (t *teller) thin() {
+	old := t.lines.before(t.settling)
+	old[0].kept, old.last().kept = true, true
+	for _, f := range t.story.Findings {
+		for _, cited := range f.Events {
+			if e := old.from(cited.order).first(); e != nil {
+				e.kept = true
+			}
+		}
+	}
+	keepNeighbors(old, t.budget/16)
+	words := commonWords(old)
+	lines := make(events, 0, len(t.lines))
+	for rest := old; len(rest) > 0; {
+		n := slices.IndexFunc(rest, func(e *Event) bool { return e.kept })
+		lines, rest = append(appendThinned(lines, rest[:n], words[:n], rest[n].At), rest[n]), rest[n+1:]
+		words = words[n+1:]
+	}
+	t.pool = append(t.pool, old.where(func(e *Event) bool { return e.Count == 0 })...)
+	t.lines = append(lines, t.lines[len(old):]...)
+	thinned := thinnedGaps(t.lines)
+	for _, v := range t.logs {
+		v.dropGaps(thinned[v.Name])
+	}
+}
+
+// keepNeighbors keeps the lines around those that are kept, as many as fit into a budget.
+func keepNeighbors(lines events, budget int) {
+	distances := make([]int, len(lines))
+	kept := -maxNeighbors - 1
+	for i, e := range lines {
+		if e.kept {
+			kept = e.order
+		}
+		distances[i] = e.order - kept
+	}
+	var weights [maxNeighbors + 1]int
+	for i, e := range slices.Backward(lines) { // the last one is kept
+		if e.kept {
+			kept = e.order
+		}
+		if distances[i] = min(distances[i], kept-e.order); distances[i] <= maxNeighbors {
+			weights[distances[i]] += e.weight()
+		}
+	}
+	reach := 0
+	for ; reach < maxNeighbors && weights[reach+1] <= budget; reach++ {
+		budget -= weights[reach+1]
+	}
+	for i, e := range lines {
+		e.kept = distances[i] <= reach
+	}
+}
+
+// likeness is what the finders can tell lines apart by, without their numbers.
+type likeness struct {
+	topic
+	role                    Role
+	reason                  Reason
+	peer, leader, level     string
+	rare, preVote, termless bool
+	short                   bool // see shortLease
+	index, tally            uint8
+	marks                   mark
+}
+
+// topic is the lines of a server that say the same.
+type topic struct {
+	server string
+	kind   Kind
+	words  string
+}
+
+func likenessOf(e *Event, words wordsOfLine) likeness {
+	return likeness{
+		topic: topic{e.Server, e.Kind, words.text}, rare: words.rare, role: e.Role, reason: e.Reason, peer: e.Peer, leader: e.Leader, level: e.Line.Level,
+		preVote: e.PreVote, termless: e.Term == 0, short: e.Silence <= defaultLease/2,
+		index: uint8(min(e.Index, 2)), tally: uint8(min(e.Tally, 3)), marks: e.marks,
+	}
+}
+
+// appendThinned appends the first and the last of similar lines, and an event that counts those between them.
+// A line whose repeats go on after the end remains as it is, so no count reaches past a line that is kept.
+func appendThinned(to, lines events, words []wordsOfLine, end time.Time) events {
+	type trio struct{ middle, last *Event }
+	trios := map[likeness]*trio{}
+	for i, e := range lines {
+		if e.Until.After(end) {
+			continue
+		}
+		key := likenessOf(e, words[i])
+		switch t := trios[key]; {
+		case t == nil:
+			trios[key] = &trio{}
+		case t.middle == nil:
+			t.middle = e
+		case t.last == nil:
+			t.last = e
+		default:
+			t.middle.count(t.last, !words[i].rare)
+			t.last.Count, t.last = 0, e
+		}
+	}
+	for _, e := range lines {
+		if e.Count > 0 {
+			to = append(to, e)
+		}
+	}
+	return to
+}
+
+// differing replaces what the lines of an event do not have in common.
+const differing = "(the lines differ)"
+
+// count makes e stand for a later event too. It then says only what both do.
+func (e *Event) count(other *Event, sameWords bool) {
+	e.absorb(other)
+	e.Thinned = true
+	switch {
+	case sameWords, e.Line.Text == differing, wordsOf(e) == wordsOf(other):
+	case withoutDigits(attemptOf(e)) != withoutDigits(attemptOf(other)):
+		e.Err, e.gist, e.Line.Text = "", "", differing
+	case !strings.HasSuffix(e.Line.Text, differing):
+		e.Err, e.gist, e.Line.Text = "", "", attemptOf(e)+": "+differing
+	}
+}
+
+// wordsOf returns what a line says beyond its kind.
+func wordsOf(e *Event) string {
+	switch {
+	case e.Crash != nil:
+		return e.Crash.Program + " " + withoutDigits(gistOf(e))
+	case e.Kind == Other, e.Kind == AppError:
+		return withoutDigits(attemptOf(e) + ": " + gistOf(e))
+	case e.Err == "":
+		return ""
+	}
+	return attemptOf(e) + gistOf(e)
+}
+
+// maxWords is how many different errors of one server and kind are counted apart.
+const maxWords = 24
+
+// wordsOfLine is the words by which a line is counted.
+type wordsOfLine struct {
+	text string
+	rare bool // so they are not all of its words
+}
+
+// commonWords returns the words of each line. If too many differ, the rare ones lose their error, or else everything.
+func commonWords(lines events) []wordsOfLine {
+	words, all := make([]string, len(lines)), make([]wordsOfLine, len(lines))
+	for i, e := range lines {
+		words[i] = wordsOf(e)
+		all[i].text = words[i]
+	}
+	rare := rareWords(lines, words)
+	clear(words)
+	for _, i := range rare {
+		words[i] = withoutDigits(attemptOf(lines[i]))
+		all[i] = wordsOfLine{words[i], true}
+	}
+	for _, i := range rareWords(lines, words) {
+		all[i].text = ""
+	}
+	return all
+}
+
+// rareWords returns the indexes of the words that are not among the most frequent ones of their server and kind.
+func rareWords(lines events, words []string) (rare []int) {
+	counts := map[topic]int{}
+	var topics []topic
+	for i, e := range lines {
+		if words[i] != "" {
+			t := topic{e.Server, e.Kind, words[i]}
+			if counts[t] += e.Count; counts[t] == e.Count {
+				topics = append(topics, t)
+			}
+		}
+	}
+	if len(topics) <= maxWords {
+		return nil
+	}
+	totals := make([]int, len(topics))
+	order := make([]int, len(topics))
+	for i, t := range topics {
+		totals[i], order[i] = counts[t], i
+	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Or(totals[b]-totals[a], a-b) })
+	common, taken := map[topic]bool{}, map[topic]int{}
+	for _, i := range order {
+		all := topic{server: topics[i].server, kind: topics[i].kind}
+		if taken[all]++; taken[all] <= maxWords {
+			common[topics[i]] = true
+		}
+	}
+	for i, e := range lines {
+		if words[i] != "" && !common[topic{e.Server, e.Kind, words[i]}] {
+			rare = append(rare, i)
+		}
+	}
+	return rare
+}
+
+// thinnedGaps returns for each server the times in which its lines are only counted.
+func thinnedGaps(lines events) map[string][]Gap {
+	all := map[string][]Gap{}
+	for _, e := range lines {
+		if e.Thinned {
+			v := Server{Gaps: all[e.Server]}
+			v.addGap(e.At, e.Until, GapThinned)
+			all[e.Server] = v.Gaps
+		}
+	}
+	return all
+}
+
+// dropGaps removes the gaps that lie within thinned ones, except the first of each cause.
+func (s *Server) dropGaps(thinned []Gap) {
+	around, seen := Server{Gaps: thinned}, map[GapCause]bool{}
+	s.Gaps = slices.DeleteFunc(s.Gaps, func(g Gap) bool {
+		first := !seen[g.Why]
+		seen[g.Why] = true
+		in := around.gapsIn(g.From.Add(-1), g.To.Add(1))
+		return !first && len(in) > 0 && !in[0].From.After(g.From) && !in[0].To.Before(g.To)
+	})
+}
