@@ -175,6 +175,7 @@ var exclusions = [][2]string{
 	{`The only leader in these lines is ([\w.-]*\w)`, `(?:names|the leader|next leader in these lines is|By [\d:.]+,) (?:OTHER)(?: as its| leads|[,.]| \()`},
 	{`There is no log of ([\w.-]*\w),`, `(?m)^[!-] $1 (campaigned|died|panicked|logged|restarted)`},
 	{`(?m)^! ([\w.-]*\w) (?:died|panicked)`, `$1 restarted.* (It may be crashing|Raft logs nothing when it stops)`},
+	{`(?m)^! ([\w.-]*\w) (?:died|panicked).* No later line shows that it runs`, `to $1\b.* They are in contact again`},
 	{`The log of ([\w.-]*\w) ends while it is the leader`, `(?m)^! $1 (died|panicked)[^\n]* No later line`},
 }
 

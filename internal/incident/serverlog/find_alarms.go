@@ -157,6 +157,9 @@ func (c *scene) aftermath(death *Event) string {
 	if next := c.by[death.Server].after(death).where(func(e *Event) bool { return !atStart(e.Kind) }).first(); next != nil {
 		return fmt.Sprintf("It runs again at %s.", c.timeText(next.At))
 	}
+	if slices.ContainsFunc(c.about[death.Server].after(death), answered) { // its log may lack the restart, or the time of its death
+		return ""
+	}
 	return "No later line shows that it runs again."
 }
 
