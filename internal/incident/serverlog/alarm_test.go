@@ -178,3 +178,14 @@ func TestTwoFormsOfTime(t *testing.T) {
 		t.Errorf("the lines last from %s to %s", first, last)
 	}
 }
+
+// Each start begins its own restore.
+func TestCrashLoopInARestore(t *testing.T) {
+	s := storyIn(t, string(logOf(60, func(int) string {
+		return "[INFO]  raft: snapshot restore progress: percent-complete=\"40.00%\"\nfatal error: out of memory"
+	})))
+	checkFirst(t, s, "a died 60 times: out of memory.", "")
+	if got := s.Findings[1].Headline; got != "a had been restoring a snapshot for 10 s, and was at 40 %." {
+		t.Errorf("got %q", got)
+	}
+}

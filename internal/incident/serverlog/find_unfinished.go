@@ -29,13 +29,16 @@ func (c *scene) unfinished(v *Server) {
 // unfinishedInstall reports a snapshot that is on its way to a server, or that the server restores.
 func (c *scene) unfinishedInstall(v *Server) {
 	var steps events
+	died := false
 	for _, e := range c.by[v.Name] {
 		switch e.Kind {
+		case Panicked, Died, StartFailed:
+			died = true
 		case SnapshotArriving, Restoring:
-			if last := steps.last(); last != nil && (last.Kind != e.Kind || last.Percent > e.Percent) {
+			if last := steps.last(); last != nil && (died || !tellsProgress(e) || last.Kind != e.Kind || last.Percent > e.Percent) {
 				steps = nil
 			}
-			steps = append(steps, e)
+			steps, died = append(steps, e), false
 		case InstalledSnapshot, Restored, UserRestored, SnapshotFailed, DiskFailed, Started, BecameCandidate, SnapshotTaken:
 			steps = nil
 		}
@@ -44,7 +47,7 @@ func (c *scene) unfinishedInstall(v *Server) {
 		return slices.ContainsFunc(c.about[v.Name].after(after), func(e *Event) bool { return e.Kind == Pipelining })
 	}
 	if steps != nil && !arrived(steps.last()) {
-		c.slowSnapshot(steps)
+		c.slowSnapshot(steps, died)
 		return
 	}
 	sent := c.about[v.Name].of(SendingSnapshot).last()
@@ -56,14 +59,16 @@ func (c *scene) unfinishedInstall(v *Server) {
 		fmt.Sprintf("Until then, %s stores no new entries.", v.Name), sent)
 }
 
-// slowSnapshot reports the lines about the progress of one snapshot.
-func (c *scene) slowSnapshot(steps events) {
+// tellsProgress reports whether a line says how far a snapshot is, and not just that it begins.
+func tellsProgress(e *Event) bool { return strings.Contains(e.Line.Text, " progress") }
+
+// slowSnapshot reports the lines about the progress of one snapshot, after which the process may have died.
+func (c *scene) slowSnapshot(steps events, died bool) {
 	first, last := steps[0], steps.last()
 	lasted := steps.duration()
-	if strings.Contains(first.Line.Text, " progress") && first.Percent < 100 {
+	if tellsProgress(first) && first.Percent < 100 {
 		lasted += progressInterval
 	}
-	died := slices.ContainsFunc(c.by[last.Server].after(last), func(e *Event) bool { return endsProcess(e.Kind) })
 	has, is := "has been", "is"
 	if died {
 		has, is = "had been", "was"
@@ -77,7 +82,7 @@ func (c *scene) slowSnapshot(steps events) {
 	case last.Kind == Restoring:
 		headline = fmt.Sprintf("%s %s restoring a snapshot for %s", last.Server, has, human.Lasting(lasted))
 	}
-	if strings.Contains(last.Line.Text, " progress") {
+	if tellsProgress(last) {
 		headline += fmt.Sprintf(", and %s at %.3g %%", is, last.Percent)
 	}
 	severity, outlook := Notice, ""
