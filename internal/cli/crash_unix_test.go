@@ -75,6 +75,21 @@ func TestCrash(t *testing.T) {
 	}
 }
 
+func TestCrashWithoutPayload(t *testing.T) {
+	for _, line := range []string{"panic", "panic elsewhere"} {
+		t.Run(line, func(t *testing.T) {
+			t.Parallel()
+			p := startProgram(t, "ready", "--record", t.TempDir()+"/run.rsc", "--payload", "off")
+			p.typed(line)
+			p.ended(2)
+			until(t, "the details have the stacks, but not what the panic says", func() bool {
+				details, _ := os.ReadFile(p.crashFiles(".txt")[0])
+				return strings.Contains(string(details), "internal/cli.scripted") && !strings.Contains(string(details), "a bug")
+			})
+		})
+	}
+}
+
 func TestUntouchedCockpitLeavesNoFiles(t *testing.T) {
 	p := startProgram(t, "ready")
 	p.typed("quit")
