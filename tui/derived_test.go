@@ -79,7 +79,7 @@ func TestDerivedKeys(t *testing.T) {
 		t.Errorf("the cursor is on %q, and the time has not moved:\n%s", got, c.screen())
 	}
 	c.keys("k", "enter").shows("backspace findings")
-	c.keys("t", "16:39:50", "enter").shows("16:39:50.0", "No log shows a leader")
+	c.keys("t", "16:39:50", "enter").shows("16:39:50.0", "No leader is known")
 	c.keys("t", "18:00", "enter").shows("the run goes from 2026-03-01 16:39:50")
 	c.keys("/", "wins the election", "enter").shows("election won: term=2")
 	c.keys("esc", "tab", "j", "j").shows("The clock of vault-2 is 1.")

@@ -76,7 +76,7 @@ func ServerWords(m replay.MachineView) string {
 	case catalog.ServerStopped:
 		return m.Node() + " has stopped"
 	}
-	return "No line shows the role of " + m.Node()
+	return "The role of " + m.Node() + " is unknown"
 }
 
 // Clock says what is known about the clock of a server in a derived run. It is empty if the server has no log.

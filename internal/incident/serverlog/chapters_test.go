@@ -151,6 +151,50 @@ func TestLongTroubles(t *testing.T) {
 	}
 }
 
+// Every election has a winner, and the term in the middle has two.
+func TestTwoWinnersAmongElections(t *testing.T) {
+	w := newWriter(0)
+	troubles["lease"](w, 200)
+	troubles["two winners"](w, 1)
+	troubles["lease"](w, 200)
+	s := checkThinned(t, layouts["one file"](w)...)
+	checkFirst(t, s, "Both s1 and s2 won term 203.", "")
+	if text := textOf(t, s); !strings.Contains(text, "lost at least 401 times") || slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicNoLeader }) {
+		t.Errorf("got\n%s", text)
+	}
+}
+
+// TestLongLogsWithOddTimes changes the times of s3, or of all servers.
+func TestLongLogsWithOddTimes(t *testing.T) {
+	for name, c := range map[string]struct {
+		layout string
+		ahead  time.Duration
+	}{
+		"another zone":  {"2006-01-02T15:04:05.000", 8 * time.Hour},
+		"whole seconds": {time.RFC3339, 0},
+		"no year":       {time.StampMilli, 0},
+		"no time":       {"", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWriter(0)
+			w.routine("transfers", 100)
+			troubles["no leader"](w, 100)
+			w.routine("transfers", 100)
+			for i, l := range w.lines {
+				stamp, rest, _ := strings.Cut(l.text, " ")
+				at, _ := time.Parse(time.RFC3339, stamp)
+				if l.server == 3 {
+					at = at.Add(c.ahead)
+				}
+				w.lines[i].text = at.Format(c.layout) + " " + rest
+			}
+			if s := checkThinned(t, layouts["one file"](w)...); s.Server("s3").Clock.Offset-s.Server("s1").Clock.Offset != c.ahead {
+				t.Errorf("got %+v", s.Servers)
+			}
+		})
+	}
+}
+
 // The first winner is long forgotten when the second one comes.
 func TestWinnersFarApart(t *testing.T) {
 	w := newWriter(0)

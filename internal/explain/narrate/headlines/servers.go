@@ -55,7 +55,7 @@ func loggedLeaders(v replay.View) narrate.Finding {
 	case v.Events() > 0 && v.Count(catalog.LoggedServer, catalog.LoggedServer.StateName(catalog.ServerUnknown)) == 0:
 		return narrate.Found("No server leads", "")
 	}
-	return narrate.Found("No log shows a leader at this moment", "")
+	return narrate.Found("No leader is known at this moment", "")
 }
 
 // unseenLeader says who leads if no recorded node does, and some node is not recorded.
