@@ -25,6 +25,9 @@ type history struct {
 	// In this run, that becomes true for those before settling.
 	settled, settling int
 
+	// crowded is set once too much remains, as when many servers fail in many ways. Then fewer details do.
+	crowded bool
+
 	clashes map[uint64]bool // terms that two servers have won
 	lacks   bool            // the first winner of such a term was thinned out before the second one came
 }
@@ -37,6 +40,7 @@ type teller struct {
 	all    []*server
 	next   int   // the order of the next event
 	budget int   // bytes for the events
+	crowd  int   // bytes that may remain before it is crowded
 	room   int   // that are left for this chapter
 	rest   int64 // bytes of the events to come
 	pool   pool[Event]
@@ -46,7 +50,7 @@ type teller struct {
 func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, error) {
 	clashes := map[uint64]bool{}
 	for {
-		t := &teller{history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers, budget: r.budget, room: r.budget / 8, rest: r.spill.weight}
+		t := &teller{history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers, budget: r.budget, crowd: r.crowd, room: r.budget / 8, rest: r.spill.weight}
 		for _, v := range d.servers {
 			v.Gaps, v.First, v.Last = nil, time.Time{}, time.Time{}
 			if v.HasLog() {
@@ -84,7 +88,8 @@ func (t *teller) add(e *Event) bool {
 	for _, e := range t.lines {
 		left += e.weight()
 	}
-	t.room = max(t.budget/8, 2*left) // if much remains, longer chapters keep the time linear
+	t.crowded = t.crowded || left > t.crowd
+	t.room = max(t.budget/8, min(2*left, t.crowd), left/2) // if much remains, longer chapters keep the time linear
 	return !t.lacks
 }
 

@@ -151,6 +151,27 @@ func TestLongTroubles(t *testing.T) {
 	}
 }
 
+// With less detail, fewer events remain, and the longest incidents are still measured in full.
+func TestCrowded(t *testing.T) {
+	w := newWriter(0)
+	for i, trouble := range sortedKeys(troubles) {
+		w.routine("transfers", 30)
+		troubles[trouble](w, 60+i)
+	}
+	w.routine("snapshots", 60)
+	inputs := saved(t, layouts["one file"](w)...)
+	r := newReader()
+	r.budget, r.crowd = tight, 0
+	s, err := r.read(t.Context(), inputs, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkStory(t, s)
+	if whole := readInChapters(t, tight, inputs); !slices.Equal(problems(s), problems(whole)) || len(s.Events) >= len(whole.Events) {
+		t.Errorf("got %d events and %q, expected fewer than %d and %q", len(s.Events), problems(s), len(whole.Events), problems(whole))
+	}
+}
+
 // Every election has a winner, and the term in the middle has two.
 func TestTwoWinnersAmongElections(t *testing.T) {
 	w := newWriter(0)

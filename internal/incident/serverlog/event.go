@@ -32,10 +32,11 @@ type Event struct {
 	// Thinned is set if it counts similar lines of a long log, between which others were written. Its numbers are those of the first.
 	Thinned bool `json:"thinned,omitempty"`
 
-	gist  string // of Err; see gistOf
-	kept  bool   // a finder needs it as it is
-	marks mark
-	order int // among all events, also those that were thinned out
+	gist   string // of Err; see gistOf
+	kept   bool   // a finder needs it as it is
+	bounds bool   // a series begins or ends here, so no count may reach past it
+	marks  mark
+	order  int // among all events, also those that were thinned out
 }
 
 // Crash is what the lines tell about the end of a process, besides its error.

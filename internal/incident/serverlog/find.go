@@ -140,7 +140,7 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 	for _, e := range h.lines {
 		v := servers[e.Server]
 		v.doubtRole(e)
-		e.kept = false
+		e.kept, e.bounds = false, false
 		c := scenes[v.Cluster]
 		if e.Kind == AppError || e.Kind == NeighborFailed {
 			c.aside = append(c.aside, e)

@@ -47,7 +47,7 @@ func (c *scene) roundsIn(lines events) (rounds events) {
 func (c *scene) openRounds() events {
 	lines := c.events
 	if sign := lines.where(endsElections).last(); sign != nil {
-		keep(sign)
+		bound(sign)
 		lines = lines.after(sign)
 	}
 	won := map[uint64]bool{}

@@ -25,6 +25,13 @@ func keep(lines ...*Event) {
 	}
 }
 
+// bound is keep for lines between which a finder counts others.
+func bound(lines ...*Event) {
+	for _, e := range lines {
+		e.kept, e.bounds = true, true
+	}
+}
+
 // mark is a fact about a line that follows from its neighbors.
 type mark uint8
 
@@ -88,8 +95,8 @@ func (c *scene) spells(lines events, rule spellRule) (spells []events, count int
 		}
 		switch {
 		case w.first.order >= c.history.settling:
-		case len(next.spans) <= rule.spare || w.first == newest || w.partial && partial <= maxLosses:
-			keep(w.first, w.last)
+		case len(next.spans) == 0, w.first == newest, !c.history.crowded && (len(next.spans) <= rule.spare || w.partial && partial <= maxLosses):
+			bound(w.first, w.last)
 			next.spans = append(next.spans, [2]int{w.first.order, w.last.order})
 		case w.weight > 0:
 			next.dropped++

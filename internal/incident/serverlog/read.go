@@ -109,13 +109,14 @@ type reader struct {
 	stop    func() // ends the reading of a file
 
 	budget  int // bytes for the sample, and later for the events
+	crowd   int // see teller
 	unsaved int // bytes of the records that are not in the spill yet
 	sample  sample
 	pool    pool[record]
 }
 
 func newReader() *reader {
-	r := &reader{words: newDictionary(), budget: 16 << 20}
+	r := &reader{words: newDictionary(), budget: 16 << 20, crowd: 6 << 20}
 	r.sample.pool = &r.pool
 	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
 	return r

@@ -13,7 +13,7 @@ const maxNeighbors = 50
 // thin replaces the settled lines that no finder needs by counts.
 func (t *teller) thin() {
 	old := t.lines.before(t.settling)
-	old[0].kept, old.last().kept = true, true
+	bound(old[0], old.last())
 	for _, f := range t.story.Findings {
 		for _, cited := range f.Events {
 			if e := old.from(cited.order).first(); e != nil {
@@ -25,8 +25,8 @@ func (t *teller) thin() {
 	words := commonWords(old)
 	lines := make(events, 0, len(t.lines))
 	for rest := old; len(rest) > 0; {
-		n := slices.IndexFunc(rest, func(e *Event) bool { return e.kept })
-		lines, rest = append(appendThinned(lines, rest[:n], words[:n], rest[n].At), rest[n]), rest[n+1:]
+		n := slices.IndexFunc(rest, func(e *Event) bool { return e.bounds || e.kept && !t.crowded })
+		lines, rest = append(t.appendThinned(lines, rest[:n], words[:n], rest[n].At), rest[n]), rest[n+1:]
 		words = words[n+1:]
 	}
 	t.pool = append(t.pool, old.where(func(e *Event) bool { return e.Count == 0 })...)
@@ -92,16 +92,29 @@ func likenessOf(e *Event, words wordsOfLine) likeness {
 	}
 }
 
+// blur removes what few rules ask for.
+func (l *likeness) blur() {
+	if l.short = false; l.role != Leader {
+		l.role = ""
+	}
+	if l.kind != HeartbeatTimeout && l.leader != "" {
+		l.leader = "any"
+	}
+}
+
 // appendThinned appends the first and the last of similar lines, and an event that counts those between them.
 // A line whose repeats go on after the end remains as it is, so no count reaches past a line that is kept.
-func appendThinned(to, lines events, words []wordsOfLine, end time.Time) events {
+func (t *teller) appendThinned(to, lines events, words []wordsOfLine, end time.Time) events {
 	type trio struct{ middle, last *Event }
 	trios := map[likeness]*trio{}
 	for i, e := range lines {
-		if e.Until.After(end) {
+		if e.kept || e.Until.After(end) {
 			continue
 		}
 		key := likenessOf(e, words[i])
+		if t.crowded {
+			key.blur()
+		}
 		switch t := trios[key]; {
 		case t == nil:
 			trios[key] = &trio{}
