@@ -87,6 +87,7 @@ func rewrite(name string, source []byte, all []Change) ([]byte, error) {
 		insertions = append(insertions, some...)
 	}
 	slices.SortStableFunc(insertions, func(a, b insertion) int { return cmp.Compare(b.at, a.at) })
+	source = slices.Clone(source) // Insert writes into spare capacity, and the caller may still need the original
 	for _, in := range insertions {
 		source = slices.Insert(source, files.Position(in.at).Offset, []byte(in.text)...)
 	}
