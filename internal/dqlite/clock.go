@@ -111,8 +111,7 @@ func (f *fit) placeAround(base int) {
 	}
 	// Under a later leader, a clock is only tied to one that was placed after it. Each round halves the error.
 	const rounds = 12
-	isOff := func(t int) bool { return f.clocks[t].bounds != nil }
-	for round := 0; round < rounds && slices.ContainsFunc(group, isOff); round++ {
+	for range rounds {
 		for _, t := range group[1:] {
 			f.place(t, group)
 		}

@@ -6,10 +6,6 @@ type recent[K comparable, V any] struct {
 	keys   []K // a ring once it is full
 	oldest int
 	max    int
-
-	// A trace mostly asks for the same process, thread or machine as in the line before.
-	lastKey   K
-	lastValue V
 }
 
 func newRecent[K comparable, V any](max int) recent[K, V] {
@@ -17,12 +13,7 @@ func newRecent[K comparable, V any](max int) recent[K, V] {
 }
 
 // get returns the value of a key, or the zero value.
-func (r *recent[K, V]) get(k K) V {
-	if k != r.lastKey {
-		r.lastKey, r.lastValue = k, r.values[k]
-	}
-	return r.lastValue
-}
+func (r *recent[K, V]) get(k K) V { return r.values[k] }
 
 // set sets the value of a key.
 func (r *recent[K, V]) set(k K, v V) {
@@ -35,5 +26,5 @@ func (r *recent[K, V]) set(k K, v V) {
 			r.oldest = (r.oldest + 1) % r.max
 		}
 	}
-	r.values[k], r.lastKey, r.lastValue = v, k, v
+	r.values[k] = v
 }

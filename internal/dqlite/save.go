@@ -49,7 +49,7 @@ func saveEvents(path string, r *Reader) error {
 	if err != nil {
 		return err
 	}
-	rec, failed := recorder.Create(path, recorder.FileOptions{Header: r.Header(), Plain: true})
+	rec, failed := recorder.Create(path, recorder.FileOptions{Header: r.Header()})
 	if failed != nil {
 		return failed
 	}

@@ -71,7 +71,7 @@ func (s *survey) read(position int, in io.Reader) error {
 	var counts Counts
 	var newest, writing *exchange // received last, and waiting for the disk
 	t := newTrace(in)
-	t.skips = isUnrelated
+	t.in.skips = isUnrelated
 	for ; ; t.line.form = other {
 		if err := t.advance(&counts); err != nil || t.ended {
 			return err
