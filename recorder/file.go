@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/strip"
+	"raftscope/internal/strip/clip"
 	"raftscope/sm"
 )
 
@@ -144,7 +145,7 @@ func newFile(file output, opt FileOptions) (*File, error) {
 	}
 	if opt.Payload.limited {
 		h.Payload = opt.Payload.String()
-		f.strip = strip.New(strip.Limit(opt.Payload.bytes))
+		f.strip = strip.New(clip.Limit(opt.Payload.bytes))
 	}
 	f.sum.Seed = h.Seed
 	if err := f.enc.WriteHeader(h); err != nil {

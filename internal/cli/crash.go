@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
-	"raftscope/internal/strip"
+	"raftscope/internal/strip/clip"
 	"raftscope/tui"
 )
 
@@ -57,7 +57,7 @@ func (c crashFiles) report() string {
 // redact removes what a panic may have quoted from the details. Call it when nothing more is written there.
 func (c crashFiles) redact() {
 	if details, err := os.ReadFile(c.Details); err == nil && c.Redacted {
-		os.WriteFile(c.Details, []byte(strip.Crash(string(details))), 0o600)
+		os.WriteFile(c.Details, []byte(clip.Crash(string(details))), 0o600)
 	}
 }
 

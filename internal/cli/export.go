@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/export"
 	"raftscope/internal/strip"
+	"raftscope/internal/strip/clip"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -162,7 +163,7 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 // read gives the input to the sink and ends it. It shows the progress on a terminal.
 func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, err error) {
 	if bytes, limited := j.payload.Limit(); limited {
-		sink.payload, sink.strip = j.payload, strip.New(strip.Limit(bytes))
+		sink.payload, sink.strip = j.payload, strip.New(clip.Limit(bytes))
 	}
 	shown, erase := showProgress(j.s.err, "exporting", sink)
 	defer erase()

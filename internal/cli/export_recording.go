@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/servers/join"
-	"raftscope/internal/strip"
+	"raftscope/internal/strip/clip"
 )
 
 func exportRecording(ctx context.Context, j *exportJob) (next string, err error) {
@@ -100,7 +100,7 @@ func copyFile(w io.Writer, path string) error {
 // stripServer strips the recording of one server without joining it.
 func (j *exportJob) stripServer(ctx context.Context, w io.Writer) error {
 	bytes, _ := j.payload.Limit()
-	records, damaged, err := join.Strip(ctx, markedWriter{w}, j.in.servers[0], strip.Limit(bytes))
+	records, damaged, err := join.Strip(ctx, markedWriter{w}, j.in.servers[0], clip.Limit(bytes))
 	switch j.events = records; {
 	case err != nil:
 		return err

@@ -4,18 +4,22 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/strip/clip"
 	"raftscope/sm/catalog"
 )
 
 const notePrefix = "note "
 
 // plainVerbs are the commands that only have users' texts in conditions.
-var plainVerbs = setOf(`add address advance bandwidth break clear client cluster corrupt crash cut delay delete demote disable disk
+var plainVerbs = clip.SetOf(`add address advance bandwidth break clear client cluster corrupt crash cut delay delete demote disable disk
 	disk-queue drop duplicate elect enable expect fail finish freeze heal hold print promote recover release reload remove reorder
 	restart restore run snapshot start step stop thaw timeouts transfer truncate watch`)
 
+// commands strips the commands of a run.
+type commands struct{ clip.Limit }
+
 // command strips a command as a run records it.
-func (l Limit) command(line string) string {
+func (l commands) command(line string) string {
 	switch verb, rest, _ := strings.Cut(line, " "); {
 	case verb == "write" || verb == "read":
 		if node, what, ok := strings.Cut(rest, " "); ok {
@@ -37,10 +41,10 @@ const (
 )
 
 // conditionText matches text:VALUE, the comparison of an attribute, or any other text in quotes.
-var conditionText = lazy(`\btext:` + value + `|([ (]attr(?::| entry \S+ | \S+[#@]\S+ ))(\S+)( [=!<>]+ )` + value + `|` + quoted)
+var conditionText = clip.Lazy(`\btext:` + value + `|([ (]attr(?::| entry \S+ | \S+[#@]\S+ ))(\S+)( [=!<>]+ )` + value + `|` + quoted)
 
 // conditions cuts what the conditions in a command compare with, except for numbers of raft.
-func (l Limit) conditions(line string) string {
+func (l commands) conditions(line string) string {
 	return conditionText().ReplaceAllStringFunc(line, func(match string) string {
 		found := conditionText().FindStringSubmatch(match)
 		says, attr, key, op, compared := found[1], found[2], found[3], found[4], found[5]
@@ -60,7 +64,7 @@ func (l Limit) conditions(line string) string {
 }
 
 // word cuts a word of a command. The result is one word too.
-func (l Limit) word(written string) string {
+func (l commands) word(written string) string {
 	text, err := strconv.Unquote(written)
 	if err != nil || written[0] != '"' {
 		text = written
@@ -72,7 +76,7 @@ func (l Limit) word(written string) string {
 }
 
 // plan strips the commands in a plan. It returns other notes as they are.
-func (l Limit) plan(note string) string {
+func (l commands) plan(note string) string {
 	plan, _ := catalog.ParsePlan(note)
 	cut := false
 	for i, line := range plan.Lines {

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/strip/clip"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -11,7 +12,7 @@ import (
 // Stripper strips the events of one run. It adds and drops none, so numbers of events and machines stay valid. It is not safe for
 // concurrent use.
 type Stripper struct {
-	limit  Limit
+	limit  clip.Limit
 	secret secret
 
 	queue []sm.Event // the result of the last call, and then the events that wait
@@ -25,7 +26,7 @@ type Stripper struct {
 }
 
 // New returns a Stripper with a new secret.
-func New(limit Limit) *Stripper {
+func New(limit clip.Limit) *Stripper {
 	return &Stripper{limit: limit, secret: newSecret(), snapshots: ids{}, foreign: ids{}}
 }
 
@@ -99,10 +100,10 @@ func (s *Stripper) event(e *sm.Event, listsMembers bool) sm.Event {
 	case sm.Violation:
 		left.Text = s.unless(violations(), e.Text)
 	case sm.Log:
-		left.Key, left.Text = e.Key, s.limit.line(e.Text)
+		left.Key, left.Text = e.Key, s.limit.Line(e.Text)
 	case sm.Command:
 		s.follow(e.Text)
-		left.Text = s.limit.command(e.Text)
+		left.Text = commands{s.limit}.command(e.Text)
 	case sm.Note:
 		var known bool
 		if left.Text, known = s.remark(e); known {
@@ -113,8 +114,8 @@ func (s *Stripper) event(e *sm.Event, listsMembers bool) sm.Event {
 }
 
 // unless cuts a text that is not in a list.
-func (s *Stripper) unless(known *list, text string) string {
-	if known.has(text) {
+func (s *Stripper) unless(known *clip.List, text string) string {
+	if known.Has(text) {
 		return text
 	}
 	return s.limit.Text(text)
@@ -160,7 +161,7 @@ func (s *Stripper) request(kind *sm.Kind, e *sm.Event) string {
 	}
 	limit := s.limit
 	if s.builtIn && catalog.ParseRequest(e.Text).Verb == catalog.VerbAdd { // the rules must know that it does harm if it is applied twice
-		limit = max(limit, Limit(len(catalog.VerbAdd+" ")))
+		limit = max(limit, clip.Limit(len(catalog.VerbAdd+" ")))
 	}
 	left := limit.Text(e.Text)
 	if _, cut := catalog.ParseClipped(left); cut {
@@ -175,7 +176,7 @@ func (s *Stripper) number(e *sm.Event) (n int64, known bool) {
 	case e.IsText, s.foreign.has(e.Machine), !numberKeys[e.Key] && !sm.IsReal(e.Key):
 		return 0, false
 	case snapshotKeys[e.Key], byteKeys[e.Key] && s.snapshots.has(e.Machine):
-		return Size(e.Num), true
+		return clip.Size(e.Num), true
 	}
 	return e.Num, true
 }
@@ -191,7 +192,7 @@ func (s *Stripper) attribute(e *sm.Event) string {
 			return catalog.Broken{Rule: b.Rule, Sentence: s.limit.Text(b.Sentence)}.String()
 		}
 	case e.Key == catalog.AttrResultHash, e.Key == catalog.AttrHash && s.foreign.has(e.Machine):
-		return Limit(0).Text(text)
+		return clip.Limit(0).Text(text)
 	case s.foreign.has(e.Machine):
 	case nameKeys[e.Key], e.Key == catalog.AttrResult && text == catalog.ResultNone, e.Key == catalog.AttrReason && isOwnReason(text):
 		return text
@@ -207,7 +208,7 @@ func (s *Stripper) attribute(e *sm.Event) string {
 	return s.limit.Text(text)
 }
 
-var ruleName = lazy(`^[a-z][a-z0-9-]{0,39}$`)
+var ruleName = clip.Lazy(`^[a-z][a-z0-9-]{0,39}$`)
 
 // isOwnReason reports whether a reason has a known form that quotes no error.
 func isOwnReason(text string) bool {
@@ -224,8 +225,8 @@ func (s *Stripper) remark(e *sm.Event) (text string, known bool) {
 	case e.Key == catalog.NoteMark:
 		return s.limit.Mark(e.Text), true
 	case e.Text == s.note, planned:
-		return s.limit.plan(e.Text), true
-	case forged, e.Key == catalog.NoteGap, notes().has(e.Text):
+		return commands{s.limit}.plan(e.Text), true
+	case forged, e.Key == catalog.NoteGap, notes().Has(e.Text):
 		return e.Text, true
 	}
 	return s.limit.Text(e.Text), false
@@ -236,7 +237,7 @@ func Alike(a, b sm.Event) bool {
 	if a.Type != sm.Attributed && a.Type != sm.Failed && a.Type != sm.Log {
 		return false
 	}
-	if isSize := snapshotKeys[a.Key] || byteKeys[a.Key]; isSize && (a.Num == Size(b.Num) || b.Num == Size(a.Num)) {
+	if isSize := snapshotKeys[a.Key] || byteKeys[a.Key]; isSize && (a.Num == clip.Size(b.Num) || b.Num == clip.Size(a.Num)) {
 		a.Num = b.Num
 		return sm.SameEvent(a, b)
 	}
@@ -246,4 +247,4 @@ func Alike(a, b sm.Event) bool {
 	return sm.SameEvent(x, y) && (isStripped(a, x) || isStripped(b, y))
 }
 
-var clipped = lazy(`\[\d+ bytes\]`)
+var clipped = clip.Lazy(`\[\d+ bytes\]`)

@@ -8,6 +8,7 @@ import (
 	"hash"
 	"strings"
 
+	"raftscope/internal/strip/clip"
 	"raftscope/sm/catalog"
 )
 
@@ -51,10 +52,6 @@ func IsKeyed(hash string) bool { return strings.HasPrefix(hash, keyedMark) }
 
 // ParseClipped is catalog.ParseClipped, but also knows the label of an entry, like "[16 bytes] #3f9a01c2".
 func ParseClipped(text string) (c catalog.Clipped, ok bool) {
-	if at := len(text) - len(tagMark) - tagLen; at > 0 && strings.HasPrefix(text[at:], tagMark) {
-		if c, ok := catalog.ParseClipped(text[:at]); ok {
-			return c, true
-		}
-	}
-	return catalog.ParseClipped(text)
+	c.Kept, c.Bytes, ok = clip.Parse(text)
+	return c, ok
 }

@@ -11,12 +11,13 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/strip/clip"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // stripped returns all events of a run.
-func stripped(limit Limit, events ...sm.Event) []sm.Event {
+func stripped(limit clip.Limit, events ...sm.Event) []sm.Event {
 	s := New(limit)
 	return slices.Concat(slices.Clone(s.Strip(events)), s.Rest())
 }
@@ -47,7 +48,7 @@ func TestEveryVerb(t *testing.T) {
 			t.Errorf("%s: its usage has text: %v, but this test has a marked line: %v", v.Name, takesText, hasText)
 		}
 		if !hasText {
-			if line = v.Name + " n1 count=2"; Limit(0).command(line) != line {
+			if line = v.Name + " n1 count=2"; (commands{}).command(line) != line {
 				t.Errorf("%s is cut. If it has no keys and values, add it to plainVerbs", v.Name)
 			}
 			continue
@@ -56,8 +57,8 @@ func TestEveryVerb(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		left := Limit(0).command(grammar.EventText(all[0]))
-		if regexp.MustCompile("pin|hunter2|482913").MatchString(left) || !strings.HasPrefix(left, v.Name) || Limit(0).command(left) != left {
+		left := commands{}.command(grammar.EventText(all[0]))
+		if regexp.MustCompile("pin|hunter2|482913").MatchString(left) || !strings.HasPrefix(left, v.Name) || (commands{}).command(left) != left {
 			t.Errorf("%s is left of %s", left, line)
 		}
 	}
@@ -184,7 +185,7 @@ func TestSizesOfSnapshotsAreRounded(t *testing.T) {
 
 func TestCrash(t *testing.T) {
 	const stack = "\n\ngoroutine 7 [running]:\nraftscope/tui.(*Model).line(%s)\n\t/src/tui/lines.go:12 +0x1d\ncreated by main.main in goroutine 1\n"
-	got := Crash("panic: bad hunter2\n\tpin(482913)" + fmt.Sprintf(stack, "0xc000, {0x75e61?, ...}"))
+	got := clip.Crash("panic: bad hunter2\n\tpin(482913)" + fmt.Sprintf(stack, "0xc000, {0x75e61?, ...}"))
 	if want := "panic: [11 bytes]\n[12 bytes]" + fmt.Sprintf(stack, "..."); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
@@ -220,8 +221,23 @@ func TestListsAreComplete(t *testing.T) {
 		known = append(known, inSource(t, dir, `[lL]ogger\.(?:Trace|Debug|Info|Warn|Error)\(\s*"([^"]+)"`)...)
 	}
 	for _, s := range known {
-		if Limit(0).Error(s) != s {
+		if clip.Limit(0).Error(s) != s {
 			t.Errorf("%q is cut", s)
+		}
+	}
+}
+
+func TestClipsAsTheCatalogSays(t *testing.T) {
+	for _, text := range []string{"set pin 482913", "a...[3 bytes] and more", "two\nlines of it", "x...[2 bytes]"} {
+		for limit := range clip.Limit(8) {
+			want := catalog.Clipped{Kept: text[:limit], Bytes: len(text)}
+			if old, cut := catalog.ParseClipped(text); cut {
+				want = catalog.Clipped{Kept: old.Kept[:min(int(limit), len(old.Kept))], Bytes: old.Bytes}
+			}
+			left := limit.Text(text)
+			if got, cut := ParseClipped(left); left != want.String() || !cut || got != want {
+				t.Errorf("%d bytes of %q: got %q and %v, want %q", limit, text, left, got, want)
+			}
 		}
 	}
 }

@@ -2,12 +2,12 @@ package calls
 
 import (
 	"raftscope/internal/base/wire"
-	"raftscope/internal/strip"
+	"raftscope/internal/strip/clip"
 )
 
 // Strip returns the frame of a batch without users' data, and without compression. It takes what Decode takes, and fails like it.
 // A batch has no hashes, and a join compares no texts. So each file can be stripped alone, and needs no secret.
-func Strip(h wire.FrameHeader, payload []byte, limit strip.Limit) (frame []byte, err error) {
+func Strip(h wire.FrameHeader, payload []byte, limit clip.Limit) (frame []byte, err error) {
 	b, err := Decode(h, payload, nil)
 	if err != nil {
 		return nil, err
@@ -22,7 +22,7 @@ func Strip(h wire.FrameHeader, payload []byte, limit strip.Limit) (frame []byte,
 	return e.Finish(b.Until), nil
 }
 
-func stripCall(call Call, limit strip.Limit) Call {
+func stripCall(call Call, limit clip.Limit) Call {
 	switch c := call.(type) {
 	case Store:
 		for i := range c.Entries {
@@ -32,16 +32,16 @@ func stripCall(call Call, limit strip.Limit) Call {
 		c.Label = stripLabel(c.Label, limit)
 		return c
 	case Restore:
-		c.Size = strip.Size(c.Size)
+		c.Size = clip.Size(c.Size)
 		return c
 	case Done:
-		c.Size, c.Err = strip.Size(c.Size), limit.Error(c.Err)
+		c.Size, c.Err = clip.Size(c.Size), limit.Error(c.Err)
 		return c
 	case Send:
-		c.Request.Size = strip.Size(c.Request.Size)
+		c.Request.Size = clip.Size(c.Request.Size)
 		return c
 	case Receive:
-		c.Request.Size = strip.Size(c.Request.Size)
+		c.Request.Size = clip.Size(c.Request.Size)
 		return c
 	case Answer:
 		c.Err = limit.Error(c.Err)
@@ -61,7 +61,7 @@ func stripCall(call Call, limit strip.Limit) Call {
 }
 
 // stripLabel drops a label if nothing of it stays. Readers then show the size of the command.
-func stripLabel(label string, limit strip.Limit) string {
+func stripLabel(label string, limit clip.Limit) string {
 	if limit == 0 {
 		return ""
 	}

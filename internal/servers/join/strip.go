@@ -6,12 +6,12 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/strip"
+	"raftscope/internal/strip/clip"
 )
 
 // Strip copies the intact batches of a server's recording without users' data. The copy joins like the original. damaged says that
 // something before the last batch is left out. Strip returns errors of w as they are. All others name the file.
-func Strip(ctx context.Context, w io.Writer, path string, limit strip.Limit) (records uint64, damaged bool, err error) {
+func Strip(ctx context.Context, w io.Writer, path string, limit clip.Limit) (records uint64, damaged bool, err error) {
 	var r Run
 	defer r.reader.close()
 	f, err := r.openFile(path)

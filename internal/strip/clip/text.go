@@ -1,36 +1,55 @@
-package strip
+// Package clip cuts users' texts to their lengths, and keeps what raft and raftscope say in errors and log lines. A real server
+// imports it, so it knows nothing about events.
+package clip
 
 import (
 	"math"
 	"strconv"
 	"strings"
 	"unicode/utf8"
-
-	"raftscope/sm/catalog"
 )
 
 // Limit is how many bytes of a user's text stay. Its methods give the same result if you apply them twice.
 type Limit int
 
 // labelHash matches the hash of a long value in its label.
-var labelHash = lazy(` #[0-9a-f]{8}| B, [0-9a-f]{8}\)`)
+var labelHash = Lazy(` #[0-9a-f]{8}| B, [0-9a-f]{8}\)`)
 
 // Text cuts a user's text: "set p...[16 bytes]", or "[16 bytes]" if nothing stays.
 func (l Limit) Text(s string) string {
-	c, _ := ParseClipped(s)
-	keep := min(int(l), len(c.Kept))
+	kept, bytes, _ := Parse(s)
+	keep := min(int(l), len(kept))
 	if keep > 0 {
-		if at := labelHash().FindStringIndex(c.Kept); at != nil {
+		if at := labelHash().FindStringIndex(kept); at != nil {
 			keep = min(keep, at[0])
 		}
 	}
-	if keep == c.Bytes {
+	if keep == bytes {
 		return s
 	}
-	for 0 < keep && keep < len(c.Kept) && !utf8.RuneStart(c.Kept[keep]) {
+	for 0 < keep && keep < len(kept) && !utf8.RuneStart(kept[keep]) {
 		keep--
 	}
-	return catalog.Clipped{Kept: c.Kept[:keep], Bytes: c.Bytes}.String()
+	length := "[" + strconv.Itoa(bytes) + " bytes]"
+	if keep == 0 {
+		return length
+	}
+	return kept[:keep] + "..." + length
+}
+
+// clipped matches the form of catalog.Clipped. In the label of an entry, a tag can follow it.
+var clipped = Lazy(`(?s)^(?:(.+)\.\.\.)?\[(\d+) bytes\](?: #[0-9a-f]{8})?$`)
+
+// Parse returns what Text has kept, and the length of the whole text. For a complete text, it returns all of it and false.
+func Parse(s string) (kept string, bytes int, ok bool) {
+	if strings.Contains(s, " bytes]") { // most texts are complete
+		if found := clipped().FindStringSubmatch(s); found != nil {
+			if n, err := strconv.Atoi(found[2]); err == nil && n > len(found[1]) {
+				return found[1], n, true
+			}
+		}
+	}
+	return s, len(s), false
 }
 
 // colon joins the parts of an error, and precedes the arguments of a log line.
@@ -40,7 +59,7 @@ const colon = ": "
 // "failed to persist snapshot: [31 bytes]: no space left on device".
 func (l Limit) Error(s string) string {
 	known, rest := cutKnown(s)
-	if at := strings.LastIndex(rest, colon); at >= 0 && causes().has(rest[at+len(colon):]) {
+	if at := strings.LastIndex(rest, colon); at >= 0 && causes().Has(rest[at+len(colon):]) {
 		return known + l.Text(rest[:at]) + rest[at:]
 	}
 	return known + l.Text(rest)
@@ -58,10 +77,10 @@ func cutKnown(s string) (known, rest string) {
 	return s[:len(s)-len(rest)], rest
 }
 
-var logArgument = lazy(`^( ?)([a-zA-Z][a-zA-Z -]*)=("(?:[^"\\]|\\.)*"|[^ "]*)`)
+var logArgument = Lazy(`^( ?)([a-zA-Z][a-zA-Z -]*)=("(?:[^"\\]|\\.)*"|[^ "]*)`)
 
-// line strips a line of raft's log: "message: key=value key=value".
-func (l Limit) line(s string) string {
+// Line strips a line of raft's log: "message: key=value key=value".
+func (l Limit) Line(s string) string {
 	kept, rest := cutKnown(s)
 	first := len(kept)
 	for kept != "" {
@@ -102,7 +121,7 @@ func (l Limit) Argument(key, value string) string {
 	return l.Text(value)
 }
 
-var storageError = lazy(`storage error: .*? cannot [a-z ]+: `)
+var storageError = Lazy(`storage error: .*? cannot [a-z ]+: `)
 
 // Mark strips a mark in a server's recording. Marks are notes, so they stay, except for an error that the recorder has quoted.
 func (l Limit) Mark(s string) string {
@@ -121,8 +140,8 @@ func Size(bytes int64) int64 {
 }
 
 var (
-	stackLine = lazy(`^(?:goroutine \d+ .*\]:|\t.*\.(?:go|s):\d+(?: .*)?|created by \S+(?: in goroutine \d+)?|(?:fatal error|panic: runtime error): .*)$`)
-	stackCall = lazy(`^(\S+\.\S+|panic)\((?:0x[0-9a-f]+|[{}, ?._])*\)$`)
+	stackLine = Lazy(`^(?:goroutine \d+ .*\]:|\t.*\.(?:go|s):\d+(?: .*)?|created by \S+(?: in goroutine \d+)?|(?:fatal error|panic: runtime error): .*)$`)
+	stackCall = Lazy(`^(\S+\.\S+|panic)\((?:0x[0-9a-f]+|[{}, ?._])*\)$`)
 )
 
 // Crash returns Go's report of a crash with only the stacks and the runtime's own errors. The arguments of calls are left out.

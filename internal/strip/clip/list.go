@@ -1,4 +1,4 @@
-package strip
+package clip
 
 import (
 	"regexp"
@@ -6,8 +6,8 @@ import (
 	"sync"
 )
 
-// list is a set of texts that may stay.
-type list struct {
+// List is a set of texts that may stay.
+type List struct {
 	fixed map[string]bool
 	holed *regexp.Regexp // the texts with holes, up to a colon or the end
 }
@@ -15,10 +15,10 @@ type list struct {
 // holes are what can differ in a listed text.
 var holes = strings.NewReplacer(`\{n\}`, `\d+`, `\{name\}`, `\S+`, `\{time\}`, `[\d.hmµuns]+`, `\{snapshot\}`, `[\d-]+`, `\{rest\}`, `.*`)
 
-// listOf returns the list with the texts in some lines, where | separates them too. It is built when it is first used.
-func listOf(lines string) func() *list {
-	return sync.OnceValue(func() *list {
-		l, holed := &list{fixed: map[string]bool{}}, []string{`\b\B`} // that matches nothing
+// ListOf returns the list with the texts in some lines, where | separates them too. It is built when it is first used.
+func ListOf(lines string) func() *List {
+	return sync.OnceValue(func() *List {
+		l, holed := &List{fixed: map[string]bool{}}, []string{`\b\B`} // that matches nothing
 		for _, text := range strings.FieldsFunc(lines, func(r rune) bool { return r == '\n' || r == '|' }) {
 			if text = strings.TrimSpace(text); strings.Contains(text, "{") {
 				holed = append(holed, holes.Replace(regexp.QuoteMeta(text)))
@@ -32,7 +32,7 @@ func listOf(lines string) func() *list {
 }
 
 // begins returns the length of a listed text at the beginning of s, or 0. A colon or the end must follow it.
-func (l *list) begins(s string) int {
+func (l *List) begins(s string) int {
 	if found := l.holed.FindString(s); found != "" {
 		return len(strings.TrimSuffix(found, colon))
 	}
@@ -42,13 +42,16 @@ func (l *list) begins(s string) int {
 	return 0
 }
 
-func (l *list) has(s string) bool { return l.fixed[s] || s != "" && l.begins(s) == len(s) }
+// Has reports whether all of s is in the list.
+func (l *List) Has(s string) bool { return l.fixed[s] || s != "" && l.begins(s) == len(s) }
 
-func lazy(pattern string) func() *regexp.Regexp {
+// Lazy compiles a pattern when it is first used.
+func Lazy(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }
 
-func setOf(words string) map[string]bool {
+// SetOf returns the words of a text.
+func SetOf(words string) map[string]bool {
 	set := map[string]bool{}
 	for word := range strings.FieldsSeq(words) {
 		set[word] = true
