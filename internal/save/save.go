@@ -23,6 +23,8 @@ type Options struct {
 	Investigation Investigation // may be zero
 	Original      *File         // the recording that the events come from, or nil. The copy has its digest
 	Partial       bool          // the run has more events than were read, so the file must not look complete
+
+	atOnce bool // nobody reads the file before it is complete, so its frames need not depend on the real time
 }
 
 // Write saves all events up to a view as a closed recording, which only its owner can read. The
@@ -37,6 +39,7 @@ func Write(ctx context.Context, path string, v replay.View, opt Options) error {
 }
 
 func write(ctx context.Context, path string, v replay.View, opt Options) error {
+	opt.atOnce = true
 	return atomicwrite.File(path, opt.Force, func(name string) error {
 		rec, err := Begin(name, v.Timeline(), opt)
 		if err != nil {
@@ -48,7 +51,10 @@ func write(ctx context.Context, path string, v replay.View, opt Options) error {
 
 // Begin creates a new recording with the kinds of a run. A Writer adds the events. It ignores Options.Force.
 func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, error) {
-	rec, err := recorder.Create(path, recorder.FileOptions{Header: opt.Header, Payload: opt.Payload, Copy: opt.Original != nil})
+	if opt.Original == nil {
+		opt.Header.Payload = "" // only a recording's events can have been cut already
+	}
+	rec, err := recorder.Create(path, recorder.FileOptions{Header: opt.Header, Payload: opt.Payload, Copy: opt.atOnce || opt.Original != nil})
 	if err != nil {
 		return nil, err
 	}
