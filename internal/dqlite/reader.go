@@ -89,7 +89,7 @@ type Reader struct {
 	err    error // of a trace, or ErrNoMachines
 }
 
-// NewReader returns a reader of traces. It merges them by time.
+// NewReader returns a reader of traces. It merges them by time. It reads each one ahead, on another goroutine.
 func NewReader(traces ...io.Reader) *Reader {
 	r := &Reader{memory: newMemory()}
 	r.writer = writer{counts: &r.counts, kinds: kinds{byName: make(map[string]*kind)}, names: make(map[string]int)}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync/atomic"
 
 	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/dqlite"
@@ -88,7 +89,7 @@ func (t Traces) with(ctx context.Context, use func(*traceFiles) error) (err erro
 		files.all, files.size = append(files.all, io.NewSectionReader(file, 0, info.Size())), files.size+info.Size()
 	}
 	if files.clocks, err = dqlite.CompareClocks(files.rewind(ctx)...); err == nil {
-		files.read = 0
+		files.read.Store(0)
 		err = use(&files)
 	}
 	if err != nil {
@@ -102,7 +103,7 @@ type traceFiles struct {
 	all    []*io.SectionReader
 	clocks dqlite.Clocks
 	size   int64
-	read   int64 // bytes, in both passes
+	read   atomic.Int64 // bytes, in both passes. Each trace is read on its own goroutine
 }
 
 func (f *traceFiles) rewind(ctx context.Context) (traces []io.Reader) {
@@ -125,7 +126,7 @@ func (f *traceFiles) pass(ctx context.Context, to Sink, take func([]sm.Event) er
 		if err != nil {
 			return nil, err
 		}
-		to.Reached(f.read/2, f.size)
+		to.Reached(f.read.Load()/2, f.size)
 	}
 	return nil, ctx.Err()
 }
@@ -134,12 +135,12 @@ func (f *traceFiles) pass(ctx context.Context, to Sink, take func([]sm.Event) er
 type countedReader struct {
 	ctx context.Context
 	in  io.Reader
-	sum *int64
+	sum *atomic.Int64
 }
 
 // Read implements io.Reader.
 func (r countedReader) Read(b []byte) (int, error) {
 	n, err := r.in.Read(b)
-	*r.sum += int64(n)
+	r.sum.Add(int64(n))
 	return n, cmp.Or(r.ctx.Err(), err)
 }
