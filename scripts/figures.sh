@@ -66,7 +66,7 @@ files() {
     compare open --text "$tmp/one-percent.log"
     compare open --text "$tmp/only-raft.log"
   done
-  measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb 200 -traces "$tmp" > /dev/null
+  measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb 100 -traces "$tmp" > /dev/null
   compare import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"
 }
 
