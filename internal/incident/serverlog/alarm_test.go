@@ -189,3 +189,15 @@ func TestCrashLoopInARestore(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+// A paste from a web page must not turn a death into an all-clear.
+func TestDeathWithOddSpaces(t *testing.T) {
+	for _, space := range []string{"\u00a0", "\u2009", "\u3000", " \u200b"} {
+		for _, line := range []string{"fatal error: runtime: out of memory", kernel + "Out of memory: Killed process 812 (consul)"} {
+			s := storyIn(t, leads+strings.ReplaceAll(line, " ", space)+"\n")
+			if got := s.Findings[0].Headline; !strings.HasSuffix(got, "died: out of memory.") {
+				t.Errorf("%q with %q: got %s", line, space, got)
+			}
+		}
+	}
+}

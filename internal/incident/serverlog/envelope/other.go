@@ -3,6 +3,7 @@ package envelope
 import (
 	"bytes"
 	"slices"
+	"unicode/utf8"
 
 	"raftscope/internal/base/files/plaintext"
 )
@@ -12,11 +13,30 @@ var errorLevels = []string{"[error]", "[error ", " [err]", "[crit]", "critical",
 
 // wants reports whether a text is worth parsing. Most lines of a log are not, so this must be fast.
 func (s *Scanner) wants(text []byte) bool {
+	if hasOddSpace(text) {
+		text = plaintext.Tidy(text)
+	}
 	words := s.Vocabulary.words
 	if s.Other != nil && !s.sawError {
 		words = s.Vocabulary.wordsAndErrors
 	}
 	return s.following || hasRaft(text) || words.In(text) || s.Vocabulary.find(text) != nil
+}
+
+// hasOddSpace reports whether a text has a space or an invisible character that would hide words, as in a paste from a web page.
+// It is much faster than to tidy every line with a "µs".
+func hasOddSpace(text []byte) bool {
+	if plaintext.IsASCII(text) {
+		return false
+	}
+	for i, c := range text {
+		if c >= utf8.RuneSelf && utf8.RuneStart(c) {
+			if r, _ := utf8.DecodeRune(text[i:]); plaintext.Plain(r) != r {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // wantsLevel reports whether a value is a level that makes its record worth parsing.
