@@ -15,8 +15,9 @@ import (
 type Explain struct {
 	of      sm.ID // what the text is about
 	node    string
-	top     int // the first visible line
-	height  int // of the pane, when last drawn
+	top     int  // the first visible line
+	atEnd   bool // it stays there, because the place in the source is found later
+	height  int  // of the pane, when last drawn
 	version uint64
 }
 
@@ -37,7 +38,7 @@ func (e *Explain) Click(int, int, *pane.Scene) pane.Action { return nil }
 
 // Wheel implements pane.Pane.
 func (e *Explain) Wheel(lines int, _ *pane.Scene) pane.Action {
-	e.top = max(0, e.top+lines)
+	e.top, e.atEnd = max(0, e.top+lines), lines >= linesMax
 	e.version++
 	return nil
 }
@@ -58,12 +59,12 @@ const linesMax = 2000
 // Draw implements pane.Pane.
 func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if e.of != s.Selected || e.node != s.Node {
-		e.of, e.node, e.top = s.Selected, s.Node, 0
+		e.of, e.node, e.top, e.atEnd = s.Selected, s.Node, 0, false
 	}
 	_, e.height = c.Size()
 	p := newPage(c, s, -e.top)
 	p.write()
-	if end := max(0, p.y+e.top-e.height); e.top > end { // the text has become shorter
+	if end := max(0, p.y+e.top-e.height); e.top > end || e.atEnd && e.top < end { // its length has changed
 		e.top = end
 		c.Clear()
 		p = newPage(c, s, -e.top)
