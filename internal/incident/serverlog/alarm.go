@@ -108,7 +108,7 @@ var deathWords = func() (words []string) {
 
 var deathIndex = sync.OnceValue(func() *envelope.Words { return envelope.NewWords(deathWords...) })
 
-// alarmWords returns words of which every alarm has one, unless it mentions raft.
+// alarmWords returns the words that make a line worth parsing. Every alarm has one of them, or mentions raft.
 func alarmWords() []string {
 	words := slices.Concat(deathWords, raftErrors, hostErrors, []string{"goroutine", "fata[0", "[ftl] ", "z ftl ", "m ftl ",
 		"t start", "to start", "r starting", "t initiali", "to initiali", "r initiali", "open store"})
@@ -150,12 +150,14 @@ func parseAlarm(l *envelope.Line, r *record) bool {
 	if l.Level != "WARN" && (mentionsRaft(text) || hasAny(lower, startWords)) {
 		start = failedStart.FindStringIndex(text)
 	}
+	concernsRaft := aboutRaft && (l.Logged() || mentionsRaft(text))           // without a logger's prefix, it may be prose
+	hostFails := l.Logged() && l.Level != "WARN" && hasAny(lower, hostErrors) // that hits raft too
 	switch r.Err = errorIn(text); {
 	case start != nil && (l.Fatal || mentionsRaft(text) || isWholeServer(text[:start[0]]) && isWholeServer(string(l.Logger))):
 		r.Kind, r.Err, r.Crash = StartFailed, cmp.Or(r.Err, text), &Crash{}
 	case l.Fatal:
 		r.Kind, r.Reason, r.Err, r.Crash = Died, Fatal, withItsError(text, r.Err), &Crash{}
-	case start != nil, aboutRaft && (l.Logged() || mentionsRaft(text)), l.Logged() && l.Level != "WARN" && hasAny(lower, hostErrors):
+	case start != nil, concernsRaft, hostFails:
 		r.Kind = AppError
 	}
 	return r.Kind != ""
@@ -195,7 +197,8 @@ func parseDeath(l *envelope.Line, r *record) bool {
 			r.Err = ""
 		}
 		r.Crash = &Crash{Program: group("program"), host: group("host")}
-		if w.kind == Died && (w.reason == OutOfMemory || hasAny(why, []string{"out of memory", "cannot allocate memory", "oom-kill"})) {
+		lacksMemory := w.reason == OutOfMemory || hasAny(why, []string{"out of memory", "cannot allocate memory", "oom-kill"})
+		if w.kind == Died && lacksMemory {
 			r.Reason, r.Err = OutOfMemory, "out of memory"
 		}
 		return true

@@ -39,7 +39,10 @@ func (r *reader) readOther(f *file, l *envelope.Line) (next bool) {
 // alarmIn parses a line that is not raft's, and follows the stack after a crash.
 func (f *file) alarmIn(l *envelope.Line) (rec record, ok bool) {
 	rec = f.newRecord(l)
-	if ok = parseAlarm(l, &rec); rec.Kind == Panicked || rec.Kind == Died && !l.Fatal && rec.Reason != Exited && rec.Crash.Program == "" {
+	ok = parseAlarm(l, &rec)
+	// Go's runtime prints a stack after its own fatal errors. A logger or a supervisor does not.
+	fromRuntime := rec.Kind == Died && !l.Fatal && rec.Reason != Exited && rec.Crash.Program == ""
+	if rec.Kind == Panicked || fromRuntime {
 		f.trace = trace{crash: rec.Crash}
 	} else {
 		f.trace.read(rec.Line.Text)

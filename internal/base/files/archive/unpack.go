@@ -45,7 +45,8 @@ type attempt struct {
 func (c *Copies) Skipped(paths ...string) (all []Skipped) {
 	for _, a := range c.tried {
 		for _, s := range a.skipped {
-			if a.err == nil && slices.ContainsFunc(paths, func(path string) bool { return within(s.Path, path) || within(path, s.Path) }) {
+			overlaps := func(path string) bool { return within(s.Path, path) || within(path, s.Path) } // either can be a folder
+			if a.err == nil && slices.ContainsFunc(paths, overlaps) {
 				all = append(all, s)
 			}
 		}

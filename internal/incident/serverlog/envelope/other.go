@@ -128,7 +128,8 @@ func opensMessage(text []byte) bool {
 		return hasPrefix(text[1+wordLen(text[1:]):], `":`)
 	}
 	n := wordLen(text)
-	return n > 0 && hasPrefix(text[n:], "(") || beginsCrash(text) || slices.ContainsFunc(openings, func(o string) bool { return hasPrefix(text, o) })
+	isCall := n > 0 && hasPrefix(text[n:], "(")
+	return isCall || beginsCrash(text) || slices.ContainsFunc(openings, func(o string) bool { return hasPrefix(text, o) })
 }
 
 // knownWord reads a word, and reports whether it is surely a part of the prefix. unknown words come right before it.
