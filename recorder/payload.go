@@ -57,6 +57,3 @@ func (p Payload) String() string {
 	}
 	return payloadPrefix + strconv.Itoa(p.bytes)
 }
-
-// Limit returns how many bytes of each text are kept. limited is false if all are.
-func (p Payload) Limit() (bytes int, limited bool) { return p.bytes, p.limited }

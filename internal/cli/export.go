@@ -101,7 +101,7 @@ func newExport(s streams) *cobra.Command {
 				if job.in, err = s.findInput(c.Context(), args, cut); err != nil {
 					return err
 				}
-				if _, limited := job.payload.Limit(); limited && input.IsLine(args[0]) {
+				if _, limited := limitOf(job.payload); limited && input.IsLine(args[0]) {
 					job.in.paths[0] = "shared-line" // an export has the name of its input, and this one has a digest
 				}
 				next, err := format.run(c.Context(), &job)
@@ -162,7 +162,7 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 
 // read gives the input to the sink and ends it. It shows the progress on a terminal.
 func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, err error) {
-	if bytes, limited := j.payload.Limit(); limited {
+	if bytes, limited := limitOf(j.payload); limited {
 		sink.payload, sink.strip = j.payload, strip.New(clip.Limit(bytes))
 	}
 	shown, erase := showProgress(j.s.err, "exporting", sink)
@@ -312,8 +312,8 @@ func (s *exportSink) begin() error {
 // lesser returns what is left of the payload in a header after a limit.
 func lesser(stated string, limit recorder.Payload) recorder.Payload {
 	before, _ := recorder.ParsePayload(stated) // a header without one has all of it
-	kept, limited := before.Limit()
-	if now, _ := limit.Limit(); limited && kept < now {
+	kept, limited := limitOf(before)
+	if now, _ := limitOf(limit); limited && kept < now {
 		return before
 	}
 	return limit

@@ -48,7 +48,7 @@ const pageBytesPerEvent = 200
 
 // readStrippedPage is readPage with the job's payload. A page asks a timeline, so that must be loaded from a stripped copy.
 func (j *exportJob) readStrippedPage(ctx context.Context) (r *recording, err error) {
-	if _, limited := j.payload.Limit(); !limited {
+	if _, limited := limitOf(j.payload); !limited {
 		return j.readPage(ctx)
 	}
 	whole, page := *j, *j

@@ -18,7 +18,7 @@ import (
 )
 
 func exportRecording(ctx context.Context, j *exportJob) (next string, err error) {
-	_, limited := j.payload.Limit()
+	_, limited := limitOf(j.payload)
 	switch {
 	case j.in.cutsLater() && j.in.cut.from.text != "":
 		return "", errors.New("--from: a recording needs the beginning of its run, expected only --to, or another format")
@@ -55,7 +55,7 @@ func (j *exportJob) investigation(ctx context.Context) (save.Investigation, erro
 	if len(work.Branches) == 0 {
 		return work, nil
 	}
-	if _, limited := j.payload.Limit(); !limited && !j.in.cutsLater() {
+	if _, limited := limitOf(j.payload); !limited && !j.in.cutsLater() {
 		return work, file.ReadJournals()
 	}
 	if others := len(work.Branches) - 1; others > 0 {
@@ -99,7 +99,7 @@ func copyFile(w io.Writer, path string) error {
 
 // stripServer strips the recording of one server without joining it.
 func (j *exportJob) stripServer(ctx context.Context, w io.Writer) error {
-	bytes, _ := j.payload.Limit()
+	bytes, _ := limitOf(j.payload)
 	records, damaged, err := join.Strip(ctx, markedWriter{w}, j.in.servers[0], clip.Limit(bytes))
 	switch j.events = records; {
 	case err != nil:

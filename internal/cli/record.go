@@ -59,7 +59,7 @@ func (f *recordFlags) check(flags *pflag.FlagSet) error {
 
 // warnOfValues says that another output of the run has what --payload keeps out of its recording.
 func (f *recordFlags) warnOfValues(w io.Writer, path string) {
-	if _, limited := f.Payload.Limit(); limited {
+	if _, limited := limitOf(f.Payload); limited {
 		fmt.Fprintf(w, "raftscope: warning: %s has keys and values, despite --payload\n", human.Clean(path))
 	}
 }
@@ -79,4 +79,10 @@ func (f *recordFlags) checkReads(reads ...string) error {
 		return fmt.Errorf("--record: this run reads %s, expected another file", f.Path)
 	}
 	return nil
+}
+
+// limitOf returns how many bytes of a user's text stay, if not all do.
+func limitOf(p recorder.Payload) (bytes int, limited bool) {
+	fmt.Sscanf(p.String(), "prefix=%d", &bytes) // "off" leaves 0
+	return bytes, p != recorder.Payload{}
 }
