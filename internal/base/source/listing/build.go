@@ -70,8 +70,11 @@ func buildOf(deps []*debug.Module) build {
 
 // raftOrigin returns the directory in which the compiler saw raft, or "".
 func raftOrigin() string {
-	for file, functions := range compiled() {
-		if path.Base(file) == "raft.go" && functions[0].InRaft() {
+	for fn := range functions {
+		if !(source.Frame{Function: fn.Name()}).InRaft() {
+			continue
+		}
+		if file, _ := fn.FileLine(fn.Entry()); path.Base(file) == "raft.go" {
 			return path.Dir(file)
 		}
 	}
@@ -154,9 +157,9 @@ func (b build) matches(t tree, origin string) bool {
 		return t.sum(name) == b.sum || t.withoutCR().sum(name) == b.sum
 	}
 	checked := false
-	for file, functions := range compiled() {
+	for file, declared := range compiled() {
 		if path.Dir(file) == origin {
-			if !fits(t[path.Base(file)], functions) {
+			if !fits(t[path.Base(file)], declared) {
 				return false
 			}
 			checked = true

@@ -10,40 +10,44 @@ import (
 	"raftscope/internal/base/source"
 )
 
-// codeStep is the distance between the addresses that compiled tries. It may miss a shorter function.
-const codeStep = 32
-
 // compiled returns the functions of the running program by file, each with the line of its declaration.
 var compiled = sync.OnceValue(func() map[string][]source.Frame {
 	byFile := map[string][]source.Frame{}
-	pc := reflect.ValueOf(fits).Pointer()
-	for runtime.FuncForPC(pc-codeStep) != nil {
-		pc -= codeStep
+	// Frame.Line will not do: without a prologue, the first instruction belongs to the body.
+	startLine, ok := reflect.TypeFor[runtime.Frame]().FieldByName("startLine")
+	if !ok {
+		return byFile
 	}
-	for entry := uintptr(0); ; pc += codeStep {
-		fn := runtime.FuncForPC(pc)
-		if fn == nil {
-			return byFile
-		}
-		if fn.Entry() == entry {
-			continue
-		}
-		entry = fn.Entry()
-		f, _ := runtime.CallersFrames([]uintptr{entry + 1}).Next()
-		// f.Line will not do: without a prologue, the first instruction belongs to the body.
-		if start := reflect.ValueOf(f).FieldByName("startLine"); start.CanInt() && strings.HasSuffix(f.File, ".go") {
-			byFile[f.File] = append(byFile[f.File], source.Frame{Function: f.Function, File: f.File, Line: int(start.Int())})
+	for fn := range functions {
+		if f, _ := runtime.CallersFrames([]uintptr{fn.Entry() + 1}).Next(); strings.HasSuffix(f.File, ".go") {
+			line := reflect.ValueOf(f).FieldByIndex(startLine.Index).Int()
+			byFile[f.File] = append(byFile[f.File], source.Frame{Function: f.Function, File: f.File, Line: int(line)})
 		}
 	}
+	return byFile
 })
+
+// functions yields each function of the running program, or one that is inlined at its end. It goes backward,
+// because the runtime only tells where a function begins. Trying all addresses would take a second.
+func functions(yield func(*runtime.Func) bool) {
+	last := reflect.ValueOf(fits).Pointer()
+	for step := uintptr(1 << 24); step > 0; step /= 2 {
+		for runtime.FuncForPC(last+step) != nil {
+			last += step
+		}
+	}
+	for fn := runtime.FuncForPC(last); fn != nil && yield(fn); {
+		fn = runtime.FuncForPC(fn.Entry() - 1)
+	}
+}
 
 // generated matches the names that the compiler gives to closures, wrappers, loop bodies and initializers.
 var generated = regexp.MustCompile(`^((func|gowrap|deferwrap)?\d+|init)$|[-#]`)
 
 // fits reports whether a text declares each function on its line.
-func fits(text []byte, functions []source.Frame) bool {
+func fits(text []byte, declared []source.Frame) bool {
 	lines := strings.Split(string(text), "\n")
-	for _, f := range functions {
+	for _, f := range declared {
 		name := strings.ReplaceAll(f.Function, "[...]", "")
 		name = name[strings.LastIndex(name, ".")+1:]
 		if generated.MatchString(name) {

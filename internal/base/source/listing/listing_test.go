@@ -56,6 +56,22 @@ func TestMovedFunctionsDoNotFit(t *testing.T) {
 	}
 }
 
+func TestFunctionsAreComplete(t *testing.T) {
+	times := map[uintptr]int{}
+	for fn := range functions {
+		times[fn.Entry()]++
+	}
+	// The linker puts the runtime first, and the tests last.
+	for _, function := range []any{runtime.GC, raft.NewRaft, raft.RaftState.String, fits, TestOf, func() {}} {
+		if got := times[reflect.ValueOf(function).Pointer()]; got != 1 {
+			t.Errorf("%v comes %d times", frameOf(function), got)
+		}
+	}
+	if got := raftOrigin(); got != raftDir {
+		t.Errorf("raft comes from %s, expected %s", got, raftDir)
+	}
+}
+
 func (t tree) write(test *testing.T, dir string) string {
 	for name, text := range t {
 		file := filepath.Join(dir, name)
