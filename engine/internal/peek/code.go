@@ -1,7 +1,6 @@
 package peek
 
 import (
-	"reflect"
 	"runtime"
 	"strconv"
 	"strings"
@@ -9,20 +8,27 @@ import (
 	"raftscope/internal/base/source"
 )
 
-// CodeOf returns the addresses of a function of this program, or an empty range. It searches from the runtime's Go code on,
-// which comes before its assembly and before all packages that need it.
+// CodeOf returns the addresses of a function of this program, or an empty range. It is quick for the runtime, in which
+// each cluster of an app looks.
 func CodeOf(name string) (from, to uintptr) {
+	if from = entryOf(name, source.NearRuntime); from == 0 {
+		from = entryOf(name, source.WholeProgram)
+	}
 	const alignment = 16
-	for to = reflect.ValueOf(runtime.GC).Pointer(); ; to += alignment {
-		switch f := runtime.FuncForPC(to); {
-		case from != 0 && (f == nil || f.Entry() != from):
-			return from, to
-		case f == nil:
-			return 0, 0
-		case f.Entry() == to && f.Name() == name: // elsewhere, the name may be that of an inlined call
-			from = to
+	for to = from; runtime.FuncForPC(to) != nil && runtime.FuncForPC(to).Entry() == from; {
+		to += alignment
+	}
+	return from, to
+}
+
+// entryOf returns where the first function with a name begins, or 0. A later one is a wrapper around its assembly.
+func entryOf(name string, reach int) (first uintptr) {
+	for entry := range source.Functions(reach) {
+		if runtime.FuncForPC(entry).Name() == name {
+			first = entry
 		}
 	}
+	return first
 }
 
 // bogusLine is what the compiler gives the jump of an empty loop, so that a debugger sees it as a step.

@@ -99,9 +99,12 @@ func EntryOf(function reflect.Value) Frame {
 // runtime cannot look up a name, but the linker puts a method before its wrappers, unless they have inlined it.
 func behindMethodValue(pc uintptr) uintptr {
 	name, isWrapper := strings.CutSuffix(runtime.FuncForPC(pc).Name(), "-fm")
-	for f := runtime.FuncForPC(pc); isWrapper && f != nil; f = runtime.FuncForPC(f.Entry() - 1) {
-		if runtime.FuncForPC(f.Entry()).Name() == name {
-			return f.Entry()
+	if !isWrapper {
+		return pc
+	}
+	for entry := range functionsFrom(pc) {
+		if runtime.FuncForPC(entry).Name() == name {
+			return entry
 		}
 	}
 	return pc

@@ -7,6 +7,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"runtime/debug"
 	"strings"
 	"sync"
@@ -70,11 +71,12 @@ func buildOf(deps []*debug.Module) build {
 
 // raftOrigin returns the directory in which the compiler saw raft, or "".
 func raftOrigin() string {
-	for fn := range functions {
+	for entry := range source.Functions(source.WholeProgram) {
+		fn := runtime.FuncForPC(entry)
 		if !(source.Frame{Function: fn.Name()}).InRaft() {
 			continue
 		}
-		if file, _ := fn.FileLine(fn.Entry()); path.Base(file) == "raft.go" {
+		if file, _ := fn.FileLine(entry); path.Base(file) == "raft.go" {
 			return path.Dir(file)
 		}
 	}

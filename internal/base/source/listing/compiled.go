@@ -18,28 +18,14 @@ var compiled = sync.OnceValue(func() map[string][]source.Frame {
 	if !ok {
 		return byFile
 	}
-	for fn := range functions {
-		if f, _ := runtime.CallersFrames([]uintptr{fn.Entry() + 1}).Next(); strings.HasSuffix(f.File, ".go") {
+	for entry := range source.Functions(source.WholeProgram) {
+		if f, _ := runtime.CallersFrames([]uintptr{entry + 1}).Next(); strings.HasSuffix(f.File, ".go") {
 			line := reflect.ValueOf(f).FieldByIndex(startLine.Index).Int()
 			byFile[f.File] = append(byFile[f.File], source.Frame{Function: f.Function, File: f.File, Line: int(line)})
 		}
 	}
 	return byFile
 })
-
-// functions yields each function of the running program, or one that is inlined at its end. It goes backward,
-// because the runtime only tells where a function begins. Trying all addresses would take a second.
-func functions(yield func(*runtime.Func) bool) {
-	last := reflect.ValueOf(fits).Pointer()
-	for step := uintptr(1 << 24); step > 0; step /= 2 {
-		for runtime.FuncForPC(last+step) != nil {
-			last += step
-		}
-	}
-	for fn := runtime.FuncForPC(last); fn != nil && yield(fn); {
-		fn = runtime.FuncForPC(fn.Entry() - 1)
-	}
-}
 
 // generated matches the names that the compiler gives to closures, wrappers, loop bodies and initializers.
 var generated = regexp.MustCompile(`^((func|gowrap|deferwrap)?\d+|init)$|[-#]`)

@@ -58,8 +58,8 @@ func TestMovedFunctionsDoNotFit(t *testing.T) {
 
 func TestFunctionsAreComplete(t *testing.T) {
 	times := map[uintptr]int{}
-	for fn := range functions {
-		times[fn.Entry()]++
+	for entry := range source.Functions(source.WholeProgram) {
+		times[entry]++
 	}
 	// The linker puts the runtime first, and the tests last.
 	for _, function := range []any{runtime.GC, raft.NewRaft, raft.RaftState.String, fits, TestOf, func() {}} {
