@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"os"
 	"path/filepath"
@@ -133,9 +134,26 @@ func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlag
 		case p != nil:
 			return p.showIncident(c.Context(), in, titleOf(namesOf(all)), nil)
 		case f.asJSON:
-			return writeJSON(s.out, in)
+			return writeIncidentJSON(s.out, *in)
 		}
 		return in.WriteText(c.Context(), s.out, columns(s.out))
+	})
+}
+
+// writeIncidentJSON writes the events of logs one by one. At once, those of a long log would take twice the memory of reading it.
+func writeIncidentJSON(w io.Writer, in incident.Incident) error {
+	if in.Story == nil || len(in.Story.Events) == 0 {
+		return writeJSON(w, in)
+	}
+	story, events := *in.Story, in.Story.Events
+	in.Story, story.Events = &story, events[:0]
+	return writeJSONLists(w, in, 2, "events", func(_ int, add func(any) error) error {
+		for _, e := range events {
+			if err := add(e); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }
 

@@ -88,7 +88,10 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 // the error is about that.
 func sendsApply(text string) bool {
 	for line := range strings.Lines(text) {
-		s, err := words.NewScanner(1, plaintext.TidyString(line))
+		if line = plaintext.TidyString(line); !strings.Contains(line, string(ApplyOp)) {
+			continue // any file may be tried as a scenario, and to scan a long log would take longer than to read it
+		}
+		s, err := words.NewScanner(1, line)
 		for more := err == nil; more; more = s.Separator() {
 			var all []words.Word
 			for w, ok, _ := s.Next(); ok; w, ok, _ = s.Next() {

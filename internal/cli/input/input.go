@@ -145,6 +145,9 @@ func lineIn(text []byte) string {
 }
 
 func isScenario(text []byte) bool {
+	if len(text) > grammar.FileBytesMax {
+		return false
+	}
 	file, err := grammar.ParseFileFor("any", "", bytes.NewReader(text))
 	return err == nil && len(file.Commands()) > 0
 }

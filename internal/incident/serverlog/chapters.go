@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"raftscope/internal/base/memory"
 )
 
 // The finders see every line, with the lines around it, but never more than fit into memory. So they run again after each
@@ -41,6 +43,7 @@ type teller struct {
 	next   int   // the order of the next event
 	budget int   // bytes for the events
 	crowd  int   // bytes that may remain before it is crowded
+	words  int   // how many different errors of one server and kind are counted apart
 	room   int   // that are left for this chapter
 	rest   int64 // bytes of the events to come
 	pool   pool[Event]
@@ -50,7 +53,7 @@ type teller struct {
 func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, error) {
 	clashes := map[uint64]bool{}
 	for {
-		t := &teller{history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers, budget: r.budget, crowd: r.crowd, room: r.budget / 8, rest: r.spill.weight}
+		t := &teller{history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers, budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight}
 		for _, v := range d.servers {
 			v.Gaps, v.First, v.Last = nil, time.Time{}, time.Time{}
 			if v.HasLog() {
@@ -88,7 +91,13 @@ func (t *teller) add(e *Event) bool {
 	for _, e := range t.lines {
 		left += e.weight()
 	}
-	t.crowded = t.crowded || left > t.crowd
+	if left > t.crowd {
+		t.crowded = true
+		memory.CollectSooner()
+	}
+	if left > 8*t.crowd { // what remains grows with the pairs of servers, times their errors
+		t.words /= 2
+	}
 	t.room = max(t.budget/8, min(2*left, t.crowd), left/2) // if much remains, longer chapters keep the time linear
 	return !t.lacks
 }
@@ -107,10 +116,7 @@ func (t *teller) find() {
 // show fills in the events. A server's role is unknown where its lines are only counted.
 func (t *teller) show() {
 	s := t.story
-	s.Events = make([]Event, len(t.lines))
-	for i, e := range t.lines {
-		s.Events[i] = *e
-	}
+	s.Events = t.lines
 	for name, thinned := range thinnedGaps(t.lines) {
 		v := s.Server(name)
 		gaps := slices.Concat(v.Gaps, thinned)

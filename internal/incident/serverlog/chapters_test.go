@@ -63,7 +63,7 @@ func checkThinned(t *testing.T, files ...string) *Story {
 		}
 		t.Errorf("in chapters:\n%s\nat once:\n%s", only(got, want), only(want, got))
 	}
-	shown, lines := map[Line]Event{}, 0
+	shown, lines := map[Line]*Event{}, 0
 	for _, e := range s.Events {
 		shown[e.Line], lines = e, lines+e.Count
 	}
@@ -144,7 +144,7 @@ func TestLongTroubles(t *testing.T) {
 				w.routine(pick(sortedKeys(routines)), w.random.IntN(20))
 				troubles[pick(sortedKeys(troubles))](w, 1+w.random.IntN(1<<w.random.IntN(9)))
 			}
-			if s := checkThinned(t, layouts[pick(sortedKeys(layouts))](w)...); !slices.ContainsFunc(s.Events, func(e Event) bool { return e.Thinned }) {
+			if s := checkThinned(t, layouts[pick(sortedKeys(layouts))](w)...); !slices.ContainsFunc(s.Events, func(e *Event) bool { return e.Thinned }) {
 				t.Error("nothing is thinned")
 			}
 		})
@@ -266,6 +266,47 @@ func TestDifferentErrors(t *testing.T) {
 		if e.Thinned && (e.Err != "" || e.Line.Text != "failed to accept connection: "+differing) {
 			t.Errorf("got %+v", e)
 		}
+	}
+}
+
+// A count of failures does not claim one error for all of them, and another error is not called the full one.
+func TestCountsOfMixedErrors(t *testing.T) {
+	const (
+		disk    = `ERROR failed to append to logs: error=`
+		request = `ERROR failed to appendEntries to: peer="{Voter b h2:1}" error=`
+		refused = request + `"dial tcp h2:1: connect: connection refused"`
+	)
+	checkFirst(t, storyIn(t, paste(disk+`"disk full"`, disk+`"disk full"`, disk+`"bad sector"`)),
+		"The storage of a failed 3 times, most often with this error: disk full.", "Another error is “bad sector”.")
+	checkFirst(t, storyIn(t, paste(disk+`"bad sector 7"`, disk+`"bad sector 7"`, disk+`"bad sector 8"`)), "The storage of a failed 3 times: bad sector 7.", "")
+	checkFirst(t, storyIn(t, paste(request+"EOF", refused, refused, refused, refused)),
+		"Requests from a to b failed 5 times in 4 s, most often with this error: connection refused.",
+		"The full error is “dial tcp h2:1: connect: connection refused”. Another error is “EOF”.")
+}
+
+// If even a crowded story keeps too much, fewer errors are counted apart. The counts stay right.
+func TestManyErrorsOfManyPeers(t *testing.T) {
+	w := newWriter(0)
+	for i := range 6000 {
+		w.failVote(1+i%3, 1+(i+1)%3, "error "+string(rune('a'+w.random.IntN(20))))
+		w.say(1+i%3, "INFO entering follower state: leader=") // it keeps repeats apart
+	}
+	inputs := saved(t, layouts["one file"](w)...)
+	var remain []int
+	for _, crowd := range []int{tight / 8, tight / 64} {
+		r := newReader()
+		r.budget, r.crowd = tight/4, crowd
+		s, err := r.read(t.Context(), inputs, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if failed := events(s.Events).of(RequestFailed).lines(); failed != 6000 {
+			t.Errorf("%d requests failed, expected 6000", failed)
+		}
+		remain = append(remain, len(s.Events))
+	}
+	if t.Log(remain); remain[1] > remain[0]*2/3 {
+		t.Errorf("%d events remain with little room, and %d with more", remain[1], remain[0])
 	}
 }
 

@@ -55,18 +55,37 @@ func withError(e *Event) string {
 	return ": " + gist(e.Err) + "."
 }
 
+// withErrors is withError for a sentence that counts failures. It does not claim the most frequent error for all of them.
+func withErrors(failed events) string {
+	common := failed.commonError()
+	differs := func(e *Event) bool { return e.Err != "" && withoutDigits(gistOf(e)) != withoutDigits(gistOf(common)) }
+	if common != nil && slices.ContainsFunc(failed, differs) {
+		return ", most often with this error" + withError(common)
+	}
+	return withError(common)
+}
+
 // fullErrors quotes the errors of some lines, unless a text has them in full. A screen cuts the lines themselves.
 func fullErrors(lines events, text string) string {
-	var quotes []string
-	for _, same := range lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch && e.Reason != Exited }).commonest(gistOf) {
-		if !strings.Contains(text, same[0].Err) {
-			quotes = append(quotes, "“"+same[0].Err+"”")
+	groups := lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch && e.Reason != Exited }).commonest(gistOf)
+	isNamed := func(same events) bool { return strings.Contains(text, gistOf(same[0])) }
+	var full, others []string
+	for _, same := range groups {
+		switch quote := "“" + same[0].Err + "”"; {
+		case strings.Contains(text, same[0].Err):
+		case isNamed(same) || !slices.ContainsFunc(groups, isNamed):
+			full = append(full, quote)
+		default:
+			others = append(others, quote)
 		}
 	}
-	if quotes == nil {
-		return ""
+	say := func(quotes []string, one, many string) string {
+		if quotes == nil {
+			return ""
+		}
+		return human.Pick(len(quotes), one, many) + list(quotes) + "."
 	}
-	return human.Pick(len(quotes), "The full error is ", "The full errors are ") + list(quotes) + "."
+	return sentences(say(full, "The full error is ", "The full errors are "), say(others, "Another error is ", "Other errors are "))
 }
 
 // requestsIn names the requests that failed: "AppendEntries and heartbeats".

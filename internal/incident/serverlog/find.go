@@ -198,7 +198,7 @@ func mixed(scenes []*scene) Finding {
 			names = append(names, v.Name)
 		}
 		groups = append(groups, fmt.Sprintf("Cluster %d has %s.", i+1, list(names)))
-		lines = append(lines, cmp.Or(c.events.where(func(e *Event) bool { return e.Members != nil }).last(), c.events.first()))
+		lines = append(lines, cmp.Or(c.events.lastWhere(func(e *Event) bool { return e.Members != nil }), c.events.first()))
 	}
 	return newFinding(Problem, TopicClusters, fmt.Sprintf("These logs are of %d clusters that have no member in common.", len(scenes)),
 		sentences(append(groups, "If they should be one cluster, they may have been bootstrapped separately. Otherwise, open them one by one.")...), lines)

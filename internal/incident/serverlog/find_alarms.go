@@ -154,7 +154,7 @@ func (c *scene) circumstances(d death) string {
 
 // aftermath says whether a server runs again after a death.
 func (c *scene) aftermath(death *Event) string {
-	if next := c.by[death.Server].after(death).where(func(e *Event) bool { return !atStart(e.Kind) }).first(); next != nil {
+	if next := c.by[death.Server].after(death).firstWhere(func(e *Event) bool { return !atStart(e.Kind) }); next != nil {
 		return fmt.Sprintf("It runs again at %s.", c.timeText(next.At))
 	}
 	if slices.ContainsFunc(c.about[death.Server].after(death), answered) { // its log may lack the restart, or the time of its death
@@ -171,7 +171,7 @@ func (c *scene) appErrors(v *Server) {
 			severity, what = Notice, "a warning"
 		}
 		meaning, leaderless := meaningOfAppError(e)
-		leader := c.events.after(same.last()).where(showsLeader).first()
+		leader := c.events.after(same.last()).firstWhere(showsLeader)
 		if leaderless && leader != nil && leader.At.After(same.end()) {
 			meaning = sentences(meaning, c.leadsBy(leader))
 			if same.duration() <= maxSplitVote {

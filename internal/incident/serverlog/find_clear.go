@@ -115,7 +115,7 @@ func (c *scene) leftovers(routine bool) {
 			told[subjectOf(&e)] = true
 		}
 	}
-	campaigns, lastLeader := c.hasFinding(TopicNoLeader, TopicCampaigns) || c.openRounds() != nil, c.events.where(endsElections).last()
+	campaigns, lastLeader := c.hasFinding(TopicNoLeader, TopicCampaigns) || c.openRounds() != nil, c.events.lastWhere(endsElections)
 	lines := slices.Concat(c.events, c.aside.of(AppError)).where(func(e *Event) bool {
 		startsElection := e.Kind == HeartbeatTimeout && (campaigns || lastLeader != nil && e.order < lastLeader.order) || e.Kind == ElectionTimeout && campaigns
 		return (e.Line.Level == "WARN" || isError(e) || isAlarm(e.Kind)) && !startsElection && !c.explained[e] && !told[subjectOf(e)]

@@ -89,9 +89,9 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 		detail = append(detail, fmt.Sprintf("%s got requests from it, and refused them because there is a leader.", list(refusers)))
 	}
 	detail = append(detail, failedVotes(failed))
-	switch err := unanswered.commonError(); {
-	case err != nil:
-		detail = append(detail, fmt.Sprintf("The leader's requests to it failed: %s.", gist(err.Err)))
+	switch {
+	case unanswered.commonError() != nil:
+		detail = append(detail, "The leader's requests to it failed"+withErrors(unanswered))
 	case unanswered != nil:
 		detail = append(detail, "The leader got no answers from it, and these lines cannot tell why.")
 	default:
@@ -117,7 +117,7 @@ func (c *scene) noLeader(rounds events) {
 	}
 	failed := lines.of(RequestFailed).because(Vote)
 	behind := lines.of(RefusedVote).where(func(e *Event) bool { return e.Reason == OlderTerm || e.Reason == ShorterLog })
-	after := c.events.after(rounds.last()).where(showsLeader).first()
+	after := c.events.after(rounds.last()).firstWhere(showsLeader)
 
 	headline := fmt.Sprintf("%s campaigned %s, and no line shows a leader in that time.", list(candidates), howOften(rounds.lines(), to.Sub(from)))
 	if rounds.lines() < minRounds {

@@ -212,7 +212,7 @@ func (c *scene) newerTerm(r *reign) {
 		return
 	}
 	added := r.lines.of(Reconfigured).during(r.end.At.Add(-repeatWindow), r.end.At).
-		where(func(e *Event) bool { return e.Peer == peer && e.Reason != Removed }).last()
+		lastWhere(func(e *Event) bool { return e.Peer == peer && e.Reason != Removed })
 	campaign := c.by[peer].of(BecameCandidate).during(r.end.At.Add(-time.Minute), r.end.At.Add(time.Minute))
 	why := ""
 	switch {
@@ -276,7 +276,7 @@ func (c *scene) missingStepDown(r *reign) {
 // vanished reports a leader that was replaced, and whose log does not have its step-down.
 func (c *scene) vanished(r *reign) {
 	next := r.next
-	timeout := c.events.of(HeartbeatTimeout).during(r.start().At, next.start().At).where(func(e *Event) bool { return e.Leader == r.leader }).last()
+	timeout := c.events.of(HeartbeatTimeout).during(r.start().At, next.start().At).lastWhere(func(e *Event) bool { return e.Leader == r.leader })
 	switch outlived := r.lines.end().Sub(next.start().At); {
 	case r.how == endStopped:
 		severity := Notice

@@ -13,9 +13,9 @@ import (
 func (c *scene) outsider(v *Server) {
 	// Its own lines, or a leader's, show if it took part later.
 	joined := func(after *Event) *Event {
-		return c.events.after(after).where(func(e *Event) bool {
+		return c.events.after(after).firstWhere(func(e *Event) bool {
 			return e.Peer == v.Name && answered(e) || e.Server == v.Name && (hearsOthers(e) || e.Kind == BecameCandidate || e.Kind == SnapshotTaken)
-		}).first()
+		})
 	}
 	if refusals := c.about[v.Name].of(RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
 		refusers, what := refusals.names(writerOf), "in"
@@ -50,7 +50,7 @@ func (c *scene) outsider(v *Server) {
 // loneVoter reports a server that wins with its own vote although it has peers, unless it gives one a vote later.
 func (c *scene) loneVoter(v *Server) {
 	lines := c.by[v.Name]
-	won := lines.where(func(e *Event) bool { return e.Kind == Won && !e.PreVote }).last()
+	won := lines.lastWhere(func(e *Event) bool { return e.Kind == Won && !e.PreVote })
 	if won == nil || won.Tally != 1 || lines.after(won).because(AddVoter) != nil {
 		return
 	}

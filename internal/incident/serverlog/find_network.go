@@ -47,7 +47,7 @@ func (c *scene) loopback() {
 		})
 		// A leader that calls itself steps down at its first heartbeat. So the address works if one stays.
 		works := mentions != nil && c.anyReign(func(r *reign) bool {
-			used := r.lines.where(func(e *Event) bool { return e.Kind == Pipelining && e.Peer == v.Name && e.Address == address }).first()
+			used := r.lines.firstWhere(func(e *Event) bool { return e.Kind == Pipelining && e.Peer == v.Name && e.Address == address })
 			return used != nil && (r.end == nil || r.end.At.Sub(used.At) > 10*time.Second)
 		})
 		if mentions == nil || works {
@@ -91,9 +91,9 @@ func (c *scene) sameAddress() {
 	for _, v := range c.servers {
 		wildcard := isWildcard(v.Address)
 		// A server that calls itself does not find its own log older.
-		refusal := c.by[v.Name].of(RefusedVote).where(func(e *Event) bool {
+		refusal := c.by[v.Name].of(RefusedVote).firstWhere(func(e *Event) bool {
 			return e.Address != "" && e.Address == v.Address && (wildcard || e.Reason == ShorterLog || e.Reason == OlderTerm)
-		}).first()
+		})
 		if refusal == nil && !wildcard {
 			continue
 		}
@@ -186,12 +186,9 @@ func (c *scene) partitions() {
 		reported[cut.name] = true
 		slices.SortFunc(all, inOrder)
 		detail := fmt.Sprintf("Requests in both directions got no answer, over %s", human.Lasting(all.duration()))
-		if err := all.commonError(); err != nil {
-			detail += ": " + gist(err.Err)
-		}
 		back := c.contactAfter(cut.name, cut.out)
 		c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", cut.name, list(cut.out.names(peerOf))),
-			sentences(detail+".", c.outcome(back)), all[0], cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back)
+			sentences(detail+withErrors(all), c.outcome(back)), all[0], cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back)
 	}
 }
 
@@ -201,9 +198,9 @@ const maxSpells = 16
 // contactAfter returns the first line after some failures that shows a server in contact with another one.
 func (c *scene) contactAfter(name string, failures events) *Event {
 	end := failures.end()
-	return c.events.after(failures.last()).where(func(e *Event) bool {
+	return c.events.after(failures.last()).firstWhere(func(e *Event) bool {
 		return answered(e) && e.Peer == name && e.Server != name || e.Server == name && hearsOthers(e) && !e.At.Before(end)
-	}).first()
+	})
 }
 
 func (c *scene) outcome(back *Event) string {
@@ -232,7 +229,7 @@ func (c *scene) unreachable(v *Server) {
 	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, human.Lasting(longestSilence(spell)))
 	err, tried := spell.commonError(), ""
 	if err != nil {
-		headline = fmt.Sprintf("Requests from %s to %s failed %s%s", list(callers), v.Name, howOften(spell.of(RequestFailed).lines(), to.Sub(from)), withError(err))
+		headline = fmt.Sprintf("Requests from %s to %s failed %s%s", list(callers), v.Name, howOften(spell.of(RequestFailed).lines(), to.Sub(from)), withErrors(spell))
 		tried = fmt.Sprintf("They were %s.", requestsIn(spell))
 	}
 	back := c.contactAfter(v.Name, spell)

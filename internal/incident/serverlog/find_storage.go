@@ -16,13 +16,12 @@ func (c *scene) failures(v *Server) {
 	lines := c.by[v.Name]
 	if failed := lines.of(DiskFailed); failed != nil {
 		err := cmp.Or(failed.commonError(), failed[0])
-		c.report(Problem, TopicDisk, fmt.Sprintf("The storage of %s failed %s%s", v.Name, human.Times(failed.lines()), withError(err)),
+		c.report(Problem, TopicDisk, fmt.Sprintf("The storage of %s failed %s%s", v.Name, human.Times(failed.lines()), withErrors(failed)),
 			"Raft says “"+attemptOf(err)+"”.", failed[0], err, failed.last())
 	}
 	for _, failed := range lines.of(SnapshotFailed).groups(snapshotVerb) {
-		err := failed.commonError()
-		c.report(Problem, TopicSnapshotError, fmt.Sprintf("%s failed %s to %s a snapshot%s", v.Name, human.Times(failed.lines()), snapshotVerb(failed[0]), withError(err)),
-			"", failed[0], err, failed.last())
+		c.report(Problem, TopicSnapshotError, fmt.Sprintf("%s failed %s to %s a snapshot%s", v.Name, human.Times(failed.lines()), snapshotVerb(failed[0]), withErrors(failed)),
+			"", failed[0], failed.commonError(), failed.last())
 	}
 }
 
@@ -58,10 +57,7 @@ func (c *scene) snapshots(v *Server) {
 			spell[0], sent.last(), installed.first(), installed.last())
 	case failed.lines() >= 3 && !down:
 		headline := fmt.Sprintf("Sending a snapshot to %s failed %s in %s", v.Name, human.Times(failed.lines()), human.Lasting(spell.duration()))
-		if err := failed.commonError(); err != nil {
-			headline += ": " + gist(err.Err)
-		}
-		c.report(Problem, TopicSnapshotLoop, headline+".", "The leader no longer has the entries that it needs, so it cannot catch up without one.",
+		c.report(Problem, TopicSnapshotLoop, headline+withErrors(failed), "The leader no longer has the entries that it needs, so it cannot catch up without one.",
 			failed[0], failed.commonError(), failed.last())
 	case lines.of(InstalledSnapshot) != nil:
 		installed = lines.of(InstalledSnapshot)

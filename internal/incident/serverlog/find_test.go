@@ -109,9 +109,7 @@ func TestGist(t *testing.T) {
 // findIn runs the finders on the events of a short story.
 func findIn(s *Story) []Finding {
 	h := &history{pasts: map[int]*past{}, clashes: map[uint64]bool{}}
-	for i := range s.Events {
-		h.lines = append(h.lines, &s.Events[i])
-	}
+	h.lines = s.Events
 	return find(s, h)
 }
 

@@ -46,7 +46,7 @@ func (c *scene) roundsIn(lines events) (rounds events) {
 // openRounds returns the campaigns after the last sign of a leader. Clocks can differ, so it leaves out those for a term that was won.
 func (c *scene) openRounds() events {
 	lines := c.events
-	if sign := lines.where(endsElections).last(); sign != nil {
+	if sign := lines.lastWhere(endsElections); sign != nil {
 		bound(sign)
 		lines = lines.after(sign)
 	}
@@ -109,7 +109,7 @@ func (c *scene) openElection() {
 
 // retriedElections reports elections that timed out before one had a winner.
 func (c *scene) retriedElections(timeouts events) {
-	after, outcome := c.events.after(timeouts.last()).where(showsLeader).first(), ""
+	after, outcome := c.events.after(timeouts.last()).firstWhere(showsLeader), ""
 	if after != nil {
 		outcome = c.leadsBy(after)
 	}

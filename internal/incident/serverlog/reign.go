@@ -173,9 +173,9 @@ func (r *reign) finish(end *Event, next events) {
 	case recent.of(PeerNewerTerm) != nil:
 		r.how, r.cause = endNewerTerm, recent.of(PeerNewerTerm).first()
 	case recent.where(failsToCommit) != nil:
-		r.how, r.cause = endDisk, recent.where(failsToCommit).last()
+		r.how, r.cause = endDisk, recent.lastWhere(failsToCommit)
 	default:
-		r.how, r.cause = endSilently, recent.of(AskedInNewerTerm).where(func(e *Event) bool { return !e.PreVote }).last()
+		r.how, r.cause = endSilently, recent.of(AskedInNewerTerm).lastWhere(func(e *Event) bool { return !e.PreVote })
 	}
 }
 

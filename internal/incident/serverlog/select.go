@@ -19,6 +19,23 @@ func (all events) where(test func(*Event) bool) (some events) {
 	return some
 }
 
+// firstWhere returns nil if no event passes, and so does lastWhere.
+func (all events) firstWhere(test func(*Event) bool) *Event {
+	if i := slices.IndexFunc(all, test); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+func (all events) lastWhere(test func(*Event) bool) *Event {
+	for _, e := range slices.Backward(all) {
+		if test(e) {
+			return e
+		}
+	}
+	return nil
+}
+
 func (all events) of(kinds ...Kind) events {
 	return all.where(func(e *Event) bool { return slices.Contains(kinds, e.Kind) })
 }
@@ -30,10 +47,10 @@ func (all events) because(reason Reason) events {
 // during returns the events in a time. One that is thinned must lie within it, or it would count lines that do not.
 func (all events) during(from, to time.Time) events {
 	return all.where(func(e *Event) bool {
-		if e.Thinned {
-			return !e.At.Before(from) && !e.Until.After(to)
+		if e.Until.Before(from) || e.At.After(to) {
+			return false
 		}
-		return !e.Until.Before(from) && !e.At.After(to)
+		return !e.Thinned || !e.At.Before(from) && !e.Until.After(to)
 	})
 }
 

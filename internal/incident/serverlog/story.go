@@ -10,7 +10,7 @@ type Story struct {
 	Servers  []Server  `json:"servers"`  // by name; also those that are only mentioned by others
 	Files    []File    `json:"files"`    // in the order of the inputs
 	Notes    []string  `json:"notes"`    // sentences about what was skipped or assumed
-	Events   []Event   `json:"events"`   // by time; those of one server in the order of its lines
+	Events   []*Event  `json:"events"`   // by time; those of one server in the order of its lines
 
 	// Zone is the time zone in which the first log was written. Sentences give times in it.
 	Zone *time.Location `json:"-"`

@@ -22,7 +22,7 @@ func (t *teller) thin() {
 		}
 	}
 	keepNeighbors(old, t.budget/16)
-	words := commonWords(old)
+	words := commonWords(old, t.words)
 	lines := make(events, 0, len(t.lines))
 	for rest := old; len(rest) > 0; {
 		n := slices.IndexFunc(rest, func(e *Event) bool { return e.bounds || e.kept && !t.crowded })
@@ -164,7 +164,7 @@ func wordsOf(e *Event) string {
 	return attemptOf(e) + gistOf(e)
 }
 
-// maxWords is how many different errors of one server and kind are counted apart.
+// maxWords is teller.words while there is room.
 const maxWords = 24
 
 // wordsOfLine is the words by which a line is counted.
@@ -174,26 +174,26 @@ type wordsOfLine struct {
 }
 
 // commonWords returns the words of each line. If too many differ, the rare ones lose their error, or else everything.
-func commonWords(lines events) []wordsOfLine {
+func commonWords(lines events, most int) []wordsOfLine {
 	words, all := make([]string, len(lines)), make([]wordsOfLine, len(lines))
 	for i, e := range lines {
 		words[i] = wordsOf(e)
 		all[i].text = words[i]
 	}
-	rare := rareWords(lines, words)
+	rare := rareWords(lines, words, most)
 	clear(words)
 	for _, i := range rare {
 		words[i] = withoutDigits(attemptOf(lines[i]))
 		all[i] = wordsOfLine{words[i], true}
 	}
-	for _, i := range rareWords(lines, words) {
+	for _, i := range rareWords(lines, words, most) {
 		all[i].text = ""
 	}
 	return all
 }
 
 // rareWords returns the indexes of the words that are not among the most frequent ones of their server and kind.
-func rareWords(lines events, words []string) (rare []int) {
+func rareWords(lines events, words []string, most int) (rare []int) {
 	counts := map[topic]int{}
 	var topics []topic
 	for i, e := range lines {
@@ -204,7 +204,7 @@ func rareWords(lines events, words []string) (rare []int) {
 			}
 		}
 	}
-	if len(topics) <= maxWords {
+	if len(topics) <= most {
 		return nil
 	}
 	totals := make([]int, len(topics))
@@ -216,7 +216,7 @@ func rareWords(lines events, words []string) (rare []int) {
 	common, taken := map[topic]bool{}, map[topic]int{}
 	for _, i := range order {
 		all := topic{server: topics[i].server, kind: topics[i].kind}
-		if taken[all]++; taken[all] <= maxWords {
+		if taken[all]++; taken[all] <= most {
 			common[topics[i]] = true
 		}
 	}

@@ -88,8 +88,8 @@ func TestExcerpts(t *testing.T) {
 	thinned := story.Events[2]
 	story.Events = slices.Delete(story.Events, 2, 3)
 	story.Findings = []serverlog.Finding{
-		{Severity: serverlog.Problem, Headline: "The last line matters most.", Events: story.Events[len(story.Events)-1:]},
-		{Severity: serverlog.Notice, Headline: "Only a finding has line 3.", Events: []serverlog.Event{thinned, story.Events[3]}},
+		{Severity: serverlog.Problem, Headline: "The last line matters most.", Events: []serverlog.Event{*story.Events[len(story.Events)-1]}},
+		{Severity: serverlog.Notice, Headline: "Only a finding has line 3.", Events: []serverlog.Event{*thinned, *story.Events[3]}},
 		{Severity: serverlog.Notice, Headline: "No line shows this."},
 	}
 	run := timeline(t, story)
@@ -121,7 +121,7 @@ func TestTwoLeadersThatLog(t *testing.T) {
 func TestThinnedFailures(t *testing.T) {
 	at := func(seconds int) time.Time { return time.Unix(1e9+int64(seconds), 0) }
 	for answer, silences := range map[int]int{50: 0, 150: 1} {
-		story := &serverlog.Story{Servers: []serverlog.Server{{Name: "a", Files: []string{"a.log"}, Last: at(200)}, {Name: "b"}}, Events: []serverlog.Event{
+		story := &serverlog.Story{Servers: []serverlog.Server{{Name: "a", Files: []string{"a.log"}, Last: at(200)}, {Name: "b"}}, Events: []*serverlog.Event{
 			{Server: "a", Kind: serverlog.RequestFailed, Peer: "b", At: at(0), Until: at(100), Count: 100, Thinned: true},
 			{Server: "a", Kind: serverlog.SnapshotTaken, At: at(10), Until: at(10), Count: 1},
 			{Server: "a", Kind: serverlog.Pipelining, Peer: "b", At: at(answer), Until: at(answer), Count: 1},
@@ -161,7 +161,7 @@ func TestExtremes(t *testing.T) {
 	for i := range 2 * replay.NodesMax { // thousands of years apart, in files of the same name
 		name, at := fmt.Sprint("s", i), time.Date(1+39*i, 1, 1, 0, 0, 0, 0, time.UTC)
 		story.Servers = append(story.Servers, serverlog.Server{Name: name, Files: []string{name + "/raft.log"}, Last: at})
-		story.Events = append(story.Events, serverlog.Event{At: at, Server: name, Kind: serverlog.BecameLeader, Role: serverlog.Leader,
+		story.Events = append(story.Events, &serverlog.Event{At: at, Server: name, Kind: serverlog.BecameLeader, Role: serverlog.Leader,
 			Line: serverlog.Line{File: "/var/" + name + "/raft.log", Number: 1}})
 	}
 	v := timeline(t, story).View()

@@ -211,7 +211,7 @@ func TestLogsTellTheTruth(t *testing.T) {
 			story := readLogs(t, run, form)
 			roles[i].add(run, timeline(t, story))
 			missing = slices.DeleteFunc(missing, func(k serverlog.Kind) bool {
-				return slices.ContainsFunc(story.Events, func(e serverlog.Event) bool { return e.Kind == k })
+				return slices.ContainsFunc(story.Events, func(e *serverlog.Event) bool { return e.Kind == k })
 			})
 			if form.Ahead = ahead; form.JSON == (seed%4 < 2) {
 				clocks[form.Level].add(t, readLogs(t, run, form), ahead)

@@ -59,17 +59,19 @@ func linesOf(story *serverlog.Story) []step {
 		}
 	}
 	steps := make([]step, 0, len(story.Events)+len(shows))
-	add := func(events []serverlog.Event, all bool) {
-		for i := range events {
-			if at := placeOf(&events[i]); all || shows[at] != nil {
-				steps = append(steps, step{Event: &events[i], findings: shows[at]})
-				delete(shows, at)
+	add := func(e *serverlog.Event) {
+		steps = append(steps, step{Event: e, findings: shows[placeOf(e)]})
+		delete(shows, placeOf(e))
+	}
+	for _, e := range story.Events {
+		add(e)
+	}
+	for _, f := range story.Findings {
+		for i := range f.Events {
+			if e := &f.Events[i]; shows[placeOf(e)] != nil {
+				add(e)
 			}
 		}
-	}
-	add(story.Events, true)
-	for _, f := range story.Findings {
-		add(f.Events, false)
 	}
 	return steps
 }

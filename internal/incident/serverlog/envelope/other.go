@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+	"encoding/binary"
 	"slices"
 	"unicode/utf8"
 
@@ -29,8 +30,11 @@ func hasOddSpace(text []byte) bool {
 	if plaintext.IsASCII(text) {
 		return false
 	}
-	for i, c := range text {
-		if c >= utf8.RuneSelf && utf8.RuneStart(c) {
+	for i := 0; i < len(text); i++ {
+		for i+8 < len(text) && binary.LittleEndian.Uint64(text[i:])&0x8080808080808080 == 0 { // eight bytes of ASCII
+			i += 8
+		}
+		if c := text[i]; c >= utf8.RuneSelf && utf8.RuneStart(c) {
 			if r, _ := utf8.DecodeRune(text[i:]); plaintext.Plain(r) != r {
 				return true
 			}
