@@ -65,6 +65,7 @@ files() {
     measure ./internal/incident/serverlog '^BenchmarkRead$' -benchtime 1x -log-mib "$mib" -log-dir "$tmp" > /dev/null
     compare open --text "$tmp/one-percent.log"
     compare open --text "$tmp/only-raft.log"
+    compare open --text "$tmp/seven-servers.log"
   done
   measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb 100 -traces "$tmp" > /dev/null
   compare import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -23,6 +24,10 @@ func TestAfterAnIncident(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	doc, err := os.ReadFile("../../docs/json.md")
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(t.TempDir())
 	var got strings.Builder
 	for _, args := range commands {
@@ -38,6 +43,17 @@ func TestAfterAnIncident(t *testing.T) {
 		}
 	}
 	golden.Same(t, kept, got.String())
+	for _, line := range []string{"open incident --json", "recover incident --keep gamma --json"} {
+		_, out, _ := call(t.Context(), "", strings.Fields(line)...)
+		checkFields(t, string(doc), out)
+		var tidy bytes.Buffer
+		if err := json.Indent(&tidy, []byte(out), "", "  "); err != nil || tidy.String() != out {
+			t.Errorf("%s does not print indented JSON: %v", line, err)
+		}
+		if strings.HasPrefix(line, "open") && !strings.Contains(out, "\n    \"events\": [\n      {") {
+			t.Errorf("%s lists no events", line)
+		}
+	}
 
 	for _, c := range []struct{ line, want string }{
 		{"recover incident --keep beta gamma --json", `"beta",`},

@@ -45,9 +45,15 @@ func TestJSONIsDocumented(t *testing.T) {
 		}
 	}
 	_, out, _ := command(t, "tree", "--json", "--moves", keptRecording)
+	checkFields(t, string(doc), out)
+}
+
+// checkFields checks that a page names the fields in indented JSON.
+func checkFields(t *testing.T, doc, out string) {
+	t.Helper()
 	for _, line := range strings.Split(out, "\n") {
 		name, _, ok := strings.Cut(strings.TrimLeft(line, ` {"`), `":`)
-		if ok && !strings.ContainsAny(name, ` -"`) && !strings.Contains(string(doc), "`"+name+"`") && !isAttribute(name) {
+		if ok && !strings.ContainsAny(name, ` -"`) && !strings.Contains(doc, "`"+name+"`") && !isAttribute(name) {
 			t.Errorf("docs/json.md does not name %q", name)
 		}
 	}

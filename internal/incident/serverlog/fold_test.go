@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -31,6 +32,36 @@ func endlessElections(i int) string {
 		return fmt.Sprintf(`[ERROR] agent.server.raft: failed to make requestVote RPC: target="{Voter b 10.1.0.2:8300}" error="read tcp 10.1.0.1:%d->10.1.0.2:8300: i/o timeout"`, i)
 	}
 	return "[WARN]  agent.server.raft: Election timeout reached, restarting election"
+}
+
+// sevenServers lose their leader every 40 lines. Meanwhile, requests between random pairs fail in many ways.
+func sevenServers(i int) string {
+	const lines = 40
+	term, random := 2+i/lines, rand.New(rand.NewPCG(0, uint64(i)))
+	leader := rand.New(rand.NewPCG(1, uint64(term))).IntN(7)
+	peer := (leader + 1 + random.IntN(6)) % 7
+	self, other := fmt.Sprintf("Node at 10.1.0.%d:8300", leader), fmt.Sprintf("{Voter s%d 10.1.0.%d:8300}", peer, peer)
+	err := []string{"EOF", "i/o timeout", "connection refused", "no route to host", "connection reset by peer"}[random.IntN(5)]
+	say := func(level, format string, args ...any) string {
+		return fmt.Sprintf("[%s] s%d.raft: %s", level, leader, fmt.Sprintf(format, args...))
+	}
+	switch at := i % lines; {
+	case at == 0:
+		return say("INFO", `entering candidate state: node="%s [Candidate]" term=%d`, self, term)
+	case at < 4:
+		return say("ERROR", `failed to make requestVote RPC: target=%q error=%q`, other, err)
+	case at == 4:
+		return say("INFO", `entering leader state: leader="%s [Leader]"`, self)
+	case at == lines-2:
+		return say("WARN", "failed to contact quorum of nodes, stepping down")
+	case at == lines-1:
+		return say("INFO", `entering follower state: follower="%s [Follower]" leader=`, self)
+	case at%3 == 0:
+		return say("INFO", "pipelining replication: peer=%q", other)
+	case at%3 == 1:
+		return say("ERROR", "failed to heartbeat to: peer=10.1.0.%d:8300 error=%q", peer, err)
+	}
+	return say("ERROR", "failed to appendEntries to: peer=%q error=%q", other, err)
 }
 
 func readWithin(t testing.TB, budget int, src io.Reader) *Story {
@@ -114,13 +145,14 @@ func TestAllLinesDiffer(t *testing.T) {
 }
 
 var (
-	logMiB = flag.Int("log-mib", 64, "the size of each log in BenchmarkRead")
+	logMiB = flag.Int("log-mib", 16, "the size of each log in BenchmarkRead")
 	logDir = flag.String("log-dir", "", "a directory in which BenchmarkRead saves its logs, to time other builds on them")
 )
 
 func BenchmarkRead(b *testing.B) {
 	for name, line := range map[string]func(int) string{
-		"only-raft": endlessElections,
+		"only-raft":     endlessElections,
+		"seven-servers": sevenServers,
 		"one-percent": func(i int) string {
 			if i%100 == 0 {
 				return endlessElections(i / 100)
