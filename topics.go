@@ -130,6 +130,7 @@ var Topics = []Topic{
 		"trailing-zero",
 		"unknown-candidate",
 		"stuck-removal",
+		"remembered-leader",
 	}},
 	{"Using raftscope", []string{
 		"breakpoints",

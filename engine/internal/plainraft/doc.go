@@ -9,6 +9,7 @@
 //   - falling-term: the test shows the term going down, but not the second vote.
 //   - late-answer: VerifyLeader is documented as a way to prevent stale reads.
 //   - nonvoter-read: the leader's lease ignores non-voters.
+//   - remembered-leader: TimeoutNow makes a node forget its leader on purpose.
 //   - unknown-candidate, stuck-removal: the checks are deliberate, but the outage is a side effect.
 //
 // To run them elsewhere, copy this folder into a module that requires hashicorp/raft.

@@ -61,6 +61,42 @@ func TestStuckRemoval(t *testing.T) {
 	}
 }
 
+// Two of three voters are healthy, but elect nobody, because one is a candidate that remembers the dead leader.
+// With -defaults, that outlasts its campaigns.
+func TestRememberedLeader(t *testing.T) {
+	c := newCluster(t)
+	nodes := c.bootstrap("n1", "n2", "n3")
+	n1, n2, n3 := nodes[0], nodes[1], nodes[2]
+	c.write(n1, "old", n2, n3)
+	c.deliver(isolate(n2))
+	c.write(n1, "new", n3)
+
+	// A late TimeoutNow arrives. While n2 stores its new term, it gets a heartbeat.
+	resume := n2.store.turn()
+	defer resume()
+	c.campaign(n2)
+	c.await("n2 to write its term", func() bool { return n2.store.waiting.Load() == 1 })
+	c.deliver(func(m message) bool { return !m.involves(n2) || m.isHeartbeat() })
+	c.await("n2 to know a leader", func() bool {
+		n1.VerifyLeader() // sends heartbeats now
+		_, leader := n2.LeaderWithID()
+		return leader != ""
+	})
+	c.stop(n1, n3)
+	resume()
+
+	votes := c.countPreVotes()
+	c.start(n3, soon)
+	c.await("n2 to refuse n3", func() bool { return votes.of(n3).refused >= rounds })
+	if _, leader := n2.LeaderWithID(); votes.of(n3).granted > 0 || n2.State() != raft.Candidate || leader != n1.id {
+		t.Fatalf("n3 got %+v, and n2 is a %v with the leader %q", votes.of(n3), n2.State(), leader)
+	}
+
+	c.stop(n2)
+	c.start(n2, never)
+	c.await("n3 to lead", n3.leads)
+}
+
 // preVotes has the answers that each candidate got.
 type preVotes struct {
 	mu      sync.Mutex

@@ -20,7 +20,8 @@ func All() []Finding {
 	return []Finding{
 		wrongCommit, emptyCommit, staleEntries, borrowedTerm, tornVote, phantomConfiguration, failedInstall, lostRestore,
 		fallingTerm, leftoverEntries, emptiedLog, lateSnapshot, leaderOverwrites, stuckFollower, snapshotRace, snapshotLoop, stuckInstall,
-		trailingZero, stuckReplication, stuckTransfer, hungDisk, unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
+		trailingZero, stuckReplication, stuckTransfer, hungDisk, unknownCandidate, stuckRemoval, rememberedLeader,
+		longLease, lateAnswer, nonvoterRead,
 	}
 }
 

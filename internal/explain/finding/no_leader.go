@@ -32,6 +32,18 @@ var stuckRemoval = Finding{
 	explains: func(s *scene) bool { return s.anyCandidate(s.isHalfRemoved) },
 }
 
+var rememberedLeader = Finding{
+	Name:  "remembered-leader",
+	Title: "After a late transfer, a candidate refuses all votes because of a leader that is gone",
+	Rules: []string{rules.LeaderExists},
+	Place: "raft.go, appendEntries",
+	Cause: "The target of a transfer stays a candidate when it gets a heartbeat, but it remembers the sender as its leader " +
+		"(raft.go, appendEntries). A candidate has no timer that forgets a leader, and a node that knows one refuses all " +
+		"others (raft.go, requestPreVote). If its own log is too short to win, and its vote is needed, nobody leads. " +
+		"Pre-votes raise no term, so nothing makes it a follower.",
+	explains: func(s *scene) bool { return s.anyCandidate(s.isRefusedForOldLeader) },
+}
+
 // anyCandidate reports whether nobody leads because a healthy node that has the log to win is hindered in some way.
 // That explains nothing if raft could elect another one.
 func (s *scene) anyCandidate(hindered func(node string) bool) bool {
@@ -57,7 +69,9 @@ func (s *scene) knows(voter, candidate string) bool {
 // isElectable reports whether a node can win by raft's own rules.
 func (s *scene) isElectable(node string) bool {
 	members, _ := s.Members(node)
-	return members != nil && s.Quorum(node).CanWin(func(voter string) bool { return s.supports(voter, node) && s.knows(voter, node) })
+	return members != nil && s.Quorum(node).CanWin(func(voter string) bool {
+		return s.supports(voter, node) && s.knows(voter, node) && !s.remembersOther(voter, node)
+	})
 }
 
 // lastAnswer returns the newest request of a candidate that a voter has answered, or the zero view.
@@ -89,6 +103,35 @@ func (s *scene) isUnknownToVoter(candidate string) bool {
 	}
 	q := s.Quorum(candidate)
 	return q.HasVote() && !q.Majority(func(voter string) bool { return s.supports(voter, candidate) && !refuses(voter) })
+}
+
+// isRefusedForOldLeader reports whether a candidate lacks a majority because of voters that remember another leader from a transfer.
+func (s *scene) isRefusedForOldLeader(candidate string) bool {
+	refuses := func(voter string) bool {
+		vote := s.lastAnswer(voter, candidate)
+		return vote.Known() && rejection(vote).Cause == catalog.RejectHasLeader && s.remembersOther(voter, candidate)
+	}
+	q := s.Quorum(candidate)
+	return q.HasVote() && !q.Majority(func(voter string) bool { return s.supports(voter, candidate) && !refuses(voter) })
+}
+
+// remembersOther reports whether a voter has been a candidate since a TimeoutNow, and has learned of a leader during that first
+// campaign. It still votes for that leader, and for itself.
+func (s *scene) remembersOther(voter, candidate string) bool {
+	now := s.Node(voter)
+	if voter == candidate || now.Role != catalog.Candidate || now.Leader == "" || now.Leader == candidate {
+		return false
+	}
+	since, _ := entered(s.Newest(catalog.Node, voter), catalog.Candidate)
+	for election := range newestFirst(s.View, catalog.Election, voter) {
+		if election.BornEvent() < since {
+			break
+		}
+		if s.before(election).Node(voter).Leader == "" { // so it learned of the leader during this one
+			return is(causeOf(s.View, election, catalog.Starts), catalog.TimeoutNow)
+		}
+	}
+	return false
 }
 
 // isHalfRemoved reports whether a node does not campaign, after it has lost its vote by a change that it does not know to be

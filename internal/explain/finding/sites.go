@@ -113,6 +113,10 @@ var sites = map[string]site{
 		function: "runFollower", node: "n1", event: `text:"not triggering a leader election"`,
 		says: "runFollower only campaigns with a vote in the latest configuration, even if that is not committed.",
 	},
+	rememberedLeader.Name: {
+		function: "requestPreVote", node: "n2", event: `text:"rejecting pre-vote request since we have a leader"`,
+		says: "requestPreVote trusts the leader that n2 remembers, although n2 is a candidate itself.",
+	},
 	longLease.Name: {
 		function: "pipelineDecode", node: "n1", event: "kind:append-rpc type:attr text:pipelined", jobs: []source.Job{source.JobPipeline},
 		says: "pipelineDecode counts each result as contact with the follower, even a timeout.",

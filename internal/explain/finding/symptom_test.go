@@ -67,6 +67,11 @@ func TestStallWithoutMechanism(t *testing.T) {
 		{bug: "unknown-candidate", name: "the voter has stored the change", rule: rules.LeaderExists,
 			change: func(e *sm.Event) { e.Text = strings.Replace(e.Text, "1: n1 n2 n3", "1: n1 n3 n4", 1) }},
 		{bug: "stuck-removal", name: "the other node could win", rule: rules.LeaderExists, change: rewords("n2", "1: n1 n2", "1: n2")},
+		{bug: "remembered-leader", name: "no transfer began the campaign", rule: rules.LeaderExists, change: func(e *sm.Event) {
+			if e.Type == sm.Linked && e.Key == catalog.Starts {
+				e.Key = catalog.Sends
+			}
+		}},
 		{bug: "stuck-transfer", name: "no earlier transfer had this target", rule: rules.WriteCommits,
 			change: from(1500*time.Millisecond, rewords("n1", "to n2", "to n3"))},
 		{bug: "stuck-follower", name: "the store has not failed", rule: rules.FollowerCatchesUp, change: rewords("n3", "store failed: ", "")},
