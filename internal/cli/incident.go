@@ -17,9 +17,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/memory"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/evidence"
+	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/script/scenario"
 	"raftscope/sm/catalog"
@@ -59,7 +61,7 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, all []input.Input, exp
 		}
 	}
 	progress, erase := showReading(s)
-	in, err := incident.OpenPacked(c.Context(), &s.files.Copies, namesOf(all), names, progress)
+	in, err := incident.OpenPacked(c.Context(), &s.files.Copies, namesOf(all), names, serverlog.Options{Progress: progress, Garbage: memory.CollectSooner})
 	erase()
 	if err == nil || c.Context().Err() != nil {
 		return in, err

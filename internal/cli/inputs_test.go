@@ -20,6 +20,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident"
+	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/script/scenario"
 )
 
@@ -204,7 +205,7 @@ func TestArchivesAndStandardInput(t *testing.T) {
 func rehearsePacked(t *testing.T, path string) {
 	var copies archive.Copies
 	defer copies.Close()
-	in, err := incident.OpenPacked(t.Context(), &copies, []string{path}, nil, nil)
+	in, err := incident.OpenPacked(t.Context(), &copies, []string{path}, nil, serverlog.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

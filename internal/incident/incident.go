@@ -34,12 +34,12 @@ var ErrNothing = errors.New("expected a raft.db, a data folder, a server's log, 
 // Open reads files and folders, and those that are named. A file that cannot be used does not
 // stop it if there are others.
 func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
-	return OpenPacked(ctx, nil, paths, names, nil)
+	return OpenPacked(ctx, nil, paths, names, serverlog.Options{})
 }
 
 // OpenPacked is Open, but also unpacks archives into copies, and reads the pipes that are there. Close them after the last use of the result.
-// progress, which can be nil, is told how far the logs are read.
-func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, names Names, progress func(done, total int64)) (*Incident, error) {
+// opt is for the logs. The servers of the data folders are added to it.
+func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, names Names, opt serverlog.Options) (*Incident, error) {
 	paths = slices.Concat(paths, names.outside(paths))
 	found, err := Find(ctx, copies, paths...)
 	if err := cmp.Or(err, checkNames(copies, names)); err != nil {
@@ -72,7 +72,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 	if len(files.Stores) > 0 {
 		in.Cluster = evidence.New(files)
 	}
-	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, copies, found.Texts, paths, names), in.Cluster, progress); err != nil {
+	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, copies, found.Texts, paths, names), in.Cluster, opt); err != nil {
 		return nil, err
 	}
 	unused := slices.Concat(files.Unreadable, files.BadPeers, files.Unused, lonePeers(files.Peers))

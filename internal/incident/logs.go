@@ -48,11 +48,10 @@ func inDataFolder(path string, stores []*evidence.Store) bool {
 const plainText = "text without lines of raft"
 
 // readLogs reads the logs with the names of a cluster, which may be nil. It returns nil if they have no lines of raft.
-func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input, c *evidence.Cluster, progress func(done, total int64)) (*serverlog.Story, error) {
+func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input, c *evidence.Cluster, opt serverlog.Options) (*serverlog.Story, error) {
 	if len(logs) == 0 {
 		return nil, nil
 	}
-	opt := serverlog.Options{Progress: progress}
 	if c != nil {
 		for _, s := range c.Servers {
 			known := serverlog.Known{Name: s.Name}

@@ -4,8 +4,6 @@ import (
 	"context"
 	"slices"
 	"time"
-
-	"raftscope/internal/base/memory"
 )
 
 // The finders see every line, with the lines around it, but never more than fit into memory. So they run again after each
@@ -47,13 +45,18 @@ type teller struct {
 	room   int   // that are left for this chapter
 	rest   int64 // bytes of the events to come
 	pool   pool[Event]
+
+	garbage func() // see Options.Garbage
 }
 
 // tell fills in the servers, the events and the findings of a story.
 func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, error) {
 	clashes := map[uint64]bool{}
 	for {
-		t := &teller{history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers, budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight}
+		t := &teller{
+			history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers,
+			budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight, garbage: r.garbage,
+		}
 		for _, v := range d.servers {
 			v.Gaps, v.First, v.Last = nil, time.Time{}, time.Time{}
 			if v.HasLog() {
@@ -93,7 +96,7 @@ func (t *teller) add(e *Event) bool {
 	}
 	if left > t.crowd {
 		t.crowded = true
-		memory.CollectSooner()
+		t.garbage()
 	}
 	if left > 8*t.crowd { // what remains grows with the pairs of servers, times their errors
 		t.words /= 2

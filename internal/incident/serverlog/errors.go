@@ -58,7 +58,12 @@ func withError(e *Event) string {
 // withErrors is withError for a sentence that counts failures. It does not claim the most frequent error for all of them.
 func withErrors(failed events) string {
 	common := failed.commonError()
-	differs := func(e *Event) bool { return e.Err != "" && withoutDigits(gistOf(e)) != withoutDigits(gistOf(common)) }
+	differs := func(e *Event) bool {
+		if e.Err == "" {
+			return e.Thinned && strings.HasSuffix(e.Line.Text, differing)
+		}
+		return withoutDigits(gistOf(e)) != withoutDigits(gistOf(common))
+	}
 	if common != nil && slices.ContainsFunc(failed, differs) {
 		return ", most often with this error" + withError(common)
 	}

@@ -26,6 +26,8 @@ type Options struct {
 	Known []Known
 	// Progress is optional. It is called often, with how much of the work is done.
 	Progress func(done, total int64)
+	// Garbage is optional. It is called when so many events remain that the garbage between two collections matters.
+	Garbage func()
 }
 
 // Known is a server that is known from other files. Any part can be empty. A server in the logs that has
@@ -45,7 +47,9 @@ func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 
 func (r *reader) read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 	defer r.spill.close()
-	r.progress.tell = opts.Progress
+	if r.progress.tell = opts.Progress; opts.Garbage != nil {
+		r.garbage = opts.Garbage
+	}
 	for _, in := range inputs {
 		if info, err := os.Stat(cmp.Or(in.From, in.Path)); err == nil { // readFile has the error
 			r.progress.size += info.Size()
@@ -103,6 +107,7 @@ type reader struct {
 	notes      []string
 
 	progress progress
+	garbage  func()
 
 	spill   spill
 	failure error  // of the spill
@@ -116,7 +121,7 @@ type reader struct {
 }
 
 func newReader() *reader {
-	r := &reader{words: newDictionary(), budget: 16 << 20, crowd: 6 << 20}
+	r := &reader{words: newDictionary(), budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
 	r.sample.pool = &r.pool
 	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
 	return r
