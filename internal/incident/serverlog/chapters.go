@@ -94,14 +94,14 @@ func (t *teller) add(e *Event) bool {
 	for _, e := range t.lines {
 		left += e.weight()
 	}
-	if left > t.crowd {
-		t.crowded = true
+	t.crowded = t.crowded || left > t.crowd
+	if left > 4*t.crowd {
 		t.garbage()
 	}
 	if left > 8*t.crowd { // what remains grows with the pairs of servers, times their errors
 		t.words /= 2
 	}
-	t.room = max(t.budget/8, min(2*left, t.crowd), left/2) // if much remains, longer chapters keep the time linear
+	t.room = max(t.budget/8, min(2*left, 4*t.crowd), left/2) // if much remains, longer chapters keep the time linear
 	return !t.lacks
 }
 
