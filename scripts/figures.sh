@@ -47,7 +47,7 @@ screens() {
 
 cluster() {
   measure ./engine/internal/cluster '^BenchmarkWorld$' -benchtime 11x
-  measure ./engine/internal/cluster '^BenchmarkApp(State)?$' -benchtime 1x
+  measure ./engine/internal/cluster '^BenchmarkApp(State)?$' -benchtime 5x
   measure ./engine '^BenchmarkLoadedCluster$' -benchtime 5x
   "$raftscope" run --verify 100 --pause 1ms stress | tail -n 1
 }
