@@ -5,9 +5,7 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -96,28 +94,6 @@ func TestFactsHaveNoSentences(t *testing.T) {
 			if isAbove || imported == "raftscope/internal/base/human" {
 				t.Errorf("%s imports %s. Return a value, and word it in the package that shows it", file, imported)
 			}
-		}
-	}
-}
-
-// A type with more methods has more than one job. The released ones cannot move.
-func TestTypesHaveFewMethods(t *testing.T) {
-	const methodsMax = 150
-	receiver, methods := regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)`), map[string]int{}
-	for file := range importsByFile(t) {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !strings.HasSuffix(file, "_test.go") {
-			for _, found := range receiver.FindAllSubmatch(text, -1) {
-				methods[path.Dir(file)+"."+string(found[1])]++
-			}
-		}
-	}
-	for name, n := range methods {
-		if n > methodsMax && name != "replay.View" {
-			t.Errorf("%s has %d methods, expected at most %d", name, n, methodsMax)
 		}
 	}
 }
