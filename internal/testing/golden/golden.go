@@ -8,8 +8,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/aymanbagabas/go-udiff"
 )
 
 var update = flag.Bool("update", false, "write the files that tests compare with")
@@ -33,25 +38,36 @@ func Same(t testing.TB, path, got string) {
 	}
 	want, err := os.ReadFile(path)
 	if err == nil && got != string(want) {
-		err = fmt.Errorf("%s differs in %s", path, Difference(got, string(want)))
+		err = fmt.Errorf("%s differs:%s", path, Difference(got, string(want)))
 	}
 	if err != nil {
 		t.Errorf("%v\nIf what the test got is right, write the file with: go test -run '%s' -update", err, t.Name())
 	}
 }
 
-// Difference returns the first line in which two texts differ.
+// diffLinesMax keeps one failure from burying the others.
+const diffLinesMax = 200
+
+// Difference returns a unified diff from want to got. It begins on a new line.
 func Difference(got, want string) string {
-	g, w := strings.Split(got, "\n"), strings.Split(want, "\n")
-	line := func(lines []string, i int) string {
-		if i < len(lines) {
-			return fmt.Sprintf("%q", lines[i])
-		}
-		return "the end"
+	lines := strings.Split(strings.TrimSuffix(udiff.Unified("want", "got", want, got), "\n"), "\n")
+	if more := len(lines) - diffLinesMax; more > 0 {
+		lines = append(lines[:diffLinesMax], fmt.Sprintf("and %d more lines", more))
 	}
-	i := 0
-	for i < min(len(g), len(w)) && g[i] == w[i] {
-		i++
+	for i, line := range lines {
+		lines[i] = visible(line)
 	}
-	return fmt.Sprintf("line %d:\n got %s\nwant %s", i+1, line(g, i), line(w, i))
+	return "\n" + strings.Join(lines, "\n")
+}
+
+// visible quotes the text of a line in a diff, if a terminal would hide a part of it.
+func visible(line string) string {
+	if line == "" {
+		return line
+	}
+	sign, text := line[:1], line[1:]
+	if strings.HasSuffix(text, " ") || strings.ContainsFunc(text, unicode.IsControl) || !utf8.ValidString(text) {
+		return sign + strconv.Quote(text)
+	}
+	return line
 }
