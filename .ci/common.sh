@@ -1,0 +1,26 @@
+# What .ci/run and .ci/long have in common. They source it in the root of the repository.
+
+# The compiler and the linker are faster if they collect garbage less often.
+export GOGC=400
+# Otherwise the process of each cluster waits a second before it ends.
+export GORACE=atexit_sleep_ms=0
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+raftscope=$work/raftscope
+
+step() { printf '\n== %s (%d s so far)\n' "$*" "$SECONDS"; }
+
+# build makes $raftscope.
+build() { [ -x "$raftscope" ] || go build -o "$raftscope" ./cmd/raftscope; }
+
+# test_race is go test with the race detector. It compiles faster without debug information.
+test_race() { go test -race -vet=off -gcflags=all=-dwarf=false "$@"; }
+
+finish() {
+  if pgrep -f "$raftscope" > /dev/null; then
+    echo "a process of raftscope is still running"
+    exit 1
+  fi
+  step "all passed"
+}
