@@ -234,7 +234,9 @@ func (s *Stripper) remark(e *sm.Event) (text string, known bool) {
 
 // Alike reports whether two attributes, failures or log lines may only differ because one of them is stripped, or both.
 func Alike(a, b sm.Event) bool {
-	if a.Type != sm.Attributed && a.Type != sm.Failed && a.Type != sm.Log {
+	// Stripping keeps an event's type. Other types than these three need a Stripper that has followed the run.
+	standsAlone := a.Type == sm.Attributed || a.Type == sm.Failed || a.Type == sm.Log
+	if a.Type != b.Type || !standsAlone {
 		return false
 	}
 	if isSize := snapshotKeys[a.Key] || byteKeys[a.Key]; isSize && (a.Num == clip.Size(b.Num) || b.Num == clip.Size(a.Num)) {
