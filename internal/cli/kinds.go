@@ -107,8 +107,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 		}
 		if !verdict.OK() {
 			failed = true
-			fmt.Fprintf(s.err, "raftscope: %s: %d of %d expectations failed, %d violations\n",
-				name, verdict.Failed, verdict.Expectations, verdict.Violations)
+			fmt.Fprintln(s.err, "raftscope:", human.Clean(name+": "+verdict.Failure()))
 		}
 		coverage.Add(verdict.Kept)
 	}

@@ -69,7 +69,7 @@ func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v 
 			fmt.Fprintf(w, "raftscope: no election was won. %s\n", why)
 		}
 	}
-	wrong, ok := scenario.BlameLeader(ctx, file, v, failed)
+	wrong, ok := scenario.BlameLeader(ctx, file, v)
 	if !ok {
 		return
 	}

@@ -160,8 +160,8 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 		}
 	}
 	if f.many > 0 {
-		always, err := scenario.Schedules(ctx, file, f.many, s.out, opt)
-		if err == nil && !always {
+		passed, err := scenario.Schedules(ctx, file, f.many, s.out, opt)
+		if err == nil && !passed {
 			err = errFailed
 		}
 		return err

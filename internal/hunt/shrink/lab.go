@@ -159,7 +159,7 @@ func (l *lab) check(ctx context.Context, text, name string) error {
 	case l.class.Rule == finding.ProcessRule && fatal(err):
 		return nil
 	}
-	if _, ok := l.diagnose(v.Kept.View()); !ok || err != nil || v.Failed+v.Violations > 0 {
+	if _, ok := l.diagnose(v.Kept.View()); !ok || err != nil || !v.OK() {
 		return errUnlike
 	}
 	return nil

@@ -3,7 +3,6 @@ package scenario
 import (
 	"context"
 	"errors"
-	"io"
 	"iter"
 	"slices"
 
@@ -107,22 +106,17 @@ func (s *Sighting) add(r bugRun) (over bool) {
 
 // run runs the scenario with another cluster. A command that times out, or a process that hangs, only ends this run.
 func (b Bug) run(ctx context.Context, c grammar.Cluster, failFast bool) (bugRun, Verdict) {
-	r, f := bugRun{seed: c.Seed}, *b.File
-	if r.err = ctx.Err(); r.err != nil {
-		return r, Verdict{}
-	}
-	f.Cluster = c
-	v, err := Run(ctx, &f, io.Discard, Options{Whole: true, failFast: failFast})
+	v, err := try(ctx, *b.File, c, Options{Whole: true, failFast: failFast})
+	r := bugRun{seed: c.Seed, err: err}
 	for _, d := range v.Diagnoses {
 		r.classes = append(r.classes, d.Class)
 	}
-	switch {
-	case ctx.Err() != nil:
-		r.err = ctx.Err()
-	case errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck):
+	if err == nil && v.Stopped != nil {
+		err = v.Stopped
+	}
+	if errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck) {
 		r.classes = append(r.classes, finding.Class{Rule: finding.ProcessRule})
-	case err != nil && (errors.Is(err, engine.ErrHost) || !errors.As(err, new(*PlaceError))):
-		r.err = err
+		r.err = nil
 	}
 	r.shows = r.err == nil && b.ShownBy(v, err)
 	return r, v

@@ -22,11 +22,11 @@ type WrongLeader struct {
 // blameEventsMax is how far into a run BlameLeader looks. Nobody has asked for that work, so it must be quick.
 const blameEventsMax = 50_000
 
-// BlameLeader takes what Run has returned, and finds out whether the first election is the cause of a failure. It runs the
+// BlameLeader finds out whether the first election is the cause of a run's failure. It runs the
 // scenario up to that failure with each voter as the first leader. The answer is yes if it fails again with the node
 // that has won, and passes with another one. If it passes with the same winner, the cause is only timing.
-func BlameLeader(ctx context.Context, f *grammar.File, v Verdict, failed error) (w WrongLeader, ok bool) {
-	w.At, ok = firstFailure(v, failed)
+func BlameLeader(ctx context.Context, f *grammar.File, v Verdict) (w WrongLeader, ok bool) {
+	w.At, ok = firstFailure(v)
 	slow := cmp.Or(v.missedAfter, v.Events) > blameEventsMax || len(grammar.FilesRead(f.Commands())) > 0
 	if !ok || slow || f.Cluster.Leader != "" || f.Cluster.Wall {
 		return w, false
@@ -42,10 +42,11 @@ func BlameLeader(ctx context.Context, f *grammar.File, v Verdict, failed error) 
 		clusters = append(clusters, c)
 	}
 	for t := range trials(ctx, upTo(f, w.At), clusters) {
+		stopped := t.verdict.Stopped
 		switch {
-		case t.err != nil, t.cluster.Leader == w.Won && (t.stopped == nil || t.stopped.Pos != w.At):
+		case t.err != nil, t.cluster.Leader == w.Won && (stopped == nil || stopped.Pos != w.At):
 			return w, false
-		case t.stopped == nil:
+		case stopped == nil:
 			w.Better = append(w.Better, t.cluster.Leader)
 		}
 	}
@@ -53,13 +54,12 @@ func BlameLeader(ctx context.Context, f *grammar.File, v Verdict, failed error) 
 }
 
 // firstFailure returns the position of the first expectation or command that failed.
-func firstFailure(v Verdict, failed error) (at grammar.Pos, ok bool) {
-	var stopped *PlaceError
+func firstFailure(v Verdict) (at grammar.Pos, ok bool) {
 	switch {
 	case len(v.Missed) > 0:
 		return v.Missed[0], true
-	case errors.As(failed, &stopped) && errors.As(failed, new(*engine.CommandError)):
-		return stopped.Pos, true
+	case v.Stopped != nil && errors.As(v.Stopped, new(*engine.CommandError)):
+		return v.Stopped.Pos, true
 	}
 	return at, false
 }

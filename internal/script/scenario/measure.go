@@ -3,11 +3,7 @@ package scenario
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"io"
 
-	"raftscope/engine"
 	"raftscope/internal/explain/figures"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
@@ -48,25 +44,16 @@ func Measure(ctx context.Context, files []*grammar.File, seeds int, done func())
 }
 
 func measure(ctx context.Context, f *grammar.File) (figures.Run, error) {
-	if err := ctx.Err(); err != nil {
-		return figures.Run{}, err
-	}
 	var tally figures.Tally
-	v, err := Run(ctx, f, io.Discard, Options{tally: &tally})
-	stopped, byCommand := errors.AsType[*PlaceError](err)
-	if err != nil && (ctx.Err() != nil || !byCommand || errors.Is(err, engine.ErrHost)) {
-		return figures.Run{}, cmp.Or(ctx.Err(), err)
+	v, err := try(ctx, *f, f.Cluster, Options{tally: &tally})
+	if err != nil {
+		return figures.Run{}, err
 	}
 	if err := tally.Add(ctx, window.Part{View: v.Kept.View().Later(v.Status.At), From: window.Own(v.Kept), Last: true}); err != nil {
 		return figures.Run{}, err
 	}
 	r := tally.Run
-	r.Outcome = figures.Outcome{Seed: f.Cluster.Seed, Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
-	if byCommand {
-		r.Stopped = fmt.Sprintf("line %d: %s", stopped.Pos.Line, stopped.Err)
-	}
-	if !v.History.OK() && !v.Anomaly {
-		r.Broke = cmp.Or(r.Broke, "the clients' answers are not linearizable")
-	}
+	r.Outcome = v.outcome()
+	r.Seed = f.Cluster.Seed
 	return r, nil
 }

@@ -36,12 +36,12 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, progress func(fai
 	clusters := append([]grammar.Cluster{f.Cluster}, otherSeeds(f.Cluster, last)...)
 	none, furthest, failed := &NoSeedError{Last: last}, grammar.Pos{}, 0
 	for t := range trials(ctx, f, clusters) {
-		if t.err != nil || t.passed() {
+		if t.err != nil || t.verdict.OK() {
 			return t.cluster.Seed, t.err
 		}
-		reached, why := grammar.Pos{Line: math.MaxInt}, "all expectations hold, but "+t.broken
-		if t.stopped != nil {
-			reached, why = t.stopped.Pos, t.stopped.Error()
+		reached, why := grammar.Pos{Line: math.MaxInt}, "all expectations hold, but it has a violation: "+t.verdict.Failure()
+		if stopped := t.verdict.Stopped; stopped != nil {
+			reached, why = stopped.Pos, stopped.Error()
 		}
 		switch order := comparePos(reached, furthest); {
 		case order > 0:

@@ -48,33 +48,6 @@ type Options struct {
 	tally *figures.Tally
 }
 
-// Verdict is the result of a run.
-type Verdict struct {
-	Expectations int             // all of them
-	Failed       int             // expectations that did not hold
-	Missed       []grammar.Pos   // their positions
-	Broken       int             // all violations
-	Violations   int             // violations that the scenario does not expect
-	History      history.Verdict // of the client calls
-	Anomaly      bool            // the scenario expects that they are not linearizable
-	Digest       string
-	Events       int
-	Status       engine.Status
-	Kept         *replay.Timeline // the run, or the end of a long one
-
-	Diagnoses []finding.Diagnosis // which bugs explain the violations
-
-	missedAfter int // events before the first expectation that failed
-
-	firstMissed, firstBroken string // that expectation, and the first unexpected violation
-}
-
-// OK reports whether all expectations held, all violations were expected, and the history is
-// linearizable or was expected not to be.
-func (v Verdict) OK() bool {
-	return v.Failed == 0 && v.Violations == 0 && (v.History.OK() || v.Anomaly)
-}
-
 // PlaceError is an error with its position in the file.
 type PlaceError struct {
 	File string
@@ -114,6 +87,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		err = e
 	}
 	v := r.verdict
+	v.Stopped, _ = errors.AsType[*PlaceError](err)
 	v.Broken, v.Violations, v.firstBroken = r.broken()
 	v.Digest, v.Events, v.Status, v.Kept = s.Digest().String(), s.Timeline().Events(), s.Status(), s.Timeline()
 	if errors.Is(err, context.Canceled) || errors.Is(err, engine.ErrFull) { // the checks below need room too

@@ -1,23 +1,120 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 )
 
-// check is an expectation, or a command that stopped a run. A run that stopped earlier is in
-// neither of its lists.
+// Schedules runs a scenario with n schedules: the same seed, and so the same network, disks and timeouts, but other
+// interleavings of raft's goroutines. It prints how often each expectation holds, and what else fails a run. If that
+// depends on the schedule, it prints where two such runs begin to differ. It returns whether every run was OK.
+func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt Options) (passed bool, err error) {
+	var runs []scheduleRun
+	passed = true
+	for i := range uint64(n) {
+		schedule := f.Cluster.Schedule + i
+		v, err := runSchedule(ctx, f, schedule, opt)
+		if err != nil {
+			return false, err
+		}
+		passed = passed && v.OK()
+		runs = append(runs, scheduleRun{schedule, v.Stopped, v.Missed, v.outcome().Broke})
+	}
+	w := newTranscript(out)
+	w.printf("%d schedules of seed %d\n", n, f.Cluster.Seed)
+	for _, c := range checksOf(f, runs) {
+		w.say("%-11s %s", c.often(), c.text())
+		if len(c.held) == 0 || len(c.failed) == 0 {
+			continue
+		}
+		where, err := c.explain(ctx, f, opt)
+		if err != nil {
+			return false, err
+		}
+		w.say("%-11s %s", "", where)
+	}
+	return passed, w.err
+}
+
+// runSchedule tries the scenario with a schedule. A cluster that cannot continue is an error, as in a single run.
+func runSchedule(ctx context.Context, f *grammar.File, schedule uint64, opt Options) (Verdict, error) {
+	c := f.Cluster
+	c.Schedule = schedule
+	v, err := try(ctx, *f, c, opt)
+	if err == nil && v.Stopped != nil && errors.Is(v.Stopped, engine.ErrBroken) {
+		return v, v.Stopped
+	}
+	return v, err
+}
+
+// scheduleRun is the part of a Verdict that the report needs. There can be a million.
+type scheduleRun struct {
+	schedule uint64
+	stopped  *PlaceError
+	missed   []grammar.Pos
+	broke    string // the first unexpected violation
+}
+
+// check is a row of the report. A run that stopped before the check was decided is in neither of its lists.
 type check struct {
-	cmd    grammar.Command
+	what   string
 	held   []uint64 // schedules in which it held
 	failed []uint64 // schedules in which it failed
-	why    error    // the error of a command that stopped a run, otherwise nil
+	why    string   // the first error or violation, if there was one
+}
+
+// checksOf returns a check for each expectation, and for anything else that has failed in a run.
+func checksOf(f *grammar.File, runs []scheduleRun) (all []check) {
+	for _, cmd := range f.Commands() {
+		_, isExpectation := grammar.Plain(cmd).(grammar.Expect)
+		if c := commandCheck(cmd, runs); isExpectation || len(c.failed) > 0 {
+			all = append(all, c)
+		}
+	}
+	if c := violationCheck(runs); len(c.failed) > 0 {
+		all = append(all, c)
+	}
+	return all
+}
+
+// commandCheck says in which runs a command or an expectation has succeeded.
+func commandCheck(cmd grammar.Command, runs []scheduleRun) check {
+	pos := cmd.Position()
+	c := check{what: fmt.Sprintf("line %d: %s", pos.Line, cmd)}
+	for _, r := range runs {
+		switch {
+		case r.stopped != nil && r.stopped.Pos == pos:
+			c.failed = append(c.failed, r.schedule)
+			c.why = cmp.Or(c.why, r.stopped.Err.Error())
+		case slices.Contains(r.missed, pos):
+			c.failed = append(c.failed, r.schedule)
+		case r.stopped == nil || comparePos(pos, r.stopped.Pos) < 0:
+			c.held = append(c.held, r.schedule)
+		}
+	}
+	return c
+}
+
+// violationCheck says which runs have reached their end without an unexpected violation.
+func violationCheck(runs []scheduleRun) check {
+	c := check{what: "free of unexpected violations"}
+	for _, r := range runs {
+		switch {
+		case r.broke != "":
+			c.failed = append(c.failed, r.schedule)
+			c.why = cmp.Or(c.why, fmt.Sprintf("with schedule=%d, %s", r.schedule, r.broke))
+		case r.stopped == nil:
+			c.held = append(c.held, r.schedule)
+		}
+	}
+	return c
 }
 
 // often returns how many times the check held, in the runs that reached it.
@@ -33,137 +130,25 @@ func (c *check) often() string {
 	return fmt.Sprintf("%d of %d", len(c.held), len(c.held)+len(c.failed))
 }
 
-// Schedules runs a scenario with n schedules: the same seed, and so the same network, disks
-// and timeouts, but other interleavings of raft's goroutines. It prints which expectations
-// always hold, and which only sometimes. For those, it prints where a run in which they
-// hold and one in which they fail begin to differ. It returns whether all always held.
-func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt Options) (always bool, err error) {
-	checks := expectations(f)
-	first := f.Cluster.Schedule
-	for i := range uint64(n) {
-		v, stopped, err := runSchedule(ctx, f, first+i, opt)
-		if err != nil {
-			return false, err
-		}
-		checks = note(checks, f, first+i, v, stopped)
-	}
-	fmt.Fprintf(out, "%d schedules of seed %d\n", n, f.Cluster.Seed)
-	always = true
-	for _, c := range checks {
-		fmt.Fprintf(out, "  %-11s %s\n", c.often(), c.text())
-		always = always && len(c.held) == n
-		if len(c.held) > 0 && len(c.failed) > 0 {
-			if err := c.explain(ctx, f, out, opt); err != nil {
-				return false, err
-			}
-		}
-	}
-	return always, nil
-}
-
-// runSchedule runs the scenario with a schedule. stopped is the error of the command that
-// stopped the run, nil if it went to its end.
-func runSchedule(ctx context.Context, f *grammar.File, schedule uint64, opt Options) (v Verdict, stopped *PlaceError, err error) {
-	other := *f
-	other.Cluster.Schedule = schedule
-	v, err = Run(ctx, &other, io.Discard, opt)
-	if ctx.Err() != nil {
-		return v, nil, ctx.Err()
-	}
-	if !errors.Is(err, engine.ErrBroken) && errors.As(err, &stopped) {
-		err = nil
-	}
-	return v, stopped, err
-}
-
-// expectations returns the expectations of a scenario, in order.
-func expectations(f *grammar.File) (all []check) {
-	for _, line := range f.Lines {
-		for _, cmd := range line.Commands {
-			if _, ok := grammar.Plain(cmd).(grammar.Expect); ok {
-				all = append(all, check{cmd: cmd})
-			}
-		}
-	}
-	return all
-}
-
-// note adds the result of a run. A command that stops a run becomes a check. It held in all earlier
-// runs.
-func note(checks []check, f *grammar.File, schedule uint64, v Verdict, stopped *PlaceError) []check {
-	after := func(a, b grammar.Pos) bool { return a.Line > b.Line || a.Line == b.Line && a.Column > b.Column }
-	if stopped != nil && !containsCheck(checks, stopped.Pos) {
-		at := 0
-		for at < len(checks) && after(stopped.Pos, checks[at].cmd.Position()) {
-			at++
-		}
-		c := check{cmd: commandAt(f, stopped.Pos)}
-		for s := f.Cluster.Schedule; s < schedule; s++ {
-			c.held = append(c.held, s)
-		}
-		checks = append(checks[:at], append([]check{c}, checks[at:]...)...)
-	}
-	missed := map[grammar.Pos]bool{}
-	for _, pos := range v.Missed {
-		missed[pos] = true
-	}
-	for i := range checks {
-		c, pos := &checks[i], checks[i].cmd.Position()
-		switch {
-		case stopped != nil && after(pos, stopped.Pos):
-		case stopped != nil && pos == stopped.Pos:
-			c.why = stopped.Err
-			c.failed = append(c.failed, schedule)
-		case missed[pos]:
-			c.failed = append(c.failed, schedule)
-		default:
-			c.held = append(c.held, schedule)
-		}
-	}
-	return checks
-}
-
-func containsCheck(checks []check, pos grammar.Pos) bool {
-	for _, c := range checks {
-		if c.cmd.Position() == pos {
-			return true
-		}
-	}
-	return false
-}
-
-func commandAt(f *grammar.File, pos grammar.Pos) grammar.Command {
-	for _, line := range f.Lines {
-		for _, cmd := range line.Commands {
-			if cmd.Position() == pos {
-				return cmd
-			}
-		}
-	}
-	return f.Cluster
-}
-
-// text returns the check with its line.
+// text returns what was checked, and why it failed.
 func (c *check) text() string {
-	text := fmt.Sprintf("line %d: %s", c.cmd.Position().Line, c.cmd)
-	if c.why != nil {
-		text += " (" + human.Clean(c.why.Error()) + ")"
+	if c.why == "" {
+		return c.what
 	}
-	return text
+	return c.what + " (" + c.why + ")"
 }
 
-// explain prints where a run in which the check holds and one in which it fails begin to
+// explain says where a run in which the check holds and one in which it fails begin to
 // differ. Runs are reproducible, so the two are simply run again.
-func (c *check) explain(ctx context.Context, f *grammar.File, out io.Writer, opt Options) error {
-	held, _, err := runSchedule(ctx, f, c.held[0], opt)
+func (c *check) explain(ctx context.Context, f *grammar.File, opt Options) (string, error) {
+	held, err := runSchedule(ctx, f, c.held[0], opt)
 	if err != nil {
-		return err
+		return "", err
 	}
-	failed, _, err := runSchedule(ctx, f, c.failed[0], opt)
+	failed, err := runSchedule(ctx, f, c.failed[0], opt)
 	if err != nil {
-		return err
+		return "", err
 	}
-	_, err = fmt.Fprintf(out, "              holds with schedule=%d, fails with schedule=%d; the latter first differs at %s\n",
-		c.held[0], c.failed[0], difference(ctx, held.Kept, failed.Kept))
-	return err
+	return fmt.Sprintf("holds with schedule=%d, fails with schedule=%d; the latter first differs at %s",
+		c.held[0], c.failed[0], difference(ctx, held.Kept, failed.Kept)), nil
 }

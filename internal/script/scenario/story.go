@@ -64,7 +64,7 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 				return "", nil, err
 			}
 		default:
-			if !v.History.OK() && !v.Anomaly {
+			if v.unexpectedAnomaly() {
 				text += "# This scenario fails, because the client calls are not linearizable.\n"
 			}
 			return text, leftOf(marks, kept), nil

@@ -43,7 +43,7 @@ func run(t testing.TB, name string, in io.Reader) *replay.Timeline {
 	}
 	v, err := scenario.Run(context.Background(), file, io.Discard, scenario.Options{Whole: true})
 	if err != nil || !v.OK() {
-		t.Fatalf("%s: %v, %d expectations failed, %d violations", name, err, v.Failed, v.Violations)
+		t.Fatalf("%s: %v, %s", name, err, v.Failure())
 	}
 	return v.Kept
 }

@@ -1,0 +1,60 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/figures"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+)
+
+// Verdict is the result of a run. Use OK to decide whether it passed: no single field says that.
+type Verdict struct {
+	Stopped      *PlaceError     // the command that ended the run early, or nil
+	Expectations int             // all of them
+	Failed       int             // expectations that did not hold
+	Missed       []grammar.Pos   // their positions
+	Broken       int             // all violations
+	Violations   int             // violations that the scenario does not expect
+	History      history.Verdict // of the client calls
+	Anomaly      bool            // the scenario expects that they are not linearizable
+	Digest       string
+	Events       int
+	Status       engine.Status
+	Kept         *replay.Timeline // the run, or the end of a long one
+
+	Diagnoses []finding.Diagnosis // which bugs explain the violations
+
+	missedAfter int // events before the first expectation that failed
+
+	firstMissed, firstBroken string // that expectation, and the first unexpected violation
+}
+
+// OK reports whether the run reached its end, all expectations held, all violations were expected, and the history is
+// linearizable or was expected not to be.
+func (v Verdict) OK() bool { return v.outcome().Passed() }
+
+// Failure names the most serious reason why the run is not OK, or returns "".
+func (v Verdict) Failure() string {
+	o := v.outcome()
+	return cmp.Or(o.Broke, o.Stopped, o.Missed)
+}
+
+// outcome returns the first failure of each kind, without the seed. Every way to run a scenario passes or fails by it.
+func (v Verdict) outcome() figures.Outcome {
+	o := figures.Outcome{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
+	if v.unexpectedAnomaly() {
+		o.Broke = cmp.Or(o.Broke, "the clients' answers are not linearizable")
+	}
+	if v.Stopped != nil {
+		o.Stopped = fmt.Sprintf("line %d: %s", v.Stopped.Pos.Line, v.Stopped.Err)
+	}
+	return o
+}
+
+// unexpectedAnomaly reports whether the history is not linearizable, and the scenario does not expect that.
+func (v Verdict) unexpectedAnomaly() bool { return !v.History.OK() && !v.Anomaly }
