@@ -23,13 +23,24 @@ func needsReleasedRuns(t *testing.T) {
 
 // TestScenarios compares each run with its transcript, so no scenario has to run here.
 func TestPromiseDigests(t *testing.T) {
-	for line := range strings.Lines(releasedText(t, thirdRelease, "digests.txt")) {
-		name, digest, _ := strings.Cut(line, ".txt ")
-		transcript, err := os.ReadFile("../../testdata/scenarios/" + name + ".golden")
-		if err != nil || !strings.Contains(string(transcript), " events, digest "+strings.TrimSpace(digest)) {
-			t.Errorf("%s has lost its released digest: %v", name, err)
+	for _, release := range []string{thirdRelease, fourthRelease} {
+		for name, digest := range releasedDigests(t, release) {
+			transcript, err := os.ReadFile("../../testdata/scenarios/" + name + ".golden")
+			if err != nil || !strings.Contains(string(transcript), " events, digest "+digest+"\n") {
+				t.Errorf("%s has lost its digest of %s: %v", name, release, err)
+			}
 		}
 	}
+}
+
+// releasedDigests returns the digests of a release's scenarios, by names like findings/torn-vote.
+func releasedDigests(t *testing.T, release string) map[string]string {
+	all := map[string]string{}
+	for line := range strings.Lines(releasedText(t, release, "digests.txt")) {
+		name, digest, _ := strings.Cut(strings.TrimSpace(line), ".txt ")
+		all[name] = digest
+	}
+	return all
 }
 
 func TestPromiseRunsRepeat(t *testing.T) {
@@ -47,16 +58,18 @@ func TestPromiseRunsRepeat(t *testing.T) {
 
 func TestPromiseShareLine(t *testing.T) {
 	needsReleasedRuns(t)
-	story, err := share.Parse(strings.Fields(releasedText(t, thirdRelease, "share-line.txt"))[2])
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := story.Play(t.Context(), engine.SessionOptions{})
-	if s != nil {
-		defer s.Close()
-	}
-	if err != nil {
-		t.Error(err)
+	for _, release := range []string{thirdRelease, fourthRelease} {
+		story, err := share.Parse(strings.Fields(releasedText(t, release, "share-line.txt"))[2])
+		if err != nil {
+			t.Fatalf("%s: %v", release, err)
+		}
+		s, err := story.Play(t.Context(), engine.SessionOptions{})
+		if s != nil {
+			s.Close()
+		}
+		if err != nil {
+			t.Errorf("%s: %v", release, err)
+		}
 	}
 }
 

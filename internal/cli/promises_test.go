@@ -20,9 +20,10 @@ const (
 	firstRelease  = "b9ca0549"
 	secondRelease = "b6274385"
 	thirdRelease  = "4fd448ac"
+	fourthRelease = "eb760cf2"
 )
 
-var allReleases = []string{firstRelease, secondRelease, thirdRelease}
+var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease}
 
 // released returns the path of a file that a release made.
 func released(release, name string) string {
@@ -130,6 +131,7 @@ func TestPromiseDepthInScenario(t *testing.T) {
 func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 13, secondRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 7, thirdRelease, "*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 5, fourthRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool

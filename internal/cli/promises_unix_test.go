@@ -15,3 +15,11 @@ func TestPromiseCockpit(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestPromiseInvestigation(t *testing.T) {
+	needsReleasedRuns(t)
+	t.Parallel()
+	if err := tuitest.Play("testdata/promises-investigation.txtar", stories(t)); err != nil {
+		t.Error(err)
+	}
+}

@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"encoding/json"
+	"io"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// recordedDigest returns the digest that a complete recording has stored.
+func recordedDigest(t *testing.T, path string) string {
+	t.Helper()
+	var info infoJSON
+	if err := json.Unmarshal([]byte(succeeds(t, "info", "--json", path)), &info); err != nil || !info.Complete {
+		t.Fatalf("%s: got %+v, %v", path, info, err)
+	}
+	return info.Digest
+}
+
+// options.txt has the short forms of its release. A share line has only their standard forms.
+func TestPromiseShortFormsKeepTheirMeaning(t *testing.T) {
+	needsReleasedRuns(t)
+	want := recordedDigest(t, released(fourthRelease, "recordings/options.rsc"))
+	if out := succeeds(t, "run", released(fourthRelease, "options.txt")); !strings.HasSuffix(out, " digest "+want+"\n") {
+		t.Errorf("want the digest %s:\n%s", want, out)
+	}
+}
+
+func TestPromiseStrippedRunIsTheSame(t *testing.T) {
+	succeeds(t, "diff", released(fourthRelease, "recordings/options.rsc"), released(fourthRelease, "recordings/stripped.rsc"))
+}
+
+// A recording with a release's keyframes must look like a new recording of the same scenario.
+func TestPromiseKeyframes(t *testing.T) {
+	needsReleasedRuns(t)
+	old, fresh := released(fourthRelease, "recordings/windows.rsc"), filepath.Join(t.TempDir(), "windows.rsc")
+	succeeds(t, "run", "--record", fresh, released(fourthRelease, "windows.txt"))
+	if got, want := recordedDigest(t, fresh), recordedDigest(t, old); got != want {
+		t.Fatalf("got the digest %s, want %s", got, want)
+	}
+	for _, at := range []string{"4s", "12s"} {
+		got := succeeds(t, "nodes", "--json", "--at", at, old)
+		if want := succeeds(t, "nodes", "--json", "--at", at, fresh); got != want {
+			t.Errorf("at %s: got\n%swant\n%s", at, got, want)
+		}
+	}
+}
+
+func TestPromiseImportKeepsTheDigest(t *testing.T) {
+	exported, err := io.ReadAll(gunzipped(t, released(fourthRelease, "leader-write.ndjson.gz")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	imported := filepath.Join(t.TempDir(), "imported.rsc")
+	if status, _, errs := call(t.Context(), string(exported), "import", "ndjson", "-", "-o", imported); status != statusOK {
+		t.Fatalf("status %d: %s", status, errs)
+	}
+	if got, want := recordedDigest(t, imported), releasedDigests(t, fourthRelease)["leader-write"]; got != want {
+		t.Errorf("got the digest %s, want %s", got, want)
+	}
+}
