@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
@@ -158,7 +159,7 @@ func TestBranchDoesNotStart(t *testing.T) {
 	c := written(t, 120, 36)
 	c.m.branches.brancher = stuckBrancher{}
 	c.press("u", "w")
-	c.m.queue.since = c.m.queue.since.Add(-waitMax)
+	c.elapse(time.Second)
 	c.shows("going back: 40%, esc stops")
 	c.keys("esc").shows("interrupted", "paused")
 	c.hides("── command") // the key w was for the other branch
@@ -293,7 +294,7 @@ func TestImpatientTraveler(t *testing.T) {
 				}
 				c.press(keys[r.IntN(len(keys))])
 				for n := r.IntN(4); n > 0 && c.m.queue.busy; n-- {
-					c.one(nil)
+					c.one()
 				}
 				wholeFrame(t, c.m)
 				if rows := c.m.branches.rows(c.m.branch, "", false); len(rows) != len(c.m.branches.all) || !slices.Contains(c.m.branches.all, c.m.branch) {

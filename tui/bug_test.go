@@ -154,11 +154,8 @@ func TestEarlyKeysMissTheBug(t *testing.T) {
 	c := bugCockpit(t, "leader-overwrites", 80, 24)
 	src := scenarioSource(t, "leader-overwrites")
 	src.Bug = c.m.src.Bug
-	eager := &cockpit{t: t, m: New(t.Context(), src, c.m.opt), msgs: c.msgs}
-	eager.begin(eager.m.Init())
-	for _, key := range []string{"s", "w", "space", "!"} {
-		eager.update(pressOf(key))
-	}
+	eager := startingCockpit(t, src, Options{}, 80, 24)
+	eager.press("s", "w", "space", "!")
 	if eager.settle(); digest(eager.m) != digest(c.m) || eager.m.moment != c.m.moment {
 		t.Errorf("the keys have changed the run: at %v, expected %v", eager.m.moment, c.m.moment)
 	}

@@ -148,7 +148,7 @@ func longRun(tb testing.TB, events int) *cockpit {
 
 func TestEscStopsRunBack(t *testing.T) {
 	const line = `run back until text:"no such text"`
-	c := longRun(t, 200_000)
+	c := longRun(t, 2000).slowDown()
 	c.begin(c.m.line(line))
 	if !strings.Contains(c.m.message.text, "esc stops") {
 		t.Fatalf("the search is over after one slice: %s", c.m.message.text)

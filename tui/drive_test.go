@@ -1,14 +1,13 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -18,6 +17,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/tui/internal/theme"
 )
 
 func TestMain(m *testing.M) {
@@ -108,32 +108,30 @@ type cockpit struct {
 	t         testing.TB
 	m         *Model
 	msgs      chan tea.Msg
-	waiting   int     // commands and ticks
-	ticks     []*tick // that have started
+	waiting   int // commands that are running
+	clock     *fakeClock
+	ticks     []tick // in the order in which they are due
+	deadline  <-chan struct{}
 	clip      string
 	quit      bool
 	suspended bool
 }
 
-// tick is a message that the model wants later. If only ticks are pending, the first one comes at once.
-type tick struct {
-	due   time.Time
-	msg   tea.Msg
-	timer *time.Timer // nil until it has started
-}
-
 // newCockpit shows a source on a screen of a given size.
 func newCockpit(t testing.TB, src Source, opt Options, w, h int) *cockpit {
 	t.Helper()
-	if opt.Theme == "" {
-		opt.Theme = "none"
-	}
-	c := &cockpit{t: t, m: New(t.Context(), src, opt), msgs: make(chan tea.Msg, 1000)}
-	c.m.after = func(d time.Duration, msg tea.Msg) tea.Cmd {
-		return func() tea.Msg { return &tick{due: time.Now().Add(d), msg: msg} }
-	}
+	c := startingCockpit(t, src, opt, w, h)
+	c.settle()
+	return c
+}
+
+// startingCockpit is newCockpit before any work in the background has finished.
+func startingCockpit(t testing.TB, src Source, opt Options, w, h int) *cockpit {
+	c := &cockpit{t: t, msgs: make(chan tea.Msg, 1000), clock: &fakeClock{}, deadline: deadline(t)}
+	opt.Theme, opt.clock = cmp.Or(opt.Theme, theme.None), c.clock
+	c.m = New(t.Context(), src, opt)
 	c.begin(c.m.Init())
-	c.tell(tea.WindowSizeMsg{Width: w, Height: h})
+	c.update(tea.WindowSizeMsg{Width: w, Height: h})
 	return c
 }
 
@@ -214,8 +212,8 @@ func (c *cockpit) update(msg tea.Msg) {
 			c.begin(cmd)
 		}
 		return
-	case *tick:
-		c.onTick(msg)
+	case tick:
+		c.schedule(msg)
 		return
 	case tea.QuitMsg:
 		c.quit = true
@@ -232,18 +230,6 @@ func (c *cockpit) update(msg tea.Msg) {
 	c.begin(cmd)
 }
 
-// onTick starts a tick. When it comes back, the model gets its message.
-func (c *cockpit) onTick(t *tick) {
-	if t.timer == nil {
-		c.waiting++
-		c.ticks = append(c.ticks, t)
-		t.timer = time.AfterFunc(time.Until(t.due), func() { c.msgs <- t })
-		return
-	}
-	c.ticks = slices.DeleteFunc(c.ticks, func(other *tick) bool { return other == t })
-	c.update(t.msg)
-}
-
 // clipboardText returns the text of the message from tea.SetClipboard, whose type is not
 // exported.
 func clipboardText(msg tea.Msg) (string, bool) {
@@ -253,29 +239,46 @@ func clipboardText(msg tea.Msg) (string, bool) {
 	return "", false
 }
 
-// settle waits until nothing is running, except a run.
+// settle waits until nothing is running, except a run or the wall clock, whose ticks never end.
 func (c *cockpit) settle() {
 	c.t.Helper()
-	deadline := time.After(time.Minute)
-	for c.waiting > 0 && !(c.m.pace.on && !c.m.queue.busy) {
-		c.one(deadline)
-	}
+	c.until(func() bool {
+		if c.m.pace.on || c.m.onWallClock() {
+			return !c.m.queue.busy
+		}
+		return c.waiting == 0 && len(c.ticks) == 0
+	})
 }
 
-func (c *cockpit) one(deadline <-chan time.Time) {
+// one handles the next message. Time only passes if nothing but ticks is pending.
+func (c *cockpit) one() {
 	c.t.Helper()
-	if c.waiting > 0 && c.waiting == len(c.ticks) {
-		first := slices.MinFunc(c.ticks, func(a, b *tick) int { return a.due.Compare(b.due) })
-		if first.timer.Stop() {
-			c.msgs <- first
+	if c.waiting == 0 {
+		if len(c.ticks) == 0 {
+			c.t.Fatalf("the test waits, but nothing is running:\n%s", c.screen())
 		}
+		c.nextTick()
+		return
 	}
 	select {
 	case msg := <-c.msgs:
 		c.waiting--
 		c.update(msg)
-	case <-deadline:
-		c.t.Fatalf("nothing came for a minute; the screen is\n%s", c.screen())
+	case <-c.deadline:
+		c.t.Fatalf("the test is still waiting at its deadline:\n%s", c.screen())
+	}
+}
+
+// redraw makes the next screen a new frame.
+func (c *cockpit) redraw() { c.m.display.frame.stale = true }
+
+// benchmarkFrame measures a frame in which all panes are drawn again.
+func (c *cockpit) benchmarkFrame(b *testing.B) {
+	b.ReportAllocs()
+	for b.Loop() {
+		c.m.scene.Touch()
+		c.m.Update(frameMsg{})
+		c.m.View()
 	}
 }
 

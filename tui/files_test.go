@@ -5,9 +5,6 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
-
-	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/save"
 	"raftscope/internal/testing/recordertest"
@@ -32,7 +29,6 @@ func TestQuitWhileSaving(t *testing.T) {
 		}}, Options{}, 80, 24)
 		c.keys("s", "s")
 		c.begin(c.m.line("save a.rsc"))
-		c.m.queue.since = time.Now().Add(time.Hour) // so that it is not slow on a slow computer
 		if c.press(strings.Fields(keys)...); c.m.quits {
 			t.Errorf("%s: it quits before the file is complete", keys)
 		}
@@ -81,22 +77,15 @@ func TestFollowedRunIsTold(t *testing.T) {
 	}
 	script.Write()
 	appendAll(t, tl, script)
-	m := New(t.Context(), Source{Timeline: tl, Follow: true, Load: func(context.Context) error { return nil }}, Options{Theme: "none"})
-	m.Update(tea.WindowSizeMsg{Width: 120, Height: 36})
-	m.message.say("something")
-	m.message.since = time.Now().Add(time.Hour) // so that it stays on a slow computer
-	m.Update(frameMsg{})
-	m.message.since = time.Now().Add(-2 * messageShown)
-	m.Update(frameMsg{})
-	if m.message.text == "" {
-		t.Error("the first message is gone though nothing has come")
-	}
+	const notice = "the first message"
+	c := startingCockpit(t, Source{Timeline: tl, Follow: true, Notice: notice, Load: func(context.Context) error { return nil }}, Options{}, 120, 36)
+	c.update(frameMsg{})
+	c.elapse(2 * messageShown).update(frameMsg{})
+	c.shows(notice) // nothing has come
 	script.Write()
 	appendAll(t, tl, script)
-	m.Update(frameMsg{})
-	if m.message.text != "" {
-		t.Errorf("more has come, and the screen still says %q", m.message.text)
-	}
+	c.update(frameMsg{})
+	c.hides(notice)
 }
 
 // Keys that come before a small recording is read do what they would have done after it.
@@ -105,12 +94,9 @@ func TestKeysWaitForASmallRecording(t *testing.T) {
 	typed := []string{"e", "e", "t", "esc", "e"}
 	want := replayCockpit(t, path, Options{}, 120, 36).keys(typed...).screen()
 
-	c := &cockpit{t: t, m: New(t.Context(), recordingSource(t, path), Options{Theme: "none"}), msgs: make(chan tea.Msg, 100)}
-	c.m.after = func(time.Duration, tea.Msg) tea.Cmd { return nil }
-	read := c.m.Init()
-	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
-	c.keys(typed...).shows("recording, reading")
-	c.begin(read)
+	c := startingCockpit(t, recordingSource(t, path), Options{}, 120, 36)
+	c.press(typed...)
+	c.shows("recording, reading")
 	if c.settle(); c.screen() != want {
 		t.Errorf("the screen is\n%s\nwant\n%s", c.screen(), want)
 	}

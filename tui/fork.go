@@ -122,6 +122,7 @@ func (m *Model) switchTo(b *branch) {
 	s := &m.scene
 	*s = pane.Scene{
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
+		RealTime: s.RealTime,
 	}
 	m.display.panes, m.hits, m.display.looked = newPanes(), &hits{}, looked{}
 	m.scene.Matches = nil

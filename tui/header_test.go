@@ -12,7 +12,6 @@ import (
 
 	"raftscope/internal/base/memory"
 	"raftscope/internal/base/wire"
-	"raftscope/internal/grammar"
 )
 
 // TestHeaderLeavesRoom checks that the header always shows the moment and the state, even with
@@ -77,11 +76,11 @@ func TestOneEnd(t *testing.T) {
 // If the cluster does not answer, another esc does not help.
 func TestHeaderWhileStopping(t *testing.T) {
 	t.Parallel()
-	m := liveCockpit(t, "cluster seed=7", 120, 36).m
-	m.queue = queue{busy: true, job: job{cmd: grammar.Advance{Duration: time.Hour}}, cancel: func() {}, since: time.Now().Add(-time.Minute)}
-	m.interrupt()
-	st := m.status()
-	if got := st.state().text; !strings.HasPrefix(got, "stopping") {
+	c, g := gatedCockpit(t, "")
+	c.start(g, func() tea.Cmd { return c.m.line("advance 1h") })
+	c.press("esc")
+	if got := c.elapse(time.Minute).line(0); !strings.Contains(got, "stopping") {
 		t.Errorf("the header says %q after esc", got)
 	}
+	c.finish(g)
 }

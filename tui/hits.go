@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -120,10 +119,10 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 		return nil // there is a newer search
 	}
 	next := func() tea.Msg { return msg }
-	found := false
+	found, until := false, find.Within(sliceTime, m.clock.Now)
 	if h.seeking {
 		var beyond bool
-		if found, beyond = h.seek(m.run.Events()); beyond {
+		if found, beyond = h.seek(m.run.Events(), until); beyond {
 			filter := h.index.Filter()
 			h.scouted = nil
 			return pager{m}.scout(max(0, h.from+max(0, h.dir)), h.dir, func(t *replay.Timeline) tea.Cmd {
@@ -131,7 +130,7 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 				return m.onHits(msg)
 			})
 		}
-	} else if h.all != nil || !h.index.Work(sliceTime) {
+	} else if h.all != nil || !h.index.Work(until) {
 		next = nil
 	}
 	if found {
@@ -174,14 +173,14 @@ func (h *hits) again(t *replay.Timeline, what pane.Find) *hits {
 
 // seek looks for the next hit in a run with some events, for a slice of time. It reports whether it has found it, or needs the
 // timeline beyond h.from.
-func (h *hits) seek(events int) (found, beyond bool) {
+func (h *hits) seek(events int, until find.Deadline) (found, beyond bool) {
 	index := cmp.Or(h.scouted, h.index)
 	t := index.Timeline()
 	first, end := max(0, window.Own(t)-1), t.Events() // the moment after an event counts
 	if h.events = events; h.from+1 < first || h.from > end {
 		return false, true
 	}
-	i, state := index.Next(h.from, h.dir, time.Now().Add(sliceTime))
+	i, state := index.Next(h.from, h.dir, until)
 	switch {
 	case state == find.More:
 		return false, false

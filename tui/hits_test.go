@@ -1,11 +1,10 @@
 package tui
 
 import (
+	"strings"
 	"testing"
 
-	"raftscope/internal/testing/recordertest"
-	"raftscope/internal/testing/timelinetest"
-	"raftscope/tui/internal/dialog"
+	tea "charm.land/bubbletea/v2"
 )
 
 // The first hit is on the screen while you type. esc goes back, and enter stays there.
@@ -56,14 +55,10 @@ func TestNextHit(t *testing.T) {
 
 // In a long run, the hit is on the screen before all are counted.
 func TestSearchCounts(t *testing.T) {
-	tl := timelinetest.Of(t, recordertest.Workload(1<<18))
-	m := newCockpit(t, Source{Timeline: tl}, Options{}, 120, 36).m
-	m.openSearch()
-	m.searchFor("key7")
-	for i := 0; i < 50 && m.hits.at < 0; i++ { // a slice may be short on a busy computer
-		m.Update(hitsMsg{m.hits})
-	}
-	if _, ok := m.display.dialogs.top().(*dialog.Search); !ok || m.hits.at < 0 {
-		t.Fatalf("no hit after the first slices: %s", m.hits)
-	}
+	c := longRun(t, 20_000).keys("home", "/").slowDown()
+	c.update(tea.PasteMsg{Content: "key7"})
+	c.until(func() bool { return strings.Contains(c.screen(), "1 of ") })
+	c.matches(`1 of \d+\+ `)
+	c.settle()
+	c.matches(`1 of \d+ `)
 }

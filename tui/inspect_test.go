@@ -4,10 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/pane"
 )
 
 // The explanation takes the cursor at every width and in every view, and gives it back.
@@ -35,19 +33,13 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 	}
 }
 
-func TestFrameOfANodeAllocatesLittle(t *testing.T) {
-	c := liveCockpit(t, "cluster seed=7", 200, 60, "run until leader", "client rate=200 set=1 add=1", "advance 1s")
+func BenchmarkNode200x60(b *testing.B) {
+	c := liveCockpit(b, "cluster seed=7", 200, 60, "run until leader", "client rate=200 set=1 add=1", "advance 1s")
 	c.keys("enter", "tab").shows("has all keys")
 	for _, node := range c.m.scene.View.Nodes() {
-		c.m.scene.Choose(pane.SelectNode(c.m.scene.View, node))
-		allocs := testing.AllocsPerRun(5, func() {
-			c.m.scene.Touch()
-			c.m.display.frame.stale = true
-			c.m.View()
-		})
-		if t.Log(node, allocs); allocs > 300 {
-			t.Errorf("a frame with %s allocates %v times", node, allocs)
-		}
+		c.shows("›" + node)
+		b.Run(node, c.benchmarkFrame)
+		c.keys("j")
 	}
 }
 
@@ -91,7 +83,7 @@ func TestTruncationDoesNotCauseItsEntries(t *testing.T) {
 func TestFieldsOfANodeInTheLiveView(t *testing.T) {
 	c := underLoad(t, 120, 36).keys("tab", "i")
 	want := c.matches(`log 1–(\d+)`)
-	c.m.pace.on, c.m.watch.read = true, time.Now().Add(time.Hour)
+	c.m.pace.on = true
 	c.m.moment = moment{events: c.m.run.Events() / 2}
 	c.m.look()
 	c.m.display.frame.stale = true

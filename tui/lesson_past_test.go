@@ -236,7 +236,7 @@ func TestImpatientLearnerInThePast(t *testing.T) {
 				}
 				c.press(keys[r.IntN(len(keys))])
 				for n := r.IntN(6); n > 0 && c.m.queue.busy; n-- {
-					c.one(nil)
+					c.one()
 				}
 				wholeFrame(t, c.m)
 			}

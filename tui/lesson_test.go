@@ -253,7 +253,7 @@ func TestTwoTasks(t *testing.T) {
 	c.played("space").command("crash n3")
 	c.played("r").command("crash n1 ; write n3 set y 1 ; pace max")
 	for c.keys("space"); c.m.pace.on; {
-		c.one(nil)
+		c.one()
 	}
 	c.shows("Solved with 2 actions")
 	grades, err := c.m.src.Lesson.Check(c.m.run)
@@ -316,7 +316,7 @@ func TestImpatientLearner(t *testing.T) {
 				}
 				c.press(keys[r.IntN(len(keys))])
 				for n := r.IntN(6); n > 0 && c.m.queue.busy; n-- {
-					c.one(nil)
+					c.one()
 				}
 				wholeFrame(t, c.m)
 			}

@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/sm"
 )
 
@@ -83,9 +81,7 @@ func TestLoadThatEndsByItself(t *testing.T) {
 }
 
 func TestLoadOnTheWallClock(t *testing.T) {
-	c := &cockpit{t: t, m: New(t.Context(), liveSource(t, "cluster clock=wall"), Options{Theme: "none"}), msgs: make(chan tea.Msg, 100)}
-	c.m.after = func(time.Duration, tea.Msg) tea.Cmd { return nil } // its frames would never end
-	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
+	c := liveCockpit(t, "cluster clock=wall", 120, 36)
 	c.keys("L", "1", "L", "4")
 	if header := c.line(0); !strings.Contains(header, "wall clock  load 25/s") || c.m.pace.on {
 		t.Errorf("the header is %q", header)

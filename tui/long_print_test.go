@@ -25,8 +25,7 @@ func TestLongRunExpectsAndCancels(t *testing.T) {
 	c.keys("esc")
 	for _, line := range []string{"expect violation linearizability", "print history"} {
 		c.keys(":", line).update(pressOf("enter"))
-		c.m.paging.since = c.m.paging.since.Add(-time.Second)
-		c.m.display.frame.stale = true
+		c.elapse(time.Second)
 		c.shows("esc stops")
 		c.keys("esc").shows("interrupted")
 		c.hides("history of")

@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -254,7 +253,7 @@ func TestLongRunPlaysAcrossParts(t *testing.T) {
 		long.keys(":", "goto 3s", "enter", view).screen()
 	}
 	long.keys("home", ":", "pace 10x", "enter", "space")
-	for deadline := time.After(time.Minute); long.m.pace.on; long.one(deadline) {
+	for ; long.m.pace.on; long.one() {
 		if part := weak.Make(long.m.paging.part); !slices.Contains(parts, part) {
 			parts = append(parts, part)
 		}
@@ -268,11 +267,10 @@ func TestLongRunPlaysAcrossParts(t *testing.T) {
 	if !slices.Equal(got.Series(60).Points, want.Series(60).Points) {
 		t.Errorf("the charts have\n%v, expected\n%v", got.Series(60), want.Series(60))
 	}
-	runtime.GC()
-	if kept := slices.DeleteFunc(parts, func(p weak.Pointer[replay.Timeline]) bool { return p.Value() == nil }); len(kept) > 1 {
-		t.Errorf("%d parts are still in memory", len(kept))
-	}
-	runtime.KeepAlive(long)
+	long.collectUntil("the parts that were played", func() bool {
+		parts = slices.DeleteFunc(parts, func(p weak.Pointer[replay.Timeline]) bool { return p.Value() == nil })
+		return len(parts) <= 1
+	})
 }
 
 func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
@@ -306,8 +304,7 @@ func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
 	before := c.where()
 	c.update(pressOf("home"))
 	c.update(pressOf("5"))
-	c.m.paging.since = c.m.paging.since.Add(-time.Second)
-	c.m.display.frame.stale = true
+	c.elapse(time.Second)
 	c.shows("loading, esc stops")
 	if c.keys("esc").shows("interrupted"); c.where() != before || c.m.display.view != viewTree {
 		t.Errorf("it is %s, expected %s", c.where(), before)
@@ -328,9 +325,10 @@ func TestLongLiveRunGoesBackAndActsThere(t *testing.T) {
 		line("advance 500ms")
 		c.screen()
 	}
-	if runtime.GC(); first.Value() != nil || !c.m.whole().Long() {
-		t.Error("the first timeline is still in memory")
+	if !c.m.whole().Long() {
+		t.Fatal("the run is short")
 	}
+	c.collectUntil("the first timeline", func() bool { return first.Value() == nil })
 	c.shows("no write has failed in the last 30 s")
 	if c.keys("home", "}", "f").shows("PAST", "set first 1 took"); c.m.paging.part == c.m.run {
 		t.Error("the past is in the newest timeline")

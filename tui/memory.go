@@ -13,9 +13,9 @@ type memoryUse struct {
 }
 
 // check measures the memory, at most once per second.
-func (u *memoryUse) check() {
-	if time.Since(u.checked) >= time.Second {
-		u.limit, u.checked = memory.Tightest(0), time.Now()
+func (u *memoryUse) check(now time.Time) {
+	if now.Sub(u.checked) >= time.Second {
+		u.limit, u.checked = memory.Tightest(0), now
 	}
 }
 

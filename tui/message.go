@@ -13,6 +13,8 @@ import (
 // message is a text for the user. It stays while the user only looks around, and ends with
 // the next key that does something.
 type message struct {
+	clock clock // required
+
 	text  string
 	bad   bool // an error
 	busy  bool // only true while the running command runs
@@ -28,7 +30,7 @@ const messageShown = time.Second
 // say shows a text, unless it is empty.
 func (g *message) say(text string) {
 	if text != "" {
-		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text)), false, false, time.Now()
+		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text)), false, false, g.clock.Now()
 	}
 }
 
@@ -45,7 +47,7 @@ func (g *message) clear() { g.text, g.bad, g.busy = "", false, false }
 
 // expire removes a message that has been there long enough.
 func (g *message) expire() {
-	if time.Since(g.since) > messageShown {
+	if g.clock.Now().Sub(g.since) > messageShown {
 		g.clear()
 	}
 }

@@ -3,7 +3,6 @@ package tui
 import (
 	"context"
 	"math"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -21,7 +20,7 @@ type Model struct {
 	src Source
 	opt Options
 
-	after func(time.Duration, tea.Msg) tea.Cmd // sends a message later; tests skip the wait
+	clock clock
 
 	*branch  // the one on the screen
 	branches branches
@@ -64,7 +63,17 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if alone {
 		src.Timeline = replay.NewTimeline()
 	}
-	m := &Model{ctx: ctx, src: src, opt: opt, after: after, hits: &hits{}}
+	m := &Model{
+		ctx: ctx, src: src, opt: opt, hits: &hits{},
+
+		clock:   opt.clock,
+		scene:   pane.Scene{RealTime: opt.clock.Now},
+		queue:   queue{clock: opt.clock},
+		timers:  timerReader{clock: opt.clock},
+		paging:  paging{clock: opt.clock},
+		message: message{clock: opt.clock},
+		stats:   stats{clock: opt.clock},
+	}
 	m.branch = &branch{number: 1, run: src.Timeline, controller: src.Controller, moment: moment{end: true}}
 	m.branches = branches{all: []*branch{m.branch}, brancher: src.Brancher, saves: src.Save != nil}
 	if src.Resumed != nil {

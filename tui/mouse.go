@@ -21,8 +21,8 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 		return m.result(top.Click(at.X, at.Y))
 	}
 	m.message.clear()
-	again := at == m.clicked.at && time.Since(m.clicked.when) < doubleClick
-	m.clicked = clicked{at, time.Now()}
+	again := at == m.clicked.at && m.clock.Now().Sub(m.clicked.when) < doubleClick
+	m.clicked = clicked{at, m.clock.Now()}
 	l := &m.display.layout
 	switch {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):

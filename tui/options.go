@@ -114,10 +114,15 @@ type Options struct {
 	History string
 	// Settings is the file for the settings, or empty.
 	Settings string
+
+	clock clock // nil: that of the computer
 }
 
 func (o *Options) withDefaults() {
 	o.Theme = cmp.Or(o.Theme, theme.Auto)
+	if o.clock == nil {
+		o.clock = systemClock{}
+	}
 	if o.In == nil {
 		o.In = os.Stdin
 	}

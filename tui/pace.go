@@ -263,7 +263,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 		return nil
 	}
 	if m.paging.waiting() || !m.pace.live && m.cursor().atBorder() && !m.paging.failed {
-		return m.after(frameEvery, msg)
+		return m.clock.After(frameEvery, msg)
 	}
 	m.message.expire()
 	if m.pace.until > 0 && m.scene.End.Now() > m.pace.until {
@@ -278,13 +278,13 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
 	if m.atNow() {
 		if m.queue.busy || m.timers.busy { // the reading decides what comes next
-			return m.after(min(wait, sliceEvery), msg)
+			return m.clock.After(min(wait, sliceEvery), msg)
 		}
 		var cmd grammar.Command = grammar.Step{N: 1}
 		if slice := m.pace.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
 			cmd, wait = grammar.Advance{Duration: slice}, sliceEvery
 		}
-		return tea.Batch(m.do(job{cmd: cmd, pace: true}), m.after(wait, msg))
+		return tea.Batch(m.do(job{cmd: cmd, pace: true}), m.clock.After(wait, msg))
 	}
 	to := m.cursor().afterEvents(m.pace.page.events)
 	if slice := m.pace.countdown.inPast(&m.scene, rate); watches && slice > 0 {
@@ -293,7 +293,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	if !m.onward(to) {
 		return nil
 	}
-	return m.after(wait, msg)
+	return m.clock.After(wait, msg)
 }
 
 // fastEvents is the least number of events per frame at full speed in the past. Server logs have hours between them.
@@ -303,17 +303,17 @@ const fastEvents = 2000
 // the length of each slice, so the run can be repeated exactly.
 func (m *Model) runSlice(next paceMsg) tea.Cmd {
 	if m.atNow() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
-		return m.after(frameEvery, next)
+		return m.clock.After(frameEvery, next)
 	}
-	factor, began := m.pace.speed.Factor, time.Now()
+	factor, began := m.pace.speed.Factor, m.clock.Now()
 	slice := m.pace.slices.next(factor)
 	if m.atNow() {
 		return m.do(job{cmd: grammar.Advance{Duration: slice}, pace: true, after: func(Report) tea.Cmd {
-			wait := m.pace.slices.passed(slice, factor, began, time.Now())
+			wait := m.pace.slices.passed(slice, factor, began, m.clock.Now())
 			if factor == 0 {
 				return m.onPace(next)
 			}
-			return m.after(wait, next)
+			return m.clock.After(wait, next)
 		}})
 	}
 	c := m.cursor()
@@ -324,11 +324,11 @@ func (m *Model) runSlice(next paceMsg) tea.Cmd {
 	if !m.onward(to) {
 		return nil
 	}
-	wait := m.pace.slices.passed(time.Duration(to.view(c.run).Now()-c.scene.View.Now()), factor, began, time.Now())
+	wait := m.pace.slices.passed(time.Duration(to.view(c.run).Now()-c.scene.View.Now()), factor, began, m.clock.Now())
 	if factor == 0 {
 		wait = frameEvery
 	}
-	return m.after(wait, next)
+	return m.clock.After(wait, next)
 }
 
 // drawnWithSlice reports whether a message is a tick that needs no frame, because the end of the next slice brings one.

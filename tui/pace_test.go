@@ -49,9 +49,8 @@ func TestPlayedHistoryEndsAtNow(t *testing.T) {
 	for _, pace := range []string{"pace 64", "pace max"} {
 		c.command(pace)
 		c.keys("[", "[", "[", "space")
-		deadline := time.After(time.Minute)
 		for c.m.pace.on {
-			c.one(deadline)
+			c.one()
 		}
 		c.settle()
 		c.shows("paused")

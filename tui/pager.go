@@ -19,6 +19,8 @@ import (
 // The cursor may move anywhere. If its moment is not loaded, the screen and the keys wait until it is. Near the border of a part,
 // the next one is loaded ahead.
 type paging struct {
+	clock clock // required
+
 	part   *replay.Timeline // nil until the first one is loaded
 	pinned sm.ID            // an old subject whose tree it has; may be 0
 	grew   bool             // it has been the newest timeline, so it can be several times as large as others
@@ -61,7 +63,7 @@ func (p *paging) waiting() bool { return !p.since.IsZero() }
 // doing says so in the header, once that takes a while.
 func (p *paging) doing() string {
 	switch {
-	case time.Since(p.since) <= busyShown:
+	case p.clock.Now().Sub(p.since) <= busyShown:
 		return ""
 	case p.legs > 2:
 		return "searching at " + human.Rounded(p.near, 0) + ", esc stops"
@@ -112,7 +114,7 @@ func (p *paging) stop() {
 // reset is for another run.
 func (p *paging) reset() {
 	p.stop()
-	*p = paging{stopScout: p.stopScout}
+	*p = paging{clock: p.clock, stopScout: p.stopScout}
 }
 
 // pager loads the parts of a long run that the cursor needs.
@@ -210,7 +212,7 @@ func (p pager) load() (cmd tea.Cmd) {
 	switch waits := p.waits(); {
 	case waits && (w.job == nil || w.job.ahead):
 		if w.legs++; !w.waiting() {
-			w.since, w.legs = time.Now(), 1
+			w.since, w.legs = p.clock.Now(), 1
 		}
 		return tea.Batch(cmd, p.start(false), p.frames())
 	case waits:

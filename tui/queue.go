@@ -46,6 +46,8 @@ func followedBy(err error, next func() tea.Cmd) finish {
 
 // queue runs one job at a time in the background. It keeps the jobs and the keys that must wait for it.
 type queue struct {
+	clock clock // required
+
 	busy    bool
 	stopped bool // the user has interrupted the job, which may finish anyway
 	job     job
@@ -77,7 +79,9 @@ func (q *queue) forking() bool { return q.busy && q.job.forks }
 func (q *queue) commanding() bool { return q.busy && q.job.task == nil }
 
 // slow reports whether a command is running that may take hours.
-func (q *queue) slow() bool { return q.blocked() && q.commanding() && time.Since(q.since) > waitMax }
+func (q *queue) slow() bool {
+	return q.blocked() && q.commanding() && q.clock.Now().Sub(q.since) > waitMax
+}
 
 // busyError says that a command is still running.
 type busyError struct{ cmd grammar.Command }
@@ -109,7 +113,7 @@ func (q *queue) next() (j job, ok bool) {
 // start runs a job, whose result is a doneMsg or a taskMsg.
 func (q *queue) start(ctx context.Context, j job, c Controller) tea.Cmd {
 	ctx, cancel := context.WithCancel(ctx)
-	q.busy, q.job, q.cancel, q.since = true, j, cancel, time.Now()
+	q.busy, q.job, q.cancel, q.since = true, j, cancel, q.clock.Now()
 	return guarded(func() tea.Msg {
 		defer cancel()
 		if j.task != nil {
@@ -233,7 +237,7 @@ const busyShown = 300 * time.Millisecond
 
 // doing says what is running, for the header. It is empty as long as the job is quick.
 func (q *queue) doing(b Brancher) string {
-	switch took := time.Since(q.since); {
+	switch took := q.clock.Now().Sub(q.since); {
 	case !q.busy || took <= busyShown:
 	case q.stopped:
 		return "stopping, waiting for the cluster"

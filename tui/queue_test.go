@@ -15,7 +15,7 @@ import (
 
 // queueWith returns a queue whose job has started.
 func queueWith(t *testing.T, j job) *queue {
-	q := &queue{}
+	q := &queue{clock: &fakeClock{}}
 	q.start(t.Context(), j, nil)
 	return q
 }

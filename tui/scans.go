@@ -41,9 +41,9 @@ func (m scanner) scan() tea.Cmd {
 	w.of, w.cancel = step.Of, cancel
 	over := resumeMsg(func() tea.Cmd { w.of = nil; return nil })
 	return guarded(func() tea.Msg {
-		began := time.Now()
+		began := m.clock.Now()
 		done := step.Run(ctx)
-		if time.Since(began) > collectAfter {
+		if m.clock.Now().Sub(began) > collectAfter {
 			collect()
 		}
 		return resumeMsg(func() tea.Cmd {
@@ -56,7 +56,7 @@ func (m scanner) scan() tea.Cmd {
 			}
 			m.scene.Touch()
 			if m.showMatches(); m.pace.on && !step.Loads {
-				return m.after(scanRest, over)
+				return m.clock.After(scanRest, over)
 			}
 			return over()
 		})

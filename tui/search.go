@@ -57,7 +57,7 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 		dir, from, to = -1, window.Own(t), to+1 // it can also check the moment after the last event
 		more = from > 0
 	}
-	i, state := find.Scan(from, to, func(i int) bool { return s.meets(t, i) }, s.at-dir, dir, sliceTime)
+	i, state := find.Scan(from, to, func(i int) bool { return s.meets(t, i) }, s.at-dir, dir, find.Within(sliceTime, m.clock.Now))
 	switch ended := *s; {
 	case state == find.None && more:
 		if s.in, s.at = nil, to; s.back {

@@ -11,7 +11,7 @@ import (
 // Then nothing is running.
 func TestPaneWork(t *testing.T) {
 	tl := timelinetest.Of(t, recordertest.Workload(1<<17))
-	c := newCockpit(t, Source{Timeline: tl}, Options{}, 120, 36)
+	c := newCockpit(t, Source{Timeline: tl}, Options{}, 120, 36).slowDown()
 	c.command("filter key7 kind:exec type:born")
 	if c.waiting > 0 {
 		t.Fatal("something is running although no events are shown")

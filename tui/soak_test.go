@@ -251,6 +251,7 @@ const patience = 20 * time.Millisecond
 // follow handles results of earlier commands, and usually waits a little for the cluster.
 func (s *soaker) follow() {
 	s.t.Helper()
+	s.elapse(patience)
 	late := time.After(patience)
 	if s.chance.IntN(8) == 0 {
 		late = time.After(0)

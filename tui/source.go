@@ -23,11 +23,11 @@ type peeking struct {
 }
 
 // due reports whether a question must be asked now. A running clock would outdate each one before its answer, so it waits for that.
-func (p *peeking) due(q peek.Question, runs bool) bool {
+func (p *peeking) due(q peek.Question, runs bool, now time.Time) bool {
 	if q.Topic != p.asked.Topic || q.Change != p.asked.Change || q.At.Timeline() != p.asked.At.Timeline() {
 		return true
 	}
-	return q.At != p.asked.At && (!runs || p.cancel == nil && time.Since(p.when) >= peekEvery)
+	return q.At != p.asked.At && (!runs || p.cancel == nil && now.Sub(p.when) >= peekEvery)
 }
 
 // stop cancels the question, if it is still open.
@@ -63,7 +63,7 @@ func (m *Model) askSource() tea.Cmd {
 	}
 	q := m.sourceQuestion()
 	runs := m.pace.on || m.moment.end && (m.onWallClock() && m.live() || !m.loading.Done)
-	if m.queue.busy && m.moment.end && !runs || !p.due(q, runs) {
+	if m.queue.busy && m.moment.end && !runs || !p.due(q, runs, m.clock.Now()) {
 		return nil
 	}
 	if back := m.cursor().hop(-1); back.moves && covers(s.View.Timeline(), m.run, back.to) && !s.Hurried && !m.run.WallClock() {
@@ -71,7 +71,7 @@ func (m *Model) askSource() tea.Cmd {
 	}
 	p.stop()
 	ctx, cancel := context.WithCancel(m.ctx)
-	*p = peeking{q, time.Now(), cancel}
+	*p = peeking{q, m.clock.Now(), cancel}
 	target := m.src.Target
 	return guarded(func() tea.Msg {
 		answer := peek.Ask(ctx, target, q)

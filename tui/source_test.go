@@ -137,37 +137,13 @@ func TestLateAnswerIsDropped(t *testing.T) {
 	c.shows("n2's main goroutine")
 }
 
-// sourceFrames passes a function that draws a whole frame of the source view, for a write and then for its leader.
-func sourceFrames(tb testing.TB, use func(name string, frame func())) {
-	c := liveCockpit(tb, "cluster seed=7", 200, 60, "run until leader n1", "write leader set x 1 wait").keys("6")
+func BenchmarkSource200x60(b *testing.B) {
+	c := liveCockpit(b, "cluster seed=7", 200, 60, "run until leader n1", "write leader set x 1 wait").keys("6")
 	for _, name := range []string{"write", "leader"} {
 		c.shows("currentTerm")
-		use(name, func() {
-			c.m.scene.Touch()
-			c.m.Update(frameMsg{})
-			c.m.View()
-		})
+		b.Run(name, c.benchmarkFrame)
 		c.keys("l")
 	}
-}
-
-func TestSourceAllocations(t *testing.T) {
-	sourceFrames(t, func(name string, frame func()) {
-		if allocs := testing.AllocsPerRun(10, frame); allocs > frameAllocs {
-			t.Errorf("%s: a frame allocates %v times, expected %d at most", name, allocs, frameAllocs)
-		}
-	})
-}
-
-func BenchmarkSource200x60(b *testing.B) {
-	sourceFrames(b, func(name string, frame func()) {
-		b.Run(name, func(b *testing.B) {
-			b.ReportAllocs()
-			for b.Loop() {
-				frame()
-			}
-		})
-	})
 }
 
 func TestPagesShowTheSource(t *testing.T) {

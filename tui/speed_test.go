@@ -60,7 +60,6 @@ func running(tb testing.TB, client string, speed command.Pace) (m *Model, press 
 	tb.Helper()
 	src := liveSource(tb, "cluster seed=7", "run until leader", client)
 	a := &answered{Model: New(tb.Context(), src, Options{Theme: "dark"}), shown: make(chan time.Time, 1)}
-	_, a.stats.on = tb.(*testing.T) // they stop the program now and then
 	a.pace.set(speed)
 	p := tea.NewProgram(a, tea.WithInput(nil), tea.WithOutput(a), tea.WithWindowSize(200, 60), tea.WithFPS(flushesPerSecond),
 		tea.WithoutSignals(), tea.WithEnvironment([]string{"TERM=xterm-256color"}))
@@ -69,14 +68,15 @@ func running(tb testing.TB, client string, speed command.Pace) (m *Model, press 
 		_, err := p.Run()
 		over <- err
 	}()
+	late := deadline(tb)
 	press = func(key string) time.Duration {
 		sent := time.Now()
 		p.Send(pressOf(key))
 		select {
 		case shown := <-a.shown:
 			return shown.Sub(sent)
-		case <-time.After(time.Minute):
-			tb.Fatalf("%s: no screen for a minute", key)
+		case <-late:
+			tb.Fatalf("%s: no screen came", key)
 			return 0
 		}
 	}
@@ -180,15 +180,14 @@ func allKeys() (out []string) {
 
 // The values of --stats agree with measurements from outside.
 func TestStats(t *testing.T) {
-	began := time.Now()
-	m, press, end := running(t, mixedClient, fullSpeed)
-	before := runtime.NumGoroutine()
-	for range 50 {
-		press("tab")
-		time.Sleep(2 * time.Millisecond)
+	c := liveCockpit(t, "cluster seed=7", 200, 60, "run until leader", mixedClient).slowDown()
+	m, began, before := c.m, c.clock.Now(), runtime.NumGoroutine()
+	m.stats.on = true
+	for range 25 {
+		c.keys("s").screen()
+		c.keys("tab").screen()
 	}
-	end()
-	whole := time.Since(began)
+	whole := c.clock.Now().Sub(began)
 	var out strings.Builder
 	m.stats.write(&out, m)
 	t.Log("\n" + out.String())

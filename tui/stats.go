@@ -9,6 +9,8 @@ import (
 
 // stats are measurements of the cockpit for --stats.
 type stats struct {
+	clock clock // required
+
 	on      bool
 	views   [viewsMax]time.Duration // of the newest views
 	count   int
@@ -38,14 +40,14 @@ func (s *stats) view() (end func()) {
 	if sample {
 		runtime.ReadMemStats(&before)
 	}
-	began := time.Now()
+	began := s.clock.Now()
 	return func() {
-		took := time.Since(began)
+		took := s.clock.Now().Sub(began)
 		s.views[s.count%viewsMax] = took
 		s.count++
 		s.worst = max(s.worst, took)
 		if !s.pressed.IsZero() {
-			s.answer = max(s.answer, time.Since(s.pressed))
+			s.answer = max(s.answer, s.clock.Now().Sub(s.pressed))
 			s.pressed = time.Time{}
 		}
 		if sample {
@@ -61,7 +63,7 @@ func (s *stats) view() (end func()) {
 func (s *stats) key() {
 	if s.on {
 		s.keys++
-		s.pressed = time.Now()
+		s.pressed = s.clock.Now()
 	}
 }
 

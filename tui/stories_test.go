@@ -83,7 +83,7 @@ func TestStoryPace(t *testing.T) {
 	c.press("space")
 	c.settle()
 	stopped := c.m.run.Events()
-	time.Sleep(50 * time.Millisecond)
+	c.elapse(time.Second).settle()
 	if c.m.pace.on || c.m.queue.busy || c.m.run.Events() != stopped {
 		t.Error("it continues")
 	}
@@ -243,8 +243,7 @@ func TestStoryCutRecording(t *testing.T) {
 // until waits until a condition is true.
 func (c *cockpit) until(so func() bool) {
 	c.t.Helper()
-	deadline := time.After(time.Minute)
 	for !so() {
-		c.one(deadline)
+		c.one()
 	}
 }

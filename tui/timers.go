@@ -24,6 +24,8 @@ const (
 
 // timerReader keeps the scene's Readings up to date. Like the source view, it asks a second cluster, so the run never changes.
 type timerReader struct {
+	clock clock // required
+
 	run    *replay.Timeline // of the readings
 	failed *replay.Timeline // cannot be looked into
 	asked  replay.View
@@ -54,7 +56,7 @@ func (r *timerReader) due(s *pane.Scene, runs bool) bool {
 		return false
 	}
 	for t := range s.Timers {
-		if t.Fires == 0 || !t.Contact.Exact() && (!runs || time.Since(r.when) >= heartbeatsEvery) {
+		if t.Fires == 0 || !t.Contact.Exact() && (!runs || r.clock.Now().Sub(r.when) >= heartbeatsEvery) {
 			return true
 		}
 	}
@@ -67,7 +69,7 @@ func (r *timerReader) read(ctx context.Context, target source.Target, s *pane.Sc
 		return nil
 	}
 	at := s.View
-	r.asked, r.when, r.busy = at, time.Now(), true
+	r.asked, r.when, r.busy = at, r.clock.Now(), true
 	return guarded(func() tea.Msg {
 		all, err := peek.Timers(ctx, target, at)
 		return resumeMsg(func() tea.Cmd {

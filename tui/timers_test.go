@@ -101,8 +101,8 @@ func TestTimersRunDownBetweenEvents(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=5 seed=1", 80, 24, "run until leader n2 ; advance 200ms ; crash n2").keys("3")
 	crash := c.m.run.Events()
 	for _, where := range []string{"at the present", "in the past"} {
-		bars, deadline := map[string]bool{}, time.After(time.Minute)
-		for c.keys("space"); !strings.Contains(c.screen(), "pre-votes"); c.one(deadline) {
+		bars := map[string]bool{}
+		for c.keys("space"); !strings.Contains(c.screen(), "pre-votes"); c.one() {
 			bars[regexp.MustCompile(`[▉▏▎▍▌▋▊]+`).FindString(c.row("n1"))] = true
 		}
 		if c.keys("space"); len(bars) < 20 {

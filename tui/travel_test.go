@@ -5,13 +5,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
-	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -61,11 +59,9 @@ func TestForthOverWhatIsNotVisible(t *testing.T) {
 func TestSearchTellsNothingWhenItFound(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader")
 	c.keys("home")
-	slow := 0
-	c.begin(c.m.begin(search{
-		label: "find it", found: func(i int) tea.Cmd { c.m.goToEvent(i); return nil },
-		meets: func(_ *replay.Timeline, i int) bool { time.Sleep(sliceTime / 8); slow++; return slow > 48 },
-	}))
+	c.begin(c.slowDown().m.line("run until leader"))
+	c.redraw()
+	c.shows("searched")
 	c.settle()
 	c.hides("searched")
 	if c.m.scene.View.Events() == 0 {

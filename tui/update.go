@@ -115,17 +115,13 @@ func (m *Model) frameAfter(d time.Duration) tea.Cmd {
 		return nil
 	}
 	m.ticking = true
-	return m.after(d, frameMsg{})
-}
-
-func after(d time.Duration, msg tea.Msg) tea.Cmd {
-	return tea.Tick(d, func(time.Time) tea.Msg { return msg })
+	return m.clock.After(d, frameMsg{})
 }
 
 func (m *Model) onFrame() tea.Cmd {
 	m.ticking = false
 	m.stats.frame(m.run.Events())
-	m.memory.check()
+	m.memory.check(m.clock.Now())
 	if m.src.Loading != nil {
 		m.loading.Progress = m.src.Loading()
 	}

@@ -73,7 +73,7 @@ func (m *Model) watchLoad() bool {
 	if was == nil || was.View.Timeline() != s.View.Timeline() || was.View != s.View && !runs {
 		m.showFigures(w.window.At(s.View))
 	}
-	w.due = s.Traffic.View != s.View && time.Since(w.read) >= figuresEvery
+	w.due = s.Traffic.View != s.View && m.clock.Now().Sub(w.read) >= figuresEvery
 	if was == nil {
 		w.tree, views[viewTree], s.Subject = views[viewTree], &w.pane, 0
 		if m.display.showsLive() && m.display.focus == regionSubject {
@@ -84,7 +84,7 @@ func (m *Model) watchLoad() bool {
 }
 
 func (m *Model) showFigures(f *traffic.Figures) {
-	m.scene.Traffic, m.watch.read = f, time.Now()
+	m.scene.Traffic, m.watch.read = f, m.clock.Now()
 	m.scene.Touch()
 }
 

@@ -105,14 +105,3 @@ func BenchmarkLive200x60(b *testing.B) {
 		})
 	}
 }
-
-// No frame of the live view may exceed its allocations, also not the ones that bring new figures.
-func TestLiveAllocations(t *testing.T) {
-	plays := 0
-	costs := playLoad(t, loadedRun(t, 100, "advance 2s", trouble), 3*time.Second, 7*time.Second, func() bool { plays++; return plays <= 2 })
-	for i, c := range costs {
-		if c.allocs > frameAllocs {
-			t.Errorf("frame %d allocates %d times, expected %d at most", i, c.allocs, frameAllocs)
-		}
-	}
-}

@@ -134,7 +134,7 @@ func TestFiguresAreCalm(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	m, end := c.m, c.m.run.Events()
 	at := func(events int, age time.Duration) int {
-		m.moment, m.watch.read = moment{events: events}, time.Now().Add(-age)
+		m.moment, m.watch.read = moment{events: events}, c.clock.Now().Add(-age)
 		m.look()
 		if take := m.takeFigures(); take != nil {
 			m.Update(take())

@@ -31,7 +31,7 @@ func TestWithCanBeCanceled(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.m.branches.brancher = endlessRepeat{}
 	c.begin(c.m.line("with inflight=3"))
-	c.m.queue.since, c.m.display.frame.stale = time.Time{}, true
+	c.elapse(time.Second)
 	c.shows("repeating the run: 40%, esc stops")
 	c.keys("esc").shows("interrupted")
 	c.hides("branch 2")

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -74,10 +73,13 @@ func (c *cockpit) start(g *gated, begin func() tea.Cmd) {
 // next handles messages until the next command is at the gate.
 func (c *cockpit) next(g *gated) (cmd string) {
 	c.t.Helper()
-	deadline := time.After(time.Minute)
 	for {
+		if c.waiting == 0 {
+			c.one()
+			continue
+		}
 		select {
-		case <-deadline:
+		case <-c.deadline:
 			c.t.Fatalf("no command came; the screen is\n%s", c.screen())
 		case cmd := <-g.began:
 			return cmd

@@ -3,7 +3,7 @@
 // to continue. [Next] finds one event, and [Index] collects all of them.
 //
 //	for {
-//		i, state := find.Next(t, filter, from, 1, 10*time.Millisecond)
+//		i, state := find.Next(t, filter, from, 1, find.Within(10*time.Millisecond, clock.Now))
 //		if state != find.More {
 //			break
 //		}

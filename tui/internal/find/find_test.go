@@ -11,6 +11,11 @@ import (
 	"raftscope/tui/internal/find"
 )
 
+var (
+	passed = find.Deadline{}
+	never  = find.Within(time.Second, func() time.Time { return time.Time{} })
+)
+
 func timeline(tb testing.TB, n int) *replay.Timeline {
 	tb.Helper()
 	return timelinetest.Of(tb, recordertest.Workload(n)[:n])
@@ -56,7 +61,7 @@ func TestWords(t *testing.T) {
 	tl := timeline(t, 3000)
 	for text, kind := range map[string]string{"disk write": "append", "AppendEntries to n2": "append-rpc"} {
 		for _, f := range []string{text, "type:born " + text} {
-			i, state := find.Next(tl, filter(t, tl, f), -1, 1, time.Minute)
+			i, state := find.Next(tl, filter(t, tl, f), -1, 1, never)
 			if state != find.Found || tl.Event(i).Kind != kind {
 				t.Errorf("%q finds %d, %d", f, i, state)
 			}
@@ -83,13 +88,13 @@ func TestNext(t *testing.T) {
 					if slices > tl.Events() {
 						t.Fatalf("%q from %d by %d: it does not get on", text, from, dir)
 					}
-					got, state = find.Next(tl, f, got, dir, 0)
+					got, state = find.Next(tl, f, got, dir, passed)
 				}
 				if (state == find.Found) != (want >= 0) || state == find.Found && got != want {
 					t.Fatalf("%q from %d by %d: %d, %d, want %d", text, from, dir, got, state, want)
 				}
 				for state = find.More; state == find.More; {
-					got, state = x.Next(from, dir, time.Now())
+					got, state = x.Next(from, dir, passed)
 				}
 				if (state == find.Found) != (want >= 0) || state == find.Found && got != want {
 					t.Fatalf("the index of %q from %d by %d: %d, %d, want %d", text, from, dir, got, state, want)
@@ -109,8 +114,8 @@ func TestIndex(t *testing.T) {
 			tl.Append(events[:5000])
 			f := filter(t, tl, text)
 			x := find.NewIndex(tl, f)
-			x.Next(near, -1, time.Now())
-			for slices := 0; x.Work(0); slices++ {
+			x.Next(near, -1, passed)
+			for slices := 0; x.Work(passed); slices++ {
 				if slices > 5000 {
 					t.Fatal("it does not get on")
 				}
@@ -119,7 +124,7 @@ func TestIndex(t *testing.T) {
 			if x.Done() {
 				t.Error("it is done before it looked at the new events")
 			}
-			for x.Work(time.Millisecond) {
+			for x.Work(passed) {
 			}
 			all := wanted(tl, f)
 			for k, i := range all {
@@ -138,11 +143,11 @@ func TestIndex(t *testing.T) {
 func TestBudget(t *testing.T) {
 	tl := timeline(t, 5000)
 	f := filter(t, tl, "type:violation")
-	if i, state := find.Next(tl, f, -1, 1, 0); state != find.More || i > 16 {
+	if i, state := find.Next(tl, f, -1, 1, passed); state != find.More || i > 16 {
 		t.Errorf("a slice without time went up to %d, %d", i, state)
 	}
 	x := find.NewIndex(tl, f)
-	x.Work(0)
+	x.Work(passed)
 	if rank, ok := x.Rank(1000); ok {
 		t.Errorf("rank %d before all earlier events are checked", rank)
 	}
@@ -157,17 +162,17 @@ func TestSearch(t *testing.T) {
 	all := wanted(tl, filter(t, tl, "kind:exec type:born"))
 	s := find.NewSearch(tl, f, 0, 1)
 	before := 0
-	for s.Go(0) == find.More {
+	for s.Go(passed) == find.More {
 		if s.At <= before {
 			t.Fatalf("looked at %d after %d", s.At, before)
 		}
 		before = s.At
 	}
-	if s.State != find.Found || s.At != nearest(all, 0, 1) || s.Go(time.Second) != find.Found {
+	if s.State != find.Found || s.At != nearest(all, 0, 1) || s.Go(never) != find.Found {
 		t.Errorf("found %d, %d; want %d", s.At, s.State, nearest(all, 0, 1))
 	}
 	s = find.NewSearch(tl, filter(t, tl, "type:violation"), 1000, -1)
-	for s.Go(0) == find.More {
+	for s.Go(passed) == find.More {
 	}
 	if s.State != find.None {
 		t.Errorf("found %d, %d", s.At, s.State)
@@ -183,7 +188,7 @@ func BenchmarkIndex(b *testing.B) {
 			for b.Loop() {
 				for x, more := find.NewIndex(tl, f), true; more; {
 					start := time.Now()
-					more = x.Work(8 * time.Millisecond)
+					more = x.Work(find.Within(8*time.Millisecond, time.Now))
 					longest = max(longest, time.Since(start))
 				}
 			}

@@ -2,7 +2,6 @@ package find
 
 import (
 	"slices"
-	"time"
 
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
@@ -78,7 +77,7 @@ func (x *Index) Done() bool { return x.looked == x.events() }
 
 // Next returns the position of the nearest match after position i or, if dir is negative,
 // before it. If the time is up first, it returns More. Call it again to continue.
-func (x *Index) Next(i, dir int, until time.Time) (pos int, state State) {
+func (x *Index) Next(i, dir int, until Deadline) (pos int, state State) {
 	x.grow()
 	if i = max(-1, min(i-x.first, x.events())); dir < 0 {
 		pos, state = x.before(i, until)
@@ -89,7 +88,7 @@ func (x *Index) Next(i, dir int, until time.Time) (pos int, state State) {
 }
 
 // after is Next for position i and later ones. Like before, it counts from x.first.
-func (x *Index) after(i int, until time.Time) (int, State) {
+func (x *Index) after(i int, until Deadline) (int, State) {
 	for p := i / pieceEvents; p < len(x.pieces); p++ {
 		whole := x.look(p, until)
 		off := max(0, i-p*pieceEvents)
@@ -105,7 +104,7 @@ func (x *Index) after(i int, until time.Time) (int, State) {
 }
 
 // before is Next for positions before i.
-func (x *Index) before(i int, until time.Time) (int, State) {
+func (x *Index) before(i int, until Deadline) (int, State) {
 	for p := (i - 1) / pieceEvents; p >= 0 && i > 0; p-- {
 		if !x.look(p, until) {
 			return 0, More // a later one of the piece may be nearer
@@ -119,11 +118,10 @@ func (x *Index) before(i int, until time.Time) (int, State) {
 	return 0, None
 }
 
-// Work checks more events, for about as long as the budget: first from the last request to
+// Work checks more events until the deadline: first from the last request to
 // the end of the run, then backwards from there. It returns false when all are checked.
-func (x *Index) Work(budget time.Duration) (more bool) {
+func (x *Index) Work(until Deadline) (more bool) {
 	x.grow()
-	until := time.Now().Add(budget)
 	near := max(0, min(x.near, len(x.pieces)-1))
 	for p := near; p < len(x.pieces); p++ {
 		if !x.lookAt(p, until) {
@@ -149,17 +147,17 @@ func (x *Index) grow() {
 func (x *Index) size(p int) int { return min(pieceEvents, x.events()-p*pieceEvents) }
 
 // look checks a piece that was requested.
-func (x *Index) look(p int, until time.Time) (whole bool) {
+func (x *Index) look(p int, until Deadline) (whole bool) {
 	x.near = p
 	return x.lookAt(p, until)
 }
 
 // lookAt checks the rest of a piece. It returns false if the time was up before its end.
-func (x *Index) lookAt(p int, until time.Time) (whole bool) {
+func (x *Index) lookAt(p int, until Deadline) (whole bool) {
 	c, size := &x.pieces[p], x.size(p)
 	first := int(c.looked)
 	for i := first; i < size; i++ {
-		if i > first && i%clockEvery == 0 && time.Now().After(until) { // check at least a few, to make progress
+		if i > first && i%clockEvery == 0 && until.passed() { // check at least a few, to make progress
 			return false
 		}
 		if matches(x.t, x.f, x.first+p*pieceEvents+i) {

@@ -1,8 +1,6 @@
 package find
 
 import (
-	"time"
-
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 )
@@ -24,23 +22,22 @@ const (
 const clockEvery = 8
 
 // Next searches for the nearest match of f after position from or, if dir is negative,
-// before it. It takes about as long as the budget, but always makes progress. After Found,
+// before it. It stops soon after the deadline, but always makes progress. After Found,
 // i is the position of the match. After More, pass i as from to continue. After None, it is
 // from.
-func Next(t *replay.Timeline, f replay.Filter, from, dir int, budget time.Duration) (i int, state State) {
-	return Scan(keyframe.First(t), t.Events(), func(i int) bool { return matches(t, f, i) }, from, dir, budget)
+func Next(t *replay.Timeline, f replay.Filter, from, dir int, until Deadline) (i int, state State) {
+	return Scan(keyframe.First(t), t.Events(), func(i int) bool { return matches(t, f, i) }, from, dir, until)
 }
 
 // Scan is Next for any condition on the events of a run. It looks at the positions from first up to events.
-func Scan(first, events int, meets func(i int) bool, from, dir int, budget time.Duration) (i int, state State) {
+func Scan(first, events int, meets func(i int) bool, from, dir int, until Deadline) (i int, state State) {
 	dir = sign(dir)
 	from = max(first-1, min(from, events))
-	end := time.Now().Add(budget)
 	for i = from + dir; i >= first && i < events; i += dir {
 		if meets(i) {
 			return i, Found
 		}
-		if (i-from)%clockEvery == 0 && time.Now().After(end) {
+		if (i-from)%clockEvery == 0 && until.passed() {
 			return i, More
 		}
 	}
@@ -68,11 +65,11 @@ func NewSearch(t *replay.Timeline, f replay.Filter, from, dir int) *Search {
 	return &Search{Timeline: t, Filter: f, Dir: sign(dir), At: from}
 }
 
-// Go continues the search for about as long as the budget. After Found or None, it does
+// Go continues the search until the deadline. After Found or None, it does
 // nothing, even if there are new events.
-func (s *Search) Go(budget time.Duration) State {
+func (s *Search) Go(until Deadline) State {
 	if s.State == More {
-		i, state := Next(s.Timeline, s.Filter, s.At, s.Dir, budget)
+		i, state := Next(s.Timeline, s.Filter, s.At, s.Dir, until)
 		s.State = state
 		if state != None {
 			s.At = i

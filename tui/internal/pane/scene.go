@@ -1,6 +1,8 @@
 package pane
 
 import (
+	"time"
+
 	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
@@ -80,6 +82,8 @@ type Scene struct {
 	Refused []int          // the commands that the cluster refused, as positions of their events
 	Theme   *theme.Theme
 	Alias   *Aliases
+
+	RealTime func() time.Time // reads the cockpit's clock, for panes that work in slices
 
 	// Version changes with every field except View, Last and End. So two scenes are equal
 	// if View.Events(), Last.Events() and Version are equal.

@@ -2,12 +2,12 @@ package events
 
 import (
 	"strconv"
-	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/window/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/find"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -23,7 +23,7 @@ func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.focused = focused
 	w, h := c.Size()
 	l := &p.list
-	until := time.Now().Add(drawBudget)
+	until := find.Within(drawBudget, s.RealTime)
 	l.fill(h-headRows, until)
 	now := l.rowBefore(s.View.Events(), until)
 	cols := columnsOf(s)

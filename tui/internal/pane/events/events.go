@@ -128,7 +128,7 @@ func (p *Events) Enter(s *pane.Scene) pane.Action {
 // long to find the event, Work does it later.
 func (p *Events) selection(s *pane.Scene) pane.Action {
 	p.version++
-	p.list.settle(time.Now().Add(keyBudget))
+	p.list.settle(find.Within(keyBudget, s.RealTime))
 	p.moved = p.list.unsure && p.list.t.Events() > 0 // otherwise there is nothing to find
 	if p.moved || !p.list.has() {
 		return nil
@@ -147,7 +147,7 @@ func (p *Events) selection(s *pane.Scene) pane.Action {
 func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	p.follow(s)
 	l := &p.list
-	until := time.Now().Add(keyBudget)
+	until := find.Within(keyBudget, s.RealTime)
 	l.settle(until)
 	p.search = nil
 	if far := p.leave(v, l.at, s, until); far != nil {
@@ -179,7 +179,7 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 
 // leave returns the action for a verb that leads from an event out of the loaded part of a long run, or nil. The moment then follows
 // the cursor.
-func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until time.Time) pane.Action {
+func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until find.Deadline) pane.Action {
 	l, dir := &p.list, 1
 	if !l.has() { // no loaded event matches
 		from = s.View.Events() - 1
@@ -217,7 +217,7 @@ func (p *Events) seek(s *pane.Scene, search *find.Search) pane.Action {
 
 func (p *Events) continueSearch(s *pane.Scene, budget time.Duration) pane.Action {
 	search := p.search
-	state := search.Go(budget)
+	state := search.Go(find.Within(budget, s.RealTime))
 	if state == find.More {
 		return nil
 	}
@@ -245,7 +245,7 @@ func (p *Events) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	if p.search != nil {
 		return p.continueSearch(s, budget)
 	}
-	p.list.work(budget)
+	p.list.work(find.Within(budget, s.RealTime))
 	if p.moved && p.focused && !p.list.unsure {
 		return p.selection(s)
 	}
@@ -267,7 +267,7 @@ func (p *Events) Click(_, y int, s *pane.Scene) pane.Action {
 func (p *Events) Wheel(lines int, s *pane.Scene) pane.Action {
 	p.follow(s)
 	p.version++
-	l, until := &p.list, time.Now().Add(keyBudget)
+	l, until := &p.list, find.Within(keyBudget, s.RealTime)
 	toward, edge := pane.Down, l.at
 	if lines < 0 {
 		toward = pane.Up

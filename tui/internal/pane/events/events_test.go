@@ -33,7 +33,16 @@ func filter(tb testing.TB, tl *replay.Timeline, text string) replay.Filter {
 
 func scene(v replay.View) *pane.Scene {
 	last := v.Timeline().View()
-	return &pane.Scene{View: v, Last: last, End: last, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(last.Roster())}
+	return &pane.Scene{View: v, Last: last, End: last, Theme: theme.New(theme.Dark), Alias: pane.NewAliases(last.Roster()), RealTime: steadyClock()}
+}
+
+// steadyClock returns a clock that advances with each reading, so that a slice covers the same events on every computer.
+func steadyClock() func() time.Time {
+	var now time.Time
+	return func() time.Time {
+		now = now.Add(5 * time.Microsecond)
+		return now
+	}
 }
 
 // drawn returns the view with its headline.

@@ -2,7 +2,6 @@ package events
 
 import (
 	"slices"
-	"time"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -59,7 +58,7 @@ func (l *list) goTo(i int) {
 }
 
 // next returns the nearest event after position i that matches or, if dir is negative, before it.
-func (l *list) next(i, dir int, until time.Time) (int, find.State) {
+func (l *list) next(i, dir int, until find.Deadline) (int, find.State) {
 	if l.index != nil {
 		return l.index.Next(i, dir, until)
 	}
@@ -83,7 +82,7 @@ func (l *list) repeats(i int) bool {
 
 // settle moves the cursor to an event that matches: the one that it is on, the nearest one before
 // it, or the nearest one after it.
-func (l *list) settle(until time.Time) {
+func (l *list) settle(until find.Deadline) {
 	if !l.unsure || l.t.Events() == 0 {
 		return
 	}
@@ -100,7 +99,7 @@ func (l *list) settle(until time.Time) {
 }
 
 // fill finds the visible events.
-func (l *list) fill(height int, until time.Time) {
+func (l *list) fill(height int, until find.Deadline) {
 	if l.height == 0 {
 		l.row = height - 1 - height/4
 	}
@@ -119,7 +118,7 @@ func (l *list) fill(height int, until time.Time) {
 
 // rowBefore returns the row of the last event among the first ones of the run, or -1 if it is not
 // visible.
-func (l *list) rowBefore(events int, until time.Time) int {
+func (l *list) rowBefore(events int, until find.Deadline) int {
 	row, _ := slices.BinarySearch(l.rows, events)
 	if row == len(l.rows) && row > 0 {
 		if i, state := l.next(l.rows[row-1], 1, until); state != find.None && i < events {
@@ -130,7 +129,7 @@ func (l *list) rowBefore(events int, until time.Time) int {
 }
 
 // extend adds up to n events at one end of the window. It reports whether the time was up.
-func (l *list) extend(dir, n int, until time.Time) (more bool) {
+func (l *list) extend(dir, n int, until find.Deadline) (more bool) {
 	if dir < 0 {
 		slices.Reverse(l.rows)
 		defer func() { slices.Reverse(l.rows) }()
@@ -147,7 +146,7 @@ func (l *list) extend(dir, n int, until time.Time) (more bool) {
 
 // move moves the cursor to the next event, or to the previous one. It returns false if there is
 // none.
-func (l *list) move(dir int, until time.Time) bool {
+func (l *list) move(dir int, until find.Deadline) bool {
 	i, state := l.next(l.at, dir, until)
 	if state != find.Found {
 		return false
@@ -158,7 +157,7 @@ func (l *list) move(dir int, until time.Time) bool {
 }
 
 // page moves the cursor by almost a window. It stays in its row.
-func (l *list) page(dir int, until time.Time) {
+func (l *list) page(dir int, until find.Deadline) {
 	row := l.row
 	for n := max(1, l.height-1); n > 0 && l.move(dir, until); n-- {
 	}
@@ -167,7 +166,7 @@ func (l *list) page(dir int, until time.Time) {
 
 // scroll moves the window. The cursor only moves if it would leave the window, and scroll reports
 // whether it did.
-func (l *list) scroll(lines int, until time.Time) (moved bool) {
+func (l *list) scroll(lines int, until find.Deadline) (moved bool) {
 	dir := 1
 	if lines < 0 {
 		dir, lines = -1, -lines
@@ -186,9 +185,9 @@ func (l *list) scroll(lines int, until time.Time) (moved bool) {
 }
 
 // work checks more events for matches.
-func (l *list) work(budget time.Duration) {
-	l.settle(time.Now().Add(budget))
-	if l.index != nil && !l.index.Work(budget) {
-		l.settle(time.Now()) // this is the last slice, and the index now answers at once
+func (l *list) work(until find.Deadline) {
+	l.settle(until)
+	if l.index != nil && !l.index.Work(until) {
+		l.settle(until) // this is the last slice, and the index now answers at once
 	}
 }
