@@ -76,8 +76,8 @@ func (v Investigation) merge(base, ours Investigation) Investigation {
 	v.Current, v.View, v.Branches = v.Recorded, ours.View, slices.Clone(v.Branches)
 	for i, b := range v.Branches {
 		if b.Notes = b.Notes.Without(deleted...); b.Number == v.Recorded {
-			main.Number, main.Parent, main.Fork, main.Undone, main.Notes = b.Number, b.Parent, b.Fork, b.Undone, b.Notes.With(added...)
-			b = main
+			main.Notes = b.Notes.With(added...)
+			b = main.inPlaceOf(b)
 		}
 		v.Branches[i] = b
 	}

@@ -70,8 +70,13 @@ func (v Investigation) Notes() (all notes.List) {
 	return all.With()
 }
 
+// index returns the position of a branch, or -1.
+func (v Investigation) index(number int) int {
+	return slices.IndexFunc(v.Branches, func(b Branch) bool { return b.Number == number })
+}
+
 func (v Investigation) branch(number int) Branch {
-	if i := slices.IndexFunc(v.Branches, func(b Branch) bool { return b.Number == number }); i >= 0 {
+	if i := v.index(number); i >= 0 {
 		return v.Branches[i]
 	}
 	return Branch{}

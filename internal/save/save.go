@@ -24,6 +24,8 @@ type Options struct {
 	Original      *File         // the recording that the events come from, or nil. The copy has its digest
 	Partial       bool          // the run has more events than were read, so the file must not look complete
 
+	BeforeReplace func() error // Write calls it when the new file is complete, but not yet in its place; may be nil
+
 	atOnce bool // nobody reads the file before it is complete, so its frames need not depend on the real time
 }
 
@@ -45,7 +47,11 @@ func write(ctx context.Context, path string, v replay.View, opt Options) error {
 		if err != nil {
 			return err
 		}
-		return errors.Join(fill(ctx, rec, v, opt.Investigation, opt.Payload), End(rec, v, opt))
+		err = errors.Join(fill(ctx, rec, v, opt.Investigation, opt.Payload), End(rec, v, opt))
+		if err != nil || opt.BeforeReplace == nil {
+			return err
+		}
+		return opt.BeforeReplace()
 	})
 }
 

@@ -13,13 +13,24 @@ func Draft(path string) string {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
 		return path
 	}
+	return freeName(path, ".new")
+}
+
+// SetAside renames a file to run.old.rsc, or else run.old-2.rsc and so on, and returns that name.
+func SetAside(path string) (aside string, err error) {
+	aside = freeName(path, ".old")
+	return aside, os.Rename(path, aside)
+}
+
+// freeName returns an unused name next to path, with a tag before its extension.
+func freeName(path, tag string) string {
 	ext := filepath.Ext(path)
-	stem := strings.TrimSuffix(path, ext) + ".new"
-	for n, draft := 2, stem+ext; ; n++ {
-		if _, err := os.Lstat(draft); err != nil {
-			return draft
+	stem := strings.TrimSuffix(path, ext) + tag
+	for n, name := 2, stem+ext; ; n++ {
+		if _, err := os.Lstat(name); err != nil {
+			return name
 		}
-		draft = fmt.Sprintf("%s-%d%s", stem, n, ext)
+		name = fmt.Sprintf("%s-%d%s", stem, n, ext)
 	}
 }
 

@@ -1,0 +1,90 @@
+package save
+
+import (
+	"fmt"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/notes"
+)
+
+// Inventory lists notes and branches for a message. None may disappear before the user has been shown its inventory.
+type Inventory struct {
+	Branches   []int
+	Notes      notes.List
+	Unreadable bool // there are some that this release cannot list
+}
+
+// Inventory returns all notes and branches. A single branch is just the run, so it does not count.
+func (v Investigation) Inventory() Inventory {
+	all := Inventory{Notes: v.Notes()}
+	if len(v.Branches) > 1 {
+		for _, b := range v.Branches {
+			all.Branches = append(all.Branches, b.Number)
+		}
+	}
+	return all
+}
+
+// Beyond returns what an output lacks if it only has the recorded branch and some notes.
+func (v Investigation) Beyond(included notes.List) Inventory {
+	rest := Inventory{Notes: v.Notes().Without(included...)}
+	for _, b := range v.Branches {
+		if b.Number != v.Recorded {
+			rest.Branches = append(rest.Branches, b.Number)
+		}
+	}
+	return rest
+}
+
+// Inventory returns the notes and branches in the file.
+func (f *File) Inventory() Inventory {
+	all := f.Investigation.Inventory()
+	all.Unreadable = f.Unreadable != nil
+	return all
+}
+
+// InventoryAt returns the notes and branches in the file at a path. It is empty if that is no recording.
+func InventoryAt(path string) Inventory {
+	f, err := Open(path)
+	if err != nil {
+		return Inventory{}
+	}
+	return f.Inventory()
+}
+
+// Empty reports whether there is nothing to name.
+func (in Inventory) Empty() bool {
+	return len(in.Branches) == 0 && len(in.Notes) == 0 && !in.Unreadable
+}
+
+// String names everything, with the full text of each note: branch 2 and the note "n1 is slow".
+func (in Inventory) String() string { return in.text(len(in.Notes), notes.BytesMax) }
+
+// Brief only quotes the start of a few notes. It is for those that the user can still read in a file.
+func (in Inventory) Brief() string { return in.text(3, 40) }
+
+func (in Inventory) text(notesMax, widthMax int) string {
+	var parts, quoted []string
+	switch {
+	case len(in.Branches) == 1:
+		parts = append(parts, fmt.Sprintf("branch %d", in.Branches[0]))
+	case len(in.Branches) > 1:
+		parts = append(parts, "branches "+human.JoinNumbers(in.Branches))
+	}
+	for _, note := range in.Notes[:min(len(in.Notes), notesMax)] {
+		quoted = append(quoted, `"`+human.Clip(human.Clean(note.Text), widthMax)+`"`)
+	}
+	if more := len(in.Notes) - len(quoted); more > 0 {
+		quoted = append(quoted, fmt.Sprintf("%d more", more))
+	}
+	switch {
+	case len(quoted) == 1:
+		parts = append(parts, "the note "+quoted[0])
+	case len(quoted) > 1:
+		parts = append(parts, "the notes "+human.JoinAnd(quoted))
+	}
+	if in.Unreadable {
+		parts = append(parts, "notes or branches that cannot be read")
+	}
+	return human.JoinAnd(parts)
+}
