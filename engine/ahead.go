@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/internal/base/crash"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 )
@@ -66,7 +67,7 @@ func (a *Ahead) prepare(at replay.View) {
 	ctx, cancel := context.WithCancel(context.Background())
 	next := &attempt{at: at, cancel: cancel, hurry: make(chan struct{}), done: make(chan resumed), over: ctx.Done()}
 	a.newest = next
-	a.running.Go(func() { next.run(ctx, at, a.Options) })
+	a.running.Go(crash.Guard(func() { next.run(ctx, at, a.Options) }))
 }
 
 // Resume returns a session at a moment. It fails like JournalOf and Resume.

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/dlv"
+	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
 	"raftscope/internal/grammar"
@@ -107,7 +108,7 @@ func (d *Delve) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 		return err
 	}
 	var feeding sync.WaitGroup
-	feeding.Go(func() { s.feed(rest) })
+	feeding.Go(crash.Guard(func() { s.feed(rest) }))
 	target := d.target
 	target.Pid, target.Dir = s.process.Pid, s.dir
 	if err = d.program.Attach(ctx, target, in, out); err != nil {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"sync"
+
+	"raftscope/internal/base/crash"
 )
 
 // ending is how a line of a journal ended.
@@ -26,7 +28,7 @@ func (j *Journal) endings(ctx context.Context, opt SessionOptions) (_ <-chan end
 	out := make(chan ending, len(lines)+1)
 	var running sync.WaitGroup
 	opt.Out, opt.Checkpoints = nil, nil
-	running.Go(func() { out <- ending{err: j.sendEndings(ctx, opt, lines, out)} })
+	running.Go(crash.Guard(func() { out <- ending{err: j.sendEndings(ctx, opt, lines, out)} }))
 	return out, func() { cancel(); running.Wait() }
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/window"
@@ -29,7 +30,7 @@ func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, erro
 	defer cancel()
 	t, copied := opt.newRoller(), make(chan error, 1)
 	j.progress.copied.Store(0)
-	go func() { copied <- j.copyPast(ctx, t) }()
+	go crash.Guard(func() { copied <- j.copyPast(ctx, t) })()
 	s, err := j.reach(ctx, opt)
 	if err != nil {
 		return nil, err

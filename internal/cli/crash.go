@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/internal/base/crash"
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
@@ -63,6 +64,7 @@ func (c crashFiles) redact() {
 
 // crashReason returns the line in which Go says why a program ends, in parentheses, or nothing.
 func crashReason(details string) string {
+	details = strings.Replace(details, "Caught panic:\r\n\r\n", "panic: ", 1) // as Bubble Tea words it
 	for line := range strings.Lines(details) {
 		if strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ") || strings.HasPrefix(line, "SIG") {
 			return " (" + human.Clip(human.Clean(strings.TrimSpace(line)), 80) + ")"
@@ -89,10 +91,12 @@ func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (er
 		}
 	}
 	dismiss := startWatchdog(t, files, details)
-	var once sync.Once
+	var kept, once sync.Once
+	keep := func(exit live.Exit) { kept.Do(func() { stopAutosave(exit) }) }
+	defer crash.OnPanic(func() { keep(live.Crashed) })() // the watchdog does the rest
 	end := func(exit live.Exit) {
 		once.Do(func() {
-			stopAutosave(exit)
+			keep(exit)
 			dismiss()
 			if details.Close(); exit != live.Crashed {
 				os.Remove(files.Details)

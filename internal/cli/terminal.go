@@ -39,9 +39,9 @@ func (s streams) terminal(without string) (*terminal, error) {
 
 // sane switches off everything that a cockpit may have switched on: synchronized output,
 // mouse, focus and paste reports, key modes, the alternate screen and colors. It also shows
-// the cursor.
+// the cursor in its usual shape, and resets the scroll region.
 const sane = "\x1b[?2026l\x1b[?1000l\x1b[?1002l\x1b[?1003l\x1b[?1006l\x1b[?1004l\x1b[?2004l\x1b[?2027l" +
-	"\x1b[<u\x1b[>4;0m\x1b[?1049l\x1b[?25h\x1b[0m\r\n"
+	"\x1b[<u\x1b[>4;0m\x1b[?1049l\x1b7\x1b[r\x1b8\x1b[0 q\x1b[?25h\x1b[0m\r\n"
 
 // rescue makes the terminal usable after a crash of the cockpit.
 func (t *terminal) rescue() {

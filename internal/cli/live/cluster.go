@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
@@ -79,11 +80,11 @@ func (c *cluster) follow() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var following sync.WaitGroup
-	following.Go(func() {
+	following.Go(crash.Guard(func() {
 		if err := s.Follow(ctx, func() { c.report(refused) }); err != nil {
 			c.report(err)
 		}
-	})
+	}))
 	c.unfollow = func() {
 		cancel()
 		following.Wait()
