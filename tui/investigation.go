@@ -17,6 +17,8 @@ type Keeper interface {
 	Keep(save.Investigation) error
 	// Discard says that the user quits without saving.
 	Discard()
+	// Remarks says what became of the notes and branches in the files that were overwritten since the last call.
+	Remarks() []string
 }
 
 // investigation converts between the cockpit and what a file stores about it.

@@ -74,6 +74,11 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 				if story && text != "" {
 					text = m.src.despitePayload(text)
 				}
+				if m.src.Keeper != nil && text != "" {
+					for _, remark := range m.src.Keeper.Remarks() {
+						text = human.Sentence(text) + " " + remark
+					}
+				}
 				m.message.say(text)
 				return then, cmp.Or(err, incomplete)
 			}

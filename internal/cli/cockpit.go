@@ -82,6 +82,10 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	}
 	if src.Lesson == nil && p.term.watched && (src.Controller != nil || src.File != "") {
 		src.Notice = sentences(src.Notice, keptNotice(src.File != "" || len(src.Saved.Branches) > 0))
+		for _, warning := range expiryWarnings() {
+			src.Notice = sentences(src.Notice, warning)
+			defer fmt.Fprintln(p.s.out, human.Advice(human.Capital(warning))) // the first key removes the notice
+		}
 	}
 	if p.flags.stats {
 		opt.Stats = stats
@@ -167,6 +171,9 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	}
 	if err := cmp.Or(p.prepare(ctx, l, run.first), ctx.Err()); err != nil {
 		return err
+	}
+	if run.record.Force {
+		notice = sentences(notice, live.OverwriteWarning(run.record.Path))
 	}
 	return p.showBranches(ctx, all, tui.Source{
 		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: sentences(append(run.saved.problems, run.notice, notice)...), FromFiles: run.fromFiles,

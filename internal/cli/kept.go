@@ -33,6 +33,21 @@ func keptNotice(opensFile bool) string {
 	return ""
 }
 
+// expiringShown is how many runs one cockpit warns of. It adds at most one, so they cannot pile up.
+const expiringShown = 2
+
+// expiryWarnings names the notes and branches of kept runs that are beyond the limits. The caller must show the warnings,
+// because these runs may be deleted later.
+func expiryWarnings() (all []string) {
+	runs := keptRuns().Expiring()
+	for _, r := range runs[:min(len(runs), expiringShown)] {
+		r.Warned()
+		all = append(all, fmt.Sprintf("your run of %s will be deleted after %.0f hours, with %s. To open and save it, type: %s",
+			r.Ended.Format(keptTime), live.Grace.Hours(), r.Has.Brief(), resumeLine(r.Path)))
+	}
+	return all
+}
+
 // resumeLine returns the shortest command line that opens a kept run.
 func resumeLine(path string) string {
 	if runs, _ := keptRuns().Runs(); len(runs) > 0 && runs[0].Path == path {

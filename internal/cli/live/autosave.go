@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
@@ -65,16 +66,38 @@ func (s *Saver) Autosave(slot *Slot) (stop func(Exit)) {
 	return func(exit Exit) {
 		cancel()
 		working.Wait()
-		work, changed := s.work.newest()
-		onlyRecording := len(work.Branches) == 1 && work.Main().Recording // its notes are in a file by now
-		if exit == Quit && (s.work.discarded.Load() || onlyRecording) {
-			exit = discarded
-		} else if changed || exit == Crashed && len(work.Branches) > 0 && !onlyRecording {
-			a.update(context.Background(), work) // if it fails, the last copy stays
-		}
-		a.close()
-		slot.release(exit)
+		slot.release(a.finish(exit))
 	}
+}
+
+// finish updates and closes the copy, and names the notes and branches that no file has. It returns what becomes of the slot.
+func (a *autosave) finish(exit Exit) Exit {
+	defer a.close()
+	s := a.from
+	work, changed := s.work.newest()
+	onlyRecording := len(work.Branches) == 1 && work.Main().Recording
+	crashedLive := exit == Crashed && len(work.Branches) > 0 && !onlyRecording
+	switch {
+	case exit == Quit && s.work.discarded.Load():
+		s.nameLost("You quit without saving", s.work.unsaved(work))
+		return discarded
+	case onlyRecording && (exit == Quit || s.work.isSaved(work)): // its notes are in a file
+		return discarded
+	case !changed && !crashedLive:
+		return exit
+	}
+	switch err := a.update(context.Background(), work); {
+	case exit == Quit: // the cockpit has asked about everything that is unsaved
+	case err != nil: // the last copy stays
+		var last save.Investigation
+		if file, err := save.Open(a.path); err == nil {
+			last = file.Investigation
+		}
+		s.nameLost("Not kept ("+human.OneLine(err)+")", s.work.unsaved(work, last))
+	case s.Redacts():
+		s.nameLost("Not in the kept run, because of --payload", work.Beyond(work.Main().Notes))
+	}
+	return exit
 }
 
 // update brings the copy up to date, unless ctx ends first.
@@ -97,7 +120,7 @@ func (a *autosave) update(ctx context.Context, work save.Investigation) error {
 func sameJournals(a, b save.Investigation) bool {
 	return a.Recorded == b.Recorded && slices.EqualFunc(a.Branches, b.Branches, func(x, y save.Branch) bool {
 		mayGrow := x.Number == a.Recorded || x.Recording // a followed recording would start the file again and again
-		return x.Number == y.Number && window.RunOf(x.Run.Timeline()) == window.RunOf(y.Run.Timeline()) && (mayGrow || x.End == y.End)
+		return x.Number == y.Number && sameRun(x, y) && (mayGrow || x.End == y.End)
 	})
 }
 
@@ -116,6 +139,9 @@ func (a *autosave) replace(ctx context.Context, work save.Investigation) error {
 	}
 	if err != nil {
 		a.close()
+		if file != nil { // a part of the events, without the notes, would only take the room of other runs
+			os.Remove(a.path)
+		}
 		RestoreBackup(a.path)
 		return err
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"raftscope/internal/base/files/filelock"
-	"raftscope/internal/save"
 )
 
 // Limits of the kept runs. Each open cockpit can take KeptBytesMax in addition.
@@ -23,6 +22,7 @@ const (
 	unsavedEnd = ".rsc"
 	savedEnd   = ".saved.rsc" // the user has quit, and needs nothing that is only here
 	lockEnd    = ".lock"      // locked while the cockpit is open. It stays until the user has heard of an unsaved run
+	warnedEnd  = ".warned"    // the user has heard that the run will be deleted
 )
 
 // Exit says how a cockpit has ended.
@@ -104,47 +104,6 @@ func (k Kept) Runs() (runs []KeptRun, open int) {
 
 // Announce reports whether a run is unsaved and the user has not heard of it. It is true only once.
 func (r KeptRun) Announce() bool { return os.Remove(stem(r.Path)+lockEnd) == nil }
-
-// prune removes the oldest runs beyond the limits. A saved run only stays while it is the newest, and displaces no unsaved one.
-func (k Kept) prune() {
-	runs, _ := k.Runs()
-	if len(runs) > KeptMax {
-		annotatedFirst(runs[1:])
-	}
-	count, size := 0, int64(0)
-	for _, saved := range []bool{false, true} {
-		for i, r := range runs {
-			if strings.HasSuffix(r.Path, savedEnd) != saved {
-				continue
-			}
-			if fits := count == 0 || size+r.size <= KeptBytesMax; fits && (i == 0 || !saved && count < KeptMax) {
-				count, size = count+1, size+r.size
-			} else {
-				os.Remove(r.Path)
-			}
-		}
-	}
-	for _, lock := range k.files(lockEnd) {
-		info, err := os.Stat(lock)
-		starting := err != nil || time.Since(info.ModTime()) < time.Minute // its cockpit may not have locked it yet
-		if !starting && !exists(stem(lock)+unsavedEnd) && !isOpen(lock) {
-			os.Remove(lock)
-		}
-	}
-}
-
-// annotatedFirst moves the runs with notes to the front, so that a few quick tries do not displace an investigation.
-func annotatedFirst(runs []KeptRun) {
-	var annotated, others []KeptRun
-	for _, r := range runs {
-		if file, err := save.Open(r.Path); err == nil && len(file.Investigation.Notes()) > 0 {
-			annotated = append(annotated, r)
-		} else {
-			others = append(others, r)
-		}
-	}
-	copy(runs, append(annotated, others...))
-}
 
 // files returns the files of all slots with one end. It leaves out those that the user has put there.
 func (k Kept) files(end string) (paths []string) {

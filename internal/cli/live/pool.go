@@ -16,7 +16,9 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -109,7 +111,7 @@ func (p *Pool) use(c *cluster) {
 	}
 	p.all = append(slices.Delete(p.all, i, i+1), c)
 	if old := len(p.all) - 1 - ProcessesMax; old >= 0 {
-		p.stopping.Go(p.all[old].sleep)
+		p.stopping.Go(crash.Guard(p.all[old].sleep))
 	}
 }
 
@@ -176,7 +178,7 @@ func (p *Pool) Drop(dropped tui.Controller) {
 // stop ends a cluster and its recording in the background, and adds an investigation to that.
 // If its folder stays, the next run removes it.
 func (p *Pool) stop(c *cluster, work save.Investigation) {
-	p.stopping.Go(func() {
+	p.stopping.Go(crash.Guard(func() {
 		c.end()
 		run := c.session.Load().Run()
 		var attached save.Investigation
@@ -194,7 +196,7 @@ func (p *Pool) stop(c *cluster, work save.Investigation) {
 		if r := c.record; r != nil && r.file != nil && r.branch > 0 {
 			p.recorded = append(p.recorded, r)
 		}
-	})
+	}))
 }
 
 // Death returns how the cluster that was used last has died, or nil.
@@ -210,6 +212,7 @@ func (p *Pool) Death() *tui.Death {
 // Close stops all clusters and closes their recordings. It returns why the first incomplete one ended early.
 func (p *Pool) Close() error {
 	work, _ := p.work.newest()
+	unsaved := p.saveOverRecording(work)
 	p.mu.Lock()
 	for _, c := range p.all {
 		p.stop(c, work)
@@ -222,7 +225,16 @@ func (p *Pool) Close() error {
 	p.ahead.Options.Checkpoints.Close()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.broken
+	return cmp.Or(p.broken, unsaved)
+}
+
+// saveOverRecording saves once more if the user has saved over the file of --record. Since then, the recorder has written to a
+// file without a name.
+func (p *Pool) saveOverRecording(work save.Investigation) error {
+	if p.first == nil || len(work.Branches) == 0 || !input.Overwrites(p.first.path, p.work.savedPaths()...) {
+		return nil
+	}
+	return p.Save(context.Background(), work, p.first.path, true)
 }
 
 // ListBranches names the recordings of the later branches, after Close.

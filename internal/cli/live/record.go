@@ -54,6 +54,7 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 		return nil
 	}
 	if !failed {
+		WarnOfOverwrite(w, r.target, true)
 		if err = atomicwrite.Replace(r.path, r.target); err == nil {
 			return nil
 		}

@@ -56,12 +56,15 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 			return fmt.Errorf("save %s: %w. To save a copy, type :save with another name", path, err)
 		}
 	} else {
-		opt := s.options(work)
-		opt.Force = force
-		if err := save.Write(ctx, path, main.Run, opt); err != nil {
+		write := save.Write
+		if force {
+			write = s.overwrite
+		}
+		if err := write(ctx, path, main.Run, s.options(work)); err != nil {
 			return err
 		}
 	}
+	s.work.savedTo(path, work)
 	s.saved(human.Advice("Saved. "+tui.HowToOpen(work, s.Redacts())) + human.ShellWord(path))
 	return nil
 }
@@ -118,7 +121,10 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []tui.Mark, pat
 		if text, left, err = scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base}); err != nil {
 			return p.opt.Origin.Explain(err)
 		}
-		return os.WriteFile(name, []byte(text), 0o666)
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil || !force {
+			return err
+		}
+		return p.setAside(path)
 	})
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)
@@ -145,6 +151,22 @@ func (s *Saver) payloadWarning(what string) string {
 		return ""
 	}
 	return what + " has keys and values, despite --payload.\n"
+}
+
+// remark says what became of an overwritten file, both in the cockpit and after it.
+func (s *Saver) remark(text string) {
+	s.work.addRemark(text)
+	s.saved(text + ".")
+}
+
+// nameLost has ListSaved name the notes and branches that end with the cockpit.
+func (s *Saver) nameLost(why string, lost save.Inventory) {
+	if lost.Empty() {
+		return
+	}
+	s.busy.Lock()
+	defer s.busy.Unlock()
+	s.saved(fmt.Sprintf("%s: %s.", why, lost))
 }
 
 func (s *Saver) saved(line string) {

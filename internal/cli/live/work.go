@@ -2,6 +2,7 @@ package live
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -22,6 +23,47 @@ type work struct {
 	changed     bool  // now has differed from opened
 	failing     bool  // the last autosave failed
 	unreported  error // why, until the cockpit has seen it
+
+	gone    removals
+	saves   map[string]save.Investigation // what the user has last saved to each path, without the runs
+	remarks []string                      // until the cockpit has seen them
+}
+
+// removals are what the user has removed on purpose. Saving over a file does not bring them back.
+type removals struct {
+	notes    notes.List
+	branches []history
+}
+
+// add adds what is missing after a change.
+func (r *removals) add(before, after save.Investigation) {
+	unchanged := func(a, b save.Branch) bool { return sameRun(a, b) && slices.Equal(a.Notes, b.Notes) }
+	if slices.EqualFunc(before.Branches, after.Branches, unchanged) {
+		return
+	}
+	r.notes = r.notes.With(before.Notes()...).Without(after.Notes()...)
+	for _, b := range before.Branches {
+		if b.Empty() || slices.ContainsFunc(after.Branches, func(other save.Branch) bool { return sameRun(b, other) }) {
+			continue
+		}
+		if h, ok := historyOf(b); ok {
+			h.dropped = true
+			r.branches = append(r.branches, h)
+		}
+	}
+}
+
+func sameRun(a, b save.Branch) bool {
+	return window.RunOf(a.Run.Timeline()) == window.RunOf(b.Run.Timeline())
+}
+
+// withoutRuns returns a copy that keeps no timeline of a long run in memory.
+func withoutRuns(v save.Investigation) save.Investigation {
+	v.Branches = slices.Clone(v.Branches)
+	for i := range v.Branches {
+		v.Branches[i].Run = replay.View{}
+	}
+	return v
 }
 
 // Keeper returns what the cockpit reports its investigation to.
@@ -31,11 +73,9 @@ func (s *Saver) Keeper() tui.Keeper { return &s.work }
 func (w *work) Keep(now save.Investigation) (err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.gone.add(w.now, now)
 	if w.now = now; len(w.opened.Branches) == 0 {
-		w.opened.Branches = slices.Clone(now.Branches)
-		for i := range w.opened.Branches {
-			w.opened.Branches[i].Run = replay.View{} // it would keep the first timeline of a long run in memory
-		}
+		w.opened = withoutRuns(now)
 	}
 	err, w.unreported = w.unreported, nil
 	return err
@@ -43,6 +83,71 @@ func (w *work) Keep(now save.Investigation) (err error) {
 
 // Discard implements tui.Keeper.
 func (w *work) Discard() { w.discarded.Store(true) }
+
+// Remarks implements tui.Keeper.
+func (w *work) Remarks() (all []string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	all, w.remarks = w.remarks, nil
+	return all
+}
+
+func (w *work) addRemark(text string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.remarks = append(w.remarks, text)
+}
+
+func (w *work) removals() removals {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.gone
+}
+
+// savedTo remembers that the user has saved an investigation.
+func (w *work) savedTo(path string, saved save.Investigation) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.saves == nil {
+		w.saves = map[string]save.Investigation{}
+	}
+	w.saves[path] = withoutRuns(saved)
+}
+
+// savedPaths returns the recordings that the user has saved.
+func (w *work) savedPaths() []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Collect(maps.Keys(w.saves))
+}
+
+// isSaved reports whether the user has saved an investigation as it is now.
+func (w *work) isSaved(now save.Investigation) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, saved := range w.saves {
+		if sameWork(saved, now) {
+			return true
+		}
+	}
+	return false
+}
+
+// unsaved returns the notes and branches that the cockpit has neither opened nor saved, and that are in none of some copies.
+func (w *work) unsaved(now save.Investigation, copies ...save.Investigation) save.Inventory {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	rest := now.Inventory()
+	for _, file := range slices.AppendSeq(append(copies, w.opened), maps.Values(w.saves)) {
+		rest.Notes = rest.Notes.Without(file.Notes()...)
+		for _, b := range now.Branches {
+			if slices.ContainsFunc(file.Branches, func(stored save.Branch) bool { return sameEvents(stored, b) }) {
+				rest.Branches = slices.DeleteFunc(rest.Branches, func(number int) bool { return number == b.Number })
+			}
+		}
+	}
+	return rest
+}
 
 // report takes the result of an autosave, and reports whether it has failed.
 func (w *work) report(err error) bool {
@@ -67,9 +172,18 @@ func (w *work) newest() (now save.Investigation, changed bool) {
 			now.Branches[i].Run, now.Branches[i].End = run, notes.MomentOf(run)
 		}
 	}
-	w.changed = w.changed || !slices.EqualFunc(w.opened.Branches, now.Branches, func(a, b save.Branch) bool {
-		sameRun := a.Number == b.Number && (a.Recording || a.End.Seq == b.End.Seq)
-		return sameRun && slices.Equal(a.Notes, b.Notes) && len(a.Breaks) == len(b.Breaks) && len(a.Expects) == len(b.Expects)
-	})
+	w.changed = w.changed || !sameWork(w.opened, now)
 	return now, w.changed
+}
+
+// sameWork reports whether the user has only looked around between two states of a cockpit.
+func sameWork(before, after save.Investigation) bool {
+	return slices.EqualFunc(before.Branches, after.Branches, func(a, b save.Branch) bool {
+		return sameEvents(a, b) && slices.Equal(a.Notes, b.Notes) && len(a.Breaks) == len(b.Breaks) && len(a.Expects) == len(b.Expects)
+	})
+}
+
+// sameEvents reports whether a branch has run no further. A recording only grows because it is being read.
+func sameEvents(before, after save.Branch) bool {
+	return before.Number == after.Number && (before.Recording || before.End.Seq == after.End.Seq)
 }
