@@ -86,8 +86,14 @@ func (bs *branches) leave(here, to *branch) {
 	}
 	if here != to && here.empty() {
 		here.parent.keepMarks(here)
-		bs.drop(here)
+		bs.takeBack(here)
 	}
+}
+
+// takeBack drops a branch in which nothing has happened. The user has not asked for that, so its parent gets its notes.
+func (bs *branches) takeBack(b *branch) {
+	b.parent.notes = b.parent.notes.With(b.notes...)
+	bs.drop(b)
 }
 
 // canAct says why the user cannot act at the moment on the screen, or returns nil.

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/diff"
+	"raftscope/internal/save"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -75,10 +76,14 @@ func (m *Model) branchCommand(c command.Branch, then func() tea.Cmd) tea.Cmd {
 		}
 		m.branches.drop(b)
 		m.scene.Touch()
+		dropped := save.Inventory{Branches: []int{b.number}, Notes: b.notes.Without(m.branches.allNotes()...)}
 		if d, ok := m.display.dialogs.top().(*dialog.Branches); ok {
 			d.Set(m.branches.rows(m.branch, m.src.Name, m.queue.commanding()))
+			if len(dropped.Notes) > 0 { // the list shows no notes, and would cover a message
+				m.display.dialogs.showText("dropped", human.Indent("", dropped.String(), max(m.display.size.W-4, 40)))
+			}
 		} else {
-			m.message.say(fmt.Sprintf("dropped branch %d", c.Number))
+			m.message.say("dropped " + dropped.String())
 		}
 		return then()
 	})

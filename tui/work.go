@@ -130,7 +130,7 @@ func (m *Model) failed(j job, err error) {
 	}
 	if r.Refused && !r.TimedOut && m.branches.forked == b && b.run.Events() == b.shared+1 {
 		m.switchTo(b.parent)
-		m.branches.drop(b)
+		m.branches.takeBack(b)
 	}
 	m.message.fail(err)
 }
