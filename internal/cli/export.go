@@ -29,17 +29,30 @@ type exportFormat struct {
 	name    string
 	about   string // one line of the help
 	example string // a value for --output
-	// run exports, and returns a sentence that says how to open the result.
-	run func(context.Context, *exportJob) (next string, err error)
+	run     exportFunc
+}
+
+// exportFunc exports, and returns a sentence that says how to open the result.
+type exportFunc func(context.Context, *exportJob) (next string, err error)
+
+// onlyEvents makes a format that has no place for notes and branches name them.
+func onlyEvents(run exportFunc) exportFunc {
+	return func(ctx context.Context, j *exportJob) (next string, err error) {
+		if next, err = run(ctx, j); err == nil {
+			_, saved := j.in.saved(j.s.err)
+			sayLeftOut(j.s.err, saved.Beyond(nil), "To keep everything, export with --to recording.")
+		}
+		return next, err
+	}
 }
 
 func exportFormats() []exportFormat {
 	return []exportFormat{
-		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", exportPerfetto},
-		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", exportOTLP},
-		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", exportParquet},
-		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
-		{ndjsonFormat, "a line of JSON per event, for jq. raftscope import reads it back", "run.ndjson", exportNDJSON},
+		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", onlyEvents(exportPerfetto)},
+		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", onlyEvents(exportOTLP)},
+		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", onlyEvents(exportParquet)},
+		{"csv", "the same tables, for a spreadsheet or a script", "tables", onlyEvents(exportCSV)},
+		{ndjsonFormat, "a line of JSON per event, for jq. raftscope import reads it back", "run.ndjson", onlyEvents(exportNDJSON)},
 		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},
 		{"recording", "a copy for raftscope, to share it after --payload off", "copy.rsc", exportRecording},
 	}

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/export"
 )
 
@@ -71,6 +72,9 @@ func (j *exportJob) toPath(create func(name string) error) error {
 	var unread error
 	err := atomicwrite.File(j.output, j.force, func(name string) error {
 		err := create(name)
+		if err == nil {
+			live.WarnOfOverwrite(j.s.err, j.output, j.force)
+		}
 		if _, written := errors.AsType[*writeError](err); !written {
 			unread = err
 		}

@@ -58,9 +58,7 @@ func (j *exportJob) investigation(ctx context.Context) (save.Investigation, erro
 	if _, limited := limitOf(j.payload); !limited && !j.in.cutsLater() {
 		return work, file.ReadJournals()
 	}
-	if others := len(work.Branches) - 1; others > 0 {
-		fmt.Fprintf(j.s.err, "Left out: %d of %d branches, with their notes. To export one, resume the file, and save that branch.\n", others, others+1)
-	}
+	sayOnlyRecorded(j.s.err, work)
 	work = work.Redacted()
 	if main := &work.Branches[0]; j.in.cutsLater() {
 		r, err := j.readPart(ctx)
@@ -68,7 +66,7 @@ func (j *exportJob) investigation(ctx context.Context) (save.Investigation, erro
 			return work, err
 		}
 		main.End, main.Cursor = notes.MomentOf(r.view), nil
-		main.Notes = main.Notes.Until(main.End)
+		main.Notes = notesUntil(j.s.err, main.Notes, main.End)
 	}
 	return work, nil
 }

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/dqlite"
 	"raftscope/replay"
 )
@@ -138,6 +139,7 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 		return tracesJSON{}, err
 	}
 	r := clocks.NewReader(traces...)
+	live.WarnOfOverwrite(s.err, to, force)
 	err = atomicwrite.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines) && all[0].Kind == input.Log:

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/save"
 	"raftscope/recorder"
@@ -56,6 +57,7 @@ func newMerge(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
+				live.WarnOfOverwrite(s.err, to, force)
 				got, err := merge(c.Context(), withProgress(in.source(false), s.err), to, force)
 				if err != nil {
 					return err

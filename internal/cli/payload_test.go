@@ -199,7 +199,7 @@ func TestStrippingKeepsNotesButNoBranches(t *testing.T) {
 	if whole, off := leaks(unpacked(t, "whole.rsc"), secrets), leaks(unpacked(t, "off.rsc"), secrets); len(whole) != 3 || !reflect.DeepEqual(off, secrets[2:]) {
 		t.Errorf("the whole copy has %q, and the stripped one %q", whole, off)
 	}
-	if !strings.Contains(errs, "Left out: 1 of 2 branches") {
+	if !strings.Contains(errs, "Left out: branch 2.") {
 		t.Errorf("it says %q", errs)
 	}
 }

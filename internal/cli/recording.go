@@ -38,9 +38,7 @@ type recording struct {
 // notes returns the notes of the recorded branch.
 func (r *recording) notes() notes.List {
 	_, saved := r.in.saved(r.warn)
-	if n := len(saved.Notes()) - len(saved.Main().Notes); n > 0 {
-		fmt.Fprintf(r.warn, "Left out: %s on other branches. For those, resume the file, and save that branch.\n", human.Count(n, "note"))
-	}
+	sayOnlyRecorded(r.warn, saved)
 	return saved.Main().Notes
 }
 

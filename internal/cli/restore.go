@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/tui"
 )
@@ -25,6 +26,25 @@ func (in *runFiles) saved(warn io.Writer) (file *save.File, v save.Investigation
 		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, human.OneLine(file.Unreadable))
 	}
 	return file, file.Investigation
+}
+
+// sayLeftOut names the notes and branches of an input that an output lacks, if there are any. advice is a sentence.
+func sayLeftOut(w io.Writer, left save.Inventory, advice string) {
+	if !left.Empty() {
+		fmt.Fprintf(w, "Left out: %s. %s\n", left.Brief(), advice)
+	}
+}
+
+// sayOnlyRecorded is sayLeftOut for an output that has the recorded branch with its notes.
+func sayOnlyRecorded(w io.Writer, saved save.Investigation) {
+	sayLeftOut(w, saved.Beyond(saved.Main().Notes), "For another branch, resume the file, and save that branch.")
+}
+
+// notesUntil returns the notes up to the end of an output, and names the later ones.
+func notesUntil(w io.Writer, all notes.List, end notes.Moment) notes.List {
+	included := all.Until(end)
+	sayLeftOut(w, save.Inventory{Notes: all.Without(included...)}, "The output ends earlier.")
+	return included
 }
 
 // restoration is a saved investigation on its way into the cockpit. A branch that fails does not keep the others from opening.

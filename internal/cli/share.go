@@ -10,6 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/script/share"
 	"raftscope/recorder"
@@ -38,7 +39,7 @@ func newShare(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				line, err := live.Origin(r.header).Share(c.Context(), r.view, r.notes()...)
+				line, err := live.Origin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.in, err)
 				}
