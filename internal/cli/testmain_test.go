@@ -30,6 +30,7 @@ const cockpitEnv = "RAFTSCOPE_TEST_COCKPIT"
 const (
 	realCockpit     = "real"
 	scriptedCockpit = "scripted" // see scripted
+	buggyCockpit    = "buggy"    // see buggy
 )
 
 func TestMain(m *testing.M) {
@@ -39,6 +40,9 @@ func TestMain(m *testing.M) {
 		s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, watched: true}
 		if cockpit == scriptedCockpit {
 			s.cockpit = scripted
+		}
+		if cockpit == buggyCockpit {
+			s.cockpit = buggy
 		}
 		os.Exit(execute(context.Background(), os.Args[1:], s))
 	}

@@ -1,0 +1,106 @@
+//go:build unix
+
+package cli
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/timelinetest"
+	"raftscope/internal/testing/tuitest"
+)
+
+func TestNoWorkIsLost(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector, a run cannot be resumed")
+	}
+	tuitest.Run(t, "testdata/lostwork/*.txtar", stories(t))
+}
+
+// panicStory makes two branches and a note, and then presses the keys that cause a panic. exit also checks the terminal.
+const panicStory = `size 300x36
+start buggy --seed 7
+await 'w write'
+keys : 'crash n1 ; undo ; crash n2' enter
+await 'n2 ✗ crashed'
+keys : 'note last words' %s
+exit 2
+await 'raftscope: crashed (panic: a bug)'
+await 'The run is kept. To continue it, type: raftscope resume'
+start raftscope resume
+await 'branch 2 of 2' row 1
+keys : 'notes' enter
+await 'last words'
+keys q q
+exit 0
+`
+
+func TestPanicKeepsTheNewestWork(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector, a run cannot be resumed")
+	}
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	const share = "enter : 'share' enter"
+	for where, keys := range map[string]string{"update": "enter", "command": share, "goroutine": share} {
+		t.Run(where, func(t *testing.T) {
+			t.Parallel()
+			story := filepath.Join(t.TempDir(), "panic.txtar")
+			if err := os.WriteFile(story, fmt.Appendf(nil, panicStory, keys), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			o := stories(t)
+			o.Programs["buggy"] = tuitest.Program{Path: self, Env: []string{cockpitEnv + "=" + buggyCockpit, bugEnv + "=" + where}}
+			if err := tuitest.Play(story, o); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}
+
+func TestCommandsNameTheWorkThatTheyLose(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if status, _, errs := call(t.Context(), "run until leader", "run", "--record", "plain.rsc", "-"); status != statusOK {
+		t.Fatal(errs)
+	}
+	succeed(t, "export plain.rsc --to ndjson -o plain.ndjson")
+	run := timelinetest.Recorded(t, "plain.rsc").View()
+	work := save.InvestigationOf(run)
+	work.Branches[0].Notes = notes.List{{Moment: notes.MomentOf(run), Text: "here"}}
+	work.Branches = append(work.Branches, save.Branch{Number: 2, Parent: 1, Notes: notes.List{{Text: "there"}}})
+
+	const overwrites = `--force overwrites work.rsc, which has branches 1, 2 and the notes "there" and "here"`
+	says := map[string]string{
+		"run --record work.rsc --force -":                     overwrites,
+		"export plain.rsc --to recording -o work.rsc --force": overwrites,
+		"export plain.rsc --to perfetto -o work.rsc --force":  overwrites,
+		"import ndjson plain.ndjson -o work.rsc --force":      overwrites,
+		"export work.rsc --to recording --to 10ms -o cut.rsc": `Left out: the note "here".`,
+		"share work.rsc --at 10ms":                            `Left out: the note "here".`,
+	}
+	for _, format := range exportFormats() {
+		switch line := "export work.rsc --to " + format.name + " -o out-" + format.name; format.name {
+		case "recording": // it has everything
+		case "html":
+			says[line] = `Left out: branch 2 and the note "there".`
+		default:
+			says[line] = `Left out: branch 2 and the notes "there" and "here".`
+		}
+	}
+	for line, want := range says {
+		if err := save.Write(t.Context(), "work.rsc", run, save.Options{Investigation: work, Force: true}); err != nil {
+			t.Fatal(err)
+		}
+		if status, _, errs := call(t.Context(), "step", strings.Fields(line)...); status != statusOK || !strings.Contains(errs, want) {
+			t.Errorf("%s: got status %d and %q, want %q", line, status, errs, want)
+		}
+	}
+}
