@@ -103,7 +103,7 @@ func (n *node) loadData(w *Watcher, hash string, index uint64) {
 
 // isIntact reports whether an intact node is known to have held this data after the entry at index.
 func (w *Watcher) isIntact(hash string, index uint64) bool {
-	p := w.places.find(index)
+	p := findRow(&w.places.table, index)
 	return p != nil && p.hash == hashed("hash", hash)
 }
 

@@ -194,7 +194,7 @@ func (x *entry) addToLog(w *Watcher) {
 		return
 	}
 	delete(w.machines, x.id)
-	*w.logged.add(uint64(x.id)) = address{n, x.index}
+	*addRow(&w.logged, uint64(x.id)) = address{n, x.index}
 	if old != nil && !n.alone {
 		x.replaces(w, old, seq)
 	}

@@ -24,7 +24,7 @@ type places struct {
 
 // findPlace returns the place of an index, or nil if nothing is known about it.
 func (w *Watcher) findPlace(index uint64) *place {
-	p := w.places.find(index)
+	p := findRow(&w.places.table, index)
 	if p == nil && w.places.forgotten > 0 && index <= w.places.forgotten {
 		w.cannotDecide(AnyRule, "a node is back at entries that all nodes had compacted long before, so they are not compared")
 	}
@@ -36,7 +36,7 @@ func (w *Watcher) placeOf(index uint64) *place {
 	if p := w.findPlace(index); p != nil {
 		return p
 	}
-	return w.places.add(index)
+	return addRow(&w.places.table, index)
 }
 
 // forgetPlaces makes room if there are too many places. It keeps the newest ones, and all that a
@@ -49,8 +49,8 @@ func (w *Watcher) forgetPlaces() {
 	needed, numbers := w.neededPages(), slices.Sorted(maps.Keys(all.pages))
 	for _, number := range numbers[:len(numbers)-pagesMax/2] {
 		if p := all.pages[number]; !needed[number] {
-			all.forgotten = max(all.forgotten, p.lastKey())
-			all.removePage(p)
+			all.forgotten = max(all.forgotten, lastKey(p))
+			removePage(&all.table, p)
 		}
 	}
 	all.needed = len(all.pages)

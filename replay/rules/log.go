@@ -32,7 +32,7 @@ const (
 
 // find returns the entry at an index, or nil.
 func (l *log) find(index uint64) *entry {
-	if x := l.entries.find(index); x != nil {
+	if x := findRow(&l.entries, index); x != nil {
 		return *x
 	}
 	return nil
@@ -40,10 +40,10 @@ func (l *log) find(index uint64) *entry {
 
 // put adds an entry. It reports false if too many entries came out of order.
 func (l *log) put(x *entry) bool {
-	if l.entries.pageOf(x.index) == nil && !l.addPage(pageNumber(x.index)) {
+	if pageOf(&l.entries, x.index) == nil && !l.addPage(pageNumber(x.index)) {
 		return false
 	}
-	*l.entries.add(x.index) = x
+	*addRow(&l.entries, x.index) = x
 	return true
 }
 
@@ -73,7 +73,7 @@ func (l *log) remove(x *entry) bool {
 	if !l.holds(x) {
 		return false
 	}
-	if l.entries.remove(x.index); l.entries.pageOf(x.index) != nil {
+	if removeRow(&l.entries, x.index); pageOf(&l.entries, x.index) != nil {
 		return true
 	}
 	for n := len(l.order); n > 0 && l.entries.pages[l.order[n-1]] == nil; n-- {
@@ -97,7 +97,8 @@ func (l *log) last() *entry {
 	if len(l.order) == 0 {
 		return nil
 	}
-	return l.find(l.entries.pageOf(l.order[len(l.order)-1] << pageBits).lastKey())
+	newest := pageOf(&l.entries, l.order[len(l.order)-1]<<pageBits)
+	return l.find(lastKey(newest))
 }
 
 // after returns the entries above an index, in order.
@@ -105,7 +106,7 @@ func (l *log) after(index uint64) iter.Seq[*entry] {
 	return func(yield func(*entry) bool) {
 		from, _ := slices.BinarySearch(l.order, pageNumber(index))
 		for _, number := range l.order[from:] {
-			for key := range l.entries.pages[number].keys() {
+			for key := range keysOf(l.entries.pages[number]) {
 				if key > index && !yield(l.find(key)) {
 					return
 				}
@@ -118,7 +119,7 @@ func (l *log) after(index uint64) iter.Seq[*entry] {
 func (l *log) backward() iter.Seq[*entry] {
 	return func(yield func(*entry) bool) {
 		for _, number := range slices.Backward(l.order) {
-			for _, key := range slices.Backward(slices.Collect(l.entries.pages[number].keys())) {
+			for _, key := range slices.Backward(slices.Collect(keysOf(l.entries.pages[number]))) {
 				if !yield(l.find(key)) {
 					return
 				}

@@ -30,6 +30,9 @@ type row[T any] interface {
 //
 // A pointer into a table is stale once openMax other pages have been used. It still has the old
 // value then, but changes to it are lost.
+//
+// Tables and pages have functions instead of methods. Every package that mentions a Watcher or a
+// replay.View would compile generic methods again, for each T.
 type table[T row[T]] struct {
 	pages  map[uint64]*page[T] // by number; none is empty
 	open   []*page[T]
@@ -49,19 +52,19 @@ type page[T any] struct {
 func pageNumber(key uint64) uint64 { return key >> pageBits }
 func slotOf(key uint64) int        { return int(key & (1<<pageBits - 1)) }
 
-func (p *page[T]) has(slot int) bool   { return p.present[slot/64]&(1<<(slot%64)) != 0 }
-func (p *page[T]) key(slot int) uint64 { return p.number<<pageBits | uint64(slot) }
-func (p *page[T]) isEmpty() bool       { return p.present == [len(p.present)]uint64{} }
+func hasRow[T any](p *page[T], slot int) bool  { return p.present[slot/64]&(1<<(slot%64)) != 0 }
+func keyAt[T any](p *page[T], slot int) uint64 { return p.number<<pageBits | uint64(slot) }
+func isEmpty[T any](p *page[T]) bool           { return p.present == [len(p.present)]uint64{} }
 
-// keys returns the keys that have a row, in order. A nil page has none.
-func (p *page[T]) keys() iter.Seq[uint64] {
+// keysOf returns the keys that have a row, in order. A nil page has none.
+func keysOf[T any](p *page[T]) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
 		if p == nil {
 			return
 		}
 		for i, word := range p.present {
 			for ; word != 0; word &= word - 1 {
-				if !yield(p.key(i*64 + bits.TrailingZeros64(word))) {
+				if !yield(keyAt(p, i*64+bits.TrailingZeros64(word))) {
 					return
 				}
 			}
@@ -70,35 +73,35 @@ func (p *page[T]) keys() iter.Seq[uint64] {
 }
 
 // lastKey returns the highest key that has a row.
-func (p *page[T]) lastKey() uint64 {
+func lastKey[T any](p *page[T]) uint64 {
 	i := len(p.present) - 1
 	for p.present[i] == 0 {
 		i--
 	}
-	return p.key(i*64 + bits.Len64(p.present[i]) - 1)
+	return keyAt(p, i*64+bits.Len64(p.present[i])-1)
 }
 
 // pageOf returns the page of a key, or nil.
-func (t *table[T]) pageOf(key uint64) *page[T] {
+func pageOf[T row[T]](t *table[T], key uint64) *page[T] {
 	if p := t.recent; p != nil && p.number == pageNumber(key) {
 		return p
 	}
 	return t.pages[pageNumber(key)]
 }
 
-// find returns the row of a key, or nil.
-func (t *table[T]) find(key uint64) *T {
-	p := t.pageOf(key)
-	if p == nil || !p.has(slotOf(key)) {
+// findRow returns the row of a key, or nil.
+func findRow[T row[T]](t *table[T], key uint64) *T {
+	p := pageOf(t, key)
+	if p == nil || !hasRow(p, slotOf(key)) {
 		return nil
 	}
-	t.use(p)
+	usePage(t, p)
 	return &p.rows[slotOf(key)]
 }
 
-// add returns the row of a key. A new one has the zero value.
-func (t *table[T]) add(key uint64) *T {
-	p, slot := t.pageOf(key), slotOf(key)
+// addRow returns the row of a key. A new one has the zero value.
+func addRow[T row[T]](t *table[T], key uint64) *T {
+	p, slot := pageOf(t, key), slotOf(key)
 	if p == nil {
 		if t.pages == nil {
 			t.pages = make(map[uint64]*page[T])
@@ -106,47 +109,47 @@ func (t *table[T]) add(key uint64) *T {
 		p = &page[T]{number: pageNumber(key)}
 		t.pages[p.number] = p
 	}
-	t.use(p)
+	usePage(t, p)
 	p.present[slot/64] |= 1 << (slot % 64)
 	return &p.rows[slot]
 }
 
-// remove removes the row of a key, if there is one.
-func (t *table[T]) remove(key uint64) {
-	r := t.find(key)
+// removeRow removes the row of a key, if there is one.
+func removeRow[T row[T]](t *table[T], key uint64) {
+	r := findRow(t, key)
 	if r == nil {
 		return
 	}
 	var zero T
 	p, slot := t.recent, slotOf(key)
 	*r = zero
-	if p.present[slot/64] &^= 1 << (slot % 64); p.isEmpty() {
-		t.removePage(p)
+	if p.present[slot/64] &^= 1 << (slot % 64); isEmpty(p) {
+		removePage(t, p)
 	}
 }
 
-func (t *table[T]) removePage(p *page[T]) {
+func removePage[T row[T]](t *table[T], p *page[T]) {
 	delete(t.pages, p.number)
-	t.leaveOpen(p)
+	leaveOpen(t, p)
 }
 
 // leaveOpen takes a page off the list of open ones.
-func (t *table[T]) leaveOpen(p *page[T]) {
+func leaveOpen[T row[T]](t *table[T], p *page[T]) {
 	t.open = slices.DeleteFunc(t.open, func(q *page[T]) bool { return q == p })
 	if t.recent == p {
 		t.recent = nil
 	}
 }
 
-// use opens a page. If too many are open, it packs the one that has been idle the longest.
-func (t *table[T]) use(p *page[T]) {
+// usePage opens a page. If too many are open, it packs the one that has been idle the longest.
+func usePage[T row[T]](t *table[T], p *page[T]) {
 	if p == t.recent {
 		return
 	}
 	if p.rows == nil {
 		if len(t.open) >= openMax {
 			idle := slices.MinFunc(t.open, func(a, b *page[T]) int { return cmp.Compare(a.used, b.used) })
-			t.leaveOpen(idle)
+			leaveOpen(t, idle)
 			pack(idle)
 		}
 		unpack(p)
@@ -158,7 +161,7 @@ func (t *table[T]) use(p *page[T]) {
 
 func pack[T row[T]](p *page[T]) {
 	to := packer{packed: packed{data: make([]byte, 0, 16*len(p.rows))}}
-	for key := range p.keys() {
+	for key := range keysOf(p) {
 		p.rows[slotOf(key)].pack(&to)
 	}
 	p.rows, p.packed = nil, packed{slices.Clone(to.data), to.pointers}
@@ -167,7 +170,7 @@ func pack[T row[T]](p *page[T]) {
 func unpack[T row[T]](p *page[T]) {
 	from := packer{packed: p.packed}
 	p.rows, p.packed = make([]T, 1<<pageBits), packed{}
-	for key := range p.keys() {
+	for key := range keysOf(p) {
 		r := &p.rows[slotOf(key)]
 		*r = (*r).unpack(&from, key)
 	}

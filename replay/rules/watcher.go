@@ -68,7 +68,7 @@ type address struct {
 
 // subject returns a machine, or nil if no rule needs it.
 func (w *Watcher) subject(id sm.ID) subject {
-	if at := w.logged.find(uint64(id)); at != nil {
+	if at := findRow(&w.logged, uint64(id)); at != nil {
 		if x := at.node.log.find(at.index); x != nil && x.id == id {
 			return x
 		}
@@ -79,7 +79,7 @@ func (w *Watcher) subject(id sm.ID) subject {
 // release drops the machine of an entry.
 func (w *Watcher) release(x *entry) {
 	delete(w.machines, x.id)
-	w.logged.remove(uint64(x.id))
+	removeRow(&w.logged, uint64(x.id))
 }
 
 // NewWatcher returns a Watcher for a new run.
