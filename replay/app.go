@@ -92,7 +92,7 @@ func (v View) AfterApply(node string, index uint64) (then View, hash string, ok 
 	if l.life == nil {
 		return v, "", false
 	}
-	all := stepsBefore(l.app.hashed.all(), v.n)
+	all := stepsBefore(items(&l.app.hashed), v.n)
 	i, ok := slices.BinarySearchFunc(all, index, func(s step[*Machine], index uint64) int { return cmp.Compare(s.value.key.Index, index) })
 	if !ok {
 		return v, "", false
@@ -122,7 +122,7 @@ func (v View) AppState(node string) (s AppState) {
 	if gaps := stepsBefore(h.gaps, v.n); len(gaps) > 0 {
 		since, s.Partial, s.Clipped = gaps[len(gaps)-1].event, true, gaps[len(gaps)-1].value
 	}
-	if all := stepsBefore(h.changes.all(), v.n); len(all) > 0 {
+	if all := stepsBefore(items(&h.changes), v.n); len(all) > 0 {
 		s.Changed = v.t.machine(v.t.Event(int(all[len(all)-1].event)).Machine).model() != catalog.Node
 	}
 	s.Fields = map[string]string{}
@@ -142,7 +142,7 @@ func (h *appHistory) parse(n uint32) {
 	if h.fields == nil {
 		h.fields = map[string][]step[string]{}
 	}
-	for all := stepsBefore(h.changes.all(), n); h.parsed < len(all); h.parsed++ {
+	for all := stepsBefore(items(&h.changes), n); h.parsed < len(all); h.parsed++ {
 		s := all[h.parsed]
 		changes, ok := catalog.ParseChanges(s.value)
 		if _, clipped := catalog.ParseClipped(s.value); !ok || changes.More > 0 {

@@ -7,8 +7,8 @@ const backupsMax = 256
 
 // storesBackup records a snapshot that holds a user's backup.
 func (t *Timeline) storesBackup(m *Machine) {
-	if len(t.backups.all()) < backupsMax {
-		t.backups.append(m)
+	if len(items(&t.backups)) < backupsMax {
+		push(&t.backups, m)
 	}
 }
 
@@ -16,7 +16,7 @@ func (t *Timeline) storesBackup(m *Machine) {
 // out of any node's if n is nil. Its index covers the entry, but its contents are older. undoneOn returns
 // nil if there is no such snapshot after the event since.
 func (v View) undoneOn(n *node, index uint64, since uint32) *Machine {
-	for _, m := range v.t.backups.all() {
+	for _, m := range items(&v.t.backups) {
 		if m.born <= since || m.born >= v.n || n != nil && m.life.node != n {
 			continue
 		}

@@ -31,6 +31,6 @@ func (v View) BatchesFrom(skip int) iter.Seq[[]sm.Event] {
 
 // Commands returns the positions of all commands. The caller must not change the slice.
 func (v View) Commands() []uint32 {
-	all := v.t.commands.all()
+	all := items(&v.t.commands)
 	return all[:before(all, v.n)]
 }

@@ -21,7 +21,7 @@ func (t *Timeline) noteBroken(n int) {
 	}
 	at := uint32(max(0, int(t.rows.length)-1))
 	all := t.watcher.Violations()
-	n = min(n, len(all)-len(t.broken.all()))
+	n = min(n, len(all)-len(items(&t.broken)))
 	for _, v := range all[len(all)-max(0, n):] {
 		t.found(findingOf(v, at))
 	}
@@ -51,7 +51,7 @@ func (v View) BrokenRules() []rules.Violation {
 
 // broken returns the violations at the events so far, and those in the time since the last one.
 func (v View) broken() []brokenAt {
-	n, all := len(v.t.brokenBefore(v.n)), v.t.broken.all()
+	n, all := len(v.t.brokenBefore(v.n)), items(&v.t.broken)
 	for n < len(all) && all[n].event == v.n && all[n].v.At <= v.late && rules.IsLiveness(all[n].v.Rule) {
 		n++
 	}
@@ -75,7 +75,7 @@ func (v View) Ending() []sm.Event {
 
 // brokenBefore returns the violations found before the event at position n.
 func (t *Timeline) brokenBefore(n uint32) []brokenAt {
-	return firstOf(t.broken.all(), n, func(b brokenAt) uint32 { return b.event })
+	return firstOf(items(&t.broken), n, func(b brokenAt) uint32 { return b.event })
 }
 
 // BrokenRules returns the violations found so far, see View.BrokenRules.

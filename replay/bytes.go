@@ -17,7 +17,7 @@ func (m MachineView) payload() payload.Payload { return payload.Of(m.t(), int(m.
 
 // noteSize remembers the size that a command gives its writes, if it is the largest so far.
 func (t *Timeline) noteSize(size quantity.Size, at uint32) {
-	if largest, _ := t.sizes.last(); size > largest.value {
+	if largest, _ := lastItem(&t.sizes); size > largest.value {
 		set(&t.sizes, at, size)
 	}
 }

@@ -47,7 +47,7 @@ func (t *Timeline) noteCatchUp(m *Machine, event uint32) bool {
 	first := !l.accepted && node.Known() && !node.Resumed()
 	restarted := first && commit > q.prev
 	l.accepted = true
-	last, _ := l.catchUps.last()
+	last, _ := lastItem(&l.catchUps)
 	c := last.value
 	if c.First == nil || c.Done() {
 		if !restarted && q.snapshot == 0 && commit < has+farBehind {

@@ -58,7 +58,7 @@ func (l lifeView) cellChange(index uint64) (c Change, ok bool) {
 			c.Event, c.Of = event, m
 		}
 	}
-	for _, s := range l.snapshots.all() {
+	for _, s := range items(&l.snapshots) {
 		if s.event < l.n && s.value.Index >= index {
 			if int(s.event) > c.Event && (lifeView{l.life, s.event}).slot(index) == nil {
 				c.Event, c.Of = int(s.event), nil
@@ -192,7 +192,7 @@ func (t *Timeline) IsSettled(cursor int) bool {
 
 // lastStep returns the position of the last step among n events, or -1.
 func lastStep[T any](steps *list[step[T]], n uint32) int {
-	if all := firstOf(steps.all(), n, func(s step[T]) uint32 { return s.event }); len(all) > 0 {
+	if all := firstOf(items(steps), n, func(s step[T]) uint32 { return s.event }); len(all) > 0 {
 		return int(all[len(all)-1].event)
 	}
 	return -1

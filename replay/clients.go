@@ -25,7 +25,7 @@ func (t *Timeline) noteClient(e *sm.Event, at uint32) {
 	if _, done := catalog.ParseClientDone(e.Text); !ok && !done {
 		return
 	}
-	now, _ := t.running.last()
+	now, _ := lastItem(&t.running)
 	if ok && c.Starts {
 		set(&t.running, at, now.value+1)
 	} else {

@@ -92,7 +92,7 @@ func (v View) newestConfigured(up bool) (newest lifeView) {
 // all nodes are starting, and have not read their files yet.
 func (v View) configuredBefore() (newest lifeView) {
 	for l := range v.eachLife {
-		for _, earlier := range slices.Backward(l.node.lives.all()) {
+		for _, earlier := range slices.Backward(items(&l.node.lives)) {
 			old := lifeView{earlier.value, v.n}
 			if m := old.membersNow(); earlier.event < v.n && m != nil && m.Index > 0 {
 				if newest.life == nil || v.configuredLater(old, newest) {

@@ -44,7 +44,7 @@ func (v View) CutOff(node string) bool {
 // cuts returns the links that were cut. It keeps the newest answer, because a frame asks for every
 // pair of nodes.
 func (v View) cuts() *cutSet {
-	all := v.t.cutting.all()
+	all := items(&v.t.cutting)
 	all = all[:before(all, v.n)]
 	if len(all) == 0 {
 		return &noCuts

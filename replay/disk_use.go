@@ -24,8 +24,8 @@ func (t *Timeline) noteDisk(m *Machine, event uint32, change int32) {
 }
 
 func addUse(uses *list[use], at sm.Time, event uint32, change int32) {
-	last, _ := uses.last()
-	uses.append(use{at, last.waitedUntil(at), max(0, last.open+change), event})
+	last, _ := lastItem(uses)
+	push(uses, use{at, last.waitedUntil(at), max(0, last.open+change), event})
 }
 
 func (u use) waitedUntil(at sm.Time) sm.Time {
@@ -52,7 +52,7 @@ func (v View) DiskTime(node string, from, to sm.Time) sm.Time {
 }
 
 func (v View) uses(all *list[use]) []use {
-	return firstOf(all.all(), v.n, func(u use) uint32 { return u.event })
+	return firstOf(items(all), v.n, func(u use) uint32 { return u.event })
 }
 
 // usesUntil returns how many uses are at or before a time.
@@ -70,10 +70,10 @@ func (v View) Pauses(node string, from, to sm.Time) (all Holds) {
 		return nil
 	}
 	at := func(event uint32) sm.Time { return v.t.rows.at(event).at }
-	lives := firstOf(n.lives.all(), v.n, func(s step[*life]) uint32 { return s.event })
+	lives := firstOf(items(&n.lives), v.n, func(s step[*life]) uint32 { return s.event })
 	first := sort.Search(len(lives), func(i int) bool { return at(lives[i].event) > from })
 	for k := max(0, first-1); k < len(lives) && at(lives[k].event) < to; k++ {
-		steps := firstOf(lives[k].value.pauses.all(), v.n, func(s step[bool]) uint32 { return s.event })
+		steps := firstOf(items(&lives[k].value.pauses), v.n, func(s step[bool]) uint32 { return s.event })
 		next := sort.Search(len(steps), func(i int) bool { return at(steps[i].event) > from })
 		for i := max(0, next-1); i < len(steps) && at(steps[i].event) < to; i++ {
 			if !steps[i].value {

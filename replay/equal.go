@@ -50,7 +50,7 @@ func (v View) SameTermDifference(a, b string, first, last uint64) (x, y *Machine
 	if l.life == nil || m.life == nil {
 		return nil, nil
 	}
-	for _, index := range v.t.twins.all() {
+	for _, index := range items(&v.t.twins) {
 		if index < first || index > last || x != nil && index >= x.key.Index {
 			continue
 		}
@@ -66,8 +66,8 @@ const twinsMax = 64
 
 // noteTwin remembers the index of a new entry if another one of the same term has other contents.
 func (t *Timeline) noteTwin(m *Machine) {
-	if m.key.older != nil && !m.same(m.key.older) && len(t.twins.all()) < twinsMax {
-		t.twins.append(m.key.Index)
+	if m.key.older != nil && !m.same(m.key.older) && len(items(&t.twins)) < twinsMax {
+		push(&t.twins, m.key.Index)
 	}
 }
 

@@ -78,7 +78,7 @@ func (v View) CommittedInstead(entry *Machine) *Machine {
 		return nil
 	}
 	for _, n := range v.t.roster.Load().nodes {
-		for _, life := range n.lives.all() {
+		for _, life := range items(&n.lives) {
 			l := lifeView{life.value, v.n}
 			// Of the committed entries up to this one, the last has the highest term.
 			last := min(entry.key.Index, max(l.highestCommit(), stepAt(&l.compacts, v.n)))
@@ -290,7 +290,7 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 // hasRead reports whether the node has read its log since it started: it found an entry or a
 // snapshot, or a user wrote the files.
 func (l lifeView) hasRead() bool {
-	if lasts := l.log.lasts.all(); len(lasts) > 0 && lasts[0].event < l.n || l.covered() > 0 {
+	if lasts := items(&l.log.lasts); len(lasts) > 0 && lasts[0].event < l.n || l.covered() > 0 {
 		return true
 	}
 	m, ok := l.machine()
@@ -308,7 +308,7 @@ func (v View) installed(n *node, index uint64) (all []MachineView) {
 	if k == nil {
 		return nil
 	}
-	machines := born(k.machines.all(), v.n)
+	machines := born(items(&k.machines), v.n)
 	for i := len(machines) - 1; i >= 0 && len(all) < installsMax && len(machines)-i < installsBack; i-- {
 		r := MachineView{machines[i], v.n}
 		if (n == nil || r.life.node == n) && r.key != nil && r.key.Index >= index && catalog.ParseLabel(r.label).Form == catalog.LabelSentBy && r.StateName() == catalog.Done {

@@ -12,7 +12,7 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	c := recorded.Parse(t, e.Text)
 	switch typed := c.Typed.(type) {
 	case grammar.Cut, grammar.Heal:
-		t.cutting.append(at)
+		push(&t.cutting, at)
 	case grammar.Bandwidth:
 		recorded.AddBandwidth(t, int(at), typed)
 	case grammar.Write:
@@ -27,7 +27,7 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 		}
 	}
 	if c.Class == grammar.FaultClass {
-		t.faults.append(at)
+		push(&t.faults, at)
 	}
 	t.live.calm.command(e, c)
 }
@@ -35,12 +35,12 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 // Faults returns the positions of the commands that inject a fault, such as cut and freeze, without refused ones.
 // The caller must not change the slice.
 func (v View) Faults() []uint32 {
-	all := v.t.faults.all()
+	all := items(&v.t.faults)
 	return all[:before(all, v.n)]
 }
 
 // CutCommands returns the positions of the commands cut and heal. Only they change IsCut. The caller must not change the slice.
 func (v View) CutCommands() []uint32 {
-	all := v.t.cutting.all()
+	all := items(&v.t.cutting)
 	return all[:before(all, v.n)]
 }

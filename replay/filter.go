@@ -30,7 +30,7 @@ func (t *Timeline) ParseFilter(text string) (Filter, error) {
 // Scope returns the names that conditions about this timeline may use.
 func (t *Timeline) Scope() cond.Scope {
 	s := cond.Scope{Nodes: t.nodeNames()}
-	for _, k := range t.kindList.all() {
+	for _, k := range items(&t.kindList) {
 		kind := cond.Kind{Name: k.spec.Name}
 		for _, state := range k.spec.States {
 			kind.States = append(kind.States, state.Name)
@@ -43,7 +43,7 @@ func (t *Timeline) Scope() cond.Scope {
 // nodeNames returns the nodes of all events in order, and then those that have not started. It is
 // nil if there are none.
 func (t *Timeline) nodeNames() (names []string) {
-	for _, p := range t.places.all() {
+	for _, p := range items(&t.places) {
 		if p.node != "" && !slices.Contains(names, p.node) {
 			names = append(names, p.node)
 		}

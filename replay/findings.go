@@ -14,11 +14,11 @@ func findingOf(v rules.Violation, event uint32) keyframe.Finding {
 
 // found keeps a finding.
 func (t *Timeline) found(f keyframe.Finding) {
-	t.findings.append(f)
+	push(&t.findings, f)
 	if f.Violation != nil {
 		v := *f.Violation
 		v.Overridden, v.App = f.Overridden, f.App
-		t.broken.append(brokenAt{uint32(f.Event), v})
+		push(&t.broken, brokenAt{uint32(f.Event), v})
 		t.markNotable(uint32(f.Event))
 	}
 	if d := f.Divergence; d != nil {
@@ -29,7 +29,7 @@ func (t *Timeline) found(f keyframe.Finding) {
 }
 
 func (t asWindow) Know(found []keyframe.Finding) {
-	t.known = found[min(len(t.findings.all()), len(found)):]
+	t.known = found[min(len(items(&t.findings)), len(found)):]
 }
 
 // recall keeps the known findings before a position.

@@ -50,10 +50,10 @@ const (
 // are no events for the entries of a node that has never started.
 func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
 	node, _, ok := catalog.ParseForged(e.Text)
-	if !ok || len(t.forgedLogs.all()) == forgedLogsMax {
+	if !ok || len(items(&t.forgedLogs)) == forgedLogsMax {
 		return
 	}
-	t.forgedLogs.append(forgedLog{at, node, parseForged(e.Text)})
+	push(&t.forgedLogs, forgedLog{at, node, parseForged(e.Text)})
 }
 
 func parseForged(note string) *ForgedLog {
@@ -102,7 +102,7 @@ func forgedTerms(text string, n int) (terms []uint64) {
 
 // ForgedLog returns the log on the disk of a node that has never started.
 func (v View) ForgedLog(node string) ForgedLog {
-	all := v.t.forgedLogs.all()
+	all := items(&v.t.forgedLogs)
 	for i := len(all) - 1; i >= 0 && v.life(node).life == nil; i-- {
 		if all[i].event < v.n && all[i].node == node {
 			return *all[i].log

@@ -31,12 +31,12 @@ const (
 )
 
 func (g *group) change(event uint32, from, to sm.State) {
-	if len(g.changes.all())%changesPerMark == 0 {
+	if len(items(&g.changes))%changesPerMark == 0 {
 		for i := range g.tally {
-			g.marks.append(g.tally[i].Load())
+			push(&g.marks, g.tally[i].Load())
 		}
 	}
-	g.changes.append(change{event, from, to})
+	push(&g.changes, change{event, from, to})
 	if from != noState {
 		g.tally[from].Add(-1)
 	}
@@ -55,15 +55,15 @@ func (g *group) count(s sm.State, n uint32) int {
 // The writer stores a change before the tally. So if no change is too new, the tally is not too new either.
 func (g *group) changed(s sm.State, n uint32) int {
 	now := g.tally[s].Load()
-	if last, ok := g.changes.last(); !ok || last.event < n {
+	if last, ok := lastItem(&g.changes); !ok || last.event < n {
 		return int(now)
 	}
-	changes := firstOf(g.changes.all(), n, func(c change) uint32 { return c.event })
+	changes := firstOf(items(&g.changes), n, func(c change) uint32 { return c.event })
 	if len(changes) == 0 {
 		return 0
 	}
 	mark := (len(changes) - 1) / changesPerMark
-	sum := int(g.marks.all()[mark*len(g.tally)+int(s)])
+	sum := int(items(&g.marks)[mark*len(g.tally)+int(s)])
 	for _, c := range changes[mark*changesPerMark:] {
 		if c.to == s {
 			sum++

@@ -21,7 +21,7 @@ func (v View) Instants() int {
 	if v.Events() < o.Events { // a window can only estimate that
 		return int(uint64(o.Instants) * uint64(v.n) / uint64(o.Events))
 	}
-	return o.Instants + before(v.t.instants.all(), v.n)
+	return o.Instants + before(items(&v.t.instants), v.n)
 }
 
 // AtInstant returns the view after that many instants.
@@ -30,7 +30,7 @@ func (t *Timeline) AtInstant(n int) View {
 	if n < o.Instants {
 		return t.At(int(uint64(o.Events) * uint64(n) / uint64(o.Instants)))
 	}
-	if starts := t.instants.all(); n-o.Instants < len(starts) {
+	if starts := items(&t.instants); n-o.Instants < len(starts) {
 		return t.At(int(starts[n-o.Instants]))
 	}
 	return t.View()
@@ -93,7 +93,7 @@ func (r *rows) visibleFrom(i, n int) int {
 		if i == n {
 			return -1
 		}
-		loud := r.loud.all()
+		loud := items(&r.loud)
 		k, _ := slices.BinarySearch(loud, uint32(i>>chunkBits))
 		if k == len(loud) {
 			return -1
@@ -112,7 +112,7 @@ func (r *rows) visibleBefore(i int) int {
 				return i - 1
 			}
 		}
-		loud := r.loud.all()
+		loud := items(&r.loud)
 		k, _ := slices.BinarySearch(loud, uint32(i>>chunkBits))
 		if k == 0 {
 			return -1
@@ -171,7 +171,7 @@ func (t *Timeline) NextWrite(cursor, dir int) (next *Machine) {
 		if k == nil {
 			continue
 		}
-		all := born(k.machines.all(), n)
+		all := born(items(&k.machines), n)
 		if dir >= 0 {
 			i := len(born(all, uint32(max(0, min(cursor, int(n))))))
 			if i < len(all) && (next == nil || all[i].born < next.born) {

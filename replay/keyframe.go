@@ -49,8 +49,8 @@ func (t asWindow) Keyframe() (k keyframe.Keyframe, ok bool) {
 		}
 		k.Carried[i] = c
 	}
-	for _, kind := range t.kindList.all() {
-		for _, g := range kind.groups.all() {
+	for _, kind := range items(&t.kindList) {
+		for _, g := range items(&kind.groups) {
 			tally := keyframe.Tally{Kind: kind.Name(), Node: g.node}
 			for s := range g.tally {
 				tally.States = append(tally.States, g.count(sm.State(s), v.n))
@@ -75,7 +75,7 @@ func (v View) factsOf(l lifeView, carried []uint32) keyframe.Life {
 		Positions: stepsAmong(l.positionSteps(), carried, itself),
 		Members:   stepsAmong(l.memberSteps(), carried, (*Members).String),
 	}
-	if s, ok := l.catchUps.last(); ok {
+	if s, ok := lastItem(&l.catchUps); ok {
 		c := keyframe.CatchUp{First: s.value.First.ID(), Last: s.value.Last.ID(), From: s.value.From, Has: s.value.Has, Commit: s.value.Commit}
 		if s.value.Start != nil {
 			c.Start = s.value.Start.ID()
@@ -95,7 +95,7 @@ func itself[T any](v T) T { return v }
 func stepsAmong[T, S any](lists map[string]*list[step[T]], carried []uint32, stored func(T) S) map[string][]keyframe.Step[S] {
 	all := map[string][]keyframe.Step[S]{}
 	for name, steps := range lists {
-		for _, s := range steps.all() {
+		for _, s := range items(steps) {
 			if _, ok := slices.BinarySearch(carried, s.event); ok {
 				all[name] = append(all[name], keyframe.Step[S]{Event: int(s.event), Value: stored(s.value)})
 			}
@@ -150,7 +150,7 @@ func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 	}
 	set(&t.retrying, uint32(k.Events-1), uint32(len(t.awaited)))
 	for _, reason := range k.Reasons {
-		t.reasons.append(reason)
+		push(&t.reasons, reason)
 	}
 	t.damaged.Store(int64(k.LeftOut))
 	t.EndInstant()
@@ -221,7 +221,7 @@ func (t *Timeline) restore(l lifeView, f keyframe.Life) bool {
 
 // restore replaces the changes so far with their result.
 func (h *appHistory) restore(state keyframe.App, event uint32) {
-	h.parsed, h.fields = len(h.changes.all()), map[string][]step[string]{}
+	h.parsed, h.fields = len(items(&h.changes)), map[string][]step[string]{}
 	for path, value := range state.Fields {
 		h.fields[path] = []step[string]{{event, value}}
 	}

@@ -81,7 +81,7 @@ func (k *Kind) Is(s sm.State, flags sm.Flags) bool {
 }
 
 // Machines returns how many machines of the kind were born.
-func (k *Kind) Machines() int { return len(k.machines.all()) + k.skipped.count }
+func (k *Kind) Machines() int { return len(items(&k.machines)) + k.skipped.count }
 
 // AddKinds defines kinds. A timeline ignores machines of unknown kinds. Defining a kind again with
 // the same states is fine. At the first kind that is not valid, AddKinds stops and returns
@@ -127,14 +127,14 @@ func (t *Timeline) addKind(kinds map[string]*Kind, spec sm.KindSpec) error {
 		}
 	}
 	kinds[spec.Name] = k
-	t.kindList.append(k)
+	push(&t.kindList, k)
 	return nil
 }
 
 // HasRoles reports whether the run says which role, which term and which log each node has. Server logs do not, and neither
 // does a trace of dqlite without the lines of its raft.
 func (t *Timeline) HasRoles() bool {
-	return len(t.kindList.all()) == 0 || t.Kind(catalog.Node.Name()) != nil
+	return len(items(&t.kindList)) == 0 || t.Kind(catalog.Node.Name()) != nil
 }
 
 func sameStates(a, b []sm.StateSpec) bool {
@@ -151,14 +151,14 @@ func (k *Kind) on(node string) *group {
 	if !ok {
 		g = &group{kind: k, node: node, tally: make([]atomic.Int32, len(k.spec.States))}
 		k.byNode[node] = g
-		k.groups.append(g)
+		push(&k.groups, g)
 	}
 	return g
 }
 
 // group returns the group of the kind's machines on a node, or nil.
 func (k *Kind) group(node string) *group {
-	for _, g := range k.groups.all() {
+	for _, g := range items(&k.groups) {
 		if g.node == node {
 			return g
 		}

@@ -11,16 +11,18 @@ import (
 // below the length never change, and the length is stored after the element. The zero list is
 // empty.
 //
-// Each package that imports this one compiles all methods again, for each T. So there are few, and back is no
-// atomic.Pointer, which would bring its own.
+// A list has functions instead of methods, to keep the build fast. Go compiles the methods of a
+// generic type again, for each T, in every package that can reach the type. Unexported fields count,
+// so that is every package that mentions a View. A function is only compiled where it is called.
+// For the same reason, back is not an atomic.Pointer.
 type list[T any] struct {
 	back   unsafe.Pointer // to a []T as long as it has room; only accessed atomically
 	length atomic.Uint32
 }
 
-// all returns the elements so far. The caller must not change them. Later elements do not appear
+// items returns the elements so far. The caller must not change them. Later elements do not appear
 // in the slice.
-func (l *list[T]) all() []T {
+func items[T any](l *list[T]) []T {
 	n := l.length.Load() // before back: a newer back is never shorter
 	if n == 0 {
 		return nil
@@ -28,9 +30,9 @@ func (l *list[T]) all() []T {
 	return (*(*[]T)(atomic.LoadPointer(&l.back)))[:n:n]
 }
 
-// last returns the newest element, and whether there is one.
-func (l *list[T]) last() (v T, ok bool) {
-	if all := l.all(); len(all) > 0 {
+// lastItem returns the newest element, and whether there is one.
+func lastItem[T any](l *list[T]) (v T, ok bool) {
+	if all := items(l); len(all) > 0 {
 		return all[len(all)-1], true
 	}
 	return v, false
@@ -39,7 +41,8 @@ func (l *list[T]) last() (v T, ok bool) {
 // A list doubles while it is shorter than listShort. Then it grows by a fifth, to save memory.
 const listShort = 1024
 
-func (l *list[T]) append(v T) {
+// push appends an element.
+func push[T any](l *list[T], v T) {
 	n, back := l.length.Load(), (*[]T)(atomic.LoadPointer(&l.back))
 	if back == nil || int(n) == len(*back) {
 		room := max(4, 2*int(n))
@@ -65,14 +68,14 @@ type step[T any] struct {
 
 // stepAt returns the value after n events, or the zero value if there was none yet.
 func stepAt[T any](steps *list[step[T]], n uint32) (v T) {
-	if all := firstOf(steps.all(), n, func(s step[T]) uint32 { return s.event }); len(all) > 0 {
+	if all := firstOf(items(steps), n, func(s step[T]) uint32 { return s.event }); len(all) > 0 {
 		return all[len(all)-1].value
 	}
 	return v
 }
 
 // set appends a step. If an event sets a value twice, only the second one is ever seen.
-func set[T any](steps *list[step[T]], event uint32, v T) { steps.append(step[T]{event, v}) }
+func set[T any](steps *list[step[T]], event uint32, v T) { push(steps, step[T]{event, v}) }
 
 // before returns how many of the ascending positions are below n.
 func before(positions []uint32, n uint32) int {
@@ -95,7 +98,7 @@ func firstOf[T any](all []T, n uint32, event func(T) uint32) []T {
 
 // inserted returns a new list with l's elements and v at position at.
 func inserted[T any](l *list[T], at int, v T) *list[T] {
-	all := slices.Insert(slices.Clone(l.all()), at, v)
+	all := slices.Insert(slices.Clone(items(l)), at, v)
 	more := &list[T]{back: unsafe.Pointer(&all)}
 	more.length.Store(uint32(len(all)))
 	return more

@@ -73,7 +73,7 @@ func (l *life) entryBorn(m *Machine, event uint32) {
 	if !r.gone() && l.log.place(m) {
 		m.key.gone.Store(never)
 		if len(l.log.now) == 0 && len(l.log.forgotten.now) == 0 && m.key.Index > 0 { // the entries before the first one were compacted
-			untracked, _ := l.untrackeds.last()
+			untracked, _ := lastItem(&l.untrackeds)
 			l.compact(event, cmp.Or(untracked.value.First, m.key.Index)-1)
 		}
 		l.log.insert(m, event)
@@ -86,7 +86,7 @@ func (l *life) entryMoved(m *Machine, to role, event uint32) {
 	index := m.key.Index
 	switch to {
 	case roleApplied:
-		if applied, ok := l.applies.last(); !ok || index >= applied.value.key.Index {
+		if applied, ok := lastItem(&l.applies); !ok || index >= applied.value.key.Index {
 			set(&l.applies, event, m)
 		}
 		l.commit(event, index)
@@ -126,7 +126,7 @@ func (l *life) compact(event uint32, index uint64) { raise(&l.compacts, event, i
 
 // raise sets a value that only grows.
 func raise(steps *list[step[uint64]], event uint32, to uint64) {
-	if s, _ := steps.last(); s.value < to {
+	if s, _ := lastItem(steps); s.value < to {
 		set(steps, event, to)
 	}
 }
@@ -138,7 +138,7 @@ func (g *log) place(m *Machine) bool {
 		old = new(list[cell])
 		g.cells.Store(old)
 	}
-	cells := old.all()
+	cells := items(old)
 	i, n := len(cells), len(cells)
 	if n > 0 && cells[n-1].index >= m.key.Index {
 		i = cellAt(cells, m.key.Index)
@@ -154,7 +154,7 @@ func (g *log) place(m *Machine) bool {
 	}
 	m.key.top.Store(m)
 	if i == n {
-		old.append(cell{m.key.Index, m})
+		push(old, cell{m.key.Index, m})
 		return true
 	}
 	g.late++
@@ -209,10 +209,10 @@ func (g *log) ends(event uint32) {
 	if old := g.forgotten.now; len(old) > 0 && (first == 0 || old[0].First < first) {
 		first = old[0].First
 	}
-	if s, ok := g.firsts.last(); !ok || s.value != first {
+	if s, ok := lastItem(&g.firsts); !ok || s.value != first {
 		set(&g.firsts, event, first)
 	}
-	if s, ok := g.lasts.last(); !ok || s.value != last {
+	if s, ok := lastItem(&g.lasts); !ok || s.value != last {
 		set(&g.lasts, event, last)
 	}
 }

@@ -94,7 +94,7 @@ func (l lifeView) cell(index uint64) *cell {
 	if cells == nil {
 		return nil
 	}
-	all := cells.all()
+	all := items(cells)
 	i := cellAt(all, index)
 	if i == len(all) || all[i].index != index {
 		return nil
@@ -115,7 +115,7 @@ func (l lifeView) entries() cursor {
 	if last == nil {
 		return cursor{}
 	}
-	cells := l.log.cells.Load().all()
+	cells := items(l.log.cells.Load())
 	from := cellAt(cells, stepAt(&l.log.firsts, l.n))
 	to := cellAt(cells, last.key.Index) + 1
 	return cursor{cells: cells[from:to], n: l.n}

@@ -138,7 +138,7 @@ func (l *life) installMembers(restore MachineView, event uint32) {
 		if sender.life == nil {
 			continue
 		}
-		for _, s := range slices.Backward(sender.members.newest.all()) {
+		for _, s := range slices.Backward(items(&sender.members.newest)) {
 			installed := catalog.Config{Index: s.value.Index, Members: restore.Text(catalog.AttrConfiguration)}
 			if installed.Index <= restore.key.Index && installed.String() == s.value.String() {
 				set(&l.members.newest, event, s.value)
@@ -160,7 +160,7 @@ func (l lifeView) membersNow() *Members {
 // added returns the newest configuration after an event that added the peer to the cluster, as the
 // node saw it, and the position of the event that says so.
 func (l lifeView) added(peer string, after uint32) (index uint64, at uint32, ok bool) {
-	all := l.members.newest.all()
+	all := items(&l.members.newest)
 	for i := len(all) - 1; i > 0 && all[i].event > after; i-- {
 		if s := all[i]; s.event < l.n && s.value.Of(peer) != Outside && all[i-1].value.Of(peer) == Outside {
 			return s.value.Index, s.event, true

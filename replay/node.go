@@ -101,7 +101,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 	if l := t.lives[no]; l != nil {
 		return l
 	}
-	p := t.places.all()[no]
+	p := items(&t.places)[no]
 	r := t.roster.Load()
 	n := r.find(p.node)
 	if n == nil {
@@ -110,7 +110,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 	}
 	l := &life{node: n, number: p.life, place: no}
 	t.lives[no] = l
-	if newest, ok := n.lives.last(); !ok || newest.value.number < l.number {
+	if newest, ok := lastItem(&n.lives); !ok || newest.value.number < l.number {
 		if ok {
 			l.inherit(newest.value, event)
 		}
@@ -124,7 +124,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 func (l *life) inherit(old *life, event uint32) {
 	l.foundTerm = lifeView{old, event}.term()
 	l.saved = old.saved
-	if s, ok := old.snapshots.last(); ok {
+	if s, ok := lastItem(&old.snapshots); ok {
 		l.save(s.value)
 	}
 	l.showSaved(event)
@@ -147,7 +147,7 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 		l := &life{node: old.node, number: old.number, place: no}
 		t.lives[no] = l
 		set(&l.node.lives, event, l)
-		if m, ok := old.machines.last(); ok {
+		if m, ok := lastItem(&old.machines); ok {
 			set(&l.machines, event, m.value)
 		}
 		set(&l.snapshots, event, snapshot)
@@ -180,7 +180,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		t.willRetry(m, e.Key, event)
 		return
 	}
-	if newest, _ := m.life.machines.last(); newest.value != m {
+	if newest, _ := lastItem(&m.life.machines); newest.value != m {
 		return
 	}
 	switch e.Key {
@@ -197,7 +197,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	case catalog.AttrRaftLastIndex:
 		set(&m.life.raftLasts, event, catalog.Position{Index: uint64(max(e.Num, 0))})
 	case catalog.AttrRaftLastTerm:
-		if b, ok := m.life.raftLasts.last(); ok {
+		if b, ok := lastItem(&m.life.raftLasts); ok {
 			set(&m.life.raftLasts, event, catalog.Position{Term: uint64(max(e.Num, 0)), Index: b.value.Index})
 		}
 	case catalog.AttrAddress:

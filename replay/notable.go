@@ -83,14 +83,14 @@ func isNotable(k *Kind, e *sm.Event) bool {
 //     The gaps of sampling are not notable.
 //   - in server logs: the leader changes, or a line shows a change or a problem
 func (t *Timeline) IsNotable(i int) bool {
-	_, ok := slices.BinarySearch(t.notable.all(), uint32(i))
+	_, ok := slices.BinarySearch(items(&t.notable), uint32(i))
 	return ok && i >= 0
 }
 
 // NextNotable returns the position of the next notable event after i. If dir is negative, it
 // returns the previous one before i. It returns -1 if there is none.
 func (t *Timeline) NextNotable(i, dir int) int {
-	all := t.notable.all()
+	all := items(&t.notable)
 	if events := t.length.Load(); len(all) > 0 && all[len(all)-1] >= events {
 		all = all[:before(all, events)]
 	}
@@ -108,7 +108,7 @@ func (t *Timeline) NextNotable(i, dir int) int {
 
 // markNotable adds the newest event to the notable ones, or the one that comes next.
 func (t *Timeline) markNotable(at uint32) {
-	if last, ok := t.notable.last(); !ok || last < at {
-		t.notable.append(at)
+	if last, ok := lastItem(&t.notable); !ok || last < at {
+		push(&t.notable, at)
 	}
 }

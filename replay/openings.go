@@ -39,12 +39,12 @@ const stepsPerMark = 64
 
 // turn notes that m opened or closed at an event.
 func (o *openings) turn(event uint32, m *Machine, open bool) {
-	if n := len(o.steps.all()); n-o.marked >= max(stepsPerMark, 2*len(o.open)) {
+	if n := len(items(&o.steps)); n-o.marked >= max(stepsPerMark, 2*len(o.open)) {
 		ids := make([]uint32, len(o.open))
 		for i, m := range o.open {
 			ids[i] = m.id
 		}
-		o.marks.append(openMark{n, ids})
+		push(&o.marks, openMark{n, ids})
 		o.marked = n
 	}
 	if open {
@@ -57,12 +57,12 @@ func (o *openings) turn(event uint32, m *Machine, open bool) {
 		o.open[end] = nil
 		o.open = o.open[:end]
 	}
-	o.steps.append(opening{event, m.id, uint32(len(o.open))})
+	push(&o.steps, opening{event, m.id, uint32(len(o.open))})
 }
 
 // before returns the steps before event n.
 func (o *openings) before(n uint32) []opening {
-	return firstOf(o.steps.all(), n, func(s opening) uint32 { return s.event })
+	return firstOf(items(&o.steps), n, func(s opening) uint32 { return s.event })
 }
 
 // count returns how many machines were open after n events.
@@ -81,7 +81,7 @@ func (o *openings) set(n uint32) []uint32 {
 		return nil
 	}
 	from, marked := 0, []uint32(nil)
-	marks := o.marks.all()
+	marks := items(&o.marks)
 	k, _ := slices.BinarySearchFunc(marks, len(steps)+1, func(m openMark, n int) int { return cmp.Compare(m.step, n) })
 	if k > 0 {
 		from, marked = marks[k-1].step, marks[k-1].ids

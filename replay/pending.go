@@ -159,9 +159,9 @@ func (m MachineView) continuesAt() sm.Time {
 // first. The caller must not change the slice.
 func (v View) Requests(node, peer string) []*Machine {
 	if l := v.life(node); l.life != nil {
-		for _, to := range l.replications.all() {
+		for _, to := range items(&l.replications) {
 			if to.peer == peer {
-				return born(to.requests.all(), v.n)
+				return born(items(&to.requests), v.n)
 			}
 		}
 	}

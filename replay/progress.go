@@ -41,7 +41,7 @@ type answer struct {
 // Only for the writer.
 func (t *Timeline) replicationTo(m *Machine) *replication {
 	_, peer, _ := m.Ends()
-	for _, p := range m.life.replications.all() {
+	for _, p := range items(&m.life.replications) {
 		if p.peer == peer {
 			return p
 		}
@@ -50,14 +50,14 @@ func (t *Timeline) replicationTo(m *Machine) *replication {
 		return nil
 	}
 	p := &replication{peer: peer}
-	m.life.replications.append(p)
+	push(&m.life.replications, p)
 	return p
 }
 
 // addRequest adds a new request to its replication.
 func (t *Timeline) addRequest(m *Machine) {
 	if p := t.replicationTo(m); p != nil {
-		p.requests.append(m)
+		push(&p.requests, m)
 	}
 }
 
@@ -68,7 +68,7 @@ func (t *Timeline) recordAnswer(m *Machine, state string, at uint32) {
 		return
 	}
 	q := MachineView{m, at + 1}.request()
-	last, _ := p.answers.last()
+	last, _ := lastItem(&p.answers)
 	now := answer{q.term, 0, t.rows.at(at).at, at, last.value.matched}
 	if last.value.term == q.term {
 		now.match = last.value.match
@@ -129,7 +129,7 @@ func (v View) Progress(leader, peer string) (p Progress) {
 	}
 	var since uint32 // nothing before this event counts
 	p.Next, since = v.firstNext(l, peer)
-	for _, to := range l.replications.all() {
+	for _, to := range items(&l.replications) {
 		if to.peer == peer {
 			v.progress(&p, to, l.term(), since)
 			if l.promotedSince(peer, stepAt(&to.answers, v.n).matched) {
@@ -155,7 +155,7 @@ func (v View) progress(p *Progress, to *replication, term uint64, since uint32) 
 		p.Next = max(p.Next, p.Match+1)
 	}
 	sure := false // whether Next is final
-	all := born(to.requests.all(), v.n)
+	all := born(items(&to.requests), v.n)
 	closed := 0
 	for i := len(all) - 1; i >= max(0, len(all)-requestsBack) && (closed < closedBack || !sure); i-- {
 		m := MachineView{all[i], v.n}

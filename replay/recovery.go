@@ -35,7 +35,7 @@ func (t *Timeline) RecoveryOf(life *Machine) (r Recovery, ok bool) {
 	l, before := lifeView{m.life, v.n}, View{t: t, n: m.born}
 	var cells []cell
 	if all := l.log.cells.Load(); all != nil {
-		cells = all.all()
+		cells = items(all)
 	}
 	// An entry that is committed implies those before it, and so does the node's old snapshot.
 	known, old := r.Last.Index, l.restoredFirst()
@@ -51,7 +51,7 @@ func (t *Timeline) RecoveryOf(life *Machine) (r Recovery, ok bool) {
 
 // restoredFirst returns the last entry in the snapshot that a life restored before it applied anything, or 0.
 func (l lifeView) restoredFirst() uint64 {
-	if all := l.applies.all(); len(all) > 0 && all[0].value.model() == catalog.Restore {
+	if all := items(&l.applies); len(all) > 0 && all[0].value.model() == catalog.Restore {
 		return all[0].value.key.Index
 	}
 	return 0
@@ -61,13 +61,13 @@ func (l lifeView) restoredFirst() uint64 {
 // themselves do not count.
 func (v View) highestCommit() (index uint64) {
 	var since uint32
-	for _, r := range v.t.recoveries.all() {
+	for _, r := range items(&v.t.recoveries) {
 		if r.born < v.n && v.ranSince(r) {
 			since = r.born
 		}
 	}
 	for _, n := range v.t.roster.Load().nodes {
-		for _, s := range n.lives.all() {
+		for _, s := range items(&n.lives) {
 			if l := (lifeView{s.value, v.n}); s.event < v.n && s.event >= since && l.recovery.Load() == nil {
 				index = max(index, l.highestCommit())
 			}
@@ -78,7 +78,7 @@ func (v View) highestCommit() (index uint64) {
 
 // ranSince reports whether a node's raft has started since a recovery of the node.
 func (v View) ranSince(recovery *Machine) bool {
-	for _, s := range recovery.life.node.lives.all() {
+	for _, s := range items(&recovery.life.node.lives) {
 		if s.event > recovery.born && s.event < v.n && s.value.recovery.Load() == nil {
 			return true
 		}
@@ -91,14 +91,14 @@ const recoveriesMax = 256
 
 // recovered records that a life is a recovery.
 func (t *Timeline) recovered(m *Machine) {
-	if m.life.recovery.Swap(m) == nil && len(t.recoveries.all()) < recoveriesMax {
-		t.recoveries.append(m)
+	if m.life.recovery.Swap(m) == nil && len(items(&t.recoveries)) < recoveriesMax {
+		push(&t.recoveries, m)
 	}
 }
 
 // lastRecovery returns the newest recovery of a node, or of any node if n is nil. It returns nil if there is none.
 func (v View) lastRecovery(n *node) *Machine {
-	all := v.t.recoveries.all()
+	all := items(&v.t.recoveries)
 	for i := len(all) - 1; i >= 0; i-- {
 		if all[i].born < v.n && (n == nil || all[i].life.node == n) {
 			return all[i]

@@ -14,7 +14,7 @@ import (
 
 // takeCommand handles the command at a position.
 func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
-	t.commands.append(at)
+	push(&t.commands, at)
 	t.unproven = nil
 	before, c := View{t: t, n: at}, recorded.Parse(t, e.Text)
 	switch line := before.clusterLine(); {

@@ -69,7 +69,7 @@ func (t *Timeline) registerClient(m *Machine, event uint32, lasts *list[step[*Ma
 	}
 	m.key = t.newKey(catalog.Position{Index: n})
 	t.clients.add(m)
-	if last, ok := lasts.last(); !ok || n >= last.value.key.Index {
+	if last, ok := lastItem(lasts); !ok || n >= last.value.key.Index {
 		set(lasts, event, m)
 	}
 }

@@ -85,19 +85,19 @@ func (r *rows) add(w *row, seq uint64) uint32 {
 	r.length++
 	if ahead := seq - uint64(i); ahead != r.ahead {
 		r.ahead = ahead
-		r.jumps.append(jump{i, seq})
+		push(&r.jumps, jump{i, seq})
 	}
 	if i < r.first {
 		r.carried, r.positions = append(r.carried, *w), append(r.positions, i)
 		return i
 	}
 	if i&(chunkRows-1) == 0 || i == r.first {
-		r.chunks.append(make([]row, chunkRows))
+		push(&r.chunks, make([]row, chunkRows))
 	}
 	*r.at(i) = *w
 	if isVisible(w.typ) {
-		if last, ok := r.loud.last(); !ok || last != i>>chunkBits {
-			r.loud.append(i >> chunkBits)
+		if last, ok := lastItem(&r.loud); !ok || last != i>>chunkBits {
+			push(&r.loud, i>>chunkBits)
 		}
 	}
 	return i
@@ -105,7 +105,7 @@ func (r *rows) add(w *row, seq uint64) uint32 {
 
 // seq returns the number of the event at position i.
 func (r *rows) seq(i uint32) uint64 {
-	jumps := r.jumps.all()
+	jumps := items(&r.jumps)
 	k := sort.Search(len(jumps), func(k int) bool { return jumps[k].row > i })
 	if k == 0 { // before the first event that a keyframe carries
 		return uint64(i) + 1
@@ -123,7 +123,7 @@ func (r *rows) latest(i uint32) sm.Time {
 		}
 		i = r.positions[k-1]
 	}
-	if backs := r.backs.all(); len(backs) > 0 {
+	if backs := items(&r.backs); len(backs) > 0 {
 		k, ok := slices.BinarySearchFunc(backs, i, func(s step[sm.Time], i uint32) int { return cmp.Compare(s.event, i) })
 		if ok {
 			return backs[k].value
@@ -180,14 +180,14 @@ func (t *Timeline) pack(e *sm.Event, place uint16) row {
 func (t *Timeline) Event(i int) sm.Event {
 	w := t.rows.at(uint32(i))
 	if w.bits&rowWhole != 0 {
-		whole := t.rows.whole.all()
+		whole := items(&t.rows.whole)
 		k, _ := slices.BinarySearchFunc(whole, uint32(i), func(e wholeEvent, i uint32) int { return cmp.Compare(e.row, i) })
 		return whole[k].event
 	}
 	if w == &noRow {
 		return sm.Event{Seq: t.rows.seq(uint32(i)), At: t.rows.latest(uint32(i))}
 	}
-	place := &t.places.all()[w.place]
+	place := &items(&t.places)[w.place]
 	e := sm.Event{Seq: t.rows.seq(uint32(i)), At: w.at, Wall: w.wall, Node: place.node, Life: place.life,
 		Type: w.typ, From: w.from, State: w.state, IsText: w.bits&rowIsText != 0, Machine: sm.ID(w.machine)}
 	switch w.typ {
@@ -227,7 +227,7 @@ func (s *stringTable) add(v string) uint32 {
 	if v == "" {
 		return 0
 	}
-	s.list.append(v)
+	push(&s.list, v)
 	return s.list.length.Load()
 }
 

@@ -19,7 +19,7 @@ const (
 func (m *Machine) positions() []uint32 {
 	word := m.run.Load()
 	at := word >> runLengthBits
-	block := m.group.kind.t.runs.blocks.all()[at>>runBlockBits]
+	block := items(&m.group.kind.t.runs.blocks)[at>>runBlockBits]
 	return block[at&(1<<runBlockBits-1):][:word&runLengthMax]
 }
 
@@ -55,8 +55,8 @@ func (r *runs) slice(at uint64, n uint32) []uint32 {
 func (r *runs) reserve(n uint32) uint64 {
 	if int(n) > len(r.free) {
 		block := make([]uint32, max(n, 1<<runBlockBits))
-		r.at = uint64(len(r.blocks.all())) << runBlockBits
-		r.blocks.append(block)
+		r.at = uint64(len(items(&r.blocks))) << runBlockBits
+		push(&r.blocks, block)
 		r.free = block
 	}
 	at := r.at

@@ -98,13 +98,13 @@ func (s *selector) event(at uint32) {
 // index keeps all entries that any node has ever had at some indexes.
 func (s *selector) index(from, to uint64) {
 	for _, n := range s.t.roster.Load().nodes {
-		lives := n.lives.all()
+		lives := items(&n.lives)
 		for _, life := range lives[max(0, len(lives)-rareKept):] {
 			cells := life.value.log.cells.Load()
 			if cells == nil {
 				continue
 			}
-			all := cells.all()
+			all := items(cells)
 			for _, c := range all[cellAt(all, from):] {
 				if c.index > to {
 					break
@@ -127,7 +127,7 @@ func isBusy(k *Kind) bool {
 
 // operations keeps the machines that may still move, and the newest ones of each kind.
 func (s *selector) operations() {
-	for _, k := range s.t.kindList.all() {
+	for _, k := range items(&s.t.kindList) {
 		far := toCauses | toEffects | toCopies
 		if k.model == catalog.Node || k.model == catalog.Replication { // all that happens on a node is their effect
 			far = 0
@@ -140,7 +140,7 @@ func (s *selector) operations() {
 		if far != 0 && !isBusy(k) {
 			far = toCauses
 		}
-		for _, g := range k.groups.all() {
+		for _, g := range items(&k.groups) {
 			s.newest(g, far)
 		}
 	}
@@ -154,7 +154,7 @@ func (s *selector) operations() {
 
 // newest keeps the newest machines of a group, and the late messages in it.
 func (s *selector) newest(g *group, far reach) {
-	all, busy := g.machines.all(), isBusy(g.kind)
+	all, busy := items(&g.machines), isBusy(g.kind)
 	count := rareKept
 	if busy {
 		count = busyKept
@@ -202,7 +202,7 @@ func (s *selector) commandsAndNotes() {
 	if largest := lastStep(&s.t.sizes, s.n); largest >= 0 {
 		s.event(uint32(largest))
 	}
-	for _, at := range s.t.notes.all() {
+	for _, at := range items(&s.t.notes) {
 		s.event(at)
 	}
 }
@@ -230,12 +230,12 @@ func (s *selector) log(l lifeView) {
 
 // replication keeps what a node knows of its peers, and how it has caught up itself.
 func (s *selector) replication(l lifeView) {
-	for _, to := range l.replications.all() {
-		if a, ok := to.answers.last(); ok {
+	for _, to := range items(&l.replications) {
+		if a, ok := lastItem(&to.answers); ok {
 			s.event(a.value.event)
 			s.event(a.value.matched)
 		}
-		requests := to.requests.all()
+		requests := items(&to.requests)
 		for _, m := range requests[max(0, len(requests)-2*closedBack):] {
 			s.keep(m, 0)
 		}
@@ -341,12 +341,12 @@ func (s *selector) state(then View) {
 // remembered keeps what the timeline holds on to for the whole run.
 func (s *selector) remembered() {
 	t := s.t
-	for _, m := range slices.Concat(t.backups.all(), t.recoveries.all(), s.ByKind(catalog.JoinedServer)) {
+	for _, m := range slices.Concat(items(&t.backups), items(&t.recoveries), s.ByKind(catalog.JoinedServer)) {
 		s.keep(m, 0)
 	}
 	s.keep(s.SlowestWrite().Machine, 0)
 	s.keep(s.LastExec().Machine, toEffects|toCopies)
-	for _, index := range t.twins.all() {
+	for _, index := range items(&t.twins) {
 		s.index(index, index)
 	}
 	broken := t.brokenBefore(s.n)

@@ -27,7 +27,7 @@ func (t *Timeline) eventFits(at uint32, c cond.Cond) bool {
 	}
 	switch c := c.(type) {
 	case cond.NodeIs:
-		return t.places.all()[w.place].node == c.Node
+		return items(&t.places)[w.place].node == c.Node
 	case cond.KindIs:
 		return m != nil && m.kindName() == c.Kind
 	case cond.StateIs:

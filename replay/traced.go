@@ -63,7 +63,7 @@ func (t *Timeline) enroll(m *Machine, event uint32) {
 		return
 	}
 	for _, name := range [...]string{from, to} {
-		names, _ := t.enrolled.last()
+		names, _ := lastItem(&t.enrolled)
 		if i, has := slices.BinarySearch(names.value, name); !has && name != "" && len(names.value) < NodesMax {
 			set(&t.enrolled, event, slices.Clip(slices.Insert(slices.Clone(names.value), i, name)))
 		}

@@ -14,7 +14,7 @@ import (
 // log remains.
 func (t *Timeline) nextStretch(no uint16, event uint32) {
 	old := t.lives[no]
-	if old == nil || old != stepAt(&old.node.lives, event) || len(old.machines.all()) == 0 {
+	if old == nil || old != stepAt(&old.node.lives, event) || len(items(&old.machines)) == 0 {
 		return
 	}
 	l := &life{node: old.node, number: old.number, place: no}
@@ -115,7 +115,7 @@ func (v View) fateOnServers(entry *Machine, had history, alive bool) string {
 // is only in logs that have the earlier one too.
 func (v View) committedWith(entry *Machine) bool {
 	for _, n := range v.t.roster.Load().nodes {
-		for _, life := range slices.Backward(n.lives.all()) {
+		for _, life := range slices.Backward(items(&n.lives)) {
 			l := lifeView{life.value, v.n}
 			commit := l.commit()
 			if commit < entry.key.Index {
@@ -135,8 +135,8 @@ func (v View) committedWith(entry *Machine) bool {
 
 // firstTracked returns the lowest index at which the life ever had an entry with a machine, or 0.
 func (l lifeView) firstTracked() uint64 {
-	if cells := l.log.cells.Load(); cells != nil && len(cells.all()) > 0 {
-		return cells.all()[0].index
+	if cells := l.log.cells.Load(); cells != nil && len(items(cells)) > 0 {
+		return items(cells)[0].index
 	}
 	return 0
 }

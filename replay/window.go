@@ -28,7 +28,7 @@ const unbornMax = 1024
 type asWindow struct{ *Timeline }
 
 func (t asWindow) First() int                   { return t.origin.Events }
-func (t asWindow) Findings() []keyframe.Finding { return t.findings.all() }
+func (t asWindow) Findings() []keyframe.Finding { return items(&t.findings) }
 func (t asWindow) Owner() any                   { return t.origin.owner.Load() }
 func (t asWindow) SetOwner(owner any)           { t.origin.owner.Store(owner) }
 func (t asWindow) Watcher() *rules.Watcher      { return t.watcher }
@@ -87,7 +87,7 @@ func (s *skipped) ordinal(i int) int {
 // ordinals returns those of keyframe.Carried.
 func (m *Machine) ordinals() (nth, nthOn int) {
 	k := m.group.kind
-	return k.skipped.ordinal(len(born(k.machines.all(), m.born))), m.group.skipped.ordinal(len(born(m.group.machines.all(), m.born)))
+	return k.skipped.ordinal(len(born(items(&k.machines), m.born))), m.group.skipped.ordinal(len(born(items(&m.group.machines), m.born)))
 }
 
 // position returns the position of the nth machine in the list, or -1 if it is left out.
