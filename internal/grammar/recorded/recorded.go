@@ -28,16 +28,33 @@ type storeHolder interface{ store() *Store }
 
 // Store is what a timeline embeds for this package. It has no exported methods, so the timeline gains none.
 type Store struct {
+	// state holds a *state. If the field named that type, every importer of package replay would
+	// compile the generic methods inside sync.Map again.
+	state atomic.Value
+	end   atomic.Int64
+}
+
+func (s *Store) store() *Store { return s }
+
+// state is what a Store knows about the commands of its run.
+type state struct {
 	options atomic.Pointer[grammar.Cluster]
 	reloads atomic.Pointer[[]reloaded]
 	limits  atomic.Pointer[[]limit]
 	parsed  sync.Map     // Command by text
 	bytes   atomic.Int64 // of the texts in parsed
 	refused sync.Map     // the keys are positions of events
-	end     atomic.Int64
 }
 
-func (s *Store) store() *Store { return s }
+// stateOf returns the state of a timeline's store. The first call creates it.
+func stateOf(t Timeline) *state {
+	held := &t.store().state
+	if s, ok := held.Load().(*state); ok {
+		return s
+	}
+	held.CompareAndSwap(nil, new(state))
+	return held.Load().(*state)
+}
 
 // cachedBytesMax limits the texts whose commands are kept. A command takes many times the memory of its text.
 const cachedBytesMax = 1 << 20
@@ -70,7 +87,7 @@ func At(t Timeline, event int) Command {
 		return Command{}
 	}
 	c := Parse(t, e.Text)
-	_, c.Refused = t.store().refused.Load(event)
+	_, c.Refused = stateOf(t).refused.Load(event)
 	return c
 }
 
@@ -82,7 +99,7 @@ func IsGiven(t Timeline, event int) bool {
 
 // Parse is At for the text of a command, which does not tell whether it was refused. Each text is parsed once.
 func Parse(t Timeline, text string) Command {
-	s := t.store()
+	s := stateOf(t)
 	if c, ok := s.parsed.Load(text); ok {
 		return c.(Command)
 	}
@@ -101,21 +118,21 @@ var defaults = sync.OnceValue(func() *grammar.Cluster { return new(grammar.Defau
 // Cluster returns the options that a run began with. Do not change them. Real servers and traces record none: then ok is
 // false, and the options are the defaults.
 func Cluster(t Timeline) (options *grammar.Cluster, ok bool) {
-	if c := t.store().options.Load(); c != nil {
+	if c := stateOf(t).options.Load(); c != nil {
 		return c, true
 	}
 	return defaults(), false
 }
 
 // SetCluster sets what Cluster returns. Only package replay calls it.
-func SetCluster(t Timeline, options *grammar.Cluster) { t.store().options.Store(options) }
+func SetCluster(t Timeline, options *grammar.Cluster) { stateOf(t).options.Store(options) }
 
 // SetRefused sets Command.Refused for an event. Only package replay calls it.
 func SetRefused(t Timeline, event int, refused bool) {
 	if refused {
-		t.store().refused.Store(event, nil)
+		stateOf(t).refused.Store(event, nil)
 	} else {
-		t.store().refused.Delete(event)
+		stateOf(t).refused.Delete(event)
 	}
 }
 
