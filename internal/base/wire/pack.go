@@ -7,12 +7,21 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
+// These interfaces keep zstd's types out of Packer and Unpacker. Otherwise every package that reads
+// or writes recordings would compile the methods of zstd's generic pools again.
+type (
+	encoder interface{ EncodeAll(src, dst []byte) []byte }
+	decoder interface {
+		DecodeAll(src, dst []byte) ([]byte, error)
+	}
+)
+
 // Packer compresses frames, each on its own. The zero value is ready.
 type Packer struct {
 	// RatioMax, if it is set, makes Pack pad a frame that would unpack to more than this many times its size.
 	RatioMax int
 
-	zstd *zstd.Encoder
+	zstd encoder
 	buf  []byte
 }
 
@@ -26,11 +35,12 @@ func (p *Packer) Pack(frame []byte) ([]byte, error) {
 	if p.zstd == nil {
 		// The frame has its own checksum. One goroutine is enough, because frames
 		// come one by one.
-		p.zstd, err = zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderCRC(false),
+		e, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderCRC(false),
 			zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true))
 		if err != nil {
 			return nil, fmt.Errorf("make packer: %w", err)
 		}
+		p.zstd = e
 	}
 	p.buf = append(p.buf[:0], make([]byte, FrameHeaderLen)...)
 	p.buf = p.zstd.EncodeAll(frame[FrameHeaderLen:], p.buf)
@@ -63,7 +73,7 @@ const keptMax = 1 << 20
 
 // Unpacker decompresses payloads. The zero value is ready.
 type Unpacker struct {
-	zstd *zstd.Decoder
+	zstd decoder
 	buf  []byte
 }
 
@@ -82,12 +92,12 @@ func (u *Unpacker) Unpack(h FrameHeader, payload []byte) ([]byte, error) {
 	if u.zstd == nil {
 		// The limit to the capacity makes it an error if a payload is larger than
 		// the header says.
-		var err error
-		u.zstd, err = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true),
+		d, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true),
 			zstd.WithDecoderMaxMemory(PayloadMax), zstd.WithDecodeAllCapLimit(true))
 		if err != nil {
 			return nil, fmt.Errorf("make unpacker: %w", err)
 		}
+		u.zstd = d
 	}
 	into := u.buf
 	if cap(into) < int(h.Unpacked) {
