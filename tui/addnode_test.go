@@ -14,7 +14,7 @@ func TestAddNodeInThePast(t *testing.T) {
 	c.shows(`got "n4"`)
 	c.command("add nonvoter n4 wait; print settings")
 	c.hides("5 on n4")
-	if v := c.m.run.View(); strings.Join(v.Nodes(), " ") != "n1 n2 n3 n4" || v.Suffrage("n4") != "nonvoter" {
+	if v := c.run().View(); strings.Join(v.Nodes(), " ") != "n1 n2 n3 n4" || v.Suffrage("n4") != "nonvoter" {
 		t.Errorf("the branch has the nodes %v, and n4 is a %s", v.Nodes(), v.Suffrage("n4"))
 	}
 }

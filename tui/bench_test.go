@@ -1,15 +1,12 @@
 package tui
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 	"time"
-
-	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
@@ -52,43 +49,38 @@ func BenchmarkView200x60(b *testing.B) {
 			name   string
 			events int
 		}{{"end", end}, {"middle", middle}} {
-			m := New(context.Background(), Source{Timeline: t}, Options{Theme: "dark"})
-			m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
-			m.show(view)
-			m.goToEvent(at.events - 1)
-			m.look()
-			m.pick(m.scene.View.LastExec().ID())
-			selected := m.scene.Selected
+			c := benchCockpit(b, runSource(t))
+			c.keys(fmt.Sprint(view)).command(fmt.Sprint("goto event ", at.events))
+			c.pick(c.at().LastExec().ID())
+			selected := c.scene().Selected
 			frame := func(b *testing.B, change func(i int)) {
 				b.ReportAllocs()
 				for i := 0; b.Loop(); i++ {
 					change(i)
-					m.look()
-					m.display.frame.stale = true
-					m.View()
+					c.drawFrame()
 				}
 			}
 			name := fmt.Sprintf("%d/%s", view, at.name)
 			b.Run(name+"/nothing", func(b *testing.B) { frame(b, func(int) {}) })
 			b.Run(name+"/moved", func(b *testing.B) {
-				frame(b, func(i int) { m.moment = moment{events: at.events - i%64} })
+				frame(b, func(i int) { c.place(at.events - i%64) })
 			})
-			m.moment = moment{events: at.events}
+			c.place(at.events)
 			b.Run(name+"/selected", func(b *testing.B) {
-				frame(b, func(i int) { m.scene.Choose(pane.Select{Machine: selected - sm.ID(i%32)}) })
+				frame(b, func(i int) { c.scene().Choose(pane.Select{Machine: selected - sm.ID(i%32)}) })
 			})
 			b.Run(name+"/rooted", func(b *testing.B) {
-				execs := m.scene.View.ByKind(catalog.Exec)
-				frame(b, func(i int) { m.pick(execs[len(execs)-1-i%32].ID()) })
+				execs := c.at().ByKind(catalog.Exec)
+				frame(b, func(i int) { c.pick(execs[len(execs)-1-i%32].ID()) })
 			})
 			if at.events == end {
 				b.Run(name+"/appended", func(b *testing.B) {
-					m.moment = moment{end: true}
+					c.keys("end")
 					var took []time.Duration // b's timer would stop and start too often
 					frame(b, func(int) {
 						script.Write()
 						appendAll(b, t, script)
-						took = append(took, timed(func() { m.look(); m.display.frame.stale = true; m.View() }))
+						took = append(took, timed(func() { c.drawFrame() }))
 					})
 					p50, p99 := quantiles(took)
 					b.ReportMetric(float64(p50), "ns/frame-p50")
@@ -131,25 +123,19 @@ func BenchmarkOpenMillion(b *testing.B) {
 	for b.Loop() {
 		began := time.Now()
 		src := recordingSource(b, path)
-		m := New(b.Context(), src, Options{Theme: "dark"})
-		m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
-		done := make(chan error)
-		go func() { done <- src.Load(b.Context()) }()
-		for m.run.Events() < 1000 {
+		c := benchCockpit(b, src)
+		for c.run().Events() < 1000 {
 			time.Sleep(time.Millisecond)
 		}
-		m.Update(frameMsg{})
-		m.View()
+		c.nextFrame()
+		c.frame()
 		first = max(first, time.Since(began))
-		if err := <-done; err != nil {
-			b.Fatal(err)
-		}
-		m.Update(loadedMsg{})
+		c.settle()
 		for _, key := range []string{"end", "home", "e", "e", "}", "end", "{", "E", "[", "home", "]", "5", "end", "home", "2", "end"} {
-			jump = max(jump, timed(func() { m.Update(pressOf(key)); m.View() }))
+			jump = max(jump, timed(func() { c.pressWithoutWork(key); c.frame() }))
 		}
 		for _, line := range []string{"goto 20s", "goto event 500000", "goto -1s", "goto 1s"} {
-			jump = max(jump, timed(func() { m.line(line); m.Update(frameMsg{}); m.View() }))
+			jump = max(jump, timed(func() { c.submit(line); c.frame() }))
 		}
 	}
 	b.ReportMetric(float64(first)/1e6, "ms/first-frame")

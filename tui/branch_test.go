@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -11,14 +10,17 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay"
 )
 
 // written returns a cockpit after two writes.
-func written(t *testing.T, w, h int) *cockpit {
-	c := seven(t, w, h)
+func written(t *testing.T, w, h int) *cockpit { return writtenOn(t, sevenSource(t), w, h) }
+
+// writtenOn is written for a variant of sevenSource.
+func writtenOn(t *testing.T, src Source, w, h int) *cockpit {
+	c := newCockpit(t, src, w, h)
 	c.command("run until idle ; write leader set x 1 wait ; write leader set y 2 wait ; run until idle")
 	return c
 }
@@ -26,8 +28,8 @@ func written(t *testing.T, w, h int) *cockpit {
 // journal returns the commands of the current branch, after those that written has run.
 func (c *cockpit) journal() string {
 	var all []string
-	for _, at := range c.m.run.View().Commands()[3:] {
-		all = append(all, c.m.run.Event(int(at)).Text)
+	for _, at := range c.run().View().Commands()[3:] {
+		all = append(all, c.run().Event(int(at)).Text)
 	}
 	return strings.Join(all, " ; ")
 }
@@ -48,12 +50,12 @@ func TestKeysActInThePast(t *testing.T) {
 		"b enter": "break kind:exec", ": heal enter": "heal",
 	} {
 		c := written(t, 120, 36)
-		old, events := c.m.run, c.m.run.Events()
+		old, events := c.run(), c.run().Events()
 		c.keys("{", "]", "]").shows("PAST", "set y 2")
-		at := c.m.scene.View.Now()
+		at := c.at().Now()
 		c.keys(strings.Fields(keys)...).shows("branch 2 of 2")
-		if want = "write leader set x 1 wait ; write leader set y 2 wait ; " + want; !strings.HasPrefix(c.journal(), want) || c.m.scene.View.Now() != at {
-			t.Errorf("%s: at %d, the journal is %q, expected %q at %d", keys, c.m.scene.View.Now(), c.journal(), want, at)
+		if want = "write leader set x 1 wait ; write leader set y 2 wait ; " + want; !strings.HasPrefix(c.journal(), want) || c.at().Now() != at {
+			t.Errorf("%s: at %d, the journal is %q, expected %q at %d", keys, c.at().Now(), c.journal(), want, at)
 		}
 		if old.Events() != events {
 			t.Errorf("%s has changed the first branch", keys)
@@ -112,7 +114,7 @@ func TestPrintInThePast(t *testing.T) {
 	c.keys("esc").command("print breaks")
 	c.shows("In the present")
 
-	c = newCockpit(t, Source{Timeline: c.m.run}, Options{}, 120, 36)
+	c = newCockpit(t, runSource(c.run()), 120, 36)
 	c.keys("end").command("print rules")
 	c.shows("rule 2: hold append n3")
 }
@@ -120,14 +122,15 @@ func TestPrintInThePast(t *testing.T) {
 // The events do not say that a command was refused, and a cut has no events either.
 func TestUndoSkipsEarlierRefusals(t *testing.T) {
 	t.Parallel()
-	first := written(t, 120, 36)
+	src := sevenSource(t)
+	first := writtenOn(t, src, 120, 36)
 	for _, line := range []string{"cut n1 | n2", "start n1", "heal n1 | n3", "advance 10ms"} {
 		first.command(line)
 	}
-	c := newCockpit(t, Source{Timeline: first.m.run, Brancher: brancher{t}}, Options{}, 120, 36)
+	c := newCockpit(t, resumableSource(t, first.run()), 120, 36)
 	c.keys("end", "u", "u").shows("undid cut n1 | n2")
 
-	c = newCockpit(t, Source{Timeline: first.m.run, Controller: first.m.controller, Brancher: brancher{t}}, Options{}, 120, 36)
+	c = newCockpit(t, src, 120, 36)
 	c.keys("u").shows("undid cut n1 | n2")
 	c.keys("u").shows("undid write leader set y 2 wait")
 }
@@ -141,29 +144,16 @@ func TestTypingAhead(t *testing.T) {
 	c.hasJournal("heal")
 }
 
-// stuckBrancher waits for its context, or fails.
-type stuckBrancher struct {
-	brancher
-	err error
-}
-
-func (b stuckBrancher) Branch(ctx context.Context, _ replay.View, _ int) (*replay.Timeline, Controller, error) {
-	if b.err == nil {
-		<-ctx.Done()
-	}
-	return nil, nil, errors.Join(b.err, ctx.Err())
-}
-
 func TestBranchDoesNotStart(t *testing.T) {
 	t.Parallel()
-	c := written(t, 120, 36)
-	c.m.branches.brancher = stuckBrancher{}
+	c := writtenOn(t, neverBranching(nil, sevenSource(t)), 120, 36)
 	c.press("u", "w")
 	c.elapse(time.Second)
 	c.shows("going back: 40%, esc stops")
 	c.keys("esc").shows("interrupted", "paused")
 	c.hides("── command") // the key w was for the other branch
-	c.m.branches.brancher = stuckBrancher{err: errors.New("the disk is full")}
+	c.hasJournal(bothWrites)
+	c = writtenOn(t, neverBranching(errors.New("the disk is full"), sevenSource(t)), 120, 36)
 	c.keys("{", "H").shows("PAST")
 	c.command("heal")
 	c.shows("the disk is full", "PAST")
@@ -184,7 +174,7 @@ func TestListOfBranches(t *testing.T) {
 	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}} {
 		c := threeBranches(t, size[0], size[1])
 		screens = append(screens, c.keys("|").screen(), c.keys("up", "up", "d").screen())
-		wholeFrame(t, c.m)
+		c.wholeFrame()
 	}
 	golden.Same(t, "testdata/branches.golden", strings.Join(screens, "\n"))
 }
@@ -217,7 +207,7 @@ func TestQuitWithThreeBranches(t *testing.T) {
 
 func TestRecordingContinuesLive(t *testing.T) {
 	t.Parallel()
-	c := newCockpit(t, recordingSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c := newCockpit(t, recordingSource(t, recordedTruncation(t)), 120, 36)
 	c.keys("end", "u").shows("To continue live from here, press u again")
 	c.keys("u").shows("paused", "branch 2 of 2", "undid truncate")
 	c.keys("s", "|").shows("the recording ")
@@ -227,8 +217,9 @@ func TestRecordingContinuesLive(t *testing.T) {
 
 func TestUndoAfterDeath(t *testing.T) {
 	t.Parallel()
-	c := written(t, 120, 36)
-	c.m.controller.(session).s.Kill()
+	src := sevenSource(t)
+	c := writtenOn(t, src, 120, 36)
+	killCluster(src)
 	c.keys("s", "esc", "w").shows("undo with u")
 	c.keys("u", "w", "enter", "f").shows("client  ok", "branch 2 of 2")
 }
@@ -237,22 +228,18 @@ func TestBranchKeepsSelectionAndBreakpoints(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.keys("{", "]", "]").command("select append#52")
-	if c.keys("H"); c.m.scene.Machine().Name() != "append#52" {
-		t.Errorf("%s is selected", c.m.scene.Machine().Name())
+	if c.keys("H"); c.selected().Name() != "append#52" {
+		t.Errorf("%s is selected", c.selected().Name())
 	}
-	c = newCockpit(t, recordingSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c = newCockpit(t, recordingSource(t, recordedTruncation(t)), 120, 36)
 	c.command("break kind:append ; heal ; branch 1")
 	c.keys("B").shows("kind:append")
 }
 
 func TestMarksAreNotLost(t *testing.T) {
 	t.Chdir(t.TempDir())
-	c := written(t, 120, 36)
-	var saved []Mark
-	c.m.src.Story = func(_ context.Context, _ replay.View, marks []Mark, _ string, _ bool) ([]Mark, error) {
-		saved = marks
-		return nil, nil
-	}
+	var saved []grammar.ExpectAt
+	c := writtenOn(t, savingMarks(&saved, sevenSource(t)), 120, 36)
 	c.keys("u", "m", "enter", "U", "q", "s").shows("Only a scenario keeps what you have marked", "story.txt")
 	if c.keys("s"); !c.quit || len(saved) != 1 || saved[0].Cond.String() != "told exec#32 ok and fate exec#32 applied" {
 		t.Errorf("quit is %v, and the marks are %v", c.quit, saved)
@@ -263,14 +250,14 @@ func TestMarksAreNotLost(t *testing.T) {
 func TestCommandsStayOnTheirBranch(t *testing.T) {
 	t.Parallel()
 	c := threeBranches(t, 120, 36)
-	c.begin(c.m.line("print nodes ; crash n3"))
+	c.submit("print nodes ; crash n3")
 	c.press("|", "1")
 	c.settle()
 	c.keys("esc").hasJournal(bothWrites)
-	c.begin(c.m.line("step"))
-	c.begin(c.m.line("branch 1 drop"))
+	c.submit("step")
+	c.submit("branch 1 drop")
 	c.press("[")
-	c.begin(c.m.line("crash n3"))
+	c.submit("crash n3")
 	c.settle()
 	c.shows("they did not run")
 }
@@ -289,17 +276,15 @@ func TestImpatientTraveler(t *testing.T) {
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), written(t, 100, 30)
 			for range 300 {
-				if r.IntN(8) == 0 && !c.m.queue.forking() {
-					c.begin(c.m.line(lines[r.IntN(len(lines))]))
+				if r.IntN(8) == 0 && !c.branching() {
+					c.submit(lines[r.IntN(len(lines))])
 				}
 				c.press(keys[r.IntN(len(keys))])
-				for n := r.IntN(4); n > 0 && c.m.queue.busy; n-- {
+				for n := r.IntN(4); n > 0 && c.busy(); n-- {
 					c.one()
 				}
-				wholeFrame(t, c.m)
-				if rows := c.m.branches.rows(c.m.branch, "", false); len(rows) != len(c.m.branches.all) || !slices.Contains(c.m.branches.all, c.m.branch) {
-					t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(c.m.branches.all))
-				}
+				c.wholeFrame()
+				c.branchesFormATree()
 			}
 			c.keys("esc", "esc", "esc")
 		})
@@ -315,7 +300,7 @@ func TestActWhileNothingHappens(t *testing.T) {
 	c.shows("6.000000 s  paused  branch 2 of 2")
 	c.command("goto 5s")
 	c.keys("[").hides("5.000000 s")
-	if last, _ := c.m.run.NextVisible(c.m.scene.View.Events(), 1); c.m.run.At(last).Now() != c.m.began {
+	if last, _ := c.run().NextVisible(c.at().Events(), 1); c.run().At(last).Now() != c.scene().Fork.Now() {
 		t.Errorf("[ has skipped an instant:\n%s", c.screen())
 	}
 }

@@ -8,14 +8,6 @@ import (
 	"raftscope/internal/testing/timelinetest"
 )
 
-// dropper counts the clusters that are stopped.
-type dropper struct {
-	brancher
-	dropped int
-}
-
-func (d *dropper) Drop(Controller) { d.dropped++ }
-
 // family returns three branches. Each is a child of the one before, and only the last one is empty.
 func family(t *testing.T) (bs *branches, first, second, third *branch) {
 	events := recordertest.Workload(200)

@@ -12,26 +12,27 @@ import (
 	"raftscope/replay"
 )
 
-func bugCockpit(t *testing.T, name string, w, h int) *cockpit {
+func exhibitOf(t *testing.T, name string) *finding.Exhibit {
 	t.Helper()
 	f, _ := finding.Named(name)
 	e, ok := f.Exhibit()
 	if !ok {
 		t.Fatalf("internal/explain/finding/gallery.go lacks %s", name)
 	}
-	src := scenarioSource(t, name)
-	src.Bug = &e
-	c := newCockpit(t, src, Options{}, w, h)
-	c.isFine()
-	return c
+	return &e
 }
 
-// isFine checks that the cockpit shows no error.
-func (c *cockpit) isFine() {
-	c.t.Helper()
-	if c.m.message.bad {
-		c.t.Fatalf("%s\n%s", c.m.message.text, c.screen())
-	}
+func bugSource(t *testing.T, name string) Source {
+	src := scenarioSource(t, name)
+	src.Bug = exhibitOf(t, name)
+	return src
+}
+
+func bugCockpit(t *testing.T, name string, w, h int) *cockpit {
+	t.Helper()
+	c := newCockpit(t, bugSource(t, name), w, h)
+	c.isFine()
+	return c
 }
 
 // tells is like says, for a text with backquotes.
@@ -59,7 +60,7 @@ func TestEveryBug(t *testing.T) {
 			tier.Sample(t, i)
 			t.Parallel()
 			c := bugCockpit(t, f.Name, 80, 24)
-			e := c.m.src.Bug
+			e := exhibitOf(t, f.Name)
 			c.tells(e.Look)
 			c.tells(e.Next)
 			t.Log("\n" + c.screen())
@@ -73,7 +74,7 @@ func TestEveryBug(t *testing.T) {
 			c.isFine()
 
 			c.shows("6 line at fault")
-			c.keys("6").says(c.m.bug.culprit.Says)
+			c.keys("6").says(c.scene().Culprit.Says)
 			c.pointsAt(e.Source.Code[:min(20, len(e.Source.Code))])
 			t.Log("\n" + c.screen())
 
@@ -88,7 +89,7 @@ func TestEveryBug(t *testing.T) {
 			if c.keys("esc"); e.Try != "" {
 				c.command(e.Commands() + " ; expect leader and states equal")
 				c.isFine()
-				c.command(healthy(c.m.scene.Last))
+				c.command(healthy(c.scene().Last))
 				c.isFine()
 				c.shows("yes")
 			}
@@ -120,14 +121,15 @@ func TestBugStaleRead(t *testing.T) {
 // After the damage, the scenario continues as in raftscope run.
 func TestBugContinues(t *testing.T) {
 	c := bugCockpit(t, "phantom-configuration", 80, 24)
-	for c.keys("s"); !c.m.walk().Over(); {
+	for c.keys("s"); !c.walk().Over(); {
 		c.page().isFine()
 	}
-	if got, want := digest(c.m), headlessDigest(t, "phantom-configuration"); got != want {
+	if got, want := c.digest(), headlessDigest(t, "phantom-configuration"); got != want {
 		t.Errorf("the digest is %s, expected %s", got, want)
 	}
-	c.keys("!").tells(c.m.src.Bug.Look)
-	c.keys("s").tells(c.m.src.Bug.After)
+	e := exhibitOf(t, "phantom-configuration")
+	c.keys("!").tells(e.Look)
+	c.keys("s").tells(e.After)
 }
 
 // The page after the damage lets no time pass, and must still appear.
@@ -143,7 +145,7 @@ func TestActBeforeTheBug(t *testing.T) {
 	c.command("cut n2 | n3 ; transfer n1 wait ; run until states equal ; expect violations = 0")
 	c.isFine()
 	c.hides("Press s")
-	c.keys("!").tells(c.m.src.Bug.Look)
+	c.keys("!").tells(exhibitOf(t, "wrong-commit").Look)
 	if _, picture, _ := strings.Cut(first, "\n"); !strings.Contains(c.screen(), picture) {
 		t.Errorf("the first screen was\n%s\nbut ! shows\n%s", first, c.screen())
 	}
@@ -152,11 +154,9 @@ func TestActBeforeTheBug(t *testing.T) {
 // Keys must not reach the cluster while the scenario is on its way to the damage.
 func TestEarlyKeysMissTheBug(t *testing.T) {
 	c := bugCockpit(t, "leader-overwrites", 80, 24)
-	src := scenarioSource(t, "leader-overwrites")
-	src.Bug = c.m.src.Bug
-	eager := startingCockpit(t, src, Options{}, 80, 24)
+	eager := startingCockpit(t, bugSource(t, "leader-overwrites"), 80, 24)
 	eager.press("s", "w", "space", "!")
-	if eager.settle(); digest(eager.m) != digest(c.m) || eager.m.moment != c.m.moment {
-		t.Errorf("the keys have changed the run: at %v, expected %v", eager.m.moment, c.m.moment)
+	if eager.settle(); eager.digest() != c.digest() || eager.position() != c.position() {
+		t.Errorf("the keys have changed the run: at %v, expected %v", eager.position(), c.position())
 	}
 }

@@ -22,17 +22,17 @@ func lostWrites(t *testing.T, more ...string) *cockpit {
 func (c *cockpit) changes(texts ...string) {
 	c.t.Helper()
 	for _, text := range texts {
-		before := c.m.scene.View.Events()
+		before := c.at().Events()
 		c.keys("<").shows(text)
-		if moved := c.m.scene.View.Events() < before; moved == strings.HasPrefix(text, "there is no") {
-			c.t.Fatalf("%s: the cursor went from %d to %d", text, before, c.m.scene.View.Events())
+		if moved := c.at().Events() < before; moved == strings.HasPrefix(text, "there is no") {
+			c.t.Fatalf("%s: the cursor went from %d to %d", text, before, c.at().Events())
 		}
 	}
 }
 
 func TestChangesOfAMachine(t *testing.T) {
 	live := lostWrites(t)
-	for _, c := range []*cockpit{live, newCockpit(t, Source{Timeline: live.m.run}, Options{}, 120, 36).keys("end")} {
+	for _, c := range []*cockpit{live, newCockpit(t, runSource(live.run()), 120, 36).keys("end")} {
 		c.command("root exec@1")
 		c.changes(`"set x 1" on n1 went from proposed to done`, "from executed to proposed", "from start to executed",
 			`"set x 1" on n1 began`, "there is no earlier change of this operation")
@@ -78,7 +78,7 @@ func TestChangesOfACell(t *testing.T) {
 // The cell is empty, so only its node is selected.
 func TestChangesOfATruncatedCell(t *testing.T) {
 	c := lostWrites(t, "crash n1", "write leader set z 1 wait").keys("2", "G", "h", "h")
-	if c.m.scene.Node != "n1" {
+	if c.scene().Node != "n1" {
 		t.Fatalf("the cursor is not on an empty cell:\n%s", c.screen())
 	}
 	c.changes("n1 truncated entry 5 of term 2", "n1 stored entry 5 of term 2")
@@ -93,16 +93,15 @@ func TestChangesOfACellInASnapshot(t *testing.T) {
 
 func TestRunBack(t *testing.T) {
 	c := lostWrites(t)
-	run := c.m.run
+	run := c.run()
 	var stops []int
 	for range 2 { // it holds at first, so this goes to where it became true
 		c.command("run back until leader")
 		c.shows("PAST", `"leader" became true here`)
-		stops = append(stops, c.m.scene.View.Events())
+		stops = append(stops, c.at().Events())
 		c.command("expect leader ; goto -1ns ; expect not leader")
 		c.shows("expect not leader: yes")
-		c.m.jump(stops[len(stops)-1])
-		c.m.look()
+		c.jump(stops[len(stops)-1])
 	}
 	if a, b := run.At(stops[0]).Leader(), run.At(stops[1]).Leader(); a != "n3" || b != "n1" {
 		t.Errorf("it stopped at the leaders %q and %q", a, b)
@@ -124,8 +123,8 @@ func TestRunBack(t *testing.T) {
 func TestRunBackToTheLastEvent(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "run until idle", "cut n1 | n2 n3", "advance 1us")
 	c.command("run back until type:command")
-	if c.shows("PAST"); c.m.scene.View.Events() != c.m.run.Events() {
-		t.Errorf("it went to %d of %d events", c.m.scene.View.Events(), c.m.run.Events())
+	if c.shows("PAST"); c.at().Events() != c.run().Events() {
+		t.Errorf("it went to %d of %d events", c.at().Events(), c.run().Events())
 	}
 }
 
@@ -143,15 +142,15 @@ func TestRunBackCompletes(t *testing.T) {
 func longRun(tb testing.TB, events int) *cockpit {
 	tb.Helper()
 	run := timelinetest.Of(tb, recordertest.Workload(events))
-	return newCockpit(tb, Source{Timeline: run}, Options{}, 120, 36).keys("end")
+	return newCockpit(tb, runSource(run), 120, 36).keys("end")
 }
 
 func TestEscStopsRunBack(t *testing.T) {
 	const line = `run back until text:"no such text"`
 	c := longRun(t, 2000).slowDown()
-	c.begin(c.m.line(line))
-	if !strings.Contains(c.m.message.text, "esc stops") {
-		t.Fatalf("the search is over after one slice: %s", c.m.message.text)
+	c.submit(line)
+	if !strings.Contains(c.message(), "esc stops") {
+		t.Fatalf("the search is over after one slice: %s", c.message())
 	}
 	c.keys("esc").hides("no earlier event", "searching")
 	c.command(line)
@@ -164,8 +163,7 @@ func BenchmarkBackMillion(b *testing.B) {
 	for _, line := range []string{"changed n1 role", "changed n1 vote", "changed n1 commit", "run back until term n1 > 99"} {
 		b.Run(line, func(b *testing.B) {
 			for b.Loop() {
-				c.m.moveTo(moment{end: true})
-				c.m.look()
+				c.keys("end")
 				c.command(line)
 			}
 		})
@@ -175,19 +173,19 @@ func BenchmarkBackMillion(b *testing.B) {
 func TestWatchAField(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1")
-	before := c.m.scene.View.Now()
-	if c.command("watch n2 commit"); c.m.scene.View.Now() != before || len(c.m.scene.Breaks) != 1 {
-		t.Errorf("watch runs until %v, and sets %v", c.m.scene.View.Now(), c.m.scene.Breaks)
+	before := c.at().Now()
+	if c.command("watch n2 commit"); c.at().Now() != before || len(c.scene().Breaks) != 1 {
+		t.Errorf("watch runs until %v, and sets %v", c.at().Now(), c.scene().Breaks)
 	}
 	c.command("continue")
 	c.shows("paused")
 	c.says("n2's commit index went from 2 to 3, because of n1's AppendEntries")
-	changed := c.m.scene.View.Now()
+	changed := c.at().Now()
 	c.command("advance 1s")
 
 	c.command("goto 1.5s ; run")
-	if c.shows("PAST", "went from 2 to 3"); c.m.scene.View.Now() != changed {
-		t.Errorf("in the past, it stops at %v instead of %v", c.m.scene.View.Now(), changed)
+	if c.shows("PAST", "went from 2 to 3"); c.at().Now() != changed {
+		t.Errorf("in the past, it stops at %v instead of %v", c.at().Now(), changed)
 	}
 
 	c.command("goto end ; run back until changed n2 commitIndex")

@@ -57,19 +57,19 @@ func markedRun(t *testing.T) *replay.Timeline {
 }
 
 func TestClocksScreens(t *testing.T) {
-	c := newCockpit(t, Source{Timeline: markedRun(t), Name: "n1.rsc +1"}, Options{}, 120, 36)
+	c := newCockpit(t, namedSource(markedRun(t), "n1.rsc +1"), 120, 36)
 	var all strings.Builder
 	for _, width := range []int{60, 80, 100, 120, 200} {
 		c.tell(tea.WindowSizeMsg{Width: width, Height: 24})
 		fmt.Fprintln(&all, c.line(0))
-		wholeFrame(t, c.m)
+		c.wholeFrame()
 	}
 	c.tell(tea.WindowSizeMsg{Width: 80, Height: 24})
 	golden.Same(t, "testdata/screens/clocks.txt", all.String()+"\n"+c.keys("c").screen())
 }
 
 func TestClocksKeys(t *testing.T) {
-	c := newCockpit(t, Source{Timeline: markedRun(t)}, Options{}, 120, 36)
+	c := newCockpit(t, runSource(markedRun(t)), 120, 36)
 	c.shows("4.000000 s  2026-03-01 16:39:54.000 UTC", "this is the last mark, from n1: a write took 2.1 s", "c clocks")
 	c.keys("t", "16:39:52.5", "enter").shows("16:39:52.500 UTC")
 	c.keys("t", "18:00", "enter").shows("the run goes from 2026-03-01 16:39:50.000 to 2026-03-01 16:39:55.000")
@@ -78,8 +78,9 @@ func TestClocksKeys(t *testing.T) {
 
 // An error in the files is easier to read in the shell than in an empty cockpit.
 func TestQuitIfEmpty(t *testing.T) {
-	c := newCockpit(t, Source{Timeline: replay.NewTimeline(), QuitIfEmpty: true}, Options{}, 80, 24)
-	if c.m.onLoaded(loadedMsg{errors.New("different clusters")}); !c.m.quits {
+	src := loadingSource(replay.NewTimeline(), errors.New("different clusters"))
+	src.QuitIfEmpty = true
+	if c := newCockpit(t, src, 80, 24); !c.quit {
 		t.Error("the cockpit stays open")
 	}
 }

@@ -55,7 +55,7 @@ func derivedCockpit(t *testing.T, story *serverlog.Story) *cockpit {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return newCockpit(t, Source{Timeline: run, Name: "incident", Save: saver}, Options{}, 120, 36)
+	return newCockpit(t, savableSource(run, "incident"), 120, 36)
 }
 
 func TestDerivedScreens(t *testing.T) {
@@ -65,7 +65,7 @@ func TestDerivedScreens(t *testing.T) {
 		for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}, {200, 60}} {
 			c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 			golden.Same(t, fmt.Sprintf("testdata/screens/derived-%s-%dx%d.txt", name, size[0], size[1]), c.screen())
-			wholeFrame(t, c.m)
+			c.wholeFrame()
 		}
 	}
 }
@@ -75,7 +75,7 @@ func TestDerivedKeys(t *testing.T) {
 	c := derivedCockpit(t, story)
 	first := c.screen()
 	c.keys("j")
-	if got := c.m.display.logged.story.Finding().Label(); got != story.Findings[1].Headline || c.line(0) == strings.Split(first, "\n")[0] {
+	if got := c.selected().Label(); got != story.Findings[1].Headline || c.line(0) == strings.Split(first, "\n")[0] {
 		t.Errorf("the cursor is on %q, and the time has not moved:\n%s", got, c.screen())
 	}
 	c.keys("k", "enter").shows("backspace findings")
@@ -101,7 +101,7 @@ func TestDerivedKeys(t *testing.T) {
 
 	path := filepath.Join(t.TempDir(), "incident")
 	c.command("save " + path)
-	if saved := replayCockpit(t, path, Options{}, 120, 36); saved.screen() != first {
+	if saved := replayCockpit(t, path, 120, 36); saved.screen() != first {
 		t.Errorf("the recording opens differently: %s", golden.Difference(saved.screen(), first))
 	}
 }
@@ -125,7 +125,7 @@ func TestDerivedHostile(t *testing.T) {
 		}
 	}
 	c, rnd := derivedCockpit(t, readLogs(t, paths...)), rand.New(rand.NewPCG(1, 2))
-	if n := len(c.m.scene.Last.ByKind(catalog.LoggedLine)); n < 200 {
+	if n := len(c.scene().Last.ByKind(catalog.LoggedLine)); n < 200 {
 		t.Fatalf("only %d lines", n)
 	}
 	keys := strings.Fields("j j k g G [ ] e E s S f < z i y 1 1 5 2 tab enter backspace esc home end pgdown pgup")
@@ -135,8 +135,8 @@ func TestDerivedHostile(t *testing.T) {
 		}
 		c.keys(keys[rnd.IntN(len(keys))])
 		c.screen()
-		at := tea.Mouse{X: rnd.IntN(c.m.display.size.W), Y: 1 + rnd.IntN(c.m.display.size.H-2), Button: tea.MouseLeft}
+		at := tea.Mouse{X: rnd.IntN(c.size.W), Y: 1 + rnd.IntN(c.size.H-2), Button: tea.MouseLeft}
 		c.tell([]tea.Msg{tea.MouseClickMsg(at), tea.MouseWheelMsg{X: at.X, Y: at.Y, Button: tea.MouseWheelDown}}[i%2])
-		wholeFrame(t, c.m)
+		c.wholeFrame()
 	}
 }

@@ -17,14 +17,14 @@ func small(t *testing.T) *cockpit {
 func TestTallDialogSaysWhichNodesItCovers(t *testing.T) {
 	c := settled(t)
 	for h, want := range map[int]string{27: "1 more", 28: "2 more"} {
-		c.m.display.dialogs.showText("tall", strings.Repeat("line\n", h-1)+"last")
+		c.showText("tall", strings.Repeat("line\n", h-1)+"last")
 		if c.keys("g"); !strings.Contains(c.line(3), want) || strings.TrimSpace(c.line(-2)) != "" {
 			t.Errorf("expected %q above the nodes, and a blank row above the keys:\n%s", want, c.screen())
 		}
 		c.hides("scroll")
 		c.keys("esc").shows("n1 ★", "n2 ", "n3 ")
 	}
-	c.m.display.dialogs.showText("too tall", strings.Repeat("line\n", 50))
+	c.showText("too tall", strings.Repeat("line\n", 50))
 	c.keys("g").shows("arrows scroll")
 }
 
@@ -65,7 +65,7 @@ func TestErrorsOfThePromptHelp(t *testing.T) {
 	c.keys(":", "crash ").says("n1 leader n2 follower n3 follower")
 
 	c.keys("esc", "w", "enter", "s", "s", "s", "3", "x", "h")
-	c.keys(":", "release ", "enter").says("something that is held, like " + c.m.scene.View.Held()[0].Machine.Name())
+	c.keys(":", "release ", "enter").says("something that is held, like " + c.at().Held()[0].Machine.Name())
 }
 
 func TestTabTakesTheSuggestion(t *testing.T) {
@@ -97,12 +97,12 @@ func TestNextEventAfterALongSilence(t *testing.T) {
 func TestNextLessonWhileTheClockRuns(t *testing.T) {
 	src := lessonSource(t, shippedLesson(t, "election"))
 	src.Course = Course{Number: 1, Of: 2, Next: func() {}}
-	c := newCockpit(t, src, Options{}, 80, 24)
-	for !c.m.walk().Over() {
+	c := newCockpit(t, src, 80, 24)
+	for !c.walk().Over() {
 		c.played("}")
 	}
 	c.keys("space").shows("space stop", "enter next lesson")
-	if c.keys("enter"); !c.m.quits {
+	if c.keys("enter"); !c.quitting() {
 		t.Errorf("the lesson is still open:\n%s", c.screen())
 	}
 }
@@ -112,7 +112,7 @@ func TestNodeThatCannotStartIsTheSubject(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, string(text)))), Options{}, 120, 36)
+	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, string(text)))), 120, 36)
 	c.page().page().says("n1 cannot start: it cannot load any of its snapshots")
 	c.page().says("n1 cannot start: it cannot read entry 7")
 }

@@ -11,12 +11,12 @@ import (
 
 // TestDrawBegun: at the moment at which a write begins, its picture shows how it ended.
 func TestDrawBegun(t *testing.T) {
-	c := newCockpit(t, readSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c := newCockpit(t, readSource(t, recordedTruncation(t)), 120, 36)
 	t.Chdir(t.TempDir())
 	c.keys("end", "{")
 	c.command("draw a.svg")
 	c.shows("is in a.svg")
-	run := c.m.run
+	run := c.run()
 	want := draw.Tree(run.View(), run.View().LastExec().Machine, draw.Options{File: "truncation.rsc"}).SVG(scene.Auto)
 	if got, err := os.ReadFile("a.svg"); err != nil || string(got) != string(want) {
 		t.Errorf("%v, the picture has %d bytes, expected %d", err, len(got), len(want))
@@ -25,16 +25,16 @@ func TestDrawBegun(t *testing.T) {
 
 // TestDraw: a picture shows the moment of the screen, and is the same as that of the command line.
 func TestDraw(t *testing.T) {
-	c := newCockpit(t, readSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c := newCockpit(t, readSource(t, recordedTruncation(t)), 120, 36)
 	t.Chdir(t.TempDir())
-	run := c.m.run
+	run := c.run()
 	opt := draw.Options{File: "truncation.rsc"}
 	for _, step := range []struct {
 		at, line, shows string
 		picture         func(replay.View) *scene.Scene
 	}{
 		{"home", "draw a.svg", "there is nothing to draw", nil},
-		{"event 655", "draw a.svg", "is in a.svg", func(v replay.View) *scene.Scene { return draw.Tree(v, c.m.scene.Machine().Machine, opt) }},
+		{"event 655", "draw a.svg", "is in a.svg", func(v replay.View) *scene.Scene { return draw.Tree(v, c.selected().Machine, opt) }},
 		{"event 655", "draw b.svg logs", "is in b.svg", func(v replay.View) *scene.Scene { return draw.Logs([]replay.View{v}, opt) }},
 		{"end", "draw c.svg messages", "is in c.svg", func(v replay.View) *scene.Scene { return draw.Messages(v, 0, 0, opt) }},
 		{"end", "draw b.svg logs", "b.svg already exists. To overwrite it, type: draw b.svg logs force", nil},
@@ -46,7 +46,7 @@ func TestDraw(t *testing.T) {
 		if step.picture == nil {
 			continue
 		}
-		want := step.picture(run.At(c.m.scene.View.Events())).SVG(scene.Auto)
+		want := step.picture(run.At(c.at().Events())).SVG(scene.Auto)
 		if got, err := os.ReadFile(step.line[5:10]); err != nil || string(got) != string(want) {
 			t.Errorf("%s: %v, the picture has %d bytes, expected %d", step.line, err, len(got), len(want))
 		}

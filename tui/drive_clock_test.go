@@ -50,7 +50,7 @@ func (c *cockpit) elapse(d time.Duration) *cockpit {
 	for len(c.ticks) > 0 && !c.ticks[0].due.After(c.clock.Now()) {
 		c.nextTick()
 	}
-	c.redraw()
+	c.refresh()
 	return c
 }
 

@@ -1,9 +1,6 @@
 package tui
 
 import (
-	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -12,12 +9,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
-	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay"
-	"raftscope/sm"
-	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
 )
 
 func TestMain(m *testing.M) {
@@ -26,87 +20,19 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// session controls a cluster for the cockpit. It is simpler than the one of the command
-// line, without rules and recordings.
-type session struct{ s *engine.Session }
-
-func (c session) Do(ctx context.Context, cmd grammar.Command) Report {
-	err := c.s.DoContext(ctx, cmd)
-	r := c.State()
-	var refused *engine.CommandError
-	switch r.Err = err; {
-	case err == nil:
-	case errors.Is(err, engine.ErrInterrupted):
-		r.Interrupted, r.Err = true, nil
-	case errors.As(err, &refused):
-		r.Refused, r.TimedOut = true, refused.TimedOut()
-	default:
-		r.Dead = &Death{Reason: err.Error()}
-		if d := c.s.Death(); d != nil {
-			r.Dead = &Death{Reason: d.Reason, Stacks: d.Stacks}
-		}
-	}
-	return r
-}
-
-func (c session) Now() sm.Time { return c.s.Now() }
-
-func (c session) State() Report {
-	return Report{At: c.s.Status().At, Breaks: c.s.Breaks(), Stop: c.s.Stop(), Rules: c.s.Status().Rules}
-}
-
-// brancher starts branches without preparing them.
-type brancher struct{ t testing.TB }
-
-func (brancher) Check(at replay.View) error { return engine.Resumable(at) }
-func (brancher) Prepare(replay.View)        {}
-func (brancher) Progress() float64          { return 0.4 }
-func (brancher) Drop(c Controller)          { c.(session).s.Close() }
-
-func (b brancher) Branch(ctx context.Context, at replay.View, _ int) (*replay.Timeline, Controller, error) {
-	j, err := engine.JournalOf(at)
-	if err != nil {
-		return nil, nil, err
-	}
-	s, err := engine.Resume(ctx, j, engine.SessionOptions{})
-	if err != nil {
-		return nil, nil, err
-	}
-	b.t.Cleanup(func() { s.Close() })
-	return s.Timeline(), session{s}, nil
-}
-
-func (b brancher) Repeat(ctx context.Context, run replay.View, with grammar.Cluster, _ int) (r Repeated, err error) {
-	j, err := engine.JournalOf(run)
-	if err != nil {
-		return r, err
-	}
-	v := j.With(with)
-	s, err := v.Run(ctx, engine.SessionOptions{})
-	if err != nil {
-		return r, err
-	}
-	b.t.Cleanup(func() { s.Close() })
-	r = Repeated{Run: s.Timeline(), Controller: session{s}, Refused: v.Refused}
-	for _, m := range v.Misfits {
-		r.Misfits = append(r.Misfits, m.String())
-	}
-	return r, nil
-}
-
-func (brancher) Refused(ctx context.Context, at replay.View) ([]int, error) {
-	j, err := engine.JournalOf(at)
-	if err != nil {
-		return nil, err
-	}
-	return j.Refused(ctx, engine.SessionOptions{})
-}
-
-// cockpit drives a model like Bubble Tea, but on one goroutine. It sends keys and waits for
-// the commands that the model starts.
+// cockpit is the driver. It drives a model like Bubble Tea, but on one goroutine and with a fake clock. Tests press keys,
+// type lines and read screens. Only the driver's files know how the model and its sources are built:
+//
+//   - drive_test.go sends input, and waits for the work that it starts.
+//   - drive_screen_test.go checks screens.
+//   - drive_clock_test.go lets real time pass.
+//   - drive_source_test.go and drive_fakes_test.go make what the cockpit shows.
+//   - drive_model_test.go answers what no screen shows.
+//   - drive_bench_test.go has the shortcuts of benchmarks.
 type cockpit struct {
 	t         testing.TB
 	m         *Model
+	size      grid.Rect // of the terminal
 	msgs      chan tea.Msg
 	waiting   int // commands that are running
 	clock     *fakeClock
@@ -118,73 +44,11 @@ type cockpit struct {
 }
 
 // newCockpit shows a source on a screen of a given size.
-func newCockpit(t testing.TB, src Source, opt Options, w, h int) *cockpit {
+func newCockpit(t testing.TB, src Source, w, h int, options ...option) *cockpit {
 	t.Helper()
-	c := startingCockpit(t, src, opt, w, h)
+	c := startingCockpit(t, src, w, h, options...)
 	c.settle()
 	return c
-}
-
-// startingCockpit is newCockpit before any work in the background has finished.
-func startingCockpit(t testing.TB, src Source, opt Options, w, h int) *cockpit {
-	c := &cockpit{t: t, msgs: make(chan tea.Msg, 1000), clock: &fakeClock{}, deadline: deadline(t)}
-	opt.Theme, opt.clock = cmp.Or(opt.Theme, theme.None), c.clock
-	c.m = New(t.Context(), src, opt)
-	c.begin(c.m.Init())
-	c.update(tea.WindowSizeMsg{Width: w, Height: h})
-	return c
-}
-
-// liveCockpit starts a cluster, and shows it when it has a leader.
-func liveCockpit(t testing.TB, cluster string, w, h int, first ...string) *cockpit {
-	t.Helper()
-	return newCockpit(t, liveSource(t, cluster, first...), Options{}, w, h)
-}
-
-// liveSource returns a cluster after its first commands.
-func liveSource(t testing.TB, cluster string, first ...string) Source {
-	t.Helper()
-	s := startSession(t, cluster, first...)
-	cmds, err := grammar.ParseLine(1, cluster)
-	if err != nil {
-		t.Fatal(err)
-	}
-	of := cmds[0].(grammar.Cluster)
-	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}, Target: looker(t)}
-}
-
-func looker(t testing.TB) *engine.Looker {
-	l := engine.NewLooker(engine.SessionOptions{})
-	t.Cleanup(l.Close)
-	return l
-}
-
-func startSession(t testing.TB, cluster string, first ...string) *engine.Session {
-	t.Helper()
-	if race.Enabled && !strings.HasPrefix(t.Name(), "TestSoak") {
-		t.Skip("what it expects follows from the seed, and under the race detector runs are not equal")
-	}
-	cmds, err := grammar.ParseLine(1, cluster)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := engine.Start(cmds[0].(grammar.Cluster), engine.SessionOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { s.Close() })
-	for _, line := range first {
-		cmds, err := grammar.ParseLine(1, line)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, cmd := range cmds {
-			if err := s.Do(cmd); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	return s
 }
 
 // begin starts a command of Bubble Tea.
@@ -215,6 +79,8 @@ func (c *cockpit) update(msg tea.Msg) {
 	case tick:
 		c.schedule(msg)
 		return
+	case tea.WindowSizeMsg:
+		c.size = grid.Rect{W: msg.Width, H: msg.Height}
 	case tea.QuitMsg:
 		c.quit = true
 		return
@@ -226,8 +92,7 @@ func (c *cockpit) update(msg tea.Msg) {
 		c.clip = text
 		return
 	}
-	_, cmd := c.m.Update(msg)
-	c.begin(cmd)
+	c.begin(c.deliver(msg))
 }
 
 // clipboardText returns the text of the message from tea.SetClipboard, whose type is not
@@ -243,10 +108,10 @@ func clipboardText(msg tea.Msg) (string, bool) {
 func (c *cockpit) settle() {
 	c.t.Helper()
 	c.until(func() bool {
-		if c.m.pace.on || c.m.onWallClock() {
-			return !c.m.queue.busy
+		if c.running() || c.run().WallClock() {
+			return !c.busy()
 		}
-		return c.waiting == 0 && len(c.ticks) == 0
+		return c.idle()
 	})
 }
 
@@ -266,19 +131,6 @@ func (c *cockpit) one() {
 		c.update(msg)
 	case <-c.deadline:
 		c.t.Fatalf("the test is still waiting at its deadline:\n%s", c.screen())
-	}
-}
-
-// redraw makes the next screen a new frame.
-func (c *cockpit) redraw() { c.m.display.frame.stale = true }
-
-// benchmarkFrame measures a frame in which all panes are drawn again.
-func (c *cockpit) benchmarkFrame(b *testing.B) {
-	b.ReportAllocs()
-	for b.Loop() {
-		c.m.scene.Touch()
-		c.m.Update(frameMsg{})
-		c.m.View()
 	}
 }
 
@@ -340,71 +192,49 @@ func pressOf(k string) tea.KeyPressMsg {
 func (c *cockpit) page() *cockpit {
 	c.t.Helper()
 	c.keys("space")
-	if c.m.pace.on {
+	if c.running() {
 		c.keys("space")
 	}
-	if c.m.display.dialogs.top() != nil { // what the page printed
+	if c.dialog() != nil { // what the page printed
 		c.keys("esc")
 	}
 	return c
 }
 
-// command runs a line like the prompt.
+// press presses a key while a command is running.
+func (c *cockpit) press(keys ...string) {
+	for _, k := range keys {
+		c.update(pressOf(k))
+	}
+}
+
+// until waits until a condition is true.
+func (c *cockpit) until(so func() bool) {
+	c.t.Helper()
+	for !so() {
+		c.one()
+	}
+}
+
+// command runs a line like the prompt, and waits for it.
 func (c *cockpit) command(line string) {
 	c.t.Helper()
-	c.m.message.clear()
-	c.begin(c.m.line(line))
-	c.m.look()
-	c.m.display.frame.stale = true
+	c.submit(line)
 	c.settle()
-	for c.m.display.busyPane() != nil && !c.m.running() && !c.m.onWallClock() { // after a key, Update asks for frames until then
-		c.begin(c.m.paneWork())
-		c.m.display.frame.stale = true
-		c.settle()
-	}
 }
 
-// screen returns the screen as plain text.
-func (c *cockpit) screen() string {
-	c.m.View()
-	return c.m.display.frame.screen.Plain()
-}
+// submit is command without the wait. Unlike keys, it also works while a dialog is open.
+func (c *cockpit) submit(line string) { c.act(pane.Command{Line: line}) }
 
-// shows checks that the screen shows all of the texts.
-func (c *cockpit) shows(texts ...string) {
+// jump moves the cursor to the moment after a number of events, and keeps the selection.
+func (c *cockpit) jump(events int) {
 	c.t.Helper()
-	screen := c.screen()
-	for _, text := range texts {
-		if !strings.Contains(screen, text) {
-			c.t.Fatalf("the screen does not show %q:\n%s", text, screen)
-		}
-	}
+	c.act(pane.GoTo{Events: events})
+	c.settle()
 }
 
-// hides checks that the screen shows none of the texts.
-func (c *cockpit) hides(texts ...string) {
-	c.t.Helper()
-	screen := c.screen()
-	for _, text := range texts {
-		if strings.Contains(screen, text) {
-			c.t.Fatalf("the screen shows %q:\n%s", text, screen)
-		}
-	}
-}
+// idle reports whether nothing can happen without input.
+func (c *cockpit) idle() bool { return c.waiting == 0 && len(c.ticks) == 0 }
 
-func (c *cockpit) line(y int) string {
-	lines := strings.Split(c.screen(), "\n")
-	if y < 0 {
-		y = len(lines) - 1 + y
-	}
-	return lines[y]
-}
-
-func mustParse(t *testing.T, text string) *grammar.File {
-	t.Helper()
-	f, err := grammar.ParseFile("test", strings.NewReader(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return f
-}
+// pressWithoutWork presses a key, and returns its work for the background instead of starting it. See begin.
+func (c *cockpit) pressWithoutWork(key string) tea.Cmd { return c.deliver(pressOf(key)) }

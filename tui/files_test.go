@@ -1,12 +1,10 @@
 package tui
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"testing"
 
-	"raftscope/internal/save"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 )
@@ -22,14 +20,11 @@ func TestQuitAtOnce(t *testing.T) {
 // Commands and quitting wait for a file that is being saved.
 func TestQuitWhileSaving(t *testing.T) {
 	for keys, quits := range map[string]bool{"q": true, "s q": false} {
-		s, goOn := startSession(t, "cluster seed=7", "run until leader"), make(chan bool)
-		c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, save.Investigation, string, bool) error {
-			<-goOn
-			return nil
-		}}, Options{}, 80, 24)
+		goOn := make(chan error)
+		c := newCockpit(t, savingWith(func() error { return <-goOn }, sevenSource(t)), 80, 24)
 		c.keys("s", "s")
-		c.begin(c.m.line("save a.rsc"))
-		if c.press(strings.Fields(keys)...); c.m.quits {
+		c.submit("save a.rsc")
+		if c.press(strings.Fields(keys)...); c.quitting() {
 			t.Errorf("%s: it quits before the file is complete", keys)
 		}
 		close(goOn)
@@ -41,26 +36,20 @@ func TestQuitWhileSaving(t *testing.T) {
 
 // If saving fails, the cockpit stays open, and the run counts as unsaved.
 func TestSaveFails(t *testing.T) {
-	s := startSession(t, "cluster seed=7", "run until leader")
-	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, save.Investigation, string, bool) error {
-		return errors.New("save run-7.rsc: no space left on device")
-	}}, Options{}, 80, 24)
+	full := func() error { return errors.New("save run-7.rsc: no space left on device") }
+	c := newCockpit(t, savingWith(full, sevenSource(t)), 80, 24)
 	c.keys("s", "q", "s").shows("no space left")
-	if c.quit || len(c.m.branches.unsaved(c.m.branch, false)) == 0 {
+	if c.quit {
 		t.Error("the run is lost")
 	}
+	c.keys("q").shows("This run is not saved")
 }
 
 // A run that is being recorded does not need saving, unless the recording has stopped.
 func TestRecordingStopped(t *testing.T) {
-	s := startSession(t, "cluster seed=7", "run until leader")
+	src := sevenSource(t)
 	for _, test := range []struct{ why, shows string }{{"", "run.rsc"}, {"no space left on device", "not recorded: no space left"}} {
-		r := stateOnly{Report{Recording: "run.rsc", Unrecorded: test.why}}
-		c := newCockpit(t, Source{
-			Timeline: s.Timeline(), Controller: r,
-			Save: func(context.Context, save.Investigation, string, bool) error { return nil },
-		}, Options{}, 120, 36)
-		c.m.savedAt = 0
+		c := newCockpit(t, recordedInto("run.rsc", test.why, src), 120, 36).keys("s")
 		c.shows(test.shows)
 		if c.keys("q"); c.quit != (test.why == "") {
 			t.Errorf("%q: quit is %v", test.why, c.quit)
@@ -78,13 +67,15 @@ func TestFollowedRunIsTold(t *testing.T) {
 	script.Write()
 	appendAll(t, tl, script)
 	const notice = "the first message"
-	c := startingCockpit(t, Source{Timeline: tl, Follow: true, Notice: notice, Load: func(context.Context) error { return nil }}, Options{}, 120, 36)
-	c.update(frameMsg{})
-	c.elapse(2 * messageShown).update(frameMsg{})
+	src := loadingSource(tl, nil)
+	src.Follow, src.Notice = true, notice
+	c := startingCockpit(t, src, 120, 36)
+	c.nextFrame()
+	c.elapse(2 * messageShown).nextFrame()
 	c.shows(notice) // nothing has come
 	script.Write()
 	appendAll(t, tl, script)
-	c.update(frameMsg{})
+	c.nextFrame()
 	c.hides(notice)
 }
 
@@ -92,9 +83,9 @@ func TestFollowedRunIsTold(t *testing.T) {
 func TestKeysWaitForASmallRecording(t *testing.T) {
 	path := recordedTruncation(t)
 	typed := []string{"e", "e", "t", "esc", "e"}
-	want := replayCockpit(t, path, Options{}, 120, 36).keys(typed...).screen()
+	want := replayCockpit(t, path, 120, 36).keys(typed...).screen()
 
-	c := startingCockpit(t, recordingSource(t, path), Options{}, 120, 36)
+	c := startingCockpit(t, recordingSource(t, path), 120, 36)
 	c.press(typed...)
 	c.shows("recording, reading")
 	if c.settle(); c.screen() != want {

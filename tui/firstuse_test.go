@@ -18,7 +18,7 @@ func TestSelectedMessageStaysSelected(t *testing.T) {
 	t.Parallel()
 	c := sending(t)
 	c.keys("x", "h", "x").shows("faults on n2's request to n3", "h  release")
-	if c.keys("h"); len(c.m.scene.View.Held()) > 0 {
+	if c.keys("h"); len(c.at().Held()) > 0 {
 		t.Errorf("the second x h has not released the message:\n%s", c.screen())
 	}
 	c.keys("x", "h", "left").shows("›entry 3─║─entry 3─")
@@ -32,7 +32,7 @@ func TestMenuOffersTheLateMessage(t *testing.T) {
 	c.command("advance 3s")
 	c.keys("x").says("› 1 release append-rpc#49 from n2 to n3")
 	c.shows("It continues to n3")
-	if c.keys("enter"); len(c.m.scene.View.Held()) > 0 {
+	if c.keys("enter"); len(c.at().Held()) > 0 {
 		t.Errorf("enter has not released the message:\n%s", c.screen())
 	}
 }
@@ -42,8 +42,8 @@ func TestTabGoesFromTopToBottom(t *testing.T) {
 	press := func(c *cockpit, key string, want ...region) {
 		t.Helper()
 		for i, r := range want {
-			if c.keys(key); c.m.display.focus != r {
-				t.Fatalf("%s number %d leads to region %d, want %d:\n%s", key, i+1, c.m.display.focus, r, c.screen())
+			if c.keys(key); c.focus() != r {
+				t.Fatalf("%s number %d leads to region %d, want %d:\n%s", key, i+1, c.focus(), r, c.screen())
 			}
 		}
 	}
@@ -54,7 +54,7 @@ func TestTabGoesFromTopToBottom(t *testing.T) {
 	c = underLoad(t, 120, 36)
 	press(c, "tab", regionCluster, regionSubject, regionWords, regionCluster)
 	c.keys("down", "tab", "up", "up", "up", "up", "up", "enter")
-	if w := c.m.scene.View.Machine(c.m.scene.Subject); !w.Known() || w.Kind().Model() != catalog.Exec {
+	if w := c.subject(); !w.Known() || w.Kind().Model() != catalog.Exec {
 		t.Errorf("enter has not opened a write:\n%s", c.screen())
 	}
 }
@@ -70,7 +70,7 @@ func TestStraightToTheTruncation(t *testing.T) {
 		want := begin().throughPlan()
 		for _, keys := range [][]string{{"f"}, {"space", "f"}} {
 			got := begin().keys(keys...)
-			if got.shows("removed its entries"); got.m.scene.View.Events() != want.m.scene.View.Events() || got.m.scene.Subject != want.m.scene.Subject {
+			if got.shows("removed its entries"); got.at().Events() != want.at().Events() || got.scene().Subject != want.scene().Subject {
 				t.Errorf("%s: %q ends on\n%s\nand the pages on\n%s", first, keys, got.screen(), want.screen())
 			}
 		}

@@ -12,7 +12,7 @@ func TestHabitsAtThePrompt(t *testing.T) {
 	c.keys("u").shows("undid cut n3 | n1 n2")
 
 	c.command("goto -150ms ; restart leader")
-	if v := c.m.scene.View; v.Node("n1").Life != 2 || v.Node("n3").Life != 1 {
+	if v := c.at(); v.Node("n1").Life != 2 || v.Node("n3").Life != 1 {
 		t.Errorf("the leader of that moment has not restarted: %+v", v.Node("n1"))
 	}
 }

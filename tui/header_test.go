@@ -31,11 +31,11 @@ func TestHeaderLeavesRoom(t *testing.T) {
 			if err := os.WriteFile(path, data, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			c := replayCockpit(t, path, Options{}, 120, 24).keys("end")
+			c := replayCockpit(t, path, 120, 24).keys("end")
 			for _, w := range []int{60, 66, 80, 120, 200} {
 				c.tell(tea.WindowSizeMsg{Width: w, Height: 24})
-				wholeFrame(t, c.m)
-				if line := c.line(0); !strings.HasPrefix(line, " "+seconds(c.m.scene.View.Now())+"  recording  "+what[:6]) {
+				c.wholeFrame()
+				if line := c.line(0); !strings.HasPrefix(line, " "+seconds(c.at().Now())+"  recording  "+what[:6]) {
 					t.Errorf("%d columns: %q, expected the time and %q", w, line, what)
 				}
 			}
@@ -47,8 +47,7 @@ func TestHeaderLeavesRoom(t *testing.T) {
 func TestMemoryWarning(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.hides("of memory")
-	c.m.memory = memoryUse{limit: memory.Limit{Used: 3 << 30, Left: 2 << 30}}
-	c.m.display.frame.stale = true
+	c.setMemory(memory.Limit{Used: 3 << 30, Left: 2 << 30})
 	c.shows("uses 3.0 GiB of memory")
 }
 
@@ -77,7 +76,7 @@ func TestOneEnd(t *testing.T) {
 func TestHeaderWhileStopping(t *testing.T) {
 	t.Parallel()
 	c, g := gatedCockpit(t, "")
-	c.start(g, func() tea.Cmd { return c.m.line("advance 1h") })
+	c.start(g, "advance 1h")
 	c.press("esc")
 	if got := c.elapse(time.Minute).line(0); !strings.Contains(got, "stopping") {
 		t.Errorf("the header says %q after esc", got)

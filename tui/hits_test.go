@@ -9,9 +9,9 @@ import (
 
 // The first hit is on the screen while you type. esc goes back, and enter stays there.
 func TestSearch(t *testing.T) {
-	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", Options{}, 120, 36)
+	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
 	c.command("goto event 300")
-	before, selected := c.m.scene.View.Events(), c.m.scene.Selected
+	before, selected := c.at().Events(), c.scene().Selected
 	c.keys("/")
 	for _, test := range []struct{ typed, shown string }{
 		{"set", "/ set"},
@@ -33,7 +33,7 @@ func TestSearch(t *testing.T) {
 		c.shows(test.shown)
 	}
 	c.keys("esc")
-	if s := &c.m.scene; s.View.Events() != before || s.Selected != selected || !s.Found.Empty() {
+	if s := c.scene(); s.View.Events() != before || s.Selected != selected || !s.Found.Empty() {
 		t.Errorf("esc leads to event %d, want %d", s.View.Events(), before)
 	}
 }
@@ -41,7 +41,7 @@ func TestSearch(t *testing.T) {
 // n and N visit every hit, also those of the same instant, and continue at the other end.
 func TestNextHit(t *testing.T) {
 	for _, view := range []string{"1", "5"} {
-		c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", Options{}, 120, 36)
+		c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
 		c.keys(view, "home", "/", "set b", "enter")
 		for _, test := range []struct{ key, shown string }{
 			{"n", "2 of 6"}, {"n", "3 of 6"}, {"n", "4 of 6"}, {"n", "5 of 6"}, {"n", "6 of 6"}, {"n", "from the beginning again: 1 of 6"},

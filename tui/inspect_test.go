@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 )
 
 // The explanation takes the cursor at every width and in every view, and gives it back.
@@ -16,17 +17,17 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 36, "more lines, press i"}} {
 		c := seven(t, size.w, size.h)
 		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(size.hint)
-		selected := c.m.scene.Machine()
+		selected := c.selected()
 		for _, keys := range [][]string{{"i"}, {"shift+tab", "shift+tab", "shift+tab"}, {"tab", "tab", "tab"}} {
 			c.keys(keys...).shows(selected.Name(), "term 2  prev ", "more lines, press j", "j k scroll")
-			if n := strings.Count(c.screen(), "›"); n != 1 || c.m.scene.Selected != selected.ID() {
+			if n := strings.Count(c.screen(), "›"); n != 1 || c.scene().Selected != selected.ID() {
 				t.Errorf("after %v, %d rows have the cursor:\n%s", keys, n, c.screen())
 			}
 			c.keys("G").hides("more lines", "  prev ")
 			c.keys("g", "esc").hides("j k scroll")
 		}
 		c.keys("tab", "i").shows("voted for")
-		if c.keys("i"); c.m.display.focus != regionCluster {
+		if c.keys("i"); c.focus() != regionCluster {
 			t.Errorf("i does not return to the nodes:\n%s", c.screen())
 		}
 		c.keys("3", "i").shows("j k scroll")
@@ -36,7 +37,7 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 func BenchmarkNode200x60(b *testing.B) {
 	c := liveCockpit(b, "cluster seed=7", 200, 60, "run until leader", "client rate=200 set=1 add=1", "advance 1s")
 	c.keys("enter", "tab").shows("has all keys")
-	for _, node := range c.m.scene.View.Nodes() {
+	for _, node := range c.at().Nodes() {
 		c.shows("›" + node)
 		b.Run(node, c.benchmarkFrame)
 		c.keys("j")
@@ -47,7 +48,7 @@ func TestZoomSelectsWhatTheCursorIsOn(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.keys("w", "x 1", "enter", "f", "tab").shows("voted for")
 	c.keys("z").hides("voted for")
-	if s := c.m.scene; s.Node != "" || s.Selected != s.Subject {
+	if s := c.scene(); s.Node != "" || s.Selected != s.Subject {
 		t.Errorf("node %q and machine %d are selected", s.Node, s.Selected)
 	}
 }
@@ -55,25 +56,25 @@ func TestZoomSelectsWhatTheCursorIsOn(t *testing.T) {
 func TestPrintDataInThePast(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.keys("w", "x 1", "enter", "f")
-	then := c.m.run.Events()
+	then := c.run().Events()
 	c.keys("w", "x 2", "enter", "f")
-	events := c.m.run.Events()
+	events := c.run().Events()
 	c.command("print data leader")
 	c.shows("x = 2")
 	c.keys("esc")
 	c.command("goto " + strconv.Itoa(then))
 	c.command("print data leader")
 	c.shows("x = 1", "checked against")
-	if c.m.run.Events() != events {
+	if c.run().Events() != events {
 		t.Error("print has changed the run")
 	}
 }
 
 func TestTruncationDoesNotCauseItsEntries(t *testing.T) {
-	c := newCockpit(t, readSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c := newCockpit(t, readSource(t, recordedTruncation(t)), 120, 36)
 	c.keys("end")
-	c.m.pick(c.m.scene.View.Nth(catalog.Truncate, 1).Effects()[0].Machine.ID())
-	text := c.m.display.panes.regions[regionExplain].Copy(&c.m.scene)
+	c.act(pane.Subject{Machine: c.at().Nth(catalog.Truncate, 1).Effects()[0].Machine.ID()})
+	text := c.keys("i", "y").clip
 	if causes, rest, _ := strings.Cut(text, "removed by"); strings.Contains(causes, "truncate#") || !strings.Contains(rest, "truncate#") {
 		t.Errorf("the entry's explanation is\n%s", text)
 	}
@@ -83,13 +84,14 @@ func TestTruncationDoesNotCauseItsEntries(t *testing.T) {
 func TestFieldsOfANodeInTheLiveView(t *testing.T) {
 	c := underLoad(t, 120, 36).keys("tab", "i")
 	want := c.matches(`log 1–(\d+)`)
-	c.m.pace.on = true
-	c.m.moment = moment{events: c.m.run.Events() / 2}
-	c.m.look()
-	c.m.display.frame.stale = true
+	before := c.at().Node("n1").Last
+	c.submit("pace 10x")
+	c.press("space")
+	c.until(func() bool { return c.at().Node("n1").Last != before })
 	if row, field := c.matches(`n1 ★ leader +term 2 +(\d+)`), c.matches(`log 1–(\d+)`); row != want || field != want {
 		t.Errorf("the last entry is %s in the row and %s in the fields, want %s", row, field, want)
 	}
+	c.keys("space")
 }
 
 func TestNoOpIsNoLag(t *testing.T) {

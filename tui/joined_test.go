@@ -17,7 +17,7 @@ func joinedCockpit(t *testing.T, numbers string) *cockpit {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return newCockpit(t, Source{Timeline: servertest.Join(t, paths...), Name: "servers"}, Options{}, 120, 36)
+	return newCockpit(t, namedSource(servertest.Join(t, paths...), "servers"), 120, 36)
 }
 
 func TestJoinedScreens(t *testing.T) {
@@ -34,7 +34,7 @@ func TestJoinedScreens(t *testing.T) {
 		for _, size := range [][2]int{{80, 24}, {120, 36}} {
 			c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 			golden.Same(t, fmt.Sprintf("testdata/screens/joined-%s-%dx%d.txt", name, size[0], size[1]), c.screen())
-			wholeFrame(t, c.m)
+			c.wholeFrame()
 		}
 	}
 }

@@ -62,9 +62,9 @@ func checkLayout(t *testing.T, s shape) {
 
 // While a lesson hides the explanation, the tree has its columns.
 func TestLessonUsesTheWidth(t *testing.T) {
-	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), Options{}, 120, 36).played()
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 120, 36).played()
 	c.hides("exec#")
-	if w := c.m.display.layout.subject.W; w != 120 {
+	if w := c.layout().subject.W; w != 120 {
 		t.Errorf("the tree has %d of 120 columns", w)
 	}
 	c.keys("down").shows("apply#")
@@ -72,6 +72,6 @@ func TestLessonUsesTheWidth(t *testing.T) {
 
 // A headline that fits into one row is not wrapped around the client's answer.
 func TestHeadlineStaysInOneRow(t *testing.T) {
-	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), Options{}, 80, 24).played("space", "1")
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 80, 24).played("space", "1")
 	c.shows("set x new may still take effect, although the client got an error.", "client  error: leadership lost")
 }

@@ -13,7 +13,7 @@ import (
 // graded checks how the current branch does as homework. There is one text for the beginning of each grade.
 func (c *cockpit) graded(want ...string) {
 	c.t.Helper()
-	grades, err := c.m.src.Lesson.Check(c.m.run)
+	grades, err := c.lesson().Check(c.run())
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -28,20 +28,21 @@ func (c *cockpit) graded(want ...string) {
 func lessonAt(t *testing.T, name string, page int) *cockpit {
 	src := lessonSource(t, shippedLesson(t, name))
 	src.Course.From.Pages = page
-	return newCockpit(t, src, Options{}, 80, 24)
+	return newCockpit(t, src, 80, 24)
 }
 
 func TestUndoAnAnswer(t *testing.T) {
 	t.Parallel()
-	c := smallCockpit(t, 1)
+	src := smallSource(t, 1)
 	var result lesson.Result
-	c.m.src.Course.Learned = func(r lesson.Result) error { result = r; return nil }
+	src.Course.Learned = func(r lesson.Result) error { result = r; return nil }
+	c := newCockpit(t, src, 80, 24)
 	c.played("2").shows("page 2 of", "You expected")
-	answered := digest(c.m)
+	answered := c.digest()
 	c.keys("u").shows("page 1 of", "What is the client told?", "1  ok")
 	c.keys("U").shows("page 2 of", "You expected")
 	c.played("u", "1").shows("Right: ok.", "A majority has it.")
-	if digest(c.m) != answered || result.Pages != 2 || result.Right[1] {
+	if c.digest() != answered || result.Pages != 2 || result.Right[1] {
 		t.Error("the second answer gave another run, or replaced the first answer")
 	}
 	c.command("branch 1")
@@ -67,7 +68,7 @@ func TestActInTheMiddleOfAPage(t *testing.T) {
 	} {
 		t.Run(at.name, func(t *testing.T) {
 			src := lessonSource(t, lesson.Of(mustParse(t, text)))
-			c := newCockpit(t, src, Options{}, 80, 24).page().page()
+			c := newCockpit(t, src, 80, 24).page().page()
 			c.command(at.place)
 			c.command("delay disk n1 by=1ms ; delay disk n2 by=1ms ; undo")
 			c.shows("page 2 of 3", "branch 3")
@@ -130,10 +131,10 @@ func TestUndoBeforeATask(t *testing.T) {
 	t.Parallel()
 	c := lessonAt(t, "three-crashes", 8)
 	c.shows("Your task")
-	before := digest(c.m)
+	before := c.digest()
 	c.keys("u").hides("Your task")
 	c.played("space").shows("Your task")
-	if digest(c.m) != before {
+	if c.digest() != before {
 		t.Error("the task begins with another run")
 	}
 	c.command("restart n1 ; elect n1 ; advance 1s")
@@ -209,7 +210,7 @@ func TestBackTasksOfOtherAuthors(t *testing.T) {
 		"#< undo 3": "only 2 commands changed the cluster",
 	} {
 		src := lessonSource(t, lesson.Of(mustParse(t, fmt.Sprintf(text, solution))))
-		c := newCockpit(t, src, Options{}, 80, 24)
+		c := newCockpit(t, src, 80, 24)
 		c.played("space", "}").shows(want)
 		c.played("r", "u").command("run until leader")
 		c.shows("Solved with 0 actions.")
@@ -229,19 +230,19 @@ func TestImpatientLearnerInThePast(t *testing.T) {
 			tier.Sample(t, seed)
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), lessonAt(t, "second-chance", 3)
-			c.m.pace.set(fullSpeed)
+			c.command("pace max")
 			for range 100 {
 				if r.IntN(5) == 0 {
-					c.begin(c.m.line(lines[r.IntN(len(lines))]))
+					c.submit(lines[r.IntN(len(lines))])
 				}
 				c.press(keys[r.IntN(len(keys))])
-				for n := r.IntN(6); n > 0 && c.m.queue.busy; n-- {
+				for n := r.IntN(6); n > 0 && c.busy(); n-- {
 					c.one()
 				}
-				wholeFrame(t, c.m)
+				c.wholeFrame()
 			}
 			c.keys("esc", "esc", "home", "r")
-			if c.m.stage().Question() != nil {
+			if c.stage().Question() != nil {
 				c.played("2", "space")
 			}
 			c.command("undo ; step ; crash n3 ; advance 3s")

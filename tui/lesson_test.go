@@ -37,7 +37,7 @@ func shippedLesson(t *testing.T, name string) *lesson.Lesson {
 func (c *cockpit) played(keys ...string) *cockpit {
 	c.t.Helper()
 	for _, key := range keys {
-		if c.keys(key); c.m.pace.playing() {
+		if c.keys(key); c.stage().Playing {
 			c.keys("space")
 		}
 	}
@@ -86,7 +86,7 @@ func TestEveryLesson(t *testing.T) {
 				t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
 					tier.Sample(t, i+2*j+k) // each lesson in one of its four variants
 					t.Parallel()
-					playLesson(newCockpit(t, lessonSource(t, shippedLesson(t, name)), Options{}, size[0], size[1]), right)
+					playLesson(newCockpit(t, lessonSource(t, shippedLesson(t, name)), size[0], size[1]), right)
 				})
 			}
 		}
@@ -94,14 +94,15 @@ func TestEveryLesson(t *testing.T) {
 }
 
 func playLesson(c *cockpit, right bool) {
-	l := c.m.src.Lesson
-	c.m.pace.set(fullSpeed)
+	l := c.lesson()
+	c.command("pace max")
+	c.command("") // removes the message about the pace
 	for number, p := range l.Pages {
 		c.t.Logf("\n%s", c.screen())
 		c.shows(fmt.Sprintf("page %d of %d", number+1, len(l.Pages)))
 		c.hides("space shows the rest")
-		wholeFrame(c.t.(*testing.T), c.m)
-		if c.m.message.text != "" || c.m.display.view == viewTree && c.m.display.layout.cluster.H <= l.File.Cluster.Nodes {
+		c.wholeFrame()
+		if c.message() != "" || c.view() == viewTree && c.layout().cluster.H <= l.File.Cluster.Nodes {
 			c.t.Fatalf("there is a message, or a node is hidden:\n%s", c.screen())
 		}
 		switch q := p.Question; {
@@ -126,12 +127,12 @@ func playLesson(c *cockpit, right bool) {
 			c.shows("Not solved", ":solution")
 			c.t.Logf("\n%s", c.screen())
 			c.played("}").shows("the author's solution")
-		case !c.m.walk().Over():
+		case !c.walk().Over():
 			c.played("space")
 		}
 	}
 	c.shows("Remember: ", "Try next: ", "Lesson done: ")
-	if grades, err := l.Check(c.m.run); err != nil || grades[0].Solved != right {
+	if grades, err := l.Check(c.run()); err != nil || grades[0].Solved != right {
 		c.t.Errorf("as homework: %v, %v", grades, err)
 	}
 }
@@ -169,9 +170,13 @@ expect told exec@last error
 
 // smallCockpit opens smallLesson at a page.
 func smallCockpit(t *testing.T, page int) *cockpit {
+	return newCockpit(t, smallSource(t, page), 80, 24)
+}
+
+func smallSource(t *testing.T, page int) Source {
 	src := lessonSource(t, lesson.Of(mustParse(t, smallLesson)))
 	src.Course.From.Pages = page
-	return newCockpit(t, src, Options{}, 80, 24)
+	return src
 }
 
 func TestLessonScreens(t *testing.T) {
@@ -185,7 +190,7 @@ func TestLessonScreens(t *testing.T) {
 	} {
 		lines := strings.SplitAfter(c.played(keys...).screen(), "\n")
 		from := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "── test") })
-		fmt.Fprintf(&b, "keys %v, message %q\n%s\n", keys, c.m.message.text, strings.Join(lines[from:], ""))
+		fmt.Fprintf(&b, "keys %v, message %q\n%s\n", keys, c.message(), strings.Join(lines[from:], ""))
 	}
 	golden.Same(t, "testdata/screens/lesson.txt", b.String())
 }
@@ -193,11 +198,11 @@ func TestLessonScreens(t *testing.T) {
 func TestLearnerCrashesEveryNode(t *testing.T) {
 	t.Parallel()
 	c := smallCockpit(t, 2)
-	before := digest(c.m)
+	before := c.digest()
 	c.command("crash n1 ; crash n2 ; crash n3")
 	c.played("space", "13", "enter").shows("Press r")
 	c.played("r").shows("page 3 of", "Type a number")
-	if digest(c.m) != before {
+	if c.digest() != before {
 		t.Error("the page begins with another run")
 	}
 	c.played("13", "enter").shows("Right: 13.")
@@ -223,7 +228,7 @@ func TestQuestionAfterFreePlay(t *testing.T) {
 func TestAnswerWhileRunning(t *testing.T) {
 	t.Parallel()
 	c := smallCockpit(t, 1)
-	c.begin(c.m.line("advance 24h"))
+	c.submit("advance 24h")
 	c.press("1")
 	c.shows("advance 24h is still running", "page 1 of")
 	c.keys("esc", "1", "2").shows("still running", "You expect: ok.")
@@ -232,7 +237,7 @@ func TestAnswerWhileRunning(t *testing.T) {
 
 func TestTenthChoice(t *testing.T) {
 	t.Parallel()
-	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, "cluster nodes=9\n#? Who leads?\nstep\nexpect not leader n1"))), Options{}, 80, 24)
+	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, "cluster nodes=9\n#? Who leads?\nstep\nexpect not leader n1"))), 80, 24)
 	c.shows("0  nobody")
 	c.played("0").shows("Right: nobody.")
 }
@@ -248,19 +253,20 @@ func TestClickOnAChoice(t *testing.T) {
 // Starting a page again keeps earlier solutions in the run, and a run stops at the goal.
 func TestTwoTasks(t *testing.T) {
 	t.Parallel()
-	c := smallCockpit(t, 7)
+	src := smallSource(t, 7)
+	src.Course.Next = func() {}
+	c := newCockpit(t, src, 80, 24)
 	c.command("crash n2")
 	c.played("space").command("crash n3")
 	c.played("r").command("crash n1 ; write n3 set y 1 ; pace max")
-	for c.keys("space"); c.m.pace.on; {
+	for c.keys("space"); c.running(); {
 		c.one()
 	}
 	c.shows("Solved with 2 actions")
-	grades, err := c.m.src.Lesson.Check(c.m.run)
+	grades, err := c.lesson().Check(c.run())
 	if err != nil || !grades[0].Solved || !grades[1].Solved {
 		t.Errorf("as homework: %v, %v", grades, err)
 	}
-	c.m.src.Course.Next = func() {}
 	c.keys("end").shows("is homework, press q instead")
 	c.keys("q").shows("save it as test.rsc")
 	c.played("esc", "r").hides("Solved with") // the solution stays in its branch
@@ -285,13 +291,14 @@ func TestSolvedTooEarly(t *testing.T) {
 
 func TestScenarioWithoutPages(t *testing.T) {
 	c, _ := gatedCockpit(t, "cluster seed=7")
-	wholeFrame(t, c.keys("{", "}", "r").m)
+	c.keys("{", "}", "r").wholeFrame()
 }
 
 func TestProgressCannotBeSaved(t *testing.T) {
 	t.Parallel()
-	c := smallCockpit(t, 1)
-	c.m.src.Course.Learned = func(lesson.Result) error { return errors.New("the disk is full") }
+	src := smallSource(t, 1)
+	src.Course.Learned = func(lesson.Result) error { return errors.New("the disk is full") }
+	c := newCockpit(t, src, 80, 24)
 	c.played("1").shows("the disk is full", "Right: ok.")
 	c.played("space").hides("the disk is full")
 }
@@ -309,16 +316,16 @@ func TestImpatientLearner(t *testing.T) {
 			tier.Sample(t, seed)
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), smallCockpit(t, seed*3%10)
-			c.m.pace.set(fullSpeed)
+			c.command("pace max")
 			for range 150 {
 				if r.IntN(15) == 0 {
-					c.begin(c.m.line(lines[r.IntN(len(lines))]))
+					c.submit(lines[r.IntN(len(lines))])
 				}
 				c.press(keys[r.IntN(len(keys))])
-				for n := r.IntN(6); n > 0 && c.m.queue.busy; n-- {
+				for n := r.IntN(6); n > 0 && c.busy(); n-- {
 					c.one()
 				}
-				wholeFrame(t, c.m)
+				c.wholeFrame()
 			}
 			c.keys("esc", "esc", "esc", "esc", "esc", "esc", "home", "r", "r")
 			c.played("1", "space", "13", "enter", "space", "231", "space", "}", "space", "}").shows("Lesson done")
@@ -328,7 +335,7 @@ func TestImpatientLearner(t *testing.T) {
 
 func TestFirstPageOnlyHasTheNodes(t *testing.T) {
 	t.Parallel()
-	c := newCockpit(t, lessonSource(t, shippedLesson(t, "one-write")), Options{}, 80, 24)
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "one-write")), 80, 24)
 	c.shows("n2 ★", "no-op")
 	c.hides("pre-vote", "disk write", "━")
 	c.played("space").shows("disk write", "━")

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,31 +14,28 @@ import (
 // runFor lets a run continue for some virtual time.
 func (c *cockpit) runFor(d time.Duration) {
 	c.t.Helper()
-	end := c.m.last.At + sm.Time(d)
-	c.until(func() bool { return c.m.last.At >= end })
+	end := c.scene().End.Now() + sm.Time(d)
+	c.until(func() bool { return c.scene().End.Now() >= end })
 }
 
 // wantActions checks the commands that have changed the cluster.
 func (c *cockpit) wantActions(want ...string) {
 	c.t.Helper()
-	var got []string
-	for _, a := range c.m.actionsAfter(0, len(want)+1) {
-		got = append(got, a.cmd.String())
-	}
-	if !slices.Equal(got, want) {
+	if got := c.actions(); !slices.Equal(got, want) {
 		c.t.Fatalf("the commands are %q, expected %q", got, want)
 	}
 }
 
 // Start load on the first screen, change it, stop it, and undo that.
 func TestStoryLoad(t *testing.T) {
-	c := seven(t, 80, 24)
+	file := filepath.Join(t.TempDir(), "settings")
+	c := newCockpit(t, sevenSource(t), 80, 24, withSettings(file))
 	c.shows("L load")
 	c.keys("L").shows("20     1 MB a minute", "2,000  40 MB a minute", "2,000 and 500 reads", "client rate=200 set=1")
 	c.keys("0").shows("There is no load.")
 	c.keys("2").runFor(100 * time.Millisecond)
 	c.shows("running 1x  load 200/s", "+ - pace")
-	if calls := c.m.scene.View.Calls(); calls < 10 {
+	if calls := c.at().Calls(); calls < 10 {
 		t.Errorf("%d calls", calls)
 	}
 	c.keys("L").shows("client stop ; client rate=200 set=1")
@@ -44,14 +43,15 @@ func TestStoryLoad(t *testing.T) {
 	c.keys("L", "0").hides("load 25/s")
 	c.keys("space").wantActions("client rate=200 set=1", "client stop", "client rate=25 set=4 get=1", "client stop")
 	c.keys("u").shows("load 25/s")
-	if len(c.m.settings.lines) > 0 {
-		t.Errorf("the settings are %q", c.m.settings.lines)
+	c.saveSettings()
+	if text, _ := os.ReadFile(file); len(text) > 0 {
+		t.Errorf("the settings are %q", text)
 	}
 }
 
 func TestLoadBeforeALeader(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36).keys("L", "1")
-	c.until(func() bool { return c.m.scene.View.Leader() != "" })
+	c.until(func() bool { return c.at().Leader() != "" })
 	c.shows("running 1x  load 20/s")
 	c.keys("space")
 }
@@ -83,7 +83,7 @@ func TestLoadThatEndsByItself(t *testing.T) {
 func TestLoadOnTheWallClock(t *testing.T) {
 	c := liveCockpit(t, "cluster clock=wall", 120, 36)
 	c.keys("L", "1", "L", "4")
-	if header := c.line(0); !strings.Contains(header, "wall clock  load 25/s") || c.m.pace.on {
+	if header := c.line(0); !strings.Contains(header, "wall clock  load 25/s") || c.running() {
 		t.Errorf("the header is %q", header)
 	}
 }

@@ -9,7 +9,7 @@ import (
 
 func TestLongRunPrintsLikeAWholeOne(t *testing.T) {
 	whole := slowRun(t)
-	long := longCockpit(t, whole).m.run
+	long := longCockpit(t, whole).run()
 	for _, c := range []grammar.Print{{What: grammar.PrintOutcomes}, {What: grammar.PrintHistory}, {What: grammar.PrintData, Node: "n2"}} {
 		want, _ := printer{view: whole.View()}.print(t.Context(), c)
 		if got, err := (printer{view: long.View()}).print(t.Context(), c); err != nil || got != want || want == "" {
@@ -24,7 +24,7 @@ func TestLongRunExpectsAndCancels(t *testing.T) {
 	c.keys(":", "print data n2", "enter").shows("checked against its state hash")
 	c.keys("esc")
 	for _, line := range []string{"expect violation linearizability", "print history"} {
-		c.keys(":", line).update(pressOf("enter"))
+		c.keys(":", line).press("enter")
 		c.elapse(time.Second)
 		c.shows("esc stops")
 		c.keys("esc").shows("interrupted")

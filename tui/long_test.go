@@ -41,7 +41,7 @@ func slowRun(t testing.TB) *replay.Timeline {
 
 // longCockpit shows a whole run as a long one.
 func longCockpit(t testing.TB, whole *replay.Timeline) *cockpit {
-	return newCockpit(t, Source{Timeline: windowtest.Roll(t, whole, tinyWindow, nil).Newest()}, Options{}, 140, 40)
+	return newCockpit(t, runSource(windowtest.Roll(t, whole, tinyWindow, nil).Newest()), 140, 40)
 }
 
 // inPart matches what a long run says about its loaded part, and the counts that are about it.
@@ -50,21 +50,21 @@ var inPart = regexp.MustCompile(`from [0-9.]+ m?s to [0-9.]+ m?s`)
 // sameEverywhere returns the screen without the time bar, which has more marks in a long run. It is empty if the screen is a summary.
 func (c *cockpit) sameEverywhere(oldSubject bool) string {
 	rows := strings.Split(c.screen(), "\n")
-	l := &c.m.display.layout
+	l := c.layout()
 	if oldSubject { // the entries next to its own only show their terms
 		clear(rows[l.cluster.Y:][:l.cluster.H])
 	}
-	if m := c.m.scene.View.Machine(c.m.scene.Subject); oldSubject && m.Known() && m.Kind().Model() == catalog.Node { // it counts the loaded effects
+	if m := c.subject(); oldSubject && m.Known() && m.Kind().Model() == catalog.Node { // it counts the loaded effects
 		return ""
 	}
-	if rows[l.timeline.Y] = ""; c.m.display.view == viewTime {
+	if rows[l.timeline.Y] = ""; c.view() == viewTime {
 		return c.sums()
 	}
-	if s := &c.m.scene; s.Hurried || s.Subject == 0 || inPart.MatchString(c.screen()) {
+	if s := c.scene(); s.Hurried || s.Subject == 0 || inPart.MatchString(c.screen()) {
 		return ""
 	}
-	if c.m.display.view == viewEvents { // its list may have scrolled differently
-		return strings.Fields(c.m.display.focused().Copy(&c.m.scene) + " - -")[1]
+	if c.view() == viewEvents { // its list may have scrolled differently
+		return strings.Fields(c.underCursor() + " - -")[1]
 	}
 	return strings.Join(rows, "\n")
 }
@@ -74,7 +74,7 @@ var rough = regexp.MustCompile(`(median|p99) [0-9.,]+ \S*s,?|both up to 1% too h
 
 // sums returns the headline and the subject, which are about the whole run.
 func (c *cockpit) sums() string {
-	rows, l := strings.Split(c.screen(), "\n"), &c.m.display.layout
+	rows, l := strings.Split(c.screen(), "\n"), c.layout()
 	rows = rows[l.headline.Y : l.subject.Y+l.subject.H]
 	for y, row := range rows {
 		rows[y] = strings.TrimRight(rough.ReplaceAllString(string([]rune(row + strings.Repeat(" ", l.subject.W))[:l.subject.W]), ""), " ")
@@ -86,7 +86,8 @@ func (c *cockpit) sums() string {
 func listsOf(c *cockpit) string {
 	first, _, _ := strings.Cut(c.keys(":", "filter kind:election", "enter", "5").sums(), ".")
 	c.keys("esc", "1")
-	c.tell(resumeMsg(func() tea.Cmd { return c.m.act(pane.ListFailed{}) }))
+	c.act(pane.ListFailed{})
+	c.settle()
 	defer c.keys("backspace")
 	return first + "\n" + c.sums()
 }
@@ -102,14 +103,14 @@ func differingRows(got, want string) (text string) {
 }
 
 func (c *cockpit) where() string {
-	s := &c.m.scene
-	return fmt.Sprintf("after event %d at %v, with subject %d", s.View.Events(), time.Duration(s.View.Now()), c.m.subjects.chosen)
+	s := c.scene()
+	return fmt.Sprintf("after event %d at %v, with subject %d", s.View.Events(), time.Duration(s.View.Now()), c.chosenSubject())
 }
 
 func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 	whole := faultyRun(t)
 	for seed := range uint64(2) {
-		short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+		short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
 		r, parts, compared := rand.New(rand.NewPCG(seed, 1)), map[int]bool{}, 0
 		line := func(format string, args ...any) []string { return []string{":", fmt.Sprintf(format, args...), "enter"} }
 		keys := []string{"[", "[", "]", "s", "S", "f", "{", "}", "e", "E", "n", "N", "(", ")", "<", "home", "end", "1", "1", "3", "4", "4", "5"}
@@ -122,12 +123,12 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 			}; r.IntN(3) == 0 {
 				press = commands[r.IntN(len(commands))]
 			}
-			if short.m.display.view == viewEvents || press[0] == "5" { // with a filter, its cursor stays among the loaded hits
+			if short.view() == viewEvents || press[0] == "5" { // with a filter, its cursor stays among the loaded hits
 				press = slices.Concat([]string{"esc"}, press, []string{"esc"})
 			}
 			short.keys(press...)
-			for long.keys(press...); strings.Contains(long.m.message.text, "this write took"); { // only a long run stops there
-				if long.keys(press...); strings.Contains(long.m.message.text, "there is no") {
+			for long.keys(press...); strings.Contains(long.message(), "this write took"); { // only a long run stops there
+				if long.keys(press...); strings.Contains(long.message(), "there is no") {
 					press = line("goto 1s ; root exec@1")
 					short.keys(press...)
 					long.keys(press...)
@@ -136,8 +137,8 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 			if got, want := long.where(), short.where(); got != want {
 				t.Fatalf("seed %d, %q: %s, expected %s\n%s", seed, press, got, want, differingRows(long.screen(), short.screen()))
 			}
-			parts[window.Own(long.m.paging.part)] = true
-			old := isOlder(long.m.scene.Subject, long.m.paging.part)
+			parts[window.Own(long.at().Timeline())] = true
+			old := isOlder(long.scene().Subject, long.at().Timeline())
 			if got, want := long.sameEverywhere(old), short.sameEverywhere(old); got != "" && got != want {
 				t.Errorf("seed %d, %q, %s:\n%s", seed, press, long.where(), differingRows(got, want))
 			} else if got != "" {
@@ -157,7 +158,7 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 
 func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 	whole := faultyRun(t)
-	short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+	short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
 	both := func(keys ...string) {
 		t.Helper()
 		short.keys(keys...).screen()
@@ -177,7 +178,7 @@ func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 	both("g")
 	both("j")
 	same((*cockpit).sums)
-	if long.m.paging.part.Machine(long.m.scene.Selected) != nil {
+	if long.at().Timeline().Machine(long.scene().Selected) != nil {
 		t.Fatal("the selected write is loaded")
 	}
 	both("enter")
@@ -192,21 +193,21 @@ func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 	both("end", ":", "find kind:election", "enter")
 	for range 4 {
 		both("N")
-		same(func(c *cockpit) string { return c.m.message.text })
+		same(func(c *cockpit) string { return c.message() })
 	}
 
 	long.keys("esc", "end", ":", "filter kind:election", "enter", "5").shows("Scroll up")
-	hits := long.m.scene.Matches.Found
+	hits := long.scene().Matches.Found
 	for range hits {
 		long.keys("k")
 	}
-	first := short.keys("esc", ":", "filter kind:election", "enter", "5", "g").m.display.focused().Copy(&short.m.scene)
-	if got := long.keys("k", "k").m.display.focused().Copy(&long.m.scene); got != first {
+	first := short.keys("esc", ":", "filter kind:election", "enter", "5", "g").underCursor()
+	if got := long.keys("k", "k").underCursor(); got != first {
 		t.Errorf("%d rows up is %q, expected %q", hits, got, first)
 	}
 	long.keys("end").screen()
-	at := long.m.display.layout.subject
-	if long.tell(tea.MouseWheelMsg{X: at.X + 5, Y: at.Y + 2, Button: tea.MouseWheelUp}); long.m.moment.end {
+	at := long.layout().subject
+	if long.tell(tea.MouseWheelMsg{X: at.X + 5, Y: at.Y + 2, Button: tea.MouseWheelUp}); long.position().atEnd {
 		t.Errorf("the wheel does not lead to earlier matches:\n%s", long.screen())
 	}
 }
@@ -216,13 +217,13 @@ func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
 	isThere := func(c *cockpit) {
 		t.Helper()
 		c.shows("this write took 3", "Most writes of the run take")
-		if _, took := c.m.scene.View.Machine(c.m.scene.Subject).Motion(); took < 300e6 {
+		if _, took := c.subject().Motion(); took < 300e6 {
 			t.Errorf("the subject took %v", time.Duration(took))
 		}
 	}
 	c := longCockpit(t, whole)
 	c.screen()
-	y := c.m.display.layout.timeline.Y
+	y := c.layout().timeline.Y
 	bar := []rune(c.line(y))
 	x := slices.Index(bar, theme.Slow)
 	if x < len(bar)/3 || x > 2*len(bar)/3 || slices.Contains(bar[x+5:], theme.Slow) {
@@ -237,7 +238,7 @@ func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
 	}
 	c = longCockpit(t, whole)
 	for range 3 { // the first stops are the hits of the rules
-		if c.keys("e"); strings.Contains(c.m.message.text, "took") {
+		if c.keys("e"); strings.Contains(c.message(), "took") {
 			break
 		}
 	}
@@ -247,14 +248,14 @@ func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
 
 func TestLongRunPlaysAcrossParts(t *testing.T) {
 	whole := slowRun(t)
-	short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+	short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
 	var parts []weak.Pointer[replay.Timeline]
 	for _, view := range []string{"2", "3", "4", "5", "1"} {
 		long.keys(":", "goto 3s", "enter", view).screen()
 	}
 	long.keys("home", ":", "pace 10x", "enter", "space")
-	for ; long.m.pace.on; long.one() {
-		if part := weak.Make(long.m.paging.part); !slices.Contains(parts, part) {
+	for ; long.running(); long.one() {
+		if part := weak.Make(long.at().Timeline()); !slices.Contains(parts, part) {
 			parts = append(parts, part)
 		}
 		long.screen()
@@ -263,7 +264,7 @@ func TestLongRunPlaysAcrossParts(t *testing.T) {
 	if long.shows("the recording ends here"); len(parts) < 5 {
 		t.Errorf("it has played %d parts", len(parts))
 	}
-	got, want := long.m.scene.Traffic, short.keys("end").m.scene.Traffic
+	got, want := long.scene().Traffic, short.keys("end").scene().Traffic
 	if !slices.Equal(got.Series(60).Points, want.Series(60).Points) {
 		t.Errorf("the charts have\n%v, expected\n%v", got.Series(60), want.Series(60))
 	}
@@ -281,7 +282,7 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 	c.keys("2", "g").screen()
 	c.keys("j", "j", "j", "j", "j").shows("t2 no-op", "=c1-1")
 	c.hides("older")
-	if c.keys("enter"); c.m.scene.View.Machine(c.m.scene.Subject).Born() > 2e9 || c.m.display.view != viewTree {
+	if c.keys("enter"); c.subject().Born() > 2e9 || c.view() != viewTree {
 		t.Errorf("an old entry does not open:\n%s", c.screen())
 	}
 	c.keys("5", "g").shows("cluster seed=3")
@@ -289,29 +290,29 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 
 func TestLastChangeOfAForgottenEntry(t *testing.T) {
 	whole := slowRun(t)
-	short, long := newCockpit(t, Source{Timeline: whole}, Options{}, 140, 40), longCockpit(t, whole)
+	short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
 	for _, c := range []*cockpit{short, long} {
 		c.keys(":", "goto 14s", "enter", "2", "g").screen()
 		c.keys("j", "j", "j", "j", "j", "<")
 	}
-	if got, want := long.m.scene.View.Events(), short.m.scene.View.Events(); got != want || long.m.message.text != short.m.message.text || want > tinyWindow {
-		t.Errorf("it is at event %d with %q, expected %d with %q", got, long.m.message.text, want, short.m.message.text)
+	if got, want := long.at().Events(), short.at().Events(); got != want || long.message() != short.message() || want > tinyWindow {
+		t.Errorf("it is at event %d with %q, expected %d with %q", got, long.message(), want, short.message())
 	}
 }
 
 func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
 	c := longCockpit(t, slowRun(t)).keys(":", "goto 9s", "enter")
 	before := c.where()
-	c.update(pressOf("home"))
-	c.update(pressOf("5"))
+	c.press("home")
+	c.press("5")
 	c.elapse(time.Second)
 	c.shows("loading, esc stops")
-	if c.keys("esc").shows("interrupted"); c.where() != before || c.m.display.view != viewTree {
+	if c.keys("esc").shows("interrupted"); c.where() != before || c.view() != viewTree {
 		t.Errorf("it is %s, expected %s", c.where(), before)
 	}
-	c.update(pressOf("home"))
-	if c.keys("5"); c.m.scene.View.Events() != 0 || c.m.display.view != viewEvents {
-		t.Errorf("it is %s, in view %d", c.where(), c.m.display.view)
+	c.press("home")
+	if c.keys("5"); c.at().Events() != 0 || c.view() != viewEvents {
+		t.Errorf("it is %s, in view %d", c.where(), c.view())
 	}
 }
 
@@ -319,18 +320,18 @@ func TestLongLiveRunGoesBackAndActsThere(t *testing.T) {
 	windowtest.Tiny(t, tinyWindow)
 	c := liveCockpit(t, "cluster seed=3", 140, 40, "run until leader", "write leader set first 1 wait")
 	line := func(text string) { c.keys(":", text, "enter") }
-	first := weak.Make(c.m.run)
+	first := weak.Make(c.run())
 	line("client rate=30 set=1")
 	for range 30 {
 		line("advance 500ms")
 		c.screen()
 	}
-	if !c.m.whole().Long() {
+	if !window.RunOf(c.run()).Long() {
 		t.Fatal("the run is short")
 	}
 	c.collectUntil("the first timeline", func() bool { return first.Value() == nil })
 	c.shows("no write has failed in the last 30 s")
-	if c.keys("home", "}", "f").shows("PAST", "set first 1 took"); c.m.paging.part == c.m.run {
+	if c.keys("home", "}", "f").shows("PAST", "set first 1 took"); c.at().Timeline() == c.run() {
 		t.Error("the past is in the newest timeline")
 	}
 	line("goto 5s ; crash n2")
@@ -353,7 +354,9 @@ func TestDamageStopsALoad(t *testing.T) {
 	if err != nil || window.RunOf(tail).Newest() != nil {
 		t.Fatalf("it does not open by its index: %v", err)
 	}
-	c := newCockpit(t, Source{Timeline: tail, OpenAt: new(sm.Time(7e9))}, Options{}, 140, 40)
+	src := runSource(tail)
+	src.OpenAt = new(sm.Time(7e9))
+	c := newCockpit(t, src, 140, 40)
 	c.shows("7.000000 s")
 	c.keys("end").hides("7.000000 s")
 	c.keys(":", "goto 7s", "enter").shows("7.000000 s")
@@ -371,9 +374,9 @@ func TestLongRunOfServers(t *testing.T) {
 			c.Sleep(500 * time.Millisecond)
 		}
 	})
-	short := newCockpit(t, Source{Timeline: servertest.Join(t, paths...)}, Options{}, 120, 36)
-	long := newCockpit(t, Source{Timeline: windowtest.Roll(t, short.m.run, 500, nil).Newest()}, Options{}, 120, 36)
-	if !long.m.whole().Long() {
+	short := newCockpit(t, runSource(servertest.Join(t, paths...)), 120, 36)
+	long := newCockpit(t, runSource(windowtest.Roll(t, short.run(), 500, nil).Newest()), 120, 36)
+	if !window.RunOf(long.run()).Long() {
 		t.Fatal("the run is short")
 	}
 	for _, key := range strings.Fields("1 { { home } } ] end [ { { home f") {

@@ -12,9 +12,9 @@ func TestBackgroundWritesLeaveTheSubject(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 120, 36, "run until leader", "run until idle")
 	c.command("client rate=100 set=1")
 	c.command("write leader set mine 1")
-	mine := c.m.scene.View.LastExec().ID()
+	mine := c.at().LastExec().ID()
 	c.command("advance 1s")
-	if s := &c.m.scene; s.Subject != mine || s.View.LastExec().ID() == mine {
+	if s := c.scene(); s.Subject != mine || s.View.LastExec().ID() == mine {
 		t.Fatalf("the subject is %d, expected %d, the newest is %d", s.Subject, mine, s.View.LastExec().ID())
 	}
 }
@@ -26,7 +26,7 @@ func TestFaultsOfAWrite(t *testing.T) {
 	c.keys("s", "s", "s", "x")
 	c.shows("set mine 1 is waiting for it", "hold append#")
 	c.keys("h")
-	if held := c.m.scene.View.Held(); len(held) != 1 || held[0].Machine.Kind().Model() != catalog.Append {
+	if held := c.at().Held(); len(held) != 1 || held[0].Machine.Kind().Model() != catalog.Append {
 		t.Errorf("held is %v", held)
 	}
 	c.command("advance 1s")
@@ -38,7 +38,7 @@ func TestFaultsOfAWrite(t *testing.T) {
 func TestLastStepOfATruncation(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 80, 24, "run until leader")
 	c.keys("X", "1")
-	for c.m.walk() != nil && !strings.Contains(c.screen(), "Watch how") {
+	for c.walk() != nil && !strings.Contains(c.screen(), "Watch how") {
 		c.page()
 	}
 	c.keys("space").shows("Watch how", "space skip ahead")
@@ -62,17 +62,17 @@ func TestWhatIsFoundIsInTheTree(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 120, 36, "run until leader", "write leader set x 1 wait", "truncate", "write leader set x 2 wait")
 	c.command("goto home")
 	c.command("find kind:truncate")
-	if w := c.m.scene.View.Machine(c.m.scene.Subject); w.Kind().Model() != catalog.Truncate {
+	if w := c.subject(); w.Kind().Model() != catalog.Truncate {
 		t.Fatalf("the subject is %s", w.Name())
 	}
 	c.command("root exec@1")
 	c.command("goto home")
 	c.command("find kind:entry text:x=1")
-	if w := c.m.scene.View.Machine(c.m.scene.Subject); w.Kind().Model() != catalog.Exec { // it is already in this tree
+	if w := c.subject(); w.Kind().Model() != catalog.Exec { // it is already in this tree
 		t.Fatalf("the subject is %s", w.Name())
 	}
-	if c.m.scene.Machine().Kind().Model() != catalog.Entry {
-		t.Fatalf("selected is %s", c.m.scene.Machine().Name())
+	if c.selected().Kind().Model() != catalog.Entry {
+		t.Fatalf("selected is %s", c.selected().Name())
 	}
 }
 

@@ -1,14 +1,14 @@
 package tui
 
 import (
-	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
@@ -25,8 +25,8 @@ func TestNoKeyTwice(t *testing.T) {
 			t.Error(twice)
 		}
 	}
-	for name, c := range dialogCockpits(t) {
-		if twice := boundTwice(*c.m.display.dialogs.top().Keys()); twice != "" && name != "prompt" {
+	for name, c := range dialogCockpits(t, sevenSource(t)) {
+		if twice := boundTwice(*c.dialog().Keys()); twice != "" && name != "prompt" {
 			t.Errorf("%s: %s", name, twice)
 		}
 	}
@@ -84,8 +84,8 @@ func TestPanesHideNoKeys(t *testing.T) {
 // Every key has a name that Bubble Tea uses.
 func TestKeysHaveNames(t *testing.T) {
 	maps := KeyMaps()
-	for _, c := range dialogCockpits(t) {
-		maps = append(maps, *c.m.display.dialogs.top().Keys())
+	for _, c := range dialogCockpits(t, sevenSource(t)) {
+		maps = append(maps, *c.dialog().Keys())
 	}
 	for _, m := range maps {
 		for _, b := range m.Bindings {
@@ -113,7 +113,7 @@ func situations(t *testing.T) []situation {
 	recording := readSource(t, recordedTruncation(t))
 	of := func(name string, src func() Source, press ...string) situation {
 		return situation{name, func() *cockpit {
-			c := newCockpit(t, src(), Options{Theme: "dark"}, 140, 40)
+			c := newCockpit(t, src(), 140, 40, withTheme("dark"))
 			c.keys(press...)
 			return c
 		}}
@@ -121,7 +121,7 @@ func situations(t *testing.T) []situation {
 	running := func() Source { return live }
 	replayed := func() Source { return recording }
 	return []situation{
-		{"a narrow screen", func() *cockpit { return newCockpit(t, live, Options{Theme: "dark"}, 80, 24) }},
+		{"a narrow screen", func() *cockpit { return newCockpit(t, live, 80, 24, withTheme("dark")) }},
 		of("live", running),
 		of("a write", running, "w", "x 1", "enter", "s", "s", "s"),
 		of("its next operations", running, "w", "x 1", "enter", "s", "s", "s", "s", "shift+tab", "shift+tab"),
@@ -160,9 +160,7 @@ func TestNoDeadKey(t *testing.T) {
 		for _, b := range bindings {
 			if !slices.ContainsFunc(all, func(s situation) bool {
 				c := s.make()
-				c.m.show(at.view)
-				c.m.display.enter(at.region)
-				c.m.display.frame.stale = true
+				c.enter(at.view, at.region)
 				return does(c, b.Keys[0]) || does(c.keys("down", "down"), b.Keys[0]) // up needs a row above
 			}) {
 				t.Errorf("%s (pane %v, %s) does nothing anywhere", b.Keys[0], at, b.Verb)
@@ -173,25 +171,24 @@ func TestNoDeadKey(t *testing.T) {
 
 // does reports whether a key has an effect.
 func does(c *cockpit, key string) bool {
-	before := c.m.View().Content
-	paced := c.m.pace.on
+	before := c.frame().Content
+	paced := c.running()
 	c.key(key)
-	return c.quit || c.suspended || c.clip != "" || c.m.View().Content != before || c.m.pace.on != paced
+	return c.quit || c.suspended || c.clip != "" || c.frame().Content != before || c.running() != paced
 }
 
 // dialogCockpits returns a cockpit for each dialog.
-func dialogCockpits(t *testing.T) map[string]*cockpit {
+func dialogCockpits(t *testing.T, src Source) map[string]*cockpit {
 	t.Helper()
-	src := sevenSource(t)
 	open := func(press ...string) *cockpit {
-		return newCockpit(t, src, Options{Theme: "dark"}, 100, 20).keys(press...)
+		return newCockpit(t, src, 100, 20, withTheme("dark")).keys(press...)
 	}
 	all := map[string]*cockpit{
 		"prompt": open(":", "run until "), "menu": open("x"), "help": open("?"), "quit": open("s", "q"),
 		"text": open(":", "print events", "enter"), "breaks": open(":", "break kind:append", "enter", ":", "break kind:vote", "enter", "B"),
 	}
 	for name, c := range all {
-		if c.m.display.dialogs.top() == nil {
+		if c.dialog() == nil {
 			t.Fatalf("%s: no dialog is open:\n%s", name, c.screen())
 		}
 	}
@@ -215,20 +212,19 @@ var openings = map[string][][]string{
 // Every key of every dialog has an effect.
 func TestNoDeadDialogKey(t *testing.T) {
 	t.Parallel()
-	for name, c := range dialogCockpits(t) {
-		for _, b := range c.m.display.dialogs.top().Keys().Bindings {
+	src := savingWith(func() error { return nil }, sevenSource(t))
+	history := filepath.Join(t.TempDir(), "history")
+	if err := os.WriteFile(history, []byte("run until idle\nrun until leader\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range dialogCockpits(t, src) {
+		for _, b := range c.dialog().Keys().Bindings {
 			for _, k := range b.Keys {
 				if k == "letter" || b.Verb == "scroll" { // these stand for several keys
 					continue
 				}
 				if !slices.ContainsFunc(openings[name], func(press []string) bool {
-					src := c.m.src
-					if src.Save != nil {
-						src.Save = func(context.Context, save.Investigation, string, bool) error { return nil }
-					}
-					at := newCockpit(t, src, Options{Theme: "dark"}, 100, 20)
-					at.m.entered.Add("run until idle")
-					at.m.entered.Add("run until leader")
+					at := newCockpit(t, src, 100, 20, withTheme("dark"), withHistory(history))
 					return doesInDialog(at.keys(press...), k)
 				}) {
 					t.Errorf("%s: %s (%s) does nothing", name, k, b.Verb)
@@ -240,11 +236,11 @@ func TestNoDeadDialogKey(t *testing.T) {
 
 // doesInDialog is does for a dialog, where perhaps only the cursor moves.
 func doesInDialog(c *cockpit, key string) bool {
-	before, dialogs := c.m.View(), len(c.m.display.dialogs)
-	if does(c, key) || len(c.m.display.dialogs) != dialogs {
+	before, open := c.frame(), c.dialog()
+	if does(c, key) || c.dialog() != open {
 		return true
 	}
-	after := c.m.View()
+	after := c.frame()
 	return before.Cursor != nil && after.Cursor != nil && *before.Cursor != *after.Cursor
 }
 
@@ -297,9 +293,9 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 		name string
 		make func() *cockpit
 	}{
-		{"paused", func() *cockpit { return newCockpit(t, running, Options{}, 120, 36) }},
-		{"PAST", func() *cockpit { return newCockpit(t, running, Options{}, 120, 36).keys("[", "[") }},
-		{"recording", func() *cockpit { return newCockpit(t, recording, Options{}, 120, 36).keys("end", "E", "E") }},
+		{"paused", func() *cockpit { return newCockpit(t, running, 120, 36) }},
+		{"PAST", func() *cockpit { return newCockpit(t, running, 120, 36).keys("[", "[") }},
+		{"recording", func() *cockpit { return newCockpit(t, recording, 120, 36).keys("end", "E", "E") }},
 	} {
 		t.Run(mode.name, func(t *testing.T) {
 			for i, line := range all {
@@ -309,14 +305,14 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 				c := mode.make()
 				c.shows(mode.name)
 				c.command(strings.ReplaceAll(line, "%", t.TempDir()))
-				got := c.m.message.text
+				got := c.message()
 				if strings.Contains(got, "does not know") || strings.Contains(got, "expected") || strings.Contains(got, "grammar.") {
 					t.Errorf("%s: %s", line, got)
 				}
-				if c.m.last.Dead != nil {
-					t.Fatalf("%s: the cluster is dead: %+v", line, c.m.last.Dead)
+				if c.death() != "" {
+					t.Fatalf("%s: the cluster is dead: %+v", line, c.death())
 				}
-				wholeFrame(t, c.m)
+				c.wholeFrame()
 			}
 		})
 	}

@@ -15,7 +15,7 @@ func TestStepAWrite(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader")
 	c.shows("paused", "s step", "w write")
 	c.command("write leader set x 1")
-	if w := c.m.scene.Machine(); !w.Known() || w.Kind().Model() != catalog.Exec {
+	if w := c.selected(); !w.Known() || w.Kind().Model() != catalog.Exec {
 		t.Fatalf("after a write %v is selected", w)
 	}
 	for range 3 {
@@ -31,7 +31,7 @@ func TestStepAWrite(t *testing.T) {
 		t.Errorf("after [ and esc the header is %q, expected %q", c.line(0), before)
 	}
 	c.keys("f")
-	if w := c.m.scene.Machine(); w.StateName() != catalog.Done {
+	if w := c.selected(); w.StateName() != catalog.Done {
 		t.Errorf("f has left %s in %s", w.Name(), w.StateName())
 	}
 	c.keys("home").shows("PAST")
@@ -47,13 +47,13 @@ func TestStepAWrite(t *testing.T) {
 func TestNothingMovesByItself(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader")
 	c.keys("x", "esc", "?", "esc", "1", "tab", "tab", "z", "z")
-	n := c.m.run.Events()
+	n := c.run().Events()
 	c.keys("s")
-	after := c.m.run.Events()
+	after := c.run().Events()
 	if after == n {
 		t.Error("a step brought nothing")
 	}
-	if c.waiting > 0 || c.m.running() {
+	if !c.idle() {
 		t.Error("something is running")
 	}
 }
@@ -61,7 +61,7 @@ func TestNothingMovesByItself(t *testing.T) {
 func TestTooSmall(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 40, 10)
 	c.shows("terminal is 40x10.")
-	if lines := strings.Split(c.m.View().Content, "\n"); len(lines) != 10 {
+	if lines := strings.Split(c.frame().Content, "\n"); len(lines) != 10 {
 		t.Errorf("%d lines", len(lines))
 	}
 	c.tell(tea.WindowSizeMsg{Width: 20, Height: 5})
@@ -70,7 +70,7 @@ func TestTooSmall(t *testing.T) {
 
 // TestFirstKeys checks that the last row and the help start with the most important keys.
 func TestFirstKeys(t *testing.T) {
-	c := newCockpit(t, sevenSource(t), Options{}, 80, 24)
+	c := newCockpit(t, sevenSource(t), 80, 24)
 	for _, w := range []int{60, 80, 120} {
 		c.tell(tea.WindowSizeMsg{Width: w, Height: 24})
 		if line := c.line(-1); !strings.HasPrefix(line, " w write   space run") || !strings.HasSuffix(strings.TrimSpace(line), "  ? help") {
@@ -80,14 +80,13 @@ func TestFirstKeys(t *testing.T) {
 	if line := c.keys("w", "enter").line(-1); !strings.HasPrefix(line, " s step   f finish   space run") {
 		t.Errorf("during a write: %q", line)
 	}
-	if maps := c.m.display.keyMaps(&status{}); maps[0].Name != "time" || maps[1].Name != "cluster" {
-		t.Errorf("the help begins with %s and %s", maps[0].Name, maps[1].Name)
-	}
+	c.keys("?", "tab").tell(tea.WindowSizeMsg{Width: 80, Height: 60})
+	c.matches(`›keys.*\n\s*time *\n(?: +\S.*\n)+\s*cluster *\n`)
 }
 
 // TestPaceOfARun checks that the header shows the pace only during a run.
 func TestPaceOfARun(t *testing.T) {
-	c := newCockpit(t, sevenSource(t), Options{}, 120, 36)
+	c := newCockpit(t, sevenSource(t), 120, 36)
 	c.hides("4/s")
 	c.keys("w", "x 1", "enter", "space").shows("running 4/s")
 	c.keys("space").hides("4/s")

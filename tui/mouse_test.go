@@ -8,19 +8,19 @@ import (
 
 // Dragging from the timeline moves through the run, also below its row.
 func TestDrag(t *testing.T) {
-	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", Options{}, 120, 36)
+	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
 	c.shows("5 events") // clicks need a drawn screen
 	mouse := func(x, y int) tea.Mouse { return tea.Mouse{X: x, Y: y, Button: tea.MouseLeft} }
 	c.tell(tea.MouseClickMsg(mouse(60, 1)))
-	clicked := c.m.scene.View.Events()
+	clicked := c.at().Events()
 	c.tell(tea.MouseMotionMsg(mouse(50, 4)))
-	dragged := c.m.scene.View.Events()
+	dragged := c.at().Events()
 	if dragged >= clicked || dragged == 0 {
 		t.Errorf("dragging to the left leads from event %d to %d", clicked, dragged)
 	}
 	c.tell(tea.MouseClickMsg(mouse(50, 15)))
 	c.tell(tea.MouseMotionMsg(mouse(80, 1)))
-	if got := c.m.scene.View.Events(); got != dragged {
+	if got := c.at().Events(); got != dragged {
 		t.Errorf("dragging from the subject leads from event %d to %d", dragged, got)
 	}
 }

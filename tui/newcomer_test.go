@@ -11,14 +11,6 @@ func settled(t *testing.T) *cockpit {
 	return liveCockpit(t, "cluster seed=7", 120, 36, "run until leader ; advance 200ms")
 }
 
-// says checks the words of the screen, wherever their lines break.
-func (c *cockpit) says(text string) {
-	c.t.Helper()
-	if !strings.Contains(strings.Join(strings.Fields(c.screen()), " "), text) {
-		c.t.Fatalf("the screen does not say %q:\n%s", text, c.screen())
-	}
-}
-
 func TestEachWriteHasItsOwnValue(t *testing.T) {
 	c := settled(t).keys("w", "enter", "f", "w")
 	c.shows("enter runs write leader set x 2")

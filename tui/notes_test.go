@@ -37,19 +37,19 @@ func TestTooManyNotes(t *testing.T) {
 	for _, letter := range "abcde" {
 		c.command("note " + strings.Repeat(string(letter), 60_000))
 	}
-	if c.shows("at most 1000 notes"); len(c.m.notes) != 4 {
-		t.Errorf("got %d notes, want the 4 that fit", len(c.m.notes))
+	if c.shows("at most 1000 notes"); len(c.scene().Notes) != 4 {
+		t.Errorf("got %d notes, want the 4 that fit", len(c.scene().Notes))
 	}
 }
 
 func TestSavedPositionsOutsideTheRun(t *testing.T) {
 	t.Parallel()
 	src, far := liveSource(t, "cluster seed=7", "run until leader", "break kind:truncate"), notes.Moment{Seq: 1 << 60, At: 1 << 60}
-	src.Return, src.Saved = true, save.Investigation{Recorded: 2, Current: 9, View: 99, Branches: []save.Branch{
+	saved := save.Investigation{Recorded: 2, Current: 9, View: 99, Branches: []save.Branch{
 		{Number: 1, Run: src.Timeline.View()},
 		{Number: 2, Parent: 1, Undone: true, Fork: far, Cursor: &far, Subject: 1 << 30, Selected: 1 << 30, Node: "nobody", Notes: notes.List{{Moment: far, Text: "far"}}},
 	}}
-	c := newCockpit(t, src, Options{}, 120, 36)
+	c := newCockpit(t, returningTo(saved, src), 120, 36)
 	c.keys(")", "U", "|", "esc", "B").shows("branch 2 of 2", "stops at")
 }
 
@@ -59,7 +59,7 @@ func TestDeletingANoteAsksFirst(t *testing.T) {
 	c.keys("M", "first", "enter", "M", "second", "enter").command("notes")
 	c.keys("d").shows("press d again to delete: second")
 	c.keys("up", "d").shows("press d again to delete: first")
-	if c.keys("d"); len(c.m.notes) != 1 || c.m.notes[0].Text != "second" {
-		t.Errorf("got %v, want the second note", c.m.notes)
+	if c.keys("d"); len(c.scene().Notes) != 1 || c.scene().Notes[0].Text != "second" {
+		t.Errorf("got %v, want the second note", c.scene().Notes)
 	}
 }

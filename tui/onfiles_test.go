@@ -16,30 +16,29 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/keys"
-	"raftscope/tui/internal/pane"
 )
 
 // seeing presses keys like a user, who sees the screen before each.
 func (c *cockpit) seeing(all ...string) *cockpit {
 	c.t.Helper()
 	for _, k := range all {
-		wholeFrame(c.t, c.m)
+		c.wholeFrame()
 		c.keys(k)
 	}
 	return c
 }
 
 func incidentCockpit(t *testing.T) *cockpit {
-	return newCockpit(t, filesSource(incidentFiles()), Options{}, 120, 36)
+	return newCockpit(t, filesSource(incidentFiles()), 120, 36)
 }
 
 // TestFilesScreens compares each page with its golden, at three sizes.
 func TestFilesScreens(t *testing.T) {
 	for _, c := range []struct {
-		name  string
-		files evidence.Files
-		opt   Options
-		keys  []string
+		name    string
+		files   evidence.Files
+		options []option
+		keys    []string
 	}{
 		{name: "overview", files: incidentFiles()},
 		{name: "server", files: incidentFiles(), keys: []string{"g", "enter"}},
@@ -49,13 +48,13 @@ func TestFilesScreens(t *testing.T) {
 		{name: "recovery", files: incidentFiles(), keys: []string{":", "recover consul-2", "enter"}},
 		{name: "help", files: incidentFiles(), keys: []string{"?"}},
 		{name: "one", files: manyFiles(1)},
-		{name: "nine", files: manyFiles(9), opt: Options{ASCII: true}},
+		{name: "nine", files: manyFiles(9), options: []option{inASCII}},
 		{name: "hostile", files: hostileFiles(), keys: []string{"g"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var all strings.Builder
 			for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
-				cockpit := newCockpit(t, filesSource(c.files), c.opt, size[0], size[1]).seeing(c.keys...)
+				cockpit := newCockpit(t, filesSource(c.files), size[0], size[1], c.options...).seeing(c.keys...)
 				fmt.Fprintf(&all, "-- %dx%d --\n%s", size[0], size[1], cockpit.screen())
 			}
 			golden.Same(t, "testdata/screens/files-"+c.name+".txt", all.String())
@@ -65,8 +64,8 @@ func TestFilesScreens(t *testing.T) {
 
 // Only entries that are proven to be committed have the background of their term.
 func TestFilesColors(t *testing.T) {
-	c := newCockpit(t, filesSource(incidentFiles()), Options{Theme: "dark"}, 120, 36)
-	golden.Same(t, "testdata/screens/files-colors.txt", c.m.View().Content+"\n")
+	c := newCockpit(t, filesSource(incidentFiles()), 120, 36, withTheme("dark"))
+	golden.Same(t, "testdata/screens/files-colors.txt", c.frame().Content+"\n")
 }
 
 // Whatever the files contain and the user does, the frame stays intact.
@@ -79,9 +78,9 @@ func TestFilesRandomKeys(t *testing.T) {
 	gaps.Stores[1].Entries = slices.Delete(slices.Clone(gaps.Stores[1].Entries), 150, 160)
 	for i, files := range []evidence.Files{incidentFiles(), hostileFiles(), manyFiles(10), empty, gaps} {
 		random := rand.New(rand.NewPCG(uint64(i), 1))
-		c := newCockpit(t, filesSource(files), Options{Theme: "dark"}, 80, 24)
+		c := newCockpit(t, filesSource(files), 80, 24, withTheme("dark"))
 		for range tier.Size(400) {
-			at := tea.Mouse{X: random.IntN(c.m.display.size.W), Y: random.IntN(c.m.display.size.H - 1), Button: tea.MouseLeft}
+			at := tea.Mouse{X: random.IntN(c.size.W), Y: random.IntN(c.size.H - 1), Button: tea.MouseLeft}
 			switch n := random.IntN(20); {
 			case n == 0:
 				c.tell(tea.WindowSizeMsg{Width: 58 + random.IntN(90), Height: 15 + random.IntN(30)})
@@ -90,12 +89,12 @@ func TestFilesRandomKeys(t *testing.T) {
 			case n == 2:
 				at.Button = tea.MouseWheelUp + tea.MouseButton(random.IntN(2))
 				c.tell(tea.MouseWheelMsg(at))
-			case n < 8 && c.m.display.dialogs.top() != nil:
+			case n < 8 && c.dialog() != nil:
 				c.keys("enter", "esc")
 			default:
 				c.keys(press[random.IntN(len(press))])
 			}
-			if wholeFrame(t, c.m); strings.ContainsAny(c.clip, "\x1b\a\u202e") {
+			if c.wholeFrame(); strings.ContainsAny(c.clip, "\x1b\a\u202e") {
 				t.Fatalf("y has copied %q", c.clip)
 			}
 		}
@@ -107,13 +106,13 @@ func TestFilesKeys(t *testing.T) {
 	src := filesSource(incidentFiles())
 	for _, m := range []keys.Map{timeKeys, actKeys, lookKeys, filesKeys} {
 		for _, b := range m.Bindings {
-			c := newCockpit(t, src, Options{}, 120, 36).seeing("enter")
+			c := newCockpit(t, src, 120, 36).seeing("enter")
 			key := b.Keys[0]
 			if !does(c, key) && b.Verb != verbLogs {
 				t.Errorf("%s does nothing", key)
 			}
-			refused := strings.Contains(c.m.message.text, "needs a run")
-			c = newCockpit(t, src, Options{}, 120, 36).keys("?", "y")
+			refused := strings.Contains(c.message(), "needs a run")
+			c = newCockpit(t, src, 120, 36).keys("?", "y")
 			if explained := strings.Contains(c.clip, b.Help); refused && explained {
 				t.Errorf("the help has %s, which is refused", key)
 			}
@@ -135,14 +134,14 @@ func TestFilesStart(t *testing.T) {
 	} {
 		src, got := filesSource(incidentFiles()), []string{"not started"}
 		src.Files.Start = func(keep []string) error { got = keep; return nil }
-		cockpit := newCockpit(t, src, Options{}, 120, 36).seeing(c.keys...).keys("space")
+		cockpit := newCockpit(t, src, 120, 36).seeing(c.keys...).keys("space")
 		if !cockpit.quit || !slices.Equal(got, c.keep) || (got == nil) != (c.keep == nil) {
 			t.Errorf("%v: ended %v, started %q, expected %q", c.keys, cockpit.quit, got, c.keep)
 		}
 	}
 	src := filesSource(incidentFiles())
 	src.Files.Keep, src.Files.Start = []string{"consul-1"}, func([]string) error { return errors.New("the disk is full") }
-	c := newCockpit(t, src, Options{}, 120, 36)
+	c := newCockpit(t, src, 120, 36)
 	c.keys("space").shows("If you keep consul-1,", "✗ the disk is full")
 	c.keys("enter", "space").shows("Choose the servers to keep.", "✗ no server is kept")
 	if c.quit {
@@ -164,7 +163,7 @@ func TestFilesShowWhatDiffers(t *testing.T) {
 	files.Stores[1].Log.(*madeLog).data = func(e evidence.Entry) []byte {
 		return fmt.Appendf(nil, "\x02Datacenter\xa3dc1\xa6DirEnt\xabCreateIndex\xa5Flags\xa3Key\xa9lost-%d\xa9LockIndex", e.Index)
 	}
-	newCockpit(t, filesSource(files), Options{}, 80, 24).seeing("enter").shows("…·lost-1504·LockIndex", "…·lost-1510·LockIndex")
+	newCockpit(t, filesSource(files), 80, 24).seeing("enter").shows("…·lost-1504·LockIndex", "…·lost-1510·LockIndex")
 }
 
 func TestFilesCopy(t *testing.T) {
@@ -202,7 +201,7 @@ func TestFilesSearch(t *testing.T) {
 // Keys work while a search reads the files, and esc stops it.
 func TestFilesSlowSearch(t *testing.T) {
 	files := incidentFiles()
-	c := newCockpit(t, filesSource(files), Options{}, 120, 36)
+	c := newCockpit(t, filesSource(files), 120, 36)
 	files.Stores[0].Log.(*madeLog).before = func(ctx context.Context) error {
 		<-ctx.Done()
 		return ctx.Err()
@@ -220,7 +219,7 @@ func TestFilesThatHaveChanged(t *testing.T) {
 	for _, s := range files.Stores {
 		s.Log.(*madeLog).before = func(context.Context) error { return errors.New("raft.db has changed") }
 	}
-	c := newCockpit(t, filesSource(files), Options{}, 120, 36)
+	c := newCockpit(t, filesSource(files), 120, 36)
 	c.seeing("enter").shows("cannot be read: raft.db has changed")
 	c.seeing("enter").shows("problem   raft.db has changed")
 	c.seeing("/", "a", "enter", "n").shows("the search failed: raft.db has changed")
@@ -255,7 +254,7 @@ func TestFilesMouse(t *testing.T) {
 func TestFilesWithRun(t *testing.T) {
 	src := readSource(t, recordedTruncation(t))
 	src.Files = filesSource(incidentFiles()).Files
-	c := newCockpit(t, src, Options{}, 120, 36)
+	c := newCockpit(t, src, 120, 36)
 	c.shows("disagree from entry 1504", "1 story")
 	c.keys("s").shows("Press 1 to see")
 	c.keys("1", "]").hides("offline", "consul-1")
@@ -280,21 +279,20 @@ func longFiles(reads *atomic.Int64) (f evidence.Files) {
 func TestFilesReadLittle(t *testing.T) {
 	t.Parallel()
 	var reads atomic.Int64
-	c := newCockpit(t, filesSource(longFiles(&reads)), Options{}, 200, 60)
+	c := newCockpit(t, filesSource(longFiles(&reads)), 200, 60)
 	c.seeing("g", "tab", "enter", "G", "pgup").shows("199,9")
 	before := reads.Load()
-	if c.m.display.files.view.Do(pane.Top, nil); before > 1000 {
+	if c.pressWithoutWork("g"); before > 1000 {
 		t.Errorf("%d entries were read", before)
 	}
-	c.m.display.frame.stale = true
 	if c.shows("›     1"); reads.Load() != before {
 		t.Error("a frame has read the files")
 	}
 }
 
 func BenchmarkFilesKey(b *testing.B) {
-	c := newCockpit(b, filesSource(longFiles(new(atomic.Int64))), Options{Theme: "dark"}, 200, 60).seeing("g", "tab", "enter", "g")
+	c := newCockpit(b, filesSource(longFiles(new(atomic.Int64))), 200, 60, withTheme("dark")).seeing("g", "tab", "enter", "g")
 	for b.Loop() {
-		c.keys("down").m.View()
+		c.keys("down").frame()
 	}
 }

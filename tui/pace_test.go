@@ -1,11 +1,11 @@
 package tui
 
 import (
+	"fmt"
 	"math"
+	"strings"
 	"testing"
 	"time"
-
-	tea "charm.land/bubbletea/v2"
 
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
@@ -19,7 +19,7 @@ func TestCommandInFullRun(t *testing.T) {
 	c.press("space")
 	for c.next(g) == "" {
 	}
-	c.begin(c.m.line("write leader set x 1"))
+	c.submit("write leader set x 1")
 	written := false
 	for range 10 {
 		g.open <- true
@@ -35,8 +35,8 @@ func TestCommandInFullRun(t *testing.T) {
 	c.next(g) // the run continues after it
 	c.press("space")
 	c.press("space") // start again immediately
-	if !c.m.pace.on {
-		t.Errorf("the run did not continue: %s", c.m.message.text)
+	if !c.running() {
+		t.Errorf("the run did not continue: %s", c.message())
 	}
 	c.press("space")
 	c.finish(g)
@@ -49,7 +49,7 @@ func TestPlayedHistoryEndsAtNow(t *testing.T) {
 	for _, pace := range []string{"pace 64", "pace max"} {
 		c.command(pace)
 		c.keys("[", "[", "[", "space")
-		for c.m.pace.on {
+		for c.running() {
 			c.one()
 		}
 		c.settle()
@@ -61,7 +61,7 @@ func TestPlayedHistoryEndsAtNow(t *testing.T) {
 	c.keys("home", "space", "end")
 	c.settle()
 	wantDone(t, g)
-	if c.m.pace.on {
+	if c.running() {
 		t.Error("the run continues")
 	}
 }
@@ -69,11 +69,11 @@ func TestPlayedHistoryEndsAtNow(t *testing.T) {
 // You can run through the past while the cluster runs a long command.
 func TestPlayHistoryBehindWork(t *testing.T) {
 	c, g := gatedCockpit(t, "")
-	c.start(g, func() tea.Cmd { return c.m.line("step 5") })
+	c.start(g, "step 5")
 	c.press("home")
 	c.press("space")
-	if !c.m.pace.on {
-		t.Errorf("it does not run: %s", c.m.message.text)
+	if !c.running() {
+		t.Errorf("it does not run: %s", c.message())
 	}
 	c.press("space")
 	c.finish(g)
@@ -83,11 +83,11 @@ func TestPlayHistoryBehindWork(t *testing.T) {
 func TestIdleRunGoesOn(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "run until idle")
 	c.command("pace 64")
-	began := c.m.scene.View.Now()
+	began := c.at().Now()
 	c.press("space")
-	c.until(func() bool { return c.m.scene.View.Now() > began+10e9 })
-	if !c.m.pace.on || c.m.message.text != "" {
-		t.Errorf("running %v, %q", c.m.pace.on, c.m.message.text)
+	c.until(func() bool { return c.at().Now() > began+10e9 })
+	if !c.running() || c.message() != "" {
+		t.Errorf("running %v, %q", c.running(), c.message())
 	}
 	c.press("space")
 	c.settle()
@@ -107,9 +107,9 @@ func TestStoryLadder(t *testing.T) {
 	for line, want := range map[string][2]string{"pace 3x": {"2x", "10x"}, "pace 20": {"16/s", "32/s"}, "pace 0.001x": {"64/s", "0.01x"}, "pace 1": {"1/s", "2/s"}} {
 		for i, key := range []string{"-", "+"} {
 			c.command(line)
-			if got := c.keys(key).m.pace.String(); got != want[i] {
-				t.Errorf("%s after %s gives %s, expected %s", key, line, got, want[i])
-			}
+			c.keys(key).press("space")
+			c.shows("running " + want[i] + " ")
+			c.keys("space")
 		}
 	}
 }
@@ -119,10 +119,10 @@ func TestPaceNeverChangesTheRun(t *testing.T) {
 	const span = sm.Time(60 * time.Millisecond)
 	digest := func(run func(c *cockpit, end sm.Time)) (sum sm.Digest) {
 		c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", "client rate=2000")
-		end := c.m.scene.Last.Now() + span
+		end := c.scene().Last.Now() + span
 		run(c, end)
-		for i := range c.m.run.AtTime(end).Events() {
-			if e := c.m.run.Event(i); e.Type != sm.Command {
+		for i := range c.run().AtTime(end).Events() {
+			if e := c.run().Event(i); e.Type != sm.Command {
 				e.Seq = 0 // commands are counted too
 				sum.Add(&e)
 			}
@@ -134,7 +134,7 @@ func TestPaceNeverChangesTheRun(t *testing.T) {
 		got := digest(func(c *cockpit, end sm.Time) {
 			c.command(pace)
 			c.press("space")
-			c.until(func() bool { return c.m.last.At > end })
+			c.until(func() bool { return c.scene().End.Now() > end })
 			c.keys("space")
 		})
 		if got != want {
@@ -145,17 +145,17 @@ func TestPaceNeverChangesTheRun(t *testing.T) {
 
 // A recording plays through its silences too, and stops at a breakpoint and at its end.
 func TestRecordingPlaysAtAFactor(t *testing.T) {
-	c := replayCockpit(t, recordedTruncation(t), Options{}, 120, 36).keys("home")
+	c := replayCockpit(t, recordedTruncation(t), 120, 36).keys("home")
 	c.command("pace 0.1x ; break kind:truncate")
 	c.keys("space").shows("0.004000 s  playing 0.1x")
-	c.until(func() bool { return c.m.scene.View.Now() > sm.Time(4*time.Millisecond) })
+	c.until(func() bool { return c.at().Now() > sm.Time(4*time.Millisecond) })
 	c.shows("0.008000 s")
 	c.press("+", "+", "+", "+", "+")
-	c.until(func() bool { return !c.m.pace.on })
+	c.until(func() bool { return !c.running() })
 	c.shows("breakpoint 1")
 	c.command("delete 1")
 	c.press("space")
-	c.until(func() bool { return !c.m.pace.on })
+	c.until(func() bool { return !c.running() })
 	c.shows("the recording ends here")
 }
 
@@ -189,15 +189,15 @@ func TestTrueFactor(t *testing.T) {
 // Frames are the largest part of the cockpit's work under load.
 func TestOneFrameForEachSlice(t *testing.T) {
 	c := seven(t, 120, 36)
-	c.m.src.Target = nil // each reading of the timers is a frame too, but there are none under load
+	c.setTarget(nil) // each reading of the timers is a frame too, but there are none under load
 	c.command("pace 0.1x")
 	c.keys("space").screen()
-	c.m.stats.on = true
-	before := len(c.m.run.View().Commands())
-	slices := func() int { return len(c.m.run.View().Commands()) - before }
-	c.until(func() bool { c.m.View(); return slices() >= 10 && !c.m.queue.busy })
-	if c.m.stats.count != slices() {
-		t.Errorf("%d frames for %d slices", c.m.stats.count, slices())
+	c.startStats()
+	before := len(c.run().View().Commands())
+	slices := func() int { return len(c.run().View().Commands()) - before }
+	c.until(func() bool { c.frame(); return slices() >= 10 && !c.busy() })
+	if stats := c.stats(); !strings.HasPrefix(stats, fmt.Sprintf("views       %d,", slices())) {
+		t.Errorf("after %d slices, the statistics are\n%s", slices(), stats)
 	}
 	c.keys("space")
 }

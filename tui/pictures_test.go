@@ -86,14 +86,14 @@ func (p picture) source(t *testing.T) Source {
 // draw returns the picture, as a terminal shows it.
 func (p picture) draw(t *testing.T, src Source, name string) string {
 	t.Helper()
-	c := newCockpit(t, src, Options{Theme: name}, pictureCols, p.rows)
-	for p.lesson != "" && c.m.stage().Question() == nil {
+	c := newCockpit(t, src, pictureCols, p.rows, withTheme(name))
+	for p.lesson != "" && c.stage().Question() == nil {
 		c.page()
 	}
 	c.command(p.look)
 	terminal := tuitest.NewEmulator(pictureCols, p.rows, tuitest.Features{}, io.Discard)
-	io.WriteString(terminal, strings.ReplaceAll(c.m.View().Content, "\n", "\r\n"))
-	from, to := p.part(c.m.display.layout)
+	io.WriteString(terminal, strings.ReplaceAll(c.frame().Content, "\n", "\r\n"))
+	from, to := p.part(c.layout())
 	svg, err := terminal.Screen().Part(from+1, to).SVG(p.title, name == theme.Light)
 	if err != nil {
 		t.Fatal(err)

@@ -39,19 +39,19 @@ func TestWalkEveryScenario(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tier.Sample(t, i)
 			t.Parallel()
-			c := newCockpit(t, scenarioSource(t, name), Options{}, 80+20*(i%4), 24+6*(i%4))
-			for pages := 0; !c.m.walk().Over(); pages++ {
+			c := newCockpit(t, scenarioSource(t, name), 80+20*(i%4), 24+6*(i%4))
+			for pages := 0; !c.walk().Over(); pages++ {
 				c.page()
-				if m := c.m.message; m.bad {
-					t.Fatalf("page %d: %s", pages+1, m.text)
+				if c.complains() {
+					t.Fatalf("page %d: %s", pages+1, c.message())
 				}
-				wholeFrame(t, c.m)
+				c.wholeFrame()
 				for _, key := range around[(i+pages)%len(around)] {
-					if key != "e" || c.m.scene.Mode != pane.Live { // at the present, e runs the cluster
+					if key != "e" || c.scene().Mode != pane.Live { // at the present, e runs the cluster
 						c.keys(key)
 					}
 				}
-				if c.m.scene.Mode != pane.Live || c.m.display.dialogs.top() != nil {
+				if c.scene().Mode != pane.Live || c.dialog() != nil {
 					t.Fatalf("after looking around by %v:\n%s", around[(i+pages)%len(around)], c.screen())
 				}
 			}
@@ -59,7 +59,7 @@ func TestWalkEveryScenario(t *testing.T) {
 				c.keys("space")
 			}
 			c.shows("This was the last page")
-			if got, want := digest(c.m), headlessDigest(t, name); got != want {
+			if got, want := c.digest(), headlessDigest(t, name); got != want {
 				t.Errorf("the digest is %s, expected %s", got, want)
 			}
 		})
@@ -80,31 +80,31 @@ func TestActBetweenLines(t *testing.T) {
 	for i, name := range names {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := newCockpit(t, scenarioSource(t, name), Options{}, 120, 36)
-			for pages, stuck := 0, 0; !c.m.walk().Over() && stuck < 3; pages++ {
-				before := c.m.walk().Progress()
+			c := newCockpit(t, scenarioSource(t, name), 120, 36)
+			for pages, stuck := 0, 0; !c.walk().Over() && stuck < 3; pages++ {
+				before := c.walk().Progress()
 				c.page()
-				if now := c.m.walk().Progress(); now.Ran == before.Ran && now.Commands == before.Commands { // its next command is no longer possible
-					if c.m.message.text == "" {
+				if now := c.walk().Progress(); now.Ran == before.Ran && now.Commands == before.Commands { // its next command is no longer possible
+					if c.message() == "" {
 						t.Fatalf("space does nothing:\n%s", c.screen())
 					}
 					stuck++
 				}
 				c.keys(acts[(i+pages)%len(acts)]...)
-				for c.m.display.dialogs.top() != nil {
+				for c.dialog() != nil {
 					c.keys("esc")
 				}
 				c.keys("end")
-				wholeFrame(t, c.m)
-				if c.m.last.Dead != nil {
-					t.Fatalf("the cluster died: %+v", c.m.last.Dead)
+				c.wholeFrame()
+				if c.death() != "" {
+					t.Fatalf("the cluster died: %+v", c.death())
 				}
 			}
 		})
 	}
 }
 
-func digest(m *Model) string { return digestOf(m.run) }
+func (c *cockpit) digest() string { return digestOf(c.run()) }
 
 func digestOf(run *replay.Timeline) string {
 	var d sm.Digest

@@ -1,20 +1,14 @@
 package tui
 
 import (
-	"context"
-	"path/filepath"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope"
-	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/testing/golden"
-	"raftscope/recorder"
-	"raftscope/replay/load"
 )
 
 // TestScreens compares screens of real runs with the goldens, at all sizes that the layout
@@ -64,23 +58,23 @@ func TestScreens(t *testing.T) {
 		}},
 		{"scenario", func(t *testing.T) *cockpit { return openAt(t, "truncation", 2, w, h) }},
 		{"replay", func(t *testing.T) *cockpit {
-			return replayCockpit(t, recordedTruncation(t), Options{}, w, h).keys("e", "e", "e", "e", "}")
+			return replayCockpit(t, recordedTruncation(t), w, h).keys("e", "e", "e", "e", "}")
 		}},
 		{"trace", func(t *testing.T) *cockpit { // of dqlite
-			return replayCockpit(t, "../testdata/traces/dqlite.trace", Options{}, w, h).keys("backspace", "down", "enter", "left")
+			return replayCockpit(t, "../testdata/traces/dqlite.trace", w, h).keys("backspace", "down", "enter", "left")
 		}},
 		{"trace-logs", func(t *testing.T) *cockpit {
-			return replayCockpit(t, "../testdata/traces/dqlite.trace", Options{}, w, h).keys("2", ":", "draw", "enter")
+			return replayCockpit(t, "../testdata/traces/dqlite.trace", w, h).keys("2", ":", "draw", "enter")
 		}},
-		{"members", func(t *testing.T) *cockpit { return newCockpit(t, memberSource(t), Options{}, w, h) }},
+		{"members", func(t *testing.T) *cockpit { return newCockpit(t, memberSource(t), w, h) }},
 		{"members-logs", func(t *testing.T) *cockpit {
-			return newCockpit(t, memberSource(t), Options{ASCII: true}, w, h).keys("2")
+			return newCockpit(t, memberSource(t), w, h, inASCII).keys("2")
 		}},
 		{"unstarted", func(t *testing.T) *cockpit {
-			return newCockpit(t, liveSource(t, "cluster nodes=5 voters=4 seed=7 start=off"), Options{}, w, h)
+			return newCockpit(t, liveSource(t, "cluster nodes=5 voters=4 seed=7 start=off"), w, h)
 		}},
 		{"ascii", func(t *testing.T) *cockpit {
-			c := newCockpit(t, sevenSource(t), Options{ASCII: true}, w, h)
+			c := newCockpit(t, sevenSource(t), w, h, inASCII)
 			c.keys("w", "x 1", "enter", "s", "s", "s", "s")
 			return c
 		}},
@@ -94,7 +88,7 @@ func TestScreens(t *testing.T) {
 			}{{"60x16", 60, 16}, {"80x24", 80, 24}, {"120x36", 120, 36}, {"200x60", 200, 60}} {
 				cockpit.tell(tea.WindowSizeMsg{Width: size.w, Height: size.h})
 				golden.Same(t, "testdata/screens/"+c.name+"-"+size.name+".txt", cockpit.screen())
-				wholeFrame(t, cockpit.m)
+				cockpit.wholeFrame()
 			}
 		})
 	}
@@ -103,10 +97,10 @@ func TestScreens(t *testing.T) {
 // TestColors compares the output to the terminal, including its colors.
 func TestColors(t *testing.T) {
 	for _, theme := range []string{"dark", "light"} {
-		c := newCockpit(t, sevenSource(t), Options{Theme: theme}, 120, 36)
+		c := newCockpit(t, sevenSource(t), 120, 36, withTheme(theme))
 		c.keys("w", "x 1", "enter", "s", "s", "s", "s", "x")
-		golden.Same(t, "testdata/screens/colors-"+theme+".txt", c.m.View().Content+"\n")
-		wholeFrame(t, c.m)
+		golden.Same(t, "testdata/screens/colors-"+theme+".txt", c.frame().Content+"\n")
+		c.wholeFrame()
 	}
 }
 
@@ -126,7 +120,7 @@ func memberSource(t testing.TB) Source {
 
 func seven(t testing.TB, w, h int) *cockpit {
 	t.Helper()
-	return newCockpit(t, sevenSource(t), Options{}, w, h)
+	return newCockpit(t, sevenSource(t), w, h)
 }
 
 // scenarioSource returns a shipped scenario before its first command.
@@ -149,56 +143,9 @@ func scenarioSource(t testing.TB, name string) Source {
 // openAt runs the first pages of a scenario, and then presses keys.
 func openAt(t testing.TB, name string, pages int, w, h int, keys ...string) *cockpit {
 	t.Helper()
-	c := newCockpit(t, scenarioSource(t, name), Options{}, w, h)
+	c := newCockpit(t, scenarioSource(t, name), w, h)
 	for range pages {
 		c.page()
 	}
 	return c.keys(keys...)
-}
-
-// recordedTruncation returns the path of a recording with a truncation.
-func recordedTruncation(t testing.TB) string {
-	t.Helper()
-	path := filepath.Join(t.TempDir(), "truncation.rsc")
-	src := liveSource(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle")
-	if err := src.Save(t.Context(), save.InvestigationOf(src.Timeline.View()), path, false); err != nil {
-		t.Fatal(err)
-	}
-	return path
-}
-
-// recordingSource returns a recording that the cockpit will read.
-func recordingSource(t testing.TB, path string) Source {
-	t.Helper()
-	l, err := load.Open(path, load.Options{Kinds: engine.KindSpecs()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { l.Close() })
-	return Source{
-		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Brancher: brancher{t}, Target: looker(t), Save: saver,
-		Load: l.Run, Loading: l.Progress,
-	}
-}
-
-// readSource returns a recording that is already read. Several cockpits can show it.
-func readSource(t testing.TB, path string) Source {
-	t.Helper()
-	src := replayCockpit(t, path, Options{}, 120, 36).m.src
-	read := src.Loading()
-	if read.Read == 0 || read.Err != nil {
-		t.Fatalf("%s: %+v", path, read)
-	}
-	src.Load, src.Loading = nil, func() load.Progress { return read }
-	return src
-}
-
-func replayCockpit(t testing.TB, path string, opt Options, w, h int) *cockpit {
-	t.Helper()
-	return newCockpit(t, recordingSource(t, path), opt, w, h)
-}
-
-// saver saves a run as the command line does.
-func saver(ctx context.Context, work save.Investigation, path string, force bool) error {
-	return save.Write(ctx, path, work.Main().Run, save.Options{Investigation: work, Header: recorder.Header{Seed: 7, Versions: engine.Versions()}, Force: force})
 }

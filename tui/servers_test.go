@@ -113,11 +113,6 @@ func manyFiles(n int) (f evidence.Files) {
 	return f
 }
 
-// filesSource returns a source with nothing but files.
-func filesSource(f evidence.Files) Source {
-	return Source{Name: "incident", Files: &Files{Cluster: evidence.New(f), Start: func([]string) error { return nil }}}
-}
-
 // hostileFiles returns damaged files of two clusters. Their texts try to control the terminal, or to shift columns.
 func hostileFiles() evidence.Files {
 	const bad = "\x1b]52;c;b3duZWQ=\a\x1b[2J\u202e\xff"

@@ -16,50 +16,47 @@ func TestSettings(t *testing.T) {
 	src := sevenSource(t)
 	t.Chdir(t.TempDir()) // a long path would wrap or cut the messages
 	file := "settings"
-	open := func(opt Options) *cockpit {
-		opt.Settings = file
-		return newCockpit(t, src, opt, 120, 36)
-	}
-	c := open(Options{Theme: theme.Auto})
+	open := func(name string) *cockpit { return newCockpit(t, src, 120, 36, withTheme(name), withSettings(file)) }
+	c := open(theme.Auto)
 	c.command("theme light ; pace 16")
 	c.keys("K")
-	if err := c.m.settings.save(); err != nil {
-		t.Fatal(err)
+	c.saveSettings()
+	c = open(theme.Auto)
+	if c.scene().Theme.Name != theme.Light || !c.scene().Names {
+		t.Errorf("theme %s, names %v", c.scene().Theme.Name, c.scene().Names)
 	}
-	c = open(Options{Theme: theme.Auto})
-	if c.m.scene.Theme.Name != theme.Light || c.m.pace.String() != "16/s" || !c.m.scene.Names {
-		t.Errorf("theme %s, pace %s, names %v", c.m.scene.Theme.Name, c.m.pace.String(), c.m.scene.Names)
-	}
-	if c = open(Options{Theme: theme.None}); c.m.scene.Theme.Name != theme.None {
-		t.Errorf("the theme of the command line does not count, but %s", c.m.scene.Theme.Name)
+	c.keys("space").shows("running 16/s")
+	c.keys("space")
+	if c = open(theme.None); c.scene().Theme.Name != theme.None {
+		t.Errorf("the theme of the command line does not count, but %s", c.scene().Theme.Name)
 	}
 	if err := os.WriteFile(file, []byte("# mine\npace 2\nquit\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c = open(Options{})
+	c = open(theme.None)
 	c.shows("settings, line 3: expected theme, pace or labels, but found quit")
 	c.command("pace 4")
-	c.m.settings.save()
+	c.saveSettings()
 	if text, _ := os.ReadFile(file); string(text) != "# mine\npace 4\nquit\n" {
 		t.Errorf("the file is %q", text)
 	}
 	if err := os.WriteFile(file, []byte("labels x\nquit\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	open(Options{}).shows(`settings, line 1: got "x", expected one of words, names`)
+	open(theme.None).shows(`settings, line 1: got "x", expected one of words, names`)
 	file = filepath.Dir(file)
-	open(Options{}).shows("your settings cannot be read")
+	open(theme.None).shows("your settings cannot be read")
 }
 
 // theme auto follows the terminal, even if another theme was chosen first.
 func TestThemeAuto(t *testing.T) {
-	c := newCockpit(t, sevenSource(t), Options{Theme: theme.Dark}, 80, 24)
+	c := newCockpit(t, sevenSource(t), 80, 24, withTheme(theme.Dark))
 	c.tell(tea.BackgroundColorMsg{Color: color.White})
-	if got := c.m.scene.Theme.Name; got != theme.Dark {
+	if got := c.scene().Theme.Name; got != theme.Dark {
 		t.Errorf("the chosen theme became %s", got)
 	}
 	c.command("theme auto")
-	if got := c.m.scene.Theme.Name; got != theme.Light {
+	if got := c.scene().Theme.Name; got != theme.Light {
 		t.Errorf("on a white background, theme auto is %s", got)
 	}
 }

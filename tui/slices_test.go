@@ -11,15 +11,15 @@ import (
 // Then nothing is running.
 func TestPaneWork(t *testing.T) {
 	tl := timelinetest.Of(t, recordertest.Workload(1<<17))
-	c := newCockpit(t, Source{Timeline: tl}, Options{}, 120, 36).slowDown()
+	c := newCockpit(t, runSource(tl), 120, 36).slowDown()
 	c.command("filter key7 kind:exec type:born")
-	if c.waiting > 0 {
+	if !c.idle() {
 		t.Fatal("something is running although no events are shown")
 	}
 	c.keys("5")
 	c.shows("29 of 131,145")
 	c.hides("so far.")
-	if c.waiting > 0 || c.m.display.busyPane() != nil {
+	if !c.idle() {
 		t.Error("something is still running")
 	}
 }

@@ -1,12 +1,10 @@
 package tui
 
 import (
-	"context"
 	"flag"
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -16,7 +14,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -52,16 +49,6 @@ func TestSoakLive(t *testing.T) {
 	})
 }
 
-// savingIn keeps the files that random keys save in one directory.
-func savingIn(dir string, src Source) Source {
-	if write := src.Save; write != nil {
-		src.Save = func(ctx context.Context, work save.Investigation, path string, force bool) error {
-			return write(ctx, work, filepath.Join(dir, filepath.Base(path)), force)
-		}
-	}
-	return src
-}
-
 // TestSoakRecording presses random keys on a recording.
 func TestSoakRecording(t *testing.T) {
 	path := recordedTruncation(t)
@@ -74,7 +61,7 @@ func TestSoakHostile(t *testing.T) {
 	s := startSession(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "crash n1", "run until idle")
 	chance := rand.New(rand.NewPCG(*soakSeed, 2))
 	soak(t, soakLength(), *soakSeed+2, func(t testing.TB) Source {
-		return Source{Timeline: lies(t, s.Timeline(), chance), Name: hostile[chance.IntN(len(hostile))]}
+		return namedSource(lies(t, s.Timeline(), chance), hostile[chance.IntN(len(hostile))])
 	})
 }
 
@@ -168,24 +155,28 @@ func soak(t *testing.T, inputs int, seed uint64, next func(t testing.TB) Source)
 	}()
 	began, slowest, which := time.Now(), time.Duration(0), ""
 	for i := range inputs {
-		if s.cockpit == nil || s.quit || s.m.last.Dead != nil || s.m.run.Events() > soakEvents || i%1000 == 999 {
+		if s.cockpit == nil || s.quit || s.death() != "" || s.run().Events() > soakEvents || i%1000 == 999 {
 			if s.cockpit != nil {
 				s.sane(t)
 			}
-			s.cockpit, s.said = newCockpit(t, savingIn(t.TempDir(), next(t)), Options{Theme: "dark", ASCII: s.chance.IntN(4) == 0}, 120, 36), nil
+			src, options := savingIn(t.TempDir(), next(t)), []option{withTheme("dark")}
+			if s.chance.IntN(4) == 0 {
+				options = append(options, inASCII)
+			}
+			s.cockpit, s.said = newCockpit(t, src, 120, 36, options...), nil
 		}
 		took := s.input()
 		if took > slowest {
 			slowest, which = took, strings.Join(s.said[max(0, len(s.said)-5):], " ")
 		}
 		s.follow()
-		if s.m.failure != nil {
-			t.Fatalf("%v\nafter %s", s.m.failure, strings.Join(s.said, " "))
+		if s.panicked() != nil {
+			t.Fatalf("%v\nafter %s", s.panicked(), strings.Join(s.said, " "))
 		}
-		if s.m.last.Dead != nil {
-			t.Fatalf("the cluster died: %+v\nafter %s", s.m.last.Dead, strings.Join(s.said, " "))
+		if s.death() != "" {
+			t.Fatalf("the cluster died: %+v\nafter %s", s.death(), strings.Join(s.said, " "))
 		}
-		if err := frameFault(s.m); err != nil {
+		if err := s.frameFault(); err != nil {
 			t.Fatalf("%v\nafter %s", err, strings.Join(s.said, " "))
 		}
 	}
@@ -219,7 +210,7 @@ func (s *soaker) input() time.Duration {
 		}
 		return s.send(fmt.Sprintf("%dx%d", w, h), tea.WindowSizeMsg{Width: w, Height: h})
 	}
-	at := tea.Mouse{X: s.chance.IntN(s.m.display.size.W+2) - 1, Y: s.chance.IntN(s.m.display.size.H+2) - 1, Button: tea.MouseLeft}
+	at := tea.Mouse{X: s.chance.IntN(s.size.W+2) - 1, Y: s.chance.IntN(s.size.H+2) - 1, Button: tea.MouseLeft}
 	if s.chance.IntN(5) == 0 {
 		at.Y = 1 // the overview
 	}
@@ -241,7 +232,7 @@ func (s *soaker) send(name string, msg tea.Msg) time.Duration {
 	if len(s.said) > 200 {
 		s.said = slices.Delete(s.said, 0, 100)
 	}
-	return timed(func() { s.update(msg); s.m.View() })
+	return timed(func() { s.update(msg); s.frame() })
 }
 
 // patience is how long the soak waits for the cluster after most inputs, like a person
@@ -264,7 +255,7 @@ func (s *soaker) follow() {
 			continue
 		default:
 		}
-		if !s.m.queue.busy {
+		if !s.busy() {
 			return
 		}
 		select {
@@ -283,19 +274,19 @@ func (s *soaker) sane(t *testing.T) {
 	if s.quit {
 		return
 	}
-	s.m.interrupt() // a run at full speed would never settle
+	s.interrupt() // a run at full speed would never settle
 	s.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	for range 200 {
-		if len(s.m.display.dialogs) == 0 || s.quit {
+		if s.dialog() == nil || s.quit {
 			break
 		}
 		s.key("esc")
 	}
-	for s.m.interrupt() {
+	for s.interrupt() {
 		s.settle()
 	}
 	s.keys("q")
-	if s.m.display.dialogs.top() != nil {
+	if s.dialog() != nil {
 		s.keys("d")
 	}
 	if !s.quit {

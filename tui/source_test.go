@@ -30,7 +30,7 @@ func TestSourceFollowsAWrite(t *testing.T) {
 	t.Parallel()
 	c := seven(t, 120, 36).keys("6", "w", "enter")
 	var headlines []string
-	for c.m.scene.View.LastExec().Open() {
+	for c.at().LastExec().Open() {
 		headlines = append(headlines, c.keys("s").line(3))
 	}
 	rest := strings.Join(headlines, "\n")
@@ -112,7 +112,7 @@ func (e *elsewhere) Node(_ context.Context, _ replay.View, name string) (source.
 func TestSourceIsOnlyAskedWhileShown(t *testing.T) {
 	t.Parallel()
 	c, target := seven(t, 120, 36), &elsewhere{}
-	c.m.src.Target = target
+	c.setTarget(target)
 	if c.keys("tab", "s", "2", "s"); target.asked.Load() > 0 {
 		t.Error("the target was asked before anybody looked")
 	}
@@ -121,7 +121,7 @@ func TestSourceIsOnlyAskedWhileShown(t *testing.T) {
 	if c.keys("j", "enter", "1", "s"); target.asked.Load() != asked {
 		t.Error("the target was asked again")
 	}
-	c.m.src.Target = nil
+	c.setTarget(nil)
 	c.keys("6").says(peek.ErrNoTarget.Error()[1:])
 	c.keys("1", ":", "goroutines", "enter").says(peek.ErrNoTarget.Error())
 }
@@ -129,11 +129,11 @@ func TestSourceIsOnlyAskedWhileShown(t *testing.T) {
 func TestLateAnswerIsDropped(t *testing.T) {
 	t.Parallel()
 	c := seven(t, 80, 24)
-	c.m.src.Target = &elsewhere{}
+	c.setTarget(&elsewhere{})
 	c.keys("tab")
-	c.m.show(viewSource)
-	late := c.m.askSource()
-	c.keys("l").update(late())
+	late := c.pressWithoutWork("6")
+	c.keys("l").begin(late)
+	c.settle()
 	c.shows("n2's main goroutine")
 }
 
@@ -162,7 +162,7 @@ print stack append@n2
 run until answered
 expect told exec@last ok
 `))
-	c := newCockpit(t, src, Options{}, 80, 24)
+	c := newCockpit(t, src, 80, 24)
 	c.shows("[n1]", "replicate n2")
 	c.page().shows("n2 is in appendEntries")
 	c.pointsAt("StoreLogs")
@@ -172,8 +172,8 @@ expect told exec@last ok
 func TestSourceOpensOnTheUsersChange(t *testing.T) {
 	t.Parallel()
 	c := seven(t, 80, 24).keys("w", "enter", "s", "6")
-	edit := listing.Edit{Frame: c.m.scene.Source.Places[0].Stack[0], Lines: 1, Was: []listing.Line{{{Text: "  old()"}}}}
-	c.m.src.Diff = &listing.Diff{Release: "v1.7.3", Edits: []listing.Edit{edit}}
+	edit := listing.Edit{Frame: c.scene().Source.Places[0].Stack[0], Lines: 1, Was: []listing.Line{{{Text: "  old()"}}}}
+	c.setDiff(&listing.Diff{Release: "v1.7.3", Edits: []listing.Edit{edit}})
 	c.keys("1", "s", "6")
 	for range 2 {
 		c.shows("[your change]", "Raft v1.7.3 has here: old()", "▶Δ", edit.Position(), "raft on n1")

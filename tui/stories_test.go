@@ -15,23 +15,23 @@ import (
 func TestStoryTruncate(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.keys("X", "1").shows("truncate", "The command is")
-	for i := 0; c.m.walk() != nil; i++ {
+	for i := 0; c.walk() != nil; i++ {
 		if i > 60 {
 			t.Fatalf("the plan does not end:\n%s", c.screen())
 		}
 		c.tell(tea.WindowSizeMsg{Width: 60 + 37*i%140, Height: 16 + 11*i%50})
 		c.page()
-		wholeFrame(t, c.m)
+		c.wholeFrame()
 	}
 	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	c.command("find kind:truncate type:born")
 	c.keys("N").shows("PAST")
-	w := c.m.scene.Machine()
+	w := c.selected()
 	if !w.Known() || w.Kind().Model() != catalog.Truncate {
 		t.Fatalf("N has found %v:\n%s", w, c.screen())
 	}
 	c.keys("enter", "f").shows("truncate#")
-	if v := c.m.scene.Last; len(v.ByKind(catalog.Truncate)) == 0 {
+	if v := c.scene().Last; len(v.ByKind(catalog.Truncate)) == 0 {
 		t.Error("there was no truncation")
 	}
 }
@@ -41,30 +41,28 @@ func TestStoryBreakHoldDrop(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.keys(":", "break kind:append node:n1 state:writing", "enter", "w", "x 1", "enter", "+", "+", "+", "+", "+")
 	c.press("space")
-	c.until(func() bool { return !c.m.pace.on && !c.m.queue.busy })
+	c.until(func() bool { return !c.running() && !c.busy() })
 	c.settle()
 	c.shows("breakpoint 1", "append#")
-	w := c.m.scene.Machine()
+	w := c.selected()
 	if w.Kind().Model() != catalog.Append || w.Node() != "n1" || w.StateName() != catalog.Writing {
 		t.Fatalf("%s of %s in %s is selected", w.Name(), w.Node(), w.StateName())
 	}
 	c.keys("H").shows("held")
 	c.keys("B", "space", "esc")
 	c.command("run until answered")
-	if !c.m.scene.Machine().IsHeld() {
+	if !c.selected().IsHeld() {
 		t.Error("it is held no more")
 	}
 	c.keys("H", "f")
-	if got := c.m.scene.Machine().StateName(); got != "DONE" {
+	if got := c.selected().StateName(); got != "DONE" {
 		t.Errorf("after its release it is %s", got)
 	}
 	c.command("write leader set y 2 ; run until append-rpc@last sent")
 	c.command("drop append-rpc@last")
-	if m := c.m.message; m.bad {
-		t.Fatal(m.text)
-	}
+	c.isFine()
 	c.command("finish append-rpc@last")
-	if w := c.m.scene.View.Newest(catalog.AppendRPC, ""); !w.Known() {
+	if w := c.at().Newest(catalog.AppendRPC, ""); !w.Known() {
 		t.Error("no message")
 	}
 }
@@ -73,21 +71,21 @@ func TestStoryBreakHoldDrop(t *testing.T) {
 func TestStoryPace(t *testing.T) {
 	c := seven(t, 80, 24)
 	c.keys("w", "x 1", "enter", "+", "+", "+", "space").shows("32/s")
-	began := c.m.run.Events()
-	c.until(func() bool { return c.m.run.Events() > began+20 })
+	began := c.run().Events()
+	c.until(func() bool { return c.run().Events() > began+20 })
 	for range ladder {
 		c.press("+")
 	}
 	c.shows("max")
-	c.until(func() bool { return c.m.scene.View.Exec(1).StateName() == catalog.Done })
+	c.until(func() bool { return c.at().Exec(1).StateName() == catalog.Done })
 	c.press("space")
 	c.settle()
-	stopped := c.m.run.Events()
+	stopped := c.run().Events()
 	c.elapse(time.Second).settle()
-	if c.m.pace.on || c.m.queue.busy || c.m.run.Events() != stopped {
+	if c.running() || c.busy() || c.run().Events() != stopped {
 		t.Error("it continues")
 	}
-	c.begin(c.m.line("run until commit all >= 1000 timeout=23h"))
+	c.submit("run until commit all >= 1000 timeout=23h")
 	c.press("esc")
 	c.settle()
 	c.shows("interrupted")
@@ -95,40 +93,40 @@ func TestStoryPace(t *testing.T) {
 
 // Search a recording, run to breakpoints and conditions, and go through its notable events.
 func TestStoryReplay(t *testing.T) {
-	c := replayCockpit(t, recordedTruncation(t), Options{}, 120, 36)
+	c := replayCockpit(t, recordedTruncation(t), 120, 36)
 	c.shows("recording")
 	c.keys("/", "kind:truncate", "enter", "n")
-	first := c.m.scene.View.Events()
-	if w := c.m.scene.Machine(); w.Kind().Model() != catalog.Truncate {
+	first := c.at().Events()
+	if w := c.selected(); w.Kind().Model() != catalog.Truncate {
 		t.Fatalf("n has found %s", w.Name())
 	}
 	c.keys("n", "N")
-	if got := c.m.scene.View.Events(); got != first {
+	if got := c.at().Events(); got != first {
 		t.Errorf("n and N lead from %d to %d", first, got)
 	}
 	c.keys("esc", "home").command("break kind:truncate type:born")
 	c.command("run")
 	c.shows("breakpoint 1")
-	if w := c.m.scene.Machine(); w.Kind().Model() != catalog.Truncate {
+	if w := c.selected(); w.Kind().Model() != catalog.Truncate {
 		t.Errorf("the breakpoint has stopped at %s", w.Name())
 	}
 	c.command("goto home ; delete all ; run until leader")
-	if c.m.scene.View.Leader() == "" {
+	if c.at().Leader() == "" {
 		t.Error("run until leader leads to a moment without one")
 	}
-	at := c.m.scene.View.Now()
+	at := c.at().Now()
 	c.command("goto +1s")
-	if got := c.m.scene.View.Now(); got < at {
+	if got := c.at().Now(); got < at {
 		t.Errorf("goto +1s leads from %d to %d", at, got)
 	}
 	c.command("goto event 100")
-	if got := c.m.scene.View.Seq(); got != 100 {
+	if got := c.at().Seq(); got != 100 {
 		t.Errorf("goto event 100 leads to %d", got)
 	}
 	c.keys("home")
 	notable := 0
-	for before := -1; before != c.m.scene.View.Events() && notable < 1000; notable++ {
-		before = c.m.scene.View.Events()
+	for before := -1; before != c.at().Events() && notable < 1000; notable++ {
+		before = c.at().Events()
 		c.keys("e")
 	}
 	if notable < 5 || notable == 1000 {
@@ -145,32 +143,32 @@ func TestStoryReplay(t *testing.T) {
 func TestStoryDeath(t *testing.T) {
 	for _, running := range []bool{false, true} {
 		src := sevenSource(t)
-		c := newCockpit(t, src, Options{}, 120, 36)
+		c := newCockpit(t, src, 120, 36)
 		c.keys("w", "x 1", "enter", "s")
 		if running {
 			c.keys(":", "pace max", "enter").press("space")
-			c.until(func() bool { return c.m.queue.busy })
+			c.until(func() bool { return c.busy() })
 		}
-		src.Controller.(session).s.Kill()
+		killCluster(src)
 		if !running {
 			c.press("s")
 		}
-		c.until(func() bool { return c.m.last.Dead != nil })
+		c.until(func() bool { return c.death() != "" })
 		c.settle()
 		c.shows("the cluster's process died")
 		c.keys("esc").shows("has died")
 		c.command("print log")
-		c.shows("print log", "process died: "+c.m.last.Dead.Reason, "before that:")
+		c.shows("print log", "process died: "+c.death(), "before that:")
 		c.keys("esc")
-		if c.m.pace.on || c.m.queue.busy || c.m.running() {
+		if c.running() || c.busy() || !c.idle() {
 			t.Error("something is running")
 		}
 		for _, k := range []string{"w", "x", "X", "s", "S", "f", "H", "space", "n"} {
 			c.keys(k)
-			if c.m.display.dialogs.top() != nil {
+			if c.dialog() != nil {
 				t.Fatalf("%s opens something:\n%s", k, c.screen())
 			}
-			wholeFrame(t, c.m)
+			c.wholeFrame()
 		}
 		c.keys("[", "[").shows("PAST")
 		c.keys("s", "{", "home", "e", "end")
@@ -197,8 +195,8 @@ func TestStorySaveAndOpen(t *testing.T) {
 	c.shows("already exists")
 	c.command("save " + path + " force")
 	c.shows("saved")
-	again := replayCockpit(t, path, Options{}, 120, 36).keys("end")
-	if got, want := digest(again.m), digest(c.m); got != want {
+	again := replayCockpit(t, path, 120, 36).keys("end")
+	if got, want := again.digest(), c.digest(); got != want {
 		t.Errorf("the digest is %s, expected %s", got, want)
 	}
 	tree := func(c *cockpit) string { return c.line(14) }
@@ -207,7 +205,7 @@ func TestStorySaveAndOpen(t *testing.T) {
 	}
 	c.keys("s", "q").shows("This run")
 	c.keys("esc")
-	if c.quit || c.m.display.dialogs.top() != nil {
+	if c.quit || c.dialog() != nil {
 		t.Error("esc does not stay")
 	}
 	t.Chdir(t.TempDir())
@@ -228,22 +226,17 @@ func TestStoryCutRecording(t *testing.T) {
 		if err := os.WriteFile(path, text[:keep], 0o666); err != nil {
 			t.Fatal(err)
 		}
-		c := replayCockpit(t, path, Options{}, 120, 36).keys("end", "e", "E", "5", "G")
-		wholeFrame(t, c.m)
-		if !c.m.loading.Done || c.m.loading.Damage.String() == "" && c.m.loading.Complete {
-			t.Errorf("%d of %d bytes: %+v", keep, len(text), c.m.loading)
+		src := recordingSource(t, path)
+		c := newCockpit(t, src, 120, 36).keys("end", "e", "E", "5", "G")
+		c.wholeFrame()
+		c.hides("recording, reading")
+		read := src.Loading()
+		if read.Damage.String() == "" && read.Complete {
+			t.Errorf("%d of %d bytes: %+v", keep, len(text), read)
 		}
 		// The cockpit says where the file is damaged.
-		if r := c.m.loading.Damage.Reasons(); len(r) > 0 {
-			replayCockpit(t, path, Options{}, 200, 36).shows(r[0])
+		if r := read.Damage.Reasons(); len(r) > 0 {
+			replayCockpit(t, path, 200, 36).shows(r[0])
 		}
-	}
-}
-
-// until waits until a condition is true.
-func (c *cockpit) until(so func() bool) {
-	c.t.Helper()
-	for !so() {
-		c.one()
 	}
 }

@@ -15,7 +15,7 @@ func TestNewestSubject(t *testing.T) {
 	c.keys("w", "enter").shows("›n1  set x 1")
 	c.keys("f")
 	c.command("crash n3")
-	if c.m.subjects.awaited.kind != nil {
+	if c.awaited() != nil {
 		t.Error("n1 still leads, but an election is expected")
 	}
 	c.command("restart n3")
@@ -27,7 +27,7 @@ func TestNewestSubject(t *testing.T) {
 		c.command(step.command)
 		c.shows(step.shows)
 	}
-	if c.m.subjects.awaited.kind != catalog.Election {
+	if c.awaited() != catalog.Election {
 		t.Error("nobody leads anymore, but no election is expected")
 	}
 	c.keys("s", "s")
@@ -57,7 +57,7 @@ func TestSelectionInAllViews(t *testing.T) {
 // A page about a write says which machine to type. The cockpit finds it wherever it is in time.
 func TestRootOfLaterMachine(t *testing.T) {
 	s := startSession(t, "cluster seed=2", "run until leader", "write leader set x 1 wait", "write leader set x 2")
-	c := newCockpit(t, Source{Timeline: s.Timeline()}, Options{}, 120, 36)
+	c := newCockpit(t, runSource(s.Timeline()), 120, 36)
 	first, last := s.Timeline().View().Exec(1), s.Timeline().View().Exec(2)
 	c.keys("home").command("root " + first.Name())
 	c.shows("set x 1 took ")
@@ -72,15 +72,15 @@ func TestSlowWriteOfRecording(t *testing.T) {
 	s := startSession(t, "cluster seed=2", "run until leader", "write leader set a 1 wait", "delay append all by=50ms count=1",
 		"write leader set b 2 wait", "clear all", "write leader set c 3 wait", "advance 1s")
 	run := s.Timeline()
-	c := newCockpit(t, Source{Timeline: run}, Options{}, 120, 36)
-	opened := c.m.scene.View.Events()
+	c := newCockpit(t, runSource(run), 120, 36)
+	opened := c.at().Events()
 	c.keys("4").shows("3 writes in the recording", "›set b 2")
 	c.keys("enter").shows("set b 2 took ")
-	if ended, _ := run.RestOf(run.View().Exec(2).Machine); c.m.scene.View.Events() != ended {
-		t.Errorf("the clock is after %d events, and the write ended after %d", c.m.scene.View.Events(), ended)
+	if ended, _ := run.RestOf(run.View().Exec(2).Machine); c.at().Events() != ended {
+		t.Errorf("the clock is after %d events, and the write ended after %d", c.at().Events(), ended)
 	}
 	c.keys("backspace").shows("3 writes in the recording", "›set b 2")
-	if now := c.m.scene.View.Events(); now != opened {
+	if now := c.at().Events(); now != opened {
 		t.Errorf("backspace leads to event %d, want %d", now, opened)
 	}
 	c.keys("enter", "4").shows("3 writes in the recording")

@@ -81,7 +81,7 @@ func TestStoryReadARejectedMessage(t *testing.T) {
 func TestStoryDeliverAMessageOfADeadLeader(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		c.keys("w", "enter", "s", "s", "s", "s", "j", "j", "j", "j").shows("›          AppendEntries to n3")
-		request := c.keys("H").m.scene.Machine().Name()
+		request := c.keys("H").selected().Name()
 		c.types("crash n1").says("stays held until it is released")
 		c.types("elect n2 ; run until leader n2 ; advance 100ms ; print held").shows(request)
 		c.keys("esc").types("select " + request).says("is still on the way to n3")

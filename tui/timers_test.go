@@ -13,6 +13,7 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 )
 
 // row returns the row of a node in the cluster region.
@@ -54,13 +55,13 @@ func TestElectionsBeginWhereTheyWereDrawn(t *testing.T) {
 		t.Run(strconv.Itoa(i), func(t *testing.T) {
 			tier.Sample(t, i)
 			src := liveSource(t, fmt.Sprintf("cluster nodes=5 leader=n1 seed=%d %s", i+1, options[i%len(options)]), "run until leader ; advance 13s", faults[i%len(faults)])
-			c := newCockpit(t, src, Options{}, 160, 24)
-			from := c.m.scene.Last.Now()
+			c := newCockpit(t, src, 160, 24)
+			from := c.scene().Last.Now()
 			c.command("advance 5s")
-			if c.m.src.Target = nil; c.checkTimers(from) == 0 {
+			if c.setTarget(nil); c.checkTimers(from) == 0 {
 				t.Error("no range was drawn")
 			}
-			if c.m.src.Target = src.Target; c.checkTimers(from) == 0 || len(c.m.scene.Readings) == 0 {
+			if c.setTarget(src.Target); c.checkTimers(from) == 0 || len(c.scene().Readings) == 0 {
 				t.Error("no timer was read")
 			}
 		})
@@ -70,11 +71,11 @@ func TestElectionsBeginWhereTheyWereDrawn(t *testing.T) {
 // checkTimers compares the timers at some moments with what happened next, and returns how many there were.
 func (c *cockpit) checkTimers(from sm.Time) (n int) {
 	const rounding = 1e7
-	s := &c.m.scene
+	s := c.scene()
 	clear(s.Readings)
 	for now := from + 50e6; now < from+4e9; now += 270e6 {
-		c.m.moment = moment{events: c.m.run.AtTime(now).Events(), later: now}
-		c.tell(frameMsg{})
+		c.act(pane.GoToTime{At: now})
+		c.settle()
 		for _, node := range s.View.Roster() {
 			timer, shown := s.Timer(s.View.Node(node))
 			began := nextCampaign(s.View, node)
@@ -99,7 +100,7 @@ func (c *cockpit) checkTimers(from sm.Time) (n int) {
 func TestTimersRunDownBetweenEvents(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster nodes=5 seed=1", 80, 24, "run until leader n2 ; advance 200ms ; crash n2").keys("3")
-	crash := c.m.run.Events()
+	crash := c.run().Events()
 	for _, where := range []string{"at the present", "in the past"} {
 		bars := map[string]bool{}
 		for c.keys("space"); !strings.Contains(c.screen(), "pre-votes"); c.one() {
@@ -108,11 +109,10 @@ func TestTimersRunDownBetweenEvents(t *testing.T) {
 		if c.keys("space"); len(bars) < 20 {
 			t.Errorf("%s, the bar only had %d lengths", where, len(bars))
 		}
-		if v := c.m.scene.View; v.Newest(catalog.Election, "").Born() != v.Now() {
+		if v := c.at(); v.Newest(catalog.Election, "").Born() != v.Now() {
 			t.Errorf("%s, the run has skipped the start of the election:\n%s", where, c.screen())
 		}
-		c.keys("s").m.jump(crash)
-		c.tell(frameMsg{})
+		c.keys("s").jump(crash)
 	}
 }
 
@@ -124,7 +124,7 @@ func TestElectionOfFiveFits(t *testing.T) {
 		t.Errorf("not all followers show their last heartbeat:\n%s", c.screen())
 	}
 	c.keys("P", ":", "crash n2", "enter", "e").shows("n2 ✗ crashed", "leads")
-	if row := c.row(c.m.scene.View.NewestLeader()); strings.Count(row, "✓") != 3 {
+	if row := c.row(c.at().NewestLeader()); strings.Count(row, "✓") != 3 {
 		t.Errorf("the winner does not show three votes: %s", row)
 	}
 }

@@ -16,7 +16,7 @@ import (
 // At both ends of a run, each time key says so and does not move.
 func TestEdges(t *testing.T) {
 	live := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "write leader set x 1", "step 3")
-	recorded := newCockpit(t, Source{Timeline: live.m.run}, Options{}, 120, 36)
+	recorded := newCockpit(t, runSource(live.run()), 120, 36)
 	const beginning, now, end = "this is the beginning of the run", "this is the present", "the recording ends here"
 	for _, test := range []struct {
 		c         *cockpit
@@ -30,10 +30,10 @@ func TestEdges(t *testing.T) {
 		{live, "home", "{", "no earlier write"}, {recorded, "home", "E", "no earlier event that matters"},
 	} {
 		test.c.keys(test.first)
-		before := test.c.m.moment
+		before := test.c.position()
 		test.c.keys(test.key)
-		if !strings.Contains(test.c.m.message.text, test.text) || test.c.m.moment != before {
-			t.Errorf("%s %s: %q at %+v, expected %q at %+v", test.first, test.key, test.c.m.message.text, test.c.m.moment, test.text, before)
+		if !strings.Contains(test.c.message(), test.text) || test.c.position() != before {
+			t.Errorf("%s %s: %q at %+v, expected %q at %+v", test.first, test.key, test.c.message(), test.c.position(), test.text, before)
 		}
 	}
 }
@@ -41,17 +41,16 @@ func TestEdges(t *testing.T) {
 // You can reach the present even if only invisible events are left.
 func TestForthOverWhatIsNotVisible(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "advance 1us", "cut n1 | n2 n3", "advance 1us", "heal")
-	n := c.m.run.Events()
-	if to, ok := c.m.run.NextVisible(n-1, 1); ok {
+	n := c.run().Events()
+	if to, ok := c.run().NextVisible(n-1, 1); ok {
 		t.Fatalf("the last event of %d is visible: %d", n, to)
 	}
-	c.m.jump(n - 10)
-	c.m.look()
+	c.jump(n - 10)
 	for range 12 {
 		c.keys("]")
 	}
-	if !c.m.moment.end {
-		t.Errorf("it is after %d of %d events: %s", c.m.scene.View.Events(), n, c.m.message.text)
+	if !c.position().atEnd {
+		t.Errorf("it is after %d of %d events: %s", c.at().Events(), n, c.message())
 	}
 }
 
@@ -59,12 +58,11 @@ func TestForthOverWhatIsNotVisible(t *testing.T) {
 func TestSearchTellsNothingWhenItFound(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader")
 	c.keys("home")
-	c.begin(c.slowDown().m.line("run until leader"))
-	c.redraw()
+	c.slowDown().submit("run until leader")
 	c.shows("searched")
 	c.settle()
 	c.hides("searched")
-	if c.m.scene.View.Events() == 0 {
+	if c.at().Events() == 0 {
 		t.Error("nothing was found")
 	}
 }
@@ -93,7 +91,7 @@ func TestTinyAndBack(t *testing.T) {
 			c.tell(tea.MouseClickMsg{X: 200, Y: 2, Button: tea.MouseLeft})
 		}
 		c.tell(tea.WindowSizeMsg{Width: 200, Height: 60})
-		if c.m.display.dialogs.top() != nil && c.screen() != before {
+		if c.dialog() != nil && c.screen() != before {
 			t.Errorf("after %s the screen is another:\n%s\nbefore:\n%s", k, c.screen(), before)
 		}
 		c.keys("esc")
@@ -107,7 +105,7 @@ func TestGoToLostEvent(t *testing.T) {
 	if err := tl.Append(slices.Delete(slices.Clone(events), 300, 400)); err != nil {
 		t.Fatal(err)
 	}
-	c := newCockpit(t, Source{Timeline: tl}, Options{}, 120, 36)
+	c := newCockpit(t, runSource(tl), 120, 36)
 	for seq, shows := range map[int]string{300: "", 350: "event 350 is lost. You are after event 300", 100_000: "there is no event 100000, the last one is"} {
 		c.keys("home")
 		c.command(fmt.Sprintf("goto event %d", seq))
@@ -115,8 +113,8 @@ func TestGoToLostEvent(t *testing.T) {
 		if seq == 100_000 {
 			want = 0 // it was at the beginning
 		}
-		if c.m.scene.View.Seq() != want || !strings.Contains(c.m.message.text, shows) {
-			t.Errorf("event %d: after %d, %q, expected %d, %q", seq, c.m.scene.View.Seq(), c.m.message.text, want, shows)
+		if c.at().Seq() != want || !strings.Contains(c.message(), shows) {
+			t.Errorf("event %d: after %d, %q, expected %d, %q", seq, c.at().Seq(), c.message(), want, shows)
 		}
 	}
 }
@@ -129,7 +127,7 @@ func TestFinishFindsTheFate(t *testing.T) {
 	c.keys("f").shows("may still take effect")
 	c.keys("f").shows("set x 1 is lost")
 	c.keys("e")
-	if c.m.queue.busy || c.m.queue.seeking {
+	if c.busy() || strings.Contains(c.line(0), "esc stops") {
 		t.Error("e is still running")
 	}
 }
@@ -137,17 +135,17 @@ func TestFinishFindsTheFate(t *testing.T) {
 // After a quiet time, [ first goes to the newest instant, and ] returns from there to the present.
 func TestBackAfterAQuietTime(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 80, 24, "run until leader", "run until logs equal", "advance 1s")
-	run := c.m.run
+	run := c.run()
 	before, _ := run.NextVisible(run.Events(), -1)
 	last, _ := run.NextVisible(before, 1)
-	newest, present := run.At(last).Now(), c.m.scene.View.Now()
+	newest, present := run.At(last).Now(), c.at().Now()
 	for _, to := range []struct {
 		key string
 		at  sm.Time
 	}{{"[", newest}, {"]", present}, {"[", newest}, {"space", present}} {
 		c.keys(to.key)
-		c.until(func() bool { return !c.m.pace.on })
-		if now := c.m.scene.View.Now(); now != to.at {
+		c.until(func() bool { return !c.running() })
+		if now := c.at().Now(); now != to.at {
 			t.Fatalf("%s goes to %d, expected %d:\n%s", to.key, now, to.at, c.screen())
 		}
 	}

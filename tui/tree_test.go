@@ -11,7 +11,7 @@ func TestExplanationScrolls(t *testing.T) {
 		w, h int
 		keys []string
 	}{{120, 36, nil}, {80, 24, []string{"i"}}} {
-		c := newCockpit(t, recordingSource(t, "internal/pane/testdata/truncation.rsc"), Options{}, screen.w, screen.h)
+		c := newCockpit(t, recordingSource(t, "internal/pane/testdata/truncation.rsc"), screen.w, screen.h)
 		c.keys("end")
 		c.keys(screen.keys...)
 		c.shows("exec#88")
@@ -26,7 +26,7 @@ func TestExplanationScrolls(t *testing.T) {
 
 // The list of subjects marks what is selected, and enter opens it.
 func TestListOfSubjects(t *testing.T) {
-	c := newCockpit(t, recordingSource(t, "internal/pane/testdata/truncation.rsc"), Options{}, 120, 36)
+	c := newCockpit(t, recordingSource(t, "internal/pane/testdata/truncation.rsc"), 120, 36)
 	c.keys("end", "backspace")
 	c.shows("n1 is the leader.  The last write was set x 20.", "›n1  set x 20")
 	c.keys("g")

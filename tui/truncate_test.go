@@ -2,7 +2,6 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,7 +11,7 @@ import (
 // throughPlan runs all pages of a plan.
 func (c *cockpit) throughPlan() *cockpit {
 	c.t.Helper()
-	for pages := 0; c.m.walk() != nil; pages++ {
+	for pages := 0; c.walk() != nil; pages++ {
 		if c.page(); pages > 30 {
 			c.t.Fatalf("the plan does not end:\n%s", c.screen())
 		}
@@ -25,10 +24,10 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 	for _, cluster := range []string{"cluster seed=7", "cluster seed=7 disk-mode=pipelined"} {
 		begin := func() *cockpit { return liveCockpit(t, cluster, 80, 24, "run until leader").keys("w", "enter", "f") }
 		typed := begin()
-		before := typed.m.run.Events()
+		before := typed.run().Events()
 		typed.keys(":", "truncate entries=3", "enter")
 		typed.shows("n1 removed its entries 4–6 and stored", "demo=4", "removes entries 4–6", "entry 4 no-op", "disk write")
-		if write := typed.m.scene.View.Newest(catalog.Append, "n1"); write.Open() {
+		if write := typed.at().Newest(catalog.Append, "n1"); write.Open() {
 			t.Errorf("%s: the new entry is not on disk:\n%s", cluster, typed.screen())
 		}
 		aboveKeys := func(c *cockpit) string { return strings.Replace(c.screen(), c.line(-1), "", 1) }
@@ -38,15 +37,15 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 				t.Errorf("%s: the pages end on\n%s\nand the command on\n%s", cluster, got, want)
 			}
 			c.hides("space run")
-			events := c.m.run.Events()
-			if c.keys("space", "space").shows("the truncation is done"); c.m.pace.on || c.m.run.Events() != events {
+			events := c.run().Events()
+			if c.keys("space", "space").shows("the truncation is done"); c.running() || c.run().Events() != events {
 				t.Errorf("%s: space has started the clock", cluster)
 			}
-			if c.keys("u").shows("undid truncate"); c.m.run.Events() != before {
-				t.Errorf("%s: u leads to event %d, want %d", cluster, c.m.run.Events(), before)
+			if c.keys("u").shows("undid truncate"); c.run().Events() != before {
+				t.Errorf("%s: u leads to event %d, want %d", cluster, c.run().Events(), before)
 			}
-			if c.keys("U"); c.m.run.Events() != events {
-				t.Errorf("%s: U leads to event %d, want %d", cluster, c.m.run.Events(), events)
+			if c.keys("U"); c.run().Events() != events {
+				t.Errorf("%s: U leads to event %d, want %d", cluster, c.run().Events(), events)
 			}
 		}
 	}
@@ -56,13 +55,7 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 func TestUndoAfterAPlan(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "truncate n2", "truncate plan", "advance 1ms", "cut n3 | n1 n2", "heal")
-	var got []string
-	for _, a := range c.m.actionsBefore(c.m.run.Events(), 9) {
-		got = append(got, a.cmd.String())
-	}
-	if want := []string{"heal", "cut n3 | n1 n2", "truncate"}; !slices.Equal(got, want) {
-		t.Errorf("the actions are %q, want %q", got, want)
-	}
+	c.wantActions("truncate", "cut n3 | n1 n2", "heal")
 }
 
 // However many entries go and come, the disk's delete and its write stay on a small screen.
@@ -91,7 +84,7 @@ func TestNotableSubjects(t *testing.T) {
 		c.command(step.command)
 		for _, keys := range [][]string{{"e"}, {"[", "[", "e"}} {
 			c.keys(keys...).shows(step.shows)
-			if w := c.m.scene.View.Machine(c.m.scene.Subject); w.StateName() != catalog.Done || w.Since() != c.m.scene.View.Now() {
+			if w := c.subject(); w.StateName() != catalog.Done || w.Since() != c.at().Now() {
 				t.Errorf("%s, %s: the subject is %s %s:\n%s", step.command, keys, w.Name(), w.StateName(), c.screen())
 			}
 		}
@@ -120,7 +113,7 @@ func TestCauseOfAChange(t *testing.T) {
 	} {
 		c.keys("end").command("root exec@1")
 		c.command(line)
-		if w := c.m.scene.View.Machine(c.m.scene.Subject); !w.Known() || w.Kind().Name()+" on "+w.Node() != want {
+		if w := c.subject(); !w.Known() || w.Kind().Name()+" on "+w.Node() != want {
 			t.Errorf("%s: want %s:\n%s", line, want, c.screen())
 		}
 	}
@@ -129,14 +122,14 @@ func TestCauseOfAChange(t *testing.T) {
 // The text of a solved task is about the moment of its goal, however far the clock has run on.
 func TestLessonShowsTheMomentOfTheGoal(t *testing.T) {
 	t.Parallel()
-	c := newCockpit(t, lessonSource(t, shippedLesson(t, "one-write")), Options{}, 120, 36)
-	for c.m.stage().Task() == nil {
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "one-write")), 120, 36)
+	for c.stage().Task() == nil {
 		c.played("}")
 	}
 	c.command("cut n1 | n2 n3 ; write n2 set x 2 ; advance 1s")
 	for _, keys := range [][]string{nil, {"{", "}"}} {
 		c.keys(keys...).shows("page 8 of 9", "Solved")
-		if v := c.m.scene.View; v.Node("n2").Commit != 4 || v.Node("n3").Commit != 3 {
+		if v := c.at(); v.Node("n2").Commit != 4 || v.Node("n3").Commit != 3 {
 			t.Errorf("after %q, not only the leader knows of the commit:\n%s", keys, c.screen())
 		}
 	}
@@ -152,7 +145,7 @@ func TestOneKeyToTheEndOfATransfer(t *testing.T) {
 		c := liveCockpit(t, cluster, 80, 24, "run until leader", fmt.Sprintf("advance %dms", 100+37*seed))
 		c.command("transfer")
 		c.keys("e")
-		if w := c.m.scene.View.Machine(c.m.scene.Subject); !w.Known() || w.Kind().Model() != catalog.Transfer || w.Open() {
+		if w := c.subject(); !w.Known() || w.Kind().Model() != catalog.Transfer || w.Open() {
 			t.Errorf("%s: e stops at\n%s", cluster, c.screen())
 		}
 	}

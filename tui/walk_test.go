@@ -5,12 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	tea "charm.land/bubbletea/v2"
-
-	"raftscope/internal/grammar"
-	"raftscope/sm/catalog"
-	"raftscope/tui/internal/walk"
+	"time"
 )
 
 const walkedStory = `cluster seed=7
@@ -43,7 +38,7 @@ func TestPageStaysAtWhatWasInterrupted(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory)
 	c.page()
 	g.late = true
-	c.start(g, func() tea.Cmd { return c.m.play(c.m.walk(), walk.Next{}) })
+	c.startKey(g, "space")
 	c.press("esc")
 	c.finish(g)
 	wantDone(t, g, "run until leader", "step 1")
@@ -64,7 +59,7 @@ func TestPagesInThePast(t *testing.T) {
 
 // Turning back shows a page as it was at its end, with what it printed and its subject.
 func TestTurnBack(t *testing.T) {
-	c := newCockpit(t, scenarioSource(t, "hold-quorum"), Options{}, 80, 24)
+	c := newCockpit(t, scenarioSource(t, "hold-quorum"), 80, 24)
 	shown := func() string { // the headline and the page
 		lines := strings.Split(c.screen(), "\n")
 		return strings.Join(append(lines[7:8], lines[16:23]...), "\n")
@@ -86,18 +81,16 @@ func TestTurnBack(t *testing.T) {
 
 // A page plays in a few seconds, however much happened.
 func TestPageTime(t *testing.T) {
-	for _, commands := range [][]string{{"run until leader"}, {"run until leader", "client rate=500", "advance 2s"}} {
-		c := liveCockpit(t, "cluster seed=7", 80, 24, commands...)
-		c.m.moment = moment{}
-		c.m.look()
-		h := hurryFrom(c.m.run, 0, c.m.run.Events())
-		steps := 0
-		for ; !c.m.moment.end; steps++ {
-			c.m.onward(c.m.cursor().afterEvents(h.events))
-			c.m.look()
+	for _, page := range []string{"run until leader", "run until leader ; client rate=500 ; advance 2s"} {
+		c, _ := gatedCockpit(t, "cluster seed=7\n# One.\n"+page, "step 1")
+		c.keys("space")
+		began, moments := c.clock.Now(), map[int]bool{}
+		for ; c.running(); c.one() {
+			moments[c.at().Events()] = true
 		}
-		if h.rate > pageRate || steps > (pageSeconds+1)*h.rate {
-			t.Errorf("%v: %d steps with %+v", commands, steps, h)
+		const longest = pageSeconds + 1
+		if took := c.clock.Now().Sub(began); took == 0 || took > longest*time.Second || len(moments) > longest*pageRate {
+			t.Errorf("%s: %d steps in %v", page, len(moments), took)
 		}
 	}
 }
@@ -105,7 +98,7 @@ func TestPageTime(t *testing.T) {
 // A plan whose last line fails is not finished. If you drop it, the scenario continues.
 func TestPlanThatFails(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory)
-	c.m.walks = append(c.m.walks, walk.OfPlan(c.m.run, grammar.Truncate{}, catalog.Plan{Lines: []string{"step 4"}}))
+	c.openPlan("step 4")
 	g.fail["step 4"] = errors.New("refused")
 	c.page().shows("refused", "step 4")
 	delete(g.fail, "step 4")
@@ -140,11 +133,11 @@ func TestLongPage(t *testing.T) {
 // If you press space again while a page is running, you see no error, neither then nor afterwards.
 func TestEagerSpace(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory)
-	c.start(g, func() tea.Cmd { return c.m.goOn() })
+	c.startKey(g, "space")
 	c.press("space")
 	c.hides("still running")
-	c.begin(c.m.runOrStop())
-	if !c.m.message.bad {
+	c.toggleRun()
+	if !c.complains() {
 		t.Error("another run begins during the page")
 	}
 	c.finish(g)

@@ -29,11 +29,11 @@ func TestLiveDocs(t *testing.T) {
 	for _, name := range []string{theme.Dark, theme.Light} {
 		golden.Same(t, filepath.Join(picturesFolder, livePicture.name+"-"+name+".svg"), livePicture.draw(t, src, name))
 	}
-	c := newCockpit(t, src, Options{}, 100, 28)
+	c := newCockpit(t, src, 100, 28)
 	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}, {200, 60}} {
 		c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 		golden.Same(t, fmt.Sprintf("testdata/screens/live-%dx%d.txt", size[0], size[1]), c.screen())
-		wholeFrame(t, c.m)
+		c.wholeFrame()
 	}
-	golden.Same(t, "testdata/screens/live-ascii-80x24.txt", newCockpit(t, src, Options{ASCII: true}, 80, 24).screen())
+	golden.Same(t, "testdata/screens/live-ascii-80x24.txt", newCockpit(t, src, 80, 24, inASCII).screen())
 }

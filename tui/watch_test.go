@@ -1,13 +1,13 @@
 package tui
 
 import (
-	"regexp"
 	"testing"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/testing/servertest"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -21,16 +21,6 @@ func underLoad(t *testing.T, w, h int) *cockpit {
 	c.shows(liveTitle, "1 live")
 	c.command("advance 2s")
 	return c
-}
-
-// matches checks that a pattern is on the screen, and returns its first group.
-func (c *cockpit) matches(pattern string) string {
-	c.t.Helper()
-	found := regexp.MustCompile(pattern).FindStringSubmatch(c.screen())
-	if found == nil {
-		c.t.Fatalf("the screen does not match %s:\n%s", pattern, c.screen())
-	}
-	return found[min(1, len(found)-1)]
 }
 
 func TestStoryWatchLoad(t *testing.T) {
@@ -59,7 +49,7 @@ func TestStoryWatchLoad(t *testing.T) {
 	c.shows(liveTitle)
 	c.command("advance 1s")
 	c.hides(liveTitle, "sends its next request")
-	if n := c.m.scene.View.RunningClients(); n != 0 {
+	if n := c.at().RunningClients(); n != 0 {
 		t.Errorf("%d clients are running after the last call", n)
 	}
 }
@@ -87,7 +77,7 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 // Until the user sets a pace, load plays in real time, and a single write in steps.
 func TestPaceSuitsLoad(t *testing.T) {
 	run := startSession(t, "cluster seed=1", "run until leader", "advance 1s", "client rate=20 set=1", "advance 2s").Timeline()
-	c := newCockpit(t, Source{Timeline: run}, Options{}, 120, 36)
+	c := newCockpit(t, runSource(run), 120, 36)
 	c.keys("home", "space").shows("playing 1x")
 	c.keys("space", "end").shows(liveTitle)
 	c.keys("g", "enter", "space").shows("playing 4/s")
@@ -114,13 +104,13 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 	c.command("delay append n1 by=80ms count=1 ; advance 3s")
 	took := c.matches(`The slowest write took ([\d.]+ ms), mostly because of n1's disk`)
 	write := c.keys("g").matches(`› +(set k\d+ c1-\d+) +` + took + ".*n1's disk")
-	present := c.m.scene.View.Now()
+	present := c.at().Now()
 	c.keys("enter").shows("PAST", write+" took "+took, "n1's disk, delayed by rule 1", "backspace live view")
-	if w := c.m.scene.Machine(); w.Since() != c.m.scene.View.Now() {
-		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.m.scene.View.Now())
+	if w := c.selected(); w.Since() != c.at().Now() {
+		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.at().Now())
 	}
 	c.keys("backspace").shows("1 live", "› "+write)
-	if now := c.m.scene.View.Now(); now != present {
+	if now := c.at().Now(); now != present {
 		t.Errorf("backspace returned to %v instead of %v", now, present)
 	}
 
@@ -132,30 +122,20 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 // While the clock runs, the figures wait for their time. When it stops, they are those of the moment.
 func TestFiguresAreCalm(t *testing.T) {
 	c := underLoad(t, 120, 36)
-	m, end := c.m, c.m.run.Events()
-	at := func(events int, age time.Duration) int {
-		m.moment, m.watch.read = moment{events: events}, c.clock.Now().Add(-age)
-		m.look()
-		if take := m.takeFigures(); take != nil {
-			m.Update(take())
-		}
-		return m.scene.Traffic.View.Events()
+	figures := func() replay.View { return c.scene().Traffic.View }
+	c.command("goto -1500ms")
+	first, began := figures(), c.clock.Now()
+	c.keys("space").until(func() bool { return figures() != first })
+	if took := c.clock.Now().Sub(began); took < figuresEvery || took > figuresEvery+sliceEvery {
+		t.Errorf("the figures changed after %v, expected %v", took, figuresEvery)
 	}
-	at(end-900, 0)
-	m.pace.on = true
-	if got := at(end-600, -time.Hour); got != end-900 {
-		t.Error("the figures changed too soon")
-	}
-	if got := at(end-300, figuresEvery); got != end-300 {
-		t.Error("the figures did not change in time")
-	}
-	m.moment, m.watch.read = moment{events: end - 200}, time.Time{}
-	m.look()
-	late := m.takeFigures()
-	if m.pace.on = false; at(end-100, -time.Hour) != end-100 {
+	c.until(func() bool { return c.at() != figures() })
+	c.elapse(figuresEvery) // the next ones are now taken in the background
+	if c.press("space", "[", "["); figures() != c.at() {
 		t.Error("the figures of a paused run are old")
 	}
-	if late().(resumeMsg)(); m.scene.Traffic.View.Events() != end-100 {
+	paused := c.scene().Traffic
+	if c.settle(); c.scene().Traffic != paused {
 		t.Error("figures from the background have replaced newer ones")
 	}
 }
@@ -174,9 +154,11 @@ func TestWatchRealServers(t *testing.T) {
 		c.Sleep(time.Second)
 		write()
 	})
-	c := newCockpit(t, Source{Timeline: servertest.Join(t, paths...), Follow: true}, Options{}, 120, 36)
-	last := c.m.scene.View.LastExec()
-	c.m.jump(c.m.run.AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
+	src := runSource(servertest.Join(t, paths...))
+	src.Follow = true
+	c := newCockpit(t, src, 120, 36)
+	last := c.at().LastExec()
+	c.jump(c.run().AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
 	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	c.shows(liveTitle, "disk busy")
 	c.matches(`There was no leader for [\d.]+ m?s, because \S+ shut down`)

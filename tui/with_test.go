@@ -1,13 +1,9 @@
 package tui
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
-
-	"raftscope/internal/grammar"
-	"raftscope/replay"
 )
 
 func TestWithRepeatsAndCompares(t *testing.T) {
@@ -28,21 +24,12 @@ func TestWithRepeatsAndCompares(t *testing.T) {
 
 func TestWithCanBeCanceled(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 120, 36)
-	c.m.branches.brancher = endlessRepeat{}
-	c.begin(c.m.line("with inflight=3"))
+	c := newCockpit(t, neverBranching(nil, sevenSource(t)), 120, 36)
+	c.submit("with inflight=3")
 	c.elapse(time.Second)
 	c.shows("repeating the run: 40%, esc stops")
 	c.keys("esc").shows("interrupted")
 	c.hides("branch 2")
-}
-
-// endlessRepeat repeats a run until the user stops it.
-type endlessRepeat struct{ brancher }
-
-func (endlessRepeat) Repeat(ctx context.Context, _ replay.View, _ grammar.Cluster, _ int) (Repeated, error) {
-	<-ctx.Done()
-	return Repeated{}, ctx.Err()
 }
 
 func TestWithRefusesBeforeAnythingRuns(t *testing.T) {
@@ -58,9 +45,10 @@ func TestWithRefusesBeforeAnythingRuns(t *testing.T) {
 		"cluster MaxAppendEntries=4": "type: with MaxAppendEntries=4",
 		"reload MaxAppendEntries=4":  "type: with MaxAppendEntries=4",
 	} {
-		if c.command(line); !c.m.message.bad || !strings.Contains(c.m.message.text, want) || len(c.m.branches.all) != 1 {
-			t.Errorf("%s: got %q and %d branches, want %q", line, c.m.message.text, len(c.m.branches.all), want)
+		if c.command(line); !c.complains() || !strings.Contains(c.message(), want) {
+			t.Errorf("%s: got %q, want %q", line, c.message(), want)
 		}
+		c.hides("branch 2", "branch 1 of")
 	}
 	c.keys(":", "with MaxApp", "tab").shows("with MaxAppendEntries=")
 }

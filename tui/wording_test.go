@@ -50,7 +50,7 @@ func TestTaskSaysWhenAnAttemptHasFailed(t *testing.T) {
 func taskOf(t *testing.T, name string) *cockpit {
 	page := slices.IndexFunc(shippedLesson(t, name).Pages, func(p lesson.Page) bool { return p.Task != nil })
 	c := lessonAt(t, name, page)
-	for i := 0; c.m.stage().Task() == nil && i < 3; i++ {
+	for i := 0; c.stage().Task() == nil && i < 3; i++ {
 		c.played("space")
 	}
 	return c
@@ -61,7 +61,7 @@ func TestPagesOfElectionShowTheirStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, string(text)))), Options{}, 120, 36)
+	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, string(text)))), 120, 36)
 	for _, now := range []string{"n3 asks n2 whether it would vote", "n2 would vote for n3", "n2 votes for n3"} {
 		c.played("space").says("now " + now)
 	}

@@ -1,0 +1,214 @@
+package tui
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/base/memory"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
+)
+
+// option is what a user would choose on the command line.
+type option func(*Options)
+
+func withTheme(name string) option    { return func(o *Options) { o.Theme = name } }
+func withSettings(file string) option { return func(o *Options) { o.Settings = file } }
+func withHistory(file string) option  { return func(o *Options) { o.History = file } }
+func inASCII(o *Options)              { o.ASCII = true }
+
+// startingCockpit is newCockpit before any work in the background has finished.
+func startingCockpit(t testing.TB, src Source, w, h int, options ...option) *cockpit {
+	c := &cockpit{t: t, msgs: make(chan tea.Msg, 1000), clock: &fakeClock{}, deadline: deadline(t)}
+	opt := Options{Theme: theme.None, clock: c.clock}
+	for _, set := range options {
+		set(&opt)
+	}
+	c.m = New(t.Context(), src, opt)
+	c.begin(c.m.Init())
+	c.update(tea.WindowSizeMsg{Width: w, Height: h})
+	return c
+}
+
+// Input.
+
+func (c *cockpit) deliver(msg tea.Msg) tea.Cmd {
+	_, cmd := c.m.Update(msg)
+	return cmd
+}
+
+// act carries out an action as if a dialog had returned it. It does not wait.
+func (c *cockpit) act(a pane.Action) {
+	c.update(resumeMsg(func() tea.Cmd {
+		c.m.message.clear()
+		return c.m.act(a)
+	}))
+}
+
+// refresh lets the model notice a change that no message has brought.
+func (c *cockpit) refresh() { c.update(resumeMsg(nothing)) }
+
+// nextFrame delivers the tick of a frame, however much work is pending.
+func (c *cockpit) nextFrame() { c.update(frameMsg{}) }
+
+// The screen.
+
+// frame returns what the terminal gets.
+func (c *cockpit) frame() tea.View { return c.m.View() }
+
+// screen returns the screen as plain text.
+func (c *cockpit) screen() string {
+	c.frame()
+	return c.m.display.frame.screen.Plain()
+}
+
+func (c *cockpit) layout() layout { return c.m.display.layout }
+func (c *cockpit) view() view     { return c.m.display.view }
+func (c *cockpit) focus() region  { return c.m.display.focus }
+
+// dialog returns the uppermost one, or nil.
+func (c *cockpit) dialog() dialog.Dialog { return c.m.display.dialogs.top() }
+
+// underCursor returns what y would copy.
+func (c *cockpit) underCursor() string { return c.m.display.focused().Copy(c.scene()) }
+
+// message returns the whole message, which the screen may wrap or cut.
+func (c *cockpit) message() string { return c.m.message.text }
+
+// complains reports whether the message is an error.
+func (c *cockpit) complains() bool { return c.m.message.bad }
+
+// The run, and the user's place in it.
+
+// scene returns what the panes draw.
+func (c *cockpit) scene() *pane.Scene { return &c.m.scene }
+
+// run returns the timeline with the end of the current branch.
+func (c *cockpit) run() *replay.Timeline { return c.scene().End.Timeline() }
+
+// at returns the moment on the screen.
+func (c *cockpit) at() replay.View { return c.scene().View }
+
+func (c *cockpit) selected() replay.MachineView { return c.scene().Machine() }
+func (c *cockpit) subject() replay.MachineView  { return c.at().Machine(c.scene().Subject) }
+
+// position is a moment that can be compared between cockpits.
+type position struct {
+	events int
+	now    sm.Time
+	atEnd  bool // the cursor follows the end of the run
+}
+
+func (c *cockpit) position() position { return position{c.at().Events(), c.at().Now(), c.m.moment.end} }
+
+// chosenSubject returns the subject that the user has picked, even if it does not exist at this moment.
+func (c *cockpit) chosenSubject() sm.ID { return c.m.subjects.chosen }
+
+// awaited returns the kind of the machine that will become the subject, or nil.
+func (c *cockpit) awaited() *sm.Kind { return c.m.subjects.awaited.kind }
+
+// actions returns the commands that u would undo, oldest first.
+func (c *cockpit) actions() (all []string) {
+	for _, a := range c.m.actionsAfter(0, math.MaxInt) {
+		all = append(all, a.cmd.String())
+	}
+	return all
+}
+
+// branchesFormATree checks that the list reaches every branch, including the current one.
+func (c *cockpit) branchesFormATree() {
+	c.t.Helper()
+	all, rows := c.m.branches.all, c.m.branches.rows(c.m.branch, "", false)
+	if len(rows) != len(all) || !slices.Contains(all, c.m.branch) {
+		c.t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(all))
+	}
+}
+
+func (c *cockpit) lesson() *lesson.Lesson { return c.m.src.Lesson }
+func (c *cockpit) walk() *walk.Walk       { return c.m.walk() }
+func (c *cockpit) stage() walk.Stage      { return c.m.stage() }
+
+// Work.
+
+// running reports whether the run continues by itself, as after space.
+func (c *cockpit) running() bool { return c.m.pace.on }
+
+// busy reports whether a command or another job is in progress.
+func (c *cockpit) busy() bool { return c.m.queue.busy }
+
+// branching reports whether that job starts a branch.
+func (c *cockpit) branching() bool { return c.m.queue.forking() }
+
+// quitting is like quit, but needs no wait.
+func (c *cockpit) quitting() bool { return c.m.quits }
+
+// panicked returns the panic of a goroutine in the background, or nil.
+func (c *cockpit) panicked() error { return c.m.failure }
+
+// death says why the cluster's process has died, or is empty.
+func (c *cockpit) death() string {
+	if d := c.m.last.Dead; d != nil {
+		return d.Reason
+	}
+	return ""
+}
+
+// What Run does before and after the program.
+
+func (c *cockpit) startStats() { c.m.stats.on = true }
+
+func (c *cockpit) stats() string {
+	var out strings.Builder
+	c.m.stats.write(&out, c.m)
+	return out.String()
+}
+
+func (c *cockpit) saveSettings() {
+	c.t.Helper()
+	if err := c.m.settings.save(); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// Situations that no key brings about reliably.
+
+// interrupt is esc, whichever dialog is open. It returns false if nothing was running.
+func (c *cockpit) interrupt() bool { return c.m.interrupt() }
+
+// toggleRun is space, even where a page has taken that key.
+func (c *cockpit) toggleRun() { c.update(resumeMsg(c.m.runOrStop)) }
+
+// enter puts the cursor into a region of a view.
+func (c *cockpit) enter(v view, r region) {
+	c.m.show(v)
+	c.m.display.enter(r)
+	c.tell(resumeMsg(nothing))
+}
+
+func (c *cockpit) showText(title, text string) { c.m.display.dialogs.showText(title, text) }
+
+// openPlan shows the plan of a truncation with other commands.
+func (c *cockpit) openPlan(lines ...string) {
+	c.m.walks = append(c.m.walks, walk.OfPlan(c.run(), grammar.Truncate{}, catalog.Plan{Lines: lines}))
+}
+
+func (c *cockpit) setTarget(target source.Target) { c.m.src.Target = target }
+func (c *cockpit) setDiff(diff *listing.Diff)     { c.m.src.Diff = diff }
+
+func (c *cockpit) setMemory(limit memory.Limit) {
+	c.m.memory.limit = limit
+	c.refresh()
+}

@@ -1,0 +1,244 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/internal/incident/evidence"
+	"raftscope/internal/save"
+	"raftscope/internal/testing/race"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/replay/load"
+	"raftscope/sm"
+)
+
+// session controls a cluster for the cockpit. It is simpler than the one of the command
+// line, without rules and recordings.
+type session struct{ s *engine.Session }
+
+func (c session) Do(ctx context.Context, cmd grammar.Command) Report {
+	err := c.s.DoContext(ctx, cmd)
+	r := c.State()
+	var refused *engine.CommandError
+	switch r.Err = err; {
+	case err == nil:
+	case errors.Is(err, engine.ErrInterrupted):
+		r.Interrupted, r.Err = true, nil
+	case errors.As(err, &refused):
+		r.Refused, r.TimedOut = true, refused.TimedOut()
+	default:
+		r.Dead = &Death{Reason: err.Error()}
+		if d := c.s.Death(); d != nil {
+			r.Dead = &Death{Reason: d.Reason, Stacks: d.Stacks}
+		}
+	}
+	return r
+}
+
+func (c session) Now() sm.Time { return c.s.Now() }
+
+func (c session) State() Report {
+	return Report{At: c.s.Status().At, Breaks: c.s.Breaks(), Stop: c.s.Stop(), Rules: c.s.Status().Rules}
+}
+
+// brancher starts branches without preparing them.
+type brancher struct{ t testing.TB }
+
+func (brancher) Check(at replay.View) error { return engine.Resumable(at) }
+
+func (brancher) Prepare(replay.View) {}
+
+func (brancher) Progress() float64 { return 0.4 }
+
+func (brancher) Drop(c Controller) { c.(session).s.Close() }
+
+func (b brancher) Branch(ctx context.Context, at replay.View, _ int) (*replay.Timeline, Controller, error) {
+	j, err := engine.JournalOf(at)
+	if err != nil {
+		return nil, nil, err
+	}
+	s, err := engine.Resume(ctx, j, engine.SessionOptions{})
+	if err != nil {
+		return nil, nil, err
+	}
+	b.t.Cleanup(func() { s.Close() })
+	return s.Timeline(), session{s}, nil
+}
+
+func (b brancher) Repeat(ctx context.Context, run replay.View, with grammar.Cluster, _ int) (r Repeated, err error) {
+	j, err := engine.JournalOf(run)
+	if err != nil {
+		return r, err
+	}
+	v := j.With(with)
+	s, err := v.Run(ctx, engine.SessionOptions{})
+	if err != nil {
+		return r, err
+	}
+	b.t.Cleanup(func() { s.Close() })
+	r = Repeated{Run: s.Timeline(), Controller: session{s}, Refused: v.Refused}
+	for _, m := range v.Misfits {
+		r.Misfits = append(r.Misfits, m.String())
+	}
+	return r, nil
+}
+
+func (brancher) Refused(ctx context.Context, at replay.View) ([]int, error) {
+	j, err := engine.JournalOf(at)
+	if err != nil {
+		return nil, err
+	}
+	return j.Refused(ctx, engine.SessionOptions{})
+}
+
+// saver saves a run as the command line does.
+func saver(ctx context.Context, work save.Investigation, path string, force bool) error {
+	return save.Write(ctx, path, work.Main().Run, save.Options{Investigation: work, Header: recorder.Header{Seed: 7, Versions: engine.Versions()}, Force: force})
+}
+
+func looker(t testing.TB) *engine.Looker {
+	l := engine.NewLooker(engine.SessionOptions{})
+	t.Cleanup(l.Close)
+	return l
+}
+
+func startSession(t testing.TB, cluster string, first ...string) *engine.Session {
+	t.Helper()
+	if race.Enabled && !strings.HasPrefix(t.Name(), "TestSoak") {
+		t.Skip("what it expects follows from the seed, and under the race detector runs are not equal")
+	}
+	cmds, err := grammar.ParseLine(1, cluster)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := engine.Start(cmds[0].(grammar.Cluster), engine.SessionOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.Close() })
+	for _, line := range first {
+		cmds, err := grammar.ParseLine(1, line)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, cmd := range cmds {
+			if err := s.Do(cmd); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	return s
+}
+
+// liveSource returns a cluster after its first commands.
+func liveSource(t testing.TB, cluster string, first ...string) Source {
+	t.Helper()
+	s := startSession(t, cluster, first...)
+	cmds, err := grammar.ParseLine(1, cluster)
+	if err != nil {
+		t.Fatal(err)
+	}
+	of := cmds[0].(grammar.Cluster)
+	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}, Target: looker(t)}
+}
+
+// liveCockpit starts a cluster, and shows it when it has a leader.
+func liveCockpit(t testing.TB, cluster string, w, h int, first ...string) *cockpit {
+	t.Helper()
+	return newCockpit(t, liveSource(t, cluster, first...), w, h)
+}
+
+// runSource returns a run that the user can only look at.
+func runSource(run *replay.Timeline) Source { return Source{Timeline: run} }
+
+// namedSource is runSource with a name for the header.
+func namedSource(run *replay.Timeline, name string) Source { return Source{Timeline: run, Name: name} }
+
+// savableSource is namedSource for a run that the user can save.
+func savableSource(run *replay.Timeline, name string) Source {
+	return Source{Timeline: run, Name: name, Save: saver}
+}
+
+// resumableSource returns a recorded run in whose past the user can act.
+func resumableSource(t testing.TB, run *replay.Timeline) Source {
+	return Source{Timeline: run, Brancher: brancher{t}}
+}
+
+// loadingSource returns a run that is still being read. Reading ends with err, which may be nil.
+func loadingSource(run *replay.Timeline, err error) Source {
+	return Source{Timeline: run, Load: func(context.Context) error { return err }}
+}
+
+// recordedTruncation returns the path of a recording with a truncation.
+func recordedTruncation(t testing.TB) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "truncation.rsc")
+	src := liveSource(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle")
+	if err := src.Save(t.Context(), save.InvestigationOf(src.Timeline.View()), path, false); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// recordingSource returns a recording that the cockpit will read.
+func recordingSource(t testing.TB, path string) Source {
+	t.Helper()
+	l, err := load.Open(path, load.Options{Kinds: engine.KindSpecs()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { l.Close() })
+	return Source{
+		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Brancher: brancher{t}, Target: looker(t), Save: saver,
+		Load: l.Run, Loading: l.Progress,
+	}
+}
+
+// readSource returns a recording that is already read. Several cockpits can show it.
+func readSource(t testing.TB, path string) Source {
+	t.Helper()
+	src := recordingSource(t, path)
+	if err := src.Load(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	read := src.Loading()
+	if read.Read == 0 || read.Err != nil {
+		t.Fatalf("%s: %+v", path, read)
+	}
+	src.Load, src.Loading = nil, func() load.Progress { return read }
+	return src
+}
+
+func replayCockpit(t testing.TB, path string, w, h int, options ...option) *cockpit {
+	t.Helper()
+	return newCockpit(t, recordingSource(t, path), w, h, options...)
+}
+
+// filesSource returns a source with nothing but files.
+func filesSource(f evidence.Files) Source {
+	return Source{Name: "incident", Files: &Files{Cluster: evidence.New(f), Start: func([]string) error { return nil }}}
+}
+
+// returningTo makes the cockpit open where a saved investigation has left off.
+func returningTo(saved save.Investigation, src Source) Source {
+	src.Return, src.Saved = true, saved
+	return src
+}
+
+// killCluster kills the process of a liveSource.
+func killCluster(src Source) { src.Controller.(session).s.Kill() }
+
+func mustParse(t *testing.T, text string) *grammar.File {
+	t.Helper()
+	f, err := grammar.ParseFile("test", strings.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
