@@ -172,7 +172,7 @@ func TestListOfBranches(t *testing.T) {
 	t.Parallel()
 	var screens []string
 	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}} {
-		c := threeBranches(t, size[0], size[1])
+		c := threeBranches(t, size[0], size[1]).lookIntoRaft()
 		screens = append(screens, c.keys("|").screen(), c.keys("up", "up", "d").screen())
 		c.wholeFrame()
 	}
@@ -274,8 +274,8 @@ func TestImpatientTraveler(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.Sample(t, seed)
 			t.Parallel()
-			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), written(t, 100, 30)
-			for range 300 {
+			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), written(t, 100, 30).lookIntoRaft()
+			for range tier.Size(300) {
 				if r.IntN(8) == 0 && !c.branching() {
 					c.submit(lines[r.IntN(len(lines))])
 				}

@@ -23,7 +23,7 @@ func exhibitOf(t *testing.T, name string) *finding.Exhibit {
 }
 
 func bugSource(t *testing.T, name string) Source {
-	src := scenarioSource(t, name)
+	src := lookingIntoRaft(t, scenarioSource(t, name))
 	src.Bug = exhibitOf(t, name)
 	return src
 }

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/script/logfile"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -129,7 +130,7 @@ func TestDerivedHostile(t *testing.T) {
 		t.Fatalf("only %d lines", n)
 	}
 	keys := strings.Fields("j j k g G [ ] e E s S f < z i y 1 1 5 2 tab enter backspace esc home end pgdown pgup")
-	for i := range 400 {
+	for i := range tier.Size(400) {
 		if i%10 == 0 {
 			c.tell(tea.WindowSizeMsg{Width: 60 + rnd.IntN(150), Height: 16 + rnd.IntN(50)})
 		}

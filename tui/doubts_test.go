@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/testing/tier"
 )
 
 // small is settled on the usual small terminal.
@@ -81,6 +82,7 @@ func TestQuitAsInVim(t *testing.T) {
 }
 
 func TestTimelineNamesALeaderWithoutRoomBefore(t *testing.T) {
+	tier.FullOnly(t)
 	c := small(t).keys("w", "enter", "f", "tab", "down", "x", "p", "w", "enter", "f", "e", "e", "e")
 	if !strings.Contains(c.line(1), "n1 ") {
 		t.Errorf("the leader has no name: %s", c.line(1))

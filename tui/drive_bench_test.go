@@ -134,7 +134,7 @@ func (a *answered) Write(b []byte) (int, error) {
 // screen. end quits.
 func running(tb testing.TB, client string, speed command.Pace) (src Source, press func(key string) time.Duration, end func()) {
 	tb.Helper()
-	src = liveSource(tb, "cluster seed=7", "run until leader", client)
+	src = lookingIntoRaft(tb, liveSource(tb, "cluster seed=7", "run until leader", client))
 	a := &answered{Model: New(tb.Context(), src, Options{Theme: "dark"}), shown: make(chan time.Time, 1)}
 	a.pace.set(speed)
 	p := tea.NewProgram(a, tea.WithInput(nil), tea.WithOutput(a), tea.WithWindowSize(200, 60), tea.WithFPS(flushesPerSecond),

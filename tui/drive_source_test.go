@@ -5,6 +5,7 @@ import (
 	"errors"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"raftscope/engine"
@@ -145,7 +146,7 @@ func liveSource(t testing.TB, cluster string, first ...string) Source {
 		t.Fatal(err)
 	}
 	of := cmds[0].(grammar.Cluster)
-	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}, Target: looker(t)}
+	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}}
 }
 
 // liveCockpit starts a cluster, and shows it when it has a leader.
@@ -153,6 +154,40 @@ func liveCockpit(t testing.TB, cluster string, w, h int, first ...string) *cockp
 	t.Helper()
 	return newCockpit(t, liveSource(t, cluster, first...), w, h)
 }
+
+// lookingIntoRaft lets the cockpit read stacks, variables and exact timers. That repeats the run in more processes, so only
+// the tests that need it pay for it.
+func lookingIntoRaft(t testing.TB, src Source) Source {
+	src.Target = looker(t)
+	return src
+}
+
+// lookIntoRaft is lookingIntoRaft for a cockpit that is open.
+func (c *cockpit) lookIntoRaft() *cockpit {
+	c.t.Helper()
+	c.setTarget(looker(c.t))
+	c.refresh()
+	c.settle()
+	return c
+}
+
+// fixture is a value that several tests read and none changes. The first one to need it makes it. Unlike with sync.OnceValue,
+// that test may fail or skip.
+type fixture[T any] struct {
+	mu    sync.Mutex
+	value *T
+}
+
+func (f *fixture[T]) get(build func() T) T {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.value == nil {
+		f.value = new(build())
+	}
+	return *f.value
+}
+
+var truncation fixture[*replay.Timeline]
 
 // runSource returns a run that the user can only look at.
 func runSource(run *replay.Timeline) Source { return Source{Timeline: run} }
@@ -179,8 +214,10 @@ func loadingSource(run *replay.Timeline, err error) Source {
 func recordedTruncation(t testing.TB) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "truncation.rsc")
-	src := liveSource(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle")
-	if err := src.Save(t.Context(), save.InvestigationOf(src.Timeline.View()), path, false); err != nil {
+	run := truncation.get(func() *replay.Timeline {
+		return startSession(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle").Timeline()
+	})
+	if err := saver(t.Context(), save.InvestigationOf(run.View()), path, false); err != nil {
 		t.Fatal(err)
 	}
 	return path

@@ -3,6 +3,7 @@ package tui
 import (
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -61,7 +62,8 @@ func TestTabGoesFromTopToBottom(t *testing.T) {
 
 func TestStraightToTheTruncation(t *testing.T) {
 	t.Parallel()
-	for _, first := range []string{"advance 200ms", "write leader set x 1 ; step", "client rate=200 ; advance 100ms"} {
+	starts := []string{"advance 200ms", "write leader set x 1 ; step", "client rate=200 ; advance 100ms"}
+	for _, first := range starts[:tier.Size(len(starts))] {
 		begin := func() *cockpit {
 			c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", first).keys("X", "3")
 			c.shows("f go straight to the truncation")

@@ -15,7 +15,7 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 		w, h int
 		hint string
 	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 36, "more lines, press i"}} {
-		c := seven(t, size.w, size.h)
+		c := seven(t, size.w, size.h).lookIntoRaft()
 		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(size.hint)
 		selected := c.selected()
 		for _, keys := range [][]string{{"i"}, {"shift+tab", "shift+tab", "shift+tab"}, {"tab", "tab", "tab"}} {

@@ -219,6 +219,7 @@ func TestBackTasksOfOtherAuthors(t *testing.T) {
 
 // Wherever a learner goes in time, and however fast, the task can be started again and solved.
 func TestImpatientLearnerInThePast(t *testing.T) {
+	tier.FullOnly(t)
 	keys := strings.Fields("space space space s s [ [ u u U { } } r home end esc 2")
 	lines := []string{"solution", "crash n3", "advance 3s", "branch 1", "branch 2", "branch 2 drop", "goto 1.4s"}
 	seeds := 4
@@ -227,7 +228,6 @@ func TestImpatientLearnerInThePast(t *testing.T) {
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			tier.Sample(t, seed)
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), lessonAt(t, "second-chance", 3)
 			c.command("pace max")

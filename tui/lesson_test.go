@@ -86,7 +86,7 @@ func TestEveryLesson(t *testing.T) {
 				t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
 					tier.Sample(t, i+2*j+k) // each lesson in one of its four variants
 					t.Parallel()
-					playLesson(newCockpit(t, lessonSource(t, shippedLesson(t, name)), size[0], size[1]), right)
+					playLesson(newCockpit(t, lookingIntoRaft(t, lessonSource(t, shippedLesson(t, name))), size[0], size[1]), right)
 				})
 			}
 		}

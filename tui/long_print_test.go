@@ -5,11 +5,13 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 )
 
 func TestLongRunPrintsLikeAWholeOne(t *testing.T) {
+	tier.FullOnly(t)
 	whole := slowRun(t)
-	long := longCockpit(t, whole).run()
+	long := slowCockpit(t).run()
 	for _, c := range []grammar.Print{{What: grammar.PrintOutcomes}, {What: grammar.PrintHistory}, {What: grammar.PrintData, Node: "n2"}} {
 		want, _ := printer{view: whole.View()}.print(t.Context(), c)
 		if got, err := (printer{view: long.View()}).print(t.Context(), c); err != nil || got != want || want == "" {
@@ -19,7 +21,7 @@ func TestLongRunPrintsLikeAWholeOne(t *testing.T) {
 }
 
 func TestLongRunExpectsAndCancels(t *testing.T) {
-	c := longCockpit(t, slowRun(t)).keys("end")
+	c := slowCockpit(t).keys("end")
 	c.keys(":", "expect exec@20 done", "enter").shows("yes")
 	c.keys(":", "print data n2", "enter").shows("checked against its state hash")
 	c.keys("esc")

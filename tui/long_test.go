@@ -14,6 +14,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -35,6 +36,18 @@ func faultyRun(t testing.TB) *replay.Timeline {
 
 // slowRun returns a whole run with one slow disk write of a majority in the middle.
 func slowRun(t testing.TB) *replay.Timeline {
+	return slowWhole.get(func() *replay.Timeline { return newSlowRun(t) })
+}
+
+// slowCockpit shows slowRun as a long one.
+func slowCockpit(t testing.TB) *cockpit {
+	run := slowInParts.get(func() *replay.Timeline { return windowtest.Roll(t, slowRun(t), tinyWindow, nil).Newest() })
+	return newCockpit(t, runSource(run), 140, 40)
+}
+
+var slowWhole, slowInParts fixture[*replay.Timeline]
+
+func newSlowRun(t testing.TB) *replay.Timeline {
 	return startSession(t, "cluster seed=3", "run until leader", "client rate=30 set=1", "advance 8s",
 		"delay disk n1 by=300ms count=1", "delay disk n2 by=300ms count=1", "advance 8s").Timeline()
 }
@@ -108,6 +121,7 @@ func (c *cockpit) where() string {
 }
 
 func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
+	tier.FullOnly(t)
 	whole := faultyRun(t)
 	for seed := range uint64(2) {
 		short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
@@ -157,6 +171,7 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 }
 
 func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
+	tier.FullOnly(t)
 	whole := faultyRun(t)
 	short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
 	both := func(keys ...string) {
@@ -213,7 +228,6 @@ func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 }
 
 func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
-	whole := slowRun(t)
 	isThere := func(c *cockpit) {
 		t.Helper()
 		c.shows("this write took 3", "Most writes of the run take")
@@ -221,7 +235,7 @@ func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
 			t.Errorf("the subject took %v", time.Duration(took))
 		}
 	}
-	c := longCockpit(t, whole)
+	c := slowCockpit(t)
 	c.screen()
 	y := c.layout().timeline.Y
 	bar := []rune(c.line(y))
@@ -236,19 +250,20 @@ func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
 			t.Errorf("after a click on column %d, the time bar is %s", x, c.line(y))
 		}
 	}
-	c = longCockpit(t, whole)
+	c = slowCockpit(t)
 	for range 3 { // the first stops are the hits of the rules
 		if c.keys("e"); strings.Contains(c.message(), "took") {
 			break
 		}
 	}
 	isThere(c)
-	isThere(longCockpit(t, whole).keys("end", "E"))
+	isThere(slowCockpit(t).keys("end", "E"))
 }
 
 func TestLongRunPlaysAcrossParts(t *testing.T) {
+	tier.FullOnly(t)
 	whole := slowRun(t)
-	short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
+	short, long := newCockpit(t, runSource(whole), 140, 40), slowCockpit(t)
 	var parts []weak.Pointer[replay.Timeline]
 	for _, view := range []string{"2", "3", "4", "5", "1"} {
 		long.keys(":", "goto 3s", "enter", view).screen()
@@ -275,7 +290,7 @@ func TestLongRunPlaysAcrossParts(t *testing.T) {
 }
 
 func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
-	c := longCockpit(t, slowRun(t)).keys(":", "goto 14s", "enter")
+	c := slowCockpit(t).keys(":", "goto 14s", "enter")
 	c.hides("the last 30 s")
 	c.shows("slowest of the last 2 s")
 	c.keys("4").shows("up to 1% too high")
@@ -290,7 +305,7 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 
 func TestLastChangeOfAForgottenEntry(t *testing.T) {
 	whole := slowRun(t)
-	short, long := newCockpit(t, runSource(whole), 140, 40), longCockpit(t, whole)
+	short, long := newCockpit(t, runSource(whole), 140, 40), slowCockpit(t)
 	for _, c := range []*cockpit{short, long} {
 		c.keys(":", "goto 14s", "enter", "2", "g").screen()
 		c.keys("j", "j", "j", "j", "j", "<")
@@ -301,7 +316,7 @@ func TestLastChangeOfAForgottenEntry(t *testing.T) {
 }
 
 func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
-	c := longCockpit(t, slowRun(t)).keys(":", "goto 9s", "enter")
+	c := slowCockpit(t).keys(":", "goto 9s", "enter")
 	before := c.where()
 	c.press("home")
 	c.press("5")
@@ -343,8 +358,9 @@ func TestLongLiveRunGoesBackAndActsThere(t *testing.T) {
 }
 
 func TestDamageStopsALoad(t *testing.T) {
+	tier.FullOnly(t)
 	windowtest.Tiny(t, tinyWindow)
-	path := windowtest.Save(t, slowRun(t))
+	path := windowtest.Save(t, newSlowRun(t))
 	l, err := load.Open(path, load.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -368,6 +384,7 @@ func TestDamageStopsALoad(t *testing.T) {
 }
 
 func TestLongRunOfServers(t *testing.T) {
+	tier.FullOnly(t)
 	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
 		for range 20 {
 			c.Write(2, 10)

@@ -109,7 +109,7 @@ type situation struct {
 
 // situations returns enough situations that each key has an effect in one of them.
 func situations(t *testing.T) []situation {
-	live := sevenSource(t)
+	live := lookingIntoRaft(t, sevenSource(t))
 	recording := readSource(t, recordedTruncation(t))
 	of := func(name string, src func() Source, press ...string) situation {
 		return situation{name, func() *cockpit {
@@ -211,6 +211,7 @@ var openings = map[string][][]string{
 
 // Every key of every dialog has an effect.
 func TestNoDeadDialogKey(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	src := savingWith(func() error { return nil }, sevenSource(t))
 	history := filepath.Join(t.TempDir(), "history")
@@ -288,7 +289,7 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 		}
 		all = append(all, line)
 	}
-	running, recording := sevenSource(t), readSource(t, recordedTruncation(t))
+	running, recording := lookingIntoRaft(t, sevenSource(t)), readSource(t, recordedTruncation(t))
 	for m, mode := range []struct {
 		name string
 		make func() *cockpit

@@ -129,7 +129,7 @@ func TestPaceNeverChangesTheRun(t *testing.T) {
 		}
 		return sum
 	}
-	want := digest(func(c *cockpit, _ sm.Time) { c.command("advance 1s") })
+	want := digest(func(c *cockpit, _ sm.Time) { c.command("advance 100ms") })
 	for _, pace := range []string{"pace 0.01x", "pace 1x", "pace max"} {
 		got := digest(func(c *cockpit, end sm.Time) {
 			c.command(pace)
@@ -189,7 +189,6 @@ func TestTrueFactor(t *testing.T) {
 // Frames are the largest part of the cockpit's work under load.
 func TestOneFrameForEachSlice(t *testing.T) {
 	c := seven(t, 120, 36)
-	c.setTarget(nil) // each reading of the timers is a frame too, but there are none under load
 	c.command("pace 0.1x")
 	c.keys("space").screen()
 	c.startStats()

@@ -86,7 +86,7 @@ func (p picture) source(t *testing.T) Source {
 // draw returns the picture, as a terminal shows it.
 func (p picture) draw(t *testing.T, src Source, name string) string {
 	t.Helper()
-	c := newCockpit(t, src, pictureCols, p.rows, withTheme(name))
+	c := newCockpit(t, lookingIntoRaft(t, src), pictureCols, p.rows, withTheme(name))
 	for p.lesson != "" && c.stage().Question() == nil {
 		c.page()
 	}

@@ -39,7 +39,7 @@ func TestWalkEveryScenario(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tier.Sample(t, i)
 			t.Parallel()
-			c := newCockpit(t, scenarioSource(t, name), 80+20*(i%4), 24+6*(i%4))
+			c := newCockpit(t, lookingIntoRaft(t, scenarioSource(t, name)), 80+20*(i%4), 24+6*(i%4))
 			for pages := 0; !c.walk().Over(); pages++ {
 				c.page()
 				if c.complains() {

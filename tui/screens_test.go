@@ -81,7 +81,7 @@ func TestScreens(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			cockpit := c.make(t)
+			cockpit := c.make(t).lookIntoRaft()
 			for _, size := range []struct {
 				name string
 				w, h int

@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 )
 
 // A filter over a long run finishes in the background when the events are on the screen.
 // Then nothing is running.
 func TestPaneWork(t *testing.T) {
+	tier.FullOnly(t)
 	tl := timelinetest.Of(t, recordertest.Workload(1<<17))
 	c := newCockpit(t, runSource(tl), 120, 36).slowDown()
 	c.command("filter key7 kind:exec type:born")

@@ -15,6 +15,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -32,7 +33,7 @@ func soakLength() int {
 	case race.Enabled:
 		return 100
 	}
-	return 200
+	return tier.Size(200)
 }
 
 // TestSoakLive presses random keys on a cluster. After it quits, or when the run gets long,
@@ -45,7 +46,7 @@ func TestSoakLive(t *testing.T) {
 		if n%3 == 0 {
 			src = scenarioSource(t, "truncation")
 		}
-		return src
+		return lookingIntoRaft(t, src)
 	})
 }
 

@@ -28,7 +28,7 @@ func (c *cockpit) pointsAt(name string) {
 
 func TestSourceFollowsAWrite(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 120, 36).keys("6", "w", "enter")
+	c := seven(t, 120, 36).lookIntoRaft().keys("6", "w", "enter")
 	var headlines []string
 	for c.at().LastExec().Open() {
 		headlines = append(headlines, c.keys("s").line(3))
@@ -49,7 +49,7 @@ func TestSourceFollowsAWrite(t *testing.T) {
 
 func TestSourceOfATruncation(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 80, 24).keys("X", "1", "f", "6")
+	c := seven(t, 80, 24).lookIntoRaft().keys("X", "1", "f", "6")
 	for _, size := range [][2]int{{60, 16}, {200, 60}, {80, 24}, {120, 36}} {
 		c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 		c.pointsAt("DeleteRange")
@@ -65,7 +65,7 @@ func TestSourceOfATruncation(t *testing.T) {
 
 func TestSourceOfAWatchedField(t *testing.T) {
 	t.Parallel()
-	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1").keys("6")
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1").lookIntoRaft().keys("6")
 	for _, line := range []string{"watch n2 commitIndex ; run", "goto 1.5s ; run"} {
 		c.command(line)
 		c.shows("n2 is in appendEntries. Its commit index is now 3.", "raft on n2 after this step", "ΔcommitIndex 3")
@@ -74,7 +74,7 @@ func TestSourceOfAWatchedField(t *testing.T) {
 
 func TestSourceOpensOnTheCommit(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 80, 24).keys("w", "enter")
+	c := seven(t, 80, 24).lookIntoRaft().keys("w", "enter")
 	for _, node := range []string{"n1", "n2"} {
 		c.command("run until commit " + node + " >= 3")
 		c.keys("6").pointsAt("setCommitIndex")
@@ -85,7 +85,7 @@ func TestSourceOpensOnTheCommit(t *testing.T) {
 
 func TestSourceOfNodes(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 120, 36).keys(":", "advance 30ms", "enter", "6", "l")
+	c := seven(t, 120, 36).lookIntoRaft().keys(":", "advance 30ms", "enter", "6", "l")
 	c.shows("n1's main goroutine is in leaderLoop", "heartbeat n3")
 	c.keys("g", "j", "s").shows("n1's fsm goroutine is in runFSM, and is idle.")
 	c.keys("i").shows("goroutines")
@@ -138,7 +138,7 @@ func TestLateAnswerIsDropped(t *testing.T) {
 }
 
 func BenchmarkSource200x60(b *testing.B) {
-	c := liveCockpit(b, "cluster seed=7", 200, 60, "run until leader n1", "write leader set x 1 wait").keys("6")
+	c := liveCockpit(b, "cluster seed=7", 200, 60, "run until leader n1", "write leader set x 1 wait").lookIntoRaft().keys("6")
 	for _, name := range []string{"write", "leader"} {
 		c.shows("currentTerm")
 		b.Run(name, c.benchmarkFrame)
@@ -148,7 +148,7 @@ func BenchmarkSource200x60(b *testing.B) {
 
 func TestPagesShowTheSource(t *testing.T) {
 	t.Parallel()
-	src := liveSource(t, "cluster seed=7")
+	src := lookingIntoRaft(t, liveSource(t, "cluster seed=7"))
 	src.Lesson = lesson.Of(mustParse(t, `# One.
 cluster seed=7
 run until leader n1 ; run until idle
@@ -171,7 +171,7 @@ expect told exec@last ok
 
 func TestSourceOpensOnTheUsersChange(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 80, 24).keys("w", "enter", "s", "6")
+	c := seven(t, 80, 24).lookIntoRaft().keys("w", "enter", "s", "6")
 	edit := listing.Edit{Frame: c.scene().Source.Places[0].Stack[0], Lines: 1, Was: []listing.Line{{{Text: "  old()"}}}}
 	c.setDiff(&listing.Diff{Release: "v1.7.3", Edits: []listing.Edit{edit}})
 	c.keys("1", "s", "6")

@@ -4,13 +4,16 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 // atBothSizes plays a story on a small and on a large terminal, in a cluster that n1 leads.
 func atBothSizes(t *testing.T, story func(c *cockpit)) {
 	t.Parallel()
-	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+	for i, size := range [][2]int{{80, 24}, {120, 36}} {
 		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
+			tier.Sample(t, i)
 			story(liveCockpit(t, "cluster seed=7", size[0], size[1], "run until leader n1", "advance 300ms"))
 		})
 	}

@@ -53,15 +53,17 @@ func TestElectionsBeginWhereTheyWereDrawn(t *testing.T) {
 	options := []string{"", "quiet=off", "HeartbeatTimeout=600ms ElectionTimeout=800ms net=1ms..30ms"}
 	for i := range len(faults) * len(options) {
 		t.Run(strconv.Itoa(i), func(t *testing.T) {
-			tier.Sample(t, i)
+			if i > 0 { // each case looks into five nodes at 15 moments
+				tier.FullOnly(t)
+			}
 			src := liveSource(t, fmt.Sprintf("cluster nodes=5 leader=n1 seed=%d %s", i+1, options[i%len(options)]), "run until leader ; advance 13s", faults[i%len(faults)])
 			c := newCockpit(t, src, 160, 24)
 			from := c.scene().Last.Now()
 			c.command("advance 5s")
-			if c.setTarget(nil); c.checkTimers(from) == 0 {
+			if c.checkTimers(from) == 0 {
 				t.Error("no range was drawn")
 			}
-			if c.setTarget(src.Target); c.checkTimers(from) == 0 || len(c.scene().Readings) == 0 {
+			if c.lookIntoRaft(); c.checkTimers(from) == 0 || len(c.scene().Readings) == 0 {
 				t.Error("no timer was read")
 			}
 		})
@@ -98,8 +100,9 @@ func (c *cockpit) checkTimers(from sm.Time) (n int) {
 }
 
 func TestTimersRunDownBetweenEvents(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
-	c := liveCockpit(t, "cluster nodes=5 seed=1", 80, 24, "run until leader n2 ; advance 200ms ; crash n2").keys("3")
+	c := liveCockpit(t, "cluster nodes=5 seed=1", 80, 24, "run until leader n2 ; advance 200ms ; crash n2").lookIntoRaft().keys("3")
 	crash := c.run().Events()
 	for _, where := range []string{"at the present", "in the past"} {
 		bars := map[string]bool{}
@@ -118,7 +121,7 @@ func TestTimersRunDownBetweenEvents(t *testing.T) {
 
 func TestElectionOfFiveFits(t *testing.T) {
 	t.Parallel()
-	c := liveCockpit(t, "cluster nodes=5 seed=1", 80, 24, "run until leader n2 ; advance 200ms").keys("3")
+	c := liveCockpit(t, "cluster nodes=5 seed=1", 80, 24, "run until leader n2 ; advance 200ms").lookIntoRaft().keys("3")
 	c.hides("timer", "more")
 	if c.keys("P"); strings.Count(c.screen(), "♥ 0.") != 4 {
 		t.Errorf("not all followers show their last heartbeat:\n%s", c.screen())

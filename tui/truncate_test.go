@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -140,7 +141,7 @@ func TestLessonShowsTheMomentOfTheGoal(t *testing.T) {
 // The old leader can be rejected, and the new one can win, before a transfer ends.
 func TestOneKeyToTheEndOfATransfer(t *testing.T) {
 	t.Parallel()
-	for seed := range 16 {
+	for seed := range tier.Size(16) {
 		cluster := fmt.Sprintf("cluster seed=%d", seed+1)
 		c := liveCockpit(t, cluster, 80, 24, "run until leader", fmt.Sprintf("advance %dms", 100+37*seed))
 		c.command("transfer")

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 const walkedStory = `cluster seed=7
@@ -81,6 +83,7 @@ func TestTurnBack(t *testing.T) {
 
 // A page plays in a few seconds, however much happened.
 func TestPageTime(t *testing.T) {
+	tier.FullOnly(t)
 	for _, page := range []string{"run until leader", "run until leader ; client rate=500 ; advance 2s"} {
 		c, _ := gatedCockpit(t, "cluster seed=7\n# One.\n"+page, "step 1")
 		c.keys("space")

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -66,6 +67,7 @@ func TestStorySlowDisk(t *testing.T) {
 
 // The write meets the disk three times: in the pipeline, in the follower's queue, and with its own entry.
 func TestStorySlowDiskInMajority(t *testing.T) {
+	tier.FullOnly(t)
 	c := underLoad(t, 120, 36)
 	c.command("client rate=160 set=1 ; delay disk n3 by=20ms ; advance 2500ms")
 	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk`)
