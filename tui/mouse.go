@@ -128,7 +128,7 @@ func (m *Model) onWheel(at tea.Mouse) tea.Cmd {
 const mouseEvery = 16 * time.Millisecond
 
 // calm drops mouse events that come too soon after the last one.
-func calm() func(tea.Model, tea.Msg) tea.Msg {
+func calm(c clock) func(tea.Model, tea.Msg) tea.Msg {
 	var moved, turned time.Time
 	return func(_ tea.Model, msg tea.Msg) tea.Msg {
 		var last *time.Time
@@ -140,10 +140,10 @@ func calm() func(tea.Model, tea.Msg) tea.Msg {
 		default:
 			return msg
 		}
-		if time.Since(*last) < mouseEvery {
+		if c.Now().Sub(*last) < mouseEvery {
 			return nil
 		}
-		*last = time.Now()
+		*last = c.Now()
 		return msg
 	}
 }
