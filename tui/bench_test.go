@@ -126,6 +126,7 @@ func BenchmarkOpenMillion(b *testing.B) {
 		c := benchCockpit(b, src)
 		for c.run().Events() < 1000 {
 			time.Sleep(time.Millisecond)
+			c.handleArrived()
 		}
 		c.nextFrame()
 		c.frame()

@@ -238,3 +238,10 @@ func (c *cockpit) idle() bool { return c.waiting == 0 && len(c.ticks) == 0 }
 
 // pressWithoutWork presses a key, and returns its work for the background instead of starting it. See begin.
 func (c *cockpit) pressWithoutWork(key string) tea.Cmd { return c.deliver(pressOf(key)) }
+
+// handleArrived handles the messages that are already there.
+func (c *cockpit) handleArrived() {
+	for len(c.msgs) > 0 {
+		c.one()
+	}
+}

@@ -249,13 +249,7 @@ func (s *soaker) follow() {
 		late = time.After(0)
 	}
 	for {
-		select {
-		case msg := <-s.msgs:
-			s.waiting--
-			s.update(msg)
-			continue
-		default:
-		}
+		s.handleArrived()
 		if !s.busy() {
 			return
 		}
