@@ -1,4 +1,4 @@
-// Package tier selects how much the tests try. By default, long sweeps run a fixed quarter of their cases. With
+// Package tier selects how much the tests try. By default, long sweeps run a fixed sample of their cases. With
 // RAFTSCOPE_TESTS=full, everything runs. See docs/testing.md.
 package tier
 
@@ -50,7 +50,19 @@ func Has(i int) bool { return Full() || i%stride == 0 }
 // Sample skips the subtest for case i of a sweep, unless the tier has it or -run selects it.
 func Sample(t testing.TB, i int) {
 	t.Helper()
-	if !Has(i) {
+	QuickIf(t, Has(i))
+}
+
+// SampleFew is Sample for a costly sweep. By default, it runs one case in 16.
+func SampleFew(t testing.TB, i int) {
+	t.Helper()
+	QuickIf(t, i%(stride*stride) == 0)
+}
+
+// QuickIf keeps a chosen subtest in the quick tier. For the others, it is FullOnly.
+func QuickIf(t testing.TB, chosen bool) {
+	t.Helper()
+	if !chosen {
 		FullOnly(t)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 )
 
 // invoke pretends that the tests were started with a value of the variable and with arguments.
@@ -14,6 +15,7 @@ func invoke(t *testing.T, value, args string) {
 	t.Cleanup(func() { flag.CommandLine = actual })
 	flag.CommandLine = flag.NewFlagSet("", flag.ContinueOnError)
 	flag.String("test.run", "", "")
+	flag.Duration("test.timeout", 0, "")
 	flag.Bool("update", false, "")
 	if err := flag.CommandLine.Parse(strings.Fields(args)); err != nil {
 		t.Fatal(err)
@@ -63,6 +65,22 @@ func TestWhatRuns(t *testing.T) {
 	}
 }
 
+func TestSampleFew(t *testing.T) {
+	for value, want := range map[string]int{"": 3, "full": 33} {
+		invoke(t, value, "")
+		ran := 0
+		for i := range 33 {
+			sub := &spy{TB: t, name: "TestA/case"}
+			if SampleFew(sub, i); !sub.skipped {
+				ran++
+			}
+		}
+		if ran != want {
+			t.Errorf("with %q, %d cases run, expected %d", value, ran, want)
+		}
+	}
+}
+
 func TestTypoIsRefused(t *testing.T) {
 	invoke(t, "ful", "")
 	defer func() {
@@ -71,4 +89,13 @@ func TestTypoIsRefused(t *testing.T) {
 		}
 	}()
 	Full()
+}
+
+func TestPatienceFollowsTheTimeout(t *testing.T) {
+	for timeout, want := range map[string]time.Duration{"10m": 5 * time.Minute, "2h": time.Hour, "0": 24 * time.Hour} {
+		invoke(t, "", "-test.timeout="+timeout)
+		if got := Patience(); got != want {
+			t.Errorf("-timeout %s: got %v, expected %v", timeout, got, want)
+		}
+	}
 }
