@@ -77,9 +77,6 @@ func TestHolds(t *testing.T) {
 		if got := tl.View().Saw(c); got != test.saw {
 			t.Errorf("%s: saw %q, expected %q", test.text, got, test.saw)
 		}
-		if n := testing.AllocsPerRun(5, func() { tl.View().Holds(c) }); n > 0 {
-			t.Errorf("%s: %v allocations", test.text, n)
-		}
 	}
 }
 

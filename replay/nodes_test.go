@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"runtime"
 	"testing"
 
+	"raftscope/internal/testing/heaptest"
 	"raftscope/sm"
 )
 
@@ -23,20 +23,19 @@ func TestManyNodes(t *testing.T) {
 		h.Move(entry, "committed", "applying", "APPLIED")
 		h.AttrText(entry, "hash", name)
 	}
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	v := build(t, [][]sm.Event{h.Events}).View()
-	for _, print := range []func(io.Writer) error{
-		v.ViewsText, v.NodesText,
-		func(w io.Writer) error { return v.LogsText(w, 120) },
-		func(w io.Writer) error { return json.NewEncoder(w).Encode(v.NodesJSON(v.Roster(), true)) },
-	} {
-		if err := print(io.Discard); err != nil {
-			t.Fatal(err)
+	all := heaptest.Allocated(func() {
+		v := build(t, [][]sm.Event{h.Events}).View()
+		for _, print := range []func(io.Writer) error{
+			v.ViewsText, v.NodesText,
+			func(w io.Writer) error { return v.LogsText(w, 120) },
+			func(w io.Writer) error { return json.NewEncoder(w).Encode(v.NodesJSON(v.Roster(), true)) },
+		} {
+			if err := print(io.Discard); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	runtime.ReadMemStats(&after)
-	if all := after.TotalAlloc - before.TotalAlloc; all > 100<<20 {
+	})
+	if all > 100<<20 {
 		t.Errorf("%d MB allocated", all>>20)
 	} else {
 		t.Logf("%d MB allocated", all>>20)

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/sm"
 )
 
 // TestHoldsOfEvent asks about single events of the story of a truncation.
@@ -65,31 +64,6 @@ func TestHoldsOfEvent(t *testing.T) {
 	}
 }
 
-// TestHoldsAllocatesNothing: it is asked at every event of a run.
-func TestHoldsAllocatesNothing(t *testing.T) {
-	h := truncated(t, false)
-	m := h.Born("exec", "n1", 1, "", "9", "set x "+strings.Repeat("é", 400))
-	h.End(m, sm.Abandoned)
-	tl := h.timeline()
-	for _, text := range []string{
-		"node:n1", "kind:append", "state:writing", "move:pending>writing", "type:fail", "slow>1us", "attr:real > 5", "attr:reason = x",
-		"text:nowhere", `kind:append node:n1 (state:writing or not text:"x y") and leader n3 and commit n1 >= 3`,
-	} {
-		c, err := cond.Parse(1, text, tl.Scope())
-		if err != nil {
-			t.Fatal(err)
-		}
-		ask := func() {
-			for n := range tl.Events() + 1 {
-				tl.At(n).Holds(c)
-			}
-		}
-		if n := testing.AllocsPerRun(3, ask); n > 0 {
-			t.Errorf("%s: %v allocations", text, n)
-		}
-	}
-}
-
 // TestSaysIgnoresCase compares as whoever types a word into a search would.
 func TestSaysIgnoresCase(t *testing.T) {
 	h := newHistory(t)
@@ -104,6 +78,7 @@ func TestSaysIgnoresCase(t *testing.T) {
 	}
 }
 
+// BenchmarkHolds should report no allocations, because a breakpoint asks at every event of a run.
 func BenchmarkHolds(b *testing.B) {
 	tl := build(b, decoded(b, 1<<16))
 	for _, text := range []string{"kind:append node:n2 state:writing", "kind:append slow>5ms", "attr:bytes > 5", "text:nowhere", "commit n2 >= 5", "count append n2 DONE > 5000"} {

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/heaptest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -98,7 +100,7 @@ func TestTrackerLetsGo(t *testing.T) {
 			flush(t, tr)
 		}
 	}()
-	for deadline := time.Now().Add(time.Minute); gone.Load() < 20 && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(tier.Patience()); gone.Load() < 20 && time.Now().Before(deadline); {
 		runtime.GC()
 		runtime.Gosched()
 	}
@@ -218,20 +220,14 @@ func TestFlushWhileRecording(t *testing.T) {
 
 func TestLargeInstantLeavesNoMemory(t *testing.T) {
 	const moves, allowed = 100_000, 1 << 20
-	heap := func() int64 {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		return int64(m.HeapAlloc)
-	}
 	tracker, m := benchMachine(t, &stepClock{})
-	before := heap()
+	before := heaptest.Live()
 	for i := range moves {
 		m.SetLane(sm.Lane(i & 1))
 		m.Move(sm.State((i + 1) & 1))
 	}
 	flush(t, tracker)
-	if kept := heap() - before; kept > allowed || tracker.Totals().Events < moves {
+	if kept := heaptest.Live() - before; kept > allowed || tracker.Totals().Events < moves {
 		t.Errorf("%d events have left %d bytes in memory", tracker.Totals().Events, kept)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"net/http/httptest"
 	"path/filepath"
-	"runtime"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -18,6 +17,7 @@ import (
 	"raftscope/engine/record"
 	"raftscope/internal/servers/spool"
 	"raftscope/internal/testing/disktest"
+	"raftscope/internal/testing/heaptest"
 )
 
 func TestWarnsOnceAMinute(t *testing.T) {
@@ -134,11 +134,7 @@ func TestMemoryStaysFlat(t *testing.T) {
 			s.On()
 			s.check(s.node.Snapshot().Error())
 			synctest.Wait()
-			runtime.GC()
-			runtime.GC()
-			var m runtime.MemStats
-			runtime.ReadMemStats(&m)
-			return int64(m.HeapAlloc)
+			return heaptest.Live()
 		}
 		round()
 		first := round()

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftscope/internal/dqlite"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -218,13 +219,13 @@ func (u *unanswered) Read(b []byte) (int, error) {
 
 func TestMemoryOfMessages(t *testing.T) {
 	r := dqlite.NewReader(io.LimitReader(new(unanswered), 1<<30))
-	after := func(messages int) uint64 {
+	after := func(messages int) int64 {
 		for r.Counts().DerivedMachines < messages {
 			if _, err := r.Next(); err != nil {
 				t.Fatal(err)
 			}
 		}
-		return memory()
+		return heaptest.Live()
 	}
 	if early, late := after(20_000), after(70_000); late > early+2<<20 {
 		t.Errorf("%d kB, and %d kB before", late>>10, early>>10)

@@ -14,6 +14,7 @@ import (
 
 	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/dqlite"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -69,29 +70,22 @@ func TestMemory(t *testing.T) {
 		fmt.Fprintf(&b, "7 %d entry pid: 7 sm_id: %d CREATED |\n", i, i+1)
 	}
 	r := dqlite.NewReader(&repeated{text: long(b.String()), left: 72 << 20})
-	early := uint64(0)
+	early := int64(0)
 	each(t, r, func([]sm.Event) {
 		if early == 0 && r.Counts().Machines > 300_000 {
-			early = memory()
+			early = heaptest.Live()
 		}
 	})
-	if late := memory(); r.Counts().Machines < 500_000 || early == 0 || late > early+4<<20 {
+	if late := heaptest.Live(); r.Counts().Machines < 500_000 || early == 0 || late > early+4<<20 {
 		t.Errorf("%d MB after %d machines, %d MB before", late>>20, r.Counts().Machines, early>>20)
 	}
 	runtime.KeepAlive(r)
 }
 
-// memory returns the size of all objects that are in use, in bytes.
-func memory() uint64 {
-	runtime.GC()
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return m.HeapAlloc
-}
-
 // A reader refuses files that have much more content than their size suggests. A recording of a trace that repeats itself must
 // not look like that.
 func TestSave(t *testing.T) {
+	tier.FullOnly(t)
 	path := filepath.Join(t.TempDir(), "x.rsc")
 	r := dqlite.NewReader(&repeated{text: long(writes(2000)), left: 64 << 20})
 	if err := dqlite.Save(t.Context(), path, r); err != nil {

@@ -5,11 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"runtime"
 	"testing"
 
 	"raftscope/engine"
 	"raftscope/internal/export"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -141,13 +141,6 @@ func TestTruncatedEntryOfDqlite(t *testing.T) {
 	}
 }
 
-func heap() uint64 {
-	runtime.GC()
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return m.HeapAlloc
-}
-
 // A finished machine is forgotten, but a later link still finds its kind and its root.
 func TestLongRun(t *testing.T) {
 	tier.FullOnly(t)
@@ -160,14 +153,14 @@ func TestLongRun(t *testing.T) {
 		return nil
 	})
 	must(t, x.Take([]sm.Event{birth(1), birth(2), {Type: sm.Linked, Machine: 2, Other: 1}, {Type: sm.Closed, Machine: 1}, {Type: sm.Closed, Machine: 2}}))
-	var half uint64
+	var half int64
 	for id := sm.ID(3); id < machines; id++ {
 		must(t, x.Take([]sm.Event{birth(id), {Type: sm.Closed, Machine: id}}))
 		if id == machines/2 {
-			half = heap()
+			half = heaptest.Live()
 		}
 	}
-	if each := (int64(heap()) - int64(half)) / (machines / 2); each > 20 {
+	if each := (heaptest.Live() - half) / (machines / 2); each > 20 {
 		t.Errorf("a finished machine keeps %d bytes", each)
 	}
 	must(t, x.Take([]sm.Event{birth(machines), {Type: sm.Linked, Machine: machines, Other: 2}}))

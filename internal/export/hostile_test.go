@@ -8,6 +8,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/export"
 	"raftscope/internal/testing/exporttest"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -51,14 +52,14 @@ func TestHostileRunsNeedLittleMemory(t *testing.T) {
 		{"sparse IDs", 600_000, func(id sm.ID) []sm.Event { return []sm.Event{birth(id * 1000), {Type: sm.Closed, Machine: id * 1000}} }, 40},
 	} {
 		var written sm.ID
-		before, x := heap(), start(t, func(*export.Machine) error {
+		before, x := heaptest.Live(), start(t, func(*export.Machine) error {
 			written++
 			return nil
 		})
 		for id := range c.machines {
 			must(t, x.Take(c.events(id+1)))
 		}
-		if mb := (int64(heap()) - int64(before)) >> 20; mb > c.mostMB {
+		if mb := (int64(heaptest.Live()) - int64(before)) >> 20; mb > c.mostMB {
 			t.Errorf("%s: it holds %d MB", c.name, mb)
 		}
 		if must(t, x.End(export.Ending{})); written != c.machines {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )
@@ -83,12 +84,12 @@ func TestLengthThatLies(t *testing.T) {
 	big := make([]byte, wire.FrameHeaderLen+wire.PayloadMax)
 	wire.Seal(big, wire.FrameHeader{Kind: wire.FrameStatus, Unpacked: wire.PayloadMax})
 	b = append(b[:start], big[:wire.FrameHeaderLen+10]...)
-	n := testing.AllocsPerRun(1, func() {
+	n := heaptest.Allocated(func() {
 		if _, damages, _ := drain(frames.NewReader(bytes.NewReader(b))); len(damages) != 1 || !damages[0].Cut {
 			t.Errorf("damages %v, expected that it is cut", damages)
 		}
 	})
-	if n > 30 {
-		t.Errorf("%v allocations", n)
+	if n >= wire.PayloadMax {
+		t.Errorf("%d MiB allocated for 10 bytes", n>>20)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -14,6 +13,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
@@ -24,15 +24,6 @@ var errEOF = io.EOF
 
 // memoryMax is how many bytes of memory it may take to read a hostile file.
 const memoryMax = 64 << 20
-
-// allocated returns how many bytes do allocated.
-func allocated(do func()) uint64 {
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	do()
-	runtime.ReadMemStats(&after)
-	return after.TotalAlloc - before.TotalAlloc
-}
 
 // TestTerabyteOfZeros: a sparse file may have a header or frames before the zeros, and the end of a closed
 // recording after them.
@@ -59,7 +50,7 @@ func TestTerabyteOfZeros(t *testing.T) {
 		}
 		sparse(t, path, 1<<40, test.back)
 		var got int
-		bytes := allocated(func() {
+		bytes := heaptest.Allocated(func() {
 			f, err := frames.OpenFile(path)
 			if (test.damage == 0) != (err != nil) {
 				t.Fatalf("%s: %v", test.name, err)
@@ -157,7 +148,7 @@ func TestCompressionBomb(t *testing.T) {
 	}
 	for _, test := range tests {
 		bad := append(bytes.Clone(head), test.frame...)
-		n := allocated(func() {
+		n := heaptest.Allocated(func() {
 			f := open(t, bad)
 			if got := all(t, f); len(got) != 0 {
 				t.Errorf("%s: %d events", test.name, len(got))
@@ -186,7 +177,7 @@ func TestStringsThatGrow(t *testing.T) {
 	wire.Seal(b, wire.FrameHeader{Kind: wire.FrameEvents, Count: 1, Strings: 1, First: 1, Unpacked: uint32(len(payload))})
 	file := append(recording(t, false), b...)
 	var longest int
-	used := allocated(func() {
+	used := heaptest.Allocated(func() {
 		for _, e := range all(t, open(t, file)) {
 			longest = max(longest, len(e.Text))
 		}
@@ -217,7 +208,7 @@ func TestIndexBomb(t *testing.T) {
 		b = append(b, frame...)
 	}
 	b = wire.AppendEnd(b, wire.Summary{Index: at, Frames: wire.FramesMax, Events: 20})
-	n := allocated(func() {
+	n := heaptest.Allocated(func() {
 		if f := open(t, b); len(all(t, f)) != 20 || !f.Complete() {
 			t.Errorf("complete %v, damage %v", f.Complete(), f.Damage())
 		}

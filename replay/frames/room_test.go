@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
@@ -27,7 +28,7 @@ func TestManyKinds(t *testing.T) {
 	for range 100 {
 		b = append(b, frame...)
 	}
-	n := allocated(func() {
+	n := heaptest.Allocated(func() {
 		if kinds, err := open(t, b).Kinds(); !errors.Is(err, frames.ErrTooLarge) {
 			t.Errorf("%d kinds, %v", len(kinds), err)
 		}

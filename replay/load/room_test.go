@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
@@ -57,17 +58,17 @@ func TestRoom(t *testing.T) {
 		{"notes that hardly take room in the file", 600_000, func(int) string { return "" }, true},
 	} {
 		path := notes(t, test.notes, test.text)
-		var before, after runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&before)
-		l := open(t, path, load.Options{})
-		err := l.Run(context.Background())
-		runtime.GC()
-		runtime.ReadMemStats(&after)
+		var l *load.Loader
+		var err error
+		before := heaptest.Live()
+		all := heaptest.Allocated(func() {
+			l = open(t, path, load.Options{})
+			err = l.Run(context.Background())
+		})
+		kept := heaptest.Live() - before
 		if errors.Is(err, frames.ErrTooLarge) != test.refused || !test.refused && l.Timeline().Events() != test.notes {
 			t.Errorf("%s: %v after %d events", test.name, err, l.Timeline().Events())
 		}
-		kept, all := int64(after.HeapAlloc)-int64(before.HeapAlloc), after.TotalAlloc-before.TotalAlloc
 		if kept > 96<<20 || all > 256<<20 {
 			t.Errorf("%s: %d MB in use, %d MB allocated", test.name, kept>>20, all>>20)
 		}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/heaptest"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -150,17 +151,10 @@ func (r *longRun) restores(name string, index uint64, hash string) {
 
 // bytes returns the live memory of the Watcher, and drops it.
 func (r *longRun) bytes() int64 {
-	live := func() int64 {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		return int64(m.HeapAlloc)
-	}
-	with := live()
+	with := heaptest.Live()
 	r.w = nil
 	defer runtime.KeepAlive(r)
-	return with - live()
+	return with - heaptest.Live()
 }
 
 func (r *longRun) expect(t *testing.T, broken, undecided string) {

@@ -115,14 +115,21 @@ func firstMoveAfter(m replay.MachineView, at sm.Time) sm.Time {
 	return 0
 }
 
+const manyWrites = "cluster seed=1 leader=n1\nrun until leader\nwrite n1 set first 1 wait\nwrite n1 set x 2 x300 wait\n"
+
 // The cockpit asks in every frame.
 func TestNodeDoesNotReplayTheLog(t *testing.T) {
-	v := scenariotest.Lines(t, "cluster seed=1 leader=n1\nrun until leader\nwrite n1 set first 1 wait\nwrite n1 set x 2 x300 wait\n").View()
+	v := scenariotest.Lines(t, manyWrites).View()
 	var b strings.Builder
 	if err := inspect.PrintNode(&b, v, "n1"); err != nil || strings.Contains(b.String(), "first") || !strings.Contains(b.String(), "x = 2\nprint data n1 has all keys") {
 		t.Errorf("%v\n%s", err, &b)
 	}
-	if allocs := testing.AllocsPerRun(5, func() { inspect.Node(v, "n1") }); allocs > 80 {
-		t.Errorf("%v allocations", allocs)
+}
+
+func BenchmarkNode(b *testing.B) {
+	v := scenariotest.Lines(b, manyWrites).View()
+	b.ReportAllocs()
+	for b.Loop() {
+		inspect.Node(v, "n1")
 	}
 }

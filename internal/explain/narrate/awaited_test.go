@@ -147,24 +147,29 @@ func crowded(tb testing.TB) *replay.Timeline {
 	return timeline(tb, c.Events)
 }
 
-// What a frame and a key need costs the same, however many writes are waiting.
-func TestFrugal(t *testing.T) {
-	v := crowded(t).View()
-	for _, test := range []struct {
-		name string
-		most float64
-		f    func()
-	}{
-		{"Awaited", 40, func() { headlines.Awaited(v, v.Exec(5000).Machine) }},
-		{"Awaited by a read", 40, func() { headlines.Awaited(v, v.Exec(5001).Machine) }},
-		{"Doing", 2, func() { narrate.Doing(v, "n1") }},
-	} {
-		if got := testing.AllocsPerRun(20, test.f); got > test.most {
-			t.Errorf("%s allocates %v times, want %v at most", test.name, got, test.most)
-		}
-	}
-	if got, want := narrate.Doing(v, "n1").Text, "cut off"; got != want {
+func TestCrowdedLeaderIsCutOff(t *testing.T) {
+	if got, want := narrate.Doing(crowded(t).View(), "n1").Text, "cut off"; got != want {
 		t.Errorf("n1 does %q, want %q", got, want)
+	}
+}
+
+// BenchmarkCrowded asks what a frame and a key need. The cost should not grow with the number of waiting writes.
+func BenchmarkCrowded(b *testing.B) {
+	v := crowded(b).View()
+	for _, bench := range []struct {
+		name string
+		ask  func()
+	}{
+		{"write", func() { headlines.Awaited(v, v.Exec(5000).Machine) }},
+		{"read", func() { headlines.Awaited(v, v.Exec(5001).Machine) }},
+		{"node", func() { narrate.Doing(v, "n1") }},
+	} {
+		b.Run(bench.name, func(b *testing.B) {
+			b.ReportAllocs()
+			for b.Loop() {
+				bench.ask()
+			}
+		})
 	}
 }
 

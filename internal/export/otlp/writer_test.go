@@ -16,6 +16,7 @@ import (
 
 	"raftscope/internal/export"
 	"raftscope/internal/testing/exporttest"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -145,19 +146,13 @@ func TestLargestSpanFitsIntoABatch(t *testing.T) {
 // A text of an event shares its memory with a whole frame.
 func TestWriterKeepsNoFrames(t *testing.T) {
 	w, exec := New(Options{}, func(Batch) error { return nil }), export.Ref{ID: 1, Kind: catalog.Exec}
-	heap := func() int64 {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		return int64(m.HeapAlloc)
-	}
-	before := heap()
+	before := heaptest.Live()
 	for i := range 20 {
 		short := (fmt.Sprintf("%02d", i) + strings.Repeat(" ", 1<<20))[:2]
 		w.Event(export.Event{Event: &sm.Event{Type: sm.Note, Node: short}})
 		w.Event(export.Event{Event: &sm.Event{Type: sm.Linked, Key: short}, Of: exec, Cause: exec, Late: true})
 	}
-	if mb := (heap() - before) >> 20; mb > 5 {
+	if mb := (heaptest.Live() - before) >> 20; mb > 5 {
 		t.Errorf("it holds %d MB", mb)
 	}
 	runtime.KeepAlive(w)

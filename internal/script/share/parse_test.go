@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/heaptest"
 )
 
 // kept are lines that people may have in their chats. They must always mean the same. Never update them.
@@ -85,7 +86,7 @@ func TestBadLines(t *testing.T) {
 		{withText("cluster\nnote \x1b]0;hello\a"), "control character"},
 	} {
 		var err error
-		if n := allocated(func() { _, err = Parse(c.line) }); n > 4<<20 {
+		if n := heaptest.Allocated(func() { _, err = Parse(c.line) }); n > 4<<20 {
 			t.Errorf("%.40q: allocated %d bytes", c.line, n)
 		}
 		if err == nil || !strings.Contains(err.Error(), c.want) {

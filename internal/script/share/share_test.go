@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -176,12 +175,4 @@ func TestTooManyEvents(t *testing.T) {
 	if d.over = true; d.Take(make([]sm.Event, 1)) != nil {
 		t.Error("the limit still applies after the story")
 	}
-}
-
-func allocated(f func()) uint64 {
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	f()
-	runtime.ReadMemStats(&after)
-	return after.TotalAlloc - before.TotalAlloc
 }

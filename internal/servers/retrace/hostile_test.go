@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/retrace"
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -57,7 +58,7 @@ const neededMax = 200 << 20
 // meter is a load.Sink that measures the heap, and the memory that a timeline would need.
 type meter struct {
 	timeline frames.Room
-	heap     uint64
+	heap     int64
 }
 
 func (*meter) AddKinds([]sm.KindSpec) error { return nil }
@@ -67,11 +68,9 @@ func (*meter) Waits(string)                 {}
 func (m *meter) Take(events []sm.Event) error {
 	var stats runtime.MemStats
 	if runtime.ReadMemStats(&stats); stats.HeapAlloc > neededMax { // how much of that is garbage depends on GOGC, and on luck
-		runtime.GC()
-		runtime.ReadMemStats(&stats)
+		m.heap = max(m.heap, heaptest.Live())
 	}
 	m.timeline.Add(events)
-	m.heap = max(m.heap, stats.HeapAlloc)
 	return nil
 }
 
@@ -133,7 +132,6 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 			if info, err := os.Stat(path); err != nil || info.Size() > 4<<10 {
 				t.Fatal(info, err)
 			}
-			runtime.GC()
 			var m meter
 			err := retrace.Files{Paths: []string{path}}.Read(t.Context(), &m)
 			if (err == nil) != (test.want == "") || err != nil && !(errors.Is(err, frames.ErrTooLarge) && strings.Contains(err.Error(), test.want)) {

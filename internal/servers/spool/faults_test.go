@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/disktest"
+	"raftscope/internal/testing/heaptest"
 )
 
 func on(d *disktest.Disk, o Options) Options {
@@ -155,26 +155,19 @@ func TestInboxIsBounded(t *testing.T) {
 	})
 }
 
-func liveHeap() int64 {
-	runtime.GC()
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return int64(m.HeapAlloc)
-}
-
 // Tiny batches have the most overhead, and large ones make the buffers grow.
 func TestMemoryIsBoundedWhileTheDiskHangs(t *testing.T) {
 	for _, size := range []int{0, 256 << 10} {
 		bubble(t, func(t *testing.T, _, path string) {
 			var d disktest.Disk
-			batch, before := frame(1, size), liveHeap()
+			batch, before := frame(1, size), heaptest.Live()
 			s := start(t, path, on(&d, Options{MemoryMax: 1 << 20}))
 			d.Set(disktest.Fault{Hang: true})
 			for range 3 * backlogMax / (len(batch) + batchOverhead) {
 				s.Put(batch, 1)
 				s.pack()
 			}
-			used := liveHeap() - before
+			used := heaptest.Live() - before
 			t.Logf("batches of %d bytes: %d KiB", len(batch), used>>10)
 			if used > backlogMax+1<<20+6<<20 || s.Dropped() == 0 { // the ring has 1 MiB, and zstd up to 5
 				t.Errorf("%d bytes in use, %d dropped", used, s.Dropped())

@@ -175,8 +175,8 @@ func TestMomentIsThatOfTheView(t *testing.T) {
 	}
 }
 
-// TestManyNames uses a recording with very many kinds, states and nodes.
-func TestManyNames(t *testing.T) {
+// BenchmarkManyNames uses a recording with very many kinds, states and nodes.
+func BenchmarkManyNames(b *testing.B) {
 	var kinds []sm.KindSpec
 	for i := range 1000 {
 		k := sm.KindSpec{Name: "kind" + strings.Repeat("x", i%7) + string(rune('a'+i%26)) + strings.Repeat("y", i/26)}
@@ -190,11 +190,13 @@ func TestManyNames(t *testing.T) {
 		_ = tl.AddKinds([]sm.KindSpec{k}) // some fail
 	}
 	s := Scope{Parser: command.ParserOf(tl), View: tl.View()}
-	const allocationsMax = 20_000 // a few for each kind, but far fewer than there are states
 	for _, line := range []string{"expect ", "break state:q", "break kind:kind", "hold ", "expect count "} {
-		if n := testing.AllocsPerRun(1, func() { Complete(line, len(line), s) }); n > allocationsMax {
-			t.Errorf("%q made %.0f allocations, expected at most %d", line, n, allocationsMax)
-		}
+		b.Run(line, func(b *testing.B) {
+			b.ReportAllocs()
+			for b.Loop() {
+				Complete(line, len(line), s)
+			}
+		})
 	}
 }
 

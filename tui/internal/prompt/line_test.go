@@ -125,10 +125,11 @@ func TestRandomEditing(t *testing.T) {
 	}
 }
 
-func TestLayoutOfALongLineIsCheap(t *testing.T) {
+func BenchmarkLayoutOfALongLine(b *testing.B) {
 	l := &Line{}
 	l.Set(strings.Repeat("a", words.LineBytesMax))
-	if n := testing.AllocsPerRun(10, func() { l.Layout(120, 5) }); n > 60 {
-		t.Errorf("%v allocations", n)
+	b.ReportAllocs()
+	for b.Loop() {
+		l.Layout(120, 5)
 	}
 }

@@ -54,7 +54,7 @@ func TestTidy(t *testing.T) {
 			}
 		}
 	}
-	if line := []byte(logLine); testing.AllocsPerRun(10, func() { Tidy(line) }) > 0 {
+	if line := []byte(logLine); &Tidy(line)[0] != &line[0] {
 		t.Error("ASCII is copied")
 	}
 }
@@ -88,6 +88,7 @@ const logLine = "2026-03-01T16:00:00.000Z [WARN]  agent.server.raft: failed to c
 
 func BenchmarkLines(b *testing.B) {
 	text := strings.Repeat(logLine, 10_000)
+	b.ReportAllocs()
 	b.SetBytes(int64(len(text)))
 	for b.Loop() {
 		in := bufio.NewReaderSize(NewReader(strings.NewReader(text)), 64<<10)

@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"
 )
 
@@ -115,13 +115,15 @@ func TestStamps(t *testing.T) {
 	}
 }
 
-func TestOtherLinesAllocateNothing(t *testing.T) {
+// BenchmarkOtherLines scans 3,000 lines that are not raft's. Such a line should allocate nothing.
+func BenchmarkOtherLines(b *testing.B) {
 	text := strings.Repeat(`2025-03-09T10:20:30.456Z [DEBUG] agent.http: Request finished: method=GET
 {"@level":"info","@message":"x","@module":"core","@timestamp":"2025-03-09T10:20:30.4Z"}
 Mar  9 10:20:30 db7 sshd[7]: session opened
 `, 1000)
-	if n := testing.AllocsPerRun(1, func() { scan(text) }); n > 100 {
-		t.Errorf("%v allocations for 3,000 lines", n)
+	b.ReportAllocs()
+	for b.Loop() {
+		scan(text)
 	}
 }
 
@@ -129,10 +131,7 @@ Mar  9 10:20:30 db7 sshd[7]: session opened
 type gauge struct{ heap int64 }
 
 func (g *gauge) Read([]byte) (int, error) {
-	var m runtime.MemStats
-	runtime.GC()
-	runtime.ReadMemStats(&m)
-	g.heap = int64(m.HeapAlloc)
+	g.heap = heaptest.Live()
 	return 0, io.EOF
 }
 

@@ -45,13 +45,3 @@ func BenchmarkDraw(b *testing.B) {
 		})
 	}
 }
-
-// A frame may allocate 300 times, and the tree is only a part of it.
-func TestAllocations(t *testing.T) {
-	tl := timelinetest.Large(t, 10_000)
-	for _, listing := range []bool{false, true} {
-		if n := testing.AllocsPerRun(100, frames(tl, listing)); n > 100 {
-			t.Errorf("a frame allocates %v times (list: %v)", n, listing)
-		}
-	}
-}

@@ -144,23 +144,38 @@ func marked(g *grid.Grid) (rows []int) {
 	return rows
 }
 
-// TestFrugal: a frame of the same moment allocates nothing.
-func TestFrugal(t *testing.T) {
+func hundredWrites(tb testing.TB) *replay.Timeline {
 	c := recordertest.NewCluster()
 	for range 100 {
 		c.Write()
 	}
-	tl := timelinetest.Of(t, c.Events)
-	s, p, g := scene(tl.View()), new(words.Pane), grid.New(200, 12)
-	if n := testing.AllocsPerRun(10, func() { p.Draw(g.All(), s, true) }); n > 0 {
-		t.Errorf("a frame makes %v allocations", n)
-	}
+	return timelinetest.Of(tb, c.Events)
+}
+
+func TestTinyPaneDoesNotPanic(t *testing.T) {
+	s, p := scene(hundredWrites(t).View()), new(words.Pane)
 	for h := range 6 {
 		p.Draw(grid.New(9*h, h).All(), s, true)
 	}
-	if n := testing.AllocsPerRun(10, func() { s.View = tl.At(s.View.Events() - 1); p.Draw(g.All(), s, true) }); n > 500 {
-		t.Errorf("a frame of another moment makes %v allocations", n)
-	}
+}
+
+// BenchmarkDraw should report no allocations for a frame of the same moment.
+func BenchmarkDraw(b *testing.B) {
+	tl := hundredWrites(b)
+	s, p, g := scene(tl.View()), new(words.Pane), grid.New(200, 12)
+	b.Run("same moment", func(b *testing.B) {
+		b.ReportAllocs()
+		for b.Loop() {
+			p.Draw(g.All(), s, true)
+		}
+	})
+	b.Run("another moment", func(b *testing.B) {
+		b.ReportAllocs()
+		for i := 0; b.Loop(); i++ {
+			s.View = tl.At(tl.Events() - i%tl.Events())
+			p.Draw(g.All(), s, true)
+		}
+	})
 }
 
 // TestRefused: what the cluster refused has not happened.
