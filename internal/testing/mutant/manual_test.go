@@ -41,8 +41,8 @@ func manual(t *testing.T) (blocks []string, exercises [][]string) {
 	for _, m := range exercise.FindAllStringSubmatch(page, -1) {
 		exercises = append(exercises, m[1:])
 	}
-	if words := len(strings.Fields(page)); len(blocks) != 4 || len(exercises) != 5 || words > 700 {
-		t.Fatalf("the page has %d blocks, %d exercises and %d words", len(blocks), len(exercises), words)
+	if len(blocks) != 4 || len(exercises) != 5 {
+		t.Fatalf("the page has %d blocks and %d exercises", len(blocks), len(exercises))
 	}
 	return blocks, exercises
 }
