@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -76,6 +77,28 @@ func overridesRaft(f *grammar.File) bool {
 	})
 }
 
+// runWithRandomSchedule checks a scenario under the race detector, which makes each run different. A command may then be refused
+// or time out, but no rule may break, and the cluster's process must survive. Only a run that reaches its last line passes.
+func runWithRandomSchedule(t *testing.T, f *grammar.File) {
+	const attempts = 5
+	var stops []error
+	for range attempts {
+		v, err := Run(t.Context(), f, io.Discard, Options{})
+		if v.Violations > 0 && !overridesRaft(f) {
+			t.Fatalf("%d violations, %v", v.Violations, err)
+		}
+		if err == nil {
+			return
+		}
+		processFailed := errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck) || errors.Is(err, engine.ErrHost)
+		if processFailed || !errors.As(err, new(*PlaceError)) {
+			t.Fatal(err)
+		}
+		stops = append(stops, err)
+	}
+	t.Skipf("it needs its own schedule, since no run reached the end:\n%v", errors.Join(stops...))
+}
+
 // TestScenarios compares the transcript of each scenario with its golden file.
 func TestScenarios(t *testing.T) {
 	for _, path := range golden.Scenarios(t) {
@@ -84,17 +107,12 @@ func TestScenarios(t *testing.T) {
 				t.Skip("lessons need their seed, and use nothing that the scenarios do not")
 			}
 			t.Parallel()
-			r := runOnce(t, path)
-			v, err := r.verdict, r.err
 			if race.Enabled {
-				// The race detector makes Go's scheduler random, so each run is different. It must
-				// still break no rule and have no races.
-				var place *PlaceError
-				if err != nil && !errors.As(err, &place) || v.Violations > 0 && !overridesRaft(parse(t, path)) {
-					t.Errorf("%d violations, %v", v.Violations, err)
-				}
+				runWithRandomSchedule(t, parse(t, path))
 				return
 			}
+			r := runOnce(t, path)
+			v, err := r.verdict, r.err
 			if err != nil {
 				t.Errorf("%v", err)
 			}
