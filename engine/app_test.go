@@ -26,6 +26,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -289,6 +290,7 @@ func expectMapsAreBlamed(t *testing.T, cluster string) {
 }
 
 func TestAppPrintsOnTheWallClock(t *testing.T) {
+	tier.FullOnly(t)
 	file := filepath.Join(t.TempDir(), "output")
 	t.Setenv(outputEnv, file)
 	s := start(t, withApp(t)+" clock=wall HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=100ms", SessionOptions{})

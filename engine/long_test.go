@@ -7,9 +7,11 @@ import (
 	"path/filepath"
 	"runtime"
 	"testing"
+	"time"
 	"weak"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
@@ -91,8 +93,11 @@ func TestOldTimelinesAreGarbage(t *testing.T) {
 		return weak.Make(s.Timeline())
 	}()
 	do(t, s, "advance 6s")
-	if runtime.GC(); old.Value() != nil {
-		t.Error("something keeps a timeline that is replaced")
+	// A goroutine that is about to end may still refer to it.
+	for deadline := time.Now().Add(tier.Patience()); old.Value() != nil; runtime.GC() {
+		if time.Now().After(deadline) {
+			t.Fatal("something keeps a timeline that is replaced")
+		}
 	}
 }
 

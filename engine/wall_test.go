@@ -5,9 +5,9 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -15,7 +15,7 @@ import (
 func TestFollow(t *testing.T) {
 	t.Setenv(datadir.Env, t.TempDir())
 	s := start(t, "cluster clock=wall nodes=1 HeartbeatTimeout=50ms LeaderLeaseTimeout=50ms", SessionOptions{Checkpoints: NewCheckpoints()})
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), tier.Patience())
 	defer cancel()
 	err := s.Follow(ctx, func() {
 		if s.Timeline().View().Leader() != "" {

@@ -62,7 +62,8 @@ func writer(path string) {
 // TestKilledWriter kills a writing process at random moments. The file must be
 // readable and correct, and may only lack the last frame.
 func TestKilledWriter(t *testing.T) {
-	kills := tier.Size(4)
+	tier.FullOnly(t)
+	kills := 4
 	if *long {
 		kills = 20
 	}

@@ -20,6 +20,7 @@ import (
 
 	"raftscope/engine/record"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 type stores interface {
@@ -101,7 +102,7 @@ func (s *server) recorded() recording {
 // eventually retries until there is no error. On a busy machine, a cluster can lose its leader at any time.
 func eventually(t *testing.T, try func() error) {
 	t.Helper()
-	deadline := time.Now().Add(2 * time.Minute)
+	deadline := time.Now().Add(tier.Patience())
 	for err := try(); err != nil; err = try() {
 		if time.Now().After(deadline) {
 			t.Fatal(err)

@@ -23,10 +23,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// endsWithin is how long a program may take to end. It is long because the computer may be
-// busy. The cockpit itself gives up on a terminal after 5 s.
-const endsWithin = time.Minute
-
 // program is the test binary, running as raftscope on its own terminal.
 type program struct {
 	t     *testing.T
@@ -108,9 +104,9 @@ func (p *program) typed(line string) {
 
 func until(t *testing.T, what string, is func() bool) {
 	t.Helper()
-	for end := time.Now().Add(endsWithin); !is(); time.Sleep(2 * time.Millisecond) {
+	for end := time.Now().Add(tier.Patience()); !is(); time.Sleep(2 * time.Millisecond) {
 		if time.Now().After(end) {
-			t.Fatalf("not within %v: %s", endsWithin, what)
+			t.Fatalf("timed out waiting for %s", what)
 		}
 	}
 }
@@ -133,8 +129,8 @@ func (p *program) ended(status int) {
 	}()
 	select {
 	case <-done:
-	case <-time.After(endsWithin):
-		p.t.Fatalf("it has not ended after %v", endsWithin)
+	case <-time.After(tier.Patience()):
+		p.t.Fatal("it does not end")
 	}
 	if got := p.cmd.ProcessState.ExitCode(); got != status {
 		p.t.Errorf("status %d, want %d", got, status)

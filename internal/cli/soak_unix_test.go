@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -43,7 +44,7 @@ func TestSoakOfProgram(t *testing.T) {
 				keys[tuitest.Key(r)] += 10
 			}
 			soak := tuitest.Soak{
-				Seed: 1, Inputs: inputs, Keys: keys, Restart: true, Limit: *limit, Check: wholeScreen,
+				Seed: 1, Inputs: inputs, Keys: keys, Restart: true, Limit: cmp.Or(*limit, tier.Patience()), Check: wholeScreen,
 				Start: func(cols, rows int) (tuitest.Terminal, error) {
 					return tuitest.StartPty(tuitest.Command{
 						Path: played.Path, Args: args, Dir: work, Cols: cols, Rows: rows,

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"flag"
 	"os"
 	"path/filepath"
@@ -22,7 +23,7 @@ import (
 var (
 	inTmux = flag.Bool("tmux", false, "play stories in tmux instead of the emulator")
 	played = flag.String("program", "", "play stories with this `FILE` instead of the test's own program")
-	limit  = flag.Duration("limit", 2*time.Minute, "largest time for a step of a story; other tests run at the same time")
+	limit  = flag.Duration("limit", 0, "largest time for a step of a story; the default is half of -timeout")
 )
 
 // stories returns the options for stories, with the test binary as raftscope.
@@ -43,7 +44,7 @@ func stories(t *testing.T) tuitest.Options {
 	return tuitest.Options{
 		Programs: map[string]tuitest.Program{"raftscope": raftscope},
 		Env:      []string{"KEPT=" + kept},
-		Update:   golden.Update(), Tmux: *inTmux, Limit: *limit,
+		Update:   golden.Update(), Tmux: *inTmux, Limit: cmp.Or(*limit, tier.Patience()),
 	}
 }
 
@@ -78,9 +79,12 @@ func TestStories(t *testing.T) {
 	}
 	hostile := filepath.Join(t.TempDir(), "hostile.rsc")
 	writeHistory(t, hostile, hostileEvents())
-	for i, file := range files {
-		t.Run(strings.TrimSuffix(filepath.Base(file), ".txtar"), func(t *testing.T) {
-			tier.Sample(t, i)
+	for _, file := range files {
+		name := strings.TrimSuffix(filepath.Base(file), ".txtar")
+		t.Run(name, func(t *testing.T) {
+			if needsRealTime := name == "wall" || name == "follow"; needsRealTime {
+				tier.FullOnly(t)
+			}
 			t.Parallel()
 			o := stories(t)
 			o.Env = append(o.Env, "HOSTILE="+hostile)

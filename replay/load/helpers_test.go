@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -118,7 +119,7 @@ func damaged(p load.Progress) bool { return p.Damage.String() != "" }
 // until waits until ok accepts the progress, and returns it.
 func until(t testing.TB, l *load.Loader, what string, ok func(load.Progress) bool) load.Progress {
 	t.Helper()
-	for deadline := time.Now().Add(time.Minute); ; time.Sleep(200 * time.Microsecond) {
+	for deadline := time.Now().Add(tier.Patience()); ; time.Sleep(200 * time.Microsecond) {
 		p := l.Progress()
 		if ok(p) {
 			return p
@@ -137,7 +138,7 @@ func wants(t testing.TB, end <-chan error, want error) {
 		if !errors.Is(err, want) {
 			t.Fatalf("Run: %v, expected %v", err, want)
 		}
-	case <-time.After(time.Minute):
+	case <-time.After(tier.Patience()):
 		t.Fatal("Run does not end")
 	}
 }

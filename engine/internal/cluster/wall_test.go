@@ -104,6 +104,7 @@ func TestKeyLock(t *testing.T) {
 
 // A real write can complete after its node has crashed, so nobody may say that it never will.
 func TestWallClockCrashDuringWrite(t *testing.T) {
+	tier.FullOnly(t)
 	w := onWallClock(t, "nodes=1")
 	w.do("run until commit n1 >= 2 timeout=2m", "delay append n1 by=10s", "write n1 set x 1")
 	w.do("run until count append writing >= 1 timeout=2m", "crash n1", "run until answered timeout=2m")

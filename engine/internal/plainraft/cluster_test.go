@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"raftscope/internal/testing/tier"
 )
 
 var defaults = flag.Bool("defaults", false, "use raft's default timeouts, which needs an idle machine")
@@ -101,9 +103,9 @@ func (c *cluster) write(leader *node, value string, followers ...*node) {
 
 func (c *cluster) await(what string, holds func() bool) {
 	c.t.Helper()
-	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(time.Millisecond) {
+	for deadline := time.Now().Add(tier.Patience()); !holds(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
-			c.t.Fatalf("waited a minute for %s", what)
+			c.t.Fatalf("timed out waiting for %s", what)
 		}
 	}
 }

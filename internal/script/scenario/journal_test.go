@@ -40,7 +40,7 @@ func TestJournalsRunAgain(t *testing.T) {
 	}
 	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i-2) // the first scenarios are long
 			t.Parallel()
 			first := runOnce(t, path).verdict
 			s := again(t, first.Kept)
@@ -54,6 +54,7 @@ func TestJournalsRunAgain(t *testing.T) {
 
 // TestInterruptedJournalsRunAgain does the same with interrupted commands.
 func TestInterruptedJournalsRunAgain(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
@@ -67,8 +68,8 @@ func TestInterruptedJournalsRunAgain(t *testing.T) {
 	interrupted := 0
 	// How many commands end before their interruption depends on the machine, so more rounds may be needed.
 	const roundsMax = 100
-	enough := tier.Size(40)
-	for round := 0; round < tier.Size(6) || interrupted < enough && round < roundsMax; round++ {
+	const enough = 40
+	for round := 0; round < 6 || interrupted < enough && round < roundsMax; round++ {
 		s, err := engine.Start(clusterOf(uint64(round)), engine.SessionOptions{})
 		if err != nil {
 			t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 	"raftscope/sm/catalog"
 )
@@ -89,9 +90,9 @@ func (c cockpit) await(patterns ...string) {
 
 func (c cockpit) until(what string, done func() bool) {
 	c.t.Helper()
-	for end := time.Now().Add(time.Minute); !done(); time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(tier.Patience()); !done(); time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(end) {
-			c.t.Fatalf("waited a minute for %s\n%s", what, c.screen())
+			c.t.Fatalf("timed out waiting for %s\n%s", what, c.screen())
 		}
 	}
 }

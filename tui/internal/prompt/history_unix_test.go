@@ -8,6 +8,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestUnusableFile(t *testing.T) {
@@ -29,7 +31,7 @@ func TestUnusableFile(t *testing.T) {
 			if got, ok := h.Prev(""); !ok || got != "step" {
 				t.Errorf("%s: %q", file, got)
 			}
-		case <-time.After(time.Minute):
+		case <-time.After(tier.Patience()):
 			t.Fatalf("%s: opening it waits", file)
 		}
 	}
