@@ -150,6 +150,7 @@ func TestCopyContinues(t *testing.T) {
 
 // A checkpoint in the middle of a command has some entries only in memory. Its copy writes them to its own files.
 func TestCopyHasCurrentFiles(t *testing.T) {
+	tier.FullOnly(t)
 	opt := withCheckpoints(t)
 	first := start(t, "cluster", opt)
 	do(t, first, heavyLoad+" ; advance 1500ms")

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 const heavyLoad = "run until leader ; client rate=2000 set=1"
@@ -15,6 +16,7 @@ const heavyLoad = "run until leader ; client rate=2000 set=1"
 // Delve's process writes each append to raft.db at once, and all others write batches. Their runs must be equal. This needs
 // new processes, in which raft-boltdb still draws random numbers.
 func TestBatchedWritesKeepTheRun(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/base/source"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -193,6 +194,7 @@ func TestLookerRefuses(t *testing.T) {
 }
 
 func TestGoroutinesOnTheWallClock(t *testing.T) {
+	tier.FullOnly(t)
 	s, l := start(t, "cluster nodes=1 clock=wall", SessionOptions{}), NewLooker(SessionOptions{})
 	defer l.Close()
 	do(t, s, "run until leader")

@@ -72,7 +72,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 	entry := regexp.MustCompile(`entry \d+/\d+|GetLog\(\d+\)`)
 	for i, bug := range planted.Bugs() {
 		t.Run(bug.App.Name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			t.Parallel()
 			f := find(t, public(bug.App))
 			if !slices.Contains(bug.Rules, f.Class.Rule) || !strings.Contains(f.Violation.Sentence, bug.Field) || !entry.MatchString(f.Violation.Sentence) {
@@ -89,7 +89,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 func TestCorrectAppsPass(t *testing.T) {
 	for i, a := range planted.Correct() {
 		t.Run(a.Name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			t.Parallel()
 			Test(t, public(a), *length)
 		})

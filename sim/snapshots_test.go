@@ -145,9 +145,9 @@ func withVault(name, flaw string) App {
 }
 
 func TestAnOwnSnapshotStorePasses(t *testing.T) {
-	for i, flaw := range []string{"none", "raft closes"} {
+	tier.FullOnly(t)
+	for _, flaw := range []string{"none", "raft closes"} {
 		t.Run(flaw, func(t *testing.T) {
-			tier.Sample(t, i)
 			t.Parallel()
 			Test(t, withVault("memory", flaw), *length)
 		})

@@ -145,7 +145,7 @@ func TestBlame(t *testing.T) {
 	scores := map[string]score{}
 	for seed := *blameFrom; seed < *blameFrom+*blameSeeds; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			tier.Sample(t, seed)
+			tier.SampleFew(t, seed)
 			c := newBlameCase(seed)
 			for view, text := range viewsOf(t, c.scenario) {
 				causes, named, s := causesIn(text), 0, scores[view]
@@ -173,6 +173,7 @@ func TestBlame(t *testing.T) {
 }
 
 func TestViewsNameTheLimitFirst(t *testing.T) {
+	tier.FullOnly(t)
 	needsEqualRuns(t)
 	views := viewsOf(t, "cluster MaxAppendEntries=1 net=20ms\nrun until leader; advance 1s; client rate=120 set=1; advance 3s\n")
 	for _, view := range []string{"cockpit", "slow", "report", "run"} {

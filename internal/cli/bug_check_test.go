@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestBugCheck(t *testing.T) {
@@ -40,6 +41,7 @@ func TestBugCheck(t *testing.T) {
 
 // A scenario with a wrong seed is like one for a changed raft.
 func TestBugCheckTriesOtherSeeds(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

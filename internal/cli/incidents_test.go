@@ -54,7 +54,7 @@ func TestViewsAgreeOnIncidents(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			views := summariesOf(t, c.scenario)
 			for _, want := range c.want {
 				pattern := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(want), "#", `[\d,.]+`))

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 )
@@ -32,6 +33,7 @@ func sameInWindows(t *testing.T, lines ...string) {
 }
 
 func TestMomentsOfLongRecording(t *testing.T) {
+	tier.FullOnly(t)
 	t.Chdir(filepath.Dir(windowtest.Save(t, scenariotest.Lines(t, windowtest.Faults))))
 	sameInWindows(t, "tree run.rsc", "tree run.rsc exec@7 --moves", "tree run.rsc exec@700 --json", "tree run.rsc election@1", "tree run.rsc --up n2:2/40",
 		"tree run.rsc --at 20s", "tree run.rsc --to -5s", "logs run.rsc --views --at 12.5s", "logs run.rsc --json --at 30s",

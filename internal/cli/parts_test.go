@@ -64,14 +64,25 @@ advance 15s
 `,
 }
 
+// quickScenario is the one of borderScenarios that the quick tier runs. It is the cheapest.
+const quickScenario = "flapping"
+
 // eachRun calls do with runs under faults, and a size of windows that makes each one long.
 func eachRun(t *testing.T, do func(t *testing.T, run *replay.Timeline, size int)) {
 	needsEqualRuns(t)
 	for name, lines := range borderScenarios {
-		t.Run(name, func(t *testing.T) { do(t, scenariotest.Lines(t, lines), 1500) })
+		t.Run(name, func(t *testing.T) {
+			tier.QuickIf(t, name == quickScenario)
+			do(t, scenariotest.Lines(t, lines), 1500)
+		})
 	}
+	t.Run("random", func(t *testing.T) { eachRandomRun(t, do) })
+}
+
+func eachRandomRun(t *testing.T, do func(t *testing.T, run *replay.Timeline, size int)) {
+	tier.FullOnly(t)
 	var trials []random.Trial
-	length := time.Duration(tier.Size(2)) * time.Minute
+	length := 2 * time.Minute
 	if *long {
 		length *= 4
 	}
@@ -158,6 +169,9 @@ func TestReportInParts(t *testing.T) {
 				lines = append(lines, "report --force "+all[len(all)/3].Name())
 			}
 		}
+		if !tier.Full() {
+			lines = lines[:min(len(lines), 2)] // the whole run, and a write
+		}
 		whole := printed(t, lines, path)
 		windowtest.Tiny(t, size)
 		for i, page := range printed(t, lines, path) {
@@ -171,16 +185,23 @@ var roughInDiff = regexp.MustCompile(`(?s)\A[^\n]* p50 .*?\n\n((p50 and p99|no a
 
 func TestDiffInParts(t *testing.T) {
 	needsEqualRuns(t)
-	save := func(lines string) string { return windowtest.Save(t, scenariotest.Lines(t, lines)) }
-	a := save(windowtest.Faults)
-	for name, b := range map[string]string{
-		"the same":            a,
-		"while it is cut off": save(strings.Replace(windowtest.Faults, "advance 4s\nheal", "advance 200ms\nheal", 1)),
-		"early":               save(strings.Replace(windowtest.Faults, "crash n1", "crash n2\nrestart n2\ncrash n1", 1)),
-		"at the end":          save(windowtest.Faults + "write leader set x 1 wait\n"),
-		"a short run":         save("run until leader\n"),
+	const faults = windowtest.Faults
+	quick := borderScenarios[quickScenario]
+	for name, pair := range map[string]struct{ a, b string }{
+		quickScenario:         {quick, strings.Replace(quick, "advance 30s", "advance 10s", 1)},
+		"the same":            {faults, faults},
+		"while it is cut off": {faults, strings.Replace(faults, "advance 4s\nheal", "advance 200ms\nheal", 1)},
+		"early":               {faults, strings.Replace(faults, "crash n1", "crash n2\nrestart n2\ncrash n1", 1)},
+		"at the end":          {faults, faults + "write leader set x 1 wait\n"},
+		"a short run":         {faults, "run until leader\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.QuickIf(t, name == quickScenario)
+			a := windowtest.Save(t, scenariotest.Lines(t, pair.a))
+			b := a
+			if pair.b != pair.a {
+				b = windowtest.Save(t, scenariotest.Lines(t, pair.b))
+			}
 			lines := []string{"diff", "diff --json"}
 			whole := printed(t, lines, a, b)
 			windowtest.Tiny(t, 1500)
@@ -195,6 +216,7 @@ func TestSummaryOfRunInParts(t *testing.T) {
 	needsEqualRuns(t)
 	for name, lines := range borderScenarios {
 		t.Run(name, func(t *testing.T) {
+			tier.QuickIf(t, name == quickScenario)
 			summary := func() string {
 				_, out, errs := call(t.Context(), lines, "run", "-")
 				_, summary, ok := strings.Cut(out, "\n= client 1: ")
@@ -227,6 +249,7 @@ func samePrints(t *testing.T, lines string, size int) (whole string) {
 }
 
 func TestPrintInParts(t *testing.T) {
+	tier.FullOnly(t) // TestWritesThatAreLostMuchLater compares the same commands in a shorter run
 	needsEqualRuns(t)
 	if whole := samePrints(t, windowtest.Faults, 5000); strings.Count(whole, "checked against its state hash") != 2 {
 		t.Error("the data is not known")
@@ -265,6 +288,7 @@ func TestWritesThatAreLostMuchLater(t *testing.T) {
 		"a backup":  {"restore from=n2\n", true},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.QuickIf(t, name == "all nodes")
 			scenario := beforeWipe + c.wipe + "advance 3s\n"
 			t.Chdir(t.TempDir())
 			if status, _, errs := call(t.Context(), scenario, "run", "--record", "run.rsc", "-"); status == statusInput {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 )
@@ -86,6 +87,9 @@ func TestStreamsAreTheSameInTinyWindows(t *testing.T) {
 		{line: "events --filter state:COMPACTED", has: "entry#"},
 		{line: "logs --server-logs DIR --from 3s", has: "entering leader state"},
 		{line: "export --to ndjson -o - --from 9s --to 10s", has: `"kind":"node"`},
+	}
+	if !tier.Full() {
+		lines = lines[:3] // without an index, to build it, and to use it
 	}
 	for i, c := range lines {
 		if lines[i].want = allOutput(t, path, c.line); !strings.Contains(lines[i].want, c.has) {

@@ -27,7 +27,7 @@ func TestTextsStayApart(t *testing.T) {
 	}
 	for i, name := range names {
 		t.Run(name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			t.Parallel()
 			checkPictures(t, scenariotest.Run(t, name))
 		})

@@ -180,7 +180,7 @@ func checkAnswers(t *testing.T, whole *replay.Timeline, size int, r *rand.Rand) 
 		t.Fatal(err)
 	}
 	d.compare("the end", ofMoment(whole.View()), ofMoment(end))
-	for range 12 {
+	for range tier.Size(12) {
 		at := sm.Time(r.Int64N(int64(whole.Now())))
 		if r.IntN(2) == 0 {
 			at = whole.At(r.IntN(whole.Events())).Now()
@@ -240,11 +240,12 @@ func TestWindowsAnswerAsTheWholeRun(t *testing.T) {
 }
 
 func TestWindowsAnswerAsTheWholeRunUnderRandomFaults(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	length := time.Duration(tier.Size(16)) * time.Minute
+	const length = 16 * time.Minute
 	err := random.Run(t.Context(), 1, length, random.Options{Runs: true}, func(trial random.Trial) {
 		t.Run(fmt.Sprint(trial.Number), func(t *testing.T) {
 			checkAnswers(t, trial.Run, max(100, trial.Events/40), rand.New(rand.NewPCG(uint64(trial.Number), 0)))
@@ -264,10 +265,10 @@ func TestWindowsAnswerAsTheWholeRunInEachScenario(t *testing.T) {
 	for i, path := range golden.Scenarios(t) {
 		name, isBug := filepath.Base(path), filepath.Base(filepath.Dir(path)) == "findings"
 		isStuck := isBug && strings.HasPrefix(name, "stuck-")
-		if !tier.Has(i) && !isStuck {
-			continue
-		}
 		t.Run(name, func(t *testing.T) {
+			if name != "stuck-follower.txt" {
+				tier.SampleFew(t, i-2) // the first scenarios are long
+			}
 			text, err := os.ReadFile(path)
 			if err != nil {
 				t.Fatal(err)

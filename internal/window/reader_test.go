@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -134,11 +135,14 @@ func TestOldRecordingIsIndexedOnceAndNeverChanged(t *testing.T) {
 		"cut":     func(b []byte) []byte { return b[:len(b)/2] },
 		"empty":   func([]byte) []byte { return nil },
 	} {
-		rewrite(t, cached[0], damage)
-		_, first := open(t, path)
-		if _, second := open(t, path); first || !second {
-			t.Errorf("a %s index is used: %v, and its replacement: %v", name, first, second)
-		}
+		t.Run(name, func(t *testing.T) {
+			tier.QuickIf(t, name == "flipped")
+			rewrite(t, cached[0], damage)
+			_, first := open(t, path)
+			if _, second := open(t, path); first || !second {
+				t.Errorf("a %s index is used: %v, and its replacement: %v", name, first, second)
+			}
+		})
 	}
 
 	other := windowtest.Save(t, scenariotest.Lines(t, "cluster seed=9\nrun until leader\nclient rate=60 set=1\nadvance 12s"))
@@ -166,6 +170,7 @@ func TestRecordingHasItsIndex(t *testing.T) {
 		"wrong events":    {func(b []byte) []byte { return flipIn(b, int(index[0].Offset/2)) }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.QuickIf(t, name == "a crash")
 			path := filepath.Join(t.TempDir(), "run.rsc")
 			if err := os.WriteFile(path, c.damage(contents(t, original)), 0o600); err != nil {
 				t.Fatal(err)
@@ -195,7 +200,7 @@ func TestScanAndEventsGiveEachEventOnce(t *testing.T) {
 	grown := windowtest.Roll(t, whole, tiny, nil)
 	indexed, _ := open(t, windowtest.Save(t, grown.Newest()))
 	r := rand.New(rand.NewPCG(1, 2))
-	for i, run := range slices.Repeat([]*window.Run{grown, indexed.Run()}, 4) {
+	for i, run := range slices.Repeat([]*window.Run{grown, indexed.Run()}, 1+tier.Size(3)) {
 		from, to := 0, whole.Events()
 		if i >= 2 {
 			from, to = r.IntN(to/2), to-r.IntN(to/2)
@@ -230,6 +235,7 @@ func TestScanAndEventsGiveEachEventOnce(t *testing.T) {
 }
 
 func TestWindowsOfRealServers(t *testing.T) {
+	tier.FullOnly(t)
 	paths := servertest.Record(t, servertest.Options{Tell: true, TrailingLogs: 200}, func(c *servertest.Cluster) {
 		busy := func() {
 			for range 12 {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -98,6 +99,7 @@ func TestClientComparesAndSets(t *testing.T) {
 
 // Clients continue while nodes are down.
 func TestClientOutlivesNodes(t *testing.T) {
+	tier.FullOnly(t)
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		w.do("client rate=50 set=1") // there was never a leader, so it uses n1
 		w.do("advance 100ms")

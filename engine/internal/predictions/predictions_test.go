@@ -56,7 +56,7 @@ func TestRaftDoesWhatIsPredicted(t *testing.T) {
 	slices.Sort(seeds)
 	for i, seed := range slices.Compact(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			defer runtime.GC()
 			dir, err := os.MkdirTemp(datadir.Base(), "predictions") // snapshots are slow on a disk
 			must(t, err)

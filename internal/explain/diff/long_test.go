@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 )
 
 func TestLongListsSayWhatTheyLeaveOut(t *testing.T) {
+	tier.FullOnly(t)
 	defer func(n int) { listedMax = n }(listedMax)
 	listedMax = 200
 	const shared = leads + "client rate=20 set=1\nadvance 15s\n"

@@ -42,7 +42,7 @@ func TestDamage(t *testing.T) {
 			missed = append(missed, bug)
 		}
 		t.Run(c.Name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			file, err := grammar.ParseFile(bug, strings.NewReader(expand(t, explanation.ReplaceAllString(string(c.Data), ""))))
 			if err != nil {
 				t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -59,6 +60,7 @@ run until violation write-commits ; expect violation`
 
 // TestStallWithoutMechanism takes the evidence of its bug from a run in which the cluster stalls. The stall must then be new.
 func TestStallWithoutMechanism(t *testing.T) {
+	tier.FullOnly(t)
 	tests := []struct {
 		bug, name, rule string
 		scenario        string // if it is not the bug's own

@@ -41,7 +41,7 @@ func TestComing(t *testing.T) {
 	for i, path := range golden.Scenarios(t) {
 		name := strings.TrimSuffix(filepath.Base(path), ".txt")
 		t.Run(name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i-2) // the first scenarios are long
 			t.Parallel()
 			r := runOnce(t, path)
 			if r.err != nil {

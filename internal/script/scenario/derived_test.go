@@ -63,7 +63,7 @@ func TestDerivedState(t *testing.T) {
 	})
 	for i, path := range paths {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			t.Parallel()
 			compared := map[string]int{"scenarios": 1}
 			limit := *momentsMax

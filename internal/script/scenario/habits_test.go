@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -84,6 +85,7 @@ func TestExpiriesRepeat(t *testing.T) {
 
 // The liveness rules only judge a cluster whose network has healed.
 func TestLivenessSeesAnExpiry(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	for _, fault := range []string{"cut n2|n3", "drop n2>n3"} {
 		const hang = "; hold disk n1; set x 1; run 2m; expect "

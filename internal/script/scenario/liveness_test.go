@@ -87,7 +87,7 @@ func TestLiveness(t *testing.T) {
 		{"disks slower than elections", "cluster seed=7 disk=3s", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			t.Parallel()
 			_, v, err := runText(t, c.text+"\nadvance 50s", Options{})
 			if err != nil {

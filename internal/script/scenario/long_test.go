@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 )
@@ -41,6 +42,7 @@ print log
 `
 
 func TestTranscriptOfLongRun(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

@@ -82,11 +82,12 @@ func (s *story) ask() {
 // TestMemberStories runs random scenarios with membership changes. All runs must be equal and break
 // no rule.
 func TestMemberStories(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
 	done, refused := 0, 0
-	for n := range tier.Size(*stories) {
+	for n := range *stories {
 		seed := uint64(*firstStory + n)
 		cluster, lines, err := newMemberStory(seed)
 		if err != nil {

@@ -97,7 +97,7 @@ func forest(v replay.View) string {
 func TestRecordingsAreTheRun(t *testing.T) {
 	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework record those
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.SampleFew(t, i-2) // the first scenarios are long
 			t.Parallel()
 			if race.Enabled {
 				t.Skip("a scenario's expectations hold only without the race detector")

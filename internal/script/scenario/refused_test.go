@@ -30,7 +30,7 @@ func TestDerivedRefusals(t *testing.T) {
 	}
 	for seed := range 24 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			tier.Sample(t, seed)
+			tier.SampleFew(t, seed)
 			s, err := engine.Start(enginetest.Cluster(t, fmt.Sprint("cluster disk-mode=pipelined seed=", seed)), engine.SessionOptions{})
 			if err != nil {
 				t.Fatal(err)

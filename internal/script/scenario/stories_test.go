@@ -158,17 +158,23 @@ func (s *story) cut() {
 
 // TestStories runs random scenarios. All runs must be equal, break no rule, and end with equal
 // nodes.
-func TestStories(t *testing.T) { testStories(t, *stories, storyOptions) }
+func TestStories(t *testing.T) {
+	tier.FullOnly(t)
+	testStories(t, *stories, storyOptions)
+}
 
 // TestSnapshotStories is TestStories with many snapshots.
-func TestSnapshotStories(t *testing.T) { testStories(t, (*stories+2)/3, snapshotOptions) }
+func TestSnapshotStories(t *testing.T) {
+	tier.FullOnly(t)
+	testStories(t, (*stories+2)/3, snapshotOptions)
+}
 
 func testStories(t *testing.T, stories int, clusters []string) {
 	t.Helper()
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	for n := range tier.Size(stories) {
+	for n := range stories {
 		seed := uint64(*firstStory + n)
 		text := newStory(seed, clusters)
 		f, err := grammar.ParseFile(fmt.Sprintf("story-%d", seed), strings.NewReader(text))

@@ -32,7 +32,7 @@ var (
 func TestRandomRuns(t *testing.T) {
 	for seed := range *runs {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			tier.Sample(t, int(seed))
+			tier.SampleFew(t, int(seed))
 			m := &mischief{rand: rand.New(rand.NewPCG(seed, 0)), tell: seed%2 == 0, gaps: seed%3 == 0, told: map[string]string{}}
 			options := servertest.Options{TrailingLogs: *trailing, Record: record.Options{Logger: hclog.NewNullLogger(), Describe: func(b []byte) string { return string(b) }}}
 			paths := servertest.Record(t, options, m.run)
