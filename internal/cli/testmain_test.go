@@ -49,6 +49,9 @@ func TestMain(m *testing.M) {
 	// Under nohup, processes ignore SIGHUP, and so do those that the tests start. Notify
 	// undoes this.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+	if signal.Ignored(os.Interrupt) { // the same goes for a background job of a script
+		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+	}
 	// The parallel tests mostly wait for a screen to settle. With one for each core, two cores would be idle for half of the time.
 	flag.Set("test.parallel", strconv.Itoa(max(5, runtime.GOMAXPROCS(0))))
 	tier.RelaxGC()
