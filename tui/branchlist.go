@@ -1,16 +1,14 @@
 package tui
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"strings"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/diff"
-	"raftscope/internal/save"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -18,67 +16,61 @@ import (
 // listBranches opens the list of branches.
 func (m *Model) listBranches() {
 	m.pace.on = false
-	parting := func(number int) string { return m.scene.Alias.In(m.branches.parting(m.branch, number)) }
-	m.display.dialogs.open(dialog.NewBranches(m.branches.rows(m.branch, m.src.Name, m.queue.commanding()), parting))
-}
-
-const seeAll = "To list all differences, type :save run.rsc all, and compare the files with raftscope diff --json."
-
-// compare shows what differs between a branch and the current one.
-func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
-	return m.whenIdle(func() tea.Cmd {
-		a, b, err := m.branches.pair(m.branch, c.Number)
-		if m.message.fail(err) {
-			return nil
-		}
-		return m.showDiff(c, a.named(), b.named(), misfitsOf(a, b), then)
-	})
-}
-
-// showDiff compares two runs in the background. The misfits come first, because they say how far the figures compare.
-func (m *Model) showDiff(c command.Diff, left, right diff.Run, misfits []string, then func() tea.Cmd) tea.Cmd {
-	width, text := m.display.size.W-4, ""
-	for _, line := range misfits {
-		text += human.Indent("", line, max(width, 40))
-	}
-	if text != "" {
-		text += "\n"
-	}
-	return m.do(job{cmd: c, task: func(ctx context.Context) finish {
-		d, err := diff.Of(ctx, left, right)
+	parting := func(number int) string {
+		c, err := m.dbg.Compare(number)
 		if err != nil {
-			return followedBy(err, then)
+			return "This is the only branch. To start another one, go back with [ and act there, or undo with u."
 		}
-		text += strings.TrimRight(d.Text(width, human.Advice(seeAll)), "\n")
-		return followedBy(nil, func() tea.Cmd {
-			m.display.dialogs.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
-			return then()
+		return m.scene.Alias.In(diff.Parting(c.Old, c.New, c.Shared))
+	}
+	m.display.dialogs.open(dialog.NewBranches(m.branchRows(nil, 0), parting))
+}
+
+// branchRows returns the rows for the descendants of a branch, each before its own children.
+func (m *Model) branchRows(below *debugger.Branch, depth int) (rows []dialog.Branch) {
+	for _, b := range m.dbg.Children(below) {
+		rows = append(rows, dialog.Branch{
+			Number: b.Number, Depth: depth, Here: b == m.Branch,
+			Began: human.Rounded(b.Began, 3), Until: human.Rounded(b.End().Now(), 3),
+			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writes.of(b.End(), diff.Writes),
+			Unsaved: slices.Contains(m.unsaved(), b) || b.NewMarks > 0 || len(b.Notes.Without(m.dbg.SavedNotes...)) > 0,
 		})
-	}})
+		rows = append(rows, m.branchRows(b, depth+1)...)
+	}
+	return rows
+}
+
+// branchName returns the current branch as the header of a screen shows it. It is empty if there is only one.
+func branchName(d *debugger.Debugger, width int) string {
+	switch n := len(d.Branches); {
+	case n == 1:
+		return ""
+	case d.Branches[n-1].Number == n && width >= widthCount:
+		return fmt.Sprintf("branch %d of %d", d.Current.Number, n)
+	}
+	return fmt.Sprintf("branch %d", d.Current.Number)
 }
 
 // branchCommand goes to the end of a branch, or drops it.
 func (m *Model) branchCommand(c command.Branch, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
-		b, err := m.branches.find(c.Number)
-		switch {
-		case m.message.fail(err):
+		b, err := m.dbg.Branch(c.Number)
+		if m.message.fail(err) {
 			return nil
-		case !c.Drop:
-			b.moment = moment{end: true} // its past is mostly the one that the user has just seen
+		}
+		if !c.Drop {
+			b.Moment = debugger.Moment{End: true} // its past is mostly the one that the user has just seen
 			m.switchTo(b)
 			return then()
-		case len(m.branches.all) == 1:
-			m.message.fail(errors.New("this is the only branch, so it cannot be dropped"))
-			return nil
-		case b == m.branch:
-			m.switchTo(m.branches.relative(b))
 		}
-		m.branches.drop(b)
+		dropped, err := m.dbg.Drop(b)
+		if m.message.fail(err) {
+			return nil
+		}
+		m.followBranch()
 		m.scene.Touch()
-		dropped := save.Inventory{Branches: []int{b.number}, Notes: b.notes.Without(m.branches.allNotes()...)}
 		if d, ok := m.display.dialogs.top().(*dialog.Branches); ok {
-			d.Set(m.branches.rows(m.branch, m.src.Name, m.queue.commanding()))
+			d.Set(m.branchRows(nil, 0))
 			if len(dropped.Notes) > 0 { // the list shows no notes, and would cover a message
 				m.display.dialogs.showText("dropped", human.Indent("", dropped.String(), max(m.display.size.W-4, 40)))
 			}

@@ -7,30 +7,20 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/base/source/listing"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
 )
 
-// Verbs that only exist while the cockpit shows a bug.
-const (
-	verbAdvice keys.Verb = "advice"
-	verbToBug  keys.Verb = "to the bug"
-)
-
-var bugKeys = keys.Map{Name: "raftscope bug", Bindings: []keys.Binding{
-	{Verb: verbAdvice, Keys: []string{"a"}, Short: "what to do", Help: "say what causes the bug, and how to notice, repair and avoid it"},
-	{Verb: verbToBug, Keys: []string{"!"}, Short: "to the bug", Help: "return to one step before the damage"},
-}}
-
 // bugPlace is where the scenario of a bug does its damage.
 type bugPlace struct {
-	branch *branch // nil until the scenario has come that far
-	pages  int     // that have run by then
+	branch *debugger.Branch // nil until the scenario has come that far
+	pages  int              // that have run by then
 	finding.Step
 	culprit *finding.Culprit // nil if the run does not reach it
 }
@@ -46,7 +36,7 @@ func (m *Model) seekBug() tea.Cmd {
 		case m.message.fail(err):
 			return nil
 		case ok:
-			m.bug, m.savedAt = bugPlace{branch: m.branch, pages: ran, Step: step}, m.run.Events()
+			m.bug, m.SavedAt = bugPlace{branch: m.Branch, pages: ran, Step: step}, m.Run.Events()
 			if culprit, err := m.src.Bug.CulpritIn(step); !m.message.fail(err) {
 				m.bug.culprit = &culprit
 			}
@@ -63,15 +53,13 @@ func (m *Model) seekBug() tea.Cmd {
 
 // showBug goes to one step before the damage.
 func (m *Model) showBug() tea.Cmd {
-	if !slices.Contains(m.branches.all, m.bug.branch) {
+	if !slices.Contains(m.dbg.Branches, m.bug.branch) {
 		m.message.say("no branch has the damage")
 		return nil
 	}
 	return m.whenIdle(func() tea.Cmd {
-		if m.branch != m.bug.branch {
-			m.switchTo(m.bug.branch)
-		}
-		m.moveTo(moment{events: m.bug.Before.Events()})
+		m.switchTo(m.bug.branch)
+		m.moveTo(debugger.Moment{Events: m.bug.Before.Events()})
 		m.display.view, m.subjects.trail = viewTree, nil
 		m.look()
 		return m.line(m.src.Bug.Show)
@@ -79,13 +67,12 @@ func (m *Model) showBug() tea.Cmd {
 }
 
 // offerCulprit lets the source view show the line at fault at the two moments around the damage, and the changes to raft.
-func (m *Model) offerCulprit() {
-	var culprit *finding.Culprit
-	if b := m.bugView(); b.before || b.after {
-		culprit = m.bug.culprit
+func (d *display) offerCulprit(b bugView, changes *listing.Diff) {
+	if !b.before && !b.after {
+		b.culprit = nil
 	}
-	if s := &m.scene; s.Culprit != culprit || s.Diff != m.src.Diff {
-		s.Culprit, s.Diff = culprit, m.src.Diff
+	if s := d.scene; s.Culprit != b.culprit || s.Diff != changes {
+		s.Culprit, s.Diff = b.culprit, changes
 		s.Touch()
 	}
 }
@@ -102,6 +89,7 @@ func (d *display) blame(on bool) {
 type bugView struct {
 	*finding.Exhibit
 	name          string
+	culprit       *finding.Culprit
 	source        bool      // the source view needs the room
 	size          grid.Rect // of the screen
 	seeking       bool      // the scenario is running toward the damage. A command of the user would change its way
@@ -116,31 +104,34 @@ func (m *Model) bugView() bugView {
 		return bugView{}
 	}
 	p, v := &m.bug, m.scene.View
-	b := bugView{Exhibit: m.src.Bug, name: m.src.Name, source: m.display.view == viewSource, size: m.display.size, seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.pace.on}
-	if b.found && m.branch == p.branch && len(m.walks) == 1 {
+	b := bugView{
+		Exhibit: m.src.Bug, name: m.src.Name, culprit: p.culprit, source: m.display.view == viewSource, size: m.display.size,
+		seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.pace.on,
+	}
+	if b.found && m.Branch == p.branch && len(m.walks) == 1 {
 		b.before = v.Events() == p.Before.Events() && v.Now() < p.After.Now()
-		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.moment.end)
+		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.Moment.End)
 	}
 	return b
 }
 
 // withKeys puts the keys for a bug before the other keys of the last row.
-func (b bugView) withKeys(others []keys.Binding) []keys.Binding {
-	advice, toBug := bugKeys.Bindings[0], bugKeys.Bindings[1]
+func (b bugView) withKeys(others []hint) []hint {
+	advice, toBug := hintFor("a"), hintFor("!")
 	if b.adviceShown() {
-		advice.Short = "cause, details"
+		advice.does = "cause, details"
 	}
-	run := binding(verbRun)
-	run.Short = "continue"
-	fault := binding(verbSource)
-	fault.Short = "line at fault"
+	run := hintFor("space")
+	run.does = "continue"
+	fault := hintFor("6")
+	fault.does = "line at fault"
 	switch {
 	case b.seeking:
-		return bindings(verbQuit)
+		return hints("q")
 	case b.before:
-		return append([]keys.Binding{binding(verbStep), advice, fault, run, bothWays}, bindings(verbFaults, verbWrite, verbQuit)...)
+		return append([]hint{hintFor("s"), advice, fault, run, bothWays}, hints("x w q")...)
 	case b.after:
-		return append([]keys.Binding{advice, fault, run, bothWays}, bindings(verbStep, verbFaults, verbWrite, verbQuit)...)
+		return append([]hint{advice, fault, run, bothWays}, hints("s x w q")...)
 	case b.found:
 		return slices.Insert(others, min(2, len(others)), toBug, advice)
 	}

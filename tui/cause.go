@@ -22,23 +22,23 @@ func because(v replay.View, cause replay.MachineView) string {
 }
 
 // showNewTerm makes the cause the subject if the event at position i is how a node enters a new term, and reports whether it is.
-func (m *Model) showNewTerm(i int) bool {
-	e := m.paging.part.Event(i)
-	if w := m.paging.part.Machine(e.Machine); w != nil && w.Kind().Model() != catalog.Node && w.Kind().Model() != catalog.Meta {
+func (d *display) showNewTerm(i int) bool {
+	e := d.run().Event(i)
+	if w := d.run().Machine(e.Machine); w != nil && w.Kind().Model() != catalog.Node && w.Kind().Model() != catalog.Meta {
 		return false
 	}
-	cause := m.scene.View.Of(causeOf(m.paging.part, i, e.Node, []replay.Field{replay.FieldTerm}).Machine)
+	cause := d.scene.View.Of(causeOf(d.run(), i, e.Node, []replay.Field{replay.FieldTerm}).Machine)
 	if cause.Known() {
-		m.pick(cause.ID())
+		d.pick(cause.ID())
 	}
 	return cause.Known()
 }
 
 // showNewTermAt is showNewTerm for all events in the instant that ends at a moment.
-func (m *Model) showNewTermAt(events int) {
-	from, _ := narrate.Bounds(m.paging.part, events-1)
+func (d *display) showNewTermAt(events int) {
+	from, _ := narrate.Bounds(d.run(), events-1)
 	for i := from; i < events; i++ {
-		if e := m.paging.part.Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrTerm && m.showNewTerm(i) {
+		if e := d.run().Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrTerm && d.showNewTerm(i) {
 			return
 		}
 	}

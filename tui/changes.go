@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
@@ -89,11 +90,10 @@ func (m *Model) selectedChanged() {
 
 // fieldChanged runs the command changed.
 func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
-	m.search.stop()
 	if !m.goToChange(target{node: c.Node, field: c.Field}) {
 		return nil
 	}
-	return pager{m}.then(then)
+	return m.whenLoaded(then)
 }
 
 // goToChange moves the cursor after the last change of a target, and says what changed. It returns
@@ -103,17 +103,17 @@ func (m *Model) goToChange(of target) bool {
 	if m.changed.holds(&m.display) && m.changed.of == of {
 		v = v.Timeline().At(m.changed.From)
 	}
-	return of.goBack(m, v)
+	return m.goToChangeIn(of, v)
 }
 
-// goBack is goToChange for the last change in a view.
-func (of target) goBack(m *Model, v replay.View) bool {
+// goToChangeIn is goToChange for the last change in a view.
+func (m *Model) goToChangeIn(of target, v replay.View) bool {
 	t := v.Timeline()
 	c, text, ok := of.lastChange(v)
 	switch term := keyframe.Of(t).Forgotten(v.Events(), of.node, of.index); {
 	case !ok && term > 0: // a keyframe has the last change of everything else
 		entry := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: of.node, Term: term, Index: of.index}
-		pager{m}.visit(func(ctx context.Context) (replay.View, error) {
+		m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {
 			pinned, _, err := window.With(ctx, v, entry)
 			if err != nil {
 				return pinned, err
@@ -123,17 +123,19 @@ func (of target) goBack(m *Model, v replay.View) bool {
 				return pinned, window.ErrStale
 			}
 			return window.RunOf(t).At(ctx, c.Event+1)
-		}, func() { of.goBack(m, m.scene.View) })
+		}, func() { m.goToChangeIn(of, m.scene.View) }))
 		return true
 	case !ok:
-		m.take(none(-1, "change of "+m.scene.Alias.In(text)))
+		m.take(debugger.None(-1, "change of "+m.scene.Alias.In(text)))
 		return false
 	case c.Event+1 < window.Own(t):
-		whole, before := m.whole(), v.Events()
-		pager{m}.visit(func(ctx context.Context) (replay.View, error) { return with(ctx, of.machine)(whole.At(ctx, c.Event+1)) }, func() {
-			part := m.paging.part
-			of.goBack(m, part.At(min(before, part.EndOfInstant(c.Event))))
-		})
+		whole, before := m.Whole(), v.Events()
+		m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {
+			return debugger.WithMachine(ctx, of.machine)(whole.At(ctx, c.Event+1))
+		}, func() {
+			part := m.dbg.Window.Part
+			m.goToChangeIn(of, part.At(min(before, part.EndOfInstant(c.Event))))
+		}))
 		return true
 	}
 	events, cause := c.Event+1, replay.MachineView{}
@@ -145,15 +147,15 @@ func (of target) goBack(m *Model, v replay.View) bool {
 			text += because(t.At(events), cause)
 		}
 	}
-	m.take(m.cursor().jumpBack(events))
+	m.take(m.cursor().JumpBack(events))
 	m.look()
 	switch node := pane.SelectNode(m.scene.View, of.node); {
 	case c.Of != nil:
 		m.scene.Choose(pane.Select{Machine: c.Of.ID()})
 	case of.field != "" && cause.Known():
-		m.pick(cause.ID())
+		m.display.pick(cause.ID())
 	case of.field != "": // what the node has done lately says more than an unrelated write
-		m.pick(node.Machine)
+		m.display.pick(node.Machine)
 		m.scene.Choose(node)
 	default:
 		if cause.Known() && m.display.focus == regionCluster { // the cursor stays on the node
@@ -162,9 +164,9 @@ func (of target) goBack(m *Model, v replay.View) bool {
 		m.scene.Choose(node)
 	}
 	if of.machine != 0 && m.display.view == viewTree && m.display.focus == regionSubject && !m.subjects.roots {
-		m.showSelected()
+		m.display.showSelected()
 	}
-	m.changed = lastChange{c, m.paging.part, events, of, m.display.target()}
+	m.changed = lastChange{c, m.dbg.Window.Part, events, of, m.display.target()}
 	m.message.say(m.scene.Alias.In(text))
 	return true
 }

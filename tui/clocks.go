@@ -5,25 +5,17 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"
 )
 
 // This file shows where a joined run comes from: the time of day, the error of its clocks, and what is missing from it.
-
-const verbClocks keys.Verb = "clocks"
-
-// joinedKeys only work in a run that is joined from the recordings of real servers.
-var joinedKeys = keys.Map{Name: "real servers", Bindings: []keys.Binding{
-	{Verb: verbClocks, Keys: []string{"c"}, Short: "clocks", Help: "show the servers' files and clocks, what is missing, and the marks"},
-}}
 
 // The widths from which the header of a joined run has the time of day, and the date.
 const widthTimed, widthDated = 80, 120
 
 // joinedParts returns the first parts of the header, given the state of the run.
 func (st *status) joinedParts(state headerPart) (parts []headerPart) {
-	switch c, now := st.end.Calendar(), st.scene.View.Now(); {
+	switch c, now := st.Run.Calendar(), st.scene.View.Now(); {
 	case st.width >= widthDated:
 		parts = []headerPart{{c.Full(now) + " " + c.Zone(), theme.Ink}}
 	case st.width >= widthTimed:
@@ -40,7 +32,7 @@ func (st *status) joinedParts(state headerPart) (parts []headerPart) {
 
 // trustParts returns the parts of the header that say how far you can trust a joined run. Other runs have none.
 func (st *status) trustParts() (parts []headerPart) {
-	j := st.run.Join()
+	j := st.Part.Join()
 	if j == nil {
 		return nil
 	}

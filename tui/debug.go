@@ -9,31 +9,29 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/tui/internal/command"
+	"raftscope/internal/debugger"
 	"raftscope/tui/internal/pane/code"
 	"raftscope/tui/internal/peek"
 )
 
-// Debugger uses the terminal until the user quits it, or ctx ends.
-type Debugger func(ctx context.Context, in io.Reader, out io.Writer) error
-
-// debug opens the debugger at the line that the source view shows, or would show.
-func (m *Model) debug(c command.Debug, then func() tea.Cmd) tea.Cmd {
-	return m.whenIdle(func() tea.Cmd {
-		q := m.sourceQuestion()
+// debug opens Delve at the line that the source view shows, or would show.
+func (m *Model) debug(then func() tea.Cmd) tea.Cmd {
+	var delve debugger.Delve
+	return m.perform(job{label: "debug"}, func() (debugger.Task, error) {
+		q := m.changed.question(&m.display)
 		var chosen *peek.Place
 		if p, ok := m.display.panes.views[m.display.view].(*code.Pane); ok && m.scene.SourceIsCurrent() {
 			chosen = p.Chosen(&m.scene)
 		}
-		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
-			d, err := m.src.debugger(ctx, q, chosen)
-			return followedBy(err, func() tea.Cmd { return m.suspendFor(d, then) })
-		}})
-	})
+		return reading(func(ctx context.Context) (err error) {
+			delve, err = m.src.debugger(ctx, q, chosen)
+			return err
+		}), nil
+	}, func() tea.Cmd { return m.suspendFor(delve, then) })
 }
 
 // debugger returns the debugger for a place. If that is nil, it takes the first one that the question would show.
-func (s *Source) debugger(ctx context.Context, q peek.Question, at *peek.Place) (Debugger, error) {
+func (s *Source) debugger(ctx context.Context, q peek.Question, at *peek.Place) (debugger.Delve, error) {
 	if s.Debug == nil {
 		return nil, peek.ErrNoTarget
 	}
@@ -51,7 +49,7 @@ func (s *Source) debugger(ctx context.Context, q peek.Question, at *peek.Place) 
 }
 
 // suspendFor gives a debugger the terminal, and then returns to the screen.
-func (m *Model) suspendFor(d Debugger, then func() tea.Cmd) tea.Cmd {
+func (m *Model) suspendFor(d debugger.Delve, then func() tea.Cmd) tea.Cmd {
 	return tea.Exec(&foreground{run: func(in io.Reader, out io.Writer) error { return d(m.ctx, in, out) }}, func(err error) tea.Msg {
 		return resumeMsg(func() tea.Cmd {
 			switch {

@@ -1,9 +1,7 @@
 package tui
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -57,48 +55,6 @@ func (all dialogs) searching() bool {
 	return ok
 }
 
-// quit ends the cockpit. If something is not saved, it asks first.
-func (m *Model) quit() tea.Cmd {
-	if m.queue.busy && m.queue.job.task != nil { // a file may be half written
-		return m.whenIdle(m.quit)
-	}
-	unsaved, name, about := m.branches.unsaved(m.branch, m.queue.commanding()), m.src.fileName(), "This run is not saved."
-	if m.src.FromFiles { // the files give the same run again
-		unsaved = slices.DeleteFunc(unsaved, (*branch).onlyWatched)
-	}
-	switch {
-	case len(unsaved) == 0 && m.branches.notesUnsaved():
-		unsaved, about = m.branches.all, "Your notes are not saved."
-		if m.controller == nil {
-			name = "notes.rsc"
-		}
-	case len(unsaved) == 0:
-		unsaved = m.branches.those(func(b *branch) bool { return b.newMarks > 0 && m.src.Story != nil })
-		name, about = "story"+storyEnd, "Only a scenario keeps what you have marked."
-	case m.walk().IsLesson():
-		name, about = m.src.Lesson.Name+".rsc", "You only need to save this run if you hand it in."
-	case len(unsaved) > 1:
-		about = fmt.Sprintf("%d branches are not saved.", len(unsaved))
-	case len(m.branches.all) > 1:
-		about = fmt.Sprintf("Branch %d is not saved.", unsaved[0].number)
-	}
-	if m.quits = len(unsaved) == 0; !m.quits {
-		m.pace.on = false
-		story := strings.HasSuffix(name, storyEnd)
-		oneBranchEach := story || m.src.Redacted || m.walk().IsLesson() // homework is checked by the events of a file
-		c := m.branches.withUnusedName(command.Save{File: name, All: oneBranchEach && (len(unsaved) > 1 || unsaved[0] != m.branch)})
-		if !story && m.src.File != "" && m.controller == nil && len(m.branches.all) == 1 {
-			c.File = m.src.File
-		}
-		d := dialog.NewQuit(c, about)
-		if m.src.FromFiles {
-			d = d.Returning()
-		}
-		m.display.dialogs.open(d)
-	}
-	return nil
-}
-
 // prompt opens the prompt with the beginning of a command.
 func (m *Model) prompt(text string) { m.promptOr(text, "") }
 
@@ -113,7 +69,7 @@ func (m *Model) promptOr(text, rest string) {
 
 // parser returns the parser for lines that the user types.
 func (m *Model) parser() command.Parser {
-	p := m.display.files.parser(m.run)
+	p := m.display.files.parser(m.Run)
 	p.Roles = true
 	return p
 }
@@ -122,19 +78,19 @@ func (m *Model) parser() command.Parser {
 func (m *Model) completion() complete.Scope {
 	s := complete.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected}
 	for _, b := range m.scene.Breaks {
-		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Cond.String()})
+		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Label()})
 	}
 	for _, r := range m.activeRules(m.scene.View) {
 		s.Rules = append(s.Rules, complete.Number{N: r.N, Doc: r.Text})
 	}
 	s.Without = []string{"cluster"} // the cluster is already running
-	if m.canAct() != nil {
+	if m.dbg.CanAct() != nil {
 		s.Without = slices.DeleteFunc(clusterVerbs(), func(name string) bool { return m.display.files.view != nil && name == command.Recover{}.String() })
 	}
 	if m.display.derived() {
 		s.Without = append(s.Without, "run", "finish", "break", "watch", "enable", "disable", "delete", "print", "expect", "undo", "redo", "branch", "diff", "with", "share")
 	}
-	if m.onWallClock() {
+	if m.OnWallClock() {
 		s.Without = append(s.Without, notOfferedOnWallClock...)
 	}
 	if m.src.Lesson == nil {
@@ -151,4 +107,10 @@ func clusterVerbs() (out []string) {
 		}
 	}
 	return out
+}
+
+// help opens the help at a topic or a command.
+func (m *Model) help(about string) tea.Cmd {
+	m.display.dialogs.open(m.display.screen().help(&m.display, new(m.status()), about))
+	return nil
 }

@@ -21,14 +21,15 @@ import (
 // display is the screen: its size, its panes and dialogs, where the cursor is, and the last frame. It draws the scene
 // and a status, and knows nothing else about the run.
 type display struct {
-	scene  *pane.Scene
-	size   grid.Rect
-	view   view
-	focus  region
-	left   region      // where the cursor returns to from the explanation
-	tabbed pane.Select // what was selected when tab left the subject
-	zoom   bool
-	looked looked
+	scene    *pane.Scene
+	subjects *subjects // of the current branch
+	size     grid.Rect
+	view     view
+	focus    region
+	left     region      // where the cursor returns to from the explanation
+	tabbed   pane.Select // what was selected when tab left the subject
+	zoom     bool
+	looked   looked
 
 	presents bool // heartbeats take the place of most words
 	tabbing  bool // the last key has moved the cursor to another region
@@ -45,8 +46,8 @@ type display struct {
 	frame  frame
 }
 
-func newDisplay(s *pane.Scene, opt Options) display {
-	d := display{scene: s, view: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
+func newDisplay(s *pane.Scene, u *subjects, opt Options) display {
+	d := display{scene: s, subjects: u, view: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
 	if opt.ASCII {
 		d.frame.screen.ASCII = theme.ASCII
 	}
@@ -248,25 +249,4 @@ func (d *display) onBackground(dark bool) {
 	if d.theme == theme.Auto {
 		d.chooseTheme(theme.Auto)
 	}
-}
-
-// keyMaps returns all key maps, in the order of the help.
-func (d *display) keyMaps(st *status) []keys.Map {
-	maps := []keys.Map{timeKeys, actKeys}
-	if d.derived() {
-		maps = []keys.Map{storyKeys, timeKeys}
-	} else if st.wall {
-		maps = wallKeyMaps()
-	} else if d.run().Joined() {
-		maps = []keys.Map{joinedKeys, timeKeys}
-	} else if st.bug.Exhibit != nil {
-		maps = []keys.Map{bugKeys, timeKeys, actKeys}
-	}
-	if k := d.focused().Keys(); len(k.Bindings) > 0 {
-		maps = append(maps, *k)
-	}
-	if d.view == viewSource {
-		maps = append(maps, code.Keys)
-	}
-	return append(maps, pane.Motion, lookKeys)
 }

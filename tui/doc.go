@@ -1,11 +1,10 @@
-// Package tui is the cockpit, the interactive screen of raftscope. It shows a
-// replay.Timeline, live or recorded. A live run also has a Controller, which runs commands
-// in the cluster.
+// Package tui is the cockpit, the interactive screen of raftscope. It routes keys to a debugger.Debugger, and draws
+// what that has.
 //
-//	err := tui.Run(ctx, tui.Source{Timeline: t, Controller: c}, tui.Options{})
+//	err := tui.Run(ctx, tui.Source{Config: debugger.Config{Timeline: t, Process: p}}, tui.Options{})
 //
-// The cockpit keeps the cursor in time, the selection, the layout and the dialogs. All
-// facts about the run come from the Timeline. It does not import the engine.
+// The debugger owns the branches, the moment, the breakpoints and the notes. The cockpit keeps the selection, the layout,
+// the dialogs and the pace. All facts about the run come from its replay.Timeline.
 //
 // Events are not sent to the cockpit. While something is running, it takes a new View of
 // the Timeline for every frame, at most each 33 ms. Otherwise it sleeps. So a fast cluster

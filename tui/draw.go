@@ -9,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/window"
@@ -21,12 +22,12 @@ import (
 // drawPicture draws what a view shows, and writes it to a file in the background.
 func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 	c.View = cmp.Or(c.View, m.display.view.drawn())
-	picture, name, err := m.display.picture(c.View, cmp.Or(m.last.Recording, m.src.Name), m.seed(m.src.Seed))
+	picture, name, err := m.display.picture(c.View, cmp.Or(m.Report.Recording, m.src.Name), m.Seed(m.src.Seed))
 	if m.message.fail(err) {
 		return nil
 	}
 	if c.File == "" && !c.Force {
-		name = unusedName(name, nil)
+		name = debugger.UnusedName(name, nil)
 	}
 	c.File = cmp.Or(c.File, name)
 	m.message.say("drawing " + c.File)
@@ -50,7 +51,7 @@ func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 // drawnText says what came of drawing a picture.
 func drawnText(c command.Draw, warning string, err error) (string, error) {
 	if c.Force = true; errors.Is(err, fs.ErrExist) {
-		return "", errExists(c.File, c)
+		return "", debugger.Exists(c.File, c.String())
 	}
 	text := fmt.Sprintf("the picture of the %s is in %s", c.View, c.File)
 	if warning != "" {

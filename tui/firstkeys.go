@@ -26,7 +26,7 @@ var mainKeys = []keys.Binding{
 var displaced = map[string][]string{
 	storyKeys.Name: {"s", "f", "space", "i"},
 	wallKeys.Name:  {"s", "f", "space", "e"},
-	bugKeys.Name:   {"f", "L", "X"},
+	bugMode:        {"f", "L", "X"},
 }
 
 // mouseActions explains the mouse. It is not among the KeyMaps, because no key has these names.
@@ -42,7 +42,7 @@ var mouseActions = keys.Map{Name: "mouse", Bindings: []keys.Binding{
 func firstKeys(maps []keys.Map) keys.Map {
 	var first keys.Map
 	mode := maps[0]
-	if mode.Name != timeKeys.Name {
+	if mode.Name != timeKeys.name {
 		first.Bindings = slices.Clone(mode.Bindings)
 	}
 	for _, b := range mainKeys {

@@ -1,7 +1,9 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -30,7 +32,7 @@ func (d *display) drawMessage(c grid.Canvas, st *status) {
 // keySpan is the position of a key in the last row.
 type keySpan struct {
 	from, to int
-	verb     keys.Verb
+	key      string // that a click presses
 }
 
 // drawKeys draws the last row: the keys that make sense now, the most likely one first.
@@ -38,34 +40,34 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 	w, _ := c.Size()
 	d.frame.keys = d.frame.keys[:0]
 	if top := d.dialogs.top(); top != nil {
-		d.drawBindings(c, top.Keys().Bindings, w)
+		d.drawHints(c, hintsOf(top.Keys().Bindings), w)
 		return
 	}
-	all := st.screen.likelyKeys(st)
-	help := binding(verbHelp)
-	end := w - bindingWidth(help) - 1
-	d.drawBindings(c, d.withInspector(all, st, end-2), end-2)
-	d.drawBinding(c, end, help)
+	all := d.screen().likelyKeys(d, st)
+	help := hintFor("?")
+	end := w - hintWidth(help) - 1
+	d.drawHints(c, d.withInspector(all, st, end-2), end-2)
+	d.drawHint(c, end, help)
 }
 
 // withInspector adds the keys of the explanation if it has the cursor. If it is hidden, the key that shows it takes the last place
 // before column end.
-func (d *display) withInspector(all []keys.Binding, st *status, end int) []keys.Binding {
-	inspect := binding(verbExplain)
+func (d *display) withInspector(all []hint, st *status, end int) []hint {
+	inspect := hintFor("i")
 	if d.focus == regionExplain {
-		inspect.Short = "back"
-		return slices.Insert(all, 0, keys.Binding{Keys: []string{"j k"}, Short: "scroll"}, inspect)
+		inspect.does = "back"
+		return slices.Insert(all, 0, hint{"j k", "scroll"}, inspect)
 	}
 	const widthOffer = 80 // a narrower row only has room for the main keys
 	if !d.layout.explain.Empty() || d.size.W < widthOffer || d.scene.Selected == 0 || d.onFiles() || d.derived() || st.pace.on || st.stage.Walk.IsLesson() {
 		return all
 	}
-	at, x := 0, 1+bindingWidth(inspect)
+	at, x := 0, 1+hintWidth(inspect)
 	for ; at < len(all); at++ {
-		if all[at].Short == bothWays.Short && x+bindingWidth(all[at])+3 > end {
-			all[at].Short = bothWaysShort
+		if all[at].does == bothWays.does && x+hintWidth(all[at])+3 > end {
+			all[at].does = bothWaysShort
 		}
-		if x += bindingWidth(all[at]) + 3; x > end {
+		if x += hintWidth(all[at]) + 3; x > end {
 			break
 		}
 	}
@@ -74,185 +76,185 @@ func (d *display) withInspector(all []keys.Binding, st *status, end int) []keys.
 
 // These stand for two keys each, which go back and forward.
 var (
-	bothWays = keys.Binding{Verb: verbBack, Keys: []string{"[ ]"}, Short: "back, forward"}
-	turnPage = keys.Binding{Verb: verbEarlier, Keys: []string{"{ }"}, Short: "pages"}
-	paceKeys = keys.Binding{Verb: verbFaster, Keys: []string{"+ -"}, Short: "pace"}
+	bothWays = hint{"[ ]", "back, forward"}
+	turnPage = hint{"{ }", "pages"}
+	paceKeys = hint{"+ -", "pace"}
 )
 
 // bothWaysShort leaves room for the inspector's key in 80 columns.
 const bothWaysShort = "back/forward"
 
-// finishPlan is what the key of verbFinish does on the pages of a truncation.
-var finishPlan = keys.Binding{Verb: verbFinish, Keys: []string{"f"}, Short: "go straight to the truncation"}
+// finishPlan is what f does on the pages of a truncation.
+var finishPlan = hint{"f", "go straight to the truncation"}
 
 // likelyKeys returns the keys for the last row of a run.
-func (st *status) likelyKeys() []keys.Binding {
-	run := binding(verbRun)
+func (st *status) likelyKeys() []hint {
+	run := hintFor("space")
 	w := st.stage.Walk
 	switch {
-	case st.wall && st.now:
+	case st.Wall && st.Present:
 		return likelyWallKeys()
 	case st.pace.playing() && w.IsPlan():
-		run.Short = "skip ahead"
-		return []keys.Binding{run, finishPlan, bothWays}
+		run.does = "skip ahead"
+		return []hint{run, finishPlan, bothWays}
 	case st.pace.playing():
-		run.Short = "skip to the end"
-		return []keys.Binding{run, bothWays}
+		run.does = "skip to the end"
+		return []hint{run, bothWays}
 	case st.pace.on:
-		run.Short = "stop"
+		run.does = "stop"
 		all := append(st.withNextLesson(nil), run)
 		switch {
 		case !st.pace.live:
 			all = append(all, bothWays, paceKeys)
 		case st.load.exists():
-			all = append(all, binding(verbFaults), paceKeys, binding(verbLoad), bothWays)
+			all = append(all, hintFor("x"), paceKeys, hintFor("L"), bothWays)
 		case st.scene.View.NewestLeader() == "":
-			all = append(all, bothWays, binding(verbPresent), binding(verbFaults), paceKeys)
+			all = append(all, bothWays, hintFor("P"), hintFor("x"), paceKeys)
 		default:
-			all = append(all, bothWays, binding(verbWrite), binding(verbFaults), paceKeys)
+			all = append(all, bothWays, hintFor("w"), hintFor("x"), paceKeys)
 		}
-		return append(all, bindings(verbFocus, verbPrompt)...)
+		return append(all, hints("tab :")...)
 	case st.stage.Walk.IsLesson():
 		return st.lessonKeys()
-	case w != nil && st.live && !(w.Over() && st.moment.end):
-		run.Short = "continue"
-		all := []keys.Binding{run}
+	case w != nil && st.Live && !(w.Over() && st.Moment.End):
+		run.does = "continue"
+		all := []hint{run}
 		if w.IsPlan() {
 			all = append(all, finishPlan)
 		} else if w.Progress().Ran > 0 {
 			all = append(all, turnPage)
 		}
-		return append(append(all, bothWays), bindings(verbStep, verbWrite, verbFaults, verbFocus, verbPrompt)...)
-	case !st.now:
-		run.Short = "play"
-		all := append(make([]keys.Binding, 0, 16), bothWays, run)
-		if st.cluster {
-			all = append(all, binding(verbEnd))
+		return append(append(all, bothWays), hints("s w x tab :")...)
+	case !st.Present:
+		run.does = "play"
+		all := append(make([]hint, 0, 16), bothWays, run)
+		if st.Cluster {
+			all = append(all, hintFor("end"))
 		}
-		if st.run.Joined() {
-			all = append(all, joinedKeys.Bindings...)
+		if st.Part.Joined() {
+			all = append(all, hintFor("c"))
 		}
-		all = append(st.withBranches(all), binding(verbNotable), binding(verbSearch))
+		all = append(st.withBranches(all), hintFor("e"), hintFor("/"))
 		if st.canAct {
-			all = append(all, binding(verbWrite), binding(verbFaults))
+			all = append(all, hintFor("w"), hintFor("x"))
 		}
-		return append(all, binding(verbFocus), binding(verbChanged))
+		return append(all, hintFor("tab"), hintFor("<"))
 	}
-	all := []keys.Binding{binding(verbStep), run, binding(verbWrite)}
+	all := []hint{hintFor("s"), run, hintFor("w")}
 	switch w := st.scene.View.Machine(st.scene.Subject); {
 	case w.Known() && w.Open():
-		all = slices.Insert(all, 1, binding(verbFinish))
+		all = slices.Insert(all, 1, hintFor("f"))
 	case !st.awaits && st.scene.View.NewestLeader() != "": // nothing to follow
 		all[0], all[2] = all[2], all[0]
 	}
 	if st.planned {
-		all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbRun })
+		all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "space" })
 	}
-	if all = append(all, binding(verbFaults)); st.load.exists() || st.scene.View.Calls() == 0 {
-		all = append(all, binding(verbLoad))
+	if all = append(all, hintFor("x")); st.load.exists() || st.scene.View.Calls() == 0 {
+		all = append(all, hintFor("L"))
 	}
 	all = append(st.withBranches(all), bothWays)
-	return append(all, bindings(verbFocus, verbPrompt, verbUndo)...)
+	return append(all, hints("tab : u")...)
 }
 
 // withBranches adds the key for the list of branches, if there are several.
-func (st *status) withBranches(all []keys.Binding) []keys.Binding {
+func (st *status) withBranches(all []hint) []hint {
 	if st.branch != "" {
-		return append(all, binding(verbBranches))
+		return append(all, hintFor("|"))
 	}
 	return all
 }
 
 // withNextLesson adds the key for the next lesson, at the end of one.
-func (st *status) withNextLesson(all []keys.Binding) []keys.Binding {
+func (st *status) withNextLesson(all []hint) []hint {
 	if st.stage.OffersNext() {
-		return append(all, keys.Binding{Verb: verbNextLesson, Keys: []string{"enter"}, Short: "next lesson"})
+		return append(all, hint{"enter", "next lesson"})
 	}
 	return all
 }
 
 // lessonKeys returns the keys for the last row in a lesson.
-func (st *status) lessonKeys() (all []keys.Binding) {
-	as := func(v keys.Verb, does string) keys.Binding {
-		b := binding(v)
-		b.Short = does
-		return b
-	}
+func (st *status) lessonKeys() (all []hint) {
 	w := st.stage.Walk
 	switch {
-	case !st.live || st.message.text == walk.ErrChanged.Error():
-		return bindings(verbAgain, verbQuit)
+	case !st.Live || st.message.text == walk.ErrChanged.Error():
+		return hints("r q")
 	case w.Hurrying() && st.busy:
-		return bindings(verbQuit)
+		return hints("q")
 	case st.stage.Answering():
-		all = append(walk.AnswerKeys(st.stage.Question()), as(verbFocus, "look around"))
+		all = append(hintsOf(walk.AnswerKeys(st.stage.Question())), hint{"tab", "look around"})
 	case st.stage.Question() != nil:
-		all = append(all, as(verbRun, "back to the question"), binding(verbFocus))
+		all = append(all, hint{"space", "back to the question"}, hintFor("tab"))
 	case st.stage.Task() != nil:
-		solution := keys.Binding{Verb: verbSolution, Keys: []string{":solution"}, Short: "(give up)"}
-		if all = bindings(verbWrite, verbFaults, verbRun); st.stage.Task().GoesBack {
-			all = bindings(verbUndo, verbBack, verbRun)
+		solution := hint{":solution", "(give up)"}
+		if all = hints("w x space"); st.stage.Task().GoesBack {
+			all = hints("u [ space")
 		}
-		return append(all, as(verbAgain, "again"), solution,
-			binding(verbStep), as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
+		return append(all, hint{"r", "again"}, solution,
+			hintFor("s"), hint{"}", "skip"}, hintFor("tab"), hintFor("W"))
 	case w.Stepwise():
-		all = append(all, as(verbRun, "next command"))
+		all = append(all, hint{"space", "next command"})
 	case st.stage.Ended():
-		quit := binding(verbQuit)
+		quit := hintFor("q")
 		if st.unsaved {
-			quit.Short = "save or quit"
+			quit.does = "save or quit"
 		}
-		return append(append(st.withNextLesson(all), quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)
+		return append(append(st.withNextLesson(all), quit), hints("w x space s W")...)
 	default:
-		all = append(all, as(verbRun, "continue"))
+		all = append(all, hint{"space", "continue"})
 	}
-	all = append(all, binding(verbWords))
+	all = append(all, hintFor("W"))
 	if w.Progress().Shown > 1 {
 		all = append(all, turnPage)
 	}
-	return append(all, bindings(verbQuit, verbAgain, verbWrite, verbFaults)...)
+	return append(all, hints("q r w x")...)
 }
 
-func bindings(verbs ...keys.Verb) []keys.Binding {
-	out := make([]keys.Binding, 0, len(verbs)+2) // with room for two more
-	for _, v := range verbs {
-		out = append(out, binding(v))
-	}
-	return out
-}
-
-// drawBindings draws as many keys as fit before column end.
-func (d *display) drawBindings(c grid.Canvas, all []keys.Binding, end int) {
+// drawHints draws as many keys as fit before column end.
+func (d *display) drawHints(c grid.Canvas, all []hint, end int) {
 	x := 1
 	for _, b := range all {
-		if b.Short == "" {
+		if b.does == "" {
 			continue
 		}
-		if x+bindingWidth(b) > end {
+		if x+hintWidth(b) > end {
 			return
 		}
-		x = d.drawBinding(c, x, b) + 3
+		x = d.drawHint(c, x, b) + 3
 	}
 }
 
-func bindingWidth(b keys.Binding) int { return grid.Width(b.Keys[0]) + 1 + grid.Width(b.Short) }
+func hintWidth(b hint) int { return grid.Width(b.key) + 1 + grid.Width(b.does) }
 
-func (d *display) drawBinding(c grid.Canvas, x int, b keys.Binding) int {
+func (d *display) drawHint(c grid.Canvas, x int, b hint) int {
 	from := x
-	x = c.Text(x, 0, theme.Strong, b.Keys[0])
-	x = c.Text(x+1, 0, theme.Soft, b.Short)
-	d.frame.keys = append(d.frame.keys, keySpan{from, x, b.Verb})
+	x = c.Text(x, 0, theme.Strong, b.key)
+	x = c.Text(x+1, 0, theme.Soft, b.does)
+	d.frame.keys = append(d.frame.keys, keySpan{from, x, firstWord(b.key)})
 	return x
 }
 
-// binding returns the binding of one of the cockpit's verbs.
-func binding(v keys.Verb) keys.Binding {
-	for _, m := range globalKeys() {
-		for _, b := range m.Bindings {
-			if b.Verb == v {
-				return b
-			}
-		}
+// hint is a key in the last row. Without words, it is left out.
+type hint struct{ key, does string }
+
+// hintFor returns the usual hint for a key.
+func hintFor(name string) hint {
+	return hint{name, cmp.Or(runKey(name), lookUp(name, joinedKeys, bugKeys)).short}
+}
+
+// hints is hintFor for keys with blanks between them.
+func hints(names string) []hint {
+	all := make([]hint, 0, 16) // with room for the whole row
+	for name := range strings.SplitSeq(names, " ") {
+		all = append(all, hintFor(name))
 	}
-	return keys.Binding{}
+	return all
+}
+
+// hintsOf returns the hints for the keys of a dialog or a page.
+func hintsOf(bindings []keys.Binding) (all []hint) {
+	for _, b := range bindings {
+		all = append(all, hint{b.Keys[0], b.Short})
+	}
+	return all
 }

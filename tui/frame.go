@@ -105,7 +105,7 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 	for _, y := range l.rules {
 		c.Fill(0, y, d.size.W, theme.Line, theme.Shaft)
 	}
-	st.screen.draw(c, st, sheet)
+	d.screen().draw(d, c, st, sheet)
 	d.drawLegend(c)
 	d.drawMessage(c, st)
 	if len(d.dialogs) > 0 {

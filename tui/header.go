@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
@@ -40,11 +41,11 @@ const commandMax = 24
 
 // drawHeader draws the first row: the time, what the run is doing, and the views.
 func (d *display) drawHeader(c grid.Canvas, st *status) {
-	first, parts := st.screen.header(st)
+	first, parts := d.screen().header(d, st)
 	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
 	trust := st.trustParts()
-	if st.run.Joined() {
+	if st.Part.Joined() {
 		for _, part := range append(st.joinedParts(st.state())[1:], trust...) {
 			needed += 2 + grid.Width(part.text)
 		}
@@ -86,7 +87,7 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 // time returns the time of the moment on the screen.
 func (st *status) time() string {
 	fast := st.pace.on && (st.pace.speed.Factor >= 1 || st.pace.speed == fullSpeed)
-	if fast || st.scene.Traffic != nil && st.scene.Mode != pane.History && (st.wall || st.loading.Following) { // more digits would be a blur
+	if fast || st.scene.Traffic != nil && st.scene.Mode != pane.History && (st.Wall || st.loading.Following) { // more digits would be a blur
 		return timeline.End(st.scene.View)
 	}
 	return seconds(st.scene.View.Now())
@@ -100,13 +101,13 @@ func seconds(at sm.Time) string { return human.Micros(max(0, at)) + " s" }
 // headerParts returns the state of the run first, then problems, then the rest.
 func (st *status) headerParts() []headerPart {
 	parts := []headerPart{st.state()}
-	if st.run.Derived() {
+	if st.Part.Derived() {
 		parts = st.derivedParts(parts[0])
-	} else if st.run.Joined() {
+	} else if st.Part.Joined() {
 		parts = st.joinedParts(parts[0])
 	}
 	switch {
-	case !st.run.WallClock(), parts[0].text == wallClock:
+	case !st.Part.WallClock(), parts[0].text == wallClock:
 	case parts[0].text == atRest:
 		parts[0].text = "recorded on the " + wallClock
 	default:
@@ -126,7 +127,7 @@ func (st *status) headerParts() []headerPart {
 	}
 	parts = append(parts, st.trustParts()...)
 	switch {
-	case st.last.recorded():
+	case st.last.Recorded():
 		parts = append(parts, headerPart{"recording to " + grid.Clean(filepath.Base(st.last.Recording)), theme.Soft})
 	case st.name != "":
 		parts = append(parts, headerPart{grid.Clean(filepath.Base(st.name)), theme.Soft})
@@ -138,7 +139,7 @@ func (st *status) headerParts() []headerPart {
 }
 
 // showsSeed reports whether the last part of the header is the seed.
-func (st *status) showsSeed() bool { return st.cluster && !st.wall }
+func (st *status) showsSeed() bool { return st.Cluster && !st.Wall }
 
 // state says what the run is doing.
 func (st *status) state() headerPart {
@@ -153,9 +154,9 @@ func (st *status) state() headerPart {
 		return headerPart{" PAST ", theme.Past}
 	case st.last.Dead != nil:
 		return headerPart{"the cluster's process has died", theme.Strong}
-	case st.wall:
+	case st.Wall:
 		return headerPart{wallClock, theme.Ink}
-	case st.cluster:
+	case st.Cluster:
 		return headerPart{"paused", theme.Ink}
 	case l.Awaited != "":
 		return headerPart{"recording, waiting for " + l.Awaited, theme.Strong}
@@ -163,9 +164,9 @@ func (st *status) state() headerPart {
 		return headerPart{"recording, no news for " + grammar.FormatDuration(l.Stale.Truncate(time.Second)), theme.Strong}
 	case l.Following:
 		return headerPart{"recording, following", theme.Ink}
-	case !l.Done && l.Size > 0:
+	case st.Reading && l.Size > 0:
 		return headerPart{fmt.Sprintf("recording, reading %d%%", min(99, 100*l.Read/l.Size)), theme.Ink}
-	case !l.Done:
+	case st.Reading:
 		return headerPart{"recording, reading", theme.Ink}
 	}
 	return headerPart{atRest, theme.Ink}
@@ -173,8 +174,8 @@ func (st *status) state() headerPart {
 
 // problems returns what is wrong with the recording.
 func (st *status) problems() (out []string) {
-	var l Loading
-	if !st.cluster {
+	l := load.Progress{Complete: true}
+	if !st.Cluster {
 		l = st.loading
 	}
 	if st.last.Unrecorded != "" {
@@ -186,10 +187,10 @@ func (st *status) problems() (out []string) {
 	if l.Err != nil {
 		out = append(out, "reading stopped: "+oneLine(l.Err.Error()))
 	}
-	switch d := st.end.Damage(); {
+	switch d := st.Run.Damage(); {
 	case l.Damage.String() != "":
 		out = append(out, oneLine(l.Damage.String()))
-	case l.Done && !l.Complete && !l.Following:
+	case !st.Reading && !l.Complete && !l.Following:
 		out = append(out, "not closed properly")
 	case d.Events > 0:
 		out = append(out, human.Count(d.Events, "event")+" skipped")

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -45,7 +47,7 @@ type hits struct {
 
 // place is what the screen showed when a search began.
 type place struct {
-	moment   moment
+	moment   debugger.Moment
 	chosen   sm.ID
 	roots    bool
 	selected pane.Select
@@ -53,12 +55,16 @@ type place struct {
 }
 
 // hitsMsg asks for the next slice of a search.
-type hitsMsg struct{ of *hits }
+type hitsMsg struct {
+	of   *hits
+	part *replay.Timeline // that a scout has loaded, or nil
+	err  error            // of the scout
+}
 
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
 	s := &m.scene
-	m.hits = &hits{began: place{m.moment, m.subjects.chosen, m.subjects.roots, s.Selection(), s.Found}}
+	m.hits = &hits{began: place{m.Moment, m.subjects.chosen, m.subjects.roots, s.Selection(), s.Found}}
 	m.pace.on = false
 	about := func() string { return m.hits.about(m.src.Files != nil) }
 	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, about))
@@ -68,14 +74,14 @@ func (m *Model) openSearch() {
 // only goes back there.
 func (m *Model) searchFor(text string) tea.Cmd {
 	began := m.hits.began
-	m.moment, m.subjects.chosen, m.subjects.roots = began.moment, began.chosen, began.roots
+	m.Moment, m.subjects.chosen, m.subjects.roots = began.moment, began.chosen, began.roots
 	m.look()
-	if p := (pager{m}); p.waits() {
+	if m.paging.waits(m.neededSubject()) {
 		m.hits = &hits{began: began}
-		return p.then(func() tea.Cmd { return m.searchFor(text) })
+		return m.whenLoaded(func() tea.Cmd { return m.searchFor(text) })
 	}
 	m.scene.Choose(began.selected)
-	f, err := m.run.ParseFilter(text)
+	f, err := m.Run.ParseFilter(text)
 	m.hits = &hits{began: began}
 	var wrong *words.Error
 	if errors.As(err, &wrong) {
@@ -94,13 +100,13 @@ func (m *Model) searchFor(text string) tea.Cmd {
 func (m *Model) find(what pane.Find, then func() tea.Cmd) tea.Cmd {
 	m.scene.Found = what.Filter
 	m.scene.Touch()
-	m.hits = m.hits.again(m.paging.part, what)
-	if m.hits.then = then; m.whole().Long() {
+	m.hits = m.hits.again(m.dbg.Window.Part, what)
+	if m.hits.then = then; m.Whole().Long() {
 		m.hits.all = &pane.Matches{}
-		scanner{m}.countMatches()
-		scanner{m}.showMatches()
+		m.scans.count(&m.scene)
+		m.showMatches()
 	}
-	return m.onHits(hitsMsg{m.hits})
+	return m.onHits(hitsMsg{of: m.hits})
 }
 
 // next goes to the next hit of the search.
@@ -118,30 +124,33 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 	if h != m.hits {
 		return nil // there is a newer search
 	}
-	next := func() tea.Msg { return msg }
+	if msg.err != nil {
+		m.hits = &hits{began: h.began}
+		m.message.fail(fmt.Errorf("the search has stopped: %w", msg.err))
+		return nil
+	}
+	if msg.part != nil {
+		h.scouted = find.NewIndex(msg.part, h.index.Filter())
+	}
+	next := func() tea.Msg { return hitsMsg{of: h} }
 	found, until := false, find.Within(sliceTime, m.clock.Now)
 	if h.seeking {
 		var beyond bool
-		if found, beyond = h.seek(m.run.Events(), until); beyond {
-			filter := h.index.Filter()
-			h.scouted = nil
-			return pager{m}.scout(max(0, h.from+max(0, h.dir)), h.dir, func(t *replay.Timeline) tea.Cmd {
-				h.scouted = find.NewIndex(t, filter)
-				return m.onHits(msg)
-			})
+		if found, beyond = h.seek(m.Run.Events(), until); beyond {
+			return m.scans.scout(m.ctx, m.Whole(), h)
 		}
 	} else if h.all != nil || !h.index.Work(until) {
 		next = nil
 	}
 	if found {
-		pager{m}.show(h.index.Timeline())
+		m.dbg.Window.Show(h.index.Timeline())
 		m.goToEvent(h.at)
 		if m.display.view != viewEvents { // the others show what an event has caused at once
-			m.jump(m.paging.part.EndOfInstant(h.at))
+			m.jump(m.dbg.Window.Part.EndOfInstant(h.at))
 			m.look()
 		}
-		if m.display.view == viewEvents || !m.showNewTerm(h.at) {
-			m.showSelected()
+		if m.display.view == viewEvents || !m.display.showNewTerm(h.at) {
+			m.display.showSelected()
 		}
 	}
 	if !m.display.dialogs.searching() {
@@ -296,4 +305,27 @@ func nothingFound(f replay.Filter) string {
 		return fmt.Sprintf(`No write, message or event contains "%s".`, text.Text)
 	}
 	return fmt.Sprintf("No event matches %s.", f)
+}
+
+// setFilter shows only matching events, and searches for them. An empty filter shows all again.
+func (m *Model) setFilter(f replay.Filter) {
+	m.scene.Filter, m.scene.Found = f, f
+	m.hits = &hits{}
+	m.scene.Touch()
+	if !f.Empty() {
+		m.message.say("showing only " + f.String() + " (n next, N previous, esc ends)")
+	}
+}
+
+// sliceTime is the largest duration of a slice of a search, or of the work of a pane.
+const sliceTime = 8 * time.Millisecond
+
+// showMatches passes on what is counted of the filter's matches in a long run.
+func (m *Model) showMatches() {
+	all := m.scans.show(&m.scene)
+	if h := m.hits; h.index != nil && h.index.Filter().String() == all.Filter.String() {
+		if h.all = all; h.said == m.message.text && !m.display.dialogs.searching() {
+			h.tell(&m.message, m.src.Files != nil)
+		}
+	}
 }

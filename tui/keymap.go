@@ -1,148 +1,162 @@
 package tui
 
-import "raftscope/tui/internal/keys"
+import (
+	tea "charm.land/bubbletea/v2"
 
-// Verbs of the cockpit. Their keys work in every pane.
-const (
-	verbStep        keys.Verb = "step"
-	verbStepThis    keys.Verb = "step this"
-	verbFinish      keys.Verb = "finish"
-	verbRun         keys.Verb = "run"
-	verbFaster      keys.Verb = "faster"
-	verbSlower      keys.Verb = "slower"
-	verbBack        keys.Verb = "back"
-	verbForward     keys.Verb = "forward"
-	verbEarlier     keys.Verb = "earlier"
-	verbLater       keys.Verb = "later"
-	verbNotable     keys.Verb = "notable"
-	verbNotableBack keys.Verb = "previous notable"
-	verbChanged     keys.Verb = "changed"
-	verbGoTo        keys.Verb = "go to"
-	verbHome        keys.Verb = "home"
-	verbEnd         keys.Verb = "end"
-	verbWrite       keys.Verb = "write"
-	verbLoad        keys.Verb = "load"
-	verbFaults      keys.Verb = "faults"
-	verbTruncate    keys.Verb = "truncate"
-	verbHold        keys.Verb = "hold"
-	verbBreak       keys.Verb = "break"
-	verbBreaks      keys.Verb = "breakpoints"
-	verbUndo        keys.Verb = "undo"
-	verbRedo        keys.Verb = "redo"
-	verbBranches    keys.Verb = "branches"
-	verbMark        keys.Verb = "mark"
-	verbPrompt      keys.Verb = "prompt"
-	verbSearch      keys.Verb = "search"
-	verbNext        keys.Verb = "next"
-	verbPrevious    keys.Verb = "previous"
-	verbLeave       keys.Verb = "leave"
-	verbFocus       keys.Verb = "focus"
-	verbFocusBack   keys.Verb = "focus back"
-	verbZoom        keys.Verb = "zoom"
-	verbPresent     keys.Verb = "present"
-	verbExplain     keys.Verb = "explain"
-	verbLabels      keys.Verb = "labels"
-	verbTree        keys.Verb = "view 1"
-	verbLogs        keys.Verb = "view 2"
-	verbMessages    keys.Verb = "view 3"
-	verbTime        keys.Verb = "view 4"
-	verbEvents      keys.Verb = "view 5"
-	verbSource      keys.Verb = "view 6"
-	verbCopy        keys.Verb = "copy"
-	verbHelp        keys.Verb = "help"
-	verbWords       keys.Verb = "words"
-	verbAgain       keys.Verb = "again"
-	verbSolution    keys.Verb = "solution"
-	verbNextLesson  keys.Verb = "next lesson"
-	verbClose       keys.Verb = "close"
-	verbQuit        keys.Verb = "quit"
-	verbInterrupt   keys.Verb = "interrupt"
-	verbSuspend     keys.Verb = "suspend"
+	"raftscope/internal/debugger"
+	"raftscope/internal/grammar"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/faults"
 )
 
-// Verbs for notes.
-const (
-	verbNote         keys.Verb = "note"
-	verbNextNote     keys.Verb = "next note"
-	verbPreviousNote keys.Verb = "previous note"
+// The keys of a run. They work in every pane that has no use for them.
+var (
+	timeKeys, actKeys, lookKeys keyTable
+
+	rareKeys   keyTable // the help lists them last
+	joinedKeys keyTable // only in a run that is joined from the recordings of real servers
+	bugKeys    keyTable // only while the cockpit shows a bug
 )
 
-// timeKeys run the cluster, or move through the past.
-var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
-	{Verb: verbStep, Keys: []string{"s"}, Short: "step", Help: "step to the next change. In the past, only the view moves"},
-	{Verb: verbStepThis, Keys: []string{"S", ">"}, Help: "run until what is selected changes its state"},
-	{Verb: verbFinish, Keys: []string{"f"}, Short: "finish", Help: "run until what is selected has finished. After X: go straight to the truncation"},
-	{Verb: verbRun, Keys: []string{"space"}, Short: "run", Help: "run, or stop. In a scenario: continue to the next page"},
-	{Verb: verbFaster, Keys: []string{"+", "="}, Help: "run faster: more steps per second, then slow motion, real time (1x), faster, max"},
-	{Verb: verbSlower, Keys: []string{"-"}, Help: "run slower"},
-	{Verb: verbBack, Keys: []string{"["}, Short: "back", Help: "go back one step"},
-	{Verb: verbForward, Keys: []string{"]"}, Short: "forward", Help: "go forward one step, up to the present"},
-	{Verb: verbEarlier, Keys: []string{"{"}, Help: "go to the previous write or read, or to the previous page of a scenario"},
-	{Verb: verbLater, Keys: []string{"}"}, Help: "go to the next write or read, or to the next page of a scenario. In a lesson, it skips a question or a task"},
-	{Verb: verbNotable, Keys: []string{"e"}, Short: "next event that matters", Help: "go to the next event that matters: a new leader, a rejection, a truncation, an installed snapshot, an error, a crash, or slow writes in a long run. At the present, run until then"},
-	{Verb: verbNotableBack, Keys: []string{"E"}, Help: "go to the previous event that matters"},
-	{Verb: verbChanged, Keys: []string{"<"}, Short: "last change", Help: "go back to the last change of what is selected"},
-	{Verb: verbGoTo, Keys: []string{"t"}, Help: "go to a time (1.5s, on real servers 16:39:53) or an event (412)"},
-	{Verb: verbNote, Keys: []string{"M"}, Help: "put a note on this moment. :notes lists, edits and deletes them"},
-	{Verb: verbNextNote, Keys: []string{")"}, Help: "go to the next note"},
-	{Verb: verbPreviousNote, Keys: []string{"("}, Help: "go to the previous note"},
-	{Verb: verbHome, Keys: []string{"home"}, Help: "go to the beginning of the run"},
-	{Verb: verbEnd, Keys: []string{"end"}, Short: "present", Help: "return to the present, or go to the end of the recording"},
-}}
+const bugMode = "raftscope bug"
 
-// actKeys change the cluster. In the past, they start a branch.
-var actKeys = keys.Map{Name: "cluster", Bindings: []keys.Binding{
-	{Verb: verbWrite, Keys: []string{"w"}, Short: "write", Help: "write. Enter alone writes x = 1, then x = 2, and so on"},
-	{Verb: verbLoad, Keys: []string{"L"}, Short: "load", Help: "start, change or stop a steady load of writes, and run in real time"},
-	{Verb: verbFaults, Keys: []string{"x"}, Short: "faults", Help: "cause a fault on the selected node, message, disk write or request"},
-	{Verb: verbHold, Keys: []string{"H"}, Short: "hold", Help: "hold the selected operation, or release it"},
-	{Verb: verbTruncate, Keys: []string{"X"}, Short: "truncate", Help: "make the selected node truncate some entries, step by step"},
-	{Verb: verbBreak, Keys: []string{"b"}, Help: "set a breakpoint on operations like the selected one"},
-	{Verb: verbBreaks, Keys: []string{"B"}, Help: "list the breakpoints, to switch, delete or add them"},
-	{Verb: verbUndo, Keys: []string{"u"}, Short: "undo", Help: "undo the last command that changed the cluster. What followed stays as a branch"},
-	{Verb: verbRedo, Keys: []string{"U"}, Short: "redo", Help: "redo it"},
-	{Verb: verbBranches, Keys: []string{"|"}, Short: "branches", Help: "list the branches, to switch, compare or drop them. Acting in the past starts one"},
-	{Verb: verbMark, Keys: []string{"m"}, Help: "mark what you see as expected, for :save story.txt"},
-	{Verb: verbAgain, Keys: []string{"r"}, Short: "page again", Help: "in a scenario or a lesson: start the page again, as a new branch"},
-	{Verb: verbPrompt, Keys: []string{":"}, Short: "command", Help: "type any command, with completion"},
-}}
+// The tables are set by init, because one of their keys opens the help, which lists them.
+func init() {
+	timeKeys = keyTable{"time", []key{
+		{keys: "s", short: "step", is: moves | stopsClock, do: stepKey,
+			help: "step to the next change. In the past, only the view moves"},
+		{keys: "f", short: "finish", is: moves | stopsClock | onSelected | onRequest, do: finishKey,
+			help: "run until what is selected has finished. After X: go straight to the truncation"},
+		{keys: "space", short: "run", is: moves | stopsClock, do: (*Model).goOn,
+			help: "run, or stop. In a scenario: continue to the next page"},
+		{keys: "+ =", is: setsPace, do: just(func(m *Model) { m.changePace(1) }),
+			help: "run faster: more steps per second, then slow motion, real time (1x), faster, max"},
+		{keys: "-", is: setsPace, do: just(func(m *Model) { m.changePace(-1) }),
+			help: "run slower"},
+		{keys: "[", short: "back", is: moves, do: toward(-1, debugger.Cursor.Hop),
+			help: "go back one step"},
+		{keys: "]", short: "forward", is: moves, do: toward(1, debugger.Cursor.Hop),
+			help: "go forward one step, up to the present"},
+		{keys: "{", is: moves | seesWrites, do: with((*Model).turn, -1),
+			help: "go to the previous write or read, or to the previous page of a scenario"},
+		{keys: "}", is: moves | seesWrites, do: laterKey,
+			help: "go to the next write or read, or to the next page of a scenario. In a lesson, it skips a question or a task"},
+		{keys: "e", short: "next event that matters", is: moves | stopsClock, do: notableKey,
+			help: "go to the next event that matters: a new leader, a rejection, a truncation, an installed snapshot, an error, a crash, or slow writes in a long run. At the present, run until then"},
+		{keys: "E", is: moves, do: toward(-1, debugger.Cursor.ToNotable),
+			help: "go to the previous event that matters"},
+		{keys: "M", is: moves, do: prompts("note "),
+			help: "put a note on this moment. :notes lists, edits and deletes them"},
+		{keys: ")", is: moves, do: with((*Model).nextNote, 1),
+			help: "go to the next note"},
+		{keys: "(", is: moves, do: with((*Model).nextNote, -1),
+			help: "go to the previous note"},
+		{keys: "home", is: moves, do: just(func(m *Model) { m.moveTo(debugger.Moment{}) }),
+			help: "go to the beginning of the run"},
+		{keys: "end", short: "present", is: moves, do: just(func(m *Model) { m.moveTo(debugger.Moment{End: true}) }),
+			help: "return to the present, or go to the end of the recording"},
+	}}
+}
 
-// lookKeys change the view.
-var lookKeys = keys.Map{Name: "view", Bindings: []keys.Binding{
-	{Verb: verbTree, Keys: []string{"1"}, Help: "show the tree: what happened to a request, and how long it took"},
-	{Verb: verbLogs, Keys: []string{"2"}, Help: "show the logs"},
-	{Verb: verbMessages, Keys: []string{"3"}, Help: "show the messages"},
-	{Verb: verbTime, Keys: []string{"4"}, Help: "show where the time of the writes went"},
-	{Verb: verbEvents, Keys: []string{"5"}, Help: "show all events"},
-	{Verb: verbSource, Keys: []string{"6"}, Help: "show raft's source, stacks and variables for what is selected"},
-	{Verb: verbFocus, Keys: []string{"tab"}, Short: "next pane", Help: "move the cursor to the nodes, then down through the other panes"},
-	{Verb: verbFocusBack, Keys: []string{"shift+tab"}, Help: "the same, in the other direction"},
-	{Verb: verbLeave, Keys: []string{"backspace"}, Short: "back", Help: "go back to the previous subject. From the first one: list all requests, elections, truncations and so on"},
-	{Verb: verbExplain, Keys: []string{"i"}, Short: "inspect", Help: "move the cursor to the fields of what is selected, or back"},
-	{Verb: verbLabels, Keys: []string{"K"}, Help: "show the names to type, like append#94, or words again"},
-	{Verb: verbZoom, Keys: []string{"z"}, Help: "show only the subject, or everything again"},
-	{Verb: verbPresent, Keys: []string{"P"}, Short: "heartbeats", Help: "present to a class: show every timer and its heartbeats, and fewer words. Or stop that"},
-	{Verb: verbSearch, Keys: []string{"/"}, Short: "search", Help: "search for words, or for a condition like node:n2"},
-	{Verb: verbNext, Keys: []string{"n"}, Help: "go to the next hit"},
-	{Verb: verbPrevious, Keys: []string{"N"}, Help: "go to the previous hit"},
-	{Verb: verbCopy, Keys: []string{"y"}, Help: "copy the selection as text"},
-	{Verb: verbHelp, Keys: []string{"?", "f1"}, Short: "help", Help: "explain keys, signs and words"},
-	{Verb: verbWords, Keys: []string{"W"}, Short: "raft's words", Help: "explain raft's words: term, quorum, commit index and so on"},
-	{Verb: verbClose, Keys: []string{"esc"}, Help: "close a dialog, stop what is running, end a search, or return to the present"},
-	{Verb: verbQuit, Keys: []string{"q"}, Short: "quit", Help: "quit. Asks first if the run is not saved"},
-	{Verb: verbInterrupt, Keys: []string{"ctrl+c"}, Help: "stop what is running. If nothing is, quit"},
-	{Verb: verbSuspend, Keys: []string{"ctrl+z"}, Help: "suspend raftscope. Type fg to return"},
-}}
+func init() {
+	actKeys = keyTable{"cluster", []key{
+		{keys: "w", short: "write", is: acts, do: just(writeKey),
+			help: "write. Enter alone writes x = 1, then x = 2, and so on"},
+		{keys: "L", short: "load", is: acts, do: offers(loadKey),
+			help: "start, change or stop a steady load of writes, and run in real time"},
+		{keys: "x", short: "faults", is: acts | onRequest, do: offers(faultsKey),
+			help: "cause a fault on the selected node, message, disk write or request"},
+		{keys: "X", short: "truncate", is: acts, notOnWall: grammar.NotOnWallClock(grammar.Truncate{}), do: offers(func(m *Model) *dialog.Menu { return faults.Truncation(&m.scene) }),
+			help: "make the selected node truncate some entries, step by step"},
+		{keys: "b", is: usesCluster | onSelected | onRequest, notOnWall: errWallBreak, do: just(func(m *Model) { m.prompt(breakLike(m.scene.Machine())) }),
+			help: "set a breakpoint on operations like the selected one"},
+		{keys: "B", is: usesCluster, notOnWall: errWallBreak, do: just(func(m *Model) { m.display.dialogs.open(dialog.NewBreaks(m.scene.Breaks)) }),
+			help: "list the breakpoints, to switch, delete or add them"},
+		{keys: "u", short: "undo", is: usesCluster, notOnWall: errWallUndo, do: undoKey,
+			help: "undo the last command that changed the cluster. What followed stays as a branch"},
+		{keys: "U", short: "redo", is: usesCluster, notOnWall: errWallUndo, do: with((*Model).redo, nothing),
+			help: "redo it"},
+		{keys: "|", short: "branches", is: usesCluster, notOnWall: errWallUndo, do: just((*Model).listBranches),
+			help: "list the branches, to switch, compare or drop them. Acting in the past starts one"},
+		{keys: "r", short: "page again", is: usesCluster, notOnWall: errWallUndo, do: (*Model).again,
+			help: "in a scenario or a lesson: start the page again, as a new branch"},
+		{keys: ":", short: "command", do: prompts(""),
+			help: "type any command, with completion"},
+	}}
+}
 
-// globalKeys returns the key maps that work in every pane.
-func globalKeys() []*keys.Map { return []*keys.Map{&timeKeys, &actKeys, &lookKeys} }
+func init() {
+	lookKeys = keyTable{"view", []key{
+		{keys: "1", is: looks | needsNoRun, do: shows(viewTree),
+			help: "show the tree: what happened to a request, and how long it took"},
+		{keys: "2", is: looks | needsNoRun, do: shows(viewLogs),
+			help: "show the logs"},
+		{keys: "3", is: looks | needsNoRun, do: shows(viewMessages),
+			help: "show the messages"},
+		{keys: "4", is: looks | needsNoRun, do: shows(viewTime),
+			help: "show where the time of the writes went"},
+		{keys: "5", is: looks | needsNoRun, do: shows(viewEvents),
+			help: "show all events"},
+		{keys: "6", is: looks, do: shows(viewSource),
+			help: "show raft's source, stacks and variables for what is selected"},
+		{keys: "tab", short: "next pane", is: looks, do: focuses(1),
+			help: "move the cursor to the nodes, then down through the other panes"},
+		{keys: "shift+tab", is: looks, do: focuses(-1),
+			help: "the same, in the other direction"},
+		{keys: "backspace", short: "back", is: looks, do: just((*Model).back),
+			help: "go back to the previous subject. From the first one: list all requests, elections, truncations and so on"},
+		{keys: "i", short: "inspect", is: looks | onSelected, do: just(inspectKey),
+			help: "move the cursor to the fields of what is selected, or back"},
+		{keys: "P", short: "heartbeats", is: looks, do: just(func(m *Model) { m.display.presents = !m.display.presents }),
+			help: "present to a class: show every timer and its heartbeats, and fewer words. Or stop that"},
+		{keys: "/", short: "search", do: just((*Model).openSearch),
+			help: "search for words, or for a condition like node:n2"},
+		{keys: "n", do: with((*Model).next, 1),
+			help: "go to the next hit"},
+		{keys: "N", do: with((*Model).next, -1),
+			help: "go to the previous hit"},
+		{keys: "y", do: copyKey,
+			help: "copy the selection as text"},
+		{keys: "? f1", short: "help", is: needsNoRun, do: with((*Model).help, ""),
+			help: "explain keys, signs and words"},
+		{keys: "esc", do: just(closeKey),
+			help: "close a dialog, stop what is running, end a search, or return to the present"},
+		{keys: "q", short: "quit", is: needsNoRun | ends, do: (*Model).quit,
+			help: "quit. Asks first if the run is not saved"},
+		{keys: "ctrl+c", is: ends, do: interruptKey,
+			help: "stop what is running. If nothing is, quit"},
+		{keys: "ctrl+z", is: looks | needsNoRun, do: func(*Model) tea.Cmd { return tea.Suspend },
+			help: "suspend raftscope. Type fg to return"},
+	}}
+}
 
-// globalVerb returns the verb of a key that works in every pane.
-func globalVerb(key string) keys.Verb {
-	for _, m := range globalKeys() {
-		if v := m.Verb(key); v != "" {
-			return v
-		}
-	}
-	return ""
+func init() {
+	rareKeys = keyTable{"rarely needed", []key{
+		{keys: "S >", is: moves | stopsClock | onSelected | onRequest, do: goes(debugger.Cursor.StepSelected),
+			help: "run until what is selected changes its state"},
+		{keys: "<", short: "last change", is: moves | onSelected, do: just((*Model).selectedChanged),
+			help: "go back to the last change of what is selected"},
+		{keys: "t", is: moves, do: prompts("goto "),
+			help: "go to a time (1.5s, on real servers 16:39:53) or an event (412)"},
+		{keys: "H", short: "hold", is: usesCluster | onRequest, do: holdKey,
+			help: "hold the selected operation, or release it"},
+		{keys: "m", is: usesCluster | onSelected, notOnWall: errWallOnce, do: just(markKey),
+			help: "mark what you see as expected, for :save story.txt"},
+		{keys: "K", is: looks, do: just(func(m *Model) { m.showNames(!m.scene.Names) }),
+			help: "show the names to type, like append#94, or words again"},
+		{keys: "z", is: looks, do: just(zoomKey),
+			help: "show only the subject, or everything again"},
+		{keys: "W", short: "raft's words", is: needsNoRun, do: with((*Model).help, dialog.WordsPage),
+			help: "explain raft's words: term, quorum, commit index and so on"},
+	}}
+	joinedKeys = keyTable{"real servers", []key{
+		{keys: "c", short: "clocks", is: looks, do: just(func(m *Model) { m.display.showClocks() }),
+			help: "show the servers' files and clocks, what is missing, and the marks"},
+	}}
+	bugKeys = keyTable{bugMode, []key{
+		{keys: "a", short: "what to do", do: just(func(m *Model) { m.display.dialogs.open(m.bugView().advice()) }),
+			help: "say what causes the bug, and how to notice, repair and avoid it"},
+		{keys: "!", short: "to the bug", do: (*Model).showBug,
+			help: "return to one step before the damage"},
+	}}
 }

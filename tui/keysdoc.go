@@ -11,7 +11,7 @@ import (
 // KeyMaps returns all key maps of the cockpit: first the global ones, then those of each
 // pane.
 func KeyMaps() []keys.Map {
-	maps := []keys.Map{timeKeys, actKeys, lookKeys, pane.Motion}
+	maps := []keys.Map{timeKeys.doc(), actKeys.doc(), lookKeys.doc(), pane.Motion, rareKeys.doc()}
 	all := newPanes()
 	for _, p := range all.regions {
 		if p != nil && len(p.Keys().Bindings) > 0 {
@@ -23,7 +23,7 @@ func KeyMaps() []keys.Map {
 			maps = append(maps, *p.Keys())
 		}
 	}
-	return append(maps, code.Keys, filesKeys, joinedKeys, wallKeys, bugKeys)
+	return append(maps, code.Keys, filesKeys.doc(), joinedKeys.doc(), wallKeys, bugKeys.doc())
 }
 
 // keysWidth is the width of KeysText in columns.

@@ -10,6 +10,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
@@ -30,44 +31,43 @@ func (m *Model) line(text string) tea.Cmd {
 	if m.message.fail(err) {
 		return nil
 	}
-	reworded := m.parser().Rewords(text)
-	if reworded {
+	if m.parser().Rewords(text) {
 		m.message.say(resolve.Line(all))
 	}
-	var then func() tea.Cmd
-	if mayExpand := reworded || slices.ContainsFunc(all, grammar.DependsOnState); mayExpand && !strings.Contains(text, ";") && !m.queue.blocked() {
-		then = asOneAction(m)
-	}
-	return m.carryOut(command.WithBookmarks(all), m.atNow(), then)
+	return m.carryOut(typedAs(text, command.WithBookmarks(all)), m.AtPresent(), nothing)
 }
 
-// carryOut runs commands in order and, if all succeed, calls then, which may be nil. If now is set,
+// typedAs pairs the commands of a line with the words that they come from.
+func typedAs(line string, commands []command.Command) (all []debugger.Request) {
+	runes, spans, last := []rune(line), command.Split(line), -1
+	for _, c := range commands {
+		i := max(0, slices.IndexFunc(spans, func(s command.Span) bool { return c.Position().Column <= s.To }))
+		typed := strings.TrimSpace(string(runes[spans[i].From:spans[i].To]))
+		all, last = append(all, debugger.Request{Command: c, Typed: typed, Continues: i == last}), i
+	}
+	return all
+}
+
+// carryOut runs commands in order and, if all succeed, calls then. If now is set,
 // the commands are for the live cluster, even if the user looks at the past in the meantime.
-func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) tea.Cmd {
+func (m *Model) carryOut(all []debugger.Request, now bool, then func() tea.Cmd) tea.Cmd {
 	for rest := all; len(rest) > 0; {
-		all, c := rest, rest[0]
-		if p := (pager{m}); !now && p.waits() {
-			return p.then(func() tea.Cmd { return m.carryOut(all, m.atNow(), then) })
+		all, c := rest, rest[0].Command
+		if !now && m.paging.waits(m.neededSubject()) {
+			return m.whenLoaded(func() tea.Cmd { return m.carryOut(all, m.AtPresent(), then) })
 		}
 		rest = rest[1:]
 		if grammar.DependsOnState(c) && now && m.queue.busy { // the running command may change what it means
 			return m.do(job{idle: func() tea.Cmd { return m.carryOut(all, true, then) }})
 		}
-		standard, err := resolve.Command(m.momentFor(now), c)
+		standard, err := all[0].Resolve(m.momentFor(now))
 		if m.message.fail(err) {
 			return nil
 		}
-		if len(standard) > 1 || standard[0].String() != c.String() {
-			m.message.say(resolve.Line(standard))
-		}
-		if remark := grammar.Remark(standard[0]); remark != "" {
-			m.message.say(remark)
-		}
-		if c = standard[0]; len(standard) > 1 {
-			rest = append(standard[1:], rest...)
-		}
-		next := func() tea.Cmd { m.look(); return m.carryOut(rest, m.atNow(), then) }
-		if m.onWallClock() {
+		m.message.say(meaningOf(c, standard))
+		c, rest = standard[0].Command, slices.Concat(standard[1:], rest)
+		next := func() tea.Cmd { m.look(); return m.carryOut(rest, m.AtPresent(), then) }
+		if m.OnWallClock() {
 			if m.message.fail(commandNotOnWallClock(c, now)) {
 				return nil
 			}
@@ -78,12 +78,12 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			m.look()
 			if _, moves := c.(command.GoTo); moves {
-				now = m.atNow() && m.paging.far == nil
+				now = m.AtPresent() && m.paging.trip.Far == nil
 			}
 			continue
 		}
 		if m.display.derived() && !worksOnLogs(c) {
-			m.message.fail(errDerived)
+			m.message.fail(debugger.ErrDerived)
 			return nil
 		}
 		stay := m.staying(now, func() tea.Cmd { return m.carryOut(rest, now, then) }, len(rest))
@@ -100,7 +100,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 				return stay()
 			})
 		}
-		if e, ok := c.(grammar.Expect); ok && m.whole().Long() {
+		if e, ok := c.(grammar.Expect); ok && m.Whole().Long() {
 			return m.expectLater(e, m.momentFor(now), stay)
 		}
 		switch handled, ok := m.ask(c, m.momentFor(now)); {
@@ -109,24 +109,35 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		case handled:
 			return nil
 		}
-		return m.forCluster(c, all, rest, now, then)
+		return m.forCluster(standard[0], all, rest, now, then)
 	}
-	if then != nil {
-		return then()
-	}
-	return nil
+	return then()
 }
 
-// forCluster is carryOut for a command that needs the cluster, or its past. all is c as it was typed, and the rest.
-func (m *Model) forCluster(c grammar.Command, all, rest []command.Command, now bool, then func() tea.Cmd) tea.Cmd {
+// meaningOf returns what to say about the standard commands for another one, or "".
+func meaningOf(c command.Command, standard []debugger.Request) string {
+	var all []command.Command
+	for _, r := range standard {
+		all = append(all, r.Command)
+	}
+	if len(all) == 1 && all[0].String() == c.String() {
+		return grammar.Remark(c)
+	}
+	return cmp.Or(grammar.Remark(all[0]), resolve.Line(all))
+}
+
+// forCluster is carryOut for a command that needs the cluster, or its past. all is r as it was typed, and the rest.
+func (m *Model) forCluster(r debugger.Request, all, rest []debugger.Request, now bool, then func() tea.Cmd) tea.Cmd {
+	c := r.Command
+	next := func() tea.Cmd { m.look(); return m.carryOut(rest, m.AtPresent(), then) }
 	run, _ := c.(grammar.Run)
-	switch endless := run.Timeout == grammar.DefaultTimeout && !m.local.set.Active() && len(rest) == 0; {
+	switch endless := run.Timeout == grammar.DefaultTimeout && !m.dbg.Breakpoints.Active() && len(rest) == 0; {
 	case endless && !m.queue.blocked(): // as in other debuggers, it runs until the user stops it
 		m.message.say("no breakpoint is enabled. Press space to stop")
 		m.pace.on = false
 		return m.runOrStop()
 	case now:
-		after := func(Report) tea.Cmd {
+		after := func(debugger.Result) tea.Cmd {
 			m.look()
 			if m.queue.stopped && len(rest) > 0 {
 				return nil
@@ -136,22 +147,28 @@ func (m *Model) forCluster(c grammar.Command, all, rest []command.Command, now b
 		if goal, ok := c.(grammar.Truncate); ok && !goal.Plan {
 			return m.truncate(goal, after)
 		}
-		return m.do(job{cmd: c, after: after})
-	case !grammar.Waits(c) && !m.onlyLooks(c):
-		if m.message.fail(fitToMoment(all, m.scene.View, m.scene.End)) {
+		return m.do(job{Request: r, after: after})
+	case grammar.Waits(c):
+		return m.travel(m.dbg.Replay(c), next)
+	case debugger.IsAboutBreakpoints(c):
+		said, err := m.dbg.Breakpoints.Amend(r, m.scene.View)
+		if m.showBreaks(); m.message.fail(err) {
 			return nil
 		}
-		return m.here(func() tea.Cmd { return m.carryOut(all, true, then) })
+		m.message.say(said)
+		return next()
+	case m.message.fail(fitToMoment(all, m.scene.View, m.scene.End)):
+		return nil
 	}
-	return m.past(c, func() tea.Cmd { m.look(); return m.carryOut(rest, m.atNow(), then) })
+	return m.here(func() tea.Cmd { return m.carryOut(all, true, then) })
 }
 
 // staying returns a function that calls rest, which runs n commands, after work in the background. If the user has left the
 // branch or the moment of these commands by then, it does not.
 func (m *Model) staying(now bool, rest func() tea.Cmd, n int) func() tea.Cmd {
-	branch, moment := m.branch, m.moment
+	branch, moment := m.branch, m.Moment
 	return func() tea.Cmd {
-		if m.look(); n > 0 && (m.branch != branch || !now && m.moment != moment) {
+		if m.look(); n > 0 && (m.branch != branch || !now && m.Moment != moment) {
 			m.message.fail(errMoved)
 			return nil
 		}
@@ -183,7 +200,6 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 	case command.Pace:
 		m.pace.set(c)
 		m.message.say("pace: " + m.pace.about())
-		m.settings.keep(c)
 	case command.Labels:
 		m.showNames(c.Names)
 	case command.Branches:
@@ -194,7 +210,7 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 	case command.Zoom:
 		m.display.zoom = !m.display.zoom
 	case command.Help:
-		m.display.dialogs.open(m.screen().help(cmp.Or(c.About, dialog.CommandsPage)))
+		m.help(cmp.Or(c.About, dialog.CommandsPage))
 	default:
 		return false, false
 	}
@@ -207,13 +223,13 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 	case command.Quit:
 		return m.quit(), true
 	case command.Save:
-		return m.save(c, then), true
+		return m.save(debugger.SaveRequest{File: c.File, All: c.All, Force: c.Force}, then), true
 	case command.Notes:
-		return notebook{m}.command(c, then), true
+		return m.notesCommand(c, then), true
 	case command.Share:
-		return m.share(c, then), true
+		return m.share(then), true
 	case command.Debug:
-		return m.debug(c, then), true
+		return m.debug(then), true
 	case command.Undo:
 		return m.undo(c.N, then), true
 	case command.Redo:
@@ -221,9 +237,9 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 	case command.Branch:
 		return m.branchCommand(c, then), true
 	case command.Diff:
-		return m.compare(c, then), true
+		return m.compare(func() (debugger.Comparison, error) { return m.dbg.Compare(c.Number) }, then), true
 	case command.With:
-		return m.with(c, then), true
+		return m.with(c.Options, then), true
 	case command.Draw:
 		return m.drawPicture(c, then), true
 	case command.Again:
@@ -231,7 +247,7 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 	case command.Solution:
 		return m.solve(walk.SolveStepwise), true
 	case command.RunBack:
-		return m.runBack(c, then), true
+		return m.travel(m.cursor().Rewind(c.Cond), then), true
 	case command.Changed:
 		return m.fieldChanged(c, then), true
 	case command.Find:
@@ -254,27 +270,25 @@ func (m *Model) machineCommand(c command.Command) bool {
 			m.openSubject(id)
 		} else {
 			m.scene.Choose(pane.Select{Machine: id})
-			m.showSelected()
+			m.display.showSelected()
 		}
 	}
-	isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.paging.part) // another copy may be meant
-	if m.whole().Long() && (!w.Known() || isOldEntry) {
-		m.take(m.cursor().toMachine(which, show))
+	isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.dbg.Window.Part) // another copy may be meant
+	if m.Whole().Long() && (!w.Known() || isOldEntry) {
+		m.take(m.cursor().ToMachine(which, show))
 		return true
 	}
 	if !w.Known() {
-		if w = m.run.View().Find(which); !w.Known() {
-			m.message.fail(errNoMachine(which))
+		if w = m.Run.View().Find(which); !w.Known() {
+			m.message.fail(debugger.NoMachine(which))
 			return false
 		}
-		m.jump(ended(m.run, w.Machine))
+		m.jump(debugger.Ended(m.Run, w.Machine))
 		m.look()
 	}
 	show(w.ID())
 	return true
 }
-
-func errNoMachine(which cond.Ref) error { return fmt.Errorf("there is no %s", which) }
 
 // momentFor returns the moment that a command is about.
 func (m *Model) momentFor(now bool) replay.View {
@@ -288,10 +302,12 @@ func (m *Model) momentFor(now bool) replay.View {
 func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 	switch c := c.(type) {
 	case grammar.Cluster:
-		m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.branches.canFork(m.branch, m.end()) == nil)))
+		m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.dbg.CanFork(m.End()) == nil)))
 		return true, false
 	case command.Bookmark:
-		return true, notebook{m}.add(c.Text, v)
+		note, err := m.dbg.AddNote(c.Text, v)
+		m.message.say("noted at " + note.Clock(m.Run) + ". ( and ) go from note to note, and :notes lists them")
+		return true, !m.message.fail(err)
 	case grammar.Expect:
 		holds, saw, err := history.Expect(m.ctx, v, c.Cond)
 		return true, !m.message.fail(err) && m.expected(c, v, holds, saw, &m.message)
@@ -323,10 +339,10 @@ func (b *branch) expected(c grammar.Expect, v replay.View, holds bool, saw strin
 	switch {
 	case !holds:
 		g.fail(fmt.Errorf("%s: no, %s", c, saw))
-	case b.run.WallClock(): // no scenario can keep it
+	case b.Run.WallClock(): // no scenario can keep it
 		g.say(fmt.Sprintf("%s: yes, %s", c, saw))
 	default:
-		b.marks, b.newMarks = append(b.marks, Mark{Events: v.Events(), At: v.Now(), Cond: c.Cond}), b.newMarks+1
+		b.Expect(c.Cond, v)
 		g.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
 	}
 	return holds

@@ -7,8 +7,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )
@@ -25,17 +25,6 @@ const (
 	// writesPerRead is the mix of a load with reads.
 	writesPerRead = 4
 )
-
-// chooseLoad opens the menu for load.
-func (s runScreen) chooseLoad() {
-	if s.message.fail(s.canAct()) {
-		return
-	}
-	menu := loadMenu(s.clients.demand(s.scene.View).exists(), s.display.frame.nodes, s.run.App() != "")
-	menu.Notice = s.branches.notice(s.branch, s.scene.View)
-	s.pace.on = s.pace.on && s.pace.live // the moment stays while the user chooses
-	s.display.dialogs.open(menu)
-}
 
 // loadMenu returns the menu for a cluster. An app has no reads, and draws its own writes.
 func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
@@ -72,21 +61,21 @@ func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
 // setLoad replaces the clients in the background with another one, and runs in real time. With nil, it only stops them.
 func (m *Model) setLoad(c *grammar.Client) tea.Cmd {
 	replace := func() tea.Cmd {
-		var all []command.Command
-		if m.clients.demand(m.run.View()).exists() { // only known now: the cluster ran while the menu was open
-			all = append(all, grammar.ClientStop{})
+		var all []debugger.Request
+		if m.clients.demand(m.Run.View()).exists() { // only known now: the cluster ran while the menu was open
+			all = append(all, debugger.Request{Command: grammar.ClientStop{}})
 		}
 		if c == nil {
-			return m.carryOut(all, true, nil)
+			return m.carryOut(all, true, nothing)
 		}
-		return m.carryOut(append(all, *c), true, m.runInRealTime)
+		return m.carryOut(append(all, debugger.Request{Command: *c}), true, m.runInRealTime)
 	}
 	return m.here(func() tea.Cmd { return m.do(job{idle: replace}) })
 }
 
 // runInRealTime starts the clock. The settings keep the pace that the user has chosen.
 func (m *Model) runInRealTime() tea.Cmd {
-	if m.onWallClock() || m.queue.stopped {
+	if m.OnWallClock() || m.queue.stopped {
 		return nil
 	}
 	m.pace.speed = realTime

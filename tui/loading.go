@@ -31,11 +31,11 @@ func (m *Model) load() tea.Cmd {
 // onLoaded records how reading ended, and handles the keys that have waited.
 func (m *Model) onLoaded(msg loadedMsg) tea.Cmd {
 	if m.src.Loading != nil {
-		m.loading.Progress = m.src.Loading()
+		m.loading = m.src.Loading()
 	}
-	m.loading.Done = true
+	m.dbg.Reading = false
 	switch {
-	case msg.err != nil && m.ctx.Err() == nil && m.run.Events() == 0 && m.src.QuitIfEmpty:
+	case msg.err != nil && m.ctx.Err() == nil && m.Run.Events() == 0 && m.src.QuitIfEmpty:
 		m.quits = true
 	case msg.err != nil && m.ctx.Err() == nil:
 		m.loading.Err = msg.err
@@ -44,8 +44,8 @@ func (m *Model) onLoaded(msg loadedMsg) tea.Cmd {
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
 	m.scene.Touch()
-	investigation{m}.restoreRest()
-	investigation{m}.keep() // before the keys change it
+	m.restore()
+	m.keep() // before the keys change it
 	if !m.queue.opening {
 		return nil
 	}
@@ -65,27 +65,26 @@ func damaged(reasons []string) error {
 // findOpening moves a new recording to where it opens, unless the user has already moved. Server logs open at their findings.
 func (m *Model) findOpening() {
 	switch d := &m.display; {
-	case !m.opening || m.run.Events() == 0:
+	case m.Run.Events() == 0:
 	case m.src.OpenAt != nil && !d.derived():
-		if at := *m.src.OpenAt; m.loading.Done || m.run.Now() > at {
+		if at := *m.src.OpenAt; !m.dbg.Reading || m.Run.Now() > at {
 			m.opening = false
-			m.scene.End = m.run.View()
-			m.take(m.cursor().toTime(at))
+			m.take(m.cursor().ToTime(at))
 		}
 	case !d.derived():
-		t, final := m.cursor().opening()
-		if m.opening = !final; t.moves {
-			m.moment, m.placed = t.to, t.to
+		t, final := m.cursor().Opening()
+		if m.opening = !final; t.Moves {
+			m.Moment, m.placed = t.To, t.To
 		}
-		if t.pick != 0 {
-			m.pick(t.pick)
+		if t.Pick != 0 {
+			m.display.pick(t.Pick)
 		}
 		if !m.message.bad && m.src.Notice == "" {
-			m.message.say(t.say)
+			m.message.say(t.Say)
 		}
-	case m.loading.Done: // the most important finding can be the last one
+	case !m.dbg.Reading: // the most important finding can be the last one
 		files := d.onFiles()
-		logsScreen{runScreen{m}}.showFindings()
+		m.jump(d.showFindings(m.Run))
 		if files { // they stay on the screen
 			d.view = viewLogs
 		}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/memory"
+	"raftscope/internal/debugger"
 )
 
 // memoryUse watches how much memory the cockpit takes.
@@ -20,9 +21,9 @@ func (u *memoryUse) check(now time.Time) {
 }
 
 // warning says what is full, or how much memory the run takes if that is more than is left. Else it is empty.
-func (u *memoryUse) warning(last Report) string {
+func (u *memoryUse) warning(last debugger.Report) string {
 	switch {
-	case last.diskFull():
+	case last.DiskFull():
 		return "the past is not on disk"
 	case last.Full:
 		return memory.ErrFull.Error()

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -30,7 +31,7 @@ const messageShown = time.Second
 // say shows a text, unless it is empty.
 func (g *message) say(text string) {
 	if text != "" {
-		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text)), false, false, g.clock.Now()
+		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text+keyHints[text])), false, false, g.clock.Now()
 	}
 }
 
@@ -87,4 +88,17 @@ func oneLine(text string) string {
 func firstWord(text string) string {
 	w, _, _ := strings.Cut(text, " ")
 	return w
+}
+
+// keyHints end the sentences of the debugger, which knows no keys.
+var keyHints = map[string]string{
+	debugger.AtPresent:               ": s steps",
+	debugger.NodeNeverFinishes:       ". Press S to run until it changes",
+	debugger.AlreadyFinished:         ". Press s or space to see what follows",
+	debugger.SlowestWrite:            ". Press 4 to see where the time of all writes went",
+	debugger.ErrDead.Error():         ". You can go back and act there, or undo with u. print log shows its last output",
+	debugger.ErrWallPast.Error():     ". Press end to return there",
+	debugger.ErrManyBranches.Error(): ". Press | to drop one",
+	debugger.ErrOneBranch.Error():    ". To start another one, go back with [ and act there",
+	debugger.ErrNoRedo.Error():       ". Press | to see all branches",
 }

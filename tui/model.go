@@ -2,10 +2,10 @@ package tui
 
 import (
 	"context"
-	"math"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/pane"
@@ -22,7 +22,8 @@ type Model struct {
 
 	clock clock
 
-	*branch  // the one on the screen
+	dbg      *debugger.Debugger
+	*branch  // the debugger's current one: see followBranch
 	branches branches
 
 	scene   pane.Scene
@@ -37,7 +38,6 @@ type Model struct {
 	timers   timerReader
 	paging   paging
 	scans    scans
-	search   search
 	hits     *hits
 	entered  *prompt.History // lines of the prompt
 	settings settings
@@ -45,15 +45,14 @@ type Model struct {
 	clicked  clicked
 	stats    stats
 	memory   memoryUse
-	loading  Loading
+	loading  load.Progress
 	ticking  bool  // a frame tick is pending
 	failure  error // a panic that ends the cockpit
 	quits    bool
-	opening  bool   // move to the first leader of a recording once it is loaded
-	placed   moment // the moment of a recording that the cockpit chose, and not the user
+	opening  bool            // move to the first leader of a recording once it is loaded
+	placed   debugger.Moment // the moment of a recording that the cockpit chose, and not the user
 
 	overshoot bool // the user has only pressed space since the last page of a plan
-	restoring bool // a part of src.Saved waits for the events of the recording
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.
@@ -74,98 +73,69 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		message: message{clock: opt.clock},
 		stats:   stats{clock: opt.clock},
 	}
-	m.branch = &branch{number: 1, run: src.Timeline, controller: src.Controller, moment: moment{end: true}}
-	m.branches = branches{all: []*branch{m.branch}, brancher: src.Brancher, saves: src.Save != nil}
-	if src.Resumed != nil {
-		m.run, m.controller, m.savedAt = src.Resumed, nil, src.Resumed.Events()
-		m.branch = m.branches.add(m.sprout(2, src.Timeline, src.Controller))
-	}
-	m.display = newDisplay(&m.scene, opt)
-	m.scene.Mode = pane.Live
+	m.dbg, m.branches = debugger.New(src.Config), branches{}
+	m.src.Timeline, m.src.Resumed, m.src.Saved = nil, nil, debugger.Restoration{} // a long run replaces its timelines
+	m.branch, m.paging.window = m.branches.of(m.dbg.Current), &m.dbg.Window
+	m.dbg.Reading, m.loading.Complete = src.Load != nil, src.Load == nil
+	m.display = newDisplay(&m.scene, &m.subjects, opt)
 	m.entered = prompt.Open(opt.History)
-	if src.Load == nil {
-		m.loading = Loading{Progress: load.Progress{Complete: true}, Done: true}
-	}
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
 	}
 	m.pace.speed = firstSpeed
-	m.readSettings()
+	m.message.fail(m.settings.read(opt.Settings, &m.display, &m.pace))
 	if src.Lesson != nil {
 		m.walks = append(m.walks, walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))
 	}
 	if src.Cover != nil {
 		m.display.dialogs.open(src.Cover)
 	}
-	if src.Controller != nil {
-		m.last = src.Controller.State()
-		m.subjects.opened = m.run.Events()
-		m.unseen.to = m.subjects.opened
-	} else {
-		m.unseen.to = math.MaxInt
-		m.scene.Mode = pane.Replay
-		m.moment = moment{end: src.Follow}
+	if m.IsRecording() {
 		m.opening = !src.Follow || src.OpenAt != nil
+	} else {
+		m.subjects.opened = m.Run.Events()
 	}
 	m.look()
 	m.display.enter(regionSubject)
-	if m.live() {
-		m.local.sync(m.last.Breaks, m.scene.View)
-		m.showBreaks()
-	}
 	m.message.say(src.Notice)
-	switch {
-	case m.last.Dead != nil:
+	if m.message.fail(m.Report.Err); m.Report.Dead != nil {
 		m.clusterEnded()
-	case m.last.Err != nil:
-		m.message.fail(m.last.Err)
-		fallthrough
-	default:
-		m.savedAt = m.run.Events() // the user has done nothing yet that needs saving
 	}
-	investigation{m}.restoreBranches()
+	m.restore()
 	m.look()
-	investigation{m}.keep()
+	m.keep()
 	return m
 }
 
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
-	cmd := tea.Batch(m.load(), m.play(m.walk(), m.walk().Start()...), m.seekBug(), pager{m}.load(), tea.RequestBackgroundColor)
-	if m.onWallClock() {
+	cmd := tea.Batch(m.load(), m.play(m.walk(), m.walk().Start()...), m.seekBug(), m.page(), tea.RequestBackgroundColor)
+	if m.OnWallClock() {
 		return tea.Batch(cmd, m.frames())
 	}
 	return cmd
 }
 
-// look updates the scene from the timeline and the current moment. Until that is loaded, the scene keeps the last one.
+// look updates the scene from the debugger. Until the moment is loaded, the scene keeps the last one.
 func (m *Model) look() {
-	s := &m.scene
-	loaded := pager{m}.place()
+	s, window := &m.scene, &m.dbg.Window
 	before, when, mode := s.View.Events(), s.View.Now(), s.Mode
-	if w := m.walk(); w.IsPlan() && w.Over() && m.moment.end {
+	if w := m.walk(); w.IsPlan() && w.Over() && m.Moment.End {
 		m.leaveWalk(w)
 	}
-	m.display.fit(m.run)
-	if loaded {
+	loaded := window.Look()
+	m.display.fit(m.Run)
+	if loaded && m.opening {
 		m.findOpening()
-		loaded = pager{m}.place()
+		loaded = window.Look()
 	}
-	switch s.End = m.run.View(); {
-	case loaded:
-		s.Last, s.View = m.paging.part.View(), m.moment.view(m.paging.part)
-		m.paging.shown = m.moment
-	case s.View.Timeline() == nil: // nothing is drawn of it
-		s.Last, s.View = s.End, s.End
-	}
-	s.Refused, s.Notes, s.Fork = m.refusals, m.notes, replay.View{}
-	if m.parent != nil {
-		s.Fork = m.run.At(m.shared).Later(m.began)
-	}
+	m.followPart()
+	s.View, s.Last, s.End, s.Outline = window.At, window.Last, window.End, window.Outline
+	s.Refused, s.Notes, s.Fork = m.Refusals, m.Notes, m.ForkPoint()
 	switch {
-	case m.controller == nil:
+	case m.IsRecording():
 		s.Mode = pane.Replay
-	case m.moment.end:
+	case m.Moment.End:
 		s.Mode = pane.Live
 	default:
 		s.Mode = pane.History
@@ -173,21 +143,11 @@ func (m *Model) look() {
 	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
 		s.Touch()
 	}
-	s.Unmoved = s.Mode == pane.Replay && m.moment == m.placed
-	if s.Mode != pane.Replay {
-		now := max(m.last.At, m.controller.Now()) // the clock also advances without events
-		if s.End = s.End.Later(now); s.Last.Events() >= s.End.Events() {
-			s.Last = s.Last.Later(now)
-		}
-		if s.Mode == pane.Live {
-			s.View = s.View.Later(now)
-		}
-		if now != m.display.frame.now {
-			m.display.frame.now = now
-			s.Touch()
-		}
+	s.Unmoved = s.Mode == pane.Replay && m.Moment == m.placed
+	if now := s.End.Now(); s.Mode != pane.Replay && now != m.display.frame.now {
+		m.display.frame.now = now
+		s.Touch()
 	}
-	s.Outline = m.outlineUpTo(s.End)
 	if nodes := s.End.Roster(); s.Alias == nil || len(nodes) != m.display.frame.nodes {
 		s.Alias = pane.NewAliases(nodes)
 		m.display.frame.nodes = len(nodes)
@@ -203,7 +163,7 @@ func (m *Model) look() {
 		m.display.followStory()
 	}
 	m.follow()
-	m.offerCulprit()
+	m.display.offerCulprit(m.bugView(), m.src.Diff)
 	m.timers.follow(s, m.display.presents, m.pace.slowMotion())
 	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
 		m.display.enter(regionSubject) // its cursor stays on the moment shown

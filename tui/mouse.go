@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"strings"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -48,7 +49,10 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	case l.keys.Contains(at.X, at.Y):
 		for _, k := range m.display.frame.keys {
 			if at.X >= k.from && at.X < k.to {
-				return m.screen().do(k.verb)
+				if line, isCommand := strings.CutPrefix(k.key, ":"); isCommand && line != "" {
+					return m.line(line)
+				}
+				return m.onKey(k.key, "")
 			}
 		}
 		return nil
@@ -67,7 +71,7 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	cmd := m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
 	switch {
 	case at.Button == tea.MouseRight && !m.display.onFiles():
-		return tea.Batch(cmd, m.screen().do(verbFaults))
+		return tea.Batch(cmd, m.press(runKey("x")))
 	case again:
 		return tea.Batch(cmd, m.act(m.display.focused().Do(pane.Open, &m.scene)))
 	}
@@ -110,9 +114,9 @@ func (m *Model) onWheel(at tea.Mouse) tea.Cmd {
 	l := &m.display.layout
 	if l.timeline.Contains(at.X, at.Y) {
 		if lines < 0 {
-			return m.screen().do(verbBack)
+			return m.press(runKey("["))
 		}
-		return m.screen().do(verbForward)
+		return m.press(runKey("]"))
 	}
 	if m.display.tooSmall() {
 		return nil

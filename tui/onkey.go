@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"unicode/utf8"
@@ -8,30 +9,43 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
-	"raftscope/tui/internal/command"
+	"raftscope/internal/debugger"
 	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
 
-// onKey passes a key to the uppermost dialog, else to the focused pane, else to the
-// cockpit.
-func (m *Model) onKey(key, text string) tea.Cmd {
-	global := globalVerb(key)
-	m.overshoot = m.overshoot && global == verbRun
-	m.display.tabbing = m.display.tabbing && (global == verbFocus || global == verbFocusBack)
-	if global == verbSuspend { // in dialogs, too
-		return tea.Suspend
-	}
-	if top := m.display.dialogs.top(); top != nil {
+// onKey passes a key to the uppermost dialog, else to the page, else to the focused pane, else to the tables of keys.
+func (m *Model) onKey(name, text string) tea.Cmd {
+	d := &m.display
+	m.overshoot = m.overshoot && name == "space"
+	d.tabbing = d.tabbing && strings.HasSuffix(name, "tab")
+	if top := d.dialogs.top(); top != nil && name != "ctrl+z" {
 		m.message.clear()
-		return m.result(top.Key(key, text))
+		return m.result(top.Key(name, text))
 	}
-	v, cmd := m.screen().verbOf(key)
-	if v == "" {
-		return cmd
+	if d.onFiles() {
+		return m.onFilesKey(name)
 	}
-	return m.screen().do(v)
+	if actions, ok := m.stage().Key(name); ok {
+		return m.play(m.walk(), actions...)
+	}
+	if v := cmp.Or(d.focused().Keys().Verb(name), pane.Motion.Verb(name)); v != "" {
+		if d.pagesExplanation(v) {
+			return m.act(d.panes.regions[regionExplain].Do(v, &m.scene))
+		}
+		return m.act(d.focused().Do(v, &m.scene))
+	}
+	k := runKey(name)
+	if m.Run.Joined() {
+		k = cmp.Or(k, lookUp(name, joinedKeys))
+	}
+	if m.src.Bug != nil {
+		k = cmp.Or(k, lookUp(name, bugKeys))
+	}
+	if k == nil {
+		return nil
+	}
+	return m.press(k)
 }
 
 // result handles the result of a dialog.
@@ -65,7 +79,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 		m.openSubject(a.Machine)
 	case pane.Visit:
 		m.message.clear()
-		m.leaveLive(a.Machine)
+		if m.display.showsLive() {
+			m.watch.resumes, m.subjects.chosen = m.pace.on, a.Machine // else the live view would follow to the write's moment
+		}
 		m.visit(a)
 	case pane.ListFailed:
 		m.subjects.openLists(&m.scene, m.display.view, &m.watch)
@@ -76,9 +92,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.GoTo:
 		m.jump(a.Events)
 	case pane.GoToTime:
-		m.take(m.cursor().toTime(a.At))
+		m.take(m.cursor().ToTime(a.At))
 	case pane.GoToIncident:
-		m.take(m.cursor().toIncident(a.Incident))
+		m.take(m.cursor().ToIncident(a.Incident))
 	case pane.Find:
 		return m.find(a, nil)
 	case pane.Command:
@@ -101,51 +117,17 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 		return tea.SetClipboard(text)
 	case pane.Quit:
 		if a.Save == "" {
-			if m.quits = true; m.src.Keeper != nil {
-				m.src.Keeper.Discard()
-			}
+			m.quits = true
+			m.dbg.Discard()
 			return nil
 		}
-		return m.save(command.Save{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
+		return m.save(debugger.SaveRequest{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
 	case pane.Load:
 		return m.setLoad(a.Client)
 	case pane.Truncate:
 		return m.here(func() tea.Cmd { return m.stageTruncation(a.Goal, nothing) })
 	}
 	return nil
-}
-
-// lookAround carries out verbs that only change the view.
-func (m *Model) lookAround(v keys.Verb) bool {
-	switch v {
-	case verbTree, verbLogs, verbMessages, verbTime, verbEvents, verbSource:
-		m.show(view(v[len(v)-1] - '0'))
-	case verbFocus, verbFocusBack:
-		by := 1
-		if v == verbFocusBack {
-			by = -1
-		}
-		if !m.leaveQuestion() {
-			m.display.moveFocus(by, m.status())
-		}
-	case verbLeave:
-		m.message.clear() // it was about the subject
-		m.back()
-	case verbZoom:
-		m.display.zoom = !m.display.zoom
-	case verbPresent:
-		m.display.presents = !m.display.presents
-	case verbExplain:
-		m.leaveQuestion()
-		m.display.inspect()
-	case verbClocks:
-		m.display.showClocks()
-	case verbLabels:
-		m.showNames(!m.scene.Names)
-	default:
-		return false
-	}
-	return true
 }
 
 // show shows a view, unless that needs a run and there are only files.

@@ -9,10 +9,9 @@ import (
 
 	"raftscope/internal/base/source"
 	"raftscope/internal/base/source/listing"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -25,28 +24,16 @@ import (
 
 // Source is what the cockpit shows.
 type Source struct {
-	Timeline   *replay.Timeline // required, unless there are Files. Of a long run, any that has its end so far
-	Controller Controller       // nil for a recording
-	Brancher   Brancher         // nil: the user cannot act in the past
-	Target     source.Target    // nil: there are no stacks, goroutines or variables
+	debugger.Config // its Timeline may be nil if there are Files
+
+	Target source.Target // nil: there are no stacks, goroutines or variables
 
 	Files *Files // of the servers, or nil
 
 	// FromFiles says that the cluster runs on copies of the servers' files, and that quitting returns to these.
 	FromFiles bool
 
-	// Resumed is the recording that the cluster continues from one of its moments, or nil. It is the first branch.
-	Resumed *replay.Timeline
-
-	// Saved is the investigation in the file, or zero. Its recorded branch is Resumed, or else Timeline. The other branches come
-	// back if they have their Run, and Clusters has their controllers by number. Return also restores the view and the moments.
-	Saved    save.Investigation
-	Clusters map[int]Controller
-	Return   bool
-
-	Keeper   Keeper // may be nil
-	File     string // the path of the recording if notes can be saved into it, or empty
-	Redacted bool   // files lack what the clients wrote, so each has only one branch
+	File string // the path of the recording if notes can be saved into it, or empty
 
 	Notice  string // the first message; may be empty
 	Name    string // of the recording or the scenario, for the header
@@ -65,26 +52,18 @@ type Source struct {
 	Load    func(ctx context.Context) error
 	Loading func() load.Progress
 	OpenAt  *sm.Time // where a recording opens; nil: where there is something to see
-	Follow  bool     // stay at the newest event while more are read
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
 	QuitIfEmpty bool
 
-	// Save writes an investigation as a recording. Story writes a run as a scenario, and returns the marks that
-	// it had to leave out. Without force, both fail with fs.ErrExist if the file exists.
-	Save  func(ctx context.Context, work save.Investigation, path string, force bool) error
-	Story func(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error)
-	// Share returns the command line that opens a moment of a run. All three may be nil.
-	Share func(ctx context.Context, at replay.View, noted ...notes.Note) (string, error)
-
-	// AppCommand draws a command for the key w. It is required if the user can act in a run with an app.
-	AppCommand func(at replay.View, seed uint64) ([]byte, error)
-
 	// Debug returns the debugger for an event, which is a position in the run. It may be nil.
-	Debug func(ctx context.Context, run *replay.Timeline, event int) (Debugger, error)
+	Debug func(ctx context.Context, run *replay.Timeline, event int) (debugger.Delve, error)
 }
 
 // hidesValues reports whether the screen has keys and values that the user wants to keep out of files.
-func (s *Source) hidesValues() bool { return s.Redacted && s.Controller != nil }
+func (s *Source) hidesValues() bool { return s.redacted() && s.Process != nil }
+
+// redacted reports whether files lack what the clients wrote, so that each has only one branch.
+func (s *Source) redacted() bool { return s.Saver != nil && s.Saver.Redacts() }
 
 // despitePayload puts a warning before the message about something that needs the keys and values.
 func (s *Source) despitePayload(message string) string {

@@ -11,6 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -132,8 +133,8 @@ func (p *pace) slowMotion() bool { return p.speed.Factor > 0 && p.speed.Factor <
 // playing reports whether the screen plays what happened on a page.
 func (p *pace) playing() bool { return p.on && p.page != (hurry{}) }
 
-// change goes to the next faster speed of the ladder, or with -1 to the next slower one, and returns it.
-func (p *pace) change(by int) command.Pace {
+// change goes to the next faster speed of the ladder, or with -1 to the next slower one.
+func (p *pace) change(by int) {
 	from := p.speed
 	if p.on && p.least > 0 {
 		from.PerSecond = p.least
@@ -143,7 +144,6 @@ func (p *pace) change(by int) command.Pace {
 		at += by
 	}
 	p.set(ladder[max(0, min(at, len(ladder)-1))])
-	return p.speed
 }
 
 // start starts a run, and returns its first tick.
@@ -172,10 +172,12 @@ func (m *Model) goOn() tea.Cmd {
 	s, w, paused := m.stage(), m.walk(), !m.pace.on
 	readOn := func() bool { return m.display.readOn(m.status()) }
 	switch {
-	case w != nil && w.Over() && m.moment.end && paused && readOn():
+	case m.overshoot && paused && m.AtPresent(): // the key was meant for another page of the plan
+		m.message.say("the truncation is done. To start the clock, press esc and then space")
+	case w != nil && w.Over() && m.Moment.End && paused && readOn():
 	case s.Playing: // a plan ends before its last page has played
-		m.moveTo(moment{end: true})
-	case m.branch == m.bug.branch && paused && s.View.Events() < m.run.Events(): // the rest of the page can have thousands of instants
+		m.moveTo(debugger.Moment{End: true})
+	case m.Branch == m.bug.branch && paused && s.View.Events() < m.Run.Events(): // the rest of the page can have thousands of instants
 		return m.playFrom(s.View.Events())
 	case w.IsLesson() && paused && readOn():
 	case w.IsLesson() && paused && s.Behind():
@@ -187,7 +189,7 @@ func (m *Model) goOn() tea.Cmd {
 	case s.Question() != nil:
 		w.LookAround(false)
 		m.display.zoom = false
-	case w == nil || w.Over() || s.Task() != nil || !paused || !m.atNow():
+	case w == nil || w.Over() || s.Task() != nil || !paused || !m.AtPresent():
 		return m.runOrStop()
 	case !readOn():
 		return m.play(w, walk.Next{})
@@ -203,13 +205,13 @@ const (
 
 // playFrom goes back to a moment and plays until the present.
 func (m *Model) playFrom(events int) tea.Cmd {
-	if events >= m.run.Events() {
+	if events >= m.Run.Events() {
 		return nil
 	}
-	m.moment = moment{events: events}
+	m.Moment = debugger.Moment{Events: events}
 	m.look()
-	return pager{m}.then(func() tea.Cmd {
-		first := m.pace.start(false, hurryFrom(m.paging.part, events, m.run.Events()))
+	return m.whenLoaded(func() tea.Cmd {
+		first := m.pace.start(false, hurryFrom(m.dbg.Window.Part, events, m.Run.Events()))
 		m.pace.countdown.least = (m.scene.End.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
 		return m.onPace(first)
 	})
@@ -234,13 +236,13 @@ func (m *Model) runOrStop() tea.Cmd {
 		m.pace.on = false
 		return nil
 	}
-	if m.atNow() && m.queue.blocked() {
+	if m.AtPresent() && m.queue.blocked() {
 		m.message.fail(m.queue.errBusy())
 		return nil
 	}
 	m.pace.suit(m.playsLoad())
-	first := m.pace.start(m.atNow(), hurry{})
-	if m.stage().Task() != nil && m.atNow() {
+	first := m.pace.start(m.AtPresent(), hurry{})
+	if m.stage().Task() != nil && m.AtPresent() {
 		m.pace.forTask(m.scene.End.Now(), m.display.frame.nodes)
 	}
 	return m.onPace(first)
@@ -248,7 +250,7 @@ func (m *Model) runOrStop() tea.Cmd {
 
 // changePace changes the speed of the current run and of later ones.
 func (m *Model) changePace(by int) {
-	if m.settings.keep(m.pace.change(by)); !m.pace.on { // else the header shows it
+	if m.pace.change(by); !m.pace.on { // else the header shows it
 		m.message.say("pace: " + m.pace.about())
 	}
 }
@@ -258,11 +260,11 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	if !m.pace.on || msg.gen != m.pace.gen {
 		return nil
 	}
-	if m.atNow() != m.pace.live { // the user has moved to the past or back
+	if m.AtPresent() != m.pace.live { // the user has moved to the past or back
 		m.pace.on = false
 		return nil
 	}
-	if m.paging.waiting() || !m.pace.live && m.cursor().atBorder() && !m.paging.failed {
+	if m.paging.waiting() || !m.pace.live && m.cursor().AtBorder() && !m.dbg.Window.Failed {
 		return m.clock.After(frameEvery, msg)
 	}
 	m.message.expire()
@@ -276,7 +278,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 		return m.runSlice(msg)
 	}
 	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
-	if m.atNow() {
+	if m.AtPresent() {
 		if m.queue.busy || m.timers.busy { // the reading decides what comes next
 			return m.clock.After(min(wait, sliceEvery), msg)
 		}
@@ -284,11 +286,11 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 		if slice := m.pace.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
 			cmd, wait = grammar.Advance{Duration: slice}, sliceEvery
 		}
-		return tea.Batch(m.do(job{cmd: cmd, pace: true}), m.clock.After(wait, msg))
+		return tea.Batch(m.command(cmd, job{pace: true}), m.clock.After(wait, msg))
 	}
-	to := m.cursor().afterEvents(m.pace.page.events)
+	to := m.cursor().AfterEvents(m.pace.page.events)
 	if slice := m.pace.countdown.inPast(&m.scene, rate); watches && slice > 0 {
-		to, wait = m.cursor().afterTime(slice), sliceEvery
+		to, wait = m.cursor().AfterTime(slice), sliceEvery
 	}
 	if !m.onward(to) {
 		return nil
@@ -302,13 +304,13 @@ const fastEvents = 2000
 // runSlice lets a slice of virtual time pass, and sends next when the following one is due. The recording has
 // the length of each slice, so the run can be repeated exactly.
 func (m *Model) runSlice(next paceMsg) tea.Cmd {
-	if m.atNow() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
+	if m.AtPresent() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
 		return m.clock.After(frameEvery, next)
 	}
 	factor, began := m.pace.speed.Factor, m.clock.Now()
 	slice := m.pace.slices.next(factor)
-	if m.atNow() {
-		return m.do(job{cmd: grammar.Advance{Duration: slice}, pace: true, after: func(Report) tea.Cmd {
+	if m.AtPresent() {
+		return m.command(grammar.Advance{Duration: slice}, job{pace: true, after: func(debugger.Result) tea.Cmd {
 			wait := m.pace.slices.passed(slice, factor, began, m.clock.Now())
 			if factor == 0 {
 				return m.onPace(next)
@@ -317,14 +319,14 @@ func (m *Model) runSlice(next paceMsg) tea.Cmd {
 		}})
 	}
 	c := m.cursor()
-	to := c.afterTime(slice)
-	if far := c.afterEvents(fastEvents); factor == 0 && far.events > to.events {
+	to := c.AfterTime(slice)
+	if far := c.AfterEvents(fastEvents); factor == 0 && far.Events > to.Events {
 		to = far
 	}
 	if !m.onward(to) {
 		return nil
 	}
-	wait := m.pace.slices.passed(time.Duration(to.view(c.run).Now()-c.scene.View.Now()), factor, began, m.clock.Now())
+	wait := m.pace.slices.passed(time.Duration(to.In(c.Part).Now()-c.At.Now()), factor, began, m.clock.Now())
 	if factor == 0 {
 		wait = frameEvery
 	}
@@ -340,47 +342,27 @@ func (m *Model) drawnWithSlice(msg tea.Msg) bool {
 	return false
 }
 
-// afterEvents returns the moment that is a number of events later. Up to 1, it is the next visible instant.
-func (c cursor) afterEvents(n int) moment {
-	t, here := c.run, c.scene.View.Events()
-	if n > 1 {
-		return moment{events: instantEnd(t, min(here+n, t.Events()))}
-	}
-	if to, ok := t.NextVisible(here, 1); ok {
-		return moment{events: to}
-	}
-	return moment{events: t.Events()}
-}
-
-// afterTime returns the moment that is some time later, or that of the last loaded event if that comes first.
-func (c cursor) afterTime(d time.Duration) moment {
-	if at := c.scene.View.Now() + sm.Time(d); at < c.scene.Last.Now() {
-		return moment{events: c.run.AtTime(at).Events(), later: at}
-	}
-	return moment{events: c.run.Events()}
-}
-
 // onward moves the cursor forward to a moment. It returns false if a breakpoint or the end has stopped it.
-func (m *Model) onward(to moment) bool {
-	t, here := m.paging.part, m.scene.View.Events()
-	if m.cursor().atBorder() { // loading has failed, and the message says why
+func (m *Model) onward(to debugger.Moment) bool {
+	t, here := m.dbg.Window.Part, m.scene.View.Events()
+	if m.cursor().AtBorder() { // loading has failed, and the message says why
 		m.pace.on = false
 		return false
 	}
-	if here >= t.Events() && !m.live() {
+	if here >= t.Events() && !m.Live() {
 		m.pace.on = false
-		m.message.say(m.cursor().edge(true))
+		m.message.say(m.cursor().Edge(true))
 		return false
 	}
-	if stop := m.checkBreaks(t, here, to.events); stop != nil {
-		m.pace.on = false
-		stop()
+	trip := m.dbg.Play(to)
+	if trip.Stop != nil {
+		m.take(trip)
 		return false
 	}
-	if m.moment = to; to.later == 0 {
-		m.moment = m.cursor().at(to.events)
+	if m.dbg.Travel(trip); m.dbg.Breakpoints.Active() { // it may have ignored a hit
+		m.showBreaks()
 	}
-	if m.moment.end && m.controller != nil {
+	if m.Moment.End && !m.IsRecording() {
 		m.pace.on = false
 		return false
 	}

@@ -1,10 +1,12 @@
 package tui
 
 import (
+	"strings"
+
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/peek"
 	"raftscope/tui/internal/walk"
 )
@@ -14,7 +16,7 @@ import (
 // stage returns the current walk at the moment on the screen.
 func (m *Model) stage() walk.Stage {
 	return walk.Stage{
-		Walk: m.walk(), View: m.scene.View, Last: m.scene.End, End: m.moment.end, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
+		Walk: m.walk(), View: m.scene.View, Last: m.scene.End, End: m.Moment.End, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
 	}
 }
 
@@ -31,7 +33,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 	switch a := a.(type) {
 	case walk.Next:
 		if !m.queue.busy {
-			return m.play(w, w.Begin(m.run.Events())...)
+			return m.play(w, w.Begin(m.Run.Events())...)
 		}
 		if !w.Busy() { // else it is an eager second press
 			m.message.fail(m.queue.errBusy())
@@ -39,12 +41,17 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 	case walk.Continue:
 		return m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
 	case walk.Run:
-		return m.carryOut([]command.Command{a.Cmd}, true, func() tea.Cmd { return m.play(w, w.Ran(a)...) })
+		return m.carryOut([]debugger.Request{{Command: a.Cmd}}, true, func() tea.Cmd { return m.play(w, w.Ran(a)...) })
 	case walk.GiveUp:
-		return m.do(job{cmd: a.Note, after: func(Report) tea.Cmd { return m.play(w, w.GaveUp(m.run.Events())...) }})
+		return m.command(a.Note, job{after: func(debugger.Result) tea.Cmd { return m.play(w, w.GaveUp(m.Run.Events())...) }})
 	case walk.Undo:
 		m.look()
-		return m.undo(a.Cmd.N, func() tea.Cmd { return m.play(m.walk(), m.walk().Undone(a, w, m.run.Events())...) })
+		return m.undo(a.Cmd.N, func() tea.Cmd {
+			m.dbg.ResetBreakpoints(m.Branch)
+			m.message.say(lostBreaks(m.scene.Breaks, m.dbg.Breakpoints.List()))
+			m.showBreaks()
+			return m.play(m.walk(), m.walk().Undone(a, w, m.Run.Events())...)
+		})
 	case walk.Finish:
 		return m.play(w, w.Finish(m.scene.End, m.subjects.chosen)...)
 	case walk.Rest:
@@ -63,15 +70,18 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 		switch {
 		case m.queue.busy:
 			m.message.fail(m.queue.errBusy())
-		case !m.live():
-			m.message.fail(errDead)
+		case !m.Live():
+			m.message.fail(debugger.ErrDead)
 		default:
 			return m.play(w, w.Answered(a)...)
 		}
 	case walk.Errand:
+		lost := lostBreaks(m.breaksBefore, m.scene.Breaks)
+		m.breaksBefore = nil
+		m.message.say(lost)
 		switch a {
 		case walk.Again:
-			m.message.say("the cluster is back to how this page left it")
+			m.message.say(strings.TrimSuffix("the cluster is back to how this page left it. "+lost, ". "))
 		case walk.Solve, walk.SolveStepwise:
 			return m.play(w, w.Solve(a)...)
 		case walk.FindBug:
@@ -99,7 +109,7 @@ func (m *Model) showPage(a walk.Action) {
 		}
 	case walk.Show:
 		if a.Source != (peek.Topic{}) {
-			m.showSource(a.Source)
+			m.display.showSource(a.Source)
 			return
 		}
 		v := viewTree
@@ -118,9 +128,9 @@ func (m *Model) showPage(a walk.Action) {
 	case walk.Await:
 		m.subjects.awaited = awaited{catalog.Election, a.Events}
 	case walk.ToEnd:
-		m.moveTo(moment{end: true})
+		m.moveTo(debugger.Moment{End: true})
 	case walk.Revisit:
-		m.moment, m.pace.on, m.subjects.chosen, m.subjects.roots = m.cursor().at(a.Events), false, a.Subject, false
+		m.Moment, m.pace.on, m.subjects.chosen, m.subjects.roots = m.cursor().MomentAfter(a.Events), false, a.Subject, false
 		m.look()
 	case walk.NextLesson: // the course opens it once the cockpit has ended
 		m.src.Course.Next()
@@ -134,14 +144,14 @@ func (m *Model) checkGoal() tea.Cmd {
 		return nil // the rest of the learner's line runs first
 	}
 	w := m.walk()
-	met, ok := w.GoalMet(m.run)
+	met, ok := w.GoalMet(m.Run)
 	if !ok {
 		return nil
 	}
 	if m.halt(); m.queue.busy {
 		return nil // until the last step of the run has ended
 	}
-	return m.play(w, w.Solved(m.run, met)...)
+	return m.play(w, w.Solved(m.Run, met)...)
 }
 
 // solve runs the author's solution of the newest task. If the learner has changed the cluster, it first starts the
@@ -175,12 +185,12 @@ func (m *Model) restart(number int, why walk.Errand) tea.Cmd {
 	}
 	m.halt()
 	r := m.scenario().Restart(number)
-	return m.whenIdle(func() tea.Cmd {
-		return m.fork(m.branch, r.At(m.run), func() tea.Cmd {
-			m.display.view, m.display.dialogs, m.branch.again = viewTree, nil, number+1
-			m.pick(0)
-			return m.play(m.walk(), m.walk().Restarted(r, m.run.Events(), why)...)
-		})
+	before := m.scene.Breaks
+	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.Run), number+1) }
+	return m.perform(goingBack(m.branch), begin, func() tea.Cmd {
+		m.display.view, m.display.dialogs, m.breaksBefore = viewTree, nil, before
+		m.display.pick(0)
+		return m.play(m.walk(), m.walk().Restarted(r, m.Run.Events(), why)...)
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/inspect"
@@ -38,22 +39,21 @@ var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, 
 type printer struct {
 	target source.Target // may be nil
 	view   replay.View
-	rules  []Rule
+	rules  []debugger.Rule
 	counts bool // the rules say how often they have matched, which only the present of a cluster knows
-	later  bool // the breakpoints are those of a later moment
 	breaks []breaks.Break
-	dead   *Death // nil if the cluster is running, or was at this moment
+	dead   *debugger.Death // nil if the cluster is running, or was at this moment
 }
 
 // print runs a print command for a moment, and then calls then with its output.
 func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea.Cmd) tea.Cmd {
 	p := printer{target: m.src.Target, view: v, breaks: slices.Clone(m.scene.Breaks)}
-	if m.controller != nil && v.Events() == m.run.Events() {
-		p.rules, p.counts, p.dead = m.last.Rules, true, m.last.Dead
-	} else if p.later = m.live(); c.What == grammar.PrintRules {
-		p.rules = m.rulesAt(v)
+	if !m.IsRecording() && v.Events() == m.Run.Events() {
+		p.rules, p.counts, p.dead = m.Report.Rules, true, m.Report.Dead
+	} else if c.What == grammar.PrintRules {
+		p.rules = m.RulesAt(v)
 	}
-	if readsAll := slices.Contains(printsOfWholeRun, c.What); readsAll && m.whole().Long() {
+	if readsAll := slices.Contains(printsOfWholeRun, c.What); readsAll && m.Whole().Long() {
 		var text string
 		return m.await(func(ctx context.Context) (err error) {
 			text, err = p.print(ctx, c)
@@ -73,8 +73,8 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 
 // await does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.
 func (m *Model) await(work func(context.Context) error, then func() tea.Cmd) tea.Cmd {
-	m.take(trip{near: m.scene.View.Now(), far: func(ctx context.Context) trip { return trip{err: work(ctx)} }})
-	return pager{m}.then(then)
+	leg := func(ctx context.Context) debugger.Trip { return debugger.Trip{Err: work(ctx)} }
+	return m.travel(debugger.Trip{Near: m.scene.View.Now(), Far: leg}, then)
 }
 
 // print returns the output of a print command.
@@ -207,9 +207,6 @@ func (p printer) printRules(b *bytes.Buffer) {
 }
 
 func (p printer) printBreaks(b *bytes.Buffer) {
-	if p.later {
-		fmt.Fprintln(b, "In the present, whose breakpoints also apply in the past:")
-	}
 	if len(p.breaks) == 0 {
 		fmt.Fprintln(b, "no breakpoints")
 	}
@@ -224,6 +221,6 @@ func (p printer) printBreaks(b *bytes.Buffer) {
 		if k.Disabled {
 			state += ", disabled"
 		}
-		fmt.Fprintf(b, "breakpoint %d: %s (%s)\n", k.N, k.Cond, state)
+		fmt.Fprintf(b, "breakpoint %d: %s (%s)\n", k.N, k.Label(), state)
 	}
 }

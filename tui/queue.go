@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,39 +10,41 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/tui/internal/command"
-	"raftscope/tui/internal/keys"
 )
 
 // queueMax is how many commands may wait for a running one.
 const queueMax = 32
 
-// job is a command for the cluster, or other work that needs it to be paused.
+// job is a command for the cluster, or other work that needs it to be paused. Exactly one of Command, task and idle is set.
 type job struct {
-	cmd    grammar.Command
-	after  func(Report) tea.Cmd // called after success; may be nil
-	pace   bool                 // part of a run
-	events int                  // of the run when it began
-	quiet  bool                 // a step that only lets time pass has succeeded too
-	late   string               // message if the command waits too long; empty: its error
+	debugger.Request
+	after func(debugger.Result) tea.Cmd // called after success; may be nil
+	pace  bool                          // part of a run
+	quiet bool                          // a step that only lets time pass has succeeded too
+	late  string                        // message if the command waits too long; empty: its error
 
-	task  task           // runs in the background in place of cmd, which only names it
+	task  debugger.Task
+	label string         // names the task
 	forks bool           // the task starts a branch
-	idle  func() tea.Cmd // is called in place of all that; see whenIdle
+	from  *branch        // whose pages and subjects that gets; may be nil
+	then  func() tea.Cmd // called after the task, unless it has failed or the user has interrupted it
+
+	idle func() tea.Cmd // see whenIdle
 }
 
-// task is work in the background.
-type task func(context.Context) finish
+// name returns what the user waits for.
+func (j job) name() string {
+	if j.task != nil {
+		return j.label
+	}
+	return cmp.Or(j.Typed, j.Command.String())
+}
 
-// finish takes over the result of a task, on the cockpit's goroutine. next is not called after an error, or if the user has
-// interrupted the task.
-type finish func(stopped bool) (next func() tea.Cmd, err error)
-
-// followedBy is the finish of a task that leaves nothing behind.
-func followedBy(err error, next func() tea.Cmd) finish {
-	return func(bool) (func() tea.Cmd, error) { return next, err }
+// reading returns the task for work that changes nothing in the debugger.
+func reading(work func(context.Context) error) debugger.Task {
+	return func(ctx context.Context) debugger.Commit { return debugger.Failed(work(ctx)) }
 }
 
 // queue runs one job at a time in the background. It keeps the jobs and the keys that must wait for it.
@@ -51,20 +54,18 @@ type queue struct {
 	busy    bool
 	stopped bool // the user has interrupted the job, which may finish anyway
 	job     job
+	result  debugger.Result // of its command
 	cancel  context.CancelFunc
 	since   time.Time
 	waiting []job
-	seeking bool        // the jobs run until something matters
-	opening bool        // a small recording is being read
-	later   []keys.Verb // of keys that are about the request that the job starts
-	typed   []tea.Msg   // while a branch starts, or a small recording is read
+	seeking bool      // the jobs run until something matters
+	opening bool      // a small recording is being read
+	later   []*key    // keys that are about the request that the job starts
+	typed   []tea.Msg // while a branch starts, or a small recording is read
 }
 
-// doneMsg is the result of a job.
-type doneMsg struct{ report Report }
-
-// taskMsg is the result of a job with a task.
-type taskMsg struct{ finish finish }
+// taskMsg is the result of a job.
+type taskMsg debugger.Commit
 
 // waitMax is how long a command can run before the header says for how long.
 const waitMax = 2 * time.Second
@@ -84,13 +85,13 @@ func (q *queue) slow() bool {
 }
 
 // busyError says that a command is still running.
-type busyError struct{ cmd grammar.Command }
+type busyError struct{ name string }
 
 func (e busyError) Error() string {
-	return fmt.Sprintf("%s is still running. Press esc to interrupt it", e.cmd)
+	return fmt.Sprintf("%s is still running. Press esc to interrupt it", e.name)
 }
 
-func (q *queue) errBusy() error { return busyError{q.job.cmd} }
+func (q *queue) errBusy() error { return busyError{q.job.name()} }
 
 // add lets a job wait for the running one. It fails if too many are waiting.
 func (q *queue) add(j job) error {
@@ -110,16 +111,13 @@ func (q *queue) next() (j job, ok bool) {
 	return j, true
 }
 
-// start runs a job, whose result is a doneMsg or a taskMsg.
-func (q *queue) start(ctx context.Context, j job, c Controller) tea.Cmd {
+// start runs the task of a job, whose result is a taskMsg.
+func (q *queue) start(ctx context.Context, j job, task debugger.Task) tea.Cmd {
 	ctx, cancel := context.WithCancel(ctx)
 	q.busy, q.job, q.cancel, q.since = true, j, cancel, q.clock.Now()
 	return guarded(func() tea.Msg {
 		defer cancel()
-		if j.task != nil {
-			return taskMsg{j.task(ctx)}
-		}
-		return doneMsg{c.Do(ctx, j.cmd)}
+		return taskMsg(task(ctx))
 	})
 }
 
@@ -131,47 +129,8 @@ func (q *queue) interrupt() {
 	}
 }
 
-// outcome is what the report of a command means for the cockpit.
-type outcome struct {
-	halt bool // the waiting jobs and the run end
-	say  string
-	err  error
-	stop *breaks.Stop         // the breakpoint that was met, or nil
-	next func(Report) tea.Cmd // may be nil
-}
-
-// end ends the running command. Call settle after its outcome has had its effect.
-func (q *queue) end(r Report) (o outcome) {
-	j := q.job
-	q.busy = false
-	switch {
-	case r.Dead != nil, r.Full:
-		o.halt = true
-	case r.Interrupted:
-		o.halt, o.say = true, "interrupted"
-	case r.TimedOut && isStep(j.cmd): // time has passed, but raft was only waiting
-		if j.quiet {
-			o.next = j.after
-		} else if !j.pace {
-			o.say = "nothing happened for a while, except heartbeats and timers"
-		}
-	case r.TimedOut && j.late != "":
-		o.say = j.late
-	case r.Err != nil:
-		o.halt, o.err = true, q.withDropped(r.Err)
-	default:
-		if o.next = j.after; r.Stop != nil && r.Stop.Break > 0 {
-			o.halt, o.stop = true, r.Stop
-		}
-		if q.stopped && !j.pace {
-			o.say = "interrupted"
-		}
-	}
-	return o
-}
-
-// settle returns the verbs that have waited for the command, unless another one has followed it.
-func (q *queue) settle() (later []keys.Verb) {
+// settle returns the keys that have waited for the command, unless another one has followed it.
+func (q *queue) settle() (later []*key) {
 	if !q.busy {
 		later, q.later, q.seeking = q.later, nil, false
 	}
@@ -187,23 +146,10 @@ func (q *queue) endTask() (typed []tea.Msg, stopped bool) {
 
 // withDropped adds to an error that the waiting commands will not run.
 func (q *queue) withDropped(err error) error {
-	if !slices.ContainsFunc(q.waiting, func(j job) bool { return !isStep(j.cmd) }) {
+	if !slices.ContainsFunc(q.waiting, func(j job) bool { return !isStep(j.Command) }) {
 		return err
 	}
 	return fmt.Errorf("%w. What you typed meanwhile did not run", err)
-}
-
-// postpone keeps a verb that is about the selected machine, if the running command starts a request that will be
-// selected. It returns false if the verb need not wait.
-func (q *queue) postpone(v keys.Verb) bool {
-	switch v {
-	case verbStepThis, verbFinish, verbHold, verbFaults, verbBreak:
-		if q.busy && isCall(q.job.cmd) {
-			q.later = append(q.later, v)
-			return true
-		}
-	}
-	return false
 }
 
 // typedMax is how many keys may wait.
@@ -217,7 +163,7 @@ func (q *queue) typeAhead(msg tea.Msg) bool {
 	}
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
-		if v := globalVerb(msg.String()); v == verbClose && q.forking() || v == verbInterrupt || v == verbSuspend {
+		if k := msg.String(); k == "esc" && q.forking() || k == "ctrl+c" || k == "ctrl+z" {
 			return false
 		}
 	case tea.PasteMsg:
@@ -236,17 +182,15 @@ func (q *queue) typeAhead(msg tea.Msg) bool {
 const busyShown = 300 * time.Millisecond
 
 // doing says what is running, for the header. It is empty as long as the job is quick.
-func (q *queue) doing(b Brancher) string {
+func (q *queue) doing(pool *debugger.Pool) string {
 	switch took := q.clock.Now().Sub(q.since); {
 	case !q.busy || took <= busyShown:
 	case q.stopped:
 		return "stopping, waiting for the cluster"
-	case q.job.forks && isWith(q.job.cmd):
-		return fmt.Sprintf("repeating the run: %.0f%%, esc stops", 100*b.Progress())
 	case q.job.forks:
-		return fmt.Sprintf("going back: %.0f%%, esc stops", 100*b.Progress())
+		return fmt.Sprintf("%s: %.0f%%, esc stops", q.job.label, 100*pool.Progress())
 	case !q.job.pace:
-		return human.Clip(q.job.cmd.String(), commandMax) + runningFor(took) + ", esc stops"
+		return human.Clip(q.job.name(), commandMax) + runningFor(took) + ", esc stops"
 	}
 	if q.seeking {
 		return "running until something matters, esc stops"
@@ -260,18 +204,13 @@ func runningFor(d time.Duration) string {
 	if d < waitMax {
 		return ""
 	}
-	return " for " + d.Truncate(time.Second).String()
+	return " (" + d.Truncate(time.Second).String() + " so far)"
 }
 
 // isStep reports whether a command advances to the next visible instant.
 func isStep(cmd grammar.Command) bool {
 	s, ok := cmd.(grammar.Step)
 	return ok && s.N == 1
-}
-
-func isWith(cmd grammar.Command) bool {
-	_, ok := cmd.(command.With)
-	return ok
 }
 
 // isCall reports whether a command starts a write or a read.

@@ -28,7 +28,7 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	m.stats.on = opt.Stats != nil
 	_, err = screen.New(ctx, m, opt.Env, tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond)).Run()
 	if errors.Is(err, tea.ErrProgramPanic) {
-		investigation{m}.keep() // Update may have added notes or branches before it panicked
+		m.keep() // Update may have added notes or branches before it panicked
 	}
 	if !src.hidesValues() { // any line can have one, even a mistyped one
 		m.entered.Save() // an error is not worth a message

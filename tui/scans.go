@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/window"
 	"raftscope/tui/internal/find"
 	"raftscope/tui/internal/pane"
 )
@@ -17,10 +18,9 @@ type scans struct {
 	of      any                // the scan whose step is running, or nil
 	cancel  context.CancelFunc // of that step
 	matches *pane.Scan[find.Count]
-}
 
-// scanner runs the steps of the scans.
-type scanner struct{ *Model }
+	stopScout context.CancelFunc // may be nil
+}
 
 // scanRest is the pause after a step while the clock runs. Each frame then asks for another moment.
 const scanRest = 250 * time.Millisecond
@@ -29,8 +29,13 @@ const scanRest = 250 * time.Millisecond
 const collectAfter = 100 * time.Millisecond
 
 // scan starts the step that is due, or cancels the one that is not.
-func (m scanner) scan() tea.Cmd {
-	w, step := &m.scans, m.dueStep()
+func (m *Model) scan() tea.Cmd {
+	w, h, step := &m.scans, m.hits, pane.Step{}
+	if m.Whole().Long() {
+		if w.count(&m.scene); m.paging.job == nil && !h.seeking { // other loads come first, because each takes much memory
+			step = w.due(&m.display, h.index != nil && (m.display.dialogs.searching() || h.said == m.message.text))
+		}
+	}
 	if w.of != nil && w.of != step.Of {
 		w.cancel()
 	}
@@ -63,52 +68,47 @@ func (m scanner) scan() tea.Cmd {
 	})
 }
 
-// dueStep returns the next step for what is on the screen. Other loads come first, because each takes much memory.
-func (m scanner) dueStep() (step pane.Step) {
-	if !m.whole().Long() {
-		return step
+// due returns the next step for what is on the screen. showsHits means that it says how many hits a search has.
+func (w *scans) due(d *display, showsHits bool) (step pane.Step) {
+	if p, ok := d.panes.views[d.view].(pane.Scanner); ok {
+		step = p.Scan(d.scene)
 	}
-	m.countMatches()
-	if m.paging.job != nil || m.search.on || m.hits.seeking {
-		return step
-	}
-	if p, ok := m.display.panes.views[m.display.view].(pane.Scanner); ok {
-		step = p.Scan(&m.scene)
-	}
-	showsHits := m.hits.index != nil && (m.display.dialogs.searching() || m.hits.said == m.message.text)
-	showsCount := m.display.view == viewEvents || showsHits
-	if step.Of == nil && showsCount && !m.scene.Listed().Empty() {
-		step = m.scans.matches.Toward(m.scene.End)
+	if showsCount := d.view == viewEvents || showsHits; step.Of == nil && showsCount && !d.scene.Listed().Empty() {
+		step = w.matches.Toward(d.scene.End)
 	}
 	return step
 }
 
-// countMatches begins another count if the filter or the run has changed.
-func (m scanner) countMatches() {
-	if f := m.scene.Listed(); m.scene.Matches == nil || m.scene.Matches.Filter.String() != f.String() {
-		m.scans.matches = &pane.Scan[find.Count]{Empty: find.Count{Filter: f}}
-		m.showMatches()
+// count begins another count if the filter or the run has changed.
+func (w *scans) count(s *pane.Scene) {
+	if f := s.Listed(); s.Matches == nil || s.Matches.Filter.String() != f.String() {
+		w.matches = &pane.Scan[find.Count]{Empty: find.Count{Filter: f}}
+		w.show(s)
 	}
 }
 
-// showMatches passes on what is counted of the filter's matches.
-func (m scanner) showMatches() {
-	scan, s := m.scans.matches, &m.scene
-	_, soFar := scan.Progress(s.End)
+// show gives a scene what is counted so far, and returns it.
+func (w *scans) show(s *pane.Scene) *pane.Matches {
+	_, soFar := w.matches.Progress(s.End)
 	s.Matches = &pane.Matches{Count: soFar}
-	if all := scan.Result(); all != nil && all.Events >= soFar.Events {
+	if all := w.matches.Result(); all != nil && all.Events >= soFar.Events {
 		s.Matches = &pane.Matches{Count: *all, Done: true}
 	}
-	if h := m.hits; h.index != nil && h.index.Filter().String() == soFar.Filter.String() {
-		if h.all = s.Matches; h.said == m.message.text && !m.display.dialogs.searching() {
-			h.tell(&m.message, m.src.Files != nil)
-		}
-	}
 	s.Touch()
+	return s.Matches
 }
 
-// mayNeedOldEntries reports whether a message can have scrolled the logs to forgotten entries. That only shows once they are drawn.
-func (m scanner) mayNeedOldEntries(msg tea.Msg) bool {
-	_, isFrame := msg.(frameMsg)
-	return !isFrame && m.display.view == viewLogs && m.whole().Long()
+// scout loads the part in which a search continues. Keys do not wait for it, and it replaces the last one.
+func (w *scans) scout(ctx context.Context, run *window.Run, h *hits) tea.Cmd {
+	if w.stopScout != nil {
+		w.stopScout()
+	}
+	ctx, w.stopScout = context.WithCancel(ctx)
+	position, dir := max(0, h.from+max(0, h.dir)), h.dir
+	h.scouted = nil
+	return guarded(func() tea.Msg {
+		collect()
+		part, err := run.Beyond(ctx, position, dir)
+		return hitsMsg{h, part, err}
+	})
 }

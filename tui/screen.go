@@ -1,37 +1,29 @@
 package tui
 
 import (
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/walk"
 )
 
-// mainScreen is what the cockpit shows below its dialogs: a run, server logs, or the files of servers.
+// mainScreen is what a display shows below its dialogs: a run, server logs, or the files of servers. It has no state.
 type mainScreen interface {
-	// verbOf returns what a key means here, or "". If a page or a pane has already handled the key, it returns their command.
-	verbOf(key string) (keys.Verb, tea.Cmd)
-	do(keys.Verb) tea.Cmd
-
 	// header returns the first word of the first row, and its other parts.
-	header(*status) (string, []headerPart)
+	header(*display, *status) (string, []headerPart)
 	// draw draws everything between the first row and the last.
-	draw(grid.Canvas, *status, walk.Sheet)
+	draw(*display, grid.Canvas, *status, walk.Sheet)
 	// likelyKeys returns the keys for the last row.
-	likelyKeys(*status) []keys.Binding
-
+	likelyKeys(*display, *status) []hint
 	// help returns the help, open at a topic or a command.
-	help(about string) *dialog.Help
+	help(d *display, st *status, about string) *dialog.Help
 }
 
-func (m *Model) screen() mainScreen {
+func (d *display) screen() mainScreen {
 	switch {
-	case m.display.onFiles():
-		return filesScreen{m}
-	case m.display.derived():
-		return logsScreen{runScreen{m}}
+	case d.onFiles():
+		return filesScreen{}
+	case d.derived():
+		return logsScreen{}
 	}
-	return runScreen{m}
+	return runScreen{}
 }

@@ -1,8 +1,7 @@
 package tui
 
 import (
-	"cmp"
-	"errors"
+	"context"
 	"path/filepath"
 	"slices"
 
@@ -52,79 +51,8 @@ func (d *display) showFiles(f *Files, alone bool) {
 // onFiles reports whether the files are on the screen.
 func (d *display) onFiles() bool { return d.files.view != nil && d.view == viewLogs }
 
-const verbRecover keys.Verb = "recover"
-
-// filesKeys replace the keys of the cockpit while the files are on the screen.
-var filesKeys = keys.Map{Name: "files", Bindings: []keys.Binding{
-	{Verb: pane.Open, Keys: []string{"enter"}, Help: "open a server, the entries of a range, or an entry. In a recovery: keep a server, or leave it out"},
-	{Verb: verbLeave, Keys: []string{"backspace"}, Help: "go back to the previous page"},
-	{Verb: verbFocus, Keys: []string{"tab"}, Short: "next part", Help: "move the cursor to the next part of the page, or to the next range of entries"},
-	{Verb: verbFocusBack, Keys: []string{"shift+tab"}, Help: "the same, in the other direction"},
-	{Verb: verbRecover, Keys: []string{"R"}, Short: "recover", Help: "choose the servers to keep after a lost quorum, and see what survives"},
-	{Verb: verbRun, Keys: []string{"space"}, Short: "start copies", Help: "start copies of the servers in virtual time. In a recovery: only those that you keep, after it"},
-	{Verb: verbSearch, Keys: []string{"/"}, Short: "search", Help: "search the contents of all entries"},
-	{Verb: verbCopy, Keys: []string{"y"}, Short: "copy", Help: "copy the selection as text. In a recovery: copy peers.json"},
-	{Verb: verbClose, Keys: []string{"esc"}, Help: "end a search, or go back to the previous page"},
-	{Verb: verbPrompt, Keys: []string{":"}, Short: "command", Help: "type a command, like recover SERVER..."},
-	{Verb: verbZoom, Keys: []string{"z"}, Help: "hide the words at the bottom, or show them again"},
-}}
-
-// filesShared are the verbs that mean the same with files as everywhere else.
-var filesShared = []keys.Verb{verbNext, verbPrevious, verbHelp, verbWords, verbQuit, verbInterrupt, verbSuspend}
-
 // filesScreen is the mainScreen for the data directories of servers.
-type filesScreen struct{ *Model }
-
-func (filesScreen) verbOf(key string) (keys.Verb, tea.Cmd) {
-	return cmp.Or(filesKeys.Verb(key), pane.Motion.Verb(key), globalVerb(key)), nil
-}
-
-func (s filesScreen) do(v keys.Verb) tea.Cmd {
-	view := s.display.files.view
-	if s.display.files.starting && v != verbInterrupt { // the cockpit is about to end
-		return nil
-	}
-	s.message.clear()
-	switch v {
-	case verbRun:
-		return s.startServers()
-	case verbRecover:
-		view.Recover(nil)
-	case verbLeave:
-		view.Back()
-	case verbClose:
-		if !view.Close() {
-			s.display.zoom = false
-		}
-	case verbInterrupt:
-		s.quits = !view.Stop()
-	case verbFocus:
-		view.Jump(1)
-	case verbFocusBack:
-		view.Jump(-1)
-	case verbHome:
-		view.Do(pane.Top, &s.scene)
-	case verbEnd:
-		view.Do(pane.Bottom, &s.scene)
-	case verbSearch:
-		view.BeginSearch()
-		s.display.dialogs.open(dialog.NewSearch("a text in the contents of entries", view.Hits))
-	case verbNext:
-		view.Next(1)
-	case verbPrevious:
-		view.Next(-1)
-	case verbTree, verbLogs, verbMessages, verbTime, verbEvents, verbZoom:
-		s.lookAround(v)
-	case verbPrompt, verbCopy, verbHelp, verbWords, verbQuit, verbSuspend:
-		return runScreen(s).do(v)
-	default:
-		if pane.Motion.Has(v) {
-			return s.act(view.Do(v, &s.scene))
-		}
-		s.message.say(s.display.files.noRun())
-	}
-	return nil
-}
+type filesScreen struct{}
 
 // noRun says why a key or a view needs more than files.
 func (f *openFiles) noRun() string {
@@ -137,46 +65,24 @@ func (f *openFiles) noRun() string {
 	return "that needs a run, and these are only files. Press space to start the servers from them"
 }
 
-// read starts what the files view wants to read, and shows what it has to say.
-func (s filesScreen) read() tea.Cmd {
-	if s.display.files.view == nil {
+// readFiles starts what the files view wants to read, and shows what it has to say.
+func (d *display) readFiles(ctx context.Context, g *message) tea.Cmd {
+	if d.files.view == nil {
 		return nil
 	}
 	var all []tea.Cmd
-	for _, job := range s.display.files.view.Jobs(s.ctx) {
+	for _, job := range d.files.view.Jobs(ctx) {
 		all = append(all, guarded(func() tea.Msg {
 			done := job()
 			return resumeMsg(func() tea.Cmd { done(); return nil })
 		}))
 	}
-	if !s.display.dialogs.searching() && s.display.onFiles() {
-		if text, err := s.display.files.view.News(); !s.message.fail(err) {
-			s.message.say(text)
+	if !d.dialogs.searching() && d.onFiles() {
+		if text, err := d.files.view.News(); !g.fail(err) {
+			g.say(text)
 		}
 	}
 	return tea.Batch(all...)
-}
-
-// startServers ends the cockpit for a cluster that runs from the files.
-func (s filesScreen) startServers() tea.Cmd {
-	start := s.src.Files.Start
-	keep, recovers := s.display.files.view.Kept()
-	switch {
-	case start == nil:
-		s.message.fail(errors.New("these servers cannot be started here"))
-		return nil
-	case recovers && len(keep) == 0:
-		s.message.fail(errors.New("no server is kept. Select one, and press enter"))
-		return nil
-	}
-	s.display.files.starting = true
-	return guarded(func() tea.Msg {
-		err := start(keep)
-		return resumeMsg(func() tea.Cmd {
-			s.display.files.starting, s.quits = false, !s.message.fail(err)
-			return nil
-		})
-	})
 }
 
 // parser returns the parser for the prompt.
@@ -191,8 +97,8 @@ func (f *openFiles) parser(t *replay.Timeline) command.Parser {
 	return p
 }
 
-func (s filesScreen) help(about string) *dialog.Help {
-	f := &s.display.files
+func (filesScreen) help(d *display, st *status, about string) *dialog.Help {
+	f := &d.files
 	move := keys.Map{Name: pane.Motion.Name}
 	for _, b := range pane.Motion.Bindings {
 		switch b.Verb {
@@ -205,61 +111,41 @@ func (s filesScreen) help(about string) *dialog.Help {
 		}
 		move.Bindings = append(move.Bindings, b)
 	}
-	look := keys.Map{Name: lookKeys.Name}
-	if !f.alone {
-		look.Bindings = bindings(verbTree, verbMessages, verbTime, verbEvents)
-	}
-	look.Bindings = append(look.Bindings, bindings(filesShared...)...)
+	look := keyTable{lookKeys.name, slices.Concat(lookKeys.rows, rareKeys.rows)}.only(func(k *key) bool {
+		isView := "1" <= k.keys && k.keys <= "6"
+		return k.has(needsNoRun) && !(isView && (f.alone || k.keys == "2"))
+	})
 	mouse := keys.Map{Name: mouseActions.Name, Bindings: []keys.Binding{
 		{Keys: []string{"click"}, Help: "select a row. A double click opens it"},
 		{Keys: []string{"wheel"}, Help: "scroll"},
 	}}
-	return dialog.NewFilesHelp(about, []keys.Map{filesKeys, move, look, mouse}, f.parser(s.run).Verbs())
+	return dialog.NewFilesHelp(about, []keys.Map{filesKeys.doc(), move, look.doc(), mouse}, f.parser(st.Run).Verbs())
 }
 
-func (s filesScreen) likelyKeys(*status) (all []keys.Binding) {
-	f := &s.display.files
-	add := func(v keys.Verb, does string) {
-		b := filesKeys.Bindings[slices.IndexFunc(filesKeys.Bindings, func(b keys.Binding) bool { return b.Verb == v })]
-		if does != "" {
-			b.Short = does
+func (filesScreen) likelyKeys(d *display, _ *status) (all []hint) {
+	f, view := &d.files, d.files.view
+	add := func(shown bool, key, does string) {
+		if shown {
+			all = append(all, hint{key, does})
 		}
-		all = append(all, b)
 	}
-	view := f.view
 	keep, recovers := view.Kept()
-	if view.Found() {
-		all = append(all, keys.Binding{Verb: verbNext, Keys: []string{"n N"}, Short: "next, previous hit"})
-	}
-	add(pane.Open, view.Opens()) // a key without words is left out
-	if view.Wide() {
-		all = append(all, keys.Binding{Verb: pane.Unfold, Keys: []string{"h l"}, Short: "more servers"})
-	}
-	if len(keep) > 0 {
-		add(verbCopy, "copy peers.json")
-	}
-	add(verbClose, view.Closes())
-	if !recovers {
-		add(verbRecover, "")
-	}
-	if f.Start != nil && (!recovers || len(keep) > 0) {
-		add(verbRun, "")
-	}
-	if !recovers {
-		add(verbSearch, "")
-	}
-	if !f.alone {
-		all = append(all, keys.Binding{Verb: verbTree, Keys: []string{"1"}, Short: "story"})
-	}
-	add(verbFocus, "")
-	if !recovers {
-		add(verbCopy, "")
-	}
-	return append(all, binding(verbQuit))
+	add(view.Found(), "n N", "next, previous hit")
+	add(true, "enter", view.Opens())
+	add(view.Wide(), "h l", "more servers")
+	add(len(keep) > 0, "y", "copy peers.json")
+	add(true, "esc", view.Closes())
+	add(!recovers, "R", "recover")
+	add(f.Start != nil && (!recovers || len(keep) > 0), "space", "start copies")
+	add(!recovers, "/", "search")
+	add(!f.alone, "1", "story")
+	add(true, "tab", "next part")
+	add(!recovers, "y", "copy")
+	return append(all, hintFor("q"))
 }
 
-func (s filesScreen) header(st *status) (string, []headerPart) {
-	f, name := &s.display.files, st.name
+func (filesScreen) header(d *display, st *status) (string, []headerPart) {
+	f, name := &d.files, st.name
 	parts := []headerPart{{"offline, nothing is written", theme.Ink}}
 	switch {
 	case f.starting:
@@ -273,8 +159,8 @@ func (s filesScreen) header(st *status) (string, []headerPart) {
 	return "files", parts
 }
 
-func (s filesScreen) draw(c grid.Canvas, st *status, _ walk.Sheet) {
-	d, l := &s.display, &s.display.layout
+func (filesScreen) draw(d *display, c grid.Canvas, st *status, _ walk.Sheet) {
+	l := &d.layout
 	d.focus = regionSubject
 	d.drawFilesNote(c.Sub(l.timeline))
 	d.frame.headline.draw(c.Sub(l.headline))

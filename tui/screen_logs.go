@@ -1,12 +1,11 @@
 package tui
 
 import (
-	"errors"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
+	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -24,8 +23,6 @@ type derivedPanes struct {
 	story   *story.Story
 	servers *story.Servers
 }
-
-var errDerived = errors.New("this run is derived from server logs. It has no cluster, so you can only look at it")
 
 // derived reports whether the run is derived from server logs.
 func (d *display) derived() bool { return d.logged.story != nil }
@@ -52,19 +49,6 @@ func (d *display) followStory() {
 	d.logged.story.Follow(d.scene)
 }
 
-// do refuses the verbs that need more than logs show.
-func (s logsScreen) do(v keys.Verb) tea.Cmd {
-	switch {
-	case actKeys.Has(v) && v != verbPrompt:
-		s.message.fail(errDerived)
-	case v == verbEarlier, v == verbLater:
-		s.message.say("server logs do not show writes and reads. Press e for the next line that matters")
-	default:
-		return s.runScreen.do(v)
-	}
-	return nil
-}
-
 // worksOnLogs reports whether a command that does not only change the view needs no more than logs show. Conditions like "leader"
 // are about the whole cluster, so they would never hold.
 func worksOnLogs(c command.Command) bool {
@@ -72,48 +56,43 @@ func worksOnLogs(c command.Command) bool {
 	case command.Quit, command.Draw, command.Find, command.Bookmark, command.Notes, grammar.Step, grammar.Advance:
 		return true
 	case command.Save:
-		return !strings.HasSuffix(c.File, storyEnd)
+		return !strings.HasSuffix(c.File, debugger.StoryEnd)
 	}
 	return false
 }
 
 // storyKeys explains the keys that mean something else in a derived run. In the help, they take the place of those for the cluster.
 var storyKeys = keys.Map{Name: "server logs", Bindings: []keys.Binding{
-	{Verb: verbLeave, Keys: []string{"backspace"}, Help: "show the findings"},
+	{Verb: "backspace", Keys: []string{"backspace"}, Help: "show the findings"},
 	{Verb: pane.Open, Keys: []string{"enter"}, Help: "show the lines around a finding, or only those of a server"},
-	{Verb: verbFocus, Keys: []string{"tab"}, Help: "select a server, to see its clock and its files"},
-	{Verb: verbPrompt, Keys: []string{":"}, Help: "type a command. :save FILE writes a recording, with the findings"},
+	{Verb: "tab", Keys: []string{"tab"}, Help: "select a server, to see its clock and its files"},
+	{Verb: ":", Keys: []string{":"}, Help: "type a command. :save FILE writes a recording, with the findings"},
 }}
 
-func (s logsScreen) likelyKeys(st *status) []keys.Binding {
-	if st.pace.on {
-		return s.runScreen.likelyKeys(st)
-	}
-	d := &s.display
-	key := func(v keys.Verb, name, does string) keys.Binding {
-		return keys.Binding{Verb: v, Keys: []string{name}, Short: does}
-	}
-	findings, servers := key(verbLeave, "backspace", "findings"), key(verbFocus, "tab", "servers")
-	files := keys.Binding{} // without words, it is not drawn
+func (s logsScreen) likelyKeys(d *display, st *status) []hint {
+	findings, servers := hint{"backspace", "findings"}, hint{"tab", "servers"}
+	var files hint
 	if d.files.view != nil {
-		files = key(verbLogs, "2", "files")
+		files = hint{"2", "files"}
 	}
 	switch {
+	case st.pace.on:
+		return s.runScreen.likelyKeys(d, st)
 	case d.focus == regionCluster:
-		return []keys.Binding{key("", "j k", "servers"), key("", "enter", "only its lines"), findings, files, binding(verbQuit)}
+		return []hint{{"j k", "servers"}, {"enter", "only its lines"}, findings, files, hintFor("q")}
 	case d.logged.story.Listing():
-		return []keys.Binding{key("", "j k", "findings"), key("", "enter", "lines around it"), files, binding(verbQuit), servers, binding(verbSearch), binding(verbCopy)}
+		return []hint{{"j k", "findings"}, {"enter", "lines around it"}, files, hintFor("q"), servers, hintFor("/")}
 	}
-	return []keys.Binding{bothWays, key(verbNotable, "e", "next change"), findings, files, binding(verbQuit), key(verbGoTo, "t", "go to"), binding(verbSearch), servers}
+	return []hint{bothWays, {"e", "next change"}, findings, files, hintFor("q"), {"t", "go to"}, hintFor("/"), servers}
 }
 
-func (logsScreen) header(st *status) (string, []headerPart) {
+func (logsScreen) header(_ *display, st *status) (string, []headerPart) {
 	return st.derivedTime(), st.headerParts()
 }
 
 // derivedTime returns the time for the header.
 func (st *status) derivedTime() string {
-	c := st.run.Calendar()
+	c := st.Part.Calendar()
 	switch now := st.scene.View.Now(); {
 	case st.width < widthBeside:
 		return c.Short(now)
@@ -133,17 +112,16 @@ func (st *status) derivedParts(state headerPart) []headerPart {
 	return parts
 }
 
-// showFindings shows the list of the findings, and goes to the moment of the selected one.
-func (s logsScreen) showFindings() {
-	s.scene.Last = s.run.View()
-	s.display.view, s.display.focus = viewTree, regionSubject
-	s.scene.Choose(pane.Select{})
-	s.jump(s.display.logged.story.ShowFindings(&s.scene))
+// showFindings shows the list of the findings, and returns the moment of the selected one.
+func (d *display) showFindings(run *replay.Timeline) (events int) {
+	d.scene.Last = run.View()
+	d.view, d.focus = viewTree, regionSubject
+	d.scene.Choose(pane.Select{})
+	return d.logged.story.ShowFindings(d.scene)
 }
 
 // draw gives the timeline the same columns as the roles below it.
-func (s logsScreen) draw(c grid.Canvas, st *status, _ walk.Sheet) {
-	d := &s.display
+func (logsScreen) draw(d *display, c grid.Canvas, st *status, _ walk.Sheet) {
 	x, w := d.logged.servers.Span(d.scene, d.size.W)
 	d.panes.timeline.DrawDated(c.Sub(d.layout.timeline), d.scene, x, w)
 	d.drawRun(c, st)

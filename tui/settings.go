@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -15,29 +16,25 @@ import (
 // settingsBytesMax is the largest size of the file with the settings.
 const settingsBytesMax = 64 << 10
 
-// settings are commands that last: theme, pace and labels. They are kept in a file as the
-// user would type them, one on each line. Other lines of the file stay as they are.
+// settings are commands that last. They are kept in a file as the user would type them, one on each line. The cockpit stores theme
+// and labels. It only reads pace, because the right pace depends on the run. Other lines of the file stay as they are.
 type settings struct {
 	file    string
 	lines   []string
 	changed bool
 }
 
-// readSettings carries out the commands of the file. A theme of the command line has priority.
-func (m *Model) readSettings() {
-	lines, err := userfile.Read(m.opt.Settings, settingsBytesMax)
+// read carries out the commands of a file, and returns its first error. A theme of the command line has priority.
+func (s *settings) read(file string, d *display, p *pace) (first error) {
+	if file == "" {
+		return nil
+	}
+	lines, err := userfile.Read(file, settingsBytesMax)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		if m.opt.Settings != "" {
-			m.message.fail(fmt.Errorf("your settings cannot be read: %w", err))
-		}
-		return
+		return fmt.Errorf("your settings cannot be read: %w", err)
 	}
-	m.settings = settings{file: m.opt.Settings, lines: lines}
-	wrong := func(i int, text string) {
-		if m.message.text == "" { // the first wrong line is enough
-			m.message.fail(fmt.Errorf("%s, line %d: %s", m.opt.Settings, i+1, text))
-		}
-	}
+	*s = settings{file: file, lines: lines}
+	wrong := func(i int, text string) { first = cmp.Or(first, fmt.Errorf("%s, line %d: %s", file, i+1, text)) }
 	for i, line := range lines {
 		all, err := command.Parser{}.Line(line)
 		var at *words.Error
@@ -48,18 +45,19 @@ func (m *Model) readSettings() {
 		for _, c := range all {
 			switch c := c.(type) {
 			case command.Theme:
-				if m.display.theme == theme.Auto {
-					m.display.chooseTheme(c.Name)
+				if d.theme == theme.Auto {
+					d.chooseTheme(c.Name)
 				}
 			case command.Pace:
-				m.pace.set(c)
+				p.set(c)
 			case command.Labels:
-				m.scene.Names = c.Names
+				d.scene.Names = c.Names
 			default:
 				wrong(i, "expected theme, pace or labels, but found "+firstWord(line))
 			}
 		}
 	}
+	return first
 }
 
 // keep remembers a command in the settings.

@@ -7,7 +7,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/peek"
 )
@@ -41,10 +40,10 @@ func (p *peeking) stop() {
 // showsSource reports whether the user looks into raft. That costs a second cluster, so an inspector without the cursor does not count.
 func (d *display) showsSource() bool { return d.view == viewSource || d.focus == regionExplain }
 
-// sourceQuestion returns what the source view is about.
-func (m *Model) sourceQuestion() peek.Question {
-	q := peek.Question{Topic: m.scene.Topic(), At: m.scene.View}
-	if c := &m.changed; c.of.field != "" && c.holds(&m.display) {
+// question returns what the source view is about.
+func (c *lastChange) question(d *display) peek.Question {
+	q := peek.Question{Topic: d.scene.Topic(), At: d.scene.View}
+	if c.of.field != "" && c.holds(d) {
 		q.Change = peek.Change{Node: c.of.node, Field: c.of.field, Event: c.Event}
 	}
 	return q
@@ -61,13 +60,12 @@ func (m *Model) askSource() tea.Cmd {
 		}
 		return nil
 	}
-	q := m.sourceQuestion()
-	runs := m.pace.on || m.moment.end && (m.onWallClock() && m.live() || !m.loading.Done)
-	if m.queue.busy && m.moment.end && !runs || !p.due(q, runs, m.clock.Now()) {
+	q, runs := m.changed.question(&m.display), m.timePasses()
+	if m.queue.busy && m.Moment.End && !runs || !p.due(q, runs, m.clock.Now()) {
 		return nil
 	}
-	if back := m.cursor().hop(-1); back.moves && covers(s.View.Timeline(), m.run, back.to) && !s.Hurried && !m.run.WallClock() {
-		q.Before = back.to.view(s.View.Timeline())
+	if back := m.cursor().Hop(-1); back.Moves && m.dbg.Window.Covers(back.To) && !s.Hurried && !m.Run.WallClock() {
+		q.Before = back.To.In(s.View.Timeline())
 	}
 	p.stop()
 	ctx, cancel := context.WithCancel(m.ctx)
@@ -87,29 +85,29 @@ func (m *Model) askSource() tea.Cmd {
 }
 
 // showSource shows the source view for a node or a machine.
-func (m *Model) showSource(t peek.Topic) {
-	m.show(viewSource)
-	if m.display.blame(false); t.Node != "" {
-		m.scene.Choose(pane.SelectNode(m.scene.View, t.Node))
-		m.display.looked.at = m.scene.Selection() // the next view is about the subject again
+func (d *display) showSource(t peek.Topic) {
+	d.show(viewSource)
+	if d.blame(false); t.Node != "" {
+		d.scene.Choose(pane.SelectNode(d.scene.View, t.Node))
+		d.looked.at = d.scene.Selection() // the next view is about the subject again
 	} else {
-		m.pick(t.Machine)
+		d.pick(t.Machine)
 	}
 }
 
 // withSourceKeys adds the keys of the source view to the last row.
-func (d *display) withSourceKeys(all []keys.Binding, st *status) []keys.Binding {
+func (d *display) withSourceKeys(all []hint, st *status) []hint {
 	if d.view != viewSource || d.focus != regionSubject || st.pace.on || st.stage.Walk.IsLesson() {
 		return all
 	}
-	if st.stage.Walk == nil && !(st.wall && st.now) { // here, the user steps through the code
-		all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbStep || b.Verb == verbBack })
-		all = slices.Insert(all, 0, binding(verbStep), binding(verbBack))
+	if st.stage.Walk == nil && !(st.Wall && st.Present) { // here, the user steps through the code
+		all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "s" || firstWord(b.key) == "[" })
+		all = slices.Insert(all, 0, hintFor("s"), hintFor("["))
 	}
-	all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbSource })
-	own := []keys.Binding{{Keys: []string{"h l"}, Short: "nodes"}, {Keys: []string{"pgup"}, Short: "scroll"}, {Keys: []string{"enter"}, Short: "stack"}}
-	if d.scene.Topic().Machine != 0 && !st.run.Dated() { // Delve repeats the run up to a move
-		own = slices.Insert(own, 2, keys.Binding{Keys: []string{":debug"}, Short: "locals"})
+	all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "6" })
+	own := []hint{{"h l", "nodes"}, {"pgup", "scroll"}, {"enter", "stack"}}
+	if d.scene.Topic().Machine != 0 && !st.Part.Dated() { // Delve repeats the run up to a move
+		own = slices.Insert(own, 2, hint{":debug", "locals"})
 	}
 	return slices.Insert(all, min(2, len(all)), own...)
 }

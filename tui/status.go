@@ -6,20 +6,23 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
+	"raftscope/replay/load"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
 )
 
 // status is what a frame says about the run, besides the scene. It is a copy, from which the header and the last row
 // are worked out.
 type status struct {
-	cursor
-	screen mainScreen
-	width  int // of the screen
-	name   string
-	seed   uint64
+	debugger.Cursor
+	scene *pane.Scene
+	width int // of the screen
+	name  string
+	seed  uint64
 
 	canAct  bool // at the moment on the screen
-	last    Report
+	last    debugger.Report
 	busy    bool   // a job is running
 	doing   string // what the user waits for, or empty
 	waits   bool   // for a moment to be loaded
@@ -28,7 +31,7 @@ type status struct {
 	planned bool   // a plan has just ended, so space does nothing
 	pace    pace
 	load    demand // of the clients in the background
-	loading Loading
+	loading load.Progress
 	memory  string // a warning, or empty
 
 	branch  string // empty if there is only one
@@ -41,23 +44,20 @@ type status struct {
 // status takes the copy.
 func (m *Model) status() status {
 	st := status{
-		screen: m.screen(), cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.seed(m.src.Seed),
-		canAct: m.canAct() == nil, last: m.last,
-		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
-		pace: m.pace, load: m.clients.demand(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last),
-		branch: m.branches.name(m.branch, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
-		toLive: m.leadsToLive(), planned: m.overshoot,
+		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.Seed(m.src.Seed),
+		canAct: m.dbg.CanAct() == nil, last: m.Report,
+		busy: m.queue.busy, doing: m.queue.doing(m.src.Pool), awaits: m.subjects.awaited.kind != nil,
+		pace: m.pace, load: m.clients.demand(m.scene.View), loading: m.loading, memory: m.memory.warning(m.Report),
+		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
+		toLive: m.watch.isNext(&m.display), planned: m.overshoot,
 	}
 	if st.waits = m.paging.waiting(); st.waits {
 		st.doing = cmp.Or(m.paging.doing(), st.doing)
 	}
-	if st.doing == "" && m.search.on {
-		st.doing = "searching, esc stops"
-	}
 	if st.message.text == "" {
-		st.message.text = human.Clip(notesAt(m.notes, m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
+		st.message.text = human.Clip(notesAt(m.Notes, m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
-	st.unsaved = m.walk().IsLesson() && len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0
+	st.unsaved = m.walk().IsLesson() && len(m.unsaved()) > 0
 	return st
 }
 

@@ -1,8 +1,9 @@
 package tui
 
 import (
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/traffic"
 	"raftscope/internal/grammar"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -22,29 +23,20 @@ type subjects struct {
 	opened  int    // number of events when the cockpit opened the cluster
 }
 
-// until returns the subjects of a branch that begins at the end of a run.
-func (u *subjects) until(run *replay.Timeline) subjects {
-	next := subjects{roots: u.roots, opened: min(u.opened, run.Events())}
-	if hasHad(run, u.chosen) { // else its number will be given to another machine
-		next.chosen = u.chosen
+// wanted returns the machine whose tree the user wants to see, or 0.
+func (u *subjects) wanted() sm.ID {
+	if u.roots {
+		return 0
 	}
-	return next
-}
-
-// hasHad reports whether a machine was born before the end of a timeline, even if that has forgotten it.
-func hasHad(t *replay.Timeline, id sm.ID) bool { return t.Machine(id) != nil || isOlder(id, t) }
-
-// isOlder reports whether a machine was born before the first event of a timeline.
-func isOlder(id sm.ID, t *replay.Timeline) bool {
-	return id != 0 && id <= keyframe.Of(t).Point(keyframe.First(t)).Machine
+	return u.chosen
 }
 
 // stop is an earlier subject, and the view and the selection at that time.
 type stop struct {
 	view              view
 	subject, selected sm.ID
-	from              *moment // where a visit began; nil if the clock stayed
-	closesLists       bool    // the way back clears watch.lists
+	from              *debugger.Moment // where a visit began; nil if the clock stayed
+	closesLists       bool             // the way back clears watch.lists
 }
 
 // awaited is what a command will cause soon, such as an election. It becomes the subject.
@@ -93,9 +85,9 @@ func isNoStart(reason string) bool {
 	return cause == catalog.CrashNoStart || cause == catalog.PanicAtStart
 }
 
-// await makes what a command has caused the subject, once it has begun. It reports whether it has. A cluster on the wall
-// clock does not stop after an election that failed, so there the newest one is the subject until one is won.
-func (u *subjects) await(s *pane.Scene, wall bool) bool {
+// await makes what a command has caused the subject, once it has begun. It reports whether it has. An election can fail, so the
+// newest one is the subject until one is won.
+func (u *subjects) await(s *pane.Scene) bool {
 	v, a := s.View, u.awaited
 	if a.kind == nil {
 		return false
@@ -104,7 +96,7 @@ func (u *subjects) await(s *pane.Scene, wall bool) bool {
 	if !w.Known() || w.BornEvent() < a.events {
 		return false
 	}
-	if a.kind != catalog.Election || !wall {
+	if a.kind != catalog.Election {
 		u.pick(s, w.ID())
 		return true
 	}
@@ -208,23 +200,26 @@ func (u *subjects) back() (to stop, ok bool) {
 
 // follow keeps the subject up to date.
 func (m *Model) follow() {
-	if (pager{m}).lacksSubject() { // no other one may take its place meanwhile
+	if m.dbg.Window.Lacks(m.neededSubject()) { // no other one may take its place meanwhile
 		showSubject(&m.scene, m.subjects.chosen)
 		return
 	}
-	if m.watchLoad() {
+	page := m.walk() != nil && (m.walk().IsLesson() || !m.walk().Over()) // its text is about the tree
+	m.scene.Loaded = !page && (m.clients.demand(m.scene.View).exists() || m.Run.Joined() && traffic.Steady(m.scene.View))
+	races := m.pace.on && !page && (m.pace.rate() == 0 || m.pace.rate() > readableRate)
+	if m.watch.follow(&m.display, m.queue.busy || m.timePasses(), races) {
 		return
 	}
-	if m.moment.end && m.subjects.await(&m.scene, m.onWallClock()) {
+	if m.Moment.End && m.subjects.await(&m.scene) {
 		m.display.picked()
 	}
 	m.subjects.follow(&m.scene, m.display.logged.story)
 }
 
 // pick makes a machine the subject, and moves the cursor to it.
-func (m *Model) pick(id sm.ID) {
-	m.subjects.pick(&m.scene, id)
-	m.display.picked()
+func (d *display) pick(id sm.ID) {
+	d.subjects.pick(d.scene, id)
+	d.picked()
 }
 
 // openSubject makes a machine the subject, shows the tree, and remembers the way back.
@@ -232,7 +227,7 @@ func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
 	if w := s.Last.Machine(id); m.display.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
 		m.display.view, m.display.focus = viewTree, regionSubject
-		m.jump(m.run.EndOfInstant(w.BornEvent()))
+		m.jump(m.Run.EndOfInstant(w.BornEvent()))
 		m.display.logged.story.ShowLines()
 		return
 	}
@@ -241,30 +236,30 @@ func (m *Model) openSubject(id sm.ID) {
 	}
 	m.subjects.leave(s, m.display.view)
 	m.display.view = viewTree
-	m.pick(id)
+	m.display.pick(id)
 }
 
 // visit opens a machine at the moment at which it ended. If summaries covered the whole recording, they still do.
 func (m *Model) visit(a pane.Visit) {
-	id, from, whole := a.Machine, m.moment, m.scene.Unmoved || m.moment.end
+	id, from, whole := a.Machine, m.Moment, m.scene.Unmoved || m.Moment.End
 	m.subjects.leave(&m.scene, m.display.view)
 	open := func() {
-		if t := m.paging.part; t.Machine(id) != nil && !t.View().Machine(id).Open() {
+		if t := m.dbg.Window.Part; t.Machine(id) != nil && !t.View().Machine(id).Open() {
 			m.subjects.trail[len(m.subjects.trail)-1].from = &from
-			m.travelFor(m.cursor().at(ended(t, t.Machine(id))), whole)
+			m.travelFor(m.cursor().MomentAfter(debugger.Ended(t, t.Machine(id))), whole)
 		}
 		m.display.view = viewTree
-		m.pick(id)
+		m.display.pick(id)
 	}
-	if a.Event > 0 && !m.cursor().has(a.Event+1) {
-		pager{m}.visit(loadBeyond(m.whole(), a.Event, 1), open)
+	if a.Event > 0 && !m.cursor().Has(a.Event+1) {
+		m.take(m.cursor().Visit(debugger.LoadBeyond(m.Whole(), a.Event, 1), open))
 	} else {
 		open()
 	}
 }
 
 // travelFor moves the cursor on the user's behalf. whole says that summaries keep covering the whole recording.
-func (m *Model) travelFor(to moment, whole bool) {
+func (m *Model) travelFor(to debugger.Moment, whole bool) {
 	if m.moveTo(to); whole {
 		m.placed = to
 	}
@@ -273,8 +268,9 @@ func (m *Model) travelFor(to moment, whole bool) {
 
 // back returns to the previous subject. From the first one, it goes to the list of all.
 func (m *Model) back() {
-	if logs, ok := m.screen().(logsScreen); ok {
-		logs.showFindings()
+	m.message.clear() // it was about the subject
+	if m.display.derived() {
+		m.jump(m.display.showFindings(m.Run))
 		return
 	}
 	to, ok := m.subjects.back()
@@ -294,18 +290,18 @@ func (m *Model) back() {
 		m.subjects.roots = true
 		m.follow()
 	} else {
-		m.pick(to.subject)
+		m.display.pick(to.subject)
 	}
 	m.scene.Choose(pane.Select{Machine: to.selected})
 }
 
 // showSelected makes the selected machine the subject if the tree does not contain it.
-func (m *Model) showSelected() {
-	w := m.scene.Machine()
-	if !w.Known() || w.Kind().Model() == catalog.Node || isBelow(w, m.scene.Subject) || m.scene.WaitFor(w.Machine) != nil {
+func (d *display) showSelected() {
+	w := d.scene.Machine()
+	if !w.Known() || w.Kind().Model() == catalog.Node || isBelow(w, d.scene.Subject) || d.scene.WaitFor(w.Machine) != nil {
 		return
 	}
-	m.pick(w.ID())
+	d.pick(w.ID())
 }
 
 // causesMax is how many causes isBelow checks. A machine that is further below the subject is

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,117 +9,68 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
 
-// travel carries out verbs about time. ok is false for other verbs.
-func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
-	if timeKeys.Has(v) && v != verbFaster && v != verbSlower {
-		m.search.stop() // else it would move the cursor again later
-		m.hits.seeking = false
-	}
-	switch c := m.cursor(); v {
-	case verbStep:
-		if m.bugView().before && !c.now { // the damage can be that nothing happens
-			return m.take(c.toTime(m.bug.After.Now())), true
-		}
-		return m.take(c.step()), true
-	case verbStepThis:
-		return m.take(c.stepThis()), true
-	case verbFinish:
-		if m.walk().IsPlan() {
-			return m.finishPlan(), true
-		}
-		return m.take(c.finish()), true
-	case verbRun:
-		if m.overshoots() {
-			return nil, true
-		}
-		return m.goOn(), true
-	case verbFaster:
-		m.changePace(1)
-	case verbSlower:
-		m.changePace(-1)
-	case verbBack:
-		m.take(c.hop(-1))
-	case verbForward:
-		m.take(c.hop(1))
-	case verbEarlier:
-		return m.turn(-1), true
-	case verbLater:
-		if a := m.stage().Skip(c.now); a != nil {
-			return m.play(m.walk(), a), true
-		}
-		return m.turn(1), true
-	case verbNotable:
-		if m.atNow() {
-			return m.whenIdle(m.runToNotable), true // else what an earlier command does would stop it
-		}
-		m.take(c.toNotable(1))
-	case verbNotableBack:
-		m.take(c.toNotable(-1))
-	case verbNextNote:
-		notebook{m}.hop(1)
-	case verbPreviousNote:
-		notebook{m}.hop(-1)
-	case verbChanged:
-		m.selectedChanged()
-	case verbHome:
-		m.moveTo(moment{})
-	case verbEnd:
-		m.moveTo(moment{end: true})
-	default:
-		return nil, false
-	}
-	return nil, true
-}
-
 // cursor returns where the user is.
-func (m *Model) cursor() cursor {
-	return cursor{
-		run: cmp.Or(m.paging.part, m.run), end: m.run, moment: m.moment, scene: m.scene,
-		cluster: m.controller != nil, live: m.live(), now: m.atNow(), wall: m.onWallClock(), reading: !m.loading.Done,
-		usual: m.outline.Usual(),
-	}
+func (m *Model) cursor() debugger.Cursor {
+	c := m.dbg.Cursor()
+	c.Subject, c.Selected = m.scene.Subject, m.scene.Selected
+	return c
 }
 
 // take carries out a trip.
-func (m *Model) take(t trip) tea.Cmd {
-	if t.far != nil {
-		m.paging.far, m.paging.near, m.pace.on = t.far, t.near, false
+func (m *Model) take(t debugger.Trip) tea.Cmd {
+	if t.Far != nil {
+		m.paging.trip, m.pace.on = t, false
 		return nil
 	}
-	if t.moves {
-		m.moveTo(t.to)
-		m.pace.on = false
+	if t.Moves {
+		m.moveTo(t.To)
+		m.dbg.Travel(t)
+		if m.pace.on = false; len(m.scene.Breaks) > 0 {
+			m.showBreaks()
+		}
 	}
-	if t.pick != 0 {
+	if t.Pick != 0 {
 		m.look()
-		m.pick(t.pick)
+		m.display.pick(t.Pick)
 	}
-	m.message.say(t.say)
-	if m.message.fail(t.err) || t.job == nil {
+	if t.Stop != nil {
+		m.look()
+		m.showStop(*t.Stop)
+	}
+	m.message.say(m.scene.Alias.In(t.Say))
+	if m.message.fail(t.Err) || t.Command == nil {
 		return nil
 	}
-	return m.do(*t.job)
+	return m.command(t.Command, job{late: t.Late})
+}
+
+// travel takes a trip that needs no cluster. If that succeeds, it calls then at its end.
+func (m *Model) travel(t debugger.Trip, then func() tea.Cmd) tea.Cmd {
+	if m.take(t); t.Err != nil {
+		return nil
+	}
+	return m.whenLoaded(then)
 }
 
 // jump moves the cursor to the moment after a number of events, and stops a run.
-func (m *Model) jump(events int) { m.take(m.cursor().jump(events)) }
+func (m *Model) jump(events int) { m.take(m.cursor().Jump(events)) }
 
 // moveTo moves the cursor and stops a run.
-func (m *Model) moveTo(to moment) {
+func (m *Model) moveTo(to debugger.Moment) {
 	m.opening = false
 	m.walk().Moved()
-	if m.moment != to {
+	if m.Moment != to {
 		m.pace.on = false
-		m.moment = to
+		m.Moment = to
 	}
 }
 
@@ -129,7 +79,7 @@ func (m *Model) turn(dir int) tea.Cmd {
 	if w := m.walk(); w != nil && !w.IsPlan() {
 		return m.play(w, w.Turn(m.scene.View.Events(), dir)...)
 	}
-	return m.take(m.cursor().toWrite(dir))
+	return m.take(m.cursor().ToWrite(dir))
 }
 
 // quietMax is the virtual time after which stepUntil gives up.
@@ -142,7 +92,7 @@ func (m *Model) stepUntil(done func() bool, then func() tea.Cmd, late func(sm.Ti
 	m.queue.seeking = true
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
-		return m.do(job{cmd: grammar.Step{N: 1}, quiet: true, after: func(Report) tea.Cmd {
+		return m.command(grammar.Step{N: 1}, job{quiet: true, after: func(debugger.Result) tea.Cmd {
 			switch quiet := m.scene.End.Now() - since; {
 			case done():
 				m.queue.seeking = false
@@ -162,11 +112,11 @@ func (m *Model) stepUntil(done func() bool, then func() tea.Cmd, late func(sm.Ti
 
 // runToNotable runs the cluster until something happens that matters.
 func (m *Model) runToNotable() tea.Cmd {
-	began, stop := m.run.Events(), -1
+	began, stop := m.Run.Events(), -1
 	return m.stepUntil(
-		func() bool { stop = nextStop(m.run, began-1, 1); return stop >= 0 },
-		func() tea.Cmd { m.pick(subjectAt(m.run, stop)); return nil },
-		func(quiet sm.Time) { m.message.say(quietText(m.run.View(), quiet)) })
+		func() bool { stop = debugger.NextStop(m.Run, began-1, 1); return stop >= 0 },
+		func() tea.Cmd { m.display.pick(debugger.SubjectAt(m.Run, stop)); return nil },
+		func(quiet sm.Time) { m.message.say(quietText(m.Run.View(), quiet)) })
 }
 
 // quietText says that nothing has happened for a time, and that faults may be the reason.
@@ -182,75 +132,49 @@ func quietText(v replay.View, quiet sm.Time) string {
 func (m *Model) goToEvent(i int) {
 	m.jump(i + 1)
 	m.look()
-	if id := m.paging.part.Event(i).Machine; id != 0 {
+	if id := m.dbg.Window.Part.Event(i).Machine; id != 0 {
 		m.scene.Choose(pane.Select{Machine: id})
 	}
 }
 
-// past runs a time command in the past. It moves the cursor to where the cluster would have
-// stopped.
-func (m *Model) past(c grammar.Command, then func() tea.Cmd) tea.Cmd {
-	if t, ok := m.cursor().command(c); ok {
-		if m.take(t); t.err != nil {
-			return nil
-		}
-		return pager{m}.then(then)
-	}
-	switch c := c.(type) {
-	case grammar.RunUntil:
-		if m.scene.View.Holds(c.Cond) {
-			return then()
-		}
-		return m.seek(c, c.Cond, then)
-	case grammar.Run:
-		return m.seek(c, nil, then)
-	default:
-		if m.live() { // the past has the breakpoints of the cluster
-			return m.do(job{cmd: c, after: func(Report) tea.Cmd { return then() }})
-		}
-		text, err := m.local.do(c, m.scene.View)
-		if m.showBreaks(); m.message.fail(err) {
-			return nil
-		}
-		m.message.say(text)
-	}
-	return then()
-}
-
 // place moves the cursor to a place. It returns false on an error.
 func (m *Model) place(p command.Place) bool {
-	t, c := m.paging.part, m.cursor()
+	t, c := m.dbg.Window.Part, m.cursor()
 	switch p.Form {
 	case command.AtTime:
-		if m.take(c.toTime(p.Time)); p.Time > m.scene.End.Now() {
-			m.message.say(c.edge(true))
+		if m.take(c.ToTime(p.Time)); p.Time > m.scene.End.Now() {
+			m.message.say(c.Edge(true))
+			if wait := time.Duration(p.Time - c.End.Now()); c.Live && !c.Wall {
+				wait = min(max(wait.Round(time.Microsecond), grammar.DurationMin), grammar.DurationMax)
+				m.message.say(fmt.Sprintf("that is in the future. To run the cluster, type: %s", grammar.Advance{Duration: wait}))
+			}
 		}
 	case command.AtDayTime:
-		day := c.toDayTime(p.Day)
-		if m.take(day); day.moves && m.display.derived() {
+		day := c.ToDayTime(p.Day)
+		if m.take(day); day.Moves && m.display.derived() {
 			m.display.logged.story.ShowLines()
 		}
-		return day.moves
+		return day.Moves
 	case command.ByTime:
-		m.take(c.toTime(max(0, m.scene.View.Now()+p.Time)))
+		m.take(c.ToTime(max(0, m.scene.View.Now()+p.Time)))
 	case command.AtEvent:
-		v := t.AtSeq(p.Seq)
+		v, whole := t.AtSeq(p.Seq), m.Whole()
 		switch {
-		case p.Seq <= m.run.LastSeq() && !c.hasSeq(p.Seq):
-			pager{m}.visit(func(ctx context.Context) (replay.View, error) { return c.whole().AtSeq(ctx, p.Seq) }, func() { m.place(p) })
+		case p.Seq <= m.Run.LastSeq() && !c.HasSeq(p.Seq):
+			m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) { return whole.AtSeq(ctx, p.Seq) }, func() { m.place(p) }))
 		case v.Seq() == p.Seq:
 			m.goToEvent(v.Events() - 1)
-		case p.Seq < m.run.LastSeq():
+		case p.Seq < m.Run.LastSeq():
 			m.jump(v.Events())
 			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
 		default:
-			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, m.run.LastSeq()))
+			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, m.Run.LastSeq()))
 			return false
 		}
 	case command.AtHome:
-		m.moveTo(moment{})
+		m.moveTo(debugger.Moment{})
 	case command.AtEnd:
-		m.moveTo(moment{end: true})
+		m.moveTo(debugger.Moment{End: true})
 	}
 	return true
 }

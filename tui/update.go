@@ -43,7 +43,11 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyPressMsg:
 		m.stats.key()
 		m.message.key()
-		if !(pager{m}).cancels(msg) {
+		if m.paging.stops(msg) {
+			m.paging.giveUp()
+			m.opening, m.pace.on = false, false
+			m.message.say("interrupted")
+		} else {
 			cmd = m.onKey(msg.String(), msg.Text)
 		}
 	case tea.PasteMsg:
@@ -64,12 +68,12 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		cmd = m.onFrame()
 	case paceMsg:
 		cmd = m.onPace(msg)
-	case doneMsg:
-		cmd = m.onDone(msg.report)
 	case taskMsg:
 		cmd = m.onTask(msg)
-	case searchMsg:
-		cmd = m.onSearch(msg)
+	case legMsg:
+		if m.onLeg(msg); m.Whole().Long() {
+			cmd = collect
+		}
 	case hitsMsg:
 		cmd = m.onHits(msg)
 	case loadedMsg:
@@ -82,26 +86,28 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.display.frame.stale = stale
 		return m, nil
 	}
-	investigation{m}.restoreRest()
+	m.restore()
 	m.look()
-	cmd = tea.Batch(cmd, pager{m}.load())
+	cmd = tea.Batch(cmd, m.page())
 	if !m.queue.busy { // a plan may have hidden the task until now
 		cmd = tea.Batch(cmd, m.checkGoal())
 	}
-	cmd = tea.Batch(cmd, filesScreen{m}.read(), m.resumeLive(), m.takeFigures(), m.askSource())
-	if midCommand := m.queue.busy && m.moment.end; !midCommand && m.display.showsTimers() {
+	cmd = tea.Batch(cmd, m.display.readFiles(m.ctx, &m.message), m.resumeLive(), m.watch.takeFigures(&m.scene), m.askSource())
+	if midCommand := m.queue.busy && m.Moment.End; !midCommand && m.display.showsTimers() {
 		cmd = tea.Batch(cmd, m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
-	cmd = tea.Batch(cmd, scanner{m}.scan())
+	cmd = tea.Batch(cmd, m.scan())
 	m.prepare()
-	investigation{m}.keep()
+	m.keep()
 	if m.quits {
 		return m, tea.Quit
 	}
 	if m.drawnWithSlice(msg) {
 		m.display.frame.stale = stale
 	}
-	if m.display.busyPane() != nil || (scanner{m}).mayNeedOldEntries(msg) {
+	_, isFrame := msg.(frameMsg)
+	mayNeedOldEntries := !isFrame && m.display.view == viewLogs && m.Whole().Long() // that only shows once the logs are drawn
+	if m.display.busyPane() != nil || mayNeedOldEntries {
 		cmd = tea.Batch(cmd, m.frames())
 	}
 	return m, cmd
@@ -120,23 +126,23 @@ func (m *Model) frameAfter(d time.Duration) tea.Cmd {
 
 func (m *Model) onFrame() tea.Cmd {
 	m.ticking = false
-	m.stats.frame(m.run.Events())
+	m.stats.frame(m.Run.Events())
 	m.memory.check(m.clock.Now())
 	if m.src.Loading != nil {
-		m.loading.Progress = m.src.Loading()
+		m.loading = m.src.Loading()
 	}
 	m.followWallClock()
-	n := m.run.Events()
+	n := m.Run.Events()
 	grown := n != m.display.frame.seen
 	if grown {
 		m.display.frame.seen = n
 		// A user who only watches presses no key, so the message ends by itself.
-		if m.src.Follow && m.moment.end {
+		if m.src.Follow && m.Moment.End {
 			m.message.expire()
 		}
 	}
 	cmd := m.paneWork()
-	switch wall := m.onWallClock() && m.live(); {
+	switch wall := m.OnWallClock() && m.Live(); {
 	case m.running(), wall && grown:
 		return tea.Batch(cmd, m.frames())
 	case wall && m.display.busyPane() == nil:
@@ -147,7 +153,7 @@ func (m *Model) onFrame() tea.Cmd {
 
 // running reports whether the timeline may grow, or a search continue, without a key.
 func (m *Model) running() bool {
-	return m.queue.busy || m.search.on || !m.loading.Done || m.paging.waiting()
+	return m.queue.busy || m.dbg.Reading || m.paging.waiting()
 }
 
 // paneWork lets a visible pane do a slice of its background work.

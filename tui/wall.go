@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
@@ -21,46 +22,21 @@ var (
 	errWallStops = errors.New("the wall clock cannot stop. Press [ to step through the past while the cluster runs")
 	errWallPace  = errors.New("the wall clock has only one speed. Press [ and space to play the past at your own pace")
 	errWallBreak = errors.New("a breakpoint cannot stop the wall clock. Press / to search what has happened")
-	errWallPast  = errors.New("the wall clock cannot go back, so you can only act in the present. Press end to return there")
 	errWallOnce  = errors.New("a run on the wall clock cannot be repeated. To keep it, type: save run.rsc")
 	errWallUndo  = errors.New("the wall clock cannot go back, so there is no undo and no branch. To heal faults, press x")
 )
 
 // followWallClock takes what the cluster has reported since the last command.
 func (m *Model) followWallClock() {
-	if !m.onWallClock() || !m.live() || m.queue.busy || m.last.Full {
+	if !m.OnWallClock() || !m.Live() || m.queue.busy || m.Report.Full {
 		return
 	}
-	if m.last = m.controller.State(); m.last.Dead != nil || m.last.Full {
+	if m.Poll(); m.Report.Dead != nil || m.Report.Full {
 		m.clusterEnded()
 	}
 }
 
-// notOnWallClock says why a verb does not work on the wall clock, or returns nil. now means that the
-// present is on the screen.
-func notOnWallClock(v keys.Verb, now bool) error {
-	switch v {
-	case verbStep, verbStepThis, verbFinish, verbRun, verbNotable:
-		if now {
-			return errWallStops
-		}
-	case verbFaster, verbSlower:
-		if now {
-			return errWallPace
-		}
-	case verbBreak, verbBreaks:
-		return errWallBreak
-	case verbTruncate:
-		return grammar.NotOnWallClock(grammar.Truncate{})
-	case verbUndo, verbRedo, verbBranches, verbAgain:
-		return errWallUndo
-	case verbMark:
-		return errWallOnce
-	}
-	return nil
-}
-
-// commandNotOnWallClock is notOnWallClock for a command.
+// commandNotOnWallClock says why a command does not work on the wall clock, or returns nil. now means that the present is on the screen.
 func commandNotOnWallClock(c command.Command, now bool) error {
 	switch c := c.(type) {
 	case grammar.Step:
@@ -72,7 +48,7 @@ func commandNotOnWallClock(c command.Command, now bool) error {
 	case command.Share, command.Debug, command.With:
 		return errWallOnce
 	case command.Save:
-		if strings.HasSuffix(c.File, storyEnd) {
+		if strings.HasSuffix(c.File, debugger.StoryEnd) {
 			return errWallOnce
 		}
 	}
@@ -84,21 +60,11 @@ var notOfferedOnWallClock = []string{"step", "break", "watch", "enable", "disabl
 
 // wallKeys explains the keys that mean something else on the wall clock.
 var wallKeys = keys.Map{Name: "wall clock", Bindings: []keys.Binding{
-	{Verb: verbBack, Keys: []string{"["}, Help: "look at the past. The cluster keeps running, and s, f, e and space only work there"},
-	{Verb: verbEnd, Keys: []string{"end"}, Help: "return to the present, the only moment at which you can act"},
+	{Verb: "[", Keys: []string{"["}, Help: "look at the past. The cluster keeps running, and s, f, e and space only work there"},
+	{Verb: "end", Keys: []string{"end"}, Help: "return to the present, the only moment at which you can act"},
 }}
 
-// wallKeyMaps returns the maps for time and for the cluster, without the keys that never work.
-func wallKeyMaps() []keys.Map {
-	act := keys.Map{Name: actKeys.Name, Bindings: slices.DeleteFunc(slices.Clone(actKeys.Bindings), func(b keys.Binding) bool {
-		return notOnWallClock(b.Verb, false) != nil
-	})}
-	return []keys.Map{wallKeys, act, {Name: "in the past", Bindings: timeKeys.Bindings}}
-}
-
 // likelyWallKeys returns the keys for the last row, in the present.
-func likelyWallKeys() []keys.Binding {
-	back := binding(verbBack)
-	back.Short = "look back"
-	return append(append(bindings(verbWrite, verbFaults, verbLoad), back), bindings(verbFocus, verbPrompt, verbSearch)...)
+func likelyWallKeys() []hint {
+	return slices.Insert(hints("w x L tab : /"), 3, hint{"[", "look back"})
 }

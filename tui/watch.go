@@ -7,10 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/traffic"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/sm"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/live"
 )
@@ -43,19 +40,16 @@ func (w *watch) move(to *replay.Timeline) {
 // showsLive reports whether the live view is on the screen.
 func (d *display) showsLive() bool { return d.view == viewTree && d.scene.Traffic != nil }
 
-// watchLoad decides whether view 1 is the live view, and keeps its figures up to date. If it is, there is no subject.
-func (m *Model) watchLoad() bool {
-	w, u, s := &m.watch, &m.subjects, &m.scene
-	page := m.walk() != nil && (m.walk().IsLesson() || !m.walk().Over()) // its text is about the tree
-	s.Loaded = !page && (m.clients.demand(s.View).exists() || m.run.Joined() && traffic.Steady(s.View))
+// follow decides whether view 1 is the live view, and keeps its figures up to date. If it is, there is no subject. runs means that
+// time passes, and races that it passes too fast for words.
+func (w *watch) follow(d *display, runs, races bool) bool {
+	u, s := d.subjects, d.scene
 	on := s.Loaded && (u.roots && !w.lists || !u.roots && !s.View.Machine(u.chosen).Known())
-	runs := m.pace.on || m.queue.busy || m.moment.end && (m.onWallClock() && m.live() || !m.loading.Done)
-	races := m.pace.on && !page && (m.pace.rate() == 0 || m.pace.rate() > readableRate)
-	if hurried := on && m.display.view == viewTree || s.Loaded && runs || races; hurried != s.Hurried {
+	if hurried := on && d.view == viewTree || s.Loaded && runs || races; hurried != s.Hurried {
 		s.Hurried = hurried
 		s.Touch()
 	}
-	views, was := &m.display.panes.views, s.Traffic
+	views, was := &d.panes.views, s.Traffic
 	if !on {
 		if was != nil {
 			views[viewTree], s.Traffic = w.tree, nil
@@ -71,27 +65,27 @@ func (m *Model) watchLoad() bool {
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
 	if was == nil || was.View.Timeline() != s.View.Timeline() || was.View != s.View && !runs {
-		m.showFigures(w.window.At(s.View))
+		w.showFigures(s, w.window.At(s.View))
 	}
-	w.due = s.Traffic.View != s.View && m.clock.Now().Sub(w.read) >= figuresEvery
+	w.due = s.Traffic.View != s.View && s.RealTime().Sub(w.read) >= figuresEvery
 	if was == nil {
 		w.tree, views[viewTree], s.Subject = views[viewTree], &w.pane, 0
-		if m.display.showsLive() && m.display.focus == regionSubject {
-			m.display.enter(regionSubject)
+		if d.showsLive() && d.focus == regionSubject {
+			d.enter(regionSubject)
 		}
 	}
 	return true
 }
 
-func (m *Model) showFigures(f *traffic.Figures) {
-	m.scene.Traffic, m.watch.read = f, m.clock.Now()
-	m.scene.Touch()
+func (w *watch) showFigures(s *pane.Scene, f *traffic.Figures) {
+	s.Traffic, w.read = f, s.RealTime()
+	s.Touch()
 }
 
 // takeFigures works out the next figures of a running clock in the background. With thousands of writes stuck, that takes
 // longer than a key may wait.
-func (m *Model) takeFigures() tea.Cmd {
-	w, v, old := &m.watch, m.scene.View, m.scene.Traffic
+func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
+	v, old := s.View, s.Traffic
 	if old == nil || !w.due || w.busy {
 		return nil
 	}
@@ -99,8 +93,8 @@ func (m *Model) takeFigures() tea.Cmd {
 	return guarded(func() tea.Msg {
 		f := w.window.At(v)
 		return resumeMsg(func() tea.Cmd {
-			if w.busy = false; m.scene.Traffic == old { // else the clock has stopped, or the view has gone
-				m.showFigures(f)
+			if w.busy = false; s.Traffic == old { // else the clock has stopped, or the view has gone
+				w.showFigures(s, f)
 			}
 			return nil
 		})
@@ -109,24 +103,14 @@ func (m *Model) takeFigures() tea.Cmd {
 
 // playsLoad reports whether a run would show the live view, now or later in a recording.
 func (m *Model) playsLoad() bool {
-	return m.scene.Traffic != nil || m.controller == nil && m.subjects.chosen == 0 && !m.subjects.roots && traffic.Steady(m.scene.Last)
+	return m.scene.Traffic != nil || m.IsRecording() && m.subjects.chosen == 0 && !m.subjects.roots && traffic.Steady(m.scene.Last)
 }
 
-// watchClient shows the live view after a command that has started a client.
-func (m *Model) watchClient(cmd grammar.Command) {
-	if _, ok := cmd.(grammar.Client); ok && m.scene.Loaded && m.moment.end {
-		m.subjects.trail, m.watch.lists = nil, false
-		m.watch.pane.Follow()
-		m.pick(0)
-		m.follow()
-	}
-}
-
-// leaveLive prepares for a visit of a write.
-func (m *Model) leaveLive(write sm.ID) {
-	if m.display.showsLive() {
-		m.watch.resumes, m.subjects.chosen = m.pace.on, write // else the live view would follow to the write's moment
-	}
+// show returns to the live view, because new load has begun.
+func (w *watch) show(d *display) {
+	d.subjects.trail, w.lists = nil, false
+	w.pane.Follow()
+	d.pick(0)
 }
 
 // resumeLive starts the clock again when the user is back from a visit.
@@ -141,25 +125,25 @@ func (m *Model) resumeLive() tea.Cmd {
 }
 
 // withLiveKeys adds the keys that lead out of the live view, or back to it.
-func (d *display) withLiveKeys(all []keys.Binding, st *status) []keys.Binding {
+func (d *display) withLiveKeys(all []hint, st *status) []hint {
 	switch {
 	case d.showsLive():
-		all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbStep || b.Verb == verbWrite || b.Verb == verbFinish })
-		return slices.Insert(all, min(1, len(all)), keys.Binding{Keys: []string{"enter"}, Short: "open"})
+		all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "s" || b.key == "w" || b.key == "f" })
+		return slices.Insert(all, min(1, len(all)), hint{"enter", "open"})
 	case st.toLive && d.view == viewTree:
-		back := binding(verbLeave)
-		back.Short = "live view"
+		back := hintFor("backspace")
+		back.does = "live view"
 		return slices.Insert(all, 0, back)
 	}
 	return all
 }
 
-// leadsToLive reports whether backspace shows the live view.
-func (m *Model) leadsToLive() bool {
-	trail := m.subjects.trail
+// isNext reports whether backspace shows the live view.
+func (w *watch) isNext(d *display) bool {
+	trail := d.subjects.trail
 	if len(trail) == 0 {
-		return m.scene.Loaded
+		return d.scene.Loaded
 	}
 	to := trail[len(trail)-1]
-	return to.view == viewTree && to.subject == 0 && (!m.watch.lists || to.closesLists) && m.scene.Loaded
+	return to.view == viewTree && to.subject == 0 && (!w.lists || to.closesLists) && d.scene.Loaded
 }

@@ -1,18 +1,13 @@
 package tui
 
 import (
-	"errors"
 	"fmt"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/tui/internal/command"
-	"raftscope/tui/internal/pane"
 )
-
-var errDead = errors.New("the cluster's process has died. You can go back and act there, or undo with u. print log shows its last output")
 
 // whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow command,
 // which may run for hours.
@@ -25,8 +20,28 @@ func (m *Model) whenIdle(f func() tea.Cmd) tea.Cmd {
 	return m.do(job{idle: f})
 }
 
-// do runs a command in the cluster, after the waiting ones.
+// perform is whenIdle for the task that begin returns. j describes it.
+func (m *Model) perform(j job, begin func() (debugger.Task, error), then func() tea.Cmd) tea.Cmd {
+	return m.whenIdle(func() tea.Cmd {
+		m.noteFocus()
+		task, err := begin()
+		if m.message.fail(err) {
+			return nil
+		}
+		j.task, j.then = task, then
+		return m.do(j)
+	})
+}
+
+// command is do for a command that the user has not typed.
+func (m *Model) command(c grammar.Command, j job) tea.Cmd {
+	j.Command = c
+	return m.do(j)
+}
+
+// do runs a job, after the waiting ones.
 func (m *Model) do(j job) tea.Cmd {
+	task := j.task
 	switch {
 	case m.queue.busy:
 		m.message.fail(m.queue.add(j))
@@ -34,25 +49,32 @@ func (m *Model) do(j job) tea.Cmd {
 		return nil
 	case j.idle != nil:
 		return j.idle()
-	case j.task != nil:
-	case m.controller == nil:
-		m.message.fail(fmt.Errorf("%s: this is a recording, which cannot change", firstWord(j.cmd.String())))
-		return nil
-	case m.last.Dead != nil:
-		m.message.fail(errDead)
-		return nil
+	case task == nil:
+		var err error
+		if task, err = m.dbg.Command(j.Request, &m.queue.result); m.message.fail(err) {
+			return nil
+		}
 	}
-	if j.events = m.run.Events(); !j.pace {
+	if !j.pace {
 		m.pace.slices = timeSlices{} // the command may make the cluster much busier
 	}
-	return tea.Batch(m.queue.start(m.ctx, j, m.controller), m.frames())
+	return tea.Batch(m.queue.start(m.ctx, j, task), m.frames())
 }
 
-// onTask finishes a task, and starts the next job.
-func (m *Model) onTask(msg taskMsg) (cmd tea.Cmd) {
-	typed, stopped := m.queue.endTask()
+// onTask finishes a job, and starts the next one.
+func (m *Model) onTask(commit taskMsg) (cmd tea.Cmd) {
+	j := m.queue.job
 	m.message.jobEnded()
-	next, err := msg.finish(stopped)
+	said, err := commit(m.queue.stopped)
+	if isNew := m.branches[m.dbg.Current] == nil; isNew && j.from != nil {
+		m.branches.of(m.dbg.Current).inherit(j.from)
+	}
+	m.followBranch()
+	m.message.say(said)
+	if j.task == nil {
+		return m.onDone(j, m.queue.result)
+	}
+	typed, stopped := m.queue.endTask()
 	switch {
 	case stopped && (err != nil || m.message.text == ""):
 		m.message.say("interrupted")
@@ -63,7 +85,7 @@ func (m *Model) onTask(msg taskMsg) (cmd tea.Cmd) {
 		m.halt()
 		return nil
 	}
-	cmd = tea.Batch(next(), m.nextJob())
+	cmd = tea.Batch(j.then(), m.nextJob())
 	return tea.Batch(cmd, m.retype(typed))
 }
 
@@ -77,62 +99,66 @@ func (m *Model) retype(typed []tea.Msg) (cmd tea.Cmd) {
 	return cmd
 }
 
-// onDone shows the result of a command and starts the next job.
-func (m *Model) onDone(r Report) (cmd tea.Cmd) {
-	j, o := m.queue.job, m.queue.end(r)
-	m.message.jobEnded()
-	m.last = r
-	m.local.sync(r.Breaks, m.scene.View)
+// onDone is onTask for a command.
+func (m *Model) onDone(j job, r debugger.Result) (cmd tea.Cmd) {
+	m.queue.busy = false
 	m.showBreaks()
 	m.look()
 	if r.Err == nil {
-		m.finished(j)
-		if m.display.size.H < heightTall { // else the words confirm it
-			m.message.say(m.stage().Confirm(j.cmd))
+		m.finished(grammar.Plain(j.Command), r.From)
+		if m.display.size.H < heightTall && !debugger.IsAboutBreakpoints(j.Command) { // else the words confirm it
+			m.message.say(m.stage().Confirm(j.Command))
 		}
 	}
-	if o.halt {
-		m.halt()
-	}
-	switch {
-	case r.Dead != nil, r.Full:
-		m.clusterEnded()
-	case o.err != nil:
-		m.failed(j, o.err)
-	case o.stop != nil:
-		m.stopped(o.stop)
-	}
-	m.message.say(o.say)
-	if o.next != nil {
-		cmd = o.next(r)
+	if m.succeeded(j, r) && j.after != nil {
+		cmd = j.after(r)
 	}
 	if !m.queue.busy {
 		m.walk().Idle()
 	}
-	m.queue.stopped, m.branches.forked = false, nil
+	m.queue.stopped = false
 	cmd = tea.Batch(cmd, m.checkGoal())
-	for _, v := range m.queue.settle() {
-		cmd = tea.Batch(cmd, m.screen().do(v))
+	for _, k := range m.queue.settle() {
+		cmd = tea.Batch(cmd, m.press(k))
 	}
 	return tea.Batch(cmd, m.nextJob())
 }
 
-// failed shows the error of a command. If it was the first one of a branch and was refused, the user is back where it
-// was typed.
-func (m *Model) failed(j job, err error) {
-	b, r := m.branch, m.last
-	if r.Refused {
-		b.refused(j.events)
-		m.scene.Touch()
+// succeeded says how a command has ended, and reports whether what follows it in its line or page may run.
+func (m *Model) succeeded(j job, r debugger.Result) bool {
+	switch {
+	case r.Dead != nil, r.Full:
+		m.clusterEnded()
+	case r.Interrupted:
+		m.halt()
+		m.message.say("interrupted")
+	case r.TimedOut && isStep(j.Command): // time has passed, but raft was only waiting
+		if !j.quiet && !j.pace {
+			m.message.say("nothing happened for a while, except heartbeats and timers")
+		}
+		return j.quiet
+	case r.TimedOut && j.late != "":
+		m.message.say(j.late)
+	case r.Err != nil:
+		err := m.queue.withDropped(r.Err)
+		if w := m.walk(); w.Busy() {
+			err = w.Explain(err)
+		}
+		m.halt()
+		m.message.fail(err)
+	case r.Hit != nil:
+		m.halt()
+		if m.message.say(r.Hit.String()); m.Moment.End { // do not move a user who is looking at the past
+			m.showStop(*r.Hit)
+		}
+		return true
+	default:
+		if m.queue.stopped && !j.pace {
+			m.message.say("interrupted")
+		}
+		return true
 	}
-	if w := m.walk(); w.Busy() {
-		err = w.Explain(err)
-	}
-	if r.Refused && !r.TimedOut && m.branches.forked == b && b.run.Events() == b.shared+1 {
-		m.switchTo(b.parent)
-		m.branches.takeBack(b)
-	}
-	m.message.fail(err)
+	return false
 }
 
 // nextJob starts the first waiting job.
@@ -146,45 +172,30 @@ func (m *Model) nextJob() (cmd tea.Cmd) {
 
 // finished makes the request that a command has started the subject, or what it will cause. A node
 // that could not start comes first.
-func (m *Model) finished(j job) {
-	j.cmd = grammar.Plain(j.cmd)
-	m.watchClient(j.cmd)
-	if life := failedStart(m.run, j.events); life != 0 && m.moment.end {
-		m.pick(life)
+func (m *Model) finished(cmd grammar.Command, from int) {
+	if _, isLoad := cmd.(grammar.Client); isLoad && m.scene.Loaded && m.Moment.End {
+		m.watch.show(&m.display)
+		m.follow()
+	}
+	if life := failedStart(m.Run, from); life != 0 && m.Moment.End {
+		m.display.pick(life)
 		return
 	}
-	if kind := causes(j.cmd, m.scene.End); kind != nil {
-		m.subjects.awaited = awaited{kind, j.events}
+	if kind := causes(cmd, m.scene.End); kind != nil {
+		m.subjects.awaited = awaited{kind, from}
 		m.follow()
 		return
 	}
-	if w := m.scene.View.LastExec(); isCall(j.cmd) && m.moment.end && w.Known() {
-		m.pick(w.ID())
+	if w := m.scene.View.LastExec(); isCall(cmd) && m.Moment.End && w.Known() {
+		m.display.pick(w.ID())
 	}
-}
-
-// stopped shows which breakpoint stopped the run, and selects the machine that met it.
-func (m *Model) stopped(s *breaks.Stop) {
-	if !m.moment.end {
-		m.message.say(hitText(s.Break, s.Cond, s.Why))
-		return // do not move a user who is looking at the past
-	}
-	t := m.run
-	if n := t.AtSeq(s.Seq).Events(); n > 0 {
-		if id := t.Event(n - 1).Machine; id != 0 {
-			m.scene.Choose(pane.Select{Machine: id})
-			m.showSelected()
-		}
-	}
-	runScreen{m}.showHit(s.Break, s.Cond, s.Why)
 }
 
 // interrupt stops whatever is running. It returns false if nothing was.
 func (m *Model) interrupt() bool {
-	on := m.queue.busy || m.pace.on || m.search.on
+	on := m.queue.busy || m.pace.on
 	m.queue.interrupt()
 	m.halt()
-	m.search.stop()
 	return on
 }
 
@@ -198,23 +209,21 @@ func (m *Model) halt() {
 // which a key that the user is just typing could discard the run.
 func (m *Model) clusterEnded() {
 	m.halt()
-	if d := m.last.Dead; d != nil {
-		m.local.takeOver()
-		m.showBreaks()
+	if d := m.Report.Dead; d != nil {
 		m.message.fail(fmt.Errorf("the cluster's process died: %s", d.Reason))
 		m.display.dialogs.showText("the cluster's process died: "+d.Reason, d.Stacks)
 		return
 	}
-	what, next := "paused", "The run is recorded in "+m.last.Recording
-	if m.onWallClock() {
+	what, next := "paused", "The run is recorded in "+m.Report.Recording
+	if m.OnWallClock() {
 		what = "the cluster has ended"
 	}
-	if m.last.diskFull() { // it says what to do, and saving needs room too
-		m.message.fail(fmt.Errorf("%s: %w. Nothing is lost", what, m.last.Err))
+	if m.Report.DiskFull() { // it says what to do, and saving needs room too
+		m.message.fail(fmt.Errorf("%s: %w. Nothing is lost", what, m.Report.Err))
 		return
 	}
-	if !m.last.recorded() {
-		next = fmt.Sprintf("Press q to save the run and quit, or type: %s", m.branches.withUnusedName(command.Save{File: m.src.fileName()}))
+	if !m.Report.Recorded() {
+		next = fmt.Sprintf("Press q to save the run and quit, or type: %s", m.dbg.WithUnusedName(debugger.SaveRequest{File: m.src.fileName()}))
 	}
-	m.message.fail(fmt.Errorf("%s, because %w. %s", what, m.last.Err, next))
+	m.message.fail(fmt.Errorf("%s, because %w. %s", what, m.Report.Err, next))
 }

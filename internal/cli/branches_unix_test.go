@@ -15,7 +15,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/files/datadir"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
@@ -25,7 +25,7 @@ import (
 )
 
 // tell runs a command that must succeed.
-func tell(t *testing.T, c tui.Controller, line string) tui.Report {
+func tell(t *testing.T, c debugger.Process, line string) debugger.Report {
 	t.Helper()
 	r := c.Do(t.Context(), grammar.Recorded(line))
 	if r.Err != nil {
@@ -42,16 +42,16 @@ func TestBranchesAreRecorded(t *testing.T) {
 	events := map[string]int{}
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		at := src.Timeline.At(100)
-		runs, all := []*replay.Timeline{src.Timeline}, []tui.Controller{src.Controller}
-		for n := 2; n <= live.ProcessesMax+3; n++ {
-			src.Brancher.Prepare(at)
-			run, c, err := src.Brancher.Branch(ctx, at, n)
+		runs, all := []*replay.Timeline{src.Timeline}, []debugger.Process{src.Process}
+		for n := 2; n <= debugger.ProcessesMax+3; n++ {
+			src.Pool.Prepare(at)
+			run, c, err := src.Pool.Branch(ctx, at, n)
 			if err != nil {
 				t.Fatal(err)
 			}
 			runs, all = append(runs, run), append(all, c)
 		}
-		src.Brancher.Drop(all[len(all)-1])
+		src.Pool.Drop(all[len(all)-1])
 		for _, line := range []string{"run until leader", "hold append n2", "write leader set x 1 wait"} {
 			for i, c := range all[:len(all)-1] {
 				r := tell(t, c, line)
@@ -83,7 +83,7 @@ func TestNoRoomForABranch(t *testing.T) {
 	needsEqualRuns(t)
 	dir := t.TempDir()
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-		_, c, err := src.Brancher.Branch(ctx, src.Timeline.At(100), 2)
+		_, c, err := src.Pool.Branch(ctx, src.Timeline.At(100), 2)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -93,10 +93,10 @@ func TestNoRoomForABranch(t *testing.T) {
 		}
 		tell(t, c, "advance 1ms")
 		t.Setenv(datadir.Env, dir)
-		if _, _, err := src.Brancher.Branch(ctx, src.Timeline.At(5), 3); err == nil || !strings.Contains(err.Error(), "cannot go back: make a folder") {
+		if _, _, err := src.Pool.Branch(ctx, src.Timeline.At(5), 3); err == nil || !strings.Contains(err.Error(), "cannot go back: make a folder") {
 			t.Errorf("without room for its nodes: %v", err)
 		}
-		tell(t, src.Controller, "advance 1ms")
+		tell(t, src.Process, "advance 1ms")
 		return nil
 	}, "--record", filepath.Join(dir, "run.rsc"))
 	if status != statusFailed || !strings.Contains(errs, "run-2.rsc") {
@@ -148,12 +148,12 @@ func TestResume(t *testing.T) {
 // resumeShows returns where the cockpit opens, or the errors.
 func resumeShows(t *testing.T, args []string) (text string) {
 	status, errs := onTerminal(t, func(_ context.Context, src tui.Source, _ tui.Options) error {
-		text = human.Instant(src.Controller.Now()) + ", " + human.Plural(src.Timeline.Events(), "event")
+		text = human.Instant(src.Process.Now()) + ", " + human.Plural(src.Timeline.Events(), "event")
 		if src.Resumed != nil {
 			text += ", next to the recording"
 		}
 		text = strings.TrimSpace(text+". "+src.Notice) + "\n"
-		tell(t, src.Controller, "advance 1s")
+		tell(t, src.Process, "advance 1s")
 		return nil
 	}, args...)
 	if (status == statusInput) != (text == "") {

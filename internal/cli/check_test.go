@@ -13,7 +13,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
@@ -178,7 +178,7 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 		t.Fatal(err)
 	}
 	commands := file.Commands()
-	all := live.NewPool(live.Options{Seed: 1, Record: live.Target{Path: recorded}})
+	all := debugger.NewPool(debugger.Options{Seed: 1, Record: debugger.Target{Path: recorded}})
 	defer all.Close()
 	session, err := engine.Start(commands[0].(grammar.Cluster), all.SessionOptions())
 	if err != nil {

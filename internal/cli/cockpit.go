@@ -18,7 +18,7 @@ import (
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source/listing"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
@@ -52,7 +52,7 @@ type cockpit struct {
 	s     streams
 	term  *terminal
 	flags cockpitFlags
-	pool  *live.Pool // nil if no cluster can run
+	pool  *debugger.Pool // nil if no cluster can run
 }
 
 // hungAfter is how long the cockpit may take to end. It may hang if the terminal no longer
@@ -61,9 +61,9 @@ const hungAfter = 5 * time.Second
 
 // show shows a source until the user quits, ctx ends or the terminal is closed. It always
 // leaves the terminal usable. files is nil if there is nothing to save.
-func (p *cockpit) show(ctx context.Context, src tui.Source, files *live.Saver) error {
+func (p *cockpit) show(ctx context.Context, src tui.Source, files *debugger.Saver) error {
 	if files != nil {
-		src.Save, src.Keeper, src.Redacted = files.Save, files.Keeper(), files.Redacts()
+		src.Saver = files
 		defer files.ListSaved(p.s.out)
 	}
 	var stats bytes.Buffer // standard error is redirected while the cockpit is open
@@ -77,10 +77,10 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	defer cancel(nil)
 	go p.term.watch(ctx, cancel)
 	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: userfile.State("history"), Settings: userfile.Config("settings")}
-	if src.Controller != nil {
+	if src.Process != nil {
 		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
 	}
-	if src.Lesson == nil && p.term.watched && (src.Controller != nil || src.File != "") {
+	if src.Lesson == nil && p.term.watched && (src.Process != nil || src.File != "") {
 		src.Notice = sentences(src.Notice, keptNotice(src.File != "" || len(src.Saved.Branches) > 0))
 		for _, warning := range expiryWarnings() {
 			src.Notice = sentences(src.Notice, warning)
@@ -141,7 +141,7 @@ type liveRun struct {
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
 	resumed *replay.Timeline // the recording that it continues from the middle, or nil
-	saved   restoration
+	saved   debugger.Restoration
 }
 
 // base is the folder for relative paths in its commands.
@@ -155,35 +155,34 @@ func (r liveRun) base() string {
 // showLive starts a cluster and shows it until the user quits. Then it stops all clusters
 // and closes their recordings.
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
-	all := live.NewPool(live.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: live.Origin{Versions: engine.Versions()}})
+	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}})
 	defer p.closeBranches(all, &err)
 	session, notice, err := run.begin(ctx, all.SessionOptions())
 	if err != nil {
 		return err
 	}
-	others := run.saved.startBranches(ctx, all, p.s.err) // first, so that they do not end the session's process
+	done := sayIfSlow(p.s.err, "running the commands of the other branches again")
+	run.saved.RunJournals(ctx, all) // first, so that they do not end the session's process
+	done()
 	l, err := all.Adopt(session)
 	if err != nil {
 		return err
-	}
-	if run.resumed == nil {
-		run.saved.setBreaks(ctx, l)
 	}
 	if err := cmp.Or(p.prepare(ctx, l, run.first), ctx.Err()); err != nil {
 		return err
 	}
 	if run.record.Force {
-		notice = sentences(notice, live.OverwriteWarning(run.record.Path))
+		notice = sentences(notice, debugger.OverwriteWarning(run.record.Path))
 	}
 	return p.showBranches(ctx, all, tui.Source{
-		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: sentences(append(run.saved.problems, run.notice, notice)...), FromFiles: run.fromFiles,
-		Saved: run.saved.Investigation, Clusters: others, Return: run.resumed == nil,
+		Config: debugger.Config{Timeline: session.Timeline(), Process: l, Resumed: run.resumed, Saved: run.saved, Return: run.resumed == nil},
+		Notice: sentences(append(run.saved.Problems, run.notice, notice)...), FromFiles: run.fromFiles,
 		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: listing.Changes(),
 	})
 }
 
 // prepare runs the commands before the cockpit opens. If one fails, the cockpit shows that.
-func (p *cockpit) prepare(ctx context.Context, l tui.Controller, first []grammar.Command) error {
+func (p *cockpit) prepare(ctx context.Context, l debugger.Process, first []grammar.Command) error {
 	for _, cmd := range first {
 		done := func() {}
 		if forge, ok := cmd.(grammar.Forge); ok {
@@ -211,10 +210,8 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 }
 
 // showBranches shows a source in which the user can start branches and save them.
-func (p *cockpit) showBranches(ctx context.Context, all *live.Pool, src tui.Source) error {
-	src.Debug = all.Debug
-	src.Brancher, src.Story, src.Share = all, all.Story, all.Share
-	src.Target, src.AppCommand = all, live.AppCommand
+func (p *cockpit) showBranches(ctx context.Context, all *debugger.Pool, src tui.Source) error {
+	src.Pool, src.Target, src.Debug = all, all, all.Debug
 	p.pool = all
 	err := p.show(ctx, src, &all.Saver)
 	p.pool = nil
@@ -225,7 +222,7 @@ func (p *cockpit) showBranches(ctx context.Context, all *live.Pool, src tui.Sour
 }
 
 // closeBranches stops all clusters, and names the files of the later ones. If a recording is incomplete, it says why, and the command fails.
-func (p *cockpit) closeBranches(all *live.Pool, err *error) {
+func (p *cockpit) closeBranches(all *debugger.Pool, err *error) {
 	broken := all.Close()
 	all.ListBranches(p.s.out)
 	if broken != nil {

@@ -90,8 +90,8 @@ func TestFirstScreen(t *testing.T) {
 	began := time.Now()
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		t.Logf("the cockpit is there after %v", time.Since(began))
-		r := src.Controller.State()
-		if r.Err != nil || r.Dead != nil || len(src.Timeline.View().Nodes()) != 3 || src.Lesson != nil || src.Controller.State().Recording != "" || src.Load != nil {
+		r := src.Process.State()
+		if r.Err != nil || r.Dead != nil || len(src.Timeline.View().Nodes()) != 3 || src.Lesson != nil || src.Process.State().Recording != "" || src.Load != nil {
 			t.Errorf("source %+v, report %+v", src, r)
 		}
 		v := src.Timeline.View()
@@ -110,7 +110,7 @@ func TestFirstScreen(t *testing.T) {
 // A cluster without a leader is shown too, with an error about the timeout.
 func TestNoLeader(t *testing.T) {
 	status, errs := shown(t, func(_ context.Context, src tui.Source, _ tui.Options) error {
-		if r := src.Controller.State(); r.Err == nil || !strings.HasPrefix(r.Err.Error(), "timed out after 30s") || r.Dead != nil {
+		if r := src.Process.State(); r.Err == nil || !strings.HasPrefix(r.Err.Error(), "timed out after 30s") || r.Dead != nil {
 			t.Errorf("report %+v", r)
 		}
 		return nil
@@ -136,10 +136,10 @@ func TestOpen(t *testing.T) {
 	} {
 		record := filepath.Join(t.TempDir(), "run.rsc")
 		status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-			if src.Name != c.name || src.Seed != c.seed || src.Lesson == nil || len(src.Lesson.File.Lines) < c.lines || src.Controller.State().Recording != record {
-				t.Errorf("%s: name %q, seed %d, recording %q", c.arg, src.Name, src.Seed, src.Controller.State().Recording)
+			if src.Name != c.name || src.Seed != c.seed || src.Lesson == nil || len(src.Lesson.File.Lines) < c.lines || src.Process.State().Recording != record {
+				t.Errorf("%s: name %q, seed %d, recording %q", c.arg, src.Name, src.Seed, src.Process.State().Recording)
 			}
-			if src.Timeline.Now() != 0 || src.Controller.State().At != 0 {
+			if src.Timeline.Now() != 0 || src.Process.State().At != 0 {
 				t.Errorf("%s: time has gone on to %v", c.arg, src.Timeline.Now())
 			}
 			for i := range src.Timeline.Events() {
@@ -147,7 +147,7 @@ func TestOpen(t *testing.T) {
 					t.Errorf("%s: %q was carried out", c.arg, e.Text)
 				}
 			}
-			if r := src.Controller.Do(ctx, firstCommands(grammar.DefaultCluster())[0]); r.Err != nil {
+			if r := src.Process.Do(ctx, firstCommands(grammar.DefaultCluster())[0]); r.Err != nil {
 				t.Error(r.Err)
 			}
 			return nil
@@ -193,13 +193,13 @@ func TestReplay(t *testing.T) {
 	var digest int
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		digest = src.Timeline.Events()
-		return src.Save(ctx, save.InvestigationOf(src.Timeline.View()), saved, false)
+		return src.Saver.Save(ctx, save.InvestigationOf(src.Timeline.View()), saved, false)
 	}, "--seed", "3")
 	if status != 0 || errs != "" {
 		t.Fatalf("status %d, errors %q", status, errs)
 	}
 	status, errs = shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-		if src.Controller != nil || src.Seed != 3 || src.Name != "saved.rsc" {
+		if src.Process != nil || src.Seed != 3 || src.Name != "saved.rsc" {
 			t.Errorf("source %+v", src)
 		}
 		if l := src.Loading(); l.Read > 0 || src.Timeline.Events() > 0 {

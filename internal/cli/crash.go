@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/strip/clip"
 	"raftscope/tui"
 )
@@ -47,7 +47,7 @@ func (c crashFiles) report() string {
 		os.Remove(c.Details)
 	}
 	if c.Run != "" {
-		live.RestoreBackup(c.Run)
+		debugger.RestoreBackup(c.Run)
 	}
 	if hint := keptHint(c.Run); hint != "" {
 		line += ". " + hint
@@ -75,7 +75,7 @@ func crashReason(details string) string {
 
 // guarded shows a screen, and keeps its run. If raftscope crashes meanwhile, the terminal works again, and one line says how to
 // continue. run may be nil. show must call release before it exits the program.
-func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (err error) {
+func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error) (err error) {
 	if !t.watched {
 		return show(func() {})
 	}
@@ -83,7 +83,7 @@ func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (er
 	if err != nil {
 		return show(func() {}) // that is better than no screen
 	}
-	stopAutosave := func(live.Exit) {}
+	stopAutosave := func(debugger.Exit) {}
 	if run != nil {
 		files.Redacted = run.Redacts()
 		if slot, err := keptRuns().NewSlot(); err == nil { // else not even the details could be created
@@ -92,13 +92,13 @@ func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (er
 	}
 	dismiss := startWatchdog(t, files, details)
 	var kept, once sync.Once
-	keep := func(exit live.Exit) { kept.Do(func() { stopAutosave(exit) }) }
-	defer crash.OnPanic(func() { keep(live.Crashed) })() // the watchdog does the rest
-	end := func(exit live.Exit) {
+	keep := func(exit debugger.Exit) { kept.Do(func() { stopAutosave(exit) }) }
+	defer crash.OnPanic(func() { keep(debugger.Crashed) })() // the watchdog does the rest
+	end := func(exit debugger.Exit) {
 		once.Do(func() {
 			keep(exit)
 			dismiss()
-			if details.Close(); exit != live.Crashed {
+			if details.Close(); exit != debugger.Crashed {
 				os.Remove(files.Details)
 			}
 		})
@@ -110,18 +110,18 @@ func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (er
 		}
 		switch {
 		case err == nil:
-			end(live.Quit)
+			end(debugger.Quit)
 		case errors.Is(err, tui.ErrPanic):
 			fmt.Fprintln(details, err)
-			end(live.Crashed)
+			end(debugger.Crashed)
 			err = errors.New(files.report())
 			files.redact()
 		default:
-			end(live.Interrupted)
+			end(debugger.Interrupted)
 			if hint := keptHint(files.Run); hint != "" {
 				fmt.Fprintln(t.out, hint)
 			}
 		}
 	}()
-	return show(func() { end(live.Interrupted) })
+	return show(func() { end(debugger.Interrupted) })
 }

@@ -14,7 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -56,12 +56,12 @@ func debugAt(ctx context.Context, s streams, paths []string, at string) error {
 	if v.Events() == 0 {
 		return fmt.Errorf("--at: there is no event at %s or before it", at)
 	}
-	all := live.NewPool(live.Options{Base: base, Origin: live.Origin(r.header)})
-	debugger, err := all.Debug(ctx, v.Timeline(), v.Events()-1)
+	all := debugger.NewPool(debugger.Options{Base: base, Origin: debugger.Origin(r.header)})
+	delve, err := all.Debug(ctx, v.Timeline(), v.Events()-1)
 	if err := cmp.Or(err, all.Close()); err != nil {
 		return fmt.Errorf("%s: %w", input.NameOf(paths[0]), err)
 	}
-	return debugger(ctx, s.keys(), s.out)
+	return delve(ctx, s.keys(), s.out)
 }
 
 // debugged returns the run of a recording or a scenario, and the folder for the relative paths in its commands.

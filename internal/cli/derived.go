@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -23,7 +23,7 @@ const (
 
 // showLogs shows a run that is derived from server logs, until the user quits. The user can save it as a recording.
 func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
-	files := &live.Saver{Header: recorder.Header{
+	files := &debugger.Saver{Header: recorder.Header{
 		Start: time.Now().UTC(), Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceLogs},
 	}}
 	return p.show(ctx, src, files)

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/export"
 )
 
@@ -73,7 +73,7 @@ func (j *exportJob) toPath(create func(name string) error) error {
 	err := atomicwrite.File(j.output, j.force, func(name string) error {
 		err := create(name)
 		if err == nil {
-			live.WarnOfOverwrite(j.s.err, j.output, j.force)
+			debugger.WarnOfOverwrite(j.s.err, j.output, j.force)
 		}
 		if _, written := errors.AsType[*writeError](err); !written {
 			unread = err
@@ -101,7 +101,7 @@ func buffered(w io.Writer, fill func(io.Writer) error) error {
 
 // checkOutput refuses to overwrite a file that is being exported, even with --force.
 func (j *exportJob) checkOutput(path string) error {
-	if input.Overwrites(path, slices.Concat(j.in.paths, j.in.servers, j.in.traces, []string{j.in.file})...) {
+	if atomicwrite.Overwrites(path, slices.Concat(j.in.paths, j.in.servers, j.in.traces, []string{j.in.file})...) {
 		return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
 	}
 	return nil

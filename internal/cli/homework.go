@@ -11,7 +11,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
@@ -70,7 +70,7 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	say := func(format string, args ...any) {
 		fmt.Fprintln(s.out, human.Clean(path+": "+fmt.Sprintf(format, args...)))
 	}
-	excuse := live.Origin(r.header).Excuse()
+	excuse := debugger.Origin(r.header).Excuse()
 	switch err := rerun(ctx, l, r.view); {
 	case err == nil && excuse != "":
 		say("notice: %s. Its commands still give the same events.", excuse)

@@ -16,7 +16,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/dqlite"
 	"raftscope/replay"
 )
@@ -139,7 +139,7 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 		return tracesJSON{}, err
 	}
 	r := clocks.NewReader(traces...)
-	live.WarnOfOverwrite(s.err, to, force)
+	debugger.WarnOfOverwrite(s.err, to, force)
 	err = atomicwrite.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines) && all[0].Kind == input.Log:
@@ -173,7 +173,7 @@ func previewOf(r io.Reader) io.Reader {
 // findImported finds the files to import. It refuses the file that the recording would overwrite.
 func findImported(ctx context.Context, s streams, path string, want input.Kind, expected, to string) (input.Input, error) {
 	in, err := s.files.Text(ctx, path, want, expected)
-	if err == nil && input.Overwrites(to, append(s.real(in.Files), path)...) {
+	if err == nil && atomicwrite.Overwrites(to, append(s.real(in.Files), path)...) {
 		err = fmt.Errorf("--output: %s is the %s, expected another file", to, map[input.Kind]string{input.Trace: "trace", input.NDJSON: "input"}[want])
 	}
 	return in, err

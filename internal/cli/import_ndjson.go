@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/export/ndjson"
 )
 
@@ -37,7 +37,7 @@ func saveNDJSON(ctx context.Context, s streams, in input.Input, name, to string,
 		return got, err
 	}
 	defer file.Close()
-	live.WarnOfOverwrite(s.err, to, force)
+	debugger.WarnOfOverwrite(s.err, to, force)
 	err = atomicwrite.File(to, force, func(part string) error {
 		r, err := ndjson.NewReader(input.Cancelable(ctx, file))
 		if err == nil {

@@ -9,12 +9,12 @@ import (
 
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 )
 
-func keptRuns() live.Kept { return live.Kept(userfile.State("runs")) }
+func keptRuns() debugger.Kept { return debugger.Kept(userfile.State("runs")) }
 
-func isKept(path string) bool { return live.Kept(filepath.Dir(absolute(path))) == keptRuns() }
+func isKept(path string) bool { return debugger.Kept(filepath.Dir(absolute(path))) == keptRuns() }
 
 const keptTime = "Jan 2 15:04"
 
@@ -43,7 +43,7 @@ func expiryWarnings() (all []string) {
 	for _, r := range runs[:min(len(runs), expiringShown)] {
 		r.Warned()
 		all = append(all, fmt.Sprintf("your run of %s will be deleted after %.0f hours, with %s. To open and save it, type: %s",
-			r.Ended.Format(keptTime), live.Grace.Hours(), r.Has.Brief(), resumeLine(r.Path)))
+			r.Ended.Format(keptTime), debugger.Grace.Hours(), r.Has.Brief(), resumeLine(r.Path)))
 	}
 	return all
 }

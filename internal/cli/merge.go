@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/save"
 	"raftscope/recorder"
@@ -57,7 +57,7 @@ func newMerge(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				live.WarnOfOverwrite(s.err, to, force)
+				debugger.WarnOfOverwrite(s.err, to, force)
 				got, err := merge(c.Context(), withProgress(in.source(false), s.err), to, force)
 				if err != nil {
 					return err
@@ -101,7 +101,7 @@ func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to
 		return nil, err
 	case in.servers == nil:
 		return nil, cmp.Or(checkRun(in.file), fmt.Errorf("%s is no recording of a server", in))
-	case input.IsServer(to) || input.Overwrites(to, args...):
+	case input.IsServer(to) || atomicwrite.Overwrites(to, args...):
 		return nil, fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
 	}
 	return in, nil

@@ -116,10 +116,10 @@ func TestCockpitAsksForOutsideFiles(t *testing.T) {
 	shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		src.Load(ctx)
 		at := src.Timeline.View()
-		_, _, branch := src.Brancher.Branch(ctx, at, 2)
-		_, refused := src.Brancher.Refused(ctx, at)
-		_, story := src.Story(ctx, at, nil, "story.txt", false)
-		for i, err := range []error{src.Brancher.Check(at), branch, refused, story} {
+		_, _, branch := src.Pool.Branch(ctx, at, 2)
+		_, refused := src.Pool.Refused(ctx, at)
+		_, story := src.Pool.Story(ctx, at, nil, "story.txt", false)
+		for i, err := range []error{src.Pool.Check(at), branch, refused, story} {
 			if err == nil || !strings.Contains(err.Error(), "raftscope resume theirs/a.rsc") {
 				t.Errorf("replay, way %d to run the commands: %v", i, err)
 			}

@@ -8,15 +8,15 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/recorder"
 )
 
 // recordFlags are the flags for recording a run.
-type recordFlags struct{ live.Target }
+type recordFlags struct{ debugger.Target }
 
 func (f *recordFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Path, "record", "", "record the run into `FILE`, for raftscope replay")
@@ -75,7 +75,7 @@ func (f *recordFlags) checkInputs(scenario *grammar.File) error {
 
 // checkReads fails if the recording would overwrite one of some files.
 func (f *recordFlags) checkReads(reads ...string) error {
-	if input.Overwrites(f.Path, reads...) {
+	if atomicwrite.Overwrites(f.Path, reads...) {
 		return fmt.Errorf("--record: this run reads %s, expected another file", f.Path)
 	}
 	return nil

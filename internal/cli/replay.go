@@ -15,7 +15,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -67,7 +67,7 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 	}
 	p := &cockpit{s: s, term: term, flags: look}
 	return cleanly(c, s, func() error {
-		for src := (tui.Source{Follow: follow, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
+		for src := (tui.Source{Config: debugger.Config{Follow: follow}, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
 			err := p.showRecording(c.Context(), in, src)
 			if !errors.Is(err, errNoRoom) {
 				return err
@@ -126,15 +126,15 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		return p
 	}
 	outside := &unasked{recording: l.Run(), end: end, reach: in.reach()}
-	all := live.NewPool(live.Options{Seed: l.Header().Seed, Origin: live.Origin(l.Header()), Refuse: outside.refuse})
+	all := debugger.NewPool(debugger.Options{Seed: l.Header().Seed, Origin: debugger.Origin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
 	file, saved := in.saved(io.Discard)
-	all.Opened = live.Opened{
+	all.Opened = debugger.Opened{
 		Run: l.Run(), File: file, Inputs: slices.Concat(in.servers, in.traces),
 		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l.Header(), end().Timeline()) },
 	}
 	if len(saved.Branches) > 0 {
-		src.Saved = saved.Only(saved.Recorded) // the others would have to run
+		src.Saved.Investigation = saved.Only(saved.Recorded) // the others would have to run
 	}
 	if file != nil {
 		if src.Notice = sentences(src.Notice, savedNotice(file, in)); file.CanAnnotate() == nil && !isKept(file.Path) && !in.isCopy(file.Path) {
@@ -142,7 +142,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		}
 	}
 	src.Timeline, src.Name, src.Seed = end().Timeline(), in.title(), l.Header().Seed
-	src.Diff = live.Origin(l.Header()).Changes()
+	src.Diff = debugger.Origin(l.Header()).Changes()
 	src.Load, src.Loading, src.QuitIfEmpty = read, loading, in.servers != nil
 	err = p.showBranches(ctx, all, src)
 	stop()

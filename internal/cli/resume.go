@@ -12,7 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/tui"
 )
 
@@ -26,7 +26,7 @@ func newResume(s streams) *cobra.Command {
 		Long: "Continue a recording in the cockpit, with a live cluster. Its branches,\n" +
 			"breakpoints and notes come back, and so do the view and the moment.\n\n" +
 			fmt.Sprintf("Without FILE, continue the newest run. raftscope keeps the last %d unsaved runs,\n"+
-				"within %d MiB, even if the terminal closes or the program is killed.\n\n", live.KeptMax, live.KeptBytesMax>>20) +
+				"within %d MiB, even if the terminal closes or the program is killed.\n\n", debugger.KeptMax, debugger.KeptBytesMax>>20) +
 			"raftscope runs the recorded commands again, and checks that they give the same\n" +
 			"events. With --at, the recording is branch 1 and the live cluster is branch 2, so\n" +
 			"you can compare them. The FILE does not change.",
@@ -65,7 +65,7 @@ func newResume(s streams) *cobra.Command {
 				wantsItBack := isKept(args[0]) && at == "" && record.Path == "" && c.Context().Err() == nil
 				if why, ok := errors.AsType[notLive](err); ok && wantsItBack {
 					notice = "your run is back, but it cannot continue live: " + human.Clip(human.OneLine(why), 100)
-					return p.showRecording(c.Context(), r.in, tui.Source{Return: true, Notice: notice})
+					return p.showRecording(c.Context(), r.in, tui.Source{Config: debugger.Config{Return: true}, Notice: notice})
 				}
 				return err
 			})
@@ -90,7 +90,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 	if end := saved.Main().End; at == "" && !r.progress.Complete && end.Seq == r.view.Seq() { // a killed cockpit has left no end frame
 		r.view = r.view.Later(max(end.At, r.view.Now()))
 	}
-	from := live.Origin(r.header)
+	from := debugger.Origin(r.header)
 	j, err := from.Journal(r.view)
 	if err != nil {
 		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
@@ -111,7 +111,9 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		run.saved.Branches[0].Cursor = nil
 	default:
 		run.saved.Investigation = saved
-		run.saved.readJournals(ctx, file, run.reach)
+		for _, path := range run.saved.ReadJournals(file) {
+			run.reach.addStore(ctx, ".", path)
+		}
 	}
 	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
 		defer sayIfSlow(warn, "running the commands of "+path+" again")()

@@ -26,7 +26,7 @@ func TestServersInTheCockpit(t *testing.T) {
 			if l := src.Loading(); !l.Complete || l.Damage.String() != "" || l.Size == 0 || l.Read != l.Size || !src.Timeline.Joined() {
 				t.Errorf("%s: after it was read: %+v", line, l)
 			}
-			if err := src.Brancher.Check(src.Timeline.View()); !errors.Is(err, engine.ErrReal) {
+			if err := src.Pool.Check(src.Timeline.View()); !errors.Is(err, engine.ErrReal) {
 				t.Errorf("%s: acting gives %v", line, err)
 			}
 			return err

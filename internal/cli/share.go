@@ -9,7 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/script/share"
@@ -39,7 +39,7 @@ func newShare(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				line, err := live.Origin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
+				line, err := debugger.Origin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.in, err)
 				}
@@ -63,7 +63,7 @@ func shared(line string, w io.Writer) (liveRun, error) {
 		return liveRun{}, err
 	}
 	saved := save.Investigation{Recorded: 1, Current: 1, Branches: []save.Branch{{Number: 1, Notes: story.Notes}}}
-	return liveRun{cluster: story.Cluster, saved: restoration{Investigation: saved}, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
+	return liveRun{cluster: story.Cluster, saved: debugger.Restoration{Investigation: saved}, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
 		s, err := play(ctx, story, opt, w)
 		if s != nil && err != nil {
 			return s, notSendersRun + human.OneLine(err), nil

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/script/share"
 	"raftscope/internal/testing/race"
 )
@@ -61,7 +61,7 @@ func TestShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.header.Versions["raftscope"] = "v0.0.1"
-	if _, err := live.Origin(r.header).Share(t.Context(), r.view); err == nil || !strings.Contains(err.Error(), `because it was recorded with raftscope "v0.0.1"`) {
+	if _, err := debugger.Origin(r.header).Share(t.Context(), r.view); err == nil || !strings.Contains(err.Error(), `because it was recorded with raftscope "v0.0.1"`) {
 		t.Errorf("another version: %v", err)
 	}
 }

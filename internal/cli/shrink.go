@@ -13,7 +13,7 @@ import (
 
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/shrink"
@@ -73,7 +73,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 		}
 	} else {
 		opt.Dir = filepath.Dir(f.output)
-		live.WarnOfOverwrite(s.err, f.output, f.force)
+		debugger.WarnOfOverwrite(s.err, f.output, f.force)
 		err = atomicwrite.File(f.output, f.force, func(name string) error {
 			if err := work(); err != nil {
 				return err

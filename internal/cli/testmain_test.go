@@ -17,6 +17,7 @@ import (
 	"github.com/charmbracelet/x/term"
 
 	"raftscope/engine"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
@@ -65,7 +66,9 @@ func scripted(ctx context.Context, src tui.Source, o tui.Options) error {
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	src.Keeper.Keep(save.InvestigationOf(src.Timeline.View()))
+	d := debugger.New(src.Config)
+	d.Restore()
+	d.Keep()
 	fmt.Fprintf(o.Out, "\x1b[?1049h\x1b[?25lready at %d, %d events\r\n", src.Timeline.Now(), src.Timeline.Events())
 	lines := make(chan string)
 	go func() {
@@ -104,7 +107,7 @@ func scripted(ctx context.Context, src tui.Source, o tui.Options) error {
 
 func scriptedLine(ctx context.Context, src tui.Source, o tui.Options, line string) {
 	if path, ok := strings.CutPrefix(line, "save "); ok {
-		fmt.Fprintf(o.Out, "saved: %v\r\n", src.Save(ctx, save.InvestigationOf(src.Timeline.View()), path, false))
+		fmt.Fprintf(o.Out, "saved: %v\r\n", src.Saver.Save(ctx, save.InvestigationOf(src.Timeline.View()), path, false))
 		return
 	}
 	cmds, err := grammar.ParseLine(1, line)
@@ -114,7 +117,7 @@ func scriptedLine(ctx context.Context, src tui.Source, o tui.Options, line strin
 	}
 	fmt.Fprintf(o.Out, "runs\r\n")
 	for _, cmd := range cmds {
-		switch r := src.Controller.Do(ctx, cmd); {
+		switch r := src.Process.Do(ctx, cmd); {
 		case r.Dead != nil:
 			fmt.Fprintf(o.Out, "dead: %s\r\n", r.Dead.Reason)
 		case r.Interrupted:

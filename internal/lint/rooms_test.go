@@ -18,8 +18,9 @@ type room struct {
 
 // rooms are in the order in which imports go.
 var rooms = []room{
-	{[]string{"cmd/raftscope", "sim/cli", "internal/cli"}, "flags, help, exit statuses, inputs, and the cockpit's sessions"},
+	{[]string{"cmd/raftscope", "sim/cli", "internal/cli"}, "flags, help, exit statuses and inputs"},
 	{[]string{"tui"}, "the screens"},
+	{[]string{"internal/debugger"}, "an investigation: branches, the moment, breakpoints, notes, undo and saving"},
 	{[]string{"sim"}, "test your own state machine"},
 	{[]string{"internal/hunt"}, "search for bugs, and shrink them"},
 	{[]string{"internal/script"}, "run scenarios, lessons and share lines"},

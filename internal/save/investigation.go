@@ -41,17 +41,31 @@ type Branch struct {
 	Recording bool         `json:"recording,omitempty"` // it had no cluster, so its breakpoints are not among its commands
 	End       notes.Moment `json:"end"`
 
-	Cursor   *notes.Moment `json:"cursor,omitempty"` // nil: at the end
-	Subject  sm.ID         `json:"subject,omitempty"`
-	Selected sm.ID         `json:"selected,omitempty"`
-	Node     string        `json:"node,omitempty"` // the selected one
+	Cursor *notes.Moment `json:"cursor,omitempty"` // nil: at the end
+	Focus
 
 	Notes   notes.List     `json:"notes,omitempty"`
 	Expects []notes.Note   `json:"expects,omitempty"` // their texts are conditions
-	Breaks  []breaks.State `json:"breaks,omitempty"`
+	Breaks  []breaks.State `json:"breaks,omitempty"`  // of the investigation. In files of eb760cf2, they differ from branch to branch
+	Typed   []Typed        `json:"typed,omitempty"`
 
 	Run     replay.View `json:"-"` // its newest moment; zero in a file that was just read
 	Journal []byte      `json:"-"` // its commands; nil for the recorded branch
+}
+
+// Focus is what the user looks at in a branch.
+type Focus struct {
+	Subject  sm.ID  `json:"subject,omitempty"` // 0: the user has chosen none
+	Selected sm.ID  `json:"selected,omitempty"`
+	Node     string `json:"node,omitempty"` // the selected one
+}
+
+// Typed is a command in the user's words, like "kill leader". The events from position From up to To, which is not included,
+// have the standard commands that it stood for.
+type Typed struct {
+	From int    `json:"from"`
+	To   int    `json:"to"`
+	Text string `json:"text"`
 }
 
 // InvestigationOf returns the investigation of a single run.
@@ -92,7 +106,7 @@ func (v Investigation) Only(number int) Investigation {
 // Redacted returns what a recording with a limited payload may store. Commands and conditions can contain keys and values.
 func (v Investigation) Redacted() Investigation {
 	v = v.Only(v.Recorded)
-	v.Branches[0].Breaks, v.Branches[0].Expects = nil, nil
+	v.Branches[0].Breaks, v.Branches[0].Expects, v.Branches[0].Typed = nil, nil, nil
 	return v
 }
 

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"raftscope/internal/base/files/archive"
@@ -162,12 +161,3 @@ func isErrorText(data []byte) bool {
 
 // IsServer reports whether a path is a ServerRecording. It reads less than Of, for long lists of files.
 func IsServer(path string) bool { return ofBinary(path) == ServerRecording }
-
-// Overwrites reports whether writing to output would replace one of the files that a command reads.
-func Overwrites(output string, reads ...string) bool {
-	old, err := os.Stat(output)
-	return err == nil && !old.IsDir() && slices.ContainsFunc(reads, func(path string) bool {
-		info, err := os.Stat(path)
-		return err == nil && os.SameFile(old, info)
-	})
-}

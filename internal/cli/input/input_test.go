@@ -104,12 +104,3 @@ func TestResolve(t *testing.T) {
 		}
 	}
 }
-
-func TestOverwrites(t *testing.T) {
-	inSamples(t)
-	for output, want := range map[string]bool{"runs/../story": true, "run": false, "none": false, "runs": false} {
-		if got := Overwrites(output, "none", "runs", "story"); got != want {
-			t.Errorf("%s: got %t", output, got)
-		}
-	}
-}

@@ -1,6 +1,7 @@
 package breaks
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -32,8 +33,12 @@ type Break struct {
 	Once     bool // delete it after the first hit that is not ignored
 	Ignore   int  // how many of the next hits are ignored
 	Disabled bool
-	Hits     int // number of hits, including ignored ones
+	Hits     int    // number of hits, including ignored ones
+	Typed    string // the condition as the user has typed it; may be empty
 }
+
+// Label returns the condition in the user's words.
+func (b Break) Label() string { return cmp.Or(b.Typed, b.Cond.String()) }
 
 // Set is a set of breakpoints, ordered by number. The zero value is empty. It is not safe for
 // concurrent use.
@@ -70,6 +75,16 @@ func (s *Set) Add(b Break, now replay.View) (n int, err error) {
 	s.all = append(s.all, w)
 	s.count()
 	return b.N, nil
+}
+
+// Replace replaces all breakpoints with others, which keep their numbers. The next Check may be for any run.
+func (s *Set) Replace(all []Break) {
+	s.all = nil
+	for _, b := range all {
+		s.all = append(s.all, watch{Break: b, aboutEvent: cond.AboutEvent(b.Cond), at: -1})
+		s.last = max(s.last, b.N)
+	}
+	s.count()
 }
 
 // Enable turns a breakpoint on. It fails with ErrNone.

@@ -18,13 +18,14 @@ type State struct {
 	Ignore   int    `json:"ignore,omitempty"` // how many more matches it ignores
 	Disabled bool   `json:"disabled,omitempty"`
 	Hits     int    `json:"hits"` // including ignored ones
+	Typed    string `json:"typed,omitempty"`
 }
 
 // States returns the states of all breakpoints.
 func (s *Set) States() []State {
 	var out []State
 	for _, b := range s.all {
-		out = append(out, State{N: b.N, Cond: b.Cond.String(), Once: b.Once, Ignore: b.Ignore, Disabled: b.Disabled, Hits: b.Hits})
+		out = append(out, State{N: b.N, Cond: b.Cond.String(), Once: b.Once, Ignore: b.Ignore, Disabled: b.Disabled, Hits: b.Hits, Typed: b.Typed})
 	}
 	return out
 }

@@ -169,7 +169,7 @@ func (d *Breaks) drawBreak(in grid.Canvas, y, i, number int) {
 
 // stopsAt returns the condition of a breakpoint, with its options.
 func stopsAt(b *breaks.Break) string {
-	text := grid.Clean(b.Cond.String())
+	text := grid.Clean(b.Label())
 	if b.Once {
 		text += "  once"
 	}

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -126,4 +127,13 @@ func takeAndMove(name, path string) error {
 // ExistsError says that the file of a flag would be overwritten.
 func ExistsError(flag, path string) error {
 	return fmt.Errorf("--%s: %s already exists. To overwrite it, add --force", flag, path)
+}
+
+// Overwrites reports whether writing to output would replace one of the files that a command reads.
+func Overwrites(output string, reads ...string) bool {
+	old, err := os.Stat(output)
+	return err == nil && !old.IsDir() && slices.ContainsFunc(reads, func(path string) bool {
+		info, err := os.Stat(path)
+		return err == nil && os.SameFile(old, info)
+	})
 }

@@ -36,3 +36,15 @@ func TestTakeAndMove(t *testing.T) {
 		t.Errorf("%v, expected %v", err, fs.ErrNotExist)
 	}
 }
+
+func TestOverwrites(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := errors.Join(os.Mkdir("runs", 0o700), os.WriteFile("story", nil, 0o600), os.WriteFile("run", nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	for output, want := range map[string]bool{"runs/../story": true, "run": false, "none": false, "runs": false} {
+		if got := Overwrites(output, "none", "runs", "story"); got != want {
+			t.Errorf("%s: got %t", output, got)
+		}
+	}
+}

@@ -1,0 +1,160 @@
+package debugger
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"sort"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// action is a command that changed the cluster.
+type action struct {
+	cmd    grammar.Command
+	before replay.View
+}
+
+// commands returns the commands between two positions.
+func (b *Branch) commands(from, to int) []window.Command { return window.Commands(b.Run.At(to), from) }
+
+// action returns a command as an action. ok is false if it did not change the cluster.
+func (b *Branch) action(c window.Command) (a action, ok bool) {
+	a = action{recorded.Parse(b.Run, c.Text).Typed, b.Run.At(c.Event).Later(c.At)}
+	refused := recorded.At(b.Run, c.Event).Refused || slices.Contains(b.Refusals, c.Event)
+	return a, a.cmd != nil && grammar.Acts(a.cmd) && !refused
+}
+
+// mayBeRefused reports whether an action ran elsewhere, and has no events that prove that the cluster did it.
+func (b *Branch) mayBeRefused(a action) bool {
+	at := a.before.Events()
+	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.Run.Events() || len(b.commands(at+1, at+2)) > 0)
+}
+
+// actions yields the actions among some commands, the oldest first. The commands of a plan are one action, unless
+// the user has done something else in between.
+func (b *Branch) actions(commands []window.Command) iter.Seq[action] {
+	return func(yield func(action) bool) {
+		var plan catalog.Plan // what is left of it
+		var began action      // the plan, if nothing else has happened since its note
+		counted := false      // the plan was the last action
+		last := -1            // the position of the last action
+		for _, c := range commands {
+			if next, ok := recorded.Parse(b.Run, c.Text).Plan(); ok {
+				if !plan.Depends || len(plan.Lines) > 0 {
+					began, counted = action{grammar.Truncate{}, b.Run.At(c.Event).Later(c.At)}, false
+				}
+				plan = next
+				continue
+			}
+			planned := len(plan.Lines) > 0 && plan.Lines[0] == c.Text
+			if planned {
+				plan.Lines = plan.Lines[1:]
+			} else {
+				began = action{}
+			}
+			a, ok := b.action(c)
+			withLast := c.Event < b.typedAt(last).To
+			if !ok || planned && counted || withLast || grammar.IsExpiry(c.Text) {
+				continue
+			}
+			last = c.Event
+			if counted = planned; began.cmd != nil {
+				a = began
+			}
+			if !yield(a) {
+				return
+			}
+		}
+	}
+}
+
+// actionsAfter returns the first n actions after a moment, or fewer.
+func (b *Branch) actionsAfter(events, n int) (all []action) {
+	for a := range b.actions(b.commands(events, b.Run.Events())) {
+		if all = append(all, a); len(all) == n {
+			break
+		}
+	}
+	return all
+}
+
+// RulesAt returns the fault rules that the commands up to a moment have left. The commands do not say how often they fired.
+func (b *Branch) RulesAt(v replay.View) (rules []Rule) {
+	made := 0
+	for _, at := range v.Commands() { // a long run keeps these in every timeline
+		a, ok := b.action(window.Command{Event: int(at), Text: v.Timeline().Event(int(at)).Text})
+		if f, is := a.cmd.(grammar.Fault); ok && is && f.Machine.Form == 0 {
+			made++
+			rules = append(rules, Rule{N: made, Text: f.String()})
+		}
+		if c, is := a.cmd.(grammar.Clear); ok && is {
+			rules = slices.DeleteFunc(rules, func(r Rule) bool { return c.All || r.N == c.Rule })
+		}
+	}
+	return rules
+}
+
+// BeganWith returns the first thing that makes a branch differ from its parent. name is that of the recording.
+func (b *Branch) BeganWith(name string) string {
+	own, all := b.actionsAfter(b.shared, 1), b.Run.View().Commands()
+	switch {
+	case b.IsRecording():
+		return "the recording " + name
+	case b.Parent == nil && len(all) > 0:
+		return b.Run.Event(int(all[0])).Text
+	case b.Parent != nil && b.shared == 0:
+		was, _ := recorded.Cluster(b.Parent.Run)
+		is, _ := recorded.Cluster(b.Run)
+		return cmp.Or(strings.Join(is.Changes(*was), " "), is.String())
+	case b.again > 0: // its first commands are the same as those of its parent
+		return fmt.Sprintf("page %d again", b.again)
+	case len(own) > 0:
+		return b.label(own[0])
+	case b.undone:
+		return "undo " + b.Parent.label(b.Parent.actionsAfter(b.shared, 1)[0])
+	case b.Run.Events() > b.shared:
+		if own := b.ownCommands(); len(own) > 0 {
+			return own[0].Text
+		}
+		return b.Run.Event(b.shared).Text
+	}
+	return "nothing yet"
+}
+
+// OnlyWatched reports whether the user has only let time pass since the branch was saved or opened.
+func (b *Branch) OnlyWatched() bool {
+	return !slices.ContainsFunc(b.commands(b.SavedAt, b.Run.Events()), func(c window.Command) bool {
+		_, acts := b.action(c)
+		return acts
+	})
+}
+
+// ownCommands returns the commands since the branch began, without those that only insert breakpoints.
+func (b *Branch) ownCommands() []window.Command {
+	return slices.DeleteFunc(b.commands(b.shared, b.Run.Events()), func(c window.Command) bool {
+		return IsAboutBreakpoints(recorded.Parse(b.Run, c.Text).Typed)
+	})
+}
+
+// typedAt returns what the user has typed for the command at a position. It is zero for a command in its standard form.
+func (b *Branch) typedAt(position int) save.Typed {
+	i := sort.Search(len(b.typed), func(i int) bool { return b.typed[i].To > position })
+	if i < len(b.typed) && b.typed[i].From <= position {
+		return b.typed[i]
+	}
+	return save.Typed{}
+}
+
+// label returns an action in the user's words.
+func (b *Branch) label(a action) string {
+	return human.Clip(cmp.Or(b.typedAt(a.before.Events()).Text, a.cmd.String()), 48)
+}

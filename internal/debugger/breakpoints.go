@@ -1,0 +1,205 @@
+package debugger
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+)
+
+// Breakpoints is the one list for all branches and all moments.
+//
+// In the past, the debugger checks the recorded events itself. At the present, the cluster's process must do that, because it
+// has to stop within an instant. So the process gets copies just before its next command, much as gdb inserts breakpoints when
+// the program resumes. A copy has a number of its own, and is recognized by its value.
+type Breakpoints struct{ set breaks.Set }
+
+// Stop is the event at which a breakpoint or the condition of a command has stopped time.
+type Stop struct {
+	Event   int            // its position
+	Selects bool           // the event itself has matched, and not only the state after it
+	Met     []breaks.Break // the breakpoints as they were before. Those with Once are deleted now
+	Why     string         // the event, or what has become true
+}
+
+// String names the breakpoints and the reason.
+func (s Stop) String() string {
+	var names []string
+	for _, b := range s.Met {
+		label := b.Label()
+		if b.Once {
+			label += ", now deleted"
+		}
+		names = append(names, fmt.Sprintf("breakpoint %d (%s)", b.N, label))
+	}
+	return human.JoinAnd(names) + ": " + s.Why
+}
+
+// List returns the breakpoints by number.
+func (k *Breakpoints) List() []breaks.Break { return k.set.List() }
+
+// Active reports whether any breakpoint is enabled.
+func (k *Breakpoints) Active() bool { return k.set.Active() }
+
+// IsAboutBreakpoints reports whether a command changes the list. It works at any moment, and never starts a branch.
+func IsAboutBreakpoints(c grammar.Command) bool {
+	switch c.(type) {
+	case grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
+		return true
+	}
+	return false
+}
+
+// Amend carries out a command about breakpoints at any moment, and returns what to say.
+func (k *Breakpoints) Amend(r Request, at replay.View) (said string, err error) {
+	switch c := r.Command.(type) {
+	case grammar.Break:
+		b := breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}
+		if onlyCondition := !c.Once && c.Ignore == 0 && !c.Watches(); onlyCondition {
+			_, b.Typed, _ = strings.Cut(r.Typed, " ")
+		}
+		b.N, err = k.set.Add(b, at)
+		said = fmt.Sprintf("breakpoint %d: %s", b.N, b.Label())
+	case grammar.Enable:
+		err = k.set.Enable(c.N)
+	case grammar.Disable:
+		err = k.set.Disable(c.N)
+	case grammar.Delete:
+		if c.N == 0 {
+			k.set.Clear()
+		} else {
+			err = k.set.Delete(c.N)
+		}
+	}
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", r.Command, err)
+	}
+	return said, nil
+}
+
+// adopt adds the stored breakpoints that the list lacks. They keep their numbers if it is empty. The error names those that
+// it cannot take.
+func (k *Breakpoints) adopt(stored []breaks.State, run *replay.Timeline) (err error) {
+	had := k.set.States()
+	for _, s := range stored {
+		if slices.ContainsFunc(had, func(b breaks.State) bool { return b.Cond == s.Cond }) {
+			continue
+		}
+		c, bad := cond.Parse(1, s.Cond, run.Scope())
+		if bad != nil { // it can name a node that only another branch has added
+			c, bad = cond.Parse(1, s.Cond, cond.Scope{Kinds: run.Scope().Kinds})
+		}
+		b := breaks.Break{N: s.N, Cond: c, Once: s.Once, Ignore: s.Ignore, Disabled: s.Disabled, Hits: s.Hits, Typed: human.Clean(s.Typed)}
+		switch all := k.List(); {
+		case bad != nil:
+		case len(had) == 0 && s.N > 0 && !slices.ContainsFunc(all, func(b breaks.Break) bool { return b.N >= s.N }):
+			k.set.Replace(append(all, b))
+		default:
+			_, bad = k.set.Add(b, run.View())
+		}
+		if bad != nil {
+			err = errors.Join(err, fmt.Errorf("the breakpoint %q is missing: %w", human.Clip(s.Cond, 60), bad))
+		}
+	}
+	return err
+}
+
+// isCopy reports whether two breakpoints would stop at the same events.
+func isCopy(a, b breaks.State) bool {
+	return a.Cond == b.Cond && a.Once == b.Once && a.Ignore == b.Ignore && a.Disabled == b.Disabled
+}
+
+// originals returns the position in the list for each copy, or -1 if it has no original any more. No two share one.
+func (k *Breakpoints) originals(copies []breaks.State) (positions []int) {
+	free := k.set.States()
+	for _, c := range copies {
+		i := slices.IndexFunc(free, func(b breaks.State) bool { return isCopy(b, c) })
+		if positions = append(positions, i); i >= 0 {
+			free[i] = breaks.State{}
+		}
+	}
+	return positions
+}
+
+// mirroredIn reports whether the process of a branch has the same list, even with the same numbers.
+func (k *Breakpoints) mirroredIn(b *Branch) bool {
+	return slices.EqualFunc(k.set.States(), b.Report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
+}
+
+// insertions returns the commands that bring the copies in a branch's process up to date. A breakpoint on a node that the branch
+// lacks is pending until that is added.
+func (k *Breakpoints) insertions(b *Branch) (commands []grammar.Command) {
+	inserted := k.originals(b.Report.Breaks)
+	for i, original := range inserted {
+		if original < 0 {
+			commands = append(commands, grammar.Delete{N: b.Report.Breaks[i].N})
+		}
+	}
+	for i, one := range k.List() {
+		if one.Disabled || slices.Contains(inserted, i) {
+			continue
+		}
+		if _, err := cond.Parse(1, one.Cond.String(), b.Run.Scope()); err == nil {
+			commands = append(commands, grammar.Break{Cond: one.Cond, Once: one.Once, Ignore: one.Ignore})
+		}
+	}
+	return commands
+}
+
+// counted has copies of the breakpoints before and after some events.
+type counted struct{ before, after []breaks.State }
+
+// count takes over the hits of some copies. It returns their originals as they were, by the numbers of the copies.
+func (k *Breakpoints) count(copies counted) map[int]breaks.Break {
+	all, originals := k.List(), map[int]breaks.Break{}
+	var spent []int
+	for i, position := range k.originals(copies.before) {
+		if position < 0 {
+			continue
+		}
+		was, b := copies.before[i], &all[position]
+		originals[was.N] = *b
+		if is := slices.IndexFunc(copies.after, func(s breaks.State) bool { return s.N == was.N }); is >= 0 {
+			b.Hits, b.Ignore = b.Hits+copies.after[is].Hits-was.Hits, copies.after[is].Ignore
+		} else if b.Once {
+			spent = append(spent, b.N)
+		}
+	}
+	k.set.Replace(slices.DeleteFunc(all, func(b breaks.Break) bool { return slices.Contains(spent, b.N) }))
+	return originals
+}
+
+// pass checks recorded events with copies of the breakpoints. So it can work in the background, and a canceled trip counts no hit.
+type pass struct {
+	originals []breaks.Break
+	before    []breaks.State
+	copies    breaks.Set
+}
+
+func (k *Breakpoints) pass() *pass {
+	p := &pass{originals: k.List(), before: k.set.States()}
+	p.copies.Replace(p.originals)
+	return p
+}
+
+// check returns the first hit among the events from..to-1, or nil. Later events do not count: the next pass gets to them.
+func (p *pass) check(t *replay.Timeline, from, to int) *Stop {
+	for i := from; i < to && p.copies.Active(); i++ {
+		if hit, ok := p.copies.Check(t, i, i+1); ok {
+			missed := func(b breaks.Break) bool { return b.N != hit.N && !slices.Contains(hit.Also, b.N) }
+			return &Stop{Event: i, Selects: true, Why: hit.Why, Met: slices.DeleteFunc(slices.Clone(p.originals), missed)}
+		}
+	}
+	return nil
+}
+
+// trip ends the pass at a moment.
+func (p *pass) trip(to Moment, stop *Stop) Trip {
+	return Trip{Moves: true, To: to, Stop: stop, counted: counted{p.before, p.copies.States()}}
+}

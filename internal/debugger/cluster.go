@@ -1,0 +1,209 @@
+package debugger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/base/crash"
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
+	"raftscope/sm"
+)
+
+// cluster runs the commands of one branch in its session. It implements Process.
+type cluster struct {
+	session atomic.Pointer[engine.Session] // wake replaces it
+	record  *recording                     // nil: the run is not recorded
+	using   func(*cluster)                 // called before each command
+
+	mu     sync.Mutex // held while a command runs, and by end
+	dead   *Death
+	asleep bool
+	ended  bool
+
+	unfollow func() // see follow; guarded by mu
+
+	state sync.Mutex // guards last, which is also read while a command runs
+	last  Report
+}
+
+func newCluster(s *engine.Session, record *recording) *cluster {
+	c := &cluster{record: record, using: func(*cluster) {}, unfollow: func() {}}
+	c.session.Store(s)
+	c.report(nil)
+	c.last.Stop = nil // of a command that the user has not run here
+	c.follow()
+	return c
+}
+
+// Do implements Process.
+func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
+	c.using(c)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.unfollow()
+	defer c.follow()
+	if err := c.wake(ctx); err != nil {
+		r := c.State()
+		r.Err, r.Interrupted = plainError(fmt.Errorf("this branch cannot continue: %w", err)), ctx.Err() != nil
+		r.Refused, r.TimedOut, r.Stop = false, false, nil
+		return r
+	}
+	s := c.session.Load()
+	if grammar.Waits(cmd) {
+		c.record.start(s)
+	}
+	err := s.DoContext(ctx, cmd)
+	if refused, ok := errors.AsType[*engine.CommandError](err); !ok || refused.TimedOut() { // else the branch may be taken back
+		c.record.start(s)
+	}
+	return c.report(err)
+}
+
+// follow keeps the timeline and the report of a cluster on the wall clock up to date between commands.
+// The session belongs to it until unfollow returns.
+func (c *cluster) follow() {
+	s := c.session.Load()
+	if !s.Timeline().WallClock() || c.dead != nil || c.ended || c.State().Full {
+		return
+	}
+	var refused error // the cockpit may not have seen it yet
+	if last := c.State(); last.Refused {
+		refused = last.Err
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var following sync.WaitGroup
+	following.Go(crash.Guard(func() {
+		if err := s.Follow(ctx, func() { c.report(refused) }); err != nil {
+			c.report(err)
+		}
+	}))
+	c.unfollow = func() {
+		cancel()
+		following.Wait()
+	}
+}
+
+// sleep ends the cluster's process. The next command starts another one.
+func (c *cluster) sleep() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.asleep = c.dead == nil && !c.ended
+	c.session.Load().Close() // if its folder stays, the next run removes it
+}
+
+func (c *cluster) wake(ctx context.Context) error {
+	if c.ended {
+		return context.Canceled
+	}
+	if !c.asleep {
+		return nil
+	}
+	s, err := c.session.Load().Reopen(ctx)
+	if err == nil {
+		c.session.Store(s)
+		c.asleep = false
+	}
+	return err
+}
+
+// State implements Process.
+func (c *cluster) State() Report {
+	c.state.Lock()
+	defer c.state.Unlock()
+	return c.last
+}
+
+// Now implements Process.
+func (c *cluster) Now() sm.Time { return c.session.Load().Now() }
+
+// endAfter is how long end waits for an interrupted command before it kills the cluster.
+const endAfter = 2 * time.Second
+
+// end interrupts the running command and closes the session.
+func (c *cluster) end() error {
+	c.session.Load().Interrupt()
+	kill := time.AfterFunc(endAfter, c.session.Load().Kill)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.unfollow()
+	kill.Stop()
+	c.asleep, c.ended = false, true
+	return c.session.Load().Close()
+}
+
+// report returns the result of a command. After a refused command, or if memory or the disk is full, the cluster
+// stays as it is. After any other error, it is dead.
+func (c *cluster) report(err error) Report {
+	status := c.session.Load().Status()
+	r := Report{
+		Rules: withCleared(status.Rules, c.State().Rules), Breaks: c.session.Load().Breaks(), Stop: c.session.Load().Stop(),
+		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
+	}
+	var refused *engine.CommandError
+	switch {
+	case err == nil:
+	case errors.Is(err, engine.ErrInterrupted):
+		r.Interrupted = true
+	case errors.Is(err, engine.ErrFull):
+		r.Err, r.Full = plainError(err), true
+	case errors.As(err, &refused):
+		r.Err, r.Refused, r.TimedOut = plainError(err), true, refused.TimedOut()
+	default:
+		r.Err = plainError(err)
+		c.die(err)
+	}
+	r.Dead, r.Recording = c.dead, c.record.name()
+	why, isNew := c.record.broken()
+	if why != nil {
+		r.Unrecorded = human.OneLine(why)
+	}
+	if isNew && r.Err == nil {
+		r.Err = plainError(why)
+	}
+	c.state.Lock()
+	defer c.state.Unlock()
+	c.last = r
+	return r
+}
+
+// die records how the cluster ended. Later errors only say that it has.
+func (c *cluster) die(err error) {
+	if c.dead != nil {
+		return
+	}
+	c.dead = &Death{Reason: human.OneLine(err)}
+	if d := c.session.Load().Death(); d != nil {
+		c.dead.Reason, c.dead.Stacks = human.Clean(d.Reason), human.CleanLines(d.Stacks)
+	}
+}
+
+// withCleared returns the rules of a session, and those that it had before. It forgets a rule that is cleared.
+func withCleared(now, before []Rule) []Rule {
+	all := slices.Clone(now)
+	for _, rule := range before {
+		if !slices.ContainsFunc(now, func(r Rule) bool { return r.N == rule.N }) {
+			rule.Cleared = true
+			all = append(all, rule)
+		}
+	}
+	slices.SortFunc(all, func(a, b Rule) int { return a.N - b.N })
+	return all
+}
+
+// plainError makes the text of an error safe to print and puts it on one line.
+func plainError(err error) error { return &lineError{human.OneLine(err), err} }
+
+type lineError struct {
+	line string
+	err  error
+}
+
+func (e *lineError) Error() string { return e.line }
+func (e *lineError) Unwrap() error { return e.err }

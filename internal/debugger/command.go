@@ -1,0 +1,132 @@
+package debugger
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/save"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Request is a command, with the words that the user has typed for it.
+type Request struct {
+	Command   grammar.Command // required
+	Typed     string          // like "kill leader"; empty if the user has typed none
+	Continues bool            // Typed stands for several commands, and the previous request was one of them
+}
+
+// Resolve returns the standard commands that a request means at a moment, at least one. A cluster accepts no others.
+func (r Request) Resolve(at replay.View) (all []Request, err error) {
+	standard, err := resolve.Command(at, r.Command)
+	for i, c := range standard {
+		all = append(all, Request{Command: c, Typed: cmp.Or(r.Typed, r.Command.String()), Continues: r.Continues || i > 0})
+	}
+	return all, err
+}
+
+// Result is what came of a command.
+type Result struct {
+	Report
+	From int   // the position of its first event
+	Hit  *Stop // nil unless it has met a breakpoint
+}
+
+// Command runs a standard command at the end of the current branch, whatever the moment is. Its commit fills in the result, and
+// does not fail.
+func (d *Debugger) Command(r Request, result *Result) (Task, error) {
+	b := d.Current
+	switch {
+	case b.IsRecording():
+		return nil, fmt.Errorf("%s: this is a recording, which cannot change", r.Command)
+	case b.Report.Dead != nil:
+		return nil, ErrDead
+	}
+	commands, said, err := d.commandsFor(r)
+	p, whole, report := b.process, b.Whole(), b.Report
+	report.Err, report.Stop, report.Interrupted, report.Refused, report.TimedOut = nil, nil, false, false, false
+	return func(ctx context.Context) Commit {
+		from, copies := whole.Newest().Events(), report.Breaks
+		for _, c := range commands {
+			from, copies = whole.Newest().Events(), report.Breaks
+			if report = p.Do(ctx, c); report.Err != nil || report.Interrupted {
+				break
+			}
+		}
+		return func(bool) (string, error) {
+			b.ran(r, report, from)
+			*result = Result{Report: report, From: from}
+			if !IsAboutBreakpoints(r.Command) {
+				result.Hit = d.countHits(b, copies)
+			}
+			d.endTrial(b, from)
+			return said, nil
+		}
+	}, err
+}
+
+// commandsFor returns what the current process must run for a request. The request's own command is the last one.
+func (d *Debugger) commandsFor(r Request) (commands []grammar.Command, said string, err error) {
+	b, list := d.Current, &d.Breakpoints
+	if !IsAboutBreakpoints(r.Command) {
+		return append(list.insertions(b), r.Command), "", nil
+	}
+	if list.mirroredIn(b) { // the pages of a scenario must give the same events as a run of its file
+		commands = append(commands, r.Command)
+	}
+	said, err = list.Amend(r, b.End())
+	return commands, said, err
+}
+
+// ran takes the report of a command whose events begin at a position.
+func (b *Branch) ran(r Request, report Report, from int) {
+	b.followRun()
+	b.Report = report
+	to := b.Run.Events()
+	// A command is recorded before it runs. If something happened after it, it was not refused, but failed later.
+	if report.Refused && to > from && b.Run.Event(to-1).Type == sm.Command {
+		b.Refusals = append(b.Refusals, to-1)
+	}
+	switch last := len(b.typed) - 1; {
+	case r.Continues && last >= 0 && b.typed[last].Text == r.Typed:
+		b.typed[last].To = to
+	case to > from && r.Typed != "" && r.Typed != r.Command.String() && grammar.Acts(r.Command):
+		b.typed = append(b.typed, save.Typed{From: from, To: to, Text: r.Typed})
+	}
+}
+
+// countHits takes over the hits of a branch's last command, and returns where they have stopped it, or nil. before has the
+// breakpoints in the process at its start.
+func (d *Debugger) countHits(b *Branch, before []breaks.State) *Stop {
+	if b.Report.Dead != nil { // it has reported none
+		return nil
+	}
+	originals, s := d.Breakpoints.count(counted{before, b.Report.Breaks}), b.Report.Stop
+	if s == nil {
+		return nil
+	}
+	stop := &Stop{Event: b.Run.AtSeq(s.Seq).Events() - 1, Selects: true, Why: s.Why}
+	for _, n := range append([]int{s.Break}, s.Also...) {
+		// If the command has reached its own goal first, only a breakpoint that is gone now is worth a word.
+		if met, ok := originals[n]; ok && (s.Break > 0 || met.Once) {
+			stop.Met = append(stop.Met, met)
+		}
+	}
+	if len(stop.Met) == 0 {
+		return nil
+	}
+	return stop
+}
+
+// endTrial takes a new branch back if its first command, at a position, was refused without any effect.
+func (d *Debugger) endTrial(b *Branch, position int) {
+	inVain := b.Report.Refused && !b.Report.TimedOut && b.Run.Events() <= position+1
+	if b.onTrial && inVain {
+		d.Switch(b.Parent)
+	}
+	b.onTrial = false
+}

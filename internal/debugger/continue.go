@@ -1,0 +1,161 @@
+package debugger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+)
+
+// Continue goes forward through the recorded events, to where a breakpoint or the condition until would have stopped the
+// cluster. until may be nil. It never runs the cluster: without a hit, it goes to the end and fails.
+func (d *Debugger) Continue(until cond.Cond) Trip {
+	c := d.Cursor()
+	switch {
+	case until == nil && !d.Breakpoints.Active():
+		return Trip{Err: errors.New("no breakpoint is enabled, so nothing would stop the run. Set one, like: break commit")}
+	case until != nil && c.At.Holds(until):
+		return Trip{}
+	}
+	pass := d.Breakpoints.pass()
+	var hit *Stop
+	return c.search(c.At.Events(), search{
+		dir: 1,
+		meets: func(t *replay.Timeline, i int) bool {
+			hit = pass.check(t, i, i+1)
+			return hit != nil || until != nil && t.At(i+1).Holds(until)
+		},
+		found: func(c Cursor, i int) Trip {
+			if hit != nil {
+				return pass.trip(c.MomentAfter(i+1), hit)
+			}
+			return pass.trip(c.MomentAfter(instantEnd(c.Part, i+1)), &Stop{Event: i})
+		},
+		none: func(c Cursor) Trip {
+			t := pass.trip(c.MomentAfter(c.Run.Events()), nil)
+			switch {
+			case until != nil:
+				t.Err = fmt.Errorf("run until %s: this did not happen before the end (%s)", until, c.End.Saw(until))
+			case c.Live:
+				t.Err = errors.New("no breakpoint was met up to the present. To run the cluster from here, type: continue")
+			default:
+				t.Err = errors.New("no breakpoint was met before the end")
+			}
+			return t
+		},
+	})
+}
+
+// Play goes forward to a moment that is loaded, or to the first breakpoint on the way.
+func (d *Debugger) Play(to Moment) Trip {
+	c, pass := d.Cursor(), d.Breakpoints.pass()
+	hit := pass.check(c.Part, c.At.Events(), to.Events)
+	if hit != nil {
+		to = Moment{Events: hit.Event + 1}
+	}
+	if to.Later == 0 {
+		to = c.MomentAfter(to.Events)
+	}
+	return pass.trip(to, hit)
+}
+
+// Rewind goes to the last earlier moment at which a condition became true. Stopping wherever it holds would only go back one
+// step at a time, for as long as it holds.
+func (c Cursor) Rewind(until cond.Cond) Trip {
+	latest := c.At.Events() - 1 // the latest moment before this one
+	if momentAt(c.At).Later > 0 {
+		latest++
+	}
+	if cond.AboutEvent(until) {
+		return c.rewindToEvent(until, latest-1)
+	}
+	never := fmt.Errorf("run back until %s: this was never true before this moment (%s)", until, c.At.Saw(until))
+	since := -1 // the earliest moment so far at which the condition holds
+	return c.search(latest, search{
+		dir: -1,
+		meets: func(t *replay.Timeline, events int) bool {
+			if !t.IsSettled(events) {
+				return false
+			}
+			if t.At(events).Holds(until) {
+				since = events
+				return events == 0
+			}
+			return since >= 0
+		},
+		found: func(c Cursor, _ int) Trip {
+			t := c.JumpBack(since)
+			t.Say = fmt.Sprintf("%q was true from the beginning", until)
+			if since > 0 {
+				t.Stop, t.Say = &Stop{Event: since - 1}, fmt.Sprintf("%q became true here", until)
+			}
+			return t
+		},
+		none: func(c Cursor) Trip { return Trip{Moves: true, To: c.Moment, Err: never} },
+	})
+}
+
+// rewindToEvent is Rewind for a condition that only holds for one event, so that each match counts.
+func (c Cursor) rewindToEvent(until cond.Cond, from int) Trip {
+	return c.search(from, search{
+		dir:   -1,
+		meets: replay.Filter{Cond: until}.Event,
+		found: func(c Cursor, i int) Trip {
+			t := c.JumpBack(i + 1)
+			t.Stop, t.Say = &Stop{Event: i, Selects: true}, c.Part.At(i+1).Met(until)
+			return t
+		},
+		none: func(c Cursor) Trip {
+			return Trip{Moves: true, To: c.Moment, Err: fmt.Errorf("run back until %s: no earlier event matches", until)}
+		},
+	})
+}
+
+// search looks at one position after the other. Its functions are called in the background.
+type search struct {
+	dir   int // 1 or -1
+	meets func(t *replay.Timeline, position int) bool
+	found func(c Cursor, position int) Trip // c has the position
+	none  func(Cursor) Trip
+}
+
+// search begins at a position. Each part of a long run is a leg of its own.
+func (c Cursor) search(from int, s search) Trip {
+	return Trip{Searches: true, Near: c.At.Now(), Far: func(ctx context.Context) Trip {
+		first, end := 0, c.Part.Events()
+		if s.dir < 0 {
+			first, end = window.Own(c.Part), end+1 // the moment after the last event counts
+		}
+		i := from
+		for ; first <= i && i < end; i += s.dir {
+			if err := ctx.Err(); err != nil {
+				return Trip{Err: err}
+			}
+			if s.meets(c.Part, i) {
+				t := s.found(c, i)
+				t.in = c.Part
+				return t
+			}
+		}
+		border := i + max(0, -s.dir)
+		if !c.goesOn(border, s.dir) {
+			return s.none(c)
+		}
+		return c.via(LoadBeyond(c.whole(), border, s.dir), func(c Cursor) Trip { return c.search(i, s) })
+	}}
+}
+
+// Replay goes to where a command that waits would have stopped the cluster. It is for the past, and runs nothing.
+func (d *Debugger) Replay(cmd grammar.Command) Trip {
+	switch cmd := cmd.(type) {
+	case grammar.Run:
+		return d.Continue(nil)
+	case grammar.RunUntil:
+		return d.Continue(cmd.Cond)
+	}
+	return d.Cursor().replay(cmd)
+}

@@ -1,0 +1,248 @@
+package debugger
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Cursor is a copy of where the user is in a run. Its methods work out trips from there, and change nothing.
+type Cursor struct {
+	Views
+	Moment Moment
+	Part   *replay.Timeline // has the moment
+	Run    *replay.Timeline // has the end of the run. It only differs from Part if that is long
+
+	Subject, Selected sm.ID
+
+	Cluster bool // the run is no recording
+	Live    bool // Cluster, and it has not died
+	Present bool // Live, and the moment is the end. Only then does a trip have a Command
+	Wall    bool // the cluster runs on the wall clock
+	Reading bool // more events of a recording may follow
+}
+
+// Trip is the answer to a wish to go elsewhere in time. At most one of Moves, Command and Far is set.
+type Trip struct {
+	Moves bool // the cursor goes to the moment To, even if there is an error
+	To    Moment
+	Pick  sm.ID // the subject there; 0: as before
+	Stop  *Stop // where a search has ended, or nil
+	Say   string
+	Err   error
+
+	Command grammar.Command // the future is not recorded yet, so the cluster must run this
+	Late    string          // what it means if that times out; empty: its error says so
+
+	Far      Leg     // works out the trip in the background
+	Near     sm.Time // how far that has come
+	Searches bool    // it looks at every event on its way
+	Then     func()  // is for the caller to call once it shows the moment; may be nil
+
+	in      *replay.Timeline // what a Leg has loaded for the moment
+	pinned  sm.ID            // the old machine that this has; may be 0
+	counted counted          // the hits on the way
+}
+
+// Leg is a part of a trip that takes time, or needs events that are not loaded. Pass its result to [Window.Arrive].
+type Leg func(context.Context) Trip
+
+// What a trip can say, where a client may want to add how to continue.
+const (
+	AtPresent         = "this is the present"
+	NodeNeverFinishes = "a node does not finish"
+	AlreadyFinished   = "this has already finished"
+	SlowestWrite      = "this is the slowest write"
+)
+
+// MomentAfter returns the moment after a number of events. After the last event, it is the end, and follows new events. While a
+// recording is still being read, its last event is not the end, so that the cursor stays there.
+func (c Cursor) MomentAfter(events int) Moment {
+	if events >= c.Run.Events() && !c.Reading {
+		return Moment{End: true}
+	}
+	return Moment{Events: max(0, events)}
+}
+
+// Jump goes to the moment after a number of events.
+func (c Cursor) Jump(events int) Trip { return Trip{Moves: true, To: c.MomentAfter(events)} }
+
+// JumpBack is jump, but the last event is in the past too if time has passed since.
+func (c Cursor) JumpBack(events int) Trip {
+	if c.Part.At(events).Now() < c.End.Now() {
+		return Trip{Moves: true, To: Moment{Events: events}}
+	}
+	return c.Jump(events)
+}
+
+// ToTime goes to a time, even if nothing happens then. The user may want to act there.
+func (c Cursor) ToTime(at sm.Time) Trip {
+	if c.hasTime(at) {
+		return c.toLoadedTime(at)
+	}
+	whole := c.whole()
+	return c.via(func(ctx context.Context) (replay.View, error) { return whole.AtTime(ctx, at) }, func(c Cursor) Trip { return c.toLoadedTime(at) })
+}
+
+func (c Cursor) toLoadedTime(at sm.Time) Trip {
+	v := c.Part.AtTime(at)
+	if time.Duration(at)%time.Microsecond == 0 { // times are shown to the microsecond, so include all of it
+		v = c.Part.AtTime(at + sm.Time(time.Microsecond) - 1)
+	}
+	if v.Now() < at && at < c.End.Now() {
+		return Trip{Moves: true, To: Moment{Events: v.Events(), Later: at}}
+	}
+	return c.Jump(v.Events())
+}
+
+// ToDayTime goes to a time of day.
+func (c Cursor) ToDayTime(d replay.DayTime) Trip {
+	if !c.Part.Dated() {
+		return Trip{Err: fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d)}
+	}
+	days := c.Run.Calendar()
+	at, ok := days.Find(d, c.At.Now())
+	if !ok {
+		return Trip{Err: fmt.Errorf("goto %s: the run goes from %s to %s", d, days.Full(0), days.Full(c.End.Now()))}
+	}
+	return c.ToTime(at)
+}
+
+// Hop moves the cursor by a visible instant. If only invisible events are left, it goes to
+// the end. If time has passed since the last instant, that is in the past too.
+func (c Cursor) Hop(dir int) Trip {
+	t, here := c.Part, c.At.Events()
+	to, ok := t.NextVisible(here, dir)
+	isPast := func(events int) bool { return (c.Live || !c.Cluster) && t.At(events).Now() < c.End.Now() }
+	timePassed := c.Present || c.Moment.Later > 0 || c.Moment.End && isPast(here)
+	switch first := keyframe.First(t); {
+	case dir > 0 && !ok && !c.hasEnd():
+		return c.beyond(1, nil, func(c Cursor) Trip { return c.Hop(1) })
+	case dir < 0 && first > 0 && (!ok || to <= first):
+		last, found := lastVisible(t, here)
+		return c.hopFarBack(!timePassed || found && t.At(last).Now() >= c.At.Now())
+	}
+	if dir < 0 && timePassed {
+		if last, found := t.NextVisible(to, 1); found && t.At(last).Now() < c.At.Now() {
+			to, ok = last, true
+		}
+	}
+	switch {
+	case ok && to == c.Run.Events() && isPast(to):
+		return Trip{Moves: true, To: Moment{Events: to}}
+	case ok:
+		return c.Jump(to)
+	case dir > 0 && (here < t.Events() || (c.Live || isPast(here)) && !c.Moment.End):
+		return c.Jump(c.Run.Events())
+	default:
+		return Trip{Say: c.Edge(dir > 0)}
+	}
+}
+
+// Edge returns the message for the beginning or the end of the run.
+func (c Cursor) Edge(forward bool) string {
+	switch {
+	case !forward:
+		return "this is the beginning of the run"
+	case c.Part.Derived() && !c.Reading:
+		return "the logs end here"
+	case c.Cluster && !c.Live:
+		return "this is the end: the cluster's process died here"
+	case c.Wall:
+		return "this is the present, and the wall clock keeps running"
+	case c.Cluster:
+		return AtPresent
+	case c.Reading:
+		return "later events are not loaded yet"
+	}
+	return "the recording ends here"
+}
+
+// None says that there is nothing to go to in a direction.
+func None(dir int, what string) Trip {
+	if dir < 0 {
+		return Trip{Say: "there is no earlier " + what}
+	}
+	return Trip{Say: "there is no later " + what}
+}
+
+// noneYet is none for what may still come in the rest of a recording.
+func (c Cursor) noneYet(dir int, what string) Trip {
+	if dir > 0 && c.Reading {
+		what += " so far"
+	}
+	return None(dir, what)
+}
+
+// ToWrite goes to another request.
+func (c Cursor) ToWrite(dir int) Trip {
+	if c.Part.Joined() {
+		return c.toAnswer(dir)
+	}
+	w := c.Part.NextWrite(c.At.Events(), dir)
+	if far, ok := c.toFarWrite(w, dir); ok {
+		return far
+	}
+	if w == nil {
+		return c.noneYet(dir, "write or read")
+	}
+	return Trip{Moves: true, To: c.MomentAfter(w.BornEvent() + 1), Pick: w.ID()}
+}
+
+// toAnswer goes to the end of the next write of real servers. Many of them overlap, so it continues from the one on the screen.
+func (c Cursor) toAnswer(dir int) Trip {
+	t, from := c.Part, c.At.Events()
+	if on := c.At.Machine(c.Subject); on.Known() && on.Kind().Model() == catalog.Exec {
+		if end, ok := t.RestOf(on.Machine); !ok || from <= end {
+			from = on.BornEvent() + 1
+		}
+	}
+	w := t.NextWrite(from, dir)
+	if far, ok := c.toFarWrite(w, dir); ok {
+		return far
+	}
+	if w == nil {
+		return c.noneYet(dir, "write")
+	}
+	return c.toRest(w.ID())
+}
+
+// toRest goes to where a machine has come to rest, or else to the end, and makes it the subject.
+func (c Cursor) toRest(id sm.ID) Trip {
+	end, ok := c.Part.RestOf(c.Part.Machine(id))
+	switch {
+	case !ok && !c.hasEnd():
+		return c.follow(id, func(c Cursor) Trip { return c.toRest(id) })
+	case !ok:
+		end = c.Part.Events()
+	}
+	return Trip{Moves: true, To: c.MomentAfter(end), Pick: id}
+}
+
+// ToNote goes to the moment of a note.
+func (c Cursor) ToNote(note notes.Note) Trip {
+	switch {
+	case c.Reading && note.Seq > c.End.Seq():
+		return Trip{Say: c.Edge(true)}
+	case !c.HasSeq(note.Seq):
+		whole := c.whole()
+		load := func(ctx context.Context) (replay.View, error) { return whole.AtSeq(ctx, note.Seq) }
+		return c.via(load, func(c Cursor) Trip { return c.toLoadedNote(note) })
+	}
+	return c.toLoadedNote(note)
+}
+
+func (c Cursor) toLoadedNote(note notes.Note) Trip {
+	v := note.In(c.Last)
+	if endStays := !c.Wall && !c.Reading; endStays && note.Compare(notes.MomentOf(c.End)) >= 0 {
+		return c.Jump(v.Events())
+	}
+	return Trip{Moves: true, To: momentAt(v)}
+}

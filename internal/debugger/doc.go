@@ -1,0 +1,40 @@
+// Package debugger owns an investigation: its branches, the moment, the breakpoints, the notes, undo, saving and kept runs.
+// It knows nothing of a terminal. The cockpit is one client, and the model test is another.
+//
+// # Time travel
+//
+// A run is a list of events, and its commands are among them. The same commands always give the same events. Everything
+// here follows from that.
+//
+//	branch 1  ──write──────crash n1────────┤ present
+//	                     │       ▲ moment
+//	branch 2             └─cut n2──┤ present
+//
+// A [Branch] is one run. Its cluster is a [Process] that only exists at the end of the run, the present. The [Moment] is where the
+// user looks.
+//
+// Looking never changes a run. Any earlier state is computed from the events, so going back only changes the moment. A [Cursor]
+// turns a wish like Step, Finish or Rewind into a [Trip], and [Debugger.Travel] takes it. If the wish leads beyond the present, the
+// trip has a command for the cluster instead. Of a long run only a [Window] is loaded, so a trip can have legs that load more.
+//
+// Acting happens at the present, through [Debugger.Command]. To act in the past, [Debugger.Fork] first runs the commands up to the
+// moment in a new process, from a checkpoint if there is one. That is a new branch, and the old future stays as its parent.
+// [Debugger.Undo] is a fork just before the last action. [Debugger.With] runs all commands again with other options.
+//
+// [Breakpoints] belong to the investigation, and not to a branch or a moment. [Debugger.Continue] finds their next hit in the
+// recorded events, and at the present the process stops at them. A note belongs to a moment, and so to each branch that has it.
+//
+// A saved file has the events of one branch, and a [Journal] of commands for each of the others. A [Restoration] runs them again.
+// A note, a breakpoint or a branch with events of its own only disappears after it has been named to the user.
+//
+// # Goroutines
+//
+// One goroutine owns a [Debugger], and no method waits for a cluster. Slow work is a [Task], which can run in the background
+// while the user keeps looking around:
+//
+//	task, err := d.Undo(1)     // fails at once if there is nothing to undo
+//	commit := task(ctx)        // on any goroutine
+//	said, err := commit(false) // on the owner's goroutine: d.Current is the new branch
+//
+// The [Pool] has the processes, and the [Saver] writes the files. Tasks use only these two.
+package debugger

@@ -1,0 +1,227 @@
+package debugger
+
+import (
+	"context"
+	"fmt"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file has the trips that leave the loaded part of a long run. They put a cursor into another part, and ask that one.
+
+func (c Cursor) whole() *window.Run { return window.RunOf(c.Run) }
+
+// Has reports whether the moment after a number of events is loaded.
+func (c Cursor) Has(events int) bool { return covers(c.Part, c.Run, Moment{Events: events}) }
+
+// hasEnd reports whether all later events are loaded.
+func (c Cursor) hasEnd() bool { return c.Part == c.Run || c.Part.Events() >= c.Run.Events() }
+
+// AtBorder reports whether the next event is not loaded.
+func (c Cursor) AtBorder() bool { return !c.hasEnd() && c.At.Events() >= c.Part.Events() }
+
+func (c Cursor) hasTime(at sm.Time) bool {
+	own := window.Own(c.Part)
+	return (own == 0 || at > c.Part.At(own).Now()) && (c.hasEnd() || at < c.Part.Now()-1e3)
+}
+
+func (c Cursor) HasSeq(seq uint64) bool {
+	return seq >= c.Part.At(window.Own(c.Part)).Seq() && (c.hasEnd() || seq <= c.Part.LastSeq())
+}
+
+// via returns the trip that ask works out for a cursor at the view that load returns.
+func (c Cursor) via(load func(context.Context) (replay.View, error), ask func(Cursor) Trip) Trip {
+	near := c.At.Now()
+	c.Part, c.At, c.Last = nil, replay.View{}, replay.View{} // the old part need not stay in memory
+	return Trip{Near: near, Far: func(ctx context.Context) Trip {
+		v, err := load(ctx)
+		if err != nil {
+			return Trip{Err: err}
+		}
+		c.Part, c.At, c.Last = v.Timeline(), v, v.Timeline().View()
+		t := ask(c)
+		if t.Moves {
+			t.in = c.Part
+		}
+		return t
+	}}
+}
+
+// Visit goes to the view that load returns. See [Trip] for then.
+func (c Cursor) Visit(load func(context.Context) (replay.View, error), then func()) Trip {
+	return c.via(load, func(c Cursor) Trip { return Trip{Moves: true, To: momentAt(c.At), Then: then} })
+}
+
+// wanted says from its summary and the one before whether a window is worth loading.
+type wanted func(before, w *window.Summary) bool
+
+func hasNotable(_, w *window.Summary) bool { return w.Overview.Notable > 0 }
+
+func hasCalls(before, w *window.Summary) bool {
+	calls := func(s *window.Summary) int { return s.Born[catalog.Exec.Name()][""] + s.Born[catalog.Read.Name()][""] }
+	return calls(w) > calls(before)
+}
+
+// border returns the position at which a search continues after the loaded events, or before them. want may be nil.
+func (c Cursor) border(dir int, want wanted) int {
+	at := c.Part.Events()
+	if dir < 0 {
+		at = keyframe.First(c.Part)
+	}
+	if want == nil {
+		return at
+	}
+	return c.whole().Skip(at, dir, want)
+}
+
+// goesOn reports whether the run has events beyond a border.
+func (c Cursor) goesOn(border, dir int) bool {
+	return dir < 0 && border > 0 || dir > 0 && !c.hasEnd() && border < c.Run.Events()
+}
+
+// beyond asks a cursor at the border.
+func (c Cursor) beyond(dir int, want wanted, ask func(Cursor) Trip) Trip {
+	return c.via(LoadBeyond(c.whole(), c.border(dir, want), dir), ask)
+}
+
+func LoadBeyond(run *window.Run, border, dir int) func(context.Context) (replay.View, error) {
+	return func(ctx context.Context) (replay.View, error) {
+		t, err := run.Beyond(ctx, border, dir)
+		if err != nil {
+			return replay.View{}, err
+		}
+		return t.At(border), nil
+	}
+}
+
+// follow asks a cursor that has a machine, where that may move next.
+func (c Cursor) follow(id sm.ID, ask func(Cursor) Trip) Trip {
+	load := LoadBeyond(c.whole(), c.border(1, func(_, w *window.Summary) bool { return w.IsAbout(id) }), 1)
+	return c.via(func(ctx context.Context) (replay.View, error) { return WithMachine(ctx, id)(load(ctx)) }, func(c Cursor) Trip {
+		if c.Part.Machine(id) == nil {
+			return Trip{Err: window.ErrStale}
+		}
+		return ask(c)
+	})
+}
+
+// WithMachine returns a function that takes the result of loading a view, and adds a machine if that is lacking.
+func WithMachine(ctx context.Context, id sm.ID) func(replay.View, error) (replay.View, error) {
+	return func(v replay.View, err error) (replay.View, error) {
+		if err == nil && lacks(v.Timeline(), id) {
+			v, _, err = window.WithWaits(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
+		}
+		return v, err
+	}
+}
+
+// WithSelected loads the selected machine without moving the cursor. A list of the whole run can select one that is not loaded.
+func (c Cursor) WithSelected(subject sm.ID) Trip {
+	here, stay := c.At, c.Moment
+	refs := []cond.Ref{{Form: cond.ByID, ID: uint64(c.Selected)}, {Form: cond.ByID, ID: uint64(subject)}}
+	return c.via(func(ctx context.Context) (replay.View, error) {
+		v, _, err := window.WithWaits(ctx, here, refs...)
+		return v, err
+	}, func(Cursor) Trip { return Trip{Moves: true, To: stay, pinned: subject} })
+}
+
+// lacks reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
+func lacks(t *replay.Timeline, id sm.ID) bool {
+	m := t.Machine(id)
+	return IsOlder(id, t) && (m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.Replication)
+}
+
+// lastVisible returns the end of the last visible instant up to a number of events, if that is loaded.
+func lastVisible(t *replay.Timeline, events int) (end int, ok bool) {
+	before, _ := t.NextVisible(events, -1)
+	end, ok = t.NextVisible(max(before, keyframe.First(t)), 1)
+	return end, ok && events > keyframe.First(t) && end <= t.EndOfInstant(events-1)
+}
+
+// hopFarBack goes to the last visible instant, or with skip to the one before it.
+func (c Cursor) hopFarBack(skip bool) Trip {
+	to, ok := lastVisible(c.Part, c.At.Events())
+	if ok && skip {
+		from, _ := narrate.Bounds(c.Part, to-1)
+		to, ok = lastVisible(c.Part, from)
+		skip = false
+	}
+	switch {
+	case ok:
+		return c.Jump(to)
+	case keyframe.First(c.Part) == 0:
+		return Trip{Say: c.Edge(false)}
+	}
+	return c.beyond(-1, nil, func(c Cursor) Trip { return c.hopFarBack(skip) })
+}
+
+// toFarWrite continues the search for the next write beyond the loaded events. ok is false if w, which may be nil, is the answer.
+func (c Cursor) toFarWrite(w *replay.Machine, dir int) (_ Trip, ok bool) {
+	if w != nil && w.BornEvent() >= keyframe.First(c.Part) || !c.goesOn(c.border(dir, hasCalls), dir) {
+		return Trip{}, false
+	}
+	return c.beyond(dir, hasCalls, func(c Cursor) Trip {
+		c.Subject = 0
+		c.At = c.Part.At(c.At.Events() + max(0, -dir)) // a call is found after its first event
+		return c.ToWrite(dir)
+	}), true
+}
+
+// ToMachine finds a machine anywhere in the run, and then calls show. If the machine is born later, it goes to when it had ended.
+func (c Cursor) ToMachine(which cond.Ref, show func(sm.ID)) Trip {
+	whole, here, stay := c.whole(), c.At, c.Moment
+	var id sm.ID
+	var later bool
+	load := func(ctx context.Context) (replay.View, error) {
+		v, _, err := window.WithWaits(ctx, here, which)
+		if later = err == nil && !v.Find(which).Known(); later {
+			if v, err = whole.End(ctx); err == nil {
+				v, _, err = window.WithWaits(ctx, v, which)
+			}
+		}
+		if err != nil {
+			return v, err
+		}
+		w := v.Find(which)
+		if !w.Known() {
+			return v, NoMachine(which)
+		}
+		if id = w.ID(); later {
+			return whole.At(ctx, w.BornEvent()+1)
+		}
+		return v, nil
+	}
+	var arrive func(c Cursor) Trip
+	arrive = func(c Cursor) Trip {
+		t, m := Trip{Moves: true, To: stay, pinned: id, Then: func() { show(id) }}, c.Part.Machine(id)
+		switch {
+		case m == nil:
+			return Trip{Err: window.ErrStale}
+		case !later:
+		case m.Now().Open() && !c.hasEnd() && catalog.IsCall(m.Kind().Model()):
+			return c.follow(id, arrive)
+		default:
+			t.To = c.MomentAfter(Ended(c.Part, m))
+		}
+		return t
+	}
+	return c.via(load, arrive)
+}
+
+// loaded returns a view in a timeline that has its past.
+func loaded(ctx context.Context, v replay.View) (replay.View, error) {
+	if v.Events() >= window.Own(v.Timeline()) {
+		return v, nil
+	}
+	at, err := window.RunOf(v.Timeline()).At(ctx, v.Events())
+	return at.Later(v.Now()), err
+}
+
+// NoMachine is the error for a name that no machine has.
+func NoMachine(which cond.Ref) error { return fmt.Errorf("there is no %s", which) }

@@ -1,0 +1,84 @@
+package debugger
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+	"raftscope/replay"
+)
+
+func TestKeptRuns(t *testing.T) {
+	k, clock := Kept(t.TempDir()), time.Now()
+	begin := func(size int64) *Slot {
+		s, err := k.NewSlot()
+		if err != nil {
+			t.Fatal(err)
+		}
+		clock = clock.Add(time.Minute)
+		os.WriteFile(s.Path, nil, 0o600)
+		os.Truncate(s.Path, size)
+		os.Chtimes(s.Path, clock, clock)
+		return s
+	}
+	expect := func(when string, want ...int64) {
+		t.Helper()
+		var sizes []int64
+		runs, open := k.Runs()
+		for _, r := range runs {
+			sizes = append(sizes, r.size)
+		}
+		if !slices.Equal(sizes, want) || open != 1 {
+			t.Errorf("%s: got the sizes %v and %d open, want %v and 1", when, sizes, open, want)
+		}
+	}
+	own := filepath.Join(string(k), "mine.rsc")
+	os.WriteFile(own, []byte("x"), 0o600)
+	defer begin(99).release(discarded)
+	for size := range int64(7) {
+		begin(1 + size).release(Interrupted)
+	}
+	expect("after hang-ups", 7, 6, 5, 4, 3)
+	begin(8).release(Quit)
+	begin(9).release(Quit)
+	begin(10).release(discarded)
+	expect("after quitting", 9, 7, 6, 5, 4, 3)
+	if runs, _ := k.Runs(); runs[0].Announce() || !runs[1].Announce() || runs[1].Announce() {
+		t.Error("want one announcement, and only of an unsaved run")
+	}
+	begin(KeptBytesMax - 7).release(Interrupted)
+	if expect("after a large run", KeptBytesMax-7, 7); !exists(own) {
+		t.Error("the user's own file is gone")
+	}
+}
+
+func TestRunWithNotesOutlastsQuickTries(t *testing.T) {
+	k, first := Kept(t.TempDir()), ""
+	for i := range 2 * KeptMax {
+		s, err := k.NewSlot()
+		if err != nil {
+			t.Fatal(err)
+		}
+		work := save.InvestigationOf(replay.NewTimeline().View())
+		if i == 0 {
+			first, work.Branches[0].Notes = s.Path, notes.List{{Text: "keep me"}}
+		}
+		file, err := save.Begin(s.Path, work.Main().Run.Timeline(), save.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		ended := time.Now().Add(time.Duration(i) * time.Minute)
+		if err := errors.Join(work.Attach(file), file.Close(), os.Chtimes(s.Path, ended, ended)); err != nil {
+			t.Fatal(err)
+		}
+		s.release(Interrupted)
+	}
+	if runs, _ := k.Runs(); len(runs) != KeptMax || !exists(first) {
+		t.Errorf("got %v, want %d runs with %s", runs, KeptMax, first)
+	}
+}

@@ -1,0 +1,36 @@
+package debugger
+
+import (
+	"path/filepath"
+	"testing"
+
+	"raftscope/internal/base/wire"
+	"raftscope/internal/save"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/frames"
+)
+
+// The copy is up to date although the cockpit has only reported the first timeline.
+func TestKeptLongRunHasAnIndex(t *testing.T) {
+	windowtest.Tiny(t, 1000)
+	l, do := startLive(t, "cluster")
+	s, saver := l.session.Load(), new(Saver)
+	saver.work.keep(save.InvestigationOf(s.Timeline().View()))
+	a := &autosave{path: filepath.Join(t.TempDir(), "run.rsc"), from: saver, bytesMax: KeptBytesMax}
+	for _, line := range []string{"run until leader", "client rate=20 set=1", "advance 10s", "advance 5s"} {
+		do(line)
+		work, _ := saver.work.newest()
+		if err := a.update(t.Context(), work); err != nil {
+			t.Fatal(err)
+		}
+	}
+	a.close()
+	file, err := frames.OpenFile(a.path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	if digest, _ := file.Digest(); digest != s.Digest() || len(wire.WindowFrames(file)) == 0 {
+		t.Errorf("it has digest %s and %d frames of an index, expected %s and some", digest, len(wire.WindowFrames(file)), s.Digest())
+	}
+}

@@ -1,0 +1,81 @@
+package debugger
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/base/source"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+var _ source.Target = (*Pool)(nil)
+
+// Stack implements source.Target.
+func (p *Pool) Stack(ctx context.Context, in replay.View, event int) (source.Stack, error) {
+	if err := p.mayLook(in.Timeline().At(event + 1)); err != nil {
+		return nil, err
+	}
+	stack, err := p.looker.Stack(ctx, in, event)
+	return stack, p.lookError(err)
+}
+
+// presentLasts is how old a moment on the wall clock may be, and still count as the present.
+const presentLasts = sm.Time(time.Second / 2)
+
+// Node implements source.Target. On the wall clock, it only knows the present.
+func (p *Pool) Node(ctx context.Context, at replay.View, name string) (source.Node, error) {
+	if c := p.clusterOf(at.Timeline()); c != nil && at.Timeline().WallClock() && at.Timeline().Now()-at.Now() <= presentLasts {
+		n, err := c.present(name)
+		return n, p.lookError(err)
+	}
+	if err := p.mayLook(at); err != nil {
+		return source.Node{}, err
+	}
+	n, err := p.looker.Node(ctx, at, name)
+	return n, p.lookError(err)
+}
+
+// mayLook says why the run cannot or may not be repeated up to a moment, or returns nil.
+func (p *Pool) mayLook(at replay.View) error {
+	if err := cmp.Or(p.opt.Origin.check(at), p.opt.Refuse(at)); err != nil {
+		return plainError(fmt.Errorf("cannot look into raft: %w", err))
+	}
+	return nil
+}
+
+func (p *Pool) lookError(err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, engine.ErrDiverged):
+		err = fmt.Errorf("cannot look into raft: %w", p.opt.Origin.Explain(err))
+	}
+	return plainError(err)
+}
+
+// clusterOf returns the cluster of a run, or nil.
+func (p *Pool) clusterOf(run *replay.Timeline) *cluster {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, c := range p.all {
+		if c.session.Load().Run() == window.RunOf(run) {
+			return c
+		}
+	}
+	return nil
+}
+
+// present returns a node on the wall clock, once no command runs.
+func (c *cluster) present(name string) (source.Node, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.unfollow()
+	defer c.follow()
+	return c.session.Load().Present(name)
+}

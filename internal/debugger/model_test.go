@@ -1,0 +1,265 @@
+package debugger
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+)
+
+// The model test does what a user might do, in a random order and without a terminal. Its model is what that user knows: the notes
+// and breakpoints that were set, and have not been named as gone.
+
+var modelSeeds = flag.Int("model-seeds", 12, "how many investigations TestModel tries")
+
+func TestModel(t *testing.T) {
+	if race.Enabled {
+		t.Skip("going back needs equal runs")
+	}
+	for seed := range *modelSeeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, seed)
+			t.Parallel()
+			u := newUser(t, uint64(seed))
+			for range 60 {
+				move := pickOf(u, moves...)
+				u.t.Logf("%s, on branch %d at %+v", move.name, u.d.Current.Number, u.d.Current.Moment)
+				onlyLooks, before := move.looks == always || move.looks == inThePast && !u.d.Current.AtPresent(), u.runs()
+				move.do(u)
+				u.settle()
+				if after := u.runs(); onlyLooks && after != before {
+					t.Fatalf("looking has changed a run:%s", golden.Difference(after, before))
+				}
+				u.checkInvariants()
+				u.checkKnowledge()
+			}
+		})
+	}
+}
+
+// when says where a move only looks.
+type when int
+
+const (
+	never when = iota
+	inThePast
+	always
+)
+
+type move struct {
+	name  string
+	looks when
+	do    func(*user)
+}
+
+var moves = []move{
+	{"write", never, types("set x 1", "write leader set y 2 wait")},
+	{"write and wait", never, types("set x 3 ; advance 100ms")},
+	{"fault", never, types("kill leader", "kill n1 n2", "restart n1", "isolate follower", "heal", "add n4")},
+	{"wait", inThePast, types("advance 50ms", "advance 2s", "step 3")},
+	{"step", inThePast, func(u *user) { u.take(u.d.Cursor().Step()) }},
+	{"step back", always, func(u *user) { u.take(u.d.Cursor().Hop(-1)) }},
+	{"goto", always, (*user).goAnywhere},
+	{"goto end", always, func(u *user) { u.take(Trip{Moves: true, To: Moment{End: true}}) }},
+	{"break", inThePast, (*user).setBreakpoint},
+	{"amend", inThePast, (*user).amendBreakpoint},
+	{"continue", inThePast, (*user).continueRun},
+	{"rewind, break, continue", always, func(u *user) {
+		if u.goAnywhere(); !u.d.Current.AtPresent() {
+			u.setBreakpoint()
+			u.continueRun()
+		}
+	}},
+	{"note", always, (*user).note},
+	{"undo", never, func(u *user) { u.try(u.d.Undo(1 + u.random.IntN(2))) }},
+	{"redo", never, func(u *user) { u.try(u.d.Redo()) }},
+	{"with", never, func(u *user) { u.try(u.d.With(pickOf(u, "disk=5ms", "HeartbeatTimeout=800ms"), new(Comparison))) }},
+	{"switch", never, func(u *user) { u.d.Switch(pickOf(u, u.d.Branches...)) }},
+	{"drop", never, (*user).drop},
+	{"save and resume", always, (*user).saveAndResume},
+	{"kill and resume", always, (*user).killAndResume},
+}
+
+func types(lines ...string) func(*user) { return func(u *user) { u.enter(pickOf(u, lines...)) } }
+
+func pickOf[T any](u *user, all ...T) T { return all[u.random.IntN(len(all))] }
+
+func (u *user) goAnywhere() {
+	if c := u.d.Cursor(); u.random.IntN(2) == 0 {
+		u.take(c.ToTime(sm.Time(u.random.Int64N(1 + int64(c.End.Now())))))
+	} else {
+		u.take(c.Jump(1 + u.random.IntN(c.End.Events())))
+	}
+}
+
+func (u *user) setBreakpoint() {
+	newest := slices.Max(u.d.Current.End().Roster()) // other branches may lack it
+	u.enter("break " + pickOf(u, "commit", "election", "leader", "kind:append node:"+newest) + pickOf(u, "", "", " once", " ignore=2"))
+	all := u.d.Breakpoints.List()
+	if len(all) != len(u.breakpoints)+1 {
+		u.t.Fatalf("it has added none to %v", u.breakpoints)
+	}
+	u.breakpoints[all[len(all)-1].N] = all[len(all)-1].Label()
+}
+
+func (u *user) amendBreakpoint() {
+	if all := u.d.Breakpoints.List(); len(all) > 0 {
+		verb, n := pickOf(u, "enable", "disable", "delete"), pickOf(u, all...).N
+		if u.enter(fmt.Sprint(verb, " ", n)); verb == "delete" {
+			delete(u.breakpoints, n)
+		}
+	}
+}
+
+// continueRun must stop at the first hit, both in the recorded events and in new ones.
+func (u *user) continueRun() {
+	b, list, from := u.d.Current, u.d.Breakpoints.List(), u.d.Window.At.Events()
+	past := !b.AtPresent()
+	u.stop = nil
+	u.enter("run timeout=1s")
+	got, want := -1, firstHit(b.Run, from, list)
+	if u.stop != nil {
+		got = u.stop.Event
+	}
+	if got != want {
+		u.t.Fatalf("from event %d, it stops at %d, want %d, with %+v", from, got, want, list)
+	}
+	if at := u.d.Window.At.Events(); past && want >= 0 && at != want+1 {
+		u.t.Fatalf("the moment has %d events, want %d", at, want+1)
+	}
+}
+
+// firstHit returns the position of the first event at which a breakpoint must stop, or -1.
+func firstHit(run *replay.Timeline, from int, list []breaks.Break) int {
+	hits := map[int]int{}
+	for i := from; i < run.Events(); i++ {
+		for _, b := range list {
+			isNews := !run.At(i).Holds(b.Cond)
+			if cond.AboutEvent(b.Cond) {
+				isNews = run.Event(i).Type != sm.Command
+			}
+			if !b.Disabled && isNews && run.At(i+1).Holds(b.Cond) {
+				if hits[b.N]++; hits[b.N] > b.Ignore {
+					return i
+				}
+			}
+		}
+	}
+	return -1
+}
+
+func (u *user) note() {
+	note, err := u.d.AddNote(fmt.Sprint("note ", u.random.Uint32()), u.d.Window.At)
+	u.must(err)
+	u.notes[note] = true
+}
+
+func (u *user) drop() {
+	gone, _ := u.d.Drop(pickOf(u, u.d.Branches...)) // the only one stays
+	for _, note := range gone.Notes {
+		delete(u.notes, note)
+	}
+}
+
+func (u *user) saveAndResume() {
+	path := filepath.Join(u.t.TempDir(), "saved.rsc")
+	for range 2 { // its own file needs no force
+		task, err := u.d.Save(SaveRequest{File: path})
+		u.must(err)
+		u.try(task, nil)
+	}
+	u.resumeSame(path)
+}
+
+// killAndResume opens the kept copy as it is on disk. Nothing has closed it.
+func (u *user) killAndResume() { u.resumeSame(u.kept.path) }
+
+func (u *user) resumeSame(path string) {
+	before := u.investigation()
+	u.resume(path)
+	if after := u.investigation(); after != before {
+		u.t.Fatalf("it is another investigation:%s", golden.Difference(after, before))
+	}
+}
+
+// runs describes all events of all branches.
+func (u *user) runs() (text string) {
+	for _, b := range u.d.Branches {
+		text += fmt.Sprintf("branch %d: %d events up to %d, digest %s\n", b.Number, b.Run.Events(), b.End().Now(), u.digest(b.End()))
+	}
+	return text
+}
+
+func (u *user) digest(v replay.View) sm.Digest {
+	digest, err := window.Digest(u.t.Context(), v)
+	u.must(err)
+	return digest
+}
+
+// investigation describes what the user can see of it. It does not use Snapshot, which could forget the same thing twice.
+func (u *user) investigation() string {
+	text := u.runs() + fmt.Sprintf("on branch %d\n", u.d.Current.Number)
+	for _, b := range u.d.Breakpoints.List() {
+		text += fmt.Sprintf("%+v\n", b)
+	}
+	for _, b := range u.d.Branches {
+		at := notes.MomentOf(b.Moment.In(b.Run))
+		text += fmt.Sprintf("branch %d is at %v (end: %t), with the notes %v and the words %v\n", b.Number, at, b.Moment.End, b.Notes, b.typed)
+		if b.Parent != nil {
+			text += fmt.Sprintf("it left %d at %v (undone: %t)\n", b.Parent.Number, notes.MomentOf(b.ForkPoint()), b.undone)
+		}
+	}
+	return text
+}
+
+// checkInvariants checks what the fields of Debugger and Branch promise.
+func (u *user) checkInvariants() {
+	d := u.d
+	if !slices.Contains(d.Branches, d.Current) {
+		u.t.Fatal("the current branch is not listed")
+	}
+	for i, b := range d.Branches {
+		switch parent := b.Parent; {
+		case i > 0 && b.Number <= d.Branches[i-1].Number:
+			u.t.Fatalf("branch %d is out of order", b.Number)
+		case parent == nil:
+		case !slices.Contains(d.Branches[:i], parent):
+			u.t.Fatalf("the parent of branch %d is not listed before it", b.Number)
+		case b.empty() && b != d.Current:
+			u.t.Fatalf("branch %d is empty", b.Number)
+		case u.digest(b.Run.At(b.shared)) != u.digest(parent.Run.At(b.shared)):
+			u.t.Fatalf("branch %d does not share %d events with its parent", b.Number, b.shared)
+		case b.undone && len(parent.actionsAfter(b.shared, 1)) == 0:
+			u.t.Fatalf("branch %d has undone nothing", b.Number)
+		}
+	}
+}
+
+// checkKnowledge checks that no note or breakpoint has come or gone unannounced.
+func (u *user) checkKnowledge() {
+	noted, breakpoints := map[notes.Note]bool{}, map[int]string{}
+	for _, note := range u.d.Notes() {
+		noted[note] = true
+	}
+	for _, b := range u.d.Breakpoints.List() {
+		breakpoints[b.N] = b.Label()
+	}
+	if !maps.Equal(noted, u.notes) {
+		u.t.Fatalf("the notes are %v, want %v", noted, u.notes)
+	}
+	if !maps.Equal(breakpoints, u.breakpoints) {
+		u.t.Fatalf("the breakpoints are %v, want %v", breakpoints, u.breakpoints)
+	}
+}

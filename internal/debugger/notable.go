@@ -1,0 +1,116 @@
+package debugger
+
+import (
+	"context"
+	"fmt"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/overview"
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// notable returns the position of the next notable event, or -1. Going back, it skips the event that is already on the screen.
+func (c Cursor) notable(dir int) int {
+	t, here := c.Part, c.At.Events()
+	if dir > 0 {
+		return NextStop(t, here-1, 1)
+	}
+	i := NextStop(t, here, -1)
+	if i >= 0 && t.EndOfInstant(i) == here && SubjectAt(t, i) == c.Subject {
+		from, _ := narrate.Bounds(t, i)
+		return NextStop(t, from, -1)
+	}
+	return i
+}
+
+// ToNotable goes to the next notable event. In a long run, it also stops at slow writes.
+func (c Cursor) ToNotable(dir int) Trip {
+	var slow *overview.Incident
+	if o := c.Outline; o != nil {
+		if x, ok := o.NextSlow(c.At.Now(), dir); ok {
+			slow = &x
+		}
+	}
+	return c.toNearer(c.notable(dir), slow, dir)
+}
+
+// toNearer goes to the notable event at position i, or to a slow write if that comes first. i is -1 if the loaded events have none.
+func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Trip {
+	reached, found := i, i >= keyframe.First(c.Part)
+	if !found {
+		reached = c.border(dir, hasNotable)
+	}
+	switch {
+	case slow != nil && (dir > 0 && slow.Event < reached || dir < 0 && slow.Event >= reached):
+		return c.ToIncident(*slow)
+	case found:
+		return c.ToIncident(overview.Incident{Event: i})
+	case !c.goesOn(reached, dir):
+		return c.noneYet(dir, "event that matters")
+	}
+	return c.beyond(dir, hasNotable, func(c Cursor) Trip {
+		return c.toNearer(NextStop(c.Part, c.At.Events()-max(0, dir), dir), slow, dir)
+	})
+}
+
+// ToIncident goes to the end of an incident's instant, and makes its machine the root of the tree.
+func (c Cursor) ToIncident(x overview.Incident) Trip {
+	if whole := c.whole(); !c.Has(x.Event + 1) {
+		return c.via(func(ctx context.Context) (replay.View, error) { return whole.At(ctx, x.Event+1) }, func(c Cursor) Trip { return c.ToIncident(x) })
+	}
+	t := c.Jump(c.Part.EndOfInstant(x.Event))
+	if t.Pick = x.Write; t.Pick == 0 {
+		t.Pick = SubjectAt(c.Part, x.Event)
+	} else {
+		t.Say = fmt.Sprintf("this write took %s. Most writes of the run take %s", human.Duration(x.Took), human.Duration(c.Outline.Usual()))
+	}
+	return t
+}
+
+// NextStop is Timeline.NextNotable for a user. It stops at the end of an administrator's request, and skips its progress.
+func NextStop(t *replay.Timeline, i, dir int) int {
+	for i = t.NextNotable(i, dir); i >= 0 && isProgress(t, i); {
+		i = t.NextNotable(i, dir)
+	}
+	return i
+}
+
+// isProgress reports whether the event at position i is only a step of an administrator's request.
+func isProgress(t *replay.Timeline, i int) bool {
+	e := t.Event(i)
+	switch m := t.Machine(e.Machine); {
+	case m == nil || e.Type != sm.Born && e.Type != sm.Moved || len(t.BrokenAt(i)) > 0:
+		return false
+	case isAdmin(m):
+		return !m.Kind().Is(e.State, sm.Final)
+	case m.Kind().Model() == catalog.Node && (e.Type == sm.Born || m.Kind().Is(e.State, sm.Final)):
+		return false
+	case m.Kind().Model() == catalog.Node, m.Kind().Model() == catalog.AppendFollower:
+		// Before a transfer ends, the others may reject the old leader, and the new one may even win.
+		transfer := t.At(i).Newest(catalog.Transfer, "")
+		return transfer.Known() && transfer.Open() && !transfer.Interrupted()
+	}
+	return false
+}
+
+func isAdmin(m *replay.Machine) bool {
+	kind := m.Kind().Model()
+	return kind == catalog.ConfigChange || kind == catalog.Transfer || kind == catalog.UserRestore
+}
+
+// SubjectAt returns the machine to show for the notable event at position i. If an administrator's request moves in the
+// same instant, it is that request: a leader that steps down, or a write that fails, is only its effect.
+func SubjectAt(t *replay.Timeline, i int) sm.ID {
+	from, to := narrate.Bounds(t, i)
+	for k := t.NextNotable(from-1, 1); k >= 0 && k < to && len(t.BrokenAt(i)) == 0; k = t.NextNotable(k, 1) {
+		e := t.Event(k)
+		if m := t.Machine(e.Machine); m != nil && isAdmin(m) && e.Type != sm.Born {
+			return m.ID()
+		}
+	}
+	return t.Event(i).Machine
+}

@@ -1,0 +1,246 @@
+package debugger
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/base/crash"
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+	"raftscope/recorder"
+	"raftscope/replay"
+)
+
+// ProcessesMax is how many branches keep their processes, which take 15 to 150 MB each. The others
+// get a new one when they run a command.
+const ProcessesMax = 3
+
+// Options say how the clusters of a pool run.
+type Options struct {
+	Base   string // relative paths of commands begin here
+	Seed   uint64
+	Record Target
+	Origin Origin                     // of the run that branches begin in
+	Refuse func(at replay.View) error // says why the commands up to a moment may not run again; may be nil
+}
+
+// Pool has the clusters of an investigation, one for each branch. It limits the number of processes, and records each branch.
+//
+// Its life is [NewPool], [Pool.Adopt] unless the user opens a recording, [Pool.Close] and [Pool.Settle].
+type Pool struct {
+	Saver
+	opt    Options
+	ahead  engine.Ahead
+	looker *engine.Looker
+	first  *File // the recording of the cluster from Adopt, or nil
+
+	varying atomic.Pointer[engine.Variation] // while Repeat runs
+
+	mu       sync.Mutex
+	all      []*cluster // the one that was used last is at the end
+	closed   bool
+	broken   error        // why the first incomplete recording has ended early
+	recorded []*recording // of the stopped clusters, except the first one
+	stopping sync.WaitGroup
+}
+
+// NewPool returns a pool without clusters. The caller must close it.
+func NewPool(opt Options) *Pool {
+	if opt.Refuse == nil {
+		opt.Refuse = func(replay.View) error { return nil }
+	}
+	p := &Pool{opt: opt}
+	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
+	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints()}
+	p.looker = engine.NewLooker(p.ahead.Options)
+	return p
+}
+
+// SessionOptions returns the options for the first session, so that later branches can use its checkpoints.
+func (p *Pool) SessionOptions() engine.SessionOptions { return p.ahead.Options }
+
+// Adopt takes over the first session and starts its recording. If it fails, it closes the session.
+func (p *Pool) Adopt(s *engine.Session) (Process, error) {
+	r := p.recording(0)
+	if r != nil {
+		if r.start(s); r.file == nil {
+			return nil, errors.Join(r.err, s.Close())
+		}
+		p.first = r.file
+	}
+	return p.add(s, r)
+}
+
+// add takes over a session. record may be nil.
+func (p *Pool) add(s *engine.Session, record *recording) (Process, error) {
+	c := newCluster(s, record)
+	c.using = p.use
+	p.mu.Lock()
+	closed := p.closed
+	if !closed {
+		p.all = append(p.all, c)
+	}
+	p.mu.Unlock()
+	if closed {
+		return nil, errors.Join(context.Canceled, c.end(), record.close(s.Timeline().View(), save.Investigation{}))
+	}
+	p.use(c)
+	return c, nil
+}
+
+// use notes that a cluster is about to run, and ends the process that was not used for longest.
+func (p *Pool) use(c *cluster) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	i := slices.Index(p.all, c)
+	if i < 0 {
+		return
+	}
+	p.all = append(slices.Delete(p.all, i, i+1), c)
+	if old := len(p.all) - 1 - ProcessesMax; old >= 0 {
+		p.stopping.Go(crash.Guard(p.all[old].sleep))
+	}
+}
+
+// Check says why no branch can begin at a moment, or returns nil.
+func (p *Pool) Check(at replay.View) error {
+	if err := cmp.Or(p.opt.Origin.check(at), p.opt.Refuse(at)); err != nil {
+		return fmt.Errorf("this cannot continue live: %w", err)
+	}
+	return nil
+}
+
+// Prepare says that Branch may soon be called for a moment. The zero View takes that back.
+func (p *Pool) Prepare(at replay.View) { p.ahead.Prepare(at) }
+
+// Progress returns how far a new branch has come, from 0 to 1.
+func (p *Pool) Progress() float64 {
+	if v := p.varying.Load(); v != nil {
+		return v.Progress()
+	}
+	return p.ahead.Progress()
+}
+
+// Branch returns a cluster that stands at a moment, or at the end of its instant, and its run so far.
+func (p *Pool) Branch(ctx context.Context, at replay.View, number int) (*replay.Timeline, Process, error) {
+	if err := p.opt.Refuse(at); err != nil {
+		return nil, nil, err
+	}
+	s, err := p.ahead.Resume(ctx, at)
+	if err != nil {
+		return nil, nil, plainError(fmt.Errorf("cannot go back: %w", p.opt.Origin.Explain(err)))
+	}
+	c, err := p.add(s, p.recording(number))
+	return s.Timeline(), c, err
+}
+
+// Refused runs the commands up to a moment again, and returns the positions of those that the cluster refuses.
+func (p *Pool) Refused(ctx context.Context, at replay.View) (refused []int, err error) {
+	j, err := p.journal(at)
+	if err == nil {
+		refused, err = j.Refused(ctx, p.ahead.Options)
+	}
+	if err != nil {
+		return nil, plainError(fmt.Errorf("cannot go back: %w", p.opt.Origin.Explain(err)))
+	}
+	return refused, nil
+}
+
+// journal returns the journal up to a moment, if its commands can and may run again.
+func (p *Pool) journal(at replay.View) (*engine.Journal, error) {
+	j, err := p.opt.Origin.Journal(at)
+	return j, cmp.Or(err, p.opt.Refuse(at))
+}
+
+// Drop stops a cluster. The branch's recording stays.
+func (p *Pool) Drop(dropped Process) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if i := slices.IndexFunc(p.all, func(c *cluster) bool { return Process(c) == dropped }); i >= 0 {
+		p.stop(p.all[i], save.Investigation{})
+		p.all = slices.Delete(p.all, i, i+1)
+	}
+}
+
+// stop ends a cluster and its recording in the background, and adds an investigation to that.
+// If its folder stays, the next run removes it.
+func (p *Pool) stop(c *cluster, work save.Investigation) {
+	p.stopping.Go(crash.Guard(func() {
+		c.end()
+		run := c.session.Load().Run()
+		var attached save.Investigation
+		if i := slices.IndexFunc(work.Branches, func(b save.Branch) bool { return window.RunOf(b.Run.Timeline()) == run }); i >= 0 && c.record.name() != "" {
+			work.Recorded = work.Branches[i].Number
+			if c.record.branch > 0 { // only the file that the user has named brings back all branches
+				work = work.Only(work.Recorded)
+			}
+			attached = p.options(work).Investigation
+		}
+		err := c.record.close(run.Newest().View(), attached)
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.broken = cmp.Or(p.broken, err)
+		if r := c.record; r != nil && r.file != nil && r.branch > 0 {
+			p.recorded = append(p.recorded, r)
+		}
+	}))
+}
+
+// Death returns how the cluster that was used last has died, or nil.
+func (p *Pool) Death() *Death {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if len(p.all) == 0 {
+		return nil
+	}
+	return p.all[len(p.all)-1].State().Dead
+}
+
+// Close stops all clusters and closes their recordings. It returns why the first incomplete one ended early.
+func (p *Pool) Close() error {
+	work, _ := p.work.newest()
+	unsaved := p.saveOverRecording(work)
+	p.mu.Lock()
+	for _, c := range p.all {
+		p.stop(c, work)
+	}
+	p.all, p.closed = nil, true
+	p.mu.Unlock()
+	p.ahead.Close()
+	p.looker.Close()
+	p.stopping.Wait()
+	p.ahead.Options.Checkpoints.Close()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return cmp.Or(p.broken, unsaved)
+}
+
+// saveOverRecording saves once more if the user has saved over the file of --record. Since then, the recorder has written to a
+// file without a name.
+func (p *Pool) saveOverRecording(work save.Investigation) error {
+	if p.first == nil || len(work.Branches) == 0 || !atomicwrite.Overwrites(p.first.path, p.work.savedPaths()...) {
+		return nil
+	}
+	return p.Save(context.Background(), work, p.first.path, true)
+}
+
+// ListBranches names the recordings of the later branches, after Close.
+func (p *Pool) ListBranches(w io.Writer) {
+	slices.SortFunc(p.recorded, func(a, b *recording) int { return a.branch - b.branch })
+	for _, r := range p.recorded {
+		fmt.Fprintf(w, "Branch %d is recorded in %s\n", r.branch, human.ShellWord(r.name()))
+	}
+}
+
+// Settle is File.Settle for the first recording, after Close.
+func (p *Pool) Settle(w io.Writer, failed bool) error { return p.first.Settle(w, failed) }

@@ -1,0 +1,84 @@
+package debugger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+)
+
+// With repeats the current branch with other options of the cluster, as a new branch. Its commit fills in the comparison.
+func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
+	options, err := d.optionsWith(changes)
+	if err != nil {
+		return nil, fmt.Errorf("with: %w", err)
+	}
+	from, old, number := d.Current, d.Current.named(), d.nextNumber()
+	if from.empty() { // it gives its number to the new one
+		old.Name = from.Parent.named().Name
+	}
+	return func(ctx context.Context) Commit {
+		b, err := d.pool.repeat(ctx, old.View, options, number)
+		if err != nil {
+			return Failed(plainError(fmt.Errorf("cannot repeat the run: %w", err)))
+		}
+		return d.enter(b.process, "", func() *Branch {
+			b.Parent = from // they have no event in common
+			*compared = Comparison{Old: old, New: b.named(), Misfits: misfitsOf(b)}
+			return b
+		})
+	}, nil
+}
+
+// optionsWith returns the options for the new branch, or says why there cannot be one.
+func (d *Debugger) optionsWith(changes string) (grammar.Cluster, error) {
+	if d.incomplete() {
+		return grammar.Cluster{}, errLoading
+	}
+	if err := d.CanFork(d.Current.End()); err != nil {
+		return grammar.Cluster{}, err
+	}
+	old, _ := recorded.Cluster(d.Current.Run)
+	options, err := old.With(changes)
+	switch {
+	case err != nil:
+	case options.Wall:
+		err = errors.New("a run on the wall clock cannot be a branch. To start one, type: raftscope --clock=wall")
+	case options.String() == old.String():
+		err = fmt.Errorf("this run already has %s. To see its options, type: print settings", changes)
+	}
+	return options, err
+}
+
+// repeat runs the commands of a run on a cluster with other options.
+func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster, number int) (*Branch, error) {
+	j, err := p.journal(run)
+	if err != nil {
+		return nil, err
+	}
+	v := j.With(with)
+	p.varying.Store(v)
+	defer p.varying.Store(nil)
+	s, err := v.Run(ctx, p.SessionOptions())
+	if err != nil {
+		return nil, p.opt.Origin.Explain(err)
+	}
+	record := p.recording(number)
+	record.start(s)
+	c, err := p.add(s, record)
+	if err != nil {
+		return nil, err
+	}
+	if v.Ended != nil {
+		c.(*cluster).report(v.Ended)
+	}
+	b := newBranch(number, s.Timeline(), c)
+	b.Refusals = v.Refused
+	for _, m := range v.Misfits {
+		b.misfits = append(b.misfits, m.String())
+	}
+	return b, nil
+}

@@ -1,0 +1,152 @@
+package debugger
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/save"
+	"raftscope/replay/cond"
+)
+
+// Restoration is a saved investigation on its way into a Debugger. A branch that fails does not keep the others from opening.
+type Restoration struct {
+	save.Investigation
+	Problems []string // the client must show them
+
+	journals  map[int]*Journal // of the other branches, by number
+	processes map[int]Process  // of those that have run again, and are no recordings
+}
+
+// ReadJournals parses the commands of the other branches, and returns the files that they read. It runs nothing.
+func (r *Restoration) ReadJournals(file *save.File) (reads []string) {
+	if err := file.ReadJournals(); err != nil {
+		r.Problems = append(r.Problems, "cannot read the other branches: "+human.OneLine(err))
+	}
+	r.journals = map[int]*Journal{}
+	for _, b := range file.Investigation.Branches {
+		if b.Number == r.Recorded {
+			continue
+		}
+		j, err := ParseJournal(b.Journal)
+		if err != nil {
+			r.lose(b, err)
+			continue
+		}
+		r.journals[b.Number] = j
+		reads = append(reads, j.Files()...)
+	}
+	return reads
+}
+
+func (r *Restoration) lose(b save.Branch, err error) {
+	r.Problems = append(r.Problems, fmt.Sprintf("branch %d is missing: %s", b.Number, human.OneLine(err)))
+}
+
+// RunJournals starts a cluster for each of the other branches.
+func (r *Restoration) RunJournals(ctx context.Context, pool *Pool) {
+	r.processes = map[int]Process{}
+	for i, b := range r.Branches {
+		if r.journals[b.Number] == nil || ctx.Err() != nil {
+			continue
+		}
+		run, p, err := pool.Restore(ctx, r.journals[b.Number], b.Number)
+		if err != nil {
+			r.lose(b, err)
+			continue
+		}
+		if r.Branches[i].Run = run; b.Recording {
+			pool.Drop(p)
+		} else {
+			r.processes[b.Number] = p
+		}
+	}
+}
+
+// restoring is the part of a saved investigation that depends on the events.
+type restoring struct {
+	save.Investigation      // without its runs; zero if the file had none
+	returns            bool // see Config.Return
+}
+
+// restoreBranches builds the saved branches around the first one, which is the recorded one.
+func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
+	d.restoring = &restoring{withoutRuns(saved.Investigation), returns && len(saved.Branches) > 0}
+	main := d.Branches[0]
+	main.Number = cmp.Or(saved.Recorded, main.Number)
+	for _, s := range saved.Branches {
+		b := main
+		if t := s.Run.Timeline(); s.Number != saved.Recorded {
+			if t == nil { // its commands did not run again
+				continue
+			}
+			b = d.add(newBranch(s.Number, t, saved.processes[s.Number]))
+			b.Report.At, b.SavedAt, b.unseen.to = s.Run.Now(), t.Events(), t.Events()
+		}
+		if parent, err := d.Branch(s.Parent); err == nil {
+			fork := s.Fork.In(b.End())
+			b.Parent, b.shared, b.Began = parent, min(fork.Events(), parent.Run.Events()), fork.Now()
+			b.undone = s.Undone && len(parent.actionsAfter(b.shared, 1)) > 0
+		}
+		b.Notes, b.typed = s.Notes, s.Typed
+	}
+	d.spreadNotes(main)
+	d.SavedNotes = d.Notes()
+}
+
+// Restore restores the breakpoints, marks and moments. It waits for the events of a recording, so call it whenever more are read.
+// done is true for the one call that does it. The error names breakpoints that are missing.
+func (d *Debugger) Restore() (done bool, err error) {
+	saved := d.restoring
+	if saved == nil {
+		return false, nil
+	}
+	caughtUp := d.follow && d.Current.Run.LastSeq() >= saved.Main().End.Seq
+	if len(saved.Branches) > 0 && d.Reading && !caughtUp {
+		return false, nil
+	}
+	d.restoring = nil
+	lists := [][]breaks.State{saved.Main().Breaks}
+	if hadNoCluster := len(saved.Branches) == 0 || saved.Main().Recording; hadNoCluster { // the list lacks what its commands have set
+		lists = append(lists, d.Current.Report.Breaks)
+	}
+	for _, s := range saved.Branches {
+		if !slices.Equal(s.Breaks, lists[0]) {
+			lists = append(lists, s.Breaks)
+		}
+		if b, err := d.Branch(s.Number); err == nil {
+			b.restore(s, saved.returns)
+		}
+	}
+	for _, list := range lists {
+		err = errors.Join(err, d.Breakpoints.adopt(list, d.Current.Run))
+	}
+	if current, missing := d.Branch(saved.Current); saved.returns {
+		if d.View = saved.View; missing == nil && current != d.Current {
+			d.Switch(current)
+		}
+	}
+	return true, err
+}
+
+// restore restores the marks. returns means that the user is back at the saved moment, with the saved focus.
+func (b *Branch) restore(s save.Branch, returns bool) {
+	b.followRun()
+	for _, k := range s.Expects {
+		if c, err := cond.Parse(1, k.Text, b.Run.Scope()); err == nil {
+			at := k.In(b.End())
+			b.marks = slices.Insert(b.marks, len(b.marks)-b.NewMarks, Mark{Events: at.Events(), At: at.Now(), Cond: c})
+		}
+	}
+	if !returns {
+		return
+	}
+	b.focusOn(s.Focus)
+	if b.Moment = (Moment{End: true}); s.Cursor != nil {
+		b.Moment = momentAt(s.Cursor.In(b.End()))
+	}
+}

@@ -1,0 +1,197 @@
+package debugger
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+	"raftscope/replay/cond/words"
+)
+
+// StoryEnd ends the name of a file that gets a scenario instead of a recording.
+const StoryEnd = ".txt"
+
+// SaveRequest is the command save.
+type SaveRequest struct {
+	File  string // required
+	All   bool   // save each branch, with its number in the name
+	Force bool   // replace an existing file
+}
+
+// IsStory reports whether the file gets a scenario.
+func (c SaveRequest) IsStory() bool { return strings.HasSuffix(c.File, StoryEnd) }
+
+// String returns the command as the user would type it.
+func (c SaveRequest) String() string {
+	text := "save " + words.Quote(c.File)
+	if c.File == "force" || c.File == "all" {
+		text = "save " + strconv.Quote(c.File)
+	}
+	if c.All {
+		text += " all"
+	}
+	if c.Force {
+		text += " force"
+	}
+	return text
+}
+
+// Save writes the investigation into one file, or each branch into its own.
+func (d *Debugger) Save(c SaveRequest) (Task, error) {
+	switch {
+	case d.saver == nil, d.pool == nil && c.IsStory():
+		return nil, fmt.Errorf("%s: this run cannot be saved", c)
+	case d.incomplete() && !c.IsStory():
+		return nil, fmt.Errorf("%s: %w", c, errLoading)
+	}
+	all := d.filesFor(c)
+	return func(ctx context.Context) Commit {
+		var err error
+		for i := 0; i < len(all); i++ {
+			if err = d.write(ctx, &all[i], c); err != nil {
+				all = all[:i]
+			}
+		}
+		return func(bool) (string, error) {
+			d.markSaved(all)
+			text, incomplete := savedText(all, c, d.saver.Redacts())
+			if text != "" {
+				for _, remark := range d.saver.work.takeRemarks() {
+					text = human.Sentence(text) + " " + remark
+				}
+			}
+			return text, cmp.Or(err, incomplete)
+		}
+	}, nil
+}
+
+// filesFor returns the files that a request writes.
+func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
+	work := d.Snapshot()
+	for _, b := range d.Branches {
+		s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, story: c.IsStory()}
+		if c.All || s.story || d.saver.Redacts() {
+			s.work = work.Only(b.Number)
+		}
+		switch hasFile := b.IsRecording() && len(b.Notes) == 0 && !s.story; {
+		case c.All && hasFile && len(d.Branches) > 1:
+		case c.All:
+			s.path = save.OfBranch(c.File, b.Number)
+			fallthrough
+		case b == d.Current:
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// write writes one file. It is a part of a task.
+func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err error) {
+	force := c.Force || d.saver.owns(s.path)
+	if s.story {
+		s.left, err = d.pool.Story(ctx, s.work.Main().Run, s.marks, s.path, force)
+	} else {
+		err = d.saver.Save(ctx, s.work, s.path, force)
+	}
+	if c.Force = true; errors.Is(err, fs.ErrExist) {
+		return Exists(s.path, c.String())
+	}
+	if err == nil {
+		d.saver.own(s.path)
+	}
+	return err
+}
+
+// Exists says that a file exists, and which command overwrites it.
+func Exists(path, force string) error {
+	return fmt.Errorf("%s already exists. To overwrite it, type: %s", path, force)
+}
+
+// WithUnusedName changes the file of a request so that it replaces none.
+func (d *Debugger) WithUnusedName(c SaveRequest) SaveRequest {
+	c.File = UnusedName(c.File, func(name string) bool {
+		return c.All && slices.ContainsFunc(d.Branches, func(b *Branch) bool { return exists(save.OfBranch(name, b.Number)) })
+	})
+	return c
+}
+
+// saving is a branch on its way into a file.
+type saving struct {
+	branch *Branch
+	work   save.Investigation // its recorded branch is this one; later events are not in the file
+	marks  []Mark
+	path   string
+	story  bool   // the file gets a scenario
+	left   []Mark // that the scenario lacks
+}
+
+// markSaved remembers what is in some new files.
+func (d *Debugger) markSaved(all []saving) {
+	var written notes.List
+	for _, s := range all {
+		for _, in := range s.work.Branches {
+			for _, b := range d.Those(func(b *Branch) bool { return b.Whole() == window.RunOf(in.Run.Timeline()) }) {
+				b.SavedAt = in.Run.Events()
+			}
+			written = written.With(in.Notes...)
+		}
+		if s.story {
+			s.branch.NewMarks = min(s.branch.NewMarks, len(s.branch.marks)-len(s.marks))
+		} else {
+			d.SavedNotes = written
+		}
+	}
+}
+
+// howToOpen returns the advice that precedes the name of a saved file. redacted is Saver.Redacts.
+func howToOpen(work save.Investigation, redacted bool) string {
+	if main := work.Main(); redacted || main.Run.Timeline().WallClock() || main.Recording && len(work.Branches) == 1 {
+		return "To open it, type: raftscope replay "
+	}
+	return "To continue it, type: raftscope resume "
+}
+
+// savedText returns what to say about new files. It fails if marks are missing there.
+func savedText(all []saving, c SaveRequest, redacted bool) (text string, err error) {
+	var paths []string
+	var left []Mark
+	for _, s := range all {
+		paths, left = append(paths, s.path), append(left, s.left...)
+	}
+	switch c.Force = true; {
+	case len(all) == 0:
+	case len(left) > 0:
+		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", human.Count(len(left), "mark"), left[0].Cond)
+	case len(all) > 1:
+		text = "saved " + human.JoinAnd(paths)
+	case all[0].story && len(all[0].marks) == 0:
+		text = "saved, but it expects nothing. To make it a test, use expect where it matters, and type: " + c.String()
+	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
+		text = "saved" // a shell needs quotes, so the command is printed at the end
+	case all[0].story:
+		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", human.Count(len(all[0].marks), "expectation"), paths[0])
+	default:
+		text = "saved. " + howToOpen(all[0].work, redacted) + paths[0]
+	}
+	return text, err
+}
+
+// UnusedName returns the name of a file. If there already is one, or the name is taken, it adds a number:
+// run.rsc, run-1.rsc, run-2.rsc. taken may be nil.
+func UnusedName(name string, taken func(string) bool) string {
+	unused, ext := name, filepath.Ext(name)
+	for i := 1; i <= 999 && (exists(unused) || taken != nil && taken(unused)); i++ {
+		unused = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(name, ext), i, ext)
+	}
+	return unused
+}

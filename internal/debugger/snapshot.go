@@ -1,0 +1,61 @@
+package debugger
+
+import (
+	"slices"
+
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+)
+
+// Snapshot returns the investigation as a file stores it. It shares nothing that changes later.
+func (d *Debugger) Snapshot() save.Investigation {
+	now := save.Investigation{Recorded: d.Current.Number, Current: d.Current.Number, View: d.View}
+	list := d.Breakpoints.set.States()
+	for _, b := range d.Branches {
+		s := b.snapshot()
+		s.Breaks = list // any branch can be saved alone
+		now.Branches = append(now.Branches, s)
+	}
+	return now
+}
+
+// typedBytesMax is how much a file stores of the user's words in each branch. Older commands come back in their standard form.
+const typedBytesMax = 16 << 10
+
+func (b *Branch) snapshot() save.Branch {
+	b.followRun()
+	s := save.Branch{Number: b.Number, Undone: b.undone, Recording: b.IsRecording(), Run: b.End(), Focus: b.Focus, Notes: b.Notes}
+	s.End = notes.MomentOf(s.Run)
+	if b.Parent != nil {
+		s.Parent, s.Fork = b.Parent.Number, notes.MomentOf(b.ForkPoint())
+	}
+	if !b.Moment.End {
+		s.Cursor = new(notes.MomentOf(b.Moment.In(b.Run)))
+	}
+	for _, k := range b.marks {
+		s.Expects = append(s.Expects, notes.Note{Moment: notes.MomentOf(b.Run.At(k.Events).Later(k.At)), Text: k.Cond.String()})
+	}
+	const overhead = 40 // of one in JSON
+	first := len(b.typed)
+	for room := typedBytesMax; first > 0 && len(b.typed[first-1].Text) < room; first-- {
+		room -= overhead + len(b.typed[first-1].Text)
+	}
+	s.Typed = slices.Clone(b.typed[first:])
+	return s
+}
+
+// Keep makes the investigation outlast the program: see [Saver.Autosave]. Call it at the start, and after each change. It returns
+// at once, and reports each failure to write once.
+func (d *Debugger) Keep() error {
+	if d.saver == nil || d.restoring != nil {
+		return nil
+	}
+	return d.saver.work.keep(d.Snapshot())
+}
+
+// Discard says that the user quits without saving.
+func (d *Debugger) Discard() {
+	if d.saver != nil {
+		d.saver.work.discarded.Store(true)
+	}
+}

@@ -1,0 +1,156 @@
+package debugger
+
+import (
+	"fmt"
+	"time"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Step advances by a visible instant.
+func (c Cursor) Step() Trip {
+	if c.Present {
+		return Trip{Command: grammar.Step{N: 1}}
+	}
+	return c.Hop(1)
+}
+
+// StepSelected advances until the selected machine changes its state.
+func (c Cursor) StepSelected() Trip {
+	w := c.At.Machine(c.Selected)
+	if !w.Known() {
+		return Trip{Say: "no operation is selected"}
+	}
+	if c.Present {
+		if w.Abandoned() || !w.Open() && len(w.Kind().States()[w.State()].Next) == 0 {
+			return Trip{Say: fmt.Sprintf("%s has finished, so it will not move again", narrate.LabelOf(c.At, w.Machine).What)}
+		}
+		return Trip{Command: grammar.Step{Machine: w.Ref()}, Late: "this has not changed for a long time"}
+	}
+	events, ok := c.Part.NextMove(w.Machine, c.At.Events())
+	if !ok && !c.hasEnd() {
+		return c.follow(w.ID(), Cursor.StepSelected)
+	}
+	if !ok {
+		return Trip{Say: "this does not change later"}
+	}
+	return c.Jump(events)
+}
+
+// fateMax is how long finish waits for the fate of a write, in virtual time.
+const fateMax = 30 * time.Second
+
+// Finish advances until the selected machine has finished. If it is a write whose client has an
+// error already, that is when its entry is committed or lost.
+func (c Cursor) Finish() Trip {
+	w := c.At.Machine(c.Selected)
+	if w.Known() && w.Kind().Model() == catalog.Node { // a node never finishes
+		if w = c.At.Machine(c.Subject); !w.Known() || w.Kind().Model() == catalog.Node {
+			return Trip{Say: NodeNeverFinishes}
+		}
+	}
+	if !w.Known() {
+		return Trip{Say: "no operation is selected"}
+	}
+	if c.Present {
+		if v := c.At; v.Outcome(w.Machine).Fate == replay.FateUndecided && !w.Open() {
+			return Trip{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateUndecided}}, Timeout: fateMax},
+				Late: "this write may still take effect: neither its entry nor another one in its place is committed yet"}
+		}
+		if !w.Open() {
+			return Trip{Say: AlreadyFinished}
+		}
+		return Trip{Command: grammar.Finish{Machine: w.Ref()}, Late: "this has not finished for a long time"}
+	}
+	events, ok := c.Part.RestOf(w.Machine)
+	if !ok && !c.hasEnd() {
+		return c.follow(w.ID(), Cursor.Finish)
+	}
+	if !ok {
+		return Trip{Say: "this does not finish later"}
+	}
+	if events <= c.At.Events() {
+		if !c.hasEnd() && c.Part.View().Outcome(w.Machine).Fate == replay.FateUndecided {
+			return c.beyond(1, nil, Cursor.Finish)
+		}
+		events = Ended(c.Part, w.Machine)
+	}
+	if events <= c.At.Events() {
+		return Trip{Say: AlreadyFinished}
+	}
+	return c.Jump(events)
+}
+
+// replay goes to where step, finish or advance would have stopped the cluster.
+func (c Cursor) replay(cmd grammar.Command) Trip {
+	switch cmd := cmd.(type) {
+	case grammar.Step:
+		if cmd.N == 0 {
+			return c.toMove(cmd, cmd.Machine)
+		}
+		here := c.At.Events()
+		for ; cmd.N > 0; cmd.N-- {
+			to, ok := c.Part.NextVisible(here, 1)
+			if !ok && !c.hasEnd() {
+				return c.beyond(1, nil, func(c Cursor) Trip { return c.replay(cmd) })
+			}
+			if !ok {
+				return Trip{Moves: true, To: c.MomentAfter(here), Say: c.Edge(true)}
+			}
+			here = to
+		}
+		return c.Jump(here)
+	case grammar.Finish:
+		return c.toMove(cmd, cmd.Machine)
+	case grammar.Advance:
+		return c.ToTime(c.At.Now() + sm.Time(cmd.Duration))
+	}
+	return Trip{}
+}
+
+// toMove is replay for the step or the finish of a machine.
+func (c Cursor) toMove(cmd grammar.Command, which cond.Ref) Trip {
+	w, here := c.At.Find(which), c.At.Events()
+	if !w.Known() {
+		return Trip{Err: fmt.Errorf("%s: there is no such operation at this moment", cmd)}
+	}
+	events, ok := c.Part.NextMove(w.Machine, here)
+	if _, finish := cmd.(grammar.Finish); finish {
+		if !w.Open() {
+			return Trip{}
+		}
+		events, ok = c.Part.RestOf(w.Machine)
+	}
+	if id := w.ID(); !ok && !c.hasEnd() {
+		return c.follow(id, func(c Cursor) Trip { return c.toMove(cmd, c.Part.Machine(id).Ref()) })
+	}
+	if !ok || events <= here {
+		return Trip{Err: fmt.Errorf("%s: this does not happen later", cmd)}
+	}
+	return c.Jump(events)
+}
+
+// AfterEvents returns the moment that is a number of events later. Up to 1, it is the next visible instant.
+func (c Cursor) AfterEvents(n int) Moment {
+	t, here := c.Part, c.At.Events()
+	if n > 1 {
+		return Moment{Events: instantEnd(t, min(here+n, t.Events()))}
+	}
+	if to, ok := t.NextVisible(here, 1); ok {
+		return Moment{Events: to}
+	}
+	return Moment{Events: t.Events()}
+}
+
+// AfterTime returns the moment that is some time later, or that of the last loaded event if that comes first.
+func (c Cursor) AfterTime(d time.Duration) Moment {
+	if at := c.At.Now() + sm.Time(d); at < c.Last.Now() {
+		return Moment{Events: c.Part.AtTime(at).Events(), Later: at}
+	}
+	return Moment{Events: c.Part.Events()}
+}

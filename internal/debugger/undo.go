@@ -1,0 +1,87 @@
+package debugger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/replay"
+)
+
+// Undo has no history of its own. It starts a branch before an action, and the undone future stays as the parent. Redo moves along
+// that parent.
+
+// ErrNoRedo means that the current branch did not begin with an undo, or that the user has acted since.
+var ErrNoRedo = errors.New("there is nothing to redo")
+
+// Undo starts a branch before the last n actions up to the moment.
+func (d *Debugger) Undo(n int) (Task, error) {
+	from, at, number := d.Current, d.Window.At, d.nextNumber()
+	seen := *from // the task's own copy
+	actions, err := seen.lastActions(at, n)
+	if err != nil {
+		return nil, err
+	}
+	doubtful := slices.ContainsFunc(actions, seen.mayBeRefused) && d.CanFork(at) == nil
+	return func(ctx context.Context) Commit {
+		if doubtful { // a refused command is no action, and only running it again tells
+			refused, err := d.pool.Refused(ctx, at)
+			if err == nil {
+				seen.Refusals, seen.unseen.from = slices.Concat(seen.Refusals, refused), at.Events()
+				actions, err = seen.lastActions(at, n)
+			}
+			if err != nil {
+				return Failed(err)
+			}
+		}
+		said := "undid " + seen.label(actions[n-1])
+		if n > 1 {
+			said += " and " + human.Count(n-1, "later command")
+		}
+		commit := d.forkUndone(from, actions[n-1], number, said)(ctx)
+		return func(canceled bool) (string, error) {
+			from.Refusals, from.unseen = seen.Refusals, seen.unseen
+			return commit(canceled)
+		}
+	}, d.CanFork(actions[n-1].before)
+}
+
+// lastActions returns the last n actions up to a moment, the newest one first. It fails if there are fewer.
+func (b *Branch) lastActions(at replay.View, n int) ([]action, error) {
+	all := slices.Collect(b.actions(b.commands(0, at.Events())))
+	switch {
+	case len(all) == 0:
+		return nil, errors.New("there is nothing to undo: no command has changed the cluster so far")
+	case len(all) < n:
+		return nil, fmt.Errorf("undo %d: only %s changed the cluster so far", n, human.Count(len(all), "command"))
+	}
+	slices.Reverse(all)
+	return all[:n], nil
+}
+
+// Redo repeats the next action that was undone, with everything that followed it up to the action after that.
+func (d *Debugger) Redo() (Task, error) {
+	b, parent := d.Current, d.Current.Parent
+	if !b.undone || len(b.actionsAfter(b.shared, 1)) > 0 {
+		return nil, ErrNoRedo
+	}
+	actions := parent.actionsAfter(b.shared, 2)
+	said := "redid " + parent.label(actions[0])
+	if len(actions) > 1 {
+		return d.forkUndone(parent, actions[1], d.nextNumber(), said), d.CanFork(actions[1].before)
+	}
+	return func(context.Context) Commit {
+		return func(bool) (string, error) {
+			parent.Moment = Moment{End: true}
+			d.Switch(parent)
+			return said, nil
+		}
+	}, nil
+}
+
+// forkUndone starts a branch just before an action of another one.
+func (d *Debugger) forkUndone(from *Branch, a action, number int, said string) Task {
+	return d.fork(from, a.before, number, said, func(b *Branch) { b.undone = len(from.actionsAfter(b.shared, 1)) > 0 })
+}

@@ -1,0 +1,122 @@
+package tui
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/debugger"
+	"raftscope/tui/internal/keys"
+)
+
+// key is a row of a table of keys: all that the cockpit, the help and the last row know about it.
+type key struct {
+	keys      string // names of Bubble Tea, with blanks between them
+	short     string // for the last row; empty if it is never there
+	help      string
+	is        traits
+	notOnWall error // why it never works on the wall clock, or nil
+	do        handler
+}
+
+// handler carries out a key.
+type handler func(*Model) tea.Cmd
+
+// traits say when a key works, and what must happen first.
+type traits uint16
+
+const (
+	looks       traits = 1 << iota // it only changes the view, so the message stays
+	moves                          // it is about time, so a search must not move the cursor later
+	ends                           // it even works while a scenario runs toward a bug
+	needsNoRun                     // it also works on the files of servers
+	stopsClock                     // on the wall clock, it only works in the past
+	setsPace                       // the same, for another reason
+	seesWrites                     // server logs do not show them
+	usesCluster                    // server logs have none
+	acts                           // it offers commands, so the user must be able to act at this moment
+	onSelected                     // the selected machine must be loaded
+	onRequest                      // it waits for a running write or read, which is then selected
+)
+
+func (k *key) has(some traits) bool { return k.is&some != 0 }
+
+// keyTable is a section of the help.
+type keyTable struct {
+	name string
+	rows []key
+}
+
+// lookUp returns the first row for a key, or nil.
+func lookUp(name string, tables ...keyTable) *key {
+	for _, t := range tables {
+		for i := range t.rows {
+			for known := range strings.SplitSeq(t.rows[i].keys, " ") {
+				if known == name {
+					return &t.rows[i]
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// runKey returns the row for a key that every run has, or nil.
+func runKey(name string) *key { return lookUp(name, timeKeys, actKeys, lookKeys, rareKeys) }
+
+// only returns the table with the rows for which works is true.
+func (t keyTable) only(works func(*key) bool) keyTable {
+	return keyTable{t.name, slices.DeleteFunc(slices.Clone(t.rows), func(k key) bool { return !works(&k) })}
+}
+
+// doc returns the table for the help.
+func (t keyTable) doc() keys.Map {
+	m := keys.Map{Name: t.name}
+	for _, k := range t.rows {
+		m.Bindings = append(m.Bindings, keys.Binding{Verb: keys.Verb(k.keys), Keys: strings.Fields(k.keys), Short: k.short, Help: k.help})
+	}
+	return m
+}
+
+// press carries out a key, or says why it does not work now.
+func (m *Model) press(k *key) tea.Cmd {
+	if !k.has(looks) {
+		m.message.clear()
+	}
+	if k.has(moves) {
+		m.hits.seeking = false
+	}
+	switch s := &m.scene; {
+	case k.has(onRequest) && m.queue.busy && isCall(m.queue.job.Command):
+		m.queue.later = append(m.queue.later, k)
+	case m.bugView().seeking && !k.has(looks|ends):
+	case m.message.fail(k.refusal(m.dbg)):
+	case k.has(onSelected) && debugger.IsOlder(s.Selected, s.View.Timeline()) && !s.Machine().Known():
+		return m.travel(m.cursor().WithSelected(m.subjects.chosen), func() tea.Cmd { return k.do(m) })
+	default:
+		return k.do(m)
+	}
+	return nil
+}
+
+// refusal says why the key does not work at the moment, or returns nil.
+func (k *key) refusal(d *debugger.Debugger) error {
+	b := d.Current
+	switch keepsRunning := b.OnWallClock() && b.AtPresent(); {
+	case b.Run.Derived() && k.has(usesCluster):
+		return debugger.ErrDerived
+	case b.Run.Derived() && k.has(seesWrites):
+		return errors.New("server logs do not show writes and reads. Press e for the next line that matters")
+	case b.OnWallClock() && k.notOnWall != nil:
+		return k.notOnWall
+	case keepsRunning && k.has(stopsClock):
+		return errWallStops
+	case keepsRunning && k.has(setsPace):
+		return errWallPace
+	case k.has(acts):
+		return d.CanAct()
+	}
+	return nil
+}

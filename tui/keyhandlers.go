@@ -1,0 +1,182 @@
+package tui
+
+import (
+	"strconv"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/debugger"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/faults"
+	"raftscope/tui/internal/pane"
+)
+
+// just is the handler for something that starts no work in the background.
+func just(do func(*Model)) handler {
+	return func(m *Model) tea.Cmd {
+		do(m)
+		return nil
+	}
+}
+
+// with is the handler for a method with one argument.
+func with[T any](do func(*Model, T) tea.Cmd, arg T) handler {
+	return func(m *Model) tea.Cmd { return do(m, arg) }
+}
+
+func goes(trip func(debugger.Cursor) debugger.Trip) handler {
+	return func(m *Model) tea.Cmd { return m.take(trip(m.cursor())) }
+}
+
+func toward(dir int, trip func(debugger.Cursor, int) debugger.Trip) handler {
+	return func(m *Model) tea.Cmd { return m.take(trip(m.cursor(), dir)) }
+}
+
+func prompts(text string) handler { return just(func(m *Model) { m.prompt(text) }) }
+
+func shows(v view) handler { return just(func(m *Model) { m.show(v) }) }
+
+func focuses(by int) handler {
+	return just(func(m *Model) {
+		if !m.leaveQuestion() {
+			m.display.moveFocus(by, m.status())
+		}
+	})
+}
+
+// offers is the handler that opens a menu of commands.
+func offers(build func(*Model) *dialog.Menu) handler {
+	return just(func(m *Model) {
+		menu := build(m)
+		menu.Notice = m.dbg.ForkNotice()
+		m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
+		m.display.dialogs.open(menu)
+	})
+}
+
+func loadKey(m *Model) *dialog.Menu {
+	return loadMenu(m.clients.demand(m.scene.View).exists(), m.display.frame.nodes, m.Run.App() != "")
+}
+
+func faultsKey(m *Model) *dialog.Menu {
+	m.display.selectCursor()
+	return faults.Menu(&m.scene, m.activeRules(m.scene.View))
+}
+
+func stepKey(m *Model) tea.Cmd {
+	if m.bugView().before && !m.AtPresent() { // the damage can be that nothing happens
+		return m.take(m.cursor().ToTime(m.bug.After.Now()))
+	}
+	return m.take(m.cursor().Step())
+}
+
+func finishKey(m *Model) tea.Cmd {
+	if m.walk().IsPlan() {
+		return m.finishPlan()
+	}
+	return m.take(m.cursor().Finish())
+}
+
+func notableKey(m *Model) tea.Cmd {
+	if m.AtPresent() {
+		return m.whenIdle(m.runToNotable) // else what an earlier command does would stop it
+	}
+	return m.take(m.cursor().ToNotable(1))
+}
+
+func undoKey(m *Model) tea.Cmd {
+	if !m.agrees("u") {
+		return nil
+	}
+	return m.undo(1, nothing)
+}
+
+func markKey(m *Model) {
+	m.prompt("expect " + strings.Join(describe(m.scene.View, m.scene.Node, m.scene.Machine()), " and "))
+}
+
+func inspectKey(m *Model) {
+	m.leaveQuestion()
+	m.display.inspect()
+}
+
+func zoomKey(m *Model) { m.display.zoom = !m.display.zoom }
+
+func interruptKey(m *Model) tea.Cmd {
+	if m.interrupt() {
+		return nil
+	}
+	return m.quit()
+}
+
+// writeKey opens the prompt with a write that enter completes.
+func writeKey(m *Model) {
+	if m.Run.App() == "" {
+		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
+		m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10))
+	} else if drawn, err := debugger.AppCommand(m.scene.View, m.src.Seed); !m.message.fail(err) {
+		m.promptOr("write leader apply ", words.Quote(string(drawn)))
+	}
+}
+
+// closeKey ends the first of these that is active: a running command, a search, a plan, a
+// zoom, a look at the past.
+func closeKey(m *Model) {
+	switch {
+	case m.interrupt():
+	case !m.scene.Found.Empty() || !m.scene.Filter.Empty():
+		m.setFilter(replay.Filter{})
+	case m.walk().IsPlan():
+		m.leaveWalk(m.walk())
+	case m.display.focus == regionExplain:
+		m.display.inspect()
+	case m.display.zoom:
+		m.display.zoom = false
+	case !m.IsRecording() && !m.Moment.End:
+		m.Moment = debugger.Moment{End: true}
+	}
+}
+
+// copyKey copies the selection to the terminal's clipboard (OSC 52).
+func copyKey(m *Model) tea.Cmd {
+	text := m.display.focused().Copy(&m.scene)
+	if text == "" {
+		m.message.say("there is nothing to copy here")
+		return nil
+	}
+	return m.act(pane.Copy{Text: text})
+}
+
+// holdKey holds or releases the selected operation.
+func holdKey(m *Model) tea.Cmd {
+	m.display.selectCursor()
+	w := m.scene.Machine()
+	if !w.Known() {
+		m.message.say("no operation is selected")
+		return nil
+	}
+	if o := faults.Operation(m.scene.View, w); o.Known() {
+		w = o
+	} else if !w.IsHeld() {
+		m.message.say("no message or disk write of this is in flight, so there is nothing to hold")
+		return nil
+	}
+	if !m.agrees("H") {
+		return nil
+	}
+	verb := "hold "
+	if w.IsHeld() {
+		verb = "release "
+	}
+	return m.line(verb + w.Name())
+}
+
+func laterKey(m *Model) tea.Cmd {
+	if a := m.stage().Skip(m.AtPresent()); a != nil {
+		return m.play(m.walk(), a)
+	}
+	return m.turn(1)
+}

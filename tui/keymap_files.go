@@ -1,0 +1,104 @@
+package tui
+
+import (
+	"errors"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/files"
+)
+
+// filesKeys replace the keys of a run while the files of servers are on the screen.
+var filesKeys keyTable
+
+func init() {
+	filesKeys = keyTable{"files", []key{
+		{keys: "enter", do: filesMotion(pane.Open),
+			help: "open a server, the entries of a range, or an entry. In a recovery: keep a server, or leave it out"},
+		{keys: "backspace", do: onView(func(v *files.View) { v.Back() }),
+			help: "go back to the previous page"},
+		{keys: "tab", do: onView(func(v *files.View) { v.Jump(1) }),
+			help: "move the cursor to the next part of the page, or to the next range of entries"},
+		{keys: "shift+tab", do: onView(func(v *files.View) { v.Jump(-1) }),
+			help: "the same, in the other direction"},
+		{keys: "R", do: onView(func(v *files.View) { v.Recover(nil) }),
+			help: "choose the servers to keep after a lost quorum, and see what survives"},
+		{keys: "space", do: startServers,
+			help: "start copies of the servers in virtual time. In a recovery: only those that you keep, after it"},
+		{keys: "/", do: just(searchFiles),
+			help: "search the contents of all entries"},
+		{keys: "y", do: copyKey,
+			help: "copy the selection as text. In a recovery: copy peers.json"},
+		{keys: "esc", do: just(func(m *Model) { m.display.zoom = m.display.files.view.Close() && m.display.zoom }),
+			help: "end a search, or go back to the previous page"},
+		{keys: ":", do: prompts(""),
+			help: "type a command, like recover SERVER..."},
+		{keys: "z", do: just(zoomKey),
+			help: "hide the words at the bottom, or show them again"},
+		{keys: "n", do: onView(func(v *files.View) { v.Next(1) }),
+			help: "go to the next hit"},
+		{keys: "N", do: onView(func(v *files.View) { v.Next(-1) }),
+			help: "go to the previous hit"},
+		{keys: "home", do: filesMotion(pane.Top),
+			help: "go to the first row"},
+		{keys: "end", do: filesMotion(pane.Bottom),
+			help: "go to the last row"},
+		{keys: "ctrl+c", do: just(func(m *Model) { m.quits = !m.display.files.view.Stop() }),
+			help: "stop a search. If none is running, quit"},
+	}}
+}
+
+func (m *Model) onFilesKey(name string) tea.Cmd {
+	own, motion, ofRun := lookUp(name, filesKeys), pane.Motion.Verb(name), runKey(name)
+	isUnknown := own == nil && motion == "" && ofRun == nil
+	if aboutToEnd := m.display.files.starting && name != "ctrl+c"; aboutToEnd || isUnknown {
+		return nil
+	}
+	switch m.message.clear(); {
+	case own != nil:
+		return own.do(m)
+	case motion != "":
+		return filesMotion(motion)(m)
+	case ofRun.has(needsNoRun):
+		return ofRun.do(m)
+	}
+	m.message.say(m.display.files.noRun())
+	return nil
+}
+
+func onView(do func(*files.View)) handler { return just(func(m *Model) { do(m.display.files.view) }) }
+
+func filesMotion(v keys.Verb) handler {
+	return func(m *Model) tea.Cmd { return m.act(m.display.files.view.Do(v, &m.scene)) }
+}
+
+func searchFiles(m *Model) {
+	view := m.display.files.view
+	view.BeginSearch()
+	m.display.dialogs.open(dialog.NewSearch("a text in the contents of entries", view.Hits))
+}
+
+// startServers ends the cockpit for a cluster that runs from the files.
+func startServers(m *Model) tea.Cmd {
+	start := m.src.Files.Start
+	keep, recovers := m.display.files.view.Kept()
+	switch {
+	case start == nil:
+		m.message.fail(errors.New("these servers cannot be started here"))
+		return nil
+	case recovers && len(keep) == 0:
+		m.message.fail(errors.New("no server is kept. Select one, and press enter"))
+		return nil
+	}
+	m.display.files.starting = true
+	return guarded(func() tea.Msg {
+		err := start(keep)
+		return resumeMsg(func() tea.Cmd {
+			m.display.files.starting, m.quits = false, !m.message.fail(err)
+			return nil
+		})
+	})
+}
