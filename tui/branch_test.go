@@ -4,13 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 )
@@ -146,17 +146,21 @@ func TestTypingAhead(t *testing.T) {
 
 func TestBranchDoesNotStart(t *testing.T) {
 	t.Parallel()
-	c := writtenOn(t, neverBranching(nil, sevenSource(t)), 120, 36)
-	c.press("u", "w")
+	c := written(t, 120, 36)
+	work := c.pressWithoutWork("u")
+	c.press("w")
 	c.elapse(time.Second)
-	c.shows("going back: 40%, esc stops")
-	c.keys("esc").shows("interrupted", "paused")
+	c.shows("going back: 0%, esc stops")
+	c.press("esc")
+	c.resume(work).shows("interrupted", "paused")
 	c.hides("── command") // the key w was for the other branch
 	c.hasJournal(bothWrites)
-	c = writtenOn(t, neverBranching(errors.New("the disk is full"), sevenSource(t)), 120, 36)
+	src, fail := failingBranches(t, sevenSource(t))
+	c = writtenOn(t, src, 120, 36)
 	c.keys("{", "H").shows("PAST")
-	c.command("heal")
-	c.shows("the disk is full", "PAST")
+	work = c.submitWithoutWork("heal")
+	fail(errors.New("the disk is full"))
+	c.resume(work).shows("the disk is full", "PAST")
 	c.hasJournal(bothWrites)
 }
 
@@ -238,11 +242,12 @@ func TestBranchKeepsSelectionAndBreakpoints(t *testing.T) {
 
 func TestMarksAreNotLost(t *testing.T) {
 	t.Chdir(t.TempDir())
-	var saved []grammar.ExpectAt
-	c := writtenOn(t, savingMarks(&saved, sevenSource(t)), 120, 36)
+	c := written(t, 120, 36)
 	c.keys("u", "m", "enter", "U", "q", "s").shows("Only a scenario keeps what you have marked", "story.txt")
-	if c.keys("s"); !c.quit || len(saved) != 1 || saved[0].Cond.String() != "told exec#32 ok and fate exec#32 applied" {
-		t.Errorf("quit is %v, and the marks are %v", c.quit, saved)
+	c.keys("s")
+	story, err := os.ReadFile("story.txt")
+	if text := string(story); !c.quit || strings.Count(text, "\nexpect ") != 1 || !strings.Contains(text, "expect told exec#32 ok and fate exec#32 applied") {
+		t.Errorf("quit is %v, and the story is %q: %v", c.quit, story, err)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
@@ -22,9 +23,9 @@ func benchCockpit(b *testing.B, src Source) *cockpit {
 }
 
 // place, pick and drawFrame bypass Update, so that a benchmark only measures the frame.
-func (c *cockpit) place(events int) { c.m.moment = moment{events: events} }
+func (c *cockpit) place(events int) { c.m.Moment = debugger.Moment{Events: events} }
 
-func (c *cockpit) pick(subject sm.ID) { c.m.pick(subject) }
+func (c *cockpit) pick(subject sm.ID) { c.m.display.pick(subject) }
 
 func (c *cockpit) drawFrame() {
 	c.m.look()
@@ -57,13 +58,13 @@ type frameCost struct {
 func playLoad(tb testing.TB, t *replay.Timeline, from, length time.Duration, again func() bool) []frameCost {
 	costs := make([]frameCost, length/sliceEvery)
 	for again() {
-		m := New(tb.Context(), Source{Timeline: t}, Options{Theme: "dark"})
+		m := New(tb.Context(), runSource(t), Options{Theme: "dark"})
 		m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
 		m.opening, m.pace.on = false, true
 		var at, changed time.Duration
 		var taken resumeMsg
 		frame := func() {
-			m.moment, m.watch.read = moment{events: t.AtTime(sm.Time(from + at)).Events()}, time.Now().Add(changed-at)
+			m.Moment, m.watch.read = debugger.Moment{Events: t.AtTime(sm.Time(from + at)).Events()}, time.Now().Add(changed-at)
 			if taken != nil {
 				taken()
 				taken, changed = nil, at
@@ -81,7 +82,7 @@ func playLoad(tb testing.TB, t *replay.Timeline, from, length time.Duration, aga
 			runtime.ReadMemStats(&after)
 			c, allocs := &costs[i], after.Mallocs-before.Mallocs
 			c.took, c.allocs = least(c.took, took), least(c.allocs, allocs)
-			if take := m.takeFigures(); take != nil {
+			if take := m.watch.takeFigures(&m.scene); take != nil {
 				c.figures = least(c.figures, timed(func() { taken = take().(resumeMsg) }))
 			}
 		}
@@ -167,7 +168,7 @@ func running(tb testing.TB, client string, speed command.Pace) (src Source, pres
 }
 
 // clusterTime returns a function that reads the virtual time of a liveSource, from any goroutine.
-func clusterTime(src Source) func() sm.Time { return src.Controller.Now }
+func clusterTime(src Source) func() sm.Time { return src.Process.Now }
 
 // eventsSoFar counts the events of a liveSource, from any goroutine.
-func eventsSoFar(src Source) int { return src.Controller.(session).s.Timeline().Events() }
+func eventsSoFar(src Source) int { return sessionOf(src).Timeline().Events() }

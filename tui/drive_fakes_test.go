@@ -4,12 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"testing"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -18,7 +17,7 @@ import (
 // gated is a cluster whose commands wait at a gate, so that a test can act while one is
 // running. It records the commands.
 type gated struct {
-	session
+	debugger.Process
 	shut  bool
 	began chan string
 	open  chan bool
@@ -27,7 +26,7 @@ type gated struct {
 	done  []string
 }
 
-func (g *gated) Do(ctx context.Context, cmd grammar.Command) Report {
+func (g *gated) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
 	if g.shut {
 		g.began <- cmd.String()
 		<-g.open
@@ -41,7 +40,7 @@ func (g *gated) Do(ctx context.Context, cmd grammar.Command) Report {
 	if g.late {
 		ctx = context.Background()
 	}
-	return g.session.Do(ctx, cmd)
+	return g.Process.Do(ctx, cmd)
 }
 
 // gatedCockpit shows a cluster with a leader.
@@ -50,9 +49,9 @@ func gatedCockpit(t *testing.T, scenario string, first ...string) (*cockpit, *ga
 	if first == nil {
 		first = []string{"run until leader"}
 	}
-	s := startSession(t, "cluster seed=7", first...)
-	g := &gated{session: session{s}, began: make(chan string, 100), open: make(chan bool, 100), fail: map[string]error{}}
-	src := Source{Timeline: s.Timeline(), Controller: g, Seed: 7, Save: func(context.Context, save.Investigation, string, bool) error { return nil }}
+	src := liveSource(t, "cluster seed=7", first...)
+	g := &gated{Process: src.Process, began: make(chan string, 100), open: make(chan bool, 100), fail: map[string]error{}}
+	src.Process, src.Pool = g, nil
 	if scenario != "" {
 		f, err := grammar.ParseFile("story", strings.NewReader(scenario))
 		if err != nil {
@@ -116,113 +115,66 @@ func wantDone(t *testing.T, g *gated, want ...string) {
 	}
 }
 
-type stateOnly struct{ report Report }
+type stateOnly struct{ report debugger.Report }
 
-func (s stateOnly) Do(context.Context, grammar.Command) Report { return s.report }
+func (s stateOnly) Do(context.Context, grammar.Command) debugger.Report { return s.report }
 
 func (s stateOnly) Now() sm.Time { return s.report.At }
 
-func (s stateOnly) State() Report { return s.report }
+func (s stateOnly) State() debugger.Report { return s.report }
+
+func reporting(run *replay.Timeline, r debugger.Report) Source {
+	return Source{Config: debugger.Config{Timeline: run, Process: stateOnly{r}}}
+}
 
 // failedSource returns a cluster whose first commands have failed.
 func failedSource(run *replay.Timeline, reason string) Source {
-	return Source{Timeline: run, Controller: stateOnly{Report{Err: errors.New(reason)}}}
+	return reporting(run, debugger.Report{Err: errors.New(reason)})
 }
 
 // deadSource returns a cluster whose process has died during its first commands.
 func deadSource(run *replay.Timeline, reason string) Source {
-	return Source{Timeline: run, Controller: stateOnly{Report{Dead: &Death{Reason: reason, Stacks: "goroutine 1"}}}}
+	return reporting(run, debugger.Report{Dead: &debugger.Death{Reason: reason, Stacks: "goroutine 1"}})
 }
 
 // recording is a cluster that claims to be recorded.
 type recording struct {
-	Controller
+	debugger.Process
 	file, stopped string
 }
 
-func (c recording) Do(ctx context.Context, cmd grammar.Command) Report {
-	r := c.Controller.Do(ctx, cmd)
+func (c recording) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
+	r := c.Process.Do(ctx, cmd)
 	r.Recording, r.Unrecorded = c.file, c.stopped
 	return r
 }
 
 // recordedInto makes each command report a recording. stopped says why that has ended early, or is empty.
 func recordedInto(file, stopped string, src Source) Source {
-	src.Controller = recording{src.Controller, file, stopped}
+	src.Process = recording{src.Process, file, stopped}
 	return src
 }
 
 // crowded is a cluster that fills the memory or the disk with its first command.
 type crowded struct {
-	Controller
+	debugger.Process
 	err error
 }
 
-func (c crowded) Do(ctx context.Context, cmd grammar.Command) Report {
-	r := c.Controller.Do(ctx, cmd)
+func (c crowded) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
+	r := c.Process.Do(ctx, cmd)
 	r.Err, r.Full = fmt.Errorf("%w: the reason", c.err), true
 	return r
 }
 
 // fillingUp makes each command report that the memory or the disk is full.
 func fillingUp(err error, src Source) Source {
-	src.Controller = crowded{src.Controller, err}
+	src.Process = crowded{src.Process, err}
 	return src
 }
 
-// stuckBrancher waits for its context, or fails.
-type stuckBrancher struct {
-	brancher
-	err error
-}
-
-func (b stuckBrancher) Branch(ctx context.Context, _ replay.View, _ int) (*replay.Timeline, Controller, error) {
-	if b.err == nil {
-		<-ctx.Done()
-	}
-	return nil, nil, errors.Join(b.err, ctx.Err())
-}
-
-func (b stuckBrancher) Repeat(ctx context.Context, run replay.View, _ grammar.Cluster, number int) (Repeated, error) {
-	_, _, err := b.Branch(ctx, run, number)
-	return Repeated{}, err
-}
-
-// neverBranching makes each new branch fail with err. If that is nil, it waits until the user stops it.
-func neverBranching(err error, src Source) Source {
-	src.Brancher = stuckBrancher{err: err}
-	return src
-}
-
-// dropper counts the clusters that are stopped.
-type dropper struct {
-	brancher
-	dropped int
-}
-
-func (d *dropper) Drop(Controller) { d.dropped++ }
-
-// savingWith calls write in place of writing a recording.
-func savingWith(write func() error, src Source) Source {
-	src.Save = func(context.Context, save.Investigation, string, bool) error { return write() }
-	return src
-}
-
-// savingIn keeps the files that random keys save in one directory.
-func savingIn(dir string, src Source) Source {
-	if write := src.Save; write != nil {
-		src.Save = func(ctx context.Context, work save.Investigation, path string, force bool) error {
-			return write(ctx, work, filepath.Join(dir, filepath.Base(path)), force)
-		}
-	}
-	return src
-}
-
-// savingMarks stores the marks in place of writing a scenario.
-func savingMarks(saved *[]grammar.ExpectAt, src Source) Source {
-	src.Story = func(_ context.Context, _ replay.View, marks []Mark, _ string, _ bool) ([]Mark, error) {
-		*saved = marks
-		return nil, nil
-	}
-	return src
+// failingBranches returns a source and a function. After a call of that, no branch can start.
+func failingBranches(t *testing.T, src Source) (_ Source, fail func(error)) {
+	ctx, fail := context.WithCancelCause(t.Context())
+	return withPool(t, debugger.Options{Refuse: func(replay.View) error { return context.Cause(ctx) }}, src), fail
 }

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +11,7 @@ import (
 	"raftscope/internal/base/source"
 	"raftscope/internal/base/source/listing"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -51,8 +51,11 @@ func (c *cockpit) deliver(msg tea.Msg) tea.Cmd {
 }
 
 // act carries out an action as if a dialog had returned it. It does not wait.
-func (c *cockpit) act(a pane.Action) {
-	c.update(resumeMsg(func() tea.Cmd {
+func (c *cockpit) act(a pane.Action) { c.begin(c.actWithoutWork(a)) }
+
+// actWithoutWork is pressWithoutWork for an action.
+func (c *cockpit) actWithoutWork(a pane.Action) tea.Cmd {
+	return c.deliver(resumeMsg(func() tea.Cmd {
 		c.m.message.clear()
 		return c.m.act(a)
 	}))
@@ -112,7 +115,7 @@ type position struct {
 	atEnd  bool // the cursor follows the end of the run
 }
 
-func (c *cockpit) position() position { return position{c.at().Events(), c.at().Now(), c.m.moment.end} }
+func (c *cockpit) position() position { return position{c.at().Events(), c.at().Now(), c.m.Moment.End} }
 
 // chosenSubject returns the subject that the user has picked, even if it does not exist at this moment.
 func (c *cockpit) chosenSubject() sm.ID { return c.m.subjects.chosen }
@@ -120,10 +123,12 @@ func (c *cockpit) chosenSubject() sm.ID { return c.m.subjects.chosen }
 // awaited returns the kind of the machine that will become the subject, or nil.
 func (c *cockpit) awaited() *sm.Kind { return c.m.subjects.awaited.kind }
 
-// actions returns the commands that u would undo, oldest first.
+// actions returns the commands that have changed the cluster, oldest first.
 func (c *cockpit) actions() (all []string) {
-	for _, a := range c.m.actionsAfter(0, math.MaxInt) {
-		all = append(all, a.cmd.String())
+	for _, at := range c.run().View().Commands() {
+		if cmd := recorded.Parse(c.run(), c.run().Event(int(at)).Text).Typed; cmd != nil && grammar.Acts(cmd) {
+			all = append(all, cmd.String())
+		}
 	}
 	return all
 }
@@ -131,8 +136,8 @@ func (c *cockpit) actions() (all []string) {
 // branchesFormATree checks that the list reaches every branch, including the current one.
 func (c *cockpit) branchesFormATree() {
 	c.t.Helper()
-	all, rows := c.m.branches.all, c.m.branches.rows(c.m.branch, "", false)
-	if len(rows) != len(all) || !slices.Contains(all, c.m.branch) {
+	all, rows := c.m.dbg.Branches, c.m.branchRows(nil, 0)
+	if len(rows) != len(all) || !slices.Contains(all, c.m.Branch) {
 		c.t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(all))
 	}
 }
@@ -160,7 +165,7 @@ func (c *cockpit) panicked() error { return c.m.failure }
 
 // death says why the cluster's process has died, or is empty.
 func (c *cockpit) death() string {
-	if d := c.m.last.Dead; d != nil {
+	if d := c.m.Report.Dead; d != nil {
 		return d.Reason
 	}
 	return ""

@@ -2,13 +2,13 @@ package tui
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/save"
@@ -16,91 +16,19 @@ import (
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
-	"raftscope/sm"
 )
 
-// session controls a cluster for the cockpit. It is simpler than the one of the command
-// line, without rules and recordings.
-type session struct{ s *engine.Session }
-
-func (c session) Do(ctx context.Context, cmd grammar.Command) Report {
-	err := c.s.DoContext(ctx, cmd)
-	r := c.State()
-	var refused *engine.CommandError
-	switch r.Err = err; {
-	case err == nil:
-	case errors.Is(err, engine.ErrInterrupted):
-		r.Interrupted, r.Err = true, nil
-	case errors.As(err, &refused):
-		r.Refused, r.TimedOut = true, refused.TimedOut()
-	default:
-		r.Dead = &Death{Reason: err.Error()}
-		if d := c.s.Death(); d != nil {
-			r.Dead = &Death{Reason: d.Reason, Stacks: d.Stacks}
-		}
-	}
-	return r
+// withPool lets the user of a source start branches and save them.
+func withPool(t testing.TB, opt debugger.Options, src Source) Source {
+	opt.Seed, opt.Origin.Versions = src.Seed, engine.Versions()
+	pool := debugger.NewPool(opt)
+	t.Cleanup(func() { pool.Close() })
+	src.Pool, src.Saver = pool, &pool.Saver
+	return src
 }
 
-func (c session) Now() sm.Time { return c.s.Now() }
-
-func (c session) State() Report {
-	return Report{At: c.s.Status().At, Breaks: c.s.Breaks(), Stop: c.s.Stop(), Rules: c.s.Status().Rules}
-}
-
-// brancher starts branches without preparing them.
-type brancher struct{ t testing.TB }
-
-func (brancher) Check(at replay.View) error { return engine.Resumable(at) }
-
-func (brancher) Prepare(replay.View) {}
-
-func (brancher) Progress() float64 { return 0.4 }
-
-func (brancher) Drop(c Controller) { c.(session).s.Close() }
-
-func (b brancher) Branch(ctx context.Context, at replay.View, _ int) (*replay.Timeline, Controller, error) {
-	j, err := engine.JournalOf(at)
-	if err != nil {
-		return nil, nil, err
-	}
-	s, err := engine.Resume(ctx, j, engine.SessionOptions{})
-	if err != nil {
-		return nil, nil, err
-	}
-	b.t.Cleanup(func() { s.Close() })
-	return s.Timeline(), session{s}, nil
-}
-
-func (b brancher) Repeat(ctx context.Context, run replay.View, with grammar.Cluster, _ int) (r Repeated, err error) {
-	j, err := engine.JournalOf(run)
-	if err != nil {
-		return r, err
-	}
-	v := j.With(with)
-	s, err := v.Run(ctx, engine.SessionOptions{})
-	if err != nil {
-		return r, err
-	}
-	b.t.Cleanup(func() { s.Close() })
-	r = Repeated{Run: s.Timeline(), Controller: session{s}, Refused: v.Refused}
-	for _, m := range v.Misfits {
-		r.Misfits = append(r.Misfits, m.String())
-	}
-	return r, nil
-}
-
-func (brancher) Refused(ctx context.Context, at replay.View) ([]int, error) {
-	j, err := engine.JournalOf(at)
-	if err != nil {
-		return nil, err
-	}
-	return j.Refused(ctx, engine.SessionOptions{})
-}
-
-// saver saves a run as the command line does.
-func saver(ctx context.Context, work save.Investigation, path string, force bool) error {
-	return save.Write(ctx, path, work.Main().Run, save.Options{Investigation: work, Header: recorder.Header{Seed: 7, Versions: engine.Versions()}, Force: force})
+func newSaver() *debugger.Saver {
+	return &debugger.Saver{Header: recorder.Header{Seed: 7, Versions: engine.Versions()}}
 }
 
 func looker(t testing.TB) *engine.Looker {
@@ -146,7 +74,23 @@ func liveSource(t testing.TB, cluster string, first ...string) Source {
 		t.Fatal(err)
 	}
 	of := cmds[0].(grammar.Cluster)
-	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}}
+	src := withPool(t, debugger.Options{}, Source{Cluster: of, Seed: of.Seed})
+	process, err := src.Pool.Adopt(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	sessions.Store(process, s)
+	t.Cleanup(func() { sessions.Delete(process) })
+	src.Timeline, src.Process = s.Timeline(), process
+	return src
+}
+
+// sessions has the session behind the process of each liveSource.
+var sessions sync.Map
+
+func sessionOf(src Source) *engine.Session {
+	s, _ := sessions.Load(src.Process)
+	return s.(*engine.Session)
 }
 
 // liveCockpit starts a cluster, and shows it when it has a leader.
@@ -190,24 +134,26 @@ func (f *fixture[T]) get(build func() T) T {
 var truncation fixture[*replay.Timeline]
 
 // runSource returns a run that the user can only look at.
-func runSource(run *replay.Timeline) Source { return Source{Timeline: run} }
+func runSource(run *replay.Timeline) Source { return Source{Config: debugger.Config{Timeline: run}} }
 
 // namedSource is runSource with a name for the header.
-func namedSource(run *replay.Timeline, name string) Source { return Source{Timeline: run, Name: name} }
+func namedSource(run *replay.Timeline, name string) Source {
+	return Source{Config: debugger.Config{Timeline: run}, Name: name}
+}
 
 // savableSource is namedSource for a run that the user can save.
 func savableSource(run *replay.Timeline, name string) Source {
-	return Source{Timeline: run, Name: name, Save: saver}
+	return Source{Config: debugger.Config{Timeline: run, Saver: newSaver()}, Name: name}
 }
 
 // resumableSource returns a recorded run in whose past the user can act.
 func resumableSource(t testing.TB, run *replay.Timeline) Source {
-	return Source{Timeline: run, Brancher: brancher{t}}
+	return withPool(t, debugger.Options{}, runSource(run))
 }
 
 // loadingSource returns a run that is still being read. Reading ends with err, which may be nil.
 func loadingSource(run *replay.Timeline, err error) Source {
-	return Source{Timeline: run, Load: func(context.Context) error { return err }}
+	return Source{Config: debugger.Config{Timeline: run}, Load: func(context.Context) error { return err }}
 }
 
 // recordedTruncation returns the path of a recording with a truncation.
@@ -217,7 +163,7 @@ func recordedTruncation(t testing.TB) string {
 	run := truncation.get(func() *replay.Timeline {
 		return startSession(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle").Timeline()
 	})
-	if err := saver(t.Context(), save.InvestigationOf(run.View()), path, false); err != nil {
+	if err := newSaver().Save(t.Context(), save.InvestigationOf(run.View()), path, false); err != nil {
 		t.Fatal(err)
 	}
 	return path
@@ -231,10 +177,10 @@ func recordingSource(t testing.TB, path string) Source {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { l.Close() })
-	return Source{
-		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Brancher: brancher{t}, Target: looker(t), Save: saver,
+	return withPool(t, debugger.Options{}, Source{
+		Config: debugger.Config{Timeline: l.Timeline()}, Name: filepath.Base(path), Seed: l.Header().Seed, Target: looker(t),
 		Load: l.Run, Loading: l.Progress,
-	}
+	})
 }
 
 // readSource returns a recording that is already read. Several cockpits can show it.
@@ -264,12 +210,12 @@ func filesSource(f evidence.Files) Source {
 
 // returningTo makes the cockpit open where a saved investigation has left off.
 func returningTo(saved save.Investigation, src Source) Source {
-	src.Return, src.Saved = true, saved
+	src.Return, src.Saved.Investigation = true, saved
 	return src
 }
 
 // killCluster kills the process of a liveSource.
-func killCluster(src Source) { src.Controller.(session).s.Kill() }
+func killCluster(src Source) { sessionOf(src).Kill() }
 
 func mustParse(t *testing.T, text string) *grammar.File {
 	t.Helper()

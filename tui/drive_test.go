@@ -236,7 +236,7 @@ func (c *cockpit) jump(events int) {
 // idle reports whether nothing can happen without input.
 func (c *cockpit) idle() bool { return c.waiting == 0 && len(c.ticks) == 0 }
 
-// pressWithoutWork presses a key, and returns its work for the background instead of starting it. See begin.
+// pressWithoutWork presses a key, and returns its work for the background instead of starting it. See resume.
 func (c *cockpit) pressWithoutWork(key string) tea.Cmd { return c.deliver(pressOf(key)) }
 
 // handleArrived handles the messages that are already there.
@@ -244,4 +244,17 @@ func (c *cockpit) handleArrived() {
 	for len(c.msgs) > 0 {
 		c.one()
 	}
+}
+
+// submitWithoutWork is the same for a line.
+func (c *cockpit) submitWithoutWork(line string) tea.Cmd {
+	return c.actWithoutWork(pane.Command{Line: line})
+}
+
+// resume starts work that was held back, and waits for it.
+func (c *cockpit) resume(work tea.Cmd) *cockpit {
+	c.t.Helper()
+	c.begin(work)
+	c.settle()
+	return c
 }

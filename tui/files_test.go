@@ -1,7 +1,9 @@
 package tui
 
 import (
-	"errors"
+	"os"
+	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -20,15 +22,13 @@ func TestQuitAtOnce(t *testing.T) {
 // Commands and quitting wait for a file that is being saved.
 func TestQuitWhileSaving(t *testing.T) {
 	for keys, quits := range map[string]bool{"q": true, "s q": false} {
-		goOn := make(chan error)
-		c := newCockpit(t, savingWith(func() error { return <-goOn }, sevenSource(t)), 80, 24)
+		c := seven(t, 80, 24)
 		c.keys("s", "s")
-		c.submit("save a.rsc")
+		work := c.submitWithoutWork("save " + strconv.Quote(filepath.Join(t.TempDir(), "a.rsc")))
 		if c.press(strings.Fields(keys)...); c.quitting() {
 			t.Errorf("%s: it quits before the file is complete", keys)
 		}
-		close(goOn)
-		if c.settle(); c.quit != quits {
+		if c.resume(work); c.quit != quits {
 			t.Errorf("%s: quit is %v:\n%s", keys, c.quit, c.screen())
 		}
 	}
@@ -36,9 +36,12 @@ func TestQuitWhileSaving(t *testing.T) {
 
 // If saving fails, the cockpit stays open, and the run counts as unsaved.
 func TestSaveFails(t *testing.T) {
-	full := func() error { return errors.New("save run-7.rsc: no space left on device") }
-	c := newCockpit(t, savingWith(full, sevenSource(t)), 80, 24)
-	c.keys("s", "q", "s").shows("no space left")
+	t.Chdir(t.TempDir())
+	c := seven(t, 80, 24).keys("s", "q")
+	if err := os.WriteFile("run-7.rsc", nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	c.keys("s").shows("run-7.rsc already exists")
 	if c.quit {
 		t.Error("the run is lost")
 	}

@@ -26,17 +26,18 @@ func TestFirstPageOfHelp(t *testing.T) {
 
 // In each mode, the first page fits 80x24, and only has keys that work.
 func TestFirstPageOfHelpFits(t *testing.T) {
+	onWall := actKeys.only(func(k *key) bool { return k.notOnWall == nil })
 	for _, c := range []struct {
 		maps     []keys.Map
 		has, not string
 	}{
-		{[]keys.Map{timeKeys, actKeys}, "X", "u"},
-		{[]keys.Map{bugKeys, timeKeys, actKeys}, "!", "X"},
-		{[]keys.Map{joinedKeys, timeKeys}, "c", "w"},
-		{[]keys.Map{storyKeys, timeKeys}, "tab", "x"},
-		{wallKeyMaps(), "w", "X"},
+		{[]keys.Map{timeKeys.doc(), actKeys.doc()}, "X", "u"},
+		{[]keys.Map{bugKeys.doc(), timeKeys.doc(), actKeys.doc()}, "!", "X"},
+		{[]keys.Map{joinedKeys.doc(), timeKeys.doc()}, "c", "w"},
+		{[]keys.Map{storyKeys, timeKeys.doc()}, "tab", "x"},
+		{[]keys.Map{wallKeys, onWall.doc(), timeKeys.doc()}, "w", "X"},
 	} {
-		maps := append(c.maps, pane.Motion, lookKeys)
+		maps := append(c.maps, pane.Motion, lookKeys.doc())
 		screen := grid.New(80, 24)
 		dialog.NewHelp("", maps, firstKeys(maps), mouseActions).Draw(screen.All())
 		text := screen.Plain()

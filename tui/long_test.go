@@ -13,6 +13,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -152,7 +153,7 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 				t.Fatalf("seed %d, %q: %s, expected %s\n%s", seed, press, got, want, differingRows(long.screen(), short.screen()))
 			}
 			parts[window.Own(long.at().Timeline())] = true
-			old := isOlder(long.scene().Subject, long.at().Timeline())
+			old := debugger.IsOlder(long.scene().Subject, long.at().Timeline())
 			if got, want := long.sameEverywhere(old), short.sameEverywhere(old); got != "" && got != want {
 				t.Errorf("seed %d, %q, %s:\n%s", seed, press, long.where(), differingRows(got, want))
 			} else if got != "" {

@@ -17,7 +17,7 @@ import (
 
 // No key has two meanings in the same place.
 func TestNoKeyTwice(t *testing.T) {
-	if twice := boundTwice(timeKeys, actKeys, lookKeys, pane.Motion); twice != "" {
+	if twice := boundTwice(timeKeys.doc(), actKeys.doc(), lookKeys.doc(), rareKeys.doc(), pane.Motion); twice != "" {
 		t.Error(twice)
 	}
 	for _, m := range KeyMaps() {
@@ -70,8 +70,8 @@ func TestPanesHideNoKeys(t *testing.T) {
 	for at, p := range allPanes() {
 		for _, b := range p.Keys().Bindings {
 			for _, k := range b.Keys {
-				if v := globalVerb(k); v != "" {
-					t.Errorf("%s of the pane %v hides %q", k, at, v)
+				if hidden := runKey(k); hidden != nil {
+					t.Errorf("%s of the pane %v hides %q", k, at, hidden.help)
 				}
 				if v := pane.Motion.Verb(k); v != "" {
 					t.Errorf("%s of the pane %v hides %q", k, at, v)
@@ -142,7 +142,7 @@ func situations(t *testing.T) []situation {
 func TestNoDeadKey(t *testing.T) {
 	t.Parallel()
 	all := situations(t)
-	maps := []keys.Map{timeKeys, actKeys, lookKeys}
+	maps := []keys.Map{timeKeys.doc(), actKeys.doc(), lookKeys.doc(), rareKeys.doc()}
 	for _, m := range maps {
 		for _, b := range m.Bindings {
 			for _, k := range b.Keys {
@@ -212,8 +212,8 @@ var openings = map[string][][]string{
 // Every key of every dialog has an effect.
 func TestNoDeadDialogKey(t *testing.T) {
 	tier.FullOnly(t)
-	t.Parallel()
-	src := savingWith(func() error { return nil }, sevenSource(t))
+	t.Chdir(t.TempDir()) // some keys save
+	src := sevenSource(t)
 	history := filepath.Join(t.TempDir(), "history")
 	if err := os.WriteFile(history, []byte("run until idle\nrun until leader\n"), 0o600); err != nil {
 		t.Fatal(err)

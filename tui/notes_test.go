@@ -47,7 +47,7 @@ func TestSavedPositionsOutsideTheRun(t *testing.T) {
 	src, far := liveSource(t, "cluster seed=7", "run until leader", "break kind:truncate"), notes.Moment{Seq: 1 << 60, At: 1 << 60}
 	saved := save.Investigation{Recorded: 2, Current: 9, View: 99, Branches: []save.Branch{
 		{Number: 1, Run: src.Timeline.View()},
-		{Number: 2, Parent: 1, Undone: true, Fork: far, Cursor: &far, Subject: 1 << 30, Selected: 1 << 30, Node: "nobody", Notes: notes.List{{Moment: far, Text: "far"}}},
+		{Number: 2, Parent: 1, Undone: true, Fork: far, Cursor: &far, Focus: save.Focus{Subject: 1 << 30, Selected: 1 << 30, Node: "nobody"}, Notes: notes.List{{Moment: far, Text: "far"}}},
 	}}
 	c := newCockpit(t, returningTo(saved, src), 120, 36)
 	c.keys(")", "U", "|", "esc", "B").shows("branch 2 of 2", "stops at")

@@ -104,11 +104,11 @@ func TestFilesRandomKeys(t *testing.T) {
 // Each key either works with files alone, or says why not. The help only has those that work.
 func TestFilesKeys(t *testing.T) {
 	src := filesSource(incidentFiles())
-	for _, m := range []keys.Map{timeKeys, actKeys, lookKeys, filesKeys} {
+	for _, m := range []keys.Map{timeKeys.doc(), actKeys.doc(), lookKeys.doc(), rareKeys.doc(), filesKeys.doc()} {
 		for _, b := range m.Bindings {
 			c := newCockpit(t, src, 120, 36).seeing("enter")
 			key := b.Keys[0]
-			if !does(c, key) && b.Verb != verbLogs {
+			if !does(c, key) && key != "2" {
 				t.Errorf("%s does nothing", key)
 			}
 			refused := strings.Contains(c.message(), "needs a run")

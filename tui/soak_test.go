@@ -160,7 +160,8 @@ func soak(t *testing.T, inputs int, seed uint64, next func(t testing.TB) Source)
 			if s.cockpit != nil {
 				s.sane(t)
 			}
-			src, options := savingIn(t.TempDir(), next(t)), []option{withTheme("dark")}
+			src, options := next(t), []option{withTheme("dark")}
+			src.Saver = nil // random keys can type any path
 			if s.chance.IntN(4) == 0 {
 				options = append(options, inASCII)
 			}

@@ -24,11 +24,12 @@ func TestWithRepeatsAndCompares(t *testing.T) {
 
 func TestWithCanBeCanceled(t *testing.T) {
 	t.Parallel()
-	c := newCockpit(t, neverBranching(nil, sevenSource(t)), 120, 36)
-	c.submit("with inflight=3")
+	c := seven(t, 120, 36)
+	work := c.submitWithoutWork("with inflight=3")
 	c.elapse(time.Second)
-	c.shows("repeating the run: 40%, esc stops")
-	c.keys("esc").shows("interrupted")
+	c.shows("repeating the run: 0%, esc stops")
+	c.press("esc")
+	c.resume(work).shows("interrupted")
 	c.hides("branch 2")
 }
 

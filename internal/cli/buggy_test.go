@@ -6,40 +6,46 @@ import (
 	"sync/atomic"
 
 	"raftscope/internal/base/crash"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/replay"
+	"raftscope/internal/debugger"
+	"raftscope/internal/grammar"
+	"raftscope/sm"
 	"raftscope/tui"
 )
 
 // bugEnv says where the buggy cockpit panics: in update, in a command, or in a goroutine.
 const bugEnv = "RAFTSCOPE_TEST_BUG"
 
-// buggy is the real cockpit, but it panics at the first note or at :share.
+// buggy is the real cockpit, but it panics at the command heal.
 func buggy(ctx context.Context, src tui.Source, o tui.Options) error {
-	where := os.Getenv(bugEnv)
-	if where == "update" {
-		src.Keeper = &buggyKeeper{Keeper: src.Keeper}
-	}
-	src.Share = func(context.Context, replay.View, ...notes.Note) (string, error) {
-		if where == "goroutine" {
-			go crash.Guard(func() { panic("a bug") })()
-			select {}
-		}
-		panic("a bug")
-	}
+	src.Process = &buggyProcess{Process: src.Process, where: os.Getenv(bugEnv)}
 	return tui.Run(ctx, src, o)
 }
 
-// buggyKeeper panics in the update that adds the first note, before that note is kept.
-type buggyKeeper struct {
-	tui.Keeper
-	panicked atomic.Bool
+type buggyProcess struct {
+	debugger.Process
+	where string
+	armed atomic.Bool
 }
 
-func (k *buggyKeeper) Keep(work save.Investigation) error {
-	if len(work.Notes()) > 0 && !k.panicked.Swap(true) {
+func (p *buggyProcess) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
+	if cmd.String() != "heal" {
+		return p.Process.Do(ctx, cmd)
+	}
+	switch p.where {
+	case "update":
+		p.armed.Store(true)
+		return p.State()
+	case "goroutine":
+		go crash.Guard(func() { panic("a bug") })()
+		select {}
+	}
+	panic("a bug")
+}
+
+// Now is called in every update.
+func (p *buggyProcess) Now() sm.Time {
+	if p.armed.Swap(false) {
 		panic("a bug")
 	}
-	return k.Keeper.Keep(work)
+	return p.Process.Now()
 }
