@@ -3,8 +3,8 @@ package debugger
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
@@ -56,13 +56,16 @@ func IsAboutBreakpoints(c grammar.Command) bool {
 	return false
 }
 
+// verbAndOptions matches what surrounds the condition in a line like "break commit once".
+var verbAndOptions = regexp.MustCompile(`^\S+\s*|(\s+(once|ignore=\S+))+$`)
+
 // Amend carries out a command about breakpoints at any moment, and returns what to say.
 func (k *Breakpoints) Amend(r Request, at replay.View) (said string, err error) {
 	switch c := r.Command.(type) {
 	case grammar.Break:
 		b := breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}
-		if onlyCondition := !c.Once && c.Ignore == 0 && !c.Watches(); onlyCondition {
-			_, b.Typed, _ = strings.Cut(r.Typed, " ")
+		if !c.Watches() { // "watch n1 term" has no condition to quote
+			b.Typed = verbAndOptions.ReplaceAllString(r.Typed, "")
 		}
 		b.N, err = k.set.Add(b, at)
 		said = fmt.Sprintf("breakpoint %d: %s", b.N, b.Label())

@@ -106,12 +106,13 @@ func (u *user) goAnywhere() {
 
 func (u *user) setBreakpoint() {
 	newest := slices.Max(u.d.Current.End().Roster()) // other branches may lack it
-	u.enter("break " + pickOf(u, "commit", "election", "leader", "kind:append node:"+newest) + pickOf(u, "", "", " once", " ignore=2"))
+	condition := pickOf(u, "commit", "election", "leader", "kind:append node:"+newest)
+	u.enter("break " + condition + pickOf(u, "", "", " once", " ignore=2"))
 	all := u.d.Breakpoints.List()
 	if len(all) != len(u.breakpoints)+1 {
 		u.t.Fatalf("it has added none to %v", u.breakpoints)
 	}
-	u.breakpoints[all[len(all)-1].N] = all[len(all)-1].Label()
+	u.breakpoints[all[len(all)-1].N] = condition
 }
 
 func (u *user) amendBreakpoint() {
@@ -215,7 +216,10 @@ func (u *user) investigation() string {
 		text += fmt.Sprintf("%+v\n", b)
 	}
 	for _, b := range u.d.Branches {
-		at := notes.MomentOf(b.Moment.In(b.Run))
+		at := notes.MomentOf(b.End())
+		if !b.Moment.End {
+			at = notes.MomentOf(b.Moment.In(b.Run))
+		}
 		text += fmt.Sprintf("branch %d is at %v (end: %t), with the notes %v and the words %v\n", b.Number, at, b.Moment.End, b.Notes, b.typed)
 		if b.Parent != nil {
 			text += fmt.Sprintf("it left %d at %v (undone: %t)\n", b.Parent.Number, notes.MomentOf(b.ForkPoint()), b.undone)
