@@ -85,8 +85,8 @@ func isNoStart(reason string) bool {
 	return cause == catalog.CrashNoStart || cause == catalog.PanicAtStart
 }
 
-// await makes what a command has caused the subject, once it has begun. It reports whether it has. An election can fail, so the
-// newest one is the subject until one is won.
+// await makes what a command has caused the subject, once it has begun. It reports whether it has selected that. An election
+// can fail, so the newest one is the subject until one is won.
 func (u *subjects) await(s *pane.Scene) bool {
 	v, a := s.View, u.awaited
 	if a.kind == nil {
@@ -100,18 +100,20 @@ func (u *subjects) await(s *pane.Scene) bool {
 		u.pick(s, w.ID())
 		return true
 	}
+	shown := v.Machine(u.chosen)
+	isRetry := shown.Known() && shown.BornEvent() >= a.events
 	if leader := v.NewestLeader(); leader != "" {
 		if won := v.Newest(catalog.Election, leader); won.Known() && won.BornEvent() >= a.events {
-			u.pick(s, won.ID())
-			return true
+			w, a = won, awaited{}
 		}
 	}
-	if u.chosen == w.ID() {
-		return false
+	movedOn := isRetry && (s.Node != "" || u.roots) // the user's next key is for what they have selected since
+	selects := u.chosen != w.ID() && !movedOn
+	if selects {
+		u.pick(s, w.ID())
 	}
-	u.pick(s, w.ID())
-	u.awaited = a
-	return true
+	u.chosen, u.awaited = w.ID(), a
+	return selects
 }
 
 // follow keeps the subject of a scene up to date. logs is the story of a derived run, or nil.
