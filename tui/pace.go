@@ -48,6 +48,7 @@ type pace struct {
 	gen       int        // number of the run; ticks of older runs are ignored
 	slices    timeSlices // unless the speed is in steps
 	page      hurry
+	recaps    bool // it shows what the cluster has just run, so the breakpoints have had their hits
 	countdown countdown
 
 	least int     // steps per second, until the user changes the pace
@@ -178,7 +179,7 @@ func (m *Model) goOn() tea.Cmd {
 	case s.Playing: // a plan ends before its last page has played
 		m.moveTo(debugger.Moment{End: true})
 	case m.Branch == m.bug.branch && paused && s.View.Events() < m.Run.Events(): // the rest of the page can have thousands of instants
-		return m.playFrom(s.View.Events())
+		return m.playFrom(s.View.Events(), false)
 	case w.IsLesson() && paused && readOn():
 	case w.IsLesson() && paused && s.Behind():
 		return m.turn(1)
@@ -204,7 +205,7 @@ const (
 )
 
 // playFrom goes back to a moment and plays until the present.
-func (m *Model) playFrom(events int) tea.Cmd {
+func (m *Model) playFrom(events int, recaps bool) tea.Cmd {
 	if events >= m.Run.Events() {
 		return nil
 	}
@@ -212,6 +213,7 @@ func (m *Model) playFrom(events int) tea.Cmd {
 	m.look()
 	return m.whenLoaded(func() tea.Cmd {
 		first := m.pace.start(false, hurryFrom(m.dbg.Window.Part, events, m.Run.Events()))
+		m.pace.recaps = recaps
 		m.pace.countdown.least = (m.scene.End.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
 		return m.onPace(first)
 	})
@@ -354,7 +356,10 @@ func (m *Model) onward(to debugger.Moment) bool {
 		m.message.say(m.cursor().Edge(true))
 		return false
 	}
-	trip := m.dbg.Play(to)
+	trip := m.cursor().Skip(to)
+	if !m.pace.recaps {
+		trip = m.dbg.Play(to)
+	}
 	if trip.Stop != nil {
 		m.take(trip)
 		return false

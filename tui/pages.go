@@ -88,7 +88,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 			return m.seekBug()
 		}
 	case walk.Play:
-		return m.playFrom(a.Events)
+		return m.playFrom(a.Events, true)
 	default:
 		m.showPage(a)
 	}

@@ -57,10 +57,15 @@ func (d *Debugger) Play(to Moment) Trip {
 	if hit != nil {
 		to = Moment{Events: hit.Event + 1}
 	}
+	return pass.trip(c.Skip(to).To, hit)
+}
+
+// Skip is [Debugger.Play] without the breakpoints.
+func (c Cursor) Skip(to Moment) Trip {
 	if to.Later == 0 {
 		to = c.MomentAfter(to.Events)
 	}
-	return pass.trip(to, hit)
+	return Trip{Moves: true, To: to}
 }
 
 // Rewind goes to the last earlier moment at which a condition became true. Stopping wherever it holds would only go back one
