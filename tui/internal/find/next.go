@@ -26,15 +26,11 @@ const clockEvery = 8
 // i is the position of the match. After More, pass i as from to continue. After None, it is
 // from.
 func Next(t *replay.Timeline, f replay.Filter, from, dir int, until Deadline) (i int, state State) {
-	return Scan(keyframe.First(t), t.Events(), func(i int) bool { return matches(t, f, i) }, from, dir, until)
-}
-
-// Scan is Next for any condition on the events of a run. It looks at the positions from first up to events.
-func Scan(first, events int, meets func(i int) bool, from, dir int, until Deadline) (i int, state State) {
+	first, events := keyframe.First(t), t.Events()
 	dir = sign(dir)
 	from = max(first-1, min(from, events))
 	for i = from + dir; i >= first && i < events; i += dir {
-		if meets(i) {
+		if matches(t, f, i) {
 			return i, Found
 		}
 		if (i-from)%clockEvery == 0 && until.passed() {

@@ -34,11 +34,6 @@ func (m *Map) Verb(key string) Verb {
 	return ""
 }
 
-// Has reports whether the map has a verb.
-func (m *Map) Has(v Verb) bool {
-	return slices.ContainsFunc(m.Bindings, func(b Binding) bool { return b.Verb == v })
-}
-
 // symbols has the keys that are not shown by their names.
 var symbols = map[string]string{"up": "↑", "down": "↓", "left": "←", "right": "→", "pgup": "PgUp", "pgdn": "PgDn", "pgdown": "PgDn"}
 
