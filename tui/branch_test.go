@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 )
@@ -47,7 +48,7 @@ func TestKeysActInThePast(t *testing.T) {
 	t.Parallel()
 	for keys, want := range map[string]string{
 		"w enter": "write leader set x 3", "H": "hold append#52", "x h": "hold append#52", "tab x c": "crash n1", "X 1": "note plan: ",
-		"b enter": "break kind:exec", ": heal enter": "heal",
+		": heal enter": "heal",
 	} {
 		c := written(t, 120, 36)
 		old, events := c.run(), c.run().Events()
@@ -66,7 +67,7 @@ func TestKeysActInThePast(t *testing.T) {
 func TestLookingStartsNoBranch(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
-	c.keys("{", "s", "S", "f", "[", "x", "esc", "w", "esc", "m").hides("starts branch")
+	c.keys("{", "s", "S", "f", "[", "x", "esc", "w", "esc", "b", "enter", "m").hides("starts branch")
 	c.keys("enter")
 	c.command("step 2 ; advance 1ms ; print nodes")
 	c.keys("esc").command("start n1") // it is refused
@@ -112,7 +113,7 @@ func TestPrintInThePast(t *testing.T) {
 	c.shows("rule 1: hold append n2")
 	c.hides("rule 2:", "matched")
 	c.keys("esc").command("print breaks")
-	c.shows("In the present")
+	c.shows("no breakpoints")
 
 	c = newCockpit(t, runSource(c.run()), 120, 36)
 	c.keys("end").command("print rules")
@@ -318,4 +319,13 @@ func TestUndoTakesBackWhatWasTyped(t *testing.T) {
 		c.keys("u").hasJournal(bothWrites)
 	}
 	c.keys("U").hasJournal(bothWrites + " ; stop n2 ; restart n2")
+}
+
+func TestDroppingABranchStopsItsCluster(t *testing.T) {
+	t.Parallel()
+	src := sevenSource(t)
+	c := writtenOn(t, src, 120, 36).types("undo ; heal ; branch 1 drop ; undo ; heal")
+	c.shows("branch 3")
+	c.hides("branch 3 of")
+	c.collectUntil("the dropped cluster", func() bool { return src.Process.Do(t.Context(), grammar.Step{N: 1}).Err != nil })
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
@@ -147,12 +148,11 @@ func longRun(tb testing.TB, events int) *cockpit {
 
 func TestEscStopsRunBack(t *testing.T) {
 	const line = `run back until text:"no such text"`
-	c := longRun(t, 2000).slowDown()
-	c.submit(line)
-	if !strings.Contains(c.message(), "esc stops") {
-		t.Fatalf("the search is over after one slice: %s", c.message())
-	}
-	c.keys("esc").hides("no earlier event", "searching")
+	c := longRun(t, 2000)
+	search := c.submitWithoutWork(line)
+	c.elapse(time.Second).shows("searching at", "esc stops")
+	c.press("esc")
+	c.resume(search).hides("no earlier event", "searching")
 	c.command(line)
 	c.shows("no earlier event matches")
 }

@@ -178,3 +178,17 @@ func failingBranches(t *testing.T, src Source) (_ Source, fail func(error)) {
 	ctx, fail := context.WithCancelCause(t.Context())
 	return withPool(t, debugger.Options{Refuse: func(replay.View) error { return context.Cause(ctx) }}, src), fail
 }
+
+// scripted is a cluster whose first command ends with a given report. It counts the commands.
+type scripted struct {
+	stateOnly
+	first    debugger.Report
+	commands int
+}
+
+func (s *scripted) Do(context.Context, grammar.Command) debugger.Report {
+	if s.commands++; s.commands == 1 {
+		return s.first
+	}
+	return debugger.Report{}
+}

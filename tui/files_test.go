@@ -95,3 +95,25 @@ func TestKeysWaitForASmallRecording(t *testing.T) {
 		t.Errorf("the screen is\n%s\nwant\n%s", c.screen(), want)
 	}
 }
+
+func TestSavingTwice(t *testing.T) {
+	t.Chdir(t.TempDir())
+	c := seven(t, 120, 36)
+	for range 2 {
+		c.keys("w", "enter", "f").types("note here").types("save a.rsc ; save a.txt").isFine()
+	}
+	if got, want := replayCockpit(t, "a.rsc", 120, 36).digest(), c.digest(); got != want {
+		t.Errorf("the file's digest is %s, expected %s", got, want)
+	}
+	if files, _ := filepath.Glob("*"); len(files) != 2 {
+		t.Errorf("the files are %q", files)
+	}
+	seven(t, 120, 36).types("save a.rsc").shows("already exists")
+}
+
+func TestRunningCommandIsUnsavedWork(t *testing.T) {
+	c := seven(t, 80, 24)
+	c.pressWithoutWork("s")
+	c.press("q")
+	c.shows("This run is not saved")
+}

@@ -9,7 +9,7 @@ func TestHabitsAtThePrompt(t *testing.T) {
 	c.shows("cut n3 | n1 n2 for=1s")
 	c.command("run 1s")
 	c.shows("heal n3 | n1 n2 # time is up")
-	c.keys("u").shows("undid cut n3 | n1 n2")
+	c.keys("u").shows("undid isolate leader 1s")
 
 	c.command("goto -150ms ; restart leader")
 	if v := c.at(); v.Node("n1").Life != 2 || v.Node("n3").Life != 1 {

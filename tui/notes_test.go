@@ -49,6 +49,7 @@ func TestSavedPositionsOutsideTheRun(t *testing.T) {
 		{Number: 1, Run: src.Timeline.View()},
 		{Number: 2, Parent: 1, Undone: true, Fork: far, Cursor: &far, Focus: save.Focus{Subject: 1 << 30, Selected: 1 << 30, Node: "nobody"}, Notes: notes.List{{Moment: far, Text: "far"}}},
 	}}
+	saved.Branches[1].Breaks = src.Process.State().Breaks
 	c := newCockpit(t, returningTo(saved, src), 120, 36)
 	c.keys(")", "U", "|", "esc", "B").shows("branch 2 of 2", "stops at")
 }

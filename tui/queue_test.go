@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -36,6 +37,60 @@ func TestQueueKeepsOrder(t *testing.T) {
 			t.Fatalf("job %d is %v", n, j.Command)
 		}
 	}
+}
+
+// How a command ends decides what the user reads, and whether the rest of its line and the next line run.
+func TestOutcomesOfACommand(t *testing.T) {
+	t.Parallel()
+	src, failure := liveSource(t, "cluster seed=7", "run until leader", "write leader set x 1"), errors.New("no")
+	late := debugger.Report{Err: failure, TimedOut: true}
+	for name, test := range map[string]struct {
+		line, key string
+		report    debugger.Report
+		commands  int
+		says      string
+	}{
+		"success":     {line: "step 2 ; step 3", commands: 3},
+		"error":       {line: "step 2 ; step 3", report: debugger.Report{Err: failure}, commands: 1, says: "no. What you typed meanwhile did not run"},
+		"death":       {line: "step 2 ; step 3", report: debugger.Report{Err: failure, Dead: &debugger.Death{Reason: "no"}}, commands: 1, says: "the cluster's process died: no"},
+		"interrupted": {line: "step 2 ; step 3", report: debugger.Report{Interrupted: true}, commands: 1, says: "interrupted"},
+		"idle step":   {line: "step ; step 3", report: late, commands: 2, says: "nothing happened for a while, except heartbeats and timers"},
+		"late":        {key: "f", report: late, commands: 2, says: "this has not finished for a long time"},
+		"idle run":    {key: "space", report: late, commands: 2},
+	} {
+		cluster := &scripted{first: test.report}
+		src.Process = cluster
+		c := newCockpit(t, src, 120, 36)
+		c.submit(test.line)
+		c.press(strings.Fields(test.key)...)
+		if c.command("step 4"); cluster.commands != test.commands || c.message() != test.says {
+			t.Errorf("%s: %d commands ran, and the message is %q", name, cluster.commands, c.message())
+		}
+	}
+}
+
+func TestBreakpointDropsOnlyLaterLines(t *testing.T) {
+	t.Parallel()
+	c, g := gatedCockpit(t, "", "run until leader", "break kind:append once")
+	c.submit("advance 1s ; heal")
+	c.command("crash n1")
+	wantDone(t, g, "advance 1s", "heal")
+}
+
+func TestSeekingOutlastsIdleSteps(t *testing.T) {
+	t.Parallel()
+	plain(t).keys("e").shows("nothing that matters has happened for")
+}
+
+// A key that is about a request waits for the whole line that starts it.
+func TestKeysWaitForTheirRequest(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36)
+	work := c.submitWithoutWork("write leader set x 1 ; write leader set y 2")
+	c.press("f", "[")
+	c.shows("PAST")
+	c.press("end")
+	c.resume(work).shows("set y 2 took")
 }
 
 func TestQueueTypesAhead(t *testing.T) {

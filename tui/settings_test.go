@@ -19,13 +19,13 @@ func TestSettings(t *testing.T) {
 	open := func(name string) *cockpit { return newCockpit(t, src, 120, 36, withTheme(name), withSettings(file)) }
 	c := open(theme.Auto)
 	c.command("theme light ; pace 16")
-	c.keys("K")
+	c.keys("K", "+")
 	c.saveSettings()
 	c = open(theme.Auto)
 	if c.scene().Theme.Name != theme.Light || !c.scene().Names {
 		t.Errorf("theme %s, names %v", c.scene().Theme.Name, c.scene().Names)
 	}
-	c.keys("space").shows("running 16/s")
+	c.keys("space").shows("running 4/s") // the right pace depends on the run
 	c.keys("space")
 	if c = open(theme.None); c.scene().Theme.Name != theme.None {
 		t.Errorf("the theme of the command line does not count, but %s", c.scene().Theme.Name)
@@ -35,9 +35,10 @@ func TestSettings(t *testing.T) {
 	}
 	c = open(theme.None)
 	c.shows("settings, line 3: expected theme, pace or labels, but found quit")
-	c.command("pace 4")
+	c.keys("space").shows("running 2/s")
+	c.keys("space").command("pace 4 ; theme dark")
 	c.saveSettings()
-	if text, _ := os.ReadFile(file); string(text) != "# mine\npace 4\nquit\n" {
+	if text, _ := os.ReadFile(file); string(text) != "# mine\npace 2\nquit\ntheme dark\n" {
 		t.Errorf("the file is %q", text)
 	}
 	if err := os.WriteFile(file, []byte("labels x\nquit\n"), 0o600); err != nil {

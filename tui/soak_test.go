@@ -148,6 +148,7 @@ const soakEvents = 200_000
 
 // soak sends random inputs to cockpits, one source after the other.
 func soak(t *testing.T, inputs int, seed uint64, next func(t testing.TB) Source) {
+	t.Chdir(t.TempDir()) // for the files that it saves
 	s := &soaker{chance: rand.New(rand.NewPCG(seed, 1)), all: allKeys()}
 	defer func() {
 		if reason := recover(); reason != nil {
@@ -161,7 +162,6 @@ func soak(t *testing.T, inputs int, seed uint64, next func(t testing.TB) Source)
 				s.sane(t)
 			}
 			src, options := next(t), []option{withTheme("dark")}
-			src.Saver = nil // random keys can type any path
 			if s.chance.IntN(4) == 0 {
 				options = append(options, inASCII)
 			}
@@ -195,7 +195,7 @@ func (s *soaker) input() time.Duration {
 		return s.press([]string{"enter", "esc", "s", "n", "tab", "j", "k", "end", "[", "]", "space", "up", "down", "y"}[s.chance.IntN(14)])
 	case n < 74:
 		took := s.press(":")
-		for _, r := range lines[s.chance.IntN(len(lines))] {
+		for _, r := range strings.ReplaceAll(lines[s.chance.IntN(len(lines))], "%/", "") {
 			took = max(took, s.press(string(r)))
 		}
 		return max(took, s.press("enter"))
@@ -226,7 +226,12 @@ func (s *soaker) input() time.Duration {
 	return s.send(fmt.Sprintf("click@%d,%d", at.X, at.Y), tea.MouseClickMsg(at))
 }
 
-func (s *soaker) press(key string) time.Duration { return s.send(key, pressOf(key)) }
+func (s *soaker) press(key string) time.Duration {
+	if mayLeaveDirectory := strings.ContainsAny(key, `/\`) && strings.Contains(s.screen(), "save "); mayLeaveDirectory {
+		return 0
+	}
+	return s.send(key, pressOf(key))
+}
 
 // send sends a message and returns how long it and its frame took.
 func (s *soaker) send(name string, msg tea.Msg) time.Duration {

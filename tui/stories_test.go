@@ -191,6 +191,11 @@ func TestStorySaveAndOpen(t *testing.T) {
 	path := "run.rsc"
 	c.command("save " + path)
 	c.shows("To continue it, type: raftscope resume")
+	c.keys("w", "enter", "f").command("save " + path)
+	c.shows("saved")
+	if err := os.WriteFile(path, []byte("somebody else's"), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	c.command("save " + path)
 	c.shows("already exists")
 	c.command("save " + path + " force")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -58,10 +59,9 @@ func TestForthOverWhatIsNotVisible(t *testing.T) {
 func TestSearchTellsNothingWhenItFound(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader")
 	c.keys("home")
-	c.slowDown().submit("run until leader")
-	c.shows("searched")
-	c.settle()
-	c.hides("searched")
+	search := c.submitWithoutWork("run until leader")
+	c.elapse(time.Second).shows("searching")
+	c.resume(search).hides("searching")
 	if c.at().Events() == 0 {
 		t.Error("nothing was found")
 	}
@@ -150,4 +150,16 @@ func TestBackAfterAQuietTime(t *testing.T) {
 		}
 	}
 	c.hides("PAST")
+}
+
+func TestGoToTheFutureSaysHowToGetThere(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36)
+	for _, at := range []time.Duration{1500 * time.Millisecond, 1500*time.Millisecond + time.Microsecond, 70 * time.Second} {
+		c.keys("home").types("goto " + at.String())
+		c.types(c.matches(`that is in the future\. To run the cluster, type: (.*)`)).isFine()
+		if now := time.Duration(c.at().Now()); now.Round(time.Microsecond) != at {
+			t.Errorf("the hint leads to %v, expected %v", now, at)
+		}
+	}
 }

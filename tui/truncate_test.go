@@ -56,7 +56,9 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 func TestUndoAfterAPlan(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "truncate n2", "truncate plan", "advance 1ms", "cut n3 | n1 n2", "heal")
-	c.wantActions("truncate", "cut n3 | n1 n2", "heal")
+	for _, want := range []string{"undid heal", "undid cut n3 | n1 n2", "undid truncate", "nothing to undo"} {
+		c.keys("u").shows(want)
+	}
 }
 
 // However many entries go and come, the disk's delete and its write stay on a small screen.
