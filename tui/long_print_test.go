@@ -1,21 +1,30 @@
 package tui
 
 import (
+	"strings"
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/printout"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay"
 )
 
 func TestLongRunPrintsLikeAWholeOne(t *testing.T) {
 	tier.FullOnly(t)
 	whole := slowRun(t)
 	long := slowCockpit(t).run()
+	printed := func(run *replay.Timeline, c grammar.Print) string {
+		var out strings.Builder
+		if err := (printout.Printer{View: run.View()}).Print(t.Context(), &out, c); err != nil {
+			t.Errorf("%s: %v", c, err)
+		}
+		return out.String()
+	}
 	for _, c := range []grammar.Print{{What: grammar.PrintOutcomes}, {What: grammar.PrintHistory}, {What: grammar.PrintData, Node: "n2"}} {
-		want, _ := printer{view: whole.View()}.print(t.Context(), c)
-		if got, err := (printer{view: long.View()}).print(t.Context(), c); err != nil || got != want || want == "" {
-			t.Errorf("%s: %v\n%s", c, err, differingRows(got, want))
+		if got, want := printed(long, c), printed(whole, c); got != want || want == "" {
+			t.Errorf("%s:\n%s", c, differingRows(got, want))
 		}
 	}
 }

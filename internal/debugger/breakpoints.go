@@ -44,6 +44,9 @@ func (s Stop) String() string {
 // List returns the breakpoints by number.
 func (k *Breakpoints) List() []breaks.Break { return k.set.List() }
 
+// States is List with the conditions as text.
+func (k *Breakpoints) States() []breaks.State { return k.set.States() }
+
 // Active reports whether any breakpoint is enabled.
 func (k *Breakpoints) Active() bool { return k.set.Active() }
 

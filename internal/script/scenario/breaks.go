@@ -2,12 +2,9 @@ package scenario
 
 import (
 	"fmt"
-	"io"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -115,23 +112,4 @@ func (r *runner) isSet(c grammar.Break) {
 		text += ": already true, so it is met when it becomes true again; " + v.Saw(c.Cond)
 	}
 	r.w.say("%s", text)
-}
-
-func printBreaks(w io.Writer, all []breaks.State) {
-	if len(all) == 0 {
-		fmt.Fprintln(w, "no breakpoints")
-	}
-	for _, b := range all {
-		about := []string{"met " + human.Plural(b.Hits, "time")}
-		if b.Ignore > 0 {
-			about = append(about, "ignores the next "+human.Plural(b.Ignore, "hit"))
-		}
-		if b.Once {
-			about = append(about, "once")
-		}
-		if b.Disabled {
-			about = append(about, "disabled")
-		}
-		fmt.Fprintf(w, "breakpoint %d: %s (%s)\n", b.N, b.Cond, strings.Join(about, ", "))
-	}
 }

@@ -4,98 +4,35 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
-	"io"
+	"errors"
 	"unicode/utf8"
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
-	"raftscope/internal/explain/bars"
-	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/inspect"
+	"raftscope/internal/explain/printout"
 	"raftscope/internal/grammar"
-	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
-	"raftscope/sm"
 )
-
-// printWidth is the width of printed logs.
-const printWidth = 120
 
 // print runs a print command.
 func (r *runner) print(c grammar.Print) error {
-	t, opt := r.session.Timeline(), c.Options.WithDefaults(r.opt.Print)
-	v, err := r.viewToPrint(c)
-	if err != nil {
-		return err
+	s := r.session
+	p := printout.Printer{
+		View: s.Timeline().View().Later(s.Now()), Target: r.target(),
+		Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules,
 	}
-	var b bytes.Buffer
-	out := &indenter{to: r.w} // for what grows with the run
-	switch c.What {
-	case grammar.PrintTree:
-		err = printTree(&b, v, c, opt)
-	case grammar.PrintMachine:
-		err = refused(inspect.PrintMachine(&b, v, c.Machine))
-	case grammar.PrintNode:
-		err = refused(inspect.PrintNode(&b, v, c.Node))
-	case grammar.PrintData:
-		err = refused(inspect.PrintData(r.ctx, &b, v, c.Node))
-	case grammar.PrintLogs:
-		if err = v.LogsText(&b, printWidth); err == nil && opt.Views {
-			err = v.ViewsText(&b)
-		}
-	case grammar.PrintSettings:
-		err = refused(inspect.PrintSettings(&b, v))
-	case grammar.PrintNodes:
-		err = v.NodesText(&b)
-	case grammar.PrintDigest:
-		fmt.Fprintf(&b, "digest %s after %d events\n", r.session.Digest(), t.Events())
-	case grammar.PrintOutcomes:
-		err = inspect.PrintOutcomes(r.ctx, out, v, c.Options.Failed)
-	case grammar.PrintHeld:
-		err = v.HeldText(&b)
-	case grammar.PrintRules:
-		r.printRules(&b)
-	case grammar.PrintHistory:
-		err = history.PrintRun(r.ctx, out, v, opt.JSON)
-	case grammar.PrintEvents:
-		err = printEvents(r.ctx, out, v, opt, func(e *sm.Event) bool { return true })
-	case grammar.PrintLog:
-		err = printEvents(r.ctx, out, v, opt, func(e *sm.Event) bool { return e.Type == sm.Log })
-	case grammar.PrintBreaks:
-		printBreaks(&b, r.session.Breaks())
-	case grammar.PrintGoroutines:
-		err = refused(source.PrintGoroutines(r.ctx, &b, r.target(), v, c.Node))
-	case grammar.PrintStack:
-		err = refused(source.PrintStack(r.ctx, &b, r.target(), v, c.Machine))
-	case grammar.PrintRaft:
-		err = refused(source.PrintVariables(r.ctx, &b, r.target(), v, c.Node))
-	default:
-		err = refuse("cannot print %q", c.What)
-	}
+	c.Options = c.Options.WithDefaults(r.opt.Print)
+	out := &indenter{to: r.w}
+	defer out.end()
+	err := p.Print(r.ctx, out, c)
 	if err == nil {
-		b.WriteTo(out) // the transcript keeps its error
+		return nil
 	}
-	if out.end(); err != nil {
-		return cmp.Or(r.ctx.Err(), err)
+	if errors.As(err, new(printout.Refusal)) {
+		err = &engine.CommandError{Class: "refused", Message: err.Error()}
 	}
-	return nil
-}
-
-// viewToPrint returns the present, with the machine that a command is about.
-func (r *runner) viewToPrint(c grammar.Print) (replay.View, error) {
-	v := r.session.Timeline().View().Later(r.session.Now())
-	if c.What != grammar.PrintTree && c.What != grammar.PrintMachine && c.What != grammar.PrintStack {
-		return v, nil
-	}
-	v, whole, err := window.With(r.ctx, v, c.Machine)
-	if err == nil && !whole {
-		r.w.say("%s has caused more than %s operations, so the later ones are left out", c.Machine, human.Thousands(window.PinnedMax))
-	}
-	return v, err
+	return cmp.Or(r.ctx.Err(), err)
 }
 
 // target returns what looks into raft.
@@ -114,58 +51,6 @@ type present struct {
 
 func (p present) Node(_ context.Context, _ replay.View, name string) (source.Node, error) {
 	return p.session.Present(name)
-}
-
-// refuse returns the error of a command that does not make sense now.
-func refuse(format string, args ...any) error {
-	return &engine.CommandError{Class: "refused", Message: fmt.Sprintf(format, args...)}
-}
-
-// refused makes an error a refusal. It keeps nil.
-func refused(err error) error {
-	if err == nil {
-		return nil
-	}
-	return refuse("%v", err)
-}
-
-func printTree(w io.Writer, v replay.View, c grammar.Print, opt grammar.PrintOptions) error {
-	root := v.Find(c.Machine)
-	if !root.Known() {
-		return refuse("there is no %s", c.Machine)
-	}
-	tree := v.Tree(root.Machine, replay.Options{Depth: opt.Depth, Kinds: opt.Kinds, Story: !opt.JSON, All: opt.All, Waits: bars.TreeWaits(v, root.Machine)})
-	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
-	if opt.JSON {
-		return tree.JSON(w, style)
-	}
-	return tree.Text(w, style)
-}
-
-func printEvents(ctx context.Context, w io.Writer, v replay.View, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
-	return parts.Scan(ctx, v, func(p parts.Part) error { return printPart(w, p, opt, show) })
-}
-
-func printPart(w io.Writer, p parts.Part, opt grammar.PrintOptions, show func(*sm.Event) bool) error {
-	t := p.Timeline()
-	enc := json.NewEncoder(w)
-	enc.SetEscapeHTML(false)
-	for i := p.From; i < p.Events(); i++ {
-		e := t.Event(i)
-		if !show(&e) || !opt.Real && !opt.JSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
-			continue
-		}
-		var err error
-		if opt.JSON {
-			err = enc.Encode(t.EventJSON(i, opt.Real))
-		} else {
-			_, err = fmt.Fprintf(w, "%s  %s\n", human.Seconds(e.At), t.Describe(i, opt.Real))
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // indenter prints text below its command, as it comes. A line of JSON can be too long for memory.

@@ -1,24 +1,11 @@
 package scenario
 
 import (
-	"fmt"
-	"io"
 	"slices"
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 )
-
-// printRules prints the fault rules and how many times they matched.
-func (r *runner) printRules(w io.Writer) {
-	rules := r.session.Status().Rules
-	for _, rule := range rules {
-		fmt.Fprintf(w, "rule %d: %s; %s\n", rule.N, rule.Text, firedText(rule))
-	}
-	if len(rules) == 0 {
-		fmt.Fprintln(w, "there are no rules")
-	}
-}
 
 // cleared names the rules that a command has removed and that never matched.
 func (r *runner) cleared(before []engine.RuleState) {
@@ -36,20 +23,6 @@ func (r *runner) ruleNumber(c grammar.Fault) {
 	if rules := r.session.Status().Rules; c.Machine.Form == 0 && len(rules) > 0 {
 		r.w.say("rule %d", rules[len(rules)-1].N)
 	}
-}
-
-func firedText(rule engine.RuleState) string {
-	text := "never matched"
-	switch {
-	case rule.Fired == 1:
-		text = "matched once"
-	case rule.Fired > 1:
-		text = fmt.Sprintf("matched %d times", rule.Fired)
-	}
-	if rule.Spent {
-		text += ", and no longer applies"
-	}
-	return text
 }
 
 // unused names the rules that never matched. They are probably mistakes.
