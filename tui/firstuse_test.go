@@ -91,7 +91,7 @@ func TestPagesAgreeOnTheNumberOfEntries(t *testing.T) {
 func TestMenusNameTheirKeys(t *testing.T) {
 	t.Parallel()
 	c := settled(t)
-	for key, want := range map[string]string{"L": "digit do it", "X": "digit do it", "x": "letter do it"} {
+	for key, want := range map[string]string{"L": "digit choose", "X": "digit choose", "x": "letter choose"} {
 		c.keys(key).shows(want)
 		c.keys("esc")
 	}

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -27,12 +26,10 @@ type Branch struct {
 
 // Branches lists the branches as a tree. It stays open while you compare and drop them, and Set updates it.
 type Branches struct {
-	rows    []Branch
+	list
+	all     []Branch
 	parting func(number int) string
-	says    string // about the marked row; empty until it is drawn
-	asked   bool   // the marked row is dropped at the next D
-	list    pane.List
-	area    grid.Rect // of the rows when they were last drawn
+	said    map[int]string // what parting has returned for these rows
 }
 
 // branchesKeys are the keys of Branches.
@@ -43,152 +40,94 @@ var branchesKeys = keys.Map{Name: "branches", Bindings: slices.Concat([]keys.Bin
 	{Verb: "close", Keys: []string{"esc", "q", "|", "ctrl+c"}, Short: "close", Help: "close"},
 }, listKeys)}
 
+const (
+	saysRows  = 3 // for the sentence below the list
+	depthMax  = 4 // deeper branches are not indented further
+	hereWords = "you are here"
+)
+
 // NewBranches returns the list, with the cursor on the current branch. parting says where a branch differs from that one.
-func NewBranches(rows []Branch, parting func(number int) string) *Branches {
+func NewBranches(all []Branch, parting func(number int) string) *Branches {
 	d := &Branches{parting: parting}
-	d.list.Set(slices.IndexFunc(rows, func(b Branch) bool { return b.Here }))
-	d.Set(rows)
+	d.list = list{
+		columns: []column{{}, {head: "began at"}, {head: "with"}, {head: "writes"}, {head: "until"}},
+		wide:    2, // the sentence below the list repeats the commands
+		gap:     3,
+		margin:  5,
+		below:   1 + saysRows,
+		open:    func() Result { return d.Key("enter", "") },
+	}
+	d.cursor.Set(slices.IndexFunc(all, func(b Branch) bool { return b.Here }))
+	d.Set(all)
 	return d
 }
 
-// Set replaces the rows. There must be at least one.
-func (d *Branches) Set(rows []Branch) {
-	d.rows, d.says, d.asked = rows, "", false
-	d.list.Set(max(0, min(d.list.At, len(rows)-1)))
+// Set replaces the branches. There must be at least one.
+func (d *Branches) Set(all []Branch) {
+	d.all, d.said = all, map[int]string{}
+	rows := make([][]cell, len(all))
+	for i, b := range all {
+		if b.Depth > 0 {
+			b.Began = strings.Repeat("  ", min(b.Depth, depthMax)-1) + string(theme.Child) + " " + b.Began
+		}
+		for _, text := range []string{strconv.Itoa(b.Number), b.Began, grid.Clean(b.With), b.Writes, b.Until} {
+			rows[i] = append(rows[i], cell{text, theme.Ink})
+		}
+	}
+	d.set(rows)
 }
 
 // Key implements Dialog.
 func (d *Branches) Key(key, _ string) Result {
-	b, asked := d.rows[d.list.At], d.asked
-	if d.asked = false; asked {
-		d.says = ""
-	}
-	run := func(c command.Command) pane.Action { return pane.Command{Line: c.String()} }
-	switch v := branchesKeys.Verb(key); {
+	v, b := branchesKeys.Verb(key), d.all[d.cursor.At]
+	switch asked := d.press(v); {
 	case v == "close":
 		return Result{Close: true}
 	case v == "go":
-		return Result{Close: true, Action: run(command.Branch{Number: b.Number})}
-	case len(d.rows) == 1:
+		return Result{Close: true, Action: runs("branch %d", b.Number)}
+	case len(d.all) == 1:
 	case v == "compare":
-		return Result{Action: run(command.Diff{Number: b.Number})}
+		return Result{Action: runs("diff %d", b.Number)}
 	case v == "drop" && b.Unsaved && !asked:
-		d.says, d.asked = fmt.Sprintf("Branch %d is not saved. To drop it anyway, press D again.", b.Number), true
+		d.asked = true
 	case v == "drop":
-		return Result{Action: run(command.Branch{Number: b.Number, Drop: true})}
-	default:
-		if n, err := strconv.Atoi(key); err == nil && slices.ContainsFunc(d.rows, func(b Branch) bool { return b.Number == n }) {
-			return Result{Close: true, Action: run(command.Branch{Number: n})}
-		}
-		if d.list.Do(v, len(d.rows), max(1, d.area.H)); d.rows[d.list.At] != b {
-			d.says = ""
-		}
+		return Result{Action: runs("branch %d drop", b.Number)}
+	case slices.ContainsFunc(d.all, func(b Branch) bool { return strconv.Itoa(b.Number) == key }):
+		return Result{Close: true, Action: runs("branch %s", key)}
 	}
-	return Result{}
-}
-
-// Paste implements Dialog; nothing can be typed here.
-func (d *Branches) Paste(string) Result { return Result{} }
-
-// Click implements Dialog. It marks a branch, or goes to the marked one.
-func (d *Branches) Click(x, y int) Result {
-	switch i := d.list.Top + y - d.area.Y; {
-	case !d.area.Contains(x, y) || i >= len(d.rows):
-	case i == d.list.At:
-		return d.Key("enter", "")
-	default:
-		d.list.Set(i)
-		d.says, d.asked = "", false
-	}
-	return Result{}
-}
-
-// Wheel implements Dialog.
-func (d *Branches) Wheel(lines int) Result {
-	d.list.Wheel(lines, len(d.rows), max(1, d.area.H))
-	d.says, d.asked = "", false
 	return Result{}
 }
 
 // Keys implements Dialog.
 func (d *Branches) Keys() *keys.Map { return &branchesKeys }
 
-const (
-	saysRows  = 3 // for the sentence below the list
-	depthMax  = 4 // deeper branches are not indented further
-	cellGap   = 3
-	hereWords = "you are here"
-)
-
 // Draw implements Dialog.
 func (d *Branches) Draw(c grid.Canvas) (x, y int, cursor bool) {
-	if d.says == "" {
-		d.says = grid.Clean(d.parting(d.rows[d.list.At].Number))
-	}
-	in, area := band(c, branchesKeys.Name, "", 1+len(d.rows)+1+saysRows)
-	d.area = grid.Rect{X: area.X, Y: area.Y + 1, W: area.W, H: max(0, area.H-2-saysRows)}
-	d.list.Fit(len(d.rows), d.area.H)
-	table := [][]string{{"", "began at", "with", "writes", "until"}}
-	for _, b := range d.rows {
-		table = append(table, b.cells())
-	}
-	widths := fit(table, area.W-indent-2)
-	drawCells(in, 0, widths, table[0], theme.Soft)
-	for row := range min(d.area.H, len(d.rows)-d.list.Top) {
-		i := d.list.Top + row
-		x := drawCells(in, 1+row, widths, table[1+i], theme.Ink)
-		if d.rows[i].Here {
-			in.Rune(x-1, 1+row, theme.Strong, theme.Now)
-			if x+1+len(hereWords) <= area.W {
-				in.Text(x+1, 1+row, theme.Soft, hereWords)
-			}
+	d.draw(c, branchesKeys.Name, func(i, y int) {
+		if !d.all[i].Here {
+			return
 		}
-		if i == d.list.At {
-			in.Rune(0, 1+row, theme.Ink, theme.Cursor)
-			in.Mark(0, 1+row, area.W, grid.Selected)
+		last := d.columns[len(d.columns)-1]
+		x := last.x + last.width + d.gap
+		c.Rune(x-1, y, theme.Strong, theme.Now)
+		if x+len(hereWords) <= d.area.W {
+			c.Text(x+1, y, theme.Soft, hereWords)
 		}
+	})
+	for i, line := range grid.Wrap(d.says(), min(d.area.W-indent, pane.ProseWidth+20), saysRows) {
+		c.Cut(d.area.X+indent, d.area.Y+d.area.H+1+i, d.area.W-indent, theme.Ink, line)
 	}
-	for i, line := range grid.Wrap(d.says, min(area.W-indent, pane.ProseWidth+20), saysRows) {
-		in.Cut(indent, area.H-saysRows+i, area.W-indent, theme.Ink, line)
-	}
-	hidden(c, area, d.list.Top, d.area.H, len(d.rows))
 	return 0, 0, false
 }
 
-func (b Branch) cells() []string {
-	began := b.Began
-	if b.Depth > 0 {
-		began = strings.Repeat("  ", min(b.Depth, depthMax)-1) + string(theme.Child) + " " + began
+// says returns the sentence about the marked branch.
+func (d *Branches) says() string {
+	n := d.all[d.cursor.At].Number
+	if d.asked {
+		return fmt.Sprintf("Branch %d is not saved. To drop it anyway, press D again.", n)
 	}
-	return []string{strconv.Itoa(b.Number), began, grid.Clean(b.With), b.Writes, b.Until}
-}
-
-// fit returns the width of each column of the table. Without room, the commands give way first, because the
-// sentence below the list repeats them. Then the widest columns do.
-func fit(table [][]string, room int) []int {
-	widths, sum := make([]int, len(table[0])), 0
-	for i := range widths {
-		for _, row := range table {
-			widths[i] = min(room, max(widths[i], grid.Width(row[i])))
-		}
-		sum += widths[i] + cellGap
+	if d.said[n] == "" {
+		d.said[n] = grid.Clean(d.parting(n))
 	}
-	const with, withMin = 2, 12
-	for ; sum > room && widths[with] > withMin; sum-- {
-		widths[with]--
-	}
-	for ; sum > room && slices.Max(widths) > 0; sum-- {
-		widths[slices.Index(widths, slices.Max(widths))]--
-	}
-	return widths
-}
-
-// drawCells draws a row of a table. It returns the column after it.
-func drawCells(in grid.Canvas, y int, widths []int, cells []string, style grid.Style) int {
-	x := indent
-	for i, text := range cells {
-		in.Cut(x, y, widths[i], style, text)
-		x += widths[i] + cellGap
-	}
-	return x
+	return d.said[n]
 }

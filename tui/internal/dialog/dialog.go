@@ -34,12 +34,9 @@ type Result struct {
 	Action pane.Action // to carry out after that, or nil
 }
 
-// listKeys move the cursor of a dialog that is a list.
-var listKeys = []keys.Binding{
-	{Verb: pane.Down, Keys: []string{"j", "down", "tab"}, Help: "down"},
-	{Verb: pane.Up, Keys: []string{"k", "up", "shift+tab"}, Help: "up"},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "a page down"},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
-	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
-	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
-}
+// keysOnly ignores pasted text and the mouse. A dialog embeds it, and replaces the methods that it has a use for.
+type keysOnly struct{}
+
+func (keysOnly) Paste(string) Result   { return Result{} }
+func (keysOnly) Click(int, int) Result { return Result{} }
+func (keysOnly) Wheel(int) Result      { return Result{} }

@@ -40,6 +40,7 @@ type Page struct {
 
 // Menu has choices with their keys. If it has several pages, tab switches between them.
 type Menu struct {
+	keysOnly
 	Notice string // replaces what follows the title on each page, also of the menus below; may be empty
 
 	pages []Page
@@ -54,7 +55,7 @@ type Menu struct {
 
 // menuKeys are the keys of Menu. Its items have their own.
 var menuKeys = keys.Map{Name: "menu", Bindings: []keys.Binding{
-	{Verb: "choose", Keys: []string{"letter"}, Short: "do it", Help: "do what the letter stands for. If · replaces the letter: say why it is impossible"},
+	{Verb: "choose", Keys: []string{"letter"}, Short: "choose", Help: "do what the letter stands for. If · replaces the letter: say why it is impossible"},
 	{Verb: "do", Keys: []string{"enter"}, Short: "do the marked one", Help: "do the marked one"},
 	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close", Help: "close, or go back to the menu before"},
 	{Verb: "edit", Keys: []string{":"}, Short: "edit the command", Help: "edit the command in the prompt before you run it"},
@@ -181,9 +182,6 @@ func (d *Menu) press(i int) Result {
 	return Result{}
 }
 
-// Paste implements Dialog; nothing can be typed here.
-func (d *Menu) Paste(string) Result { return Result{} }
-
 // Click implements Dialog. It chooses an item. A click above the menu closes it.
 func (d *Menu) Click(x, y int) Result {
 	if y < d.drawn.top {
@@ -201,9 +199,6 @@ func (d *Menu) Click(x, y int) Result {
 	return Result{}
 }
 
-// Wheel implements Dialog; a menu scrolls with its mark.
-func (d *Menu) Wheel(int) Result { return Result{} }
-
 // Keys implements Dialog.
 func (d *Menu) Keys() *keys.Map {
 	switch {
@@ -220,7 +215,7 @@ var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
 
 // digitKeys are onePageKeys for a menu whose choices are all digits.
 var digitKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
-	{Verb: "choose", Keys: []string{"digit"}, Short: "do it", Help: "do what the digit stands for"},
+	{Verb: "choose", Keys: []string{"digit"}, Short: "choose", Help: "do what the digit stands for"},
 }, onePageKeys.Bindings[1:])}
 
 // menuDrawn is where a menu was last drawn.

@@ -5,10 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/tui/internal/command"
+	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
@@ -18,11 +17,9 @@ type Note struct{ Where, Text string }
 
 // Notes is the list of notes. It stays open while you edit and delete them, and Set updates it.
 type Notes struct {
+	list
 	all    []Note
-	list   pane.List
-	area   grid.Rect    // of the list when it was last drawn
-	edited *prompt.Line // the text of the selected note while it is edited, else nil
-	doomed *Note        // the note that the next d deletes, or nil. Undo is for the cluster, and cannot bring a note back
+	edited *prompt.Line // the text of the marked note while it is edited, else nil
 }
 
 var notesKeys = keys.Map{Name: "notes", Bindings: slices.Concat(listKeys, []keys.Binding{
@@ -32,18 +29,33 @@ var notesKeys = keys.Map{Name: "notes", Bindings: slices.Concat(listKeys, []keys
 	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close", Help: "close"},
 })}
 
-var editNoteKeys = keys.Map{Name: "edit the note", Bindings: slices.Concat([]keys.Binding{
+var editNoteKeys = keys.Map{Name: "edit the note", Bindings: []keys.Binding{
 	{Verb: "keep", Keys: []string{"enter", "ctrl+j"}, Short: "done", Help: "take the new text"},
 	{Verb: "cancel", Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "cancel", Help: "keep the old text"},
-}, lineKeys.Bindings)}
+}}
 
 // NewNotes returns the list, with the cursor on a row.
-func NewNotes(all []Note, at int) *Notes { return &Notes{all: all, list: pane.List{At: at}} }
+func NewNotes(all []Note, at int) *Notes {
+	d := &Notes{}
+	d.list = list{
+		columns: []column{{right: true}, {}, {}},
+		wide:    2,
+		gap:     2,
+		open:    func() Result { return d.Key("enter", "") },
+	}
+	d.cursor.Set(at)
+	d.Set(all)
+	return d
+}
 
 // Set updates the notes.
 func (d *Notes) Set(all []Note) {
 	d.all = all
-	d.list.Set(max(0, min(d.list.At, len(all)-1)))
+	var rows [][]cell
+	for i, n := range all {
+		rows = append(rows, []cell{{strconv.Itoa(i + 1), theme.Strong}, {n.Where, theme.Soft}, {grid.Clean(n.Text), theme.Ink}})
+	}
+	d.set(rows)
 }
 
 // Key implements Dialog.
@@ -51,30 +63,21 @@ func (d *Notes) Key(key, text string) Result {
 	if d.edited != nil {
 		return d.edit(key, text)
 	}
-	doomed := d.doomed
-	d.doomed = nil
-	switch v := notesKeys.Verb(key); {
+	v := notesKeys.Verb(key)
+	switch asked := d.press(v); {
 	case v == "close" || len(d.all) == 0:
 		return Result{Close: true}
 	case v == "go":
-		return Result{Close: true, Action: d.run(command.Notes{})}
-	case v == "delete" && doomed != &d.all[d.list.At]:
-		d.doomed = &d.all[d.list.At]
+		return Result{Close: true, Action: runs("notes %d", d.cursor.At+1)}
+	case v == "delete" && !asked: // undo is for the cluster, and cannot bring a note back
+		d.asked = true
 	case v == "delete":
-		return Result{Close: len(d.all) == 1, Action: d.run(command.Notes{Delete: true})}
+		return Result{Close: len(d.all) == 1, Action: runs("notes %d delete", d.cursor.At+1)}
 	case v == "edit":
 		d.edited = &prompt.Line{}
-		d.edited.Set(d.all[d.list.At].Text)
-	default:
-		d.list.Do(v, len(d.all), max(1, d.area.H))
+		d.edited.Set(d.all[d.cursor.At].Text)
 	}
 	return Result{}
-}
-
-// run returns the action for a command about the selected note.
-func (d *Notes) run(c command.Notes) pane.Action {
-	c.Number = d.list.At + 1
-	return pane.Command{Line: c.String()}
 }
 
 func (d *Notes) edit(key, text string) Result {
@@ -83,7 +86,7 @@ func (d *Notes) edit(key, text string) Result {
 		d.edited.Insert(text)
 	case v == "keep" && typed != "":
 		d.edited = nil
-		return Result{Action: d.run(command.Notes{Text: typed})}
+		return Result{Action: runs("notes %d edit %s", d.cursor.At+1, words.Quote(typed))}
 	case v == "keep", v == "cancel":
 		d.edited = nil
 	default:
@@ -100,14 +103,10 @@ func (d *Notes) Paste(text string) Result {
 	return Result{}
 }
 
-// Click implements Dialog. It selects a note, or goes to the selected one.
+// Click implements Dialog.
 func (d *Notes) Click(x, y int) Result {
-	switch i := d.list.Top + y - d.area.Y; {
-	case d.edited != nil || !d.area.Contains(x, y) || i >= len(d.all):
-	case i == d.list.At:
-		return d.Key("enter", "")
-	default:
-		d.list.Set(i)
+	if d.edited == nil {
+		return d.list.Click(x, y)
 	}
 	return Result{}
 }
@@ -115,7 +114,7 @@ func (d *Notes) Click(x, y int) Result {
 // Wheel implements Dialog.
 func (d *Notes) Wheel(lines int) Result {
 	if d.edited == nil {
-		d.list.Wheel(lines, len(d.all), max(1, d.area.H))
+		return d.list.Wheel(lines)
 	}
 	return Result{}
 }
@@ -130,32 +129,20 @@ func (d *Notes) Keys() *keys.Map {
 
 // Draw implements Dialog.
 func (d *Notes) Draw(c grid.Canvas) (x, y int, cursor bool) {
-	in, area := band(c, d.Keys().Name, "", len(d.all))
-	d.area = area
-	d.list.Fit(len(d.all), area.H)
-	where := indent + len(strconv.Itoa(len(d.all))) + 2
-	text := where
-	for _, n := range d.all {
-		text = max(text, where+len(n.Where)+2)
-	}
-	for row := range min(area.H, len(d.all)-d.list.Top) {
-		i := d.list.Top + row
-		in.Right(where-2, row, theme.Strong, strconv.Itoa(i+1))
-		in.Text(where, row, theme.Soft, d.all[i].Where)
-		if i == d.list.At && d.edited != nil {
-			line := d.edited.Layout(area.W-text-1, 1)
-			in.Text(text, row, theme.Ink, line.Rows[0])
-			x, y, cursor = area.X+text+line.X, area.Y+row, true
-		} else if i == d.list.At && d.doomed == &d.all[i] {
-			in.Cut(text, row, area.W-text, theme.Bad, "press d again to delete: "+grid.Clean(d.all[i].Text))
-		} else {
-			in.Cut(text, row, area.W-text, theme.Ink, grid.Clean(d.all[i].Text))
+	d.draw(c, d.Keys().Name, func(i, row int) {
+		left := d.columns[d.wide].x
+		room := d.area.X + d.area.W - left
+		switch {
+		case i != d.cursor.At:
+		case d.edited != nil:
+			line := d.edited.Layout(room-1, 1)
+			c.Fill(left, row, room, theme.Ink, ' ')
+			c.Text(left, row, theme.Ink, line.Rows[0])
+			x, y, cursor = left+line.X, row, true
+		case d.asked:
+			c.Fill(left, row, room, theme.Ink, ' ')
+			c.Cut(left, row, room, theme.Bad, "press d again to delete: "+d.rows[i][d.wide].text)
 		}
-		if i == d.list.At {
-			in.Rune(0, row, theme.Ink, theme.Cursor)
-			in.Mark(0, row, area.W, grid.Selected)
-		}
-	}
-	hidden(c, area, d.list.Top, area.H, len(d.all))
+	})
 	return x, y, cursor
 }

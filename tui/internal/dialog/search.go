@@ -1,8 +1,6 @@
 package dialog
 
 import (
-	"slices"
-
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -12,6 +10,7 @@ import (
 
 // Search is the line in which you type what to search for. Each change searches again.
 type Search struct {
+	keysOnly
 	line   prompt.Line
 	hint   string
 	result func() string
@@ -25,10 +24,10 @@ const (
 	searchBack keys.Verb = "back"
 )
 
-var searchKeys = keys.Map{Name: "search", Bindings: slices.Concat([]keys.Binding{
+var searchKeys = keys.Map{Name: "search", Bindings: []keys.Binding{
 	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "stay here", Help: "stay at this hit. Then n and N go to the next and the previous one"},
 	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "back", Help: "end the search and go back to where you were"},
-}, lineKeys.Bindings)}
+}}
 
 // Key implements Dialog.
 func (d *Search) Key(key, text string) Result {
@@ -50,12 +49,6 @@ func (d *Search) Paste(text string) Result {
 	d.line.Insert(text)
 	return Result{Action: pane.Search{Text: d.line.Text()}}
 }
-
-// Click implements Dialog.
-func (d *Search) Click(x, y int) Result { return Result{} }
-
-// Wheel implements Dialog.
-func (d *Search) Wheel(lines int) Result { return Result{} }
 
 // Keys implements Dialog.
 func (d *Search) Keys() *keys.Map { return &searchKeys }
