@@ -52,7 +52,7 @@ func branchName(d *debugger.Debugger, width int) string {
 }
 
 // branchCommand goes to the end of a branch, or drops it.
-func (m *Model) branchCommand(c command.Branch, then func() tea.Cmd) tea.Cmd {
+func branchCommand(m *Model, c command.Branch, then sequel) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		b, err := m.dbg.Branch(c.Number)
 		if m.message.fail(err) {

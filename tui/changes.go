@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window"
@@ -14,7 +12,6 @@ import (
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
 )
 
@@ -86,14 +83,6 @@ func (m *Model) selectedChanged() {
 		return
 	}
 	m.goToChange(of)
-}
-
-// fieldChanged runs the command changed.
-func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
-	if !m.goToChange(target{node: c.Node, field: c.Field}) {
-		return nil
-	}
-	return m.whenLoaded(then)
 }
 
 // goToChange moves the cursor after the last change of a target, and says what changed. It returns

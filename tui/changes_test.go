@@ -131,7 +131,7 @@ func TestRunBackToTheLastEvent(t *testing.T) {
 
 func TestRunBackCompletes(t *testing.T) {
 	for text, want := range map[string]string{"run ": "back", "run back ": "until", "run back until lea": "leader", "changed n1 ": "vote"} {
-		got := complete.Complete(text, len(text), complete.Scope{})
+		got := complete.Complete(text, len(text), complete.Scope{Parser: promptParser()})
 		if !slices.ContainsFunc(got.Candidates, func(c complete.Candidate) bool { return c.Text == want }) ||
 			strings.HasPrefix(text, "run back") != strings.HasPrefix(got.Usage, "run back") {
 			t.Errorf("%q: %+v, expected %s", text, got, want)

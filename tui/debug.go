@@ -14,8 +14,8 @@ import (
 	"raftscope/tui/internal/peek"
 )
 
-// debug opens Delve at the line that the source view shows, or would show.
-func (m *Model) debug(then func() tea.Cmd) tea.Cmd {
+// debugCommand opens Delve at the line that the source view shows, or would show.
+func debugCommand(m *Model, then sequel) tea.Cmd {
 	var delve debugger.Delve
 	return m.perform(job{label: "debug"}, func() (debugger.Task, error) {
 		q := m.changed.question(&m.display)

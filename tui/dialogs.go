@@ -68,45 +68,22 @@ func (m *Model) promptOr(text, rest string) {
 }
 
 // parser returns the parser for lines that the user types.
-func (m *Model) parser() command.Parser {
-	p := m.display.files.parser(m.Run)
-	p.Roles = true
+func (m *Model) parser() grammar.Parser {
+	p := command.ParserOf(m.Run, m.display.files.verbs().syntax()...)
+	p.Roles, p.Only = true, m.display.files.alone
 	return p
 }
 
 // completion returns what the prompt can complete at this moment.
 func (m *Model) completion() complete.Scope {
-	s := complete.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected}
+	s := complete.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected, Hides: hiddenVerbs(m)}
 	for _, b := range m.scene.Breaks {
 		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Label()})
 	}
 	for _, r := range m.activeRules(m.scene.View) {
 		s.Rules = append(s.Rules, complete.Number{N: r.N, Doc: r.Text})
 	}
-	s.Without = []string{"cluster"} // the cluster is already running
-	if m.dbg.CanAct() != nil {
-		s.Without = slices.DeleteFunc(clusterVerbs(), func(name string) bool { return m.display.files.view != nil && name == command.Recover{}.String() })
-	}
-	if m.display.derived() {
-		s.Without = append(s.Without, "run", "finish", "break", "watch", "enable", "disable", "delete", "print", "expect", "undo", "redo", "branch", "diff", "with", "share")
-	}
-	if m.OnWallClock() {
-		s.Without = append(s.Without, notOfferedOnWallClock...)
-	}
-	if m.src.Lesson == nil {
-		s.Without = append(s.Without, command.Again{}.String(), command.Solution{}.String())
-	}
 	return s
-}
-
-// clusterVerbs returns the commands that need a live cluster.
-func clusterVerbs() (out []string) {
-	for _, v := range grammar.Verbs() {
-		if !grammar.ClassOf(v.Name).Passive() {
-			out = append(out, v.Name)
-		}
-	}
-	return out
 }
 
 // help opens the help at a topic or a command.

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
 )
 
@@ -32,7 +31,7 @@ func docsPart(marker string) string {
 		return "\n" + keyTables([]keys.Map{{Name: "main keys", Bindings: mainKeys}, mouseActions}) + "\n"
 	}
 	var names []string
-	for _, v := range command.Verbs() {
+	for _, v := range cockpitVerbs().syntax() {
 		names = append(names, "`"+v.Name+"`")
 	}
 	return strings.Join(names, ", ") + "\n"

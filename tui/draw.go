@@ -14,13 +14,14 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/cond/words"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane/messages"
 )
 
-// drawPicture draws what a view shows, and writes it to a file in the background.
-func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
+// drawCommand draws what a view shows, and writes it to a file in the background.
+func drawCommand(m *Model, c command.Drawing, then sequel) tea.Cmd {
 	c.View = cmp.Or(c.View, m.display.view.drawn())
 	picture, name, err := m.display.picture(c.View, cmp.Or(m.Report.Recording, m.src.Name), m.Seed(m.src.Seed))
 	if m.message.fail(err) {
@@ -49,9 +50,9 @@ func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 }
 
 // drawnText says what came of drawing a picture.
-func drawnText(c command.Draw, warning string, err error) (string, error) {
-	if c.Force = true; errors.Is(err, fs.ErrExist) {
-		return "", debugger.Exists(c.File, c.String())
+func drawnText(c command.Drawing, warning string, err error) (string, error) {
+	if errors.Is(err, fs.ErrExist) {
+		return "", debugger.Exists(c.File, fmt.Sprintf("draw %s %s force", words.Quote(c.File), c.View))
 	}
 	text := fmt.Sprintf("the picture of the %s is in %s", c.View, c.File)
 	if warning != "" {

@@ -39,7 +39,7 @@ func TestFirstPageOfHelpFits(t *testing.T) {
 	} {
 		maps := append(c.maps, pane.Motion, lookKeys.doc())
 		screen := grid.New(80, 24)
-		dialog.NewHelp("", maps, firstKeys(maps), mouseActions).Draw(screen.All())
+		dialog.NewHelp("", nil, maps, firstKeys(maps), mouseActions).Draw(screen.All())
 		text := screen.Plain()
 		if strings.Contains(text, "more ─") || !strings.Contains(text, "wheel") ||
 			!strings.Contains(text, "\n   "+c.has+"  ") || strings.Contains(text, "\n   "+c.not+"  ") {

@@ -27,7 +27,8 @@ func (m *Model) lineNotice(line string) string {
 		return "all others need a run, and these are only files"
 	}
 	word, _, complete := strings.Cut(strings.TrimLeft(line, " "), " ")
-	if word = cmp.Or(habit.Verb(word), word); complete && !slices.Contains(clusterVerbs(), word) {
+	class := grammar.ClassOf(cmp.Or(habit.Verb(word), word))
+	if onlyLooks := class == grammar.UnknownClass || class.Passive(); complete && onlyLooks {
 		return ""
 	}
 	return m.dbg.ForkNotice()

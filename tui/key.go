@@ -24,12 +24,12 @@ type key struct {
 // handler carries out a key.
 type handler func(*Model) tea.Cmd
 
-// traits say when a key works, and what must happen first.
+// traits say when a key or a command works, and what must happen first.
 type traits uint16
 
 const (
 	looks       traits = 1 << iota // it only changes the view, so the message stays
-	moves                          // it is about time, so a search must not move the cursor later
+	moves                          // it is about time, so it ends a search, and the rest of a line is for the new moment
 	ends                           // it even works while a scenario runs toward a bug
 	needsNoRun                     // it also works on the files of servers
 	stopsClock                     // on the wall clock, it only works in the past
@@ -39,6 +39,11 @@ const (
 	acts                           // it offers commands, so the user must be able to act at this moment
 	onSelected                     // the selected machine must be loaded
 	onRequest                      // it waits for a running write or read, which is then selected
+
+	// Only commands have these.
+	inBackground // the user can move meanwhile, which cancels the rest of the line
+	needsPages   // it is only offered in a scenario or a lesson
+	unlisted     // it is never offered
 )
 
 func (k *key) has(some traits) bool { return k.is&some != 0 }

@@ -10,7 +10,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
@@ -268,7 +267,7 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 	has := func(verb string) bool {
 		return slices.ContainsFunc(lines, func(l string) bool { return strings.HasPrefix(l+" ", verb+" ") })
 	}
-	for _, v := range command.Verbs() {
+	for _, v := range cockpitVerbs().syntax() {
 		if !has(v.Name) {
 			t.Errorf("no line for %s (%s)", v.Name, v.Usage)
 		}

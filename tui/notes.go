@@ -19,7 +19,7 @@ import (
 const noNotes = "there are no notes. Press M to put one on this moment"
 
 // notesCommand lists the notes, or goes to one, or changes it.
-func (m *Model) notesCommand(c command.Notes, then func() tea.Cmd) tea.Cmd {
+func notesCommand(m *Model, c command.Notes, then sequel) tea.Cmd {
 	all := m.dbg.Notes()
 	list, listed := m.display.dialogs.top().(*dialog.Notes)
 	switch {

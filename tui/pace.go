@@ -101,7 +101,7 @@ func (p *pace) rate() int {
 
 // set sets the speed of the current run and of later ones.
 func (p *pace) set(to command.Pace) {
-	p.speed, p.least, p.slices = command.Pace{PerSecond: to.PerSecond, Factor: to.Factor}, 0, timeSlices{}
+	p.speed, p.least, p.slices = to, 0, timeSlices{}
 	p.chosen = true
 }
 

@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
 
@@ -59,8 +58,8 @@ func (m *Model) save(c debugger.SaveRequest, then func() tea.Cmd) tea.Cmd {
 	})
 }
 
-// share shows the line that opens the moment on the screen, and copies it.
-func (m *Model) share(then func() tea.Cmd) tea.Cmd {
+// shareCommand shows the line that opens the moment on the screen, and copies it.
+func shareCommand(m *Model, then sequel) tea.Cmd {
 	var line, about string
 	return m.perform(job{label: "share"}, func() (debugger.Task, error) {
 		if m.src.Pool == nil {
@@ -127,7 +126,7 @@ func (m *Model) quit() tea.Cmd {
 		if !story && m.src.File != "" && m.IsRecording() && len(m.dbg.Branches) == 1 {
 			c.File = m.src.File
 		}
-		d := dialog.NewQuit(command.Save{File: c.File, All: c.All}, about)
+		d := dialog.NewQuit(c, about)
 		if m.src.FromFiles {
 			d = d.Returning()
 		}

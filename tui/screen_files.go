@@ -8,10 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -85,19 +83,20 @@ func (d *display) readFiles(ctx context.Context, g *message) tea.Cmd {
 	return tea.Batch(all...)
 }
 
-// parser returns the parser for the prompt.
-func (f *openFiles) parser(t *replay.Timeline) command.Parser {
-	p := command.ParserOf(t)
-	if f.view != nil {
-		p.NoRun = f.alone
-		for _, s := range f.Cluster.Servers {
-			p.Servers = append(p.Servers, words.Choice{Text: s.Name, Doc: files.About(s)})
-		}
+// verbs returns the commands of the cockpit that the prompt accepts.
+func (f *openFiles) verbs() verbTable {
+	all := slices.DeleteFunc(cockpitVerbs(), func(v *verb) bool { return f.alone && !v.has(needsNoRun) })
+	if f.view == nil || len(f.Cluster.Servers) == 0 {
+		return all
 	}
-	return p
+	var servers []words.Choice
+	for _, s := range f.Cluster.Servers {
+		servers = append(servers, words.Choice{Text: s.Name, Doc: files.About(s)})
+	}
+	return slices.Insert(all, 0, recoverVerb(servers))
 }
 
-func (filesScreen) help(d *display, st *status, about string) *dialog.Help {
+func (filesScreen) help(d *display, _ *status, about string) *dialog.Help {
 	f := &d.files
 	move := keys.Map{Name: pane.Motion.Name}
 	for _, b := range pane.Motion.Bindings {
@@ -119,7 +118,7 @@ func (filesScreen) help(d *display, st *status, about string) *dialog.Help {
 		{Keys: []string{"click"}, Help: "select a row. A double click opens it"},
 		{Keys: []string{"wheel"}, Help: "scroll"},
 	}}
-	return dialog.NewFilesHelp(about, []keys.Map{filesKeys.doc(), move, look.doc(), mouse}, f.parser(st.Run).Verbs())
+	return dialog.NewFilesHelp(about, []keys.Map{filesKeys.doc(), move, look.doc(), mouse}, f.verbs().syntax())
 }
 
 func (filesScreen) likelyKeys(d *display, _ *status) (all []hint) {

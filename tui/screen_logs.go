@@ -1,12 +1,7 @@
 package tui
 
 import (
-	"strings"
-
-	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -47,18 +42,6 @@ func (d *display) followStory() {
 		d.logged.story.ShowLines()
 	}
 	d.logged.story.Follow(d.scene)
-}
-
-// worksOnLogs reports whether a command that does not only change the view needs no more than logs show. Conditions like "leader"
-// are about the whole cluster, so they would never hold.
-func worksOnLogs(c command.Command) bool {
-	switch c := c.(type) {
-	case command.Quit, command.Draw, command.Find, command.Bookmark, command.Notes, grammar.Step, grammar.Advance:
-		return true
-	case command.Save:
-		return !strings.HasSuffix(c.File, debugger.StoryEnd)
-	}
-	return false
 }
 
 // storyKeys explains the keys that mean something else in a derived run. In the help, they take the place of those for the cluster.

@@ -54,7 +54,7 @@ func (runScreen) help(d *display, st *status, about string) *dialog.Help {
 		maps = append(maps, code.Keys)
 	}
 	maps = append(maps, pane.Motion, lookKeys.doc(), rareKeys.only(works).doc())
-	help := dialog.NewHelp(about, maps, firstKeys(maps), mouseActions)
+	help := dialog.NewHelp(about, cockpitVerbs().syntax(), maps, firstKeys(maps), mouseActions)
 	if st.Run.Joined() {
 		help.RealServers()
 	}

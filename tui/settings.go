@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/theme"
@@ -36,22 +37,22 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 	*s = settings{file: file, lines: lines}
 	wrong := func(i int, text string) { first = cmp.Or(first, fmt.Errorf("%s, line %d: %s", file, i+1, text)) }
 	for i, line := range lines {
-		all, err := command.Parser{}.Line(line)
+		all, err := grammar.Parser{More: cockpitVerbs().syntax()}.Line(1, line)
 		var at *words.Error
 		if errors.As(err, &at) {
 			wrong(i, at.Message())
 			continue
 		}
 		for _, c := range all {
-			switch c := c.(type) {
+			switch c := callOf(c).with.(type) {
 			case command.Theme:
 				if d.theme == theme.Auto {
-					d.chooseTheme(c.Name)
+					d.chooseTheme(string(c))
 				}
 			case command.Pace:
 				p.set(c)
-			case command.Labels:
-				d.scene.Names = c.Names
+			case command.Names:
+				d.scene.Names = bool(c)
 			default:
 				wrong(i, "expected theme, pace or labels, but found "+firstWord(line))
 			}
@@ -61,8 +62,7 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 }
 
 // keep remembers a command in the settings.
-func (s *settings) keep(c command.Command) {
-	line := c.String()
+func (s *settings) keep(line string) {
 	at := slices.IndexFunc(s.lines, func(old string) bool { return firstWord(old) == firstWord(line) })
 	switch {
 	case at < 0:
@@ -86,6 +86,10 @@ func (s *settings) save() error {
 // showNames switches the labels of the tree.
 func (m *Model) showNames(names bool) {
 	m.scene.Names = names
-	m.settings.keep(command.Labels{Names: names})
+	if names {
+		m.settings.keep("labels names")
+	} else {
+		m.settings.keep("labels words")
+	}
 	m.scene.Touch()
 }

@@ -137,8 +137,8 @@ func (m *Model) goToEvent(i int) {
 	}
 }
 
-// place moves the cursor to a place. It returns false on an error.
-func (m *Model) place(p command.Place) bool {
+// gotoCommand moves the cursor to a place.
+func gotoCommand(m *Model, p command.Place, then sequel) tea.Cmd {
 	t, c := m.dbg.Window.Part, m.cursor()
 	switch p.Form {
 	case command.AtTime:
@@ -151,17 +151,19 @@ func (m *Model) place(p command.Place) bool {
 		}
 	case command.AtDayTime:
 		day := c.ToDayTime(p.Day)
-		if m.take(day); day.Moves && m.display.derived() {
+		if m.take(day); !day.Moves {
+			return nil
+		}
+		if m.display.derived() {
 			m.display.logged.story.ShowLines()
 		}
-		return day.Moves
 	case command.ByTime:
 		m.take(c.ToTime(max(0, m.scene.View.Now()+p.Time)))
 	case command.AtEvent:
 		v, whole := t.AtSeq(p.Seq), m.Whole()
 		switch {
 		case p.Seq <= m.Run.LastSeq() && !c.HasSeq(p.Seq):
-			m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) { return whole.AtSeq(ctx, p.Seq) }, func() { m.place(p) }))
+			m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) { return whole.AtSeq(ctx, p.Seq) }, func() { gotoCommand(m, p, nothing) }))
 		case v.Seq() == p.Seq:
 			m.goToEvent(v.Events() - 1)
 		case p.Seq < m.Run.LastSeq():
@@ -169,12 +171,12 @@ func (m *Model) place(p command.Place) bool {
 			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
 		default:
 			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, m.Run.LastSeq()))
-			return false
+			return nil
 		}
 	case command.AtHome:
 		m.moveTo(debugger.Moment{})
 	case command.AtEnd:
 		m.moveTo(debugger.Moment{End: true})
 	}
-	return true
+	return then()
 }

@@ -3,12 +3,8 @@ package tui
 import (
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
-	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
 )
 
@@ -35,28 +31,6 @@ func (m *Model) followWallClock() {
 		m.clusterEnded()
 	}
 }
-
-// commandNotOnWallClock says why a command does not work on the wall clock, or returns nil. now means that the present is on the screen.
-func commandNotOnWallClock(c command.Command, now bool) error {
-	switch c := c.(type) {
-	case grammar.Step:
-		if !now {
-			return nil
-		}
-	case command.Undo, command.Redo, command.Branch, command.Branches, command.Diff:
-		return errWallUndo
-	case command.Share, command.Debug, command.With:
-		return errWallOnce
-	case command.Save:
-		if strings.HasSuffix(c.File, debugger.StoryEnd) {
-			return errWallOnce
-		}
-	}
-	return grammar.NotOnWallClock(c)
-}
-
-// notOfferedOnWallClock are the commands that the prompt does not complete.
-var notOfferedOnWallClock = []string{"step", "break", "watch", "enable", "disable", "delete", "truncate", "disk-queue", "undo", "redo", "branch", "branches", "diff", "with", "share", "debug"}
 
 // wallKeys explains the keys that mean something else on the wall clock.
 var wallKeys = keys.Map{Name: "wall clock", Bindings: []keys.Binding{

@@ -1,7 +1,7 @@
-// Package command parses what you type at the cockpit's prompt.
+// Package command reads what you type at the cockpit's prompt: it splits and joins lines, and reads the arguments of the
+// cockpit's own commands.
 //
-// That is any command of package grammar, or one of the cockpit's own. The cockpit's commands
-// only change the screen, not the cluster, so they are never part of a scenario.
+// It does not know which commands there are. Their table is in package tui, and the parser gets it as a parameter:
 //
-//	all, err := command.ParserOf(timeline).Line("filter kind:append ; run until idle")
+//	all, err := command.ParserOf(timeline, verbs...).Line(1, "filter kind:append ; run until idle")
 package command

@@ -1,8 +1,6 @@
 package command
 
 import (
-	"errors"
-	"strconv"
 	"strings"
 	"time"
 
@@ -36,77 +34,52 @@ type Place struct {
 // placeExpected is the expected text in errors.
 const placeExpected = "a time like 1.318s, a distance like -5ms, the number of an event, home or end"
 
-// ParsePlace parses the text of a dialog that asks for a place. Here, an event can also be #412. In
-// a command, that would be a comment. The error is a *words.Error.
-func ParsePlace(text string) (Place, error) {
-	if rest, ok := strings.CutPrefix(strings.TrimSpace(text), "#"); ok {
-		text = strings.Replace(text, "#", " ", 1)
-		if n, ok := words.ParseUint(words.Word{Text: strings.TrimSpace(rest)}, 1, eventMax); ok {
-			return Place{Form: AtEvent, Seq: n}, nil
-		}
+// WithoutNumberSign rewrites goto #412, which names an event as the screen does. For a parser, # starts a comment.
+func WithoutNumberSign(line string) string {
+	verb, rest, _ := strings.Cut(line, "#")
+	if strings.TrimSpace(verb) != "goto" || rest == "" {
+		return line
 	}
-	scanner, err := words.NewScanner(1, text)
-	if err != nil {
-		return Place{}, err
+	number := words.Word{Text: strings.TrimSpace(rest)}
+	if _, ok := words.ParseUint(number, 1, eventMax); ok {
+		return "goto event " + number.Text
 	}
-	c, err := words.ReadCommand(scanner)
-	if err != nil {
-		return Place{}, err
-	}
-	at := scanner.Column()
-	if scanner.Separator() {
-		return Place{}, &words.Error{Line: 1, Column: at, Word: ";", Expected: "the end of the line"}
-	}
-	p, err := readPlace(c)
-	if err == nil {
-		err = c.End(nothingMore)
-	}
-	if err != nil {
-		return Place{}, err
-	}
-	return p, nil
+	return verb + " " + rest
 }
 
 // eventMax is more events than any run has.
 const eventMax = 1<<63 - 1
 
-func goTo(r *grammar.Reader) Command {
-	p, err := readPlace(r.Cursor)
-	r.Err = err
-	return GoTo{Pos: r.At, Place: p}
-}
-
-// readPlace reads a place.
-func readPlace(c *words.Cursor) (Place, error) {
-	w := c.Peek()
+// ReadPlace reads a place.
+func ReadPlace(r *grammar.Reader) Place {
+	w := r.Peek()
 	switch {
-	case c.Accept("event", "N: the event with this number"):
-		n, err := c.Uint("the number of an event", 1, eventMax)
-		return Place{Form: AtEvent, Seq: n}, err
-	case c.Accept("home", "before the first event"):
-		return Place{Form: AtHome}, nil
-	case c.Accept("end", "the newest event"):
-		return Place{Form: AtEnd}, nil
+	case r.Accept("event", "N: the event with this number"):
+		return Place{Form: AtEvent, Seq: r.Uint("the number of an event", 1, eventMax)}
+	case r.Accept("home", "before the first event"):
+		return Place{Form: AtHome}
+	case r.Accept("end", "the newest event"):
+		return Place{Form: AtEnd}
 	}
 	if n, ok := words.ParseUint(w, 1, eventMax); ok {
-		c.Take()
-		return Place{Form: AtEvent, Seq: n}, nil
+		r.Take()
+		return Place{Form: AtEvent, Seq: n}
 	}
 	if day, ok := replay.ParseDayTime(w.Text); ok && !w.Quoted {
-		c.Take()
-		return Place{Form: AtDayTime, Day: day}, nil
+		r.Take()
+		return Place{Form: AtDayTime, Day: day}
 	}
-	p, err := parseTime(w.Text)
-	if err != nil || w.Quoted {
-		c.OfferFree(w, words.Times+"+-−")
-		return Place{}, c.Unknown(w, placeExpected, []string{"home", "end", "event"})
+	p, ok := parseTime(w.Text)
+	if !ok || w.Quoted {
+		r.OfferFree(w, words.Times+"+-−")
+		r.Err = r.Unknown(w, placeExpected, []string{"home", "end", "event"})
 	}
-	c.Take()
-	return p, nil
+	r.Take()
+	return p
 }
 
 // parseTime parses a time, or a distance that begins with a sign.
-func parseTime(text string) (Place, error) {
+func parseTime(text string) (Place, bool) {
 	text = strings.Replace(text, "−", "-", 1) // the header shows this minus
 	p := Place{Form: AtTime}
 	if strings.HasPrefix(text, "+") || strings.HasPrefix(text, "-") {
@@ -116,31 +89,6 @@ func parseTime(text string) (Place, error) {
 		text += "s" // columns omit the unit
 	}
 	d, err := time.ParseDuration(text)
-	if err != nil {
-		return Place{}, errors.New("not a time")
-	}
 	p.Time = sm.Time(d)
-	return p, nil
-}
-
-// String returns the place as text.
-func (p Place) String() string {
-	switch p.Form {
-	case AtTime:
-		return time.Duration(p.Time).String()
-	case AtEvent:
-		return "event " + strconv.FormatUint(p.Seq, 10)
-	case ByTime:
-		if p.Time >= 0 {
-			return "+" + time.Duration(p.Time).String()
-		}
-		return time.Duration(p.Time).String()
-	case AtDayTime:
-		return p.Day.String()
-	case AtHome:
-		return "home"
-	case AtEnd:
-		return "end"
-	}
-	return ""
+	return p, err == nil
 }

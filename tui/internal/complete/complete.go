@@ -18,15 +18,15 @@ import (
 
 // Scope has the names from the run that can be completed.
 type Scope struct {
-	Parser   command.Parser
+	Parser   grammar.Parser
 	View     replay.View // offers its machines; the zero value has none
 	Selected sm.ID       // offered first; 0: none
 
 	Breaks, Rules []Number // the existing ones
 
-	// Without lists commands that are not offered, such as commands that a recording cannot carry
-	// out. They are still valid.
-	Without []string
+	// Hides reports whether a command is not offered, such as one that a recording cannot carry out. It is still valid.
+	// Hides may be nil.
+	Hides func(verb string) bool
 }
 
 // Number is the number of a breakpoint or a rule.
@@ -107,7 +107,7 @@ func (s Scope) standard(line string) string {
 	if !s.Parser.Rewords(line) {
 		return ""
 	}
-	all, _ := s.Parser.Line(line)
+	all, _ := s.Parser.Line(1, line)
 	if s.View.Timeline() != nil {
 		if first, err := resolve.Command(s.View, all[0]); err == nil {
 			all = append(first, all[1:]...)
@@ -257,7 +257,7 @@ func rankOf(word, typed string) int {
 
 // wrong returns the error of a line, unless more text can still fix it.
 func (p *place) wrong(line string) *words.Error {
-	_, err := p.s.Parser.Line(line)
+	_, err := p.s.Parser.Line(1, line)
 	if e := asError(err); e != nil && !e.Unfinished && !atEnd(line, e) {
 		return e
 	}
@@ -301,7 +301,7 @@ func (p *place) expected(at int) *words.Error {
 // there.
 func (p *place) hint(at int, e *words.Error) string {
 	begin := string(p.line[:at])
-	_, err := p.s.Parser.Line(begin)
+	_, err := p.s.Parser.Line(1, begin)
 	missing := asError(err)
 	switch {
 	case missing != nil && !atEnd(begin, missing):
@@ -317,14 +317,14 @@ func (p *place) hint(at int, e *words.Error) string {
 }
 
 // usage returns the usage of a command, or "".
-func usage(p command.Parser, verb string) string {
-	for _, v := range p.Verbs() {
+func usage(p grammar.Parser, verb string) string {
+	for _, v := range p.More {
 		if v.Name == verb {
 			return v.Usage
 		}
 	}
 	for _, v := range grammar.Verbs() {
-		if v.Name == verb && !p.NoRun {
+		if v.Name == verb && !p.Only {
 			return v.Usage
 		}
 	}

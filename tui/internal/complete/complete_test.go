@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
@@ -31,7 +32,7 @@ func run(t testing.TB) Scope {
 	c.Wait(time.Millisecond)
 	c.AttrText(exec, "told", "ok")
 	tl := timelinetest.Of(t, c.Events)
-	return Scope{Parser: command.ParserOf(tl), View: tl.View(), Breaks: []Number{{2, "kind:append"}, {14, "leader"}}, Rules: []Number{{3, "hold append n2"}}}
+	return Scope{Parser: command.ParserOf(tl, zoom), View: tl.View(), Breaks: []Number{{2, "kind:append"}, {14, "leader"}}, Rules: []Number{{3, "hold append n2"}}}
 }
 
 // TestComplete checks candidates. The cursor is at |. If a list ends in a dot, there must be no
@@ -41,7 +42,6 @@ func TestComplete(t *testing.T) {
 	held, going := "append#"+id(t, s, "append@n2"), "append#"+id(t, s, "append@n3")
 	for _, tt := range []struct{ line, want, hint string }{
 		{"wr|", "write .", "a command (help lists them)"},
-		{"fi|", "finish find filter .", ""},
 		{"write | set x 1", "leader n1 n2 n3 .", "leader or a node: one of n1, n2, n3"},
 		{"write leader |", "set del incr add cas append .", "one of set, del, incr, add, cas, append"},
 		{"write leader set |", "x key3 key2 key1 .", ""}, {"write leader set x wa|", "", "the new value"}, {"write leader set x 1 |", "wait retry x2 size= timeout= .", ""},
@@ -49,7 +49,7 @@ func TestComplete(t *testing.T) {
 		{"read n2 get x |", "wait retry stale .", ""},
 		{"step 3 ; cras|", "crash .", ""}, {"step 3;|", "run write read", "a command (help lists them)"},
 		{"run until le|", "leader .", ""}, {"run until (lea|)", "leader .", ""}, {"run until leader|", "", ""}, {"run until commit n|", "n1 n2 n3 .", ""},
-		{"run until commit n1|", "", ""}, {"run until commit n1>|", ">= .", ""}, {"run time|out=5s", "timeout .", ""}, {"run |", "back until timeout= .", ""},
+		{"run until commit n1|", "", ""}, {"run until commit n1>|", ">= .", ""}, {"run time|out=5s", "timeout .", ""},
 		{"expect append@n2 |", "start pending writing DONE FAILED .", "a state of append: one of start, pending, writing, DONE, FAILED"}, {"expect append@n2 pen|", "pending .", ""},
 		{"break kind:app|", "apply append append-rpc append-follower .", ""}, {"break kind:append state:wri|", "writing .", ""}, {"break kind:exec state:wri|", "", ""},
 		{"break move:pend|", "pending> .", ""}, {"break move:pending>wri|", "writing .", ""}, {"break type:f|", "fail .", ""}, {"break node:|", "n1 n2 n3 .", ""},
@@ -64,12 +64,8 @@ func TestComplete(t *testing.T) {
 		{"cluster nodes=|", "3 1 9 .", ""}, {"client calls=|", "1 1000000 .", ""}, {"cluster Heart|", "HeartbeatTimeout= .", ""}, {"cluster quiet=|", "on off .", ""}, {"cluster LogLevel=W|", "WARN .", ""},
 		{"step ; cluster nod|", "", ""}, {"zoom ; cluster nod|", "nodes= .", ""},
 		{"expect attr exec@last to|", "told .", ""}, {"break attr:tol|", "told .", ""},
-		{"filter ki|", "kind: .", "a condition, or text to search for"}, {"filter lead|", "", ""}, {"filter kind:append wri|", "", ""}, {"find node:n|", "n1 n2 n3 .", ""},
-		{"theme |", "auto dark light none .", ""}, {"view |", "tree logs messages time events source .", ""}, {"help KE|", "KEYS .", ""}, {"help wri|", "write .", ""},
-		{"goto |", "event home end .", ""}, {"pace |", "1x 0.01x 10x max .", "1 to 1000 steps per second, 0.0001x to 1000x of real time, or max"}, {"save |", "", "a file name, like run.rsc"}, {"save a |", "all force .", ""},
-		{"draw |", "tree logs messages force .", ""}, {"draw a.svg |", "tree logs messages force .", ""}, {"draw a.svg logs |", "force .", ""},
 		{"note wri|", "", ""}, {"step # wri|", "", "a comment"}, {`write leader set "a wri|`, "", ""}, {"truncate n1 |", "from= entries= plan .", ""}, {"cut n1 |", "| > n2 n3 .", ""},
-		{"cut n1|n|", "n2 n3 .", ""}, {"help trunc|ate now", "truncate .", ""}, {"print tree rpc@l|", "append-rpc@last .", ""}, {"QUI|", "quit .", ""},
+		{"cut n1|n|", "n2 n3 .", ""}, {"print tree rpc@l|", "append-rpc@last .", ""},
 	} {
 		at := strings.LastIndexByte(tt.line, '|')
 		if strings.Count(tt.line, "|") > 1 {
@@ -139,8 +135,8 @@ func TestErrors(t *testing.T) {
 		message string
 	}{
 		{"wirte", 1, `unknown word "wirte". Did you mean "write"?`}, {"write n4x", 7, "leader or a node"}, {"step ; stop n99", 13, "a node"}, {"step ; zoom x ; ste", 13, `got "x", expected nothing more`},
-		{"run until commit n1 >= five", 24, "a number"}, {"view sequ", 6, "the name or number of a view"}, {"step 3 4", 8, `got "4", expected nothing more`},
-		{"zoom ; goto 1.5x", 13, "a time"}, {"break leader ignore=1 ignore=", 30, ""}, {"hold append n1 cuont=", 16, `unknown word "cuont". Did you mean "count"?`}, {"x\x1b", 2, "control character"},
+		{"run until commit n1 >= five", 24, "a number"}, {"step 3 4", 8, `got "4", expected nothing more`},
+		{"break leader ignore=1 ignore=", 30, ""}, {"hold append n1 cuont=", 16, `unknown word "cuont". Did you mean "count"?`}, {"x\x1b", 2, "control character"},
 		{`write leader set "a\q`, 18, `got "\"a\\q", expected a closing double quote, and only escapes like \n, \" and \\`}, {"cluster nodes=3 nodes=4", 17, "only once"}, {"client set=0 del=0 x", 20, "an option"},
 	} {
 		r := Complete(tt.line, len([]rune(tt.line)), Scope{Parser: parser})
@@ -150,12 +146,13 @@ func TestErrors(t *testing.T) {
 	}
 }
 
-func TestWithout(t *testing.T) {
-	r := Complete("", 0, Scope{Parser: parser, Without: []string{"cluster", "write"}})
+func TestHides(t *testing.T) {
+	hides := func(verb string) bool { return verb == "cluster" || verb == "write" }
+	r := Complete("", 0, Scope{Parser: parser, Hides: hides})
 	if got := texts(r); slices.Contains(got, "write") || got[0] != "run" {
 		t.Errorf("%v", got)
 	}
-	if r := Complete("write leader ", 13, Scope{Parser: parser, Without: []string{"write"}}); r.Err != nil || len(r.Candidates) != 6 {
+	if r := Complete("write leader ", 13, Scope{Parser: parser, Hides: hides}); r.Err != nil || len(r.Candidates) != 6 {
 		t.Errorf("%v, %v", r.Err, texts(r))
 	}
 }
@@ -233,8 +230,8 @@ func FuzzComplete(f *testing.F) {
 }
 
 // wrongAt returns the error in a line. It returns nil if the line can still become valid.
-func wrongAt(p command.Parser, line string) error {
-	_, err := p.Line(line)
+func wrongAt(p grammar.Parser, line string) error {
+	_, err := p.Line(1, line)
 	if err == nil || asError(err).Column > len([]rune(line)) || strings.Contains(asError(err).Word, "=") {
 		return nil
 	}

@@ -212,7 +212,7 @@ func TestGeneratedLines(t *testing.T) {
 	for range 4000 {
 		line := m.command().String()
 		verb := strings.Fields(line)[0]
-		if _, err := parser.Line(line); err != nil || seen[verb] == tier.Size(4) {
+		if _, err := parser.Line(1, line); err != nil || seen[verb] == tier.Size(4) {
 			continue // some are invalid
 		}
 		seen[verb]++

@@ -2,7 +2,6 @@ package complete
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -38,7 +37,7 @@ func (p *place) all(offers []words.Offer) (out []words.Offer) {
 			if o.Doc == cond.NodeDoc && p.s.View.Timeline() != nil { // the hint says that already
 				o.Doc = cmp.Or(strings.ToLower(p.s.View.Node(o.Text).Role), "not started")
 			}
-			if p.verb != "" || !slices.Contains(p.s.Without, o.Text) {
+			if p.verb != "" || p.s.Hides == nil || !p.s.Hides(o.Text) {
 				out = append(out, o)
 			}
 		case words.Machine, words.Held, words.Operation:

@@ -15,7 +15,10 @@ import (
 
 var long = flag.Bool("long", false, "type every line of every scenario, not a sample")
 
-var parser = command.Parser{Nodes: grammar.Cluster{Nodes: grammar.NodesMax}.NodeNames(), Kinds: grammar.Kinds()}
+// zoom stands for the cockpit's commands. Package tui has their table, and tests their completions.
+var zoom = grammar.Verb{Name: "zoom", Read: func(r *grammar.Reader) grammar.Command { return grammar.Step{Pos: r.At} }}
+
+var parser = grammar.Parser{Nodes: grammar.Cluster{Nodes: grammar.NodesMax}.NodeNames(), Kinds: grammar.Kinds(), More: []grammar.Verb{zoom}}
 
 // corpus returns all valid lines from the scenarios and the documentation. They cover new parts of
 // the grammar too.
@@ -24,18 +27,11 @@ func corpus(t testing.TB) (lines []string) {
 	builtIn := parser
 	builtIn.App = new("") // the commands of an app are only offered with one
 	for _, line := range golden.Lines(t) {
-		if _, err := builtIn.Line(line); err == nil {
+		if _, err := builtIn.Line(1, line); err == nil {
 			lines = append(lines, line)
 		}
 	}
 	return lines
-}
-
-// viewers has lines with the cockpit's commands.
-var viewers = []string{
-	"quit", "save run.rsc force", "draw a.svg messages force", "draw logs", "goto 1.318s", "goto event 412", "goto home", "goto end", "goto -3.2ms", "find kind:append writing", "find lost",
-	`filter kind:append (node:n2 or state:writing) text:"a b"`, "filter leader n1 and not kind:entry", "view tree", "view logs", "view 6", "root exec@last", "select entry n2:1/3",
-	"theme light", "labels names", "pace max", "pace 20", "zoom", "help KEYS", "help write", "help filter", "filter ; step 3 ; zoom",
 }
 
 // TestNoPrefixIsWrongAndEveryWordIsFound types valid lines character by character. There must never
@@ -43,7 +39,7 @@ var viewers = []string{
 // text.
 func TestNoPrefixIsWrongAndEveryWordIsFound(t *testing.T) {
 	t.Parallel()
-	lines := append(corpus(t), viewers...)
+	lines := corpus(t)
 	if len(lines) < 300 {
 		t.Fatalf("only %d lines", len(lines))
 	}
@@ -142,7 +138,7 @@ func TestWhatIsOfferedParses(t *testing.T) {
 			if r.Err != nil {
 				t.Errorf("%q is wrong: %v", line, r.Err)
 			}
-			all, err := parser.Line(line)
+			all, err := parser.Line(1, line)
 			if err == nil && len(all) == 1 {
 				whole[strings.Fields(line)[0]]++
 				if len(r.Candidates) == 0 || rnd.Intn(3) == 0 {
@@ -171,7 +167,7 @@ func TestWhatIsOfferedParses(t *testing.T) {
 // freeWord returns a free value that can end the line, or "".
 func freeWord(line string) string {
 	for _, w := range []string{"1", "5", "1ms", "x2", "0.5", "a", "n1:1/1", "1/1", "@1", "kind#1"} {
-		_, err := parser.Line(line + w)
+		_, err := parser.Line(1, line+w)
 		if e := err; e == nil || asError(e).Column > len([]rune(line+w)) {
 			return w
 		}

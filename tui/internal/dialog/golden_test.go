@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/golden"
 	"raftscope/tui/internal/command"
@@ -48,18 +49,22 @@ func TestGoldens(t *testing.T) {
 	for name, make := range map[string]func() Dialog{
 		"menu":      func() Dialog { return someMenu() },
 		"menu-none": func() Dialog { return NewMenu(Page{Title: "faults", About: "there are no nodes"}) },
-		"quit":      func() Dialog { return NewQuit(command.Save{File: "run-7.rsc"}, "This run is not saved.") },
+		"quit":      func() Dialog { return NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved.") },
 		"text":      func() Dialog { return NewText("raft has crashed", stack+strings.Repeat("\tat another place\n", 40)) },
 		"breaks":    func() Dialog { return NewBreaks(someBreaks(t)) },
 		"breaks-no": func() Dialog { return NewBreaks(nil) },
-		"help-keys": func() Dialog { return NewHelp(command.KeysTopic, someMaps()) },
-		"help-word": func() Dialog { return NewHelp("hold", someMaps()) },
-		"help-way":  func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab"); return d },
-		"help-raft": func() Dialog { return NewHelp(WordsPage, someMaps()) },
-		"help-kind": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab", "tab"); return d },
-		"help-mark": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab", "l", "l"); return d },
-		"help-cmds": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "shift+tab"); return d },
-		"help-find": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "l", "l", "/", "'fsm appl"); return d },
+		"help-keys": func() Dialog { return NewHelp(command.KeysTopic, someVerbs, someMaps()) },
+		"help-word": func() Dialog { return NewHelp("hold", someVerbs, someMaps()) },
+		"help-way":  func() Dialog { d := NewHelp("", someVerbs, someMaps()); press(t, d, "tab", "tab"); return d },
+		"help-raft": func() Dialog { return NewHelp(WordsPage, someVerbs, someMaps()) },
+		"help-kind": func() Dialog { d := NewHelp("", someVerbs, someMaps()); press(t, d, "tab", "tab", "tab"); return d },
+		"help-mark": func() Dialog { d := NewHelp("", someVerbs, someMaps()); press(t, d, "tab", "tab", "l", "l"); return d },
+		"help-cmds": func() Dialog { d := NewHelp("", someVerbs, someMaps()); press(t, d, "shift+tab"); return d },
+		"help-find": func() Dialog {
+			d := NewHelp("", someVerbs, someMaps())
+			press(t, d, "tab", "l", "l", "/", "'fsm appl")
+			return d
+		},
 	} {
 		t.Run(name, func(t *testing.T) { golden.Same(t, "testdata/"+name+".golden", allSizes(make)) })
 	}
@@ -67,7 +72,7 @@ func TestGoldens(t *testing.T) {
 
 func TestHelpOfRealServersHasTheirClient(t *testing.T) {
 	for _, real := range []bool{true, false} { // the first must not change the second
-		d := NewHelp("", someMaps())
+		d := NewHelp("", someVerbs, someMaps())
 		if real {
 			d.RealServers()
 		}
@@ -82,8 +87,8 @@ func TestHelpOfRealServersHasTheirClient(t *testing.T) {
 func TestASCII(t *testing.T) {
 	var b strings.Builder
 	for _, d := range []Dialog{
-		promptOf(recorded(t, "truncation"), "run until ", nil), someMenu(), NewQuit(command.Save{File: "run-7.rsc"}, "This run is not saved."), NewText("a text", stack),
-		NewBreaks(someBreaks(t)), NewHelp("", someMaps()),
+		promptOf(recorded(t, "truncation"), "run until ", nil), someMenu(), NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved."), NewText("a text", stack),
+		NewBreaks(someBreaks(t)), NewHelp("", someVerbs, someMaps()),
 	} {
 		d.Draw(newScreen(80, 24))
 		press(t, d, "tab")

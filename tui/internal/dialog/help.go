@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -16,16 +17,15 @@ import (
 // Help explains keys, commands, terms and signs, with a page for each. You can filter the
 // lines of a page.
 type Help struct {
+	scroll
 	pages  []helpPage
 	page   int
 	filter prompt.Line
 	typing bool // keys go into the filter
 
 	// From the last drawing, because they depend on the size.
-	laid  helpLaid
-	top   int
-	shown int       // lines that fit
-	tabs  []tabSpan // where the names of the pages are
+	laid helpLaid
+	tabs []tabSpan // where the names of the pages are
 }
 
 // helpLaid is a page after it was broken into lines.
@@ -45,26 +45,20 @@ type helpLaidFrom struct {
 type tabSpan struct{ y, from, to int }
 
 // helpKeys are the keys of Help.
-var helpKeys = keys.Map{Name: "help", Bindings: []keys.Binding{
+var helpKeys = keys.Map{Name: "help", Bindings: slices.Concat(scrollKeys, []keys.Binding{
 	{Verb: "next page", Keys: []string{"tab", "l", "right"}, Short: "next page", Help: "the next page"},
 	{Verb: "previous page", Keys: []string{"shift+tab", "h", "left"}, Help: "the previous page"},
 	{Verb: "filter", Keys: []string{"/"}, Short: "filter", Help: "show only lines that contain a text"},
 	{Verb: "scroll", Keys: []string{"up/down"}, Short: "scroll", Help: "scroll"},
-	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
-	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down"},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
-	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
-	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
 	{Verb: "copy", Keys: []string{"y"}, Help: "copy the page as text"},
 	{Verb: "close", Keys: []string{"esc", "q", "?", "f1", "ctrl+c"}, Short: "close", Help: "end the filter, then close"},
-}}
+})}
 
 // NewHelp returns the help, open at a page: command.KeysTopic, CommandsPage or the name of
-// a command. If about is empty, it opens the first page. maps are the keys to explain.
+// a command. If about is empty, it opens the first page. verbs are the cockpit's commands, and maps its keys.
 // If there are first maps, they get a short page before all keys.
-func NewHelp(about string, maps []keys.Map, first ...keys.Map) *Help {
-	d := &Help{pages: helpPages(about, maps, first)}
+func NewHelp(about string, verbs []grammar.Verb, maps []keys.Map, first ...keys.Map) *Help {
+	d := &Help{pages: helpPages(about, verbs, maps, first)}
 	if about == command.KeysTopic {
 		about = keysPage
 	}
@@ -94,25 +88,13 @@ func (d *Help) Key(key, text string) Result {
 		d.typeKey(key, text)
 		return Result{}
 	}
-	switch helpKeys.Verb(key) {
+	switch v := helpKeys.Verb(key); v {
 	case "next page":
 		d.turn(d.page + 1)
 	case "previous page":
 		d.turn(d.page - 1)
 	case "filter":
 		d.typing = true
-	case pane.Down:
-		d.top++
-	case pane.Up:
-		d.top--
-	case pane.PageDown:
-		d.top += max(1, d.shown-1)
-	case pane.PageUp:
-		d.top -= max(1, d.shown-1)
-	case pane.Top:
-		d.top = 0
-	case pane.Bottom:
-		d.top = d.laid.lines
 	case "copy":
 		return Result{Action: pane.Copy{Text: d.pages[d.page].text()}}
 	case "close":
@@ -121,6 +103,8 @@ func (d *Help) Key(key, text string) Result {
 		}
 		d.filter.Set("")
 		d.top = 0
+	default:
+		d.move(v)
 	}
 	return Result{}
 }
@@ -186,12 +170,6 @@ func (d *Help) Click(x, y int) Result {
 	return Result{}
 }
 
-// Wheel implements Dialog.
-func (d *Help) Wheel(lines int) Result {
-	d.top += lines
-	return Result{}
-}
-
 // Keys implements Dialog.
 func (d *Help) Keys() *keys.Map { return &helpKeys }
 
@@ -244,8 +222,7 @@ func (d *Help) drawTabs(in grid.Canvas, area grid.Rect) {
 func (d *Help) drawRows(c grid.Canvas) {
 	w, h := c.Size()
 	d.lay(w, h)
-	d.shown = h
-	d.top = max(0, min(d.top, d.laid.lines-h))
+	d.fit(d.laid.lines, h)
 	for k, rows := range d.laid.columns {
 		width := columnWidth(w, len(d.laid.columns))
 		for y := range min(h, len(rows)-d.top) {

@@ -3,6 +3,7 @@ package dialog
 import (
 	"slices"
 
+	"raftscope/internal/grammar"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"
@@ -10,16 +11,12 @@ import (
 
 // NewFilesHelp returns the help for the files of servers, open at a page or a command. It only explains the
 // keys in maps and the commands in verbs.
-func NewFilesHelp(about string, maps []keys.Map, verbs []command.Verb) *Help {
-	commands := helpBlock{stacked: true}
-	for _, v := range verbs {
-		commands.entries = append(commands.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
-	}
+func NewFilesHelp(about string, maps []keys.Map, verbs []grammar.Verb) *Help {
 	d := &Help{pages: []helpPage{
 		{name: keysPage, blocks: keyBlocks(maps)},
 		{name: "what you see", narrow: true, blocks: filesColumns},
 		{name: WordsPage, narrow: true, blocks: raftWords},
-		{name: CommandsPage, narrow: true, blocks: []helpBlock{commands}},
+		{name: CommandsPage, narrow: true, blocks: []helpBlock{verbBlock("", "", verbs)}},
 	}}
 	if about != "" && about != WordsPage && about != command.KeysTopic {
 		about = CommandsPage

@@ -8,26 +8,25 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"
 )
 
 // helpPages returns the pages. If about is a command, its page comes first.
-func helpPages(about string, maps, first []keys.Map) []helpPage {
+func helpPages(about string, verbs []grammar.Verb, maps, first []keys.Map) []helpPage {
 	pages := []helpPage{
 		{name: keysPage, blocks: keyBlocks(maps)},
 		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: pathPage, narrow: true, blocks: stages},
 		{name: machinesPage, narrow: true, blocks: kindBlocks(catalog.Specs())},
 		{name: marksPage, blocks: signBlocks()},
-		{name: CommandsPage, narrow: true, blocks: commandBlocks()},
+		{name: CommandsPage, narrow: true, blocks: commandBlocks(verbs)},
 	}
 	if blocks := keyBlocks(first); len(blocks) > 0 {
 		pages = append([]helpPage{{name: "start", narrow: true, blocks: blocks}}, pages...)
 	}
-	if p, ok := commandPage(about); ok {
+	if p, ok := commandPage(about, verbs); ok {
 		pages = append([]helpPage{p}, pages...)
 	}
 	return pages
@@ -107,36 +106,60 @@ func kindBlocks(kinds []sm.KindSpec) (all []helpBlock) {
 	return all
 }
 
-func commandBlocks() []helpBlock {
-	scenario := helpBlock{head: "commands for the cluster", stacked: true,
-		about: "They also work in scenarios, see docs/grammar.md. To write several on one line, put ; between them."}
-	for _, v := range grammar.Verbs() {
-		scenario.entries = append(scenario.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
+// firstCommands are examples of what people need first. They fit on the first screen at 80x24.
+var firstCommands = helpBlock{head: "start with these", entries: []helpEntry{
+	{"write leader set x 1", theme.Strong, "send a write"},
+	{"crash leader", theme.Strong, "crash a node. The key x lists all faults"},
+	{"cut n1 | n2 n3", theme.Strong, "partition the network, until you type heal"},
+	{"delay disk n2 by=50ms", theme.Strong, "make a disk slow, until you type clear all"},
+	{"goto -100ms", theme.Strong, "go to another moment"},
+	{"break commit", theme.Strong, "set a breakpoint"},
+	{"continue", theme.Strong, "run to the next breakpoint"},
+	{"undo", theme.Strong, "go back to before your last write or fault"},
+	{"note n2 lags here", theme.Strong, "put a note on this moment"},
+	{"save run.rsc", theme.Strong, "save the run, with its branches and notes"},
+	{"with disk=10ms", theme.Strong, "repeat the run with other options, and compare"},
+	{"help write", theme.Strong, "explain a command"},
+}}
+
+// rareVerbs come last on the page of commands, and only by name.
+var rareVerbs = []string{"forge", "disk-queue", "address", "corrupt"}
+
+func commandBlocks(verbs []grammar.Verb) []helpBlock {
+	usual := slices.DeleteFunc(grammar.Verbs(), func(v grammar.Verb) bool { return slices.Contains(rareVerbs, v.Name) })
+	return []helpBlock{
+		firstCommands,
+		verbBlock("commands for the cockpit", "Scenarios cannot contain them.", verbs),
+		verbBlock("commands for the cluster",
+			"They also work in scenarios, see docs/grammar.md. To write several on one line, put ; between them.", usual),
+		{head: "placeholders", entries: placeholders},
+		{head: "rarely needed", stacked: true, entries: []helpEntry{
+			{strings.Join(rareVerbs, ", "), theme.Strong, "Each has its own page. For example, type: help forge"},
+		}},
 	}
-	viewer := helpBlock{head: "commands for the cockpit", stacked: true, about: "Scenarios cannot contain them."}
-	for _, v := range command.Verbs() {
-		viewer.entries = append(viewer.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
+}
+
+func verbBlock(head, about string, verbs []grammar.Verb) helpBlock {
+	b := helpBlock{head: head, about: about, stacked: true}
+	for _, v := range verbs {
+		b.entries = append(b.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
 	}
-	return []helpBlock{scenario, viewer, {head: "placeholders", entries: placeholders}}
+	return b
 }
 
 // commandPage returns a page about one command and its placeholders.
-func commandPage(verb string) (helpPage, bool) {
-	usage, forms := "", []helpEntry(nil)
-	for _, v := range grammar.Verbs() {
-		if v.Name == verb {
-			usage, forms = v.Usage, append(forms, helpEntry{v.Usage, theme.Strong, v.Doc})
-		}
-	}
-	for _, v := range command.Verbs() {
+func commandPage(verb string, verbs []grammar.Verb) (helpPage, bool) {
+	var usage string
+	var forms []grammar.Verb
+	for _, v := range append(grammar.Verbs(), verbs...) {
 		if first, _, _ := strings.Cut(v.Name, " "); first == verb {
-			usage, forms = usage+" "+v.Usage, append(forms, helpEntry{v.Usage, theme.Strong, v.Doc})
+			usage, forms = usage+" "+v.Usage, append(forms, v)
 		}
 	}
 	if usage == "" {
 		return helpPage{}, false
 	}
-	blocks := []helpBlock{{entries: forms, stacked: true}}
+	blocks := []helpBlock{verbBlock("", "", forms)}
 	if named := named(usage); len(named) > 0 {
 		blocks = append(blocks, helpBlock{head: "where", entries: named})
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -32,11 +33,19 @@ func recorded(tb testing.TB, name string) *replay.Timeline {
 	return l.Timeline()
 }
 
+// someVerbs stand for the cockpit's commands.
+var someVerbs = []grammar.Verb{{Name: "goto", Usage: "goto TIME", Doc: "go to a moment of the run", Read: func(r *grammar.Reader) grammar.Command {
+	command.ReadPlace(r)
+	return grammar.Step{Pos: r.At}
+}}}
+
 // promptOf returns a prompt for a run.
 func promptOf(t *replay.Timeline, text string, h *prompt.History) *Prompt {
 	return NewPrompt(text, PromptOptions{
-		Parser: command.ParserOf(t), History: h,
-		Scope: func() complete.Scope { return complete.Scope{Parser: command.ParserOf(t), View: t.View()} },
+		Parser: command.ParserOf(t, someVerbs...), History: h,
+		Scope: func() complete.Scope {
+			return complete.Scope{Parser: command.ParserOf(t, someVerbs...), View: t.View()}
+		},
 	})
 }
 

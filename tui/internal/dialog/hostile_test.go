@@ -6,10 +6,10 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"
@@ -33,8 +33,8 @@ func hostileDialogs(text string) []Dialog {
 	search := NewSearch("", func() string { return text })
 	search.Paste(text)
 	return []Dialog{
-		search, m, NewQuit(command.Save{File: text}, "This run is not saved."), NewText(text, text+"\n"+text), NewBreaks([]breaks.Break{b, b}), p, bad,
-		NewHelp(text, []keys.Map{{Name: text, Bindings: []keys.Binding{{Keys: []string{text}, Help: text}}}}),
+		search, m, NewQuit(debugger.SaveRequest{File: text}, "This run is not saved."), NewText(text, text+"\n"+text), NewBreaks([]breaks.Break{b, b}), p, bad,
+		NewHelp(text, someVerbs, []keys.Map{{Name: text, Bindings: []keys.Binding{{Keys: []string{text}, Help: text}}}}),
 	}
 }
 
@@ -81,7 +81,7 @@ func TestHostile(t *testing.T) {
 func BenchmarkDraw(b *testing.B) {
 	long := NewPrompt("note "+strings.Repeat("日 ", 15000), PromptOptions{})
 	for name, d := range map[string]Dialog{
-		"prompt": NewPrompt("run until ", PromptOptions{}), "prompt of 60 KB": long, "help": NewHelp("", someMaps()),
+		"prompt": NewPrompt("run until ", PromptOptions{}), "prompt of 60 KB": long, "help": NewHelp("", someVerbs, someMaps()),
 		"menu": someMenu(), "text of 1 MB": NewText("t", strings.Repeat("x", 1<<20)+strings.Repeat("\nline", 100000)),
 	} {
 		b.Run(name, func(b *testing.B) {

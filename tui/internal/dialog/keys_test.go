@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/tui/internal/command"
+	"raftscope/internal/debugger"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -47,11 +47,11 @@ func TestKeys(t *testing.T) {
 		{"menu: nothing to choose", NewMenu(Page{}), "down enter :", Result{}},
 		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
 
-		{"quit: save", NewQuit(command.Save{File: "a b.rsc"}, "This run is not saved."), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
-		{"quit: another name", NewQuit(command.Save{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
-		{"quit: discard", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "d", Result{true, pane.Quit{}}},
-		{"quit: stay", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "esc", closes},
-		{"quit: another key", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
+		{"quit: save", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
+		{"quit: another name", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
+		{"quit: discard", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "d", Result{true, pane.Quit{}}},
+		{"quit: stay", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "esc", closes},
+		{"quit: another key", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
 
 		{"prompt: enter alone", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{true, pane.Command{Line: "write leader set x 1"}}},
 		{"prompt: the line was changed", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
@@ -68,11 +68,11 @@ func TestKeys(t *testing.T) {
 		{"breaks: none to delete", NewBreaks(nil), "d", Result{}},
 		{"breaks: close", NewBreaks(nil), "B", closes},
 
-		{"help: close", NewHelp("", someMaps()), "?", closes},
-		{"help: a filter takes letters", NewHelp("", someMaps()), "/ q", Result{}},
-		{"help: escape ends the filter first", NewHelp("", someMaps()), "/ q enter esc", Result{}},
-		{"help: and then closes", NewHelp("", someMaps()), "/ q enter esc esc", closes},
-		{"help: escape while typing", NewHelp("", someMaps()), "/ q esc q", closes},
+		{"help: close", NewHelp("", someVerbs, someMaps()), "?", closes},
+		{"help: a filter takes letters", NewHelp("", someVerbs, someMaps()), "/ q", Result{}},
+		{"help: escape ends the filter first", NewHelp("", someVerbs, someMaps()), "/ q enter esc", Result{}},
+		{"help: and then closes", NewHelp("", someVerbs, someMaps()), "/ q enter esc esc", closes},
+		{"help: escape while typing", NewHelp("", someVerbs, someMaps()), "/ q esc q", closes},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := press(t, drawnAt(c.d, 80, 24), strings.Fields(c.keys)...); !reflect.DeepEqual(got, c.want) {
@@ -121,14 +121,14 @@ func TestClicks(t *testing.T) {
 			t.Error("a click above the menu does not close it")
 		}
 	}
-	h := NewHelp("", someMaps())
+	h := NewHelp("", someVerbs, someMaps())
 	h.Draw(screen.All())
 	line := strings.Split(screen.Plain(), "\n")[h.tabs[0].y]
 	h.Click(len([]rune(line[:strings.Index(line, "signs")])), h.tabs[0].y)
 	if got := h.pages[h.page].name; got != "signs" {
 		t.Errorf("a click on signs shows %s", got)
 	}
-	q := NewQuit(command.Save{File: "a.rsc"}, "This run is not saved.")
+	q := NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved.")
 	q.Draw(screen.All())
 	for y, line := range strings.Split(screen.Plain(), "\n") {
 		if strings.Contains(line, "quit without saving") {
@@ -146,7 +146,7 @@ func TestClicks(t *testing.T) {
 }
 
 func TestKeyMaps(t *testing.T) {
-	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(command.Save{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", nil), NewPrompt("", PromptOptions{})} {
+	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(debugger.SaveRequest{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", someVerbs, nil), NewPrompt("", PromptOptions{})} {
 		for _, b := range d.Keys().Bindings {
 			if b.Help == "" || len(b.Keys) == 0 || b.Verb == "" {
 				t.Errorf("%s: %+v", d.Keys().Name, b)

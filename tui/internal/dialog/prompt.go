@@ -2,10 +2,10 @@ package dialog
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/complete"
@@ -16,7 +16,7 @@ import (
 
 // PromptOptions configure a prompt.
 type PromptOptions struct {
-	Parser  command.Parser        // checks lines before they are accepted
+	Parser  grammar.Parser        // checks lines before they are accepted
 	Scope   func() complete.Scope // what completion can offer; nil for only the words of the language
 	History *prompt.History       // may be nil
 
@@ -68,7 +68,7 @@ const (
 
 // promptKeys are the keys of the prompt. right has two meanings: at the end of the line it
 // takes a candidate, elsewhere it moves the cursor.
-var promptKeys = keys.Map{Name: "prompt", Bindings: slices.Concat([]keys.Binding{
+var promptKeys = keys.Map{Name: "prompt", Bindings: []keys.Binding{
 	{Verb: promptAccept, Keys: []string{"enter", "ctrl+j"}, Short: "run", Help: "run the line. If it has an error, you can fix it"},
 	{Verb: promptNext, Keys: []string{"tab"}, Short: "complete", Help: "insert the next word of the list, or the word that an error suggests"},
 	{Verb: promptPrevious, Keys: []string{"shift+tab"}, Help: "insert the previous word of the list"},
@@ -78,7 +78,7 @@ var promptKeys = keys.Map{Name: "prompt", Bindings: slices.Concat([]keys.Binding
 	{Verb: promptNewer, Keys: []string{"ctrl+n"}, Help: "back to newer lines"},
 	{Verb: promptClose, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "close", Help: "close without doing anything"},
 	{Verb: promptTake, Keys: []string{"right"}, Help: "at the end of the line: insert the selected word of the list, or the first one"},
-}, lineKeys.Bindings)}
+}}
 
 // NewPrompt returns a prompt that already contains a text.
 func NewPrompt(text string, o PromptOptions) *Prompt {
@@ -179,7 +179,7 @@ func (p *Prompt) complete() {
 	}
 	p.found = complete.Complete(p.line.Text(), p.line.Cursor(), scope)
 	p.wrong = nil
-	if _, ok := p.place(); p.found.Err != nil && !ok {
+	if line := p.line.Text(); p.found.Err != nil && command.WithoutNumberSign(line) == line {
 		p.wrong = newProblem(p.line.Text(), p.found.Err)
 	}
 	p.fresh = true
@@ -267,11 +267,8 @@ func (p *Prompt) take() bool {
 // accept closes the prompt and runs its line. If the line has an error, the prompt stays
 // open.
 func (p *Prompt) accept() Result {
-	text := p.line.Text() + p.o.Rest
-	if place, ok := p.place(); ok {
-		text = command.GoTo{Place: place}.String()
-	}
-	all, err := p.o.Parser.Line(text)
+	text := command.WithoutNumberSign(p.line.Text() + p.o.Rest)
+	all, err := p.o.Parser.Line(1, text)
 	if err != nil {
 		p.failed = newProblem(p.line.Text(), err)
 		p.taken = nil
@@ -285,17 +282,6 @@ func (p *Prompt) accept() Result {
 		p.o.History.Add(text)
 	}
 	return Result{Close: true, Action: pane.Command{Line: text}}
-}
-
-// place parses the line as a place to go to. Here #412 is an event. In other commands, #
-// starts a comment.
-func (p *Prompt) place() (command.Place, bool) {
-	rest, ok := strings.CutPrefix(strings.TrimSpace(p.line.Text()), "goto ")
-	if !ok || !strings.HasPrefix(strings.TrimSpace(rest), "#") {
-		return command.Place{}, false
-	}
-	place, err := command.ParsePlace(rest)
-	return place, err == nil
 }
 
 // Paste implements Dialog. It joins several lines into one, with separators.

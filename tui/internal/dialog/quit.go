@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/save"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -14,8 +14,9 @@ import (
 
 // Quit asks whether to save the run before quitting.
 type Quit struct {
+	keysOnly
 	about string // why it asks
-	save  command.Save
+	save  debugger.SaveRequest
 	back  bool      // it returns to the files instead of quitting
 	area  grid.Rect // of the choices when they were last drawn
 }
@@ -29,7 +30,7 @@ var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
 }}
 
 // NewQuit returns the question. c is what it suggests, and about says why.
-func NewQuit(c command.Save, about string) *Quit { return &Quit{about: about, save: c} }
+func NewQuit(c debugger.SaveRequest, about string) *Quit { return &Quit{about: about, save: c} }
 
 // Returning makes the question say that the files come next.
 func (d *Quit) Returning() *Quit {
@@ -52,9 +53,6 @@ func (d *Quit) Key(key, _ string) Result {
 	return Result{}
 }
 
-// Paste implements Dialog; nothing can be typed here.
-func (d *Quit) Paste(string) Result { return Result{} }
-
 // Click implements Dialog.
 func (d *Quit) Click(x, y int) Result {
 	if !d.area.Contains(x, y) {
@@ -62,9 +60,6 @@ func (d *Quit) Click(x, y int) Result {
 	}
 	return d.Key(quitKeys.Bindings[y-d.area.Y].Keys[0], "")
 }
-
-// Wheel implements Dialog.
-func (d *Quit) Wheel(int) Result { return Result{} }
 
 // Keys implements Dialog.
 func (d *Quit) Keys() *keys.Map {

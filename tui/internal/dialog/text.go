@@ -15,35 +15,28 @@ import (
 
 // Text shows a long text. You can scroll, filter and copy it.
 type Text struct {
+	scroll
 	title string
 	about string // follows the title
 	line  string // a text of one line that is broken to fit the screen; may be empty
 	all   []string
 	lines []string // those that the filter leaves
 	width int      // of the longest line
-	top   int
 	left  int
-	shown int  // visible lines when it was last drawn
-	cut   bool // some of the text did not fit then
+	cut   bool // some of the text did not fit when it was last drawn
 
 	filter prompt.Line
 	typing bool // keys go to the filter
 }
 
 // textKeys are the keys of Text.
-var textKeys = keys.Map{Name: "text", Bindings: []keys.Binding{
-	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
-	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down. At the end, space closes"},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
+var textKeys = keys.Map{Name: "text", Bindings: slices.Concat(scrollKeys, []keys.Binding{
 	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Help: "to the right"},
 	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "to the left"},
-	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
-	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
 	{Verb: "filter", Keys: []string{"/"}, Short: "filter", Help: "show only the first line and those that contain a text"},
 	{Verb: "copy", Keys: []string{"y"}, Short: "copy", Help: "copy the whole text"},
 	{Verb: "close", Keys: []string{"esc", "q", "enter", "ctrl+c"}, Short: "close", Help: "close"},
-}}
+})}
 
 // longTextKeys are the keys of a Text that does not fit.
 var longTextKeys = keys.Map{Name: textKeys.Name, Bindings: slices.Concat(
@@ -77,26 +70,18 @@ func (d *Text) Key(key, text string) Result {
 		d.editFilter(key, text)
 		return Result{}
 	}
-	switch textKeys.Verb(key) {
-	case pane.Down:
-		d.top++
-	case pane.Up:
-		d.top--
-	case pane.PageDown:
-		if key == "space" && d.shown > 0 && d.top+d.shown >= len(d.lines) {
-			return Result{Close: true}
-		}
-		d.top += max(1, d.shown-1)
-	case pane.PageUp:
-		d.top -= max(1, d.shown-1)
+	if atEnd := d.shown > 0 && d.top+d.shown >= len(d.lines); atEnd && key == "space" {
+		return Result{Close: true}
+	}
+	v := textKeys.Verb(key)
+	d.move(v)
+	switch v {
 	case pane.Unfold:
 		d.left += sideways
 	case pane.Fold:
 		d.left -= sideways
 	case pane.Top:
-		d.top, d.left = 0, 0
-	case pane.Bottom:
-		d.top = len(d.lines)
+		d.left = 0
 	case "filter":
 		d.typing = d.line == ""
 	case "copy":
@@ -145,12 +130,6 @@ func (d *Text) editFilter(key, text string) {
 // Click implements Dialog.
 func (d *Text) Click(int, int) Result { return Result{} }
 
-// Wheel implements Dialog.
-func (d *Text) Wheel(lines int) Result {
-	d.top += lines
-	return Result{}
-}
-
 // Keys implements Dialog.
 func (d *Text) Keys() *keys.Map {
 	if d.typing {
@@ -176,8 +155,8 @@ func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	}
 	in, area := band(c, d.title, about, max(len(d.lines), len(d.all)))
 	w := area.W - indent
-	d.shown, d.cut = area.H, len(d.lines) > area.H || d.width > w
-	d.top = max(0, min(d.top, len(d.lines)-area.H))
+	d.cut = len(d.lines) > area.H || d.width > w
+	d.fit(len(d.lines), area.H)
 	d.left = max(0, min(d.left, d.width-w))
 	for i := range min(area.H, len(d.lines)-d.top) {
 		in.Cut(indent, i, w, theme.Ink, skip(d.lines[d.top+i], d.left))

@@ -1,4 +1,4 @@
-package command
+package tui
 
 import (
 	"fmt"
@@ -15,7 +15,7 @@ import (
 )
 
 // habitsFile has typed lines. Below each one, indented, is what it means or why it is refused.
-const habitsFile = "testdata/habits.txt"
+const habitsFile = "internal/command/testdata/habits.txt"
 
 func habits(t testing.TB) (lines []string) {
 	text, err := os.ReadFile(habitsFile)
@@ -30,15 +30,19 @@ func habits(t testing.TB) (lines []string) {
 	return lines
 }
 
-var threeNodes = Parser{Nodes: []string{"n1", "n2", "n3"}, Kinds: grammar.Kinds(), App: new("")}
+func threeNodes() grammar.Parser {
+	p := promptParser()
+	p.Nodes, p.App = []string{"n1", "n2", "n3"}, new("")
+	return p
+}
 
 // standardForm reads a line while n2 leads.
-func standardForm(line string) (all []Command, err error) {
+func standardForm(line string) (all []grammar.Command, err error) {
 	var state grammar.State
-	for _, name := range threeNodes.Nodes {
+	for _, name := range threeNodes().Nodes {
 		state.All = append(state.All, grammar.Node{Name: name, Up: true, Leads: name == "n2", Suffrage: grammar.VoterWord})
 	}
-	typed, err := threeNodes.Line(line)
+	typed, err := threeNodes().Line(1, line)
 	for _, c := range typed {
 		standard, err := state.Resolve(c)
 		if err != nil {
@@ -70,7 +74,7 @@ func FuzzHabits(f *testing.F) {
 }
 
 func checkHabit(t *testing.T, line string) {
-	threeNodes.Complete(line)
+	threeNodes().Complete(line)
 	all, err := standardForm(line)
 	if err != nil && (len(err.Error()) > 2000 || words.CheckLine(1, err.Error()) != nil) {
 		t.Errorf("not one clear line: %q", err)

@@ -1,0 +1,54 @@
+package dialog
+
+import (
+	"math"
+
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// scrollKeys move through the lines of a dialog that has no cursor.
+var scrollKeys = []keys.Binding{
+	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
+	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
+	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down"},
+	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
+	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
+	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+}
+
+// scroll is the visible part of such lines.
+type scroll struct {
+	top   int // it can be out of range until the next fit
+	shown int // lines that had room at the last fit
+}
+
+// move scrolls if the verb is one of scrollKeys.
+func (s *scroll) move(v keys.Verb) {
+	switch v {
+	case pane.Down:
+		s.top++
+	case pane.Up:
+		s.top--
+	case pane.PageDown:
+		s.top += max(1, s.shown-1)
+	case pane.PageUp:
+		s.top -= max(1, s.shown-1)
+	case pane.Top:
+		s.top = 0
+	case pane.Bottom:
+		s.top = math.MaxInt32
+	}
+}
+
+// Wheel implements Dialog.
+func (s *scroll) Wheel(lines int) Result {
+	s.top += lines
+	return Result{}
+}
+
+// fit is called before drawing, with the number of lines and how many of them have room.
+func (s *scroll) fit(length, shown int) {
+	s.shown = shown
+	s.top = max(0, min(s.top, length-shown))
+}

@@ -1,0 +1,153 @@
+package tui
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/tui/internal/command"
+)
+
+// verb is a row of the table of commands: all that the parser, completion, the help and the cockpit know about it.
+type verb struct {
+	name      string
+	args      string // the rest of its usage
+	help      string
+	is        traits
+	notOnWall error // why it never works on the wall clock, or nil
+	do        action
+
+	// alias replaces do if the verb is short for other commands. It reads the arguments, and returns the command that they mean.
+	alias func(*grammar.Reader) grammar.Command
+}
+
+// sequel runs the rest of a line. A handler calls it when its command has succeeded, which can be much later.
+type sequel = func() tea.Cmd
+
+// action is the reader of a verb's arguments, and their handler. at is the moment that the command is about.
+type action struct {
+	read func(*grammar.Reader) any
+	run  func(m *Model, args any, at replay.View, then sequel) tea.Cmd
+}
+
+// takes is the action of a verb with arguments.
+func takes[T any](read func(*grammar.Reader) T, run func(*Model, T, sequel) tea.Cmd) action {
+	return action{
+		read: func(r *grammar.Reader) any { return read(r) },
+		run:  func(m *Model, args any, _ replay.View, then sequel) tea.Cmd { return run(m, args.(T), then) },
+	}
+}
+
+// sets is takes for a handler that ends at once, and cannot fail.
+func sets[T any](read func(*grammar.Reader) T, set func(*Model, T)) action {
+	return takes(read, func(m *Model, args T, then sequel) tea.Cmd {
+		set(m, args)
+		return then()
+	})
+}
+
+// bare is the action of a verb without arguments.
+func bare(run func(*Model, sequel) tea.Cmd) action {
+	return action{run: func(m *Model, _ any, _ replay.View, then sequel) tea.Cmd { return run(m, then) }}
+}
+
+// final is bare for a command that ends its line.
+func final(do handler) action {
+	return bare(func(m *Model, _ sequel) tea.Cmd { return do(m) })
+}
+
+// answers is the action for a command of the language that the cluster never gets.
+func answers[T grammar.Command](run func(*Model, T, replay.View, sequel) tea.Cmd) action {
+	return action{run: func(m *Model, c any, at replay.View, then sequel) tea.Cmd { return run(m, c.(T), at, then) }}
+}
+
+// call is a verb with its arguments. It implements grammar.Command.
+type call struct {
+	grammar.Pos
+	*verb
+	text string
+	with any // what the verb has read, or a command of the language
+}
+
+func (c call) String() string { return c.text }
+
+// callOf returns any standard command as a call.
+func callOf(c grammar.Command) call {
+	if own, ok := c.(call); ok {
+		return own
+	}
+	text := c.String()
+	row := *languageVerbs.named(firstWord(text))
+	row.notOnWall = grammar.NotOnWallClock(c) // it can depend on the arguments
+	return call{c.Position(), &row, text, c}
+}
+
+func (v *verb) read(r *grammar.Reader) grammar.Command {
+	if v.alias != nil {
+		return v.alias(r)
+	}
+	c := call{Pos: r.At, verb: v, text: command.Text(v.name, *r.Cursor)}
+	if v.do.read != nil {
+		c.with = v.do.read(r)
+	}
+	return c
+}
+
+func (v *verb) has(some traits) bool { return v.is&some != 0 }
+
+// refusal says why the verb does not work in a branch, or returns nil. now means that it is for the present.
+func (v *verb) refusal(b *debugger.Branch, now bool) error {
+	switch {
+	case b.Run.Derived() && v.has(usesCluster):
+		return debugger.ErrDerived
+	case !b.OnWallClock(), v.has(stopsClock) && !now:
+		return nil
+	}
+	return v.notOnWall
+}
+
+// hiddenVerbs returns a function that reports whether completion leaves a verb out, because it does not work now.
+func hiddenVerbs(m *Model) func(name string) bool {
+	rows, lacking := append(m.display.files.verbs(), languageVerbs...), unlisted
+	if m.src.Lesson == nil {
+		lacking |= needsPages
+	}
+	if m.dbg.CanAct() != nil {
+		lacking |= acts
+	}
+	return func(name string) bool {
+		v := rows.named(name)
+		return v.has(lacking) || v.refusal(m.Branch, true) != nil
+	}
+}
+
+// verbTable is a table of commands.
+type verbTable []*verb
+
+// named returns the first row with a name. A verb of the language that has no row is for the cluster.
+func (t verbTable) named(name string) *verb {
+	for _, v := range t {
+		if v.name == name {
+			return v
+		}
+	}
+	v := &verb{name: name, is: usesCluster}
+	switch class := grammar.ClassOf(name); {
+	case class == grammar.BreakpointClass:
+		v.notOnWall = grammar.NotOnWallClock(grammar.Break{})
+	case !class.Passive():
+		v.is |= acts
+	}
+	return v
+}
+
+// syntax returns the table for the parser and the help.
+func (t verbTable) syntax() (all []grammar.Verb) {
+	for _, v := range t {
+		all = append(all, grammar.Verb{Name: v.name, Usage: strings.TrimSpace(v.name + " " + v.args), Doc: v.help, Read: v.read})
+	}
+	return all
+}

@@ -1,0 +1,174 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/grammar"
+	"raftscope/internal/window"
+	"raftscope/internal/window/keyframe"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/pane"
+)
+
+func readField(r *grammar.Reader) target {
+	return target{node: r.Node(), field: replay.Field(r.Field())}
+}
+
+func readTopic(r *grammar.Reader) string { return command.ReadTopic(r, cockpitVerbs().syntax()) }
+
+func readList(r *grammar.Reader) grammar.Command {
+	return call{r.At, lookVerbs.named("view"), "view source", int(viewSource)}
+}
+
+func readBacktrace(r *grammar.Reader) grammar.Command {
+	if command.Ends(r) {
+		return readList(r)
+	}
+	return grammar.Print{Pos: r.At, What: grammar.PrintStack, Machine: r.Machine()}
+}
+
+func findCommand(m *Model, what replay.Filter, then sequel) tea.Cmd {
+	return m.find(m.hits.next(m.scene.View, what, 1), then)
+}
+
+func runBackCommand(m *Model, until cond.Cond, then sequel) tea.Cmd {
+	return m.travel(m.cursor().Rewind(until), then)
+}
+
+func changedCommand(m *Model, field target, then sequel) tea.Cmd {
+	if !m.goToChange(field) {
+		return nil
+	}
+	return m.whenLoaded(then)
+}
+
+func undoCommand(m *Model, c grammar.Command, then sequel) tea.Cmd {
+	return m.undo(c.(grammar.Undo).N, then)
+}
+
+func branchesCommand(m *Model, then sequel) tea.Cmd {
+	m.listBranches()
+	return then()
+}
+
+func diffCommand(m *Model, number int, then sequel) tea.Cmd {
+	return m.compare(func() (debugger.Comparison, error) { return m.dbg.Compare(number) }, then)
+}
+
+// onMachine is the action that shows a machine. If that is born later, it goes to when the machine had ended.
+func onMachine(show func(*Model, sm.ID)) action {
+	return takes((*grammar.Reader).Machine, func(m *Model, which cond.Ref, then sequel) tea.Cmd {
+		w := m.scene.View.Find(which)
+		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.dbg.Window.Part)
+		if m.Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
+			m.take(m.cursor().ToMachine(which, func(id sm.ID) { show(m, id) }))
+			return then()
+		}
+		if !w.Known() {
+			if w = m.Run.View().Find(which); !w.Known() {
+				m.message.fail(debugger.NoMachine(which))
+				return nil
+			}
+			m.jump(debugger.Ended(m.Run, w.Machine))
+			m.look()
+		}
+		show(m, w.ID())
+		return then()
+	})
+}
+
+func selectMachine(m *Model, id sm.ID) {
+	m.scene.Choose(pane.Select{Machine: id})
+	m.display.showSelected()
+}
+
+func zoomCommand(m *Model, then sequel) tea.Cmd {
+	m.display.zoom = !m.display.zoom
+	return then()
+}
+
+func paceCommand(m *Model, speed command.Pace) {
+	m.pace.set(speed)
+	m.message.say("pace: " + m.pace.about())
+}
+
+func themeCommand(m *Model, name command.Theme) {
+	m.display.chooseTheme(string(name))
+	m.settings.keep("theme " + string(name))
+}
+
+func recoverCommand(m *Model, keep []string) {
+	m.show(viewLogs)
+	m.display.files.view.Recover(keep)
+}
+
+func saveCommand(m *Model, c debugger.SaveRequest, then sequel) tea.Cmd {
+	story := verb{is: usesCluster, notOnWall: errWallOnce} // a scenario must be able to repeat the run
+	if c.IsStory() && m.message.fail(story.refusal(m.Branch, true)) {
+		return nil
+	}
+	return m.save(c, then)
+}
+
+func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ sequel) tea.Cmd {
+	m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.dbg.CanFork(m.End()) == nil)))
+	return nil
+}
+
+func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) tea.Cmd {
+	return m.print(c, at, func(text string) tea.Cmd {
+		m.display.dialogs.showText(c.String(), text)
+		return then()
+	})
+}
+
+func bookmarkCommand(m *Model, c grammar.Note, at replay.View, then sequel) tea.Cmd {
+	note, err := m.dbg.AddNote(c.Text, at)
+	if m.message.fail(err) {
+		return nil
+	}
+	m.message.say("noted at " + note.Clock(m.Run) + ". ( and ) go from note to note, and :notes lists them")
+	return then()
+}
+
+// expectCommand says whether a condition holds. If so, it becomes a mark.
+func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) tea.Cmd {
+	var holds bool
+	var saw string
+	check := func(ctx context.Context) error {
+		with, err := window.ForCondition(ctx, at, window.NamedIn(c.Cond)...)
+		if err == nil {
+			holds, saw, err = history.Expect(ctx, with, c.Cond)
+		}
+		return err
+	}
+	b := m.branch
+	answer := func() tea.Cmd {
+		if !holds {
+			m.message.fail(fmt.Errorf("%s: no, %s", c, saw))
+			return nil
+		}
+		if !b.Run.WallClock() { // else no scenario can keep it
+			b.Expect(c.Cond, at)
+			saw += ". :save story.txt keeps this"
+		}
+		m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
+		return then()
+	}
+	switch {
+	case m.Whole().Long(): // it may have to read all of the run
+		return m.await(check, answer)
+	case m.message.fail(check(m.ctx)):
+		return nil
+	}
+	return answer()
+}

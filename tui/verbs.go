@@ -1,0 +1,151 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay/cond/words"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/walk"
+)
+
+// The commands of the prompt. Synonyms like "q" or "go back to" are in package habit, which also reads them in a sentence.
+var (
+	timeVerbs, lookVerbs, otherVerbs verbTable
+
+	// languageVerbs has rows for those commands of scenarios that are special in the cockpit. The grammar reads and explains them.
+	languageVerbs verbTable
+)
+
+// cockpitVerbs returns the cockpit's own commands, the most useful ones first.
+func cockpitVerbs() verbTable { return slices.Concat(timeVerbs, lookVerbs, otherVerbs) }
+
+// The tables are set by init, because one of their commands opens the help, which lists them.
+func init() {
+	timeVerbs = verbTable{
+		{name: "goto", args: "TIME | +TIME | -TIME | event N | home | end", is: moves,
+			do:   takes(command.ReadPlace, gotoCommand),
+			help: "go to a moment of the run"},
+		{name: "find", args: "CONDITION | TEXT", is: moves,
+			do:   takes(command.ReadSearch, findCommand),
+			help: "go to the next operation or event that matches a condition or a text"},
+		{name: grammar.RunBackVerb, args: "until CONDITION", is: moves | usesCluster,
+			do:   takes(command.ReadUntil, runBackCommand),
+			help: "go back to when a condition last became true"},
+		{name: "changed", args: "NODE role | term | vote | leader | last | commit | applied | snapshot", is: moves | usesCluster,
+			do:   takes(readField, changedCommand),
+			help: "go back to the last change of a node's field. The key < goes to the change before that"},
+		{name: "filter", args: "[CONDITION | TEXT]",
+			do:   sets(command.ReadFilter, (*Model).setFilter),
+			help: "show only operations and events that match a condition or a text. Without one, show all"},
+		{name: "undo", args: "[N]", is: moves | usesCluster, notOnWall: errWallUndo,
+			do:   takes(grammar.ReadUndo, undoCommand),
+			help: "go back to before the last command that changed the cluster, or the last N. What followed stays as a branch"},
+		{name: "redo", is: moves | usesCluster, notOnWall: errWallUndo,
+			do:   bare((*Model).redo),
+			help: "repeat what was undone"},
+		{name: "branches", notOnWall: errWallUndo,
+			do:   bare(branchesCommand),
+			help: "list the branches"},
+		{name: "branch", args: "N [drop]", is: moves | usesCluster, notOnWall: errWallUndo,
+			do:   takes(command.ReadBranch, branchCommand),
+			help: "go to a branch, or drop it"},
+		{name: "diff", args: "[N]", is: inBackground | usesCluster, notOnWall: errWallUndo,
+			do:   takes(command.ReadDiff, diffCommand),
+			help: "compare this branch with its parent, or with branch N"},
+		{name: grammar.WithVerb, args: "NAME=VALUE ...", is: moves | usesCluster, notOnWall: errWallOnce,
+			do:   takes((*grammar.Reader).ClusterOptions, (*Model).with),
+			help: "repeat this run with other options of the cluster, as a new branch, and compare the two"},
+		{name: "notes", args: "[N [delete | edit TEXT]]", is: moves,
+			do:   takes(command.ReadNotes, notesCommand),
+			help: "list the notes, or go to one, delete it or edit it"},
+	}
+}
+
+func init() {
+	lookVerbs = verbTable{
+		{name: "view", args: "N | tree | logs | messages | time | events | source",
+			do:   sets(command.ReadView, func(m *Model, number int) { m.show(view(number)) }),
+			help: "show another view"},
+		{name: "list",
+			alias: readList,
+			help:  "show the source of what is selected"},
+		{name: "bt", args: "[OPERATION]",
+			alias: readBacktrace,
+			help:  "show the stack of what is selected, or print an operation's"},
+		{name: "goroutines", args: "[NODE]", is: usesCluster,
+			alias: command.ReadGoroutines,
+			help:  "print the goroutines of a node, or of the leader"},
+		{name: "root", args: "OPERATION",
+			do:   onMachine((*Model).openSubject),
+			help: "make an operation the subject"},
+		{name: "select", args: "OPERATION",
+			do:   onMachine(selectMachine),
+			help: "select an operation"},
+		{name: "zoom",
+			do:   bare(zoomCommand),
+			help: "show only the subject, or everything again"},
+		{name: "pace", args: "N | FACTORx | max",
+			do:   sets(command.ReadPace, paceCommand),
+			help: "run at N steps per second, or at a factor of real time, like 1x or 0.01x"},
+		{name: "theme", args: "auto | dark | light | none", is: needsNoRun,
+			do:   sets(command.ReadTheme, themeCommand),
+			help: "change the colors"},
+		{name: "labels", args: "words | names",
+			do:   sets(command.ReadLabels, func(m *Model, names command.Names) { m.showNames(bool(names)) }),
+			help: "how the tree names operations: in words, or like append#94"},
+	}
+}
+
+func init() {
+	otherVerbs = verbTable{
+		{name: "draw", args: "[FILE] [tree | messages | logs] [force]", is: inBackground,
+			do:   takes(command.ReadDrawing, drawCommand),
+			help: "draw the current view, or another one, as SVG or PNG. In views without a picture, draw the tree. force replaces an existing file"},
+		{name: "save", args: "FILE [all] [force]", is: inBackground,
+			do:   takes(command.ReadSave, saveCommand),
+			help: "save the run with its branches, notes and breakpoints, or this branch as a scenario if FILE ends in .txt. all gives each branch its own file. force replaces an existing file"},
+		{name: "share", is: inBackground | usesCluster, notOnWall: errWallOnce,
+			do:   bare(shareCommand),
+			help: "show and copy one line that opens this moment on another computer"},
+		{name: "debug", is: inBackground | usesCluster, notOnWall: errWallOnce,
+			do:   bare(debugCommand),
+			help: "open Delve at the line of raft that last moved the selected operation"},
+		{name: "again", is: needsPages | usesCluster,
+			do:   final((*Model).again),
+			help: "in a scenario or a lesson: start the page again"},
+		{name: "solution", is: needsPages | usesCluster,
+			do:   final(with((*Model).solve, walk.SolveStepwise)),
+			help: "in a lesson: run the solution of the task, command by command"},
+		{name: "help", args: "[KEYS | COMMAND]", is: needsNoRun,
+			do:   sets(readTopic, func(m *Model, about string) { m.help(cmp.Or(about, dialog.CommandsPage)) }),
+			help: "explain the keys, or a command"},
+		{name: "quit", is: needsNoRun,
+			do:   final((*Model).quit),
+			help: "quit"},
+	}
+	languageVerbs = verbTable{
+		{name: "cluster", is: unlisted | usesCluster, do: answers(clusterCommand)},
+		{name: "print", is: inBackground | usesCluster, do: answers(printCommand)},
+		{name: "expect", is: inBackground | usesCluster, do: answers(expectCommand)},
+		{name: "truncate", is: acts | usesCluster, notOnWall: grammar.NotOnWallClock(grammar.Truncate{})},
+		{name: "disk-queue", is: acts | usesCluster, notOnWall: grammar.NotOnWallClock(grammar.DiskQueue{})},
+
+		// These also work on server logs. Conditions like "leader" are about the whole cluster, so they would never hold there.
+		{name: "step", is: stopsClock, notOnWall: grammar.NotOnWallClock(grammar.Step{})},
+		{name: "advance"},
+		{name: "note"},
+	}
+}
+
+// bookmarkVerb is the command note at the prompt. In a scenario, that command is an event.
+var bookmarkVerb = &verb{do: answers(bookmarkCommand)}
+
+// recoverVerb is the command recover for the files of some servers. It replaces that of the language.
+func recoverVerb(servers []words.Choice) *verb {
+	return &verb{name: "recover", args: "[SERVER...]", is: needsNoRun,
+		do:   sets(func(r *grammar.Reader) []string { return command.ReadServers(r, servers) }, recoverCommand),
+		help: "show what a recovery from a lost quorum does if you keep these servers"}
+}
