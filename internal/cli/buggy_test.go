@@ -25,8 +25,8 @@ func buggy(ctx context.Context, src tui.Source, o tui.Options) error {
 
 type buggyProcess struct {
 	debugger.Process
-	where    string
-	panicked atomic.Bool
+	where string
+	armed atomic.Bool
 }
 
 func (p *buggyProcess) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
@@ -40,10 +40,13 @@ func (p *buggyProcess) Do(ctx context.Context, cmd grammar.Command) debugger.Rep
 	panic("a bug")
 }
 
-// Now panics in the update that switches to this branch. A note from the same line is not kept yet then.
+// Now panics in the update that switches to this branch: after the whole line has run, and before its work is kept.
 func (p *buggyProcess) Now() sm.Time {
-	switches := bytes.Contains(debug.Stack(), []byte("(*Debugger).Switch"))
-	if p.where == "update" && switches && !p.panicked.Swap(true) {
+	within := func(method string) bool { return bytes.Contains(debug.Stack(), []byte(method)) }
+	if p.where == "update" && within("(*Debugger).Switch") {
+		p.armed.Store(true)
+	}
+	if !within("(*Model).onKey") && p.armed.Swap(false) {
 		panic("a bug")
 	}
 	return p.Process.Now()

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -22,13 +23,13 @@ func TestNoWorkIsLost(t *testing.T) {
 	tuitest.Run(t, "testdata/lostwork/*.txtar", stories(t))
 }
 
-// panicStory makes two branches and a note, and then causes a panic. exit also checks the terminal.
+// panicStory makes two branches and a note, and then presses the keys that cause a panic. exit also checks the terminal.
 const panicStory = `size 300x36
 start buggy --seed 7
 await 'w write'
 keys : 'crash n1 ; undo ; crash n2' enter
 await 'n2 ✗ crashed'
-keys : 'note last words ; branch 1 ; heal' enter
+keys : 'branch 1 ; note last words' %s
 exit 2
 await 'raftscope: crashed (panic: a bug)'
 await 'The run is kept. To continue it, type: raftscope resume'
@@ -48,11 +49,12 @@ func TestPanicKeepsTheNewestWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, where := range []string{"update", "command", "goroutine"} {
+	const heal = "enter : 'heal' enter"
+	for where, keys := range map[string]string{"update": "enter", "command": heal, "goroutine": heal} {
 		t.Run(where, func(t *testing.T) {
 			t.Parallel()
 			story := filepath.Join(t.TempDir(), "panic.txtar")
-			if err := os.WriteFile(story, []byte(panicStory), 0o600); err != nil {
+			if err := os.WriteFile(story, fmt.Appendf(nil, panicStory, keys), 0o600); err != nil {
 				t.Fatal(err)
 			}
 			o := stories(t)
