@@ -3,6 +3,8 @@ package tui
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/save"
 )
 
 // plain returns the cockpit that raftscope opens without arguments.
@@ -80,4 +82,11 @@ func TestPlayingAPageCountsNoHits(t *testing.T) {
 			t.Errorf("%q: the breakpoints are %+v:\n%s", option, all, c.screen())
 		}
 	}
+}
+
+// A file that is made from a shared line has notes, but its breakpoints are only among its commands.
+func TestBreakpointsOfAFileWithoutAList(t *testing.T) {
+	t.Parallel()
+	src := liveSource(t, "cluster seed=7", "run until leader", "break kind:truncate")
+	newCockpit(t, returningTo(save.InvestigationOf(src.Timeline.View()), src), 120, 36).keys("B").matches(`1 .*kind:truncate`)
 }

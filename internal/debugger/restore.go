@@ -111,7 +111,8 @@ func (d *Debugger) Restore() (done bool, err error) {
 	}
 	d.restoring = nil
 	lists := [][]breaks.State{saved.Main().Breaks}
-	if hadNoCluster := len(saved.Branches) == 0 || saved.Main().Recording; hadNoCluster { // the list lacks what its commands have set
+	// Only a debugger stores a view and the list. If it had no cluster, its list lacks what the run's commands have set.
+	if listIsComplete := saved.View > 0 && !saved.Main().Recording; !listIsComplete {
 		lists = append(lists, d.Current.Report.Breaks)
 	}
 	for _, s := range saved.Branches {
