@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/printout"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
@@ -27,7 +28,7 @@ var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, 
 // print runs a print command for a moment in the background, and then calls then with its output.
 func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea.Cmd) tea.Cmd {
 	var out strings.Builder
-	p := printout.Printer{View: v, Target: m.src.Target, Breaks: m.dbg.Breakpoints.States(), Rules: m.Report.Rules}
+	p := printout.Printer{Target: m.src.Target, Breaks: m.dbg.Breakpoints.States(), Rules: m.Report.Rules}
 	isPast := m.IsRecording() || v.Events() != m.Run.Events()
 	switch dead := m.Report.Dead; {
 	case printout.NeedsTarget(c) && p.Target == nil:
@@ -38,9 +39,12 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 	case c.What == grammar.PrintLog && !isPast && dead != nil: // no event contains its stack
 		fmt.Fprintf(&out, "the cluster's process died: %s\n%s\nbefore that:\n", dead.Reason, dead.Stacks)
 	}
-	work := func(ctx context.Context) error {
+	work := func(ctx context.Context) (err error) {
 		if c.What == grammar.PrintEvents || c.What == grammar.PrintLog {
 			return printNewest(&out, v, c)
+		}
+		if p.View, _, err = window.With(ctx, v, printout.Machines(c)...); err != nil {
+			return err
 		}
 		return p.Print(ctx, &out, c)
 	}

@@ -18,7 +18,6 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/window"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -30,7 +29,7 @@ const logsWidth = 120
 
 // Printer has a moment, and what its events do not say. Printing changes nothing, so it can run in the background.
 type Printer struct {
-	View   replay.View   // required
+	View   replay.View   // required; it must have the Machines of a command
 	Target source.Target // required if a command NeedsTarget
 	Digest *sm.Digest    // of the events of View; nil: read them all
 	Breaks []breaks.State
@@ -51,6 +50,15 @@ func NeedsTarget(c grammar.Print) bool {
 	return c.What == grammar.PrintGoroutines || c.What == grammar.PrintStack || c.What == grammar.PrintRaft
 }
 
+// Machines returns the machines that a command is about. Of a long run, the caller must load them first.
+func Machines(c grammar.Print) []cond.Ref {
+	switch c.What {
+	case grammar.PrintTree, grammar.PrintMachine, grammar.PrintStack:
+		return []cond.Ref{c.Machine}
+	}
+	return nil
+}
+
 // Print writes the output of a command. What grows with the run is written as it comes, and the rest only if it is complete.
 func (p Printer) Print(ctx context.Context, w io.Writer, c grammar.Print) error {
 	switch c.What {
@@ -60,16 +68,6 @@ func (p Printer) Print(ctx context.Context, w io.Writer, c grammar.Print) error 
 		return history.PrintRun(ctx, w, p.View, c.Options.JSON)
 	case grammar.PrintEvents, grammar.PrintLog:
 		return parts.Scan(ctx, p.View, func(part parts.Part) error { return Events(w, part.View, part.From, c) })
-	case grammar.PrintTree, grammar.PrintMachine, grammar.PrintStack:
-		withMachine, whole, err := window.With(ctx, p.View, c.Machine)
-		if err != nil {
-			return err
-		}
-		if !whole {
-			fmt.Fprintf(w, "%s has caused more than %s operations, so the later ones are left out\n",
-				c.Machine, human.Thousands(window.PinnedMax))
-		}
-		p.View = withMachine
 	}
 	var b bytes.Buffer
 	if err := p.state(ctx, &b, c); err != nil {
@@ -137,7 +135,7 @@ func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error 
 func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {
 	if p.Digest == nil {
 		p.Digest = new(sm.Digest)
-		err = window.Events(ctx, p.View, 0, func(events []sm.Event) error {
+		err = parts.Events(ctx, p.View, 0, func(events []sm.Event) error {
 			for i := range events {
 				p.Digest.Add(&events[i])
 			}

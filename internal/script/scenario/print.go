@@ -12,21 +12,25 @@ import (
 	"raftscope/internal/base/source"
 	"raftscope/internal/explain/printout"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
 // print runs a print command.
 func (r *runner) print(c grammar.Print) error {
 	s := r.session
-	p := printout.Printer{
-		View: s.Timeline().View().Later(s.Now()), Target: r.target(),
-		Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules,
+	v, whole, err := window.With(r.ctx, s.Timeline().View().Later(s.Now()), printout.Machines(c)...)
+	if err != nil {
+		return err
 	}
+	if !whole {
+		r.w.say("%s has caused more than %s operations, so the later ones are left out", c.Machine, human.Thousands(window.PinnedMax))
+	}
+	p := printout.Printer{View: v, Target: r.target(), Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules}
 	c.Options = c.Options.WithDefaults(r.opt.Print)
 	out := &indenter{to: r.w}
 	defer out.end()
-	err := p.Print(r.ctx, out, c)
-	if err == nil {
+	if err = p.Print(r.ctx, out, c); err == nil {
 		return nil
 	}
 	if errors.As(err, new(printout.Refusal)) {
