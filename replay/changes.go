@@ -40,7 +40,7 @@ func (v View) CellChange(node string, index uint64) (c Change, ok bool) {
 			return c, true
 		}
 		began := lastStep(&l.node.lives, l.n)
-		loaded := lifeView{l.life, uint32(v.t.EndOfInstant(began))}.slot(index)
+		loaded := lifeView{l.life, max(l.n, uint32(v.t.EndOfInstant(began)))}.slot(index)
 		if l = v.t.At(began).life(node); l.life != nil && l.slot(index) != nil && !l.slot(index).same(loaded) {
 			return Change{began, began, l.slot(index)}, true
 		}
@@ -119,7 +119,7 @@ func (v View) field(node string, f Field) (value string, event int) {
 	case FieldTerm:
 		n, event = l.term(), max(event, lastStep(&l.terms, l.n))
 	case FieldLast:
-		n, event = l.end().Index, max(event, lastStep(&l.log.lasts, l.n), lastStep(&l.snapshots, l.n))
+		n, event = l.end().Index, max(event, lastStep(&l.log.lasts, l.n), lastStep(&l.unread, l.n), lastStep(&l.snapshots, l.n))
 	case FieldCommit:
 		n, event = l.commit(), max(event, lastStep(&l.commits, l.n))
 	case FieldApplied:

@@ -106,10 +106,10 @@ func (t *Timeline) sameEntries(a, b lifeView) (d difference, same bool) {
 // firstDifference compares two logs. It skips the range that an earlier comparison found equal.
 func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference, same bool) {
 	d = difference{a: a, b: b}
-	known, ok := t.agreement(a, b)
+	known, ok := t.agreement(a.disk(), b.disk())
 	var from, to uint64 // the logs are equal from one index to another; to is 0 if they are not yet
 	if !termsOnly {
-		defer func() { keepAgreed(a, b, from, to) }()
+		defer func() { keepAgreed(a.disk(), b.disk(), from, to) }()
 	}
 	unseen, hasUnseen := forgottenDifference(a, b)
 	x, y := a.entries(), b.entries()

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -100,12 +101,19 @@ func forgedTerms(text string, n int) (terms []uint64) {
 	return terms
 }
 
-// ForgedLog returns the log on the disk of a node that has never started.
+// ForgedLog returns the log that a user wrote to the disk of a node before its first start, until the node has read it.
 func (v View) ForgedLog(node string) ForgedLog {
-	all := items(&v.t.forgedLogs)
-	for i := len(all) - 1; i >= 0 && v.life(node).life == nil; i-- {
-		if all[i].event < v.n && all[i].node == node {
-			return *all[i].log
+	if l := v.life(node); l.life != nil && l.disk().forged == nil {
+		return ForgedLog{}
+	}
+	return v.t.forgedBefore(node, v.n)
+}
+
+// forgedBefore returns the newest of a node's forged logs before an event.
+func (t *Timeline) forgedBefore(node string, event uint32) ForgedLog {
+	for _, f := range slices.Backward(items(&t.forgedLogs)) {
+		if f.event < event && f.node == node {
+			return *f.log
 		}
 	}
 	return ForgedLog{}

@@ -27,7 +27,7 @@ func TestForgedLog(t *testing.T) {
 		if got := build(t, [][]sm.Event{h.Events}).View().ForgedLog("n1"); !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: got %v, want %v", note, got, want)
 		}
-		h.Born("node", "n1", 1, "", "n1", "")
+		h.Attr(h.Born("node", "n1", 1, "", "n1", ""), "term", 7)
 		if got := build(t, [][]sm.Event{h.Events}).View().ForgedLog("n1"); got.First != 0 {
 			t.Errorf("%s: got %v after the start", note, got)
 		}

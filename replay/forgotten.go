@@ -83,6 +83,7 @@ func (g *log) dropForgotten(r catalog.Range, event uint32) {
 
 // forgottenTerm returns the term of the forgotten entry at an index, or 0.
 func (l lifeView) forgottenTerm(index uint64) uint64 {
+	l = l.disk()
 	all := l.log.forgotten.terms
 	i, _ := slices.BinarySearchFunc(all, index, func(part keyframe.Terms, index uint64) int { return cmp.Compare(part.Last, index) })
 	if i == len(all) || index < all[i].First || !stepAt(&l.log.forgotten.left, l.n).Has(index) {
@@ -93,6 +94,7 @@ func (l lifeView) forgottenTerm(index uint64) uint64 {
 
 // forgottenTerms returns the forgotten parts of the log.
 func (l lifeView) forgottenTerms() (parts []keyframe.Terms) {
+	l = l.disk()
 	left := stepAt(&l.log.forgotten.left, l.n)
 	for _, part := range l.log.forgotten.terms {
 		if part.First, part.Last = max(part.First, left.First), min(part.Last, left.Last); part.First <= part.Last {
@@ -128,7 +130,7 @@ func (l lifeView) logTerms() (parts []keyframe.Terms) {
 // forgottenDifference returns the first index at which two logs differ without a machine on either side. It can only be where a
 // part of one log begins or ends.
 func forgottenDifference(a, b lifeView) (first difference, differ bool) {
-	if len(a.log.forgotten.terms)+len(b.log.forgotten.terms) == 0 {
+	if len(a.disk().log.forgotten.terms)+len(b.disk().log.forgotten.terms) == 0 {
 		return first, false
 	}
 	for _, l := range [...]lifeView{a, b} {

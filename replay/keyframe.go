@@ -206,7 +206,10 @@ func (t *Timeline) restore(l lifeView, f keyframe.Life) bool {
 		valid = valid && m != nil
 		return m
 	})
-	l.log.forget(f.Log)
+	if len(f.Log) == 0 && l.last() != nil { // the keyframe only has logs that were read, and carries too little of this one
+		l.unread = list[step[*life]]{}
+	}
+	l.disk().log.forget(f.Log)
 	l.catchUps = list[step[CatchUp]]{}
 	if s := f.CatchUp; s != nil {
 		c := CatchUp{First: t.machine(s.Value.First), Last: t.machine(s.Value.Last), Start: t.machine(s.Value.Start), From: s.Value.From, Has: s.Value.Has, Commit: s.Value.Commit}

@@ -37,11 +37,14 @@ func (v View) LogSpan(node string) LogSpan {
 		return LogSpan{}
 	}
 	s := LogSpan{Life: l.number, Compacted: l.compacted(), Snapshot: l.snapshot().Index, SnapTerm: l.snapshot().Term, Untracked: l.untracked()}
+	if forged := l.disk().forged; forged != nil {
+		s.First, s.Last, s.Stored, s.Untracked = forged.First, forged.Last(), forged.Last(), forged.Untracked
+	}
 	last := l.last()
 	if last == nil {
 		return s
 	}
-	s.First, s.Last = stepAt(&l.log.firsts, l.n), last.key.Index
+	s.First, s.Last = l.first(), last.key.Index
 	// Entries are stored in order, so those that are not are at the end of the log.
 	cells := l.entries().cells
 	stored := sort.Search(len(cells), func(i int) bool {
@@ -64,7 +67,7 @@ func (l *life) untrackedChanged(value string, event uint32) {
 	}
 }
 
-func (l lifeView) untracked() catalog.Range { return stepAt(&l.untrackeds, l.n) }
+func (l lifeView) untracked() catalog.Range { return stepAt(&l.disk().untrackeds, l.n) }
 
 // AppendLog appends the entries of LogBetween to dst, to save an allocation.
 func (v View) AppendLog(dst []*Machine, node string, from, to uint64) []*Machine {

@@ -63,7 +63,10 @@ func (c *cell) top(n uint32) *Machine {
 }
 
 // last returns the last entry in the log, or nil.
-func (l lifeView) last() *Machine { return stepAt(&l.log.lasts, l.n) }
+func (l lifeView) last() *Machine { return stepAt(&l.disk().log.lasts, l.n) }
+
+// first returns the first index in the log, or 0.
+func (l lifeView) first() uint64 { return stepAt(&l.disk().log.firsts, l.n) }
 
 // slot returns the entry in the log at an index, or nil.
 func (l lifeView) slot(index uint64) *Machine {
@@ -90,7 +93,7 @@ func (l lifeView) everAt(index uint64) iter.Seq[*Machine] {
 
 // cell returns all that the log has had at an index, or nil.
 func (l lifeView) cell(index uint64) *cell {
-	cells := l.log.cells.Load()
+	cells := l.disk().log.cells.Load()
 	if cells == nil {
 		return nil
 	}
@@ -115,8 +118,8 @@ func (l lifeView) entries() cursor {
 	if last == nil {
 		return cursor{}
 	}
-	cells := items(l.log.cells.Load())
-	from := cellAt(cells, stepAt(&l.log.firsts, l.n))
+	cells := items(l.disk().log.cells.Load())
+	from := cellAt(cells, l.first())
 	to := cellAt(cells, last.key.Index) + 1
 	return cursor{cells: cells[from:to], n: l.n}
 }

@@ -149,8 +149,8 @@ func (v *logView) print() string {
 
 // cells prints the entries of a node.
 func (v *logView) cells(l lifeView) string {
-	if last := l.last(); last != nil && last.key.Index < v.indexes[0] {
-		return fmt.Sprintf("%*s ends with %s", v.cell, "", entryOrDash(last.key.Position))
+	if last := l.lastInLog(); last.Index > 0 && (l.last() == nil || last.Index < v.indexes[0]) {
+		return fmt.Sprintf("%*s ends with %s", v.cell, "", entryOrDash(last))
 	}
 	conflict := uint64(math.MaxUint64)
 	if split, differ := v.Divergence(l.node.name, v.NewestLeader()); differ && split.Terms[0] != 0 && split.Terms[1] != 0 {

@@ -18,6 +18,8 @@ type node struct {
 
 	cluster atomic.Int64 // only in a trace, see View.SameCluster
 
+	onlyReadLogs *atomic.Bool // that of its timeline
+
 	// Only in a joined run.
 	disk      list[use]
 	captures  list[use] // the calls of FSM.Snapshot
@@ -54,6 +56,9 @@ type life struct {
 	foundApplied list[step[uint64]] // the last entry that a real server had applied when its recording began
 	foundTerm    uint64             // on its disk, as the life before left it
 	saved        catalog.Position   // the newest snapshot that it has written; only for the writer
+
+	unread list[step[*life]] // the life that wrote the log on its disk; nil once it has read that log
+	forged *ForgedLog        // only in a stand-in for the user who wrote the log before the first start
 
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
 	untrackeds   list[step[catalog.Range]]    // old entries that have no machines
@@ -105,7 +110,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 	r := t.roster.Load()
 	n := r.find(p.node)
 	if n == nil {
-		n = &node{name: p.node, born: event}
+		n = &node{name: p.node, born: event, onlyReadLogs: &t.onlyReadLogs}
 		defer func() { t.roster.Store(r.with(n)) }()
 	}
 	l := &life{node: n, number: p.life, place: no}
@@ -114,6 +119,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 		if ok {
 			l.inherit(newest.value, event)
 		}
+		t.leaveLog(l, newest.value, event)
 		set(&n.lives, event, l)
 	}
 	return l
@@ -186,6 +192,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	switch e.Key {
 	case catalog.AttrTerm:
 		set(&m.life.terms, event, uint64(max(e.Num, 0)))
+		m.life.noteTerm(event)
 	case catalog.AttrCluster:
 		m.life.node.cluster.Store(e.Num)
 	case catalog.AttrLeader:

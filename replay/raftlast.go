@@ -43,6 +43,9 @@ func (v View) beforeReplacing(node string) View {
 // stored returns the last entry in a node's store, or in its snapshot if that ends later.
 func (v View) stored(node string) catalog.Position {
 	l := v.life(node)
+	if l.disk().forged != nil {
+		return l.end()
+	}
 	end := l.snapshot()
 	if e := l.slot(v.LogSpan(node).Stored); e != nil && e.key.Index >= end.Index {
 		end = e.key.Position
@@ -52,7 +55,7 @@ func (v View) stored(node string) catalog.Position {
 
 // noteStored notices an entry that is stored below older ones. Those are left from a write that reported an error, and raft does not know them.
 func (l *life) noteStored(entry *Machine, event uint32) {
-	if last := (lifeView{l, event}).last(); last != nil && last.born < entry.born && last.key.Index > entry.key.Index {
+	if last := stepAt(&l.log.lasts, event); last != nil && last.born < entry.born && last.key.Index > entry.key.Index {
 		set(&l.belowLeftovers, event, entry.key.Position)
 	} else if stepAt(&l.belowLeftovers, event).Index != 0 {
 		set(&l.belowLeftovers, event, catalog.Position{})

@@ -59,6 +59,7 @@ func (t *Timeline) register(m *Machine, event uint32) {
 			t.noteTwin(m)
 		}
 	}
+	m.life.noteRead(m, event)
 }
 
 // registerClient adds a client's request, whose subject is its ordinal.

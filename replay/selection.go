@@ -211,11 +211,11 @@ func (s *selector) commandsAndNotes() {
 func (s *selector) log(l lifeView) {
 	end := l.end().Index
 	from := min(max(l.applied(), l.snapshot().Index), end)
-	s.index(from-min(from, marginKept), max(end, stepAt(&l.log.firsts, l.n))+marginKept)
+	s.index(from-min(from, marginKept), max(end, l.first())+marginKept)
 	if last := l.last(); last != nil && last.key.Index < from { // its snapshot ends after its log
 		s.index(last.key.Index-min(last.key.Index, marginKept), last.key.Index)
 	}
-	if first := stepAt(&l.log.firsts, l.n); first > 0 {
+	if first := l.first(); first > 0 {
 		s.keep(l.slot(first), 0)
 	}
 	for _, m := range s.LogBetween(l.node.name, max(from, l.commit())+1, end) { // its fate is open
@@ -313,6 +313,7 @@ func (v View) aroundInstalls() (all []View) {
 func (s *selector) state(then View) {
 	for l := range then.eachLife {
 		steps := []int{lastStep(&l.log.lasts, l.n), lastStep(&l.applies, l.n), lastStep(&l.leaders, l.n), lastStep(&l.terms, l.n), lastStep(&l.app.changes, l.n)}
+		steps = append(steps, lastStep(&l.unread, l.n))
 		for _, list := range l.indexSteps() {
 			steps = append(steps, lastStep(list, l.n))
 		}

@@ -67,8 +67,8 @@ func (l lifeView) compacted() uint64 { return min(stepAt(&l.compacts, l.n), l.co
 // ends later (getLastEntry in raft's state.go).
 func (l lifeView) end() catalog.Position {
 	end := l.snapshot()
-	if last := l.last(); last != nil && last.key.Index >= end.Index {
-		end = last.key.Position
+	if last := l.lastInLog(); last.Index >= end.Index {
+		end = last
 	}
 	return end
 }

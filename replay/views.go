@@ -211,6 +211,8 @@ func (v View) storeCell(l *LogViews) string {
 	}
 	if spans := v.spans(l.Node.Name, l.Store.Stored); len(spans) > 0 {
 		parts = append(parts, strings.Join(spans, " and "), "last "+v.stored(l.Node.Name).String())
+	} else if l.Store.Stored > 0 { // a forged log has no machines until it is read
+		parts = append(parts, "last "+v.stored(l.Node.Name).String())
 	} else {
 		parts = append(parts, "no entries")
 	}

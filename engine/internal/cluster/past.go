@@ -108,7 +108,9 @@ func (p *past) read() (*replay.Timeline, error) {
 		p.checked = t
 		err = p.pin()
 	}
-	return cmp.Or(p.pinned, t), err
+	t = cmp.Or(p.pinned, t)
+	keyframe.Of(t).OnlyReadLogs() // a wait for a node's log also waits for its start. Recorded runs depend on that
+	return t, err
 }
 
 func (p *past) catchUp() error {

@@ -39,8 +39,8 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	for i, name := range names {
 		n := &l.Nodes[i]
 		*n = Node{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0]}
-		if n.State.Life == 0 {
-			n.forge(v.ForgedLog(name))
+		if forged := v.ForgedLog(name); n.State.Life == 0 || forged.Last() > 0 {
+			n.forge(forged)
 		}
 		n.Committed = min(max(n.State.Commit, n.Span.Covered()), indexMax)
 		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)

@@ -75,9 +75,9 @@ func PlainLabel(m replay.MachineView) Label {
 			return Label{What: "recovery"}
 		}
 		if m.StateName() == catalog.Unseen {
-			return Label{NotRecorded, "term " + itoa(m.Number(catalog.AttrTerm))}
+			return Label{NotRecorded, termOfLife(m)}
 		}
-		return Label{strings.ToLower(m.StateName()), "term " + itoa(m.Number(catalog.AttrTerm))}
+		return Label{strings.ToLower(m.StateName()), termOfLife(m)}
 	}
 	if catalog.IsMessage(m.Kind().Model()) {
 		return messageLabel(m)
@@ -89,6 +89,14 @@ func PlainLabel(m replay.MachineView) Label {
 		return Label{m.Kind().Name(), about}
 	}
 	return Label{What: m.Kind().Name()}
+}
+
+// termOfLife is empty until raft has reported its term, which it does some time after a start.
+func termOfLife(m replay.MachineView) string {
+	if _, reported := m.Attr(catalog.AttrTerm); !reported {
+		return ""
+	}
+	return "term " + itoa(m.Number(catalog.AttrTerm))
 }
 
 // RequestWords is what a client or a user asked for.

@@ -45,6 +45,8 @@ type Window interface {
 	// Owner returns what SetOwner has set, or nil.
 	Owner() any
 	SetOwner(any)
+	// OnlyReadLogs makes the log of a node that starts count as empty until the node has read it.
+	OnlyReadLogs()
 
 	// Only the goroutine that appends may call these.
 

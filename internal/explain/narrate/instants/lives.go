@@ -1,6 +1,7 @@
 package instants
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -177,6 +178,11 @@ func (s *scene) loaded(node string, life uint32) string {
 	})
 	if len(indexes) == 0 {
 		return ""
+	}
+	span := s.after.LogSpan(node)
+	seesOnlySome := s.to-s.from >= eventsMax || span.Untracked.Last > 0
+	if seesOnlySome && span.Life == life && span.First < span.Stored {
+		return "entries " + catalog.Range{First: cmp.Or(span.Untracked.First, span.First), Last: span.Stored}.Text()
 	}
 	return entryList(indexes)
 }

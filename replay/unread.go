@@ -1,0 +1,65 @@
+package replay
+
+import (
+	"cmp"
+
+	"raftscope/sm/catalog"
+)
+
+// A life begins a moment before it reads its log, and it can end without ever reading it. The log is on the disk all the same.
+// So until a life has read it, its views show the log of the life that wrote it.
+
+// disk returns the life whose log is on the node's disk.
+func (l lifeView) disk() lifeView {
+	if writer := stepAt(&l.unread, l.n); writer != nil && !l.node.onlyReadLogs.Load() {
+		return lifeView{writer, l.n}
+	}
+	return l
+}
+
+func (t asWindow) OnlyReadLogs() { t.onlyReadLogs.Store(true) }
+
+// leaveLog gives a new life the log on its disk. old is the life before, or nil.
+func (t *Timeline) leaveLog(l, old *life, event uint32) {
+	switch {
+	case t.Joined() || t.Traced(): // anything can happen to the files of a real server
+	case old != nil && old.number > 0:
+		set(&l.unread, event, lifeView{old, event}.disk().life)
+	case l.number == 1:
+		if forged := t.forgedBefore(l.node.name, event); forged.Last() > 0 {
+			forger := &life{node: l.node, forged: &forged}
+			set(&forger.untrackeds, event, catalog.Range{First: cmp.Or(forged.Untracked.First, forged.First), Last: forged.Last()})
+			set(&l.unread, event, forger)
+		}
+	}
+}
+
+// noteRead notices that a life has read its log: a new machine is the last entry of that log, or the next use of the disk.
+func (l *life) noteRead(m *Machine, event uint32) {
+	writer := stepAt(&l.unread, event)
+	if writer == nil {
+		return
+	}
+	isLastEntry := m.model() == catalog.Entry && m.key != nil && m.key.Index >= lifeView{writer, event}.lastInLog().Index
+	if isLastEntry || catalog.IsDisk(m.model()) {
+		set(&l.unread, event, nil)
+	}
+}
+
+// noteTerm notices that a life has read its log, because raft only reports its term after that. A disk that runs alone has no raft.
+func (l *life) noteTerm(event uint32) {
+	if stepAt(&l.unread, event) != nil && (lifeView{l, event}).role() != catalog.Alone {
+		set(&l.unread, event, nil)
+	}
+}
+
+// lastInLog returns the last entry in the log, or zero.
+func (l lifeView) lastInLog() catalog.Position {
+	if last := l.last(); last != nil {
+		return last.key.Position
+	}
+	if forged := l.disk().forged; forged != nil {
+		return catalog.Position{Term: forged.At(forged.Last()), Index: forged.Last()}
+	}
+	return catalog.Position{}
+}
