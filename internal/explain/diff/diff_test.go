@@ -145,7 +145,9 @@ const seeAll = "To list all differences, add --json."
 // fits checks that the text is short, no wider than asked, and safe to print.
 func fits(t *testing.T, d *Diff) {
 	t.Helper()
-	if text := d.Text(80, seeAll); strings.Contains(text, "… and ") != strings.HasSuffix(text, seeAll+"\n") {
+	text := d.Text(80, seeAll)
+	hidesCalls := d.isAboutLoad() && len(d.JSON().Calls.Differences) > 0
+	if shortened := hidesCalls || strings.Contains(text, "… and "); shortened != strings.HasSuffix(text, seeAll+"\n") {
 		t.Errorf("only a shortened diff must say how to see all of it:\n%s", text)
 	}
 	for _, width := range []int{0, 41, 80, 120} {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -64,7 +63,7 @@ func leading(all []pair, test func(pair) bool) (n int) {
 	return n
 }
 
-// fold adds a line for pairs that do not differ. If their times do, it adds the averages.
+// fold adds a line for pairs that do not differ. For a single one, it adds the times if those do.
 func (d *Diff) fold(t *table, all []pair) {
 	if n := leading(all, func(p pair) bool { return p.likeness() == equal }); n > 0 {
 		t.note(counted(all[:n], "is", "are") + " the same")
@@ -81,18 +80,10 @@ func (d *Diff) fold(t *table, all []pair) {
 		t.note(counted(all, "has", "have") + " the same fate" + order)
 		return
 	}
-	var sum [2]sm.Time
-	ended := sm.Time(0)
-	for _, p := range all {
-		if p[0].Ended {
-			sum[0], sum[1], ended = sum[0]+p[0].Took, sum[1]+p[1].Took, ended+1
-		}
-	}
 	text := counted(all, "has", "have") + " the same outcome" + order
-	if a, b := human.Duration(sum[0]/max(ended, 1)), human.Duration(sum[1]/max(ended, 1)); a != b {
-		text += ", in " + a + " and " + b
-		if ended > 1 {
-			text += " on average"
+	if p := all[0]; len(all) == 1 && p[0].Ended {
+		if a, b := human.Duration(p[0].Took), human.Duration(p[1].Took); a != b {
+			text += ", in " + a + " and " + b
 		}
 	}
 	t.note(text)

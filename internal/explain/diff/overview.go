@@ -47,6 +47,10 @@ type Growth struct {
 // manyWrites is from how many writes on a run is about load, and not about what became of each.
 const manyWrites = 30
 
+func (d *Diff) isAboutLoad() bool {
+	return max(d.figures[0].Writes(), d.figures[1].Writes()) >= manyWrites
+}
+
 // slower returns the run whose writes take longer. ok is false if chance can explain that: with another seed, the average of many
 // writes moves by up to a tenth, and that of a few by half.
 func slower(runs [2]figures.Run) (s int, ok bool) {
@@ -109,7 +113,7 @@ func (d *Diff) overview(width int) string {
 		return ""
 	}
 	text := d.table().Grid(width) + "\n"
-	if max(d.figures[0].Writes(), d.figures[1].Writes()) >= manyWrites { // else the causes would push the first difference off the screen
+	if d.isAboutLoad() { // else the causes would push the first difference off the screen
 		text = d.table().Text(width) + "\n"
 	}
 	if sentence := d.growthSentence(); sentence != "" {

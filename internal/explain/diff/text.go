@@ -48,11 +48,11 @@ func (d *Diff) details(width int, seeAll string) string {
 	if d.items[0].reads+d.items[1].reads > 0 {
 		t.add("reads", func(s int) string { return count(d.items[s].reads) })
 	}
-	d.list(&t, d.calls)
+	d.listUnlessLoad(&t, d.calls)
 	if d.haveRoles() {
 		t.say("")
 		t.add("entries", d.countEntries)
-		d.list(&t, d.entries)
+		d.listUnlessLoad(&t, d.entries)
 		t.say("")
 		t.add("leaders", func(s int) string { return count(d.items[s].leaders.count) })
 		d.list(&t, d.leaders)
@@ -62,6 +62,15 @@ func (d *Diff) details(width int, seeAll string) string {
 		t.say(seeAll)
 	}
 	return t.text(width)
+}
+
+// listUnlessLoad leaves single writes and entries to the JSON if there are many.
+func (d *Diff) listUnlessLoad(t *table, compared pairing) {
+	if !d.isAboutLoad() {
+		d.list(t, compared)
+	} else if slices.ContainsFunc(compared.pairs, func(p pair) bool { return p.likeness() == different }) {
+		t.shortened = true
+	}
 }
 
 // caveats says what the diff could not compare.
