@@ -48,7 +48,8 @@ type survey struct {
 // Node is how well a node keeps up.
 type Node struct {
 	replay.NodeState
-	Behind uint64  // entries that only the leader has
+	Stored uint64  // the last of the leader's entries on its disk. Without a leader, the last of its own
+	Behind uint64  // the leader's Stored minus its own
 	Busy   float64 // the share of the time in which its disk wrote entries
 	Batch  float64 // entries per disk write; 0 if there was none
 }
@@ -95,8 +96,10 @@ func (w *Window) At(v replay.View) *Figures {
 	for i, name := range v.Roster() {
 		n := &f.Nodes[i]
 		if n.NodeState = v.Node(name); !n.Unseen {
+			n.Stored = facts.Stored(v, name)
 			if leader != "" {
-				n.Behind = facts.LagOf(v, leader, name).Entries()
+				lag := facts.LagOf(v, leader, name)
+				n.Stored, n.Behind = lag.Has, lag.Entries()
 			}
 			n.Busy, n.Batch = w.diskOf(v, name)
 		}

@@ -24,7 +24,7 @@ type figure struct {
 }
 
 var figures = [...]figure{
-	{"last", 7, 0, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Ink, n.Last) }},
+	{"stored", 7, 0, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Ink, n.Stored) }},
 	{"commit", 9, 80, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Soft, n.Commit) }},
 	{"applied", 9, 70, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Soft, n.Applied) }},
 	{"behind", 9, 0, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Ink, n.Behind) }},
