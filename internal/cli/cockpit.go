@@ -49,10 +49,11 @@ func (f *cockpitFlags) check() error {
 
 // cockpit shows a live cluster or a recording.
 type cockpit struct {
-	s     streams
-	term  *terminal
-	flags cockpitFlags
-	pool  *debugger.Pool // nil if no cluster can run
+	resumes bool // it continues a run that the user has chosen
+	s       streams
+	term    *terminal
+	flags   cockpitFlags
+	pool    *debugger.Pool // nil if no cluster can run
 }
 
 // hungAfter is how long the cockpit may take to end. It may hang if the terminal no longer
@@ -81,11 +82,12 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
 	}
 	if src.Lesson == nil && p.term.watched && (src.Process != nil || src.File != "") {
-		src.Notice = sentences(src.Notice, keptNotice(src.File != "" || len(src.Saved.Branches) > 0))
-		for _, warning := range expiryWarnings() {
-			src.Notice = sentences(src.Notice, warning)
-			defer fmt.Fprintln(p.s.out, human.Advice(human.Capital(warning))) // the first key removes the notice
+		if isNewRun := src.File == "" && !p.resumes; isNewRun {
+			src.Notice = sentences(src.Notice, keptNotice())
 		}
+		warning, farewell := expiryWarnings()
+		src.Notice = sentences(src.Notice, warning)
+		defer fmt.Fprint(p.s.out, farewell)
 	}
 	if p.flags.stats {
 		opt.Stats = stats

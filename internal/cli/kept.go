@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -18,13 +19,9 @@ func isKept(path string) bool { return debugger.Kept(filepath.Dir(absolute(path)
 
 const keptTime = "Jan 2 15:04"
 
-// keptNotice mentions the newest unsaved run that the user has not heard of, or returns "". A cockpit that opens a file only
-// mentions the very last run, which may have later work on that file.
-func keptNotice(opensFile bool) string {
+// keptNotice mentions the newest unsaved run that the user has not heard of, or returns "".
+func keptNotice() string {
 	runs, _ := keptRuns().Runs()
-	if opensFile {
-		runs = runs[:min(1, len(runs))]
-	}
 	for _, r := range runs {
 		if r.Announce() {
 			return fmt.Sprintf("your run of %s is kept. To continue it, quit and type: %s", r.Ended.Format(keptTime), resumeLine(r.Path))
@@ -36,16 +33,18 @@ func keptNotice(opensFile bool) string {
 // expiringShown is how many runs one cockpit warns of. It adds at most one, so they cannot pile up.
 const expiringShown = 2
 
-// expiryWarnings names the notes and branches of kept runs that are beyond the limits. The caller must show the warnings,
-// because these runs may be deleted later.
-func expiryWarnings() (all []string) {
+// expiryWarnings names the notes and branches of kept runs that are beyond the limits. The caller must show them, because these runs
+// may be deleted later. The notice is for the cockpit, and the farewell adds the commands that open the runs.
+func expiryWarnings() (notice, farewell string) {
 	runs := keptRuns().Expiring()
 	for _, r := range runs[:min(len(runs), expiringShown)] {
 		r.Warned()
-		all = append(all, fmt.Sprintf("your run of %s will be deleted after %.0f hours, with %s. To open and save it, type: %s",
-			r.Ended.Format(keptTime), debugger.Grace.Hours(), r.Has.Brief(), resumeLine(r.Path)))
+		warning := fmt.Sprintf("Your run of %s will be deleted after %.0f hours, with %s",
+			r.Ended.Format(keptTime), debugger.Grace.Hours(), r.Has.Brief())
+		notice = sentences(warning, cmp.Or(notice, "when you quit, raftscope says how to save it"))
+		farewell += human.Advice(warning+". To open and save it, type: "+resumeLine(r.Path)) + "\n"
 	}
-	return all
+	return notice, farewell
 }
 
 // resumeLine returns the shortest command line that opens a kept run.

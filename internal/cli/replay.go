@@ -207,8 +207,8 @@ func savedNotice(file *save.File, in *runFiles) string {
 	if n := len(file.Investigation.Main().Notes); n > 0 {
 		all = append(all, "this recording has "+human.Count(n, "note")+". Press ) for the next one, or type :notes")
 	}
-	if n := len(file.Investigation.Branches); n > 1 {
-		all = append(all, fmt.Sprintf("to get all its %d branches, type: raftscope resume %s", n, input.Words(in.paths...)))
+	if lacks := file.Investigation.Beyond(file.Investigation.Main().Notes); !lacks.Empty() {
+		all = append(all, fmt.Sprintf("this replay lacks %s. For all branches, type: raftscope resume %s", lacks.Brief(), input.Words(in.paths...)))
 	}
 	return sentences(all...)
 }

@@ -55,7 +55,7 @@ func newResume(s streams) *cobra.Command {
 				if noTerminal != nil {
 					return cmp.Or(err, noTerminal)
 				}
-				p := &cockpit{s: s, term: term, flags: look}
+				p := &cockpit{s: s, term: term, flags: look, resumes: true}
 				if err == nil {
 					err = s.allow(c.Context(), term, run.reach)
 				}
