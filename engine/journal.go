@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -155,6 +156,15 @@ func Resumable(v replay.View) error {
 
 // Past returns the run that the journal gives.
 func (j *Journal) Past() replay.View { return j.past }
+
+// FirstLeader returns the node that led first. It returns "" if none did in the first window, or if that cannot be read.
+func (j *Journal) FirstLeader(ctx context.Context) (leader string) {
+	first, err := parts.Load(ctx, j.past, 0, 1)
+	for n := 1; err == nil && leader == "" && n <= first.Events(); n++ {
+		leader = first.Timeline().At(n).NewestLeader()
+	}
+	return leader
+}
 
 // Files returns the paths of the files that its commands read.
 func (j *Journal) Files() []string {

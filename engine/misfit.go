@@ -2,7 +2,6 @@ package engine
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,65 +10,78 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/sm"
 )
 
 // Misfit is a command that does not do in a Variation what it did in the old run.
 type Misfit struct {
-	Command grammar.Command
-	At      sm.Time // in the new run
-	What    string  // follows the command in a sentence: "is refused: ..."
+	Command string // as the user has typed it
+	At      Moment // in the new run
+	What    string // follows the command in a sentence: "is refused: ..."
 }
 
 // String returns the misfit as a sentence that is safe to print.
 func (m Misfit) String() string {
-	return human.Sentence(human.Clean(fmt.Sprintf("At %s, %q %s", human.Rounded(m.At, 3), human.Clip(m.Command.String(), 60), m.What)))
+	return human.Sentence(human.Clean(fmt.Sprintf("At %s, %q %s", human.Rounded(m.At.At, 3), human.Clip(m.Command, 60), m.What)))
 }
 
-// fit says what is different about a line of the old run if it runs at the moment now of a new one, or returns "". runs is false
-// if it must be left out. It fails like parts.Load.
-func fit(ctx context.Context, line Line, old, now replay.View) (what string, runs bool, err error) {
-	c := grammar.Plain(line.Command)
-	if _, isNote := c.(grammar.Note); isNote {
-		return "", true, nil
-	}
-	_, err = grammar.Parser{Nodes: now.Roster(), Recorded: true}.Line(1, c.String())
-	if wrong, ok := errors.AsType[*grammar.Error](err); ok {
-		return "is left out: " + wrong.Message(), false, nil
-	}
-	nodes, machines := nodesIn(c, now.Roster()), window.NamedBy(c)
-	if len(nodes)+len(machines) == 0 {
-		return overriddenOption(c, old, now), true, nil
-	}
-	if old, err = parts.Load(ctx, old, line.Start.Events, line.Start.Events+1); err != nil {
-		return "", false, err
-	}
-	old = old.Timeline().At(line.Start.Events)
-	if i := slices.IndexFunc(machines, func(r cond.Ref) bool { return isAnother(r, old, now) }); i >= 0 {
-		return fmt.Sprintf("is left out, because %s is not the same operation here, or does not exist", machines[i]), false, nil
-	}
-	remarks := []string{otherLeader(c, nodes, old, now), uncutNodes(c, old, now), overriddenOption(c, old, now)}
-	return strings.Join(slices.DeleteFunc(remarks, func(r string) bool { return r == "" }), ". It also "), true, nil
+// withoutAdvice returns the first sentence of an error. The rest says what to type at a moment that has passed.
+func withoutAdvice(err error) error {
+	first, _, _ := strings.Cut(err.Error(), ". ")
+	return errors.New(first)
 }
 
-// nodesIn returns the nodes that a command acts on.
-func nodesIn(c grammar.Command, all []string) []string {
-	text := c.String()
-	switch c := c.(type) {
-	case grammar.Write: // a key can look like a node
-		text = c.Node
-	case grammar.Read:
-		text = c.Node
+// difference says how the commands that ran for a request, from the moment now on, differ from the old ones. It returns "" if they fit.
+func (v *Variation) difference(r request, ran []grammar.Command, now replay.View, failed error) string {
+	if failed != nil {
+		return failed.Error()
 	}
-	if !grammar.Acts(c) {
-		return nil
+	was, is := targets(r.commands, r.old), targets(ran, now)
+	remarks := []string{otherLeader(r, was, is, now)}
+	if r.class() == grammar.RepairClass { // it follows its fault, whichever node leads by now
+		remarks = []string{v.nodes.otherRepair(was, is)}
 	}
-	words := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" >|:,=", r) })
-	return slices.DeleteFunc(slices.Clone(all), func(node string) bool { return !slices.Contains(words, node) })
+	for _, c := range ran {
+		c = grammar.Plain(c)
+		remarks = append(remarks, uncutNodes(c, r.old, now), overriddenOption(c, r.old, now))
+	}
+	remarks = slices.DeleteFunc(remarks, func(remark string) bool { return remark == "" })
+	return strings.Join(slices.Compact(remarks), ". It also ")
+}
+
+// targets returns the nodes that commands act on, in the order in which they name them. Of a partition, that is the smaller side.
+func targets(commands []grammar.Command, at replay.View) (nodes []string) {
+	for _, c := range commands {
+		named := nodeWord.FindAllString(c.String(), -1)
+		switch c := grammar.Plain(c).(type) {
+		case grammar.Write: // a key can look like a node
+			named = []string{c.Node}
+		case grammar.Read:
+			named = []string{c.Node}
+		case grammar.Cut:
+			named = smallerSide(c.Left, c.Right)
+		case grammar.Heal:
+			named = smallerSide(c.Left, c.Right)
+		}
+		for _, word := range named {
+			if grammar.Acts(c) && slices.Contains(at.Roster(), word) && !slices.Contains(nodes, word) {
+				nodes = append(nodes, word)
+			}
+		}
+	}
+	return nodes
+}
+
+// smallerSide returns both sides of a single link, because it matters at either end whether that node leads.
+func smallerSide(left, right []string) []string {
+	switch {
+	case len(left) == 1 && len(right) <= 1:
+		return slices.Concat(left, right)
+	case len(right) < len(left):
+		return right
+	}
+	return left
 }
 
 // isAnother reports whether a name like append#52 has lost its meaning. Such numbers count all operations of a run.
@@ -78,26 +90,29 @@ func isAnother(r cond.Ref, old, now replay.View) bool {
 	return r.Form == cond.ByID && was.Known() && (!is.Known() || is.Node() != was.Node() || is.Label() != was.Label())
 }
 
-// otherLeader says that a command hits the leader in only one of the runs, or returns "".
-func otherLeader(c grammar.Command, nodes []string, old, now replay.View) string {
-	was, is := old.Leader(), now.Leader()
-	if cut, ok := c.(grammar.Cut); ok {
-		nodes = slices.MinFunc([][]string{cut.Left, cut.Right}, func(a, b []string) int { return len(a) - len(b) })
-	}
-	switch class := grammar.ClassOf(c.String()); {
-	case was == is || class == grammar.RepairClass: // its fault has had the remark
-	case slices.Contains(nodes, was) && !slices.Contains(nodes, is):
-		return fmt.Sprintf("was about the leader, but here %s leads", cmp.Or(is, "no node"))
-	case slices.Contains(nodes, is) && !slices.Contains(nodes, was):
-		return fmt.Sprintf("was not about the leader, but here %s leads", is)
+// otherLeader says that the leader has another part among the targets of a request, or returns "".
+func otherLeader(r request, was, is []string, now replay.View) string {
+	leader := now.NewestLeader()
+	then, here := slices.Index(was, r.old.NewestLeader()), slices.Index(is, leader)
+	_, isRule := grammar.Plain(r.commands[0]).(grammar.Fault)
+	hasDirection := isRule && len(r.commands) == 1
+	switch {
+	case then >= 0 && here < 0:
+		return fmt.Sprintf("was about the leader, but here %s leads", cmp.Or(leader, "no node"))
+	case then < 0 && here >= 0:
+		return fmt.Sprintf("was not about the leader, but here %s leads", leader)
+	case hasDirection && then != here:
+		return fmt.Sprintf("hits the other direction, because here %s leads", leader)
 	}
 	return ""
 }
 
 // uncutNodes says that a cut lacks nodes that only the new run has, or returns "".
 func uncutNodes(c grammar.Command, old, now replay.View) string {
-	added := slices.DeleteFunc(slices.Clone(now.Roster()), func(node string) bool { return slices.Contains(old.Roster(), node) })
-	if _, ok := c.(grammar.Cut); !ok || len(added) == 0 {
+	cut, ok := c.(grammar.Cut)
+	known := slices.Concat(old.Roster(), cut.Left, cut.Right)
+	added := slices.DeleteFunc(slices.Clone(now.Roster()), func(node string) bool { return slices.Contains(known, node) })
+	if !ok || len(added) == 0 {
 		return ""
 	}
 	return "leaves " + human.JoinAnd(added) + " connected to both sides"

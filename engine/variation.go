@@ -3,12 +3,15 @@ package engine
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"sync/atomic"
 	"time"
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/save"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -18,22 +21,32 @@ import (
 // Each command runs at its old time. A command that waited for something waits for it again, and if that takes longer, all later
 // ones are late by as much. If it takes less, the cluster idles for the rest, unless the user injected a fault at that very
 // moment. So a load and a fault last as long as they did.
+//
+// What the user has typed is resolved again, so "kill leader" crashes the leader of the new run. Breakpoints are left out.
 type Variation struct {
-	Misfits []Misfit // in the order of their commands
-	Refused []int    // the commands that the new cluster has refused, as positions of their events
-	Ended   error    // why the new cluster could not run to the end, or nil
+	Misfits []Misfit     // in the order of their commands
+	Refused []int        // the commands that the new cluster has refused, as positions of their events
+	Typed   []save.Typed // the user's words, with positions in the new run
+	Ended   error        // why the new cluster could not run to the end, or nil
 
 	journal *Journal
 	cluster grammar.Cluster
+	typed   map[int]save.Typed // in the old run, by From
+	nodes   counterparts
+	isTrial bool // see Fits
 	session atomic.Pointer[Session]
 	late    atomic.Int64 // how far the new run is behind the old one, in virtual time; negative if it is ahead
 }
 
-// With returns a variation of the journal. It runs nothing.
-func (j *Journal) With(c grammar.Cluster) *Variation {
+// With returns a variation of the journal. It runs nothing. It ignores typed words that do not give the journal's commands.
+func (j *Journal) With(c grammar.Cluster, typed ...save.Typed) *Variation {
 	// The commands of an earlier release keep their meaning.
 	c.Compat, c.SendReads = c.Compat || j.Cluster.Compat, c.SendReads && j.Cluster.SendReads
-	return &Variation{journal: j, cluster: c}
+	v := &Variation{journal: j, cluster: c, typed: map[int]save.Typed{}, nodes: counterparts{}}
+	for _, t := range typed {
+		v.typed[t.From] = t
+	}
+	return v
 }
 
 // Progress returns how far Run has come, from 0 to 1. It may be called from any goroutine.
@@ -64,68 +77,103 @@ func (v *Variation) Run(ctx context.Context, opt SessionOptions) (*Session, erro
 	return s, nil
 }
 
+// Fits reports whether all commands fit, in place of Run. It keeps no session, and runs no further than it must.
+func (v *Variation) Fits(ctx context.Context, opt SessionOptions) bool {
+	v.isTrial, opt.Out, opt.Checkpoints = true, nil, nil
+	s, err := v.Run(ctx, opt)
+	return err == nil && s.Close() == nil && v.Ended == nil && len(v.Misfits) == 0
+}
+
 func (v *Variation) runLines(ctx context.Context, opt SessionOptions) error {
 	endings, stop := v.journal.endings(ctx, opt)
 	defer stop()
-	var breakpoints []Line // they come last, because they would stop the commands that wait
-	for i, line := range v.journal.Lines {
-		switch {
-		case v.Ended != nil:
-			return nil
-		case isAboutBreakpoint(line):
-			breakpoints = append(breakpoints, line)
-		case !onlyPassesTime(line):
-			old := <-endings
-			if old.err != nil {
-				return old.err
+	for rest := v.journal.Lines; len(rest) > 0 && v.Ended == nil; {
+		if !needsEnding(rest[0]) {
+			rest = rest[1:]
+			continue
+		}
+		r, err := requestAt(ctx, v.journal.past, rest, v.typed[rest[0].Start.Events])
+		if err != nil {
+			return err
+		}
+		for range r.commands {
+			if r.ending = <-endings; r.ending.err != nil {
+				return r.ending.err
 			}
-			if err := v.repeat(ctx, i, old); err != nil {
-				return err
-			}
+		}
+		rest = rest[len(r.commands):]
+		v.repeat(r, faultAt(r.end.At, rest))
+		if v.isTrial && len(v.Misfits) > 0 {
+			break
 		}
 	}
-	v.reach(v.journal.end.At)
-	for _, line := range breakpoints {
-		if err := v.do(line.Command, endless); isRefusal(err) {
-			v.misfit(line, "is refused: "+err.Error())
-		}
+	if !v.isTrial {
+		v.reach(v.journal.end.At)
 	}
 	return nil
 }
 
-// repeat runs line i, which ended like old the first time.
-func (v *Variation) repeat(ctx context.Context, i int, old ending) error {
-	line, s := v.journal.Lines[i], v.session.Load()
-	if old.refused && line.End.Events == line.Start.Events+1 { // it did nothing, and here it might
-		return nil
+// repeat runs a request at its time, and notes whether it fits.
+func (v *Variation) repeat(r request, faultFollows bool) {
+	if r.ending.refused && r.end.Events == r.start.Events+1 { // it did nothing, and here it might
+		return
 	}
-	if v.reach(line.Start.At); v.Ended != nil {
-		return nil
+	if v.reach(r.start.At); v.Ended != nil {
+		return
 	}
-	remark, runs, err := fit(ctx, line, v.journal.past, s.Timeline().View())
-	if remark != "" {
-		v.misfit(line, remark)
+	s := v.session.Load()
+	before := s.Timeline().View().Later(s.Now())
+	if r.typed.Picked {
+		r.typed.Text = v.nodes.pickAgain(r, before)
 	}
-	if err != nil || !runs {
-		return err
+	ran, err := v.carryOut(r)
+	if to := s.Timeline().Events(); r.typed.Text != "" && to > before.Events() {
+		v.Typed = append(v.Typed, save.Typed{From: before.Events(), To: to, Text: r.typed.Text, Picked: r.typed.Picked})
 	}
-	limit := endless
-	if old.cutShort {
-		limit.At = v.timeOf(line.End.At)
+	if what := v.difference(r, ran, before, err); what != "" {
+		v.Misfits = append(v.Misfits, Misfit{Command: r.String(), At: endOf(before), What: what})
 	}
-	switch err := v.do(line.Command, limit); {
-	case isRefusal(err) && !old.refused:
-		v.misfit(line, "is refused: "+err.Error())
-		return nil
-	case old.cutShort:
-		return nil
-	case errors.As(err, new(*CommandError)):
-		v.misfit(line, err.Error())
+	v.nodes.learn(r, ran, before)
+	if len(ran) == 0 || r.ending.cutShort {
+		return
 	}
-	if now := s.Now(); now > v.timeOf(line.End.At) || now < v.timeOf(line.End.At) && faultFollows(v.journal.Lines[i:]) {
-		v.late.Store(int64(now - line.End.At))
+	now, due := s.Now(), v.timeOf(r.end.At)
+	if now > due || faultFollows {
+		v.late.Store(int64(now - r.end.At))
 	}
-	return nil
+}
+
+// carryOut runs what a request means in the new run, and returns those commands. The error is a Misfit.What.
+func (v *Variation) carryOut(r request) (ran []grammar.Command, _ error) {
+	s, limit := v.session.Load(), endless
+	if r.ending.cutShort {
+		limit.At = v.timeOf(r.end.At)
+	}
+	parsed, err := r.parse(s.Timeline().View())
+	if err != nil {
+		return nil, fmt.Errorf("is left out: %w", err)
+	}
+	for _, c := range parsed {
+		standard := []grammar.Command{c}
+		if r.typed.Text != "" { // a recorded command must not be resolved again
+			if standard, err = resolve.Command(s.Timeline().View(), c); err != nil {
+				return ran, fmt.Errorf("is left out: %w", withoutAdvice(err))
+			}
+		}
+		for _, c := range standard {
+			if err := r.allows(c, s.Timeline().View()); err != nil {
+				return ran, fmt.Errorf("is left out: %w", err)
+			}
+			err := v.do(c, limit)
+			if isRefusal(err) && !r.ending.refused {
+				return ran, fmt.Errorf("is refused: %w", withoutAdvice(err))
+			}
+			if ran = append(ran, c); errors.As(err, new(*CommandError)) && !r.ending.cutShort {
+				return ran, err
+			}
+		}
+	}
+	return ran, nil
 }
 
 // timeOf returns the time in the new run for one of the old run.
@@ -152,10 +200,6 @@ func (v *Variation) do(c grammar.Command, limit cluster.Moment) error {
 	}
 	v.Ended = unexpected(err)
 	return err
-}
-
-func (v *Variation) misfit(line Line, what string) {
-	v.Misfits = append(v.Misfits, Misfit{line.Command, v.timeOf(line.Start.At), what})
 }
 
 // endless is the limit of a command that runs to its end.
@@ -186,10 +230,10 @@ func onlyPassesTime(line Line) bool {
 	return false
 }
 
-// faultFollows reports whether a fault began or ended at the time at which the first line ended.
-func faultFollows(lines []Line) bool {
-	for _, line := range lines[1:] {
-		if line.Start.At > lines[0].End.At {
+// faultAt reports whether one of the next lines began or ended a fault at a time.
+func faultAt(at sm.Time, next []Line) bool {
+	for _, line := range next {
+		if line.Start.At > at {
 			break
 		}
 		if class := grammar.ClassOf(line.Command.String()); class == grammar.FaultClass || class == grammar.RepairClass {

@@ -73,7 +73,7 @@ func TestVariationKeepsTimes(t *testing.T) {
 		if len(v.Misfits) > 0 || shift < 0 || shift > 0 != late {
 			t.Errorf("%s: the load is late by %d, with the misfits %v", options, shift, v.Misfits)
 		}
-		if startOf(got, "crash") != startOf(v.journal, "crash")+shift || got.end.At != v.journal.end.At+shift || startOf(got, "break") != got.end.At {
+		if startOf(got, "crash") != startOf(v.journal, "crash")+shift || got.end.At != v.journal.end.At+shift || startOf(got, "break") >= 0 {
 			t.Errorf("%s: got %v for %v", options, got.Lines, v.journal.Lines)
 		}
 		if _, err := got.Rerun(t.Context(), SessionOptions{}); err != nil {

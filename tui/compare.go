@@ -14,25 +14,28 @@ import (
 
 const seeAll = "To list all differences, type :save run.rsc all, and compare the files with raftscope diff --json."
 
-// compare shows what differs between the two runs that pair returns. The misfits come first, because they say how far the figures compare.
+// compare shows what differs between the two runs that pair returns.
 func (m *Model) compare(pair func() (debugger.Comparison, error), then func() tea.Cmd) tea.Cmd {
 	var title, text string
 	return m.perform(job{label: "diff"}, func() (debugger.Task, error) {
 		c, err := pair()
 		width := m.display.size.W - 4
 		title = fmt.Sprintf("diff of %s and %s", c.Old.Name, c.New.Name)
-		for _, line := range c.Misfits {
-			text += human.Indent("", line, max(width, 40))
-		}
 		return reading(func(ctx context.Context) error {
+			if c.Unfair != nil {
+				for _, paragraph := range c.Unfair {
+					text += human.Indent("", paragraph, max(width, 40)) + "\n"
+				}
+				return nil
+			}
 			d, err := diff.Of(ctx, c.Old, c.New)
 			if err == nil {
-				text = strings.Trim(text+"\n"+d.Text(width, human.Advice(seeAll)), "\n")
+				text = d.Text(width, human.Advice(seeAll))
 			}
 			return err
 		}), err
 	}, func() tea.Cmd {
-		m.display.dialogs.showText(title, text)
+		m.display.dialogs.showText(title, strings.Trim(text, "\n"))
 		return then()
 	})
 }

@@ -14,7 +14,10 @@ import (
 )
 
 // line runs a line of the prompt. It stops at the first command that fails.
-func (m *Model) line(text string) tea.Cmd {
+func (m *Model) line(text string) tea.Cmd { return m.enter(text, false) }
+
+// enter is line for a text that the user may have picked from the menu of faults.
+func (m *Model) enter(text string, picked bool) tea.Cmd {
 	all, err := m.parser().Line(1, text)
 	if m.message.fail(err) {
 		return nil
@@ -22,11 +25,11 @@ func (m *Model) line(text string) tea.Cmd {
 	if m.parser().Rewords(text) {
 		m.message.say(resolve.Line(all))
 	}
-	return m.carryOut(typedAs(text, all), m.AtPresent(), nothing)
+	return m.carryOut(typedAs(text, picked, all), m.AtPresent(), nothing)
 }
 
 // typedAs pairs the commands of a line with the words that they come from. Its notes become bookmarks.
-func typedAs(line string, commands []grammar.Command) (all []debugger.Request) {
+func typedAs(line string, picked bool, commands []grammar.Command) (all []debugger.Request) {
 	runes, spans, last := []rune(line), command.Split(line), -1
 	for _, c := range commands {
 		if note, ok := c.(grammar.Note); ok {
@@ -34,7 +37,7 @@ func typedAs(line string, commands []grammar.Command) (all []debugger.Request) {
 		}
 		i := max(0, slices.IndexFunc(spans, func(s command.Span) bool { return c.Position().Column <= s.To }))
 		typed := strings.TrimSpace(string(runes[spans[i].From:spans[i].To]))
-		all, last = append(all, debugger.Request{Command: c, Typed: typed, Continues: i == last}), i
+		all, last = append(all, debugger.Request{Command: c, Typed: typed, Continues: i == last, Picked: picked}), i
 	}
 	return all
 }

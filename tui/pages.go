@@ -41,7 +41,8 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 	case walk.Continue:
 		return m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
 	case walk.Run:
-		return m.carryOut([]debugger.Request{{Command: a.Cmd}}, true, func() tea.Cmd { return m.play(w, w.Ran(a)...) })
+		r := debugger.Request{Command: a.Cmd, Typed: a.Typed, Continues: a.Continues}
+		return m.carryOut([]debugger.Request{r}, true, func() tea.Cmd { return m.play(w, w.Ran(a)...) })
 	case walk.GiveUp:
 		return m.command(a.Note, job{after: func(debugger.Result) tea.Cmd { return m.play(w, w.GaveUp(m.Run.Events())...) }})
 	case walk.Undo:

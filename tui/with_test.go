@@ -4,22 +4,46 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/script/lesson"
 )
 
 func TestWithRepeatsAndCompares(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "client rate=100 set=1", "advance 500ms", "crash n2", "advance 10ms")
 	c.keys("[").command("with leader=n1 seed=5 net=20ms") // the whole run, even from its past
-	c.shows("diff of branch 1 and branch 2", "In branch 2, 1 command no longer fits", `"crash n2" was about the leader, but here n1 leads`, "p99", "grew most")
+	c.shows("diff of branch 1 and branch 2", "no figures", `"crash n2" was about the leader`, ":branch 1 ; with seed=5 net=20ms")
+	c.hides("grew most")
 	c.keys("esc").shows("branch 2 of 2", "seed 5")
 	c.keys("|").shows("leader=n1 seed=5 net=20ms")
-	c.keys("d").shows("no longer fits", "p99")
+	c.keys("d").shows("no figures")
 	c.keys("esc", "esc").command("restart n2 ; step")
 	c.keys("u").shows("undid restart n2", "branch 3 of 3", "seed 5")
 	c.command("with net=1ms") // the empty branch gives way
 	c.shows("diff of branch 2 and branch 3")
 	c.keys("esc").command("branch 1")
 	c.shows("seed 1")
+	c.command("branch 2")
+	c.command("branch 1 ; with seed=5 net=20ms")
+	c.shows("diff of branch 1 and branch 4", "p99", "grew most")
+}
+
+func TestWithRepeatsAFaultFromTheMenu(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "advance 100ms")
+	c.keys("x", "c").command("with leader=n1")
+	c.hides("no figures")
+	c.keys("esc", "u").shows("undid crash n1")
+}
+
+func TestWithRepeatsTheRolesOfAPage(t *testing.T) {
+	t.Parallel()
+	const text = "cluster leader=n2\n# The leader restarts.\nrun until leader\nrestart leader\nadvance 10ms"
+	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, text))), 120, 36)
+	c.page()
+	c.command("with leader=n1")
+	c.hides("no figures")
+	c.keys("esc", "u").shows("undid restart leader")
 }
 
 func TestWithCanBeCanceled(t *testing.T) {

@@ -38,10 +38,10 @@ type Branch struct {
 	again   int     // the page of a scenario that it starts again, from 1; 0: none
 	onTrial bool    // it was started for a command that has not run yet. If that is refused, it is taken back
 
-	misfits []string     // if it repeats Parent with other options: a sentence for each command that did something else
-	unseen  stretch      // the events whose commands ran elsewhere, so that Refusals may lack some
-	typed   []save.Typed // in order, without overlaps
-	marks   []Mark       // what the user expects
+	misfits []save.Misfit // one for each With in its ancestry that made another experiment
+	unseen  stretch       // the events whose commands ran elsewhere, so that Refusals may lack some
+	typed   []save.Typed  // in order, without overlaps
+	marks   []Mark        // what the user expects
 	outline overview.Outline
 }
 
@@ -89,6 +89,7 @@ func (b *Branch) sprout(number int, run *replay.Timeline, p Process) *Branch {
 	child.Notes = b.Notes.Until(notes.MomentOf(child.End()))
 	child.Refusals = slices.DeleteFunc(slices.Clone(b.Refusals), func(at int) bool { return at >= n })
 	child.typed = slices.DeleteFunc(slices.Clone(b.typed), func(t save.Typed) bool { return t.To > n })
+	child.misfits = slices.DeleteFunc(slices.Clone(b.misfits), func(m save.Misfit) bool { return m.Event >= n })
 	child.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > child.Began })
 	child.focusOn(b.Focus)
 	return child

@@ -18,15 +18,23 @@ type Request struct {
 	Command   grammar.Command // required
 	Typed     string          // like "kill leader"; empty if the user has typed none
 	Continues bool            // Typed stands for several commands, and the previous request was one of them
+	Picked    bool            // see save.Typed
 }
 
 // Resolve returns the standard commands that a request means at a moment, at least one. A cluster accepts no others.
 func (r Request) Resolve(at replay.View) (all []Request, err error) {
 	standard, err := resolve.Command(at, r.Command)
 	for i, c := range standard {
-		all = append(all, Request{Command: c, Typed: cmp.Or(r.Typed, r.Command.String()), Continues: r.Continues || i > 0})
+		all = append(all, Request{Command: c, Typed: cmp.Or(r.Typed, r.Command.String()), Continues: r.Continues || i > 0, Picked: r.Picked})
 	}
 	return all, err
+}
+
+// hasOwnWords reports whether Undo or With needs more of a request than the run records.
+func (r Request) hasOwnWords() bool {
+	_, canNameRoles := r.Command.(grammar.RunUntil)
+	reworded := r.Typed != "" && r.Typed != r.Command.String()
+	return (reworded || r.Picked) && (canNameRoles || grammar.Acts(r.Command))
 }
 
 // Result is what came of a command.
@@ -94,8 +102,8 @@ func (b *Branch) ran(r Request, report Report, from int) {
 	switch last := len(b.typed) - 1; {
 	case r.Continues && last >= 0 && b.typed[last].Text == r.Typed:
 		b.typed[last].To = to
-	case to > from && r.Typed != "" && r.Typed != r.Command.String() && grammar.Acts(r.Command):
-		b.typed = append(b.typed, save.Typed{From: from, To: to, Text: r.Typed})
+	case to > from && r.hasOwnWords():
+		b.typed = append(b.typed, save.Typed{From: from, To: to, Text: r.Typed, Picked: r.Picked})
 	}
 }
 

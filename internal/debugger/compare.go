@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/diff"
+	"raftscope/internal/save"
 )
 
 // ErrOneBranch means that there is nothing to compare.
@@ -16,7 +18,7 @@ var ErrOneBranch = errors.New("there is only one branch")
 type Comparison struct {
 	Old, New diff.Run
 	Shared   int      // events that they are known to have in common
-	Misfits  []string // lines that say which commands did something else in a repeated run
+	Unfair   []string // paragraphs that say why the runs are different experiments. A client shows them in place of any figures
 }
 
 // Compare pairs the current branch with another one. For its own number or zero, that is its nearest relative.
@@ -34,24 +36,31 @@ func (d *Debugger) Compare(number int) (Comparison, error) {
 	if a.Number > b.Number {
 		a, b = b, a
 	}
-	return Comparison{Old: a.named(), New: b.named(), Shared: a.sharedWith(b), Misfits: misfitsOf(a, b)}, nil
+	return Comparison{Old: a.named(), New: b.named(), Shared: a.sharedWith(b), Unfair: unfair(a, b)}, nil
 }
 
-// misfitsMax is how many commands that no longer fit a comparison names.
-const misfitsMax = 4
-
-// misfitsOf returns a line for each command that did something else when these branches repeated it.
-func misfitsOf(all ...*Branch) (lines []string) {
-	for _, b := range all {
-		n := len(b.misfits)
-		if n == 0 {
-			continue
-		}
-		lines = append(lines, fmt.Sprintf("In branch %d, %s no longer %s:", b.Number, human.Count(n, "command"), human.Pick(n, "fits", "fit")))
-		lines = append(lines, b.misfits[:min(n, misfitsMax)]...)
-		if n > misfitsMax {
-			lines = append(lines, fmt.Sprintf("… and %d more.", n-misfitsMax))
+// unfair returns Comparison.Unfair. A misfit that both branches descend from makes no difference between them.
+func unfair(a, b *Branch) []string {
+	if a.sharedWith(b) > 0 { // the user has made all their differences
+		return nil
+	}
+	for _, pair := range [][2]*Branch{{b, a}, {a, b}} {
+		for _, m := range pair[0].misfits {
+			if !slices.ContainsFunc(pair[1].misfits, func(other save.Misfit) bool { return other.Text == m.Text }) {
+				return pair[0].explain(m)
+			}
 		}
 	}
-	return lines
+	return nil
+}
+
+func (b *Branch) explain(m save.Misfit) []string {
+	why := fmt.Sprintf("There are no figures, because branch %d is a different experiment. %s", b.Number, human.Clean(m.Text))
+	for up := b.Parent; up != nil && m.Fair != ""; up = up.Parent {
+		if up.Number == m.Of {
+			return []string{why, fmt.Sprintf("For a fair comparison, type :branch %d ; with %s", m.Of, human.Clean(m.Fair))}
+		}
+	}
+	return []string{why, `A fair comparison needs commands that fit both clusters. Name roles, as in "kill leader", ` +
+		`and wait for what a command needs, as in "run until leader".`}
 }

@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/save"
 	"raftscope/replay"
 )
 
@@ -17,17 +20,24 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 		return nil, fmt.Errorf("with: %w", err)
 	}
 	from, old, number := d.Current, d.Current.named(), d.nextNumber()
-	if from.empty() { // it gives its number to the new one
+	typed, staysOpen := slices.Clone(from.typed), !from.empty()
+	if !staysOpen { // it gives its number to the new one
 		old.Name = from.Parent.named().Name
 	}
 	return func(ctx context.Context) Commit {
-		b, err := d.pool.repeat(ctx, old.View, options, number)
+		b, err := d.pool.repeat(ctx, old.View, options, number, typed...)
 		if err != nil {
 			return Failed(plainError(fmt.Errorf("cannot repeat the run: %w", err)))
 		}
+		if len(b.misfits) > 0 && staysOpen {
+			b.misfits[0].Of, b.misfits[0].Fair = from.Number, d.pool.fairOptions(ctx, old.View, options, typed)
+		}
 		return d.enter(b.process, "", func() *Branch {
 			b.Parent = from // they have no event in common
-			*compared = Comparison{Old: old, New: b.named(), Misfits: misfitsOf(b)}
+			for _, inherited := range from.misfits {
+				b.misfits = append(b.misfits, save.Misfit{Text: inherited.Text})
+			}
+			*compared = Comparison{Old: old, New: b.named(), Unfair: unfair(from, b)}
 			return b
 		})
 	}, nil
@@ -54,12 +64,12 @@ func (d *Debugger) optionsWith(changes string) (grammar.Cluster, error) {
 }
 
 // repeat runs the commands of a run on a cluster with other options.
-func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster, number int) (*Branch, error) {
+func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster, number int, typed ...save.Typed) (*Branch, error) {
 	j, err := p.journal(run)
 	if err != nil {
 		return nil, err
 	}
-	v := j.With(with)
+	v := j.With(with, typed...)
 	p.varying.Store(v)
 	defer p.varying.Store(nil)
 	s, err := v.Run(ctx, p.SessionOptions())
@@ -76,9 +86,29 @@ func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster
 		c.(*cluster).report(v.Ended)
 	}
 	b := newBranch(number, s.Timeline(), c)
-	b.Refusals = v.Refused
-	for _, m := range v.Misfits {
-		b.misfits = append(b.misfits, m.String())
+	b.Refusals, b.typed = v.Refused, v.Typed
+	if len(v.Misfits) > 0 { // the later ones mostly follow from the first
+		b.misfits = []save.Misfit{{Event: v.Misfits[0].At.Events, Text: v.Misfits[0].String()}}
 	}
 	return b, nil
+}
+
+// fairOptions tries the options with the first leader of the old run. It returns them if all commands then fit, or else "".
+func (p *Pool) fairOptions(ctx context.Context, run replay.View, with grammar.Cluster, typed []save.Typed) string {
+	j, err := p.journal(run)
+	if err != nil {
+		return ""
+	}
+	fair, err := with.With("leader=" + j.FirstLeader(ctx))
+	changes := strings.Join(fair.Changes(j.Cluster), " ")
+	if err != nil || changes == "" || fair.String() == with.String() {
+		return ""
+	}
+	v := j.With(fair, typed...)
+	p.varying.Store(v)
+	defer p.varying.Store(nil)
+	if !v.Fits(ctx, p.SessionOptions()) {
+		return ""
+	}
+	return changes
 }

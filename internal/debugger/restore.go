@@ -92,7 +92,7 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 			b.Parent, b.shared, b.Began = parent, min(fork.Events(), parent.Run.Events()), fork.Now()
 			b.undone = s.Undone && len(parent.actionsAfter(b.shared, 1)) > 0
 		}
-		b.Notes, b.typed = s.Notes, s.Typed
+		b.Notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
 	}
 	d.spreadNotes(main)
 	d.SavedNotes = d.Notes()

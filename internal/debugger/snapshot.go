@@ -40,7 +40,7 @@ func (b *Branch) snapshot() save.Branch {
 	for room := typedBytesMax; first > 0 && len(b.typed[first-1].Text) < room; first-- {
 		room -= overhead + len(b.typed[first-1].Text)
 	}
-	s.Typed = slices.Clone(b.typed[first:])
+	s.Typed, s.Misfits = slices.Clone(b.typed[first:]), b.misfits
 	return s
 }
 

@@ -48,6 +48,7 @@ type Branch struct {
 	Expects []notes.Note   `json:"expects,omitempty"` // their texts are conditions
 	Breaks  []breaks.State `json:"breaks,omitempty"`  // of the investigation. In files of eb760cf2, they differ from branch to branch
 	Typed   []Typed        `json:"typed,omitempty"`
+	Misfits []Misfit       `json:"misfits,omitempty"`
 
 	Run     replay.View `json:"-"` // its newest moment; zero in a file that was just read
 	Journal []byte      `json:"-"` // its commands; nil for the recorded branch
@@ -63,9 +64,18 @@ type Focus struct {
 // Typed is a command in the user's words, like "kill leader". The events from position From up to To, which is not included,
 // have the standard commands that it stood for.
 type Typed struct {
-	From int    `json:"from"`
-	To   int    `json:"to"`
-	Text string `json:"text"`
+	From   int    `json:"from"`
+	To     int    `json:"to"`
+	Text   string `json:"text"`
+	Picked bool   `json:"picked,omitempty"` // from a menu, so the user chose its nodes for their roles and not for their names
+}
+
+// Misfit is the first command that did something else when a branch was repeated with other options.
+type Misfit struct {
+	Event int    `json:"event"`          // its position in the new run
+	Text  string `json:"text"`           // a sentence
+	Of    int    `json:"of,omitempty"`   // the branch that was repeated
+	Fair  string `json:"fair,omitempty"` // options with which all commands of that branch fit, if any are known
 }
 
 // InvestigationOf returns the investigation of a single run.
@@ -106,7 +116,8 @@ func (v Investigation) Only(number int) Investigation {
 // Redacted returns what a recording with a limited payload may store. Commands and conditions can contain keys and values.
 func (v Investigation) Redacted() Investigation {
 	v = v.Only(v.Recorded)
-	v.Branches[0].Breaks, v.Branches[0].Expects, v.Branches[0].Typed = nil, nil, nil
+	b := &v.Branches[0]
+	b.Breaks, b.Expects, b.Typed, b.Misfits = nil, nil, nil, nil
 	return v
 }
 

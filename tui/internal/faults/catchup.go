@@ -45,7 +45,7 @@ func (b *builder) needSnapshot(name string) dialog.Item {
 	}
 	it.Command = strings.Join(lines, " ; ")
 	it.Effect = b.name(name) + " is down while " + b.name(leader) + " writes and compacts its log."
-	it.Action = pane.Command{Line: it.Command + " ; root " + catalog.InstallRPC.Name() + "@last"}
+	it.Action = pane.Command{Line: it.Command + " ; root " + catalog.InstallRPC.Name() + "@last", Picked: true}
 	return it
 }
 

@@ -104,7 +104,7 @@ func (b *builder) names(nodes []string) string {
 // item returns a choice that runs a command.
 func item(key, label string, c grammar.Command, effect string) dialog.Item {
 	line := c.String()
-	return dialog.Item{Key: key, Label: label, Command: line, Effect: effect, Action: pane.Command{Line: line}}
+	return dialog.Item{Key: key, Label: label, Command: line, Effect: effect, Action: pane.Command{Line: line, Picked: true}}
 }
 
 // edit returns a choice that opens the prompt, because the command has a value that people

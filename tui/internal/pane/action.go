@@ -49,7 +49,10 @@ type (
 		Stops     bool // at the end of the run, instead of continuing at the other one
 	}
 	// Command runs a line of the prompt, as if the user had typed it.
-	Command struct{ Line string }
+	Command struct {
+		Line   string
+		Picked bool // from the menu of faults
+	}
 	// Prompt opens the prompt with the beginning of a command.
 	Prompt struct{ Text string }
 	// Search goes to the first hit of a text. Without a text, it ends the search and goes

@@ -14,7 +14,6 @@ type Action any
 type (
 	Next     struct{}                       // call Begin, unless the cluster is busy
 	Continue struct{}                       // call Continue
-	Run      struct{ Cmd grammar.Command }  // run it, and call Ran
 	GiveUp   struct{ Note grammar.Command } // run it, and call GaveUp
 	Undo     struct{ Cmd grammar.Undo }     // do it, and call Undone for the walk of the new branch
 	Finish   struct{}                       // call Finish
@@ -61,3 +60,10 @@ const (
 	SolveStepwise               // or one command at a time
 	FindBug                     // the page may do the damage of a bug
 )
+
+// Run is the action to run a command, and then to call Ran.
+type Run struct {
+	Cmd       grammar.Command
+	Typed     string // the scenario's words for it, if they name a role
+	Continues bool   // the previous command came from the same words
+}

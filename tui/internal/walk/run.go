@@ -109,7 +109,9 @@ func (w *Walk) Continue(last replay.View, stopped bool) (all []Action) {
 			if w.stepwise && w.events > w.began && w.done < len(p.Solves.Solution) {
 				return append(all, Play{w.began})
 			}
-			return append(all, Run{c})
+			typed := w.typed[c.Position()]
+			continues := typed != "" && w.done > 0 && p.Commands[w.done-1].Position() == c.Position()
+			return append(all, Run{Cmd: c, Typed: typed, Continues: continues})
 		}
 	}
 	if w.plan && !w.more && w.at == len(w.pages)-1 {
@@ -118,7 +120,7 @@ func (w *Walk) Continue(last replay.View, stopped bool) (all []Action) {
 		}
 		if c := w.removal.Rest(last); c != nil && !stopped {
 			p.Commands = append(p.Commands, c)
-			return append(all, Run{c})
+			return append(all, Run{Cmd: c})
 		}
 	}
 	return append(all, Finish{})
@@ -132,9 +134,19 @@ func (w *Walk) resolve(p *page, last replay.View) error {
 	}
 	standard, err := resolve.Command(last, c)
 	if err == nil {
+		w.keepWords(c)
 		p.Commands = slices.Concat(p.Commands[:w.done], standard, p.Commands[w.done+1:])
 	}
 	return err
+}
+
+func (w *Walk) keepWords(c grammar.Command) {
+	if w.typed == nil {
+		w.typed = map[grammar.Pos]string{}
+	}
+	if _, deferred := c.(grammar.Deferred); deferred {
+		w.typed[c.Position()] = c.String()
+	}
 }
 
 // Ran continues after a command has succeeded.

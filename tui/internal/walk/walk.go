@@ -25,6 +25,8 @@ type Course struct {
 
 // Walk is the progress through the pages, in one branch of a run.
 type Walk struct {
+	typed map[grammar.Pos]string // the commands with roles that resolve has replaced
+
 	name  string
 	title string
 	pages []page

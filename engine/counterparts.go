@@ -1,0 +1,77 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+)
+
+// nodeWord matches the parts of a command that can be the name of a node.
+var nodeWord = regexp.MustCompile(`[^ >|:,=]+`)
+
+// counterparts says which node of a Variation has taken the place of a node of the old run. It is a permutation, and a node that
+// it lacks has kept its place.
+type counterparts map[string]string
+
+func (c counterparts) of(node string) string { return cmp.Or(c[node], node) }
+
+// pair gives the place of one node to another one. The two nodes that this displaces become a pair too.
+func (c counterparts) pair(was, is string) {
+	displaced := is
+	for c.of(displaced) != is {
+		displaced = c.of(displaced)
+	}
+	c[displaced], c[was] = c.of(was), is
+}
+
+// learn pairs the nodes that a fault has hit in the two runs, so that its repair can follow it.
+func (c counterparts) learn(r request, ran []grammar.Command, now replay.View) {
+	was, is := targets(r.commands, r.old), targets(ran, now)
+	if r.class() != grammar.FaultClass || len(was) != len(is) {
+		return
+	}
+	for i := range was {
+		if !slices.Contains(is, c.of(was[i])) {
+			c.pair(was[i], c.firstFree(was, is))
+		}
+	}
+}
+
+// firstFree returns the first node of is that has taken the place of no node of was. There must be one.
+func (c counterparts) firstFree(was, is []string) string {
+	taken := c.ofAll(was)
+	return is[slices.IndexFunc(is, func(node string) bool { return !slices.Contains(taken, node) })]
+}
+
+func (c counterparts) ofAll(nodes []string) (all []string) {
+	for _, node := range nodes {
+		all = append(all, c.of(node))
+	}
+	return all
+}
+
+// pickAgain returns the line that the user would have picked from the menu at a moment of the new run.
+func (c counterparts) pickAgain(r request, now replay.View) string {
+	if len(targets(r.commands, r.old)) == 0 {
+		return r.typed.Text
+	}
+	was, is := r.old.NewestLeader(), now.NewestLeader()
+	if was != "" && is != "" && r.class() != grammar.RepairClass {
+		c.pair(was, is)
+	}
+	return nodeWord.ReplaceAllStringFunc(r.typed.Text, c.of)
+}
+
+// otherRepair says that a repair misses a node that has the fault in the new run, or returns "".
+func (c counterparts) otherRepair(was, is []string) string {
+	for _, node := range was {
+		if other := c.of(node); other != node && !slices.Contains(is, other) {
+			return fmt.Sprintf("is about %s, but here %s has taken its place", node, other)
+		}
+	}
+	return ""
+}
