@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -14,12 +15,24 @@ import (
 	"raftscope/sm"
 )
 
+// newsLasts is how long something that is over can be the first finding.
+const newsLasts = sm.Time(3 * time.Second)
+
 // findings puts what stops all clients before what has hurt some, and that before what only weakens the cluster.
+// The first finding is about the present, so old news comes last.
 func (f *survey) findings() (all []string) {
 	items := stuck.At(f.View)
 	say := func(text string) {
 		if text != "" {
 			all = append(all, human.Clean(human.Sentence(text)))
+		}
+	}
+	var old []string
+	report := func(text string, ended sm.Time) {
+		if f.View.Now()-ended > newsLasts {
+			old = append(old, text)
+		} else {
+			say(text)
 		}
 	}
 	if b, ok := f.View.AppViolation(); ok {
@@ -33,18 +46,20 @@ func (f *survey) findings() (all []string) {
 	}
 	// While writes still finish, what is stuck is their backlog or does not hold them up. A small screen has room for one finding.
 	slow := f.slowWrites()
-	slowFirst := len(items) > 0 && f.Failed == 0
+	failing := slices.ContainsFunc(f.window.recent(), func(s *slot) bool { return s.failed > 0 })
+	stalled := len(items) == 0 && f.incidents.Last(incidents.Stall).Open
+	slowFirst := !failing && !stalled
 	if slowFirst {
 		say(slow)
 	}
 	if len(items) > 0 {
 		say(items[0].Line)
 	}
-	say(f.outage())
+	report(f.outage())
 	if !flapping.Open {
-		say(f.word(flapping))
+		report(f.news(flapping))
 	}
-	say(f.word(f.incidents.Last(incidents.Retries)))
+	report(f.news(f.incidents.Last(incidents.Retries)))
 	if !slowFirst {
 		say(slow)
 	}
@@ -55,15 +70,23 @@ func (f *survey) findings() (all []string) {
 		say(f.lag())
 	}
 	if x := f.incidents.Last(incidents.Failover); !x.Open && len(f.incidents.Of(incidents.Stall)) > 0 { // otherwise, outage has it
-		say(f.word(x))
+		report(f.news(x))
 	}
 	if slow == "" {
-		say(f.slowestWrite())
+		report(f.slowestWrite())
 	}
-	if len(all) == 0 && f.Writes > 0 && !slices.ContainsFunc(f.Nodes, func(n Node) bool { return n.Unseen }) {
+	uneventful := len(all) == 0 && cmp.Or(old...) == ""
+	if uneventful && f.Writes > 0 && !slices.ContainsFunc(f.Nodes, func(n Node) bool { return n.Unseen }) {
 		say("The cluster keeps up, and no write has failed in the last " + lasting(f.Counted))
 	}
-	if len(all) == 0 || f.Writes > 0 {
+	rateLeads := len(all) == 0
+	if rateLeads {
+		say(f.rate())
+	}
+	for _, text := range old {
+		say(text)
+	}
+	if !rateLeads && f.Writes > 0 {
 		say(f.rate())
 	}
 	return all
@@ -99,15 +122,15 @@ func (f *survey) slowWrites() string {
 	return ""
 }
 
-func (f *survey) slowestWrite() string {
+func (f *survey) slowestWrite() (text string, ended sm.Time) {
 	if len(f.Slowest) == 0 {
-		return ""
+		return "", 0
 	}
 	w := f.Slowest[0]
 	if w.Open() || !f.IsSlow(w.Took) || w.Why.Unnamed() {
-		return ""
+		return "", 0
 	}
-	return fmt.Sprintf("The slowest write took %s, mostly because of %s", human.Duration(w.Took), latency.CausesOf(f.View, latency.Traced{Exec: w.Machine, Path: w.Path}).Name())
+	return fmt.Sprintf("The slowest write took %s, mostly because of %s", human.Duration(w.Took), latency.CausesOf(f.View, latency.Traced{Exec: w.Machine, Path: w.Path}).Name()), w.Born() + w.Took
 }
 
 // word returns the sentences about an incident, or "" for the zero value. The charts show when it was.
@@ -115,6 +138,14 @@ func (f *survey) word(x incidents.Incident) string {
 	t := summary.Of(f.View, x)
 	t.When = ""
 	return narrate.Sentence(f.View, t.String())
+}
+
+// news is word with the time at which the incident has ended, or else the present.
+func (f *survey) news(x incidents.Incident) (text string, ended sm.Time) {
+	if x.Open {
+		return f.word(x), f.View.Now()
+	}
+	return f.word(x), x.To
 }
 
 func (f *survey) noLeader() string {
@@ -132,22 +163,22 @@ func (f *survey) noLeader() string {
 const errorMax = 80
 
 // outage describes the newest stall, or else the newest change of the leader, and counts the failures.
-func (f *survey) outage() string {
-	text := f.word(f.incidents.Last(incidents.Stall))
+func (f *survey) outage() (text string, ended sm.Time) {
+	text, ended = f.news(f.incidents.Last(incidents.Stall))
 	if x := f.incidents.Last(incidents.Failover); text == "" && !x.Open {
-		text = f.word(x)
+		text, ended = f.news(x)
 	}
 	failures := human.Count(f.Failed, "write") + " failed in the last " + lasting(f.Counted)
 	for _, s := range slices.Backward(f.window.slots) {
 		switch {
 		case s.failure == "":
 		case text == "":
-			return failures + ". The last error: " + human.Clip(s.failure, errorMax)
+			return failures + ". The last error: " + human.Clip(s.failure, errorMax), s.start
 		default:
-			return text + " " + failures
+			return text + " " + failures, max(ended, s.start)
 		}
 	}
-	return text
+	return text, ended
 }
 
 // lag describes the follower that is furthest behind.

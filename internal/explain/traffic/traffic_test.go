@@ -32,6 +32,8 @@ func TestFindings(t *testing.T) {
 		{"disk pauses", "delay append n2 by=800ms count=1; advance 2s", "Writes stopped for # ms because of n2's disk."},
 		{"disk hangs", "hold append n2; advance 2s", "# writes have had no answer for up to # s, and wait for …"},
 		{"slow followers", "delay disk n1 by=40ms; delay disk n3 by=90ms; advance 3s", "Writes have slowed from # ms to # ms, mostly because of n1's disk and n3's disk. A commit needs one of these followers."},
+		{"old election", "crash n2 for=3s; advance 11s", "# writes a second take # ms each.\n…Writes stopped…"},
+		{"slow after an election", "crash n2 for=3s; advance 9s; delay disk all by=40ms; advance 2s", "Writes have slowed …Writes stopped…"},
 		{"wrong node", "client rate=10 set=1 node=n1 calls=3; advance 2s", "3 writes failed in the last 30 s. The last error: …leader…"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
