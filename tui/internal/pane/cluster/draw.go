@@ -21,7 +21,6 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 		l.Draw(c, lay.x(i), y, lay.cellW, n.Node, i, here && index == i, signs)
 	}
 	if at := n.Committed; at > 0 && at+1 >= lay.first && at <= lay.last {
-		signs.Committed = true
 		c.Rune(lay.x(at+1)-1, y, theme.Strong, theme.Committed)
 	}
 	x := n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
@@ -102,10 +101,9 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
 		{timers, theme.Chart, theme.TimerBar, "timer"},
 		{timers && p.axis.ranges, theme.Spike, theme.Perhaps, "may campaign"},
 		{timers && p.axis.contacts, theme.Soft, theme.Contact, "last contact"},
-		{signs.Committed, theme.Strong, theme.Committed, "committed"},
 		{signs.Conflict, theme.Bad, theme.Conflict, "conflict"},
 		{signs.Removed, theme.Bad, theme.Removed, "removed"},
-		{signs.Writing, theme.Ink, theme.Writing, "being written"},
+		{signs.Writing && lay.role != 0, theme.Ink, theme.Writing, "being written"}, // a narrow screen needs the room for the term
 	} {
 		if l.is && x+2+len(l.text) <= end {
 			x = c.Rune(x, 0, l.style, l.sign)

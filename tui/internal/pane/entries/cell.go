@@ -13,7 +13,7 @@ const ContentsMin = 6
 
 // Signs are the signs that were drawn, for a legend.
 type Signs struct {
-	Committed, Conflict, Removed, Writing bool
+	Conflict, Removed, Writing bool
 }
 
 // CellW returns the width of a cell for contents of w columns. It includes the column between two

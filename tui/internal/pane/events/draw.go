@@ -71,7 +71,7 @@ const (
 )
 
 func columnsOf(s *pane.Scene) columns {
-	node, kind := len("node"), len("machine")
+	node, kind := len("node"), len("operation")
 	for _, name := range s.Last.Roster() {
 		node = max(node, min(nodeMax, grid.Width(grid.CleanFor(s.Alias.Of(name), nodeMax))))
 	}
@@ -94,7 +94,7 @@ func columnsOf(s *pane.Scene) columns {
 func (cols columns) drawHead(c grid.Canvas) {
 	c.Right(cols.node-2, 0, theme.Soft, cols.unit)
 	c.Text(cols.node, 0, theme.Soft, "node")
-	c.Text(cols.machine, 0, theme.Soft, "machine")
+	c.Text(cols.machine, 0, theme.Soft, "operation")
 	c.Text(cols.what, 0, theme.Soft, "what happened")
 }
 

@@ -1,4 +1,5 @@
-// Package explain is the inspector: the fields of the selected machine or node, then its states, then what they mean.
+// Package explain is the inspector: the fields of the selected machine or node, then its states.
+// With the focus, it also says what they mean.
 package explain
 
 import (
@@ -62,12 +63,12 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		e.of, e.node, e.top, e.atEnd = s.Selected, s.Node, 0, false
 	}
 	_, e.height = c.Size()
-	p := newPage(c, s, -e.top)
+	p := newPage(c, s, -e.top, focused)
 	p.write()
 	if end := max(0, p.y+e.top-e.height); e.top > end || e.atEnd && e.top < end { // its length has changed
 		e.top = end
 		c.Clear()
-		p = newPage(c, s, -e.top)
+		p = newPage(c, s, -e.top, focused)
 		p.write()
 	}
 	if more := p.y - e.height; more > 0 && e.height > 1 {
@@ -91,10 +92,10 @@ const copyWidth = 78
 // Copy implements pane.Pane. It returns the whole text.
 func (e *Explain) Copy(s *pane.Scene) string {
 	g := grid.New(copyWidth, linesMax)
-	p := newPage(g.All(), s, 0)
+	p := newPage(g.All(), s, 0, true)
 	p.write()
 	g.Resize(copyWidth, min(p.y, linesMax))
-	p = newPage(g.All(), s, 0)
+	p = newPage(g.All(), s, 0, true)
 	p.write()
 	return g.Plain()
 }

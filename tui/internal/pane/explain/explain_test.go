@@ -26,7 +26,7 @@ func scene(v replay.View) *pane.Scene {
 
 func draw(e *explain.Explain, s *pane.Scene, w, h int) string {
 	g := grid.New(w, h)
-	e.Draw(g.All(), s, false)
+	e.Draw(g.All(), s, true)
 	return g.Plain()
 }
 
@@ -68,6 +68,17 @@ func TestDrawings(t *testing.T) {
 	}
 }
 
+func TestGeneralParagraphsNeedTheFocus(t *testing.T) {
+	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
+	s, g := scene(v), grid.New(200, 60)
+	s.Selected = v.Exec(5).ID()
+	explain.New().Draw(g.All(), s, false)
+	const general = "The client was told ok"
+	if focused := draw(explain.New(), s, 200, 60); strings.Contains(g.Plain(), general) || !strings.Contains(focused, general) {
+		t.Errorf("without the focus:\n%s\nwith it:\n%s", g.Plain(), focused)
+	}
+}
+
 // You can scroll to the end and not further. Another machine is shown from its beginning.
 func TestScroll(t *testing.T) {
 	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
@@ -81,7 +92,7 @@ func TestScroll(t *testing.T) {
 		t.Errorf("the last line is %q, expected %q", got[9], all[len(all)-1])
 	}
 	e.Do(pane.PageUp, s)
-	if got := strings.Split(draw(e, s, 78, 10), "\n"); got[8] != all[len(all)-11] || got[9] != "… 10 more lines, press i" {
+	if got := strings.Split(draw(e, s, 78, 10), "\n"); got[8] != all[len(all)-11] || got[9] != "… 10 more lines, press j" {
 		t.Errorf("a page up, the last lines are %q, expected %q and how many follow", got[8:], all[len(all)-11])
 	}
 	s.Selected++

@@ -109,6 +109,9 @@ func (p *page) why(m replay.MachineView) {
 	if m.ID() != p.s.Subject {
 		add(strings.TrimSpace(h.Text + " " + h.More))
 	}
+	if !p.general {
+		return
+	}
 	add(why)
 	if _, late := p.v.Late(m.Machine); !late { // it would say that the message may be lost
 		p.gap()

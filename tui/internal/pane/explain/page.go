@@ -16,11 +16,13 @@ type page struct {
 	w     int // of the text. Two more columns are the margin
 	y     int // the next line. It is negative as long as lines are scrolled away
 	blank bool
+
+	general bool // it also has the paragraphs on how raft works
 }
 
-func newPage(c grid.Canvas, s *pane.Scene, y int) *page {
+func newPage(c grid.Canvas, s *pane.Scene, y int, general bool) *page {
 	w, _ := c.Size()
-	return &page{c: c, s: s, v: s.View, w: w - 2, y: y, blank: true}
+	return &page{c: c, s: s, v: s.View, w: w - 2, y: y, blank: true, general: general}
 }
 
 // gap leaves a line blank, unless the previous one is.
