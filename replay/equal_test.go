@@ -35,7 +35,7 @@ func TestContentsTellEntriesApart(t *testing.T) {
 		t.Errorf("the entry is not marked: %v\n%s", err, &b)
 	}
 	b.Reset()
-	if err := v.ViewsText(&b); err != nil || !strings.Contains(b.String(), "n1 takes entry 2 of term 2 (set x=n1) for stored on n2, which has another one of that term there (set x=n2)") {
+	if err := v.ViewsText(&b); err != nil || !strings.Contains(b.String(), "n1 believes that entry 2 of term 2 (set x=n1) is stored on n2, which has another one of that term there (set x=n2)") {
 		t.Errorf("the views agree: %v\n%s", err, &b)
 	}
 }

@@ -145,17 +145,17 @@ func (v View) compareMatch(l *LogViews, store string, differ func(WhichView, str
 		return
 	}
 	if match > l.Node.Last {
-		differ(DerivedView, "%s takes entry %d for stored on %s, but %s's store %s", l.Leader, match, name, name, store)
+		differ(DerivedView, "%s believes that entry %d is stored on %s, but %s's store %s", l.Leader, match, name, name, store)
 		return
 	}
 	d, wrong := v.mismatch(l.Leader, name, match)
 	switch {
 	case !wrong:
 	case d.entries[0] != nil:
-		differ(DerivedView, "%s takes entry %d of term %d (%s) for stored on %s, which has another one of that term there (%s)",
+		differ(DerivedView, "%s believes that entry %d of term %d (%s) is stored on %s, which has another one of that term there (%s)",
 			l.Leader, d.index, d.terms[0], human.Clip(d.entries[0].label, aboutMax), name, human.Clip(d.entries[1].label, aboutMax))
 	case d.terms[0] != 0 && d.terms[1] != 0:
-		differ(DerivedView, "%s takes entry %d of term %d for stored on %s, which has one of term %d there", l.Leader, d.index, d.terms[0], name, d.terms[1])
+		differ(DerivedView, "%s believes that entry %d of term %d is stored on %s, which has one of term %d there", l.Leader, d.index, d.terms[0], name, d.terms[1])
 	}
 }
 

@@ -42,7 +42,7 @@ func TestLogViews(t *testing.T) {
 			replay.FSMView, "n2's FSM and n1's differ after entry 3"},
 		{"acknowledged and not there", func(h *history) {
 			h.rpc(1, "n1>n2", 3, 1)
-		}, replay.DerivedView, "n1 takes entry 4 for stored on n2, but n2's store ends with entry 3 of term 1"},
+		}, replay.DerivedView, "n1 believes that entry 4 is stored on n2, but n2's store ends with entry 3 of term 1"},
 		{"acknowledged and there", func(h *history) { h.rpc(1, "n1>n2", 2, 1) }, 0, ""},
 	} {
 		h := newHistory(t)

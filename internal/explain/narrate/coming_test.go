@@ -29,7 +29,7 @@ var comings = []struct {
 		r := s.born("n1", "replication", "sequential", "n1>n3", "term 2")
 		s.num(r, "failures", 10)
 		s.due(r, "backoff")
-	}, []string{"2 n1 retries n3 at the latest. Each failure doubles the wait."}},
+	}, []string{"2 n1 tries to reach n3 again by then. Each failure doubles the wait."}},
 	{"a deadlock", func(s *script) {
 		s.move(s.born("n1", "replication", "sequential", "n1>n3", "term 2"), "pipelining", "stuck")
 	}, []string{"0 n1 sends n3 no more entries until it loses the leadership (a deadlock in hashicorp/raft)."}},

@@ -225,7 +225,7 @@ var diskFaults = []instant{
 		s.text(id, "fault", "fails by rule 1: no space")
 		s.due(id, "writing")
 	}},
-	{"a term", "n2 hears from n1 as leader of term 3, newer than its 2: it will write that term to its disk before it answers; " +
+	{"a term", "n2 hears from n1 as leader of term 3, newer than its own term 2: it will write that term to its disk before it answers; " +
 		"an injected fault (rule 1) holds that: nothing of it is on the disk, and raft's main goroutine waits for it",
 		func(s *script) {
 			_, f := call(s, "entries 7..7", 6, 2, 1)

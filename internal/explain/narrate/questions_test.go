@@ -55,7 +55,7 @@ func TestAnswersToPublicQuestions(t *testing.T) {
 			"n1 keeps trying to reach n2 for a while, to tell it that it was removed",
 			"n1 has removed n2, but tries it again in 6.",
 			"n1 has removed n2, but tries it again in 10.2 s.",
-			"n1 retries n2 at the latest, to tell it that it was removed.",
+			"n1 tries to reach n2 again by then, to tell it that it was removed.",
 			"it will try again, although n2 was removed",
 			"it may try once more, although n2 was removed",
 		}},

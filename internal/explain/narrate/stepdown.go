@@ -27,7 +27,7 @@ func StepsDown(before replay.View, node string) string {
 func WhySteppedDown(s facts.StepDown) string { return InPast(WhyStepsDown(s)) }
 
 func WhyStepsDown(s facts.StepDown) string {
-	newer := "term " + itoa(s.PeerTerm) + ", newer than its " + itoa(s.Term)
+	newer := "term " + itoa(s.PeerTerm) + ", newer than its own term " + itoa(s.Term)
 	switch s.Cause {
 	case facts.NewerAnswer:
 		return s.Peer + "'s answer shows " + newer

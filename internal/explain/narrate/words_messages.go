@@ -178,6 +178,8 @@ func WhyRejected(v replay.View, m replay.MachineView) string {
 			return why + " like the snapshot that " + to + " has. Raft compares with the old entry, which is still in the log"
 		}
 		return why
+	case catalog.RejectMissing:
+		return "entry " + itoa(r.Index) + " is missing, although raft believes that it is stored"
 	case catalog.RejectStoreFailed:
 		return "its " + StoreFailure(r) + DiskError(r)
 	}

@@ -103,7 +103,7 @@ func (c *coming) retries(pending []replay.Pending) {
 			continue
 		}
 		if m.StateName() == catalog.Ending && narrate.IsRemoved(c.v, m) {
-			c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " at the latest, to tell it that it was removed"})
+			c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then, to tell it that it was removed"})
 		}
 		if m.StateName() != catalog.Backoff {
 			continue
@@ -112,7 +112,7 @@ func (c *coming) retries(pending []replay.Pending) {
 		if n := m.Number(catalog.AttrFailures); n >= backoffGrows && n < backoffEnds {
 			grows = ". Each failure doubles the wait"
 		}
-		c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " at the latest" + grows})
+		c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then" + grows})
 	}
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)

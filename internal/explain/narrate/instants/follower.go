@@ -126,7 +126,7 @@ func (s *scene) describeNewTerm(c *change) {
 		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 		return
 	}
-	s.say(rankArrived, to, " hears from ", from, " as leader of term ", itoa(c.num(catalog.AttrTerm)), ", newer than its ", itoa(s.before.Node(to).Term),
+	s.say(rankArrived, to, " hears from ", from, " as leader of term ", itoa(c.num(catalog.AttrTerm)), ", newer than its own term ", itoa(s.before.Node(to).Term),
 		": it", writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 }
 

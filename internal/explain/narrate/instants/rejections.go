@@ -178,7 +178,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 	case isNewer && s.after.Node(from).Role != catalog.Leader:
 		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
 	case isNewer:
-		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than its ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than its own term ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
 	case !leadsIn(s.after, from, c.num(catalog.AttrTerm)):
 		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
 			", but it no longer leads, so it ignores that")
