@@ -58,7 +58,7 @@ func TestErrorsOfThePromptHelp(t *testing.T) {
 		"read n1 x y":            "For example: read leader get x",
 		"save my run":            `Put a name with spaces in quotes: "my run"`,
 		"draw my run.svg":        `Put a name with spaces in quotes: "my run.svg"`,
-		"run until leader != n2": "type: leader and not leader n2",
+		"run until leader != n2": "write: leader and not leader n2",
 	} {
 		c.keys(":", typed, "enter").says(want)
 		c.keys("esc")

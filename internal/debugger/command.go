@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
@@ -68,13 +69,32 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 		return func(bool) (string, error) {
 			b.ran(r, report, from)
 			*result = Result{Report: report, From: from}
+			result.Err = d.withOtherVerb(r.Command, report.Err)
 			if !IsAboutBreakpoints(r.Command) {
 				result.Hit = d.countHits(b, copies)
 			}
 			d.endTrial(b, from)
 			return said, nil
 		}
-	}, err
+	}, d.withOtherVerb(r.Command, err)
+}
+
+// withOtherVerb adds a hint to an error of clear or delete if the number is in the other one's list. Delve clears breakpoints.
+func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
+	if err == nil {
+		return nil
+	}
+	switch c := c.(type) {
+	case grammar.Clear:
+		if slices.ContainsFunc(d.Breakpoints.List(), func(b breaks.Break) bool { return c.All || b.N == c.Rule }) {
+			return fmt.Errorf("%w. For breakpoints, type: %s", err, grammar.Delete{N: c.Rule})
+		}
+	case grammar.Delete:
+		if slices.ContainsFunc(d.Current.Report.Rules, func(r Rule) bool { return r.N == c.N && !r.Cleared }) {
+			return fmt.Errorf("%w. For fault rules, type: %s", err, grammar.Clear{Rule: c.N})
+		}
+	}
+	return err
 }
 
 // commandsFor returns what the current process must run for a request. The request's own command is the last one.

@@ -184,6 +184,10 @@ func (*casting) Setting(word string) string {
 	return ""
 }
 
+func (c *casting) ToSet(settings []string, mayReload bool) string {
+	return c.script.toSet(settings, mayReload)
+}
+
 func (c *casting) IsUp(node string) bool {
 	c.asked = true
 	return c.node(node).Up

@@ -117,7 +117,7 @@ func TestBadFaults(t *testing.T) {
 		column  int
 		message string
 	}{
-		{"hold", 5, "got nothing, expected a machine like append#57, or a kind of operation: one of"},
+		{"hold", 5, "got nothing, expected an operation like append#57, or a kind of operation: one of"},
 		{"hold apend n2", 6, `unknown word "apend". Did you mean "append"?`},
 		{"hold append", 12, "all or a node"},
 		{"hold append n4x", 13, "all or a node"},

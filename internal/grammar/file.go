@@ -37,6 +37,7 @@ type Line struct {
 	Saved    string // Text before it was tidied
 	Commands []Command
 	Reworded []Pos     // of the commands that are not in their standard form
+	Keyed    []Command // the write or read that a short form like "set load 5" looks like, but is not. It has the same position.
 	Back     []Command // those after the mark #<, which only the cockpit runs
 }
 
@@ -137,7 +138,7 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		if l.Commands, l.Text, err = s.parse(number, line); err != nil {
 			return err
 		}
-		l.Reworded = s.reworded
+		l.Reworded, l.Keyed = s.reworded, s.keyed
 		if l.Back, err = s.back(l); err != nil {
 			return err
 		}
@@ -147,7 +148,7 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		}
 		for _, c := range l.Commands {
 			if cluster, ok := c.(Cluster); ok {
-				f.Cluster = cluster
+				f.Cluster, s.options = cluster, &cluster
 			}
 		}
 		f.Lines = append(f.Lines, l)

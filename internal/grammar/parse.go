@@ -26,6 +26,9 @@ type Parser struct {
 	// App is Cluster.App. If it is set, the parser only offers and accepts what works with that state machine.
 	App *string
 
+	// Options are those of the running cluster, so that hints fit it. nil means the defaults.
+	Options *Cluster
+
 	// Roles makes completion offer leader and follower wherever a node is expected.
 	Roles bool
 
@@ -59,6 +62,15 @@ func (p Parser) Rewords(text string) bool {
 	return err == nil && len(s.reworded) > 0
 }
 
+// Keyed returns Line.Keyed for a line, or nil if that is invalid.
+func (p Parser) Keyed(text string) []Command {
+	s := p.script()
+	if _, _, err := s.parse(1, text); err != nil {
+		return nil
+	}
+	return s.keyed
+}
+
 // Complete returns the possible completions of the last word in an unfinished line. The error is
 // an *Error. It says what is expected there, or what is wrong before that word.
 func (p Parser) Complete(text string) (words.Offers, error) {
@@ -77,7 +89,10 @@ func (p Parser) script() *script {
 	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
-	return &script{scope: scope, more: p.More, only: p.Only, roles: p.Roles, app: p.App, recorded: p.Recorded, strict: p.Recorded}
+	return &script{
+		scope: scope, more: p.More, only: p.Only, roles: p.Roles, app: p.App,
+		options: p.Options, recorded: p.Recorded, strict: p.Recorded,
+	}
 }
 
 // script is what the parser knows from earlier commands.
@@ -87,15 +102,18 @@ type script struct {
 	only  bool
 	begun bool // there was a command, so cluster is no longer allowed
 
-	base *Cluster // what a cluster command changes; nil: the default
+	base    *Cluster // what a cluster command changes; nil: the default
+	options *Cluster // see Parser.Options
 
 	roles      bool    // see Parser.Roles
 	app        *string // see Parser.App
 	completing bool
 
-	strict   bool  // only standard forms are accepted
-	at       Pos   // if set, the position of all commands
-	reworded []Pos // the commands of this line that were not in their standard form
+	strict   bool      // only standard forms are accepted
+	at       Pos       // if set, the position of all commands
+	reworded []Pos     // the commands of this line that were not in their standard form
+	keyed    []Command // see Line.Keyed
+	inHint   bool      // the line is from a hint, so nobody reads its error
 
 	recorded   bool            // see Parser.Recorded
 	decomposed map[string]bool // see decomposedInQuotes
@@ -211,12 +229,16 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 			c.Offer(first, words.Choice{Text: v.Name, Doc: v.Doc})
 		}
 	}
-	known := names
+	known := slices.Clone(names)
 	if !s.strict && !s.only {
 		if slices.ContainsFunc(habit.FirstWords(), func(w string) bool { return first.Typed() != "" && strings.HasPrefix(w, first.Typed()) }) {
 			c.OfferFree(first, words.AnyText)
 		}
-		known = slices.Concat(names, habit.FirstWords())
+		for _, w := range habit.FirstWords() {
+			if len(w) <= len(first.Text)+2 { // a typing error. A longer synonym that only begins alike means something else.
+				known = append(known, w)
+			}
+		}
 	}
 	if len(s.more) > 0 && !s.only {
 		return c.Unknown(first, "a command (help lists them)", known)

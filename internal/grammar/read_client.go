@@ -62,8 +62,10 @@ func (r *Reader) write() Command {
 	switch w.Op {
 	case Set:
 		w.Args = r.texts("the new value")
+		r.spacedValue(w)
 	case Append:
 		w.Args = r.texts("the text to append")
+		r.spacedValue(w)
 	case CAS:
 		w.Args = r.texts("the old value", "the new value")
 	case Incr, AddTo:

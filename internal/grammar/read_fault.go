@@ -86,7 +86,7 @@ func (r *Reader) ops(verb FaultVerb) Ops {
 	if verb == Fail && r.script.hasApp() && !r.Peek().Is(FSM) {
 		kinds = slices.DeleteFunc(kinds, func(c words.Choice) bool { return c.Text == FSM })
 	}
-	o := Ops{Kind: r.Choose("a machine like "+example+", or a kind of operation: ", kinds)}
+	o := Ops{Kind: r.Choose("an operation like "+example+", or a kind of operation: ", kinds)}
 	if o.Kind != AnyMessage && !isMessageKind(o.Kind) {
 		o.Node = r.nodeOrAll()
 		return o

@@ -57,7 +57,7 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 		{name: snapshotPrefix, doc: "the last index in a snapshot", unless: []string{fromPrefix},
 			set: func(v words.Word) {
 				if v.Is(noneWord) {
-					r.Fail(v, "the last index in the snapshot. To delete the snapshots, type: "+snapshotsPrefix+noneWord)
+					r.Fail(v, "the last index in the snapshot. To delete the snapshots, write "+snapshotsPrefix+noneWord)
 				}
 				f.Snapshot = index("the last index in the snapshot,")(v)
 			}},

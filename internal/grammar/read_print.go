@@ -63,7 +63,7 @@ func (r *Reader) print() Command {
 		}
 		r.Offer(w, words.Choice{Text: LeaderNode, Doc: "the leader at that time"})
 		r.Offer(w, words.Choices(cond.NodeDoc, slices.DeleteFunc(slices.Clone(r.script.scope.Nodes), isPrintWord))...)
-		c.What = What(r.Choose("a node, a machine or ", known))
+		c.What = What(r.Choose("a node, an operation or ", known))
 	}
 	switch c.What {
 	case PrintTree, PrintMachine, PrintStack:
@@ -86,7 +86,7 @@ func (r *Reader) print() Command {
 func (r *Reader) printOptions(o *PrintOptions, names []string) {
 	flag := func(field *bool) func(words.Word) { return func(words.Word) { *field = true } }
 	all := map[string]option{
-		"--moves": {doc: "all moves of all machines", set: flag(&o.Moves)},
+		"--moves": {doc: "all moves of all operations", set: flag(&o.Moves)},
 		"--all":   {doc: "also other writes' entries, and the past of older ones", set: flag(&o.All)},
 		"--views": {doc: "the log according to raft, the store, the state machine and the leader", set: flag(&o.Views)},
 		"failed":  {doc: "only the writes that failed, by fate", set: flag(&o.Failed)},
@@ -95,7 +95,7 @@ func (r *Reader) printOptions(o *PrintOptions, names []string) {
 		"--depth": {doc: "N: how many levels below the root, 0 for all", next: true, set: func(v words.Word) {
 			o.Depth = cmp.Or(int(r.number(v, "a number of levels", 0, DepthMax)), DepthMax) // 0 is all, also under run --depth
 		}},
-		"--kind": {doc: "A,B: only machines of these kinds", next: true, set: func(v words.Word) {
+		"--kind": {doc: "A,B: only operations of these kinds", next: true, set: func(v words.Word) {
 			o.Kinds, r.Err = cond.ReadKinds(r.Cursor, v, r.script.scope)
 		}},
 	}

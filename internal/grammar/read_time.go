@@ -42,7 +42,7 @@ func (r *Reader) step() Command {
 	case r.atMachine(words.Machine, ""):
 		return Step{Pos: r.At, Machine: r.ref()}
 	}
-	r.Also("a machine like exec@1")
+	r.Also("an operation like exec@1")
 	return Step{Pos: r.At, N: int(r.Uint("a number of steps", 1, StepsMax))}
 }
 

@@ -52,8 +52,11 @@ func (r *Reader) reload() Command {
 	for _, o := range options() {
 		all = append(all, option{name: o.Name + "=", doc: o.Doc, values: o.Range, hidden: !o.Reloadable(), set: func(v words.Word) {
 			if !o.Reloadable() {
-				r.Err = &Error{Line: r.At.Line, Column: v.Column - len(o.Name+"="),
-					Problem: o.Name + " cannot change while raft runs. " + r.otherCluster(o.Name+"="+words.Quote(v.Text))}
+				problem := o.Name + " cannot change while raft runs"
+				if hint := r.script.toSet([]string{o.Name + "=" + v.Text}, false); hint != "" {
+					problem += ". " + hint
+				}
+				r.Err = &Error{Line: r.At.Line, Column: v.Column - len(o.Name+"="), Problem: problem}
 				return
 			}
 			var parsed Cluster
@@ -70,40 +73,6 @@ func (r *Reader) reload() Command {
 		r.Fail(r.Peek(), "an option: "+words.OneOf(words.Texts(choices(all))))
 	}
 	return c
-}
-
-// otherCluster says how to get a cluster with an option. Only the cockpit has the command with.
-func (r *Reader) otherCluster(option string) string {
-	if known := slices.ContainsFunc(r.script.more, func(v Verb) bool { return v.Name == WithVerb }); known && !strings.HasPrefix(option, ClockOption+"=") {
-		return repeatWith + option
-	}
-	return "To start another cluster, type: raftscope --" + option
-}
-
-// WithVerb is the cockpit's command that repeats a run with other options.
-const WithVerb = "with"
-
-const repeatWith = "To repeat this run with it, type: " + WithVerb + " "
-
-// Instead says what to type in place of a cluster command once a cluster is running. repeatable says whether its run can
-// be repeated with other options.
-func (c Cluster) Instead(repeatable bool) string {
-	reload, flags := Reload{Node: cond.AllNodes, Values: map[string]string{}}, strings.Fields(c.String())[1:]
-	for _, flag := range flags {
-		name, value, _ := strings.Cut(flag, "=")
-		switch {
-		case slices.Contains(reloadable, name):
-			reload.Values[name] = value
-		case repeatable && !c.Wall:
-			return repeatWith + strings.Join(flags, " ")
-		default:
-			return "To start another one, type: raftscope --" + strings.Join(flags, " --")
-		}
-	}
-	if len(flags) == 0 {
-		return "To see its options, type: print settings"
-	}
-	return "To change it, type: " + reload.String()
 }
 
 // Settings are the options of each node of a running cluster. They never change, so goroutines can share them.

@@ -31,6 +31,9 @@ func (s *script) reword(typed []words.Word, end int, refusal *Error) ([]Command,
 		if r.err == nil && len(r.commands) > 0 {
 			*s = r.after
 			s.reworded = append(s.reworded, d.Pos)
+			if call := d.asCall(); call != nil && operands(r.commands[0]) == nil {
+				s.keyed = append(s.keyed, call)
+			}
 			if d.example = r.commands[len(r.commands)-1]; roles.asked {
 				return []Command{d}, nil
 			}
@@ -43,7 +46,33 @@ func (s *script) reword(typed []words.Word, end int, refusal *Error) ([]Command,
 			break
 		}
 	}
-	return nil, first.explain(typed, end, refusal)
+	if s.inHint {
+		return nil, refusal
+	}
+	first.Advice = s.usable(first.Advice)
+	err := first.explain(typed, end, refusal)
+	if call := d.asCall(); call != nil {
+		if err == refusal { // it would say that set is no command
+			err.Problem = "this short form does not work here"
+		}
+		err.Problem = err.Message() + ". For the key, type: " + Typed(call)
+	}
+	return nil, err
+}
+
+// asCall reads the words as an operation on a key, without any synonym. It returns nil if they are none.
+func (d Deferred) asCall() Command {
+	op := strings.ToLower(d.words[0])
+	verb, ok := map[string]string{Get: "read", string(Set): "write", string(Del): "write"}[op]
+	if !ok {
+		return nil
+	}
+	d.script.strict, d.script.completing, d.script.at = true, false, d.Pos
+	line := slices.Concat([]string{verb, habit.Leader, op}, d.words[1:])
+	if all, _ := d.script.attempt(d.Line, strings.Join(line, " ")); len(all) == 1 {
+		return all[0]
+	}
+	return nil
 }
 
 // rewording is an attempt to give a command its standard form.
@@ -98,7 +127,7 @@ func (d Deferred) parse(reading habit.Reading, roles *casting) rewording {
 }
 
 // explain returns the error of the reading that has understood more of the typed words.
-func (r rewording) explain(typed []words.Word, end int, refusal *Error) error {
+func (r rewording) explain(typed []words.Word, end int, refusal *Error) *Error {
 	last, unknownVerb := typed[len(typed)-1], refusal.Column == typed[0].Column && refusal.Problem == ""
 	if r.Advice != "" {
 		return &Error{Line: refusal.Line, Column: typed[0].Column, Problem: human.Clip(r.Advice, 4*shownMax), Unfinished: true}
@@ -111,7 +140,7 @@ func (r rewording) explain(typed []words.Word, end int, refusal *Error) error {
 		case isCockpitVerb:
 			return refusal
 		case e.Column > refusal.Column && refusal.Word != "":
-			if e.Unfinished = e.Column >= last.Column; r.Example != "" && !strings.Contains(e.Expected, forExample) {
+			if e.Unfinished = e.Column >= last.Column; r.Example != "" && !namesLine(e.Expected) {
 				e.Expected += forExample + r.Example
 			}
 			return &e
@@ -120,9 +149,9 @@ func (r rewording) explain(typed []words.Word, end int, refusal *Error) error {
 	switch {
 	case r.Example == "":
 	case unknownVerb:
-		return &Error{Line: refusal.Line, Column: refusal.Column, Unfinished: true, Problem: "this needs other words" + forExample + r.Example}
+		return &Error{Line: refusal.Line, Column: refusal.Column, Unfinished: true, Problem: "the arguments do not fit this command" + forExample + r.Example}
 	case strings.HasPrefix(refusal.Expected, "a node:"): // the form is right
-	case refusal.Word != "" && refusal.Column == typed[min(1, len(typed)-1)].Column && !strings.Contains(refusal.Expected, forExample):
+	case refusal.Word != "" && refusal.Column == typed[min(1, len(typed)-1)].Column && !namesLine(refusal.Expected):
 		refusal.Expected += forExample + r.Example // not even the first argument fits
 	}
 	return refusal

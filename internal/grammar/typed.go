@@ -31,7 +31,7 @@ func eachBare(line string, replace func(word string) string) string {
 
 // parse reads the commands of a line. It also returns the line as it has read it.
 func (s *script) parse(number int, line string) (all []Command, read string, err error) {
-	s.reworded = nil
+	s.reworded, s.keyed = nil, nil
 	if s.recorded || plaintext.IsASCII([]byte(line)) || words.CheckLine(number, line) != nil {
 		all, err = s.attempt(number, line)
 		return all, line, s.explain(line, err)

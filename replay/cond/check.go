@@ -135,7 +135,7 @@ func (s Scope) checkAnyState(c *words.Cursor, w words.Word, kind string) error {
 		}
 		all = append(all, k.States...)
 	}
-	return c.Unknown(w, "a state of some kind of machine, like DONE", all)
+	return c.Unknown(w, "a state of some kind of operation, like DONE", all)
 }
 
 // checkNodeName checks the name of a node in a condition about events. In recordings of other

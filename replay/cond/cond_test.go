@@ -137,7 +137,7 @@ func TestParseErrors(t *testing.T) {
 		{"exec#1 DOEN", 8, `unknown word "DOEN". Did you mean "DONE"?`},
 		{"exce#1 DONE", 1, `unknown word "exce". Did you mean "exec"?`},
 		{"exec#0 DONE", 6, "from 1 to"},
-		{"exec# DONE", 6, "got nothing, expected the ID of a machine from 1 to 2^63-1"},
+		{"exec# DONE", 6, "got nothing, expected the ID of an operation from 1 to 2^63-1"},
 		{"exec#99999999999999999999 DONE", 6, "from 1 to"},
 		{"exec@ DONE", 6, "expected last, a number or a node"},
 		{"exec@n7 DONE", 6, "expected last, a number or a node"},

@@ -33,7 +33,7 @@ var keywords = sync.OnceValue(func() []keyword {
 		{"told", "OPERATION ok, error or nothing: what a client was told", (*parser).told},
 		{"fate", "OPERATION FATE: what happened to a write's entry", (*parser).fate},
 		{"spent", "OPERATION PART OP DURATION: compares where the time of a write went", (*parser).spent},
-		{"count", "KIND [NODE] [STATE] OP N: compares the number of machines", (*parser).count},
+		{"count", "KIND [NODE] [STATE] OP N: compares the number of operations", (*parser).count},
 		{"attr", "OPERATION KEY OP VALUE: compares an attribute", (*parser).attr},
 		{"order", "A STATE < B STATE: which came first", (*parser).order},
 		{"violation", "[RULE]: a rule was violated", (*parser).violation},

@@ -55,7 +55,7 @@ func decimal(n uint64) string { return strconv.FormatUint(n, 10) }
 const (
 	lastWord    = "last"
 	entryKind   = "entry"
-	refExpected = "a machine like exec#57, exec@last, exec@3, append@n2, append@n2@3 or n3:2/4"
+	refExpected = "an operation like exec#57, exec@last, exec@3, append@n2, append@n2@3 or n3:2/4"
 )
 
 // IsRef reports whether a word is the beginning of a reference to a machine.
@@ -111,7 +111,7 @@ func readByID(c *words.Cursor, s Scope, kind, id string) (Ref, error) {
 	if err := s.checkKind(c, part(w, 0, kind)); err != nil {
 		return Ref{}, err
 	}
-	n, err := position(c, part(w, len(kind)+1, id), "the ID of a machine")
+	n, err := position(c, part(w, len(kind)+1, id), "the ID of an operation")
 	if err != nil {
 		return Ref{}, err
 	}

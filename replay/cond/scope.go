@@ -65,7 +65,7 @@ func (s Scope) kind(name string) (Kind, bool) {
 func (s Scope) checkKind(c *words.Cursor, w words.Word) error {
 	if s.Kinds == nil {
 		if !isName(w.Text) || strings.ToLower(w.Text) != w.Text {
-			return c.Fail(w, "a kind of machine, like exec or append-rpc")
+			return c.Fail(w, "a kind of operation, like exec or append-rpc")
 		}
 		return nil
 	}
@@ -76,8 +76,8 @@ func (s Scope) checkKind(c *words.Cursor, w words.Word) error {
 	for i, k := range s.Kinds {
 		names[i] = k.Name
 	}
-	c.OfferClashing(w, words.Choices("a kind of machine", names)...)
-	return c.Unknown(w, "a kind of machine: "+words.OneOf(names), names)
+	c.OfferClashing(w, words.Choices("a kind of operation", names)...)
+	return c.Unknown(w, "a kind of operation: "+words.OneOf(names), names)
 }
 
 // checkState checks the name of a state. or has the alternatives, for the error.
@@ -170,7 +170,7 @@ func isName(s string) bool {
 // ReadKinds parses a word with the names of kinds, separated by commas. The error is an *Error.
 func ReadKinds(c *words.Cursor, w words.Word, s Scope) ([]string, error) {
 	if w.Quoted {
-		return nil, c.Fail(w, "kinds of machines, separated by commas")
+		return nil, c.Fail(w, "kinds of operations, separated by commas")
 	}
 	kinds, at := strings.Split(w.Text, ","), 0
 	for _, kind := range kinds {

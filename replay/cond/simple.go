@@ -26,7 +26,7 @@ func (p *parser) leader() (Cond, error) {
 		if p.scope.HasNode(other) {
 			node = other.Text
 		}
-		return nil, p.Fail(w, "a node, like: leader "+node+". For any other leader, type: leader and not leader "+node)
+		return nil, p.Fail(w, "a node, like: leader "+node+". For any other leader, write: leader and not leader "+node)
 	}
 	node, err := p.scope.ReadNode(p.Cursor, `"and", "or", nothing more, or `)
 	return Leader{Node: node}, err

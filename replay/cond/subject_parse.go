@@ -30,11 +30,11 @@ type atom struct {
 var atoms = sync.OnceValue(func() []atom {
 	return []atom{
 		{"node:", "the event is on the node", (*parser).nodeIs},
-		{"kind:", "the event's machine has the kind", (*parser).kindIs},
-		{"state:", "the event's machine enters the state", (*parser).stateIs},
+		{"kind:", "the event's operation has the kind", (*parser).kindIs},
+		{"state:", "the event's operation enters the state", (*parser).stateIs},
 		{"move:", "FROM>TO: the event is this move", (*parser).move},
 		{"type:", "the event has the type", (*parser).eventType},
-		{"attr:", "KEY OP VALUE: the event's machine has the attribute", (*parser).hasAttr},
+		{"attr:", "KEY OP VALUE: the event's operation has the attribute", (*parser).hasAttr},
 		{TextLabel, "the event's description contains the text", (*parser).bareText},
 	}
 })

@@ -96,7 +96,7 @@ func TestParseAtomErrors(t *testing.T) {
 		{"node:n4", `1:6: got "n4", expected a node: one of n1, n2, n3`},
 		{"node:", "1:6: got nothing, expected the name of a node, like n1"},
 		{"kind:apend", `1:6: unknown word "apend". Did you mean "append"?`},
-		{"idle and kind:", "1:15: got nothing, expected a kind of machine: one of exec, append, entry, append-follower"},
+		{"idle and kind:", "1:15: got nothing, expected a kind of operation: one of exec, append, entry, append-follower"},
 		{"state:", "1:7: got nothing, expected a state"},
 		{"kind:append state:commited", `1:19: got "commited", expected a state of append: one of start, pending, writing, DONE, FAILED`},
 		{"state:committed kind:append", `1:7: got "committed", expected a state of append: one of start, pending, writing, DONE, FAILED`},

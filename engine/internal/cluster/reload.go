@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"fmt"
+	"maps"
 
 	"github.com/hashicorp/raft"
 
@@ -19,12 +20,17 @@ func (w *World) checkReload(c grammar.Reload) error {
 	for _, name := range append([]string{cond.AllNodes}, w.names...) { // the first stands for nodes that are added later
 		if o := next.Of(name); o.HeartbeatTimeout > o.ElectionTimeout {
 			both := cmp.Or(c.Values["HeartbeatTimeout"], c.Values["ElectionTimeout"])
-			return refuse("HeartbeatTimeout (%s) must be at most ElectionTimeout (%s). To set both, type: reload %s HeartbeatTimeout=%s ElectionTimeout=%[4]s",
-				grammar.FormatDuration(o.HeartbeatTimeout), grammar.FormatDuration(o.ElectionTimeout), c.Node, both)
+			c.Values = maps.Clone(c.Values)
+			c.Values["HeartbeatTimeout"], c.Values["ElectionTimeout"] = both, both
+			if err := w.checkReload(c); err != nil {
+				return err
+			}
+			return refuse("HeartbeatTimeout (%s) must be at most ElectionTimeout (%s). To set both, type: %s",
+				grammar.FormatDuration(o.HeartbeatTimeout), grammar.FormatDuration(o.ElectionTimeout), c)
 		}
 		if n := w.nodes[name]; n != nil {
 			if err := n.checkLease(n.config(next, n.factor())); err != nil {
-				return err
+				return fmt.Errorf("%w. Or type: crash %s ; %s ; start %[2]s", err, c.Node, c)
 			}
 		}
 	}

@@ -52,7 +52,8 @@ func call(s sentence) (r Reading) {
 	}
 	all = splitAssignment(op, all)
 	if name := s.Setting(at(all, 0) + "Timeout"); op == "set" && len(s.implied) > 0 && name != "" && isDuration(at(all, 1)) {
-		return Reading{Advice: "for the setting, type: reload " + name + "=" + all[1] + ". For a key, type: write " + join(all...)}
+		hint := cmp.Or(s.ToSet([]string{name + "=" + all[1]}, true), "It cannot have that value")
+		return Reading{Advice: "raft's setting is called " + name + ". " + hint}
 	}
 	n := min(operands[op], len(all))
 	data, options := all[:n], []string(nil)

@@ -52,6 +52,15 @@ func speed(s sentence) Reading {
 	return means("pace", join(s.typed...))
 }
 
+// compare is no command, because it may mean with or diff.
+func compare(s sentence) Reading {
+	hint := s.ToSet(s.typed, false)
+	if hint == "" || len(s.typed) == 0 {
+		return Reading{Advice: "the cockpit's command diff compares two branches, and with compares settings. To see how, type: help with"}
+	}
+	return Reading{Advice: "a comparison needs a second run. " + hint}
+}
+
 func help(s sentence) Reading { return means(s.verb, cmp.Or(Verb(join(s.typed...)), join(s.typed...))) }
 
 var (

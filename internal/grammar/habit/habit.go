@@ -19,6 +19,7 @@ type Cluster interface {
 	IsMessage(kind string) bool
 	IsOperation(kind string) bool // what a fault rule can select
 	HasApp() bool
+	ToSet(settings []string, mayReload bool) string // a sentence that says what to type for them, or "" if they are invalid
 
 	// The answers to these change during a run.
 
@@ -85,7 +86,7 @@ func Read(typed []string, c Cluster) Reading {
 		return Reading{Advice: join("to do that later, type: advance", all[n-1], ";", join(all[:n-2]...))}
 	}
 	if i := slices.Index(typed, "then"); i > 0 && i < len(typed)-1 {
-		return Reading{Advice: join("type:", strings.TrimSuffix(join(typed[:i]...), " and"), ";", join(typed[i+1:]...))}
+		return Reading{Advice: "type: " + strings.NewReplacer(" and then ", " ; ", " then ", " ; ").Replace(join(typed...))}
 	}
 	head := strings.Fields(meaning)
 	s := sentence{c, head[0], head[1:], rest}
@@ -123,7 +124,7 @@ var FirstWords = sync.OnceValue(func() (all []string) {
 })
 
 // variants are verbs that have a rule of their own, but no command.
-var variants = map[string]string{"isolate": "cut", "wipe": "forge", "load": "client", "sleep": "advance", "speed": "pace", "rewind": "goto"}
+var variants = map[string]string{"isolate": "cut", "wipe": "forge", "load": "client", "sleep": "advance", "speed": "pace", "rewind": "goto", "compare": "with"}
 
 // rules has the rule for each verb. Other verbs keep their words as they are.
 var rules = map[string]struct {
@@ -149,7 +150,7 @@ var rules = map[string]struct {
 	"timeouts": {eachNode, "timeouts follower x2"},
 	"add":      {eachNode, "add voter n4"},
 	"remove":   {eachNode, "remove follower"},
-	"promote":  {eachNode, "promote n4"},
+	"promote":  {eachNode, "promote follower"},
 	"demote":   {eachNode, "demote follower"},
 	"elect":    {oneNode, "elect follower"},
 	"transfer": {oneNode, "transfer follower"},
@@ -174,6 +175,7 @@ var rules = map[string]struct {
 	"sleep":   {passTime, "advance 2s"},
 	"rewind":  {travel, "goto -1s"},
 	"goto":    {travel, "goto 1.5s"},
+	"compare": {compare, "with disk=10ms"},
 	"speed":   {speed, "pace 2x"},
 	"break":   {conditional, "break election"},
 	"expect":  {conditional, "expect commit all >= 3"},

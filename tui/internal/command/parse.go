@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 )
@@ -14,6 +15,7 @@ import (
 func ParserOf(t *replay.Timeline, more ...grammar.Verb) grammar.Parser {
 	scope := t.Scope()
 	p := grammar.Parser{Nodes: scope.Nodes, Kinds: scope.Kinds, More: more, App: new(t.App())}
+	p.Options, _ = recorded.Cluster(t)
 	if p.Kinds == nil {
 		p.Kinds = grammar.Kinds()
 	}

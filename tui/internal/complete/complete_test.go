@@ -55,7 +55,7 @@ func TestComplete(t *testing.T) {
 		{"break move:pend|", "pending> .", ""}, {"break move:pending>wri|", "writing .", ""}, {"break type:f|", "fail .", ""}, {"break node:|", "n1 n2 n3 .", ""},
 		{"break leader |", "n1 n2 n3 and or once ignore= .", ""}, {"break leader once |", "ignore= .", ""}, {"break leader ignore=1 |", "once .", ""},
 		{"fail append n1 with=E|", "EIO ENOSPC EROFS ECONNRESET ETIMEDOUT .", "an error: one of EIO, ENOSPC, EROFS, ECONNRESET, ETIMEDOUT"}, {"fail append n1 |", "with= after wrote= skip= count= p= .", ""},
-		{"hold |", going + " " + held + " append@n3 append@n2 message append-rpc", "a machine like append#57, or a kind of operation"},
+		{"hold |", going + " " + held + " append@n3 append@n2 message append-rpc", "an operation like append#57, or a kind of operation"},
 		{"release |", held + " append@n2 all", ""}, {"drop |", "message", ""}, {"hold append-rpc n1|", "", ""}, {"hold append-rpc n1>|", "all n2 n3 .", ""},
 		{"hold append@|", "append@n3 append@n2 append@last append@n1 .", ""}, {"hold append#|", going + " " + held + " .", ""},
 		{"finish |", "exec#" + id(t, s, "exec@last"), ""}, {"finish append@|", "append@n3 append@n2 append@n1 append@last .", ""},
