@@ -54,6 +54,27 @@ func TestStandardFormsAreRecorded(t *testing.T) {
 	}
 }
 
+func TestTranscriptsNameTheOtherLine(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{
+		"set delay 10ms":                        "write leader set delay 10ms",
+		"set load 5":                            "write leader set load 5",
+		"set trailing_logs 5":                   "write leader set trailing_logs 5",
+		"get leader":                            "read leader get leader",
+		"break election; del 1":                 "write leader del 1",
+		"kill n2; recover n2":                   "restart n2",
+		"drop 50%; pause n2; kill n3; heal all": "thaw n2 ; clear all ; restart n3",
+
+		"set nodes 5; get x; cut n2; heal all; kill n2; recover n2 peers=n2; kill all; recover n1": "",
+	} {
+		transcript, _, err := runText(t, ledByN1+typed, Options{})
+		_, rest, _ := strings.Cut(transcript, "type: ")
+		if got, _, _ := strings.Cut(rest, "\n"); err != nil || got != want {
+			t.Errorf("%s: got %v, want a hint with %q:\n%s", typed, err, want, transcript)
+		}
+	}
+}
+
 func TestExpiriesRepeat(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")

@@ -166,7 +166,10 @@ func (r *runner) review(p window.Part) {
 func (r *runner) run() error {
 	for _, line := range r.file.Lines {
 		r.w.line(line)
-		for _, cmd := range line.Commands {
+		for i, cmd := range line.Commands {
+			if i == 0 || cmd.Position() != line.Commands[i-1].Position() { // a short form can stand for several
+				r.otherMeaning(cmd, line)
+			}
 			if err := r.typed(cmd, slices.Contains(line.Reworded, cmd.Position())); err != nil {
 				return &PlaceError{File: r.file.Name, Pos: cmd.Position(), Err: err}
 			}
@@ -176,6 +179,13 @@ func (r *runner) run() error {
 		}
 	}
 	return r.recordTime()
+}
+
+// otherMeaning names the line for what else a command may be meant to do.
+func (r *runner) otherMeaning(cmd grammar.Command, line grammar.Line) {
+	if other, ok := resolve.OtherMeaning(r.session.Timeline().View(), cmd, line.Keyed); ok {
+		r.w.say("to %s instead, type: %s", other.Purpose, other.Line)
+	}
 }
 
 // typed runs a command of the file. If its standard form differs, the transcript shows that first.
@@ -225,6 +235,11 @@ func (r *runner) command(cmd grammar.Command) error {
 	}
 	if _, ok := cmd.(grammar.Clear); ok {
 		r.cleared(rules)
+	}
+	if resolve.HealsAll(cmd) && err == nil {
+		if text := resolve.Unhealed(r.session.Timeline().View(), r.session.Status().Rules); text != "" {
+			r.w.say("%s", text)
+		}
 	}
 	if movesTime(cmd) {
 		r.w.at(r.session.Status().At)
