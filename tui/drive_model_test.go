@@ -85,6 +85,9 @@ func (c *cockpit) focus() region  { return c.m.display.focus }
 // dialog returns the uppermost one, or nil.
 func (c *cockpit) dialog() dialog.Dialog { return c.m.display.dialogs.top() }
 
+// asks reports whether the prompt or a menu is open.
+func (c *cockpit) asks() bool { return c.m.display.dialogs.offered() }
+
 // underCursor returns what y would copy.
 func (c *cockpit) underCursor() string { return c.m.display.focused().Copy(c.scene()) }
 

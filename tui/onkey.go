@@ -98,7 +98,7 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Find:
 		return m.find(a, nil)
 	case pane.Command:
-		return m.enter(a.Line, a.Picked)
+		return m.lineOrChoice(a)
 	case pane.Prompt:
 		m.prompt(a.Text)
 	case pane.Search:

@@ -123,7 +123,7 @@ func (m *Model) runToNotable() tea.Cmd {
 func quietText(v replay.View, quiet sm.Time) string {
 	text := "nothing that matters has happened for " + human.Duration(quiet)
 	if len(v.Held()) > 0 || slices.ContainsFunc(v.Nodes(), func(n string) bool { return narrate.FaultOn(v, v.Node(n)) != "" }) {
-		text += ". To heal all faults, press x and 0"
+		text += ". To end all faults, press x and 0"
 	}
 	return text
 }

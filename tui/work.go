@@ -109,6 +109,7 @@ func (m *Model) onDone(j job, r debugger.Result) (cmd tea.Cmd) {
 		if m.display.size.H < heightTall && !debugger.IsAboutBreakpoints(j.Command) { // else the words confirm it
 			m.message.say(m.stage().Confirm(j.Command))
 		}
+		m.sayUnhealed(j.Command)
 	}
 	if m.succeeded(j, r) && j.after != nil {
 		cmd = j.after(r)

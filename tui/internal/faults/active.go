@@ -37,23 +37,17 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 		if is := b.state(n); is.Up {
 			if is.Frozen {
 				add(b.name(n)+" frozen", grammar.Thaw{Node: n}, b.name(n)+" continues.")
-				clear = append(clear, grammar.Thaw{Node: n}.String())
 			}
 			if is.Full || is.Lost {
 				c := grammar.Disk{Node: n, State: grammar.DiskHeal}
 				add(b.diskFault(n), c, "The disk of "+b.name(n)+" works again.")
-				clear = append(clear, c.String())
 			}
 		}
 	}
-	released, marked := false, false
+	marked := false
 	for _, h := range b.Held() {
 		if resolve.FrozenOnly(h.By) {
 			continue
-		}
-		if !released {
-			clear = append(clear, grammar.Release{All: true}.String())
-			released = true
 		}
 		m := b.Of(h.Machine)
 		add(b.releaseLabel(m), grammar.Release{Machine: m.Ref()}, b.released(m))
@@ -64,14 +58,16 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 	for _, r := range b.rules {
 		add(grid.Clean(human.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")
 	}
-	if len(b.rules) > 0 {
-		clear = append(clear, grammar.Clear{All: true}.String())
+	for _, f := range resolve.Faults(b.View, b.rules) {
+		if node := grammar.NodeOf(f.End); node == "" || b.up(node) {
+			clear = append(clear, f.End.String())
+		}
 	}
 	if len(all) == 0 {
 		return p
 	}
 	all = all[:min(len(all), activeMax)]
-	end := dialog.Item{Key: "0", Label: "heal all", Command: strings.Join(clear, " ; "), Effect: "Nodes that are not running stay as they are."}
+	end := dialog.Item{Key: "0", Label: "end all faults", Command: strings.Join(clear, " ; "), Effect: "Nodes that are not running stay as they are."}
 	end.Action = pane.Command{Line: end.Command, Picked: true}
 	p.Columns = append(p.Columns, dialog.Column{Name: "active", Row: true, Items: append(all, end)})
 	return p

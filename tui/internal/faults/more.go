@@ -86,7 +86,7 @@ func (b *builder) more(name string) dialog.Page {
 
 // recover returns the recovery of a node as the only voter.
 func (b *builder) recover(name string) dialog.Item {
-	c, is, n := grammar.Recover{Nodes: []string{name}}, b.Node(name), b.name(name)
+	c, is, n := grammar.Recover{Nodes: []string{name}, Peers: []string{name}}, b.Node(name), b.name(name)
 	it := able(edit("V", "recover it (peers.json)", c, n+" becomes the only voter, and its whole log counts as committed."), b.state(name), c)
 	_, unreadable := b.BadDisk(name)
 	log := b.lastLoaded(name)

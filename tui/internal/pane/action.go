@@ -52,6 +52,7 @@ type (
 	Command struct {
 		Line   string
 		Picked bool // from the menu of faults
+		Chosen int  // up to this column, the user has said what commands with two meanings mean
 	}
 	// Prompt opens the prompt with the beginning of a command.
 	Prompt struct{ Text string }

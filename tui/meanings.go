@@ -1,0 +1,69 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+// lineOrChoice runs a line, once the user has chosen a meaning for each of its commands that has two.
+func (m *Model) lineOrChoice(a pane.Command) tea.Cmd {
+	if m.dbg.CanAct() != nil { // every second meaning acts
+		return m.enter(a.Line, a.Picked)
+	}
+	all, _ := m.parser().Line(1, a.Line)
+	keyed := m.parser().Keyed(a.Line)
+	for i, c := range all {
+		other, ok := resolve.OtherMeaning(m.scene.View, c, keyed)
+		if !ok || c.Position().Column <= a.Chosen {
+			continue
+		}
+		usual := slices.DeleteFunc(all, func(o grammar.Command) bool { return o.Position() != c.Position() })
+		if i == 0 && len(usual) == 1 { // the state for later commands is not known yet
+			if standard, err := resolve.Command(m.scene.View, c); err == nil {
+				usual = standard
+			}
+		}
+		m.display.dialogs.open(meaningsMenu(a.Line, c.Position().Column, resolve.Line(usual), other))
+		return nil
+	}
+	return m.enter(a.Line, a.Picked)
+}
+
+// meaningsMenu offers both meanings of the command at a column of a line.
+func meaningsMenu(line string, column int, usual string, other resolve.Meaning) *dialog.Menu {
+	runes, spans := []rune(line), command.Split(line)
+	span := spans[max(0, slices.IndexFunc(spans, func(s command.Span) bool { return column <= s.To }))]
+	item := func(key, label, line, effect string) dialog.Item {
+		action := pane.Command{Line: line, Chosen: column}
+		return dialog.Item{Key: key, Label: grid.Clean(label), Command: grid.Clean(line), Effect: effect, Action: action}
+	}
+	replaced := string(runes[:span.Words[0].From]) + other.Line + " " + string(runes[span.To:])
+	return dialog.NewMenu(dialog.Page{
+		Title: "Which one do you mean?",
+		Columns: []dialog.Column{{Items: []dialog.Item{
+			item("1", usual, line, other.Usual),
+			item("2", other.Line, strings.TrimSpace(replaced), "Choose this to "+other.Purpose+"."),
+		}}},
+	})
+}
+
+// sayUnhealed names the faults that heal has left. It keeps that message true while the rest of the line ends them.
+func (m *Model) sayUnhealed(done grammar.Command) {
+	outdated := grammar.Acts(done) && strings.HasPrefix(m.message.text, resolve.OnlyCuts)
+	if outdated {
+		m.message.clear()
+	}
+	typedHeal := resolve.HealsAll(done) && !m.walk().Busy()
+	if outdated || typedHeal {
+		m.message.say(resolve.Unhealed(m.scene.End, m.Report.Rules))
+	}
+}
