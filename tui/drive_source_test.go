@@ -74,7 +74,7 @@ func liveSource(t testing.TB, cluster string, first ...string) Source {
 		t.Fatal(err)
 	}
 	of := cmds[0].(grammar.Cluster)
-	src := withPool(t, debugger.Options{}, Source{Cluster: of, Seed: of.Seed})
+	src := withPool(t, debugger.Options{}, Source{Seed: of.Seed})
 	process, err := src.Pool.Adopt(s)
 	if err != nil {
 		t.Fatal(err)

@@ -23,13 +23,13 @@ func (m *Model) load() tea.Cmd {
 	}
 	if m.src.Loading != nil && !m.src.Follow {
 		size := m.src.Loading().Size
-		m.queue.opening = 0 < size && size <= smallRecording
+		m.awaitsFile = 0 < size && size <= smallRecording
 	}
 	return tea.Batch(guarded(func() tea.Msg { return loadedMsg{m.src.Load(m.ctx)} }), m.frames())
 }
 
-// onLoaded records how reading ended, and handles the keys that have waited.
-func (m *Model) onLoaded(msg loadedMsg) tea.Cmd {
+// onLoaded records how reading ended.
+func (m *Model) onLoaded(msg loadedMsg) {
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}
@@ -44,14 +44,7 @@ func (m *Model) onLoaded(msg loadedMsg) tea.Cmd {
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
 	m.scene.Touch()
-	m.restore()
-	m.keep() // before the keys change it
-	if !m.queue.opening {
-		return nil
-	}
-	typed := m.queue.typed
-	m.queue.opening, m.queue.typed = false, nil
-	return m.retype(typed)
+	m.awaitsFile = false
 }
 
 // damaged returns an error with the first damage and the number of others.

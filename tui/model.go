@@ -52,7 +52,9 @@ type Model struct {
 	opening  bool            // move to the first leader of a recording once it is loaded
 	placed   debugger.Moment // the moment of a recording that the cockpit chose, and not the user
 
-	overshoot bool // the user has only pressed space since the last page of a plan
+	typed      []tea.Msg // see typeAhead
+	awaitsFile bool      // a small recording is being read
+	overshoot  bool      // the user has only pressed space since the last page of a plan
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.

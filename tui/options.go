@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/base/source/listing"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -35,10 +34,9 @@ type Source struct {
 
 	File string // the path of the recording if notes can be saved into it, or empty
 
-	Notice  string // the first message; may be empty
-	Name    string // of the recording or the scenario, for the header
-	Seed    uint64
-	Cluster grammar.Cluster
+	Notice string // the first message; may be empty
+	Name   string // of the recording or the scenario, for the header
+	Seed   uint64
 
 	Lesson *lesson.Lesson   // a scenario to run page by page, or nil
 	Bug    *finding.Exhibit // the cockpit runs the scenario up to its damage, and opens one step before; or nil

@@ -26,7 +26,6 @@ type paging struct {
 	since time.Time // when the user began to wait; zero if the user does not
 	legs  int       // how many jobs that has taken
 	next  []func() tea.Cmd
-	typed []tea.Msg
 }
 
 // loadJob is a load in the background.
@@ -56,32 +55,6 @@ func (p *paging) stops(key tea.KeyPressMsg) bool {
 	return p.waiting() && (k == "ctrl+c" || k == "esc" && p.doing() != "")
 }
 
-// typeAhead keeps input for the moment that is loading. It returns false if the message must not wait.
-func (p *paging) typeAhead(msg tea.Msg) bool {
-	if !p.waiting() {
-		return false
-	}
-	switch msg := msg.(type) {
-	case tea.KeyPressMsg:
-		if p.stops(msg) || msg.String() == "ctrl+z" {
-			return false
-		}
-	case tea.MouseMotionMsg: // only the end of a drag matters
-		if n := len(p.typed); n > 0 {
-			if _, drags := p.typed[n-1].(tea.MouseMotionMsg); drags {
-				p.typed = p.typed[:n-1]
-			}
-		}
-	case tea.PasteMsg, tea.MouseClickMsg, tea.MouseWheelMsg:
-	default:
-		return false
-	}
-	if len(p.typed) < typedMax {
-		p.typed = append(p.typed, msg)
-	}
-	return true
-}
-
 // stop cancels the job.
 func (p *paging) stop() {
 	if p.job != nil {
@@ -90,10 +63,10 @@ func (p *paging) stop() {
 	}
 }
 
-// reset is for another run.
+// reset cancels the load, and forgets what has waited for it.
 func (p *paging) reset() {
 	p.stop()
-	*p = paging{clock: p.clock, window: p.window}
+	*p = paging{clock: p.clock, window: p.window, part: p.part}
 }
 
 // waits reports whether the screen must wait for a load. It needs the tree of subject, which may be 0.
@@ -118,13 +91,6 @@ func (p *paging) start(ctx context.Context, ahead bool, subject sm.ID, playing b
 	job := &loadJob{cancel, ahead, p.trip.Far != nil}
 	p.job = job
 	return guarded(func() tea.Msg { return legMsg{job, leg(ctx)} })
-}
-
-// giveUp returns to what is on the screen, and drops all that has waited.
-func (p *paging) giveUp() {
-	p.stop()
-	p.trip, p.since, p.next, p.typed = debugger.Trip{}, time.Time{}, nil, nil
-	p.window.GiveUp()
 }
 
 // collect frees the parts that were dropped. Otherwise the heap would grow to twice the size of all of them.
@@ -172,11 +138,10 @@ func (m *Model) page() (cmd tea.Cmd) {
 		}
 		return tea.Batch(cmd, p.start(m.ctx, false, m.subjects.wanted(), m.pace.on), m.frames())
 	case waits:
-	case p.waiting() || len(p.typed) > 0:
-		typed := p.typed
+	case p.waiting():
 		p.stop()
-		p.since, p.typed = time.Time{}, nil
-		return tea.Batch(cmd, m.retype(typed), m.page())
+		p.since = time.Time{}
+		return tea.Batch(cmd, m.page())
 	case p.job == nil && p.window.NearsBorder(m.pace.on):
 		return tea.Batch(cmd, p.start(m.ctx, true, m.subjects.wanted(), m.pace.on))
 	}
@@ -193,8 +158,7 @@ func (m *Model) onLeg(msg legMsg) {
 		p.trip = debugger.Trip{}
 	}
 	if m.message.fail(p.window.Arrive(t, msg.job.ahead)) {
-		p.giveUp()
-		m.opening, m.pace.on = false, false
+		m.giveUp()
 		return
 	}
 	if m.take(t); t.Err != nil {
@@ -204,6 +168,13 @@ func (m *Model) onLeg(msg legMsg) {
 		m.look()
 		t.Then()
 	}
+}
+
+// giveUp returns to what is on the screen, and drops all that has waited for a load.
+func (m *Model) giveUp() {
+	m.paging.reset()
+	m.dbg.Window.GiveUp()
+	m.typed, m.opening, m.pace.on = nil, false, false
 }
 
 // followPart makes all parts of the cockpit let go of a timeline that the window has replaced.

@@ -47,7 +47,7 @@ func reading(work func(context.Context) error) debugger.Task {
 	return func(ctx context.Context) debugger.Commit { return debugger.Failed(work(ctx)) }
 }
 
-// queue runs one job at a time in the background. It keeps the jobs and the keys that must wait for it.
+// queue runs one job at a time in the background. It keeps the jobs that must wait for it.
 type queue struct {
 	clock clock // required
 
@@ -58,10 +58,8 @@ type queue struct {
 	cancel  context.CancelFunc
 	since   time.Time
 	waiting []job
-	seeking bool      // the jobs run until something matters
-	opening bool      // a small recording is being read
-	later   []*key    // keys that are about the request that the job starts
-	typed   []tea.Msg // while a branch starts, or a small recording is read
+	seeking bool   // the jobs run until something matters
+	later   []*key // keys that are about the request that the job starts
 }
 
 // taskMsg is the result of a job.
@@ -137,45 +135,12 @@ func (q *queue) settle() (later []*key) {
 	return later
 }
 
-// endTask ends the running task. It returns what was typed meanwhile, and whether the user has interrupted it.
-func (q *queue) endTask() (typed []tea.Msg, stopped bool) {
-	typed, stopped = q.typed, q.stopped
-	q.busy, q.stopped, q.typed, q.later = false, false, nil, nil
-	return typed, stopped
-}
-
 // withDropped adds to an error that the waiting commands will not run.
 func (q *queue) withDropped(err error) error {
 	if !slices.ContainsFunc(q.waiting, func(j job) bool { return !isStep(j.Command) }) {
 		return err
 	}
 	return fmt.Errorf("%w. What you typed meanwhile did not run", err)
-}
-
-// typedMax is how many keys may wait.
-const typedMax = 1000
-
-// typeAhead keeps input for the branch that is starting, or for the recording that is opening. It returns false if the message
-// must not wait.
-func (q *queue) typeAhead(msg tea.Msg) bool {
-	if !q.forking() && !q.opening {
-		return false
-	}
-	switch msg := msg.(type) {
-	case tea.KeyPressMsg:
-		if k := msg.String(); k == "esc" && q.forking() || k == "ctrl+c" || k == "ctrl+z" {
-			return false
-		}
-	case tea.PasteMsg:
-	case tea.MouseMsg:
-		return q.forking() // it points at the old screen
-	default:
-		return false
-	}
-	if len(q.typed) < typedMax {
-		q.typed = append(q.typed, msg)
-	}
-	return true
 }
 
 // busyShown is how long a command runs before the screen says so.

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 )
@@ -31,7 +29,7 @@ func TestQueueKeepsOrder(t *testing.T) {
 	if _, ok := q.next(); ok {
 		t.Error("a job overtakes the running one")
 	}
-	q.endTask()
+	q.busy = false
 	for n := range queueMax {
 		if j, ok := q.next(); !ok || j.Command != (grammar.Step{N: n}) {
 			t.Fatalf("job %d is %v", n, j.Command)
@@ -93,13 +91,17 @@ func TestKeysWaitForTheirRequest(t *testing.T) {
 	c.resume(work).shows("set y 2 took")
 }
 
-func TestQueueTypesAhead(t *testing.T) {
-	q := queueWith(t, job{forks: true})
-	if !q.typeAhead(pressOf("s")) || !q.typeAhead(tea.MouseClickMsg{}) || q.typeAhead(pressOf("esc")) {
-		t.Error("all input but esc must wait")
-	}
-	q.interrupt()
-	if typed, stopped := q.endTask(); len(typed) != 1 || !stopped || q.typeAhead(pressOf("s")) {
-		t.Errorf("typed %v, stopped %v", typed, stopped)
-	}
+func TestKeysWaitForANewBranch(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36).types("write leader set x 1 wait")
+	work := c.pressWithoutWork("u")
+	c.press("B", "w")
+	c.hides("No breakpoints")
+	c.press("esc") // it does not wait, and drops the keys that do
+	c.resume(work).shows("interrupted")
+	c.hides("No breakpoints", "branch 2")
+
+	work = c.pressWithoutWork("u")
+	c.press("B")
+	c.resume(work).shows("No breakpoints", "branch 2")
 }

@@ -26,7 +26,7 @@ type resumeMsg func() tea.Cmd
 
 // Update implements tea.Model. It passes each message to its handler.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if m.paging.typeAhead(msg) || m.queue.typeAhead(msg) {
+	if m.typeAhead(msg) {
 		return m, nil
 	}
 	stale := m.display.frame.stale // an earlier change is not drawn yet
@@ -44,8 +44,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.stats.key()
 		m.message.key()
 		if m.paging.stops(msg) {
-			m.paging.giveUp()
-			m.opening, m.pace.on = false, false
+			m.giveUp()
 			m.message.say("interrupted")
 		} else {
 			cmd = m.onKey(msg.String(), msg.Text)
@@ -77,7 +76,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case hitsMsg:
 		cmd = m.onHits(msg)
 	case loadedMsg:
-		cmd = m.onLoaded(msg)
+		m.onLoaded(msg)
 	case resumeMsg:
 		cmd = msg()
 	case panicMsg:
@@ -110,7 +109,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.display.busyPane() != nil || mayNeedOldEntries {
 		cmd = tea.Batch(cmd, m.frames())
 	}
-	return m, cmd
+	return m, tea.Batch(cmd, m.retype())
 }
 
 // frames requests ticks until nothing is running any more.

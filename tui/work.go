@@ -62,8 +62,9 @@ func (m *Model) do(j job) tea.Cmd {
 }
 
 // onTask finishes a job, and starts the next one.
-func (m *Model) onTask(commit taskMsg) (cmd tea.Cmd) {
+func (m *Model) onTask(commit taskMsg) tea.Cmd {
 	j := m.queue.job
+	m.queue.busy = false
 	m.message.jobEnded()
 	said, err := commit(m.queue.stopped)
 	if isNew := m.branches[m.dbg.Current] == nil; isNew && j.from != nil {
@@ -74,7 +75,8 @@ func (m *Model) onTask(commit taskMsg) (cmd tea.Cmd) {
 	if j.task == nil {
 		return m.onDone(j, m.queue.result)
 	}
-	typed, stopped := m.queue.endTask()
+	stopped := m.queue.stopped
+	m.queue.stopped, m.queue.later = false, nil
 	switch {
 	case stopped && (err != nil || m.message.text == ""):
 		m.message.say("interrupted")
@@ -83,25 +85,14 @@ func (m *Model) onTask(commit taskMsg) (cmd tea.Cmd) {
 	}
 	if stopped || err != nil {
 		m.halt()
+		m.typed = nil
 		return nil
 	}
-	cmd = tea.Batch(j.then(), m.nextJob())
-	return tea.Batch(cmd, m.retype(typed))
-}
-
-// retype handles input that has waited.
-func (m *Model) retype(typed []tea.Msg) (cmd tea.Cmd) {
-	for _, msg := range typed {
-		m.look()
-		_, more := m.Update(msg)
-		cmd = tea.Batch(cmd, more)
-	}
-	return cmd
+	return tea.Batch(j.then(), m.nextJob())
 }
 
 // onDone is onTask for a command.
 func (m *Model) onDone(j job, r debugger.Result) (cmd tea.Cmd) {
-	m.queue.busy = false
 	m.showBreaks()
 	m.look()
 	if r.Err == nil {

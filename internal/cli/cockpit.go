@@ -53,7 +53,6 @@ type cockpit struct {
 	s       streams
 	term    *terminal
 	flags   cockpitFlags
-	pool    *debugger.Pool // nil if no cluster can run
 }
 
 // hungAfter is how long the cockpit may take to end. It may hang if the terminal no longer
@@ -61,15 +60,14 @@ type cockpit struct {
 const hungAfter = 5 * time.Second
 
 // show shows a source until the user quits, ctx ends or the terminal is closed. It always
-// leaves the terminal usable. files is nil if there is nothing to save.
-func (p *cockpit) show(ctx context.Context, src tui.Source, files *debugger.Saver) error {
-	if files != nil {
-		src.Saver = files
-		defer files.ListSaved(p.s.out)
+// leaves the terminal usable.
+func (p *cockpit) show(ctx context.Context, src tui.Source) error {
+	if src.Saver != nil {
+		defer src.Saver.ListSaved(p.s.out)
 	}
 	var stats bytes.Buffer // standard error is redirected while the cockpit is open
 	defer stats.WriteTo(p.s.err)
-	return p.term.guarded(files, func(release func()) error { return p.run(ctx, src, &stats, release) })
+	return p.term.guarded(src.Saver, func(release func()) error { return p.run(ctx, src, &stats, release) })
 }
 
 // run is show without the care for crashes.
@@ -92,7 +90,7 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	if p.flags.stats {
 		opt.Stats = stats
 	}
-	shown, pool := make(chan struct{}), p.pool
+	shown, pool := make(chan struct{}), src.Pool
 	defer close(shown)
 	stop := context.AfterFunc(ctx, func() {
 		select {
@@ -179,7 +177,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	return p.showBranches(ctx, all, tui.Source{
 		Config: debugger.Config{Timeline: session.Timeline(), Process: l, Resumed: run.resumed, Saved: run.saved, Return: run.resumed == nil},
 		Notice: sentences(append(run.saved.Problems, run.notice, notice)...), FromFiles: run.fromFiles,
-		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: listing.Changes(),
+		Name: run.name, Seed: run.cluster.Seed, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: listing.Changes(),
 	})
 }
 
@@ -213,10 +211,8 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 
 // showBranches shows a source in which the user can start branches and save them.
 func (p *cockpit) showBranches(ctx context.Context, all *debugger.Pool, src tui.Source) error {
-	src.Pool, src.Target, src.Debug = all, all, all.Debug
-	p.pool = all
-	err := p.show(ctx, src, &all.Saver)
-	p.pool = nil
+	src.Pool, src.Saver, src.Target, src.Debug = all, &all.Saver, all, all.Debug
+	err := p.show(ctx, src)
 	if dead := all.Death(); dead != nil && err == nil {
 		err = fmt.Errorf("%w: %s", engine.ErrDied, dead.Reason) // the message in the cockpit is gone
 	}

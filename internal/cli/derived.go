@@ -23,10 +23,10 @@ const (
 
 // showLogs shows a run that is derived from server logs, until the user quits. The user can save it as a recording.
 func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
-	files := &debugger.Saver{Header: recorder.Header{
+	src.Saver = &debugger.Saver{Header: recorder.Header{
 		Start: time.Now().UTC(), Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceLogs},
 	}}
-	return p.show(ctx, src, files)
+	return p.show(ctx, src)
 }
 
 // errDerived: server logs cannot answer a question.

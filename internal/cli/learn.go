@@ -118,7 +118,7 @@ func (p *cockpit) showCourse(ctx context.Context, all *lesson.Course) error {
 	for at := 0; ; {
 		progress, problem := readProgress()
 		list := tui.NewCourseList(all, progress, problem, at)
-		err := p.show(ctx, tui.Source{Name: "learn", Cover: list}, nil)
+		err := p.show(ctx, tui.Source{Name: "learn", Cover: list})
 		chosen, from, ok := list.Chosen()
 		if err != nil || !ok {
 			return err

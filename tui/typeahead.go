@@ -1,0 +1,53 @@
+package tui
+
+import tea "charm.land/bubbletea/v2"
+
+// Keys are meant for the screen that the user expects. So they wait while a branch starts, a moment loads, or a small recording is read.
+
+// typedMax is how many keys may wait.
+const typedMax = 1000
+
+// typeAhead keeps input for the screen that is coming. It returns false if the message must not wait.
+func (m *Model) typeAhead(msg tea.Msg) bool {
+	forks := m.queue.forking()
+	if !forks && !m.paging.waiting() && !m.awaitsFile {
+		return false
+	}
+	switch msg := msg.(type) {
+	case tea.KeyPressMsg:
+		k := msg.String()
+		if cancels := k == "esc" && (forks || m.paging.stops(msg)); cancels || k == "ctrl+c" || k == "ctrl+z" {
+			return false
+		}
+	case tea.MouseMsg:
+		if forks { // it points at the old branch
+			return true
+		}
+		if n := len(m.typed); n > 0 && isDrag(msg) && isDrag(m.typed[n-1]) { // only the end of a drag matters
+			m.typed = m.typed[:n-1]
+		}
+	case tea.PasteMsg:
+	default:
+		return false
+	}
+	if len(m.typed) < typedMax {
+		m.typed = append(m.typed, msg)
+	}
+	return true
+}
+
+func isDrag(msg tea.Msg) bool {
+	_, ok := msg.(tea.MouseMotionMsg)
+	return ok
+}
+
+// retype offers the input that has waited again. What must still wait keeps its order.
+func (m *Model) retype() (cmd tea.Cmd) {
+	typed := m.typed
+	m.typed = nil
+	for _, msg := range typed {
+		_, more := m.Update(msg)
+		cmd = tea.Batch(cmd, more)
+	}
+	return cmd
+}
