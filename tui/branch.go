@@ -2,6 +2,7 @@ package tui
 
 import (
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/traffic"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/tui/internal/walk"
@@ -12,7 +13,7 @@ type branch struct {
 	*debugger.Branch
 	walks    []*walk.Walk
 	subjects subjects
-	clients  clients
+	clients  traffic.Clients
 
 	breaksBefore []breaks.Break // while it runs pages again: those that the user had before
 

@@ -106,7 +106,7 @@ func (st *status) likelyKeys() []hint {
 		switch {
 		case !st.pace.live:
 			all = append(all, bothWays, paceKeys)
-		case st.load.exists():
+		case st.load.Exists():
 			all = append(all, hintFor("x"), paceKeys, hintFor("L"), bothWays)
 		case st.scene.View.NewestLeader() == "":
 			all = append(all, bothWays, hintFor("P"), hintFor("x"), paceKeys)
@@ -150,7 +150,7 @@ func (st *status) likelyKeys() []hint {
 	if st.planned {
 		all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "space" })
 	}
-	if all = append(all, hintFor("x")); st.load.exists() || st.scene.View.Calls() == 0 {
+	if all = append(all, hintFor("x")); st.load.Exists() || st.scene.View.Calls() == 0 {
 		all = append(all, hintFor("L"))
 	}
 	all = append(st.withBranches(all), bothWays)

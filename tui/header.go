@@ -56,7 +56,7 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 	if all := st.problems(); len(all) > 0 {
 		needed += 2 + grid.Width(all[0])
 	}
-	if st.load.exists() {
+	if st.load.Exists() {
 		needed += 2 + len(st.loadText())
 	}
 	wanted := x + 1
@@ -122,7 +122,7 @@ func (st *status) headerParts() []headerPart {
 	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
 	}
-	if st.load.exists() {
+	if st.load.Exists() {
 		parts = append(parts, headerPart{st.loadText(), theme.Ink})
 	}
 	parts = append(parts, st.trustParts()...)

@@ -58,7 +58,7 @@ func offers(build func(*Model) *dialog.Menu) handler {
 }
 
 func loadKey(m *Model) *dialog.Menu {
-	return loadMenu(m.clients.demand(m.scene.View).exists(), m.display.frame.nodes, m.Run.App() != "")
+	return loadMenu(m.clients.Demand(m.scene.View).Exists(), m.display.frame.nodes, m.Run.App() != "")
 }
 
 func faultsKey(m *Model) *dialog.Menu {

@@ -62,7 +62,7 @@ func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
 func (m *Model) setLoad(c *grammar.Client) tea.Cmd {
 	replace := func() tea.Cmd {
 		var all []debugger.Request
-		if m.clients.demand(m.Run.View()).exists() { // only known now: the cluster ran while the menu was open
+		if m.clients.Demand(m.Run.View()).Exists() { // only known now: the cluster ran while the menu was open
 			all = append(all, debugger.Request{Command: grammar.ClientStop{}})
 		}
 		if c == nil {

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/traffic"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
@@ -30,7 +31,7 @@ type status struct {
 	toLive  bool   // backspace shows the live view
 	planned bool   // a plan has just ended, so space does nothing
 	pace    pace
-	load    demand // of the clients in the background
+	load    traffic.Demand // of the clients in the background
 	loading load.Progress
 	memory  string // a warning, or empty
 
@@ -47,7 +48,7 @@ func (m *Model) status() status {
 		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.Seed(m.src.Seed),
 		canAct: m.dbg.CanAct() == nil, last: m.Report,
 		busy: m.queue.busy, doing: m.queue.doing(m.src.Pool), awaits: m.subjects.awaited.kind != nil,
-		pace: m.pace, load: m.clients.demand(m.scene.View), loading: m.loading, memory: m.memory.warning(m.Report),
+		pace: m.pace, load: m.clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(m.Report),
 		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
 		toLive: m.watch.isNext(&m.display), planned: m.overshoot,
 	}

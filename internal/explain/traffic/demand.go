@@ -1,4 +1,4 @@
-package tui
+package traffic
 
 import (
 	"math"
@@ -13,9 +13,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// clients knows when each client in the background of a run was running, and at what rate. Only its command has the rate,
+// Clients knows when each client in the background of a run was running, and at what rate. Only its command has the rate,
 // and only the notes after it say that the cluster accepted it.
-type clients struct {
+type Clients struct {
 	all   []client
 	read  int             // events
 	typed grammar.Command // the newest command that starts or stops clients
@@ -34,16 +34,17 @@ const stillRuns = math.MaxInt
 // notesWithin is how long after a command its notes come, on the wall clock.
 const notesWithin = sm.Time(time.Second)
 
-// demand is what some clients ask of the cluster.
-type demand struct {
+// Demand is what some clients ask of the cluster.
+type Demand struct {
 	perSecond int // calls of those that do not wait
 	callers   int // of those that do. Their rate is a result.
 }
 
-func (d demand) exists() bool { return d != demand{} }
+// Exists reports whether any client runs.
+func (d Demand) Exists() bool { return d != Demand{} }
 
 // String returns the demand like "200/s" or "8 callers".
-func (d demand) String() string {
+func (d Demand) String() string {
 	rate, callers := human.Thousands(d.perSecond)+"/s", human.Count(d.callers, "caller")
 	switch {
 	case d.callers == 0:
@@ -54,8 +55,8 @@ func (d demand) String() string {
 	return rate + " + " + callers
 }
 
-// demand returns that of all clients that run at a moment.
-func (cs *clients) demand(v replay.View) (d demand) {
+// Demand returns that of all clients that run at a moment.
+func (cs *Clients) Demand(v replay.View) (d Demand) {
 	cs.readUpTo(v)
 	for _, c := range cs.all {
 		switch {
@@ -70,7 +71,7 @@ func (cs *clients) demand(v replay.View) (d demand) {
 }
 
 // readUpTo reads the new events. While no note can come, it only reads commands.
-func (cs *clients) readUpTo(v replay.View) {
+func (cs *Clients) readUpTo(v replay.View) {
 	commands := v.Commands()
 	for ; cs.read < v.Events(); cs.read++ {
 		if cs.typed == nil && !slices.ContainsFunc(cs.all, client.endsByItself) {
@@ -99,7 +100,7 @@ func (cs *clients) readUpTo(v replay.View) {
 func (c client) endsByItself() bool { return c.to == stillRuns && c.Calls > 0 }
 
 // note takes the note that is being read.
-func (cs *clients) note(text string) {
+func (cs *Clients) note(text string) {
 	note, ok := catalog.ParseClient(text)
 	if cmd, starts := cs.typed.(grammar.Client); ok && starts && note.Starts {
 		cs.all = append(cs.all, client{cmd, note.N, cs.read, stillRuns})
