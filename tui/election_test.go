@@ -69,3 +69,12 @@ func TestLostElectionsLeaveTheSelection(t *testing.T) {
 		t.Errorf("expected a newer election, and %q still selected:\n%s", node, c.screen())
 	}
 }
+
+// A recording has no command that awaits the election, and a loser can begin last.
+func TestElectionOfARecordingEndsOnTheWinner(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{"elect n1 ; advance 300us ; elect n2", "elect n3 ; advance 300us ; elect n1"} {
+		s := startSession(t, "cluster seed=7", "advance 100ms", line, "run until leader", "advance 2s")
+		newCockpit(t, runSource(s.Timeline()), 80, 24).keys("end").showsWinner()
+	}
+}
