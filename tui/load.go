@@ -73,7 +73,7 @@ func (m *Model) setLoad(c *grammar.Client) tea.Cmd {
 	return m.here(func() tea.Cmd { return m.do(job{idle: replace}) })
 }
 
-// runInRealTime starts the clock. The settings keep the pace that the user has chosen.
+// runInRealTime starts the clock.
 func (m *Model) runInRealTime() tea.Cmd {
 	if m.OnWallClock() || m.queue.stopped {
 		return nil

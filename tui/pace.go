@@ -252,6 +252,7 @@ func (m *Model) runOrStop() tea.Cmd {
 
 // changePace changes the speed of the current run and of later ones.
 func (m *Model) changePace(by int) {
+	m.settings.forgetPace()
 	if m.pace.change(by); !m.pace.on { // else the header shows it
 		m.message.say("pace: " + m.pace.about())
 	}

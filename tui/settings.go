@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/grammar"
@@ -73,6 +74,13 @@ func (s *settings) keep(line string) {
 		s.lines[at] = line
 	}
 	s.changed = true
+}
+
+// forgetPace removes a stored pace, because the user has chosen another one. Else the last one that eb760cf2 stored would stay forever.
+func (s *settings) forgetPace() {
+	n := len(s.lines)
+	s.lines = slices.DeleteFunc(s.lines, func(line string) bool { return firstWord(line) == "pace" && !strings.Contains(line, ";") })
+	s.changed = s.changed || len(s.lines) < n
 }
 
 // save writes the settings if they have changed.

@@ -38,7 +38,7 @@ func TestSettings(t *testing.T) {
 	c.keys("space").shows("running 2/s")
 	c.keys("space").command("pace 4 ; theme dark")
 	c.saveSettings()
-	if text, _ := os.ReadFile(file); string(text) != "# mine\npace 2\nquit\ntheme dark\n" {
+	if text, _ := os.ReadFile(file); string(text) != "# mine\nquit\ntheme dark\n" {
 		t.Errorf("the file is %q", text)
 	}
 	if err := os.WriteFile(file, []byte("labels x\nquit\n"), 0o600); err != nil {

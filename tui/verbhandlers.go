@@ -98,6 +98,7 @@ func zoomCommand(m *Model, then sequel) tea.Cmd {
 
 func paceCommand(m *Model, speed command.Pace) {
 	m.pace.set(speed)
+	m.settings.forgetPace()
 	m.message.say("pace: " + m.pace.about())
 }
 
