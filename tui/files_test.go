@@ -109,6 +109,8 @@ func TestSavingTwice(t *testing.T) {
 		t.Errorf("the files are %q", files)
 	}
 	seven(t, 120, 36).types("save a.rsc").shows("already exists")
+	c.keys("u").types("save a.txt").shows("a.txt already exists") // it has another branch
+	c.types("save a.rsc all").shows("a.rsc already exists")
 }
 
 func TestRunningCommandIsUnsavedWork(t *testing.T) {

@@ -28,9 +28,9 @@ type Saver struct {
 	payload recorder.Payload
 	work    work
 
-	busy  sync.Mutex    // held while it works
-	says  []string      // how to open each file
-	owned []os.FileInfo // see own; only a task uses it
+	busy  sync.Mutex // held while it works
+	says  []string   // how to open each file
+	owned []ownFile  // see own; only a task uses it
 }
 
 // Opened is the recording that a cockpit shows. It is zero if there is none.
@@ -68,17 +68,24 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 	return nil
 }
 
-// own notes that a file has an earlier state of this investigation. As long as nobody else changes it, saving needs no force.
-func (s *Saver) own(path string) {
+// ownFile has an earlier state of one branch, or of all if only is 0.
+type ownFile struct {
+	os.FileInfo
+	only int
+}
+
+// own notes that a file was saved. As long as nobody else changes it, saving the same branches there again needs no force.
+func (s *Saver) own(path string, only int) {
 	if info, err := os.Stat(path); err == nil {
-		s.owned = append(s.owned, info)
+		s.owned = append(s.owned, ownFile{info, only})
 	}
 }
 
-func (s *Saver) owns(path string) bool {
+func (s *Saver) owns(path string, only int) bool {
 	now, err := os.Stat(path)
-	return err == nil && slices.ContainsFunc(s.owned, func(then os.FileInfo) bool {
-		return os.SameFile(then, now) && then.ModTime().Equal(now.ModTime()) && then.Size() == now.Size()
+	return err == nil && slices.ContainsFunc(s.owned, func(then ownFile) bool {
+		unchanged := os.SameFile(then.FileInfo, now) && then.ModTime().Equal(now.ModTime()) && then.Size() == now.Size()
+		return unchanged && then.only == only
 	})
 }
 

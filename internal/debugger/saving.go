@@ -81,7 +81,7 @@ func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 	for _, b := range d.Branches {
 		s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, story: c.IsStory()}
 		if c.All || s.story || d.saver.Redacts() {
-			s.work = work.Only(b.Number)
+			s.work, s.only = work.Only(b.Number), b.Number
 		}
 		switch hasFile := b.IsRecording() && len(b.Notes) == 0 && !s.story; {
 		case c.All && hasFile && len(d.Branches) > 1:
@@ -97,7 +97,7 @@ func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 
 // write writes one file. It is a part of a task.
 func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err error) {
-	force := c.Force || d.saver.owns(s.path)
+	force := c.Force || d.saver.owns(s.path, s.only)
 	if s.story {
 		s.left, err = d.pool.Story(ctx, s.work.Main().Run, s.marks, s.path, force)
 	} else {
@@ -107,7 +107,7 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 		return Exists(s.path, c.String())
 	}
 	if err == nil {
-		d.saver.own(s.path)
+		d.saver.own(s.path, s.only)
 	}
 	return err
 }
@@ -131,6 +131,7 @@ type saving struct {
 	work   save.Investigation // its recorded branch is this one; later events are not in the file
 	marks  []Mark
 	path   string
+	only   int    // the number of the branch if the file gets no other, else 0
 	story  bool   // the file gets a scenario
 	left   []Mark // that the scenario lacks
 }
