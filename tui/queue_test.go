@@ -105,3 +105,12 @@ func TestKeysWaitForANewBranch(t *testing.T) {
 	c.press("B")
 	c.resume(work).shows("No breakpoints", "branch 2")
 }
+
+func TestEveryWayToRunStopsAtABreakpoint(t *testing.T) {
+	t.Parallel()
+	for _, keys := range [][]string{{"e"}, {"f"}, {"space"}, {":", "continue", "enter"}, {":", "advance 1s", "enter"}} {
+		c := seven(t, 120, 36).types("break commit ; write leader set x 1")
+		c.keys(keys...).until(func() bool { return !c.running() && !c.busy() })
+		c.shows("breakpoint 1 (commit)")
+	}
+}

@@ -92,8 +92,9 @@ func (m *Model) stepUntil(done func() bool, then func() tea.Cmd, late func(sm.Ti
 	m.queue.seeking = true
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
-		return m.command(grammar.Step{N: 1}, job{quiet: true, after: func(debugger.Result) tea.Cmd {
+		return m.command(grammar.Step{N: 1}, job{quiet: true, after: func(r debugger.Result) tea.Cmd {
 			switch quiet := m.scene.End.Now() - since; {
+			case r.Hit != nil:
 			case done():
 				m.queue.seeking = false
 				return then()
