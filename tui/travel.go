@@ -124,7 +124,7 @@ func (m *Model) runToNotable() tea.Cmd {
 func quietText(v replay.View, quiet sm.Time) string {
 	text := "nothing that matters has happened for " + human.Duration(quiet)
 	if len(v.Held()) > 0 || slices.ContainsFunc(v.Nodes(), func(n string) bool { return narrate.FaultOn(v, v.Node(n)) != "" }) {
-		text += ". To end all faults, press x and 0"
+		text += ". To see the faults, press x"
 	}
 	return text
 }

@@ -67,7 +67,7 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 		return p
 	}
 	all = all[:min(len(all), activeMax)]
-	end := dialog.Item{Key: "0", Label: "end all faults", Command: strings.Join(clear, " ; "), Effect: "Nodes that are not running stay as they are."}
+	end := dialog.Item{Key: "0", Label: "end all these", Command: strings.Join(clear, " ; "), Effect: "Nodes that are not running stay as they are."}
 	end.Action = pane.Command{Line: end.Command, Picked: true}
 	p.Columns = append(p.Columns, dialog.Column{Name: "active", Row: true, Items: append(all, end)})
 	return p
