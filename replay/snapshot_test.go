@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -15,6 +16,7 @@ import (
 // as it does when all is quiet, and go on doing so. Under the race detector it
 // shows that readers touch nothing the writer still changes.
 func TestReadersWhileItGrows(t *testing.T) {
+	tier.FullOnly(t)
 	const readers = 4
 	var events []sm.Event
 	for _, e := range append(restarted(t).Events, recordertest.Workload(8000)...) {

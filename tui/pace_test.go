@@ -176,12 +176,12 @@ func TestTrueFactor(t *testing.T) {
 			slice := p.slices.next(c.speed.Factor)
 			took := time.Duration(float64(slice) / c.machine)
 			if virtual += slice; took > 2*sliceWork {
-				t.Fatalf("%s: a slice takes %v", c.speed, took)
+				t.Fatalf("%v: a slice takes %v", c.speed, took)
 			}
 			now = now.Add(took + p.slices.passed(slice, c.speed.Factor, now, now.Add(took)) + late)
 		}
 		if got := float64(virtual) / float64(span); math.Abs(got/c.want-1) > 0.02 || p.String() != c.header {
-			t.Errorf("%s on a machine for %vx runs at %.3gx, and the header says %q. Expected %vx and %q", c.speed, c.machine, got, &p, c.want, c.header)
+			t.Errorf("%v on a machine for %vx runs at %.3gx, and the header says %q. Expected %vx and %q", c.speed, c.machine, got, &p, c.want, c.header)
 		}
 	}
 }

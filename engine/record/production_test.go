@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/servers/spool"
 	"raftscope/internal/testing/disktest"
 	"raftscope/internal/testing/heaptest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestWarnsOnceAMinute(t *testing.T) {
@@ -121,6 +122,7 @@ func TestNilRecorderHasNothingToServe(t *testing.T) {
 
 // This is the short version of bench/soak. It finds a leak of 10 bytes per write.
 func TestMemoryStaysFlat(t *testing.T) {
+	tier.FullOnly(t)
 	withSolo(t, record.Options{DiskMax: 1 << 20, Window: 5 * time.Second, SlowWrite: time.Second}, func(t *testing.T, s *solo) {
 		round := func() (heap int64) {
 			for range 100 {

@@ -128,6 +128,7 @@ func TestHomework(t *testing.T) {
 }
 
 func TestBadHomework(t *testing.T) {
+	tier.FullOnly(t)
 	c := newClassroom(t, "homework-bad")
 	const solution = "write n2 set z 1 ; run until last n1 = 5 ; crash n2 ; advance 5s"
 	c.solve("good.rsc", "two-facts", "#!", solution)

@@ -66,6 +66,7 @@ func recordLongServers(t *testing.T) {
 }
 
 func TestMomentsOfLongServers(t *testing.T) {
+	tier.FullOnly(t)
 	recordLongServers(t)
 	sameInWindows(t, "tree .", "tree . exec@7", "logs . --at 5s", "nodes . --at 00:00:08", "check . --json", "info .", "export . --to ndjson -o -")
 }

@@ -277,6 +277,7 @@ print outcomes failed
 `
 
 func TestWritesThatAreLostMuchLater(t *testing.T) {
+	tier.FullOnly(t)
 	needsEqualRuns(t)
 	const stop = "stop n1\nstop n2\nstop n3\n"
 	for name, c := range map[string]struct {

@@ -12,6 +12,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/script/share"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 func needsReleasedRuns(t *testing.T) {
@@ -89,6 +90,7 @@ func main() {
 `
 
 func TestPromiseRunsOfAnApp(t *testing.T) {
+	tier.FullOnly(t)
 	needsReleasedRuns(t)
 	t.Parallel()
 	// The example had no handler when these runs were saved.

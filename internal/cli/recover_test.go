@@ -8,9 +8,11 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestRecoverHidesNothing(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
 	}

@@ -130,6 +130,7 @@ func TestRunTableRefuses(t *testing.T) {
 
 // Each command of the page prints the table below it.
 func TestDocsWhatIf(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled || !golden.Reference() {
 		t.Skip("select picks differently with the race detector, and in other releases of Go")
 	}

@@ -79,12 +79,11 @@ func TestStories(t *testing.T) {
 	}
 	hostile := filepath.Join(t.TempDir(), "hostile.rsc")
 	writeHistory(t, hostile, hostileEvents())
-	for _, file := range files {
+	for i, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".txtar")
 		t.Run(name, func(t *testing.T) {
-			if needsRealTime := name == "wall" || name == "follow"; needsRealTime {
-				tier.FullOnly(t)
-			}
+			needsRealTime := name == "wall" || name == "follow"
+			tier.QuickIf(t, tier.Has(i) && !needsRealTime)
 			t.Parallel()
 			o := stories(t)
 			o.Env = append(o.Env, "HOSTILE="+hostile)

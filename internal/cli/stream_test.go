@@ -69,6 +69,7 @@ func allOutput(t *testing.T, path, line string) string {
 }
 
 func TestStreamsAreTheSameInTinyWindows(t *testing.T) {
+	tier.FullOnly(t)
 	path := recordTroubled(t)
 	// The first check has no index yet. The other commands leave one in the cache.
 	lines := []struct{ line, has, want string }{
@@ -113,6 +114,7 @@ func TestStreamsAreTheSameInTinyWindows(t *testing.T) {
 }
 
 func TestExportOfAPart(t *testing.T) {
+	tier.FullOnly(t)
 	path := recordTroubled(t)
 	windowtest.Tiny(t, 2000)
 	for _, f := range exportFormats() {

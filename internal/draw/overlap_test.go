@@ -21,6 +21,7 @@ import (
 
 // TestTextsStayApart draws everything that is worth a picture, in all scenarios.
 func TestTextsStayApart(t *testing.T) {
+	tier.FullOnly(t)
 	var names []string
 	for _, topic := range raftscope.Topics {
 		names = append(names, topic.Scenarios...)

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestParseFile(t *testing.T) {
@@ -91,6 +93,7 @@ func TestParseFileErrors(t *testing.T) {
 }
 
 func TestParseFileAtItsLimits(t *testing.T) {
+	tier.FullOnly(t)
 	for name, text := range map[string]string{
 		"bytes":    strings.Repeat(line64, FileBytesMax/64),
 		"lines":    strings.Repeat("\n", LinesMax),

@@ -117,6 +117,7 @@ func indexFrames(t *testing.T, path string) []wire.Located {
 }
 
 func TestOldRecordingIsIndexedOnceAndNeverChanged(t *testing.T) {
+	tier.FullOnly(t)
 	windowtest.Tiny(t, tiny)
 	path := windowtest.Save(t, faultyRun(t))
 	before := contents(t, path)

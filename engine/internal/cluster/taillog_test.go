@@ -16,6 +16,7 @@ import (
 
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/testing/tier"
 )
 
 func openFile(t *testing.T, dir string) boltLog {
@@ -192,6 +193,7 @@ func (w *testWorld) expectCurrentFiles(after string) {
 }
 
 func TestFilesAreCurrentBetweenCommands(t *testing.T) {
+	tier.FullOnly(t)
 	inWorld(t, "cluster leader=n1", func(w *testWorld) {
 		w.underLoad()
 		for _, line := range []string{

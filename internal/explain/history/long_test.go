@@ -42,6 +42,7 @@ func inPieces(h *History) (v Verdict, most int) {
 
 // Forgetting may leave a key undecided, but it never turns a verdict around.
 func TestForgettingNeverGivesAWrongVerdict(t *testing.T) {
+	tier.FullOnly(t)
 	limit(t, &callsMax, 20)
 	rnd := rand.New(rand.NewPCG(58, 1))
 	mixes := []string{"Sg", "sdgc", "ig", "Iigd", "Aagd", "SiAgd", "SsAcg"}

@@ -13,6 +13,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -44,6 +45,7 @@ func randomRun(seed uint64, options string) string {
 }
 
 func TestDataEqualsReads(t *testing.T) {
+	tier.FullOnly(t)
 	for seed, options := range []string{"", "fsm=disk", "fsm=disk NoSnapshotRestoreOnStart=true fsm-batch=on"} {
 		_, run := transcript(t, randomRun(uint64(seed+1), options)) // data on disk breaks rules
 		tl, reads := run.Kept, 0

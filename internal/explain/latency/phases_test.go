@@ -11,6 +11,7 @@ import (
 )
 
 func TestPhases(t *testing.T) {
+	tier.FullOnly(t)
 	const load = "client rate=60 set=1; advance 1s; "
 	for i, c := range []struct{ name, options, text, want string }{ // # is a number
 		{"two slow followers", "", load + "delay disk n1 by=20ms; advance 1s; delay disk n3 by=20ms; advance 1s",

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 )
 
 // started returns the first run of a scenario.
@@ -91,6 +92,7 @@ func TestRenamed(t *testing.T) {
 }
 
 func TestReplaceClients(t *testing.T) {
+	tier.FullOnly(t)
 	l, first := started(t, "cluster\nrun until leader\nclient rate=5\nhold append n2\nadvance 1m")
 	s := &shrinker{lab: l, ctx: t.Context(), best: first, tried: map[string]bool{}, limit: DefaultBudget / 50}
 	s.replaceClients()

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 // long returns half an hour of a cluster whose wall clocks are hours apart, in files that are too large for a full survey.
@@ -36,6 +37,7 @@ func long(t *testing.T) (w *world, paths []string) {
 }
 
 func TestOnlyThePartOfLongFilesIsRead(t *testing.T) {
+	tier.FullOnly(t)
 	w, paths := long(t)
 	// Damage outside of the part must not matter, and shows that the scan has not unpacked it.
 	data, _ := os.ReadFile(paths[1])
@@ -79,6 +81,7 @@ func TestOnlyThePartOfLongFilesIsRead(t *testing.T) {
 }
 
 func TestFollowForgetsOldBatches(t *testing.T) {
+	tier.FullOnly(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, "n1")
 		shutDown(w.start(0, 0, 3*batchesKept*200*ms))

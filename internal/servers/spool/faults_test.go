@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/testing/disktest"
 	"raftscope/internal/testing/heaptest"
+	"raftscope/internal/testing/tier"
 )
 
 func on(d *disktest.Disk, o Options) Options {
@@ -157,6 +158,7 @@ func TestInboxIsBounded(t *testing.T) {
 
 // Tiny batches have the most overhead, and large ones make the buffers grow.
 func TestMemoryIsBoundedWhileTheDiskHangs(t *testing.T) {
+	tier.FullOnly(t)
 	for _, size := range []int{0, 256 << 10} {
 		bubble(t, func(t *testing.T, _, path string) {
 			var d disktest.Disk

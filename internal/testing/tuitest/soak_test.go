@@ -52,6 +52,7 @@ func drawn(s Screen) error {
 }
 
 func TestSoak(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	s := soak(t)
 	done, err := s.Run()
@@ -75,6 +76,7 @@ func TestSoakOfRestless(t *testing.T) {
 }
 
 func TestSoakFails(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	tests := []struct {
 		name, want string // one of several, separated by |

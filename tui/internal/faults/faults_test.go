@@ -83,6 +83,7 @@ func everything(v replay.View, rules []grammar.RuleState) (all []dialog.Item) {
 // TestMenusTellTheTruth runs clusters and injects faults from the menus. The cluster must accept
 // everything that a menu offers, and refuse everything that a menu shows as impossible.
 func TestMenusTellTheTruth(t *testing.T) {
+	tier.FullOnly(t)
 	done := map[string]int{}
 	for seed := range 8 {
 		if !tier.Has(seed + 1) { // one cluster of each kind

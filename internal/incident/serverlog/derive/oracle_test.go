@@ -194,6 +194,7 @@ func (n *clockTally) add(t *testing.T, story *serverlog.Story, ahead map[string]
 }
 
 func TestLogsTellTheTruth(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
