@@ -161,22 +161,14 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 		}
 		return w.ID()
 	}
-	if e := decisiveElection(v); e.Known() && e.BornEvent() >= u.opened {
+	if e := v.Newest(catalog.Election, ""); e.Known() && e.BornEvent() >= u.opened {
+		// A loser can begin last. Once it has given up, the winner matters more.
+		if won := v.Newest(catalog.Election, v.NewestLeader()); !e.Open() && won.Known() && won.BornEvent() >= u.opened {
+			return won.ID()
+		}
 		return e.ID()
 	}
 	return 0 // the list says what you can do first
-}
-
-// decisiveElection returns the newest election. If that was a rival of the one that has made the leader, it returns the winner's.
-func decisiveElection(v replay.View) replay.MachineView {
-	newest, won := v.Newest(catalog.Election, ""), v.Newest(catalog.Election, v.NewestLeader())
-	if !won.Known() {
-		return newest
-	}
-	if then := v.Timeline().At(newest.BornEvent()).Of(won.Machine); then.Known() && then.Open() {
-		return won
-	}
-	return newest
 }
 
 // pick makes a machine the subject and selects it.
