@@ -18,15 +18,28 @@ func (c Cluster) With(options string) (Cluster, error) {
 	case strings.ContainsAny(options, ";\r\n"):
 		return c, errors.New("expected only options of the cluster, with spaces between them")
 	case refused && wrong.Unfinished: // the other option of a conflict may be one of c's, so no word is to blame
-		return c, errors.New("expected " + wrong.Expected)
+		return c, errors.New("expected " + wrong.Expected + c.toAdd(options))
 	case refused:
-		return c, errors.New(wrong.Message())
+		return c, errors.New(wrong.Message() + c.toAdd(options))
 	case err != nil:
 		return c, err
 	}
 	changed := all[0].(Cluster)
 	changed.Pos = c.Pos
 	return changed, nil
+}
+
+// toAdd returns a sentence with the timeouts that make some refused options fit, or "".
+func (c Cluster) toAdd(options string) string {
+	given := strings.Fields(options)
+	all := c.withTimeoutsFor(given)
+	if len(all) == len(given) {
+		return ""
+	}
+	if _, err := c.With(strings.Join(all, " ")); err != nil {
+		return ""
+	}
+	return ". Add " + strings.Join(all[len(given):], " ")
 }
 
 // WithCluster returns the scenario with another cluster command. All lines keep their numbers. If a command does not fit that

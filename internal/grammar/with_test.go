@@ -16,7 +16,7 @@ func TestClusterWith(t *testing.T) {
 		"leader=none TrailingLogs=10240": "cluster",
 		"TrailingLog=1":                  `Did you mean "TrailingLogs"?`,
 		"nodes=2":                        "expected a voter as the leader: one of n1, n2",
-		"HeartbeatTimeout=100ms":         "expected LeaderLeaseTimeout (500ms) to be at most HeartbeatTimeout (100ms)",
+		"HeartbeatTimeout=100ms":         "expected LeaderLeaseTimeout (500ms) to be at most HeartbeatTimeout (100ms). Add LeaderLeaseTimeout=100ms",
 		"inflight=3 ; crash n1":          "expected only options of the cluster, with spaces between them",
 	} {
 		c, err := base.With(options)
