@@ -30,7 +30,10 @@ func (w *World) doDisk(c grammar.Disk) error {
 	case grammar.DiskFull:
 		full = w.faults.SetFull(n.name)
 	case grammar.DiskUnreadable:
-		if !hasEntry(w.Timeline().View(), n.name, c.Index) {
+		if v := w.Timeline().View(); !hasEntry(v, n.name, c.Index) {
+			if log := v.LogSpan(n.name); log.Life > 1 && log.Last == 0 { // it may still be starting
+				return refuse("%s has loaded no entry %d so far", n.name, c.Index)
+			}
 			return refuse("%s has no entry %d", n.name, c.Index)
 		}
 		if !w.faults.SetUnreadable(n.name, c.Index) {

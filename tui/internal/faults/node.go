@@ -125,5 +125,9 @@ func (b *builder) unreadable(name string, entry uint64) dialog.Item {
 	}
 	n := b.name(name)
 	it := edit("u", "make entry unreadable", grammar.Disk{Node: name, State: grammar.DiskUnreadable, Index: max(1, entry)}, n+" gets an error when it reads entry "+strconv.FormatUint(entry, 10)+".")
-	return refuse(it, !can(entry), "The log of "+n+" has no entry that it could still read.")
+	if !can(entry) {
+		return refuse(it, true, "The log of "+n+" has no entry that it could still read.")
+	}
+	fromLastLife := b.LogBetween(name, entry, entry)[0].BornEvent() < b.Newest(catalog.Node, name).BornEvent()
+	return refuse(it, fromLastLife, n+" is starting, and has not read its log yet.")
 }
