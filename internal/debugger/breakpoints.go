@@ -164,7 +164,6 @@ type counted struct{ before, after []breaks.State }
 // count takes over the hits of some copies. It returns their originals as they were, by the numbers of the copies.
 func (k *Breakpoints) count(copies counted) map[int]breaks.Break {
 	all, originals := k.List(), map[int]breaks.Break{}
-	var spent []int
 	for i, position := range k.originals(copies.before) {
 		if position < 0 {
 			continue
@@ -173,12 +172,25 @@ func (k *Breakpoints) count(copies counted) map[int]breaks.Break {
 		originals[was.N] = *b
 		if is := slices.IndexFunc(copies.after, func(s breaks.State) bool { return s.N == was.N }); is >= 0 {
 			b.Hits, b.Ignore = b.Hits+copies.after[is].Hits-was.Hits, copies.after[is].Ignore
-		} else if b.Once {
-			spent = append(spent, b.N)
+		} else if b.Once { // the copy has deleted itself
+			b.Hits, b.Ignore = b.Hits+b.Ignore+1, 0
 		}
 	}
-	k.set.Replace(slices.DeleteFunc(all, func(b breaks.Break) bool { return slices.Contains(spent, b.N) }))
+	k.set.Replace(all)
 	return originals
+}
+
+// spend deletes the breakpoints with Once that a stop names. stop may be nil. A command that cannot stop halfway can hit more of
+// them, and these stay, because the user does not hear of it.
+func (k *Breakpoints) spend(stop *Stop) {
+	if stop == nil {
+		return
+	}
+	for _, b := range stop.Met {
+		if b.Once {
+			k.set.Delete(b.N) // the user may have been quicker
+		}
+	}
 }
 
 // pass checks recorded events with copies of the breakpoints. So it can work in the background, and a canceled trip counts no hit.

@@ -42,7 +42,7 @@ func (r Request) hasOwnWords() bool {
 type Result struct {
 	Report
 	From int   // the position of its first event
-	Hit  *Stop // nil unless it has met a breakpoint
+	Hit  *Stop // nil unless it has succeeded, and met a breakpoint
 }
 
 // Command runs a standard command at the end of the current branch, whatever the moment is. Its commit fills in the result, and
@@ -72,6 +72,7 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 			result.Err = d.withOtherVerb(r.Command, report.Err)
 			if !IsAboutBreakpoints(r.Command) {
 				result.Hit = d.countHits(b, copies)
+				d.Breakpoints.spend(result.Hit)
 			}
 			d.endTrial(b, from)
 			return said, nil
@@ -134,7 +135,7 @@ func (d *Debugger) countHits(b *Branch, before []breaks.State) *Stop {
 		return nil
 	}
 	originals, s := d.Breakpoints.count(counted{before, b.Report.Breaks}), b.Report.Stop
-	if s == nil {
+	if s == nil || b.Report.Err != nil || b.Report.Interrupted {
 		return nil
 	}
 	stop := &Stop{Event: b.Run.AtSeq(s.Seq).Events() - 1, Selects: true, Why: s.Why}

@@ -89,6 +89,7 @@ func (d *Debugger) Cursor() Cursor {
 func (d *Debugger) Travel(t Trip) {
 	d.Current.Moment = t.To
 	d.Breakpoints.count(t.counted)
+	d.Breakpoints.spend(t.Stop)
 }
 
 // incomplete reports whether the current branch is a recording whose end is still to be read.

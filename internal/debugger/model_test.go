@@ -82,6 +82,12 @@ var moves = []move{
 			u.continueRun()
 		}
 	}},
+	{"rewind, break, write, continue", never, func(u *user) { // the new branch's process has never heard of the breakpoint
+		u.goAnywhere()
+		u.setBreakpoint()
+		u.enter("set x 4")
+		u.continueRun()
+	}},
 	{"note", always, (*user).note},
 	{"undo", never, func(u *user) { u.try(u.d.Undo(1 + u.random.IntN(2))) }},
 	{"redo", never, func(u *user) { u.try(u.d.Redo()) }},
