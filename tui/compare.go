@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/explain/diff"
 )
 
-const seeAll = "To list all differences, type :save run.rsc all, and compare the files with raftscope diff --json."
+const seeAll = "raftscope diff --json lists all differences between two files. To write them, type: save run.rsc all"
 
 // compare shows what differs between the two runs that pair returns.
 func (m *Model) compare(pair func() (debugger.Comparison, error), then func() tea.Cmd) tea.Cmd {

@@ -87,7 +87,9 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 // time returns the time of the moment on the screen.
 func (st *status) time() string {
 	fast := st.pace.on && (st.pace.speed.Factor >= 1 || st.pace.speed == fullSpeed)
-	if fast || st.scene.Traffic != nil && st.scene.Mode != pane.History && (st.Wall || st.loading.Following) { // more digits would be a blur
+	neverPauses := st.Wall || st.loading.Following // real time drives the run
+	watchesLoad := st.scene.Traffic != nil && st.scene.Mode != pane.History
+	if fast || watchesLoad && neverPauses { // more digits would be a blur
 		return timeline.End(st.scene.View)
 	}
 	return seconds(st.scene.View.Now())

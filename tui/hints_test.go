@@ -1,22 +1,31 @@
 package tui
 
 import (
-	"go/scanner"
-	"go/token"
-	"io/fs"
+	"io"
+	"maps"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/app"
+	"raftscope/internal/base/memory"
 	"raftscope/internal/grammar/habit"
+	"raftscope/internal/kv"
+	"raftscope/internal/testing/repo"
 )
 
-// hintCase is a line that gets a hint. n1 leads, and before has run.
-type hintCase struct{ options, before, line string }
+// hintCase is a line that gets a hint, after before has run.
+type hintCase struct {
+	options, before, line string
+	open                  func(*testing.T) *cockpit // by default, a cluster with the options, in which n1 leads
+}
 
 var hintCases = []hintCase{
 	{line: "compare HeartbeatTimeout=200ms"},
@@ -65,35 +74,56 @@ var hintCases = []hintCase{
 	{options: "clock=wall", line: "break election"},
 	{options: "clock=wall", line: "print raft n1"},
 	{options: "clock=wall", line: "share"},
+	{before: "delay disk n2 by=1m ; set x 1 ; run 100ms ; stop n2", line: "start n2"},
+	{options: "app=" + hintedApp, line: "restart n2 upgraded"},
+	{options: "app=" + hintedApp, line: "write n1 set x 1"},
+	{options: "app=" + hintedApp, line: "read n1 get x"},
+	{options: "app=" + hintedApp, before: "crash n2 ; start n2", line: "restore from=n2"},
+	{before: "load 100 ; advance 1s", line: "with net=20ms"},
+	{open: beforeTheFirstElection, line: "elect n2"},
+	{open: beforeTheFirstElection, line: "draw tree"},
+	{line: "draw logs", open: func(t *testing.T) *cockpit {
+		return replayCockpit(t, dqliteTrace, 120, 36).keys("backspace", "down", "enter")
+	}},
+	{open: func(t *testing.T) *cockpit { return seven(t, 120, 36).keys(":", "help", "enter") }},
+	{open: func(t *testing.T) *cockpit {
+		c := newCockpit(t, fillingUp(memory.ErrFull, sevenSource(t)), 120, 36)
+		c.command("pace max")
+		return c.keys("space")
+	}},
 }
 
-// unprovokedHints are no message, or need more than the built-in cluster and a line. Each has a part of its text, and its line.
-var unprovokedHints = map[string]string{
-	"Each has its own page":            "help forge",
-	"is still starting":                "advance 1s",
-	"upgraded needs App.Old":           "restart n1",
-	"Type: write ":                     "write leader apply x",
-	"To see its state":                 "print data n2",
-	"To end it now":                    "crash n1",
-	"the first election is for":        "run until leader",
-	"has no logs and messages":         "draw tree",
-	"no write or election is selected": "draw logs",
-	"Press q to save the run":          "save run.rsc",
+var dqliteTrace, _ = filepath.Abs("../testdata/traces/dqlite.trace")
+
+// hintedApp is a user's app whose snapshot store takes a while to open.
+var hintedApp = app.Register(app.App{
+	Name:    "hinted",
+	New:     func(_, _ string) (raft.FSM, error) { return kv.New(), nil },
+	Command: func(*rand.Rand) []byte { return []byte("x") },
+	State:   func(fsm raft.FSM) any { return fsm.(*kv.Store).Hash() },
+	Snapshots: func(dir string) (raft.SnapshotStore, error) {
+		time.Sleep(time.Millisecond)
+		return raft.NewFileSnapshotStore(dir, 2, io.Discard)
+	},
+}, nil)
+
+func beforeTheFirstElection(t *testing.T) *cockpit {
+	return liveCockpit(t, "cluster leader=n1", 120, 36, "advance 10ms")
 }
 
 var (
-	hintPattern    = regexp.MustCompile(`(?:\b[Tt]ype|it first): (.*)`)
+	hintPattern    = regexp.MustCompile(`(?:\b[Tt]ype|it first): ([^│\n]*)`)
 	examplePattern = regexp.MustCompile(`[Ff]or example: (.*)`)
-	placeholders   = strings.NewReplacer("NODE", "n2", "CONDITION", "leader")
+	placeholders   = strings.NewReplacer("NODE", "n2", "CONDITION", "leader", "COMMAND", "x")
 	variableText   = regexp.MustCompile(`%(\[\d\])?[a-z]|NODE|\.\.\.|^!`)
 )
 
-// linesIn returns the lines that a message names, except those for a shell.
+// linesIn returns the lines that a message names, except those for a shell, which package cli tests.
 func linesIn(message string, pattern *regexp.Regexp) (lines []string) {
 	for sentence := range strings.SplitSeq(message, ". ") {
 		found := pattern.FindStringSubmatch(sentence)
 		if found != nil && !slices.Contains([]string{"raftscope", "go"}, firstWord(found[1])) {
-			lines = append(lines, placeholders.Replace(found[1]))
+			lines = append(lines, placeholders.Replace(strings.TrimSpace(found[1])))
 		}
 	}
 	return lines
@@ -105,30 +135,44 @@ func (h hintCase) provoke(t *testing.T) *cockpit {
 	if err := os.WriteFile("taken.rsc", nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cluster, first := "cluster leader=n1 "+h.options, []string{"run until leader", "advance 100ms"}
-	if h.options == "clock=wall" { // real time passes until there is a leader
-		cluster, first = "cluster clock=wall HeartbeatTimeout=200ms ElectionTimeout=200ms LeaderLeaseTimeout=200ms", nil
-	}
-	c := liveCockpit(t, cluster, 120, 36, first...)
+	c := h.cockpit(t)
 	if firstWord(h.line) == "print" {
 		c.lookIntoRaft()
 	}
-	c.command(h.before)
-	c.isFine()
-	c.command(h.line)
+	if h.before != "" {
+		c.command(h.before)
+		c.isFine()
+	}
+	if h.line != "" {
+		c.command(h.line)
+	}
 	return c
+}
+
+func (h hintCase) cockpit(t *testing.T) *cockpit {
+	switch {
+	case h.open != nil:
+		return h.open(t)
+	case h.options == "clock=wall": // real time passes until there is a leader
+		return liveCockpit(t, "cluster clock=wall HeartbeatTimeout=200ms ElectionTimeout=200ms LeaderLeaseTimeout=200ms", 120, 36)
+	}
+	return liveCockpit(t, "cluster leader=n1 "+h.options, 120, 36, "run until leader", "advance 100ms")
 }
 
 // follow runs each line that the hint names, in the state in which it is shown. It returns the message.
 func (h hintCase) follow(t *testing.T) string {
 	c := h.provoke(t)
 	message := c.message()
-	lines := linesIn(message, hintPattern)
+	if c.dialog() != nil {
+		message = c.keys("end").screen()
+		c.keys("esc")
+	}
+	lines := slices.Concat(linesIn(message, hintPattern), linesIn(message, examplePattern))
 	if len(lines) == 0 {
 		t.Errorf("no hint: %s", message)
 	}
 	for i, line := range lines {
-		if line == "debug" { // it would give the terminal to Delve
+		if line == "debug" { // it gives the terminal to Delve, see TestDelve in package cli
 			continue
 		}
 		if i > 0 {
@@ -141,24 +185,33 @@ func (h hintCase) follow(t *testing.T) string {
 	return message
 }
 
-// habitCases tries each word that a short form begins with. It returns a case for each different hint, and checks the examples.
-func habitCases(t *testing.T) (all []hintCase) {
+// exampleNeeds has what must have happened before some examples make sense.
+var exampleNeeds = map[string]string{
+	"step 10":                "write n1 set x 1",
+	"start all":              "crash n2",
+	"thaw all":               "freeze all",
+	"restore from=leader":    "set x 1 wait ; snapshot n1 wait",
+	"expect commit all >= 3": "set x 1 wait ; advance 500ms",
+	"delete 1":               "break election",
+}
+
+// habitCases tries each word that a short form begins with. It returns a case for each different hint or example.
+func habitCases() (all []hintCase) {
 	parser := threeNodes()
-	seen := map[string]bool{}
+	seen := map[string]bool{"": true}
 	for _, word := range append([]string{"wq"}, habit.FirstWords()...) {
 		for _, line := range []string{word, word + " ?"} {
 			_, err := parser.Line(1, line)
-			if err == nil || seen[err.Error()] {
+			if err == nil {
 				continue
 			}
-			seen[err.Error()] = true
+			hint := examplePattern.FindString(err.Error())
 			if linesIn(err.Error(), hintPattern) != nil {
-				all = append(all, hintCase{line: line})
+				hint = err.Error()
 			}
-			for _, example := range linesIn(err.Error(), examplePattern) {
-				if _, err := parser.Line(1, example); err != nil {
-					t.Errorf("%s has the example %s: %v", line, example, err)
-				}
+			if !seen[hint] {
+				seen[hint] = true
+				all = append(all, hintCase{before: exampleNeeds[strings.TrimPrefix(hint, "For example: ")], line: line})
 			}
 		}
 	}
@@ -167,26 +220,8 @@ func habitCases(t *testing.T) (all []hintCase) {
 
 // hintsInSource returns the file of each string with a hint, in the packages whose messages the cockpit shows.
 func hintsInSource(t *testing.T) map[string]string {
-	all := map[string]string{}
-	visit := func(path string, _ fs.DirEntry, err error) error {
-		if filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
-			return err
-		}
-		source, err := os.ReadFile(path)
-		var s scanner.Scanner
-		s.Init(token.NewFileSet().AddFile(path, -1, len(source)), source, nil, 0)
-		for _, kind, literal := s.Scan(); kind != token.EOF; _, kind, literal = s.Scan() {
-			if text, _ := strconv.Unquote(literal); linesIn(text, hintPattern) != nil {
-				all[text] = path
-			}
-		}
-		return err
-	}
-	for _, dir := range []string{".", "../engine", "../internal/debugger", "../internal/grammar", "../replay"} {
-		if err := filepath.WalkDir(dir, visit); err != nil {
-			t.Fatal(err)
-		}
-	}
+	all := repo.Strings(t, "tui", "engine", "internal/debugger", "internal/grammar", "replay")
+	maps.DeleteFunc(all, func(text, _ string) bool { return linesIn(text, hintPattern) == nil })
 	return all
 }
 
@@ -197,7 +232,7 @@ func madeOf(message, text string) bool {
 
 func TestEveryHintNamesALineThatWorks(t *testing.T) {
 	var messages []string
-	cases := slices.Concat(hintCases, habitCases(t))
+	cases := slices.Concat(hintCases, habitCases())
 	for _, h := range cases {
 		t.Run(h.line, func(t *testing.T) { messages = append(messages, h.follow(t)) })
 	}
@@ -205,19 +240,8 @@ func TestEveryHintNamesALineThatWorks(t *testing.T) {
 		t.Skip("only some cases have run")
 	}
 	for text, path := range hintsInSource(t) {
-		if slices.ContainsFunc(messages, func(message string) bool { return madeOf(message, text) }) {
-			continue
-		}
-		line := ""
-		for part, example := range unprovokedHints {
-			if strings.Contains(text, part) {
-				line = example
-			}
-		}
-		if line == "" {
+		if !slices.ContainsFunc(messages, func(message string) bool { return madeOf(message, text) }) {
 			t.Errorf("%s: no case provokes %q", path, text)
-		} else if _, err := promptParser().Line(1, line); err != nil || !madeOf(line, linesIn(text, hintPattern)[0]) {
-			t.Errorf("%s: %q does not name a valid line like %q: %v", path, text, line, err)
 		}
 	}
 }

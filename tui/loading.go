@@ -52,7 +52,7 @@ func damaged(reasons []string) error {
 	if len(reasons) == 1 {
 		return errors.New(reasons[0])
 	}
-	return fmt.Errorf("%s, and %s. To list them, type: raftscope info", reasons[0], human.Count(len(reasons)-1, "more problem"))
+	return fmt.Errorf("%s, and %s. To list them, type: raftscope info FILE", reasons[0], human.Count(len(reasons)-1, "more problem"))
 }
 
 // findOpening moves a new recording to where it opens, unless the user has already moved. Server logs open at their findings.

@@ -220,14 +220,7 @@ func commandsIn(text string) (all [][]string) {
 func TestDocsCommands(t *testing.T) {
 	for _, page := range docs(t) {
 		for _, all := range shellCommands(t, page) {
-			c, args, err := newRoot(streams{}).Find(all)
-			if err == nil {
-				err = c.ParseFlags(args)
-			}
-			if err == nil {
-				err = c.ValidateArgs(c.Flags().Args())
-			}
-			if err != nil {
+			if err := checkCommandLine(all); err != nil {
 				t.Errorf("%s: raftscope %s: %v", page, strings.Join(all, " "), err)
 			}
 		}

@@ -47,12 +47,12 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 	s.busy.Lock()
 	defer s.busy.Unlock()
 	if atomicwrite.Overwrites(path, s.Opened.Inputs...) {
-		return fmt.Errorf("save %s: raftscope never changes a server's recording or a trace. To save a copy, type :save with another name", path)
+		return fmt.Errorf("save %s: raftscope never changes a server's recording or a trace. Save a copy under another name", path)
 	}
 	main := work.Main()
 	if file := s.origin(main).Original; file != nil && len(work.Branches) == 1 && file.Is(path) {
 		if err := file.Annotate(ctx, s.allowed(work)); err != nil {
-			return fmt.Errorf("save %s: %w. To save a copy, type :save with another name", path, err)
+			return fmt.Errorf("save %s: %w. Save a copy under another name", path, err)
 		}
 	} else {
 		write := save.Write
