@@ -15,13 +15,6 @@ import (
 
 func (m MachineView) payload() payload.Payload { return payload.Of(m.t(), int(m.n), m.model(), m) }
 
-// noteSize remembers the size that a command gives its writes, if it is the largest so far.
-func (t *Timeline) noteSize(size quantity.Size, at uint32) {
-	if largest, _ := lastItem(&t.sizes); size > largest.value {
-		set(&t.sizes, at, size)
-	}
-}
-
 // slowestLink returns the lowest rate of all links, or zero if none has a limit.
 func (v View) slowestLink() (slowest quantity.Rate) {
 	if !recorded.HasRates(v.t) {
@@ -36,16 +29,6 @@ func (v View) slowestLink() (slowest quantity.Rate) {
 		}
 	}
 	return slowest
-}
-
-// largestWriteTime returns how long the bytes of the largest write take on two disks and the slowest link. It cannot be on the
-// link for longer than the two deadlines of a pipeline.
-func (v View) largestWriteTime(t timing) time.Duration {
-	size := stepAt(&v.t.sizes, v.n)
-	if size == 0 {
-		return 0
-	}
-	return min(2*t.diskRate.Time(size)+min(v.slowestLink().Time(size), 2*t.rpc), durationMax)
 }
 
 // neverLeaves reports whether the sender of a request gives up before its kernel has taken all of it, so that it does not arrive when it

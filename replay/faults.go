@@ -15,10 +15,6 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 		push(&t.cutting, at)
 	case grammar.Bandwidth:
 		recorded.AddBandwidth(t, int(at), typed)
-	case grammar.Write:
-		t.noteSize(typed.Size, at)
-	case grammar.Client:
-		t.noteSize(typed.Size, at)
 	case grammar.Cluster:
 		t.readClusterLine(e, at)
 	case grammar.Reload:

@@ -66,15 +66,15 @@ func (v View) Patience() time.Duration {
 	return seconds(patience.Seconds() + float64(v.longestConflict())*(2*t.net+t.disk).Seconds())
 }
 
-// Overdue returns after how long a write or a request takes longer than the latencies and rates of the cluster explain. It is
-// at least a second, which is raft's default election timeout.
+// Overdue returns after how long a small write or request takes longer than the latencies and rates of the cluster explain.
+// It is at least a second, which is raft's default election timeout.
 func (v View) Overdue() sm.Time {
 	c := v.clusterLine()
 	if c == nil || !c.timed {
 		return hungAfter
 	}
 	t := v.timing()
-	return max(hungAfter, sm.Time(t.exec+2*t.commit+t.request()+2*t.apply)) + sm.Time(v.largestWriteTime(t))
+	return max(hungAfter, sm.Time(t.exec+2*t.commit+t.request()+2*t.apply))
 }
 
 // leastPatience is Patience without conflicting entries. It does not read the logs.

@@ -199,9 +199,6 @@ func (s *selector) commandsAndNotes() {
 			s.event(at)
 		}
 	}
-	if largest := lastStep(&s.t.sizes, s.n); largest >= 0 {
-		s.event(uint32(largest))
-	}
 	for _, at := range items(&s.t.notes) {
 		s.event(at)
 	}
