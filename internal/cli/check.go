@@ -44,6 +44,7 @@ type checkJSON struct {
 	diagnoses []finding.Diagnosis
 	answers   finding.Answers
 	raft      string  // the version that has made the recording
+	overdue   int     // writes
 	rules     int     // how many apply to the run
 	last      sm.Time // of the last event
 	part      string  // the flags that keep only a part of a whole run
@@ -190,6 +191,8 @@ func (c *checkJSON) write(w io.Writer) error {
 		verdict += ", but some data is wrong"
 	case len(c.Stuck) > 0:
 		verdict += ", but something is stuck"
+	case c.overdue > 0:
+		verdict += ", but writes are overdue"
 	}
 	if c.Count > 0 {
 		verdict = human.Plural(c.Count, "violation")

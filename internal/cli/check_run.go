@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/runend"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
@@ -183,7 +183,9 @@ func (c *checker) finish(ended sm.Time) {
 	noLiveness := c.unfollowed
 	if v := c.end; v.Timeline() != nil {
 		c.bugs.Take(v)
-		got.Stuck, got.Diverged, got.diagnoses = stuck.At(stuck.End(v)), finding.Diverged(v), c.bugs.Diagnoses()
+		state := survey.StateAt(v)
+		got.Stuck, got.Diverged, got.overdue = state.Stuck, state.Diverged, state.Overdue
+		got.diagnoses = c.bugs.Diagnoses()
 		got.Bugs, noLiveness = finding.Names(got.diagnoses), whyNoPatience(v)
 	}
 	if got.Derived {

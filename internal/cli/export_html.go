@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/export/html"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay/frames"
 )
@@ -99,9 +98,9 @@ func pageSource(r *recording) html.Source {
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
 	}
-	if first := keyframe.First(r.timeline); first > 0 {
-		src.Warnings = append(src.Warnings, "this is a part of a long run. Of the time before "+human.Instant(r.timeline.At(first).Now())+
-			", the page only has a few operations, and its figures leave out the others")
+	if src.From = r.from; r.from > 0 {
+		src.Warnings = append(src.Warnings, "this is a part of a run. Its figures, incidents and trees leave out what had ended before "+
+			human.Instant(r.timeline.Event(r.from).At))
 	}
 	return src
 }

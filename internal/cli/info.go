@@ -181,7 +181,7 @@ func (info *infoJSON) write(w io.Writer) error {
 	row("machines", "%d", info.Machines)
 	row("links", "%d", info.Links)
 	row("attributes", "%d", info.Attributes)
-	row("violations", "%d", info.Violations)
+	row("bad moves", "%d", info.Violations) // only check finds the violations of raft's rules
 	row("nodes", "%s", strings.Join(info.Nodes, " "))
 	row("digest", "%s", info.Digest)
 	if info.Payload != "labels" {

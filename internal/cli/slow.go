@@ -12,16 +12,25 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/rules"
 )
 
 // slowestMax is the largest number of slow writes that raftscope lists.
 const slowestMax = 10_000
 
+// slowestInText is how many of them the text has without --top. The next ones mostly repeat these.
+const slowestInText = 3
+
 // slowJSON is the output of `slow --json`.
 type slowJSON struct {
 	latency.JSON
 	Stuck []stuck.Item `json:"stuck,omitempty"` // the worst first
+
+	Violations []rules.Violation `json:"violations,omitempty"`
+	Diverged   []string          `json:"diverged,omitempty"`
 
 	Incidents     []summary.JSON           `json:"incidents,omitempty"`
 	LeaderChanges []incidents.LeaderChange `json:"leader_changes,omitempty"`
@@ -43,7 +52,10 @@ func newSlow(s streams) *cobra.Command {
 			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			survey, tracker := latency.Survey{Top: top}, incidents.Tracker{}
+			run := survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}, WantsBugs: true}
+			if !asJSON && !c.Flags().Changed("top") {
+				run.Top = slowestInText
+			}
 			in, err := s.findInput(c.Context(), args, read.cut)
 			if err != nil {
 				return err
@@ -52,8 +64,7 @@ func newSlow(s streams) *cobra.Command {
 				if p.Timeline().Derived() {
 					return nil
 				}
-				tracker.Add(p)
-				return survey.Add(c.Context(), p)
+				return run.Add(c.Context(), p)
 			})
 			if err != nil {
 				return err
@@ -61,26 +72,16 @@ func newSlow(s streams) *cobra.Command {
 			if r.timeline.Derived() {
 				return r.noRoles()
 			}
-			figures, slowest := survey.Summary, survey.Slowest
-			hanging := stuck.At(stuck.End(r.view))
-			all := tracker.At(r.view)
 			if asJSON {
-				all = append(all, incidents.FullBatches(figures.Phases)...)
-				j := slowJSON{JSON: latency.ToJSON(figures, slowest), Stuck: hanging, Incidents: summary.ToJSON(r.view, summary.Besides(r.view, all, nil))}
-				if !r.timeline.Traced() {
-					j.LeaderChanges, j.Downtimes = tracker.LeaderChanges(r.view), tracker.Downtimes(r.view)
-				}
-				return writeJSON(s.out, j)
+				return writeJSON(s.out, slowJSONOf(r.view, &run))
 			}
 			var b strings.Builder
-			writeStuck(&b, hanging)
-			happened := summary.WithLatency(r.view, summary.Besides(r.view, all, hanging), &figures)
-			latency.WriteText(&b, figures, slowest, happened...) // a Builder never fails
-			if rules := latency.Legend(r.view, b.String()); len(rules) > 0 {
-				fmt.Fprintf(&b, "\n%s\n", strings.Join(rules, "\n"))
+			b.WriteString(run.Text())
+			if legend := latency.Legend(r.view, b.String()); len(legend) > 0 {
+				fmt.Fprintf(&b, "\n%s\n", strings.Join(legend, "\n"))
 			}
-			if figures.Pending > 0 { // they may be the slowest
-				fmt.Fprintf(&b, "\nNot counted: %s without an answer yet.\n", human.Plural(figures.Pending, "write"))
+			if run.Writes.Pending > 0 { // they may be the slowest
+				fmt.Fprintf(&b, "\nNot counted: %s without an answer yet.\n", human.Plural(run.Writes.Pending, "write"))
 			}
 			_, err = io.WriteString(s.out, b.String())
 			return err
@@ -88,17 +89,16 @@ func newSlow(s streams) *cobra.Command {
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
-	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes")
+	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes; without this flag, the text has only 3")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
 }
 
-// writeStuck prints what is stuck as a paragraph. It comes first, because the figures only count what has finished.
-func writeStuck(b *strings.Builder, all []stuck.Item) {
-	for _, x := range all {
-		b.WriteString(human.Sentence(x.Line) + "\n")
+func slowJSONOf(v replay.View, run *survey.Survey) slowJSON {
+	j := slowJSON{JSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
+	j.Incidents = summary.ToJSON(v, run.Incidents.Where(func(x incidents.Incident) bool { return survey.IsListed(v, x) }))
+	if !v.Timeline().Traced() {
+		j.LeaderChanges, j.Downtimes = run.LeaderChanges, run.Downtimes
 	}
-	if len(all) > 0 {
-		b.WriteByte('\n')
-	}
+	return j
 }

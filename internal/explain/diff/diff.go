@@ -71,13 +71,13 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 	}
 	for s, r := range d.runs {
 		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
-		var tally figures.Tally
+		tally := figures.NewSurvey()
 		add := func(p parts.Part) error { return cmp.Or(d.items[s].add(p), tally.Add(ctx, p)) }
 		if err := parts.Scan(ctx, r.View, add); err != nil {
 			return nil, err
 		}
 		options, _ := recorded.Cluster(r.View.Timeline())
-		d.figures[s] = tally.Run
+		d.figures[s] = figures.From(r.View, tally)
 		d.figures[s].Seed = options.Seed
 	}
 	x, y := d.items[0], d.items[1]

@@ -1,11 +1,14 @@
 package facts
 
 import (
+	"context"
 	"slices"
 	"sort"
 
 	"raftscope/internal/window/keyframe"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
 )
 
@@ -51,6 +54,66 @@ func (f *FailedWrites) Fates() (n int) {
 	return n
 }
 
+// HasFailed reports whether an attempt has ended its call without success.
+func HasFailed(attempt replay.MachineView) bool {
+	return attempt.Failed() && !attempt.Interrupted() && !IsRetried(attempt)
+}
+
+// Fates follows failed writes through the parts of a run, each with a value of the caller. The zero value is ready.
+// After Settle, a copy continues on its own.
+type Fates[T any] struct {
+	undecided parts.Backlog[fated[T]]
+	applied   []fated[T] // a wipe can still lose them
+}
+
+type fated[T any] struct {
+	value T
+	write cond.Ref
+	fate  Fate
+}
+
+// Add adds the last attempt of a write.
+func (f *Fates[T]) Add(last *replay.Machine, value T) {
+	f.undecided.Add(last, fated[T]{value, last.Ref(), Undecided})
+}
+
+// Settle hands each write to take once: when its fate can no longer change, or after the last part. It fails like parts.Visit.
+func (f *Fates[T]) Settle(ctx context.Context, p parts.Part, take func(T, Fate)) error {
+	if p.Last {
+		if err := f.takeApplied(ctx, p.View, take); err != nil {
+			return err
+		}
+	}
+	f.undecided.Settle(p, func(m replay.MachineView, w *fated[T]) bool {
+		w.fate = FateOf(p.View, m.Machine)
+		return w.fate.Decided()
+	}, func(w fated[T]) {
+		if w.fate == AppliedAnyway && !p.Last {
+			f.applied = append(f.applied, w)
+		} else {
+			take(w.value, w.fate)
+		}
+	})
+	f.applied = slices.Clip(f.applied)
+	return nil
+}
+
+// takeApplied hands over the writes that earlier parts saw applied. It loads them again if they may be lost by now.
+func (f *Fates[T]) takeApplied(ctx context.Context, end replay.View, take func(T, Fate)) (err error) {
+	var writes []cond.Ref
+	final := map[cond.Ref]Fate{}
+	for _, w := range f.applied {
+		writes, final[w.write] = append(writes, w.write), w.fate
+	}
+	if len(writes) > 0 && MayUnsettle(end) {
+		err = parts.Visit(ctx, end, writes, func(v replay.View, m *replay.Machine) { final[m.Ref()] = FateOf(v, m) })
+	}
+	for _, w := range f.applied {
+		take(w.value, final[w.write])
+	}
+	return err
+}
+
 // FailureTracker finds the failed writes of a growing run, and reads each write once. The zero value is ready.
 type FailureTracker struct {
 	t        *replay.Timeline
@@ -88,7 +151,7 @@ func (k *FailureTracker) Since(v replay.View, event int) (all FailedWrites) {
 func (k *FailureTracker) read(v replay.View) {
 	for event, exec := range FinishedWrites(v, k.to) {
 		m, w := v.Of(exec), FailedWrite{exec, event}
-		if !m.Failed() || m.Interrupted() || IsRetried(m) {
+		if !HasFailed(m) {
 			continue
 		}
 		if o := v.Outcome(exec); o.Entry == nil && o.Fate == replay.FateNeverStored && !v.RetryOf(exec).Known() {
@@ -147,4 +210,14 @@ func mergeByEvent(many, few []FailedWrite) []FailedWrite {
 		all, many = append(append(all, many[:n]...), w), many[n:]
 	}
 	return append(all, many...)
+}
+
+// FailedIn returns the last attempts of the writes that have failed in a part, in the order in which they ended.
+func FailedIn(p parts.Part) (all []*replay.Machine) {
+	for _, exec := range FinishedWrites(p.View, p.From) {
+		if HasFailed(p.Of(exec)) {
+			all = append(all, exec)
+		}
+	}
+	return all
 }

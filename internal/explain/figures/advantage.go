@@ -16,7 +16,7 @@ func (r Row) hasRange() bool { return len(r.where(finished).Runs) >= runsMin }
 
 // isTainted reports whether the figures of a row hide something. The latency of a stuck run only counts the writes before that.
 func (r Row) isTainted() bool {
-	return slices.ContainsFunc(r.Runs, func(run Run) bool { return stopped(run) || broke(run) || run.Cause.Stuck })
+	return slices.ContainsFunc(r.Runs, func(run Run) bool { return stopped(run) || broke(run) || run.Violation != "" || run.Cause.Stuck })
 }
 
 func (r Row) mayWin() bool { return r.hasRange() && !r.isTainted() }

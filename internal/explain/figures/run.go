@@ -1,7 +1,7 @@
 // Package figures sums up a run in a few numbers, and puts those of several runs into one table.
 //
-// A Tally reads a run and gives a Run. Its numbers come from the packages latency and incidents, so they equal those of
-// raftscope slow. A Table has rows of one or more runs, which differ only in their seeds.
+// A Run selects from a survey, so its numbers equal those of raftscope slow.
+// A Table has rows of one or more runs, which differ only in their seeds.
 package figures
 
 import (
@@ -18,7 +18,7 @@ type Run struct {
 	Failed     int // writes that got an error, even if they were applied anyway
 	Unanswered int // writes that raft never answered, or that are overdue at the end
 
-	// Loaded is the time from the first write to the last answer, or to the end if a write still waits.
+	// Loaded is for how long clients wanted to write. See latency.Load.
 	Loaded sm.Time
 
 	// These are about the writes that succeeded. They are zero if none did.
@@ -34,7 +34,10 @@ type Run struct {
 
 	Cause Cause
 
-	// A Tally leaves this empty. The caller that ran the scenario knows it.
+	Violation string // the first one, even if the scenario expects it
+	Diverged  string // about the first node with wrong data
+
+	// From only sets Broke. The caller that ran the scenario knows the rest, and which violations it expects.
 	Outcome
 }
 
@@ -98,3 +101,6 @@ func byTruth(a, b bool) int {
 	}
 	return -1
 }
+
+// standsOut reports whether something has happened that needs a cause.
+func (c Cause) standsOut() bool { return c.Kind != usualWrites && c.Kind != noWrites }

@@ -36,7 +36,7 @@ func missed(r Run) bool   { return r.Missed != "" }
 
 // explained leaves out a run that stopped before anything stood out.
 func explained(r Run) bool {
-	return finished(r) || r.Cause.Kind != usualWrites && r.Cause.Kind != noWrites
+	return finished(r) || r.Cause.standsOut()
 }
 
 // CommonCause is the main cause of some runs of a row, in the words of the worst of them.

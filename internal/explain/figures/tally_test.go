@@ -34,7 +34,7 @@ func of(t *testing.T, scenario string) figures.Run {
 
 func TestFailoverInOneAndManyParts(t *testing.T) {
 	run := scenariotest.Lines(t, load+"crash n1\nadvance 20s")
-	var slow latency.Survey
+	slow := latency.Survey{Wants: latency.Wants{Figures: true}}
 	if err := slow.Add(t.Context(), parts.Only(run.View())); err != nil {
 		t.Fatal(err)
 	}
@@ -47,13 +47,13 @@ func TestFailoverInOneAndManyParts(t *testing.T) {
 		t.Errorf("got %+v", whole)
 	}
 
-	var tally figures.Tally
+	tally := figures.NewSurvey()
 	end := windowtest.Roll(t, run, 500, func(p window.Part) error { return tally.Add(t.Context(), p) }).Newest()
 	if err := tally.Add(t.Context(), window.Part{View: end.View(), From: window.Own(end), Last: true}); err != nil {
 		t.Fatal(err)
 	}
-	long := tally.Run
-	if !long.Rough || long.OK != whole.OK || long.Failed != whole.Failed || long.Loaded != whole.Loaded || long.Leaderless != gap || long.Cause != whole.Cause {
+	long := figures.From(end.View(), tally)
+	if long.P99 != whole.P99 || long.OK != whole.OK || long.Failed != whole.Failed || long.Loaded != whole.Loaded || long.Leaderless != gap || long.Cause != whole.Cause {
 		t.Errorf("in parts: %+v\nas a whole: %+v", long, whole)
 	}
 }

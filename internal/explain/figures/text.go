@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,8 +21,8 @@ func (t Table) Text(width int) string {
 		}
 	}
 	for i, row := range t {
-		if len(row.Runs) > 0 {
-			paragraphs = append(paragraphs, t.heading(i, width)+row.details(width))
+		if details := row.details(width); details != "" {
+			paragraphs = append(paragraphs, t.heading(i, width)+details)
 		}
 	}
 	return strings.Join(slices.DeleteFunc(paragraphs, func(p string) bool { return p == "" }), "\n")
@@ -191,7 +192,8 @@ func (r Row) details(width int) string {
 		what string
 		of   func(Run) string
 	}{
-		{"Broke a rule", func(r Run) string { return r.Broke }},
+		{"Broke a rule", func(r Run) string { return cmp.Or(r.Broke, r.Violation) }},
+		{"Wrong data", func(r Run) string { return r.Diverged }},
 		{"Stopped early", func(r Run) string { return r.Stopped }},
 		{"Failed an expectation", func(r Run) string { return r.Missed }},
 	} {
@@ -200,7 +202,7 @@ func (r Row) details(width int) string {
 			sentences = append(sentences, trouble.what+r.share(len(some.Runs), worst.Seed)+human.Sentence(trouble.of(worst)))
 		}
 	}
-	for _, c := range r.causes() {
+	for _, c := range r.where(func(run Run) bool { return run.Cause.standsOut() }).causes() {
 		what := "Main cause"
 		if c.Stuck {
 			what = "Stuck at the end"

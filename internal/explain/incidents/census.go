@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,24 +18,26 @@ type Census struct {
 	Writes   int
 	Installs []*replay.Machine // of snapshots, that succeeded
 
-	v replay.View
+	v parts.Part
 }
 
-// TakeCensus needs the figures of the same view, and the reads that returned old data.
-func TakeCensus(v replay.View, figures *latency.Summary, staleReads []*replay.Machine) Census {
-	c := Census{List: FullBatches(figures.Phases), v: v, Installs: InState(v, catalog.Install, catalog.Done)}
+// TakeCensus needs all of a run in one part, and the figures of that part.
+func TakeCensus(v parts.Part, figures *latency.Summary) Census {
+	c := Census{v: v}
+	c.Installs = c.inState(catalog.Install, catalog.Done)
+	staleReads := slices.DeleteFunc(c.All(catalog.Read), func(m *replay.Machine) bool { return !facts.IsStale(v.View, v.Of(m)) })
 	c.addWrites(figures)
 	c.addInstalls()
 	c.addNotable()
 	c.add(StaleReads, Details{Machines: staleReads})
-	c.add(FailedSnapshots, Details{Machines: slices.DeleteFunc(InState(v, catalog.Snapshot, catalog.Failed), func(m *replay.Machine) bool {
+	c.add(FailedSnapshots, Details{Machines: slices.DeleteFunc(c.inState(catalog.Snapshot, catalog.Failed), func(m *replay.Machine) bool {
 		return v.Of(m).Number(catalog.AttrIndex) == 0 // raft did not even try, mostly because there is nothing new
 	})})
 	for _, kind := range [...]*sm.Kind{catalog.UserRestore, catalog.ConfigChange, catalog.Transfer} {
-		failed := InState(v, kind, catalog.Failed)
-		c.add(FailedRequests, Details{Machines: failed, Total: len(v.ByKind(kind))})
+		failed := c.inState(kind, catalog.Failed)
+		c.add(FailedRequests, Details{Machines: failed, Total: len(c.All(kind))})
 		if len(failed) == 0 || kind == catalog.UserRestore { // a change can take effect despite its error, so the count would mislead
-			c.add(Requests, Details{Machines: InState(v, kind, catalog.Done)})
+			c.add(Requests, Details{Machines: c.inState(kind, catalog.Done)})
 		}
 	}
 	return c
@@ -59,25 +62,25 @@ func (d *Details) add(m *replay.Machine, worst bool) {
 func (c *Census) addWrites(figures *latency.Summary) {
 	var lost, failed, open, slowest Details
 	shortest, longest := sm.Time(math.MaxInt64), sm.Time(0)
-	for _, exec := range c.v.ByKind(catalog.Exec) {
-		switch m, o := c.v.Of(exec), c.v.Outcome(exec); {
-		case catalog.IsDqliteExec(m.Kind().Model()) && o.Entry == nil && !m.Failed(), facts.ProposesNothing(c.v, m):
+	for _, exec := range c.All(catalog.Exec) {
+		m, o := c.v.Of(exec), c.v.Outcome(exec)
+		switch {
+		case catalog.IsDqliteExec(m.Kind().Model()) && o.Entry == nil && !m.Failed(), facts.ProposesNothing(c.v.View, m):
 			continue // it only read something
 		case facts.IsRetried(m) && c.v.RetriedAs(exec).Known():
 			continue // its last attempt stands for the call
-		case facts.IsRetried(m):
-			open.add(exec, false)
-		case facts.IsLost(c.v, exec, o):
-			lost.add(exec, o.Told == catalog.ToldOK)
-		case m.Failed():
-			failed.add(exec, len(facts.CallOf(c.v, exec).Applied) > 0)
-		case m.Open() || m.Interrupted():
+		case facts.HasFailed(m) && !o.Never:
+			failed.add(exec, facts.FateOf(c.v.View, exec) == facts.AppliedAnyway)
+		case m.Open(), m.Interrupted(), facts.IsRetried(m), o.Never:
 			open.add(exec, false)
 		default:
-			_, took := facts.Elapsed(c.v, m)
+			_, took := facts.Elapsed(c.v.View, m)
 			if shortest = min(shortest, took); took > longest {
 				slowest.Machines, longest = []*replay.Machine{exec}, took
 			}
+		}
+		if !facts.IsRetried(m) && facts.IsLost(c.v.View, exec, o) {
+			lost.add(exec, o.Told == catalog.ToldOK)
 		}
 		c.Writes++
 	}
@@ -85,15 +88,17 @@ func (c *Census) addWrites(figures *latency.Summary) {
 	c.add(LostWrites, lost)
 	c.add(FailedWrites, failed)
 	c.add(Unanswered, open)
-	if twice, _ := c.v.Doubtful(); len(twice) > 0 {
+	twice, _ := c.v.Doubtful()
+	twice = slices.DeleteFunc(twice, func(applied []*replay.Machine) bool { return c.IsEarlier(applied[len(applied)-1]) })
+	if len(twice) > 0 {
 		c.add(AppliedTwice, Details{Machines: twice[0]}).Count = len(twice)
 	}
 	switch joined := c.v.Timeline().Joined(); {
-	case joined && longest > 0 && hasSlowPhase(figures):
+	case joined && longest > 0 && figures.HasSlowTail():
 		slowest.Slow, slowest.Blame = figures.MostSlow()
 		c.add(SlowWrites, slowest).Span = slowest.Slow.Worst
 	case !joined && (longest >= stallMin || longest >= slowMin && longest/slowFactor >= shortest):
-		c.add(SlowWrites, slowest).From = facts.FirstAttempt(c.v, slowest.Machines[0]).Born()
+		c.add(SlowWrites, slowest).From = facts.FirstAttempt(c.v.View, slowest.Machines[0]).Born()
 	}
 }
 
@@ -102,11 +107,6 @@ const (
 	slowMin    = 50e6
 	slowFactor = 8
 )
-
-// hasSlowPhase reports whether very slow writes took a quarter of all time. Real servers always have a few.
-func hasSlowPhase(s *latency.Summary) bool {
-	return len(s.Slow) > 0 && s.Slow[0].Average() >= slowFactor/2*s.Median && 4*float64(s.Slow[0].Took) >= float64(s.Took)*float64(s.OK)
-}
 
 func (c *Census) addInstalls() {
 	most := largestGroup(c.Installs, (*replay.Machine).Node)
@@ -129,7 +129,7 @@ func largestGroup[K comparable](all []*replay.Machine, key func(*replay.Machine)
 func (c *Census) addNotable() {
 	var deadlocks, removals Details
 	t := c.v.Timeline()
-	for i := t.NextNotable(-1, 1); i >= 0 && i < c.v.Events(); i = t.NextNotable(i, 1) {
+	for i := t.NextNotable(c.v.From-1, 1); i >= 0 && i < c.v.Events(); i = t.NextNotable(i, 1) {
 		e := t.Event(i)
 		switch m := t.Machine(e.Machine); {
 		case m == nil || e.Type != sm.Moved && e.Type != sm.Failed:
@@ -143,7 +143,16 @@ func (c *Census) addNotable() {
 	c.add(Removals, removals)
 }
 
-// InState returns the machines of a kind that are in a state.
-func InState(v replay.View, kind *sm.Kind, state string) []*replay.Machine {
-	return slices.DeleteFunc(slices.Clone(v.ByKind(kind)), func(m *replay.Machine) bool { return v.Of(m).StateName() != state })
+// All returns the machines of a kind, without those that had ended before the part.
+func (c *Census) All(kind *sm.Kind) []*replay.Machine {
+	return slices.DeleteFunc(slices.Clone(c.v.ByKind(kind)), c.IsEarlier)
+}
+
+// IsEarlier reports whether a machine had ended before the part.
+func (c *Census) IsEarlier(m *replay.Machine) bool {
+	return m.BornEvent() < c.v.From && !c.v.Timeline().At(c.v.From).Of(m).Open()
+}
+
+func (c *Census) inState(kind *sm.Kind, state string) []*replay.Machine {
+	return slices.DeleteFunc(c.All(kind), func(m *replay.Machine) bool { return c.v.Of(m).StateName() != state })
 }

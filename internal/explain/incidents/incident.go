@@ -28,7 +28,7 @@ const (
 const (
 	AppliedTwice    Kind = "applied-twice" // Count writes; Machines are the applied attempts of the first
 	LostWrites      Kind = "lost-writes"   // Worst were acknowledged
-	FailedWrites    Kind = "failed-writes" // of Total, without the lost ones; Worst were applied anyway
+	FailedWrites    Kind = "failed-writes" // of Total, also lost ones; Worst were applied anyway
 	Unanswered      Kind = "unanswered"
 	StaleReads      Kind = "stale-reads" // they returned old data
 	SlowWrites      Kind = "slow-writes" // Machines has the slowest write

@@ -2,10 +2,8 @@ package inspect
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"io"
-	"slices"
 
 	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
@@ -48,7 +46,7 @@ func PrintOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed
 func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
 	const commandMax, errorMax = 40, 80
 	each := func(do func(facts.Fate, []string)) error {
-		return facts.EachFinal(ctx, end, 0, failedIn, func(v replay.View, m *replay.Machine) {
+		return facts.EachFinal(ctx, end, 0, facts.FailedIn, func(v replay.View, m *replay.Machine) {
 			fate := facts.FateOf(v, m)
 			do(fate, []string{m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], human.Clip(latency.ErrorOf(v.Of(m)), errorMax)})
 		})
@@ -80,15 +78,4 @@ func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
 		}
 	}
 	return out.Flush()
-}
-
-// failedIn returns the writes that have failed in a part, in the order in which they ended.
-func failedIn(p parts.Part) (all []*replay.Machine) {
-	byFate := new(facts.FailureTracker).Since(p.View, p.From)
-	failed := slices.Concat(byFate[:]...)
-	slices.SortFunc(failed, func(a, b facts.FailedWrite) int { return cmp.Compare(a.Event, b.Event) })
-	for _, w := range failed {
-		all = append(all, w.Machine)
-	}
-	return all
 }

@@ -62,13 +62,14 @@ func (b Blame) limit() string {
 func (all Phases) Sentences() (texts []string) {
 	for _, i := range all.worstFirst() {
 		if all[i].Blame.Known() {
-			texts = append(texts, all.sentence(i))
+			texts = append(texts, all.Sentence(i))
 		}
 	}
 	return texts
 }
 
-func (all Phases) sentence(i int) string {
+// Sentence words the slow phase at a position.
+func (all Phases) Sentence(i int) string {
 	p, last := all[i], i == len(all)-1
 	from, to := p.ends()
 	text := p.took() + " from " + from + " to " + to

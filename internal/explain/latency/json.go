@@ -105,7 +105,7 @@ func ToJSON(s Summary, slowest []Listed) JSON {
 	}
 	for i, p := range s.Phases {
 		if j.Phases = append(j.Phases, PhaseJSON{Span: p.Span, Median: p.Median}); p.Blame.Known() {
-			j.Phases[i].Text = s.Phases.sentence(i)
+			j.Phases[i].Text = s.Phases.Sentence(i)
 		}
 	}
 	for _, x := range s.Slow {

@@ -1,7 +1,6 @@
 package latency_test
 
 import (
-	"math"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -102,13 +101,9 @@ func TestDamaged(t *testing.T) {
 			}
 		}
 		tl := timelinetest.Of(t, events)
-		x := latency.NewIndex(tl)
-		x.Read(tl.View(), math.MaxInt64)
 		for range 20 {
-			v := tl.At(r.IntN(tl.Events() + 1))
-			s := x.At(v)
-			if err := latency.WriteText(new(strings.Builder), s, latency.List(x.Slowest(v, 5))); err != nil {
-				t.Fatal(err)
+			if surveyOf(tl.At(r.IntN(tl.Events()+1)), 5).Text() == "" {
+				t.Fatal("no text")
 			}
 		}
 	}
@@ -126,24 +121,7 @@ func BenchmarkMillion(b *testing.B) {
 			}
 		}
 	}
-	b.Run("Read", func(b *testing.B) {
-		for b.Loop() {
-			latency.NewIndex(tl).Read(tl.View(), math.MaxInt64)
-		}
-	})
-	x := latency.NewIndex(tl)
-	x.Read(tl.View(), math.MaxInt64)
-	v := tl.At(tl.Events() / 3)
-	b.Run("At", func(b *testing.B) {
-		b.ReportAllocs()
-		for b.Loop() {
-			x.At(v)
-		}
-	})
-	b.Run("Slowest", func(b *testing.B) {
-		b.ReportAllocs()
-		for b.Loop() {
-			x.Slowest(v, 50)
-		}
-	})
+	for b.Loop() {
+		surveyOf(tl.View(), 50)
+	}
 }

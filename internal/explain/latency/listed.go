@@ -1,12 +1,14 @@
 package latency
 
 import (
+	"slices"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/sm"
 )
 
-// Listed is a Write in words, as a list of the slowest ones needs it. It outlives its timeline.
+// Listed is a write in words, as a list of the slowest ones needs it. It outlives its timeline.
 type Listed struct {
 	Brief
 
@@ -25,20 +27,73 @@ type pathWords struct {
 	why       string // a sentence about it, without the subject; empty if it has no chain
 }
 
-// List words some writes.
-func List(writes []Write) (all []Listed) {
-	for _, w := range writes {
-		l := Listed{Brief: w.Brief(), pathWords: wordsOf(w.Path, w.Waits), chains: w.chains}
-		l.json = WriteJSON{
-			Machine: w.Exec.Name(), Label: strings.Clone(w.Exec.Label()), Answer: w.Answer.String(), Took: w.Took,
-			Parts: partsJSON(w.Parts, w.joined), Waits: waitsJSON(w.Waits), Retries: max(0, len(w.Call.Attempts)-1),
-		}
-		if w.plain != nil {
-			l.plain = new(wordsOf(w.plain, w.Waits))
+// Limits for the chains of the slowest writes. Each may have waited for all the others.
+const (
+	explainedMax = 50   // writes
+	chainsMax    = 2000 // stretches; after these, a write only gets chains if it is the first with its longest wait
+)
+
+// chainCost is what the chains of a write count for these limits.
+type chainCost struct {
+	most      stepKey // of its longest wait
+	stretches int
+}
+
+// chainBudget keeps to these limits.
+type chainBudget struct {
+	stretches int
+	explained []stepKey
+}
+
+// allows reports whether the write at a position of the list gets chains.
+func (b *chainBudget) allows(i int, most stepKey) bool {
+	return i < explainedMax && (b.stretches < chainsMax || !slices.Contains(b.explained, most))
+}
+
+func (b *chainBudget) spend(c chainCost) {
+	b.stretches, b.explained = b.stretches+c.stretches, append(b.explained, c.most)
+}
+
+// list words some writes, the slowest first.
+func (t *tracer) list(writes []finish) (all []Listed) {
+	explainer := tracer{v: t.v, explains: true}
+	var budget chainBudget
+	for i, w := range writes {
+		l := t.listed(w)
+		if l.chains.most = l.mostKey; budget.allows(i, l.mostKey) {
+			explainer.added = 0
+			path, _ := explainer.call(w.exec)
+			l.plain = new(l.pathWords)
+			l.setPath(path)
+			l.chains.stretches = explainer.added
+			budget.spend(l.chains)
 		}
 		all = append(all, l)
 	}
 	return all
+}
+
+// listed words a write without its chains.
+func (t *tracer) listed(w finish) (l Listed) {
+	path, _ := t.call(w.exec)
+	call := facts.CallOf(t.v, w.exec)
+	l.Brief = Brief{
+		ID: w.exec.ID(), Event: w.event, Name: w.exec.Name(), Command: strings.Clone(w.exec.Command()),
+		Label: strings.Clone(labelOf(t.v, call, w.answer)), Answer: w.answer, Took: w.took, Waits: waitsOf(w.exec, path),
+	}
+	l.json = WriteJSON{
+		Machine: l.Name, Label: strings.Clone(w.exec.Label()), Answer: w.answer.String(), Took: w.took,
+		Parts: partsJSON(callParts(t.v, w.exec), t.v.Timeline().Joined()), Waits: waitsJSON(l.Waits), Retries: len(call.Attempts) - 1,
+	}
+	l.setPath(path)
+	return l
+}
+
+func (l *Listed) setPath(path []Stretch) {
+	l.pathWords, l.Path = wordsOf(path, l.Waits), slices.Clone(path)
+	for i := range l.Path {
+		l.Path[i].Machine, l.Path[i].Chain = nil, nil
+	}
 }
 
 func wordsOf(path []Stretch, waits []Wait) pathWords {

@@ -124,14 +124,15 @@ func TestLeaderWaits(t *testing.T) {
 	}
 }
 
-// sameAsIndex checks that an Index, which takes shortcuts, has the same time for each cause as the paths of finished writes.
+// sameAsIndex checks that a Survey, which takes shortcuts, has the same time for each cause as the paths of finished writes.
 func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 	t.Helper()
-	for _, w := range indexOf(v).Slowest(v, len(paths)) {
+	for _, w := range surveyOf(v, len(paths)).Slowest {
 		left := map[latency.Cause]sm.Time{}
-		path := paths[slices.Index(v.ByKind(catalog.Exec), w.Exec)]
-		if len(w.Call.Attempts) > 1 {
-			path = latency.CallPath(v, w.Exec)
+		exec := v.Machine(w.ID).Machine
+		path := paths[slices.Index(v.ByKind(catalog.Exec), exec)]
+		if v.RetriedAs(exec).Known() {
+			path = latency.CallPath(v, exec)
 		}
 		for _, s := range path {
 			left[s.Cause] += s.Took
@@ -141,7 +142,7 @@ func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 		}
 		for c, took := range left {
 			if took != 0 {
-				t.Fatalf("%s: its path has %v more for %s than the index", w.Exec.Name(), took, c.Name())
+				t.Fatalf("%s: its path has %v more for %s than the index", w.Name, took, c.Name())
 			}
 		}
 	}
@@ -184,7 +185,7 @@ func TestNeverAnswered(t *testing.T) {
 		"stop n1; advance 1s; clear 1; advance 5s").View()
 	slowSays(t, v, `\A\d\d writes will never get an answer: raft shut down with them in its queues at \d\.\d+ s\.`,
 		`^51 writes: \d+ ok, \d\d never answered$`, `!unknown`)
-	if !slices.ContainsFunc(indexOf(v).Slowest(v, 51), func(w latency.Write) bool { return strings.HasSuffix(w.Label(), " (never answered)") }) {
+	if !slices.ContainsFunc(surveyOf(v, 51).Slowest, func(w latency.Listed) bool { return strings.HasSuffix(w.Label, " (never answered)") }) {
 		t.Error("no label says that a write is never answered")
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 )
@@ -41,7 +40,7 @@ func TestPhases(t *testing.T) {
 			tier.Sample(t, i)
 			v := scenariotest.Lines(t, "cluster leader=n2 "+c.options+"\nrun until leader; "+c.text).View()
 			pattern := strings.ReplaceAll(regexp.QuoteMeta(c.want), "#", `[\d.]+`)
-			if got := strings.Join(latency.PhasesOf(v).Sentences(), "\n"); !regexp.MustCompile("^" + pattern + "$").MatchString(got) {
+			if got := strings.Join(summaryOf(v).Phases.Sentences(), "\n"); !regexp.MustCompile("^" + pattern + "$").MatchString(got) {
 				t.Errorf("\n got %s\nwant %s", got, c.want)
 			}
 		})

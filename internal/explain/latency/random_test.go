@@ -80,12 +80,10 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 	if v.Timeline().Joined() { // the length of a wait decides whether it is only the time that code takes
 		tolerance = 5 * time.Millisecond
 	}
-	x, summed := latency.NewIndex(v.Timeline()), map[*replay.Machine][]latency.Wait{}
-	for x.Read(v, time.Second) < 100 {
-	}
-	for _, w := range x.Slowest(v, v.Events()) {
-		if len(w.Call.Attempts) == 1 {
-			summed[w.Exec] = w.Waits
+	summed := map[*replay.Machine][]latency.Wait{}
+	for _, w := range surveyOf(v, v.Events()).Slowest {
+		if exec := v.Machine(w.ID).Machine; !v.RetriedAs(exec).Known() {
+			summed[exec] = w.Waits
 			continue
 		}
 		left := w.Took
@@ -93,7 +91,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 			left -= wait.Took
 		}
 		if left != 0 {
-			t.Errorf("%s: the waits of all its attempts leave %d", w.Exec.Name(), left)
+			t.Errorf("%s: the waits of all its attempts leave %d", w.Name, left)
 		}
 	}
 	for _, exec := range v.ByKind(catalog.Exec) {

@@ -2,7 +2,6 @@ package latency_test
 
 import (
 	"cmp"
-	"math"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -35,28 +34,17 @@ func TestScenarios(t *testing.T) {
 	for _, name := range []string{"background", "clients", "lost-write"} {
 		t.Run(name, func(t *testing.T) {
 			tl := scenariotest.Run(t, name)
-			x := latency.NewIndex(tl)
 			r := rand.New(rand.NewPCG(1, 2))
 			for range 50 {
-				v := tl.At(r.IntN(tl.Events() + 1)) // often before events that x has already read
-				for x.Read(v, 0) < 100 {
-				}
-				sameFigures(t, x, v)
+				sameFigures(t, tl.At(r.IntN(tl.Events()+1)))
 			}
-			v := tl.View()
-			for x.Read(v, math.MaxInt64) < 100 {
-			}
-			var b strings.Builder
-			if err := latency.WriteText(&b, x.At(v), latency.List(x.Slowest(v, 8))); err != nil {
-				t.Fatal(err)
-			}
-			golden.Same(t, "testdata/"+name+".txt", b.String())
+			golden.Same(t, "testdata/"+name+".txt", surveyOf(tl.View(), 8).Text())
 		})
 	}
 }
 
 // sameFigures compares the figures for a view with those of the writes that had finished.
-func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
+func sameFigures(t *testing.T, v replay.View) {
 	t.Helper()
 	var ok, all []sm.Time
 	stages := map[latency.Stage]sm.Time{}
@@ -87,11 +75,12 @@ func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
 	}
 	slices.Sort(ok)
 	slices.SortFunc(all, func(a, b sm.Time) int { return int(b - a) })
-	s := x.At(v)
+	run := surveyOf(v, 10)
+	s := run.Writes
 	if s.OK != len(ok) || s.Finished() != len(all) {
 		t.Fatalf("after %d events: %s, expected %d, %d of them ok", v.Events(), s.Answers(), len(all), len(ok))
 	}
-	for i, w := range x.Slowest(v, 10) {
+	for i, w := range run.Slowest {
 		if w.Took != all[i] {
 			t.Errorf("after %d events: write %d took %d, expected %d", v.Events(), i, w.Took, all[i])
 		}

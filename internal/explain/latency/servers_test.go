@@ -1,25 +1,27 @@
 package latency_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-func summaryOf(v replay.View) latency.Summary { return indexOf(v).At(v) }
+func summaryOf(v replay.View) latency.Summary { return surveyOf(v, 0).Writes }
 
-func indexOf(v replay.View) *latency.Index {
-	x := latency.NewIndex(v.Timeline())
-	for x.Read(v, time.Second) < 100 {
-	}
-	return x
+func surveyOf(v replay.View, top int) *survey.Survey {
+	s := &survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}}
+	s.Add(context.Background(), parts.Only(v)) // one part needs no loading
+	return s
 }
 
 // TestNamesTheCause: something is slow for a short part of a run, while 16 clients write.

@@ -3,10 +3,9 @@ package latency
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
+	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"raftscope/internal/base/human"
 	"raftscope/sm"
@@ -15,24 +14,9 @@ import (
 // barCells is the length of the longest bar.
 const barCells = 32
 
-// WriteText prints a summary, the sentences about the incidents of its run, and the slowest writes. It returns w's error.
-func WriteText(w io.Writer, s Summary, slowest []Listed, incidents ...string) error {
+// Tables returns the tables of a summary and of the slowest writes, each after an empty line.
+func (s *Summary) Tables(slowest []Listed) string {
 	var b strings.Builder
-	if s.Never > 0 {
-		fmt.Fprintf(&b, "%s\n\n", s.neverSentence())
-	}
-	fmt.Fprintln(&b, s.Headline())
-	for _, line := range append(s.OtherPhases(), s.SlowHeadline(), s.SlowReason()) {
-		if line != "" {
-			fmt.Fprintln(&b, line)
-		}
-	}
-	if n := s.Finished() + s.Pending; n > 0 {
-		fmt.Fprintf(&b, "%s: %s\n", human.Plural(n, "write"), s.Answers())
-	}
-	if troubles := slices.Concat(incidents, s.errorSentences()); len(troubles) > 0 {
-		fmt.Fprintf(&b, "\n%s\n", strings.Join(troubles, "\n"))
-	}
 	if len(s.Slow) > 0 {
 		s.slowText(&b)
 	}
@@ -51,8 +35,7 @@ func WriteText(w io.Writer, s Summary, slowest []Listed, incidents ...string) er
 	if limits := s.Limits(); len(limits) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(limits, "\n"))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }
 
 // pathText prints the path of an average write.
@@ -105,56 +88,46 @@ type bar struct {
 
 func barsText(b *strings.Builder, title string, bars []bar, whole sm.Time) {
 	bars, unit := major(bars, whole), human.UnitOf(whole)
-	names, took := []string{title}, []sm.Time(nil)
+	var took []sm.Time
 	for _, x := range bars {
-		names, took = append(names, x.name), append(took, x.took)
+		took = append(took, x.took)
 	}
 	texts, total := unit.Column(took)
 	longest := max(1, slices.Max(took))
-	name := widest(names)
-	row := func(what, bar, number string) {
-		fmt.Fprintf(b, "%-*s  %-*s  %6s\n", name, what, barCells, bar, number)
-	}
-	b.WriteByte('\n')
-	row(title, "", unit.Name)
+	t := newTable("llr", title, "", unit.Name)
 	for i, x := range bars {
 		if texts[i] != "" {
-			row(x.name, x.class.Bar(int(barCells*x.took/longest)), texts[i])
+			t.Add(x.name, x.class.Bar(int(barCells*x.took/longest)), texts[i])
 		}
 	}
-	row("total", "", total)
+	t.Add("total", "", total)
+	t.Print(b)
 }
 
 func (s *Summary) histogramText(b *strings.Builder) {
 	unit := human.UnitOf(s.Median)
-	limits, most := []string{unit.Name}, 0
+	t, most := newTable("ll", unit.Name, "writes"), 0
 	for _, x := range s.Histogram {
-		limits, most = append(limits, unit.Range(x.From, x.To)), max(most, x.Writes)
+		most = max(most, x.Writes)
 	}
-	width := widest(limits)
-	fmt.Fprintf(b, "\n%-*s  writes\n", width, unit.Name)
-	for i, x := range s.Histogram {
-		cells := (barCells*x.Writes + most - 1) / most
-		fmt.Fprintf(b, "%-*s  %s\n", width, limits[i+1], strings.TrimLeft(fmt.Sprintf("%s %d", strings.Repeat("█", cells), x.Writes), " "))
+	for _, x := range s.Histogram {
+		bar := strings.Repeat("█", (barCells*x.Writes+most-1)/most)
+		t.Add(unit.Range(x.From, x.To), strings.TrimSpace(bar+" "+strconv.Itoa(x.Writes)))
 	}
+	t.Print(b)
 	fmt.Fprintf(b, "median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
 }
 
 func slowestText(b *strings.Builder, slowest []Listed, unit human.Unit) {
-	labels, names := []string{"the slowest"}, []string{"longest part"}
-	times := []string{unit.Name}
+	t := newTable("lrlr", "the slowest", unit.Name, "longest part", unit.Name)
 	for _, x := range slowest {
 		name, took := "", ""
 		if x.mostTook > 0 {
 			name, took = x.most, unit.Text(x.mostTook)
 		}
-		labels, names, times = append(labels, x.Label), append(names, name), append(times, took)
+		t.Add(x.Label, unit.Text(x.Took), name, took, x.Name)
 	}
-	label, name := widest(labels), widest(names)
-	fmt.Fprintf(b, "\n%-*s  %6s  %-*s  %6s\n", label, labels[0], unit.Name, name, names[0], times[0])
-	for i, x := range slowest {
-		fmt.Fprintf(b, "%-*s  %6s  %-*s  %6s  %s\n", label, labels[i+1], unit.Text(x.Took), name, names[i+1], times[i+1], x.json.Machine)
-	}
+	t.Print(b)
 }
 
 // reasonsText says why the slowest writes were slow. Of those with the same stage and cause, it only has the first.
@@ -172,28 +145,28 @@ func reasonsText(b *strings.Builder, slowest []Listed) {
 	}
 }
 
-func widest(texts []string) (width int) {
-	for _, s := range texts {
-		width = max(width, utf8.RuneCountInString(s))
+// newTable returns a table with a header. align has an l or an r for each column.
+func newTable(align string, header ...string) *human.Table {
+	t := new(human.Table)
+	for _, side := range align {
+		t.Right = append(t.Right, side == 'r')
 	}
-	return width
+	t.AddLine("")
+	t.Add(header...)
+	return t
 }
 
 // slowText prints the causes of the slow writes.
 func (s *Summary) slowText(b *strings.Builder) {
-	names := []string{"slower than " + Round(s.Limit)}
-	for _, x := range s.Slow {
-		names = append(names, x.Name())
-	}
-	width := widest(names)
-	fmt.Fprintf(b, "\n%-*s  %7s  %8s  when\n", width, names[0], "writes", "average")
+	t := newTable("lrr", "slower than "+Round(s.Limit), "writes", "average", "when")
 	for _, x := range s.Slow {
 		when := x.Worst.text()
 		if s.joined {
 			when += " (" + s.calendar.Rough(x.Worst.From) + " UTC)"
 		}
-		fmt.Fprintf(b, "%-*s  %7d  %8s  %s%s\n", width, x.Name(), x.Writes, human.Duration(x.Average()), when, x.others())
+		t.Add(x.Name(), strconv.Itoa(x.Writes), human.Duration(x.Average()), when+x.others())
 	}
+	t.Print(b)
 }
 
 // Round returns a Step with its unit: 20 ms.
@@ -258,13 +231,9 @@ func callsTable(b *strings.Builder, title, counted string, rows []callsRow) {
 	if len(rows) == 0 {
 		return
 	}
-	names := []string{title}
+	t := newTable("lrrrr", title, counted, "median", "p99", "longest")
 	for _, r := range rows {
-		names = append(names, r.name)
+		t.Add(r.name, strconv.Itoa(r.calls), human.Duration(r.Median), human.Duration(r.P99), human.Duration(r.Longest))
 	}
-	width := widest(names)
-	fmt.Fprintf(b, "\n%-*s  %7s  %8s  %8s  %8s\n", width, title, counted, "median", "p99", "longest")
-	for _, r := range rows {
-		fmt.Fprintf(b, "%-*s  %7d  %8s  %8s  %8s\n", width, r.name, r.calls, human.Duration(r.Median), human.Duration(r.P99), human.Duration(r.Longest))
-	}
+	t.Print(b)
 }

@@ -10,9 +10,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
-	"raftscope/internal/explain/summary"
 	"raftscope/internal/testing/servertest"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -30,18 +28,10 @@ func downtimesOf(v replay.View) []incidents.Downtime { return new(incidents.Trac
 // slowSays checks that the text of `slow` matches each pattern, or does not match it if it begins with "!".
 func slowSays(t *testing.T, v replay.View, patterns ...string) {
 	t.Helper()
-	survey := latency.Survey{Top: 3}
-	if err := survey.Add(t.Context(), parts.Only(v)); err != nil {
-		t.Fatal(err)
-	}
-	s := survey.Summary
-	var b strings.Builder
-	if err := latency.WriteText(&b, s, survey.Slowest, summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...); err != nil {
-		t.Fatal(err)
-	}
+	text := surveyOf(v, 3).Text()
 	for _, p := range patterns {
-		if pattern, not := strings.CutPrefix(p, "!"); regexp.MustCompile("(?m)"+pattern).MatchString(b.String()) == not {
-			t.Errorf("expected %s in:\n%s", p, &b)
+		if pattern, not := strings.CutPrefix(p, "!"); regexp.MustCompile("(?m)"+pattern).MatchString(text) == not {
+			t.Errorf("expected %s in:\n%s", p, text)
 		}
 	}
 }

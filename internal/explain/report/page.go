@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
@@ -53,12 +54,14 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	if _, first, _ := subjects(near, m); first < keyframe.First(near.Timeline()) {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
-	b.WriteString(src.Survey.text.String())
-	for _, line := range finding.Diverged(v) {
-		paragraph(&b, prose(human.Sentence(line)))
+	run := &src.Survey.run
+	brokenRules(&b, run, src.Versions[source.RaftModule])
+	for _, f := range run.Findings.Of(survey.WrongData) {
+		paragraph(&b, prose(f.Text))
 	}
+	list(&b, "Stuck at "+human.Roughly(run.At), run.Findings.Of(survey.Stuck, survey.Overdue).Texts())
+	meanwhile(&b, near, m, run.Findings)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
-	brokenRules(&b, v, src.Versions[source.RaftModule])
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, near, m)
 	happened(&b, near, m)
@@ -198,8 +201,8 @@ func inferredLinks(v replay.View) string {
 const brokenMax = 3
 
 // brokenRules writes which of raft's rules the run breaks. raft is the version that has made it.
-func brokenRules(b *strings.Builder, v replay.View, raft string) {
-	all := v.BrokenRules()
+func brokenRules(b *strings.Builder, run *survey.Survey, raft string) {
+	all := run.Violations
 	if len(all) == 0 {
 		return
 	}
@@ -211,14 +214,13 @@ func brokenRules(b *strings.Builder, v replay.View, raft string) {
 	for _, broken := range all[:min(len(all), brokenMax)] {
 		fmt.Fprintf(b, "- %s: %s\n", prose(broken.Rule), prose(broken.Sentence))
 	}
-	if n := v.CountBroken("") - brokenMax; n > 0 {
+	if n := len(all) - brokenMax; n > 0 {
 		fmt.Fprintf(b, "- %d more\n", n)
 	}
-	diagnoses := finding.ExplainRules(v)
-	for _, line := range finding.Summary(diagnoses) {
+	for _, line := range finding.Summary(run.Bugs) {
 		paragraph(b, prose(human.Sentence(line)))
 	}
-	if finding.SuspectsCopy(raft, diagnoses) {
+	if finding.SuspectsCopy(raft, run.Bugs) {
 		paragraph(b, finding.Advice(raft))
 	}
 }
@@ -247,16 +249,19 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	}
 }
 
-// waits writes what blocked a write, and names each operation so that a reader can open it.
+// waits writes what blocked a write, unless the page has said that. It names each operation so that a reader can open it.
 func waits(b *strings.Builder, path []latency.Stretch) {
-	for i, w := range bars.Waits(path) {
-		if i == 0 {
-			b.WriteString("\n")
+	var items string
+	for _, w := range bars.Waits(path) {
+		text, op := prose(w.Sentence()), w.Operation()
+		switch told := strings.Contains(b.String(), text); {
+		case told && op != nil:
+			items += "- For the wait of " + human.Duration(w.Took) + ", see " + code(op.Name()) + ".\n"
+		case op != nil:
+			items += "- It " + text + ". See " + code(op.Name()) + ".\n"
+		case !told:
+			items += "- It " + text + ".\n"
 		}
-		see := ""
-		if op := w.Operation(); op != nil {
-			see = " See " + code(op.Name()) + "."
-		}
-		fmt.Fprintf(b, "- It %s.%s\n", prose(w.Sentence()), see)
 	}
+	paragraph(b, items)
 }

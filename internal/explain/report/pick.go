@@ -19,10 +19,10 @@ import (
 // then those that failed although a node had stored them, then one that hangs, then all that failed, and then the slowest one. A write does not count
 // as failed if the client has tried again. If none failed, Pick prefers a removal of entries: copies of raft.db files can
 // have some that nobody wrote in this run. Without any of this, Pick returns nil.
-func Pick(v replay.View) (m *replay.Machine, why string) {
+func Pick(v parts.Part) (m *replay.Machine, why string) {
 	var p picker
-	p.add(parts.Only(v))
-	ref, why := p.pick(v)
+	p.add(v)
+	ref, why := p.pick(v.View)
 	return v.Machine(sm.ID(ref.ID)).Machine, why
 }
 
@@ -56,7 +56,7 @@ func (k *picker) add(p parts.Part) {
 		*a = attemptOf(p.View, m)
 		return p.Last || facts.IsSettled(p.View, m.Machine)
 	}, k.take)
-	if m := removal(p.View); m != nil && uint64(m.ID()) > k.removal.ID {
+	if m := removal(p.View); m != nil && m.BornEvent() >= k.from && uint64(m.ID()) > k.removal.ID {
 		k.removal = m.Ref()
 	}
 }
@@ -79,7 +79,7 @@ func (k *picker) review(ctx context.Context, end replay.View) error {
 func attemptOf(v replay.View, m replay.MachineView) attempt {
 	o := v.Outcome(m.Machine)
 	first, took := facts.Elapsed(v, m)
-	a := attempt{id: m.ID(), first: first.ID(), took: took, failed: hasFailed(v, m.Machine, o), stored: o.Fate != replay.FateNeverStored}
+	a := attempt{id: m.ID(), first: first.ID(), took: took, failed: facts.HasFailed(m), stored: o.Fate != replay.FateNeverStored}
 	a.timedOut = a.failed && catalog.ParseFailure(o.Told) == catalog.FailEnqueueTimeout
 	if facts.IsLost(v, m.Machine, o) {
 		a.failed, a.lost = true, prose(narrate.LabelOf(v, m.Machine).What)+" ("+code(m.Name())+")"
@@ -141,8 +141,4 @@ func removal(v replay.View) *replay.Machine {
 		}
 	}
 	return nil
-}
-
-func hasFailed(v replay.View, write *replay.Machine, o replay.Outcome) bool {
-	return o.Answered && o.Told != catalog.ToldOK && !v.RetriedAs(write).Known()
 }

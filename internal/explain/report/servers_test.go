@@ -11,14 +11,13 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/compare"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
@@ -55,13 +54,10 @@ func TestServers(t *testing.T) {
 		part("notable events", nil)
 		part("nodes", v.NodesText(&b))
 		part("logs", v.LogsText(&b, 120))
-		survey := latency.Survey{Top: 3}
-		err := survey.Add(t.Context(), parts.Only(v))
-		if err != nil {
-			t.Fatal(err)
-		}
-		s := survey.Summary
-		part("slow", latency.WriteText(&b, s, survey.Slowest, summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...))
+		s := survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: 3}}
+		err := s.Add(t.Context(), parts.Only(v))
+		b.WriteString(s.Text())
+		part("slow", err)
 		h := history.Of(v)
 		part("history", h.Check().WriteLines(&b))
 		if w := v.SlowestWrite(); w.Known() {

@@ -5,14 +5,13 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/stuck"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
 )
 
 // Survey has what a page says about the whole run, whichever machine it is about. It only keeps values. The zero value is ready.
@@ -21,41 +20,37 @@ type Survey struct {
 	Picked cond.Ref // zero if there is none
 	Why    string
 
-	picker  picker
-	tracker incidents.Tracker
-	phases  latency.PhaseFinder
-	text    strings.Builder
+	picker picker
+	run    survey.Survey
 }
 
-// Add adds the next part of a run. It fails like latency.PhaseFinder.Add.
+// Add adds the next part of a run. It fails like survey.Survey.Add.
 func (s *Survey) Add(ctx context.Context, p parts.Part) error {
 	s.picker.add(p)
-	s.tracker.Add(p)
-	if err := s.phases.Add(ctx, p); err != nil || !p.Last {
+	s.run.WantsBugs = true
+	if err := s.run.Add(ctx, p); err != nil || !p.Last {
 		return err
 	}
-	if err := s.picker.review(ctx, p.View); err != nil {
-		return err
-	}
+	s.run.Detach() // the page may load another part
+	err := s.picker.review(ctx, p.View)
 	s.Picked, s.Why = s.picker.pick(p.View)
-	s.summarize(p.View)
-	s.tracker = incidents.Tracker{} // it has the last part
-	return nil
+	return err
 }
 
-// summarize words the slow phases, the incidents, and what is stuck where the page ends.
-func (s *Survey) summarize(v replay.View) {
-	for _, text := range s.phases.Phases.Sentences() {
-		paragraph(&s.text, prose(text))
+// meanwhile writes what happened in the run. A page about a write only has what happened during its story.
+func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, all survey.Findings) {
+	all = all.Where(func(f survey.Finding) bool { return !f.IsWrong() && !f.Quiet })
+	if m.Kind().Model() != catalog.Exec {
+		list(b, "In this run", all.Told().Texts())
+		return
 	}
-	end := stuck.End(v)
-	hanging := stuck.At(end)
-	var lines []string
-	for _, x := range hanging {
-		lines = append(lines, human.Sentence(x.Line))
+	_, _, last := subjects(v, m)
+	story := latency.Span{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()}
+	during := all.Where(func(f survey.Finding) bool { return f.Overlap(story) >= 0 })
+	list(b, "At that time", during.Told().Texts())
+	if len(during) < len(all) {
+		paragraph(b, "`raftscope slow` says what happened at other times of this run.")
 	}
-	list(&s.text, "Stuck at "+human.Roughly(end.Now()), lines)
-	list(&s.text, "In this run", summary.Sentences(v, summary.Besides(v, s.tracker.At(v), hanging)))
 }
 
 func list(b *strings.Builder, title string, lines []string) {

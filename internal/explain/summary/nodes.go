@@ -55,14 +55,6 @@ func lag(v replay.View, x incidents.Incident) Text {
 	return t
 }
 
-// WithLatency is Sentences for a view that shows the slow writes. It begins with the downtime that made them wait, if any.
-func WithLatency(v replay.View, all incidents.List, s *latency.Summary) []string {
-	if why := WhyNeeded(v, all, s); why != "" {
-		return append([]string{why}, Sentences(v, all)...)
-	}
-	return Sentences(v, all)
-}
-
 // WhyNeeded says why the slow writes of real servers waited for a follower, or returns "".
 func WhyNeeded(v replay.View, all incidents.List, s *latency.Summary) string {
 	if len(s.Slow) == 0 || !v.Timeline().Joined() {

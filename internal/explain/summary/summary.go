@@ -8,11 +8,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -95,15 +92,6 @@ func Lines(v replay.View, all incidents.List) (lines []string) {
 	return lines
 }
 
-// Sentences is Lines with capitals and periods.
-func Sentences(v replay.View, all incidents.List) []string {
-	lines := Lines(v, all)
-	for i, line := range lines {
-		lines[i] = narrate.Sentence(v, line)
-	}
-	return lines
-}
-
 // Clause sums up one or more incidents of the same kind for a headline.
 func Clause(v replay.View, same incidents.List) string {
 	x := Longest(same)
@@ -131,18 +119,6 @@ func Clause(v replay.View, same incidents.List) string {
 func Longest(all incidents.List) incidents.Incident { return slices.MaxFunc(all, byLength) }
 
 func byLength(a, b incidents.Incident) int { return cmp.Compare(a.Took(), b.Took()) }
-
-// Besides selects the incidents for a summary that also says what is stuck, so that it says nothing twice.
-func Besides(v replay.View, all incidents.List, hanging []stuck.Item) incidents.List {
-	if !facts.RecordsOf(v.Timeline()).Raft { // a trace can mix several clusters, and server logs have their own findings
-		return nil
-	}
-	return all.Where(func(x incidents.Incident) bool {
-		return !x.Follower.Down && !slices.ContainsFunc(hanging, func(item stuck.Item) bool {
-			return x.Open && (x.Kind == incidents.Lag && item.Node == x.Node || x.Blame.Known() && item.Kind == stuck.Writes)
-		})
-	})
-}
 
 // JSON is an incident with its words.
 type JSON struct {
@@ -195,4 +171,11 @@ func about(v replay.View, m *replay.Machine) string {
 // join joins the sentences that are not empty.
 func join(sentences ...string) string {
 	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// NotListed counts the incidents of a kind that a summary has no room for.
+func NotListed(kind incidents.Kind, n int) string {
+	what := wordings[slices.IndexFunc(wordings, func(w wording) bool { return w.kind == kind })].noun
+	noun, _, _ := strings.Cut(what, " with ")
+	return "not listed: " + human.Count(n, "more "+noun) + what[len(noun):] + ". slow --json has them all"
 }

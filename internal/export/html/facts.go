@@ -56,10 +56,10 @@ func (b *builder) facts(n *run, src Source) []pair {
 		length = b.moment(b.v.Now()) // as at the end of the overview
 	}
 	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", human.Thousands(b.v.Events())}}
-	if n.Writes > 0 {
-		all = append(all, pair{"writes", human.Thousands(n.Writes)})
+	if n.Census.Writes > 0 {
+		all = append(all, pair{"writes", human.Thousands(n.Census.Writes)})
 	}
-	if reads := len(b.v.ByKind(catalog.Read)); reads > 0 {
+	if reads := len(n.Census.All(catalog.Read)); reads > 0 {
 		all = append(all, pair{"reads", human.Thousands(reads)})
 	}
 	if b.t.Dated() {

@@ -8,47 +8,39 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/summary"
+	"raftscope/internal/explain/survey"
 	"raftscope/replay"
 )
 
 // look says how a page shows the incidents of a kind.
 type look struct {
-	kind    incidents.Kind
 	mark    mark
 	isCause bool
-	noun    string                        // for links to their machines; empty for the labels
-	pickWhy string                        // empty if no machine is worth a picture
-	only    func(incidents.Incident) bool // nil for all
+	noun    string // for links to their machines; empty for the labels
+	pickWhy string // empty if no machine is worth a picture
 }
 
-// looks selects the incidents of a page, the worst first.
-func looks(n *run) []look {
-	errors := len(n.Of(incidents.LostWrites, incidents.FailedWrites)) > 0 // without them, a change of the leader matters less
-	return []look{
-		{incidents.Flapping, markBad, true, "", "", nil},
-		{incidents.AppliedTwice, markBad, false, "attempt on", "the first attempt of a write that was applied more than once", nil},
-		{incidents.StaleReads, markWarning, false, "read on", "the first read that returned old data", nil},
-		{incidents.Deadlock, markBad, true, "", "", nil},
-		{incidents.Installs, markWarning, false, "install on", "a snapshot that a follower installed", func(x incidents.Incident) bool { return x.Count > 1 }},
-		{incidents.LostWrites, markBad, false, "", "the newest write that was lost after a node had stored it", nil},
-		{incidents.FailedWrites, markBad, false, "", "the newest write that got an error after a node had stored it", nil},
-		{incidents.Unanswered, markOpen, false, "", "", nil},
-		{incidents.Down, markBad, true, "", "", func(x incidents.Incident) bool { return x.Downtime.Ending == incidents.Crashed }},
-		{incidents.TwoLeaders, markWarning, true, "", "", nil},
-		{incidents.FailedRequests, markBad, true, "", "the first request of its kind that got an error", nil},
-		{incidents.Failover, markLeader, true, "election of", "", func(incidents.Incident) bool { return errors }},
-		{incidents.FullBatch, markWarning, true, "", "", nil},
-		{incidents.Stall, markWarning, false, "", "", nil},
-		{incidents.Retries, markWarning, false, "", "", nil},
-		{incidents.SlowWrites, markWarning, false, "", "the slowest write", nil},
-		{incidents.Lag, markWarning, false, "", "", func(x incidents.Incident) bool { return !x.Follower.Down }},
-		{incidents.FailedSnapshots, markBad, false, "snapshot on", "", nil},
-		{incidents.Failover, markLeader, true, "election of", "", func(incidents.Incident) bool { return !errors }},
-		{incidents.Requests, markNone, true, "", "the first request of its kind", nil},
-		{incidents.Installs, markWarning, false, "install on", "a snapshot that a follower installed", func(x incidents.Incident) bool { return x.Count == 1 }},
-		{incidents.Removals, markRemoved, false, "removal on", "", nil},
-		{incidents.Down, markNone, true, "", "", func(x incidents.Incident) bool { return x.Downtime.Ending == incidents.ShutDown }},
-	}
+var looks = map[incidents.Kind]look{
+	incidents.Flapping:        {markBad, true, "", ""},
+	incidents.AppliedTwice:    {markBad, false, "attempt on", "the first attempt of a write that was applied more than once"},
+	incidents.StaleReads:      {markWarning, false, "read on", "the first read that returned old data"},
+	incidents.Deadlock:        {markBad, true, "", ""},
+	incidents.Installs:        {markWarning, false, "install on", "a snapshot that a follower installed"},
+	incidents.LostWrites:      {markBad, false, "", "the newest write that was lost after a node had stored it"},
+	incidents.FailedWrites:    {markBad, false, "", "the newest write that got an error after a node had stored it"},
+	incidents.Unanswered:      {markOpen, false, "", ""},
+	incidents.Down:            {markBad, true, "", ""},
+	incidents.TwoLeaders:      {markWarning, true, "", ""},
+	incidents.FailedRequests:  {markBad, true, "", "the first request of its kind that got an error"},
+	incidents.Failover:        {markLeader, true, "election of", ""},
+	incidents.FullBatch:       {markWarning, true, "", ""},
+	incidents.Stall:           {markWarning, false, "", ""},
+	incidents.Retries:         {markWarning, false, "", ""},
+	incidents.SlowWrites:      {markWarning, false, "", "the slowest write"},
+	incidents.Lag:             {markWarning, false, "", ""},
+	incidents.FailedSnapshots: {markBad, false, "snapshot on", ""},
+	incidents.Requests:        {markNone, true, "", "the first request of its kind"},
+	incidents.Removals:        {markRemoved, false, "removal on", ""},
 }
 
 // impliedBy keeps a kind out of the headline if the run also has another one.
@@ -60,32 +52,42 @@ var impliedBy = map[incidents.Kind][]incidents.Kind{
 	incidents.SlowWrites:   {incidents.Stall, incidents.FullBatch},
 }
 
+// incidents returns one finding for each group of incidents that are alike, at the place of its worst.
 func (b *builder) incidents(n *run) (all []finding) {
-	for _, l := range looks(n) {
-		same := n.Where(func(x incidents.Incident) bool { return x.Kind == l.kind && (l.only == nil || l.only(x)) })
-		together := max(1, len(same))
-		if l.kind == incidents.FailedRequests || l.kind == incidents.Requests { // each is about another kind of request
-			together = 1
+	left := n.Findings.Where(func(f survey.Finding) bool { return f.Incident.Kind != "" && !f.Incident.Follower.Down })
+	for len(left) > 0 {
+		worst := left[0]
+		isAlike := func(f survey.Finding) bool {
+			if f.Kind == incidents.FailedRequests || f.Kind == incidents.Requests { // each is about another kind of request
+				return f.Line == worst.Line
+			}
+			return f.Kind == worst.Kind && f.Incident.Downtime.Ending == worst.Incident.Downtime.Ending
 		}
-		for group := range slices.Chunk(same, together) {
-			all = append(all, b.findingOf(n, l, group))
-		}
+		all = append(all, b.findingOf(n, left.Where(isAlike)))
+		left = slices.DeleteFunc(left, isAlike)
 	}
 	return all
 }
 
-func (b *builder) findingOf(n *run, l look, same incidents.List) finding {
-	x := summary.Longest(same)
+func (b *builder) findingOf(n *run, group survey.Findings) finding {
+	var same incidents.List
+	for i, f := range group {
+		same, group[i].Quiet = append(same, f.Incident), false // the title counts them all
+	}
+	x, l := same[0], looks[same[0].Kind]
+	if x.Downtime.Ending == incidents.ShutDown {
+		l.mark = markNone
+	}
 	f := b.worded(l.mark, summary.Of(b.v, x))
 	if len(same) > 1 {
 		f = b.worded(l.mark, summary.Text{Clause: summary.Clause(b.v, same)})
-		f.Texts = cleanAll(summary.Sentences(b.v, same))
+		f.Texts = cleanAll(group.Told().Texts())
 	}
-	if f.isCause = l.isCause; len(n.Of(impliedBy[l.kind]...)) > 0 || x.Downtime.Ending == incidents.ShutDown {
+	if f.isCause = l.isCause; len(n.Of(impliedBy[x.Kind]...)) > 0 || x.Downtime.Ending == incidents.ShutDown {
 		f.clause = ""
 	}
-	if l.kind == incidents.FailedWrites {
-		f.Texts = append(f.Texts, cleanAll(n.summary.Troubles())...)
+	if x.Kind == incidents.FailedWrites {
+		f.Texts = append(f.Texts, cleanAll(n.Writes.Troubles())...)
 	}
 	name := b.label
 	if l.noun != "" {

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window/parts"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -23,6 +24,7 @@ type Source struct {
 	Copies   []string // the raft.db files that the nodes started with: "n1 with alpha.db"
 	Warnings []string // what is missing from the recording
 	Notes    notes.List
+	From     int // the position of the first event to show
 }
 
 // Page is a run as it is shown.
@@ -62,6 +64,7 @@ type pair struct{ Name, Value string }
 type builder struct {
 	v       replay.View
 	t       *replay.Timeline
+	from    int // see Source
 	refs    map[*replay.Machine]*ref
 	kindIDs map[*replay.Kind]string // in the glossary
 	read    int                     // how many moves, attributes and links the rows have looked at
@@ -77,7 +80,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	if p.template, p.content.assets, err = loadAssets(); err != nil {
 		return nil, err
 	}
-	b := &builder{v: v, t: v.Timeline(), refs: make(map[*replay.Machine]*ref)}
+	b := &builder{v: v, t: v.Timeline(), from: max(src.From, parts.Only(v).From), refs: make(map[*replay.Machine]*ref)}
 	n, err := b.readRun(ctx)
 	if err != nil {
 		return nil, err

@@ -112,7 +112,7 @@ func (s *story) add(l line) {
 
 // storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
 func (b *builder) storyEvents(n *run) (all []weighed) {
-	for _, m := range slices.Concat(n.Last(incidents.StaleReads).Machines, n.Installs) {
+	for _, m := range slices.Concat(n.Last(incidents.StaleReads).Machines, n.Census.Installs) {
 		i, _, _ := b.v.Of(m).Entered(b.v.Of(m).State())
 		all = append(all, weighed{i, weightTruncation, markWarning})
 	}
@@ -135,6 +135,7 @@ func (b *builder) storyEvents(n *run) (all []weighed) {
 			}
 		}
 	}
+	all = slices.DeleteFunc(all, func(w weighed) bool { return w.event < b.from })
 	slices.SortStableFunc(all, func(x, y weighed) int { return cmp.Compare(x.event, y.event) })
 	return slices.CompactFunc(all, func(x, y weighed) bool { return x.event == y.event })
 }

@@ -32,12 +32,12 @@ var classes = [...]string{latency.Waiting: "wait", latency.Computing: "compute",
 
 // times returns nil if no write has succeeded.
 func (b *builder) times(n *run) *times {
-	s := &n.summary
+	s := &n.Writes
 	if s.OK == 0 {
 		return nil
 	}
 	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(), summary.WhyNeeded(b.v, n.List, s)), Parts: partsOf(latency.Totals(s.Path))}
-	t.Figures = []pair{{"what the clients know", s.Answers()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
+	t.Figures = []pair{{"what the clients know", n.Answers()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
 	}

@@ -25,8 +25,8 @@ type brokenRule struct {
 }
 
 // brokenRules returns the rules that a run breaks, in order.
-func (b *builder) brokenRules() (all []brokenRule) {
-	for _, violation := range b.v.BrokenRules() {
+func (b *builder) brokenRules(violations []rules.Violation) (all []brokenRule) {
+	for _, violation := range violations {
 		if slices.ContainsFunc(all, func(r brokenRule) bool { return r.Rule == violation.Rule }) {
 			continue
 		}

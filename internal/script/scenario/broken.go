@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -55,12 +54,5 @@ func brokenText(v Verdict) string {
 		return ", " + strings.ToUpper(human.Plural(v.Violations, "violation"))
 	default:
 		return fmt.Sprintf(", %s besides %d that were expected", strings.ToUpper(human.Plural(v.Violations, "violation")), expected)
-	}
-}
-
-// diverged names the nodes whose data is wrong at the end. After an injected fault, no rule says that.
-func (r *runner) diverged() {
-	for _, line := range finding.Diverged(r.session.Timeline().View()) {
-		r.w.summary(line)
 	}
 }

@@ -44,15 +44,16 @@ func Measure(ctx context.Context, files []*grammar.File, seeds int, done func())
 }
 
 func measure(ctx context.Context, f *grammar.File) (figures.Run, error) {
-	var tally figures.Tally
-	v, err := try(ctx, *f, f.Cluster, Options{tally: &tally})
+	tally := figures.NewSurvey()
+	v, err := try(ctx, *f, f.Cluster, Options{tally: tally})
 	if err != nil {
 		return figures.Run{}, err
 	}
-	if err := tally.Add(ctx, window.Part{View: v.Kept.View().Later(v.Status.At), From: window.Own(v.Kept), Last: true}); err != nil {
+	end := v.Kept.View().Later(v.Status.At)
+	if err := tally.Add(ctx, window.Part{View: end, From: window.Own(v.Kept), Last: true}); err != nil {
 		return figures.Run{}, err
 	}
-	r := tally.Run
+	r := figures.From(end, tally)
 	r.Outcome = v.outcome()
 	r.Seed = f.Cluster.Seed
 	return r, nil

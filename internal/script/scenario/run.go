@@ -13,11 +13,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/figures"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/window"
@@ -45,7 +45,7 @@ type Options struct {
 	failFast bool // an expectation that fails ends the run, like an error
 
 	// tally gets all parts of the run but the last. The transcript then lacks the events and the summary.
-	tally *figures.Tally
+	tally *survey.Survey
 }
 
 // PlaceError is an error with its position in the file.
@@ -112,7 +112,6 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return v, nil
 	}
 	r.w.unused(v.Status.Rules)
-	r.diverged()
 	if err := r.summarize(v.Status.At); err != nil {
 		r.w.stopped(err)
 		return v, err
@@ -135,7 +134,7 @@ type runner struct {
 	w          *transcript
 	verdict    Verdict
 	repeats    repeats
-	survey     survey
+	totals     totals
 	history    history.Long
 	twoLeaders string   // the bug that let two nodes lead at once, if one did
 	told       int      // events printed so far
@@ -152,7 +151,7 @@ func (r *runner) retire(p window.Part) error {
 	if r.opt.tally != nil {
 		return r.opt.tally.Add(r.ctx, p)
 	}
-	return r.survey.add(r.ctx, p)
+	return r.totals.add(r.ctx, p)
 }
 
 // review adds the newest timeline to the checks at the end of the run.

@@ -9,10 +9,8 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/incidents"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/stuck"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
@@ -21,25 +19,23 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// survey has what the summary needs from each part of a run.
-type survey struct {
+// totals has what the summary needs from each part of a run.
+type totals struct {
 	clients clientTally
 	answers finding.Answers
-	tracker incidents.Tracker
-	phases  latency.PhaseFinder
+	run     survey.Survey
 }
 
-func (s *survey) add(ctx context.Context, p window.Part) error {
+func (s *totals) add(ctx context.Context, p window.Part) error {
 	s.clients.add(p)
 	s.answers.Add(p.View, p.From)
-	s.tracker.Add(p)
-	return s.phases.Add(ctx, p)
+	return s.run.Add(ctx, p)
 }
 
 // summarize prints each client's tally, the incidents that the lines of a transcript do not show, why writes were slow, and what is
-// stuck at the end. It fails like latency.PhaseFinder.Add.
+// stuck at the end. It fails like survey.Survey.Add.
 func (r *runner) summarize(end sm.Time) error {
-	t, s := r.session.Timeline(), &r.survey
+	t, s := r.session.Timeline(), &r.totals
 	v := t.View().Later(end)
 	if err := s.add(r.ctx, window.Part{View: v, From: window.Own(t), Last: true}); err != nil {
 		return err
@@ -53,21 +49,16 @@ func (r *runner) summarize(end sm.Time) error {
 	if text := s.answers.String(); text != "" {
 		r.w.summary(text)
 	}
-	hanging := stuck.At(v)
-	for _, line := range summary.Lines(v, summary.Besides(v, s.tracker.At(v), hanging).Where(isHardToSee)) {
-		r.w.summary(line)
-	}
-	for _, text := range s.phases.Phases.Sentences() {
-		r.w.summary("slow: " + text)
-	}
-	for _, x := range hanging {
-		r.w.summary("stuck: " + x.Line)
+	for _, f := range s.run.Findings.Where(isHardToSee).Told() {
+		r.w.summary(prefixes[f.Kind] + f.Line)
 	}
 	for _, text := range narrate.Shipments(v, "") {
 		r.w.summary(text)
 	}
 	return nil
 }
+
+var prefixes = map[incidents.Kind]string{survey.Stuck: "stuck: ", incidents.SlowWrites: "slow: "}
 
 // clientTally counts each call once it is settled.
 type clientTally struct {
@@ -100,14 +91,14 @@ func (t *clientTally) add(p window.Part) {
 	}, t.Add)
 }
 
-// isHardToSee reports whether an incident is spread over many lines, or has none. A crash, an election and a single slow write
+// isHardToSee reports whether a finding is spread over many lines, or has none. A crash, an election and a single slow write
 // have their own lines.
-func isHardToSee(x incidents.Incident) bool {
+func isHardToSee(f survey.Finding) bool {
 	const several, many = 3, 20
-	switch x.Kind {
+	switch x := f.Incident; f.Kind {
 	case incidents.Failover:
 		return x.Change.Why.Cause == facts.LeaseExpired && x.Change.HadMajority
-	case incidents.TwoLeaders, incidents.Down:
+	case survey.Violation, incidents.TwoLeaders, incidents.Down:
 		return false
 	case incidents.Stall:
 		return x.Count >= several && !x.GaveUp || x.Count >= many

@@ -14,7 +14,7 @@ import (
 	"raftscope/sm"
 )
 
-// Scanner is a pane that needs more of a long run than is loaded. While it is on the screen, the cockpit runs its steps.
+// Scanner is a pane that adds up a whole run. While it is on the screen, the cockpit runs its steps.
 type Scanner interface {
 	Scan(s *Scene) Step
 }
@@ -32,10 +32,7 @@ type Sum[T any] interface {
 	With(ctx context.Context, next parts.Part) (T, error)
 }
 
-// NeedsScan reports whether the timeline of a view lacks the beginning of its run.
-func NeedsScan(v replay.View) bool { return keyframe.First(v.Timeline()) > 0 }
-
-// Scan adds up a long run to a moment. It keeps a few sums on the way, so that another moment only needs the events since one of them.
+// Scan adds up a run to a moment. It keeps a few sums on the way, so that another moment only needs the events since one of them.
 type Scan[T Sum[T]] struct {
 	Empty T // the sum of no events
 

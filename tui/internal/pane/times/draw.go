@@ -42,20 +42,7 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	w, h := c.Size()
 	var lines []string
 	for _, text := range p.troubles {
-		if text != "" {
-			lines = append(lines, s.Alias.In(text))
-		}
-	}
-	if reason := p.summary.SlowReason(); reason != "" {
-		lines = slices.Insert(lines, 0, reason)
-	}
-	for i, text := range p.phases {
-		lines = slices.Insert(lines, i, s.Alias.In(text))
-	}
-	for i, x := range slices.Backward(p.stuck) {
-		if i > 0 || !p.leadsWithStuck() {
-			lines = slices.Insert(lines, 0, s.Alias.In(x))
-		}
+		lines = append(lines, s.Alias.In(text))
 	}
 	room := max(0, (h-figuresMin+1)/2)
 	for i := 0; i < min(len(lines), room); i++ { // a sentence that cannot be shown in full is cut instead

@@ -85,14 +85,14 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 func (p *Pane) single(s *pane.Scene) (w latency.Brief, ok bool) {
 	v := s.Covered()
 	for _, id := range [...]sm.ID{s.Selected, s.Subject} {
-		if i := p.place(id); i >= 0 && p.scanned != nil { // it may not be loaded
+		if i := p.place(id); i >= 0 { // it may not be loaded
 			return p.slowest[i], true
 		}
 		if m := v.Machine(id); pane.IsWrite(m) {
 			if w.Command, w.Name = m.Command(), m.Name(); v.Timeline().Joined() {
 				w.Waits = latency.Waits(v, m.Machine)
 			} else {
-				w.Path = latency.Path(v, m.Machine)
+				w.Path = latency.CallPath(v, m.Machine)
 			}
 			return w, true
 		}

@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -19,20 +18,13 @@ type failedList struct {
 	writes  pane.Failures
 	percent int // of the run that is read
 
-	tracker facts.FailureTracker
-	view    replay.View // that the tracker has read
-	scan    pane.Scan[pane.Failures]
+	scan pane.Scan[pane.Failures]
 }
 
 func (l *failedList) read(v replay.View) {
-	switch {
-	case !pane.NeedsScan(v):
-		if v != l.view {
-			l.view, l.writes, l.percent = v, pane.FailuresIn(v, l.tracker.Since(v, 0)), 100
-		}
-	case l.scan.Near(v):
+	if l.scan.Near(v) {
 		*l = failedList{scan: l.scan, writes: *l.scan.Result(), percent: 100}
-	default:
+	} else {
 		*l = failedList{scan: l.scan}
 		l.percent, _ = l.scan.Progress(v)
 	}
@@ -40,7 +32,7 @@ func (l *failedList) read(v replay.View) {
 
 // Scan implements pane.Scanner.
 func (t *Tree) Scan(s *pane.Scene) pane.Step {
-	if v := s.Summed(); s.Subject == 0 && t.roots.group == failedGroup && pane.NeedsScan(v) {
+	if v := s.Summed(); s.Subject == 0 && t.roots.group == failedGroup {
 		return t.roots.failed.scan.Toward(v)
 	}
 	return pane.Step{}

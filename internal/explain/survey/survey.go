@@ -1,0 +1,118 @@
+// Package survey reads a run once, and has all that a summary can say about it. Views only select from it.
+//
+//	s, err := survey.Of(ctx, v)
+//	s.Findings   // the worst first
+//	s.Cause()    // the finding that best explains how the writes fared
+//	s.AllClear() // may a view say that all is well?
+//
+// A run of any length comes in parts, and a short one is a single part.
+package survey
+
+import (
+	"context"
+	"sort"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Survey sums up a run. The zero value is ready, and leaves out all that is costly.
+type Survey struct {
+	latency.Wants
+	WantsBugs   bool
+	WantsCensus bool // it needs Figures, and the run in one part
+
+	// These are complete after the last part. They keep that part in memory.
+	State
+	Writes    latency.Summary
+	Slowest   []latency.Listed
+	Incidents incidents.List // without those of the Census
+	Census    incidents.Census
+	Bugs      []finding.Diagnosis // of the violations
+	Findings  Findings
+
+	HadLeader     bool
+	LeaderChanges []incidents.LeaderChange
+	Downtimes     []incidents.Downtime
+
+	tracker incidents.Tracker
+	writes  latency.Survey
+}
+
+// Of surveys a whole run up to a view, with its figures and bugs. It fails like parts.Scan.
+func Of(ctx context.Context, v replay.View) (*Survey, error) {
+	s := &Survey{Wants: latency.Wants{Figures: true}, WantsBugs: true}
+	return s, parts.Scan(ctx, v, func(p parts.Part) error { return s.Add(ctx, p) })
+}
+
+// Fork returns a copy that continues on its own. Call it between two parts.
+func (s Survey) Fork() Survey {
+	s.writes, s.tracker = s.writes.Fork(), s.tracker.Clone()
+	return s
+}
+
+// Add adds the next part. It fails like latency.Survey.Add.
+func (s *Survey) Add(ctx context.Context, p parts.Part) error {
+	s.tracker.Add(p)
+	s.writes.Wants = s.Wants
+	if err := s.writes.Add(ctx, p); err != nil || !p.Last {
+		return err
+	}
+	s.State, s.Writes, s.Slowest = StateAt(p.View), s.writes.Summary, s.writes.Slowest
+	s.Overdue = max(s.Overdue, s.Writes.Load.Overdue)
+	s.Incidents = append(s.tracker.At(p.View), incidents.FullBatches(s.Writes.Phases)...)
+	s.HadLeader = len(s.tracker.Tenures(p.View)) > 0
+	s.LeaderChanges, s.Downtimes = s.tracker.LeaderChanges(p.View), s.tracker.Downtimes(p.View)
+	if s.WantsBugs {
+		s.Bugs = finding.ExplainRules(p.View)
+	}
+	if s.WantsCensus {
+		s.Census = incidents.TakeCensus(p, &s.Writes)
+	}
+	s.find(p.View)
+	return nil
+}
+
+// Detach lets go of the last part. It only keeps the State, the Bugs and the Findings, without their machines.
+func (s *Survey) Detach() {
+	*s = Survey{State: s.State, Bugs: s.Bugs, Findings: s.Findings}
+	for i := range s.Stuck {
+		s.Stuck[i].Cause = stuck.Cause{}
+	}
+	for i := range s.Findings {
+		s.Findings[i].Incident.Details, s.Findings[i].Stuck.Cause = incidents.Details{}, stuck.Cause{}
+	}
+}
+
+// State is what is wrong at a moment. Its cost does not grow with the run, so a live view can ask for it.
+type State struct {
+	At         sm.Time // see stuck.End
+	Violations []rules.Violation
+	Diverged   []string // see finding.Diverged
+	Stuck      []stuck.Item
+	Overdue    int // writes that have waited for longer than the cluster's latencies explain
+}
+
+// StateAt returns the state in a view.
+func StateAt(v replay.View) State {
+	end := stuck.End(v)
+	s := State{At: end.Now(), Violations: v.BrokenRules(), Diverged: finding.Diverged(v), Stuck: stuck.At(end)}
+	if facts.RecordsOf(v.Timeline()).Raft { // a trace may have lost the line of an answer
+		open, due := end.Unfinished(catalog.Exec), end.Now()-end.Overdue()
+		s.Overdue = sort.Search(len(open), func(i int) bool { return open[i].Born() > due })
+	}
+	return s
+}
+
+// AllClear reports whether a view may claim health, in words or with a check mark.
+func (s State) AllClear() bool {
+	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue == 0
+}
