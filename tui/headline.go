@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/survey"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -136,8 +136,8 @@ func (d *display) stuckBehindSubject() string {
 	}
 	if known.timeline != v.Timeline() || known.events != v.Events() || known.now != v.Now() {
 		*known = worstStuck{timeline: v.Timeline(), events: v.Events(), now: v.Now()}
-		if worst, ok := stuck.On(v, ""); ok {
-			known.line = "Stuck: " + worst.Line + "."
+		if wrong := survey.StateAt(v).Wrong(v).Of(survey.Stuck, survey.Overdue); len(wrong) > 0 {
+			known.line = "Stuck: " + wrong[0].Line + "."
 		} else if all := narrate.Shipments(v, ""); len(all) > 0 {
 			known.line = all[0] + "."
 		}

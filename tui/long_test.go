@@ -83,15 +83,12 @@ func (c *cockpit) sameEverywhere(oldSubject bool) string {
 	return strings.Join(rows, "\n")
 }
 
-// rough matches what comes from a histogram in a long run.
-var rough = regexp.MustCompile(`(median|p99) [0-9.,]+ \S*s,?|both up to 1% too high`)
-
 // sums returns the headline and the subject, which are about the whole run.
 func (c *cockpit) sums() string {
 	rows, l := strings.Split(c.screen(), "\n"), c.layout()
 	rows = rows[l.headline.Y : l.subject.Y+l.subject.H]
 	for y, row := range rows {
-		rows[y] = strings.TrimRight(rough.ReplaceAllString(string([]rune(row + strings.Repeat(" ", l.subject.W))[:l.subject.W]), ""), " ")
+		rows[y] = strings.TrimRight(string([]rune(row + strings.Repeat(" ", l.subject.W))[:l.subject.W]), " ")
 	}
 	return strings.Join(rows, "\n")
 }
@@ -294,7 +291,7 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 	c := slowCockpit(t).keys(":", "goto 14s", "enter")
 	c.hides("the last 30 s")
 	c.shows("slowest of the last 2 s")
-	c.keys("4").shows("up to 1% too high")
+	c.keys("4").hides("too high")
 	c.keys("2", "g").screen()
 	c.keys("j", "j", "j", "j", "j").shows("t2 no-op", "=c1-1")
 	c.hides("older")

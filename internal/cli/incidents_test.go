@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"html"
 	"os"
 	"regexp"
@@ -100,4 +101,60 @@ func summariesOf(t *testing.T, scenario string) map[string]string {
 	views["HTML"] = html.UnescapeString(findings)
 	views["live view"] = strings.Join(new(traffic.Window).At(timelinetest.Recorded(t, "story.rsc").View()).Findings, " ")
 	return views
+}
+
+func TestNoViewHidesWhatIsWrong(t *testing.T) {
+	const start = "cluster leader=n1\nrun until leader; client rate=50 set=1; advance 1s; "
+	for commands, want := range map[string]string{
+		"corrupt apply n2; advance 200ms": "n2's data has diverged",
+		"hold append n1; advance 2s":      "have had no answer",
+	} {
+		views := summariesOf(t, start+commands)
+		views["table"] = answers(t, "", "run --seeds 1 story.txt", "")
+		views["check"] = answers(t, "", "check story.rsc", "")
+		for name, text := range views {
+			if !strings.Contains(text, want) || strings.Contains(text, "✓") || strings.Contains(text, "all ok") {
+				t.Errorf("%s lacks %q, or gives an all-clear:\n%s", name, want, text)
+			}
+		}
+	}
+}
+
+func TestViewsTellViolations(t *testing.T) {
+	needsEqualRuns(t)
+	t.Chdir(t.TempDir())
+	for _, line := range []string{"run torn-vote --record a.rsc", "slow a.rsc", "report a.rsc", "export a.rsc --to html -o -"} {
+		answers(t, "", line, "see raftscope bug torn-vote")
+	}
+	answers(t, "", "slow --json a.rsc", `"rule": "leader-completeness"`)
+	answers(t, "", "run --seeds 1 torn-vote", "Broke a rule: leader-completeness")
+	if info := answers(t, "", "info a.rsc", "bad moves"); strings.Contains(info, "violations") {
+		t.Errorf("info does not check the rules, but says: %s", info)
+	}
+}
+
+func TestPageCountsLikeSlow(t *testing.T) {
+	t.Chdir(t.TempDir())
+	answers(t, "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; cut n1 for=3s; advance 6s", "run --record a.rsc -", "")
+	for _, part := range []string{"", " --from 3500ms", " --from 7s"} {
+		s := slowOf(t, answers(t, "", "slow --json a.rsc"+part, ""))
+		failed := s.Failed + s.Unknown
+		want := fmt.Sprintf("%d of %d writes got an error", failed, s.OK+failed+s.Pending)
+		if failed == 0 {
+			want = fmt.Sprintf(" %d writes succeeded", s.OK+s.Pending)
+		}
+		_, page, _ := command(t, strings.Fields("export a.rsc --to html -o -"+part)...)
+		if !strings.Contains(page, want) || strings.Contains(page, "Writes stopped") != (failed > 0) {
+			t.Errorf("with %q, the page lacks %q, or differs about the outage", part, want)
+		}
+	}
+}
+
+func TestReportOnlyTellsItsOwnTime(t *testing.T) {
+	t.Chdir(t.TempDir())
+	answers(t, "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; crash n1; advance 5s", "run --record a.rsc -", "")
+	answers(t, "", "report a.rsc", "Writes stopped")
+	if page := answers(t, "", "report a.rsc exec@1", "at other times"); strings.Contains(page, "Writes stopped") {
+		t.Error(page)
+	}
 }

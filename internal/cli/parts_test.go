@@ -120,16 +120,7 @@ func sameLines(t *testing.T, what, whole, inParts string) {
 	}
 }
 
-var (
-	changesInJSON     = regexp.MustCompile(`"text": "there (is|was) no leader.*`) // the reason may be from before --from
-	percentilesInJSON = regexp.MustCompile(`"(median|p99)": ?\d+|,\s*"percentile_error": ?0.01`)
-	percentilesInText = regexp.MustCompile(`(?m)^median .*|median (successful )?write takes [\d.]+|^n\d's (disk|FSM\.\w+) +\d+ +[\d.]+ \S+ +[\d.]+ \S+ +[\d.]+ \S+$|\n?^The run is long.*\n`)
-)
-
-func withoutPercentiles(s string) string {
-	s = percentilesInText.ReplaceAllString(percentilesInJSON.ReplaceAllString(s, ""), "")
-	return strings.ReplaceAll(s, "\n\n", "\n")
-}
+var changesInJSON = regexp.MustCompile(`"text": "there (is|was) no leader.*`) // the reason may be from before --from
 
 func TestSlowInParts(t *testing.T) {
 	eachRun(t, func(t *testing.T, run *replay.Timeline, size int) {
@@ -143,18 +134,9 @@ func TestSlowInParts(t *testing.T) {
 				if strings.Contains(line, "--from") {
 					s = changesInJSON.ReplaceAllString(s, "")
 				}
-				return withoutPercentiles(s)
+				return s
 			}
 			sameLines(t, line, mask(whole[i]), mask(inParts[i]))
-		}
-		exact, rough := slowOf(t, whole[0]), slowOf(t, inParts[0])
-		for _, p := range [][2]float64{{float64(exact.Median), float64(rough.Median)}, {float64(exact.P99), float64(rough.P99)}} {
-			if p[1] < p[0] || p[1] > p[0]*(1+rough.PercentileError) || exact.PercentileError != 0 {
-				t.Errorf("a percentile of %v has become %v, with a stated error of %v", p[0], p[1], rough.PercentileError)
-			}
-		}
-		if run.Now() > 20e9 && (rough.PercentileError == 0 || !strings.Contains(inParts[1], "up to 1% too high")) {
-			t.Error("the precision is not stated")
 		}
 	})
 }
@@ -302,7 +284,7 @@ func TestWritesThatAreLostMuchLater(t *testing.T) {
 				t.Errorf("the scenario does not show what it should:\n%s", before)
 			}
 			for i, out := range printed(t, lines, "run.rsc") {
-				sameLines(t, lines[i], withoutPercentiles(whole[i]), withoutPercentiles(out))
+				sameLines(t, lines[i], whole[i], out)
 			}
 		})
 	}

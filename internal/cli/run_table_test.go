@@ -32,7 +32,7 @@ func tableOf(t *testing.T, wantStatus int, text string, args ...string) (table t
 
 func TestRunTable(t *testing.T) {
 	status, out, errs := call(t.Context(), shortLoad, "run", "-", "--with", "", "--with", "net=20ms..21ms")
-	for _, want := range []string{"seeds 5 to 10", "add --seeds N", "1  as written", "Row 1 is better than row 2 in p50 and p99.", "Main cause in", "real raft"} {
+	for _, want := range []string{"seeds 5 to 10", "add --seeds N", "1  as written", "Row 1 is better than row 2 in p50 and p99.", "real raft"} {
 		if status != statusOK || !strings.Contains(out, want) {
 			t.Fatalf("status %d, want %q in\n%s%s", status, want, out, errs)
 		}
@@ -56,8 +56,8 @@ func TestRunTableShowsEndlessInstalls(t *testing.T) {
 	const text = "cluster leader=n1 bandwidth=1Gbit snapshot-size=500MB SnapshotThreshold=5 SnapshotInterval=1s\n" +
 		"run until leader ; client rate=5 set=1 ; advance 1s ; stop n3 ; advance 6s ; restart n3 ; advance 25s"
 	_, out, errs := call(t.Context(), text, "run", "-", "--seeds", "1", "--with", "TrailingLogs=2", "--with", "TrailingLogs=200")
-	few, many, _ := strings.Cut(out, "\nTrailingLogs=200\n   Main cause")
-	if !strings.Contains(few, "installs  behind") || !strings.Contains(few, "Stuck at the end: n3 has installed") || many == "" {
+	few, many, _ := strings.Cut(out, "\nTrailingLogs=200\n   To open")
+	if !strings.Contains(few, "installs  behind") || !strings.Contains(few, "Stuck at the end: n3 has installed") || many == "" || strings.Contains(out, "Main cause") {
 		t.Errorf("got\n%s%s", out, errs)
 	}
 }

@@ -14,16 +14,16 @@ import (
 const slowTrace = `A write takes 1.21 ms. Most of that is t7101's disk and waiting for a majority.
 1 write: all ok
 
-on average, 0.000–0.001 s                                        ms
-executing                  ▂▂▂▂▂▂▂▂▂▂                          0.16
-queue                      ··                                  0.05
-t7101's disk               ▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆    0.49
-waiting for a majority     ················                    0.26
-applying                   ▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂                    0.25
-total                                                          1.21
+on average, 0.000–0.001 s                                      ms
+executing                  ▂▂▂▂▂▂▂▂▂▂                        0.16
+queue                      ··                                0.05
+t7101's disk               ▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆  0.49
+waiting for a majority     ················                  0.26
+applying                   ▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂                  0.25
+total                                                        1.21
 
-the slowest      ms  longest part      ms
-write          1.21  t7101's disk    0.49  exec#1
+the slowest    ms  longest part    ms
+write        1.21  t7101's disk  0.49  exec#1
 `
 
 // TestTraceCommands: commands open a trace of dqlite directly. Those that need more than it has say so.

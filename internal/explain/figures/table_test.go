@@ -38,7 +38,7 @@ func TestTableText(t *testing.T) {
 		"touching":    {figures.Table{row("a", 10, 20, 30), slow()}, "All ranges overlap", "better than"},
 		"four rows":   {figures.Table{slow(), row("a", 10, 11, 12), row("b", 13, 14, 15), row("c", 11, 14, 15)}, "Row 2 is better than rows 1 and 3 in p99.", ""},
 		"few runs":    {figures.Table{row("a", 10, 11), slow()}, "Row 1 cannot be compared|runs", "better than|overlap"},
-		"single runs": {figures.Table{row("a", 10), row("b", 1260)}, "10.0 ms|1.26 s|Main cause: All", "..|better|Row"},
+		"single runs": {figures.Table{row("a", 10), row("b", 1260)}, "10.0 ms|1.26 s", "Main cause|..|better|Row"},
 		"no success":  {figures.Table{row("a", 0, 0, 10), slow()}, "10.0 ms..none|none: no write", "better than"},
 		"stopped": {figures.Table{with(row("a", 1, 10, 11, 12), stop), slow()},
 			"3 of 4|10.0..12.0|Stopped early in 1 of 4 runs. Seed 1: line 2|Row 1 cannot count as better", "better than"},

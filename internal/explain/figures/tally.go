@@ -88,7 +88,7 @@ func causeOf(all *survey.Survey) Cause {
 	switch {
 	case f.Kind == survey.Stuck:
 		return Cause{Stuck: true, Kind: string(f.Stuck.Kind), Text: f.Text}
-	case f.Kind != "" && onlySlow:
+	case f.Kind == survey.Overdue, f.Kind != "" && onlySlow:
 		return Cause{Kind: string(incidents.SlowWrites), Text: f.Text}
 	case f.Kind != "":
 		return Cause{Kind: string(f.Kind), Text: f.Text}

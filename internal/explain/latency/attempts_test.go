@@ -27,3 +27,20 @@ func TestThinningKeepsASlowPhase(t *testing.T) {
 		t.Errorf("%d attempts are left, in %d phases", len(l.kept), len(all))
 	}
 }
+
+func TestPercentilesStayWithinTheirRoughness(t *testing.T) {
+	for _, n := range []int{1, exactMax, exactMax + 1, 3 * exactMax} {
+		var d durations
+		for i := range n {
+			d.add(sm.Time(n-i) * 77)
+		}
+		got, want := d.spread().Median, sm.Time(n/2+1)*77
+		most := want
+		if n > exactMax {
+			most += want / 100
+		}
+		if got < want || got > most || d.isRough() != (n > exactMax) {
+			t.Errorf("the median of %d is %d, want %d", n, got, want)
+		}
+	}
+}

@@ -39,7 +39,7 @@ func TestPathsAddUp(t *testing.T) {
 		tl := scenariotest.Run(t, name)
 		for i := range 4 {
 			v := tl.At(tl.Events() * (i + 1) / 4)
-			sameAsIndex(t, v, addsUp(t, v))
+			sameAsSurvey(t, v, addsUp(t, v))
 		}
 	}
 }
@@ -107,7 +107,7 @@ func TestLeaderWaits(t *testing.T) {
 		t.Run(test.scenario, func(t *testing.T) {
 			tier.Sample(t, i)
 			v := leaderRun(t, test.scenario)
-			sameAsIndex(t, v, addsUp(t, v))
+			sameAsSurvey(t, v, addsUp(t, v))
 			exec := v.LastExec()
 			if test.write != last {
 				exec = v.Exec(test.write)
@@ -124,8 +124,8 @@ func TestLeaderWaits(t *testing.T) {
 	}
 }
 
-// sameAsIndex checks that a Survey, which takes shortcuts, has the same time for each cause as the paths of finished writes.
-func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
+// sameAsSurvey checks that a Survey, which takes shortcuts, has the same time for each cause as the paths of finished writes.
+func sameAsSurvey(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 	t.Helper()
 	for _, w := range surveyOf(v, len(paths)).Slowest {
 		left := map[latency.Cause]sm.Time{}
@@ -142,7 +142,7 @@ func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 		}
 		for c, took := range left {
 			if took != 0 {
-				t.Fatalf("%s: its path has %v more for %s than the index", w.Name, took, c.Name())
+				t.Fatalf("%s: its path has %v more for %s than the survey", w.Name, took, c.Name())
 			}
 		}
 	}
@@ -162,7 +162,7 @@ func TestSlowNamesCauses(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v := leaderRun(t, name)
 			paths := addsUp(t, v)
-			sameAsIndex(t, v, paths)
+			sameAsSurvey(t, v, paths)
 			slowSays(t, v, lines...)
 			if longest := slices.MaxFunc(paths, func(a, b []latency.Stretch) int { return len(a) - len(b) }); len(longest) > 18 {
 				t.Errorf("a path has %d stretches", len(longest))

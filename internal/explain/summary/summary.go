@@ -46,7 +46,6 @@ type wording struct {
 	text func(replay.View, incidents.Incident) Text
 }
 
-// wordings has what stops all clients before what hurts some, and that before what only weakens the cluster.
 var wordings = []wording{
 	{incidents.Flapping, "time with changing leaders", flapping},
 	{incidents.Stall, "stall", stall},

@@ -51,6 +51,9 @@ func (s State) writesAreStuck() bool {
 // find sets the Findings.
 func (s *Survey) find(v replay.View) {
 	s.Findings = s.Wrong(v)
+	if last := len(s.Findings) - 1; last >= 0 && s.Findings[last].Kind == Overdue {
+		s.Findings[last].Quiet = s.Incidents.Last(incidents.Stall).Open // that also says why
+	}
 	for _, line := range finding.Summary(s.Bugs) {
 		s.Findings.add(v, Bug, line)
 	}
@@ -84,9 +87,6 @@ func (s *Survey) addIncident(v replay.View, x incidents.Incident) {
 	leaderless := (x.Kind == incidents.Failover || x.Kind == incidents.Flapping) && x.Took() >= incidents.Noticeable
 	if x.Kind == incidents.Stall || leaderless && s.Writes.Load.Met(x.Span) {
 		f.delays(x.Took() / 2)
-	}
-	if x.Kind == incidents.Stall && x.Open { // it says why writes are overdue
-		s.Findings = slices.DeleteFunc(s.Findings, func(f Finding) bool { return f.Kind == Overdue })
 	}
 }
 
@@ -124,11 +124,13 @@ func (s *Survey) tellOnce(phase *Finding) {
 		}
 		sameCause := slices.ContainsFunc(stall.Blame.Causes, func(c latency.Cause) bool { return slices.Contains(phase.Blame.Causes, c) })
 		afterChange := stall.Incident.Change.Old != ""
+		phaseSaysMore := phase.Blame.Limit.MaxAppendEntries > 0
+		stallSaysMore := stall.Incident.Open || stall.Incident.Buffered
 		switch {
-		case isMostlyIn(phase.Span, stall.Span) && (sameCause || afterChange):
+		case isMostlyIn(phase.Span, stall.Span) && (sameCause || afterChange) && !phaseSaysMore:
 			phase.Quiet = true
 			return
-		case isMostlyIn(stall.Span, phase.Span) && sameCause && !stall.Incident.Open:
+		case isMostlyIn(stall.Span, phase.Span) && sameCause && !stallSaysMore:
 			stall.Quiet = true
 		}
 	}

@@ -63,11 +63,11 @@ func (f *Finding) delays(wait sm.Time) {
 }
 
 func byRank(a, b Finding) int {
-	return cmp.Or(a.rank-b.rank, cmp.Compare(b.harm, a.harm), cmp.Compare(b.Incident.Took(), a.Incident.Took()))
+	return cmp.Or(a.rank-b.rank, cmp.Compare(b.harm, a.harm), cmp.Compare(a.Incident.From, b.Incident.From))
 }
 
 // Cause returns the worst finding that is stuck, or that made writes wait or fail. It is zero if there is none.
-func (s *Survey) Cause() Finding {
+func (s *Survey) Cause() (cause Finding) {
 	failed := s.Writes.Failed + s.Writes.Unknown
 	for _, f := range s.Findings {
 		switch {
@@ -75,11 +75,13 @@ func (s *Survey) Cause() Finding {
 		case f.Kind == incidents.SlowWrites && failed > s.Writes.OK: // it is about the few that succeeded
 		case f.Kind == incidents.Stall:
 			return s.behind(f)
-		case f.Kind == Stuck, f.Kind == Overdue, f.harm > 0, f.Kind == incidents.FailedWrites && failed > 0:
+		case f.Kind == Overdue: // it does not say why, and a later one may
+			cause = f
+		case f.Kind == Stuck, f.harm > 0, f.Kind == incidents.FailedWrites && failed > 0:
 			return f
 		}
 	}
-	return Finding{}
+	return cause
 }
 
 // behind returns the time without a leader that has caused a stall, or else the stall.

@@ -68,6 +68,7 @@ func (s *Survey) Add(ctx context.Context, p parts.Part) error {
 	}
 	s.State, s.Writes, s.Slowest = StateAt(p.View), s.writes.Summary, s.writes.Slowest
 	s.Overdue = max(s.Overdue, s.Writes.Load.Overdue)
+	s.abandoned = s.Writes.Never
 	s.Incidents = append(s.tracker.At(p.View), incidents.FullBatches(s.Writes.Phases)...)
 	s.HadLeader = len(s.tracker.Tenures(p.View)) > 0
 	s.LeaderChanges, s.Downtimes = s.tracker.LeaderChanges(p.View), s.tracker.Downtimes(p.View)
@@ -99,6 +100,8 @@ type State struct {
 	Diverged   []string // see finding.Diverged
 	Stuck      []stuck.Item
 	Overdue    int // writes that have waited for longer than the cluster's latencies explain
+
+	abandoned int // see latency.Summary.Never; only a Survey with Figures counts them
 }
 
 // StateAt returns the state in a view.
@@ -114,5 +117,5 @@ func StateAt(v replay.View) State {
 
 // AllClear reports whether a view may claim health, in words or with a check mark.
 func (s State) AllClear() bool {
-	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue == 0
+	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue+s.abandoned == 0
 }

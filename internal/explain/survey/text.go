@@ -1,6 +1,7 @@
 package survey
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,21 +15,21 @@ import (
 const listedMax = 3
 
 // Told returns the findings for a text: each thing once, and only the worst incidents of each kind. The last ones count the others.
-func (all Findings) Told() (told Findings) {
-	counts := map[incidents.Kind]int{}
-	for _, f := range all {
-		if f.Quiet {
+func (all Findings) Told() Findings {
+	told := all.Where(func(f Finding) bool { return !f.Quiet })
+	for _, kind := range worstFirst {
+		same := told.Where(func(f Finding) bool { return f.Incident.Kind == kind })
+		if len(same) <= listedMax {
 			continue
 		}
-		if counts[f.Incident.Kind]++; f.Incident.Kind == "" || counts[f.Kind] <= listedMax {
-			told = append(told, f)
-		}
-	}
-	for _, kind := range worstFirst {
-		if more := counts[kind] - listedMax; more > 0 {
-			line := summary.NotListed(kind, more)
-			told = append(told, Finding{Kind: kind, Line: line, Text: human.Sentence(human.Capital(line)), rank: len(worstFirst)})
-		}
+		slices.SortStableFunc(same, func(a, b Finding) int {
+			return cmp.Or(a.rank-b.rank, cmp.Compare(b.Incident.Took(), a.Incident.Took()))
+		})
+		told = told.Where(func(f Finding) bool {
+			return f.Incident.Kind != kind || slices.Contains(same[:listedMax].Texts(), f.Text)
+		})
+		line := summary.NotListed(kind, len(same)-listedMax)
+		told = append(told, Finding{Kind: kind, Line: line, Text: human.Sentence(human.Capital(line)), rank: len(worstFirst)})
 	}
 	return told
 }

@@ -74,7 +74,7 @@ func (b *builder) findingOf(n *run, group survey.Findings) finding {
 	for i, f := range group {
 		same, group[i].Quiet = append(same, f.Incident), false // the title counts them all
 	}
-	x, l := same[0], looks[same[0].Kind]
+	x, l := summary.Longest(same), looks[same[0].Kind]
 	if x.Downtime.Ending == incidents.ShutDown {
 		l.mark = markNone
 	}

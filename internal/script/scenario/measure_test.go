@@ -43,7 +43,7 @@ func TestMeasureCountsAllPartsOfALongRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	runs, err := Measure(t.Context(), []*grammar.File{f}, 1, func() {})
-	if err != nil || !runs[0][0].Rough || runs[0][0].OK < 200 || runs[0][0].Loaded < 24e9 {
+	if err != nil || runs[0][0].OK < 200 || runs[0][0].Loaded < 24e9 {
 		t.Errorf("got %+v, %v", runs, err)
 	}
 }

@@ -1,0 +1,72 @@
+package survey_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/survey"
+	"raftscope/internal/testing/scenariotest"
+)
+
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+const load = "client rate=40 set=1; advance 1s; "
+
+func surveyOf(t *testing.T, commands string) *survey.Survey {
+	t.Helper()
+	s, err := survey.Of(t.Context(), scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 200ms; "+commands).View())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestCauseIsWhatWritesMet(t *testing.T) {
+	const outage = "crash n1; advance 5s; start n1; advance 6s; "
+	for commands, want := range map[string]incidents.Kind{
+		load:                               "",
+		outage + load:                      "",
+		"write n1 set a 1 wait; " + outage: "",
+		"write n1 set a 1 wait; " + outage + load:               "",
+		load + "crash n1; advance 5s":                           incidents.Failover,
+		outage + load + "delay disk leader by=30ms; advance 1s": incidents.SlowWrites,
+		load + "delay append n1 by=1500ms count=1; advance 3s":  incidents.Stall,
+		load + "hold append n1; advance 2s":                     survey.Stuck,
+		outage + "write follower set a 1 wait":                  incidents.FailedWrites,
+	} {
+		if got := surveyOf(t, commands).Cause(); got.Kind != want {
+			t.Errorf("%s: got %q (%s), want %q", commands, got.Kind, got.Text, want)
+		}
+	}
+}
+
+func TestEachDelayIsToldOnce(t *testing.T) {
+	for _, fault := range []string{"delay append n1 by=1500ms count=1", "delay disk n1 by=40ms for=1s", "delay fsm n1 by=900ms count=1"} {
+		s := surveyOf(t, load+fault+"; advance 3s")
+		told := s.Findings.Told().Where(func(f survey.Finding) bool { return f.Blame.Known() })
+		if len(told) != 1 || !strings.HasPrefix(s.Text(), told[0].Text) {
+			t.Errorf("%s:\n%s", fault, s.Text())
+		}
+	}
+}
+
+func TestLoadLeavesOutIdleTimes(t *testing.T) {
+	const burst = "client rate=40 set=1 calls=40; advance 9s; "
+	for commands, seconds := range map[string][2]float64{
+		burst + burst: {1, 3},
+		"write n1 set a 1 wait; advance 9s; " + burst:       {0.5, 2},
+		strings.Repeat("write n1 set a 1; advance 2s; ", 5): {8, 8.1},
+		"hold append n1; write n1 set a 1; advance 4s; ":    {4, 4.1},
+	} {
+		if got := time.Duration(surveyOf(t, commands+"advance 1ms").Writes.Load.Took).Seconds(); got < seconds[0] || got > seconds[1] {
+			t.Errorf("%s: got %v s, want %v", commands, got, seconds)
+		}
+	}
+}
