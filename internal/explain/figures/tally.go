@@ -2,7 +2,6 @@ package figures
 
 import (
 	"cmp"
-	"context"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -14,15 +13,6 @@ import (
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
-
-// Of returns the figures of a whole run up to a view, however long it is. It fails like parts.Scan.
-func Of(ctx context.Context, v replay.View) (Run, error) {
-	s, err := survey.Of(ctx, v)
-	if err != nil {
-		return Run{}, err
-	}
-	return From(v, s), nil
-}
 
 // NewSurvey returns a survey that has what From needs.
 func NewSurvey() *survey.Survey { return &survey.Survey{Wants: latency.Wants{Figures: true}} }

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/summary"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -43,7 +44,7 @@ func TestKinds(t *testing.T) {
 				kinds = append(kinds, string(x.Kind))
 			}
 			if got := strings.Join(kinds, " "); got != c.want {
-				t.Errorf("got %q, want %q: %q", got, c.want, summary.Lines(v, incidents.Of(v)))
+				t.Errorf("got %q, want %q: %q", got, c.want, linesOf(v, incidents.Of(v)))
 			}
 		})
 	}
@@ -55,8 +56,15 @@ func TestAnyOrder(t *testing.T) {
 	var moved incidents.Tracker
 	for _, ms := range []sm.Time{2000, 3300, 3400, 9000, 3350, 7000, 0, 5000, 4200, 9000} {
 		v := run.AtTime(ms * 1e6)
-		if got, want := summary.Lines(v, moved.At(v)), summary.Lines(v, incidents.Of(v)); !slices.Equal(got, want) || ms > 3000 && len(got) == 0 {
+		if got, want := linesOf(v, moved.At(v)), linesOf(v, incidents.Of(v)); !slices.Equal(got, want) || ms > 3000 && len(got) == 0 {
 			t.Errorf("at %d ms:\n got %q\nwant %q", ms, got, want)
 		}
 	}
+}
+
+func linesOf(v replay.View, all incidents.List) (lines []string) {
+	for _, x := range all {
+		lines = append(lines, summary.Of(v, x).String())
+	}
+	return lines
 }

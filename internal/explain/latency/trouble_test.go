@@ -154,7 +154,7 @@ func TestQueueIsNotApply(t *testing.T) {
 		c.Leader().SlowApply(40 * time.Millisecond)
 		c.Write(16, 2)
 	})
-	slowSays(t, run.View(), `\AWrites took \d\.\d ms until .*, mostly because of n1's FSM\.Apply\.$`, `because of n1's FSM queue\.$`,
+	slowSays(t, run.View(), `\AWrites took \d\.\d ms until .*, mostly because of n1's FSM\.Apply\.$`, `^n1's FSM queue +\d+ `,
 		`^The slow writes spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
 		`^an average write waits for`)
 	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
@@ -176,7 +176,7 @@ func TestSlowSnapshot(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	slowSays(t, run.View(), `^4 writes took more than .* because of n1's FSM.Snapshot\.$`, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
+	slowSays(t, run.View(), `\AWrites stopped for 1.5 s because of n1's FSM.Snapshot `, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
 	waitsAddUp(t, run.View(), summaryOf(run.View()))
 	took := map[string]sm.Time{}
 	for _, p := range latency.Parts(run.View(), run.View().LastExec().Machine) {

@@ -256,7 +256,7 @@ func waits(b *strings.Builder, path []latency.Stretch) {
 		text, op := prose(w.Sentence()), w.Operation()
 		switch told := strings.Contains(b.String(), text); {
 		case told && op != nil:
-			items += "- For the wait of " + human.Duration(w.Took) + ", see " + code(op.Name()) + ".\n"
+			items += "- See " + code(op.Name()) + " for the wait of " + human.Duration(w.Took) + ".\n"
 		case op != nil:
 			items += "- It " + text + ". See " + code(op.Name()) + ".\n"
 		case !told:

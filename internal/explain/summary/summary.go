@@ -70,27 +70,6 @@ var wordings = []wording{
 	{incidents.Removals, "", removals},
 }
 
-// listedMax is how many incidents of one kind a summary has.
-const listedMax = 3
-
-// Lines words the longest incidents of each kind, and counts the others. The lines have no capital and no final period.
-func Lines(v replay.View, all incidents.List) (lines []string) {
-	for _, w := range wordings {
-		same := all.Of(w.kind)
-		slices.SortStableFunc(same, func(a, b incidents.Incident) int { return byLength(b, a) })
-		listed := same[:min(len(same), listedMax)]
-		slices.SortStableFunc(listed, func(a, b incidents.Incident) int { return cmp.Compare(a.From, b.From) })
-		for _, x := range listed {
-			lines = append(lines, Of(v, x).String())
-		}
-		if more := len(same) - len(listed); more > 0 {
-			noun, _, _ := strings.Cut(w.noun, " with ")
-			lines = append(lines, "not listed: "+human.Count(more, "more "+noun)+w.noun[len(noun):]+". slow --json has them all")
-		}
-	}
-	return lines
-}
-
 // Clause sums up one or more incidents of the same kind for a headline.
 func Clause(v replay.View, same incidents.List) string {
 	x := Longest(same)

@@ -85,9 +85,15 @@ func (s *Survey) addIncident(v replay.View, x incidents.Incident) {
 	f.Span, f.Incident, f.Blame = x.Span, x, x.Blame
 	f.Quiet = !IsListed(v, x) || s.isToldElsewhere(x)
 	leaderless := (x.Kind == incidents.Failover || x.Kind == incidents.Flapping) && x.Took() >= incidents.Noticeable
-	if x.Kind == incidents.Stall || leaderless && s.Writes.Load.Met(x.Span) {
+	if x.Kind == incidents.Stall || leaderless && s.writesMet(x.Span) {
 		f.delays(x.Took() / 2)
 	}
+}
+
+// writesMet reports whether a write waited or failed during a span. A leader fails its writes in the instant in which it steps down.
+func (s *Survey) writesMet(span latency.Span) bool {
+	failedThen := func(f latency.Failure) bool { return f.Unknown && f.Worst.Overlap(span) >= 0 }
+	return s.Writes.Load.Met(span) || slices.ContainsFunc(s.Writes.Failures, failedThen)
 }
 
 // IsListed reports whether an incident belongs into a list of all. A trace can mix several clusters, server logs have their own
@@ -143,10 +149,12 @@ func isMostlyIn(inner, outer latency.Span) bool {
 // addTail adds the writes that were much slower than the median, unless a stall or a phase has them.
 func (s *Survey) addTail(v replay.View) {
 	most, blame := s.Writes.MostSlow()
-	told := slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.harm > 0 && f.Overlap(most.Worst) > 0 })
+	told := slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.harm > 0 && f.Overlap(most.Worst) >= 0 })
 	if !told {
 		f := s.Findings.add(v, incidents.SlowWrites, s.Writes.SlowHeadline())
-		if f.Span, f.Blame = most.Worst, blame; s.Writes.HasSlowTail() {
+		f.Span, f.Blame = most.Worst, blame
+		someSucceeded := most.Writes > s.Writes.Failed+s.Writes.Unknown // otherwise the errors matter more
+		if someSucceeded && s.Writes.HasSlowTail() {
 			f.delays(most.Average())
 		}
 	}

@@ -10,7 +10,7 @@ package survey
 
 import (
 	"context"
-	"sort"
+	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
@@ -108,9 +108,17 @@ type State struct {
 func StateAt(v replay.View) State {
 	end := stuck.End(v)
 	s := State{At: end.Now(), Violations: v.BrokenRules(), Diverged: finding.Diverged(v), Stuck: stuck.At(end)}
-	if facts.RecordsOf(v.Timeline()).Raft { // a trace may have lost the line of an answer
-		open, due := end.Unfinished(catalog.Exec), end.Now()-end.Overdue()
-		s.Overdue = sort.Search(len(open), func(i int) bool { return open[i].Born() > due })
+	if !facts.RecordsOf(v.Timeline()).Raft { // a trace may have lost the line of an answer
+		return s
+	}
+	due := end.Now() - end.Overdue()
+	for _, write := range end.Unfinished(catalog.Exec) {
+		if write.Born() <= due && v.Of(write.Machine).StateName() != catalog.Done {
+			s.Overdue++
+		}
+	}
+	if answeredAtLast := s.Overdue == 0 && end.Events() < v.Events(); answeredAtLast {
+		s.Stuck = slices.DeleteFunc(s.Stuck, func(x stuck.Item) bool { return x.Kind == stuck.Writes })
 	}
 	return s
 }

@@ -118,7 +118,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"3 writes were stored, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", "length 3.829 s", safe}, "leaves out",
 		},
 		{
-			scenario("told-error-applied"), "n1 crashed and came back, 1 write was applied more than once, and 1 of 2 writes got an error.",
+			scenario("told-error-applied"), "The leader changed twice, 1 write was applied more than once, and 1 of 2 writes got an error.",
 			[]string{"This is a simulation", "1 write was applied despite the error."}, "and then lost",
 		},
 		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's rules.", []string{"The rule “election-safety”"}, safe},
