@@ -133,7 +133,7 @@ var timeouts = []instant{
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"frozen", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 is frozen, so the message has not reached it; it will try again", func(s *script) {
+	{"frozen", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 is frozen, so the message does not arrive; it will try again", func(s *script) {
 		s.num(2, "frozen", 1)
 		id := send(s, 0)
 		s.num(id, "held", 1)
@@ -241,7 +241,7 @@ var diskFaults = []instant{
 		s.wait()
 		s.num(s.born("n3", "meta", "start", "CurrentTerm", "term 3"), "held", 1)
 	}},
-	{"an apply", "n2's state machine continues with entry 3 (set x=1); an injected fault (rule 1) holds it, so the state machine does not apply it or any later entry", func(s *script) {
+	{"an apply", "n2's state machine continues with entry 3 (set x=1); an injected fault (rule 1) holds the apply, and all later entries wait too", func(s *script) {
 		id := s.born("n2", "entry", "created", "2/3", "set x=1")
 		s.move(id, "stored", "committed")
 		s.wait()
@@ -323,12 +323,12 @@ func TestDiskFaults(t *testing.T) { checkInstants(t, diskFaults) }
 
 // byHand are faults on operations that had already begun.
 var byHand = []instant{
-	{"hold a message", "AppendEntries 3 from n1 to n2 is held until it is released", func(s *script) {
+	{"hold a message", "the user holds AppendEntries 3 from n1 to n2", func(s *script) {
 		id := send(s, 0)
 		s.wait()
 		s.num(id, "held", 1)
 	}},
-	{"hold a disk", "n1's write of entries 3–4 is held until it is released: nothing of it reaches the disk until it is done, and raft's main goroutine waits for it", func(s *script) {
+	{"hold a disk", "the user holds n1's write of entries 3–4: nothing of it is on the disk, and raft's main goroutine waits for it", func(s *script) {
 		id := s.born("n1", "append", "start", "3..4", "2 entries")
 		s.wait()
 		s.num(id, "held", 1)
@@ -400,12 +400,12 @@ var byHand = []instant{
 		s.num(1, "frozen", 0)
 	}},
 	{"thaw what held nothing", "n1 is thawed", func(s *script) { s.num(1, "frozen", 0) }},
-	{"drop", "AppendEntries 3 from n1 to n2 is lost: n1 will notice only after its RPC timeout", func(s *script) {
+	{"drop", "the user drops AppendEntries 3 from n1 to n2: n1 will notice only after its RPC timeout", func(s *script) {
 		id := send(s, 0)
 		s.wait()
 		s.text(id, "fault", "dropped")
 	}},
-	{"delay", "AppendEntries 3 from n1 to n2 takes 100ms longer (arrives in 101.000ms)", func(s *script) {
+	{"delay", "the user delays AppendEntries 3 from n1 to n2 by 100ms (arrives in 101.000ms)", func(s *script) {
 		id := send(s, 0)
 		s.wait()
 		s.text(id, "fault", "delayed by 100ms")

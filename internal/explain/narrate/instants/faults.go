@@ -21,14 +21,6 @@ type fault struct {
 	answer   bool // it concerns a message's answer
 }
 
-// outcome is the part that was done, and the error.
-func (f fault) outcome() string {
-	if f.How == "" {
-		return f.Error
-	}
-	return f.How + narrate.Colon(f.Error)
-}
-
 // faultsOn returns the faults on an operation, or on a message's answer.
 func (s *scene) faultsOn(c *change, answer bool) (all []fault) {
 	for i := range c.attrs {
@@ -86,6 +78,7 @@ func (s *scene) faultText(c *change, answer bool) string {
 		return ""
 	}
 	all := s.faultsOn(c, answer)
+	it := operationPronoun(c, answer)
 	var parts []string
 	held, why := false, false
 	for _, f := range all {
@@ -95,11 +88,11 @@ func (s *scene) faultText(c *change, answer bool) string {
 			parts = append(parts, f.text)
 		}
 		if f.Verb != "" {
-			parts = append(parts, s.faultWords(c, f))
+			parts = append(parts, s.faultWords(c, f, it))
 		}
 	}
 	if held {
-		if freeze := frozenWords(s.after, c, answer); freeze != "" {
+		if freeze := frozenWords(s.after, c, answer, it); freeze != "" {
 			parts = append(parts, freeze)
 		} else if !why {
 			parts = append(parts, "it is held") // the events do not say why
@@ -111,26 +104,73 @@ func (s *scene) faultText(c *change, answer bool) string {
 	return "; " + strings.Join(parts, "; ")
 }
 
-// faultWords says what a fault does to an operation that begins.
-func (s *scene) faultWords(c *change, f fault) string {
-	by := orUser(f.By)
+// operationPronoun stands for an operation that the clause before has named.
+func operationPronoun(c *change, answer bool) string {
 	switch {
+	case answer:
+		return "the answer"
 	case catalog.IsMessage(c.kind):
-		return messageFault(c, f, by)
+		return "it"
 	case c.kind == catalog.Entry:
-		return applyFault(f, by)
+		return "the apply"
 	}
+	return "that"
+}
+
+// faultWords says what a fault does to a new or a running operation, and what follows. it names the operation.
+func (s *scene) faultWords(c *change, f fault, it string) string {
+	by := orUser(f.By)
 	switch f.Verb {
 	case catalog.FaultHeld:
-		if c.kind == catalog.Replication {
-			return by + " holds that"
-		}
-		work, _ := catalog.DiskWorkOf(c.kind)
-		return by + " holds that: " + work.Undone + ", and " + s.whoWaits(c) + " waits for it" + s.after.HungLeader(c.m.Machine)
+		return by + " holds " + it + s.heldUp(c, f.answer)
 	case catalog.FaultDelayed:
-		return by + " delays that by " + f.How + s.after.HungLeader(c.m.Machine)
+		return by + " delays " + it + " by " + f.How + onPipeline(c, f.answer, laterOnesWait) + s.after.HungLeader(c.m.Machine)
+	case catalog.FaultDropped:
+		return by + " drops " + it + ": " + c.node + " will notice only after its RPC timeout" +
+			onPipeline(c, f.answer, ", and nothing that it sends later on this pipeline arrives either")
+	case catalog.FaultDuplicated:
+		return by + " duplicates " + it + ": the copy arrives on a separate connection"
+	case catalog.FaultReordered:
+		return by + " holds " + it + " until a later one overtakes it"
+	case catalog.FaultCorrupted:
+		return by + " gives " + it + " a wrong result"
+	case catalog.FaultCrashes, catalog.FaultCrashed:
+		when := " crash when "
+		if f.How == catalog.BeforeDone {
+			when = " crash before "
+		}
+		return by + " will have " + c.node + when + it + " is done"
+	case catalog.FaultFails, catalog.FaultFailed:
+		if catalog.IsMessage(c.kind) {
+			return by + " breaks the connection that carries " + it + narrate.Colon(f.Error)
+		}
+		if f.How == catalog.SinceFull {
+			return it + " will fail, since the disk is full"
+		}
+		return strings.TrimSpace(by+" makes "+it+" fail "+f.How) + narrate.Colon(f.Error)
 	}
-	return diskFault(f, by, c.node)
+	return it + narrate.Colon(f.text)
+}
+
+const laterOnesWait = ", and later requests on the pipeline wait too"
+
+// onPipeline returns the text for a request on a pipeline, and else "".
+func onPipeline(c *change, answer bool, text string) string {
+	if answer || c.num(catalog.AttrPipelined) == 0 {
+		return ""
+	}
+	return text
+}
+
+// heldUp says what waits for an operation that is held.
+func (s *scene) heldUp(c *change, answer bool) string {
+	if work, ok := catalog.DiskWorkOf(c.kind); ok {
+		return ": " + work.Undone + ", and " + s.whoWaits(c) + " waits for it" + s.after.HungLeader(c.m.Machine)
+	}
+	if c.kind == catalog.Entry {
+		return ", and all later entries wait too"
+	}
+	return onPipeline(c, answer, laterOnesWait)
 }
 
 // whoWaits is what a disk operation blocks.
@@ -150,98 +190,6 @@ func (s *scene) whoWaits(c *change) string {
 	return "raft's main goroutine"
 }
 
-func applyFault(f fault, by string) string {
-	switch f.Verb {
-	case catalog.FaultHeld:
-		return by + " holds it, so the state machine does not apply it or any later entry"
-	case catalog.FaultDelayed:
-		return by + " delays the apply by " + f.How
-	case catalog.FaultCorrupted:
-		return by + " gives the apply a wrong result"
-	}
-	return by + " makes the apply fail" + narrate.Colon(f.Error)
-}
-
-func messageFault(c *change, f fault, by string) string {
-	from, _ := narrate.Ends(c.m)
-	it, piped := "it", c.m.Number(catalog.AttrPipelined) != 0 && !f.answer
-	if f.answer {
-		it = "the answer"
-	}
-	switch f.Verb {
-	case catalog.FaultHeld:
-		return by + " holds " + it
-	case catalog.FaultDropped:
-		text := by + " drops " + it + ": " + from + " will notice only after its RPC timeout"
-		if piped {
-			text += ", and nothing that it sends later on this pipeline arrives either"
-		}
-		return text
-	case catalog.FaultDelayed:
-		text := by + " delays " + it + " by " + f.How
-		if piped {
-			text += ", and later requests on the pipeline wait too"
-		}
-		return text
-	case catalog.FaultDuplicated:
-		return by + " duplicates " + it + ": the copy arrives on a separate connection"
-	case catalog.FaultReordered:
-		return by + " holds " + it + " until a later one overtakes it"
-	}
-	return by + " breaks the connection that carries " + it + narrate.Colon(f.Error)
-}
-
 func (c *change) isFaultDescribed(answer bool) bool {
 	return slices.Contains(c.faultsDescribed, answer)
-}
-
-func diskFault(f fault, by string, node string) string {
-	switch crash := f.Verb == catalog.FaultCrashes || f.Verb == catalog.FaultCrashed; {
-	case crash && f.How == catalog.BeforeDone:
-		return by + " will have " + node + " crash before that is done"
-	case crash:
-		return by + " will have " + node + " crash when that is done"
-	case f.How == catalog.SinceFull:
-		return "that will fail, since the disk is full"
-	case f.How != "":
-		return by + " makes that fail " + f.outcome()
-	}
-	return by + " makes that fail" + narrate.Colon(f.Error)
-}
-
-func (s *scene) describeFaults(iv intervention) {
-	what := narrate.OperationWords(s.after, iv.c.m, iv.answer)
-	from, _ := narrate.Ends(iv.c.m)
-	for _, f := range iv.faults {
-		switch f.Verb {
-		case catalog.FaultFailed, catalog.FaultFails:
-			if iv.c.entered(catalog.Failed) {
-				continue // the clause on its failure covers it
-			}
-			if catalog.IsMessage(iv.c.kind) {
-				what = "the connection that carries " + what + " breaks"
-			} else {
-				what += " fails"
-			}
-			s.say(rankUser, what, narrate.Colon(f.outcome()))
-		case catalog.FaultDropped:
-			s.say(rankUser, what, " is lost: ", from, " will notice only after its RPC timeout")
-		case catalog.FaultDelayed:
-			s.say(rankUser, what, " takes ", f.How, " longer", dueIn(s.after, iv))
-		case catalog.FaultDuplicated:
-			s.say(rankUser, what, " will arrive a second time, on a separate connection")
-		case catalog.FaultReordered:
-			s.say(rankUser, what, " is held until a later one overtakes it")
-		case catalog.FaultHeld:
-			s.say(rankUser, s.holdText(iv))
-		case catalog.FaultCorrupted:
-			s.say(rankUser, what, " gets a wrong result")
-		case catalog.FaultCrashes, catalog.FaultCrashed:
-			if !iv.c.abandoned { // otherwise the clause on the crash covers it
-				s.say(rankUser, what, ": ", diskFault(f, orUser(f.By), iv.c.node))
-			}
-		default:
-			s.say(rankUser, what, narrate.Colon(f.text))
-		}
-	}
 }

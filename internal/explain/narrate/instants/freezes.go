@@ -77,44 +77,21 @@ func ifItLasts(v replay.View, node string) string {
 	return goesOn
 }
 
-// frozenWords names the frozen node that holds the operation.
-func frozenWords(v replay.View, c *change, answer bool) string {
-	switch {
-	case catalog.IsMessage(c.kind):
-	case !isFrozen(v, c.node):
-		return ""
-	case c.kind == catalog.Entry:
-		return c.node + " is frozen, so its state machine does not apply it"
-	default:
-		return c.node + " is frozen, so its disk does not begin"
-	}
-	it := "it"
-	if answer {
-		it = "the answer"
-	}
-	switch node, leaves := frozenEnd(v, c, answer); {
-	case node != "" && leaves:
-		return node + " is frozen, so " + it + " does not leave"
-	case node != "":
-		return node + " is frozen, so " + it + " does not arrive"
-	}
-	return ""
-}
-
-// frozenEnd returns the frozen node that holds a message or its answer, if any. leaves is true if
-// that node is the sender.
-func frozenEnd(v replay.View, c *change, answer bool) (node string, leaves bool) {
+// frozenWords names the frozen node that holds an operation, or returns "". it names a message or its answer.
+func frozenWords(v replay.View, c *change, answer bool, it string) string {
 	from, to := narrate.Ends(c.m)
 	if answer {
 		from, to = to, from
 	}
-	switch {
-	case isFrozen(v, from):
-		return from, true
-	case isFrozen(v, to):
-		return to, false
+	switch isMessage := catalog.IsMessage(c.kind); {
+	case isMessage && v.Node(from).Frozen:
+		return from + " is frozen, so " + it + " does not leave"
+	case isMessage && v.Node(to).Frozen:
+		return to + " is frozen, so " + it + " does not arrive"
+	case !v.Node(c.node).Frozen:
+		return ""
+	case c.kind == catalog.Entry:
+		return c.node + " is frozen, so its state machine does not apply it"
 	}
-	return "", false
+	return c.node + " is frozen, so its disk does not begin"
 }
-
-func isFrozen(v replay.View, node string) bool { return node != "" && v.Node(node).Frozen }

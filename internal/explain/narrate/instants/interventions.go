@@ -32,7 +32,7 @@ func (s *scene) describeInterventions() {
 		case iv.released:
 			released = append(released, iv)
 		case iv.held:
-			s.say(rankUser, s.holdText(iv))
+			s.say(rankUser, narrate.OperationWords(s.after, iv.c.m, iv.answer), " is held", s.heldUp(iv.c, iv.answer))
 		}
 	}
 	switch {
@@ -91,22 +91,19 @@ func (c *change) began(answer bool) bool {
 	return c.born
 }
 
-// holdText says that an operation is held, and what waits for it.
-func (s *scene) holdText(iv intervention) string {
-	text := narrate.OperationWords(s.after, iv.c.m, iv.answer)
-	switch {
-	case catalog.IsMessage(iv.c.kind):
-		text += " is held until it is released"
-		if iv.c.m.Number(catalog.AttrPipelined) != 0 && !iv.answer {
-			text += ", and later requests on the pipeline wait too"
+func (s *scene) describeFaults(iv intervention) {
+	for _, f := range iv.faults {
+		text := s.faultWords(iv.c, f, narrate.OperationWords(s.after, iv.c.m, iv.answer))
+		switch f.Verb {
+		case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed:
+			if iv.c.entered(catalog.Failed) || iv.c.abandoned {
+				continue // the clause on the failure or the crash covers it
+			}
+		case catalog.FaultDelayed:
+			text += dueIn(s.after, iv)
 		}
-		return text
-	case iv.c.kind == catalog.Entry:
-		return text + " is held until it is released, and so are all entries after it"
-	case catalog.IsDisk(iv.c.kind):
-		return text + " is held until it is released: nothing of it reaches the disk until it is done, and " + s.whoWaits(iv.c) + " waits for it"
+		s.say(rankUser, text)
 	}
-	return text + " is held until it is released"
 }
 
 func (s *scene) describeRelease(iv intervention) {

@@ -263,12 +263,10 @@ func (s *scene) whyMissing(c *change, what string, answer bool) string {
 	by := d.By
 	switch {
 	case before.IsHeld():
-		switch node, leaves := frozenEnd(s.after, c, answer); {
-		case node != "" && leaves:
-			return node + " is frozen, so " + what + " has not left it"
-		case node != "":
-			return node + " is frozen, so " + what + " has not reached it"
-		case by == "":
+		if freeze := frozenWords(s.after, c, answer, what); freeze != "" {
+			return freeze
+		}
+		if by == "" {
 			return what + " is held"
 		}
 		return by + " still holds " + what
