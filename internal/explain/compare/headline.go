@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -160,7 +161,7 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 	for i := range l.Nodes {
 		if other := &l.Nodes[i]; other.counts() && they == (span{other.Differs, other.Span.Last}) {
 			names = append(names, other.Name)
-			reached = reached && other.State.Up && !l.isCut(other.Name)
+			reached = reached && facts.AbsenceOf(l.View, l.Leader, other.Name) == facts.Present
 		}
 	}
 	them, name := they.say("it", "them"), human.JoinAnd(names)
@@ -227,22 +228,24 @@ func (l *Logs) writing() (h narrate.Headline, ok bool) {
 // lacks says which entries a node and those like it do not have, and why.
 func (l *Logs) lacks(n *Node) narrate.Headline {
 	they := span{n.Last() + 1, l.Best().Last()}
-	var names, cut, reasons []string
+	var names, reasons []string
+	var away []facts.Voter
 	for i := range l.Nodes {
 		other := &l.Nodes[i]
 		if !other.counts() || other.Last() != n.Last() {
 			continue
 		}
 		names = append(names, other.Name)
-		if why := l.whyLacks(other); why != "" {
+		if other.Role == narrate.NotKnown || l.Leader == "" {
+			continue
+		}
+		if absence := facts.AbsenceOf(l.View, l.Leader, other.Name); absence != facts.Present {
+			away = append(away, facts.Voter{Node: other.Name, Absence: absence})
+		} else if why := l.whyLacks(other); why != "" {
 			reasons = append(reasons, why)
-		} else if l.isCut(other.Name) {
-			cut = append(cut, other.Name)
 		}
 	}
-	if len(cut) > 0 {
-		reasons = append(reasons, l.Best().Name+" cannot reach "+human.JoinAnd(cut))
-	}
+	reasons = append(narrate.Absences(l.Leader, away), reasons...)
 	h := narrate.Headline{Text: human.JoinAnd(names) + " lack " + they.String() + "."}
 	if len(names) == 1 {
 		h.Text = n.Name + " lacks " + they.String() + "."
@@ -264,25 +267,14 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	return h
 }
 
-// whyLacks returns why a node does not get entries from the leader at the moment, or "". The caller
-// checks for cut links.
+// whyLacks returns why a node lacks entries although the leader reaches it, or "".
 func (l *Logs) whyLacks(n *Node) string {
 	first := cmp.Or(l.Best().Span.Untracked.First, l.Best().Span.First)
 	catchUp, catchesUp := l.View.CatchUp(n.Name)
 	switch {
-	case n.Role == narrate.NotKnown:
-		return ""
-	case n.State.Role == "":
-		return n.Name + " has not started"
-	case n.State.Role == catalog.Crashed:
-		return n.Name + " has crashed"
-	case !n.State.Up:
-		return n.Name + " is shut down"
-	case n.State.Frozen:
-		return n.Name + " is frozen"
 	case catchesUp && !catchUp.Done():
 		return n.Name + " is catching up"
-	case first > n.Last()+1 && !l.isCut(n.Name):
+	case first > n.Last()+1:
 		return l.Best().Name + " will send " + n.Name + " a snapshot, because its own log begins with entry " + (catalog.Range{First: first, Last: first}).Text()
 	}
 	return ""
@@ -290,11 +282,6 @@ func (l *Logs) whyLacks(n *Node) string {
 
 // leaderless reports whether nobody leads, not even a server that is not recorded.
 func (l *Logs) leaderless() bool { return l.Leader == "" && l.View.UnseenLeader() == "" }
-
-// isCut reports whether a link between the leader and a node is cut.
-func (l *Logs) isCut(node string) bool {
-	return l.View.IsCut(l.Leader, node) || l.View.IsCut(node, l.Leader)
-}
 
 // anyCanWin reports whether one of some nodes may win an election, once all nodes run and reach each other.
 func (l *Logs) anyCanWin(some func(*Node) bool) bool {

@@ -95,7 +95,7 @@ var sentFaults = []instant{
 		s.text(id, "fault", "held by rule 1")
 		s.num(id, "held", 1)
 	}},
-	{"a heartbeat's answer", "n2 answers the heartbeat from n1; an injected fault (rule 1) drops the answer: n1 will notice only after its RPC timeout", func(s *script) {
+	{"a heartbeat's answer", "n2 answers n1's heartbeat; an injected fault (rule 1) drops the answer: n1 will notice only after its RPC timeout", func(s *script) {
 		id := s.born("n1", "heartbeat", "sent", "n1>n2", "heartbeat")
 		s.move(id, "delivered", "answered")
 		s.text(id, "fault", "dropped by rule 1")

@@ -13,7 +13,7 @@ const ButError = ", but gets an error"
 // DiskObject is what a disk writes, reads or removes.
 func DiskObject(v replay.View, m replay.MachineView) string {
 	if _, ok := catalog.ParseRange(m.Subject()); ok {
-		return EntriesOf(m.Subject())
+		return SpanWords(m)
 	}
 	if m.Kind().Model() == catalog.Meta {
 		return MetaWords(v, m)
@@ -36,9 +36,9 @@ func ActionOf(m replay.MachineView) action {
 	case catalog.Meta:
 		return action{"write", "writing", "wrote", "written", savedWords(m) + " to disk"}
 	case catalog.Restore:
-		return action{"load", "loading", "loaded", "loaded", "the snapshot" + Covers(m)}
+		return action{"load", "loading", "loaded", "loaded", "the " + Covering(m)}
 	}
-	return action{"save", "saving", "saved", "saved", "a snapshot" + Covers(m)}
+	return action{"save", "saving", "saved", "saved", "a " + Covering(m)}
 }
 
 // savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
@@ -53,25 +53,8 @@ func savedWords(m replay.MachineView) string {
 	return label
 }
 
-// Covers is " of entries 1–14" for a snapshot.
-func Covers(m replay.MachineView) string {
-	if last := max(m.Number(catalog.AttrIndex), m.Number(catalog.AttrLastIndex)); last > 0 {
-		return " of " + Entries(1, last)
-	}
-	return ""
-}
-
 // Covering names a snapshot by its last entry.
-func Covering(m replay.MachineView) string {
-	index := m.Number(catalog.AttrIndex)
-	if index == 0 {
-		index = m.Number(catalog.AttrLastIndex)
-	}
-	if index == 0 {
-		return "snapshot"
-	}
-	return "snapshot up to entry " + itoa(index)
-}
+func Covering(m replay.MachineView) string { return "snapshot" + after(" ", upTo(m)) }
 
 // LacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
 func LacksFor(v replay.View, leader string, next uint64) string {

@@ -119,6 +119,22 @@ func AnyOf(names []string, needed int) string {
 	return strconv.Itoa(needed) + " of " + List(names)
 }
 
+// Absences says why a leader gets no answers from some nodes, with a clause for each reason.
+func Absences(leader string, away []facts.Voter) (clauses []string) {
+	var reasons []facts.Absence
+	nodes := map[facts.Absence][]string{}
+	for _, x := range away {
+		if nodes[x.Absence] == nil {
+			reasons = append(reasons, x.Absence)
+		}
+		nodes[x.Absence] = append(nodes[x.Absence], x.Node)
+	}
+	for _, why := range reasons {
+		clauses = append(clauses, AbsentWords(why, leader, nodes[why]))
+	}
+	return clauses
+}
+
 // AbsentWords says which voters are absent for a reason: "n1 and n2 are down".
 func AbsentWords(why facts.Absence, leader string, who []string) string {
 	are := human.Pick(len(who), " is ", " are ")
@@ -140,7 +156,7 @@ func AbsentWords(why facts.Absence, leader string, who []string) string {
 }
 
 func Truncated(m replay.MachineView) string {
-	return m.Node() + " has truncated " + EntriesOf(m.Subject()) + " from its log"
+	return m.Node() + " has truncated " + SpanWords(m) + " from its log"
 }
 
 // Conflict says why a follower truncates its log.

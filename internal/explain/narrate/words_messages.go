@@ -17,32 +17,15 @@ func atAddress(life replay.MachineView) string {
 
 // SentBy names what a message brings, with its verb: "n1's entries 4–6", "are".
 func SentBy(m replay.MachineView) (what, is string) {
-	from, _ := Ends(m)
-	kind := m.Kind().Model()
 	first, last, ok := Carried(m)
-	switch what, is = from+"'s AppendEntries", "is"; {
-	case kind == catalog.VoteRPC:
-		what = from + "'s vote request"
-	case kind == catalog.PreVoteRPC:
-		what = from + "'s pre-vote request"
-	case kind == catalog.InstallRPC:
-		what = from + "'s snapshot"
-	case kind == catalog.TimeoutNow:
-		what = from + "'s request to start an election"
-	case kind == catalog.Heartbeat || m.Label() == catalog.LabelHeartbeat:
-		what = from + "'s heartbeat"
-	case ok && first == last:
-		what = from + "'s " + Entries(first, last)
-	case ok:
-		what, is = from+"'s "+Entries(first, last), "are"
+	if !ok {
+		return MessageWords(m), "is"
 	}
-	return what, is
+	from, _ := Ends(m)
+	return from + "'s " + Entries(first, last), human.Pick(int(last-first+1), "is", "are")
 }
 
-func Installed(m replay.MachineView) string {
-	from, to := Ends(m)
-	return to + " installed " + from + "'s snapshot" + Covers(m)
-}
+func Installed(m replay.MachineView) string { return m.Node() + " installed " + MessageWords(m) }
 
 // PreviousRequest returns the request before this one to the same peer.
 func PreviousRequest(v replay.View, m replay.MachineView) replay.MachineView {
@@ -91,48 +74,44 @@ func StoreFailure(r catalog.Rejection) string {
 // OperationWords names an operation, or the answer to a message.
 func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
 	from, to := Ends(m)
-	what := ""
-	switch m.Kind().Model() {
-	case catalog.AppendRPC, catalog.Heartbeat:
-		what = MessageWords(m)
-	case catalog.VoteRPC:
-		what = from + "'s vote request"
-	case catalog.PreVoteRPC:
-		what = from + "'s pre-vote request"
-	case catalog.InstallRPC:
-		what = from + "'s " + Covering(m)
-	case catalog.TimeoutNow:
-		what = from + "'s TimeoutNow"
-	case catalog.Replication: // that is its only operation
+	kind := m.Kind().Model()
+	switch work, isDisk := catalog.DiskWorkOf(kind); {
+	case isDisk:
+		return m.Node() + "'s " + work.Noun + " " + DiskObject(v, m)
+	case kind == catalog.Replication: // that is its only operation
 		return from + "'s read of its snapshot for " + to
-	case catalog.Entry:
-		_, index, _ := m.Position()
-		return m.Node() + "'s apply of entry " + itoa(index)
-	default:
-		if work, ok := catalog.DiskWorkOf(m.Kind().Model()); ok {
-			return m.Node() + "'s " + work.Noun + " " + DiskObject(v, m)
-		}
-		if from == "" || to == "" {
-			return m.Name()
-		}
-		what = m.Name() + " from " + from
+	case kind == catalog.Entry:
+		return m.Node() + "'s apply of entry " + IndexOf(m)
+	case !catalog.IsMessage(kind):
+		return m.Name()
+	case answer:
+		return to + "'s answer to " + MessageWords(m)
 	}
-	if answer {
-		return to + "'s answer to " + what
-	}
-	return what + " to " + to
+	return MessageWords(m) + " to " + to
 }
 
-// MessageWords names an AppendEntries request: "AppendEntries 7–9 from n1".
+// MessageWords names a request: "AppendEntries 7–9 from n1", "n1's heartbeat".
 func MessageWords(m replay.MachineView) string {
 	from, _ := Ends(m)
-	if first, last, ok := Carried(m); ok {
+	first, last, carries := Carried(m)
+	_, counted := m.Attr(catalog.AttrEntries) // a trace may not say what a request has
+	switch kind := m.Kind().Model(); {
+	case kind == catalog.VoteRPC:
+		return from + "'s vote request"
+	case kind == catalog.PreVoteRPC:
+		return from + "'s pre-vote request"
+	case kind == catalog.InstallRPC, kind == catalog.Install:
+		return from + "'s " + Covering(m)
+	case kind == catalog.TimeoutNow:
+		return from + "'s request for an election"
+	case kind == catalog.Heartbeat, m.Label() == catalog.LabelHeartbeat:
+		return from + "'s heartbeat"
+	case carries:
 		return "AppendEntries " + catalog.Range{First: first, Last: last}.Text() + " from " + from
+	case counted:
+		return from + "'s AppendEntries without entries"
 	}
-	if m.Label() == catalog.LabelHeartbeat {
-		return "the heartbeat from " + from
-	}
-	return "the AppendEntries without entries from " + from
+	return from + "'s AppendEntries"
 }
 
 // Carried returns the range of entries in a request.

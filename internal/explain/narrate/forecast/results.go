@@ -64,7 +64,7 @@ func (c *coming) stored(m replay.MachineView) result {
 // arrival returns the result of a message or its answer. isDue means that its time of arrival is
 // known. In a simulated network, others do not arrive.
 func (c *coming) arrival(m replay.MachineView, isDue bool) result {
-	from, to := narrate.Ends(m)
+	_, to := narrate.Ends(m)
 	if m.StateName() == catalog.Delivered || !isDue && narrate.Simulated(c.v) || c.getsNoAnswer(m) || c.isBehind(m) {
 		return result{}
 	}
@@ -74,9 +74,7 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if d, astray := m.Detour(); astray {
 		to = d.Reaches
 	}
-	what := narrate.Named(m)
-	switch m.Kind().Model() {
-	case catalog.AppendRPC:
+	if m.Kind().Model() == catalog.AppendRPC {
 		first, last, ok := narrate.Carried(m)
 		if ok {
 			return result{narrate.EntriesAre(first, last, "reaches", "reach"), []string{to}, false}
@@ -84,17 +82,8 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
 			return result{what: to + " hears that entries up to " + itoa(commit) + " are committed"}
 		}
-		what = from + "'s AppendEntries"
-	case catalog.VoteRPC:
-		what = from + "'s vote request"
-	case catalog.PreVoteRPC:
-		what = from + "'s pre-vote request"
-	case catalog.InstallRPC:
-		what = from + "'s " + narrate.Covering(m)
-	case catalog.TimeoutNow:
-		what = from + "'s request to start an election"
 	}
-	return result{what + " reaches", []string{to}, false}
+	return result{narrate.MessageWords(m) + " reaches", []string{to}, false}
 }
 
 // isOnOldPipeline reports whether a request is on a connection to an earlier life of its receiver.

@@ -173,7 +173,7 @@ func installFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	case state == catalog.Rejected, state == catalog.Failed:
 		return narrate.Found(to+" did not install "+from+"'s snapshot", "")
 	}
-	f := narrate.Found(to+" is installing "+from+"'s snapshot"+narrate.Covers(m), outdated(v, m))
+	f := narrate.Found(to+" is installing "+narrate.MessageWords(m), outdated(v, m))
 	if request := narrate.CauseIn(v, m, catalog.ArrivesAs); f.Why == "" && request.Known() {
 		f.Why = human.Sentence(narrate.InPast(narrate.WhySnapshotSent(v.Timeline().At(request.BornEvent()), from, to)))
 	}

@@ -61,22 +61,11 @@ func (q *quorum) nouns() string {
 
 // absent says why too few voters can answer: "n1 and n2 are down".
 func (q *quorum) absent() string {
-	var reasons []facts.Absence
-	nodes := map[facts.Absence][]string{}
-	for _, x := range q.Away {
-		if !slices.Contains(reasons, x.Absence) {
-			reasons = append(reasons, x.Absence)
-		}
-		nodes[x.Absence] = append(nodes[x.Absence], x.Node)
-	}
-	if len(nodes[facts.CutOff]) == q.Voters-1 {
+	hasOtherReason := func(x facts.Voter) bool { return x.Absence != facts.CutOff }
+	if len(q.Away) >= q.Voters-1 && !slices.ContainsFunc(q.Away, hasOtherReason) {
 		return q.Leader + " is cut off"
 	}
-	parts := make([]string, len(reasons))
-	for i, gone := range reasons {
-		parts[i] = narrate.AbsentWords(gone, q.Leader, nodes[gone])
-	}
-	return human.JoinAnd(parts)
+	return human.JoinAnd(narrate.Absences(q.Leader, q.Away))
 }
 
 // next says what happens once enough voters have answered.

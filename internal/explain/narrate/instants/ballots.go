@@ -30,10 +30,8 @@ func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), meaningOfSilence(s.after, c))
 		case c.born:
 			sent = append(sent, c)
-		case c.entered(catalog.Delivered):
-			s.say(rankArrived, from, "'s ", vote, " request has reached ", to)
 		default:
-			s.say(rankArrived, to, "'s answer to ", from, "'s ", vote, " request is in flight", s.withFault(c, true))
+			s.describeUnderway(c)
 		}
 	}
 	for len(sent) > 0 {

@@ -22,7 +22,7 @@ func (s *scene) releasedBarrier(removal replay.MachineView) string {
 	text := "; the barrier is released"
 	if w := s.first(catalog.Append, removal.Node(), catalog.Writing); w != nil && !w.born {
 		w.described = true
-		text += ", and the write of " + narrate.EntriesOf(w.m.Subject()) + " begins"
+		text += ", and the write of " + narrate.SpanWords(w.m) + " begins"
 	}
 	return text
 }
@@ -32,7 +32,7 @@ func (s *scene) describeBarriers() {
 	s.find(catalog.DiskBarrier, "", "", func(c *change) {
 		c.described = true
 		removal := narrate.CauseIn(s.after, c.m, catalog.Sets)
-		what := "the removal of " + narrate.EntriesOf(c.m.Subject())
+		what := "the removal of " + narrate.SpanWords(c.m)
 		passes := c.m.Number(catalog.AttrBlocks) == 0
 		switch {
 		case removal.Known() && removal.Kind().Model() == catalog.Compact && s.changeOf(removal) != nil: // describeDisk covers it

@@ -15,7 +15,7 @@ func busyWith(v replay.View, node string) string {
 	}
 	b := facts.BlockerOf(v, node)
 	if m := b.Main; m.Known() && m.Kind().Model() == catalog.Install {
-		return "installing " + senderOf(m) + narrate.Covering(m)
+		return "installing " + narrate.MessageWords(m)
 	}
 	if m := b.Disk; b.Main.Known() && m.Known() {
 		held, state := "", m.StateName()

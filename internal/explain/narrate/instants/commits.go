@@ -85,7 +85,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
 		a.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
-		s.say(rankCommit, node, " has ", narrate.EntriesOf(a.m.Subject()), " on its disk and answers ", from, "; the same message told it that ", what,
+		s.say(rankCommit, node, " has ", narrate.SpanWords(a.m), " on its disk and answers ", from, "; the same message told it that ", what,
 			human.Pick(len(indexes), " is", " are"), " committed, so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
 		return
 	}
@@ -150,7 +150,7 @@ func (s *scene) whyLate(node string) string {
 		if m.Open() || m.Since() < s.at-recent {
 			break
 		}
-		return ", but " + node + "'s main goroutine was busy writing " + narrate.EntriesOf(m.Subject())
+		return ", but " + node + "'s main goroutine was busy writing " + narrate.SpanWords(m)
 	}
 	return ""
 }

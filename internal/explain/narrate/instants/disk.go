@@ -22,16 +22,16 @@ func (s *scene) describeDisk() {
 			if c.m.DoneAnyway() {
 				s.mark(catalog.Entry, c.node, catalog.Stored)
 			}
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", narrate.EntriesOf(c.m.Subject())+" to its disk"), because(c), kept(c.m))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", narrate.SpanWords(c.m)+" to its disk"), because(c), kept(c.m))
 		case c.born:
 			s.describeDispatch(c)
 		case c.entered(catalog.Writing):
-			s.say(rankDiskBegun, s.diskBegins(c), "write ", narrate.EntriesOf(c.m.Subject()))
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", narrate.SpanWords(c.m))
 		}
 	})
 	s.find(catalog.Compact, "", "", func(c *change) {
 		c.described = true
-		what := narrate.EntriesOf(c.m.Subject())
+		what := narrate.SpanWords(c.m)
 		first, last, _ := c.m.Range()
 		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
 		if lost := uncovered(s.after, c); lost != "" {
@@ -125,7 +125,7 @@ func (s *scene) sends(c *change) string {
 
 // describeDispatch describes a leader that appends requests to its log.
 func (s *scene) describeDispatch(c *change) {
-	what := narrate.EntriesOf(c.m.Subject())
+	what := narrate.SpanWords(c.m)
 	due, begins := s.heldOrQueued(c), "will write "
 	if c.entered(catalog.Writing) {
 		begins = "starts writing "

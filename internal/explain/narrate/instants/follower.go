@@ -13,7 +13,7 @@ import (
 func (s *scene) describeAppendEntries() {
 	s.find(catalog.AppendFollower, "", "", func(c *change) {
 		c.described = true
-		from, to := narrate.Ends(c.m)
+		_, to := narrate.Ends(c.m)
 		call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		switch {
@@ -28,7 +28,7 @@ func (s *scene) describeAppendEntries() {
 		case c.entered(catalog.Received) && isCopy(c.m):
 			s.say(rankArrived, "a second copy of ", narrate.MessageWords(c.m), " arrives at ", to, whyWaiting(s.after, to))
 		case c.entered(catalog.Received):
-			s.say(rankArrived, withoutArticle(narrate.MessageWords(c.m), from), " arrives at ", to, whyWaiting(s.after, to))
+			s.say(rankArrived, narrate.MessageWords(c.m), " arrives at ", to, whyWaiting(s.after, to))
 		}
 	})
 }
@@ -80,7 +80,7 @@ func (s *scene) describeStores(c *change) {
 	}
 	a.described = true
 	s.mark(catalog.Entry, to, catalog.Created)
-	what := narrate.EntriesOf(a.m.Subject())
+	what := narrate.SpanWords(a.m)
 	begins := " will write "
 	if a.entered(catalog.Writing) {
 		begins = " starts writing "

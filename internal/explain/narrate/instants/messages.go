@@ -41,8 +41,7 @@ func (s *scene) describeUnread() {
 }
 
 func (s *scene) describeMessage(c *change) {
-	from, to := narrate.Ends(c.m)
-	what := ownMessage(c.m)
+	_, to := narrate.Ends(c.m)
 	switch {
 	case c.entered(catalog.Done):
 		c.described = true
@@ -54,13 +53,19 @@ func (s *scene) describeMessage(c *change) {
 		s.say(rankArrived, to, " answers ", narrate.MessageWords(c.m), s.withFault(c, true))
 	case c.born:
 		s.describeSent(c)
-	case c.entered(catalog.Delivered):
-		c.described = true
-		s.say(rankArrived, withoutArticle(narrate.MessageWords(c.m), from), " has reached ", to)
 	default:
-		c.described = true
-		s.say(rankArrived, to, "'s answer to ", what, " of ", from, " is in flight", s.withFault(c, true))
+		s.describeUnderway(c)
 	}
+}
+
+// describeUnderway describes a request that has reached its receiver, or whose answer is in flight.
+func (s *scene) describeUnderway(c *change) {
+	c.described = true
+	if _, to := narrate.Ends(c.m); c.entered(catalog.Delivered) {
+		s.say(rankArrived, narrate.MessageWords(c.m), " has reached ", to)
+		return
+	}
+	s.say(rankArrived, narrate.OperationWords(s.after, c.m, true), " is in flight", s.withFault(c, true))
 }
 
 // describeConfirmed describes an accepted request that does not lead to a commit.

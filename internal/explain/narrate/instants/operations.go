@@ -76,10 +76,10 @@ func share(n, all int, one, many, what string) string {
 	return "for " + strconv.Itoa(n) + " of the " + what + "s " + many
 }
 
-// ownMessage is message without the sender.
+// ownMessage names a request in a clause about its sender: "AppendEntries 7", "its heartbeat".
 func ownMessage(m replay.MachineView) string {
-	from, _ := narrate.Ends(m)
-	return strings.TrimSuffix(narrate.MessageWords(m), " from "+from)
+	text := strings.TrimSuffix(narrate.MessageWords(m), " from "+m.Node())
+	return strings.Replace(text, m.Node()+"'s", "its", 1)
 }
 
 // isCopy reports whether the request is a duplicate.
@@ -90,17 +90,6 @@ func messageOrCopy(m replay.MachineView) string {
 		return "the second copy of " + narrate.MessageWords(m)
 	}
 	return narrate.MessageWords(m)
-}
-
-// withoutArticle rewrites a message's name for the beginning of a clause.
-func withoutArticle(message, from string) string {
-	switch rest, _ := strings.CutPrefix(message, "the "); {
-	case strings.HasPrefix(rest, "heartbeat"):
-		return from + "'s heartbeat"
-	case strings.HasPrefix(rest, "AppendEntries without"):
-		return from + "'s AppendEntries without entries"
-	}
-	return message
 }
 
 // payload names the entries of an AppendEntries.

@@ -107,10 +107,10 @@ func (s *scene) whyNotStored(c *change, why string) string {
 	if t := s.failed(catalog.Truncate, c.node); t != nil {
 		if t.m.DoneAnyway() {
 			s.mark(catalog.Entry, c.node, catalog.Truncated)
-			return "it has truncated its " + narrate.EntriesOf(t.m.Subject()) + narrate.ButError + inBrackets(because(t))
+			return "it has truncated its " + narrate.SpanWords(t.m) + narrate.ButError + inBrackets(because(t))
 		}
 		from, _ := narrate.Ends(c.m)
-		return "its disk failed to truncate its " + narrate.EntriesOf(t.m.Subject()) + inBrackets(narrate.DiskError(narrate.RejectionOf(c.m))) + ", which must go before it can store " + from + "'s"
+		return "its disk failed to truncate its " + narrate.SpanWords(t.m) + inBrackets(narrate.DiskError(narrate.RejectionOf(c.m))) + ", which must go before it can store " + from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
 		why += kept(a.m)

@@ -119,7 +119,7 @@ func (s *scene) describeInstall(c *change) {
 	from, to := narrate.Ends(c.m)
 	call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
 	s.markChange(call)
-	what := from + "'s " + narrate.Covering(c.m)
+	what := narrate.MessageWords(c.m)
 	if isCopy(c.m) {
 		what = "a second copy of " + what
 	}
@@ -184,10 +184,8 @@ func (s *scene) describeInstallRPCs() {
 			s.describeNotInstalled(c)
 		case c.born:
 			s.say(rankSent, from, " sends its ", narrate.Covering(c.m), " to ", to, ": ", narrate.WhySnapshotSent(s.after, from, to), sentInVain(s.after, c), s.withFault(c, false))
-		case c.entered(catalog.Delivered):
-			s.say(rankArrived, from, "'s ", narrate.Covering(c.m), " has reached ", to)
 		default:
-			s.say(rankArrived, to, "'s answer to ", from, "'s ", narrate.Covering(c.m), " is in flight", s.withFault(c, true))
+			s.describeUnderway(c)
 		}
 	})
 	s.find(catalog.TimeoutNow, "", "", func(c *change) {

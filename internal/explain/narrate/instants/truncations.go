@@ -19,7 +19,7 @@ func (s *scene) describeTruncations() {
 		if request.Known() {
 			leader, _ = narrate.Ends(request)
 		}
-		what := narrate.EntriesOf(c.m.Subject())
+		what := narrate.SpanWords(c.m)
 		switch {
 		case c.entered(catalog.Done):
 			s.say(rankTruncation, narrate.Truncated(c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
@@ -64,7 +64,7 @@ func (s *scene) describeBackgroundTruncation(c, b *change, why, leader string) {
 	if !c.entered(catalog.Deleting) {
 		how = ": it will truncate its "
 	}
-	text := c.node + why + how + narrate.EntriesOf(c.m.Subject()) + " in the background"
+	text := c.node + why + how + narrate.SpanWords(c.m) + " in the background"
 	if w := s.first(catalog.Append, c.node, catalog.Pending); w != nil && w.born {
 		w.described = true
 		s.mark(catalog.Entry, c.node, catalog.Created)
@@ -75,7 +75,7 @@ func (s *scene) describeBackgroundTruncation(c, b *change, why, leader string) {
 
 // describeStandaloneTruncation describes a truncation on a disk that is in use without raft.
 func (s *scene) describeStandaloneTruncation(c *change) {
-	what := narrate.EntriesOf(c.m.Subject())
+	what := narrate.SpanWords(c.m)
 	b := s.barrier(c.m)
 	if b != nil {
 		b.described = true
