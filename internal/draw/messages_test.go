@@ -48,6 +48,15 @@ func TestMessagesTitle(t *testing.T) {
 	}
 }
 
+func TestMessagesTitleNamesABrokenRule(t *testing.T) {
+	v := scenariotest.Run(t, "findings/torn-vote").View()
+	at := v.BrokenRules()[0].At
+	const margin = sm.Time(time.Millisecond)
+	if got := draw.Messages(v, at-margin, at+50*margin, draw.Options{}).Title; !strings.HasPrefix(got, "A rule of raft is broken") {
+		t.Errorf("the title is %q", got)
+	}
+}
+
 // TestMessagesLong checks that a picture of a long run ends early, and says so.
 func TestMessagesLong(t *testing.T) {
 	v := timelinetest.Large(t, 100_000).View()

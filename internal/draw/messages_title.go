@@ -22,7 +22,6 @@ const (
 	rankSnapshot
 	rankError
 	rankTruncation
-	rankViolation
 )
 
 // finding says the most important thing that happened in the picture. If a node crashed, it adds who led after that.
@@ -35,6 +34,9 @@ func (p *messagesPicture) finding() narrate.Headline {
 		m := t.Machine(e.Machine)
 		if m == nil || p.lane(m.Node()) < 0 {
 			continue
+		}
+		if broken := t.BrokenAt(i); len(broken) > 0 {
+			return narrate.Headline{Text: narrate.Violation(broken[0])}
 		}
 		r := p.rank(&e, m)
 		if r > 0 && r >= rank {
@@ -55,7 +57,7 @@ func (p *messagesPicture) finding() narrate.Headline {
 	}
 	h := headlines.Of(p.v, best)
 	switch flapping := new(incidents.Tracker).Leadership(p.v, 0).Last(incidents.Flapping); {
-	case rank < rankViolation && flapping.Count > 0 && flapping.To >= p.From: // the single event would hide that it repeats
+	case flapping.Count > 0 && flapping.To >= p.From: // the single event would hide that it repeats
 		h.More = narrate.Sentence(p.v, summary.Of(p.v, flapping).Line)
 	case rank == rankCrash && elected != nil:
 		h.More = headlines.Of(p.v, elected).Text
@@ -83,8 +85,6 @@ func (p *messagesPicture) removesOlder(truncate *replay.Machine) bool {
 func (p *messagesPicture) rank(e *sm.Event, m *replay.Machine) int {
 	kind, state := m.Kind().Ordinary(), m.Kind().OrdinaryState(e.State)
 	switch {
-	case e.Type == sm.Violation:
-		return rankViolation
 	case kind == catalog.Election && e.Type == sm.Born:
 		return rankCampaign
 	case e.Type != sm.Moved && e.Type != sm.Failed, p.v.Of(m).IsCounted(state):

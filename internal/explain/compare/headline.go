@@ -47,6 +47,11 @@ func (l *Logs) same() narrate.Headline {
 	if b, ok := l.View.AppViolation(); ok {
 		return narrate.Headline{Text: narrate.Violation(b)}
 	}
+	for _, node := range l.View.Nodes() {
+		if d, ok := l.View.Diverged(node); ok {
+			return narrate.Headline{Text: "The logs end alike, but the data differs.", More: human.Sentence(d.String())}
+		}
+	}
 	var members, unseen []string
 	outsiders := false
 	for i := range l.Nodes {
@@ -220,6 +225,9 @@ func (l *Logs) writing() (h narrate.Headline, ok bool) {
 	for _, held := range l.View.Held() {
 		if node := held.Machine.Node(); catalog.IsDisk(held.Machine.Kind().Model()) && slices.Contains(names, node) {
 			h.More = "You hold " + node + "'s disk."
+			if l.View.Node(node).Frozen {
+				h.More = node + " is frozen."
+			}
 		}
 	}
 	return h, true

@@ -61,7 +61,7 @@ func PrintData(ctx context.Context, w io.Writer, v replay.View, node string) err
 	}
 	if d.Cut {
 		title += ". Long keys and values are cut, so they are not checked against its state hash"
-	} else if len(d.Pairs) > 0 {
+	} else if len(d.Pairs) > 0 && d.Hash != "" {
 		title += ", checked against its state hash " + d.Hash
 	}
 	var s Sheet

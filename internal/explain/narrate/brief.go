@@ -94,9 +94,9 @@ func briefNetwork(command grammar.Command) string {
 	switch c := command.(type) {
 	case grammar.Heal:
 		if len(c.Left) == 0 {
-			return "the network works again"
+			return "no link is cut anymore"
 		}
-		return List(c.Left) + " can reach " + List(c.Right) + " again"
+		return List(c.Left) + human.Pick(len(c.Left), " is", " are") + " no longer cut off from " + List(c.Right)
 	case grammar.Bandwidth:
 		link := "the link between " + List(c.Left) + " and " + List(c.Right)
 		if c.OneWay {
@@ -121,10 +121,10 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 	if IsAnswerInFlight(m) {
 		from, to = to, from
 	}
-	what, again := m.Node()+"'s disk", " works again"
+	what := m.Node() + "'s disk"
 	switch kind := m.Kind().Model(); {
 	case catalog.IsMessage(kind):
-		what, again = "a message from "+from+" to "+to, " continues"
+		what = "a message from " + from + " to " + to
 	case kind == catalog.Entry:
 		what = m.Node() + "'s state machine"
 	}
@@ -134,7 +134,7 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 	case e.Key == catalog.AttrHeld && e.Num != 0:
 		return what + " hangs"
 	case e.Key == catalog.AttrHeld:
-		return what + again
+		return what + " continues"
 	case e.Key != catalog.AttrFault:
 		return ""
 	}

@@ -24,7 +24,7 @@ advance 500ms
 `
 	v := scenariotest.Lines(t, start).View()
 	got := headlines.Of(v, v.Newest(catalog.Node, "n1").Machine)
-	if want := (narrate.Headline{Text: "n1 is starting.", More: "It is loading the snapshot of entries 1–3, but you slow down its disk."}); got != want {
+	if want := (narrate.Headline{Text: "n1 is starting.", More: "It is loading the snapshot up to entry 3, but you slow down its disk."}); got != want {
 		t.Errorf("\n got %q\nwant %q", got, want)
 	}
 	v = scenariotest.Lines(t, start+"run until leader n1\nadvance 1s\nsnapshot n1\nadvance 1s\n").View()

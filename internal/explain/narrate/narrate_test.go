@@ -105,8 +105,11 @@ var instantCases = []instant{
 		s.move(1, "follower")
 	}},
 	{"a write behind others", "n1's disk has finished its earlier work and begins to write entries 7–8", func(s *script) {
+		earlier := s.born("n1", "append", "start", "6..6", "1 entry")
+		s.move(earlier, "pending", "writing")
 		id := s.born("n1", "append", "start", "7..8", "2 entries")
 		s.move(id, "pending")
+		s.move(earlier, "DONE")
 		s.wait()
 		s.move(id, "writing")
 	}},
@@ -135,6 +138,7 @@ var instantCases = []instant{
 		s.born("n2", "election", "voting", "term 3", "")
 	}},
 	{"a message over a cut link", "n1 sends entry 7 (after entry 6 of term 2) to n2, which will be lost: the link from n1 to n2 is cut", func(s *script) {
+		s.add(sm.Event{Type: sm.Command, Text: "partition n1 | n2"})
 		id := s.born("n1", "append-rpc", "sent", "n1>n2", "entries 7..7")
 		s.num(id, "term", 2)
 		s.num(id, "prev-index", 6)

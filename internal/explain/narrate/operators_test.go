@@ -136,12 +136,12 @@ delay restore n3 by=300ms ; restart n3 ; run until count restore n3 = 1
 write n2 set x 2 x4 wait ; snapshot n2 wait
 run until count install-rpc = 2
 `)
-	wantFinding(t, run.View(), catalog.Install, "", "n3 installed n2's snapshot of entries 1–6 in 306 ms. n3 needs another snapshot after this one: its next entry is 7, but n2's log begins at entry 9 (TrailingLogs=2). With more TrailingLogs, n2 keeps more entries.")
+	wantFinding(t, run.View(), catalog.Install, "", "n3 installed n2's snapshot up to entry 6 in 306 ms. n3 needs another snapshot after this one: its next entry is 7, but n2's log begins at entry 9 (TrailingLogs=2). With more TrailingLogs, n2 keeps more entries.")
 	wantSentence(t, run, "but that is not enough anymore: n3 needs entry 7 next, and n2's log begins at entry 9")
 
 	// The leader has all entries that n3 lacks.
 	run = scenariotest.Lines(t, behind+"write n2 set x 1 x2 wait ; snapshot n2 wait ; restart n3 ; run until count restore n3 = 1")
-	wantFinding(t, run.View(), catalog.Install, "", "n3 is installing n2's snapshot of entries 1–4. It is loading the snapshot into its state machine. n3 needed entry 3 next, but n2 no longer had entry 2 (TrailingLogs=2), and AppendEntries needs its term.")
+	wantFinding(t, run.View(), catalog.Install, "", "n3 is installing n2's snapshot up to entry 4. It is loading the snapshot into its state machine. n3 needed entry 3 next, but n2 no longer had entry 2 (TrailingLogs=2), and AppendEntries needs its term.")
 
 	// The snapshot takes longer than the leader waits.
 	run = scenariotest.Lines(t, behind+"write n2 set x 1 x4 wait ; snapshot n2 wait ; delay restore n3 by=1200ms ; restart n3 ; advance 2s")

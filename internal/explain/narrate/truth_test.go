@@ -144,7 +144,7 @@ var truths = []instant{
 		s.num(s.asked("n2", "n3", "", ""), "transfer", 1)
 		s.move(s.last, "DONE")
 	}},
-	{"the leader of a candidate's own term", "n2 gives up its election for term 3: n1 leads term 2; n2 handles the AppendEntries without entries from n1", func(s *script) {
+	{"the leader of a candidate's own term", "n2 gives up its election for term 3: n1 leads term 2; n2 handles n1's AppendEntries without entries", func(s *script) {
 		s.move(2, "candidate")
 		e := s.born("n2", "election", "prevote", "term 3", "")
 		_, f := call(s, "no entries", 0, 0, 0)
@@ -197,7 +197,7 @@ var truths = []instant{
 		s.event(a, sm.Event{Type: sm.Abandoned})
 	}},
 	{"why a candidate was not elected", "n2 gives up its election for term 3: n1 leads term 2. Before that, n3 had refused to vote for it " +
-		"(n3's log reaches entry 9, n2's ends with entry 8); n2 handles the AppendEntries without entries from n1", func(s *script) {
+		"(n3's log reaches entry 9, n2's ends with entry 8); n2 handles n1's AppendEntries without entries", func(s *script) {
 		s.born("n3", "entry", "stored", "2/9", "set x=1")
 		s.move(2, "candidate")
 		e := s.born("n2", "election", "voting", "term 3", "")

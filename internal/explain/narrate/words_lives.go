@@ -41,7 +41,10 @@ func WhyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
 			why, _, _ := failed.Failure()
 			return "it cannot load any of its snapshots (" + human.Clip(why, ReasonMax) + ")", rule
 		}
-		return "it cannot read its last entry", rule
+		if strings.Contains(crash.Text, "last log") {
+			return "it cannot read its last entry", rule
+		}
+		return "raft returns an error", rule
 	}
 	if crash.Cause != catalog.PanicAtStart {
 		return "", ""

@@ -103,7 +103,7 @@ func MessageWords(m replay.MachineView) string {
 	case kind == catalog.InstallRPC, kind == catalog.Install:
 		return from + "'s " + Covering(m)
 	case kind == catalog.TimeoutNow:
-		return from + "'s request for an election"
+		return from + "'s TimeoutNow (start an election)"
 	case kind == catalog.Heartbeat, m.Label() == catalog.LabelHeartbeat:
 		return from + "'s heartbeat"
 	case carries:

@@ -67,11 +67,8 @@ func heldWords(v replay.View) string {
 	if len(all) == 0 {
 		return ""
 	}
-	m := all[len(all)-1].Machine
-	if from, to, ok := m.Ends(); ok {
-		return "The message from " + from + " to " + to + " is held."
-	}
-	return m.Node() + "'s disk write is held."
+	m := v.Of(all[len(all)-1].Machine)
+	return narrate.OperationWords(v, m, narrate.IsAnswerInFlight(m)) + " is held."
 }
 
 // areAll is "n1 is" or "n1 and n2 are".

@@ -58,8 +58,10 @@ func attemptFinding(v replay.View, m replay.MachineView) narrate.Finding {
 		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
 		return f
 	case !m.Open():
-		f := narrate.Found(node+" did not win "+term+": it got "+b.Share()+" votes and needed "+b.Needs(), "It tries again in a new term. Election timeouts are random, so two candidates rarely collide twice.")
-		f.More = rivalOf(v, m)
+		f := narrate.Found(node+" did not win "+term+": it got "+b.Share()+" votes and needed "+b.Needs(), "It tries again in a new term.")
+		if f.More = rivalOf(v, m); f.More != "" {
+			f.Why += " Election timeouts are random, so two candidates rarely collide twice."
+		}
 		return f
 	}
 	f := campaign(v, m, kind, b)

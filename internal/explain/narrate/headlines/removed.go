@@ -11,13 +11,18 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// whyRemoved says why a node removed an entry at an event: its leader has another one.
+// whyRemoved says why a node removed an entry at an event: its leader has another one. It is empty if no request has
+// shown a conflict, as when a user truncates a disk, or raft empties a monotonic store.
 func whyRemoved(v replay.View, entry *replay.Machine, event int) string {
+	removal := narrate.CauseIn(v, v.Of(entry), catalog.Removes)
+	if removal.Known() && !narrate.CauseIn(v, removal, catalog.TruncatesBy).Known() {
+		return ""
+	}
 	_, at, _ := entry.Position()
 	node, index, then := entry.Node(), "entry "+itoa(at), v.Timeline().At(event)
 	leader := then.Node(node).Leader
 	if leader == "" || leader == node {
-		return joinSentences("It conflicted with the log of a newer leader.", whyUncommitted(v, entry))
+		return whyUncommitted(v, entry)
 	}
 	has := " and had another "
 	if then.LogSpan(leader).Last < at {

@@ -68,7 +68,7 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 // willBeLost reports whether a new message meets a cut link. The simulated network gives such a
 // message no arrival time. A held or faulty message has none either, but is not lost yet.
 func willBeLost(v replay.View, c *change) bool {
-	return c.moves[0].due == 0 && narrate.Simulated(v) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
+	return c.moves[0].due == 0 && v.IsCut(narrate.Ends(c.m)) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
 }
 
 func cutOffWords(from string, lost []string) string {

@@ -115,7 +115,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 		s.mark(catalog.Entry, node, catalog.Stored)
 		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, applies, older)
 	default:
-		s.say(rankCommit, "a majority has ", what, " on disk: ", node, " commits ", it, applies, older)
+		s.say(rankCommit, node, " counts a majority for ", what, ": it commits ", it, applies, older)
 	}
 }
 

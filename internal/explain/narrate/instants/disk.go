@@ -188,12 +188,16 @@ func kept(append replay.MachineView) string {
 	return "; but " + narrate.Entries(first, min(last, first+n-1)) + human.Pick(int(n), " is", " are") + " on the disk, which raft does not know"
 }
 
-// queuedWords says that a disk operation waits for earlier ones.
-func queuedWords(c *change) string {
-	if len(c.moves) == 0 || c.entered(catalog.Deleting) || c.entered(catalog.Writing) {
-		return ""
+// hasOtherWork reports whether the disk of an operation has another one. A snapshot can also wait for its bytes.
+func hasOtherWork(v replay.View, c *change) bool {
+	for _, kind := range catalog.DiskKinds() {
+		for _, m := range v.Unfinished(kind) {
+			if m.Node() == c.node && m.Machine != c.m.Machine {
+				return true
+			}
+		}
 	}
-	return "; this waits for earlier disk operations"
+	return false
 }
 
 // heldOrQueued says why a new disk operation does not begin: a fault, or earlier operations.
@@ -201,7 +205,11 @@ func (s *scene) heldOrQueued(c *change) string {
 	if text := s.withFault(c, false); text != "" {
 		return text
 	}
-	return queuedWords(c)
+	begins := c.entered(catalog.Deleting) || c.entered(catalog.Writing)
+	if begins || !hasOtherWork(s.after, c) {
+		return ""
+	}
+	return "; this waits for earlier disk operations"
 }
 
 // writesWords is the verb for a new write, which may have to wait.
@@ -219,5 +227,8 @@ func (s *scene) diskBegins(c *change) string {
 			return c.node + "'s disk is released and begins to "
 		}
 	}
-	return c.node + "'s disk has finished its earlier work and begins to "
+	if hasOtherWork(s.t.At(c.m.BornEvent()), c) {
+		return c.node + "'s disk has finished its earlier work and begins to "
+	}
+	return c.node + "'s disk begins to "
 }

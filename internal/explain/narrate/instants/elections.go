@@ -32,25 +32,23 @@ func (s *scene) describeLeader(c *change) {
 }
 
 func (s *scene) describeCandidate(c *change, old replay.NodeState) {
-	heard := ", since it has heard from no leader for its HeartbeatTimeout"
-	if old.Leader != "" {
-		heard = ", since it has heard nothing from its leader " + old.Leader + " for its HeartbeatTimeout"
+	text := narrate.BecomesCandidate(s.after, c.node)
+	// A leadership transfer skips the pre-vote, so only the timer leads to one.
+	timedOut := s.logged(c.node, "heartbeat timeout reached") || s.first(catalog.Election, c.node, catalog.PreVoting) != nil
+	if timedOut && old.Leader != "" {
+		text += ", since it has heard nothing from its leader " + old.Leader + " for its HeartbeatTimeout"
+	} else if timedOut {
+		text += ", since it has heard from no leader for its HeartbeatTimeout"
 	}
-	e := s.first(catalog.Election, c.node, "")
-	if e == nil || !e.born {
-		s.say(rankRole, narrate.BecomesCandidate(s.after, c.node), heard)
-		return
+	text += s.asked(c.node)
+	if e := s.first(catalog.Election, c.node, ""); e != nil && e.born {
+		e.described = true
+		text += ". " + firstStep(e, old.Term)
+		if e.entered(catalog.Voting) {
+			text += s.markTermWrite(c.node)
+		}
 	}
-	e.described = true
-	why := ""
-	if s.logged(c.node, "heartbeat timeout reached") || e.entered(catalog.PreVoting) { // a leadership transfer skips the pre-vote
-		why = heard
-	}
-	fault := ""
-	if e.entered(catalog.Voting) {
-		fault = s.markTermWrite(c.node)
-	}
-	s.say(rankRole, narrate.BecomesCandidate(s.after, c.node), why, s.asked(c.node), ". ", firstStep(e, old.Term), fault)
+	s.say(rankRole, text)
 }
 
 // asked names the leader that asked the node to start an election.

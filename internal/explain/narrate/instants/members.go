@@ -70,6 +70,8 @@ func storedWords(v replay.View, c *change) string {
 		return ": it may still take effect"
 	case replay.FateCommitted, replay.FateApplied:
 		return ": it is committed anyway"
+	case replay.FateUnknown:
+		return ": it may have taken effect"
 	case replay.FateLost:
 		return ": it is lost, because a conflicting entry is committed"
 	}

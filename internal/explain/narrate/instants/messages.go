@@ -279,11 +279,7 @@ func (s *scene) whyMissing(c *change, what string, answer bool) string {
 		return orUser(by) + " dropped " + what
 	case d.Verb == catalog.FaultFailed || d.Verb == catalog.FaultFails:
 		return orUser(by) + " broke the connection that carries " + what
-	case before.Due() > s.at:
-		return what + " is still in flight"
-	case answer && before.Due() > 0 && busyWith(s.after, c.node) != "":
-		return c.node + " has not taken the answer: its main goroutine is " + busyWith(s.after, c.node)
-	case d.Verb == catalog.FaultDelayed:
+	case before.Due() > s.at, d.Verb == catalog.FaultDelayed:
 		return what + " is still in flight"
 	case answer:
 		return what + " did not arrive"

@@ -27,7 +27,7 @@ func (s *scene) harmOfKeeping(compact *change) string {
 	if !compact.m.DoneAnyway() && (s.logged(compact.node, "failed to reset logs") || s.logged(compact.node, "failed to remove old logs")) {
 		return "; its monotonic store will refuse entries that do not follow them directly"
 	}
-	return "; that does no harm"
+	return "; it keeps its snapshot"
 }
 
 // describeRejections describes rejected AppendEntries, and what their sender does next.
@@ -192,6 +192,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", as ", to,
 			"'s log ", endsOrDiffers(last), ": it will try from ", nextIndex(c, last))
 	default:
-		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ": its pipeline ends, and it continues with one request at a time")
+		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
+			onPipeline(c, false, ": its pipeline ends, and it continues with one request at a time"))
 	}
 }

@@ -61,16 +61,18 @@ func waitsForLeader(v replay.View, c *change) string {
 }
 
 func whySnapshot(v replay.View, c *change) string {
+	why := ""
 	switch c.text(catalog.AttrWhy) {
 	case catalog.WhyBackup:
 		return c.node + " writes the backup to its disk, as its " + narrate.Covering(c.m)
 	case catalog.WhyInstall:
 		return c.node + " writes " + senderOf(narrate.CauseIn(v, c.m, catalog.Writes)) + narrate.Covering(c.m) + " to its own disk"
+	case catalog.WhyAsked:
+		why = " takes the snapshot that it was asked for: it"
+	case catalog.WhyThreshold:
+		why = " has reached SnapshotThreshold, so it"
 	}
-	if c.text(catalog.AttrWhy) == catalog.WhyAsked {
-		return c.node + " takes the snapshot that it was asked for: it writes its " + narrate.Covering(c.m) + " to its disk"
-	}
-	return c.node + " has reached SnapshotThreshold, so it writes its " + narrate.Covering(c.m) + " to its disk"
+	return c.node + why + " writes its " + narrate.Covering(c.m) + " to its disk"
 }
 
 // senderOf is "n1's ", or "the " if the sender is not known.

@@ -60,8 +60,8 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	if text := s.withFault(c, true); text != "" {
 		return text
 	}
-	if m.due == 0 && narrate.Simulated(s.after) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
-		_, to := narrate.Ends(call)
+	from, to := narrate.Ends(call)
+	if m.due == 0 && s.after.IsCut(to, from) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
 		return " (the link back from " + to + " is cut: the answer will not arrive)"
 	}
 	return ""
