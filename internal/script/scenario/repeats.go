@@ -8,15 +8,10 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-)
-
-// If there are more than repeatsMax lines of one sort, a transcript shows repeatsShown of them and counts the others.
-const (
-	repeatsMax   = 10
-	repeatsShown = 3
 )
 
 // eventLine is the line of a transcript for an event.
@@ -30,6 +25,15 @@ type eventLine struct {
 type lineSort struct {
 	rule        string // the fault rule that has matched, like "rule 2"
 	node, shape string
+	fault       bool // the lines only say that a fault has hit again
+}
+
+// limits returns how many lines of a sort a transcript shows in full, and how many it shows before it counts more than that.
+func (s lineSort) limits() (most, shown int) {
+	if s.fault {
+		return 3, 1
+	}
+	return 10, 3 // enough to follow a batch of writes, or a leader's search for the matching entry
 }
 
 // number matches a number with the character before it, unless it is part of a name like n1.
@@ -42,7 +46,7 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 		return lineSort{}
 	}
 	if e.Key == catalog.AttrFault && strings.HasPrefix(m.Fault().By, "rule ") && v.HungLeader(m.Machine) == "" {
-		return lineSort{rule: m.Fault().By}
+		return lineSort{rule: m.Fault().By, fault: true}
 	}
 	s := lineSort{node: e.Node}
 	switch kind := m.Kind().Model(); {
@@ -54,8 +58,11 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 		s.shape = kind.Name() + " told " + m.Now().Text(catalog.AttrTold)
 	case e.Key == catalog.AttrHeld:
 		s.shape = m.Kind().Name() + " continues"
+	case e.Key == catalog.AttrFault && m.Fault().How == catalog.SinceFull:
+		s.shape, s.fault = m.Kind().Name()+" "+e.Text, true
 	default:
 		s.shape = number.ReplaceAllString(l.text, "")
+		s.fault = narrate.RejectionOf(m.Now()).Cause == catalog.RejectStoreFailed
 	}
 	return s
 }
@@ -82,7 +89,7 @@ func (r *repeats) add(sort lineSort, l eventLine) {
 		s = new(series)
 		r.series[sort] = s
 	}
-	if s.count < repeatsMax || sort == (lineSort{}) {
+	if most, _ := sort.limits(); s.count < most || sort == (lineSort{}) {
 		s.first = append(s.first, l)
 	}
 	s.last = l
@@ -96,11 +103,12 @@ func (r *repeats) flush() (lines []eventLine) {
 		if sort.rule != "" {
 			r.matches[sort.rule] += s.count
 		}
-		if sort == (lineSort{}) || earlier+s.count <= repeatsMax {
+		most, shown := sort.limits()
+		if sort == (lineSort{}) || s.count == 1 || earlier+s.count <= most {
 			lines = append(lines, s.first...)
 			continue
 		}
-		shown := max(0, repeatsShown-earlier)
+		shown = max(0, shown-earlier)
 		if more := s.count - shown; sort.rule != "" {
 			s.last.text = fmt.Sprintf("%s matched %s", sort.rule, human.Plural(more, "more time"))
 		} else {

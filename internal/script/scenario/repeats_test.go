@@ -15,7 +15,9 @@ run until leader
 delay message n1>all by=1ms..9ms
 advance 3s ; advance 1s
 write n1 set x 1 x30 wait
-write n2 set y 1 x10 wait`))
+write n2 set y 1 x10 wait
+disk n3 full
+write n1 set z 1 ; advance 1s`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,13 +27,17 @@ write n2 set y 1 x10 wait`))
 		t.Fatal(err)
 	}
 	for text, want := range map[string]int{
-		": delayed by rule 1": 3, "set x 1: told ok": 4, "told ok (after 26 more like it)": 1, `set y 1: told "node is not the leader"`: 10,
+		"n1 starts": 0, "since the disk is full": 2, "its disk failed": 2,
+		"set x 1: told ok": 4, "told ok (after 26 more like it)": 1, `set y 1: told "node is not the leader"`: 10,
 	} {
 		if got := strings.Count(out.String(), text); got != want {
 			t.Errorf("%d lines with %q, want %d:\n%s", got, text, want, &out)
 		}
 	}
-	matches := repeatsShown
+	matches := strings.Count(out.String(), ": delayed by rule 1")
+	if matches != 1 {
+		t.Errorf("%d matches have a line of their own, want the first:\n%s", matches, &out)
+	}
 	for _, found := range regexp.MustCompile(`rule 1 matched (\d+) more`).FindAllStringSubmatch(out.String(), -1) {
 		n, _ := strconv.Atoi(found[1])
 		matches += n

@@ -311,7 +311,8 @@ func (r *runner) collect(t *replay.Timeline) {
 		if e.Type == sm.Command && (r.planned && grammar.ClassOf(e.Text) != grammar.NoteClass || grammar.IsExpiry(e.Text)) {
 			l.text = "> " + e.Text
 		}
-		if l.text != "" {
+		isFirstStart := e.At == 0 && l.text == e.Node+" starts" // the command says that already
+		if l.text != "" && !isFirstStart {
 			r.repeats.add(sortOf(t, l), l)
 		}
 	}
