@@ -246,7 +246,7 @@ func (h *lineage) snapshotOf(v replay.View, restore replay.MachineView) (_ repla
 	if first := keyframe.First(v.Timeline()); h.past != nil && first > 0 && h.unknown == "" { // a window only has the newest snapshots
 		return h.snapshotOf(h.at(v.Timeline(), first), restore)
 	}
-	h.unknown = "not known: it comes from a snapshot whose contents these events do not show"
+	h.unknown = "not known: it comes from a snapshot whose contents these events do not show, such as a forged one"
 	return v, life, 0
 }
 

@@ -323,12 +323,12 @@ func TestDiskFaults(t *testing.T) { checkInstants(t, diskFaults) }
 
 // byHand are faults on operations that had already begun.
 var byHand = []instant{
-	{"hold a message", "the user holds AppendEntries 3 from n1 to n2", func(s *script) {
+	{"hold a message", "AppendEntries 3 from n1 to n2 is held until it is released", func(s *script) {
 		id := send(s, 0)
 		s.wait()
 		s.num(id, "held", 1)
 	}},
-	{"hold a disk", "the user holds n1's write of entries 3–4: nothing of it is on the disk, and raft's main goroutine waits for it", func(s *script) {
+	{"hold a disk", "n1's write of entries 3–4 is held until it is released: nothing of it is on the disk, and raft's main goroutine waits for it", func(s *script) {
 		id := s.born("n1", "append", "start", "3..4", "2 entries")
 		s.wait()
 		s.num(id, "held", 1)

@@ -240,7 +240,7 @@ var truths = []instant{
 		s.move(2, "CRASHED")
 		s.event(id, sm.Event{Type: sm.Abandoned})
 	}},
-	{"a crash that is still to come", "n2's truncation of entries 5–6: an injected fault (rule 1) will have n2 crash before that is done", func(s *script) {
+	{"a crash that is still to come", "an injected fault (rule 1) will have n2 crash before n2's truncation of entries 5–6 is done", func(s *script) {
 		id := s.born("n2", "truncate", "start", "5..6", "2 entries")
 		s.wait()
 		s.text(id, "fault", "crashes by rule 1, before it is done")

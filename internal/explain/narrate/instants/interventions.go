@@ -32,7 +32,7 @@ func (s *scene) describeInterventions() {
 		case iv.released:
 			released = append(released, iv)
 		case iv.held:
-			s.say(rankUser, narrate.OperationWords(s.after, iv.c.m, iv.answer), " is held", s.heldUp(iv.c, iv.answer))
+			s.say(rankUser, narrate.OperationWords(s.after, iv.c.m, iv.answer), " is held until it is released", s.heldUp(iv.c, iv.answer))
 		}
 	}
 	switch {
