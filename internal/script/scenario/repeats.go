@@ -25,7 +25,7 @@ type eventLine struct {
 type lineSort struct {
 	rule        string // the fault rule that has matched, like "rule 2"
 	node, shape string
-	fault       bool // the lines only say that a fault has hit again
+	fault       bool // the lines only say that a fault has hit a disk or a state machine again
 }
 
 // limits returns how many lines of a sort a transcript shows in full, and how many it shows before it counts more than that.
@@ -33,7 +33,7 @@ func (s lineSort) limits() (most, shown int) {
 	if s.fault {
 		return 3, 1
 	}
-	return 10, 3 // enough to follow a batch of writes, or a leader's search for the matching entry
+	return 10, 3 // enough to follow a batch of writes, the messages of an election, or a leader's search for the matching entry
 }
 
 // number matches a number with the character before it, unless it is part of a name like n1.
@@ -46,7 +46,7 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 		return lineSort{}
 	}
 	if e.Key == catalog.AttrFault && strings.HasPrefix(m.Fault().By, "rule ") && v.HungLeader(m.Machine) == "" {
-		return lineSort{rule: m.Fault().By, fault: true}
+		return lineSort{rule: m.Fault().By, fault: !catalog.IsMessage(m.Kind().Model())}
 	}
 	s := lineSort{node: e.Node}
 	switch kind := m.Kind().Model(); {

@@ -14,6 +14,7 @@ func TestTranscriptCountsRepeats(t *testing.T) {
 run until leader
 delay message n1>all by=1ms..9ms
 advance 3s ; advance 1s
+delay apply n1 by=1ms
 write n1 set x 1 x30 wait
 write n2 set y 1 x10 wait
 disk n3 full
@@ -27,7 +28,7 @@ write n1 set z 1 ; advance 1s`))
 		t.Fatal(err)
 	}
 	for text, want := range map[string]int{
-		"n1 starts": 0, "since the disk is full": 2, "its disk failed": 2,
+		": delayed by rule 1": 3, ": delayed by rule 2": 1, "n1 starts": 0, "since the disk is full": 2, "its disk failed": 2,
 		"set x 1: told ok": 4, "told ok (after 26 more like it)": 1, `set y 1: told "node is not the leader"`: 10,
 	} {
 		if got := strings.Count(out.String(), text); got != want {
@@ -35,9 +36,6 @@ write n1 set z 1 ; advance 1s`))
 		}
 	}
 	matches := strings.Count(out.String(), ": delayed by rule 1")
-	if matches != 1 {
-		t.Errorf("%d matches have a line of their own, want the first:\n%s", matches, &out)
-	}
 	for _, found := range regexp.MustCompile(`rule 1 matched (\d+) more`).FindAllStringSubmatch(out.String(), -1) {
 		n, _ := strconv.Atoi(found[1])
 		matches += n
