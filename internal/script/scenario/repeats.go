@@ -62,7 +62,8 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 		s.shape, s.fault = m.Kind().Name()+" "+e.Text, true
 	default:
 		s.shape = number.ReplaceAllString(l.text, "")
-		s.fault = narrate.RejectionOf(m.Now()).Cause == catalog.RejectStoreFailed
+		// Without load, the times of these rejections show how the backoff grows.
+		s.fault = narrate.RejectionOf(m.Now()).Cause == catalog.RejectStoreFailed && v.RunningClients() > 0
 	}
 	return s
 }

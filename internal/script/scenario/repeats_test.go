@@ -18,7 +18,7 @@ delay apply n1 by=1ms
 write n1 set x 1 x30 wait
 write n2 set y 1 x10 wait
 disk n3 full
-write n1 set z 1 ; advance 1s`))
+client rate=20 set=1 ; advance 1s`))
 	if err != nil {
 		t.Fatal(err)
 	}
