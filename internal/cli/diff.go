@@ -20,8 +20,8 @@ func newDiff(s streams) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "diff [flags] A B",
 		Short: "Compare two recordings side by side",
-		Long: "Compare two recordings side by side. First come the rate, latency and errors of\n" +
-			"their writes, and the part of a write's time that grew. Then it shows where they\n" +
+		Long: "Compare two recordings side by side. First comes what went wrong in each, and\n" +
+			"the rate, latency and errors of their writes. Then it shows where they\n" +
 			"part, what clients were told, what became of the entries, and who led.\n\n" +
 			"If the runs differ, the exit status is 1. Notes do not count, nor do commands\n" +
 			"that only let time pass, like step and advance.",

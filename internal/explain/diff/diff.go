@@ -36,15 +36,16 @@ func ready(a, b Run) [2]Run {
 
 // Diff is the comparison of two runs. It never changes, even if their timelines grow.
 type Diff struct {
-	runs    [2]Run
-	parting parting // at the first command or event that differs
-	effect  parting // at the first event that differs and is no command
-	sides   [2]side
-	items   [2]*items
-	figures [2]figures.Run
-	calls   pairing
-	entries pairing
-	leaders pairing
+	runs      [2]Run
+	parting   parting // at the first command or event that differs
+	effect    parting // at the first event that differs and is no command
+	sides     [2]side
+	items     [2]*items
+	figures   [2]figures.Run
+	summaries [2]summary
+	calls     pairing
+	entries   pairing
+	leaders   pairing
 }
 
 // side is what one run does at the parting.
@@ -72,6 +73,7 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 	for s, r := range d.runs {
 		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
 		tally := figures.NewSurvey()
+		tally.WantsBugs = true
 		add := func(p parts.Part) error { return cmp.Or(d.items[s].add(p), tally.Add(ctx, p)) }
 		if err := parts.Scan(ctx, r.View, add); err != nil {
 			return nil, err
@@ -79,6 +81,7 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 		options, _ := recorded.Cluster(r.View.Timeline())
 		d.figures[s] = figures.From(r.View, tally)
 		d.figures[s].Seed = options.Seed
+		d.summaries[s] = summaryOf(tally)
 	}
 	x, y := d.items[0], d.items[1]
 	kept := min(x.kept, y.kept)

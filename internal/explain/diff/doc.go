@@ -1,6 +1,6 @@
 // Package diff compares two runs side by side.
 //
-// It begins with their figures, and the part of a write's time that grew. Then it finds the moment at which they part, and compares
+// It begins with what went wrong in each, and what made writes slower. Then it finds the moment at which they part, and compares
 // what clients were told, the entries and the leaders.
 // It never aligns messages or disk operations: one retry, or another leader, shifts them all.
 //

@@ -151,7 +151,7 @@ func (all *items) settle(p parts.Part) {
 	}, func(it openItem) { all.entries.put(it.slot, it.Item) })
 }
 
-// noteReached goes by the newest copy of an entry on each node.
+// noteReached notes the nodes that have stored a copy of each listed entry.
 func (all *items) noteReached(v replay.View) {
 	for _, m := range v.ByKind(catalog.Entry) {
 		term, index, _ := m.Position()
@@ -163,8 +163,6 @@ func (all *items) noteReached(v replay.View) {
 		_, _, stored := v.Of(m).Entered(catalog.EntryStored)
 		if i, had := slices.BinarySearch(*nodes, m.Node()); stored && !had {
 			*nodes = slices.Insert(*nodes, i, m.Node())
-		} else if had && !stored {
-			*nodes = slices.Delete(*nodes, i, i+1)
 		}
 	}
 }

@@ -1,6 +1,9 @@
 package diff
 
 import (
+	"cmp"
+	"strings"
+
 	"raftscope/internal/explain/figures"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -56,6 +59,9 @@ func (d *Diff) JSON() JSON {
 	}
 	if d.hasWrites() {
 		j.Table, j.Grew = new(d.table().JSON()), d.growth()
+		for s, own := range optionsOf(d.runs) {
+			j.Table.Rows[s].Name = cmp.Or(strings.Join(own, " "), d.runs[s].Name)
+		}
 	}
 	return j
 }

@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
@@ -33,5 +34,27 @@ func TestLongListsSayWhatTheyLeaveOut(t *testing.T) {
 	}
 	if all := got.items[1].writes.String(); all != Writes(whole[1].View) || !strings.Contains(Writes(long[1].View), " since ") {
 		t.Errorf("writes: %s, and in the last timeline %s", all, Writes(long[1].View))
+	}
+}
+
+// A window can keep the copy of an entry that a node failed to store, and forget the one that it stored later.
+func TestWindowsChangeNothing(t *testing.T) {
+	const start = "cluster leader=n1 TrailingLogs=5 SnapshotInterval=1s SnapshotThreshold=5\nrun until leader\n"
+	idle := Run{"b", run(t, start)}
+	for _, faults := range []string{
+		"disk n3 full for=1s\nadvance 2s\ncrash n3 for=1s",
+		"corrupt apply n2 count=1\nadvance 1s\npartition n1 for 2s",
+	} {
+		whole := scenariotest.Lines(t, start+"client rate=10 set=1\n"+faults+"\nadvance 6s")
+		want := mustOf(Run{"a", whole.View()}, idle)
+		for _, size := range []int{300, 700, 1500, 4000} {
+			got := mustOf(Run{"a", windowtest.Roll(t, whole, size, nil).Newest().View()}, idle)
+			if got, want := got.Text(80, seeAll), want.Text(80, seeAll); got != want {
+				t.Errorf("in windows of %d events:\n%s\nwant:\n%s", size, got, want)
+			}
+			if !reflect.DeepEqual(got.JSON(), want.JSON()) { // this includes the nodes that each entry has reached
+				t.Errorf("after %q, windows of %d events change the JSON", faults, size)
+			}
+		}
 	}
 }

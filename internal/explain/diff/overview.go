@@ -2,14 +2,30 @@ package diff
 
 import (
 	"fmt"
-	"strings"
+	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/figures"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 )
+
+// summary is what a diff keeps of a run's survey, besides its figures.
+type summary struct {
+	wrong []string       // violations, known bugs, wrong data and what is stuck
+	cause string         // of slow or failed writes; empty if there is none, or if wrong has it
+	waits []latency.Wait // of an average write
+}
+
+func summaryOf(s *survey.Survey) summary {
+	x := summary{wrong: s.Findings.Told().Where(survey.Finding.IsWrong).Texts(), waits: s.Writes.Waits}
+	if cause := s.Cause().Text; !slices.Contains(x.wrong, cause) {
+		x.cause = cause
+	}
+	return x
+}
 
 // optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
 func optionsOf(runs [2]Run) (own [2][]string) {
@@ -24,14 +40,10 @@ func optionsOf(runs [2]Run) (own [2][]string) {
 // hasWrites reports whether there are figures to compare.
 func (d *Diff) hasWrites() bool { return d.figures[0].Writes()+d.figures[1].Writes() > 0 }
 
-// table has a row for each run. It is named by its options if they differ.
+// table has a row for each run.
 func (d *Diff) table() (t figures.Table) {
-	for s, own := range optionsOf(d.runs) {
-		row := figures.Row{Name: d.runs[s].Name, Runs: []figures.Run{d.figures[s]}}
-		if len(own) > 0 {
-			row.Name = strings.Join(own, " ")
-		}
-		t = append(t, row)
+	for s, r := range d.runs {
+		t = append(t, figures.Row{Name: r.Name, Runs: []figures.Run{d.figures[s]}})
 	}
 	return t
 }
@@ -85,39 +97,91 @@ func (d *Diff) growth() (most *Growth) {
 	return most
 }
 
-// growthSentence is empty if a run has no write that succeeded.
-func (d *Diff) growthSentence() string {
-	a, b, g := d.figures[0], d.figures[1], d.growth()
-	switch {
-	case a.OK == 0 || b.OK == 0:
-		return ""
-	case g == nil && human.Duration(a.Average) == human.Duration(b.Average):
-		return fmt.Sprintf("On average, a successful write takes %s in both runs.", human.Duration(a.Average))
-	case g == nil:
-		return fmt.Sprintf("On average, a successful write takes %s and %s. With one run each, that can be chance.", human.Duration(a.Average), human.Duration(b.Average))
+// grownWait returns what an average write waits for longer than before, and by how much. Another run can have another leader, so it
+// compares resources. It only names a node that has nearly all of the growth.
+func grownWait(before, after []latency.Wait) (most latency.Wait) {
+	byCause, byResource := map[latency.Cause]sm.Time{}, map[latency.Resource]sm.Time{}
+	for _, w := range before {
+		byCause[w.Cause] -= w.Took
+		byResource[w.Resource] -= w.Took
 	}
-	s, _ := slower(d.figures)
-	where := "In " + d.runs[s].Name
-	if own := optionsOf(d.runs)[s]; len(own) > 0 {
-		where = "In the run with " + optionsText(own)
+	for _, w := range after {
+		byCause[w.Cause] += w.Took
+		byResource[w.Resource] += w.Took
 	}
-	return fmt.Sprintf("%s, a successful write takes %s longer on average, and the part %q grew most: by %s, to %s.",
-		where, human.Duration(d.figures[s].Average-d.figures[1-s].Average), g.Part, human.Duration(g.To-g.From), human.Duration(g.To))
+	for _, w := range after {
+		if grown := byResource[w.Resource]; grown > most.Took {
+			most = latency.Wait{Cause: latency.Cause{Resource: w.Resource}, Took: grown}
+		}
+	}
+	for _, w := range after {
+		if w.Resource == most.Resource && byCause[w.Cause] >= most.Took/4*3 {
+			return latency.Wait{Cause: w.Cause, Took: min(byCause[w.Cause], most.Took)}
+		}
+	}
+	return most
 }
 
-func optionsText(options []string) string { return human.Clean(strings.Join(options, " ")) }
-
-// overview returns the paragraphs before the details, or "".
-func (d *Diff) overview(width int) string {
-	if d.Same() || !d.hasWrites() {
+// growthSentence is empty if a run has no write that succeeded.
+func (d *Diff) growthSentence() string {
+	a, b := human.Duration(d.figures[0].Average), human.Duration(d.figures[1].Average)
+	s, clearly := slower(d.figures)
+	switch {
+	case d.figures[0].OK == 0 || d.figures[1].OK == 0:
 		return ""
+	case a == b:
+		return fmt.Sprintf("On average, a successful write takes %s in both runs.", a)
+	case !clearly:
+		return fmt.Sprintf("On average, a successful write takes %s and %s. With one run each, that can be chance.", a, b)
 	}
-	text := d.table().Grid(width) + "\n"
-	if d.isAboutLoad() { // else the causes would push the first difference off the screen
-		text = d.table().Text(width) + "\n"
+	extra := human.Duration(d.figures[s].Average - d.figures[1-s].Average)
+	text := fmt.Sprintf("In %s, a successful write takes %s longer on average.", d.runs[s].Name, extra)
+	before, after := d.summaries[1-s].waits, d.summaries[s].waits
+	if len(before) == 0 || len(after) == 0 { // a trace shows no causes
+		return text
+	}
+	most := grownWait(before, after)
+	return fmt.Sprintf("%s What grew most is %s, by %s.", text, human.Clean(most.Name()), human.Duration(most.Took))
+}
+
+// troubles says what went wrong in only one of the runs, and then what did in both.
+func (d *Diff) troubles(width int) (text string) {
+	var own [2][]string
+	for s, x := range d.summaries {
+		own[s] = slices.Clone(x.wrong)
+		if x.cause != "" && d.isAboutLoad() && !d.Same() { // with a few writes, their rows say it
+			own[s] = append(own[s], x.cause)
+		}
+	}
+	both := slices.DeleteFunc(slices.Clone(own[0]), func(line string) bool { return !slices.Contains(own[1], line) })
+	section := func(where string, lines []string) {
+		if len(lines) > 0 {
+			text += human.Indent("", "In "+where+":", width)
+		}
+		for _, line := range lines {
+			text += human.Hang("- ", line, width)
+		}
+	}
+	for s, r := range d.runs {
+		section(r.Name, slices.DeleteFunc(own[s], func(line string) bool { return slices.Contains(both, line) }))
+	}
+	section("both runs", both)
+	return text
+}
+
+// overview returns the paragraphs on how the writes fared.
+func (d *Diff) overview(width int) (paragraphs []string) {
+	if !d.hasWrites() {
+		return nil
 	}
 	if sentence := d.growthSentence(); sentence != "" {
-		text += human.Indent("", sentence, width) + "\n"
+		paragraphs = append(paragraphs, human.Indent("", sentence, width))
 	}
-	return text
+	grid := d.table().Grid(width)
+	if d.isAboutLoad() { // else it would push the first difference off the screen
+		for _, line := range d.table().Legend() {
+			grid += human.Indent("", line, width)
+		}
+	}
+	return append(paragraphs, grid)
 }

@@ -3,6 +3,7 @@ package diff
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/sm"
@@ -56,6 +57,22 @@ func (p *parting) fromStart() string {
 		return "The runs differ from the start: " + p.there() + "."
 	}
 	return "The runs differ from the start."
+}
+
+// optionsText lists options. Some values only mean that the user did not choose, and would read as "no leader" or "no voters".
+func optionsText(options []string) string {
+	var set, unset []string
+	for _, option := range options {
+		if name, value, _ := strings.Cut(option, "="); value == "none" || option == "voters=0" {
+			unset = append(unset, "no option "+name)
+		} else {
+			set = append(set, option)
+		}
+	}
+	if len(set) == 0 {
+		return human.JoinAnd(unset)
+	}
+	return human.Clean(human.JoinAnd(append([]string{strings.Join(set, " ")}, unset...)))
 }
 
 // there says what happens at the parting.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate/instants"
@@ -17,7 +18,12 @@ import (
 // a few pages. If it leaves some out, it ends with the sentence seeAll.
 func (d *Diff) Text(width int, seeAll string) string {
 	width = max(width, widthMin)
-	return d.overview(width) + d.details(width, seeAll)
+	troubles, details := d.troubles(width), d.details(width, seeAll)
+	if d.Same() {
+		return details + troubles
+	}
+	paragraphs := slices.Concat([]string{troubles}, d.overview(width), []string{details})
+	return strings.TrimPrefix(strings.Join(paragraphs, "\n"), "\n")
 }
 
 // details says where the runs part, and lists what differs from there on.

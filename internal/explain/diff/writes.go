@@ -63,7 +63,7 @@ func resultOf(o replay.Outcome) string {
 		return "pending"
 	case o.Fate == replay.FateNeverStored:
 		return "failed"
-	case o.Fate == replay.FateUndecided:
+	case o.Fate == replay.FateUndecided, o.Fate == replay.FateUnknown:
 		return "undecided"
 	}
 	return "failed but committed"

@@ -15,7 +15,7 @@ import (
 // Text returns the grid, what is better in what, and the causes of each row. Only commands are longer than width.
 func (t Table) Text(width int) string {
 	paragraphs := []string{t.Grid(width)}
-	for _, sentences := range [][]string{t.legend(), t.verdict()} {
+	for _, sentences := range [][]string{t.Legend(), t.verdict()} {
 		if len(sentences) > 0 {
 			paragraphs = append(paragraphs, wrap("", width, sentences...))
 		}
@@ -117,8 +117,8 @@ func (t Table) heading(i, width int) string {
 	return human.Hang(t.number(i), human.Clean(t[i].Name), width)
 }
 
-// legend explains what the headers do not.
-func (t Table) legend() (sentences []string) {
+// Legend explains what the headers do not.
+func (t Table) Legend() (sentences []string) {
 	for _, f := range t.shown() {
 		if f.legend != "" {
 			sentences = append(sentences, f.header+": "+f.legend)
