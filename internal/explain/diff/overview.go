@@ -1,11 +1,13 @@
 package diff
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/figures"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/recorded"
@@ -14,16 +16,16 @@ import (
 
 // summary is what a diff keeps of a run's survey, besides its figures.
 type summary struct {
-	wrong []string       // violations, known bugs, wrong data and what is stuck
-	cause string         // of slow or failed writes; empty if there is none, or if wrong has it
-	waits []latency.Wait // of an average write
+	wrong  []string       // violations, known bugs, wrong data and what is stuck
+	cause  string         // of slow or failed writes, if there are any
+	failed string         // about the most frequent error, if there is one
+	waits  []latency.Wait // of an average write
 }
 
 func summaryOf(s *survey.Survey) summary {
 	x := summary{wrong: s.Findings.Told().Where(survey.Finding.IsWrong).Texts(), waits: s.Writes.Waits}
-	if cause := s.Cause().Text; !slices.Contains(x.wrong, cause) {
-		x.cause = cause
-	}
+	x.failed = cmp.Or(s.Findings.Of(incidents.FailedWrites).Texts()...)
+	x.cause = s.Cause().Text
 	return x
 }
 
@@ -149,8 +151,12 @@ func (d *Diff) troubles(width int) (text string) {
 	var own [2][]string
 	for s, x := range d.summaries {
 		own[s] = slices.Clone(x.wrong)
-		if x.cause != "" && d.isAboutLoad() && !d.Same() { // with a few writes, their rows say it
-			own[s] = append(own[s], x.cause)
+		writes := x.failed // a few slow writes have their own rows
+		if d.isAboutLoad() {
+			writes = x.cause
+		}
+		if writes != "" && !d.Same() && !slices.Contains(x.wrong, writes) {
+			own[s] = append(own[s], writes)
 		}
 	}
 	both := slices.DeleteFunc(slices.Clone(own[0]), func(line string) bool { return !slices.Contains(own[1], line) })
