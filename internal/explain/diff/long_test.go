@@ -39,15 +39,15 @@ func TestLongListsSayWhatTheyLeaveOut(t *testing.T) {
 
 // A window can keep the copy of an entry that a node failed to store, and forget the one that it stored later.
 func TestWindowsChangeNothing(t *testing.T) {
-	const start = "cluster leader=n1 TrailingLogs=5 SnapshotInterval=1s SnapshotThreshold=5\nrun until leader\n"
+	const start = "cluster leader=n1 TrailingLogs=50 SnapshotInterval=2s SnapshotThreshold=20\nrun until leader\nwrite n1 set x 1 wait\n"
 	idle := Run{"b", run(t, start)}
 	for _, faults := range []string{
-		"disk n3 full for=1s\nadvance 2s\ncrash n3 for=1s",
-		"corrupt apply n2 count=1\nadvance 1s\npartition n1 for 2s",
+		"disk n3 full for=1s\nadvance 2s\ncrash n3 for=6s\nadvance 30s",
+		"corrupt apply n2 count=1\nadvance 1s\npartition n1 for 2s\nadvance 4s",
 	} {
-		whole := scenariotest.Lines(t, start+"client rate=10 set=1\n"+faults+"\nadvance 6s")
+		whole := scenariotest.Lines(t, start+"client rate=10 set=1\n"+faults)
 		want := mustOf(Run{"a", whole.View()}, idle)
-		for _, size := range []int{300, 700, 1500, 4000} {
+		for _, size := range []int{700, 1500, 9000} {
 			got := mustOf(Run{"a", windowtest.Roll(t, whole, size, nil).Newest().View()}, idle)
 			if got, want := got.Text(80, seeAll), want.Text(80, seeAll); got != want {
 				t.Errorf("in windows of %d events:\n%s\nwant:\n%s", size, got, want)

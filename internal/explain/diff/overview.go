@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // summary is what a diff keeps of a run's survey, besides its figures.
@@ -23,10 +24,15 @@ type summary struct {
 }
 
 func summaryOf(s *survey.Survey) summary {
-	x := summary{wrong: s.Findings.Told().Where(survey.Finding.IsWrong).Texts(), waits: s.Writes.Waits}
+	x := summary{wrong: s.Findings.Told().Where(isWrong).Texts(), waits: s.Writes.Waits}
 	x.failed = cmp.Or(s.Findings.Of(incidents.FailedWrites).Texts()...)
 	x.cause = s.Cause().Text
 	return x
+}
+
+// isWrong also holds for a node that has panicked, and is still down. No command in the diff shows that.
+func isWrong(f survey.Finding) bool {
+	return f.IsWrong() || f.Incident.Open && catalog.ParseCrash(f.Incident.Downtime.Reason).IsPanic()
 }
 
 // optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
