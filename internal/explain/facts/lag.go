@@ -1,6 +1,8 @@
 package facts
 
 import (
+	"cmp"
+	"slices"
 	"sort"
 
 	"raftscope/replay"
@@ -19,12 +21,22 @@ func (l Lag) Entries() uint64 { return l.Goal - min(l.Goal, l.Has) }
 // LagOf measures how far a follower is behind. Entries that conflict with the leader's do not count. For a server that is not
 // recorded, it goes by the answers that the leader has got. The cost hardly grows with the run.
 func LagOf(v replay.View, leader, follower string) Lag {
-	n, goal := v.Node(follower), Stored(v, leader)
-	switch {
-	case n.Unseen:
+	n, l, goal := v.Node(follower), v.Node(leader), Stored(v, leader)
+	if n.Unseen {
 		return Lag{v.Progress(leader, follower).Match, goal}
-	case v.Contradicts(v.Entry(follower, n.LastTerm, n.Last).Machine, leader), n.Last > v.Node(leader).Last:
-		return Lag{max(n.Commit, n.Snapshot), goal}
+	}
+	last, certain := n.Last, max(n.Commit, n.Snapshot)
+	if life := v.Newest(catalog.Node, leader); life.Known() && n.LastTerm < l.Term && l.Role == catalog.Leader {
+		// All that the leader has added has its own term. This also holds for entries that it has compacted since.
+		won, _, _ := life.Entered(catalog.NodeLeader)
+		last = min(last, cmp.Or(v.Timeline().At(won).Node(leader).Last, last))
+	}
+	conflicts := func(entry *replay.Machine) bool { return v.Contradicts(entry, leader) }
+	switch {
+	case last > l.Last, slices.ContainsFunc(v.LogBetween(follower, last, last), conflicts):
+		return Lag{certain, goal}
+	case last < n.Last:
+		return Lag{max(certain, min(last, Stored(v, follower))), goal}
 	}
 	return Lag{Stored(v, follower), goal}
 }
