@@ -176,7 +176,7 @@ func (c *checkJSON) write(w io.Writer) error {
 	for _, line := range c.Diverged {
 		fmt.Fprintf(&b, "%s: %s\n", name, human.Clean(line))
 	}
-	for _, x := range c.Stuck {
+	for _, x := range stuck.Joined(c.Stuck) {
 		fmt.Fprintf(&b, "%s: stuck at the end: %s\n", name, x.Line)
 	}
 	if text := c.answers.String(); text != "" {

@@ -46,7 +46,7 @@ func (m moment) slowApply(node string) (Item, bool) {
 		return behind(v.Node(node).Applied, max(v.Node(node).Commit, v.Node(m.leader).Commit))
 	}
 	applied := behind(began.Node(node).Applied, n.Applied)
-	if applied == 0 || !grows(lacks(began), lacks(m.View)) {
+	if applied == 0 || !m.fallsBehind(began, lacks) {
 		return Item{}, false
 	}
 	line := fmt.Sprintf("%s's state machine is %s behind, and falls further behind: an entry takes %s in FSM.Apply%s",

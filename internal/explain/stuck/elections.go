@@ -47,6 +47,11 @@ func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
 	if few := m.TooFewVoters(); few != "" {
 		return few, replay.MachineView{}
 	}
+	for _, node := range m.Nodes() {
+		if why, op := m.decidingVoter(node); why != "" {
+			return why, op
+		}
+	}
 	reaches := func(node string) bool { q := m.Quorum(node); return q.HasVote() && q.Majority(q.Reaches) }
 	if m.records.Faults && !slices.ContainsFunc(m.Nodes(), reaches) {
 		return "no voter can reach a majority", replay.MachineView{}
@@ -62,7 +67,38 @@ func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
 			}
 		}
 	}
-	return "the votes come too late for " + candidate + " (ElectionTimeout)", replay.MachineView{}
+	return candidate + " gets no majority within its ElectionTimeout", replay.MachineView{}
+}
+
+// decidingVoter says why a voter cannot answer, if a candidate has a majority with such voters and none without them.
+// It goes by their state, so the answer does not depend on which request has failed last.
+func (m moment) decidingVoter(candidate string) (why string, op replay.MachineView) {
+	q := m.Quorum(candidate)
+	isThere := func(voter string) bool {
+		return q.Reaches(voter) || facts.AbsenceOf(m.View, candidate, voter) == facts.Misplaced
+	}
+	var silent []string
+	for _, voter := range slices.Backward(m.Voters(candidate)) {
+		if text, blocker := m.whySilent(candidate, voter); text != "" && voter != candidate && isThere(voter) {
+			why, op, silent = text, blocker, append(silent, voter)
+		}
+	}
+	answers := func(voter string) bool { return isThere(voter) && !slices.Contains(silent, voter) }
+	if m.Node(candidate).Role != catalog.Candidate || !q.Majority(isThere) || q.Majority(answers) {
+		return "", replay.MachineView{}
+	}
+	return why, op
+}
+
+// whySilent says what keeps a running voter from answering a candidate. It is empty if its state shows nothing.
+func (m moment) whySilent(candidate, voter string) (string, replay.MachineView) {
+	if detour, wrong := m.Detour(candidate, voter); wrong {
+		return detour.String(), replay.MachineView{}
+	}
+	if op := facts.BlockerOf(m.View, voter).Root; op.Known() && op.Born() <= m.then.Now() {
+		return voter + " does not answer " + candidate + ": " + m.busyText(op), op
+	}
+	return "", replay.MachineView{}
 }
 
 // missingVote says why a request for the vote of a running node has ended in a state. It is empty if none has.
@@ -73,12 +109,13 @@ func (m moment) missingVote(election replay.MachineView, state string) (string, 
 			continue
 		}
 		candidate, voter, _ := request.Ends()
-		switch op := facts.BlockerOf(m.View, voter).Root; {
+		switch why, op := m.whySilent(candidate, voter); {
 		case !m.Node(voter).Up && !m.Unseen(voter):
+		case facts.AbsenceOf(m.View, candidate, voter).IsCut(): // some voter reaches a majority without that link
 		case state == catalog.Rejected:
 			return voter + " refuses to vote for " + candidate + ": " + m.why(request), request
-		case op.Known() && op.Born() <= m.then.Now():
-			return voter + " does not answer " + candidate + ": " + m.busyText(op), op
+		case why != "":
+			return why, op
 		default:
 			return voter + " does not answer " + candidate + ": " + m.why(request), request
 		}

@@ -1,7 +1,6 @@
 package stuck
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -18,6 +17,12 @@ func behind(index, goal uint64) uint64 { return goal - min(goal, index) }
 
 // grows reports whether a backlog has grown by more than the chance of a moment.
 func grows(before, now uint64) bool { return now > before+before/10+1 }
+
+// fallsBehind reports whether a backlog has grown since it began, and still does.
+func (m moment) fallsBehind(began replay.View, backlog func(replay.View) uint64) bool {
+	now := backlog(m.View)
+	return grows(backlog(began), now) && now > backlog(m.then)
+}
 
 func (m moment) lag(v replay.View, node string) facts.Lag { return facts.LagOf(v, m.leader, node) }
 
@@ -43,17 +48,31 @@ func (m moment) follower(node string) (Item, bool) {
 	began := facts.BehindSince(m.View, m.leader, node)
 	count := int(m.lag(m.View, node).Entries())
 	if m.lag(m.then, node).Has >= has && !m.isSearching(node) {
-		began = facts.First(m.View, began.Events(), func(v replay.View) bool { return m.lag(v, node).Has >= has })
+		began = m.stalledSince(node, has, began)
 		why, cause := m.whyStalled(node)
 		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
 		return Item{Follower, node, count, began.Now(), line, cause}, true
 	}
-	if !grows(m.lag(began, node).Entries(), m.lag(m.View, node).Entries()) || m.lag(m.View, node).Entries() <= m.lag(m.then, node).Entries() {
+	if !m.fallsBehind(began, func(v replay.View) uint64 { return m.lag(v, node).Entries() }) {
 		return Item{}, false
 	}
-	why, op := m.whySlow(node)
+	why, op := m.whySlow(node, began.Now())
 	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
 	return Item{Lag, node, count, began.Now(), line, m.causedBy(op)}, true
+}
+
+// stalledSince returns when a follower last stored an entry, or else first lacked one. That can be before its leader's election.
+func (m moment) stalledSince(node string, has uint64, underLeader replay.View) replay.View {
+	lacked := facts.First(underLeader, 0, func(v replay.View) bool {
+		isMember := v.Node(node).Life == m.Node(node).Life && v.Suffrage(node) != replay.Outside
+		return isMember && slices.ContainsFunc(v.Nodes(), func(other string) bool { return v.Node(other).Commit > has })
+	})
+	return facts.First(m.View, lacked.Events(), func(v replay.View) bool {
+		if v.Events() < underLeader.Events() {
+			return facts.Stored(v, node) == has
+		}
+		return m.lag(v, node).Has >= has
+	})
 }
 
 // uninformed reports a follower that has the entries, but does not learn that they are committed.
@@ -76,7 +95,11 @@ func (m moment) uninformed(node string) (Item, bool) {
 func (m moment) isSearching(node string) bool {
 	now, then := m.Progress(m.leader, node), m.then.Progress(m.leader, node)
 	last := m.failures(node).last
-	return now.Next < then.Next && last.Known() && last.StateName() == catalog.Rejected && last.Since() > m.then.Now()
+	// Raft also goes back after a rejection that is not about the log, such as a failed write. Then it is at the match already.
+	beyondMatch := then.Next > m.lag(m.View, node).Has+1
+	failedDisk := facts.FailedDisk(m.View, facts.EffectAs(m.View, last, catalog.ArrivesAs))
+	goesBack := now.Next < then.Next && beyondMatch && !failedDisk.Known()
+	return goesBack && last.Known() && last.StateName() == catalog.Rejected && last.Since() > m.then.Now()
 }
 
 // streak is the requests to a follower that have failed in a row.
@@ -170,7 +193,7 @@ func (m moment) whyStalled(node string) (string, Cause) {
 		if len(open) > 0 {
 			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
 		}
-		return m.leader + " sends it nothing that helps", Cause{}
+		return m.leader + " has no request to it in flight, and the cause is unknown", Cause{}
 	}
 	why := fmt.Sprintf("%s from %s got no answer, with %s", failed.requests(), m.leader, m.why(failed.last))
 	if failed.last.StateName() == catalog.Rejected {
@@ -179,8 +202,11 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	return why + m.ofBytes(failed.last) + m.healed(failed.last) + m.backoff(node), m.causedBy(failed.last)
 }
 
-// whySlow names the part of the last request to a follower that limits its pace.
-func (m moment) whySlow(node string) (string, replay.MachineView) {
+// whySlow names the part of the last request to a follower that limits its pace. Requests from before its lag began do not count.
+func (m moment) whySlow(node string, began sm.Time) (string, replay.MachineView) {
+	if why, _ := m.obstacle(node); why != "" {
+		return why, replay.MachineView{}
+	}
 	if batch, ok := facts.OversizedFor(m.View, m.leader, node); ok {
 		return m.whyOversized(batch), batch.Request
 	}
@@ -198,6 +224,9 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 		if facts.LeftEntries(m.View, r) {
 			full = fmt.Sprintf(", and MaxAppendEntries=%d allows no more", entries)
 		}
+		if isQuick := full == "" && took(request) < m.Overdue()/10; isQuick || request.Since() < began {
+			break
+		}
 		for write := range m.Recent(catalog.Append, node, 2) {
 			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
 			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
@@ -206,8 +235,8 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 		}
 		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), m.ofBytes(request)+ByUser(request)) + full, request
 	}
-	why, _ := m.obstacle(node)
-	return cmp.Or(why, "it gets too few entries from "+m.leader), replay.MachineView{}
+	why, cause := m.whyStalled(node)
+	return why, m.Of(cause.Operation)
 }
 
 func took(op replay.MachineView) sm.Time {

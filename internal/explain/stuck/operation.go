@@ -11,6 +11,16 @@ import (
 
 // busyText says for how long an operation has kept its node busy.
 func (m moment) busyText(op replay.MachineView) string {
+	// A snapshot that is first in the disk's queue, and still not being written, has not arrived whole.
+	isArriving := op.Kind().Model() == catalog.Snapshot && op.State() == catalog.SnapshotStart && !facts.FaultOn(op).Slows()
+	if install := facts.BlockerOf(m.View, op.Node()).Main; isArriving && m.records.Arrivals && install.Known() && install.Kind().Model() == catalog.Install {
+		sender, _, _ := install.Ends()
+		text := "it has been waiting for the bytes of " + sender + "'s snapshot for " + m.since(op.Born())
+		if m.IsCut(sender, op.Node()) {
+			text += ", and that link is cut"
+		}
+		return text
+	}
 	what := "its disk has been busy with " + op.Name()
 	if op.Kind().Model() == catalog.Restore {
 		what = "it has been restoring a snapshot"

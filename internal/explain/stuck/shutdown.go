@@ -29,7 +29,7 @@ func (m moment) shutdowns() (all []Item) {
 
 func (m moment) awaitedText(op replay.MachineView) string {
 	if !op.Known() { // heartbeats have no machines
-		return "its heartbeats in flight to be answered, or to time out (rpc-timeout)"
+		return "something that is not recorded, such as a heartbeat in flight (rpc-timeout)"
 	}
 	_, peer, _ := op.Ends()
 	switch kind := op.Kind().Model(); {

@@ -65,6 +65,7 @@ func TestAt(t *testing.T) {
 		{"new election", "crash n2; advance 5s", ""},
 		{"healed", "hold append n1" + five + "; clear 1; advance 2s", ""},
 		{"follower that catches up", "crash n1; write n2 set a 1 x400 wait; delay append n1 by=300ms; restart n1; advance 1500ms", ""},
+		{"state machine that catches up", "delay fsm n1 by=100ms; client rate=30 set=1 for=4s; advance 5500ms", ""},
 		{"snapshot that gets through", n1Late + "fail restore n1 count=3; restart n1; advance 5s", ""},
 
 		{"hung state machine of the leader", hungFSM, "writes: 200 writes have had no answer for up to 25 s, and wait for n2's FSM.Apply of entry 3, held by rule 1. " +
@@ -79,6 +80,8 @@ func TestAt(t *testing.T) {
 		{"frozen", "freeze n1" + five, stalled + "it is frozen"},
 		{"hung disk", "hold append n1" + five, stalled + "its disk has been busy with append# for 3 s (held by rule 1)"},
 		{"failing disk", "fail append n1" + five, stalled + `it has rejected # requests from n2, with "store failed: input/output error" (rule 1)…`},
+		{"failing disk under a new leader", "client rate=20 set=1; advance 1s; fail append n1; advance 2s; transfer n3 wait; advance 3s",
+			`follower: n1 is # entries behind, and has made no progress for 5 s: it has rejected # requests from n3, with "store failed: …`},
 		{"lost requests", "drop append-rpc n2>n1" + five, stalled + `# requests from n2 got no answer, with "rpc timeout after 500ms" (dropped by rule 1)`},
 		{"backoff", "crash n1; write n2 set a 1; advance 22s; restart n1; advance 2s", "follower: n1 is 1 entry behind, … n2 backs off for another # s"},
 		{"lost commit index", "write n2 set a 1 wait; advance 10ms; drop append-rpc n2>n1; advance 3s", "follower: n1's commit index is 1 entry behind, …"},
@@ -288,5 +291,37 @@ func TestBackgroundWork(t *testing.T) {
 				"hold "+c.held+" n1; snapshot n1; advance 200ms; "+c.fault+five)
 			expect(t, stuck.At(v), "follower: n1 is 5 entries behind, …: "+c.want+"\nsnapshot: n1 has been …")
 		})
+	}
+}
+
+// TestWhyNoWinner: the cause is the same at every moment, whichever request has failed last.
+func TestWhyNoWinner(t *testing.T) {
+	const heldVoter = "hold disk n3; write n1 set a 1 wait; cut n1 | n2 n3"
+	for name, c := range map[string]struct{ text, want string }{
+		"held voter":   {sized("") + heldVoter, "n3 does not answer n2: its disk has been busy with append# for # s (held by rule 1)"},
+		"long timeout": {sized("rpc-timeout=1m") + heldVoter, "n3 does not answer n2: its disk …"},
+		"cut snapshot": {sized(largeSnapshots) + n3Late + "advance 8s; cut n1 | n2 n3",
+			"n3 does not answer n2: it has been waiting for the bytes of n1's snapshot for # s, and that link is cut"},
+		"old addresses": {sized("") + "crash n2; crash n3; write n1 set a 1; advance 1s; address n2 10.0.0.2; address n3 10.0.0.3; restart n2; restart n3",
+			"n1 has n2 at its old address, where nobody listens"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			last := end(t, c.text+"; advance 15s")
+			for v := range moments(last) {
+				if v.Now() > last.Now()-sm.Time(7*time.Second) && !t.Failed() {
+					expect(t, stuck.At(v), "elections: # elections in # s had no winner: "+c.want)
+				}
+			}
+		})
+	}
+}
+
+func TestJoined(t *testing.T) {
+	for faults, want := range map[string]string{
+		"cut n4 n5 | n1 n2 n3":           "follower: n4 …: it is cut off from n1. n5 is stuck in the same way",
+		"cut n4 | n1; freeze n5":         "follower: n4 … from n1\nfollower: n5 … frozen",
+		"hold append n4; hold append n5": "follower: n4 … rule 1)\nfollower: n5 … rule 2)",
+	} {
+		expect(t, stuck.Joined(stuck.At(end(t, sized("nodes=5")+faults+"; write n1 set a 1 x5; advance 3s"))), want)
 	}
 }

@@ -70,12 +70,14 @@ func (m moment) writes() (all []Item) {
 				queue = append(queue, write)
 			}
 		}
-		groups := withoutPassing(m.groups(queue))
+		groups := joinPassing(m.groups(queue))
 		if batch, ok := facts.OversizedForMajority(m.View, node); ok && len(queue) > 0 { // no entry after it can be committed either
 			groups = []group{{reason: Oversized(batch), operation: batch.Request.Machine, oldest: queue[0], count: len(queue)}}
 		}
-		for _, g := range groups {
-			if g.oldest.Born() <= m.then.Now() && !g.moving {
+		groups = slices.DeleteFunc(groups, func(g group) bool { return g.oldest.Born() > m.then.Now() })
+		// If some are stuck, those behind moving bytes are listed too, so that the counts add up.
+		if slices.ContainsFunc(groups, func(g group) bool { return !g.moving }) {
+			for _, g := range groups {
 				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), m.causedBy(m.Of(g.operation))})
 			}
 		}
@@ -107,15 +109,27 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 	return all
 }
 
-// withoutPassing drops the few writes that have just left a backlog behind full batches. They are old because of that backlog, and
-// what they wait for now takes its usual time.
-func withoutPassing(all []group) []group {
+// joinPassing counts the few writes that have just left a backlog behind full batches as a part of it. They are old because of that
+// backlog, and what they wait for now takes its usual time.
+func joinPassing(all []group) (joined []group) {
 	i := slices.IndexFunc(all, func(g group) bool { return g.root.Resource == latency.OnBatches })
 	if i < 0 {
 		return all
 	}
-	few := all[i].count / 4
-	return slices.DeleteFunc(all, func(g group) bool { return g.count < few && !g.ByUser })
+	backlog := all[i]
+	for j, g := range all {
+		switch {
+		case j == i:
+		case g.count >= all[i].count/4 || g.ByUser:
+			joined = append(joined, g)
+		default:
+			backlog.count += g.count
+			if g.oldest.Born() < backlog.oldest.Born() {
+				backlog.oldest = g.oldest
+			}
+		}
+	}
+	return append(joined, backlog)
 }
 
 func (m moment) waitText(g group) string {

@@ -34,7 +34,7 @@ func (s State) Wrong(v replay.View) (all Findings) {
 	for _, line := range s.Diverged {
 		all.add(v, WrongData, line)
 	}
-	for _, x := range s.Stuck {
+	for _, x := range stuck.Joined(s.Stuck) {
 		all.add(v, Stuck, x.Line).Stuck = x
 	}
 	if s.Overdue > 0 && !s.writesAreStuck() {
@@ -110,7 +110,11 @@ func (s *Survey) isToldElsewhere(x incidents.Incident) bool {
 	case incidents.Stall:
 		return x.Open && x.Blame.Known() && s.writesAreStuck()
 	case incidents.Lag:
-		return x.Open && slices.ContainsFunc(s.Stuck, func(item stuck.Item) bool { return item.Node == x.Node })
+		return x.Open && slices.ContainsFunc(s.Stuck, func(item stuck.Item) bool {
+			// Snapshots only count under the current leader, but the lag can be much older.
+			tellsAPart := item.Kind == stuck.Install && item.Since > x.From+x.Took()/4
+			return item.Node == x.Node && !tellsAPart
+		})
 	case incidents.Down:
 		endsLeadership := func(c incidents.Incident) bool {
 			return c.Kind == incidents.Failover && c.Node == x.Node && c.From == x.From
