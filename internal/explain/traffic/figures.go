@@ -34,12 +34,13 @@ type Figures struct {
 
 	// Findings are sentences that are safe to print, the worst first. There is at least one.
 	Findings []string
+	Calm     bool // the first of them is no trouble
 
 	series []Series
 }
 
-// survey works out Figures, while it has the window to itself.
-type survey struct {
+// reading works out Figures, while it has the window to itself.
+type reading struct {
 	*Figures
 	window    *Window
 	incidents incidents.List // within the Span
@@ -60,7 +61,7 @@ func (w *Window) At(v replay.View) *Figures {
 	defer w.mu.Unlock()
 	w.read(v)
 	open, now := v.Unfinished(catalog.Exec), pointOf(w.recent())
-	f := &survey{Figures: &Figures{View: v, P50: now.P50, P99: now.P99, Usual: now.P50, InFlight: len(open)}, window: w}
+	f := &reading{Figures: &Figures{View: v, P50: now.P50, P99: now.P99, Usual: now.P50, InFlight: len(open)}, window: w}
 	f.Counted, f.Listed = w.covered(v.Now())
 	f.Writes = f.perSecond(now.OK, v.ByKind(catalog.Exec))
 	reads := v.ByKind(catalog.Read)
@@ -142,7 +143,7 @@ func (w *Window) newest(v replay.View, open []replay.MachineView) []Write {
 }
 
 // perSecond returns the rate of n recent requests. The time before the first of all requests does not count, but a second is the least.
-func (f *survey) perSecond(n int, all []*replay.Machine) int {
+func (f *reading) perSecond(n int, all []*replay.Machine) int {
 	if n == 0 || len(all) == 0 {
 		return 0
 	}

@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
+	"raftscope/internal/explain/survey"
 	"raftscope/sm"
 )
 
@@ -20,8 +21,9 @@ const newsLasts = sm.Time(3 * time.Second)
 
 // findings puts what stops all clients before what has hurt some, and that before what only weakens the cluster.
 // The first finding is about the present, so old news comes last.
-func (f *survey) findings() (all []string) {
-	items := stuck.At(f.View)
+func (f *reading) findings() (all []string) {
+	state := survey.StateAt(f.View)
+	items := stuck.Joined(state.Stuck)
 	say := func(text string) {
 		if text != "" {
 			all = append(all, human.Clean(human.Sentence(text)))
@@ -75,7 +77,11 @@ func (f *survey) findings() (all []string) {
 	if slow == "" {
 		report(f.slowestWrite())
 	}
-	uneventful := len(all) == 0 && cmp.Or(old...) == ""
+	if len(all) == 0 && !state.AllClear() {
+		say(state.Wrong(f.View)[0].Text)
+	}
+	f.Calm = len(all) == 0
+	uneventful := f.Calm && cmp.Or(old...) == ""
 	if uneventful && f.Writes > 0 && !slices.ContainsFunc(f.Nodes, func(n Node) bool { return n.Unseen }) {
 		say("The cluster keeps up, and no write has failed in the last " + lasting(f.Counted))
 	}
@@ -92,7 +98,7 @@ func (f *survey) findings() (all []string) {
 	return all
 }
 
-func (f *survey) rate() string {
+func (f *reading) rate() string {
 	switch {
 	case f.Writes > 0:
 		return fmt.Sprintf(human.Pick(f.Writes, "%s a second takes %s", "%s a second take %s each"), human.Count(f.Writes, "write"), human.Duration(f.P50))
@@ -105,7 +111,7 @@ func (f *survey) rate() string {
 }
 
 // slowWrites names the cause if most writes are slower than before, or if it is evident. It looks at one write of each recent slot.
-func (f *survey) slowWrites() string {
+func (f *reading) slowWrites() string {
 	var writes []latency.Traced
 	for _, s := range slices.Backward(f.window.recent()) {
 		if s.first.exec != nil {
@@ -122,7 +128,7 @@ func (f *survey) slowWrites() string {
 	return ""
 }
 
-func (f *survey) slowestWrite() (text string, ended sm.Time) {
+func (f *reading) slowestWrite() (text string, ended sm.Time) {
 	if len(f.Slowest) == 0 {
 		return "", 0
 	}
@@ -134,21 +140,21 @@ func (f *survey) slowestWrite() (text string, ended sm.Time) {
 }
 
 // word returns the sentences about an incident, or "" for the zero value. The charts show when it was.
-func (f *survey) word(x incidents.Incident) string {
+func (f *reading) word(x incidents.Incident) string {
 	t := summary.Of(f.View, x)
 	t.When = ""
 	return narrate.Sentence(f.View, t.String())
 }
 
 // news is word with the time at which the incident has ended, or else the present.
-func (f *survey) news(x incidents.Incident) (text string, ended sm.Time) {
+func (f *reading) news(x incidents.Incident) (text string, ended sm.Time) {
 	if x.Open {
 		return f.word(x), f.View.Now()
 	}
 	return f.word(x), x.To
 }
 
-func (f *survey) noLeader() string {
+func (f *reading) noLeader() string {
 	presumed, _ := f.View.PresumedLeader()
 	if f.View.NewestLeader() != "" || presumed != "" || !slices.ContainsFunc(f.Nodes, func(n Node) bool { return !n.Unseen }) {
 		return ""
@@ -163,7 +169,7 @@ func (f *survey) noLeader() string {
 const errorMax = 80
 
 // outage describes the newest stall, or else the newest change of the leader, and counts the failures.
-func (f *survey) outage() (text string, ended sm.Time) {
+func (f *reading) outage() (text string, ended sm.Time) {
 	text, ended = f.news(f.incidents.Last(incidents.Stall))
 	if x := f.incidents.Last(incidents.Failover); text == "" && !x.Open {
 		text, ended = f.news(x)
@@ -182,7 +188,7 @@ func (f *survey) outage() (text string, ended sm.Time) {
 }
 
 // lag describes the follower that is furthest behind.
-func (f *survey) lag() string {
+func (f *reading) lag() string {
 	var worst incidents.Incident
 	for _, x := range f.incidents.Of(incidents.Lag) {
 		if x.Open && x.Count > worst.Count {
