@@ -21,7 +21,7 @@ func NewSurvey() *survey.Survey { return &survey.Survey{Wants: latency.Wants{Fig
 func From(v replay.View, all *survey.Survey) Run {
 	s := &all.Writes
 	r := Run{
-		OK: s.OK, Failed: s.Failed + s.Unknown - s.Never, Unanswered: s.Never + s.Pending - inFlight(v),
+		OK: s.OK, Failed: s.Failed + s.Unknown - s.Never, Unanswered: s.Never + all.Overdue,
 		Loaded: cmp.Or(s.Load.Took, s.Covers.To-s.Covers.From), // a trace has no Load
 		P50:    s.Median, P99: s.P99, Average: s.Took, Parts: s.Parts, Rough: s.Rough,
 		Installs: v.Count(catalog.Install, catalog.Done), Behind: behind(stuck.End(v)),
@@ -33,16 +33,6 @@ func From(v replay.View, all *survey.Survey) Run {
 		r.Broke = r.Violation
 	}
 	return r
-}
-
-// inFlight counts the writes that lack an answer only because the run ends right after they began.
-func inFlight(v replay.View) (n int) {
-	for _, write := range v.Unfinished(catalog.Exec) {
-		if v.Now()-write.Born() < v.Overdue() && !v.RetryOf(write.Machine).Known() {
-			n++
-		}
-	}
-	return n
 }
 
 func leaderless(v replay.View, s *survey.Survey) (total sm.Time, known bool) {
