@@ -90,7 +90,7 @@ func TestStoryCrashUnderLoad(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
-	c.shows("There is no leader, because n1 crashed at ", "No write has succeeded for 6")
+	c.shows("There has been no leader since n1 crashed at ", "No write has succeeded for 6")
 	c.matches(`writes/s +0 `)
 	c.command("advance 5s")
 	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
@@ -163,6 +163,6 @@ func TestWatchRealServers(t *testing.T) {
 	c.jump(c.run().AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
 	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	c.shows(liveTitle, "disk busy")
-	c.matches(`There was no leader for [\d.]+ m?s, because \S+ shut down`)
+	c.matches(`There was no leader for [\d.]+ m?s after \S+ shut down`)
 	c.hides("is no leader")
 }

@@ -68,3 +68,14 @@ func linesOf(v replay.View, all incidents.List) (lines []string) {
 	}
 	return lines
 }
+
+// A crash begins the time without a leader, but it does not explain its length.
+func TestTriggerIsNoCause(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster"+leads+"delay meta all by=400ms for=8s; crash n1 for=500ms; advance 12s")
+	for at, want := range map[sm.Time]string{4e9: " since n1 crashed", 13e9: " after n1 crashed"} {
+		v := run.AtTime(at)
+		if got := summary.Of(v, incidents.Of(v).Last(incidents.Failover)).String(); !strings.Contains(got, want) {
+			t.Errorf("%q lacks %q", got, want)
+		}
+	}
+}

@@ -32,6 +32,7 @@ type Follower struct {
 	Needed bool // at some time, the leader had no majority without the followers that lagged
 
 	// Only the follower of an incident has these.
+	Spared     bool             // the lag lasts, and the leader commits in time without it
 	State      replay.NodeState // at that time
 	Disk       bool             // its disk was busy nearly all the time
 	Backoff    bool             // one pause of its leader is the cause
@@ -39,6 +40,9 @@ type Follower struct {
 
 	leader, node string
 	since        sm.Time // when the leader could have sent the oldest entry that it lacks
+	committed    sm.Time // when the leader had also committed that entry
+	commit       uint64  // the lag lasts until it has this entry, whoever leads by then
+	life         uint32
 }
 
 // sampled returns the samples since a time, and the time of the next one. Of a time without events, it only has the first and the last.
@@ -72,18 +76,24 @@ func sampleOf(v replay.View) sample {
 			continue
 		}
 		lag := facts.LagOf(v, s.leader, node)
-		if lag.Has < commit {
-			s.behind = append(s.behind, Follower{Lag: lag, At: s.at, Down: !n.Up, leader: s.leader, node: node, since: facts.BehindSince(v, s.leader, node).Now()})
+		if lag.Has >= commit {
+			continue
 		}
+		since := facts.BehindSince(v, s.leader, node)
+		committed := facts.First(v, since.Events(), func(then replay.View) bool { return then.Node(s.leader).Commit > lag.Has })
+		s.behind = append(s.behind, Follower{
+			Lag: lag, At: s.at, Down: !n.Up, leader: s.leader, node: node,
+			since: since.Now(), committed: committed.Now(), commit: commit, life: n.Life,
+		})
 	}
 	return s
 }
 
-// lagging returns a follower that is down, or has lacked an entry for lagMin.
+// lagging returns a follower that is down, or has lacked a committed entry for lagMin.
 func (s sample) lagging(node string, lagMin sm.Time) (Follower, bool) {
 	for _, f := range s.behind {
 		if f.node == node {
-			return f, f.Down || s.at-f.since >= lagMin
+			return f, f.Down || s.at-f.committed >= lagMin
 		}
 	}
 	return Follower{}, false
@@ -92,7 +102,7 @@ func (s sample) lagging(node string, lagMin sm.Time) (Follower, bool) {
 // needsLagging reports whether the leader had no majority of voters that it could reach, and that did not lag.
 func (s sample) needsLagging(v replay.View, lagMin sm.Time) bool {
 	q := viewAt(v, s.at).Quorum(s.leader)
-	return !q.Majority(func(voter string) bool {
+	return s.leader != "" && !q.Majority(func(voter string) bool {
 		_, lags := s.lagging(voter, lagMin)
 		return !lags && q.Reaches(voter)
 	})
@@ -109,6 +119,47 @@ type lagging struct {
 type streak struct {
 	first, last, worst Follower
 	needed             bool
+	peak               uint64 // the most entries that it lacked, also between the samples
+}
+
+// next returns the follower in a later sample, and whether that is still the same lag.
+func (f Follower) next(v replay.View, s sample, lagMin sm.Time) (Follower, bool) {
+	if later, lags := s.lagging(f.node, lagMin); lags {
+		return later, later.Down == f.Down && later.life == f.life
+	}
+	return f.stillLacks(viewAt(v, s.at))
+}
+
+// stillLacks measures a running follower again, and reports whether it has yet to get the committed entries that it lacked.
+func (f Follower) stillLacks(v replay.View) (Follower, bool) {
+	n := v.Node(f.node)
+	f.At, f.leader, f.State = v.Now(), cmp.Or(v.NewestLeader(), f.leader), replay.NodeState{}
+	f.Lag = facts.LagOf(v, f.leader, f.node)
+	f.Goal = max(f.Goal, f.commit) // a leader that is starting again has not read its log yet
+	follows := n.Up && n.Life == f.life && f.node != f.leader && v.Suffrage(f.node) != replay.Outside
+	return f, follows && f.Has < f.commit
+}
+
+// interval is a time in which a node lags.
+type interval struct {
+	node     string
+	from, to sm.Time
+}
+
+// peak returns the most entries that a node lacked. That only grows when its leader stores some.
+func (k *Tracker) peak(v replay.View, in interval) uint64 {
+	most, known := k.peaks[in]
+	if known {
+		return most
+	}
+	measure := func(then replay.View) { most = max(most, facts.LagOf(then, then.NewestLeader(), in.node).Entries()) }
+	start := viewAt(v, in.from)
+	measure(start)
+	for event := range viewAt(v, in.to-1).Finished(catalog.Append, start.Events()) {
+		measure(k.t.At(k.t.EndOfInstant(event)))
+	}
+	k.peaks[in] = most
+	return most
 }
 
 // lags returns the times in which followers lagged. For a node that is down, it only has the present: Down has its past.
@@ -121,23 +172,35 @@ func (k *Tracker) lags(v replay.View, from, lagMin sm.Time) List {
 	for _, node := range v.Nodes() {
 		run, lags := k.past.lagging.streaks[node]
 		for _, s := range samples {
-			f, ok := s.lagging(node, lagMin)
-			if lags && (!ok || f.Down != run.first.Down) {
-				l.over, lags = run.appendTo(l.over, viewAt(v, s.at), false), false
+			var f Follower
+			if lags {
+				if f, lags = run.last.next(v, s, lagMin); !lags {
+					l.over = append(l.over, k.ended(viewAt(v, s.at), run)...)
+				}
 			}
-			if !ok {
-				continue
+			if !lags {
+				if f, lags = s.lagging(node, lagMin); !lags {
+					continue
+				}
+				run = streak{first: f, worst: f}
 			}
-			if f.Needed = v.Suffrage(node) == replay.Voter && s.needsLagging(v, lagMin); !lags {
-				run, lags = streak{first: f, worst: f}, true
+			if !f.Down {
+				run.peak = max(run.peak, k.peak(v, interval{node, cmp.Or(run.last.At, f.since), s.at}))
 			}
+			f.Needed = v.Suffrage(node) == replay.Voter && s.needsLagging(v, lagMin)
 			if run.last, run.needed = f, run.needed || f.Needed; f.Entries() > run.worst.Entries() {
 				run.worst = f
 			}
 		}
-		if lags {
-			run.last, run.worst = run.last.described(v), run.worst.described(v)
-			l.streaks[node], open = run, run.appendTo(open, v, true)
+		if !lags {
+			continue
+		}
+		run.last, run.worst = run.last.described(v), run.worst.described(v)
+		l.streaks[node] = run
+		if now, lasts := run.last.next(v, sampleOf(v), lagMin); lasts {
+			open = append(open, run.lasting(v, now.Lag)...)
+		} else {
+			open = append(open, k.ended(v, run)...)
 		}
 	}
 	if k.past.closing {
@@ -157,31 +220,44 @@ func (f Follower) described(v replay.View) Follower {
 	return f
 }
 
-// appendTo appends the incident of a streak, if it is one. v is the next sample, or the present if the streak is the newest.
-func (s streak) appendTo(all List, v replay.View, newest bool) List {
-	first, last := s.first, s.last
-	x, now := Incident{Kind: Lag, Node: last.node}, facts.LagOf(v, last.leader, last.node)
-	x.Open = newest && v.NewestLeader() == last.leader && now.Entries() > 0 && v.Node(x.Node).Up != last.Down
-	switch byChance := !last.Down && last.At-first.since < sampleEvery; {
-	case byChance, last.Down && !x.Open:
-		return all
-	case x.Open:
-		x.To, x.Follower = v.Now(), last.described(v)
-		x.Follower.Lag = now
-	default:
-		caughtUp := func(then replay.View) bool { return facts.LagOf(then, last.leader, x.Node).Has >= last.Goal }
-		x.To = max(last.At, facts.First(v, viewAt(v, last.At).Events(), caughtUp).Now())
-		x.Follower = s.worst.described(v)
-		x.Follower.Needed = s.needed
+// lasting returns the incident of a streak that is not over.
+func (s streak) lasting(v replay.View, now facts.Lag) List {
+	x, f, leader := Incident{Open: true, Count: int(now.Entries())}, s.last, v.NewestLeader()
+	commitsInTime := leader != "" && v.Node(leader).Commit >= facts.Stored(viewAt(v, v.Now()-sampleEvery), leader)
+	f.Lag, f.Spared = now, commitsInTime && !f.Needed
+	x.To, x.Follower = v.Now(), f
+	return s.incident(v, x)
+}
+
+// ended returns the incident of a streak that is over in a view. It has none for a node that was down.
+func (k *Tracker) ended(v replay.View, s streak) List {
+	if s.last.Down {
+		return nil
 	}
-	x.From, x.Count = first.since, int(x.Follower.Entries())
+	end := facts.First(v, viewAt(v, s.last.At).Events(), func(then replay.View) bool {
+		_, lacks := s.last.stillLacks(then)
+		return !lacks
+	})
+	var x Incident
+	x.To, x.Follower = max(s.last.At, end.Now()), s.worst.described(v)
+	x.Count = int(max(s.peak, k.peak(v, interval{s.last.node, s.last.At, x.To})))
+	x.Follower.Needed = s.needed
+	return s.incident(v, x)
+}
+
+// incident completes x, unless the streak is too short to be more than chance.
+func (s streak) incident(v replay.View, x Incident) List {
+	if !s.last.Down && s.last.At-s.first.since < sampleEvery {
+		return nil
+	}
+	x.Kind, x.Node, x.From = Lag, s.last.node, s.first.since
 	// Pauses between requests that keep failing are a result of the trouble. Only one pause that spans most of the lag is its cause.
 	pause, paused := viewAt(v, x.From+x.Took()/8).Paused(x.Node)
 	later, _ := viewAt(v, x.To-x.Took()/4).Paused(x.Node)
 	if paused && pause == later {
 		x.Follower.Deadlocked, x.Follower.Backoff = pause.Stuck, !pause.Stuck
 	}
-	return append(all, x)
+	return List{x}
 }
 
 // isSaturated reports whether a node's disk has lately stored entries for nine tenths of the time.

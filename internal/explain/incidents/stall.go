@@ -58,6 +58,21 @@ func (w *writes) noteGap(exec *replay.Machine, end sm.Time, ok bool) {
 	}
 }
 
+// noteWaiting adds the oldest open write that began before a time. On a leader that is replaced, it may never end.
+func (w *writes) noteWaiting(v replay.View, before sm.Time) {
+	if v.Now()-w.settled < stallMin {
+		return
+	}
+	for _, m := range v.Unfinished(catalog.Exec) {
+		// Other writes have succeeded since this one got stuck, so it says nothing about the cluster.
+		leftBehind := m.Born() < w.settled-stallMin && m.Node() != v.NewestLeader()
+		if !leftBehind && m.Born() < before {
+			w.noteGap(m.Machine, v.Now(), false)
+			return
+		}
+	}
+}
+
 func (w *writes) closeGap() {
 	if w.gap.To-w.gap.From >= stallMin {
 		w.gaps = append(w.gaps, w.gap)
@@ -71,13 +86,7 @@ func (w writes) gapsSince(v replay.View, from sm.Time) []gap {
 	if v.Now()-w.settled < stallMin {
 		return w.gaps
 	}
-	// A write that began before the last success may be the only one that hangs.
-	for _, m := range v.Unfinished(catalog.Exec) {
-		if m.Born() >= w.settled || m.Node() == v.NewestLeader() {
-			w.noteGap(m.Machine, v.Now(), false)
-			break
-		}
-	}
+	w.noteWaiting(v, facts.Forever)
 	if g := &w.gap; g.exec != 0 && !g.isIdle(v.Now()) {
 		g.open, g.To = true, v.Now()
 	}

@@ -28,6 +28,7 @@ type Tracker struct {
 
 	// These are derived when a question first needs them.
 	samples   map[sm.Time]sample
+	peaks     map[interval]uint64
 	stepDowns map[sm.Time]facts.StepDown
 	waits     map[sm.ID]latency.Blame
 }
@@ -45,7 +46,7 @@ func (k *Tracker) At(v replay.View) List {
 }
 
 // Since is At for a live view. It leaves out what was over before a time, and TwoLeaders.
-// A follower lags if it still lacks a committed entry lagMin after the leader stored it.
+// A follower lags if it still lacks an entry lagMin after the leader committed it.
 func (k *Tracker) Since(v replay.View, from, lagMin sm.Time) List {
 	all := k.Leadership(v, from)
 	from = max(from, k.start)
@@ -71,7 +72,7 @@ func (k *Tracker) begin(t *replay.Timeline, from int) {
 
 // turnTo continues with the next timeline of the same run.
 func (k *Tracker) turnTo(t *replay.Timeline) {
-	k.writes.count = 0
+	k.writes.count, k.peaks = 0, map[interval]uint64{}
 	k.t, k.checkpoints, k.samples = t, []writes{k.writes}, map[sm.Time]sample{}
 }
 

@@ -36,6 +36,9 @@ func (k *Tracker) readWrites(v replay.View) {
 		if m := then.Of(exec); m.Known() && !m.Interrupted() { // otherwise, nobody knows how it ended
 			ok := m.StateName() == catalog.Done
 			if !ok || !facts.ProposesNothing(then, m) { // a read can succeed while all writes are refused
+				if ok {
+					w.noteWaiting(then, exec.Born())
+				}
 				w.noteGap(exec, m.Since(), ok)
 			}
 			w.noteRetry(then, m, ok)

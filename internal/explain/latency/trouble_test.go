@@ -47,14 +47,14 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 		c.Sleep(15 * time.Second)
 	})
 	const crash = `n1 crashed at [\d.]+ s`
-	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s, because `+crash+`\. Then n[23] won the election\.$`,
+	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s after `+crash+`\. Then n[23] won the election\.$`,
 		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `^`+crash+`, was back at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
 	changes, downtimes := changesOf(run.View()), downtimesOf(run.View())
 	if len(changes) != 1 || len(downtimes) != 1 {
 		t.Fatalf("got %+v and %+v", changes, downtimes)
 	}
 	slowSays(t, run.AtTime(changes[0].From-1), `!crashed|leader`)
-	slowSays(t, run.AtTime(changes[0].To-1), `^There is no leader, because `+crash+`\.$`, `!was back`)
+	slowSays(t, run.AtTime(changes[0].To-1), `^There has been no leader since `+crash+`\.$`, `!was back`)
 	slowSays(t, run.AtTime(downtimes[0].CaughtUp-1), `and has not caught up\.$`)
 }
 
@@ -102,7 +102,7 @@ func TestOtherEndsOfALeader(t *testing.T) {
 			if changes := changesOf(run.View()); want == "stepped down" && len(changes) > 0 && changes[0].Ending == "" {
 				slowSays(t, run.View(), `won an election at [\d.]+ s\. Before that, n1 led\.`)
 			} else {
-				slowSays(t, run.View(), `There was no leader for .* because n1 `+want)
+				slowSays(t, run.View(), `There was no leader for .* after n1 `+want)
 			}
 		})
 	}
@@ -133,7 +133,7 @@ func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
 }
 
 func TestSaysWhyASlowFollowerMatters(t *testing.T) {
-	for slow, reason := range map[int]string{2: `^Commits had to wait for n3, because n2 was down\.$`, 0: `!Commits had to wait`} {
+	for slow, reason := range map[int]string{2: `^Commits had to wait for n3 while n2 was down\.$`, 0: `!Commits had to wait`} {
 		run := record(t, func(c *servertest.Cluster) {
 			c.Write(16, 20)
 			c.Sleep(time.Second)

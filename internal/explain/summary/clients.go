@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 func stall(v replay.View, x incidents.Incident) Text {
@@ -16,18 +17,23 @@ func stall(v replay.View, x incidents.Incident) Text {
 	if x.Buffered {
 		t.More = "Some outlasted their timeout, which no longer counts in the buffer of BatchApplyCh=true."
 	}
+	if n := len(v.Unfinished(catalog.Exec)); x.Open && x.Blame.Known() && n > 0 {
+		t.More = join(human.Count(n, "write")+human.Pick(n, " is", " are")+" waiting.", t.More)
+	}
 	switch c := x.Change; {
 	case x.Blame.Known():
 		t.Line = t.Clause + " because of " + x.Blame.Name()
 	case x.Repeated:
-		t.Line = t.Clause + " because " + tense(x, "leaders kept", "leaders keep") + " stepping down"
+		t.Line = t.Clause + " while " + tense(x, "leaders kept", "leaders keep") + " stepping down"
 	case c.Old == "", x.Open: // the change of the leader is the news
 	case c.Ending == incidents.Crashed, c.Ending == incidents.ShutDown:
 		t.Line = t.Clause + " after " + c.Old + " " + string(c.Ending)
 	case c.CutOff: // they may have stopped before it stepped down
 		t.Line = t.Clause + " when " + c.Old + " was cut off"
-	default:
+	case c.Ending == incidents.SteppedDown:
 		t.Line = t.Clause + " when " + c.Old + " stepped down"
+	default:
+		t.Line = t.Clause + " when " + c.New + " took over from " + c.Old
 	}
 	return t
 }

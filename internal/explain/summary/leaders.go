@@ -46,7 +46,7 @@ func failover(v replay.View, x incidents.Incident) Text {
 	case x.Open && (slices.ContainsFunc(v.Roster(), v.Unseen) || v.NewestLeader() != ""): // it may be unrecorded, or an older one may still act as leader
 		t.Clause, t.Line, t.More = "the leader "+string(c.Ending), "the leader "+ended, "No recorded server has won an election since then."
 	case x.Open:
-		t.Clause, t.Line = "the run ended without a leader", "there is no leader, because "+ended
+		t.Clause, t.Line = "the run ended without a leader", "there has been no leader since "+ended
 	case c.Ending == "" && c.Elected:
 		t.Line, t.More = c.New+" won an election at "+to, "Before that, "+c.Old+" led."
 	case c.Ending == "":
@@ -55,7 +55,7 @@ func failover(v replay.View, x incidents.Incident) Text {
 		t.Line, t.More = "the leader "+ended, "By "+to+", "+c.New+" led."
 	default:
 		gap := human.Duration(c.Gap())
-		t.Line, t.More = "there was no leader for "+gap+", because "+ended, "Then "+c.New+" won the election."
+		t.Line, t.More = "there was no leader for "+gap+" after "+ended, "Then "+c.New+" won the election."
 		if c.New == c.Old {
 			t.Clause = c.New + " was elected again"
 		} else if c.Gap() >= incidents.Noticeable {

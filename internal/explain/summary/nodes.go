@@ -49,7 +49,7 @@ func lag(v replay.View, x incidents.Incident) Text {
 	}
 	if x.Follower.Needed {
 		t.Line += tense(x, ", and the leader had too few other followers to commit", ", and writes wait for the followers")
-	} else if x.Open { // samples cannot show that no write ever waited
+	} else if x.Follower.Spared {
 		t.Line += ", but writes do not wait for it"
 	}
 	return t
@@ -71,5 +71,5 @@ func WhyNeeded(v replay.View, all incidents.List, s *latency.Summary) string {
 	case most.Node == "":
 		return human.Clean(node + state + " during the slow writes.")
 	}
-	return human.Clean("Commits had to wait for " + most.Node + ", because " + node + state + ".")
+	return human.Clean("Commits had to wait for " + most.Node + " while " + node + state + ".")
 }
