@@ -19,66 +19,78 @@ import (
 // newsLasts is how long something that is over can be the first finding.
 const newsLasts = sm.Time(3 * time.Second)
 
-// findings puts what stops all clients before what has hurt some, and that before what only weakens the cluster.
-// The first finding is about the present, so old news comes last.
-func (f *reading) findings() (all []string) {
+// finding is a sentence with its place in the order of package survey.
+type finding struct {
+	ranksAs incidents.Kind
+	text    string  // may be empty
+	ended   sm.Time // or the present
+}
+
+// ranked returns all that there is to say, the worst first.
+func (f *reading) ranked() (all []finding) {
+	now := f.View.Now()
+	add := func(ranksAs incidents.Kind, text string) { all = append(all, finding{ranksAs, text, now}) }
+	addNews := func(x incidents.Incident) {
+		text, ended := f.news(x)
+		all = append(all, finding{x.Kind, text, ended})
+	}
 	state := survey.StateAt(f.View)
-	items := stuck.Joined(state.Stuck)
+	isStuck := len(state.Stuck) > 0
+
+	// Without a lasting leader, everything is stuck.
+	if flapping := f.incidents.Last(incidents.Flapping); flapping.Open {
+		add(survey.Stuck, f.word(flapping))
+	} else if addNews(flapping); !isStuck || state.Stuck[0].Kind != stuck.Elections {
+		add(survey.Stuck, f.noLeader())
+	}
+	// While writes still finish, what is stuck is their backlog or does not hold them up. A small screen has room for one finding.
+	slow := f.slowWrites()
+	failing := slices.ContainsFunc(f.window.recent(), func(s *slot) bool { return s.failed > 0 })
+	stalled := !isStuck && f.incidents.Last(incidents.Stall).Open
+	if failing || stalled {
+		add(incidents.SlowWrites, slow)
+	} else {
+		add(survey.Stuck, slow)
+	}
+	for _, x := range slices.CompactFunc(state.Wrong(f.View), func(a, b survey.Finding) bool { return a.Kind == b.Kind }) {
+		if x.Kind != survey.Overdue || !stalled { // the stall also says why
+			add(x.Kind, x.Text)
+		}
+	}
+	text, ended := f.outage()
+	all = append(all, finding{incidents.Stall, text, ended})
+	addNews(f.incidents.Last(incidents.Retries))
+	if x := f.incidents.Last(incidents.Failover); !x.Open && len(f.incidents.Of(incidents.Stall)) > 0 { // otherwise, outage has it
+		addNews(x)
+	}
+	for _, text := range narrate.Shipments(f.View, "") {
+		add(incidents.Lag, text)
+	}
+	if !isStuck {
+		add(incidents.Lag, f.lag())
+	}
+	slices.SortStableFunc(all, func(a, b finding) int { return survey.Rank(a.ranksAs) - survey.Rank(b.ranksAs) })
+	if slow == "" { // a single write matters least
+		text, ended := f.slowestWrite()
+		all = append(all, finding{text: text, ended: ended})
+	}
+	return all
+}
+
+// findings begins with the present, so old news comes last.
+func (f *reading) findings() (all []string) {
 	say := func(text string) {
 		if text != "" {
 			all = append(all, human.Clean(human.Sentence(text)))
 		}
 	}
 	var old []string
-	report := func(text string, ended sm.Time) {
-		if f.View.Now()-ended > newsLasts {
-			old = append(old, text)
+	for _, x := range f.ranked() {
+		if f.View.Now()-x.ended > newsLasts {
+			old = append(old, x.text)
 		} else {
-			say(text)
+			say(x.text)
 		}
-	}
-	if b, ok := f.View.AppViolation(); ok {
-		all = append(all, narrate.Violation(b))
-	}
-	flapping := f.incidents.Last(incidents.Flapping)
-	if flapping.Open {
-		say(f.word(flapping))
-	} else if len(items) == 0 || items[0].Kind != stuck.Elections {
-		say(f.noLeader())
-	}
-	// While writes still finish, what is stuck is their backlog or does not hold them up. A small screen has room for one finding.
-	slow := f.slowWrites()
-	failing := slices.ContainsFunc(f.window.recent(), func(s *slot) bool { return s.failed > 0 })
-	stalled := len(items) == 0 && f.incidents.Last(incidents.Stall).Open
-	slowFirst := !failing && !stalled
-	if slowFirst {
-		say(slow)
-	}
-	if len(items) > 0 {
-		say(items[0].Line)
-	}
-	report(f.outage())
-	if !flapping.Open {
-		report(f.news(flapping))
-	}
-	report(f.news(f.incidents.Last(incidents.Retries)))
-	if !slowFirst {
-		say(slow)
-	}
-	for _, text := range narrate.Shipments(f.View, "") {
-		say(text)
-	}
-	if len(items) == 0 {
-		say(f.lag())
-	}
-	if x := f.incidents.Last(incidents.Failover); !x.Open && len(f.incidents.Of(incidents.Stall)) > 0 { // otherwise, outage has it
-		report(f.news(x))
-	}
-	if slow == "" {
-		report(f.slowestWrite())
-	}
-	if len(all) == 0 && !state.AllClear() {
-		say(state.Wrong(f.View)[0].Text)
 	}
 	f.Calm = len(all) == 0
 	uneventful := f.Calm && cmp.Or(old...) == ""
