@@ -16,6 +16,7 @@ import (
 type Census struct {
 	List
 	Writes   int
+	Faults   int               // that were injected
 	Installs []*replay.Machine // of snapshots, that succeeded
 
 	v parts.Part
@@ -26,6 +27,8 @@ func TakeCensus(v parts.Part, figures *latency.Summary) Census {
 	c := Census{v: v}
 	c.Installs = c.inState(catalog.Install, catalog.Done)
 	staleReads := slices.DeleteFunc(c.All(catalog.Read), func(m *replay.Machine) bool { return !facts.IsStale(v.View, v.Of(m)) })
+	earlier, _ := slices.BinarySearch(v.Faults(), uint32(v.From))
+	c.Faults = len(v.Faults()) - earlier
 	c.addWrites(figures)
 	c.addInstalls()
 	c.addNotable()

@@ -20,8 +20,8 @@ const ClausesMax = 3
 func Headline(v replay.View, c *incidents.Census, ok int, clauses []string, trouble bool) string {
 	switch writes := writesClause(v, c, ok); {
 	case writes == "" || len(clauses) >= ClausesMax:
-	case ok == c.Writes && len(clauses) == 0 && len(v.Faults()) > 0:
-		clauses = []string{writes + ", despite " + human.Count(len(v.Faults()), "injected fault")}
+	case ok == c.Writes && len(clauses) == 0 && c.Faults > 0:
+		clauses = []string{writes + ", despite " + human.Count(c.Faults, "injected fault")}
 	case ok == c.Writes && trouble:
 		clauses = []string{strings.Join(clauses, ", and ") + human.Pick(len(clauses), ", but ", ". Still, ") + writes}
 	default:

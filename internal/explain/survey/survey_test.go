@@ -31,10 +31,10 @@ func surveyOf(t *testing.T, commands string) *survey.Survey {
 func TestCauseIsWhatWritesMet(t *testing.T) {
 	const outage = "crash n1; advance 5s; start n1; advance 6s; "
 	for commands, want := range map[string]incidents.Kind{
-		load:                                   "",
-		"cut n1; write n1 set a 1; advance 5s": incidents.Failover,
-		outage + load:                          "",
-		"write n1 set a 1 wait; " + outage:     "",
+		load: "",
+		"cut n1 for=1s; write n1 set a 1; advance 5s": incidents.Failover,
+		outage + load:                                           "",
+		"write n1 set a 1 wait; " + outage:                      "",
 		"write n1 set a 1 wait; " + outage + load:               "",
 		load + "crash n1; advance 5s":                           incidents.Failover,
 		outage + load + "delay disk leader by=30ms; advance 1s": incidents.SlowWrites,
