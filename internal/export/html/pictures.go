@@ -49,7 +49,7 @@ func (b *builder) pictureOf(m *replay.Machine) picture {
 		return inline(draw.Logs(moments, draw.Options{Title: b.headlineOf(m).Text, Nodes: b.pictureNodes()}))
 	}
 	if _, took := b.v.Motion(b.v.Of(m)); m.Kind().Model() == catalog.Election && took > 0 {
-		return inline(draw.Messages(b.v, m.Born(), m.Born()+took, draw.Options{Nodes: b.pictureNodes()}))
+		return inline(draw.Messages(b.v, m.Born(), m.Born()+took, b.pictureOfRun(b.headlineOf(m).Text)))
 	}
 	return ""
 }
