@@ -235,7 +235,14 @@ func (n *naive) stored(node string, at sm.Time) (last uint64) {
 			last = max(last, r.Index)
 		}
 	}
-	return max(last, n.restored(node, at))
+	// Raft continues from the snapshot that it has finished last, even if it has installed a newer one just before.
+	var snapshot uint64
+	for _, r := range n.byKind["snapshot"] {
+		if r.node == node && r.reached(catalog.Done, at) {
+			snapshot = r.Index
+		}
+	}
+	return max(last, min(snapshot, n.restored(node, at)))
 }
 
 // restored returns the last index of the snapshots that a node has restored.
