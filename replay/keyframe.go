@@ -161,6 +161,7 @@ func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 func (t *Timeline) carry(events []keyframe.Carried) error {
 	t.carrying = true
 	defer func() { t.carrying = false }()
+	t.rows.carried = make([]row, 0, len(events))
 	for i := range events {
 		c := &events[i]
 		if c.Position < t.rows.length || c.Position >= t.origin.Events {

@@ -13,7 +13,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -163,11 +165,11 @@ func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*scene
 	if err != nil {
 		return nil, err
 	}
-	then, m, err := r.whileRunning(ctx, m)
+	then, err := report.Near(ctx, r.view, m)
 	if err != nil {
 		return nil, err
 	}
-	return draw.Tree(then, m, f.options), nil
+	return draw.Tree(then, then.Machine(m.ID()).Machine, f.options), nil
 }
 
 // moments returns the run at each --at, or else at its end.
@@ -222,7 +224,7 @@ func (f *drawFlags) part(ctx context.Context, r *recording) (from, to sm.Time, e
 	if err != nil || !r.run.Long() {
 		return from, to, err
 	}
-	t, err := r.run.Load(ctx, begin.Events(), min(end.Events(), begin.Events()+runningMax)) // no picture has room for more
+	t, err := r.run.Load(ctx, begin.Events(), min(end.Events(), begin.Events()+window.StoryMax)) // no picture has room for more
 	if err == nil {
 		r.view = t.View()
 	}

@@ -65,9 +65,18 @@ func (s streams) readRecording(ctx context.Context, paths []string, f readFlags)
 
 // read is readRecording for an input that is already found.
 func (in *runFiles) read(ctx context.Context, at string, warn io.Writer) (*recording, error) {
-	r, err := in.readWith(ctx, at, window.Options{}, warn)
+	r, err := in.index(ctx, window.Options{}, warn, (*window.Reader).Read)
+	if err != nil {
+		return nil, err
+	}
+	return r.seekOrReopen(ctx, at)
+}
+
+// seekOrReopen is seek. If the index turns out to be stale, it returns the same run without it.
+func (r *recording) seekOrReopen(ctx context.Context, at string) (*recording, error) {
+	err := r.seek(ctx, at)
 	if errors.Is(err, window.ErrStale) {
-		return in.readWith(ctx, at, window.Options{Verify: true}, warn)
+		return r.in.readWith(ctx, at, window.Options{Verify: true}, r.warn)
 	}
 	return r, err
 }
@@ -338,35 +347,6 @@ func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, er
 	}
 	return nil, fmt.Errorf(`ROOT: there is no %s here. To list all, type: raftscope events --filter "kind:%s type:born" %s`, ref, ref.Kind, r.in.words())
 }
-
-// whileRunning returns the last moment up to that of r at which the run has all that happened around a machine while it ran, and the
-// machine there. In a short run, these are the moment of r and the same machine.
-func (r *recording) whileRunning(ctx context.Context, m *replay.Machine) (replay.View, *replay.Machine, error) {
-	if m.BornEvent() >= window.Own(r.timeline) {
-		return r.view, m, nil
-	}
-	end, finished := r.timeline.RestOf(m)
-	if !finished || end > r.view.Events() {
-		end = r.view.Events()
-	}
-	if end-m.BornEvent() > runningMax {
-		return r.view, m, nil
-	}
-	t, err := r.run.Load(ctx, m.BornEvent(), min(end+afterRunning, r.view.Events()))
-	if err != nil {
-		return r.view, m, err
-	}
-	if t.Events() < r.view.Events() {
-		return t.At(t.Events()), t.Machine(m.ID()), nil
-	}
-	return t.At(r.view.Events()).Later(r.view.Now()), t.Machine(m.ID()), nil
-}
-
-// In events: the longest time that whileRunning loads, and how much more it loads for what follows at once.
-const (
-	runningMax   = 2 << 20
-	afterRunning = 1 << 16
-)
 
 // dqliteRoot returns the newest disk operation of dqlite. It prefers one that did something: many end only because a test does.
 func dqliteRoot(v replay.View) replay.MachineView {

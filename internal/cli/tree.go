@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"strings"
@@ -10,7 +11,11 @@ import (
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/report"
+	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
 )
 
 func newTree(s streams) *cobra.Command {
@@ -36,28 +41,21 @@ func newTree(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			r, err := s.readRecording(c.Context(), paths, read)
+			v, then, id, err := s.readTree(c.Context(), paths, name, read)
 			if err != nil {
 				return err
 			}
-			root, err := r.root(c.Context(), name)
-			if err != nil {
-				return err
-			}
+			root, running := v.Machine(id).Machine, then.Machine(id).Machine
 			for _, kind := range options.Kinds {
-				if r.timeline.Kind(kind) == nil {
+				if v.Timeline().Kind(kind) == nil {
 					return fmt.Errorf("--kind: this recording has no kind %q. To list the kinds, type: raftscope kinds", kind)
 				}
 			}
 			options.Story = !asJSON // programs rely on the rows of JSON
-			then, running, err := r.whileRunning(c.Context(), root)
-			if err != nil {
-				return err
-			}
 			options.Waits = bars.TreeWaits(then, running)
-			tree := r.view.Tree(root, options)
+			tree := v.Tree(root, options)
 			if up {
-				tree = r.view.UpTree(root, options)
+				tree = v.UpTree(root, options)
 			}
 			if asJSON {
 				return tree.JSON(s.out, style)
@@ -82,4 +80,32 @@ func newTree(s streams) *cobra.Command {
 	flags.StringSliceVar(&options.Kinds, "kind", nil, "print only these `KINDS` and the path to them, like exec,append")
 	flags.BoolVar(&asJSON, "json", false, "print JSON")
 	return c
+}
+
+// readTree finds the root of a tree. v has the tree at the moment of the flags, and during has what happened while the root ran.
+// They only differ in a long run.
+func (s streams) readTree(ctx context.Context, paths []string, name string, f readFlags) (v, during replay.View, root sm.ID, err error) {
+	in, err := s.findInput(ctx, paths, f.cut)
+	if err != nil {
+		return v, v, 0, err
+	}
+	r, err := in.index(ctx, window.Options{}, s.err, (*window.Reader).Read)
+	if err != nil {
+		return v, v, 0, err
+	}
+	if ref, err := cond.ParseRef(1, name, cond.Scope{}); err == nil && f.at == "" && !in.cutsLater() {
+		if old, ok := r.run.FindOld(ctx, ref); ok {
+			warnOfJoin(s.err, old.End.Timeline().Join())
+			return old.End, old.During, old.End.Find(ref).ID(), nil
+		}
+	}
+	if r, err = r.seekOrReopen(ctx, f.at); err != nil {
+		return v, v, 0, err
+	}
+	m, err := r.root(ctx, name)
+	if err != nil {
+		return v, v, 0, err
+	}
+	during, err = report.Near(ctx, r.view, m)
+	return r.view, during, m.ID(), err
 }

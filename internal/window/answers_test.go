@@ -21,6 +21,7 @@ import (
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -210,6 +211,41 @@ func checkAnswers(t *testing.T, whole *replay.Timeline, size int, r *rand.Rand) 
 	if t.Failed() {
 		t.Log(d.seen)
 	}
+}
+
+// FindOld skips the final window and most of a run-up. If a wait needs more of the past, add that to the keyframes.
+func TestOldWritesAreAsInTheWholeRun(t *testing.T) {
+	windowtest.Tiny(t, tiny)
+	const load = "cluster leader=n1\nrun until leader\nclient rate=100 set=1\nadvance 1s\n"
+	for name, whole := range map[string]*replay.Timeline{
+		"many faults":    faultyRun(t),
+		"a follower":     scenariotest.Lines(t, load+"crash n3\nadvance 2s\nstart n3\ncrash n2\nadvance 5s"),
+		"a held disk":    scenariotest.Lines(t, load+"hold append on n3\nadvance 3s"),
+		"a late restart": scenariotest.Lines(t, load+"crash n3\nadvance 2s\nstart n3\nadvance 20ms"),
+	} {
+		reader, _ := open(t, windowtest.Save(t, windowtest.Roll(t, whole, tiny, nil).Newest()))
+		d, v, found := differences{t, map[string]int{}}, whole.View(), 0
+		for n := uint64(1); n <= v.Calls(); n += 1 + v.Calls()/uint64(10+tier.Size(40)) {
+			ref := cond.Ref{Form: cond.Nth, Kind: catalog.Exec.Name(), N: n}
+			if old, ok := reader.Run().FindOld(t.Context(), ref); ok {
+				found++
+				d.compare(fmt.Sprint(ref, " with ", name), ofWrite(v, v, ref), ofWrite(old.End, old.During, ref))
+			}
+		}
+		if found < 5 {
+			t.Errorf("%s: only %d writes are old", name, found)
+		}
+	}
+}
+
+// ofWrite returns what the command tree prints about a write.
+func ofWrite(end, during replay.View, ref cond.Ref) map[string]any {
+	all := ofMachine(end, ref)
+	delete(all, "outcome")
+	for i, wait := range bars.TreeWaits(during, during.Find(ref).Machine) {
+		all[fmt.Sprint("wait ", i)] = []any{wait.From, wait.Took, wait.Cause, wait.Text}
+	}
+	return all
 }
 
 // refsIn names some random machines, in each way that a user can.

@@ -55,6 +55,9 @@ func encodeKeyframe(k keyframe.Keyframe) ([]byte, error) {
 	return append(b, stream.Bytes()...), err
 }
 
+// reservedMax limits for how many events decodeKeyframe makes room before it has seen them.
+const reservedMax = 1 << 20
+
 func decodeKeyframe(payload []byte) (k keyframe.Keyframe, err error) {
 	facts, rest := cutSection(payload)
 	section, stream := cutSection(rest)
@@ -67,6 +70,8 @@ func decodeKeyframe(payload []byte) (k keyframe.Keyframe, err error) {
 		err = cmp.Or(err, failed)
 		return n
 	}
+	// An event has at least two bytes in the section and one in the stream. Growing step by step would take longer than decoding.
+	k.Carried = make([]keyframe.Carried, 0, min(len(section)/2, len(stream), reservedMax))
 	var last keyframe.Carried
 	for r := frames.NewReader(bytes.NewReader(stream)); err == nil; {
 		f, failed := r.Next()

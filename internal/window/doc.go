@@ -18,6 +18,7 @@
 //
 //   - [Run.Load], [Run.At], [Run.AtTime] and [Run.End] give any moment.
 //   - [With] adds old machines to a moment, with their trees.
+//   - [Run.FindOld] gives only the tree of a write, without loading a moment first.
 //   - [Reader.Scan] gives the whole run part by part.
 //   - [Events] and [Commands] give all events or commands up to a view.
 //

@@ -1,9 +1,7 @@
 package window
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"sort"
 
@@ -31,31 +29,42 @@ func (r *Run) Load(ctx context.Context, from, to int) (*replay.Timeline, error) 
 
 // keyframeFor returns the last keyframe that has its run-up at a position, and from where on it has.
 func (r *Run) keyframeFor(position int) (k keyframe.Keyframe, own int, err error) {
+	n := r.windowsBefore(position)
+	if k, err = r.now().keyframeBefore(n); n == 0 {
+		return k, 0, err
+	}
+	return k, min(position, k.Events+int(max(r.size, usualSize)/2)), err
+}
+
+// windowsBefore returns how many windows end before the run-up to a position.
+func (r *Run) windowsBefore(position int) int {
 	s := r.now()
 	var at sm.Time // at most the time of that position
-	n := sort.Search(len(s.windows), func(i int) bool { return s.windows[i].Final || s.windows[i].To.Events > position })
+	n := s.windowAt(position)
 	if n > 0 {
 		at = s.windows[n-1].To.At
 	}
 	for n > 0 && !r.size.hasRunUp(s.windows[n-1].To, position, at) {
 		n--
 	}
-	if n == 0 {
-		return k, 0, nil
-	}
-	if k, err = s.keyframeAfter(n - 1); err != nil {
-		return k, 0, err
-	}
-	return k, min(position, k.Events+int(max(r.size, usualSize)/2)), nil
+	return n
 }
 
-// keyframeAfter returns the keyframe at the end of a window.
-func (s state) keyframeAfter(window int) (k keyframe.Keyframe, err error) {
-	payload, err := s.index.payload(wire.FrameKeyframe, window)
+// windowAt returns the number of the window that has a position.
+func (s state) windowAt(position int) int {
+	return sort.Search(len(s.windows), func(i int) bool { return s.windows[i].Final || s.windows[i].To.Events > position })
+}
+
+// keyframeBefore returns the keyframe at which a window begins. That of the first one is zero.
+func (s state) keyframeBefore(window int) (k keyframe.Keyframe, err error) {
+	if window == 0 {
+		return k, nil
+	}
+	payload, err := s.index.payload(wire.FrameKeyframe, window-1)
 	if err != nil {
 		return k, err
 	}
-	if k, err = decodeKeyframe(payload); err != nil || k.Point != s.windows[window].To {
+	if k, err = decodeKeyframe(payload); err != nil || k.Point != s.windows[window-1].To {
 		return k, ErrStale
 	}
 	return k, nil
@@ -70,6 +79,7 @@ func (r *Run) loadFrom(ctx context.Context, k keyframe.Keyframe, own, to int) (*
 	}
 	keyframe.Of(t).SetOwner(place{r, own})
 	at, taken := k.At, k.Events+k.LeftOut
+	k.Carried = nil // with a backlog, these take more memory than a window
 	err = r.each(ctx, k.Seq, func(events []sm.Event) error {
 		for len(events) > 0 {
 			n, wanted := 0, to+t.Damage().Events
@@ -141,26 +151,35 @@ func (r *Run) AtTime(ctx context.Context, at sm.Time) (replay.View, error) {
 	return seek(ctx, r, at, func(p keyframe.Point) sm.Time { return p.At }, (*replay.Timeline).AtTime)
 }
 
-// seek returns the view at a value that grows with the events. It guesses the position, and only loads the whole window if that fails.
+// seek returns the view at a value that grows with the events. It first counts the events up to there, which costs far less than
+// loading the wrong ones: after a fault, a single instant can fill half of a window.
 func seek[T uint64 | sm.Time](ctx context.Context, r *Run, goal T, of func(keyframe.Point) T, find func(*replay.Timeline, T) replay.View) (replay.View, error) {
 	s := r.now()
-	from, to := s.stored(), s.last()
+	from := s.stored()
 	if i := sort.Search(len(s.windows), func(i int) bool { return of(s.windows[i].To) > goal }); i < len(s.windows) {
-		from, to = s.windows[i].From, s.windows[i].To
+		from = s.windows[i].From
 	}
-	guess := to.Events
-	if goal < of(to) {
-		guess = from.Events + int(float64(to.Events-from.Events)*float64(max(goal, of(from))-of(from))/float64(max(1, of(to)-of(from))))
+	if s.newest != nil && from.Events >= Own(s.newest) {
+		return find(s.newest, goal), nil
 	}
-	t, err := r.Load(ctx, max(from.Events, guess-r.slack()), guess+2*r.slack())
+	position := from.Events
+	err := r.each(ctx, from.Seq, func(events []sm.Event) error {
+		for i := range events {
+			if of(keyframe.Point{Seq: events[i].Seq, At: events[i].At}) > goal {
+				return errEnough
+			}
+			position++
+		}
+		return nil
+	})
 	if err != nil {
 		return replay.View{}, err
 	}
-	v := find(t, goal)
-	if hasFuture := v.Events()+r.slack() <= t.Events() || t.Events() >= s.last().Events; hasFuture && v.Events() >= Own(t) {
-		return v, nil
+	t, err := r.Load(ctx, max(from.Events, position-r.slack()), position+r.slack())
+	if err == nil && find(t, goal).Events() < Own(t) { // the count includes damaged events, which timelines leave out
+		t, err = r.Load(ctx, from.Events, position+r.slack())
 	}
-	if t, err = r.Load(ctx, from.Events, to.Events+r.slack()); err != nil {
+	if err != nil {
 		return replay.View{}, err
 	}
 	return find(t, goal), nil
@@ -169,58 +188,48 @@ func seek[T uint64 | sm.Time](ctx context.Context, r *Run, goal T, of func(keyfr
 // Scan calls do with the events from one position to another, part by part.
 // It fails like Load, or with do's error.
 func (r *Run) Scan(ctx context.Context, from, to int, do func(Part) error) error {
-	s := r.now()
-	to = min(to, s.last().Events)
-	last := func(t *replay.Timeline, from int) error {
-		v := t.View()
-		if to < s.last().Events || v.Events() > to {
-			v = t.At(to)
-		}
-		return do(Part{View: v, From: min(from, to), Last: true})
-	}
-	if s.newest != nil && from >= Own(s.newest) {
-		return last(s.newest, from)
-	}
-	k, own, err := r.keyframeFor(from)
-	if err != nil {
-		return err
-	}
-	t, err := begin(s.kinds, k, s.findings())
-	if err != nil {
-		return fmt.Errorf("%w: %w", ErrStale, err)
-	}
-	roller := NewRoller(RollerOptions{Size: int(r.size), Forget: true, known: s.findings()})
-	roller.run.kinds, roller.owner, roller.closed, roller.at = s.kinds, r, k.Point, k.At
-	roller.show(t, own)
-	roller.opt.Retired = func(p Part) error {
-		if err := s.finish(p.Timeline()); err != nil || p.Events() <= from {
+	last := r.Last().Events
+	to = min(to, last)
+	for {
+		t, err := r.Load(ctx, from, min(to, r.endOfPart(from)))
+		if err != nil {
 			return err
 		}
-		if p.Events() >= to {
-			return cmp.Or(last(p.Timeline(), max(p.From, from)), errScanned)
+		v := t.View()
+		switch {
+		case v.Events() == last && to == last:
+			return do(Part{View: v, From: min(from, to), Last: true})
+		case v.Events() >= to:
+			return do(Part{View: t.At(to), From: min(from, to), Last: true})
+		case v.Events() <= from: // the index promises more events than there are
+			return ErrStale
 		}
-		p.From = max(p.From, from)
-		return do(p)
-	}
-	err = r.each(ctx, k.Seq, func(events []sm.Event) error {
-		if roller.now.Events() >= to {
-			return errEnough
+		if err := do(Part{View: t.At(v.Events()), From: from}); err != nil {
+			return err
 		}
-		return roller.AppendPart(events)
-	})
-	if errors.Is(err, errScanned) {
-		return nil
+		from = v.Events()
+		r.noteGarbage()
 	}
-	if err != nil {
-		return err
-	}
-	if roller.now.Events() < to {
-		roller.EndInstant()
-	}
-	if err := s.finish(roller.now); err != nil {
-		return err
-	}
-	return last(roller.now, max(Own(roller.now), from))
 }
 
-var errScanned = errors.New("the last part is done")
+// endOfPart returns where the part ends that begins at a position. The next one then needs no more than its run-up.
+func (r *Run) endOfPart(from int) int {
+	windows, first := r.Windows(), 0
+	if n := r.windowsBefore(from); n > 0 {
+		first = windows[n-1].To.Events
+	}
+	least := first + max(windowsInMemory*int(r.size), 2*(from-first)) // at most half of a timeline is run-up
+	for _, w := range windows {
+		if w.To.Events >= least {
+			return w.To.Events + int(r.size)/2
+		}
+	}
+	return least + int(r.size)
+}
+
+// noteGarbage tells the program that a timeline is no longer needed, if that is large.
+func (r *Run) noteGarbage() {
+	if r.garbage != nil && r.size >= usualSize {
+		r.garbage()
+	}
+}

@@ -34,7 +34,7 @@ func with(ctx context.Context, v replay.View, waits bool, refs []cond.Ref) (_ re
 	first := keyframe.First(t)
 	refs = slices.DeleteFunc(slices.Clone(refs), func(ref cond.Ref) bool {
 		m := v.Find(ref)
-		isNewCall := m.Known() && m.BornEvent() >= first && (m.Kind().Model() == catalog.Exec || m.Kind().Model() == catalog.Read)
+		isNewCall := m.Known() && m.BornEvent() >= first && isCall(m.Kind().Name())
 		return first == 0 || isNewCall // all that a call causes is younger
 	})
 	if len(refs) == 0 {
@@ -76,12 +76,21 @@ type pins struct {
 	links   map[sm.ID]direction
 	order   []sm.ID // each time that one was added, or got a direction
 	entries map[catalog.Position]bool
-	bare    bool // only births and moves are needed
+	bare    bool          // only births and moves are needed
+	graphs  map[int]graph // by window
 }
 
 func newPins(ctx context.Context, v replay.View) *pins {
 	r := RunOf(v.Timeline())
-	return &pins{ctx: ctx, run: r, view: v, windows: r.now().upTo(v), links: map[sm.ID]direction{}, entries: map[catalog.Position]bool{}}
+	return r.pinsIn(ctx, r.now().upTo(v), v)
+}
+
+// pinsIn returns pins that search some windows for the machines that a view lacks.
+func (r *Run) pinsIn(ctx context.Context, windows []Summary, v replay.View) *pins {
+	return &pins{
+		ctx: ctx, run: r, view: v, windows: windows,
+		links: map[sm.ID]direction{}, entries: map[catalog.Position]bool{}, graphs: map[int]graph{},
+	}
 }
 
 // each calls do with the events of a window.
@@ -98,28 +107,33 @@ func (p *pins) each(window int, do func(*sm.Event)) error {
 	})
 }
 
-// births calls do with the events of a window, and the ordinals of each birth.
-func (p *pins) births(window int, do func(c keyframe.Carried)) error {
+// carried calls do with the wanted events of a window, as a keyframe would carry them.
+func (p *pins) carried(window int, wanted func(*sm.Event) bool, do func(keyframe.Carried)) error {
 	type group struct{ kind, node string }
 	var before Summary
 	if window > 0 {
 		before = p.windows[window-1]
 	}
-	born, lost := map[group]int{}, int(before.To.Seq)-before.To.Events
-	count := func(g group) int {
-		born[g]++
-		return before.Born[g.kind][g.node] + born[g]
-	}
+	born, bornOn, lost := map[string]int{}, map[group]int{}, int(before.To.Seq)-before.To.Events
 	return p.each(window, func(e *sm.Event) {
+		if e.Type == sm.Born {
+			born[e.Kind]++
+			bornOn[group{e.Kind, e.Node}]++
+		}
+		if !wanted(e) {
+			return
+		}
 		c := keyframe.Carried{Event: *e, Position: int(e.Seq) - 1 - lost}
 		if e.Type == sm.Born {
-			if c.Nth = count(group{e.Kind, ""}); e.Node != "" {
-				c.NthOn = count(group{e.Kind, e.Node})
+			if c.Nth = before.Born[e.Kind][""] + born[e.Kind]; e.Node != "" {
+				c.NthOn = before.Born[e.Kind][e.Node] + bornOn[group{e.Kind, e.Node}]
 			}
 		}
 		do(c)
 	})
 }
+
+func isCall(kind string) bool { return kind == catalog.Exec.Name() || kind == catalog.Read.Name() }
 
 func entryOf(e *sm.Event) (at catalog.Position, ok bool) {
 	if e.Type != sm.Born || e.Kind != catalog.Entry.Name() {
@@ -130,54 +144,63 @@ func entryOf(e *sm.Event) (at catalog.Position, ok bool) {
 
 // find returns the machine that a ref names, or 0.
 func (p *pins) find(ref cond.Ref) (id sm.ID, err error) {
-	var mayHave func(*Summary) bool
+	var likely []int // windows, in the order of the search
 	var is func(keyframe.Carried) bool
 	known := p.view.Find(ref)
-	isCall := ref.Kind == catalog.Exec.Name() || ref.Kind == catalog.Read.Name()
 	switch {
 	case ref.Form == cond.ByID:
 		return sm.ID(ref.ID), nil
 	case known.Known() && (ref.Form != cond.EntryAt || known.BornEvent() >= keyframe.First(p.view.Timeline())):
 		return known.ID(), nil
 	case ref.Form == cond.EntryAt:
-		mayHave = func(s *Summary) bool { return s.Entries.Has(ref.Index) }
+		ref.Kind = catalog.Entry.Name()
+		for n, w := range slices.Backward(p.windows) {
+			if w.Entries.Has(ref.Index) {
+				likely = append(likely, n)
+			}
+		}
 		is = func(c keyframe.Carried) bool {
 			at, ok := entryOf(&c.Event)
 			return ok && at == catalog.Position{Term: ref.Term, Index: ref.Index} && (ref.Node == "" || c.Node == ref.Node)
 		}
-	case ref.Form == cond.Nth && isCall:
-		mayHave = p.firstWith(func(s *Summary) bool { return s.Calls >= ref.N })
-		ordinal := strconv.FormatUint(ref.N, 10)
-		is = func(c keyframe.Carried) bool { return c.Kind == ref.Kind && c.Key == ordinal }
+	case ref.Form == cond.Nth && isCall(ref.Kind):
+		return p.findCall(ref)
 	case ref.Form == cond.Nth:
-		mayHave = p.firstWith(func(s *Summary) bool { return uint64(s.Born[ref.Kind][""]) >= ref.N })
-		is = func(c keyframe.Carried) bool { return c.Kind == ref.Kind && uint64(c.Nth) == ref.N }
+		likely = p.firstWith(func(s *Summary) bool { return uint64(s.Born[ref.Kind][""]) >= ref.N })
+		is = func(c keyframe.Carried) bool { return uint64(c.Nth) == ref.N }
 	case ref.Form == cond.NthOn:
-		mayHave = p.firstWith(func(s *Summary) bool { return uint64(s.Born[ref.Kind][ref.Node]) >= ref.N })
-		is = func(c keyframe.Carried) bool {
-			return c.Kind == ref.Kind && c.Node == ref.Node && uint64(c.NthOn) == ref.N
-		}
-	default:
-		return 0, nil
+		likely = p.firstWith(func(s *Summary) bool { return uint64(s.Born[ref.Kind][ref.Node]) >= ref.N })
+		is = func(c keyframe.Carried) bool { return c.Node == ref.Node && uint64(c.NthOn) == ref.N }
 	}
-	for n := len(p.windows) - 1; n >= 0 && id == 0 && err == nil; n-- {
-		if mayHave(&p.windows[n]) {
-			err = p.births(n, func(c keyframe.Carried) {
-				if c.Type == sm.Born && is(c) {
-					id = c.Machine
-				}
-			})
+	isOfKind := func(e *sm.Event) bool { return e.Type == sm.Born && e.Kind == ref.Kind }
+	for _, n := range likely {
+		if id != 0 || err != nil {
+			break
 		}
+		err = p.carried(n, isOfKind, func(c keyframe.Carried) {
+			if is(c) {
+				id = c.Machine
+			}
+		})
 	}
 	return id, err
 }
 
-// firstWith returns a test for the first window that has something, and for the one after it: calls can begin out of order.
-func (p *pins) firstWith(has func(*Summary) bool) func(*Summary) bool {
-	n := sort.Search(len(p.windows), func(i int) bool { return has(&p.windows[i]) })
-	return func(s *Summary) bool {
-		return n < len(p.windows) && s == &p.windows[n] || n+1 < len(p.windows) && s == &p.windows[n+1]
+// findCall is find for a call by its ordinal. It needs no pass of its own, because follow reads the same graph.
+func (p *pins) findCall(ref cond.Ref) (sm.ID, error) {
+	for _, n := range p.firstWith(func(s *Summary) bool { return s.Calls >= ref.N }) {
+		g, err := p.graphOf(n)
+		if id := g.calls[strconv.FormatUint(ref.N, 10)]; id != 0 || err != nil {
+			return id, err
+		}
 	}
+	return 0, nil
+}
+
+// firstWith returns the first window that has something, and the one after it: calls can begin out of order.
+func (p *pins) firstWith(has func(*Summary) bool) []int {
+	n := sort.Search(len(p.windows), func(i int) bool { return has(&p.windows[i]) })
+	return []int{n, n + 1}[:min(2, len(p.windows)-n)]
 }
 
 // add pins a machine, and reports whether that is news.
@@ -205,8 +228,8 @@ func (p *pins) addMeanwhile(write sm.ID) error {
 			brief[e.Machine] = true
 		}
 	}
-	if 0 < first && first < len(p.windows) {
-		k, err := p.run.now().keyframeAfter(first - 1)
+	if first < len(p.windows) {
+		k, err := p.run.now().keyframeBefore(first)
 		if err != nil {
 			return err
 		}
@@ -268,41 +291,70 @@ func (p *pins) hasEntryIn(r catalog.Range) bool {
 	return false
 }
 
-func (p *pins) followIn(window int) error {
-	type link struct {
-		cause, effect sm.ID
-		back          direction // what the cause leads to
+// graph has all that leads from one machine to another in a window.
+type graph struct {
+	links   []link
+	entries []entry
+	calls   map[string]sm.ID // by ordinal
+}
+
+type link struct {
+	cause, effect sm.ID
+	back          direction // what the cause leads to
+}
+
+type entry struct {
+	id sm.ID
+	at catalog.Position
+}
+
+// graphsMax is how many graphs pins keep. A tree that crosses a border leads back and forth between its windows.
+const graphsMax = 4
+
+func (p *pins) graphOf(window int) (graph, error) {
+	g, known := p.graphs[window]
+	if known {
+		return g, nil
 	}
-	type entry struct {
-		id sm.ID
-		at catalog.Position
-	}
-	var links []link
-	var entries []entry
+	g.calls = map[string]sm.ID{}
 	err := p.each(window, func(e *sm.Event) {
-		if at, ok := entryOf(e); ok {
-			entries = append(entries, entry{e.Machine, at})
-		} else if e.Type == sm.Linked && e.Key == catalog.RetriedAs { // an attempt's entry decides what a retry means
-			links = append(links, link{e.Other, e.Machine, causes | effects})
-		} else if e.Type == sm.Linked {
-			links = append(links, link{e.Other, e.Machine, causes})
+		switch {
+		case e.Type == sm.Linked && e.Key == catalog.RetriedAs: // an attempt's entry decides what a retry means
+			g.links = append(g.links, link{e.Other, e.Machine, causes | effects})
+		case e.Type == sm.Linked:
+			g.links = append(g.links, link{e.Other, e.Machine, causes})
+		case e.Type != sm.Born:
+		case isCall(e.Kind):
+			g.calls[e.Key] = e.Machine
+		default:
+			if at, ok := entryOf(e); ok {
+				g.entries = append(g.entries, entry{e.Machine, at})
+			}
 		}
 	})
+	if len(p.graphs) < graphsMax {
+		p.graphs[window] = g
+	}
+	return g, err
+}
+
+func (p *pins) followIn(window int) error {
+	g, err := p.graphOf(window)
 	for more := err == nil; more; {
 		more = false
-		for _, l := range links {
+		for _, l := range g.links {
 			more = p.links[l.cause]&effects != 0 && p.add(l.effect, effects) || more
 		}
-		for _, l := range slices.Backward(links) {
+		for _, l := range slices.Backward(g.links) {
 			more = p.links[l.effect]&causes != 0 && p.add(l.cause, l.back) || more
 		}
 	}
-	for _, e := range entries {
+	for _, e := range g.entries {
 		if _, pinned := p.links[e.id]; pinned {
 			p.entries[e.at] = true
 		}
 	}
-	for _, e := range entries {
+	for _, e := range g.entries {
 		if p.entries[e.at] {
 			p.add(e.id, 0)
 		}
@@ -314,10 +366,22 @@ func (p *pins) followIn(window int) error {
 func (p *pins) load() (replay.View, error) {
 	v, t := p.view, p.view.Timeline()
 	k, own, err := p.run.keyframeFor(max(Own(t), v.Events()-p.run.slack()))
-	old := slices.DeleteFunc(slices.Clone(p.order), func(id sm.ID) bool { return id > max(k.Machine, keyframe.Of(t).Point(keyframe.First(t)).Machine) })
-	if err != nil || len(old) == 0 {
+	newest := max(k.Machine, keyframe.Of(t).Point(keyframe.First(t)).Machine)
+	if err != nil || len(p.order) == 0 || slices.Min(p.order) > newest {
 		return v, err
 	}
+	if err := p.addTo(&k); err != nil {
+		return v, err
+	}
+	with, err := p.run.loadFrom(p.ctx, k, own, min(t.Events(), v.Events()+p.run.reach()))
+	if err != nil {
+		return v, err
+	}
+	return with.At(v.Events()).Later(v.Now()), nil
+}
+
+// addTo makes a keyframe carry the pins.
+func (p *pins) addTo(k *keyframe.Keyframe) error {
 	has := map[sm.ID]bool{}
 	for _, c := range k.Carried {
 		has[c.Machine] = has[c.Machine] || c.Type == sm.Born
@@ -325,25 +389,17 @@ func (p *pins) load() (replay.View, error) {
 	for _, id := range p.order {
 		has[id] = true
 	}
+	needed := func(e *sm.Event) bool { return p.needs(e, has) }
 	for n := range p.windows {
-		if w := &p.windows[n]; w.To.Events > k.Events || !slices.ContainsFunc(old, w.IsAbout) {
+		if w := &p.windows[n]; w.To.Events > k.Events || !slices.ContainsFunc(p.order, w.IsAbout) {
 			continue
 		}
-		err := p.births(n, func(c keyframe.Carried) {
-			if p.needs(&c.Event, has) {
-				k.Carried = append(k.Carried, c)
-			}
-		})
-		if err != nil {
-			return v, err
+		if err := p.carried(n, needed, func(c keyframe.Carried) { k.Carried = append(k.Carried, c) }); err != nil {
+			return err
 		}
 	}
 	k.Carried = inOrder(k.Carried)
-	with, err := p.run.loadFrom(p.ctx, k, own, min(t.Events(), v.Events()+p.run.reach()))
-	if err != nil {
-		return v, err
-	}
-	return with.At(v.Events()).Later(v.Now()), nil
+	return nil
 }
 
 // needs reports whether an event belongs to a pin. A link needs both of its ends.

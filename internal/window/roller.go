@@ -19,16 +19,13 @@ type RollerOptions struct {
 	Forget  bool             // keep nothing on disk. Then only the newest timeline can be asked
 	Retired func(Part) error // gets each timeline but the last, when it is replaced; may be nil
 	Garbage func()           // is told each time that a large timeline becomes garbage, so that the program can collect it; may be nil
-
-	known []keyframe.Finding // all of the run, if the timelines check no rules
 }
 
 // Roller appends the events of a run to a timeline that it replaces from time to time. It moves older events to a temporary
 // file. Only Run and Timeline may be called from other goroutines.
 type Roller struct {
-	run   *Run
-	opt   RollerOptions
-	owner *Run // of its timelines: run, unless it only reads another one again
+	run *Run
+	opt RollerOptions
 
 	now   *replay.Timeline
 	next  *replay.Timeline // gets the same events until it has its run-up; may be nil
@@ -53,13 +50,13 @@ type closedWindow struct {
 // NewRoller returns the roller of a new run.
 func NewRoller(opt RollerOptions) *Roller {
 	r := &Roller{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage}}
-	r.owner, r.due = r.run, int(r.run.size)
+	r.due = int(r.run.size)
 	r.show(replay.NewTimeline(), 0)
 	return r
 }
 
 func (r *Roller) show(t *replay.Timeline, own int) {
-	keyframe.Of(t).SetOwner(place{r.owner, own})
+	keyframe.Of(t).SetOwner(place{r.run, own})
 	r.now = t
 	r.run.change(func(s *state) { s.newest = t })
 }
@@ -137,9 +134,7 @@ func (r *Roller) turn() error {
 		if err := r.retire(); err != nil {
 			return err
 		}
-		if r.owner.garbage != nil && r.run.size >= usualSize {
-			r.owner.garbage()
-		}
+		r.run.noteGarbage()
 	}
 	if r.taken < r.due {
 		return nil
@@ -171,11 +166,7 @@ func (r *Roller) turn() error {
 
 func (r *Roller) retire() error {
 	old, next := r.now, r.next
-	if keyframe.Of(old).Watcher() != nil {
-		keyframe.Of(next).TakeOver(keyframe.Of(old))
-	} else {
-		keyframe.Of(next).Know(r.opt.known)
-	}
+	keyframe.Of(next).TakeOver(keyframe.Of(old))
 	r.next = nil
 	r.show(next, next.Events())
 	if r.opt.Retired == nil {

@@ -130,7 +130,7 @@ func (s state) findings() (all []keyframe.Finding) {
 
 // upTo returns the summaries of all events up to a view. The last one is final.
 func (s state) upTo(v replay.View) []Summary {
-	n := sort.Search(len(s.windows), func(i int) bool { return s.windows[i].Final || s.windows[i].To.Events > v.Events() })
+	n := s.windowAt(v.Events())
 	s.windows = s.windows[:n:n]
 	return append(s.windows, summarize(s.stored(), v, true))
 }
