@@ -2,6 +2,7 @@ package overview
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"raftscope/internal/explain/facts"
@@ -10,7 +11,7 @@ import (
 	"raftscope/sm"
 )
 
-// Incident is an event that the overview of a long run shows. Without a Mark, it says who leads from there on.
+// Incident is an event that an overview shows. Without a Mark, it says who leads from there on.
 type Incident struct {
 	Event    int     `json:"event"` // its position
 	At       sm.Time `json:"at"`
@@ -46,11 +47,26 @@ const (
 	sorts
 )
 
+func (x *Incident) sort() int {
+	switch x.Mark {
+	case 0:
+		return sortTurn
+	case MarkSlow:
+		return sortWrite
+	}
+	return sortMark
+}
+
+// outweighs reports whether x matters more than an earlier incident.
+func (x *Incident) outweighs(earlier *Incident) bool {
+	return cmp.Or(cmp.Compare(x.Mark, earlier.Mark), cmp.Compare(x.Took, earlier.Took)) > 0
+}
+
 // DigestOf returns the digest of the events from a position up to a view.
 func DigestOf(v replay.View, from int) Digest {
 	r := newDigester(from, v.Events()-from)
 	took := r.read(v)
-	d := Digest{Incidents: r.incidents(nil), Notable: r.notable}
+	d := Digest{Incidents: r.kept, Notable: r.notable}
 	if slices.Sort(took); len(took) >= usualMin {
 		d.Usual = took[len(took)/2]
 	}
@@ -68,11 +84,12 @@ func (d *Digest) Fits(from, to int) bool {
 	return len(d.Incidents) <= sorts*sections
 }
 
-// digester reads a growing part of a run once. It holds no timeline, so any that has the next events will do.
+// digester reads a growing part of a run once. It holds no timeline, so any that has the next events will do. The zero value is
+// for a short run: it keeps every incident, and ignores writes.
 type digester struct {
 	from, next int
-	each       int                // events in a section
-	kept       [][sorts]*Incident // by section
+	each       int        // events in a section
+	kept       []Incident // in order
 	notable    int
 }
 
@@ -82,71 +99,59 @@ func newDigester(from, events int) digester {
 
 // read reads the new events of a view, and returns how long the writes took that ended there.
 func (r *digester) read(v replay.View) (took []sm.Time) {
-	t := v.Timeline()
+	if v.Events() <= r.next {
+		return nil
+	}
+	t, old := v.Timeline(), len(r.kept)
+	keep := func(event int, x Incident) {
+		then := t.At(event + 1)
+		x.Event, x.At, x.Instants = event, then.Now(), then.Instants()
+		r.kept = append(r.kept, x)
+	}
 	var turns leaders.History
 	for i := t.NextNotable(r.next-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
 		r.notable++
 		if turns = turns[:0]; turns.Note(t, i) {
-			*r.place(i, sortTurn) = Incident{Leader: turns[0].Leader.Node, Term: turns[0].Term}.at(t, i)
+			keep(i, Incident{Leader: turns[0].Leader.Node, Term: turns[0].Term})
 		}
-		r.mark(t, i, markOf(t, i))
+		if mark := markOf(t, i); mark != 0 {
+			keep(i, Incident{Mark: mark})
+		}
 	}
 	faults := v.Faults()
-	old, _ := slices.BinarySearch(faults, uint32(r.next))
-	for _, i := range faults[old:] {
-		r.mark(t, int(i), MarkFault)
+	seen, _ := slices.BinarySearch(faults, uint32(r.next))
+	for _, i := range faults[seen:] {
+		keep(int(i), Incident{Mark: MarkFault})
 	}
-	for i, exec := range facts.FinishedWrites(v, r.next) {
-		if m := v.Of(exec); m.Known() && !m.Interrupted() {
-			_, d := m.Motion()
-			if x := r.place(i, sortWrite); x.Write == 0 || d > x.Took {
-				*x = Incident{Mark: MarkSlow, Write: m.ID(), Took: d}.at(t, i)
+	if r.each > 0 {
+		for i, exec := range facts.FinishedWrites(v, r.next) {
+			if m := v.Of(exec); m.Known() && !m.Interrupted() {
+				_, d := m.Motion()
+				keep(i, Incident{Mark: MarkSlow, Write: m.ID(), Took: d})
+				took = append(took, d)
 			}
-			took = append(took, d)
 		}
 	}
-	r.next = max(r.next, v.Events())
+	slices.SortStableFunc(r.kept[old:], func(a, b Incident) int { return cmp.Compare(a.Event, b.Event) })
+	if r.each > 0 {
+		r.thin()
+	}
+	r.next = v.Events()
 	return took
 }
 
-// mark keeps the first event of a section with its most important mark.
-func (r *digester) mark(t *replay.Timeline, i int, mark Mark) {
-	if mark == 0 {
-		return
-	}
-	if x := r.place(i, sortMark); mark > x.Mark {
-		*x = Incident{Mark: mark}.at(t, i)
-	}
-}
-
-// place returns where the section of an event keeps an incident.
-func (r *digester) place(event, sort int) *Incident {
-	n := (event - r.from) / r.each
-	for len(r.kept) <= n {
-		r.kept = append(r.kept, [sorts]*Incident{})
-	}
-	if r.kept[n][sort] == nil {
-		r.kept[n][sort] = &Incident{}
-	}
-	return r.kept[n][sort]
-}
-
-func (x Incident) at(t *replay.Timeline, event int) Incident {
-	v := t.At(event + 1)
-	x.Event, x.At, x.Instants = event, v.Now(), v.Instants()
-	return x
-}
-
-// incidents appends those that are kept, in order.
-func (r *digester) incidents(all []Incident) []Incident {
-	old := len(all)
-	for _, section := range r.kept {
-		for _, x := range section {
-			if x != nil {
-				all = append(all, *x)
-			}
+// thin leaves each section its last turn, and the first of its most important marks and of its slowest writes.
+func (r *digester) thin() {
+	best := map[int]int{} // positions in kept, by section and sort
+	for i, x := range r.kept {
+		place := (x.Event-r.from)/r.each*sorts + x.sort()
+		if rival, taken := best[place]; !taken || x.Mark == 0 || x.outweighs(&r.kept[rival]) {
+			best[place] = i
 		}
 	}
-	slices.SortStableFunc(all[old:], func(a, b Incident) int { return cmp.Compare(a.Event, b.Event) })
-	return all
+	var left []Incident
+	for _, i := range slices.Sorted(maps.Values(best)) {
+		left = append(left, r.kept[i])
+	}
+	r.kept = left
 }

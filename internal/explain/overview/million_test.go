@@ -10,7 +10,7 @@ import (
 // BenchmarkMillion draws a whole run, each time in another width.
 func BenchmarkMillion(b *testing.B) {
 	t := timelinetest.Large(b, 1_000_000)
-	o, width := overview.NewOverview(t), 200
+	o, width := new(overview.Outline), 200
 	b.ReportAllocs()
 	for b.Loop() {
 		width ^= 1

@@ -9,7 +9,7 @@ import (
 	"raftscope/sm"
 )
 
-// Outline is the Overview of a long run. It has the digests of the run's beginning, and reads the rest from a timeline. The zero
+// Outline shows a whole run in one line. It has the digests of a long run's beginning, and reads the rest from a timeline. The zero
 // value is ready. It is not safe for concurrent use.
 type Outline struct {
 	parts          int
@@ -21,10 +21,6 @@ type Outline struct {
 	rest digester
 	end  anchor
 
-	shown  []Incident // without the writes that are not slow
-	steady int        // how many of them are stored
-	stale  bool       // these must be chosen again
-
 	cells []Cell
 	marks []Incident // what each cell is marked for
 }
@@ -34,6 +30,8 @@ type anchor struct {
 	at       sm.Time
 	instants int
 }
+
+func anchorOf(v replay.View) anchor { return anchor{v.Now(), v.Instants()} }
 
 // A write is slow if it takes timesUsual as long as most do, and timesSpike as long as the slowest ones of a calm time. Real disks
 // have spikes all the time, and these would hide the one that matters.
@@ -57,7 +55,7 @@ func (o *Outline) Add(d Digest, end keyframe.Point) {
 		o.usual, o.slowest = insert(o.usual, d.Usual), insert(o.slowest, slowest)
 		o.slowFrom = max(timesUsual*o.Usual(), timesSpike*o.slowest[len(o.slowest)/4])
 	}
-	o.parts, o.stale = o.parts+1, true
+	o.parts++
 	o.stored, o.anchors = append(o.stored, d.Incidents...), append(o.anchors, anchor{end.At, end.Instants})
 	o.rest = newDigester(end.Events, end.Events/o.parts)
 }
@@ -77,36 +75,45 @@ func (o *Outline) Usual() sm.Time {
 
 // Read reads the events after the digests. The timeline of end must have them all.
 func (o *Outline) Read(end replay.View) {
-	o.end = anchor{end.Now(), end.Instants()}
-	if !o.stale && end.Events() <= o.rest.next {
-		return
-	}
-	isUsual := func(x Incident) bool { return x.Mark == MarkSlow && (o.slowFrom == 0 || x.Took < o.slowFrom) }
-	if o.stale {
-		o.shown = slices.DeleteFunc(append(o.shown[:0], o.stored...), isUsual)
-		o.steady, o.stale = len(o.shown), false
-	}
+	o.end = anchorOf(end)
 	o.rest.read(end)
-	o.shown = o.rest.incidents(o.shown[:o.steady])
-	o.shown = o.shown[:o.steady+len(slices.DeleteFunc(o.shown[o.steady:], isUsual))]
 }
 
-// Cells is that of an Overview.
-func (o *Outline) Cells(s Scale) []Cell {
-	o.cells, o.marks = slices.Grow(o.cells[:0], s.Width)[:s.Width], slices.Grow(o.marks[:0], s.Width)[:s.Width]
-	left, all, now := o.shown, s.Run.Instants(), Cell{}
-	for c := range o.cells {
-		var most Incident
-		for ; len(left) > 0 && s.column(left[0].At, left[0].Instants, all) <= c; left = left[1:] {
-			switch x := left[0]; {
-			case x.Mark == 0:
-				now.Leader, now.Term = x.Leader, x.Term
-			case x.Mark > most.Mark, x.Mark == most.Mark && x.Took > most.Took:
-				most = x
+// shown yields the incidents in order, without the writes that are not slow.
+func (o *Outline) shown(yield func(*Incident) bool) {
+	for _, all := range [][]Incident{o.stored, o.rest.kept} {
+		for i := range all {
+			isUsual := all[i].Mark == MarkSlow && (o.slowFrom == 0 || all[i].Took < o.slowFrom)
+			if !isUsual && !yield(&all[i]) {
+				return
 			}
 		}
-		o.cells[c], o.marks[c] = Cell{now.Leader, now.Term, most.Mark}, most
 	}
+}
+
+// Cells reads a run, and returns its columns. The caller must not change them, and they are only valid until the next call.
+func (o *Outline) Cells(s Scale) []Cell {
+	if s.Width <= 0 {
+		return nil
+	}
+	o.Read(s.Run)
+	o.cells, o.marks = o.cells[:0], o.marks[:0]
+	var turn, most Incident
+	fillUpTo := func(column int) {
+		for len(o.cells) < column {
+			o.cells, o.marks = append(o.cells, Cell{turn.Leader, turn.Term, most.Mark}), append(o.marks, most)
+			most = Incident{}
+		}
+	}
+	for x := range o.shown {
+		fillUpTo(columnOf(anchor{x.At, x.Instants}, o.end, s.Width))
+		if x.Mark == 0 {
+			turn = *x
+		} else if x.outweighs(&most) {
+			most = *x
+		}
+	}
+	fillUpTo(s.Width)
 	return o.cells
 }
 
@@ -129,7 +136,7 @@ func (o *Outline) Column(s Scale, at sm.Time) int {
 		to = o.anchors[i]
 	}
 	instants := from.instants + int(share(at-from.at, to.at-from.at)*float64(to.instants-from.instants))
-	return s.column(at, instants, s.Run.Instants())
+	return columnOf(anchor{at, instants}, anchorOf(s.Run), s.Width)
 }
 
 // Time returns the middle of a column, to the millisecond if that is in the column too.
@@ -150,14 +157,14 @@ func (o *Outline) Time(s Scale, column int) sm.Time {
 func (o *Outline) NextSlow(at sm.Time, dir int) (next Incident, ok bool) {
 	var worst []Incident
 	var last sm.Time
-	for _, x := range o.shown {
+	for x := range o.shown {
 		switch n := len(worst); {
 		case x.Mark != MarkSlow:
 			continue
 		case n == 0 || x.At-x.Took > last+stretchGap:
-			worst = append(worst, x)
+			worst = append(worst, *x)
 		case x.Took > worst[n-1].Took:
-			worst[n-1] = x
+			worst[n-1] = *x
 		}
 		last = x.At
 	}

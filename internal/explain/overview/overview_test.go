@@ -103,7 +103,7 @@ func slowCells(s overview.Scale) []overview.Cell {
 func TestOverview(t *testing.T) {
 	events := troubled(4000)
 	tl := timeline(t, nil)
-	o := overview.NewOverview(tl)
+	o := new(overview.Outline)
 	marks, leaders := map[overview.Mark]bool{}, map[string]bool{}
 	for from := 0; from < len(events); from += 997 { // the run grows
 		if err := tl.Append(events[from:min(len(events), from+997)]); err != nil {
@@ -154,7 +154,7 @@ func TestScale(t *testing.T) {
 func TestOverviewOfNothing(t *testing.T) {
 	empty := replay.NewTimeline()
 	for _, width := range []int{-1, 0, 1, 3} {
-		for _, c := range overview.NewOverview(empty).Cells(overview.Scale{Run: empty.View(), Width: width}) {
+		for _, c := range new(overview.Outline).Cells(overview.Scale{Run: empty.View(), Width: width}) {
 			if c != (overview.Cell{}) {
 				t.Errorf("an empty run has %v", c)
 			}

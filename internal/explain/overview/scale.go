@@ -4,7 +4,6 @@ import (
 	"sort"
 
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
 // Scale divides a run into columns. Much can happen in a millisecond, and nothing in a second. So
@@ -21,11 +20,11 @@ const (
 )
 
 // Column returns the column of a moment. The end of the run is in the last one.
-func (s Scale) Column(v replay.View) int { return s.column(v.Now(), v.Instants(), s.Run.Instants()) }
+func (s Scale) Column(v replay.View) int { return columnOf(anchorOf(v), anchorOf(s.Run), s.Width) }
 
-func (s Scale) column(at sm.Time, instants, all int) int {
-	place := timePart*share(at, s.Run.Now()) + instantPart*share(instants, all)
-	return int(place*float64(s.Width-1) + 0.5)
+func columnOf(moment, end anchor, width int) int {
+	place := timePart*share(moment.at, end.at) + instantPart*share(moment.instants, end.instants)
+	return int(place*float64(width-1) + 0.5)
 }
 
 // At returns the last moment in a column. If there is none, it returns the one before.
@@ -33,8 +32,9 @@ func (s Scale) At(column int) replay.View {
 	if column >= s.Width-1 {
 		return s.Run
 	}
-	t, all := s.Run.Timeline(), s.Run.Instants()
-	return t.AtInstant(sort.Search(all, func(n int) bool { return s.column(t.AtInstant(n+1).Now(), n+1, all) > column }))
+	t, end := s.Run.Timeline(), anchorOf(s.Run)
+	isAfter := func(n int) bool { return columnOf(anchor{t.AtInstant(n + 1).Now(), n + 1}, end, s.Width) > column }
+	return t.AtInstant(sort.Search(end.instants, isAfter))
 }
 
 // share returns which part of all has passed, from 0 to 1.

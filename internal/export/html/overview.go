@@ -73,7 +73,7 @@ func (b *builder) overview(story []line, slowWrites incidents.List) *lanes {
 	scale, nodes := overview.Scale{Run: b.v, Width: columns}, b.v.Roster()
 	nodes = nodes[:min(len(nodes), lanesMax)]
 	o := &lanes{Lanes: make([]lane, len(nodes)+1)}
-	for c, cell := range overview.NewOverview(b.t).Cells(scale) {
+	for c, cell := range new(overview.Outline).Cells(scale) {
 		then := scale.At(c)
 		for i, node := range nodes {
 			o.Lanes[i].Node = short(node)

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 
@@ -17,7 +18,7 @@ import (
 // Timeline shows who led when, what failed, and what the user did. The zero value is ready.
 type Timeline struct {
 	run   *replay.Timeline
-	cells *overview.Overview
+	short *overview.Outline // of run
 	long  *overview.Outline // takes the place of both; may be nil
 	left  int               // the first column of the line
 	scale overview.Scale    // of the last drawing, which is what clicks are about
@@ -46,9 +47,9 @@ func (p *Timeline) DrawDated(c grid.Canvas, s *pane.Scene, x, width int) {
 func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, end string) {
 	c.Clear()
 	if t := s.End.Timeline(); s.Outline != nil {
-		p.run, p.cells = nil, nil
+		p.run, p.short = nil, nil
 	} else if p.run != t {
-		p.run, p.cells = t, overview.NewOverview(t)
+		p.run, p.short = t, new(overview.Outline)
 	}
 	p.long, p.left, p.scale = s.Outline, left, overview.Scale{Run: s.End, Width: width}
 	if p.scale.Width <= 0 {
@@ -57,7 +58,7 @@ func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, en
 	c.Right(left, 0, theme.Soft, start)
 	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
 	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
-	cells, now := p.columns(), p.scale.Column(s.View)
+	cells, now := cmp.Or(p.long, p.short).Cells(p.scale), p.scale.Column(s.View)
 	drawLine(line, cells)
 	drawMarks(line, cells)
 	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
@@ -71,13 +72,6 @@ func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, en
 	}
 	line.Rune(now, 0, theme.Strong, theme.Now)
 	drawNames(line, cells, now, s.Alias)
-}
-
-func (p *Timeline) columns() []overview.Cell {
-	if p.long != nil {
-		return p.long.Cells(p.scale)
-	}
-	return p.cells.Cells(p.scale)
 }
 
 // column returns the column of a view, whose timeline may lack the events around it.
