@@ -3,15 +3,24 @@ package window
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// Part is a part of a run, with the past that it needs.
-type Part = parts.Part
+// Part is a part of a run, with the past that it needs. A machine or a view of it keeps all of it in memory, so only keep values.
+type Part struct {
+	replay.View     // after its last event
+	From        int // position of its first event
+	Last        bool
+}
+
+// Born returns those of some machines that are born in the part. They must be in the order of their births.
+func (p Part) Born(all []*replay.Machine) []*replay.Machine {
+	return all[sort.Search(len(all), func(i int) bool { return all[i].BornEvent() >= p.From }):]
+}
 
 // RollerOptions are the options of NewRoller.
 type RollerOptions struct {

@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/strip"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/sm"
 )
 
@@ -20,7 +20,7 @@ type parting struct {
 	passive bool     // the runs differ before it, but only in events that were skipped
 }
 
-// part compares the runs from these positions on, without the events that skip reports. It fails like parts.Events.
+// part compares the runs from these positions on, without the events that skip reports. It fails like window.Events.
 func part(ctx context.Context, runs [2]Run, from [2]int, skip func(*sm.Event) bool) (parting, error) {
 	p := parting{runs: runs, shared: from[0] > 0}
 	readers := [2]*reader{newReader(ctx, runs[0].View, from[0]), newReader(ctx, runs[1].View, from[1])}
@@ -107,8 +107,8 @@ func (p *parting) at() sm.Time {
 }
 
 // command returns the first command that acts in run s after the parting.
-func (p *parting) command(s int) (c parts.Command, ok bool) {
-	for _, c := range parts.Commands(p.runs[s].View, p.places[s].next) {
+func (p *parting) command(s int) (c window.Command, ok bool) {
+	for _, c := range window.Commands(p.runs[s].View, p.places[s].next) {
 		if !grammar.ClassOf(c.Text).Passive() {
 			return c, true
 		}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"iter"
 
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -35,7 +35,7 @@ func newReader(ctx context.Context, v replay.View, from int) *reader {
 	r := &reader{place: place{next: max(0, from-1)}}
 	first := r.next
 	r.pull, r.stop = iter.Pull(func(yield func([]sm.Event) bool) {
-		r.err = parts.Events(ctx, v, first, func(events []sm.Event) error {
+		r.err = window.Events(ctx, v, first, func(events []sm.Event) error {
 			if !yield(events) {
 				return errStopped
 			}

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Incident is an event that an overview shows. Without a Mark, it says who leads from there on.
@@ -124,8 +124,8 @@ func (r *digester) read(v replay.View) (took []sm.Time) {
 		keep(int(i), Incident{Mark: MarkFault})
 	}
 	if r.each > 0 {
-		for i, exec := range facts.FinishedWrites(v, r.next) {
-			if m := v.Of(exec); m.Known() && !m.Interrupted() {
+		for i, exec := range v.Finished(catalog.Exec, r.next) {
+			if m := v.Of(exec); m.Known() && !m.Interrupted() && isWrite(m) {
 				_, d := m.Motion()
 				keep(i, Incident{Mark: MarkSlow, Write: m.ID(), Took: d})
 				took = append(took, d)
@@ -138,6 +138,12 @@ func (r *digester) read(v replay.View) (took []sm.Time) {
 	}
 	r.next = v.Events()
 	return took
+}
+
+// isWrite reports whether an exec is a write. A call of an app's handler only becomes one by proposing something.
+func isWrite(exec replay.MachineView) bool {
+	proposes := func(l replay.Link) bool { return l.Role == catalog.Proposes }
+	return exec.Number(catalog.AttrServed) == 0 || slices.ContainsFunc(exec.Effects(), proposes)
 }
 
 // thin leaves each section its last turn, and the first of its most important marks and of its slowest writes.

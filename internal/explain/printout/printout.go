@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/window"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -135,7 +136,7 @@ func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error 
 func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {
 	if p.Digest == nil {
 		p.Digest = new(sm.Digest)
-		err = parts.Events(ctx, p.View, 0, func(events []sm.Event) error {
+		err = window.Events(ctx, p.View, 0, func(events []sm.Event) error {
 			for i := range events {
 				p.Digest.Add(&events[i])
 			}

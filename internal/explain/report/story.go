@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
@@ -93,17 +94,17 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 	return s
 }
 
-// In events: the longest story that Near loads, and how much more it loads for what follows at once.
-const (
-	nearMax   = 1 << 20
-	nearAfter = 1 << 16
-)
+// nearAfter is how many events Near loads for what follows a story at once.
+const nearAfter = 1 << 16
 
 // Near returns a view up to v that has all that happened during the story of a machine. That is v, unless the run is long.
 // v must have the machine's tree. Near also returns v if the story is too long, and fails like parts.Load.
 func Near(ctx context.Context, v replay.View, m *replay.Machine) (replay.View, error) {
+	if parts.Has(v, 0) {
+		return v, nil
+	}
 	_, first, last := subjects(v, m)
-	if last-first > nearMax {
+	if last-first > window.StoryMax {
 		return v, nil
 	}
 	return parts.Load(ctx, v, first, last+nearAfter)
