@@ -1,14 +1,10 @@
 package cli
 
 import (
-	"context"
-	"io"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/history"
 	"raftscope/internal/window"
-	"raftscope/replay"
 )
 
 func newHistory(s streams) *cobra.Command {
@@ -31,49 +27,27 @@ func newHistory(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return printHistory(c.Context(), s.out, r, asJSON)
+			to := r.leave()
+			calls, err := history.List(c.Context(), func(do func(window.Part) error) error { return r.run.Scan(c.Context(), 0, to, do) })
+			if err != nil {
+				return err
+			}
+			calls.From = r.from
+			if asJSON {
+				err = writeJSONLists(s.out, calls.Verdict.JSON(), 1, "calls", func(_ int, add func(any) error) error {
+					return calls.Each(func(call *history.Call) error { return add(call.JSON()) })
+				})
+			} else {
+				err = calls.Text(s.out)
+			}
+			if err == nil && !calls.Verdict.OK() {
+				return errFailed
+			}
+			return err
 		},
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
-}
-
-// printHistory reads a run twice: to check its calls, and to list them. The check always begins at the start of the run, because
-// only there the values of the keys are known.
-func printHistory(ctx context.Context, w io.Writer, r *recording, asJSON bool) error {
-	var calls history.Long
-	to := r.leave()
-	err := r.run.Scan(ctx, 0, to, func(p window.Part) error { return calls.TakeToList(ctx, p) })
-	if err != nil {
-		return err
-	}
-	verdict, listing := calls.Check(), calls.Listing(r.from)
-	each := func(do func(replay.View) error) error { // from the start again, to get the same parts
-		return r.run.Scan(ctx, 0, to, func(p window.Part) error { return do(p.View) })
-	}
-	if asJSON {
-		err = printHistoryJSON(w, verdict, listing, each)
-	} else if err = each(func(v replay.View) error { return listing.Text(w, v) }); err == nil {
-		err = verdict.WriteLines(w)
-	}
-	if err == nil && !verdict.OK() {
-		return errFailed
-	}
-	return err
-}
-
-// printHistoryJSON is writeJSON for a history.JSON whose calls do not fit into memory.
-func printHistoryJSON(w io.Writer, verdict history.Verdict, listing *history.Listing, each func(func(replay.View) error) error) error {
-	return writeJSONLists(w, verdict.JSON(), 1, "calls", func(_ int, add func(any) error) error {
-		return each(func(v replay.View) error {
-			for _, call := range listing.Calls(v) {
-				if err := add(call.JSON()); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-	})
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -69,8 +70,7 @@ func TestRecoverOldLeader(t *testing.T) {
 		w.wantRecovery("n2", catalog.Range{First: 3, Last: 5}, catalog.Range{First: 3, Last: 4})
 		w.do("start n2", "run until state n2 leader", "crash n2", "start n2", "run until state n2 leader", "read n2 get x wait")
 		w.expect("fate exec@1 applied", "fate exec@4 lost", "violations acknowledged-write = 1", "violations state-machine-safety = 1")
-		h := history.Of(w.Timeline().View())
-		got, lost := h.Check(), w.call(4).Name()
+		got, lost := history.CheckRun(context.Background(), w.Timeline().View()), w.call(4).Name()
 		if want := ". The recovery of n2 lost " + lost; got.OK() || !strings.HasSuffix(got.Keys[1].Reason, want) {
 			t.Errorf("the history is %v: %s", got.Result, got.Keys[1].Reason)
 		}

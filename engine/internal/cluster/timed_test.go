@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -24,8 +25,7 @@ func (w *testWorld) diverged(says string, nodes ...string) {
 // notLinearizable checks the reason, and that raft is not blamed for anything.
 func (w *testWorld) notLinearizable(says string) {
 	w.t.Helper()
-	h := history.Of(w.Timeline().View())
-	if v := h.Check(); v.OK() || !strings.Contains(v.Keys[0].Reason, says) {
+	if v := history.CheckRun(context.Background(), w.Timeline().View()); v.OK() || !strings.Contains(v.Keys[0].Reason, says) {
 		w.t.Errorf("the history is %v: %s", v.Result, v.Keys[0].Reason)
 	}
 	if found := finding.Diagnose(w.Timeline().View()); len(found) > 0 {
@@ -103,8 +103,8 @@ func TestAdd(t *testing.T) {
 		w.expect(`attr exec@last told = "add s: the value is not a number: it is a"`, "attr exec@last stored = yes")
 		w.do("client rate=300 keys=2 add=3 incr=1 get=1 calls=60", "advance 1s")
 		w.expect("states equal", "violations 0")
-		if h := history.Of(w.Timeline().View()); h.Check().Result != history.Linearizable {
-			t.Errorf("got %+v, want a linearizable history", h.Check())
+		if v := history.CheckRun(t.Context(), w.Timeline().View()); v.Result != history.Linearizable {
+			t.Errorf("got %+v, want a linearizable history", v)
 		}
 	})
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -40,8 +41,7 @@ func (w *testWorld) isTrue() {
 	if n, d := w.Counts().Violations, w.Timeline().Damage(); n > 0 || d.Events > 0 {
 		w.t.Errorf("%d violations, and the timeline left out: %v", n, d.Reasons)
 	}
-	calls := history.Of(v)
-	if verdict := calls.Check(); !verdict.OK() {
+	if verdict := history.CheckRun(context.Background(), v); !verdict.OK() {
 		w.t.Error(verdict.Lines())
 	}
 }

@@ -52,7 +52,7 @@ func (t *Table) Measure(cells ...string) {
 	t.lines++
 }
 
-// Line returns a measured row as it is printed, with its line break.
+// Line returns a measured row as it is printed, with its line break. A cell that has grown since then sticks out.
 func (t *Table) Line(cells ...string) string { return t.line(row{cells: cells}) }
 
 func (t *Table) line(r row) string {
@@ -66,7 +66,7 @@ func (t *Table) line(r row) string {
 		if i > 0 {
 			b.WriteString("  ")
 		}
-		pad := strings.Repeat(" ", c.width-utf8.RuneCountInString(cell))
+		pad := strings.Repeat(" ", max(0, c.width-utf8.RuneCountInString(cell)))
 		if i < len(t.Right) && t.Right[i] {
 			b.WriteString(pad + cell)
 		} else {

@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -95,23 +94,6 @@ var ops = map[string]struct {
 }{
 	"get": {opGet, 0, 0}, "set": {opSet, 1, 1}, "del": {opDel, 0, 0}, "incr": {opIncr, 0, 1}, "add": {opIncr, 0, 1},
 	"cas": {opCAS, 2, 2}, "append": {opAppend, 1, 1},
-}
-
-// History has all calls of all clients, in the order in which they started.
-type History struct {
-	Calls []Call
-	setting
-}
-
-// Of returns the history up to the moment of a view. In a window of a long run, it only has the newest calls, and cannot be checked:
-// see CheckRun.
-func Of(v replay.View) History {
-	from := parts.Only(v).From
-	h := History{Calls: callsSince(v, from)}
-	if h.update(v, h.Calls); from > 0 && h.problem == "" {
-		h.problem = "these are only the newest calls of a long run. raftscope history checks all of its recording"
-	}
-	return h
 }
 
 // callsSince returns the calls that started at an event or later, in order.

@@ -61,44 +61,6 @@ type KeyVerdict struct {
 	Diverged bool
 }
 
-// Check checks each key. The same history always gets the same verdict.
-func (h *History) Check() Verdict {
-	c := &checker{left: budget}
-	return c.check(h)
-}
-
-func (c *checker) check(h *History) Verdict {
-	v := Verdict{Calls: len(h.Calls), Reason: h.problem}
-	var keys []string // in the order of their first call
-	byKey := map[string][]*Call{}
-	for i := range h.Calls {
-		call := &h.Calls[i]
-		if call.Effect == Stale {
-			v.Stale++
-			continue
-		}
-		if byKey[call.Key] == nil {
-			keys = append(keys, call.Key)
-		}
-		byKey[call.Key] = append(byKey[call.Key], call)
-	}
-	if v.Reason != "" {
-		v.Result = NotChecked
-		return v
-	}
-	v.Keys = make([]KeyVerdict, 0, len(keys))
-	for _, key := range keys {
-		calls := byKey[key]
-		k := KeyVerdict{Key: key, Calls: len(calls)}
-		if h.forged.why(key) == "" {
-			k = c.checkKey(key, calls)
-			h.findCause(&k, calls)
-		}
-		v.add(h.forged.limit(k, calls[0].from))
-	}
-	return v
-}
-
 func (v *Verdict) add(k KeyVerdict) {
 	v.Keys, v.Result = append(v.Keys, k), max(v.Result, k.Result)
 }

@@ -229,7 +229,7 @@ func TestBlame(t *testing.T) {
 	if len(k.Concurrent) != 1 || k.Concurrent[0].ID != concurrent {
 		t.Errorf("concurrent: %v", names(k.Concurrent))
 	}
-	if got := h.JSON(v).Keys[0]; got.Offending != k.Offending.Name || len(got.Against) != 2 || got.Verdict != "not linearizable" {
+	if got := v.JSON().Keys[0]; got.Offending != k.Offending.Name || len(got.Against) != 2 || got.Verdict != "not linearizable" {
 		t.Errorf("as JSON: %+v", got)
 	}
 }

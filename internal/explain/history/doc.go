@@ -2,10 +2,7 @@
 // order of all calls that explains every answer? Each call must take effect between its start
 // and its answer. To the clients, the cluster then looks like one map on one computer.
 //
-//	h := history.Of(view)
-//	v := h.Check()
-//	h.Text(os.Stdout)
-//	v.WriteLines(os.Stdout)
+//	history.CheckRun(ctx, view).WriteLines(os.Stdout)
 //
 // # How it works
 //

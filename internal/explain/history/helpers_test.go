@@ -59,3 +59,26 @@ func (s *script) view(t testing.TB) replay.View {
 	tl := timelinetest.Of(t, s.Events)
 	return tl.View()
 }
+
+// History has all calls of a short run, so that a test can change them before the check.
+type History struct {
+	Calls []Call
+	setting
+}
+
+func Of(v replay.View) History {
+	h := History{Calls: callsSince(v, 0)}
+	h.update(v, h.Calls)
+	return h
+}
+
+func (h *History) Check() Verdict { return (&checker{left: budget}).check(h) }
+
+// check checks a history with the steps that c has left.
+func (c *checker) check(h *History) Verdict {
+	l := Long{setting: h.setting}
+	for _, call := range h.Calls {
+		l.add(call)
+	}
+	return l.check(c)
+}

@@ -213,9 +213,8 @@ func TestHostileClient(t *testing.T) {
 		s.begin("set x 1")
 	}
 	s.AttrText(s.begin("set x 1"), "client", strings.Repeat("c", 100_000))
-	h := Of(s.view(t))
 	var b strings.Builder
-	if err := h.Text(&b); err != nil || b.Len() > 200_000 {
+	if err := PrintRun(t.Context(), &b, s.view(t), false); err != nil || b.Len() > 200_000 {
 		t.Errorf("%v, %d bytes", err, b.Len())
 	}
 }

@@ -46,15 +46,6 @@ type CallJSON struct {
 	Effect  string   `json:"effect"` // took effect, may take effect, no effect, stale read
 }
 
-// JSON returns the history with its verdict v.
-func (h *History) JSON(v Verdict) JSON {
-	j := v.JSON()
-	for i := range h.Calls {
-		j.Calls = append(j.Calls, h.Calls[i].JSON())
-	}
-	return j
-}
-
 // JSON returns the verdict, with an empty list of calls.
 func (v Verdict) JSON() JSON {
 	j := JSON{Verdict: v.Result.String(), Reason: cmp.Or(v.Reason, v.whyBeyond()), Stale: v.Stale, Keys: []KeyJSON{}, Calls: []CallJSON{}}

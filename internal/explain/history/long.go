@@ -1,20 +1,14 @@
 package history
 
 import (
-	"bufio"
 	"cmp"
 	"context"
-	"io"
 	"maps"
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
-	"raftscope/replay/cond"
-	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // What a Long keeps in memory. Tests make these limits tiny.
@@ -28,16 +22,12 @@ var (
 func CheckRun(ctx context.Context, v replay.View) Verdict {
 	verdict, err := checkRun(ctx, v)
 	if err != nil {
-		return Verdict{Result: NotChecked, Reason: err.Error(), Calls: len(Of(v).Calls)}
+		return Verdict{Result: NotChecked, Reason: err.Error(), Calls: int(v.Calls())}
 	}
 	return verdict
 }
 
 func checkRun(ctx context.Context, v replay.View) (Verdict, error) {
-	if parts.Has(v, 0) {
-		h := Of(v)
-		return h.Check(), nil
-	}
 	var l Long
 	if err := parts.Scan(ctx, v, func(p parts.Part) error { l.Take(p); return nil }); err != nil {
 		return Verdict{}, err
@@ -45,18 +35,15 @@ func checkRun(ctx context.Context, v replay.View) (Verdict, error) {
 	return l.Check(), nil
 }
 
-// Long checks the history of a run that comes in windows. Up to callsMax calls and one window, it checks them as a History does. After that, it
+// Long checks the history of a run that comes in parts. Up to callsMax calls and one part, it has them all. After that, it
 // forgets the older half whenever its memory is full: see longKey. The zero value is ready.
 type Long struct {
 	setting
 	pending []Call // may still get an answer, or another fate
 	keys    map[string]*longKey
-	held    int     // calls in keys
-	counts  Verdict // without keys
-
-	table   table
-	endings map[sm.ID]ending // of the calls that were pending at the end of their first window
-	applied []cond.Ref       // the writes that took effect although their clients cannot know
+	held    int      // calls in keys
+	counts  Verdict  // without keys
+	listing *Listing // is told of each call; may be nil
 }
 
 // Take takes the next part of the run.
@@ -107,31 +94,16 @@ func (c *Call) isPending(v replay.View) bool {
 
 // finish is add for a call that was pending.
 func (l *Long) finish(c Call) {
-	l.noteEnding(c)
+	if l.listing != nil {
+		l.listing.endings[c.ID] = c.ending()
+	}
 	l.add(c)
-}
-
-func (l *Long) noteEnding(c Call) {
-	if l.endings == nil {
-		l.endings = map[sm.ID]ending{}
-	}
-	l.endings[c.ID] = c.ending()
-}
-
-// TakeToList is Take for a Listing, which also says if a write was lost long after it took effect. It fails like parts.Visit.
-func (l *Long) TakeToList(ctx context.Context, p parts.Part) error {
-	earlier := l.applied
-	if l.Take(p); !p.Last || !facts.MayUnsettle(p.View) {
-		return nil
-	}
-	return parts.Visit(ctx, p.View, earlier, func(v replay.View, m *replay.Machine) { l.noteEnding(callIn(v, m)) })
 }
 
 // add adds a call that no longer changes.
 func (l *Long) add(c Call) {
-	l.table.measure(&c)
-	if c.Effect == MayTake && c.fate == replay.FateApplied {
-		l.applied = append(l.applied, cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(c.ID)})
+	if l.listing != nil {
+		l.listing.note(&c)
 	}
 	l.counts.Calls++
 	if c.Effect == Stale {
@@ -214,11 +186,13 @@ func (l *Long) makeRoom() {
 }
 
 // Check returns the verdict, after the last part. Call it only once.
-func (l *Long) Check() Verdict {
+func (l *Long) Check() Verdict { return l.check(&checker{left: budget}) }
+
+func (l *Long) check(c *checker) Verdict {
 	for _, c := range l.pending {
 		l.finish(c)
 	}
-	v, c := l.counts, &checker{left: budget}
+	v := l.counts
 	if l.problem != "" {
 		return Verdict{Result: NotChecked, Reason: l.problem, Calls: v.Calls, Stale: v.Stale}
 	}
@@ -235,52 +209,4 @@ func (l *Long) Check() Verdict {
 	}
 	l.pending, l.keys, l.setting = nil, nil, setting{}
 	return v
-}
-
-// ending is what can change while a call is pending.
-type ending struct {
-	at                         sm.Time
-	told, result, stored, fate string
-	answered, never            bool
-	effect                     Effect
-}
-
-func (c *Call) ending() ending {
-	return ending{c.End, strings.Clone(c.Told), strings.Clone(c.Result), strings.Clone(c.Stored), c.fate, c.Answered, c.never, c.Effect}
-}
-
-// Listing lists the calls of a long run as they ended. It needs the same windows again, because the calls do not fit into memory.
-type Listing struct {
-	of     *Long
-	events int  // how many it has seen or skipped
-	begun  bool // Text has printed the header
-}
-
-// Listing returns a listing of the calls that start at an event or later. Call it after Check.
-func (l *Long) Listing(from int) *Listing { return &Listing{of: l, events: from} }
-
-// Calls returns the calls that started in the next window, in order.
-func (l *Listing) Calls(v replay.View) []Call {
-	calls := callsSince(v, l.events)
-	l.events = max(l.events, v.Events())
-	for i := range calls {
-		c := &calls[i]
-		if e, ok := l.of.endings[c.ID]; ok {
-			c.End, c.Told, c.Result, c.Stored, c.fate, c.Answered, c.never, c.Effect = e.at, e.told, e.result, e.stored, e.fate, e.answered, e.never, e.effect
-		}
-	}
-	return calls
-}
-
-// Text prints the part of History.Text that belongs to the next window. It returns w's error.
-func (l *Listing) Text(w io.Writer, v replay.View) error {
-	out, t := bufio.NewWriter(w), &l.of.table
-	if !l.begun {
-		l.begun = true
-		t.write(out, header)
-	}
-	for _, c := range l.Calls(v) {
-		t.write(out, c.cells())
-	}
-	return out.Flush()
 }

@@ -1,12 +1,9 @@
 package history
 
 import (
-	"bufio"
-	"bytes"
 	"fmt"
 	"io"
 	"strings"
-	"unicode/utf8"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -23,57 +20,8 @@ const (
 // sentencesMax is how many keys a verdict explains.
 const sentencesMax = 10
 
-// Text prints a table of all calls in the order in which they started. It returns w's error.
-func (h *History) Text(w io.Writer) error {
-	var t table
-	for i := range h.Calls {
-		t.measure(&h.Calls[i])
-	}
-	out := bufio.NewWriter(w)
-	t.write(out, header)
-	for i := range h.Calls {
-		t.write(out, h.Calls[i].cells())
-	}
-	return out.Flush()
-}
-
-// cells is a line of the table. They need more memory than the calls, so each is made twice: to measure it, and to write it.
-type cells [8]string
-
-var header = cells{"call", "node", "client", "command", "start", "end", "client was told", "and it"}
-
-// The columns that the table only has if they say something.
-const (
-	clientColumn = 2
-	effectColumn = 7
-)
-
-// table has the layout for some calls.
-type table struct {
-	widths          [len(header)]int
-	clients, others bool // a call comes from a background client, or did not simply take effect
-}
-
-func (t *table) measure(c *Call) {
-	t.clients, t.others = t.clients || c.Client != "", t.others || c.Effect != Took
-	for i, cell := range c.cells() {
-		t.widths[i] = max(t.widths[i], utf8.RuneCountInString(cell))
-	}
-}
-
-// write writes a line. out keeps its error.
-func (t *table) write(out *bufio.Writer, row cells) {
-	line := out.AvailableBuffer()
-	for i, cell := range row {
-		if i == clientColumn && !t.clients || i == effectColumn && !t.others {
-			continue
-		}
-		line = fmt.Appendf(line, "%-*s  ", max(t.widths[i], len(header[i])), cell)
-	}
-	out.Write(append(bytes.TrimRight(line, " "), '\n'))
-}
-
-func (c *Call) cells() cells {
+// cells returns the row of a call in a Listing.
+func (c *Call) cells() []string {
 	end, told := "", "nothing yet"
 	if c.never {
 		told = "nothing, ever"
@@ -84,7 +32,7 @@ func (c *Call) cells() cells {
 			told += ": " + c.Result
 		}
 	}
-	return cells{c.Name, c.Node, human.Clip(c.Client, clientMax), human.Clip(c.Command, commandMax), human.Instant(c.Start), end, human.Clip(told, toldMax), c.effect()}
+	return []string{c.Name, c.Node, human.Clip(c.Client, clientMax), human.Clip(c.Command, commandMax), human.Instant(c.Start), end, human.Clip(told, toldMax), c.effect()}
 }
 
 // effect completes the sentence "and it ...". If the outcome is unknown to the client, it says

@@ -245,7 +245,7 @@ func TestAgainstTryingAllOrders(t *testing.T) {
 		want, v := byTrying(h), h.Check()
 		if v.Result != want || !mutated && want != Linearizable {
 			var b strings.Builder
-			h.Text(&b)
+			PrintRun(t.Context(), &b, h.view, false)
 			t.Fatalf("history %d: %s, want %s\n%s%s", n, v.Result, want, b.String(), strings.Join(v.Lines(), "\n"))
 		}
 		if want == Linearizable {

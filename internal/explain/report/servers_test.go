@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"context"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -58,8 +59,7 @@ func TestServers(t *testing.T) {
 		err := s.Add(t.Context(), parts.Only(v))
 		b.WriteString(s.Text())
 		part("slow", err)
-		h := history.Of(v)
-		part("history", h.Check().WriteLines(&b))
+		part("history", history.CheckRun(context.Background(), v).WriteLines(&b))
 		if w := v.SlowestWrite(); w.Known() {
 			part("tree", v.Tree(w.Machine, replay.Options{}).Text(&b, replay.Style{}))
 			b.WriteString(report.Page(v, w.Machine, report.Source{File: "servers", Picture: "write.png"}))

@@ -115,8 +115,7 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 
 // diagnose returns the violation of the class in a run, if there is one.
 func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
-	h := history.Of(v)
-	verdict := h.Check()
+	verdict := history.CheckRun(context.Background(), v)
 	all := finding.Explain(v, verdict)
 	l.excused = len(all) == 0 && (v.CountBroken("") > 0 || !verdict.OK())
 	if l.class.Rule == "" && slices.ContainsFunc(all, func(d finding.Diagnosis) bool { return !d.Class.NearMiss }) {

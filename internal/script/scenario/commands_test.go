@@ -88,8 +88,7 @@ func playStory(t *testing.T, cluster string, text []string, pause time.Duration)
 	if held := tl.View().Held(); len(held) > 0 {
 		t.Errorf("%d are held for ever, the first: %s", len(held), held[0].Machine.Name())
 	}
-	h := history.Of(tl.View())
-	if v := h.Check(); !v.OK() {
+	if v := history.CheckRun(context.Background(), tl.View()); !v.OK() {
 		t.Error(strings.Join(v.Lines(), "\n"))
 	}
 	return played{digest: s.Digest().String(), stats: s.Status().Stats, refused: p.refused, kept: tl}

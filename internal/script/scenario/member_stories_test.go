@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -140,8 +141,7 @@ func runMemberStory(cluster grammar.Cluster, lines []string) (digest string, don
 	if broken := t.BrokenRules(); len(broken) > 0 {
 		return "", 0, 0, fmt.Errorf("rules broken: %+v", broken)
 	}
-	h := history.Of(t.View())
-	if v := h.Check(); v.Result == history.NotLinearizable {
+	if v := history.CheckRun(context.Background(), t.View()); v.Result == history.NotLinearizable {
 		return "", 0, 0, fmt.Errorf("%s", strings.Join(v.Lines(), "\n"))
 	}
 	return s.Digest().String(), done, refused, nil

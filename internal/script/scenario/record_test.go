@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"bytes"
+	"context"
 	"math/rand/v2"
 	"path/filepath"
 	"slices"
@@ -86,9 +87,7 @@ func forest(v replay.View) string {
 	v.LogsText(&b, 120)
 	v.NodesText(&b)
 	v.OutcomesText(&b)
-	h := history.Of(v)
-	h.Text(&b)
-	h.Check().WriteLines(&b)
+	history.PrintRun(context.Background(), &b, v, false)
 	return b.String()
 }
 

@@ -1,0 +1,152 @@
+package history
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"io"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window/parts"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Listing lists the calls of a run as they ended. It reads the run again for that, because they may not fit into memory.
+type Listing struct {
+	Verdict Verdict
+	From    int // the calls that start before this position are only checked
+
+	scan    func(func(parts.Part) error) error
+	endings map[sm.ID]ending // of the calls that changed after their first part
+	applied []cond.Ref       // the writes that took effect although their clients cannot know
+
+	table           human.Table
+	clients, others bool // a call comes from a background client, or did not simply take effect
+}
+
+// ending is what can change while a call is pending.
+type ending struct {
+	at                         sm.Time
+	told, result, stored, fate string
+	answered, never            bool
+	effect                     Effect
+}
+
+func (c *Call) ending() ending {
+	return ending{c.End, strings.Clone(c.Told), strings.Clone(c.Result), strings.Clone(c.Stored), c.fate, c.Answered, c.never, c.Effect}
+}
+
+// List checks the calls of a run. scan must give the same parts each time, from the start of the run. List fails like scan or
+// parts.Visit.
+func List(ctx context.Context, scan func(func(parts.Part) error) error) (*Listing, error) {
+	l := &Listing{scan: scan, endings: map[sm.ID]ending{}}
+	calls := Long{listing: l}
+	err := scan(func(p parts.Part) error {
+		earlier := l.applied
+		if calls.Take(p); !p.Last || !facts.MayUnsettle(p.View) {
+			return nil
+		}
+		return parts.Visit(ctx, p.View, earlier, func(v replay.View, m *replay.Machine) { // they may be lost by now
+			c := callIn(v, m)
+			l.endings[c.ID] = c.ending()
+		})
+	})
+	if err != nil {
+		return nil, err
+	}
+	l.Verdict = calls.Check()
+	return l, nil
+}
+
+// note makes room for a call in the table.
+func (l *Listing) note(c *Call) {
+	l.table.Measure(c.cells()...)
+	l.clients, l.others = l.clients || c.Client != "", l.others || c.Effect != Took
+	if c.Effect == MayTake && c.fate == replay.FateApplied {
+		l.applied = append(l.applied, cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(c.ID)})
+	}
+}
+
+// Each calls do with the calls in the order in which they started. It fails like List, or with do's error.
+func (l *Listing) Each(do func(*Call) error) error {
+	return l.scan(func(p parts.Part) error {
+		for _, c := range callsSince(p.View, max(p.From, l.From)) {
+			if e, ok := l.endings[c.ID]; ok {
+				c.End, c.Told, c.Result, c.Stored, c.fate = e.at, e.told, e.result, e.stored, e.fate
+				c.Answered, c.never, c.Effect = e.answered, e.never, e.effect
+			}
+			if err := do(&c); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// Text prints a table of the calls, and the verdict. It fails like List, or with w's error.
+func (l *Listing) Text(w io.Writer) error {
+	client := "" // a table leaves out an empty column
+	if l.clients {
+		client = "client"
+	}
+	header := []string{"call", "node", client, "command", "start", "end", "client was told"}
+	if l.others {
+		header = append(header, "and it")
+	}
+	l.table.Measure(header...)
+	out := bufio.NewWriter(w)
+	out.WriteString(l.table.Line(header...))
+	err := l.Each(func(c *Call) error {
+		_, err := out.WriteString(l.table.Line(c.cells()[:len(header)]...))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	l.Verdict.WriteLines(out) // out keeps its error
+	return out.Flush()
+}
+
+// PrintRun prints all calls up to a view and the verdict, as a table or as one line of JSON. It fails like parts.Scan, or with
+// w's error.
+func PrintRun(ctx context.Context, w io.Writer, v replay.View, asJSON bool) error {
+	l, err := List(ctx, func(do func(parts.Part) error) error { return parts.Scan(ctx, v, do) })
+	switch {
+	case err != nil:
+		return err
+	case asJSON:
+		return l.printJSON(w)
+	}
+	return l.Text(w)
+}
+
+func (l *Listing) printJSON(w io.Writer) error {
+	var text bytes.Buffer
+	out, enc := bufio.NewWriter(w), json.NewEncoder(&text)
+	enc.SetEscapeHTML(false)
+	write := func(x any, without string) {
+		text.Reset()
+		enc.Encode(x) // these types always encode
+		out.Write(bytes.TrimSuffix(text.Bytes(), []byte(without)))
+	}
+	const end = "]}\n" // the calls are the last field
+	write(l.Verdict.JSON(), end)
+	comma := ""
+	err := l.Each(func(c *Call) error {
+		out.WriteString(comma)
+		write(c.JSON(), "\n")
+		comma = ","
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	out.WriteString(end)
+	return out.Flush()
+}
