@@ -91,7 +91,7 @@ func (d *display) picture(view, run string, seed uint64) (picture func(context.C
 		if d.view == viewMessages {
 			from, to, opt.Nodes = d.panes.views[viewMessages].(*messages.Pane).Part(s)
 		}
-		return func(context.Context) (*scene.Scene, error) { return draw.Messages(v, from, to, opt), nil }, draw.Name(run, nil, "-messages.svg"), nil
+		return func(ctx context.Context) (*scene.Scene, error) { return draw.Messages(ctx, v, from, to, opt) }, draw.Name(run, nil, "-messages.svg"), nil
 	case draw.LogsView:
 		return func(ctx context.Context) (*scene.Scene, error) {
 			v, err := window.WithLogs(ctx, v)

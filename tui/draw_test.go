@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // TestDrawBegun: at the moment at which a write begins, its picture shows how it ended.
@@ -36,7 +37,7 @@ func TestDraw(t *testing.T) {
 		{"home", "draw a.svg", "there is nothing to draw", nil},
 		{"event 655", "draw a.svg", "is in a.svg", func(v replay.View) *scene.Scene { return draw.Tree(v, c.selected().Machine, opt) }},
 		{"event 655", "draw b.svg logs", "is in b.svg", func(v replay.View) *scene.Scene { return draw.Logs([]replay.View{v}, opt) }},
-		{"end", "draw c.svg messages", "is in c.svg", func(v replay.View) *scene.Scene { return draw.Messages(v, 0, 0, opt) }},
+		{"end", "draw c.svg messages", "is in c.svg", func(v replay.View) *scene.Scene { return messagesOf(t, v, 0, 0, opt) }},
 		{"end", "draw b.svg logs", "b.svg already exists. To overwrite it, type: draw b.svg logs force", nil},
 		{"end", "draw no/a.png", "write no/a.png: the folder does not exist", nil},
 	} {
@@ -54,4 +55,13 @@ func TestDraw(t *testing.T) {
 	if files, _ := os.ReadDir("."); len(files) != 3 {
 		t.Errorf("it leaves files: %v", files)
 	}
+}
+
+func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *scene.Scene {
+	t.Helper()
+	s, err := draw.Messages(t.Context(), v, from, to, opt)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }

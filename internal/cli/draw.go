@@ -15,7 +15,6 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -151,7 +150,7 @@ func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*scene
 		if err != nil {
 			return nil, err
 		}
-		return draw.Messages(r.view, from, to, f.options), nil
+		return draw.Messages(ctx, r.view, from, to, f.options)
 	}
 	moments, err := f.moments(ctx, r)
 	if err != nil {
@@ -220,13 +219,6 @@ func (f *drawFlags) part(ctx context.Context, r *recording) (from, to sm.Time, e
 	if err == nil && from >= to {
 		err = fmt.Errorf("the picture would begin at %s and end at %s: expected --from before --to",
 			human.Instant(from), human.Instant(to))
-	}
-	if err != nil || !r.run.Long() {
-		return from, to, err
-	}
-	t, err := r.run.Load(ctx, begin.Events(), min(end.Events(), begin.Events()+window.StoryMax)) // no picture has room for more
-	if err == nil {
-		r.view = t.View()
 	}
 	return from, to, err
 }

@@ -25,7 +25,7 @@ func BenchmarkPictures(b *testing.B) {
 		{"vote", tree(v, v.Newest(catalog.Vote, "n1"))},
 		{"write", tree(v, v.Exec(5))},
 		{"large election", tree(many, many.Newest(catalog.Election, "n1"))},
-		{"messages", func() *scene.Scene { return draw.Messages(v, 0, 0, draw.Options{}) }},
+		{"messages", func() *scene.Scene { return messagesOf(b, v, 0, 0, draw.Options{}) }},
 		{"logs", func() *scene.Scene { return draw.Logs([]replay.View{v}, draw.Options{}) }},
 	} {
 		b.Run(p.name+"/svg", func(b *testing.B) {

@@ -47,7 +47,7 @@ type logsPicture struct {
 	panels []logsPanel
 	names  []string // the nodes, one per row
 
-	window
+	indexWindow
 	nameW     float64 // room for the names of the nodes
 	nameStyle scene.Style
 	boxH      float64

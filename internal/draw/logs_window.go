@@ -30,9 +30,9 @@ const (
 	rowsMax     = 16 // with more rows, all are low
 )
 
-// window is the part of the logs in which each entry has a box. The entries before it and after it only
+// indexWindow is the part of the logs in which each entry has a box. The entries before it and after it only
 // have one box each.
-type window struct {
+type indexWindow struct {
 	from, to uint64
 	last     uint64  // the last entry of all logs; 0: all are empty
 	before   float64 // width of the box for the entries before from; 0: there are none
@@ -41,7 +41,7 @@ type window struct {
 }
 
 // left returns where the box of an entry begins, seen from the first box.
-func (w *window) left(index uint64) float64 {
+func (w *indexWindow) left(index uint64) float64 {
 	switch {
 	case index < w.from:
 		return 0
@@ -52,7 +52,7 @@ func (w *window) left(index uint64) float64 {
 }
 
 // width returns the width of all boxes.
-func (w *window) width() float64 { return w.left(w.to+1) + w.after }
+func (w *indexWindow) width() float64 { return w.left(w.to+1) + w.after }
 
 // arrange decides which entries have a box, and how large everything is.
 func (p *logsPicture) arrange() {

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"context"
 	"slices"
 
 	"raftscope/internal/base/human"
@@ -41,9 +42,16 @@ type messagesPicture struct {
 
 // Messages draws what happened between the nodes from one time to another, with a lane per node. If to is 0, that is
 // the end of the run. If both times are 0, it draws the part in which something went wrong, or else everything since
-// the first election. A picture that would be too high ends earlier, and says so.
-func Messages(v replay.View, from, to sm.Time, opt Options) *scene.Scene {
-	from, to = messagesPart(v, from, to)
+// the first election. A picture that would be too high ends earlier, and says so. Messages loads that time of a long run, and fails
+// like parts.Load.
+func Messages(ctx context.Context, v replay.View, from, to sm.Time, opt Options) (*scene.Scene, error) {
+	if len(opt.Nodes) == 0 {
+		opt.Nodes = v.Roster()
+	}
+	v, from, to, err := loadPart(ctx, v, from, to)
+	if err != nil {
+		return nil, err
+	}
 	p := newMessages(v, from, to, opt)
 	if at, high := p.clock.timeAt(messagesHigh); high {
 		p = newMessages(v, from, at, opt)
@@ -60,7 +68,7 @@ func Messages(v replay.View, from, to sm.Time, opt Options) *scene.Scene {
 	p.drawLabels()
 	p.drawEnd(to)
 	p.Desc = p.describe()
-	return p.Scene
+	return p.Scene, nil
 }
 
 // newMessages lays out what happened from one time to another, or less if that is too much to read.
@@ -73,9 +81,6 @@ func newMessages(v replay.View, from, to sm.Time, opt Options) *messagesPicture 
 		to = t.At(last).Now()
 	}
 	p := &messagesPicture{start: t.At(first), v: t.At(last), nodes: opt.Nodes, gap: laneGap}
-	if len(p.nodes) == 0 {
-		p.nodes = v.Roster()
-	}
 	if len(p.nodes) > lanesFew {
 		p.gap = laneGapMany
 	}

@@ -1,8 +1,12 @@
 package draw
 
 import (
+	"cmp"
+	"context"
 	"slices"
 
+	"raftscope/internal/window"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -16,53 +20,101 @@ const (
 	afterLast   sm.Time = 20e6
 	// eventsMax limits what a picture reads. Its height is limited too, but only once it is laid out.
 	eventsMax = 1 << 15
+	// eventsLoaded is how much of a long run is loaded. The events after a picture tell what became of its messages.
+	eventsLoaded = 8 * eventsMax
 )
 
-// messagesPart returns the times at which a picture begins and ends.
-func messagesPart(v replay.View, from, to sm.Time) (sm.Time, sm.Time) {
+// loadPart returns the times at which a picture begins and ends, and a view that has the events for it.
+func loadPart(ctx context.Context, v replay.View, from, to sm.Time) (_ replay.View, _, _ sm.Time, err error) {
 	if from == 0 && to == 0 && !v.Timeline().Traced() { // a trace shows no faults
-		from, to = troubles(v)
+		from, to, err = troubles(ctx, v)
 	}
 	if to == 0 || to > v.Now() {
 		to = v.Now()
 	}
-	return min(from, to), to
+	from = min(from, to)
+	if err != nil || parts.Has(v, v.Timeline().AtTime(from-1).Events()) {
+		return v, from, to, err
+	}
+	before, err := window.RunOf(v.Timeline()).AtTime(ctx, from-1)
+	if err == nil {
+		v, err = parts.Load(ctx, v, before.Events(), before.Events()+eventsLoaded)
+	}
+	return v, from, to, err
 }
 
 // troubles returns the time from the first fault or notable event after the first election to the last one, and a little
 // more. If there is none, it returns the time from the first election to the end.
-func troubles(v replay.View) (from, to sm.Time) {
-	t := v.Timeline()
-	leader := firstLeader(v)
-	faults := v.Faults()
-	i, _ := slices.BinarySearch(faults, uint32(leader+1))
-	first, last := t.NextNotable(leader, 1), t.NextNotable(v.Events(), -1)
-	if first >= 0 && first < v.Events() {
-		from = t.Event(first).At - beforeFirst
-	}
-	if faults = faults[i:]; len(faults) > 0 {
-		last = max(last, int(faults[len(faults)-1]))
-		if at := t.Event(int(faults[0])).At; from == 0 || at < from {
-			from = at
+func troubles(ctx context.Context, v replay.View) (from, to sm.Time, err error) {
+	leader := -1 // the position at which the first node became leader
+	err = eachNotable(ctx, v, 1, func(t *replay.Timeline, i int) bool {
+		if leader < 0 && beginsToLead(t, i) {
+			leader, from = i, 0
+			return true
 		}
+		from = cmp.Or(from, t.Event(i).At-beforeFirst)
+		return leader < 0
+	})
+	if err != nil {
+		return 0, 0, err
 	}
-	if from != 0 {
-		return max(from, 1), t.Event(last).At + afterLast
+	faults := v.Faults()
+	if i, _ := slices.BinarySearch(faults, uint32(leader+1)); i < len(faults) {
+		first, last := v.Timeline().Event(int(faults[i])), v.Timeline().Event(int(faults[len(faults)-1]))
+		from, to = min(cmp.Or(from, first.At), first.At), last.At
 	}
-	if e := v.Nth(catalog.Election, 1); e.Known() {
-		from = e.Born()
+	if from == 0 {
+		if e := v.Nth(catalog.Election, 1); e.Known() {
+			from = e.Born()
+		}
+		return max(from, 1), v.Now(), nil
 	}
-	return max(from, 1), v.Now()
+	err = eachNotable(ctx, v, -1, func(t *replay.Timeline, i int) bool {
+		to = max(to, t.Event(i).At)
+		return false
+	})
+	return max(from, 1), to + afterLast, err
 }
 
-// firstLeader returns the position of the event by which the first node became leader, or -1.
-func firstLeader(v replay.View) int {
-	t := v.Timeline()
-	for i := t.NextNotable(-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
-		e := t.Event(i)
-		if m := t.Machine(e.Machine); m != nil && m.Kind().Model() == catalog.Node && m.Kind().StateName(e.State) == catalog.Leader {
-			return i
+func beginsToLead(t *replay.Timeline, i int) bool {
+	e := t.Event(i)
+	m := t.Machine(e.Machine)
+	return m != nil && m.Kind().Model() == catalog.Node && m.Kind().StateName(e.State) == catalog.Leader
+}
+
+// eachNotable calls more with the notable events up to a view until it returns false, backward if dir is negative. Of a long
+// run, it only loads the windows that have some.
+func eachNotable(ctx context.Context, v replay.View, dir int, more func(*replay.Timeline, int) bool) error {
+	type span struct{ from, to int }
+	var spans []span
+	own := min(window.Own(v.Timeline()), v.Events())
+	rest := span{0, v.Events()}
+	for _, w := range window.RunOf(v.Timeline()).Windows() {
+		if w.From.Events >= own {
+			break
+		}
+		rest.from = min(w.To.Events, own)
+		if w.Overview.Notable > 0 {
+			spans = append(spans, span{w.From.Events, rest.from})
 		}
 	}
-	return -1
+	if spans = append(spans, rest); dir < 0 {
+		slices.Reverse(spans)
+	}
+	for _, s := range spans {
+		part, err := parts.Load(ctx, v, s.from, s.to)
+		if err != nil {
+			return err
+		}
+		t, outside := part.Timeline(), s.from-1
+		if dir < 0 {
+			outside = s.to
+		}
+		for i := t.NextNotable(outside, dir); s.from <= i && i < s.to; i = t.NextNotable(i, dir) {
+			if !more(t, i) {
+				return nil
+			}
+		}
+	}
+	return nil
 }

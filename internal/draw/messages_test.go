@@ -12,6 +12,8 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -23,7 +25,7 @@ func TestMessages(t *testing.T) {
 		nodes    []string
 	}{{"truncation", nil}, {"figure7", []string{"n1", "n7"}}} {
 		t.Run(test.scenario, func(t *testing.T) {
-			s := draw.Messages(scenariotest.Run(t, test.scenario).View(), 0, 0, draw.Options{File: test.scenario + ".rsc", Nodes: test.nodes})
+			s := messagesOf(t, scenariotest.Run(t, test.scenario).View(), 0, 0, draw.Options{File: test.scenario + ".rsc", Nodes: test.nodes})
 			golden.Same(t, "testdata/messages-"+test.scenario+".svg", string(s.SVG(scene.Light)))
 		})
 	}
@@ -42,7 +44,7 @@ func TestMessagesTitle(t *testing.T) {
 		{3 * time.Second, 3200 * time.Millisecond, "n2 is asking whether the others would vote for it. 1 of 3 said yes, and 2 are needed."},
 		{3200 * time.Millisecond, 3300 * time.Millisecond, "Nothing happened between the nodes"},
 	} {
-		if got := draw.Messages(v, sm.Time(test.from), sm.Time(test.to), draw.Options{}).Title; got != test.want {
+		if got := messagesOf(t, v, sm.Time(test.from), sm.Time(test.to), draw.Options{}).Title; got != test.want {
 			t.Errorf("from %v to %v, the title is %q, expected %q", test.from, test.to, got, test.want)
 		}
 	}
@@ -52,7 +54,7 @@ func TestMessagesTitleNamesABrokenRule(t *testing.T) {
 	v := scenariotest.Run(t, "findings/torn-vote").View()
 	at := v.BrokenRules()[0].At
 	const margin = sm.Time(time.Millisecond)
-	if got := draw.Messages(v, at-margin, at+50*margin, draw.Options{}).Title; !strings.HasPrefix(got, "A rule of raft is broken") {
+	if got := messagesOf(t, v, at-margin, at+50*margin, draw.Options{}).Title; !strings.HasPrefix(got, "A rule of raft is broken") {
 		t.Errorf("the title is %q", got)
 	}
 }
@@ -60,7 +62,7 @@ func TestMessagesTitleNamesABrokenRule(t *testing.T) {
 // TestMessagesLong checks that a picture of a long run ends early, and says so.
 func TestMessagesLong(t *testing.T) {
 	v := timelinetest.Large(t, 100_000).View()
-	s := draw.Messages(v, 1, v.Now(), draw.Options{})
+	s := messagesOf(t, v, 1, v.Now(), draw.Options{})
 	says := false
 	for text := range s.Texts() {
 		says = says || strings.HasPrefix(text.Text, "The picture ends at ")
@@ -75,12 +77,42 @@ func TestMessagesHostile(t *testing.T) {
 	for seed := range uint64(5) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		run := timelinetest.Hostile(t, r, 1+r.IntN(replay.NodesMax))
-		draw.Messages(run.At(r.IntN(3)), 0, 0, draw.Options{}) // hardly anything has happened
+		messagesOf(t, run.At(r.IntN(3)), 0, 0, draw.Options{}) // hardly anything has happened
 		from := sm.Time(r.Int64N(int64(run.Now())))
-		s := draw.Messages(run.View(), from, 0, draw.Options{})
+		s := messagesOf(t, run.View(), from, 0, draw.Options{})
 		check(t, s, fmt.Sprint("hostile run ", seed))
 		if s.H > 6200 {
 			t.Errorf("seed %d: the picture is %.0f high", seed, s.H)
+		}
+	}
+}
+
+func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *scene.Scene {
+	t.Helper()
+	s, err := draw.Messages(t.Context(), v, from, to, opt)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestMessagesDoNotDependOnWindows(t *testing.T) {
+	const load = "cluster seed=1 leader=n1\nrun until leader\nclient rate=50 set=1\n"
+	for name, lines := range map[string]string{
+		"an early crash": "advance 1s\ncrash n1\nadvance 4s\nstart n1\nadvance 10s",
+		"a later cut":    "advance 5s\ncut n3\nadvance 50ms\nheal\nadvance 6s",
+		"no fault":       "advance 8s",
+	} {
+		whole := scenariotest.Lines(t, load+lines)
+		end := windowtest.Roll(t, whole, 2000, nil).Newest().View()
+		if window.Own(end.Timeline()) == 0 {
+			t.Fatalf("%s: the run is short", name)
+		}
+		for _, part := range [][2]sm.Time{{0, 0}, {2e9, 0}, {0, 15e8}, {64e8, 65e8}} {
+			want := messagesOf(t, whole.View(), part[0], part[1], draw.Options{})
+			if got := messagesOf(t, end, part[0], part[1], draw.Options{}); string(got.Inline()) != string(want.Inline()) {
+				t.Errorf("%s, %v: got %q, want %q", name, part, got.Desc, want.Desc)
+			}
 		}
 	}
 }

@@ -78,7 +78,7 @@ run until states equal`)
 // are slow, so it only draws them for the newest of a kind.
 func checkPictures(t *testing.T, run *replay.Timeline) {
 	v, opt := run.View(), draw.Options{File: "run.rsc"}
-	check(t, draw.Messages(v, 0, 0, opt), "--view messages")
+	check(t, messagesOf(t, v, 0, 0, opt), "--view messages")
 	for _, kind := range []*sm.Kind{catalog.Exec, catalog.AppendFollower, catalog.Election, catalog.Transfer, catalog.ConfigChange, catalog.Snapshot} {
 		for _, m := range v.ByKind(kind) {
 			check(t, draw.Tree(v, m, opt), m.Name())
@@ -86,7 +86,7 @@ func checkPictures(t *testing.T, run *replay.Timeline) {
 		}
 		if m := v.Newest(kind, ""); m.Known() {
 			from, to := m.Born(), m.Since()
-			check(t, draw.Messages(v, from, to, opt), fmt.Sprintf("--view messages --from %v --to %v", time.Duration(from), time.Duration(to)))
+			check(t, messagesOf(t, v, from, to, opt), fmt.Sprintf("--view messages --from %v --to %v", time.Duration(from), time.Duration(to)))
 			check(t, draw.Logs([]replay.View{run.AtTime(from), run.AtTime(to)}, opt), fmt.Sprintf("--view logs --at %v --at %v", time.Duration(from), time.Duration(to)))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -23,7 +24,7 @@ func TestTextsAreReadable(t *testing.T) {
 	run := scenariotest.Run(t, "truncation")
 	v := run.View()
 	pictures := []*scene.Scene{
-		draw.Messages(v, 0, 0, draw.Options{}),
+		messagesOf(t, v, 0, 0, draw.Options{}),
 		draw.Logs([]replay.View{run.AtTime(v.Now() * 9 / 10), v}, draw.Options{}),
 	}
 	for _, kind := range []replay.AnyKind{catalog.Exec, catalog.AppendFollower, catalog.Election} {
@@ -38,4 +39,13 @@ func TestTextsAreReadable(t *testing.T) {
 			}
 		}
 	}
+}
+
+func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *scene.Scene {
+	t.Helper()
+	s, err := draw.Messages(t.Context(), v, from, to, opt)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }

@@ -1,6 +1,7 @@
 package html
 
 import (
+	"context"
 	"html/template"
 	"slices"
 
@@ -8,6 +9,7 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -49,7 +51,7 @@ func (b *builder) pictureOf(m *replay.Machine) picture {
 		return inline(draw.Logs(moments, draw.Options{Title: b.headlineOf(m).Text, Nodes: b.pictureNodes()}))
 	}
 	if _, took := b.v.Motion(b.v.Of(m)); m.Kind().Model() == catalog.Election && took > 0 {
-		return inline(draw.Messages(b.v, m.Born(), m.Born()+took, b.pictureOfRun(b.headlineOf(m).Text)))
+		return b.messagesBetween(m.Born(), m.Born()+took, b.pictureOfRun(b.headlineOf(m).Text))
 	}
 	return ""
 }
@@ -77,7 +79,23 @@ func (b *builder) messages() picture {
 	if !b.hasCluster() {
 		return ""
 	}
-	return inline(draw.Messages(b.v, 0, 0, b.pictureOfRun("The messages between the nodes")))
+	var from sm.Time
+	if b.from > 0 { // what went wrong earlier is not on this page
+		from = b.t.At(b.from).Now()
+		if i := b.t.NextNotable(b.from-1, 1); i >= 0 && i < b.v.Events() {
+			from = b.t.At(i).Now()
+		}
+	}
+	return b.messagesBetween(from, 0, b.pictureOfRun("The messages between the nodes"))
+}
+
+// messagesBetween returns the picture of draw.Messages. A page does without it if that time cannot be loaded.
+func (b *builder) messagesBetween(from, to sm.Time, opt draw.Options) picture {
+	s, err := draw.Messages(context.Background(), b.v, from, to, opt)
+	if err != nil {
+		return ""
+	}
+	return inline(s)
 }
 
 func (b *builder) hasCluster() bool { return b.t.HasRoles() && len(b.v.Nodes()) > 0 }
