@@ -27,16 +27,15 @@ const (
 // joinReader is reader for the recordings of servers. It caches a long run as one recording, because a join takes far longer than
 // loading a window.
 func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writer) (*window.Reader, error) {
-	usable := []string{in.cachedJoin(false)} // the whole run is better than its end
+	usable := []string{in.cachedJoin(false, opt)} // the whole run is better than its end
 	if !in.streams {
-		in.writesMax, usable = openWritesMax, append(usable, in.cachedJoin(true))
+		in.writesMax, usable = openWritesMax, append(usable, in.cachedJoin(true, opt))
 	}
 	for _, path := range usable {
-		if follow || !window.HasIndex(path, opt) {
+		if follow || !hasJoin(path, opt) {
 			continue
 		}
 		if l, err := load.Open(path, load.Options{}); err == nil {
-			window.Used(path)
 			return window.NewReader(withinMemory(l), path, opt), nil
 		}
 	}
@@ -46,7 +45,7 @@ func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writ
 	}
 	r := window.NewReader(l, "", opt)
 	r.Keep = func(ctx context.Context, end replay.View) {
-		cached := in.cachedJoin(in.shortened)
+		cached := in.cachedJoin(in.shortened, opt)
 		haveChanged := !slices.Contains(usable, cached) // the files, while they were joined
 		if follow || haveChanged || end.Events() > window.CacheBytesMax/bytesPerEvent {
 			return
@@ -61,15 +60,23 @@ func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writ
 
 // joinedBefore returns the intact recording in the cache that has the whole run of the servers, or "".
 func (in *runFiles) joinedBefore() string {
-	if path := in.cachedJoin(false); in.servers != nil && window.HasIndex(path, window.Options{Verify: true}) {
+	opt := window.Options{Verify: true}
+	if path := in.cachedJoin(false, opt); in.servers != nil && hasJoin(path, opt) {
 		return path
 	}
 	return ""
 }
 
+// hasJoin reports whether the cache has a usable run at a path, and keeps it there.
+func hasJoin(path string, opt window.Options) bool {
+	window.Used(path)
+	return window.HasIndex(path, opt)
+}
+
 // cachedJoin returns where the cache has the run of the servers' files as they are now, or only its end. Another build may join
 // them differently.
-func (in *runFiles) cachedJoin(shortened bool) string {
+func (in *runFiles) cachedJoin(shortened bool, opt window.Options) string {
+	var total int64
 	facts := []any{engine.Versions(), in.cut.words(), in.ignored, shortened}
 	for _, path := range in.servers {
 		full, _ := filepath.Abs(path)
@@ -77,7 +84,9 @@ func (in *runFiles) cachedJoin(shortened bool) string {
 		if err != nil || in.isCopy(path) { // no later command would have that copy
 			return ""
 		}
-		facts = append(facts, path, full, info.Size(), info.ModTime().UnixNano())
+		total += info.Size()
+		calls, _ := window.Fingerprint(path, opt.Verify || total <= window.VerifiedMax)
+		facts = append(facts, path, full, info.Size(), info.ModTime().UnixNano(), calls)
 	}
 	return window.Cached(facts...)
 }

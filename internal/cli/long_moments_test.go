@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -69,4 +70,26 @@ func TestMomentsOfLongServers(t *testing.T) {
 	tier.FullOnly(t)
 	recordLongServers(t)
 	sameInWindows(t, "tree .", "tree . exec@7", "logs . --at 5s", "nodes . --at 00:00:08", "check . --json", "info .", "export . --to ndjson -o -")
+}
+
+func TestCachedJoinHidesNoDamage(t *testing.T) {
+	tier.FullOnly(t)
+	recordLongServers(t)
+	windowtest.Tiny(t, 4000)
+	succeeds(t, "nodes", ".")
+	paths, _ := filepath.Glob("*.rsc")
+	info, _ := os.Stat(paths[0])
+	data, err := os.ReadFile(paths[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	data[len(data)/2]++
+	if err := errors.Join(os.WriteFile(paths[0], data, 0o600), os.Chtimes(paths[0], time.Time{}, info.ModTime())); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"check", "nodes"} {
+		if _, out, errs := command(t, name, "."); !strings.Contains(out+errs, "damage") {
+			t.Errorf("%s does not report the damage:\n%s%s", name, out, errs)
+		}
+	}
 }

@@ -23,15 +23,18 @@ const (
 	cacheAgeMax   = 30 * 24 * time.Hour
 )
 
+const indexFolder = "index"
+
 // Cached returns the path in the cache for the file that some facts identify, or "" if there is no cache.
 func Cached(facts ...any) string {
-	return userfile.Cache(filepath.Join("index", fmt.Sprintf("%.16x.rsc", sha256.Sum256(fmt.Appendln(nil, facts...)))))
+	return userfile.Cache(filepath.Join(indexFolder, fmt.Sprintf("%.16x.rsc", sha256.Sum256(fmt.Appendln(nil, facts...)))))
 }
 
 // cachedIndex returns the path for the index of a recording. It stays the same if the file moves or gets notes.
-func cachedIndex(file *frames.File) string {
+func cachedIndex(path string, file *frames.File) string {
+	events, _ := Fingerprint(path, false)
 	digest, complete := file.Digest()
-	return Cached(headerText(file.Header()), wire.Layout(file), digest, complete, wire.EndOf(file), file.Damaged())
+	return Cached(headerText(file.Header()), events, digest, complete, wire.EndOf(file), file.Damaged())
 }
 
 // Cache makes a recording at a path from Cached. fill gets it with its header, and must not close it.
@@ -42,7 +45,7 @@ func Cache(path string, h recorder.Header, fill func(*recorder.File) error) erro
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	prune(filepath.Dir(path))
+	prune()
 	return atomicwrite.File(path, true, func(name string) error {
 		file, err := recorder.Create(name, recorder.FileOptions{Header: h, Copy: true})
 		if err != nil {
@@ -56,8 +59,11 @@ func cacheIndex(path string, h recorder.Header, end replay.View) error {
 	return Cache(path, h, func(file *recorder.File) error { return Attach(file, end) })
 }
 
-// Used keeps a file in the cache for longer.
-func Used(path string) { os.Chtimes(path, time.Time{}, time.Now()) }
+// Used keeps a file in the cache for longer, and removes those that are overdue. The file need not exist.
+func Used(path string) {
+	os.Chtimes(path, time.Time{}, time.Now())
+	prune()
+}
 
 // markSuspect makes the next reader verify the recording whose index belongs at a path.
 func markSuspect(index string) {
@@ -74,7 +80,8 @@ func isSuspect(index string) bool {
 const suspectEnd = ".suspect"
 
 // prune removes the files that were not used for longest, until the others are within the limits.
-func prune(folder string) {
+func prune() {
+	folder := userfile.Cache(indexFolder)
 	entries, _ := os.ReadDir(folder)
 	var all []os.FileInfo
 	for _, entry := range entries {
@@ -84,8 +91,10 @@ func prune(folder string) {
 	}
 	slices.SortFunc(all, func(a, b os.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
 	var total int64
-	for _, info := range all {
-		if total += info.Size(); total > CacheBytesMax || time.Since(info.ModTime()) > cacheAgeMax {
+	for i, info := range all {
+		total += info.Size()
+		hasNoRoom := i > 0 && total > CacheBytesMax // the newest one may be in use
+		if hasNoRoom || time.Since(info.ModTime()) > cacheAgeMax {
 			os.Remove(filepath.Join(folder, info.Name()))
 		}
 	}

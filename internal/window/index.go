@@ -1,12 +1,12 @@
 package window
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/fnv"
 	"io"
 	"os"
 	"slices"
@@ -60,33 +60,47 @@ func (r *recording) each(_ context.Context, after uint64, do func([]sm.Event) er
 	return err
 }
 
-// isIntact reports whether all complete frames of a recording have the right checksums.
-func isIntact(path string) bool {
+// Fingerprint identifies the events in a recording, or the calls in that of a server, by the checksums of their frames. It reads
+// only the frames' headers, unless verify is set. Then damage changes the sum too, and intact is false. A cut is no damage.
+func Fingerprint(path string, verify bool) (sum uint64, intact bool) {
 	file, err := os.Open(path)
 	if err != nil {
-		return false
+		return 0, false
 	}
 	defer file.Close()
-	in := bufio.NewReaderSize(file, 1<<20)
-	fixed, _ := in.Peek(wire.HeaderFixedLen)
-	start, err := wire.ParseHeaderLen(fixed)
-	if err == nil {
-		_, err = in.Discard(start)
+	hash, head := fnv.New64a(), make([]byte, wire.FrameHeaderLen)
+	var payload []byte
+	intact = true
+	for at := int64(0); ; {
+		if _, err := file.ReadAt(head, at); err != nil {
+			return hash.Sum64(), intact && errors.Is(err, io.EOF)
+		}
+		if skip, err := wire.ParseHeaderLen(head); err == nil || errors.Is(err, wire.ErrServer) { // a server's files can be appended
+			at += int64(max(skip, wire.HeaderFixedLen))
+			continue
+		}
+		h, err := wire.ParseFrameHeader(head)
+		if err != nil {
+			return hash.Sum64(), false
+		}
+		if h.Kind == wire.FrameEvents || h.Kind == wire.FrameKinds || h.Kind == wire.FrameCalls {
+			hash.Write(head)
+		}
+		at += wire.FrameHeaderLen
+		if verify {
+			payload = slices.Grow(payload[:0], int(h.Length))[:h.Length]
+			if _, err := file.ReadAt(payload, at); !errors.Is(err, io.EOF) && wire.Checksum(payload) != h.PayloadCRC {
+				hash.Write(payload)
+				intact = false
+			}
+		}
+		at += int64(h.Length)
 	}
-	var h wire.FrameHeader
-	for b := make([]byte, wire.FrameHeaderLen); err == nil; {
-		if _, err = io.ReadFull(in, b[:wire.FrameHeaderLen]); err == nil {
-			h, err = wire.ParseFrameHeader(b[:wire.FrameHeaderLen])
-		}
-		if err == nil {
-			b = slices.Grow(b[:0], int(h.Length))
-			_, err = io.ReadFull(in, b[:h.Length])
-		}
-		if err == nil && wire.Checksum(b[:h.Length]) != h.PayloadCRC {
-			return false
-		}
-	}
-	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+}
+
+func isIntact(path string) bool {
+	_, intact := Fingerprint(path, true)
+	return intact
 }
 
 func (r *recording) payload(kind wire.FrameKind, window int) (payload []byte, err error) {

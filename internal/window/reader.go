@@ -61,8 +61,8 @@ func HasIndex(path string, opt Options) bool {
 	return r.run != nil
 }
 
-// verifiedMax is the size in bytes up to which checking all of a recording takes no noticeable time.
-const verifiedMax = 64 << 20
+// VerifiedMax is the size in bytes up to which checking all of a recording takes no noticeable time.
+const VerifiedMax = 64 << 20
 
 // useIndex sets r.run if a recording has an index. It returns the recording, or nil if path is something else.
 func (r *Reader) useIndex(path string, opt Options) *recording {
@@ -76,14 +76,14 @@ func (r *Reader) useIndex(path string, opt Options) *recording {
 	kinds, err := file.Kinds()
 	// Lost events move all later positions. A cut after the last frame does not.
 	if _, cut := file.Tail(); err == nil && len(kinds) > 0 && (file.Damaged() == 0 || cut && file.Damaged() == 1) {
-		r.cache = cachedIndex(file)
+		r.cache = cachedIndex(path, file)
 	}
 	for _, index := range []*recording{events, {path: r.cache, header: events.header}} {
 		if opt.Fresh || r.cache == "" {
 			break
 		}
 		windows, err := index.summaries(file.Last())
-		if err == nil && (opt.Verify || file.Size() <= verifiedMax || isSuspect(r.cache)) && !isIntact(path) {
+		if err == nil && (opt.Verify || file.Size() <= VerifiedMax || isSuspect(r.cache)) && !isIntact(path) {
 			break
 		}
 		if err == nil {

@@ -1,10 +1,7 @@
 package wire
 
 import (
-	"encoding/binary"
 	"fmt"
-	"hash"
-	"hash/fnv"
 )
 
 // Attachments gives the packages save and window access to the frames of a recording that are not part of its run. recorder.File and
@@ -13,7 +10,6 @@ type Attachments struct {
 	write   func(frame []byte) error
 	offsets []int64
 	windows []Located
-	layout  hash.Hash64
 }
 
 // Attacher is a *recorder.File or a *frames.File.
@@ -40,28 +36,11 @@ func List(r Attacher, frame Located) {
 		a.offsets = append(a.offsets, frame.Offset)
 	case FrameSummary, FrameKeyframe:
 		a.windows = append(a.windows, frame)
-	case FrameEvents:
-		if a.layout == nil {
-			a.layout = fnv.New64a()
-		}
-		b := make([]byte, 0, 5*8)
-		for _, n := range [...]uint64{frame.First, uint64(frame.Count), uint64(frame.Length), uint64(frame.From), uint64(frame.To)} {
-			b = binary.LittleEndian.AppendUint64(b, n)
-		}
-		a.layout.Write(b)
 	}
 }
 
 // WindowFrames returns the summary frames and the keyframes of a *frames.File, in order.
 func WindowFrames(r Attacher) []Located { return r.attachments().windows }
-
-// Layout returns a hash of the numbers, times and sizes of a *frames.File's events frames.
-func Layout(r Attacher) uint64 {
-	if h := r.attachments().layout; h != nil {
-		return h.Sum64()
-	}
-	return 0
-}
 
 // Attached returns the offsets of the investigation frames and journal frames of a *frames.File, in order.
 func Attached(r Attacher) []int64 { return r.attachments().offsets }

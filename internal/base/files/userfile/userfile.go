@@ -19,38 +19,38 @@ import (
 // State returns the path of a file for state, such as a history. It is raftscope/NAME in
 // $XDG_STATE_HOME or ~/.local/state, or empty if there is no such folder.
 func State(name string) string {
-	state := os.Getenv("XDG_STATE_HOME")
-	if !filepath.IsAbs(state) { // the specification says to ignore relative paths
-		home, err := os.UserHomeDir()
-		if err != nil || !filepath.IsAbs(home) {
-			return ""
-		}
-		state = filepath.Join(home, ".local", "state")
-	}
-	return filepath.Join(state, "raftscope", name)
+	return pathIn(name, os.Getenv("XDG_STATE_HOME"), inHome(".local/state"))
 }
 
 // Config returns the path of a file for settings. It is raftscope/NAME in os.UserConfigDir,
 // on Linux $XDG_CONFIG_HOME or ~/.config, or empty if there is no such folder.
 func Config(name string) string {
-	folder, err := os.UserConfigDir()
-	if err != nil || !filepath.IsAbs(folder) {
-		return ""
-	}
-	return filepath.Join(folder, "raftscope", name)
+	system, _ := os.UserConfigDir()
+	return pathIn(name, system, inHome(".config"))
 }
 
 // Cache returns the path of a file that raftscope can make again. It is raftscope/NAME in $XDG_CACHE_HOME or os.UserCacheDir, or
 // empty if there is no such folder.
 func Cache(name string) string {
-	folder := os.Getenv("XDG_CACHE_HOME")
-	if !filepath.IsAbs(folder) {
-		folder, _ = os.UserCacheDir()
+	system, _ := os.UserCacheDir()
+	return pathIn(name, os.Getenv("XDG_CACHE_HOME"), system, inHome(".cache"))
+}
+
+// pathIn returns raftscope/NAME in the first absolute folder, or "". The XDG specification says to ignore relative ones, but
+// package os fails on them.
+func pathIn(name string, folders ...string) string {
+	for _, folder := range folders {
+		if filepath.IsAbs(folder) {
+			return filepath.Join(folder, "raftscope", name)
+		}
 	}
-	if !filepath.IsAbs(folder) {
-		return ""
-	}
-	return filepath.Join(folder, "raftscope", name)
+	return ""
+}
+
+// inHome returns a folder in the user's home. It is relative if there is no home.
+func inHome(folder string) string {
+	home, _ := os.UserHomeDir()
+	return filepath.Join(home, folder)
 }
 
 // ErrNoFile means that a path is empty, or that something other than a file is there.

@@ -26,6 +26,18 @@ func TestState(t *testing.T) {
 	}
 }
 
+func TestRelativeFoldersAreIgnored(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	for variable, path := range map[string]func(string) string{"XDG_STATE_HOME": State, "XDG_CONFIG_HOME": Config, "XDG_CACHE_HOME": Cache} {
+		t.Setenv(variable, "")
+		want := path("file")
+		t.Setenv(variable, "relative")
+		if got := path("file"); got != want || !filepath.IsAbs(got) {
+			t.Errorf("%s: got %q, want %q", variable, got, want)
+		}
+	}
+}
+
 // A file is read from its end, by whole lines, and replaced through a link.
 func TestReadWrite(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "new", "file")
