@@ -1,11 +1,14 @@
 package window
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -37,8 +40,9 @@ func (r *Run) FindOld(ctx context.Context, ref cond.Ref) (w OldWrite, ok bool) {
 		return w, false
 	}
 	write := w.End.Machine(id)
-	end, finished := w.End.Timeline().RestOf(write.Machine)
-	if !finished || end-write.BornEvent() > StoryMax {
+	events := write.Events()
+	end := int(events[len(events)-1]) + 1
+	if write.Open() || end-write.BornEvent() > StoryMax {
 		return w, false
 	}
 	k, err := s.keyframeBefore(s.windowAt(write.BornEvent() - r.Margin()))
@@ -56,42 +60,45 @@ func (r *Run) FindOld(ctx context.Context, ref cond.Ref) (w OldWrite, ok bool) {
 // StoryMax is how many events may be loaded for the story of one machine.
 const StoryMax = 2 << 20
 
-// loadEnd returns the last keyframe with the pins. It only adds the final window if that can change their tree.
+// loadEnd returns a view with the tree of the pins at the end of the run. Their own events are usually enough for that. So it
+// needs no keyframe, which is large while a follower lags.
 func (p *pins) loadEnd() (replay.View, error) {
-	n := len(p.windows) - 1
-	final := &p.windows[n]
-	k, err := p.run.now().keyframeBefore(n)
-	if err == nil {
+	s, final := p.run.now(), len(p.windows)-1
+	k := keyframe.Keyframe{Point: s.last()}
+	if commands := p.windows[0].Commands; len(commands) > 0 { // the first one has the cluster's options
+		c := commands[0]
+		e := sm.Event{Type: sm.Command, Seq: uint64(c.Event) + 1, At: c.At, Text: c.Text}
+		k.Carried = []keyframe.Carried{{Event: e, Position: c.Event}}
+	}
+	if err := p.addTo(&k); err != nil || len(k.Carried) == 0 {
+		return replay.View{}, cmp.Or(err, ErrStale)
+	}
+	k.Events, k.Instants = k.Carried[len(k.Carried)-1].Position+1, 0
+	t, err := begin(s.kinds, k, nil)
+	isJoined := p.windows[final].Born[catalog.Join.Name()] != nil // its trees depend on what the servers have recorded
+	if err == nil && !isJoined && !needsMore(t.View()) {
+		return t.View().Later(k.At), nil
+	}
+	if k, err = s.keyframeBefore(final); err == nil {
 		err = p.addTo(&k)
 	}
+	if err == nil {
+		t, err = p.run.loadFrom(p.ctx, k, s.last().Events, s.last().Events)
+	}
 	if err != nil {
 		return replay.View{}, err
-	}
-	t, err := p.run.loadFrom(p.ctx, k, final.To.Events, k.Events)
-	if err != nil {
-		return replay.View{}, err
-	}
-	// A join may say at any time what the servers' recordings lack.
-	if t.Joined() || slices.ContainsFunc(p.order, final.IsAbout) || !p.areSettled(t.View()) {
-		if t, err = p.run.loadFrom(p.ctx, k, final.To.Events, final.To.Events); err != nil {
-			return replay.View{}, err
-		}
 	}
 	return t.View(), nil
 }
 
-// areSettled reports whether the tree of the pins only changes with their own events. But an open machine gets older, and other
-// entries decide the fate of a write that got an error.
-func (p *pins) areSettled(v replay.View) bool {
-	for id, d := range p.links {
-		m := v.Machine(id)
-		if d == 0 || !m.Known() { // it has no row
-			continue
+// needsMore reports whether the row of a machine depends on other events. Commands change the rate of a link, and other entries
+// decide the fate of a write without an ok.
+func needsMore(v replay.View) bool {
+	return slices.ContainsFunc(v.Machines(), func(m *replay.Machine) bool {
+		if m.Kind().Model() != catalog.Exec {
+			return v.Of(m).Number(catalog.AttrRate) > 0
 		}
-		hasFate := m.Kind().Model() == catalog.Exec && v.Outcome(m.Machine).Entry != nil
-		if m.Open() || (hasFate && m.Text(catalog.AttrTold) != catalog.ToldOK) {
-			return false
-		}
-	}
-	return true
+		o := v.Outcome(m)
+		return o.Entry != nil && o.Told != catalog.ToldOK
+	})
 }
