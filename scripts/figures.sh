@@ -106,6 +106,17 @@ long() {
     compare "$command" "$tmp/10m.rsc"
     once raftscope "$command" "$tmp/100m.rsc"
   done
+  # The later a follower restarts, the more entries stay open in the keyframes.
+  local load='cluster leader=n1 ; run until leader ; client rate=1500 set=1' fault='crash n3 ; advance 2s ; start n3'
+  echo "$load ; advance 20s ; $fault ; advance 78s" > "$tmp/early.txt"
+  echo "$load ; advance 58s ; $fault ; advance 15s" > "$tmp/late.txt"
+  for run in early late; do
+    once raftscope run --record "$tmp/$run.rsc" "$tmp/$run.txt"
+    once raftscope slow "$tmp/$run.rsc"
+  done
+  compare tree "$tmp/early.rsc" exec@34000
+  once raftscope tree "$tmp/early.rsc" exec@40000
+  once raftscope tree "$tmp/late.rsc" exec@93000
 }
 
 whatif() {
