@@ -77,7 +77,8 @@ func course(n *naive, nodes []string, at sm.Time) (states []any, backlogs []int)
 		installs := count(n.byKind["install"], func(r *record) bool { return r.node == node && r.born <= at })
 		has := n.stored(node, at)
 		committed, proposed := n.commitIndex(at-overdue), n.stored(n.leader(at).node, at-overdue)
-		states = append(states, hangs, installs, has < committed, has < proposed, has > n.stored(node, at-overdue))
+		applied := n.commitIndex(at) - uint64(n.unapplied(node, at))
+		states = append(states, hangs, installs, applied < committed, has < committed, has < proposed, has > n.stored(node, at-overdue))
 		backlogs = append(backlogs, max(0, n.lacks(node, at)))
 	}
 	return states, backlogs

@@ -127,6 +127,8 @@ func (f Follower) next(v replay.View, s sample, lagMin sm.Time) (Follower, bool)
 	if later, lags := s.lagging(f.node, lagMin); lags {
 		return later, later.Down == f.Down && later.life == f.life
 	}
+	// Its leader may have committed more before it lost its role.
+	f.commit = max(f.commit, viewAt(v, s.at-lagMin).Node(f.leader).Commit)
 	return f.stillLacks(viewAt(v, s.at))
 }
 
