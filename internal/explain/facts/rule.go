@@ -1,9 +1,12 @@
 package facts
 
 import (
+	"slices"
+
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Rules returns the positions of the commands that made fault rules, also of cleared ones. The first is rule 1.
@@ -15,4 +18,23 @@ func Rules(v replay.View) (events []uint32) {
 		}
 	}
 	return events
+}
+
+// RuleActsUntil returns when the rule that hit an operation was cleared, or Forever. It returns 0 if there is no such rule, or
+// if that may spare the next operation.
+func RuleActsUntil(v replay.View, op replay.MachineView) sm.Time {
+	run, rules, number := v.Timeline(), Rules(v), FaultOn(op).By.Rule
+	if number < 1 || number > len(rules) {
+		return 0
+	}
+	if rule, _ := recorded.At(run, int(rules[number-1])).Done().(grammar.Fault); rule.Count > 0 || rule.Chance < 1 {
+		return 0
+	}
+	made, _ := slices.BinarySearch(v.Commands(), rules[number-1])
+	for _, event := range v.Commands()[made:] {
+		if c, _ := recorded.At(run, int(event)).Done().(grammar.Clear); c.All || c.Rule == number {
+			return run.Event(int(event)).At
+		}
+	}
+	return Forever
 }

@@ -148,16 +148,11 @@ func outlastedTimeout(v replay.View, from, to sm.Time) bool {
 func (k *Tracker) waitOf(v replay.View, g gap) latency.Blame {
 	exec := v.Machine(g.exec)
 	if exec.Known() && exec.Open() {
-		if s := latency.Pending(v, exec.Machine); s.Took > 0 {
-			return latency.Blame{Causes: []latency.Cause{s.Cause}, Payload: s.Payload}
-		}
-		return latency.Blame{}
+		return latency.CausesSince(v, exec.Machine, g.From)
 	}
 	blame, known := k.waits[g.exec]
 	if !known && exec.Known() {
-		if path := slices.DeleteFunc(latency.Path(v, exec.Machine), func(s latency.Stretch) bool { return s.From+s.Took < g.From }); len(path) > 0 {
-			blame = latency.CausesOf(v, latency.Traced{Exec: exec.Machine, Path: path})
-		}
+		blame = latency.CausesSince(v, exec.Machine, g.From)
 		k.waits[g.exec] = blame
 	}
 	return blame

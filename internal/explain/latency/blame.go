@@ -12,8 +12,8 @@ import (
 
 // Blame is why some writes took as long as they did. Every view takes the cause of slow writes from it.
 type Blame struct {
-	Causes  []Cause          // one on the leader, or one for each slow follower; none if the Limit alone is to blame
-	Needs   int              // how many of these followers a commit needs; 0 if the cause is on the leader
+	Causes  []Cause          // together, they took most of the time; none if the Limit alone is to blame
+	Needs   int              // if there is one cause for each slow follower, and no other: how many of them a commit needs
 	Limit   facts.Limit      // the settings that cost the writes time
 	Payload *payload.Payload // the largest that these writes waited for, if the cause is a rate
 
@@ -31,76 +31,63 @@ type Traced struct {
 }
 
 // BlameOf returns the cause of most of the time of some successful writes. A handful is enough.
-func BlameOf(v replay.View, writes []Traced) Blame { return blameOf(v, writes).withPayload(writes) }
-
-func blameOf(v replay.View, writes []Traced) (b Blame) {
+func BlameOf(v replay.View, writes []Traced) Blame {
 	s := sharesOf(writes)
 	if s.total <= 0 {
-		return b
+		return Blame{}
 	}
-	byFault := s.faults > s.total/2
-	onLeader, onFollowers := s.leader.longest(), s.followers.longest()
-	b.Evident = byFault || max(onLeader.Took, onFollowers.Took) > s.total/10*9
-	leader := writes[0].Exec.Node()
-	if onLeader.Took >= s.followers.total() {
-		if b.Causes = []Cause{onLeader.Cause}; onLeader.Resource == OnDisk {
-			b.Limit = facts.DiskLimitOf(v, leader, s.From, s.To)
-			b.Evident = b.Evident || b.Limit.OnLeader
-		}
-		return b
+	limit := s.limit(v)
+	s.limited = limit.MaxAppendEntries > 0
+	if s.limited && s.isOnlyBacklog() {
+		return Blame{Limit: limit, Evident: true}
 	}
-	switch limit := facts.LimitOf(v, leader, s.From, s.To); {
-	case onFollowers.Resource.isRate(): // no setting of raft makes bytes faster
-	case limit.MaxAppendEntries > 0 && s.unsent > s.total/3:
-		// A real server has no injected faults. Its disk is to blame as well if it takes most of each round trip.
-		if b.Limit, b.Evident = limit, true; !byFault && onFollowers.Resource != OnDisk {
-			return b
-		}
-	case onFollowers.Resource == OnNetwork && s.unsent > s.total/10:
-		// A deeper pipeline would only hide the network, because a follower handles one request at a time.
-		b.Limit.MaxRPCsInFlight = limit.MaxRPCsInFlight
-		b.Evident = b.Evident || limit.MaxRPCsInFlight > 0 && onFollowers.Took > s.total/3*2
-	}
-	b.Causes, b.Needs = slowFollowers(v, writes)
+	b, longest := s.blame(v), s.ranked.longest().Took
+	byPipeline := limit.MaxRPCsInFlight > 0 && longest > s.total/3*2
+	b.Limit = limit
+	b.Evident = s.faults > s.total/2 || longest > s.total/10*9 || s.limited || byPipeline
 	return b
 }
 
-// CausesOf returns the main cause of one write. If that is a follower, it adds the others that were as slow.
-func CausesOf(v replay.View, w Traced) Blame {
-	main := MainCause(w.Path).Cause
-	if main.Node != w.Exec.Node() {
-		if causes, needs := slowFollowers(v, []Traced{w}); slices.Contains(causes, main) {
-			return Blame{Causes: causes, Needs: needs}.withPayload([]Traced{w})
-		}
-	}
-	return Blame{Causes: []Cause{main}}.withPayload([]Traced{w})
+// CausesOf is BlameOf for one write, which is too little to show a Limit.
+func CausesOf(v replay.View, w Traced) Blame { return sharesOf([]Traced{w}).blame(v) }
+
+// CausesSince is CausesOf for the wait of one attempt after some time. The attempt may be open.
+func CausesSince(v replay.View, exec *replay.Machine, from sm.Time) Blame {
+	t := tracer{v: v, explains: true}
+	return CausesOf(v, Traced{exec, t.during(exec, Span{from, forever})})
 }
+
+// anyFollower stands for the node of a cause, because followers take turns at completing the majority.
+const anyFollower = "*"
 
 // shares divides the time of some writes.
 type shares struct {
 	Span
-	leader    waits
-	followers waits   // without nodes, because followers take turns at completing the majority
+	writes    []Traced
+	ranked    waits   // with anyFollower
+	followers waits   // those causes with their nodes
 	faults    sm.Time // in operations that a user delays or holds
 	unsent    sm.Time // stored, but not sent
 	total     sm.Time
+	limited   bool // the batches are full
 }
 
 func sharesOf(writes []Traced) shares {
-	s := shares{Span: Span{From: forever}}
+	s := shares{Span: Span{From: forever}, writes: writes}
 	var earlier waits
 	for _, w := range writes {
 		for _, x := range w.Path {
 			s.From, s.To = min(s.From, x.From), max(s.To, x.end())
-			switch {
-			case x.Stage == KeyQueue:
+			c := x.RootCause()
+			if x.Stage == KeyQueue {
 				earlier.add(x.Cause, x.Took)
 				continue
-			case x.Stage.replicates():
-				s.followers.add(Cause{Resource: x.rootCause().Resource}, x.Took)
-			default:
-				s.leader.add(x.rootCause(), x.Took)
 			}
+			if x.Stage.replicates() && (c.Node != w.Exec.Node() || c.Resource == OnCommitTimeout) {
+				s.followers.add(c, x.Took)
+				c.Node = anyFollower
+			}
+			s.ranked.add(c, x.Took)
 			if _, ok := x.Root().(Fault); ok {
 				s.faults += x.Took
 			}
@@ -111,16 +98,88 @@ func sharesOf(writes []Traced) shares {
 		}
 	}
 	if s.faults <= s.total/2 { // else the earlier writes were slow for the same reason
-		for _, w := range earlier {
-			s.leader.add(w.Cause, w.Took)
-			s.total += w.Took
-		}
+		s.ranked.addAll(earlier)
+		s.total += earlier.total()
 	}
 	return s
 }
 
-// rootCause is Cause, but a queue in front of FSM.Apply counts as FSM.Apply.
-func (s Stretch) rootCause() Cause {
+// limit returns the settings that cost the writes time.
+func (s shares) limit(v replay.View) facts.Limit {
+	leader, main := s.writes[0].Exec.Node(), s.ranked.longest()
+	if main.Cause == (Cause{OnDisk, leader}) {
+		return facts.DiskLimitOf(v, leader, s.From, s.To)
+	}
+	switch limit := facts.LimitOf(v, leader, s.From, s.To); {
+	case main.Resource.isRate(): // no setting of raft makes bytes faster
+	case limit.MaxAppendEntries > 0 && s.unsent > s.total/3:
+		return limit
+	case main.Resource == OnNetwork && s.unsent > s.total/10:
+		// A deeper pipeline would only hide the network, because a follower handles one request at a time.
+		return facts.Limit{MaxRPCsInFlight: limit.MaxRPCsInFlight}
+	}
+	return facts.Limit{}
+}
+
+// isOnlyBacklog reports whether the writes mostly waited behind round trips that nothing slowed down. A real server has no
+// injected faults, so its disk is to blame as well if it takes most of each round trip.
+func (s shares) isOnlyBacklog() bool {
+	var ordinary sm.Time
+	for _, w := range s.followers {
+		switch w.Resource {
+		case OnBatches, OnCommitTimeout, OnNetwork, OnPeer, OnReplication, OnRaft, OnHandling:
+			ordinary += w.Took
+		}
+	}
+	return min(s.unsent, ordinary-s.faults) > s.total/3*2
+}
+
+// isLimit reports whether the Limit already names a cause.
+func (s shares) isLimit(w Wait) bool {
+	return s.limited && (w.Resource == OnBatches || w.Resource == OnCommitTimeout)
+}
+
+// blame names the causes of most of the time. For a follower, it adds the others that were as slow.
+func (s shares) blame(v replay.View) (b Blame) {
+	main := slices.DeleteFunc(slices.Clone(s.ranked), s.isLimit).most()
+	var slow []Cause
+	if slices.ContainsFunc(main, func(w Wait) bool { return w.Node == anyFollower }) {
+		slow, b.Needs = s.slowFollowers(v)
+	}
+	for _, w := range main {
+		if w.Node != anyFollower {
+			b.add(w.Cause)
+			continue
+		}
+		if slices.ContainsFunc(slow, func(c Cause) bool { return c.Resource == w.Resource }) {
+			b.add(slow...)
+		}
+		for _, x := range s.followers.of(w.Resource).most() {
+			b.add(x.Cause)
+		}
+	}
+	if !slices.Equal(b.Causes, slow) {
+		b.Needs = 0
+	}
+	if len(b.Causes) > 0 { // the bytes follow the last name
+		b.Payload = payloadFor(b.Causes[len(b.Causes)-1].Resource, s.writes)
+	}
+	return b
+}
+
+func (b *Blame) add(causes ...Cause) {
+	for _, c := range causes {
+		if !slices.Contains(b.Causes, c) {
+			b.Causes = append(b.Causes, c)
+		}
+	}
+}
+
+// RootCause is Cause, but a queue in front of the state machine counts as what holds it up: a freeze, or FSM.Apply.
+func (s Stretch) RootCause() Cause {
+	if node, ok := frozenIn(s.Chain); ok {
+		return Cause{OnProcess, node}
+	}
 	queued := s.Cause.Resource == OnApplyQueue || s.Cause.Resource == OnFullQueue
 	if op := s.Operation(); queued && op != nil && op.Kind().Model() == catalog.Entry {
 		return Cause{OnApply, s.Cause.Node}
@@ -130,13 +189,14 @@ func (s Stretch) rootCause() Cause {
 
 // slowFollowers returns what kept each voter that was late for most writes, and how many of them a commit needs. A path only has
 // the follower that completed the majority, but each slower one would have done as well.
-func slowFollowers(v replay.View, writes []Traced) (causes []Cause, needs int) {
+func (s shares) slowFollowers(v replay.View) (causes []Cause, needs int) {
 	t := tracer{v: v, explains: true}
-	leader, then := facts.Proposer(t.v, writes[0].Exec), t.at(writes[0].Exec.Born())
+	leader, then := facts.Proposer(t.v, s.writes[0].Exec), t.at(s.writes[0].Exec.Born())
 	voters := then.Voters(leader)
 	late, kept, asked := make([]int, len(voters)), make([]waits, len(voters)), 0
-	for _, w := range writes {
-		t.exec, t.part = w.Exec, replicationOf(w.Path)
+	for _, w := range s.writes {
+		path := within(w.Path, w.Exec.Born(), t.endOf(w.Exec)) // without its other attempts
+		t.exec, t.part = w.Exec, replicationOf(path)
 		entry := t.entry()
 		if entry == nil || t.proposer() != leader || t.part.Took <= 0 || t.added >= chainsMax {
 			continue
@@ -145,13 +205,18 @@ func slowFollowers(v replay.View, writes []Traced) (causes []Cause, needs int) {
 		_, index, _ := entry.Position()
 		halfway := t.at(t.part.From + t.part.Took/2)
 		for i, peer := range voters {
-			if peer == leader || halfway.Progress(leader, peer).Match >= index {
+			confirmed := func(v replay.View) bool { return v.Progress(leader, peer).Match >= index }
+			if peer == leader || confirmed(halfway) {
 				continue
 			}
 			late[i]++
-			for _, x := range t.waitFor(peer, w.Path) {
-				if x.Stage.replicates() {
-					kept[i].add(x.rootCause(), x.Took)
+			end := t.part.end()
+			if last := t.at(end); confirmed(last) {
+				end = facts.First(last, halfway.Events(), confirmed).Now()
+			}
+			for _, x := range t.waitFor(peer, path, end) {
+				if x.Stage.replicates() && !s.isLimit(Wait{Cause: x.Cause}) {
+					kept[i].add(x.RootCause(), x.Took)
 				}
 			}
 		}
@@ -164,8 +229,8 @@ func slowFollowers(v replay.View, writes []Traced) (causes []Cause, needs int) {
 			causes = append(causes, c)
 		}
 	}
-	if needs < 1 || len(causes) == 0 { // the followers were late in turns
-		return []Cause{MainCause(writes[0].Path).Cause}, 0
+	if needs < 1 { // the followers were late in turns
+		return nil, 0
 	}
 	return causes, needs
 }
@@ -184,12 +249,12 @@ func replicationOf(path []Stretch) Part {
 	return p
 }
 
-// waitFor returns what kept a follower during the tracer's part. The path of the write says that for one of them.
-func (t *tracer) waitFor(peer string, path []Stretch) []Stretch {
+// waitFor returns what kept a follower from the start of the tracer's part. The path of the write says that for one of them.
+func (t *tracer) waitFor(peer string, path []Stretch, until sm.Time) []Stretch {
 	if peer == t.part.Node {
 		return path
 	}
 	t.path = t.path[:0]
-	t.sender(t.link(peer), false, t.part.From, t.part.end())
+	t.sender(t.link(peer), false, t.part.From, until)
 	return t.path
 }

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/sm"
 )
 
 // Because completes a sentence about slow writes, without the last period: "mostly because of n1's disk and n3's disk. A commit
@@ -85,16 +84,13 @@ func (all Phases) Sentence(i int) string {
 	return text
 }
 
-// took has only two digits, because it comes from a sample.
+// took gives a median only two digits, because it comes from a sample.
 func (p Phase) took() string {
-	about := func(d sm.Time) string {
-		d = twoDigits(d)
-		return human.UnitOf(d).Tick(d, 10*precision(group(d)))
-	}
 	if p.Drifts {
-		return "up to " + about(p.Longest)
+		return "up to " + human.Duration(p.Longest)
 	}
-	return about(p.Median)
+	about := twoDigits(p.Median)
+	return human.UnitOf(about).Tick(about, 10*precision(group(about)))
 }
 
 func twoDigits[N ~int | ~int64](n N) N {

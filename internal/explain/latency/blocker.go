@@ -124,6 +124,15 @@ func (f Fault) after(before Blocker, is string) string {
 	return " on a slow disk (" + by + ")"
 }
 
+// frozenIn returns the node whose freeze is the root of a chain.
+func frozenIn(chain []Blocker) (node string, ok bool) {
+	if len(chain) == 0 {
+		return "", false
+	}
+	f, _ := chain[len(chain)-1].(Fault)
+	return f.By.Node, f.By.Cause == catalog.HoldFreeze
+}
+
 // Halted is a node whose process does not run.
 type Halted struct {
 	Node string

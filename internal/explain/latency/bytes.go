@@ -97,14 +97,6 @@ func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cau
 	facts.Overlap(from, to, ended, forever, func(from, to sm.Time) { add(delay, from, to) })
 }
 
-// withPayload adds the bytes that took longest for its cause.
-func (b Blame) withPayload(writes []Traced) Blame {
-	if len(b.Causes) > 0 {
-		b.Payload = payloadFor(b.Causes[0].Resource, writes)
-	}
-	return b
-}
-
 // payloadFor returns the bytes that took longest for a resource, or nil.
 func payloadFor(r Resource, writes []Traced) (p *payload.Payload) {
 	var longest time.Duration

@@ -35,7 +35,7 @@ const (
 	OnCommitTimeout                 // the leader has entries to send, and only this timer wakes it
 	OnBackoff                       // it pauses after a failure
 	OnRPCTimeout                    // it waits for the answer to a request that is lost
-	OnCut                           // the link to a follower is cut, or its address is wrong
+	OnCut                           // the link to a follower is cut
 	OnDeadlock                      // the pipeline to a follower is stuck forever
 	OnPersist                       // the write of a snapshot, which has the disk
 	OnBatches                       // earlier requests to a follower are full, and no fault slows them down
@@ -43,6 +43,7 @@ const (
 	OnRetry                         // it waits although one does
 	OnBandwidth                     // the bytes of a request leave at the rate of their link
 	OnDiskRate                      // a disk writes the bytes of entries at its rate
+	OnAddress                       // the leader has a wrong address for a follower
 	resources
 )
 
@@ -79,6 +80,7 @@ var resourceWords = [resources]struct {
 	OnRetry:         {"client's backoff", "the client's backoff", Waiting},
 	OnBandwidth:     {"bandwidth", "the bandwidth to @", Network},
 	OnDiskRate:      {"disk rate", "@'s disk rate", Disk},
+	OnAddress:       {"cut link", "the wrong address for @", Waiting}, // programs rely on that name
 }
 
 // String returns the name of a resource in JSON.
@@ -105,19 +107,12 @@ type Wait struct {
 }
 
 // MainCause returns the cause with the most time in a path.
-func MainCause(path []Stretch) (most Wait) {
-	for i := range path {
-		sum := Wait{Cause: path[i].Cause}
-		for k := i; k < len(path); k++ {
-			if path[k].Cause == sum.Cause {
-				sum.Took += path[k].Took
-			}
-		}
-		if sum.Took > most.Took {
-			most = sum
-		}
+func MainCause(path []Stretch) Wait {
+	var all waits
+	for _, s := range path {
+		all.add(s.Cause, s.Took)
 	}
-	return most
+	return all.longest()
 }
 
 // Waits adds up the path of a write by cause, the longest first. For traces of dqlite, which show no causes, it returns nil.
@@ -152,6 +147,17 @@ func (w *waits) add(c Cause, took sm.Time) {
 	}
 }
 
+func (w *waits) addAll(more []Wait) {
+	for _, x := range more {
+		w.add(x.Cause, x.Took)
+	}
+}
+
+// of returns the waits for one resource.
+func (w waits) of(r Resource) waits {
+	return slices.DeleteFunc(slices.Clone(w), func(x Wait) bool { return x.Resource != r })
+}
+
 func (w waits) sort() {
 	slices.SortStableFunc(w, func(a, b Wait) int { return cmp.Compare(b.Took, a.Took) })
 }
@@ -164,6 +170,22 @@ func (w waits) longest() (most Wait) {
 		}
 	}
 	return most
+}
+
+// most returns the longest waits that make up two thirds of the time. More than half is enough if all
+// others are small.
+func (w waits) most() waits {
+	w = slices.Clone(w)
+	w.sort()
+	total := w.total()
+	for i, next := range w {
+		named := w[:i].total()
+		onlySmallAreLeft := named > total/2 && next.Took < total/6
+		if named > total/3*2 || onlySmallAreLeft {
+			return w[:i]
+		}
+	}
+	return w
 }
 
 func (w waits) total() (sum sm.Time) {

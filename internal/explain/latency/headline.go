@@ -97,10 +97,12 @@ func (s *Summary) SlowHeadline() string {
 	return fmt.Sprintf("%s took more than %s because of %s.", human.Plural(most.Writes, "write"), Round(s.Limit), blame.Name())
 }
 
-// MostSlow returns Slow[0] and its cause. If that is one of several slow followers, it has them all, with all their writes.
+// MostSlow returns Slow[0] and the causes of most of its time. If its own is one of several slow followers, it has them all, with all their writes.
 func (s *Summary) MostSlow() (most Slow, b Blame) {
 	most = s.Slow[0]
-	b.Causes = []Cause{most.Cause}
+	for _, w := range most.waits.most() {
+		b.add(w.Cause)
+	}
 	for _, p := range s.Phases {
 		if p.From <= most.Worst.To && most.Worst.From <= p.To && slices.Contains(p.Blame.Causes, most.Cause) {
 			b = p.Blame

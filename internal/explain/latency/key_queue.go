@@ -141,12 +141,7 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 // blockersOf returns the chain of the longest stretch that another write had in some time.
 func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
 	other := tracer{v: t.v, explains: true, nested: true}
-	parts := inOrder(t.v, exec)
-	for i, p := range parts { // or the chain could name an operation from another time
-		from := min(max(p.From, in.From), p.end())
-		parts[i].From, parts[i].Took = from, max(0, min(p.end(), in.To)-from)
-	}
-	most := Longest(slices.DeleteFunc(other.trace(exec, parts), func(s Stretch) bool { return s.Took == 0 }))
+	most := Longest(other.during(exec, in))
 	switch {
 	case most.Unnamed():
 		return nil

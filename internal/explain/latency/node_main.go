@@ -55,20 +55,13 @@ func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest fun
 // restoreSteps adds a wait for an install or a user's restore. Both write a snapshot, and then queue for the state machine.
 func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker) {
 	c := Cause{OnRestore, m.Node()}
-	if !t.explains {
-		t.wait(c, from, to)
-		return
-	}
 	via = t.then(via, operation(m, to-from))
+	from = t.streaming(m, from, to, via)
 	between := func(end sm.Time) {
 		if n := t.at(from).Node(c.Node); n.Commit > n.Applied && from < end {
-			t.applies(c, from, end, t.then(via, StateMachine{c.Node}))
+			t.fsm(c.Node, from, end, via...)
 		} else if from < end {
-			var request *replay.Machine // its snapshot streams
-			if causes := t.v.Of(m).Causes(); len(causes) > 0 {
-				request = causes[0].Machine
-			}
-			t.withPayload(t.payloadOf(request), func() { t.wait(c, from, end, via...) })
+			t.wait(c, from, end, via...)
 		}
 	}
 	for _, link := range t.v.Of(m).Effects() {
@@ -87,4 +80,29 @@ func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker
 		}
 	}
 	between(to)
+}
+
+// streaming adds the part of a time in which an install waits for the bytes of its snapshot, and returns where that ends.
+func (t *tracer) streaming(install *replay.Machine, from, to sm.Time, via []Blocker) sm.Time {
+	causes := t.v.Of(install).Causes()
+	if len(causes) == 0 {
+		return from
+	}
+	request, node := causes[0].Machine, install.Node()
+	p := t.payloadOf(request)
+	if p.Wire > 0 {
+		to = min(to, request.Born()+sm.Time(p.Wire))
+	}
+	if !p.Known() || to <= from {
+		return from
+	}
+	via = t.then(via, Wire{Peer: node})
+	t.absences(link{leader: request.Node(), peer: node}, from, to, func(gone Absent, from, to sm.Time) {
+		if gone.Node == node {
+			t.wait(gone.cause(), from, to, t.then(via, gone)...)
+		} else {
+			t.withPayload(p, func() { t.wait(Cause{OnBandwidth, node}, from, to, via...) })
+		}
+	})
+	return to
 }

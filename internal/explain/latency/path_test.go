@@ -92,7 +92,7 @@ func TestLeaderWaits(t *testing.T) {
 		{"meta", last, "queue for n2's disk", "waited 8# ms" + main + "was writing its term or vote to a slow disk (rule 1)", catalog.Meta},
 		{"user-restore", last, "queue for n2's restore of a snapshot",
 			"waited 8# ms" + main + "was restoring a backup, in FSM.Restore on a slow disk (rule 1)", catalog.Restore},
-		{"restore-behind-apply", last, "queue for n2's restore of a snapshot, held",
+		{"restore-behind-apply", last, "queue for n2's FSM queue, held",
 			"has waited # ms" + main + "is restoring a backup and waiting for n2's state machine, which is applying entry 6, held by rule 1", catalog.Entry},
 		{"transfer", last, "executing", "spent # µs executing", catalog.Exec},
 		{"config-change", last, "queue for n2's disk", "waited 5# ms" + main + "was writing entry 6 to a slow disk (rule 1)", catalog.Append},
@@ -102,7 +102,7 @@ func TestLeaderWaits(t *testing.T) {
 			"has waited # ms for an earlier write (commands that read first run one at a time): " +
 				"incr a, which is waiting for n2's write of entry 6, held by rule 1", catalog.Append},
 		{"paused", last, "n2's halted process", "waited 10# ms for the paused process of n2", nil},
-		{"frozen", last, "queue for n2's disk, held", "has waited # ms" + main + "is writing entry 6, while n2 is frozen", catalog.Append},
+		{"frozen", last, "queue for n2's halted process, held", "has waited # ms" + main + "is writing entry 6, while n2 is frozen", catalog.Append},
 	} {
 		t.Run(test.scenario, func(t *testing.T) {
 			tier.Sample(t, i)

@@ -88,7 +88,10 @@ type Wire struct {
 // Noun implements Blocker.
 func (w Wire) Noun() string { return "the network to " + w.Peer }
 
-func (w Wire) after(Blocker, string) string {
+func (w Wire) after(before Blocker, is string) string {
+	if op, ok := before.(Operation); ok && op.kind() == catalog.Install {
+		return " that " + is + " still on the way"
+	}
 	if w.Back {
 		return ", answered and on the way back from " + w.Peer
 	}
@@ -293,6 +296,20 @@ func (u Unreadable) Noun() string {
 	return u.Node + "'s disk, which cannot read entry " + strconv.FormatUint(u.Index, 10) + " (GetLog)"
 }
 
+// FailingDisk is a follower's disk that fails each write, so that it does not matter how long a request takes.
+type FailingDisk struct{ Node string }
+
+// Noun implements Blocker.
+func (d FailingDisk) Noun() string { return d.Node + "'s disk, whose writes fail" }
+
+// SnapshotRead is a leader's read of the snapshot that it will send.
+type SnapshotRead struct{ Node string }
+
+// Noun implements Blocker.
+func (r SnapshotRead) Noun() string { return r.Node + "'s read of that snapshot" }
+
+func (r SnapshotRead) after(Blocker, string) string { return ", behind " + r.Noun() }
+
 // Quorum is a majority of the voters. The blockers after it are the voters that are Absent.
 type Quorum struct{ Needs, Voters int }
 
@@ -328,8 +345,11 @@ func (a Absent) after(before Blocker, is string) string {
 }
 
 func (a Absent) cause() Cause {
-	if a.Why == facts.Down || a.Why == facts.Frozen {
+	switch a.Why {
+	case facts.Down, facts.Frozen:
 		return Cause{OnProcess, a.Node}
+	case facts.Misplaced:
+		return Cause{OnAddress, a.Node}
 	}
 	return Cause{OnCut, a.Node}
 }

@@ -248,7 +248,7 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 		return
 	}
 	c := Cause{OnNetwork, r.peer}
-	if !t.explains {
+	if t.skipsFaults(r.Machine) {
 		t.add(c, own, from, to, nil)
 		return
 	}
@@ -261,7 +261,7 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 				fault = []Blocker{Fault{By: facts.FaultOf(t.faultOn(r, back)).By}}
 			}
 		}
-		t.add(c, own, from, to, t.then(via, fault...))
+		t.add(c, own, from, to, slices.Concat(via, fault))
 	})
 }
 
@@ -355,11 +355,8 @@ func (t *tracer) failure(r request) (f Setback) {
 
 // rejection returns why a peer refused a request. Only the peer's own machine knows more than where its log ends.
 func (t *tracer) rejection(r request, there *replay.Machine) Setback {
-	if catalog.ParseRefusal(r.Text(catalog.AttrReason)).Cause == catalog.RefuseNewerTerm {
-		return Setback{Cause: Refused, Text: r.Text(catalog.AttrReason)}
-	}
-	if there == nil {
-		return Setback{Cause: LogDiffers}
+	if told := r.Text(catalog.AttrReason); there == nil || catalog.ParseRefusal(told).Cause == catalog.RefuseNewerTerm {
+		return Setback{Cause: Refused, Text: told}
 	}
 	switch reason := t.v.Of(there).Text(catalog.AttrReason); catalog.ParseRejection(reason).Cause {
 	case catalog.RejectLogEnds, catalog.RejectPrevDiffers:

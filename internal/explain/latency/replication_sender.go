@@ -72,6 +72,7 @@ type round struct {
 	open    int             // how many are in flight
 	oldest  *replay.Machine // of these, or nil
 	next    sm.Time         // when the next request leaves, or forever
+	doomed  bool            // the peer's disk would fail any request with new entries
 	until   sm.Time         // when any of this changes
 }
 
@@ -101,6 +102,10 @@ func (t *tracer) roundAt(l link, at sm.Time) round {
 		u.oldest = sent[len(sent)-u.open]
 		u.until = min(u.until, t.endOf(u.oldest))
 	}
+	if u.state != catalog.Pipelining { // a failure ends a pipeline
+		doomed, until := t.diskFails(l, at)
+		u.doomed, u.until = doomed, min(u.until, until)
+	}
 	u.until = max(u.until, at+1) // times in a damaged recording can go back
 	return u
 }
@@ -129,6 +134,8 @@ func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
 		t.wait(Cause{OnDeadlock, u.peer}, from, to, Deadlock{u.machine.Machine})
 	case u.oldest == nil:
 		t.idle(u, from, to)
+	case u.doomed:
+		t.wait(Cause{OnDisk, u.peer}, from, to, FailingDisk{u.peer})
 	case t.v.Of(u.oldest).Number(catalog.AttrPipelined) != 0:
 		t.pipeline(u, unsent, from, to)
 	case unsent && t.inFlight() == 1 && !t.v.Of(u.last).Failed() && facts.LeftEntries(t.v, u.last):
@@ -254,17 +261,35 @@ func (t *tracer) preparing(u round, from, to sm.Time) {
 func (t *tracer) idle(u round, from, to sm.Time) {
 	unreadable, cannotRead := UnreadableFor(t.at(from), u.leader, u.peer)
 	switch {
+	case facts.IsReading(u.machine):
+		t.reading(u, from, to)
 	case u.state == catalog.Backoff:
-		t.wait(Cause{OnBackoff, u.peer}, from, to, t.afterFailure(u, Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))})...)
+		t.beforeRetry(u, Cause{OnBackoff, u.peer}, Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))}, from, to)
 	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
 		t.paced(u, from, to)
 	case cannotRead:
 		t.wait(Cause{OnDisk, u.leader}, from, to, unreadable)
 	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
-		t.wait(Cause{OnCommitTimeout, u.leader}, from, to, t.afterFailure(u, t.timer(CommitTimer, u.peer))...)
+		t.beforeRetry(u, Cause{OnCommitTimeout, u.leader}, t.timer(CommitTimer, u.peer), from, to)
 	default:
 		t.preparing(u, from, to)
 	}
+}
+
+// reading adds a wait for a leader that reads a snapshot before it sends it.
+func (t *tracer) reading(u round, from, to sm.Time) {
+	via := t.then(nil, Replication{u.peer, SendsSnapshot}, SnapshotRead{u.leader})
+	p, read := facts.PayloadOf(t.v, u.machine), from
+	if !u.machine.IsHeld() {
+		read = u.machine.Since() + sm.Time(p.Time())
+	}
+	facts.Overlap(from, to, -forever, read, func(from, to sm.Time) {
+		t.withPayload(p, func() { t.wait(Cause{OnDiskRate, u.leader}, from, to, via...) })
+	})
+	if f := facts.Slowing(u.machine); f.Slows() {
+		via = t.then(via, Fault{f.Held(), f.By})
+	}
+	facts.Overlap(from, to, read, forever, func(from, to sm.Time) { t.wait(Cause{OnDisk, u.leader}, from, to, via...) })
 }
 
 // UnreadableFor returns an entry that the next request to a peer needs, and the leader's disk cannot read. It needs the one before its own.
@@ -292,39 +317,24 @@ func (t *tracer) woken(u round, at sm.Time) bool {
 	})
 }
 
-// afterFailure returns the chain of a timer, with the failed request that made the replication wait for it.
-func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
-	if !t.explains {
-		return nil
-	}
-	since := u.machine.Since()
-	if u.last == nil || t.endOf(u.last)+promptly < since || !t.v.Of(u.last).Failed() {
-		if u.state == catalog.Backoff {
-			return []Blocker{timer, EmptyRequest{Failed: true}}
-		}
-		return []Blocker{timer}
-	}
-	// The first failure ends a pipeline, and the requests behind it fail with it.
-	sent := u.requests[:bornUntil(u.requests, u.last.Born())]
-	n := newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > u.last.Born() && t.v.Of(m).Failed() })
-	r := t.request(sent[len(sent)-max(n, 1)])
-	return []Blocker{timer, r.operation(0), t.failure(r)}
-}
-
-// unrecorded adds a wait behind something that has no machine. In virtual time, that can only be a request without news.
+// unrecorded adds a wait behind something that has no machine. In virtual time, that is a request without news if the events
+// show what keeps one: a cut link, the peer's work, or the time of a round trip.
 func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
 	timeout := t.timer(RPCTimer, l.peer)
 	sent := from - sm.Time(timeout.Set)
+	if n := bornUntil(l.requests, from); n > 0 && t.v.Of(l.requests[n-1]).StateName() == catalog.Done {
+		sent = max(sent, l.requests[n-1].Born()) // so no earlier one is lost
+	}
 	switch {
 	case !t.virtual():
-		t.wait(Cause{OnReplication, l.peer}, from, to, t.then(via, Unexplained{})...)
+		t.wait(Cause{OnReplication, l.peer}, from, to, Unexplained{})
 	case t.wasCut(l.leader, l.peer, sent, from) || t.wasCut(l.peer, l.leader, sent, from):
 		t.wait(Cause{OnRPCTimeout, l.peer}, from, to, timeout, EmptyRequest{}, Loss{})
 	default:
 		via = t.then(via, EmptyRequest{})
 		t.mainWork(l.peer, from, to, t.then(via, MainGoroutine{l.peer}), func(from, to sm.Time) {
 			if to-from > t.roundTrip() {
-				t.wait(Cause{OnReplication, l.peer}, from, to, t.then(via, Unexplained{})...)
+				t.wait(Cause{OnReplication, l.peer}, from, to, Unexplained{})
 			} else {
 				t.wait(Cause{OnNetwork, l.peer}, from, to, t.then(via, Wire{Peer: l.peer})...)
 			}

@@ -17,6 +17,9 @@ import (
 // onlyN1 begins a scenario in which each write of n2 needs n1.
 const onlyN1 = "run until leader n2 ; write n2 set warm 1 wait ; advance 200ms ; crash n3 ; "
 
+// needsSnapshot begins one in which each write needs n3, which lacks entries that n2 has compacted.
+const needsSnapshot = onlyN1 + "write n2 set a 1 x5 wait ; snapshot n2 wait ; restart n3 ; crash n1 ; "
+
 // TestReplicationWaits has a scenario for each place between the leader's disk and the majority in which a write can wait.
 // The path of the newest write must have a stretch with that reason, which takes at least a fifth of its time.
 func TestReplicationWaits(t *testing.T) {
@@ -49,7 +52,7 @@ func TestReplicationWaits(t *testing.T) {
 		{"timer after a broken pipeline", "", onlyN1 + "fail append-rpc n2>n1 count=1 ; " + write + answered,
 			"the timer that wakes the replication to n1 (CommitTimeout=50ms), after the request with entry 4 had failed (connection reset by peer, by rule 1)"},
 		{"backoff after disk errors", "", onlyN1 + "fail append n1 count=9 ; " + write + answered,
-			"raft's backoff for n1 (8 failures), after 8 requests with entries 1 to 4 had failed in n1's write of entry 4 (input/output error, by rule 1)"},
+			"raft's backoff for n1 (7 failures), after 7 requests with entries 1 to 4 had failed in n1's write of entry 4 (input/output error, by rule 1)"},
 		{"backoff after a restart", "", onlyN1 + "advance 4s ; restart n3 ; advance 600ms ; crash n1 ; " + write + answered,
 			"raft's backoff for n3 (10 failures), after an update of the commit index had failed (connection refused: n3 is down)"},
 		{"backoff after timeouts", "rpc-timeout=20ms", onlyN1 + "delay append n1 by=2s count=1 ; " + write + "advance 1990ms ; " + write + answered,
@@ -60,6 +63,12 @@ func TestReplicationWaits(t *testing.T) {
 			"the search for where n1's log matches, one rejection at a time: 19 requests with entries 3 to 21, answered and on the way back from n1"},
 		{"installing a snapshot", "TrailingLogs=1", onlyN1 + "write n2 set a 1 x5 wait ; snapshot n2 wait ; delay restore n3 by=300ms ; restart n3 ; run until count install n3 >= 1 ; crash n1 ; " + write + answered,
 			"n3 to catch up by a snapshot, behind n3's main goroutine, which was installing a snapshot, in FSM.Restore on a slow disk (rule 1)"},
+		{"reading a snapshot", "leader=n2 TrailingLogs=1 snapshot-size=10MB disk-rate=50MB/s", needsSnapshot + write + answered,
+			"n3 to catch up by a snapshot, behind n2's read of that snapshot (10 MB at 50MB/s)"},
+		{"reading a snapshot from a slow disk", "TrailingLogs=1", needsSnapshot + "delay restore n2 by=1s ; " + write + answered,
+			"n3 to catch up by a snapshot, behind n2's read of that snapshot, delayed by rule 1"},
+		{"streaming a snapshot", "leader=n2 TrailingLogs=1 snapshot-size=10MB bandwidth=100Mbit disk-rate=10GB/s", needsSnapshot + write + answered,
+			"n3 to catch up by a snapshot, behind n3's main goroutine, which was installing a snapshot that was still on the way (10 MB at 100Mbit)"},
 		{"GetLog", "", onlyN1 + "disk n2 unreadable 3 ; " + write + "advance 300ms ; disk n2 heal ; " + answered,
 			"n2's disk, which cannot read entry 3 (GetLog)"},
 		{"deadlock", "", onlyN1 + "delay append n1 by=50ms count=1 ; fail append n1 count=1 ; " + write + "advance 10ms ; " + write + "advance 10ms ; " + write + "advance 1s",

@@ -54,7 +54,7 @@ func (s *Summary) SlowReason() string {
 	}
 	most := s.Slow[0]
 	if most.Resource == OnApplyQueue {
-		return "The slow writes spent " + human.Duration(most.applied/sm.Time(most.Writes)) + " in their own FSM.Apply, on average. Before that, the state machine had other work."
+		return "The slow writes spent " + human.Duration(most.waits.of(OnApply).total()/sm.Time(most.Writes)) + " in their own FSM.Apply, on average. Before that, the state machine had other work."
 	}
 	return ""
 }

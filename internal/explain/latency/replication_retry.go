@@ -1,0 +1,58 @@
+package latency
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// beforeRetry adds a wait for the timer after which a replication tries again. The timer is only the cause while an earlier
+// try could have succeeded: the peer's disk takes writes, and its main goroutine is free.
+func (t *tracer) beforeRetry(u round, c Cause, timer Blocker, from, to sm.Time) {
+	chain := t.afterFailure(u, timer)
+	if u.doomed {
+		t.wait(Cause{OnDisk, u.peer}, from, to, chain...)
+		return
+	}
+	t.mainWork(u.peer, from, to, t.then(nil, timer, MainGoroutine{u.peer}), func(from, to sm.Time) { t.wait(c, from, to, chain...) })
+}
+
+// diskFails reports whether there is evidence that a peer's disk takes no entries at a time, and until when that answer holds.
+func (t *tracer) diskFails(l link, at sm.Time) (fails bool, until sm.Time) {
+	if full, _ := t.at(at).BadDisk(l.peer); full {
+		return true, t.nextChange(l, at)
+	}
+	appends := t.v.ByKindOn(catalog.Append, l.peer)
+	n, until := bornUntil(appends, at), t.nextChange(l, at)
+	failsNext := n < len(appends) && t.v.Of(appends[n]).StateName() == catalog.Failed
+	if n < len(appends) {
+		until = min(until, appends[n].Born())
+	}
+	if n == 0 || t.v.Of(appends[n-1]).StateName() != catalog.Failed {
+		return false, until
+	}
+	if cleared := facts.RuleActsUntil(t.v, t.v.Of(appends[n-1])); at < cleared {
+		return true, min(until, cleared)
+	}
+	return failsNext, until
+}
+
+// afterFailure returns the chain of a timer, with the failed request that made the replication wait for it.
+func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
+	if !t.explains {
+		return nil
+	}
+	since := u.machine.Since()
+	if u.last == nil || t.endOf(u.last)+promptly < since || !t.v.Of(u.last).Failed() {
+		if u.state == catalog.Backoff {
+			return []Blocker{timer, EmptyRequest{Failed: true}}
+		}
+		return []Blocker{timer}
+	}
+	// The first failure ends a pipeline, and the requests behind it fail with it.
+	sent := u.requests[:bornUntil(u.requests, u.last.Born())]
+	n := newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > u.last.Born() && t.v.Of(m).Failed() })
+	r := t.request(sent[len(sent)-max(n, 1)])
+	return []Blocker{timer, r.operation(0), t.failure(r)}
+}
