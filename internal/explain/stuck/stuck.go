@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -52,6 +53,8 @@ type Cause struct {
 	Absence   facts.Absence   // why no messages pass between a follower and its leader
 	Operation *replay.Machine // that hangs, is slow, or was the last to fail
 	Fault     facts.Fault     // behind Operation
+	Wait      latency.Cause   // what writes wait for now
+	Earlier   latency.Wait    // what else has cost the oldest of them much of its time
 }
 
 // causedBy returns the Cause for an operation, which may be the zero view.

@@ -14,6 +14,7 @@ import (
 // group is the open writes on a node that wait for the same thing.
 type group struct {
 	root      root
+	wait      latency.Cause
 	reason    string
 	operation *replay.Machine // that reason names; may be nil
 	ByUser    bool            // reason names a fault
@@ -71,14 +72,20 @@ func (m moment) writes() (all []Item) {
 			}
 		}
 		groups := joinPassing(m.groups(queue))
-		if batch, ok := facts.OversizedForMajority(m.View, node); ok && len(queue) > 0 { // no entry after it can be committed either
-			groups = []group{{reason: Oversized(batch), operation: batch.Request.Machine, oldest: queue[0], count: len(queue)}}
+		batch, oversized := facts.OversizedForMajority(m.View, node)
+		blocksOldest := oversized && batch.Request.Number(catalog.AttrPrevIndex) <= m.Node(node).Commit
+		if blocksOldest && len(queue) > 0 { // no entry after it can be committed either
+			_, peer, _ := batch.Request.Ends()
+			wait := latency.Cause{Resource: latency.OnBandwidth, Node: peer}
+			groups = []group{{wait: wait, reason: Oversized(batch), operation: batch.Request.Machine, oldest: queue[0], count: len(queue)}}
 		}
 		groups = slices.DeleteFunc(groups, func(g group) bool { return g.oldest.Born() > m.then.Now() })
 		// If some are stuck, those behind moving bytes are listed too, so that the counts add up.
 		if slices.ContainsFunc(groups, func(g group) bool { return !g.moving }) {
 			for _, g := range groups {
-				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), m.causedBy(m.Of(g.operation))})
+				cause := m.causedBy(m.Of(g.operation))
+				cause.Wait, cause.Earlier = g.wait, latency.CauseBesides(m.View, g.oldest.Machine, g.wait.Resource)
+				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g, cause.Earlier), cause})
 			}
 		}
 	}
@@ -95,7 +102,7 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		at := placeOf(s)
 		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
 		if i < 0 {
-			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason(), operation: s.Operation(), moving: m.waitsForBytes(s)})
+			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], reason: s.RootReason(), operation: s.Operation(), moving: m.waitsForBytes(s)})
 		}
 		g := &all[i]
 		if _, ByUser := s.Root().(latency.Fault); ByUser && !g.ByUser { // in a batch, only one entry has the fault
@@ -112,7 +119,9 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 // joinPassing counts the few writes that have just left a backlog behind full batches as a part of it. They are old because of that
 // backlog, and what they wait for now takes its usual time.
 func joinPassing(all []group) (joined []group) {
-	i := slices.IndexFunc(all, func(g group) bool { return g.root.Resource == latency.OnBatches })
+	i := slices.IndexFunc(all, func(g group) bool {
+		return g.root.Resource == latency.OnBatches || g.root.Resource == latency.OnCommitTimeout
+	})
 	if i < 0 {
 		return all
 	}
@@ -132,12 +141,14 @@ func joinPassing(all []group) (joined []group) {
 	return append(joined, backlog)
 }
 
-func (m moment) waitText(g group) string {
-	// Earlier, they may have waited for something else.
+func (m moment) waitText(g group, earlier latency.Wait) string {
 	text := fmt.Sprintf(human.Pick(g.count, "%s has had no answer for %s, and waits for %s", "%s have had no answer for up to %s, and wait for %s"),
 		human.Count(g.count, "write"), m.since(g.oldest.Born()), g.reason)
 	if g.outside > 0 {
 		text += fmt.Sprintf(". %s %s behind %s", human.Thousands(g.outside), human.Pick(g.outside, "is", "are"), g.full.Noun())
+	}
+	if earlier.Took > 0 {
+		text += fmt.Sprintf(". Earlier, %s lost %s to %s", human.Pick(g.count, "it", "the oldest"), lasting(earlier.Took), earlier.Name())
 	}
 	return text
 }
