@@ -1,22 +1,15 @@
 package cli
 
 import (
-	"flag"
 	"fmt"
 	"html"
 	"io"
-	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
 
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/testing/tier"
-)
-
-var (
-	blameFrom  = flag.Int("blame-from", 0, "the first seed of TestBlame")
-	blameSeeds = flag.Int("blame-seeds", 14, "how many seeds TestBlame tries")
 )
 
 // suspect is a fault or a setting, with a pattern for the words that name it.
@@ -35,63 +28,28 @@ func slowLink(leader, node string, ms int) suspect {
 	return suspect{fmt.Sprintf("delay message %s>%s by=%dms", leader, node, ms), `(network to|way to|way back from) ` + node}
 }
 
-// blameCase is a cluster under load with something that slows its writes down, and a fault that cannot.
-type blameCase struct {
-	scenario string
-	harmful  []suspect
-	harmless suspect
+// blameCases are what slows down the writes of the leader n1. Its voters are n1 to n5, and n6 has no vote.
+var blameCases = []struct {
+	name, options string
+	harmful       []suspect
+	spare         string // a node that no commit waits for
+}{
+	{"the leader's disk", "", []suspect{slowDisk("n1", 50)}, "n2"},
+	{"the leader's FSM", "disk-mode=pipelined", []suspect{slowFSM("n1", 25)}, "n2"},
+	{"followers' disks", "inflight=8", []suspect{slowDisk("n2", 40), slowDisk("n3", 55), slowDisk("n5", 70)}, "n6"},
+	{"links", "inflight=1", []suspect{slowLink("n1", "n2", 70), slowLink("n1", "n4", 40), slowLink("n1", "n5", 55)}, "n6"},
+	{"disks and a link", "", []suspect{slowDisk("n2", 50), slowLink("n1", "n3", 60), slowDisk("n4", 40)}, "n6"},
+	{"a disk while others are down", "", []suspect{slowDisk("n2", 50), {command: "crash n4; crash n5"}}, "n6"},
+	{"full batches", "MaxAppendEntries=1 net=20ms..30ms", []suspect{{words: "MaxAppendEntries=1"}}, "n6"},
 }
 
-func newBlameCase(seed int) (c blameCase) {
-	r := rand.New(rand.NewPCG(uint64(seed), 0))
-	voters := 3 + r.IntN(3)
-	var nodes []string
-	for _, i := range r.Perm(voters) {
-		nodes = append(nodes, fmt.Sprint("n", i+1))
+// harmlessFaults cannot slow down a write that does not need the spare node.
+func harmlessFaults(spare string) []suspect {
+	return []suspect{
+		slowDisk(spare, 150), slowLink("n1", spare, 100), slowFSM(spare, 50),
+		{"hold snapshot n1; snapshot n1", `(?i)snapshot`},
+		{"hold compact n6; snapshot n6", `compact`},
 	}
-	leader, followers, nonvoter := nodes[0], nodes[1:], fmt.Sprint("n", voters+1)
-	needed := followers[r.IntN(voters/2):] // the others are no majority
-	delay := func() int { return 25 + r.IntN(50) }
-	options, rate := fmt.Sprint("inflight=", []int{1, 2, 2, 8}[r.IntN(4)]), 30+r.IntN(40)
-	harmless := []suspect{
-		slowDisk(nonvoter, 3*delay()), slowLink(leader, nonvoter, 2*delay()), slowFSM(nonvoter, delay()),
-		{"hold snapshot " + leader + "; snapshot " + leader, `(?i)snapshot`},
-		{"hold compact " + nonvoter + "; snapshot " + nonvoter, `compact`},
-	}
-	minority := []suspect{slowDisk(followers[0], 3*delay()), slowLink(leader, followers[0], 2*delay()), slowFSM(followers[0], delay())}
-	switch kind := seed % 7; kind {
-	case 0:
-		c.harmful, harmless = []suspect{slowDisk(leader, delay())}, append(harmless, minority...)
-	case 1:
-		c.harmful, harmless = []suspect{slowFSM(leader, delay()/2)}, append(harmless, minority...)
-	case 2, 3, 4: // disks, links, or some of each
-		for i, node := range needed {
-			if kind == 2 || kind == 4 && i%2 == 0 {
-				c.harmful = append(c.harmful, slowDisk(node, delay()))
-			} else {
-				c.harmful = append(c.harmful, slowLink(leader, node, delay()))
-			}
-		}
-	case 5: // a slow follower matters because the others are down
-		c.harmful = []suspect{slowDisk(followers[0], delay())}
-		for _, node := range followers[voters/2:] {
-			c.harmful[0].command += "; crash " + node
-		}
-	case 6:
-		size := 1 + r.IntN(2)
-		setting := fmt.Sprint("MaxAppendEntries=", size)
-		options, rate = fmt.Sprint(setting, " net=20ms..30ms inflight=", 1+r.IntN(2)), size*(55+r.IntN(15))
-		c.harmful = []suspect{{words: setting}}
-	}
-	c.harmless = harmless[r.IntN(len(harmless))]
-	c.scenario = fmt.Sprintf("cluster seed=%d nodes=%d nonvoters=1 leader=%s TrailingLogs=2 disk-mode=%s %s\n", seed, voters+1, leader, []string{"sync", "pipelined"}[r.IntN(2)], options) +
-		fmt.Sprintf("run until leader; write %s set a 1 x4 wait; advance 500ms\n%s\n", leader, c.harmless.command) +
-		fmt.Sprintf("client rate=%d set=1; advance %dms\n", rate, 1+r.IntN(3)*700)
-	for _, s := range c.harmful {
-		c.scenario += s.command + "\n"
-	}
-	c.scenario += "advance 2500ms\n"
-	return c
 }
 
 var (
@@ -138,38 +96,35 @@ func viewsOf(t *testing.T, scenario string) map[string]string {
 	}
 }
 
-// TestBlame checks that every view names all that slows the writes down, and no fault that cannot matter. With -v, it prints the scores.
+// TestBlame checks that the words of every view name all that slows the writes down, and no fault that cannot matter.
+// Package experiments checks the causes themselves, in random clusters.
 func TestBlame(t *testing.T) {
 	needsEqualRuns(t)
-	type score struct{ runs, right, incomplete, wrong int }
-	scores := map[string]score{}
-	for seed := *blameFrom; seed < *blameFrom+*blameSeeds; seed++ {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			tier.SampleFew(t, seed)
-			c := newBlameCase(seed)
-			for view, text := range viewsOf(t, c.scenario) {
-				causes, named, s := causesIn(text), 0, scores[view]
+	for i := range 2 * len(blameCases) {
+		c := blameCases[i/2]
+		faults := harmlessFaults(c.spare)
+		harmless := faults[i%len(faults)]
+		t.Run(c.name, func(t *testing.T) {
+			tier.SampleFew(t, i)
+			scenario := "cluster nodes=6 nonvoters=1 leader=n1 TrailingLogs=2 " + c.options + "\n" +
+				"run until leader; write n1 set a 1 x4 wait; advance 500ms\n" + harmless.command + "\n" +
+				fmt.Sprintf("client rate=60 set=1; advance %dms\n", 1+i%3*700)
+			for _, x := range c.harmful {
+				scenario += x.command + "\n"
+			}
+			for view, text := range viewsOf(t, scenario+"advance 2500ms\n") {
+				causes := causesIn(text)
+				if regexp.MustCompile(harmless.words).MatchString(causes) {
+					t.Errorf("%s blames %q:\n%s", view, harmless.command, causes)
+				}
 				for _, x := range c.harmful {
-					if regexp.MustCompile(x.words).MatchString(causes) {
-						named++
+					if !regexp.MustCompile(x.words).MatchString(causes) {
+						t.Errorf("%s does not name %s:\n%s", view, x.words, causes)
 					}
 				}
-				switch s.runs++; {
-				case regexp.MustCompile(c.harmless.words).MatchString(causes):
-					s.wrong++
-					t.Errorf("%s blames %q:\n%s", view, c.harmless.command, causes)
-				case named < len(c.harmful):
-					s.incomplete += min(named, 1)
-					t.Errorf("%s names %d of %d causes:\n%s", view, named, len(c.harmful), causes)
-				default:
-					s.right++
-				}
-				scores[view] = s
 			}
-			t.Log(c.scenario)
 		})
 	}
-	t.Logf("%+v", scores)
 }
 
 func TestViewsNameTheLimitFirst(t *testing.T) {
