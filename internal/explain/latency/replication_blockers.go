@@ -303,7 +303,7 @@ type FailingDisk struct{ Node string }
 func (d FailingDisk) Noun() string { return d.Node + "'s disk, whose writes fail" }
 
 // SnapshotRead is a leader's read of the snapshot that it will send.
-type SnapshotRead struct{ Node string }
+type SnapshotRead struct{ Node, Peer string }
 
 // Noun implements Blocker.
 func (r SnapshotRead) Noun() string { return r.Node + "'s read of that snapshot" }

@@ -278,7 +278,7 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 
 // reading adds a wait for a leader that reads a snapshot before it sends it.
 func (t *tracer) reading(u round, from, to sm.Time) {
-	via := t.then(nil, Replication{u.peer, SendsSnapshot}, SnapshotRead{u.leader})
+	via := t.then(nil, Replication{u.peer, SendsSnapshot}, SnapshotRead{u.leader, u.peer})
 	p, read := facts.PayloadOf(t.v, u.machine), from
 	if !u.machine.IsHeld() {
 		read = u.machine.Since() + sm.Time(p.Time())

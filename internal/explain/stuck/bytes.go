@@ -81,6 +81,9 @@ func (m moment) waitsForBytes(s latency.Stretch) bool {
 	if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // it waits for other writes
 		return m.hasJustMoved() || slices.ContainsFunc(m.Voters(m.leader), m.movesBytes)
 	}
+	if read, ok := s.Root().(latency.SnapshotRead); ok { // the cause is on the leader, but the bytes are for a follower
+		return m.movesBytes(read.Peer)
+	}
 	return m.hasJustMoved() || s.Cause.Node != "" && m.movesBytes(s.Cause.Node)
 }
 
