@@ -100,23 +100,22 @@ func (e *trial) writeOf(attempt *replay.Machine) []clientWrite {
 // kindsBehind has what a reader would look for on the node or link that a cause names. A resource that is missing here points
 // to nothing, so a claim that blames it fails.
 var kindsBehind = map[latency.Resource][]kind{
-	latency.OnDisk:          diskFaults,
-	latency.OnDiskRate:      {diskRate},
-	latency.OnCompaction:    {slowDisk},
-	latency.OnPersist:       {slowDisk, diskRate},
-	latency.OnRestore:       {slowDisk, diskRate},
-	latency.OnApply:         fsmFaults,
-	latency.OnApplyQueue:    fsmFaults,
-	latency.OnFullQueue:     fsmFaults,
-	latency.OnSnapshot:      {slowCapture},
-	latency.OnNetwork:       {slowLink, lossyLink, farNetwork},
-	latency.OnBandwidth:     {thinLink, bandwidth},
-	latency.OnCut:           {cutLink},
-	latency.OnRPCTimeout:    {lossyLink, cutLink},
-	latency.OnProcess:       {crashed, frozen, paused, fullDisk}, // raft panics if it cannot store its term
-	latency.OnBatches:       {smallBatches},
-	latency.OnCommitTimeout: {smallBatches},
-	latency.OnDeadlock:      {fullDisk, failingDisk},
+	latency.OnDisk:       diskFaults,
+	latency.OnDiskRate:   {diskRate},
+	latency.OnCompaction: {slowDisk},
+	latency.OnPersist:    {slowDisk, diskRate},
+	latency.OnRestore:    {slowDisk, diskRate},
+	latency.OnApply:      fsmFaults,
+	latency.OnApplyQueue: fsmFaults,
+	latency.OnFullQueue:  fsmFaults,
+	latency.OnSnapshot:   {slowCapture},
+	latency.OnNetwork:    {slowLink, lossyLink, farNetwork},
+	latency.OnBandwidth:  {thinLink, bandwidth},
+	latency.OnCut:        {cutLink},
+	latency.OnRPCTimeout: {lossyLink, cutLink},
+	latency.OnProcess:    {crashed, frozen, paused, fullDisk}, // raft panics if it cannot store its term
+	latency.OnBatches:    {smallBatches},
+	latency.OnDeadlock:   {fullDisk, failingDisk},
 }
 
 // blamedBy returns the factors that a claim points to.
@@ -142,6 +141,8 @@ func (e *trial) pointsTo(c latency.Cause, f factor, x claim) bool {
 	switch c.Resource {
 	case latency.OnElection, latency.OnRetry:
 		return slices.Contains(e.triggers(), f)
+	case latency.OnCommitTimeout: // it paces full batches, and the retry after a lost request
+		return f.kind == smallBatches || f.kind == lossyLink
 	case latency.OnBackoff:
 		// No option sets the backoff, so the experiment removes the failures before it. While these last, they are the cause.
 		hasEnded := f.lasts > 0 && sm.Time(f.from+f.lasts) < x.writes[len(x.writes)-1].answered

@@ -131,7 +131,7 @@ func (s shares) isOnlyBacklog() bool {
 			ordinary += w.Took
 		}
 	}
-	return min(s.unsent, ordinary-s.faults) > s.total/3*2
+	return min(s.unsent, ordinary-s.faults) > s.total/4*3
 }
 
 // isLimit reports whether the Limit already names a cause.
