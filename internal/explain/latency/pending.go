@@ -45,14 +45,14 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 	return s
 }
 
-// CauseBesides returns the longest of a write's main causes other than some resource, or the zero Wait. What a write waits for
+// CauseBesides returns the longest of a write's main causes other than its present one, or the zero Wait. What a write waits for
 // now need not be what has made it old.
-func CauseBesides(v replay.View, exec *replay.Machine, r Resource) Wait {
+func CauseBesides(v replay.View, exec *replay.Machine, present Cause) Wait {
 	var all waits
 	for _, s := range Path(v, exec) {
 		all.add(s.RootCause(), s.Took)
 	}
-	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.Resource == r }).longest()
+	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.Cause == present }).longest()
 }
 
 // PendingRequest is Pending for an open read, change of the members or restore of a backup. Only the chain of the stretch counts.

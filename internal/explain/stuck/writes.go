@@ -84,7 +84,7 @@ func (m moment) writes() (all []Item) {
 		if slices.ContainsFunc(groups, func(g group) bool { return !g.moving }) {
 			for _, g := range groups {
 				cause := m.causedBy(m.Of(g.operation))
-				cause.Wait, cause.Earlier = g.wait, latency.CauseBesides(m.View, g.oldest.Machine, g.wait.Resource)
+				cause.Wait, cause.Earlier = g.wait, latency.CauseBesides(m.View, g.oldest.Machine, g.wait)
 				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g, cause.Earlier), cause})
 			}
 		}
