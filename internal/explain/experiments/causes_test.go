@@ -52,16 +52,34 @@ func (e *trial) confirms(x claim) bool {
 		return false
 	}
 	for _, rivals := range e.rivals(x, blamed) {
-		neither := e.wait(x, slices.Concat(blamed, rivals)...)
-		if !isHalved(actual, neither) {
+		if neither := e.wait(x, slices.Concat(blamed, rivals)...); !isHalved(actual, neither) {
 			continue
 		}
-		alone := e.wait(x, rivals...)
-		if !isHalved(actual, alone) && isHalved(alone, neither) {
-			return true
+		for _, y := range []claim{x, e.exposed(x, blamed, rivals)} {
+			alone := e.wait(y, rivals...)
+			if !isHalved(actual, alone) && isHalved(alone, e.wait(y, slices.Concat(blamed, rivals)...)) {
+				return true
+			}
 		}
 	}
 	return false
+}
+
+// exposed moves the writes of a claim to the start of the blamed fault, if they were still waiting then. Without an earlier
+// rival they would be done before it, so only a later write can show that it suffices.
+func (e *trial) exposed(x claim, blamed, rivals []factor) claim {
+	if len(blamed) == 0 {
+		return x
+	}
+	start, all := sm.Time(blamed[0].from), e.writesWithout(rivals...)
+	next := slices.IndexFunc(all, func(w clientWrite) bool { return w.born >= start })
+	x.writes = slices.Clone(x.writes)
+	for i, w := range x.writes {
+		if next >= 0 && w.born < start && start < w.answered {
+			x.writes[i].born = all[next].born
+		}
+	}
+	return x
 }
 
 // isHalved leaves out the time of a healthy write, which no experiment can remove.
