@@ -31,14 +31,14 @@ func (f *File) nextSeq() uint64 {
 // lastEnd returns the offset after the last frame with events, or that of the first frame.
 func (f *File) lastEnd() int64 {
 	if n := len(f.events); n > 0 {
-		return f.events[n-1].offset + int64(f.events[n-1].Length)
+		return f.events[n-1].Offset + int64(f.events[n-1].Length)
 	}
 	return f.start
 }
 
 // add adds a frame to the list. It ignores frames of unknown kinds.
 func (f *File) add(info frameInfo) {
-	wire.List(f, wire.Located{Offset: info.offset, IndexEntry: info.IndexEntry})
+	wire.List(f, info)
 	if info.Kind == wire.FrameKinds {
 		f.kinds = append(f.kinds, info)
 	}
@@ -48,14 +48,14 @@ func (f *File) add(info frameInfo) {
 	next := f.nextSeq()
 	switch {
 	case info.First < next:
-		f.report.add(Damage{Offset: info.offset, What: fmt.Sprintf("events %d to %d a second time", info.First, info.Next()-1),
+		f.report.add(Damage{Offset: info.Offset, What: fmt.Sprintf("events %d to %d a second time", info.First, info.Next()-1),
 			Expected: fmt.Sprintf("event %d", next)})
 		return
-	case info.offset < f.lastEnd():
-		f.report.add(Damage{Offset: info.offset, What: "frame in the wrong place", Expected: "frames ordered by their events"})
+	case info.Offset < f.lastEnd():
+		f.report.add(Damage{Offset: info.Offset, What: "frame in the wrong place", Expected: "frames ordered by their events"})
 	}
 	if info.First > next {
-		f.report.missing(next, info.First-next, f.lastEnd(), info.offset)
+		f.report.missing(next, info.First-next, f.lastEnd(), info.Offset)
 	}
 	f.events = append(f.events, info)
 }

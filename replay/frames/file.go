@@ -44,10 +44,7 @@ type contents struct {
 }
 
 // frameInfo describes a frame, as the index or its header does.
-type frameInfo struct {
-	offset int64 // in bytes
-	wire.IndexEntry
-}
+type frameInfo = wire.Located
 
 func open(src source) (*File, error) {
 	f := &File{src: src, bad: make(map[int64]Damage)}
@@ -144,4 +141,13 @@ func (f *File) payloadAt(offset int64, h wire.FrameHeader) ([]byte, error) {
 		f.buf = nil
 	}
 	return b, f.readAt(b, offset+wire.FrameHeaderLen)
+}
+
+// intactPayloadAt is payloadAt, but fails with a *Damage if the checksum differs.
+func (f *File) intactPayloadAt(offset int64, h wire.FrameHeader) ([]byte, error) {
+	payload, err := f.payloadAt(offset, h)
+	if err != nil {
+		return nil, err
+	}
+	return payload, checkPayload(h, payload, offset)
 }

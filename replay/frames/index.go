@@ -33,7 +33,7 @@ func (f *File) openIndex() error {
 // keepHints keeps the offsets from an index that is wrong. Most of them may still be right.
 func (f *File) keepHints() {
 	for _, info := range slices.Concat(f.kinds, f.events) {
-		f.hints = append(f.hints, info.offset)
+		f.hints = append(f.hints, info.Offset)
 	}
 	slices.Sort(f.hints)
 }
@@ -66,11 +66,8 @@ func (f *File) endAt(offset int64) (s wire.Summary, err error) {
 	if h.Kind != wire.FrameEnd || h.Compression != wire.CompressionNone || h.Length > wire.EndMax {
 		return s, &wire.Bad{Offset: 8, What: "no end frame", Want: "one"}
 	}
-	payload, err := f.payloadAt(offset, h)
+	payload, err := f.intactPayloadAt(offset, h)
 	if err != nil {
-		return s, err
-	}
-	if err := checkPayload(h, payload, offset); err != nil {
 		return s, err
 	}
 	return wire.ParseEnd(payload)
@@ -90,12 +87,12 @@ func (f *File) readIndex(s wire.Summary, end int64) ([]frameInfo, bool) {
 		if err != nil || h.Kind != wire.FrameIndex || at+wire.FrameHeaderLen+int64(h.Length) > end {
 			return nil, false
 		}
-		from, entries, ok := f.indexFrame(at, h)
-		if !ok || from != offset || len(found)+len(entries) > cap(found) {
+		from, entries, err := f.indexFrame(at, h)
+		if err != nil || from != offset || len(found)+len(entries) > cap(found) {
 			return nil, false
 		}
 		for _, e := range entries {
-			found = append(found, frameInfo{offset, e})
+			found = append(found, frameInfo{Offset: offset, IndexEntry: e})
 			offset += int64(e.Length)
 		}
 		at += wire.FrameHeaderLen + int64(h.Length)
@@ -103,14 +100,13 @@ func (f *File) readIndex(s wire.Summary, end int64) ([]frameInfo, bool) {
 	return found, offset == s.Index && uint64(len(found)) == s.Frames
 }
 
-func (f *File) indexFrame(at int64, h wire.FrameHeader) (from int64, entries []wire.IndexEntry, ok bool) {
-	payload, err := f.payloadAt(at, h)
-	if err != nil || checkPayload(h, payload, at) != nil {
-		return 0, nil, false
+func (f *File) indexFrame(at int64, h wire.FrameHeader) (from int64, entries []wire.IndexEntry, err error) {
+	payload, err := f.intactPayloadAt(at, h)
+	if err == nil {
+		payload, err = f.dec.unpacker.Unpack(h, payload)
 	}
-	if payload, err = f.dec.unpacker.Unpack(h, payload); err != nil {
-		return 0, nil, false
+	if err != nil {
+		return 0, nil, err
 	}
-	from, entries, err = wire.ParseIndex(payload, h)
-	return from, entries, err == nil
+	return wire.ParseIndex(payload, h)
 }

@@ -45,7 +45,7 @@ func (f *File) EachFrame(seq uint64, do func(Frame) error) error {
 // call, after Follow. It reports damaged frames and skips them. It fails as EachFrame does.
 func (f *File) EachKinds(offset int64, do func(Frame) error) (next int64, err error) {
 	for _, info := range f.kinds {
-		if info.offset < offset {
+		if info.Offset < offset {
 			continue
 		}
 		frame, err := f.read(info)
@@ -58,7 +58,7 @@ func (f *File) EachKinds(offset int64, do func(Frame) error) (next int64, err er
 			err = do(frame)
 		}
 		if err != nil {
-			return info.offset, err
+			return info.Offset, err
 		}
 	}
 	return f.end, nil
@@ -80,7 +80,7 @@ func (f *File) Kinds() ([]sm.KindSpec, error) {
 
 // read reads a frame and compares it with what is known about it.
 func (f *File) read(info frameInfo) (Frame, error) {
-	h, err := f.headerAt(info.offset)
+	h, err := f.headerAt(info.Offset)
 	var bad *wire.Bad
 	switch {
 	case errors.As(err, &bad):
@@ -90,11 +90,11 @@ func (f *File) read(info frameInfo) (Frame, error) {
 	case wire.EntryOf(h) != info.IndexEntry:
 		return Frame{}, f.changed(info, "")
 	}
-	payload, err := f.payloadAt(info.offset, h)
+	payload, err := f.payloadAt(info.Offset, h)
 	if err != nil {
 		return Frame{}, err
 	}
-	frame, err := f.dec.decode(info.offset, h, payload)
+	frame, err := f.dec.decode(info.Offset, h, payload)
 	if err != nil {
 		return Frame{}, f.damaged(info, err)
 	}
@@ -105,15 +105,15 @@ func (f *File) read(info frameInfo) (Frame, error) {
 func (f *File) damaged(info frameInfo, err error) error {
 	var d *Damage
 	if errors.Is(err, ErrVersion) {
-		d = &Damage{Offset: info.offset, What: err.Error(), Expected: "a known method"}
+		d = &Damage{Offset: info.Offset, What: err.Error(), Expected: "a known method"}
 	} else if !errors.As(err, &d) {
 		return err
 	}
 	if info.Kind == wire.FrameEvents {
 		d.First, d.Lost = info.First, uint64(info.Count)
 	}
-	if _, known := f.bad[info.offset]; !known {
-		f.bad[info.offset] = *d
+	if _, known := f.bad[info.Offset]; !known {
+		f.bad[info.Offset] = *d
 		f.report.add(*d)
 	}
 	return d
@@ -123,7 +123,7 @@ func (f *File) damaged(info frameInfo, err error) error {
 // the index is wrong, and changed lists the frames again. Or else somebody has changed the file.
 func (f *File) changed(info frameInfo, how string) error {
 	if f.walked {
-		return f.damaged(info, &Damage{Offset: info.offset, What: "frame changed while raftscope read it" + how, Expected: "the same frame"})
+		return f.damaged(info, &Damage{Offset: info.Offset, What: "frame changed while raftscope read it" + how, Expected: "the same frame"})
 	}
 	index := f.summary.Index
 	f.keepHints()

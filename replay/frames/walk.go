@@ -34,8 +34,8 @@ func (f *File) keepBad() {
 	bad := f.bad
 	f.bad = make(map[int64]Damage)
 	for _, info := range slices.Concat(f.kinds, f.events) {
-		if d, ok := bad[info.offset]; ok {
-			f.bad[info.offset] = d
+		if d, ok := bad[info.Offset]; ok {
+			f.bad[info.Offset] = d
 			f.report.add(d)
 		}
 	}
@@ -58,7 +58,7 @@ func (f *File) walkOn() ([]frameInfo, error) {
 			f.tail = &Damage{Offset: at, What: "more frames than a recording has", Expected: "at most 1048576"}
 		default:
 			f.end = at + wire.FrameHeaderLen + int64(h.Length)
-			found = append(found, frameInfo{at, wire.EntryOf(h)})
+			found = append(found, frameInfo{Offset: at, IndexEntry: wire.EntryOf(h)})
 			var d *Damage
 			if errors.As(f.finish(at, h), &d) {
 				f.report.add(*d)
@@ -96,11 +96,8 @@ func (f *File) skipDamage(bad *wire.Bad, budget *int64) error {
 func (f *File) finish(at int64, h wire.FrameHeader) error {
 	switch h.Kind {
 	case wire.FrameIndex:
-		payload, err := f.payloadAt(at, h)
-		if err != nil {
-			return err
-		}
-		return checkPayload(h, payload, at)
+		_, err := f.intactPayloadAt(at, h)
+		return err
 	case wire.FrameEnd:
 		s, err := f.endAt(at)
 		if err != nil {
@@ -128,15 +125,10 @@ func (f *File) nextHeader(at int64) (wire.FrameHeader, error) {
 		f.tail = &Damage{Offset: f.size, What: "frame is incomplete", Expected: "the rest of it", Lost: eventsOf(h), First: h.First, Cut: true}
 	case end == f.size && h.Kind != wire.FrameEnd:
 		// A file system may show the new length of a file before its bytes.
-		payload, err := f.payloadAt(at, h)
-		if err != nil {
+		if _, err := f.intactPayloadAt(at, h); !errors.As(err, &f.tail) {
 			return h, err
 		}
-		var d *Damage
-		if errors.As(checkPayload(h, payload, at), &d) {
-			d.First = h.First
-			f.tail = d
-		}
+		f.tail.First = h.First
 	}
 	return h, nil
 }
