@@ -1,7 +1,7 @@
 package cond
 
 import (
-	"slices"
+	"cmp"
 	"strings"
 
 	"raftscope/replay/cond/words"
@@ -10,7 +10,7 @@ import (
 // checker refuses conditions that can never hold: a state that the kind does not have, or one
 // machine with two kinds.
 type checker struct {
-	p    *parser
+	*parser
 	next int // index of the next atom in parser.atoms
 }
 
@@ -30,20 +30,20 @@ func (k *checker) condition(c Cond, kind string) error {
 	if !isAtom(c) {
 		return nil
 	}
-	at := k.p.atoms[k.next]
+	at := k.atoms[k.next]
 	k.next++
 	switch c := c.(type) {
 	case StateIs:
-		return k.p.scope.checkAnyState(k.p.Cursor, afterColon(at), kind)
+		return k.checkAnyState(afterColon(at), kind)
 	case MoveIs:
 		from := afterColon(at)
 		if c.From != "" {
-			if err := k.p.scope.checkAnyState(k.p.Cursor, from, kind); err != nil {
+			if err := k.checkAnyState(from, kind); err != nil {
 				return err
 			}
 		}
 		if c.To != "" {
-			return k.p.scope.checkAnyState(k.p.Cursor, words.Word{Text: c.To, Column: after(from) + 1}, kind)
+			return k.checkAnyState(words.Word{Text: c.To, Column: after(from) + 1}, kind)
 		}
 	}
 	return nil
@@ -57,13 +57,7 @@ func afterColon(atom words.Word) words.Word {
 
 // conjunction checks c. If it is an "and", all its parts must be able to hold together.
 func (k *checker) conjunction(c Cond, kind string) error {
-	var all []Cond
-	for and, ok := c.(And); ok; and, ok = c.(And) {
-		all = append(all, and.B)
-		c = and.A
-	}
-	all = append(all, c)
-	slices.Reverse(all)
+	all := conjuncts(c)
 	kind, err := k.only(all, kind)
 	if err != nil {
 		return err
@@ -76,36 +70,34 @@ func (k *checker) conjunction(c Cond, kind string) error {
 	return nil
 }
 
+// conjuncts returns the parts of a chain of "and", in order.
+func conjuncts(c Cond) []Cond {
+	if and, ok := c.(And); ok {
+		return append(conjuncts(and.A), and.B)
+	}
+	return []Cond{c}
+}
+
 // only refuses two different nodes, kinds, states or types in conditions that must hold together.
 // It returns their kind, or the kind from around them.
 func (k *checker) only(all []Cond, kind string) (string, error) {
 	next := k.next
-	var first [4]string
+	values := map[string]string{} // by the key of their atom
 	for _, c := range all {
-		which, value := -1, ""
-		switch c := c.(type) {
-		case NodeIs:
-			which, value = 0, c.Node
-		case KindIs:
-			which, value = 1, c.Kind
-		case StateIs:
-			which, value = 2, strings.ToLower(c.State)
-		case TypeIs:
-			which, value = 3, c.Type.String()
-		}
-		if which >= 0 && first[which] != "" && first[which] != value {
-			name := [...]string{"node:", "kind:", "state:", "type:"}[which]
-			return "", k.p.Fail(k.p.atoms[next], "only "+name+first[which]+`, because no event matches both. Join them with "or"`)
-		}
-		if which >= 0 {
-			first[which] = value
+		switch c.(type) {
+		case NodeIs, KindIs, StateIs, TypeIs:
+			key, value, _ := strings.Cut(c.String(), ":")
+			if key == "state" {
+				value = strings.ToLower(value)
+			}
+			if first := values[key]; first != "" && first != value {
+				return "", k.Fail(k.atoms[next], "only "+key+":"+first+`, because no event matches both. Join them with "or"`)
+			}
+			values[key] = value
 		}
 		next += countAtoms(c)
 	}
-	if first[1] != "" {
-		kind = first[1]
-	}
-	return kind, nil
+	return cmp.Or(values["kind"], kind), nil
 }
 
 func countAtoms(c Cond) int {
@@ -124,9 +116,10 @@ func countAtoms(c Cond) int {
 }
 
 // checkAnyState checks the name of a state. If kind is empty, the state can be of any kind.
-func (s Scope) checkAnyState(c *words.Cursor, w words.Word, kind string) error {
+func (p *parser) checkAnyState(w words.Word, kind string) error {
+	s := p.scope
 	if kind != "" || s.Kinds == nil {
-		return s.checkState(c, w, kind, "")
+		return s.checkState(p.Cursor, w, kind, "")
 	}
 	var all []string
 	for _, k := range s.Kinds {
@@ -135,19 +128,5 @@ func (s Scope) checkAnyState(c *words.Cursor, w words.Word, kind string) error {
 		}
 		all = append(all, k.States...)
 	}
-	return c.Unknown(w, "a state of some kind of operation, like DONE", all)
-}
-
-// checkNodeName checks the name of a node in a condition about events. In recordings of other
-// clusters, it can be a name that commands do not accept.
-func (s Scope) checkNodeName(c *words.Cursor, w words.Word) error {
-	switch {
-	case w.Text == "":
-		return c.Fail(w, "the name of a node, like n1")
-	case c.Completes(w):
-		c.OfferClashing(w, words.Choices(NodeDoc, s.Nodes)...)
-	case s.Nodes == nil || s.HasNode(w):
-		return nil
-	}
-	return c.Fail(w, "a node: "+words.OneOf(s.Nodes))
+	return p.Unknown(w, "a state of some kind of operation, like DONE", all)
 }

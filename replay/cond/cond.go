@@ -1,6 +1,9 @@
 package cond
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Cond is a condition. It is one of the struct types of this package, as a value, not a pointer.
 type Cond interface {
@@ -39,13 +42,10 @@ func (c And) String() string {
 
 // atomic reports whether c is an atom about an event, or the negation of one.
 func atomic(c Cond) bool {
-	for {
-		not, ok := c.(Not)
-		if !ok {
-			return isAtom(c)
-		}
-		c = not.C
+	if not, ok := c.(Not); ok {
+		return atomic(not.C)
 	}
+	return isAtom(c)
 }
 
 // String returns the condition as text.
@@ -83,15 +83,5 @@ func bracketed(c Cond, needed int) string {
 
 // join joins the words that are not empty with spaces.
 func join(all ...string) string {
-	var b strings.Builder
-	for _, w := range all {
-		if w == "" {
-			continue
-		}
-		if b.Len() > 0 {
-			b.WriteByte(' ')
-		}
-		b.WriteString(w)
-	}
-	return b.String()
+	return strings.Join(slices.DeleteFunc(all, func(w string) bool { return w == "" }), " ")
 }

@@ -57,7 +57,7 @@ func readLine(line int, text string) (*words.Cursor, error) {
 func Read(c *words.Cursor, s Scope) (Cond, error) { return read(c, s, false) }
 
 func read(c *words.Cursor, s Scope, filter bool) (Cond, error) {
-	p := &parser{Cursor: c.Split("(", ")", "<", "<=", ">", ">=", "=", "!", "!="), scope: s, filter: filter}
+	p := &parser{Cursor: c.Split(symbols...), scope: s, filter: filter}
 	if p.filter && !p.hasConditions() {
 		return p.plainText()
 	}
@@ -68,7 +68,7 @@ func read(c *words.Cursor, s Scope, filter bool) (Cond, error) {
 	if err := p.End(`"and", "or" or nothing more`); err != nil {
 		return nil, err
 	}
-	return cond, (&checker{p: p}).conjunction(cond, "")
+	return cond, (&checker{parser: p}).conjunction(cond, "")
 }
 
 type parser struct {

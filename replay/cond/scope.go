@@ -2,6 +2,7 @@ package cond
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -153,19 +154,8 @@ func (s Scope) meansNode(w words.Word, kind string) bool {
 	return k.States != nil && !k.has(s.currentState(kind, w.Text)) && nodename.Valid(w.Text)
 }
 
-// isName reports whether s is a valid name: an ASCII letter, then letters, digits, hyphens,
-// underscores and dots.
-func isName(s string) bool {
-	for i, r := range s {
-		switch {
-		case r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z':
-		case i > 0 && (r >= '0' && r <= '9' || r == '-' || r == '_' || r == '.'):
-		default:
-			return false
-		}
-	}
-	return s != ""
-}
+// isName reports whether a text is a valid name.
+var isName = regexp.MustCompile(`^[a-zA-Z][a-zA-Z0-9_.-]*$`).MatchString
 
 // ReadKinds parses a word with the names of kinds, separated by commas. The error is an *Error.
 func ReadKinds(c *words.Cursor, w words.Word, s Scope) ([]string, error) {

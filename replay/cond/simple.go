@@ -154,8 +154,6 @@ func (p *parser) value() (Value, error) {
 		p.OfferFree(w, words.AnyText)
 		return Value{}, p.Fail(w, "a number or text")
 	case w.Quoted:
-		p.Take()
-		return Text(w.Text), nil
 	case isNumber(w.Text):
 		n, err := strconv.ParseInt(w.Text, 10, 64)
 		if err != nil {
@@ -170,13 +168,10 @@ func (p *parser) value() (Value, error) {
 	return Text(w.Text), nil
 }
 
-func isOperator(s string) bool {
-	switch s {
-	case "(", ")", "!", "=", "!=", "<", "<=", ">", ">=":
-		return true
-	}
-	return false
-}
+// symbols are words of their own, even without spaces around them.
+var symbols = []string{"(", ")", "!", "=", "!=", "<", "<=", ">", ">="}
+
+func isOperator(s string) bool { return slices.Contains(symbols, s) }
 
 // count reads KIND [NODE] [STATE] OP NUMBER after "count".
 func (p *parser) count() (Cond, error) {

@@ -106,8 +106,18 @@ func (p *parser) atom() (Cond, error) {
 	return a.read(p, part(w, len(a.text), w.Text[len(a.text):]))
 }
 
+// nodeIs reads the name of a node. In recordings of other clusters, it can be one that commands do not accept.
 func (p *parser) nodeIs(w words.Word) (Cond, error) {
-	return NodeIs{Node: w.Text}, p.scope.checkNodeName(p.Cursor, w)
+	nodes := p.scope.Nodes
+	switch {
+	case w.Text == "":
+		return nil, p.Fail(w, "the name of a node, like n1")
+	case p.Completes(w):
+		p.OfferClashing(w, words.Choices(NodeDoc, nodes)...)
+	case nodes == nil || p.scope.HasNode(w):
+		return NodeIs{Node: w.Text}, nil
+	}
+	return nil, p.Fail(w, "a node: "+words.OneOf(nodes))
 }
 
 func (p *parser) kindIs(w words.Word) (Cond, error) {
@@ -115,7 +125,11 @@ func (p *parser) kindIs(w words.Word) (Cond, error) {
 }
 
 func (p *parser) stateIs(w words.Word) (Cond, error) {
-	return StateIs{State: p.scope.currentState("", w.Text)}, p.stateName(w)
+	if !isName(w.Text) {
+		p.offerStates(w, "")
+		return nil, p.Fail(w, "a state")
+	}
+	return StateIs{State: p.scope.currentState("", w.Text)}, nil
 }
 
 func (p *parser) hasAttr(w words.Word) (Cond, error) {
@@ -166,14 +180,6 @@ func (p *parser) duration(min time.Duration, expected string) (time.Duration, er
 	}
 	p.Take()
 	return d, nil
-}
-
-func (p *parser) stateName(w words.Word) error {
-	if !isName(w.Text) {
-		p.offerStates(w, "")
-		return p.Fail(w, "a state")
-	}
-	return nil
 }
 
 // offerStates offers the states of all kinds, each with a suffix.

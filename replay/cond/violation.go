@@ -51,17 +51,15 @@ func (p *parser) violation() (Cond, error) {
 // violations reads [RULE] OP NUMBER after "violations". Without OP, it means =.
 func (p *parser) violations() (Cond, error) {
 	var c Violations
+	var err error
 	w := p.Peek()
 	p.Offer(w, operators()...)
 	p.OfferFree(w, words.Digits)
 	if !isOperator(w.Text) && !isNumber(w.Text) {
-		rule, err := p.rule("=, !=, <, <=, >, >=, a number or ")
-		if err != nil {
+		if c.Rule, err = p.rule("=, !=, <, <=, >, >=, a number or "); err != nil {
 			return nil, err
 		}
-		c.Rule = rule
 	}
-	var err error
 	if w := p.Peek(); !w.Quoted && isNumber(w.Text) {
 		c.Op = Equal
 		c.N, err = p.Uint("a number", 0, math.MaxUint64)

@@ -1,10 +1,12 @@
 package words
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 )
 
 // Cursor reads the words of a command or condition.
@@ -146,9 +148,7 @@ func (c *Cursor) End(expected string) error {
 }
 
 // Fail returns an *Error about a word.
-func (c *Cursor) Fail(w Word, expected string) error {
-	return &Error{Line: c.line, Column: w.Column, Word: shownWord(w), Expected: expected}
-}
+func (c *Cursor) Fail(w Word, expected string) error { return c.Unknown(w, expected, nil) }
 
 // Unknown returns an *Error about an unknown word. It suggests the most similar known word.
 func (c *Cursor) Unknown(w Word, expected string, known []string) error {
@@ -192,15 +192,16 @@ func (c *Cursor) Number(w Word, what string, lo, hi uint64) (uint64, error) {
 	if _, small := ParseUint(Word{Text: w.Typed()}, 0, hi); small || w.Typed() == "" {
 		c.OfferFree(w, Digits)
 	}
+	limit := fmt.Sprint(hi)
 	switch hi {
 	case math.MaxUint64:
 		return 0, c.Fail(w, what+" of at most 64 bits")
 	case 1 << 62:
-		return 0, c.Fail(w, fmt.Sprintf("%s from %d to 2^62", what, lo))
+		limit = "2^62"
 	case 1<<63 - 1:
-		return 0, c.Fail(w, fmt.Sprintf("%s from %d to 2^63-1", what, lo))
+		limit = "2^63-1"
 	}
-	return 0, c.Fail(w, fmt.Sprintf("%s from %d to %d", what, lo, hi))
+	return 0, c.Fail(w, fmt.Sprintf("%s from %d to %s", what, lo, limit))
 }
 
 // ParseUint parses a number from lo to hi. Only decimal digits are allowed.
@@ -226,31 +227,24 @@ func (c *Cursor) Split(operators ...string) *Cursor {
 	return out
 }
 
+// splitWord appends the operators in a word, and the texts between them.
 func splitWord(out []Word, w Word, operators []string) []Word {
-	start, column, startColumn := 0, w.Column, w.Column
-	flush := func(end int) {
-		if end > start {
-			out = append(out, Word{Text: w.Text[start:end], Column: startColumn})
-		}
+	for rest, column := w.Text, w.Column; rest != ""; {
+		part := firstPart(rest, operators)
+		out = append(out, Word{Text: part, Column: column})
+		rest, column = rest[len(part):], column+utf8.RuneCountInString(part)
 	}
-	for i := 0; i < len(w.Text); {
-		op := longestPrefix(w.Text[i:], operators)
-		if op == "" {
-			i++
-			for i < len(w.Text) && w.Text[i]&0xc0 == 0x80 { // the rest of the rune
-				i++
-			}
-			column++
-			continue
-		}
-		flush(i)
-		out = append(out, Word{Text: op, Column: column})
-		i += len(op)
-		column += len(op)
-		start, startColumn = i, column
-	}
-	flush(len(w.Text))
 	return out
+}
+
+// firstPart returns the text before the first operator, or that operator if the text begins with it.
+func firstPart(text string, operators []string) string {
+	for i := range text {
+		if op := longestPrefix(text[i:], operators); op != "" {
+			return cmp.Or(text[:i], op)
+		}
+	}
+	return text
 }
 
 func longestPrefix(s string, operators []string) string {

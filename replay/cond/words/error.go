@@ -3,7 +3,6 @@ package words
 import (
 	"cmp"
 	"fmt"
-	"strconv"
 
 	"raftscope/internal/base/human"
 )
@@ -31,9 +30,7 @@ type Error struct {
 }
 
 // Error returns "LINE:COLUMN: got "wrod", expected ...". It escapes control characters.
-func (e *Error) Error() string {
-	return strconv.Itoa(e.Line) + ":" + strconv.Itoa(e.Column) + ": " + e.Message()
-}
+func (e *Error) Error() string { return fmt.Sprintf("%d:%d: %s", e.Line, e.Column, e.Message()) }
 
 // Message returns the error without its position.
 func (e *Error) Message() string {

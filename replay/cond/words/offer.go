@@ -88,10 +88,8 @@ func (c *Cursor) OfferBefore(w Word, all ...Choice) {
 // OfferClashing is like Offer, for words that may conflict with an earlier word.
 func (c *Cursor) OfferClashing(w Word, all ...Choice) {
 	if c.Completes(w) {
-		from := len(c.offers.All)
-		c.Offer(w, all...)
-		for i := range c.offers.All[from:] {
-			c.offers.All[from+i].Clash = true
+		for _, choice := range all {
+			c.offers.All = append(c.offers.All, Offer{Column: w.Column, Choice: choice, Clash: true})
 		}
 	}
 }

@@ -59,7 +59,7 @@ func CheckLine(line int, text string) error {
 		switch {
 		case i >= LineBytesMax:
 			problem = tooLong
-		case r == utf8.RuneError && !validAt(text, i):
+		case r == utf8.RuneError && !strings.HasPrefix(text[i:], string(utf8.RuneError)):
 			problem = fmt.Sprintf("this is not a text file: byte 0x%02x is not UTF-8", text[i])
 		case r == 0:
 			problem = "this is not a text file: it has a NUL byte"
@@ -77,11 +77,6 @@ func CheckLine(line int, text string) error {
 }
 
 var tooLong = "the line is longer than " + strconv.Itoa(LineBytesMax) + " bytes"
-
-func validAt(s string, i int) bool {
-	_, size := utf8.DecodeRuneInString(s[i:])
-	return size > 1
-}
 
 // IsControl reports whether r could change how a terminal shows the following text. These are
 // control characters except tab, line and paragraph separators, and characters that change the
@@ -120,9 +115,7 @@ func (s *Scanner) Separator() bool {
 
 // Rest returns the rest of the line, trimmed.
 func (s *Scanner) Rest() (text string, column int) {
-	for s.rest != "" && (s.rest[0] == ' ' || s.rest[0] == '\t') {
-		s.advance(1)
-	}
+	s.advance(len(s.rest) - len(strings.TrimLeft(s.rest, " \t")))
 	text, column = strings.TrimRight(s.rest, " \t"), s.column
 	s.advance(len(s.rest))
 	return text, column
@@ -179,10 +172,7 @@ func (s *Scanner) quoted() (Word, error) {
 	if err != nil {
 		return Word{}, s.fail(s.rest, `a closing double quote, and only escapes like \n, \" and \\`)
 	}
-	text, err := strconv.Unquote(prefix)
-	if err != nil {
-		return Word{}, s.fail(prefix, `text with Go's escapes, like \n`)
-	}
+	text, _ := strconv.Unquote(prefix) // QuotedPrefix has checked it
 	w := Word{Text: text, Column: s.column, Quoted: true}
 	s.advance(len(prefix))
 	if s.rest != "" && !strings.ContainsRune(" \t;)", rune(s.rest[0])) {
