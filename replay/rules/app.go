@@ -110,12 +110,12 @@ func OfApps() []Rule { return slices.Clone(ofApps) }
 
 // Named returns the rule of All or OfApps that has this name.
 func Named(name string) (r Rule, ok bool) {
-	for _, list := range [][]Rule{all, ofApps} {
-		if i := slices.IndexFunc(list, func(r Rule) bool { return r.Name == name }); i >= 0 {
-			return list[i], true
+	for _, r := range slices.Concat(all, ofApps) {
+		if r.Name == name {
+			return r, true
 		}
 	}
-	return r, false
+	return Rule{}, false
 }
 
 // Rules returns the rules that apply to the run.

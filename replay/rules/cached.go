@@ -1,5 +1,7 @@
 package rules
 
+import "fmt"
+
 // cachedChanged handles a change of the last entry that raft has in memory. The check waits
 // until the instant is over. Index and term arrive in two events, and during a truncation raft
 // has them wrong on purpose. Both are 0 once they are right again.
@@ -38,10 +40,11 @@ func (n *node) checkCached(w *Watcher) bool {
 		return true
 	}
 	n.cachedReported = true
-	f := w.found(CachedLastEntry, "raft on %s takes entry %d/%d for the last of its log, but its store's last is %d/%d", n.name, n.cachedTerm, n.cachedIndex, term, index)
-	if last == nil {
-		f = w.found(CachedLastEntry, "raft on %s takes entry %d/%d for the last of its log, but its store is empty", n.name, n.cachedTerm, n.cachedIndex)
+	store := "store is empty"
+	if last != nil {
+		store = fmt.Sprintf("store's last is %d/%d", term, index)
 	}
-	f.event(n.cachedSeq, n).machine(n.machine).report()
+	w.found(CachedLastEntry, "raft on %s takes entry %d/%d for the last of its log, but its %s", n.name, n.cachedTerm, n.cachedIndex, store).
+		event(n.cachedSeq, n).machine(n.machine).report()
 	return true
 }

@@ -12,6 +12,7 @@ import (
 
 // exec is a client's write in flight.
 type exec struct {
+	onlyMoves
 	id    sm.ID
 	entry *entry // nil until it is appended
 	waits bool   // raft has not confirmed that entry
@@ -19,18 +20,13 @@ type exec struct {
 
 // apply is a request to raft in flight.
 type apply struct {
+	onlyMoves
 	of    *exec
 	entry *entry // nil until it is appended
 }
 
 func (x *exec) machineKind() *sm.Kind  { return catalog.Exec }
 func (a *apply) machineKind() *sm.Kind { return catalog.Apply }
-
-func (x *exec) attribute(*Watcher, *sm.Event)  {}
-func (a *apply) attribute(*Watcher, *sm.Event) {}
-
-func (x *exec) ended(w *Watcher, e *sm.Event)  { delete(w.machines, e.Machine) }
-func (a *apply) ended(w *Watcher, e *sm.Event) { delete(w.machines, e.Machine) }
 
 func (a *apply) entered(w *Watcher, e *sm.Event, to state) {
 	if to.finished() {

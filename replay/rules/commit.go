@@ -2,12 +2,9 @@ package rules
 
 import (
 	"cmp"
-	"fmt"
 
 	"raftscope/sm"
 )
-
-func lives(a, b uint32) string { return fmt.Sprintf("%d and %d", a, b) }
 
 // commit records that a node knows that an entry is committed.
 func (w *Watcher) commit(x *entry, e *sm.Event) {
@@ -45,7 +42,7 @@ func (w *Watcher) stateHash(x *entry, e *sm.Event) {
 		w.cannotDecide(StateMachineSafety, "what a state machine held after an entry is not known")
 		return
 	}
-	w.compareState(n, hashed("hash", e.Text), x.term, x.index, e.Seq, x.id)
+	w.compareState(n, hashed(e.Text), x.term, x.index, e.Seq, x.id)
 }
 
 // compareState compares the hash of a node's state machine with those of other nodes after the

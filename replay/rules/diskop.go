@@ -48,7 +48,7 @@ func (s *diskOp) entered(w *Watcher, e *sm.Event, to state) {
 	if !to.finished() {
 		return
 	}
-	s.finish(w)
+	s.ended(w, e)
 	if s.n.life != s.life || to != stateDone {
 		return
 	}
@@ -62,9 +62,7 @@ func (s *diskOp) entered(w *Watcher, e *sm.Event, to state) {
 	}
 }
 
-func (s *diskOp) ended(w *Watcher, _ *sm.Event) { s.finish(w) }
-
-func (s *diskOp) finish(w *Watcher) {
+func (s *diskOp) ended(w *Watcher, _ *sm.Event) {
 	delete(w.machines, s.id)
 	if s.n.life == s.life && s.n.logOps > 0 && s.kind != catalog.Snapshot {
 		s.n.logOps--
@@ -97,7 +95,7 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	n.snapshotIndex = s.index
 	n.loadData(w, s.hash, s.index)
 	if s.hash != "" && s.term != 0 {
-		w.compareState(n, hashed("hash", s.hash), s.term, s.index, e.Seq, s.id)
+		w.compareState(n, hashed(s.hash), s.term, s.index, e.Seq, s.id)
 	}
 	if n.loading || !n.complete || n.gapReported || !n.known || n.untracked.Has(s.index+1) {
 		return

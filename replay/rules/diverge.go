@@ -84,13 +84,13 @@ func (x *entry) followData(w *Watcher, hash string) {
 	}
 	x.wrong = nil
 	if n.diverged != nil {
-		w.wrongStates.add(hashed("hash", hash), wrongState{n.diverged, x.index})
+		w.wrongStates.add(hashed(hash), wrongState{n.diverged, x.index})
 	}
 }
 
 // loadData handles data up to an index that the node gets from a snapshot, or finds on its disk.
 func (n *node) loadData(w *Watcher, hash string, index uint64) {
-	s, known := w.wrongStates.find(hashed("hash", hash))
+	s, known := w.wrongStates.find(hashed(hash))
 	switch gone := w.wrongStates.forgotten; {
 	case index < s.from: // a failed apply leaves data that was right before
 		s.origin = nil
@@ -104,7 +104,7 @@ func (n *node) loadData(w *Watcher, hash string, index uint64) {
 // isIntact reports whether an intact node is known to have held this data after the entry at index.
 func (w *Watcher) isIntact(hash string, index uint64) bool {
 	p := findRow(&w.places.table, index)
-	return p != nil && p.hash == hashed("hash", hash)
+	return p != nil && p.hash == hashed(hash)
 }
 
 // diverge sets the origin of the node's wrong data. nil means that the data is right.

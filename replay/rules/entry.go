@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"hash/fnv"
 	"strconv"
 	"strings"
 
@@ -57,22 +58,16 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 		n.adoptForged()
 	}
 	if at == stateStored {
-		if n.loading {
-			x.loaded = true
-		}
+		x.loaded = n.loading
 		w.newEntries = append(w.newEntries, x)
 	}
 }
 
-// hashed returns the 64-bit FNV-1a hash of key=value.
-func hashed(key, value string) uint64 {
-	h := uint64(14695981039346656037)
-	for _, s := range [...]string{key, "=", value} {
-		for i := range len(s) {
-			h = (h ^ uint64(s[i])) * 1099511628211
-		}
-	}
-	return h
+// hashed returns a number that stands for the attribute hash, which can have any length.
+func hashed(text string) uint64 {
+	h := fnv.New64a()
+	h.Write([]byte(text))
+	return h.Sum64()
 }
 
 func (x *entry) attribute(w *Watcher, e *sm.Event) {

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/sm"
@@ -12,7 +13,7 @@ type leadership struct {
 	term         uint64
 	seq          uint64 // event of the election
 	machine      sm.ID
-	lackReported [2]bool // for committed and for acknowledged entries
+	lackReported []string // the rules for which it was reported to lack an entry
 }
 
 // elected handles a new leader.
@@ -65,10 +66,6 @@ func (w *Watcher) checkLeaders(rule string, m mark) {
 
 // checkLeader checks that a leader has an entry in its log.
 func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
-	which := 0
-	if rule == AcknowledgedWrite {
-		which = 1
-	}
 	n := l.n
 	if w.unedited(m.of) == nil {
 		w.cannotDecide(rule, "the files that held an entry were written by hand")
@@ -78,10 +75,10 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 	case unknown:
 		w.cannotDecide(rule, "whether a leader has an entry is not known: its log or its snapshot is not")
 	case no:
-		if l.lackReported[which] {
+		if slices.Contains(l.lackReported, rule) {
 			return
 		}
-		l.lackReported[which] = true
+		l.lackReported = append(l.lackReported, rule)
 		f := w.found(rule, "%s leads term %d, but its log lacks entry %s, which was committed in term %d or before", n.name, l.term, m.of, m.term)
 		if rule == AcknowledgedWrite {
 			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, for which a client had been told ok", n.name, l.term, m.of)
@@ -89,7 +86,7 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 		if l.seq < m.seq {
 			f.event(l.seq, n)
 		}
-		f.event(m.seq, m.of.node).event(l.seq, n).machine(m.machine(), l.machine)
+		f.event(m.seq, m.of.node).event(l.seq, n).machine(cmp.Or(m.exec, m.of.id), l.machine)
 		slices.Sort(f.v.Events)
 		f.report()
 	}
@@ -145,14 +142,6 @@ type mark struct {
 	of   *entry
 	seq  uint64
 	exec sm.ID // the write whose client was told ok; 0 if the mark is about a commit
-}
-
-// machine returns the client's write, or the entry if the mark is about a commit.
-func (m mark) machine() sm.ID {
-	if m.exec != 0 {
-		return m.exec
-	}
-	return m.of.id
 }
 
 // covers reports whether the mark implies that leaders of later terms must have x, too.

@@ -62,15 +62,9 @@ func (l *log) addPage(number uint64) bool {
 	return true
 }
 
-// holds reports whether this very entry is in the log, and not just an equal one.
-func (l *log) holds(x *entry) bool {
-	y := l.find(x.index)
-	return y != nil && y.born == x.born
-}
-
 // remove removes an entry. It reports false if the entry is not in the log.
 func (l *log) remove(x *entry) bool {
-	if !l.holds(x) {
+	if y := l.find(x.index); y == nil || y.born != x.born { // an equal entry is not enough
 		return false
 	}
 	if removeRow(&l.entries, x.index); pageOf(&l.entries, x.index) != nil {

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"fmt"
 	"slices"
 
 	"raftscope/sm"
@@ -84,7 +85,7 @@ func (w *Watcher) checkMatching(x *entry) {
 		case v.by.node == x.node && v.by.life == x.life:
 			where = x.node.name + " as before"
 		case v.by.node == x.node:
-			where = x.node.name + " in its lives " + lives(v.by.life, x.life)
+			where = fmt.Sprintf("%s in its lives %d and %d", x.node.name, v.by.life, x.life)
 		}
 		w.found(rule, "entry %s is not the same on %s: the %s differ", x, where, what).
 			event(v.by.born, v.by.node).event(x.born, x.node).machine(v.by.id, x.id).report()
@@ -96,10 +97,8 @@ func (w *Watcher) checkMatching(x *entry) {
 	case x.cut:
 		w.cannotDecide(LogMatching, "the recording leaves out the contents of entries")
 	}
-	if x.index > 1 {
-		if before := x.node.log.find(x.index - 1); before != nil {
-			w.checkPrevious(x, before)
-		}
+	if before := x.node.log.find(x.index - 1); before != nil {
+		w.checkPrevious(x, before)
 	}
 }
 

@@ -96,10 +96,9 @@ func (l *nodeLife) machineKind() *sm.Kind { return catalog.Node }
 // bornNode starts a life.
 func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n := w.nodeOf(e.Node)
-	if n.loading {
+	if n.loading { // the last life never finished reading its log
 		w.loading--
-	}
-	if !n.loading { // otherwise the last life never finished reading it
+	} else {
 		n.before, n.beforeKnown = n.log, n.known || n.life == 0 && n.complete
 	}
 	w.drop(n)

@@ -3,6 +3,7 @@ package rules
 import (
 	"cmp"
 	"iter"
+	"slices"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -32,7 +33,7 @@ func (n *node) doneLoading(w *Watcher) {
 	if !n.loading {
 		return
 	}
-	for _, x := range append([]*entry(nil), w.newEntries...) {
+	for _, x := range slices.Clone(w.newEntries) {
 		if x.node == n && x.loaded {
 			x.addEarly(w)
 		}

@@ -1,5 +1,7 @@
 package rules
 
+import "slices"
+
 // Names of the rules. Scenarios and JSON output use them, so they never change.
 const (
 	ElectionSafety      = "election-safety"
@@ -39,7 +41,7 @@ type Rule struct {
 }
 
 // All returns the rules of every run, in the order in which they are documented.
-func All() []Rule { return append([]Rule(nil), all...) }
+func All() []Rule { return slices.Clone(all) }
 
 // Names returns the names of all rules, in the same order.
 func Names() []string {

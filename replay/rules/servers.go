@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"cmp"
+
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -44,10 +46,7 @@ func (w *Watcher) startServers() {
 
 // checkKept checks that a server still has the highest entry that it must have kept since its recording was interrupted.
 func (n *node) checkKept(w *Watcher, before *log) {
-	x := n.kept
-	if newer := n.mustKeep(w, before); newer != nil {
-		x = newer
-	}
+	x := cmp.Or(n.mustKeep(w, before), n.kept)
 	if n.kept = nil; x == nil {
 		return
 	}

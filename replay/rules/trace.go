@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"slices"
-
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -68,17 +66,6 @@ func (w *Watcher) skips(r Rule) bool {
 		return false
 	}
 	return len(w.trace.nodes) == 0 || r.Name != ElectionSafety && r.Name != StateMachineSafety
-}
-
-// withSkipped adds the rules that are not checked at all.
-func (w *Watcher) withSkipped(undecided []Undecided) []Undecided {
-	undecided = slices.Clone(undecided)
-	for _, r := range all {
-		if w.skips(r) {
-			undecided = append(undecided, Undecided{r.Name, beyondTraces(r.Name), 1})
-		}
-	}
-	return undecided
 }
 
 // warningsMax limits the different warnings of a trace. A file can claim any number.

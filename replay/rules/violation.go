@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 )
 
@@ -35,22 +36,14 @@ func (v Violation) String() string {
 
 // Where names the events and nodes: "events 12, 57; n1 n3".
 func (v Violation) Where() string {
-	var b strings.Builder
-	for i, seq := range v.Events {
-		switch {
-		case i > 0:
-			b.WriteString(", ")
-		case len(v.Events) == 1:
-			b.WriteString("event ")
-		default:
-			b.WriteString("events ")
-		}
-		fmt.Fprint(&b, seq)
+	var where string
+	if len(v.Events) > 0 {
+		where = human.Pick(len(v.Events), "event ", "events ") + human.JoinNumbers(v.Events)
 	}
 	if len(v.Nodes) > 0 {
-		b.WriteString("; " + strings.Join(v.Nodes, " "))
+		where += "; " + strings.Join(v.Nodes, " ")
 	}
-	return b.String()
+	return where
 }
 
 // Undecided counts how often a rule could not be decided, for one reason.

@@ -20,6 +20,7 @@ type vote struct {
 
 // voteRequest is a request for a node's vote.
 type voteRequest struct {
+	onlyMoves
 	n    *node
 	who  string
 	term uint64
@@ -31,7 +32,7 @@ func (b *voteRequest) machineKind() *sm.Kind { return catalog.Vote }
 func (w *Watcher) bornVote(e *sm.Event) {
 	route, ok := catalog.ParseRoute(e.Key)
 	if label := catalog.ParseLabel(e.Text); ok && route.To == e.Node && label.Form == catalog.LabelTerm {
-		w.machines[e.Machine] = &voteRequest{w.nodeOf(e.Node), route.From, label.Term}
+		w.machines[e.Machine] = &voteRequest{n: w.nodeOf(e.Node), who: route.From, term: label.Term}
 	}
 }
 
@@ -44,9 +45,6 @@ func (b *voteRequest) entered(w *Watcher, e *sm.Event, to state) {
 	}
 }
 
-func (b *voteRequest) attribute(*Watcher, *sm.Event) {}
-func (b *voteRequest) ended(w *Watcher, e *sm.Event) { delete(w.machines, e.Machine) }
-
 // voteRecord is a vote on a disk. It takes two writes, and is no vote until both are done. Raft writes the term first,
 // but a changed raft may begin with the candidate.
 type voteRecord struct {
@@ -56,8 +54,10 @@ type voteRecord struct {
 
 // voteWrite is the write of one half of a voteRecord.
 type voteWrite struct {
-	n *node
-	voteRecord
+	onlyMoves
+	n    *node
+	term uint64
+	who  string
 }
 
 func (s *voteWrite) machineKind() *sm.Kind { return catalog.Meta }
@@ -65,9 +65,9 @@ func (s *voteWrite) machineKind() *sm.Kind { return catalog.Meta }
 func (w *Watcher) bornMeta(e *sm.Event) {
 	switch label := catalog.ParseLabel(e.Text); {
 	case label.Form == catalog.LabelVoteTerm:
-		w.machines[e.Machine] = &voteWrite{w.nodeOf(e.Node), voteRecord{term: label.Term}}
+		w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), term: label.Term}
 	case label.Form == catalog.LabelVoteFor && label.Text != "":
-		w.machines[e.Machine] = &voteWrite{w.nodeOf(e.Node), voteRecord{who: label.Text}}
+		w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), who: label.Text}
 	}
 }
 
@@ -91,9 +91,6 @@ func (s *voteWrite) entered(w *Watcher, e *sm.Event, to state) {
 	}
 }
 
-func (s *voteWrite) attribute(*Watcher, *sm.Event) {}
-func (s *voteWrite) ended(w *Watcher, e *sm.Event) { delete(w.machines, e.Machine) }
-
 // recordVote records a vote, and checks that it is the only one in its term.
 func (n *node) recordVote(w *Watcher, who string, term uint64, e *sm.Event) {
 	for _, v := range n.votes {
@@ -107,7 +104,7 @@ func (n *node) recordVote(w *Watcher, who string, term uint64, e *sm.Event) {
 		return
 	}
 	if len(n.votes) >= votesMax {
-		n.votes = n.votes[:copy(n.votes, n.votes[1:])]
+		n.votes = n.votes[1:]
 	}
 	n.votes = append(n.votes, vote{term, who, e.Seq, e.Machine})
 }

@@ -60,6 +60,12 @@ type subject interface {
 	ended(w *Watcher, e *sm.Event)
 }
 
+// onlyMoves is part of a subject whose attributes and end mean nothing to the rules.
+type onlyMoves struct{}
+
+func (onlyMoves) attribute(*Watcher, *sm.Event) {}
+func (onlyMoves) ended(w *Watcher, e *sm.Event) { delete(w.machines, e.Machine) }
+
 // address says where an entry is.
 type address struct {
 	node  *node
@@ -91,14 +97,22 @@ func NewWatcher() *Watcher {
 }
 
 // Violations returns the first KeptMax violations so far, in order. Do not change them.
-func (w *Watcher) Violations() []Violation { return w.kept[:len(w.kept):len(w.kept)] }
+func (w *Watcher) Violations() []Violation { return slices.Clip(w.kept) }
 
 // Count returns the number of violations so far.
 func (w *Watcher) Count() int { return w.count }
 
 // Undecided returns what the rules could not decide so far, in the order in which it first came
 // up.
-func (w *Watcher) Undecided() []Undecided { return w.withSkipped(w.undecided) }
+func (w *Watcher) Undecided() []Undecided {
+	undecided := slices.Clone(w.undecided)
+	for _, r := range all {
+		if w.skips(r) {
+			undecided = append(undecided, Undecided{r.Name, beyondTraces(r.Name), 1})
+		}
+	}
+	return undecided
+}
 
 // cannotDecide counts a case that a rule cannot decide.
 func (w *Watcher) cannotDecide(rule, reason string) {
