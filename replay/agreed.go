@@ -53,7 +53,7 @@ func (t *Timeline) agreement(a, b lifeView) (known agreed, ok bool) {
 // it changed neither.
 func (t *Timeline) touches(event uint32, a, b *life) (index uint64, ok bool) {
 	r := t.rows.at(event)
-	if r.typ != sm.Born && r.typ != sm.Moved && r.typ != sm.Failed {
+	if !r.entersState() {
 		return 0, false
 	}
 	m := t.machine(sm.ID(r.machine))

@@ -19,7 +19,7 @@ func (t *Timeline) App() string {
 }
 
 // App is Timeline.App for the machine's run.
-func (m *Machine) App() string { return m.group.kind.t.App() }
+func (m *Machine) App() string { return m.t().App() }
 
 // Upgraded reports whether the machine is a life in which a node runs App.New instead of App.Old.
 func (m MachineView) Upgraded() bool {
@@ -32,8 +32,8 @@ func (v View) AppViolation() (found rules.Violation, ok bool) {
 		return found, false
 	}
 	for _, b := range v.broken() {
-		if b.v.App {
-			return b.v, true
+		if b.value.App {
+			return b.value, true
 		}
 	}
 	return found, false
@@ -79,7 +79,7 @@ func (t *Timeline) appAttribute(m *Machine, e *sm.Event, event uint32) {
 // DiffersSince returns the entry since which the state of a running node's app is unlike that of the node that applied the
 // same entries first. It is 0 if no difference is known.
 func (v View) DiffersSince(node string) uint64 {
-	if l := v.life(node); l.life != nil && l.up() {
+	if l := v.life(node); l.up() {
 		return stepAt(&l.app.differs, v.n)
 	}
 	return 0
@@ -152,8 +152,4 @@ func (h *appHistory) parse(n uint32) {
 			h.fields[c.Path] = append(h.fields[c.Path], step[string]{s.event, c.New})
 		}
 	}
-}
-
-func stepsBefore[T any](all []step[T], n uint32) []step[T] {
-	return firstOf(all, n, func(s step[T]) uint32 { return s.event })
 }

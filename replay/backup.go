@@ -5,13 +5,6 @@ import "raftscope/sm/catalog"
 // backupsMax is how many restored backups a timeline keeps.
 const backupsMax = 256
 
-// storesBackup records a snapshot that holds a user's backup.
-func (t *Timeline) storesBackup(m *Machine) {
-	if len(items(&t.backups)) < backupsMax {
-		push(&t.backups, m)
-	}
-}
-
 // undoneOn returns the snapshot of a backup that has taken the entry at an index out of a node's data, or
 // out of any node's if n is nil. Its index covers the entry, but its contents are older. undoneOn returns
 // nil if there is no such snapshot after the event since.
@@ -21,7 +14,7 @@ func (v View) undoneOn(n *node, index uint64, since uint32) *Machine {
 			continue
 		}
 		s := MachineView{m, v.n}
-		if s.Number(catalog.AttrBackup) < index && index < s.Number(catalog.AttrIndex) && (s.StateName() == catalog.Done || s.DoneAnyway()) {
+		if s.Number(catalog.AttrBackup) < index && index < s.Number(catalog.AttrIndex) && s.tookEffect() {
 			return m
 		}
 	}

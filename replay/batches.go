@@ -30,7 +30,4 @@ func (v View) BatchesFrom(skip int) iter.Seq[[]sm.Event] {
 }
 
 // Commands returns the positions of all commands. The caller must not change the slice.
-func (v View) Commands() []uint32 {
-	all := items(&v.t.commands)
-	return all[:before(all, v.n)]
-}
+func (v View) Commands() []uint32 { return v.soFar(&v.t.commands) }

@@ -9,10 +9,7 @@ import (
 )
 
 // brokenAt is a violation and the event at which it was found. A liveness rule breaks between two events, and has the later one.
-type brokenAt struct {
-	event uint32
-	v     rules.Violation
-}
+type brokenAt = step[rules.Violation]
 
 // noteBroken keeps the newest n violations. They were found at the newest event.
 func (t *Timeline) noteBroken(n int) {
@@ -44,7 +41,7 @@ func (v View) BrokenRules() []rules.Violation {
 	all := v.broken()
 	out := make([]rules.Violation, len(all))
 	for i := range all {
-		out[i] = all[i].v
+		out[i] = all[i].value
 	}
 	return out
 }
@@ -52,7 +49,7 @@ func (v View) BrokenRules() []rules.Violation {
 // broken returns the violations at the events so far, and those in the time since the last one.
 func (v View) broken() []brokenAt {
 	n, all := len(v.t.brokenBefore(v.n)), items(&v.t.broken)
-	for n < len(all) && all[n].event == v.n && all[n].v.At <= v.late && rules.IsLiveness(all[n].v.Rule) {
+	for n < len(all) && all[n].event == v.n && all[n].value.At <= v.late && rules.IsLiveness(all[n].value.Rule) {
 		n++
 	}
 	return all[:n]
@@ -74,9 +71,7 @@ func (v View) Ending() []sm.Event {
 }
 
 // brokenBefore returns the violations found before the event at position n.
-func (t *Timeline) brokenBefore(n uint32) []brokenAt {
-	return firstOf(items(&t.broken), n, func(b brokenAt) uint32 { return b.event })
-}
+func (t *Timeline) brokenBefore(n uint32) []brokenAt { return stepsBefore(items(&t.broken), n) }
 
 // BrokenRules returns the violations found so far, see View.BrokenRules.
 func (t *Timeline) BrokenRules() []rules.Violation { return t.View().BrokenRules() }
@@ -88,7 +83,7 @@ func (t *Timeline) BrokenAt(i int) (found []rules.Violation) {
 	}
 	earlier := len(t.brokenBefore(uint32(i)))
 	for _, b := range t.brokenBefore(uint32(i) + 1)[earlier:] {
-		found = append(found, b.v)
+		found = append(found, b.value)
 	}
 	return found
 }
@@ -100,7 +95,7 @@ func (v View) CountBroken(rule string) (n int) {
 		return len(all)
 	}
 	for i := range all {
-		if all[i].v.Rule == rule {
+		if all[i].value.Rule == rule {
 			n++
 		}
 	}
@@ -114,17 +109,16 @@ func (v View) Mismatch(node, other string) (first uint64) {
 	if a.life == nil || b.life == nil {
 		return 0
 	}
-	inUse := func(m *Machine) bool { return m != nil && MachineView{m, v.n}.role() != roleReplaced }
 	for _, broken := range v.broken() {
-		if broken.v.Rule != rules.LogMatching && broken.v.Rule != rules.OneConfiguration {
+		if broken.value.Rule != rules.LogMatching && broken.value.Rule != rules.OneConfiguration {
 			continue
 		}
-		for _, id := range broken.v.Machines {
+		for _, id := range broken.value.Machines {
 			m := v.t.machine(id)
 			if m == nil || m.key == nil || first > 0 && m.key.Index >= first {
 				continue
 			}
-			if x, y := a.slot(m.key.Index), b.slot(m.key.Index); inUse(x) && inUse(y) && !x.same(y) {
+			if x, y := a.inUse(m.key.Index), b.inUse(m.key.Index); x != nil && y != nil && !x.same(y) {
 				first = m.key.Index
 			}
 		}
@@ -135,8 +129,8 @@ func (v View) Mismatch(node, other string) (first uint64) {
 // sawBroken describes the violations of a rule, or of all rules if rule is empty.
 func (v View) sawBroken(rule string) string {
 	for _, b := range v.broken() {
-		if rule == "" || b.v.Rule == rule {
-			return fmt.Sprintf("%d violations, the first: %s", v.CountBroken(rule), b.v)
+		if rule == "" || b.value.Rule == rule {
+			return fmt.Sprintf("%d violations, the first: %s", v.CountBroken(rule), b.value)
 		}
 	}
 	if rule == "" {
@@ -150,10 +144,9 @@ func (v View) BrokenBy(m *Machine) (found rules.Violation, ok bool) {
 	if m == nil {
 		return found, false
 	}
-	all := v.broken()
-	for i := len(all) - 1; i >= 0; i-- {
-		if slices.Contains(all[i].v.Machines, m.ID()) {
-			return all[i].v, true
+	for _, b := range slices.Backward(v.broken()) {
+		if slices.Contains(b.value.Machines, m.ID()) {
+			return b.value, true
 		}
 	}
 	return found, false

@@ -85,7 +85,7 @@ func (w window) isFed(leader, follower string) bool {
 		return false
 	}
 	all := w.now.Requests(leader, follower)
-	newest := all[max(0, len(all)-2*closedBack):]
+	newest := tail(all, 2*closedBack)
 	if wait, ok := w.now.Paused(follower); ok && wait.Stuck || w.isRefusedAgain(newest) {
 		return false
 	}

@@ -18,17 +18,14 @@ type CatchUp struct {
 func (c CatchUp) Done() bool { return c.Commit > 0 && c.Has >= c.Commit }
 
 // Took returns the time from the arrival of the first request to the answer to the last one.
-func (c CatchUp) Took() sm.Time {
-	_, took := c.Last.Now().Motion()
-	return c.Last.Now().Born() + took - c.First.Now().Born()
-}
+func (c CatchUp) Took() sm.Time { return c.Last.Now().until() - c.First.Born() }
 
 // SinceStart returns the time from the server's start to the answer to the last request. It is 0 if Start is nil.
 func (c CatchUp) SinceStart() sm.Time {
 	if c.Start == nil {
 		return 0
 	}
-	return c.First.Born() + c.Took() - c.Start.Born()
+	return c.Last.Now().until() - c.Start.Born()
 }
 
 // farBehind is how many committed entries a running server must lack for a CatchUp. Under load, a follower that is not needed for

@@ -37,7 +37,7 @@ func (v View) CauseSince(before View, node string, fields []Field) MachineView {
 		for _, kind := range changers[f] {
 			for k := v.Events() - 1; k >= before.Events(); k-- {
 				e := v.t.Event(k)
-				if m := v.Machine(e.Machine); m.Known() && m.Node() == node && m.Kind().Model() == kind && e.Type != sm.Attributed {
+				if m := v.Machine(e.Machine); m.Known() && m.Node() == node && m.model() == kind && e.Type != sm.Attributed {
 					return v.askedBy(m)
 				}
 			}

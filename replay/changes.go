@@ -52,9 +52,7 @@ func (v View) CellChange(node string, index uint64) (c Change, ok bool) {
 func (l lifeView) cellChange(index uint64) (c Change, ok bool) {
 	c.Event = -1
 	for m := range l.everAt(index) {
-		entry := MachineView{m, l.n}
-		events := entry.events()
-		if event := int(events[entry.lastMove(events)]); event > c.Event {
+		if event := int(MachineView{m, l.n}.lastMove()); event > c.Event {
 			c.Event, c.Of = event, m
 		}
 	}
@@ -137,7 +135,7 @@ func (v View) vote(node string) (value string, event int) {
 	var later MachineView // the term that it has stored after its last candidate
 	for _, m := range slices.Backward(v.on(catalog.Meta.Name(), node)) {
 		write := MachineView{m, v.n}
-		if label := catalog.ParseLabel(m.Label()); label.Form == catalog.LabelVoteFor && event < 0 && (write.StateName() == catalog.Done || write.DoneAnyway()) {
+		if label := catalog.ParseLabel(m.Label()); label.Form == catalog.LabelVoteFor && event < 0 && write.tookEffect() {
 			c, _ := write.LastChange()
 			if value, event = label.Text, c.Event; write.Abandoned() {
 				events := write.events()
@@ -169,10 +167,8 @@ func (v View) FieldChange(node string, fields []Field) (c Change, ok bool) {
 		if c.Event < 0 {
 			return Change{}, false
 		}
-		for c.From = c.Event; !v.t.IsSettled(c.From); {
-			c.From--
-		}
-		before := v.t.At(c.From)
+		before := v.t.At(c.Event + 1).beforeStep()
+		c.From = before.Events()
 		if slices.ContainsFunc(fields, func(f Field) bool { return before.Field(node, f) != v.Field(node, f) }) {
 			return c, true
 		}
@@ -192,7 +188,7 @@ func (t *Timeline) IsSettled(cursor int) bool {
 
 // lastStep returns the position of the last step among n events, or -1.
 func lastStep[T any](steps *list[step[T]], n uint32) int {
-	if all := firstOf(items(steps), n, func(s step[T]) uint32 { return s.event }); len(all) > 0 {
+	if all := stepsBefore(items(steps), n); len(all) > 0 {
 		return int(all[len(all)-1].event)
 	}
 	return -1

@@ -75,21 +75,27 @@ func (v View) Roster() []string {
 	if v.t.Traced() && v.t.HasRoles() {
 		return stepAt(&v.t.enrolled, v.n)
 	}
-	started, c := v.Nodes(), v.clusterLine()
+	started := v.Nodes()
+	all := slices.Clip(started) // other callers share its memory
 	if j := v.t.Join(); j != nil {
-		return j.withServers(started)
-	}
-	if c == nil {
-		return started
-	}
-	all := started
-	for _, name := range c.nodes {
-		if !slices.Contains(started, name) {
-			all = append(all, name) // copies the slice of Nodes, because that is clipped
+		for i := range j.Servers {
+			all = withNodes(all, j.Servers[i].Node)
 		}
+	} else if c := v.clusterLine(); c != nil {
+		all = withNodes(all, c.nodes...)
 	}
 	if len(all) > len(started) {
 		slices.Sort(all)
 	}
 	return all
+}
+
+// withNodes appends the nodes that names lacks.
+func withNodes(names []string, nodes ...string) []string {
+	for _, node := range nodes {
+		if node != "" && !slices.Contains(names, node) {
+			names = append(names, node)
+		}
+	}
+	return names
 }

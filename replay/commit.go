@@ -14,11 +14,11 @@ func (l *life) commit(event uint32, index uint64) {
 // nor while the index climbs back.
 func (t *Timeline) followCommit(request MachineView, event uint32) {
 	l := lifeView{request.life, request.n}
-	if l.end().Index >= l.commit() && l.commit() == l.highestCommit() || t.Joined() || t.Traced() { // those may lack entries
+	if l.end().Index >= l.commit() && l.commit() == l.highestCommit() || t.Partial() { // those may lack entries
 		return
 	}
 	if leaders := request.Number(catalog.AttrCommit); leaders > l.commit() {
-		_, last := View{t: t, n: l.n}.RaftEnd(l.node.name)
+		_, last := request.view().RaftEnd(l.node.name)
 		raise(&l.commitPeaks, event, l.commit())
 		set(&l.commits, event, min(leaders, last))
 	}

@@ -11,7 +11,7 @@ import (
 // changes.
 type cutSet struct {
 	lines int
-	links map[link]struct{}
+	links map[link]bool
 }
 
 // link is one direction between two nodes.
@@ -26,10 +26,7 @@ const (
 
 // IsCut reports whether the link from one node to another was cut, in this direction. The cut and
 // heal commands tell: no machine knows about a cut link until a message is lost on it.
-func (v View) IsCut(from, to string) bool {
-	_, cut := v.cuts().links[link{from, to}]
-	return cut
-}
+func (v View) IsCut(from, to string) bool { return v.cuts().links[link{from, to}] }
 
 // CutOff reports whether a node was cut off from a majority of the voters that it knows. A voter
 // counts as reachable if messages pass both ways.
@@ -44,15 +41,14 @@ func (v View) CutOff(node string) bool {
 // cuts returns the links that were cut. It keeps the newest answer, because a frame asks for every
 // pair of nodes.
 func (v View) cuts() *cutSet {
-	all := items(&v.t.cutting)
-	all = all[:before(all, v.n)]
+	all := v.CutCommands()
 	if len(all) == 0 {
 		return &noCuts
 	}
 	if kept := v.t.cuts.Load(); kept != nil && kept.lines == len(all) {
 		return kept
 	}
-	s := &cutSet{lines: len(all), links: map[link]struct{}{}}
+	s := &cutSet{lines: len(all), links: map[link]bool{}}
 	for _, at := range v.sinceHeal(all) {
 		switch c := recorded.At(v.t, int(at)).Typed.(type) {
 		case grammar.Cut:
@@ -69,7 +65,7 @@ var noCuts cutSet
 
 // sinceHeal returns the cut and heal commands since the last one that healed everything.
 func (v View) sinceHeal(all []uint32) []uint32 {
-	all = all[max(0, len(all)-cutLinesMax):]
+	all = tail(all, cutLinesMax)
 	for i, at := range slices.Backward(all) {
 		if heal, ok := recorded.At(v.t, int(at)).Typed.(grammar.Heal); ok && len(heal.Left) == 0 {
 			return all[i+1:]
@@ -98,7 +94,7 @@ func (s *cutSet) set(links []link, cut bool) {
 		if !cut {
 			delete(s.links, l)
 		} else if len(s.links) < cutLinksMax {
-			s.links[l] = struct{}{}
+			s.links[l] = true
 		}
 	}
 }

@@ -30,12 +30,9 @@ func (v View) firstCommit(entry *Machine) (event int, ok bool) {
 	if entry == nil || entry.key == nil {
 		return 0, false
 	}
-	for m := v.t.entries.find(entry.key.Position); m != nil; m = m.key.older {
-		if m.born >= v.n || !m.same(entry) {
-			continue
-		}
+	for m := range v.eachCopy(entry) {
 		committed, _ := m.Kind().State(catalog.Committed)
-		if at, _, is := (MachineView{m, v.n}).Entered(committed); is && (!ok || at < event) {
+		if at, _, is := m.Entered(committed); is && (!ok || at < event) {
 			event, ok = at, true
 		}
 	}

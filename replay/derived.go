@@ -32,7 +32,7 @@ func (v View) LoggedServer(name string) (s LoggedServer) {
 	}
 	s.Role, s.Term = m.State(), m.Number(catalog.AttrTerm)
 	if s.Role == catalog.ServerUnknown {
-		s.Was = m.row(m.events()[m.lastMove(m.events())]).from
+		s.Was = m.StateBefore()
 	}
 	for silence := range v.Recent(catalog.LoggedSilence, name, NodesMax) {
 		if silence.Open() {
@@ -67,7 +67,7 @@ func (v View) Findings() []*Machine {
 
 // Logged returns the level and the text of a line of a derived run. Both are empty for a gap.
 func (m *Machine) Logged() (level, text string) {
-	if t, next := m.group.kind.t, int(m.born)+1; next < t.Events() {
+	if t, next := m.t(), int(m.born)+1; next < t.Events() {
 		if e := t.Event(next); e.Type == sm.Log {
 			return e.Key, e.Text
 		}
@@ -78,9 +78,9 @@ func (m *Machine) Logged() (level, text string) {
 // AtBirth returns a machine at the end of its first instant. A server of a derived run has its facts by then, and they are fastest
 // to read there.
 func (m *Machine) AtBirth() MachineView {
-	t := m.group.kind.t
+	t := m.t()
 	return t.At(t.EndOfInstant(int(m.born))).Of(m)
 }
 
 // Calendar returns the calendar of the machine's run.
-func (m *Machine) Calendar() Calendar { return m.group.kind.t.Calendar() }
+func (m *Machine) Calendar() Calendar { return m.t().Calendar() }

@@ -20,20 +20,17 @@ func (t *Timeline) appendDescription(b []byte, i int, real bool) []byte {
 	e := t.Event(i)
 	switch e.Type {
 	case sm.Note, sm.Command:
-		b = append(append(b, e.Type.String()...), ": "...)
-		return append(b, e.Text...)
+		return appendAll(b, e.Type.String(), ": ", e.Text)
 	case sm.Log:
-		b = append(append(b, e.Node...), " log "...)
-		b = append(append(b, e.Key...), ": "...)
-		return append(b, e.Text...)
+		return appendAll(b, e.Node, " log ", e.Key, ": ", e.Text)
 	}
 	m := t.named(e.Machine)
 	if m == nil {
-		b = append(append(b, e.Type.String()...), " of machine "...)
+		b = appendAll(b, e.Type.String(), " of machine ")
 		return strconv.AppendUint(b, uint64(e.Machine), 10)
 	}
 	if e.Node != "" {
-		b = append(append(b, e.Node...), ' ')
+		b = appendAll(b, e.Node, " ")
 	}
 	return t.appendWhat(append(m.appendName(b), ' '), m, &e, real)
 }
@@ -43,7 +40,7 @@ func (t *Timeline) appendWhat(b []byte, m *Machine, e *sm.Event, real bool) []by
 	kind := m.Kind()
 	switch e.Type {
 	case sm.Born:
-		b = append(append(b, "born "...), kind.StateName(e.State)...)
+		b = appendAll(b, "born ", kind.StateName(e.State))
 		start := len(b)
 		b = append(b, ": "...)
 		if b = appendAbout(b, m); len(b) == start+len(": ") {
@@ -64,18 +61,24 @@ func (t *Timeline) appendWhat(b []byte, m *Machine, e *sm.Event, real bool) []by
 		} else {
 			b = strconv.AppendUint(append(b, "machine "...), uint64(e.Other), 10)
 		}
-		return append(append(append(b, " ("...), e.Key...), ')')
+		return appendAll(b, " (", e.Key, ")")
 	case sm.Attributed:
-		return appendValue(append(append(b, e.Key...), '='), e, real)
+		return appendValue(appendAll(b, e.Key, "="), e, real)
 	case sm.Violation:
-		return append(append(b, "VIOLATION: "...), e.Text...)
+		return appendAll(b, "VIOLATION: ", e.Text)
 	}
 	return append(b, e.Type.String()...)
 }
 
+func appendAll(b []byte, texts ...string) []byte {
+	for _, text := range texts {
+		b = append(b, text...)
+	}
+	return b
+}
+
 func appendMove(b []byte, kind *Kind, e *sm.Event) []byte {
-	b = append(append(b, kind.StateName(e.From)...), " > "...)
-	return append(b, kind.StateName(e.State)...)
+	return appendAll(b, kind.StateName(e.From), " > ", kind.StateName(e.State))
 }
 
 func appendDue(b []byte, e *sm.Event) []byte {
@@ -106,9 +109,9 @@ func (t *Timeline) What(i int, real bool, width int) string {
 	b := make([]byte, 0, 128)
 	switch m := t.named(e.Machine); {
 	case e.Type == sm.Note || e.Type == sm.Command:
-		b = append(append(append(b, e.Type.String()...), ": "...), e.Text...)
+		b = appendAll(b, e.Type.String(), ": ", e.Text)
 	case e.Type == sm.Log:
-		b = append(append(append(b, e.Key...), ": "...), e.Text...)
+		b = appendAll(b, e.Key, ": ", e.Text)
 	case m == nil:
 		b = append(b, e.Type.String()...)
 	default:

@@ -70,10 +70,10 @@ func (v View) Pauses(node string, from, to sm.Time) (all Holds) {
 		return nil
 	}
 	at := func(event uint32) sm.Time { return v.t.rows.at(event).at }
-	lives := firstOf(items(&n.lives), v.n, func(s step[*life]) uint32 { return s.event })
+	lives := stepsBefore(items(&n.lives), v.n)
 	first := sort.Search(len(lives), func(i int) bool { return at(lives[i].event) > from })
 	for k := max(0, first-1); k < len(lives) && at(lives[k].event) < to; k++ {
-		steps := firstOf(items(&lives[k].value.pauses), v.n, func(s step[bool]) uint32 { return s.event })
+		steps := stepsBefore(items(&lives[k].value.pauses), v.n)
 		next := sort.Search(len(steps), func(i int) bool { return at(steps[i].event) > from })
 		for i := max(0, next-1); i < len(steps) && at(steps[i].event) < to; i++ {
 			if !steps[i].value {

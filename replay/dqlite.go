@@ -67,12 +67,8 @@ func (m MachineView) dqliteWriter() MachineView {
 func (m MachineView) certainCopies(yield func(MachineView) bool) {
 	if m.key == nil || m.key.Term == 0 {
 		yield(m)
-		return
-	}
-	for c := m.t().entries.find(m.key.Position); c != nil; c = c.key.older {
-		if c.born < m.n && c.same(m.Machine) && !yield(MachineView{c, m.n}) {
-			return
-		}
+	} else {
+		m.view().eachCopy(m.Machine)(yield)
 	}
 }
 

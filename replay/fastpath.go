@@ -5,11 +5,11 @@ import "raftscope/sm/catalog"
 // BypassesMain reports whether m is the write of a term that a heartbeat has brought. Raft handles heartbeats on
 // the transport's goroutine (processHeartbeat), so its main goroutine does not wait for this write.
 func (v View) BypassesMain(m *Machine) bool {
-	if m == nil || m.Kind().Model() != catalog.Meta {
+	if m == nil || m.model() != catalog.Meta {
 		return false
 	}
 	for _, cause := range v.Of(m).Causes() {
-		if request := v.Of(cause.Machine); request.Known() && request.Kind().Model() == catalog.AppendFollower {
+		if request := v.Of(cause.Machine); request.Known() && request.model() == catalog.AppendFollower {
 			return request.Number(catalog.AttrFast) != 0
 		}
 	}

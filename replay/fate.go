@@ -21,13 +21,10 @@ func (v View) Fate(entry *Machine) string {
 func (v View) fate(entry *Machine) string {
 	var had history // of all copies
 	alive := false
-	for m := v.t.entries.find(entry.key.Position); m != nil; m = m.key.older {
-		if m.born < v.n && m.same(entry) {
-			c := MachineView{m, v.n}
-			had.add(c.history())
-			had.stored = had.stored || c.reachedDisk()
-			alive = alive || c.mayComeBack()
-		}
+	for c := range v.eachCopy(entry) {
+		had.add(c)
+		had.stored = had.stored || c.reachedDisk()
+		alive = alive || c.mayComeBack()
 	}
 	if !had.committed && v.hasForgotten(entry) {
 		return FateApplied
@@ -109,7 +106,7 @@ func (m *Machine) excludes(entry *Machine) bool {
 // majorityLacks reports whether the voters without a committed entry can elect a leader among
 // themselves. It only counts voters that have started: the others may still be reading their log.
 func (v View) majorityLacks(entry *Machine) bool {
-	members := v.Configuration().Newest
+	members := v.Cluster()
 	if members == nil {
 		return false
 	}
@@ -126,13 +123,14 @@ func (v View) majorityLacks(entry *Machine) bool {
 // history is what happened to an entry so far.
 type history struct{ stored, committed, applied, removed, overwritten, replaced, failed bool }
 
-func (h *history) add(o history) {
-	h.stored, h.committed, h.applied = h.stored || o.stored, h.committed || o.committed, h.applied || o.applied
-	h.removed, h.overwritten, h.replaced = h.removed || o.removed, h.overwritten || o.overwritten, h.replaced || o.replaced
-	h.failed = h.failed || o.failed
+func (m MachineView) history() (h history) {
+	h.add(m)
+	return h
 }
 
-func (m MachineView) history() (h history) {
+// add adds what happened to one copy of the entry.
+func (h *history) add(m MachineView) {
+	replaced := false // this copy
 	for _, event := range m.events() {
 		w := m.row(event)
 		if !w.entersState() {
@@ -146,18 +144,17 @@ func (m MachineView) history() (h history) {
 		case roleApplied:
 			h.stored, h.committed, h.applied = true, true, true
 		case roleCompacted: // only committed entries are compacted, and those that a snapshot replaced
-			h.stored, h.committed = true, h.committed || !h.replaced
+			h.stored, h.committed = true, h.committed || !replaced
 		case roleTruncated:
 			h.removed = true
 		case roleReplaced:
-			h.stored, h.replaced = true, true
+			h.stored, h.replaced, replaced = true, true, true
 		case roleOverwritten:
 			h.overwritten = true
 		case roleFailed:
 			h.failed = true
 		}
 	}
-	return h
 }
 
 // mayComeBack reports whether the entry is in its node's log or on its way there, or on the disk
@@ -198,21 +195,17 @@ type copies struct {
 
 // copiesOf returns what each node that ever had the entry did with it.
 func (v View) copiesOf(entry *Machine, all []copies) []copies {
-	for m := v.t.entries.find(entry.key.Position); m != nil; m = m.key.older {
-		if m.born >= v.n || !m.same(entry) {
-			continue
-		}
-		c := MachineView{m, v.n}
-		h := copiesOn(all, m.life.node)
+	for c := range v.eachCopy(entry) {
+		h := copiesOn(all, c.life.node)
 		if h == nil {
-			all = append(all, copies{node: m.life.node, newest: c})
+			all = append(all, copies{node: c.life.node, newest: c})
 			h = &all[len(all)-1]
 		}
 		if r := c.role(); r == roleTruncated || r == roleOverwritten || r == roleFailed {
 			h.removed = true
 		}
 		if !h.removed {
-			h.add(c.history())
+			h.add(c)
 		}
 	}
 	return all
@@ -233,9 +226,7 @@ func (v View) settled(entry *Machine) (fate string) {
 	}
 	for _, r := range v.installed(nil, entry.key.Index) { // a node may have got it in a snapshot
 		n := r.life.node
-		at := v.life(n.name).slot(entry.key.Index)
-		inLog := at != nil && MachineView{at, v.n}.role() != roleReplaced
-		if !inLog && v.has(n, entry, copiesOn(all, n), installsMax) {
+		if v.life(n.name).inUse(entry.key.Index) == nil && v.has(n, entry, copiesOn(all, n), installsMax) {
 			return FateApplied
 		}
 	}
@@ -290,7 +281,7 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 // hasRead reports whether the node has read its log since it started: it found an entry or a
 // snapshot, or a user wrote the files.
 func (l lifeView) hasRead() bool {
-	if lasts := items(&l.log.lasts); len(lasts) > 0 && lasts[0].event < l.n || l.covered() > 0 {
+	if lastStep(&l.log.lasts, l.n) >= 0 || l.covered() > 0 {
 		return true
 	}
 	m, ok := l.machine()
@@ -304,13 +295,10 @@ func (l lifeView) hasRead() bool {
 // installed returns the newest snapshots from leaders that cover an index, newest first. They are
 // those of one node, or of all if n is nil.
 func (v View) installed(n *node, index uint64) (all []MachineView) {
-	k := v.t.Kind(catalog.Restore.Name())
-	if k == nil {
-		return nil
-	}
-	machines := born(items(&k.machines), v.n)
-	for i := len(machines) - 1; i >= 0 && len(all) < installsMax && len(machines)-i < installsBack; i-- {
-		r := MachineView{machines[i], v.n}
+	for r := range v.Recent(catalog.Restore, "", installsBack) {
+		if len(all) == installsMax {
+			break
+		}
 		if (n == nil || r.life.node == n) && r.key != nil && r.key.Index >= index && catalog.ParseLabel(r.label).Form == catalog.LabelSentBy && r.StateName() == catalog.Done {
 			all = append(all, r)
 		}
@@ -319,4 +307,4 @@ func (v View) installed(n *node, index uint64) (all []MachineView) {
 }
 
 // installsBack is how many of the newest restores installed looks at.
-const installsBack = 1024
+const installsBack = 1023

@@ -30,13 +30,7 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 
 // Faults returns the positions of the commands that inject a fault, such as cut and freeze, without refused ones.
 // The caller must not change the slice.
-func (v View) Faults() []uint32 {
-	all := items(&v.t.faults)
-	return all[:before(all, v.n)]
-}
+func (v View) Faults() []uint32 { return v.soFar(&v.t.faults) }
 
 // CutCommands returns the positions of the commands cut and heal. Only they change IsCut. The caller must not change the slice.
-func (v View) CutCommands() []uint32 {
-	all := items(&v.t.cutting)
-	return all[:before(all, v.n)]
-}
+func (v View) CutCommands() []uint32 { return v.soFar(&v.t.cutting) }

@@ -2,7 +2,6 @@ package replay
 
 import (
 	"fmt"
-	"slices"
 
 	"raftscope/replay/cond"
 )
@@ -44,16 +43,10 @@ func (t *Timeline) Scope() cond.Scope {
 // nil if there are none.
 func (t *Timeline) nodeNames() (names []string) {
 	for _, p := range items(&t.places) {
-		if p.node != "" && !slices.Contains(names, p.node) {
-			names = append(names, p.node)
-		}
+		names = withNodes(names, p.node)
 	}
 	if c := t.cluster.Load(); c != nil {
-		for _, name := range c.nodes {
-			if !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
+		names = withNodes(names, c.nodes...)
 	}
 	return names
 }
@@ -79,7 +72,7 @@ func (f Filter) Machine(m MachineView) bool {
 	if !m.Known() {
 		return false
 	}
-	return f.Cond == nil || View{t: m.t(), n: m.n}.holds(f.Cond, m)
+	return f.Cond == nil || m.view().holds(f.Cond, m)
 }
 
 // Event reports whether the filter selects the event at position i of t. Conditions about the run

@@ -18,7 +18,7 @@ func (t *Timeline) found(f keyframe.Finding) {
 	if f.Violation != nil {
 		v := *f.Violation
 		v.Overridden, v.App = f.Overridden, f.App
-		push(&t.broken, brokenAt{uint32(f.Event), v})
+		set(&t.broken, uint32(f.Event), v)
 		t.markNotable(uint32(f.Event))
 	}
 	if d := f.Divergence; d != nil {

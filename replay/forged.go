@@ -35,6 +35,11 @@ func (l *ForgedLog) At(index uint64) uint64 {
 	return l.Terms[index-l.First]
 }
 
+// end returns the last entry, or zero.
+func (l *ForgedLog) end() catalog.Position {
+	return catalog.Position{Term: l.At(l.Last()), Index: l.Last()}
+}
+
 // forgedLog is a ForgedLog with its node and the position of its event.
 type forgedLog struct {
 	event uint32

@@ -45,14 +45,17 @@ func (m MachineView) IsHeld() bool {
 // held reports whether a user holds the machine's operation, and since when. A hold ends when the
 // node stops or crashes, unless the operation outlives it.
 func (m MachineView) held() (since sm.Time, held bool) {
-	events := m.events()
-	for i := len(events) - 1; i >= 0; i-- {
-		w := m.row(events[i])
-		if w.typ == sm.Attributed && w.machine == m.id && w.bits&rowIsText == 0 && m.t().strings.get(w.key) == catalog.AttrHeld {
+	for _, event := range slices.Backward(m.events()) {
+		if w := m.row(event); m.holdsOrReleases(w) {
 			return w.at, w.aux != 0 && !m.Abandoned() && (lifeView{m.life, m.n}.up() || m.Outlives())
 		}
 	}
 	return 0, false
+}
+
+// holdsOrReleases reports whether one of the machine's events sets its attribute held.
+func (m MachineView) holdsOrReleases(w *row) bool {
+	return w.typ == sm.Attributed && w.bits&rowIsText == 0 && m.t().strings.get(w.key) == catalog.AttrHeld
 }
 
 // Outlives reports whether a request stayed in the network when its sender went down, because it was held.
@@ -72,7 +75,7 @@ func (m MachineView) Holds() (all Holds) {
 	held := false
 	for _, event := range m.events() {
 		w := m.row(event)
-		if w.typ != sm.Attributed || w.machine != m.id || w.bits&rowIsText != 0 || m.t().strings.get(w.key) != catalog.AttrHeld {
+		if !m.holdsOrReleases(w) {
 			continue
 		}
 		switch now := w.aux != 0; {
@@ -169,7 +172,7 @@ func (v View) HeldText(w io.Writer) error {
 	tab.Add("held", "node", "about", "in", "since", "by", "what waits for it")
 	for _, h := range held {
 		m := v.Of(h.Machine)
-		tab.Add(m.Name(), m.Node(), m.Machine.About(), m.StateName(), human.Seconds(h.Since), h.By, names(h.Waits))
+		tab.Add(m.Name(), m.Node(), m.About(), m.StateName(), human.Seconds(h.Since), h.By, names(h.Waits))
 	}
 	return tab.Print(w)
 }
@@ -214,6 +217,9 @@ func (m MachineView) DoneAnyway() bool {
 	}
 	return m.Fault().How == catalog.WhenDone
 }
+
+// tookEffect reports whether a disk operation was done, whatever it returned.
+func (m MachineView) tookEffect() bool { return m.StateName() == catalog.Done || m.DoneAnyway() }
 
 func faultOf(text string) catalog.Fault {
 	f, _ := catalog.ParseFault(text)

@@ -31,7 +31,7 @@ func (v View) Find(r cond.Ref) MachineView {
 		}
 		return v.newest(r.Kind, "")
 	case cond.Nth:
-		if model := v.t.Kind(r.Kind).Model(); model == catalog.Exec || model == catalog.Read {
+		if catalog.IsCall(v.t.Kind(r.Kind).Model()) {
 			return ofKind(v.client(r.N), r.Kind)
 		}
 		return v.nthOn(r.Kind, "", r.N)
@@ -56,8 +56,7 @@ func (v View) holdsLeader(c cond.Leader) bool {
 	if c.Node == "" {
 		return v.leads().life != nil
 	}
-	l := v.life(c.Node)
-	return l.life != nil && l.leads()
+	return v.life(c.Node).leads()
 }
 
 func (v View) holdsIndex(c cond.Index) bool {

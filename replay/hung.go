@@ -28,10 +28,10 @@ func (v View) whileHung(node string) string {
 // HungLeader says that a leader keeps leading although a user holds its write, or delays it for
 // long. The text begins with "; ", to follow another one. It is empty for all other operations.
 func (v View) HungLeader(m *Machine) string {
-	l, fault := v.life(m.Node()), v.Of(m).Fault()
+	fault := v.Of(m).Fault()
 	by, _ := time.ParseDuration(fault.How)
 	long := fault.Verb == catalog.FaultHeld || fault.Verb == catalog.FaultDelayed && sm.Time(by) >= hungAfter
-	if m.model() != catalog.Append || l.life == nil || !l.leads() || !long {
+	if m.model() != catalog.Append || !v.life(m.Node()).leads() || !long {
 		return ""
 	}
 	return "; " + m.Node() + " keeps leading: " + v.whileHung(m.Node())
@@ -40,13 +40,10 @@ func (v View) HungLeader(m *Machine) string {
 // Hung returns a write that keeps a leader's disk busy for hungAfter or longer. It returns the
 // zero view if there is none.
 func (v View) Hung(node string) MachineView {
-	if v.t.Traced() { // the line of its end may be lost
+	if v.t.Traced() || !v.life(node).leads() { // in a trace, the line of its end may be lost
 		return MachineView{}
 	}
-	if l := v.life(node); l.life == nil || !l.leads() {
-		return MachineView{}
-	}
-	for _, m := range v.openOf(catalog.Append) {
+	for _, m := range v.Unfinished(catalog.Append) {
 		if m.Node() == node && v.Now()-m.Born() >= hungAfter {
 			return m
 		}
@@ -56,5 +53,5 @@ func (v View) Hung(node string) MachineView {
 
 // hungText describes a leader's write that hangs.
 func (v View) hungText(m MachineView) string {
-	return fmt.Sprintf("%s leads, but its disk has been busy with %s %s since %s: %s", m.Node(), m.Name(), m.Machine.About(), human.Exact(m.Born()), v.whileHung(m.Node()))
+	return fmt.Sprintf("%s leads, but its disk has been busy with %s %s since %s: %s", m.Node(), m.Name(), m.About(), human.Exact(m.Born()), v.whileHung(m.Node()))
 }

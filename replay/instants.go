@@ -62,18 +62,12 @@ func (t *Timeline) startOfInstant(i int) int {
 func (t *Timeline) NextVisible(cursor, dir int) (next int, ok bool) {
 	n := t.Events()
 	cursor = max(0, min(cursor, n))
+	i := -1
 	if dir >= 0 {
-		i := t.rows.visibleFrom(cursor, n)
-		if i < 0 {
-			return 0, false
-		}
-		return t.EndOfInstant(i), true
+		i = t.rows.visibleFrom(cursor, n)
+	} else if seen := t.rows.visibleBefore(cursor); seen >= 0 {
+		i = t.rows.visibleBefore(t.startOfInstant(seen))
 	}
-	seen := t.rows.visibleBefore(cursor)
-	if seen < 0 {
-		return 0, false
-	}
-	i := t.rows.visibleBefore(t.startOfInstant(seen))
 	if i < 0 {
 		return 0, false
 	}
@@ -142,46 +136,29 @@ func (t *Timeline) RestOf(m *Machine) (cursor int, ok bool) {
 	if len(events) == 0 || m.Now().Open() {
 		return 0, false
 	}
-	for i := len(events) - 1; i > 0; i-- {
-		w := t.rows.at(events[i])
-		if w.machine != m.id {
-			continue
-		}
-		switch w.typ {
-		case sm.Moved, sm.Failed:
-			if m.final(w.state) && !m.final(w.from) {
-				return t.EndOfInstant(int(events[i])), true
-			}
-		case sm.Closed, sm.Abandoned:
-			if !m.final(w.state) {
-				return t.EndOfInstant(int(events[i])), true
-			}
+	for _, event := range slices.Backward(events) {
+		w := t.rows.at(event)
+		rests := m.final(w.state) && !m.final(w.from)
+		if t.moves(m, event) && (rests || !w.leavesState()) { // a birth and an end leave no state
+			return t.EndOfInstant(int(event)), true
 		}
 	}
-	return t.EndOfInstant(int(m.born)), true
+	return 0, false
 }
 
 // NextWrite returns the first exec or read born after the cursor. If dir is negative, it returns
 // the last one whose BornEvent()+1 is before the cursor. Continue from BornEvent()+1, because
 // several can be born in one instant. It returns nil if there is none.
 func (t *Timeline) NextWrite(cursor, dir int) (next *Machine) {
-	n := uint32(t.Events())
+	before, at, now := t.At(cursor-1), t.At(cursor), t.View()
 	for _, kind := range clientKinds {
-		k := t.Kind(kind.Name())
-		if k == nil {
-			continue
-		}
-		all := born(items(&k.machines), n)
 		if dir >= 0 {
-			i := len(born(all, uint32(max(0, min(cursor, int(n))))))
-			if i < len(all) && (next == nil || all[i].born < next.born) {
-				next = all[i]
+			later := now.ByKind(kind)[len(at.ByKind(kind)):]
+			if len(later) > 0 && (next == nil || later[0].born < next.born) {
+				next = later[0]
 			}
-			continue
-		}
-		i := len(born(all, uint32(max(0, min(cursor-1, int(n)))))) - 1
-		if i >= 0 && (next == nil || all[i].born > next.born) {
-			next = all[i]
+		} else if m := before.Newest(kind, ""); m.Known() && (next == nil || m.born > next.born) {
+			next = m.Machine
 		}
 	}
 	return next

@@ -1,7 +1,7 @@
 package replay
 
 import (
-	"strconv"
+	"fmt"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -12,12 +12,7 @@ import (
 // Leader returns the name of the leader, or "" if the cluster does not agree on one. There must be
 // a single node in the role of leader. No member may have seen a higher term, and a majority of
 // the voters must know the leader, or be unseen.
-func (v View) Leader() string {
-	if l := v.leads(); l.life != nil {
-		return l.node.name
-	}
-	return ""
-}
+func (v View) Leader() string { return v.leads().nodeName() }
 
 // TooFewVoters says that no majority of the voters is running: "only 2 of 4 voters are running". It
 // returns "" if a majority is running, or if the events do not say.
@@ -36,10 +31,8 @@ func (v View) TooFewVoters() string {
 		return ""
 	case up == 0:
 		return "no voter is running"
-	case up == 1:
-		return "only 1 of " + human.Plural(len(all), "voter") + " is running"
 	}
-	return "only " + strconv.Itoa(up) + " of " + human.Plural(len(all), "voter") + " are running"
+	return fmt.Sprintf("only %d of %s %s running", up, human.Plural(len(all), "voter"), human.Pick(up, "is", "are"))
 }
 
 // leads returns the leader that the cluster agrees on, or the zero value.
@@ -65,7 +58,7 @@ func (v View) leads() lifeView {
 	}
 	follows := func(voter string) bool {
 		l := v.life(voter)
-		return v.Unseen(voter) || l.life != nil && l.up() && l.leader() == leader.node.name
+		return v.Unseen(voter) || l.up() && l.leader() == leader.node.name
 	}
 	if !v.Quorum(leader.node.name).Majority(follows) {
 		return lifeView{}

@@ -74,6 +74,11 @@ func stepAt[T any](steps *list[step[T]], n uint32) (v T) {
 	return v
 }
 
+// stepsBefore returns the steps among the first n events.
+func stepsBefore[T any](all []step[T], n uint32) []step[T] {
+	return firstOf(all, n, func(s step[T]) uint32 { return s.event })
+}
+
 // set appends a step. If an event sets a value twice, only the second one is ever seen.
 func set[T any](steps *list[step[T]], event uint32, v T) { push(steps, step[T]{event, v}) }
 
@@ -95,6 +100,9 @@ func firstOf[T any](all []T, n uint32, event func(T) uint32) []T {
 	}
 	return all[:k:k]
 }
+
+// tail returns the last n elements, or all if there are fewer.
+func tail[T any](all []T, n int) []T { return all[max(0, len(all)-n):] }
 
 // inserted returns a new list with l's elements and v at position at.
 func inserted[T any](l *list[T], at int, v T) *list[T] {

@@ -55,6 +55,14 @@ type cell struct {
 	first *Machine
 }
 
+// allCells returns the cells by index, including those of the newest event.
+func (g *log) allCells() []cell {
+	if cells := g.cells.Load(); cells != nil {
+		return items(cells)
+	}
+	return nil
+}
+
 // slot is an entry in a log. Slots are in order of index, then of birth.
 type slot struct {
 	index uint64

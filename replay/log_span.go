@@ -60,13 +60,6 @@ func (v View) LogSpan(node string) LogSpan {
 	return s
 }
 
-// untrackedChanged records which old entries have no machines.
-func (l *life) untrackedChanged(value string, event uint32) {
-	if r, ok := catalog.ParseRange(value); ok {
-		set(&l.untrackeds, event, r)
-	}
-}
-
 func (l lifeView) untracked() catalog.Range { return stepAt(&l.disk().untrackeds, l.n) }
 
 // AppendLog appends the entries of LogBetween to dst, to save an allocation.
@@ -84,12 +77,7 @@ func (v View) AppendLog(dst []*Machine, node string, from, to uint64) []*Machine
 
 // NewestLeader returns the leader in the highest term, or "" if nobody leads. All other nodes will
 // have to follow its log. Unlike Leader, a majority need not know it yet.
-func (v View) NewestLeader() string {
-	if l := v.newestLeader(); l.life != nil {
-		return l.node.name
-	}
-	return ""
-}
+func (v View) NewestLeader() string { return v.newestLeader().nodeName() }
 
 // Contradicts reports whether a leader has another entry at the index of this one: with another
 // term or other contents.

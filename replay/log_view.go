@@ -27,10 +27,13 @@ func (m *Machine) in(n uint32) bool { return m.born < n && m.key.gone.Load() >= 
 // them is nil, it reports false. In a joined run, labels only describe the contents, so the term decides.
 // In a trace, it decides if both are known.
 func (m *Machine) same(as *Machine) bool {
-	if m != nil && as != nil && m.model() == catalog.DqliteEntry {
+	switch {
+	case m == nil || as == nil:
+		return false
+	case m.model() == catalog.DqliteEntry:
 		return m.life.node.sameCluster(as.life.node) && (m.key.Term == as.key.Term || min(m.key.Term, as.key.Term) == 0)
 	}
-	return m != nil && as != nil && m.key.Term == as.key.Term && (rules.SameContents(m.label, as.label) || MachineView{Machine: m}.t().Joined())
+	return m.key.Term == as.key.Term && (rules.SameContents(m.label, as.label) || m.t().Joined())
 }
 
 // SameEntry reports whether two machines are copies of the same log entry: equal index, term and
@@ -39,15 +42,26 @@ func SameEntry(a, b *Machine) bool {
 	return a != nil && b != nil && a.key != nil && b.key != nil && a.key.Index == b.key.Index && a.same(b)
 }
 
+// eachCopy yields an entry as all nodes have had it so far, in all their lives. The newest comes first.
+func (v View) eachCopy(entry *Machine) iter.Seq[MachineView] {
+	return func(yield func(MachineView) bool) {
+		for c := v.t.entries.find(entry.key.Position); c != nil; c = c.key.older {
+			if c.born < v.n && c.same(entry) && !yield(MachineView{c, v.n}) {
+				return
+			}
+		}
+	}
+}
+
 // AfterRestart says what happened to a log entry after its node restarted and found it on the
 // disk: "truncated after the restart". Otherwise it is empty.
 func (m MachineView) AfterRestart() string {
 	if m.model() != catalog.Entry || m.key == nil || !m.Abandoned() {
 		return ""
 	}
-	for c := m.t().entries.find(m.key.Position); c != nil && c != m.Machine; c = c.key.older {
-		if c.born < m.n && c.life.node == m.life.node && c.life != m.life && c.same(m.Machine) {
-			return strings.ToLower(MachineView{c, m.n}.StateName()) + " after the restart"
+	for c := range m.view().eachCopy(m.Machine) {
+		if c.born > m.born && c.life.node == m.life.node && c.life != m.life {
+			return strings.ToLower(c.StateName()) + " after the restart"
 		}
 	}
 	return ""
@@ -76,6 +90,14 @@ func (l lifeView) slot(index uint64) *Machine {
 	return nil
 }
 
+// inUse is slot, but returns nil for an entry that a snapshot has replaced.
+func (l lifeView) inUse(index uint64) *Machine {
+	if m := l.slot(index); m != nil && (MachineView{m, l.n}).role() != roleReplaced {
+		return m
+	}
+	return nil
+}
+
 // everAt yields all entries that the log has had at an index, newest first.
 func (l lifeView) everAt(index uint64) iter.Seq[*Machine] {
 	return func(yield func(*Machine) bool) {
@@ -93,11 +115,7 @@ func (l lifeView) everAt(index uint64) iter.Seq[*Machine] {
 
 // cell returns all that the log has had at an index, or nil.
 func (l lifeView) cell(index uint64) *cell {
-	cells := l.disk().log.cells.Load()
-	if cells == nil {
-		return nil
-	}
-	all := items(cells)
+	all := l.disk().log.allCells()
 	i := cellAt(all, index)
 	if i == len(all) || all[i].index != index {
 		return nil
@@ -118,7 +136,7 @@ func (l lifeView) entries() cursor {
 	if last == nil {
 		return cursor{}
 	}
-	cells := items(l.disk().log.cells.Load())
+	cells := l.disk().log.allCells()
 	from := cellAt(cells, l.first())
 	to := cellAt(cells, last.key.Index) + 1
 	return cursor{cells: cells[from:to], n: l.n}

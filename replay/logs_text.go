@@ -32,7 +32,7 @@ func (v View) LogsText(w io.Writer, width int) error {
 type logView struct {
 	View
 	names   []string   // of all nodes
-	lives   []lifeView // of those that have started, in the same order
+	lives   []lifeView // of those that have started
 	leader  lifeView   // its log decides what is a conflict; zero: nobody leads
 	indexes []uint64
 	hidden  uint64 // how many earlier indexes are not shown
@@ -124,27 +124,23 @@ func (v *logView) print() string {
 		t.Add(cells...)
 	}
 	add("snapshot", "index", cells.String(), "commit", "applied")
-	lives := v.lives
 	for _, name := range v.names {
-		if len(lives) == 0 || lives[0].node.name != name {
+		l := v.life(name)
+		if !slices.Contains(v.lives, l) {
 			add("-", name, v.roleText(&NodeState{Unseen: v.Unseen(name)}), "-", "-")
 			continue
 		}
-		l := lives[0]
-		lives = lives[1:]
 		add(entryOrDash(l.snapshot()), l.head(v.leader), v.cells(l), strconv.FormatUint(l.commit(), 10), strconv.FormatUint(l.applied(), 10))
 	}
-	var b strings.Builder
-	t.Print(&b) // a Builder never fails
+	text := t.String()
 	if v.hidden > 0 {
-		fmt.Fprintf(&b, "(%d earlier indexes not shown)\n", v.hidden)
+		text += fmt.Sprintf("(%d earlier indexes not shown)\n", v.hidden)
 	}
-	b.WriteString("[1] committed  1 stored  ~1 being written  1! conflicts with the leader  -- compacted")
+	text += "[1] committed  1 stored  ~1 being written  1! conflicts with the leader  -- compacted"
 	if v.t.Partial() {
-		b.WriteString("  ? not recorded")
+		text += "  ? not recorded"
 	}
-	b.WriteByte('\n')
-	return b.String()
+	return text + "\n"
 }
 
 // cells prints the entries of a node.

@@ -10,13 +10,13 @@ import (
 // "dropped by rule 1".
 func (v View) Lost(m *Machine) (why string, lost bool) {
 	w := v.Of(m)
-	if !w.Known() || !w.Open() || !catalog.IsMessage(w.model()) || w.IsHeld() {
+	if !w.isOpen() || !catalog.IsMessage(w.model()) || w.IsHeld() {
 		return "", false
 	}
 	if why, lost = w.lostAlone(); lost || w.model() != catalog.AppendRPC || w.StateName() != catalog.Sent || !w.request().pipelined {
 		return why, lost
 	}
-	for _, before := range v.openOf(catalog.AppendRPC) {
+	for _, before := range v.Unfinished(catalog.AppendRPC) {
 		if before.id >= m.id {
 			break
 		}
@@ -36,16 +36,14 @@ func (m MachineView) lostAlone() (why string, lost bool) {
 	if fault := m.Fault(); fault.Over() {
 		return fault.String(), true
 	}
-	route, ok := catalog.ParseRoute(m.subject)
-	if !ok || route.From != m.Node() {
+	from, to, ok := m.Ends()
+	if !ok || from != m.Node() {
 		return "", false
 	}
-	from, to := route.From, route.To
 	if state == catalog.Answered {
 		from, to = to, from
 	}
-	events := m.events()
-	if m.t().At(int(events[m.lastMove(events)])+1).IsCut(from, to) {
+	if m.t().At(int(m.lastMove())+1).IsCut(from, to) {
 		return "lost on a cut link", true
 	}
 	return "", false

@@ -61,6 +61,8 @@ func (m *Machine) ID() sm.ID { return sm.ID(m.id) }
 // Kind returns the machine's kind.
 func (m *Machine) Kind() *Kind { return m.group.kind }
 
+func (m *Machine) t() *Timeline { return m.group.kind.t }
+
 func (m *Machine) kindName() string { return m.group.kind.spec.Name }
 
 // model returns the machine's kind as package catalog knows it, or nil.
@@ -94,14 +96,14 @@ func (m *Machine) Subject() string { return m.subject }
 func (m *Machine) Label() string { return m.label }
 
 // Born returns when the machine was born.
-func (m *Machine) Born() sm.Time { return m.group.kind.t.rows.at(m.born).at }
+func (m *Machine) Born() sm.Time { return m.t().rows.at(m.born).at }
 
 // BornEvent returns the position of the machine's birth in the timeline. Views after more events
 // than that include the machine.
 func (m *Machine) BornEvent() int { return int(m.born) }
 
 // Now returns the machine at the newest event.
-func (m *Machine) Now() MachineView { return MachineView{m, m.group.kind.t.length.Load()} }
+func (m *Machine) Now() MachineView { return MachineView{m, m.t().length.Load()} }
 
 // Position returns the term and index of an entry, or of the last entry in a snapshot.
 func (m *Machine) Position() (term, index uint64, ok bool) {

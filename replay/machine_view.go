@@ -17,7 +17,8 @@ type MachineView struct {
 // Known reports whether the machine existed.
 func (m MachineView) Known() bool { return m.Machine != nil }
 
-func (m MachineView) t() *Timeline { return m.group.kind.t }
+// view returns the whole run at the same event.
+func (m MachineView) view() View { return View{t: m.t(), n: m.n} }
 
 // events returns the positions of the machine's events so far. The first one is its birth.
 func (m MachineView) events() []uint32 {
@@ -28,10 +29,7 @@ func (m MachineView) events() []uint32 {
 // Events returns the positions of the machine's events so far, including the links to its effects.
 // The first one is its birth. The list only grows, so a caller that asks again can continue where
 // it stopped. The caller must not change the slice.
-func (m MachineView) Events() []uint32 {
-	events := m.events()
-	return events[:len(events):len(events)]
-}
+func (m MachineView) Events() []uint32 { return slices.Clip(m.events()) }
 
 func (m MachineView) row(event uint32) *row { return m.t().rows.at(event) }
 
@@ -44,7 +42,7 @@ func (m MachineView) packed() uint32 {
 		return now
 	}
 	events = events[:before(events, m.n)]
-	past := packNow(m.row(events[m.lastMove(events)]).state, 0)
+	past := packNow(m.row(m.lastMoveAmong(events)).state, 0)
 	if now&machineClosed != 0 {
 		past |= m.endedBits(events)
 	}
@@ -75,6 +73,9 @@ func (m MachineView) Abandoned() bool { return m.packed()&machineAbandoned != 0 
 // Open reports whether the machine had not finished: it was not in a final state, closed or
 // abandoned.
 func (m MachineView) Open() bool { return m.group.kind.openIn(m.packed()) }
+
+// isOpen is Open for a view that may be zero.
+func (m MachineView) isOpen() bool { return m.Known() && m.Open() }
 
 // role returns the role of an entry's state.
 func (m MachineView) role() role {
@@ -125,35 +126,32 @@ func (m MachineView) EachMove(yield func(Move) bool) {
 
 // Due returns when the machine's next move follows, 0 if that is unknown.
 func (m MachineView) Due() sm.Time {
-	events := m.events()
-	if w := m.row(events[m.lastMove(events)]); m.Open() && w.typ != sm.Failed {
+	if w := m.row(m.lastMove()); m.Open() && w.typ != sm.Failed {
 		return sm.Time(w.aux)
 	}
 	return 0
 }
 
-// lastMove returns the index of the event that brought the machine into its state.
-func (m MachineView) lastMove(events []uint32) int {
+// lastMove returns the position of the event that brought the machine into its state. That can be its birth.
+func (m MachineView) lastMove() uint32 { return m.lastMoveAmong(m.events()) }
+
+func (m MachineView) lastMoveAmong(events []uint32) uint32 {
 	for i := len(events) - 1; i > 0; i-- {
-		if typ := m.row(events[i]).typ; typ == sm.Moved || typ == sm.Failed {
-			return i
+		if m.row(events[i]).leavesState() {
+			return events[i]
 		}
 	}
-	return 0
+	return m.born
 }
 
 // Since returns when the machine entered its state.
-func (m MachineView) Since() sm.Time {
-	events := m.events()
-	return m.row(events[m.lastMove(events)]).at
-}
+func (m MachineView) Since() sm.Time { return m.row(m.lastMove()).at }
 
 // Entered returns the position and the time of the event by which the machine last entered state s.
 func (m MachineView) Entered(s sm.State) (event int, at sm.Time, ok bool) {
-	events := m.events()
-	for i := len(events) - 1; i >= 0; i-- {
-		if w := m.row(events[i]); w.state == s && w.entersState() {
-			return int(events[i]), w.at, true
+	for _, event := range slices.Backward(m.events()) {
+		if w := m.row(event); w.state == s && w.entersState() {
+			return int(event), w.at, true
 		}
 	}
 	return 0, 0, false
@@ -161,9 +159,8 @@ func (m MachineView) Entered(s sm.State) (event int, at sm.Time, ok bool) {
 
 // Failure returns the reason and the code of the last failure.
 func (m MachineView) Failure() (reason string, code int64, ok bool) {
-	events := m.events()
-	for i := len(events) - 1; i >= 0; i-- {
-		if w := m.row(events[i]); w.typ == sm.Failed {
+	for _, event := range slices.Backward(m.events()) {
+		if w := m.row(event); w.typ == sm.Failed {
 			return m.t().strings.get(w.text), w.aux, true
 		}
 	}

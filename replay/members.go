@@ -79,20 +79,17 @@ func parseMembers(text string) *Members {
 // memberNames reads names up to a comma or the end. Names with special characters are quoted.
 func memberNames(text string) (names []string, rest string, ok bool) {
 	for text != "" {
-		switch {
-		case text[0] == ' ':
+		switch text[0] {
+		case ' ':
 			text = text[1:]
-		case text[0] == ',':
+		case ',':
 			return names, text[1:], true
-		case text[0] == '"':
+		case '"':
 			quoted, err := strconv.QuotedPrefix(text)
 			if err != nil {
 				return nil, "", false
 			}
-			name, err := strconv.Unquote(quoted)
-			if err != nil {
-				return nil, "", false
-			}
+			name, _ := strconv.Unquote(quoted) // QuotedPrefix has checked it
 			names, text = append(names, name), text[len(quoted):]
 		default:
 			end := strings.IndexAny(text, " ,")
@@ -111,16 +108,8 @@ type membership struct {
 	committed list[step[*Members]]
 }
 
-// configChanged records a new configuration from an attribute of the node's machine.
-func (l *life) configChanged(key, text string, event uint32) {
-	steps := &l.members.newest
-	switch key {
-	case catalog.AttrConfig:
-	case catalog.AttrConfigCommitted:
-		steps = &l.members.committed
-	default:
-		return
-	}
+// setMembers records a new configuration from an attribute of the node's machine.
+func setMembers(steps *list[step[*Members]], event uint32, text string) {
 	if m := parseMembers(text); m != nil {
 		set(steps, event, m)
 	}

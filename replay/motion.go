@@ -44,3 +44,9 @@ func (m MachineView) Motion() (Motion, sm.Time) {
 	}
 	return Running, m.t().timeAt(m.n) - born
 }
+
+// until returns the end of the time that Motion returns.
+func (m MachineView) until() sm.Time {
+	_, took := m.Motion()
+	return m.Born() + took
+}

@@ -80,8 +80,10 @@ type roster struct {
 // other, so this also limits their cost.
 const NodesMax = 128
 
+func byName(n *node, name string) int { return cmp.Compare(n.name, name) }
+
 func (r *roster) find(name string) *node {
-	i, ok := slices.BinarySearchFunc(r.nodes, name, func(n *node, name string) int { return cmp.Compare(n.name, name) })
+	i, ok := slices.BinarySearchFunc(r.nodes, name, byName)
 	if !ok {
 		return nil
 	}
@@ -90,7 +92,7 @@ func (r *roster) find(name string) *node {
 
 // with returns a copy of the roster with one more node.
 func (r *roster) with(n *node) *roster {
-	i, _ := slices.BinarySearchFunc(r.nodes, n.name, func(n *node, name string) int { return cmp.Compare(n.name, name) })
+	i, _ := slices.BinarySearchFunc(r.nodes, n.name, byName)
 	more := &roster{nodes: slices.Insert(slices.Clone(r.nodes), i, n)}
 	for _, n := range more.nodes {
 		if n.name != "" {
@@ -144,15 +146,12 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 		t.forgedFirst(e, event)
 		return
 	}
-	no := t.rows.at(event).place
-	old := t.lives[no]
+	old := t.lives[t.rows.at(event).place]
 	if old == nil || old != stepAt(&old.node.lives, event) {
 		return
 	}
 	if snapshot, ok := catalog.ParsePosition(e.Key); ok {
-		l := &life{node: old.node, number: old.number, place: no}
-		t.lives[no] = l
-		set(&l.node.lives, event, l)
+		l := t.replaceLife(old, event)
 		if m, ok := lastItem(&old.machines); ok {
 			set(&l.machines, event, m.value)
 		}
@@ -162,6 +161,14 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 		old = l
 	}
 	set(&old.terms, event, uint64(max(e.Num, 0)))
+}
+
+// replaceLife gives a node an empty life with the number of its newest one.
+func (t *Timeline) replaceLife(old *life, event uint32) *life {
+	l := &life{node: old.node, number: old.number, place: old.place}
+	t.lives[l.place] = l
+	set(&l.node.lives, event, l)
+	return l
 }
 
 // hasRoom reports whether the timeline can have a machine on the named node, see NodesMax.
@@ -179,58 +186,63 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	if e.Key == catalog.AttrAddress || e.Key == catalog.AttrAddresses {
 		t.addressed.Store(true)
 	}
-	if e.Key == catalog.AttrBackup && m.model() == catalog.Snapshot {
-		t.storesBackup(m)
+	if e.Key == catalog.AttrBackup && m.model() == catalog.Snapshot && len(items(&t.backups)) < backupsMax {
+		push(&t.backups, m)
 	}
 	if m.model() != catalog.Node {
 		t.willRetry(m, e.Key, event)
 		return
 	}
-	if newest, _ := lastItem(&m.life.machines); newest.value != m {
+	l, number := m.life, uint64(max(e.Num, 0))
+	if newest, _ := lastItem(&l.machines); newest.value != m {
 		return
 	}
 	switch e.Key {
 	case catalog.AttrTerm:
-		set(&m.life.terms, event, uint64(max(e.Num, 0)))
-		m.life.noteTerm(event)
+		set(&l.terms, event, number)
+		l.noteTerm(event)
 	case catalog.AttrCluster:
-		m.life.node.cluster.Store(e.Num)
+		l.node.cluster.Store(e.Num)
 	case catalog.AttrLeader:
-		set(&m.life.leaders, event, e.Text)
+		set(&l.leaders, event, e.Text)
 	case catalog.AttrSnapshot:
-		m.life.snapshotChanged(e.Text, event)
+		l.snapshotChanged(e.Text, event)
 	case catalog.AttrUntracked:
-		m.life.untrackedChanged(e.Text, event)
+		if r, ok := catalog.ParseRange(e.Text); ok {
+			set(&l.untrackeds, event, r)
+		}
 	case catalog.AttrRaftLastIndex:
-		set(&m.life.raftLasts, event, catalog.Position{Index: uint64(max(e.Num, 0))})
+		set(&l.raftLasts, event, catalog.Position{Index: number})
 	case catalog.AttrRaftLastTerm:
-		if b, ok := lastItem(&m.life.raftLasts); ok {
-			set(&m.life.raftLasts, event, catalog.Position{Term: uint64(max(e.Num, 0)), Index: b.value.Index})
+		if b, ok := lastItem(&l.raftLasts); ok {
+			set(&l.raftLasts, event, catalog.Position{Term: number, Index: b.value.Index})
 		}
 	case catalog.AttrAddress:
-		set(&m.life.listens, event, e.Text)
+		set(&l.listens, event, e.Text)
 	case catalog.AttrAddresses:
-		set(&m.life.addresses, event, e.Text)
+		set(&l.addresses, event, e.Text)
 	case catalog.AttrCommit:
-		m.life.commit(event, uint64(max(e.Num, 0)))
+		l.commit(event, number)
 	case catalog.AttrIndex:
-		set(&m.life.foundApplied, event, uint64(max(e.Num, 0)))
+		set(&l.foundApplied, event, number)
 	case catalog.AttrHash:
-		set(&m.life.foundHash, event, e.Text)
+		set(&l.foundHash, event, e.Text)
 	case catalog.AttrRecovery:
 		t.recovered(m)
 	case catalog.AttrFrozen:
-		set(&m.life.freezes, event, freeze{e.Num != 0, e.At})
+		set(&l.freezes, event, freeze{e.Num != 0, e.At})
 	case catalog.AttrStopping:
-		set(&m.life.stops, event, e.Num != 0)
+		set(&l.stops, event, e.Num != 0)
 	case catalog.AttrPaused:
-		set(&m.life.pauses, event, e.Num != 0)
-	default:
-		m.life.configChanged(e.Key, e.Text, event)
+		set(&l.pauses, event, e.Num != 0)
+	case catalog.AttrConfig:
+		setMembers(&l.members.newest, event, e.Text)
+	case catalog.AttrConfigCommitted:
+		setMembers(&l.members.committed, event, e.Text)
 	}
 }
 
-// lifeView is a life as it was after n events. The zero value is no life.
+// lifeView is a life as it was after n events. The zero value is no life: it has no machine, so it is not up and does not lead.
 type lifeView struct {
 	*life
 	n uint32
@@ -299,8 +311,18 @@ func (v View) eachLife(yield func(lifeView) bool) {
 
 // machine returns the node machine of this life, if it was born.
 func (l lifeView) machine() (m MachineView, ok bool) {
-	m = MachineView{stepAt(&l.machines, l.n), l.n}
+	if l.life != nil {
+		m = MachineView{stepAt(&l.machines, l.n), l.n}
+	}
 	return m, m.Known()
+}
+
+// nodeName returns the name of the node, or "" for no life.
+func (l lifeView) nodeName() string {
+	if l.life == nil {
+		return ""
+	}
+	return l.node.name
 }
 
 // up reports whether the node runs.

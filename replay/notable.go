@@ -90,11 +90,8 @@ func (t *Timeline) IsNotable(i int) bool {
 // NextNotable returns the position of the next notable event after i. If dir is negative, it
 // returns the previous one before i. It returns -1 if there is none.
 func (t *Timeline) NextNotable(i, dir int) int {
-	all := items(&t.notable)
-	if events := t.length.Load(); len(all) > 0 && all[len(all)-1] >= events {
-		all = all[:before(all, events)]
-	}
-	k := before(all, uint32(max(0, min(i, t.Events()))))
+	all := t.View().soFar(&t.notable)
+	k := before(all, t.At(i).n)
 	if dir < 0 {
 		k--
 	} else if i >= 0 && k < len(all) && int(all[k]) == i {

@@ -87,19 +87,19 @@ func (o *openings) set(n uint32) []uint32 {
 		from, marked = marks[k-1].step, marks[k-1].ids
 	}
 	var ids []uint32
-	seen := make(map[uint32]struct{}, len(steps)-from)
+	seen := make(map[uint32]bool, len(steps)-from)
 	for i := len(steps) - 1; i >= from; i-- { // only the newest step of each machine counts
 		s := steps[i]
-		if _, ok := seen[s.id]; ok {
+		if seen[s.id] {
 			continue
 		}
-		seen[s.id] = struct{}{}
+		seen[s.id] = true
 		if i == 0 || s.open > steps[i-1].open {
 			ids = append(ids, s.id)
 		}
 	}
 	for _, id := range marked {
-		if _, ok := seen[id]; !ok {
+		if !seen[id] {
 			ids = append(ids, id)
 		}
 	}

@@ -69,12 +69,9 @@ func (v View) Writer(entry *Machine) MachineView {
 	if m.model() == catalog.DqliteEntry {
 		return m.dqliteWriter()
 	}
-	n, ok := m.Attr(catalog.AttrExec)
-	if !ok || n.IsText || n.Num <= 0 || n.Num > math.MaxInt32 {
-		return MachineView{}
-	}
-	exec := v.Exec(int(n.Num))
-	if !exec.Known() {
+	ordinal := m.Number(catalog.AttrExec)
+	exec := v.client(ordinal)
+	if ordinal == 0 || ordinal > math.MaxInt32 || !exec.Known() {
 		return MachineView{}
 	}
 	if _, own := exec.entryOf(); own != nil && own.key != nil && (own.key.Position != m.key.Position || !own.same(entry)) {
@@ -118,7 +115,7 @@ func (v View) outcome(exec MachineView) Outcome {
 		}
 	case exec.Interrupted(), o.Told == catalog.ToldOK && apply.Known() && apply.Abandoned(): // a handler need not wait for its entry
 		o.Fate = FateUnknown
-	case !exec.Open() && (!apply.Known() || !apply.Open()):
+	case !exec.Open() && !apply.isOpen():
 		o.Fate = FateNeverStored
 	}
 	return o

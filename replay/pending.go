@@ -32,13 +32,8 @@ func (v View) Pending() []Pending {
 		}
 	}
 	slices.SortFunc(out, func(a, b Pending) int {
-		switch {
-		case a.Known() && !b.Known():
-			return -1
-		case b.Known() && !a.Known():
-			return 1
-		}
-		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Machine.id, b.Machine.id))
+		byDue := cmp.Compare(cmp.Or(a.Due, notYet), cmp.Or(b.Due, notYet))
+		return cmp.Or(byDue, cmp.Compare(a.Machine.id, b.Machine.id))
 	})
 	return out
 }
@@ -46,25 +41,28 @@ func (v View) Pending() []Pending {
 // PendingOf returns the operation of one machine. It returns false if the machine has finished or
 // waits for another one.
 func (v View) PendingOf(m *Machine) (p Pending, ok bool) {
-	if w := v.Of(m); w.Known() && w.Open() {
-		return w.pending()
+	w := v.Of(m)
+	if !w.isOpen() {
+		return Pending{}, false
 	}
-	return Pending{}, false
+	due, held := w.continuesAt(), w.IsHeld()
+	if !held && due == 0 && !catalog.IsMessage(m.model()) {
+		return Pending{}, false
+	}
+	if w.neverLeaves(due) {
+		due = 0
+	}
+	return Pending{m, m.Node(), w.StateName(), due, w.Since(), held}, true
 }
 
 // Late returns a message that is still on its way, or its answer, although its sender has given up.
 // The network does not know that nobody waits. Since and What are from before the sender gave up.
 func (v View) Late(m *Machine) (p Pending, ok bool) {
 	w := v.Of(m)
-	if !w.Known() || !catalog.IsMessage(w.model()) || w.StateName() != catalog.Failed {
+	if !w.Known() || !catalog.IsMessage(w.model()) || w.StateName() != catalog.Failed || w.lastMove() == m.born {
 		return Pending{}, false
 	}
-	events := w.events()
-	last := w.lastMove(events)
-	if last == 0 {
-		return Pending{}, false
-	}
-	then := v.t.At(int(events[last]))
+	then := v.t.At(int(w.lastMove()))
 	before := then.Of(m)
 	p = Pending{m, w.Node(), before.StateName(), w.continuesAt(), before.Since(), w.IsHeld()}
 	if _, lost := then.Lost(m); p.Due == 0 && !p.Held && !lost {
@@ -118,24 +116,11 @@ func withBit(bits, bit uint32, on bool) uint32 {
 	return bits &^ bit
 }
 
-// pending returns the operation of an open machine.
-func (m MachineView) pending() (p Pending, ok bool) {
-	due, held := m.continuesAt(), m.IsHeld()
-	if !held && due == 0 && !catalog.IsMessage(m.model()) {
-		return Pending{}, false
-	}
-	if m.neverLeaves(due) {
-		due = 0
-	}
-	return Pending{m.Machine, m.Node(), m.StateName(), due, m.Since(), held}, true
-}
-
 // continuesAt returns when an open machine continues, 0 if that is unknown. It is the time from
 // its last move, or the attribute due if that is newer.
 func (m MachineView) continuesAt() sm.Time {
-	events := m.events()
-	for i := len(events) - 1; i >= 0; i-- {
-		switch w := m.row(events[i]); w.typ {
+	for _, event := range slices.Backward(m.events()) {
+		switch w := m.row(event); w.typ {
 		case sm.Attributed:
 			switch key := m.t().strings.get(w.key); {
 			case key == catalog.AttrFault && faultOf(m.t().strings.get(w.text)).Over():
@@ -158,20 +143,14 @@ func (m MachineView) continuesAt() sm.Time {
 // Requests returns the AppendEntries and InstallSnapshot requests that a node has sent to a peer since its start, the oldest
 // first. The caller must not change the slice.
 func (v View) Requests(node, peer string) []*Machine {
-	if l := v.life(node); l.life != nil {
-		for _, to := range items(&l.replications) {
-			if to.peer == peer {
-				return born(items(&to.requests), v.n)
-			}
-		}
+	if to := v.life(node).sentTo(peer); to != nil {
+		return born(items(&to.requests), v.n)
 	}
 	return nil
 }
 
 // Unfinished returns the open machines of a kind in order of birth. Its cost does not grow with the length of the run.
-func (v View) Unfinished(kind *sm.Kind) []MachineView { return v.openOf(kind) }
-
-func (v View) openOf(kind *sm.Kind) (out []MachineView) {
+func (v View) Unfinished(kind *sm.Kind) (out []MachineView) {
 	if k := v.t.Kind(kind.Name()); k != nil {
 		for _, id := range k.openings.set(v.n) {
 			out = append(out, v.Machine(sm.ID(id)))

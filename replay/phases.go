@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -65,11 +66,7 @@ func (v View) Phases(exec *Machine) []Phase {
 	}
 	p := phaseBuilder{end: v.Now(), open: m.Open()}
 	if !p.open {
-		motion, took := m.Motion()
-		p.end = m.Born()
-		if motion != NeverMoved {
-			p.end += took
-		}
+		p.end = m.until()
 		if then := v.t.AtTime(p.end); then.n < v.n && then.Of(exec).Known() {
 			v, m = then, then.Of(exec) // ignore later events
 		}
@@ -135,10 +132,7 @@ const notYet sm.Time = math.MaxInt64
 
 // replicating adds the phases from the entry on the leader to the answer.
 func (p *phaseBuilder) replicating(v View, exec, apply, entry MachineView) {
-	disk := entry.effect(catalog.Append, "")
-	if !disk.Known() {
-		disk = entry
-	}
+	disk := cmp.Or(entry.effect(catalog.Append, ""), entry)
 	stored, isStored := entry.storedAt()
 	if !isStored {
 		stored = notYet

@@ -66,8 +66,7 @@ func (p *phaseBuilder) follower(v View, r route) sm.Time {
 		arrived = min(at, arrived)
 	}
 	p.enter(PhaseFollower, arrived, there)
-	_, took := there.Motion()
-	end := there.Born() + took
+	end := there.until()
 	for mv := range there.EachMove {
 		if there.group.kind.StateName(mv.State) != catalog.Received {
 			if mv.Event == there.BornEvent() { // it had no queue
@@ -99,8 +98,7 @@ func (p *phaseBuilder) followerDisk(v View, there MachineView, end sm.Time) {
 		if disk.Open() && there.Open() {
 			return
 		}
-		_, took := disk.Motion()
-		p.enter(PhaseFollowerRaft, min(disk.Born()+took, end), there)
+		p.enter(PhaseFollowerRaft, min(disk.until(), end), there)
 	}
 }
 
@@ -209,7 +207,7 @@ func (v View) earlier(entry, rpc MachineView) (arrived route, first MachineView)
 		if !there.Known() || there.Born() >= rpc.Born() {
 			continue
 		}
-		if _, took := there.Motion(); r.silent || there.Open() || there.Born()+took > rpc.Born() {
+		if r.silent || there.Open() || there.until() > rpc.Born() {
 			arrived = r
 		}
 	}
@@ -226,7 +224,7 @@ type openRequests struct {
 func (t *Timeline) openBefore(rpc *Machine) []MachineView {
 	last := t.lastOpenRequests.Load()
 	if last == nil || last.next != rpc {
-		last = &openRequests{rpc, t.At(rpc.BornEvent()).openOf(catalog.AppendRPC)}
+		last = &openRequests{rpc, t.At(rpc.BornEvent()).Unfinished(catalog.AppendRPC)}
 		t.lastOpenRequests.Store(last)
 	}
 	return last.open

@@ -59,10 +59,7 @@ func (v View) follow(m *Machine) (r route) {
 		r.silent = true
 	case r.stage == stageDelivered:
 		there := r.handler()
-		if there.Known() && !there.Open() {
-			_, took := there.Motion()
-			r.silent = there.Born()+took < v.Now() // an answer leaves at once
-		}
+		r.silent = there.Known() && !there.Open() && there.until() < v.Now() // an answer leaves at once
 	}
 	return r
 }
@@ -106,7 +103,7 @@ func (r route) answer() majority.Answer {
 	if r.stage == stageDelivered && r.handler().Known() {
 		op = r.handler().effect(catalog.Append, "")
 	}
-	if r.stage != stageDone && op.Known() && op.Open() {
+	if r.stage != stageDone && op.isOpen() {
 		a.Held, a.Delayed = op.IsHeld(), op.Fault().Verb == catalog.FaultDelayed
 	}
 	return a

@@ -37,14 +37,25 @@ type answer struct {
 	matched     uint32 // the last event that confirmed entries
 }
 
+// sentTo returns the replication to a peer, or nil. The life may be nil.
+func (l *life) sentTo(peer string) *replication {
+	if l == nil {
+		return nil
+	}
+	for _, to := range items(&l.replications) {
+		if to.peer == peer {
+			return to
+		}
+	}
+	return nil
+}
+
 // replicationTo returns the replication that a message belongs to, nil if its receiver is unknown.
 // Only for the writer.
 func (t *Timeline) replicationTo(m *Machine) *replication {
 	_, peer, _ := m.Ends()
-	for _, p := range items(&m.life.replications) {
-		if p.peer == peer {
-			return p
-		}
+	if p := m.life.sentTo(peer); p != nil {
+		return p
 	}
 	if peer == "" || t.roster.Load().find(peer) == nil && t.Join().Server(peer).Node == "" {
 		return nil
@@ -52,13 +63,6 @@ func (t *Timeline) replicationTo(m *Machine) *replication {
 	p := &replication{peer: peer}
 	push(&m.life.replications, p)
 	return p
-}
-
-// addRequest adds a new request to its replication.
-func (t *Timeline) addRequest(m *Machine) {
-	if p := t.replicationTo(m); p != nil {
-		push(&p.requests, m)
-	}
 }
 
 // recordAnswer records the answer to an AppendEntries, an InstallSnapshot or a heartbeat.
@@ -124,17 +128,15 @@ const (
 // Progress returns what a leader knows of a peer's log. It is zero if the node does not lead.
 func (v View) Progress(leader, peer string) (p Progress) {
 	l := v.life(leader)
-	if l.life == nil || !l.leads() {
+	if !l.leads() {
 		return p
 	}
 	var since uint32 // nothing before this event counts
 	p.Next, since = v.firstNext(l, peer)
-	for _, to := range items(&l.replications) {
-		if to.peer == peer {
-			v.progress(&p, to, l.term(), since)
-			if l.promotedSince(peer, stepAt(&to.answers, v.n).matched) {
-				p.Match = 0 // raft starts each new voter there (commitment.go, setConfiguration)
-			}
+	if to := l.sentTo(peer); to != nil {
+		v.progress(&p, to, l.term(), since)
+		if l.promotedSince(peer, stepAt(&to.answers, v.n).matched) {
+			p.Match = 0 // raft starts each new voter there (commitment.go, setConfiguration)
 		}
 	}
 	if v.t.Traced() { // dqlite has other rules for it
@@ -200,10 +202,7 @@ func (m MachineView) next(q request, p Progress) (next uint64, ok bool) {
 // requests count. Raft begins after its own last entry when it becomes leader, or after the
 // configuration that adds the peer.
 func (v View) firstNext(l lifeView, peer string) (next uint64, since uint32) {
-	m, ok := l.machine()
-	if !ok {
-		return 0, 0
-	}
+	m, _ := l.machine()
 	leader, _ := m.group.kind.State(catalog.Leader)
 	event, _, ok := m.Entered(leader)
 	if !ok {

@@ -75,7 +75,7 @@ func (v View) lastEntry(node string) catalog.Position {
 	switch n := v.Node(node); {
 	case n.Life == 0:
 		forged := v.ForgedLog(node)
-		return catalog.Position{Term: forged.At(forged.Last()), Index: forged.Last()}
+		return forged.end()
 	case n.Up && n.RaftLast != 0:
 		return catalog.Position{Term: n.RaftLastTerm, Index: n.RaftLast}
 	default:

@@ -9,7 +9,7 @@ import "raftscope/sm/catalog"
 // same reason, raft still counts truncated entries until the next write.
 func (v View) RaftEnd(node string) (term, index uint64) {
 	l := v.life(node)
-	if l.life == nil || !l.up() {
+	if !l.up() {
 		return 0, 0
 	}
 	if life, ok := l.machine(); ok && l.leads() { // its own write counts, whatever else its store holds
@@ -33,7 +33,7 @@ func (v View) beforeReplacing(node string) View {
 		return v
 	}
 	for _, cause := range cut.Causes() {
-		if request := v.Of(cause.Machine); cause.Role == catalog.TruncatesBy && request.Known() && request.Open() {
+		if request := v.Of(cause.Machine); cause.Role == catalog.TruncatesBy && request.isOpen() {
 			return v.t.At(cut.BornEvent())
 		}
 	}

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"slices"
 	"sort"
 
 	"raftscope/sm/catalog"
@@ -33,10 +34,7 @@ func (t *Timeline) RecoveryOf(life *Machine) (r Recovery, ok bool) {
 	}
 	r.Last, _ = catalog.ParsePosition(m.Text(catalog.AttrSnapshot))
 	l, before := lifeView{m.life, v.n}, View{t: t, n: m.born}
-	var cells []cell
-	if all := l.log.cells.Load(); all != nil {
-		cells = items(all)
-	}
+	cells := l.log.allCells()
 	// An entry that is committed implies those before it, and so does the node's old snapshot.
 	known, old := r.Last.Index, l.restoredFirst()
 	cells = cells[cellAt(cells, old+1):]
@@ -98,10 +96,9 @@ func (t *Timeline) recovered(m *Machine) {
 
 // lastRecovery returns the newest recovery of a node, or of any node if n is nil. It returns nil if there is none.
 func (v View) lastRecovery(n *node) *Machine {
-	all := items(&v.t.recoveries)
-	for i := len(all) - 1; i >= 0; i-- {
-		if all[i].born < v.n && (n == nil || all[i].life.node == n) {
-			return all[i]
+	for _, r := range slices.Backward(items(&v.t.recoveries)) {
+		if r.born < v.n && (n == nil || r.life.node == n) {
+			return r
 		}
 	}
 	return nil

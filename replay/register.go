@@ -43,7 +43,9 @@ func (t *Timeline) register(m *Machine, event uint32) {
 	case catalog.Node:
 		set(&m.life.machines, event, m)
 	case catalog.AppendRPC, catalog.InstallRPC:
-		t.addRequest(m)
+		if to := t.replicationTo(m); to != nil {
+			push(&to.requests, m)
+		}
 	case catalog.Restore:
 		if p, ok := catalog.ParsePosition(m.subject); ok {
 			m.key = t.newKey(p)

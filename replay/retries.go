@@ -8,7 +8,7 @@ import (
 
 // willRetry counts a failed call whose client will retry.
 func (t *Timeline) willRetry(m *Machine, key string, event uint32) {
-	if key != catalog.AttrRetry || m.model() != catalog.Exec && m.model() != catalog.Read || t.awaited[m] {
+	if key != catalog.AttrRetry || !catalog.IsCall(m.model()) || t.awaited[m] {
 		return
 	}
 	t.awaited[m] = true

@@ -85,10 +85,8 @@ func (v View) sawTold(m MachineView) string {
 }
 
 func (v View) sawRole(name string) string {
-	if l := v.life(name); l.life != nil {
-		if m, ok := l.machine(); ok {
-			return fmt.Sprintf("%s is %s", name, m.StateName())
-		}
+	if m, ok := v.life(name).machine(); ok {
+		return name + " is " + m.StateName()
 	}
 	return name + " has not started"
 }
@@ -138,7 +136,7 @@ func (v View) sawIndex(c cond.Index) string {
 func (v View) sawOpen(none string, kinds []*sm.Kind) string {
 	var names []string
 	for _, kind := range kinds {
-		for _, m := range v.openOf(kind) {
+		for _, m := range v.Unfinished(kind) {
 			if len(names) == sawMax {
 				return strings.Join(append(names, "and more"), ", ")
 			}

@@ -68,7 +68,7 @@ func (s *selector) keep(m *Machine, far reach) {
 	if more&toCopies != 0 && m.model() == catalog.Entry && m.key != nil {
 		s.index(m.key.Index, m.key.Index)
 	}
-	if !kept && (m.model() == catalog.Exec || m.model() == catalog.Read) { // the outcome of a call depends on all of its attempts
+	if !kept && catalog.IsCall(m.model()) { // the outcome of a call depends on all of its attempts
 		s.keep(w.retried(false).Machine, toEffects|toCopies)
 		s.keep(w.retried(true).Machine, toEffects|toCopies)
 	}
@@ -99,12 +99,8 @@ func (s *selector) event(at uint32) {
 func (s *selector) index(from, to uint64) {
 	for _, n := range s.t.roster.Load().nodes {
 		lives := items(&n.lives)
-		for _, life := range lives[max(0, len(lives)-rareKept):] {
-			cells := life.value.log.cells.Load()
-			if cells == nil {
-				continue
-			}
-			all := items(cells)
+		for _, life := range tail(lives, rareKept) {
+			all := life.value.log.allCells()
 			for _, c := range all[cellAt(all, from):] {
 				if c.index > to {
 					break
@@ -159,7 +155,7 @@ func (s *selector) newest(g *group, far reach) {
 	if busy {
 		count = busyKept
 	}
-	for _, m := range all[max(0, len(all)-count):] {
+	for _, m := range tail(all, count) {
 		s.keep(m, far)
 	}
 	if !busy {
@@ -177,11 +173,9 @@ func (s *selector) newest(g *group, far reach) {
 	}
 }
 
-func (m MachineView) isOpen() bool { return m.Known() && m.Open() }
-
 // streak keeps the newest of some machines, back to the first one that has ended well.
 func (s *selector) streak(all []*Machine, endedWell func(MachineView) bool) {
-	for _, m := range slices.Backward(all[max(0, len(all)-streakKept):]) {
+	for _, m := range slices.Backward(tail(all, streakKept)) {
 		if s.keep(m, 0); endedWell(MachineView{m, s.n}) {
 			return
 		}
@@ -233,7 +227,7 @@ func (s *selector) replication(l lifeView) {
 			s.event(a.value.matched)
 		}
 		requests := items(&to.requests)
-		for _, m := range requests[max(0, len(requests)-2*closedBack):] {
+		for _, m := range tail(requests, 2*closedBack) {
 			s.keep(m, 0)
 		}
 		s.streak(requests, func(m MachineView) bool { return m.model() == catalog.AppendRPC && m.StateName() == catalog.Done })
@@ -276,8 +270,7 @@ func (v View) samples() []View {
 	for l := range v.eachLife {
 		changes := []int{lastStep(&l.log.lasts, v.n), lastStep(&l.commits, v.n), lastStep(&l.applies, v.n)}
 		if m, ok := l.machine(); ok {
-			events := m.events()
-			changes = append(changes, int(events[m.lastMove(events)]))
+			changes = append(changes, int(m.lastMove()))
 		}
 		for _, at := range changes {
 			all = append(all, v.t.At(at), v.t.At(at+1))
@@ -353,7 +346,7 @@ func (s *selector) remembered() {
 			continue
 		}
 		s.event(b.event)
-		for _, id := range b.v.Machines {
+		for _, id := range b.value.Machines {
 			s.keep(t.machine(id), toCauses|toCopies)
 		}
 	}

@@ -15,7 +15,7 @@ func (l *life) snapshotChanged(value string, event uint32) {
 
 // snapshotMoved records a snapshot that has reached the disk. Raft only uses a leader's snapshot after restoring it.
 func (l *life) snapshotMoved(m MachineView) {
-	if m.StateName() == catalog.Done || m.DoneAnyway() {
+	if m.tookEffect() {
 		l.save(catalog.Position{Term: m.Number(catalog.AttrTerm), Index: m.Number(catalog.AttrIndex)})
 	}
 }

@@ -38,16 +38,12 @@ type Tree struct {
 	waits   []TreeWait
 }
 
-// branch is a machine in a tree.
+// branch is a row with those below it. The past of an older machine counts as Omitted, so Outside only has entries of other writes.
 type branch struct {
-	m        MachineView
+	TreeRow
 	motion   Motion
 	took     sm.Time
-	role     string // of its link to the parent
 	children []*branch
-	above    bool // it was shown in full further up
-	more     int  // children that were left out because of the depth, or because they are its past
-	others   int  // entries that were left out, because they belong to other writes
 }
 
 // Tree returns the tree of root's effects, in order of the links.
@@ -128,14 +124,14 @@ func (v View) branches(rows []TreeRow, o Options) *Tree {
 		if i > 0 && len(b.children) == 0 && len(o.Kinds) > 0 && !slices.Contains(o.Kinds, r.kindName()) {
 			continue
 		}
-		b.m, b.role, b.above, b.more, b.others = r.MachineView, r.role, r.above, r.Omitted, r.Outside
+		b.TreeRow = r
 		if r.InferredLink && b.role != catalog.InferProposes {
 			b.role += catalog.InferredSuffix
 		}
 		if o.Story && r.Older {
-			b.more, b.others = r.Omitted+r.Outside, 0
+			b.Omitted, b.Outside = r.Omitted+r.Outside, 0
 		}
-		b.motion, b.took = v.Motion(b.m)
+		b.motion, b.took = v.Motion(r.MachineView)
 		slices.Reverse(b.children)
 		if i > 0 {
 			all[r.Parent].children = append(all[r.Parent].children, b)

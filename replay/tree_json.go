@@ -55,7 +55,7 @@ func (tr *Tree) JSON(w io.Writer, s Style) error {
 	if tr.root == nil {
 		return enc.Encode(nil)
 	}
-	born := tr.root.m.Born()
+	born := tr.root.Born()
 	root := tr.root.json(s, born)
 	for _, w := range tr.waits {
 		j := jsonWait{Cause: w.Cause, Start: w.From - born, Took: w.Took, Text: w.Text}
@@ -68,19 +68,24 @@ func (tr *Tree) JSON(w io.Writer, s Style) error {
 }
 
 func (b *branch) json(s Style, root sm.Time) *jsonBranch {
-	m := b.m
-	j := &jsonBranch{Machine: m.Name(), Role: b.role, Above: b.above, Others: b.others}
+	m := b.MachineView
+	j := &jsonBranch{Machine: m.Name(), Role: b.role, Above: b.above, Others: b.Outside}
 	if b.above {
 		return j
 	}
 	j.Subject, j.Label, j.Node, j.Life, j.State = m.subject, m.label, m.Node(), m.Life(), m.StateName()
-	born, start := m.Born(), m.Born()-root
-	j.Born, j.Start = &born, &start
+	born := m.Born()
+	j.Born, j.Start = &born, new(born-root)
 	if b.motion != NeverMoved {
 		j.Motion, j.Took = motionNames[b.motion], &b.took
 	}
 	j.Reason, j.Code, _ = m.Failure()
-	j.Attrs, j.More = jsonAttrs(m, s), b.more
+	j.Attrs, j.More = map[string]any{}, b.Omitted
+	for _, a := range m.Attrs() {
+		if s.Real || !sm.IsReal(a.Key) {
+			j.Attrs[a.Key] = jsonValue(a.Value)
+		}
+	}
 	if s.Moves {
 		for _, mv := range m.Moves() {
 			j.Moves = append(j.Moves, jsonMove{m.group.kind.StateName(mv.State), mv.At - born})
@@ -90,18 +95,4 @@ func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 		j.Children = append(j.Children, c.json(s, root))
 	}
 	return j
-}
-
-func jsonAttrs(m MachineView, s Style) map[string]any {
-	out := make(map[string]any)
-	for _, a := range m.Attrs() {
-		switch {
-		case sm.IsReal(a.Key) && !s.Real:
-		case a.IsText:
-			out[a.Key] = a.Text
-		default:
-			out[a.Key] = a.Num
-		}
-	}
-	return out
 }

@@ -31,7 +31,7 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 	if tr.root == nil {
 		return nil
 	}
-	p := treePrinter{style: s, start: tr.root.m.Born(), waits: tr.waits}
+	p := treePrinter{style: s, start: tr.root.Born(), waits: tr.waits}
 	if len(tr.waits) > 0 {
 		p.blocker = slices.MaxFunc(tr.waits, func(a, b TreeWait) int { return cmp.Compare(a.Took, b.Took) }).Cause
 	}
@@ -56,12 +56,12 @@ type treePrinter struct {
 // branch prints b and everything below it. first is the indent of its own line, rest that of the
 // lines below.
 func (p *treePrinter) branch(b *branch, first, rest string) {
-	m := b.m
+	m := b.MachineView
 	if b.above {
 		p.table.Add(first+m.Name()+" (above)", "", "", "", "", "", "", "")
 		return
 	}
-	p.table.Add(first+m.Name(), cmp.Or(m.Machine.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark(p.blocker))
+	p.table.Add(first+m.Name(), cmp.Or(m.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark(p.blocker))
 	if p.style.Moves {
 		below := rest + "   "
 		if len(b.children) > 0 {
@@ -172,12 +172,12 @@ func (b *branch) how() string {
 // is left out below it. blocker is what a write that timed out has waited for, if that is known.
 func (b *branch) remark(blocker string) string {
 	var parts []string
-	reason, code, failed := b.m.Failure()
+	reason, code, failed := b.Failure()
 	if !failed || reason == "" {
-		reason = cmp.Or(b.m.storeFailure(), b.m.Text(catalog.AttrReason))
+		reason = cmp.Or(b.storeFailure(), b.Text(catalog.AttrReason))
 	}
-	if b.m.Abandoned() && b.m.t().Traced() {
-		reason = b.m.Reason()
+	if b.Abandoned() && b.t().Traced() {
+		reason = b.Reason()
 	}
 	if blocker != "" && catalog.ParseFailure(reason) == catalog.FailEnqueueTimeout {
 		reason = "timed out waiting for " + strings.TrimPrefix(blocker, "waiting for ")
@@ -189,23 +189,23 @@ func (b *branch) remark(blocker string) string {
 	if reason != "" {
 		parts = append(parts, human.Clip(reason, reasonMax))
 	}
-	if read := b.m.Number(catalog.AttrRead); read > 0 {
+	if read := b.Number(catalog.AttrRead); read > 0 {
 		parts = append(parts, "(after "+human.Duration(sm.Time(read))+" to read it)")
 	}
-	if p := b.m.payload(); p.Known() {
+	if p := b.payload(); p.Known() {
 		parts = append(parts, "("+p.WithWire()+")")
 	}
-	if fate := cmp.Or(b.m.AfterRestart(), b.m.fateRemark()); fate != "" {
+	if fate := cmp.Or(b.AfterRestart(), b.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}
 	if _, inferred := catalog.PlainRole(b.role); inferred {
 		parts = append(parts, "(inferred link)")
 	}
-	if b.others > 0 {
-		parts = append(parts, fmt.Sprintf("(+%d of other writes)", b.others))
+	if b.Outside > 0 {
+		parts = append(parts, fmt.Sprintf("(+%d of other writes)", b.Outside))
 	}
-	if b.more > 0 {
-		parts = append(parts, fmt.Sprintf("(%d below)", b.more))
+	if b.Omitted > 0 {
+		parts = append(parts, fmt.Sprintf("(%d below)", b.Omitted))
 	}
 	return strings.Join(parts, " ")
 }
@@ -215,7 +215,7 @@ func (m MachineView) fateRemark() string {
 	if m.ordinary() != catalog.Exec {
 		return ""
 	}
-	switch o := (View{t: m.t(), n: m.n}).outcome(m); {
+	switch o := m.view().outcome(m); {
 	case !o.Answered || o.Told == catalog.ToldOK || o.Entry == nil:
 		return ""
 	case o.Fate == FateUndecided:

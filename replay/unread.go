@@ -22,7 +22,7 @@ func (t asWindow) OnlyReadLogs() { t.onlyReadLogs.Store(true) }
 // leaveLog gives a new life the log on its disk. old is the life before, or nil.
 func (t *Timeline) leaveLog(l, old *life, event uint32) {
 	switch {
-	case t.Joined() || t.Traced(): // anything can happen to the files of a real server
+	case t.Partial(): // anything can happen to the files of a real server
 	case old != nil && old.number > 0:
 		set(&l.unread, event, lifeView{old, event}.disk().life)
 	case l.number == 1:
@@ -59,7 +59,7 @@ func (l lifeView) lastInLog() catalog.Position {
 		return last.key.Position
 	}
 	if forged := l.disk().forged; forged != nil {
-		return catalog.Position{Term: forged.At(forged.Last()), Index: forged.Last()}
+		return forged.end()
 	}
 	return catalog.Position{}
 }

@@ -13,13 +13,9 @@ import (
 // nextStretch gives a node a fresh life with the same number, because its recording continues after a gap. Nothing of the old
 // log remains.
 func (t *Timeline) nextStretch(no uint16, event uint32) {
-	old := t.lives[no]
-	if old == nil || old != stepAt(&old.node.lives, event) || len(items(&old.machines)) == 0 {
-		return
+	if old := t.lives[no]; old != nil && old == stepAt(&old.node.lives, event) && len(items(&old.machines)) > 0 {
+		t.replaceLife(old, event)
 	}
-	l := &life{node: old.node, number: old.number, place: no}
-	t.lives[no] = l
-	set(&l.node.lives, event, l)
 }
 
 // unseen reports whether the recording of this life has ended, although the server may have run on.
@@ -39,7 +35,7 @@ func (v View) Unseen(node string) bool {
 
 // LastRole returns the role that an unseen node had when its recording ended. It is "" for all other nodes.
 func (v View) LastRole(node string) (role string) {
-	if l := v.life(node); l.life != nil && l.unseen() {
+	if l := v.life(node); l.unseen() {
 		m, _ := l.machine()
 		role = m.Kind().StateName(m.StateBefore())
 	}
@@ -47,10 +43,7 @@ func (v View) LastRole(node string) (role string) {
 }
 
 // StateBefore returns the state that a machine left with its last move.
-func (m MachineView) StateBefore() sm.State {
-	events := m.events()
-	return m.row(events[m.lastMove(events)]).from
-}
+func (m MachineView) StateBefore() sm.State { return m.row(m.lastMove()).from }
 
 // UnseenLeader returns the leader that the recorded nodes follow, if it is unseen itself. Otherwise it returns "".
 func (v View) UnseenLeader() string {
@@ -64,20 +57,6 @@ func (v View) UnseenLeader() string {
 		return ""
 	}
 	return newest.leader()
-}
-
-// withServers adds the servers of a joined run to the sorted names of some nodes.
-func (j *Join) withServers(nodes []string) []string {
-	all := nodes
-	for i := range j.Servers {
-		if name := j.Servers[i].Node; name != "" && !slices.Contains(all, name) {
-			all = append(slices.Clip(all), name)
-		}
-	}
-	if len(all) > len(nodes) {
-		slices.Sort(all)
-	}
-	return all
 }
 
 // Interrupted reports whether the recording of the machine's node ended before the machine had finished. The operation
@@ -135,8 +114,8 @@ func (v View) committedWith(entry *Machine) bool {
 
 // firstTracked returns the lowest index at which the life ever had an entry with a machine, or 0.
 func (l lifeView) firstTracked() uint64 {
-	if cells := l.log.cells.Load(); cells != nil && len(items(cells)) > 0 {
-		return items(cells)[0].index
+	if cells := l.log.allCells(); len(cells) > 0 {
+		return cells[0].index
 	}
 	return 0
 }
@@ -150,7 +129,7 @@ func (t *Timeline) noteOnServer(e *sm.Event, m *Machine, event uint32) bool {
 	case catalog.AppendFollower, catalog.Install:
 		return t.noteCatchUp(m, event)
 	case catalog.Exec:
-		if took := e.At - t.rows.at(m.born).at; took > t.longest {
+		if took := e.At - m.Born(); took > t.longest {
 			t.longest = took
 			set(&t.slowest, event, m)
 		}
@@ -171,12 +150,12 @@ func (m *Machine) Command() string {
 
 // OnlySize reports whether a real server recorded nothing but the size of a write or an entry. Then its label is like "64 B".
 func (m *Machine) OnlySize() bool {
-	return m.group.kind.t.Joined() && catalog.ParseLabel(m.label).Form == catalog.LabelSize
+	return m.t().Joined() && catalog.ParseLabel(m.label).Form == catalog.LabelSize
 }
 
 // followsUnrecorded reports whether a running server learns of a leader that has no file. No other event shows that election.
 func (t *Timeline) followsUnrecorded(e *sm.Event, m *Machine) bool {
-	if e.Key != catalog.AttrLeader || e.Text == "" || m.model() != catalog.Node || e.At == t.rows.at(m.born).at {
+	if e.Key != catalog.AttrLeader || e.Text == "" || m.model() != catalog.Node || e.At == m.Born() {
 		return false
 	}
 	return t.Joined() && !t.Join().Server(e.Text).Recorded

@@ -3,6 +3,7 @@ package replay
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -45,12 +46,7 @@ const (
 
 // Differs reports whether a view contradicts another one.
 func (l *LogViews) Differs(which WhichView) bool {
-	for _, d := range l.Differences {
-		if d.Which == which {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.Differences, func(d Difference) bool { return d.Which == which })
 }
 
 // LogViews returns the four views of each node's log, sorted by node.
@@ -106,22 +102,11 @@ func (v View) compare(l *LogViews, before []LogViews) {
 	v.compareMatch(l, store, differ)
 }
 
-// mismatch returns the first difference between the logs of a leader and a node, if it is not after
-// match.
-func (v View) mismatch(leader, node string, match uint64) (d difference, wrong bool) {
-	a, b := v.life(leader), v.life(node)
-	if a.life == nil || b.life == nil || match <= b.covered() {
-		return difference{}, false
-	}
-	d, same := v.t.sameEntries(a, b)
-	return d, !same && d.index <= match
-}
-
 // kept returns the entry in a node's store at the index where its snapshot ends, if the snapshot
 // ends with another one and the node has not got past it.
 func (v View) kept(node string) *Machine {
 	l := v.life(node)
-	if l.life == nil || !l.up() {
+	if !l.up() {
 		return nil
 	}
 	end := l.snapshot()
@@ -141,16 +126,18 @@ func (v View) compareMatch(l *LogViews, store string, differ func(WhichView, str
 		differ(DerivedView, "%s sends %s entries from index %d on, but %s's log begins at %d, and it has nothing to compare them with: it refuses them until %s has compacted its own log and sends a snapshot",
 			l.Leader, name, next, name, l.Store.First, l.Leader)
 	}
-	if match == 0 || match <= l.Store.Compacted {
+	if match <= l.Store.Compacted {
 		return
 	}
 	if match > l.Node.Last {
 		differ(DerivedView, "%s believes that entry %d is stored on %s, but %s's store %s", l.Leader, match, name, name, store)
 		return
 	}
-	d, wrong := v.mismatch(l.Leader, name, match)
-	switch {
-	case !wrong:
+	if match <= v.life(name).covered() {
+		return
+	}
+	switch d, same := v.t.sameEntries(v.life(l.Leader), v.life(name)); {
+	case same || d.index > match:
 	case d.entries[0] != nil:
 		differ(DerivedView, "%s believes that entry %d of term %d (%s) is stored on %s, which has another one of that term there (%s)",
 			l.Leader, d.index, d.terms[0], human.Clip(d.entries[0].label, aboutMax), name, human.Clip(d.entries[1].label, aboutMax))
@@ -209,7 +196,7 @@ func (v View) storeCell(l *LogViews) string {
 	if covered := l.Store.Covered(); covered > 0 {
 		parts = append(parts, fmt.Sprintf("snapshot to %d", covered))
 	}
-	if spans := v.spans(l.Node.Name, l.Store.Stored); len(spans) > 0 {
+	if spans := v.life(l.Node.Name).spans(l.Store.Stored); len(spans) > 0 {
 		parts = append(parts, strings.Join(spans, " and "), "last "+v.stored(l.Node.Name).String())
 	} else if l.Store.Stored > 0 { // a forged log has no machines until it is read
 		parts = append(parts, "last "+v.stored(l.Node.Name).String())
@@ -224,11 +211,7 @@ func (v View) storeCell(l *LogViews) string {
 
 // spans returns the ranges of indexes in a node's log, such as "1..4". An installed snapshot can
 // leave a gap between them.
-func (v View) spans(node string, to uint64) (spans []string) {
-	l := v.life(node)
-	if l.life == nil {
-		return nil
-	}
+func (l lifeView) spans(to uint64) (spans []string) {
 	var all []catalog.Range
 	for _, part := range l.logTerms() {
 		if n := len(all); n > 0 && all[n-1].Last+1 == part.First {

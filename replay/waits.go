@@ -31,28 +31,22 @@ func (v View) Waits(peer string) (w Wait, ok bool) {
 
 // Paused is like Waits, but also reports a backoff that is short, or whose end is not known.
 func (v View) Paused(peer string) (w Wait, ok bool) {
-	for _, m := range v.openOf(catalog.Replication) {
+	for _, m := range v.Unfinished(catalog.Replication) {
 		leader, to, _ := m.Ends()
 		if to != peer || !v.Node(leader).Up {
 			continue
 		}
 		// The newest leader counts. An older one may not have noticed that it was replaced.
-		w, ok = Wait{Replication: m.Machine, Leader: leader}, false
 		switch m.StateName() {
 		case catalog.Stuck:
-			w.Stuck, ok = true, true
+			w = Wait{Replication: m.Machine, Leader: leader, Stuck: true}
 		case catalog.Backoff:
-			w.Due = m.continuesAt()
-			if n, told := m.Attr(catalog.AttrFailures); told && !n.IsText {
-				w.Failures = uint64(max(n.Num, 0))
-			}
-			ok = true
+			w = Wait{Replication: m.Machine, Leader: leader, Due: m.continuesAt(), Failures: m.Number(catalog.AttrFailures)}
+		default:
+			w = Wait{}
 		}
 	}
-	if !ok {
-		return Wait{}, false
-	}
-	return w, true
+	return w, w.Replication != nil
 }
 
 // Short returns how long the leader waits: "for another 7.7 s" or "(stuck)".
@@ -67,7 +61,7 @@ func (w Wait) Short(now sm.Time) string {
 // then, requests to the node have to wait.
 func (v View) Restoring(node string) MachineView {
 	m := v.Newest(catalog.Restore, node)
-	if n := v.Node(node); !m.Known() || !m.Open() || !n.Up || m.Life() != n.Life || m.Text(catalog.AttrWhy) != catalog.WhyStart {
+	if n := v.Node(node); !m.isOpen() || !n.Up || m.Life() != n.Life || m.Text(catalog.AttrWhy) != catalog.WhyStart {
 		return MachineView{}
 	}
 	return m
