@@ -44,9 +44,9 @@ func (f *forged) update(v replay.View) {
 		if m.BornEvent() >= f.at {
 			f.node, f.at = m.Node(), m.BornEvent()
 		}
-		covered, _ := n.Attr(catalog.AttrForgedSnapshot)
-		f.upTo = max(f.upTo, uint64(max(covered.Num, 0)))
-		if entries.Num > 0 || covered.Num > 0 {
+		covered := n.Number(catalog.AttrForgedSnapshot)
+		f.upTo = max(f.upTo, covered)
+		if entries.Num > 0 || covered > 0 {
 			lives[life(m)] = true
 		}
 	}
@@ -63,9 +63,7 @@ func (f *forged) update(v replay.View) {
 	}
 	for _, m := range v.ByKind(catalog.Restore) {
 		r := v.Of(m)
-		why, _ := r.Attr(catalog.AttrWhy)
-		index, _ := r.Attr(catalog.AttrIndex)
-		if lives[life(m)] && why.Text == catalog.WhyStart && uint64(max(index.Num, 0)) > f.upTo {
+		if lives[life(m)] && r.Text(catalog.AttrWhy) == catalog.WhyStart && r.Number(catalog.AttrIndex) > f.upTo {
 			f.problem = "a snapshot of " + m.Node() + " was forged, and nobody told what it holds"
 		}
 	}

@@ -77,9 +77,8 @@ func (c *Call) apply(v value) (value, bool) {
 func (c *Call) increment(v value) (value, bool) {
 	n := int64(0)
 	if v.exists {
-		old, ok := v.text()
 		var err error
-		if n, err = strconv.ParseInt(old, 10, 64); !ok || err != nil {
+		if n, err = strconv.ParseInt(v.head, 10, 64); v.size > headMax || err != nil {
 			return v, false
 		}
 	}

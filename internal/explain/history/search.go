@@ -67,19 +67,16 @@ func (c *checker) search(all []operation) Result {
 // events returns the starts and answers in order. Operations without an answer end last. That is
 // where the search puts a write that never took effect.
 func events(all []operation) []porcupine.Event {
-	type moment struct {
-		at int
-		porcupine.Event
+	var out []porcupine.Event
+	for i := range all {
+		out = append(out, porcupine.Event{Kind: porcupine.CallEvent, Value: i, Id: i}, porcupine.Event{Kind: porcupine.ReturnEvent, Id: i})
 	}
-	var moments []moment
-	for i, o := range all {
-		moments = append(moments, moment{o.from, porcupine.Event{Kind: porcupine.CallEvent, Value: i, Id: i}},
-			moment{o.deadline, porcupine.Event{Kind: porcupine.ReturnEvent, Id: i}})
+	at := func(e porcupine.Event) int {
+		if e.Kind == porcupine.CallEvent {
+			return all[e.Id].from
+		}
+		return all[e.Id].deadline
 	}
-	slices.SortStableFunc(moments, func(a, b moment) int { return cmp.Compare(a.at, b.at) })
-	out := make([]porcupine.Event, len(moments))
-	for i, m := range moments {
-		out[i] = m.Event
-	}
+	slices.SortStableFunc(out, func(a, b porcupine.Event) int { return cmp.Compare(at(a), at(b)) })
 	return out
 }

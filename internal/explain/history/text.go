@@ -34,9 +34,7 @@ func scan(s string) (t shown, rest string, ok bool) {
 		if err != nil {
 			return shown{}, s, false
 		}
-		if t.text, err = strconv.Unquote(quoted); err != nil {
-			return shown{}, s, false
-		}
+		t.text, _ = strconv.Unquote(quoted) // QuotedPrefix has checked it
 		end = len(quoted)
 	} else {
 		if end = strings.IndexByte(s, ' '); end < 0 {
@@ -63,10 +61,4 @@ func scan(s string) (t shown, rest string, ok bool) {
 		return shown{}, s, false
 	}
 	return t, strings.TrimPrefix(rest, " "), true
-}
-
-// sumOf parses the attribute result-hash, the 64-bit FNV-1a hash of a whole value.
-func sumOf(s string) (sum uint64, ok bool) {
-	sum, err := strconv.ParseUint(s, 16, 64)
-	return sum, err == nil && len(s) == 16
 }

@@ -1,6 +1,9 @@
 package history
 
-import "strings"
+import (
+	"strconv"
+	"strings"
+)
 
 // value is the value of a key. Long values are compared by beginning, size and hash, so that
 // a search needs little memory. Up to headMax bytes, this is exact.
@@ -18,7 +21,7 @@ const (
 )
 
 // valueOf returns the value s.
-func valueOf(s string) value { return value{exists: true, sum: fnvOffset}.plus(s) }
+func valueOf(s string) value { return value{}.plus(s) }
 
 // plus returns the value after s was appended. If there is none, that is s.
 func (v value) plus(s string) value {
@@ -35,9 +38,6 @@ func (v value) plus(s string) value {
 	return v
 }
 
-// text returns the value as text. It reports false if there is no value, or if it is too long.
-func (v value) text() (string, bool) { return v.head, v.exists && v.size <= headMax }
-
 // observation is what an answer says about the value of the key.
 type observation struct {
 	known bool // the answer says anything
@@ -48,14 +48,15 @@ type observation struct {
 	hashed bool
 }
 
-// observe returns the observation of a client that was shown t. hash is the recorded hash of
-// the whole value, if any.
+// observe returns the observation of a client that was shown t. hash is the attribute result-hash:
+// the FNV-1a hash of the whole value, if any.
 func observe(t shown, hash string) observation {
 	s := observation{known: true, shown: t}
 	if s.complete {
 		s.exact = valueOf(t.text)
 	}
-	s.sum, s.hashed = sumOf(hash)
+	sum, err := strconv.ParseUint(hash, 16, 64)
+	s.sum, s.hashed = sum, err == nil && len(hash) == 16
 	return s
 }
 
@@ -78,15 +79,7 @@ func (s *observation) matches(v value) bool {
 }
 
 // value returns the observed value. It reports false if it is not known completely.
-func (s *observation) value() (value, bool) {
-	switch {
-	case !s.known || !s.none && !s.complete:
-		return value{}, false
-	case s.none:
-		return value{}, true
-	}
-	return s.exact, true
-}
+func (s *observation) value() (value, bool) { return s.exact, s.none || s.complete }
 
 // mayContain reports whether the observed value may contain t.
 func (s *observation) mayContain(t string) bool {
