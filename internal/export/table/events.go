@@ -5,62 +5,58 @@ import (
 	"raftscope/sm"
 )
 
-// eventFields returns the columns that all tables of events begin with, and more.
-func eventFields(f *facts, more []field[export.Event]) []field[export.Event] {
-	return append([]field[export.Event]{
-		{"run", Text, func(export.Event) Value { return f.key }},
-		{"seq", Int, func(e export.Event) Value { return unsigned(e.Seq) }},
-		{"at_ns", Int, func(e export.Event) Value { return number(e.At) }},
-	}, more...)
+// beginEvent adds the cells that all tables of events begin with.
+func (s *sheet) beginEvent(e export.Event) {
+	s.cell("seq", Int, unsigned(e.Seq))
+	s.cell("at_ns", Int, number(e.At))
 }
 
-func moveFields(f *facts) []field[export.Event] {
-	return eventFields(f, []field[export.Event]{
-		{"at_utc", Time, func(e export.Event) Value { return f.date(e.At) }},
-		{"machine", Int, machineOf},
-		{"kind", Text, kindOf},
-		{"node", Text, nodeOf},
-		{"from_state", Text, func(e export.Event) Value { return when(e.Type != sm.Born, text(e.Of.Kind.StateName(e.From))) }},
-		{"to_state", Text, func(e export.Event) Value { return text(e.Of.Kind.StateName(e.State)) }},
-		{"reason", Text, func(e export.Event) Value { return when(e.Type == sm.Failed, text(e.Text)) }},
-		{"error_code", Int, func(e export.Event) Value { return when(e.Type == sm.Failed && e.Num != 0, number(e.Num)) }},
-	})
+// subject adds the cells about the machine of an event.
+func (s *sheet) subject(e export.Event) {
+	s.cell("machine", Int, unsigned(e.Machine))
+	s.text("kind", e.Of.Kind.Name())
+	s.text("node", e.Of.Node)
 }
 
-func linkFields(f *facts) []field[export.Event] {
-	return eventFields(f, []field[export.Event]{
-		{"cause", Int, func(e export.Event) Value { return unsigned(e.Other) }},
-		{"cause_kind", Text, func(e export.Event) Value { return text(e.Cause.Kind.Name()) }},
-		{"cause_node", Text, func(e export.Event) Value { return text(e.Cause.Node) }},
-		{"role", Text, func(e export.Event) Value { return text(e.Key) }},
-		{"effect", Int, machineOf},
-		{"effect_kind", Text, kindOf},
-		{"effect_node", Text, nodeOf},
-	})
+func (s *sheet) addMove(e export.Event) error {
+	s.beginEvent(e)
+	s.cell("at_utc", Time, s.run.date(e.At))
+	s.subject(e)
+	s.cell("from_state", Text, when(e.Type != sm.Born, text(e.Of.Kind.StateName(e.From))))
+	s.text("to_state", e.Of.Kind.StateName(e.State))
+	s.cell("reason", Text, when(e.Type == sm.Failed, text(e.Text)))
+	s.cell("error_code", Int, when(e.Type == sm.Failed && e.Num != 0, number(e.Num)))
+	return s.endRow()
 }
 
-func attributeFields(f *facts) []field[export.Event] {
-	return eventFields(f, []field[export.Event]{
-		{"machine", Int, machineOf},
-		{"kind", Text, kindOf},
-		{"node", Text, nodeOf},
-		{"name", Text, func(e export.Event) Value { return text(e.Key) }},
-		{"int_value", Int, func(e export.Event) Value { return when(!e.IsText, number(e.Num)) }},
-		{"text_value", Text, func(e export.Event) Value { return when(e.IsText, text(e.Text)) }},
-	})
+func (s *sheet) addLink(e export.Event) error {
+	s.beginEvent(e)
+	s.cell("cause", Int, unsigned(e.Other))
+	s.text("cause_kind", e.Cause.Kind.Name())
+	s.text("cause_node", e.Cause.Node)
+	s.text("role", e.Key)
+	s.cell("effect", Int, unsigned(e.Machine))
+	s.text("effect_kind", e.Of.Kind.Name())
+	s.text("effect_node", e.Of.Node)
+	return s.endRow()
 }
 
-func remarkFields(f *facts) []field[export.Event] {
-	return eventFields(f, []field[export.Event]{
-		{"at_utc", Time, func(e export.Event) Value { return f.date(e.At) }},
-		{"machine", Int, func(e export.Event) Value { return when(e.Of.Known(), machineOf(e)) }},
-		{"node", Text, func(e export.Event) Value { return text(e.Node) }},
-		{"category", Text, func(e export.Event) Value { return text(e.Type.Word()) }},
-		{"tag", Text, func(e export.Event) Value { return text(e.Key) }},
-		{"message", Text, func(e export.Event) Value { return text(e.Text) }},
-	})
+func (s *sheet) addAttribute(e export.Event) error {
+	s.beginEvent(e)
+	s.subject(e)
+	s.text("name", e.Key)
+	s.cell("int_value", Int, when(!e.IsText, number(e.Num)))
+	s.cell("text_value", Text, when(e.IsText, text(e.Text)))
+	return s.endRow()
 }
 
-func machineOf(e export.Event) Value { return unsigned(e.Machine) }
-func kindOf(e export.Event) Value    { return text(e.Of.Kind.Name()) }
-func nodeOf(e export.Event) Value    { return text(e.Of.Node) }
+func (s *sheet) addRemark(e export.Event) error {
+	s.beginEvent(e)
+	s.cell("at_utc", Time, s.run.date(e.At))
+	s.cell("machine", Int, when(e.Of.Known(), unsigned(e.Machine)))
+	s.text("node", e.Node)
+	s.text("category", e.Type.Word())
+	s.text("tag", e.Key)
+	s.text("message", e.Text)
+	return s.endRow()
+}

@@ -6,32 +6,30 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func machineFields(f *facts) []field[*machine] {
-	return []field[*machine]{
-		{"run", Text, func(*machine) Value { return f.key }},
-		{"machine", Int, func(m *machine) Value { return unsigned(m.ID) }},
-		{"name", Text, func(m *machine) Value { return text(m.Name()) }},
-		{"kind", Text, func(m *machine) Value { return text(m.Kind.Name()) }},
-		{"node", Text, func(m *machine) Value { return text(m.Node) }},
-		{"life", Int, func(m *machine) Value { return when(m.Life != 0, number(int64(m.Life))) }},
-		{"peer", Text, func(m *machine) Value { return m.peer }},
-		{"subject", Text, func(m *machine) Value { return text(m.Subject) }},
-		{"label", Text, func(m *machine) Value { return text(m.Label) }},
-		{"term", Int, func(m *machine) Value { return m.term }},
-		{"first_index", Int, func(m *machine) Value { return m.first }},
-		{"last_index", Int, func(m *machine) Value { return m.last }},
-		{"bytes", Int, func(m *machine) Value { return m.number(catalog.AttrBytes) }},
-		{"parent", Int, func(m *machine) Value { return when(m.Parent != 0, unsigned(m.Parent)) }},
-		{"root", Int, func(m *machine) Value { return unsigned(m.Root) }},
-		{"start_utc", Time, func(m *machine) Value { return f.date(m.Born) }},
-		{"start_ns", Int, func(m *machine) Value { return number(m.Born) }},
-		{"end_ns", Int, func(m *machine) Value { return when(m.Motion != replay.Running, number(m.End)) }},
-		{"duration_ns", Int, duration},
-		{"end_state", Text, func(m *machine) Value { return text(m.Kind.StateName(m.State)) }},
-		{"outcome", Text, func(m *machine) Value { return text(m.Outcome().String()) }},
-		{"reason", Text, func(m *machine) Value { return text(m.Reason) }},
-		{"told", Text, func(m *machine) Value { return text(m.Attribute(catalog.AttrTold).Text) }},
-	}
+func (s *sheet) addMachine(m *machine) error {
+	s.cell("machine", Int, unsigned(m.ID))
+	s.text("name", m.Name())
+	s.text("kind", m.Kind.Name())
+	s.text("node", m.Node)
+	s.cell("life", Int, when(m.Life != 0, number(int64(m.Life))))
+	s.cell("peer", Text, m.peer)
+	s.text("subject", m.Subject)
+	s.text("label", m.Label)
+	s.cell("term", Int, m.term)
+	s.cell("first_index", Int, m.first)
+	s.cell("last_index", Int, m.last)
+	s.cell("bytes", Int, m.number(catalog.AttrBytes))
+	s.cell("parent", Int, when(m.Parent != 0, unsigned(m.Parent)))
+	s.cell("root", Int, unsigned(m.Root))
+	s.cell("start_utc", Time, s.run.date(m.Born))
+	s.cell("start_ns", Int, number(m.Born))
+	s.cell("end_ns", Int, when(m.Motion != replay.Running, number(m.End)))
+	s.cell("duration_ns", Int, duration(m))
+	s.text("end_state", m.Kind.StateName(m.State))
+	s.text("outcome", m.Outcome().String())
+	s.text("reason", m.Reason)
+	s.text("told", m.Attribute(catalog.AttrTold).Text)
+	return s.endRow()
 }
 
 // duration is NULL for a machine that is still running, so that it does not distort averages.

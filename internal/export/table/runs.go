@@ -7,21 +7,19 @@ import (
 	"strings"
 )
 
-func runFields() []field[*facts] {
-	return []field[*facts]{
-		{"run", Text, func(f *facts) Value { return f.key }},
-		{"name", Text, func(f *facts) Value { return text(f.Name) }},
-		{"seed", Text, seed},
-		{"start_utc", Time, func(f *facts) Value { return f.date(0) }},
-		{"duration_ns", Int, func(f *facts) Value { return number(f.now) }},
-		{"event_count", Int, func(f *facts) Value { return unsigned(f.events) }},
-		{"machine_count", Int, func(f *facts) Value { return unsigned(f.machines) }},
-		{"link_count", Int, func(f *facts) Value { return unsigned(f.links) }},
-		{"lost_events", Int, func(f *facts) Value { return unsigned(f.Lost) }},
-		{"complete", Bool, func(f *facts) Value { return flag(f.Complete) }},
-		{"digest", Text, func(f *facts) Value { return when(f.Digest != 0, text(f.Digest.String())) }},
-		{"versions", Text, versions},
-	}
+func (s *sheet) addRun(f *facts) error {
+	s.text("name", f.Name)
+	s.cell("seed", Text, seed(f))
+	s.cell("start_utc", Time, f.date(0))
+	s.cell("duration_ns", Int, number(f.now))
+	s.cell("event_count", Int, unsigned(f.events))
+	s.cell("machine_count", Int, unsigned(f.machines))
+	s.cell("link_count", Int, unsigned(f.links))
+	s.cell("lost_events", Int, unsigned(f.Lost))
+	s.cell("complete", Bool, flag(f.Complete))
+	s.cell("digest", Text, when(f.Digest != 0, text(f.Digest.String())))
+	s.cell("versions", Text, versions(f))
+	return s.endRow()
 }
 
 // seed is a text, because SQL has no unsigned numbers. A run that was not simulated has a zero there, and no version of raft.

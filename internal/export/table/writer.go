@@ -8,18 +8,15 @@ import (
 
 	"raftscope/internal/export"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Writer is the export.Writer that fills the tables.
 type Writer struct {
 	facts facts
 
-	machines   sheet[*machine]
-	moves      sheet[export.Event]
-	links      sheet[export.Event]
-	attributes sheet[export.Event]
-	remarks    sheet[export.Event]
-	runs       sheet[*facts]
+	machines, moves, links, attributes, remarks, runs *sheet
+	all                                               []*sheet
 }
 
 // All returns the tables. The last one is runs.
@@ -34,12 +31,18 @@ func All() (all []Table) {
 // New returns a Writer that has not written anything yet. It calls open for each table, in the order of [All].
 func New(open func(Table) Encoder) *Writer {
 	w := &Writer{}
-	w.machines = newSheet("machines", machineFields(&w.facts), open)
-	w.moves = newSheet("moves", moveFields(&w.facts), open)
-	w.links = newSheet("links", linkFields(&w.facts), open)
-	w.attributes = newSheet("attributes", attributeFields(&w.facts), open)
-	w.remarks = newSheet("remarks", remarkFields(&w.facts), open)
-	w.runs = newSheet("runs", runFields(), open)
+	// A row has the same columns whatever it is about, so any one defines them.
+	ref := export.Ref{Kind: catalog.Exec}
+	event := export.Event{Event: &sm.Event{}, Of: ref, Cause: ref}
+	w.machines = define(w, "machines", (*sheet).addMachine, parse(&export.Machine{Ref: ref}))
+	w.moves = define(w, "moves", (*sheet).addMove, event)
+	w.links = define(w, "links", (*sheet).addLink, event)
+	w.attributes = define(w, "attributes", (*sheet).addAttribute, event)
+	w.remarks = define(w, "remarks", (*sheet).addRemark, event)
+	w.runs = define(w, "runs", (*sheet).addRun, &w.facts)
+	for _, s := range w.all {
+		s.to = open(s.Table)
+	}
 	return w
 }
 
@@ -57,15 +60,15 @@ func (w *Writer) Event(e export.Event) error {
 	w.facts.now = max(w.facts.now, e.At)
 	switch {
 	case e.IsRemark():
-		return w.remarks.add(e)
+		return w.remarks.addRemark(e)
 	case e.Refused:
 	case e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed:
-		return w.moves.add(e)
+		return w.moves.addMove(e)
 	case e.Type == sm.Attributed:
-		return w.attributes.add(e)
+		return w.attributes.addAttribute(e)
 	case e.Type == sm.Linked:
 		w.facts.links++
-		return w.links.add(e)
+		return w.links.addLink(e)
 	}
 	return nil
 }
@@ -73,17 +76,17 @@ func (w *Writer) Event(e export.Event) error {
 // Machine implements export.Writer.
 func (w *Writer) Machine(m *export.Machine) error {
 	w.facts.machines++
-	return w.machines.add(parse(m))
+	return w.machines.addMachine(parse(m))
 }
 
 // End implements export.Writer.
 func (w *Writer) End(e export.Ending) error {
 	w.facts.Ending, w.facts.now = e, max(w.facts.now, e.At)
-	if err := w.runs.add(&w.facts); err != nil {
+	if err := w.runs.addRun(&w.facts); err != nil {
 		return err
 	}
-	for _, to := range []Encoder{w.machines.to, w.moves.to, w.links.to, w.attributes.to, w.remarks.to, w.runs.to} {
-		if err := to.End(); err != nil {
+	for _, s := range w.all {
+		if err := s.to.End(); err != nil {
 			return err
 		}
 	}
@@ -106,31 +109,37 @@ func (f *facts) date(at sm.Time) Value {
 	return when(!f.Header.Start.IsZero() && t.Unix() >= 0 && t.Unix() < math.MaxInt64/int64(time.Second), number(t.UnixMicro()))
 }
 
-// field is a column, and how to get its value from a T.
-type field[T any] struct {
-	name  string
-	typ   Type
-	value func(T) Value
+// sheet fills a table cell by cell. Until it has an Encoder, the cells only define its columns.
+type sheet struct {
+	Table
+	run *facts
+	row []Value // the first cell is for the column run
+	to  Encoder
 }
 
-// sheet is a table that has a row for each T.
-type sheet[T any] struct {
-	fields []field[T]
-	row    []Value
-	to     Encoder
+// define adds a table with the columns of a sample row.
+func define[T any](w *Writer, name string, addRow func(*sheet, T) error, sample T) *sheet {
+	s := &sheet{Table: Table{Name: name}, run: &w.facts}
+	s.text("run", "")
+	addRow(s, sample) // only an Encoder can fail
+	w.all = append(w.all, s)
+	return s
 }
 
-func newSheet[T any](name string, fields []field[T], open func(Table) Encoder) sheet[T] {
-	t := Table{Name: name}
-	for _, f := range fields {
-		t.Columns = append(t.Columns, Column{f.name, f.typ})
+func (s *sheet) cell(column string, typ Type, v Value) {
+	if s.to == nil {
+		s.Columns = append(s.Columns, Column{column, typ})
 	}
-	return sheet[T]{fields, make([]Value, len(fields)), open(t)}
+	s.row = append(s.row, v)
 }
 
-func (s *sheet[T]) add(x T) error {
-	for i, f := range s.fields {
-		s.row[i] = f.value(x)
+func (s *sheet) text(column, value string) { s.cell(column, Text, text(value)) }
+
+func (s *sheet) endRow() (err error) {
+	if s.to != nil {
+		s.row[0] = s.run.key
+		err = s.to.Row(s.row)
 	}
-	return s.to.Row(s.row)
+	s.row = s.row[:1]
+	return err
 }
