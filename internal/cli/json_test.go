@@ -28,7 +28,7 @@ func TestJSONIsDocumented(t *testing.T) {
 	}
 	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
-		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.StretchJSON{}, incidents.LeaderChange{},
+		latency.JSON{}, latency.PartJSON{}, latency.Bar{}, latency.WriteJSON{}, latency.StretchJSON{}, incidents.LeaderChange{},
 		slowJSON{}, incidents.Incident{}, summary.JSON{},
 		tableJSON{}, figures.JSON{}, figures.RowJSON{}, figures.SpreadJSON{}, figures.RunJSON{}, figures.AdvantageJSON{}, figures.Outcome{},
 		figures.Cause{}, figures.CommonCause{},

@@ -153,10 +153,10 @@ func (x *Exporter) link(effect *Machine, e *Event) {
 			x.adopt(effect, e.Cause, role)
 			e.Of.Root = effect.Root
 		}
-		x.grow(effect, add(&effect.Causes, Link{e.Cause, e.Seq, e.At, role}, linkBytes+len(role), &effect.Dropped.Causes))
+		x.grow(effect, add(&effect.Causes, Link{e.Cause, role}, linkBytes+len(role), &effect.Dropped.Causes))
 	}
 	if cause := x.held[e.Cause.ID]; cause != nil {
-		x.grow(cause, add(&cause.Effects, Link{e.Of, e.Seq, e.At, role}, linkBytes+len(role), &cause.Dropped.Effects))
+		x.grow(cause, add(&cause.Effects, Link{e.Of, role}, linkBytes+len(role), &cause.Dropped.Effects))
 	}
 }
 

@@ -68,8 +68,6 @@ type Attribute struct {
 // Link is the other end of a link, which is always known.
 type Link struct {
 	Ref
-	Seq  uint64 // of the event that made it
-	At   sm.Time
 	Role string
 }
 

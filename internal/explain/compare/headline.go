@@ -54,8 +54,8 @@ func (l *Logs) same() narrate.Headline {
 	}
 	var members, unseen []string
 	outsiders := false
-	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.State.Unseen {
+	for n := range l.eachNode {
+		if n.State.Unseen {
 			unseen = append(unseen, n.Name)
 		} else if n.Member != replay.Outside {
 			members = append(members, n.Name)
@@ -81,7 +81,7 @@ func (l *Logs) same() narrate.Headline {
 	case l.leaderless():
 		h.More = "There is no leader."
 	case open.First <= open.Last:
-		h.More = open.say("Entry ", "Entries ") + catalog.Range(open).Text() + open.say(" is", " are") + " not committed yet."
+		h.More = human.Capital(open.String()) + open.say(" is", " are") + " not committed yet."
 	}
 	return h
 }
@@ -90,8 +90,8 @@ func (l *Logs) same() narrate.Headline {
 func (l *Logs) leftOut() string {
 	var names []string
 	other := true // all are known to have entries that the best log does not have
-	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.LeftOut && n.Last() > 0 {
+	for n := range l.eachNode {
+		if n.LeftOut && n.Last() > 0 {
 			names = append(names, n.Name)
 			other = other && (n.Differs > 0 || n.Diverges > 0 || n.Last() > l.Best().Last())
 		}
@@ -111,8 +111,8 @@ func (l *Logs) leftOut() string {
 
 // diverged says which member has another entry than the best log, although raft takes the logs for equal there.
 func (l *Logs) diverged() (h narrate.Headline, ok bool) {
-	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.Member != replay.Outside && n.Diverges > 0 {
+	for n := range l.eachNode {
+		if n.Member != replay.Outside && n.Diverges > 0 {
 			h.Text = n.Name + " has diverged: its " + span{n.Diverges, n.Diverges}.String() + " differs from " + l.Best().Name + "'s."
 			h.More = "Raft does not notice that."
 			return h, true
@@ -137,8 +137,7 @@ func (r span) say(one, many string) string {
 
 // firstDifferent returns the member whose log differs first from the best one, or nil.
 func (l *Logs) firstDifferent() (first *Node) {
-	for i := range l.Nodes {
-		n := &l.Nodes[i]
+	for n := range l.eachNode {
 		if n.counts() && n.Differs > 0 && (first == nil || n.Differs < first.Differs) {
 			first = n
 		}
@@ -148,8 +147,7 @@ func (l *Logs) firstDifferent() (first *Node) {
 
 // shortest returns the member whose log ends first, or nil if all end like the best one.
 func (l *Logs) shortest() (first *Node) {
-	for i := range l.Nodes {
-		n := &l.Nodes[i]
+	for n := range l.eachNode {
 		if n.counts() && n.Last() < l.Best().Last() && (first == nil || n.Last() < first.Last()) {
 			first = n
 		}
@@ -163,8 +161,8 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 	best, they := l.Best().Name, span{n.Differs, n.Span.Last}
 	var names []string // of all nodes like it
 	reached := true
-	for i := range l.Nodes {
-		if other := &l.Nodes[i]; other.counts() && they == (span{other.Differs, other.Span.Last}) {
+	for other := range l.eachNode {
+		if other.counts() && they == (span{other.Differs, other.Span.Last}) {
 			names = append(names, other.Name)
 			reached = reached && facts.AbsenceOf(l.View, l.Leader, other.Name) == facts.Present
 		}
@@ -192,8 +190,8 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 
 // changes says which entries a node has just removed.
 func (l *Logs) changes() (h narrate.Headline, ok bool) {
-	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.Truncated.First > 0 {
+	for n := range l.eachNode {
+		if n.Truncated.First > 0 {
 			h.Text = n.Name + " removed its " + span(n.Truncated).String() + "."
 			if n.Span.Last >= n.Truncated.First && n.Span.Stored < n.Truncated.First {
 				h.More = "It is writing " + l.Best().Name + "'s " + span{n.Truncated.First, n.Span.Last}.String() + " instead."
@@ -209,19 +207,16 @@ func (l *Logs) changes() (h narrate.Headline, ok bool) {
 func (l *Logs) writing() (h narrate.Headline, ok bool) {
 	var names []string
 	they := span{First: l.Last}
-	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.Span.Last > n.Span.Stored && !n.State.Unseen {
+	for n := range l.eachNode {
+		if n.Span.Last > n.Span.Stored && !n.State.Unseen {
 			names = append(names, n.Name)
 			they = span{min(they.First, max(n.Span.Stored+1, n.Span.First)), max(they.Last, min(n.Span.Last, indexMax))}
 		}
 	}
-	is := " is writing "
-	if len(names) > 1 {
-		is = " are writing "
-	} else if len(names) == 0 {
+	if len(names) == 0 {
 		return h, false
 	}
-	h.Text = human.JoinAnd(names) + is + they.String() + " to disk."
+	h.Text = human.JoinAnd(names) + human.Pick(len(names), " is writing ", " are writing ") + they.String() + " to disk."
 	for _, held := range l.View.Held() {
 		if node := held.Machine.Node(); catalog.IsDisk(held.Machine.Kind().Model()) && slices.Contains(names, node) {
 			h.More = "You hold " + node + "'s disk."
@@ -238,8 +233,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	they := span{n.Last() + 1, l.Best().Last()}
 	var names, reasons []string
 	var away []facts.Voter
-	for i := range l.Nodes {
-		other := &l.Nodes[i]
+	for other := range l.eachNode {
 		if !other.counts() || other.Last() != n.Last() {
 			continue
 		}
@@ -254,10 +248,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 		}
 	}
 	reasons = append(narrate.Absences(l.Leader, away), reasons...)
-	h := narrate.Headline{Text: human.JoinAnd(names) + " lack " + they.String() + "."}
-	if len(names) == 1 {
-		h.Text = n.Name + " lacks " + they.String() + "."
-	}
+	h := narrate.Headline{Text: human.JoinAnd(names) + human.Pick(len(names), " lacks ", " lack ") + they.String() + "."}
 	switch {
 	case l.Leader == "" && !l.leaderless():
 		h.More = "The leader is not recorded."
@@ -283,7 +274,7 @@ func (l *Logs) whyLacks(n *Node) string {
 	case catchesUp && !catchUp.Done():
 		return n.Name + " is catching up"
 	case first > n.Last()+1:
-		return l.Best().Name + " will send " + n.Name + " a snapshot, because its own log begins with entry " + (catalog.Range{First: first, Last: first}).Text()
+		return l.Best().Name + " will send " + n.Name + " a snapshot, because its own log begins with " + span{first, first}.String()
 	}
 	return ""
 }
@@ -293,8 +284,8 @@ func (l *Logs) leaderless() bool { return l.Leader == "" && l.View.UnseenLeader(
 
 // anyCanWin reports whether one of some nodes may win an election, once all nodes run and reach each other.
 func (l *Logs) anyCanWin(some func(*Node) bool) bool {
-	for i := range l.Nodes {
-		if n := &l.Nodes[i]; some(n) && l.View.Quorum(n.Name).CanWin(func(string) bool { return true }) {
+	for n := range l.eachNode {
+		if some(n) && l.View.Quorum(n.Name).CanWin(func(string) bool { return true }) {
 			return true
 		}
 	}

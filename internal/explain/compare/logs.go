@@ -56,8 +56,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		}
 	}
 	l.First = min(l.First, l.Last)
-	for i := range l.Nodes {
-		n := &l.Nodes[i]
+	for n := range l.eachNode {
 		if n.apart = l.isApart(n); !n.apart {
 			n.Differs = firstDifference(n, l.Best())
 		}
@@ -85,8 +84,8 @@ const linksMax = 32
 // off themselves.
 func (l *Logs) cutLinks(n *Node) string {
 	var both, oneWay []string
-	for i := range l.Nodes {
-		switch other := &l.Nodes[i]; {
+	for other := range l.eachNode {
+		switch {
 		case !l.View.IsCut(n.Name, other.Name) || l.View.CutOff(other.Name):
 		case l.View.IsCut(other.Name, n.Name):
 			both = append(both, other.Short)
@@ -148,9 +147,9 @@ func (l *Logs) Best() *Node {
 
 // Find returns the node with a name, or nil.
 func (l *Logs) Find(name string) *Node {
-	for i := range l.Nodes {
-		if l.Nodes[i].Name == name {
-			return &l.Nodes[i]
+	for n := range l.eachNode {
+		if n.Name == name {
+			return n
 		}
 	}
 	return nil
@@ -188,4 +187,12 @@ func find(entries []*replay.Machine, index uint64) *replay.Machine {
 // contents. e is the zero view if the node has never started.
 func (l *Logs) Conflicts(n *Node, e replay.MachineView, index uint64) bool {
 	return l.Leader != "" && (n.Differs > 0 && index >= n.Differs || e.Known() && l.View.Contradicts(e.Machine, l.Leader))
+}
+
+func (l *Logs) eachNode(yield func(*Node) bool) {
+	for i := range l.Nodes {
+		if !yield(&l.Nodes[i]) {
+			return
+		}
+	}
 }

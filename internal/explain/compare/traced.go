@@ -21,8 +21,8 @@ func (l *Logs) traced() string {
 	}
 	var names []string
 	last := l.Best().Last()
-	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.Last() == last && !n.apart {
+	for n := range l.eachNode {
+		if n.Last() == last && !n.apart {
 			names = append(names, n.Name)
 		}
 	}

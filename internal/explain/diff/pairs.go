@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -102,10 +103,7 @@ func (k keyring) keys(all []Item) []int {
 
 // item returns an item that the pair has.
 func (p pair) item() *Item {
-	if p[0] != nil {
-		return p[0]
-	}
-	return p[1]
+	return cmp.Or(p[0], p[1])
 }
 
 func (p pair) likeness() likeness {

@@ -32,16 +32,16 @@ func (in *inspector) changes() {
 	changes, ok := catalog.ParseChanges(recorded.Text)
 	switch {
 	case changed && !ok:
-		in.add(textField("changed", recorded.Text))
+		in.addText("changed", recorded.Text)
 	case !changed && in.m.App() != "" && in.m.Text(catalog.AttrHash) != "":
-		in.add(textField("changed", "no field that raftscope sees"))
+		in.addText("changed", "no field that raftscope sees")
 	}
 	shown := changes.List[:min(len(changes.List), glimpseChanges)]
 	for _, c := range shown {
 		in.add(textField("changed", cmp.Or(c.Path, wholeState)), textField("", cmp.Or(c.Old, noField)+" → "+cmp.Or(c.New, noField)))
 	}
 	if more := len(changes.List) - len(shown) + changes.More; more > 0 {
-		in.add(textField("changed", human.Count(more, "more field")))
+		in.addText("changed", human.Count(more, "more field"))
 	}
 	in.add(in.field("returned", catalog.AttrAnswer))
 	if d, ok := catalog.ParseDifferences(in.m.Text(catalog.AttrDiffers)); ok {
@@ -50,7 +50,7 @@ func (in *inspector) changes() {
 			in.add(textField("differs", cmp.Or(c.Path, wholeState)), textField("here", cmp.Or(c.Old, noField)), textField("on "+d.Node, cmp.Or(c.New, noField)))
 		}
 		if d.Fields.More > 0 {
-			in.add(textField("differs", human.Count(d.Fields.More, "more field")))
+			in.addText("differs", human.Count(d.Fields.More, "more field"))
 		}
 	}
 }
@@ -60,7 +60,7 @@ func (in *inspector) served() {
 	in.take(catalog.AttrServed)
 	in.add(in.field("forwarded to", catalog.AttrForwarded))
 	if _, ok := in.take(catalog.AttrChecked); ok {
-		in.add(textField("checked", "a single server gives this answer"))
+		in.addText("checked", "a single server gives this answer")
 	}
 	in.add(in.field("not checked", catalog.AttrUnchecked))
 	in.add(in.field("breaks", catalog.AttrBroken))
@@ -75,7 +75,7 @@ func (in *inspector) batch() {
 	}
 	for _, m := range in.v.AppendLog(nil, in.m.Node(), index-1, index+1) {
 		if _, at, ok := in.v.Of(m).Entered(catalog.EntryApplying); ok && m != in.m.Machine && at == began {
-			in.add(textField("", "in a batch, whose last entry has all changes"))
+			in.remark("in a batch, whose last entry has all changes")
 			return
 		}
 	}

@@ -32,8 +32,11 @@ func (s *Sheet) add(fields ...Field) {
 	}
 }
 
+// addText adds a line with one field, unless its text is empty.
+func (s *Sheet) addText(name, text string) { s.add(textField(name, text)) }
+
 // remark adds a line that only has a text.
-func (s *Sheet) remark(text string) { s.add(textField("", text)) }
+func (s *Sheet) remark(text string) { s.addText("", text) }
 
 // textField returns a field, or the zero Field if the text is empty.
 func textField(name, text string) Field {

@@ -147,7 +147,7 @@ func (in *inspector) on() Field { return textField("on", in.m.Node()) }
 // failure adds why the machine has failed.
 func (in *inspector) failure() {
 	reason, _, _ := in.m.Failure()
-	in.add(textField("error", reason))
+	in.addText("error", reason)
 }
 
 func (in *inspector) entry() {
@@ -156,13 +156,13 @@ func (in *inspector) entry() {
 	}
 	in.add(in.field("type", catalog.AttrType), in.size())
 	if label := in.m.Label(); label != in.m.Text(catalog.AttrType) {
-		in.add(textField("contents", label))
+		in.addText("contents", label)
 	}
 	in.changes()
 	in.batch()
 	if write := in.v.Writer(in.m.Machine); write.Known() {
 		in.take(catalog.AttrExec)
-		in.add(textField("written by", write.Name()))
+		in.addText("written by", write.Name())
 	}
 	in.add(in.field("state hash", catalog.AttrHash))
 	in.failure()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -56,20 +57,21 @@ func (in *inspector) handling() replay.MachineView {
 // answer adds what the receiver has answered, and why.
 func (in *inspector) answer() {
 	handling := in.handling()
-	switch answer := answerOf(in.m); {
+	answer := answerOf(in.m)
+	switch answered := handling.Known() && answerOf(handling) != ""; {
 	case answer != "":
-		in.add(textField("answer", answer))
 	case in.m.Abandoned() && in.v.Timeline().Traced():
-		in.add(textField("answer", "not recorded"))
-	case handling.Known() && answerOf(handling) != "" && in.m.Open():
-		in.add(textField("answer", answerOf(handling)+", in flight"))
-	case handling.Known() && answerOf(handling) != "":
-		in.add(textField("answer", answerOf(handling)+", not received"))
+		answer = "not recorded"
+	case answered && in.m.Open():
+		answer = answerOf(handling) + ", in flight"
+	case answered:
+		answer = answerOf(handling) + ", not received"
 	case in.m.Open():
-		in.add(textField("answer", "not yet"))
+		answer = "not yet"
 	default:
-		in.add(textField("answer", "none"))
+		answer = "none"
 	}
+	in.addText("answer", answer)
 	in.failure()
 	if !handling.Known() || handling.StateName() != catalog.Rejected {
 		in.add(in.field("reason", catalog.AttrReason))
@@ -81,10 +83,8 @@ func (in *inspector) answer() {
 	in.add(Field{"reason", Reason{catalog.ParseRejection(why), catalog.Route{From: from, To: to}}})
 	event, _, _ := handling.Entered(handling.State())
 	if n := in.v.Timeline().At(event).Node(to); n.Term > 0 {
-		last := Position{Term: n.LastTerm, Index: n.Last}
-		if n.RaftLast != 0 {
-			last = Position{Term: n.RaftLastTerm, Index: n.RaftLast}
-		}
+		var last Position
+		last.Index, last.Term = narrate.Remembered(n)
 		in.add(Field{to + " had term", Number(n.Term)}, Field{"last", last})
 	}
 }

@@ -148,7 +148,7 @@ func (in *inspector) data(n replay.NodeState) {
 	}
 	d := dataOf(in.v, name, glimpseEntries)
 	if len(d.Pairs) == 0 && !d.partial {
-		in.add(textField(label, cmp.Or(d.Unknown, "none")))
+		in.addText(label, cmp.Or(d.Unknown, "none"))
 		return
 	}
 	line := append(make(Line, 0, glimpsePairs+1), Field{Name: label})

@@ -15,9 +15,9 @@ func (in *inspector) timers(n replay.NodeState) {
 	switch {
 	case n.Role == catalog.Alone, n.Stopping:
 	case !ok, in.v.Timeline().Dated():
-		in.add(textField("timers", "not recorded"))
+		in.addText("timers", "not recorded")
 	case n.Paused:
-		in.add(textField("timers", "paused"))
+		in.addText("timers", "paused")
 	case n.Role == catalog.Leader:
 		in.lease(n, c.Quiet)
 	case n.Role == catalog.Follower:
@@ -30,7 +30,7 @@ func (in *inspector) timers(n replay.NodeState) {
 // deadline adds a timer that fires between two times. Raft is late if its main goroutine waits, such as for the disk.
 func (in *inspector) deadline(name string, at facts.Bounds) {
 	if now := in.v.Now(); at.Hi < now {
-		in.add(textField(name, "when raft next checks"))
+		in.addText(name, "when raft next checks")
 	} else {
 		in.add(Field{name + " in", Window{max(0, at.Lo-now), at.Hi - now}})
 	}
@@ -75,15 +75,15 @@ func (in *inspector) heartbeatTimer(n replay.NodeState) {
 	now, t := in.v.Now(), facts.TimerOf(in.v, n)
 	from, to := max(t.Contact.Lo, in.m.Since()), max(t.Contact.Hi, in.m.Since())
 	if n.Leader == "" {
-		in.add(textField("leader", "none"))
+		in.addText("leader", "none")
 	} else {
 		in.add(textField("leader", n.Leader), Field{"heard", Ago{now - to, now - from}})
 	}
 	switch first := facts.YieldsTo(in.v, n); {
 	case !in.v.Quorum(n.Name).HasVote():
-		in.add(textField("campaigns", "never: it is no voter"))
+		in.addText("campaigns", "never: it is no voter")
 	case first != "":
-		in.add(textField("campaigns", "not before "+first+" has led"))
+		in.addText("campaigns", "not before "+first+" has led")
 	case from < to && to == now:
 		in.add(Field{"campaigns after", Silence{t.Timeout, 3 * t.Timeout}})
 	default:

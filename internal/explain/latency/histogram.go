@@ -7,8 +7,9 @@ import (
 
 // Bar says how many writes took at least From and less than To. If To is 0, there is no limit.
 type Bar struct {
-	From, To sm.Time
-	Writes   int
+	From   sm.Time `json:"from"`
+	To     sm.Time `json:"to,omitempty"`
+	Writes int     `json:"writes"`
 }
 
 const (

@@ -16,7 +16,7 @@ type JSON struct {
 	Parts     []PartJSON  `json:"parts"`
 	Median    sm.Time     `json:"median"`
 	P99       sm.Time     `json:"p99"`
-	Histogram []BarJSON   `json:"histogram"`
+	Histogram []Bar       `json:"histogram"`
 	Slowest   []WriteJSON `json:"slowest"`
 
 	Path     []StretchJSON `json:"path,omitempty"`
@@ -65,13 +65,6 @@ type PartJSON struct {
 	Took sm.Time `json:"took"`
 }
 
-// BarJSON is a bar of the histogram.
-type BarJSON struct {
-	From   sm.Time `json:"from"`
-	To     sm.Time `json:"to,omitempty"` // 0: no limit
-	Writes int     `json:"writes"`
-}
-
 // WriteJSON is one write.
 type WriteJSON struct {
 	Machine string        `json:"machine"`
@@ -97,7 +90,7 @@ type StretchJSON struct {
 // ToJSON returns a summary and the slowest writes.
 func ToJSON(s Summary, slowest []Listed) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts, s.joined), Median: s.Median, P99: s.P99,
-		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
+		Histogram: append([]Bar{}, s.Histogram...), Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures}
 	if j.Pending = s.Pending; s.Rough {
@@ -110,9 +103,6 @@ func ToJSON(s Summary, slowest []Listed) JSON {
 	}
 	for _, x := range s.Slow {
 		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})
-	}
-	for _, b := range s.Histogram {
-		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
 		w.json.Path = w.stretches

@@ -73,10 +73,7 @@ func heldWords(v replay.View) string {
 
 // areAll is "n1 is" or "n1 and n2 are".
 func areAll(names []string) string {
-	if len(names) == 1 {
-		return names[0] + " is"
-	}
-	return human.JoinAnd(names) + " are"
+	return human.JoinAnd(names) + human.Pick(len(names), " is", " are")
 }
 
 // isSilent reports whether a peer does not answer its leader: their link is cut, its address is wrong, or a request was lost.

@@ -32,14 +32,14 @@ func (b *builder) describe(c *content, n *run, src Source) {
 	if j := b.t.Join(); j != nil {
 		warnings = slices.Concat(warnings, narrate.JoinWarnings(j))
 	}
-	for _, text := range warnings[:min(len(warnings), warningsMax)] {
+	for _, text := range atMost(warningsMax, warnings) {
 		c.Warnings = append(c.Warnings, clean(narrate.Sentence(b.v, text)))
 	}
 	if more := len(warnings) - len(c.Warnings); more > 0 {
 		c.Warnings = append(c.Warnings, "raftscope info shows "+count(more, "more warning")+".")
 	}
 	names := slices.Sorted(maps.Keys(src.Header.Versions))
-	for _, name := range names[:min(len(names), versionsMax)] {
+	for _, name := range atMost(versionsMax, names) {
 		c.Versions = append(c.Versions, pair{short(name), short(src.Header.Versions[name])})
 	}
 	c.Facts = slices.DeleteFunc(b.facts(n, src), func(p pair) bool { return p.Value == "" })

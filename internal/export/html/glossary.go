@@ -26,7 +26,7 @@ type term struct{ ID, Name, Doc string }
 // kinds returns the kinds in the glossary.
 func (b *builder) kinds() []*replay.Kind {
 	used := slices.DeleteFunc(slices.Clone(b.t.Kinds()), func(k *replay.Kind) bool { return k.Machines() == 0 })
-	return used[:min(len(used), kindsMax)]
+	return atMost(kindsMax, used)
 }
 
 // glossary also fills b.kindIDs.
@@ -43,7 +43,7 @@ func (b *builder) glossary() (all []kindEntry) {
 	for i, k := range b.kinds() {
 		b.kindIDs[k] = fmt.Sprint("k", i)
 		entry := kindEntry{term: term{b.kindIDs[k], short(k.Name()), doc(k.Doc())}}
-		for s, spec := range k.States()[:min(len(k.States()), statesMax)] {
+		for s, spec := range atMost(statesMax, k.States()) {
 			entry.States = append(entry.States, term{b.stateID(k, sm.State(s)), short(k.StateName(sm.State(s))), doc(spec.Doc)})
 		}
 		all = append(all, entry)

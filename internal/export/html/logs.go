@@ -33,7 +33,7 @@ func (b *builder) logs() *logs {
 	}
 	l := &logs{Picture: inline(draw.Logs([]replay.View{b.v}, b.pictureOfRun("The logs at the end of the run")))}
 	nodes := b.v.Roster()
-	for _, name := range nodes[:min(len(nodes), lanesMax)] {
+	for _, name := range atMost(lanesMax, nodes) {
 		n := b.v.Node(name)
 		role := cmp.Or(narrate.Down(b.v, n), short(n.Role))
 		if fault := narrate.FaultOn(b.v, n); fault != "" {

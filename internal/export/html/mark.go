@@ -16,21 +16,15 @@ const (
 
 // Sign returns the character of a mark.
 func (m mark) Sign() string {
-	switch m {
-	case markGood:
-		return "✓"
-	case markBad:
-		return "✗"
-	case markRemoved:
-		return "✂\ufe0e" // the cockpit has ×, which looks like ✗ in a browser
-	case markLeader:
-		return "★"
-	case markFault:
-		return "◆"
-	case markWarning:
-		return "!"
-	case markOpen:
-		return "…"
-	}
-	return ""
+	return signs[m]
+}
+
+var signs = map[mark]string{
+	markGood:    "✓",
+	markBad:     "✗",
+	markRemoved: "✂\ufe0e", // the cockpit has ×, which looks like ✗ in a browser
+	markLeader:  "★",
+	markFault:   "◆",
+	markWarning: "!",
+	markOpen:    "…",
 }

@@ -71,7 +71,7 @@ func (b *builder) overview(story []line, slowWrites incidents.List) *lanes {
 		return nil
 	}
 	scale, nodes := overview.Scale{Run: b.v, Width: columns}, b.v.Roster()
-	nodes = nodes[:min(len(nodes), lanesMax)]
+	nodes = atMost(lanesMax, nodes)
 	o := &lanes{Lanes: make([]lane, len(nodes)+1)}
 	for c, cell := range new(overview.Outline).Cells(scale) {
 		then := scale.At(c)

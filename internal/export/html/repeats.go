@@ -2,6 +2,7 @@ package html
 
 import (
 	"cmp"
+	"slices"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -79,12 +80,7 @@ func (b *builder) withoutRepeats(events []weighed) (kept []weighed, rest map[int
 			}
 		}
 	}
-	for _, w := range events {
-		if !repeated[w.event] {
-			kept = append(kept, w)
-		}
-	}
-	return kept, rest
+	return slices.DeleteFunc(events, func(w weighed) bool { return repeated[w.event] }), rest
 }
 
 // repeat adds what followed to the line of the first event of a series. s may be nil.

@@ -71,7 +71,7 @@ func (b *builder) row(m replay.MachineView, depth int) *row {
 		r.Why = "" // a refused vote request has its term as the reason
 	}
 	if depth == 0 || len(causes) > 1 {
-		for _, c := range causes[:min(len(causes), listMax)] {
+		for _, c := range atMost(listMax, causes) {
 			if b.v.Of(c.Machine).Known() {
 				r.Causes = append(r.Causes, link{b.ref(c.Machine), short(c.Machine.Name())})
 			}

@@ -116,8 +116,9 @@ func (b *builder) storyEvents(n *run) (all []weighed) {
 		i, _, _ := b.v.Of(m).Entered(b.v.Of(m).State())
 		all = append(all, weighed{i, weightTruncation, markWarning})
 	}
-	for i := range b.notable {
-		all = append(all, b.weigh(i))
+	for i := b.t.NextNotable(-1, 1); i >= 0 && i < b.v.Events(); i = b.t.NextNotable(i, 1) {
+		weight, mark := b.weigh(i)
+		all = append(all, weighed{i, weight, mark})
 	}
 	for _, i := range b.v.Commands() {
 		if _, isFault := slices.BinarySearch(b.v.Faults(), i); isFault {
@@ -141,32 +142,32 @@ func (b *builder) storyEvents(n *run) (all []weighed) {
 }
 
 // weigh says how important a notable event is.
-func (b *builder) weigh(i int) weighed {
+func (b *builder) weigh(i int) (weight, mark) {
 	e := b.t.Event(i)
 	m := b.v.Machine(e.Machine)
 	switch {
 	case e.Type == sm.Violation || e.Type == sm.Log || len(b.t.BrokenAt(i)) > 0:
-		return weighed{i, weightViolation, markBad}
+		return weightViolation, markBad
 	case !m.Known() || !isMove(e):
-		return weighed{i, weightOther, markNone}
+		return weightOther, markNone
 	}
 	kind, failed := m.Kind().Model(), m.Kind().Is(e.State, sm.Failure)
 	switch {
 	case kind == catalog.Node && m.Kind().StateName(e.State) == catalog.Leader, kind == catalog.LoggedServer && e.State == catalog.ServerLeader:
-		return weighed{i, weightRole, markLeader}
+		return weightRole, markLeader
 	case kind == catalog.Node && failed:
-		return weighed{i, weightRole, markBad}
+		return weightRole, markBad
 	case kind == catalog.Node:
-		return weighed{i, weightRole, markNone}
+		return weightRole, markNone
 	case kind == catalog.Replication:
-		return weighed{i, weightError, markBad} // it is stuck
+		return weightError, markBad // it is stuck
 	case kind == catalog.AppendFollower: // rejections are part of how raft works
 	case failed:
-		return weighed{i, weightError, markBad}
-	case isTruncation(kind):
-		return weighed{i, weightTruncation, markRemoved}
+		return weightError, markBad
+	case catalog.Ordinary(kind) == catalog.Truncate:
+		return weightTruncation, markRemoved
 	}
-	return weighed{i, weightOther, markNone}
+	return weightOther, markNone
 }
 
 // partOf returns the events that share a sentence with one.
@@ -214,14 +215,4 @@ func (b *builder) subject(w weighed) *ref {
 	return b.ref(m.Machine)
 }
 
-// notable yields the positions of the events that decide how the run continues.
-func (b *builder) notable(yield func(int) bool) {
-	for i := b.t.NextNotable(-1, 1); i >= 0 && i < b.v.Events() && yield(i); i = b.t.NextNotable(i, 1) {
-	}
-}
-
 func isMove(e sm.Event) bool { return e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed }
-
-func isTruncation(k *sm.Kind) bool {
-	return catalog.Ordinary(k) == catalog.Truncate
-}

@@ -65,3 +65,6 @@ func (p percent) String() string {
 func share(part, whole sm.Time) percent {
 	return percent(100 * min(max(float64(part)/float64(max(whole, 1)), 0), 1))
 }
+
+// atMost returns the first n things of a list.
+func atMost[T any](n int, all []T) []T { return all[:min(len(all), n)] }

@@ -112,7 +112,7 @@ func (b *builder) waitRow(t *tree, w *bars.Wait) *row {
 	if r.Wait, r.Bare = true, w.Operation() == nil; w.Faulted() {
 		r.Mark = markFault
 	}
-	for _, s := range w.Spans[:min(len(w.Spans), listMax)] {
+	for _, s := range atMost(listMax, w.Spans) {
 		x := t.Axis.at(s.From)
 		r.Pieces = append(r.Pieces, piece{x, max(t.Axis.at(s.To)-x, workMin), classes[latency.Waiting], short(w.Name()), human.Duration(s.To - s.From)})
 	}

@@ -2,6 +2,7 @@ package perfetto
 
 import (
 	"container/heap"
+	"sort"
 	"strings"
 
 	"raftscope/internal/export/protobuf"
@@ -153,7 +154,7 @@ func (w *Writer) aside(t *track) uuid {
 
 // takeLane returns the position of the first free lane. ok is false if there are too many lanes.
 func (w *Writer) takeLane(t *track) (position int, ok bool) {
-	if len(t.free) > 0 {
+	if t.free.Len() > 0 {
 		return heap.Pop(&t.free).(int), true
 	}
 	if w.lanes == lanesMax {
@@ -171,14 +172,12 @@ func (w *Writer) takeLane(t *track) (position int, ok bool) {
 func (t *track) release(position int) { heap.Push(&t.free, position) }
 
 // positions is a heap, with the lowest one on top.
-type positions []int
+type positions struct{ sort.IntSlice }
 
-func (p positions) Len() int           { return len(p) }
-func (p positions) Less(i, j int) bool { return p[i] < p[j] }
-func (p positions) Swap(i, j int)      { p[i], p[j] = p[j], p[i] }
-func (p *positions) Push(x any)        { *p = append(*p, x.(int)) }
+func (p *positions) Push(x any) { p.IntSlice = append(p.IntSlice, x.(int)) }
+
 func (p *positions) Pop() any {
-	last := (*p)[len(*p)-1]
-	*p = (*p)[:len(*p)-1]
+	last := p.IntSlice[p.Len()-1]
+	p.IntSlice = p.IntSlice[:p.Len()-1]
 	return last
 }

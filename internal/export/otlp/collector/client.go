@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net/http"
 	"net/url"
@@ -53,9 +54,7 @@ func New(address string, headers http.Header) (*Client, error) {
 		password, _ := u.User.Password()
 		(&http.Request{Header: c.headers}).SetBasicAuth(u.User.Username(), password)
 	}
-	for key, values := range headers {
-		c.headers[key] = values
-	}
+	maps.Copy(c.headers, headers)
 	c.headers.Set("Content-Type", protobufType)
 	c.headers.Set("Content-Encoding", "gzip")
 	return c, nil
