@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -104,7 +105,7 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		return Interrupted, m.Reason()
 	case m.IsHeld(): // its sender may have given up
 		return Held, m.Fault().String()
-	case m.Abandoned() && m.Kind().Model() == catalog.Entry && m.StateName() != catalog.Created:
+	case m.Abandoned() && facts.Is(m, catalog.Entry) && m.StateName() != catalog.Created:
 		return Stored, cmp.Or(m.AfterRestart(), "on "+m.Node()+"'s disk")
 	case m.Failed():
 		return Failed, FailureOf(v, m)
@@ -121,7 +122,7 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 func FailureOf(v replay.View, m replay.MachineView) string {
 	if err, _, _ := m.Failure(); catalog.ParseFailure(err) == catalog.FailEnqueueTimeout {
 		write := m.Machine
-		if causes := m.Causes(); m.Kind().Model() == catalog.Apply && len(causes) > 0 {
+		if causes := m.Causes(); facts.Is(m, catalog.Apply) && len(causes) > 0 {
 			write = causes[0].Machine
 		}
 		if waits := latency.Waits(v, write); len(waits) > 0 && waits[0].Resource != latency.OnApplication {

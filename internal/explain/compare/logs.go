@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -160,7 +161,7 @@ func (l *Logs) Load(n *Node, from, to uint64) {
 	n.here = l.View.AppendLog(n.here[:0], n.Name, from, to)
 	n.removed = n.removed[:0]
 	if r := n.Truncated; r.First > 0 && r.First <= to && r.Last >= from {
-		before := l.View.Timeline().At(l.View.Newest(catalog.Truncate, n.Name).BornEvent())
+		before := facts.Before(l.View, l.View.Newest(catalog.Truncate, n.Name))
 		n.removed = before.AppendLog(n.removed, n.Name, max(from, r.First), min(to, r.Last))
 	}
 }

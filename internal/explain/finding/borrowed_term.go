@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -52,7 +53,7 @@ func (s *scene) leadsBorrowed(life replay.MachineView) bool {
 // isBorrowed reports whether a node created an entry itself, after a heartbeat had made it a follower in a later term
 // than the last one in which it was elected.
 func (s *scene) isBorrowed(entry replay.MachineView) bool {
-	if !entry.Known() || causeOf(s.View, entry, catalog.Brings).Known() {
+	if !entry.Known() || facts.CauseAs(s.View, entry, catalog.Brings).Known() {
 		return false
 	}
 	life := s.before(entry).Newest(catalog.Node, entry.Node())
@@ -72,7 +73,7 @@ func (s *scene) isBorrowed(entry replay.MachineView) bool {
 // tookFromHeartbeat reports whether a node took a term from a heartbeat. Raft handles those outside its main loop.
 func (s *scene) tookFromHeartbeat(life replay.MachineView, term uint64) bool {
 	return slices.ContainsFunc(s.termWrites(life.Machine, term), func(write replay.MachineView) bool {
-		request := causeOf(s.View, write, catalog.Persists)
+		request := facts.CauseAs(s.View, write, catalog.Persists)
 		return request.Known() && request.Number(catalog.AttrFast) != 0
 	})
 }

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -40,7 +41,7 @@ func (s *scene) commitsTooFar() replay.MachineView {
 		if _, index, _ := entry.Position(); !request.Known() || lastOf(request) >= index || !s.mayAccept(request) {
 			continue
 		}
-		sent := causeOf(s.View, request, catalog.ArrivesAs)
+		sent := facts.CauseAs(s.View, request, catalog.ArrivesAs)
 		if sent.Known() && !copyOn(s.before(sent), sent.Node(), entry).Known() && lost(s.View, entry) {
 			return request
 		}

@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -46,8 +47,8 @@ func (s *scene) deletions(node string) (all []deletion) {
 		return nil
 	}
 	for compact := range newestFirst(s.View, catalog.Compact, node) {
-		install := causeOf(s.View, compact, catalog.CompactsBy)
-		if _, last, _ := compact.Range(); is(install, catalog.Install) && isOnDisk(compact) && last > install.Number(catalog.AttrLastIndex) {
+		install := facts.CauseAs(s.View, compact, catalog.CompactsBy)
+		if _, last, _ := compact.Range(); facts.Is(install, catalog.Install) && isOnDisk(compact) && last > install.Number(catalog.AttrLastIndex) {
 			all = append(all, deletion{compact, catalog.Range{First: install.Number(catalog.AttrLastIndex) + 1, Last: last}})
 		}
 	}
@@ -57,8 +58,7 @@ func (s *scene) deletions(node string) (all []deletion) {
 // deleted reports whether a node lacks an entry because an install has deleted it.
 func (s *scene) deleted(node string, entry replay.MachineView) bool {
 	_, index, _ := entry.Position()
-	t := s.Timeline()
-	after := t.At(t.EndOfInstant(s.View.Events() - 1)) // a rule can be broken by the first event of the removal
+	after := facts.AfterInstant(s.View, s.View.Events()-1) // a rule can be broken by the first event of the removal
 	return !copyOn(after, node, entry).Known() && slices.ContainsFunc(s.deletions(node), func(d deletion) bool {
 		return d.lost.Has(index) && copyOn(s.before(d.MachineView), node, entry).Known()
 	})

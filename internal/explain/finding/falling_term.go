@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -77,7 +78,7 @@ func (s *scene) followsFrom(f fall) bool {
 		return slices.ContainsFunc(s.involved(catalog.Entry), func(entry replay.MachineView) bool { return s.acceptedOld(f, entry) })
 	case s.breaks(HistoryRule) && len(s.Violation.Machines) > 0:
 		read := s.Machine(s.Violation.Machines[0])
-		if !is(read, catalog.Read) {
+		if !facts.Is(read, catalog.Read) {
 			return false
 		}
 		term := s.before(read).Node(read.Node()).Term

@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -51,5 +52,5 @@ func (s *scene) hangsInShutdown(leader string) bool {
 
 // isOverdue reports whether an operation is still running after more time than the cluster's latencies explain.
 func (s *scene) isOverdue(m replay.MachineView) bool {
-	return m.Known() && m.Open() && s.Now()-m.Born() >= s.Overdue()
+	return facts.IsOpen(m) && s.Now()-m.Born() >= s.Overdue()
 }

@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -76,8 +77,8 @@ func lacksStored(request replay.MachineView) bool {
 
 // storeRefuses reports whether a request was refused because a working store did not take entries that it has already.
 func (s *scene) storeRefuses(request replay.MachineView) bool {
-	write := effectOf(s.end, request, catalog.StoresBy)
-	if !write.Known() || write.StateName() != catalog.Failed || write.Text(catalog.AttrFault) != "" {
+	write := facts.EffectAs(s.end, request, catalog.StoresBy)
+	if !facts.IsIn(write, catalog.Failed) || write.Text(catalog.AttrFault) != "" {
 		return false
 	}
 	first, _, _ := write.Range()
@@ -86,11 +87,11 @@ func (s *scene) storeRefuses(request replay.MachineView) bool {
 
 // storedDespiteError reports whether an entry is on disk although its append failed.
 func (s *scene) storedDespiteError(entry replay.MachineView) bool {
-	write := effectOf(s.View, entry, catalog.StoredBy)
-	if request := causeOf(s.View, entry, catalog.Brings); request.Known() {
-		write = effectOf(s.View, request, catalog.StoresBy)
+	write := facts.EffectAs(s.View, entry, catalog.StoredBy)
+	if request := facts.CauseAs(s.View, entry, catalog.Brings); request.Known() {
+		write = facts.EffectAs(s.View, request, catalog.StoresBy)
 	}
-	return write.Known() && write.StateName() == catalog.Failed && write.Number(catalog.AttrWrote) > 0
+	return facts.IsIn(write, catalog.Failed) && write.Number(catalog.AttrWrote) > 0
 }
 
 // missedTruncation reports whether a node's raft takes entries for stored that a truncation has
@@ -102,7 +103,7 @@ func (s *scene) missedTruncation() bool {
 	n := s.Node(s.culprit())
 	for truncate := range newestFirst(s.View, catalog.Truncate, n.Name) {
 		_, last, _ := truncate.Range()
-		request := causeOf(s.View, truncate, catalog.TruncatesBy)
+		request := facts.CauseAs(s.View, truncate, catalog.TruncatesBy)
 		removed := truncate.StateName() == catalog.Done || truncate.StateName() == catalog.Failed && truncate.DoneAnyway()
 		if !removed || !request.Known() || rejection(request).Cause != catalog.RejectStoreFailed {
 			continue

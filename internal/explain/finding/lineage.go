@@ -3,6 +3,7 @@ package finding
 import (
 	"iter"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -41,7 +42,7 @@ func lineage(v replay.View, node string) iter.Seq[stretch] {
 			s := stretch{end: v, since: life}
 			var from replay.MachineView
 			if restore := newestDone(v, catalog.Restore, node); restore.Known() && restore.Life() == life.Life() {
-				s.since, s.snapshot = restore, snapshotOf(v.Timeline().At(restore.BornEvent()), restore)
+				s.since, s.snapshot = restore, snapshotOf(facts.Before(v, restore), restore)
 				from = s.snapshot
 			} else if life.Number(catalog.AttrData) != 0 { // the data was on disk
 				from = life
@@ -49,7 +50,7 @@ func lineage(v replay.View, node string) iter.Seq[stretch] {
 			if !yield(s) || !from.Known() {
 				return
 			}
-			v, node = v.Timeline().At(from.BornEvent()), from.Node()
+			v, node = facts.Before(v, from), from.Node()
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -69,7 +70,7 @@ func ignoresLease(run, then replay.View, leader string, lease time.Duration) boo
 	}
 	later := run.Timeline().AtTime(end).Later(end)
 	n, write := later.Node(leader), later.Newest(catalog.Append, leader)
-	isBusy := n.Frozen || write.Known() && write.Open()
+	isBusy := n.Frozen || facts.IsOpen(write)
 	_, counted := hasLease(later, leader, lease)
 	return leads(later, leader) && n.Term == then.Node(leader).Term && !counted && !isBusy
 }

@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -128,7 +129,7 @@ func (s *scene) remembersOther(voter, candidate string) bool {
 			break
 		}
 		if s.before(election).Node(voter).Leader == "" { // so it learned of the leader during this one
-			return is(causeOf(s.View, election, catalog.Starts), catalog.TimeoutNow)
+			return facts.Is(facts.CauseAs(s.View, election, catalog.Starts), catalog.TimeoutNow)
 		}
 	}
 	return false

@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -59,11 +60,11 @@ func usesPhantom(v replay.View, node string) bool {
 	config, _ := catalog.ParseConfig(life.Text(catalog.AttrConfig))
 	label := catalog.Label{Form: catalog.LabelConfiguration, Text: config.Members}
 	for change := range newestFirst(v, catalog.ConfigChange, "") {
-		entry := effectOf(v, change, catalog.Becomes)
+		entry := facts.EffectAs(v, change, catalog.Becomes)
 		if !entry.Known() || catalog.ParseLabel(entry.Label()) != label {
 			continue
 		}
-		write := effectOf(v, entry, catalog.StoredBy)
+		write := facts.EffectAs(v, entry, catalog.StoredBy)
 		if _, index, _ := entry.Position(); index == newest.Index && write.Known() {
 			return write.StateName() == catalog.Failed
 		}

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -63,7 +64,7 @@ func (s *scene) placeOf(m replay.MachineView) string {
 	case catalog.Entry:
 		return s.placeOfEntry(m)
 	case catalog.Append:
-		if causeOf(s.View, m, catalog.StoresBy).Known() {
+		if facts.CauseAs(s.View, m, catalog.StoresBy).Known() {
 			return inAppendEntries
 		}
 		return inDispatchLogs
@@ -103,7 +104,7 @@ func (s *scene) placeOfEntry(m replay.MachineView) string {
 
 func (s *scene) placeOfSnapshot(m replay.MachineView) string {
 	switch why := m.Text(catalog.AttrWhy); {
-	case why == catalog.WhyInstall || is(causeOf(s.View, m, catalog.CompactsBy), catalog.Install):
+	case why == catalog.WhyInstall || facts.Is(facts.CauseAs(s.View, m, catalog.CompactsBy), catalog.Install):
 		return inInstallSnapshot
 	case why == catalog.WhyStart:
 		return "api.go, restoreSnapshot"

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -38,7 +39,7 @@ func (s *scene) culprit() string {
 // involved returns the machines of one kind that the violation names.
 func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
 	for _, id := range s.Violation.Machines {
-		if m := s.Machine(id); is(m, kind) {
+		if m := s.Machine(id); facts.Is(m, kind) {
 			all = append(all, m)
 		}
 	}
@@ -52,8 +53,6 @@ func (s *scene) lacksEntry() bool {
 
 // before returns the cluster just before a machine was born.
 func (s *scene) before(m replay.MachineView) replay.View { return s.Timeline().At(m.BornEvent()) }
-
-func is(m replay.MachineView, kind *sm.Kind) bool { return m.Known() && m.Kind().Model() == kind }
 
 // newestFirst yields the machines of a kind on a node, from all its lives.
 func newestFirst(v replay.View, kind *sm.Kind, node string) iter.Seq[replay.MachineView] {
@@ -72,30 +71,6 @@ func newestDone(v replay.View, kind *sm.Kind, node string) replay.MachineView {
 
 // isOnDisk reports whether a disk has done an operation, even if it then reported an error.
 func isOnDisk(op replay.MachineView) bool { return op.StateName() == catalog.Done || op.DoneAnyway() }
-
-// causeOf returns the first cause of a machine that has this role, or the zero view.
-func causeOf(v replay.View, m replay.MachineView, role string) replay.MachineView {
-	if m.Known() {
-		for _, l := range m.Causes() {
-			if l.Role == role && l.Machine != nil {
-				return v.Of(l.Machine)
-			}
-		}
-	}
-	return replay.MachineView{}
-}
-
-// effectOf returns the newest effect of a machine that has this role, or the zero view.
-func effectOf(v replay.View, m replay.MachineView, role string) replay.MachineView {
-	if m.Known() {
-		for l := range m.EffectsBack {
-			if l.Role == role && l.Machine != nil {
-				return v.Of(l.Machine)
-			}
-		}
-	}
-	return replay.MachineView{}
-}
 
 // entered returns the position of the event that last brought a machine into a state.
 func entered(m replay.MachineView, state string) (event int, ok bool) {

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -24,7 +25,7 @@ func (s *scene) isPipelineStuck() bool {
 		return false
 	}
 	replication := s.Of(w.Replication)
-	if causeOf(s.View, replication, catalog.Blocks).Known() { // a refusal
+	if facts.CauseAs(s.View, replication, catalog.Blocks).Known() { // a refusal
 		return true
 	}
 	opened, _ := entered(replication, catalog.Pipelining)

@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -47,7 +48,7 @@ func (s *scene) confirmations() (c confirmations) {
 		return c
 	}
 	read := s.Machine(s.Violation.Machines[0])
-	if !is(read, catalog.Read) && !is(read, catalog.Exec) || read.Text(catalog.AttrPath) != catalog.PathVerify {
+	if !facts.Is(read, catalog.Read) && !facts.Is(read, catalog.Exec) || read.Text(catalog.AttrPath) != catalog.PathVerify {
 		return c
 	}
 	before, wait := s.before(read), s.waitOf(read)
@@ -59,7 +60,7 @@ func (s *scene) confirmations() (c confirmations) {
 	peers := slices.DeleteFunc(slices.Concat(members.Voters, members.Others), func(node string) bool {
 		return node == wait.leader || !wait.showsAnswer(node) && !wait.fitsQuietAnswer(node)
 	})
-	if is(read, catalog.Read) && wait.onlyForWakeUp(peers) {
+	if facts.Is(read, catalog.Read) && wait.onlyForWakeUp(peers) {
 		return c
 	}
 	for _, node := range append(peers, wait.leader) { // raft counts the leader even if it is no member
@@ -86,9 +87,8 @@ type verifyWait struct {
 // waitOf returns the wait of a read. The call of an app's handler does not show when it verifies, so all of it counts.
 func (s *scene) waitOf(read replay.MachineView) verifyWait {
 	w := verifyWait{leader: read.Node(), term: s.before(read).Node(read.Node()).Term, from: read.Born()}
-	moves := read.Moves()
-	w.end = s.Timeline().At(s.Timeline().EndOfInstant(moves[len(moves)-1].Event))
-	if is(read, catalog.Read) {
+	w.end = facts.AfterInstant(s.View, facts.LastMove(read))
+	if facts.Is(read, catalog.Read) {
 		if _, at, ok := read.Entered(catalog.ReadVerifying); ok {
 			w.from = at
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/history"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -59,8 +60,7 @@ func ofHistory(v replay.View, key history.KeyVerdict) rules.Violation {
 		return out
 	}
 	if call := v.Machine(key.Offending.ID); call.Known() {
-		moves := call.Moves()
-		answer := v.Timeline().Event(moves[len(moves)-1].Event)
+		answer := v.Timeline().Event(facts.LastMove(call))
 		out.At, out.Seq = answer.At, answer.Seq
 	} else { // it is in an earlier window; a run whose history is checked has lost no events
 		out.At, out.Seq = key.Offending.End, uint64(key.Offending.AnswerEvent())+1

@@ -29,7 +29,7 @@ func Title(v replay.View, m replay.MachineView) string {
 }
 
 func isCurrentLife(v replay.View, m replay.MachineView) bool {
-	return m.Kind().Model() == catalog.Node && v.Newest(catalog.Node, m.Node()).Machine == m.Machine
+	return facts.Is(m, catalog.Node) && v.Newest(catalog.Node, m.Node()).Machine == m.Machine
 }
 
 // Machine returns the fields of a machine. It shows every attribute, also those of kinds that it does not know.
@@ -237,7 +237,7 @@ func (in *inspector) operation() {
 	}
 	in.add(in.on(), what, in.size())
 	in.pace()
-	if in.m.Kind().Model() == catalog.Restore {
+	if facts.Is(in.m, catalog.Restore) {
 		in.changes()
 	}
 	in.failure()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -73,7 +74,7 @@ func (in *inspector) answer() {
 	}
 	in.addText("answer", answer)
 	in.failure()
-	if !handling.Known() || handling.StateName() != catalog.Rejected {
+	if !facts.IsIn(handling, catalog.Rejected) {
 		in.add(in.field("reason", catalog.AttrReason))
 		return
 	}
@@ -81,8 +82,7 @@ func (in *inspector) answer() {
 	from, to, _ := handling.Ends()
 	why := cmp.Or(handling.Text(catalog.AttrReason), "not recorded")
 	in.add(Field{"reason", Reason{catalog.ParseRejection(why), catalog.Route{From: from, To: to}}})
-	event, _, _ := handling.Entered(handling.State())
-	if n := in.v.Timeline().At(event).Node(to); n.Term > 0 {
+	if n := in.v.Timeline().At(facts.LastMove(handling)).Node(to); n.Term > 0 {
 		var last Position
 		last.Index, last.Term = narrate.Remembered(n)
 		in.add(Field{to + " had term", Number(n.Term)}, Field{"last", last})

@@ -37,7 +37,7 @@ func Brief(v replay.View, i int) string {
 	_, index, _ := m.Position()
 	switch {
 	case v.Timeline().Traced():
-		return TracedMove(v.Timeline().At(v.Timeline().EndOfInstant(i)).Of(m.Machine))
+		return TracedMove(facts.AfterInstant(v, i).Of(m.Machine))
 	case kind == catalog.Node && state == catalog.Follower && e.Type == sm.Moved && e.From == catalog.NodeLeader:
 		down, _ := facts.StepDownAfter(v, m.Node(), i)
 		return briefNode(m, &e, state) + Colon(WhyStepsDown(down))

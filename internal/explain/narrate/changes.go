@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -36,7 +37,7 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	text := name + " began"
 	term, index, _ := m.Position()
 	entry := "entry " + itoa(index) + " of term " + replay.TermText(term)
-	switch move, isEntry := entryMoves[m.StateName()], m.Kind().Model() == catalog.Entry; {
+	switch move, isEntry := entryMoves[m.StateName()], facts.Is(m, catalog.Entry); {
 	case e.Type == sm.Abandoned && t.Traced():
 		text = TracedMove(m)
 	case e.Machine != m.ID() && t.Partial():

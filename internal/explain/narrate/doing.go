@@ -55,7 +55,7 @@ func doing(v replay.View, node string) Activity {
 		return Activity{"frozen", disk.Machine}
 	case misplaced && n.Role != catalog.Leader && !disk.Known():
 		return Activity{"others have a wrong address", nil}
-	case n.Role == catalog.Candidate && (!disk.Known() || disk.Kind().Model() == catalog.Meta):
+	case n.Role == catalog.Candidate && (!disk.Known() || facts.Is(disk, catalog.Meta)):
 		election, _ := newestOpen(v, n, catalog.Election)
 		return Activity{Campaigning, election.Machine}
 	case snapshot.Leaving:

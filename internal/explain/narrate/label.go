@@ -33,7 +33,7 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 		return Label{}
 	}
 	l := PlainLabel(w)
-	if p := facts.PayloadOf(v, w); p.Known() && w.Kind().Model() == catalog.Entry {
+	if p := facts.PayloadOf(v, w); p.Known() && facts.Is(w, catalog.Entry) {
 		l.Detail = strings.TrimSuffix(p.Amount()+", "+l.Detail, ", ")
 	} else if p.Known() { // the entry above it says which ones
 		l.Detail = p.String()
@@ -102,11 +102,11 @@ func termOfLife(m replay.MachineView) string {
 // RequestWords is what a client or a user asked for.
 func RequestWords(m replay.MachineView) string {
 	switch label := m.Command(); {
-	case m.Kind().Model() == catalog.Transfer && (label == "" || label == catalog.LabelAnyPeer):
+	case facts.Is(m, catalog.Transfer) && (label == "" || label == catalog.LabelAnyPeer):
 		return "leadership transfer"
-	case m.Kind().Model() == catalog.Transfer:
+	case facts.Is(m, catalog.Transfer):
 		return "leadership transfer " + label
-	case label == "" && m.Kind().Model() == catalog.Read:
+	case label == "" && facts.Is(m, catalog.Read):
 		return "read"
 	case label == "":
 		return "write"

@@ -62,7 +62,7 @@ func Line(t *replay.Timeline, i int) string {
 // Notable is Line with installed snapshots, and with the rules that the event breaks.
 func Notable(t *replay.Timeline, i int) string {
 	text := Line(t, i)
-	if m := t.At(i + 1).Machine(t.Event(i).Machine); text == "" && m.Known() && m.Kind().Model() == catalog.Install && t.IsNotable(i) {
+	if m := t.At(i + 1).Machine(t.Event(i).Machine); text == "" && facts.Is(m, catalog.Install) && t.IsNotable(i) {
 		text = Installed(m) + ": " + m.Name()
 	}
 	for _, v := range t.BrokenAt(i) {
@@ -124,7 +124,7 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 		return ""
 	case e.Type == sm.Born && state == catalog.Alone:
 		return UsedAlone(node)
-	case e.Type == sm.Born && v.Timeline().At(v.Timeline().EndOfInstant(m.BornEvent())).Of(m.Machine).Resumed():
+	case e.Type == sm.Born && facts.AfterInstant(v, m.BornEvent()).Of(m.Machine).Resumed():
 		return Resumes(v, m)
 	case state == catalog.Unseen:
 		return UnseenWords(m)
@@ -151,7 +151,7 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 	switch {
 	case e.Type == sm.Born:
 		request := m.Label()
-		if m.Kind().Model() == catalog.Transfer {
+		if facts.Is(m, catalog.Transfer) {
 			request = "transfer leadership " + request
 		}
 		line := m.Name() + " on " + m.Node() + ": " + request
@@ -192,7 +192,7 @@ func attributeLine(v replay.View, e *sm.Event) string {
 		}
 	case catalog.AttrRaftLastIndex:
 		if e.Num != 0 {
-			after := v.Timeline().At(v.Timeline().EndOfInstant(v.Events() - 1)) // the entries may leave the log after this event
+			after := facts.AfterInstant(v, v.Events()-1) // the entries may leave the log after this event
 			return node + "'s raft thinks that its log ends with entry " + strconv.FormatInt(e.Num, 10) + ", but it ends with entry " + itoa(after.Node(node).Last)
 		}
 	case catalog.AttrSnapshot:
@@ -230,7 +230,7 @@ func attributeLine(v replay.View, e *sm.Event) string {
 // noSnapshotLine says why a node takes no snapshot. Raft retries after each SnapshotInterval, so
 // a repeated reason is left out.
 func noSnapshotLine(before replay.View, m replay.MachineView, reason string) string {
-	previous := before.Timeline().At(m.BornEvent()).Newest(catalog.Snapshot, m.Node())
+	previous := facts.Before(before, m).Newest(catalog.Snapshot, m.Node())
 	if previous.Known() {
 		if last, _, failed := previous.Failure(); failed && last == reason {
 			return ""

@@ -11,16 +11,6 @@ func Ends(m replay.MachineView) (from, to string) {
 	return from, to
 }
 
-// CauseIn returns the first machine that caused m in a role.
-func CauseIn(v replay.View, m replay.MachineView, role string) replay.MachineView {
-	for _, l := range m.Causes() {
-		if l.Role == role && l.Machine != nil {
-			return v.Of(l.Machine)
-		}
-	}
-	return replay.MachineView{}
-}
-
 // VoterCount returns how many voters the node's configuration has.
 func VoterCount(v replay.View, node string) int { return len(v.Voters(node)) }
 

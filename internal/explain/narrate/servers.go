@@ -25,7 +25,7 @@ func WentDown(m replay.MachineView) string {
 // Resumes says that a server's recording begins or continues while it runs.
 func Resumes(v replay.View, m replay.MachineView) string {
 	verb := " begins"
-	if v.Timeline().At(m.BornEvent()).Node(m.Node()).Life == m.Life() {
+	if facts.Before(v, m).Node(m.Node()).Life == m.Life() {
 		verb = " continues"
 	}
 	return m.Node() + "'s recording" + verb

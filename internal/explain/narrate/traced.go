@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -50,8 +51,7 @@ func tracedMessage(m replay.MachineView) string {
 
 // tracedRole describes the last move of a node.
 func tracedRole(m replay.MachineView) string {
-	event, _, _ := m.Entered(m.State())
-	switch node, state, born := m.Node(), m.StateName(), event == m.BornEvent(); {
+	switch node, state, born := m.Node(), m.StateName(), facts.LastMove(m) == m.BornEvent(); {
 	case born && m.Now().Resumed():
 		return node + " is already running when its trace begins"
 	case born && m.Life() > 1:

@@ -15,7 +15,7 @@ func DiskObject(v replay.View, m replay.MachineView) string {
 	if _, ok := catalog.ParseRange(m.Subject()); ok {
 		return SpanWords(m)
 	}
-	if m.Kind().Model() == catalog.Meta {
+	if facts.Is(m, catalog.Meta) {
 		return MetaWords(v, m)
 	}
 	return "its " + Covering(m)

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -77,7 +78,7 @@ func Leads(v replay.View, node string) string {
 // BecomesCandidate includes the term that the node campaigns for.
 func BecomesCandidate(v replay.View, node string) string {
 	text := node + " becomes candidate"
-	if e := v.Newest(catalog.Election, node); e.Known() && e.Open() {
+	if e := v.Newest(catalog.Election, node); facts.IsOpen(e) {
 		text += " for " + e.Subject()
 	}
 	return text
@@ -104,7 +105,7 @@ func MetaWords(v replay.View, m replay.MachineView) string {
 	case catalog.LabelVoteTerm:
 		return "the term of its vote (" + itoa(label.Term) + ")"
 	case catalog.LabelTerm:
-		was := v.Timeline().At(m.BornEvent()).Node(m.Node()).Term
+		was := facts.Before(v, m).Node(m.Node()).Term
 		if was == 0 || was == label.Term { // raft writes an unchanged term at a start and after a pre-vote
 			return "its term " + itoa(label.Term)
 		}

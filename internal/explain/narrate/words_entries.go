@@ -170,7 +170,7 @@ func Conflict(before, after replay.View, truncate, request replay.MachineView, l
 		own, _, _ = m.Position()
 	}
 	theirs := uint64(0)
-	if call := CauseIn(after, request, catalog.ArrivesAs); call.Known() {
+	if call := facts.CauseAs(after, request, catalog.ArrivesAs); call.Known() {
 		theirs = sentTerm(call, at)
 	}
 	if own == 0 || theirs == 0 {

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -14,7 +15,7 @@ func Moments(v replay.View, m *replay.Machine) []replay.View {
 	if !t.HasRoles() { // a trace without logs
 		return nil
 	}
-	if event, at, _ := w.Entered(w.State()); w.Removed() || w.Kind().Model() == catalog.Truncate && w.StateName() == catalog.Done {
+	if event, at, _ := w.Entered(w.State()); w.Removed() || facts.Is(w, catalog.Truncate) && w.StateName() == catalog.Done {
 		return []replay.View{t.AtTime(at - 1), after(event)}
 	}
 	o := v.Outcome(m)
@@ -46,7 +47,7 @@ func decided(v replay.View, m *replay.Machine, o replay.Outcome) (event int, ok 
 			continue
 		}
 		if w := v.Of(entry); w.StateName() == catalog.Applied {
-			if at, _, _ := w.Entered(w.State()); at >= told {
+			if at := facts.LastMove(w); at >= told {
 				first = min(first, at)
 			}
 		}

@@ -82,7 +82,7 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 		if text == "" {
 			continue
 		}
-		s.Notable = s.Notable || other.Machine != m && (!other.Known() || other.Kind().Model() != catalog.Entry)
+		s.Notable = s.Notable || other.Machine != m && (!facts.Is(other, catalog.Entry))
 		at := clock(e.At)
 		s.add(at, narrate.Sentence(v, text))
 		if i == m.BornEvent() {
@@ -130,10 +130,10 @@ func subjects(v replay.View, m *replay.Machine) (all []subject, first, last int)
 func beginning(v replay.View, m *replay.Machine) (entry *replay.Machine, event int) {
 	w := v.Of(m)
 	first, _, ok := w.Range()
-	if w.Kind().Model() != catalog.Truncate || !ok || !v.Timeline().HasRoles() {
+	if !facts.Is(w, catalog.Truncate) || !ok || !v.Timeline().HasRoles() {
 		return v.Outcome(m).Entry, m.BornEvent()
 	}
-	for _, removed := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
+	for _, removed := range facts.Before(v, w).LogBetween(m.Node(), first, first) {
 		for _, entry := range v.ByKind(catalog.Entry) {
 			if replay.SameEntry(entry, removed) {
 				return entry, entry.BornEvent()

@@ -14,7 +14,7 @@ func Headline(v replay.View) narrate.Headline {
 	leader := v.NewestLeader()
 	var asking, answering, silent, retried, down []string
 	for _, node := range v.Roster() {
-		if e := v.Newest(catalog.Election, node); e.Known() && e.Open() && (leader == "" || !v.CutOff(node)) {
+		if e := v.Newest(catalog.Election, node); facts.IsOpen(e) && (leader == "" || !v.CutOff(node)) {
 			asking = append(asking, node)
 			continue
 		}
@@ -125,7 +125,7 @@ func replicates(v replay.View, leader string, among []string) string {
 		return areAll(peers) + " " + best.work + " " + best.text + " from " + leader + "."
 	case best.rank > 0:
 		return leader + " is sending " + best.text + " to " + human.JoinAnd(peers) + "."
-	case own.Known() && own.Open() && own.Subject() != "":
+	case facts.IsOpen(own) && own.Subject() != "":
 		r, _ := catalog.ParseRange(own.Subject())
 		return leader + " is storing " + r.Entries() + "."
 	}
@@ -142,7 +142,7 @@ type traffic struct {
 
 func trafficOf(v replay.View, w replay.MachineView) traffic {
 	is := traffic{rank: 3, text: requestWords(w)}
-	if w.Kind().Model() == catalog.AppendRPC && w.Number(catalog.AttrEntries) == 0 {
+	if facts.Is(w, catalog.AppendRPC) && w.Number(catalog.AttrEntries) == 0 {
 		is.rank, is.text = 1, "a request without entries"
 	}
 	switch h := handling(v, w); {

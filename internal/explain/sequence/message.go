@@ -3,6 +3,7 @@ package sequence
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -147,49 +148,37 @@ func (b *builder) refused(e *sm.Event, handling *replay.Machine) {
 	if w.Number(catalog.AttrCopy) > 0 || w.Number(catalog.AttrEntries) == 0 {
 		return
 	}
-	for _, l := range w.Causes() {
-		if l.Role != catalog.ArrivesAs {
-			continue
-		}
-		if r := b.v.Of(l.Machine); r.Known() && !r.Open() && enteredAt(r, catalog.Answered) == 0 {
-			b.note(e, handling, Does, "rejects "+requestWords(r))
-		}
+	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() && !r.Open() && enteredAt(r, catalog.Answered) == 0 {
+		b.note(e, handling, Does, "rejects "+requestWords(r))
 	}
 }
 
 // copy adds a request that arrives a second time, which only its receiver knows.
 func (b *builder) copy(handling *replay.Machine) {
 	w := b.v.Of(handling)
-	for _, l := range w.Causes() {
-		if l.Role != catalog.ArrivesAs || l.Machine == nil {
-			continue
-		}
-		n := len(b.Messages)
-		b.request(l.Machine)
-		if len(b.Messages) == n {
-			return
-		}
-		msg := &b.Messages[n]
-		msg.Arrives, msg.Fate = handling.Born(), Arrived
-		text := "gets " + msg.Text + " again"
-		if w.StateName() == catalog.Rejected {
-			text = "rejects " + msg.Text
-		}
-		msg.Text += ", copy"
-		b.endCommits()
-		b.Notes = append(b.Notes, Note{At: handling.Born(), Node: handling.Node(), Text: text, Machine: handling})
+	n := len(b.Messages)
+	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() {
+		b.request(r.Machine)
+	}
+	if len(b.Messages) == n {
 		return
 	}
+	msg := &b.Messages[n]
+	msg.Arrives, msg.Fate = handling.Born(), Arrived
+	text := "gets " + msg.Text + " again"
+	if w.StateName() == catalog.Rejected {
+		text = "rejects " + msg.Text
+	}
+	msg.Text += ", copy"
+	b.endCommits()
+	b.Notes = append(b.Notes, Note{At: handling.Born(), Node: handling.Node(), Text: text, Machine: handling})
 }
 
 // handling returns what a request became at its receiver, or the zero view.
 func handling(v replay.View, request replay.MachineView) replay.MachineView {
-	for l := range request.EffectsBack {
-		if l.Role == catalog.ArrivesAs && l.Machine != nil && v.Of(l.Machine).Number(catalog.AttrCopy) == 0 {
-			return v.Of(l.Machine)
-		}
-	}
-	return replay.MachineView{}
+	return facts.Effect(v, request, func(m replay.MachineView, role string) bool {
+		return role == catalog.ArrivesAs && m.Number(catalog.AttrCopy) == 0
+	})
 }
 
 // enteredAt returns when a machine entered a state, or 0.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
@@ -93,7 +94,7 @@ func (b *builder) story(n *run) (s story) {
 		w := slow.Machines[0]
 		event := b.t.AtTime(slow.From).Events() - 1
 		if !b.t.Joined() { // it is a single write, whose start may have a line already
-			event, _, _ = b.v.Of(w).Entered(b.v.Of(w).State())
+			event = facts.LastMove(b.v.Of(w))
 		}
 		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: b.worded(markWarning, summary.Of(b.v, slow)).Title, Ref: b.ref(w)})
 	}
@@ -113,8 +114,7 @@ func (s *story) add(l line) {
 // storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
 func (b *builder) storyEvents(n *run) (all []weighed) {
 	for _, m := range slices.Concat(n.Last(incidents.StaleReads).Machines, n.Census.Installs) {
-		i, _, _ := b.v.Of(m).Entered(b.v.Of(m).State())
-		all = append(all, weighed{i, weightTruncation, markWarning})
+		all = append(all, weighed{facts.LastMove(b.v.Of(m)), weightTruncation, markWarning})
 	}
 	for i := b.t.NextNotable(-1, 1); i >= 0 && i < b.v.Events(); i = b.t.NextNotable(i, 1) {
 		weight, mark := b.weigh(i)
@@ -131,8 +131,7 @@ func (b *builder) storyEvents(n *run) (all []weighed) {
 		for _, m := range slices.Concat(writes, reads) {
 			all = append(all, weighed{m.BornEvent(), weightOther, markNone})
 			if call := b.v.Of(m); call.StateName() == catalog.Done {
-				i, _, _ := call.Entered(call.State())
-				all = append(all, weighed{i, weightOther, markGood})
+				all = append(all, weighed{facts.LastMove(call), weightOther, markGood})
 			}
 		}
 	}
@@ -209,7 +208,7 @@ func (b *builder) subject(w weighed) *ref {
 	if w.mark == markLeader {
 		m = b.t.At(w.event+1).Newest(catalog.Election, e.Node)
 	}
-	if !m.Known() || m.Kind().Model() == catalog.Node {
+	if !m.Known() || facts.Is(m, catalog.Node) {
 		return nil
 	}
 	return b.ref(m.Machine)

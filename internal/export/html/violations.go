@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
@@ -32,7 +33,7 @@ func (b *builder) brokenRules(violations []rules.Violation) (all []brokenRule) {
 		}
 		r := brokenRule{Violation: violation}
 		for _, id := range violation.Machines {
-			if m := b.v.Machine(id); m.Known() && m.Kind().Model() != catalog.Node && len(r.involved) < examplesMax {
+			if m := b.v.Machine(id); m.Known() && !facts.Is(m, catalog.Node) && len(r.involved) < examplesMax {
 				r.involved = append(r.involved, m.Machine)
 			}
 		}

@@ -74,7 +74,7 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if d, astray := m.Detour(); astray {
 		to = d.Reaches
 	}
-	if m.Kind().Model() == catalog.AppendRPC {
+	if facts.Is(m, catalog.AppendRPC) {
 		first, last, ok := narrate.Carried(m)
 		if ok {
 			return result{narrate.EntriesAre(first, last, "reaches", "reach"), []string{to}, false}
@@ -124,7 +124,7 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 // by one, and so do their answers.
 func (c *coming) isBehind(m replay.MachineView) bool {
 	before := narrate.PreviousRequest(c.v, m)
-	return m.Number(catalog.AttrPipelined) != 0 && before.Known() && before.Open()
+	return m.Number(catalog.AttrPipelined) != 0 && facts.IsOpen(before)
 }
 
 // answer returns the result of an answer that arrives.

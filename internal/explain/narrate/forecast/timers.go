@@ -42,7 +42,7 @@ func (c *coming) executing() {
 			c.say(m.Machine, m.Node(), " has executed ", human.Clip(m.Label(), narrate.LabelMax))
 		}
 	}
-	if m := c.v.Newest(catalog.Read, ""); m.Known() && m.Open() && m.StateName() == catalog.Verifying {
+	if m := c.v.Newest(catalog.Read, ""); facts.IsOpen(m) && m.StateName() == catalog.Verifying {
 		c.say(m.Machine, "a majority confirms that ", m.Node(), " leads")
 	}
 }
@@ -86,7 +86,7 @@ func (c *coming) news(pending []replay.Pending) {
 func (c *coming) unknownDisks() {
 	for _, node := range c.v.Nodes() {
 		for _, kind := range catalog.DiskKinds() {
-			if m := c.v.Newest(kind, node); m.Known() && m.Open() && m.Due() == 0 {
+			if m := c.v.Newest(kind, node); facts.IsOpen(m) && m.Due() == 0 {
 				c.add(0, m.Machine, c.done(m))
 			}
 		}
@@ -99,7 +99,7 @@ func (c *coming) retries(pending []replay.Pending) {
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)
 		leader, peer := narrate.Ends(m)
-		if m.Kind().Model() != catalog.Replication || p.Due < c.v.Now() {
+		if !facts.Is(m, catalog.Replication) || p.Due < c.v.Now() {
 			continue
 		}
 		if m.StateName() == catalog.Ending && narrate.IsRemoved(c.v, m) {

@@ -64,11 +64,10 @@ func readAnswered(v replay.View, m replay.MachineView, what, result string, took
 
 // notAwaited names the disks that a user has slowed down, and that a write did not wait for.
 func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, path []latency.Stretch) string {
-	event, _, ok := call.Entered(call.State())
-	if !ok || entry == nil {
+	if entry == nil {
 		return ""
 	}
-	then := v.Timeline().At(event + 1)
+	then := facts.AtEnd(v, call)
 	var slow []string
 	for _, name := range then.Voters(call.Node()) {
 		awaited := slices.ContainsFunc(path, func(s latency.Stretch) bool { return s.Cause == latency.Cause{Resource: latency.OnDisk, Node: name} })
@@ -101,7 +100,7 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 	if explained := o.Entry != nil && whyUncommitted(v, o.Entry) != "" && replay.Refusal(o.Told) == ""; !explained {
 		f.Why = joinSentences(f.Why, whyError(v, m, o.Told))
 	}
-	if o.Fate == replay.FateApplied && m.Kind().Model() == catalog.Exec && !facts.IsRetried(m) {
+	if o.Fate == replay.FateApplied && facts.Is(m, catalog.Exec) && !facts.IsRetried(m) {
 		f.Why += " A client that tries again may apply its write twice."
 	}
 	return f

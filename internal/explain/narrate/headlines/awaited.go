@@ -14,23 +14,21 @@ import (
 // that should end first comes first.
 func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 	m := v.Of(call)
-	if !m.Known() || !m.Open() {
+	if !facts.IsOpen(m) {
 		return nil
 	}
 	var all []replay.MachineView
 	if s := lastOf(latency.Path(v, call)); isBlocked(s) {
-		if op := v.Of(s.Operation()); op.Known() && op.Open() {
+		if op := v.Of(s.Operation()); facts.IsOpen(op) {
 			return append(all, op)
 		}
 	}
-	apply, entry := narrate.NewestEffect(v, m, catalog.Apply, ""), replay.MachineView{}
-	if apply.Known() {
-		entry = narrate.NewestEffect(v, apply, catalog.Entry, "")
-	}
+	apply := narrate.NewestEffect(v, m, catalog.Apply, "")
+	entry := narrate.NewestEffect(v, apply, catalog.Entry, "")
 	switch node := m.Node(); {
 	case m.StateName() == catalog.Verifying:
 		all = slices.Collect(v.Recent(catalog.Heartbeat, node, heartbeatsBack)) // most are not recorded
-	case !apply.Known(), entry.Known() && entry.StateName() == catalog.Committed, entry.Known() && entry.StateName() == catalog.Applying:
+	case !apply.Known(), facts.IsIn(entry, catalog.Committed), facts.IsIn(entry, catalog.Applying):
 		all = append(all, facts.Applying(v, node))
 	case !entry.Known():
 		all = append(all, facts.BlockerOf(v, node).Root, facts.BlockingApply(v, node))
@@ -39,7 +37,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 	case entry.StateName() == catalog.Stored:
 		all = quorum{facts.MajorityOf(v, entry)}.operations(v)
 	}
-	return slices.DeleteFunc(all, func(m replay.MachineView) bool { return !m.Known() || !m.Open() })
+	return slices.DeleteFunc(all, func(m replay.MachineView) bool { return !facts.IsOpen(m) })
 }
 
 const heartbeatsBack = 64 // heartbeats among which Awaited looks for open ones

@@ -72,7 +72,7 @@ func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 			text += " Its state machine was in FSM.Snapshot" + stuck.ByUser(busy) + "."
 		}
 		return text
-	case own.Known() && own.StateName() == catalog.Stored:
+	case facts.IsIn(own, catalog.Stored):
 		text := node + " had " + index + " on its disk, but did not know that it was committed. " + whyUntold(v, node)
 		if _, backsOff := v.Paused(node); backsOff || v.CutOff(node) {
 			return joinSentences(text, whyBehind(v, node))

@@ -15,7 +15,7 @@ import (
 // or a transfer. path is the critical path of a write, or nil if the caller has none.
 func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) narrate.Finding {
 	what := human.Clip(narrate.RequestWords(m), narrate.LabelMax)
-	if m.Kind().Model() == catalog.Transfer {
+	if facts.Is(m, catalog.Transfer) {
 		what = "The leadership transfer"
 	}
 	return withRetries(v, attemptOutcome(v, m, what, path), m, what)
@@ -35,7 +35,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	case lost:
 	case o.Never:
 		f = neverAnswered(v, m, what, o)
-	case m.Kind().Model() == catalog.UserRestore:
+	case facts.Is(m, catalog.UserRestore):
 		f = userRestoreFinding(v, m)
 	case !o.Answered && m.Interrupted():
 		f = interruptedCall(m, what, o)
@@ -68,7 +68,7 @@ func told(m replay.MachineView, o replay.Outcome) string {
 		return "no answer yet"
 	case o.Told != catalog.ToldOK:
 		return "error: " + human.Clip(catalog.ShortError(o.Told), narrate.ReasonMax)
-	case o.Result != "" && m.Kind().Model() == catalog.Exec && !narrate.IsSet(m):
+	case o.Result != "" && facts.Is(m, catalog.Exec) && !narrate.IsSet(m):
 		return "ok, result " + human.Clip(o.Result, narrate.LabelMax)
 	}
 	return "ok"
@@ -135,7 +135,7 @@ func readWaits(v replay.View, m replay.MachineView, what string) narrate.Finding
 // awaitApplied describes a request that must see all earlier writes. It may have a barrier, which is
 // an entry that is applied after all of them.
 func awaitApplied(v replay.View, m replay.MachineView, what string) narrate.Finding {
-	if barrier := narrate.NewestEffect(v, m, catalog.Apply, catalog.WaitsFor); barrier.Known() && barrier.Open() {
+	if barrier := narrate.NewestEffect(v, m, catalog.Apply, catalog.WaitsFor); facts.IsOpen(barrier) {
 		f := pathlessWaits(v, barrier, "The barrier of "+what)
 		f.Why = "Once " + m.Node() + " has applied the barrier, it has applied all earlier writes too. Then " + what + " sees them."
 		return f
@@ -155,7 +155,7 @@ func changeWaits(v replay.View, m replay.MachineView, what string) narrate.Findi
 // applyFinding describes a request to raft like the call that made it.
 func applyFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
-		if call := narrate.CauseIn(v, m, role); call.Known() && narrate.IsCall(call.Kind().Model()) {
+		if call := facts.CauseAs(v, m, role); call.Known() && narrate.IsCall(call.Kind().Model()) {
 			return callFinding(v, call, nil)
 		}
 	}

@@ -32,7 +32,7 @@ func clusterFinding(v replay.View) narrate.Finding {
 		return narrate.Found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
 	case v.CutOff(leader):
 		return narrate.Found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
-	case v.Leader() == "" && election.Known() && election.Open() && narrate.RequestKind(election) == catalog.VoteRPC:
+	case v.Leader() == "" && facts.IsOpen(election) && narrate.RequestKind(election) == catalog.VoteRPC:
 		return electionFinding(v, election)
 	case v.Leader() == "":
 		return narrate.Found(leader+" is the leader, but not all nodes follow it yet", "")
@@ -43,7 +43,7 @@ func clusterFinding(v replay.View) narrate.Finding {
 		f.Text += " No write is recorded so far."
 	case !last.Known():
 		f.Text += " Nothing has been written yet."
-	case last.Open() || last.Interrupted() || last.Kind().Model() != catalog.Exec:
+	case last.Open() || last.Interrupted() || !facts.Is(last, catalog.Exec):
 	case v.Outcome(last.Machine).Told == catalog.ToldOK:
 		f.More = "The last write was " + human.Clip(narrate.RequestWords(last), narrate.LabelMax) + "."
 	default:
@@ -64,7 +64,7 @@ func leaderless(v replay.View) narrate.Finding {
 	if text := unelectable(v); text != "" {
 		return narrate.Found(text, whoCounts(v))
 	}
-	if e := v.Newest(catalog.Election, ""); e.Known() && e.Open() {
+	if e := v.Newest(catalog.Election, ""); facts.IsOpen(e) {
 		return electionFinding(v, e)
 	}
 	return narrate.Found("There is no leader", "Each node waits for a random time, between one and two HeartbeatTimeouts. The first one whose wait ends starts an election.")

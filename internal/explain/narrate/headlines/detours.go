@@ -2,6 +2,7 @@ package headlines
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -31,15 +32,15 @@ func detourOf(v replay.View, m replay.MachineView) (replay.Detour, bool) {
 				return d, true
 			}
 		}
-	case m.Kind().Model() == catalog.Node && m.Open():
+	case facts.Is(m, catalog.Node) && m.Open():
 		return v.DetourTo(m.Node())
-	case m.Kind().Model() == catalog.Election:
+	case facts.Is(m, catalog.Election):
 		for l := range m.EffectsBack {
 			if d, ok := v.Of(l.Machine).Detour(); ok {
 				return d, true
 			}
 		}
-	case m.Kind().Model() == catalog.Replication && m.Open():
+	case facts.Is(m, catalog.Replication) && m.Open():
 		return v.Detour(narrate.Ends(m))
 	}
 	return m.Detour()

@@ -68,7 +68,7 @@ func butUser(m replay.MachineView) string {
 // truncateFinding describes a removal of entries that conflict with the leader's.
 func truncateFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	f := diskFinding(v, m)
-	request := narrate.CauseIn(v, m, catalog.TruncatesBy)
+	request := facts.CauseAs(v, m, catalog.TruncatesBy)
 	if !request.Known() || m.Abandoned() {
 		return f
 	}
@@ -77,7 +77,7 @@ func truncateFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	switch m.StateName() {
 	case catalog.Done:
 		f.Text = strings.TrimSpace(m.Node() + " removed its " + narrate.SpanWords(m) + ". " + lossOf(v, m))
-		for _, entry := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
+		for _, entry := range facts.Before(v, m).LogBetween(m.Node(), first, first) {
 			f.Why = whyRemoved(v, entry, m.BornEvent())
 		}
 		if r, ok := catalog.ParseRollback(m.Text(catalog.AttrRollsBack)); ok {

@@ -104,7 +104,7 @@ func firstDenial(v replay.View, m replay.MachineView, kind *sm.Kind) string {
 			continue
 		}
 		rpc := v.Of(l.Machine)
-		if vote := facts.EffectAs(v, rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
+		if vote := facts.EffectAs(v, rpc, catalog.ArrivesAs); facts.IsIn(rpc, catalog.Rejected) && vote.Known() {
 			return narrate.InPast(vote.Node()+" "+narrate.VoteWords(vote)) + ". " + whyNoVote(v, vote)
 		}
 	}

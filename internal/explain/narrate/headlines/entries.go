@@ -54,8 +54,7 @@ func entryFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	case catalog.Applied:
 		return narrate.Found(node+" "+narrate.HasApplied(m, entry), afterWrongApply(m))
 	case catalog.Truncated:
-		event, _, _ := m.Entered(m.State())
-		return narrate.Found(node+" removed its "+entry, whyRemoved(v, m.Machine, event))
+		return narrate.Found(node+" removed its "+entry, whyRemoved(v, m.Machine, facts.LastMove(m)))
 	case catalog.Compacted:
 		return narrate.Found(node+" removed "+entry+" from its log", "Its snapshot has it.")
 	case catalog.Replaced:

@@ -89,7 +89,7 @@ func wasDown(life, call replay.MachineView) string {
 	}
 	if ago := call.Born() - life.Since(); ago > 0 {
 		when = human.Duration(ago) + " before the request"
-	} else if ended, _, _ := life.Entered(life.State()); ended < call.BornEvent() {
+	} else if facts.LastMove(life) < call.BornEvent() {
 		when = "just before the request"
 	}
 	return human.Sentence(call.Node() + how + when + narrate.Colon(human.Clip(life.Text(catalog.AttrReason), narrate.ReasonMax)))

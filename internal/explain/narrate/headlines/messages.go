@@ -126,7 +126,7 @@ func appendFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	case state == catalog.Received:
 		return queueFinding(v, what+" "+is, to, m.Since())
 	case state == catalog.Truncating, state == catalog.Appending:
-		if disk := facts.BlockerOf(v, to).Root; disk.Known() && disk.Kind().Model() == catalog.Truncate {
+		if disk := facts.BlockerOf(v, to).Root; facts.Is(disk, catalog.Truncate) {
 			return truncateFinding(v, disk)
 		} else if disk.Known() {
 			return diskFinding(v, disk)
@@ -167,21 +167,20 @@ func installFinding(v replay.View, m replay.MachineView) narrate.Finding {
 		return narrate.Found(narrate.WentDown(m)+" before it had installed "+from+"'s snapshot", "")
 	case state == catalog.Done:
 		_, took := m.Motion()
-		event, _, _ := m.Entered(m.State())
 		return narrate.Found(narrate.Installed(m)+" in "+human.Duration(took),
-			cmp.Or(outdated(v.Timeline().At(event+1), m), "It continues with the entries after the snapshot."))
+			cmp.Or(outdated(facts.AtEnd(v, m), m), "It continues with the entries after the snapshot."))
 	case state == catalog.Rejected, state == catalog.Failed:
 		return narrate.Found(to+" did not install "+from+"'s snapshot", "")
 	}
 	f := narrate.Found(to+" is installing "+narrate.MessageWords(m), outdated(v, m))
-	if request := narrate.CauseIn(v, m, catalog.ArrivesAs); f.Why == "" && request.Known() {
-		f.Why = human.Sentence(narrate.InPast(narrate.WhySnapshotSent(v.Timeline().At(request.BornEvent()), from, to)))
+	if request := facts.CauseAs(v, m, catalog.ArrivesAs); f.Why == "" && request.Known() {
+		f.Why = human.Sentence(narrate.InPast(narrate.WhySnapshotSent(facts.Before(v, request), from, to)))
 	}
 	switch disk := facts.BlockerOf(v, to).Disk; {
 	case !disk.Known():
-	case disk.Kind().Model() == catalog.Snapshot:
+	case facts.Is(disk, catalog.Snapshot):
 		f.More = "It is saving the snapshot to disk" + butUser(disk) + "."
-	case disk.Kind().Model() == catalog.Restore:
+	case facts.Is(disk, catalog.Restore):
 		f.More = "It is loading the snapshot into its state machine" + butUser(disk) + "."
 	default:
 		f.More = "It is " + working(disk) + butUser(disk) + "."

@@ -40,7 +40,7 @@ func nodeFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	case n.Frozen:
 		return narrate.Found(node+" is frozen", "Only raft's timers continue. To the others, it looks dead.")
 	case state == catalog.Candidate:
-		if e := v.Newest(catalog.Election, node); e.Known() && e.Open() {
+		if e := v.Newest(catalog.Election, node); facts.IsOpen(e) {
 			return electionFinding(v, e)
 		}
 		return narrate.Found(node+" wants to become leader", "")

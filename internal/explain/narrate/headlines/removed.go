@@ -14,8 +14,8 @@ import (
 // whyRemoved says why a node removed an entry at an event: its leader has another one. It is empty if no request has
 // shown a conflict, as when a user truncates a disk, or raft empties a monotonic store.
 func whyRemoved(v replay.View, entry *replay.Machine, event int) string {
-	removal := narrate.CauseIn(v, v.Of(entry), catalog.Removes)
-	if removal.Known() && !narrate.CauseIn(v, removal, catalog.TruncatesBy).Known() {
+	removal := facts.CauseAs(v, v.Of(entry), catalog.Removes)
+	if removal.Known() && !facts.CauseAs(v, removal, catalog.TruncatesBy).Known() {
 		return ""
 	}
 	_, at, _ := entry.Position()
@@ -63,7 +63,7 @@ func whyUncommitted(v replay.View, entry *replay.Machine) string {
 	t, name := v.Timeline(), entry.Node()
 	born := t.At(entry.BornEvent() + 1)
 	node := born.Newest(catalog.Node, name)
-	if !node.Known() || node.StateName() != catalog.Leader {
+	if !facts.IsIn(node, catalog.Leader) {
 		return ""
 	}
 	last, how := v, ""

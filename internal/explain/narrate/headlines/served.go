@@ -2,6 +2,7 @@ package headlines
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -16,7 +17,7 @@ func handlerFinding(v replay.View, m replay.MachineView, what string, o replay.O
 		return narrate.Found(what+" "+narrate.Answers(m)+" after "+human.Duration(took), "")
 	case o.Answered:
 		return refused(v, m, what, o)
-	case barrier.Known() && barrier.Open():
+	case facts.IsOpen(barrier):
 		return awaitApplied(v, m, what)
 	case to != "":
 		return narrate.Found(node+"'s handler has forwarded "+what+" to "+to, "")

@@ -1,6 +1,7 @@
 package headlines
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -38,7 +39,7 @@ func neverAnswered(v replay.View, m replay.MachineView, what string, o replay.Ou
 		f.Why = "Entry " + narrate.IndexOf(entry) + " was in the queue of " + node + "'s state machine, which nobody reads after Shutdown. The caller blocks forever."
 	case o.Fate == replay.FateNeverStored:
 		f.More = "Nothing was stored."
-		if m.Kind().Model() == catalog.Exec {
+		if facts.Is(m, catalog.Exec) {
 			f.Why = "The write was in the buffer of BatchApplyCh, which nobody reads after Shutdown. The caller blocks forever."
 		}
 	}

@@ -16,10 +16,10 @@ import (
 func withStuck(v replay.View, f narrate.Finding, m replay.MachineView) narrate.Finding {
 	var node string
 	if m.Known() {
-		if m.Kind().Model() == catalog.Exec && m.Open() {
+		if facts.Is(m, catalog.Exec) && m.Open() {
 			return withOversized(v, f, m)
 		}
-		if m.Kind().Model() != catalog.Node || !m.Open() {
+		if !facts.Is(m, catalog.Node) || !m.Open() {
 			return f
 		}
 		node = m.Node()
@@ -46,10 +46,10 @@ func withOversized(v replay.View, f narrate.Finding, write replay.MachineView) n
 
 // withPayload adds the bytes of a message or a disk operation to its finding, if they matter.
 func withPayload(v replay.View, f narrate.Finding, m replay.MachineView) narrate.Finding {
-	if m.Kind().Model() == catalog.Install {
-		m = cmp.Or(narrate.CauseIn(v, m, catalog.ArrivesAs), m)
+	if facts.Is(m, catalog.Install) {
+		m = cmp.Or(facts.CauseAs(v, m, catalog.ArrivesAs), m)
 	}
-	if p := facts.PayloadOf(v, m); p.Known() && m.Kind().Model() != catalog.Entry {
+	if p := facts.PayloadOf(v, m); p.Known() && !facts.Is(m, catalog.Entry) {
 		f.Text = strings.TrimSuffix(f.Text, ".") + " (" + p.WithWire() + ")."
 	}
 	return f

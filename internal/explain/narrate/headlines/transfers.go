@@ -38,7 +38,7 @@ func transferFailed(v replay.View, m replay.MachineView, what, told string) narr
 }
 
 func hasWon(x facts.Transfer) bool {
-	return x.Election.Known() && x.Election.StateName() == catalog.Won
+	return facts.IsIn(x.Election, catalog.Won)
 }
 
 // transferDelay names the step at which a transfer got stuck.
@@ -88,7 +88,7 @@ func transferResult(v replay.View, transfer, call replay.MachineView) string {
 	switch x := facts.TransferOf(v, transfer); {
 	case hasWon(x) && x.Election.Since() > call.Since():
 		return x.Target + " won the election " + human.Duration(x.Election.Since()-call.Since()) + " after the error."
-	case x.Election.Known() && x.Election.Open():
+	case facts.IsOpen(x.Election):
 		return x.Target + " is still campaigning, so the transfer may still take effect."
 	case transfer.Open():
 		return ""

@@ -80,7 +80,7 @@ func cutOffWords(from string, lost []string) string {
 
 // ballotProgress says how many votes the candidate has after this answer.
 func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
-	e := narrate.CauseIn(v, c.m, catalog.Asks)
+	e := facts.CauseAs(v, c.m, catalog.Asks)
 	if !e.Known() {
 		return ""
 	}
@@ -102,7 +102,7 @@ func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
 
 // meaningOfSilence says what a missing answer means for the election.
 func meaningOfSilence(v replay.View, c *change) string {
-	switch e := narrate.CauseIn(v, c.m, catalog.Asks); {
+	switch e := facts.CauseAs(v, c.m, catalog.Asks); {
 	case !e.Known():
 		return ""
 	case !e.Open():

@@ -31,11 +31,11 @@ func (s *scene) releasedBarrier(removal replay.MachineView) string {
 func (s *scene) describeBarriers() {
 	s.find(catalog.DiskBarrier, "", "", func(c *change) {
 		c.described = true
-		removal := narrate.CauseIn(s.after, c.m, catalog.Sets)
+		removal := facts.CauseAs(s.after, c.m, catalog.Sets)
 		what := "the removal of " + narrate.SpanWords(c.m)
 		passes := c.m.Number(catalog.AttrBlocks) == 0
 		switch {
-		case removal.Known() && removal.Kind().Model() == catalog.Compact && s.changeOf(removal) != nil: // describeDisk covers it
+		case facts.Is(removal, catalog.Compact) && s.changeOf(removal) != nil: // describeDisk covers it
 		case c.born && c.entered(catalog.Draining) && passes:
 			s.say(rankDiskBegun, c.node, " puts ", what, " in its disk's queue; later writes do not wait for it")
 		case c.born && c.entered(catalog.Draining):

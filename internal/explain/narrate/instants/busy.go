@@ -14,7 +14,7 @@ func busyWith(v replay.View, node string) string {
 		return "starting, and restoring its " + narrate.Covering(m)
 	}
 	b := facts.BlockerOf(v, node)
-	if m := b.Main; m.Known() && m.Kind().Model() == catalog.Install {
+	if m := b.Main; facts.Is(m, catalog.Install) {
 		return "installing " + narrate.MessageWords(m)
 	}
 	if m := b.Disk; b.Main.Known() && m.Known() {

@@ -174,17 +174,17 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 	case stored == catalog.StoredYes:
 		return ": the entry is in the log, but the command failed"
 	case len(open)+len(safe)+len(lost) > 0:
-		var facts []string
+		var fates []string
 		if len(safe) > 0 {
-			facts = append(facts, entryList(safe)+human.Pick(len(safe), " is", " are")+" committed anyway")
+			fates = append(fates, entryList(safe)+human.Pick(len(safe), " is", " are")+" committed anyway")
 		}
 		if len(open) > 0 {
-			facts = append(facts, entryList(open)+human.Pick(len(open), " was", " were")+" not committed yet, and may still be lost")
+			fates = append(fates, entryList(open)+human.Pick(len(open), " was", " were")+" not committed yet, and may still be lost")
 		}
 		if len(lost) > 0 {
-			facts = append(facts, entryList(lost)+human.Pick(len(lost), " is", " are")+" lost, because a conflicting entry is committed")
+			fates = append(fates, entryList(lost)+human.Pick(len(lost), " is", " are")+" lost, because a conflicting entry is committed")
 		}
-		return ": " + narrate.List(facts)
+		return ": " + narrate.List(fates)
 	}
 	if never && (simulatedDisks(s.after) || s.failed(catalog.Append, c.node) != nil) { // after a crash, a real disk may still have it
 		return ": nothing was stored, but the client cannot know that"
@@ -258,7 +258,7 @@ func (s *scene) describeHandlers() {
 				s.say(rankClient, c.node, "'s handler forwards ", narrate.Called(c.m), " to ", to)
 			}
 		case c.kind == catalog.Apply && c.born:
-			if call := narrate.CauseIn(s.after, c.m, catalog.WaitsFor); facts.IsServed(call) {
+			if call := facts.CauseAs(s.after, c.m, catalog.WaitsFor); facts.IsServed(call) {
 				c.described = true
 				s.say(rankClient, c.node, "'s handler calls Barrier for ", narrate.Called(call))
 			}
@@ -270,7 +270,7 @@ func (s *scene) describeHandlers() {
 // its barrier (catalog.WaitsFor).
 func (s *scene) markApply(c *change, role string) (found bool) {
 	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *change) {
-		if m := narrate.CauseIn(s.after, a.m, role); m.Known() && m.Machine == c.m.Machine {
+		if m := facts.CauseAs(s.after, a.m, role); m.Known() && m.Machine == c.m.Machine {
 			a.described, found = true, true
 		}
 	})

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
@@ -80,7 +81,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 	}
 	f.described = true
 	from, _ := narrate.Ends(f.m)
-	call := narrate.CauseIn(s.after, f.m, catalog.ArrivesAs)
+	call := facts.CauseAs(s.after, f.m, catalog.ArrivesAs)
 	s.markChange(call)
 	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
 		a.described = true

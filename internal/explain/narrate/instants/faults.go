@@ -175,7 +175,7 @@ func (s *scene) heldUp(c *change, answer bool) string {
 
 // whoWaits is what a disk operation blocks.
 func (s *scene) whoWaits(c *change) string {
-	cause := narrate.CauseIn(s.after, c.m, catalog.Persists)
+	cause := facts.CauseAs(s.after, c.m, catalog.Persists)
 	switch {
 	case s.isStandalone(c.node), facts.EffectAs(s.after, c.m, catalog.Sets).Known():
 		return "what follows it"

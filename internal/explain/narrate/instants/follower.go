@@ -3,6 +3,7 @@ package instants
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -14,7 +15,7 @@ func (s *scene) describeAppendEntries() {
 	s.find(catalog.AppendFollower, "", "", func(c *change) {
 		c.described = true
 		_, to := narrate.Ends(c.m)
-		call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+		call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		switch {
 		case c.entered(catalog.Done):

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -235,7 +236,7 @@ func (s *scene) describeLoaded() {
 // firstTerm describes the write of the term that raft does at every start.
 func (s *scene) firstTerm(node string) (and string) {
 	s.find(catalog.Meta, node, "", func(c *change) {
-		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !narrate.CauseIn(s.after, c.m, catalog.Persists).Known() {
+		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !facts.CauseAs(s.after, c.m, catalog.Persists).Known() {
 			c.described = true
 			and = ". It writes its " + c.m.Label() + " there again, as raft does at every start"
 		}

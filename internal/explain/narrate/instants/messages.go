@@ -243,7 +243,7 @@ func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 // blockedOnPipeline says that a message cannot arrive, because an earlier one on its pipeline does not.
 func (s *scene) blockedOnPipeline(c *change) string {
 	before := narrate.PreviousRequest(s.after, c.m)
-	if c.num(catalog.AttrPipelined) == 0 || !before.Known() || !before.Open() || before.StateName() != catalog.Sent || before.Number(catalog.AttrPipelined) == 0 {
+	if c.num(catalog.AttrPipelined) == 0 || !facts.IsOpen(before) || before.StateName() != catalog.Sent || before.Number(catalog.AttrPipelined) == 0 {
 		return ""
 	}
 	d, _ := narrate.ParseFault(before.Text(catalog.AttrFault))
@@ -308,7 +308,7 @@ func answerOf(m replay.MachineView, event int) bool {
 // earlierFailures reports whether the previous request had some of the same entries and failed.
 func earlierFailures(v replay.View, c *change) bool {
 	m := narrate.PreviousRequest(v, c.m)
-	if !m.Known() || m.StateName() != catalog.Failed {
+	if !facts.IsIn(m, catalog.Failed) {
 		return false
 	}
 	first, last, ok := narrate.Carried(c.m)
@@ -319,5 +319,5 @@ func earlierFailures(v replay.View, c *change) bool {
 // hasUnanswered reports whether the previous request on the pipeline is still in flight.
 func hasUnanswered(v replay.View, c *change) bool {
 	m := narrate.PreviousRequest(v, c.m)
-	return m.Known() && m.Open() && c.num(catalog.AttrPipelined) != 0
+	return facts.IsOpen(m) && c.num(catalog.AttrPipelined) != 0
 }

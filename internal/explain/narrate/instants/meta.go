@@ -1,6 +1,7 @@
 package instants
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -21,11 +22,11 @@ func (s *scene) describeMeta(c *change) {
 		return
 	}
 	text := c.node + " has " + narrate.MetaWords(s.after, c.m) + " on its disk"
-	cause := narrate.CauseIn(s.after, c.m, catalog.Persists)
+	cause := facts.CauseAs(s.after, c.m, catalog.Persists)
 	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
 		next.described = true
 		why := ""
-		if cause.Known() && cause.Kind().Model() == catalog.Vote {
+		if facts.Is(cause, catalog.Vote) {
 			from, _ := narrate.Ends(cause)
 			why = ". Its answer to " + from + " must wait"
 		}
@@ -38,9 +39,9 @@ func (s *scene) describeMeta(c *change) {
 			return // the start failed: it cannot read its disk
 		}
 		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", awaitsLeader(s.after, c.node))
-	case cause.Known() && cause.Kind().Model() == catalog.Election && narrate.FormOf(c.m) == catalog.LabelVoteFor && !cause.Open():
+	case facts.Is(cause, catalog.Election) && narrate.FormOf(c.m) == catalog.LabelVoteFor && !cause.Open():
 		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
-	case cause.Known() && cause.Kind().Model() == catalog.Election && narrate.FormOf(c.m) == catalog.LabelVoteFor:
+	case facts.Is(cause, catalog.Election) && narrate.FormOf(c.m) == catalog.LabelVoteFor:
 		b := narrate.BallotOf(s.after, cause, catalog.VoteRPC)
 		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", b.Share(), " votes and needs ", b.Needs())
 	default:
@@ -50,7 +51,7 @@ func (s *scene) describeMeta(c *change) {
 
 // withoutVote says what a candidate does if it cannot write its own vote.
 func withoutVote(v replay.View, c *change) string {
-	if cause := narrate.CauseIn(v, c.m, catalog.Persists); !cause.Known() || cause.Kind().Model() != catalog.Election || c.m.Subject() == catalog.KeyCurrentTerm {
+	if cause := facts.CauseAs(v, c.m, catalog.Persists); !facts.Is(cause, catalog.Election) || c.m.Subject() == catalog.KeyCurrentTerm {
 		return ""
 	}
 	if c.m.DoneAnyway() {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -17,7 +18,7 @@ func (s *scene) describeDetours() {
 	for _, c := range s.changes {
 		m := c.m
 		if c.kind == catalog.AppendFollower || c.kind == catalog.Vote || c.kind == catalog.Install {
-			m = narrate.CauseIn(s.after, m, catalog.ArrivesAs)
+			m = facts.CauseAs(s.after, m, catalog.ArrivesAs)
 		}
 		d, ok := m.Detour()
 		if !ok || len(c.moves) == 0 || slices.Contains(said, d) || d.Reaches == "" && c.entered(catalog.Failed) { // its failure says it

@@ -34,7 +34,7 @@ func (s *scene) harmOfKeeping(compact *change) string {
 func (s *scene) describeRejections() {
 	s.find(catalog.AppendFollower, "", catalog.Rejected, func(c *change) {
 		c.described = true
-		call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+		call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		s.mark(catalog.Append, c.node, catalog.Failed)
 		_, to := narrate.Ends(c.m)

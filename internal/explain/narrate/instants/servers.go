@@ -3,6 +3,7 @@ package instants
 import (
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -19,7 +20,7 @@ func derivedInstant(t *replay.Timeline, from, to int) string {
 		switch m := t.View().Machine(e.Machine); {
 		case e.Type == sm.Note:
 			all = append(all, strings.TrimSuffix(e.Text, "."))
-		case e.Type == sm.Born && m.Known() && m.Kind().Model() == catalog.LoggedLine:
+		case e.Type == sm.Born && facts.Is(m, catalog.LoggedLine):
 			all = append(all, narrate.DerivedLine(m, &e))
 		}
 	}

@@ -10,8 +10,10 @@ import (
 // isPartOfInstall reports whether m is a step of installing a leader's snapshot. Raft's main
 // goroutine waits for these.
 func isPartOfInstall(v replay.View, m replay.MachineView) bool {
-	return m.Text(catalog.AttrWhy) == catalog.WhyInstall || m.Kind().Model() == catalog.Compact && narrate.CauseIn(v, m, catalog.CompactsBy).Known() &&
-		narrate.CauseIn(v, m, catalog.CompactsBy).Kind().Model() == catalog.Install
+	if facts.Is(m, catalog.Compact) && facts.Is(facts.CauseAs(v, m, catalog.CompactsBy), catalog.Install) {
+		return true
+	}
+	return m.Text(catalog.AttrWhy) == catalog.WhyInstall
 }
 
 // describeSnapshots describes snapshots that are written, installed or restored.
@@ -66,7 +68,7 @@ func whySnapshot(v replay.View, c *change) string {
 	case catalog.WhyBackup:
 		return c.node + " writes the backup to its disk, as its " + narrate.Covering(c.m)
 	case catalog.WhyInstall:
-		return c.node + " writes " + senderOf(narrate.CauseIn(v, c.m, catalog.Writes)) + narrate.Covering(c.m) + " to its own disk"
+		return c.node + " writes " + senderOf(facts.CauseAs(v, c.m, catalog.Writes)) + narrate.Covering(c.m) + " to its own disk"
 	case catalog.WhyAsked:
 		why = " takes the snapshot that it was asked for: it"
 	case catalog.WhyThreshold:
@@ -119,7 +121,7 @@ func (s *scene) replacedEntries(c *change) string {
 func (s *scene) describeInstall(c *change) {
 	c.described = true
 	from, to := narrate.Ends(c.m)
-	call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+	call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
 	s.markChange(call)
 	what := narrate.MessageWords(c.m)
 	if isCopy(c.m) {
@@ -220,7 +222,7 @@ func sentInVain(v replay.View, c *change) string {
 
 func (s *scene) describeNotInstalled(c *change) {
 	from, to := narrate.Ends(c.m)
-	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && r.StateName() == catalog.Failed && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
+	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); facts.IsIn(r, catalog.Failed) && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
 		s.say(rankRejection, from, " hears that ", to, " could not install its ", narrate.Covering(c.m), because(c), "; it will send it again")
 		return
 	}

@@ -2,6 +2,7 @@ package instants
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -14,7 +15,7 @@ func (s *scene) describeTruncations() {
 			s.describeStandaloneTruncation(c)
 			return
 		}
-		request := narrate.CauseIn(s.after, c.m, catalog.TruncatesBy)
+		request := facts.CauseAs(s.after, c.m, catalog.TruncatesBy)
 		leader := "its leader"
 		if request.Known() {
 			leader, _ = narrate.Ends(request)
@@ -30,7 +31,7 @@ func (s *scene) describeTruncations() {
 		case c.born:
 			s.find(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
 				f.described = true
-				s.markChange(narrate.CauseIn(s.after, f.m, catalog.ArrivesAs))
+				s.markChange(facts.CauseAs(s.after, f.m, catalog.ArrivesAs))
 			})
 			if b := s.barrier(c.m); b != nil {
 				s.describeBackgroundTruncation(c, b, narrate.Conflict(s.before, s.after, c.m, request, leader), leader)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -14,7 +15,7 @@ func (s *scene) describeVotes() {
 	s.find(catalog.Vote, "", "", func(c *change) {
 		c.described = true
 		from, to := narrate.Ends(c.m)
-		call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+		call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		vote := "vote"
 		if narrate.IsPreVote(c.m) {
