@@ -20,7 +20,7 @@ const (
 
 // InApp reports whether the user's code is to blame, and not raft.
 func (c Class) InApp() bool {
-	return c.Place == inFSM || c.Place == inServer || c.Place == inStore || c.Place == inSnapshots || c.Place == atLock
+	return slices.Contains([]string{inFSM, inServer, inStore, inSnapshots, atLock}, c.Place)
 }
 
 // Blame says whose fault a class is for which InApp holds, and what usually causes it.
@@ -86,7 +86,7 @@ func (s *scene) placeInApp() string {
 
 // followsUpgrade reports whether nodes differ or fail after one has been upgraded. The spare state machines only run one release.
 func (s *scene) followsUpgrade() bool {
-	nodeFails := s.breaks(catalog.RuleFSMReturns, catalog.RuleSnapshotRestores) && len(s.involved(catalog.Node)) > 0
+	nodeFails := s.breaks(catalog.RuleFSMReturns, catalog.RuleSnapshotRestores) && len(s.lives) > 0
 	return s.Violation.App && (nodeFails || s.breaks(rules.StateMachineSafety, catalog.RuleSameAnswer)) &&
 		slices.ContainsFunc(s.ByKind(catalog.Node), func(life *replay.Machine) bool { return s.Of(life).Upgraded() })
 }
@@ -101,7 +101,7 @@ func (r *run) causeInApp(s *scene) cause {
 		return *r.misled
 	case s.Overridden, s.differentData() && s.byUser():
 		return cause{byUser: true}
-	case failedInstall.explains(s), s.breaks(catalog.RuleFSMReturns) && (data{s.View, s.culprit()}).hasFailedInstall():
+	case failedInstall.explains(s), s.breaks(catalog.RuleFSMReturns) && (data{s.View, s.culprit}).hasFailedInstall():
 		return cause{finding: &failedInstall}
 	case s.breaks(catalog.RuleOneServer) && lateAnswer.explains(s):
 		return cause{finding: &lateAnswer}

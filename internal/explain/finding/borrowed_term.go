@@ -27,9 +27,9 @@ func (s *scene) hasBorrowedTerm() bool {
 	var suspects []replay.MachineView
 	switch leader := s.incompleteLeader(); {
 	case s.breaks(rules.ElectionSafety):
-		return slices.ContainsFunc(s.involved(catalog.Node), s.leadsBorrowed)
+		return slices.ContainsFunc(s.lives, s.leadsBorrowed)
 	case s.breaks(rules.LogMatching, rules.StateMachineSafety):
-		for _, entry := range s.involved(catalog.Entry) {
+		for _, entry := range s.entries {
 			term, index, _ := entry.Position()
 			suspects = append(suspects, entry, s.Entry(entry.Node(), term, index-1))
 		}

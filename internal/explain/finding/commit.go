@@ -36,9 +36,9 @@ func (s *scene) commitsTooFar() replay.MachineView {
 	if !s.breaks(rules.StateMachineSafety, rules.Catalogue, rules.LeaderCompleteness) {
 		return replay.MachineView{}
 	}
-	for _, entry := range s.involved(catalog.Entry) {
+	for _, entry := range s.entries {
 		request := s.committedBy(entry)
-		if _, index, _ := entry.Position(); !request.Known() || lastOf(request) >= index || !s.mayAccept(request) {
+		if !request.Known() || lastOf(request) >= indexOf(entry) || !s.mayAccept(request) {
 			continue
 		}
 		sent := facts.CauseAs(s.View, request, catalog.ArrivesAs)
@@ -63,7 +63,7 @@ func (s *scene) committedBy(entry replay.MachineView) replay.MachineView {
 	if !ok {
 		return replay.MachineView{}
 	}
-	_, index, _ := entry.Position()
+	index := indexOf(entry)
 	v := s.Timeline().At(at)
 	// If a request has waited and needs no disk, its commit is reported before it begins.
 	var begins replay.MachineView

@@ -28,7 +28,7 @@ func (r *run) remember(s *scene, c cause) {
 	if r.misled == nil && s.misleadsApp() {
 		r.misled = &c
 	}
-	entries := s.involved(catalog.Entry)
+	entries := s.entries
 	d := damage{cause: c}
 	switch {
 	case s.breaks(rules.StateMachineSafety) && len(entries) == 2: // the second entry was lost, and is committed anyway
@@ -43,10 +43,10 @@ func (r *run) remember(s *scene, c cause) {
 		}
 	case s.breaks(rules.StoredConfiguration):
 		d.reaches = func(later *scene) bool {
-			return rules.IsLiveness(later.Rule) && slices.ContainsFunc(later.Violation.Nodes, func(node string) bool { return usesPhantom(later.View, node) })
+			return rules.IsLiveness(later.Rule) && slices.ContainsFunc(later.nodes, func(node string) bool { return usesPhantom(later.View, node) })
 		}
 	case s.lacksEntry():
-		node := s.culprit()
+		node := s.culprit
 		d.reaches = func(later *scene) bool { return later.needsGapOf(node) }
 	default:
 		return
@@ -72,7 +72,7 @@ func (r *run) earlierCause(s *scene) cause {
 
 // electedBySameVoters reports whether the violation is that two nodes have won a term with the same configuration.
 func (s *scene) electedBySameVoters() bool {
-	nodes, events := s.Violation.Nodes, s.Violation.Events
+	nodes, events := s.nodes, s.Violation.Events
 	voters := func(i int) []string { return s.Timeline().AtSeq(events[i]).Voters(nodes[i]) }
 	return s.breaks(rules.ElectionSafety) && len(nodes) == 2 && len(events) == 2 && slices.Equal(voters(0), voters(1))
 }
@@ -80,7 +80,7 @@ func (s *scene) electedBySameVoters() bool {
 // servesFrom reports whether the data of a node of the violation comes from some earlier data.
 func (s *scene) servesFrom(d data) bool {
 	for first := range lineage(d.view, d.node) {
-		return slices.ContainsFunc(s.Violation.Nodes, func(node string) bool {
+		return slices.ContainsFunc(s.nodes, func(node string) bool {
 			return slices.ContainsFunc(slices.Collect(lineage(s.View, node)), func(o stretch) bool { return o.since.Machine == first.since.Machine })
 		})
 	}
@@ -90,7 +90,7 @@ func (s *scene) servesFrom(d data) bool {
 // needsGapOf reports whether the violation is that a node cannot apply or send entries, and its log still
 // has a gap.
 func (s *scene) needsGapOf(node string) bool {
-	if !s.lacksEntry() && !s.breaks(rules.WriteCommits, rules.FollowerCatchesUp) || !slices.Contains(s.Violation.Nodes, node) {
+	if !s.lacksEntry() && !s.breaks(rules.WriteCommits, rules.FollowerCatchesUp) || !slices.Contains(s.nodes, node) {
 		return false
 	}
 	n := s.Node(node)
@@ -99,10 +99,10 @@ func (s *scene) needsGapOf(node string) bool {
 
 // touches reports whether the violation is about an entry, or about a node whose data includes it.
 func (s *scene) touches(entry replay.MachineView) bool {
-	if slices.ContainsFunc(s.involved(catalog.Entry), func(m replay.MachineView) bool { return replay.SameEntry(m.Machine, entry.Machine) }) {
+	if slices.ContainsFunc(s.entries, func(m replay.MachineView) bool { return replay.SameEntry(m.Machine, entry.Machine) }) {
 		return true
 	}
-	return slices.ContainsFunc(s.Violation.Nodes, func(node string) bool { return dataIncludes(s.View, node, entry) })
+	return slices.ContainsFunc(s.nodes, func(node string) bool { return dataIncludes(s.View, node, entry) })
 }
 
 // dataIncludes reports whether a node's data comes from committing an entry.

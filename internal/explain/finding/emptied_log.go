@@ -23,14 +23,14 @@ var emptiedLog = Finding{
 
 // lacksDeleted reports whether the violation is about entries that an install has deleted, although its snapshot ends before them.
 func (s *scene) lacksDeleted() bool {
-	switch entries, leader := s.involved(catalog.Entry), s.incompleteLeader(); {
+	switch entries, leader := s.entries, s.incompleteLeader(); {
 	case len(entries) > 0 && leader.Known():
 		return s.deleted(leader.Node(), entries[0]) ||
 			s.electedBy(leader, func(vote replay.MachineView) bool { return s.deleted(vote.Node(), entries[0]) })
 	case len(entries) > 0 && s.breaks(rules.Catalogue, rules.AcknowledgedWrite):
-		return len(s.involved(catalog.Node)) == 0 && s.deleted(entries[0].Node(), entries[0])
+		return len(s.lives) == 0 && s.deleted(entries[0].Node(), entries[0])
 	case s.breaks(rules.CachedLastEntry, rules.FollowerCatchesUp) || s.lacksEntry():
-		n := s.Node(s.culprit())
+		n := s.culpritState
 		return slices.ContainsFunc(s.deletions(n.Name), func(d deletion) bool { return d.Life() == n.Life && d.lost.Has(n.RaftLast) })
 	}
 	return false
@@ -57,7 +57,7 @@ func (s *scene) deletions(node string) (all []deletion) {
 
 // deleted reports whether a node lacks an entry because an install has deleted it.
 func (s *scene) deleted(node string, entry replay.MachineView) bool {
-	_, index, _ := entry.Position()
+	index := indexOf(entry)
 	after := facts.AfterInstant(s.View, s.View.Events()-1) // a rule can be broken by the first event of the removal
 	return !copyOn(after, node, entry).Known() && slices.ContainsFunc(s.deletions(node), func(d deletion) bool {
 		return d.lost.Has(index) && copyOn(s.before(d.MachineView), node, entry).Known()

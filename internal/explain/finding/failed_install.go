@@ -26,7 +26,7 @@ func (d data) hasFailedInstall() bool {
 			if restore.BornEvent() <= s.since.BornEvent() {
 				break
 			}
-			if restore.Text(catalog.AttrWhy) == catalog.WhyInstall && restore.StateName() == catalog.Failed && restore.DoneAnyway() {
+			if isFor(restore, catalog.WhyInstall) && restore.StateName() == catalog.Failed && restore.DoneAnyway() {
 				return true
 			}
 		}

@@ -51,7 +51,7 @@ func (s *scene) falls() (all []fall) {
 // wasStoring reports whether a node had begun to write a term before an event, and finished after it.
 func (s *scene) wasStoring(life *replay.Machine, term uint64, event int) bool {
 	return slices.ContainsFunc(s.termWrites(life, term), func(write replay.MachineView) bool {
-		return write.BornEvent() < event && event < int(lastEvent(write))
+		return write.BornEvent() < event && event < lastEvent(write)
 	})
 }
 
@@ -67,15 +67,14 @@ func (s *scene) termWrites(life *replay.Machine, term uint64) (all []replay.Mach
 
 // followsFrom reports whether the violation needed a vote or an answer that a node only gave because of a fall.
 func (s *scene) followsFrom(f fall) bool {
-	nodes := s.Violation.Nodes
 	switch {
 	case s.breaks(rules.OneVote):
-		return f.node == s.culprit() && f.spans(s.Node(f.node).Term)
-	case s.breaks(rules.ElectionSafety) && len(nodes) == 2:
-		term := s.Node(nodes[1]).Term
-		return f.spans(term) && s.elected(f.node, nodes[0], term) && s.elected(f.node, nodes[1], term)
+		return f.node == s.culprit && f.spans(s.Node(f.node).Term)
+	case s.breaks(rules.ElectionSafety) && len(s.nodes) == 2:
+		term := s.Node(s.nodes[1]).Term
+		return f.spans(term) && s.elected(f.node, s.culprit, term) && s.elected(f.node, s.nodes[1], term)
 	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety) && !s.differentData():
-		return slices.ContainsFunc(s.involved(catalog.Entry), func(entry replay.MachineView) bool { return s.acceptedOld(f, entry) })
+		return slices.ContainsFunc(s.entries, func(entry replay.MachineView) bool { return s.acceptedOld(f, entry) })
 	case s.breaks(HistoryRule) && len(s.Violation.Machines) > 0:
 		read := s.Machine(s.Violation.Machines[0])
 		if !facts.Is(read, catalog.Read) {
@@ -97,7 +96,7 @@ func (s *scene) acceptedOld(f fall, entry replay.MachineView) bool {
 	term, index, _ := entry.Position()
 	for m := range newestFirst(s.View, catalog.AppendFollower, f.node) {
 		sent, carries := m.Number(catalog.AttrTerm), m.Number(catalog.AttrPrevIndex) < index && index <= lastOf(m)
-		if carries && term <= sent && sent < f.from && m.StateName() == catalog.Done && int(lastEvent(m)) > f.event {
+		if carries && term <= sent && sent < f.from && m.StateName() == catalog.Done && lastEvent(m) > f.event {
 			return true
 		}
 	}

@@ -1,7 +1,5 @@
 package finding
 
-import "slices"
-
 // Finding is a bug in hashicorp/raft that somebody has understood.
 type Finding struct {
 	Name  string   `json:"name"`  // also the name of its scenario
@@ -27,9 +25,10 @@ func All() []Finding {
 
 // Named returns the finding with this name.
 func Named(name string) (f Finding, ok bool) {
-	all := All()
-	if i := slices.IndexFunc(all, func(f Finding) bool { return f.Name == name }); i >= 0 {
-		return all[i], true
+	for _, f := range All() {
+		if f.Name == name {
+			return f, true
+		}
 	}
 	return f, false
 }

@@ -31,15 +31,15 @@ func (s *scene) leaderHangs() bool {
 		return m.Known() && catalog.IsDisk(m.Kind().Model())
 	})
 	forBackup := func(kind *sm.Kind) bool {
-		m := s.Newest(kind, s.culprit())
-		return s.isOverdue(m) && m.Text(catalog.AttrWhy) == catalog.WhyBackup
+		m := s.Newest(kind, s.culprit)
+		return s.isOverdue(m) && isFor(m, catalog.WhyBackup)
 	}
 	if !s.breaks(rules.WriteCommits) || !hangs {
 		return false
 	}
 	// Raft's main loop stores entries, and it also stores and restores a backup (raft.go, restoreUserSnapshot).
 	restoresBackup := forBackup(catalog.Snapshot) || forBackup(catalog.Restore)
-	return s.Hung(s.culprit()).Known() || restoresBackup
+	return s.Hung(s.culprit).Known() || restoresBackup
 }
 
 // hangsInShutdown reports whether a leader's Raft.Shutdown waits for its disk, while its heartbeats keep a healthy node from campaigning.
@@ -47,7 +47,7 @@ func (s *scene) hangsInShutdown(leader string) bool {
 	follows := func(node string) bool { return s.Node(node).Leader == leader }
 	n := s.Node(leader)
 	stillLeads := n.Stopping && n.Role == catalog.Leader // Shutdown waits for the main loop, which ends the heartbeats
-	return stillLeads && s.isOverdue(s.Newest(catalog.Append, leader)) && slices.ContainsFunc(s.Violation.Nodes, follows)
+	return stillLeads && s.isOverdue(s.Newest(catalog.Append, leader)) && slices.ContainsFunc(s.nodes, follows)
 }
 
 // isOverdue reports whether an operation is still running after more time than the cluster's latencies explain.

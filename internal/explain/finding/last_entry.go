@@ -17,7 +17,7 @@ var leaderOverwrites = Finding{
 	Cause: "An append reports an error although it was done. Raft continues from the entry before (raft.go, " +
 		"dispatchLogs). When the node is elected, it overwrites the entry on its disk.",
 	explains: func(s *scene) bool {
-		entries := s.involved(catalog.Entry)
+		entries := s.entries
 		return s.breaks(rules.LeaderAppendOnly) && len(entries) > 0 && s.storedDespiteError(entries[0])
 	},
 }
@@ -51,19 +51,19 @@ func (s *scene) isNearMiss() bool {
 
 // lastEntryUnknown reports whether a node's raft does not know of its last entry, because the store reported an error for it.
 func (s *scene) lastEntryUnknown() bool {
-	n := s.Node(s.culprit())
+	n := s.culpritState
 	last := s.LogBetween(n.Name, n.Last, n.Last) // not the newest machine: that can be a copy that the store has refused
 	return n.RaftLast != n.Last && len(last) > 0 && last[0].Life() == n.Life && s.storedDespiteError(s.Of(last[0]))
 }
 
 // refusesLater reports whether a node refuses a request for some reason, after the violation and before it restarts.
 func (s *scene) refusesLater(because func(request replay.MachineView) bool) bool {
-	n := s.Node(s.culprit())
+	n := s.culpritState
 	for m := range newestFirst(s.end, catalog.AppendFollower, n.Name) {
 		if m.Life() < n.Life {
 			break
 		}
-		if m.Life() == n.Life && int(lastEvent(m)) >= s.View.Events() && m.StateName() == catalog.Rejected && because(m) {
+		if m.Life() == n.Life && lastEvent(m) >= s.View.Events() && m.StateName() == catalog.Rejected && because(m) {
 			return true
 		}
 	}
@@ -100,7 +100,7 @@ func (s *scene) missedTruncation() bool {
 	if !s.lacksEntry() && !s.breaks(rules.CachedLastEntry, rules.StoredConfiguration, rules.FollowerCatchesUp) {
 		return false
 	}
-	n := s.Node(s.culprit())
+	n := s.culpritState
 	for truncate := range newestFirst(s.View, catalog.Truncate, n.Name) {
 		_, last, _ := truncate.Range()
 		request := facts.CauseAs(s.View, truncate, catalog.TruncatesBy)
@@ -133,10 +133,10 @@ func (s *scene) remembers(n replay.NodeState, truncated uint64) bool {
 // hadSince reports whether a node has stored an entry at an index after it handled a request.
 func (s *scene) hadSince(node string, index uint64, request replay.MachineView) bool {
 	for entry := range newestFirst(s.View, catalog.Entry, node) {
-		if entry.BornEvent() < int(lastEvent(request)) {
+		if entry.BornEvent() < lastEvent(request) {
 			break
 		}
-		if _, i, _ := entry.Position(); i == index && entry.StateName() != catalog.Failed {
+		if indexOf(entry) == index && entry.StateName() != catalog.Failed {
 			return true
 		}
 	}

@@ -19,12 +19,12 @@ var lateSnapshot = Finding{
 // wentBack reports whether a node lacks entries because it has installed a snapshot that is older than
 // one that it already had.
 func (s *scene) wentBack() bool {
-	node := s.culprit()
+	node := s.culprit
 	if !s.lacksEntry() && !s.breaks(rules.CachedLastEntry) {
 		return false
 	}
 	restore := newestDone(s.View, catalog.Restore, node)
-	if !restore.Known() || restore.Text(catalog.AttrWhy) != catalog.WhyInstall || restore.Life() != s.Node(node).Life {
+	if !isFor(restore, catalog.WhyInstall) || restore.Life() != s.Node(node).Life {
 		return false
 	}
 	index, newest := restore.Number(catalog.AttrIndex), uint64(0)

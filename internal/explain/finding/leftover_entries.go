@@ -23,15 +23,15 @@ var leftoverEntries = Finding{
 func (s *scene) hasLeftover() bool {
 	switch leader := s.incompleteLeader(); {
 	case s.breaks(rules.CachedLastEntry):
-		return s.lastEntryUnknown() && s.endsWithLeftover(s.end, s.culprit())
+		return s.lastEntryUnknown() && s.endsWithLeftover(s.end, s.culprit)
 	case s.breaks(rules.LogMatching):
-		return slices.ContainsFunc(s.involved(catalog.Entry), func(entry replay.MachineView) bool {
+		return slices.ContainsFunc(s.entries, func(entry replay.MachineView) bool {
 			return s.isLeftOver(entry) || s.survivedInstall(entry)
 		})
 	case leader.Known():
 		return s.electedBy(leader, func(vote replay.MachineView) bool { return s.endsWithLeftover(s.before(vote), vote.Node()) })
 	}
-	return s.lacksEntry() && s.endsWithLeftover(s.View, s.culprit())
+	return s.lacksEntry() && s.endsWithLeftover(s.View, s.culprit)
 }
 
 // endsWithLeftover reports whether a node's log ends with an entry of a failed append, and has a newer term before it.
@@ -52,7 +52,7 @@ func (s *scene) endsWithLeftover(v replay.View, node string) bool {
 // isLeftOver reports whether an entry is the rest of a failed append, and raft has since stored another
 // entry before it.
 func (s *scene) isLeftOver(entry replay.MachineView) bool {
-	_, index, _ := entry.Position()
+	index := indexOf(entry)
 	before := s.LogBetween(entry.Node(), index-1, index-1)
 	return s.storedDespiteError(entry) && len(before) > 0 && before[0].BornEvent() > entry.BornEvent()
 }
@@ -60,7 +60,7 @@ func (s *scene) isLeftOver(entry replay.MachineView) bool {
 // survivedInstall reports whether a node has loaded an entry of a failed append below its snapshot. Raft
 // did not know of it, so it did not remove it when it installed the snapshot.
 func (s *scene) survivedInstall(entry replay.MachineView) bool {
-	_, index, _ := entry.Position()
+	index := indexOf(entry)
 	for m := range newestFirst(s.View, catalog.Entry, entry.Node()) {
 		if m.Life() != entry.Life() && replay.SameEntry(m.Machine, entry.Machine) && s.storedDespiteError(m) {
 			return index <= s.Node(entry.Node()).Snapshot

@@ -17,10 +17,10 @@ type data struct {
 // comparedData returns the two state machines that differ, each as it was when it reached the entry.
 // For other violations, it returns nothing.
 func (s *scene) comparedData() []data {
-	if !s.differentData() || len(s.Violation.Events) == 0 || s.culprit() == "" {
+	if !s.differentData() || len(s.Violation.Events) == 0 || s.culprit == "" {
 		return nil
 	}
-	nodes := s.Violation.Nodes // only one, if it differs from its earlier life
+	nodes := s.nodes // only one, if it differs from its earlier life
 	return []data{{s.Timeline().AtSeq(s.Violation.Events[0]), nodes[0]}, {s.View, nodes[len(nodes)-1]}}
 }
 

@@ -35,19 +35,18 @@ func (s *scene) differsByBackup() bool {
 // isStuckAtBackup reports whether a follower ignores or refuses entries because of a backup that its
 // leader never had.
 func (s *scene) isStuckAtBackup() bool {
-	return s.breaks(rules.FollowerCatchesUp) && s.isLost(backups(s.View, s.culprit()), backups(s.View, s.leader())) &&
-		(s.Node(s.culprit()).Snapshot >= s.Node(s.leader()).Commit || s.refusesCovered())
+	return s.breaks(rules.FollowerCatchesUp) && s.isLost(backups(s.View, s.culprit), backups(s.View, s.leader)) &&
+		(s.culpritState.Snapshot >= s.Node(s.leader).Commit || s.refusesCovered())
 }
 
 // votedByBackup reports whether a leader that lacks an entry got the vote of a node that has it, but
 // takes a lost backup with a higher index and an older term for the end of its log.
 func (s *scene) votedByBackup() bool {
-	entries := s.involved(catalog.Entry)
-	return len(entries) > 0 && s.electedBy(s.incompleteLeader(), func(vote replay.MachineView) bool {
-		term, _, _ := entries[0].Position()
+	return len(s.entries) > 0 && s.electedBy(s.incompleteLeader(), func(vote replay.MachineView) bool {
+		term, _, _ := s.entries[0].Position()
 		v := s.before(vote)
 		n := v.Node(vote.Node())
-		return copyOn(v, n.Name, entries[0]).Known() && n.Last == n.Snapshot && n.LastTerm < term && len(backups(v, n.Name)) > 0
+		return copyOn(v, n.Name, s.entries[0]).Known() && n.Last == n.Snapshot && n.LastTerm < term && len(backups(v, n.Name)) > 0
 	})
 }
 
@@ -57,9 +56,9 @@ func (s *scene) endsWithBackup() bool {
 	if !s.breaks(rules.CachedLastEntry) {
 		return false
 	}
-	n := s.Node(s.culprit())
+	n := s.culpritState
 	for m := range newestFirst(s.View, catalog.Snapshot, n.Name) {
-		if m.Life() == n.Life && m.Text(catalog.AttrWhy) == catalog.WhyBackup {
+		if m.Life() == n.Life && isFor(m, catalog.WhyBackup) {
 			return m.Number(catalog.AttrIndex) == n.RaftLast && n.Snapshot < n.RaftLast && !slices.Contains(backups(s.View, n.Name), m.Machine)
 		}
 	}
@@ -78,7 +77,7 @@ func (s *scene) isLost(own, others []*replay.Machine) bool {
 // backups returns the snapshots of the backups in the past of a node's data, newest first.
 func backups(v replay.View, node string) (all []*replay.Machine) {
 	for from := range lineage(v, node) {
-		if from.snapshot.Known() && from.snapshot.Text(catalog.AttrWhy) == catalog.WhyBackup {
+		if isFor(from.snapshot, catalog.WhyBackup) {
 			all = append(all, from.snapshot.Machine)
 		}
 	}

@@ -48,17 +48,17 @@ var rememberedLeader = Finding{
 // anyCandidate reports whether nobody leads because a healthy node that has the log to win is hindered in some way.
 // That explains nothing if raft could elect another one.
 func (s *scene) anyCandidate(hindered func(node string) bool) bool {
-	return s.breaks(rules.LeaderExists) && slices.ContainsFunc(s.Violation.Nodes, func(node string) bool {
+	return s.breaks(rules.LeaderExists) && slices.ContainsFunc(s.nodes, func(node string) bool {
 		// Each vote that a node grants restarts its timer, so it may never campaign itself.
 		couldLead := func(rival string) bool { return s.isElectable(rival) && !s.backs(rival, node) }
 		return s.Quorum(node).Majority(func(voter string) bool { return s.supports(voter, node) }) && hindered(node) &&
-			!slices.ContainsFunc(s.Violation.Nodes, couldLead)
+			!slices.ContainsFunc(s.nodes, couldLead)
 	})
 }
 
 // supports reports whether a voter is healthy, and its log is not newer than a node's.
 func (s *scene) supports(voter, node string) bool {
-	return slices.Contains(s.Violation.Nodes, voter) && s.Quorum(node).UpToDate(voter)
+	return slices.Contains(s.nodes, voter) && s.Quorum(node).UpToDate(voter)
 }
 
 // knows reports whether the configuration in a voter's log and snapshot lets it vote for a candidate. An empty one does.
@@ -94,26 +94,27 @@ func (s *scene) backs(voter, candidate string) bool {
 // isUnknownToVoter reports whether a candidate lacks a majority because of voters that refuse it for not being a voter.
 // A voter that has stored the change has not missed it. If it refuses anyway, that is another bug.
 func (s *scene) isUnknownToVoter(candidate string) bool {
-	refuses := func(voter string) bool {
-		vote := s.lastAnswer(voter, candidate)
-		if !vote.Known() || s.knows(voter, candidate) {
-			return false
-		}
-		cause := rejection(vote).Cause
-		return cause == catalog.RejectNotMember || cause == catalog.RejectNotVoter
-	}
-	q := s.Quorum(candidate)
-	return q.HasVote() && !q.Majority(func(voter string) bool { return s.supports(voter, candidate) && !refuses(voter) })
+	return s.losesBy(candidate, func(voter string, why catalog.Rejection) bool {
+		isStranger := why.Cause == catalog.RejectNotMember || why.Cause == catalog.RejectNotVoter
+		return isStranger && !s.knows(voter, candidate)
+	})
 }
 
 // isRefusedForOldLeader reports whether a candidate lacks a majority because of voters that remember another leader from a transfer.
 func (s *scene) isRefusedForOldLeader(candidate string) bool {
-	refuses := func(voter string) bool {
-		vote := s.lastAnswer(voter, candidate)
-		return vote.Known() && rejection(vote).Cause == catalog.RejectHasLeader && s.remembersOther(voter, candidate)
-	}
+	return s.losesBy(candidate, func(voter string, why catalog.Rejection) bool {
+		return why.Cause == catalog.RejectHasLeader && s.remembersOther(voter, candidate)
+	})
+}
+
+// losesBy reports whether a candidate lacks a majority without the voters whose last answer is a certain refusal.
+func (s *scene) losesBy(candidate string, counts func(voter string, why catalog.Rejection) bool) bool {
 	q := s.Quorum(candidate)
-	return q.HasVote() && !q.Majority(func(voter string) bool { return s.supports(voter, candidate) && !refuses(voter) })
+	return q.HasVote() && !q.Majority(func(voter string) bool {
+		vote := s.lastAnswer(voter, candidate)
+		refuses := vote.Known() && counts(voter, rejection(vote))
+		return s.supports(voter, candidate) && !refuses
+	})
 }
 
 // remembersOther reports whether a voter has been a candidate since a TimeoutNow, and has learned of a leader during that first

@@ -25,18 +25,18 @@ func (s *scene) hasPhantom() bool {
 	uses := func(node string) bool { return usesPhantom(s.View, node) }
 	switch {
 	case s.breaks(rules.StoredConfiguration):
-		return uses(s.culprit())
+		return uses(s.culprit)
 	case s.breaks(rules.LeaderExists):
-		return slices.ContainsFunc(s.Violation.Nodes, uses)
+		return slices.ContainsFunc(s.nodes, uses)
 	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety, HistoryRule):
-		return slices.ContainsFunc(s.Violation.Nodes, s.wonWithPhantom) && !s.differentData() && !s.electedBySameVoters()
+		return slices.ContainsFunc(s.nodes, s.wonWithPhantom) && !s.differentData() && !s.electedBySameVoters()
 	}
 	return false
 }
 
 // differentData reports whether the violation is about state machines, not about entries.
 func (s *scene) differentData() bool {
-	return s.breaks(rules.StateMachineSafety) && len(s.involved(catalog.Entry)) < 2
+	return s.breaks(rules.StateMachineSafety) && len(s.entries) < 2
 }
 
 // wonWithPhantom reports whether a node has counted its majority by a phantom configuration.
@@ -65,7 +65,7 @@ func usesPhantom(v replay.View, node string) bool {
 			continue
 		}
 		write := facts.EffectAs(v, entry, catalog.StoredBy)
-		if _, index, _ := entry.Position(); index == newest.Index && write.Known() {
+		if indexOf(entry) == newest.Index && write.Known() {
 			return write.StateName() == catalog.Failed
 		}
 	}

@@ -29,13 +29,13 @@ func (s *scene) place() string {
 	case s.breaks(rules.WriteCommits):
 		return "raft.go, leaderLoop"
 	case s.breaks(rules.CachedLastEntry, rules.StoredConfiguration):
-		return s.placeOf(s.lastChange(s.culprit()))
+		return s.placeOf(s.lastChange(s.culprit))
 	case s.breaks(HistoryRule) && len(s.Violation.Machines) > 0:
 		return s.placeOf(s.Machine(s.Violation.Machines[0]))
 	case s.breaks(rules.LeaderAppendOnly):
 		return inDispatchLogs
-	case s.lacksEntry() && len(s.involved(catalog.Node)) > 0:
-		if crashOf(s.involved(catalog.Node)[0]).Cause == catalog.PanicAtApply {
+	case s.lacksEntry() && len(s.lives) > 0:
+		if crashOf(s.lives[0]).Cause == catalog.PanicAtApply {
 			return inProcessLogs
 		}
 		return "api.go, NewRaft"
@@ -50,9 +50,9 @@ func (s *scene) place() string {
 	return s.placeOf(last)
 }
 
-func lastEvent(m replay.MachineView) uint32 {
+func lastEvent(m replay.MachineView) int {
 	events := m.Events()
-	return events[len(events)-1]
+	return int(events[len(events)-1])
 }
 
 // placeOf returns the function of raft that a machine stands for, or "".

@@ -18,23 +18,36 @@ type scene struct {
 	replay.View
 	rules.Violation
 	end replay.View // of the run, which shows what came of the violation
+
+	// What the violation names.
+	nodes          []string
+	culprit        string // the first node, or ""
+	leader         string // the second one, which leads a follower that does not catch up, or ""
+	entries, lives []replay.MachineView
+
+	culpritState replay.NodeState
 }
 
 // sceneOf returns the scene of a violation in a run.
 func sceneOf(v replay.View, broken rules.Violation) *scene {
-	return &scene{v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken, v}
+	return newScene(v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken, v)
+}
+
+func newScene(then replay.View, broken rules.Violation, end replay.View) *scene {
+	s := &scene{View: then, Violation: broken, end: end, nodes: broken.Nodes}
+	s.entries, s.lives = s.involved(catalog.Entry), s.involved(catalog.Node)
+	if len(s.nodes) > 0 {
+		s.culprit = s.nodes[0]
+	}
+	if len(s.nodes) > 1 {
+		s.leader = s.nodes[1]
+	}
+	s.culpritState = s.Node(s.culprit)
+	return s
 }
 
 // breaks reports whether the violation is of one of these rules.
 func (s *scene) breaks(names ...string) bool { return slices.Contains(names, s.Rule) }
-
-// culprit returns the first node of the violation, or "".
-func (s *scene) culprit() string {
-	if len(s.Violation.Nodes) == 0 {
-		return ""
-	}
-	return s.Violation.Nodes[0]
-}
 
 // involved returns the machines of one kind that the violation names.
 func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
@@ -96,7 +109,7 @@ func inLog(v replay.View, node string, index uint64) bool {
 
 // lost reports whether another entry was committed at the index of this one, before this one was.
 func lost(v replay.View, entry replay.MachineView) bool {
-	_, index, _ := entry.Position()
+	index := indexOf(entry)
 	var first *replay.Machine
 	firstAt := math.MaxInt
 	for _, m := range v.ByKind(catalog.Entry) {
@@ -122,3 +135,11 @@ func rejection(m replay.MachineView) catalog.Rejection {
 func crashOf(life replay.MachineView) catalog.Crash {
 	return catalog.ParseCrash(life.Text(catalog.AttrReason))
 }
+
+func indexOf(entry replay.MachineView) uint64 {
+	_, index, _ := entry.Position()
+	return index
+}
+
+// isFor reports whether a snapshot or a restore exists, and has a purpose such as catalog.WhyInstall.
+func isFor(m replay.MachineView, why string) bool { return m.Known() && m.Text(catalog.AttrWhy) == why }

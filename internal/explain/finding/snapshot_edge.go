@@ -81,13 +81,13 @@ func (s *scene) isRecent(m replay.MachineView) bool {
 // isCovered reports whether a request was refused because of an entry that the follower's snapshot covers. If the log
 // has lost entries after all of its snapshots, that is another bug.
 func (s *scene) isCovered(refusal replay.MachineView) bool {
-	n := s.Node(s.culprit())
+	n := s.culpritState
 	covered := n.Snapshot
 	switch r := rejection(refusal); r.Cause {
 	case catalog.RejectPrevDiffers:
 		return refusal.Number(catalog.AttrPrevIndex) <= covered
 	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
-		for snapshot := range newestFirst(s.View, catalog.Snapshot, s.culprit()) {
+		for snapshot := range newestFirst(s.View, catalog.Snapshot, s.culprit) {
 			// An install can take a node back to an older snapshot, also from one that it has started with.
 			covered = max(covered, snapshot.Number(catalog.AttrIndex), s.before(snapshot).Node(n.Name).Snapshot)
 		}
@@ -103,7 +103,7 @@ func (s *scene) isCovered(refusal replay.MachineView) bool {
 // ignoresSnapshot reports whether a follower without entries after its snapshot has refused to continue from there. Raft does
 // compare with the snapshot in that case (state.go, getLastEntry).
 func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
-	n, cause := s.Timeline().At(int(lastEvent(refusal))).Node(refusal.Node()), rejection(refusal).Cause
+	n, cause := s.Timeline().At(lastEvent(refusal)).Node(refusal.Node()), rejection(refusal).Cause
 	continuesSnapshot := refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot
 	if !continuesSnapshot {
 		return false
@@ -116,7 +116,7 @@ func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
 // hadEntry reports whether a node has ever stored an entry at an index. If its log ends there, raft prefers that to the snapshot.
 func (s *scene) hadEntry(node string, index uint64) bool {
 	for entry := range newestFirst(s.View, catalog.Entry, node) {
-		if _, at, _ := entry.Position(); at == index {
+		if indexOf(entry) == index {
 			return true
 		}
 	}
@@ -134,23 +134,14 @@ func neverGoesBack(refusals []replay.MachineView) bool {
 
 // installed reports whether the follower's last snapshot came from a leader.
 func (s *scene) installed() bool {
-	snapshot := newestDone(s.View, catalog.Snapshot, s.culprit())
-	return snapshot.Known() && snapshot.Text(catalog.AttrWhy) == catalog.WhyInstall
+	return isFor(newestDone(s.View, catalog.Snapshot, s.culprit), catalog.WhyInstall)
 }
 
 // conflicts reports whether the follower's log ends with an entry that the leader does not have.
 func (s *scene) conflicts() bool {
-	n := s.Node(s.culprit())
+	n := s.culpritState
 	last := s.Entry(n.Name, n.LastTerm, n.Last)
-	return last.Known() && n.LastTerm != s.Node(s.leader()).Term && !copyOn(s.View, s.leader(), last).Known()
-}
-
-// leader returns the leader of a follower that does not catch up, or "".
-func (s *scene) leader() string {
-	if len(s.Violation.Nodes) < 2 {
-		return ""
-	}
-	return s.Violation.Nodes[1]
+	return last.Known() && n.LastTerm != s.Node(s.leader).Term && !copyOn(s.View, s.leader, last).Known()
 }
 
 // recentRequests is how many requests show what a follower does now. One that is stuck may accept old
@@ -159,7 +150,7 @@ const recentRequests = 16
 
 // refusals returns the recent requests of its leader that a follower has refused, newest first.
 func (s *scene) refusals() (all []replay.MachineView) {
-	n, term, seen := s.Node(s.culprit()), s.Node(s.leader()).Term, 0
+	n, term, seen := s.culpritState, s.Node(s.leader).Term, 0
 	for m := range newestFirst(s.View, catalog.AppendFollower, n.Name) {
 		if m.Life() != n.Life || seen == recentRequests {
 			break

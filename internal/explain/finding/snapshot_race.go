@@ -23,8 +23,8 @@ func (s *scene) leaderForgotSnapshot() bool {
 	if !s.breaks(rules.FollowerCatchesUp) {
 		return false
 	}
-	loaded, forgot := s.forgottenSnapshot(s.leader())
-	return forgot && s.installed() && s.Node(s.culprit()).Snapshot == loaded
+	loaded, forgot := s.forgottenSnapshot(s.leader)
+	return forgot && s.installed() && s.culpritState.Snapshot == loaded
 }
 
 // followerForgotSnapshot reports whether raft has fallen back on a last entry that the forgotten snapshot has removed.
@@ -32,8 +32,8 @@ func (s *scene) followerForgotSnapshot() bool {
 	if !s.breaks(rules.CachedLastEntry) {
 		return false
 	}
-	loaded, forgot := s.forgottenSnapshot(s.culprit())
-	return forgot && s.Node(s.culprit()).RaftLast <= loaded
+	loaded, forgot := s.forgottenSnapshot(s.culprit)
+	return forgot && s.culpritState.RaftLast <= loaded
 }
 
 // forgottenSnapshot returns the end of a snapshot that a node has loaded, if an older one of its own has raced with it and won.
@@ -51,8 +51,8 @@ func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
 	// A snapshot only shows once the main goroutine has told it the members. That is busy until the whole install is over.
 	busyUntil := restore.Since()
 	for _, l := range restore.Causes() {
-		if l.Machine != nil && s.Of(l.Machine).Node() == restore.Node() && !s.Of(l.Machine).Open() {
-			busyUntil = max(busyUntil, s.Of(l.Machine).Since())
+		if cause := s.Of(l.Machine); cause.Known() && cause.Node() == restore.Node() && !cause.Open() {
+			busyUntil = max(busyUntil, cause.Since())
 		}
 	}
 	for own := range newestFirst(s.View, catalog.Snapshot, restore.Node()) {

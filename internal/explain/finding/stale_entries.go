@@ -25,7 +25,7 @@ func (s *scene) hasStaleEntry() bool {
 	if !s.breaks(rules.StateMachineSafety, rules.Catalogue, rules.LogMatching, rules.LeaderCompleteness) {
 		return false
 	}
-	return slices.ContainsFunc(s.involved(catalog.Entry), func(entry replay.MachineView) bool {
+	return slices.ContainsFunc(s.entries, func(entry replay.MachineView) bool {
 		return slices.ContainsFunc(s.View.Nodes(), func(node string) bool { return s.sentStale(node, entry) }) && lost(s.View, entry)
 	})
 }
@@ -33,10 +33,10 @@ func (s *scene) hasStaleEntry() bool {
 // sentStale reports whether a node kept an entry when it installed a snapshot that covers it, and later
 // sent a request that begins below that snapshot.
 func (s *scene) sentStale(node string, entry replay.MachineView) bool {
-	_, index, _ := entry.Position()
+	index := indexOf(entry)
 	for snapshot := range newestFirst(s.View, catalog.Snapshot, node) {
 		covers := snapshot.Number(catalog.AttrIndex)
-		installed := snapshot.Text(catalog.AttrWhy) == catalog.WhyInstall && isOnDisk(snapshot)
+		installed := isFor(snapshot, catalog.WhyInstall) && isOnDisk(snapshot)
 		if !installed || covers < index || !copyOn(s.before(snapshot), node, entry).Known() {
 			continue
 		}

@@ -8,7 +8,7 @@ import (
 // stuckMajority returns the finding that stops a follower, if a leader commits nothing because of that. The followers that
 // findings stop must complete its majority. Otherwise it would commit nothing without them either.
 func (s *scene) stuckMajority() (first Finding, ok bool) {
-	leader := s.culprit()
+	leader := s.culprit
 	if !s.breaks(rules.WriteCommits) || leader == "" {
 		return first, false
 	}
@@ -19,8 +19,7 @@ func (s *scene) stuckMajority() (first Finding, ok bool) {
 		case node == leader || s.keepsUp(node, leader):
 			lacking--
 		default:
-			follower := *s
-			follower.Violation = rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{node, leader}}
+			follower := newScene(s.View, rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{node, leader}}, s.end)
 			if f, stops := follower.finding(); stops {
 				if explained++; explained == 1 {
 					first = f

@@ -20,8 +20,8 @@ var stuckReplication = Finding{
 // isPipelineStuck reports whether the leader's pipeline to a follower that is behind has deadlocked, after a request
 // without success. Only then does raft stop reading the answers.
 func (s *scene) isPipelineStuck() bool {
-	w, ok := s.Waits(s.culprit())
-	if !s.breaks(rules.FollowerCatchesUp) || !ok || !w.Stuck || w.Leader != s.leader() {
+	w, ok := s.Waits(s.culprit)
+	if !s.breaks(rules.FollowerCatchesUp) || !ok || !w.Stuck || w.Leader != s.leader {
 		return false
 	}
 	replication := s.Of(w.Replication)
@@ -33,7 +33,7 @@ func (s *scene) isPipelineStuck() bool {
 		if request.BornEvent() < opened {
 			break
 		}
-		if _, to, _ := request.Ends(); to == s.culprit() && request.StateName() == catalog.Failed {
+		if _, to, _ := request.Ends(); to == s.culprit && request.StateName() == catalog.Failed {
 			return true
 		}
 	}

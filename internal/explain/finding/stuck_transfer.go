@@ -24,11 +24,11 @@ func (s *scene) isTransferStuck() bool {
 		return false
 	}
 	var stuck replay.MachineView
-	for transfer := range newestFirst(s.View, catalog.Transfer, s.culprit()) {
+	for transfer := range newestFirst(s.View, catalog.Transfer, s.culprit) {
 		_, began := entered(transfer, catalog.CatchingUp)
 		_, sent := entered(transfer, catalog.Sent)
 		switch {
-		case transfer.BornEvent() < s.Newest(catalog.Node, s.culprit()).BornEvent():
+		case transfer.BornEvent() < s.Newest(catalog.Node, s.culprit).BornEvent():
 			return false
 		case !began: // raft has refused it
 		case !stuck.Known():

@@ -24,14 +24,14 @@ var tornVote = Finding{
 func (s *scene) electedByTornVote() bool {
 	leader := s.incompleteLeader()
 	return s.electedBy(leader, func(vote replay.MachineView) bool {
-		v := s.Timeline().At(int(lastEvent(vote)))
+		v := s.Timeline().At(lastEvent(vote))
 		return isTorn(v, vote) && !v.Quorum(leader.Node()).UpToDate(vote.Node())
 	})
 }
 
 // incompleteLeader returns the life of a leader that lacks an entry, if the violation is that. Otherwise it returns the zero view.
 func (s *scene) incompleteLeader() replay.MachineView {
-	if leaders := s.involved(catalog.Node); s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0 {
+	if leaders := s.lives; s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0 {
 		return leaders[0]
 	}
 	return replay.MachineView{}

@@ -28,12 +28,11 @@ func (s *scene) filesChanged() bool {
 
 // forgedBroken reports whether forged files broke the rule before raft could do anything with them.
 func (s *scene) forgedBroken() bool {
-	entries := s.involved(catalog.Entry)
 	if s.breaks(rules.LogMatching, rules.OneConfiguration) {
-		return len(entries) > 0 && !slices.ContainsFunc(entries, func(m replay.MachineView) bool { return !s.isForged(m) })
+		return len(s.entries) > 0 && !slices.ContainsFunc(s.entries, func(m replay.MachineView) bool { return !s.isForged(m) })
 	}
-	life := s.Newest(catalog.Node, s.culprit())
-	starting := s.breaks(PanicRule) && life.Known() && crashOf(life).Cause == catalog.PanicAtStart || s.Restoring(s.culprit()).Known()
+	life := s.Newest(catalog.Node, s.culprit)
+	starting := s.breaks(PanicRule) && life.Known() && crashOf(life).Cause == catalog.PanicAtStart || s.Restoring(s.culprit).Known()
 	return s.lacksEntry() && starting && life.Known() && life.Text(catalog.AttrForged) != ""
 }
 
@@ -46,9 +45,9 @@ func (s *scene) isForged(entry replay.MachineView) bool {
 // snapshotUnreadable reports whether a node lacks entries because its disk failed to load its newest
 // snapshot at the start.
 func (s *scene) snapshotUnreadable() bool {
-	n := s.Node(s.culprit())
+	n := s.culpritState
 	for restore := range newestFirst(s.View, catalog.Restore, n.Name) {
-		if restore.Life() == n.Life && restore.Text(catalog.AttrWhy) == catalog.WhyStart && restore.Failed() {
+		if restore.Life() == n.Life && isFor(restore, catalog.WhyStart) && restore.Failed() {
 			return s.lacksEntry() && n.Commit < restore.Number(catalog.AttrIndex)
 		}
 	}
