@@ -13,7 +13,7 @@ import (
 func DerivedLine(m replay.MachineView, e *sm.Event) string {
 	switch m.Kind().Model() {
 	case catalog.LoggedLine:
-		return human.Clip(m.Label(), ClauseMax) + after(", ", Repeats(m)) + " (" + Source(m) + ")"
+		return human.Clip(m.Label(), ClauseMax) + Around(", ", Repeats(m), "") + " (" + Source(m) + ")"
 	case catalog.LoggedServer:
 		if e.Type != sm.Born {
 			return ServerWords(m)
@@ -37,13 +37,6 @@ func Repeats(line replay.MachineView) string {
 		return ""
 	}
 	return itoa(n) + " times until " + line.Calendar().Short(sm.Time(line.Now().Number(catalog.AttrUntil)))
-}
-
-func after(prefix, text string) string {
-	if text == "" {
-		return ""
-	}
-	return prefix + text
 }
 
 func derivedLabel(m replay.MachineView) Label {
@@ -70,9 +63,9 @@ func ServerWords(m replay.MachineView) string {
 	case catalog.ServerFollower:
 		return m.Node() + " is a follower"
 	case catalog.ServerCandidate:
-		return m.Node() + " is a candidate" + after(" for ", term)
+		return m.Node() + " is a candidate" + Around(" for ", term, "")
 	case catalog.ServerLeader:
-		return m.Node() + " leads" + after(" in ", term)
+		return m.Node() + " leads" + Around(" in ", term, "")
 	case catalog.ServerStopped:
 		return m.Node() + " has stopped"
 	}

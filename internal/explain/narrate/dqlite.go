@@ -62,21 +62,21 @@ func written(m replay.MachineView) (n uint64) {
 	return n
 }
 
-// DqliteFinding describes a machine from a trace of dqlite: how long it took, or what its state means.
-func DqliteFinding(v replay.View, m replay.MachineView) Finding {
+// DqliteWords describes a machine from a trace of dqlite: how long it took, or what its state means.
+func DqliteWords(v replay.View, m replay.MachineView) string {
 	_, took := m.Motion()
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.DqliteAppend && m.Open() && removalBefore(v, m).Known():
-		return Found("The disk write is waiting until other entries are removed", "")
+		return "The disk write is waiting until other entries are removed"
 	case catalog.IsDqliteExec(kind) && !m.Failed() && v.Outcome(m.Machine).Told == catalog.ToldError:
-		return Found("The SQL statement ended after "+human.Duration(took)+", and the trace does not show that raft completed it", "")
+		return "The SQL statement ended after " + human.Duration(took) + ", and the trace does not show that raft completed it"
 	case m.Open(), m.Kind().Is(m.State(), sm.Failure):
 	case catalog.IsDqliteExec(kind):
 		text := "The SQL statement took " + human.Duration(took)
 		if most := LongestPart(latency.Parts(v, m.Machine), took); most != "" {
 			text += "; " + most
 		}
-		return Found(text, "")
+		return text
 	case kind == catalog.DqliteAppendFollower:
 		return requestOfDqlite(m, took)
 	case kind == catalog.DqliteAppend:
@@ -87,21 +87,21 @@ func DqliteFinding(v replay.View, m replay.MachineView) Finding {
 		if removalBefore(v, m).Known() {
 			why = " until other entries were removed"
 		}
-		return Found(text+afterWaiting(m, took, why), "")
+		return text + afterWaiting(m, took, why)
 	case kind == catalog.DqliteTrunc && m.DiskBegan() < 0:
-		return Found(m.Node()+" removed nothing, because it was stopping", "")
+		return m.Node() + " removed nothing, because it was stopping"
 	case kind == catalog.DqliteFixtureTrunc:
-		return Found(m.Node()+" removed entries from a simulated disk", "")
+		return m.Node() + " removed entries from a simulated disk"
 	case kind == catalog.DqliteTrunc:
-		return Found(m.Node()+" removed entries from disk in "+afterWaiting(m, took, " for earlier writes"), "")
+		return m.Node() + " removed entries from disk in " + afterWaiting(m, took, " for earlier writes")
 	}
-	return Found(StateDoc(m), "")
+	return StateDoc(m)
 }
 
 // dqliteLine says that an operation of dqlite has failed, or that a node has removed entries: "append#3 on p5990: the entries were
 // not written", "p5990 removed entries from disk in 2.1 ms: trunc#2".
 func dqliteLine(v replay.View, m replay.MachineView) string {
-	text := strings.TrimSuffix(DqliteFinding(v, m).Text, ".")
+	text := strings.TrimSuffix(DqliteWords(v, m), ".")
 	if m.Kind().Is(m.State(), sm.Failure) {
 		return m.Name() + " on " + m.Node() + Colon(Lower(text))
 	}
@@ -109,21 +109,21 @@ func dqliteLine(v replay.View, m replay.MachineView) string {
 }
 
 // requestOfDqlite describes an AppendEntries request that a node has handled.
-func requestOfDqlite(m replay.MachineView, took sm.Time) Finding {
+func requestOfDqlite(m replay.MachineView, took sm.Time) string {
 	n, known := m.Attr(catalog.AttrDqliteNewEntries)
 	switch {
 	case m.OrdinaryState() == catalog.Rejected:
-		return Found(m.Node()+" rejected AppendEntries, because its log does not match the leader's", "")
+		return m.Node() + " rejected AppendEntries, because its log does not match the leader's"
 	case !known:
-		return Found(m.Node()+" has handled AppendEntries", "")
+		return m.Node() + " has handled AppendEntries"
 	case n.Num > 0:
 		did := " stored "
 		if removed := removedBy(m); removed > 0 {
 			did = " removed " + human.Plural(removed, "entry") + " and stored "
 		}
-		return Found(m.Node()+did+human.Plural(uint64(n.Num), "new entry")+" in "+human.Duration(took), "")
+		return m.Node() + did + human.Plural(uint64(n.Num), "new entry") + " in " + human.Duration(took)
 	}
-	return Found("AppendEntries brought no new entries to "+m.Node(), "")
+	return "AppendEntries brought no new entries to " + m.Node()
 }
 
 // removedBy returns how many entries gave way to those of an AppendEntries request.

@@ -16,15 +16,6 @@ type Headline struct {
 	Value string // its value: "no answer yet", "ok", "error: leadership lost"
 }
 
-// Finding is a headline with its explanation.
-type Finding struct {
-	Headline
-	Why      string
-	Shutdown bool // it begins with a shutdown that hangs
-	Absent   bool // it names the voters without which there is no majority
-	Located  bool // it names the message or the disk that a majority waits for
-}
-
 // Violation returns the headline of a violation. That of an app begins with its field, which a narrow screen must not cut off.
 func Violation(b rules.Violation) string {
 	text := human.Clean(human.Clip(b.Sentence, sentenceMax))
@@ -32,11 +23,6 @@ func Violation(b rules.Violation) string {
 		return strings.TrimSuffix(text, ".") + " (" + human.Clean(human.Clip(b.Rule, LabelMax)) + ")."
 	}
 	return "A rule of raft is broken: " + human.Sentence(text)
-}
-
-// Found returns a finding of one sentence.
-func Found(text, why string) Finding {
-	return Finding{Headline: Headline{Text: human.Sentence(text)}, Why: why}
 }
 
 // StateDoc is the first sentence about the machine's state in the run's own list of kinds.

@@ -24,11 +24,6 @@ func Sentence(v replay.View, clause string) string {
 	return human.Sentence(human.Capital(clause))
 }
 
-// AsSentence makes a text that continues a sentence into a sentence of its own.
-func AsSentence(v replay.View, text string) string {
-	return Sentence(v, strings.TrimPrefix(text, ": "))
-}
-
 // InPast turns what a node does into what it did, for the phrases of this package.
 func InPast(text string) string { return past.Replace(text) }
 
@@ -135,9 +130,13 @@ func Lower(s string) string {
 	return string(s[0]+'a'-'A') + s[1:]
 }
 
-func Colon(text string) string {
+// Around puts words around a text. It returns "" if the text is empty.
+func Around(before, text, after string) string {
 	if text == "" {
 		return ""
 	}
-	return ": " + text
+	return before + text + after
 }
+
+// Colon puts a colon before a text that is not empty.
+func Colon(text string) string { return Around(": ", text, "") }

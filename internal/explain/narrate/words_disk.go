@@ -54,7 +54,7 @@ func savedWords(m replay.MachineView) string {
 }
 
 // Covering names a snapshot by its last entry.
-func Covering(m replay.MachineView) string { return "snapshot" + after(" ", upTo(m)) }
+func Covering(m replay.MachineView) string { return "snapshot" + Around(" ", upTo(m), "") }
 
 // LacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
 func LacksFor(v replay.View, leader string, next uint64) string {

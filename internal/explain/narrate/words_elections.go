@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"strconv"
 
 	"raftscope/internal/base/human"
@@ -15,6 +16,8 @@ import (
 type Ballot struct {
 	Granted, Denied, Silent, Open []string // peers
 	Voters                        int
+
+	FirstNo replay.MachineView // how the first of Denied handled the request, as far as is recorded
 }
 
 // BallotOf counts the answers to an election's requests of a kind: pre-votes or votes.
@@ -23,16 +26,17 @@ func BallotOf(v replay.View, election replay.MachineView, kind *sm.Kind) (b Ball
 		return b
 	}
 	for _, l := range election.Effects() {
-		if l.Machine == nil || l.Machine.Kind().Model() != kind {
+		m := v.Of(l.Machine)
+		if !facts.Is(m, kind) {
 			continue
 		}
-		m := v.Of(l.Machine)
 		_, to := Ends(m)
 		switch m.StateName() {
 		case catalog.Done:
 			b.Granted = append(b.Granted, to)
 		case catalog.Rejected:
 			b.Denied = append(b.Denied, to)
+			b.FirstNo = cmp.Or(b.FirstNo, facts.EffectAs(v, m, catalog.ArrivesAs))
 		case catalog.Failed:
 			b.Silent = append(b.Silent, to)
 		default:

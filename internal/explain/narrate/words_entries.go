@@ -194,7 +194,7 @@ func sentTerm(call replay.MachineView, at uint64) uint64 {
 
 // LostWrites lists the client writes that no log has after a truncation, and returns how many it has found. It only looks
 // at the first entries, because each one costs a search through all its copies.
-func LostWrites(v replay.View, truncate replay.MachineView, name func(replay.MachineView) string) (text string, n int) {
+func LostWrites(v replay.View, truncate replay.MachineView) (text string, n int) {
 	const asked, named = 16, 3
 	var names []string
 	first, last, _ := truncate.Range()
@@ -206,7 +206,7 @@ func LostWrites(v replay.View, truncate replay.MachineView, name func(replay.Mac
 			continue
 		}
 		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
-			names, n = AddName(names, name(w)), n+1
+			names, n = AddName(names, Called(w)), n+1
 		}
 	}
 	switch {

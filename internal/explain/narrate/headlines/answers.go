@@ -12,17 +12,15 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // succeeded says how long a request took, and what took the longest.
-func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) narrate.Finding {
-	_, took := m.Motion()
-	f := narrate.Found(what+" took "+human.Duration(took), "")
+func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) finding {
+	f := found(what + " took " + timeOf(m))
 	switch m.Kind().Model() {
 	case catalog.Read:
-		return readAnswered(v, m, what, o.Result, took)
+		return readAnswered(v, m, what, o.Result)
 	case catalog.Transfer:
 		return transferSucceeded(v, m)
 	case catalog.ConfigChange:
@@ -46,9 +44,9 @@ func returned(result string) string {
 	return "returned " + human.Clip(narrate.Quoted(result), narrate.LabelMax)
 }
 
-func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) narrate.Finding {
-	text := what + " " + returned(result) + " after " + human.Duration(took)
-	f, missed := narrate.Found(text, ""), facts.MissedBy(v, m)
+func readAnswered(v replay.View, m replay.MachineView, what, result string) finding {
+	text := what + " " + returned(result) + " after " + timeOf(m)
+	f, missed := found(text), facts.MissedBy(v, m)
 	switch stale := m.Text(catalog.AttrPath) == catalog.PathStale; {
 	case stale && missed.Writes > 0:
 		f.More = "This stale read missed " + narrate.MissedWords(missed) + "."
@@ -83,14 +81,14 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, p
 
 // refused describes a request whose client got an error. What happened to its entry is another
 // matter.
-func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome) narrate.Finding {
+func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
 	switch {
 	case o.Fate == "" && facts.ErrorOf(v, m).Cause == facts.TransferFailed:
 		return transferFailed(v, m, what, o.Told)
 	case o.Fate == "":
-		return narrate.Found(what+" failed", whyError(v, m, o.Told))
+		return found(what+" failed", whyError(v, m, o.Told))
 	case o.Fate == replay.FateNeverStored:
-		return narrate.Found(what+" failed. Nothing was stored", whyError(v, m, o.Told))
+		return found(what+" failed. Nothing was stored", whyError(v, m, o.Told))
 	}
 	f := fateFinding(v, what, o)
 	if o.Stored == catalog.StoredYes { // the error is the state machine's
@@ -107,13 +105,13 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 }
 
 // fateFinding says what happened to the entry of a write that was not answered with ok.
-func fateFinding(v replay.View, what string, o replay.Outcome) narrate.Finding {
+func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	but := ", although the client got an error"
 	if !o.Answered {
 		but = ""
 	}
 	if o.Entry == nil {
-		return narrate.Found(what+" failed", "")
+		return found(what + " failed")
 	}
 	term, at, _ := o.Entry.Position()
 	node, index, state := o.Entry.Node(), "entry "+itoa(at), ""
@@ -125,39 +123,39 @@ func fateFinding(v replay.View, what string, o replay.Outcome) narrate.Finding {
 	case replay.FateApplied:
 		if o.Stored == catalog.StoredYes {
 			if e := v.Of(o.Entry); narrate.WhyWrong(e) != "" {
-				return narrate.Found(what+" is committed, but "+node+" "+narrate.HasApplied(e, "it"), afterWrongApply(e))
+				return found(what+" is committed, but "+node+" "+narrate.HasApplied(e, "it"), afterWrongApply(e))
 			}
-			return narrate.Found(what+" was applied, and the state machine returned an error"+stuck.ByUser(v.Of(o.Entry)), "")
+			return found(what + " was applied, and the state machine returned an error" + stuck.ByUser(v.Of(o.Entry)))
 		}
-		return narrate.Found(what+" was applied"+but, joinSentences(cause, whyApplied(v, o)))
+		return found(what+" was applied"+but, cause, whyApplied(v, o))
 	case replay.FateCommitted:
-		return narrate.Found(what+" is committed"+but, joinSentences(cause, "A majority has "+index+", so it cannot be lost."))
+		return found(what+" is committed"+but, cause, "A majority has "+index+", so it cannot be lost.")
 	case replay.FateTruncated:
 		if event, ok := v.Decided(o); ok && state == catalog.Truncated {
-			return narrate.Found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))
+			return found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))
 		}
 	case replay.FateUnknown:
-		return narrate.Found(what+" may have taken effect"+but, joinSentences(cause, "The recordings do not show what became of "+index+" of term "+itoa(term)+"."))
+		return found(what+" may have taken effect"+but, cause, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
 	case replay.FateLost:
 		return lostFinding(v, what, o.Entry)
 	case replay.FateUndecided:
-		f := narrate.Found(what+" may still take effect"+but, joinSentences("It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.", cause))
+		f := found(what+" may still take effect"+but, "It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.", cause)
 		if state == catalog.Stored {
 			f.More = human.Capital(index) + " is on " + node + "'s disk."
 		}
 		return f
 	}
-	return narrate.Found(what+" is lost. No log has its "+index+" anymore", cause)
+	return found(what+" is lost. No log has its "+index+" anymore", cause)
 }
 
 // lostFinding says which committed entry conflicts with the one of a write, and which nodes still have the write's.
-func lostFinding(v replay.View, what string, entry *replay.Machine) narrate.Finding {
+func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
 	_, at, _ := entry.Position()
 	instead := at
 	if other := v.CommittedInstead(entry); other != nil {
 		_, instead, _ = other.Position()
 	}
-	f := narrate.Found(what+" is lost. Another entry "+itoa(instead)+" is committed", whyUncommitted(v, entry))
+	f := found(what+" is lost. Another entry "+itoa(instead)+" is committed", whyUncommitted(v, entry))
 	nodes := nodesWith(v, entry, catalog.Stored)
 	n, old := len(nodes), "the old entry "+itoa(instead)
 	hear := human.Pick(n, " when it hears", " when they hear") + " from the leader."

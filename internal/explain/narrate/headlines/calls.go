@@ -13,8 +13,8 @@ import (
 
 // callFinding describes what a client or a user asked for: a write, a read, a configuration change
 // or a transfer. path is the critical path of a write, or nil if the caller has none.
-func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) narrate.Finding {
-	what := human.Clip(narrate.RequestWords(m), narrate.LabelMax)
+func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
+	what := narrate.Called(m)
 	if facts.Is(m, catalog.Transfer) {
 		what = "The leadership transfer"
 	}
@@ -22,7 +22,7 @@ func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) na
 }
 
 // attemptOutcome describes one attempt of a call.
-func attemptOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) narrate.Finding {
+func attemptOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
 	if path == nil {
 		path = latency.Path(v, m.Machine)
 	}
@@ -40,7 +40,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	case !o.Answered && m.Interrupted():
 		f = interruptedCall(m, what, o)
 	case !o.Answered && m.Abandoned():
-		f = withBlocker(path, narrate.Found(what+" got no answer, because "+m.Node()+" went down", ""), o)
+		f = withBlocker(path, found(what+" got no answer, because "+m.Node()+" went down"), o)
 	case facts.ProposesNothing(v, m):
 		f = handlerFinding(v, m, what, o)
 	case !o.Answered && o.IsGone():
@@ -75,11 +75,11 @@ func told(m replay.MachineView, o replay.Outcome) string {
 }
 
 // callWaits describes a request that has not been answered.
-func callWaits(v replay.View, m replay.MachineView, what string, path []latency.Stretch) narrate.Finding {
+func callWaits(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
 	if node := v.Node(m.Node()); node.Frozen {
-		return narrate.Found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
+		return found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
 	} else if node.Stopping {
-		f := narrate.Found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get an answer.")
+		f := found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get an answer.")
 		f.More = shutdownFinding(v, node).Text
 		return f
 	}
@@ -95,16 +95,16 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 }
 
 // writeWaits says how far a write has got, and what must happen next.
-func writeWaits(v replay.View, m replay.MachineView, what string) narrate.Finding {
+func writeWaits(v replay.View, m replay.MachineView, what string) finding {
 	node := m.Node()
 	switch m.StateName() {
 	case catalog.Start:
 		if v.Node(node).Role != catalog.Leader {
-			return narrate.Found(node+" is executing "+what, "Only a leader can store writes, and "+node+" is not the leader.")
+			return found(node+" is executing "+what, "Only a leader can store writes, and "+node+" is not the leader.")
 		}
-		return narrate.Found(node+" is executing "+what, "Then it passes the result to raft, which replicates it.")
+		return found(node+" is executing "+what, "Then it passes the result to raft, which replicates it.")
 	case catalog.Queued:
-		return narrate.Found(what+" is waiting for earlier writes on "+node, "It reads before it writes, so it must see what they wrote.")
+		return found(what+" is waiting for earlier writes on "+node, "It reads before it writes, so it must see what they wrote.")
 	case catalog.AwaitFSM:
 		return awaitApplied(v, m, what)
 	}
@@ -113,16 +113,16 @@ func writeWaits(v replay.View, m replay.MachineView, what string) narrate.Findin
 }
 
 // readWaits describes a read that has not been answered.
-func readWaits(v replay.View, m replay.MachineView, what string) narrate.Finding {
+func readWaits(v replay.View, m replay.MachineView, what string) finding {
 	node := m.Node()
 	switch m.StateName() {
 	case catalog.Start:
-		return narrate.Found(node+" is handling "+what, "")
+		return found(node + " is handling " + what)
 	case catalog.AwaitFSM:
 		return awaitApplied(v, m, what)
 	}
 	q := quorum{facts.Confirmations(v, node)}
-	f := narrate.Found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
+	f := found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
 	switch needed := q.Needs - q.Known; {
 	case needed > len(q.Open):
 		f.Text = human.Sentence(what + " is waiting for a majority, but " + q.absent())
@@ -134,26 +134,26 @@ func readWaits(v replay.View, m replay.MachineView, what string) narrate.Finding
 
 // awaitApplied describes a request that must see all earlier writes. It may have a barrier, which is
 // an entry that is applied after all of them.
-func awaitApplied(v replay.View, m replay.MachineView, what string) narrate.Finding {
+func awaitApplied(v replay.View, m replay.MachineView, what string) finding {
 	if barrier := narrate.NewestEffect(v, m, catalog.Apply, catalog.WaitsFor); facts.IsOpen(barrier) {
 		f := pathlessWaits(v, barrier, "The barrier of "+what)
 		f.Why = "Once " + m.Node() + " has applied the barrier, it has applied all earlier writes too. Then " + what + " sees them."
 		return f
 	}
-	return narrate.Found(what+" is waiting until "+m.Node()+" has applied all earlier entries", "It must see all earlier writes.")
+	return found(what+" is waiting until "+m.Node()+" has applied all earlier entries", "It must see all earlier writes.")
 }
 
 // changeWaits describes a configuration change that has not been answered.
-func changeWaits(v replay.View, m replay.MachineView, what string) narrate.Finding {
+func changeWaits(v replay.View, m replay.MachineView, what string) finding {
 	latest, committed := v.Members(m.Node())
 	if latest != nil && committed != nil && latest.Index != committed.Index && !narrate.NewestEffect(v, m, catalog.Entry, "").Known() {
-		return narrate.Found(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
+		return found(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
 	}
 	return pathlessWaits(v, m, what)
 }
 
 // applyFinding describes a request to raft like the call that made it.
-func applyFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func applyFinding(v replay.View, m replay.MachineView) finding {
 	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
 		if call := facts.CauseAs(v, m, role); call.Known() && narrate.IsCall(call.Kind().Model()) {
 			return callFinding(v, call, nil)
@@ -166,7 +166,7 @@ func applyFinding(v replay.View, m replay.MachineView) narrate.Finding {
 }
 
 // pathlessWaits is applyWaits with the blocker, for a request that has no path: a barrier or a configuration change.
-func pathlessWaits(v replay.View, m replay.MachineView, what string) narrate.Finding {
+func pathlessWaits(v replay.View, m replay.MachineView, what string) finding {
 	f := applyWaits(v, m, what, m.Node())
 	if entry := narrate.NewestEffect(v, m, catalog.Entry, ""); entry.Known() && !f.Located {
 		return withWait(f, what, latency.PendingEntry(v, entry))
@@ -175,9 +175,9 @@ func pathlessWaits(v replay.View, m replay.MachineView, what string) narrate.Fin
 }
 
 // applyWaits describes a request to raft that has not been answered.
-func applyWaits(v replay.View, apply replay.MachineView, what, node string) narrate.Finding {
+func applyWaits(v replay.View, apply replay.MachineView, what, node string) finding {
 	if !apply.Known() {
-		return narrate.Found(what+" is waiting for "+node, "")
+		return found(what + " is waiting for " + node)
 	}
 	if entry := narrate.NewestEffect(v, apply, catalog.Entry, ""); entry.Known() {
 		return entryWaits(v, entry, what)
@@ -186,49 +186,50 @@ func applyWaits(v replay.View, apply replay.MachineView, what, node string) narr
 }
 
 // entryWaits describes a request whose entry is in the leader's log, or on its way there.
-func entryWaits(v replay.View, entry replay.MachineView, what string) narrate.Finding {
+func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 	_, at, _ := entry.Position()
 	node, index := entry.Node(), "entry "+itoa(at)
 	switch entry.StateName() {
 	case catalog.Created:
 		disk := narrate.NewestEffect(v, entry, catalog.Append, "")
-		return narrate.Found(what+" is waiting for "+node+"'s disk"+narrate.ByUser(disk), node+" first writes "+index+" to its own disk. Then it sends it to the other nodes.")
+		return found(what+" is waiting for "+node+"'s disk"+narrate.ByUser(disk), node+" first writes "+index+" to its own disk. Then it sends it to the other nodes.")
 	case catalog.Stored:
 		return quorumFinding(v, entry, what)
 	case catalog.Committed, catalog.Applying:
 		return committedFinding(v, entry, what)
 	case catalog.Applied, catalog.Compacted:
-		return narrate.Found(what+" is applied. The answer is on its way", "")
+		return found(what + " is applied. The answer is on its way")
 	}
-	return narrate.Found(what+" is waiting for "+node, "")
+	return found(what + " is waiting for " + node)
 }
 
 // quorumFinding describes a request that waits for a majority.
-func quorumFinding(v replay.View, entry replay.MachineView, what string) narrate.Finding {
+func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
 	q := quorum{facts.MajorityOf(v, entry)}
 	if q.Known >= q.Needs {
 		return commitFinding(v, q, what)
 	}
-	f := narrate.Found(what+" "+q.waits(), q.next(v))
+	f := found(what+" "+q.waits(), q.next(v))
 	group, _ := q.Deciding()
 	f.Absent = len(group) == 0
 	f.Located = !f.Absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
+	have := q.have(q.Stored)
 	if q.Stored < q.Needs && q.Unseen > 0 {
-		f.More = q.have(q.Stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.Needs) + " are needed."
+		f.More = have + " stored it, as far as is recorded; " + strconv.Itoa(q.Needs) + " are needed."
 	} else if q.Stored < q.Needs {
-		f.More = q.have(q.Stored) + " stored it; " + strconv.Itoa(q.Needs) + human.Pick(q.Needs, " is", " are") + " needed."
+		f.More = have + " stored it; " + strconv.Itoa(q.Needs) + human.Pick(q.Needs, " is", " are") + " needed."
 	} else {
-		f.More = q.have(q.Stored) + " stored it, but " + q.Leader + " does not know that yet."
+		f.More = have + " stored it, but " + q.Leader + " does not know that yet."
 	}
 	return f
 }
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
-func commitFinding(v replay.View, q quorum, what string) narrate.Finding {
+func commitFinding(v replay.View, q quorum, what string) finding {
 	majority := strconv.Itoa(q.Known) + " of " + strconv.Itoa(q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
 	why := majority + ". That is a majority."
 	if facts.BlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
 		why = majority + ", so it can be committed. But " + q.Leader + "'s raft does one thing at a time."
 	}
-	return narrate.Found(q.Leader+" is about to commit "+what, why)
+	return found(q.Leader+" is about to commit "+what, why)
 }

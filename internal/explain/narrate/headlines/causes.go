@@ -40,7 +40,7 @@ func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 }
 
 // tookFinding says how long a write took, and why.
-func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f narrate.Finding) {
+func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
 	_, took := m.Motion()
 	how, late := "", latency.Blame{}
 	if slices.ContainsFunc(path, slowedByUser) {
@@ -61,7 +61,7 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 	if m.Inferred() {
 		f.Why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
 	}
-	return narrate.Found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
+	return found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
 }
 
 func slowedByUser(s latency.Stretch) bool {
@@ -101,7 +101,7 @@ func othersDown(v replay.View, s latency.Stretch) string {
 
 // withBlocker adds to the finding of a write that did not succeed what it waited for until then. If the write was stored, its
 // fate matters more.
-func withBlocker(path []latency.Stretch, f narrate.Finding, o replay.Outcome) narrate.Finding {
+func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
 	s, ok := blocker(path)
 	if !ok {
 		return f
@@ -131,7 +131,7 @@ func isBlocked(s latency.Stretch) bool {
 }
 
 // withWait replaces the first sentence about a request that is blocked. The others say what must happen next.
-func withWait(f narrate.Finding, what string, s latency.Stretch) narrate.Finding {
+func withWait(f finding, what string, s latency.Stretch) finding {
 	switch {
 	case !isBlocked(s), f.Absent:
 	case s.Stage > latency.ToCommit:
@@ -143,14 +143,14 @@ func withWait(f narrate.Finding, what string, s latency.Stretch) narrate.Finding
 }
 
 // queueFinding describes something that a node's raft has not begun to handle since some time, such as "set x 1 is".
-func queueFinding(v replay.View, whatIs, node string, since sm.Time) narrate.Finding {
+func queueFinding(v replay.View, whatIs, node string, since sm.Time) finding {
 	s, ok := latency.BehindMain(v, node, since)
 	if !ok {
-		return narrate.Found(whatIs+" waiting for "+node, "")
+		return found(whatIs + " waiting for " + node)
 	}
 	why := node + "'s raft does one thing at a time."
 	if s.Cause.Resource == latency.OnFullQueue {
 		why = node + " has committed up to entry " + itoa(v.Node(node).Commit) + ". Its raft continues when the state machine takes the next batch."
 	}
-	return narrate.Found(whatIs+" waiting for "+s.Reason(), why)
+	return found(whatIs+" waiting for "+s.Reason(), why)
 }

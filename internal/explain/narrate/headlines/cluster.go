@@ -11,12 +11,12 @@ import (
 )
 
 // clusterFinding says who leads, and what was written last.
-func clusterFinding(v replay.View) narrate.Finding {
+func clusterFinding(v replay.View) finding {
 	if v.Timeline().Derived() {
 		return loggedLeaders(v)
 	}
 	if !v.Timeline().HasRoles() {
-		return narrate.Found("This recording does not say which node leads", "")
+		return found("This recording does not say which node leads")
 	}
 	if v.Timeline().Traced() {
 		return tracedCluster(v)
@@ -29,15 +29,15 @@ func clusterFinding(v replay.View) narrate.Finding {
 		}
 		return leaderless(v)
 	case v.CutOff(leader) && facts.BlockerOf(v, leader).Disk.Known():
-		return narrate.Found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
+		return found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
 	case v.CutOff(leader):
-		return narrate.Found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
+		return found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
 	case v.Leader() == "" && facts.IsOpen(election) && narrate.RequestKind(election) == catalog.VoteRPC:
 		return electionFinding(v, election)
 	case v.Leader() == "":
-		return narrate.Found(leader+" is the leader, but not all nodes follow it yet", "")
+		return found(leader + " is the leader, but not all nodes follow it yet")
 	}
-	f := narrate.Found(leader+" is the leader", human.Sentence(narrate.StillWaiting(v)))
+	f := found(leader+" is the leader", human.Sentence(narrate.StillWaiting(v)))
 	switch last := v.LastExec(); {
 	case !last.Known() && v.Timeline().Joined():
 		f.Text += " No write is recorded so far."
@@ -45,29 +45,29 @@ func clusterFinding(v replay.View) narrate.Finding {
 		f.Text += " Nothing has been written yet."
 	case last.Open() || last.Interrupted() || !facts.Is(last, catalog.Exec):
 	case v.Outcome(last.Machine).Told == catalog.ToldOK:
-		f.More = "The last write was " + human.Clip(narrate.RequestWords(last), narrate.LabelMax) + "."
+		f.More = "The last write was " + narrate.Called(last) + "."
 	default:
-		f.More = "The last write, " + human.Clip(narrate.RequestWords(last), narrate.LabelMax) + ", got an error."
+		f.More = "The last write, " + narrate.Called(last) + ", got an error."
 	}
 	return f
 }
 
 // leaderless says why there is no leader.
-func leaderless(v replay.View) narrate.Finding {
+func leaderless(v replay.View) finding {
 	all := v.Roster()
 	if members := v.Cluster(); members != nil {
 		all = members.Voters
 	}
 	if v.Missing() > 0 && slices.ContainsFunc(all, func(name string) bool { return v.Node(name).Role == "" }) {
-		return narrate.Found("It is not known who leads", "Earlier events are missing.")
+		return found("It is not known who leads", "Earlier events are missing.")
 	}
 	if text := unelectable(v); text != "" {
-		return narrate.Found(text, whoCounts(v))
+		return found(text, whoCounts(v))
 	}
 	if e := v.Newest(catalog.Election, ""); facts.IsOpen(e) {
 		return electionFinding(v, e)
 	}
-	return narrate.Found("There is no leader", "Each node waits for a random time, between one and two HeartbeatTimeouts. The first one whose wait ends starts an election.")
+	return found("There is no leader", "Each node waits for a random time, between one and two HeartbeatTimeouts. The first one whose wait ends starts an election.")
 }
 
 // unelectable says that the cluster has no leader and cannot elect one, or returns "".

@@ -9,7 +9,7 @@ import (
 )
 
 // withDetour adds to a finding that a node's address is wrong, and what repairs that.
-func withDetour(f narrate.Finding, d replay.Detour) narrate.Finding {
+func withDetour(f finding, d replay.Detour) finding {
 	f.More = human.Sentence(d.String())
 	switch d.Reaches {
 	case "":

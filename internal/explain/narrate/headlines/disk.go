@@ -1,6 +1,7 @@
 package headlines
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -11,26 +12,25 @@ import (
 )
 
 // diskFinding describes one operation of a disk.
-func diskFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func diskFinding(v replay.View, m replay.MachineView) finding {
 	a, node := narrate.ActionOf(m), m.Node()
+	did := node + " " + a.Did + " " + a.What
+	reason, _, _ := m.Failure()
 	switch state := m.StateName(); {
 	case m.Abandoned() && m.DoneAnyway():
-		return narrate.Found(node+" "+a.Did+" "+a.What+", and went down right after that", "")
+		return found(did + ", and went down right after that")
 	case m.DoneAnyway():
-		reason, _, _ := m.Failure()
-		return narrate.Found(node+" "+a.Did+" "+a.What+", but got an error"+narrate.Colon(human.Clip(reason, narrate.ReasonMax)), "")
+		return found(did + ", but got an error" + narrate.Colon(human.Clip(reason, narrate.ReasonMax)))
 	case m.Abandoned():
-		return narrate.Found(narrate.WentDown(m)+" before it had "+a.Done+" "+a.What, "")
+		return found(narrate.WentDown(m) + " before it had " + a.Done + " " + a.What)
 	case state == catalog.Done:
-		_, took := m.Motion()
-		return narrate.Found(node+" "+a.Did+" "+a.What+" in "+human.Duration(took)+fileAfter(m), "")
+		return found(did + " in " + timeOf(m) + fileAfter(m))
 	case state == catalog.Failed:
-		reason, _, _ := m.Failure()
-		return narrate.Found(node+" could not "+a.Do+" "+a.What+narrate.Colon(human.Clip(reason, narrate.ReasonMax)), "")
+		return found(node + " could not " + a.Do + " " + a.What + narrate.Colon(human.Clip(reason, narrate.ReasonMax)))
 	case state == catalog.Writing, state == catalog.Deleting:
-		return narrate.Found(node+" is "+a.Doing+" "+a.What+butUser(m), "")
+		return found(node + " is " + a.Doing + " " + a.What + butUser(m))
 	}
-	f := narrate.Found(node+" is about to "+a.Do+" "+a.What+butUser(m), "")
+	f := found(node + " is about to " + a.Do + " " + a.What + butUser(m))
 	if other := facts.BlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
 		f.Why = "Its disk is still busy " + working(other) + "."
 	}
@@ -44,7 +44,7 @@ func fileAfter(m replay.MachineView) string {
 	if size == 0 {
 		return ""
 	}
-	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + itoa(free) + human.Pick(int(free), " free page", " free pages")
+	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + human.Plural(free, "free page")
 }
 
 // working is what a disk does: "writing entries 4–6 to disk".
@@ -66,7 +66,7 @@ func butUser(m replay.MachineView) string {
 }
 
 // truncateFinding describes a removal of entries that conflict with the leader's.
-func truncateFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func truncateFinding(v replay.View, m replay.MachineView) finding {
 	f := diskFinding(v, m)
 	request := facts.CauseAs(v, m, catalog.TruncatesBy)
 	if !request.Known() || m.Abandoned() {
@@ -93,7 +93,7 @@ func truncateFinding(v replay.View, m replay.MachineView) narrate.Finding {
 
 // lossOf says which writes a truncation has cost: "set a 1 is lost."
 func lossOf(v replay.View, truncate replay.MachineView) string {
-	if names, many := narrate.LostWrites(v, truncate, func(w replay.MachineView) string { return human.Clip(narrate.RequestWords(w), narrate.LabelMax) }); names != "" {
+	if names, many := narrate.LostWrites(v, truncate); names != "" {
 		return names + human.Pick(many, " is lost.", " are lost.")
 	}
 	first, last, _ := truncate.Range()
@@ -104,16 +104,14 @@ func lossOf(v replay.View, truncate replay.MachineView) string {
 }
 
 // snapshotFinding describes a snapshot that a node takes or gets.
-func snapshotFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func snapshotFinding(v replay.View, m replay.MachineView) finding {
 	reason, _, failed := m.Failure()
 	if failed && m.Number(catalog.AttrIndex) == 0 {
-		if why := replay.Refusal(reason); why != "" {
-			reason = why
-		}
-		return narrate.Found(m.Node()+" takes no snapshot"+narrate.Colon(human.Clip(reason, narrate.ReasonMax)), "")
+		reason = cmp.Or(replay.Refusal(reason), reason)
+		return found(m.Node() + " takes no snapshot" + narrate.Colon(human.Clip(reason, narrate.ReasonMax)))
 	}
 	if facts.Capturing(v, m.Node()).Machine == m.Machine {
-		return narrate.Found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
+		return found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
 	}
 	f := diskFinding(v, m)
 	switch why := m.Text(catalog.AttrWhy); {
@@ -135,13 +133,13 @@ func snapshotFinding(v replay.View, m replay.MachineView) narrate.Finding {
 }
 
 // barrierFinding describes a barrier in the queue of a disk.
-func barrierFinding(m replay.MachineView) narrate.Finding {
+func barrierFinding(m replay.MachineView) finding {
 	node, what := m.Node(), narrate.SpanWords(m)
 	switch {
 	case !m.Open():
-		return narrate.Found(node+" no longer holds back disk writes", "")
+		return found(node + " no longer holds back disk writes")
 	case m.StateName() == catalog.Draining || m.Number(catalog.AttrBlocks) == 0:
-		return narrate.Found(node+" finishes earlier disk writes before it removes its "+what, "")
+		return found(node + " finishes earlier disk writes before it removes its " + what)
 	}
-	return narrate.Found("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
+	return found("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
 }

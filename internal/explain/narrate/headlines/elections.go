@@ -1,6 +1,7 @@
 package headlines
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -13,7 +14,7 @@ import (
 
 // electionFinding describes an attempt to become leader. If no election can succeed now, that matters
 // more than the details of this one.
-func electionFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func electionFinding(v replay.View, m replay.MachineView) finding {
 	f := attemptFinding(v, m)
 	text := unelectable(v)
 	if v.Timeline().Joined() { // many recordings end with the shutdown of all servers
@@ -28,10 +29,10 @@ func electionFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	return f
 }
 
-func attemptFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func attemptFinding(v replay.View, m replay.MachineView) finding {
 	node, term := m.Node(), m.Subject()
 	if m.Abandoned() {
-		return narrate.Found(narrate.WentDown(m)+" during its election of "+term, "")
+		return found(narrate.WentDown(m) + " during its election of " + term)
 	}
 	n := v.Node(node)
 	if event, _, ok := m.Entered(m.State()); ok && !m.Open() { // votes and voters that came later do not count
@@ -42,23 +43,22 @@ func attemptFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	b := narrate.BallotOf(v, m, kind)
 	switch {
 	case m.StateName() == catalog.Won:
-		_, took := m.Motion()
-		f := narrate.Found(node+" won the election of "+term+" in "+human.Duration(took)+", with "+b.Share()+" votes",
+		f := found(node+" won the election of "+term+" in "+timeOf(m)+", with "+b.Share()+" votes",
 			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
 		if n.Role != catalog.Leader {
 			f.More = "It no longer leads."
 		}
 		return f
 	case m.StateName() == catalog.Lost && kind == catalog.PreVoteRPC:
-		return narrate.Found(node+" gave up during its pre-vote", whyGivenUp(v, m))
+		return found(node+" gave up during its pre-vote", whyGivenUp(v, m))
 	case m.StateName() == catalog.Lost:
-		return narrate.Found(node+" gave up its election of "+term, whyGivenUp(v, m))
+		return found(node+" gave up its election of "+term, whyGivenUp(v, m))
 	case !m.Open() && kind == catalog.PreVoteRPC:
-		f := narrate.Found(node+" found no majority that would vote for it", firstDenial(v, m, kind))
+		f := found(node+" found no majority that would vote for it", firstDenial(v, b.FirstNo))
 		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
 		return f
 	case !m.Open():
-		f := narrate.Found(node+" did not win "+term+": it got "+b.Share()+" votes and needed "+b.Needs(), "It tries again in a new term.")
+		f := found(node+" did not win "+term+": it got "+b.Share()+" votes and needed "+b.Needs(), "It tries again in a new term.")
 		if f.More = rivalOf(v, m); f.More != "" {
 			f.Why += " Election timeouts are random, so two candidates rarely collide twice."
 		}
@@ -72,43 +72,33 @@ func attemptFinding(v replay.View, m replay.MachineView) narrate.Finding {
 }
 
 // campaign describes an election that has not ended.
-func campaign(v replay.View, m replay.MachineView, kind *sm.Kind, b narrate.Ballot) narrate.Finding {
+func campaign(v replay.View, m replay.MachineView, kind *sm.Kind, b narrate.Ballot) finding {
 	node, term := m.Node(), m.Subject()
-	f := narrate.Finding{Why: firstDenial(v, m, kind)}
+	f := finding{Why: firstDenial(v, b.FirstNo)}
 	switch {
 	case kind == catalog.PreVoteRPC:
 		f.Text = node + " is asking whether the others would vote for it."
 		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
-		if f.Why == "" {
-			f.Why = "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of " + term + "."
-		}
+		f.Why = cmp.Or(f.Why, "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of "+term+".")
 		return f
 	case len(b.Granted)+len(b.Open)+len(b.Denied)+len(b.Silent) == 0:
-		return narrate.Found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
 	case b.IsLost():
 		f.Text = node + " cannot win " + term + " anymore."
 	default:
 		f.Text = node + " is asking for votes in " + term + "."
 	}
 	f.More = "It has " + human.Plural(len(b.Granted)+1, "vote") + " and needs " + b.Needs() + "."
-	if f.Why == "" {
-		f.Why = "Each node has one vote per term. It votes for the first candidate whose log is at least as up to date as its own."
-	}
+	f.Why = cmp.Or(f.Why, "Each node has one vote per term. It votes for the first candidate whose log is at least as up to date as its own.")
 	return f
 }
 
 // firstDenial says why the first node refused to vote for a candidate, or "".
-func firstDenial(v replay.View, m replay.MachineView, kind *sm.Kind) string {
-	for _, l := range m.Effects() {
-		if l.Machine == nil || l.Machine.Kind().Model() != kind {
-			continue
-		}
-		rpc := v.Of(l.Machine)
-		if vote := facts.EffectAs(v, rpc, catalog.ArrivesAs); facts.IsIn(rpc, catalog.Rejected) && vote.Known() {
-			return narrate.InPast(vote.Node()+" "+narrate.VoteWords(vote)) + ". " + whyNoVote(v, vote)
-		}
+func firstDenial(v replay.View, vote replay.MachineView) string {
+	if !vote.Known() {
+		return ""
 	}
-	return ""
+	return narrate.InPast(vote.Node()+" "+narrate.VoteWords(vote)) + ". " + whyNoVote(v, vote)
 }
 
 // whyNoVote says why a node refused to vote: "It still follows n3."
@@ -126,13 +116,13 @@ func whyNoVote(v replay.View, vote replay.MachineView) string {
 	} else if rest, ok := strings.CutPrefix(why, to+"'s "); ok {
 		why = "Its " + rest
 	}
-	return narrate.AsSentence(v, narrate.InPast(why))
+	return narrate.Sentence(v, narrate.InPast(why))
 }
 
 // whyGivenUp says what a candidate learned when it gave up.
 func whyGivenUp(v replay.View, m replay.MachineView) string {
 	down, _ := facts.StepDownAfter(v, m.Node(), v.Timeline().EndOfInstant(m.BornEvent()))
-	return narrate.AsSentence(v, narrate.WhySteppedDown(down))
+	return narrate.Sentence(v, narrate.WhySteppedDown(down))
 }
 
 // rivalsBack limits the search for other candidates.
@@ -149,18 +139,18 @@ func rivalOf(v replay.View, m replay.MachineView) string {
 }
 
 // voteFinding describes how a node handles a request for its vote.
-func voteFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func voteFinding(v replay.View, m replay.MachineView) finding {
 	from, to := narrate.Ends(m)
 	term := " in term " + itoa(m.Number(catalog.AttrTerm))
 	switch {
 	case m.Abandoned():
-		return narrate.Found(narrate.WentDown(m)+" before it had answered "+from, "")
+		return found(narrate.WentDown(m) + " before it had answered " + from)
 	case m.Open() && narrate.IsPreVote(m):
-		return narrate.Found(to+" is deciding whether it would vote for "+from+term, "")
+		return found(to + " is deciding whether it would vote for " + from + term)
 	case m.Open():
-		return narrate.Found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")
+		return found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")
 	}
-	f := narrate.Found(narrate.InPast(to+" "+narrate.VoteWords(m))+term, "")
+	f := found(narrate.InPast(to+" "+narrate.VoteWords(m)) + term)
 	if m.StateName() == catalog.Rejected {
 		f.Why = whyNoVote(v, m)
 		f.More = f.Why // a narrow screen has no other room for it
@@ -169,16 +159,16 @@ func voteFinding(v replay.View, m replay.MachineView) narrate.Finding {
 }
 
 // transferWaits describes a leadership transfer that is still running.
-func transferWaits(v replay.View, m replay.MachineView, what string) narrate.Finding {
+func transferWaits(v replay.View, m replay.MachineView, what string) finding {
 	node, to := m.Node(), "another node"
 	if call := narrate.NewestEffect(v, m, catalog.TimeoutNow, catalog.Sends); call.Known() {
 		_, to = narrate.Ends(call)
 	}
 	switch m.StateName() {
 	case catalog.CatchingUp:
-		return narrate.Found(node+" is sending the next leader the entries that it lacks", "Meanwhile, "+node+" refuses writes. They are not stored, so clients can safely try again.")
+		return found(node+" is sending the next leader the entries that it lacks", "Meanwhile, "+node+" refuses writes. They are not stored, so clients can safely try again.")
 	case catalog.Sent:
-		return narrate.Found(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
+		return found(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
 	}
 	return queueFinding(v, what+" is", node, m.Since())
 }

@@ -9,16 +9,16 @@ import (
 )
 
 // committedFinding describes a request whose entry waits for the state machine.
-func committedFinding(v replay.View, entry replay.MachineView, what string) narrate.Finding {
+func committedFinding(v replay.View, entry replay.MachineView, what string) finding {
 	node, safe := entry.Node(), "A majority has entry "+narrate.IndexOf(entry)+", so it cannot be lost. "
 	if facts.Capturing(v, node).Known() {
-		return narrate.Found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
+		return found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
 	}
 	first := facts.Applying(v, node)
 	if !first.Known() || first.Machine == entry.Machine {
-		return narrate.Found(what+" is committed. "+node+" is applying it"+narrate.ByUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
+		return found(what+" is committed. "+node+" is applying it"+narrate.ByUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
 	}
-	f := narrate.Found(what+" is committed, but "+node+" is still applying entry "+narrate.IndexOf(first)+narrate.ByUser(first),
+	f := found(what+" is committed, but "+node+" is still applying entry "+narrate.IndexOf(first)+narrate.ByUser(first),
 		safe+node+" applies entries in order, and answers once it has applied this one.")
 	if first.Life() > 1 && first.Number(catalog.AttrLoaded) != 0 {
 		f.More = "It is replaying its log after a restart."
@@ -36,47 +36,47 @@ func afterWrongApply(entry replay.MachineView) string {
 }
 
 // entryFinding describes a log entry on one node.
-func entryFinding(v replay.View, m replay.MachineView) narrate.Finding {
-	_, index, _ := m.Position()
-	node, entry := m.Node(), "entry "+itoa(index)
+func entryFinding(v replay.View, m replay.MachineView) finding {
+	node, entry := m.Node(), "entry "+narrate.IndexOf(m)
 	switch m.StateName() {
 	case catalog.Created:
 		if m.Abandoned() {
-			return narrate.Found(narrate.WentDown(m)+" before it had stored "+entry, "")
+			return found(narrate.WentDown(m) + " before it had stored " + entry)
 		}
-		return narrate.Found(node+" is writing "+entry+" to disk"+butUser(narrate.NewestEffect(v, m, catalog.Append, "")), "")
+		return found(node + " is writing " + entry + " to disk" + butUser(narrate.NewestEffect(v, m, catalog.Append, "")))
 	case catalog.Stored:
-		return uncommittedFinding(v, m, entry)
+		return uncommittedFinding(v, m, human.Capital(entry))
 	case catalog.Committed:
-		return narrate.Found(human.Capital(entry)+" is committed", "It can no longer be lost.")
+		return found(human.Capital(entry)+" is committed", "It can no longer be lost.")
 	case catalog.Applying:
-		return narrate.Found(node+" is applying "+entry, "")
+		return found(node + " is applying " + entry)
 	case catalog.Applied:
-		return narrate.Found(node+" "+narrate.HasApplied(m, entry), afterWrongApply(m))
+		return found(node+" "+narrate.HasApplied(m, entry), afterWrongApply(m))
 	case catalog.Truncated:
-		return narrate.Found(node+" removed its "+entry, whyRemoved(v, m.Machine, facts.LastMove(m)))
+		return found(node+" removed its "+entry, whyRemoved(v, m.Machine, facts.LastMove(m)))
 	case catalog.Compacted:
-		return narrate.Found(node+" removed "+entry+" from its log", "Its snapshot has it.")
+		return found(node+" removed "+entry+" from its log", "Its snapshot has it.")
 	case catalog.Replaced:
-		return narrate.Found("A snapshot replaced "+node+"'s "+entry, "")
+		return found("A snapshot replaced " + node + "'s " + entry)
 	case catalog.Overwritten:
-		return narrate.Found("Another entry replaced "+node+"'s "+entry, "")
+		return found("Another entry replaced " + node + "'s " + entry)
 	}
-	return narrate.Found(node+" could not store "+entry, "")
+	return found(node + " could not store " + entry)
 }
 
 // uncommittedFinding describes an entry that a node has stored and not committed. Other nodes may have decided its fate.
-func uncommittedFinding(v replay.View, m replay.MachineView, entry string) narrate.Finding {
+func uncommittedFinding(v replay.View, m replay.MachineView, entry string) finding {
 	node := m.Node()
-	switch fate := v.Fate(m.Machine); {
-	case (fate == replay.FateCommitted || fate == replay.FateApplied) && m.Open():
-		return narrate.Found(human.Capital(entry)+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
-	case fate == replay.FateCommitted || fate == replay.FateApplied:
-		return narrate.Found(human.Capital(entry)+" is committed, but "+narrate.WentDown(m)+" before it heard that", "")
-	case fate == replay.FateUnknown:
-		return narrate.Found(human.Capital(entry)+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
-	case fate == replay.FateLost:
-		return narrate.Found(human.Capital(entry)+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
+	switch v.Fate(m.Machine) {
+	case replay.FateCommitted, replay.FateApplied:
+		if m.Open() {
+			return found(entry+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
+		}
+		return found(entry + " is committed, but " + narrate.WentDown(m) + " before it heard that")
+	case replay.FateUnknown:
+		return found(entry+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
+	case replay.FateLost:
+		return found(entry+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
 	}
-	return narrate.Found(human.Capital(entry)+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")
+	return found(entry+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")
 }

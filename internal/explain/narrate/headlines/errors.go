@@ -31,10 +31,11 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 	case facts.QueueTimeout:
 		return joinSentences(itsTimeout(m)+" ended before raft took it, so the client can safely try again.", fullBuffer(v))
 	case facts.Rejected:
+		what := "The application refused the command before it reached raft: "
 		if facts.IsServed(m) {
-			return "The handler returned an error: " + human.Sentence(human.Clip(told, narrate.ReasonMax))
+			what = "The handler returned an error: "
 		}
-		return "The application refused the command before it reached raft: " + human.Sentence(human.Clip(told, narrate.ReasonMax))
+		return what + human.Sentence(human.Clip(told, narrate.ReasonMax))
 	}
 	why := replay.Refusal(told)
 	if rest, ok := strings.CutPrefix(why, "it "); ok {

@@ -9,6 +9,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// finding is a headline with its explanation.
+type finding struct {
+	narrate.Headline
+	Why      string
+	Shutdown bool // it begins with a shutdown that hangs
+	Absent   bool // it names the voters without which there is no majority
+	Located  bool // it names the message or the disk that a majority waits for
+}
+
+// found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
+func found(text string, why ...string) finding {
+	return finding{Headline: narrate.Headline{Text: human.Sentence(text)}, Why: joinSentences(why...)}
+}
+
 // Of says the most important thing about a machine at this moment: what it is waiting for,
 // or how it ended. If m is nil or was not born yet, it says what the cluster as a whole does.
 func Of(v replay.View, m *replay.Machine) narrate.Headline {
@@ -28,7 +42,7 @@ func Explain(v replay.View, m *replay.Machine) string {
 	return human.Clean(findingOf(v, m, nil).Why)
 }
 
-func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) narrate.Finding {
+func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {
 	w := v.Of(m)
 	f := withStuck(v, kindFinding(v, w, path), w)
 	if d, ok := detourOf(v, w); ok {
@@ -44,7 +58,8 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) narrate
 			return f
 		}
 		f.Text, f.More = narrate.Violation(b), ""
-		f.Why = ruleDoc(b.Rule)
+		rule, _ := rules.Named(b.Rule)
+		f.Why = rule.Doc
 	}
 	return f
 }
@@ -57,12 +72,12 @@ func brokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) 
 	return v.BrokenBy(v.Outcome(m.Machine).Entry)
 }
 
-func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) narrate.Finding {
+func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
 	if !m.Known() {
 		return clusterFinding(v)
 	}
 	if v.Timeline().Traced() && m.Abandoned() {
-		return narrate.Found(human.Capital(narrate.TracedMove(m)), "")
+		return found(human.Capital(narrate.TracedMove(m)))
 	}
 	switch m.Kind().Model() {
 	case catalog.Apply:
@@ -96,7 +111,7 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) na
 	case catalog.IsMessage(kind):
 		return messageFinding(v, m)
 	case catalog.IsDqlite(kind):
-		return narrate.DqliteFinding(v, m)
+		return found(narrate.DqliteWords(v, m))
 	case catalog.IsDerived(kind):
 		return derivedFinding(m)
 	}
@@ -104,12 +119,6 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) na
 }
 
 // otherFinding describes a machine by its label and its state.
-func otherFinding(m replay.MachineView) narrate.Finding {
-	return narrate.Found(narrate.PlainLabel(m).What+": "+m.StateName(), narrate.StateDoc(m))
-}
-
-// ruleDoc is what the rule demands.
-func ruleDoc(name string) string {
-	r, _ := rules.Named(name)
-	return r.Doc
+func otherFinding(m replay.MachineView) finding {
+	return found(narrate.PlainLabel(m).What+": "+m.StateName(), narrate.StateDoc(m))
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // messageFinding describes a message as its sender sees it.
-func messageFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func messageFinding(v replay.View, m replay.MachineView) finding {
 	from, to := narrate.Ends(m)
 	what, is := narrate.SentBy(m)
 	why, lost := v.Lost(m.Machine)
@@ -20,21 +20,21 @@ func messageFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	case m.Outlives():
 		return outlivingFinding(v, m)
 	case m.Abandoned():
-		return narrate.Found(narrate.WentDown(m)+" before "+to+" had answered", "")
+		return found(narrate.WentDown(m) + " before " + to + " had answered")
 	case lost && state == catalog.Answered:
-		return narrate.Found(to+"'s answer will not reach "+from, lostWords(why, from))
+		return found(to+"'s answer will not reach "+from, lostWords(why, from))
 	case lost:
-		return narrate.Found(what+" will not reach "+to, lostWords(why, from))
+		return found(what+" will not reach "+to, lostWords(why, from))
 	case state == catalog.Sent && v.Unseen(to):
-		return narrate.Found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
+		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
 	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
-		return narrate.Found(to+" has not read "+what+" yet", to+" is still "+working(facts.BlockerOf(v, to).Disk)+".")
+		return found(to+" has not read "+what+" yet", to+" is still "+working(facts.BlockerOf(v, to).Disk)+".")
 	case state == catalog.Sent:
-		return narrate.Found(what+" "+is+" on the way to "+to+narrate.ByUser(m), "")
+		return found(what + " " + is + " on the way to " + to + narrate.ByUser(m))
 	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
 		return arrived(v, m, what, to)
 	case state == catalog.Answered:
-		return narrate.Found(to+"'s answer is on the way to "+from+narrate.ByUser(m), "")
+		return found(to + "'s answer is on the way to " + from + narrate.ByUser(m))
 	case state == catalog.Failed:
 		return unansweredFinding(v, m)
 	}
@@ -42,7 +42,7 @@ func messageFinding(v replay.View, m replay.MachineView) narrate.Finding {
 }
 
 // outlivingFinding describes a request that was held when its sender went down.
-func outlivingFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func outlivingFinding(v replay.View, m replay.MachineView) finding {
 	from, to := narrate.Ends(m)
 	what, is := narrate.SentBy(m)
 	if len(m.Effects()) > 0 {
@@ -52,26 +52,26 @@ func outlivingFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	}
 	_, late := v.Late(m.Machine)
 	if _, lost := v.Lost(m.Machine); lost || !m.Open() && !late {
-		return narrate.Found(what+" did not reach "+to, "")
+		return found(what + " did not reach " + to)
 	}
-	return narrate.Found(what+" "+is+" still on the way to "+to+narrate.ByUser(m), from+" went down meanwhile, but "+to+" will handle what arrives.")
+	return found(what+" "+is+" still on the way to "+to+narrate.ByUser(m), from+" went down meanwhile, but "+to+" will handle what arrives.")
 }
 
 // unansweredFinding describes a message whose sender has given up. The message can still arrive.
-func unansweredFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	from, to := narrate.Ends(m)
 	what, is := narrate.SentBy(m)
 	p, late := v.Late(m.Machine)
 	switch {
 	case late && p.What == catalog.Answered:
-		return narrate.Found(to+"'s answer is still on the way to "+from+narrate.ByUser(m), from+" no longer waits for it.")
+		return found(to+"'s answer is still on the way to "+from+narrate.ByUser(m), from+" no longer waits for it.")
 	case late:
-		return narrate.Found(what+" "+is+" still on the way to "+to+narrate.ByUser(m), from+" no longer waits for an answer, but "+to+" will handle what arrives.")
+		return found(what+" "+is+" still on the way to "+to+narrate.ByUser(m), from+" no longer waits for an answer, but "+to+" will handle what arrives.")
 	}
-	f := narrate.Found(from+" got no answer from "+to, "The message or its answer was lost, or "+to+" is down or slow. "+from+" cannot tell which.")
+	f := found(from+" got no answer from "+to, "The message or its answer was lost, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()
 	if why := narrate.BrokenConnection(from, to, reason); why != "" {
-		f.Why = narrate.AsSentence(v, narrate.InPast(why))
+		f.Why = narrate.Sentence(v, narrate.InPast(why))
 	} else if reason != "" && v.Timeline().Joined() {
 		f.Why = "Its transport says: " + human.Sentence(human.Clip(reason, narrate.ReasonMax))
 	}
@@ -95,7 +95,7 @@ func lostWords(why, from string) string {
 }
 
 // arrived describes a message by what its receiver does with it, or did.
-func arrived(v replay.View, m replay.MachineView, what, to string) narrate.Finding {
+func arrived(v replay.View, m replay.MachineView, what, to string) finding {
 	if f := narrate.NewestEffect(v, m, catalog.AppendFollower, ""); f.Known() {
 		return appendFinding(v, f)
 	}
@@ -107,22 +107,22 @@ func arrived(v replay.View, m replay.MachineView, what, to string) narrate.Findi
 	}
 	switch {
 	case m.Open():
-		return narrate.Found(to+" is handling "+what, "")
+		return found(to + " is handling " + what)
 	case narrate.NewestEffect(v, m, catalog.Election, catalog.Starts).Known():
-		return narrate.Found(to+" has started an election, as "+m.Node()+" asked", "")
+		return found(to + " has started an election, as " + m.Node() + " asked")
 	case m.StateName() == catalog.Rejected:
-		return narrate.Found(to+" rejected "+what, "")
+		return found(to + " rejected " + what)
 	}
-	return narrate.Found(to+" answered "+what, "")
+	return found(to + " answered " + what)
 }
 
 // appendFinding describes how a node handles an AppendEntries request.
-func appendFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func appendFinding(v replay.View, m replay.MachineView) finding {
 	_, to := narrate.Ends(m)
 	what, is := narrate.SentBy(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
-		return narrate.Found(narrate.WentDown(m)+" before it had answered "+what, "")
+		return found(narrate.WentDown(m) + " before it had answered " + what)
 	case state == catalog.Received:
 		return queueFinding(v, what+" "+is, to, m.Since())
 	case state == catalog.Truncating, state == catalog.Appending:
@@ -132,47 +132,40 @@ func appendFinding(v replay.View, m replay.MachineView) narrate.Finding {
 			return diskFinding(v, disk)
 		}
 	case state == catalog.Rejected:
-		return narrate.Found(to+" rejected "+what, whyRefused(v, m))
+		return found(to+" rejected "+what, narrate.Sentence(v, narrate.InPast(narrate.WhyRejected(v, m))))
 	case state == catalog.Done && m.Number(catalog.AttrNewEntries) > 0:
 		return storedFinding(v, m, to, what)
 	case state == catalog.Done:
-		return narrate.Found(narrate.InPast(to+" "+narrate.AppendWords(m)), "")
+		return found(narrate.InPast(to + " " + narrate.AppendWords(m)))
 	}
-	return narrate.Found(to+" is handling "+what, "")
+	return found(to + " is handling " + what)
 }
 
 // storedFinding describes how a node stored new entries, and what it removed to make room for them.
-func storedFinding(v replay.View, m replay.MachineView, to, what string) narrate.Finding {
-	_, took := m.Motion()
-	in := " in " + human.Duration(took)
+func storedFinding(v replay.View, m replay.MachineView, to, what string) finding {
+	in := " in " + timeOf(m)
 	removal := narrate.NewestEffect(v, m, catalog.Truncate, "")
 	if !removal.Known() {
-		return narrate.Found(to+" stored "+what+in, "")
+		return found(to + " stored " + what + in)
 	}
-	f := narrate.Found(to+" removed its "+narrate.SpanWords(removal)+" and stored "+what+in, "")
+	f := found(to + " removed its " + narrate.SpanWords(removal) + " and stored " + what + in)
 	f.Text = strings.TrimSpace(f.Text + " " + lossOf(v, removal))
 	return f
 }
 
-func whyRefused(v replay.View, m replay.MachineView) string {
-	why := narrate.WhyRejected(v, m)
-	return narrate.AsSentence(v, narrate.InPast(why))
-}
-
 // installFinding describes how a node installs the leader's snapshot.
-func installFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func installFinding(v replay.View, m replay.MachineView) finding {
 	from, to := narrate.Ends(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
-		return narrate.Found(narrate.WentDown(m)+" before it had installed "+from+"'s snapshot", "")
+		return found(narrate.WentDown(m) + " before it had installed " + from + "'s snapshot")
 	case state == catalog.Done:
-		_, took := m.Motion()
-		return narrate.Found(narrate.Installed(m)+" in "+human.Duration(took),
+		return found(narrate.Installed(m)+" in "+timeOf(m),
 			cmp.Or(outdated(facts.AtEnd(v, m), m), "It continues with the entries after the snapshot."))
 	case state == catalog.Rejected, state == catalog.Failed:
-		return narrate.Found(to+" did not install "+from+"'s snapshot", "")
+		return found(to + " did not install " + from + "'s snapshot")
 	}
-	f := narrate.Found(to+" is installing "+narrate.MessageWords(m), outdated(v, m))
+	f := found(to+" is installing "+narrate.MessageWords(m), outdated(v, m))
 	if request := facts.CauseAs(v, m, catalog.ArrivesAs); f.Why == "" && request.Known() {
 		f.Why = human.Sentence(narrate.InPast(narrate.WhySnapshotSent(facts.Before(v, request), from, to)))
 	}
@@ -201,44 +194,45 @@ func outdated(v replay.View, install replay.MachineView) string {
 }
 
 // replicationFinding describes how a leader sends entries to a peer.
-func replicationFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func replicationFinding(v replay.View, m replay.MachineView) finding {
 	from, to := narrate.Ends(m)
 	if m.Abandoned() {
-		return narrate.Found(narrate.WentDown(m)+" while it replicated its log to "+to, "")
+		return found(narrate.WentDown(m) + " while it replicated its log to " + to)
 	}
 	switch m.StateName() {
 	case catalog.Pipelining, catalog.Sequential:
 		next := v.Progress(from, to).Next
 		if next > v.Node(from).Last {
-			return narrate.Found(from+" has sent "+to+" all its entries", "")
+			return found(from + " has sent " + to + " all its entries")
 		}
-		return narrate.Found(from+" will send "+to+" entry "+itoa(next)+" next", "")
+		return found(from + " will send " + to + " entry " + itoa(next) + " next")
 	case catalog.Backoff:
-		f := narrate.Found(from+" is waiting before it tries "+to+" again", "The wait doubles with each failure, up to 10 s. A healed network does not shorten it.")
+		f := found(from+" is waiting before it tries "+to+" again", "The wait doubles with each failure, up to 10 s. A healed network does not shorten it.")
 		if w, ok := v.Waits(to); ok && w.Due > v.Now() {
 			f.Text = from + " tries " + to + " again in " + human.Duration(w.Due-v.Now()) + "."
 		}
 		return f
 	case catalog.SendingSnapshot:
+		why := human.Sentence(narrate.WhySnapshotSent(v, from, to))
 		if facts.IsReading(m) {
-			return narrate.Found(from+" is reading its snapshot, to send it to "+to, human.Sentence(narrate.WhySnapshotSent(v, from, to)))
+			return found(from+" is reading its snapshot, to send it to "+to, why)
 		}
-		return narrate.Found(from+" is sending "+to+" a snapshot", human.Sentence(narrate.WhySnapshotSent(v, from, to)))
+		return found(from+" is sending "+to+" a snapshot", why)
 	case catalog.Stuck:
-		return narrate.Found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
+		return found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
 	case catalog.Ending:
 		return endingFinding(v, m)
 	}
-	return narrate.Found(from+" no longer sends entries to "+to, "")
+	return found(from + " no longer sends entries to " + to)
 }
 
 // endingFinding describes a replication that raft has yet to end.
-func endingFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func endingFinding(v replay.View, m replay.MachineView) finding {
 	from, to := narrate.Ends(m)
 	if !narrate.IsRemoved(v, m) {
-		return narrate.Found(from+" is ending its replication to "+to, "Raft first waits for its request or its backoff. It may send one more request of the old term.")
+		return found(from+" is ending its replication to "+to, "Raft first waits for its request or its backoff. It may send one more request of the old term.")
 	}
-	f := narrate.Found(from+" has removed "+to+", but may try to reach it once more",
+	f := found(from+" has removed "+to+", but may try to reach it once more",
 		"Raft tries to tell a removed node, up to three times. Each try waits for the backoff, and heartbeats continue until the last one.")
 	if wait := narrate.NextTry(v, m); wait > 0 {
 		f.Text = from + " has removed " + to + ", but tries it again in " + human.Duration(wait) + "."

@@ -9,50 +9,51 @@ import (
 )
 
 // nodeFinding describes a node in one of its lives.
-func nodeFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func nodeFinding(v replay.View, m replay.MachineView) finding {
 	node, n := m.Node(), v.Node(m.Node())
 	term := " of term " + itoa(m.Number(catalog.AttrTerm))
-	switch state := m.StateName(); {
+	state := m.StateName()
+	switch {
 	case v.Timeline().Traced() && m.Open():
-		return narrate.Found(node+" is "+narrate.RoleWords(state)+narrate.TermOf(m), "")
+		return found(node + " is " + narrate.RoleWords(state) + narrate.TermOf(m))
 	case m.IsRecovery():
 		return recoveryFinding(v, m)
 	case state == catalog.Unseen:
-		return narrate.Found(narrate.UnseenWords(m), "It was "+narrate.RoleWords(m.Kind().StateName(m.StateBefore()))+term+", and may have run on.")
+		return found(narrate.UnseenWords(m), "It was "+narrate.RoleWords(m.Kind().StateName(m.StateBefore()))+term+", and may have run on.")
 	case state == catalog.Crashed:
 		if cause, rule := narrate.WhyNoStart(v, m); cause != "" {
-			return narrate.Found(node+" cannot start: "+cause, rule)
+			return found(node+" cannot start: "+cause, rule)
 		}
 		if why := m.Text(catalog.AttrReason); why != "" {
-			return narrate.Found(node+" crashed", human.Sentence(human.Capital(human.Clip(why, narrate.ReasonMax))))
+			return found(node+" crashed", human.Sentence(human.Capital(human.Clip(why, narrate.ReasonMax))))
 		}
-		return narrate.Found(node+" crashed", "What is on its disk survives. Everything in its memory is lost.")
+		return found(node+" crashed", "What is on its disk survives. Everything in its memory is lost.")
 	case state == catalog.Stopped, m.Abandoned():
-		return narrate.Found(node+" was shut down", "")
+		return found(node + " was shut down")
 	case state == catalog.Alone:
-		return narrate.Found(node+" runs without raft", "You use its disk directly.")
+		return found(node+" runs without raft", "You use its disk directly.")
 	case n.Stopping:
 		return shutdownFinding(v, n)
 	case n.Paused:
-		return narrate.Found(node+" is frozen", "Not even raft's timers continue. To the others, it looks dead.")
+		return found(node+" is frozen", "Not even raft's timers continue. To the others, it looks dead.")
 	case n.Frozen && n.Role == catalog.Leader && facts.BlockerOf(v, node).Root.Known():
-		return narrate.Found(node+" is frozen", "Raft is waiting for its disk, so it cannot even step down. To the others, it looks dead.")
+		return found(node+" is frozen", "Raft is waiting for its disk, so it cannot even step down. To the others, it looks dead.")
 	case n.Frozen:
-		return narrate.Found(node+" is frozen", "Only raft's timers continue. To the others, it looks dead.")
+		return found(node+" is frozen", "Only raft's timers continue. To the others, it looks dead.")
 	case state == catalog.Candidate:
 		if e := v.Newest(catalog.Election, node); facts.IsOpen(e) {
 			return electionFinding(v, e)
 		}
-		return narrate.Found(node+" wants to become leader", "")
+		return found(node + " wants to become leader")
 	}
-	f := narrate.Found(node+" is the leader"+term, "")
-	if m.StateName() != catalog.Leader {
-		f = narrate.Found(node+" follows "+n.Leader+" in term "+itoa(n.Term), "")
+	f := found(node + " is the leader" + term)
+	if state != catalog.Leader {
+		f = found(node + " follows " + n.Leader + " in term " + itoa(n.Term))
 		if n.Leader == "" {
-			f = narrate.Found(node+" is waiting for a leader", "If none contacts it within its HeartbeatTimeout, it starts an election.")
+			f = found(node+" is waiting for a leader", "If none contacts it within its HeartbeatTimeout, it starts an election.")
 			switch {
 			case v.Restoring(node).Known():
-				f = narrate.Found(node+" is starting", "Until its snapshot is loaded, it answers no other node and starts no election.")
+				f = found(node+" is starting", "Until its snapshot is loaded, it answers no other node and starts no election.")
 			case !v.Quorum(node).HasVote():
 				f.Why = "It is not a voter, so it does not start an election."
 				f.More = unelectable(v)
@@ -71,9 +72,9 @@ func nodeFinding(v replay.View, m replay.MachineView) narrate.Finding {
 		f.More = "It is " + working(disk) + butUser(disk) + "."
 	case v.CutOff(node):
 		f.More = "It is cut off."
-	case m.StateName() == catalog.Leader && full:
+	case state == catalog.Leader && full:
 		f.More, f.Why = "Its disk is full.", "Heartbeats need no disk, so it only steps down when a write fails."
-	case m.StateName() == catalog.Leader && narrate.AwaitsOthers(v, n).Machine != nil:
+	case state == catalog.Leader && narrate.AwaitsOthers(v, n).Machine != nil:
 		f.More = "It is waiting for other nodes to store its entries."
 	case entry.Known():
 		f.More = "It is applying entry " + narrate.IndexOf(entry) + " of " + itoa(n.Commit) + narrate.ByUser(entry) + "."

@@ -9,37 +9,36 @@ import (
 )
 
 // userRestoreFinding describes a call of Raft.Restore.
-func userRestoreFinding(v replay.View, m replay.MachineView) narrate.Finding {
+func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 	node, told := m.Node(), m.Text(catalog.AttrTold)
 	switch m.StateName() {
 	case catalog.Done:
-		_, took := m.Motion()
-		return narrate.Found("Restoring the backup took "+human.Duration(took), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, also those whose clients were told ok.")
+		return found("Restoring the backup took "+timeOf(m), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, also those whose clients were told ok.")
 	case catalog.Failed:
-		f := narrate.Found("Restoring the backup failed", whyError(v, m, told))
+		f := found("Restoring the backup failed", whyError(v, m, told))
 		if snapshot := narrate.NewestEffect(v, m, catalog.Snapshot, ""); snapshot.Known() && (snapshot.StateName() == catalog.Done || snapshot.DoneAnyway()) {
 			f.More, f.Why = "But "+node+" has it on its disk.", "If another node leads next, it knows nothing of the backup, and "+node+"'s data can differ from then on."
 		}
 		return f
 	case catalog.Start:
 		if disk := facts.BlockerOf(v, node).Root; disk.Known() {
-			return narrate.Found("Restoring the backup is waiting for "+node+"'s disk"+narrate.ByUser(disk), node+" is "+working(disk)+". Meanwhile, it takes no writes.")
+			return found("Restoring the backup is waiting for "+node+"'s disk"+narrate.ByUser(disk), node+" is "+working(disk)+". Meanwhile, it takes no writes.")
 		}
-		return narrate.Found(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")
+		return found(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")
 	}
-	return narrate.Found("Restoring the backup is waiting for a majority to install it", human.Sentence(narrate.SetBack(v, m)))
+	return found("Restoring the backup is waiting for a majority to install it", human.Sentence(narrate.SetBack(v, m)))
 }
 
 // undoneByBackup describes a write that the restore of a backup has taken back. ok is false for other writes.
-func undoneByBackup(v replay.View, what string, o replay.Outcome) (f narrate.Finding, ok bool) {
+func undoneByBackup(v replay.View, what string, o replay.Outcome) (f finding, ok bool) {
 	if o.Fate != replay.FateReplaced || !v.UndoneByBackup(o.Entry) {
 		return f, false
 	}
-	return narrate.Found(what+" was undone by the restore of a backup", "The backup is older than its entry "+narrate.IndexOf(v.Of(o.Entry))+"."), true
+	return found(what+" was undone by the restore of a backup", "The backup is older than its entry "+narrate.IndexOf(v.Of(o.Entry))+"."), true
 }
 
 // withData adds to the finding of an entry or a node what follows from data on disk.
-func withData(v replay.View, f narrate.Finding, m replay.MachineView) narrate.Finding {
+func withData(v replay.View, f finding, m replay.MachineView) finding {
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.Entry && m.Number(catalog.AttrAgain) > 0:
 		f.More = human.Sentence(narrate.AppliedAgain(m))
@@ -61,20 +60,18 @@ func withData(v replay.View, f narrate.Finding, m replay.MachineView) narrate.Fi
 }
 
 // recoveryFinding describes a life in which a node was recovered.
-func recoveryFinding(v replay.View, life replay.MachineView) narrate.Finding {
+func recoveryFinding(v replay.View, life replay.MachineView) finding {
 	r, ok := v.Timeline().RecoveryOf(life.Machine)
 	if !ok {
-		return narrate.Found(life.Node()+" was recovered", "")
+		return found(life.Node() + " was recovered")
 	}
-	f := narrate.Found(life.Node()+" was recovered with "+narrate.RecoveredVoters(r), human.Sentence(human.Capital(narrate.RecoveredLog(r)))+" RecoverCluster applies every entry, committed or not.")
-	if cost := narrate.RecoveryCost(life.Node(), r); cost != "" {
-		f.More = human.Sentence(cost)
-	}
+	f := found(life.Node()+" was recovered with "+narrate.RecoveredVoters(r), human.Sentence(human.Capital(narrate.RecoveredLog(r)))+" RecoverCluster applies every entry, committed or not.")
+	f.More = human.Sentence(narrate.RecoveryCost(life.Node(), r))
 	return f
 }
 
 // lostInRecovery describes a committed write that no member has since a recovery. ok is false for other writes.
-func lostInRecovery(v replay.View, what string, o replay.Outcome) (f narrate.Finding, ok bool) {
+func lostInRecovery(v replay.View, what string, o replay.Outcome) (f finding, ok bool) {
 	r := v.LostInRecovery(o.Entry)
 	if r == nil {
 		return f, false
@@ -84,5 +81,5 @@ func lostInRecovery(v replay.View, what string, o replay.Outcome) (f narrate.Fin
 	if o.Told == catalog.ToldOK {
 		text += ", although the client was told ok"
 	}
-	return narrate.Found(text, "Entry "+itoa(index)+" was committed. But since the recovery of "+r.Node()+", no member of the cluster has it."), true
+	return found(text, "Entry "+itoa(index)+" was committed. But since the recovery of "+r.Node()+", no member of the cluster has it."), true
 }

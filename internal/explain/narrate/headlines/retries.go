@@ -13,7 +13,7 @@ import (
 )
 
 // withRetries turns the finding of one attempt into that of its call. An attempt that still waits keeps its headline.
-func withRetries(v replay.View, f narrate.Finding, m replay.MachineView, what string) narrate.Finding {
+func withRetries(v replay.View, f finding, m replay.MachineView, what string) finding {
 	if !facts.IsRetried(m) && !v.RetryOf(m.Machine).Known() {
 		return f
 	}
@@ -28,7 +28,7 @@ func withRetries(v replay.View, f narrate.Finding, m replay.MachineView, what st
 		return f
 	}
 	last := v.Outcome(c.Last().Machine)
-	call := narrate.Found(what+" "+callResult(v, c), "")
+	call := found(what + " " + callResult(v, c))
 	call.More, call.Side, call.Value = "The client waited "+took+", and made "+attempts+".", f.Side, told(c.Last(), last)
 	if m.StateName() == catalog.Done { // the reader needs to know why there was a retry
 		if last.IsGone() || facts.MissedBy(v, m).Writes > 0 { // unless the answer was wrong
@@ -67,19 +67,21 @@ func callResult(v replay.View, c facts.Call) string {
 		}
 	}
 	last := v.Outcome(c.Last().Machine)
+	retry := c.Last().Name()
+	applied := "was applied " + human.Times(len(by)) + ", by " + narrate.List(by)
 	switch ok := c.Told == catalog.ToldOK; {
 	case len(by) > 0 && ok:
-		return "was applied " + human.Times(len(by)) + ", by " + narrate.List(by) + undecided
+		return applied + undecided
 	case len(by) > 0:
-		return "was applied " + human.Times(len(by)) + ", by " + narrate.List(by) + ", although no attempt succeeded" + undecided
+		return applied + ", although no attempt succeeded" + undecided
 	case ok && last.IsGone():
-		return "is lost, although its retry " + c.Last().Name() + " succeeded"
+		return "is lost, although its retry " + retry + " succeeded"
 	case ok && c.Last().Kind().Model() == catalog.Read:
-		return returned(last.Result) + ", in its retry " + c.Last().Name()
+		return returned(last.Result) + ", in its retry " + retry
 	case ok:
-		return "succeeded in its retry " + c.Last().Name()
+		return "succeeded in its retry " + retry
 	case c.Told == "":
-		return "got no answer to its retry " + c.Last().Name() + undecided
+		return "got no answer to its retry " + retry + undecided
 	}
 	return "failed in all " + strconv.Itoa(len(c.Attempts)) + " attempts" + undecided
 }

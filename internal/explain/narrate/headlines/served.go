@@ -1,7 +1,6 @@
 package headlines
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -9,20 +8,19 @@ import (
 )
 
 // handlerFinding describes a call for which a handler has not called Apply. It may be a read.
-func handlerFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome) narrate.Finding {
+func handlerFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
 	node, to := m.Node(), m.Text(catalog.AttrForwarded)
 	switch barrier := narrate.NewestEffect(v, m, catalog.Apply, catalog.WaitsFor); {
 	case o.Told == catalog.ToldOK:
-		_, took := m.Motion()
-		return narrate.Found(what+" "+narrate.Answers(m)+" after "+human.Duration(took), "")
+		return found(what + " " + narrate.Answers(m) + " after " + timeOf(m))
 	case o.Answered:
 		return refused(v, m, what, o)
 	case facts.IsOpen(barrier):
 		return awaitApplied(v, m, what)
 	case to != "":
-		return narrate.Found(node+"'s handler has forwarded "+what+" to "+to, "")
+		return found(node + "'s handler has forwarded " + what + " to " + to)
 	case v.Node(node).Frozen, v.Node(node).Stopping:
 		return callWaits(v, m, what, nil)
 	}
-	return narrate.Found(node+" is handling "+what, "")
+	return found(node + " is handling " + what)
 }

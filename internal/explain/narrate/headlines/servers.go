@@ -9,25 +9,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func derivedFinding(m replay.MachineView) narrate.Finding {
+func derivedFinding(m replay.MachineView) finding {
 	label := human.Clip(m.Label(), narrate.ClauseMax)
 	switch m.Kind().Model() {
 	case catalog.LoggedServer:
-		return narrate.Found(narrate.ServerWords(m), narrate.Clock(m.Machine))
+		return found(narrate.ServerWords(m), narrate.Clock(m.Machine))
 	case catalog.LoggedLine:
 		level, text := m.Logged()
-		return narrate.Found(label, strings.TrimSpace(narrate.Source(m)+" "+level+" "+human.Clip(text, narrate.ClauseMax)))
+		return found(label, strings.TrimSpace(narrate.Source(m)+" "+level+" "+human.Clip(text, narrate.ClauseMax)))
 	case catalog.LoggedFinding:
-		return narrate.Found(label, m.Now().Text(catalog.AttrDetail))
+		return found(label, m.Now().Text(catalog.AttrDetail))
 	case catalog.LoggedElection:
-		return narrate.Found("The "+label+" "+electionEnds[min(int(m.State()), len(electionEnds)-1)], "")
+		return found("The "+label+" "+electionEnds[min(int(m.State()), len(electionEnds)-1)], "")
 	case catalog.LoggedSilence:
 		if !m.Open() {
-			return narrate.Found(m.Node()+" logs no more failures to reach "+m.Subject(), "")
+			return found(m.Node() + " logs no more failures to reach " + m.Subject())
 		}
-		return narrate.Found(label, "")
+		return found(label)
 	}
-	return narrate.Found(narrate.StateDoc(m), "")
+	return found(narrate.StateDoc(m))
 }
 
 var electionEnds = [...]string{
@@ -36,7 +36,7 @@ var electionEnds = [...]string{
 }
 
 // loggedLeaders says who leads, as far as the logs show.
-func loggedLeaders(v replay.View) narrate.Finding {
+func loggedLeaders(v replay.View) finding {
 	leaders := v.LoggedLeaders()
 	var names []string
 	aligned := true
@@ -47,36 +47,36 @@ func loggedLeaders(v replay.View) narrate.Finding {
 	}
 	switch {
 	case len(leaders) == 1:
-		return narrate.Found(narrate.ServerWords(leaders[0]), "")
+		return found(narrate.ServerWords(leaders[0]))
 	case len(leaders) > 1 && aligned:
-		return narrate.Found(human.JoinAnd(names)+" each take themselves for the leader", "")
+		return found(human.JoinAnd(names) + " each take themselves for the leader")
 	case len(leaders) > 1:
-		return narrate.Found(human.JoinAnd(names)+" may lead at the same time, or their clocks differ", "")
+		return found(human.JoinAnd(names) + " may lead at the same time, or their clocks differ")
 	case v.Events() > 0 && v.Count(catalog.LoggedServer, catalog.LoggedServer.StateName(catalog.ServerUnknown)) == 0:
-		return narrate.Found("No server leads", "")
+		return found("No server leads")
 	}
-	return narrate.Found("No leader is known at this moment", "")
+	return found("No leader is known at this moment")
 }
 
 // unseenLeader says who leads if no recorded node does, and some node is not recorded.
-func unseenLeader(v replay.View) (f narrate.Finding, ok bool) {
+func unseenLeader(v replay.View) (f finding, ok bool) {
 	if leader := v.UnseenLeader(); leader != "" {
-		return narrate.Found(leader+" is the leader, but it is not recorded now", "Writes only show in the recording of the leader."), true
+		return found(leader+" is the leader, but it is not recorded now", "Writes only show in the recording of the leader."), true
 	}
-	var unseen []string
+	unseen := false
 	for _, name := range v.Roster() {
 		if n := v.Node(name); n.Up {
 			return f, false // it knows no leader
 		} else if n.Unseen {
-			unseen = append(unseen, name)
+			unseen = true
 		}
 	}
-	return narrate.Found("No server is recorded at this moment", ""), len(unseen) > 0
+	return found("No server is recorded at this moment"), unseen
 }
 
 // interruptedCall describes a write whose answer is not in the recording.
-func interruptedCall(m replay.MachineView, what string, o replay.Outcome) narrate.Finding {
-	f := narrate.Found(narrate.WentDown(m)+" before "+what+" was answered", "")
+func interruptedCall(m replay.MachineView, what string, o replay.Outcome) finding {
+	f := found(narrate.WentDown(m) + " before " + what + " was answered")
 	switch {
 	case o.Fate == replay.FateApplied, o.Fate == replay.FateCommitted:
 		f.More = "Its entry is " + o.Fate + "."
@@ -87,12 +87,12 @@ func interruptedCall(m replay.MachineView, what string, o replay.Outcome) narrat
 }
 
 // tracedCluster says who leads.
-func tracedCluster(v replay.View) narrate.Finding {
+func tracedCluster(v replay.View) finding {
 	if leader := v.NewestLeader(); leader != "" {
-		return narrate.Found(leader+" is the leader", "")
+		return found(leader + " is the leader")
 	}
 	if leader := v.UnseenLeader(); leader != "" {
-		return narrate.Found(leader+" is the leader, but the trace does not have its lines", "")
+		return found(leader + " is the leader, but the trace does not have its lines")
 	}
-	return narrate.Found("The trace shows no leader at this moment", "")
+	return found("The trace shows no leader at this moment")
 }

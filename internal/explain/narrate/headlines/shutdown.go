@@ -8,11 +8,11 @@ import (
 )
 
 // shutdownFinding describes a node that is stopping.
-func shutdownFinding(v replay.View, n replay.NodeState) narrate.Finding {
+func shutdownFinding(v replay.View, n replay.NodeState) finding {
 	if w, ok := narrate.ShutdownWaits(v, n); ok {
-		return narrate.Found(n.Name+"'s shutdown is waiting for "+w.What, w.Why)
+		return found(n.Name+"'s shutdown is waiting for "+w.What, w.Why)
 	}
-	f := narrate.Found(n.Name+" is shutting down", "Raft refuses new work, and its goroutines end.")
+	f := found(n.Name+" is shutting down", "Raft refuses new work, and its goroutines end.")
 	if m := v.Newest(catalog.Replication, n.Name); m.Known() && m.Life() == n.Life { // heartbeats have no events
 		f.More, f.Why = "It waits until its heartbeats in flight are answered or time out.", "Raft closes its transport last."
 	}
@@ -20,7 +20,7 @@ func shutdownFinding(v replay.View, n replay.NodeState) narrate.Finding {
 }
 
 // withShutdown adds a shutdown that takes time to the finding about the cluster.
-func withShutdown(v replay.View, f narrate.Finding) narrate.Finding {
+func withShutdown(v replay.View, f finding) finding {
 	for _, name := range v.Nodes() {
 		if n := v.Node(name); n.Stopping && !f.Shutdown {
 			f.More = shutdownFinding(v, n).Text
@@ -30,9 +30,9 @@ func withShutdown(v replay.View, f narrate.Finding) narrate.Finding {
 }
 
 // neverAnswered describes a call that raft still had when it shut down.
-func neverAnswered(v replay.View, m replay.MachineView, what string, o replay.Outcome) narrate.Finding {
+func neverAnswered(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
 	node := m.Node()
-	f := narrate.Found(what+" will never get an answer, because "+node+" has shut down", "The call was in a buffered channel of "+node+"'s raft, which nobody reads after Shutdown. The caller blocks forever.")
+	f := found(what+" will never get an answer, because "+node+" has shut down", "The call was in a buffered channel of "+node+"'s raft, which nobody reads after Shutdown. The caller blocks forever.")
 	switch entry := v.Of(o.Entry); {
 	case entry.Known():
 		f.More = "Its entry is " + o.Fate + "."

@@ -13,7 +13,7 @@ import (
 )
 
 // withStuck puts the worst thing that is stuck first, or else a large snapshot, in the finding about the cluster or about a running node.
-func withStuck(v replay.View, f narrate.Finding, m replay.MachineView) narrate.Finding {
+func withStuck(v replay.View, f finding, m replay.MachineView) finding {
 	var node string
 	if m.Known() {
 		if facts.Is(m, catalog.Exec) && m.Open() {
@@ -37,15 +37,15 @@ func withStuck(v replay.View, f narrate.Finding, m replay.MachineView) narrate.F
 }
 
 // withOversized says that an open write will never get its majority, if that is so.
-func withOversized(v replay.View, f narrate.Finding, write replay.MachineView) narrate.Finding {
+func withOversized(v replay.View, f finding, write replay.MachineView) finding {
 	if batch, ok := facts.OversizedForMajority(v, write.Node()); ok {
-		f.Text, f.More = human.Sentence(human.Clip(narrate.RequestWords(write), narrate.LabelMax)+" is waiting for "+stuck.Oversized(batch)), ""
+		f.Text, f.More = human.Sentence(narrate.Called(write)+" is waiting for "+stuck.Oversized(batch)), ""
 	}
 	return f
 }
 
 // withPayload adds the bytes of a message or a disk operation to its finding, if they matter.
-func withPayload(v replay.View, f narrate.Finding, m replay.MachineView) narrate.Finding {
+func withPayload(v replay.View, f finding, m replay.MachineView) finding {
 	if facts.Is(m, catalog.Install) {
 		m = cmp.Or(facts.CauseAs(v, m, catalog.ArrivesAs), m)
 	}

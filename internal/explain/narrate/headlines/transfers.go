@@ -11,11 +11,10 @@ import (
 )
 
 // transferSucceeded describes a transfer whose client was told ok. Raft says that whenever the node stops leading.
-func transferSucceeded(v replay.View, m replay.MachineView) narrate.Finding {
-	_, took := m.Motion()
-	f := narrate.Found(m.Node()+" handed over its leadership in "+human.Duration(took), "")
+func transferSucceeded(v replay.View, m replay.MachineView) finding {
+	f := found(m.Node() + " handed over its leadership in " + timeOf(m))
 	if down, _ := facts.StepDownAfter(v, m.Node(), m.BornEvent()); down.Cause != 0 && down.PeerTerm == 0 {
-		f = narrate.Found(m.Node()+" lost its leadership during the transfer"+becauseOf(down), "Raft reports that as a success.")
+		f = found(m.Node()+" lost its leadership during the transfer"+becauseOf(down), "Raft reports that as a success.")
 	}
 	if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
 		f.More = leader + " is the leader now."
@@ -24,11 +23,11 @@ func transferSucceeded(v replay.View, m replay.MachineView) narrate.Finding {
 }
 
 // transferFailed describes a transfer that raft began, and gave up.
-func transferFailed(v replay.View, m replay.MachineView, what, told string) narrate.Finding {
+func transferFailed(v replay.View, m replay.MachineView, what, told string) finding {
 	x := facts.TransferOf(v, m)
-	f, limit := narrate.Found(what+" failed", ""), ""
+	f, limit := found(what+" failed"), ""
 	if hasWon(x) {
-		f = narrate.Found(what+" took effect, although the client got an error", "")
+		f = found(what + " took effect, although the client got an error")
 	}
 	if catalog.ParseFailure(told) == catalog.FailTransferTimeout {
 		limit = m.Node() + " was still the leader after " + narrate.TimeoutSetting("ElectionTimeout", facts.TimeoutsOf(facts.AtEnd(v, m), m.Node()).Election) + "."

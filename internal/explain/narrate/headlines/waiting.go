@@ -21,20 +21,21 @@ func (q *quorum) waits() string {
 		return "is waiting for a majority, but " + q.absent()
 	}
 	names, by := narrate.NodesOf(group), narrate.FaultWords(group[0].Fault)
+	whom := narrate.AnyOf(names, needed)
 	switch group[0].Stage {
 	case facts.Answering:
 		return "is waiting for " + owned(names, needed, "answer") + by
 	case facts.Storing:
 		return "is waiting for " + owned(names, needed, "disk") + by
 	case facts.Handling:
-		return "is waiting for " + narrate.AnyOf(names, needed)
+		return "is waiting for " + whom
 	case facts.Unsent:
-		return "is waiting for " + q.Leader + " to send it to " + narrate.AnyOf(names, needed)
+		return "is waiting for " + q.Leader + " to send it to " + whom
 	case facts.Resending:
-		return "is waiting for " + q.Leader + " to send it to " + narrate.AnyOf(names, needed) + " again"
+		return "is waiting for " + q.Leader + " to send it to " + whom + " again"
 	}
 	if by != "" {
-		return "is waiting for the message to " + narrate.AnyOf(names, needed) + by
+		return "is waiting for the message to " + whom + by
 	}
 	return "is on its way to " + narrate.List(names)
 }

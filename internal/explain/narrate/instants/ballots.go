@@ -25,7 +25,7 @@ func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 		case c.entered(catalog.Done):
 			s.say(rankVote, to, "'s ", vote, " reaches ", from, ballotProgress(s.after, c, kind))
 		case c.entered(catalog.Rejected):
-			s.say(rankVote, from, " learns that ", to, " denies it the ", vote, whyDenied(s.after, c), ballotProgress(s.after, c, kind))
+			s.say(rankVote, from, " learns that ", to, " denies it the ", vote, whyDenied(s.after, facts.EffectAs(s.after, c.m, catalog.ArrivesAs)), ballotProgress(s.after, c, kind))
 		case c.entered(catalog.Failed):
 			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), meaningOfSilence(s.after, c))
 		case c.born:
@@ -113,8 +113,7 @@ func meaningOfSilence(v replay.View, c *change) string {
 	return "; that counts as a no"
 }
 
-func whyDenied(v replay.View, c *change) string {
-	vote := facts.EffectAs(v, c.m, catalog.ArrivesAs)
+func whyDenied(v replay.View, vote replay.MachineView) string {
 	if !vote.Known() {
 		return ""
 	}

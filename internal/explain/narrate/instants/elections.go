@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -138,23 +137,8 @@ func whyElection(v replay.View, c *change) string {
 
 // whyLost names the peers that denied their vote, and the first one's reason.
 func whyLost(v replay.View, c *change) string {
-	kind := narrate.RequestKind(c.m)
-	b := narrate.BallotOf(v, c.m, kind)
-	if len(b.Denied) == 0 {
-		return ""
-	}
-	why := ""
-	for _, l := range c.m.Effects() {
-		if l.Machine == nil || l.Machine.Kind().Model() != kind {
-			continue
-		}
-		rpc := v.Of(l.Machine)
-		if vote := facts.EffectAs(v, rpc, catalog.ArrivesAs); rpc.StateName() == catalog.Rejected && vote.Known() {
-			why = " (" + narrate.DenialOf(v, vote) + ")"
-			break
-		}
-	}
-	return ". Before that, " + narrate.List(b.Denied) + " had refused to vote for it" + why
+	b := narrate.BallotOf(v, c.m, narrate.RequestKind(c.m))
+	return narrate.Around(". Before that, ", narrate.List(b.Denied), " had refused to vote for it") + whyDenied(v, b.FirstNo)
 }
 
 // describeNewLeaders describes nodes that learn of a leader or lose theirs.

@@ -155,7 +155,7 @@ func (s *scene) holdsEnd(node string) (text string) {
 		return itoa(uint64(len(all))) + " " + what
 	}
 	if len(kept) > 0 {
-		text += ". " + strings.TrimSuffix(narrate.AsSentence(s.after, name(kept, "of its messages")), ".") + human.Pick(len(kept), " stays held until it is released", " stay held until they are released")
+		text += ". " + strings.TrimSuffix(narrate.Sentence(s.after, name(kept, "of its messages")), ".") + human.Pick(len(kept), " stays held until it is released", " stay held until they are released")
 	}
 	if len(answers) > 0 {
 		text += ". Nobody is left to read " + name(answers, "held answers")

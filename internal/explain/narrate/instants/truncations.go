@@ -50,7 +50,7 @@ func (s *scene) describeTruncations() {
 
 // describeLoss names the client writes that no log has after the truncation.
 func describeLoss(v replay.View, truncate replay.MachineView) string {
-	names, many := narrate.LostWrites(v, truncate, narrate.Called)
+	names, many := narrate.LostWrites(v, truncate)
 	if names == "" {
 		return ""
 	}
