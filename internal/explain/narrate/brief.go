@@ -3,7 +3,6 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -34,7 +33,6 @@ func Brief(v replay.View, i int) string {
 	default:
 		return ""
 	}
-	_, index, _ := m.Position()
 	switch {
 	case v.Timeline().Traced():
 		return TracedMove(facts.AfterInstant(v, i).Of(m.Machine))
@@ -49,9 +47,9 @@ func Brief(v replay.View, i int) string {
 		return m.Node() + " removes its " + SpanWords(m)
 	case kind != catalog.Entry || then.Node(m.Node()).Role != catalog.Leader: // what a follower does decides nothing
 	case state == catalog.Stored:
-		return "entry " + itoa(index) + " is on " + m.Node() + "'s disk"
+		return "entry " + IndexOf(m) + " is on " + m.Node() + "'s disk"
 	case state == catalog.Committed:
-		return m.Node() + " commits entry " + itoa(index)
+		return m.Node() + " commits entry " + IndexOf(m)
 	}
 	return ""
 }
@@ -96,7 +94,7 @@ func briefNetwork(command grammar.Command) string {
 		if len(c.Left) == 0 {
 			return "no link is cut anymore"
 		}
-		return List(c.Left) + human.Pick(len(c.Left), " is", " are") + " no longer cut off from " + List(c.Right)
+		return ListDoes(c.Left, " is", " are") + " no longer cut off from " + List(c.Right)
 	case grammar.Bandwidth:
 		link := "the link between " + List(c.Left) + " and " + List(c.Right)
 		if c.OneWay {
@@ -110,7 +108,7 @@ func briefNetwork(command grammar.Command) string {
 		if c.OneWay {
 			return "messages from " + List(c.Left) + " no longer reach " + List(c.Right)
 		}
-		return List(c.Left) + human.Pick(len(c.Left), " is", " are") + " cut off from " + List(c.Right)
+		return ListDoes(c.Left, " is", " are") + " cut off from " + List(c.Right)
 	}
 	return ""
 }

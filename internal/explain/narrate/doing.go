@@ -162,7 +162,7 @@ func diskText(m replay.MachineView) string {
 	case catalog.Meta:
 		object = "its vote"
 		if FormOf(m) == catalog.LabelTerm {
-			object = human.Clip(m.Label(), LabelMax)
+			object = ClipLabel(m.Label())
 		}
 	}
 	if m.IsHeld() {
@@ -189,7 +189,7 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 		slices.Sort(missing)
 	}
 	for i, name := range missing {
-		missing[i] = human.Clip(name, LabelMax)
+		missing[i] = ClipLabel(name)
 	}
 	var entry *replay.Machine
 	if at := v.LogBetween(leader.Name, index, index); len(at) > 0 {

@@ -73,9 +73,7 @@ func DqliteWords(v replay.View, m replay.MachineView) string {
 	case m.Open(), m.Kind().Is(m.State(), sm.Failure):
 	case catalog.IsDqliteExec(kind):
 		text := "The SQL statement took " + human.Duration(took)
-		if most := LongestPart(latency.Parts(v, m.Machine), took); most != "" {
-			text += "; " + most
-		}
+		text += Around("; ", LongestPart(latency.Parts(v, m.Machine), took), "")
 		return text
 	case kind == catalog.DqliteAppendFollower:
 		return requestOfDqlite(m, took)

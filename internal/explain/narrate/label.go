@@ -85,10 +85,7 @@ func PlainLabel(m replay.MachineView) Label {
 	if catalog.IsDerived(m.Kind().Model()) {
 		return derivedLabel(m)
 	}
-	if about := m.About(); about != "" { // a kind of a later version
-		return Label{m.Kind().Name(), about}
-	}
-	return Label{What: m.Kind().Name()}
+	return Label{m.Kind().Name(), m.About()} // a kind of a later version
 }
 
 // termOfLife is empty until raft has reported its term, which it does some time after a start.

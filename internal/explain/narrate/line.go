@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -133,7 +132,7 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	case e.Type == sm.Born:
 		return StartsAgain(m)
 	case state == catalog.Stopped, state == catalog.Crashed:
-		return node + " " + EndOf(state) + Colon(human.Clip(m.Text(catalog.AttrReason), ReasonMax))
+		return node + " " + EndOf(state) + ColonReason(m.Text(catalog.AttrReason))
 	case state == catalog.Leader:
 		return Leads(v, node)
 	case state == catalog.Candidate:
@@ -148,6 +147,7 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 // callLine describes a request of a client or an administrator, or its answer.
 func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) string {
 	m = m.Now() // the answer's text may come in a later event
+	call := m.Name() + " " + m.Label()
 	switch {
 	case e.Type == sm.Born:
 		request := m.Label()
@@ -160,15 +160,15 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 		}
 		return line
 	case state == catalog.Done:
-		line := m.Name() + " " + m.Label() + ": told ok"
+		line := call + ": told ok"
 		if path := m.Text(catalog.AttrPath); path != "" {
 			line += ", " + m.Text(catalog.AttrResult) + " (" + path + ")"
 		} else if result := m.Text(catalog.AttrResult); result != "" && facts.IsServed(m) {
-			line += ", " + human.Clip(result, ReasonMax)
+			line += ", " + ClipReason(result)
 		}
 		return line
 	case state == catalog.Failed:
-		return m.Name() + " " + m.Label() + ": told " + strconv.Quote(m.Text(catalog.AttrTold))
+		return call + ": told " + strconv.Quote(m.Text(catalog.AttrTold))
 	}
 	return ""
 }
@@ -177,7 +177,7 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 // v is the view right after the event.
 func attributeLine(v replay.View, e *sm.Event) string {
 	m, node := v.Machine(e.Machine), e.Node
-	value, operation := human.Clip(e.Text, ReasonMax), m.Name()+" "+m.About()
+	value, operation := ClipReason(e.Text), m.Name()+" "+m.About()
 	if m.Kind().Model() == catalog.Replication {
 		operation = m.Name() + ", " + OperationWords(v, m, false)
 	}

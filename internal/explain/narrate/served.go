@@ -1,7 +1,8 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
+	"cmp"
+
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -31,10 +32,7 @@ func StateMeaning(m replay.MachineView, state sm.State) string {
 
 // Answers says what a handler has returned: `answers "50"`.
 func Answers(call replay.MachineView) string {
-	if result := call.Text(catalog.AttrResult); result != "" {
-		return "answers " + human.Clip(result, LabelMax)
-	}
-	return "answers ok"
+	return "answers " + cmp.Or(ClipLabel(call.Text(catalog.AttrResult)), "ok")
 }
 
 // Comparison says how a handler's answer compares with that of a single server. It is empty until that is known.

@@ -33,7 +33,7 @@ func Resumes(v replay.View, m replay.MachineView) string {
 
 // UnseenWords says why a server is no longer recorded.
 func UnseenWords(m replay.MachineView) string {
-	return m.Node() + " is no longer recorded" + Colon(human.Clip(m.Text(catalog.AttrReason), ReasonMax))
+	return m.Node() + " is no longer recorded" + ColonReason(m.Text(catalog.AttrReason))
 }
 
 // nameOfID returns the name of the node with an ID of raft. They only differ for real servers.
@@ -52,7 +52,7 @@ func RoleWords(role string) string {
 	if role == catalog.Leader {
 		return "the leader"
 	}
-	return "a " + human.Clip(role, LabelMax)
+	return "a " + ClipLabel(role)
 }
 
 // whyUnseen says in a few words why a server is not recorded.
@@ -65,7 +65,7 @@ func whyUnseen(v replay.View, n replay.NodeState) string {
 	case n.Life == 0:
 		return "its recording begins later"
 	}
-	return "last seen as " + human.Clip(v.LastRole(n.Name), LabelMax)
+	return "last seen as " + ClipLabel(v.LastRole(n.Name))
 }
 
 // CaughtUp says that a server has caught up, if this request was the last one for that. Otherwise it returns "".

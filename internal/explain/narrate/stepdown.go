@@ -3,7 +3,6 @@ package narrate
 import (
 	"time"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -43,7 +42,7 @@ func WhyStepsDown(s facts.StepDown) string {
 		}
 		return s.Peer + " leads in " + newer
 	case facts.OwnRequest:
-		return "its request for " + s.Detour.To + " went to " + human.Clip(s.Detour.Address, LabelMax) + ", so it got it itself"
+		return "its request for " + s.Detour.To + " went to " + ClipLabel(s.Detour.Address) + ", so it got it itself"
 	case facts.StoreError:
 		if s.DoneAnyway {
 			return "its own disk reports an error"

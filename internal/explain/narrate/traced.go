@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -26,7 +25,7 @@ func TracedMove(m replay.MachineView) string {
 		return m.Node() + " has " + SpanWords(m) + " on disk"
 	case kind == catalog.AppendFollower && state == catalog.Rejected:
 		what, _ := SentBy(m)
-		return m.Node() + " rejects " + what + Colon(human.Clip(m.Reason(), ReasonMax))
+		return m.Node() + " rejects " + what + ColonReason(m.Reason())
 	}
 	return ""
 }

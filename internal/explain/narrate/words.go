@@ -51,6 +51,18 @@ const (
 	namesMax  = 5 // names in a list
 )
 
+// ClipLabel shortens a label or a name from a recording.
+func ClipLabel(text string) string { return human.Clip(text, LabelMax) }
+
+// ClipReason shortens an error or a reason from a recording.
+func ClipReason(text string) string { return human.Clip(text, ReasonMax) }
+
+// ColonReason is Colon for an error or a reason from a recording.
+func ColonReason(text string) string { return Colon(ClipReason(text)) }
+
+// OutOf is "2 of 3".
+func OutOf(some, all int) string { return strconv.Itoa(some) + " of " + strconv.Itoa(all) }
+
 func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
 
 // List joins names: "n1, n2 and n3". It names only the first few of many.
@@ -59,6 +71,11 @@ func List(names []string) string {
 		return strings.Join(names[:namesMax-1], ", ") + " and " + strconv.Itoa(len(names)-namesMax+1) + " more"
 	}
 	return human.JoinAnd(names)
+}
+
+// ListDoes is List with the verb that agrees with it: "n1 is", "n1 and n2 are".
+func ListDoes(names []string, one, several string) string {
+	return List(names) + human.Pick(len(names), one, several)
 }
 
 // AddName appends a name unless the list has it.
@@ -83,7 +100,7 @@ func EntriesAre(first, last uint64, is, are string) string {
 // EntriesOf names the entries in a machine's subject, such as "4..6".
 func EntriesOf(subject string) string {
 	if r, ok := catalog.ParseRange(subject); ok {
-		return Entries(r.First, r.Last)
+		return r.Entries()
 	}
 	return "entries"
 }
@@ -101,11 +118,11 @@ func Named(m replay.MachineView) string {
 	if m.Label() == "" {
 		return m.Name()
 	}
-	return m.Name() + " (" + human.Clip(m.Label(), LabelMax) + ")"
+	return m.Name() + " (" + ClipLabel(m.Label()) + ")"
 }
 
 // Called names a client's request by its command: "set x 1".
-func Called(m replay.MachineView) string { return human.Clip(RequestWords(m), LabelMax) }
+func Called(m replay.MachineView) string { return ClipLabel(RequestWords(m)) }
 
 // FirstClause returns the beginning of a doc up to its first punctuation mark.
 func FirstClause(doc string) string {
@@ -115,7 +132,7 @@ func FirstClause(doc string) string {
 			end = min(end, i)
 		}
 	}
-	return human.Clip(strings.TrimSuffix(doc[:end], "."), ReasonMax)
+	return ClipReason(strings.TrimSuffix(doc[:end], "."))
 }
 
 // Lower makes the first letter lower case, unless the first word is an acronym or a name in code.

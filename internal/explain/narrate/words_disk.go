@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -43,7 +42,7 @@ func ActionOf(m replay.MachineView) action {
 
 // savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
 func savedWords(m replay.MachineView) string {
-	label := human.Clip(m.Label(), LabelMax)
+	label := ClipLabel(m.Label())
 	switch l := catalog.ParseLabel(m.Label()); {
 	case l.Form == catalog.LabelVoteFor && l.Text == m.Node():
 		return "its vote for itself"

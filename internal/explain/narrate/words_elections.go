@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -56,7 +55,7 @@ func (b Ballot) IsLost() bool { return b.Voters-len(b.Denied)-len(b.Silent) < ma
 
 // Share is "2 of 3".
 func (b Ballot) Share() string {
-	return strconv.Itoa(len(b.Granted)+1) + " of " + strconv.Itoa(b.Voters)
+	return OutOf(len(b.Granted)+1, b.Voters)
 }
 
 // By names the nodes that voted for the candidate.
@@ -105,7 +104,7 @@ func MetaWords(v replay.View, m replay.MachineView) string {
 		if label.Text == m.Node() {
 			label.Text = "itself"
 		}
-		return "the candidate it votes for (" + human.Clip(label.Text, LabelMax) + ")"
+		return "the candidate it votes for (" + ClipLabel(label.Text) + ")"
 	case catalog.LabelVoteTerm:
 		return "the term of its vote (" + itoa(label.Term) + ")"
 	case catalog.LabelTerm:
@@ -115,7 +114,7 @@ func MetaWords(v replay.View, m replay.MachineView) string {
 		}
 		return "its new term " + itoa(label.Term)
 	}
-	return human.Clip(m.Label(), LabelMax)
+	return ClipLabel(m.Label())
 }
 
 // DiskVote returns the candidate that the voter's disk names. If the disk names one, raft decides
@@ -126,7 +125,7 @@ func DiskVote(vote replay.MachineView) (who string, ok bool) {
 	if _, to := Ends(vote); who == to {
 		who = "itself"
 	}
-	return human.Clip(who, LabelMax), ok
+	return ClipLabel(who), ok
 }
 
 // Remembered returns the last entry in raft's cache. Raft votes by that, not by what is on disk.
@@ -153,7 +152,7 @@ func DenialOf(v replay.View, vote replay.MachineView) string {
 		case to:
 			return to + " is leader itself"
 		}
-		return to + " still follows " + human.Clip(nameOfID(v.Timeline(), r.Text), LabelMax)
+		return to + " still follows " + ClipLabel(nameOfID(v.Timeline(), r.Text))
 	case r.Cause == catalog.RejectLastTerm && lastTerm > vote.Number(catalog.AttrLastTerm):
 		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
 	case r.Cause == catalog.RejectLastIndex && last > vote.Number(catalog.AttrLastIndex):
@@ -161,7 +160,7 @@ func DenialOf(v replay.View, vote replay.MachineView) string {
 	case r.Cause == catalog.RejectOlderTerm:
 		return to + " is in term " + itoa(r.Term) + " already"
 	case r.Cause == catalog.RejectStoreFailed:
-		why := DiskError(r)
+		why := ColonReason(r.Text)
 		if write := NewestEffect(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
 			return to + " has written " + savedWords(write) + " to its disk" + ButError + why
 		}
@@ -173,5 +172,5 @@ func DenialOf(v replay.View, vote replay.MachineView) string {
 	case reason == "":
 		return "the events do not say why"
 	}
-	return human.Clip(reason, ReasonMax)
+	return ClipReason(reason)
 }

@@ -92,10 +92,11 @@ func SkipsEntries(life replay.MachineView) string {
 
 // AppliedAgain describes an entry whose change was in the node's data already.
 func AppliedAgain(entry replay.MachineView) string {
+	had := entry.Node() + "'s data had entry " + IndexOf(entry)
 	if entry.App() == "" && catalog.ParseRequest(entry.Label()).Verb == catalog.VerbAdd {
-		return entry.Node() + "'s data had entry " + IndexOf(entry) + " already, so it is applied twice"
+		return had + " already, so it is applied twice"
 	}
-	return entry.Node() + "'s data had entry " + IndexOf(entry) + " already, and gets it again"
+	return had + " already, and gets it again"
 }
 
 func NodesOf(all []facts.Voter) []string {
@@ -112,7 +113,7 @@ func AnyOf(names []string, needed int) string {
 	case needed > last:
 		return List(names)
 	case last >= namesMax:
-		return strconv.Itoa(needed) + " of " + strconv.Itoa(len(names)) + " nodes"
+		return OutOf(needed, len(names)) + " nodes"
 	case needed == 1:
 		return strings.Join(names[:last], ", ") + " or " + names[last]
 	}
@@ -137,14 +138,14 @@ func Absences(leader string, away []facts.Voter) (clauses []string) {
 
 // AbsentWords says which voters are absent for a reason: "n1 and n2 are down".
 func AbsentWords(why facts.Absence, leader string, who []string) string {
-	are := human.Pick(len(who), " is ", " are ")
+	are := ListDoes(who, " is ", " are ")
 	switch why {
 	case facts.Down:
-		return List(who) + are + "down"
+		return are + "down"
 	case facts.Frozen:
-		return List(who) + are + "frozen"
+		return are + "frozen"
 	case facts.CutOff:
-		return List(who) + are + "cut off"
+		return are + "cut off"
 	case facts.Unreachable:
 		return leader + " cannot reach " + List(who)
 	case facts.Misplaced:

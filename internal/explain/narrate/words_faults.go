@@ -1,10 +1,10 @@
 package narrate
 
 import (
+	"math"
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -26,7 +26,7 @@ func ViolationOf(m replay.MachineView, e *sm.Event) string {
 	if m.Known() {
 		name = m.Name()
 	}
-	return "a rule is broken by " + name + ": " + human.Clip(e.Text, ReasonMax)
+	return "a rule is broken by " + name + ": " + ClipReason(e.Text)
 }
 
 // DeathWords describes a panic of raft. It ends the whole process of the cluster.
@@ -35,20 +35,20 @@ func DeathWords(e *sm.Event) string {
 	if e.Node == "" { // killed from outside, or not the fault of one node
 		what = "the cluster's process dies"
 	}
-	return what + ": " + human.Clip(e.Text, ReasonMax)
+	return what + ": " + ClipReason(e.Text)
 }
 
 // ParseFault parses the fault attribute of an operation. It returns false for lost messages too:
 // their text is a sentence already.
 func ParseFault(text string) (f catalog.Fault, ok bool) {
 	f, ok = catalog.ParseFault(text)
-	f.By, f.How, f.Error = Injected(f.By), human.Clip(f.How, ReasonMax), human.Clip(f.Error, ReasonMax)
+	f.By, f.How, f.Error = Injected(f.By), ClipReason(f.How), ClipReason(f.Error)
 	return f, ok && f.Verb != catalog.FaultLost
 }
 
 // Injected says what a rule is, because the faults menu does not show its number.
 func Injected(by string) string {
-	by = human.Clip(by, LabelMax)
+	by = ClipLabel(by)
 	if _, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule); isRule {
 		return "an injected fault (" + by + ")"
 	}
@@ -68,7 +68,7 @@ func ByUser(m replay.MachineView) string { return FaultWords(facts.Slowing(m)) }
 func FaultWords(f facts.Fault) string {
 	switch {
 	case f.By.Cause == catalog.HoldFreeze:
-		return ", but " + human.Clip(f.By.Node, LabelMax) + " is frozen"
+		return ", but " + ClipLabel(f.By.Node) + " is frozen"
 	case f.Held():
 		return YouHold
 	case f.Slows():
@@ -86,14 +86,16 @@ func Freezes(node string, on bool) string {
 
 // IsAnswerInFlight reports whether the answer is in flight, or was when the sender gave up.
 func IsAnswerInFlight(m replay.MachineView) bool {
-	if m.StateName() == catalog.Answered {
-		return true
-	}
 	if m.Open() {
-		return false
+		return m.StateName() == catalog.Answered
 	}
+	return AnsweredBefore(m, math.MaxInt)
+}
+
+// AnsweredBefore reports whether the message was answered before the event.
+func AnsweredBefore(m replay.MachineView, event int) bool {
 	for move := range m.EachMove {
-		if m.Kind().StateName(move.State) == catalog.Answered {
+		if move.Event < event && m.Kind().StateName(move.State) == catalog.Answered {
 			return true
 		}
 	}

@@ -39,7 +39,7 @@ func WhyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
 		rule = "NewRaft returns \"" + human.Clip(crash.Text, sentenceMax) + "\"."
 		if failed := failedRestore(v, life); failed.Known() {
 			why, _, _ := failed.Failure()
-			return "it cannot load any of its snapshots (" + human.Clip(why, ReasonMax) + ")", rule
+			return "it cannot load any of its snapshots (" + ClipReason(why) + ")", rule
 		}
 		if strings.Contains(crash.Text, "last log") {
 			return "it cannot read its last entry", rule
@@ -80,14 +80,12 @@ func RecoveryLine(t *replay.Timeline, life replay.MachineView) string {
 		return life.Node() + " is recovered"
 	}
 	text := life.Node() + " is recovered with " + RecoveredVoters(r) + ": " + RecoveredLog(r)
-	if cost := RecoveryCost(life.Node(), r); cost != "" {
-		text += ". " + cost
-	}
+	text += Around(". ", RecoveryCost(life.Node(), r), "")
 	return text
 }
 
 func RecoveredVoters(r replay.Recovery) string {
-	return List(r.Members.Voters) + human.Pick(len(r.Members.Voters), " as the only voter", " as voters")
+	return ListDoes(r.Members.Voters, " as the only voter", " as voters")
 }
 
 func RecoveredLog(r replay.Recovery) string {
@@ -98,23 +96,18 @@ func RecoveredLog(r replay.Recovery) string {
 }
 
 // RecoveryCost says what a recovery commits and what it lacks, without the last period. It is "" if that is nothing.
-func RecoveryCost(node string, r replay.Recovery) (text string) {
-	then := func(sentence string) {
-		if text != "" {
-			text += ". "
-		}
-		text += sentence
-	}
+func RecoveryCost(node string, r replay.Recovery) string {
+	var all []string
 	if c := r.Commits; c.First > 0 {
-		then("That commits " + c.Entries() + ", which raft was not known to have committed")
+		all = append(all, "That commits "+c.Entries()+", which raft was not known to have committed")
 	}
 	if c := r.Lacks; c.First > 0 {
-		then(node + " lacks the committed " + c.Entries())
+		all = append(all, node+" lacks the committed "+c.Entries())
 	}
 	if !slices.Contains(r.Members.Voters, node) {
-		then(node + " itself is not a voter, so it starts no election")
+		all = append(all, node+" itself is not a voter, so it starts no election")
 	}
-	return text
+	return strings.Join(all, ". ")
 }
 
 // shutdownWait is what keeps one of raft's goroutines from ending, so that Raft.Shutdown has not finished.

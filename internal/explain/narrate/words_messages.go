@@ -9,10 +9,7 @@ import (
 
 // atAddress is " at the address 10.0.0.9" for a life in which a node's address is not its name.
 func atAddress(life replay.MachineView) string {
-	if address := life.Text(catalog.AttrAddress); address != "" {
-		return " at the address " + human.Clip(address, LabelMax)
-	}
-	return ""
+	return Around(" at the address ", ClipLabel(life.Text(catalog.AttrAddress)), "")
 }
 
 // SentBy names what a message brings, with its verb: "n1's entries 4–6", "are".
@@ -131,9 +128,6 @@ func RejectionOf(m replay.MachineView) catalog.Rejection {
 	return catalog.ParseRejection(m.Text(catalog.AttrReason))
 }
 
-// DiskError returns ": " and the error of a store that failed.
-func DiskError(r catalog.Rejection) string { return Colon(human.Clip(r.Text, ReasonMax)) }
-
 // IsReplaced reports whether the previous entry has another term, although a snapshot covers it.
 func IsReplaced(v replay.View, node string, r catalog.Rejection) bool {
 	return r.Cause == catalog.RejectPrevDiffers && r.Index <= v.Node(node).Snapshot
@@ -160,9 +154,9 @@ func WhyRejected(v replay.View, m replay.MachineView) string {
 	case catalog.RejectMissing:
 		return "entry " + itoa(r.Index) + " is missing, although raft believes that it is stored"
 	case catalog.RejectStoreFailed:
-		return "its " + StoreFailure(r) + DiskError(r)
+		return "its " + StoreFailure(r) + ColonReason(r.Text)
 	}
-	return human.Clip(m.Text(catalog.AttrReason), ReasonMax)
+	return ClipReason(m.Text(catalog.AttrReason))
 }
 
 func EndsWith(last uint64) string {

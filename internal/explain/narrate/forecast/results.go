@@ -1,7 +1,6 @@
 package forecast
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -42,8 +41,7 @@ func (c *coming) done(m replay.MachineView) result {
 	case catalog.Restore:
 		return result{what: m.Node() + " has restored its " + narrate.Covering(m)}
 	case catalog.Entry:
-		_, index, _ := m.Position()
-		return result{"entry " + itoa(index) + " is applied on", node, false}
+		return result{"entry " + narrate.IndexOf(m) + " is applied on", node, false}
 	}
 	return result{what: narrate.Named(m) + " continues"}
 }
@@ -54,11 +52,11 @@ func (c *coming) stored(m replay.MachineView) result {
 	case label.Form == catalog.LabelVoteFor && label.Text == m.Node():
 		return result{what: m.Node() + "'s vote for itself is on its disk"}
 	case label.Form == catalog.LabelVoteFor:
-		return result{what: m.Node() + "'s vote for " + human.Clip(label.Text, narrate.LabelMax) + " is on its disk"}
+		return result{what: m.Node() + "'s vote for " + narrate.ClipLabel(label.Text) + " is on its disk"}
 	case label.Form == catalog.LabelVoteTerm:
 		return result{what: "the term of " + m.Node() + "'s vote is on its disk"}
 	}
-	return result{human.Clip(m.Label(), narrate.LabelMax) + " is on", []string{m.Node()}, true}
+	return result{narrate.ClipLabel(m.Label()) + " is on", []string{m.Node()}, true}
 }
 
 // arrival returns the result of a message or its answer. isDue means that its time of arrival is

@@ -39,7 +39,7 @@ func (c *coming) executing() {
 	const back = 8
 	for _, m := range slices.Backward(slices.Collect(c.v.Recent(catalog.Exec, "", back))) {
 		if m.Open() && m.StateName() == catalog.Start {
-			c.say(m.Machine, m.Node(), " has executed ", human.Clip(m.Label(), narrate.LabelMax))
+			c.say(m.Machine, m.Node(), " has executed ", narrate.ClipLabel(m.Label()))
 		}
 	}
 	if m := c.v.Newest(catalog.Read, ""); facts.IsOpen(m) && m.StateName() == catalog.Verifying {
@@ -152,7 +152,7 @@ func (c *coming) elections() {
 	if len(silent) > 0 && !campaigns {
 		scaled := ""
 		if factor := c.v.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
-			scaled = ". Its timeouts are " + human.Clip(factor, narrate.LabelMax)
+			scaled = ". Its timeouts are " + narrate.ClipLabel(factor)
 		}
 		c.say(nil, strings.Replace(narrate.List(silent), " and ", " or ", 1), " starts an election, because it hears from no leader", scaled)
 	}

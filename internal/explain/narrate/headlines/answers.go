@@ -25,7 +25,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 		return transferSucceeded(v, m)
 	case catalog.ConfigChange:
 		if now := v.Cluster(); now != nil {
-			f.More = narrate.List(now.Voters) + human.Pick(len(now.Voters), " is the only voter now.", " are the voters now.")
+			f.More = narrate.ListDoes(now.Voters, " is the only voter now.", " are the voters now.")
 			if down := downOf(v, now.Voters); len(down) > 0 {
 				f.Why = stillCount(down) + ": a majority is " + strconv.Itoa(majority.Of(len(now.Voters))) + " of " + human.Plural(len(now.Voters), "voter") + "."
 			}
@@ -41,7 +41,7 @@ func returned(result string) string {
 	if result == catalog.ResultNone {
 		return "found no value"
 	}
-	return "returned " + human.Clip(narrate.Quoted(result), narrate.LabelMax)
+	return "returned " + narrate.ClipLabel(narrate.Quoted(result))
 }
 
 func readAnswered(v replay.View, m replay.MachineView, what, result string) finding {
@@ -162,9 +162,9 @@ func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
 	switch {
 	case n == 0:
 	case instead == at:
-		f.Why += " " + narrate.List(nodes) + human.Pick(n, " still has ", " still have ") + old + human.Pick(n, ". It removes it", ". They remove it") + hear
+		f.Why += " " + narrate.ListDoes(nodes, " still has ", " still have ") + old + human.Pick(n, ". It removes it", ". They remove it") + hear
 	default:
-		f.Why += " On " + narrate.List(nodes) + ", entry " + itoa(at) + " comes after " + old + ". " + narrate.List(nodes) + human.Pick(n, " removes both", " remove both") + hear
+		f.Why += " On " + narrate.List(nodes) + ", entry " + itoa(at) + " comes after " + old + ". " + narrate.ListDoes(nodes, " removes both", " remove both") + hear
 	}
 	f.Why = strings.TrimSpace(f.Why)
 	return f

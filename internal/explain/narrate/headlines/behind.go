@@ -12,12 +12,12 @@ import (
 
 // missedValue says what a consistent read would have returned, unless the missed write says that itself.
 func missedValue(read replay.MachineView, m facts.Missed) string {
-	key := human.Clip(catalog.ParseRequest(read.Label()).Args, narrate.LabelMax)
+	key := narrate.ClipLabel(catalog.ParseRequest(read.Label()).Args)
 	switch value := m.Newest.Text(catalog.AttrResult); {
 	case m.Writes == 1 && (narrate.IsSet(m.Newest) || value == ""):
 		return ""
 	case value != "":
-		return "By then, " + key + " was " + human.Clip(value, narrate.LabelMax) + "."
+		return "By then, " + key + " was " + narrate.ClipLabel(value) + "."
 	}
 	return "The last one was " + narrate.Called(m.Newest) + "."
 }

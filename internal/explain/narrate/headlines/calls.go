@@ -67,9 +67,9 @@ func told(m replay.MachineView, o replay.Outcome) string {
 	case !o.Answered:
 		return "no answer yet"
 	case o.Told != catalog.ToldOK:
-		return "error: " + human.Clip(catalog.ShortError(o.Told), narrate.ReasonMax)
+		return "error: " + narrate.ClipReason(catalog.ShortError(o.Told))
 	case o.Result != "" && facts.Is(m, catalog.Exec) && !narrate.IsSet(m):
-		return "ok, result " + human.Clip(o.Result, narrate.LabelMax)
+		return "ok, result " + narrate.ClipLabel(o.Result)
 	}
 	return "ok"
 }
@@ -162,7 +162,7 @@ func applyFinding(v replay.View, m replay.MachineView) finding {
 	if !m.Open() {
 		return otherFinding(m)
 	}
-	return pathlessWaits(v, m, human.Clip(m.Label(), narrate.LabelMax))
+	return pathlessWaits(v, m, narrate.ClipLabel(m.Label()))
 }
 
 // pathlessWaits is applyWaits with the blocker, for a request that has no path: a barrier or a configuration change.
@@ -226,7 +226,7 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
 func commitFinding(v replay.View, q quorum, what string) finding {
-	majority := strconv.Itoa(q.Known) + " of " + strconv.Itoa(q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
+	majority := narrate.OutOf(q.Known, q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
 	why := majority + ". That is a majority."
 	if facts.BlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
 		why = majority + ", so it can be committed. But " + q.Leader + "'s raft does one thing at a time."

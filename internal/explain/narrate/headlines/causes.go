@@ -96,7 +96,7 @@ func othersDown(v replay.View, s latency.Stretch) string {
 	if len(down) == 0 {
 		return ""
 	}
-	return narrate.List(down) + human.Pick(len(down), " was down", " were down") + ", so the majority needed " + s.Node + "."
+	return narrate.ListDoes(down, " was down", " were down") + ", so the majority needed " + s.Node + "."
 }
 
 // withBlocker adds to the finding of a write that did not succeed what it waited for until then. If the write was stored, its

@@ -97,7 +97,7 @@ func whoCounts(v replay.View) string {
 	}
 	others := slices.DeleteFunc(slices.Clone(v.Nodes()), func(name string) bool { return !v.Node(name).Up || members.Of(name) == replay.Voter })
 	if len(others) > 0 {
-		text += " " + narrate.List(others) + human.Pick(len(others), " has", " have") + " no vote, and only a leader can change that."
+		text += " " + narrate.ListDoes(others, " has", " have") + " no vote, and only a leader can change that."
 	}
 	return text
 }
@@ -112,5 +112,5 @@ func downOf(v replay.View, nodes []string) []string {
 
 // stillCount is "n3 is down, but it counts".
 func stillCount(down []string) string {
-	return narrate.List(down) + human.Pick(len(down), " is down, but it counts", " are down, but they count")
+	return narrate.ListDoes(down, " is down, but it counts", " are down, but they count")
 }

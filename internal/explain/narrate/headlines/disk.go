@@ -20,13 +20,13 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 	case m.Abandoned() && m.DoneAnyway():
 		return found(did + ", and went down right after that")
 	case m.DoneAnyway():
-		return found(did + ", but got an error" + narrate.Colon(human.Clip(reason, narrate.ReasonMax)))
+		return found(did + ", but got an error" + narrate.ColonReason(reason))
 	case m.Abandoned():
 		return found(narrate.WentDown(m) + " before it had " + a.Done + " " + a.What)
 	case state == catalog.Done:
 		return found(did + " in " + timeOf(m) + fileAfter(m))
 	case state == catalog.Failed:
-		return found(node + " could not " + a.Do + " " + a.What + narrate.Colon(human.Clip(reason, narrate.ReasonMax)))
+		return found(node + " could not " + a.Do + " " + a.What + narrate.ColonReason(reason))
 	case state == catalog.Writing, state == catalog.Deleting:
 		return found(node + " is " + a.Doing + " " + a.What + butUser(m))
 	}
@@ -81,7 +81,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 			f.Why = whyRemoved(v, entry, m.BornEvent())
 		}
 		if r, ok := catalog.ParseRollback(m.Text(catalog.AttrRollsBack)); ok {
-			f.Why += " This restored the configuration " + human.Clip(r.To.Members, narrate.LabelMax) + "."
+			f.Why += " This restored the configuration " + narrate.ClipLabel(r.To.Members) + "."
 		}
 	case catalog.Failed:
 		f.Why = "So it rejected " + leader + "'s entries, and " + leader + " has to send them again."
@@ -108,7 +108,7 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 	reason, _, failed := m.Failure()
 	if failed && m.Number(catalog.AttrIndex) == 0 {
 		reason = cmp.Or(replay.Refusal(reason), reason)
-		return found(m.Node() + " takes no snapshot" + narrate.Colon(human.Clip(reason, narrate.ReasonMax)))
+		return found(m.Node() + " takes no snapshot" + narrate.ColonReason(reason))
 	}
 	if facts.Capturing(v, m.Node()).Machine == m.Machine {
 		return found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")

@@ -35,7 +35,7 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 		if facts.IsServed(m) {
 			what = "The handler returned an error: "
 		}
-		return what + human.Sentence(human.Clip(told, narrate.ReasonMax))
+		return what + human.Sentence(narrate.ClipReason(told))
 	}
 	why := replay.Refusal(told)
 	if rest, ok := strings.CutPrefix(why, "it "); ok {
@@ -60,10 +60,7 @@ func notLeader(v replay.View, m replay.MachineView, down facts.StepDown) string 
 
 // becauseOf returns ", because its lease expired", or "".
 func becauseOf(down facts.StepDown) string {
-	if why := narrate.WhySteppedDown(down); why != "" {
-		return ", because " + why
-	}
-	return ""
+	return narrate.Around(", because ", narrate.WhySteppedDown(down), "")
 }
 
 // leaderNow says where the client of a failed call can turn.
@@ -93,7 +90,7 @@ func wasDown(life, call replay.MachineView) string {
 	} else if facts.LastMove(life) < call.BornEvent() {
 		when = "just before the request"
 	}
-	return human.Sentence(call.Node() + how + when + narrate.Colon(human.Clip(life.Text(catalog.AttrReason), narrate.ReasonMax)))
+	return human.Sentence(call.Node() + how + when + narrate.ColonReason(life.Text(catalog.AttrReason)))
 }
 
 func itsTimeout(write replay.MachineView) string {

@@ -54,7 +54,7 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 	f = withData(v, withPayload(v, f, w), w)
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := narrate.WhyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
-			f.More = "This breaks the rule " + human.Clip(b.Rule, narrate.LabelMax) + "."
+			f.More = "This breaks the rule " + narrate.ClipLabel(b.Rule) + "."
 			return f
 		}
 		f.Text, f.More = narrate.Violation(b), ""

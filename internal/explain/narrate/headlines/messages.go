@@ -73,7 +73,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	if why := narrate.BrokenConnection(from, to, reason); why != "" {
 		f.Why = narrate.Sentence(v, narrate.InPast(why))
 	} else if reason != "" && v.Timeline().Joined() {
-		f.Why = "Its transport says: " + human.Sentence(human.Clip(reason, narrate.ReasonMax))
+		f.Why = "Its transport says: " + human.Sentence(narrate.ClipReason(reason))
 	}
 	if r := narrate.NewestEffect(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {
 		what := appendFinding(v, r)

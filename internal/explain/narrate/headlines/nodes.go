@@ -25,7 +25,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 			return found(node+" cannot start: "+cause, rule)
 		}
 		if why := m.Text(catalog.AttrReason); why != "" {
-			return found(node+" crashed", human.Sentence(human.Capital(human.Clip(why, narrate.ReasonMax))))
+			return found(node+" crashed", human.Sentence(human.Capital(narrate.ClipReason(why))))
 		}
 		return found(node+" crashed", "What is on its disk survives. Everything in its memory is lost.")
 	case state == catalog.Stopped, m.Abandoned():

@@ -67,7 +67,7 @@ func transferDelay(v replay.View, m replay.MachineView, x facts.Transfer) string
 	if step.Open() {
 		how = " has taken " + human.Duration(took) + " so far"
 	} else if step.Failed() {
-		how = " failed with " + narrate.Quoted(human.Clip(step.Reason(), narrate.ReasonMax))
+		how = " failed with " + narrate.Quoted(narrate.ClipReason(step.Reason()))
 	}
 	busy := ""
 	if _, to, ok := step.Ends(); ok && stuck.ByUser(step) == "" {

@@ -72,7 +72,7 @@ func (q *quorum) absent() string {
 // next says what happens once enough voters have answered.
 func (q *quorum) next(v replay.View) string {
 	group, needed := q.Deciding()
-	index, majority := itoa(q.Index), strconv.Itoa(q.Needs)+" of "+strconv.Itoa(q.Voters)+q.nouns()
+	index, majority := itoa(q.Index), narrate.OutOf(q.Needs, q.Voters)+q.nouns()
 	switch {
 	case len(group) == 0:
 		return "Entry " + index + " is on " + q.Leader + "'s disk. It is committed once " + majority + " have it."

@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -23,7 +22,7 @@ func (s *scene) describeBrokenRules() {
 			case first == "" && v.App:
 				first = strings.TrimSuffix(narrate.Violation(v), ".")
 			case first == "":
-				first = "the rule " + v.Rule + " is broken: " + human.Clip(v.Sentence, narrate.ReasonMax)
+				first = "the rule " + v.Rule + " is broken: " + narrate.ClipReason(v.Sentence)
 			default:
 				more++
 			}
@@ -51,7 +50,7 @@ func (s *scene) describeRunEvents() {
 				continue
 			}
 			s.loaded(e.Node, e.Life) // the note on a forged log already lists its entries
-			s.say(rankUser, "note: ", human.Clip(e.Text, narrate.ReasonMax))
+			s.say(rankUser, "note: ", narrate.ClipReason(e.Text))
 		}
 	}
 }

@@ -35,8 +35,5 @@ func busyWith(v replay.View, node string) string {
 
 // whyWaiting says why a request that has arrived must wait.
 func whyWaiting(v replay.View, node string) string {
-	if busy := busyWith(v, node); busy != "" {
-		return ", and waits: " + node + " is still " + busy
-	}
-	return ""
+	return narrate.Around(", and waits: "+node+" is still ", busyWith(v, node), "")
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -23,7 +22,7 @@ func (s *scene) describeNewCalls() {
 			if n := c.num(catalog.AttrAttempt); n > 0 {
 				attempt = ", attempt " + itoa(n)
 			}
-			s.say(rankClient, "the client of ", before.Name(), " retries on ", c.node, ": ", human.Clip(c.m.Label(), narrate.LabelMax), " (", c.m.Name(), attempt, ")")
+			s.say(rankClient, "the client of ", before.Name(), " retries on ", c.node, ": ", narrate.ClipLabel(c.m.Label()), " (", c.m.Name(), attempt, ")")
 			continue
 		}
 		var calls []*change
@@ -69,13 +68,13 @@ func callNames(calls []*change) string {
 	first, last := calls[0].m, calls[len(calls)-1].m
 	switch {
 	case len(calls) > 1 && same:
-		return human.Clip(first.Label(), narrate.LabelMax) + " (" + first.Name() + " to " + last.Name() + ")"
+		return narrate.ClipLabel(first.Label()) + " (" + first.Name() + " to " + last.Name() + ")"
 	case len(calls) > listed:
 		return "do " + strconv.Itoa(len(calls)) + " different things (" + first.Name() + " to " + last.Name() + ")"
 	}
 	var names []string
 	for _, c := range calls {
-		names = append(names, human.Clip(c.m.Label(), narrate.LabelMax)+" ("+c.m.Name()+")")
+		names = append(names, narrate.ClipLabel(c.m.Label())+" ("+c.m.Name()+")")
 	}
 	return narrate.List(names)
 }

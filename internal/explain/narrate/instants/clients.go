@@ -41,7 +41,7 @@ func (s *scene) describeWriteOK(c *change) {
 	o := s.after.Outcome(c.m.Machine)
 	result := ""
 	if r := c.text(catalog.AttrResult); r != "" && !narrate.IsSet(c.m) {
-		result = ", result " + human.Clip(r, narrate.LabelMax)
+		result = ", result " + narrate.ClipLabel(r)
 	}
 	why := ""
 	if o.Entry != nil {
@@ -59,7 +59,7 @@ func (s *scene) describeWriteOK(c *change) {
 
 // readAnswer gives the result of a read, and what the node checked before it answered.
 func (s *scene) readAnswer(c *change) string {
-	value := human.Clip(c.text(catalog.AttrResult), narrate.LabelMax)
+	value := narrate.ClipLabel(c.text(catalog.AttrResult))
 	text := narrate.Called(c.m) + " returns " + narrate.Quoted(value)
 	if value == catalog.ResultNone {
 		text = narrate.Called(c.m) + " finds no value"
@@ -121,7 +121,7 @@ func (s *scene) describeErrors(c *change) {
 		}
 	}
 	s.mark(catalog.Apply, c.node, catalog.Failed)
-	s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), narrate.List(names), human.Pick(len(names), " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, open, safe, lost, never == len(names)),
+	s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), narrate.ListDoes(names, " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, open, safe, lost, never == len(names)),
 		retrying(again, len(names)))
 }
 
@@ -146,25 +146,22 @@ func retrying(again, clients int) string {
 // toldError is the error that the client gets.
 func (c *change) toldError() string {
 	if told := c.text(catalog.AttrTold); told != "" {
-		return human.Clip(told, narrate.ReasonMax)
+		return narrate.ClipReason(told)
 	}
 	m, _ := c.moveTo(catalog.Failed)
-	return human.Clip(m.reason, narrate.ReasonMax)
+	return narrate.ClipReason(m.reason)
 }
 
 // meaning explains a raft error in parentheses. It is empty if the error is clear by itself.
 func meaning(err string) string {
-	if means := replay.Refusal(err); means != "" {
-		return " (" + means + ")"
-	}
-	return ""
+	return narrate.Around(" (", replay.Refusal(err), ")")
 }
 
 // consequence says what the error means for the write: whether it is stored, lost or open.
 func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64, never bool) string {
 	refused := meaning(c.toldError())
 	if n := s.after.Node(c.node); n.Role != catalog.Leader && n.Leader != "" && catalog.ParseFailure(c.toldError()) == catalog.FailNotLeader {
-		refused = " (" + human.Clip(n.Leader, narrate.LabelMax) + " is, as far as " + c.node + " knows)"
+		refused = " (" + narrate.ClipLabel(n.Leader) + " is, as far as " + c.node + " knows)"
 	}
 	switch {
 	case s.isRead(c):
@@ -176,13 +173,13 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 	case len(open)+len(safe)+len(lost) > 0:
 		var fates []string
 		if len(safe) > 0 {
-			fates = append(fates, entryList(safe)+human.Pick(len(safe), " is", " are")+" committed anyway")
+			fates = append(fates, entryListDoes(safe, " is", " are")+" committed anyway")
 		}
 		if len(open) > 0 {
-			fates = append(fates, entryList(open)+human.Pick(len(open), " was", " were")+" not committed yet, and may still be lost")
+			fates = append(fates, entryListDoes(open, " was", " were")+" not committed yet, and may still be lost")
 		}
 		if len(lost) > 0 {
-			fates = append(fates, entryList(lost)+human.Pick(len(lost), " is", " are")+" lost, because a conflicting entry is committed")
+			fates = append(fates, entryListDoes(lost, " is", " are")+" lost, because a conflicting entry is committed")
 		}
 		return ": " + narrate.List(fates)
 	}
@@ -303,12 +300,12 @@ func genericMove(c *change) string {
 	}
 	last := c.moves[len(c.moves)-1]
 	if last.reason != "" {
-		return name + " fails: " + human.Clip(last.reason, narrate.ReasonMax)
+		return name + " fails: " + narrate.ClipReason(last.reason)
 	}
 	for _, state := range c.m.Kind().States() {
 		if state.Name == last.state && state.Doc != "" {
 			return name + ": " + narrate.Lower(narrate.FirstClause(state.Doc))
 		}
 	}
-	return name + " is in the state " + strconv.Quote(human.Clip(last.state, narrate.LabelMax))
+	return name + " is in the state " + strconv.Quote(narrate.ClipLabel(last.state))
 }

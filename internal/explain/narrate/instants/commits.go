@@ -2,7 +2,6 @@ package instants
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -73,10 +72,10 @@ func (s *scene) applies(node string) string {
 }
 
 func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies string) {
-	what := entryList(indexes)
+	news := entryListDoes(indexes, " is committed", " are committed")
 	f := s.first(catalog.AppendFollower, node, catalog.Done)
 	if f == nil {
-		s.say(rankCommit, node, " knows that ", what, human.Pick(len(indexes), " is", " are"), " committed", applies)
+		s.say(rankCommit, node, " knows that ", news, applies)
 		return
 	}
 	f.described = true
@@ -86,11 +85,11 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
 		a.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
-		s.say(rankCommit, node, " has ", narrate.SpanWords(a.m), " on its disk and answers ", from, "; the same message told it that ", what,
-			human.Pick(len(indexes), " is", " are"), " committed, so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
+		s.say(rankCommit, node, " has ", narrate.SpanWords(a.m), " on its disk and answers ", from, "; the same message told it that ", news,
+			", so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
 		return
 	}
-	s.say(rankCommit, node, " learns from ", from, " that ", what, human.Pick(len(indexes), " is", " are"), " committed", s.follows(node, from), applies, s.answerLost(f, call))
+	s.say(rankCommit, node, " learns from ", from, " that ", news, s.follows(node, from), applies, s.answerLost(f, call))
 }
 
 // describeLeaderCommits says whose answers gave the leader a majority.
@@ -105,7 +104,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= majority.Of(n): // the majority was there before
 		also := ""
 		if len(acks) > 0 {
-			also = ", and now " + narrate.List(acks) + human.Pick(len(acks), " has ", " have ") + it + " too"
+			also = ", and now " + narrate.ListDoes(acks, " has ", " have ") + it + " too"
 		}
 		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
 	case len(acks) > 0:
@@ -138,7 +137,7 @@ func quorumShare(v replay.View, leader string, peers []string) string {
 	if len(who) < majority.Of(n) {
 		return ""
 	}
-	return " (" + narrate.List(who) + ", " + strconv.Itoa(len(who)) + " of " + strconv.Itoa(n) + ")"
+	return " (" + narrate.List(who) + ", " + narrate.OutOf(len(who), n) + ")"
 }
 
 // whyLate says that the leader commits late because its main goroutine was busy writing.
@@ -184,7 +183,7 @@ func (s *scene) olderEntries(node string, indexes []uint64) string {
 	if len(old) == 0 || len(old) == len(indexes) {
 		return ""
 	}
-	return ". " + human.Capital(entryList(old)) + human.Pick(len(old), " is", " are") + " of an older term, and had to wait for an entry of term " + itoa(term)
+	return ". " + human.Capital(entryListDoes(old, " is", " are")) + " of an older term, and had to wait for an entry of term " + itoa(term)
 }
 
 // wasCommitted reports whether any node had committed an entry before this instant. Then the entry has not waited:
@@ -258,9 +257,7 @@ func (s *scene) describeAppliedOn(node string) {
 		s.important = true
 		text += ", because of " + why + ". Raft takes no notice"
 	}
-	if batch := s.batch(node); batch != "" {
-		text += " and continues with " + batch
-	}
+	text += narrate.Around(" and continues with ", s.batch(node), "")
 	s.find(catalog.Entry, node, catalog.Applying, func(c *change) {
 		c.described = true
 		if _, index, ok := c.m.Position(); ok {

@@ -86,7 +86,7 @@ func (s *scene) describeStored(c *change) {
 		case own && n > 1:
 			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
 		case !own:
-			counts = ", which does not count: " + c.node + " is no longer a voter (" + strconv.Itoa(majority.Of(n)) + " of " + strconv.Itoa(n) + " others are needed to commit)"
+			counts = ", which does not count: " + c.node + " is no longer a voter (" + narrate.OutOf(majority.Of(n), n) + " others are needed to commit)"
 		}
 	}
 	s.say(rankDiskDone, onDisk(c.m), counts, s.sends(c))
@@ -141,7 +141,7 @@ func (s *scene) describeDispatch(c *change) {
 		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Joined() {
 			label = write.Command()
 		}
-		if label = human.Clip(label, narrate.LabelMax); label != "" {
+		if label = narrate.ClipLabel(label); label != "" {
 			labels = append(labels, label)
 		}
 	})

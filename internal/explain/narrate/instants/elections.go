@@ -3,7 +3,6 @@ package instants
 import (
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -129,10 +128,7 @@ func whyElection(v replay.View, c *change) string {
 			parts = append(parts, narrate.List(p.names)+p.what)
 		}
 	}
-	if len(parts) == 0 {
-		return ""
-	}
-	return " (" + strings.Join(parts, ", ") + ")"
+	return narrate.Around(" (", strings.Join(parts, ", "), ")")
 }
 
 // whyLost names the peers that denied their vote, and the first one's reason.
@@ -159,7 +155,7 @@ func (s *scene) describeNewLeaders() {
 		case c.node:
 			s.say(rankVote, c.node, " knows itself as leader")
 		default:
-			s.say(rankVote, c.node, " hears from ", human.Clip(e.Text, narrate.LabelMax), " as leader of term ", itoa(s.after.Node(c.node).Term), " and follows it")
+			s.say(rankVote, c.node, " hears from ", narrate.ClipLabel(e.Text), " as leader of term ", itoa(s.after.Node(c.node).Term), " and follows it")
 		}
 	})
 }

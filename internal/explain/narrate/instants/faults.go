@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm"
@@ -30,7 +29,7 @@ func (s *scene) faultsOn(c *change, answer bool) (all []fault) {
 		case e.Key == catalog.AttrFault && e.IsText && e.Text != "":
 			var ok bool
 			if f.Fault, ok = narrate.ParseFault(e.Text); !ok {
-				f.Fault, f.text = catalog.Fault{}, human.Clip(e.Text, narrate.ReasonMax)
+				f.Fault, f.text = catalog.Fault{}, narrate.ClipReason(e.Text)
 			}
 		case e.IsText:
 			continue
@@ -98,10 +97,7 @@ func (s *scene) faultText(c *change, answer bool) string {
 			parts = append(parts, "it is held") // the events do not say why
 		}
 	}
-	if len(parts) == 0 {
-		return ""
-	}
-	return "; " + strings.Join(parts, "; ")
+	return narrate.Around("; ", strings.Join(parts, "; "), "")
 }
 
 // operationPronoun stands for an operation that the clause before has named.

@@ -33,10 +33,7 @@ func (s *scene) describeLives() {
 		}
 		c.described = true
 		if c.entered(catalog.Alone) {
-			holds := s.loaded(c.node, c.m.Life())
-			if holds == "" {
-				holds = "no entries"
-			}
+			holds := cmp.Or(s.loaded(c.node, c.m.Life()), "no entries")
 			s.say(rankLife, narrate.UsedAlone(c.node), "; it holds ", holds)
 			return
 		}
@@ -51,7 +48,7 @@ func (s *scene) describeLives() {
 		s.describeStart(c)
 	})
 	if len(first) > 0 {
-		s.say(rankLife, narrate.List(first), human.Pick(len(first), " starts as follower", " start as followers"))
+		s.say(rankLife, narrate.ListDoes(first, " starts as follower", " start as followers"))
 	}
 	s.describeLoaded()
 }
@@ -102,7 +99,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	} else if at := s.crashAt(c); at != "" {
 		text += at
 	} else if why := c.text(catalog.AttrReason); why != "" {
-		text += ", because " + human.Clip(why, narrate.ReasonMax)
+		text += ", because " + narrate.ClipReason(why)
 	}
 	var writing, lost []string
 	for _, o := range s.changes {
@@ -207,7 +204,7 @@ func (s *scene) describeStart(c *change) {
 	}
 	s.firstTerm(c.node)
 	if at, ok := c.attr(catalog.AttrSnapshot); ok { // otherwise, its restore has a clause of its own
-		text += ". It does not restore its snapshot (" + human.Clip(at.Text, narrate.LabelMax) + ") because of NoSnapshotRestoreOnStart"
+		text += ". It does not restore its snapshot (" + narrate.ClipLabel(at.Text) + ") because of NoSnapshotRestoreOnStart"
 		if c.num(catalog.AttrData) == 0 && c.text(catalog.AttrSkipped) == "" {
 			text += ", so a state machine in memory lacks its data"
 		}
@@ -223,7 +220,7 @@ func (s *scene) describeLoaded() {
 		}
 		label := ""
 		if isConfiguration(c.m) {
-			label = ", " + human.Clip(configuration(c.m.Label()), narrate.LabelMax) + ","
+			label = ", " + narrate.ClipLabel(configuration(c.m.Label())) + ","
 		}
 		found := s.loaded(c.node, c.m.Life())
 		if found != "entry 1" {

@@ -1,7 +1,6 @@
 package instants
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -43,16 +42,16 @@ func members(m *replay.Members) string {
 	if m.Index == 0 {
 		return "none, and knows nobody"
 	}
-	return human.Clip(m.String(), narrate.ReasonMax)
+	return narrate.ClipReason(m.String())
 }
 
 func (s *scene) describeConfigChange(c *change) {
-	what := human.Clip(c.m.Label(), narrate.LabelMax)
+	what := narrate.ClipLabel(c.m.Label())
 	switch {
 	case c.entered(catalog.Done):
 		s.say(rankAnswer, c.node, " answers the request to ", what, ": ok")
 	case c.entered(catalog.Failed):
-		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", human.Clip(c.text(catalog.AttrTold), narrate.ReasonMax), "\"", meaning(c.text(catalog.AttrTold)), storedWords(s.after, c))
+		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", narrate.ClipReason(c.text(catalog.AttrTold)), "\"", meaning(c.text(catalog.AttrTold)), storedWords(s.after, c))
 	case c.entered(catalog.Committed):
 		s.say(rankCommit, "the change to ", what, " is committed: it cannot be rolled back now")
 	case c.born: // other clauses cover the steps in between
@@ -79,7 +78,7 @@ func storedWords(v replay.View, c *change) string {
 }
 
 func (s *scene) describeTransfer(c *change) {
-	to := human.Clip(c.m.Label(), narrate.LabelMax)
+	to := narrate.ClipLabel(c.m.Label())
 	if to == catalog.LabelAnyPeer {
 		to = "to the voter that has most of its log"
 	}
@@ -87,7 +86,7 @@ func (s *scene) describeTransfer(c *change) {
 	case c.entered(catalog.Done):
 		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: ok, it has stepped down")
 	case c.entered(catalog.Failed):
-		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: \"", human.Clip(c.text(catalog.AttrTold), narrate.ReasonMax), "\"", s.whyNotTransferred(c))
+		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: \"", narrate.ClipReason(c.text(catalog.AttrTold)), "\"", s.whyNotTransferred(c))
 	case c.entered(catalog.Sent):
 		s.say(rankVote, "the node that ", c.node, " hands over to has its whole log")
 	case c.entered(catalog.CatchingUp):

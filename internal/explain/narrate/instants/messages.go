@@ -1,6 +1,7 @@
 package instants
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -90,9 +91,9 @@ func (s *scene) describeConfirmed(c *change) {
 	case s.after.Node(from).Role == catalog.Leader:
 		have := len(countedVoters(s.after, from, peers))
 		if have < majority.Of(n) {
-			text += ": " + strconv.Itoa(have) + " of " + strconv.Itoa(n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
+			text += ": " + narrate.OutOf(have, n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
 		} else {
-			text += ", which makes a majority, " + strconv.Itoa(have) + " of " + strconv.Itoa(n)
+			text += ", which makes a majority, " + narrate.OutOf(have, n)
 			if busy := busyWith(s.after, from); busy != "" {
 				text += "; " + from + " will commit when its main goroutine is no longer " + busy
 			}
@@ -143,7 +144,7 @@ func (s *scene) describeFailed(c *change) {
 // unanswered says how far a message got before its sender gave up.
 func (s *scene) unanswered(c *change, what string) string {
 	from, to := narrate.Ends(c.m)
-	reason := human.Clip(c.failure(), narrate.ReasonMax)
+	reason := narrate.ClipReason(c.failure())
 	text := from + " gets no answer from " + to + " to " + what
 	was := ""
 	if m := s.before.Of(c.m.Machine); m.Known() {
@@ -168,9 +169,7 @@ func (s *scene) unanswered(c *change, what string) string {
 			return text + ": " + to + " did answer, but the answer did not arrive"
 		}
 		text += ": " + to + " has the message, but has not answered it"
-		if busy := busyWith(s.after, to); busy != "" {
-			text += " and is " + busy
-		}
+		text += narrate.Around(" and is ", busyWith(s.after, to), "")
 	case "answered":
 		return text + ": " + to + " did answer, but " + s.whyMissing(c, "the answer", true)
 	}
@@ -261,7 +260,7 @@ func (s *scene) whyMissing(c *change, what string, answer bool) string {
 	before := s.before.Of(c.m.Machine)
 	var d catalog.Fault
 	for _, a := range before.Attrs() {
-		if a.Key == catalog.AttrFault && a.IsText && answerOf(before, a.Event) == answer {
+		if a.Key == catalog.AttrFault && a.IsText && narrate.AnsweredBefore(before, a.Event) == answer {
 			d, _ = narrate.ParseFault(a.Text)
 		}
 	}
@@ -289,20 +288,7 @@ func (s *scene) whyMissing(c *change, what string, answer bool) string {
 
 // orUser is the rule that did something, or "the user".
 func orUser(by string) string {
-	if by == "" {
-		return "the user"
-	}
-	return by
-}
-
-// answerOf reports whether the message was answered before the event.
-func answerOf(m replay.MachineView, event int) bool {
-	for move := range m.EachMove {
-		if move.Event < event && m.Kind().StateName(move.State) == catalog.Answered {
-			return true
-		}
-	}
-	return false
+	return cmp.Or(by, "the user")
 }
 
 // earlierFailures reports whether the previous request had some of the same entries and failed.

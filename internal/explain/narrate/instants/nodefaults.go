@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -41,7 +40,7 @@ func (s *scene) describeDiskFaults() {
 			s.say(rankUser, narrate.DiskFull(c.node, false))
 		}
 		if e, ok := c.attr(catalog.AttrUnreadable); ok && e.Text != "" {
-			s.say(rankUser, narrate.Unreadable(c.node, human.Clip(e.Text, narrate.LabelMax)), " until it is healed")
+			s.say(rankUser, narrate.Unreadable(c.node, narrate.ClipLabel(e.Text)), " until it is healed")
 		} else if ok {
 			s.say(rankUser, narrate.Unreadable(c.node, ""))
 		}

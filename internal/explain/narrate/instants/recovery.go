@@ -1,7 +1,6 @@
 package instants
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm/catalog"
 )
@@ -13,9 +12,9 @@ func (s *scene) describeUserRestore(c *change) {
 	case c.entered(catalog.Done):
 		s.say(rankAnswer, c.node, " answers the request to restore the backup: ok, a majority has it")
 	case c.entered(catalog.Failed):
-		s.say(rankAnswer, c.node, " answers the request to restore the backup: \"", human.Clip(told, narrate.ReasonMax), "\"", meaning(told))
+		s.say(rankAnswer, c.node, " answers the request to restore the backup: \"", narrate.ClipReason(told), "\"", meaning(told))
 	case c.born:
-		s.say(rankClient, c.node, " is asked to ", human.Clip(c.m.Label(), narrate.ReasonMax))
+		s.say(rankClient, c.node, " is asked to ", narrate.ClipReason(c.m.Label()))
 	default:
 		s.say(rankLife, narrate.SetBack(s.after, c.m))
 	}

@@ -19,7 +19,7 @@ func uncovered(v replay.View, compact *change) string {
 	if covered == 0 || last <= covered || !isPartOfInstall(v, compact.m) {
 		return ""
 	}
-	return narrate.EntriesOf(catalog.Range{First: max(first, covered+1), Last: last}.String())
+	return narrate.Entries(max(first, covered+1), last)
 }
 
 // harmOfKeeping says what follows from a failed compaction.
@@ -68,10 +68,7 @@ func (s *scene) refusal(c *change, call replay.MachineView) string {
 	case catalog.RejectStoreFailed:
 		return s.whyNotStored(c, why) + willRetry(c, call)
 	default:
-		if why == "" {
-			return "the events do not say why"
-		}
-		return why
+		return cmp.Or(why, "the events do not say why")
 	}
 }
 
@@ -110,7 +107,7 @@ func (s *scene) whyNotStored(c *change, why string) string {
 			return "it has truncated its " + narrate.SpanWords(t.m) + narrate.ButError + inBrackets(because(t))
 		}
 		from, _ := narrate.Ends(c.m)
-		return "its disk failed to truncate its " + narrate.SpanWords(t.m) + inBrackets(narrate.DiskError(narrate.RejectionOf(c.m))) + ", which must go before it can store " + from + "'s"
+		return "its disk failed to truncate its " + narrate.SpanWords(t.m) + inBrackets(narrate.ColonReason(narrate.RejectionOf(c.m).Text)) + ", which must go before it can store " + from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
 		why += kept(a.m)

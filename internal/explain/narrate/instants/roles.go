@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -67,7 +66,7 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 		if isFailedContact(s.after, leader, x.Peer, x.For) {
 			least, failed = "at least ", ". The real silence is longer, because raft mistook a failed request for an answer"
 		}
-		silent = append(silent, "from "+human.Clip(x.Peer, narrate.LabelMax)+" for "+least+x.For.Round(time.Millisecond).String())
+		silent = append(silent, "from "+narrate.ClipLabel(x.Peer)+" for "+least+x.For.Round(time.Millisecond).String())
 		longest = max(longest, x.For)
 	}
 	s.important = true

@@ -146,16 +146,11 @@ func (s *scene) describeInstall(c *change) {
 
 // keptEntries names the entries that stay on disk after a snapshot is installed.
 func keptEntries(c *change) string {
-	kept := c.text(catalog.AttrKept)
-	r, ok := catalog.ParseRange(kept)
+	r, ok := catalog.ParseRange(c.text(catalog.AttrKept))
 	if !ok {
 		return ""
 	}
-	stay := " stay"
-	if r.First == r.Last {
-		stay = " stays"
-	}
-	return " (" + narrate.EntriesOf(kept) + stay + " on its disk because of TrailingLogs, and it may still send " + pronoun(r.First, r.Last) + " if it becomes leader)"
+	return " (" + narrate.EntriesAre(r.First, r.Last, "stays", "stay") + " on its disk because of TrailingLogs, and it may still send " + pronoun(r.First, r.Last) + " if it becomes leader)"
 }
 
 func (s *scene) describeInstallBegins(c *change, what string) {

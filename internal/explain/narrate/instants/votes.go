@@ -116,7 +116,7 @@ func otherVote(v replay.View, node, candidate string, term uint64) string {
 			who = label.Text
 		}
 		if label.Form == catalog.LabelVoteTerm && label.Term == term && who != "" && who != candidate {
-			return "its disk no longer says that it voted for " + human.Clip(who, narrate.LabelMax) + " in that term"
+			return "its disk no longer says that it voted for " + narrate.ClipLabel(who) + " in that term"
 		}
 	}
 	return "it has given no other vote in that term"

@@ -41,14 +41,19 @@ func entryList(indexes []uint64) string {
 	return "entries " + narrate.List(runs)
 }
 
+// entryListDoes is entryList with the verb that agrees with it.
+func entryListDoes(indexes []uint64, one, several string) string {
+	return entryList(indexes) + human.Pick(len(indexes), one, several)
+}
+
 // byTerm names an entry that differs although raft treats it as equal. Raft compares only index
 // and term.
 func byTerm(v replay.View, leader string, first, last uint64, peers ...string) string {
 	for _, peer := range peers {
 		if theirs, own := v.SameTermDifference(leader, peer, first, last); own != nil {
 			_, index, _ := own.Position()
-			return " by index and term (but entry " + itoa(index) + " is " + human.Clip(own.Label(), narrate.LabelMax) + " on " + peer +
-				" and " + human.Clip(theirs.Label(), narrate.LabelMax) + " on " + leader + ")"
+			return " by index and term (but entry " + itoa(index) + " is " + narrate.ClipLabel(own.Label()) + " on " + peer +
+				" and " + narrate.ClipLabel(theirs.Label()) + " on " + leader + ")"
 		}
 	}
 	return ""
@@ -56,13 +61,11 @@ func byTerm(v replay.View, leader string, first, last uint64, peers ...string) s
 
 // content is what an entry holds, in parentheses.
 func content(m replay.MachineView) string {
-	switch label := m.Label(); {
-	case label == "":
-		return ""
-	case isConfiguration(m):
-		return " (" + human.Clip(configuration(label), narrate.LabelMax) + ")"
+	label := m.Label()
+	if label != "" && isConfiguration(m) {
+		label = configuration(label)
 	}
-	return " (" + human.Clip(m.Label(), narrate.LabelMax) + ")"
+	return narrate.Around(" (", narrate.ClipLabel(label), ")")
 }
 
 func isConfiguration(m replay.MachineView) bool {
@@ -79,15 +82,12 @@ func configuration(label string) string {
 
 // because is the recorded reason of a failure.
 func because(c *change) string {
-	return narrate.Colon(human.Clip(c.failure(), narrate.ReasonMax))
+	return narrate.ColonReason(c.failure())
 }
 
 // inBrackets turns ": why" into " (why)".
 func inBrackets(why string) string {
-	if why = strings.TrimPrefix(why, ": "); why == "" {
-		return ""
-	}
-	return " (" + why + ")"
+	return narrate.Around(" (", strings.TrimPrefix(why, ": "), ")")
 }
 
 func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
