@@ -15,17 +15,12 @@ import (
 // has covered those that the receiver handled.
 func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 	var sent []*change
-	for _, c := range s.changes {
-		if c.kind != kind || c.described || len(c.moves) == 0 {
-			continue
-		}
-		c.described = true
-		from, to := narrate.Ends(c.m)
+	s.cover(kind, "", "", func(c *change) {
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankVote, to, "'s ", vote, " reaches ", from, ballotProgress(s.after, c, kind))
+			s.say(rankVote, c.to, "'s ", vote, " reaches ", c.from, ballotProgress(s.after, c, kind))
 		case c.entered(catalog.Rejected):
-			s.say(rankVote, from, " learns that ", to, " denies it the ", vote, whyDenied(s.after, facts.EffectAs(s.after, c.m, catalog.ArrivesAs)), ballotProgress(s.after, c, kind))
+			s.say(rankVote, c.from, " learns that ", c.to, " denies it the ", vote, whyDenied(s.after, facts.EffectAs(s.after, c.m, catalog.ArrivesAs)), ballotProgress(s.after, c, kind))
 		case c.entered(catalog.Failed):
 			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), meaningOfSilence(s.after, c))
 		case c.born:
@@ -33,7 +28,7 @@ func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 		default:
 			s.describeUnderway(c)
 		}
-	}
+	})
 	for len(sent) > 0 {
 		node, others := sent[0].node, 1
 		for !s.hasFault(sent[0]) && others < len(sent) && sent[others].node == node && !s.hasFault(sent[others]) {
@@ -48,11 +43,10 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 	var peers, lost []string
 	term := uint64(0)
 	for _, c := range requests {
-		_, to := narrate.Ends(c.m)
 		term = c.num(catalog.AttrTerm)
-		peers = narrate.AddName(peers, to)
+		peers = narrate.AddName(peers, c.to)
 		if willBeLost(s.after, c) {
-			lost = narrate.AddName(lost, to)
+			lost = narrate.AddName(lost, c.to)
 		}
 	}
 	text := from + " asks " + narrate.List(peers) + " for a " + vote + " in term " + itoa(term)
@@ -60,7 +54,7 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 		text = from + " asks " + narrate.List(peers) + " whether " + human.Pick(len(peers), "it", "they") + " would vote for " + from + " in term " + itoa(term) + " (pre-vote)"
 	}
 	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && vote == "vote" {
-		text += " (its log ends with entry " + itoa(index) + " of term " + itoa(of) + ")"
+		text += " (its log ends with " + entryOf(of, index) + ")"
 	}
 	s.say(rankSent, text, cutOffWords(from, lost), s.withFault(requests[0], false))
 }
@@ -68,7 +62,7 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 // willBeLost reports whether a new message meets a cut link. The simulated network gives such a
 // message no arrival time. A held or faulty message has none either, but is not lost yet.
 func willBeLost(v replay.View, c *change) bool {
-	return c.moves[0].due == 0 && v.IsCut(narrate.Ends(c.m)) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
+	return c.moves[0].due == 0 && v.IsCut(c.from, c.to) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
 }
 
 func cutOffWords(from string, lost []string) string {

@@ -29,8 +29,7 @@ func (s *scene) releasedBarrier(removal replay.MachineView) string {
 
 // describeBarriers describes the barriers that no other clause covers.
 func (s *scene) describeBarriers() {
-	s.find(catalog.DiskBarrier, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.DiskBarrier, "", "", func(c *change) {
 		removal := facts.CauseAs(s.after, c.m, catalog.Sets)
 		what := "the removal of " + narrate.SpanWords(c.m)
 		passes := c.m.Number(catalog.AttrBlocks) == 0

@@ -38,7 +38,7 @@ func (s *scene) describeNewCalls() {
 
 // isNewCall reports whether a client just made the call and it has not moved on yet.
 func (c *change) isNewCall() bool {
-	return !c.described && (c.kind == catalog.Exec || c.kind == catalog.Read) && c.born && len(c.moves) == 1
+	return !c.described && catalog.IsCall(c.kind) && c.born && len(c.moves) == 1
 }
 
 // callerWords begins a clause: "client 2 asks ". Only background clients have a number.

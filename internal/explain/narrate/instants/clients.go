@@ -1,35 +1,22 @@
 package instants
 
 import (
+	"cmp"
 	"strconv"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // describeAnswers describes what clients are told.
 func (s *scene) describeAnswers() {
-	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Read} {
-		s.find(kind, "", catalog.Done, func(c *change) {
-			c.described = true
-			if kind == catalog.Read {
-				s.say(rankAnswer, s.readAnswer(c))
-				return
-			}
-			s.describeWriteOK(c)
-		})
-	}
-	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Read} {
-		for _, c := range s.changes {
-			if c.kind == kind && !c.described && c.entered(catalog.Failed) {
-				s.describeErrors(c)
-			}
-		}
-	}
+	s.cover(catalog.Exec, "", catalog.Done, s.describeWriteOK)
+	s.cover(catalog.Read, "", catalog.Done, func(c *change) { s.say(rankAnswer, s.readAnswer(c)) })
+	s.find(catalog.Exec, "", catalog.Failed, s.describeErrors)
+	s.find(catalog.Read, "", catalog.Failed, s.describeErrors)
 }
 
 func (s *scene) describeWriteOK(c *change) {
@@ -92,7 +79,7 @@ func (s *scene) describeErrors(c *change) {
 	var open, safe, lost []uint64
 	again, never := 0, 0
 	for _, o := range s.changes {
-		if o.described || o.kind != catalog.Exec && o.kind != catalog.Read || o.node != c.node || !o.entered(catalog.Failed) || o.toldError() != told || o.text(catalog.AttrStored) != stored && o.kind == c.kind {
+		if o.described || !catalog.IsCall(o.kind) || o.node != c.node || !o.entered(catalog.Failed) || o.toldError() != told || o.text(catalog.AttrStored) != stored && o.kind == c.kind {
 			continue
 		}
 		if s.isRead(o) != s.isRead(c) && stored != catalog.StoredNever {
@@ -145,11 +132,8 @@ func retrying(again, clients int) string {
 
 // toldError is the error that the client gets.
 func (c *change) toldError() string {
-	if told := c.text(catalog.AttrTold); told != "" {
-		return narrate.ClipReason(told)
-	}
 	m, _ := c.moveTo(catalog.Failed)
-	return narrate.ClipReason(m.reason)
+	return narrate.ClipReason(cmp.Or(c.text(catalog.AttrTold), m.reason))
 }
 
 // meaning explains a raft error in parentheses. It is empty if the error is clear by itself.
@@ -192,56 +176,56 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 // describeClients describes new requests of clients and their progress.
 func (s *scene) describeClients() {
 	s.describeNewCalls()
-	if s.t.Joined() {
-		s.describeProposals()
-	}
-	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
-		c.described = true
-		waits := ""
-		if busy := busyWith(s.after, c.node); s.markApply(c, catalog.Proposes) && busy != "" {
-			waits = ". It has to wait, because raft is still " + busy
-		}
-		rank := rankClient
-		if a := s.after.Newest(catalog.Append, c.node); a.Known() && a.Born() == s.at && waits == "" {
-			rank = rankDetail // its effect is the news
-		}
-		if facts.IsServed(c.m) {
-			s.say(rank, facts.Proposer(s.after, c.m.Machine), "'s handler calls Apply for ", narrate.Called(c.m), waits)
-			return
-		}
-		s.say(rank, c.node, " has executed ", narrate.Called(c.m), " and proposes its write to raft", waits)
-	})
+	s.cover(catalog.Exec, "", catalog.Proposed, s.describeProposal)
 	s.describeHandlers()
-	s.find(catalog.Exec, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.Exec, "", "", func(c *change) {
+		call := narrate.Called(c.m)
 		switch {
 		case c.entered(catalog.AwaitFSM):
 			s.markApply(c, catalog.WaitsFor)
-			s.say(rankClient, "the client's ", narrate.Called(c.m), " reads before it writes, so it waits until ", c.node, "'s state machine has applied all of the log and no other write of its key is in flight")
+			s.say(rankClient, "the client's ", call, " reads before it writes, so it waits until ", c.node, "'s state machine has applied all of the log and no other write of its key is in flight")
 		case c.entered(catalog.Queued):
-			s.say(rankClient, "the client's ", narrate.Called(c.m), " waits for the one before it: it must see what that writes")
+			s.say(rankClient, "the client's ", call, " waits for the one before it: it must see what that writes")
 		case c.entered(catalog.Executed):
-			s.say(rankClient, c.node, " has executed ", narrate.Called(c.m))
-		case len(c.moves) == 0:
-			c.described = false
+			s.say(rankClient, c.node, " has executed ", call)
 		}
 	})
-	s.find(catalog.Read, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.Read, "", "", func(c *change) {
+		call := narrate.Called(c.m)
 		switch {
 		case c.entered(catalog.AwaitFSM):
 			s.markApply(c, catalog.WaitsFor)
-			s.say(rankClient, c.node, " still leads, but may not have applied all that was committed: ", narrate.Called(c.m), " waits for a barrier, an entry of its own")
+			s.say(rankClient, c.node, " still leads, but may not have applied all that was committed: ", call, " waits for a barrier, an entry of its own")
 		case c.entered(catalog.Verifying):
-			text := c.node + " asks the others whether it still leads, before it answers " + narrate.Called(c.m)
+			checks := " asks the others whether"
 			if isOnlyNode(s.after, c.node) {
-				text = c.node + " makes sure that it still leads, before it answers " + narrate.Called(c.m)
+				checks = " makes sure that"
 			}
-			s.say(rankClient, text)
-		case len(c.moves) == 0:
-			c.described = false
+			s.say(rankClient, c.node, checks, " it still leads, before it answers ", narrate.Called(c.m))
 		}
 	})
+}
+
+// describeProposal describes a write that reaches raft.
+func (s *scene) describeProposal(c *change) {
+	call, waits := narrate.Called(c.m), ""
+	if s.markApply(c, catalog.Proposes) {
+		waits = narrate.Around(". It has to wait, because raft is still ", busyWith(s.after, c.node), "")
+	}
+	rank := rankClient
+	if a := s.after.Newest(catalog.Append, c.node); a.Known() && a.Born() == s.at && waits == "" {
+		rank = rankDetail // its effect is the news
+	}
+	switch {
+	case s.t.Joined():
+		if !c.m.Inferred() { // otherwise it only shows as its entry
+			s.say(rankClient, c.node, "'s application passes ", call, " to raft", waits)
+		}
+	case facts.IsServed(c.m):
+		s.say(rank, facts.Proposer(s.after, c.m.Machine), "'s handler calls Apply for ", call, waits)
+	default:
+		s.say(rank, c.node, " has executed ", call, " and proposes its write to raft", waits)
+	}
 }
 
 // describeHandlers describes what the handlers of an app do, besides Apply.
@@ -267,7 +251,7 @@ func (s *scene) describeHandlers() {
 // its barrier (catalog.WaitsFor).
 func (s *scene) markApply(c *change, role string) (found bool) {
 	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *change) {
-		if m := facts.CauseAs(s.after, a.m, role); m.Known() && m.Machine == c.m.Machine {
+		if facts.CauseAs(s.after, a.m, role).Machine == c.m.Machine {
 			a.described, found = true, true
 		}
 	})
@@ -291,10 +275,7 @@ func (s *scene) describeRest() {
 }
 
 func genericMove(c *change) string {
-	name := narrate.Named(c.m)
-	if c.node != "" {
-		name += " on " + c.node
-	}
+	name := narrate.Named(c.m) + narrate.Around(" on ", c.node, "")
 	if len(c.moves) == 0 {
 		return name + " ends with its node"
 	}

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
@@ -16,24 +15,21 @@ import (
 
 // describeCommits describes new commits: why a leader commits, or how a follower learns of it.
 func (s *scene) describeCommits() {
-	for _, c := range s.changes {
-		if c.kind != catalog.Entry || c.described || !c.entered(catalog.Committed) {
-			continue
-		}
+	s.find(catalog.Entry, "", catalog.Committed, func(c *change) {
 		node := c.node
 		indexes := s.markEntries(node, catalog.Committed)
 		s.find(catalog.Apply, node, catalog.Committed, func(a *change) { a.described = !a.entered(catalog.Done) })
 		if len(indexes) == 0 {
-			continue
+			return
 		}
 		indexes = s.withForgottenCommits(node, indexes)
 		applies := s.applies(node)
-		if s.after.Node(node).Role == catalog.Leader {
+		if s.leads(node) {
 			s.describeLeaderCommits(node, indexes, applies)
 		} else {
 			s.describeFollowerCommits(node, indexes, applies)
 		}
-	}
+	})
 }
 
 // withForgottenCommits adds the entries that a window of a long run has no machines for. They are older, and commits leave no gaps.
@@ -79,17 +75,15 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 		return
 	}
 	f.described = true
-	from, _ := narrate.Ends(f.m)
-	call := facts.CauseAs(s.after, f.m, catalog.ArrivesAs)
-	s.markChange(call)
+	call := s.markRequest(f)
 	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
 		a.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
-		s.say(rankCommit, node, " has ", narrate.SpanWords(a.m), " on its disk and answers ", from, "; the same message told it that ", news,
+		s.say(rankCommit, node, " has ", narrate.SpanWords(a.m), " on its disk and answers ", f.from, "; the same message told it that ", news,
 			", so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
 		return
 	}
-	s.say(rankCommit, node, " learns from ", from, " that ", news, s.follows(node, from), applies, s.answerLost(f, call))
+	s.say(rankCommit, node, " learns from ", f.from, " that ", news, s.follows(node, f.from), applies, s.answerLost(f, call))
 }
 
 // describeLeaderCommits says whose answers gave the leader a majority.
@@ -124,8 +118,7 @@ func (s *scene) acks(leader string, index uint64) (peers []string) {
 	s.find(catalog.AppendRPC, leader, catalog.Done, func(c *change) {
 		if match(c.m) >= index {
 			c.described = true
-			_, to := narrate.Ends(c.m)
-			peers = narrate.AddName(peers, to)
+			peers = narrate.AddName(peers, c.to)
 		}
 	})
 	return peers
@@ -224,9 +217,7 @@ func confirmed(v replay.View, leader string, index uint64) (peers []string) {
 
 func (s *scene) describeApplied() {
 	s.find(catalog.Entry, "", catalog.Applied, func(c *change) {
-		if !c.described {
-			s.describeAppliedOn(c.node)
-		}
+		s.describeAppliedOn(c.node)
 	})
 	s.find(catalog.Entry, "", catalog.Applying, func(c *change) {
 		if batch := s.batch(c.node); batch != "" {
@@ -234,16 +225,14 @@ func (s *scene) describeApplied() {
 			return
 		}
 		c.described = true
-		_, index, _ := c.m.Position()
-		s.say(rankApplied, c.node, "'s state machine continues with entry ", itoa(index), content(c.m), s.withFault(c, false))
+		s.say(rankApplied, c.node, "'s state machine continues with entry ", narrate.IndexOf(c.m), content(c.m), s.withFault(c, false))
 	})
 }
 
 func (s *scene) describeAppliedOn(node string) {
 	var indexes []uint64
 	what, last := "", replay.MachineView{}
-	s.find(catalog.Entry, node, catalog.Applied, func(c *change) {
-		c.described = true
+	s.cover(catalog.Entry, node, catalog.Applied, func(c *change) {
 		if _, index, ok := c.m.Position(); ok {
 			indexes = append(indexes, index)
 			what, last = content(c.m), c.m
@@ -258,8 +247,7 @@ func (s *scene) describeAppliedOn(node string) {
 		text += ", because of " + why + ". Raft takes no notice"
 	}
 	text += narrate.Around(" and continues with ", s.batch(node), "")
-	s.find(catalog.Entry, node, catalog.Applying, func(c *change) {
-		c.described = true
+	s.cover(catalog.Entry, node, catalog.Applying, func(c *change) {
 		if _, index, ok := c.m.Position(); ok {
 			text += " and continues with entry " + itoa(index) + content(c.m) + s.withFault(c, false)
 		}

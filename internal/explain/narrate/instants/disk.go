@@ -12,8 +12,7 @@ import (
 
 // describeDisk describes the disk operations that no earlier clause covers, such as a leader's own.
 func (s *scene) describeDisk() {
-	s.find(catalog.Append, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.Append, "", "", func(c *change) {
 		switch {
 		case c.entered(catalog.Done):
 			s.describeStored(c)
@@ -29,8 +28,7 @@ func (s *scene) describeDisk() {
 			s.say(rankDiskBegun, s.diskBegins(c), "write ", narrate.SpanWords(c.m))
 		}
 	})
-	s.find(catalog.Compact, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.Compact, "", "", func(c *change) {
 		what := narrate.SpanWords(c.m)
 		first, last, _ := c.m.Range()
 		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
@@ -54,11 +52,7 @@ func (s *scene) describeDisk() {
 			s.say(rankDiskBegun, s.diskBegins(c), "drop ", what, " from the front of the log")
 		}
 	})
-	s.find(catalog.Meta, "", "", func(c *change) {
-		if !c.described {
-			s.describeMeta(c)
-		}
-	})
+	s.cover(catalog.Meta, "", "", s.describeMeta)
 }
 
 // cannot says that a disk operation failed: " cannot write entry 4", or " has written entry 4, but gets an error".
@@ -81,7 +75,7 @@ func (s *scene) describeStored(c *change) {
 	s.mark(catalog.Apply, c.node, catalog.Replicating)
 	first, last, _ := c.m.Range()
 	counts := ""
-	if n := narrate.VoterCount(s.after, c.node); s.after.Node(c.node).Role == catalog.Leader {
+	if n := narrate.VoterCount(s.after, c.node); s.leads(c.node) {
 		switch own := s.after.Quorum(c.node).HasVote(); {
 		case own && n > 1:
 			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
@@ -113,8 +107,7 @@ func (s *scene) sends(c *change) string {
 	s.find(catalog.AppendRPC, c.node, catalog.Sent, func(r *change) {
 		if a, b, carries := narrate.Carried(r.m); ok && carries && a <= first && b >= last && !s.hasFault(r) {
 			r.described = true
-			_, to := narrate.Ends(r.m)
-			peers = narrate.AddName(peers, to)
+			peers = narrate.AddName(peers, r.to)
 		}
 	})
 	if len(peers) == 0 {
@@ -132,8 +125,7 @@ func (s *scene) describeDispatch(c *change) {
 	}
 	var labels []string
 	term := uint64(0)
-	s.find(catalog.Entry, c.node, catalog.Created, func(e *change) {
-		e.described = true
+	s.cover(catalog.Entry, c.node, catalog.Created, func(e *change) {
 		if t, _, ok := e.m.Position(); ok {
 			term = t
 		}
@@ -146,7 +138,7 @@ func (s *scene) describeDispatch(c *change) {
 		}
 	})
 	s.find(catalog.Apply, c.node, catalog.Appending, func(a *change) { a.described = !a.entered(catalog.Replicating) })
-	switch leads := s.after.Node(c.node).Role == catalog.Leader; {
+	switch leads := s.leads(c.node); {
 	case !leads || len(labels) == 0:
 		s.say(rankDiskBegun, c.node, " ", begins, what, " to disk", due)
 	case len(labels) == 1:

@@ -8,9 +8,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// refusalIn returns what the answer to a message showed its sender.
-func refusalIn(c *change) catalog.Refusal { return catalog.ParseRefusal(c.text(catalog.AttrReason)) }
-
 func (s *scene) describeLeader(c *change) {
 	e := s.first(catalog.Election, c.node, catalog.Won)
 	if e == nil {
@@ -52,9 +49,9 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 // asked names the leader that asked the node to start an election.
 func (s *scene) asked(node string) (because string) {
 	s.find(catalog.TimeoutNow, "", catalog.Delivered, func(c *change) {
-		if from, to := narrate.Ends(c.m); to == node && !c.entered(catalog.Done) {
+		if c.to == node && !c.entered(catalog.Done) {
 			c.described = true
-			because = " because " + from + " asked it to (TimeoutNow)"
+			because = " because " + c.from + " asked it to (TimeoutNow)"
 		}
 	})
 	return because
@@ -84,8 +81,7 @@ func (s *scene) markTermWrite(node string) (fault string) {
 
 // describeElections describes elections of nodes that stay candidates.
 func (s *scene) describeElections() {
-	s.find(catalog.Election, "", catalog.TimedOut, func(c *change) {
-		c.described = true
+	s.cover(catalog.Election, "", catalog.TimedOut, func(c *change) {
 		text := c.node + "'s election for " + c.m.Subject() + " has found no majority in time" + whyElection(s.after, c)
 		s.find(catalog.Election, c.node, "", func(next *change) {
 			if next.born {
@@ -100,15 +96,13 @@ func (s *scene) describeElections() {
 		})
 		s.say(rankRole, text)
 	})
-	s.find(catalog.Election, "", catalog.Voting, func(c *change) {
-		c.described = true
+	s.cover(catalog.Election, "", catalog.Voting, func(c *change) {
 		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
 		b := narrate.BallotOf(s.after, c.m, catalog.PreVoteRPC)
 		s.say(rankRole, c.node, " would get ", b.Share(), " votes, ", b.By(), ", so it raises its term to ",
 			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
 	})
-	s.find(catalog.Election, "", catalog.Lost, func(c *change) {
-		c.described = true
+	s.cover(catalog.Election, "", catalog.Lost, func(c *change) {
 		s.say(rankRole, c.node, " gives up its election for ", c.m.Subject())
 	})
 	s.describeVoteRequests(catalog.PreVoteRPC, "pre-vote")

@@ -1,7 +1,6 @@
 package instants
 
 import (
-	"slices"
 	"strings"
 
 	"raftscope/internal/explain/facts"
@@ -184,8 +183,4 @@ func (s *scene) whoWaits(c *change) string {
 		return "the connection that brought the heartbeat"
 	}
 	return "raft's main goroutine"
-}
-
-func (c *change) isFaultDescribed(answer bool) bool {
-	return slices.Contains(c.faultsDescribed, answer)
 }

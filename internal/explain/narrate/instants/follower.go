@@ -3,7 +3,6 @@ package instants
 import (
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -12,40 +11,41 @@ import (
 // describeAppendEntries describes requests that followers receive, handle or accept.
 // describeCommits has covered those that brought a commit.
 func (s *scene) describeAppendEntries() {
-	s.find(catalog.AppendFollower, "", "", func(c *change) {
-		c.described = true
-		_, to := narrate.Ends(c.m)
-		call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
-		s.markChange(call)
+	s.cover(catalog.AppendFollower, "", "", func(c *change) {
+		to := c.to
+		call := s.markRequest(c)
+		request := narrate.MessageWords(c.m)
 		switch {
 		case c.entered(catalog.Done):
 			s.describeAccepted(c, s.answerLost(c, call))
 		case c.entered(catalog.Failed):
-			s.say(rankArrived, to, " does not answer ", narrate.MessageWords(c.m), because(c))
+			s.say(rankArrived, to, " does not answer ", request, because(c))
 		case c.entered(catalog.Appending):
 			s.describeStores(c)
 		case c.entered(catalog.Processing):
 			s.describeNewTerm(c)
 		case c.entered(catalog.Received) && isCopy(c.m):
-			s.say(rankArrived, "a second copy of ", narrate.MessageWords(c.m), " arrives at ", to, whyWaiting(s.after, to))
+			s.say(rankArrived, "a second copy of ", request, " arrives at ", to, whyWaiting(s.after, to))
 		case c.entered(catalog.Received):
-			s.say(rankArrived, narrate.MessageWords(c.m), " arrives at ", to, whyWaiting(s.after, to))
+			s.say(rankArrived, request, " arrives at ", to, whyWaiting(s.after, to))
 		}
 	})
 }
 
 func (s *scene) describeAccepted(c *change, back string) {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	follows := s.follows(to, from)
+	a := s.first(catalog.Append, to, catalog.Done)
 	switch first, last, ok := narrate.Carried(c.m); {
-	case s.first(catalog.Append, to, catalog.Done) != nil:
-		a := s.first(catalog.Append, to, catalog.Done)
+	case a != nil:
 		a.described = true
 		s.say(rankDiskDone, onDisk(a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
-	case ok && isCopy(c.m):
-		s.say(rankArrived, to, " has ", narrate.Entries(first, last), " already", byTerm(s.after, from, first, last, to), " and says yes again", back)
 	case ok:
-		s.say(rankArrived, to, " has ", narrate.Entries(first, last), " already", byTerm(s.after, from, first, last, to), ", and says so to ", from, back)
+		says := ", and says so to " + from
+		if isCopy(c.m) {
+			says = " and says yes again"
+		}
+		s.say(rankArrived, to, " has ", narrate.Entries(first, last), " already", byTerm(s.after, from, first, last, to), says, back)
 	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
 		s.say(rankArrived, to, " answers a second copy of ", narrate.MessageWords(c.m), back)
 	case c.m.Label() == catalog.LabelHeartbeat:
@@ -53,7 +53,7 @@ func (s *scene) describeAccepted(c *change, back string) {
 		s.say(rankArrived, to, " answers ", from, "'s heartbeat: ", from, " is its leader", follows, back)
 	default:
 		s.mark(catalog.Meta, to, catalog.Done)
-		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
+		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to entry ", c.digits(catalog.AttrPrevIndex), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
 	}
 }
 
@@ -73,7 +73,7 @@ func (s *scene) follows(node, leader string) string {
 
 // describeStores describes a follower that writes the entries of a request.
 func (s *scene) describeStores(c *change) {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	a := s.first(catalog.Append, to, "")
 	if a == nil {
 		s.say(rankDiskBegun, to, " begins to store ", narrate.MessageWords(c.m))
@@ -107,15 +107,14 @@ func matchWords(v replay.View, c *change, from string) string {
 func partlyWords(v replay.View, c *change, what, begins string) string {
 	if fresh, all := c.num(catalog.AttrNewEntries), c.num(catalog.AttrEntries); fresh > 0 && fresh < all {
 		first, _, _ := narrate.Carried(c.m)
-		from, to := narrate.Ends(c.m)
-		return " and has " + narrate.Entries(first, first+all-fresh-1) + " too" + byTerm(v, from, first, first+all-fresh-1, to) + ", so it writes only " + what + " to disk"
+		return " and has " + narrate.Entries(first, first+all-fresh-1) + " too" + byTerm(v, c.from, first, first+all-fresh-1, c.to) + ", so it writes only " + what + " to disk"
 	}
 	return ", so " + c.node + begins + what + " to disk"
 }
 
 // describeNewTerm describes a request with a newer term. The follower writes the term first.
 func (s *scene) describeNewTerm(c *change) {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	meta := s.first(catalog.Meta, to, "")
 	if meta == nil || !meta.born {
 		s.say(rankArrived, to, " handles ", narrate.MessageWords(c.m))
@@ -127,7 +126,7 @@ func (s *scene) describeNewTerm(c *change) {
 		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 		return
 	}
-	s.say(rankArrived, to, " hears from ", from, " as leader of term ", itoa(c.num(catalog.AttrTerm)), ", newer than its own term ", itoa(s.before.Node(to).Term),
+	s.say(rankArrived, to, " hears from ", from, " as leader of term ", c.digits(catalog.AttrTerm), ", newer than its own term ", itoa(s.before.Node(to).Term),
 		": it", writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 }
 

@@ -35,8 +35,8 @@ func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
 // splitByFreeze separates the interventions that follow from freezing or thawing the node.
 func splitByFreeze(all []intervention, node string, held bool) (own, rest []intervention) {
 	for _, iv := range all {
-		from, to := narrate.Ends(iv.c.m)
-		if len(iv.faults) == 0 && (iv.held && held || iv.released && !held) && (iv.c.node == node || catalog.IsMessage(iv.c.kind) && (from == node || to == node)) {
+		from, to := iv.from, iv.to
+		if len(iv.faults) == 0 && (iv.held && held || iv.released && !held) && (iv.node == node || catalog.IsMessage(iv.kind) && (from == node || to == node)) {
 			own = append(own, iv)
 		} else {
 			rest = append(rest, iv)
@@ -79,7 +79,7 @@ func ifItLasts(v replay.View, node string) string {
 
 // frozenWords names the frozen node that holds an operation, or returns "". it names a message or its answer.
 func frozenWords(v replay.View, c *change, answer bool, it string) string {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	if answer {
 		from, to = to, from
 	}

@@ -1,6 +1,7 @@
 package instants
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/internal/explain/narrate"
@@ -11,7 +12,8 @@ import (
 
 // intervention is what a user did to an operation that had already begun.
 type intervention struct {
-	c        *change
+	*change
+	name     string // of the operation or its answer
 	answer   bool
 	held     bool
 	released bool
@@ -32,7 +34,7 @@ func (s *scene) describeInterventions() {
 		case iv.released:
 			released = append(released, iv)
 		case iv.held:
-			s.say(rankUser, narrate.OperationWords(s.after, iv.c.m, iv.answer), " is held until it is released", s.heldUp(iv.c, iv.answer))
+			s.say(rankUser, iv.name, " is held until it is released", s.heldUp(iv.change, iv.answer))
 		}
 	}
 	switch {
@@ -52,7 +54,7 @@ func (s *scene) interventions() (found []intervention) {
 			if c.began(answer) {
 				continue
 			}
-			iv := intervention{c: c, answer: answer}
+			iv := intervention{change: c, answer: answer}
 			all := s.faultsOn(c, answer)
 			for _, f := range all {
 				switch {
@@ -68,6 +70,7 @@ func (s *scene) interventions() (found []intervention) {
 				c.faultsDescribed = append(c.faultsDescribed, answer)
 			}
 			if iv.held || iv.released || len(iv.faults) > 0 {
+				iv.name = narrate.OperationWords(s.after, c.m, answer)
 				found = append(found, iv)
 			}
 		}
@@ -85,7 +88,7 @@ func (c *change) began(answer bool) bool {
 	case c.kind == catalog.Replication: // its only operation is the read of a snapshot
 		return c.born || c.num(catalog.AttrReading) > 0
 	case c.kind == catalog.Snapshot: // a requested snapshot begins when raft takes it
-		_, began := c.attr(catalog.AttrIndex)
+		began := c.got(catalog.AttrIndex)
 		return c.born || began
 	}
 	return c.born
@@ -93,10 +96,10 @@ func (c *change) began(answer bool) bool {
 
 func (s *scene) describeFaults(iv intervention) {
 	for _, f := range iv.faults {
-		text := s.faultWords(iv.c, f, narrate.OperationWords(s.after, iv.c.m, iv.answer))
+		text := s.faultWords(iv.change, f, iv.name)
 		switch f.Verb {
 		case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed:
-			if iv.c.entered(catalog.Failed) || iv.c.abandoned {
+			if iv.entered(catalog.Failed) || iv.abandoned {
 				continue // the clause on the failure or the crash covers it
 			}
 		case catalog.FaultDelayed:
@@ -107,20 +110,20 @@ func (s *scene) describeFaults(iv intervention) {
 }
 
 func (s *scene) describeRelease(iv intervention) {
-	if iv.c.entered(catalog.Writing) || iv.c.entered(catalog.Deleting) {
+	if iv.entered(catalog.Writing) || iv.entered(catalog.Deleting) {
 		return // describeDisk covers it
 	}
-	text := narrate.OperationWords(s.after, iv.c.m, iv.answer)
-	if last, _ := catalog.ParseFault(iv.c.m.Text(catalog.AttrFault)); last.Verb == catalog.FaultReordered && !iv.answer {
+	text := iv.name
+	if last, _ := catalog.ParseFault(iv.m.Text(catalog.AttrFault)); last.Verb == catalog.FaultReordered && !iv.answer {
 		text = s.overtaken(iv, text)
 	} else {
 		text += " continues"
 	}
-	from, to := narrate.Ends(iv.c.m)
+	from, to := iv.from, iv.to
 	if iv.answer {
 		from, to = to, from
 	}
-	if catalog.IsMessage(iv.c.kind) && s.after.IsCut(from, to) {
+	if catalog.IsMessage(iv.kind) && s.after.IsCut(from, to) {
 		s.say(rankUser, text, ", but the link is cut")
 		return
 	}
@@ -128,7 +131,7 @@ func (s *scene) describeRelease(iv intervention) {
 }
 
 func dueIn(v replay.View, iv intervention) string {
-	if catalog.IsMessage(iv.c.kind) {
+	if catalog.IsMessage(iv.kind) {
 		return timeUntil(v, "arrives", iv.due)
 	}
 	return timeUntil(v, "done", iv.due)
@@ -137,7 +140,7 @@ func dueIn(v replay.View, iv intervention) string {
 // overtaken says why a reordered message continues.
 func (s *scene) overtaken(iv intervention, text string) string {
 	for _, c := range s.changes {
-		if c != iv.c && catalog.IsMessage(c.kind) && c.m.Subject() == iv.c.m.Subject() && c.entered(catalog.Delivered) {
+		if c != iv.change && catalog.IsMessage(c.kind) && c.m.Subject() == iv.m.Subject() && c.entered(catalog.Delivered) {
 			return text + " has been overtaken by a later one and continues"
 		}
 	}
@@ -148,7 +151,7 @@ func (s *scene) overtaken(iv intervention, text string) string {
 func (s *scene) describeOtherFaults() {
 	for _, c := range s.changes {
 		for _, answer := range []bool{false, true} {
-			if c.isFaultDescribed(answer) {
+			if slices.Contains(c.faultsDescribed, answer) {
 				continue
 			}
 			if text := s.withFault(c, answer); text != "" {

@@ -214,9 +214,9 @@ func (s *scene) describeStart(c *change) {
 
 // describeLoaded describes what nodes find on their disks after their start.
 func (s *scene) describeLoaded() {
-	for _, c := range s.changes {
-		if c.kind != catalog.Entry || c.described || !c.born || !c.entered(catalog.Stored) {
-			continue
+	s.find(catalog.Entry, "", catalog.Stored, func(c *change) {
+		if !c.born {
+			return
 		}
 		label := ""
 		if isConfiguration(c.m) {
@@ -227,7 +227,7 @@ func (s *scene) describeLoaded() {
 			label = ""
 		}
 		s.say(rankLife, c.node, " finds ", found, label, " on its disk", s.firstTerm(c.node))
-	}
+	})
 }
 
 // firstTerm describes the write of the term that raft does at every start.

@@ -25,7 +25,7 @@ func (s *scene) describeMembers() {
 	s.find(catalog.Node, "", "", func(c *change) {
 		newest, _ := s.after.Members(c.node)
 		before, _ := s.before.Members(c.node)
-		_, ok := c.attr(catalog.AttrConfig)
+		ok := c.got(catalog.AttrConfig)
 		if !ok || newest == nil || before == nil || c.born || s.after.Node(c.node).Life != s.before.Node(c.node).Life || before.Index == newest.Index {
 			return
 		}

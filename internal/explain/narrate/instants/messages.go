@@ -10,20 +10,14 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // describeMessages describes AppendEntries and heartbeats as their sender sees them.
 func (s *scene) describeMessages() {
 	s.describeUnread()
-	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.Heartbeat} {
-		for _, c := range s.changes {
-			if c.kind == kind && !c.described && len(c.moves) > 0 {
-				s.describeMessage(c)
-			}
-		}
-	}
+	s.find(catalog.AppendRPC, "", "", s.describeMessage)
+	s.find(catalog.Heartbeat, "", "", s.describeMessage)
 }
 
 // describeUnread describes the end of requests that have outlived their sender.
@@ -33,16 +27,15 @@ func (s *scene) describeUnread() {
 			continue
 		}
 		c.described = true
-		if from, to := narrate.Ends(c.m); c.m.StateName() == catalog.Answered {
-			s.say(rankArrived, "nobody reads ", to, "'s answer: ", from, " went down after it had sent the request")
+		if c.m.StateName() == catalog.Answered {
+			s.say(rankArrived, "nobody reads ", c.to, "'s answer: ", c.from, " went down after it had sent the request")
 		} else {
-			s.say(rankArrived, narrate.OperationWords(s.after, c.m, false), " is gone, and ", to, " has not answered it")
+			s.say(rankArrived, narrate.OperationWords(s.after, c.m, false), " is gone, and ", c.to, " has not answered it")
 		}
 	}
 }
 
 func (s *scene) describeMessage(c *change) {
-	_, to := narrate.Ends(c.m)
 	switch {
 	case c.entered(catalog.Done):
 		c.described = true
@@ -51,7 +44,7 @@ func (s *scene) describeMessage(c *change) {
 		s.describeFailed(c)
 	case c.born && c.entered(catalog.Answered): // quiet messages are recorded only once they matter
 		c.described = true
-		s.say(rankArrived, to, " answers ", narrate.MessageWords(c.m), s.withFault(c, true))
+		s.say(rankArrived, c.to, " answers ", narrate.MessageWords(c.m), s.withFault(c, true))
 	case c.born:
 		s.describeSent(c)
 	default:
@@ -62,8 +55,8 @@ func (s *scene) describeMessage(c *change) {
 // describeUnderway describes a request that has reached its receiver, or whose answer is in flight.
 func (s *scene) describeUnderway(c *change) {
 	c.described = true
-	if _, to := narrate.Ends(c.m); c.entered(catalog.Delivered) {
-		s.say(rankArrived, narrate.MessageWords(c.m), " has reached ", to)
+	if c.entered(catalog.Delivered) {
+		s.say(rankArrived, narrate.MessageWords(c.m), " has reached ", c.to)
 		return
 	}
 	s.say(rankArrived, narrate.OperationWords(s.after, c.m, true), " is in flight", s.withFault(c, true))
@@ -71,14 +64,14 @@ func (s *scene) describeUnderway(c *change) {
 
 // describeConfirmed describes an accepted request that does not lead to a commit.
 func (s *scene) describeConfirmed(c *change) {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	if c.kind == catalog.Heartbeat {
 		s.say(rankArrived, from, " gets ", to, "'s answer to its heartbeat: ", to, " still follows it")
 		return
 	}
 	first, last, ok := narrate.Carried(c.m)
 	if !ok {
-		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
+		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", c.digits(catalog.AttrPrevIndex), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
 		return
 	}
 	text := to + " confirms to " + from + " that it has " + narrate.Entries(first, last) + byTerm(s.after, from, first, last, to) + " on its disk"
@@ -86,9 +79,9 @@ func (s *scene) describeConfirmed(c *change) {
 	switch commit := s.after.Node(from).Commit; {
 	case commit >= last:
 		text += " too; " + from + " has committed " + pronoun(first, last) + " already"
-	case s.after.Node(from).Role == catalog.Leader && !slices.Contains(s.after.Voters(from), to):
+	case s.leads(from) && !slices.Contains(s.after.Voters(from), to):
 		text += ", which does not count: it has no vote"
-	case s.after.Node(from).Role == catalog.Leader:
+	case s.leads(from):
 		have := len(countedVoters(s.after, from, peers))
 		if have < majority.Of(n) {
 			text += ": " + narrate.OutOf(have, n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
@@ -107,7 +100,7 @@ func (c *change) failure() string { return c.moves[len(c.moves)-1].reason }
 // describeFailed describes messages without an answer. All requests on a pipeline fail together,
 // because of the first.
 func (s *scene) describeFailed(c *change) {
-	from, _ := narrate.Ends(c.m)
+	from := c.from
 	if c.kind == catalog.Heartbeat {
 		c.described = true
 		s.say(rankArrived, s.unanswered(c, "a heartbeat"))
@@ -134,16 +127,15 @@ func (s *scene) describeFailed(c *change) {
 	if len(with) > 0 {
 		text += "; this ends the pipeline, which also carried " + narrate.List(with)
 	}
-	if s.after.Node(from).Role == catalog.Leader {
-		_, to := narrate.Ends(c.m)
-		text += triesAgain(s.after, from, to)
+	if s.leads(from) {
+		text += triesAgain(s.after, from, c.to)
 	}
 	s.say(rankArrived, text)
 }
 
 // unanswered says how far a message got before its sender gave up.
 func (s *scene) unanswered(c *change, what string) string {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	reason := narrate.ClipReason(c.failure())
 	text := from + " gets no answer from " + to + " to " + what
 	was := ""
@@ -186,10 +178,9 @@ func (s *scene) describeSent(c *change) {
 			return
 		}
 		o.described = true
-		_, to := narrate.Ends(o.m)
-		peers = narrate.AddName(peers, to)
+		peers = narrate.AddName(peers, o.to)
 		if willBeLost(s.after, o) {
-			lost = narrate.AddName(lost, to)
+			lost = narrate.AddName(lost, o.to)
 		}
 		again = again || earlierFailures(s.after, o)
 	})
@@ -202,7 +193,7 @@ func (s *scene) describeSent(c *change) {
 	first, last, ok := narrate.Carried(c.m)
 	switch {
 	case c.kind == catalog.Heartbeat:
-		s.say(rankSent, from, ", leader of term ", itoa(c.num(catalog.AttrTerm)), ", sends ", narrate.List(peers), " a heartbeat", cut)
+		s.say(rankSent, from, ", leader of term ", c.digits(catalog.AttrTerm), ", sends ", narrate.List(peers), " a heartbeat", cut)
 	case !ok:
 		s.describeEmptyAppend(c, peers, cut)
 	default:
@@ -215,7 +206,7 @@ func (s *scene) describeSent(c *change) {
 		}
 		prev := ""
 		if p := c.num(catalog.AttrPrevIndex); p > 0 {
-			prev = " (after entry " + itoa(p) + " of term " + itoa(c.num(catalog.AttrPrevTerm)) + ")"
+			prev = " (after " + entryOf(c.num(catalog.AttrPrevTerm), p) + ")"
 		}
 		s.say(rankSent, from, " sends ", narrate.Entries(first, last), prev, " to ", narrate.List(peers), how, cut)
 	}
@@ -230,8 +221,8 @@ func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 	before := narrate.PreviousRequest(s.after, c.m)
 	switch {
 	case commit == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm):
-		s.say(rankSent, c.node, ", as leader of term ", itoa(c.num(catalog.AttrTerm)), ", asks ", narrate.List(peers), " without sending entries whether ",
-			human.Pick(len(peers), "it has", "they have"), " entry ", itoa(c.num(catalog.AttrPrevIndex)), " of term ", itoa(c.num(catalog.AttrPrevTerm)), " too", cut)
+		s.say(rankSent, c.node, ", as leader of term ", c.digits(catalog.AttrTerm), ", asks ", narrate.List(peers), " without sending entries whether ",
+			human.Pick(len(peers), "it has", "they have"), " entry ", c.digits(catalog.AttrPrevIndex), " of term ", c.digits(catalog.AttrPrevTerm), " too", cut)
 	case news:
 		s.say(rankSent, c.node, " tells ", narrate.List(peers), " that it has committed up to entry ", itoa(commit), cut)
 	default:

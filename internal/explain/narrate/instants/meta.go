@@ -9,19 +9,19 @@ import (
 
 // describeMeta describes writes of the term and the vote.
 func (s *scene) describeMeta(c *change) {
-	c.described = true
+	what := narrate.MetaWords(s.after, c.m)
 	if !c.entered(catalog.Done) {
 		switch {
 		case c.entered(catalog.Failed):
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", narrate.MetaWords(s.after, c.m)+" to its disk"), because(c), withoutVote(s.after, c))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", what+" to its disk"), because(c), withoutVote(s.after, c))
 		case c.born:
-			s.say(rankDiskBegun, c.node, writesWords(c), narrate.MetaWords(s.after, c.m), " to its disk", s.withFault(c, false))
+			s.say(rankDiskBegun, c.node, writesWords(c), what, " to its disk", s.withFault(c, false))
 		default:
-			s.say(rankDiskBegun, s.diskBegins(c), "write ", narrate.MetaWords(s.after, c.m))
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", what)
 		}
 		return
 	}
-	text := c.node + " has " + narrate.MetaWords(s.after, c.m) + " on its disk"
+	text := c.node + " has " + what + " on its disk"
 	cause := facts.CauseAs(s.after, c.m, catalog.Persists)
 	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
 		next.described = true
@@ -33,15 +33,16 @@ func (s *scene) describeMeta(c *change) {
 		s.say(rankDiskDone, text, " and", writesWords(next), narrate.MetaWords(s.after, next.m), s.withFault(next, false), why)
 		return
 	}
+	isOwnVote := facts.Is(cause, catalog.Election) && narrate.FormOf(c.m) == catalog.LabelVoteFor
 	switch {
 	case !cause.Known() && narrate.FormOf(c.m) == catalog.LabelTerm && !s.before.HasStarted(c.node) && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
 		if !s.after.Node(c.node).Up {
 			return // the start failed: it cannot read its disk
 		}
 		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", awaitsLeader(s.after, c.node))
-	case facts.Is(cause, catalog.Election) && narrate.FormOf(c.m) == catalog.LabelVoteFor && !cause.Open():
+	case isOwnVote && !cause.Open():
 		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
-	case facts.Is(cause, catalog.Election) && narrate.FormOf(c.m) == catalog.LabelVoteFor:
+	case isOwnVote:
 		b := narrate.BallotOf(s.after, cause, catalog.VoteRPC)
 		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", b.Share(), " votes and needs ", b.Needs())
 	default:

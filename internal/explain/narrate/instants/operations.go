@@ -15,9 +15,9 @@ func tally(all []intervention) string {
 	var messages, disks, applies int
 	for _, iv := range all {
 		switch {
-		case catalog.IsMessage(iv.c.kind):
+		case catalog.IsMessage(iv.kind):
 			messages++
-		case iv.c.kind == catalog.Entry:
+		case iv.kind == catalog.Entry:
 			applies++
 		default:
 			disks++
@@ -40,18 +40,18 @@ func tally(all []intervention) string {
 func givenUp(all []intervention) (text string) {
 	var requests, late, orphans, answers, void int
 	for _, iv := range all {
-		given := 0
-		if catalog.IsMessage(iv.c.kind) && (!iv.c.m.Open() || iv.c.m.Outlives()) {
-			given = 1
-		}
-		switch {
-		case !catalog.IsMessage(iv.c.kind):
+		switch m := iv.m; {
+		case !catalog.IsMessage(iv.kind):
+		case iv.answer && (!m.Open() || m.Outlives()):
+			answers, void = answers+1, void+1
 		case iv.answer:
-			answers, void = answers+1, void+given
-		case iv.c.m.Outlives():
+			answers++
+		case m.Outlives():
 			requests, orphans = requests+1, orphans+1
+		case !m.Open():
+			requests, late = requests+1, late+1
 		default:
-			requests, late = requests+1, late+given
+			requests++
 		}
 	}
 	if late > 0 {

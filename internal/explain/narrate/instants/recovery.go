@@ -23,11 +23,11 @@ func (s *scene) describeUserRestore(c *change) {
 // describeData describes state machines that keep their data on disk.
 func (s *scene) describeData() {
 	for _, c := range s.changes {
-		if _, found := c.attr(catalog.AttrData); found && c.kind == catalog.Node {
+		if c.got(catalog.AttrData) && c.kind == catalog.Node {
 			s.important = true
 			s.say(rankRole, narrate.FoundData(c.m))
 		}
-		if _, skips := c.attr(catalog.AttrSkipped); skips && c.kind == catalog.Node {
+		if c.got(catalog.AttrSkipped) && c.kind == catalog.Node {
 			s.say(rankLife, narrate.SkipsEntries(c.m))
 		}
 		if c.kind == catalog.Entry && c.entered(catalog.Applied) && c.num(catalog.AttrAgain) > 0 {

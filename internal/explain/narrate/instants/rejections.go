@@ -32,25 +32,18 @@ func (s *scene) harmOfKeeping(compact *change) string {
 
 // describeRejections describes rejected AppendEntries, and what their sender does next.
 func (s *scene) describeRejections() {
-	s.find(catalog.AppendFollower, "", catalog.Rejected, func(c *change) {
-		c.described = true
-		call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
-		s.markChange(call)
+	s.cover(catalog.AppendFollower, "", catalog.Rejected, func(c *change) {
+		call := s.markRequest(c)
 		s.mark(catalog.Append, c.node, catalog.Failed)
-		_, to := narrate.Ends(c.m)
-		s.say(rankRejection, to, " rejects ", messageOrCopy(c.m), ": ", s.refusal(c, call), s.answerLost(c, call))
+		s.say(rankRejection, c.to, " rejects ", messageOrCopy(c.m), ": ", s.refusal(c, call), s.answerLost(c, call))
 	})
-	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.Heartbeat} {
-		s.find(kind, "", catalog.Rejected, func(c *change) {
-			c.described = true
-			s.describeRejectionReceived(c)
-		})
-	}
+	s.cover(catalog.AppendRPC, "", catalog.Rejected, s.describeRejectionReceived)
+	s.cover(catalog.Heartbeat, "", catalog.Rejected, s.describeRejectionReceived)
 }
 
 // refusal explains a rejection and says what the sender will do.
 func (s *scene) refusal(c *change, call replay.MachineView) string {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	switch why, r := narrate.WhyRejected(s.after, c.m), narrate.RejectionOf(c.m); r.Cause {
 	case catalog.RejectOlderTerm:
 		return why + steppingDown(s.after, c, call)
@@ -74,7 +67,7 @@ func (s *scene) refusal(c *change, call replay.MachineView) string {
 
 // steppingDown says what a leader of an older term does after the rejection.
 func steppingDown(v replay.View, c *change, call replay.MachineView) string {
-	from, _ := narrate.Ends(c.m)
+	from := c.from
 	leader := v.Node(from)
 	switch {
 	case !isSenderWaiting(c, call):
@@ -106,8 +99,7 @@ func (s *scene) whyNotStored(c *change, why string) string {
 			s.mark(catalog.Entry, c.node, catalog.Truncated)
 			return "it has truncated its " + narrate.SpanWords(t.m) + narrate.ButError + inBrackets(because(t))
 		}
-		from, _ := narrate.Ends(c.m)
-		return "its disk failed to truncate its " + narrate.SpanWords(t.m) + inBrackets(narrate.ColonReason(narrate.RejectionOf(c.m).Text)) + ", which must go before it can store " + from + "'s"
+		return "its disk failed to truncate its " + narrate.SpanWords(t.m) + inBrackets(narrate.ColonReason(narrate.RejectionOf(c.m).Text)) + ", which must go before it can store " + c.from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
 		why += kept(a.m)
@@ -126,28 +118,26 @@ func (s *scene) failed(kind *sm.Kind, node string) *change {
 }
 
 func willRetry(c *change, call replay.MachineView) string {
-	from, _ := narrate.Ends(c.m)
 	switch {
 	case !call.Known() || !isSenderWaiting(c, call):
 		return ""
 	case call.Number(catalog.AttrPipelined) != 0:
-		return "; " + from + "'s pipeline to it will end, and " + from + " will send that again"
+		return "; " + c.from + "'s pipeline to it will end, and " + c.from + " will send that again"
 	}
-	return "; " + from + " will try again"
+	return "; " + c.from + " will try again"
 }
 
 // retriesFrom says from which entry the leader retries. A rejection on a pipeline ends the
 // pipeline instead.
 func retriesFrom(v replay.View, c *change, call replay.MachineView) string {
-	from, to := narrate.Ends(c.m)
 	if !call.Known() || !isSenderWaiting(c, call) {
 		return ""
 	}
 	if call.Number(catalog.AttrPipelined) != 0 {
-		return "; " + from + "'s pipeline to it will end"
+		return "; " + c.from + "'s pipeline to it will end"
 	}
-	last := v.Node(to).Last
-	return "; " + from + " will try from " + nextIndex(c, last)
+	last := v.Node(c.to).Last
+	return "; " + c.from + " will try from " + nextIndex(c, last)
 }
 
 // nextIndex is the entry from which the leader retries: the previous entry, or the one after the
@@ -165,31 +155,32 @@ func leadsIn(v replay.View, node string, term uint64) bool {
 
 // describeRejectionReceived describes what the sender does when it learns of a rejection.
 func (s *scene) describeRejectionReceived(c *change) {
-	from, to := narrate.Ends(c.m)
-	refusal := refusalIn(c)
+	from, to := c.from, c.to
+	refusal := catalog.ParseRefusal(c.text(catalog.AttrReason))
 	term, isNewer := itoa(refusal.Term), refusal.Cause == catalog.RefuseNewerTerm
+	learns := from + " learns that " + to + " rejected " + ownMessage(c.m)
 	switch {
 	case isNewer && c.kind == catalog.Heartbeat:
 		s.say(rankRejection, from, " learns that ", to, " rejected its heartbeat, but raft does not look at the newer term ", term,
 			" in such an answer (only a read that verifies the leader would fail over it)")
-	case isNewer && s.after.Node(from).Role != catalog.Leader:
-		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
+	case isNewer && !s.leads(from):
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than the ", c.digits(catalog.AttrTerm), " it led")
 	case isNewer:
-		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than its own term ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than its own term ", c.digits(catalog.AttrTerm), ": it will step down")
 	case !leadsIn(s.after, from, c.num(catalog.AttrTerm)):
-		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
+		s.say(rankRejection, learns,
 			", but it no longer leads, so it ignores that")
 	case refusal.Cause == catalog.RefuseLog && c.m.Number(catalog.AttrPipelined) == 0:
 		last := refusal.Last
 		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && narrate.RejectionOf(r).Cause == catalog.RejectStoreFailed {
-			s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", but not that the ", narrate.StoreFailure(narrate.RejectionOf(r)), ": raft's answer holds only ", to,
+			s.say(rankRejection, learns, ", but not that the ", narrate.StoreFailure(narrate.RejectionOf(r)), ": raft's answer holds only ", to,
 				"'s last index, ", itoa(last), ", so ", from, " will try from ", nextIndex(c, last))
 			return
 		}
-		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", as ", to,
+		s.say(rankRejection, learns, ", as ", to,
 			"'s log ", endsOrDiffers(last), ": it will try from ", nextIndex(c, last))
 	default:
-		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
+		s.say(rankRejection, learns,
 			onPipeline(c, false, ": its pipeline ends, and it continues with one request at a time"))
 	}
 }

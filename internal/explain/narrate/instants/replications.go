@@ -15,11 +15,10 @@ const backoffMin = sm.Time(100 * time.Millisecond)
 
 // describeReplications describes how a leader replicates to its peers, and when it retries.
 func (s *scene) describeReplications() {
-	s.find(catalog.Replication, "", "", func(c *change) {
-		c.described = true
-		leader, peer := narrate.Ends(c.m)
+	s.cover(catalog.Replication, "", "", func(c *change) {
+		leader, peer := c.from, c.to
 		wait, backs := c.moveTo(catalog.Backoff)
-		_, reads := c.attr(catalog.AttrReading)
+		reads := c.got(catalog.AttrReading)
 		switch {
 		case reads && facts.IsReading(c.m):
 			s.say(rankOther, leader, " begins to read its snapshot, to send it to ", peer, s.withFault(c, false))

@@ -34,8 +34,7 @@ func (s *scene) describeRoles() {
 // describeLostElection describes a candidate that becomes follower.
 func (s *scene) describeLostElection(c *change) {
 	lost := ""
-	s.find(catalog.Election, c.node, catalog.Lost, func(e *change) {
-		e.described = true
+	s.cover(catalog.Election, c.node, catalog.Lost, func(e *change) {
 		lost = whyLost(s.after, e)
 	})
 	s.say(rankRole, narrate.StepsDown(s.before, c.node), s.whyFollows(c.node), lost)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -28,12 +29,13 @@ type scene struct {
 
 // change is what happened to one machine.
 type change struct {
-	m     replay.MachineView // after the instant
-	kind  *sm.Kind           // nil if package catalog does not know it
-	node  string
-	born  bool
-	moves []move
-	attrs []sm.Event
+	m        replay.MachineView // after the instant
+	kind     *sm.Kind           // nil if package catalog does not know it
+	node     string
+	from, to string // of a message, of its handling, or of a replication
+	born     bool
+	moves    []move
+	attrs    []sm.Event
 	// states holds the machine's state at each attribute in attrs. It is "" before the first move.
 	states []string
 	// faultsDescribed has false if a clause covers the faults on the operation, and true if one
@@ -71,6 +73,7 @@ func newScene(t *replay.Timeline, from, to int) *scene {
 				continue
 			}
 			c = &change{m: m, kind: m.Kind().Model(), node: m.Node()}
+			c.from, c.to = narrate.Ends(m)
 			known[e.Machine] = c
 			s.changes = append(s.changes, c)
 		}
@@ -100,9 +103,9 @@ func (c *change) add(e *sm.Event) {
 
 // moveTo returns the last move to a state.
 func (c *change) moveTo(state string) (m move, ok bool) {
-	for i := len(c.moves) - 1; i >= 0; i-- {
-		if c.moves[i].state == state {
-			return c.moves[i], true
+	for _, m := range slices.Backward(c.moves) {
+		if m.state == state {
+			return m, true
 		}
 	}
 	return move{}, false
@@ -123,6 +126,15 @@ func (c *change) attr(key string) (e sm.Event, ok bool) {
 	return sm.Event{}, false
 }
 
+// got reports whether an attribute was set in this instant.
+func (c *change) got(key string) bool {
+	_, ok := c.attr(key)
+	return ok
+}
+
+// digits returns a numeric attribute for a sentence.
+func (c *change) digits(key string) string { return itoa(c.num(key)) }
+
 // num returns a numeric attribute, or 0.
 func (c *change) num(key string) uint64 { return c.m.Number(key) }
 
@@ -139,6 +151,14 @@ func (s *scene) find(kind *sm.Kind, node, state string, yield func(*change)) {
 			yield(c)
 		}
 	}
+}
+
+// cover is find for a clause that covers each change. It marks the change before it calls describe.
+func (s *scene) cover(kind *sm.Kind, node, state string, describe func(*change)) {
+	s.find(kind, node, state, func(c *change) {
+		c.described = true
+		describe(c)
+	})
 }
 
 // first returns the first change that find finds, or nil.
@@ -158,8 +178,7 @@ func (s *scene) mark(kind *sm.Kind, node, state string) {
 
 // markEntries is mark for log entries. It returns their indexes.
 func (s *scene) markEntries(node, state string) (indexes []uint64) {
-	s.find(catalog.Entry, node, state, func(c *change) {
-		c.described = true
+	s.cover(catalog.Entry, node, state, func(c *change) {
 		if _, index, ok := c.m.Position(); ok {
 			indexes = append(indexes, index)
 		}
@@ -179,6 +198,9 @@ func (s *scene) changeOf(m replay.MachineView) *change {
 	}
 	return nil
 }
+
+// leads reports whether a node is a leader after the instant.
+func (s *scene) leads(node string) bool { return s.after.Node(node).Role == catalog.Leader }
 
 // logged reports whether the node's log has a line with the prefix in this instant.
 func (s *scene) logged(node, begins string) bool {
@@ -207,9 +229,11 @@ func timeUntil(v replay.View, word string, due sm.Time) string {
 // simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.
 func simulatedDisks(v replay.View) bool { return narrate.Simulated(v) && !v.Timeline().WallClock() }
 
-// markChange marks the change of a machine, unless it is done or failed.
-func (s *scene) markChange(m replay.MachineView) {
-	if c := s.changeOf(m); c != nil && !c.entered(catalog.Done) && !c.entered(catalog.Failed) {
+// markRequest returns the sender's side of a request that a node handles. It marks its change, unless it is done or failed.
+func (s *scene) markRequest(handling *change) replay.MachineView {
+	request := facts.CauseAs(s.after, handling.m, catalog.ArrivesAs)
+	if c := s.changeOf(request); c != nil && !c.entered(catalog.Done) && !c.entered(catalog.Failed) {
 		c.described = true
 	}
+	return request
 }

@@ -85,28 +85,14 @@ func callsSnapshot(node string) string {
 
 func (s *scene) describeCaptures() {
 	for _, c := range s.changes {
-		if _, ok := c.attr(catalog.AttrCaptured); ok && c.kind == catalog.Snapshot && !c.born {
+		if c.got(catalog.AttrCaptured) && c.kind == catalog.Snapshot && !c.born {
 			c.described = len(c.moves) == 0
 			s.say(rankApplied, narrate.Captured(c.m))
-		} else if _, ok := c.attr(catalog.AttrCaptureDue); ok {
+		} else if c.got(catalog.AttrCaptureDue) {
 			c.described = true
 			s.say(rankDiskBegun, callsSnapshot(c.node))
 		}
 	}
-}
-
-// describeProposals describes the writes that reach a real server's raft. An inferred one only shows as its entry.
-func (s *scene) describeProposals() {
-	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
-		c.described = true
-		waits := ""
-		if busy := busyWith(s.after, c.node); s.markApply(c, catalog.Proposes) && busy != "" {
-			waits = ". It has to wait, because raft is still " + busy
-		}
-		if !c.m.Inferred() {
-			s.say(rankClient, c.node, "'s application passes ", narrate.Called(c.m), " to raft", waits)
-		}
-	})
 }
 
 // This file has the words for the nodes and messages in a trace. The usual ones give reasons from the code of hashicorp/raft.
@@ -120,7 +106,7 @@ func (s *scene) describeTraced() {
 		text := ""
 		if len(c.moves) > 0 || c.abandoned {
 			text = narrate.TracedMove(c.m)
-		} else if _, ok := c.attr(catalog.AttrTerm); ok && c.kind == catalog.Node && narrate.TermOf(c.m) != "" {
+		} else if c.got(catalog.AttrTerm) && c.kind == catalog.Node && narrate.TermOf(c.m) != "" {
 			text = c.node + " is" + narrate.TermOf(c.m)
 		}
 		if c.described = text != ""; c.described {

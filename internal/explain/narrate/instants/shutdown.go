@@ -10,7 +10,7 @@ import (
 func (s *scene) describeShutdowns() {
 	var names []string
 	for _, c := range s.changes {
-		if _, ok := c.attr(catalog.AttrStopping); ok && c.kind == catalog.Node && c.ends() == "" {
+		if c.got(catalog.AttrStopping) && c.kind == catalog.Node && c.ends() == "" {
 			c.described = true
 			s.say(rankLife, narrate.BeginsShutdown(s.after, c.node))
 		}

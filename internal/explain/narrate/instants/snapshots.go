@@ -19,12 +19,12 @@ func isPartOfInstall(v replay.View, m replay.MachineView) bool {
 // describeSnapshots describes snapshots that are written, installed or restored.
 func (s *scene) describeSnapshots() {
 	s.describeCaptures()
-	s.find(catalog.Install, "", "", s.describeInstall)
-	s.find(catalog.Snapshot, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.Install, "", "", s.describeInstall)
+	s.cover(catalog.Snapshot, "", "", func(c *change) {
+		snapshot := narrate.Covering(c.m)
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankDiskDone, c.node, " has its ", narrate.Covering(c.m), " on its disk")
+			s.say(rankDiskDone, c.node, " has its ", snapshot, " on its disk")
 		case c.entered(catalog.Failed):
 			s.describeNoSnapshot(c)
 		case c.born && !isWritten(c) && s.t.Joined():
@@ -34,22 +34,22 @@ func (s *scene) describeSnapshots() {
 		case c.born:
 			s.say(rankDiskBegun, whySnapshot(s.after, c), s.heldOrQueued(c))
 		case c.began(false):
-			s.say(rankDiskBegun, c.node, " writes its ", narrate.Covering(c.m), " to its disk", s.heldOrQueued(c))
+			s.say(rankDiskBegun, c.node, " writes its ", snapshot, " to its disk", s.heldOrQueued(c))
 		default:
-			s.say(rankDiskBegun, s.diskBegins(c), "write its ", narrate.Covering(c.m))
+			s.say(rankDiskBegun, s.diskBegins(c), "write its ", snapshot)
 		}
 	})
-	s.find(catalog.Restore, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.Restore, "", "", func(c *change) {
+		snapshot := narrate.Covering(c.m)
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankApplied, c.node, " has restored its ", narrate.Covering(c.m), s.replacedEntries(c), waitsForLeader(s.after, c))
+			s.say(rankApplied, c.node, " has restored its ", snapshot, s.replacedEntries(c), waitsForLeader(s.after, c))
 		case c.entered(catalog.Failed):
-			s.say(rankDiskDone, c.node, cannot(c, "restore", "restored", "its "+narrate.Covering(c.m)), because(c))
+			s.say(rankDiskDone, c.node, cannot(c, "restore", "restored", "its "+snapshot), because(c))
 		case c.born:
-			s.say(rankDiskBegun, c.node, " begins to restore its ", narrate.Covering(c.m), s.heldOrQueued(c))
+			s.say(rankDiskBegun, c.node, " begins to restore its ", snapshot, s.heldOrQueued(c))
 		default:
-			s.say(rankDiskBegun, s.diskBegins(c), "restore its ", narrate.Covering(c.m))
+			s.say(rankDiskBegun, s.diskBegins(c), "restore its ", snapshot)
 		}
 	})
 }
@@ -119,10 +119,8 @@ func (s *scene) replacedEntries(c *change) string {
 
 // describeInstall describes a leader's snapshot on its receiver.
 func (s *scene) describeInstall(c *change) {
-	c.described = true
-	from, to := narrate.Ends(c.m)
-	call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
-	s.markChange(call)
+	from, to := c.from, c.to
+	call := s.markRequest(c)
 	what := narrate.MessageWords(c.m)
 	if isCopy(c.m) {
 		what = "a second copy of " + what
@@ -154,21 +152,19 @@ func keptEntries(c *change) string {
 }
 
 func (s *scene) describeInstallBegins(c *change, what string) {
-	_, to := narrate.Ends(c.m)
-	f := s.first(catalog.Snapshot, to, "")
+	f := s.first(catalog.Snapshot, c.to, "")
 	if f == nil || !f.born || !isPartOfInstall(s.after, f.m) {
 		s.describeNewTerm(c)
 		return
 	}
 	f.described = true
-	s.say(rankArrived, to, " handles ", what, ", and writes it to its own disk before anything else", s.follows(to, f.m.Node()), s.heldOrQueued(f))
+	s.say(rankArrived, c.to, " handles ", what, ", and writes it to its own disk before anything else", s.follows(c.to, f.m.Node()), s.heldOrQueued(f))
 }
 
 // describeInstallRPCs describes snapshots and TimeoutNow requests as their sender sees them.
 func (s *scene) describeInstallRPCs() {
-	s.find(catalog.InstallRPC, "", "", func(c *change) {
-		c.described = true
-		from, to := narrate.Ends(c.m)
+	s.cover(catalog.InstallRPC, "", "", func(c *change) {
+		from, to := c.from, c.to
 		switch {
 		case c.entered(catalog.Done):
 			next := c.num(catalog.AttrLastIndex) + 1
@@ -187,9 +183,8 @@ func (s *scene) describeInstallRPCs() {
 			s.describeUnderway(c)
 		}
 	})
-	s.find(catalog.TimeoutNow, "", "", func(c *change) {
-		c.described = true
-		from, to := narrate.Ends(c.m)
+	s.cover(catalog.TimeoutNow, "", "", func(c *change) {
+		from, to := c.from, c.to
 		switch {
 		case c.entered(catalog.Done):
 			place := ""
@@ -211,14 +206,12 @@ func sentInVain(v replay.View, c *change) string {
 	if !willBeLost(v, c) {
 		return ""
 	}
-	_, to := narrate.Ends(c.m)
-	return cutOffWords(c.node, []string{to})
+	return cutOffWords(c.node, []string{c.to})
 }
 
 func (s *scene) describeNotInstalled(c *change) {
-	from, to := narrate.Ends(c.m)
 	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); facts.IsIn(r, catalog.Failed) && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
-		s.say(rankRejection, from, " hears that ", to, " could not install its ", narrate.Covering(c.m), because(c), "; it will send it again")
+		s.say(rankRejection, c.from, " hears that ", c.to, " could not install its ", narrate.Covering(c.m), because(c), "; it will send it again")
 		return
 	}
 	s.say(rankArrived, s.unanswered(c, "its "+narrate.Covering(c.m)))

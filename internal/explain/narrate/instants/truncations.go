@@ -9,8 +9,7 @@ import (
 )
 
 func (s *scene) describeTruncations() {
-	s.find(catalog.Truncate, "", "", func(c *change) {
-		c.described = true
+	s.cover(catalog.Truncate, "", "", func(c *change) {
 		if s.isStandalone(c.node) {
 			s.describeStandaloneTruncation(c)
 			return
@@ -29,19 +28,19 @@ func (s *scene) describeTruncations() {
 		case c.entered(catalog.Failed):
 			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", what+" from its log"), because(c))
 		case c.born:
-			s.find(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
-				f.described = true
-				s.markChange(facts.CauseAs(s.after, f.m, catalog.ArrivesAs))
+			s.cover(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
+				s.markRequest(f)
 			})
+			why := narrate.Conflict(s.before, s.after, c.m, request, leader)
 			if b := s.barrier(c.m); b != nil {
-				s.describeBackgroundTruncation(c, b, narrate.Conflict(s.before, s.after, c.m, request, leader), leader)
+				s.describeBackgroundTruncation(c, b, why, leader)
 				return
 			}
 			begins, then := ": it begins to truncate its ", ", and only then stores "
 			if !c.entered(catalog.Deleting) {
 				begins, then = ": it will truncate its ", ", and only then store "
 			}
-			s.say(rankTruncation, c.node, narrate.Conflict(s.before, s.after, c.m, request, leader), begins, what, then, leader, "'s", s.heldOrQueued(c))
+			s.say(rankTruncation, c.node, why, begins, what, then, leader, "'s", s.heldOrQueued(c))
 		case c.entered(catalog.Deleting):
 			s.say(rankTruncation, s.diskBegins(c), "truncate ", what)
 		}

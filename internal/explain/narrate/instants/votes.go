@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -12,11 +11,9 @@ import (
 
 // describeVotes describes how nodes handle requests for their vote.
 func (s *scene) describeVotes() {
-	s.find(catalog.Vote, "", "", func(c *change) {
-		c.described = true
-		from, to := narrate.Ends(c.m)
-		call := facts.CauseAs(s.after, c.m, catalog.ArrivesAs)
-		s.markChange(call)
+	s.cover(catalog.Vote, "", "", func(c *change) {
+		from, to := c.from, c.to
+		call := s.markRequest(c)
 		vote := "vote"
 		if narrate.IsPreVote(c.m) {
 			vote = "pre-vote"
@@ -27,13 +24,13 @@ func (s *scene) describeVotes() {
 			s.say(rankVote, s.whyGranted(c, vote), s.answerLost(c, call))
 		case c.entered(catalog.Rejected):
 			s.mark(catalog.Meta, to, catalog.Done)
-			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", itoa(c.num(catalog.AttrTerm)), ": ", narrate.DenialOf(s.after, c.m), s.answerLost(c, call))
+			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", c.digits(catalog.AttrTerm), ": ", narrate.DenialOf(s.after, c.m), s.answerLost(c, call))
 		case c.entered(catalog.Failed):
 			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", because(c))
 		case c.entered(catalog.Processing):
 			s.describeVoteWrite(c, vote)
 		default:
-			s.say(rankArrived, from, "'s ", vote, " request for term ", itoa(c.num(catalog.AttrTerm)), " arrives at ", to, whyWaiting(s.after, to))
+			s.say(rankArrived, from, "'s ", vote, " request for term ", c.digits(catalog.AttrTerm), " arrives at ", to, whyWaiting(s.after, to))
 		}
 	})
 }
@@ -71,8 +68,8 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 // whyGranted lists raft's conditions for a vote: no other leader (or a leadership transfer), no
 // other vote in the term, and a candidate's log that is at least as up to date.
 func (s *scene) whyGranted(c *change, vote string) string {
-	from, to := narrate.Ends(c.m)
-	term := itoa(c.num(catalog.AttrTerm))
+	from, to := c.from, c.to
+	term := c.digits(catalog.AttrTerm)
 	_, twice := narrate.DiskVote(c.m)
 	if twice || s.logged(to, "duplicate requestVote from") {
 		return to + "'s disk says that it voted for " + from + " in term " + term + ", so it says yes without comparing logs"
@@ -80,11 +77,12 @@ func (s *scene) whyGranted(c *change, vote string) string {
 	logs := ", and " + from + "'s log is at least as up to date as its own"
 	n := s.before.Node(to)
 	if index, of := narrate.Remembered(n); index > 0 {
-		theirs := "entry " + itoa(c.num(catalog.AttrLastIndex)) + " of term " + itoa(c.num(catalog.AttrLastTerm))
-		if index == c.num(catalog.AttrLastIndex) && of == c.num(catalog.AttrLastTerm) {
+		last, lastTerm := c.num(catalog.AttrLastIndex), c.num(catalog.AttrLastTerm)
+		theirs := entryOf(lastTerm, last)
+		if index == last && of == lastTerm {
 			logs = ", and both logs end with " + theirs
 		} else {
-			logs = ", and " + from + "'s log ends with " + theirs + ", later than its own (entry " + itoa(index) + " of term " + itoa(of) + ")"
+			logs = ", and " + from + "'s log ends with " + theirs + ", later than its own (" + entryOf(of, index) + ")"
 		}
 		if n.RaftLast != 0 {
 			logs += ". It uses what its raft remembers: its disk " + storeEnd(n)
@@ -99,8 +97,8 @@ func (s *scene) whyGranted(c *change, vote string) string {
 // noLeader says why the voter may vote although it may know a leader, and continues with otherVote.
 // Raft marks the request as a transfer after any TimeoutNow, also after one that the command elect sent.
 func noLeader(c *change, otherVote string) string {
-	if from, to := narrate.Ends(c.m); c.num(catalog.AttrTransfer) != 0 {
-		return from + " was told to campaign (TimeoutNow), so " + to + " may vote even if it knows a leader. " + human.Capital(otherVote)
+	if c.num(catalog.AttrTransfer) != 0 {
+		return c.from + " was told to campaign (TimeoutNow), so " + c.to + " may vote even if it knows a leader. " + human.Capital(otherVote)
 	}
 	return "It knows no other leader, " + otherVote
 }
@@ -123,7 +121,7 @@ func otherVote(v replay.View, node, candidate string, term uint64) string {
 }
 
 func (s *scene) describeVoteWrite(c *change, vote string) {
-	from, to := narrate.Ends(c.m)
+	from, to := c.from, c.to
 	meta := s.first(catalog.Meta, to, "")
 	if meta == nil || !meta.born {
 		s.say(rankArrived, to, " considers ", from, "'s ", vote, " request")
