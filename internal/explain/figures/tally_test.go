@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/explain/figures"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -27,7 +26,8 @@ const load = "cluster leader=n1\nrun until leader\nclient rate=20 set=1\nadvance
 func of(t *testing.T, scenario string) figures.Run {
 	t.Helper()
 	v := scenariotest.Lines(t, scenario).View()
-	s, err := survey.Of(t.Context(), v)
+	s := figures.NewSurvey()
+	err := parts.Scan(t.Context(), v, func(p parts.Part) error { return s.Add(t.Context(), p) })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +41,8 @@ func TestFailoverInOneAndManyParts(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, gap := slow.Summary, new(incidents.Tracker).LeaderChanges(run.View())[0].Gap()
-	all, err := survey.Of(t.Context(), run.View())
+	all := figures.NewSurvey()
+	err := parts.Scan(t.Context(), run.View(), func(p parts.Part) error { return all.Add(t.Context(), p) })
 	whole := figures.From(run.View(), all)
 	if err != nil || whole.OK != s.OK || whole.Failed != s.Failed+s.Unknown || whole.Failed == 0 || whole.P50 != s.Median || whole.P99 != s.P99 || whole.Leaderless != gap {
 		t.Errorf("got %+v, %v\nslow has %+v, and %d without a leader", whole, err, s, gap)

@@ -63,7 +63,7 @@ func (s *Survey) find(v replay.View) {
 	for i, p := range s.Writes.Phases {
 		if p.Blame.Known() {
 			f := s.Findings.add(v, incidents.SlowWrites, s.Writes.Phases.Sentence(i))
-			f.Span, f.Blame = p.Span, p.Blame
+			f.Span, f.Blame, f.isPhase = p.Span, p.Blame, true
 			f.delays(p.Median)
 			s.tellOnce(f)
 		}

@@ -47,8 +47,9 @@ type Finding struct {
 	Stuck    stuck.Item
 	Blame    latency.Blame // of slow writes, or of a stall
 
-	rank int
-	harm float64 // how long all writes together would have waited for it, at a steady rate
+	isPhase bool // it says how long writes took
+	rank    int
+	harm    float64 // how long all writes together would have waited for it, at a steady rate
 }
 
 // IsWrong reports whether a finding is about the State, and not about some time of the run.

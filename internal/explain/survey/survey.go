@@ -1,6 +1,7 @@
 // Package survey reads a run once, and has all that a summary can say about it. Views only select from it.
 //
-//	s, err := survey.Of(ctx, v)
+//	var s survey.Survey
+//	err := s.Add(ctx, part) // for each part
 //	s.Findings   // the worst first
 //	s.Cause()    // the finding that best explains how the writes fared
 //	s.AllClear() // may a view say that all is well?
@@ -45,12 +46,6 @@ type Survey struct {
 
 	tracker incidents.Tracker
 	writes  latency.Survey
-}
-
-// Of surveys a whole run up to a view, with its figures and bugs. It fails like parts.Scan.
-func Of(ctx context.Context, v replay.View) (*Survey, error) {
-	s := &Survey{Wants: latency.Wants{Figures: true}, WantsBugs: true}
-	return s, parts.Scan(ctx, v, func(p parts.Part) error { return s.Add(ctx, p) })
 }
 
 // Fork returns a copy that continues on its own. Call it between two parts.

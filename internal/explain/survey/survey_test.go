@@ -8,8 +8,10 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/window/parts"
 )
 
 func TestMain(m *testing.M) {
@@ -21,7 +23,8 @@ const load = "client rate=40 set=1; advance 1s; "
 
 func surveyOf(t *testing.T, commands string) *survey.Survey {
 	t.Helper()
-	s, err := survey.Of(t.Context(), scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 200ms; "+commands).View())
+	s := &survey.Survey{Wants: latency.Wants{Figures: true}}
+	err := s.Add(t.Context(), parts.Only(scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 200ms; "+commands).View()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,6 @@ package survey
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -16,23 +15,30 @@ const listedMax = 3
 
 // Told returns the findings for a text: each thing once, and only the worst incidents of each kind. The last ones count the others.
 func (all Findings) Told() Findings {
-	told := all.Where(func(f Finding) bool { return !f.Quiet })
+	told := all.Where(isTold)
 	for _, kind := range worstFirst {
-		same := told.Where(func(f Finding) bool { return f.Incident.Kind == kind })
+		var same []*Finding
+		for i := range told {
+			if told[i].Incident.Kind == kind {
+				same = append(same, &told[i])
+			}
+		}
 		if len(same) <= listedMax {
 			continue
 		}
-		slices.SortStableFunc(same, func(a, b Finding) int {
+		slices.SortStableFunc(same, func(a, b *Finding) int {
 			return cmp.Or(a.rank-b.rank, cmp.Compare(b.Incident.Took(), a.Incident.Took()))
 		})
-		told = told.Where(func(f Finding) bool {
-			return f.Incident.Kind != kind || slices.Contains(same[:listedMax].Texts(), f.Text)
-		})
+		for _, f := range same[listedMax:] {
+			f.Quiet = true
+		}
 		line := summary.NotListed(kind, len(same)-listedMax)
 		told = append(told, Finding{Kind: kind, Line: line, Text: human.Sentence(human.Capital(line)), rank: len(worstFirst)})
 	}
-	return told
+	return told.Where(isTold)
 }
+
+func isTold(f Finding) bool { return !f.Quiet }
 
 // Texts returns the Text of each finding.
 func (all Findings) Texts() (texts []string) {
@@ -46,8 +52,7 @@ func (all Findings) Texts() (texts []string) {
 func (s *Survey) Sentences() (answer, others []string) {
 	told := s.Findings.Told()
 	answer = told.Where(Finding.Matters).Texts()
-	hasPhase := slices.ContainsFunc(s.Writes.Phases.Sentences(), func(text string) bool { return slices.Contains(answer, text) })
-	if !hasPhase {
+	if !slices.ContainsFunc(told, func(f Finding) bool { return f.isPhase }) {
 		overall := s.Writes
 		overall.Phases = nil
 		answer = append(answer, overall.Headline())
@@ -64,12 +69,12 @@ func (s *Survey) Sentences() (answer, others []string) {
 	return answer, others
 }
 
-// Answers is latency.Summary.Answers, but it only says "all ok" if all is clear.
+// Answers is latency.Summary.Answers, or "all ok" if that is so and all is clear.
 func (s *Survey) Answers() string {
-	if s.AllClear() {
-		return s.Writes.Answers()
+	if w := &s.Writes; s.AllClear() && w.OK == w.Finished()+w.Pending {
+		return "all ok"
 	}
-	return strings.Replace(s.Writes.Answers(), "all", strconv.Itoa(s.Writes.OK), 1)
+	return s.Writes.Answers()
 }
 
 // Text returns the sentences and the tables of a survey with Figures.
