@@ -47,8 +47,8 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 		c.Sleep(15 * time.Second)
 	})
 	const crash = `n1 crashed at [\d.]+ s`
-	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s after `+crash+`\. Then n[23] won the election\.$`,
-		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `^`+crash+`, was back at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
+	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s after `+crash+`\. Then n[23] won the election\.`,
+		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `(n1|`+crash+`,) was back at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
 	changes, downtimes := changesOf(run.View()), downtimesOf(run.View())
 	if len(changes) != 1 || len(downtimes) != 1 {
 		t.Fatalf("got %+v and %+v", changes, downtimes)

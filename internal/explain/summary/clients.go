@@ -20,6 +20,7 @@ func stall(v replay.View, x incidents.Incident) Text {
 	if n := len(v.Unfinished(catalog.Exec)); x.Open && x.Blame.Known() && n > 0 {
 		t.More = join(human.Count(n, "write")+human.Pick(n, " is", " are")+" waiting.", t.More)
 	}
+	t.Sequel = Text{Line: t.Clause, When: t.When, More: t.More}.String()
 	switch c := x.Change; {
 	case x.Blame.Known():
 		t.Line = t.Clause + " because of " + x.Blame.Name()

@@ -19,9 +19,11 @@ func down(v replay.View, x incidents.Incident) Text {
 	t, back := Text{Clause: d.Node + " " + string(d.Ending)}, "was back at "+moment(v, d.To)
 	switch t.Line = t.Clause + " at " + moment(v, d.From); {
 	case d.Behind:
-		t.Line += ", " + back + ", and has not caught up"
+		back += ", and has not caught up"
+		t.Line += ", " + back
 	case d.Back && d.CaughtUp > 0:
-		t.Line += ", " + back + ", and had caught up at " + moment(v, d.CaughtUp)
+		back += ", and had caught up at " + moment(v, d.CaughtUp)
+		t.Line += ", " + back
 	case d.Back:
 		t.Line += ", and " + back
 	}
@@ -30,6 +32,8 @@ func down(v replay.View, x incidents.Incident) Text {
 	}
 	if catalog.ParseCrash(d.Reason).IsPanic() {
 		t.More = "The reason: “" + human.Clip(d.Reason, reasonMax) + "”."
+	} else if d.Back {
+		t.Sequel = d.Node + " " + back
 	}
 	return t
 }

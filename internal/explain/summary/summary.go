@@ -20,6 +20,7 @@ type Text struct {
 	Line   string // what happened and why, without a capital or a period; Of defaults it to Clause
 	When   string // empty if Line or More says that
 	More   string // further sentences
+	Sequel string // replaces all of these after a sentence that has the node's crash; empty if it cannot
 }
 
 // Of words an incident.
@@ -29,7 +30,7 @@ func Of(v replay.View, x incidents.Incident) Text {
 		return Text{}
 	}
 	t := wordings[i].text(v, x)
-	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More)}
+	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More), human.Clean(t.Sequel)}
 }
 
 // String returns all of a text, without a capital or a final period.

@@ -81,7 +81,9 @@ func (s *Survey) find(v replay.View) {
 }
 
 func (s *Survey) addIncident(v replay.View, x incidents.Incident) {
-	f := s.Findings.add(v, x.Kind, summary.Of(v, x).String())
+	words := summary.Of(v, x)
+	f := s.Findings.add(v, x.Kind, words.String())
+	f.sequel = narrate.Sentence(v, words.Sequel)
 	f.Span, f.Incident, f.Blame = x.Span, x, x.Blame
 	f.Quiet = !IsListed(v, x) || s.isToldElsewhere(x)
 	leaderless := (x.Kind == incidents.Failover || x.Kind == incidents.Flapping) && x.Took() >= incidents.Noticeable

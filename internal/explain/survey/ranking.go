@@ -47,7 +47,8 @@ type Finding struct {
 	Stuck    stuck.Item
 	Blame    latency.Blame // of slow writes, or of a stall
 
-	isPhase bool // it says how long writes took
+	sequel  string // see summary.Text
+	isPhase bool   // it says how long writes took
 	rank    int
 	harm    float64 // how long all writes together would have waited for it, at a steady rate
 }

@@ -74,3 +74,25 @@ func TestLoadLeavesOutIdleTimes(t *testing.T) {
 		}
 	}
 }
+
+func TestEndOfLeaderIsToldOnce(t *testing.T) {
+	for commands, want := range map[string][]string{
+		"crash n1; advance 5s":                       {"no leader for", "Writes stopped for"},
+		"crash n1; advance 5s; start n1; advance 1s": {"no leader for", "Writes stopped for", "n1 was back at"},
+		"stop n1; advance 5s; start n1; advance 1s":  {"no leader for", "Writes stopped for", "n1 was back at"},
+		"crash n2; crash n1; advance 3s":             {"no leader since", "No write has succeeded"},
+	} {
+		s := surveyOf(t, load+commands)
+		told := s.Findings.Told().Where(func(f survey.Finding) bool {
+			return strings.Contains(f.Text, "n1 crashed") || strings.Contains(f.Text, "n1 shut down")
+		})
+		for _, part := range want {
+			if len(told) != 1 || !strings.Contains(told[0].Text, part) {
+				t.Errorf("%s: want one finding, with %q:\n%s", commands, part, s.Text())
+			}
+		}
+		if all := s.Incidents.Of(incidents.Stall, incidents.Failover, incidents.Down); len(all) < 3 {
+			t.Errorf("%s: only %d incidents are left", commands, len(all))
+		}
+	}
+}

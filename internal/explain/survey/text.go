@@ -15,7 +15,7 @@ const listedMax = 3
 
 // Told returns the findings for a text: each thing once, and only the worst incidents of each kind. The last ones count the others.
 func (all Findings) Told() Findings {
-	told := all.Where(isTold)
+	told := all.Where(isTold).joinOutages()
 	for _, kind := range worstFirst {
 		var same []*Finding
 		for i := range told {
@@ -39,6 +39,37 @@ func (all Findings) Told() Findings {
 }
 
 func isTold(f Finding) bool { return !f.Quiet }
+
+// joinOutages tells the end of a leader once if that has stopped the writes. Its stall takes in the time without a leader,
+// and the node's return. It changes all.
+func (all Findings) joinOutages() Findings {
+	for i, stall := range all {
+		c := stall.Incident.Change
+		if stall.Kind != incidents.Stall || c.Ending == incidents.SteppedDown {
+			continue
+		}
+		failover := all.beginsWith(c, incidents.Failover)
+		if failover == nil {
+			continue
+		}
+		all[i].Text, failover.Quiet = failover.Text+" "+stall.sequel, true
+		if down := all.beginsWith(c, incidents.Down); down != nil && down.sequel != "" {
+			all[i].Text += " " + down.sequel
+			down.Quiet = true
+		}
+	}
+	return all.Where(isTold)
+}
+
+// beginsWith returns the told incident of a kind that begins with the end of a leadership, or nil.
+func (all Findings) beginsWith(c incidents.LeaderChange, kind incidents.Kind) *Finding {
+	for i := range all {
+		if f := &all[i]; f.Kind == kind && !f.Quiet && f.Incident.Node == c.Old && f.From == c.From {
+			return f
+		}
+	}
+	return nil
+}
 
 // Texts returns the Text of each finding.
 func (all Findings) Texts() (texts []string) {
