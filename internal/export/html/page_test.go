@@ -358,3 +358,26 @@ func TestCount(t *testing.T) {
 		}
 	}
 }
+
+func TestEarlierFaultsAreSetApart(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; cut n2; advance 20ms; cut n3; advance 20ms").View()
+	for from, want := range map[uint32]string{
+		0:                 "2 faults were injected.",
+		v.Faults()[1]:     "1 fault was injected. 1 fault was injected before this part of the run.",
+		v.Faults()[1] + 1: "2 faults were injected before this part of the run.",
+	} {
+		p, err := New(t.Context(), v, Source{From: int(from)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var titles []string
+		for _, f := range p.content.Findings {
+			if f.Mark == markFault {
+				titles = append(titles, f.Title)
+			}
+		}
+		if got := strings.Join(titles, " "); got != want {
+			t.Errorf("from event %d: got %q, want %q", from, got, want)
+		}
+	}
+}
