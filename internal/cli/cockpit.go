@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -73,8 +74,10 @@ func (p *cockpit) show(ctx context.Context, src tui.Source) error {
 // run is show without the care for crashes.
 func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, release func()) error {
 	ctx, cancel := context.WithCancelCause(parent)
+	var watching sync.WaitGroup
+	defer watching.Wait() // the caller may close the terminal
 	defer cancel(nil)
-	go p.term.watch(ctx, cancel)
+	watching.Go(func() { p.term.watch(ctx, cancel) })
 	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: userfile.State("history"), Settings: userfile.Config("settings")}
 	if src.Process != nil {
 		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
