@@ -172,8 +172,8 @@ func (w waits) longest() (most Wait) {
 	return most
 }
 
-// most returns the longest waits that make up two thirds of the time. More than half is enough if all
-// others are small.
+// most returns the longest waits that make up two thirds of the time, and any other that takes a quarter. More than half is
+// enough if all others are small.
 func (w waits) most() waits {
 	w = slices.Clone(w)
 	w.sort()
@@ -181,7 +181,8 @@ func (w waits) most() waits {
 	for i, next := range w {
 		named := w[:i].total()
 		onlySmallAreLeft := named > total/2 && next.Took < total/6
-		if named > total/3*2 || onlySmallAreLeft {
+		noneIsRival := named > total/3*2 && next.Took < total/4
+		if noneIsRival || onlySmallAreLeft {
 			return w[:i]
 		}
 	}

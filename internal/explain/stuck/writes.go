@@ -71,7 +71,7 @@ func (m moment) writes() (all []Item) {
 				queue = append(queue, write)
 			}
 		}
-		groups := joinPassing(m.groups(queue))
+		groups := m.joinPassing(m.groups(queue))
 		batch, oversized := facts.OversizedForMajority(m.View, node)
 		blocksOldest := oversized && batch.Request.Number(catalog.AttrPrevIndex) <= m.Node(node).Commit
 		if blocksOldest && len(queue) > 0 { // no entry after it can be committed either
@@ -116,20 +116,22 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 	return all
 }
 
-// joinPassing counts the few writes that have just left a backlog behind full batches as a part of it. They are old because of that
-// backlog, and what they wait for now takes its usual time.
-func joinPassing(all []group) (joined []group) {
-	i := slices.IndexFunc(all, func(g group) bool {
-		return g.root.Resource == latency.OnBatches || g.root.Resource == latency.OnCommitTimeout
-	})
-	if i < 0 {
+// joinPassing counts the few writes that have just left a backlog as a part of it. They are old because of that backlog, and what
+// they wait for now takes its usual time.
+func (m moment) joinPassing(all []group) (joined []group) {
+	if len(all) < 2 {
 		return all
 	}
-	backlog := all[i]
-	for j, g := range all {
+	largest := slices.MaxFunc(all, func(a, b group) int { return a.count - b.count })
+	backlog := largest
+	behindBatches := largest.root.Resource == latency.OnBatches || largest.root.Resource == latency.OnCommitTimeout
+	hasLeftIt := func(g group) bool {
+		return behindBatches || latency.CauseBesides(m.View, g.oldest.Machine, g.wait).Cause == largest.wait
+	}
+	for _, g := range all {
 		switch {
-		case j == i:
-		case g.count >= all[i].count/4 || g.ByUser:
+		case g.root == largest.root:
+		case g.count >= largest.count/4 || g.ByUser || !hasLeftIt(g):
 			joined = append(joined, g)
 		default:
 			backlog.count += g.count
