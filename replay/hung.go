@@ -16,6 +16,9 @@ const hungAfter = sm.Time(1e9)
 // whileHung describes what happens while a leader's disk hangs. The main goroutine of raft waits
 // for the disk, so the leader does not even step down. Other goroutines still send its heartbeats.
 func (v View) whileHung(node string) string {
+	if !v.Quorum(node).Majority(func(voter string) bool { return voter != node }) {
+		return "nobody else can be elected without its vote, and its clients wait"
+	}
 	if v.Node(node).Frozen {
 		return "it is frozen, so the others elect a new leader, but it steps down only when its disk is done"
 	}

@@ -16,6 +16,8 @@ func TestHungLeader(t *testing.T) {
 	} {
 		h := newHistory(t)
 		h.Move(h.start("n1", 1, 2), "candidate", "leader")
+		h.start("n2", 1, 2)
+		h.start("n3", 1, 2)
 		h.AttrText(h.Born("append", "n1", 1, "", "3..3", "1 entry"), "fault", fault)
 		tl := h.timeline()
 		text := narrate.Line(tl, tl.Events()-1)

@@ -222,5 +222,5 @@ func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 			return "it refuses all entries (" + m.Reason() + ")", m
 		}
 	}
-	return leader + " sends it nothing that helps", m
+	return "the cause is unknown", m
 }
