@@ -24,7 +24,7 @@ func (s *Summary) Headline() string {
 		return slow[0]
 	}
 	write := "write"
-	if 2*s.OK < s.Finished() {
+	if 2*s.OK < s.Finished()+s.Pending {
 		write = "successful write"
 	}
 	// A few slow writes can make the average a time that no write took.

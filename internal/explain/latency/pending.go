@@ -121,8 +121,9 @@ func (s Stretch) RootReason() string {
 		return s.Reason()
 	}
 	for i, b := range slices.Backward(s.Chain) {
-		if _, ok := b.(Operation); ok {
-			s.Chain = s.Chain[i:]
+		if op, ok := b.(Operation); ok {
+			op.later = false // that differs between the writes
+			s.Chain = append([]Blocker{op}, s.Chain[i+1:]...)
 			break
 		}
 	}

@@ -23,7 +23,7 @@ func (s *Summary) Troubles() []string {
 
 func (s *Summary) neverSentence() string {
 	return fmt.Sprintf("%s will never get an answer: raft shut down with %s in its queues at %s.%s",
-		human.Plural(s.Never, "write"), human.Pick(s.Never, "it", "them"), s.neverAt.When(), s.neverFates.sentence(s.Never))
+		human.Plural(s.Never, "write"), human.Pick(s.Never, "it", "them"), s.neverAt.whenEnded(), s.neverFates.sentence(s.Never))
 }
 
 func (s *Summary) errorSentences() (all []string) {
@@ -42,19 +42,17 @@ func (f Failure) sentence() string {
 		err = fmt.Sprintf("%q", human.Clip(f.Error, errorMax))
 	}
 	if f.Retried {
-		return fmt.Sprintf("Clients retried after %s got %s at %s.", human.Plural(f.Writes, "attempt"), err, f.When())
+		return fmt.Sprintf("Clients retried after %s got %s at %s.", human.Plural(f.Writes, "attempt"), err, f.whenEnded())
 	}
-	return fmt.Sprintf("%s got %s at %s.%s", human.Plural(f.Writes, "write"), err, f.When(), f.fates.sentence(f.Writes))
+	return fmt.Sprintf("%s got %s at %s.%s", human.Plural(f.Writes, "write"), err, f.whenEnded(), f.fates.sentence(f.Writes))
 }
 
 // SlowReason says why the cause in SlowHeadline delayed the writes, if there is more to say.
 func (s *Summary) SlowReason() string {
-	if len(s.Slow) == 0 {
+	if len(s.Slow) == 0 || s.Slow[0].Resource != OnApplyQueue {
 		return ""
 	}
 	most := s.Slow[0]
-	if most.Resource == OnApplyQueue {
-		return "The slow writes spent " + human.Duration(most.waits.of(OnApply).total()/sm.Time(most.Writes)) + " in their own FSM.Apply, on average. Before that, the state machine had other work."
-	}
-	return ""
+	own := most.waits.of(OnApply).total() / sm.Time(most.Writes)
+	return "The writes that the FSM queue slowed down spent " + human.Duration(own) + " in their own FSM.Apply, on average."
 }

@@ -155,7 +155,7 @@ func TestQueueIsNotApply(t *testing.T) {
 		c.Write(16, 2)
 	})
 	slowSays(t, run.View(), `\AWrites took \d\.\d ms until .*, mostly because of n1's FSM\.Apply\.$`, `^n1's FSM queue +\d+ `,
-		`^The slow writes spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
+		`^The writes that the FSM queue slowed down spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
 		`^an average write waits for`)
 	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
 		t.Errorf("the longest part of the last write is %s", most)
