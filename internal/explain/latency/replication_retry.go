@@ -18,21 +18,27 @@ func (t *tracer) beforeRetry(u round, c Cause, timer Blocker, from, to sm.Time) 
 	t.mainWork(u.peer, from, to, t.then(nil, timer, MainGoroutine{u.peer}), func(from, to sm.Time) { t.wait(c, from, to, chain...) })
 }
 
-// diskFails reports whether there is evidence that a peer's disk takes no entries at a time, and until when that answer holds.
+// diskFails reports whether there is evidence that a peer's disk takes no entries or snapshots at a time, and until when that answer holds.
 func (t *tracer) diskFails(l link, at sm.Time) (fails bool, until sm.Time) {
 	if full, _ := t.at(at).BadDisk(l.peer); full {
 		return true, t.nextChange(l, at)
 	}
-	appends := t.v.ByKindOn(catalog.Append, l.peer)
-	n, until := bornUntil(appends, at), t.nextChange(l, at)
-	failsNext := n < len(appends) && t.v.Of(appends[n]).StateName() == catalog.Failed
-	if n < len(appends) {
-		until = min(until, appends[n].Born())
+	cannotAppend, until := t.keepFailing(t.v.ByKindOn(catalog.Append, l.peer), at, t.nextChange(l, at))
+	cannotRestore, until := t.keepFailing(t.v.ByKindOn(catalog.Restore, l.peer), at, until)
+	return cannotAppend || cannotRestore, until
+}
+
+// keepFailing is diskFails for the operations of one kind. Its answer holds until some time at most.
+func (t *tracer) keepFailing(ops []*replay.Machine, at, until sm.Time) (bool, sm.Time) {
+	n := bornUntil(ops, at)
+	failsNext := n < len(ops) && t.v.Of(ops[n]).StateName() == catalog.Failed
+	if n < len(ops) {
+		until = min(until, ops[n].Born())
 	}
-	if n == 0 || t.v.Of(appends[n-1]).StateName() != catalog.Failed {
+	if n == 0 || t.v.Of(ops[n-1]).StateName() != catalog.Failed {
 		return false, until
 	}
-	if cleared := facts.RuleActsUntil(t.v, t.v.Of(appends[n-1])); at < cleared {
+	if cleared := facts.RuleActsUntil(t.v, t.v.Of(ops[n-1])); at < cleared {
 		return true, min(until, cleared)
 	}
 	return failsNext, until
