@@ -33,6 +33,7 @@ type Follower struct {
 
 	// Only the follower of an incident has these.
 	Spared     bool             // the lag lasts, and the leader commits in time without it
+	Remains    bool             // the lag has ended, but it still lacks an entry that was committed a sample earlier
 	State      replay.NodeState // at that time
 	Disk       bool             // its disk was busy nearly all the time
 	Backoff    bool             // one pause of its leader is the cause
@@ -226,7 +227,8 @@ func (f Follower) described(v replay.View) Follower {
 func (s streak) lasting(v replay.View, now facts.Lag) List {
 	x, f, leader := Incident{Open: true, Count: int(now.Entries())}, s.last, v.NewestLeader()
 	commitsInTime := leader != "" && v.Node(leader).Commit >= facts.Stored(viewAt(v, v.Now()-sampleEvery), leader)
-	f.Lag, f.Spared = now, commitsInTime && !f.Needed
+	handsOver := len(v.Unfinished(catalog.Transfer)) > 0 // the leader takes no writes until its successor has caught up
+	f.Lag, f.Spared = now, commitsInTime && !f.Needed && !handsOver
 	x.To, x.Follower = v.Now(), f
 	return s.incident(v, x)
 }
@@ -244,6 +246,8 @@ func (k *Tracker) ended(v replay.View, s streak) List {
 	x.To, x.Follower = max(s.last.At, end.Now()), s.worst.described(v)
 	x.Count = int(max(s.peak, k.peak(v, interval{s.last.node, s.last.At, x.To})))
 	x.Follower.Needed = s.needed
+	left, _ := s.last.stillLacks(end)
+	x.Follower.Remains = left.Has < viewAt(v, x.To-sampleEvery).Node(left.leader).Commit
 	return s.incident(v, x)
 }
 

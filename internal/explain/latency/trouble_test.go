@@ -48,13 +48,13 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 	})
 	const crash = `n1 crashed at [\d.]+ s`
 	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s after `+crash+`\. Then n[23] won the election\.`,
-		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `(n1|`+crash+`,) was back at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
+		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `(n1|`+crash+`,) restarted at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
 	changes, downtimes := changesOf(run.View()), downtimesOf(run.View())
 	if len(changes) != 1 || len(downtimes) != 1 {
 		t.Fatalf("got %+v and %+v", changes, downtimes)
 	}
 	slowSays(t, run.AtTime(changes[0].From-1), `!crashed|leader`)
-	slowSays(t, run.AtTime(changes[0].To-1), `^There has been no leader since `+crash+`\.$`, `!was back`)
+	slowSays(t, run.AtTime(changes[0].To-1), `^There has been no leader since `+crash+`\.$`, `!restarted`)
 	slowSays(t, run.AtTime(downtimes[0].CaughtUp-1), `and has not caught up\.$`)
 }
 
@@ -129,7 +129,7 @@ func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
 		c.Sleep(time.Millisecond)
 		c.Servers[1].Stop()
 	})
-	slowSays(t, run.View(), `^n2 shut down at [\d.]+ s, was back at [\d.]+ s, and has not caught up\.$`)
+	slowSays(t, run.View(), `^n2 shut down at [\d.]+ s, restarted at [\d.]+ s, and has not caught up\.$`)
 }
 
 func TestSaysWhyASlowFollowerMatters(t *testing.T) {

@@ -116,7 +116,7 @@ func (k *picker) pick(v replay.View) (ref cond.Ref, why string) {
 	case k.twice.id != 0 && len(v.BrokenRules()) == 0:
 		return write(k.twice.twice), "the newest write that was applied more than once"
 	case k.stored.id != 0:
-		return write(k.stored.id), "the newest write that failed or got lost after a node had stored it"
+		return write(k.stored.id), "the newest write that failed or got lost after a leader had accepted it"
 	// A write that timed out has waited for the same thing, and its page also says what that did to a client.
 	case !k.refused.timedOut && len(open) > 0 && stuck.End(v).Now()-open[0].Born() >= v.Overdue():
 		return open[0].Ref(), "the oldest write without an answer"

@@ -72,7 +72,7 @@ func appliedTwice(_ replay.View, x incidents.Incident) Text {
 }
 
 func lostWrites(_ replay.View, x incidents.Incident) Text {
-	line := were(x.Count, "write") + " stored, and then lost"
+	line := were(x.Count, "write") + " accepted by a leader, and then lost"
 	if n := len(x.Worst); n > 0 {
 		return Text{Clause: were(n, "acknowledged write") + " lost", Line: line, More: "The client was told ok for " + human.Count(n, "lost write") + "."}
 	}

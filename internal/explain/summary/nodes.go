@@ -16,7 +16,7 @@ const reasonMax = 200
 
 func down(v replay.View, x incidents.Incident) Text {
 	d := x.Downtime
-	t, back := Text{Clause: d.Node + " " + string(d.Ending)}, "was back at "+moment(v, d.To)
+	t, back := Text{Clause: d.Node + " " + string(d.Ending)}, "restarted at "+moment(v, d.To)
 	switch t.Line = t.Clause + " at " + moment(v, d.From); {
 	case d.Behind:
 		back += ", and has not caught up"
@@ -28,7 +28,7 @@ func down(v replay.View, x incidents.Incident) Text {
 		t.Line += ", and " + back
 	}
 	if d.Back {
-		t.Clause += " and came back"
+		t.Clause += " and restarted"
 	}
 	if catalog.ParseCrash(d.Reason).IsPanic() {
 		t.More = "The reason: “" + human.Clip(d.Reason, reasonMax) + "”."
@@ -41,6 +41,9 @@ func down(v replay.View, x incidents.Incident) Text {
 func lag(v replay.View, x incidents.Incident) Text {
 	t := Text{Clause: x.Node + " was behind for " + lasting(x.Took()), When: when(v, x)}
 	t.Line = x.Node + tense(x, human.Pick(x.Count, " was ", " was up to "), " is ") + human.Count(x.Count, "entry") + " behind"
+	if x.Follower.Remains {
+		t.Clause, t.More = x.Node+" was behind for at least "+lasting(x.Took()), "It had not caught up by then."
+	}
 	then := v.Timeline().AtTime(x.Follower.At)
 	if state := cmp.Or(narrate.Down(then, x.Follower.State), narrate.FaultOn(then, x.Follower.State)); state != "" {
 		t.Line += " (" + state + ")"

@@ -78,8 +78,8 @@ func TestLoadLeavesOutIdleTimes(t *testing.T) {
 func TestEndOfLeaderIsToldOnce(t *testing.T) {
 	for commands, want := range map[string][]string{
 		"crash n1; advance 5s":                       {"no leader for", "Writes stopped for"},
-		"crash n1; advance 5s; start n1; advance 1s": {"no leader for", "Writes stopped for", "n1 was back at"},
-		"stop n1; advance 5s; start n1; advance 1s":  {"no leader for", "Writes stopped for", "n1 was back at"},
+		"crash n1; advance 5s; start n1; advance 1s": {"no leader for", "Writes stopped for", "n1 restarted at"},
+		"stop n1; advance 5s; start n1; advance 1s":  {"no leader for", "Writes stopped for", "n1 restarted at"},
 		"crash n2; crash n1; advance 3s":             {"no leader since", "No write has succeeded"},
 	} {
 		s := surveyOf(t, load+commands)

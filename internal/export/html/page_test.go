@@ -115,7 +115,7 @@ func TestSaysWhatMatters(t *testing.T) {
 	}{
 		{
 			recorded("tui/internal/pane/testdata/truncation.rsc"), "n1 took over after 735 ms without a leader, and 3 unacknowledged writes were lost.",
-			[]string{"3 writes were stored, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", "length 3.829 s", safe}, "leaves out",
+			[]string{"3 writes were accepted by a leader, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", "length 3.829 s", safe}, "leaves out",
 		},
 		{
 			scenario("told-error-applied"), "The leader changed twice, 1 write was applied more than once, and 1 of 2 writes got an error.",

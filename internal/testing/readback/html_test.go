@@ -211,7 +211,7 @@ func usePageWithoutScript(t *testing.T, c *chromium) {
 	c.open(t, path, "")
 	c.call(t, "Emulation.setScriptExecutionDisabled", params{"value": false}, nil) // for the test; the page's script is past
 	visible := `document.getElementById("` + pageID(entry) + `").checkVisibility()`
-	c.expect(t, `document.body.innerText.includes("3 writes were stored, and then lost") && !document.getElementById("query").checkVisibility() && !`+visible)
+	c.expect(t, `document.body.innerText.includes("3 writes were accepted by a leader, and then lost") && !document.getElementById("query").checkVisibility() && !`+visible)
 	c.click(t, "#"+pageID(write)+" > summary")
 	c.expect(t, visible)
 	c.click(t, "#"+pageID(write)+" .fold > summary")
