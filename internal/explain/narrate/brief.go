@@ -156,7 +156,7 @@ func Absent(v replay.View, node string) string {
 	for _, name := range v.Nodes() {
 		if why := facts.AbsenceOf(v, node, name); why.IsCut() {
 			nodes[facts.CutOff] = append(nodes[facts.CutOff], name)
-		} else if name != node {
+		} else if name != node || why == facts.Down {
 			nodes[why] = append(nodes[why], name)
 		}
 	}

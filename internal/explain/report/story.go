@@ -86,7 +86,7 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 		at := clock(e.At)
 		s.add(at, narrate.Sentence(v, text))
 		if i == m.BornEvent() {
-			if absent := narrate.Absent(t.At(i), m.Node()); absent != "" {
+			if absent := narrate.Absent(t.At(i+1), m.Node()); absent != "" {
 				s.add(at, narrate.Sentence(v, absent))
 			}
 		}

@@ -14,7 +14,7 @@ func shutdownFinding(v replay.View, n replay.NodeState) finding {
 	}
 	f := found(n.Name+" is shutting down", "Raft refuses new work, and its goroutines end.")
 	if m := v.Newest(catalog.Replication, n.Name); m.Known() && m.Life() == n.Life { // heartbeats have no events
-		f.More, f.Why = "It waits until its heartbeats in flight are answered or time out.", "Raft closes its transport last."
+		f.More, f.Why = "No event shows what it waits for. It may be a heartbeat in flight.", "Raft closes its transport last."
 	}
 	return f
 }
