@@ -136,7 +136,7 @@ func (all *items) settle(p parts.Part) {
 	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
 		o := p.Outcome(m.Machine)
 		if it.Item = callOf(m, o); m.Kind().Ordinary() == catalog.Exec {
-			it.result = resultOf(o)
+			it.result = resultOfAttempt(m, o)
 		}
 		return o.Answered && facts.IsFinal(o.Fate)
 	}, func(it openItem) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -13,6 +14,9 @@ import (
 
 // results are the words that Writes counts, in its order.
 var results = []string{"ok", "failed", "failed but committed", "lost", "undecided", "pending"}
+
+// retried is the result of an attempt that was not the last of its write.
+const retried = "retried attempt"
 
 // Writes counts the writes of a run by what became of them: "3 ok, 1 failed, 3 lost", or "none". A
 // lost write was stored somewhere, and a failed one was not. An undecided one got an error, but can
@@ -28,7 +32,7 @@ func Writes(v replay.View) string {
 			continue
 		}
 		for _, m := range recent.Born(v.ByKind(kind)) {
-			counts[resultOf(v.Outcome(m))]++
+			counts[resultOfAttempt(v.Of(m), v.Outcome(m))]++
 		}
 	}
 	if recent.From > 0 {
@@ -37,7 +41,7 @@ func Writes(v replay.View) string {
 	return counts.String()
 }
 
-// resultCounts counts writes by resultOf.
+// resultCounts counts writes by resultOfAttempt.
 type resultCounts map[string]int
 
 func (counts resultCounts) String() string {
@@ -47,7 +51,17 @@ func (counts resultCounts) String() string {
 			texts = append(texts, strconv.Itoa(n)+" "+word)
 		}
 	}
+	if n := counts[retried]; n > 0 {
+		texts = append(texts, human.Plural(n, retried))
+	}
 	return cmp.Or(strings.Join(texts, ", "), "none")
+}
+
+func resultOfAttempt(m replay.MachineView, o replay.Outcome) string {
+	if facts.IsRetried(m) {
+		return retried
+	}
+	return resultOf(o)
 }
 
 // resultOf returns one of results, or "" for a statement of dqlite that wrote nothing.
