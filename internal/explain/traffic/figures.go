@@ -21,7 +21,7 @@ type Figures struct {
 	// the last Listed.
 	Counted, Listed sm.Time
 
-	Writes, Reads int     // per second; the writes have succeeded
+	Writes, Reads int     // per second; they have succeeded
 	P50, P99      sm.Time // 0 if no write has
 	Usual         sm.Time // the best median within the Span
 	InFlight      int     // writes
@@ -64,8 +64,13 @@ func (w *Window) At(v replay.View) *Figures {
 	f := &reading{Figures: &Figures{View: v, P50: now.P50, P99: now.P99, Usual: now.P50, InFlight: len(open)}, window: w}
 	f.Counted, f.Listed = w.covered(v.Now())
 	f.Writes = f.perSecond(now.OK, v.ByKind(catalog.Exec))
-	reads := v.ByKind(catalog.Read)
-	f.Reads = f.perSecond(len(bornSince(reads, w.recent()[0].start)), reads)
+	reads := 0
+	for _, m := range v.Finished(catalog.Read, w.t.AtTime(w.recent()[0].start-1).Events()) {
+		if !v.Of(m).Failed() {
+			reads++
+		}
+	}
+	f.Reads = f.perSecond(reads, v.ByKind(catalog.Read))
 
 	const usualMin = 5 // writes; the median of fewer is chance
 	slowest := make(ranking, 0, SlowestMax)

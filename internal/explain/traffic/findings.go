@@ -117,7 +117,7 @@ func (f *reading) rate() string {
 	case f.InFlight > 0:
 		return human.Count(f.InFlight, "write") + human.Pick(f.InFlight, " is", " are") + " in flight"
 	case f.Reads > 0:
-		return "Clients send " + human.Count(f.Reads, "read") + " a second, and no writes"
+		return "The cluster serves " + human.Count(f.Reads, "read") + " a second, and no writes"
 	}
 	return "Waiting for the next write"
 }

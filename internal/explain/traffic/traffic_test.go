@@ -26,7 +26,7 @@ const loaded = "cluster seed=1 leader=n2\nrun until leader; client rate=30 set=1
 func TestFindings(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{ // # is a number, and … is any text
 		{"idle clients are no gap", "client stop; advance 2s; client rate=30 set=1; advance 1s", "The cluster keeps up…"},
-		{"only reads", "client stop; client rate=30 get=1; advance 3s", "Clients send # reads a second, and no writes."},
+		{"only reads", "client stop; client rate=30 get=1; advance 3s", "The cluster serves # reads a second, and no writes."},
 		{"follower down", "crash n1; advance 1s", "n1 is # entries behind (crashed), but writes do not wait for it."},
 		{"leader cut off", "cut n2 | n1 n3; advance 4s", "…Writes stopped for # s when n2 was cut off. # writes failed in the last 30 s."},
 		{"disk pauses", "delay append n2 by=800ms count=1; advance 2s", "Writes stopped for # ms because of n2's disk."},
