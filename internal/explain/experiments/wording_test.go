@@ -33,6 +33,10 @@ func TestSaysNoMoreThanHappened(t *testing.T) {
 		{"transfer waits", "", slowN3 + "advance 585ms", `n3 is \d+ entries behind because of its disk\.`},
 		{"lag shrinks", "", slowN3 + "advance 1s", `It had not caught up by then`},
 		{"removed while behind", "", load + "cut n3 | n1 n2; advance 3s; remove n3; advance 1s", `It had not caught up by then`},
+		{
+			"caught up with a batch", "PreVoteDisabled=true", retries + "advance 1s; cut n3 | n1 n2; advance 4s; heal; advance 3s",
+			`(?m)entries behind \([\d.–]+ s\)\.$`,
+		},
 		{"own and later entries", "", slowN3 + "advance 5s", `wait for n3's write of entries`},
 		{
 			"failing restores", "TrailingLogs=1",

@@ -246,7 +246,7 @@ func (k *Tracker) ended(v replay.View, s streak) List {
 	x.To, x.Follower = max(s.last.At, end.Now()), s.worst.described(v)
 	x.Count = int(max(s.peak, k.peak(v, interval{s.last.node, s.last.At, x.To})))
 	x.Follower.Needed = s.needed
-	left, _ := s.last.stillLacks(end)
+	left, _ := s.last.stillLacks(viewAt(v, x.To)) // end can be in the middle of a batch
 	x.Follower.Remains = left.Has < viewAt(v, x.To-sampleEvery).Node(left.leader).Commit
 	return s.incident(v, x)
 }
