@@ -85,6 +85,9 @@ func (m moment) writes() (all []Item) {
 			for _, g := range groups {
 				cause := m.causedBy(m.Of(g.operation))
 				cause.Wait, cause.Earlier = g.wait, latency.CauseBesides(m.View, g.oldest.Machine, g.wait)
+				if blocksOldest && cause.Earlier.Resource == latency.OnBandwidth { // the same batch, on its way to another follower
+					cause.Earlier = latency.Wait{}
+				}
 				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g, cause.Earlier), cause})
 			}
 		}
