@@ -121,17 +121,24 @@ func (s shares) limit(v replay.View) facts.Limit {
 	return facts.Limit{}
 }
 
-// isOnlyBacklog reports whether the writes mostly waited behind round trips that nothing slowed down. A real server has no
-// injected faults, so its disk is to blame as well if it takes most of each round trip.
+// isOnlyBacklog reports whether the writes mostly waited behind round trips that nothing slowed down.
 func (s shares) isOnlyBacklog() bool {
-	var ordinary sm.Time
+	return min(s.unsent, s.roundTrips().total()-s.faults) > s.total/4*3
+}
+
+// roundTrips returns the waits that every request to a follower has. A real server has no injected faults, so its disk is left
+// out, and is to blame as well, if it takes most of each round trip.
+func (s shares) roundTrips() (usual waits) {
 	for _, w := range s.followers {
 		switch w.Resource {
 		case OnBatches, OnCommitTimeout, OnNetwork, OnPeer, OnReplication, OnRaft, OnHandling:
-			ordinary += w.Took
+			usual = append(usual, w)
 		}
 	}
-	return min(s.unsent, ordinary-s.faults) > s.total/4*3
+	if disks := s.followers.of(OnDisk); disks.total() < usual.total() && s.faults == 0 {
+		usual = append(usual, disks...)
+	}
+	return usual
 }
 
 // isLimit reports whether the Limit already names a cause.
@@ -142,6 +149,9 @@ func (s shares) isLimit(w Wait) bool {
 // blame names the causes of most of the time. For a follower, it adds the others that were as slow.
 func (s shares) blame(v replay.View) (b Blame) {
 	main := slices.DeleteFunc(slices.Clone(s.ranked), s.isLimit).most()
+	if s.limited && s.faults == 0 { // the limit is why usual round trips add up
+		main = slices.DeleteFunc(main, func(w Wait) bool { return w.Node == anyFollower && len(s.roundTrips().of(w.Resource)) > 0 })
+	}
 	var slow []Cause
 	if slices.ContainsFunc(main, func(w Wait) bool { return w.Node == anyFollower }) {
 		slow, b.Needs = s.slowFollowers(v)
