@@ -26,13 +26,15 @@ type trial struct {
 	incidents incidents.List
 	phases    latency.Phases
 	claims    []claim
-	runs      map[string][]clientWrite // by scenario
+	runs      map[string][]clientWrite  // by scenario
+	elections map[string][]latency.Span // the times without a leader, by scenario
 }
 
 func newTrial(t *testing.T, c cluster) *trial {
 	v := c.run(t)
 	e := &trial{cluster: c, t: t, actual: v, start: v.Now() - sm.Time(c.length)}
 	e.runs = map[string][]clientWrite{c.scenario(): c.clientWrites(v)}
+	e.elections = map[string][]latency.Span{c.scenario(): c.leaderless(v)}
 	e.claims = e.readClaims()
 	return e
 }
@@ -73,7 +75,8 @@ func (c cluster) clientWrites(v replay.View) (all []clientWrite) {
 func (e *trial) writesWithout(gone ...factor) []clientWrite {
 	c := e.without(gone...)
 	if e.runs[c.scenario()] == nil {
-		e.runs[c.scenario()] = c.clientWrites(c.run(e.t))
+		v := c.run(e.t)
+		e.runs[c.scenario()], e.elections[c.scenario()] = c.clientWrites(v), c.leaderless(v)
 	}
 	return e.runs[c.scenario()]
 }
@@ -90,9 +93,30 @@ func (e *trial) wait(x claim, gone ...factor) sm.Time {
 		if x.countsErrors && !w.ok {
 			end = twin.answered
 		}
-		sum += max(0, min(end, x.until)-max(twin.born, x.since))
+		waited := latency.Span{From: max(twin.born, x.since), To: min(end, x.until)}
+		sum += max(0, waited.To-waited.From-e.longerElections(waited, gone))
 	}
 	return sum / sm.Time(max(1, len(x.writes)))
+}
+
+func (c cluster) leaderless(v replay.View) (all []latency.Span) {
+	start := v.Now() - sm.Time(c.length)
+	for _, change := range new(incidents.Tracker).LeaderChanges(v) {
+		all = append(all, latency.Span{From: change.To - change.Gap() - start, To: change.To - start})
+	}
+	return all
+}
+
+// longerElections returns for how much longer a span has no leader without some factors. That is chance: removing anything
+// shifts raft's random timers.
+func (e *trial) longerElections(s latency.Span, gone []factor) (longer sm.Time) {
+	for _, gap := range e.elections[e.without(gone...).scenario()] {
+		longer += max(0, gap.Overlap(s))
+	}
+	for _, gap := range e.elections[e.scenario()] {
+		longer -= max(0, gap.Overlap(s))
+	}
+	return max(0, longer)
 }
 
 func (e *trial) describe(x claim) string {
