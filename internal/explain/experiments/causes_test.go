@@ -73,9 +73,12 @@ func (e *trial) exposed(x claim, blamed, rivals []factor) claim {
 	}
 	start, all := sm.Time(blamed[0].from), e.writesWithout(rivals...)
 	next := slices.IndexFunc(all, func(w clientWrite) bool { return w.born >= start })
+	if blamed[0].kind == lossyLink { // which write it hits first is chance
+		next = slices.IndexFunc(all, func(w clientWrite) bool { return w.born >= start && w.served-w.born > overdue })
+	}
 	x.writes = slices.Clone(x.writes)
 	for i, w := range x.writes {
-		if next >= 0 && w.born < start && start < w.answered {
+		if next >= 0 && w.born < all[next].born && start < w.answered {
 			x.writes[i].born = all[next].born
 		}
 	}

@@ -19,6 +19,7 @@ type naive struct {
 
 	tenures   []tenure
 	committed map[uint64]commit // by index
+	shipments []sm.Time         // when leaders began to send a snapshot
 }
 
 // record is what the events say about one machine.
@@ -68,6 +69,9 @@ func (n *naive) advance(v replay.View) {
 		case sm.Moved, sm.Failed:
 			k := v.Timeline().Machine(e.Machine).Kind()
 			n.enter(r, k.StateName(e.State), e.At)
+			if r.kind == "replication" && r.state == catalog.SendingSnapshot {
+				n.shipments = append(n.shipments, e.At)
+			}
 			if k.Is(e.State, sm.Final) {
 				r.ended = e.At
 			}
@@ -239,7 +243,7 @@ func (n *naive) stored(node string, at sm.Time) (last uint64) {
 	var snapshot uint64
 	for _, r := range n.byKind["snapshot"] {
 		if r.node == node && r.reached(catalog.Done, at) {
-			snapshot = r.Index
+			snapshot = max(r.Index, uint64(r.numbers[catalog.AttrIndex])) // its own has no index at first
 		}
 	}
 	return max(last, min(snapshot, n.restored(node, at)))

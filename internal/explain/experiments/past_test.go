@@ -68,7 +68,7 @@ func timeAlike(c cluster, a, b replay.View) (alike sm.Time) {
 
 // course returns where a run stands at a time.
 func course(n *naive, nodes []string, at sm.Time) (states []any, backlogs []int) {
-	states = []any{n.leader(at).node}
+	states = []any{n.leader(at).node, count(n.shipments, func(began sm.Time) bool { return began <= at })}
 	backlogs = []int{count(n.calls(), func(c call) bool { return c.born <= at && (c.ended > at || !c.ok) })}
 	for _, node := range nodes {
 		hangs := count(n.byKind["entry"], func(r *record) bool {
@@ -78,6 +78,7 @@ func course(n *naive, nodes []string, at sm.Time) (states []any, backlogs []int)
 		has := n.stored(node, at)
 		committed, proposed := n.commitIndex(at-overdue), n.stored(n.leader(at).node, at-overdue)
 		applied := n.commitIndex(at) - uint64(n.unapplied(node, at))
+		states = append(states, n.ranThrough(node, at, at))
 		states = append(states, hangs, installs, applied < committed, has < committed, has < proposed, has > n.stored(node, at-overdue))
 		backlogs = append(backlogs, max(0, n.lacks(node, at)))
 	}
