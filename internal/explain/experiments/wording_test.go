@@ -23,6 +23,10 @@ func TestSaysNoMoreThanHappened(t *testing.T) {
 	for _, c := range []struct{ name, options, commands, want string }{
 		{"single node", "nodes=1", "advance 1s; hold append n1; set x 1; advance 2s", `without its vote`},
 		{"frozen one of two", "nodes=2", "advance 1s; hold append n1; set x 1; advance 1ms; freeze n1; advance 2s", `without its vote`},
+		{
+			"lossy link", "MaxAppendEntries=1 rpc-timeout=500ms", "client rate=40 set=1; drop append-rpc n1>n3 p=0.2; advance 5s",
+			`falls further behind: \d+ requests to it have failed`,
+		},
 		{"errors at once", "", load + "cut n1 | n2 n3; advance 1s", `committing log" at [\d.]+ s`},
 		{"most are pending", "", "set x 1 wait; hold append n1; set y 1 x5; advance 2s", `A successful write takes`},
 		{"lost on a frozen disk", "", "advance 1s; freeze n1; set x 1; advance 5s", `accepted by a leader, and then lost`},

@@ -68,6 +68,7 @@ type shares struct {
 	followers waits   // those causes with their nodes
 	faults    sm.Time // in operations that a user delays or holds
 	unsent    sm.Time // stored, but not sent
+	ownTrip   sm.Time // of their own requests
 	total     sm.Time
 	limited   bool // the batches are full
 }
@@ -93,6 +94,9 @@ func sharesOf(writes []Traced) shares {
 			}
 			if x.Stage == ToSend {
 				s.unsent += x.Took
+			}
+			if x.Own && x.Stage.replicates() {
+				s.ownTrip += x.Took
 			}
 			s.total += x.Took
 		}
@@ -141,6 +145,14 @@ func (s shares) roundTrips() (usual waits) {
 	return usual
 }
 
+// isPartOfBacklog reports whether a cause is a usual part of round trips, and only adds up because the batches are full.
+func (s shares) isPartOfBacklog(c Cause) bool {
+	batchesAreFull := s.limited || s.ranked.longest().Resource == OnBatches
+	mostlyQueued := s.ownTrip < s.total/3
+	isUsual := s.faults == 0 && slices.ContainsFunc(s.roundTrips(), func(w Wait) bool { return w.Cause == c })
+	return batchesAreFull && mostlyQueued && isUsual && c.Resource != OnBatches
+}
+
 // isLimit reports whether the Limit already names a cause.
 func (s shares) isLimit(w Wait) bool {
 	return s.limited && (w.Resource == OnBatches || w.Resource == OnCommitTimeout)
@@ -149,9 +161,6 @@ func (s shares) isLimit(w Wait) bool {
 // blame names the causes of most of the time. For a follower, it adds the others that were as slow.
 func (s shares) blame(v replay.View) (b Blame) {
 	main := slices.DeleteFunc(slices.Clone(s.ranked), s.isLimit).most()
-	if s.limited && s.faults == 0 { // the limit is why usual round trips add up
-		main = slices.DeleteFunc(main, func(w Wait) bool { return w.Node == anyFollower && len(s.roundTrips().of(w.Resource)) > 0 })
-	}
 	var slow []Cause
 	if slices.ContainsFunc(main, func(w Wait) bool { return w.Node == anyFollower }) {
 		slow, b.Needs = s.slowFollowers(v)
@@ -168,6 +177,7 @@ func (s shares) blame(v replay.View) (b Blame) {
 			b.add(x.Cause)
 		}
 	}
+	b.Causes = slices.DeleteFunc(b.Causes, s.isPartOfBacklog)
 	if !slices.Equal(b.Causes, slow) {
 		b.Needs = 0
 	}

@@ -214,7 +214,12 @@ func (m moment) whySlow(node string, began sm.Time) (string, replay.MachineView)
 		return "the queue of its state machine is full" + ByUser(entry), entry
 	}
 	requests := m.Requests(m.leader, node)
-	for _, r := range slices.Backward(requests[max(0, len(requests)-streakMax):]) {
+	requests = requests[max(0, len(requests)-streakMax):]
+	if failed, lost := m.failedSince(requests, began); lost > (m.Now()-began)/2 {
+		last := failed[len(failed)-1]
+		return human.Count(len(failed), "request") + human.Pick(len(failed), " to it has", " to it have") + " failed in that time" + ByUser(last), last
+	}
+	for _, r := range slices.Backward(requests) {
 		request := m.Of(r)
 		entries := int(request.Number(catalog.AttrEntries))
 		if request.StateName() != catalog.Done || entries == 0 {
@@ -237,6 +242,16 @@ func (m moment) whySlow(node string, began sm.Time) (string, replay.MachineView)
 	}
 	why, cause := m.whyStalled(node)
 	return why, m.Of(cause.Operation)
+}
+
+// failedSince returns the requests that have failed after a time, and how long they took together.
+func (m moment) failedSince(requests []*replay.Machine, from sm.Time) (failed []replay.MachineView, lost sm.Time) {
+	for _, r := range requests {
+		if request := m.Of(r); request.Failed() && request.Since() > from {
+			failed, lost = append(failed, request), lost+request.Since()-max(from, r.Born())
+		}
+	}
+	return failed, lost
 }
 
 func took(op replay.MachineView) sm.Time {

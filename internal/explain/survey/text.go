@@ -49,7 +49,7 @@ func (all Findings) joinOutages() Findings {
 			continue
 		}
 		failover := all.beginsWith(c, incidents.Failover)
-		if failover == nil {
+		if failover == nil || failover.Incident.Took() < stall.Incident.Took()/2 { // a brief one does not explain the stall
 			continue
 		}
 		all[i].Text, failover.Quiet = failover.Text+" "+stall.sequel, true
