@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/grammar"
 	"raftscope/tui"
 )
 
@@ -50,6 +51,18 @@ func TestCompletes(t *testing.T) {
 		status, out, _ := command(t, append([]string{"__complete"}, strings.Split(c.args, " ")...)...)
 		if status != 0 || !strings.Contains(out, c.want) {
 			t.Errorf("%s: status %d, %q, expected %q", c.args, status, out, c.want)
+		}
+	}
+}
+
+func TestEveryOptionCompletesToValues(t *testing.T) {
+	for _, o := range grammar.Options() {
+		_, out, _ := command(t, "__complete", "--"+o.Name, "")
+		offered, _, _ := strings.Cut(out, ":")
+		for line := range strings.Lines(offered) {
+			if err := o.Set(new(grammar.DefaultCluster()), strings.TrimSpace(line)); err != nil {
+				t.Errorf("--%s: %v", o.Name, err)
+			}
 		}
 	}
 }

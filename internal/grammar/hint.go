@@ -50,8 +50,7 @@ func (s *script) toSet(settings []string, mayReload bool) string {
 	changed := running
 	for _, setting := range settings {
 		name, value, _ := strings.Cut(setting, "=")
-		i := slices.IndexFunc(options(), func(o Option) bool { return o.Name == name })
-		if i < 0 || !options()[i].set(&changed, value) {
+		if o, known := OptionNamed(name); !known || !o.set(&changed, value) {
 			return ""
 		}
 	}
@@ -69,7 +68,7 @@ func (s *script) toSet(settings []string, mayReload bool) string {
 func settingsHint(settings []string, mayReload, mayRepeat bool) string {
 	needsStart := slices.ContainsFunc(settings, func(setting string) bool {
 		name, _, _ := strings.Cut(setting, "=")
-		return !slices.Contains(reloadable, name)
+		return !canReload(name)
 	})
 	switch {
 	case len(settings) == 0:

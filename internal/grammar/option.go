@@ -41,6 +41,18 @@ func (o option) value(w words.Word) (v words.Word, ok bool) {
 	return words.Word{Text: text, Column: w.Column + len(prefix), Quoted: text == ""}, ok && strings.HasSuffix(prefix, "=")
 }
 
+// prefixed reads an optional word like size=SIZE, and returns its value. unit stands for that in errors.
+func (r *Reader) prefixed(prefix, unit, doc string) (v words.Word, ok bool) {
+	v, ok = option{name: prefix}.value(r.Peek())
+	if !ok || r.Err != nil {
+		r.Offer(r.Peek(), words.Choice{Text: prefix, Doc: doc})
+		r.Also(prefix + unit)
+		return v, false
+	}
+	r.Take()
+	return v, true
+}
+
 // options reads all remaining words as options. It returns the words by option name.
 func (r *Reader) options(all []option) map[string]words.Word {
 	given := map[string]words.Word{}

@@ -61,16 +61,13 @@ func (r *Reader) ClusterOptions() string {
 func (r *Reader) optionsOf(c *Cluster) (all []option) {
 	for _, o := range options() {
 		next := option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
-			r.setting(v, o.Name, o.Default, o.Range, func(text string) bool { return o.set(c, text) })
+			if o.Name == LeaderOption {
+				o.Words = c.Electable() // only for completion, because later options can add voters
+			}
+			r.setting(v, o.OptionInfo, func(text string) bool { return o.set(c, text) })
 		}}
 		if o.Name == namesOption {
 			next.unless, next.set = []string{nodesOption + "="}, func(v words.Word) { r.names(c, v) }
-		}
-		if o.Name == leaderOption {
-			next.set = func(v words.Word) { r.firstLeader(c, o, v) }
-		}
-		if o.Name == AppOption {
-			next.set = func(v words.Word) { r.app(c, o, v) }
 		}
 		all = append(all, next)
 	}

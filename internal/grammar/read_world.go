@@ -67,13 +67,10 @@ func (r *Reader) index(what string) uint64 { return r.Uint(what, 1, IndexMax) }
 
 // prefixedIndex reads a prefix and an index, like from=7.
 func (r *Reader) prefixedIndex(prefix, what string) uint64 {
-	w := r.Peek()
-	v, ok := option{name: prefix}.value(w)
+	v, ok := r.prefixed(prefix, "INDEX", what)
 	if !ok {
-		r.Offer(w, words.Choice{Text: prefix, Doc: what})
-		r.Fail(w, prefix+"INDEX, "+what)
+		r.Fail(r.Peek(), prefix+"INDEX, "+what)
 	}
-	r.Take()
 	return r.number(v, what+",", 1, IndexMax)
 }
 
@@ -82,19 +79,12 @@ func (r *Reader) truncate() Command {
 	c := Truncate{Pos: r.At}
 	end := func() {
 		const what = "the first index to truncate"
-		if strings.HasPrefix(r.Peek().Text, fromPrefix) {
-			c.From = r.prefixedIndex(fromPrefix, what)
-		} else {
-			r.Offer(r.Peek(), words.Choice{Text: fromPrefix, Doc: what})
-			r.Also(fromPrefix + "INDEX")
+		if v, ok := r.prefixed(fromPrefix, "INDEX", what); ok {
+			c.From = r.number(v, what+",", 1, IndexMax)
 		}
 		const many = "how many entries to truncate"
-		if v, ok := (option{name: entriesPrefix}).value(r.Peek()); ok {
-			r.Take()
+		if v, ok := r.prefixed(entriesPrefix, "N", many); ok {
 			c.Entries = int(r.number(v, many+",", 1, EntriesMax))
-		} else {
-			r.Offer(r.Peek(), words.Choice{Text: entriesPrefix, Doc: many})
-			r.Also(entriesPrefix + "N")
 		}
 		c.Distinct = c.Entries > 0 && r.Word(distinctWord, "give each write another value")
 		c.Plan = r.Word(planWord, "only show the plan")

@@ -15,16 +15,13 @@ func (c Restore) String() string { return waiting("restore "+fromPrefix+c.From, 
 
 // restore reads from=NODE [wait].
 func (r *Reader) restore() Command {
-	c, w := Restore{Pos: r.At}, r.Take()
-	v, ok := option{name: fromPrefix}.value(w)
+	v, ok := r.prefixed(fromPrefix, "NODE", "NODE: its newest snapshot is the backup")
 	if !ok {
-		r.Offer(w, words.Choice{Text: fromPrefix, Doc: "NODE: its newest snapshot is the backup"})
-		r.Fail(w, fromPrefix+"NODE, the node whose newest snapshot is the backup")
+		r.Fail(r.Peek(), fromPrefix+"NODE, the node whose newest snapshot is the backup")
 	}
 	if !r.script.scope.HasNode(v) {
 		r.Offer(v, words.Choices("its newest snapshot is the backup", r.script.scope.Nodes)...)
 		r.Fail(v, "the node whose newest snapshot is the backup")
 	}
-	c.From, c.Wait = v.Text, r.wait()
-	return c
+	return Restore{r.At, v.Text, r.wait()}
 }

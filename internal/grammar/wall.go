@@ -1,20 +1,14 @@
 package grammar
 
-import (
-	"errors"
-	"slices"
-)
+import "errors"
 
 // ClockOption chooses between virtual time and the wall clock.
 const ClockOption = "clock"
 
-// simulationOptions have no meaning on the wall clock.
-var simulationOptions = []string{"schedule", "disk", "disk-mode", "snapshot-disk", "fsm", "exec", "apply", "fsm-snapshot"}
-
 // wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
 func (c *Cluster) wallConflict() (conflict, bool) {
 	for _, o := range options() {
-		if c.Wall && slices.Contains(simulationOptions, o.Name) && o.get(c) != o.Default {
+		if c.Wall && o.is(simulated) && o.get(c) != o.Default {
 			return conflict{o.Name, ClockOption, "no " + o.Name + "= on the wall clock, where disks, state machines and goroutines are real"}, true
 		}
 	}

@@ -55,9 +55,8 @@ func clusterOf(rnd *rand.Rand, opt *Options, actions []*action) grammar.Cluster 
 func set(c *grammar.Cluster, options string) {
 	for word := range strings.FieldsSeq(options) {
 		name, value, _ := strings.Cut(word, "=")
-		all := grammar.Options()
-		i := slices.IndexFunc(all, func(o grammar.Option) bool { return o.Name == name })
-		if err := all[i].Set(c, value); err != nil {
+		o, _ := grammar.OptionNamed(name)
+		if err := o.Set(c, value); err != nil {
 			panic("random: " + word + ": " + err.Error())
 		}
 	}

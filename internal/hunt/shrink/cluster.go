@@ -115,8 +115,7 @@ func (s *shrinker) resetGroups(groups [][]grammar.Option) {
 // lowerOptions lowers the counts that are not at their defaults, like TrailingLogs. Then fewer writes may be enough.
 func (s *shrinker) lowerOptions() {
 	for _, name := range []string{"TrailingLogs", "SnapshotThreshold", "MaxAppendEntries"} {
-		all := grammar.Options()
-		o := all[slices.IndexFunc(all, func(o grammar.Option) bool { return o.Name == name })]
+		o, _ := grammar.OptionNamed(name)
 		now, _ := strconv.Atoi(o.Value(s.best.cluster))
 		for _, lower := range []int{0, 1, 2, 5, 10} {
 			c := s.best.script
