@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/crash"
+	"raftscope/internal/grammar"
 )
 
 // ending is how a line of a journal ended.
@@ -15,7 +16,9 @@ type ending struct {
 	err      error // the journal could not run
 }
 
-func needsEnding(line Line) bool { return !onlyPassesTime(line) && !isAboutBreakpoint(line) }
+func needsEnding(line Line) bool {
+	return !onlyPassesTime(line) && !grammar.AboutBreakpoints(line.Command)
+}
 
 // endings runs the journal in the background, because events do not tell how a command ended. It sends the ending of each line that
 // needs one, or an error. It does not run what follows the last such line, which is often most of a run. Call stop.

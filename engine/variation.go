@@ -210,14 +210,6 @@ func isRefusal(err error) bool {
 	return ok && !failed.TimedOut()
 }
 
-func isAboutBreakpoint(line Line) bool {
-	switch line.Command.(type) {
-	case grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
-		return true
-	}
-	return false
-}
-
 // onlyPassesTime reports whether all that matters about a line is when it ended. Steps differ from run to run, and so do the
 // numbers of the operations that a user watches finish.
 func onlyPassesTime(line Line) bool {

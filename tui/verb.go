@@ -16,6 +16,7 @@ type verb struct {
 	name      string
 	args      string // the rest of its usage
 	help      string
+	label     string // see grammar.Traits
 	is        traits
 	notOnWall error // why it never works on the wall clock, or nil
 	do        action
@@ -134,11 +135,9 @@ func (t verbTable) named(name string) *verb {
 			return v
 		}
 	}
-	v := &verb{name: name, is: usesCluster}
-	switch class := grammar.ClassOf(name); {
-	case class == grammar.BreakpointClass:
-		v.notOnWall = grammar.NotOnWallClock(grammar.Break{})
-	case !class.Passive():
+	declared := grammar.VerbIn(name)
+	v := &verb{name: name, is: usesCluster, notOnWall: declared.NotOnWall}
+	if !declared.Class.Passive() {
 		v.is |= acts
 	}
 	return v
@@ -147,7 +146,10 @@ func (t verbTable) named(name string) *verb {
 // syntax returns the table for the parser and the help.
 func (t verbTable) syntax() (all []grammar.Verb) {
 	for _, v := range t {
-		all = append(all, grammar.Verb{Name: v.name, Usage: strings.TrimSpace(v.name + " " + v.args), Doc: v.help, Read: v.read})
+		all = append(all, grammar.Verb{
+			Name: v.name, Read: v.read, Traits: grammar.Traits{Label: v.label},
+			Usage: strings.TrimSpace(v.name + " " + v.args), Doc: v.help,
+		})
 	}
 	return all
 }

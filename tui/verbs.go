@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
+	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
@@ -28,7 +29,7 @@ func init() {
 		{name: "goto", args: "TIME | +TIME | -TIME | event N | home | end", is: moves,
 			do:   takes(command.ReadPlace, gotoCommand),
 			help: "go to a moment of the run"},
-		{name: "find", args: "CONDITION | TEXT", is: moves,
+		{name: "find", args: "CONDITION | TEXT", label: cond.TextLabel, is: moves,
 			do:   takes(command.ReadSearch, findCommand),
 			help: "go to the next operation or event that matches a condition or a text"},
 		{name: grammar.RunBackVerb, args: "until CONDITION", is: moves | usesCluster,
@@ -37,7 +38,7 @@ func init() {
 		{name: "changed", args: "NODE role | term | vote | leader | last | commit | applied | snapshot", is: moves | usesCluster,
 			do:   takes(readField, changedCommand),
 			help: "go back to the last change of a node's field. The key < goes to the change before that"},
-		{name: "filter", args: "[CONDITION | TEXT]",
+		{name: "filter", args: "[CONDITION | TEXT]", label: cond.TextLabel,
 			do:   sets(command.ReadFilter, (*Model).setFilter),
 			help: "show only operations and events that match a condition or a text. Without one, show all"},
 		{name: "undo", args: "[N]", is: moves | usesCluster, notOnWall: errWallUndo,
@@ -130,8 +131,6 @@ func init() {
 		{name: "cluster", is: unlisted | usesCluster, do: answers(clusterCommand)},
 		{name: "print", is: inBackground | usesCluster, do: answers(printCommand)},
 		{name: "expect", is: inBackground | usesCluster, do: answers(expectCommand)},
-		{name: "truncate", is: acts | usesCluster, notOnWall: grammar.NotOnWallClock(grammar.Truncate{})},
-		{name: "disk-queue", is: acts | usesCluster, notOnWall: grammar.NotOnWallClock(grammar.DiskQueue{})},
 
 		// These also work on server logs. Conditions like "leader" are about the whole cluster, so they would never hold there.
 		{name: "step", is: stopsClock, notOnWall: grammar.NotOnWallClock(grammar.Step{})},

@@ -295,7 +295,7 @@ func TestHelpBeginsWithCommandsThatWork(t *testing.T) {
 	}
 	c.command("help")
 	c.shows(first...)
-	c.keys("G").shows("forge, disk-queue, address, corrupt")
+	c.keys("G").shows("corrupt, disk-queue, forge, address")
 	for _, v := range append(grammar.Verbs(), cockpitVerbs().syntax()...) {
 		c.keys("esc").submit("help " + v.Name)
 		c.shows(v.Doc[:min(len(v.Doc), 30)])

@@ -97,7 +97,7 @@ func (m *Model) onDone(j job, r debugger.Result) (cmd tea.Cmd) {
 	m.look()
 	if r.Err == nil {
 		m.finished(grammar.Plain(j.Command), r.From)
-		if m.display.size.H < heightTall && !debugger.IsAboutBreakpoints(j.Command) { // else the words confirm it
+		if m.display.size.H < heightTall && !grammar.AboutBreakpoints(j.Command) { // else the words confirm it
 			m.message.say(m.stage().Confirm(j.Command))
 		}
 		m.sayUnhealed(j.Command)

@@ -141,7 +141,7 @@ func (b *Branch) OnlyWatched() bool {
 // ownCommands returns the commands since the branch began, without those that only insert breakpoints.
 func (b *Branch) ownCommands() []window.Command {
 	return slices.DeleteFunc(b.commands(b.shared, b.Run.Events()), func(c window.Command) bool {
-		return IsAboutBreakpoints(recorded.Parse(b.Run, c.Text).Typed)
+		return grammar.AboutBreakpoints(recorded.Parse(b.Run, c.Text).Typed)
 	})
 }
 

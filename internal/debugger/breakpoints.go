@@ -50,15 +50,6 @@ func (k *Breakpoints) States() []breaks.State { return k.set.States() }
 // Active reports whether any breakpoint is enabled.
 func (k *Breakpoints) Active() bool { return k.set.Active() }
 
-// IsAboutBreakpoints reports whether a command changes the list. It works at any moment, and never starts a branch.
-func IsAboutBreakpoints(c grammar.Command) bool {
-	switch c.(type) {
-	case grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
-		return true
-	}
-	return false
-}
-
 // verbAndOptions matches what surrounds the condition in a line like "break commit once".
 var verbAndOptions = regexp.MustCompile(`^\S+\s*|(\s+(once|ignore=\S+))+$`)
 

@@ -70,7 +70,7 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 			b.ran(r, report, from)
 			*result = Result{Report: report, From: from}
 			result.Err = d.withOtherVerb(r.Command, report.Err)
-			if !IsAboutBreakpoints(r.Command) {
+			if !grammar.AboutBreakpoints(r.Command) {
 				result.Hit = d.countHits(b, copies)
 				d.Breakpoints.spend(result.Hit)
 			}
@@ -101,7 +101,7 @@ func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
 // commandsFor returns what the current process must run for a request. The request's own command is the last one.
 func (d *Debugger) commandsFor(r Request) (commands []grammar.Command, said string, err error) {
 	b, list := d.Current, &d.Breakpoints
-	if !IsAboutBreakpoints(r.Command) {
+	if !grammar.AboutBreakpoints(r.Command) {
 		return append(list.insertions(b), r.Command), "", nil
 	}
 	if list.mirroredIn(b) { // the pages of a scenario must give the same events as a run of its file

@@ -156,7 +156,7 @@ func (u *user) request(r Request) (ok bool) {
 	case grammar.Waits(r.Command):
 		u.take(d.Replay(r.Command))
 		return true
-	case IsAboutBreakpoints(r.Command):
+	case grammar.AboutBreakpoints(r.Command):
 		_, err := d.Breakpoints.Amend(r, d.Window.At)
 		return err == nil
 	case !u.try(d.Fork(d.Window.At)):

@@ -68,7 +68,7 @@ func NodesAfter(c Command, nodes []string) []string {
 
 // ForNodes reads a command again for an earlier moment, at which only these nodes exist. It fails if the command needs a later one.
 func ForNodes(c Command, nodes []string) (Command, error) {
-	if !Acts(c) || is[Deferred](c) || ClassOf(c.String()) == UnknownClass { // it only looks, is read again anyway, or is an additional command
+	if !Acts(c) || is[Deferred](c) || VerbOf(c).Class == UnknownClass { // it only looks, is read again anyway, or is an additional command
 		return c, nil
 	}
 	all, err := Parser{Nodes: nodes, Kinds: kinds()}.Line(1, Typed(c))

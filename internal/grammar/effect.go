@@ -1,54 +1,49 @@
 package grammar
 
+import "reflect"
+
 // Waits reports whether a command only lets time pass.
-func Waits(c Command) bool {
-	switch Plain(c).(type) {
-	case Run, RunUntil, Step, Finish, Advance:
-		return true
-	}
-	return false
-}
+func Waits(c Command) bool { return VerbOf(c).Class == WaitClass }
 
 // Acts reports whether a command changes what the cluster does. Commands that wait, look, note or
 // set breakpoints do not.
 func Acts(c Command) bool {
-	switch Plain(c).(type) {
-	case Cluster, Note, Break, Enable, Disable, Delete, Expect, Print:
-		return false
-	}
-	return !Waits(c)
+	class := VerbOf(c).Class
+	return class != SetupClass && !class.Passive()
 }
 
-// WithoutWait returns a command without its option wait. It returns nil if the command does not have it.
-func WithoutWait(c Command) (without Command) {
-	waits := false
-	switch c := c.(type) {
-	case Write:
-		waits, c.Wait = c.Wait, false
-		without = c
-	case Read:
-		waits, c.Wait = c.Wait, false
-		without = c
-	case Change:
-		waits, c.Wait = c.Wait, false
-		without = c
-	case Transfer:
-		waits, c.Wait = c.Wait, false
-		without = c
-	case Elect:
-		waits, c.Wait = c.Wait, false
-		without = c
-	case Restore:
-		waits, c.Wait = c.Wait, false
-		without = c
-	case Snapshot:
-		waits, c.Wait = c.Wait, false
-		without = c
-	}
-	if !waits {
+// AboutBreakpoints reports whether a command changes the list of breakpoints.
+func AboutBreakpoints(c Command) bool { return VerbOf(c).Class == BreakpointClass }
+
+// Undoes reports whether a command ends a fault or a client.
+func Undoes(c Command) bool {
+	disk, _ := c.(Disk)
+	return disk.State == DiskHeal || is[ClientStop](c) || VerbOf(c).Class == RepairClass
+}
+
+// WithoutWait returns a command without its option wait, which is its field Wait. It returns nil if that is not set.
+func WithoutWait(c Command) Command {
+	given := reflect.ValueOf(c)
+	if wait := fieldOf(given, "Wait"); !wait.IsValid() || !wait.Bool() {
 		return nil
 	}
-	return without
+	without := reflect.New(given.Type()).Elem()
+	without.Set(given)
+	fieldOf(without, "Wait").SetBool(false)
+	return without.Interface().(Command)
+}
+
+// fieldOf returns a field of a command, or the zero Value. FieldByName would make a map for a missing
+// field, which draws a random number in the cluster's process.
+func fieldOf(command reflect.Value, name string) reflect.Value {
+	if command.Kind() == reflect.Struct {
+		for i := range command.NumField() {
+			if command.Type().Field(i).Name == name {
+				return command.Field(i)
+			}
+		}
+	}
+	return reflect.Value{}
 }
 
 // FilesRead returns the paths of the files that commands read.

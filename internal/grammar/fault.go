@@ -34,32 +34,11 @@ const (
 	answers
 	disks
 	applies
+
+	anyOperation = requests | answers | disks | applies
 )
 
-// faults lists the verbs that are commands of their own. crash is missing, because it can also
-// crash a node directly.
-var faults = []struct {
-	verb       FaultVerb
-	usage, doc string
-	to         targets
-}{
-	{Hold, "hold OPERATION | KIND FROM>TO [answers] | KIND NODE [OPTION ...]", "hold an operation, or all new ones of a kind", requests | answers | disks | applies},
-	{Fail, "fail OPERATION | KIND FROM>TO [answers] | KIND NODE [with=ERROR] [after | wrote=N] [OPTION ...]", "make operations fail", requests | answers | disks | applies},
-	{Drop, "drop OPERATION | KIND FROM>TO [answers] [OPTION ...]", "lose messages", requests | answers},
-	{Delay, "delay OPERATION | KIND FROM>TO [answers] | KIND NODE by=DURATION [OPTION ...]", "make operations take longer", requests | answers | disks | applies},
-	{Duplicate, "duplicate OPERATION | KIND FROM>TO [by=DURATION] [OPTION ...]", "make requests arrive twice", requests},
-	{Reorder, "reorder OPERATION | KIND FROM>TO [OPTION ...]", "let later requests overtake earlier ones", requests},
-	{Corrupt, "corrupt OPERATION | fsm NODE [OPTION ...]", "make a state machine apply entries with a wrong result", applies},
-}
-
-func (v FaultVerb) targets() targets {
-	for _, f := range faults {
-		if f.verb == v {
-			return f.to
-		}
-	}
-	return disks // CrashAt
-}
+func (v FaultVerb) targets() targets { return VerbIn(string(v)).hits }
 
 // Meets reports whether the verb applies to a kind of operation: one of MessageKinds or
 // DiskKinds, or FSM.

@@ -77,7 +77,7 @@ func TestNodesCalledLikeWordsOfPrint(t *testing.T) {
 func TestNoNodeIsCalledLikeAnotherChoice(t *testing.T) {
 	p, word := Parser{Nodes: []string{"n1", "n2"}, Kinds: kinds()}, regexp.MustCompile(`^[a-zA-Z-]+$`)
 	starts := []string{"forge n1 ", "forge n1 vote=", "client node=", "hold append ", "drop message n1>", "finish append@", "expect count append ", "expect commit "}
-	for _, v := range verbs() {
+	for _, v := range verbs {
 		if v.Name != "print" { // its words win, so that stored names stay valid
 			starts = append(starts, v.Name+" ", v.Name+" n1 ")
 		}

@@ -1,5 +1,11 @@
 package grammar
 
+import (
+	"errors"
+	"reflect"
+	"strings"
+)
+
 // Node is the state of a node that decides which commands are possible. The engine gets it from
 // the node, and the cockpit from the events.
 type Node struct {
@@ -26,25 +32,69 @@ const VoterWord = "voter"
 
 // NodeOf returns the one node whose own state decides whether a command is possible, or "". See Node.Refuses.
 func NodeOf(c Command) string {
-	switch c := c.(type) {
-	case Stop:
-		return c.Node
-	case Crash:
-		return c.Node
-	case Restart:
-		return c.Node
-	case Freeze:
-		return c.Node
-	case Thaw:
-		return c.Node
-	case Disk:
-		return c.Node
-	case Address:
-		return c.Node
-	case Snapshot:
-		return c.Node
-	case Elect:
-		return c.Node
+	if node := fieldOf(reflect.ValueOf(c), "Node"); node.IsValid() && VerbOf(c).onNode {
+		return node.String()
 	}
 	return ""
+}
+
+// Refuses returns an error if the node's state makes a command impossible. The error says why.
+func (n Node) Refuses(c Command) error {
+	type reason struct {
+		holds bool
+		text  string
+	}
+	var all []reason
+	down, stopping := reason{!n.Up, "NODE is not running"}, reason{n.Stopping, "NODE is stopping"}
+	queue := reason{n.Queue && !n.Stopping, "the queue of NODE is open. Close it first: disk-queue NODE close"}
+	running := reason{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}
+	outside := reason{n.Suffrage == "", "NODE is not a member. The members are " + n.Members}
+	switch c := c.(type) {
+	case Stop:
+		all = []reason{{c.Abrupt && n.Held != "", n.Held + " is held, so NODE cannot stop. Release it first, or crash the node"},
+			{n.Up && n.Stopping, "NODE is already stopping"}, {!n.Up, "NODE is not running. To start it, type: restart NODE"}}
+	case Crash:
+		all = []reason{{!n.Up && !n.Queue, "NODE is not running. To start it, type: restart NODE"}}
+	case Restart, Start:
+		all = []reason{queue, {n.Up && !n.Stopping, "NODE is already running"}}
+	case Forge, Address:
+		all = []reason{running, queue}
+	case Recover:
+		all = []reason{running, queue, {n.Full, "the disk of NODE is full, and a recovery writes a snapshot"}}
+	case Freeze:
+		all = []reason{down, stopping, {n.Frozen, "NODE is already frozen"}}
+	case Thaw:
+		all = []reason{{!n.Frozen, "NODE is not frozen"}}
+	case Snapshot:
+		all = []reason{down, stopping, {n.Snapshot, "NODE is already taking a snapshot"}}
+	case Elect:
+		all = []reason{down}
+	case Truncate:
+		all = []reason{down, {n.Frozen, "NODE is frozen. Thaw it first"}}
+	case Disk:
+		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full"},
+			{c.State == DiskHeal && !n.Full && !n.Lost, "the disk of NODE has no faults to heal"}}
+	case Transfer:
+		if c.Node != "" {
+			all = []reason{{n.Leads, "NODE is already the leader"}, outside}
+		}
+	case Change:
+		lastVoter := reason{(c.Verb == Demote || c.Verb == Remove) && n.OnlyVoter, "NODE is the last voter, and the cluster needs one"}
+		if c.Anyway {
+			all = []reason{lastVoter}
+			break
+		}
+		if c.Verb == AddVoter || c.Verb == AddNonvoter {
+			all = []reason{{n.Suffrage != "" && !n.Moved, "NODE is already a " + n.Suffrage}}
+			break
+		}
+		all = []reason{outside, {c.Verb == Promote && n.Suffrage == VoterWord, "NODE is already a voter"},
+			{c.Verb == Demote && n.Suffrage != VoterWord, "NODE has no vote"}, lastVoter}
+	}
+	for _, r := range all {
+		if r.holds {
+			return errors.New(strings.ReplaceAll(r.text, "NODE", n.Name))
+		}
+	}
+	return nil
 }

@@ -150,7 +150,7 @@ func (s *script) command(scanner *words.Scanner) ([]Command, error) {
 	if !known {
 		v, _, _ = s.verb(words.Word{Text: habit.Verb(first.Text)})
 	}
-	c, err := words.ReadCommand(scanner.TakeLabel(v.label()))
+	c, err := words.ReadCommand(scanner.TakeLabel(v.Label))
 	if err != nil {
 		return nil, err
 	}
@@ -210,9 +210,9 @@ func (s *script) verb(first words.Word) (v Verb, ours, known bool) {
 // ours returns the commands of the language that are allowed and not replaced.
 func (s *script) ours() []Verb {
 	if len(s.more) == 0 {
-		return verbs()
+		return verbs
 	}
-	return slices.DeleteFunc(slices.Clone(verbs()), func(v Verb) bool {
+	return slices.DeleteFunc(slices.Clone(verbs), func(v Verb) bool {
 		return s.only || slices.ContainsFunc(s.more, func(other Verb) bool { return other.Name == v.Name })
 	})
 }

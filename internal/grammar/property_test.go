@@ -269,7 +269,6 @@ func (m maker) command() Command {
 
 func TestEveryCommandPrintsItself(t *testing.T) {
 	m := newMaker(1)
-	seen := map[string]int{}
 	for range tier.Size(20_000) {
 		want := m.command()
 		text := Typed(want)
@@ -279,12 +278,6 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		all, err := ParseLine(1, text)
 		if err != nil || len(all) != 1 || !reflect.DeepEqual(unplaced(all[0]), want) {
 			t.Fatalf("%#v prints as %q, which parses to %#v, %v", want, text, all, err)
-		}
-		seen[strings.Fields(text)[0]]++
-	}
-	for _, v := range Verbs() {
-		if seen[v.Name] == 0 && tier.Full() {
-			t.Errorf("no %s was tried", v.Name)
 		}
 	}
 }

@@ -49,6 +49,11 @@ func (r *Reader) sides(ends func() bool) (left, right []string, oneWay bool) {
 	return left, right, oneWay
 }
 
+// stop reads NODE [abruptly].
+func (r *Reader) stop() Command {
+	return Stop{r.At, r.Node(), r.Word("abruptly", "only wait for the disk, and close the connections of all clients")}
+}
+
 // crash reads a node, or a disk operation and its options.
 func (r *Reader) crash() Command {
 	w, disk := r.Peek(), operations(CrashAt)

@@ -29,22 +29,16 @@ func IsExpiry(text string) bool {
 	return strings.HasSuffix(text, ExpiryMark) && ClassOf(text) != NoteClass
 }
 
-// canEnd reports whether another command undoes a command.
-func canEnd(c Command) bool {
-	switch c := c.(type) {
-	case Cut, Bandwidth, Freeze, Crash, Stop, Client:
-		return true
-	case Fault:
-		return c.Machine.Form == 0
-	case Disk:
-		return c.State != DiskHeal
-	}
-	return false
+// canEnd reports whether another command undoes a command of the verb.
+func (v Verb) canEnd(c Command) bool {
+	f, _ := c.(Fault)
+	hitsOnce := f.Machine.Form != 0
+	return v.Lasts && !hitsOnce && !Undoes(c)
 }
 
 // timed reads the arguments of a verb, and then for=DURATION.
 func (r *Reader) timed(v Verb) Command {
-	if ClassOf(v.Name) != FaultClass && v.Name != "client" {
+	if v.Class != FaultClass && !v.Lasts {
 		return v.Read(r)
 	}
 	var c Timed
@@ -52,14 +46,14 @@ func (r *Reader) timed(v Verb) Command {
 	all := wordsOf(*r.Cursor)
 	end := r.CutEnd(func(w words.Word) bool { _, ok := lasts.value(w); return ok })
 	c.Command = v.Read(r)
-	if i := slices.IndexFunc(all, r.Completes); i > 0 && end.Done() && all[i].Typed() != "" && canEnd(c.Command) {
+	if i := slices.IndexFunc(all, r.Completes); i > 0 && end.Done() && all[i].Typed() != "" && v.canEnd(c.Command) {
 		r.OfferClashing(all[i], choices([]option{lasts})...)
 	}
 	if end.Done() {
 		return c.Command
 	}
 	r.end()
-	if r.fits(c.Command); !canEnd(c.Command) {
+	if r.fits(c.Command); !v.canEnd(c.Command) {
 		r.Fail(end.Peek(), nothingMore+", because this does not last")
 	}
 	r.Cursor = end

@@ -1,152 +1,275 @@
 package grammar
 
 import (
-	"errors"
 	"slices"
 	"strings"
-	"sync"
 
 	"raftscope/replay/cond"
 )
 
-// Verb describes a command for help, completion and documentation.
+// Verb is the one declaration of a command. The tests TestEveryVerb... check that the rest of raftscope agrees with it.
 type Verb struct {
 	Name  string // the command's first word
+	Class Class
+	Read  func(*Reader) Command // reads the arguments
+	Traits
+
 	Usage string // the whole command
 	Doc   string // one sentence
 
-	Read func(*Reader) Command // reads the arguments
+	// Example is a line that ends with the command, as String writes it. It works in an idle cluster of three nodes
+	// that n1 leads, and leaves a working majority.
+	Example string
 }
 
-// label returns the prefix that a quoted word of the command can have, as in text:"a b".
-func (v Verb) label() string {
-	switch {
-	case strings.Contains(v.Usage, "CONDITION"):
-		return cond.TextLabel
-	case strings.Contains(v.Usage, fromPrefix+"PATH"):
-		return fromPrefix
-	}
-	return ""
+// Traits are the properties that only some verbs have.
+type Traits struct {
+	Lasts     bool   // another command undoes it, so it can end with for=
+	Rare      bool   // the list of commands only has its name
+	Label     string // the prefix that a quoted word can have, as in text:"a b"
+	NotOnWall error  // why it never works on the wall clock, and what to type instead
+
+	NotInMenu   string // why the cockpit's fault menu lacks this fault
+	NotInSearch string // why random runs never inject this fault
+
+	onNode    bool    // the state of the node in the command's field Node decides whether it is possible
+	needsKeys bool    // it never works with an app
+	hits      targets // the operations that it applies to as a Fault
 }
 
 // Verbs lists all commands, in the order in which a scenario usually needs them.
-func Verbs() []Verb { return slices.Clone(verbs()) }
+func Verbs() []Verb { return slices.Clone(verbs) }
 
-// verbs is built once, because every parsed command needs it.
-var verbs = sync.OnceValue(func() []Verb {
-	all := []Verb{
-		{"cluster", "cluster [NAME=VALUE ...]", "set the cluster's options, as the first command", (*Reader).cluster},
-		{"run", "run [until CONDITION] [timeout=DURATION]", "run until the condition holds or a breakpoint is met", (*Reader).run},
-		{"write", "write leader|NODE set KEY VALUE | del KEY | incr KEY [N] | add KEY [N] | cas KEY OLD NEW | append KEY TEXT | apply COMMAND [xN] [size=SIZE] [timeout=DURATION] [retry] [wait]", "send a write, or the same write from N clients at once", (*Reader).write},
-		{"read", "read leader|NODE get KEY [stale] [retry] [wait]", "read a key", (*Reader).read},
-		{"client", "client [NAME=VALUE ...] or client stop [N]", "start a background client, or stop one or all", (*Reader).client},
-		{"step", "step [N | OPERATION]", "run to the next visible instant, or until the operation moves", (*Reader).step},
-		{"finish", "finish OPERATION", "run until the operation finishes", func(r *Reader) Command { return Finish{r.At, r.Machine()} }},
-		{"advance", "advance DURATION", "let this much time pass", func(r *Reader) Command { return Advance{r.At, r.duration(r.Take())} }},
-		{"break", "break CONDITION [once] [ignore=N]", "set a breakpoint: time stops when the condition is met", (*Reader).breakpoint},
-		{"watch", "watch NODE role | term | vote | leader | last | commit | applied | snapshot [once] [ignore=N]", "set a breakpoint at each change of a node's field", (*Reader).watch},
-		{"enable", "enable N", "turn a breakpoint on again", func(r *Reader) Command { return Enable{r.At, r.breakNumber()} }},
-		{"disable", "disable N", "turn a breakpoint off", func(r *Reader) Command { return Disable{r.At, r.breakNumber()} }},
-		{"delete", "delete N | all", "delete a breakpoint, or all", (*Reader).delete},
-		{"cut", "cut NODE ... | NODE ... or cut NODE ... > NODE ... [for=DURATION]", "cut the network between two groups of nodes, or in one direction", (*Reader).cut},
-		{"bandwidth", "bandwidth NODE ... > NODE ... RATE or bandwidth NODE ... | NODE ... RATE [for=DURATION]", "change the bandwidth of some links, in one direction or in both", (*Reader).bandwidth},
-		{"heal", "heal [NODE ... | NODE ... or NODE ... > NODE ...]", "undo all cuts, or some", (*Reader).heal},
+// VerbIn returns the verb that a line begins with. It is the zero Verb if the language has none of that name.
+func VerbIn(line string) Verb {
+	name, _, _ := strings.Cut(line, " ")
+	for i := range verbs {
+		if verbs[i].Name == name {
+			return verbs[i]
+		}
 	}
-	for _, f := range faults {
-		all = append(all, Verb{string(f.verb), f.usage, f.doc, fault(f.verb)})
-	}
-	return append(all, []Verb{
-		{"release", "release OPERATION | all", "let held operations continue", (*Reader).release},
-		{"clear", "clear N | all", "delete a fault rule, or all, and release what it holds", (*Reader).clear},
-		{"truncate", "truncate [NODE] [from=INDEX] [entries=N [distinct]] [plan]", "make a node truncate its log, by a plan of other commands", (*Reader).truncate},
-		{"freeze", "freeze NODE [fully] [for=DURATION]", "hold a node's messages, disk and state machine", readFreeze},
-		{"thaw", "thaw NODE", "end a freeze", func(r *Reader) Command { return Thaw{r.At, r.Node()} }},
-		{"snapshot", "snapshot leader|NODE [wait]", "make a node take a snapshot", func(r *Reader) Command { return Snapshot{r.At, r.target(), r.wait()} }},
-		{"restore", "restore from=NODE [wait]", "ask the leader to set all data back to a node's newest snapshot", (*Reader).restore},
-		{"stop", "stop NODE [abruptly] [for=DURATION]", "shut a node down with Raft.Shutdown", func(r *Reader) Command {
-			return Stop{r.At, r.Node(), r.Word("abruptly", "only wait for the disk, and close the connections of all clients")}
-		}},
-		{"crash", "crash NODE [for=DURATION] or crash OPERATION | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
-		{"disk", "disk NODE full [for=DURATION] | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},
-		{"disk-queue", "disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close", "queue disk operations of a node whose raft does not run", (*Reader).diskQueue},
-		{"restart", "restart NODE [upgraded]", "start a node on its own files. If it runs, stop it first", (*Reader).restart},
-		{"forge", "forge NODE ... [terms=T,T,... | from=PATH | empty | log=none | snapshots=none] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]", "write the log, term, vote and snapshot of nodes that are down", (*Reader).forge},
-		{"recover", "recover NODE ... [peers=NODE,...]", "force new members on nodes that are down, like peers.json", (*Reader).recover},
-		{"address", "address NODE ADDRESS", "give a node that is down another address", (*Reader).address},
-		{"start", "start NODE ... | all", "start nodes that are down", (*Reader).start},
-		{"timeouts", "timeouts NODE xFACTOR", "scale a node's heartbeat and election timeouts", (*Reader).timeouts},
-		{"reload", "reload [NODE|all] NAME=VALUE ...", "change options of a running cluster, with Raft.ReloadConfig", (*Reader).reload},
-		{"add", "add voter|nonvoter NODE [new] [wait]", "ask the leader to add a node to the cluster", (*Reader).add},
-		{"promote", "promote NODE [wait]", "ask the leader to give a non-voter a vote", change(Promote)},
-		{"demote", "demote NODE [wait]", "ask the leader to take a voter's vote away", change(Demote)},
-		{"remove", "remove NODE [wait]", "ask the leader to remove a node, or itself, from the cluster", change(Remove)},
-		{"transfer", "transfer [NODE] [wait]", "ask the leader to hand over its leadership", (*Reader).transfer},
-		{"elect", "elect NODE [wait]", "make a node start an election now", func(r *Reader) Command { return Elect{r.At, r.Node(), r.wait()} }},
-		{"expect", "expect CONDITION", "fail the run if the condition does not hold now", readExpect},
-		{"print", "print NODE | OPERATION | data NODE | tree OPERATION | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack OPERATION | raft NODE [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
-		{noteVerb, "note TEXT", "put the rest of the line on this moment: a bookmark at the prompt, an event in a scenario", nil},
-	}...)
-})
+	return Verb{}
+}
 
-// Refuses returns an error if the node's state makes a command impossible. The error says why.
-func (n Node) Refuses(c Command) error {
-	type reason struct {
-		holds bool
-		text  string
+// VerbOf returns the verb of a command's standard form. It is the zero Verb for nil, and for the cockpit's own commands.
+func VerbOf(c Command) Verb {
+	if c == nil {
+		return Verb{}
 	}
-	var all []reason
-	down, stopping := reason{!n.Up, "NODE is not running"}, reason{n.Stopping, "NODE is stopping"}
-	queue := reason{n.Queue && !n.Stopping, "the queue of NODE is open. Close it first: disk-queue NODE close"}
-	outside := reason{n.Suffrage == "", "NODE is not a member. The members are " + n.Members}
-	switch c := c.(type) {
-	case Stop:
-		all = []reason{{c.Abrupt && n.Held != "", n.Held + " is held, so NODE cannot stop. Release it first, or crash the node"},
-			{n.Up && n.Stopping, "NODE is already stopping"}, {!n.Up, "NODE is not running. To start it, type: restart NODE"}}
-	case Crash:
-		all = []reason{{!n.Up && !n.Queue, "NODE is not running. To start it, type: restart NODE"}}
-	case Restart, Start:
-		all = []reason{queue, {n.Up && !n.Stopping, "NODE is already running"}}
-	case Forge:
-		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue}
-	case Address:
-		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue}
-	case Recover:
-		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue,
-			{n.Full, "the disk of NODE is full, and a recovery writes a snapshot"}}
-	case Freeze:
-		all = []reason{down, stopping, {n.Frozen, "NODE is already frozen"}}
-	case Thaw:
-		all = []reason{{!n.Frozen, "NODE is not frozen"}}
-	case Snapshot:
-		all = []reason{down, stopping, {n.Snapshot, "NODE is already taking a snapshot"}}
-	case Elect:
-		all = []reason{down}
-	case Truncate:
-		all = []reason{down, {n.Frozen, "NODE is frozen. Thaw it first"}}
-	case Disk:
-		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full"},
-			{c.State == DiskHeal && !n.Full && !n.Lost, "the disk of NODE has no faults to heal"}}
-	case Transfer:
-		if c.Node != "" {
-			all = []reason{{n.Leads, "NODE is already the leader"}, outside}
-		}
-	case Change:
-		lastVoter := reason{(c.Verb == Demote || c.Verb == Remove) && n.OnlyVoter, "NODE is the last voter, and the cluster needs one"}
-		if c.Anyway {
-			all = []reason{lastVoter}
-			break
-		}
-		if c.Verb == AddVoter || c.Verb == AddNonvoter {
-			all = []reason{{n.Suffrage != "" && !n.Moved, "NODE is already a " + n.Suffrage}}
-			break
-		}
-		all = []reason{outside, {c.Verb == Promote && n.Suffrage == VoterWord, "NODE is already a voter"},
-			{c.Verb == Demote && n.Suffrage != VoterWord, "NODE has no vote"}, lastVoter}
+	line := Plain(c).String()
+	if strings.HasPrefix(line, RunBackVerb) {
+		return Verb{}
 	}
-	for _, r := range all {
-		if r.holds {
-			return errors.New(strings.ReplaceAll(r.text, "NODE", n.Name))
-		}
+	return VerbIn(line)
+}
+
+// verbs is set by init, because the readers in its rows consult it.
+var verbs []Verb
+
+func init() {
+	verbs = []Verb{
+		{"cluster", SetupClass, (*Reader).cluster, Traits{},
+			"cluster [NAME=VALUE ...]",
+			"set the cluster's options, as the first command",
+			"cluster nodes=5"},
+		{"run", WaitClass, (*Reader).run, Traits{Label: cond.TextLabel},
+			"run [until CONDITION] [timeout=DURATION]",
+			"run until the condition holds or a breakpoint is met",
+			"run until commit n2 >= 3"},
+		{"write", WorkClass, (*Reader).write, Traits{},
+			"write leader|NODE set KEY VALUE | del KEY | incr KEY [N] | add KEY [N] | cas KEY OLD NEW | append KEY TEXT | apply COMMAND [xN] [size=SIZE] [timeout=DURATION] [retry] [wait]",
+			"send a write, or the same write from N clients at once",
+			"write n1 set x 2 wait"},
+		{"read", WorkClass, (*Reader).read, Traits{needsKeys: true},
+			"read leader|NODE get KEY [stale] [retry] [wait]",
+			"read a key",
+			"read n1 get x wait"},
+		{"client", WorkClass, (*Reader).client, Traits{Lasts: true},
+			"client [NAME=VALUE ...] or client stop [N]",
+			"start a background client, or stop one or all",
+			"client rate=5 node=n1"},
+		{"step", WaitClass, (*Reader).step, Traits{NotOnWall: errWallStep},
+			"step [N | OPERATION]",
+			"run to the next visible instant, or until the operation moves",
+			"write n1 set x 2 ; step 2"},
+		{"finish", WaitClass, func(r *Reader) Command { return Finish{r.At, r.Machine()} }, Traits{},
+			"finish OPERATION",
+			"run until the operation finishes",
+			"write n1 set x 2 ; finish exec@last"},
+		{"advance", WaitClass, func(r *Reader) Command { return Advance{r.At, r.duration(r.Take())} }, Traits{},
+			"advance DURATION",
+			"let this much time pass",
+			"advance 10ms"},
+		{"break", BreakpointClass, (*Reader).breakpoint, Traits{Label: cond.TextLabel, NotOnWall: errWallBreak},
+			"break CONDITION [once] [ignore=N]",
+			"set a breakpoint: time stops when the condition is met",
+			"break leader n2 once"},
+		{"watch", BreakpointClass, (*Reader).watch, Traits{NotOnWall: errWallBreak},
+			"watch NODE role | term | vote | leader | last | commit | applied | snapshot [once] [ignore=N]",
+			"set a breakpoint at each change of a node's field",
+			"watch n2 term"},
+		{"enable", BreakpointClass, func(r *Reader) Command { return Enable{r.At, r.breakNumber()} }, Traits{NotOnWall: errWallBreak},
+			"enable N",
+			"turn a breakpoint on again",
+			"break leader n2 ; disable 1 ; enable 1"},
+		{"disable", BreakpointClass, func(r *Reader) Command { return Disable{r.At, r.breakNumber()} }, Traits{NotOnWall: errWallBreak},
+			"disable N",
+			"turn a breakpoint off",
+			"break leader n2 ; disable 1"},
+		{"delete", BreakpointClass, (*Reader).delete, Traits{NotOnWall: errWallBreak},
+			"delete N | all",
+			"delete a breakpoint, or all",
+			"break leader n2 ; delete 1"},
+		{"cut", FaultClass, (*Reader).cut, Traits{Lasts: true},
+			"cut NODE ... | NODE ... or cut NODE ... > NODE ... [for=DURATION]",
+			"cut the network between two groups of nodes, or in one direction",
+			"cut n2 | n3"},
+		{"bandwidth", FaultClass, (*Reader).bandwidth, Traits{Lasts: true,
+			NotInSearch: "random runs send small messages, so a thin link would only do what delay does"},
+			"bandwidth NODE ... > NODE ... RATE or bandwidth NODE ... | NODE ... RATE [for=DURATION]",
+			"change the bandwidth of some links, in one direction or in both",
+			"bandwidth n1 > n2 1Mbit"},
+		{"heal", RepairClass, (*Reader).heal, Traits{},
+			"heal [NODE ... | NODE ... or NODE ... > NODE ...]",
+			"undo all cuts, or some",
+			"cut n2 | n3 ; heal n2 > n3"},
+		{"hold", FaultClass, fault(Hold), Traits{Lasts: true, hits: anyOperation},
+			"hold OPERATION | KIND FROM>TO [answers] | KIND NODE [OPTION ...]",
+			"hold an operation, or all new ones of a kind",
+			"hold append n2"},
+		{"fail", FaultClass, fault(Fail), Traits{Lasts: true, hits: anyOperation},
+			"fail OPERATION | KIND FROM>TO [answers] | KIND NODE [with=ERROR] [after | wrote=N] [OPTION ...]",
+			"make operations fail",
+			"fail snapshot n2 with=ENOSPC"},
+		{"drop", FaultClass, fault(Drop), Traits{Lasts: true, hits: requests | answers},
+			"drop OPERATION | KIND FROM>TO [answers] [OPTION ...]",
+			"lose messages",
+			"drop append-rpc n1>n2 p=0.5"},
+		{"delay", FaultClass, fault(Delay), Traits{Lasts: true, hits: anyOperation},
+			"delay OPERATION | KIND FROM>TO [answers] | KIND NODE by=DURATION [OPTION ...]",
+			"make operations take longer",
+			"delay disk n2 by=20ms"},
+		{"duplicate", FaultClass, fault(Duplicate), Traits{Lasts: true, hits: requests},
+			"duplicate OPERATION | KIND FROM>TO [by=DURATION] [OPTION ...]",
+			"make requests arrive twice",
+			"duplicate append-rpc n1>n2"},
+		{"reorder", FaultClass, fault(Reorder), Traits{Lasts: true, hits: requests},
+			"reorder OPERATION | KIND FROM>TO [OPTION ...]",
+			"let later requests overtake earlier ones",
+			"reorder append-rpc n1>n2"},
+		{"corrupt", FaultClass, fault(Corrupt), Traits{Lasts: true, hits: applies, needsKeys: true, Rare: true,
+			NotInSearch: "the states would differ without any bug in raft"},
+			"corrupt OPERATION | fsm NODE [OPTION ...]",
+			"make a state machine apply entries with a wrong result",
+			"corrupt fsm n2"},
+		{"release", RepairClass, (*Reader).release, Traits{},
+			"release OPERATION | all",
+			"let held operations continue",
+			"hold append n2 count=1 ; write n1 set x 2 ; advance 50ms ; release append@n2"},
+		{"clear", RepairClass, (*Reader).clear, Traits{},
+			"clear N | all",
+			"delete a fault rule, or all, and release what it holds",
+			"hold append n2 ; clear 1"},
+		{"truncate", FaultClass, (*Reader).truncate, Traits{NotOnWall: errWallPlan,
+			NotInSearch: "the search draws the commands of its plans one by one"},
+			"truncate [NODE] [from=INDEX] [entries=N [distinct]] [plan]",
+			"make a node truncate its log, by a plan of other commands",
+			"truncate n1 entries=2"},
+		{"freeze", FaultClass, readFreeze, Traits{Lasts: true, onNode: true},
+			"freeze NODE [fully] [for=DURATION]",
+			"hold a node's messages, disk and state machine",
+			"freeze n2"},
+		{"thaw", RepairClass, func(r *Reader) Command { return Thaw{r.At, r.Node()} }, Traits{onNode: true},
+			"thaw NODE",
+			"end a freeze",
+			"freeze n2 ; thaw n2"},
+		{"snapshot", WorkClass, func(r *Reader) Command { return Snapshot{r.At, r.target(), r.wait()} }, Traits{onNode: true},
+			"snapshot leader|NODE [wait]",
+			"make a node take a snapshot",
+			"snapshot n2 wait"},
+		{"restore", AdminClass, (*Reader).restore, Traits{},
+			"restore from=NODE [wait]",
+			"ask the leader to set all data back to a node's newest snapshot",
+			"snapshot n2 wait ; restore from=n2 wait"},
+		{"stop", FaultClass, (*Reader).stop, Traits{Lasts: true, onNode: true},
+			"stop NODE [abruptly] [for=DURATION]",
+			"shut a node down with Raft.Shutdown",
+			"stop n2"},
+		{"crash", FaultClass, (*Reader).crash, Traits{Lasts: true, onNode: true, hits: disks},
+			"crash NODE [for=DURATION] or crash OPERATION | KIND NODE before|after [OPTION ...]",
+			"crash a node, now or at a disk operation",
+			"crash n2"},
+		{"disk", FaultClass, (*Reader).disk, Traits{Lasts: true, onNode: true},
+			"disk NODE full [for=DURATION] | unreadable INDEX | heal",
+			"fill a node's disk, make an entry unreadable, or repair the disk",
+			"disk n2 full"},
+		{"disk-queue", EditClass, (*Reader).diskQueue, Traits{Rare: true, NotOnWall: errWallQueue},
+			"disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close",
+			"queue disk operations of a node whose raft does not run",
+			"crash n2 ; disk-queue n2 append 1"},
+		{"restart", RepairClass, (*Reader).restart, Traits{onNode: true},
+			"restart NODE [upgraded]",
+			"start a node on its own files. If it runs, stop it first",
+			"crash n2 ; restart n2"},
+		{"forge", EditClass, (*Reader).forge, Traits{Label: fromPrefix, Rare: true},
+			"forge NODE ... [terms=T,T,... | from=PATH | empty | log=none | snapshots=none] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]",
+			"write the log, term, vote and snapshot of nodes that are down",
+			"crash n2 ; forge n2 term=2 vote=n1"},
+		{"recover", EditClass, (*Reader).recover, Traits{},
+			"recover NODE ... [peers=NODE,...]",
+			"force new members on nodes that are down, like peers.json",
+			"crash n2 ; recover n2 peers=n1,n2,n3"},
+		{"address", AdminClass, (*Reader).address, Traits{onNode: true, Rare: true},
+			"address NODE ADDRESS",
+			"give a node that is down another address",
+			"crash n2 ; address n2 10.0.0.9"},
+		{"start", RepairClass, (*Reader).start, Traits{},
+			"start NODE ... | all",
+			"start nodes that are down",
+			"crash n2 ; start n2"},
+		{"timeouts", FaultClass, (*Reader).timeouts, Traits{},
+			"timeouts NODE xFACTOR",
+			"scale a node's heartbeat and election timeouts",
+			"timeouts n2 x2"},
+		{"reload", AdminClass, (*Reader).reload, Traits{},
+			"reload [NODE|all] NAME=VALUE ...",
+			"change options of a running cluster, with Raft.ReloadConfig",
+			"reload n2 TrailingLogs=100"},
+		{"add", AdminClass, (*Reader).add, Traits{},
+			"add voter|nonvoter NODE [new] [wait]",
+			"ask the leader to add a node to the cluster",
+			"remove n2 wait ; add voter n2 wait"},
+		{"promote", AdminClass, change(Promote), Traits{},
+			"promote NODE [wait]",
+			"ask the leader to give a non-voter a vote",
+			"demote n2 wait ; promote n2 wait"},
+		{"demote", AdminClass, change(Demote), Traits{},
+			"demote NODE [wait]",
+			"ask the leader to take a voter's vote away",
+			"demote n2 wait"},
+		{"remove", AdminClass, change(Remove), Traits{},
+			"remove NODE [wait]",
+			"ask the leader to remove a node, or itself, from the cluster",
+			"remove n2 wait"},
+		{"transfer", AdminClass, (*Reader).transfer, Traits{},
+			"transfer [NODE] [wait]",
+			"ask the leader to hand over its leadership",
+			"transfer n2 wait"},
+		{"elect", AdminClass, func(r *Reader) Command { return Elect{r.At, r.Node(), r.wait()} }, Traits{onNode: true},
+			"elect NODE [wait]",
+			"make a node start an election now",
+			"elect n2 wait"},
+		{"expect", QueryClass, readExpect, Traits{Label: cond.TextLabel},
+			"expect CONDITION",
+			"fail the run if the condition does not hold now",
+			"expect leader n1"},
+		{"print", QueryClass, (*Reader).print, Traits{},
+			"print NODE | OPERATION | data NODE | tree OPERATION | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack OPERATION | raft NODE [OPTION ...]",
+			"print the cluster's present state or its history",
+			"print data n2"},
+		{noteVerb, NoteClass, nil, Traits{},
+			"note TEXT",
+			"put the rest of the line on this moment: a bookmark at the prompt, an event in a scenario",
+			"note all is well"},
 	}
-	return nil
 }

@@ -5,6 +5,14 @@ import "errors"
 // ClockOption chooses between virtual time and the wall clock.
 const ClockOption = "clock"
 
+// Why commands do not work on the wall clock.
+var (
+	errWallStep  = errors.New("the wall clock cannot stop, so it has no steps. To wait for something, type: run until CONDITION")
+	errWallBreak = errors.New("a breakpoint cannot stop the wall clock. To wait for something, type: run until CONDITION")
+	errWallPlan  = errors.New("the plan of a truncation must stop the clock, and the wall clock cannot stop. Cut the leader off, write to it, and heal instead")
+	errWallQueue = errors.New("disk-queue needs a simulated disk, and the disks on the wall clock are real")
+)
+
 // wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
 func (c *Cluster) wallConflict() (conflict, bool) {
 	for _, o := range options() {
@@ -18,19 +26,13 @@ func (c *Cluster) wallConflict() (conflict, bool) {
 // NotOnWallClock says why a command does not work on the wall clock, and what to type instead. It
 // returns nil if the command works there.
 func NotOnWallClock(c Command) error {
-	switch c := Plain(c).(type) {
-	case Step:
-		return errors.New("the wall clock cannot stop, so it has no steps. To wait for something, type: run until CONDITION")
-	case Run, Break, Enable, Disable, Delete:
-		return errors.New("a breakpoint cannot stop the wall clock. To wait for something, type: run until CONDITION")
-	case Truncate:
-		return errors.New("the plan of a truncation must stop the clock, and the wall clock cannot stop. Cut the leader off, write to it, and heal instead")
+	switch c := Plain(c).(type) { // the other forms of these verbs work
+	case Run:
+		return errWallBreak
 	case Print:
 		if c.What == PrintStack || c.What == PrintRaft {
 			return errors.New("print " + string(c.What) + " must repeat the run, and a run on the wall clock cannot be repeated. Type: print goroutines NODE")
 		}
-	case DiskQueue:
-		return errors.New("disk-queue needs a simulated disk, and the disks on the wall clock are real")
 	}
-	return nil
+	return VerbOf(c).NotOnWall
 }

@@ -35,7 +35,7 @@ func born(id sm.ID, kind, subject, label string) sm.Event {
 }
 
 // A new verb must be listed, or all of its commands are cut. If its usage has a place for text, this test must fill that.
-func TestEveryVerb(t *testing.T) {
+func TestEveryVerbIsStripped(t *testing.T) {
 	const condition = `text:hunter2 or (attr exec@last label = "set \"pin\" 482913" and attr entry n1:2/3 result >= 482913) or not attr:hunter2 != "(pin)"`
 	marked := map[string]string{
 		"write": "write n1 cas pin hunter2 482913 wait", "read": `read n1 get "a pin" stale`,
@@ -45,11 +45,11 @@ func TestEveryVerb(t *testing.T) {
 	for _, v := range grammar.Verbs() {
 		line, hasText := marked[v.Name]
 		if takesText := regexp.MustCompile(`KEY|TEXT|COMMAND|CONDITION|[^=]VALUE`).MatchString(v.Usage); takesText != hasText {
-			t.Errorf("%s: its usage has text: %v, but this test has a marked line: %v", v.Name, takesText, hasText)
+			t.Errorf("%s: its usage has text: %v, but this test has a marked line: %v. Correct marked in internal/strip/strip_test.go", v.Name, takesText, hasText)
 		}
 		if !hasText {
 			if line = v.Name + " n1 count=2"; (commands{}).command(line) != line {
-				t.Errorf("%s is cut. If it has no keys and values, add it to plainVerbs", v.Name)
+				t.Errorf("%s is cut. If it has no keys and values, add it to plainVerbs in internal/strip/command.go", v.Name)
 			}
 			continue
 		}
@@ -59,7 +59,7 @@ func TestEveryVerb(t *testing.T) {
 		}
 		left := commands{}.command(grammar.EventText(all[0]))
 		if regexp.MustCompile("pin|hunter2|482913").MatchString(left) || !strings.HasPrefix(left, v.Name) || (commands{}).command(left) != left {
-			t.Errorf("%s is left of %s", left, line)
+			t.Errorf("%s is left of %s. Cut its texts in commands.command in internal/strip/command.go", left, line)
 		}
 	}
 }

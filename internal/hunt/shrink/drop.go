@@ -2,7 +2,6 @@ package shrink
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/internal/grammar"
@@ -42,10 +41,7 @@ func (s *shrinker) dropByKind() {
 	}
 }
 
-func verb(st step) string {
-	word, _, _ := strings.Cut(st.cmd.String(), " ")
-	return word
-}
+func verb(st step) string { return grammar.VerbOf(st.cmd).Name }
 
 // dropChunks drops halves, then quarters, and so on.
 func (s *shrinker) dropChunks() {

@@ -2,7 +2,6 @@ package shrink
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/internal/grammar"
 )
@@ -32,16 +31,10 @@ func joinSteps(o *outcome, i int) (all []script) {
 
 // waitingForAnswer adds the option wait to a command. It returns nil if the command has it or cannot have it.
 func waitingForAnswer(cmd grammar.Command) grammar.Command {
-	if grammar.Waits(cmd) || waitsForAnswer(cmd) {
+	if grammar.Waits(cmd) || grammar.WithoutWait(cmd) != nil {
 		return nil
 	}
 	return grammar.Recorded(cmd.String() + " wait")
-}
-
-// waitsForAnswer reports whether a command has the option wait.
-func waitsForAnswer(cmd grammar.Command) bool {
-	text, ok := strings.CutSuffix(cmd.String(), " wait")
-	return ok && grammar.Recorded(text) != nil
 }
 
 // joinWrites sends the write at i together with the one before it that goes to the same node.
@@ -64,8 +57,8 @@ func limitRule(s script, i int, c grammar.Clear) (all []script) {
 	if j < 0 || j > i {
 		return nil
 	}
-	rule := s.steps[j].cmd.(grammar.Fault)
-	if rule.Count > 0 || rule.Verb == grammar.Hold {
+	rule, untimed := s.steps[j].cmd.(grammar.Fault)
+	if !untimed || rule.Count > 0 || rule.Verb == grammar.Hold {
 		return nil
 	}
 	for _, count := range []uint64{1, 2, 5} {

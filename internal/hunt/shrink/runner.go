@@ -191,7 +191,7 @@ func (r *runner) do(planned step, cmd grammar.Command) {
 	case err != nil && !errors.As(err, &refused) && !errors.Is(err, engine.ErrInterrupted):
 		r.err = err
 		r.done = append(r.done, st)
-	case st.took > 0 && (err != nil || breaks && (st.waits() || waitsForAnswer(cmd))):
+	case st.took > 0 && (err != nil || breaks && (st.waits() || grammar.WithoutWait(cmd) != nil)):
 		r.unfinished(st)
 	case err == nil && hadEffect(st):
 		if until, ok := cmd.(grammar.RunUntil); ok {
@@ -215,10 +215,10 @@ func (r *runner) send(planned step, cmd grammar.Command) error {
 
 // hadEffect reports whether a scenario needs a command that has succeeded.
 func hadEffect(st step) bool {
-	switch c := st.cmd.(type) {
-	case grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
+	if grammar.AboutBreakpoints(st.cmd) {
 		return false // the commands that they stop become advances
-	case grammar.Heal:
+	}
+	if c, ok := st.cmd.(grammar.Heal); ok {
 		return len(c.Left) > 0 || slices.ContainsFunc(st.before.roles, func(r role) bool { return slices.Contains(r.cut[:], true) })
 	}
 	return !st.waits() || st.took > 0 || st.to > st.from+1
@@ -254,10 +254,10 @@ func (r *runner) number(planned step, cmd grammar.Command) (n int) {
 	if all := r.session.Status().Rules; isRule(cmd) {
 		n = all[len(all)-1].N
 		r.rules[planned.number] = n
-	} else if _, client := cmd.(grammar.Client); client {
+	} else if _, client := grammar.Plain(cmd).(grammar.Client); client {
 		n = 1
 		for _, st := range r.done {
-			if is[grammar.Client](st) {
+			if _, client := grammar.Plain(st.cmd).(grammar.Client); client {
 				n++
 			}
 		}

@@ -32,8 +32,8 @@ type step struct {
 func scriptOf(f *grammar.File) script {
 	s := script{cluster: f.Cluster}
 	for _, cmd := range f.Commands() {
-		switch grammar.Plain(cmd).(type) {
-		case grammar.Cluster, grammar.Print, grammar.Expect, grammar.Note:
+		switch grammar.VerbOf(cmd).Class {
+		case grammar.SetupClass, grammar.QueryClass, grammar.NoteClass:
 		default:
 			s.steps = append(s.steps, step{cmd: cmd})
 		}
@@ -108,15 +108,7 @@ func (st step) advance(d time.Duration) step {
 func (st step) waits() bool { return grammar.Waits(st.cmd) }
 
 // undoes reports whether the step ends a fault or a client. Without them, its run leaves it out.
-func (st step) undoes() bool {
-	switch c := st.cmd.(type) {
-	case grammar.Heal, grammar.Restart, grammar.Start, grammar.Thaw, grammar.Clear, grammar.Release, grammar.ClientStop:
-		return true
-	case grammar.Disk:
-		return c.State == grammar.DiskHeal
-	}
-	return false
-}
+func (st step) undoes() bool { return grammar.Undoes(st.cmd) }
 
 // isRule reports whether a command sets a rule for faults.
 func isRule(cmd grammar.Command) bool {

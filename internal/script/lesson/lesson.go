@@ -64,10 +64,4 @@ func (p *Page) Explains() bool { return p.Answers != nil || p.Solves != nil }
 func (p *Page) Unsolved() bool { return p.Solves != nil && len(p.Solves.Solution) == 0 }
 
 // Silent reports whether a command only looks at the cluster.
-func Silent(c grammar.Command) bool {
-	switch c.(type) {
-	case grammar.Expect, grammar.Print:
-		return true
-	}
-	return false
-}
+func Silent(c grammar.Command) bool { return grammar.VerbOf(c).Class == grammar.QueryClass }

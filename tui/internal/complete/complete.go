@@ -323,12 +323,10 @@ func usage(p grammar.Parser, verb string) string {
 			return v.Usage
 		}
 	}
-	for _, v := range grammar.Verbs() {
-		if v.Name == verb && !p.Only {
-			return v.Usage
-		}
+	if p.Only {
+		return ""
 	}
-	return ""
+	return grammar.VerbIn(verb).Usage
 }
 
 // hintMax is the longest list of words in a hint. The candidates show longer ones.

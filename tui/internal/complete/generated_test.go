@@ -218,9 +218,12 @@ func TestGeneratedLines(t *testing.T) {
 		seen[verb]++
 		walk(t, line, tried)
 	}
+}
+
+func TestEveryVerbIsCompleted(t *testing.T) {
+	tried := map[string]bool{}
 	for _, v := range grammar.Verbs() {
-		if seen[v.Name] < tier.Size(3) {
-			t.Errorf("%s was tried %d times", v.Name, seen[v.Name])
-		}
+		commands := strings.Split(v.Example, " ; ")
+		walk(t, commands[len(commands)-1], tried)
 	}
 }

@@ -122,11 +122,16 @@ var firstCommands = helpBlock{head: "start with these", entries: []helpEntry{
 	{"help write", theme.Strong, "explain a command"},
 }}
 
-// rareVerbs come last on the page of commands, and only by name.
-var rareVerbs = []string{"forge", "disk-queue", "address", "corrupt"}
-
 func commandBlocks(verbs []grammar.Verb) []helpBlock {
-	usual := slices.DeleteFunc(grammar.Verbs(), func(v grammar.Verb) bool { return slices.Contains(rareVerbs, v.Name) })
+	var usual []grammar.Verb
+	var rare []string
+	for _, v := range grammar.Verbs() {
+		if v.Rare {
+			rare = append(rare, v.Name)
+		} else {
+			usual = append(usual, v)
+		}
+	}
 	return []helpBlock{
 		firstCommands,
 		verbBlock("commands for the cockpit", "Scenarios cannot contain them.", verbs),
@@ -134,7 +139,7 @@ func commandBlocks(verbs []grammar.Verb) []helpBlock {
 			"They also work in scenarios, see docs/grammar.md. To write several on one line, put ; between them.", usual),
 		{head: "placeholders", entries: placeholders},
 		{head: "rarely needed", stacked: true, entries: []helpEntry{
-			{strings.Join(rareVerbs, ", "), theme.Strong, "Each has its own page. For example, type: help forge"},
+			{strings.Join(rare, ", "), theme.Strong, "Each has its own page. For example, type: help forge"},
 		}},
 	}
 }

@@ -59,6 +59,9 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 		add(grid.Clean(human.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")
 	}
 	for _, f := range resolve.Faults(b.View, b.rules) {
+		if c, ok := f.End.(grammar.Bandwidth); ok {
+			add("thin links from "+b.names(c.Left), c, "They get the cluster's bandwidth again.")
+		}
 		if node := grammar.NodeOf(f.End); node == "" || b.up(node) {
 			clear = append(clear, f.End.String())
 		}

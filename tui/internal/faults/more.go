@@ -68,6 +68,10 @@ func (b *builder) more(name string) dialog.Page {
 		able(edit("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is, moved),
 		b.recover(name),
 	}
+	if others := b.others(name); len(others) > 0 {
+		thin := grammar.Bandwidth{Left: []string{name}, Right: others, Rate: 1e6}
+		node = append(node, edit("B", "limit its bandwidth", thin, "Each link of "+n+" carries 1 Mbit per second."))
+	}
 	if is.Queue {
 		node = append(node, item("Q", "close its disk queue", grammar.DiskQueue{Node: name, Op: grammar.QueueClose}, "What has not begun fails. Then "+n+" can start again."))
 	}
