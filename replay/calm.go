@@ -25,7 +25,10 @@ type calm struct {
 	disks    map[string]diskFaults // by node. No event shows those of a node that is down.
 }
 
-type diskFaults struct{ full, unreadable bool }
+type diskFaults struct {
+	full       bool
+	unreadable []uint64
+}
 
 // faultRule is a fault rule that is not cleared.
 type faultRule struct {
@@ -76,10 +79,19 @@ func (c *calm) setDisk(cmd grammar.Disk) {
 	if c.disks == nil {
 		c.disks = map[string]diskFaults{}
 	}
-	if d := c.disks[cmd.Node]; cmd.State == grammar.DiskHeal {
-		delete(c.disks, cmd.Node)
-	} else if len(c.disks) < NodesMax {
-		c.disks[cmd.Node] = diskFaults{d.full || cmd.State == grammar.DiskFull, d.unreadable || cmd.State == grammar.DiskUnreadable}
+	d, known := c.disks[cmd.Node]
+	switch {
+	case cmd.Fault() == grammar.DiskFull:
+		d.full = cmd.State == grammar.DiskFull
+	case cmd.State == grammar.DiskUnreadable:
+		d.unreadable = append(d.unreadable, cmd.Index)
+	case cmd.Only == grammar.DiskUnreadable:
+		d.unreadable = slices.DeleteFunc(d.unreadable, func(index uint64) bool { return index == cmd.Index })
+	default:
+		d = diskFaults{}
+	}
+	if known || len(c.disks) < NodesMax {
+		c.disks[cmd.Node] = d
 	}
 }
 

@@ -1,6 +1,9 @@
 package grammar
 
-import "strconv"
+import (
+	"cmp"
+	"strconv"
+)
 
 // DiskState is a lasting state of a node's disk.
 type DiskState string
@@ -17,17 +20,24 @@ type Disk struct {
 	Pos
 	Node  string
 	State DiskState
-	Index uint64 // DiskUnreadable: index of the entry
+	Only  DiskState // DiskHeal: the one fault that ends; "" for all
+	Index uint64    // of the unreadable entry
 }
 
 // String returns the command as text.
 func (c Disk) String() string {
 	s := "disk " + c.Node + " " + string(c.State)
-	if c.State == DiskUnreadable {
+	if c.Only != "" {
+		s += " " + string(c.Only)
+	}
+	if c.Fault() == DiskUnreadable {
 		s += " " + strconv.FormatUint(c.Index, 10)
 	}
 	return s
 }
+
+// Fault returns the fault that the command begins or ends. It is DiskHeal if all of them end.
+func (c Disk) Fault() DiskState { return cmp.Or(c.Only, c.State) }
 
 // QueueOp is an operation of DiskQueue.
 type QueueOp string

@@ -102,7 +102,7 @@ func (r *Reader) truncate() Command {
 	return c
 }
 
-// disk reads NODE full, NODE unreadable INDEX or NODE heal.
+// disk reads NODE full, NODE unreadable INDEX or NODE heal [full | unreadable INDEX].
 func (r *Reader) disk() Command {
 	c := Disk{Pos: r.At, Node: r.Node()}
 	c.State = DiskState(r.Choose("the state of the disk: ", []words.Choice{
@@ -110,7 +110,14 @@ func (r *Reader) disk() Command {
 		{Text: string(DiskUnreadable), Doc: "INDEX: an entry becomes unreadable"},
 		{Text: string(DiskHeal), Doc: "the disk works again"},
 	}))
-	if c.State == DiskUnreadable {
+	switch {
+	case c.State != DiskHeal:
+	case r.Word(string(DiskFull), "only make room"):
+		c.Only = DiskFull
+	case r.Word(string(DiskUnreadable), "INDEX: only make this entry readable"):
+		c.Only = DiskUnreadable
+	}
+	if c.Fault() == DiskUnreadable {
 		c.Index = r.index("the index of the unreadable entry,")
 	}
 	return c
