@@ -2,6 +2,7 @@ package simnet
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"reflect"
 	"runtime"
@@ -34,9 +35,10 @@ type message struct {
 	out     *departure // nil if its bytes take no time
 
 	// These are only set for an InstallSnapshot.
-	streamed quantity.Size // what the snapshot counts for
-	hungUp   chan struct{} // closed when the sender has closed the connection
-	patient  bool          // it waits out a cut, as TCP does. If it were lost, its deadline would keep the leader waiting for hours
+	streamed   quantity.Size   // what the snapshot counts for
+	connection context.Context // ends when the receiver learns that it is gone. The cause is what a read returns
+	disconnect context.CancelCauseFunc
+	patient    bool // it waits out a cut, as TCP does. If it were lost, its deadline would keep the leader waiting for hours
 }
 
 // encode fixes the message's bytes, latency and faults, and reports it to the sender's probe. on is nil for a call.
@@ -269,7 +271,8 @@ func (n *Network) copy(d direction, m message, after time.Duration) {
 		return
 	}
 	m.answer = reflect.New(reflect.TypeOf(m.answer).Elem()).Interface()
-	m.copied, m.hungUp = true, nil
+	m.copied = true
+	m.connection, m.disconnect = context.Background(), func(error) {} // it has no sender
 	n.deliver(d, &m, n.at(d.to))
 }
 
@@ -298,7 +301,9 @@ func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 	if m.snapshot != nil {
 		rpc.Reader = bytes.NewReader(m.snapshot)
 		if n.Rate(d.from, d.to) > 0 {
-			rpc.Reader = &stream{m: m, way: d, receiver: e}
+			s := &stream{m: m, way: d, receiver: e}
+			defer s.open()()
+			rpc.Reader = s
 		}
 	}
 	if !e.hand(d.from, m, rpc) {
@@ -308,6 +313,9 @@ func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 	case a := <-answers:
 		if isClosed(e.dead) { // raft's deferred answers of a dead life reach nobody
 			return reset
+		}
+		if a.Error == errKeepalive { // the receiver's system has forgotten the connection
+			return reply{err: Disconnect{Cause: catalog.PeerReset}, broken: true}
 		}
 		if a.Error != nil {
 			return reply{err: errors.New(a.Error.Error()), said: true}

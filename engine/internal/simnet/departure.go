@@ -1,7 +1,11 @@
 package simnet
 
 import (
+	"cmp"
+	"context"
+	"errors"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -18,12 +22,13 @@ func sendBuffer(rate quantity.Rate) quantity.Size {
 
 // departure is a request that leaves over a link with a rate.
 type departure struct {
-	net   *Network
-	link  *link
-	peer  *Endpoint
-	began time.Time
-	head  *transfer // what the sender must wait for; nil if the kernel takes it all
-	tail  *transfer
+	net    *Network
+	link   *link
+	peer   *Endpoint
+	waiter string // the node that waits for it
+	began  time.Time
+	head   *transfer // what the sender must wait for; nil if the kernel takes it all
+	tail   *transfer
 }
 
 // depart begins to send some bytes on a pipeline, or on a new connection if that is nil. It returns nil if they take no time: the link
@@ -35,7 +40,7 @@ func (n *Network) depart(d direction, on *pipeline, bytes quantity.Size) *depart
 	if l.rate == 0 || l.cut || peer == nil {
 		return nil
 	}
-	out := &departure{net: n, link: l, peer: peer, began: time.Now()}
+	out := &departure{net: n, link: l, peer: peer, waiter: d.from, began: time.Now()}
 	var connection any = out
 	if on != nil {
 		connection = on
@@ -69,7 +74,15 @@ func (out *departure) await(t *transfer, until limits) (err error) {
 	n, l := out.net, out.link
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	for err == nil && !isClosed(out.peer.dead) {
+	for err == nil {
+		reset := out.peer.dead
+		if isClosed(reset) {
+			back := n.link(direction{out.peer.name, out.waiter})
+			if !back.cut {
+				break
+			}
+			reset = back.changes() // it cannot cross the cut
+		}
 		ends := l.forecast(t)
 		if !t.sent.IsZero() {
 			return nil
@@ -83,7 +96,7 @@ func (out *departure) await(t *transfer, until limits) (err error) {
 		select {
 		case <-due:
 		case <-changed:
-		case <-out.peer.dead:
+		case <-reset:
 		case <-until.deadline:
 			err = timedOut(n.opt.Timeout)
 		case <-until.closed:
@@ -130,8 +143,14 @@ func (m *message) drain() time.Time {
 	return sent
 }
 
-// streamPieces is in how many steps a snapshot shows its progress.
-const streamPieces = 20
+// StreamPieces is in how many steps a snapshot shows its progress.
+const StreamPieces = 20
+
+// keepaliveTime is how long a receiver waits for a silent sender. Raft sets no deadline (net_transport.go, handleCommand). But
+// its listener has Go's TCP keepalive (tcp_transport.go; net/dial.go): after 15 s, it sends 9 probes that are 15 s apart.
+const keepaliveTime = (1 + 9) * 15 * time.Second
+
+var errKeepalive = errors.New("connection timed out")
 
 // stream is a snapshot on a link with a rate. It only flows while raft reads it, and keeps raft's main goroutine for that long
 // (raft.go, installSnapshot). Its real bytes arrive in proportion, so that the progress in raft's log is right.
@@ -143,15 +162,32 @@ type stream struct {
 	began  time.Time
 	pieces int    // that have arrived
 	unread []byte // of them
-	ended  bool
+	err    error  // why it has ended
+}
+
+// open exposes the stream to the keepalive, until end is called.
+func (s *stream) open() (end func()) {
+	n := s.receiver.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	l := n.link(s.way)
+	l.streams = append(l.streams, s)
+	return func() {
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		l.streams = slices.DeleteFunc(l.streams, func(other *stream) bool { return other == s })
+	}
 }
 
 // Read implements io.Reader. If an end of the connection is gone, the snapshot ends early.
 func (s *stream) Read(b []byte) (int, error) {
 	defer s.receiver.seed(s.way.from)
 	for len(s.unread) == 0 {
-		if s.ended = s.ended || s.pieces == streamPieces || !s.receive(); s.ended {
-			return 0, io.EOF
+		if s.err != nil || s.pieces == StreamPieces {
+			return 0, cmp.Or(s.err, io.EOF)
+		}
+		if !s.receive() {
+			s.err = cmp.Or(context.Cause(s.m.connection), io.EOF)
 		}
 	}
 	n := copy(b, s.unread)
@@ -165,20 +201,20 @@ func (s *stream) receive() bool {
 	if s.pieces == 0 {
 		s.began = time.Now()
 	}
-	upTo := func(pieces int) quantity.Size { return m.streamed * quantity.Size(pieces) / streamPieces }
+	upTo := func(pieces int) quantity.Size { return m.streamed * quantity.Size(pieces) / StreamPieces }
 	n.mu.Lock()
-	out := &departure{net: n, link: n.link(s.way), peer: s.receiver}
+	out := &departure{net: n, link: n.link(s.way), peer: s.receiver, waiter: s.way.to}
 	out.tail = out.link.add(s, upTo(s.pieces+1)-upTo(s.pieces))
 	n.mu.Unlock()
-	err := out.await(out.tail, limits{closed: m.hungUp})
+	err := out.await(out.tail, limits{closed: m.connection.Done()})
 	if s.receiver.Awake(); err != nil || isClosed(s.receiver.dead) {
 		return false
 	}
-	s.unread = m.snapshot[len(m.snapshot)*s.pieces/streamPieces : len(m.snapshot)*(s.pieces+1)/streamPieces]
+	s.unread = m.snapshot[len(m.snapshot)*s.pieces/StreamPieces : len(m.snapshot)*(s.pieces+1)/StreamPieces]
 	if s.pieces++; m.copied {
 		return true
 	}
-	if m.call.Attr(catalog.AttrArrived, int64(upTo(s.pieces))); s.pieces == streamPieces {
+	if m.call.Attr(catalog.AttrArrived, int64(upTo(s.pieces))); s.pieces == StreamPieces {
 		m.call.Attr(catalog.AttrWire, int64(time.Since(s.began)))
 	}
 	return true

@@ -2,6 +2,7 @@ package simnet
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -164,12 +165,19 @@ func (e *Endpoint) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, req 
 		return fmt.Errorf("read snapshot for %s: %w", to, err)
 	}
 	n, route := e.net, e.route(id, to)
-	m := &message{request: req, answer: new(raft.InstallSnapshotRequest), snapshot: body, hungUp: make(chan struct{})}
-	defer close(m.hungUp)
+	m := &message{request: req, answer: new(raft.InstallSnapshotRequest), snapshot: body}
+	m.connection, m.disconnect = context.WithCancelCause(context.Background())
+	defer n.whenLinked(direction{e.name, route.node}, func() { m.disconnect(io.EOF) })
 	m.streamed = cmp.Or(n.opt.SnapshotSize, quantity.Size(len(body)))
-	scale := min(int64(cmp.Or(n.opt.SnapshotSize, quantity.Size(req.Size)))/raft.DefaultTimeoutScale, int64(deadlineMax/n.opt.Timeout))
+	deadline := n.SnapshotDeadline(cmp.Or(n.opt.SnapshotSize, quantity.Size(req.Size)))
 	if m.patient = n.opt.SnapshotSize > 0 || n.Rate(e.name, route.node) > 0; m.patient && n.IsCut(e.name, route.node) {
-		m.patient, scale = false, 1 // no connection comes about, and the dial has the plain timeout (net_transport.go, getConn)
+		m.patient, deadline = false, n.opt.Timeout // no connection comes about, and the dial has the plain timeout (net_transport.go, getConn)
 	}
-	return e.call(route, m, resp, n.opt.Timeout*time.Duration(max(1, scale)))
+	return e.call(route, m, resp, deadline)
+}
+
+// SnapshotDeadline returns how long the sender of a snapshot waits.
+func (n *Network) SnapshotDeadline(size quantity.Size) time.Duration {
+	scale := min(time.Duration(size/raft.DefaultTimeoutScale), deadlineMax/n.opt.Timeout)
+	return n.opt.Timeout * max(1, scale)
 }

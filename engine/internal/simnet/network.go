@@ -56,6 +56,9 @@ type link struct {
 	cut    bool
 	cuts   int // how many times it was cut
 	capacity
+
+	streams []*stream // that raft has not answered yet
+	onHeal  []func()  // called under the network's lock
 }
 
 func New(opt Options) *Network {
@@ -82,16 +85,33 @@ func (n *Network) SetCut(from, to string, cut bool) {
 	l := n.link(direction{from, to})
 	if cut && !l.cut {
 		l.cuts++
+		for _, s := range l.streams { // a timer draws a random number, so raft's goroutine must not start it
+			keepalive := time.AfterFunc(keepaliveTime, func() { s.m.disconnect(errKeepalive) })
+			l.onHeal = append(l.onHeal, func() { keepalive.Stop() })
+		}
 	}
 	l.change(func() { l.cut = cut })
+	if !cut {
+		for _, do := range l.onHeal {
+			do()
+		}
+		l.onHeal = nil
+	}
+}
+
+// whenLinked calls do now, or when a direction has healed. do must not block or use the network.
+func (n *Network) whenLinked(d direction, do func()) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if l := n.link(d); l.cut {
+		l.onHeal = append(l.onHeal, do)
+	} else {
+		do()
+	}
 }
 
 // IsCut reports whether a direction is cut.
-func (n *Network) IsCut(from, to string) bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.link(direction{from, to}).cut
-}
+func (n *Network) IsCut(from, to string) bool { return n.isCut(direction{from, to}) }
 
 func (n *Network) isCut(d direction) bool {
 	cut, _ := n.cuts(d)
