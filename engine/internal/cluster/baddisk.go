@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -25,28 +26,43 @@ func (w *World) doDisk(c grammar.Disk) error {
 	if err != nil {
 		return err
 	}
-	full, unreadable := w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0
-	switch c.State {
-	case grammar.DiskFull:
-		full = w.faults.SetFull(n.name)
-	case grammar.DiskUnreadable:
+	full, unreadable := w.faults.Full(n.name), w.faults.Unreadable(n.name)
+	wasFull, wereUnreadable := full, len(unreadable)
+	switch {
+	case c.Only != "" && !w.hasDiskFault(c):
+		return refuse("the disk of %s does not have this fault", n.name)
+	case c.Fault() == grammar.DiskFull:
+		full = c.State == grammar.DiskFull
+	case c.Only == grammar.DiskUnreadable:
+		unreadable = slices.DeleteFunc(unreadable, func(index uint64) bool { return index == c.Index })
+	case c.State == grammar.DiskUnreadable:
 		if v := w.Timeline().View(); !hasEntry(v, n.name, c.Index) {
 			if log := v.LogSpan(n.name); log.Life > 1 && log.Last == 0 { // it may still be starting
 				return refuse("%s has loaded no entry %d so far", n.name, c.Index)
 			}
 			return refuse("%s has no entry %d", n.name, c.Index)
 		}
-		if !w.faults.SetUnreadable(n.name, c.Index) {
+		if w.hasDiskFault(c) {
 			return refuse("entry %[2]d of %[1]s is already unreadable", n.name, c.Index)
 		}
-		unreadable = true
-	case grammar.DiskHeal:
-		w.faults.HealDisk(n.name)
+		unreadable = append(unreadable, c.Index)
+	default:
+		full, unreadable = false, nil
 	}
+	w.faults.SetFull(n.name, full)
+	w.faults.SetUnreadable(n.name, unreadable)
 	if l := n.up(); l != nil {
-		l.showDisk(c.State != grammar.DiskUnreadable && full, c.State != grammar.DiskFull && unreadable)
+		l.showDisk(full != wasFull, len(unreadable) != wereUnreadable)
 	}
 	return nil
+}
+
+// hasDiskFault reports whether a disk has the one fault that a command names.
+func (w *World) hasDiskFault(c grammar.Disk) bool {
+	if c.Fault() == grammar.DiskFull {
+		return w.faults.Full(c.Node)
+	}
+	return w.faults.IsUnreadable(c.Node, c.Index)
 }
 
 // showDisk shows the disk's faults in the node's machine.

@@ -10,6 +10,7 @@ import (
 	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -127,13 +128,13 @@ func (w *World) clientNode(name string) *node {
 }
 
 // await runs until all requests are finished, if the command says wait.
-func (w *World) await(all []*request, wait bool) error {
+func (w *World) await(all []*request, wait bool, needs sizesNeed) error {
 	w.settle()
 	if !wait {
 		return nil
 	}
 	next := 0 // all requests before it are finished
-	err := w.until(w.answerMax(), func() bool {
+	err := w.awaitAnswer(needs, func() bool {
 		for next < len(all) && all[next].isSettled() {
 			next++
 		}
@@ -151,12 +152,13 @@ func (w *World) await(all []*request, wait bool) error {
 	if len(all) > 1 {
 		err = fmt.Errorf("%w: %d of %d answers are missing", err, missing, len(all))
 	}
-	w.mu.Lock()
-	id := all[next].call.machine.ID()
-	w.mu.Unlock()
-	m := w.Timeline().Machine(id)
-	if m == nil {
-		return err // the cluster is not observed
-	}
-	return fmt.Errorf("%w: %s is still %s", err, m.Name(), m.Now().StateName())
+	return stillOpen(err, all[next].newest())
+}
+
+// newest returns the machine of the newest call. It is unknown if the cluster is not observed.
+func (r *request) newest() replay.MachineView {
+	r.world.mu.Lock()
+	id := r.call.machine.ID()
+	r.world.mu.Unlock()
+	return r.world.Timeline().View().Machine(id)
 }

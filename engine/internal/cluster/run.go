@@ -63,10 +63,7 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 			return nil
 		}
 		if !time.Now().Before(end) {
-			if w.cfg.Wall {
-				return fmt.Errorf("%w after %s", ErrTimeout, limit)
-			}
-			return fmt.Errorf("%w after %s of virtual time", ErrTimeout, limit)
+			return w.timedOut(limit)
 		}
 		if !first {
 			if err := w.check(); err != nil {
@@ -84,9 +81,16 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 			}
 			to = time.Now().Add(min(left, time.Until(end)))
 		}
-		w.next(w.expiries.before(to))
+		w.next(w.nextExpiry(to))
 		w.expire()
 	}
+}
+
+func (w *World) timedOut(after time.Duration) error {
+	if w.cfg.Wall {
+		return fmt.Errorf("%w after %s", ErrTimeout, after)
+	}
+	return fmt.Errorf("%w after %s of virtual time", ErrTimeout, after)
 }
 
 // check returns why the cluster cannot continue, or ErrInterrupted.
@@ -167,10 +171,7 @@ func (w *World) stepMachine(cmd grammar.Step) error {
 	}
 	moved, open, now := lastMove(m), m.Open(), w.follow(m.Machine)
 	err := w.until(w.answerMax(), func() bool { return lastMove(now()) != moved || now().Open() != open })
-	if errors.Is(err, ErrTimeout) {
-		return fmt.Errorf("%w: %s is still %s", err, now().Name(), now().StateName())
-	}
-	return err
+	return stillOpen(err, now())
 }
 
 // lastMove returns the position of the event of a machine's newest move.
@@ -197,14 +198,15 @@ func (w *World) finish(cmd grammar.Finish) error {
 	if !m.Known() {
 		return refuse("there is no %s", cmd.Machine)
 	}
-	return w.finishMachine(m.Machine)
+	now := w.follow(m.Machine)
+	err := w.awaitAnswer(func() time.Duration { return w.timeLeft(now()) }, func() bool { return !now().Open() })
+	return stillOpen(err, now())
 }
 
-func (w *World) finishMachine(m *replay.Machine) error {
-	now := w.follow(m)
-	err := w.until(w.answerMax(), func() bool { return !now().Open() })
-	if errors.Is(err, ErrTimeout) {
-		return fmt.Errorf("%w: %s is still %s", err, now().Name(), now().StateName())
+// stillOpen adds the state of the awaited machine to a timeout.
+func stillOpen(err error, m replay.MachineView) error {
+	if errors.Is(err, ErrTimeout) && m.Known() {
+		return fmt.Errorf("%w: %s is still %s", err, m.Name(), m.StateName())
 	}
 	return err
 }

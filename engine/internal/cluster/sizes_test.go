@@ -100,3 +100,46 @@ func TestLargeSnapshotEndsWithItsNodes(t *testing.T) {
 		w.do("run until leader n2")
 	})
 }
+
+func TestWaitsThatNeedTooLong(t *testing.T) {
+	const slowDisk, slowLink = "disk-rate=10KB/s snapshot-size=10TB", "bandwidth=100Kbit snapshot-size=10TB"
+	for _, c := range []struct {
+		options, before, wait string
+		endless               bool
+	}{
+		{slowDisk, "", "snapshot n1 wait", true},
+		{slowDisk, "snapshot n1", "finish snapshot@last", true},
+		{slowDisk, "", "write n1 set b 1 size=2GB wait", true},
+		{slowDisk, "", "write n1 set b 1 size=2GB timeout=1s wait", true},
+		{slowDisk, "", "write n1 set b 1 x20 size=100MB wait", true},
+		{slowLink, "write n1 set b 1 size=2GB", "finish exec@last", true},
+		{slowLink, "snapshot n1 wait", "restore from=n1 wait", true},
+		{slowLink, "crash n3 ; write n1 set b 1 x5 wait ; snapshot n1 wait ; restart n3 ; run until kind:install", "finish install-rpc@last", true},
+
+		{slowDisk, "snapshot n1", "write n1 set b 1 size=200KB wait", false},
+		{slowDisk, "", "write n2 set b 1 size=2GB wait", false},
+		{slowLink, "", "snapshot n1 wait", false},
+		{slowLink, "bandwidth n1>n2 400Mbit", "write n1 set b 1 size=2GB wait", false},
+		{"", "bandwidth n1>n2 n3 100Kbit for=40s", "write n1 set b 1 size=2GB wait", false},
+	} {
+		t.Run(c.wait, func(t *testing.T) {
+			inWorld(t, "cluster leader=n1 rpc-timeout=1m TrailingLogs=1 "+c.options, func(w *testWorld) {
+				w.do("run until leader", "write n1 set a 1 wait", c.before)
+				w.poll = func() error { // a failing test must not run for a day
+					if time.Duration(w.Now()) > time.Minute {
+						return ErrInterrupted
+					}
+					return nil
+				}
+				if c.endless {
+					w.fails(ErrTimeout, c.wait, "the sizes need at least", "at most 24h")
+				} else {
+					w.do(c.wait)
+				}
+				if limit := w.answerMax(); limit != 24*time.Hour {
+					t.Errorf("the limit is %s", limit)
+				}
+			})
+		})
+	}
+}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -18,12 +19,14 @@ func (w *World) snapshot(c grammar.Snapshot) error {
 	}
 	l := n.life
 	l.snapshotting.Store(true)
-	go l.askSnapshot(l.probe.AskSnapshot())
+	asked := l.probe.AskSnapshot()
+	go l.askSnapshot(asked)
 	w.settle()
 	if !c.Wait {
 		return nil
 	}
-	err = w.until(w.answerMax(), func() bool { return !l.snapshotting.Load() || l.isDead() })
+	needs := func() time.Duration { return w.timeLeft(w.Timeline().View().Machine(asked.ID())) }
+	err = w.awaitAnswer(needs, func() bool { return !l.snapshotting.Load() || l.isDead() })
 	if errors.Is(err, ErrTimeout) {
 		return fmt.Errorf("wait for the snapshot of %s: %w", n.name, err)
 	}

@@ -28,7 +28,7 @@ const (
 func (w *World) Idle(stop <-chan struct{}) error {
 	w.past.begin(w.watch.named())
 	for end := time.Now().Add(wallTick); w.err == nil && time.Now().Before(end); {
-		if !w.gather(w.expiries.before(end), stop) {
+		if !w.gather(w.nextExpiry(end), stop) {
 			break
 		}
 		w.expire()

@@ -76,16 +76,11 @@ func (o *Op) How() How {
 	return o.how
 }
 
-// SetFull fills a node's disk, so all writes fail. Removing entries is a write, too. It returns
-// false if the disk is already full.
-func (b *Board) SetFull(node string) bool {
+// SetFull fills a node's disk, or makes room. On a full disk all writes fail. Removing entries is a write, too.
+func (b *Board) SetFull(node string, full bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.full[node] {
-		return false
-	}
-	b.full[node] = true
-	return true
+	b.full[node] = full
 }
 
 func (b *Board) Full(node string) bool {
@@ -94,16 +89,11 @@ func (b *Board) Full(node string) bool {
 	return b.full[node]
 }
 
-// SetUnreadable makes a node's disk fail to read an entry. It returns false if it already does.
-func (b *Board) SetUnreadable(node string, index uint64) bool {
+// SetUnreadable sets the entries that a node's disk fails to read.
+func (b *Board) SetUnreadable(node string, indexes []uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if slices.Contains(b.unread[node], index) {
-		return false
-	}
-	b.unread[node] = append(b.unread[node], index)
-	slices.Sort(b.unread[node])
-	return true
+	b.unread[node] = slices.Sorted(slices.Values(indexes))
 }
 
 // Unreadable returns the entries that a node's disk cannot read, in order.
@@ -117,12 +107,4 @@ func (b *Board) IsUnreadable(node string, index uint64) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return slices.Contains(b.unread[node], index)
-}
-
-// HealDisk repairs a node's disk.
-func (b *Board) HealDisk(node string) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	delete(b.full, node)
-	delete(b.unread, node)
 }

@@ -51,19 +51,20 @@ func TestBadDisk(t *testing.T) {
 	play(t, func(b *fault.Board, start time.Time) {
 		stream := vtime.NewStream(1, "x")
 		fate := func() fault.Outcome { return (<-carry(b.Begin(write, stream), ms, nil, start)).fate }
-		if !b.SetFull("n2") || b.SetFull("n2") || !b.Full("n2") || b.Full("n1") {
+		if b.SetFull("n2", true); !b.Full("n2") || b.Full("n1") {
 			t.Error("full is not kept")
 		}
 		if f := fate(); f != fault.Failed {
 			t.Errorf("a write to a full disk: %v", f)
 		}
-		if !b.SetUnreadable("n2", 7) || b.SetUnreadable("n2", 7) || !b.SetUnreadable("n2", 5) || !b.IsUnreadable("n2", 5) || b.IsUnreadable("n1", 5) {
+		if b.SetUnreadable("n2", []uint64{7, 5}); !b.IsUnreadable("n2", 5) || b.IsUnreadable("n1", 5) {
 			t.Error("unreadable is not kept")
 		}
 		if got := b.Unreadable("n2"); len(got) != 2 || got[0] != 5 {
 			t.Errorf("unreadable are %v", got)
 		}
-		if b.HealDisk("n2"); b.IsUnreadable("n2", 5) {
+		b.SetFull("n2", false)
+		if b.SetUnreadable("n2", nil); b.IsUnreadable("n2", 5) {
 			t.Error("it is not healed")
 		}
 		if f := fate(); f != fault.Arrived {
