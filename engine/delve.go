@@ -22,6 +22,7 @@ import (
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Delve opens the user's debugger at an event. A new process repeats the run, and waits where the event is recorded.
@@ -131,7 +132,7 @@ func (d *Delve) reach(ctx context.Context) (s *Session, rest []Line, err error) 
 	if !stop() {
 		err = ctx.Err()
 	} else if err == nil && !s.trapped {
-		err = s.again.diverged()
+		err = s.again.diverged(sm.Event{})
 	}
 	if err != nil {
 		return nil, nil, errors.Join(err, s.Close())

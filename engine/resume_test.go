@@ -3,12 +3,14 @@ package engine
 import (
 	"context"
 	"errors"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
 
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
+	"raftscope/replay/load"
 	"raftscope/sm"
 )
 
@@ -100,5 +102,31 @@ func TestOldRecordingsOfWindowsRepeat(t *testing.T) {
 	line := func(path string) sm.Event { return sm.Event{Type: sm.Log, Text: "reaping snapshot: path=" + path} }
 	if !repeats(line("n1/snapshots"), line(`n1\snapshots`)) || repeats(line("n1/snapshots"), line(`n2\snapshots`)) {
 		t.Error("expected only the separator to be ignored")
+	}
+}
+
+// These recordings show errors of their release. They open, and run again up to the error.
+func TestCorrectedRunsSayWhyTheyDiffer(t *testing.T) {
+	if race.Enabled || !strings.HasPrefix(runtime.Version(), "go1.26") {
+		t.Skip("select picks differently than in the recordings")
+	}
+	for name, why := range map[string]string{"bandwidth-overlap": "overlapping faults", "disk-expiry": "overlapping faults", "cut-snapshot": "crossed such a cut"} {
+		l, err := load.Open("testdata/eb760cf2/"+name+".rsc", load.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := l.Timeline()
+		if err := errors.Join(l.Run(t.Context()), l.Close()); err != nil || run.View().Missing() > 0 || run.Damage().Events > 0 {
+			t.Fatalf("%s is not intact: %v", name, err)
+		}
+		var a Ahead
+		defer a.Close()
+		if _, err := a.Resume(t.Context(), run.View()); !errors.Is(err, ErrDiverged) || !strings.Contains(err.Error(), why) {
+			t.Errorf("%s: got %v, want %q", name, err, why)
+		}
+		faults := run.View().Faults()
+		if s, err := a.Resume(t.Context(), run.At(int(faults[1]))); err != nil || s.Close() != nil {
+			t.Errorf("%s, before its second fault: %v", name, err)
+		}
 	}
 }
