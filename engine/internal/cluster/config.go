@@ -1,46 +1,19 @@
 package cluster
 
 import (
-	"time"
-
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/vtime"
-	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
 )
 
-// config is a cluster command, converted to the types of this package.
+// config is a cluster command, with its delays and raft's options converted to the types that use them.
 type config struct {
-	Nodes        []string
-	Voters       []string // of the first configuration
-	Nonvoters    []string
-	Leader       string // wins the first election; empty: any
-	Wall         bool   // clock=wall
-	Seed         uint64
-	Schedule     uint64
-	Net          vtime.Range
-	Disk         vtime.Range
-	Exec         vtime.Range
-	Apply        vtime.Range
-	Capture      vtime.Range // of FSM.Snapshot
-	Timeout      time.Duration
-	Pipelined    bool // disk-mode=pipelined
-	SharedDisk   bool // snapshot-disk=shared
-	DataOnDisk   bool // fsm=disk
-	Batching     bool // fsm-batch=on
-	Monotonic    bool // log-store=monotonic
-	LogCache     int  // entries; zero means no cache
-	InFlight     int
-	ShowQuiet    bool
-	FileSize     bool
-	Compat       bool // compat=on
-	ReadsToSend  bool // see grammar.Cluster
-	Start        bool // start the nodes at once
-	Bandwidth    quantity.Rate
-	DiskRate     quantity.Rate
-	SnapshotSize quantity.Size
-	Raft         raft.Config // without LocalID and Logger, which differ per node
+	grammar.Cluster
+	Net, Disk, Exec, Apply, Capture vtime.Range
+
+	Voters, Nonvoters []string    // of the first configuration
+	Raft              raft.Config // without LocalID and Logger, which differ per node
 }
 
 func configOf(c grammar.Cluster) config {
@@ -49,11 +22,9 @@ func configOf(c grammar.Cluster) config {
 		c.Disk, c.Exec, c.Apply = grammar.Range{}, grammar.Range{}, grammar.Range{}
 	}
 	cfg := config{
-		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Leader: c.Leader, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
+		Cluster: c, Voters: voters, Nonvoters: nonvoters,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
-		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
-		Batching: c.Batching, Monotonic: c.Monotonic, LogCache: c.LogCache, Compat: c.Compat, ReadsToSend: c.ReadsToSend(),
-		SharedDisk: c.SharedDisk, Capture: vtime.Range(c.Capture), Bandwidth: c.Bandwidth, DiskRate: c.DiskRate, SnapshotSize: c.SnapshotSize,
+		Capture: vtime.Range(c.Capture),
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),
 			HeartbeatTimeout:         c.HeartbeatTimeout,

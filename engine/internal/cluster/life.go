@@ -141,7 +141,7 @@ func (w *World) newLife(n *node) *life {
 			Peers:     w.names,
 			Device:    l.device.mode(),
 			Describe:  w.app.describe,
-			ShowQuiet: w.cfg.ShowQuiet,
+			ShowQuiet: !w.cfg.Quiet,
 			NoPreVote: w.cfg.Raft.PreVoteDisabled,
 
 			ReplacedTo: n.replacedTo(),
@@ -168,7 +168,7 @@ func (w *World) newLife(n *node) *life {
 func (l *life) disk() *disk {
 	w := l.world
 	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
-	d.rate, d.snapshotSize, d.readsFail = w.cfg.DiskRate, w.cfg.SnapshotSize, w.cfg.ReadsToSend
+	d.rate, d.snapshotSize, d.readsFail = w.cfg.DiskRate, w.cfg.SnapshotSize, w.cfg.ReadsToSend()
 	d.queue.pipelined, d.queue.shared = w.cfg.Pipelined, w.cfg.SharedDisk
 	if w.cfg.FileSize {
 		d.measure = l.measureFile
