@@ -200,7 +200,7 @@ func init() {
 			"crash a node, now or at a disk operation",
 			"crash n2"},
 		{"disk", FaultClass, (*Reader).disk, Traits{Lasts: true, onNode: true},
-			"disk NODE full [for=DURATION] | unreadable INDEX | heal",
+			"disk NODE full [for=DURATION] | unreadable INDEX | heal [full | unreadable INDEX]",
 			"fill a node's disk, make an entry unreadable, or repair the disk",
 			"disk n2 full"},
 		{"disk-queue", EditClass, (*Reader).diskQueue, Traits{Rare: true, NotOnWall: errWallQueue},

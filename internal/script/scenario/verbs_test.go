@@ -45,7 +45,7 @@ func TestEveryVerbIsRecordedAndRepeats(t *testing.T) {
 			t.Errorf("the run has recorded %q. Correct its class, or EventText in internal/grammar/effect.go", texts)
 		}
 		if _, timed := c.(grammar.Timed); timed && !slices.ContainsFunc(texts, grammar.IsExpiry) {
-			t.Errorf("%s never ends. Undo it in engine/internal/cluster/expiry.go", c)
+			t.Errorf("%s never ends. Undo it in engine/internal/cluster/effects.go", c)
 		}
 		if race.Enabled { // the scheduler picks at random
 			return
