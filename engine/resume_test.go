@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -128,5 +129,23 @@ func TestCorrectedRunsSayWhyTheyDiffer(t *testing.T) {
 		if s, err := a.Resume(t.Context(), run.At(int(faults[1]))); err != nil || s.Close() != nil {
 			t.Errorf("%s, before its second fault: %v", name, err)
 		}
+	}
+}
+
+func TestEndlessWaitGivesUpAndRepeats(t *testing.T) {
+	s := start(t, "cluster disk-rate=1MB/s snapshot-size=10TB", SessionOptions{})
+	do(t, s, "run until leader ; write leader set x 1 wait")
+	err := s.Do(grammar.Snapshot{Node: s.Timeline().View().Leader(), Wait: true})
+	if err == nil || !strings.Contains(err.Error(), "the sizes need at least") {
+		t.Fatalf("got %v", err)
+	}
+	t.Log(err)
+	if race.Enabled { // Go's scheduler picks at random
+		return
+	}
+	var a Ahead
+	defer a.Close()
+	if again, err := a.Resume(t.Context(), s.Timeline().View().Later(s.Now())); err != nil || again.Close() != nil {
+		t.Errorf("it does not repeat: %v", err)
 	}
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -59,7 +60,8 @@ func (w *World) awaitAnswer(needs sizesNeed, done func() bool) error {
 	if !errors.Is(err, ErrTimeout) {
 		return err
 	}
-	waitedLonger := w.limit != nil && w.limit.At > w.Now() // in the run that this one repeats
+	repeats := w.limit != nil && w.limit.At < math.MaxInt64 // a new command has an endless limit
+	waitedLonger := repeats && w.limit.At > w.Now()
 	if least := needs(); least > limit && !waitedLonger {
 		return fmt.Errorf("%w early, because the sizes need at least %s and a command waits at most %s",
 			ErrTimeout, grammar.FormatDuration(least.Truncate(time.Minute)), grammar.FormatDuration(limit))
