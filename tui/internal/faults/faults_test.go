@@ -98,11 +98,12 @@ func TestMenusTellTheTruth(t *testing.T) {
 		for i := range 150 {
 			v := s.Timeline().View()
 			items := everything(v, s.Status().Rules)
-			offered := slices.DeleteFunc(slices.Clone(items), func(it dialog.Item) bool { return it.Refused != "" })
 			if i%10 == 0 {
 				checkItems(t, items)
 				checkRefused(t, s, items)
+				items = everything(s.Timeline().View(), s.Status().Rules)
 			}
+			offered := slices.DeleteFunc(items, func(it dialog.Item) bool { return it.Refused != "" })
 			it := slices.MinFunc(offered, func(a, b dialog.Item) int { return done[sortOf(a)] - done[sortOf(b)] })
 			done[sortOf(it)]++
 			var err error
@@ -149,7 +150,11 @@ func checkItems(t *testing.T, items []dialog.Item) {
 // checkRefused checks that the cluster refuses what the menus show as impossible.
 func checkRefused(t *testing.T, s *engine.Session, items []dialog.Item) {
 	t.Helper()
+	began := s.Now()
 	for _, it := range items {
+		if s.Now() != began { // a command has waited for a node to stop before it was refused, so the items are outdated
+			return
+		}
 		switch c := parsed(t, it.Command)[0].(type) {
 		case grammar.Cut: // cutting a link again changes nothing
 			continue
