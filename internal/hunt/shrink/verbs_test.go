@@ -39,7 +39,7 @@ func TestEveryVerbShrinks(t *testing.T) {
 		}
 		at := slices.IndexFunc(first.steps, func(st step) bool { return st.cmd.String() == c.String() })
 		if at < 0 {
-			t.Fatalf("%s is lost. Correct hadEffect in internal/hunt/shrink/runner.go:\n%s", c, first)
+			t.Fatalf("%s is lost. If World.do carries it out, correct hadEffect in internal/hunt/shrink/runner.go:\n%s", c, first)
 		}
 		s := &shrinker{lab: l, ctx: t.Context(), best: first, tried: map[string]bool{}, limit: DefaultBudget}
 		if !slices.ContainsFunc(dropStep(first, at), s.shorter) {
