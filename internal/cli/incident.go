@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -60,7 +60,10 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, all []input.Input, exp
 			return nil, fmt.Errorf("--as: %w", err)
 		}
 	}
-	progress, erase := showReading(s)
+	var status atomic.Value
+	status.Store("reading the files")
+	progress := func(done, total int64) { status.Store(percentDone("reading the logs", done, total)) }
+	erase := showLine(s.err, func() string { return status.Load().(string) })
 	in, err := incident.OpenPacked(c.Context(), &s.files.Copies, namesOf(all), names, serverlog.Options{Progress: progress, Garbage: memory.CollectSooner})
 	erase()
 	if err == nil || c.Context().Err() != nil {
@@ -74,23 +77,6 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, all []input.Input, exp
 		err = errors.New(text + "expected " + expected)
 	}
 	return nil, err
-}
-
-// showReading says that reading the files takes a while, and then how far the logs are.
-func showReading(s streams) (progress func(done, total int64), erase func()) {
-	quiet := func() {}
-	if _, err := s.terminal(""); err == nil {
-		quiet = sync.OnceFunc(sayIfSlow(s.err, "reading the files"))
-	}
-	line, eraseLine := showProgress(s.err, "reading the logs", nowhere{})
-	progress = func(done, total int64) {
-		quiet() // so only one of them writes
-		line.Reached(done, total)
-	}
-	return progress, func() {
-		quiet()
-		eraseLine()
-	}
 }
 
 func namesOf(all []input.Input) (names []string) {

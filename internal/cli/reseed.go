@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"time"
+	"sync/atomic"
 
 	"github.com/spf13/pflag"
 
@@ -39,14 +39,10 @@ func reseed(ctx context.Context, s streams, file *grammar.File, last uint64) err
 	say := func(format string, args ...any) {
 		fmt.Fprintf(s.err, "raftscope: %s\n", human.Clean(fmt.Sprintf(format, args...)))
 	}
-	const progressEvery = 5 * time.Second
-	due := time.Now().Add(progressEvery)
-	seed, err := scenario.Reseed(ctx, file, last, func(failed int) {
-		if now := time.Now(); now.After(due) {
-			due = now.Add(progressEvery)
-			say("tried %d of %d seeds. Ctrl-C stops", min(uint64(failed), last), last)
-		}
-	})
+	var failed atomic.Int64
+	erase := showLine(s.err, func() string { return fmt.Sprintf("tried %d of %d seeds. Ctrl-C stops", failed.Load(), last) })
+	seed, err := scenario.Reseed(ctx, file, last, func() { failed.Add(1) })
+	erase()
 	switch {
 	case errors.As(err, new(*scenario.NoSeedError)):
 		say("%s", err)

@@ -114,7 +114,7 @@ func (t *tableRun) addRow(v variant) error {
 // run prints the runs that have ended, even if others have not.
 func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	var done atomic.Int64
-	erase := showCount(s.err, "runs", done.Load, len(t.files)*t.seeds)
+	erase := showStatus(s.err, func() string { return fmt.Sprintf("%d of %d runs", done.Load(), len(t.files)*t.seeds) })
 	runs, stopped := scenario.Measure(ctx, t.files, t.seeds, func() { done.Add(1) })
 	erase()
 	var table figures.Table

@@ -28,13 +28,13 @@ func (e *NoSeedError) Error() string {
 }
 
 // Reseed returns the first seed with which a scenario passes. It tries the scenario's own, and then 1 to last. If there is
-// none, the error is a *NoSeedError. progress gets the number of seeds that have failed so far.
-func Reseed(ctx context.Context, f *grammar.File, last uint64, progress func(failed int)) (uint64, error) {
+// none, the error is a *NoSeedError. It calls failed after each seed that fails.
+func Reseed(ctx context.Context, f *grammar.File, last uint64, failed func()) (uint64, error) {
 	if f.Cluster.Wall {
 		return 0, errors.New("a seed does not decide what happens on the wall clock, expected a scenario in virtual time")
 	}
 	clusters := append([]grammar.Cluster{f.Cluster}, otherSeeds(f.Cluster, last)...)
-	none, furthest, failed := &NoSeedError{Last: last}, grammar.Pos{}, 0
+	none, furthest := &NoSeedError{Last: last}, grammar.Pos{}
 	for t := range trials(ctx, f, clusters) {
 		if t.err != nil || t.verdict.OK() {
 			return t.cluster.Seed, t.err
@@ -49,8 +49,7 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, progress func(fai
 		case order == 0:
 			none.Alike++
 		}
-		failed++
-		progress(failed)
+		failed()
 	}
 	return 0, none
 }
