@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,8 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/narrate/headlines"
@@ -64,9 +67,15 @@ func newReport(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			ctx, stop := s.signals(c.Context())
+			defer stop()
+			commands, err := commandsOf(ctx, r)
+			if err != nil {
+				fmt.Fprintf(s.err, "Attach the recording too, in a .zip file. The page cannot say how to reproduce the run: %s\n", human.OneLine(err))
+			}
 			src := report.Source{
 				File: r.in.names(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
-				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err), Notes: r.notes(), Survey: &survey, Near: near,
+				Copies: copiedFiles(r.timeline), Commands: commands, Notes: r.notes(), Survey: &survey, Near: near,
 			}
 			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {
 				return err
@@ -75,7 +84,7 @@ func newReport(s streams) *cobra.Command {
 				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), why)
 			}
 			_, err = fmt.Fprintf(s.err, "The picture is %s. Drop this file into the issue, in place of the line that begins with ![\n", human.Clean(picture))
-			return err
+			return cmp.Or(context.Cause(ctx), err)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
@@ -113,24 +122,27 @@ func savePicture(v replay.View, root *replay.Machine, in *runFiles, force bool) 
 // scriptMax is the longest scenario in a page, in bytes. GitHub accepts 65,536 characters in an issue.
 const scriptMax = 30_000
 
-// commandsOf returns the scenario that gives a run again. If there is none, it tells the user what to do.
-func commandsOf(r *recording, warn io.Writer) []string {
-	lines, err := scenario.Recorded(r.view)
+// commandsOf returns the lines of a scenario that gives a run again, or says why there is none. It has run them to check that.
+func commandsOf(ctx context.Context, r *recording) ([]string, error) {
+	origin := debugger.Origin(r.header)
+	j, err := origin.Journal(r.view)
 	switch {
 	case r.timeline.Joined():
-		err = errors.New("it happened on real servers")
+		return nil, errors.New("it happened on real servers")
 	case err != nil:
-	case r.header.Payload != "":
-		err = errors.New("it does not have all that the clients wrote")
-	case len(lines) == 0:
-		err = errors.New("it has no commands")
-	case len(strings.Join(lines, "\n")) > scriptMax:
-		err = errors.New("there are too many commands")
-	default:
-		return lines
+		return nil, err
+	case len(j.Files()) > 0: // readers of the page lack them, and the user has not allowed us to read them
+		return nil, fmt.Errorf("it starts from the file %s", j.Files()[0])
 	}
-	fmt.Fprintf(warn, "Attach the recording too, in a .zip file. The page cannot say how to reproduce the run: %s\n", human.OneLine(err))
-	return nil
+	defer showLine(r.warn, func() string { return "checking that the commands repeat the run. Ctrl-C leaves them out" })()
+	text, _, err := scenario.Story(ctx, j, nil, engine.SessionOptions{})
+	switch {
+	case err != nil:
+		return nil, origin.Explain(signalOr(ctx, err))
+	case len(text) > scriptMax:
+		return nil, errors.New("there are too many commands")
+	}
+	return strings.Split(strings.TrimSpace(text), "\n")[1:], nil // the first line is a title
 }
 
 // copiedFiles returns the raft.db files that the nodes started with: "n1 with alpha.db".

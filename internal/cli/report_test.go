@@ -59,3 +59,15 @@ func TestReport(t *testing.T) {
 		t.Error(out)
 	}
 }
+
+// A write that still waits at the page's moment must not wait in its commands.
+func TestReportEndsAtItsMoment(t *testing.T) {
+	needsEqualRuns(t)
+	t.Chdir(t.TempDir())
+	const stalls = "cluster leader=n1\nrun until leader\nwrite leader set x 1 wait\nhold fsm n1\nwrite leader set x 2 wait\n"
+	call(t.Context(), stalls, "run", "--record", "run.rsc", "-")
+	_, page, _ := command(t, "report", "run.rsc", "--at", "5s")
+	_, commands, _ := strings.Cut(page, "<<'END'\n")
+	commands, _, _ = strings.Cut(commands, "END\n")
+	answers(t, commands, "run -", "5.000000s now =")
+}

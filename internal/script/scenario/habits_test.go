@@ -95,11 +95,8 @@ func TestExpiriesRepeat(t *testing.T) {
 		}
 	}
 	story, _ := saved(t, journalAt(t, end), nil, engine.SessionOptions{})
-	lines, _ := Recorded(end)
-	for _, text := range []string{story, strings.Join(lines, "\n")} {
-		if got := actionsOf(passed(t, text)); got != actionsOf(run) {
-			t.Errorf("%s\ngives: %s", text, got)
-		}
+	if got := actionsOf(passed(t, story)); got != actionsOf(run) {
+		t.Errorf("%s\ngives: %s", story, got)
 	}
 	shared(t, journalAt(t, end))
 }

@@ -3,7 +3,6 @@ package scenario
 import (
 	"context"
 	"errors"
-	"slices"
 	"strings"
 	"testing"
 
@@ -60,10 +59,6 @@ func TestTranscriptOfLongRun(t *testing.T) {
 		if a[i] != b[i] {
 			t.Fatalf("line %d is\n%s\nexpected\n%s", i+1, a[i], b[i])
 		}
-	}
-	lines, err := Recorded(long.Kept.View())
-	if wanted, _ := Recorded(whole.Kept.View()); err != nil || !slices.Equal(lines, wanted) {
-		t.Errorf("its commands are %q and %v, expected %q", lines, err, wanted)
 	}
 	marks := []Mark{markFirst(t, journalAt(t, whole.Kept.View()), "count exec >= 40")}
 	if _, left, err := Story(t.Context(), journalAt(t, long.Kept.View()), marks, engine.SessionOptions{}); err != nil || len(left) > 0 {

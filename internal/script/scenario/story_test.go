@@ -93,16 +93,24 @@ func saved(t *testing.T, j *engine.Journal, marks []Mark, opt engine.SessionOpti
 	if v.Expectations < len(marks)-len(left) {
 		t.Errorf("got %d expectations for %d marks, and %d are left", v.Expectations, len(marks), len(left))
 	}
-	var want strings.Builder
-	for i := range j.Past().Events() {
-		if tl := j.Past().Timeline(); tl.Event(i).Type != sm.Command {
-			want.WriteString(human.Seconds(tl.Event(i).At) + " " + tl.Describe(i, false) + "\n")
-		}
+	if got, want := happened(v.Kept.View()), happened(j.Past()); got != want {
+		t.Errorf("the scenario gives other events: %s\n%s", golden.Difference(got, want), text)
 	}
-	if got := happened(v.Kept); got != want.String() {
-		t.Errorf("the scenario gives other events: %s\n%s", golden.Difference(got, want.String()), text)
+	if late := time.Duration(v.Status.At - j.Past().Now()); late.Abs() > grammar.DurationMin {
+		t.Errorf("the scenario ends %s after the run:\n%s", late, text)
 	}
 	return text, left
+}
+
+// happened returns the events of a run without its commands.
+func happened(v replay.View) string {
+	var b strings.Builder
+	for i := range v.Events() {
+		if e := v.Timeline().Event(i); e.Type != sm.Command {
+			b.WriteString(human.Seconds(e.At) + " " + v.Timeline().Describe(i, false) + "\n")
+		}
+	}
+	return b.String()
 }
 
 func TestStoryByHand(t *testing.T) {
