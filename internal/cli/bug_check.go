@@ -118,9 +118,8 @@ func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, find
 	return file, step, err
 }
 
-// blameOtherRaft says what a run means if raft is not the release that the scenarios were written for. It takes what the run
-// has returned.
-func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict, stopped error) {
+// blameOtherRaft says what a run means if raft is not the release that the scenarios were written for.
+func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict) {
 	raft := listing.Release()
 	if raft == listing.Pinned {
 		return
@@ -129,7 +128,7 @@ func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict, stopped
 		fmt.Fprintln(w, "raftscope:", finding.Advice(raft))
 	}
 	f, known := finding.Named(strings.TrimSuffix(filepath.Base(file.Name), input.ScenarioEnd))
-	if known && !(scenario.Bug{Finding: f}).ShownBy(v, stopped) {
+	if known && !(scenario.Bug{Finding: f}).ShownBy(v) {
 		advise(w, "raftscope: with raft %s, the bug may need another seed. To try them, type: raftscope bug --check %s\n", raft, f.Name)
 	}
 }

@@ -166,21 +166,14 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 		}
 		return err
 	}
-	var verdict scenario.Verdict
+	verdict, err := runOnce(ctx, file, s, f.record, opt)
 	equal := true
-	if f.verify > 0 {
-		var v scenario.Verification
-		verdict, v, err = scenario.Verify(ctx, file, f.verify, s.out, s.out, opt)
-		if err == nil {
-			equal = v.Equal == v.Runs
-			_, err = fmt.Fprintf(s.out, "= %d of %d runs are equal, digest %s\n", v.Equal, v.Runs, v.Digest)
-		}
-	} else {
-		verdict, err = runOnce(ctx, file, s, f.record, opt)
+	if err == nil && f.verify > 0 {
+		equal, err = scenario.Verify(ctx, file, verdict, f.verify, s.out, opt)
 	}
 	blameFirstElection(ctx, s.err, file, verdict, err)
 	if ctx.Err() == nil {
-		blameOtherRaft(s.err, file, verdict, err)
+		blameOtherRaft(s.err, file, verdict)
 	}
 	if f.stats {
 		writeStats(s.err, verdict, file.Cluster.Wall)

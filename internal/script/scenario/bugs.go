@@ -40,93 +40,87 @@ type Unexplained struct {
 // error is the last one. Any goroutine may call ran, after each run.
 func Check(ctx context.Context, bugs []Bug, ran func()) iter.Seq2[Sighting, error] {
 	return func(yield func(Sighting, error) bool) {
-		run := func(ctx context.Context, b Bug, c grammar.Cluster) bugRun {
-			defer ran()
-			r, _ := b.run(ctx, c, len(b.Rules) == 0)
-			return r
-		}
 		// Most bugs need only their own seed, so those run side by side.
-		own := slices.Collect(inParallel(ctx, len(bugs), func(ctx context.Context, i int) bugRun { return run(ctx, bugs[i], bugs[i].File.Cluster) }))
+		own := slices.Collect(inParallel(ctx, len(bugs), func(ctx context.Context, i int) trial {
+			defer ran()
+			b := bugs[i]
+			t := try(ctx, *b.File, b.File.Cluster, b.options())
+			t.Kept = nil
+			return t
+		}))
 		for i, b := range bugs {
-			if s, last := b.search(ctx, own[i], run); !yield(s, last.err) || last.err != nil {
+			s, err := b.search(ctx, own[i], ran)
+			if !yield(s, err) || err != nil {
 				return
 			}
 		}
 	}
 }
 
-// Stage looks for a seed with which the scenario runs as it is written up to the exhibit's damage, and shows the bug.
-func (b Bug) Stage(ctx context.Context, e finding.Exhibit) (Sighting, finding.Step, error) {
-	run := func(ctx context.Context, b Bug, c grammar.Cluster) bugRun {
-		r, v := b.run(ctx, c, true)
-		if r.shows {
-			r.step, r.shows, r.err = e.StepIn(v.Kept.View())
-		}
-		return r
-	}
-	s, last := b.search(ctx, run(ctx, b, b.File.Cluster), run)
-	return s, last.step, last.err
-}
+// options ends a run early only if nothing but its expectations can show the bug.
+func (b Bug) options() Options { return Options{Whole: true, failFast: len(b.Rules) == 0} }
 
-// bugRun is the result of one seed.
-type bugRun struct {
-	seed    uint64
-	shows   bool
-	classes []finding.Class
-	step    finding.Step // only for Stage
-	err     error        // the run says nothing about raft, for example because the disk is full
-}
-
-// search takes the run with the scenario's own seed, and tries others until one shows the bug. It also returns the last run.
-func (b Bug) search(ctx context.Context, last bugRun, run func(context.Context, Bug, grammar.Cluster) bugRun) (Sighting, bugRun) {
+// search takes the trial with the scenario's own seed, and tries others until one shows the bug. It calls ran after each of those.
+func (b Bug) search(ctx context.Context, own trial, ran func()) (Sighting, error) {
 	s := Sighting{Bug: b}
-	if s.add(last) {
-		return s, last
+	for t := range seedTrials(ctx, b.File, own, bugSeedMax, b.options()) {
+		if s.Tried > 0 {
+			ran()
+		}
+		if err := s.add(t); s.Seen || err != nil {
+			return s, err
+		}
 	}
-	others := otherSeeds(b.File.Cluster, bugSeedMax)
-	for last = range inParallel(ctx, len(others), func(ctx context.Context, i int) bugRun { return run(ctx, b, others[i]) }) {
-		if s.add(last) {
+	return s, nil
+}
+
+// Stage looks for a seed with which the scenario runs as it is written up to the exhibit's damage, and shows the bug.
+func (b Bug) Stage(ctx context.Context, e finding.Exhibit) (s Sighting, step finding.Step, err error) {
+	s.Bug = b
+	opt := Options{Whole: true, failFast: true}
+	for t := range seedTrials(ctx, b.File, try(ctx, *b.File, b.File.Cluster, opt), bugSeedMax, opt) {
+		if t.err == nil && t.Kept == nil && b.ShownBy(t.Verdict) { // the step needs the timeline
+			t = try(ctx, *b.File, t.cluster, opt)
+		}
+		if err = s.add(t); s.Seen {
+			step, s.Seen, err = e.StepIn(t.Kept.View())
+		}
+		if s.Seen || err != nil {
 			break
 		}
 	}
-	return s, last
+	return s, step, err
 }
 
-// add counts a run, and reports whether the search is over.
-func (s *Sighting) add(r bugRun) (over bool) {
-	s.Seen, s.Seed = r.shows, r.seed
+// add counts a trial. A command that times out, or a process that dies or hangs, is no error.
+func (s *Sighting) add(t trial) error {
+	s.Seen, s.Seed = t.err == nil && s.ShownBy(t.Verdict), t.cluster.Seed
 	s.Tried++
-	for _, c := range r.classes {
-		if c.New() && !slices.ContainsFunc(s.New, func(u Unexplained) bool { return u.Class.Equal(c) }) {
-			s.New = append(s.New, Unexplained{c, r.seed})
-		}
+	for _, d := range t.Diagnoses {
+		s.note(d.Class)
 	}
-	return r.shows || r.err != nil
+	end := t.err
+	if end == nil && t.Stopped != nil {
+		end = t.Stopped
+	}
+	if errors.Is(end, engine.ErrDied) || errors.Is(end, engine.ErrStuck) {
+		s.note(finding.Class{Rule: finding.ProcessRule})
+		return nil
+	}
+	return t.err
 }
 
-// run runs the scenario with another cluster. A command that times out, or a process that hangs, only ends this run.
-func (b Bug) run(ctx context.Context, c grammar.Cluster, failFast bool) (bugRun, Verdict) {
-	v, err := try(ctx, *b.File, c, Options{Whole: true, failFast: failFast})
-	r := bugRun{seed: c.Seed, err: err}
-	for _, d := range v.Diagnoses {
-		r.classes = append(r.classes, d.Class)
+// note keeps a class of the newest trial, unless a known bug or an earlier trial has it.
+func (s *Sighting) note(c finding.Class) {
+	if c.New() && !slices.ContainsFunc(s.New, func(u Unexplained) bool { return u.Class.Equal(c) }) {
+		s.New = append(s.New, Unexplained{c, s.Seed})
 	}
-	if err == nil && v.Stopped != nil {
-		err = v.Stopped
-	}
-	if errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck) {
-		r.classes = append(r.classes, finding.Class{Rule: finding.ProcessRule})
-		r.err = nil
-	}
-	r.shows = r.err == nil && b.ShownBy(v, err)
-	return r, v
 }
 
-// ShownBy reports whether a run of the scenario shows the bug. It takes what Run has returned. If the bug breaks no rule,
-// only the scenario's expectations can tell.
-func (b Bug) ShownBy(v Verdict, stopped error) bool {
+// ShownBy reports whether a run of the scenario shows the bug. If the bug breaks no rule, only the scenario's expectations can tell.
+func (b Bug) ShownBy(v Verdict) bool {
 	if len(b.Rules) == 0 {
-		return stopped == nil && v.Failed == 0
+		return v.Stopped == nil && v.Failed == 0
 	}
 	return slices.Contains(finding.Names(v.Diagnoses), b.Name)
 }

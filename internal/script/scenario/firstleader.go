@@ -41,8 +41,8 @@ func BlameLeader(ctx context.Context, f *grammar.File, v Verdict) (w WrongLeader
 		c.Leader = node
 		clusters = append(clusters, c)
 	}
-	for t := range trials(ctx, upTo(f, w.At), clusters) {
-		stopped := t.verdict.Stopped
+	for t := range trials(ctx, upTo(f, w.At), clusters, Options{failFast: true}) {
+		stopped := t.Stopped
 		switch {
 		case t.err != nil, t.cluster.Leader == w.Won && (stopped == nil || stopped.Pos != w.At):
 			return w, false

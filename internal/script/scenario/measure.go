@@ -45,16 +45,16 @@ func Measure(ctx context.Context, files []*grammar.File, seeds int, done func())
 
 func measure(ctx context.Context, f *grammar.File) (figures.Run, error) {
 	tally := figures.NewSurvey()
-	v, err := try(ctx, *f, f.Cluster, Options{tally: tally})
-	if err != nil {
-		return figures.Run{}, err
+	t := try(ctx, *f, f.Cluster, Options{tally: tally})
+	if t.err != nil {
+		return figures.Run{}, t.err
 	}
-	end := v.Kept.View().Later(v.Status.At)
-	if err := tally.Add(ctx, window.Part{View: end, From: window.Own(v.Kept), Last: true}); err != nil {
+	end := t.Kept.View().Later(t.Status.At)
+	if err := tally.Add(ctx, window.Part{View: end, From: window.Own(t.Kept), Last: true}); err != nil {
 		return figures.Run{}, err
 	}
 	r := figures.From(end, tally)
-	r.Outcome = v.outcome()
+	r.Outcome = t.outcome()
 	r.Seed = f.Cluster.Seed
 	return r, nil
 }

@@ -33,14 +33,14 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, failed func()) (u
 	if f.Cluster.Wall {
 		return 0, errors.New("a seed does not decide what happens on the wall clock, expected a scenario in virtual time")
 	}
-	clusters := append([]grammar.Cluster{f.Cluster}, otherSeeds(f.Cluster, last)...)
+	opt := Options{failFast: true}
 	none, furthest := &NoSeedError{Last: last}, grammar.Pos{}
-	for t := range trials(ctx, f, clusters) {
-		if t.err != nil || t.verdict.OK() {
+	for t := range seedTrials(ctx, f, try(ctx, *f, f.Cluster, opt), last, opt) {
+		if t.err != nil || t.OK() {
 			return t.cluster.Seed, t.err
 		}
-		reached, why := grammar.Pos{Line: math.MaxInt}, "all expectations hold, but it has a violation: "+t.verdict.Failure()
-		if stopped := t.verdict.Stopped; stopped != nil {
+		reached, why := grammar.Pos{Line: math.MaxInt}, "all expectations hold, but it has a violation: "+t.Failure()
+		if stopped := t.Stopped; stopped != nil {
 			reached, why = stopped.Pos, stopped.Error()
 		}
 		switch order := comparePos(reached, furthest); {
@@ -52,17 +52,6 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, failed func()) (u
 		failed()
 	}
 	return 0, none
-}
-
-// otherSeeds returns a cluster with the seeds from 1 to last, except its own.
-func otherSeeds(own grammar.Cluster, last uint64) (all []grammar.Cluster) {
-	for seed := uint64(1); seed <= last; seed++ {
-		if c := own; seed != c.Seed {
-			c.Seed = seed
-			all = append(all, c)
-		}
-	}
-	return all
 }
 
 func comparePos(a, b grammar.Pos) int {

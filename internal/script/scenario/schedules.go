@@ -19,13 +19,12 @@ func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt O
 	var runs []scheduleRun
 	passed = true
 	for i := range uint64(n) {
-		schedule := f.Cluster.Schedule + i
-		v, err := runSchedule(ctx, f, schedule, opt)
-		if err != nil {
-			return false, err
+		t := runSchedule(ctx, f, f.Cluster.Schedule+i, opt)
+		if t.err != nil {
+			return false, t.err
 		}
-		passed = passed && v.OK()
-		runs = append(runs, scheduleRun{schedule, v.Stopped, v.Missed, v.outcome().Broke})
+		passed = passed && t.OK()
+		runs = append(runs, scheduleRun{t.cluster.Schedule, t.Stopped, t.Missed, t.outcome().Broke})
 	}
 	w := newTranscript(out)
 	w.printf("%d schedules of seed %d\n", n, f.Cluster.Seed)
@@ -44,14 +43,14 @@ func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt O
 }
 
 // runSchedule tries the scenario with a schedule. A cluster that cannot continue is an error, as in a single run.
-func runSchedule(ctx context.Context, f *grammar.File, schedule uint64, opt Options) (Verdict, error) {
+func runSchedule(ctx context.Context, f *grammar.File, schedule uint64, opt Options) trial {
 	c := f.Cluster
 	c.Schedule = schedule
-	v, err := try(ctx, *f, c, opt)
-	if err == nil && v.Stopped != nil && errors.Is(v.Stopped, engine.ErrBroken) {
-		return v, v.Stopped
+	t := try(ctx, *f, c, opt)
+	if t.err == nil && t.Stopped != nil && errors.Is(t.Stopped, engine.ErrBroken) {
+		t.err = t.Stopped
 	}
-	return v, err
+	return t
 }
 
 // scheduleRun is the part of a Verdict that the report needs. There can be a million.
@@ -141,12 +140,9 @@ func (c *check) text() string {
 // explain says where a run in which the check holds and one in which it fails begin to
 // differ. Runs are reproducible, so the two are simply run again.
 func (c *check) explain(ctx context.Context, f *grammar.File, opt Options) (string, error) {
-	held, err := runSchedule(ctx, f, c.held[0], opt)
-	if err != nil {
-		return "", err
-	}
-	failed, err := runSchedule(ctx, f, c.failed[0], opt)
-	if err != nil {
+	held := runSchedule(ctx, f, c.held[0], opt)
+	failed := runSchedule(ctx, f, c.failed[0], opt)
+	if err := cmp.Or(held.err, failed.err); err != nil {
 		return "", err
 	}
 	return fmt.Sprintf("holds with schedule=%d, fails with schedule=%d; the latter first differs at %s",

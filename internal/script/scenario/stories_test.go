@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"bytes"
-	"context"
 	"flag"
 	"fmt"
 	"io"
@@ -182,12 +181,16 @@ func testStories(t *testing.T, stories int, clusters []string) {
 			t.Fatalf("%v in\n%s", err, text)
 		}
 		var parted bytes.Buffer
-		verdict, v, err := Verify(context.Background(), f, *runs, io.Discard, &parted, Options{})
+		verdict, err := Run(t.Context(), f, io.Discard, Options{})
+		equal := false
+		if err == nil {
+			equal, err = Verify(t.Context(), f, verdict, *runs, &parted, Options{})
+		}
 		switch {
 		case err != nil:
 			t.Errorf("story %d: %v", seed, err)
-		case v.Equal != v.Runs:
-			t.Errorf("story %d: %d of %d runs are equal\n%s", seed, v.Equal, v.Runs, parted.String())
+		case !equal:
+			t.Errorf("story %d:\n%s", seed, parted.String())
 		case verdict.History.Result != history.Linearizable:
 			t.Errorf("story %d: %s", seed, strings.Join(verdict.History.Lines(), "\n"))
 		case !verdict.OK():

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -10,37 +11,48 @@ import (
 	"raftscope/internal/grammar"
 )
 
-// try runs a scenario with another cluster, as one of many runs and without a transcript. A command that stops the run
-// is a result: see Verdict.Stopped. An error means that the run says nothing about the scenario, for example because
-// ctx has ended or the disk is full.
-func try(ctx context.Context, f grammar.File, c grammar.Cluster, opt Options) (Verdict, error) {
-	if err := ctx.Err(); err != nil {
-		return Verdict{}, err
-	}
-	f.Cluster = c
-	v, err := Run(ctx, &f, io.Discard, opt)
-	switch {
-	case ctx.Err() != nil:
-		return v, ctx.Err()
-	case v.Stopped != nil && !errors.Is(err, engine.ErrHost):
-		return v, nil
-	}
-	return v, err
-}
-
-// trial is what try has returned for a cluster.
+// trial is one of many runs of a scenario. A command that stops the run is a result: see Verdict.Stopped.
 type trial struct {
+	Verdict
 	cluster grammar.Cluster
-	verdict Verdict // without its timeline
-	err     error
+	err     error // the run says nothing about the scenario, for example because it was canceled or the disk is full
 }
 
-// trials tries a scenario with each cluster, on all processors. A failed expectation stops a run. The results come in
-// the order of the clusters. When the loop ends, so have all processes.
-func trials(ctx context.Context, f *grammar.File, clusters []grammar.Cluster) iter.Seq[trial] {
+// try runs a scenario with another cluster, and without a transcript.
+func try(ctx context.Context, f grammar.File, c grammar.Cluster, opt Options) trial {
+	t := trial{cluster: c}
+	if f.Cluster = c; ctx.Err() == nil {
+		t.Verdict, t.err = Run(ctx, &f, io.Discard, opt)
+	}
+	if t.Stopped != nil && !errors.Is(t.err, engine.ErrHost) {
+		t.err = nil
+	}
+	t.err = cmp.Or(ctx.Err(), t.err)
+	return t
+}
+
+// trials tries a scenario with each cluster, on all processors. The results come in the order of the clusters, and have
+// no timelines. When the loop ends, so have all processes.
+func trials(ctx context.Context, f *grammar.File, clusters []grammar.Cluster, opt Options) iter.Seq[trial] {
 	return inParallel(ctx, len(clusters), func(ctx context.Context, i int) trial {
-		v, err := try(ctx, *f, clusters[i], Options{failFast: true})
-		v.Kept = nil // many results can wait for one slow run
-		return trial{clusters[i], v, err}
+		t := try(ctx, *f, clusters[i], opt)
+		t.Kept = nil // many results can wait for one slow run
+		return t
 	})
+}
+
+// seedTrials yields own, the trial with the scenario's own seed. If the loop continues, the other seeds from 1 to last follow.
+func seedTrials(ctx context.Context, f *grammar.File, own trial, last uint64, opt Options) iter.Seq[trial] {
+	var others []grammar.Cluster
+	for seed := uint64(1); seed <= last; seed++ {
+		if c := f.Cluster; seed != c.Seed {
+			c.Seed = seed
+			others = append(others, c)
+		}
+	}
+	return func(yield func(trial) bool) {
+		if yield(own) {
+			trials(ctx, f, others, opt)(yield)
+		}
+	}
 }

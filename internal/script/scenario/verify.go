@@ -15,34 +15,23 @@ import (
 	"raftscope/sm"
 )
 
-// Verification counts the runs that were equal to the first.
-type Verification struct {
-	Runs, Equal int
-	Digest      string // of the first run
-}
-
-// Verify runs a scenario n times. The first run's transcript goes to first. For each run
-// that differs from it, out gets a line that says where. Verify stops at the first error of
-// a run.
-func Verify(ctx context.Context, f *grammar.File, n int, first, out io.Writer, opt Options) (Verdict, Verification, error) {
-	verdict, err := Run(ctx, f, first, opt)
-	if err != nil {
-		return verdict, Verification{}, err
-	}
-	v := Verification{Runs: 1, Equal: 1, Digest: verdict.Digest}
-	for v.Runs < n {
-		again, err := Run(ctx, f, io.Discard, opt)
-		if err != nil {
-			return verdict, v, fmt.Errorf("run %d of %d: %w", v.Runs+1, n, err)
+// Verify repeats a run of a scenario until there are n runs, and reports whether all are equal. It prints where each run
+// differs from the first, and then how many do not.
+func Verify(ctx context.Context, f *grammar.File, first Verdict, n int, out io.Writer, opt Options) (bool, error) {
+	equal := n
+	for run := 2; run <= n; run++ {
+		t := try(ctx, *f, f.Cluster, opt)
+		if t.err != nil {
+			return false, fmt.Errorf("run %d of %d: %w", run, n, t.err)
 		}
-		v.Runs++
-		if again.Digest == verdict.Digest {
-			v.Equal++
-			continue
+		if t.Digest != first.Digest || t.Stopped != nil {
+			equal--
+			where := difference(ctx, first.Kept, t.Kept)
+			fmt.Fprintf(out, "run %d differs from the first at %s%s\n", run, where, engine.WhyRunsDiffer(f.Cluster))
 		}
-		fmt.Fprintf(out, "run %d differs from the first at %s%s\n", v.Runs, difference(ctx, verdict.Kept, again.Kept), engine.WhyRunsDiffer(f.Cluster))
 	}
-	return verdict, v, nil
+	_, err := fmt.Fprintf(out, "= %d of %d runs are equal, digest %s\n", equal, n, first.Digest)
+	return equal == n, err
 }
 
 // difference describes the first event that differs between the runs of two timelines.

@@ -1,11 +1,7 @@
 package scenario
 
 import (
-	"bytes"
-	"context"
-	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"testing"
 
@@ -19,23 +15,26 @@ func TestVerify(t *testing.T) {
 	if race.Enabled {
 		t.Skip("runs are not equal under the race detector")
 	}
-	var first, out bytes.Buffer
-	verdict, v, err := Verify(context.Background(), parseText(t, verified), 4, &first, &out, Options{})
+	_, first, err := runText(t, verified, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if v.Runs != 4 || v.Equal != 4 || v.Digest != verdict.Digest || out.Len() > 0 {
-		t.Errorf("got %+v and %q, want 4 equal runs", v, out.String())
-	}
-	if !verdict.OK() || !strings.Contains(first.String(), "= 1 of 1 expectations met") {
-		t.Errorf("the first run's transcript is %q", first.String())
-	}
-}
-
-func TestVerifyOnce(t *testing.T) {
-	_, v, err := Verify(context.Background(), parseText(t, verified), 1, io.Discard, io.Discard, Options{})
-	if err != nil || v.Runs != 1 || v.Equal != 1 {
-		t.Errorf("got %+v, %v", v, err)
+	for _, c := range []struct {
+		again       string
+		runs, equal int
+	}{
+		{verified, 1, 1},
+		{verified, 4, 4},
+		{verified + "\nstep", 3, 1},
+		{verified + "\nstart n1", 2, 1}, // a run that stops is a result too
+	} {
+		var out strings.Builder
+		all, err := Verify(t.Context(), parseText(t, c.again), first, c.runs, &out, Options{})
+		want := fmt.Sprintf("= %d of %d runs are equal, digest %s\n", c.equal, c.runs, first.Digest)
+		differences, ok := strings.CutSuffix(out.String(), want)
+		if err != nil || !ok || all != (c.equal == c.runs) || strings.Count(differences, "differs") != c.runs-c.equal {
+			t.Errorf("got %v, %v and %q, want %q", all, err, &out, want)
+		}
 	}
 }
 
@@ -60,14 +59,5 @@ func TestDifference(t *testing.T) {
 		if got := difference(t.Context(), first, kept(c.text)); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: they differ at %s, want %s", c.name, got, c.want)
 		}
-	}
-}
-
-// An error of a run ends the verification.
-func TestVerifyFails(t *testing.T) {
-	_, v, err := Verify(context.Background(), parseText(t, "start n1"), 3, io.Discard, io.Discard, Options{})
-	var at *PlaceError
-	if !errors.As(err, &at) || v.Runs != 0 {
-		t.Errorf("got %+v, %v, want a PlaceError and no runs", v, err)
 	}
 }
