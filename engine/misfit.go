@@ -42,9 +42,10 @@ func (v *Variation) difference(r request, ran []grammar.Command, now replay.View
 	if r.class() == grammar.RepairClass { // it follows its fault, whichever node leads by now
 		remarks = []string{v.nodes.otherRepair(was, is)}
 	}
+	before, _ := recorded.Cluster(r.old.Timeline())
+	after, _ := recorded.Cluster(now.Timeline())
 	for _, c := range ran {
-		c = grammar.Plain(c)
-		remarks = append(remarks, uncutNodes(c, r.old, now), overriddenOption(c, r.old, now))
+		remarks = append(remarks, uncutNodes(c, r.old.Roster(), now.Roster()), overriddenOption(c, *before, *after))
 	}
 	remarks = slices.DeleteFunc(remarks, func(remark string) bool { return remark == "" })
 	return strings.Join(slices.Compact(remarks), ". It also ")
@@ -107,25 +108,29 @@ func otherLeader(r request, was, is []string, now replay.View) string {
 	return ""
 }
 
+// MisfitOf returns the Misfit.What of a scenario's command on another cluster, as far as that is known without a run, or "".
+func MisfitOf(c grammar.Command, was, is grammar.Cluster) string {
+	return cmp.Or(uncutNodes(c, was.NodeNames(), is.NodeNames()), overriddenOption(c, was, is))
+}
+
 // uncutNodes says that a cut lacks nodes that only the new run has, or returns "".
-func uncutNodes(c grammar.Command, old, now replay.View) string {
-	cut, ok := c.(grammar.Cut)
-	known := slices.Concat(old.Roster(), cut.Left, cut.Right)
-	added := slices.DeleteFunc(slices.Clone(now.Roster()), func(node string) bool { return slices.Contains(known, node) })
-	if !ok || len(added) == 0 {
+func uncutNodes(c grammar.Command, old, now []string) string {
+	cut, ok := grammar.Plain(c).(grammar.Cut)
+	_, hasRoles := c.(grammar.Deferred) // its nodes are not known yet
+	known := slices.Concat(old, cut.Left, cut.Right)
+	added := slices.DeleteFunc(slices.Clone(now), func(node string) bool { return slices.Contains(known, node) })
+	if !ok || hasRoles || len(added) == 0 {
 		return ""
 	}
 	return "leaves " + human.JoinAnd(added) + " connected to both sides"
 }
 
 // overriddenOption says that a command replaces one of the options in which the runs differ, or returns "".
-func overriddenOption(c grammar.Command, old, now replay.View) string {
-	reload, _ := c.(grammar.Reload)
-	was, _ := recorded.Cluster(old.Timeline())
-	is, _ := recorded.Cluster(now.Timeline())
+func overriddenOption(c grammar.Command, was, is grammar.Cluster) string {
+	reload, _ := grammar.Plain(c).(grammar.Reload)
 	for _, o := range grammar.Options() {
-		if value, ok := reload.Values[o.Name]; ok && o.Value(*was) != o.Value(*is) && value != o.Value(*is) {
-			return "replaces " + o.Name + "=" + o.Value(*is)
+		if value, ok := reload.Values[o.Name]; ok && o.Value(was) != o.Value(is) && value != o.Value(is) {
+			return "replaces " + o.Name + "=" + o.Value(is)
 		}
 	}
 	return ""

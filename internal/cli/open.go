@@ -161,7 +161,7 @@ func (s streams) opened(ctx context.Context, in input.Input, changed variant, re
 	if err != nil {
 		return liveRun{}, err
 	}
-	if file, err = changed.of(file); err != nil {
+	if file, err = changed.of(file, s.err); err != nil {
 		return liveRun{}, err
 	}
 	if file.Cluster.Wall {

@@ -103,7 +103,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 	}
 	file, err := s.files.Scenario(c.Context(), arg)
 	if err == nil {
-		file, err = changed.of(file)
+		file, err = changed.of(file, s.err)
 	}
 	if err != nil {
 		return err

@@ -87,7 +87,7 @@ func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (
 		rows = []string{""}
 	}
 	for _, options := range rows {
-		if err := t.addRow(variant{options: strings.TrimSpace(options)}); err != nil {
+		if err := t.addRow(variant{options: strings.TrimSpace(options)}, s.err); err != nil {
 			return err
 		}
 	}
@@ -97,8 +97,8 @@ func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (
 
 var errTableOnWallClock = errors.New("a table needs virtual time, because a run on the wall clock cannot be opened again")
 
-func (t *tableRun) addRow(v variant) error {
-	file, err := v.of(t.file)
+func (t *tableRun) addRow(v variant, warn io.Writer) error {
+	file, err := v.of(t.file, warn)
 	switch {
 	case err != nil:
 		return err

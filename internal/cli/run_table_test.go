@@ -155,3 +155,22 @@ func TestDocsWhatIf(t *testing.T) {
 		})
 	}
 }
+
+func TestWithWarnsOfMisfits(t *testing.T) {
+	for _, c := range []struct{ with, line, want string }{
+		{"TrailingLogs=100", "reload TrailingLogs=5", `in line 2, "reload all TrailingLogs=5" replaces TrailingLogs=100`},
+		{"SnapshotInterval=5s", "reload leader SnapshotInterval=1s", "replaces SnapshotInterval=5s"},
+		{"TrailingLogs=5", "reload TrailingLogs=5 SnapshotThreshold=9", ""},
+		{"nodes=5", "cut n1 | n2 n3", "leaves n4 and n5 connected to both sides"},
+		{"nodes=4", "cut n1 > n2 n3 for=1s", "leaves n4 connected to both sides"},
+		{"nodes=5", "cut leader for=1s", ""},
+		{"nodes=5", "cut n1", ""},
+	} {
+		for _, way := range []string{"--seed", "--seeds"} {
+			status, _, errs := call(t.Context(), "run until leader\n"+c.line, "run", "-", way, "1", "--with", c.with)
+			if status != statusOK || !strings.Contains(errs, c.want) || (errs == "") != (c.want == "") {
+				t.Errorf("%s with %s and %s: got status %d and %q, want %q", c.line, c.with, way, status, errs, c.want)
+			}
+		}
+	}
+}

@@ -3,12 +3,14 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
@@ -46,17 +48,24 @@ func (f *clusterFlags) addSeed(c *cobra.Command, usage string) {
 	flag.Usage, flag.DefValue = usage, ""
 }
 
-// of returns the changed scenario. Its error names the options.
-func (v variant) of(file *grammar.File) (*grammar.File, error) {
+// of returns the changed scenario. It warns of commands that defeat the options. Its error names the options.
+func (v variant) of(file *grammar.File, warn io.Writer) (*grammar.File, error) {
 	if v == (variant{}) {
 		return file, nil
 	}
-	c, err := v.cluster(file.Cluster)
+	was := file.Cluster
+	c, err := v.cluster(was)
 	if err == nil {
 		file, err = file.WithCluster(c)
 	}
 	if err != nil {
 		return nil, v.wrong(err)
+	}
+	for _, cmd := range file.Commands() {
+		if what := engine.MisfitOf(cmd, was, c); what != "" {
+			misfit := fmt.Errorf("in line %d, %q %s", cmd.Position().Line, cmd, what)
+			fmt.Fprintln(warn, "raftscope: warning:", human.OneLine(v.wrong(misfit)))
+		}
 	}
 	return file, nil
 }
