@@ -77,3 +77,10 @@ func TestWithRefusesBeforeAnythingRuns(t *testing.T) {
 	}
 	c.keys(":", "with MaxApp", "tab").shows("with MaxAppendEntries=")
 }
+
+func TestReloadNamesAShortenedLease(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36)
+	c.command("crash n2 ; reload n2 HeartbeatTimeout=100ms")
+	c.shows("n2 also gets LeaderLeaseTimeout=100ms")
+}

@@ -6,6 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 )
 
@@ -101,6 +102,9 @@ func (m *Model) onDone(j job, r debugger.Result) (cmd tea.Cmd) {
 			m.message.say(m.stage().Confirm(j.Command))
 		}
 		m.sayUnhealed(j.Command)
+		if c, ok := j.Command.(grammar.Reload); ok {
+			m.message.say(narrate.ShortenedLeases(m.scene.End, c))
+		}
 	}
 	if m.succeeded(j, r) && j.after != nil {
 		cmd = j.after(r)

@@ -3,6 +3,7 @@ package facts
 import (
 	"time"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -25,9 +26,26 @@ func TimeoutsOf(v replay.View, node string) Timeouts {
 	return Timeouts{scaled(c.HeartbeatTimeout, life), scaled(c.ElectionTimeout, life), lease}
 }
 
+// ShortenedLease returns the LeaderLeaseTimeout with which a node would start now. ok is false if that is the cluster's own.
+func ShortenedLease(v replay.View, node string) (lease sm.Time, ok bool) {
+	factor := 1.0 // a node that is down has no life that shows it
+	for _, at := range v.Commands() {
+		if c, _ := recorded.At(v.Timeline(), int(at)).Done().(grammar.Timeouts); c.Node == node {
+			factor = c.Factor
+		}
+	}
+	c, _ := recorded.Settings(v.Timeline(), v.Events(), node)
+	lease = scaledBy(c.HeartbeatTimeout, factor)
+	return lease, lease < sm.Time(c.LeaderLeaseTimeout)
+}
+
 func scaled(timeout time.Duration, life replay.MachineView) sm.Time {
+	return scaledBy(timeout, float64(catalog.ParseFactor(life.Text(catalog.AttrTimeouts))))
+}
+
+func scaledBy(timeout time.Duration, factor float64) sm.Time {
 	const least = 5e6 // that raft accepts
-	return max(sm.Time(float64(timeout)*float64(catalog.ParseFactor(life.Text(catalog.AttrTimeouts)))), least)
+	return max(sm.Time(float64(timeout)*factor), least)
 }
 
 // HeartbeatInterval returns the shortest time between two heartbeats of a leader, or 0 if that is not known.

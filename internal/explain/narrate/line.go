@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -27,8 +28,11 @@ func Line(t *replay.Timeline, i int) string {
 			return DeathWords(&e)
 		}
 	case sm.Command:
-		if _, heals := recorded.At(t, i).Done().(grammar.Heal); heals {
+		switch c := recorded.At(t, i).Done().(type) {
+		case grammar.Heal:
 			return StillWaiting(v)
+		case grammar.Reload:
+			return ShortenedLeases(t.At(i+1), c)
 		}
 	case sm.Note:
 		if _, isPlan := catalog.ParsePlan(e.Text); isPlan {
@@ -240,6 +244,23 @@ func noSnapshotLine(before replay.View, m replay.MachineView, reason string) str
 		return m.Node() + " takes no snapshot: " + why
 	}
 	return "" // the disk failed, and the fault has a line of its own
+}
+
+// ShortenedLeases names the stopped nodes whose lease a reload has just shortened, or returns "".
+func ShortenedLeases(v replay.View, c grammar.Reload) string {
+	var all []string
+	for _, node := range v.Roster() {
+		if c.Values["HeartbeatTimeout"] == "" || !c.Covers(node) || v.Node(node).Up {
+			continue
+		}
+		if lease, ok := facts.ShortenedLease(v, node); ok {
+			all = append(all, node+" also gets "+TimeoutSetting("LeaderLeaseTimeout", lease))
+		}
+	}
+	if len(all) == 0 {
+		return ""
+	}
+	return human.JoinAnd(all) + ", because raft refuses a lease above HeartbeatTimeout"
 }
 
 // StillWaiting names the nodes that get no entries yet, although the network is healed.
