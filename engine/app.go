@@ -84,6 +84,6 @@ func watchApp() {
 // admitMutexes lets an app block under a mutex, where the runtime allows that. The built-in store never does.
 func admitMutexes() {
 	if runtimeseed.IdleMutexes() {
-		runtimeseed.SetMutexClock(peek.CodeOf)
+		runtimeseed.SetMutexClock(peek.CodeOf, false) // the main process reports its error: see mutexOrderErr
 	}
 }

@@ -6,9 +6,11 @@ import (
 	"go/version"
 	"runtime"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/grammar"
 )
@@ -22,6 +24,18 @@ var ranVirtual, ranApp atomic.Bool
 // errNoPtrace is the only reason for a random hash key that the user can remove.
 var errNoPtrace = errors.New("needs ptrace")
 
+// mutexOrderErr says why the real clock decides who gets an app's contended mutex, or returns nil. A cluster's process has
+// the same code and the same restrictions as this one, so a dry run here answers for it.
+var mutexOrderErr = sync.OnceValue(func() error {
+	if !runtimeseed.CanIdleMutexes() {
+		return errUnknownMutexes
+	}
+	return runtimeseed.SetMutexClock(peek.CodeOf, true)
+})
+
+// errUnknownMutexes means that an app cannot block under a mutex at all.
+var errUnknownMutexes = errors.New("not tested with " + runtime.Version() + " on " + runtime.GOARCH)
+
 // Support is what this program can promise on this system. Determinism depends on Go's runtime and on
 // the kernel, so it can be partial.
 type Support struct {
@@ -30,6 +44,7 @@ type Support struct {
 	seeded          runtimeseed.Reach
 	holdsMonitor    bool
 	hashKey         error // why an app's large maps have another order in each process
+	mutexOrder      error // see mutexOrderErr
 	checkpoints     bool
 	couldFork       bool // checkpoints only depend on the Go release
 }
@@ -43,7 +58,7 @@ func KnownSupport() (s Support, ran bool) {
 		checkpoints: forkproc.Supported, couldFork: runtime.GOOS == "linux" && runtime.GOARCH == "amd64",
 	}
 	if ranApp.Load() {
-		s.hashKey = hashKeyErr()
+		s.hashKey, s.mutexOrder = hashKeyErr(), mutexOrderErr()
 	}
 	return s, ranVirtual.Load()
 }
@@ -64,7 +79,7 @@ func ProbeSupport() (Support, error) {
 	}
 	err = session.Close()
 	s, _ := KnownSupport()
-	s.hashKey = hashKeyErr()
+	s.hashKey, s.mutexOrder = hashKeyErr(), mutexOrderErr()
 	return s, err
 }
 
@@ -88,6 +103,13 @@ func (s Support) Guarantees() []Guarantee {
 	case !s.holdsMonitor:
 		busy.Missing = fmt.Sprintf("not tested with %s on %s", s.goRelease, s.arch)
 	}
+	blocks, waiters := Guarantee{Name: "your code can block under a mutex"}, Guarantee{Name: "order of its waiters"}
+	if s.mutexOrder != nil {
+		waiters.Missing = s.mutexOrder.Error()
+	}
+	if errors.Is(s.mutexOrder, errUnknownMutexes) {
+		blocks.Missing = waiters.Missing
+	}
 	maps := Guarantee{Name: "order of your FSM's large maps"}
 	if s.hashKey != nil {
 		maps.Missing = s.hashKey.Error()
@@ -99,7 +121,7 @@ func (s Support) Guarantees() []Guarantee {
 	default:
 		fast.Missing = "needs linux/amd64, without the race detector"
 	}
-	return []Guarantee{timeouts, selects, busy, fast, maps}
+	return []Guarantee{timeouts, selects, busy, fast, blocks, waiters, maps}
 }
 
 // Shortfall returns one line that says what is lost here, and how to restore it. It is empty if the
@@ -123,6 +145,9 @@ func (s Support) Shortfall() string {
 	if errors.Is(s.hashKey, errNoPtrace) {
 		parts = append(parts, "runs differ if the app depends on the order of a map above 8 keys. To fix that, allow ptrace")
 	}
+	if errors.Is(s.mutexOrder, runtimeseed.ErrNoMprotect) {
+		parts = append(parts, "runs can differ if the app has a contended mutex. To fix that, allow mprotect to make code writable")
+	}
 	return strings.Join(parts, ". Also, ")
 }
 
@@ -134,6 +159,8 @@ func WhyRunsDiffer(c grammar.Cluster) string {
 		return fmt.Sprintf(". Maps above 8 keys do not repeat on this system, because that %v. Check if the app depends on their order", hashKeyErr())
 	case !runtimeseed.CanHoldMonitor():
 		return fmt.Sprintf(". With %s on %s, runs can differ on a busy machine", runtime.Version(), runtime.GOARCH)
+	case c.App != "" && mutexOrderErr() != nil:
+		return fmt.Sprintf(". The order of a mutex's waiters does not repeat on this system (%v)", mutexOrderErr())
 	}
 	return ""
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"context"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -54,4 +55,20 @@ func election(t *testing.T, transcript string) string {
 		t.Fatalf("no leader in:\n%s", transcript)
 	}
 	return line
+}
+
+func TestVersionHasTheRowsOfTheManual(t *testing.T) {
+	manual, err := os.ReadFile("../../docs/stability.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, table, _ := strings.Cut(string(manual), "| what | needs | without it |\n|---|---|---|\n")
+	table, _, _ = strings.Cut(table, "\n\n")
+	want := "On this system:\n"
+	for row := range strings.Lines(table) {
+		want += " " + regexp.QuoteMeta(strings.Split(row, "|")[1]) + " *(yes|no: .+)\n"
+	}
+	if _, out, _ := call(t.Context(), "", "version"); !regexp.MustCompile(want + "$").MatchString(out) {
+		t.Errorf("got\n%s\nexpected\n%s", out, want)
+	}
 }

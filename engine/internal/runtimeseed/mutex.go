@@ -1,12 +1,16 @@
 package runtimeseed
 
 import (
+	"errors"
 	"runtime"
 	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
 )
+
+// ErrNoMprotect means that the system forbids [SetMutexClock] to change the program's code.
+var ErrNoMprotect = errors.New("needs mprotect to make code writable")
 
 // mutexReasons are the runtime's names for the waits that [IdleMutexes] is about.
 var mutexReasons = []string{"sync.Mutex.Lock", "sync.RWMutex.Lock", "sync.RWMutex.RLock"}

@@ -2,5 +2,9 @@
 
 package runtimeseed
 
-// SetMutexClock does nothing here. So the machine's load can decide who gets a contended sync.Mutex.
-func SetMutexClock(func(function string) (from, to uintptr)) {}
+import "errors"
+
+// SetMutexClock always fails here. So the machine's load can decide who gets a contended sync.Mutex.
+func SetMutexClock(func(function string) (from, to uintptr), bool) error {
+	return errors.New("needs linux/amd64")
+}
