@@ -149,7 +149,7 @@ func (r reading) isCalm() bool {
 
 // values returns the figures and verdicts, in a form that can be compared between timelines.
 func (r reading) values() (all []string) {
-	add := func(values ...any) { all = append(all, fmt.Sprint(values)) }
+	add := func(values ...any) { all = append(all, fmt.Sprintf("%v", values)) }
 	f := r.figures
 	add("writes", f.OK, f.Failed, f.Unanswered, r.Slowest[0].Took)
 	add("run", f.Leaderless, f.Behind, f.Installs, f.Cause.Kind)

@@ -91,7 +91,7 @@ func verdicts(c cluster, run replay.View, after sm.Time) map[string]sm.Time {
 	end := run.Timeline().AtTime(start + after).Later(start + after)
 	all := map[string]sm.Time{}
 	add := func(took sm.Time, values ...any) {
-		verdict := fmt.Sprint(values)
+		verdict := fmt.Sprintf("%v", values)
 		all[verdict] = max(all[verdict], took)
 	}
 	for _, x := range incidents.Of(end) {
