@@ -244,10 +244,14 @@ func (m moment) whySlow(node string, began sm.Time) (string, replay.MachineView)
 	return why, m.Of(cause.Operation)
 }
 
-// failedSince returns the requests that have failed after a time, and how long they took together.
+// failedSince returns the requests that were lost and have failed after a time, and how long they took together.
 func (m moment) failedSince(requests []*replay.Machine, from sm.Time) (failed []replay.MachineView, lost sm.Time) {
 	for _, r := range requests {
-		if request := m.Of(r); request.Failed() && request.Since() > from {
+		request := m.Of(r)
+		if !request.Failed() || request.Since() <= from {
+			continue
+		}
+		if arrived := facts.EffectAs(m.View, request, catalog.ArrivesAs).Known(); !arrived { // one that timed out behind a slow disk is no cause of its own
 			failed, lost = append(failed, request), lost+request.Since()-max(from, r.Born())
 		}
 	}
