@@ -54,7 +54,7 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 		t.Fatalf("got %+v and %+v", changes, downtimes)
 	}
 	slowSays(t, run.AtTime(changes[0].From-1), `!crashed|leader`)
-	slowSays(t, run.AtTime(changes[0].To-1), `^There has been no leader since `+crash+`\.$`, `!restarted`)
+	slowSays(t, run.AtTime(changes[0].To-1), `^There has been no leader since `+crash+`\.( No write has succeeded .*)?$`, `!restarted`)
 	slowSays(t, run.AtTime(downtimes[0].CaughtUp-1), `and has not caught up\.$`)
 }
 
