@@ -26,7 +26,7 @@ type naive struct {
 type record struct {
 	catalog.Position // of an entry
 	kind, node       string
-	state            string
+	state, why       string
 	born, ended      sm.Time
 	entered          map[string]sm.Time
 	numbers          map[string]int64
@@ -79,6 +79,9 @@ func (n *naive) advance(v replay.View) {
 			r.ended = min(r.ended, e.At)
 		case sm.Attributed:
 			r.numbers[e.Key] = e.Num
+			if e.Key == catalog.AttrWhy {
+				r.why = e.Text
+			}
 		case sm.Linked:
 			if e.Key == catalog.RetriedAs {
 				r.retryOf = n.byID[e.Other]
@@ -240,10 +243,13 @@ func (n *naive) stored(node string, at sm.Time) (last uint64) {
 		}
 	}
 	// Raft continues from the snapshot that it has finished last, even if it has installed a newer one just before.
+	// A leader's snapshot is only finished when it is restored.
 	var snapshot uint64
-	for _, r := range n.byKind["snapshot"] {
-		if r.node == node && r.reached(catalog.Done, at) {
-			snapshot = max(r.Index, uint64(r.numbers[catalog.AttrIndex])) // its own has no index at first
+	var finished sm.Time
+	for _, r := range slices.Concat(n.byKind["snapshot"], n.byKind["restore"]) {
+		onlyReceived := r.kind == "snapshot" && r.why == catalog.WhyInstall
+		if r.node == node && r.reached(catalog.Done, at) && r.ended >= finished && !onlyReceived {
+			snapshot, finished = uint64(r.numbers[catalog.AttrIndex]), r.ended
 		}
 	}
 	return max(last, min(snapshot, n.restored(node, at)))
