@@ -18,6 +18,8 @@ const (
 	triesMin = 3
 	// answersAfter is for how long answers can still arrive from a leader that has gone.
 	answersAfter sm.Time = 100e6
+	// pauseMin is how long clients must pause before they can count as idle.
+	pauseMin sm.Time = 1e9
 )
 
 // gap is a time in which clients tried to write, and no write succeeded.
@@ -31,7 +33,7 @@ type gap struct {
 
 // isIdle reports whether the clients had given up by some time, because they paused for much longer than before.
 func (g *gap) isIdle(at sm.Time) bool {
-	const pauseMin, factor = 1e9, 8
+	const factor = 8
 	if g.failed < triesMin {
 		return at-g.To > pauseMin
 	}
@@ -47,6 +49,10 @@ func (w *writes) noteGap(exec *replay.Machine, end sm.Time, ok bool) {
 	start := max(exec.Born(), w.settled)
 	if g.exec == 0 || start < g.From {
 		g.From = start
+	}
+	// A client also waits between two attempts. After a long pause, it may have been stopped.
+	if inBackoff := w.burst.Pending > 0 && start-w.settled <= pauseMin; g.exec == 0 && inBackoff {
+		g.From = w.settled
 	}
 	if g.To = end; g.exec == 0 || end-start > g.waited {
 		g.exec, g.born, g.waited = exec.ID(), exec.Born(), end-start
