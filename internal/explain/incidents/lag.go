@@ -42,7 +42,7 @@ type Follower struct {
 	leader, node string
 	since        sm.Time // when the leader could have sent the oldest entry that it lacks
 	committed    sm.Time // when the leader had also committed that entry
-	commit       uint64  // the lag lasts until it has this entry, whoever leads by then
+	commit       uint64  // while it follows any leader, the lag lasts at least until it has this entry
 	life         uint32
 }
 
