@@ -41,6 +41,9 @@ func TestClaimsInRareRuns(t *testing.T) {
 		"broken rule":          "\nrun until leader; hold append n1; write n1 set a 1; advance 15s; clear all; advance 31s" + load + "advance 1s",
 		"never caught up": "TrailingLogs=5" + load + "stop n3; advance 1s; snapshot n1 wait; snapshot n2 wait; restart n3; fail restore n3; " +
 			"advance 2s; stop n1; advance 6s",
+		"slow votes": load + "delay meta all by=400ms for=5s; crash n1 for=500ms; advance 8s",
+		"stall begins in a backoff": "\nrun until leader; client rate=10 set=1 retry=on; advance 1s; crash n1; advance 1s; run until leader; " +
+			"write n2 set a 1; write n3 set a 1; advance 20ms; hold append all; advance 2s",
 	} {
 		t.Run(name, func(t *testing.T) { checkClaims(t, runScenario(t, "cluster leader=n1 "+text)) })
 	}
@@ -155,7 +158,7 @@ func (r reading) values() (all []string) {
 	add("run", f.Leaderless, f.Behind, f.Installs, f.Cause.Kind)
 	for _, x := range r.Incidents {
 		add(x.Kind, x.Node, x.Span, x.Open, x.Count, x.Blame.Causes, x.Change.Old, x.Change.Why.Cause, x.Calls,
-			x.Follower.Needed, x.Follower.Disk, x.Follower.Backoff)
+			x.Follower.Needed, x.Follower.Disk, x.Follower.Backoff, x.Change.VoteWrite)
 	}
 	for _, x := range r.Stuck {
 		add("stuck", x.Kind, x.Node, x.Count, x.Since, x.Cause.Absence, x.Cause.Fault)

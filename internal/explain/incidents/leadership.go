@@ -47,6 +47,7 @@ type LeaderChange struct {
 	CutOff      bool           `json:"-"` // the links of Old were cut
 	HadMajority bool           `json:"-"` // of voters that ran, and that it could reach
 	RoundTrip   sm.Time        `json:"-"` // of Old's requests, if its lease expired; 0 if unknown
+	VoteWrite   sm.Time        `json:"-"` // see slowVoteWrite
 
 	began     sm.Time // when Old was first seen to lead
 	roundTrip sm.Time // becomes RoundTrip in Flapping
@@ -122,7 +123,7 @@ func (c LeaderChange) isForced() bool {
 	return !c.CutOff && c.Ending != Crashed && c.Ending != ShutDown && c.Why.Cause != facts.HandedOver && c.Why.Cause != facts.RemovedItself
 }
 
-// explain adds why a leader lost its role.
+// explain adds why a leader lost its role, and what slowed the next election.
 func (k *Tracker) explain(v replay.View, c *LeaderChange) {
 	old := leadership{c.Old, c.began}
 	s := k.past.standings.at(&k.past, c.span().From, old, func() standing {
@@ -131,6 +132,9 @@ func (k *Tracker) explain(v replay.View, c *LeaderChange) {
 		return standing{then.CutOff(c.Old), q.Majority(q.Reaches)}
 	})
 	c.CutOff, c.HadMajority = s.cutOff, s.hadMajority
+	c.VoteWrite = k.past.voteWrites.at(&k.past, c.To, old, func() sm.Time {
+		return max(k.past.voteWrites[old], slowVoteWrite(viewAt(v, c.To), c.span().From))
+	})
 	if c.Ending != SteppedDown || !facts.RecordsOf(k.t).Raft {
 		return
 	}
@@ -187,4 +191,27 @@ func roundTrip(v replay.View, node string) sm.Time {
 	}
 	slices.Sort(took)
 	return took[len(took)/2]
+}
+
+// slowVoteWrite returns the longest write of a term or vote in the last elections since a time, or 0. An election only
+// counts if it timed out, and every majority in reach had a voter with such a slow write.
+func slowVoteWrite(v replay.View, from sm.Time) (longest sm.Time) {
+	const back = 32
+	for election := range v.Recent(catalog.Election, "", back) {
+		if election.Born() < from || election.StateName() != catalog.TimedOut {
+			continue
+		}
+		end, slow, worst := facts.AtEnd(v, election), map[string]bool{}, sm.Time(0)
+		for write := range end.Recent(catalog.Meta, "", back) {
+			if _, took := write.Motion(); took >= Noticeable && write.Born() >= election.Born() {
+				slow[write.Node()], worst = true, max(worst, took)
+			}
+		}
+		q := end.Quorum(election.Node())
+		isQuick := func(voter string) bool { return q.Reaches(voter) && !slow[voter] }
+		if q.Majority(q.Reaches) && !q.Majority(isQuick) {
+			longest = max(longest, worst)
+		}
+	}
+	return longest
 }

@@ -16,6 +16,7 @@ type past struct {
 
 	standings    memo[leadership, standing]
 	roundTrips   memo[leadership, sm.Time]
+	voteWrites   memo[leadership, sm.Time]
 	writesBefore memo[sm.Time, int]
 	buffered     memo[sm.Time, bool] // by the start of a stall
 	lagging      lagging
@@ -50,6 +51,7 @@ func (k *Tracker) Clone() Tracker {
 	c.stepDowns, c.waits = maps.Clone(k.stepDowns), maps.Clone(k.waits)
 	p := &c.past
 	p.standings, p.roundTrips = maps.Clone(p.standings), maps.Clone(p.roundTrips)
+	p.voteWrites = maps.Clone(p.voteWrites)
 	p.writesBefore, p.buffered = maps.Clone(p.writesBefore), maps.Clone(p.buffered)
 	p.lagging.over, p.lagging.streaks = slices.Clone(p.lagging.over), maps.Clone(p.lagging.streaks)
 	return c

@@ -21,6 +21,7 @@ func stall(v replay.View, x incidents.Incident) Text {
 		t.More = join(human.Count(n, "write")+human.Pick(n, " is", " are")+" waiting.", t.More)
 	}
 	t.Sequel = Text{Line: t.Clause, When: t.When, More: t.More}.String()
+	t.More = join(slowVotes(x.Change), t.More)
 	switch c := x.Change; {
 	case x.Blame.Known():
 		t.Line = t.Clause + " because of " + x.Blame.Name()

@@ -62,7 +62,16 @@ func failover(v replay.View, x incidents.Incident) Text {
 			t.Clause = c.New + " took over after " + gap + " without a leader"
 		}
 	}
+	t.More = join(slowVotes(c), t.More)
 	return t
+}
+
+// slowVotes only says what coincided. The election may have had other troubles too.
+func slowVotes(c incidents.LeaderChange) string {
+	if c.VoteWrite == 0 {
+		return ""
+	}
+	return "An election timed out while writes of the term or vote took up to " + lasting(c.VoteWrite) + "."
 }
 
 func twoLeaders(v replay.View, x incidents.Incident) Text {

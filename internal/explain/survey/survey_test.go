@@ -96,3 +96,19 @@ func TestEndOfLeaderIsToldOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestSlowVoteWritesAreNamed(t *testing.T) {
+	const words = "writes of the term or vote took up to 40"
+	for commands, want := range map[string]int{
+		"delay meta all by=400ms for=5s; crash n1 for=500ms":               1,
+		"delay meta all by=400ms; stop n1":                                 1,
+		"delay meta n1 by=400ms; crash n1 for=500ms":                       0,
+		"drop vote-rpc n2>n3 for=5s; drop vote-rpc n3>n2 for=5s; crash n1": 0,
+	} {
+		s := surveyOf(t, load+commands+"; advance 8s")
+		stall := s.Findings.Of(incidents.Stall)[0].Line // a transcript only has this
+		if strings.Count(s.Text(), words) != want || strings.Count(stall, words) != want {
+			t.Errorf("%s: want %q %d times in each of:\n%s\n%s", commands, words, want, stall, s.Text())
+		}
+	}
+}
