@@ -202,3 +202,14 @@ func TestHostile(t *testing.T) {
 		fits(t, of(a.View(), a.At(r.IntN(a.Events()))))
 	}
 }
+
+func TestRetriedReadCountsOnce(t *testing.T) {
+	const reads = leads + "client rate=20 get=1 calls=10 retry=on\n"
+	d := of(run(t, reads+"advance 6s"), run(t, reads+"crash leader\nadvance 6s"))
+	if attempts := d.items[1].calls.count; attempts <= 10 {
+		t.Fatalf("no read was retried: %d attempts", attempts)
+	}
+	if a, b := d.items[0].reads, d.items[1].reads; a != 10 || b != 10 {
+		t.Errorf("got %d and %d reads, want 10 in each run", a, b)
+	}
+}

@@ -61,8 +61,9 @@ type identity struct {
 // openItem is an item that may still change.
 type openItem struct {
 	Item
-	slot   int    // see listing.reserve
-	result string // of a write
+	slot    int    // see listing.reserve
+	result  string // of a write
+	isRetry bool   // an earlier attempt has counted the call
 }
 
 // newItems only lists the calls and the entries since a time. For a long run, it also limits their number.
@@ -135,12 +136,13 @@ func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
 func (all *items) settle(p parts.Part) {
 	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
 		o := p.Outcome(m.Machine)
+		it.isRetry = m.Number(catalog.AttrAttempt) > 1
 		if it.Item = callOf(m, o); m.Kind().Ordinary() == catalog.Exec {
 			it.result = resultOfAttempt(m, o)
 		}
 		return o.Answered && facts.IsFinal(o.Fate)
 	}, func(it openItem) {
-		if all.writes[it.result]++; it.Type == typeRead {
+		if all.writes[it.result]++; it.Type == typeRead && !it.isRetry {
 			all.reads++
 		}
 		all.calls.put(it.slot, it.Item)
