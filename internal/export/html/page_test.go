@@ -381,3 +381,21 @@ func TestEarlierFaultsAreSetApart(t *testing.T) {
 		}
 	}
 }
+
+func TestHeadlineSaysWhatIsStuck(t *testing.T) {
+	const (
+		load     = "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 500ms; "
+		troubles = "crash n1 for=3s; advance 4s; "
+	)
+	for fault, want := range map[string]string{
+		troubles + "hold append leader":            "writes were stuck",
+		"hold fsm follower":                        "'s state machine was stuck",
+		"fail append follower":                     "replication to n",
+		"crash follower; crash leader; advance 5s": "elections were stuck",
+	} {
+		p, _ := written(t, scenariotest.Lines(t, load+fault+"; advance 2s").View().Timeline(), Budget)
+		if got := p.content.Headline; !strings.Contains(strings.ToLower(got), want) {
+			t.Errorf("%s: %q lacks %q", fault, got, want)
+		}
+	}
+}
