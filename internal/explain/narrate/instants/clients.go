@@ -79,7 +79,12 @@ func (s *scene) describeErrors(c *change) {
 	var open, safe, lost []uint64
 	again, never := 0, 0
 	for _, o := range s.changes {
-		if o.described || !catalog.IsCall(o.kind) || o.node != c.node || !o.entered(catalog.Failed) || o.toldError() != told || o.text(catalog.AttrStored) != stored && o.kind == c.kind {
+		failsHere := catalog.IsCall(o.kind) && o.node == c.node && o.entered(catalog.Failed)
+		if o.described || !failsHere || o.toldError() != told {
+			continue
+		}
+		// The sentence also says whether the calls were stored, so that must be true of each.
+		if storedDiffers := o.kind == c.kind && o.text(catalog.AttrStored) != stored; storedDiffers {
 			continue
 		}
 		if s.isRead(o) != s.isRead(c) && stored != catalog.StoredNever {

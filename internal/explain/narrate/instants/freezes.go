@@ -35,8 +35,14 @@ func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
 // splitByFreeze separates the interventions that follow from freezing or thawing the node.
 func splitByFreeze(all []intervention, node string, held bool) (own, rest []intervention) {
 	for _, iv := range all {
-		from, to := iv.from, iv.to
-		if len(iv.faults) == 0 && (iv.held && held || iv.released && !held) && (iv.node == node || catalog.IsMessage(iv.kind) && (from == node || to == node)) {
+		sameEffect := iv.released
+		if held {
+			sameEffect = iv.held
+		}
+		// A freeze stops the node's own operations, and its messages in both directions. It injects no other fault.
+		isItsMessage := catalog.IsMessage(iv.kind) && (iv.from == node || iv.to == node)
+		involvesNode := iv.node == node || isItsMessage
+		if sameEffect && involvesNode && len(iv.faults) == 0 {
 			own = append(own, iv)
 		} else {
 			rest = append(rest, iv)
