@@ -120,8 +120,11 @@ func (w *Watcher) checkPrevious(x, before *entry) {
 	w.addMismatch(before.index)
 	if !v.differs {
 		v.differs = true
-		w.found(LogMatching, "%s and %s both have entry %s, but before it one has entry %d/%d and the other %s",
-			v.prevBy.node.name, x.node.name, x, v.prev, x.index-1, before).
+		format := "%s and %s both have entry %s, but before it one has entry %d/%d and the other %s"
+		if v.prevBy.node == x.node {
+			format = "on %[2]s, entry %s used to follow entry %d/%d, but now follows entry %s"
+		}
+		w.found(LogMatching, format, v.prevBy.node.name, x.node.name, x, v.prev, x.index-1, before).
 			event(v.prevBy.born, v.prevBy.node).event(before.born, x.node).event(x.born, x.node).machine(v.prevBy.id, before.id, x.id).report()
 	}
 }

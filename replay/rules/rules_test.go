@@ -459,3 +459,18 @@ func BenchmarkTake(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(n), "ns/event")
 }
+
+func TestLogMatchingNamesEachNodeOnce(t *testing.T) {
+	for node, want := range map[string]string{
+		"n1": "on n1, entry 2/3 used to follow entry 2/2, but now follows entry 3/2",
+		"n2": "n1 and n2 both have entry 2/3, but before it one has entry 2/2 and the other 3/2",
+	} {
+		s := newStory(t, 3)
+		s.stores("2/2 set a=1", "n1", "n2")
+		s.stores("2/3 set a=2", "n1", "n2")
+		s.stores("3/2 no-op", node)
+		if got := watched(specs(), s.events).Violations(); len(got) != 1 || got[0].Sentence != want {
+			t.Errorf("got %v, want %q", got, want)
+		}
+	}
+}
