@@ -158,10 +158,11 @@ type Status struct {
 // statusFrame is a Status as it is sent.
 type statusFrame struct {
 	Status
-	Copy   *copyReport `json:"copy,omitempty"`
-	Sight  *sight      `json:"sight,omitempty"`
-	Drawn  []byte      `json:"drawn,omitempty"` // see Session.Draw
-	Memory int64       `json:"memory"`          // bytes, see memory.Own
+	Copy    *copyReport `json:"copy,omitempty"`
+	Sight   *sight      `json:"sight,omitempty"`
+	Drawn   []byte      `json:"drawn,omitempty"`   // see Session.Draw
+	Warning string      `json:"warning,omitempty"` // see SessionOptions.Warn
+	Memory  int64       `json:"memory"`            // bytes, see memory.Own
 }
 
 // Stats are the numbers for --stats.
@@ -387,7 +388,7 @@ func (s *server) status(phase string, failed error) statusFrame {
 	}
 	drawn := s.drawn
 	s.drawn = nil
-	return statusFrame{Status: st, Sight: s.look.sight(), Drawn: drawn, Memory: memory.Own()}
+	return statusFrame{Status: st, Sight: s.look.sight(), Drawn: drawn, Warning: w.TakeWarning(), Memory: memory.Own()}
 }
 
 func (s *server) send(st statusFrame) error {

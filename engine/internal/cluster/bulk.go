@@ -1,18 +1,15 @@
 package cluster
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
-	"raftscope/engine/internal/simnet"
 	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // bulk has the extremes of the sizes and rates that commands have given so far.
@@ -20,14 +17,20 @@ type bulk struct {
 	writes  quantity.Size // that can wait at once
 	slowest quantity.Rate // of all links; zero if none has had a limit
 
-	ratesSince sm.Time // when a bandwidth last changed
+	rateSince map[link]sm.Time // when each bandwidth last changed
+	write     grammar.Write    // the running command, if that is a write that needs entries
+	warning   string           // see TakeWarning
 }
 
 func (w *World) noteBulk(cmd grammar.Command) {
 	b := &w.bulk
+	b.write = grammar.Write{}
 	switch c := grammar.Plain(cmd).(type) {
 	case grammar.Write:
 		b.writes = max(b.writes, c.Size*quantity.Size(max(1, c.Times)))
+		if c.Timeout == 0 && c.Op != grammar.CAS { // those can be answered without an entry
+			b.write = c
+		}
 	case grammar.Client:
 		b.writes = max(b.writes, c.Size*quantity.Size(w.cfg.Raft.MaxAppendEntries))
 	case grammar.Bandwidth:
@@ -45,77 +48,43 @@ func (w *World) answerMax() time.Duration {
 	return min(grammar.DefaultTimeout+sizes.Round(time.Second), grammar.DurationMax)
 }
 
-// sizesNeed returns the least time that a wait takes because of its own bytes, or zero if that is unknown.
-type sizesNeed func() time.Duration
-
-// awaitAnswer is until for `wait` and `finish`. If the sizes need more than the limit, it only waits for the usual timeout,
-// in which an error can still arrive. needs may be nil.
-func (w *World) awaitAnswer(needs sizesNeed, done func() bool) error {
-	limit := w.answerMax()
-	mayEndEarly := len(w.expiries) > 0 || len(w.Rules()) > 0 || w.watch.active()
-	if limit < grammar.DurationMax || needs == nil || mayEndEarly {
-		return w.until(limit, done)
-	}
-	err := w.until(grammar.DefaultTimeout, done)
-	if !errors.Is(err, ErrTimeout) {
-		return err
-	}
-	repeats := w.limit != nil && w.limit.At < math.MaxInt64 // a new command has an endless limit
-	waitedLonger := repeats && w.limit.At > w.Now()
-	if least := needs(); least > limit && !waitedLonger {
-		return fmt.Errorf("%w early, because the sizes need at least %s and a command waits at most %s",
-			ErrTimeout, grammar.FormatDuration(least.Truncate(time.Minute)), grammar.FormatDuration(limit))
-	}
-	if err = w.until(limit-grammar.DefaultTimeout, done); errors.Is(err, ErrTimeout) {
-		return w.timedOut(limit)
-	}
-	return err
+// awaitAnswer is until for `wait` and `finish`. Each time that the usual timeout has passed, it asks when the bytes of the awaited
+// machine will have arrived. If that is beyond the limit, it gives up. It only warns while a fault or a breakpoint can end the wait
+// sooner, because nothing but running can tell whether they will.
+func (w *World) awaitAnswer(awaited func() replay.MachineView, done func() bool) error {
+	limit, began := w.answerMax(), w.Now()
+	looked, warned := began, false
+	var hopeless error
+	err := w.until(limit, func() bool {
+		isDue := limit == grammar.DurationMax && w.Now()-looked >= sm.Time(grammar.DefaultTimeout)
+		if over := done(); over || !isDue {
+			return over
+		}
+		looked = w.Now()
+		needs := time.Duration(w.earliestEnd(awaited()) - began)
+		if needs <= limit {
+			return false
+		}
+		why := fmt.Sprintf("the sizes need at least %s and a command waits at most %s",
+			grammar.FormatDuration(needs.Truncate(time.Minute)), grammar.FormatDuration(limit))
+		mayEndSooner := len(w.expiries) > 0 || len(w.Rules()) > 0 || w.watch.active()
+		repeats := w.limit != nil && w.limit.At < math.MaxInt64 // a new command has an endless limit
+		switch {
+		case repeats && w.limit.At > looked && !mayEndSooner: // an earlier release has waited on, so never look again
+			looked = math.MaxInt64
+		case !mayEndSooner:
+			hopeless = fmt.Errorf("%w early, because %s", ErrTimeout, why)
+		case !warned:
+			warned, w.bulk.warning = true, why+". It waits on, because a fault or a breakpoint may end it sooner"
+		}
+		return hopeless != nil
+	})
+	return cmp.Or(hopeless, err)
 }
 
-// commitTime returns the least time in which a leader and a majority store n entries of a size. Their stages can overlap.
-func (w *World) commitTime(leader string, size quantity.Size, n int) time.Duration {
-	disk, total := w.cfg.DiskRate, size*quantity.Size(n)
-	size = min(size, total)
-	takes := func(voter string) time.Duration {
-		if voter == leader {
-			return disk.Time(total)
-		}
-		link := w.net.Rate(leader, voter)
-		return max(2*disk.Time(size)+link.Time(size), disk.Time(total), link.Time(total))
-	}
-	v := w.Timeline().View()
-	quorum := v.Quorum(leader)
-	var times []time.Duration
-	for _, voter := range v.Voters(leader) {
-		if quorum.Reaches(voter) {
-			times = append(times, takes(voter))
-		}
-	}
-	if len(times) < quorum.Needs() { // it steps down after its first write
-		return disk.Time(size)
-	}
-	slices.Sort(times)
-	return times[quorum.Needs()-1]
-}
-
-// timeLeft returns the least time until the bytes of a machine are stored or sent, or zero if that is unknown.
-func (w *World) timeLeft(m replay.MachineView) time.Duration {
-	if !m.Known() || !m.Open() {
-		return 0
-	}
-	age := time.Duration(w.Now() - m.Born())
-	switch m.Kind().Model() {
-	case catalog.Snapshot, catalog.Restore, catalog.Append:
-		return time.Duration(m.Due() - w.Now())
-	case catalog.InstallRPC:
-		from, to, _ := m.Ends()
-		size := quantity.Size(m.Number(catalog.AttrSize))
-		unsent := size - quantity.Size(m.Number(catalog.AttrArrived)) - size/simnet.StreamPieces
-		return min(w.net.Rate(from, to).Time(unsent), w.net.SnapshotDeadline(size)-age)
-	case catalog.Exec:
-		if entry := w.Timeline().View().Outcome(m.Machine).Entry; entry != nil && m.Born() >= w.bulk.ratesSince {
-			return w.commitTime(m.Node(), quantity.Size(entry.Now().Number(catalog.AttrBytes)), 1) - age
-		}
-	}
-	return 0
+// TakeWarning returns what the user should know before the running command ends, or "". It returns each warning once.
+func (w *World) TakeWarning() string {
+	warning := w.bulk.warning
+	w.bulk.warning = ""
+	return warning
 }

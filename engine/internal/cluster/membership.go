@@ -10,6 +10,7 @@ import (
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/probe"
 	"raftscope/internal/grammar"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -72,7 +73,7 @@ func (w *World) change(cmd grammar.Change) error {
 	}
 	a := w.newAdminRequest(n, catalog.ConfigChange, catalog.ConfigChangeFailed, string(cmd.Verb)+" "+cmd.Node)
 	go a.change(cmd, w.address(cmd.Node), n.exec.Draw(w.cfg.Exec))
-	return w.awaitAdmin(cmd.Wait, a.over.Load)
+	return w.awaitAdmin(cmd.Wait, a.machine, a.over.Load)
 }
 
 // plainChange removes the word anyway unless the change needs it. So a change that earlier releases accepted keeps its digest.
@@ -189,7 +190,7 @@ func (w *World) transfer(cmd grammar.Transfer) error {
 	}
 	a := w.newAdminRequest(n, catalog.Transfer, catalog.TransferFailed, label)
 	go a.transfer(cmd, n.exec.Draw(w.cfg.Exec))
-	return w.awaitAdmin(cmd.Wait, a.over.Load)
+	return w.awaitAdmin(cmd.Wait, a.machine, a.over.Load)
 }
 
 func (a *adminRequest) transfer(cmd grammar.Transfer, takes time.Duration) {
@@ -252,7 +253,7 @@ func (w *World) elect(cmd grammar.Elect) error {
 	}
 	c := &timeoutNow{sender: from.life}
 	go c.send(cmd.Node, from.exec.Draw(w.cfg.Exec))
-	err = w.awaitAdmin(cmd.Wait, func() bool {
+	err = w.awaitAdmin(cmd.Wait, nil, func() bool {
 		return c.over.Load() && (c.err != nil || !w.runsFor(cmd.Node))
 	})
 	if cmd.Wait && c.over.Load() && c.err != nil {
@@ -292,11 +293,11 @@ func (w *World) runsFor(node string) bool {
 	return m.Known() && m.Life() == s.Life && m.Open()
 }
 
-// awaitAdmin runs until the request is done, if the command says wait.
-func (w *World) awaitAdmin(wait bool, over func() bool) error {
+// awaitAdmin runs until the request is done, if the command says wait. m shows the request, and may be nil.
+func (w *World) awaitAdmin(wait bool, m *sm.Machine, over func() bool) error {
 	w.settle()
 	if !wait {
 		return nil
 	}
-	return w.until(w.answerMax(), over)
+	return w.awaitAnswer(func() replay.MachineView { return w.Timeline().View().Machine(m.ID()) }, over)
 }

@@ -128,13 +128,13 @@ func (w *World) clientNode(name string) *node {
 }
 
 // await runs until all requests are finished, if the command says wait.
-func (w *World) await(all []*request, wait bool, needs sizesNeed) error {
+func (w *World) await(all []*request, wait bool) error {
 	w.settle()
 	if !wait {
 		return nil
 	}
 	next := 0 // all requests before it are finished
-	err := w.awaitAnswer(needs, func() bool {
+	err := w.awaitAnswer(all[0].newest, func() bool {
 		for next < len(all) && all[next].isSettled() {
 			next++
 		}

@@ -41,10 +41,7 @@ func (w *World) restore(c grammar.Restore) error {
 	a.machine.Attr(catalog.AttrBackup, int64(b.meta.Index))
 	w.buffer.Release()
 	go a.restore(b, n.exec.Draw(w.cfg.Exec))
-	if w.settle(); !c.Wait {
-		return nil
-	}
-	return w.awaitAnswer(func() time.Duration { return w.commitTime(n.name, w.cfg.SnapshotSize, 1) }, a.over.Load)
+	return w.awaitAdmin(c.Wait, a.machine, a.over.Load)
 }
 
 // backup reads the node's newest snapshot.

@@ -199,7 +199,7 @@ func (w *World) finish(cmd grammar.Finish) error {
 		return refuse("there is no %s", cmd.Machine)
 	}
 	now := w.follow(m.Machine)
-	err := w.awaitAnswer(func() time.Duration { return w.timeLeft(now()) }, func() bool { return !now().Open() })
+	err := w.awaitAnswer(now, func() bool { return !now().Open() })
 	return stillOpen(err, now())
 }
 

@@ -115,10 +115,19 @@ func TestWaitsThatNeedTooLong(t *testing.T) {
 		{slowLink, "write n1 set b 1 size=2GB", "finish exec@last", true},
 		{slowLink, "snapshot n1 wait", "restore from=n1 wait", true},
 		{slowLink, "crash n3 ; write n1 set b 1 x5 wait ; snapshot n1 wait ; restart n3 ; run until kind:install", "finish install-rpc@last", true},
+		{slowLink, "crash n3 ; write n1 set b 1 x5 wait ; snapshot n1 wait ; restart n3 ; run until kind:install", "finish install@last", true},
+		{slowLink, "write n1 set b 1 size=2GB ; advance 1s", "write n1 set c 1 wait", true},
+		{slowLink, "write n1 set b 1 size=2GB ; advance 1s", "demote n3 wait", true},
+		{slowLink, "write n1 set b 1 size=700MB ; advance 1s", "write n1 set c 1 size=700MB wait", true},
+		{slowDisk, "write n1 set b 1 size=2GB ; advance 1s ; write n1 set c 1", "finish exec@last", true},
+		{slowDisk + " snapshot-disk=shared", "snapshot n1 ; advance 1s", "write n1 set c 1 wait", true},
+		{slowLink, "bandwidth n2>n3 1Mbit for=40s", "write n1 set b 1 size=2GB wait", true},
 
 		{slowDisk, "snapshot n1", "write n1 set b 1 size=200KB wait", false},
 		{slowDisk, "", "write n2 set b 1 size=2GB wait", false},
 		{slowLink, "", "snapshot n1 wait", false},
+		{slowDisk, "write n1 set b 1 size=2GB ; advance 1s", "write n1 set c 1 timeout=40s wait", false},
+		{slowLink, "write n1 set b 1 size=500KB ; advance 1s ; write n1 set c 1 size=2GB", "finish exec@2", false},
 		{slowLink, "bandwidth n1>n2 400Mbit", "write n1 set b 1 size=2GB wait", false},
 		{"", "bandwidth n1>n2 n3 100Kbit for=40s", "write n1 set b 1 size=2GB wait", false},
 	} {
@@ -126,7 +135,7 @@ func TestWaitsThatNeedTooLong(t *testing.T) {
 			inWorld(t, "cluster leader=n1 rpc-timeout=1m TrailingLogs=1 "+c.options, func(w *testWorld) {
 				w.do("run until leader", "write n1 set a 1 wait", c.before)
 				w.poll = func() error { // a failing test must not run for a day
-					if time.Duration(w.Now()) > time.Minute {
+					if time.Duration(w.Now()) > 2*time.Minute {
 						return ErrInterrupted
 					}
 					return nil
@@ -142,4 +151,44 @@ func TestWaitsThatNeedTooLong(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestWaitWarnsIfItMayEndSooner(t *testing.T) {
+	for _, before := range []string{"delay disk n2 by=1ms", "cut n2|n3 for=1h", "break kind:truncate"} {
+		inWorld(t, "cluster leader=n1 disk-rate=1MB/s snapshot-size=10TB", func(w *testWorld) {
+			w.do("run until leader", "write n1 set a 1 wait", before)
+			var warned []time.Duration
+			w.poll = func() error {
+				now := time.Duration(w.Now())
+				if strings.Contains(w.TakeWarning(), "the sizes need at least") {
+					warned = append(warned, now)
+				}
+				if now > 70*time.Second {
+					return ErrInterrupted
+				}
+				return nil
+			}
+			w.fails(ErrInterrupted, "snapshot n1 wait")
+			if len(warned) != 1 || warned[0] > 35*time.Second {
+				t.Errorf("after %s, it warned at %v, expected once and early", before, warned)
+			}
+		})
+	}
+}
+
+// A single node with slow timers has almost nothing to do in a day.
+func TestWaitEndsAfterADay(t *testing.T) {
+	const timers = "HeartbeatTimeout=10m ElectionTimeout=10m LeaderLeaseTimeout=10m SnapshotInterval=24h"
+	inWorld(t, "cluster nodes=1 disk-rate=1MB/s snapshot-size=10TB "+timers, func(w *testWorld) {
+		w.do("run until leader timeout=1h", "hold disk n1")
+		began := w.Now()
+		w.poll = func() error { // it lets virtual time pass in larger steps than the world's own
+			<-time.After(30 * time.Second)
+			return nil
+		}
+		w.fails(ErrTimeout, "write n1 set a 1 wait", "after 24h")
+		if took := time.Duration(w.Now() - began); took.Truncate(time.Minute) != 24*time.Hour {
+			t.Errorf("it waited for %s", took)
+		}
+	})
 }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"errors"
 	"fmt"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -21,12 +20,7 @@ func (w *World) snapshot(c grammar.Snapshot) error {
 	l.snapshotting.Store(true)
 	asked := l.probe.AskSnapshot()
 	go l.askSnapshot(asked)
-	w.settle()
-	if !c.Wait {
-		return nil
-	}
-	needs := func() time.Duration { return w.timeLeft(w.Timeline().View().Machine(asked.ID())) }
-	err = w.awaitAnswer(needs, func() bool { return !l.snapshotting.Load() || l.isDead() })
+	err = w.awaitAdmin(c.Wait, asked, func() bool { return !l.snapshotting.Load() || l.isDead() })
 	if errors.Is(err, ErrTimeout) {
 		return fmt.Errorf("wait for the snapshot of %s: %w", n.name, err)
 	}

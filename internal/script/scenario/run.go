@@ -71,7 +71,10 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	files := filesOf(f)
 	r := &runner{ctx: ctx, looker: engine.NewLooker(files), file: f, opt: opt, w: newTranscript(out)}
 	defer r.looker.Close()
-	s, err := engine.Start(f.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: opt.Out, Base: files.Base, Reads: files.Reads, Whole: opt.Whole, Retired: r.retire})
+	s, err := engine.Start(f.Cluster, engine.SessionOptions{
+		Pause: opt.Pause, Out: opt.Out, Base: files.Base, Reads: files.Reads, Whole: opt.Whole, Retired: r.retire,
+		Warn: func(text string) { r.w.say("warning: %s", text) },
+	})
 	if err != nil {
 		return Verdict{}, err
 	}

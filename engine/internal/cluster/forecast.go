@@ -1,0 +1,108 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/engine/internal/simnet"
+	"raftscope/internal/base/quantity"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// earliestEnd returns a time before which the bytes that a machine waits for cannot have arrived, at the present rates. It is zero
+// if nothing is known.
+func (w *World) earliestEnd(m replay.MachineView) (end sm.Time) {
+	if !m.Known() || !m.Open() {
+		return 0
+	}
+	switch m.Kind().Model() {
+	case catalog.Restore:
+		return m.Due()
+	case catalog.Snapshot, catalog.Append:
+		return max(m.Due(), w.diskFree(m))
+	case catalog.UserRestore:
+		return w.majorityHas(m.Node(), m.Born(), w.cfg.SnapshotSize, w.cfg.SnapshotSize)
+	case catalog.Exec, catalog.ConfigChange:
+		return w.earliestCommit(m)
+	case catalog.InstallRPC:
+		from, to, _ := m.Ends()
+		size := quantity.Size(m.Number(catalog.AttrSize))
+		unsent := size - quantity.Size(m.Number(catalog.AttrArrived)) - size/simnet.StreamPieces
+		return min(w.Now()+sm.Time(w.net.Rate(from, to).Time(unsent)), m.Born()+sm.Time(w.net.SnapshotDeadline(size)))
+	case catalog.Install: // it reads its request to the end, and waits for the disk
+		for _, l := range slices.Concat(m.Causes(), m.Effects()) {
+			end = max(end, w.earliestEnd(l.Machine.Now()))
+		}
+	}
+	return end
+}
+
+// diskFree returns when a shared disk ends the write that it began before a machine of its node was born.
+func (w *World) diskFree(m replay.MachineView) (end sm.Time) {
+	v := w.Timeline().View()
+	for _, op := range slices.Concat(v.Unfinished(catalog.Snapshot), v.Unfinished(catalog.Append)) {
+		if w.cfg.SharedDisk && op.Node() == m.Node() && op.Since() <= m.Born() {
+			end = max(end, op.Due())
+		}
+	}
+	return end
+}
+
+// earliestCommit is earliestEnd for a call that needs an entry. That is only committed after the entries before it.
+func (w *World) earliestCommit(call replay.MachineView) sm.Time {
+	v, write := w.Timeline().View(), w.bulk.write
+	own := v.Outcome(call.Machine)
+	mayBeDeclined := own.Entry == nil && call.Number(catalog.AttrTimeout) > 0
+	if own.Fate != replay.FateUndecided || mayBeDeclined || v.Node(call.Node()).Role != catalog.Leader {
+		return 0
+	}
+	since, size := call.Born(), write.Size
+	if own.Entry != nil {
+		size = bytesOf(own.Entry)
+	}
+	total := size * quantity.Size(max(1, write.Times))
+	for _, other := range v.Unfinished(catalog.Exec) {
+		entry := v.Outcome(other.Machine).Entry
+		if entry == nil || other.Node() != call.Node() || other.ID() >= call.ID() {
+			continue
+		}
+		if own.Entry == nil || entry.ID() < own.Entry.ID() {
+			since = min(since, other.Born())
+			size = max(size, bytesOf(entry))
+			total += bytesOf(entry)
+		}
+	}
+	return max(w.majorityHas(call.Node(), since, size, total), w.diskFree(call))
+}
+
+func bytesOf(entry *replay.Machine) quantity.Size {
+	return quantity.Size(entry.Now().Number(catalog.AttrBytes))
+}
+
+// majorityHas returns the earliest time at which a majority has stored some entries that a leader got since a time. Their stages
+// can overlap, but the largest one passes two disks and a link in turn.
+func (w *World) majorityHas(leader string, since sm.Time, largest, total quantity.Size) sm.Time {
+	disk := w.cfg.DiskRate
+	takes := func(voter string) time.Duration {
+		if voter == leader || w.bulk.rateSince[link{leader, voter}] > since { // the link may have been fast
+			return disk.Time(total)
+		}
+		rate := w.net.Rate(leader, voter)
+		return max(2*disk.Time(largest)+rate.Time(largest), disk.Time(total), rate.Time(total))
+	}
+	v := w.Timeline().View()
+	quorum := v.Quorum(leader)
+	var times []time.Duration
+	for _, voter := range v.Voters(leader) {
+		if quorum.Reaches(voter) {
+			times = append(times, takes(voter))
+		}
+	}
+	if len(times) < quorum.Needs() { // it steps down after its first write
+		return since + sm.Time(disk.Time(largest))
+	}
+	slices.Sort(times)
+	return since + sm.Time(times[quorum.Needs()-1])
+}
