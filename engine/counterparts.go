@@ -13,14 +13,14 @@ import (
 // nodeWord matches the parts of a command that can be the name of a node.
 var nodeWord = regexp.MustCompile(`[^ >|:,=]+`)
 
-// counterparts says which node of a Variation has taken the place of a node of the old run. It is a permutation, and a node that
+// Counterparts says which node of a run with other options has taken the place of a node of the old run. It is a permutation, and a node that
 // it lacks has kept its place.
-type counterparts map[string]string
+type Counterparts map[string]string
 
-func (c counterparts) of(node string) string { return cmp.Or(c[node], node) }
+func (c Counterparts) of(node string) string { return cmp.Or(c[node], node) }
 
 // pair gives the place of one node to another one. The two nodes that this displaces become a pair too.
-func (c counterparts) pair(was, is string) {
+func (c Counterparts) pair(was, is string) {
 	displaced := is
 	for c.of(displaced) != is {
 		displaced = c.of(displaced)
@@ -29,9 +29,8 @@ func (c counterparts) pair(was, is string) {
 }
 
 // learn pairs the nodes that a fault has hit in the two runs, so that its repair can follow it.
-func (c counterparts) learn(r request, ran []grammar.Command, now replay.View) {
-	was, is := targets(r.commands, r.old), targets(ran, now)
-	if r.class() != grammar.FaultClass || len(was) != len(is) {
+func (c Counterparts) learn(was, is []string) {
+	if len(was) != len(is) {
 		return
 	}
 	for i := range was {
@@ -42,12 +41,12 @@ func (c counterparts) learn(r request, ran []grammar.Command, now replay.View) {
 }
 
 // firstFree returns the first node of is that has taken the place of no node of was. There must be one.
-func (c counterparts) firstFree(was, is []string) string {
+func (c Counterparts) firstFree(was, is []string) string {
 	taken := c.ofAll(was)
 	return is[slices.IndexFunc(is, func(node string) bool { return !slices.Contains(taken, node) })]
 }
 
-func (c counterparts) ofAll(nodes []string) (all []string) {
+func (c Counterparts) ofAll(nodes []string) (all []string) {
 	for _, node := range nodes {
 		all = append(all, c.of(node))
 	}
@@ -55,8 +54,8 @@ func (c counterparts) ofAll(nodes []string) (all []string) {
 }
 
 // pickAgain returns the line that the user would have picked from the menu at a moment of the new run.
-func (c counterparts) pickAgain(r request, now replay.View) string {
-	if len(targets(r.commands, r.old)) == 0 {
+func (c Counterparts) pickAgain(r request, now replay.View) string {
+	if len(ActAt(r.old, r.commands).Targets()) == 0 {
 		return r.typed.Text
 	}
 	was, is := r.old.NewestLeader(), now.NewestLeader()
@@ -67,7 +66,7 @@ func (c counterparts) pickAgain(r request, now replay.View) string {
 }
 
 // otherRepair says that a repair misses a node that has the fault in the new run, or returns "".
-func (c counterparts) otherRepair(was, is []string) string {
+func (c Counterparts) otherRepair(was, is []string) string {
 	for _, node := range was {
 		if other := c.of(node); other != node && !slices.Contains(is, other) {
 			return fmt.Sprintf("is about %s, but here %s has taken its place", node, other)

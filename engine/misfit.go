@@ -32,28 +32,40 @@ func withoutAdvice(err error) error {
 	return errors.New(first)
 }
 
-// difference says how the commands that ran for a request, from the moment now on, differ from the old ones. It returns "" if they fit.
-func (v *Variation) difference(r request, ran []grammar.Command, now replay.View, failed error) string {
-	if failed != nil {
-		return failed.Error()
+// Act is what one typed command stood for in a run, and the cluster that it met.
+type Act struct {
+	Commands []grammar.Command
+	Cluster  *grammar.Cluster
+	Roster   []string
+	Leader   string // empty if there is none, or if that is unknown
+}
+
+// ActAt returns the act of commands that begin at a moment.
+func ActAt(at replay.View, commands []grammar.Command) Act {
+	cluster, _ := recorded.Cluster(at.Timeline())
+	return Act{commands, cluster, at.Roster(), at.NewestLeader()}
+}
+
+// Compare returns the Misfit.What of an act in a run with other options, or "" if it fits. Call it for all acts in order, because
+// it learns which nodes the faults have hit.
+func (c Counterparts) Compare(was, is Act) string {
+	remarks := []string{otherLeader(was, is)}
+	switch grammar.ClassOf(was.Commands[0].String()) {
+	case grammar.FaultClass:
+		c.learn(was.Targets(), is.Targets())
+	case grammar.RepairClass: // it follows its fault, whichever node leads by now
+		remarks[0] = c.otherRepair(was.Targets(), is.Targets())
 	}
-	was, is := targets(r.commands, r.old), targets(ran, now)
-	remarks := []string{otherLeader(r, was, is, now)}
-	if r.class() == grammar.RepairClass { // it follows its fault, whichever node leads by now
-		remarks = []string{v.nodes.otherRepair(was, is)}
-	}
-	before, _ := recorded.Cluster(r.old.Timeline())
-	after, _ := recorded.Cluster(now.Timeline())
-	for _, c := range ran {
-		remarks = append(remarks, uncutNodes(c, r.old.Roster(), now.Roster()), overriddenOption(c, *before, *after))
+	for _, cmd := range is.Commands {
+		remarks = append(remarks, uncutNodes(cmd, was.Roster, is.Roster), overriddenOption(cmd, *was.Cluster, *is.Cluster))
 	}
 	remarks = slices.DeleteFunc(remarks, func(remark string) bool { return remark == "" })
 	return strings.Join(slices.Compact(remarks), ". It also ")
 }
 
-// targets returns the nodes that commands act on, in the order in which they name them. Of a partition, that is the smaller side.
-func targets(commands []grammar.Command, at replay.View) (nodes []string) {
-	for _, c := range commands {
+// Targets returns the nodes that the commands act on, in the order in which they name them. Of a partition, that is the smaller side.
+func (a Act) Targets() (nodes []string) {
+	for _, c := range a.Commands {
 		named := nodeWord.FindAllString(c.String(), -1)
 		switch c := grammar.Plain(c).(type) {
 		case grammar.Write: // a key can look like a node
@@ -66,7 +78,7 @@ func targets(commands []grammar.Command, at replay.View) (nodes []string) {
 			named = smallerSide(c.Left, c.Right)
 		}
 		for _, word := range named {
-			if grammar.Acts(c) && slices.Contains(at.Roster(), word) && !slices.Contains(nodes, word) {
+			if grammar.Acts(c) && slices.Contains(a.Roster, word) && !slices.Contains(nodes, word) {
 				nodes = append(nodes, word)
 			}
 		}
@@ -91,12 +103,12 @@ func isAnother(r cond.Ref, old, now replay.View) bool {
 	return r.Form == cond.ByID && was.Known() && (!is.Known() || is.Node() != was.Node() || is.Label() != was.Label())
 }
 
-// otherLeader says that the leader has another part among the targets of a request, or returns "".
-func otherLeader(r request, was, is []string, now replay.View) string {
-	leader := now.NewestLeader()
-	then, here := slices.Index(was, r.old.NewestLeader()), slices.Index(is, leader)
-	_, isRule := grammar.Plain(r.commands[0]).(grammar.Fault)
-	hasDirection := isRule && len(r.commands) == 1
+// otherLeader says that the leader has another part among the targets of an act, or returns "".
+func otherLeader(was, is Act) string {
+	leader := is.Leader
+	then, here := slices.Index(was.Targets(), was.Leader), slices.Index(is.Targets(), leader)
+	_, isRule := grammar.Plain(was.Commands[0]).(grammar.Fault)
+	hasDirection := isRule && len(was.Commands) == 1
 	switch {
 	case then >= 0 && here < 0:
 		return fmt.Sprintf("was about the leader, but here %s leads", cmp.Or(leader, "no node"))
@@ -106,11 +118,6 @@ func otherLeader(r request, was, is []string, now replay.View) string {
 		return fmt.Sprintf("hits the other direction, because here %s leads", leader)
 	}
 	return ""
-}
-
-// MisfitOf returns the Misfit.What of a scenario's command on another cluster, as far as that is known without a run, or "".
-func MisfitOf(c grammar.Command, was, is grammar.Cluster) string {
-	return cmp.Or(uncutNodes(c, was.NodeNames(), is.NodeNames()), overriddenOption(c, was, is))
 }
 
 // uncutNodes says that a cut lacks nodes that only the new run has, or returns "".

@@ -32,7 +32,7 @@ type Variation struct {
 	journal *Journal
 	cluster grammar.Cluster
 	typed   map[int]save.Typed // in the old run, by From
-	nodes   counterparts
+	nodes   Counterparts
 	isTrial bool // see Fits
 	session atomic.Pointer[Session]
 	late    atomic.Int64 // how far the new run is behind the old one, in virtual time; negative if it is ahead
@@ -42,7 +42,7 @@ type Variation struct {
 func (j *Journal) With(c grammar.Cluster, typed ...save.Typed) *Variation {
 	// The commands of an earlier release keep their meaning.
 	c.Compat, c.SendReads = c.Compat || j.Cluster.Compat, c.SendReads && j.Cluster.SendReads
-	v := &Variation{journal: j, cluster: c, typed: map[int]save.Typed{}, nodes: counterparts{}}
+	v := &Variation{journal: j, cluster: c, typed: map[int]save.Typed{}, nodes: Counterparts{}}
 	for _, t := range typed {
 		v.typed[t.From] = t
 	}
@@ -130,10 +130,13 @@ func (v *Variation) repeat(r request, faultFollows bool) {
 	if to := s.Timeline().Events(); r.typed.Text != "" && to > before.Events() {
 		v.Typed = append(v.Typed, save.Typed{From: before.Events(), To: to, Text: r.typed.Text, Picked: r.typed.Picked})
 	}
-	if what := v.difference(r, ran, before, err); what != "" {
+	what := v.nodes.Compare(ActAt(r.old, r.commands), ActAt(before, ran))
+	if err != nil {
+		what = err.Error()
+	}
+	if what != "" {
 		v.Misfits = append(v.Misfits, Misfit{Command: r.String(), At: endOf(before), What: what})
 	}
-	v.nodes.learn(r, ran, before)
 	if len(ran) == 0 || r.ending.cutShort {
 		return
 	}

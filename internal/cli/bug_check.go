@@ -114,7 +114,7 @@ func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, find
 		return nil, step, fmt.Errorf("with raft %s, none of %d seeds runs the scenario up to its damage. To see if the bug shows in another way, type: raftscope bug --check %s",
 			listing.Release(), s.Tried, b.Name)
 	}
-	file, err := variant{seed: &s.Seed}.of(own.File, progress)
+	file, err := variant{seed: &s.Seed}.of(own.File)
 	return file, step, err
 }
 

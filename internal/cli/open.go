@@ -157,11 +157,8 @@ func (s streams) opened(ctx context.Context, in input.Input, changed variant, re
 		s.files.Warn(in)
 		return shared(s.files.Line(in, name), s.err)
 	}
-	file, err := s.files.Scenario(ctx, in.Arg)
+	file, err := changed.load(ctx, s, in.Arg)
 	if err != nil {
-		return liveRun{}, err
-	}
-	if file, err = changed.of(file, s.err); err != nil {
 		return liveRun{}, err
 	}
 	if file.Cluster.Wall {

@@ -101,10 +101,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 	if err != nil {
 		return &usageError{c.CommandPath(), err}
 	}
-	file, err := s.files.Scenario(c.Context(), arg)
-	if err == nil {
-		file, err = changed.of(file, s.err)
-	}
+	file, err := changed.load(c.Context(), s, arg)
 	if err != nil {
 		return err
 	}

@@ -87,7 +87,7 @@ func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (
 		rows = []string{""}
 	}
 	for _, options := range rows {
-		if err := t.addRow(variant{options: strings.TrimSpace(options)}, s.err); err != nil {
+		if err := t.addRow(variant{options: strings.TrimSpace(options)}); err != nil {
 			return err
 		}
 	}
@@ -97,8 +97,8 @@ func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (
 
 var errTableOnWallClock = errors.New("a table needs virtual time, because a run on the wall clock cannot be opened again")
 
-func (t *tableRun) addRow(v variant, warn io.Writer) error {
-	file, err := v.of(t.file, warn)
+func (t *tableRun) addRow(v variant) error {
+	file, err := v.of(t.file)
 	switch {
 	case err != nil:
 		return err
@@ -113,6 +113,9 @@ func (t *tableRun) addRow(v variant, warn io.Writer) error {
 
 // run prints the runs that have ended, even if others have not.
 func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
+	for i, v := range t.variants {
+		v.warn(ctx, s.err, t.file, t.files[i])
+	}
 	var done atomic.Int64
 	erase := showStatus(s.err, func() string { return fmt.Sprintf("%d of %d runs", done.Load(), len(t.files)*t.seeds) })
 	runs, stopped := scenario.Measure(ctx, t.files, t.seeds, func() { done.Add(1) })

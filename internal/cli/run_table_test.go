@@ -165,9 +165,14 @@ func TestWithWarnsOfMisfits(t *testing.T) {
 		{"nodes=4", "cut n1 > n2 n3 for=1s", "leaves n4 connected to both sides"},
 		{"nodes=5", "cut leader for=1s", ""},
 		{"nodes=5", "cut n1", ""},
+		{"leader=n2", "crash n1", `in line 2, "crash n1" was about the leader, but here n2 leads`},
+		{"leader=n2 nodes=5", "crash n2 for=1s", "was not about the leader, but here n2 leads"},
+		{"leader=n2", "drop append-rpc n1>n2", "hits the other direction"},
+		{"leader=n2", "crash leader ; restart n1", "is about n1, but here n2 has taken its place"},
+		{"leader=n2", "crash leader ; crash n3", ""},
 	} {
 		for _, way := range []string{"--seed", "--seeds"} {
-			status, _, errs := call(t.Context(), "run until leader\n"+c.line, "run", "-", way, "1", "--with", c.with)
+			status, _, errs := call(t.Context(), "cluster leader=n1 ; run until leader\n"+c.line, "run", "-", way, "1", "--with", c.with)
 			if status != statusOK || !strings.Contains(errs, c.want) || (errs == "") != (c.want == "") {
 				t.Errorf("%s with %s and %s: got status %d and %q, want %q", c.line, c.with, way, status, errs, c.want)
 			}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -10,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/script/scenario"
 )
 
 // The flags that change a scenario's cluster.
@@ -48,26 +49,45 @@ func (f *clusterFlags) addSeed(c *cobra.Command, usage string) {
 	flag.Usage, flag.DefValue = usage, ""
 }
 
-// of returns the changed scenario. It warns of commands that defeat the options. Its error names the options.
-func (v variant) of(file *grammar.File, warn io.Writer) (*grammar.File, error) {
+// of returns the changed scenario. Its error names the options.
+func (v variant) of(file *grammar.File) (*grammar.File, error) {
 	if v == (variant{}) {
 		return file, nil
 	}
-	was := file.Cluster
-	c, err := v.cluster(was)
+	c, err := v.cluster(file.Cluster)
 	if err == nil {
 		file, err = file.WithCluster(c)
 	}
 	if err != nil {
 		return nil, v.wrong(err)
 	}
-	for _, cmd := range file.Commands() {
-		if what := engine.MisfitOf(cmd, was, c); what != "" {
-			misfit := fmt.Errorf("in line %d, %q %s", cmd.Position().Line, cmd, what)
-			fmt.Fprintln(warn, "raftscope: warning:", human.OneLine(v.wrong(misfit)))
-		}
-	}
 	return file, nil
+}
+
+// load returns the changed scenario of an argument, after the warnings about it.
+func (v variant) load(ctx context.Context, s streams, arg string) (*grammar.File, error) {
+	original, err := s.files.Scenario(ctx, arg)
+	if err != nil {
+		return nil, err
+	}
+	changed, err := v.of(original)
+	if err != nil || v.options == "" {
+		return changed, err
+	}
+	ctx, stop := s.signals(ctx)
+	defer stop()
+	v.warn(ctx, s.err, original, changed)
+	return changed, context.Cause(ctx)
+}
+
+// warn names the commands that make the changed scenario another experiment. It may run both.
+func (v variant) warn(ctx context.Context, w io.Writer, original, changed *grammar.File) {
+	if changed == original {
+		return
+	}
+	for _, misfit := range scenario.Misfits(ctx, *original, changed) {
+		fmt.Fprintln(w, "raftscope: warning:", human.OneLine(v.wrong(misfit)))
+	}
 }
 
 func (v variant) wrong(err error) error {

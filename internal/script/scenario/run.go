@@ -46,6 +46,8 @@ type Options struct {
 
 	// tally gets all parts of the run but the last. The transcript then lacks the events and the summary.
 	tally *survey.Survey
+
+	acts *acts // gets what each command stood for; may be nil
 }
 
 // PlaceError is an error with its position in the file.
@@ -192,7 +194,11 @@ func (r *runner) otherMeaning(cmd grammar.Command, line grammar.Line) {
 
 // typed runs a command of the file. If its standard form differs, the transcript shows that first.
 func (r *runner) typed(cmd grammar.Command, reworded bool) error {
-	all, err := resolve.Command(r.session.Timeline().View(), cmd)
+	now := r.session.Timeline().View()
+	all, err := resolve.Command(now, cmd)
+	if r.opt.acts != nil && err == nil {
+		r.opt.acts.add(cmd, engine.ActAt(now, all))
+	}
 	for _, c := range all {
 		if reworded || len(all) > 1 || c.String() != cmd.String() {
 			r.w.say("> %s", grammar.Typed(c))
