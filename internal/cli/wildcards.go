@@ -7,7 +7,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,8 +14,10 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// takesFiles matches the usage line of a command whose arguments can be files.
-var takesFiles = regexp.MustCompile(`\b(FILE|DIR|SCENARIO|LESSON|A B)\b`)
+// takesFiles reports whether the arguments of a command can be files. Those of explore are folders with --merge.
+func takesFiles(c *cobra.Command) bool {
+	return c.HasParent() && (notFiles[c.Name()] == "" || c.Name() == "explore")
+}
 
 // expandWildcards replaces each pattern for files with its matches on Windows, whose shells leave that to the program.
 func expandWildcards(system string, root *cobra.Command, args []string) (expanded []string, err error) {
@@ -47,7 +48,7 @@ func isMissing(name string) bool {
 // endsWithFile reports whether the last word of a command line stands where the command takes a file. A flag's value never does.
 func endsWithFile(root *cobra.Command, line []string) bool {
 	c, args, err := root.Find(line)
-	if err != nil || !takesFiles.MatchString(c.Use) {
+	if err != nil || !takesFiles(c) {
 		return false
 	}
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)

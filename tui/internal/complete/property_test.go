@@ -47,6 +47,7 @@ func TestNoPrefixIsWrongAndEveryWordIsFound(t *testing.T) {
 		lines = sample(lines)
 	}
 	tried := map[string]bool{}
+	walk(t, "crash leader", tried) // the sample has this word in another place
 	for i, line := range lines {
 		if !tier.Has(i) {
 			continue
@@ -80,7 +81,8 @@ func sample(lines []string) (out []string) {
 // walk types a line, and skips prefixes that were already tried.
 func walk(t *testing.T, line string, tried map[string]bool) {
 	t.Helper()
-	runes := []rune(line)
+	runes, prompt := []rune(line), parser
+	prompt.Roles = true // as in the cockpit
 	for _, span := range command.Split(line) {
 		for _, w := range span.Words {
 			for at := w.From; at <= w.To; at++ {
@@ -94,7 +96,7 @@ func walk(t *testing.T, line string, tried map[string]bool) {
 						tried[begin] = true
 					}
 				}
-				r := Complete(string(runes[:at]), at, Scope{Parser: parser})
+				r := Complete(string(runes[:at]), at, Scope{Parser: prompt})
 				if r.Err != nil {
 					t.Errorf("%q is wrong: %v", string(runes[:at]), r.Err)
 				}

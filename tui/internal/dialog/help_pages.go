@@ -3,7 +3,6 @@ package dialog
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"raftscope/internal/grammar"
 	"raftscope/sm"
@@ -137,7 +136,7 @@ func commandBlocks(verbs []grammar.Verb) []helpBlock {
 		verbBlock("commands for the cockpit", "Scenarios cannot contain them.", verbs),
 		verbBlock("commands for the cluster",
 			"They also work in scenarios, see docs/grammar.md. To write several on one line, put ; between them.", usual),
-		{head: "placeholders", entries: placeholders},
+		placeholders,
 		{head: "rarely needed", stacked: true, entries: []helpEntry{
 			{strings.Join(rare, ", "), theme.Strong, "Each has its own page. For example, type: help forge"},
 		}},
@@ -152,41 +151,23 @@ func verbBlock(head, about string, verbs []grammar.Verb) helpBlock {
 	return b
 }
 
-// commandPage returns a page about one command and its placeholders.
+// commandPage returns a page about one command, above all placeholders.
 func commandPage(verb string, verbs []grammar.Verb) (helpPage, bool) {
-	var usage string
 	var forms []grammar.Verb
 	for _, v := range append(grammar.Verbs(), verbs...) {
 		if first, _, _ := strings.Cut(v.Name, " "); first == verb {
-			usage, forms = usage+" "+v.Usage, append(forms, v)
+			forms = append(forms, v)
 		}
 	}
-	if usage == "" {
+	if len(forms) == 0 {
 		return helpPage{}, false
 	}
-	blocks := []helpBlock{verbBlock("", "", forms)}
-	if named := named(usage); len(named) > 0 {
-		blocks = append(blocks, helpBlock{head: "where", entries: named})
-	}
+	blocks := []helpBlock{verbBlock("", "", forms), placeholders}
 	return helpPage{name: verb, narrow: true, blocks: blocks}, true
 }
 
-// named returns the placeholders in a usage, in order.
-func named(usage string) (all []helpEntry) {
-	seen := map[string]bool{}
-	for _, word := range strings.FieldsFunc(usage, func(r rune) bool { return !unicode.IsUpper(r) }) {
-		for _, p := range placeholders {
-			if !seen[p.word] && word == p.word {
-				seen[word] = true
-				all = append(all, p)
-			}
-		}
-	}
-	return all
-}
-
 // placeholders explains the words in capitals in usages.
-var placeholders = []helpEntry{
+var placeholders = helpBlock{head: "placeholders", entries: []helpEntry{
 	{"NODE", theme.Strong, "a node by its name: n1"},
 	{"OPERATION", theme.Ink, "an operation by its number: exec#12. The newest of its kind: exec@last, or on a node: append@n2. An entry by node, term and index: entry n3:2/4"},
 	{"CONDITION", theme.Ink, "about a moment: leader, answered, idle, commit n2 >= 5, append@n2 writing, logs equal. About an event: " +
@@ -204,7 +185,7 @@ var placeholders = []helpEntry{
 	{"VALUE", theme.Ink, "the value of a key or an option"},
 	{"TEXT", theme.Ink, "a text, in double quotes if it contains spaces"},
 	{"FILE", theme.Ink, "the name of a file, in double quotes if it contains spaces"},
-}
+}}
 
 // RealServers changes the help for a run that is joined from the recordings of real servers.
 func (d *Help) RealServers() {
