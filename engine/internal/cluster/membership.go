@@ -119,11 +119,7 @@ func suffrage(c raft.Configuration, node string) string {
 // configurationChangeChIfStable).
 func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, takes time.Duration) {
 	l := a.life
-	if !l.sleep(takes) {
-		a.fail(errConnection, catalog.StoredNever)
-		return
-	}
-	r, ok := l.running()
+	r, ok := l.runningAfter(takes)
 	if !ok {
 		a.fail(errConnection, catalog.StoredNever)
 		return
@@ -196,11 +192,7 @@ func (w *World) transfer(cmd grammar.Transfer) error {
 func (a *adminRequest) transfer(cmd grammar.Transfer, takes time.Duration) {
 	const stored = catalog.StoredNever // a transfer writes no entry
 	l := a.life
-	if !l.sleep(takes) {
-		a.fail(errConnection, stored)
-		return
-	}
-	r, ok := l.running()
+	r, ok := l.runningAfter(takes)
 	if !ok {
 		a.fail(errConnection, stored)
 		return
@@ -273,10 +265,7 @@ func (c *timeoutNow) send(to string, takes time.Duration) {
 	defer c.over.Store(true)
 	c.err = errConnection // if the sender's life ends first
 	l := c.sender
-	if !l.sleep(takes) {
-		return
-	}
-	if _, ok := l.running(); !ok {
+	if _, ok := l.runningAfter(takes); !ok {
 		return
 	}
 	header := raft.RPCHeader{ProtocolVersion: l.world.cfg.Raft.ProtocolVersion, ID: []byte(l.node.name), Addr: []byte(l.endpoint.LocalAddr())}
@@ -300,4 +289,12 @@ func (w *World) awaitAdmin(wait bool, m *sm.Machine, over func() bool) error {
 		return nil
 	}
 	return w.awaitAnswer(func() replay.MachineView { return w.Timeline().View().Machine(m.ID()) }, over)
+}
+
+// runningAfter is running, once a request has had the time to reach the node.
+func (l *life) runningAfter(takes time.Duration) (*raft.Raft, bool) {
+	if !l.sleep(takes) {
+		return nil, false
+	}
+	return l.running()
 }

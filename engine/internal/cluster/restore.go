@@ -74,11 +74,7 @@ func (n *node) backup(a application) (b backup, err error) {
 func (a *adminRequest) restore(b backup, takes time.Duration) {
 	l := a.life
 	defer l.restoring.Store(false)
-	if !l.sleep(takes) {
-		a.fail(errConnection, catalog.StoredNever)
-		return
-	}
-	r, ok := l.running()
+	r, ok := l.runningAfter(takes)
 	if !ok {
 		a.fail(errConnection, catalog.StoredNever)
 		return

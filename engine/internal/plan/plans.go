@@ -26,9 +26,7 @@ func (p *planner) fresh(node string, from uint64) (Plan, error) {
 		pl.add(p.fill(fill), runUntil(cond.LogsEqual{}))
 	}
 	switch others := p.others(node); {
-	case node == leader:
-		p.leaderAlone(&pl, node, from)
-	case len(others)-1 >= p.majority():
+	case node == leader, len(others)-1 >= p.majority():
 		p.withLeader(&pl, node, leader, from)
 	case p.busy: // its log may be too short to win an election, and a transfer waits until it has caught up
 		pl.add(grammar.Transfer{Node: node}, runUntil(cond.Leader{Node: node}))
@@ -82,25 +80,13 @@ func (p *planner) stored(node string, from uint64) grammar.RunUntil {
 	return runUntil(cond.Index{What: cond.Last, Node: node, Op: cond.GreaterEqual, N: from + p.entries - 1})
 }
 
-// leaderAlone plans for a node that leads. The plan cuts it off and writes to it before its
-// lease ends. Then the others elect a new leader.
-func (p *planner) leaderAlone(pl *Plan, node string, from uint64) {
-	pl.add(
-		grammar.Cut{Left: []string{node}, Right: p.rest(node)},
-		lost(node, p.entries),
-		p.stored(node, from),
-		runUntil(someLeader(p.others(node))),
-		grammar.Heal{},
-		p.truncated(node),
-	)
-}
-
-// withLeader plans for a follower when the others are a majority without the leader. The plan
-// cuts off the leader together with the node, so only these two store the write.
+// withLeader plans for a node that leads, or for a follower when the others are a majority without the leader. The plan cuts off
+// the leader together with the node, and writes to it before its lease ends. So only these store the write.
 func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
+	side := slices.Compact([]string{leader, node})
 	others := slices.DeleteFunc(p.others(node), func(name string) bool { return name == leader })
 	pl.add(
-		grammar.Cut{Left: []string{leader, node}, Right: p.rest(leader, node)},
+		grammar.Cut{Left: side, Right: p.rest(side...)},
 		lost(leader, p.entries),
 		p.stored(node, from),
 		runUntil(someLeader(others)),
