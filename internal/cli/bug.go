@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -55,10 +54,10 @@ func newBug(s streams) *cobra.Command {
 
 func (f *bugFlags) run(c *cobra.Command, s streams, args []string) error {
 	if err := cmp.Or(f.look.check(), notBoth(c.Flags(), "check", "text", "source")); err != nil {
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	}
 	if f.source && len(args) == 0 {
-		return &usageError{c.CommandPath(), errors.New("--source needs the NAME of a bug")}
+		return misusef("--source needs the NAME of a bug")
 	}
 	if f.text || f.source || f.check || len(args) == 0 {
 		warnUnused(c, "without the cockpit", lookFlags...)

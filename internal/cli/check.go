@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -72,13 +71,13 @@ func newCheck(s streams) *cobra.Command {
 			}
 			switch {
 			case list && len(args) > 0:
-				return &usageError{c.CommandPath(), errors.New("--rules takes no FILE: type only raftscope check --rules")}
+				return misusef("--rules takes no FILE: type only raftscope check --rules")
 			case list && asJSON:
 				return writeJSON(s.out, listedRules())
 			case list:
 				return writeRules(s.out)
 			case len(args) == 0:
-				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one FILE")}
+				return misusef("missing argument: expected at least one FILE")
 			}
 			return checkFiles(c.Context(), s, args, cut, asJSON)
 		},

@@ -103,7 +103,7 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 				pool.Close() // the recordings are complete then
 			}
 			release()
-			os.Exit(statusOf(context.Cause(ctx)))
+			os.Exit(printError(signalOr(ctx, context.Canceled), io.Discard))
 		}
 	})
 	defer stop()

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -34,7 +33,7 @@ func newDebug(s streams) *cobra.Command {
 		Args: arguments(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if at == "" {
-				return &usageError{c.CommandPath(), errors.New("missing flag: expected --at EVENT, like --at 412")}
+				return misusef("missing flag: expected --at EVENT, like --at 412")
 			}
 			return cleanly(c, s, func() error { return debugAt(c.Context(), s, args, at) })
 		},

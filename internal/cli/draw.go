@@ -55,7 +55,7 @@ func newDraw(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, root := splitRoot(args)
 			if err := f.check(c.Flags(), root); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			if err := f.needsFile(s); err != nil {
 				return err

@@ -40,7 +40,7 @@ func newEvents(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := notBoth(c.Flags(), "explain", "filter", "notable", "real", "json"); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			r, err := s.readParts(c.Context(), args, f.read)
 			if err != nil {

@@ -59,7 +59,7 @@ func newExplore(s streams) *cobra.Command {
 				return arguments(1, -1, "the folders to merge")(c, args)
 			}
 			if err := misplaced(args); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			return arguments(0, 1, "at most one DURATION")(c, args)
 		},
@@ -69,7 +69,7 @@ func newExplore(s streams) *cobra.Command {
 			}
 			opt, err := f.options(c.Flags(), args)
 			if err := cmp.Or(err, f.look.check()); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			if f.json {
 				warnUnused(c, "with --json", "theme", "ascii")
@@ -281,7 +281,7 @@ func (f *exploreFlags) mergeFolders(c *cobra.Command, s streams, dirs []string) 
 		}
 	})
 	if err != nil {
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	}
 	sum, err := explore.Merge(cmp.Or(f.out, exploreFolder+"-merged"), dirs...)
 	if err != nil {

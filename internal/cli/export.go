@@ -105,7 +105,7 @@ func newExport(s streams) *cobra.Command {
 				err = errors.New("--end-now only works with --to otlp")
 			}
 			if err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			if job.output == input.Stdin || job.toAddress() {
 				warnUnused(c, "without a file to overwrite", "force")

@@ -45,9 +45,6 @@ func (f *numberFlag) Set(text string) error {
 
 // String implements pflag.Value.
 func (f *numberFlag) String() string {
-	if f.n == nil {
-		return "" // pflag compares with a zero flag
-	}
 	return strconv.Itoa(*f.n)
 }
 
@@ -82,9 +79,6 @@ func (f *durationFlag) Set(text string) error {
 
 // String implements pflag.Value.
 func (f *durationFlag) String() string {
-	if f.d == nil {
-		return "" // pflag compares with a zero flag
-	}
 	return grammar.FormatDuration(*f.d)
 }
 
@@ -115,7 +109,7 @@ func flagError(c *cobra.Command, err error) error {
 	if about != nil && sectionOf(about) == clusterSection {
 		err = clusterFlagError{err}
 	}
-	return &usageError{command: c.CommandPath(), err: err}
+	return misuse(err)
 }
 
 // valueError says what a flag expected. The errors of pflag's own types would show errors

@@ -109,7 +109,7 @@ func newCompletion(s streams) *cobra.Command {
 			case "powershell":
 				return root.GenPowerShellCompletionWithDesc(s.out)
 			}
-			return &usageError{c.CommandPath(), human.Unknown("shell", args[0], shells)}
+			return misuse(human.Unknown("shell", args[0], shells))
 		},
 	}
 }

@@ -54,15 +54,15 @@ func newImport(s streams) *cobra.Command {
 		Args: func(c *cobra.Command, args []string) error {
 			switch {
 			case len(args) > 0 && !slices.Contains(formats, args[0]):
-				return &usageError{c.CommandPath(), human.Unknown("format", args[0], formats)}
+				return misuse(human.Unknown("format", args[0], formats))
 			case len(args) == 0:
-				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite or ndjson, and a file")}
+				return misusef("missing argument: expected dqlite or ndjson, and a file")
 			case args[0] == ndjsonFormat && len(args) != 2:
-				return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected one, or - for standard input", human.Plural(len(args)-1, "file"))}
+				return misusef("got %s, expected one, or - for standard input", human.Plural(len(args)-1, "file"))
 			case len(args) < 2:
-				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite and at least one TRACE")}
+				return misusef("missing argument: expected dqlite and at least one TRACE")
 			case to == "":
-				return &usageError{c.CommandPath(), errors.New("missing -o FILE: where to write the recording")}
+				return misusef("missing -o FILE: where to write the recording")
 			}
 			return nil
 		},

@@ -47,9 +47,9 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, all []input.Input, exp
 	names, err := incident.ParseNames(f.as)
 	switch {
 	case err != nil:
-		return nil, &usageError{c.CommandPath(), fmt.Errorf("--as: %w", err)}
+		return nil, misusef("--as: %w", err)
 	case f.text && f.asJSON:
-		return nil, &usageError{c.CommandPath(), errors.New("got --text and --json, expected one of them")}
+		return nil, misusef("got --text and --json, expected one of them")
 	}
 	for i, name := range names {
 		if err := s.files.SpoolStream(c.Context(), name.Path); err != nil {
@@ -99,9 +99,9 @@ func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
 func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlags, all []input.Input) error {
 	wanted, ok := parseEntries(f.entries)
 	if err := notBoth(c.Flags(), "entries", "json"); err != nil {
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	} else if !ok && f.entries != "" {
-		return &usageError{c.CommandPath(), fmt.Errorf("--entries: got %q, expected an index, a range like 291..302, or all", f.entries)}
+		return misusef("--entries: got %q, expected an index, a range like 291..302, or all", f.entries)
 	}
 	expected := ""
 	if len(all) > 1 || len(f.as) > 0 || all[0].Kind == input.Log && all[0].In != input.Other { // other inputs only open alone

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -26,14 +25,14 @@ func newKinds(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			switch {
 			case coverage && asJSON:
-				return &usageError{c.CommandPath(), errors.New("--coverage and --json do not work together: use only one of them")}
+				return misusef("--coverage and --json do not work together: use only one of them")
 			case coverage && len(args) == 0:
-				return &usageError{c.CommandPath(), errors.New("--coverage needs at least one SCENARIO")}
+				return misusef("--coverage needs at least one SCENARIO")
 			case coverage:
 				return cleanly(c, s, func() error { return writeCoverage(c, s, args) })
 			case len(args) > 0:
 				err := fmt.Errorf("unexpected argument %q: only --coverage takes a SCENARIO", args[0])
-				return s.misdirected(c.Context(), args, "no argument without --coverage", &usageError{c.CommandPath(), err})
+				return s.misdirected(c.Context(), args, "no argument without --coverage", misuse(err))
 			case asJSON:
 				return writeJSON(s.out, catalog.Specs())
 			}

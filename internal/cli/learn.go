@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -34,9 +33,9 @@ func newLearn(s streams) *cobra.Command {
 		Args: func(c *cobra.Command, args []string) error {
 			switch {
 			case check && handout:
-				return &usageError{c.CommandPath(), errors.New("got --check and --handout, expected one of them")}
+				return misusef("got --check and --handout, expected one of them")
 			case !handout && pictures != "":
-				return &usageError{c.CommandPath(), errors.New("--pictures needs --handout")}
+				return misusef("--pictures needs --handout")
 			case check:
 				return arguments(2, -1, "a LESSON and at least one RECORDING")(c, args)
 			case handout:
@@ -46,7 +45,7 @@ func newLearn(s streams) *cobra.Command {
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := look.check(); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			allow := func(reads ...*reach) error {
 				term, _ := s.terminal("")

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -47,9 +46,9 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 	c.RunE = func(c *cobra.Command, args []string) error {
 		switch err := notBoth(flags, "server-logs", "views"); {
 		case err != nil:
-			return &usageError{c.CommandPath(), err}
+			return misuse(err)
 		case dir == "" && opt.Level != "":
-			return &usageError{c.CommandPath(), errors.New("--level only works with --server-logs")}
+			return misusef("--level only works with --server-logs")
 		case dir == "":
 			return printEntries(c, args)
 		}

@@ -50,7 +50,7 @@ func newMerge(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if to == "" {
-				return &usageError{c.CommandPath(), errors.New("missing -o FILE: where to write the recording")}
+				return misusef("missing -o FILE: where to write the recording")
 			}
 			return cleanly(c, s, func() error {
 				in, err := s.findMerged(c.Context(), args, cut, to)

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -46,7 +45,7 @@ func newOpen(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			changed, err := oneVariant(c.Flags(), with, given.cluster.Seed)
 			if err := cmp.Or(err, look.check(), record.check(c.Flags())); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			return open(c, s, args, look, record, files, changed)
 		},
@@ -88,20 +87,20 @@ func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record 
 	isLive := isScenario || only.Kind == input.ShareLine
 	switch {
 	case changed != variant{} && !isScenario:
-		return &usageError{c.CommandPath(), errors.New("--seed and --with need a scenario")}
+		return misusef("--seed and --with need a scenario")
 	case only.Kind == input.ExploreFolder:
 		return notResults(args[0])
 	case len(args) == 0 && len(files.as) == 0 && !prints:
 		warnUnused(c, "without a SCENARIO", append(lookFlags, "record")...)
 		return listScenarios(s.out, columns(s.out))
 	case len(args) == 0 && len(files.as) == 0:
-		return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
+		return misusef("missing argument: expected at least one PATH")
 	case prints && len(files.as) == 0 && only.Kind != input.Missing && (isLive || isOneRun(all)):
 		return fmt.Errorf("--text, --json and --entries are for the files of servers. %s. %s", all[0].Is(), s.files.Advice(all...))
 	case isLive:
 		return openLive(c, s, only, look, record, changed)
 	case c.Flags().Changed("record"):
-		return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
+		return misusef("--record needs a scenario or a shared line")
 	case !isOneRun(all) || len(files.as) > 0:
 		return openIncident(c, s, look, files, all)
 	}

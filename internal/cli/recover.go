@@ -37,11 +37,11 @@ func newRecover(s streams) *cobra.Command {
 			paths, servers := keep.split(args)
 			switch err := look.check(); {
 			case err != nil:
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			case len(paths) == 0 && len(files.as) == 0:
-				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one DIR")}
+				return misusef("missing argument: expected at least one DIR")
 			case peers && (files.text || files.asJSON):
-				return &usageError{c.CommandPath(), errors.New("got --peers with --text or --json, expected one of them")}
+				return misusef("got --peers with --text or --json, expected one of them")
 			}
 			return predictRecovery(c, s, look, files, paths, servers, peers)
 		},

@@ -43,7 +43,7 @@ func newReplay(s streams) *cobra.Command {
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := cmp.Or(look.check(), notBoth(c.Flags(), "follow", "to")); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			in, err := s.findInput(c.Context(), args, cut)
 			if err != nil {

@@ -43,7 +43,7 @@ func newResume(s streams) *cobra.Command {
 				}
 			}
 			if err := cmp.Or(look.check(), record.check(c.Flags()), record.checkReads(args[0])); err != nil {
-				return &usageError{c.CommandPath(), err}
+				return misuse(err)
 			}
 			return cleanly(c, s, func() error {
 				r, err := s.readSimulated(c.Context(), args, at)

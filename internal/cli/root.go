@@ -32,12 +32,16 @@ var errFailed = errors.New("something failed")
 
 // usageError is an error in the command line.
 type usageError struct {
-	command string // its help is suggested
+	command string // its help is suggested; by default, dispatch names the one that has run
 	err     error
 }
 
 func (e *usageError) Error() string { return e.err.Error() }
 func (e *usageError) Unwrap() error { return e.err }
+
+func misuse(err error) error { return &usageError{err: err} }
+
+func misusef(format string, args ...any) error { return misuse(fmt.Errorf(format, args...)) }
 
 // streams are the input and output of a subcommand. Tests replace them.
 type streams struct {
@@ -83,6 +87,9 @@ func dispatch(ctx context.Context, args []string, s streams) error {
 	root.SetErr(s.err)
 	warnRepeated(root, args)
 	c, err := root.ExecuteContextC(ctx)
+	if usage, ok := errors.AsType[*usageError](err); ok && usage.command == "" {
+		usage.command = c.CommandPath()
+	}
 	if line := s.shortfall(); line != "" {
 		fmt.Fprintln(s.err, "raftscope:", line)
 	}
@@ -167,7 +174,7 @@ func newRoot(s streams) *cobra.Command {
 			what, err = withOwnApp(c, what)
 		}
 		if err := cmp.Or(err, look.check(), record.check(c.Flags())); err != nil {
-			return &usageError{c.CommandPath(), err}
+			return misuse(err)
 		}
 		term, err := s.terminal("raftscope run SCENARIO")
 		if err != nil {
@@ -198,15 +205,6 @@ func firstCommands(c grammar.Cluster) []grammar.Command {
 	return cmds
 }
 
-// statusOf returns the exit status for an error that is not printed.
-func statusOf(err error) int {
-	var sig *signalError
-	if errors.As(err, &sig) {
-		return sig.status()
-	}
-	return statusInterrupted
-}
-
 // addGroup adds commands under a title in the help.
 func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 	root.AddGroup(&cobra.Group{ID: title, Title: title})
@@ -221,7 +219,7 @@ func unknownCommand(c *cobra.Command, args ...string) error {
 	if _, err := os.Stat(word); err == nil {
 		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, input.Words(args...))
 	}
-	return &usageError{c.CommandPath(), human.Unknown("command", word, commandNames(c))}
+	return misuse(human.Unknown("command", word, commandNames(c)))
 }
 
 func commandNames(c *cobra.Command) []string {
@@ -236,12 +234,12 @@ func commandNames(c *cobra.Command) []string {
 
 // arguments checks the number of arguments; a negative most means any number.
 func arguments(least, most int, what string) cobra.PositionalArgs {
-	return func(c *cobra.Command, args []string) error {
+	return func(_ *cobra.Command, args []string) error {
 		if len(args) < least || most >= 0 && len(args) > most {
 			if len(args) == 0 {
-				return &usageError{c.CommandPath(), fmt.Errorf("missing argument: expected %s", what)}
+				return misusef("missing argument: expected %s", what)
 			}
-			return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected %s", human.Plural(len(args), "argument"), what)}
+			return misusef("got %s, expected %s", human.Plural(len(args), "argument"), what)
 		}
 		return nil
 	}

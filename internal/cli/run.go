@@ -89,7 +89,7 @@ func newRun(s streams) *cobra.Command {
 // runScenario runs the command for a single scenario. given has the values of --seed and --clock.
 func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given grammar.Cluster) error {
 	if err := cmp.Or(checkReseed(c.Flags()), f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	}
 	if f.many > 0 {
 		warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "all", "depth", "kind", "json")
@@ -99,7 +99,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 	}
 	changed, err := oneVariant(c.Flags(), f.table.with, given.Seed)
 	if err != nil {
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	}
 	file, err := changed.load(c.Context(), s, arg)
 	if err != nil {

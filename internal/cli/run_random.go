@@ -74,11 +74,11 @@ func (f *randomFlags) checkArgs(c *cobra.Command, args []string) (err error) {
 	})
 	switch {
 	case err != nil:
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	case !asked:
 		return arguments(1, 1, "one SCENARIO")(c, args)
 	case len(args) > 0:
-		return &usageError{c.CommandPath(), errors.New("got a SCENARIO and --random, expected only one of them")}
+		return misusef("got a SCENARIO and --random, expected only one of them")
 	}
 	return nil
 }
@@ -114,7 +114,7 @@ func (f *randomFlags) options(flags *pflag.FlagSet) (opt explore.Options, err er
 func (f *randomFlags) run(c *cobra.Command, s streams, given runFlags) error {
 	opt, err := f.options(c.Flags())
 	if err := cmp.Or(err, given.record.check(c.Flags())); err != nil {
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	}
 	if !c.Flags().Changed("seed") {
 		opt.Spec.Seed = newSeed()

@@ -73,7 +73,7 @@ type tableRun struct {
 // run runs the command. It checks all rows before it runs any.
 func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (err error) {
 	if err := f.check(c.Flags()); err != nil {
-		return &usageError{c.CommandPath(), err}
+		return misuse(err)
 	}
 	t := tableRun{arg: arg, seeds: cmp.Or(f.seeds, seedsDefault), implied: f.seeds == 0}
 	if t.file, err = s.files.Scenario(c.Context(), arg); err != nil {
