@@ -125,7 +125,7 @@ func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict) {
 		return
 	}
 	if finding.SuspectsCopy(raft, v.Diagnoses) {
-		fmt.Fprintln(w, "raftscope:", finding.Advice(raft))
+		say(w, "%s", finding.Advice(raft))
 	}
 	f, known := finding.Named(strings.TrimSuffix(filepath.Base(file.Name), input.ScenarioEnd))
 	if known && !(scenario.Bug{Finding: f}).ShownBy(v) {

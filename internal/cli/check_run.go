@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
@@ -50,7 +48,7 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	c.finish(file.end)
 	if !in.cutsLater() { // else useIndex has warned
 		for _, d := range got.Damage {
-			fmt.Fprintf(warn, "raftscope: %s: %s\n", in, human.Clean(d.What))
+			say(warn, "%s: %s", in, d.What)
 		}
 		warnOfJoin(warn, got.Join)
 	}

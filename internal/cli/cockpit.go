@@ -227,7 +227,7 @@ func (p *cockpit) closeBranches(all *debugger.Pool, err *error) {
 	broken := all.Close()
 	all.ListBranches(p.s.out)
 	if broken != nil {
-		fmt.Fprintf(p.s.err, "raftscope: %s\n", human.OneLine(broken))
+		say(p.s.err, "%s", human.OneLine(broken))
 		*err = cmp.Or(*err, errFailed)
 	}
 	*err = cmp.Or(*err, all.Settle(p.s.err, *err != nil))

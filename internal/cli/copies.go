@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"runtime"
@@ -39,7 +38,7 @@ func (s streams) withFiles(parent context.Context, run func(context.Context, str
 func (s streams) sayReading(arg string) (done func()) {
 	switch {
 	case arg == input.Stdin && isTerminal(s.in) && !s.files.Piped():
-		fmt.Fprintln(s.err, "raftscope: paste the lines, then press", human.EndOfInput(runtime.GOOS))
+		say(s.err, "paste the lines, then press %s", human.EndOfInput(runtime.GOOS))
 	case isTerminal(s.err):
 		return sayIfSlow(s.err, "reading "+human.Clean(input.NameOf(arg)))
 	}

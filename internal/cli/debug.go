@@ -99,7 +99,7 @@ func runSilently(ctx context.Context, s streams, term *terminal, name string) (*
 		return nil, cmp.Or(ctx.Err(), err)
 	}
 	if err != nil {
-		fmt.Fprintln(s.err, "raftscope: warning: the run ends early:", human.OneLine(err))
+		say(s.err, "warning: the run ends early: %s", human.OneLine(err))
 	}
 	return &recording{header: recorder.Header{Versions: engine.Versions()}, run: window.RunOf(verdict.Kept), timeline: verdict.Kept, warn: s.err}, nil
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"io"
 	"path/filepath"
@@ -31,7 +30,7 @@ func newDiff(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			var runs [2]diff.Run
 			for i, path := range args {
-				r, err := s.readCompared(c.Context(), path)
+				r, err := s.readUnjoined(c.Context(), []string{path}, "", errRealDiff)
 				if err != nil {
 					return err
 				}
@@ -57,21 +56,6 @@ func newDiff(s streams) *cobra.Command {
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
-}
-
-// readCompared reads one of the runs.
-func (s streams) readCompared(ctx context.Context, path string) (*recording, error) {
-	in, err := s.findInput(ctx, []string{path}, cutFlags{})
-	if err != nil {
-		return nil, err
-	} else if in.servers != nil {
-		return nil, in.unfit(errRealDiff)
-	}
-	r, err := in.read(ctx, "", s.err)
-	if err == nil && r.timeline.Joined() {
-		return nil, in.unfit(errRealDiff)
-	}
-	return r, err
 }
 
 // shortPath returns the shortest end of a path that tells it from the other one, like old/run.rsc.

@@ -73,7 +73,7 @@ func newDraw(s streams) *cobra.Command {
 				return err
 			}
 			if n := len(r.view.Roster()); f.view == draw.MessagesView && f.options.Nodes == nil && n > lanesMax {
-				fmt.Fprintf(s.err, "raftscope: the picture has %d nodes. To choose some, and their order, add for example: --nodes %s\n",
+				say(s.err, "the picture has %d nodes. To choose some, and their order, add for example: --nodes %s",
 					n, human.Clean(strings.Join(r.view.Roster()[:3], ",")))
 			}
 			return f.write(s, picture)

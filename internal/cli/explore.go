@@ -83,7 +83,7 @@ func newExplore(s streams) *cobra.Command {
 			}
 			defer search.Close()
 			if search.SetAside != "" {
-				fmt.Fprintf(s.err, "raftscope: this is another build, so the search starts again. The earlier results are now in %s\n", human.ShellWord(search.SetAside))
+				say(s.err, "this is another build, so the search starts again. The earlier results are now in %s", human.ShellWord(search.SetAside))
 			}
 			return cleanly(c, s, func() error { return f.search(c.Context(), s, search, opt.Length) })
 		},

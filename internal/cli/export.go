@@ -167,7 +167,7 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	}
 	warnOfJoin(j.s.err, sink.facts.Join())
 	for _, text := range sink.warnings {
-		warnOfTrace(j.s.err, text)
+		say(j.s.err, "warning: %s", text)
 	}
 	got.warn(j.s.err, j.in)
 	return nil

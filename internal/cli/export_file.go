@@ -83,10 +83,8 @@ func (j *exportJob) toPath(create func(name string) error) error {
 	switch {
 	case unread != nil:
 		return unread // it already names the file
-	case errors.Is(err, fs.ErrExist):
-		return atomicwrite.ExistsError("output", j.output)
 	case err != nil:
-		return fmt.Errorf("write %s: %w", human.Clean(j.output), err)
+		return outputError(j.output, err)
 	}
 	return nil
 }
@@ -105,4 +103,12 @@ func (j *exportJob) checkOutput(path string) error {
 		return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
 	}
 	return nil
+}
+
+// outputError says why the file of --output could not be written.
+func outputError(path string, err error) error {
+	if errors.Is(err, fs.ErrExist) {
+		return atomicwrite.ExistsError("output", path)
+	}
+	return fmt.Errorf("write %s: %w", human.Clean(path), err)
 }

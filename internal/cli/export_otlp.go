@@ -70,14 +70,14 @@ func (j *exportJob) sendSpans(ctx context.Context) (next string, err error) {
 	got := to.Receipt()
 	switch {
 	case errors.Is(err, context.Canceled):
-		fmt.Fprintf(j.s.err, "raftscope: stopped sending to %s. %s\n", to, got)
+		say(j.s.err, "stopped sending to %s. %s", to, got)
 		return "", err
 	case err != nil:
 		return "", fmt.Errorf("send to %s: %w. %s", to, err, got)
 	case got.Rejected > 0:
 		return "", fmt.Errorf("send to %s: %s", to, got)
 	case got.Message != "":
-		fmt.Fprintf(j.s.err, "raftscope: the collector warns: %s\n", got.Message)
+		say(j.s.err, "the collector warns: %s", got.Message)
 	}
 	return fmt.Sprintf("Sent %s to %s.\nSearch for raftscope.run=%s. %s", human.Plural(got.Delivered, "span"), to, w.RunID(), run.when(time.Now())), nil
 }

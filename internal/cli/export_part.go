@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -49,11 +50,7 @@ func (r *recording) streamPart(ctx context.Context, to load.Sink) error {
 	if err != nil {
 		return err
 	}
-	var kinds []sm.KindSpec
-	for _, k := range r.timeline.Kinds() {
-		kinds = append(kinds, sm.KindSpec{Name: k.Name(), Doc: k.Doc(), States: k.States()})
-	}
-	if err := to.AddKinds(kinds); err != nil {
+	if err := to.AddKinds(save.KindsOf(r.timeline)); err != nil {
 		return err
 	}
 	if err := to.Take(eventsOfRunning(start)); err != nil {

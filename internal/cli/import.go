@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"math"
 	"os"
 	"slices"
@@ -148,14 +147,12 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 		return tracesJSON{}, fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
 	case unread != nil:
 		return tracesJSON{}, unread // it already names the file
-	case errors.Is(err, fs.ErrExist):
-		return tracesJSON{}, atomicwrite.ExistsError("output", to)
 	case err != nil:
-		return tracesJSON{}, fmt.Errorf("write %s: %w", to, err)
+		return tracesJSON{}, outputError(to, err)
 	}
 	got := tracesJSON{r.Counts(), r.Warnings(names)}
 	for _, text := range got.Warnings {
-		warnOfTrace(s.err, text)
+		say(s.err, "warning: %s", text)
 	}
 	return got, nil
 }

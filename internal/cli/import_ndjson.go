@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
@@ -51,10 +50,8 @@ func saveNDJSON(ctx context.Context, s streams, in input.Input, name, to string,
 		return got, s.files.Refusal(anExport, in)
 	case unread:
 		return got, fmt.Errorf("%s:%d: %w", name, wrong.Line, wrong.Err)
-	case errors.Is(err, fs.ErrExist):
-		return got, atomicwrite.ExistsError("output", to)
 	case err != nil:
-		return got, fmt.Errorf("write %s: %w", to, err)
+		return got, outputError(to, err)
 	}
 	warnOfLines(s.err, human.Clean(name), got)
 	return got, nil
@@ -63,13 +60,13 @@ func saveNDJSON(ctx context.Context, s streams, in input.Input, name, to string,
 func warnOfLines(w io.Writer, name string, got ndjson.Summary) {
 	warn := func(p ndjson.Problem, unit, format string, args ...any) {
 		if p.Count > 0 {
-			fmt.Fprintf(w, "raftscope: %s:%d: %s (%s in all)\n", name, p.Line, fmt.Sprintf(format, args...), human.Plural(p.Count, unit))
+			say(w, "%s:%d: %s (%s in all)", name, p.Line, fmt.Sprintf(format, args...), human.Plural(p.Count, unit))
 		}
 	}
 	warn(got.Cleaned, "line", "control characters were removed")
 	warn(got.Missing, "event", "seq skips numbers, so the recording counts as damaged")
 	warn(got.Refused, "event", "%s, so most commands leave the event out", got.Refused.Why)
 	if got.Changed {
-		fmt.Fprintf(w, "raftscope: %s: the events are not those of the export, so the recording has a new digest\n", name)
+		say(w, "%s: the events are not those of the export, so the recording has a new digest", name)
 	}
 }

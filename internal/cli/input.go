@@ -275,7 +275,7 @@ func warnOfJoin(w io.Writer, j *replay.Join) {
 		return
 	}
 	for _, line := range narrate.JoinWarnings(j) {
-		fmt.Fprintln(w, "raftscope:", human.Clean(line))
+		say(w, "%s", line)
 	}
 }
 

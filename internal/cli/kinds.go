@@ -106,7 +106,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 		}
 		if !verdict.OK() {
 			failed = true
-			fmt.Fprintln(s.err, "raftscope:", human.Clean(name+": "+verdict.Failure()))
+			say(s.err, "%s: %s", name, verdict.Failure())
 		}
 		coverage.Add(verdict.Kept)
 	}
@@ -115,7 +115,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 		return err
 	}
 	if missing > 0 {
-		fmt.Fprintf(s.err, "raftscope: no scenario reaches %d states and moves, and the catalog does not say why\n", missing)
+		say(s.err, "no scenario reaches %d states and moves, and the catalog does not say why", missing)
 	}
 	if missing > 0 || failed {
 		return errFailed

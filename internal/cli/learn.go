@@ -105,7 +105,7 @@ func learn(ctx context.Context, s streams, look cockpitFlags, all *lesson.Course
 	case at == noLesson:
 		progress, problem := readProgress()
 		if problem != nil {
-			fmt.Fprintln(s.err, "raftscope:", human.OneLine(problem))
+			say(s.err, "%s", human.OneLine(problem))
 		}
 		_, err = fmt.Fprint(s.out, tui.NewCourseList(all, progress, nil, 0))
 	}

@@ -82,9 +82,12 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 		Example: "  raftscope " + name + " run.rsc --at 1.5s",
 		Args:    arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := s.readNodes(c.Context(), args, *read)
+			r, err := s.readRecording(c.Context(), args, *read)
 			if err != nil {
 				return err
+			}
+			if !r.timeline.HasRoles() {
+				return r.noRoles()
 			}
 			if !asJSON {
 				return text(r.view, s.out)

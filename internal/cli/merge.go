@@ -3,10 +3,8 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 
 	"github.com/spf13/cobra"
 
@@ -123,10 +121,8 @@ func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJ
 	switch {
 	case unread != nil:
 		return nil, unread // it already names the files
-	case errors.Is(err, fs.ErrExist):
-		return nil, atomicwrite.ExistsError("output", to)
 	case err != nil:
-		return nil, fmt.Errorf("write %s: %w", to, err)
+		return nil, outputError(to, err)
 	}
 	m.got.Join, m.got.Fits = m.facts.Join(), m.out.Memory() <= load.MemoryMax
 	return &m.got, nil

@@ -134,7 +134,7 @@ func withoutLinks(path string) string {
 // name prints the files that are outside, one per line.
 func (r *reach) name(w io.Writer) {
 	for _, path := range r.outside {
-		fmt.Fprintf(w, "raftscope: %s reads %s, which is outside its folder\n", human.Clean(r.file), human.ShellWord(path))
+		say(w, "%s reads %s, which is outside its folder", r.file, human.ShellWord(path))
 	}
 }
 

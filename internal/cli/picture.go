@@ -59,7 +59,7 @@ func (f *drawFlags) write(s streams, picture *scene.Scene) error {
 		warning = cmp.Or(warning, text)
 	}
 	if warning != "" {
-		fmt.Fprintf(s.err, "raftscope: %s\n", warning)
+		say(s.err, "%s", warning)
 	}
 	return nil
 }

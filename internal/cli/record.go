@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/base/files/atomicwrite"
-	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/recorder"
@@ -60,7 +59,7 @@ func (f *recordFlags) check(flags *pflag.FlagSet) error {
 // warnOfValues says that another output of the run has what --payload keeps out of its recording.
 func (f *recordFlags) warnOfValues(w io.Writer, path string) {
 	if _, limited := limitOf(f.Payload); limited {
-		fmt.Fprintf(w, "raftscope: warning: %s has keys and values, despite --payload\n", human.Clean(path))
+		say(w, "warning: %s has keys and values, despite --payload", path)
 	}
 }
 

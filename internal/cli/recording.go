@@ -106,7 +106,7 @@ func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Write
 	}
 	p := l.Progress()
 	for _, reason := range p.Damage.Reasons() {
-		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, reason)
+		say(warn, "%s: %s", in, reason)
 	}
 	if !p.Complete && !p.Damage.Cut { // else the damage already says so
 		warnNotClosed(warn, in)
@@ -176,7 +176,7 @@ func (r *recording) ending(at sm.Time, do func(window.Part) error) func(window.P
 }
 
 func warnNotClosed(w io.Writer, in *runFiles) {
-	fmt.Fprintf(w, "raftscope: %s: the recording was not closed. Its end may be missing, or raftscope is still writing it\n", in)
+	say(w, "%s: the recording was not closed. Its end may be missing, or raftscope is still writing it", in)
 }
 
 // errNoRoles: an imported trace cannot answer a question.
@@ -185,34 +185,29 @@ var errNoRoles = errors.New("this recording does not contain roles, terms, logs 
 // errTraced: a trace has nodes, but a question needs more.
 var errTraced = errors.New("a trace of dqlite does not have the commands, answers and internals that this needs")
 
-// readNodes is readRecording for questions about roles and logs. It fails with errNoRoles.
-func (s streams) readNodes(ctx context.Context, paths []string, f readFlags) (*recording, error) {
-	r, err := s.readRecording(ctx, paths, f)
-	if err == nil && !r.timeline.HasRoles() {
-		return nil, r.noRoles()
+// readUnjoined is readRecording for a command that refuses real servers, for a reason.
+func (s streams) readUnjoined(ctx context.Context, paths []string, at string, why error) (*recording, error) {
+	in, err := s.findInput(ctx, paths, cutFlags{})
+	if err != nil {
+		return nil, err
+	}
+	if in.servers != nil { // that spares the user the wait for a join
+		return nil, in.unfit(why)
+	}
+	r, err := in.read(ctx, at, s.err)
+	if err == nil && r.timeline.Joined() {
+		return nil, in.unfit(why)
 	}
 	return r, err
 }
 
 // readSimulated is readRecording for a command that runs the cluster again. It refuses real servers, traces and logs.
 func (s streams) readSimulated(ctx context.Context, paths []string, at string) (*recording, error) {
-	in, err := s.findInput(ctx, paths, cutFlags{})
-	if err != nil {
-		return nil, err
-	}
-	if in.servers != nil { // that spares the user the wait for a join
-		return nil, in.unfit(engine.ErrReal)
-	}
-	r, err := in.read(ctx, at, s.err)
-	switch {
-	case err != nil:
-		return nil, err
-	case r.timeline.Joined():
-		return nil, in.unfit(engine.ErrReal)
-	case r.timeline.Traced() || r.timeline.Derived():
+	r, err := s.readUnjoined(ctx, paths, at, engine.ErrReal)
+	if err == nil && (r.timeline.Traced() || r.timeline.Derived()) {
 		return nil, r.needCluster()
 	}
-	return r, nil
+	return r, err
 }
 
 // needCluster fails with errNoRoles or errTraced, unless the run is a cluster of hashicorp/raft.
@@ -265,7 +260,7 @@ func (r *recording) viewAt(ctx context.Context, flag, at string) (replay.View, e
 	}
 	if d, err := time.ParseDuration(at); err == nil && d >= 0 {
 		if sm.Time(d) > last.At {
-			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the end counts, at %s\n", flag, at, human.Instant(last.At))
+			say(r.warn, "--%s: %s is after the end, so the end counts, at %s", flag, at, human.Instant(last.At))
 			return r.run.End(ctx)
 		}
 		return r.viewAtTime(ctx, d)
@@ -339,7 +334,7 @@ func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, er
 		return nil, err
 	}
 	if !whole {
-		fmt.Fprintf(r.warn, "raftscope: %s has caused more than %s operations, so the later ones are left out\n", ref, human.Thousands(window.PinnedMax))
+		say(r.warn, "%s has caused more than %s operations, so the later ones are left out", ref, human.Thousands(window.PinnedMax))
 	}
 	r.view, r.timeline = v, v.Timeline()
 	if m := v.Find(ref); m.Known() {

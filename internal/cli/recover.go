@@ -2,7 +2,6 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -101,7 +100,7 @@ func writePeers(s streams, r *evidence.Recovery) error {
 		return errors.New(r.Incomplete)
 	}
 	for _, warning := range slices.Concat(r.Doubts, r.Warnings) {
-		fmt.Fprintln(s.err, "raftscope:", warning)
+		say(s.err, "%s", warning)
 	}
 	_, err := io.WriteString(s.out, r.PeersJSON())
 	return err

@@ -36,23 +36,20 @@ func reseed(ctx context.Context, s streams, file *grammar.File, last uint64) err
 	if err := engine.Reproducible(); err != nil {
 		return err
 	}
-	say := func(format string, args ...any) {
-		fmt.Fprintf(s.err, "raftscope: %s\n", human.Clean(fmt.Sprintf(format, args...)))
-	}
 	var failed atomic.Int64
 	erase := showLine(s.err, func() string { return fmt.Sprintf("tried %d of %d seeds. Ctrl-C stops", failed.Load(), last) })
 	seed, err := scenario.Reseed(ctx, file, last, func() { failed.Add(1) })
 	erase()
 	switch {
 	case errors.As(err, new(*scenario.NoSeedError)):
-		say("%s", err)
+		say(s.err, "%s", err)
 		return errFailed
 	case err != nil:
 		return err
 	case seed == file.Cluster.Seed:
-		say("%s already passes with its seed %d", file.Name, seed)
+		say(s.err, "%s already passes with its seed %d", file.Name, seed)
 	default:
-		say("%s passes with seed %d instead of %d", file.Name, seed, file.Cluster.Seed)
+		say(s.err, "%s passes with seed %d instead of %d", file.Name, seed, file.Cluster.Seed)
 	}
 	_, err = io.WriteString(s.out, file.WithSeed(seed))
 	return err
@@ -62,7 +59,7 @@ func reseed(ctx context.Context, s streams, file *grammar.File, last uint64) err
 func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v scenario.Verdict, failed error) {
 	if chosen := file.Cluster.Leader; chosen != "" && v.Failed > 0 && failed == nil {
 		if why := engine.Unelected(v.Kept.View(), chosen); why != "" {
-			fmt.Fprintf(w, "raftscope: no election was won. %s\n", why)
+			say(w, "no election was won. %s", why)
 		}
 	}
 	wrong, ok := scenario.BlameLeader(ctx, file, v)
@@ -73,8 +70,8 @@ func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v 
 	if file.Name == input.NameOf(input.Stdin) {
 		name = input.Stdin
 	}
-	fmt.Fprintln(w, human.Clean(fmt.Sprintf("raftscope: %s won the first election, but line %d passes if %s wins it.",
-		wrong.Won, wrong.At.Line, strings.Join(wrong.Better, " or "))))
+	say(w, "%s won the first election, but line %d passes if %s wins it.",
+		wrong.Won, wrong.At.Line, strings.Join(wrong.Better, " or "))
 	advise(w, "%s\n", human.Clean(fmt.Sprintf("Add leader=%s to the cluster command, or search for a seed: raftscope run --reseed %s",
 		wrong.Better[0], name)))
 }

@@ -17,7 +17,7 @@ func (in *runFiles) saved(warn io.Writer) (file *save.File, v save.Investigation
 		return nil, v
 	}
 	if file.Unreadable != nil {
-		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, human.OneLine(file.Unreadable))
+		say(warn, "%s: %s", in, human.OneLine(file.Unreadable))
 	}
 	return file, file.Investigation
 }

@@ -136,7 +136,7 @@ func sayIfSlow(w io.Writer, doing string) (done func()) {
 	said := make(chan struct{})
 	timer := time.AfterFunc(slowAfter, func() {
 		defer close(said)
-		fmt.Fprintf(w, "raftscope: %s. Ctrl-C stops\n", doing)
+		say(w, "%s. Ctrl-C stops", doing)
 	})
 	return func() {
 		if !timer.Stop() {

@@ -101,6 +101,11 @@ func dispatch(ctx context.Context, args []string, s streams) error {
 	return err
 }
 
+// say prints a remark beside a command's result, as one line without control characters.
+func say(w io.Writer, format string, args ...any) {
+	fmt.Fprintln(w, "raftscope:", human.Clean(fmt.Sprintf(format, args...)))
+}
+
 // printError prints an error on one line, with a hint if the usage was wrong, and returns the
 // exit status.
 func printError(err error, w io.Writer) int {

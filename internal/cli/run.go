@@ -112,7 +112,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 		}
 	}
 	if len(file.Commands()) == 0 {
-		fmt.Fprintf(s.err, "raftscope: warning: %s has no commands, so nothing is checked\n", human.Clean(file.Name))
+		say(s.err, "warning: %s has no commands, so nothing is checked", file.Name)
 	}
 	if err := f.record.checkInputs(file); err != nil {
 		return err
@@ -198,7 +198,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 		return scenario.Verdict{}, err
 	}
 	rec, err := f.Create(file.Cluster.Seed, file.Cluster.Wall, func(err error) {
-		fmt.Fprintf(s.err, "raftscope: %s\n", human.Clean(err.Error()))
+		say(s.err, "%s", err)
 	})
 	if err != nil {
 		return scenario.Verdict{}, err

@@ -102,7 +102,7 @@ func recordLine(ctx context.Context, line, to string, w io.Writer) error {
 	if s == nil {
 		return err
 	} else if err != nil {
-		fmt.Fprintln(w, "raftscope: warning:", notSendersRun+human.OneLine(err))
+		say(w, "warning: %s", notSendersRun+human.OneLine(err))
 	}
 	defer s.Close()
 	end := s.Timeline().View().Later(s.Now())

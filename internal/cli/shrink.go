@@ -82,7 +82,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 				if err := writeText(draft, false, result.Scenario); err != nil {
 					return err
 				}
-				fmt.Fprintf(s.err, "raftscope: %s is unchanged. The best version so far is %s\n", human.ShellWord(f.output), human.ShellWord(draft))
+				say(s.err, "%s is unchanged. The best version so far is %s", human.ShellWord(f.output), human.ShellWord(draft))
 				return stopped
 			}
 			return os.WriteFile(name, []byte(result.Scenario), 0o666)

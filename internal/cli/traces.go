@@ -37,9 +37,7 @@ func distinctFiles(paths []string) (distinct []string) {
 func (in *runFiles) traceSource(warn io.Writer) load.Traces {
 	t := load.Traces{Paths: in.traces}
 	if warn != nil {
-		t.Warn = func(text string) { warnOfTrace(warn, in.copies.Shown(text)) }
+		t.Warn = func(text string) { say(warn, "warning: %s", in.copies.Shown(text)) }
 	}
 	return t
 }
-
-func warnOfTrace(w io.Writer, text string) { fmt.Fprintln(w, "raftscope: warning:", text) }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"io"
 
 	"github.com/spf13/cobra"
@@ -15,7 +14,7 @@ var lookFlags = []string{"theme", "ascii", "stats"}
 func warnUnused(c *cobra.Command, when string, names ...string) {
 	for _, name := range names {
 		if c.Flags().Changed(name) {
-			fmt.Fprintf(c.ErrOrStderr(), "raftscope: warning: --%s has no effect %s\n", name, when)
+			say(c.ErrOrStderr(), "warning: --%s has no effect %s", name, when)
 		}
 	}
 }
@@ -37,7 +36,7 @@ func warnRepeated(root *cobra.Command, args []string) {
 			name += " TIME"
 		}
 		if before, ok := last[name]; ok && before != value && !isList {
-			fmt.Fprintf(root.ErrOrStderr(), "raftscope: warning: --%s is given again, and only its last value counts\n", f.Name)
+			say(root.ErrOrStderr(), "warning: --%s is given again, and only its last value counts", f.Name)
 		}
 		last[name] = value
 		return nil

@@ -86,7 +86,7 @@ func (v variant) warn(ctx context.Context, w io.Writer, original, changed *gramm
 		return
 	}
 	for _, misfit := range scenario.Misfits(ctx, *original, changed) {
-		fmt.Fprintln(w, "raftscope: warning:", human.OneLine(v.wrong(misfit)))
+		say(w, "warning: %s", human.OneLine(v.wrong(misfit)))
 	}
 }
 

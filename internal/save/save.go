@@ -64,7 +64,7 @@ func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, erro
 	if err != nil {
 		return nil, err
 	}
-	return rec, rec.WriteKinds(kindsOf(run)) // it only fails after Close
+	return rec, rec.WriteKinds(KindsOf(run)) // it only fails after Close
 }
 
 // fill writes all events. If the recorder itself fails, only Close returns that error.
@@ -105,7 +105,8 @@ func End(rec *recorder.File, v replay.View, opt Options) error {
 	return rec.Close()
 }
 
-func kindsOf(t *replay.Timeline) []sm.KindSpec {
+// KindsOf returns the kinds of a run as a recording declares them.
+func KindsOf(t *replay.Timeline) []sm.KindSpec {
 	var specs []sm.KindSpec
 	for _, k := range t.Kinds() {
 		specs = append(specs, sm.KindSpec{Name: k.Name(), Doc: k.Doc(), States: k.States()})
