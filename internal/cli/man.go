@@ -95,10 +95,9 @@ func (f flagLine) write(b *strings.Builder) {
 
 // flagHelp returns the flags of a command, without --help.
 func flagHelp(c *cobra.Command) (flags []flagLine) {
-	for line := range strings.Lines(c.LocalFlags().FlagUsages()) {
-		name, usage, _ := strings.Cut(strings.TrimSpace(line), "   ") // pflag puts three spaces or more between them
-		if !strings.Contains(name, "--help") {
-			flags = append(flags, flagLine{name, strings.TrimSpace(usage)})
+	for _, f := range append(flagsIn(c, clusterSection), flagsIn(c, flagsSection)...) {
+		if f.Name != "help" {
+			flags = append(flags, flagLine{flagName(f), flagText(f)})
 		}
 	}
 	return flags

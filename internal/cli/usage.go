@@ -134,9 +134,8 @@ func flagName(f *pflag.Flag) string {
 	return name
 }
 
-// writeFlag prints a flag. Its text starts at the given column.
-func writeFlag(b *strings.Builder, f *pflag.Flag, column, width int) {
-	name := flagName(f)
+// flagText returns what a flag does, and its default.
+func flagText(f *pflag.Flag) string {
 	_, text := pflag.UnquoteUsage(f)
 	switch {
 	case f.Name == "help":
@@ -146,11 +145,17 @@ func writeFlag(b *strings.Builder, f *pflag.Flag, column, width int) {
 	case f.DefValue != "" && f.DefValue != "[]" && f.Value.Type() != "bool":
 		text += fmt.Sprintf(" (default %s)", f.DefValue)
 	}
+	return strings.Join(strings.Fields(text), " ")
+}
+
+// writeFlag prints a flag. Its text starts at the given column.
+func writeFlag(b *strings.Builder, f *pflag.Flag, column, width int) {
+	name := flagName(f)
 	if len(name)+4 > column {
 		b.WriteString("  " + name + "\n")
 		name = ""
 	}
-	b.WriteString(human.Hang(fmt.Sprintf("  %-*s", column-2, name), strings.Join(strings.Fields(text), " "), width))
+	b.WriteString(human.Hang(fmt.Sprintf("  %-*s", column-2, name), flagText(f), width))
 }
 
 // inSection sets the section of flags in the help.
