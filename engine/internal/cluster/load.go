@@ -33,13 +33,9 @@ func (w *World) syncMode() nodedir.Mode {
 
 // loadEntries reports the entries in the database from openLog to a probe.
 func (n *node) loadEntries(db raft.LogStore, p *probe.Probe) error {
-	first, err := db.FirstIndex()
+	first, last, err := n.span(db)
 	if err != nil {
-		return fmt.Errorf("read the log of %s: %w", n.name, err)
-	}
-	last, err := db.LastIndex()
-	if err != nil {
-		return fmt.Errorf("read the log of %s: %w", n.name, err)
+		return err
 	}
 	if n.untracked.Last < first || last == 0 {
 		n.untracked = probe.Untracked{}
@@ -92,4 +88,15 @@ func (w *World) collectFreely() (end func()) {
 		debug.FreeOSMemory()
 		w.collect()
 	}
+}
+
+// span returns the first and the last index of the node's log.
+func (n *node) span(db raft.LogStore) (first, last uint64, err error) {
+	if first, err = db.FirstIndex(); err == nil {
+		last, err = db.LastIndex()
+	}
+	if err != nil {
+		err = fmt.Errorf("read the log of %s: %w", n.name, err)
+	}
+	return first, last, err
 }

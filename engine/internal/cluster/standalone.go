@@ -154,11 +154,8 @@ func (b *standalone) next() (uint64, error) {
 			return op.end, nil
 		}
 	}
-	last, err := b.bolt.LastIndex()
-	if err != nil {
-		return 0, fmt.Errorf("read the log of %s: %w", b.node.name, err)
-	}
-	return max(last, b.covered) + 1, nil
+	_, last, err := b.node.span(b.bolt)
+	return max(last, b.covered) + 1, err
 }
 
 // enter registers the next operation. The caller must call ended when it is over. If an operation
@@ -227,7 +224,7 @@ func (b *standalone) truncate(from uint64) error {
 	if err != nil {
 		return err
 	}
-	first, err := b.first()
+	first, _, err := b.node.span(b.bolt)
 	switch {
 	case err != nil:
 		return err
@@ -246,14 +243,10 @@ func (b *standalone) truncate(from uint64) error {
 }
 
 func (b *standalone) compact(to uint64) error {
-	first, err := b.first()
-	if err != nil {
-		return err
-	}
-	last, err := b.bolt.LastIndex()
+	first, last, err := b.node.span(b.bolt)
 	switch {
 	case err != nil:
-		return fmt.Errorf("read the log of %s: %w", b.node.name, err)
+		return err
 	case to < first || to >= last:
 		return refuse("the log of %s has entries %d to %d, and one must remain", b.node.name, first, last)
 	}
@@ -265,14 +258,6 @@ func (b *standalone) compact(to uint64) error {
 		b.queue.Compact(first, to, ended)
 	}
 	return err
-}
-
-func (b *standalone) first() (uint64, error) {
-	first, err := b.bolt.FirstIndex()
-	if err != nil {
-		return 0, fmt.Errorf("read the log of %s: %w", b.node.name, err)
-	}
-	return first, nil
 }
 
 // close cancels operations that have not begun, waits for the others, and closes the file.
