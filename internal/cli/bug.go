@@ -83,12 +83,12 @@ func (f *bugFlags) run(c *cobra.Command, s streams, args []string) error {
 	if f.source {
 		return cleanly(c, s, func() error { return b.writeSource(c.Context(), s, f.text) })
 	}
-	term, err := s.terminal("")
+	p, err := s.newCockpit(f.look, "")
 	if err != nil || f.text {
 		_, err = io.WriteString(s.out, b.text(columns(s.out)))
 		return err
 	}
-	if err := cleanly(c, s, func() error { return b.show(c.Context(), &cockpit{s: s, term: term, flags: f.look}) }); err != nil {
+	if err := cleanly(c, s, func() error { return b.show(c.Context(), p) }); err != nil {
 		return err
 	}
 	_, err = io.WriteString(s.out, notesText(columns(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them

@@ -56,6 +56,12 @@ type cockpit struct {
 	flags   cockpitFlags
 }
 
+// newCockpit returns a cockpit on the terminal. It fails like streams.terminal.
+func (s streams) newCockpit(look cockpitFlags, without string) (*cockpit, error) {
+	term, err := s.terminal(without)
+	return &cockpit{s: s, term: term, flags: look}, err
+}
+
 // hungAfter is how long the cockpit may take to end. It may hang if the terminal no longer
 // accepts output.
 const hungAfter = 5 * time.Second

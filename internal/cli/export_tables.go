@@ -20,13 +20,10 @@ import (
 	"raftscope/internal/export/table"
 )
 
-func exportParquet(ctx context.Context, j *exportJob) (next string, err error) {
-	return tableFormat{".parquet", parquet.New}.export(ctx, j)
-}
-
-func exportCSV(ctx context.Context, j *exportJob) (next string, err error) {
-	return tableFormat{".csv", csv.New}.export(ctx, j)
-}
+var (
+	parquetTables = tableFormat{".parquet", parquet.New}
+	csvTables     = tableFormat{".csv", csv.New}
+)
 
 // tableFormat is a format that has a file for each table.
 type tableFormat struct {

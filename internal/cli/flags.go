@@ -14,76 +14,53 @@ import (
 	"raftscope/internal/grammar"
 )
 
-// numberFlag is a flag that takes a whole number from low to high. It
-// implements pflag.Value.
-type numberFlag struct {
-	n         *int
-	low, high int
+// rangeFlag is a flag that takes a value from low to high. It implements pflag.Value.
+type rangeFlag[T int | time.Duration] struct {
+	value          *T
+	low, high      T
+	parse          func(string) (T, error)
+	format         func(T) string
+	unit, expected string
 }
 
-// addNumber adds a flag for a whole number. The current value is the default. The help
-// omits a default of zero.
+// addNumber adds a flag for a whole number.
 func addNumber(flags *pflag.FlagSet, n *int, name string, low, high int, usage string) {
-	f := flags.VarPF(&numberFlag{n, low, high}, name, "", usage)
-	if *n == 0 {
-		f.DefValue = ""
+	expected := fmt.Sprintf("a number from %d to %d", low, high)
+	if high == math.MaxInt {
+		expected = fmt.Sprintf("a number of %d or more", low)
 	}
+	rangeFlag[int]{n, low, high, strconv.Atoi, strconv.Itoa, "N", expected}.add(flags, name, usage)
 }
 
-// Set implements pflag.Value.
-func (f *numberFlag) Set(text string) error {
-	n, err := strconv.Atoi(text)
-	if err != nil || n < f.low || n > f.high {
-		if f.high == math.MaxInt {
-			return fmt.Errorf("got %q, expected a number of %d or more", text, f.low)
-		}
-		return fmt.Errorf("got %q, expected a number from %d to %d", text, f.low, f.high)
-	}
-	*f.n = n
-	return nil
-}
-
-// String implements pflag.Value.
-func (f *numberFlag) String() string {
-	return strconv.Itoa(*f.n)
-}
-
-// Type implements pflag.Value. The help shows it as the name of the value.
-func (f *numberFlag) Type() string { return "N" }
-
-// durationFlag is a flag that takes a duration from low to high. It implements
-// pflag.Value.
-type durationFlag struct {
-	d         *time.Duration
-	low, high time.Duration
-}
-
-// addDuration adds a flag for a duration. The current value is the default. The help omits
-// a default of zero.
+// addDuration adds a flag for a duration.
 func addDuration(flags *pflag.FlagSet, d *time.Duration, name string, low, high time.Duration, usage string) {
-	f := flags.VarPF(&durationFlag{d, low, high}, name, "", usage)
-	if *d == 0 {
-		f.DefValue = ""
+	expected := "a duration with a unit, from " + grammar.FormatDuration(low) + " to " + grammar.FormatDuration(high)
+	rangeFlag[time.Duration]{d, low, high, time.ParseDuration, grammar.FormatDuration, "DURATION", expected}.add(flags, name, usage)
+}
+
+// add adds the flag. The current value is the default. The help omits a default of zero.
+func (f rangeFlag[T]) add(flags *pflag.FlagSet, name, usage string) {
+	added := flags.VarPF(f, name, "", usage)
+	if *f.value == 0 {
+		added.DefValue = ""
 	}
 }
 
 // Set implements pflag.Value.
-func (f *durationFlag) Set(text string) error {
-	d, err := time.ParseDuration(text)
-	if err != nil || d < f.low || d > f.high {
-		return fmt.Errorf("got %q, expected a duration with a unit, from %s to %s", text, grammar.FormatDuration(f.low), grammar.FormatDuration(f.high))
+func (f rangeFlag[T]) Set(text string) error {
+	value, err := f.parse(text)
+	if err != nil || value < f.low || value > f.high {
+		return fmt.Errorf("got %q, expected %s", text, f.expected)
 	}
-	*f.d = d
+	*f.value = value
 	return nil
 }
 
 // String implements pflag.Value.
-func (f *durationFlag) String() string {
-	return grammar.FormatDuration(*f.d)
-}
+func (f rangeFlag[T]) String() string { return f.format(*f.value) }
 
 // Type implements pflag.Value. The help shows it as the name of the value.
-func (f *durationFlag) Type() string { return "DURATION" }
+func (f rangeFlag[T]) Type() string { return f.unit }
 
 // flagError explains what is wrong with a flag. For an unknown flag, it suggests a similar
 // one.

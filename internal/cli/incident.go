@@ -88,11 +88,11 @@ func namesOf(all []input.Input) (names []string) {
 
 // cockpit returns the cockpit for the result, or nil if it is printed.
 func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
-	term, err := s.terminal("")
+	p, err := s.newCockpit(look, "")
 	if err != nil || f.text || f.asJSON {
 		return nil
 	}
-	return &cockpit{s: s, term: term, flags: look}
+	return p
 }
 
 // openIncident shows or prints what the files of real servers say.

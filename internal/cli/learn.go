@@ -95,8 +95,7 @@ func newLearn(s streams) *cobra.Command {
 
 // learn shows a course from a lesson on, or its list. Without a terminal, it prints the list.
 func learn(ctx context.Context, s streams, look cockpitFlags, all *lesson.Course, at int, args []string) error {
-	term, err := s.terminal("raftscope learn --handout " + input.Words(args...))
-	p := &cockpit{s: s, term: term, flags: look}
+	p, err := s.newCockpit(look, "raftscope learn --handout "+input.Words(args...))
 	switch {
 	case err == nil && at == noLesson:
 		err = p.showCourse(ctx, all)

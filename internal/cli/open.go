@@ -133,16 +133,15 @@ func openLive(c *cobra.Command, s streams, in input.Input, look cockpitFlags, re
 		printing = "raftscope events " + input.Words(in.Arg)
 	}
 	run.record = record
-	term, err := s.terminal(printing)
+	p, err := s.newCockpit(look, printing)
 	if err != nil {
 		return err
 	}
 	if run.lesson != nil { // a shared line cannot read files
-		if err := s.allow(c.Context(), term, reachOf(c.Context(), run.lesson.File)); err != nil {
+		if err := s.allow(c.Context(), p.term, reachOf(c.Context(), run.lesson.File)); err != nil {
 			return err
 		}
 	}
-	p := &cockpit{s: s, term: term, flags: look}
 	return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
 }
 

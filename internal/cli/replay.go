@@ -61,11 +61,10 @@ func newReplay(s streams) *cobra.Command {
 
 // replayFiles opens a run in the terminal.
 func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, follow bool) error {
-	term, err := s.terminal("raftscope events " + in.words())
+	p, err := s.newCockpit(look, "raftscope events "+in.words())
 	if err != nil {
 		return err
 	}
-	p := &cockpit{s: s, term: term, flags: look}
 	return cleanly(c, s, func() error {
 		for src := (tui.Source{Config: debugger.Config{Follow: follow}, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
 			err := p.showRecording(c.Context(), in, src)

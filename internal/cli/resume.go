@@ -51,13 +51,13 @@ func newResume(s streams) *cobra.Command {
 					return err
 				}
 				run, err := resumed(c.Context(), r, s.err)
-				term, noTerminal := s.terminal("raftscope events " + r.in.words())
+				p, noTerminal := s.newCockpit(look, "raftscope events "+r.in.words())
 				if noTerminal != nil {
 					return cmp.Or(err, noTerminal)
 				}
-				p := &cockpit{s: s, term: term, flags: look, resumes: true}
+				p.resumes = true
 				if err == nil {
-					err = s.allow(c.Context(), term, run.reach)
+					err = s.allow(c.Context(), p.term, run.reach)
 				}
 				if run.record, run.notice = record, notice; err == nil {
 					err = p.showLive(c.Context(), run)

@@ -144,6 +144,7 @@ func newRoot(s streams) *cobra.Command {
 	var look cockpitFlags
 	var cluster clusterFlags
 	var record recordFlags
+	var version bool
 	root := &cobra.Command{
 		Use:   "raftscope [flags]",
 		Short: "An interactive terminal debugger for raft write paths",
@@ -168,12 +169,15 @@ func newRoot(s streams) *cobra.Command {
 	root.SetHelpCommand(help)
 	addGroup(root, "About raftscope", newCompletion(s), help, newKinds(s), newVersion(s))
 	root.Args = func(c *cobra.Command, args []string) error {
-		if len(args) > 0 {
+		if len(args) > 0 && !version {
 			return unknownCommand(c, args...)
 		}
 		return nil
 	}
 	root.RunE = func(c *cobra.Command, _ []string) error {
+		if version {
+			return writeVersion(s.out)
+		}
 		what, err := cluster.value()
 		if err == nil {
 			what, err = withOwnApp(c, what)
@@ -181,11 +185,10 @@ func newRoot(s streams) *cobra.Command {
 		if err := cmp.Or(err, look.check(), record.check(c.Flags())); err != nil {
 			return misuse(err)
 		}
-		term, err := s.terminal("raftscope run SCENARIO")
+		p, err := s.newCockpit(look, "raftscope run SCENARIO")
 		if err != nil {
 			return err
 		}
-		p := &cockpit{s: s, term: term, flags: look}
 		return cleanly(c, s, func() error {
 			return p.showLive(c.Context(), liveRun{cluster: what, first: firstCommands(what), record: record})
 		})
@@ -193,7 +196,7 @@ func newRoot(s streams) *cobra.Command {
 	cluster.add(root)
 	record.add(root.Flags())
 	look.add(root)
-	addVersionFlag(root, s)
+	root.Flags().BoolVar(&version, "version", false, "print the versions, like raftscope version")
 	return root
 }
 

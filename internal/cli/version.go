@@ -23,25 +23,6 @@ func newVersion(s streams) *cobra.Command {
 	}
 }
 
-// addVersionFlag adds --version, which does the same as the command. Cobra's own flag needs its text
-// before every command.
-func addVersionFlag(root *cobra.Command, s streams) {
-	asked := root.Flags().Bool("version", false, "print the versions, like raftscope version")
-	args, run := root.Args, root.RunE
-	root.Args = func(c *cobra.Command, given []string) error {
-		if *asked {
-			return nil
-		}
-		return args(c, given)
-	}
-	root.RunE = func(c *cobra.Command, given []string) error {
-		if *asked {
-			return writeVersion(s.out)
-		}
-		return run(c, given)
-	}
-}
-
 func writeVersion(w io.Writer) error {
 	_, err := io.WriteString(w, versions()+"\n"+guarantees())
 	return err

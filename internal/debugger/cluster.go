@@ -143,7 +143,7 @@ func (c *cluster) end() error {
 func (c *cluster) report(err error) Report {
 	status := c.session.Load().Status()
 	r := Report{
-		Rules: withCleared(status.Rules, c.State().Rules), Breaks: c.session.Load().Breaks(), Stop: c.session.Load().Stop(),
+		Rules: withCleared(status.Rules, c.State().Rules), Breaks: status.Breaks, Stop: status.Stop,
 		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
 	}
 	var refused *engine.CommandError
