@@ -19,9 +19,6 @@ type (
 	RuleState = grammar.RuleState
 )
 
-// NoLeader is why a command for the leader is refused.
-const NoLeader = grammar.NoLeader
-
 // CanCheckpoint reports whether this build can copy a cluster's process.
 const CanCheckpoint = forkproc.Supported
 

@@ -174,7 +174,3 @@ func (j *Journal) Files() []string {
 	}
 	return grammar.FilesRead(all)
 }
-
-// Progress returns how much of its virtual time a running journal has repeated, from 0 to 1. It may
-// be called from any goroutine.
-func (j *Journal) Progress() float64 { return j.progress.share() }

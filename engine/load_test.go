@@ -54,3 +54,11 @@ func BenchmarkLoadedCluster(b *testing.B) {
 	b.ReportMetric(0, "ns/op") // it includes the main process
 	b.ReportMetric(float64(b.N)*loadSpan.Seconds()/processor.Seconds(), "s/cpu-s")
 }
+
+// ProcessorTime returns how much processor time the debuggee used. It is zero before Close.
+func (s *Session) ProcessorTime() time.Duration {
+	if st := s.exit; st != nil {
+		return st.UserTime() + st.SystemTime()
+	}
+	return 0
+}

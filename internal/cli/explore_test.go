@@ -120,7 +120,7 @@ func addNewBug(t *testing.T, dir string) {
 
 func TestExplorePrints(t *testing.T) {
 	class := finding.Class{Rule: "log-matching", Place: "raft.go, appendEntries"}
-	p := search.Progress{Dir: "out", Seed: 5, Planned: 24 * time.Hour, Workers: make([]search.Worker, 2), Speed: 200, Covered: 1500}
+	p := search.Progress{Dir: "out", Seed: 5, Planned: 24 * time.Hour, Workers: make([]search.Task, 2), Speed: 200, Covered: 1500}
 	var b strings.Builder
 	log := newSearchLog(&b, p)
 	for second := range 45 {

@@ -196,7 +196,7 @@ func newRoot(s streams) *cobra.Command {
 	cluster.add(root)
 	record.add(root.Flags())
 	look.add(root)
-	root.Flags().BoolVar(&version, "version", false, "print the versions, like raftscope version")
+	root.Flags().BoolVar(&version, "version", false, "print the versions, like raftscope version") // cobra's own needs its text in advance
 	return root
 }
 

@@ -1,7 +1,6 @@
 package vtime
 
 import (
-	"fmt"
 	"hash/fnv"
 	"math/rand/v2"
 	"sync"
@@ -10,14 +9,6 @@ import (
 
 // Range is a range of durations, including both ends.
 type Range struct{ Lo, Hi time.Duration }
-
-// String returns the range in the notation of the grammar.
-func (r Range) String() string {
-	if r.Lo == r.Hi {
-		return r.Lo.String()
-	}
-	return fmt.Sprintf("%s..%s", r.Lo, r.Hi)
-}
 
 // Plus adds d to both ends.
 func (r Range) Plus(d time.Duration) Range { return Range{Lo: r.Lo + d, Hi: r.Hi + d} }

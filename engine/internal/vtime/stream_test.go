@@ -72,17 +72,6 @@ func TestDrawWithinRange(t *testing.T) {
 	}
 }
 
-func TestRangeString(t *testing.T) {
-	for _, c := range []struct {
-		r    vtime.Range
-		want string
-	}{{wide, "1ms..3ms"}, {vtime.Range{Lo: time.Second, Hi: time.Second}, "1s"}, {vtime.Range{}, "0s"}} {
-		if got := c.r.String(); got != c.want {
-			t.Errorf("got %s, want %s", got, c.want)
-		}
-	}
-}
-
 func TestExponential(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := vtime.NewStream(1, "x")

@@ -27,7 +27,7 @@ type Search struct {
 	mu      sync.Mutex
 	changed *sync.Cond // there may be more work, or none will come
 	state   *state
-	workers []search.Worker
+	workers []search.Task
 	began   time.Time     // of Run
 	before  time.Duration // virtual time that earlier processes explored
 	saved   time.Time
@@ -63,7 +63,7 @@ func open(opt Options, id identity, t tools) (*Search, error) {
 	if opt.Length != 0 && (opt.Length < LengthMin || opt.Length > LengthMax) {
 		return nil, fmt.Errorf("got a length of %s, expected %s to %s", opt.Length, LengthMin, grammar.FormatDuration(LengthMax))
 	}
-	s := &Search{opt: opt, tools: t, workers: make([]search.Worker, cmp.Or(opt.Jobs, DefaultJobs()))}
+	s := &Search{opt: opt, tools: t, workers: make([]search.Task, cmp.Or(opt.Jobs, DefaultJobs()))}
 	s.changed = sync.NewCond(&s.mu)
 	var err error
 	if s.random, err = id.random(); err != nil {

@@ -143,7 +143,7 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 		if err := s.Run(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		if want := []string{"1 [{2 7 0s 0s new-log-matching-in-raft-appendEntries}] running 19 19 19"}; !slices.Equal(seen, want) {
+		if want := []string{"1 [2] running 19 19 19"}; !slices.Equal(seen, want) {
 			t.Errorf("shrank %q, expected %q", seen, want)
 		}
 		if sum := s.Summary(); sum.New[0].Stage != search.Shrunk || sum.New[0].Count != 10 || sum.Known[0].Stage != search.Skipped {

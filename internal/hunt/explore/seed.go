@@ -100,7 +100,7 @@ func (w *worker) take(ctx context.Context, run *seedRun, t random.Trial) error {
 	for err == nil {
 		var job *shrinkJob
 		w.locked(func() {
-			w.workers[w.number] = w.exploringSeed(run)
+			w.workers[w.number] = search.Exploring
 			job = w.takeNew()
 		})
 		if job == nil {
@@ -109,11 +109,6 @@ func (w *worker) take(ctx context.Context, run *seedRun, t random.Trial) error {
 		err = w.shrink(ctx, job)
 	}
 	return err
-}
-
-// exploringSeed describes a worker that runs a seed.
-func (s *Search) exploringSeed(run *seedRun) search.Worker {
-	return search.Worker{Task: search.Exploring, Seed: run.seed, Virtual: min(run.Virtual, s.state.SeedLength), Length: s.state.SeedLength}
 }
 
 // note adds a trial's counts to its seed, and everything else to the state. The caller has the lock.

@@ -49,7 +49,7 @@ func (w *worker) takeJob(ready func(*bug, *specimen) bool) (job *shrinkJob) {
 	}
 	if job != nil {
 		job.bug.shrinking = &job.result
-		w.workers[w.number] = search.Worker{Task: search.Shrinking, Seed: job.result.Seed, Name: job.bug.Name}
+		w.workers[w.number] = search.Shrinking
 	}
 	return job
 }

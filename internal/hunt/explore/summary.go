@@ -116,7 +116,7 @@ func (s *Search) Progress() search.Progress {
 	st, t := s.state, s.live()
 	_, seeds, planned := st.total()
 	p := search.Progress{Dir: s.opt.Dir, Seed: st.Seed, Shard: st.shard().String(),
-		Virtual: time.Duration(seeds) * st.SeedLength, Planned: time.Duration(planned) * st.SeedLength, Seeds: seeds, SeedsPlanned: planned, Clusters: t.Clusters,
+		Virtual: time.Duration(seeds) * st.SeedLength, Planned: time.Duration(planned) * st.SeedLength, Seeds: seeds, Clusters: t.Clusters,
 		Covered: st.Coverage.Covered(), Coverable: st.Coverage.Total(), Coverage: st.Coverage.Cells(),
 		Growth: slices.Clone(st.Growth), Workers: slices.Clone(s.workers)}
 	for _, part := range st.Parts {

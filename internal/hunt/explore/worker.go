@@ -44,7 +44,7 @@ func (w *worker) work(ctx context.Context) (err error) {
 func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.workers[w.number] = search.Worker{}
+	w.workers[w.number] = search.Idle
 	w.changed.Broadcast()
 	for ; ctx.Err() == nil; w.changed.Wait() {
 		if job := w.takeNew(); job != nil {
@@ -59,7 +59,7 @@ func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 		if p != nil {
 			run := &seedRun{part: p, seed: w.state.seed(p, p.Seeds+len(p.ahead))}
 			p.ahead = append(p.ahead, run)
-			w.workers[w.number] = w.exploringSeed(run)
+			w.workers[w.number] = search.Exploring
 			return run, nil
 		}
 		if w.busy(search.Idle) == len(w.workers) {
@@ -90,7 +90,7 @@ func (s *Search) hasTimeForKnown() bool {
 // busy returns the number of workers with a task.
 func (s *Search) busy(task search.Task) (n int) {
 	for _, w := range s.workers {
-		if w.Task == task {
+		if w == task {
 			n++
 		}
 	}

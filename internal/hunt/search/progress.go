@@ -21,16 +21,15 @@ type Progress struct {
 	Real    time.Duration // since this process began to search
 	Speed   float64       // virtual seconds per real second in this process; 0 until it is known
 
-	Seeds        int // finished
-	SeedsPlanned int // 0 if the search runs until it is stopped
-	Clusters     int // finished
+	Seeds    int // finished
+	Clusters int // finished
 
 	Covered   int     // pairs of a state or move and a fault that were seen
 	Coverable int     // all such pairs
 	Coverage  []Cell  // the same by kind and fault, in a fixed order, including empty cells
 	Growth    []Point // how Covered grew, oldest first; at most GrowthMax points
 
-	Workers []Worker
+	Workers []Task  // what each of the parallel jobs does
 	Found   []Found // new classes first, then in the order of their names
 }
 
@@ -47,15 +46,6 @@ const GrowthMax = 256
 type Point struct {
 	Virtual time.Duration
 	Covered int
-}
-
-// Worker says what one of the parallel jobs does. An idle worker has the zero value.
-type Worker struct {
-	Task    Task
-	Seed    uint64        // that it explores, or that the scenario comes from
-	Virtual time.Duration // of the seed, so far
-	Length  time.Duration // of the whole seed
-	Name    string        // of the Found that it shrinks
 }
 
 // Task is the kind of work that a worker does.

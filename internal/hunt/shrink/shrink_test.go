@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/engine"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
@@ -142,7 +141,7 @@ func TestNothingToShrink(t *testing.T) {
 		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", finding.Class{},
 			"nothing to shrink: scenario shows no bug in raft. To see what breaks its rules, run it"},
 		{"run until leader", finding.Class{}, "nothing to shrink: scenario breaks no rule"},
-		{"write leader set x 1", finding.Class{}, "nothing to shrink: scenario breaks no rule. Line 1 failed: " + engine.NoLeader},
+		{"write leader set x 1", finding.Class{}, "nothing to shrink: scenario breaks no rule. Line 1 failed: " + grammar.NoLeader},
 		{read(t, findings+"stuck-follower.txt"), other, "nothing to shrink: scenario does not show one-vote"},
 	} {
 		if _, err := Shrink(t.Context(), c.text, c.class, Options{}); !errors.Is(err, ErrNotBroken) || err.Error() != c.want {

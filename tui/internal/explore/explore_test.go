@@ -57,7 +57,7 @@ func (m *model) text() string {
 
 func TestScreens(t *testing.T) {
 	p := recorded(t)
-	begun := &search.Progress{Dir: p.Dir, Seed: p.Seed, Coverable: p.Coverable, Workers: []search.Worker{{Task: search.Exploring}}}
+	begun := &search.Progress{Dir: p.Dir, Seed: p.Seed, Coverable: p.Coverable, Workers: []search.Task{search.Exploring}}
 	fresh := recorded(t) // as if nobody knew the first bug, and the search had been stopped while it shrank
 	f := &fresh.Found[0]
 	f.Name, f.File, f.New, f.Stage, f.Classes[0].Findings = "new-example", "found/new-example.txt", true, search.Waiting, nil

@@ -62,7 +62,7 @@ func drawHeader(c grid.Canvas, p search.Progress) {
 	w, _ := c.Size()
 	var exploring, shrinking int
 	for _, job := range p.Workers {
-		switch job.Task {
+		switch job {
 		case search.Exploring:
 			exploring++
 		case search.Shrinking:
