@@ -181,37 +181,27 @@ func (c Cursor) noneYet(dir int, what string) Trip {
 	return None(dir, what)
 }
 
-// ToWrite goes to another request.
+// ToWrite goes to another request. On real servers, it goes to the end of a write. Many of those overlap, so it continues from the
+// one on the screen.
 func (c Cursor) ToWrite(dir int) Trip {
-	if c.Part.Joined() {
-		return c.toAnswer(dir)
-	}
-	w := c.Part.NextWrite(c.At.Events(), dir)
-	if far, ok := c.toFarWrite(w, dir); ok {
-		return far
-	}
-	if w == nil {
-		return c.noneYet(dir, "write or read")
-	}
-	return Trip{Moves: true, To: c.MomentAfter(w.BornEvent() + 1), Pick: w.ID()}
-}
-
-// toAnswer goes to the end of the next write of real servers. Many of them overlap, so it continues from the one on the screen.
-func (c Cursor) toAnswer(dir int) Trip {
 	t, from := c.Part, c.At.Events()
-	if on := c.At.Machine(c.Subject); on.Known() && on.Kind().Model() == catalog.Exec {
+	if on := c.At.Machine(c.Subject); t.Joined() && on.Known() && on.Kind().Model() == catalog.Exec {
 		if end, ok := t.RestOf(on.Machine); !ok || from <= end {
 			from = on.BornEvent() + 1
 		}
 	}
 	w := t.NextWrite(from, dir)
-	if far, ok := c.toFarWrite(w, dir); ok {
+	switch far, ok := c.toFarWrite(w, dir); {
+	case ok:
 		return far
-	}
-	if w == nil {
+	case w == nil && t.Joined():
 		return c.noneYet(dir, "write")
+	case w == nil:
+		return c.noneYet(dir, "write or read")
+	case t.Joined():
+		return c.toRest(w.ID())
 	}
-	return c.toRest(w.ID())
+	return Trip{Moves: true, To: c.MomentAfter(w.BornEvent() + 1), Pick: w.ID()}
 }
 
 // toRest goes to where a machine has come to rest, or else to the end, and makes it the subject.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"strings"
 
 	"raftscope/replay"
 	"raftscope/sm"
@@ -72,31 +73,27 @@ func (c *Coverage) Add(t *replay.Timeline) {
 // Write prints all states and moves with their counts. It returns how many were never reached
 // without a reason in the catalog.
 func (c *Coverage) Write(w io.Writer) (missing int, err error) {
+	var b strings.Builder
 	for _, k := range catalog.All() {
-		if err == nil {
-			_, err = fmt.Fprintf(w, "%s\n", k.Name())
-		}
+		fmt.Fprintf(&b, "%s\n", k.Name())
 		for s, spec := range k.States() {
 			from := sm.State(s)
 			n := c.reached[Spot{Kind: k, To: from}]
 			if n == 0 && spec.Unreached == "" {
 				missing++
 			}
-			if err == nil {
-				_, err = fmt.Fprintf(w, "  %-44s %7s\n", spec.Name, count(n, spec.Unreached))
-			}
+			fmt.Fprintf(&b, "  %-44s %7s\n", spec.Name, count(n, spec.Unreached))
 			for _, name := range spec.Next {
 				to, _ := k.State(name)
 				n, why := c.reached[Spot{Kind: k, Move: true, From: from, To: to}], reasonFor(k, spec, name)
 				if n == 0 && why == "" {
 					missing++
 				}
-				if err == nil {
-					_, err = fmt.Fprintf(w, "    %-42s %7s\n", spec.Name+" > "+name, count(n, why))
-				}
+				fmt.Fprintf(&b, "    %-42s %7s\n", spec.Name+" > "+name, count(n, why))
 			}
 		}
 	}
+	_, err = io.WriteString(w, b.String())
 	return missing, err
 }
 
