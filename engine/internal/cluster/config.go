@@ -3,14 +3,12 @@ package cluster
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
 )
 
-// config is a cluster command, with its delays and raft's options converted to the types that use them.
+// config is a cluster command, with its members, and with raft's options in raft's own type.
 type config struct {
 	grammar.Cluster
-	Net, Disk, Exec, Apply, Capture vtime.Range
 
 	Voters, Nonvoters []string    // of the first configuration
 	Raft              raft.Config // without LocalID and Logger, which differ per node
@@ -23,8 +21,6 @@ func configOf(c grammar.Cluster) config {
 	}
 	cfg := config{
 		Cluster: c, Voters: voters, Nonvoters: nonvoters,
-		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
-		Capture: vtime.Range(c.Capture),
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),
 			HeartbeatTimeout:         c.HeartbeatTimeout,

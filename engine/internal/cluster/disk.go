@@ -134,7 +134,7 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 		return d.failed(o, op, call)
 	}
 	at.begin()
-	took := d.stream.Draw(d.time.Plus(o.Extra())) + d.rate.Time(quantity.Size(op.Bytes))
+	took := d.stream.Draw(d.time) + o.Extra() + d.rate.Time(quantity.Size(op.Bytes))
 	if d.wall {
 		began(0)
 	} else {

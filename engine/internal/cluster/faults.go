@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
 )
@@ -59,7 +58,7 @@ func refused(err error) error {
 func ruleOf(c grammar.Fault) fault.Rule {
 	return fault.Rule{
 		Verb: c.Verb, For: patternOf(c.Ops), Skip: c.Skip, Count: c.Count, Chance: c.Chance,
-		By: vtime.Range(c.By), Err: errorNamed(c.With), How: howOf(c), Text: c.String(),
+		By: c.By, Err: errorNamed(c.With), How: howOf(c), Text: c.String(),
 	}
 }
 

@@ -103,7 +103,7 @@ type applying struct {
 func (l *life) beginApply(logs []*raft.Log, entries []*sm.Machine) (due sm.Time) {
 	commands := slices.ContainsFunc(logs, func(log *raft.Log) bool { return log.Type == raft.LogCommand })
 	op := l.world.faults.Begin(fault.What{Class: fault.FSM, Kind: "fsm", Node: l.node.name, Configuration: !commands}, l.node.apply)
-	took := l.node.apply.Draw(l.world.cfg.Apply.Plus(op.Extra()))
+	took := l.node.apply.Draw(l.world.cfg.Apply) + op.Extra()
 	if len(entries) > 0 {
 		op.SetMachine(fault.Batch(entries), nil)
 	}

@@ -59,7 +59,7 @@ func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
 	there := direction{e.name, to.node}
 	stream := e.net.stream(there)
 	m.op = e.net.opt.Faults.Begin(e.what(to, m, false), stream)
-	m.latency = stream.Draw(e.net.opt.Latency.Plus(m.op.Extra()))
+	m.latency = stream.Draw(e.net.opt.Latency) + m.op.Extra()
 	m.out = e.net.depart(there, on, size)
 	sending := probe.Sending{Bytes: int(size + m.streamed), Pipelined: on != nil, Shown: m.op.Affected()}
 	if to.astray {
@@ -221,7 +221,7 @@ func (e *Endpoint) answered(from route, m *message, r reply) (*fault.Op, time.Du
 	home := direction{from.node, e.name}
 	stream := e.net.stream(home)
 	op := e.net.opt.Faults.Begin(e.what(from, m, true), stream)
-	latency := stream.Draw(e.net.opt.Latency.Plus(op.Extra())) + e.net.Rate(home.from, home.to).Time(quantity.Size(len(r.encoded)))
+	latency := stream.Draw(e.net.opt.Latency) + op.Extra() + e.net.Rate(home.from, home.to).Time(quantity.Size(len(r.encoded)))
 	if !r.broken {
 		due := e.net.due(home, latency)
 		if !op.HasDue() {

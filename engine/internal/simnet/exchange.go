@@ -48,7 +48,7 @@ func (n *Network) carryHidden(d direction, what fault.What, failed chan<- error)
 	stream := n.stream(d)
 	op := n.opt.Faults.Begin(what, stream)
 	defer op.EndCall()
-	outcome := n.carry(d, op, stream.Draw(n.opt.Latency.Plus(op.Extra())))
+	outcome := n.carry(d, op, stream.Draw(n.opt.Latency)+op.Extra())
 	if outcome == fault.Failed {
 		failed <- op.Err()
 	}

@@ -5,13 +5,12 @@ import (
 	"math/rand/v2"
 	"sync"
 	"time"
+
+	"raftscope/internal/grammar"
 )
 
 // Range is a range of durations, including both ends.
-type Range struct{ Lo, Hi time.Duration }
-
-// Plus adds d to both ends.
-func (r Range) Plus(d time.Duration) Range { return Range{Lo: r.Lo + d, Hi: r.Hi + d} }
+type Range = grammar.Range
 
 // Stream is a random stream of durations. It may be used from any goroutine.
 type Stream struct {
