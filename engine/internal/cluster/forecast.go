@@ -24,7 +24,7 @@ func (w *World) earliestEnd(m replay.MachineView) (end sm.Time) {
 		return max(m.Due(), w.diskFree(m))
 	case catalog.UserRestore:
 		return w.majorityHas(m.Node(), m.Born(), w.cfg.SnapshotSize, w.cfg.SnapshotSize)
-	case catalog.Exec, catalog.ConfigChange:
+	case catalog.Exec, catalog.Read, catalog.ConfigChange:
 		return w.earliestCommit(m)
 	case catalog.InstallRPC:
 		from, to, _ := m.Ends()
@@ -55,7 +55,9 @@ func (w *World) earliestCommit(call replay.MachineView) sm.Time {
 	v, write := w.Timeline().View(), w.bulk.write
 	own := v.Outcome(call.Machine)
 	mayBeDeclined := own.Entry == nil && call.Number(catalog.AttrTimeout) > 0
-	if own.Fate != replay.FateUndecided || mayBeDeclined || v.Node(call.Node()).Role != catalog.Leader {
+	awaitsBarrier := call.Kind().Model() == catalog.Read && call.State() == catalog.ReadAwaitFSM
+	awaitsCommit := own.Fate == replay.FateUndecided || awaitsBarrier
+	if !awaitsCommit || mayBeDeclined || v.Node(call.Node()).Role != catalog.Leader {
 		return 0
 	}
 	since, size := call.Born(), write.Size
