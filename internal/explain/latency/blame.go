@@ -218,7 +218,9 @@ func (s shares) slowFollowers(v replay.View) (causes []Cause, needs int) {
 		path := within(w.Path, w.Exec.Born(), t.endOf(w.Exec)) // without its other attempts
 		t.exec, t.part = w.Exec, replicationOf(path)
 		entry := t.entry()
-		if entry == nil || t.proposer() != leader || t.part.Took <= 0 || t.added >= chainsMax {
+		// However late a follower is, it is no cause of a write that spent its time elsewhere, such as in earlier attempts.
+		isMinor := t.part.Took <= waits(waitsOf(w.Exec, w.Path)).total()/10
+		if entry == nil || t.proposer() != leader || isMinor || t.added >= chainsMax {
 			continue
 		}
 		asked++

@@ -31,7 +31,7 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 		return Stretch{}
 	}
 	s := path[len(path)-1]
-	if most := Longest(path); most.Took > s.Took && s.Unnamed() {
+	if most := Longest(path); most.Took > s.Took && (s.Unnamed() || s.isTailOf(most)) {
 		s = most
 	}
 	if s.Own && s.Stage == FollowerDisk && s.Machine != nil { // the others wait for the write, not for its request
@@ -43,6 +43,12 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 	}
 	s.Open = true
 	return s
+}
+
+// isTailOf reports whether a stretch is only the usual delay that ends an operation, after its bytes have taken their time.
+func (s Stretch) isTailOf(bytes Stretch) bool {
+	_, byUser := s.Root().(Fault)
+	return bytes.Cause.Resource.isRate() && s.Operation() == bytes.Operation() && !byUser
 }
 
 // CauseBesides returns the longest of a write's main causes other than its present one, or the zero Wait. What a write waits for
