@@ -2,9 +2,11 @@ package experiments
 
 import (
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -62,7 +64,9 @@ func (e *trial) confirms(x claim) bool {
 			}
 		}
 	}
-	return false
+	// A run that never had the cause has another past, with other backlogs and backoffs. This one has the same.
+	began := time.Duration(max(x.since, x.writes[0].born))
+	return isHalved(actual, e.waitIn(e.lifting(blamed, began), x))
 }
 
 // exposed moves the writes of a claim to the start of the blamed fault, if they were still waiting then. Without an earlier
@@ -70,6 +74,9 @@ func (e *trial) confirms(x claim) bool {
 func (e *trial) exposed(x claim, blamed, rivals []factor) claim {
 	if len(blamed) == 0 {
 		return x
+	}
+	if blamed[0].kind == slowCapture && len(x.writes) == 1 {
+		return e.exposedToCapture(x, e.outcomeOf(e.without(rivals...)))
 	}
 	start, all := sm.Time(blamed[0].from), e.writesWithout(rivals...)
 	next := slices.IndexFunc(all, func(w clientWrite) bool { return w.born >= start })
@@ -81,6 +88,21 @@ func (e *trial) exposed(x claim, blamed, rivals []factor) claim {
 		if next >= 0 && w.born < all[next].born && start < w.answered {
 			x.writes[i].born = all[next].born
 		}
+	}
+	return x
+}
+
+// exposedToCapture moves a wait in which the leader began a snapshot to the first snapshot of another run. A random timer starts those.
+func (e *trial) exposedToCapture(x claim, other outcome) claim {
+	w := x.writes[0]
+	from, to := max(w.born, x.since), min(w.answered, x.until)
+	wasHit := slices.ContainsFunc(e.outcomeOf(e.cluster).captures, func(at sm.Time) bool { return w.born <= at && at < (from+to)/2 })
+	if !wasHit || len(other.captures) == 0 {
+		return x
+	}
+	if next := slices.IndexFunc(other.writes, func(w clientWrite) bool { return w.born >= other.captures[0] }); next >= 0 {
+		w.born = other.writes[next].born
+		x.writes, x.since, x.until = []clientWrite{w}, w.born, w.born+to-from
 	}
 	return x
 }
@@ -138,6 +160,27 @@ func (e *trial) names(fault []factor) bool {
 	return slices.ContainsFunc(fault, func(f factor) bool { return slices.Contains(named, f) })
 }
 
+// TestRareClusters has seeds with coincidences that the first 200 lack.
+func TestRareClusters(t *testing.T) {
+	for i, seed := range []int{9141, 5030, 5074, 6041, 6155, 6161, 7027, 7089, 7187, 8068, 9146, 9183, 10188, 11092} {
+		t.Run(strconv.Itoa(seed), func(t *testing.T) {
+			tier.SampleFew(t, i)
+			newTrial(t, drawCluster(seed)).checkClaims()
+		})
+	}
+}
+
+func (e *trial) checkClaims() {
+	if len(e.claims) == 0 {
+		e.t.Error("no cause is named")
+	}
+	for _, x := range e.claims {
+		if !e.confirms(x) {
+			e.t.Error(e.describe(x))
+		}
+	}
+}
+
 // TestMisleadingClusters has waits that overlap something slow, which is not their cause.
 func TestMisleadingClusters(t *testing.T) {
 	joining := func(limits ...factor) cluster {
@@ -162,17 +205,7 @@ func TestMisleadingClusters(t *testing.T) {
 			factors: []factor{{fullDisk, "n3", "disk n3 full", time.Second, 0}, {crashed, "n2", "stop n2", 4 * time.Second, 2 * time.Second}},
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			e := newTrial(t, c)
-			if len(e.claims) == 0 {
-				t.Error("no cause is named")
-			}
-			for _, x := range e.claims {
-				if !e.confirms(x) {
-					t.Error(e.describe(x))
-				}
-			}
-		})
+		t.Run(name, func(t *testing.T) { newTrial(t, c).checkClaims() })
 	}
 }
 

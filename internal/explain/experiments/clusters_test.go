@@ -87,6 +87,39 @@ func (c cluster) without(gone ...factor) cluster {
 	return c
 }
 
+// lifting returns a cluster that runs the same until some time, when some factors end. It keeps the limits that no command ends.
+func (c cluster) lifting(gone []factor, at time.Duration) cluster {
+	c = c.without(gone...)
+	for _, f := range gone {
+		switch {
+		case f.kind == bandwidth:
+			c.factors = append(c.factors, c.unlimitedLinks(at)...)
+		case f.isLimit():
+		case f.from >= at:
+			continue
+		case f.lasts == 0 || f.from+f.lasts > at:
+			f.lasts = at - f.from
+		}
+		c.factors = append(c.factors, f)
+	}
+	slices.SortStableFunc(c.factors, func(a, b factor) int { return cmp.Compare(a.from, b.from) })
+	return c
+}
+
+// unlimitedLinks returns the commands that end the cluster's limit on bandwidth. They leave a link alone that has its own.
+func (c cluster) unlimitedLinks(at time.Duration) (all []factor) {
+	voters := append([]string{c.leader}, c.followers...)
+	for _, to := range voters {
+		isThin := slices.ContainsFunc(c.factors, func(f factor) bool { return f.kind == thinLink && f.node == to })
+		for _, from := range voters {
+			if from != to && (from != c.leader || !isThin) {
+				all = append(all, factor{node: to, text: "bandwidth " + from + ">" + to + " none", from: at})
+			}
+		}
+	}
+	return all
+}
+
 // scenario returns the text that `raftscope run` takes.
 func (c cluster) scenario() string {
 	lines := []string{"cluster leader=" + c.leader + " " + c.options, "run until leader", c.prelude, "client set=1 " + c.client}

@@ -26,15 +26,45 @@ type trial struct {
 	incidents incidents.List
 	phases    latency.Phases
 	claims    []claim
-	runs      map[string][]clientWrite  // by scenario
-	elections map[string][]latency.Span // the times without a leader, by scenario
+	runs      map[string]outcome // by scenario
+}
+
+// outcome is what an experiment keeps of a run. Its times count from the client's start.
+type outcome struct {
+	writes    []clientWrite
+	elections []latency.Span // the times without a leader
+	captures  []sm.Time      // when leaders began to take a snapshot
+}
+
+func (c cluster) outcome(v replay.View) outcome {
+	o, start := outcome{writes: c.clientWrites(v)}, v.Now()-sm.Time(c.length)
+	for _, change := range new(incidents.Tracker).LeaderChanges(v) {
+		o.elections = append(o.elections, latency.Span{From: change.To - change.Gap() - start, To: change.To - start})
+	}
+	for _, m := range v.ByKind(catalog.Snapshot) {
+		if facts.At(v, m.Born()).NewestLeader() == m.Node() {
+			o.captures = append(o.captures, m.Born()-start)
+		}
+	}
+	return o
+}
+
+// leaderless returns for how much of a span no node leads.
+func (o outcome) leaderless(s latency.Span) (sum sm.Time) {
+	for _, gap := range o.elections {
+		sum += max(0, gap.Overlap(s))
+	}
+	return sum
+}
+
+func (o outcome) meetsElection(w clientWrite) bool {
+	return o.leaderless(latency.Span{From: w.born, To: w.served}) > 0
 }
 
 func newTrial(t *testing.T, c cluster) *trial {
 	v := c.run(t)
 	e := &trial{cluster: c, t: t, actual: v, start: v.Now() - sm.Time(c.length)}
-	e.runs = map[string][]clientWrite{c.scenario(): c.clientWrites(v)}
-	e.elections = map[string][]latency.Span{c.scenario(): c.leaderless(v)}
+	e.runs = map[string]outcome{c.scenario(): c.outcome(v)}
 	e.claims = e.readClaims()
 	return e
 }
@@ -72,51 +102,44 @@ func (c cluster) clientWrites(v replay.View) (all []clientWrite) {
 	return all
 }
 
-func (e *trial) writesWithout(gone ...factor) []clientWrite {
-	c := e.without(gone...)
-	if e.runs[c.scenario()] == nil {
-		v := c.run(e.t)
-		e.runs[c.scenario()], e.elections[c.scenario()] = c.clientWrites(v), c.leaderless(v)
+func (e *trial) outcomeOf(c cluster) outcome {
+	if _, known := e.runs[c.scenario()]; !known {
+		e.runs[c.scenario()] = c.outcome(c.run(e.t))
 	}
 	return e.runs[c.scenario()]
 }
 
-// wait returns how long the writes of a claim wait on average, in the run without some factors. There, the write that begins
-// at the nearest time stands in for each. A quick error is no relief, unless the claim is about the time until an error.
-func (e *trial) wait(x claim, gone ...factor) sm.Time {
+func (e *trial) writesWithout(gone ...factor) []clientWrite {
+	return e.outcomeOf(e.without(gone...)).writes
+}
+
+// wait is waitIn for the run without some factors.
+func (e *trial) wait(x claim, gone ...factor) sm.Time { return e.waitIn(e.without(gone...), x) }
+
+// waitIn returns how long the writes of a claim wait on average in another run. There, the write that begins at the nearest
+// time stands in for each. A quick error is no relief, unless the claim is about the time until an error.
+//
+// Removing anything shifts raft's random timers. So a longer election does not count, and a write that met none gets a twin that met none.
+func (e *trial) waitIn(c cluster, x claim) sm.Time {
 	var sum sm.Time
-	writes := e.writesWithout(gone...)
+	actual, other := e.outcomeOf(e.cluster), e.outcomeOf(c)
+	led := slices.DeleteFunc(slices.Clone(other.writes), other.meetsElection)
 	for _, w := range x.writes {
-		distance := func(other clientWrite) time.Duration { return time.Duration(other.born - w.born).Abs() }
-		twin := slices.MinFunc(writes, func(a, b clientWrite) int { return cmp.Compare(distance(a), distance(b)) })
+		twins := led
+		if actual.meetsElection(w) {
+			twins = other.writes
+		}
+		distance := func(twin clientWrite) time.Duration { return time.Duration(twin.born - w.born).Abs() }
+		twin := slices.MinFunc(twins, func(a, b clientWrite) int { return cmp.Compare(distance(a), distance(b)) })
 		end := twin.served
 		if x.countsErrors && !w.ok {
 			end = twin.answered
 		}
 		waited := latency.Span{From: max(twin.born, x.since), To: min(end, x.until)}
-		sum += max(0, waited.To-waited.From-e.longerElections(waited, gone))
+		byChance := max(0, other.leaderless(waited)-actual.leaderless(waited))
+		sum += max(0, waited.To-waited.From-byChance)
 	}
 	return sum / sm.Time(max(1, len(x.writes)))
-}
-
-func (c cluster) leaderless(v replay.View) (all []latency.Span) {
-	start := v.Now() - sm.Time(c.length)
-	for _, change := range new(incidents.Tracker).LeaderChanges(v) {
-		all = append(all, latency.Span{From: change.To - change.Gap() - start, To: change.To - start})
-	}
-	return all
-}
-
-// longerElections returns for how much longer a span has no leader without some factors. That is chance: removing anything
-// shifts raft's random timers.
-func (e *trial) longerElections(s latency.Span, gone []factor) (longer sm.Time) {
-	for _, gap := range e.elections[e.without(gone...).scenario()] {
-		longer += max(0, gap.Overlap(s))
-	}
-	for _, gap := range e.elections[e.scenario()] {
-		longer -= max(0, gap.Overlap(s))
-	}
-	return max(0, longer)
 }
 
 func (e *trial) describe(x claim) string {
