@@ -83,24 +83,31 @@ type cluster struct {
 
 // without returns the same cluster without some of its faults and limits.
 func (c cluster) without(gone ...factor) cluster {
-	c.factors = slices.DeleteFunc(slices.Clone(c.factors), func(f factor) bool { return slices.Contains(gone, f) })
+	var kept []factor
+	for _, f := range c.factors {
+		switch {
+		case !slices.Contains(gone, f):
+			kept = append(kept, f)
+		case f.kind == lossyLink: // a rule's number decides what it drops, so an idle rule keeps the numbers of the others
+			kept = append(kept, factor{node: f.node, text: f.text + " skip=1000000", from: f.from, lasts: f.lasts})
+		}
+	}
+	c.factors = kept
 	return c
 }
 
 // lifting returns a cluster that runs the same until some time, when some factors end. It keeps the limits that no command ends.
 func (c cluster) lifting(gone []factor, at time.Duration) cluster {
-	c = c.without(gone...)
-	for _, f := range gone {
+	hasBegun := func(f factor) bool { return f.isLimit() || f.from < at }
+	c = c.without(slices.DeleteFunc(slices.Clone(gone), hasBegun)...)
+	for i, f := range c.factors {
 		switch {
+		case !slices.Contains(gone, f):
 		case f.kind == bandwidth:
 			c.factors = append(c.factors, c.unlimitedLinks(at)...)
-		case f.isLimit():
-		case f.from >= at:
-			continue
-		case f.lasts == 0 || f.from+f.lasts > at:
-			f.lasts = at - f.from
+		case !f.isLimit() && (f.lasts == 0 || f.from+f.lasts > at):
+			c.factors[i].lasts = at - f.from
 		}
-		c.factors = append(c.factors, f)
 	}
 	slices.SortStableFunc(c.factors, func(a, b factor) int { return cmp.Compare(a.from, b.from) })
 	return c
