@@ -33,8 +33,9 @@ type served struct {
 
 // response is what a handler has returned.
 type response struct {
-	answer any
-	err    error
+	answer   any
+	err      error
+	verified *verification // during the call, so the answer may rely on it; or nil
 }
 
 // serve passes a request to the node's handler, and checks the answer.
@@ -75,19 +76,31 @@ func (c *call) serve(request []byte) {
 	})
 	// The check takes nanoseconds, unless the handler sleeps. Clients go on meanwhile, but `wait` waits for it.
 	c.request.tell(nil)
-	s.show(check())
+	s.show(check(), r.verified)
 	c.request.over.Store(true)
 }
 
-func (s *served) show(v oneserver.Verdict) {
+func (s *served) show(v oneserver.Verdict, verified *verification) {
 	switch {
 	case v.Wrong != nil:
+		s.showVerification(verified)
 		sentence := v.Wrong.Sentence(fmt.Sprintf("%q on %s", s.label, s.life.node.name))
 		s.machine.AttrText(catalog.AttrBroken, catalog.Broken{Rule: catalog.RuleOneServer, Sentence: human.Clean(sentence)}.String())
 	case v.Unchecked != "":
 		s.machine.AttrText(catalog.AttrUnchecked, string(v.Unchecked))
 	default:
 		s.machine.Attr(catalog.AttrChecked, 1)
+	}
+}
+
+// showVerification adds what the call's own goroutines have not shown. Raft's known bugs in VerifyLeader may explain a wrong answer.
+func (s *served) showVerification(v *verification) {
+	if v == nil || s.path != "" {
+		return
+	}
+	s.machine.AttrText(catalog.AttrPath, catalog.PathVerify)
+	if v.node != s.life.node.name {
+		s.machine.AttrText(catalog.AttrForwarded, v.node)
 	}
 }
 
@@ -139,7 +152,7 @@ func (s *server) handle(c *served, request []byte) response {
 	if l.awake(); l.isDead() {
 		return lost
 	}
-	returned := make(chan response, 1)
+	returned, began := make(chan response, 1), time.Now()
 	go func() {
 		r := lost // after a panic or runtime.Goexit
 		defer func() { returned <- r }()
@@ -163,5 +176,6 @@ func (s *server) handle(c *served, request []byte) response {
 		return lost
 	}
 	s.settle(c, r.err)
+	r.verified = s.verifiedSince(began)
 	return r
 }

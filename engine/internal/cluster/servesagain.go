@@ -52,9 +52,7 @@ func (s *server) calmReign() reign {
 
 // soundLife returns the life of a node whose raft runs without a fault of its own, or else nil.
 func (w *World) soundLife(id raft.ServerID) *life {
-	w.roster.RLock()
-	n := w.nodes[string(id)]
-	w.roster.RUnlock()
+	n := w.nodeNamed(string(id))
 	if n == nil || w.faults.Frozen(n.name) || w.faults.Full(n.name) || len(w.faults.Unreadable(n.name)) > 0 {
 		return nil
 	}

@@ -39,7 +39,7 @@ func newService(a *app.App, w *World, blind bool) *service {
 	})
 	s.watchdog.world, s.watchdog.stopped = w, !s.traces
 	if s.traces {
-		peek.OnMethod(callsRaft)
+		peek.OnMethod(w.callsRaft)
 	}
 	return s
 }
@@ -89,6 +89,9 @@ type server struct {
 	applied  atomic.Uint64 // its state machine has at least the entries up to here
 	returns  atomic.Int64  // of its handler
 	refusals refusals
+	futures  futures
+
+	verified atomic.Pointer[verification] // the newest by any of its goroutines, or for a request that one has forwarded
 	submissions
 }
 
@@ -129,7 +132,7 @@ func (s *server) start() {
 		forget := s.enter(nil)
 		go func() {
 			<-l.gone
-			time.Sleep(peek.CallMax) // so that callsRaft still ends the goroutines that outlive the node
+			time.Sleep(peek.CallMax) // so that callsRaft still holds the goroutines that outlive the node
 			forget()
 		}()
 		l.world.seedApp(l.node)
@@ -158,16 +161,20 @@ func (s *server) stop() {
 	}
 }
 
+// nodeNamed returns a node, or nil. Any goroutine may call it.
+func (w *World) nodeNamed(name string) *node {
+	w.roster.RLock()
+	defer w.roster.RUnlock()
+	return w.nodes[name]
+}
+
 // forward implements app.Node.Forward.
 func (s *server) forward(to raft.ServerID, request []byte) (any, error) {
-	w, from := s.life.world, currentActor()
-	w.roster.RLock()
-	peer := w.nodes[string(to)]
-	w.roster.RUnlock()
+	w, c := s.life.world, currentActor().call
+	peer := w.nodeNamed(string(to))
 	if peer == nil {
 		return nil, fmt.Errorf("cannot forward to the unknown server %q", to)
 	}
-	c := from.call
 	c.forwards(peer)
 	request = append([]byte{}, request...)
 	var r response
@@ -178,12 +185,15 @@ func (s *server) forward(to raft.ServerID, request []byte) (any, error) {
 		}
 		return l != nil && !l.isDead()
 	})
-	from.endIfDead()
+	s.holdIfDead()
 	w.seedApp(s.life.node)
 	if err == nil && c != nil {
 		c.responses.Add(1)
 	}
 	if err == nil && r.err == nil {
+		if r.verified != nil {
+			s.verified.Store(r.verified)
+		}
 		return r.answer, nil
 	}
 	if c != nil {

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"runtime"
 	"slices"
 	"strconv"
 	"sync"
@@ -58,26 +57,55 @@ func currentActor() *actor {
 	return new(actor)
 }
 
-// endIfDead ends a goroutine of a node that is gone, as the end of its process would. A loop of retries would spin forever.
-func (a *actor) endIfDead() {
-	if a.server != nil && a.server.life.isDead() {
-		runtime.Goexit()
+// callsRaft runs at the beginning of a method of raft.
+func (w *World) callsRaft(m peek.Method) {
+	a := currentActor()
+	if a.server != nil {
+		a.server.life.awake()
+		if m == peek.VerifyLeader && a.call != nil {
+			a.verifying.Do(a.waitToVerify)
+		}
+		a.server.holdIfDead()
+	}
+	switch {
+	case m == peek.VerifyLeader:
+		if l := w.lifeOf(a); l != nil {
+			l.server.verified.Store(&verification{l.node.name, time.Now()})
+		}
+	case m == peek.Restore:
+		if l := w.lifeOf(a); l != nil && !l.restoring.Load() { // the command restore has done this itself
+			w.service.dataIsReplaced()
+			l.probe.UserRestore(nil, 0)
+		}
+	case a.call.isOpen():
+		a.server.submit(a.call, m == peek.Barrier)
 	}
 }
 
-// callsRaft runs at the beginning of a method of raft.
-func callsRaft(m peek.Method) {
-	a := currentActor()
-	if a.server == nil {
-		return
+// lifeOf returns the life of the calling goroutine, or nil on a single server. A goroutine is no actor if App.New has started it,
+// or if it outlives its call.
+func (w *World) lifeOf(a *actor) *life {
+	if a.server != nil {
+		return a.server.life
 	}
-	a.server.life.awake()
-	if m == peek.VerifyLeader && a.call != nil {
-		a.verifying.Do(a.waitToVerify)
+	if n := w.nodeNamed(peek.CallerNode()); n != nil {
+		return n.up()
 	}
-	if a.endIfDead(); m != peek.VerifyLeader && a.call.isOpen() {
-		a.server.submit(a.call, m == peek.Barrier)
+	return nil
+}
+
+// verification is a call of VerifyLeader.
+type verification struct {
+	node string
+	at   time.Time
+}
+
+// verifiedSince returns the server's newest verification, or nil if it is older than a time.
+func (s *server) verifiedSince(t time.Time) *verification {
+	if v := s.verified.Load(); v != nil && !v.at.Before(t) {
+		return v
 	}
+	return nil
 }
 
 // waitToVerify takes one of verifyingMax places. Nothing shows when raft answers, but it does so within two leases.
@@ -134,7 +162,7 @@ func (s *server) submit(c *served, barrier bool) {
 func (s *server) match(logs []*raft.Log) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !slices.ContainsFunc(s.open, func(x *submission) bool { return x.future == nil }) || tap.CalledBy(tap.DispatchLogs) == "" {
+	if !slices.ContainsFunc(s.open, func(x *submission) bool { return x.future == nil }) {
 		return
 	}
 	s.matching = true
@@ -252,6 +280,9 @@ func (s matchingLog) IsMonotonic() bool {
 
 // StoreLogs implements raft.LogStore.
 func (s matchingLog) StoreLogs(logs []*raft.Log) error {
-	s.server.match(logs)
+	if peek.HasFutures() && tap.CalledBy(tap.DispatchLogs) != "" {
+		s.server.futures.add(logs)
+		s.server.match(logs)
+	}
 	return s.LogStore.StoreLogs(logs)
 }

@@ -57,6 +57,7 @@ type timedConfigurations struct{ fsm *timedFSM }
 func (s timedConfigurations) StoreConfiguration(index uint64, c raft.Configuration) {
 	l := s.fsm.life
 	defer l.seed()
+	defer l.server.failIfDead(index)
 	if outcome, _ := l.spendApply(); outcome != fault.Ended {
 		l.machine.StoreConfiguration(index, c)
 	}
@@ -86,6 +87,7 @@ func (s timedBatches) ApplyBatch(logs []*raft.Log) []any { return s.fsm.apply(lo
 // apply applies entries in one operation, and returns a response for each.
 func (s *timedFSM) apply(logs ...*raft.Log) []any {
 	defer s.life.seed()
+	defer s.life.server.failIfDead(logs[len(logs)-1].Index)
 	outcome, err := s.life.spendApply()
 	if outcome == fault.Ended {
 		return make([]any, len(logs))

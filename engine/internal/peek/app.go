@@ -40,7 +40,7 @@ func (a *App) shown(all frames) source.Stack {
 	stack := all.shown()
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if caller := slices.IndexFunc(stack, source.Frame.InApp); caller > 0 && all.callees().has("cluster.callsRaft") {
+	if caller := slices.IndexFunc(stack, source.Frame.InApp); caller > 0 && all.callees().has("cluster.(*World).callsRaft") {
 		return stack[caller:] // raft's method has done nothing yet
 	}
 	if len(stack) == 0 && a.handler.IsValid() && recordsCall(all) {

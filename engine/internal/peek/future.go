@@ -28,8 +28,11 @@ var futureType = sync.OnceValue(func() reflect.Type {
 	return t
 })
 
+// HasFutures reports whether FutureOf works with this raft.
+func HasFutures() bool { return futureType() != nil }
+
 // SeesFutures reports whether FutureOf and Waiters work with this raft and this runtime.
-func SeesFutures() bool { return futureType() != nil && hchanType() != nil }
+func SeesFutures() bool { return HasFutures() && hchanType() != nil }
 
 // FutureOf returns the future that contains an entry. Only dispatchLogs passes such entries to a store.
 func FutureOf(log *raft.Log) Future {
@@ -57,8 +60,31 @@ func (f Future) Result() (answered bool, err error) {
 	return true, *(*error)(f.address("err"))
 }
 
+// Index returns that of its entry.
+func (f Future) Index() uint64 { return field(f.v, "log.Index").Uint() }
+
+// IsOpen reports whether raft still owes an answer. A leader's no-op gets none. An outdated true does no harm.
+//
+//go:norace
+func (f Future) IsOpen() bool {
+	return *(*chan error)(f.address("errCh")) != nil && !*(*bool)(f.address("responded"))
+}
+
+// Fail answers an open future in raft's place. Call it on the goroutine on which raft would.
+//
+//go:norace
+func (f Future) Fail(err error) {
+	if f.IsOpen() {
+		*(*bool)(f.address("responded")) = true
+		answer := *(*chan error)(f.address("errCh"))
+		answer <- err
+		close(answer)
+	}
+}
+
+// address names the embedded struct, because the search for a promoted field makes a map, which draws a random number.
 func (f Future) address(name string) unsafe.Pointer {
-	return f.v.FieldByName(name).Addr().UnsafePointer()
+	return f.v.FieldByName("deferError").FieldByName(name).Addr().UnsafePointer()
 }
 
 // HasQueuedApplies reports whether a call of Apply or Barrier waits for raft's main goroutine.

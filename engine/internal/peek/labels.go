@@ -2,9 +2,11 @@ package peek
 
 import (
 	"context"
+	"runtime"
 	"runtime/pprof"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"raftscope/internal/app"
@@ -57,4 +59,13 @@ func (l *Labels) SetNew(actor string) {
 
 func (l *Labels) newSet(peer string) context.Context {
 	return pprof.WithLabels(context.Background(), pprof.Labels(lifeKey, l.life, nodeKey, l.node, peerKey, peer))
+}
+
+// CallerNode returns the node whose labels the calling goroutine has, or "". Unlike parseHeader, it draws no random number.
+func CallerNode() string {
+	stack := make([]byte, 256)
+	header, _, _ := strings.Cut(string(stack[:runtime.Stack(stack, false)]), "\n")
+	_, rest, _ := strings.Cut(strings.ReplaceAll(header, `"`, ""), " "+nodeKey+": ")
+	node, _, _ := strings.Cut(rest, ",")
+	return node
 }

@@ -19,6 +19,7 @@ const (
 	Apply        Method = "apply"
 	Barrier      Method = "barrier"
 	VerifyLeader Method = "verify_leader"
+	Restore      Method = "restore"
 )
 
 // sink is the global sink of the process, once somebody listens.
@@ -62,7 +63,7 @@ func (s *metricSink) AddSampleWithLabels(key []string, _ float32, _ []metrics.La
 
 func (s *metricSink) IncrCounterWithLabels(key []string, _ float32, _ []metrics.Label) {
 	if f := s.onMethod.Load(); f != nil && len(key) == 2 && key[0] == "raft" {
-		if m := Method(key[1]); m == Apply || m == Barrier || m == VerifyLeader {
+		if m := Method(key[1]); m == Apply || m == Barrier || m == VerifyLeader || m == Restore {
 			(*f)(m)
 		}
 	}

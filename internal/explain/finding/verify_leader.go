@@ -86,7 +86,11 @@ type verifyWait struct {
 
 // waitOf returns the wait of a read. The call of an app's handler does not show when it verifies, so all of it counts.
 func (s *scene) waitOf(read replay.MachineView) verifyWait {
-	w := verifyWait{leader: read.Node(), term: s.before(read).Node(read.Node()).Term, from: read.Born()}
+	before, leader := s.before(read), read.Node()
+	if to := read.Text(catalog.AttrForwarded); to != "" && before.Node(leader).Role != catalog.Leader {
+		leader = to
+	}
+	w := verifyWait{leader: leader, term: before.Node(leader).Term, from: read.Born()}
 	w.end = facts.AfterInstant(s.View, facts.LastMove(read))
 	if facts.Is(read, catalog.Read) {
 		if _, at, ok := read.Entered(catalog.ReadVerifying); ok {
