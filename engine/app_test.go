@@ -168,9 +168,9 @@ func TestAppIsBlamed(t *testing.T) {
 		stuck bool
 		says  string
 	}{
-		"lock":      {source.CauseLock, true, "unruly.Apply, which sleeps at app_test.go:"},
+		"lock":      {source.CauseLock, true, "waits for a lock, which stops virtual time"},
 		"relock":    {source.CauseHang, false, "on the cluster's clock, and waits for a lock"},
-		"order":     {source.CauseHang, false, "which waits for a lock too at app_test.go:"},
+		"order":     {source.CauseHang, false, "waits for raft or another lock"},
 		"loop":      {source.CauseHang, true, "unruly.Apply is still running"},
 		"receive":   {source.CauseHang, false, "has not returned after 10s"},
 		"twin":      {source.CauseHang, false, "has not returned after 10s"},

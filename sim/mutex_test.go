@@ -102,7 +102,7 @@ func TestLockThatStopsTimeIsNoBug(t *testing.T) {
 	saveInto(t)
 	got := find(t, flusherApp).report(t)
 	t.Log(got)
-	for _, want := range []string{"waits for a lock", "flusher.flush, which sleeps at mutex_test.go:", "channel of capacity 1", "no bug in your code"} {
+	for _, want := range []string{"waits for a lock", "channel of capacity 1", "no bug in your code"} {
 		if !strings.Contains(got, want) || strings.Contains(got, "The cause is in") {
 			t.Errorf("expected %q, and no blame", want)
 		}

@@ -80,7 +80,7 @@ func (c Crash) Blame(silent time.Duration) *source.Blame {
 	case strings.Contains(c.Reason, hung):
 		g, _ := hungCall(all)
 		if g.waitsForLock() {
-			return g.blame(source.CauseHang, "has not returned after %s on the cluster's clock, and waits for a lock%s", CallMax, g.holderWords(all))
+			return g.blame(source.CauseHang, "has not returned after %s on the cluster's clock, and waits for a lock. %s", CallMax, findHolder)
 		}
 		return g.blame(source.CauseHang, "has not returned after %s on the cluster's clock (%s)", CallMax, g.state)
 	case silent > 0, strings.Contains(c.Reason, "all goroutines are asleep"):
@@ -105,7 +105,7 @@ func blameSilence(all []goroutine, silent time.Duration) *source.Blame {
 		case g.state == "runnable":
 			return g.blameBusy(silent)
 		case g.waitsForLock():
-			return g.blame(source.CauseLock, "waits for a lock, which stops virtual time with this build%s. %s", g.holderWords(all), useChannel)
+			return g.blame(source.CauseLock, "waits for a lock, which stops virtual time with this build. %s", useChannel)
 		case g.state == "IO wait":
 			return g.blame(source.CauseOutside, "waits for a real socket or pipe, which stops virtual time. Replace it in App.New")
 		}

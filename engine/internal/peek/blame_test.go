@@ -84,12 +84,12 @@ func TestLockBehindTheSimulationIsNoHang(t *testing.T) {
 	}
 }
 
-func TestHolderThatWaitsForRaftIsNamed(t *testing.T) {
+func TestNoHolderIsGuessed(t *testing.T) {
 	const others = "goroutine 3 [sleep (durable), synctest bubble 1]:\nshop.tick()\n\texample.com/shop/tick.go:3\n\n" +
 		"goroutine 4 [chan receive (durable), synctest bubble 1]:\ngithub.com/hashicorp/raft.(*deferError).Error()\n\tgithub.com/hashicorp/raft@v1.7.3/future.go:1\n" +
 		"shop.buy()\n\texample.com/shop/buy.go:7\n"
 	got := ParseCrash("SIGQUIT: quit\n\n"+waitsForMutex("sync.RWMutex.RLock")+others, 2).Blame(1)
-	if got == nil || !strings.HasPrefix(got.Sentence, "cart.go:12: ") || !strings.Contains(got.Sentence, "waits for raft at buy.go:7") {
+	if got == nil || !strings.HasPrefix(got.Sentence, "cart.go:12: ") || strings.Count(got.Sentence, ".go:") != 1 {
 		t.Errorf("got %v", got)
 	}
 }
