@@ -71,7 +71,7 @@ func TestVerdicts(t *testing.T) {
 		{"log-read", set5 + "A gets 5; B asks get k; B gets 5", right}, // a read need not go through the log
 		{"stale-on-purpose", set5 + "A gets 5; B asks get k; B gets 0", right},
 		{"stale-on-purpose", set5 + "A gets 5; B asks get k; B gets 7", "X answers 7, but a single server answers 5"},
-		{"barrier", "A asks set k 5; A gets 5", "X answers 5, but its write is not applied"},
+		{"barrier", "A asks set k 5; A gets 5", "X answers 5 while its write is not applied, but a single server applies it and answers 5"},
 		{"barrier", "A asks set k 5; - applies set k 5; A gets 5", string(oneserver.Unowned)},
 		{"barrier", "A asks set k 5; - applies set k 5; A gets 5; B asks get k; B gets 0", stale},
 		{"barrier", twice + "A gets 10", "X answers 10, but a single server answers 5. The request was applied 2 times"},

@@ -28,6 +28,9 @@ type checker struct {
 	real     *version
 	versions []*version // that fit all answers
 	floors   []int      // by the number of answers: the newest position that one of them has shown
+
+	grace      time.Duration // that a new handler gets to become ready. It is zero until one has needed time
+	neverReady bool          // waiting has not helped
 }
 
 func newChecker(a *app.App, dir string, garbage func(int64)) checker {
@@ -53,12 +56,13 @@ type inquiry struct {
 		question
 		outcome
 	}
-	broken   error  // why the model has stopped working
-	excuse   Reason // why the answer may be right although nothing fits
-	foreign  bool   // a single server does not make the call's command from any state
-	lenient  bool   // fields that vary on a single server are ignored
-	uncached bool   // outcomes of earlier inquiries are not used
-	partly   bool   // all fields of a fitting answer were ignored
+	refused  question // the last one at which the handler has refused or hung; may be zero
+	broken   error    // why the model has stopped working
+	excuse   Reason   // why the answer may be right although nothing fits
+	foreign  bool     // a single server does not make the call's command from any state
+	lenient  bool     // fields that vary on a single server are ignored
+	uncached bool     // outcomes of earlier inquiries are not used
+	partly   bool     // all fields of a fitting answer were ignored
 }
 
 // fit is an explanation of an answer.
@@ -68,6 +72,36 @@ type fit struct {
 }
 
 func (q *inquiry) verdict() Verdict {
+	again := *q
+	v, floor := q.judge()
+	if v.Unchecked == NoModel && again.getsReady(q.refused) {
+		v, floor = again.judge()
+	}
+	if v.Unchecked == Varies && q.app.Answer == nil {
+		v.Unchecked += ", see App.Answer"
+	}
+	q.floors = append(q.floors, floor)
+	return v
+}
+
+// getsReady reports whether a handler only needs time to answer a question. Then all later ones get that time. Waiting
+// from the start would slow down each check of a handler that returns "not found" as an error.
+func (q *inquiry) getsReady(ask question) bool {
+	if ask.version == nil || q.neverReady {
+		return false
+	}
+	began, before := time.Now(), q.grace
+	q.grace = startMax
+	if out := q.run(ask, variation{}); out.err != nil || q.broken != nil {
+		q.grace, q.neverReady = before, true
+		return false
+	}
+	q.grace = max(before, min(startMax, 2*time.Since(began)))
+	return true
+}
+
+// judge returns the verdict, and the newest position that clients know of after this answer.
+func (q *inquiry) judge() (_ Verdict, floor int) {
 	floor, stale := q.floors[len(q.floors)-1], q.app.IsStale(q.Data)
 	fits := q.fits(stale)
 	if len(fits) == 0 && q.excuse == "" {
@@ -87,8 +121,7 @@ func (q *inquiry) verdict() Verdict {
 			floor = max(floor, slices.MinFunc(fits, func(a, b fit) int { return a.at - b.at }).at)
 		}
 	}
-	q.floors = append(q.floors, floor)
-	return v
+	return v, floor
 }
 
 // leastPosition is what a client knows from an answer that is not explained.
@@ -215,7 +248,7 @@ func (q *inquiry) serve(ask question) outcome {
 	}
 	out, ok := im.outcomes[string(q.Data)]
 	switch {
-	case ok && ask.entry == nil && !q.uncached:
+	case ok && ask.entry == nil && !q.uncached && out.grace == q.grace:
 		return out
 	case q.last.question == ask:
 		return q.last.outcome
@@ -239,45 +272,61 @@ func (q *inquiry) state(v *version, at int) (im *image) {
 	return im
 }
 
-func (q *inquiry) run(ask question, vary variation) (out outcome) {
+// newServer returns nil if the model does not work. The caller discards its spare.
+func (q *inquiry) newServer(ask question) *server {
 	m, im := q.models[q.Release], q.state(ask.version, ask.at)
 	if q.serves++; q.serves > servesMax {
 		q.broken = cmp.Or(q.broken, errCostly)
 	}
 	if q.broken != nil {
-		return outcome{}
+		return nil
 	}
-	s := &server{app: q.app, place: cmp.Or(ask.entry, q.placeAfter(ask.at)), lends: ask.lends, lag: vary.lag}
-	if s.spare, q.broken = m.load(im); q.broken != nil {
+	s := &server{app: q.app, place: cmp.Or(ask.entry, q.placeAfter(ask.at)), lends: ask.lends, grace: q.grace}
+	s.load = func() (*app.Spare, error) { return m.load(im) }
+	if s.spare, q.broken = s.load(); q.broken != nil {
+		return nil
+	}
+	m.garbage(serverBytes)
+	return s
+}
+
+func (q *inquiry) run(ask question, vary variation) (out outcome) {
+	s := q.newServer(ask)
+	if s == nil {
 		return outcome{}
 	}
 	defer s.spare.Discard()
-	m.garbage(serverBytes)
+	s.lag = vary.lag
 	request, first, term := q.Request, s.place.Index, max(s.place.Term, 2)
 	if vary != (variation{}) {
 		request.Seed, term = nil, term+1
 		if vary.skew > 0 { // then the first server had the wrong index. This one has a barrier more
 			first -= min(vary.skew+1, first)
+		} else if ask.entry == nil { // a read may tell raft's index without waiting for that barrier
+			first++
 		}
 	}
 	out, q.broken = s.serve(request, first, term)
+	if out.refuses() || errors.Is(q.broken, errHangs) {
+		q.refused = ask
+	}
 	if ask.entry == nil && len(out.commands) > 0 && q.broken == nil {
-		out.writes = q.hasChanged(s.spare, im, s.place.Index+uint64(len(out.commands))-1)
+		out.writes = q.hasChanged(s)
 	}
 	return out
 }
 
-// hasChanged reports whether a state machine no longer has the state of an image. Reads may go through the log, too.
-func (q *inquiry) hasChanged(s *app.Spare, from *image, last uint64) bool {
-	fresh, err := q.models[q.Release].load(from)
+// hasChanged reports whether the request has changed a server's state. Reads may go through the log, too.
+func (q *inquiry) hasChanged(s *server) bool {
+	fresh, err := s.load()
 	if q.broken = err; err != nil {
 		return false
 	}
 	defer fresh.Discard()
 	before, errBefore := q.app.StateOf(fresh.FSM)
-	after, errAfter := q.app.StateOf(s.FSM)
+	after, errAfter := q.app.StateOf(s.spare.FSM)
 	q.broken = cmp.Or(errBefore, errAfter)
-	return changes(before, after, last)
+	return changes(before, after, s.place.Index+s.taken-1)
 }
 
 // placeAfter returns an empty entry that could follow a position.

@@ -53,6 +53,29 @@ func (q *inquiry) wrongRead() (_ *Wrong, reproduced bool) {
 	if q.excuse == Unowned {
 		return nil, false
 	}
+	if q.excuse == "" && want.err == nil && q.remembers(question{version: v, at: q.ended}, want) {
+		q.excuse = Remembers
+		return nil, false
+	}
 	wrong.Unapplied = want.writes && want.err == nil
 	return wrong, wrong.Unapplied
+}
+
+// remembers reports whether a handler makes new answers from its own memory, such as IDs from a block that it has reserved.
+// It does if it answers a repeated request differently and without a command, but a new handler on the same state does not.
+// A cache repeats its answers, so it is no excuse.
+func (q *inquiry) remembers(ask question, first outcome) bool {
+	s := q.newServer(ask)
+	if s == nil {
+		return false
+	}
+	defer s.spare.Discard()
+	s.twice = true
+	second, err := s.serve(q.Request, s.place.Index, s.place.Term)
+	if err != nil || second.err != nil || len(second.commands) > 0 || second.answer.Equal(first.answer) {
+		return false
+	}
+	s.twice = false
+	fresh, err := s.serve(q.Request, s.place.Index, s.place.Term)
+	return err == nil && (len(fresh.commands) > 0 || fresh.answer.Equal(first.answer))
 }

@@ -21,6 +21,9 @@ const serverBytes = 64 << 10
 // patience is how long a single server may take. Without faults and latency, only the app's own sleeps count.
 const patience = 5 * time.Second
 
+// startMax is how long a handler may need to get ready. The command `wait` must have time for that twice.
+const startMax = 12 * time.Second
+
 var (
 	errHangs   = errors.New("the handler does not return")
 	errForward = errors.New("a single server is the leader, so it cannot forward")
@@ -33,7 +36,12 @@ type outcome struct {
 	commands []command
 	writes   bool   // they have changed the state. This is only known for a request that is served without an entry
 	skew     uint64 // how many entries the handler has added before its first command
+
+	grace time.Duration // of its server
 }
+
+// refuses reports whether the handler has failed without a command, as it does before it is ready.
+func (o outcome) refuses() bool { return o.err != nil && len(o.commands) == 0 }
 
 // server is a raft of one node, which serves one request.
 type server struct {
@@ -42,11 +50,16 @@ type server struct {
 	place *raft.Log     // where its first command belongs in the cluster's log
 	lends bool          // that command is replaced by the one in place
 	lag   time.Duration // of its disk
+	grace time.Duration // for how long a handler that refuses is asked again
+	twice bool          // the handler gets the request twice, and the second outcome counts
+
+	load  func() (*app.Spare, error) // makes another state machine like spare
+	aside *app.Spare                 // takes the commands of a leader loop before the request: the cluster's log has them
 
 	mu      sync.Mutex
-	open    bool // commands of a leader loop are dropped before the request: the cluster's log has them
-	closed  bool
-	failure error // of the state machine
+	open    bool   // the handler has the request
+	taken   uint64 // commands of the request
+	failure error  // of the state machine
 	out     outcome
 }
 
@@ -54,9 +67,12 @@ type server struct {
 // unless the app sleeps. The error means that the single server itself does not work.
 func (s *server) serve(r Request, first, term uint64) (_ outcome, err error) {
 	app.Unlabeled(func() { err = s.run(r, first, term) })
+	if s.aside != nil {
+		s.aside.Discard()
+		s.aside = nil
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.closed = true
 	return s.out, errors.Join(err, s.failure)
 }
 
@@ -100,7 +116,7 @@ func (s *server) run(request Request, first, term uint64) error {
 			err = p
 		}
 	}()
-	overdue := time.NewTimer(patience)
+	overdue := time.NewTimer(s.grace + patience)
 	defer overdue.Stop()
 	select {
 	case err = <-returned:
@@ -113,21 +129,36 @@ func (s *server) run(request Request, first, term uint64) error {
 func (s *server) handle(ctx context.Context, node app.Node, request Request) error {
 	handler := s.app.Serve(ctx, node)
 	time.Sleep(2 * time.Nanosecond) // it wins, and the app's leader loop gets ready
+	began := time.Now()
+	out, err := s.ask(handler, node.Raft, request)
+	for err == nil && out.refuses() && time.Since(began) < s.grace {
+		time.Sleep(time.Millisecond + time.Since(began)/8)
+		out, err = s.ask(handler, node.Raft, request)
+	}
+	if err == nil && s.twice {
+		_, err = s.ask(handler, node.Raft, request)
+	}
+	return err
+}
+
+// ask calls the handler once.
+func (s *server) ask(handler app.Handler, r *raft.Raft, request Request) (outcome, error) {
 	s.mu.Lock()
-	s.open = true
+	s.open, s.out = true, outcome{grace: s.grace}
 	s.mu.Unlock()
 	if s.lag > 0 {
-		node.Raft.Barrier(0) // keeps raft busy, so that VerifyLeader takes time, too
+		r.Barrier(0) // keeps raft busy, so that VerifyLeader takes time, too
 	}
 	if request.Seed != nil {
 		request.Seed()
 	}
 	answer, failure := handler(bytes.Clone(request.Data))
 	fields, err := s.app.AnswerOf(answer)
+	err = errors.Join(err, r.Barrier(0).Error()) // the handler may not have waited
 	s.mu.Lock()
-	s.out.answer, s.out.err = fields, failure
-	s.mu.Unlock()
-	return errors.Join(err, node.Raft.Barrier(0).Error()) // the handler may not have waited
+	defer s.mu.Unlock()
+	s.open, s.out.answer, s.out.err = false, fields, failure
+	return s.out, err
 }
 
 // serverFSM is the state machine that the raft of a server has.
@@ -138,11 +169,7 @@ type serverFSM struct {
 
 // Apply implements raft.FSM. It gives commands the index, term and time that they have in the cluster.
 func (f serverFSM) Apply(log *raft.Log) any {
-	entry, ok := f.take(log)
-	if !ok {
-		return nil
-	}
-	answer, err := f.spare.Apply(entry)
+	answer, err := f.apply(log)
 	if err != nil {
 		f.mu.Lock()
 		defer f.mu.Unlock()
@@ -151,14 +178,27 @@ func (f serverFSM) Apply(log *raft.Log) any {
 	return answer
 }
 
+func (f serverFSM) apply(log *raft.Log) (_ any, err error) {
+	if entry, ok := f.take(log); ok {
+		return f.spare.Apply(entry)
+	}
+	if f.aside == nil {
+		if f.aside, err = f.load(); err != nil {
+			return nil, err
+		}
+	}
+	return f.aside.Apply(log)
+}
+
 // take notes a command, and returns the entry to apply for it.
 func (f serverFSM) take(log *raft.Log) (_ *raft.Log, ok bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if !f.open || f.closed {
+	if !f.open {
 		return nil, false
 	}
-	before := uint64(len(f.out.commands))
+	before := f.taken
+	f.taken++
 	f.out.commands = append(f.out.commands, commandOf(log))
 	if before == 0 {
 		if f.out.skew = log.Index - min(f.first, log.Index); f.lends {

@@ -1,7 +1,6 @@
 package oneserver
 
 import (
-	"cmp"
 	"fmt"
 
 	"raftscope/internal/app"
@@ -14,7 +13,8 @@ type Reason string
 
 // The reasons. Each completes "not checked, because ...".
 const (
-	Varies    Reason = "the answer depends on more than the state, see App.Answer"
+	Varies    Reason = "the answer depends on more than the state"
+	Remembers Reason = "the handler answers from its own memory, and a single server starts anew for each request"
 	Unowned   Reason = "another goroutine has written for the call"
 	Several   Reason = "the request takes several entries"
 	NoModel   Reason = "the handler fails on a single server"
@@ -44,17 +44,16 @@ type Wrong struct {
 
 // Sentence describes the answer. call is like `"get k0" on n1`.
 func (w *Wrong) Sentence(call string) string {
-	if w.Unapplied {
-		return call + " answers " + shown(w.Got) + ", but its write is not applied"
-	}
 	var text string
 	switch {
+	case w.Unapplied:
+		text = fmt.Sprintf("%s answers %s while its write is not applied, but a single server applies it and answers %s", call, w.Got.Answer(), w.Want.Answer())
 	case w.WantErr != nil:
-		text = fmt.Sprintf("%s answers %s, but a single server fails with %q", call, shown(w.Got), human.Clip(w.WantErr.Error(), 100))
+		text = fmt.Sprintf("%s answers %s, but a single server fails with %q", call, w.Got.Answer(), human.Clip(w.WantErr.Error(), 100))
 	case w.Got.Len() > 1 || w.Want.Len() > 1:
 		text = call + ": " + app.Contrast(w.Got, "in its answer", w.Want, "in that of a single server")
 	default:
-		text = fmt.Sprintf("%s answers %s, but a single server answers %s", call, shown(w.Got), shown(w.Want))
+		text = fmt.Sprintf("%s answers %s, but a single server answers %s", call, w.Got.Answer(), w.Want.Answer())
 	}
 	switch {
 	case w.Repeats > 0:
@@ -66,5 +65,3 @@ func (w *Wrong) Sentence(call string) string {
 	}
 	return text
 }
-
-func shown(answer app.State) string { return cmp.Or(answer.String(), "nothing") }

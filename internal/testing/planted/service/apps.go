@@ -76,7 +76,7 @@ func Correct() (all []app.App) {
 
 // Named returns one of the apps above. It panics if there is none of that name.
 func Named(name string) app.App {
-	all := Correct()
+	all := append(Correct(), tricky()...)
 	for _, bug := range Bugs() {
 		all = append(all, bug.App)
 	}

@@ -17,6 +17,7 @@ import (
 type server struct {
 	app.Node
 	style
+	memory
 	ctx      context.Context
 	counters *counters
 
@@ -194,16 +195,7 @@ func (s *server) swapUntilDone(r request) (any, error) {
 }
 
 // enqueue leaves a write to the goroutine of applyQueue.
-func (s *server) enqueue(r request) (answer any, err error) {
-	done := make(chan struct{})
-	select {
-	case s.queue <- func() { answer, err = s.apply(r); close(done) }:
-	case <-s.ctx.Done():
-		return nil, s.ctx.Err()
-	}
-	<-done
-	return answer, err
-}
+func (s *server) enqueue(r request) (any, error) { return onWorker((*server).apply)(s, r) }
 
 func (s *server) applyQueue() {
 	for {
