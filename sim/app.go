@@ -62,6 +62,7 @@ type App struct {
 	// Serve runs your code that calls raft, at each start of a node. It may start goroutines, which must end with ctx.
 	// Command then draws requests for the handler, including reads. Each answer must be one that a single server gives.
 	// That server is your own: Serve also runs on spare state machines, each with a raft of one node.
+	// It starts anew for each request, so its handler remembers nothing.
 	Serve func(ctx context.Context, node Node) Handler
 
 	// Stale reports whether a request reads an old state on purpose. Its answer must have been right at some time.

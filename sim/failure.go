@@ -50,7 +50,7 @@ func (f *failure) shrink(ctx context.Context) {
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return // no command is to blame
 	}
-	if f.Class.Rule == finding.ProcessRule {
+	if f.Class.Hangs {
 		f.shrunk = "not shrunk, because a run that hangs takes seconds"
 		return
 	}
@@ -75,7 +75,7 @@ func (f *failure) report(t *testing.T) string {
 	}
 	why := "Nothing points at your code, and no known bug explains this. " + finding.Advice(listing.Release())
 	if f.Class.InApp() {
-		why = f.Class.Blame()
+		why = strings.TrimSpace(f.Class.Blame() + " " + f.app.Suggest(f.Class.Option()))
 	}
 	fmt.Fprintf(&b, "%s\nFound with %s=%d, and %s:\n\n", human.Indent("", why, 100), seedEnv, f.seed, f.shrunk)
 	for _, line := range f.commands() {

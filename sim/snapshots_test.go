@@ -179,7 +179,7 @@ func TestAnOwnSnapshotStoreIsChecked(t *testing.T) {
 		"oldest first":  {withVault("memory", "oldest first"), "", writes, "List begins with snapshot"},
 		"no size":       {withVault("memory", "no size"), "", writes, "with the Size 0"},
 		"drops members": {withVault("memory", "drops members"), "", writes, "without the configuration that Create got"},
-		"not set":       {without, "", writes, "set App.Snapshots"},
+		"not set":       {without, "", writes, "from your own snapshot store"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := run(t, fmt.Sprintf("cluster leader=n1 TrailingLogs=1 app=%s %s\nadvance 3s\n%s", register(t, c.app).Name, c.options, c.script))

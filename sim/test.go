@@ -18,7 +18,8 @@ const seedEnv = "RAFTSCOPE_SEED"
 //
 // At the first bug, it calls t.Fatal with the rule, the entry, the field and a shrunk scenario. It saves
 // the scenario and a recording in a new temporary directory, or in t.ArtifactDir with go test -artifacts.
-// It also fails if it cannot see the state. Known bugs of raft itself never fail the test.
+// It also fails if it cannot see the state, or can check no answer of a handler.
+// Known bugs of raft itself never fail the test.
 //
 // Every run tries the same clusters. To try others, set RAFTSCOPE_SEED to a number or to "random".
 // With -race, runs do not repeat exactly, so the scenario may stay longer.
@@ -57,6 +58,8 @@ func test(t *testing.T, a App, length time.Duration) error {
 		return fmt.Errorf("the test is about to time out, after %s. Raise go test -timeout, or shorten the search", s)
 	case err != nil:
 		return err
+	case s.calls.NoneChecked():
+		return fmt.Errorf("no answer of the handler was checked in %s", s)
 	}
 	t.Logf("no bug in %s", s)
 	return nil

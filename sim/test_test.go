@@ -150,8 +150,8 @@ func TestNoAllClear(t *testing.T) {
 		want   string
 	}{
 		"on disk":        {func(a *App) { *a = public(planted.Unseen()) }, `^state-visible: .*App\.State`},
-		"too large":      {func(a *App) { a.State = func(raft.FSM) any { return make([]int, 1<<20) } }, `App\.State`},
-		"constant":       {func(a *App) { a.State = func(raft.FSM) any { return 1 } }, `App\.State`},
+		"too large":      {func(a *App) { a.State = func(raft.FSM) any { return make([]int, 1<<20) } }, `return less from your function`},
+		"constant":       {func(a *App) { a.State = func(raft.FSM) any { return 1 } }, `your data from your function`},
 		"no New":         {func(a *App) { a.New = nil }, `App\.New is nil`},
 		"no Command":     {func(a *App) { a.Command = nil }, `App\.Command is nil`},
 		"empty command":  {func(a *App) { a.Command = func(*rand.Rand) []byte { return nil } }, `App\.Command returned 0 bytes`},

@@ -60,6 +60,29 @@ func (a *App) AnswerOf(answer any) (fields State, err error) {
 	return Flatten(answer), err
 }
 
+// Suggest returns a sentence that advises an optional field, or "" if that is already set.
+func (a *App) Suggest(option string) string {
+	switch {
+	case option == "State" && a.State == nil:
+		return "If a field may differ, leave it out with App.State."
+	case option == "Answer" && a.Answer == nil:
+		return "If a part of the answer may differ, leave it out with App.Answer."
+	case option == "Stale" && a.Stale == nil:
+		return "If the read may be stale, say so with App.Stale."
+	case option == "Snapshots" && a.Snapshots == nil:
+		return "raftscope only uses your snapshot store if App.Snapshots opens it."
+	}
+	return ""
+}
+
+// StateFunc is what advice calls App.State: an option to set, or a function to change.
+func (a *App) StateFunc() string {
+	if a.State != nil {
+		return "your function for the state"
+	}
+	return "App.State"
+}
+
 // Store is a log store and a stable store.
 type Store interface {
 	raft.LogStore

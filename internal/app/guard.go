@@ -35,7 +35,7 @@ func (p *Panic) Error() string {
 		text += " (" + p.At + ")"
 	}
 	if p.wantsStore {
-		text += ". " + "For sinks and readers of your own, set App.Snapshots, and unwrap the raft.ReadCloserWrapper"
+		text += ". Your own sinks and readers come from your own snapshot store, the readers in a raft.ReadCloserWrapper"
 	}
 	return text
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // ErrTooLarge means that a state is beyond FieldsMax or BytesMax.
-var ErrTooLarge = fmt.Errorf("the state is too large to compare: it has more than %s fields or %d MiB. Draw commands from fewer keys, or return less from App.State",
+var ErrTooLarge = fmt.Errorf("the state is too large to compare: it has more than %s fields or %d MiB",
 	human.Thousands(FieldsMax), BytesMax>>20)
 
 // reader reads the states of an app's state machines.
@@ -57,7 +57,7 @@ func (r *reader) read(fsm raft.FSM) (reading, error) {
 	defer r.mu.Unlock()
 	w := r.walker
 	if w.read(value); w.full() {
-		return reading{}, ErrTooLarge
+		return reading{}, fmt.Errorf("%w. Draw commands from fewer keys, or return less from %s", ErrTooLarge, r.app.StateFunc())
 	}
 	r.garbage.Add(int64(len(w.text)))
 	if r.app.State != nil {

@@ -59,7 +59,8 @@ func feedInBubble(t *testing.T, a app.App, n uint64) (report string) {
 
 func expect(t *testing.T, name, got, prefix string) {
 	t.Helper()
-	if !strings.HasPrefix(got, prefix) || prefix == "" && got != "" || strings.HasPrefix(got, string(app.Unseen)) && !strings.Contains(got, "App.State") {
+	advises := strings.Contains(got, "App.State") || strings.Contains(got, "your function for the state")
+	if !strings.HasPrefix(got, prefix) || prefix == "" && got != "" || strings.HasPrefix(got, string(app.Unseen)) && !advises {
 		t.Errorf("%s: got %q, want %q", name, got, prefix)
 	}
 }

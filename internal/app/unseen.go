@@ -10,7 +10,7 @@ import (
 func (t *Twin) checkVisible(before, after reading) error {
 	t.changed = t.changed || !before.Equal(after.State)
 	if after.unseen != "" {
-		return violation(Unseen, "%s has data that raftscope cannot see. Return the data from App.State", after.unseen)
+		return violation(Unseen, "%s has data that raftscope cannot see. Return the data from %s", after.unseen, t.app.StateFunc())
 	}
 	if t.app.State != nil {
 		return nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
 	"raftscope/internal/base/source/listing"
@@ -30,7 +31,11 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		fmt.Fprintf(&b, "NEW  %s\n", bug.Classes[0].Class)
 		writeWrapped(&b, "     ", bug.Sentence)
 		if class := bug.Classes[0]; class.InApp() {
-			writeWrapped(&b, "     ", class.Blame())
+			advice := class.Blame()
+			if a := app.Default(); a != nil {
+				advice += " " + a.Suggest(class.Option())
+			}
+			writeWrapped(&b, "     ", strings.TrimSpace(advice))
 		}
 		fmt.Fprintf(&b, "     in %s, first with seed %d; %s\n", human.Plural(bug.Count, "cluster"), bug.Seed, stageWords(bug.Stage, bug.Original, bug.Commands))
 		advise(&b, "     raftscope open %s\n\n", human.ShellWord(bug.File))

@@ -111,7 +111,8 @@ func (f *FSM) checkSteady(wait time.Duration) {
 	time.Sleep(wait)
 	if now, err := f.group.twin.StateOf(f.inner); err == nil && !now.Equal(f.state) {
 		f.giveUp(app.Contrast(f.state, "on "+f.node.Name, now, "later") +
-			", without an entry in between. If Apply finishes in the background, wait for it in App.State. If the field is not replicated, leave it out there")
+			", without an entry in between. If Apply finishes in the background, wait for it in " + f.group.app.StateFunc() +
+			". If the field is not replicated, leave it out there")
 	}
 }
 

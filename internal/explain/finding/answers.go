@@ -62,6 +62,9 @@ func (a *Answers) Take(e *sm.Event) {
 // EndRun makes it ready for the events of another run.
 func (a *Answers) EndRun() { clear(a.open) }
 
+// NoneChecked reports whether a handler was called, but no answer was checked.
+func (a *Answers) NoneChecked() bool { return a.calls > 0 && a.checked == 0 }
+
 // String returns sentences, the most frequent reason first. It is empty if no handler was called.
 func (a *Answers) String() string {
 	if a.calls == 0 {
@@ -80,5 +83,5 @@ func (a *Answers) String() string {
 	if pending > 0 {
 		parts = append(parts, human.Thousands(pending)+" because the run has ended first")
 	}
-	return fmt.Sprintf("Checked: %s. Not checked: %s", human.Plural(a.checked, "call"), cmp.Or(strings.Join(parts, "; "), "none"))
+	return fmt.Sprintf("Checked: %s. Not checked: %s", human.Count(a.checked, "call"), cmp.Or(strings.Join(parts, "; "), "none"))
 }

@@ -31,6 +31,10 @@ type Class struct {
 	// Upgrade says that the two releases of an app do not fit together. Equal ignores it, so that shrinking can drop a
 	// needless upgrade.
 	Upgrade bool `json:"-"`
+	// Hangs says that the user's code has kept the cluster's process from continuing.
+	Hangs bool `json:"-"`
+
+	symptom string // of a wrong answer; it chooses the advice
 }
 
 // New reports whether nothing explains the class.

@@ -110,7 +110,7 @@ func (s *Sheet) states(v replay.View, limit int) {
 	case slices.ContainsFunc(c.states, func(s replay.AppState) bool { return s.Partial }):
 		s.remark(notKnown + " is not known, and fields may be missing: too many changed at once to record them.")
 	case v.Calls() > 0 && !slices.ContainsFunc(c.states, func(s replay.AppState) bool { return s.Changed }):
-		s.remark("No field has changed since the nodes started. If the data is elsewhere, set App.State.")
+		s.remark("No field has changed since the nodes started. The data may be where raftscope cannot see it.")
 	case len(paths) == 0:
 		s.remark("The state is empty.")
 	}

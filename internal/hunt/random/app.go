@@ -19,8 +19,7 @@ var (
 	// errCommand means that the app's Command does not work.
 	errCommand = errors.New("draw a command")
 	// errUnchanged means that the rules have nothing to compare.
-	errUnchanged = errors.New("nothing was checked, because no command changed the state that raftscope sees. " +
-		"Set App.State to a function that returns your data, and check that Apply accepts what App.Command returns")
+	errUnchanged = errors.New("nothing was checked, because no command changed the state that raftscope sees")
 )
 
 // unchangedMax is how many trials lead to errUnchanged. They have some hundred commands.

@@ -54,7 +54,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 			return err
 		}
 		if unproven && number > unchangedMax {
-			return errUnchanged
+			return fmt.Errorf("%w. Return your data from %s, and check that Apply accepts your commands", errUnchanged, opt.app.StateFunc())
 		}
 		t := newTrial(ctx, &opt, actions, rand.New(rand.NewPCG(seed, uint64(number))))
 		t.lingers = opt.serves() && number%lingerEvery == 1

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
@@ -101,11 +102,8 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	}
 	r.review(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
 	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
-	r.w.history(v.History)
 	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
-	for _, line := range finding.Summary(v.Diagnoses) {
-		r.w.summary(line)
-	}
+	r.conclude(v)
 	if r.twoLeaders != "" {
 		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + r.twoLeaders)
 	}
@@ -452,4 +450,23 @@ func (t *transcript) end(v Verdict) {
 		t.summary(t.failure)
 	}
 	t.printf("= %s; %d events, digest %s\n", verdict, v.Events, v.Digest)
+}
+
+// conclude prints the verdict on the history, and the causes of the violations.
+func (r *runner) conclude(v Verdict) {
+	var own app.App
+	if a, err := app.Lookup(v.Kept.App()); err == nil {
+		own = a.App
+	}
+	if own.Serve == nil { // otherwise a single server has checked the calls
+		r.w.history(v.History)
+	}
+	for _, line := range finding.Summary(v.Diagnoses) {
+		r.w.summary(line)
+	}
+	for _, d := range v.Diagnoses {
+		if advice := own.Suggest(d.Class.Option()); advice != "" {
+			r.w.summary(strings.TrimSuffix(advice, "."))
+		}
+	}
 }
