@@ -4,9 +4,20 @@ import "raftscope/sm/catalog"
 
 // commit records that the node knows an index to be committed.
 func (l *life) commit(event uint32, index uint64) {
-	if peak, _ := lastItem(&l.commitPeaks); index > peak.value { // the FSM may still apply entries from before a fall
+	if peak, _ := lastItem(&l.commitPeaks); index > peak.value && !l.commitRecorded { // the FSM may still apply entries from before a fall
 		raise(&l.commits, event, index)
 	}
+}
+
+// recordCommit handles a commit index that a node reports. A simulated node only does so once the derived one is wrong, and then
+// at each change.
+func (t *Timeline) recordCommit(l *life, event uint32, index uint64) {
+	if t.Partial() {
+		l.commit(event, index)
+		return
+	}
+	l.commitRecorded = true
+	set(&l.commits, event, index)
 }
 
 // followCommit applies a follower's rule to an accepted AppendEntries: its commit index becomes the lower of the leader's and its
@@ -17,7 +28,7 @@ func (t *Timeline) followCommit(request MachineView, event uint32) {
 	if l.end().Index >= l.commit() && l.commit() == l.highestCommit() || t.Partial() { // those may lack entries
 		return
 	}
-	if leaders := request.Number(catalog.AttrCommit); leaders > l.commit() {
+	if leaders := request.Number(catalog.AttrCommit); leaders > l.commit() && !l.commitRecorded {
 		_, last := request.view().RaftEnd(l.node.name)
 		raise(&l.commitPeaks, event, l.commit())
 		set(&l.commits, event, min(leaders, last))

@@ -51,6 +51,7 @@ type life struct {
 	belowLeftovers list[step[catalog.Position]] // see noteStored
 	commits        list[step[uint64]]
 	commitPeaks    list[step[uint64]] // from where the commit index has fallen
+	commitRecorded bool               // see recordCommit; only for the writer
 
 	foundHash    list[step[string]] // of the data that its FSM had on disk
 	foundApplied list[step[uint64]] // the last entry that a real server had applied when its recording began
@@ -189,6 +190,9 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	if e.Key == catalog.AttrBackup && m.model() == catalog.Snapshot && len(items(&t.backups)) < backupsMax {
 		push(&t.backups, m)
 	}
+	if e.Key == catalog.AttrIndex && m.model() == catalog.Replication {
+		t.recordIndexes(m, event)
+	}
 	if m.model() != catalog.Node {
 		t.willRetry(m, e.Key, event)
 		return
@@ -222,7 +226,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	case catalog.AttrAddresses:
 		set(&l.addresses, event, e.Text)
 	case catalog.AttrCommit:
-		l.commit(event, number)
+		t.recordCommit(l, event, number)
 	case catalog.AttrIndex:
 		set(&l.foundApplied, event, number)
 	case catalog.AttrHash:

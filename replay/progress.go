@@ -8,7 +8,8 @@ import (
 )
 
 // Progress is what a leader knows of a peer's log. hashicorp/raft does not expose it, so it is
-// derived from the messages between the two by the rules in raft's replication.go.
+// derived from the messages between the two by the rules in raft's replication.go. If a changed raft
+// has other indexes, the events have those.
 type Progress struct {
 	// Next is the index of the next entry that the leader sends.
 	Next uint64
@@ -27,6 +28,7 @@ type replication struct {
 	peer     string
 	requests list[*Machine] // append-rpc and install-rpc, in order of birth
 	answers  list[step[answer]]
+	recorded list[step[*Machine]] // the machine of kind replication that has raft's own indexes, if they differ from the derived ones
 }
 
 // answer is the state after an answer: its term, the match index and the time.
@@ -73,6 +75,9 @@ func (t *Timeline) recordAnswer(m *Machine, state string, at uint32) {
 	}
 	q := MachineView{m, at + 1}.request()
 	last, _ := lastItem(&p.answers)
+	if q.term < last.value.term && q.term != (lifeView{m.life, at}).term() { // a late answer to an earlier leadership
+		return
+	}
 	now := answer{q.term, 0, t.rows.at(at).at, at, last.value.matched}
 	if last.value.term == q.term {
 		now.match = last.value.match
@@ -84,6 +89,13 @@ func (t *Timeline) recordAnswer(m *Machine, state string, at uint32) {
 		now.match, now.matched = max(now.match, q.snapshot), at
 	}
 	set(&p.answers, at, now)
+}
+
+// recordIndexes notes that the machine of a replication has raft's own next and match index.
+func (t *Timeline) recordIndexes(m *Machine, at uint32) {
+	if p := t.replicationTo(m); p != nil {
+		set(&p.recorded, at, m)
+	}
 }
 
 // request is the content of an AppendEntries or InstallSnapshot request.
@@ -135,8 +147,11 @@ func (v View) Progress(leader, peer string) (p Progress) {
 	p.Next, since = v.firstNext(l, peer)
 	if to := l.sentTo(peer); to != nil {
 		v.progress(&p, to, l.term(), since)
-		if l.promotedSince(peer, stepAt(&to.answers, v.n).matched) {
+		if p.Match > 0 && l.promotedSince(peer, stepAt(&to.answers, v.n).matched) {
 			p.Match = 0 // raft starts each new voter there (commitment.go, setConfiguration)
+		}
+		if m := v.Of(stepAt(&to.recorded, v.n)); m.isOpen() && m.State() != catalog.ReplicationEnding {
+			p.Next, p.Match = m.Number(catalog.AttrIndex), m.Number(catalog.AttrLastIndex)
 		}
 	}
 	if v.t.Traced() { // dqlite has other rules for it
@@ -147,8 +162,18 @@ func (v View) Progress(leader, peer string) (p Progress) {
 
 // promotedSince reports whether the node has given a peer its vote after an event.
 func (l lifeView) promotedSince(peer string, event uint32) bool {
-	then, now := stepAt(&l.members.newest, event), l.membersNow()
-	return then != nil && now != nil && slices.Contains(then.Others, peer) && slices.Contains(now.Voters, peer)
+	if now := l.membersNow(); now == nil || now.Of(peer) != Voter {
+		return false
+	}
+	for _, s := range slices.Backward(items(&l.members.newest)) {
+		if s.event < l.n && s.value.Of(peer) != Voter {
+			return true
+		}
+		if s.event < event {
+			break
+		}
+	}
+	return false
 }
 
 func (v View) progress(p *Progress, to *replication, term uint64, since uint32) {
@@ -162,8 +187,11 @@ func (v View) progress(p *Progress, to *replication, term uint64, since uint32) 
 	for i := len(all) - 1; i >= max(0, len(all)-requestsBack) && (closed < closedBack || !sure); i-- {
 		m := MachineView{all[i], v.n}
 		q := m.request()
-		if q.term != term || all[i].born < since {
+		if all[i].born < since {
 			break
+		}
+		if q.term != term { // the replication of an earlier leadership can still send
+			continue
 		}
 		if m.Open() {
 			p.Requests = append(p.Requests, m.Machine)
@@ -212,5 +240,5 @@ func (v View) firstNext(l lifeView, peer string) (next uint64, since uint32) {
 		return index + 1, at
 	}
 	_, last := v.t.At(event).RaftEnd(l.node.name)
-	return last + 1, 0
+	return last + 1, uint32(event)
 }

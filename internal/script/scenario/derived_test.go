@@ -84,6 +84,25 @@ func TestDerivedState(t *testing.T) {
 }
 
 func compareWithRaft(t *testing.T, run *replay.Timeline, limit int, compared map[string]int) {
+	compareNodes(t, run, limit, compared, func(c *comparison) {
+		c.fields()
+		c.mainGoroutine()
+		c.fsmQueue()
+		c.replications()
+	})
+}
+
+// CompareVariables is for the test with random runs, whose package imports this one.
+func CompareVariables(t *testing.T, run *replay.Timeline, compared map[string]int) {
+	const moments = 40
+	compareNodes(t, run, moments, compared, func(c *comparison) {
+		c.fields()
+		c.replications()
+	})
+}
+
+// compareNodes calls compare for each running node, at up to limit moments.
+func compareNodes(t *testing.T, run *replay.Timeline, limit int, compared map[string]int, compare func(*comparison)) {
 	looker := engine.NewLooker(engine.SessionOptions{})
 	defer looker.Close()
 	c := comparison{t: t, compared: compared, reported: map[string]bool{}}
@@ -101,10 +120,7 @@ func compareWithRaft(t *testing.T, run *replay.Timeline, limit int, compared map
 			} else if err != nil {
 				t.Fatalf("after event %d: %v", c.v.Seq(), err)
 			}
-			c.fields()
-			c.mainGoroutine()
-			c.fsmQueue()
-			c.replications()
+			compare(&c)
 		}
 	}
 }
@@ -241,6 +257,11 @@ func (c *comparison) fields() {
 		last = "lastSnapshot"
 	}
 	term, index := c.v.RaftEnd(n.Name)
+	write := c.v.Newest(catalog.Append, n.Name)
+	failed := write.Known() && write.Failed() && index == n.Last
+	if failed || n.Snapshot == c.number("lastLogIndex") {
+		term = c.number(last + "Term") // inexact, see package probe
+	}
 	c.same("last entry", []uint64{term, index}, []uint64{c.number(last + "Term"), c.number(last + "Index")})
 
 	latest, committed := c.v.Members(n.Name)
@@ -325,7 +346,10 @@ func (c *comparison) replications() {
 		p, g := c.v.Progress(c.ours.Name, peer), c.goroutine(source.JobReplicate, peer)
 		// A pipeline counts in a local variable, which is ahead of the field by the entries in flight.
 		next := c.number(state + "nextIndex")
-		if !isIn(g, "pipelineReplicate") || len(p.Requests) == 0 {
+		pipelines := slices.ContainsFunc(c.raft.Goroutines, func(g source.Goroutine) bool { // one may be left from an earlier term
+			return g.Peer == peer && isIn(g, "pipelineReplicate")
+		})
+		if !pipelines || len(p.Requests) == 0 {
 			c.same("nextIndex", fmt.Sprint(peer, ":", p.Next), fmt.Sprint(peer, ":", next))
 		} else {
 			c.same("nextIndex of a pipeline", p.Next, max(p.Next, next))
@@ -347,12 +371,23 @@ func (c *comparison) replicationState(peer string, g source.Goroutine) {
 			all = append(all, m)
 		}
 	}
-	if len(all) != 1 || c.ours.Paused {
+	goroutines := 0
+	for _, other := range c.raft.Goroutines {
+		if other.Job == source.JobReplicate && other.Peer == peer {
+			goroutines += other.Count
+		}
+	}
+	if len(all) != 1 || goroutines > 1 || c.ours.Paused {
 		return // stacks do not say which goroutine is left from an earlier term, or what a pause has cut short
 	}
 	if g.Wait.On == source.Network {
 		c.compared["not compared: a request has no event until it is on the wire"]++
 		return
+	}
+	for old := range c.v.Recent(catalog.Replication, c.ours.Name, 64) {
+		if old.Subject() == all[0].Subject() && !old.Open() && old.Since() > all[0].Born() {
+			return // inexact, see package probe
+		}
 	}
 	var fits bool
 	switch all[0].State() {
