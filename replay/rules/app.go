@@ -177,6 +177,10 @@ func (w *Watcher) recorded(e *sm.Event) {
 		b = catalog.Broken{Rule: unreadableRule, Sentence: cmp.Or(e.Text, "the run has recorded a violation")}
 	}
 	n := w.nodeOf(e.Node)
+	if b.Rule == StoredConfiguration || b.Rule == Catalogue { // raft's variables differ from what the probe derives
+		w.found(b.Rule, "%s", b.Sentence).event(e.Seq, n).machine(e.Machine).report()
+		return
+	}
 	f := w.found(b.Rule, "%s%s", b.Sentence, w.entryClause(e.Machine, b))
 	if e.Machine == n.machine && b.Rule != catalog.RuleStateVisible {
 		f.v.Sentence += w.releasesNow(n)

@@ -68,3 +68,28 @@ func (n *node) phantomConfig(w *Watcher) *finding {
 	return w.found(StoredConfiguration, "%s uses the configuration of entry %d, which is not in its log", n.name, n.configIndex).
 		event(n.configSeq, n).machine(n.machine)
 }
+
+// configCommitted remembers an entry that the node has committed, if its snapshots must have that configuration.
+func (n *node) configCommitted(x *entry) {
+	if x.config && x.index > n.snapshotIndex && x.born > n.configsSince {
+		n.committedConfigs = append(n.committedConfigs, *x)
+	}
+}
+
+// checkMembers checks that a node's own snapshot has the last configuration among the entries that it covers.
+func (s *diskOp) checkMembers(w *Watcher, e *sm.Event) {
+	n := s.n
+	for len(n.committedConfigs) > 1 && n.committedConfigs[1].index <= s.index {
+		n.committedConfigs = n.committedConfigs[1:]
+	}
+	if len(n.committedConfigs) == 0 || n.alone || n.server || !n.wholeLife || w.damaged {
+		return
+	}
+	x := &n.committedConfigs[0]
+	logged := catalog.ParseLabel(x.label)
+	known := !x.cut && logged.Form == catalog.LabelConfiguration && logged.Text != ""
+	if known && x.index <= s.index && logged.Text != e.Text {
+		w.found(StoredConfiguration, "the snapshot of %s up to entry %d has the members (%s), but entry %s has (%s)",
+			n.name, s.index, e.Text, x, logged.Text).event(x.born, n).event(e.Seq, n).machine(s.id).report()
+	}
+}

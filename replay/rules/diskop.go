@@ -49,6 +49,10 @@ func (s *diskOp) entered(w *Watcher, e *sm.Event, to state) {
 		return
 	}
 	s.ended(w, e)
+	failedWrite := to == stateFailed && (s.kind == catalog.Append || s.kind == catalog.Truncate)
+	if failedWrite || s.install { // raft's members may then ignore entries that stay in its log
+		s.n.committedConfigs, s.n.configsSince = nil, e.Seq
+	}
 	if s.n.life != s.life || to != stateDone {
 		return
 	}
@@ -77,6 +81,10 @@ func (s *diskOp) attribute(w *Watcher, e *sm.Event) {
 		s.term = uint64(e.Num)
 	case catalog.AttrWhy:
 		s.install = e.Text == catalog.WhyInstall
+	case catalog.AttrConfiguration:
+		if s.kind == catalog.Snapshot && !s.install && s.life == s.n.life {
+			s.checkMembers(w, e)
+		}
 	case catalog.AttrHash:
 		s.hash = e.Text
 	}

@@ -106,6 +106,7 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 	case stateStored:
 		x.addToLog(w)
 	case stateCommitted:
+		n.configCommitted(x)
 		w.commit(x, e)
 	case stateApplying:
 		w.commit(x, e)

@@ -69,6 +69,9 @@ type node struct {
 	configSeq    uint64
 	configQueued bool // it is in Watcher.configsToCheck
 
+	committedConfigs []entry // those that its next snapshot can have, oldest first
+	configsSince     uint64  // entries that were created before this event do not count for them
+
 	cachedIndex, cachedTerm uint64
 	cachedDiffers           bool // raft's last entry differs from the store's
 	cachedSeq               uint64
@@ -82,6 +85,7 @@ func (n *node) forget() {
 	n.baked, n.writing, n.untried, n.wholeLife = log{}, nil, false, false
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
 	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.halfVote, n.replaced = 0, nil, 0, 0, false, voteRecord{}, nil
+	n.committedConfigs = nil
 	n.cachedDiffers, n.cachedQueued, n.cachedReported, n.configQueued = false, false, false, false
 }
 
@@ -110,7 +114,7 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n.stateKnown, n.applying, n.stateDiffers = false, 0, false
 	n.diverge(w, nil)
 	n.cachedDiffers, n.cachedReported = false, false
-	n.untracked = catalog.Range{}
+	n.untracked, n.committedConfigs = catalog.Range{}, nil
 	if w.joined {
 		n.bornOnServer(in)
 	}

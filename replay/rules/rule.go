@@ -130,10 +130,12 @@ var all = []Rule{
 	{
 		Name: StoredConfiguration,
 		Doc: "The configuration that a node uses is in its log or in its snapshot. " +
-			"A leader whose configuration is in no log counts its majority among other servers than everybody else. The cluster may then split in two.",
+			"A leader whose configuration is in no log counts its majority among other servers than everybody else. The cluster may then split in two. " +
+			"A snapshot has the last configuration that it covers. Raft's own variables have the configurations that raftscope derives.",
 		Source: "raft paper, section 6 (\"a server always uses the latest configuration in its log\"); hashicorp/raft, raft.go: appendConfigurationEntry uses an entry even if its append failed",
-		Needs:  "the attribute config of node machines; entry machines of type configuration",
-		Beyond: "Nodes whose log or snapshot is unknown. Recordings without this attribute.",
+		Needs:  "the attributes config and broken of node machines; entry machines of type configuration; snapshot machines",
+		Beyond: "Nodes whose log or snapshot is unknown. Recordings without these attributes. " +
+			"Snapshots of real servers, or after a violation, or whose configuration is older than the last restore or failed write.",
 	},
 	{
 		Name:   OneVote,
@@ -143,11 +145,12 @@ var all = []Rule{
 		Beyond: "Votes in lost events, and all but the last 64 votes of a node.",
 	},
 	{
-		Name:   Catalogue,
-		Doc:    "A machine makes only the moves that its kind lists, and ends only in a final state. See raftscope kinds.",
+		Name: Catalogue,
+		Doc: "A machine makes only the moves that its kind lists, and ends only in a final state. See raftscope kinds. " +
+			"Raft's own variables have the commit, next and match indexes that raftscope derives.",
 		Source: "raftscope kinds",
-		Needs:  "events of type violation, which the run itself records",
-		Beyond: "Nothing.",
+		Needs:  "events of type violation and the attribute broken, which the run itself records",
+		Beyond: "Raft's variables on real servers and on the wall clock.",
 	},
 	{
 		Name:   LeaderExists,

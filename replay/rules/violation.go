@@ -87,6 +87,7 @@ func (f *finding) machine(ids ...sm.ID) *finding {
 
 // report adds the violation at the current event.
 func (f *finding) report() {
+	f.w.damaged = true
 	if !f.blame() || f.w.app.repeats(&f.v) {
 		return
 	}

@@ -34,6 +34,7 @@ type Watcher struct {
 	forgeCommand  forgeCommand
 	overrides     [causes]override
 	joined        bool // the run is joined from the recordings of real servers
+	damaged       bool // a safety rule is broken
 	gaps          bool // events were lost
 	snapshots     bool // a node may have a snapshot
 	installs      bool // the events show installed and restored snapshots
