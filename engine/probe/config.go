@@ -115,11 +115,22 @@ func (p *Probe) adopt(c *config) {
 	p.setConfigs(*c, p.config)
 }
 
+// found adopts a configuration that is in the log at the start. It may be nil. p.mu is held.
+func (p *Probe) found(c *config) {
+	if c != nil && p.firstFound == 0 {
+		p.firstFound = c.index
+	}
+	p.adopt(c)
+}
+
 // storedConfig adopts the configuration of an entry that was stored. A leader uses it even if
 // storing has failed (raft.go, appendConfigurationEntry). p.mu is held.
 func (p *Probe) storedConfig(e *entry, w *appending, err error) {
 	if err == nil || w.request == nil {
 		p.adopt(e.config)
+	}
+	if err != nil && e.config != nil {
+		p.readsMembers = true
 	}
 	e.change.stored(err)
 }
@@ -127,9 +138,18 @@ func (p *Probe) storedConfig(e *entry, w *appending, err error) {
 // rollBack follows raft when a truncation has removed the newest configuration (raft.go,
 // appendEntries). p.mu is held.
 func (p *Probe) rollBack(from uint64, by *sm.Machine) {
-	if from > p.config.index {
-		return
+	canConfirm := p.inside != nil && p.inside.Members != nil && !p.config.equals(p.configCommitted)
+	switch {
+	case from > p.config.index:
+	case canConfirm:
+		p.truncation = by
+	default:
+		p.rolledBack(by)
 	}
+}
+
+// rolledBack records that raft has returned to the committed configuration. p.mu is held.
+func (p *Probe) rolledBack(by *sm.Machine) {
 	by.AttrText(catalog.AttrRollsBack, catalog.Rollback{From: p.config.recorded(), To: p.configCommitted.recorded()}.String())
 	p.setConfigs(p.configCommitted, p.configCommitted)
 }
@@ -150,6 +170,9 @@ func (p *Probe) setConfigs(newest, committed config) {
 	p.config, p.configCommitted, p.configTold = newest, committed, true
 	if p.stopped.Load() {
 		return
+	}
+	for _, r := range p.replications {
+		r.progress.setVote(newest.hasVoter(r.peer))
 	}
 	if changed {
 		p.node.AttrText(catalog.AttrConfig, newest.text())
@@ -184,7 +207,7 @@ func (p *Probe) installed(r *Request, resp any) {
 	if !ok || answer == nil || !answer.Success || req.SnapshotVersion == 0 {
 		return
 	}
-	if c := decodeConfig(req.Configuration, req.ConfigurationIndex); c != nil {
+	if c := decodeConfig(req.Configuration, req.ConfigurationIndex); c != nil && !r.ownMembers {
 		p.setConfigs(*c, *c)
 	}
 }
@@ -197,6 +220,7 @@ func (p *Probe) Look() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observeCommit()
+	p.compare()
 }
 
 // Configuration returns the newest configuration that the node knows, with the index of its entry.

@@ -124,9 +124,9 @@ func (p *Probe) endDelete(d *deleting, err error) {
 	defer p.release(d)
 	if isDone(err) {
 		p.forgetDeleted(d)
-		if d.request != nil {
-			p.rollBack(d.from, d.machine)
-		}
+	}
+	if err == nil && d.request != nil { // after an error, raft keeps its configuration even if the entry is gone
+		p.rollBack(d.from, d.machine)
 	}
 	if err != nil && d.request != nil {
 		d.request.storeErr = err

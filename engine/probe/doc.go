@@ -11,4 +11,22 @@
 // with or without them. The wrappers add no delay and no faults, unless you set a [Device]. Only
 // [Probe.Arrivals] and [Probe.Transport] start goroutines. To record your own application, use
 // package engine/record.
+//
+// # What is derived
+//
+// Some facts are private to raft. The probe, or a reader of its events, derives them by raft's own rules:
+//
+//   - The latest and the committed configuration: from stored and truncated entries, snapshots and the commit index.
+//   - The commit index: the probe asks raft, but records it as moves of entries. Readers take the highest one, and derive a fall.
+//   - A leader's next and match index for each peer: from requests and answers. Votes and majorities are counted from those too.
+//   - The term, the last entry and the snapshot in raft's memory: from the writes to its stores. The probe asks for the last index.
+//   - The state of a replication, its failures and the end of its backoff: from answers and log lines.
+//   - The reason for a rejection that raft does not log, whether an election has a pre-vote, and whether a snapshot is due.
+//
+// In virtual time, raftscope's cluster compares the configurations and the three indexes with raft's variables after each instant.
+// A difference is a violation, and the events have raft's own value from then on. Tests also compare the term, the last entry,
+// the snapshot and the state of a replication. Raft has no variable for a reason.
+//
+// Two derivations are known to be inexact. Raft's line about the end of a pipeline names no term, so it counts for the newest
+// replication to that peer. And raft can keep the term of its last entry after a snapshot or a failed write has replaced that entry.
 package probe

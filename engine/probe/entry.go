@@ -120,7 +120,7 @@ func (p *Probe) load(log Log) {
 	e.machine.Attr(catalog.AttrLoaded, 1)
 	p.keep(e)
 	if log.Index > p.config.index && !p.recovering { // otherwise a snapshot has a newer one
-		p.adopt(e.config)
+		p.found(e.config)
 	}
 }
 

@@ -96,10 +96,14 @@ type appending struct {
 func (w *appending) began(due sm.Time) { w.machine.MoveDue(catalog.AppendWriting, due) }
 
 func (p *Probe) beginAppend(logs []*raft.Log) *appending {
+	p.mu.Lock()
+	p.confirmRollback() // before other goroutines run, so that it directly follows the truncation
+	p.mu.Unlock()
 	p.settle()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observeCommit()
+	p.mayEndAt(logs[0].Index - 1)
 	w := &appending{request: p.handledAppend()}
 	for _, log := range logs {
 		l := p.logOf(log)

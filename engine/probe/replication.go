@@ -31,6 +31,8 @@ type replication struct {
 	paused time.Time // when the last request failed
 
 	removed bool // the peer was removed, and raft has yet to begin its last try
+
+	progress progress
 }
 
 // heartbeatPart is the minimum number of heartbeats per HeartbeatTimeout (replication.go,
@@ -47,6 +49,7 @@ func (p *Probe) replicationBegins(peer string) {
 		}
 	}
 	p.replications = append(p.replications, r)
+	p.beginProgress(r)
 }
 
 // replicationTo returns the newest replication to a peer in a term, or nil. Term zero means any.
@@ -72,6 +75,9 @@ func (p *Probe) replicationSends(c *Call) {
 		term = q.Term
 	case *raft.InstallSnapshotRequest:
 		term, state = q.Term, catalog.ReplicationSnapshot
+		if q.LastLogIndex > p.covered.Index { // raft has not loaded it, so it can commit beyond its own log
+			p.lostCommitted, p.readsMembers = true, true
+		}
 	default:
 		return
 	}
@@ -83,6 +89,7 @@ func (p *Probe) replicationSends(c *Call) {
 	if r.begin(); r.goroutine == 0 && p.reading != nil {
 		r.goroutine = GoroutineID()
 	}
+	c.number = r.sent
 	if c.pipelined {
 		r.news = false
 		if r.sent == 1 { // the pipeline began before the recording
@@ -102,9 +109,15 @@ func (r *replication) begin() {
 
 // move moves the machine, unless the replication is ending.
 func (r *replication) move(to sm.State) {
-	if now := r.machine.State(); now != to && now != catalog.ReplicationEnding {
+	if now := r.machine.State(); now != to && now != catalog.ReplicationEnding && !r.twinMoves(to) {
 		r.machine.Move(to)
 	}
+}
+
+// twinMoves reports whether a move must be that of the old replication to a peer that was removed and added again.
+func (r *replication) twinMoves(to sm.State) bool {
+	now := r.machine.State()
+	return r.progress.twinned && now != to && !catalog.Replication.Allowed(now, to)
 }
 
 // replicationAnswered records the result of a request. p.mu is held.
@@ -119,6 +132,10 @@ func (p *Probe) replicationAnswered(c *Call, resp any, err error) {
 	if err == nil {
 		newer, refused, atOnce = readResponse(c.request, resp)
 	}
+	if err != nil || newer {
+		resp = nil
+	}
+	r.progress.answered(c, resp, refused)
 	switch {
 	case c.pipelined:
 		if refused && r.refused == nil {
@@ -178,6 +195,8 @@ func (p *Probe) replicationPauses(r *replication, atOnce bool) {
 		return
 	case ending:
 		p.replicationMayStop(r, pause)
+		return
+	case r.twinMoves(catalog.ReplicationBackoff):
 		return
 	case !atOnce:
 		r.checkNews()
@@ -239,7 +258,11 @@ func (p *Probe) replicationsStored() {
 
 // replicationPipelines records the beginning or the end of a pipeline. p.mu is held.
 func (p *Probe) replicationPipelines(peer string, begins bool) {
-	switch r := p.replicationTo(peer, 0); {
+	r := p.replicationTo(peer, 0)
+	if r != nil && !begins {
+		r.progress.cutOff, r.progress.unsure = max(r.progress.cutOff, r.sent), true
+	}
+	switch {
 	case r == nil:
 	case begins:
 		r.refused = nil

@@ -14,12 +14,20 @@ import (
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	meta, r, err := s.SnapshotStore.Open(id)
 	if err != nil || meta == nil {
+		s.probe.cannotOpen()
 		return meta, r, err
 	}
 	if err := s.readToSend(r, meta.Size); err != nil {
 		return nil, nil, err
 	}
 	return meta, &snapshotReader{r, meta}, nil
+}
+
+// cannotOpen notes that a snapshot is unreadable. Raft may start from an older one.
+func (p *Probe) cannotOpen() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.readsMembers = true
 }
 
 // snapshotReader is an open snapshot. It implements raft.ReadCloserWrapper.
@@ -106,6 +114,7 @@ type restoring struct {
 	user    *UserRestore     // or the call of Raft.Restore
 	at      catalog.Position // zero if unknown
 	bytes   int
+	members config
 }
 
 func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
@@ -118,6 +127,7 @@ func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 	if meta != nil {
 		w.at, w.bytes = catalog.Position{Term: meta.Term, Index: meta.Index}, int(snapshotSize(p.sized, meta.Size))
 		name = subject(meta.Term, meta.Index)
+		w.members = config{meta.Configuration, meta.ConfigurationIndex}
 	}
 	buf := p.opt.Buffer
 	switch {
@@ -151,14 +161,16 @@ func (p *Probe) endRestore(w *restoring, err error) {
 	if w.request != nil {
 		w.request.restored = w.machine
 	}
+	p.lastRestore = w.machine
 	if err != nil || w.at.Index == 0 {
+		p.readsMembers = true // raft may start from an older snapshot
 		return
 	}
 	p.compactable, p.foundData = max(p.compactable, w.at.Index), 0
 	p.cover(w.at.Index, w.at.Term)
 	switch {
 	case w.request != nil:
-		p.replacedTo = w.at.Index
+		p.replacedTo, w.request.members = w.at.Index, &w.members
 		p.replace(w.request.born(), w.machine)
 	case w.user != nil:
 		w.user.restored()

@@ -261,6 +261,9 @@ func (p *Probe) cover(index, term uint64) {
 	if p.stopped.Load() {
 		return
 	}
+	if index < p.covered.Index { // a late snapshot takes the node back
+		p.mayEndAt(index)
+	}
 	p.covered = catalog.Position{Term: term, Index: index}
 	p.node.AttrText(catalog.AttrSnapshot, subject(term, index))
 	if p.opt.OnSnapshot != nil {

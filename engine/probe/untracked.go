@@ -31,7 +31,10 @@ func (p *Probe) LoadedUntracked() {
 	p.showUntracked()
 	for _, log := range p.opt.Untracked.Configs {
 		if p.opt.Untracked.Has(log.Index) && log.Index > p.config.index { // otherwise a snapshot has a newer one
-			p.adopt(configOf(log))
+			p.found(configOf(log))
+		}
+		if log.Index > p.opt.Untracked.Last { // it is truncated, so raft finds older ones that we do not know
+			p.readsMembers = true
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"sync/atomic"
 	"time"
 
 	"raftscope/engine/internal/peek"
@@ -14,6 +15,7 @@ type clock struct {
 	start     time.Time // virtual
 	wallStart int64
 	wake      chan struct{}
+	read      atomic.Bool  // an event has read it in this instant
 	tracer    *peek.Tracer // nil in an ordinary run
 }
 
@@ -24,6 +26,7 @@ func newClock() *clock {
 // Now implements sm.Clock.
 func (c *clock) Now() (sm.Time, int64) {
 	if len(c.wake) == 0 { // cheaper than a send that fails, as most do
+		c.read.Store(true)
 		select {
 		case c.wake <- struct{}{}:
 		default:

@@ -256,7 +256,7 @@ func (l *life) start() error {
 	}
 	l.raft = r
 	if l.probe != nil {
-		l.probe.Attach(r)
+		l.probe.Attach(peek.Inside(r, l.world.atRest))
 		r.RegisterObserver(l.probe.Observer())
 	}
 	r.RegisterObserver(l.shutdownObserver())

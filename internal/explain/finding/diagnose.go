@@ -6,6 +6,8 @@ import (
 
 	"raftscope/internal/explain/history"
 	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
 // Diagnose returns what a search counts in a run: the classes of Explain, without near misses.
@@ -42,6 +44,7 @@ type run struct {
 	damages []damage // of the violations so far
 	misled  *cause   // of the first violation after which an app may get wrong entries
 	appBug  bool     // the user's code has failed, so raft is not to blame for what follows
+	changed bool     // raft has acted unlike its release, so a known mechanism proves nothing
 }
 
 // diagnose classifies the next violation of the run. It does not matter if a user caused it, or if
@@ -72,11 +75,18 @@ func (r *run) causeOf(s *scene) cause {
 	if s.Violation.App {
 		return r.causeInApp(s)
 	}
+	if s.isDifference() {
+		r.changed = true
+		return cause{}
+	}
 	if r.appBug {
 		return cause{echo: true}
 	}
 	if s.byUser() {
 		return cause{byUser: true}
+	}
+	if r.changed {
+		return r.earlierCause(s)
 	}
 	if f, ok := s.finding(); ok {
 		return cause{finding: &f}
@@ -88,6 +98,14 @@ func (r *run) causeOf(s *scene) cause {
 		return cause{nearMiss: true}
 	}
 	return r.earlierCause(s)
+}
+
+// isDifference reports whether the violation is that raft's variables differ from what raftscope derives.
+func (s *scene) isDifference() bool {
+	if !s.breaks(rules.StoredConfiguration, rules.Catalogue) || s.View.Events() == 0 {
+		return false
+	}
+	return s.Timeline().Event(s.View.Events()-1).Key == catalog.AttrBroken
 }
 
 // finding returns the first finding whose mechanism led to the violation.

@@ -28,7 +28,9 @@ func (s *scene) place() string {
 		return "raft.go, runCandidate"
 	case s.breaks(rules.WriteCommits):
 		return "raft.go, leaderLoop"
-	case s.breaks(rules.CachedLastEntry, rules.StoredConfiguration):
+	case s.isDifference() && len(s.lives) > 0: // any function may have set the variable
+		return ""
+	case s.breaks(rules.CachedLastEntry, rules.StoredConfiguration) && len(s.involved(catalog.Snapshot)) == 0:
 		return s.placeOf(s.lastChange(s.culprit))
 	case s.breaks(HistoryRule) && len(s.Violation.Machines) > 0:
 		return s.placeOf(s.Machine(s.Violation.Machines[0]))

@@ -124,7 +124,7 @@ func (b *builder) violations(n *run) (all []finding) {
 		if rule, ok := rules.Named(r.Rule); ok {
 			f.Note = "The rule “" + rule.Name + "”: " + rule.Doc
 		}
-		if r.Rule == rules.Catalogue {
+		if r.Rule == rules.Catalogue && badMove.MatchString(r.Sentence) {
 			f.Note = "The rule “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
 		}
 		all = append(all, f)

@@ -37,7 +37,7 @@ func copyRaft(to, from string) error {
 	if err := os.CopyFS(to, os.DirFS(from)); err != nil {
 		return err
 	}
-	all, done := slices.Concat(Classic(), Others(), Harmless(), Fixes()), map[string]bool{}
+	all, done := slices.Concat(Classic(), Others(), variables(), Harmless(), Fixes()), map[string]bool{}
 	for _, c := range all {
 		if done[c.file] {
 			continue

@@ -18,7 +18,7 @@ func (s *scene) describeBrokenRules() {
 	for i := s.from; i < s.to; i++ {
 		for _, v := range s.t.BrokenAt(i) {
 			switch {
-			case v.Rule == rules.Catalogue:
+			case v.Rule == rules.Catalogue && s.t.Event(i).Type == sm.Violation:
 			case first == "" && v.App:
 				first = strings.TrimSuffix(narrate.Violation(v), ".")
 			case first == "":

@@ -1,6 +1,8 @@
 package instants
 
 import (
+	"slices"
+
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -29,7 +31,8 @@ func (s *scene) describeMembers() {
 		if !ok || newest == nil || before == nil || c.born || s.after.Node(c.node).Life != s.before.Node(c.node).Life || before.Index == newest.Index {
 			return
 		}
-		if newest.Index < before.Index {
+		rollsBack := func(o *change) bool { return o.node == c.node && o.got(catalog.AttrRollsBack) }
+		if newest.Index < before.Index && (s.t.Traced() || slices.ContainsFunc(s.changes, rollsBack)) {
 			s.say(rankTruncation, c.node, " goes back from configuration ", itoa(before.Index), " to ", members(newest), ": what was truncated no longer counts")
 			return
 		}

@@ -146,6 +146,16 @@ func nextIndex(c *change, last uint64) string {
 	return itoa(max(min(c.num(catalog.AttrPrevIndex), last+1), 1))
 }
 
+// nextTry is nextIndex once the leader has the answer. The events have the index of a changed raft.
+func (s *scene) nextTry(c *change, last uint64) string {
+	for _, m := range s.after.Unfinished(catalog.Replication) {
+		if m.Subject() == c.m.Subject() && m.Number(catalog.AttrIndex) > 0 {
+			return itoa(m.Number(catalog.AttrIndex))
+		}
+	}
+	return nextIndex(c, last)
+}
+
 // leadsIn reports whether a node leads in a term. If the events do not say, it returns true.
 // Raft ignores answers to requests of a leadership that is over.
 func leadsIn(v replay.View, node string, term uint64) bool {
@@ -174,11 +184,11 @@ func (s *scene) describeRejectionReceived(c *change) {
 		last := refusal.Last
 		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && narrate.RejectionOf(r).Cause == catalog.RejectStoreFailed {
 			s.say(rankRejection, learns, ", but not that the ", narrate.StoreFailure(narrate.RejectionOf(r)), ": raft's answer holds only ", to,
-				"'s last index, ", itoa(last), ", so ", from, " will try from ", nextIndex(c, last))
+				"'s last index, ", itoa(last), ", so ", from, " will try from ", s.nextTry(c, last))
 			return
 		}
 		s.say(rankRejection, learns, ", as ", to,
-			"'s log ", endsOrDiffers(last), ": it will try from ", nextIndex(c, last))
+			"'s log ", endsOrDiffers(last), ": it will try from ", s.nextTry(c, last))
 	default:
 		s.say(rankRejection, learns,
 			onPipeline(c, false, ": its pipeline ends, and it continues with one request at a time"))
