@@ -27,7 +27,22 @@ var emptyCommit = Finding{
 		"This needs no disk error. A new leader reads the end of its log, waits before it retries a follower, " +
 		"and then reads its commit index (replication.go, replicateTo). If it has committed its first entry meanwhile, " +
 		"the request has no entries and a higher commit index. The follower applies its own entry at that index.",
-	explains: func(s *scene) bool { r := s.commitsTooFar(); return r.Known() && r.Number(catalog.AttrEntries) == 0 },
+	explains: (*scene).commitsByEmptyRequest,
+}
+
+// commitsByEmptyRequest reports whether a request without entries commits too far. Raft only sends one from what was the end of its log
+// at some time in its term. If entries of older terms follow, that is another bug.
+func (s *scene) commitsByEmptyRequest() bool {
+	request := s.commitsTooFar()
+	if !request.Known() || request.Number(catalog.AttrEntries) > 0 {
+		return false
+	}
+	sent := facts.CauseAs(s.View, request, catalog.ArrivesAs)
+	for _, next := range s.before(sent).LogBetween(sent.Node(), lastOf(request)+1, lastOf(request)+1) {
+		term, _, _ := next.Position()
+		return term >= request.Number(catalog.AttrTerm)
+	}
+	return lastOf(request) > 0 // a leader's log is never empty
 }
 
 // commitsTooFar returns the request that made a follower commit an entry of the violation, although

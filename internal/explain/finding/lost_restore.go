@@ -65,10 +65,13 @@ func (s *scene) endsWithBackup() bool {
 	return false
 }
 
-// isLost reports whether the newest backup of one node is missing from those of another, and its leader can no longer send it.
+// isLost reports whether the newest backup of one node is missing from those of another, and its leader cannot make up for that.
 func (s *scene) isLost(own, others []*replay.Machine) bool {
 	if len(own) == 0 || slices.Contains(others, own[0]) {
 		return false
+	}
+	if s.Of(own[0]).Failed() { // its store has kept it anyway, so the leader sends a backup that it has never loaded
+		return true
 	}
 	restorer := own[0].Node()
 	return s.Leader() != restorer || s.Node(restorer).Term != s.Of(own[0]).Number(catalog.AttrTerm)

@@ -58,7 +58,10 @@ func (s *scene) confirmations() (c confirmations) {
 	}
 	c.quorum = before.Quorum(wait.leader).Needs()
 	peers := slices.DeleteFunc(slices.Concat(members.Voters, members.Others), func(node string) bool {
-		return node == wait.leader || !wait.showsAnswer(node) && !wait.fitsQuietAnswer(node)
+		answers := wait.showsAnswer(node) || wait.fitsQuietAnswer(node)
+		now := wait.end.Node(node)
+		goesBack := now.Up && now.Term < before.Node(node).Term // then its answer is wrong, not late
+		return node == wait.leader || !answers || goesBack
 	})
 	if facts.Is(read, catalog.Read) && wait.onlyForWakeUp(peers) {
 		return c
@@ -122,7 +125,9 @@ func (w verifyWait) follows(v replay.View, node string) bool {
 func (w verifyWait) showsAnswer(peer string) bool {
 	for _, kind := range []*sm.Kind{catalog.Heartbeat, catalog.AppendRPC, catalog.InstallRPC} {
 		for m := range newestFirst(w.end, kind, w.leader) {
-			if _, to, _ := m.Ends(); to == peer && m.StateName() == catalog.Done && m.Since() >= w.from && m.Number(catalog.AttrTerm) == w.term {
+			_, to, _ := m.Ends()
+			confirms := to == peer && m.StateName() == catalog.Done && m.Since() >= w.from && m.Number(catalog.AttrTerm) == w.term
+			if confirms && facts.Before(w.end, m).Node(peer).Term <= w.term { // a peer that accepts an older term has another bug
 				return true
 			}
 		}
