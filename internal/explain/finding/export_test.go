@@ -2,6 +2,7 @@ package finding
 
 import (
 	"context"
+	"raftscope/internal/grammar"
 	"slices"
 
 	"raftscope/internal/explain/history"
@@ -19,4 +20,16 @@ func Claims(v replay.View) (names []string) {
 		}
 	}
 	return names
+}
+
+// JudgeLast returns whether HealthyRule applies to the last command of a run, and its flaw if it had been another command.
+func JudgeLast(v replay.View, as grammar.Command) (applies bool, flaw string) {
+	turns := turnsOf(v)
+	last := turns[len(turns)-1]
+	if !last.request().Known() || !turns[len(turns)-2].provesHealth() {
+		return false, ""
+	}
+	request := last.request()
+	last.command = as
+	return true, last.flaw(request)
 }

@@ -82,7 +82,7 @@ func (s *scene) placeOf(m replay.MachineView) string {
 		return "raft.go, requestVote"
 	case catalog.Read:
 		return "raft.go, verifyLeader"
-	case catalog.Exec, catalog.Apply, catalog.ConfigChange, catalog.Transfer:
+	case catalog.Exec, catalog.Apply, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		return "raft.go, leaderLoop"
 	case catalog.Replication, catalog.AppendRPC:
 		return "replication.go, replicate"

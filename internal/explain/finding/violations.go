@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -21,6 +22,10 @@ func violations(v replay.View, verdict history.Verdict) []rules.Violation {
 		if !slices.ContainsFunc(all, func(o rules.Violation) bool { return o.Rule == rules.DurableLog && o.Seq == p.Seq }) {
 			all = append(all, p)
 		}
+	}
+	// The user's code may fail a request, and only a whole simulated run shows all faults.
+	if v.Timeline().App() == "" && v.Patience() > 0 && parts.Has(v, 0) {
+		all = slices.Concat(all, unserved(v), unstored(v))
 	}
 	for _, key := range verdict.Keys {
 		if key.Result == history.NotLinearizable {
@@ -42,15 +47,40 @@ func panics(v replay.View) (all []rules.Violation) {
 		}
 		for _, a := range v.Of(m).Attrs() {
 			if a.Key == catalog.AttrReason {
-				seq := v.Timeline().Event(a.Event).Seq
-				all = append(all, rules.Violation{
-					Rule: PanicRule, Sentence: m.Node() + " crashes: " + a.Text, At: a.At, Seq: seq,
-					Events: []uint64{seq}, Nodes: []string{m.Node()}, Machines: []sm.ID{m.ID()},
-				})
+				all = append(all, violationBy(v.Of(m), PanicRule, m.Node()+" crashes: "+a.Text, v.Timeline().At(a.Event+1)))
 			}
 		}
 	}
 	return all
+}
+
+// unstored returns a violation of StoredRule, if there is any. It would take a crash and a second fault to turn that into damage.
+// A truncation may run in the background, and a compaction is optional, so they do not count.
+func unstored(v replay.View) []rules.Violation {
+	for _, kind := range []*sm.Kind{catalog.Meta, catalog.Append, catalog.Snapshot, catalog.Restore} {
+		for op := range newestFirst(v, kind, "") {
+			if op.StateName() != catalog.Failed {
+				continue
+			}
+			for _, cause := range op.Causes() {
+				request := v.Of(cause.Machine)
+				isOfPeer := facts.Is(request, catalog.Vote) || facts.Is(request, catalog.AppendFollower) || facts.Is(request, catalog.Install)
+				if isOfPeer && request.StateName() == catalog.Done {
+					sentence := fmt.Sprintf("%s accepts %s, although %s has failed", op.Node(), request.Name(), op.Name())
+					return []rules.Violation{violationBy(request, StoredRule, sentence, v.Timeline().At(facts.LastMove(request)+1))}
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// violationBy returns a violation that one machine shows at a moment.
+func violationBy(m replay.MachineView, rule, sentence string, then replay.View) rules.Violation {
+	return rules.Violation{
+		Rule: rule, Sentence: sentence, At: then.Now(), Seq: then.Seq(),
+		Events: []uint64{then.Seq()}, Nodes: []string{m.Node()}, Machines: []sm.ID{m.ID()},
+	}
 }
 
 // ofHistory returns the violation for a key that is not linearizable. The offending call comes first.
