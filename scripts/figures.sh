@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures docs/figures.md and bench/reality/results.md in one run. Keep the machine quiet for an hour.
+# Measures docs/figures.md and bench/reality/results.md in one run. Keep the machine quiet for two hours.
 # It needs the git history, GNU time, and 3 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -72,7 +72,9 @@ files() {
 }
 
 search() {
-  go test -vet=off ./internal/hunt/random -run Mutants -v -timeout 0 -mutants . -seeds 3
+  go test -vet=off ./internal/hunt/random -run '^TestMutants$' -v -timeout 0 -mutants 2
+  go test -vet=off ./internal/hunt/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
+  go test -vet=off ./internal/hunt/random -run '^TestYield$' -v -timeout 0 -first 100 -seeds 34
 }
 
 exports() {

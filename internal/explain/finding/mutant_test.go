@@ -28,7 +28,7 @@ func mutantCases(t *testing.T) (cases []txtar.File, changes []string) {
 		t.Fatal(err)
 	}
 	for _, c := range archive.Files {
-		change, _, _ := strings.Cut(c.Name, ":")
+		change, _, _ := strings.Cut(c.Name, ": ")
 		changes = append(changes, change)
 	}
 	return archive.Files, changes

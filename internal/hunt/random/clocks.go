@@ -6,18 +6,9 @@ func clocksFamily() family {
 	return family{
 		name: "clocks", doc: "processes that pause, and timeouts that are too short or too long",
 		actions: []action{
-			{name: "pause a node", weight: 2, do: (*trial).pauseOne},
 			{name: "pause the leader until it is replaced", weight: 2, do: (*trial).pauseLeader},
 			{name: "scale timeouts", weight: 1, do: (*trial).scaleTimeouts},
 		},
-	}
-}
-
-// pauseOne pauses a node for about as long as one of its timeouts, or until a repair.
-func (t *trial) pauseOne() {
-	if node := t.victim(); t.on(node, "freeze %s fully") && t.chance(2) {
-		t.do("advance %s", t.one("400ms", "1s", "3s"))
-		t.wake(node)
 	}
 }
 
@@ -36,16 +27,11 @@ func (t *trial) pauseLeader() {
 	if t.until(election, "leader %s", strings.Join(others, " or leader ")) {
 		t.write()
 	}
-	t.wake(old)
-}
-
-// wake thaws a node, for which clients are already waiting.
-func (t *trial) wake(node string) {
-	t.call(node, "read %s get x")
+	t.call(old, "read %s get x")
 	if t.chance(2) {
-		t.writeOn(node, 1, false)
+		t.writeOn(old, 1, false)
 	}
-	t.do("thaw %s", node)
+	t.do("thaw %s", old)
 }
 
 // scaleTimeouts imitates a clock that runs too fast or too slow.

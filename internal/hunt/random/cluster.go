@@ -30,6 +30,9 @@ func clusterOf(rnd *rand.Rand, opt *Options, actions []*action) grammar.Cluster 
 	for _, of := range shapes() {
 		set(&c, pick(rnd, of...))
 	}
+	if opt.app == nil { // an app decides these itself
+		set(&c, pick(rnd, "", "", "", "log-store=monotonic", "ShutdownOnRemove=false", "ShutdownOnRemove=false"))
+	}
 	for _, a := range actions {
 		if a.shape != nil {
 			a.shape(rnd, &c)

@@ -10,18 +10,18 @@ import (
 func crashFamily() family {
 	return family{
 		name: "crash", doc: "nodes that crash, stop, freeze, or lose power together",
+		chores: []func(*trial){(*trial).bounce},
 		actions: []action{
 			{name: "crash a node", weight: 3, do: (*trial).crashOne},
 			{name: "restart a node", weight: 2, do: (*trial).bounce},
 			{name: "fail over", weight: 2, do: (*trial).failOver},
 			{name: "crash the leader with unsent entries", weight: 2, stages: onTakeover, do: (*trial).crashStranded},
 			{name: "elect with a stale candidate", weight: 4, stages: onElection, do: (*trial).rollOutage},
-			{name: "interrupt new leaders", weight: 10, do: (*trial).duelWithWrites, shape: smallBatches},
+			{name: "interrupt new leaders", weight: 7, do: (*trial).duelWithWrites, shape: smallBatches},
 			{name: "crash at a disk write", weight: 3, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
 			{name: "crash at a term or vote", weight: 6, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
 			{name: "stop a node", weight: 1, do: (*trial).stopOne},
 			{name: "freeze a node", weight: 2, do: (*trial).freezeOne},
-			{name: "lose power", weight: 1, do: (*trial).losePower},
 		},
 	}
 }
@@ -104,12 +104,4 @@ func (t *trial) crashAtDisk() {
 // crashAtVote crashes a node between the single writes of its term and vote.
 func (t *trial) crashAtVote() {
 	t.do("crash %s %s after count=1", t.one("current-term", "last-vote-term", "last-vote-term"), t.disks())
-}
-
-// losePower crashes all nodes at one instant, and starts them again.
-func (t *trial) losePower() {
-	for _, node := range t.up() {
-		t.do("crash %s", node)
-	}
-	t.do("start all")
 }

@@ -14,7 +14,7 @@ func diskFamily() family {
 			{name: "fail an append", weight: 5, traps: onConflict | onChange, do: (*trial).failAppend},
 			{name: "fail a truncation", weight: 4, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches},
 			{name: "fail a term or vote", weight: 3, traps: onElection, do: (*trial).failVote, shape: plainElections},
-			{name: "fail any disk operation", weight: 1, do: (*trial).failAny},
+			{name: "fail any disk operation", weight: 3, traps: onInstall | onTakeover, do: (*trial).failAny},
 			{name: "fill a disk", weight: 1, do: (*trial).fillDisk},
 			{name: "slow a disk down", weight: 2, traps: onElection | onConflict, do: (*trial).slowDisk},
 			{name: "stall an append", weight: 2, traps: onTakeover | onChange, do: (*trial).stallAppend},

@@ -23,7 +23,8 @@ func weighed[T any](rnd *rand.Rand, all []T, weight func(T) int) (none T) {
 	return none
 }
 
-// swarm draws the actions of a trial. Each trap gets an action that stages an occasion for it.
+// swarm draws the actions of a trial. Each trap gets an action that stages an occasion for it,
+// and often an occasion gets a trap.
 func swarm(rnd *rand.Rand, all []*action) (some []*action) {
 	draw := func(fits func(*action) bool) {
 		left := slices.DeleteFunc(slices.Clone(all), func(a *action) bool { return !fits(a) || slices.Contains(some, a) })
@@ -33,6 +34,11 @@ func swarm(rnd *rand.Rand, all []*action) (some []*action) {
 	}
 	for range pick(rnd, 2, 2, 3, 3, 4, 6) {
 		draw(func(*action) bool { return true })
+	}
+	for _, stage := range some {
+		if rnd.IntN(2) == 0 {
+			draw(func(a *action) bool { return a.traps&stage.stages != 0 })
+		}
 	}
 	for _, trap := range some {
 		if stages := func(a *action) bool { return a.stages&trap.traps != 0 }; !slices.ContainsFunc(some, stages) {

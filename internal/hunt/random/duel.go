@@ -2,7 +2,6 @@ package random
 
 import (
 	"math/rand/v2"
-	"slices"
 	"time"
 
 	"raftscope/internal/grammar"
@@ -21,22 +20,21 @@ const (
 	reachOne          // one follower gets everything
 )
 
-// duel has the leader and a rival take turns. Each does some work, and gets at least as far as the one before it.
-func (t *trial) duel(turns int, work func(leader, rival string), reaches ...reach) {
-	t.heal()
-	t.restartAll()
+// duel has the leader and a rival take turns. Each does some work, which mostly reaches nobody, so their logs diverge. The last
+// one gets further.
+func (t *trial) duel(turns int, work func(leader, rival string), last reach) {
+	t.repairAll()
 	t.until(election, "leader and logs equal")
 	t.do("advance %s", 2*t.cluster.CommitTimeout+t.roundTrip()) // until the followers know what is committed
 	leader, rival := t.leader(), t.successor()
 	if leader == "" || rival == "" {
 		return
 	}
-	plan := make([]reach, turns)
-	for i := range plan {
-		plan[i] = pick(t.rnd, reaches...)
-	}
-	slices.Sort(plan)
-	for _, r := range plan {
+	for left := turns; left > 0; left-- {
+		r := last
+		if left > 1 && !t.chance(6) {
+			r = reachNobody
+		}
 		t.muffle(leader, rival, r)
 		if !t.takeOver(leader, rival) {
 			return
@@ -90,8 +88,8 @@ func (t *trial) roundTrip() time.Duration { return 3 * (t.cluster.Net.Hi + t.clu
 
 // duelWithWrites is a duel in which clients write to each leader.
 func (t *trial) duelWithWrites() {
-	t.duel(pick(t.rnd, 2, 3, 3, 3, 4), func(leader, _ string) { t.writeOn(leader, pick(t.rnd, 1, 1, 2), false) },
-		reachNobody, reachNobody, reachNobody, reachPartly, reachPartly, reachOne)
+	t.duel(pick(t.rnd, 2, 3, 3, 3, 4), func(leader, _ string) { t.writeOn(leader, pick(t.rnd, 1, 2, 2), false) },
+		pick(t.rnd, reachPartly, reachPartly, reachPartly, reachOne))
 }
 
 // duelWithChanges is a duel in which an operator changes the members on each leader, often to get rid of its rival.
@@ -105,7 +103,7 @@ func (t *trial) duelWithChanges() {
 				t.on(t.one(rival, rival, t.one(voters...)), t.one("remove %s", "demote %s"))
 			}
 		}
-	}, reachNobody, reachPartly, reachOne, reachNobody, reachOne)
+	}, pick(t.rnd, reachNobody, reachPartly, reachOne, reachOne))
 }
 
 // evenVoters often has four voters. Only with an even number can two single changes leave majorities that do not overlap.

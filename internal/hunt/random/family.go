@@ -14,6 +14,7 @@ type family struct {
 	name    string
 	doc     string // for the help
 	actions []action
+	chores  []func(*trial) // an operator's everyday requests. Any trial may make them, whatever its actions
 }
 
 // action is one kind of trouble. It is general: it must not replay a known bug.
@@ -62,6 +63,15 @@ func actionsOf(families []family) (all []*action) {
 		for i := range f.actions {
 			all = append(all, &f.actions[i])
 		}
+	}
+	return all
+}
+
+// choresOf returns the chores of some families.
+func choresOf(families []family) []func(*trial) {
+	all := []func(*trial){(*trial).readAndIdle}
+	for _, f := range families {
+		all = append(all, f.chores...)
 	}
 	return all
 }

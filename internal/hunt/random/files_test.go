@@ -34,8 +34,8 @@ func TestTrialsStartFromFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	// These actions want another cluster and another start.
-	actions := actionsOf([]family{forgedFamily(), oneVoterFamily()})
-	tr := newTrial(t.Context(), &opt, actions, rand.New(rand.NewPCG(1, 1)))
+	families := []family{forgedFamily(), oneVoterFamily()}
+	tr := newTrial(t.Context(), &opt, families, rand.New(rand.NewPCG(1, 1)))
 	if _, err := tr.run(); err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,11 @@ package random
 import (
 	"fmt"
 	"strings"
+	"time"
 )
+
+// batch is enough writes at once to share an append. Each entry costs as much CPU time as a fault, so trials write few.
+const batch = 5
 
 // value returns a number that no write has used, so that a read shows which write it saw.
 func (t *trial) value() int {
@@ -12,7 +16,7 @@ func (t *trial) value() int {
 }
 
 // write writes to the leader, if there is one. It usually waits for the answer.
-func (t *trial) write() { t.writeOn(t.leader(), pick(t.rnd, 1, 1, 1, 3, 10), !t.chance(4)) }
+func (t *trial) write() { t.writeOn(t.leader(), pick(t.rnd, 1, 1, 1, 2, batch), !t.chance(4)) }
 
 // writeOn sends a write from n clients to a node. It does nothing if the node is "".
 func (t *trial) writeOn(node string, n int, wait bool) {
@@ -34,8 +38,20 @@ func (t *trial) writeOn(node string, n int, wait bool) {
 	}
 }
 
+// writeToAll writes once, and reports whether all running members soon have the same data.
+func (t *trial) writeToAll() bool {
+	t.writeOn(t.leader(), 1, true)
+	return t.until(time.Second, "states equal")
+}
+
 // read reads from the leader, or from a node that may still think it leads.
 func (t *trial) read() { t.call(t.one(t.leader(), t.target), "read %s get x") }
+
+// readAndIdle reads from the leader, and leaves the cluster alone for longer than its timeouts.
+func (t *trial) readAndIdle() {
+	t.call(t.leader(), "read %s get x")
+	t.do("advance %s", 2*t.cluster.HeartbeatTimeout)
+}
 
 // call is like on, for a call of the built-in store. An app gets one of its own commands instead.
 func (t *trial) call(node, format string, args ...any) {
@@ -56,6 +72,6 @@ func (t *trial) background() {
 	if t.opt.app != nil {
 		t.apply(t.leader(), 10, false)
 	} else if t.view().RunningClients() == 0 {
-		t.do("client %s", t.one("rate=5 keys=2 calls=50", "rate=10 keys=1 set=1 cas=1 incr=1 get=2 retry=on calls=50", "rate=50 set=1 calls=100"))
+		t.do("client %s", t.one("rate=5 keys=2 calls=20", "rate=10 keys=1 set=1 cas=1 incr=1 get=2 retry=on calls=20", "rate=50 set=1 calls=20"))
 	}
 }

@@ -1,6 +1,7 @@
 package random
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 
@@ -10,19 +11,20 @@ import (
 func membershipFamily() family {
 	return family{
 		name: "membership", doc: "nodes that are added, promoted, demoted or removed",
+		chores: []func(*trial){(*trial).changeRoles, (*trial).changeRoles, (*trial).move},
 		actions: []action{
-			{name: "add a node", weight: 2, do: (*trial).addOne, shape: spareNodes},
-			{name: "change the members", weight: 4, stages: onChange, do: (*trial).changeMembers},
+			{name: "change the members", weight: 4, stages: onChange, do: (*trial).changeMembers, shape: spareNodes},
 			{name: "change the members without a node", weight: 4, traps: onAbsence, do: (*trial).changeOthers, shape: spareNodes},
-			{name: "interrupt leaders that change the members", weight: 10, do: (*trial).duelWithChanges, shape: evenVoters},
+			{name: "change the members in vain", weight: 3, traps: onStrand, do: (*trial).changeAny},
+			{name: "interrupt leaders that change the members", weight: 8, do: (*trial).duelWithChanges, shape: evenVoters},
 		},
 	}
 }
 
 // spareNodes leaves nodes outside the cluster, which can be added.
 func spareNodes(rnd *rand.Rand, c *grammar.Cluster) {
-	c.Nodes = pick(rnd, 4, 5)
-	c.Voters, c.Nonvoters = 3, rnd.IntN(2)
+	c.Voters, c.Nonvoters = pick(rnd, 2, 3, 3), pick(rnd, 0, 0, 1)
+	c.Nodes = c.Voters + pick(rnd, 1, 1, 2)
 }
 
 // someNonvoters often adds a member without a vote.
@@ -42,6 +44,38 @@ func (t *trial) changeMembers() {
 		return
 	}
 	t.request(t.one(voters...), t.one("remove %s", "remove %s", "demote %s"))
+}
+
+// changes returns a format for each kind of change. Raft gets it even if the members stay the same.
+func changes() []string {
+	return []string{"add voter %s anyway", "add nonvoter %s anyway", "demote %s anyway", "remove %s anyway"}
+}
+
+func (t *trial) changeAny() { t.on(t.one(t.nodes...), t.one(changes()...)) }
+
+// changeRoles makes several changes of one node in a row.
+func (t *trial) changeRoles() {
+	node := t.one(t.up()...)
+	for range 4 {
+		if !t.isUp(node) || !t.ask(node, t.one(changes()...)) || !t.writeToAll() {
+			return
+		}
+	}
+}
+
+// move gives a follower another address. If the leader does not take that, the follower gets the old one back.
+func (t *trial) move() {
+	node := t.successor()
+	restartAt := func(address string) bool {
+		return t.on(node, "crash %s") && t.on(node, "address %s %s", address) && t.on(node, "restart %s")
+	}
+	old := t.view().Address(node)
+	if restartAt(fmt.Sprint("host", t.value())) {
+		t.ask(node, "add voter %s")
+		if _, isWrong := t.view().DetourTo(node); isWrong {
+			restartAt(old)
+		}
+	}
 }
 
 // changeOthers makes a change that the last victim misses.

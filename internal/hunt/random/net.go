@@ -9,9 +9,8 @@ func netFamily() family {
 	return family{
 		name: "net", doc: "cut links, and lost, late, duplicated or reordered messages",
 		actions: []action{
-			{name: "depose the leader", weight: 8, stages: onConflict, do: (*trial).depose},
-			{name: "isolate a node", weight: 3, do: (*trial).isolate},
-			{name: "isolate a node at work", weight: 2, traps: onChange, do: (*trial).isolate},
+			{name: "depose the leader", weight: 8, stages: onConflict | onStrand, do: (*trial).depose},
+			{name: "isolate a node", weight: 4, traps: onChange, do: (*trial).isolate},
 			{name: "cut some links", weight: 2, do: (*trial).cutSome},
 			{name: "lose messages", weight: 2, traps: onConflict | onInstall, do: (*trial).lose},
 			{name: "break connections", weight: 1, do: (*trial).reset},
@@ -41,7 +40,8 @@ func (t *trial) strand() (old string, rest []string) {
 		return "", nil
 	}
 	t.target = old
-	t.writeOn(old, pick(t.rnd, 1, 3, 3, 10), false)
+	t.writeOn(old, pick(t.rnd, 1, 2, 3, batch), false)
+	t.trap(onStrand, old)
 	return old, without(voters, side...)
 }
 

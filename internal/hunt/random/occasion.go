@@ -13,6 +13,7 @@ const (
 	onChange                        // a leader stores a new configuration
 	onInstall                       // a node needs a snapshot
 	onAbsence                       // a node is away, and will only learn from a snapshot what happens now
+	onStrand                        // a leader is cut off, and will lose what it stores now
 )
 
 // trap usually runs one of the trial's traps for an occasion, against the node that will do the work.

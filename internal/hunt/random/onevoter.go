@@ -11,12 +11,12 @@ func oneVoterFamily() family {
 		name: "one-voter", doc: "clusters that shrink to one voter, and grow again",
 		actions: []action{
 			{name: "shrink to one voter", weight: 2, stages: onChange, do: (*trial).shrinkToOne},
-			{name: "grow from one voter", weight: 1, do: (*trial).grow, shape: oneVoter},
+			{name: "grow from one voter", weight: 3, stages: onChange, do: (*trial).grow, shape: oneVoter},
 		},
 	}
 }
 
-func oneVoter(rnd *rand.Rand, c *grammar.Cluster) { c.Voters, c.Nonvoters = 1, rnd.IntN(2) }
+func oneVoter(rnd *rand.Rand, c *grammar.Cluster) { c.Voters, c.Nonvoters = 1, pick(rnd, 0, 0, 1) }
 
 // shrinkToOne removes or demotes all voters but one, who need not be the leader. Sometimes the cluster grows again.
 func (t *trial) shrinkToOne() {
@@ -39,6 +39,7 @@ func (t *trial) shrinkToOne() {
 // grow asks for two more members. A removed leader has shut itself down, so it may be added before it runs again.
 func (t *trial) grow() {
 	t.until(election, "leader")
+	t.trap(onChange, t.leader())
 	t.addOne()
 	t.addOne()
 }

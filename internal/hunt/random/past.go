@@ -28,11 +28,11 @@ type pastNode struct {
 	commit   int
 }
 
-// newPast returns a cluster in term 1, whose members all have this many entries.
-func newPast(members []string, voters, entries int) *past {
+// newPast returns a cluster in term 1, whose members all have the first configuration.
+func newPast(members []string, voters int) *past {
 	p := &past{voters: voters, term: 1, leader: -1}
 	for _, name := range members {
-		p.nodes = append(p.nodes, pastNode{name: name, term: 1, log: slices.Repeat([]uint64{1}, entries)})
+		p.nodes = append(p.nodes, pastNode{name: name, term: 1, log: []uint64{1}})
 	}
 	return p
 }
@@ -71,16 +71,13 @@ func (p *past) write(entries int) {
 }
 
 // send replicates the leader's log up to an index.
-func (p *past) send(index int, to ...int) {
-	sent := p.nodes[p.leader].log[:index]
-	for _, i := range to {
-		n := &p.nodes[i]
-		if !n.has(sent) {
-			n.log = slices.Clone(sent)
-		}
-		n.term, n.commit = p.term, max(n.commit, min(p.commit, index))
-		p.advanceCommit()
+func (p *past) send(index, to int) {
+	n, sent := &p.nodes[to], p.nodes[p.leader].log[:index]
+	if !n.has(sent) {
+		n.log = slices.Clone(sent)
 	}
+	n.term, n.commit = p.term, max(n.commit, min(p.commit, index))
+	p.advanceCommit()
 }
 
 // has reports whether the node's log begins with these entries.
@@ -102,43 +99,6 @@ func (p *past) advanceCommit() {
 			p.commit, l.commit = index, index
 		}
 	}
-}
-
-// figure7 returns the seven logs of figure 7 in the raft paper, before the first node becomes leader.
-func figure7(names []string) *past {
-	const leader, a, b, c, d, e, f = 0, 1, 2, 3, 4, 5, 6
-	p := newPast(names, 7, 3)
-	lead := func(node, entries int) {
-		p.campaign(node, leader, a, b, c, d, e, f)
-		p.write(entries)
-	}
-	lead(f, 3)
-	lead(f, 5)
-	lead(e, 4)
-	p.send(4, b)
-	p.send(5, leader, a, c, d)
-	lead(leader, 2)
-	p.send(7, a, c, d)
-	lead(c, 4)
-	p.send(9, a)
-	p.send(10, leader, d)
-	lead(d, 2)
-	return p
-}
-
-// figure8 returns the five logs of figure 8 (c) in the raft paper: a majority has entry 2, but it can still be overwritten.
-func figure8(names []string) *past {
-	const s1, s2, s3, s4, s5 = 0, 1, 2, 3, 4
-	p := newPast(names, 5, 1)
-	p.campaign(s1, s2, s3, s4, s5)
-	p.write(1)
-	p.send(2, s2)
-	p.campaign(s5, s3, s4)
-	p.write(1)
-	p.campaign(s1, s2, s3)
-	p.write(1)
-	p.send(2, s3)
-	return p
 }
 
 // wander elects leaders that reach only some followers, with only some of their entries. A leader writes up to burst entries

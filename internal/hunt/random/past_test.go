@@ -11,29 +11,13 @@ import (
 
 var seven = strings.Fields("n1 n2 n3 n4 n5 n6 n7")
 
-func TestFigures(t *testing.T) {
-	for want, p := range map[string]*past{
-		"1,1,1,4,4,5,5,6,6,6 1,1,1,4,4,5,5,6,6 1,1,1,4 1,1,1,4,4,5,5,6,6,6,6 1,1,1,4,4,5,5,6,6,6,7,7 1,1,1,4,4,4,4 1,1,1,2,2,2,3,3,3,3,3": figure7(seven),
-
-		"1,2,4 1,2 1,2 1 1,3": figure8(seven[:5]),
-	} {
-		var logs []string
-		for _, n := range p.nodes {
-			logs = append(logs, grammar.TermsText(n.log))
-		}
-		if got := strings.Join(logs, " "); got != want {
-			t.Errorf("got  %s\nwant %s", got, want)
-		}
-	}
-}
-
 // The commands must describe states that have the properties of figure 3 in the raft paper.
 func TestForgedStatesAreLegal(t *testing.T) {
 	var conflicts, snapshots int
 	for seed := range uint64(500) {
 		rnd := rand.New(rand.NewPCG(seed, 0))
 		voters := 1 + rnd.IntN(5)
-		p := newPast(seven[:voters+rnd.IntN(2)], voters, 1)
+		p := newPast(seven[:voters+rnd.IntN(2)], voters)
 		p.wander(rnd, 5, 3)
 		var all []grammar.Forge
 		for i := range p.nodes {

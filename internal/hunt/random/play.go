@@ -12,6 +12,9 @@ const (
 	election = 5 * time.Second // enough for most elections
 )
 
+// troubleEvents is after how many events a round injects no more faults. A long trial finds no more than a short one.
+const troubleEvents = 5000
+
 // play starts the cluster, and alternates between trouble and recovery. Most trials have one round.
 func (t *trial) play() {
 	for _, cmd := range t.opt.first {
@@ -26,13 +29,14 @@ func (t *trial) play() {
 	} else if t.chance(2) {
 		t.write()
 	}
-	for range pick(t.rnd, 1, 1, 1, 1, 1, 1, 2, 3) {
+	for range pick(t.rnd, 1, 1, 1, 1, 1, 1, 1, 2) {
 		if t.chance(10) {
 			t.background()
 		}
 		t.trouble()
 		t.settle()
 	}
+	t.checkUp()
 	t.finishUpgrade()
 	if t.lingers && !t.looping {
 		t.linger()
@@ -45,8 +49,9 @@ func (t *trial) trouble() {
 	if len(usable) == 0 {
 		return
 	}
+	eventsMax := t.view().Events() + troubleEvents
 	for range pick(t.rnd, 2, 3, 3, 4, 6) {
-		if t.looping {
+		if t.looping || t.view().Events() > eventsMax {
 			return
 		}
 		a := pick(t.rnd, usable...)
@@ -62,7 +67,7 @@ func (t *trial) trouble() {
 // act runs an action. Sometimes it repeats it with the same choices, as an operator or a script would.
 func (t *trial) act(a *action) {
 	rnd, seed := t.rnd, t.rnd.Uint64()
-	for range pick(rnd, 1, 1, 1, 1, 1, 1, 2, 3) {
+	for range pick(rnd, 1, 1, 1, 1, 1, 1, 1, 2) {
 		t.rnd = rand.New(rand.NewPCG(seed, 0))
 		if a.do(t); a.traps != 0 || t.looping {
 			break // the same rule again would add nothing
@@ -73,6 +78,9 @@ func (t *trial) act(a *action) {
 
 // interlude lets the cluster work between two faults.
 func (t *trial) interlude() {
+	if len(t.chores) > 0 && !t.looping && t.chance(3) {
+		pick(t.rnd, t.chores...)(t)
+	}
 	for n := t.rnd.IntN(3); n > 0 && !t.looping; n-- {
 		switch t.rnd.IntN(8) {
 		case 0, 1, 2:

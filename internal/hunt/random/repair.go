@@ -68,10 +68,12 @@ func (t *trial) restart(c grammar.Restart) bool {
 	return t.do("%s", c) || t.view().Node(c.Node).Stopping && t.do("crash %s", c.Node) && t.do("%s", c)
 }
 
-// repairAll ends all faults. A repair can fail, or let a node crash, so it gives up after a while.
-func (t *trial) repairAll() {
+func (t *trial) repairAll() { t.repair(0) }
+
+// repair ends all faults except the last few. A repair can fail, or let a node crash, so it gives up after a while.
+func (t *trial) repair(except int) {
 	for range 4 * len(t.nodes) {
-		if all := t.repairs(); len(all) > 0 {
+		if all := t.repairs(); len(all) > except {
 			all[0]()
 		}
 	}

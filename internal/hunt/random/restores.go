@@ -3,21 +3,19 @@ package random
 func restoresFamily() family {
 	return family{
 		name: "restores", doc: "backups that a leader restores, also under load",
+		chores: []func(*trial){(*trial).restore},
 		actions: []action{
-			{name: "restore a backup", weight: 2, do: (*trial).restore},
-			{name: "restore a backup under load", weight: 1, do: (*trial).restoreLoaded, shape: shortLogs},
+			{name: "restore a backup", weight: 4, stages: onInstall, do: (*trial).restore, shape: shortLogs},
 		},
 	}
 }
 
-func (t *trial) restore() { t.request(t.backup(), "restore from=%s") }
-
-func (t *trial) restoreLoaded() {
+func (t *trial) restore() {
 	node := t.backup()
 	if t.chance(3) {
-		t.background()
+		t.writeOn(t.leader(), pick(t.rnd, 1, batch), false)
 	}
-	t.writeOn(t.leader(), pick(t.rnd, 1, 10), false)
+	t.trap(onInstall, t.leader())
 	t.request(node, "restore from=%s")
 }
 
@@ -34,6 +32,6 @@ func (t *trial) backup() string {
 	}
 	node := t.leader()
 	t.ask(node, "snapshot %s")
-	t.write()
+	t.writeToAll()
 	return node
 }

@@ -47,7 +47,6 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 	if opt.serves() {
 		families = append(families, callsFamily())
 	}
-	actions := actionsOf(families)
 	unproven := opt.app != nil // no trial has shown that the app's state is visible
 	for number := 1; length > 0 || unproven; number++ {
 		if err := ctx.Err(); err != nil {
@@ -56,7 +55,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 		if unproven && number > unchangedMax {
 			return fmt.Errorf("%w. Return your data from %s, and check that Apply accepts your commands", errUnchanged, opt.app.StateFunc())
 		}
-		t := newTrial(ctx, &opt, actions, rand.New(rand.NewPCG(seed, uint64(number))))
+		t := newTrial(ctx, &opt, families, rand.New(rand.NewPCG(seed, uint64(number))))
 		t.lingers = opt.serves() && number%lingerEvery == 1
 		result, err := t.run()
 		if err != nil {

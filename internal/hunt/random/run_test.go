@@ -56,13 +56,13 @@ func trialWith(t *testing.T, seed uint64, options string) *trial {
 		name, _, _ := strings.Cut(word, "=")
 		opt.Given = append(opt.Given, name)
 	}
-	return newTrial(t.Context(), &opt, actionsOf(families()), rand.New(rand.NewPCG(seed, 0)))
+	return newTrial(t.Context(), &opt, families(), rand.New(rand.NewPCG(seed, 0)))
 }
 
 // scripted runs a trial whose only action does this once, in a cluster with only these options.
 func scripted(t *testing.T, options string, do func(*trial)) (*trial, Trial) {
 	tr := trialWith(t, 1, "")
-	tr.cluster = grammar.DefaultCluster()
+	tr.cluster, tr.chores = grammar.DefaultCluster(), nil
 	set(&tr.cluster, options)
 	tr.nodes, tr.cluster.Start = tr.cluster.NodeNames(), false
 	tr.actions = []*action{{start: func(tr *trial) {

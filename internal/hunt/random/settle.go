@@ -18,9 +18,33 @@ func (t *trial) settle() {
 		t.reconnect()
 		t.endure()
 	}
+	if t.opt.app == nil && t.chance(2) {
+		t.limp()
+	}
 	t.repairAll()
-	if t.recover() && t.chance(2) {
+	if t.recover() && len(t.chores) == 0 && t.chance(2) {
 		t.rotate()
+	}
+}
+
+// limp ends all faults, but lets a majority work before the other nodes restart. Then each vote counts.
+func (t *trial) limp() {
+	if down := len(t.nodes) - len(t.up()); down > 0 && t.view().TooFewVoters() == "" {
+		t.repair(down)
+		t.recover()
+	}
+}
+
+// checkUp gives a healed cluster some chores. The write before each shows that it has no excuse: see finding.HealthyRule.
+func (t *trial) checkUp() {
+	t.actions = nil // so chores set no traps
+	for range min(3, len(t.chores)) {
+		pick(t.rnd, t.chores...)(t)
+		t.await("answered")
+		t.do("advance %s", t.roundTrip())
+		if t.repairAll(); t.looping || !t.recover() {
+			return
+		}
 	}
 }
 

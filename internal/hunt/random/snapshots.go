@@ -9,17 +9,18 @@ import (
 func snapshotsFamily() family {
 	return family{
 		name: "snapshots", doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
+		chores: []func(*trial){(*trial).snapshot},
 		actions: []action{
-			{name: "take snapshots", weight: 5, do: (*trial).snapshot, shape: shortLogs},
-			{name: "leave a node behind", weight: 3, stages: onInstall | onAbsence, do: (*trial).leaveBehind, shape: shortLogs},
+			{name: "take snapshots", weight: 5, traps: onConflict, do: (*trial).snapshot, shape: shortLogs},
+			{name: "leave a node behind", weight: 4, stages: onInstall | onAbsence, do: (*trial).leaveBehind, shape: shortLogs},
 			{name: "disturb an install", weight: 2, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},
-			{name: "disturb a snapshot's files", weight: 1, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
+			{name: "disturb a snapshot's files", weight: 4, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
 		},
 	}
 }
 
 // shortLog is the most entries that a trial writes to push others out of a log.
-const shortLog = 20
+const shortLog = 8
 
 // shortLogs makes a snapshot remove most entries. Some clusters also take snapshots by themselves.
 func shortLogs(rnd *rand.Rand, c *grammar.Cluster) {
@@ -58,7 +59,7 @@ func (t *trial) leaveBehind() {
 
 // outrun writes more entries than a snapshot leaves in the log, and makes the leader take one.
 func (t *trial) outrun() {
-	t.writeOn(t.leader(), int(min(t.cluster.TrailingLogs, shortLog))+pick(t.rnd, 1, 5), true)
+	t.writeOn(t.leader(), int(min(t.cluster.TrailingLogs, shortLog))+pick(t.rnd, 1, 3), true)
 	t.ask(t.leader(), "snapshot %s")
 }
 
@@ -70,5 +71,9 @@ func (t *trial) disturbInstall() {
 
 // disturbFiles fails or interrupts the next write or read of a snapshot, or the compaction after it.
 func (t *trial) disturbFiles() {
-	t.do(t.one("fail %s all", "fail %s all after", "crash %s all before", "crash %s all after")+" count=1", t.one("snapshot", "compact", "restore"))
+	t.do(t.one("fail %s %s", "fail %s %s", "fail %s %s after", "crash %s %s before", "crash %s %s after")+" count=1",
+		t.one("snapshot", "snapshot", "compact", "restore", "restore"), t.disks())
+	if !t.aimed {
+		t.snapshot()
+	}
 }

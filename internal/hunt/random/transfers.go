@@ -10,11 +10,11 @@ import (
 func transfersFamily() family {
 	return family{
 		name: "transfers", doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
+		chores: []func(*trial){(*trial).transfer},
 		actions: []action{
 			{name: "transfer", weight: 3, do: (*trial).transfer},
-			{name: "transfer under load", weight: 1, do: (*trial).transferLoaded},
 			{name: "transfer to an unreachable node", weight: 3, do: (*trial).transferAway, shape: patientRPCs},
-			{name: "cut the leader off during a transfer", weight: 2, do: (*trial).transferCut, shape: someNonvoters},
+			{name: "cut the leader off during a transfer", weight: 4, do: (*trial).transferCut, shape: someNonvoters},
 			{name: "force an election", weight: 3, do: (*trial).elect},
 			{name: "force elections on an isolated node", weight: 3, do: (*trial).electAlone, shape: noSpareVote},
 		},
@@ -34,16 +34,13 @@ func (t *trial) successor() string {
 
 func (t *trial) transfer() {
 	if t.chance(4) {
+		t.writeOn(t.leader(), batch, false)
+	}
+	if t.chance(2) {
 		t.do("transfer")
 	} else {
 		t.request(t.successor(), "transfer %s")
 	}
-}
-
-func (t *trial) transferLoaded() {
-	t.background()
-	t.writeOn(t.leader(), 10, false)
-	t.transfer()
 }
 
 // transferAway transfers to a node that the leader cannot reach, and retries. Then it may give up and force an election.

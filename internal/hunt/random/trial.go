@@ -24,7 +24,8 @@ type trial struct {
 	ctx     context.Context
 	opt     *Options
 	rnd     *rand.Rand
-	actions []*action // the few that this trial uses
+	actions []*action      // the few that this trial uses
+	chores  []func(*trial) // none in half of the trials, and with an app
 	cluster grammar.Cluster
 	nodes   []string
 	session *engine.Session
@@ -45,13 +46,16 @@ type trial struct {
 // errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.
 var errDamaged = errors.New("a rule is broken")
 
-// loopBreak stops a command when a node installs snapshots in a loop. That makes thousands of events
-// per virtual second, so the trial then heals at once. A breakpoint does not change the run, and the
+// loopBreak stops a command when a node installs snapshots or refuses entries in a loop. That makes thousands of
+// events per virtual second, so the trial then heals at once. A breakpoint does not change the run, and the
 // script does not need it.
-const loopBreak = "break count install DONE >= 30 once"
+const loopBreak = "break count install DONE >= 15 or count append-follower REJECTED >= 200 once"
 
-func newTrial(ctx context.Context, opt *Options, actions []*action, rnd *rand.Rand) *trial {
-	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actions)}
+func newTrial(ctx context.Context, opt *Options, families []family, rnd *rand.Rand) *trial {
+	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actionsOf(families))}
+	if opt.app == nil && t.chance(2) {
+		t.chores = choresOf(families)
+	}
 	t.cluster = clusterOf(rnd, opt, t.actions)
 	t.cluster.Start = t.starter() == nil && len(opt.first) == 0
 	t.nodes = t.cluster.NodeNames()

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,6 +20,7 @@ var (
 	yieldFirst    = flag.Uint64("first", 1, "the first of these seeds")
 	yieldFamilies = flag.String("families", AllFamilies, "the families for these seeds")
 	yieldKeep     = flag.String("keep", "", "write the shortest scenario of each class into this folder")
+	yieldTrials   = flag.Bool("trials", false, "print the actions, the cost and the classes of each trial")
 )
 
 // TestYield measures how often each class is found. Use it to judge a new action or weight:
@@ -35,6 +37,7 @@ func TestYield(t *testing.T) {
 	for i := range uint64(*yieldSeeds) {
 		var covered Coverage
 		err := Run(t.Context(), *yieldFirst+i, SeedLength, opt, func(r Trial) {
+			printTrial(t, *yieldFirst+i, r, opt)
 			trials, events = trials+1, events+r.Events
 			perSeed += covered.Add(r.Coverage)
 			for _, d := range r.Found {
@@ -62,6 +65,20 @@ func TestYield(t *testing.T) {
 	for _, class := range slices.Sorted(maps.Keys(hits)) {
 		fmt.Printf("%5d hits %6.1f per CPU minute  %s\n", hits[class], float64(hits[class])/cpu.Minutes(), class)
 	}
+}
+
+// printTrial prints a row of a table that shows which actions find what. Its CPU time is that of all trials so far.
+func printTrial(t *testing.T, seed uint64, r Trial, opt Options) {
+	if !*yieldTrials {
+		return
+	}
+	families, _ := chosen(opt.Families) // Run has accepted them
+	var names []string
+	for _, a := range newTrial(t.Context(), &opt, families, rand.New(rand.NewPCG(seed, uint64(r.Number)))).actions {
+		names = append(names, a.name)
+	}
+	fmt.Printf("trial\t%d/%d\t%.3f\t%.1f\t%d\t%s\t%s\n", seed, r.Number, processorTime().Seconds(), r.Virtual.Seconds(), r.Events,
+		strings.Join(names, ";"), strings.Join(classes(r.Found), ";"))
 }
 
 func keep(t *testing.T, class, scenario string) {

@@ -68,8 +68,8 @@ func force(result bool) edit {
 	}
 }
 
-// rewrite returns a file with the changes that belong to it.
-func rewrite(name string, source []byte, all []Change) ([]byte, error) {
+// rewrite returns a file with the changes that belong to it. If mechanical is set, each condition can be mutated too.
+func rewrite(name string, source []byte, all []Change, mechanical bool) ([]byte, error) {
 	files := token.NewFileSet()
 	file, err := parser.ParseFile(files, name, source, parser.SkipObjectResolution)
 	if err != nil {
@@ -85,6 +85,11 @@ func rewrite(name string, source []byte, all []Change) ([]byte, error) {
 			return nil, fmt.Errorf("%s: the change %s does not fit line %d", name, c.Name, c.line)
 		}
 		insertions = append(insertions, some...)
+	}
+	if mechanical {
+		for _, c := range conditionsOf(file) {
+			insertions = append(insertions, c.insertions(files)...)
+		}
 	}
 	slices.SortStableFunc(insertions, func(a, b insertion) int { return cmp.Compare(b.at, a.at) })
 	source = slices.Clone(source) // Insert writes into spare capacity, and the caller may still need the original

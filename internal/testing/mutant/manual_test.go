@@ -135,7 +135,7 @@ func (c clone) doExercises(copied, search string, exercises [][]string) {
 	for _, e := range exercises {
 		change := changeAt(c.t, e[1])
 		released := read(c.t, copied, change.file)
-		changed, err := rewrite(change.file, released, []Change{change})
+		changed, err := rewrite(change.file, released, []Change{change}, false)
 		if err != nil {
 			c.t.Fatal(err)
 		}

@@ -14,12 +14,10 @@ const raftModule = "github.com/hashicorp/raft"
 // Module writes the copy of raft into an empty directory. It returns the flag with which the go command uses that copy.
 // Call it from within raftscope's module.
 func Module(dir string) (flag string, err error) {
-	found, err := goCommand("list", "-m", "-f", "{{.Dir}}\n{{.GoMod}}", raftModule, "raftscope")
+	released, ownMod, err := locate()
 	if err != nil {
 		return "", err
 	}
-	paths := strings.Split(strings.TrimSpace(found), "\n")
-	released, ownMod := paths[0], paths[3]
 	copied, modfile := filepath.Join(dir, "raft"), filepath.Join(dir, "go.mod")
 	if err := copyRaft(copied, released); err != nil {
 		return "", err
@@ -33,17 +31,22 @@ func Module(dir string) (flag string, err error) {
 	return "-modfile=" + modfile, err
 }
 
+// locate returns the directory of raft as it is released, and the path of raftscope's go.mod.
+func locate() (released, ownMod string, err error) {
+	found, err := goCommand("list", "-m", "-f", "{{.Dir}}\n{{.GoMod}}", raftModule, "raftscope")
+	if err != nil {
+		return "", "", err
+	}
+	paths := strings.Split(strings.TrimSpace(found), "\n")
+	return paths[0], paths[3], nil
+}
+
 func copyRaft(to, from string) error {
 	if err := os.CopyFS(to, os.DirFS(from)); err != nil {
 		return err
 	}
-	all, done := slices.Concat(Classic(), Others(), variables(), Harmless(), Fixes()), map[string]bool{}
-	for _, c := range all {
-		if done[c.file] {
-			continue
-		}
-		done[c.file] = true
-		if err := copyFile(filepath.Join(to, c.file), filepath.Join(from, c.file), all); err != nil {
+	for _, name := range append(protocolFiles(), "api.go") {
+		if err := copyFile(filepath.Join(to, name), filepath.Join(from, name), slices.Concat(Classic(), variables())); err != nil {
 			return err
 		}
 	}
@@ -54,7 +57,7 @@ func copyRaft(to, from string) error {
 func copyFile(to, from string, all []Change) error {
 	data, err := os.ReadFile(from)
 	if err == nil && all != nil {
-		data, err = rewrite(filepath.Base(from), data, all)
+		data, err = rewrite(filepath.Base(from), data, all, true)
 	}
 	if err != nil {
 		return err

@@ -23,7 +23,7 @@ func TestChangesFitTheirLines(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Log("go build", flag)
-	for _, c := range slices.Concat(Classic(), Others(), Harmless(), Fixes()) {
+	for _, c := range slices.Concat(Classic(), variables()) {
 		source, err := os.ReadFile(filepath.Join(dir, "raft", c.file))
 		if err == nil {
 			_, err = parser.ParseFile(token.NewFileSet(), c.file, source, 0)

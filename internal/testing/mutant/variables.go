@@ -4,6 +4,8 @@ package mutant
 func variables() []Change {
 	return []Change{
 		{"keep-members", "a truncation does not roll the members back", "raft.go", 1529, force(false)},
+		{"snapshot-members", "an installed snapshot does not bring its members", "raft.go", 1937, skip},
+		{"forget-members", "a restart forgets the membership changes in the log", "api.go", 605, first("if index > 1 { continue }")},
 		{"restart-next", "a rejection sets the next index to 1", "replication.go", 256, then("s.nextIndex = 1")},
 		{"short-match", "the match index lacks the last entry of a batch", "replication.go", 660, first("last = logs[0]")},
 		{"falling-commit", "a follower forgets its commit index", "raft.go", 1573, then("r.setCommitIndex(1)")},
