@@ -66,6 +66,9 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 	delivered, handled := min(r.delivered, r.answered), r.answered
 	there := r.handler()
 	if there != nil && handled == forever {
+		if delivered == forever && r.state == catalog.Failed { // it arrived after its sender had given up
+			delivered = there.Born()
+		}
 		handled = max(delivered, t.endOf(there))
 	}
 	facts.Overlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
@@ -239,6 +242,10 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 // onNetwork adds a time in which a request or its answer is on its way, with the fault that delays or holds it.
 func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Blocker) {
 	if !back {
+		if t.receiverStaysBusy(r) {
+			t.main(r.peer, from, to, OnHandling, via...)
+			return
+		}
 		var all bool
 		if from, all = t.onWire(r, own, from, to, via); all {
 			return
@@ -263,6 +270,17 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 		}
 		t.add(c, own, from, to, slices.Concat(via, fault))
 	})
+}
+
+// receiverStaysBusy reports whether the peer's main goroutine is blocked for as long as a request is on its way. Then a faster
+// network would not help, even if retries fill it. A pipeline has no retries, and overlaps the peer's work by design.
+func (t *tracer) receiverStaysBusy(r request) bool {
+	if !t.virtual() || r.Number(catalog.AttrPipelined) != 0 {
+		return false
+	}
+	probe, busy := tracer{v: t.v}, true
+	probe.mainWork(r.peer, r.Born(), min(r.delivered, r.ended, t.v.Now()), nil, func(_, _ sm.Time) { busy = false })
+	return busy
 }
 
 // connection adds a time in which a pipelined request or its answer has arrived, but is not read. A connection is ordered, and
