@@ -118,7 +118,7 @@ func MainCause(path []Stretch) Wait {
 // Waits adds up the path of a write by cause, the longest first. For traces of dqlite, which show no causes, it returns nil.
 func Waits(v replay.View, exec *replay.Machine) []Wait {
 	t := tracer{v: v}
-	return waitsOf(exec, t.trace(exec, inOrder(v, exec)))
+	return waitsOf(exec, t.sumUp(exec))
 }
 
 func waitsOf(exec *replay.Machine, path []Stretch) []Wait { return appendWaits(nil, exec, path) }

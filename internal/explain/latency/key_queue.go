@@ -104,7 +104,7 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 		return
 	}
 	all := t.v.ByKindOn(catalog.Exec, c.Node)
-	all = all[:sort.Search(len(all), func(i int) bool { return all[i].Born() > to })]
+	all = all[:bornUntil(all, to)]
 	own, _ := command(t.exec)
 	earlier := EarlierWrites{SameKey: true}
 	var longest *replay.Machine
@@ -186,11 +186,9 @@ func (Commit) Noun() string { return "a majority" }
 
 func (t *tracer) barrierDisk(apply *replay.Machine, from, to sm.Time, via []Blocker) {
 	for entry := range t.v.Of(apply).EffectsBack {
-		for disk := range t.v.Of(entry.Machine).EffectsBack {
-			if disk.Role == catalog.StoredBy {
-				t.disk(disk.Machine, from, to, via...)
-				return
-			}
+		if disk := facts.EffectAs(t.v, t.v.Of(entry.Machine), catalog.StoredBy); disk.Known() {
+			t.disk(disk.Machine, from, to, via...)
+			return
 		}
 	}
 	t.wait(Cause{OnDisk, apply.Node()}, from, to, via...)

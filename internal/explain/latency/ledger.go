@@ -1,59 +1,87 @@
 package latency
 
 import (
+	"cmp"
+	"slices"
 	"sort"
 
 	"raftscope/sm"
 )
 
-// ledger has the running totals of what blocked a node's main goroutine. With it, adding up a wait behind thousands of operations
-// is a binary search.
+// ledger has the running totals of what blocked a node's main goroutine, or a link. With it, adding up a wait behind thousands of
+// operations is a binary search.
 type ledger struct {
-	until    sm.Time
-	accounts [resources][]booking
+	Span
+	leader   string // of a link
+	accounts []account
 }
 
-// booking is a time in which one resource blocked the goroutine.
+type account struct {
+	cause    Cause
+	own      bool
+	bookings []booking
+}
+
+// booking is a time that counts for one cause.
 type booking struct {
 	Span
 	before sm.Time // the total of the earlier ones
 }
 
-// fromLedger adds one stretch for each resource that blocked a main goroutine in some time. It returns where they end.
-func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
-	l := t.ledgers[node]
+func (t *tracer) ledgerFor(key ledgerKey) *ledger {
+	l := t.ledgers[key]
 	if l == nil {
 		l = new(ledger)
-		t.ledgers[node] = l
+		t.ledgers[key] = l
 	}
-	if l.until < to {
+	return l
+}
+
+// fromLedger adds one stretch for each resource that blocked a main goroutine in some time. It returns where they end.
+func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
+	l := t.ledgerFor(ledgerKey{node, forMain})
+	if l.To < to {
 		// Reading ahead saves searches. The view's last instant may not be complete, but that changes no time before it.
 		const ahead = 1e9
 		l.extend(t, node, max(to, min(to+ahead, t.v.Timeline().Now())))
 	}
+	return t.addBooked(l, from, to)
+}
+
+// addBooked adds one stretch for each account, and returns where they end.
+func (t *tracer) addBooked(l *ledger, from, to sm.Time) sm.Time {
 	end := from
-	for r, account := range l.accounts {
-		if len(account) > 0 {
-			took := total(account, to) - total(account, from)
-			t.wait(Cause{Resource(r), node}, end, end+took)
-			end += took
-		}
+	for _, a := range l.accounts {
+		took := total(a.bookings, to) - total(a.bookings, from)
+		t.add(a.cause, a.own, end, end+took, nil)
+		end += took
 	}
 	return end
+}
+
+// book adds the next stretches.
+func (l *ledger) book(path []Stretch) {
+	for _, s := range path {
+		i := slices.IndexFunc(l.accounts, func(a account) bool { return a.cause == s.Cause && a.own == s.Own })
+		if i < 0 {
+			i, l.accounts = len(l.accounts), append(l.accounts, account{cause: s.Cause, own: s.Own})
+		}
+		a := &l.accounts[i]
+		a.bookings = append(a.bookings, booking{Span{s.From, s.end()}, total(a.bookings, forever)})
+		l.To = s.end()
+	}
 }
 
 func (l *ledger) extend(t *tracer, node string, to sm.Time) {
 	reader := tracer{v: t.v.Timeline().View()}
 	book := func() {
-		for _, s := range reader.path {
-			account := &l.accounts[s.Cause.Resource]
-			*account = append(*account, booking{Span{s.From, s.end()}, total(*account, forever)})
-		}
+		l.book(reader.path)
 		reader.path = reader.path[:0]
 	}
-	reader.mainWork(node, l.until, to, nil, func(_, _ sm.Time) { book() }) // at each gap, or stretches would merge across it
+	reader.mainWork(node, l.To, to, nil, func(_, _ sm.Time) { book() }) // at each gap, or stretches would merge across it
 	book()
-	l.until = to
+	l.To = to
+	slices.SortFunc(l.accounts, func(a, b account) int { return cmp.Compare(a.cause.Resource, b.cause.Resource) })
 }
 
 // total returns how much of an account is before a time.

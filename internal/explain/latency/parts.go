@@ -3,6 +3,7 @@ package latency
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -16,21 +17,9 @@ type Part struct {
 	Took    sm.Time
 	Machine *replay.Machine // what to look at for details; nil in averages
 	Held    bool            // a user holds it; only InOrder says so
-	Behind  string          // a real server whose disk was busy with other writes for most of this wait; empty in averages
 }
 
 func (p Part) end() sm.Time { return p.From + p.Took }
-
-// Class says what is busy during a part. That is nothing if a user holds it.
-func (p Part) Class() Class {
-	if p.Held {
-		return Waiting
-	}
-	if p.Behind != "" {
-		return Disk
-	}
-	return p.Stage.Class()
-}
 
 // waitingFor begins the names of the stages in which a write can wait for a disk that does something else.
 var waitingFor = map[Stage]string{Queue: "queue for ", FollowerQueue: "queue for ", ToSend: "sending waits for ", ToCommit: "commit waits for "}
@@ -40,9 +29,6 @@ func (p Part) Name() string {
 	if p.Held {
 		p.Held = false
 		return p.Name() + ", held"
-	}
-	if p.Behind != "" {
-		return waitingFor[p.Stage] + p.Behind + "'s disk"
 	}
 	if p.Node == "" {
 		return p.Stage.String()
@@ -78,9 +64,6 @@ func byStage(all []Part) []Part {
 	parts := all[:0]
 	for _, p := range all {
 		if k := slices.IndexFunc(parts, func(q Part) bool { return q.Stage == p.Stage }); k >= 0 {
-			if p.Took > parts[k].Took {
-				parts[k].Behind = p.Behind
-			}
 			parts[k].Took += p.Took
 		} else {
 			parts = append(parts, p)
@@ -138,29 +121,12 @@ func appendInOrder(parts []Part, v replay.View, exec *replay.Machine) []Part {
 		case p.Stage == Applying:
 			parts = appendFSM(parts, v, p)
 			continue
-		case p.Stage == Queue && p.Machine == exec && readsFirst(v.Of(exec), p.From):
+		case p.Stage == Queue && p.Machine == exec && p.From < facts.Entered(v, exec, catalog.Executed):
 			p.Stage = KeyQueue
 		}
 		parts = append(parts, p)
 	}
-	if v.Timeline().Joined() {
-		for i := range parts {
-			if p, node := &parts[i], awaited(parts, i); waitingFor[p.Stage] != "" && 2*v.DiskTime(node, p.From, p.From+p.Took) > p.Took {
-				p.Behind = node
-			}
-		}
-	}
 	return parts
-}
-
-// readsFirst reports whether a write has not been executed at a time.
-func readsFirst(exec replay.MachineView, at sm.Time) bool {
-	for mv := range exec.EachMove {
-		if exec.Kind().StateName(mv.State) == catalog.Executed {
-			return mv.At > at
-		}
-	}
-	return true
 }
 
 // decidesAlone reports whether the leader is the only voter during a part.
@@ -198,14 +164,6 @@ func appendFSM(parts []Part, v replay.View, p Part) []Part {
 		add(Applying, called, end)
 	}
 	return parts
-}
-
-// awaited returns the node that part i waits for.
-func awaited(parts []Part, i int) string {
-	if parts[i].Stage == ToSend && i+1 < len(parts) {
-		return parts[i+1].Node
-	}
-	return parts[i].Node
 }
 
 // waitsFor returns what the write waits for in phase i, which is replay.PhaseQuorum.
@@ -257,17 +215,11 @@ func partOf(v replay.View, phase replay.Phase) Part {
 // direction returns on which way a message is. Recordings of real networks do not say when it
 // arrived.
 func direction(v replay.View, phase replay.Phase) Stage {
-	rpc := v.Of(phase.Machine)
-	for mv := range rpc.EachMove {
-		switch rpc.Kind().StateName(mv.State) {
-		case catalog.Delivered:
-			if mv.At <= phase.From {
-				return Reply
-			}
-			return ToFollower
-		case catalog.Done:
-			return RoundTrip
-		}
+	switch delivered := facts.Entered(v, phase.Machine, catalog.Delivered); {
+	case delivered <= phase.From:
+		return Reply
+	case delivered == forever && facts.Entered(v, phase.Machine, catalog.Done) < forever:
+		return RoundTrip
 	}
 	return ToFollower
 }

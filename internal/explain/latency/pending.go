@@ -1,8 +1,10 @@
 package latency
 
 import (
+	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -34,12 +36,8 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 	if most := Longest(path); most.Took > s.Took && (s.Unnamed() || s.isTailOf(most)) {
 		s = most
 	}
-	if s.Own && s.Stage == FollowerDisk && s.Machine != nil { // the others wait for the write, not for its request
-		for link := range v.Of(s.Machine).EffectsBack {
-			if link.Role == catalog.StoresBy {
-				s.Machine = link.Machine
-			}
-		}
+	if s.Own && s.Stage == FollowerDisk { // the others wait for the write, not for its request
+		s.Machine = cmp.Or(facts.EffectAs(v, v.Of(s.Machine), catalog.StoresBy).Machine, s.Machine)
 	}
 	s.Open = true
 	return s
@@ -107,6 +105,11 @@ func PendingEntry(v replay.View, entry replay.MachineView) Stretch {
 		t.part.Stage = FSMQueue
 		t.fsm(entry.Node(), from, now)
 	}
+	return t.current()
+}
+
+// current returns the last stretch as an open one, or the zero Stretch.
+func (t *tracer) current() Stretch {
 	if len(t.path) == 0 {
 		return Stretch{}
 	}

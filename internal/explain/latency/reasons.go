@@ -58,10 +58,7 @@ func Totals(path []Stretch) []Total {
 func BehindMain(v replay.View, node string, since sm.Time) (s Stretch, ok bool) {
 	now := v.Now()
 	t := tracer{v: v, explains: true, part: Part{Stage: Queue, Node: node, From: since, Took: now - since}}
-	if t.main(node, since, now, OnRaft); len(t.path) == 0 {
-		return Stretch{}, false
-	}
-	s = t.path[len(t.path)-1]
-	s.Open = true
+	t.main(node, since, now, OnRaft)
+	s = t.current()
 	return s, !s.Unnamed()
 }

@@ -167,9 +167,10 @@ func (t *tracer) realLeg(r request, back, own bool, from, to sm.Time, via []Bloc
 		t.onNetwork(r, back, own, from, to, via)
 	case own && r.state != catalog.Failed:
 		t.add(Cause{OnPeer, r.peer}, true, from, to, nil)
-	case len(via) == 0:
-		t.wait(Cause{OnPeer, r.peer}, from, to, Replication{r.peer, Delivers}, r.operation(to-from), Unexplained{})
 	default:
+		if len(via) == 0 {
+			via = t.then(nil, Replication{r.peer, Delivers})
+		}
 		t.wait(Cause{OnPeer, r.peer}, from, to, t.then(via, r.operation(to-from), Unexplained{})...)
 	}
 }

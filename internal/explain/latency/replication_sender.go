@@ -177,11 +177,7 @@ func (t *tracer) blamesBatches(op *replay.Machine, from, to sm.Time) bool {
 	if t.full.Size == 0 || t.v.Of(op).Text(catalog.AttrFault) != "" || len(t.v.Of(op).Holds()) > 0 {
 		return false
 	}
-	var chain []Blocker
-	if t.explains {
-		chain = []Blocker{t.full}
-	}
-	t.wait(Cause{OnBatches, t.full.Peer}, from, to, chain...)
+	t.wait(Cause{OnBatches, t.full.Peer}, from, to, t.then(nil, t.full)...)
 	return true
 }
 
@@ -241,10 +237,7 @@ func (t *tracer) timer(kind TimerKind, peer string) Timer {
 
 // paced adds a wait for the next wake-up of a pipeline, which sends one batch each time.
 func (t *tracer) paced(u round, from, to sm.Time) {
-	var chain []Blocker
-	if t.explains {
-		chain = []Blocker{t.timer(CommitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))}}
-	}
+	chain := t.then(nil, t.timer(CommitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))})
 	t.wait(Cause{OnCommitTimeout, u.leader}, from, to, chain...)
 }
 

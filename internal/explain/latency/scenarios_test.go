@@ -162,7 +162,7 @@ func TestHeld(t *testing.T) {
 		var parts []string
 		for _, p := range latency.InOrder(v, v.Exec(2).Machine) {
 			if strings.HasPrefix(p.Name(), "n2's disk") {
-				parts = append(parts, p.Name()+" "+human.Duration(p.Took)+" "+p.Class().Bar(1))
+				parts = append(parts, p.Name()+" "+human.Duration(p.Took)+" "+latency.Stretch{Part: p, Own: true}.Class().Bar(1))
 			}
 		}
 		want := []string{"n2's disk, held 303 ms ·", "n2's disk 2.78 ms ▆"}

@@ -40,9 +40,9 @@ func (s *Summary) Tables(slowest []Listed) string {
 
 // pathText prints the path of an average write.
 func (s *Summary) pathText(b *strings.Builder) {
-	var bars []bar
+	var bars []Total
 	for _, x := range s.Path {
-		bars = append(bars, bar{x.Name(), x.Class(), x.Took})
+		bars = append(bars, Total{x.Name(), x.Class(), x.Took})
 	}
 	barsText(b, "on average, "+s.Period(), bars, s.Took)
 }
@@ -56,21 +56,21 @@ func (s *Summary) waitsText(b *strings.Builder) {
 	if !s.joined && (!s.mostlyWaits() || row.Resource == most.Resource && cmp.Or(row.Node, most.Node) == most.Node) {
 		return
 	}
-	var bars []bar
+	var bars []Total
 	for _, w := range s.Waits {
-		bars = append(bars, bar{w.Name(), w.Class(), w.Took})
+		bars = append(bars, Total{w.Name(), w.Class(), w.Took})
 	}
 	barsText(b, "an average write waits for", bars, s.Took)
 }
 
 // major adds up the bars that are less than 1% of a total, if there are several.
-func major(bars []bar, total sm.Time) (kept []bar) {
-	rest := bar{name: "all others"}
+func major(bars []Total, total sm.Time) (kept []Total) {
+	rest := Total{Name: "all others"}
 	for _, x := range bars {
-		if x.took >= total/100 {
+		if x.Took >= total/100 {
 			kept = append(kept, x)
 		} else {
-			rest.took += x.took
+			rest.Took += x.Took
 		}
 	}
 	if len(kept) >= len(bars)-1 {
@@ -79,25 +79,18 @@ func major(bars []bar, total sm.Time) (kept []bar) {
 	return append(kept, rest)
 }
 
-// bar is a row of barsText.
-type bar struct {
-	name  string
-	class Class
-	took  sm.Time
-}
-
-func barsText(b *strings.Builder, title string, bars []bar, whole sm.Time) {
+func barsText(b *strings.Builder, title string, bars []Total, whole sm.Time) {
 	bars, unit := major(bars, whole), human.UnitOf(whole)
 	var took []sm.Time
 	for _, x := range bars {
-		took = append(took, x.took)
+		took = append(took, x.Took)
 	}
 	texts, total := unit.Column(took)
 	longest := max(1, slices.Max(took))
 	t := newTable("llr", title, "", unit.Name)
 	for i, x := range bars {
 		if texts[i] != "" {
-			t.Add(x.name, x.class.Bar(int(barCells*x.took/longest)), texts[i])
+			t.Add(x.Name, x.Class.Bar(int(barCells*x.Took/longest)), texts[i])
 		}
 	}
 	t.Add("total", "", total)
@@ -177,7 +170,7 @@ func (s *Summary) Limits() (all []string) {
 	if s.Rough {
 		all = append(all, "The run is long, so each median and p99 comes from a histogram, and can be "+Roughness+".")
 	}
-	if s.traced && slices.ContainsFunc(s.Parts, func(p Part) bool { return p.Class() == Network }) {
+	if s.traced && slices.ContainsFunc(s.Parts, func(p Part) bool { return p.Stage.Class() == Network }) {
 		all = append(all, "The links between nodes are inferred. The way to a node includes the wait until it reads the message.")
 	}
 	if s.Inferred > 0 {
@@ -193,24 +186,21 @@ func (s *Summary) Limits() (all []string) {
 
 // callsText prints a table for the disks and one for the state machines.
 func (s *Summary) callsText(b *strings.Builder) {
-	var disks, machines []callsRow
+	var disks []Calls
 	for _, d := range s.Disks {
-		disks = append(disks, callsRow{d.Node + "'s disk", d.Writes, d.Spread})
-	}
-	for _, c := range s.StateMachines {
-		machines = append(machines, callsRow{c.Node + "'s " + c.Method, c.Calls, c.Spread})
+		disks = append(disks, Calls{d.Node, "disk", d.Writes, d.Spread})
 	}
 	if s.joined || s.traced || s.standsOut(disks) {
 		callsTable(b, "each disk", "batches", disks)
 	}
-	if s.joined || s.standsOut(machines) {
-		callsTable(b, "each state machine", "calls", machines)
+	if s.joined || s.standsOut(s.StateMachines) {
+		callsTable(b, "each state machine", "calls", s.StateMachines)
 	}
 }
 
 // standsOut reports whether a call took far longer than is usual on some node, and long enough to matter. Otherwise the table of a
 // simulated run only repeats the options of its cluster.
-func (s *Summary) standsOut(rows []callsRow) bool {
+func (s *Summary) standsOut(rows []Calls) bool {
 	const factor = 10
 	usual, longest := forever, sm.Time(0)
 	for _, r := range rows {
@@ -221,19 +211,13 @@ func (s *Summary) standsOut(rows []callsRow) bool {
 	return longest/factor > usual && longest > s.Took/factor
 }
 
-type callsRow struct {
-	name  string
-	calls int
-	Spread
-}
-
-func callsTable(b *strings.Builder, title, counted string, rows []callsRow) {
+func callsTable(b *strings.Builder, title, counted string, rows []Calls) {
 	if len(rows) == 0 {
 		return
 	}
 	t := newTable("lrrrr", title, counted, "median", "p99", "longest")
 	for _, r := range rows {
-		t.Add(r.name, strconv.Itoa(r.calls), human.Duration(r.Median), human.Duration(r.P99), human.Duration(r.Longest))
+		t.Add(r.Node+"'s "+r.Method, strconv.Itoa(r.Calls), human.Duration(r.Median), human.Duration(r.P99), human.Duration(r.Longest))
 	}
 	t.Print(b)
 }

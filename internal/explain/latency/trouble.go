@@ -14,26 +14,22 @@ const troublesMax = 3
 const errorMax = 80
 
 // Troubles says in sentences why writes failed. It has only the most frequent errors.
-func (s *Summary) Troubles() []string {
+func (s *Summary) Troubles() (all []string) {
 	if s.Never > 0 {
-		return append([]string{s.neverSentence()}, s.errorSentences()...)
+		all = append(all, s.neverSentence())
 	}
-	return s.errorSentences()
+	for _, f := range s.Failures[:min(len(s.Failures), troublesMax)] {
+		all = append(all, f.sentence())
+	}
+	if more := len(s.Failures) - troublesMax; more > 0 {
+		all = append(all, "Not listed: "+human.Plural(more, "more error")+". slow --json has them all.")
+	}
+	return all
 }
 
 func (s *Summary) neverSentence() string {
 	return fmt.Sprintf("%s will never get an answer: raft shut down with %s in its queues at %s.%s",
 		human.Plural(s.Never, "write"), human.Pick(s.Never, "it", "them"), s.neverAt.whenEnded(), s.neverFates.sentence(s.Never))
-}
-
-func (s *Summary) errorSentences() (all []string) {
-	for _, f := range s.Failures[:min(len(s.Failures), troublesMax)] {
-		all = append(all, f.sentence())
-	}
-	if more := len(s.Failures) - len(all); more > 0 {
-		all = append(all, "Not listed: "+human.Plural(more, "more error")+". slow --json has them all.")
-	}
-	return all
 }
 
 func (f Failure) sentence() string {
