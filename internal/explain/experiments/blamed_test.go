@@ -72,7 +72,7 @@ func (e *trial) stuckClaim(item stuck.Item) claim {
 	open := e.actual.Unfinished(catalog.Exec)
 	oldest := open[slices.IndexFunc(open, func(m replay.MachineView) bool { return m.Born() == item.Since })].Machine
 	b := latency.Blame{Causes: []latency.Cause{item.Cause.Wait}}
-	if earlier := item.Cause.Earlier; earlier.Took > 0 {
+	for _, earlier := range item.Cause.Earlier {
 		b.Causes = append(b.Causes, earlier.Cause)
 	}
 	return claim{about: "the stuck write", blame: b, writes: e.writeOf(oldest), since: item.Since - e.start, until: forever, namesOneNode: true}

@@ -49,14 +49,14 @@ func (s Stretch) isTailOf(bytes Stretch) bool {
 	return bytes.Cause.Resource.isRate() && s.Operation() == bytes.Operation() && !byUser
 }
 
-// CauseBesides returns the longest of a write's main causes other than its present one, or the zero Wait. What a write waits for
-// now need not be what has made it old.
-func CauseBesides(v replay.View, exec *replay.Machine, present Cause) Wait {
+// CausesBesides returns a write's main causes other than its present one, the longest first. What a write waits for now need not
+// be what has made it old.
+func CausesBesides(v replay.View, exec *replay.Machine, present Cause) []Wait {
 	var all waits
 	for _, s := range Path(v, exec) {
 		all.add(s.RootCause(), s.Took)
 	}
-	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.Cause == present }).longest()
+	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.Cause == present })
 }
 
 // PendingRequest is Pending for an open read, change of the members or restore of a backup. Only the chain of the stretch counts.
