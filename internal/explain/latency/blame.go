@@ -207,13 +207,13 @@ func (s Stretch) RootCause() Cause {
 	return s.Cause
 }
 
-// slowFollowers returns what kept each voter that was late for most writes, and how many of them a commit needs. A path only has
+// slowFollowers returns what kept each voter that was late most of the time, and how many of them a commit needs. A path only has
 // the follower that completed the majority, but each slower one would have done as well.
 func (s shares) slowFollowers(v replay.View) (causes []Cause, needs int) {
 	t := tracer{v: v, explains: true}
 	leader, then := facts.Proposer(t.v, s.writes[0].Exec), t.at(s.writes[0].Exec.Born())
 	voters := then.Voters(leader)
-	late, kept, asked := make([]int, len(voters)), make([]waits, len(voters)), 0
+	late, kept, asked := make([]sm.Time, len(voters)), make([]waits, len(voters)), sm.Time(0)
 	for _, w := range s.writes {
 		path := within(w.Path, w.Exec.Born(), t.endOf(w.Exec)) // without its other attempts
 		t.exec, t.part = w.Exec, replicationOf(path)
@@ -223,7 +223,7 @@ func (s shares) slowFollowers(v replay.View) (causes []Cause, needs int) {
 		if entry == nil || t.proposer() != leader || isMinor || t.added >= chainsMax {
 			continue
 		}
-		asked++
+		asked += t.part.Took
 		_, index, _ := entry.Position()
 		halfway := t.at(t.part.From + t.part.Took/2)
 		for i, peer := range voters {
@@ -231,7 +231,7 @@ func (s shares) slowFollowers(v replay.View) (causes []Cause, needs int) {
 			if peer == leader || confirmed(halfway) {
 				continue
 			}
-			late[i]++
+			late[i] += t.part.Took
 			end := t.part.end()
 			if last := t.at(end); confirmed(last) {
 				end = facts.First(last, halfway.Events(), confirmed).Now()

@@ -103,6 +103,9 @@ func (s *Summary) MostSlow() (most Slow, b Blame) {
 	for _, w := range most.waits.most() {
 		b.add(w.Cause)
 	}
+	if s.tail.Needs > 0 && slices.Contains(s.tail.Causes, most.Cause) {
+		b.add(s.tail.Causes...)
+	}
 	for _, p := range s.Phases {
 		if p.From <= most.Worst.To && most.Worst.From <= p.To && slices.Contains(p.Blame.Causes, most.Cause) {
 			b = p.Blame
