@@ -162,7 +162,7 @@ func (e *trial) names(fault []factor) bool {
 
 // TestRareClusters has seeds with coincidences that the first 200 lack.
 func TestRareClusters(t *testing.T) {
-	for i, seed := range []int{9141, 5030, 5074, 6041, 6155, 6161, 7027, 7089, 7187, 8068, 9146, 9183, 10188, 11092, 12026, 13075, 14050, 14125, 14175} {
+	for i, seed := range []int{9141, 5030, 5074, 6041, 6155, 6161, 7027, 7089, 7187, 8068, 9146, 9183, 10188, 11092, 12026, 13075, 14050, 14125, 14175, 15039} {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.SampleFew(t, i)
 			newTrial(t, drawCluster(seed)).checkClaims()
