@@ -75,8 +75,14 @@ func lacksStored(request replay.MachineView) bool {
 	return rejection(request).Cause == catalog.RejectMissing
 }
 
-// storeRefuses reports whether a request was refused because a working store did not take entries that it has already.
+// storeRefuses reports whether a request was refused because a working store did not take entries that it has already,
+// or a truncation that ends before its last entry.
 func (s *scene) storeRefuses(request replay.MachineView) bool {
+	truncate := facts.EffectAs(s.end, request, catalog.TruncatesBy)
+	if facts.IsIn(truncate, catalog.Failed) && truncate.Text(catalog.AttrFault) == "" {
+		_, last, _ := truncate.Range()
+		return last < s.before(request).Node(request.Node()).Last
+	}
 	write := facts.EffectAs(s.end, request, catalog.StoresBy)
 	if !facts.IsIn(write, catalog.Failed) || write.Text(catalog.AttrFault) != "" {
 		return false

@@ -27,7 +27,7 @@ func (s *scene) wentBack() bool {
 	if !isFor(restore, catalog.WhyInstall) || restore.Life() != s.Node(node).Life {
 		return false
 	}
-	index, newest := restore.Number(catalog.AttrIndex), uint64(0)
+	index, newest := restore.Number(catalog.AttrIndex), s.before(restore).Node(node).Snapshot // a forged one has no machine
 	for snapshot := range newestFirst(s.View, catalog.Snapshot, node) {
 		if snapshot.StateName() == catalog.Done {
 			newest = max(newest, snapshot.Number(catalog.AttrIndex))
@@ -36,5 +36,6 @@ func (s *scene) wentBack() bool {
 	if s.breaks(rules.CachedLastEntry) && s.Node(node).RaftLast > newest {
 		return false
 	}
-	return index < newest && !inLog(s.View, node, index+1)
+	// A compaction leaves a gap right after the old snapshot, and a restored backup leaves one later.
+	return index < newest && uint64(len(s.LogBetween(node, index+1, newest))) < newest-index
 }
