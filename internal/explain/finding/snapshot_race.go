@@ -55,6 +55,11 @@ func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
 			busyUntil = max(busyUntil, cause.Since())
 		}
 	}
+	for compact := range newestFirst(s.View, catalog.Compact, restore.Node()) {
+		if compact.Born() == restore.Since() { // after a backup, the main goroutine empties a monotonic log
+			busyUntil = max(busyUntil, compact.Since())
+		}
+	}
 	for own := range newestFirst(s.View, catalog.Snapshot, restore.Node()) {
 		if done, ok := entered(own, catalog.Done); ok && own.Number(catalog.AttrIndex) == index && done > restore.BornEvent() && own.Born() <= busyUntil {
 			return true
