@@ -74,7 +74,7 @@ files() {
 search() {
   go test -vet=off ./internal/hunt/random -run '^TestMutants$' -v -timeout 0 -mutants 2
   go test -vet=off ./internal/hunt/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
-  go test -vet=off ./internal/hunt/random -run '^TestYield$' -v -timeout 0 -first 100 -seeds 34
+  go test -vet=off ./internal/hunt/random -run '^TestYield$' -v -timeout 0 -first 5000 -seeds 32
 }
 
 exports() {

@@ -52,7 +52,7 @@ func TestMutants(t *testing.T) {
 		t.Fatal(err)
 	}
 	program := filepath.Join(dir, "search")
-	if out, err := exec.Command("go", "test", "-c", "-trimpath", modfile, "-o", program).CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "test", "-c", "-vet=off", modfile, "-o", program).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	for _, name := range names {
