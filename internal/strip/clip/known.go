@@ -59,6 +59,7 @@ const ownPhrases = `
 
 	it may fail for a while, although there is no fault and a single server answers
 	the answer depends on more than the state, see App.Answer | another goroutine has written for the call
+	the answer depends on more than the state | the handler answers from its own memory, and a single server starts anew for each request
 	the request takes several entries | the handler fails on a single server | a backup or a recovery has replaced the data
 	too many entries were applied during the call | too many answers waited for their checks | the run is too long
 `
