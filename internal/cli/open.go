@@ -124,7 +124,7 @@ func isOneRun(all []input.Input) bool {
 
 // openLive opens a scenario or a shared line.
 func openLive(c *cobra.Command, s streams, in input.Input, look cockpitFlags, record recordFlags, changed variant) error {
-	run, err := s.opened(c.Context(), in, changed, record)
+	run, original, err := s.opened(c.Context(), in, changed, record)
 	if err != nil {
 		return err
 	}
@@ -142,27 +142,33 @@ func openLive(c *cobra.Command, s streams, in input.Input, look cockpitFlags, re
 			return err
 		}
 	}
-	return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
+	return cleanly(c, s, func() error {
+		if run.lesson != nil {
+			changed.warn(c.Context(), s.err, original, run.lesson.File)
+		}
+		return p.showLive(c.Context(), run)
+	})
 }
 
-// opened returns the run of a scenario or of a shared line.
-func (s streams) opened(ctx context.Context, in input.Input, changed variant, record recordFlags) (liveRun, error) {
+// opened returns the run of a scenario or of a shared line. original is the scenario before it was changed.
+func (s streams) opened(ctx context.Context, in input.Input, changed variant, record recordFlags) (run liveRun, original *grammar.File, err error) {
 	if in.Kind == input.ShareLine {
 		name, err := s.files.Only(in)
 		if err != nil {
-			return liveRun{}, err
+			return run, nil, err
 		}
 		s.files.Warn(in)
-		return shared(s.files.Line(in, name), s.err)
+		run, err = shared(s.files.Line(in, name), s.err)
+		return run, nil, err
 	}
-	file, err := changed.load(ctx, s, in.Arg)
+	original, file, err := changed.load(ctx, s, in.Arg)
 	if err != nil {
-		return liveRun{}, err
+		return run, nil, err
 	}
 	if file.Cluster.Wall {
-		return liveRun{}, errNoPages(file)
+		return run, nil, errNoPages(file)
 	}
-	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name}, record.checkInputs(file)
+	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name}, original, record.checkInputs(file)
 }
 
 // listScenarios prints the scenarios by topic, each with the question that it answers.

@@ -101,7 +101,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 	if err != nil {
 		return misuse(err)
 	}
-	file, err := changed.load(c.Context(), s, arg)
+	original, file, err := changed.load(c.Context(), s, arg)
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,13 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 		return err
 	}
 	reachOf(c.Context(), file).name(s.err)
-	return cleanly(c, s, func() error { return run(c.Context(), s, f, file) })
+	return cleanly(c, s, func() error {
+		changed.warn(c.Context(), s.err, original, file)
+		if err := c.Context().Err(); err != nil {
+			return err
+		}
+		return run(c.Context(), s, f, file)
+	})
 }
 
 // check refuses flags that do not work together, and unknown kinds.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -177,5 +178,15 @@ func TestWithWarnsOfMisfits(t *testing.T) {
 				t.Errorf("%s with %s and %s: got status %d and %q, want %q", c.line, c.with, way, status, errs, c.want)
 			}
 		}
+	}
+}
+
+func TestWithRunsAScenarioOnlyAfterNamingItsFiles(t *testing.T) {
+	files := filepath.Join(t.TempDir(), "files")
+	call(t.Context(), "run until leader ; advance 1s", "run", "-", "--files", files)
+	text := "cluster leader=n1 start=off\nforge n3 from=" + filepath.Join(files, "n3") + "\nstart n1 ; start n2 ; run until leader ; crash n1"
+	_, _, errs := call(t.Context(), text, "run", "-", "--with", "leader=n2")
+	if _, after, _ := strings.Cut(errs, "outside its folder"); !strings.Contains(after, "was about the leader") {
+		t.Errorf("got %q", errs)
 	}
 }

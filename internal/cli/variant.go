@@ -64,25 +64,18 @@ func (v variant) of(file *grammar.File) (*grammar.File, error) {
 	return file, nil
 }
 
-// load returns the changed scenario of an argument, after the warnings about it.
-func (v variant) load(ctx context.Context, s streams, arg string) (*grammar.File, error) {
-	original, err := s.files.Scenario(ctx, arg)
-	if err != nil {
-		return nil, err
+// load returns the scenario of an argument, and the changed one.
+func (v variant) load(ctx context.Context, s streams, arg string) (original, changed *grammar.File, err error) {
+	if original, err = s.files.Scenario(ctx, arg); err == nil {
+		changed, err = v.of(original)
 	}
-	changed, err := v.of(original)
-	if err != nil || v.options == "" {
-		return changed, err
-	}
-	ctx, stop := s.signals(ctx)
-	defer stop()
-	v.warn(ctx, s.err, original, changed)
-	return changed, context.Cause(ctx)
+	return original, changed, err
 }
 
-// warn names the commands that make the changed scenario another experiment. It may run both.
+// warn names the commands that make the changed scenario another experiment. It may run both, so the user must have heard of the
+// files that they read.
 func (v variant) warn(ctx context.Context, w io.Writer, original, changed *grammar.File) {
-	if changed == original {
+	if v.options == "" {
 		return
 	}
 	for _, misfit := range scenario.Misfits(ctx, *original, changed) {

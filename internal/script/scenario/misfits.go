@@ -29,7 +29,7 @@ func (all *acts) add(typed grammar.Command, a engine.Act) {
 }
 
 // actsOf returns a scenario's acts as they are written, and as they run. It only runs up to the last one that names a node. It runs
-// nothing on the wall clock, and reads no file, because the user may not have agreed to that yet.
+// nothing on the wall clock, where one run says nothing about the leader of the next.
 func actsOf(ctx context.Context, f *grammar.File) (written, ran acts) {
 	var last grammar.Pos
 	for _, c := range f.Commands() {
@@ -38,7 +38,7 @@ func actsOf(ctx context.Context, f *grammar.File) (written, ran acts) {
 			last = c.Position()
 		}
 	}
-	if last.Line > 0 && !f.Cluster.Wall && len(grammar.FilesRead(f.Commands())) == 0 {
+	if last.Line > 0 && !f.Cluster.Wall {
 		try(ctx, *upTo(f, last), f.Cluster, Options{acts: &ran})
 	}
 	return written, ran
