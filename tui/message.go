@@ -35,6 +35,12 @@ func (g *message) say(text string) {
 	}
 }
 
+// sayWhileBusy shows a text that ends with the running command.
+func (g *message) sayWhileBusy(text string) {
+	g.say(text)
+	g.busy = true
+}
+
 // fail shows an error. It returns false if that is nil.
 func (g *message) fail(err error) bool {
 	if err != nil {

@@ -114,3 +114,14 @@ func TestEveryWayToRunStopsAtABreakpoint(t *testing.T) {
 		c.shows("breakpoint 1 (commit)")
 	}
 }
+
+func TestWarningLastsAsLongAsItsCommand(t *testing.T) {
+	t.Parallel()
+	src := liveSource(t, "cluster seed=7", "run until leader")
+	c := newCockpit(t, src, 120, 36)
+	work := c.submitWithoutWork("advance 1ms")
+	src.Pool.SessionOptions().Warn("the sizes need at least 48h")
+	c.update(frameMsg{})
+	c.shows("the sizes need at least 48h")
+	c.resume(work).hides("the sizes need")
+}

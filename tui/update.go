@@ -130,6 +130,9 @@ func (m *Model) onFrame() tea.Cmd {
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}
+	if warning := m.src.Pool.TakeWarning(); warning != "" && m.queue.busy {
+		m.message.sayWhileBusy(warning)
+	}
 	m.followWallClock()
 	n := m.Run.Events()
 	grown := n != m.display.frame.seen

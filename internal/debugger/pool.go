@@ -45,6 +45,7 @@ type Pool struct {
 	first  *File // the recording of the cluster from Adopt, or nil
 
 	varying atomic.Pointer[engine.Variation] // while Repeat runs
+	warning atomic.Pointer[string]           // see TakeWarning
 
 	mu       sync.Mutex
 	all      []*cluster // the one that was used last is at the end
@@ -62,12 +63,23 @@ func NewPool(opt Options) *Pool {
 	p := &Pool{opt: opt}
 	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
 	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints()}
+	p.ahead.Options.Warn = func(text string) { p.warning.Store(&text) }
 	p.looker = engine.NewLooker(p.ahead.Options)
 	return p
 }
 
 // SessionOptions returns the options for the first session, so that later branches can use its checkpoints.
 func (p *Pool) SessionOptions() engine.SessionOptions { return p.ahead.Options }
+
+// TakeWarning returns once what the user should know before the running command ends, or "". The pool may be nil.
+func (p *Pool) TakeWarning() string {
+	if p != nil {
+		if text := p.warning.Swap(nil); text != nil {
+			return *text
+		}
+	}
+	return ""
+}
 
 // Adopt takes over the first session and starts its recording. If it fails, it closes the session.
 func (p *Pool) Adopt(s *engine.Session) (Process, error) {

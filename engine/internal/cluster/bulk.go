@@ -74,7 +74,7 @@ func (w *World) awaitAnswer(awaited func() replay.MachineView, done func() bool)
 			looked = math.MaxInt64
 		case !mayEndSooner:
 			hopeless = fmt.Errorf("%w early, because %s", ErrTimeout, why)
-		case !warned:
+		case !warned && !repeats:
 			warned, w.bulk.warning = true, why+". It waits on, because a fault or a breakpoint may end it sooner"
 		}
 		return hopeless != nil
