@@ -38,7 +38,7 @@ func (r *reader) readOther(f *file, l *envelope.Line) (next bool) {
 
 // alarmIn parses a line that is not raft's, and follows the stack after a crash.
 func (f *file) alarmIn(l *envelope.Line) (rec record, ok bool) {
-	rec = f.newRecord(l)
+	rec.Line, rec.paste = Line{File: f.Path, Number: l.Number, Level: l.Level, Text: clipped(l.Message)}, l.Paste
 	ok = parseAlarm(l, &rec)
 	// Go's runtime prints a stack after its own fatal errors. A logger or a supervisor does not.
 	fromRuntime := rec.Kind == Died && !l.Fatal && rec.Reason != Exited && rec.Crash.Program == ""
@@ -59,7 +59,7 @@ func (f *file) provesLog(l *envelope.Line) bool {
 
 // borrows turns a warning or an error in raft's words into an alarm, if its logger is not known to be raft's.
 func (f *file) borrows(l *envelope.Line, rec *record) bool {
-	alarm := record{Event: Event{Count: 1, Line: rec.Line}, paste: rec.paste}
+	alarm := record{Event: Event{Line: rec.Line}, paste: rec.paste}
 	if !parseAlarm(l, &alarm) {
 		if len(f.streams) == 0 || l.Level != "ERROR" && l.Level != "WARN" {
 			return false
@@ -92,7 +92,7 @@ func (r *reader) keepAlarm(f *file, l *envelope.Line, rec *record) {
 	}
 	f.count(rec, 1)
 	rec.At = s.timeOfOther(l.Time)
-	rec.Until = rec.At
+	rec.fingerprint()
 	r.add(s, rec)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -362,40 +363,33 @@ func TestNoTemporaryFile(t *testing.T) {
 	}
 }
 
-// TestSpillKeepsAllFields fails if a new field of Event is missing in coder.record.
-func TestSpillKeepsAllFields(t *testing.T) {
-	later := []string{"Server", "Role", "Peer", "Address", "Leader", "Thinned", "File"} // set after the spill
-	var fill func(v reflect.Value)
-	fill = func(v reflect.Value) {
-		for field, value := range v.Fields() {
-			switch {
-			case !field.IsExported() || slices.Contains(later, field.Name):
-			case field.Type == reflect.TypeFor[time.Time]():
-				value.Set(reflect.ValueOf(time.Unix(1e9, int64(len(field.Name))).UTC()))
-			case value.Kind() == reflect.Pointer:
-				value.Set(reflect.New(field.Type.Elem()))
-				fill(value.Elem())
-			case value.Kind() == reflect.Struct:
-				fill(value)
-			case value.Kind() == reflect.String:
-				value.SetString(field.Name)
-			case value.Kind() == reflect.Bool:
-				value.SetBool(true)
-			case field.Name != "Members":
-				value.Set(reflect.ValueOf(len(field.Name)).Convert(field.Type))
-			}
+// TestSpillKeepsEntries: the spill and the sample make the same record of an entry.
+func TestSpillKeepsEntries(t *testing.T) {
+	random := newWriter(0).random
+	alarms := []*alarm{nil, nil, nil, {kind: AppError}, {Died, Fatal, "why", &Crash{"a", "b", "c", "d", true, false}}, {crash: &Crash{unnamed: true}}}
+	entries := []*entry{{}}
+	for i := range 3000 {
+		_, text, _ := strings.Cut(sevenServers(i), "raft: ")
+		at := time.Unix(random.Int64N(4e9), random.Int64N(1e9)).UTC()
+		entries = append(entries, &entry{
+			at: at, until: at.Add(time.Duration(random.Int64N(1e15))), silence: time.Duration(random.Int64()),
+			text: text + strings.Repeat(" x=y", random.IntN(1<<random.IntN(12))), level: levels[i%len(levels)],
+			alarm: alarms[random.IntN(len(alarms))], number: random.Int(), count: random.Int(), place: i,
+		})
+	}
+	r := newReader()
+	in := r.spill.open(r.spill.add(entries), &r.words)
+	for _, e := range entries {
+		var got, want record
+		want.Line.Text = e.text
+		r.words.parse(e.text, &want)
+		gistOf(&want.Event)
+		e.fill(&want)
+		if err := in.read(&got); err != nil || !reflect.DeepEqual(got, want) {
+			t.Fatalf("got %+v and %v, expected %+v", got, err, want)
 		}
 	}
-	full := record{self: ref{"a", "b"}, peer: ref{"c", "d"}, leader: ref{"e", "f"}, place: 7}
-	fill(reflect.ValueOf(&full.Event).Elem())
-	full.set("servers", "["+threeVoters+"]")
-	records := []*record{&full, {Event: Event{Kind: full.Kind, At: time.Time{}.UTC(), Until: time.Time{}.UTC()}}, &full}
-	var s spill
-	in := s.open(s.add(records))
-	for _, want := range records {
-		var got record
-		if err := in.read(&got); err != nil || !reflect.DeepEqual(&got, want) {
-			t.Errorf("got %+v and %v, expected %+v", got, err, want)
-		}
+	if err := in.read(&record{}); err != io.EOF {
+		t.Errorf("got %v after the last entry", err)
 	}
 }

@@ -125,22 +125,19 @@ func scan(src io.Reader, limit int64, s *envelope.Scanner) (envelope.Counts, err
 
 func clipped(text []byte) string { return human.Clean(string(text[:min(len(text), maxMessage)])) }
 
-func (f *file) newRecord(l *envelope.Line) record {
-	return record{Event: Event{Count: 1, Line: Line{File: f.Path, Number: l.Number, Level: l.Level, Text: clipped(l.Message)}}, paste: l.Paste}
-}
-
 // readLine parses a message. One that is damaged counts as unread, and is only used if it still says who did what.
 func (r *reader) readLine(f *file, l *envelope.Line) {
 	if l.Fatal { // raft has no such level
 		r.readOther(f, l)
 		return
 	}
-	rec := f.newRecord(l)
-	if r.words.parse(rec.Line.Text, &rec); rec.torn {
-		rec = f.newRecord(l)
-		rec.Line.Text = plainQuotes.Replace(rec.Line.Text)
-		r.words.parse(rec.Line.Text, &rec)
+	parsed := r.words.recordOf(l.Message[:min(len(l.Message), maxMessage)])
+	if parsed.torn {
+		parsed = r.words.recordOf([]byte(plainQuotes.Replace(parsed.Line.Text)))
 	}
+	parsed.fingerprint()
+	rec := *parsed
+	rec.Line.Number, rec.Line.Level, rec.paste = l.Number, l.Level, l.Paste
 	rafts := f.isRafts(l, &rec)
 	switch {
 	case rec.Kind == Other && (r.vocabulary.Resembles(l.Message) || rafts && r.words.isCutOff(rec.Line.Text)):
@@ -213,7 +210,6 @@ func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
 		s.process.see(l)
 		rec.At = s.timeOf(l.Time)
 	}
-	rec.Until = rec.At
 	r.add(s, rec)
 }
 

@@ -3,35 +3,39 @@ package serverlog
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"time"
 	"unsafe"
 )
 
-// sameness is what lines have in common if one repeats the other.
-type sameness struct {
-	kind               Kind
-	reason             Reason
-	preVote            bool
-	self, peer, leader ref
-	words              uint64 // a hash of the error, or of the text of an unknown line
-}
-
-func (r *record) sameness(words uint64) sameness {
-	return sameness{r.Kind, r.Reason, r.PreVote, r.self, r.peer, r.leader, words}
-}
-
-func (r *record) hashWords() uint64 {
-	text := r.Err
-	if r.Kind == Other || isAlarm(r.Kind) {
-		text = r.Line.Text
+// fingerprint sets two hashes, once. Lines have the same subject if they have the same kind, and name the same servers.
+// If they also have the same error, or the same unknown text, they have the same sameness: one repeats the other.
+func (r *record) fingerprint() {
+	const offset, prime = 14695981039346656037, 1099511628211 // of FNV-1a
+	if r.subject != 0 {
+		return
 	}
-	words := uint64(14695981039346656037) // FNV-1a
-	for i := range len(text) {
-		if c := text[i]; c < '0' || c > '9' { // ports and counters differ between repeats
-			words = (words ^ uint64(c)) * 1099511628211
+	hash := uint64(offset)
+	for _, part := range [...]string{
+		string(r.Kind), string(r.Reason), strconv.FormatBool(r.PreVote),
+		r.self.id, r.self.address, r.peer.id, r.peer.address, r.leader.id, r.leader.address,
+	} {
+		for _, c := range []byte(part) {
+			hash = (hash ^ uint64(c)) * prime
+		}
+		hash *= prime
+	}
+	r.subject = hash
+	words := r.Err
+	if r.Kind == Other || isAlarm(r.Kind) {
+		words = r.Line.Text
+	}
+	for _, c := range []byte(words) {
+		if c < '0' || c > '9' { // ports and counters differ between repeats
+			hash = (hash ^ uint64(c)) * prime
 		}
 	}
-	return words
+	r.sameness = hash
 }
 
 // weight is about the bytes that an event takes.
@@ -39,9 +43,8 @@ func (e *Event) weight() int {
 	return int(unsafe.Sizeof(*e)) + len(e.Line.Text) + len(e.Err) + len(e.Members)*int(unsafe.Sizeof(Member{}))
 }
 
-func (r *record) weight() int {
-	return r.Event.weight() + int(unsafe.Sizeof(*r)-unsafe.Sizeof(r.Event))
-}
+// recordExtra is how many more bytes a record takes than its event.
+const recordExtra = int(unsafe.Sizeof(record{}) - unsafe.Sizeof(Event{}))
 
 // absorb makes e stand for other's lines too.
 func (e *Event) absorb(other *Event) {
@@ -60,46 +63,67 @@ const repeatWindow = 30 * time.Second
 // maxOpen is how many different lines of a stream can wait for a repeat.
 const maxOpen = 256
 
-// add keeps a copy of a record, or counts it as a repeat. Only failures are folded, and only
+// add keeps the entry of a line, or counts it as a repeat. Only failures are folded, and only
 // while the server keeps its role and no peer comes back.
 func (r *reader) add(s *stream, rec *record) {
-	var key sameness
+	canRepeat := false
 	switch rec.Kind {
 	case RequestFailed, NoContact, DiskFailed, SnapshotFailed, Other, AppError, NeighborFailed:
-		key = rec.sameness(rec.hashWords())
-		if first := s.open[key]; first != nil && rec.At.Sub(first.Until) < repeatWindow && first.At.Sub(rec.At) < repeatWindow &&
-			(rec.Kind != NoContact || (rec.Silence > first.Silence) == (s.forward >= s.back)) {
-			first.absorb(&rec.Event)
+		if s.fold(rec) {
 			return
 		}
+		canRepeat = true
 	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining:
 		clear(s.open)
 	}
 	if rec.Kind == Started {
 		s.starts++
 	}
-	kept := r.pool.copyOf(rec)
-	kept.place, kept.life = s.places.high+1, s.starts
 	s.places.high++
+	kept := &entry{
+		at: rec.At, until: rec.At, silence: rec.Silence, text: rec.Line.Text, level: rec.Line.Level, number: rec.Line.Number,
+		count: 1, place: s.places.high, life: s.starts, weight: rec.weight() + recordExtra, paste: rec.paste, sameness: rec.sameness,
+	}
+	if isAlarm(rec.Kind) {
+		kept.alarm = &alarm{rec.Kind, rec.Reason, rec.Err, rec.Crash}
+	}
 	s.unsaved = append(s.unsaved, kept)
-	r.sample.add(s, kept, r.budget)
-	if key.kind != "" {
+	r.sample.add(r.sample.classOf(s, rec), kept, r.budget)
+	if canRepeat {
 		if len(s.open) >= maxOpen {
 			clear(s.open)
 		}
-		s.open[key] = kept
+		s.open[rec.sameness] = kept
 	}
-	if r.unsaved += kept.weight(); r.unsaved > r.budget/8 {
+	if r.unsaved += kept.weight; r.unsaved > r.budget/8 {
 		r.saveAll()
 	}
 }
 
-// saveAll adds the new records to the spill.
+// fold counts a line as a repeat, and reports whether it is one.
+func (s *stream) fold(rec *record) bool {
+	first := s.open[rec.sameness]
+	if first == nil || rec.At.Sub(first.until) >= repeatWindow || first.at.Sub(rec.At) >= repeatWindow {
+		return false
+	}
+	sameSilence := (rec.Silence > first.silence) == (s.forward >= s.back) // it grows with the time
+	if rec.Kind == NoContact && !sameSilence {
+		return false
+	}
+	first.count++
+	first.silence, first.until = max(first.silence, rec.Silence), later(first.until, rec.At)
+	if rec.At.Before(first.at) {
+		first.at = rec.At
+	}
+	return true
+}
+
+// saveAll adds the new entries to the spill.
 func (r *reader) saveAll() {
 	waiting := 0
 	for _, s := range r.streams {
-		for _, rec := range s.open {
-			waiting += rec.weight()
+		for _, e := range s.open {
+			waiting += e.weight
 		}
 	}
 	for _, s := range r.streams {
@@ -115,27 +139,21 @@ func (r *reader) saveAll() {
 	}
 }
 
-// save adds the records of a stream to the spill, except those that can still take a repeat or a stack.
+// save adds the entries of a stream to the spill, except those that can still take a repeat or a stack.
 func (r *reader) save(s *stream) {
-	open := map[*record]bool{}
-	for _, rec := range s.open {
-		open[rec] = true
-	}
-	var waiting []*record
-	done := slices.DeleteFunc(s.unsaved, func(rec *record) bool {
-		if awaitsStack := rec.Crash != nil && rec.Crash == s.file.trace.crash; !awaitsStack && !open[rec] {
+	var waiting []*entry
+	crash := s.file.trace.crash
+	done := slices.DeleteFunc(s.unsaved, func(e *entry) bool {
+		if awaitsStack := crash != nil && e.alarm != nil && e.alarm.crash == crash; !awaitsStack && s.open[e.sameness] != e {
 			return false
 		}
-		waiting = append(waiting, rec)
+		waiting = append(waiting, e)
 		return true
 	})
 	if s.unsaved = waiting; len(done) == 0 {
 		return
 	}
 	direction := s.file.direction()
-	slices.SortFunc(done, func(a, b *record) int { return cmp.Or(a.At.Compare(b.At), direction*(a.place-b.place)) })
+	slices.SortFunc(done, func(a, b *entry) int { return cmp.Or(a.at.Compare(b.at), direction*(a.place-b.place)) })
 	s.batches = append(s.batches, r.spill.add(done))
-	for _, rec := range done {
-		rec.release(&r.pool)
-	}
 }

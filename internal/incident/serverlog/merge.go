@@ -2,7 +2,6 @@ package serverlog
 
 import (
 	"cmp"
-	"container/heap"
 	"context"
 	"io"
 	"slices"
@@ -30,33 +29,19 @@ type cursor struct {
 	rec   *record
 }
 
-// cursors is a heap. A batch is only opened when its time has come, so few are open at once.
-type cursors []*cursor
-
-func (h cursors) Len() int      { return len(h) }
-func (h cursors) Swap(i, j int) { h[i], h[j] = h[j], h[i] }
-func (h *cursors) Push(any)     { panic("all cursors exist from the start") }
-
-func (h cursors) Less(i, j int) bool {
-	a, b := h[i], h[j]
-	return cmp.Or(a.at.Compare(b.at), a.rank-b.rank, a.place-b.place) < 0
+func (c *cursor) compare(other *cursor) int {
+	return cmp.Or(c.at.Compare(other.at), c.rank-other.rank, c.place-other.place)
 }
 
-func (h *cursors) Pop() any {
-	last := len(*h) - 1
-	(*h)[last], *h = nil, (*h)[:last]
-	return nil
-}
-
-func cursorsOf(logs []*logReader) *cursors {
-	var h cursors
+// cursorsOf returns a cursor for each batch, by time. A batch is only opened when its time has come, so few are open at once.
+func cursorsOf(logs []*logReader) (queue []*cursor) {
 	rank := 0
 	for _, log := range logs {
 		for _, s := range log.streams {
 			rank++
 			for _, b := range s.batches {
 				if b.places.low <= s.places.high && s.places.low <= b.places.high {
-					h = append(h, &cursor{
+					queue = append(queue, &cursor{
 						log: log, stream: s, rank: rank, batch: b,
 						at:    s.date(b.at, b.number).Add(-log.Clock.Offset),
 						place: min(s.direction*b.places.low, s.direction*b.places.high),
@@ -65,14 +50,14 @@ func cursorsOf(logs []*logReader) *cursors {
 			}
 		}
 	}
-	heap.Init(&h)
-	return &h
+	slices.SortFunc(queue, (*cursor).compare)
+	return queue
 }
 
 // advance reads the next record of the cursor's stream.
-func (c *cursor) advance(from *spill) error {
+func (c *cursor) advance(r *reader) error {
 	if c.in == nil {
-		c.in, c.rec = from.open(c.batch), &record{}
+		c.in, c.rec = r.spill.open(c.batch, &r.words), &record{}
 	}
 	for {
 		if err := c.in.read(c.rec); err != nil {
@@ -89,27 +74,36 @@ func (c *cursor) advance(from *spill) error {
 // inOrder calls do with the events of all logs, by aligned time, until it returns false. An event is only valid during the call. It also fills in the times and the gaps
 // of the servers.
 func (r *reader) inOrder(ctx context.Context, logs []*logReader, do func(*Event) bool) error {
-	h := cursorsOf(logs)
-	for done := int64(0); h.Len() > 0; done++ {
+	queue := cursorsOf(logs)
+	for done := int64(0); len(queue) > 0; done++ {
 		if done%1024 == 0 {
 			if r.progress.found(done, r.spill.records); ctx.Err() != nil {
 				return ctx.Err()
 			}
 		}
-		c := (*h)[0]
+		c := queue[0]
 		if c.rec != nil && !c.log.copies.repeats(c.stream, c.rec) && !do(c.log.event(c.rec)) {
 			return nil
 		}
-		switch err := c.advance(&r.spill); err {
+		switch err := c.advance(r); err {
 		case nil:
-			heap.Fix(h, 0)
+			requeue(queue)
 		case io.EOF:
-			heap.Pop(h)
+			queue[0], queue = nil, queue[1:]
 		default:
 			return err
 		}
 	}
 	return nil
+}
+
+// requeue moves the first cursor to its place. Usually, it is there already.
+func requeue(queue []*cursor) {
+	if first, rest := queue[0], queue[1:]; len(rest) > 0 && rest[0].compare(first) < 0 {
+		n, _ := slices.BinarySearchFunc(rest, first, (*cursor).compare)
+		copy(queue, rest[:n])
+		queue[n] = first
+	}
 }
 
 // event gives the next record of a server its names, its aligned time and its role.
@@ -137,7 +131,7 @@ func (r *reader) countUnread(ctx context.Context, logs []*server) error {
 			continue
 		}
 		for _, b := range s.batches {
-			if err := cmp.Or(ctx.Err(), s.countUnread(r.spill.open(b), parts[s])); err != nil {
+			if err := cmp.Or(ctx.Err(), s.countUnread(r.spill.open(b, &r.words), parts[s])); err != nil {
 				return err
 			}
 		}

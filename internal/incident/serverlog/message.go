@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"bytes"
+	"hash/maphash"
 	"math"
 	"slices"
 	"strconv"
@@ -17,13 +18,11 @@ type record struct {
 	Event
 	self, peer, leader ref
 	paste              int32  // see envelope.Line
-	members            string // the list that Members is parsed from
 	place              int    // among the records of its stream, from 1
 	life               int    // how many starts its stream has up to here
 	class              *class // in the sample
-	atJump             bool   // it stays in the sample, because the time jumps next to it
 	afterDrop          bool   // the sample lacks the lines before it
-	released           bool   // see release
+	subject, sameness  uint64 // see fingerprint
 	torn               bool   // a value is cut off or garbled
 }
 
@@ -31,7 +30,7 @@ type record struct {
 type ref struct{ id, address string }
 
 // dictionary finds the wording of a message by its first bytes.
-type dictionary map[[keyLength]byte][]phrase
+type dictionary map[[keyLength]byte][]*phrase
 
 const keyLength = len("votes")
 
@@ -53,8 +52,8 @@ func newDictionary() dictionary {
 	return d
 }
 
-func newPhrase(w *wording, text string) phrase {
-	p := phrase{wording: w, parts: strings.Split(strings.ReplaceAll(text, "}", "{"), "{")}
+func newPhrase(w *wording, text string) *phrase {
+	p := &phrase{wording: w, parts: strings.Split(strings.ReplaceAll(text, "}", "{"), "{")}
 	for i := 0; i < len(p.parts); i += 2 {
 		for part := range strings.SplitSeq(p.parts[i], `"`) {
 			if len(part) > len(p.clue) {
@@ -87,7 +86,7 @@ func (d dictionary) isCutOff(text string) bool {
 	var key [keyLength]byte
 	copy(key[:], text)
 	text = strings.TrimRight(text, ">.…$\\ ") // pagers mark the cut
-	return slices.ContainsFunc(d[key], func(p phrase) bool {
+	return slices.ContainsFunc(d[key], func(p *phrase) bool {
 		return p.kind != Other && strings.HasPrefix(p.parts[0], text) || len(p.parts) > 1 && p.parts[1] == "self" && strings.HasPrefix(text, p.parts[0])
 	})
 }
@@ -107,6 +106,24 @@ func (d dictionary) begins(text []byte) bool {
 		}
 	}
 	return false
+}
+
+// parser remembers recent messages, because a long log has the same ones again and again.
+type parser struct {
+	dictionary
+	seed   maphash.Seed
+	recent [512]record
+}
+
+// recordOf returns what a message says. Copy the result before you change it.
+func (p *parser) recordOf(message []byte) *record {
+	r := &p.recent[maphash.Bytes(p.seed, message)%uint64(len(p.recent))]
+	if r.Kind == "" || r.Line.Text != string(message) {
+		*r = record{}
+		r.Line.Text = human.Clean(string(message))
+		p.parse(r.Line.Text, r)
+	}
+	return r
 }
 
 // parse fills r from a message, which must be clean.
@@ -151,7 +168,7 @@ func isPostponed(err string) bool {
 }
 
 // match reports whether text is this phrase, and sets its values in r unless that is nil.
-func (p phrase) match(text string, r *record) bool {
+func (p *phrase) match(text string, r *record) bool {
 	rest, ok := strings.CutPrefix(text, p.parts[0])
 	if !ok {
 		return false
@@ -186,7 +203,7 @@ func (p phrase) match(text string, r *record) bool {
 }
 
 // canPrecede reports whether what follows the phrase is values or a remark, and not the rest of another sentence.
-func (p phrase) canPrecede(rest string) bool {
+func (p *phrase) canPrecede(rest string) bool {
 	if rest == "" || rest[0] == ':' {
 		return true
 	}
@@ -226,14 +243,8 @@ func isTorn(key, raw, value string) bool {
 func cutValue(text string) (value, rest string) {
 	switch {
 	case strings.HasPrefix(text, `"`):
-		end := 1
-		for end < len(text) && (text[end] != '"' || end+1 < len(text) && text[end+1] != ' ') {
-			if text[end] == '\\' {
-				end++
-			}
-			end++
-		}
-		if end >= len(text) {
+		end := closingQuote(text)
+		if end < 0 {
 			return text[1:], ""
 		}
 		if value = text[1:end]; strings.Contains(value, `\`) {
@@ -249,6 +260,21 @@ func cutValue(text string) (value, rest string) {
 	}
 	value, rest, _ = strings.Cut(text, " ")
 	return value, rest
+}
+
+// closingQuote returns the index of the first further quote that ends a word and is not escaped, or -1.
+func closingQuote(text string) (end int) {
+	for {
+		n := strings.IndexByte(text[end+1:], '"')
+		if n < 0 {
+			return -1
+		}
+		end += 1 + n
+		backslashes := end - len(strings.TrimRight(text[:end], `\`))
+		if endsWord := end+1 == len(text) || text[end+1] == ' '; endsWord && backslashes%2 == 0 {
+			return end
+		}
+	}
 }
 
 // set stores the value that raft logs under a key.
@@ -303,7 +329,7 @@ func (r *record) set(key, value string) {
 			r.Percent = percent
 		}
 	case "servers":
-		r.Members, r.members = parseMembers(value), value
+		r.Members = parseMembers(value)
 	case "command":
 		r.Reason = changeOf(value)
 	}

@@ -62,7 +62,7 @@ func TestWordings(t *testing.T) {
 		for _, text := range c.texts {
 			var got record
 			newDictionary().parse(text, &got)
-			if got.members = ""; !reflect.DeepEqual(got, c.want) {
+			if !reflect.DeepEqual(got, c.want) {
 				t.Errorf("%s\n got %+v\nwant %+v", text, got, c.want)
 			}
 		}

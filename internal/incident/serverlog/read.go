@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/maphash"
 	"os"
 	"regexp"
 	"slices"
@@ -100,7 +101,7 @@ var timeOfDay = regexp.MustCompile(`\d:\d\d:\d\d`)
 
 // reader collects the records of all files.
 type reader struct {
-	words      dictionary
+	words      parser
 	vocabulary *envelope.Vocabulary
 	files      []*file
 	streams    []*stream
@@ -117,12 +118,10 @@ type reader struct {
 	crowd   int // see teller
 	unsaved int // bytes of the records that are not in the spill yet
 	sample  sample
-	pool    pool[record]
 }
 
 func newReader() *reader {
-	r := &reader{words: newDictionary(), budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
-	r.sample.pool = &r.pool
+	r := &reader{words: parser{dictionary: newDictionary(), seed: maphash.MakeSeed()}, budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
 	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
 	return r
 }
@@ -133,7 +132,7 @@ func (r *reader) note(format string, args ...any) {
 
 // story takes the steps that follow reading.
 func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
-	r.sample.distribute(r.streams)
+	r.sample.distribute(r.streams, &r.words)
 	s := &Story{}
 	s.NoYear = r.completeTimes()
 	s.Zone = r.zone()
@@ -170,7 +169,6 @@ func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
 
 // dropSample makes room for the events.
 func (r *reader) dropSample(logs []*server) {
-	r.pool = nil
 	for _, s := range r.streams {
 		s.records = nil
 	}

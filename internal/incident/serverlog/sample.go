@@ -8,7 +8,6 @@ import (
 // sample has the records that decide who wrote a line, and how the clocks relate. It has all those of a short log. Of a long one,
 // it has the first and the last ones of each class, so rare lines stay. No finding rests on it.
 type sample struct {
-	pool    *pool[record]
 	classes []*class
 	weight  int // bytes
 	ends    int // how many records stay at each end of a class; 0 while all do
@@ -17,7 +16,8 @@ type sample struct {
 // class is the records of a stream that have the same kind, and name the same servers.
 type class struct {
 	stream      *stream
-	records     []*record
+	entries     []*entry
+	jumps       []*entry  // from its middle: see markJump
 	first, last time.Time // of the records that the sample lacks, as they were read
 }
 
@@ -32,13 +32,22 @@ const (
 	maxStreamClasses = 1024
 )
 
+// classKey tells the classes of a stream apart.
+type classKey struct {
+	subject uint64
+	indexed uint64 // 0 or 1, because a start at index 0 resets the term
+}
+
 func (m *sample) classOf(s *stream, rec *record) *class {
-	key := rec.sameness(min(rec.Index, 1)) // a start at index 0 resets the term
+	key := classKey{rec.subject, min(rec.Index, 1)}
 	c := s.classes[key]
 	if c == nil && (len(m.classes) >= maxClasses || len(s.classes) >= maxStreamClasses) {
-		if key = (sameness{kind: key.kind, words: key.words}); len(m.classes) < 2*maxClasses {
-			key.self = rec.self
+		rough := record{Event: Event{Kind: rec.Kind}}
+		if len(m.classes) < 2*maxClasses {
+			rough.self = rec.self
 		}
+		rough.fingerprint()
+		key.subject = rough.subject
 		c = s.classes[key]
 	}
 	if c == nil {
@@ -48,12 +57,11 @@ func (m *sample) classOf(s *stream, rec *record) *class {
 	return c
 }
 
-// add takes the next record of a stream, and stays within a budget.
-func (m *sample) add(s *stream, rec *record, budget int) {
-	c := m.classOf(s, rec)
-	s.markJump(rec)
-	rec.class, c.records, m.weight = c, append(c.records, rec), m.weight+rec.weight()
-	if m.ends > 0 && len(c.records) > 2*m.ends+m.ends/4 {
+// add takes the next entry of a class's stream, and stays within a budget.
+func (m *sample) add(c *class, e *entry, budget int) {
+	c.stream.markJump(e)
+	c.entries, m.weight = append(c.entries, e), m.weight+e.weight
+	if m.ends > 0 && len(c.entries) > 2*m.ends+m.ends/4 {
 		m.trim(c)
 	}
 	if m.ends == 0 && m.weight > budget {
@@ -73,47 +81,51 @@ func (m *sample) trimAll() {
 
 // trim removes the middle of a class.
 func (m *sample) trim(c *class) {
-	from, to := m.ends, len(c.records)-m.ends
+	from, to := m.ends, len(c.entries)-m.ends
 	if m.ends == 0 || from >= to {
 		return
 	}
-	for _, rec := range c.records[from:to] {
-		if c.last = later(c.last, rec.At); c.first.IsZero() || rec.At.Before(c.first) {
-			c.first = rec.At
+	for _, e := range c.entries[from:to] {
+		if c.last = later(c.last, e.at); c.first.IsZero() || e.at.Before(c.first) {
+			c.first = e.at
 		}
-		if m.weight -= rec.weight(); rec.atJump {
-			c.stream.records = append(c.stream.records, rec)
-		} else {
-			rec.release(m.pool)
+		if m.weight -= e.weight; e.atJump {
+			c.jumps = append(c.jumps, e)
 		}
 	}
-	c.stream.sampled, c.records = true, slices.Delete(c.records, from, to)
-	if cap(c.records) > 8*m.ends {
-		c.records = slices.Clone(c.records)
+	c.stream.sampled, c.entries = true, slices.Delete(c.entries, from, to)
+	if cap(c.entries) > 8*m.ends {
+		c.entries = slices.Clone(c.entries)
 	}
 }
 
-// markJump keeps a record and the one before it in the sample if another log may begin between them: see runs.
-func (s *stream) markJump(rec *record) {
+// markJump keeps an entry and the one before it in the sample if another log may begin between them: see runs.
+func (s *stream) markJump(e *entry) {
 	before := s.newest
-	if s.newest = rec; before == nil {
+	if s.newest = e; before == nil {
 		return
 	}
 	jumps := &s.jumpsBack
-	if rec.At.After(before.At) {
+	if e.at.After(before.at) {
 		jumps = &s.jumpsAhead // they go back if the newest line comes first
 	}
-	if *jumps < maxLogs && rec.At.Sub(before.At).Abs() > time.Second {
+	if *jumps < maxLogs && e.at.Sub(before.at).Abs() > time.Second {
 		*jumps++
-		before.atJump, rec.atJump = true, true
+		before.atJump, e.atJump = true, true
 	}
 }
 
 // distribute gives each stream its records, oldest first.
-func (m *sample) distribute(streams []*stream) {
+func (m *sample) distribute(streams []*stream, words *parser) {
 	m.trimAll() // so copies of a log have the same sample
 	for _, c := range m.classes {
-		c.stream.records, c.records = append(c.stream.records, c.records...), nil
+		for _, e := range append(c.entries, c.jumps...) {
+			rec := *words.recordOf([]byte(e.text))
+			e.fill(&rec)
+			rec.class = c
+			c.stream.records = append(c.stream.records, &rec)
+		}
+		c.entries = nil
 	}
 	for _, s := range streams {
 		slices.SortFunc(s.records, func(a, b *record) int { return s.direction * (a.place - b.place) })
@@ -134,12 +146,4 @@ func (p *pool[T]) copyOf(value *T) (c *T) {
 	}
 	*c = *value
 	return c
-}
-
-// release is called once by the sample and once for the spill, when they no longer need a record.
-func (r *record) release(to *pool[record]) {
-	if r.released {
-		*to = append(*to, r)
-	}
-	r.released = true
 }

@@ -3,24 +3,23 @@ package serverlog
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"raftscope/internal/base/files/nameless"
 )
 
-// spill holds all records, until it is known who wrote them and what the clocks say. Only long logs need its file.
+// spill holds all entries, until it is known who wrote them and what the clocks say. Only long logs need its file.
 type spill struct {
 	file    *os.File
 	flushed int64  // bytes in the file
 	pending []byte // those that follow
-	kinds   []Kind // the bytes have their indexes
 	records int64
 	weight  int64 // of their events
 }
@@ -46,27 +45,95 @@ func placesOf(records []*record) places {
 	return p
 }
 
-// add stores at least one record.
-func (s *spill) add(records []*record) batch {
-	b := batch{offset: s.flushed + int64(len(s.pending)), at: records[0].At, number: records[0].Line.Number, places: placesOf(records)}
-	var c coder
-	var previous bases
-	for _, rec := range records {
-		kind := slices.Index(s.kinds, rec.Kind)
-		if kind < 0 {
-			kind, s.kinds = len(s.kinds), append(s.kinds, rec.Kind)
+// header is the numbers of an entry. A batch has them as varints, each as the difference from that of the entry before.
+//
+// The bytes from changeStart to changeEnd of the text follow. The others are as in the last text of the same length, because
+// such lines are much alike.
+type header [headerFields]int64
+
+const (
+	atSeconds = iota
+	atNanos
+	repeatNanos
+	silenceNanos
+	lineNumber
+	lineCount
+	linePlace
+	lineLevel
+	textLength
+	changeStart
+	changeEnd
+	headerFields
+)
+
+// lengthSlots is how many texts of different lengths a batch can refer to.
+const lengthSlots = 64
+
+var levels = []string{"INFO", "ERROR", "WARN", "DEBUG", "TRACE", ""}
+
+// add stores at least one entry.
+func (s *spill) add(entries []*entry) batch {
+	first, data := entries[0], s.pending
+	b := batch{offset: s.flushed + int64(len(data)), at: first.at, number: first.number, places: places{first.place, first.place}}
+	var previous header
+	var texts [lengthSlots]string
+	for _, e := range entries {
+		text := e.packedText()
+		start, end := change(texts[len(text)%lengthSlots], text)
+		texts[len(text)%lengthSlots] = text
+		for i, n := range (header{
+			atSeconds: e.at.Unix(), atNanos: int64(e.at.Nanosecond()), repeatNanos: e.until.UnixNano() - e.at.UnixNano(), silenceNanos: int64(e.silence),
+			lineNumber: int64(e.number), lineCount: int64(e.count), linePlace: int64(e.place), lineLevel: int64(slices.Index(levels, e.level)),
+			textLength: int64(len(text)), changeStart: int64(start), changeEnd: int64(end),
+		}) {
+			data, previous[i] = binary.AppendVarint(data, n-previous[i]), n
 		}
-		c = coder{data: c.data[:0]}
-		c.record(rec, previous.of(kind))
-		previous[kind], s.weight = rec, s.weight+int64(rec.Event.weight())
-		for _, n := range []uint64{uint64(kind), c.changed, uint64(len(c.data))} {
-			s.pending = binary.AppendUvarint(s.pending, n)
-		}
-		s.pending = append(s.pending, c.data...)
+		data = append(data, text[start:end]...)
+		b.places = places{min(b.places.low, e.place), max(b.places.high, e.place)}
+		s.weight += int64(e.weight - recordExtra)
 	}
-	s.records += int64(len(records))
-	b.size = s.flushed + int64(len(s.pending)) - b.offset
+	s.records += int64(len(entries))
+	b.size, s.pending = int64(len(data)-len(s.pending)), data
 	return b
+}
+
+// change returns a part of a text outside which it is the same as an old one.
+func change(old, text string) (start, end int) {
+	const step = 8
+	if end = len(text); len(old) != end {
+		return 0, end
+	} else if old == text {
+		return 0, 0
+	}
+	for start+step <= end && old[start:][:step] == text[start:][:step] {
+		start += step
+	}
+	for old[end-1] == text[end-1] {
+		end--
+	}
+	return start, end
+}
+
+// packedText returns the message. The texts of an alarm come with it, each after a line break, which no clean text has.
+func (e *entry) packedText() string {
+	a := e.alarm
+	if a == nil {
+		return e.text
+	}
+	parts := []string{"", e.text, string(a.kind), string(a.reason), a.err}
+	if c := a.crash; c != nil {
+		parts = append(parts, c.Program, c.Function, c.Caller, c.host, strconv.FormatBool(c.untimed), strconv.FormatBool(c.unnamed))
+	}
+	return strings.Join(parts, "\n")
+}
+
+// unpackAlarm undoes packedText.
+func (e *entry) unpackAlarm(packed string) {
+	parts := strings.Split(packed, "\n")
+	e.text, e.alarm = parts[1], &alarm{kind: Kind(parts[2]), reason: Reason(parts[3]), err: parts[4]}
+	if c := parts[5:]; len(c) > 0 {
+		e.alarm.crash = &Crash{c[0], c[1], c[2], c[3], c[4] == "true", c[5] == "true"}
+	}
 }
 
 // flush moves what was added to the file.
@@ -99,172 +166,52 @@ func spillError(err error) error {
 
 // batchReader reads the records of a batch.
 type batchReader struct {
-	in       *bufio.Reader
-	kinds    []Kind
-	previous bases
-	data     []byte
+	in     *bufio.Reader
+	words  *parser
+	header header
+	texts  [lengthSlots][]byte
 }
 
-func (s *spill) open(b batch) *batchReader {
+func (s *spill) open(b batch, words *parser) *batchReader {
 	var from io.Reader = io.NewSectionReader(s.file, b.offset, b.size)
 	if b.offset >= s.flushed {
 		from = bytes.NewReader(s.pending[b.offset-s.flushed:][:b.size])
 	}
-	return &batchReader{in: bufio.NewReaderSize(from, 1<<10), kinds: s.kinds}
+	return &batchReader{in: bufio.NewReaderSize(from, 4<<10), words: words}
 }
 
 // read fills in the next record, except for its file. It returns io.EOF after the last one.
 func (b *batchReader) read(rec *record) error {
-	kind, err := binary.ReadUvarint(b.in)
-	if err == io.EOF {
-		return err
+	h := &b.header
+	data, err := b.in.Peek(headerFields * binary.MaxVarintLen64)
+	if err != nil && err != io.EOF {
+		return spillError(err)
+	} else if len(data) == 0 {
+		return io.EOF
 	}
-	changed, err2 := binary.ReadUvarint(b.in)
-	size, err3 := binary.ReadUvarint(b.in)
-	b.data = slices.Grow(b.data[:0], int(size))[:size]
-	_, err4 := io.ReadFull(b.in, b.data)
-	if err := cmp.Or(err, err2, err3, err4); err != nil {
+	used := 0
+	for i := range h {
+		n, size := binary.Varint(data[used:])
+		h[i], used = h[i]+n, used+size
+	}
+	b.in.Discard(used) // they are in its buffer
+	text := &b.texts[h[textLength]%lengthSlots]
+	*text = slices.Grow((*text)[:0], int(h[textLength]))[:h[textLength]]
+	if _, err := io.ReadFull(b.in, (*text)[h[changeStart]:h[changeEnd]]); err != nil {
 		return spillError(err)
 	}
-	base := b.previous.of(int(kind))
-	c := coder{reads: true, data: b.data, changed: changed}
-	c.record(base, base)
-	*rec = *base
-	rec.Kind, rec.Members = b.kinds[kind], parseMembers(rec.members)
+	e := entry{
+		at: time.Unix(h[atSeconds], h[atNanos]).UTC(), until: time.Unix(h[atSeconds], h[atNanos]+h[repeatNanos]).UTC(),
+		silence: time.Duration(h[silenceNanos]), level: levels[h[lineLevel]],
+		number: int(h[lineNumber]), count: int(h[lineCount]), place: int(h[linePlace]),
+	}
+	if bytes.HasPrefix(*text, []byte("\n")) {
+		e.unpackAlarm(string(*text))
+	} else {
+		parsed := b.words.recordOf(*text)
+		gistOf(&parsed.Event) // once for all its lines
+		*rec = *parsed
+	}
+	e.fill(rec)
 	return nil
-}
-
-// bases has the previous record of each kind.
-type bases []*record
-
-func (b *bases) of(kind int) *record {
-	for len(*b) <= kind {
-		*b = append(*b, nil)
-	}
-	if (*b)[kind] == nil {
-		(*b)[kind] = &record{}
-	}
-	return (*b)[kind]
-}
-
-// coder writes or reads how a record differs from a base. Lines of one kind are much alike, so that takes few bytes.
-type coder struct {
-	reads   bool
-	data    []byte
-	changed uint64 // a bit for each field
-	field   uint64 // the bit of the current one
-}
-
-// record codes all that is known of a line once it is read. To read, pass the base twice.
-func (c *coder) record(r, base *record) {
-	c.time(&r.At, base.At)
-	c.time(&r.Until, r.At)
-	codeNumber(c, &r.place, base.place)
-	codeNumber(c, &r.Line.Number, base.Line.Number)
-	c.text(&r.Line.Text, base.Line.Text)
-	codeNumber(c, &r.Term, base.Term)
-	codeNumber(c, &r.Index, base.Index)
-	codeNumber(c, &r.Last, base.Last)
-	codeNumber(c, &r.Count, base.Count)
-	codeNumber(c, &r.Tally, base.Tally)
-	codeNumber(c, &r.Silence, base.Silence)
-	c.flag(&r.PreVote, base.PreVote)
-	c.text((*string)(&r.Reason), string(base.Reason))
-	c.text(&r.Line.Level, base.Line.Level)
-	c.text(&r.Err, base.Err)
-	c.text(&r.members, base.members)
-	c.ref(&r.self, base.self)
-	c.ref(&r.peer, base.peer)
-	c.ref(&r.leader, base.leader)
-	percent := math.Float64bits(r.Percent)
-	codeNumber(c, &percent, math.Float64bits(base.Percent))
-	r.Percent = math.Float64frombits(percent)
-	c.crash(&r.Crash)
-}
-
-// crash codes a Crash in full, because it is rare.
-func (c *coder) crash(to **Crash) {
-	if !c.has(*to != nil) {
-		*to = nil
-		return
-	}
-	if c.reads {
-		*to = &Crash{}
-	}
-	crash := *to
-	for _, text := range []*string{&crash.Program, &crash.Function, &crash.Caller, &crash.host} {
-		c.text(text, "")
-	}
-	c.flag(&crash.untimed, false)
-	c.flag(&crash.unnamed, false)
-}
-
-// has reports whether the data has the next field.
-func (c *coder) has(differs bool) bool {
-	if c.field = max(c.field<<1, 1); differs && !c.reads {
-		c.changed |= c.field
-	}
-	return c.changed&c.field != 0
-}
-
-// varint writes n, or reads a number in its place.
-func (c *coder) varint(n int64) int64 {
-	if !c.reads {
-		c.data = binary.AppendVarint(c.data, n)
-		return n
-	}
-	n, size := binary.Varint(c.data)
-	c.data = c.data[size:]
-	return n
-}
-
-func codeNumber[T ~int | ~int64 | ~uint64](c *coder, n *T, base T) {
-	if c.has(*n != base) {
-		base += T(c.varint(int64(*n - base)))
-	}
-	*n = base
-}
-
-func (c *coder) flag(on *bool, base bool) { *on = base != c.has(*on != base) }
-
-func (c *coder) time(t *time.Time, base time.Time) {
-	seconds, nanos := t.Unix(), int64(t.Nanosecond())
-	codeNumber(c, &seconds, base.Unix())
-	codeNumber(c, &nanos, int64(base.Nanosecond()))
-	*t = time.Unix(seconds, nanos).UTC()
-}
-
-func (c *coder) ref(to *ref, base ref) {
-	c.text(&to.id, base.id)
-	c.text(&to.address, base.address)
-}
-
-// text codes what lies between the beginning and the end that a text shares with its base.
-func (c *coder) text(text *string, base string) {
-	if c.has(!c.reads && *text != base) {
-		c.difference(text, base)
-	}
-}
-
-func (c *coder) difference(text *string, base string) {
-	if c.reads {
-		head, tail, size := c.varint(0), int(c.varint(0)), c.varint(0)
-		*text, c.data = base[:head]+string(c.data[:size])+base[len(base)-tail:], c.data[size:]
-		return
-	}
-	s, head, tail := *text, 0, 0
-	most := min(len(s), len(base))
-	for head+16 <= most && s[head:head+16] == base[head:head+16] {
-		head += 16
-	}
-	for head < most && s[head] == base[head] {
-		head++
-	}
-	for head+tail < most && s[len(s)-1-tail] == base[len(base)-1-tail] {
-		tail++
-	}
-	c.varint(int64(head))
-	c.varint(int64(tail))
-	c.varint(int64(len(s) - head - tail))
-	c.data = append(c.data, s[head:len(s)-tail]...)
 }

@@ -19,15 +19,15 @@ type stream struct {
 	part    bool   // the file has other servers with the same host
 	process process
 
-	open    map[sameness]*record // the records that can take a repeat
-	unsaved []*record            // those that are not in the spill yet
+	open    map[uint64]*entry // by sameness: the entries that can take a repeat
+	unsaved []*entry          // those that are not in the spill yet
 	batches []batch
 	starts  int // lines of kind Started
 
 	records               []*record // all, or a sample
 	sampled               bool      // some are missing
-	classes               map[sameness]*class
-	newest                *record
+	classes               map[classKey]*class
+	newest                *entry
 	jumpsAhead, jumpsBack int // see markJump
 
 	// A part has only some of the records in its batches.
@@ -68,7 +68,7 @@ func (r *reader) streamAt(f *file, host []byte, app string) *stream {
 	if f.streams == nil {
 		f.streams = map[string]*stream{}
 	}
-	s := &stream{file: f, host: human.Clean(string(host)), app: app, open: map[sameness]*record{}, classes: map[sameness]*class{}}
+	s := &stream{file: f, host: human.Clean(string(host)), app: app, open: map[uint64]*entry{}, classes: map[classKey]*class{}}
 	s.origin = s
 	f.streams[string(f.key)] = s
 	r.streams = append(r.streams, s)
@@ -124,8 +124,8 @@ func (s *stream) timeOf(stamp envelope.Stamp) time.Time {
 	t := stamp.Time
 	if s.form == envelope.NoTime {
 		s.form, s.east, s.whole, s.first, s.previous = stamp.Form, stamp.East, true, t, t
-		for _, rec := range s.unsaved {
-			rec.At, rec.Until = t, t
+		for _, e := range s.unsaved {
+			e.at, e.until = t, t
 		}
 	}
 	if stamp.Form == envelope.NoYear {

@@ -133,7 +133,7 @@ func opensMessage(text []byte) bool {
 	}
 	n := wordLen(text)
 	isCall := n > 0 && hasPrefix(text[n:], "(")
-	return isCall || beginsCrash(text) || slices.ContainsFunc(openings, func(o string) bool { return hasPrefix(text, o) })
+	return isCall || beginsCrash(text) || hasAnyPrefix(text, openings)
 }
 
 // knownWord reads a word, and reports whether it is surely a part of the prefix. unknown words come right before it.

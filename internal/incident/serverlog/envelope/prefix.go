@@ -38,6 +38,9 @@ func (p *prefix) punctuation() {
 
 // stamp reads a time, if one comes next.
 func (p *prefix) stamp() bool {
+	if !mayBeStamp(p.text[p.at:]) {
+		return false
+	}
 	stamp, n := readStamp(p.text[p.at:])
 	if n == 0 {
 		return false

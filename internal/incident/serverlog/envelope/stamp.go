@@ -48,9 +48,14 @@ func better(outer, inner Stamp) Stamp {
 	return inner
 }
 
+// mayBeStamp quickly rules out most words, and the levels in brackets.
+func mayBeStamp(text []byte) bool {
+	return len(text) >= len("1:00:00") && text[0] <= 'Z' && text[len("INFO")] != ']' && text[len("ERROR")] != ']'
+}
+
 // readStamp reads the time at the start of text, and returns its length. That is 0 if there is none.
 func readStamp(text []byte) (Stamp, int) {
-	if len(text) < len("1700000000") || text[0] > 'Z' {
+	if !mayBeStamp(text) {
 		return Stamp{}, 0
 	}
 	if n := digits(text); n >= 10 || n == 1 && text[1] == '.' && digits(text[2:]) > 2 {
@@ -133,14 +138,15 @@ func (c *cursor) accept(oneOf string) bool {
 func (c *cursor) expect(oneOf string) { c.bad = !c.accept(oneOf) || c.bad }
 
 func (c *cursor) number(digits int) (n int) {
-	for range digits {
-		if c.at >= len(c.text) || !isDigit(c.text[c.at]) {
-			c.bad = true
+	text := c.text[c.at:]
+	for i := range digits {
+		if i >= len(text) || !isDigit(text[i]) {
+			c.at, c.bad = c.at+i, true
 			return 0
 		}
-		n = n*10 + int(c.text[c.at]-'0')
-		c.at++
+		n = n*10 + int(text[i]-'0')
 	}
+	c.at += digits
 	return n
 }
 

@@ -124,13 +124,15 @@ var (
 	markupEnds   = []string{"`", "*", "|", ",", `\n`, `\r`, "#015", "^M", "<br>", "</code>", "</pre>"}
 )
 
+func hasAnyPrefix(text []byte, prefixes []string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return hasPrefix(text, prefix) })
+}
+
 // withoutRemark cuts off what people and markup put after a message.
 func withoutRemark(message []byte) []byte {
 	for i := len(message) - 1; i > 0 && message[i] != '"'; i-- {
-		if !inWord[message[i]] || message[i] == '/' {
-			if message[i-1] == ' ' && slices.ContainsFunc(remarkStarts, func(start string) bool { return hasPrefix(message[i:], start) }) {
-				message = message[:i]
-			}
+		if message[i-1] == ' ' && !isLetter(message[i]) && hasAnyPrefix(message[i:], remarkStarts) {
+			message = message[:i]
 		}
 	}
 	for before := 0; before != len(message); {
