@@ -51,10 +51,10 @@ func (f *file) alarmIn(l *envelope.Line) (rec record, ok bool) {
 }
 
 // provesLog reports whether a line that is not raft's makes its file a log. A note or a scenario can quote an alarm, but has
-// neither its time nor its stack.
+// neither its date nor its stack.
 func (f *file) provesLog(l *envelope.Line) bool {
 	rec, ok := f.alarmIn(l)
-	return f.trace.goroutine || ok && l.Time.Form != envelope.NoTime && (rec.Kind != AppError || l.Level != "")
+	return f.trace.goroutine || ok && l.Time.Form > envelope.NoDate && (rec.Kind != AppError || l.Level != "")
 }
 
 // borrows turns a warning or an error in raft's words into an alarm, if its logger is not known to be raft's.
@@ -165,9 +165,7 @@ func (s *stream) timeOfOther(stamp envelope.Stamp) time.Time {
 	if stamp.Form != s.form {
 		t = t.Add(stamp.East - s.process.local)
 	}
-	if min(stamp.Form, s.form) == envelope.NoYear {
-		t = nearestYear(t, s.previous)
-	}
+	t = s.continuing(t, min(stamp.Form, s.form))
 	if sameSecond := stamp.Whole && s.previous.Truncate(time.Second).Equal(t); !sameSecond {
 		s.previous = t
 	}

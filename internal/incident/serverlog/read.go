@@ -133,9 +133,8 @@ func (r *reader) note(format string, args ...any) {
 // story takes the steps that follow reading.
 func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
 	r.sample.distribute(r.streams, &r.words)
-	s := &Story{}
-	s.NoYear = r.completeTimes()
-	s.Zone = r.zone()
+	form := r.completeTimes()
+	s := &Story{NoYear: form <= envelope.NoYear, NoDate: form <= envelope.NoDate, Zone: r.zone()}
 	logs := r.group(r.untangle())
 	if err := r.countUnread(ctx, logs); err != nil {
 		return nil, err

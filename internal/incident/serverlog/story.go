@@ -16,6 +16,8 @@ type Story struct {
 	Zone *time.Location `json:"-"`
 	// NoYear is set if no line has a year. The times are then in the year 2000.
 	NoYear bool `json:"no_year,omitempty"`
+	// NoDate is set if no line has a day either. Do not show the dates then.
+	NoDate bool `json:"-"`
 
 	first, last time.Time // of the events
 }

@@ -41,7 +41,7 @@ type stream struct {
 	whole           bool          // its times are whole seconds
 	east            time.Duration // of its first time
 	first, previous time.Time
-	years           int // that times without a year must be moved by
+	years, days     int // that times without them must be moved by
 	direction       int // -1 if the newest line comes first, or else 1
 	forward, back   int // how often the time moves in each direction
 }
@@ -122,14 +122,20 @@ func (s *stream) timeOf(stamp envelope.Stamp) time.Time {
 		return s.previous
 	}
 	t := stamp.Time
-	if s.form == envelope.NoTime {
-		s.form, s.east, s.whole, s.first, s.previous = stamp.Form, stamp.East, true, t, t
+	firstDate := s.form == envelope.NoDate && stamp.Form > s.form && s.batches == nil // as after a line that has lost its beginning
+	if s.form == envelope.NoTime || firstDate {
+		shift := t.Add(stamp.East).Sub(s.previous).Round(day) - stamp.East
 		for _, e := range s.unsaved {
-			e.at, e.until = t, t
+			if e.at, e.until = e.at.Add(shift), e.until.Add(shift); !firstDate {
+				e.at, e.until = t, t
+			}
 		}
+		s.form, s.east, s.whole, s.first, s.previous = stamp.Form, stamp.East, true, t, t
 	}
-	if stamp.Form == envelope.NoYear {
-		t = nearestYear(t, s.previous)
+	if stamp.Form == envelope.NoDate || s.form == envelope.NoDate {
+		t = s.continuing(t.Add(stamp.East-s.east), envelope.NoDate)
+	} else {
+		t, s.form = s.continuing(t, stamp.Form), min(s.form, stamp.Form)
 	}
 	switch t.Compare(s.previous) {
 	case 1:
@@ -137,9 +143,27 @@ func (s *stream) timeOf(stamp envelope.Stamp) time.Time {
 	case -1:
 		s.back++
 	}
-	s.form, s.whole, s.previous = min(s.form, stamp.Form), s.whole && stamp.Whole, t
+	s.whole, s.previous = s.whole && stamp.Whole, t
 	return t
 }
+
+const day = 24 * time.Hour
+
+// continuing gives a time what its form lacks, from the line before. A long silence is more likely than a long step back,
+// so a time of day is at most 6 h earlier or 18 h later.
+func (s *stream) continuing(t time.Time, form envelope.Form) time.Time {
+	switch form {
+	case envelope.NoDate:
+		const century = 36500 * day // all times must fit into a time.Duration
+		return t.Add(min(s.previous.Add(day/4).Sub(t), century).Round(day))
+	case envelope.NoYear:
+		return nearestYear(t, s.previous)
+	}
+	return t
+}
+
+// middle returns the time between the first and the last line, as they were read.
+func (s *stream) middle() time.Time { return s.first.Add(s.previous.Sub(s.first) / 2) }
 
 // nearestYear moves t into the year in which it is closest to another time.
 func nearestYear(t, to time.Time) time.Time {
@@ -198,8 +222,8 @@ func (s *stream) date(t time.Time, line int) time.Time {
 	if t.IsZero() { // it was saved before the first line with a time
 		t = s.first
 	}
-	if s.years != 0 {
-		t = t.AddDate(s.years, 0, 0)
+	if s.years != 0 || s.days != 0 {
+		t = t.AddDate(s.years, 0, s.days)
 	}
 	return t
 }
@@ -209,14 +233,15 @@ func (s *stream) complete(rec *record) {
 	rec.At, rec.Until, rec.Line.File = s.date(rec.At, rec.Line.Number), s.date(rec.Until, rec.Line.Number), s.file.Path
 }
 
-// completeTimes gives a year to the streams that have none, and a time to those without any.
-// It reports whether no stream has a year.
-func (r *reader) completeTimes() (noYear bool) {
+// completeTimes gives a year or a date to the streams that have none, and a time to those without any.
+// It returns the most complete form of their times.
+func (r *reader) completeTimes() envelope.Form {
 	r.streams = slices.DeleteFunc(r.streams, func(s *stream) bool { return len(s.records) == 0 })
 	anchor, best := time.Date(envelope.AnyYear, 1, 1, 0, 0, 0, 0, time.UTC), envelope.NoTime
+	var middle time.Time
 	for _, s := range r.streams {
 		if s.form > best {
-			anchor, best = s.date(s.records[0].At, 0), s.form
+			anchor, middle, best = s.date(s.records[0].At, 0), s.middle(), s.form
 		}
 	}
 	var files [envelope.Zoned + 1][]string
@@ -229,6 +254,8 @@ func (r *reader) completeTimes() (noYear bool) {
 		switch s.form {
 		case envelope.NoTime:
 			s.first = anchor
+		case envelope.NoDate:
+			s.days = int(middle.Sub(s.middle()).Round(day) / day)
 		case envelope.NoYear:
 			first := s.date(s.records[0].At, 0)
 			s.years = nearestYear(first, anchor).Year() - first.Year()
@@ -237,21 +264,27 @@ func (r *reader) completeTimes() (noYear bool) {
 			s.complete(rec)
 		}
 	}
-	if paths := files[envelope.NoTime]; paths != nil {
-		r.note("The lines in %s have no times. They are shown in their order, 1 ms apart.", list(paths))
+	notes := [...]string{
+		envelope.NoTime: "The lines in %s have no times. They are shown in their order, 1 ms apart.",
+		envelope.NoDate: "The times in %s have no date. They are taken as UTC, with pauses of less than 18 h.",
+		envelope.NoYear: "The times in %s have no year and no time zone. They are taken as UTC.",
+		envelope.NoZone: "The times in %s have no time zone. They are taken as UTC.",
 	}
-	if paths := files[envelope.NoYear]; paths != nil && best > envelope.NoYear {
-		r.note("The times in %s have no year and no time zone. They are taken as UTC, in the year of the other logs.", list(paths))
-	} else if paths != nil {
-		r.note("The times in %s have no year and no time zone. They are taken as UTC.", list(paths))
+	if best > envelope.NoDate {
+		notes[envelope.NoDate] += " Their day is taken from the other logs."
 	}
-	if paths := files[envelope.NoZone]; paths != nil {
-		r.note("The times in %s have no time zone. They are taken as UTC.", list(paths))
+	if best > envelope.NoYear {
+		notes[envelope.NoYear] = "The times in %s have no year and no time zone. They are taken as UTC, in the year of the other logs."
+	}
+	for form, note := range notes {
+		if files[form] != nil {
+			r.note(note, list(files[form]))
+		}
 	}
 	if whole != nil {
 		r.note("The times in %s are whole seconds. Within a second, the order of different servers' lines is unknown.", list(whole))
 	}
-	return best <= envelope.NoYear
+	return best
 }
 
 // zone returns the time zone of the first stream that has one.

@@ -98,7 +98,7 @@ func (s *Story) summary() string {
 
 // timeText returns a time, with its day if the story has several.
 func (s *Story) timeText(t time.Time) string {
-	if s.day(s.first) != s.day(s.last) {
+	if !s.NoDate && s.day(s.first) != s.day(s.last) {
 		return t.In(s.Zone).Format("Jan 2 15:04:05.000")
 	}
 	return t.In(s.Zone).Format("15:04:05.000")

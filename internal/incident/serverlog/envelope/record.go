@@ -110,6 +110,7 @@ func timeIn(fields []field, message field) (best Stamp, at int) {
 		}
 		score := 1
 		for _, good := range []bool{
+			stamp.Form > NoDate,
 			named,
 			f.key != "time" || digits(value) < n, // raft's own "time" can be a number of nanoseconds
 			!stamp.Whole,

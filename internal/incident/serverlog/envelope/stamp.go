@@ -22,6 +22,7 @@ type Form uint8
 // The forms.
 const (
 	NoTime Form = iota
+	NoDate      // 23:22:24, which is taken as on January 1
 	NoYear      // Apr 24 23:22:24
 	NoZone      // 2016/05/02 01:00:14
 	Zoned       // 2020-07-31T16:49:33.324+0800
@@ -62,20 +63,25 @@ func readStamp(text []byte) (Stamp, int) {
 		return readEpoch(text)
 	}
 	c := cursor{text: text}
-	d := c.date()
-	if c.bad {
-		return Stamp{}, 0
+	s, d := Stamp{Form: NoDate}, date{month: 1, day: 1}
+	if hasDate := text[1] != ':' && text[2] != ':'; hasDate {
+		if d = c.date(); c.bad {
+			return Stamp{}, 0
+		}
+		s = Stamp{Form: NoZone, Guessed: d.guessed}
+		c.skip("T ,@:_-")
 	}
-	s := Stamp{Form: NoZone, Guessed: d.guessed}
 	if d.year == 0 {
-		s.Form, d.year = NoYear, AnyYear
+		s.Form, d.year = min(s.Form, NoYear), AnyYear
 	}
-	c.skip("T ,@:_-")
 	hour := c.short()
 	c.expect(":")
 	minute := c.number(2)
 	c.expect(":")
 	second := c.number(2)
+	if rest := bytes.TrimPrefix(text[c.at:], []byte(":")); s.Form == NoDate && digits(rest) > 0 { // grep's line number came first
+		return Stamp{}, 0
+	}
 	nanos, ok := c.fraction()
 	s.Whole = !ok
 	if c.word(" PM") {
