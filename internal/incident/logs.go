@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/incident/evidence"
+	"raftscope/internal/incident/magic"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/replay/load"
 )
@@ -25,7 +26,10 @@ func IsLog(path string) bool {
 // file is also read to its end if the user has asked for it, or if it is called a log.
 func logsAmong(files *evidence.Files, copies *archive.Copies, texts, asked []string, names Names) (logs []serverlog.Input) {
 	for _, path := range texts {
-		switch from := copies.Real(path); {
+		from := copies.Real(path)
+		switch begin, _, _ := archive.Head(from, magic.Size); {
+		case magic.IsOutput(begin):
+			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: magic.Output})
 		case load.IsTrace(from):
 			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a trace of dqlite, which only opens on its own"})
 		case slices.Contains(asked, path) || strings.Contains(filepath.Base(path), "log") || IsLog(from):

@@ -42,6 +42,7 @@ const (
 	Log                         // with lines of raft near its beginning, or text with the name of a log
 	BadScenario                 // it has the name of a scenario, but a mistake or no command
 	FailedDownload              // it has the name of a recording, but is one short line of text
+	Output                      // of raftscope, which no command reads. That includes NDJSON that a tool has reformatted
 )
 
 // The file extensions.
@@ -114,6 +115,8 @@ func ofText(name string, text []byte) Kind {
 		return Scenario
 	case lineIn(text) != "":
 		return ShareLine
+	case magic.IsOutput(text):
+		return Output
 	case serverlog.Recognize(text):
 		return Log
 	case strings.HasSuffix(name, ScenarioEnd):

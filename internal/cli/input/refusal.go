@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/incident/magic"
 )
 
 // ARecording is what the commands that read a run expect.
@@ -72,6 +73,8 @@ func (r *Resolver) Refusal(expected string, all ...Input) error {
 	switch {
 	case in.Kind == Unreadable, in.Kind == in.In && len(in.Problems) > 0:
 		return errors.New(strings.TrimPrefix(in.problems(), ". "))
+	case in.Kind == Output && expected == ARecording:
+		return fmt.Errorf("%s is %s: expected %s", in.Name(), magic.Output, expected)
 	case nouns[in.Kind].one == "":
 		return nil
 	}
