@@ -1,7 +1,6 @@
 package incident
 
 import (
-	"cmp"
 	"slices"
 
 	"raftscope/internal/incident/evidence"
@@ -35,16 +34,13 @@ func markIgnored(files *evidence.Files, arguments, used []string, story *serverl
 	ignored := slices.DeleteFunc(arguments, func(argument string) bool {
 		return slices.ContainsFunc(used, func(path string) bool { return within(path, argument) })
 	})
-	isIgnored := func(path string) bool {
-		return slices.ContainsFunc(ignored, func(argument string) bool { return within(path, argument) })
-	}
 	for i, u := range files.Unused {
-		files.Unused[i].Matters = u.Matters || isIgnored(u.Path)
+		files.Unused[i].Matters = u.Matters || withinAny(u.Path, ignored)
 	}
 	if story != nil {
 		for _, f := range story.Files {
-			if isIgnored(f.Path) {
-				files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: cmp.Or(f.UnreadText(), plainText), Matters: true})
+			if withinAny(f.Path, ignored) {
+				files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: f.What(), Matters: true})
 			}
 		}
 	}

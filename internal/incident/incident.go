@@ -63,7 +63,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 			continue
 		}
 		if same := unpackedByUser(s, files.Stores); same != nil {
-			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "the same as " + same.Path})
+			files.LeaveOut(path, "the same as "+same.Path)
 			continue
 		}
 		files.Stores, files.Names[s.Path] = append(files.Stores, s), names.of(path)
@@ -95,7 +95,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 // addOthers lists the files that cannot be opened. A raft.db among them is worth a finding.
 func addOthers(files *evidence.Files, found store.Found) {
 	for _, path := range found.Recordings {
-		files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a recording, which opens with raftscope replay"})
+		files.LeaveOut(path, "a recording, which opens with raftscope replay")
 	}
 	for _, other := range found.Others {
 		u := evidence.Unused{Path: other.Path, What: other.What, Matters: other.Role == store.MayBeData, Partly: other.What == archive.CutOff}

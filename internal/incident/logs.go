@@ -1,7 +1,6 @@
 package incident
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"path/filepath"
@@ -29,13 +28,13 @@ func logsAmong(files *evidence.Files, copies *archive.Copies, texts, asked []str
 		from := copies.Real(path)
 		switch begin, _, _ := archive.Head(from, magic.Size); {
 		case magic.IsOutput(begin):
-			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: magic.Output})
+			files.LeaveOut(path, magic.Output)
 		case load.IsTrace(from):
-			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a trace of dqlite, which only opens on its own"})
+			files.LeaveOut(path, "a trace of dqlite, which only opens on its own")
 		case slices.Contains(asked, path) || strings.Contains(filepath.Base(path), "log") || IsLog(from):
 			logs = append(logs, serverlog.Input{Path: path, From: from, Name: names.of(path)})
 		case !inDataFolder(path, files.Stores): // nobody wonders about the other files of a program
-			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: plainText})
+			files.LeaveOut(path, serverlog.PlainText)
 		}
 	}
 	return logs
@@ -48,8 +47,6 @@ func inDataFolder(path string, stores []*evidence.Store) bool {
 		return filepath.Base(folder) == "raft" && within(path, filepath.Dir(folder))
 	})
 }
-
-const plainText = "text without lines of raft"
 
 // readLogs reads the logs with the names of a cluster, which may be nil. It returns nil if they have no lines of raft.
 func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input, c *evidence.Cluster, opt serverlog.Options) (*serverlog.Story, error) {
@@ -66,15 +63,9 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 		}
 	}
 	story, err := serverlog.Read(ctx, logs, opt)
-	if unread, ok := errors.AsType[*serverlog.UnreadError](err); ok {
+	if unread, ok := errors.AsType[*serverlog.NoLinesError](err); ok {
 		for _, f := range unread.Files {
-			files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: cmp.Or(f.UnreadText(), plainText)})
-		}
-		return nil, nil
-	}
-	if errors.Is(err, serverlog.ErrNoLines) {
-		for _, log := range logs {
-			files.Unused = append(files.Unused, evidence.Unused{Path: log.Path, What: plainText})
+			files.LeaveOut(f.Path, f.What())
 		}
 		return nil, nil
 	}

@@ -51,13 +51,12 @@ func (names Names) paths() (all []string) {
 }
 
 // outside returns the named paths that are not in some others.
-func (names Names) outside(paths []string) (all []string) {
-	for _, n := range names {
-		if !slices.ContainsFunc(paths, func(path string) bool { return within(n.Path, path) }) {
-			all = append(all, n.Path)
-		}
-	}
-	return all
+func (names Names) outside(paths []string) []string {
+	return slices.DeleteFunc(names.paths(), func(path string) bool { return withinAny(path, paths) })
+}
+
+func withinAny(path string, folders []string) bool {
+	return slices.ContainsFunc(folders, func(folder string) bool { return within(path, folder) })
 }
 
 // within reports whether a path is a folder, or something in it.

@@ -1,6 +1,7 @@
 package boltfile
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/bits"
@@ -31,13 +32,10 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 		name := string(b.key)
 		t := tree{walk: w}
 		t.item = func(it item) error {
-			if !it.bucket {
-				return v.Item(name, it.key, it.value)
+			if it.bucket {
+				return cmp.Or(v.Item(name, it.key, nil), w.nested(it))
 			}
-			if err := v.Item(name, it.key, nil); err != nil {
-				return err
-			}
-			return w.nested(it)
+			return v.Item(name, it.key, it.value)
 		}
 		t.hole = func(keys span, err error) bool {
 			skip := v.Hole != nil && v.Hole(name, keys.first, keys.limit, err)
@@ -66,14 +64,12 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 	return free, nil
 }
 
-// nested verifies a bucket inside another one.
+// nested verifies an item if it is a bucket inside another one.
 func (w *walk) nested(b item) error {
-	t := tree{walk: w, item: func(it item) error {
-		if it.bucket {
-			return w.nested(it)
-		}
+	if !b.bucket {
 		return nil
-	}}
+	}
+	t := tree{walk: w, item: w.nested}
 	return t.bucket(b)
 }
 

@@ -2,6 +2,7 @@ package boltfile
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -158,10 +159,7 @@ func (s *State) Range(ctx context.Context, bucket string, from []byte, each func
 		if !it.bucket || string(it.key) != bucket {
 			return ErrNoBucket
 		}
-		if err := inner.bucket(it); err != nil {
-			return err
-		}
-		return errStop
+		return cmp.Or(inner.bucket(it), errStop)
 	}}
 	switch err := root.visit(s.root, span{}, 0); err {
 	case errStop:

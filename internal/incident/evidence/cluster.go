@@ -22,6 +22,11 @@ type Files struct {
 	BadPeers   []Unused // files that are meant as a peers.json, likewise
 }
 
+// LeaveOut adds a file to Unused.
+func (f *Files) LeaveOut(path, what string) {
+	f.Unused = append(f.Unused, Unused{Path: path, What: what})
+}
+
 // Identity says which ID and address belong to a name. ID and Address may be empty.
 type Identity struct{ Name, ID, Address string }
 
@@ -39,8 +44,8 @@ func (u Unused) sentence() string { return show(u.Path) + " is " + cleanSentence
 // Cluster is the servers of one cluster, compared. Its names and sentences are safe to print.
 // It does not change, so several goroutines may use it.
 type Cluster struct {
-	Servers []*Server // those with files, sorted by name
-	Absent  []*Server // members whose files are not here
+	Servers Group // those with files, sorted by name
+	Absent  Group // members whose files are not here
 
 	// Configuration is the latest one of the most up-to-date server. It has no members if the files have none.
 	Configuration Configuration
@@ -52,9 +57,9 @@ type Cluster struct {
 
 	unreadable []Unused
 	badPeers   []Unused
-	retired    []*Server // servers that only older configurations have
-	uneven     bool      // the files may be of different moments, so a server may have more than its files
-	incomplete bool      // Ranges ends early, because there are too many
+	retired    Group // servers that only older configurations have
+	uneven     bool  // the files may be of different moments, so a server may have more than its files
+	incomplete bool  // Ranges ends early, because there are too many
 }
 
 // Server is one server of the cluster.
@@ -129,7 +134,7 @@ func (c *Cluster) byID(id string) *Server {
 }
 
 func (c *Cluster) first(is func(*Server) bool) *Server {
-	for _, all := range [][]*Server{c.Servers, c.Absent, c.retired} {
+	for _, all := range []Group{c.Servers, c.Absent, c.retired} {
 		if i := slices.IndexFunc(all, is); i >= 0 {
 			return all[i]
 		}
@@ -137,7 +142,27 @@ func (c *Cluster) first(is func(*Server) bool) *Server {
 	return nil
 }
 
-// best returns the server with the most up-to-date log.
-func best(servers []*Server) *Server {
-	return slices.MaxFunc(servers, func(a, b *Server) int { return a.Last.Compare(b.Last) })
+// Group is some servers.
+type Group []*Server
+
+func (g Group) where(test func(*Server) bool) (some Group) {
+	for _, s := range g {
+		if test(s) {
+			some = append(some, s)
+		}
+	}
+	return some
 }
+
+func (g Group) without(some ...*Server) Group {
+	return g.where(func(s *Server) bool { return !slices.Contains(some, s) })
+}
+
+func (g Group) has(s *Server) bool { return slices.Contains(g, s) }
+
+// best returns the server with the most up-to-date log.
+func best(servers Group) *Server {
+	return slices.MinFunc(servers, newestFirst)
+}
+
+func newestFirst(a, b *Server) int { return b.Last.Compare(a.Last) }

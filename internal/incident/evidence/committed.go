@@ -37,7 +37,7 @@ func (c *Cluster) proveCommitted() {
 			upTo[term] = max(upTo[term], s.snapshot.Index)
 		}
 	}
-	for p := range c.pieces() {
+	for p := range c.pieces {
 		for i, cell := range p.cells {
 			if cell.in == InLog && cell.like == i && c.isSafe(p, i) {
 				upTo[cell.term] = max(upTo[cell.term], p.Last)
@@ -144,22 +144,15 @@ func (c *Cluster) absentSuffice(config Configuration) bool {
 
 // unknownVoters returns how many voters of a configuration may have had entries that no file shows.
 func (c *Cluster) unknownVoters(config Configuration) int {
-	n := c.absentVoters(config)
-	for _, s := range c.Servers {
-		if s.mayHaveLost() && config.isVoter(s.ID) {
-			n++
-		}
-	}
-	return n
+	return c.absentVoters(config) + len(c.voters(config).where((*Server).mayHaveLost))
 }
 
 // absentVoters returns how many voters of a configuration have no files here.
 func (c *Cluster) absentVoters(config Configuration) int {
-	n := config.Voters()
-	for _, s := range c.Servers {
-		if config.isVoter(s.ID) {
-			n--
-		}
-	}
-	return n
+	return config.Voters() - len(c.voters(config))
+}
+
+// voters returns the voters of a configuration whose files are here.
+func (c *Cluster) voters(config Configuration) Group {
+	return c.Servers.where(func(s *Server) bool { return config.isVoter(s.ID) })
 }

@@ -11,7 +11,7 @@ import (
 // Election says how a server would do in the next election, if all servers started as they are.
 type Election struct {
 	Chance Chance
-	Voters []*Server // the other servers with files here that would vote for it
+	Voters Group     // the other servers with files here that would vote for it
 	Text   string    // a short answer to "can it win?", like "yes, with n2"
 	Lost   []Stretch // what other servers remove if it wins
 }
@@ -85,7 +85,7 @@ func (c *Cluster) election(s *Server) Election {
 
 // electionAmongAll is election if the members are unknown. It takes the servers that are here for all the voters.
 func (c *Cluster) electionAmongAll(s *Server) Election {
-	voters := slices.DeleteFunc(slices.Clone(c.Servers), func(v *Server) bool { return v == s || s.Last.Compare(v.Last) < 0 })
+	voters := c.Servers.where(func(v *Server) bool { return v != s && s.Last.Compare(v.Last) >= 0 })
 	switch {
 	case len(c.Servers) == 1:
 		return Election{Chance: MayWin, Text: "unknown"}
@@ -95,30 +95,28 @@ func (c *Cluster) electionAmongAll(s *Server) Election {
 	return Election{Chance: MayWin, Voters: voters, Text: "yes, if all voters are here", Lost: c.lackedBy(s)}
 }
 
+func canWin(s *Server) bool { return s.Election.Chance == CanWin }
+
 // Candidates returns the servers that can or may win the next election.
-func (c *Cluster) Candidates() []*Server {
-	return slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.Election.Chance == CannotWin })
+func (c *Cluster) Candidates() Group {
+	return c.Servers.where(func(s *Server) bool { return s.Election.Chance != CannotWin })
 }
 
 // Fate says what can become of the entries in a range, in sentences.
 func (c *Cluster) Fate(r Range) string {
 	if len(r.Versions) == 0 {
-		return "No server has " + these(r.Range) + "."
+		return "No server has " + pick(r.Range, "this entry", "these entries") + "."
 	}
 	if r.Twins {
 		return "Same term, different contents. Raft never notices that."
 	}
 	var all []string
-	committed := 0
 	for _, v := range r.Versions {
-		if v.Standing == Committed {
-			committed++
-		}
 		if text := c.fateOf(r, v); text != "" {
 			all = append(all, text)
 		}
 	}
-	if committed > 1 {
+	if len(r.committed()) > 1 {
 		return "Different entries are committed. Only a recovery or a lost disk does that."
 	}
 	return strings.Join(all, " ")
@@ -126,14 +124,7 @@ func (c *Cluster) Fate(r Range) string {
 
 func (c *Cluster) fateOf(r Range, v Version) string {
 	holders := c.sorted(v.Servers)
-	var keep, remove []*Server
-	for _, s := range c.Candidates() {
-		if v.Has(s) {
-			keep = append(keep, s)
-		} else {
-			remove = append(remove, s)
-		}
-	}
+	keep, remove := c.Candidates().where(v.Has), c.Candidates().without(holders...)
 	removes := list(holders) + verb(holders, " removes ", " remove ") + them(r.Range)
 	switch {
 	case v.Unmatched:
@@ -142,8 +133,8 @@ func (c *Cluster) fateOf(r Range, v Version) string {
 		return "" // the sentence about the other version says it
 	case len(r.Versions) > 1 && len(remove) == 0:
 		return list(holders) + ": " + v.Standing.String() + "."
-	case v.Standing == Committed && (len(remove) == 0 || !slices.ContainsFunc(remove, func(s *Server) bool { return s.Election.Chance == CanWin })):
-		behind := slices.DeleteFunc(c.without(holders), func(s *Server) bool { return s.Broken != "" || c.isRemoved(s) })
+	case v.Standing == Committed && !slices.ContainsFunc(remove, canWin):
+		behind := slices.DeleteFunc(c.Servers.without(holders...), func(s *Server) bool { return s.Broken != "" || c.isRemoved(s) })
 		if len(behind) > 0 && len(r.Versions) == 1 {
 			return "Committed. " + list(behind) + verb(behind, " has", " have") + " to catch up."
 		}
@@ -160,9 +151,4 @@ func (c *Cluster) fateOf(r Range, v Version) string {
 		return "Committed. But if " + either(remove) + " wins, " + removes + "."
 	}
 	return "If " + either(remove) + " wins, " + removes + "."
-}
-
-// without returns the servers that are not among some.
-func (c *Cluster) without(some []*Server) []*Server {
-	return slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return slices.Contains(some, s) })
 }

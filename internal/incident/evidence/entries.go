@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
@@ -28,7 +27,7 @@ func (c *Cluster) WriteEntries(ctx context.Context, to io.Writer, wanted catalog
 			if part.First > part.Last {
 				continue
 			}
-			longest := slices.MaxFunc(holders, func(a, b *Server) int { return len(a.Entries(part)) - len(b.Entries(part)) })
+			longest := holders.fullest(part)
 			entries := longest.Entries(part)
 			if len(entries) == 0 {
 				continue

@@ -93,7 +93,7 @@ func (c *Cluster) findSplit() {
 			"Raft only compares terms, so it never repairs this. They may be of different clusters, or they were bootstrapped or recovered separately.")
 	}
 	for _, r := range c.Ranges {
-		if committed := slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed }); len(committed) > 1 && !r.Twins {
+		if committed := r.committed(); len(committed) > 1 && !r.Twins {
 			r.Versions = committed
 			c.addAt(Split, r.First, fmt.Sprintf("%s have committed different entries, at least from entry %d on.", c.sides(r), r.First),
 				"Their data differs. That happens after a recovery on only some of the servers, or after a disk has lost data.")
@@ -104,7 +104,7 @@ func (c *Cluster) findSplit() {
 
 // sides names one server for each version of a range.
 func (c *Cluster) sides(r Range) string {
-	var sides []*Server
+	var sides Group
 	for _, v := range r.Versions {
 		sides = append(sides, c.sorted(v.Servers)[0])
 	}
@@ -122,13 +122,13 @@ func (c *Cluster) findQuorum() {
 			"Only the snapshots have the members. Copy the whole data folders to learn more.")
 	case len(config.Members) == 0:
 		c.add(Quorum, "The files have no configuration, so there can be no leader.", "A server without one waits until it is bootstrapped, or until a leader adds it.")
-	case slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Election.Chance == CanWin }):
+	case slices.ContainsFunc(c.Servers, canWin):
 	case absent == 0:
 		c.add(Quorum, "No server can win an election, so the cluster needs a recovery.", "")
 	default:
 		others := human.Plural(absent, "voter")
-		if !c.anyAssumed() {
-			others = list(slices.DeleteFunc(slices.Clone(c.Absent), func(s *Server) bool { return !s.Voter }))
+		if c.assumed() == nil {
+			others = list(c.Absent.where(func(s *Server) bool { return s.Voter }))
 		}
 		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader alone: that takes %d of %s.", list(c.Servers), config.Quorum(), human.Plural(config.Voters(), "voter")),
 			"The files of "+others+" are not here. If no other server comes back, the cluster needs a recovery.")
@@ -139,8 +139,8 @@ func (c *Cluster) onlySnapshots() bool {
 	return !slices.ContainsFunc(c.Servers, func(s *Server) bool { return !s.lacksLog() || s.snapshot.Index == 0 })
 }
 
-func (c *Cluster) anyAssumed() bool {
-	return slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Assumed })
+func (c *Cluster) assumed() Group {
+	return c.Servers.where(func(s *Server) bool { return s.Assumed })
 }
 
 func (c *Cluster) findAddresses() {
@@ -158,7 +158,7 @@ func (c *Cluster) findAddresses() {
 // findDivergence finds the first conflict that an election decides.
 func (c *Cluster) findDivergence() {
 	i := slices.IndexFunc(c.Ranges, func(r Range) bool {
-		return r.Conflict() && !r.Twins && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Standing != Committed })
+		return r.Conflict() && !r.Twins && len(r.committed()) < len(r.Versions)
 	})
 	if i < 0 {
 		return
@@ -200,7 +200,7 @@ func (s Stretch) unless() string {
 // findTails finds the entries that some winners keep and others remove.
 func (c *Cluster) findTails() {
 	var tails []Stretch
-	var removers [][]*Server // for each tail
+	var removers []Group // for each tail
 	for _, winner := range c.Candidates() {
 		for _, lost := range winner.Election.Lost {
 			if lost.Standing == Committed && winner.Election.Chance != CanWin { // the absent servers have them, and will not vote for it
@@ -226,7 +226,7 @@ func (c *Cluster) findTails() {
 			continue // that finding has said it
 		}
 		more := s.told()
-		if keepers := slices.DeleteFunc(c.Candidates(), func(w *Server) bool { return !slices.Contains(s.Servers, w) }); len(keepers) > 0 && topic == Tail {
+		if keepers := c.Candidates().where(s.Servers.has); len(keepers) > 0 && topic == Tail {
 			more += " If " + either(keepers) + " wins, it commits " + them(s.Range) + "."
 		}
 		c.addAt(topic, s.First, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers[i]), s.Text(), pick(s.Range, "is", "are")), more)
@@ -309,20 +309,20 @@ func (c *Cluster) findRemarks() {
 	if c.Configuration.Voters() == 2 {
 		c.add(Remark, "The cluster has 2 voters, so it stops if either of them fails.", "")
 	}
-	var first []uint64 // hashes
+	first := map[uint64]bool{} // hashes
 	for _, s := range c.Servers {
-		if e, ok := s.Entry(1); ok && !slices.Contains(first, e.Hash) {
-			first = append(first, e.Hash)
+		if e, ok := s.Entry(1); ok {
+			first[e.Hash] = true
 		}
 	}
 	if len(first) > 1 && !c.Ranges[0].Conflict() {
 		c.addAt(Remark, 1, "Entry 1 differs, because each server wrote its first configuration itself.", "That has no effect, so it counts as alike.")
 	}
-	if some := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.SnapshotMissing }); len(some) > 0 {
+	if some := c.Servers.where(func(s *Server) bool { return s.SnapshotMissing }); len(some) > 0 {
 		c.add(Remark, "There is no snapshot for "+list(some)+", and "+verb(some, "its log does", "their logs do")+" not begin at entry 1.",
 			"If a server really has no snapshot, it cannot start.")
 	}
-	if assumed := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.Assumed }); len(assumed) > 0 {
+	if assumed := c.assumed(); len(assumed) > 0 {
 		c.add(Remark, "Nothing says which "+verb(assumed, "member ", "members ")+list(assumed)+verb(assumed, " is.", " are."),
 			"A log does not have the ID of its server. To set it, add --as ID=PATH.")
 	}

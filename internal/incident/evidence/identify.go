@@ -23,14 +23,14 @@ func (c *Cluster) keepOneCluster() {
 		c.setAside(c.Servers[ServersMax], fmt.Sprintf("one server too many: at most %d are compared", ServersMax))
 		c.Unused[len(c.Unused)-1].Matters = true // the others get a finding
 	}
-	var largest []*Server
+	var largest Group
 	for _, s := range c.Servers {
-		if group := c.groupOf(s); len(group) > len(largest) && len(s.configs) > 0 {
-			largest = group
+		if related := c.groupOf(s); len(related) > len(largest) && len(s.configs) > 0 {
+			largest = related
 		}
 	}
-	for _, s := range slices.Clone(c.Servers) {
-		if len(s.configs) > 0 && !slices.Contains(largest, s) {
+	for _, s := range c.Servers {
+		if len(s.configs) > 0 && !largest.has(s) {
 			c.setAside(s, "a server of another cluster")
 			c.add(Mixed, show(s.Store.Path)+" belongs to another cluster, so it is left out.",
 				"It has no member in common with "+show(largest[0].Store.Path)+". Either the folders are mixed up, or it has bootstrapped or recovered a cluster of its own.")
@@ -39,42 +39,42 @@ func (c *Cluster) keepOneCluster() {
 }
 
 // groupOf returns the servers that share members with s, directly or through others.
-func (c *Cluster) groupOf(s *Server) []*Server {
-	group, ids := []*Server{s}, map[string]bool{}
-	for i := 0; i < len(group); i++ {
-		for _, m := range group[i].everMembers() {
+func (c *Cluster) groupOf(s *Server) Group {
+	related, ids := Group{s}, map[string]bool{}
+	for i := 0; i < len(related); i++ {
+		for _, m := range related[i].everMembers() {
 			ids[m.ID] = true
 		}
 		for _, other := range c.Servers {
-			if !slices.Contains(group, other) && slices.ContainsFunc(other.everMembers(), func(m Member) bool { return ids[m.ID] }) {
-				group = append(group, other)
+			if !related.has(other) && slices.ContainsFunc(other.everMembers(), func(m Member) bool { return ids[m.ID] }) {
+				related = append(related, other)
 			}
 		}
 	}
-	return group
+	return related
 }
 
 // everMembers returns the members of the server's configurations, the latest ones first.
 func (s *Server) everMembers() (all []Member) {
-	configs := slices.Clone(s.configs)
-	slices.Reverse(configs)
+	for _, c := range slices.Backward(s.configs) {
+		all = addMembers(all, c.Members)
+	}
 	for _, snap := range s.Store.Snapshots {
-		configs = append(configs, snap.Configuration)
+		all = addMembers(all, snap.Configuration.Members)
 	}
 	for _, c := range slices.Backward(s.Store.Configurations) {
-		configs = append(configs, c)
-	}
-	for _, c := range configs {
-		if all = addMembers(all, c.Members); len(all) == membersMax {
-			break
-		}
+		all = addMembers(all, c.Members)
 	}
 	return all
 }
 
+func hasID(members []Member, id string) bool {
+	return slices.ContainsFunc(members, func(m Member) bool { return m.ID == id })
+}
+
 func addMembers(to, members []Member) []Member {
 	for _, m := range members {
-		if len(to) < membersMax && !slices.ContainsFunc(to, func(old Member) bool { return old.ID == m.ID }) {
+		if len(to) < membersMax && !hasID(to, m.ID) {
 			to = append(to, m)
 		}
 	}
@@ -82,7 +82,7 @@ func addMembers(to, members []Member) []Member {
 }
 
 func (c *Cluster) setAside(s *Server, what string) {
-	c.Servers = slices.DeleteFunc(c.Servers, func(other *Server) bool { return other == s })
+	c.Servers = c.Servers.without(s)
 	c.Unused = append(c.Unused, Unused{Path: s.Store.Path, What: what})
 }
 
@@ -90,7 +90,7 @@ func (c *Cluster) setAside(s *Server, what string) {
 // not say whose it is, so the answer comes from the user, a file next to it, or its path.
 func (c *Cluster) identify(f Files) {
 	var members []Member
-	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), func(a, b *Server) int { return b.Last.Compare(a.Last) }) {
+	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), newestFirst) {
 		if len(c.Configuration.Members) == 0 {
 			c.Configuration = s.Latest()
 		}
@@ -100,7 +100,7 @@ func (c *Cluster) identify(f Files) {
 	for _, s := range c.Servers {
 		given := f.Names[s.Store.Path]
 		s.ID = cmp.Or(idOf(given, members, f.Known), s.Store.ID)
-		if s.Store.ID != "" && !slices.ContainsFunc(members, func(m Member) bool { return m.ID == s.ID }) {
+		if s.Store.ID != "" && !hasID(members, s.ID) {
 			s.ID = cmp.Or(idOf(labels[s], members, f.Known), s.ID) // before raft protocol 3, the ID is the address
 		}
 	}
@@ -166,7 +166,7 @@ func hostOf(address string) string {
 func isIP(host string) bool { return net.ParseIP(host) != nil }
 
 // labelsOf returns for each server the part of its path that tells it from the others.
-func labelsOf(servers []*Server) map[*Server]string {
+func labelsOf(servers Group) map[*Server]string {
 	parts, uses := map[*Server][]string{}, map[string]int{}
 	for _, s := range servers {
 		parts[s] = partsOf(s.Store.Path)
@@ -224,8 +224,8 @@ func (c *Cluster) matchSnapshots() {
 
 // dropCopies keeps one store of each server, so that no server votes twice.
 func (c *Cluster) dropCopies() {
-	for _, s := range slices.Clone(c.Servers) {
-		same := slices.DeleteFunc(slices.Clone(c.Servers), func(other *Server) bool { return s.ID == "" || other.ID != s.ID })
+	for _, s := range c.Servers {
+		same := c.Servers.where(func(other *Server) bool { return s.ID != "" && other.ID == s.ID })
 		if len(same) < 2 || best(same) == s {
 			continue
 		}
@@ -254,7 +254,7 @@ func firstTwin(a, b *Server) uint64 {
 
 // assume gives the stores that are still unknown to the members that have none, voters first.
 func (c *Cluster) assume() {
-	unknown := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.ID != "" || len(s.configs) == 0 })
+	unknown := c.Servers.where(func(s *Server) bool { return s.ID == "" && len(s.configs) > 0 })
 	var free []Member
 	for _, nonvoters := range []bool{false, true} {
 		for _, m := range c.Configuration.Members {
@@ -263,7 +263,7 @@ func (c *Cluster) assume() {
 			}
 		}
 	}
-	slices.SortStableFunc(unknown, func(a, b *Server) int { return b.Last.Compare(a.Last) })
+	slices.SortStableFunc(unknown, newestFirst)
 	for i, s := range unknown[:min(len(unknown), len(free))] {
 		s.ID, s.Assumed = free[i].ID, len(unknown) > 1 || len(free) > 1
 		if !s.Assumed && len(c.Servers) > 1 {

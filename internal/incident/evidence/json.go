@@ -62,7 +62,7 @@ func (c *Cluster) MarshalJSON() ([]byte, error) {
 	for _, s := range c.Servers {
 		out.Servers = append(out.Servers, c.serverJSON(s))
 	}
-	if !c.anyAssumed() {
+	if c.assumed() == nil {
 		out.Absent = names(c.Absent)
 	}
 	for _, r := range c.Ranges {

@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 )
@@ -9,10 +10,7 @@ import (
 // Copies of running servers often have none: a leader that was copied last looks like one that died
 // with uncommitted entries.
 func (c *Cluster) checkMoments() {
-	why := c.committedByFew()
-	if why == "" {
-		why = c.leaderBehind()
-	}
+	why := cmp.Or(c.committedByFew(), c.leaderBehind())
 	if why != "" {
 		c.add(Mixed, "The files were copied while the servers were running, or a disk has lost data.",
 			why+" So the servers may have had more entries than you see.")
@@ -24,18 +22,13 @@ func (c *Cluster) checkMoments() {
 func (c *Cluster) committedByFew() string {
 	for _, s := range c.Servers {
 		configs := s.deciding(s.Committed)
-		tooFew := func(config Configuration) bool {
-			reached := config.Voters()
-			for _, other := range c.Servers {
-				if config.isVoter(other.ID) && other.Last.Index < s.Committed {
-					reached--
-				}
-			}
-			return reached < config.Quorum()
+		reached := func(config Configuration) bool {
+			behind := c.voters(config).where(func(other *Server) bool { return other.Last.Index < s.Committed })
+			return config.Voters()-len(behind) >= config.Quorum()
 		}
 		// A recovery also commits entries, and its configuration has index 1.
 		recovered := s.Committed == s.snapshot.Index && s.snapshot.Configuration.Index == 1 && len(s.log) == 0
-		if len(configs) > 0 && !recovered && !slices.ContainsFunc(configs, func(config Configuration) bool { return !tooFew(config) }) {
+		if len(configs) > 0 && !recovered && !slices.ContainsFunc(configs, reached) {
 			return fmt.Sprintf("Entry %d is committed on %s, but no majority has it.", s.Committed, s.Name)
 		}
 	}

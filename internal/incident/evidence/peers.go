@@ -141,7 +141,7 @@ func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
 		switch s := c.byID(m.ID); {
 		case m.ID == "" || m.Address == "":
 			add(fatal, "server number %d lacks its id or its address. Raft refuses that.", i+1)
-		case slices.ContainsFunc(p.Members[:i], func(other Member) bool { return other.ID == m.ID }):
+		case hasID(p.Members[:i], m.ID):
 			add(fatal, "the ID %s occurs twice. Raft refuses that.", show(m.ID))
 		case strings.ContainsRune(m.ID+m.Address, utf8.RuneError):
 			add(fatal, "server number %d has bytes that are not UTF-8, and raft replaces them. Save the file as UTF-8.", i+1)
@@ -171,8 +171,8 @@ func (c *Cluster) differentPeers() (all []string) {
 const sameList = "All servers need the same list. Otherwise they can form separate clusters."
 
 // listed returns the voters of the peers.json. It fails unless a recovery with that file can be predicted.
-func (c *Cluster) listed() (kept []*Server, err error) {
-	refuse := func(why string) ([]*Server, error) {
+func (c *Cluster) listed() (kept Group, err error) {
+	refuse := func(why string) (Group, error) {
 		return nil, errors.New(why + " Fix the file, or choose the servers to keep")
 	}
 	if len(c.badPeers) > 0 {
@@ -204,7 +204,7 @@ func (c *Cluster) listed() (kept []*Server, err error) {
 }
 
 // otherPeers says how the peers.json differs from the servers that are kept, or returns "".
-func (c *Cluster) otherPeers(kept []*Server) string {
+func (c *Cluster) otherPeers(kept Group) string {
 	if len(c.Peers) == 0 || len(c.Peers[0].Members) == 0 {
 		return ""
 	}

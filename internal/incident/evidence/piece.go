@@ -1,7 +1,6 @@
 package evidence
 
 import (
-	"iter"
 	"math"
 	"slices"
 
@@ -24,30 +23,22 @@ type cell struct {
 
 // pieces cuts the logs into pieces, from index 1 to the highest. It takes no time for indexes
 // that no log has. The cells are only valid until the next piece.
-func (c *Cluster) pieces() iter.Seq[piece] {
-	return func(yield func(piece) bool) {
-		cuts := c.cuts()
-		next := make([]int, len(c.Servers)) // in each log
-		p, now := piece{cells: make([]cell, len(next))}, make([]cell, len(next))
-		for index := uint64(1); len(cuts) > 0; {
-			last := min(c.cellsAt(index, next, now), cuts[0])
-			if p.First > 0 && !slices.Equal(now, p.cells) {
+func (c *Cluster) pieces(yield func(piece) bool) {
+	next := make([]int, len(c.Servers)) // in each log
+	p, now := piece{cells: make([]cell, len(next))}, make([]cell, len(next))
+	for _, cut := range c.cuts() {
+		for p.First = p.Last + 1; p.Last < cut; {
+			last := min(c.cellsAt(p.Last+1, next, now), cut)
+			if p.First <= p.Last && !slices.Equal(now, p.cells) {
 				if !yield(p) {
 					return
 				}
-				p.First = 0
+				p.First = p.Last + 1
 			}
-			if p.First == 0 {
-				p.First = index
-				copy(p.cells, now)
-			}
-			p.Last, index = last, last+1
-			if last == cuts[0] {
-				if !yield(p) {
-					return
-				}
-				p.First, cuts = 0, cuts[1:]
-			}
+			p.Last, p.cells, now = last, now, p.cells
+		}
+		if !yield(p) {
+			return
 		}
 	}
 }

@@ -21,7 +21,7 @@ type Range struct {
 
 // Version is the entries that one or more servers have in a range.
 type Version struct {
-	Servers             []*Server
+	Servers             Group
 	FirstTerm, LastTerm uint64 // 0: only a snapshot has that entry
 	Standing            Standing
 
@@ -63,6 +63,10 @@ func (r Range) Conflict() bool {
 	return known > 1
 }
 
+func (r Range) committed() []Version {
+	return slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed })
+}
+
 // Alike reports whether all servers have the same entries in the range.
 func (r Range) Alike() bool {
 	return len(r.Versions) == 1 && len(r.Versions[0].Servers) == len(r.Cells)
@@ -73,7 +77,7 @@ func (c *Cluster) compare() {
 	c.proveCommitted()
 	c.checkMoments()
 	doomed := make([]doom, len(c.Servers))
-	for p := range c.pieces() {
+	for p := range c.pieces {
 		r := c.rangeOf(p, doomed)
 		if n := len(c.Ranges); n > 0 && c.Ranges[n-1].extend(r) {
 			continue
@@ -112,7 +116,7 @@ func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 			r.Versions[r.Cells[i].Version].Standing = Committed
 		}
 	}
-	settled := slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Standing == Committed })
+	settled := len(r.committed()) > 0
 	for i, cell := range p.cells {
 		if cell.in == InSnapshot {
 			r.putSnapshot(i, c.Servers[i])

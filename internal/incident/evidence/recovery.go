@@ -20,7 +20,7 @@ type Recovery struct {
 	Doubts []string // sentences about what can make the prediction wrong; show them first
 	Unread []Unused // the files among them
 
-	Keep     []*Server
+	Keep     Group
 	Outcomes []Outcome // one for each log that can win the election, the most up-to-date one first
 	Better   []Choice  // sets of servers that lose less, the best one first
 
@@ -36,7 +36,7 @@ type Recovery struct {
 
 // Outcome is the result of a recovery if one of some servers leads.
 type Outcome struct {
-	Leaders  []*Server        // they have the same log
+	Leaders  Group            // they have the same log
 	Survives catalog.Position // the end of that log; all of it becomes committed
 
 	Lost     []Stretch // gone, although clients may have been told ok
@@ -46,7 +46,7 @@ type Outcome struct {
 
 // Choice is a set of servers to keep.
 type Choice struct {
-	Keep []*Server
+	Keep Group
 	Why  string // a sentence
 }
 
@@ -71,10 +71,10 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 }
 
 // canElect reports whether some servers can elect a leader as they are, without any other.
-func canElect(servers []*Server) bool {
+func canElect(servers Group) bool {
 	return slices.ContainsFunc(servers, func(s *Server) bool {
-		voters := slices.DeleteFunc(slices.Clone(s.Election.Voters), func(voter *Server) bool { return !slices.Contains(servers, voter) })
-		return s.Election.Chance == CanWin && len(voters)+1 >= s.Latest().Quorum()
+		voters := s.Election.Voters.where(servers.has)
+		return canWin(s) && len(voters)+1 >= s.Latest().Quorum()
 	})
 }
 
@@ -82,12 +82,12 @@ func canElect(servers []*Server) bool {
 func (r *Recovery) Names() []string { return names(r.Keep) }
 
 // chosen returns the servers to keep.
-func (c *Cluster) chosen(keep []string) (kept []*Server, err error) {
+func (c *Cluster) chosen(keep []string) (kept Group, err error) {
 	if len(keep) == 0 && len(c.Peers)+len(c.badPeers) > 0 {
 		return c.listed()
 	}
 	if len(keep) == 0 {
-		kept = slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.refusal() != "" })
+		kept = c.recoverable()
 		if len(kept) > 0 {
 			return kept, nil
 		}
@@ -106,6 +106,10 @@ func (c *Cluster) chosen(keep []string) (kept []*Server, err error) {
 		kept = append(kept, s)
 	}
 	return c.sorted(kept), nil
+}
+
+func (c *Cluster) recoverable() Group {
+	return c.Servers.where(func(s *Server) bool { return s.refusal() == "" })
 }
 
 // refusal says why a recovery fails on the server, or "".
@@ -132,7 +136,7 @@ func (s *Server) recovered() catalog.Position {
 }
 
 // outcomes returns what happens for each log that a majority of the kept servers would vote for.
-func (c *Cluster) outcomes(kept []*Server) (all []Outcome) {
+func (c *Cluster) outcomes(kept Group) (all []Outcome) {
 	newestFirst := slices.SortedStableFunc(slices.Values(kept), func(a, b *Server) int { return b.recovered().Compare(a.recovered()) })
 	oldestWinner := newestFirst[len(kept)-majority.Of(len(kept))].recovered()
 	for _, s := range newestFirst {
@@ -156,7 +160,7 @@ func (c *Cluster) sameLog(a, b *Server) bool {
 }
 
 func (c *Cluster) outcome(leader *Server) Outcome {
-	o := Outcome{Leaders: []*Server{leader}, Survives: leader.recovered()}
+	o := Outcome{Leaders: Group{leader}, Survives: leader.recovered()}
 	for _, s := range c.lackedBy(leader) {
 		if s.Standing == Uncommitted {
 			o.Dropped = append(o.Dropped, s)
@@ -190,10 +194,7 @@ const choicesMax = 2
 func (c *Cluster) better(outcomes []Outcome, partial bool) (all []Choice) {
 	limit := worst(outcomes).lost()
 	var others []Outcome
-	for _, s := range c.Servers {
-		if s.refusal() != "" {
-			continue
-		}
+	for _, s := range c.recoverable() {
 		if i := slices.IndexFunc(others, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) }); i >= 0 {
 			others[i].Leaders = append(others[i].Leaders, s)
 		} else if o := c.outcome(s); o.lost() < limit || o.lost() == limit && len(outcomes) > 1 {
@@ -243,7 +244,7 @@ func (r *Recovery) doubt() {
 
 // writePeers sets Peers, and warns of what the operator has to check in it.
 func (r *Recovery) writePeers() {
-	var unknown []*Server
+	var unknown Group
 	for _, s := range r.Keep {
 		m := Member{ID: s.ID, Address: s.Address}
 		for _, p := range r.cluster.Peers { // the operator knows if a server has moved
@@ -280,20 +281,20 @@ func (r *Recovery) writePeers() {
 func (r *Recovery) warn() {
 	r.warnf("Stop all servers, and back up their data folders. A recovery cannot be undone.")
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives != r.Outcomes[1].Survives {
-		var newest []*Server
+		var newest Group
 		for _, o := range r.Outcomes[:len(r.Outcomes)-1] {
 			newest = append(newest, o.Leaders...)
 		}
 		// Raft restores the snapshot with the highest term and index, and keeps only the first two (file_snapshot.go).
 		r.warnf("If %s loses the election after the recovery, it can get stuck, return to its old data, or panic. So keep only servers with the same log.", either(newest))
 	}
-	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
+	if len(r.Keep) < len(r.cluster.Servers) || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
 		r.warnf("Other servers must join again empty, so move their data away. With their old logs, they can form a second cluster, or keep entries that this one lacks.")
 	}
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives == r.Outcomes[1].Survives {
 		r.warnf("%s and %s end at the same index and term with different contents. Raft will not notice, so their data stays different.", r.Outcomes[0].Leaders[0].Name, r.Outcomes[1].Leaders[0].Name)
 	}
-	if promoted := slices.DeleteFunc(slices.Clone(r.Keep), func(s *Server) bool { return s.Voter || !s.Member }); len(promoted) > 0 {
+	if promoted := r.Keep.where(func(s *Server) bool { return s.Member && !s.Voter }); len(promoted) > 0 {
 		r.warnf("%s %s.", list(promoted), verb(promoted, "was a non-voter, and becomes a voter", "were non-voters, and become voters"))
 	}
 }

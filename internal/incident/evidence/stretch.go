@@ -11,10 +11,10 @@ import (
 type Stretch struct {
 	catalog.Range
 	Standing Standing
-	Counted  bool      // see Version
-	Servers  []*Server // those that have all of them
-	Commands int       // how many of them are commands, as far as logs still have them
-	Partial  bool      // some are only in a snapshot, so there may be more commands
+	Counted  bool  // see Version
+	Servers  Group // those that have all of them
+	Commands int   // how many of them are commands, as far as logs still have them
+	Partial  bool  // some are only in a snapshot, so there may be more commands
 }
 
 // stretches joins the versions that are wanted into stretches.
@@ -31,7 +31,7 @@ func (c *Cluster) stretches(wanted func(Range, Version) bool) (all []Stretch) {
 			if i := slices.IndexFunc(open, func(i int) bool { return all[i].leadsTo(next) }); i >= 0 {
 				s := &all[open[i]]
 				s.Last, s.Commands, s.Partial = next.Last, s.Commands+next.Commands, s.Partial || next.Partial
-				s.Servers = slices.DeleteFunc(s.Servers, func(server *Server) bool { return !v.Has(server) })
+				s.Servers = s.Servers.where(v.Has)
 			} else {
 				open, all = append(open, len(all)), append(all, next)
 			}
@@ -42,17 +42,17 @@ func (c *Cluster) stretches(wanted func(Range, Version) bool) (all []Stretch) {
 
 func (s Stretch) leadsTo(next Stretch) bool {
 	return s.Last+1 == next.First && s.Standing == next.Standing && s.Counted == next.Counted &&
-		slices.ContainsFunc(s.Servers, func(server *Server) bool { return slices.Contains(next.Servers, server) })
+		slices.ContainsFunc(s.Servers, next.Servers.has)
+}
+
+// fullest returns the first server whose log has most of a range.
+func (g Group) fullest(r catalog.Range) *Server {
+	return slices.MaxFunc(g, func(a, b *Server) int { return len(a.Entries(r)) - len(b.Entries(r)) })
 }
 
 // commands counts the commands in a range, in the log that has most of it.
-func commands(r catalog.Range, servers []*Server) (n int, partial bool) {
-	var most []Entry
-	for _, s := range servers {
-		if entries := s.Entries(r); len(entries) > len(most) {
-			most = entries
-		}
-	}
+func commands(r catalog.Range, servers Group) (n int, partial bool) {
+	most := servers.fullest(r).Entries(r)
 	for _, e := range most {
 		if e.Type == Command {
 			n++
@@ -74,8 +74,8 @@ func (r Range) hasUnmatched(s *Server, snapshot Version) bool {
 }
 
 // sorted returns servers in the order of Cluster.Servers.
-func (c *Cluster) sorted(servers []*Server) []*Server {
-	return slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !slices.Contains(servers, s) })
+func (c *Cluster) sorted(servers Group) Group {
+	return c.Servers.where(servers.has)
 }
 
 // Text returns the stretch in words: "entries 4–9 of n1 and n2 (5 commands)".

@@ -151,8 +151,7 @@ func (r Range) cellText(server int) string {
 	if r.Twins && cell.In != InSnapshot {
 		text += string(rune('a' + cell.Version%26))
 	}
-	rivals := slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed })
-	if r.Conflict() && !v.Unmatched && (v.Standing != Committed || len(rivals) > 1) {
+	if r.Conflict() && !v.Unmatched && (v.Standing != Committed || len(r.committed()) > 1) {
 		text += "!"
 	}
 	return text

@@ -11,7 +11,7 @@ import (
 // show returns a text from outside so that it fits into a sentence.
 func show(text string) string { return human.Clip(human.Clean(text), 200) }
 
-func names(servers []*Server) []string {
+func names(servers Group) []string {
 	all := make([]string, len(servers))
 	for i, s := range servers {
 		all[i] = s.Name
@@ -20,12 +20,12 @@ func names(servers []*Server) []string {
 }
 
 // list returns "n1, n2 and n3".
-func list(servers []*Server) string { return human.JoinAnd(names(servers)) }
+func list(servers Group) string { return human.JoinAnd(names(servers)) }
 
 // either returns "n1, n2 or n3".
-func either(servers []*Server) string { return strings.Replace(list(servers), " and ", " or ", 1) }
+func either(servers Group) string { return strings.Replace(list(servers), " and ", " or ", 1) }
 
-func verb(subject []*Server, one, several string) string {
+func verb(subject Group, one, several string) string {
 	return human.Pick(len(subject), one, several)
 }
 
@@ -36,8 +36,7 @@ func pick(r catalog.Range, one, several string) string {
 	return several
 }
 
-func them(r catalog.Range) string  { return pick(r, "it", "them") }
-func these(r catalog.Range) string { return pick(r, "this entry", "these entries") }
+func them(r catalog.Range) string { return pick(r, "it", "them") }
 
 // String returns the type in a word.
 func (t Type) String() string {

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog/envelope"
 )
@@ -46,20 +47,12 @@ type file struct {
 }
 
 func (r *reader) readFile(ctx context.Context, in Input) error {
-	path, from := human.Clean(in.Path), cmp.Or(in.From, in.Path)
-	info, err := os.Stat(from)
-	if err == nil && !info.Mode().IsRegular() { // opening a pipe can block forever
+	path := human.Clean(in.Path)
+	src, info, err := safefile.Open(cmp.Or(in.From, in.Path))
+	if err == safefile.ErrIrregular {
 		return fmt.Errorf("%s is not a regular file, expected a log", path)
-	}
-	var src *os.File
-	if err == nil {
-		src, err = os.Open(from)
-	}
-	if pathErr, ok := err.(*os.PathError); ok {
-		pathErr.Path = path
-	}
-	if err != nil {
-		return err
+	} else if err != nil {
+		return fmt.Errorf("open %s: %w", path, err)
 	}
 	defer src.Close()
 	for _, f := range r.files {
@@ -76,7 +69,7 @@ func (r *reader) readFile(ctx context.Context, in Input) error {
 func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 	ctx, r.stop = context.WithCancel(ctx)
 	defer r.stop()
-	r.files = append(r.files, f)
+	r.files, f.streams, f.loggers = append(r.files, f), map[string]*stream{}, map[string]bool{}
 	counts, err := scan(contextReader{ctx, io.TeeReader(src, &r.progress)}, math.MaxInt64, &envelope.Scanner{
 		Vocabulary: r.vocabulary,
 		Found:      func(l envelope.Line) { r.readLine(f, &l) },
@@ -220,8 +213,6 @@ func (f *file) isRafts(l *envelope.Line, rec *record) bool {
 		return true
 	case !onlyRaftSays(k):
 		return f.loggers[string(l.Logger)]
-	case f.loggers == nil:
-		f.loggers = map[string]bool{}
 	}
 	if !f.loggers[string(l.Logger)] && len(f.loggers) < maxStreams && len(l.Logger) <= maxName {
 		f.loggers[string(l.Logger)] = true

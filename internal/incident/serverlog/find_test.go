@@ -1,7 +1,6 @@
 package serverlog
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -124,8 +123,8 @@ func TestUnreadComesFirst(t *testing.T) {
 		s.Findings = findIn(s)
 		const want = "a.log has 3 lines of raft in an unknown form, like line 2: “<election won>”"
 		checkFirst(t, s, "3 lines that look like raft's were not read, so the findings may be incomplete or wrong.", want)
-		if err := nothingRead(s.Files); !errors.Is(err, ErrNoLines) || err.Error() != want {
-			t.Errorf("got the error %v", err)
+		if got := s.Files[0].What(); got != strings.Replace(want, "a.log has", "a file with", 1) {
+			t.Errorf("the file is %s", got)
 		}
 	}
 }

@@ -108,15 +108,15 @@ func (d dictionary) begins(text []byte) bool {
 	return false
 }
 
-// parser remembers recent messages, because a long log has the same ones again and again.
-type parser struct {
+// messageCache remembers recent messages, because a long log has the same ones again and again.
+type messageCache struct {
 	dictionary
 	seed   maphash.Seed
 	recent [512]record
 }
 
 // recordOf returns what a message says. Copy the result before you change it.
-func (p *parser) recordOf(message []byte) *record {
+func (p *messageCache) recordOf(message []byte) *record {
 	r := &p.recent[maphash.Bytes(p.seed, message)%uint64(len(p.recent))]
 	if r.Kind == "" || r.Line.Text != string(message) {
 		*r = record{}

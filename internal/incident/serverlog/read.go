@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"hash/maphash"
 	"os"
@@ -37,9 +36,6 @@ type Known struct {
 	Name, ID, Address string
 }
 
-// ErrNoLines is the error of Read if no input has a line of raft's.
-var ErrNoLines = errors.New(`no line of hashicorp/raft was found, expected lines like "raft: entering follower state"`)
-
 // Read reads logs and tells their story. Its memory does not grow with their length, but long ones need a temporary file.
 // It fails if a file cannot be opened. If a file is damaged, a note says so, and its intact part counts.
 func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
@@ -70,15 +66,14 @@ const RecognizeSize = 4 << 20
 
 // Recognize reports whether the beginning of a file has a line of raft's, even in a form that cannot be read, or an alarm.
 func Recognize(begin []byte) bool {
-	r, f := newReader(), &file{}
+	r, f := newReader(), &file{loggers: map[string]bool{}}
 	ctx, found := context.WithCancel(context.Background())
 	defer found()
 	// The beginning of a compressed file ends in an error.
 	_, _ = scan(contextReader{ctx, bytes.NewReader(begin)}, 16*RecognizeSize, &envelope.Scanner{
 		Vocabulary: r.vocabulary,
 		Found: func(l envelope.Line) {
-			var rec record
-			if r.words.parse(clipped(l.Message), &rec); rec.Kind != Other && f.isRafts(&l, &rec) {
+			if rec := r.words.recordOf(l.Message); rec.Kind != Other && f.isRafts(&l, rec) {
 				found()
 			}
 		},
@@ -101,7 +96,7 @@ var timeOfDay = regexp.MustCompile(`\d:\d\d:\d\d`)
 
 // reader collects the records of all files.
 type reader struct {
-	words      parser
+	words      messageCache
 	vocabulary *envelope.Vocabulary
 	files      []*file
 	streams    []*stream
@@ -121,7 +116,7 @@ type reader struct {
 }
 
 func newReader() *reader {
-	r := &reader{words: parser{dictionary: newDictionary(), seed: maphash.MakeSeed()}, budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
+	r := &reader{words: messageCache{dictionary: newDictionary(), seed: maphash.MakeSeed()}, budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
 	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
 	return r
 }
@@ -143,7 +138,7 @@ func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
 		s.Files = append(s.Files, f.File)
 	}
 	if logs == nil {
-		return nil, nothingRead(s.Files)
+		return nil, &NoLinesError{s.Files}
 	}
 	d := r.identify(logs, opts.Known)
 	for _, v := range logs {

@@ -149,8 +149,8 @@ func TestOddFiles(t *testing.T) {
 }
 
 func TestErrors(t *testing.T) {
-	if _, err := readFiles(t, Options{}, "a.log", "[INFO]  core: failed to open snapshot\n"); err != ErrNoLines {
-		t.Errorf("got %v, expected ErrNoLines", err)
+	if _, err := readFiles(t, Options{}, "a.log", "[INFO]  core: failed to open snapshot\n"); !errors.As(err, new(*NoLinesError)) {
+		t.Errorf("got %v, expected a NoLinesError", err)
 	}
 	if _, err := Read(t.Context(), []Input{{Path: "b\x1b.log"}}, Options{}); !errors.Is(err, os.ErrNotExist) || strings.Contains(err.Error(), "\x1b") {
 		t.Errorf("got %q for a missing file", err)

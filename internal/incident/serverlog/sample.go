@@ -116,7 +116,7 @@ func (s *stream) markJump(e *entry) {
 }
 
 // distribute gives each stream its records, oldest first.
-func (m *sample) distribute(streams []*stream, words *parser) {
+func (m *sample) distribute(streams []*stream, words *messageCache) {
 	m.trimAll() // so copies of a log have the same sample
 	for _, c := range m.classes {
 		for _, e := range append(c.entries, c.jumps...) {

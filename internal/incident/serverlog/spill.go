@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/files/nameless"
+	"raftscope/internal/base/files/safefile"
 )
 
 // spill holds all entries, until it is known who wrote them and what the clocks say. Only long logs need its file.
@@ -37,12 +38,10 @@ type places struct{ low, high int }
 
 func (p places) has(rec *record) bool { return p.low <= rec.place && rec.place <= p.high }
 
+// placesOf needs records in the order of their lines, or in reverse.
 func placesOf(records []*record) places {
-	p := places{records[0].place, records[0].place}
-	for _, rec := range records {
-		p = places{min(p.low, rec.place), max(p.high, rec.place)}
-	}
-	return p
+	first, last := records[0].place, records[len(records)-1].place
+	return places{min(first, last), max(first, last)}
 }
 
 // header is the numbers of an entry. A batch has them as varints, each as the difference from that of the entry before.
@@ -155,24 +154,21 @@ func (s *spill) close() {
 }
 
 func spillError(err error) error {
-	if pathErr, ok := err.(*os.PathError); ok {
-		err = pathErr.Err
-	}
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("long logs need a temporary file in %s: %w. Set TMPDIR to a folder with free space", os.TempDir(), err)
+	return fmt.Errorf("long logs need a temporary file in %s: %w. Set TMPDIR to a folder with free space", os.TempDir(), safefile.Reason(err))
 }
 
 // batchReader reads the records of a batch.
 type batchReader struct {
 	in     *bufio.Reader
-	words  *parser
+	words  *messageCache
 	header header
 	texts  [lengthSlots][]byte
 }
 
-func (s *spill) open(b batch, words *parser) *batchReader {
+func (s *spill) open(b batch, words *messageCache) *batchReader {
 	var from io.Reader = io.NewSectionReader(s.file, b.offset, b.size)
 	if b.offset >= s.flushed {
 		from = bytes.NewReader(s.pending[b.offset-s.flushed:][:b.size])

@@ -65,9 +65,6 @@ func (r *reader) streamAt(f *file, host []byte, app string) *stream {
 	if len(r.streams) >= maxStreams {
 		return nil
 	}
-	if f.streams == nil {
-		f.streams = map[string]*stream{}
-	}
 	s := &stream{file: f, host: human.Clean(string(host)), app: app, open: map[uint64]*entry{}, classes: map[classKey]*class{}}
 	s.origin = s
 	f.streams[string(f.key)] = s

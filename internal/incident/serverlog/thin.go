@@ -1,7 +1,6 @@
 package serverlog
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -204,24 +203,16 @@ func rareWords(lines events, words []string, most int) (rare []int) {
 			}
 		}
 	}
-	if len(topics) <= most {
-		return nil
-	}
-	totals := make([]int, len(topics))
-	order := make([]int, len(topics))
-	for i, t := range topics {
-		totals[i], order[i] = counts[t], i
-	}
-	slices.SortFunc(order, func(a, b int) int { return cmp.Or(totals[b]-totals[a], a-b) })
-	common, taken := map[topic]bool{}, map[topic]int{}
-	for _, i := range order {
-		all := topic{server: topics[i].server, kind: topics[i].kind}
-		if taken[all]++; taken[all] <= most {
-			common[topics[i]] = true
+	slices.SortStableFunc(topics, func(a, b topic) int { return counts[b] - counts[a] })
+	isRare, taken := map[topic]bool{}, map[topic]int{}
+	for _, t := range topics {
+		all := topic{server: t.server, kind: t.kind}
+		if taken[all]++; taken[all] > most {
+			isRare[t] = true
 		}
 	}
 	for i, e := range lines {
-		if words[i] != "" && !common[topic{e.Server, e.Kind, words[i]}] {
+		if isRare[topic{e.Server, e.Kind, words[i]}] {
 			rare = append(rare, i)
 		}
 	}

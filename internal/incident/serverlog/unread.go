@@ -52,34 +52,23 @@ func (u Unread) String() string {
 	return fmt.Sprintf("%s of raft %s, like line %d: “%s”", human.Count(u.Lines, "line"), what, u.Example.Number, u.Example.Text)
 }
 
-// UnreadText says what was not read, as the end of "PATH is ...". It is empty if everything was.
-func (f *File) UnreadText() string {
+// PlainText is the end of "PATH is ..." for a text that is no log.
+const PlainText = "text without lines of raft"
+
+// What describes a file that is not Used, as the end of "PATH is ...".
+func (f *File) What() string {
 	if f.Unread == nil {
-		return ""
+		return PlainText
 	}
 	return "a file with " + f.Unread[0].String()
 }
 
-// UnreadError is the ErrNoLines of inputs that have unread lines.
-type UnreadError struct {
+// NoLinesError is the error of Read if no input has a line of raft's that can be read.
+type NoLinesError struct {
 	Files []File // all inputs
 }
 
-func (e *UnreadError) Error() string {
-	u := unreadIn(e.Files)[0]
-	return fmt.Sprintf("%s has %s", u.Example.File, u)
-}
-
-// Unwrap returns ErrNoLines.
-func (e *UnreadError) Unwrap() error { return ErrNoLines }
-
-// nothingRead returns the error for files that gave no event.
-func nothingRead(files []File) error {
-	if unreadIn(files) == nil {
-		return ErrNoLines
-	}
-	return &UnreadError{files}
-}
+func (*NoLinesError) Error() string { return "no line of hashicorp/raft was found" }
 
 func unreadIn(files []File) (all []Unread) {
 	for _, f := range files {

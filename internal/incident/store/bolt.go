@@ -28,11 +28,11 @@ type boltLog struct {
 }
 
 // readBolt reads a file of raft-boltdb. It takes no lock, so a server can be running.
-func readBolt(ctx context.Context, path string) (*collector, source, error) {
+func readBolt(ctx context.Context, path string) (*collector, error) {
 	for attempt := 1; ; attempt++ {
 		f, err := boltfile.Open(path)
 		if err != nil {
-			return nil, nil, fmt.Errorf("%s: %w", path, err)
+			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		name := filepath.Base(path)
 		c, state, err := readBestState(ctx, f, name)
@@ -41,16 +41,16 @@ func readBolt(ctx context.Context, path string) (*collector, source, error) {
 		f.Close()
 		switch {
 		case ctx.Err() != nil:
-			return nil, nil, ctx.Err()
+			return nil, ctx.Err()
 		case changed && (err != nil || c.Damaged || state != f.States()[0]):
 			if attempt < attemptsMax {
 				continue
 			}
-			return nil, nil, fmt.Errorf("%s changes faster than it can be read. Stop the server, or open a snapshot of its disk", path)
+			return nil, fmt.Errorf("%s changes faster than it can be read. Stop the server, or open a snapshot of its disk", path)
 		case errors.Is(err, boltfile.ErrDamaged):
-			return nil, nil, fmt.Errorf("%s is %w. If it was copied while the server was running, copy it again", path, err)
+			return nil, fmt.Errorf("%s is %w. If it was copied while the server was running, copy it again", path, err)
 		case err != nil:
-			return nil, nil, fmt.Errorf("%s: %w", path, err)
+			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		if doubt && !changed {
 			c.problem("A write to %s was in progress. That is harmless after a crash. But if the file was copied from a running server, "+
@@ -58,7 +58,8 @@ func readBolt(ctx context.Context, path string) (*collector, source, error) {
 		}
 		c.noteLive(name, inUse, changed)
 		c.Size = f.Size()
-		return c, boltLog{path, state.TxID}, nil
+		c.log = log{path: path, scan: boltLog{path, state.TxID}.scan}
+		return c, nil
 	}
 }
 
@@ -187,8 +188,6 @@ func indexOf(key []byte) (index uint64, ok bool) {
 	index = binary.BigEndian.Uint64(key)
 	return index, index > 0 && index <= IndexMax
 }
-
-func (l boltLog) path() string { return l.file }
 
 func (l boltLog) scan(ctx context.Context, from uint64, each func(evidence.Contents) bool) error {
 	f, err := boltfile.Open(l.file)

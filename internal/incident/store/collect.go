@@ -23,6 +23,7 @@ const IndexMax = 1 << 62
 // collector builds a Store from one pass over a log.
 type collector struct {
 	evidence.Store
+	log         log
 	entriesMax  int
 	oldest      int // once Entries is full, it is a ring that begins here
 	memberBytes int
@@ -136,13 +137,13 @@ func (c *collector) setStable(key string, value []byte, order binary.ByteOrder) 
 	return nil
 }
 
-// finish returns the store. Its log reads from a source.
-func (c *collector) finish(from source) *evidence.Store {
+// finish returns the store.
+func (c *collector) finish() *evidence.Store {
 	slices.Reverse(c.Entries[:c.oldest])
 	slices.Reverse(c.Entries[c.oldest:])
 	slices.Reverse(c.Entries)
 	if len(c.Entries) > 0 {
-		c.Log = &log{source: from, entries: c.Entries}
+		c.Log, c.log.entries = &c.log, c.Entries
 	}
 	if c.forgotten > 0 {
 		c.problem("The log has too many configurations. The oldest %d are left out.", c.forgotten)

@@ -188,7 +188,7 @@ func (f *finder) take(path string) {
 }
 
 func (f *finder) add(l layout) {
-	if slices.ContainsFunc(f.layouts, func(old layout) bool { return old.path() == l.path() }) || f.parts[identity(l.path())] {
+	if f.parts[identity(l.path())] {
 		return
 	}
 	f.layouts, f.Stores = append(f.layouts, l), append(f.Stores, l.path())
@@ -202,24 +202,29 @@ func (f *finder) add(l layout) {
 // list adds a file that is not a log to its list.
 func (f *finder) list(file file) {
 	isPart := f.parts[identity(file.path)]
-	switch {
-	case file.kind == kindVault && isPart:
-		f.Others = append(f.Others, Other{file.path, file.what + ", used as the snapshot", Part})
-	case file.kind == kindVault:
-		f.Others = append(f.Others, Other{file.path, file.what + ", without the " + usualLog + " that belongs to it", MayBeData})
-	case file.kind == kindText && isPart:
-	case file.kind == kindText:
-		f.Texts = append(f.Texts, file.path)
-	case file.kind == kindPeers:
+	switch file.kind {
+	case kindText:
+		if !isPart {
+			f.Texts = append(f.Texts, file.path)
+		}
+	case kindPeers:
 		f.Peers = append(f.Peers, file.path)
-	case file.kind == kindArchive:
-		f.Archives, f.Others = append(f.Archives, file.path), append(f.Others, Other{file.path, file.what, MayBeData})
-	case file.kind == kindRecording:
+	case kindRecording:
 		f.Recordings = append(f.Recordings, file.path)
-	case file.kind == kindUnrelated, file.kind == kindDatabase && f.isWithLog(file.path):
-		f.Others = append(f.Others, Other{file.path, file.what, Unrelated})
 	default:
-		f.Others = append(f.Others, Other{file.path, file.what, MayBeData})
+		other := Other{Path: file.path, What: file.what}
+		switch {
+		case file.kind == kindVault && isPart:
+			other.What += ", used as the snapshot"
+			other.Role = Part
+		case file.kind == kindVault:
+			other.What += ", without the " + usualLog + " that belongs to it"
+		case file.kind == kindArchive:
+			f.Archives = append(f.Archives, file.path)
+		case file.kind == kindUnrelated, file.kind == kindDatabase && f.isWithLog(file.path):
+			other.Role = Unrelated
+		}
+		f.Others = append(f.Others, other)
 	}
 }
 

@@ -73,7 +73,8 @@ func isHidden(path string) bool { return strings.HasPrefix(filepath.Base(path), 
 func (s *survey) file(path string) file {
 	f, ok := s.files[path]
 	if !ok && s.ctx.Err() == nil {
-		f = sniff(s.ctx, path)
+		f.path = path
+		f.kind, f.what = sniff(s.ctx, path)
 		s.files[path] = f
 	}
 	return f

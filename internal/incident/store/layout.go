@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -29,14 +30,7 @@ type layout struct {
 }
 
 // path returns the path that stands for the server. Read finds the same layout from it.
-func (l layout) path() string {
-	for _, path := range []string{l.bolt, l.wal, l.snapshots} {
-		if path != "" {
-			return path
-		}
-	}
-	return l.vault
-}
+func (l layout) path() string { return cmp.Or(l.bolt, l.wal, l.snapshots, l.vault) }
 
 // boltLayout returns the layout that a file of raft-boltdb is part of.
 func (s *survey) boltLayout(path string) layout {

@@ -8,21 +8,13 @@ import (
 	"raftscope/internal/incident/evidence"
 )
 
-// source reads entries from the files of a log. It keeps no file open between calls.
-type source interface {
-	// scan calls each for the entries from an index on, until it returns false or the log ends.
-	scan(ctx context.Context, from uint64, each func(evidence.Contents) bool) error
-	// path returns the log's file or folder.
-	path() string
-}
-
-// log checks what a source reads against what it had when the store was read.
+// log checks what it reads against what the files had when the store was read. It keeps no file open between calls.
 type log struct {
-	source
+	path string // of its file or folder
+	// scan calls each for the entries from an index on, until it returns false or the log ends.
+	scan    func(ctx context.Context, from uint64, each func(evidence.Contents) bool) error
 	entries []evidence.Entry
 }
-
-var _ evidence.Log = (*log)(nil)
 
 // Read implements evidence.Log. It only returns entries that the store has.
 func (l *log) Read(ctx context.Context, from, to uint64, each func(evidence.Contents) bool) error {
@@ -50,9 +42,9 @@ func (l *log) Read(ctx context.Context, from, to uint64, each func(evidence.Cont
 			return ctx.Err()
 		case failures < attemptsMax:
 		case err != nil:
-			return fmt.Errorf("read entry %d of %s: %w", want[0].Index, l.path(), err)
+			return fmt.Errorf("read entry %d of %s: %w", want[0].Index, l.path, err)
 		default:
-			return fmt.Errorf("entry %d of %s has changed since the file was opened", want[0].Index, l.path())
+			return fmt.Errorf("entry %d of %s has changed since the file was opened", want[0].Index, l.path)
 		}
 	}
 	return nil

@@ -97,7 +97,7 @@ func TestReadWhileWriting(t *testing.T) {
 	defer db.Close()
 	read := func(write func()) (*collector, error) {
 		checks := 0
-		c, _, err := readBolt(meddler{t.Context(), func() {
+		c, err := readBolt(meddler{t.Context(), func() {
 			if checks++; checks > 5 {
 				write()
 			}
@@ -123,7 +123,7 @@ func TestLimits(t *testing.T) {
 	for index := uint64(1); index <= 300; index++ {
 		c.add(evidence.Contents{Entry: evidence.Entry{Index: index, Type: evidence.Config}, Data: large})
 	}
-	s := c.finish(nil)
+	s := c.finish()
 	for i, e := range s.Entries {
 		if e.Index != uint64(294+i) || len(s.Entries) != 7 || s.Skipped != 293 {
 			t.Fatalf("entries %v after %d skipped, expected 294..300", s.Entries, s.Skipped)
@@ -137,7 +137,7 @@ func TestLimits(t *testing.T) {
 	for range problemsMax + 5 {
 		c.problem("Something is wrong.")
 	}
-	if p := c.finish(nil).Problems; len(p) != problemsMax+1 || p[problemsMax] != "There are 5 more problems." {
+	if p := c.finish().Problems; len(p) != problemsMax+1 || p[problemsMax] != "There are 5 more problems." {
 		t.Errorf("problems %q", p)
 	}
 }

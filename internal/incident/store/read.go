@@ -22,13 +22,13 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	c, from, err := readLog(ctx, l)
+	c, err := readLog(ctx, l)
 	if err != nil {
 		return nil, err
 	}
 	c.Path = path
 	if l.stable != "" && c.Term == 0 {
-		stable, _, err := readBolt(ctx, l.stable)
+		stable, err := readBolt(ctx, l.stable)
 		if err != nil {
 			return nil, err
 		}
@@ -54,17 +54,17 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	return c.finish(from), nil
+	return c.finish(), nil
 }
 
-func readLog(ctx context.Context, l layout) (*collector, source, error) {
+func readLog(ctx context.Context, l layout) (*collector, error) {
 	switch {
 	case l.bolt != "":
 		return readBolt(ctx, l.bolt)
 	case l.wal != "":
 		return readWAL(ctx, l.wal)
 	}
-	return newCollector(""), nil, nil
+	return newCollector(""), nil
 }
 
 // locate returns the layout of the only server at a path.

@@ -43,6 +43,8 @@ type snapshotMeta struct {
 	ConfigurationIndex uint64
 	Size               int64
 	CRC                []byte
+
+	dir string // the snapshot's folder
 }
 
 type snapshotServer struct {
@@ -56,7 +58,7 @@ func readMeta(dir string) (*snapshotMeta, error) {
 	if err != nil {
 		return nil, err
 	}
-	var meta snapshotMeta
+	meta := snapshotMeta{dir: dir}
 	if json.NewDecoder(bytes.NewReader(b)).Decode(&meta) != nil || meta.ID == "" || meta.Index == 0 ||
 		max(meta.Index, meta.Term, meta.ConfigurationIndex) > IndexMax || meta.Size < 0 {
 		return nil, errors.New("it does not describe a snapshot")
@@ -81,11 +83,7 @@ func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
 
 // addSnapshots adds the snapshots in a folder, or the folder itself. Those that raft would not even list become problems.
 func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
-	type listed struct {
-		dir  string
-		meta *snapshotMeta
-	}
-	var list []listed
+	var list []*snapshotMeta
 	dirs := slices.DeleteFunc(slices.Clone(folder.folders), func(dir string) bool { return !isSnapshot(dir) })
 	if hasMeta(folder.path) {
 		dirs = []string{folder.path}
@@ -102,9 +100,9 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		case meta.Version != 0 && meta.Version != 1:
 			c.problem("The snapshot %s has version %d, so raft ignores it.", name, meta.Version)
 		default:
-			list = append(list, listed{dir, meta})
-			slices.SortFunc(list, func(a, b listed) int {
-				return cmp.Or(cmp.Compare(b.meta.Term, a.meta.Term), cmp.Compare(b.meta.Index, a.meta.Index), cmp.Compare(b.meta.ID, a.meta.ID))
+			list = append(list, meta)
+			slices.SortFunc(list, func(a, b *snapshotMeta) int {
+				return cmp.Or(cmp.Compare(b.Term, a.Term), cmp.Compare(b.Index, a.Index), cmp.Compare(b.ID, a.ID))
 			})
 		}
 		if len(list) > snapshotsMax {
@@ -115,15 +113,15 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		}
 	}
 	budget := int64(checksumMax)
-	for _, l := range list {
-		s := evidence.Snapshot{Path: l.dir, Index: l.meta.Index, Term: l.meta.Term, Size: l.meta.Size}
+	for _, meta := range list {
+		s := evidence.Snapshot{Path: meta.dir, Index: meta.Index, Term: meta.Term, Size: meta.Size}
 		var err error
-		if s.Configuration, err = l.meta.configuration(); err != nil {
+		if s.Configuration, err = meta.configuration(); err != nil {
 			s.Configuration, s.Problem = evidence.Configuration{}, fmt.Sprintf("its configuration cannot be read: %v", err)
-		} else if l.meta.CRC == nil && !exists(filepath.Join(l.dir, stateName)) {
-			s.Size, s.Problem = checkSQLite(l.dir)
+		} else if meta.CRC == nil && !exists(filepath.Join(meta.dir, stateName)) {
+			s.Size, s.Problem = checkSQLite(meta.dir)
 		} else {
-			s.Problem = checkState(l.dir, l.meta, &budget)
+			s.Problem = checkState(meta, &budget)
 		}
 		c.Snapshots = append(c.Snapshots, s)
 	}
@@ -132,8 +130,8 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 
 // checkState says why the state of a snapshot cannot be restored, or returns "". It only checks the
 // CRC if the file fits into the budget of bytes.
-func checkState(dir string, meta *snapshotMeta, budget *int64) string {
-	f, info, err := safefile.Open(filepath.Join(dir, stateName))
+func checkState(meta *snapshotMeta, budget *int64) string {
+	f, info, err := safefile.Open(filepath.Join(meta.dir, stateName))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return "its " + stateName + " is missing"

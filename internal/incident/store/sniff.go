@@ -55,12 +55,7 @@ type file struct {
 const peersSizeMax = 1 << 20
 
 // sniff looks at the beginning of a file.
-func sniff(ctx context.Context, path string) file {
-	k, what := sniffKind(ctx, path)
-	return file{path, k, what}
-}
-
-func sniffKind(ctx context.Context, path string) (kind, string) {
+func sniff(ctx context.Context, path string) (kind, string) {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:

@@ -35,27 +35,26 @@ func (c *collector) addVault(ctx context.Context, path string) {
 	c.problem("The snapshot is left out, because %s cannot be read: %v.", filepath.Base(path), err)
 }
 
-func readVault(ctx context.Context, path string) (evidence.Snapshot, error) {
+func readVault(ctx context.Context, path string) (s evidence.Snapshot, err error) {
 	f, err := boltfile.Open(path)
 	if err != nil {
-		return evidence.Snapshot{}, err
+		return s, err
 	}
 	defer f.Close()
 	state := f.States()[0]
 	index, err := state.Get(ctx, vaultBucketConfig, vaultKeyIndex)
 	if err != nil {
-		return evidence.Snapshot{}, err
+		return s, err
 	}
 	config, err := state.Get(ctx, vaultBucketConfig, vaultKeyConfig)
 	if err != nil {
-		return evidence.Snapshot{}, err
+		return s, err
 	}
-	s := evidence.Snapshot{Path: path, Size: f.Size()}
 	at, err := decodeMessage(index, nil)
 	if err != nil {
 		return s, fmt.Errorf("%s: %w", vaultKeyIndex, err)
 	}
-	s.Term, s.Index = at.numbers[1], at.numbers[2]
+	s = evidence.Snapshot{Path: path, Size: f.Size(), Term: at.numbers[1], Index: at.numbers[2]}
 	if s.Configuration, err = decodeVaultConfiguration(config); err != nil {
 		return s, fmt.Errorf("%s: %w", vaultKeyConfig, err)
 	}

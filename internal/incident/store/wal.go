@@ -10,19 +10,19 @@ import (
 	"raftscope/internal/incident/walfile"
 )
 
-// walLog is a folder of raft-wal.
-type walLog struct {
-	dir string
-	log *walfile.Log
-}
-
 // readWAL reads a folder of raft-wal. It takes no lock, so a server can be running.
-func readWAL(ctx context.Context, dir string) (*collector, source, error) {
+func readWAL(ctx context.Context, dir string) (*collector, error) {
 	for attempt := 1; ; attempt++ {
 		log, err := walfile.Open(ctx, dir)
-		c, from := newCollector(evidence.WAL), walLog{dir, log}
+		c := newCollector(evidence.WAL)
+		c.log.path = dir
+		c.log.scan = func(ctx context.Context, from uint64, each func(evidence.Contents) bool) error {
+			return log.Read(ctx, from, func(e walfile.Entry) bool {
+				return each(newContents(e.Index, e.Term, evidence.Type(e.Type), e.Data, e.Extensions, e.AppendedAt))
+			})
+		}
 		if err == nil {
-			err = from.scan(ctx, 0, func(e evidence.Contents) bool { c.add(e); return true })
+			err = c.log.scan(ctx, 0, func(e evidence.Contents) bool { c.add(e); return true })
 		}
 		for _, key := range []string{keyTerm, keyVoteTerm, keyCandidate} {
 			if value, ok := log.Stable[key]; ok && err == nil {
@@ -31,17 +31,17 @@ func readWAL(ctx context.Context, dir string) (*collector, source, error) {
 		}
 		switch {
 		case ctx.Err() != nil:
-			return nil, nil, ctx.Err()
+			return nil, ctx.Err()
 		case errors.Is(err, walfile.ErrCodec):
-			return nil, nil, fmt.Errorf("%s: %w", dir, walfile.ErrCodec)
+			return nil, fmt.Errorf("%s: %w", dir, walfile.ErrCodec)
 		case (log.Changed || log.InUse) && (err != nil || len(log.Holes) > 0 || log.Older) && attempt < attemptsMax:
 			continue // a truncation has deleted a segment meanwhile
 		case err != nil:
-			return nil, nil, fmt.Errorf("%s: %w", dir, err)
+			return nil, fmt.Errorf("%s: %w", dir, err)
 		}
 		c.Size, c.Free = log.Size, log.Free
 		c.noteWAL(log)
-		return c, from, nil
+		return c, nil
 	}
 }
 
@@ -70,12 +70,4 @@ func (c *collector) noteWAL(log *walfile.Log) {
 		c.problem("The segment %s is newer than %s, so raft-wal ignores its entries. The folder was probably copied while the server was running.",
 			log.Newer, walfile.MetaName)
 	}
-}
-
-func (l walLog) path() string { return l.dir }
-
-func (l walLog) scan(ctx context.Context, from uint64, each func(evidence.Contents) bool) error {
-	return l.log.Read(ctx, from, func(e walfile.Entry) bool {
-		return each(newContents(e.Index, e.Term, evidence.Type(e.Type), e.Data, e.Extensions, e.AppendedAt))
-	})
 }

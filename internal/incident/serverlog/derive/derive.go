@@ -51,8 +51,11 @@ func (b *builder) begin(story *serverlog.Story, steps []step) {
 	}
 	root := b.born(catalog.LoggedStory, "", 0, "", "")
 	b.text(root, catalog.AttrStart, b.start.In(cmp.Or(story.Zone, time.UTC)).Format(time.RFC3339Nano))
-	b.flag(root, catalog.AttrNoYear, story.NoYear)
-	b.flag(root, "no-date", story.NoDate) // see replay.Timeline.Calendar
+	if story.NoDate {
+		b.number(root, catalog.AttrNoYear, 2) // see replay.Timeline.Calendar
+	} else {
+		b.flag(root, catalog.AttrNoYear, story.NoYear)
+	}
 	b.flag(root, catalog.AttrSeconds, !slices.ContainsFunc(steps, func(s step) bool { return s.At.Nanosecond() != 0 }))
 	for _, note := range story.Notes {
 		b.add(sm.Event{Type: sm.Note, Text: note})

@@ -76,7 +76,7 @@ var wrappings = []struct{ name, line, want string }{
 	{"docker's file", `{"log":"[INFO]  raft: x: a=\"b\"\n","stream":"stderr","time":"2025-03-09T10:20:30.4Z"}`, `2025-03-09T10:20:30.4Z|||INFO|raft|x: a="b"`},
 	{"journalctl -o json", `{"_HOSTNAME":"db7","MESSAGE":"[INFO]  raft: x","__REALTIME_TIMESTAMP":"1741515630400000"}`, "2025-03-09T10:20:30.4Z|db7||INFO|raft|x"},
 	{"impossible time", `9999-03-09T10:20:30.456Z [INFO]  raft: x`, "no time|||INFO|raft|x"},
-	{"a month in another language", `Dez 03 10:20:30 db7 app[1]: raft: x`, "no time|db7|app||raft|x"},
+	{"a month in another language", `Dez 03 10:20:30 db7 app[1]: raft: x`, "2000-01-01T10:20:30Z|db7|app||raft|x"},
 	{"a date without seconds", `Wed, 3 Dec 2025 10:20 PM [INFO] raft: x`, "no time|||INFO|raft|x"},
 	{"two lines in one", `[INFO] raft: x raft: stepping down`, "missed line 1\nno time|||INFO|raft|x"},
 	{"a sentence", "\nI see raft: stepping down all day", "missed line 2"},

@@ -50,13 +50,14 @@ func (s *Scanner) readHeader(line []byte) bool {
 
 // split returns the cells of a row, and whether it quotes them as RFC 4180 says.
 func (t *table) split(row []byte) (cells []string, strict bool) {
+	row = bytes.TrimRight(row, " \r\n")
 	for _, lazy := range []bool{false, true} {
-		t.buffer.Reset(bytes.NewReader(bytes.TrimRight(row, " \r\n")))
+		t.buffer.Reset(bytes.NewReader(row))
 		r := csv.NewReader(&t.buffer)
 		r.Comma, r.LazyQuotes = rune(t.comma), lazy
 		r.TrimLeadingSpace = t.comma != '\t' && bytes.Contains(row, []byte{t.comma, ' ', '"'})
 		if cells, err := r.Read(); err == nil {
-			return cells, !lazy && r.InputOffset() == int64(len(bytes.TrimRight(row, " \r\n")))
+			return cells, !lazy && r.InputOffset() == int64(len(row))
 		}
 	}
 	return nil, false
