@@ -16,7 +16,7 @@ var outputNames = []string{
 	// NDJSON, events and kinds. In a table without a header, only the types of the events remain.
 	"format seed versions", "name doc states", "event seq at type", "node life text", "node machine kind", "born moved attributed",
 	// CSV, OTLP and HTML.
-	"run seq at_ns", "run seed digest", "raftscope.run", "spanId raftscope.machine", "--on-disk --on-compute",
+	"run seq at_ns", "run seed digest", "raftscope.run", "raftscope.state", "--on-disk --on-compute",
 	// open and recover.
 	"topic severity headline", "findings topic text", "first last standing", "file number level text", "keep outcomes",
 	// The other commands.

@@ -97,7 +97,7 @@ func readStamp(text []byte) (Stamp, int) {
 	if c.bad || d.year < 1970 || d.year > 2100 || d.month < 1 || d.month > 12 || d.day < 1 || d.day > 31 || hour > 23 || minute > 59 || second > 60 {
 		return Stamp{}, 0
 	}
-	s.Time = time.Date(d.year, time.Month(d.month), d.day, hour, minute, second, nanos, time.UTC).Add(-east)
+	s.Time = time.Date(d.year, time.Month(d.month), d.day, hour, minute, second-int(east/time.Second), nanos, time.UTC)
 	return s, c.at
 }
 
