@@ -17,7 +17,7 @@ func (r *Reader) add() Command {
 	as := r.Choose("", []words.Choice{{Text: "voter", Doc: "a member with a vote"}, {Text: "nonvoter", Doc: "a member without a vote, which only gets the log"}})
 	c, w, scope := Change{Pos: r.At, Verb: ChangeVerb("add " + as)}, r.Peek(), &r.script.scope
 	if len(scope.Nodes) < NodesMax {
-		r.Offer(w, words.Choice{Text: NextNode(scope.Nodes), Doc: "a new node"})
+		r.suggest(w, NextNode(scope.Nodes), "a new node")
 	}
 	unknown := r.Err == nil && !w.Quoted && nodename.Valid(w.Text) && !scope.HasNode(w)
 	if r.script.recorded {

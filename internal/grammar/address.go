@@ -27,8 +27,8 @@ func (c Address) String() string { return "address " + c.Node + " " + c.Address 
 func (r *Reader) address() Command {
 	c := Address{Pos: r.At, Node: r.Node()}
 	w := r.Take()
-	r.Offer(w, words.Choice{Text: "10.0.0.9", Doc: "a new address, which no configuration has yet"},
-		words.Choice{Text: "127.0.0.1", Doc: "leads every sender to itself"})
+	r.suggest(w, "10.0.0.9", "a new address, which no configuration has yet")
+	r.suggest(w, "127.0.0.1", "leads every sender to itself")
 	r.Offer(w, words.Choices("the first address of this node", r.script.scope.Nodes)...)
 	r.OfferFree(w, words.AnyText)
 	if c.Address = w.Text; w.Text == "" || w.Quoted || len(w.Text) > addressMax || strings.Trim(w.Text, addressLetters) != "" {

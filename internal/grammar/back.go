@@ -27,12 +27,7 @@ func ReadUndo(r *Reader) Command {
 }
 
 // String returns the command as text.
-func (c Undo) String() string {
-	if c.N == 1 {
-		return "undo"
-	}
-	return "undo " + strconv.Itoa(c.N)
-}
+func (c Undo) String() string { return "undo" + optional(c.N != 1, strconv.Itoa(c.N)) }
 
 // back returns the commands after the mark #<. It returns nil for a line without that mark.
 func (s script) back(l Line) ([]Command, error) {
@@ -42,7 +37,7 @@ func (s script) back(l Line) ([]Command, error) {
 	s.begun, s.more = true, []Verb{{Name: "undo", Read: ReadUndo}}
 	all, _, err := s.parse(l.Number, strings.Replace(l.Saved, backMark, "  ", 1)) // the columns stay
 	if err == nil && len(all) == 0 {
-		return nil, &Error{Line: l.Number, Column: 1, Problem: "this #< has no command after it"}
+		return nil, l.problem("this #< has no command after it")
 	}
 	return all, err
 }
@@ -52,28 +47,27 @@ func (s script) back(l Line) ([]Command, error) {
 func checkBack(lines []Line) error {
 	inTask, back := false, false // no command has followed the last task; a line had the mark
 	for _, l := range lines {
-		fail := func(problem string) error { return &Error{Line: l.Number, Column: 1, Problem: problem} }
 		switch mark, _ := l.Comment(); {
 		case len(l.Commands) > 0 && back:
-			return fail("after a task that goes back, every command needs the mark #<")
+			return l.problem("after a task that goes back, every command needs the mark #<")
 		case len(l.Commands) > 0:
 			inTask = false
 		case mark != Text && back:
-			return fail("this " + mark.String() + " follows a task that goes back, which must be the last one")
+			return l.problem("this " + mark.String() + " follows a task that goes back, which must be the last one")
 		case mark != Text:
 			inTask = mark == Task
 		case l.Back != nil && !inTask:
-			return fail("the mark #< must begin at the first command after a task (#!)")
+			return l.problem("the mark #< must begin at the first command after a task (#!)")
 		case l.Back != nil:
 			rest := l.Back
 			if !back {
 				if !is[Undo](rest[0]) && !is[Expect](rest[0]) {
-					return fail("a solution with the mark #< must begin with undo")
+					return l.problem("a solution with the mark #< must begin with undo")
 				}
 				rest, back = rest[1:], true
 			}
 			if slices.ContainsFunc(rest, is[Undo]) {
-				return fail("only the first command of a solution can be undo. To go back further, write undo 2")
+				return l.problem("only the first command of a solution can be undo. To go back further, write undo 2")
 			}
 		}
 	}

@@ -140,14 +140,13 @@ func (c Cluster) Members() (voters, nonvoters []string) {
 
 // String returns the command as text, with the options that differ from their defaults.
 func (c Cluster) String() string {
-	var b strings.Builder
-	b.WriteString("cluster")
+	text := "cluster"
 	for _, o := range options() {
 		if v := o.get(&c); v != o.Default && (o.Name != nodesOption || c.Names == "") {
-			b.WriteString(" " + o.Name + "=" + v)
+			text += " " + o.Name + "=" + v
 		}
 	}
-	return b.String()
+	return text
 }
 
 // Changes returns the options whose values differ from those of another cluster, like "inflight=16".

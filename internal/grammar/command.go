@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"cmp"
 	"time"
 
 	"raftscope/internal/base/quantity"
@@ -23,6 +24,11 @@ type Pos struct {
 
 // Position returns p. Commands embed Pos to implement Command.
 func (p Pos) Position() Pos { return p }
+
+// problem returns the error for what is wrong at p.
+func (p Pos) problem(text string) error {
+	return &Error{Line: p.Line, Column: p.Column, Problem: text}
+}
 
 // LeaderNode can replace a node's name. It means the leader at the time of the command.
 const LeaderNode = "leader"
@@ -250,9 +256,7 @@ func (o PrintOptions) WithDefaults(d PrintOptions) PrintOptions {
 	o.All = o.All || d.All
 	o.JSON = o.JSON || d.JSON
 	o.Real = o.Real || d.Real
-	if o.Depth == 0 {
-		o.Depth = d.Depth
-	}
+	o.Depth = cmp.Or(o.Depth, d.Depth)
 	if len(o.Kinds) == 0 {
 		o.Kinds = d.Kinds
 	}

@@ -26,14 +26,8 @@ type Disk struct {
 
 // String returns the command as text.
 func (c Disk) String() string {
-	s := "disk " + c.Node + " " + string(c.State)
-	if c.Only != "" {
-		s += " " + string(c.Only)
-	}
-	if c.Fault() == DiskUnreadable {
-		s += " " + strconv.FormatUint(c.Index, 10)
-	}
-	return s
+	return "disk " + c.Node + " " + string(c.State) + nonempty("", string(c.Only)) +
+		optional(c.Fault() == DiskUnreadable, strconv.FormatUint(c.Index, 10))
 }
 
 // Fault returns the fault that the command begins or ends. It is DiskHeal if all of them end.
@@ -69,11 +63,11 @@ func (c DiskQueue) String() string {
 	s := "disk-queue " + c.Node + " " + string(c.Op)
 	switch c.Op {
 	case QueueAppend:
-		s += " " + strconv.Itoa(c.N)
+		s += nonzero("", c.N)
 	case QueueTruncate:
-		s += " " + fromPrefix + strconv.FormatUint(c.Index, 10)
+		s += nonzero(fromPrefix, c.Index)
 	case QueueCompact:
-		s += " " + toPrefix + strconv.FormatUint(c.Index, 10)
+		s += nonzero(toPrefix, c.Index)
 	}
 	return s
 }

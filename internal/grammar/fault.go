@@ -1,9 +1,9 @@
 package grammar
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"raftscope/replay/cond"
@@ -132,36 +132,16 @@ const (
 
 // String returns the command as text.
 func (c Fault) String() string {
-	all := []string{string(c.Verb)}
-	if c.Machine.Form != 0 {
-		all = append(all, c.Machine.String())
-	} else {
-		all = append(all, c.Ops.String())
+	isRule, target := c.Machine.Form == 0, c.Ops.String()
+	if !isRule {
+		target = c.Machine.String()
 	}
-	if c.Verb == Delay || c.Verb == Duplicate && c.By != (Range{}) {
-		all = append(all, byPrefix+c.By.String())
-	}
-	if c.Verb == Fail {
-		all = append(all, withPrefix+c.With)
-	}
-	switch {
-	case c.After:
-		all = append(all, afterWord)
-	case c.Verb == CrashAt:
-		all = append(all, beforeWord)
-	case c.Wrote > 0:
-		all = append(all, wrotePrefix+strconv.Itoa(c.Wrote))
-	}
-	if c.Skip > 0 {
-		all = append(all, skipPrefix+strconv.FormatUint(c.Skip, 10))
-	}
-	if c.Count > 0 {
-		all = append(all, countPrefix+strconv.FormatUint(c.Count, 10))
-	}
-	if c.Machine.Form == 0 && c.Chance != 1 {
-		all = append(all, chancePrefix+strconv.FormatFloat(c.Chance, 'f', -1, 64))
-	}
-	return strings.Join(all, " ")
+	return string(c.Verb) + " " + target +
+		optional(c.Verb == Delay || c.Verb == Duplicate && c.By != Range{}, byPrefix+c.By.String()) +
+		optional(c.Verb == Fail, withPrefix+c.With) +
+		cmp.Or(optional(c.After, afterWord), optional(c.Verb == CrashAt, beforeWord), nonzero(wrotePrefix, c.Wrote)) +
+		nonzero(skipPrefix, c.Skip) + nonzero(countPrefix, c.Count) +
+		optional(isRule && c.Chance != 1, chancePrefix+strconv.FormatFloat(c.Chance, 'f', -1, 64))
 }
 
 // String returns the operations as text.
@@ -169,11 +149,7 @@ func (o Ops) String() string {
 	if o.From == "" {
 		return o.Kind + " " + o.Node
 	}
-	s := o.Kind + " " + o.From + ">" + o.To
-	if o.Answers {
-		s += " " + answersWord
-	}
-	return s
+	return o.Kind + " " + o.From + ">" + o.To + optional(o.Answers, answersWord)
 }
 
 // String returns the command as text.
@@ -194,20 +170,12 @@ func (c Clear) String() string {
 
 // String returns the command as text.
 func (c Truncate) String() string {
-	all := []string{"truncate"}
-	all = appendIf(all, c.Node != "", c.Node)
-	all = appendIf(all, c.From != 0, fromPrefix+strconv.FormatUint(c.From, 10))
-	all = appendIf(all, c.Entries != 0, entriesPrefix+strconv.Itoa(c.Entries))
-	return strings.Join(appendIf(appendIf(all, c.Distinct, distinctWord), c.Plan, planWord), " ")
+	return "truncate" + nonempty("", c.Node) + nonzero(fromPrefix, c.From) + nonzero(entriesPrefix, c.Entries) +
+		optional(c.Distinct, distinctWord) + optional(c.Plan, planWord)
 }
 
 // String returns the command as text.
-func (c Freeze) String() string {
-	if c.Fully {
-		return "freeze " + c.Node + " " + fullyWord
-	}
-	return "freeze " + c.Node
-}
+func (c Freeze) String() string { return "freeze " + c.Node + optional(c.Fully, fullyWord) }
 
 // String returns the command as text.
 func (c Thaw) String() string { return "thaw " + c.Node }

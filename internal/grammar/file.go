@@ -41,6 +41,9 @@ type Line struct {
 	Back     []Command // those after the mark #<, which only the cockpit runs
 }
 
+// problem returns the error for what is wrong with a whole line.
+func (l Line) problem(text string) error { return Pos{l.Number, 1}.problem(text) }
+
 // FileError is an error at a position in a file.
 type FileError struct {
 	File string
@@ -61,8 +64,7 @@ func ParseFile(name string, r io.Reader) (*File, error) { return ParseFileFor(""
 func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 	data, err := io.ReadAll(io.LimitReader(r, FileBytesMax+1))
 	if err != nil {
-		var named *fs.PathError
-		if errors.As(err, &named) { // without the file's name, which would appear twice
+		if named, ok := errors.AsType[*fs.PathError](err); ok { // without the file's name, which would appear twice
 			err = named.Err
 		}
 		return nil, fmt.Errorf("read %s: %w", name, err)
@@ -76,8 +78,7 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 		f.Cluster.App = app
 	}
 	if err := f.parse(text, len(data) > FileBytesMax); err != nil {
-		var at *Error
-		if errors.As(err, &at) {
+		if at, ok := errors.AsType[*Error](err); ok {
 			return nil, &FileError{File: name, Err: at}
 		}
 		return nil, fmt.Errorf("read %s: %w", name, err)
@@ -120,14 +121,14 @@ func (f *File) Commands() []Command {
 
 func (f *File) parse(text string, tooLarge bool) (err error) {
 	if e := plaintext.Legacy(text); e != nil && !tooLarge {
-		return &Error{Line: e.Line, Column: e.Column, Problem: e.Error()}
+		return Pos{e.Line, e.Column}.problem(e.Error())
 	}
 	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new(f.Cluster.App)}
 	s.decomposed = decomposedInQuotes(text)
 	commands := 0
 	for number := 1; text != ""; number++ {
 		if number > LinesMax {
-			return &Error{Line: number, Column: 1, Problem: fmt.Sprintf("the file has more than %d lines", LinesMax)}
+			return Pos{number, 1}.problem(fmt.Sprintf("the file has more than %d lines", LinesMax))
 		}
 		line, rest, ended := strings.Cut(text, "\n")
 		text = rest
@@ -144,7 +145,7 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		}
 		if commands += len(l.Commands); commands > CommandsMax {
 			at := l.Commands[len(l.Commands)-(commands-CommandsMax)].Position()
-			return &Error{Line: at.Line, Column: at.Column, Problem: fmt.Sprintf("the file has more than %d commands", CommandsMax)}
+			return at.problem(fmt.Sprintf("the file has more than %d commands", CommandsMax))
 		}
 		for _, c := range l.Commands {
 			if cluster, ok := c.(Cluster); ok {
@@ -160,5 +161,5 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 }
 
 func fileTooLarge(line int) error {
-	return &Error{Line: line, Column: 1, Problem: fmt.Sprintf("the file is larger than %d MiB", FileBytesMax>>20)}
+	return Pos{line, 1}.problem(fmt.Sprintf("the file is larger than %d MiB", FileBytesMax>>20))
 }

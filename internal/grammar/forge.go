@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -64,25 +65,16 @@ const runMin = 6
 
 // String returns the command as text.
 func (c Forge) String() string {
-	all := append([]string{"forge"}, c.Nodes...)
-	option := func(given bool, prefix, value string) { all = appendIf(all, given, prefix+value) }
-	number := func(prefix string, n uint64) { option(n != 0, prefix, strconv.FormatUint(n, 10)) }
-	all = appendIf(all, c.Empty, emptyWord)
-	option(c.NoLog, logPrefix, noneWord)
-	option(c.NoSnapshots, snapshotsPrefix, noneWord)
-	option(c.From != "", fromPrefix, words.Quote(c.From))
-	option(len(c.Servers) > 0, serversPrefix, serversText(c.Servers))
-	option(len(c.Terms) > 0, termsPrefix, TermsText(c.Terms))
-	number(termPrefix, c.Term)
 	vote := c.Vote
 	if c.VoteTerm != 0 {
 		vote += voteAt + strconv.FormatUint(c.VoteTerm, 10)
 	}
-	option(c.Vote != "", votePrefix, vote)
-	option(c.NoVote, votePrefix, noneWord)
-	number(snapshotPrefix, c.Snapshot)
-	number(firstPrefix, c.FirstIndex)
-	return strings.Join(all, " ")
+	return "forge" + nonempty("", strings.Join(c.Nodes, " ")) + optional(c.Empty, emptyWord) +
+		optional(c.NoLog, logPrefix+noneWord) + optional(c.NoSnapshots, snapshotsPrefix+noneWord) +
+		optional(c.From != "", fromPrefix+words.Quote(c.From)) + nonempty(serversPrefix, serversText(c.Servers)) +
+		nonempty(termsPrefix, TermsText(c.Terms)) + nonzero(termPrefix, c.Term) +
+		optional(c.Vote != "", votePrefix+vote) + optional(c.NoVote, votePrefix+noneWord) +
+		nonzero(snapshotPrefix, c.Snapshot) + nonzero(firstPrefix, c.FirstIndex)
 }
 
 // serversText joins the IDs of servers with commas. An ID can be any text, so bytes that cannot be
@@ -106,32 +98,26 @@ func serversText(ids []string) string {
 
 // TermsText returns terms in the format of forge, like 1,1,4 or 2x9.
 func TermsText(terms []uint64) string {
-	var b strings.Builder
-	for i := 0; i < len(terms); {
+	var parts []string
+	for len(terms) > 0 {
 		n := 1
-		for i+n < len(terms) && terms[i+n] == terms[i] {
+		for n < len(terms) && terms[n] == terms[0] {
 			n++
 		}
-		term := strconv.FormatUint(terms[i], 10)
-		text := strings.Repeat(","+term, n)[1:]
+		text := strconv.FormatUint(terms[0], 10)
 		if n >= runMin {
-			text = term + timesMark + strconv.Itoa(n)
+			text += timesMark + strconv.Itoa(n)
+		} else {
+			n = 1
 		}
-		if i > 0 {
-			b.WriteString(",")
-		}
-		b.WriteString(text)
-		i += n
+		parts, terms = append(parts, text), terms[n:]
 	}
-	return b.String()
+	return strings.Join(parts, ",")
 }
 
 // String returns the command as text.
 func (c Start) String() string {
-	if len(c.Nodes) == 0 {
-		return "start " + cond.AllNodes
-	}
-	return "start " + strings.Join(c.Nodes, " ")
+	return "start " + cmp.Or(strings.Join(c.Nodes, " "), cond.AllNodes)
 }
 
 // String returns the command as text.

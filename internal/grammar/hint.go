@@ -89,7 +89,7 @@ func (c Cluster) withTimeoutsFor(settings []string) []string {
 		given[name] = value
 	}
 	for {
-		broken, _ := Reload{Values: given}.appliedTo(c).conflict()
+		broken := Reload{Values: given}.appliedTo(c).conflict()
 		leads, follows := broken.low, broken.high
 		if given[leads] == "" {
 			leads, follows = follows, leads

@@ -22,10 +22,10 @@ func (c Cluster) Electable() []string {
 }
 
 // leaderConflict needs valid numbers of nodes, voters and non-voters.
-func (c *Cluster) leaderConflict() (conflict, bool) {
+func (c *Cluster) leaderConflict() conflict {
 	voters, _ := c.Members()
 	if c.Leader == "" || slices.Contains(voters, c.Leader) {
-		return conflict{}, false
+		return conflict{}
 	}
-	return conflict{LeaderOption, LeaderOption, "a voter as the leader: " + words.OneOf(voters)}, true
+	return conflict{LeaderOption, LeaderOption, "a voter as the leader: " + words.OneOf(voters)}
 }

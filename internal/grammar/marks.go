@@ -45,7 +45,7 @@ func checkMarks(lines []Line) error {
 		if len(l.Commands) > 0 {
 			_, note := l.Commands[len(l.Commands)-1].(Note) // it takes the rest of the line
 			if found := markAfterCommand.FindString(l.Text); found != "" && !note {
-				return &Error{Line: l.Number, Column: utf8.RuneCountInString(found) - 1, Problem: "a question or a task needs a line of its own"}
+				return Pos{l.Number, utf8.RuneCountInString(found) - 1}.problem("a question or a task needs a line of its own")
 			}
 		}
 		if all := slices.Concat(l.Commands, l.Back); len(all) > 0 {
@@ -59,7 +59,7 @@ func checkMarks(lines []Line) error {
 		switch {
 		case mark == Text:
 		case text == "" && mark != last:
-			return &Error{Line: l.Number, Column: 1, Problem: "this " + mark.String() + " has no text"}
+			return l.problem("this " + mark.String() + " has no text")
 		case mark != last && open.Number > 0:
 			return noExpect(open)
 		case mark != last:
@@ -79,7 +79,7 @@ func noExpect(l Line) error {
 	if mark == Task {
 		needs = "its goal"
 	}
-	return &Error{Line: l.Number, Column: 1, Problem: "this " + mark.String() + " has no expect after it, which would be " + needs}
+	return l.problem("this " + mark.String() + " has no expect after it, which would be " + needs)
 }
 
 // String returns "text", "question" or "task".

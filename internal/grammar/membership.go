@@ -1,7 +1,5 @@
 package grammar
 
-import "strings"
-
 // ChangeVerb is a membership change.
 type ChangeVerb string
 
@@ -41,24 +39,16 @@ type Elect struct {
 
 // String returns the command as text.
 func (c Change) String() string {
-	all := appendIf([]string{string(c.Verb), c.Node}, c.New, newWord)
-	return waiting(strings.Join(appendIf(all, c.Anyway, anywayWord), " "), c.Wait)
+	return string(c.Verb) + " " + c.Node + optional(c.New, newWord) + optional(c.Anyway, anywayWord) + optional(c.Wait, waitWord)
 }
 
 // String returns the command as text.
 func (c Transfer) String() string {
-	return waiting(strings.TrimSuffix("transfer "+c.Node, " "), c.Wait)
+	return "transfer" + nonempty("", c.Node) + optional(c.Wait, waitWord)
 }
 
 // String returns the command as text.
-func (c Elect) String() string { return waiting("elect "+c.Node, c.Wait) }
-
-func waiting(command string, wait bool) string {
-	if wait {
-		return command + " " + waitWord
-	}
-	return command
-}
+func (c Elect) String() string { return "elect " + c.Node + optional(c.Wait, waitWord) }
 
 const anywayWord = "anyway"
 

@@ -38,14 +38,19 @@ func (o option) value(w words.Word) (v words.Word, ok bool) {
 		prefix += "="
 	}
 	text, ok := strings.CutPrefix(w.Text, prefix)
-	return words.Word{Text: text, Column: w.Column + len(prefix), Quoted: text == ""}, ok && strings.HasSuffix(prefix, "=")
+	return piece(text, w.Column+len(prefix)), ok && strings.HasSuffix(prefix, "=")
+}
+
+// piece returns a part of a word as a word. An empty one counts as quoted, or an error would take it for the end of the line.
+func piece(text string, column int) words.Word {
+	return words.Word{Text: text, Column: column, Quoted: text == ""}
 }
 
 // prefixed reads an optional word like size=SIZE, and returns its value. unit stands for that in errors.
 func (r *Reader) prefixed(prefix, unit, doc string) (v words.Word, ok bool) {
 	v, ok = option{name: prefix}.value(r.Peek())
 	if !ok || r.Err != nil {
-		r.Offer(r.Peek(), words.Choice{Text: prefix, Doc: doc})
+		r.suggest(r.Peek(), prefix, doc)
 		r.Also(prefix + unit)
 		return v, false
 	}

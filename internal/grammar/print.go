@@ -23,10 +23,7 @@ func (c RunUntil) String() string {
 
 // timeoutWord returns the timeout option of a run, or "" for the default.
 func timeoutWord(d time.Duration) string {
-	if d == DefaultTimeout {
-		return ""
-	}
-	return " " + timeoutPrefix + FormatDuration(d)
+	return optional(d != DefaultTimeout, timeoutPrefix+FormatDuration(d))
 }
 
 // String returns the command as text.
@@ -42,13 +39,7 @@ func (c Break) String() string {
 	if changed, ok := c.Cond.(cond.Changed); ok {
 		s = "watch " + changed.Node + " " + changed.Field
 	}
-	if c.Once {
-		s += " " + onceWord
-	}
-	if c.Ignore != 0 {
-		s += " " + ignorePrefix + strconv.Itoa(c.Ignore)
-	}
-	return s
+	return s + optional(c.Once, onceWord) + nonzero(ignorePrefix, c.Ignore)
 }
 
 // String returns the command as text.
@@ -67,23 +58,20 @@ func (c Delete) String() string {
 
 // String returns the command as text.
 func (c Write) String() string {
-	all := []string{"write", c.Node, string(c.Op), words.Quote(c.Key)}
+	s := "write " + c.Node + " " + string(c.Op) + " " + words.Quote(c.Key)
 	for _, a := range c.Args {
-		all = append(all, words.Quote(a))
+		s += " " + words.Quote(a)
 	}
-	if c.Times != 0 {
-		all = append(all, "x"+strconv.Itoa(c.Times))
-	}
-	all = appendIf(all, c.Size != 0, sizePrefix+c.Size.String())
-	all = appendIf(all, c.Timeout != 0, timeoutPrefix+FormatDuration(c.Timeout))
-	return strings.Join(appendIf(appendIf(all, c.Retry, retryWord), c.Wait, waitWord), " ")
+	return s + nonzero(timesMark, c.Times) +
+		optional(c.Size != 0, sizePrefix+c.Size.String()) +
+		optional(c.Timeout != 0, timeoutPrefix+FormatDuration(c.Timeout)) +
+		optional(c.Retry, retryWord) + optional(c.Wait, waitWord)
 }
 
 // String returns the command as text.
 func (c Read) String() string {
-	all := []string{"read", c.Node, c.Op, words.Quote(c.Key)}
-	all = appendIf(appendIf(all, c.Stale, staleWord), c.Retry, retryWord)
-	return strings.Join(appendIf(all, c.Wait, waitWord), " ")
+	return "read " + c.Node + " " + c.Op + " " + words.Quote(c.Key) +
+		optional(c.Stale, staleWord) + optional(c.Retry, retryWord) + optional(c.Wait, waitWord)
 }
 
 // String returns the command as text.
@@ -101,81 +89,69 @@ func (c Finish) String() string { return "finish " + c.Machine.String() }
 func (c Advance) String() string { return "advance " + FormatDuration(c.Duration) }
 
 // String returns the command as text.
-func (c Cut) String() string { return "cut " + sides(c.Left, c.Right, c.OneWay) }
+func (c Cut) String() string { return "cut " + c.sides() }
 
 // String returns the command as text.
-func (c Heal) String() string {
-	if len(c.Left) == 0 {
-		return "heal"
-	}
-	return "heal " + sides(c.Left, c.Right, c.OneWay)
-}
+func (c Heal) String() string { return "heal" + optional(len(c.Left) > 0, Cut(c).sides()) }
 
-func sides(left, right []string, oneWay bool) string {
+func (c Cut) sides() string {
 	between := " | "
-	if oneWay {
+	if c.OneWay {
 		between = " > "
 	}
-	return strings.Join(left, " ") + between + strings.Join(right, " ")
+	return strings.Join(c.Left, " ") + between + strings.Join(c.Right, " ")
 }
 
 // String returns the command as text.
-func (c Stop) String() string {
-	if c.Abrupt {
-		return "stop " + c.Node + " abruptly"
-	}
-	return "stop " + c.Node
-}
+func (c Stop) String() string { return "stop " + c.Node + optional(c.Abrupt, "abruptly") }
 
 // String returns the command as text.
 func (c Crash) String() string { return "crash " + c.Node }
 
 // String returns the command as text.
-func (c Restart) String() string {
-	if c.Upgraded {
-		return "restart " + c.Node + " " + upgradedWord
-	}
-	return "restart " + c.Node
-}
+func (c Restart) String() string { return "restart " + c.Node + optional(c.Upgraded, upgradedWord) }
 
 // String returns the command as text.
 func (c Expect) String() string { return "expect " + c.Cond.String() }
 
 // String returns the command as text.
 func (c Print) String() string {
-	all := []string{"print", string(c.What)}
+	subject := string(c.What)
 	switch {
 	case c.What == PrintTree || c.What == PrintStack:
-		all = append(all, c.Machine.String())
+		subject += " " + c.Machine.String()
 	case c.What == PrintMachine:
-		all[1] = c.Machine.String()
+		subject = c.Machine.String()
 	case c.What == PrintNode && !isPrintWord(c.Node):
-		all[1] = c.Node
-	case c.Node != "":
-		all = append(all, c.Node)
+		subject = c.Node
+	default:
+		subject += nonempty("", c.Node)
 	}
 	o := c.Options
-	all = appendIf(appendIf(all, o.Moves, "--moves"), o.Views, "--views")
-	all = appendIf(appendIf(all, o.All, "--all"), o.Failed, "failed")
-	if o.Depth != 0 {
-		all = append(all, "--depth", strconv.Itoa(o.Depth))
-	}
-	if len(o.Kinds) != 0 {
-		all = append(all, "--kind", strings.Join(o.Kinds, ","))
-	}
-	all = appendIf(all, o.JSON, "--json")
-	return strings.Join(appendIf(all, o.Real, "--real"), " ")
+	return "print " + subject + optional(o.Moves, "--moves") + optional(o.Views, "--views") +
+		optional(o.All, "--all") + optional(o.Failed, "failed") +
+		nonzero("--depth ", o.Depth) + nonempty("--kind ", strings.Join(o.Kinds, ",")) +
+		optional(o.JSON, "--json") + optional(o.Real, "--real")
 }
 
 // String returns the command as text.
 func (c Note) String() string { return "note " + c.Text }
 
-func appendIf(all []string, yes bool, word string) []string {
-	if yes {
-		return append(all, word)
+// optional returns a word of a command after its space, or "" if it is not given.
+func optional(given bool, word string) string {
+	if given {
+		return " " + word
 	}
-	return all
+	return ""
 }
+
+// nonzero is optional for a number after a prefix.
+func nonzero[N int | uint64](prefix string, n N) string {
+	return optional(n != 0, prefix+strconv.FormatUint(uint64(n), 10))
+}
+
+// nonempty is optional for a text after a prefix.
+func nonempty(prefix, text string) string { return optional(text != "", prefix+text) }
 
 // FormatDuration returns a duration as you type it: in ASCII, and without the trailing zeros of
 // time.Duration. So it is 2m, not 2m0s.

@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -12,8 +13,7 @@ import (
 // cluster reads NAME=VALUE ... It also sets the nodes that later commands can name.
 func (r *Reader) cluster() Command {
 	if r.script.begun {
-		r.Err = &Error{Line: r.At.Line, Column: r.At.Column,
-			Problem: "cluster must be the first command of a scenario, and can only occur once"}
+		r.Err = r.At.problem("cluster must be the first command of a scenario, and can only occur once")
 	}
 	c := DefaultCluster()
 	if r.script.base != nil {
@@ -24,7 +24,7 @@ func (r *Reader) cluster() Command {
 		c.App = *r.script.app
 	}
 	given := r.options(r.optionsOf(&c))
-	if conflict, ok := c.conflict(); ok {
+	if conflict := c.conflict(); conflict.expected != "" {
 		// The error is about the later of the two words, or the only one.
 		w := given[conflict.low+"="]
 		if high := given[conflict.high+"="]; high.Column > w.Column {
@@ -84,7 +84,7 @@ func (r *Reader) names(c *Cluster, v words.Word) {
 	all, column := strings.Split(v.Text, ","), v.Column
 	for i, name := range all {
 		if err := c.Name(all[:i+1]); err != nil {
-			r.Fail(words.Word{Text: name, Column: column, Quoted: name == ""}, err.Error())
+			r.Fail(piece(name, column), err.Error())
 			return
 		}
 		column += len(name) + 1
@@ -94,16 +94,16 @@ func (r *Reader) names(c *Cluster, v words.Word) {
 // Check returns an error if the options do not fit together. Set does not check
 // that.
 func (c Cluster) Check() error {
-	if conflict, ok := c.conflict(); ok {
+	if conflict := c.conflict(); conflict.expected != "" {
 		return errors.New("expected " + conflict.expected)
 	}
 	return nil
 }
 
-// conflict is a pair of options with values that do not fit together.
+// conflict is a pair of options with values that do not fit together. The zero value means that all fit.
 type conflict struct{ low, high, expected string }
 
-func (c *Cluster) conflict() (conflict, bool) {
+func (c *Cluster) conflict() conflict {
 	for _, rule := range []struct {
 		low, high       string
 		lowest, highest time.Duration
@@ -113,11 +113,11 @@ func (c *Cluster) conflict() (conflict, bool) {
 	} {
 		if rule.lowest > rule.highest {
 			return conflict{rule.low, rule.high, fmt.Sprintf("%s (%s) to be at most %s (%s)", rule.low,
-				FormatDuration(rule.lowest), rule.high, FormatDuration(rule.highest))}, true
+				FormatDuration(rule.lowest), rule.high, FormatDuration(rule.highest))}
 		}
 	}
 	if n := len(c.NodeNames()); n != c.Nodes {
-		return conflict{namesOption, nodesOption, fmt.Sprintf("%d nodes, one for each name", n)}, true
+		return conflict{namesOption, nodesOption, fmt.Sprintf("%d nodes, one for each name", n)}
 	}
 	if n := max(c.Voters, 1) + c.Nonvoters; n > c.Nodes {
 		low := "nonvoters"
@@ -128,13 +128,7 @@ func (c *Cluster) conflict() (conflict, bool) {
 		if c.Names != "" {
 			high = namesOption
 		}
-		return conflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}, true
+		return conflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}
 	}
-	if conflict, ok := c.leaderConflict(); ok {
-		return conflict, true
-	}
-	if conflict, ok := c.appConflict(); ok {
-		return conflict, true
-	}
-	return c.wallConflict()
+	return cmp.Or(c.leaderConflict(), c.appConflict(), c.wallConflict())
 }

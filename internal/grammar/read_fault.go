@@ -162,7 +162,7 @@ func (r *Reader) errorName(v words.Word) string {
 			return e.Name
 		}
 		names = append(names, e.Name)
-		r.Offer(v, words.Choice{Text: e.Name, Doc: e.Text})
+		r.suggest(v, e.Name, e.Text)
 	}
 	if r.Err == nil {
 		r.Err = r.Unknown(v, "an error: "+words.OneOf(names), names)

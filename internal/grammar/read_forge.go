@@ -28,12 +28,9 @@ const (
 
 // forgeOptions lists the options of forge.
 func (r *Reader) forgeOptions(f *Forge) []option {
-	index := func(what string) func(words.Word) uint64 {
-		return func(v words.Word) uint64 { return r.number(v, what, 1, ForgedMax+1) }
-	}
 	lost := func(name, doc string, field *bool) option {
 		return option{name: name, doc: noneWord + ": " + doc, values: noneWord, set: func(v words.Word) {
-			r.Offer(v, words.Choice{Text: noneWord, Doc: doc})
+			r.suggest(v, noneWord, doc)
 			if *field = v.Is(noneWord); !*field {
 				r.Fail(v, noneWord+", to "+doc)
 			}
@@ -59,10 +56,10 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 				if v.Is(noneWord) {
 					r.Fail(v, "the last index in the snapshot. To delete the snapshots, write "+snapshotsPrefix+noneWord)
 				}
-				f.Snapshot = index("the last index in the snapshot,")(v)
+				f.Snapshot = r.number(v, "the last index in the snapshot,", 1, ForgedMax+1)
 			}},
 		{name: firstPrefix, doc: "the first index in the log", unless: []string{fromPrefix},
-			set: func(v words.Word) { f.FirstIndex = index("the first index in the log,")(v) }},
+			set: func(v words.Word) { f.FirstIndex = r.number(v, "the first index in the log,", 1, ForgedMax+1) }},
 		{name: serversPrefix, doc: "the names of the store's servers, in the order of our nodes", unless: []string{termsPrefix, snapshotPrefix, firstPrefix},
 			set: func(v words.Word) { f.Servers = r.servers(v) }},
 	}
@@ -92,10 +89,10 @@ func (r *Reader) term(v words.Word) uint64 { return r.number(v, "a term,", 1, Te
 func (r *Reader) terms(v words.Word) (terms []uint64) {
 	r.OfferFree(v, words.Digits+","+timesMark)
 	for part := range strings.SplitSeq(v.Text, ",") {
-		at := words.Word{Text: part, Column: v.Column, Quoted: part == ""}
+		at := piece(part, v.Column)
 		v.Column += len(part) + 1
 		number, times, repeated := strings.Cut(part, timesMark)
-		term, n := r.term(words.Word{Text: number, Column: at.Column, Quoted: number == ""}), uint64(1)
+		term, n := r.term(piece(number, at.Column)), uint64(1)
 		if repeated {
 			var ok bool
 			if n, ok = words.ParseUint(words.Word{Text: times}, 1, ForgedMax); !ok {
@@ -122,10 +119,10 @@ func (r *Reader) vote(f *Forge, v words.Word) {
 		return
 	}
 	node, term, hasTerm := strings.Cut(v.Text, voteAt)
-	if w := (words.Word{Text: node, Column: v.Column, Quoted: node == ""}); !r.script.scope.HasNode(w) {
+	if w := piece(node, v.Column); !r.script.scope.HasNode(w) {
 		nodes := r.script.scope.Nodes
 		r.Offer(w, words.Choices(cond.NodeDoc, nodes)...)
-		r.Offer(w, words.Choice{Text: noneWord, Doc: "no vote"})
+		r.suggest(w, noneWord, "no vote")
 		if slices.Contains(nodes, w.Typed()) {
 			r.OfferFree(w, words.AnyText)
 		}
@@ -133,7 +130,7 @@ func (r *Reader) vote(f *Forge, v words.Word) {
 	}
 	f.Vote = node
 	if hasTerm {
-		f.VoteTerm = r.term(words.Word{Text: term, Column: v.Column + len(node) + 1, Quoted: term == ""})
+		f.VoteTerm = r.term(piece(term, v.Column+len(node)+1))
 	}
 }
 
@@ -168,7 +165,7 @@ func (f Forge) check(r *Reader, given map[string]words.Word) {
 		r.Fail(r.Peek(), termsPrefix+"1,1,2, "+fromPrefix+"PATH, "+emptyWord+", "+logPrefix+noneWord+", "+snapshotsPrefix+noneWord+", "+termPrefix+"TERM or "+votePrefix+"NODE@TERM")
 	case is(termPrefix) && f.Term < f.LastTerm():
 		r.Fail(given[termPrefix], fmt.Sprintf("a term of at least %d, the term of the last entry", f.LastTerm()))
-	case is(votePrefix) && f.Term != 0 && f.VoteTerm > f.Term:
+	case f.Term != 0 && f.VoteTerm > f.Term:
 		r.Fail(given[votePrefix], fmt.Sprintf("a vote in a term of at most %d, the term of the node", f.Term))
 	case f.Snapshot > last:
 		r.Fail(given[snapshotPrefix], fmt.Sprintf("a snapshot up to index %d at most, the last entry", last))

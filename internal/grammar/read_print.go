@@ -61,7 +61,7 @@ func (r *Reader) print() Command {
 		if w.Typed() == "" {
 			r.OfferFree(w, words.AnyText)
 		}
-		r.Offer(w, words.Choice{Text: LeaderNode, Doc: "the leader at that time"})
+		r.suggest(w, LeaderNode, "the leader at that time")
 		r.Offer(w, words.Choices(cond.NodeDoc, slices.DeleteFunc(slices.Clone(r.script.scope.Nodes), isPrintWord))...)
 		c.What = What(r.Choose("a node, an operation or ", known))
 	}

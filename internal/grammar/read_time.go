@@ -20,7 +20,7 @@ func (r *Reader) run() Command {
 		}
 	}
 	if w := r.Peek(); w.Is("back") {
-		r.Err = &Error{Line: r.At.Line, Column: w.Column, Problem: "a scenario cannot go back in time. Type run back at the cockpit's prompt instead"}
+		r.Err = Pos{r.At.Line, w.Column}.problem("a scenario cannot go back in time. Type run back at the cockpit's prompt instead")
 		return nil
 	}
 	timeout := DefaultTimeout
@@ -50,7 +50,7 @@ func (r *Reader) step() Command {
 func (r *Reader) breakpoint() Command {
 	b := Break{Pos: r.At}
 	for _, e := range habit.Events {
-		r.Offer(r.Peek(), words.Choice{Text: e.Name, Doc: e.Doc})
+		r.suggest(r.Peek(), e.Name, e.Doc)
 	}
 	b.Cond = r.conditionAndOptions(r.breakOptions(&b))
 	return b

@@ -10,10 +10,10 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// cut reads SIDE | SIDE or SIDE > SIDE.
-func (r *Reader) cut() Command {
-	left, right, oneWay := r.sides(r.done)
-	return Cut{Pos: r.At, Left: left, Right: right, OneWay: oneWay}
+// links reads SIDE | SIDE or SIDE > SIDE.
+func (r *Reader) links() Cut {
+	left, right, oneWay := r.sides(func() bool { return r.Done() })
+	return Cut{r.At, left, right, oneWay}
 }
 
 // heal reads nothing, or what cut reads.
@@ -21,11 +21,8 @@ func (r *Reader) heal() Command {
 	if r.Done() {
 		return Heal{Pos: r.At}
 	}
-	left, right, oneWay := r.sides(r.done)
-	return Heal{Pos: r.At, Left: left, Right: right, OneWay: oneWay}
+	return Heal(r.links())
 }
-
-func (r *Reader) done() bool { return r.Done() }
 
 // sides reads two lists of nodes, separated by | or >, until ends is true. No node can occur twice.
 func (r *Reader) sides(ends func() bool) (left, right []string, oneWay bool) {
@@ -66,9 +63,6 @@ func (r *Reader) crash() Command {
 	r.explain("; or a disk operation like append")
 	return Crash{Pos: r.At, Node: node}
 }
-
-// index reads the index of an entry.
-func (r *Reader) index(what string) uint64 { return r.Uint(what, 1, IndexMax) }
 
 // prefixedIndex reads a prefix and an index, like from=7.
 func (r *Reader) prefixedIndex(prefix, what string) uint64 {
@@ -118,7 +112,7 @@ func (r *Reader) disk() Command {
 		c.Only = DiskUnreadable
 	}
 	if c.Fault() == DiskUnreadable {
-		c.Index = r.index("the index of the unreadable entry,")
+		c.Index = r.Uint("the index of the unreadable entry,", 1, IndexMax)
 	}
 	return c
 }
@@ -160,7 +154,8 @@ func (r *Reader) start() Command {
 func (r *Reader) timeouts() Command {
 	c := Timeouts{Pos: r.At, Node: r.Node()}
 	w := r.Take()
-	r.Offer(w, words.Choice{Text: "x0.5", Doc: "twice as fast"}, words.Choice{Text: "x2", Doc: "twice as slow"})
+	r.suggest(w, "x0.5", "twice as fast")
+	r.suggest(w, "x2", "twice as slow")
 	r.OfferFree(w, timesMark+words.Decimals)
 	text, ok := strings.CutPrefix(w.Text, timesMark)
 	var err error

@@ -66,6 +66,11 @@ func (r *Reader) Offer(w words.Word, all ...words.Choice) {
 	}
 }
 
+// suggest is Offer for one completion.
+func (r *Reader) suggest(w words.Word, text, doc string) {
+	r.Offer(w, words.Choice{Text: text, Doc: doc})
+}
+
 // or returns the alternatives from Also, as the beginning of an error's text.
 func (r *Reader) or() string {
 	if len(r.also) == 0 || r.column != r.Peek().Column {
@@ -194,7 +199,7 @@ func (r *Reader) Condition() (c cond.Cond) {
 func readExpect(r *Reader) Command {
 	if r.Peek().Is("violation") {
 		rule := r.PeekSecond()
-		r.Offer(rule, words.Choice{Text: cond.Linearizability, Doc: "no order of the clients' calls explains their answers"})
+		r.suggest(rule, cond.Linearizability, "no order of the clients' calls explains their answers")
 		if rule.Is(cond.Linearizability) {
 			r.Take()
 			r.Take()

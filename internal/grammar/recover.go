@@ -28,8 +28,7 @@ func (c Recover) Voters() []string {
 
 // String returns the command as text.
 func (c Recover) String() string {
-	all := append([]string{"recover"}, c.Nodes...)
-	return strings.Join(appendIf(all, len(c.Peers) > 0, peersPrefix+strings.Join(c.Peers, ",")), " ")
+	return "recover" + nonempty("", strings.Join(c.Nodes, " ")) + nonempty(peersPrefix, strings.Join(c.Peers, ","))
 }
 
 // recover reads NODE ... [peers=NODE,...].
@@ -52,7 +51,7 @@ func (r *Reader) recover() Command {
 func (r *Reader) nodeList(v words.Word) (nodes []string) {
 	scope := r.script.scope
 	for name := range strings.SplitSeq(v.Text, ",") {
-		if w := (words.Word{Text: name, Column: v.Column, Quoted: name == ""}); !scope.HasNode(w) || slices.Contains(nodes, name) {
+		if w := piece(name, v.Column); !scope.HasNode(w) || slices.Contains(nodes, name) {
 			r.Offer(w, words.Choices(cond.NodeDoc, scope.Nodes)...)
 			r.OfferFree(w, words.AnyText)
 			r.Fail(w, "nodes with commas between them, each once")

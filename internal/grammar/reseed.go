@@ -27,7 +27,7 @@ func (f *File) WithApp() string {
 }
 
 func (f *File) withOption(name, value string) string {
-	at := slices.IndexFunc(f.Lines, func(l Line) bool { return len(l.Commands) > 0 })
+	at := f.firstWithCommands()
 	if at < 0 {
 		return f.text
 	}
@@ -61,4 +61,9 @@ func optionWord(line, name string) (from, to int, found bool) {
 		}
 	}
 	return to, to, false
+}
+
+// firstWithCommands returns the index of the first line that has a command, or -1.
+func (f *File) firstWithCommands() int {
+	return slices.IndexFunc(f.Lines, func(l Line) bool { return len(l.Commands) > 0 })
 }

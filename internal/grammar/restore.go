@@ -11,7 +11,9 @@ type Restore struct {
 }
 
 // String returns the command as text.
-func (c Restore) String() string { return waiting("restore "+fromPrefix+c.From, c.Wait) }
+func (c Restore) String() string {
+	return "restore " + fromPrefix + c.From + optional(c.Wait, waitWord)
+}
 
 // restore reads from=NODE [wait].
 func (r *Reader) restore() Command {

@@ -86,7 +86,7 @@ func (c Bandwidth) Links() Cut { return Cut{Left: c.Left, Right: c.Right, OneWay
 
 // String returns the command as text.
 func (c Bandwidth) String() string {
-	return "bandwidth " + sides(c.Left, c.Right, c.OneWay) + " " + linkRates.format(c.Rate)
+	return "bandwidth " + c.Links().sides() + " " + linkRates.format(c.Rate)
 }
 
 // bandwidth reads what cut reads, and a rate.
@@ -98,7 +98,8 @@ func (r *Reader) bandwidth() Command {
 		return isRate || !r.script.scope.HasNode(r.Peek())
 	})
 	w := r.Take()
-	r.Offer(w, words.Choice{Text: "10Mbit", Doc: "a thin link"}, words.Choice{Text: noneWord, Doc: "no limit"})
+	r.suggest(w, "10Mbit", "a thin link")
+	r.suggest(w, noneWord, "no limit")
 	r.OfferFree(w, words.AnyText)
 	var ok bool
 	if c.Rate, ok = linkRates.parse(w.Text); !ok {

@@ -10,5 +10,5 @@ type Snapshot struct {
 
 // String returns the command as text.
 func (c Snapshot) String() string {
-	return waiting("snapshot "+c.Node, c.Wait)
+	return "snapshot " + c.Node + optional(c.Wait, waitWord)
 }

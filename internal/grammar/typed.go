@@ -155,6 +155,15 @@ func Typed(c Command) string {
 	})
 }
 
+// TypedLines returns commands as the lines of a scenario.
+func TypedLines(all []Command) string {
+	var b strings.Builder
+	for _, c := range all {
+		b.WriteString(Typed(c) + "\n")
+	}
+	return b.String()
+}
+
 // Resembles reports whether a decoded text is probably meant as a scenario: about half of its lines begin with a command.
 func Resembles(text string) bool {
 	commands, others := 0, 0

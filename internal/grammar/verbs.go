@@ -120,7 +120,7 @@ func init() {
 			"delete N | all",
 			"delete a breakpoint, or all",
 			"break leader n2 ; delete 1"},
-		{"cut", FaultClass, (*Reader).cut, Traits{Lasts: true},
+		{"cut", FaultClass, func(r *Reader) Command { return r.links() }, Traits{Lasts: true},
 			"cut NODE ... | NODE ... or cut NODE ... > NODE ... [for=DURATION]",
 			"cut the network between two groups of nodes, or in one direction",
 			"cut n2 | n3"},

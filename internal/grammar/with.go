@@ -3,7 +3,6 @@ package grammar
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 )
 
@@ -52,7 +51,7 @@ func (f *File) WithCluster(c Cluster) (*File, error) {
 	for _, l := range f.Lines {
 		lines = append(lines, l.Saved)
 	}
-	if at := slices.IndexFunc(f.Lines, func(l Line) bool { return len(l.Commands) > 0 }); at < 0 {
+	if at := f.firstWithCommands(); at < 0 {
 		lines = append(lines, c.String())
 	} else if _, ok := f.Lines[at].Commands[0].(Cluster); ok {
 		_, end, _ := optionWord(f.Lines[at].Text, "")

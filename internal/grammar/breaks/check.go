@@ -22,7 +22,7 @@ type Hit struct {
 // Check also counts the hits of the events after the first hit, because no later call sees these
 // events. It skips commands: if you give a command, you know about it.
 func (s *Set) Check(t *replay.Timeline, from, to int) (first Hit, ok bool) {
-	if s.enabled == 0 {
+	if !s.Active() {
 		return Hit{}, false
 	}
 	for i := from; i < to; i++ {
@@ -71,7 +71,6 @@ func (s *Set) finish(first Hit) (Hit, bool) {
 		return first, false
 	}
 	s.all = slices.DeleteFunc(s.all, func(w watch) bool { return w.spent })
-	s.count()
 	slices.Sort(first.Also)
 	return first, true
 }

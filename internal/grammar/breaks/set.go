@@ -43,9 +43,8 @@ func (b Break) Label() string { return cmp.Or(b.Typed, b.Cond.String()) }
 // Set is a set of breakpoints, ordered by number. The zero value is empty. It is not safe for
 // concurrent use.
 type Set struct {
-	all     []watch
-	last    int // highest number so far
-	enabled int
+	all  []watch
+	last int // highest number so far
 }
 
 // watch is a breakpoint with its state.
@@ -73,7 +72,6 @@ func (s *Set) Add(b Break, now replay.View) (n int, err error) {
 		w.held = now.Holds(b.Cond)
 	}
 	s.all = append(s.all, w)
-	s.count()
 	return b.N, nil
 }
 
@@ -84,7 +82,6 @@ func (s *Set) Replace(all []Break) {
 		s.all = append(s.all, watch{Break: b, aboutEvent: cond.AboutEvent(b.Cond), at: -1})
 		s.last = max(s.last, b.N)
 	}
-	s.count()
 }
 
 // Enable turns a breakpoint on. It fails with ErrNone.
@@ -101,7 +98,6 @@ func (s *Set) set(n int, disabled bool) error {
 	if s.all[i].Disabled != disabled {
 		s.all[i].Disabled, s.all[i].at = disabled, -1
 	}
-	s.count()
 	return nil
 }
 
@@ -112,14 +108,12 @@ func (s *Set) Delete(n int) error {
 		return err
 	}
 	s.all = slices.Delete(s.all, i, i+1)
-	s.count()
 	return nil
 }
 
 // Clear deletes all breakpoints. Their numbers are never used again.
 func (s *Set) Clear() {
 	s.all = nil
-	s.count()
 }
 
 func (s *Set) find(n int) (int, error) {
@@ -128,15 +122,6 @@ func (s *Set) find(n int) (int, error) {
 		return 0, fmt.Errorf("%w %d", ErrNone, n)
 	}
 	return i, nil
-}
-
-func (s *Set) count() {
-	s.enabled = 0
-	for i := range s.all {
-		if !s.all[i].Disabled {
-			s.enabled++
-		}
-	}
 }
 
 // List returns all breakpoints.
@@ -149,4 +134,6 @@ func (s *Set) List() []Break {
 }
 
 // Active reports whether any breakpoint is enabled. If not, Check never finds a hit.
-func (s *Set) Active() bool { return s.enabled > 0 }
+func (s *Set) Active() bool {
+	return slices.ContainsFunc(s.all, func(w watch) bool { return !w.Disabled })
+}

@@ -18,16 +18,9 @@ func (l limit) covers(from, to string) bool {
 	return leads(from, to) || !l.OneWay && leads(to, from)
 }
 
-func (s *state) limited() []limit {
-	if all := s.limits.Load(); all != nil {
-		return *all
-	}
-	return nil
-}
-
 // Bandwidth returns the rate of one direction of a link after some events. Zero means that it has no limit.
 func Bandwidth(t Timeline, events int, from, to string) quantity.Rate {
-	for _, l := range slices.Backward(stateOf(t).limited()) {
+	for _, l := range slices.Backward(listed(&stateOf(t).limits)) {
 		if l.event < events && l.covers(from, to) {
 			return l.Rate
 		}
@@ -39,12 +32,12 @@ func Bandwidth(t Timeline, events int, from, to string) quantity.Rate {
 // HasRates reports whether bytes can take time anywhere in a run so far.
 func HasRates(t Timeline) bool {
 	options, _ := Cluster(t)
-	return options.Bandwidth > 0 || options.DiskRate > 0 || len(stateOf(t).limited()) > 0
+	return options.Bandwidth > 0 || options.DiskRate > 0 || len(listed(&stateOf(t).limits)) > 0
 }
 
 // AddBandwidth changes what Bandwidth returns after an event. Only package replay calls it, in the order of the events.
 func AddBandwidth(t Timeline, event int, c grammar.Bandwidth) {
-	stateOf(t).limits.Store(new(append(stateOf(t).limited(), limit{c, event})))
+	stateOf(t).limits.Store(new(append(listed(&stateOf(t).limits), limit{c, event})))
 }
 
 // repairs reports whether a command of a verb for faults ends one.

@@ -56,6 +56,14 @@ func stateOf(t Timeline) *state {
 	return held.Load().(*state)
 }
 
+// listed returns one of the lists of a state.
+func listed[T any](list *atomic.Pointer[[]T]) []T {
+	if all := list.Load(); all != nil {
+		return *all
+	}
+	return nil
+}
+
 // cachedBytesMax limits the texts whose commands are kept. A command takes many times the memory of its text.
 const cachedBytesMax = 1 << 20
 

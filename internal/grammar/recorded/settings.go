@@ -12,17 +12,10 @@ type reloaded struct {
 	settings *grammar.Settings
 }
 
-func (s *state) reloaded() []reloaded {
-	if all := s.reloads.Load(); all != nil {
-		return *all
-	}
-	return nil
-}
-
 // Settings is Cluster for one node after a number of events, with what the command reload has changed by then.
 func Settings(t Timeline, events int, node string) (options *grammar.Cluster, ok bool) {
 	options, ok = Cluster(t)
-	all := stateOf(t).reloaded()
+	all := listed(&stateOf(t).reloads)
 	if n := sort.Search(len(all), func(i int) bool { return all[i].event >= events }); n > 0 {
 		options = all[n-1].settings.Of(node)
 	}
@@ -32,7 +25,7 @@ func Settings(t Timeline, events int, node string) (options *grammar.Cluster, ok
 // AddReload changes what Settings returns after an event. Only package replay calls it, in the order of the events.
 func AddReload(t Timeline, event int, c grammar.Reload) {
 	options, _ := Cluster(t)
-	all, before := stateOf(t).reloaded(), options.Settings()
+	all, before := listed(&stateOf(t).reloads), options.Settings()
 	if len(all) > 0 {
 		before = all[len(all)-1].settings
 	}
