@@ -200,7 +200,7 @@ func TestCopyIsOrdinary(t *testing.T) {
 	t.Run("locks", func(t *testing.T) {
 		s := newCopy(t)
 		start(t, "cluster nodes=1", SessionOptions{}) // it removes all folders without a lock
-		if db, err := nodedir.Open(filepath.Join(s.Status().Dir, "n1")); err == nil {
+		if db, err := nodedir.Unsynced.Open(filepath.Join(s.Status().Dir, "n1")); err == nil {
 			db.Close()
 			t.Error("the database is not locked")
 		}

@@ -148,7 +148,8 @@ func TestLookingForwardAndBack(t *testing.T) {
 			t.Fatalf("after %d events: got\n%v, want\n%v", moments[i].Events(), got, seen[i])
 		}
 	}
-	if seen[0].Value("commitIndex") == seen[len(seen)-1].Value("commitIndex") {
+	commit := slices.IndexFunc(seen[0].Variables, func(v source.Variable) bool { return v.Name == "commitIndex" })
+	if slices.Contains(seen[len(seen)-1].Variables, seen[0].Variables[commit]) {
 		t.Error("commitIndex never changed")
 	}
 }

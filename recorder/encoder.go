@@ -64,11 +64,8 @@ func (e *Encoder) WriteStatus(payload []byte) error {
 	if len(payload) > wire.PayloadMax {
 		return fmt.Errorf("encode status of %d bytes: %w", len(payload), ErrTooLarge)
 	}
-	b := append(e.scratch[:0], make([]byte, wire.FrameHeaderLen)...)
-	b = append(b, payload...)
-	e.scratch = b
-	wire.Seal(b, wire.FrameHeader{Kind: wire.FrameStatus, Unpacked: uint32(len(payload))})
-	return e.write(b, "status")
+	e.scratch = wire.AppendFrame(e.scratch[:0], wire.FrameStatus, 0, payload)
+	return e.write(e.scratch, "status")
 }
 
 // WriteEvents writes events in as many frames as necessary. A new frame starts

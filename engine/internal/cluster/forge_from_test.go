@@ -38,7 +38,7 @@ func (a alien) write(t *testing.T, dir string) string {
 		t.Fatal(err)
 	}
 	path := filepath.Join(dir, nodedir.Database)
-	db, err := nodedir.Open(dir)
+	db, err := nodedir.Unsynced.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func (a alien) write(t *testing.T, dir string) string {
 // snapshot writes a snapshot of that application next to the store.
 func (a alien) snapshot(t *testing.T, dir string, index, term uint64) {
 	t.Helper()
-	snaps, err := nodedir.Snapshots(dir, hclog.NewNullLogger())
+	snaps, err := nodedir.Unsynced.Snapshots(dir, hclog.NewNullLogger())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -177,7 +177,7 @@ func TestForgeFromAGap(t *testing.T) {
 	dir := t.TempDir()
 	a := alien{servers: []string{"n1", "n2", "n3"}, terms: []uint64{1, 5, 5, 3, 3, 3, 3, 3, 6}, term: 7}
 	path := a.write(t, dir)
-	db, err := nodedir.Open(dir)
+	db, err := nodedir.Unsynced.Open(dir)
 	if err == nil {
 		err = errors.Join(db.DeleteRange(4, 6), db.Close())
 	}
@@ -278,7 +278,7 @@ func TestForgeFromBadFiles(t *testing.T) {
 func encoded(t *testing.T, log *raft.Log) (data []byte) {
 	t.Helper()
 	dir := t.TempDir()
-	db, err := nodedir.Open(dir)
+	db, err := nodedir.Unsynced.Open(dir)
 	if err == nil {
 		index := log.Index
 		err = errors.Join(db.StoreLog(log), db.Close())

@@ -33,7 +33,7 @@ func TestForgeFromALongHistory(t *testing.T) {
 		{Index: 4, Term: 2, Data: []byte("set x\x1b"), Extensions: []byte("chunk"), AppendedAt: time.Unix(1700000000, 5)},
 	}
 	dir := t.TempDir()
-	db, err := nodedir.Open(dir)
+	db, err := nodedir.Unsynced.Open(dir)
 	if err == nil {
 		err = errors.Join(db.StoreLogs(logs), db.SetUint64(nodedir.KeyTerm, 2), db.SetUint64(nodedir.KeyVoteTerm, 2), db.Set(nodedir.KeyVote, []byte("b, c:8300")), db.Close())
 	}
@@ -46,7 +46,7 @@ func TestForgeFromALongHistory(t *testing.T) {
 		if want := logs[3]; !bytes.Equal(copied.Data, want.Data) || !bytes.Equal(copied.Extensions, want.Extensions) || !copied.AppendedAt.Equal(want.AppendedAt) {
 			t.Errorf("the copy has %+v", copied)
 		}
-		db, err := nodedir.Open("n1")
+		db, err := nodedir.Unsynced.Open("n1")
 		if err != nil {
 			t.Fatal(err)
 		}

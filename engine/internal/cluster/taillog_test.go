@@ -21,7 +21,7 @@ import (
 
 func openFile(t *testing.T, dir string) boltLog {
 	t.Helper()
-	db, err := nodedir.Open(dir)
+	db, err := nodedir.Unsynced.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

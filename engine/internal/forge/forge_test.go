@@ -30,7 +30,7 @@ func TestBuild(t *testing.T) {
 	if want := "entries 3..4 of terms 2,4, a snapshot up to 3, term 4, vote for n2 in term 4"; f.Text != want {
 		t.Errorf("got %q, want %q", f.Text, want)
 	}
-	db, err := nodedir.Open(f.Dir)
+	db, err := nodedir.Unsynced.Open(f.Dir)
 	if err != nil {
 		t.Fatal(err)
 	}

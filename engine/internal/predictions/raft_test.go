@@ -121,9 +121,9 @@ func (tr trial) start(t *testing.T, s *server, name, dir string, transport *raft
 	if name != tr.candidate {
 		config.HeartbeatTimeout, config.ElectionTimeout = time.Hour, time.Hour
 	}
-	snapshots, err := nodedir.Snapshots(dir, config.Logger)
+	snapshots, err := nodedir.Unsynced.Snapshots(dir, config.Logger)
 	must(t, err)
-	s.db, err = nodedir.Open(dir)
+	s.db, err = nodedir.Unsynced.Open(dir)
 	must(t, err)
 	if tr.recover {
 		var peers raft.Configuration

@@ -22,5 +22,3 @@ const (
 	CauseExit                 // it calls os.Exit
 	CausePanic                // a panic or fatal error that nothing recovers
 )
-
-func (c Cause) String() string { return [...]string{"lock", "outside", "hang", "exit", "panic"}[c] }

@@ -39,13 +39,3 @@ type Variable struct {
 	Name  string // raft's own, like currentTerm or replState[n2].nextIndex
 	Value string // clean text on one line
 }
-
-// Value returns the value of a variable, or "" if the node has none with that name.
-func (n Node) Value(name string) string {
-	for _, v := range n.Variables {
-		if v.Name == name {
-			return v.Value
-		}
-	}
-	return ""
-}

@@ -50,7 +50,5 @@ func NewFrame(kind FrameKind, count int, payload []byte) ([]byte, error) {
 	if len(payload) > PayloadMax {
 		return nil, fmt.Errorf("frame of %d bytes: %w", len(payload), ErrTooLarge)
 	}
-	frame := append(make([]byte, FrameHeaderLen, FrameHeaderLen+len(payload)), payload...)
-	Seal(frame, FrameHeader{Kind: kind, Count: uint32(count), Unpacked: uint32(len(payload))})
-	return frame, nil
+	return AppendFrame(nil, kind, count, payload), nil
 }

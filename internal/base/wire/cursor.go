@@ -2,6 +2,7 @@ package wire
 
 import (
 	"encoding/binary"
+	"math"
 	"strconv"
 )
 
@@ -83,12 +84,17 @@ func (c *cursor) uint64() uint64 {
 
 // uint32 reads a uvarint that must be below 2^32.
 func (c *cursor) uint32() uint32 {
+	return uint32(c.atMost(math.MaxUint32, "number out of range", "below 2^32"))
+}
+
+// atMost reads a uvarint, and fails if it is above a limit.
+func (c *cursor) atMost(limit uint64, what, want string) uint64 {
 	x := c.uvarint()
-	if x > 1<<32-1 {
-		c.fail("number out of range", "below 2^32")
+	if x > limit {
+		c.fail(what, want)
 		return 0
 	}
-	return uint32(x)
+	return x
 }
 
 // bytes reads a length and returns that many bytes, without copying them.

@@ -103,6 +103,15 @@ func Seal(b []byte, h FrameHeader) {
 	le.PutUint32(b[52:], Checksum(b[:52]))
 }
 
+// AppendFrame appends an uncompressed frame without events.
+func AppendFrame(b []byte, kind FrameKind, count int, payload []byte) []byte {
+	start := len(b)
+	b = append(b, make([]byte, FrameHeaderLen+len(payload))...)
+	copy(b[start+FrameHeaderLen:], payload)
+	Seal(b[start:], FrameHeader{Kind: kind, Count: uint32(count), Unpacked: uint32(len(payload))})
+	return b
+}
+
 // ParseFrameHeader parses and checks the header at the start of b. It fails with
 // a *Bad, whose offset counts from the frame's start.
 func ParseFrameHeader(b []byte) (FrameHeader, error) {

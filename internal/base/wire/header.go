@@ -105,11 +105,7 @@ func ParseHeader(b []byte) (Header, error) {
 	c := cursor{b: b[:body], i: HeaderFixedLen}
 	h := Header{Format: binary.LittleEndian.Uint16(b[8:]), Seed: c.uint64()}
 	h.Start = time.Unix(0, int64(c.uint64())).UTC()
-	n := c.uvarint()
-	if n > versionsMax {
-		c.fail("too many versions", "at most 256")
-		n = 0
-	}
+	n := c.atMost(versionsMax, "too many versions", "at most 256")
 	h.Versions = make(map[string]string, n)
 	for range n {
 		name := c.string()

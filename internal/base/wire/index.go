@@ -40,22 +40,18 @@ func AppendIndex(b []byte, offset int64, entries []IndexEntry) ([]byte, error) {
 	if len(entries) > IndexEntriesMax {
 		return b, fmt.Errorf("index frame of %d entries: %w", len(entries), ErrTooLarge)
 	}
-	start := len(b)
-	b = append(b, make([]byte, FrameHeaderLen)...)
-	b = binary.AppendUvarint(b, uint64(offset))
+	payload := binary.AppendUvarint(nil, uint64(offset))
 	prev := IndexEntry{}
-	for i := range entries {
-		e := &entries[i]
-		b = append(b, byte(e.Kind))
-		b = appendUvarint(b, uint64(e.Length))
-		b = appendUvarint(b, uint64(e.Count))
-		b = appendVarint(b, int64(e.First-prev.Next()))
-		b = appendVarint(b, int64(e.From-prev.To))
-		b = appendVarint(b, int64(e.To-e.From))
-		prev = *e
+	for _, e := range entries {
+		payload = append(payload, byte(e.Kind))
+		payload = binary.AppendUvarint(payload, uint64(e.Length))
+		payload = binary.AppendUvarint(payload, uint64(e.Count))
+		payload = binary.AppendVarint(payload, int64(e.First-prev.Next()))
+		payload = binary.AppendVarint(payload, int64(e.From-prev.To))
+		payload = binary.AppendVarint(payload, int64(e.To-e.From))
+		prev = e
 	}
-	Seal(b[start:], FrameHeader{Kind: FrameIndex, Count: uint32(len(entries)), Unpacked: uint32(len(b) - start - FrameHeaderLen)})
-	return b, nil
+	return AppendFrame(b, FrameIndex, len(entries), payload), nil
 }
 
 // ParseIndex parses the uncompressed payload of an index frame. It fails with a
@@ -128,19 +124,16 @@ const (
 
 // AppendEnd appends a whole end frame to b.
 func AppendEnd(b []byte, s Summary) []byte {
-	start := len(b)
-	b = append(b, make([]byte, FrameHeaderLen)...)
+	var payload []byte
 	for _, x := range [...]uint64{uint64(s.Index), s.Frames, s.Events, s.Machines, s.Links, s.Attributes,
 		s.Violations, s.Seed, uint64(s.Digest), uint64(s.Last)} {
-		b = binary.LittleEndian.AppendUint64(b, x)
+		payload = binary.LittleEndian.AppendUint64(payload, x)
 	}
 	if s.End > 0 {
-		b = binary.LittleEndian.AppendUint64(b, uint64(s.End))
+		payload = binary.LittleEndian.AppendUint64(payload, uint64(s.End))
 	}
-	b = binary.LittleEndian.AppendUint32(b, uint32(len(b)-start+TrailerLen))
-	b = append(b, endMagic...)
-	Seal(b[start:], FrameHeader{Kind: FrameEnd, Unpacked: uint32(len(b) - start - FrameHeaderLen)})
-	return b
+	payload = binary.LittleEndian.AppendUint32(payload, uint32(FrameHeaderLen+len(payload)+TrailerLen))
+	return AppendFrame(b, FrameEnd, 0, append(payload, endMagic...))
 }
 
 // ParseEnd parses the payload of an end frame. It fails with a *Bad.

@@ -11,29 +11,27 @@ import (
 // AppendKinds appends a whole kinds frame to b. If it fails with ErrTooLarge, it
 // appends nothing.
 func AppendKinds(b []byte, kinds []sm.KindSpec) ([]byte, error) {
-	start := len(b)
-	b = append(b, make([]byte, FrameHeaderLen)...)
+	var payload []byte
 	for i := range kinds {
 		k := &kinds[i]
 		if len(k.States) > sm.StatesMax || len(k.Name) > NameMax {
-			return b[:start], fmt.Errorf("kind %.*s with %d states: %w", NameMax, k.Name, len(k.States), ErrTooLarge)
+			return b, fmt.Errorf("kind %.*s with %d states: %w", NameMax, k.Name, len(k.States), ErrTooLarge)
 		}
-		record, err := appendKind(nil, k)
+		record, err := kindRecord(k)
 		if err != nil {
-			return b[:start], err
+			return b, err
 		}
-		b = appendString(b, string(record))
+		payload = appendString(payload, string(record))
 	}
-	n := len(b) - start - FrameHeaderLen
+	n := len(payload)
 	if len(kinds) > kindsMax || n > KindsBytesMax {
-		return b[:start], fmt.Errorf("%d kinds in %d bytes: %w", len(kinds), n, ErrTooLarge)
+		return b, fmt.Errorf("%d kinds in %d bytes: %w", len(kinds), n, ErrTooLarge)
 	}
-	Seal(b[start:], FrameHeader{Kind: FrameKinds, Count: uint32(len(kinds)), Unpacked: uint32(n)})
-	return b, nil
+	return AppendFrame(b, FrameKinds, len(kinds), payload), nil
 }
 
-func appendKind(b []byte, k *sm.KindSpec) ([]byte, error) {
-	b = appendString(b, k.Name)
+func kindRecord(k *sm.KindSpec) ([]byte, error) {
+	b := appendString(nil, k.Name)
 	b = appendString(b, k.Doc)
 	b = binary.AppendUvarint(b, uint64(len(k.States)))
 	for i := range k.States {
@@ -78,12 +76,7 @@ func ParseKinds(payload []byte, h FrameHeader) ([]sm.KindSpec, error) {
 
 func parseKind(c *cursor) sm.KindSpec {
 	k := sm.KindSpec{Name: c.name(), Doc: c.string()}
-	n := c.uvarint()
-	if n > sm.StatesMax {
-		c.fail("too many states", "at most 64")
-		return k
-	}
-	for range n {
+	for range c.atMost(sm.StatesMax, "too many states", "at most 64") {
 		record := c.record()
 		k.States = append(k.States, parseState(&record))
 		if record.bad != nil {
@@ -96,12 +89,7 @@ func parseKind(c *cursor) sm.KindSpec {
 
 func parseState(c *cursor) sm.StateSpec {
 	s := sm.StateSpec{Name: c.name(), Doc: c.string(), Flags: sm.Flags(c.byte())}
-	n := c.uvarint()
-	if n > sm.StatesMax {
-		c.fail("too many next states", "at most 64")
-		return s
-	}
-	for range n {
+	for range c.atMost(sm.StatesMax, "too many next states", "at most 64") {
 		s.Next = append(s.Next, c.string())
 	}
 	s.Unreached = c.string()

@@ -153,19 +153,19 @@ func (w *EventsWriter) appendRow(b []byte, e *sm.Event) []byte {
 	if hasMask {
 		b = append(b, mask)
 	}
-	b = appendVarint(b, e.Wall-p.wall)
+	b = binary.AppendVarint(b, e.Wall-p.wall)
 	p.wall = e.Wall
 	if head&headTime != 0 {
-		b = appendVarint(b, int64(e.At-p.at))
+		b = binary.AppendVarint(b, int64(e.At-p.at))
 		p.at = e.At
 	}
 	if head&headPlace != 0 {
-		b = appendUvarint(b, w.intern(e.Node))
-		b = appendUvarint(b, uint64(e.Life))
+		b = binary.AppendUvarint(b, w.intern(e.Node))
+		b = binary.AppendUvarint(b, uint64(e.Life))
 		p.node, p.life = e.Node, e.Life
 	}
 	if head&headMachine != 0 {
-		b = appendVarint(b, int64(e.Machine-p.machine))
+		b = binary.AppendVarint(b, int64(e.Machine-p.machine))
 		p.machine = e.Machine
 	}
 	return w.appendMasked(b, e, mask)
@@ -173,25 +173,25 @@ func (w *EventsWriter) appendRow(b []byte, e *sm.Event) []byte {
 
 func (w *EventsWriter) appendMasked(b []byte, e *sm.Event, mask byte) []byte {
 	if mask&maskDue != 0 {
-		b = appendVarint(b, int64(e.Due-e.At))
+		b = binary.AppendVarint(b, int64(e.Due-e.At))
 	}
 	if mask&maskStates != 0 {
 		b = append(b, byte(e.From), byte(e.State))
 	}
 	if mask&maskOther != 0 {
-		b = appendVarint(b, int64(e.Other-e.Machine))
+		b = binary.AppendVarint(b, int64(e.Other-e.Machine))
 	}
 	if mask&maskKind != 0 {
-		b = appendUvarint(b, w.intern(e.Kind))
+		b = binary.AppendUvarint(b, w.intern(e.Kind))
 	}
 	if mask&maskKey != 0 {
-		b = appendUvarint(b, w.intern(e.Key))
+		b = binary.AppendUvarint(b, w.intern(e.Key))
 	}
 	if mask&maskText != 0 {
-		b = appendUvarint(b, w.intern(e.Text))
+		b = binary.AppendUvarint(b, w.intern(e.Text))
 	}
 	if mask&maskNum != 0 {
-		b = appendVarint(b, e.Num)
+		b = binary.AppendVarint(b, e.Num)
 	}
 	return b
 }
@@ -237,15 +237,4 @@ func maskOf(e *sm.Event) byte {
 		m |= maskIsText
 	}
 	return m
-}
-
-func appendUvarint(b []byte, x uint64) []byte {
-	if x < 0x80 {
-		return append(b, byte(x))
-	}
-	return binary.AppendUvarint(b, x)
-}
-
-func appendVarint(b []byte, x int64) []byte {
-	return appendUvarint(b, uint64(x)<<1^uint64(x>>63))
 }

@@ -126,7 +126,7 @@ func sameFiles(t *testing.T, s *engine.Session, node string) {
 	for _, d := range differences(enginetest.StoredLogs(t, filepath.Join(dir, nodedir.Database)), view.Log(node)) {
 		t.Error(d)
 	}
-	db, err := nodedir.Open(dir)
+	db, err := nodedir.Unsynced.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

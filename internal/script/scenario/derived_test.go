@@ -206,10 +206,10 @@ func (c *comparison) same(what string, ours, rafts any) {
 	c.t.Errorf("%s: derived %v, raft has %v, on %s after event %d %q", what, ours, rafts, c.ours.Name, c.v.Seq(), waits)
 }
 
-func (c *comparison) field(name string, ours any) { c.same(name, ours, c.raft.Value(name)) }
+func (c *comparison) field(name string, ours any) { c.same(name, ours, c.value(name)) }
 
 func (c *comparison) number(name string) (n uint64) {
-	if _, err := fmt.Sscan(c.raft.Value(name), &n); err != nil {
+	if _, err := fmt.Sscan(c.value(name), &n); err != nil {
 		c.t.Fatalf("%s on %s after event %d: %v", name, c.ours.Name, c.v.Seq(), err)
 	}
 	return n
@@ -217,7 +217,7 @@ func (c *comparison) number(name string) (n uint64) {
 
 // list returns the sorted elements of a variable.
 func (c *comparison) list(name string) []string {
-	return slices.Sorted(strings.FieldsSeq(strings.Trim(c.raft.Value(name), "[]")))
+	return slices.Sorted(strings.FieldsSeq(strings.Trim(c.value(name), "[]")))
 }
 
 func (c *comparison) goroutine(job source.Job, peer string) source.Goroutine {
@@ -238,13 +238,13 @@ func (c *comparison) fields() {
 	if isIn(c.goroutine(source.JobMain, ""), "NewRaft") {
 		return // there is no raft.Raft yet
 	}
-	if state := strings.ToLower(c.raft.Value("state")); n.Stopping {
+	if state := strings.ToLower(c.value("state")); n.Stopping {
 		c.same("state", "shutdown", state)
 	} else {
 		c.same("state", n.Role, state)
 	}
 	c.field("currentTerm", n.Term)
-	c.same("leaderID", n.Leader, strings.Trim(c.raft.Value("leaderID"), `"`))
+	c.same("leaderID", n.Leader, strings.Trim(c.value("leaderID"), `"`))
 	c.field("lastSnapshotIndex", n.Snapshot)
 	commit := c.number("commitIndex")
 	if n.Commit > commit { // the manual defines ours to include the snapshot
@@ -340,7 +340,7 @@ func (c *comparison) replications() {
 	}
 	for _, peer := range c.v.Timeline().Scope().Nodes {
 		state := "replState[" + peer + "]."
-		if c.raft.Value(state+"nextIndex") == "" {
+		if c.value(state+"nextIndex") == "" {
 			continue
 		}
 		p, g := c.v.Progress(c.ours.Name, peer), c.goroutine(source.JobReplicate, peer)
@@ -403,4 +403,14 @@ func (c *comparison) replicationState(peer string, g source.Goroutine) {
 		fits = isIn(g, "pipelineSend") && g.Wait.On == source.Receiver
 	}
 	c.same("replication is "+all[0].StateName(), peer+" true", fmt.Sprint(peer, " ", fits))
+}
+
+// value returns one of raft's variables, or "".
+func (c *comparison) value(name string) string {
+	for _, v := range c.raft.Variables {
+		if v.Name == name {
+			return v.Value
+		}
+	}
+	return ""
 }

@@ -59,8 +59,8 @@ func (c *Copies) Real(path string) string {
 	return path
 }
 
-// within reports whether a path is a folder, or below it.
-func within(path, folder string) bool {
+// Within reports whether a path is a folder, or below it.
+func Within(path, folder string) bool {
 	rest, err := filepath.Rel(folder, path)
 	return err == nil && filepath.IsLocal(rest)
 }

@@ -45,7 +45,7 @@ type attempt struct {
 func (c *Copies) Skipped(paths ...string) (all []Skipped) {
 	for _, a := range c.tried {
 		for _, s := range a.skipped {
-			overlaps := func(path string) bool { return within(s.Path, path) || within(path, s.Path) } // either can be a folder
+			overlaps := func(path string) bool { return Within(s.Path, path) || Within(path, s.Path) } // either can be a folder
 			if a.err == nil && slices.ContainsFunc(paths, overlaps) {
 				all = append(all, s)
 			}
@@ -57,7 +57,7 @@ func (c *Copies) Skipped(paths ...string) (all []Skipped) {
 // Depth returns how many archives are around a path.
 func (c *Copies) Depth(path string) (n int) {
 	for _, a := range c.tried {
-		if within(filepath.Dir(path), a.archive) {
+		if Within(filepath.Dir(path), a.archive) {
 			n++
 		}
 	}

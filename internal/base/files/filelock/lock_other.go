@@ -4,6 +4,11 @@ package filelock
 
 import "errors"
 
-func lock(uintptr) error    { return errors.ErrUnsupported }
-func unlock(uintptr) error  { return errors.ErrUnsupported }
-func isLocked(uintptr) bool { return false }
+// Lock fails, because this system has no locks.
+func Lock(uintptr) error { return errors.ErrUnsupported }
+
+// Unlock fails like Lock.
+func Unlock(uintptr) error { return errors.ErrUnsupported }
+
+// IsLocked returns false.
+func IsLocked(uintptr) bool { return false }

@@ -19,13 +19,19 @@ func flock(fd uintptr, how int) error {
 	}
 }
 
-func lock(fd uintptr) error   { return flock(fd, unix.LOCK_EX|unix.LOCK_NB) }
-func unlock(fd uintptr) error { return flock(fd, unix.LOCK_UN) }
+// Lock takes an exclusive lock. It fails with ErrLocked, with errors.ErrUnsupported if the file system cannot lock, or with an
+// error of the system.
+func Lock(fd uintptr) error { return flock(fd, unix.LOCK_EX|unix.LOCK_NB) }
 
-func isLocked(fd uintptr) bool {
+// Unlock releases a lock at once. Closing the file may not: a child that is just starting shares it.
+func Unlock(fd uintptr) error { return flock(fd, unix.LOCK_UN) }
+
+// IsLocked reports whether somebody else has an exclusive lock. Only Unix can tell, and other systems return false.
+// The only way to ask is to take a shared lock, so a Lock in that instant fails.
+func IsLocked(fd uintptr) bool {
 	err := flock(fd, unix.LOCK_SH|unix.LOCK_NB)
 	if err == nil {
-		unlock(fd)
+		Unlock(fd)
 	}
 	return err == ErrLocked
 }

@@ -29,11 +29,8 @@ const pageSize = 4096
 // Open opens or creates the database in a folder. It fails at once if another process has
 // locked the file: bbolt would wait for the lock in virtual time, which could be forever.
 //
-// The database never syncs. An fsync takes real time, and the simulated disk decides what is
+// It only syncs as the mode says. An fsync takes real time, and the simulated disk decides what is
 // stored.
-func Open(dir string) (*raftboltdb.BoltStore, error) { return Unsynced.Open(dir) }
-
-// Open is like the function Open, but syncs as the mode says.
 func (m Mode) Open(dir string) (*raftboltdb.BoltStore, error) {
 	path := filepath.Join(dir, Database)
 	if err := createDatabase(path); err != nil {
@@ -48,11 +45,6 @@ func (m Mode) Open(dir string) (*raftboltdb.BoltStore, error) {
 }
 
 // Snapshots opens or creates the snapshots in a folder.
-func Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
-	return Unsynced.Snapshots(dir, log)
-}
-
-// Snapshots is like the function Snapshots, but syncs as the mode says.
 func (m Mode) Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
 	if onWindows {
 		log = unixLogger{log}
@@ -70,7 +62,7 @@ func (m Mode) Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error
 
 // NewestSnapshot returns the last entry that the newest snapshot covers, or zeros.
 func NewestSnapshot(dir string) (index, term uint64, err error) {
-	snaps, err := Snapshots(dir, hclog.NewNullLogger())
+	snaps, err := Unsynced.Snapshots(dir, hclog.NewNullLogger())
 	if err != nil {
 		return 0, 0, err
 	}

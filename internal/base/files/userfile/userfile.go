@@ -82,12 +82,7 @@ func Tail(path string, bytesMax int64) ([]string, error) {
 		return nil, err
 	}
 	defer f.Close()
-	if size := info.Size(); size > bytesMax {
-		if _, err := f.Seek(size-bytesMax, io.SeekStart); err != nil {
-			return nil, err
-		}
-	}
-	data, err := io.ReadAll(io.LimitReader(f, bytesMax))
+	data, err := io.ReadAll(io.NewSectionReader(f, max(0, info.Size()-bytesMax), bytesMax))
 	if err != nil {
 		return nil, err
 	}

@@ -36,9 +36,7 @@ func (d *Diff) Has(file string, line int) bool {
 
 // Changes compares this program's raft with its release in the module cache. It returns nil unless raft is a local
 // copy, both are on this machine, and they differ. Only the first call reads from the disk.
-func Changes() *Diff { return changes() }
-
-var changes = sync.OnceValue(func() *Diff {
+var Changes = sync.OnceValue(func() *Diff {
 	b := thisBuild()
 	if b.version != LocalCopy {
 		return nil
