@@ -85,14 +85,12 @@ func (f *bugFlags) run(c *cobra.Command, s streams, args []string) error {
 	}
 	p, err := s.newCockpit(f.look, "")
 	if err != nil || f.text {
-		_, err = io.WriteString(s.out, b.text(columns(s.out)))
-		return err
+		return emit(s.out, b.text(columns(s.out)))
 	}
 	if err := cleanly(c, s, func() error { return b.show(c.Context(), p) }); err != nil {
 		return err
 	}
-	_, err = io.WriteString(s.out, notesText(columns(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them
-	return err
+	return emit(s.out, notesText(columns(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them
 }
 
 // bug is a finding in the gallery.
@@ -193,8 +191,7 @@ func listBugs(w io.Writer, width int, all []bug) error {
 	if raft := listing.Release(); raft != listing.Pinned {
 		advise(&out, "To see which of them raft %s has, type:\n  raftscope bug --check\n", raft)
 	}
-	_, err := io.WriteString(w, out.String())
-	return err
+	return emit(w, out.String())
 }
 
 // text returns what the cockpit says about the bug, and its cause.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -48,14 +49,10 @@ func checkBugs(ctx context.Context, s streams, all []bug) (stopped error) {
 	}
 	erase()
 	text, asKnown := sightingsText(done, len(all))
-	switch _, err := io.WriteString(s.out, human.Advice(text)); {
-	case stopped != nil:
-		return stopped
-	case err == nil && !asKnown:
-		return errFailed
-	default:
+	if err := cmp.Or(stopped, emit(s.out, human.Advice(text))); err != nil || asKnown {
 		return err
 	}
+	return errFailed
 }
 
 // sightingsText words the results so far. asKnown means that each bug is still there, and that nothing else has shown.

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -45,8 +44,7 @@ func (b bug) writeSource(ctx context.Context, s streams, withText bool) error {
 	if withText {
 		parts = slices.Insert(parts, 0, b.text(width))
 	}
-	_, err = io.WriteString(s.out, strings.Join(parts, "\n"))
-	return err
+	return emit(s.out, strings.Join(parts, "\n"))
 }
 
 // excerpt returns the lines around a frame. Without the source, it returns a link and what to do.

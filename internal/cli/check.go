@@ -163,23 +163,26 @@ func (c *checkJSON) write(w io.Writer) error {
 	if c.Join != nil {
 		b.WriteString(narrate.JoinSummary(c.Join, c.last) + "\n")
 	}
+	say := func(lines ...string) {
+		for _, line := range lines {
+			b.WriteString(name + ": " + line + "\n")
+		}
+	}
 	for _, v := range c.Violations {
-		fmt.Fprintf(&b, "%s: %s  %s\n", name, human.Instant(v.At), human.Clean(v.String()))
+		say(human.Instant(v.At) + "  " + human.Clean(v.String()))
 	}
-	for _, line := range finding.Summary(c.diagnoses) {
-		fmt.Fprintf(&b, "%s: %s\n", name, line)
-	}
+	say(finding.Summary(c.diagnoses)...)
 	if finding.SuspectsCopy(c.raft, c.diagnoses) {
-		fmt.Fprintf(&b, "%s: %s\n", name, finding.Advice(c.raft))
+		say(finding.Advice(c.raft))
 	}
 	for _, line := range c.Diverged {
-		fmt.Fprintf(&b, "%s: %s\n", name, human.Clean(line))
+		say(human.Clean(line))
 	}
 	for _, x := range stuck.Joined(c.Stuck) {
-		fmt.Fprintf(&b, "%s: stuck at the end: %s\n", name, x.Line)
+		say("stuck at the end: " + x.Line)
 	}
 	if text := c.answers.String(); text != "" {
-		fmt.Fprintf(&b, "%s: %s\n", name, text)
+		say(text)
 	}
 	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"
@@ -200,8 +203,7 @@ func (c *checkJSON) write(w io.Writer) error {
 		}
 	}
 	fmt.Fprintf(&b, "%s: %s; %s, %s%s\n", name, verdict, human.Plural(c.Events, "event"), human.Plural(c.rules, "rule"), c.limits())
-	_, err := io.WriteString(w, b.String())
-	return err
+	return emit(w, b.String())
 }
 
 // writeUndecided says what could not be checked. Real servers never record everything, so counts would only look like problems.
@@ -286,6 +288,5 @@ func writeRules(w io.Writer) error {
 		wrap(&b, "  ", "Needs: "+r.Needs)
 		wrap(&b, "  ", "Not decided: "+r.Beyond)
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return emit(w, b.String())
 }

@@ -50,7 +50,7 @@ func onTerminal(t *testing.T, f func(context.Context, tui.Source, tui.Options) e
 	defer master.Close()
 	defer tty.Close()
 	var e bytes.Buffer
-	status = execute(context.Background(), args, streams{in: tty, out: tty, err: &e, cockpit: f})
+	status = executeBare(context.Background(), args, streams{in: tty, out: tty, err: &e, cockpit: f})
 	return status, e.String()
 }
 

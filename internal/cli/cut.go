@@ -20,8 +20,8 @@ import (
 type cutFlags struct{ from, to bound }
 
 func (f *cutFlags) add(c *cobra.Command) {
-	c.Flags().Var(&f.from, "from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers")
-	c.Flags().Var(&f.to, "to", "end at this `TIME`")
+	c.Flags().Func("from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers", f.from.Set)
+	c.Flags().Func("to", "end at this `TIME`", f.to.Set)
 }
 
 func (f cutFlags) given() bool { return f.from.text != "" || f.to.text != "" }
@@ -100,14 +100,14 @@ func (f cutFlags) offsets(ctx context.Context, run *window.Run) (from, to time.D
 	return begin.Sub(start), end.Sub(start), err
 }
 
-// bound is the value of --from or --to. It implements pflag.Value.
+// bound is the value of --from or --to.
 type bound struct {
 	text   string // empty if the flag is not given
 	day    *replay.DayTime
 	offset time.Duration // if day is nil
 }
 
-// Set implements pflag.Value.
+// Set parses the value of the flag.
 func (b *bound) Set(text string) error {
 	if day, ok := replay.ParseDayTime(text); ok {
 		*b = bound{text: text, day: &day}
@@ -120,12 +120,6 @@ func (b *bound) Set(text string) error {
 	*b = bound{text: text, offset: offset}
 	return nil
 }
-
-// String implements pflag.Value.
-func (b *bound) String() string { return b.text }
-
-// Type implements pflag.Value.
-func (b *bound) Type() string { return "TIME" }
 
 // time returns the bound in recordings that go from first to last. It is zero if the flag is not given.
 func (b bound) time(first, last time.Time) time.Time {

@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/engine"
 	"raftscope/internal/debugger"
 	"raftscope/internal/window"
-	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"
 )
@@ -23,9 +21,7 @@ const (
 
 // showLogs shows a run that is derived from server logs, until the user quits. The user can save it as a recording.
 func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
-	src.Saver = &debugger.Saver{Header: recorder.Header{
-		Start: time.Now().UTC(), Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceLogs},
-	}}
+	src.Saver = &debugger.Saver{Header: madeHeader(sourceLogs, time.Now().UTC())}
 	return p.show(ctx, src)
 }
 

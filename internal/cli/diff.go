@@ -2,7 +2,6 @@ package cli
 
 import (
 	"errors"
-	"io"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -43,7 +42,7 @@ func newDiff(s streams) *cobra.Command {
 			if asJSON {
 				err = writeJSON(s.out, d.JSON())
 			} else {
-				_, err = io.WriteString(s.out, d.Text(columns(s.out), "To list all differences, add --json."))
+				err = emit(s.out, d.Text(columns(s.out), "To list all differences, add --json."))
 			}
 			if err == nil && !d.Same() {
 				err = errFailed

@@ -51,14 +51,14 @@ func newDraw(s streams) *cobra.Command {
 			"  raftscope draw run.rsc exec@3 -o third.png --theme dark\n" +
 			"  raftscope draw run.rsc --view messages --from 1.5s --to 1.6s -o messages.svg\n" +
 			"  raftscope draw run.rsc --view logs --at 1.5s --at 2s -o logs.svg",
-		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
+		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, root := splitRoot(args)
 			if err := f.check(c.Flags(), root); err != nil {
 				return misuse(err)
 			}
-			if err := f.needsFile(s); err != nil {
-				return err
+			if f.files == nil && isTerminal(s.out) {
+				return errors.New("a terminal cannot show the picture. To write it to a file, add: -o picture.svg")
 			}
 			r, err := s.readRecording(c.Context(), paths, readFlags{})
 			if err != nil {

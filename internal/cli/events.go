@@ -37,7 +37,7 @@ func newEvents(s streams) *cobra.Command {
 			"can also use and, or, not and parentheses.",
 		Example: "  raftscope events run.rsc --explain\n" +
 			"  raftscope events run.rsc --filter \"node:n2 kind:append\"",
-		Args: arguments(1, -1, "at least one FILE"),
+		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := notBoth(c.Flags(), "explain", "filter", "notable", "real", "json"); err != nil {
 				return misuse(err)

@@ -3,11 +3,10 @@ package cli
 import (
 	"cmp"
 	"context"
-	cryptorand "crypto/rand"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -112,7 +111,7 @@ func (f *exploreFlags) add(c *cobra.Command) {
 	f.look.add(c)
 	seed := flags.Lookup("seed")
 	seed.Usage, seed.DefValue = "begin with seed `N` (default: a random one)", ""
-	inSection(flags, flagsSection, "seed")
+	delete(seed.Annotations, sectionKey)
 	flags.Lookup("stats").Usage = "print speed and memory to standard error at the end"
 
 	families := []string{random.AllFamilies}
@@ -226,11 +225,7 @@ func (f *exploreFlags) complete(opt *explore.Options, flags *pflag.FlagSet) erro
 }
 
 // newSeed returns a random seed that is short enough to type.
-func newSeed() uint64 {
-	var b [4]byte
-	cryptorand.Read(b[:]) // never fails
-	return uint64(binary.LittleEndian.Uint32(b[:]))
-}
+func newSeed() uint64 { return uint64(rand.Uint32()) }
 
 // search runs a search until it ends or is stopped, and prints its results.
 func (f *exploreFlags) search(ctx context.Context, s streams, search *explore.Search, length time.Duration) error {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/memory"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/search"
@@ -96,9 +97,9 @@ func (l *searchLog) update(p search.Progress) {
 func measureSearch(w io.Writer, progress func() search.Progress, done <-chan struct{}) (write func()) {
 	peak := make(chan int64, 1)
 	go func() {
-		most := explore.Memory()
+		most := memory.Resident()
 		for every(memoryEvery, done) {
-			most = max(most, explore.Memory())
+			most = max(most, memory.Resident())
 		}
 		peak <- most
 	}()

@@ -68,8 +68,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		}
 		advise(&b, "To continue, type: raftscope explore --out %s\n", human.ShellWord(sum.Dir))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return emit(w, b.String())
 }
 
 // writeWrapped writes a text so that it fits into 80 columns.

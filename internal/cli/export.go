@@ -92,7 +92,7 @@ func newExport(s streams) *cobra.Command {
 			"  raftscope export run.rsc --to otlp -o http://localhost:4318\n" +
 			"  raftscope export recordings/ --to parquet -o tables --from 16:39 --to 16:45\n" +
 			"  raftscope export run.rsc --to ndjson -o - | jq 'select(.type == \"failed\")'",
-		Args: arguments(1, -1, "at least one FILE"),
+		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			format, err := findFormat(to.format, names)
 			if err == nil && job.output == "" {
@@ -129,7 +129,7 @@ func newExport(s streams) *cobra.Command {
 	}
 	flags := c.Flags()
 	flags.Var(&to, "to", "write this `FORMAT`. A second --to, with a time, ends the export there")
-	flags.Var(&cut.from, "from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers")
+	flags.Func("from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers", cut.from.Set)
 	flags.StringVarP(&job.output, "output", "o", "", "write to `OUT`. With -, write to standard output")
 	addPayload(flags, &job.payload)
 	flags.BoolVar(&job.force, "force", false, "overwrite OUT")

@@ -90,11 +90,7 @@ func (j *exportJob) readPage(ctx context.Context) (*recording, error) {
 }
 
 func pageSource(r *recording) html.Source {
-	var files []string // without their folders: the reader has other ones
-	for _, path := range r.in.paths {
-		files = append(files, titleOf([]string{path}))
-	}
-	src := html.Source{Name: r.in.title(), Files: input.Words(files...), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
+	src := html.Source{Name: r.in.title(), Files: input.Words(r.in.names()...), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
 	}

@@ -115,7 +115,7 @@ func TestExportFails(t *testing.T) {
 		var errs strings.Builder
 		reader, closed := io.Pipe()
 		reader.CloseWithError(syscall.EPIPE)
-		status := execute(t.Context(), []string{"export", in.path("trace"), "--to", f.name, "-o", "-"}, streams{out: closed, err: &errs})
+		status := executeBare(t.Context(), []string{"export", in.path("trace"), "--to", f.name, "-o", "-"}, streams{out: closed, err: &errs})
 		if quiet := status == 128+int(syscall.SIGPIPE) && errs.Len() == 0; !quiet && !strings.Contains(errs.String(), "expected a folder") {
 			t.Errorf("%s to a closed pipe: status %d, errors %q", f.name, status, &errs)
 		}

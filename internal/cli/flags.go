@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -14,53 +15,42 @@ import (
 	"raftscope/internal/grammar"
 )
 
-// rangeFlag is a flag that takes a value from low to high. It implements pflag.Value.
-type rangeFlag[T int | time.Duration] struct {
-	value          *T
-	low, high      T
-	parse          func(string) (T, error)
-	format         func(T) string
-	unit, expected string
-}
-
-// addNumber adds a flag for a whole number.
+// addNumber adds a flag for a whole number. The help names its current value as the default, unless that is zero.
 func addNumber(flags *pflag.FlagSet, n *int, name string, low, high int, usage string) {
 	expected := fmt.Sprintf("a number from %d to %d", low, high)
 	if high == math.MaxInt {
 		expected = fmt.Sprintf("a number of %d or more", low)
 	}
-	rangeFlag[int]{n, low, high, strconv.Atoi, strconv.Itoa, "N", expected}.add(flags, name, usage)
+	flags.Func(name, usage, setWithin(n, low, high, strconv.Atoi, expected))
+	if *n != 0 {
+		flags.Lookup(name).DefValue = strconv.Itoa(*n)
+	}
 }
 
 // addDuration adds a flag for a duration.
 func addDuration(flags *pflag.FlagSet, d *time.Duration, name string, low, high time.Duration, usage string) {
 	expected := "a duration with a unit, from " + grammar.FormatDuration(low) + " to " + grammar.FormatDuration(high)
-	rangeFlag[time.Duration]{d, low, high, time.ParseDuration, grammar.FormatDuration, "DURATION", expected}.add(flags, name, usage)
+	flags.Func(name, usage, setWithin(d, low, high, time.ParseDuration, expected))
 }
 
-// add adds the flag. The current value is the default. The help omits a default of zero.
-func (f rangeFlag[T]) add(flags *pflag.FlagSet, name, usage string) {
-	added := flags.VarPF(f, name, "", usage)
-	if *f.value == 0 {
-		added.DefValue = ""
+// setWithin returns the function of a flag that takes a value from low to high.
+func setWithin[T cmp.Ordered](to *T, low, high T, parse func(string) (T, error), expected string) func(string) error {
+	return func(text string) error {
+		value, err := parse(text)
+		if err != nil || value < low || value > high {
+			return fmt.Errorf("got %q, expected %s", text, expected)
+		}
+		*to = value
+		return nil
 	}
 }
 
-// Set implements pflag.Value.
-func (f rangeFlag[T]) Set(text string) error {
-	value, err := f.parse(text)
-	if err != nil || value < f.low || value > f.high {
-		return fmt.Errorf("got %q, expected %s", text, f.expected)
-	}
-	*f.value = value
-	return nil
+// addOutput adds the flags of a command that writes one file.
+func addOutput(c *cobra.Command, path *string, force *bool, what, extension string) {
+	c.Flags().StringVarP(path, "output", "o", "", "write the "+what+" to `FILE`")
+	c.MarkFlagFilename("output", extension)
+	c.Flags().BoolVar(force, "force", false, "overwrite the FILE of --output")
 }
-
-// String implements pflag.Value.
-func (f rangeFlag[T]) String() string { return f.format(*f.value) }
-
-// Type implements pflag.Value. The help shows it as the name of the value.
-func (f rangeFlag[T]) Type() string { return f.unit }
 
 // flagError explains what is wrong with a flag. For an unknown flag, it suggests a similar
 // one.
@@ -74,7 +64,7 @@ func flagError(c *cobra.Command, err error) error {
 		about, err = value.GetFlag(), valueError(value)
 	case errors.As(err, &missing):
 		about = missing.GetFlag()
-		err = fmt.Errorf("--%s needs a value: %s", missing.GetFlag().Name, flagName(missing.GetFlag()))
+		err = fmt.Errorf("--%s needs a value: %s", about.Name, flagName(about))
 	case errors.As(err, &unknown) && unknown.GetSpecifiedShortnames() != "":
 		err = fmt.Errorf("unknown flag -%s", unknown.GetSpecifiedShortnames())
 	case errors.As(err, &unknown):

@@ -54,7 +54,7 @@ func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder s
 		err = pictures.save(force)
 	}
 	if err == nil {
-		_, err = io.WriteString(out, human.CleanLines(text))
+		err = emit(out, human.CleanLines(text))
 	}
 	return err
 }

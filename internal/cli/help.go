@@ -60,7 +60,7 @@ func newHelp(s streams) *cobra.Command {
 					return sub.Help()
 				}
 			}
-			return unknownTopic(root, args[0])
+			return &usageError{root.CommandPath(), human.Unknown("help topic", args[0], helpTopics(root))}
 		},
 		ValidArgsFunction: func(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -71,10 +71,6 @@ func newHelp(s streams) *cobra.Command {
 	}
 	c.Flags().BoolVar(&man, "man", false, "print the manual page, in roff")
 	return c
-}
-
-func unknownTopic(root *cobra.Command, word string) error {
-	return &usageError{root.CommandPath(), human.Unknown("help topic", word, helpTopics(root))}
 }
 
 func helpTopics(root *cobra.Command) []string {

@@ -18,7 +18,7 @@ func newHistory(s streams) *cobra.Command {
 			"answer, so that all answers are right. If not, the exit status is 1.\n" +
 			"--from only shortens the list. The check begins at the start of the run.",
 		Example: "  raftscope history run.rsc",
-		Args:    arguments(1, -1, "at least one FILE"),
+		Args:    someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			r, err := s.readParts(c.Context(), args, read)
 			if err == nil {

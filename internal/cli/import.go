@@ -95,11 +95,8 @@ func newImport(s streams) *cobra.Command {
 			return nil, cobra.ShellCompDirectiveDefault
 		},
 	}
-	flags := c.Flags()
-	flags.StringVarP(&to, "output", "o", "", "write the recording to `FILE`")
-	c.MarkFlagFilename("output", "rsc")
-	flags.BoolVar(&force, "force", false, "overwrite the FILE of --output")
-	flags.BoolVar(&asJSON, "json", false, "print the numbers as JSON")
+	addOutput(c, &to, &force, "recording", "rsc")
+	c.Flags().BoolVar(&asJSON, "json", false, "print the numbers as JSON")
 	return c
 }
 

@@ -91,7 +91,7 @@ func TestImportInterrupted(t *testing.T) {
 		cancel()
 	}()
 	dir := t.TempDir()
-	status := execute(ctx, []string{"import", "dqlite", "-", "-o", filepath.Join(dir, "x.rsc")}, streams{in: in, out: io.Discard, err: io.Discard})
+	status := executeBare(ctx, []string{"import", "dqlite", "-", "-o", filepath.Join(dir, "x.rsc")}, streams{in: in, out: io.Discard, err: io.Discard})
 	if left, _ := os.ReadDir(dir); status != statusInterrupted || len(left) != 0 {
 		t.Errorf("status %d, files %v", status, left)
 	}

@@ -61,7 +61,7 @@ func newInfo(s streams) *cobra.Command {
 			"it also prints their clocks and what is missing.\n\n" + filesHelp,
 		Example: "  raftscope info run.rsc\n" +
 			"  raftscope info n1.rsc n2.rsc n3.rsc",
-		Args: arguments(1, -1, "at least one FILE"),
+		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			in, err := s.findInput(c.Context(), args, cut)
 			if err != nil {
@@ -119,19 +119,20 @@ func (c *counter) AddKinds([]sm.KindSpec) error { return nil }
 // Take implements load.Sink.
 func (c *counter) Take(events []sm.Event) error {
 	for i := range events {
-		c.digest.Add(&events[i])
-		c.facts.Take(&events[i])
-		c.info.count(&events[i], c.nodes)
+		c.count(&events[i])
 	}
 	return nil
 }
 
-func (info *infoJSON) count(e *sm.Event, nodes map[string]bool) {
+func (c *counter) count(e *sm.Event) {
+	c.digest.Add(e)
+	c.facts.Take(e)
+	info := &c.info
 	info.Events++
 	info.Last = max(info.Last, e.At)
 	info.WallClock = info.WallClock || replay.ChoosesWallClock(e)
 	if e.Node != "" {
-		nodes[e.Node] = true
+		c.nodes[e.Node] = true
 	}
 	switch e.Type {
 	case sm.Born:
@@ -193,6 +194,5 @@ func (info *infoJSON) write(w io.Writer) error {
 	for _, d := range info.Damage {
 		row("damage", "%s", d.What)
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return emit(w, b.String())
 }

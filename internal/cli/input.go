@@ -171,11 +171,8 @@ func failedDownload(path string) error {
 
 // checkRun returns nil for the recording of a whole run, or else why a file is none.
 func checkRun(path string) error {
-	file, err := frames.OpenFile(path)
-	if err != nil {
-		return err
-	}
-	return file.Close()
+	_, err := recordedHeader(path)
+	return err
 }
 
 // String names the input in a message.
@@ -198,13 +195,12 @@ func (in *runFiles) title() string {
 // words returns the arguments that give another command the same run.
 func (in *runFiles) words() string { return input.Words(in.paths...) + in.cut.words() }
 
-// names is words without the folders, for somebody who gets the files.
-func (in *runFiles) names() string {
-	names := make([]string, len(in.paths))
-	for i, path := range in.paths {
-		names[i] = titleOf([]string{path})
+// names returns the paths without their folders, for somebody who gets the files.
+func (in *runFiles) names() (names []string) {
+	for _, path := range in.paths {
+		names = append(names, titleOf([]string{path}))
 	}
-	return strings.Join(names, " ") + in.cut.words()
+	return names
 }
 
 // isCopy reports whether one of its files is temporary.
@@ -213,19 +209,19 @@ func (in *runFiles) isCopy(file string) bool { return in.copies.Shown(file) != f
 // unfit returns the error for a run that a command cannot use. It names one that can.
 func (in *runFiles) unfit(why error) error { return fmt.Errorf("%s: %w. %s", in, why, in.advice) }
 
-// source returns the run of the servers.
-func (in *runFiles) source(follow bool) load.Source {
+// source returns the run of the servers. It shows the progress of a long join on a terminal, which may be nil.
+func (in *runFiles) source(follow bool, terminal io.Writer) load.Source {
 	opt := join.Options{Follow: follow, Ignored: in.ignored, Name: in.copies.Shown, WritesMax: in.writesMax, Shortens: func() { in.shortened = true }}
 	if in.cut.given() {
 		opt.Cut = in.cut.times
 	}
-	return retrace.Files{Paths: in.servers, Options: opt}
+	return shownSource{retrace.Files{Paths: in.servers, Options: opt}, terminal}
 }
 
 // loader opens the input. It shows the progress of a long join on a terminal, which may be nil.
 func (in *runFiles) loader(follow bool, terminal io.Writer) (*load.Loader, error) {
 	if in.servers != nil {
-		return withinMemory(load.From(withProgress(in.source(follow), terminal))), nil
+		return withinMemory(load.From(in.source(follow, terminal))), nil
 	}
 	if in.traces != nil && follow {
 		return nil, fmt.Errorf("%s is a trace of dqlite. Only recordings can be followed", in)

@@ -52,8 +52,8 @@ const (
 
 // writeKinds prints the catalog for people.
 func writeKinds(w io.Writer) error {
+	var b strings.Builder
 	for i, k := range catalog.All() {
-		var b strings.Builder
 		if i > 0 {
 			b.WriteByte('\n')
 		}
@@ -78,11 +78,8 @@ func writeKinds(w io.Writer) error {
 				}
 			}
 		}
-		if _, err := io.WriteString(w, b.String()); err != nil {
-			return err
-		}
 	}
-	return nil
+	return emit(w, b.String())
 }
 
 // wrap writes text in lines of at most docWidth columns.
@@ -92,7 +89,7 @@ func wrap(b *strings.Builder, indent, text string) {
 
 // writeCoverage runs scenarios and prints which states and moves they reach together.
 func writeCoverage(c *cobra.Command, s streams, names []string) error {
-	coverage := scenario.NewCoverage()
+	coverage := scenario.Coverage{}
 	failed := false
 	for _, name := range names {
 		file, err := s.files.Scenario(c.Context(), name)

@@ -80,7 +80,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 	c := &cobra.Command{
 		Use: name + " [flags] FILE...", Short: short,
 		Example: "  raftscope " + name + " run.rsc --at 1.5s",
-		Args:    arguments(1, -1, "at least one FILE"),
+		Args:    someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			r, err := s.readRecording(c.Context(), args, *read)
 			if err != nil {

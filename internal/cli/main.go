@@ -8,6 +8,7 @@ import (
 	"runtime"
 
 	"raftscope/engine"
+	"raftscope/tui"
 )
 
 // Main runs the command in os.Args and returns its exit status. It must be the first call of a
@@ -15,6 +16,6 @@ import (
 func Main() (status int) {
 	engine.MaybeDebuggee()
 	maybeWatchdog()
-	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall, watched: true, system: runtime.GOOS}
+	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, cockpit: tui.Run, signals: untilSignal, shortfall: shortfall, watched: true, system: runtime.GOOS}
 	return execute(context.Background(), os.Args[1:], s)
 }

@@ -14,12 +14,13 @@ import (
 	"raftscope/internal/testing/race"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui"
 )
 
 // call runs a command line.
 func call(ctx context.Context, in string, args ...string) (status int, out, err string) {
 	var o, e bytes.Buffer
-	status = execute(ctx, args, streams{in: strings.NewReader(in), out: &o, err: &e})
+	status = executeBare(ctx, args, streams{in: strings.NewReader(in), out: &o, err: &e})
 	return status, o.String(), e.String()
 }
 
@@ -274,4 +275,18 @@ func TestFirstCommands(t *testing.T) {
 	if got := firstCommands(c); len(got) > 0 {
 		t.Errorf("where no node starts: %v", got)
 	}
+}
+
+// executeBare is execute. Unless the streams say otherwise, it handles no signals, and says nothing about this system.
+func executeBare(ctx context.Context, args []string, s streams) int {
+	if s.cockpit == nil {
+		s.cockpit = tui.Run
+	}
+	if s.signals == nil {
+		s.signals = func(ctx context.Context) (context.Context, func()) { return ctx, func() {} }
+	}
+	if s.shortfall == nil {
+		s.shortfall = func() string { return "" }
+	}
+	return execute(ctx, args, s)
 }

@@ -73,8 +73,7 @@ func writeMan(w io.Writer, root *cobra.Command) error {
 		}
 	}
 	b.WriteString(manEnd)
-	_, err := io.WriteString(w, b.String())
-	return err
+	return emit(w, b.String())
 }
 
 // describe returns the description and the examples of a command, in roff.

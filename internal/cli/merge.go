@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -45,7 +46,7 @@ func newMerge(s streams) *cobra.Command {
 		Example: "  raftscope merge n1.rsc n2.rsc n3.rsc -o all.rsc\n" +
 			"  raftscope merge recordings/ --from -5m -o last.rsc\n" +
 			"  raftscope merge recordings/ --from 16:35 --to 16:42 -o outage.rsc",
-		Args: arguments(1, -1, "at least one FILE"),
+		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			if to == "" {
 				return misusef("missing -o FILE: where to write the recording")
@@ -56,7 +57,7 @@ func newMerge(s streams) *cobra.Command {
 					return err
 				}
 				debugger.WarnOfOverwrite(s.err, to, force)
-				got, err := merge(c.Context(), withProgress(in.source(false), s.err), to, force)
+				got, err := merge(c.Context(), in.source(false, s.err), to, force)
 				if err != nil {
 					return err
 				}
@@ -68,12 +69,9 @@ func newMerge(s streams) *cobra.Command {
 		},
 		ValidArgsFunction: completeRecordings,
 	}
-	flags := c.Flags()
-	flags.StringVarP(&to, "output", "o", "", "write the recording to `FILE`")
-	c.MarkFlagFilename("output", "rsc")
-	flags.BoolVar(&force, "force", false, "overwrite the FILE of --output")
+	addOutput(c, &to, &force, "recording", "rsc")
 	cut.add(c)
-	flags.BoolVar(&asJSON, "json", false, "print JSON")
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
 }
 
@@ -165,9 +163,12 @@ func (m *merger) Take(events []sm.Event) error {
 	return m.out.Take(events)
 }
 
-func joinedHeader(j *replay.Join) recorder.Header {
-	return recorder.Header{Start: j.Start, Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceServers}}
+// madeHeader returns the header of a recording that is made from a source, and not by a simulated cluster.
+func madeHeader(source string, start time.Time) recorder.Header {
+	return recorder.Header{Start: start, Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: source}}
 }
+
+func joinedHeader(j *replay.Join) recorder.Header { return madeHeader(sourceServers, j.Start) }
 
 // close completes the recording, and returns why it could not be written.
 func (m *merger) close() error {

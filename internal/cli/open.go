@@ -188,8 +188,7 @@ func listScenarios(w io.Writer, width int) error {
 		b.WriteByte('\n')
 	}
 	advise(&b, "To begin, type:  raftscope open %s\nThen press space to continue from page to page.\n", raftscope.Topics[0].Scenarios[0])
-	_, err := io.WriteString(w, b.String())
-	return err
+	return emit(w, b.String())
 }
 
 // completeScenario completes the names of scenarios, or else of files.

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
@@ -104,12 +105,7 @@ func (r *reach) note(path string) {
 
 // isInside also looks at the name, because a path like /proc/self/cwd leads elsewhere in the cluster's process.
 func (r *reach) isInside(path string) bool {
-	return (isBelow(r.home, path) || isBelow(r.realHome, path)) && isBelow(r.realHome, withoutLinks(path))
-}
-
-func isBelow(folder, path string) bool {
-	rel, err := filepath.Rel(folder, path)
-	return err == nil && filepath.IsLocal(rel)
+	return (archive.Within(path, r.home) || archive.Within(path, r.realHome)) && archive.Within(withoutLinks(path), r.realHome)
 }
 
 func absolute(path string) string {

@@ -102,7 +102,7 @@ func TestCockpitAsksForOutsideFiles(t *testing.T) {
 			}
 			master.WriteString(answer)
 			opened := false
-			status := execute(t.Context(), strings.Fields(args), streams{in: tty, out: tty, err: io.Discard, cockpit: func(context.Context, tui.Source, tui.Options) error {
+			status := executeBare(t.Context(), strings.Fields(args), streams{in: tty, out: tty, err: io.Discard, cockpit: func(context.Context, tui.Source, tui.Options) error {
 				opened = true
 				return nil
 			}})

@@ -69,7 +69,7 @@ func TestInterruptedShrinkKeepsOldFile(t *testing.T) {
 	os.WriteFile("a.txt", []byte("old"), 0o600)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if status := execute(ctx, []string{"shrink", "wrong-commit", "--force", "-o", "a.txt"}, streams{err: cancelOnWrite(cancel)}); status != statusInterrupted {
+	if status := executeBare(ctx, []string{"shrink", "wrong-commit", "--force", "-o", "a.txt"}, streams{err: cancelOnWrite(cancel)}); status != statusInterrupted {
 		t.Errorf("status %d", status)
 	}
 	wantFiles(t, "a.txt", true, "a.new.txt", "a.txt")

@@ -5,10 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 
-	"github.com/charmbracelet/x/term"
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/base/files/atomicwrite"
@@ -28,14 +26,6 @@ func (f *drawFlags) checkNames(given *pflag.FlagSet) error {
 	}
 	if given.Changed("scale") && !png {
 		return errors.New("--scale needs --output FILE.png")
-	}
-	return nil
-}
-
-// needsFile fails if the picture would be printed to a terminal.
-func (f *drawFlags) needsFile(s streams) error {
-	if out, ok := s.out.(*os.File); ok && f.files == nil && term.IsTerminal(out.Fd()) {
-		return errors.New("a terminal cannot show the picture. To write it to a file, add: -o picture.svg")
 	}
 	return nil
 }

@@ -26,13 +26,9 @@ func showLine(w io.Writer, text func() string) (erase func()) {
 	var showing sync.WaitGroup
 	showing.Go(func() {
 		width := 0
-		for pause := slowAfter; ctx.Err() == nil; pause = slowAfter / 4 {
-			select {
-			case <-time.After(pause):
-				if news := text(); news != "" {
-					width, _ = fmt.Fprint(w, "\rraftscope: ", news)
-				}
-			case <-ctx.Done():
+		for pause := slowAfter; every(pause, ctx.Done()); pause = slowAfter / 4 {
+			if news := text(); news != "" {
+				width, _ = fmt.Fprint(w, "\rraftscope: ", news)
 			}
 		}
 		if width > 0 {
@@ -45,9 +41,7 @@ func showLine(w io.Writer, text func() string) (erase func()) {
 	}
 }
 
-// withProgress returns a source that shows on w how far a join is: see showProgress.
-func withProgress(src load.Source, w io.Writer) load.Source { return shownSource{src, w} }
-
+// shownSource shows how far a join is: see showProgress.
 type shownSource struct {
 	load.Source
 	terminal io.Writer

@@ -24,24 +24,11 @@ func (f *recordFlags) add(flags *pflag.FlagSet) {
 }
 
 func addPayload(flags *pflag.FlagSet, p *recorder.Payload) {
-	flags.VarPF((*payloadFlag)(p), "payload", "", "keys/values to `KEEP`: whole (default), off or prefix=BYTES").DefValue = ""
+	flags.Func("payload", "keys/values to `KEEP`: whole (default), off or prefix=BYTES", func(text string) (err error) {
+		*p, err = recorder.ParsePayload(text)
+		return err
+	})
 }
-
-// payloadFlag is the value of --payload. It implements pflag.Value.
-type payloadFlag recorder.Payload
-
-// Set implements pflag.Value.
-func (f *payloadFlag) Set(text string) error {
-	payload, err := recorder.ParsePayload(text)
-	*f = payloadFlag(payload)
-	return err
-}
-
-// String implements pflag.Value.
-func (f *payloadFlag) String() string { return recorder.Payload(*f).String() }
-
-// Type implements pflag.Value.
-func (f *payloadFlag) Type() string { return "string" }
 
 // check refuses --payload and --force without --record: the user probably forgot it.
 func (f *recordFlags) check(flags *pflag.FlagSet) error {

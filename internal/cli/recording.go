@@ -135,10 +135,10 @@ func (r *recording) seek(ctx context.Context, at string) (err error) {
 
 // scan calls do with a run part by part, from --from up to the moment of seek. A short run has one part. scan returns the run at
 // the end of the last one.
-func (in *runFiles) scan(ctx context.Context, at string, opt window.Options, warn io.Writer, do func(window.Part) error) (*recording, error) {
-	opt.Verify, in.streams = true, true // do cannot begin again
+func (in *runFiles) scan(ctx context.Context, at string, warn io.Writer, do func(window.Part) error) (*recording, error) {
+	in.streams = true
+	opt := window.Options{Verify: true} // do cannot begin again
 	if at != "" || in.cutsLater() {
-		opt.Forget = false
 		r, err := in.readWith(ctx, at, opt, warn)
 		if err != nil {
 			return nil, err
@@ -285,8 +285,7 @@ func addAt(c *cobra.Command, at *string) {
 // wrongText returns an error about a text on the command line. It leaves out the position,
 // which would only help in a file.
 func wrongText(what string, err error) error {
-	var at *cond.Error
-	if errors.As(err, &at) {
+	if at, ok := errors.AsType[*cond.Error](err); ok {
 		return fmt.Errorf("%s: %s", what, at.Message())
 	}
 	return fmt.Errorf("%s: %w", what, err)

@@ -18,7 +18,7 @@ const keptRecording = "../../testdata/recordings/v1.rsc"
 func command(t *testing.T, args ...string) (status int, out, errs string) {
 	t.Helper()
 	var o, e bytes.Buffer
-	status = execute(context.Background(), args, streams{in: strings.NewReader(""), out: &o, err: &e})
+	status = executeBare(context.Background(), args, streams{in: strings.NewReader(""), out: &o, err: &e})
 	return status, o.String(), e.String()
 }
 

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"errors"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -79,8 +78,7 @@ func predictRecovery(c *cobra.Command, s streams, look cockpitFlags, files incid
 		case files.asJSON:
 			return writeJSON(s.out, r)
 		}
-		_, err = io.WriteString(s.out, r.Report(columns(s.out)))
-		return err
+		return emit(s.out, r.Report(columns(s.out)))
 	})
 }
 
@@ -102,8 +100,7 @@ func writePeers(s streams, r *evidence.Recovery) error {
 	for _, warning := range slices.Concat(r.Doubts, r.Warnings) {
 		say(s.err, "%s", warning)
 	}
-	_, err := io.WriteString(s.out, r.PeersJSON())
-	return err
+	return emit(s.out, r.PeersJSON())
 }
 
 // keepFlag is --keep, which takes the arguments after it too.

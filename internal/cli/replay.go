@@ -40,7 +40,7 @@ func newReplay(s streams) *cobra.Command {
 			"  raftscope replay run.rsc\n" +
 			"  raftscope replay n1.rsc n2.rsc n3.rsc\n" +
 			"  raftscope replay --follow --from -1m recordings/",
-		Args: arguments(1, -1, "at least one FILE"),
+		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := cmp.Or(look.check(), notBoth(c.Flags(), "follow", "to")); err != nil {
 				return misuse(err)

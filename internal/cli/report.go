@@ -43,7 +43,7 @@ func newReport(s streams) *cobra.Command {
 			"or else about the slowest write.",
 		Example: "  raftscope report run.rsc\n" +
 			"  raftscope report run.rsc exec#12 > page.md",
-		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
+		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
 			in, err := s.findInput(c.Context(), paths, read.cut)
@@ -51,7 +51,7 @@ func newReport(s streams) *cobra.Command {
 				return err
 			}
 			var survey report.Survey
-			r, err := in.scan(c.Context(), read.at, window.Options{}, s.err, func(p window.Part) error { return survey.Add(c.Context(), p) })
+			r, err := in.scan(c.Context(), read.at, s.err, func(p window.Part) error { return survey.Add(c.Context(), p) })
 			if err != nil {
 				return err
 			}
@@ -74,7 +74,7 @@ func newReport(s streams) *cobra.Command {
 				fmt.Fprintf(s.err, "Attach the recording too, in a .zip file. The page cannot say how to reproduce the run: %s\n", human.OneLine(err))
 			}
 			src := report.Source{
-				File: r.in.names(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
+				File: strings.Join(r.in.names(), " ") + r.in.cut.words(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
 				Copies: copiedFiles(r.timeline), Commands: commands, Notes: r.notes(), Survey: &survey, Near: near,
 			}
 			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {

@@ -20,11 +20,6 @@ import (
 // reseedMax is the highest seed that --reseed tries.
 const reseedMax = 1000
 
-// addReseed adds the flag to run.
-func addReseed(flags *pflag.FlagSet, to *bool) {
-	flags.BoolVar(to, "reseed", false, fmt.Sprintf("print the scenario with a seed that passes, up to %d", reseedMax))
-}
-
 // checkReseed refuses the flags that are about a transcript or a single run.
 func checkReseed(given *pflag.FlagSet) error {
 	return notBoth(given, "reseed", "verify", "schedules", "record", "files", "explain", "stats", "pause",
@@ -51,8 +46,7 @@ func reseed(ctx context.Context, s streams, file *grammar.File, last uint64) err
 	default:
 		say(s.err, "%s passes with seed %d instead of %d", file.Name, seed, file.Cluster.Seed)
 	}
-	_, err = io.WriteString(s.out, file.WithSeed(seed))
-	return err
+	return emit(s.out, file.WithSeed(seed))
 }
 
 // blameFirstElection says if a scenario has failed because of its first election. It takes what the run has returned.

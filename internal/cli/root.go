@@ -33,13 +33,12 @@ var errFailed = errors.New("something failed")
 // usageError is an error in the command line.
 type usageError struct {
 	command string // its help is suggested; by default, dispatch names the one that has run
-	err     error
+	error
 }
 
-func (e *usageError) Error() string { return e.err.Error() }
-func (e *usageError) Unwrap() error { return e.err }
+func (e *usageError) Unwrap() error { return e.error }
 
-func misuse(err error) error { return &usageError{err: err} }
+func misuse(err error) error { return &usageError{error: err} }
 
 func misusef(format string, args ...any) error { return misuse(fmt.Errorf(format, args...)) }
 
@@ -48,28 +47,19 @@ type streams struct {
 	in       io.Reader
 	out, err io.Writer
 
-	cockpit func(context.Context, tui.Source, tui.Options) error     // nil: tui.Run
-	signals func(context.Context) (ctx context.Context, stop func()) // nil: signals are not handled
+	cockpit func(context.Context, tui.Source, tui.Options) error     // tui.Run
+	signals func(context.Context) (ctx context.Context, stop func()) // see untilSignal
 
 	files    *input.Resolver // set by withFiles
 	keyboard func() *os.File // likewise; see keys
 
-	shortfall func() string // nil: nothing is said about this system
+	shortfall func() string // what is said about this system
 	watched   bool          // the process is raftscope itself, so screens get a watchdog
 	system    string        // a GOOS; empty counts as Unix
 }
 
 // execute runs a command line and returns the exit status.
 func execute(ctx context.Context, args []string, s streams) int {
-	if s.cockpit == nil {
-		s.cockpit = tui.Run
-	}
-	if s.signals == nil {
-		s.signals = func(ctx context.Context) (context.Context, func()) { return ctx, func() {} }
-	}
-	if s.shortfall == nil {
-		s.shortfall = func() string { return "" }
-	}
 	return printError(s.withFiles(ctx, func(ctx context.Context, s streams) error { return dispatch(ctx, args, s) }), s.err)
 }
 
@@ -98,6 +88,12 @@ func dispatch(ctx context.Context, args []string, s streams) error {
 	} else if c == root {
 		return s.misdirected(ctx, c.Flags().Args(), "a command", err)
 	}
+	return err
+}
+
+// emit prints a command's result.
+func emit(w io.Writer, text string) error {
+	_, err := io.WriteString(w, text)
 	return err
 }
 
@@ -239,6 +235,12 @@ func commandNames(c *cobra.Command) []string {
 	}
 	return names
 }
+
+// The arguments of the commands that read a run.
+var (
+	someFiles        = arguments(1, -1, "at least one FILE")
+	someFilesAndRoot = arguments(1, -1, "at least one FILE, and a ROOT if you like")
+)
 
 // arguments checks the number of arguments; a negative most means any number.
 func arguments(least, most int, what string) cobra.PositionalArgs {

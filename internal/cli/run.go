@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -70,7 +71,7 @@ func newRun(s streams) *cobra.Command {
 	flags.BoolVar(&f.explain, "explain", false, "say in sentences what happened and why")
 	addNumber(flags, &f.verify, "verify", 1, verifyMax, "run `N` times, and report differences")
 	addNumber(flags, &f.many, "schedules", 1, verifyMax, "run `N` schedules, and say which expectations always hold")
-	addReseed(flags, &f.reseed)
+	flags.BoolVar(&f.reseed, "reseed", false, fmt.Sprintf("print the scenario with a seed that passes, up to %d", reseedMax))
 	flags.BoolVar(&f.stats, "stats", false, "print statistics to standard error at the end")
 	addDuration(flags, &f.pause, "pause", 0, time.Minute, "make random pauses of up to `DURATION` of real time")
 	flags.BoolVar(&f.print.Real, "real", false, "print wall-clock durations too, which differ between runs")
@@ -136,13 +137,11 @@ func (f *runFlags) check(given *pflag.FlagSet) error {
 		return fmt.Errorf("--files: %s exists, expected a new folder", f.files)
 	}
 	var names []string
-	known := map[string]bool{}
 	for _, k := range grammar.Kinds() {
 		names = append(names, k.Name)
-		known[k.Name] = true
 	}
 	for _, kind := range f.print.Kinds {
-		if !known[kind] {
+		if !slices.Contains(names, kind) {
 			return fmt.Errorf("--kind: %w", human.Unknown("kind", kind, names))
 		}
 	}
@@ -216,9 +215,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	}
 	wire.SetEnd(rec, verdict.Status.At)
 	broken := rec.Err()
-	if closed := rec.Close(); err == nil {
-		err = closed
-	}
+	err = cmp.Or(err, rec.Close())
 	if err == nil && broken != nil {
 		err = errFailed
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -133,7 +132,7 @@ func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	if asJSON {
 		err = writeJSON(s.out, tableJSON{t.file.Name, t.seeds, stopped == nil, table.JSON()})
 	} else if done.Load() > 0 {
-		_, err = io.WriteString(s.out, t.text(table, int(done.Load()), columns(s.out)))
+		err = emit(s.out, t.text(table, int(done.Load()), columns(s.out)))
 	}
 	if err = cmp.Or(stopped, err); err == nil && !table.Passed() {
 		return errFailed

@@ -249,7 +249,7 @@ func TestMergeInterrupted(t *testing.T) {
 	before, _ := filepath.Glob("*")
 	in := &runFiles{servers: []string{"n1.rsc"}}
 	_, err := merge(t.Context(), sourceFunc(func(ctx context.Context, to load.Sink) error {
-		return cmp.Or(in.source(false).Read(ctx, to), context.Canceled)
+		return cmp.Or(in.source(false, nil).Read(ctx, to), context.Canceled)
 	}), "old.rsc", true)
 	old, _ := os.ReadFile("old.rsc")
 	if after, _ := filepath.Glob("*"); err != context.Canceled || string(old) != "old" || !slices.Equal(after, before) {

@@ -50,9 +50,7 @@ func newShrink(s streams) *cobra.Command {
 		},
 		ValidArgsFunction: completeScenario,
 	}
-	c.Flags().StringVarP(&f.output, "output", "o", "", "write the result to `FILE`")
-	c.MarkFlagFilename("output", "txt")
-	c.Flags().BoolVar(&f.force, "force", false, "overwrite the FILE of --output")
+	addOutput(c, &f.output, &f.force, "result", "txt")
 	return c
 }
 
@@ -69,7 +67,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 	var err error
 	if f.output == "" {
 		if err = work(); err == nil {
-			_, err = io.WriteString(s.out, result.Scenario)
+			err = emit(s.out, result.Scenario)
 		}
 	} else {
 		opt.Dir = filepath.Dir(f.output)

@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"fmt"
-	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -50,7 +48,7 @@ func newSlow(s streams) *cobra.Command {
 		Example: "  raftscope slow run.rsc\n" +
 			"  raftscope slow --top 50 run.rsc\n" +
 			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
-		Args: arguments(1, -1, "at least one FILE"),
+		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
 			run := survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}, WantsBugs: true}
 			if !asJSON && !c.Flags().Changed("top") {
@@ -60,7 +58,7 @@ func newSlow(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r, err := in.scan(c.Context(), read.at, window.Options{}, s.err, func(p window.Part) error {
+			r, err := in.scan(c.Context(), read.at, s.err, func(p window.Part) error {
 				if p.Timeline().Derived() {
 					return nil
 				}
@@ -75,16 +73,14 @@ func newSlow(s streams) *cobra.Command {
 			if asJSON {
 				return writeJSON(s.out, slowJSONOf(r.view, &run))
 			}
-			var b strings.Builder
-			b.WriteString(run.Text())
-			if legend := latency.Legend(r.view, b.String()); len(legend) > 0 {
-				fmt.Fprintf(&b, "\n%s\n", strings.Join(legend, "\n"))
+			text := run.Text()
+			if legend := latency.Legend(r.view, text); len(legend) > 0 {
+				text += "\n" + strings.Join(legend, "\n") + "\n"
 			}
 			if run.Writes.Pending > 0 { // they may be the slowest
-				fmt.Fprintf(&b, "\nNot counted: %s without an answer yet.\n", human.Plural(run.Writes.Pending, "write"))
+				text += "\nNot counted: " + human.Plural(run.Writes.Pending, "write") + " without an answer yet.\n"
 			}
-			_, err = io.WriteString(s.out, b.String())
-			return err
+			return emit(s.out, text)
 		},
 		ValidArgsFunction: completeRecordings,
 	}

@@ -59,7 +59,7 @@ func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer
 		_, err := streamRecording(ctx, cached, shown)
 		return got, err
 	}
-	return got, withProgress(in.source(false), terminal).Read(ctx, to)
+	return got, in.source(false, terminal).Read(ctx, to)
 }
 
 func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, error) {

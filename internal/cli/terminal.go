@@ -24,9 +24,9 @@ func (s streams) terminal(without string) (*terminal, error) {
 	out, _ := s.out.(*os.File)
 	var problem string
 	switch {
-	case in == nil || !term.IsTerminal(in.Fd()):
+	case !isTerminal(s.keys()):
 		problem = "standard input is not one"
-	case out == nil || !term.IsTerminal(out.Fd()):
+	case !isTerminal(s.out):
 		problem = "standard output is not one"
 	case os.Getenv("TERM") == "dumb":
 		problem = "TERM is dumb"
@@ -61,17 +61,10 @@ const watchEvery = time.Second
 
 // watch calls cancel when the terminal is closed. It returns when ctx ends.
 func (t *terminal) watch(ctx context.Context, cancel context.CancelCauseFunc) {
-	ticker := time.NewTicker(watchEvery)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ctx.Done():
+	for every(watchEvery, ctx.Done()) {
+		if t.isGone() {
+			cancel(hungUp)
 			return
-		case <-ticker.C:
-			if t.isGone() {
-				cancel(hungUp)
-				return
-			}
 		}
 	}
 }

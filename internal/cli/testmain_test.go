@@ -45,7 +45,7 @@ func TestMain(m *testing.M) {
 		if cockpit == buggyCockpit {
 			s.cockpit = buggy
 		}
-		os.Exit(execute(context.Background(), os.Args[1:], s))
+		os.Exit(executeBare(context.Background(), os.Args[1:], s))
 	}
 	// Under nohup, processes ignore SIGHUP, and so do those that the tests start. Notify
 	// undoes this.

@@ -38,7 +38,7 @@ func newTree(s streams) *cobra.Command {
 		Example: "  raftscope tree run.rsc\n" +
 			"  raftscope tree run.rsc exec@3 --moves\n" +
 			"  raftscope tree n1.rsc n2.rsc n3.rsc exec@3",
-		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
+		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
 			v, then, id, err := s.readTree(c.Context(), paths, name, read)

@@ -65,8 +65,7 @@ func writeUsage(out io.Writer, c *cobra.Command, width int) error {
 	if c.HasAvailableSubCommands() {
 		fmt.Fprintf(&b, "For a command, type %s help COMMAND. For the keys, %[1]s help %s.\n", c.CommandPath(), keysTopic)
 	}
-	_, err := io.WriteString(out, b.String())
-	return err
+	return emit(out, b.String())
 }
 
 // writeCommands explains the main commands. It only names the others, so that the help fits one screen.
@@ -156,11 +155,4 @@ func writeFlag(b *strings.Builder, f *pflag.Flag, column, width int) {
 		name = ""
 	}
 	b.WriteString(human.Hang(fmt.Sprintf("  %-*s", column-2, name), flagText(f), width))
-}
-
-// inSection sets the section of flags in the help.
-func inSection(flags *pflag.FlagSet, section string, names ...string) {
-	for _, name := range names {
-		flags.SetAnnotation(name, sectionKey, []string{section})
-	}
 }

@@ -24,8 +24,7 @@ func newVersion(s streams) *cobra.Command {
 }
 
 func writeVersion(w io.Writer) error {
-	_, err := io.WriteString(w, versions()+"\n"+guarantees())
-	return err
+	return emit(w, versions()+"\n"+guarantees())
 }
 
 // versions returns a line for each version, starting with raftscope's.

@@ -48,7 +48,7 @@ func TestWildcards(t *testing.T) {
 		}
 	}
 	var out strings.Builder
-	status := execute(t.Context(), []string{"info", "*.rsc"}, streams{out: &out, err: &out, system: "windows"})
+	status := executeBare(t.Context(), []string{"info", "*.rsc"}, streams{out: &out, err: &out, system: "windows"})
 	if status != statusInput || out.String() != "raftscope: no file matches *.rsc\n" {
 		t.Errorf("without a match: status %d, %q", status, &out)
 	}

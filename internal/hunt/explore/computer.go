@@ -19,10 +19,6 @@ func DefaultJobs() int {
 	return min(runtime.GOMAXPROCS(0), JobsMax, int(max(memory.Tightest(0).Left/jobBytes, 1)))
 }
 
-// Memory returns the bytes that this process and its clusters use now. Pages that they share count
-// once. It returns 0 on other systems than Linux.
-func Memory() int64 { return memory.Resident() }
-
 // ProcessorTime returns the CPU time of this process, and of its clusters that have ended. It returns
 // 0 on other systems than Linux.
 func ProcessorTime() (sum time.Duration) {

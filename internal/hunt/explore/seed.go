@@ -88,14 +88,13 @@ func (w *worker) take(ctx context.Context, run *seedRun, t random.Trial) error {
 	if w.opt.Counted != nil {
 		run.trials = append(run.trials, t)
 	}
+	var err error
 	commands := 0
 	if len(t.Found) > 0 {
-		var err error
 		if commands, err = countCommands(fmt.Sprintf("the scenario of trial %d", t.Number), t.Scenario); err != nil {
 			return err
 		}
 	}
-	var err error
 	w.locked(func() { err = w.note(run, t, commands) })
 	for err == nil {
 		var job *shrinkJob

@@ -145,7 +145,10 @@ func digest(paths ...string) (string, error) {
 // differs describes the first difference between id and other, like `"--seed 1", not "--seed 2"`. It returns ""
 // if both are the same.
 func (id identity) differs(other identity) string {
-	for _, name := range slices.Sorted(maps.Keys(union(id.Versions, other.Versions))) {
+	both := map[string]string{}
+	maps.Copy(both, id.Versions)
+	maps.Copy(both, other.Versions)
+	for _, name := range slices.Sorted(maps.Keys(both)) {
 		if a, b := id.Versions[name], other.Versions[name]; a != b {
 			return fmt.Sprintf("%s %s, not %s", name, cmp.Or(a, "(unknown)"), cmp.Or(b, "(unknown)"))
 		}
@@ -157,11 +160,4 @@ func (id identity) differs(other identity) string {
 		return "other files for --from"
 	}
 	return ""
-}
-
-func union(a, b map[string]string) map[string]string {
-	both := map[string]string{}
-	maps.Copy(both, a)
-	maps.Copy(both, b)
-	return both
 }

@@ -31,7 +31,7 @@ func (o Options) withApp() (_ Options, err error) {
 	switch {
 	case c.App == "":
 		return o, nil
-	case slices.Contains(o.Families, forgedFamily().name):
+	case slices.Contains(o.Families, forgedFamily.Name):
 		return o, errors.New("the faults forged do not work with an app, because forged logs have commands of the built-in store")
 	case len(o.From) > 0:
 		return o, errors.New("a cluster with an app cannot start from the files of real servers")
@@ -55,13 +55,13 @@ func (o *Options) configured(drawn grammar.Cluster) grammar.Cluster {
 }
 
 // forApp returns the families without forged logs, and with the actions that only matter to an app.
-func forApp(all []family) []family {
+func forApp(all []Family) []Family {
 	for i, f := range all {
-		if f.name == crashFamily().name {
-			all[i].actions = append(f.actions, action{name: "stay down for long", weight: 20, do: (*trial).outage})
+		if f.Name == crashFamily.Name {
+			all[i].actions = append(f.actions, action{weight: 20, do: (*trial).outage})
 		}
 	}
-	return slices.DeleteFunc(all, func(f family) bool { return f.name == forgedFamily().name })
+	return slices.DeleteFunc(all, func(f Family) bool { return f.Name == forgedFamily.Name })
 }
 
 // outage keeps all nodes down, so that they replay their logs much later. That shows what expires by the clock.

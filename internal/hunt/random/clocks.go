@@ -2,14 +2,12 @@ package random
 
 import "strings"
 
-func clocksFamily() family {
-	return family{
-		name: "clocks", doc: "processes that pause, and timeouts that are too short or too long",
-		actions: []action{
-			{name: "pause the leader until it is replaced", weight: 2, do: (*trial).pauseLeader},
-			{name: "scale timeouts", weight: 1, do: (*trial).scaleTimeouts},
-		},
-	}
+var clocksFamily = Family{
+	Name: "clocks", Doc: "processes that pause, and timeouts that are too short or too long",
+	actions: []action{
+		{weight: 2, do: (*trial).pauseLeader}, // pause the leader until it is replaced
+		{weight: 1, do: (*trial).scaleTimeouts},
+	},
 }
 
 // pauseLeader pauses the leader, sometimes with answers on their way to it. It wakes up after its successor has taken a write.

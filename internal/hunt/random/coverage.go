@@ -141,7 +141,7 @@ func coverageOf(v replay.View) Coverage {
 			}
 			switch {
 			case s.Move:
-			case ok && !s.Final():
+			case ok && !s.Kind.Is(s.To, sm.Final):
 				waiting[e.Machine] = row
 			default:
 				delete(waiting, e.Machine)

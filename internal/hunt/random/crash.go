@@ -7,28 +7,22 @@ import (
 	"raftscope/internal/grammar"
 )
 
-func crashFamily() family {
-	return family{
-		name: "crash", doc: "nodes that crash, stop, freeze, or lose power together",
-		chores: []func(*trial){(*trial).bounce},
-		actions: []action{
-			{name: "crash a node", weight: 3, do: (*trial).crashOne},
-			{name: "restart a node", weight: 2, do: (*trial).bounce},
-			{name: "fail over", weight: 2, do: (*trial).failOver},
-			{name: "crash the leader with unsent entries", weight: 2, stages: onTakeover, do: (*trial).crashStranded},
-			{name: "elect with a stale candidate", weight: 4, stages: onElection, do: (*trial).rollOutage},
-			{name: "interrupt new leaders", weight: 7, do: (*trial).duelWithWrites, shape: smallBatches},
-			{name: "crash at a disk write", weight: 3, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
-			{name: "crash at a term or vote", weight: 6, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
-			{name: "stop a node", weight: 1, do: (*trial).stopOne},
-			{name: "freeze a node", weight: 2, do: (*trial).freezeOne},
-		},
-	}
+var crashFamily = Family{
+	Name: "crash", Doc: "nodes that crash, stop, freeze, or lose power together",
+	chores: []func(*trial){(*trial).bounce},
+	actions: []action{
+		{weight: 3, do: onVictim("crash %s")}, // crash a node
+		{weight: 2, do: (*trial).bounce},      // restart a node
+		{weight: 2, do: (*trial).failOver},
+		{weight: 2, stages: onTakeover, do: (*trial).crashStranded},                     // crash the leader with unsent entries
+		{weight: 4, stages: onElection, do: (*trial).rollOutage},                        // elect with a stale candidate
+		{weight: 7, do: (*trial).duelWithWrites, shape: smallBatches},                   // interrupt new leaders
+		{weight: 3, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk}, // crash at a disk write
+		{weight: 6, traps: onElection, do: (*trial).crashAtVote, shape: plainElections}, // crash at a term or vote
+		{weight: 1, do: onVictim("stop %s")},                                            // stop a node
+		{weight: 2, do: onVictim("freeze %s")},                                          // freeze a node
+	},
 }
-
-func (t *trial) crashOne()  { t.on(t.victim(), "crash %s") }
-func (t *trial) stopOne()   { t.on(t.victim(), "stop %s") }
-func (t *trial) freezeOne() { t.on(t.victim(), "freeze %s") }
 
 // bounce crashes a node and restarts it at once.
 func (t *trial) bounce() {

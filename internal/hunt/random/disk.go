@@ -7,20 +7,18 @@ import (
 	"raftscope/replay/cond"
 )
 
-func diskFamily() family {
-	return family{
-		name: "disk", doc: "disks that fail, are full, are slow, or hang",
-		actions: []action{
-			{name: "fail an append", weight: 5, traps: onConflict | onChange, do: (*trial).failAppend},
-			{name: "fail a truncation", weight: 4, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches},
-			{name: "fail a term or vote", weight: 3, traps: onElection, do: (*trial).failVote, shape: plainElections},
-			{name: "fail any disk operation", weight: 3, traps: onInstall | onTakeover, do: (*trial).failAny},
-			{name: "fill a disk", weight: 1, do: (*trial).fillDisk},
-			{name: "slow a disk down", weight: 2, traps: onElection | onConflict, do: (*trial).slowDisk},
-			{name: "stall an append", weight: 2, traps: onTakeover | onChange, do: (*trial).stallAppend},
-			{name: "hang a disk", weight: 4, do: (*trial).hangDisk},
-		},
-	}
+var diskFamily = Family{
+	Name: "disk", Doc: "disks that fail, are full, are slow, or hang",
+	actions: []action{
+		{weight: 5, traps: onConflict | onChange, do: (*trial).failAppend},             // fail an append
+		{weight: 4, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches}, // fail a truncation
+		{weight: 3, traps: onElection, do: (*trial).failVote, shape: plainElections},   // fail a term or vote
+		{weight: 3, traps: onInstall | onTakeover, do: (*trial).failAny},               // fail any disk operation
+		{weight: 1, do: onVictim("disk %s full")},                                      // fill a disk
+		{weight: 2, traps: onElection | onConflict, do: (*trial).slowDisk},             // slow a disk down
+		{weight: 2, traps: onTakeover | onChange, do: (*trial).stallAppend},            // stall an append
+		{weight: 4, do: (*trial).hangDisk},                                             // hang a disk
+	},
 }
 
 func (t *trial) failAppend()   { t.fail("append") }
@@ -32,8 +30,6 @@ func (t *trial) failAny()      { t.fail("disk") }
 func (t *trial) fail(kind string) {
 	t.do("fail %s %s%s %s", kind, t.disks(), t.one("", "", "", "", "", " after"), t.one("count=1", "count=1", "count=1", "count=3", "p=0.5"))
 }
-
-func (t *trial) fillDisk() { t.on(t.victim(), "disk %s full") }
 
 func (t *trial) slowDisk() {
 	t.do("delay %s %s by=%s", t.one("disk", "append", "append", "fsm"), t.disks(), t.one("50ms", "10ms..300ms", "3s count=1"))

@@ -8,19 +8,15 @@ import (
 // pick draws one of the values. Repeat a value to make it more likely.
 func pick[T any](rnd *rand.Rand, of ...T) T { return of[rnd.IntN(len(of))] }
 
-// weighed draws an element by weight. It returns the zero value if all weights are zero.
-func weighed[T any](rnd *rand.Rand, all []T, weight func(T) int) (none T) {
-	sum := 0
-	for _, one := range all {
-		sum += weight(one)
-	}
-	n := rnd.IntN(max(sum, 1))
-	for _, one := range all {
-		if n -= weight(one); n < 0 {
-			return one
+// weighed draws an action by weight.
+func weighed(rnd *rand.Rand, all []*action) *action {
+	var lots []*action
+	for _, a := range all {
+		for range a.weight {
+			lots = append(lots, a)
 		}
 	}
-	return none
+	return pick(rnd, lots...)
 }
 
 // swarm draws the actions of a trial. Each trap gets an action that stages an occasion for it,
@@ -29,7 +25,7 @@ func swarm(rnd *rand.Rand, all []*action) (some []*action) {
 	draw := func(fits func(*action) bool) {
 		left := slices.DeleteFunc(slices.Clone(all), func(a *action) bool { return !fits(a) || slices.Contains(some, a) })
 		if len(left) > 0 {
-			some = append(some, weighed(rnd, left, func(a *action) int { return a.weight }))
+			some = append(some, weighed(rnd, left))
 		}
 	}
 	for range pick(rnd, 2, 2, 3, 3, 4, 6) {
@@ -87,6 +83,11 @@ func (t *trial) victim() string {
 		t.target = other
 	}
 	return t.target
+}
+
+// onVictim returns the action that runs one command about a victim.
+func onVictim(format string) func(*trial) {
+	return func(t *trial) { t.on(t.victim(), format) }
 }
 
 // members returns the members according to the leader, or nothing if there is none.

@@ -9,18 +9,17 @@ import (
 	"raftscope/internal/grammar"
 )
 
-// family is a group of actions that users choose by name.
-type family struct {
-	name    string
-	doc     string // for the help
+// Family is a group of actions that users choose by name.
+type Family struct {
+	Name    string
+	Doc     string // for the help
 	actions []action
 	chores  []func(*trial) // an operator's everyday requests. Any trial may make them, whatever its actions
 }
 
 // action is one kind of trouble. It is general: it must not replay a known bug.
 type action struct {
-	name   string // unique among all families
-	weight int    // how many trials use it, compared to other actions; 2 is usual
+	weight int // how many trials use it, compared to other actions; 2 is usual
 
 	stages occasion // what it brings about; it calls trial.trap right before
 	traps  occasion // what its rule is worth setting for
@@ -39,26 +38,26 @@ type action struct {
 	start func(*trial)
 }
 
-// families returns all families in the order of the help.
-func families() []family {
-	return []family{
-		netFamily(),
-		crashFamily(),
-		diskFamily(),
-		membershipFamily(),
-		snapshotsFamily(),
-		transfersFamily(),
-		unreadableFamily(),
-		tornFamily(),
-		oneVoterFamily(),
-		restoresFamily(),
-		clocksFamily(),
-		forgedFamily(),
+// Families returns all families in the order of the help.
+func Families() []Family {
+	return []Family{
+		netFamily,
+		crashFamily,
+		diskFamily,
+		membershipFamily,
+		snapshotsFamily,
+		transfersFamily,
+		unreadableFamily,
+		tornFamily,
+		oneVoterFamily,
+		restoresFamily,
+		clocksFamily,
+		forgedFamily,
 	}
 }
 
 // actionsOf returns the actions of some families.
-func actionsOf(families []family) (all []*action) {
+func actionsOf(families []Family) (all []*action) {
 	for _, f := range families {
 		for i := range f.actions {
 			all = append(all, &f.actions[i])
@@ -68,7 +67,7 @@ func actionsOf(families []family) (all []*action) {
 }
 
 // choresOf returns the chores of some families.
-func choresOf(families []family) []func(*trial) {
+func choresOf(families []Family) []func(*trial) {
 	all := []func(*trial){(*trial).readAndIdle}
 	for _, f := range families {
 		all = append(all, f.chores...)
@@ -79,17 +78,6 @@ func choresOf(families []family) []func(*trial) {
 // AllFamilies stands for all families.
 const AllFamilies = "all"
 
-// Family describes a family of faults.
-type Family struct{ Name, Doc string }
-
-// Families describes all families of faults.
-func Families() (all []Family) {
-	for _, f := range families() {
-		all = append(all, Family{f.name, f.doc})
-	}
-	return all
-}
-
 // ParseFamilies reads names that are separated by commas.
 func ParseFamilies(text string) ([]string, error) {
 	names := strings.Split(text, ",")
@@ -98,10 +86,10 @@ func ParseFamilies(text string) ([]string, error) {
 }
 
 // chosen returns the families with these names. No names mean AllFamilies.
-func chosen(names []string) ([]family, error) {
+func chosen(names []string) ([]Family, error) {
 	var expected []string
-	for _, f := range families() {
-		expected = append(expected, f.name)
+	for _, f := range Families() {
+		expected = append(expected, f.Name)
 	}
 	expected = append(expected, AllFamilies)
 	for _, name := range names {
@@ -110,7 +98,7 @@ func chosen(names []string) ([]family, error) {
 		}
 	}
 	if len(names) == 0 || slices.Contains(names, AllFamilies) {
-		return families(), nil
+		return Families(), nil
 	}
-	return slices.DeleteFunc(families(), func(f family) bool { return !slices.Contains(names, f.name) }), nil
+	return slices.DeleteFunc(Families(), func(f Family) bool { return !slices.Contains(names, f.Name) }), nil
 }

@@ -34,7 +34,7 @@ func TestTrialsStartFromFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	// These actions want another cluster and another start.
-	families := []family{forgedFamily(), oneVoterFamily()}
+	families := []Family{forgedFamily, oneVoterFamily}
 	tr := newTrial(t.Context(), &opt, families, rand.New(rand.NewPCG(1, 1)))
 	if _, err := tr.run(); err != nil {
 		t.Fatal(err)

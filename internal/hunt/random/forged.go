@@ -2,14 +2,12 @@ package random
 
 import "raftscope/internal/grammar"
 
-func forgedFamily() family {
-	return family{
-		name: "forged", doc: "clusters that start with random logs that conflict, as in figure 7 of the raft paper",
-		actions: []action{
-			{name: "start from random logs", weight: 3, start: (*trial).startRandom},
-			{name: "start from random logs and snapshots", weight: 2, start: (*trial).startCompacted, shape: shortLogs},
-		},
-	}
+var forgedFamily = Family{
+	Name: "forged", Doc: "clusters that start with random logs that conflict, as in figure 7 of the raft paper",
+	actions: []action{
+		{weight: 3, start: (*trial).startRandom},                      // start from random logs
+		{weight: 2, start: (*trial).startCompacted, shape: shortLogs}, // start from random logs and snapshots
+	},
 }
 
 func (t *trial) startRandom()    { t.startFrom(t.randomPast(), false) }

@@ -8,17 +8,15 @@ import (
 	"raftscope/internal/grammar"
 )
 
-func membershipFamily() family {
-	return family{
-		name: "membership", doc: "nodes that are added, promoted, demoted or removed",
-		chores: []func(*trial){(*trial).changeRoles, (*trial).changeRoles, (*trial).move},
-		actions: []action{
-			{name: "change the members", weight: 4, stages: onChange, do: (*trial).changeMembers, shape: spareNodes},
-			{name: "change the members without a node", weight: 4, traps: onAbsence, do: (*trial).changeOthers, shape: spareNodes},
-			{name: "change the members in vain", weight: 3, traps: onStrand, do: (*trial).changeAny},
-			{name: "interrupt leaders that change the members", weight: 8, do: (*trial).duelWithChanges, shape: evenVoters},
-		},
-	}
+var membershipFamily = Family{
+	Name: "membership", Doc: "nodes that are added, promoted, demoted or removed",
+	chores: []func(*trial){(*trial).changeRoles, (*trial).changeRoles, (*trial).move},
+	actions: []action{
+		{weight: 4, stages: onChange, do: (*trial).changeMembers, shape: spareNodes}, // change the members
+		{weight: 4, traps: onAbsence, do: (*trial).changeOthers, shape: spareNodes},  // change the members without a node
+		{weight: 3, traps: onStrand, do: (*trial).changeAny},                         // change the members in vain
+		{weight: 8, do: (*trial).duelWithChanges, shape: evenVoters},                 // interrupt leaders that change the members
+	},
 }
 
 // spareNodes leaves nodes outside the cluster, which can be added.

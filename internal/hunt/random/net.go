@@ -5,20 +5,18 @@ import (
 	"strings"
 )
 
-func netFamily() family {
-	return family{
-		name: "net", doc: "cut links, and lost, late, duplicated or reordered messages",
-		actions: []action{
-			{name: "depose the leader", weight: 8, stages: onConflict | onStrand, do: (*trial).depose},
-			{name: "isolate a node", weight: 4, traps: onChange, do: (*trial).isolate},
-			{name: "cut some links", weight: 2, do: (*trial).cutSome},
-			{name: "lose messages", weight: 2, traps: onConflict | onInstall, do: (*trial).lose},
-			{name: "break connections", weight: 1, do: (*trial).reset},
-			{name: "delay messages", weight: 1, do: (*trial).slow},
-			{name: "duplicate messages", weight: 1, do: (*trial).double},
-			{name: "reorder messages", weight: 1, do: (*trial).overtake},
-		},
-	}
+var netFamily = Family{
+	Name: "net", Doc: "cut links, and lost, late, duplicated or reordered messages",
+	actions: []action{
+		{weight: 8, stages: onConflict | onStrand, do: (*trial).depose}, // depose the leader
+		{weight: 4, traps: onChange, do: (*trial).isolate},              // isolate a node
+		{weight: 2, do: (*trial).cutSome},                               // cut some links
+		{weight: 2, traps: onConflict | onInstall, do: (*trial).lose},   // lose messages
+		{weight: 1, do: (*trial).reset},                                 // break connections
+		{weight: 1, do: (*trial).slow},                                  // delay messages
+		{weight: 1, do: (*trial).double},                                // duplicate messages
+		{weight: 1, do: (*trial).overtake},                              // reorder messages
+	},
 }
 
 // strand cuts the leader off while clients write to it, so it keeps a tail of entries that nobody else

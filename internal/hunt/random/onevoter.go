@@ -6,14 +6,12 @@ import (
 	"raftscope/internal/grammar"
 )
 
-func oneVoterFamily() family {
-	return family{
-		name: "one-voter", doc: "clusters that shrink to one voter, and grow again",
-		actions: []action{
-			{name: "shrink to one voter", weight: 2, stages: onChange, do: (*trial).shrinkToOne},
-			{name: "grow from one voter", weight: 3, stages: onChange, do: (*trial).grow, shape: oneVoter},
-		},
-	}
+var oneVoterFamily = Family{
+	Name: "one-voter", Doc: "clusters that shrink to one voter, and grow again",
+	actions: []action{
+		{weight: 2, stages: onChange, do: (*trial).shrinkToOne},           // shrink to one voter
+		{weight: 3, stages: onChange, do: (*trial).grow, shape: oneVoter}, // grow from one voter
+	},
 }
 
 func oneVoter(rnd *rand.Rand, c *grammar.Cluster) { c.Voters, c.Nonvoters = 1, pick(rnd, 0, 0, 1) }

@@ -1,13 +1,11 @@
 package random
 
-func restoresFamily() family {
-	return family{
-		name: "restores", doc: "backups that a leader restores, also under load",
-		chores: []func(*trial){(*trial).restore},
-		actions: []action{
-			{name: "restore a backup", weight: 4, stages: onInstall, do: (*trial).restore, shape: shortLogs},
-		},
-	}
+var restoresFamily = Family{
+	Name: "restores", Doc: "backups that a leader restores, also under load",
+	chores: []func(*trial){(*trial).restore},
+	actions: []action{
+		{weight: 4, stages: onInstall, do: (*trial).restore, shape: shortLogs}, // restore a backup
+	},
 }
 
 func (t *trial) restore() {

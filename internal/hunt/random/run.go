@@ -45,7 +45,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 		families = forApp(families)
 	}
 	if opt.serves() {
-		families = append(families, callsFamily())
+		families = append(families, callsFamily)
 	}
 	unproven := opt.app != nil // no trial has shown that the app's state is visible
 	for number := 1; length > 0 || unproven; number++ {

@@ -56,7 +56,7 @@ func trialWith(t *testing.T, seed uint64, options string) *trial {
 		name, _, _ := strings.Cut(word, "=")
 		opt.Given = append(opt.Given, name)
 	}
-	return newTrial(t.Context(), &opt, families(), rand.New(rand.NewPCG(seed, 0)))
+	return newTrial(t.Context(), &opt, Families(), rand.New(rand.NewPCG(seed, 0)))
 }
 
 // scripted runs a trial whose only action does this once, in a cluster with only these options.
@@ -207,7 +207,7 @@ func TestReportsDeadProcess(t *testing.T) {
 func TestActionsInAnyCluster(t *testing.T) {
 	for _, before := range []string{"run until leader", "crash n1"} {
 		tr := trialWith(t, 1, "nodes=1 voters=0 nonvoters=0")
-		all := actionsOf(families())
+		all := actionsOf(Families())
 		tr.cluster.Start = false
 		tr.actions = []*action{{start: func(tr *trial) {
 			for _, a := range all {

@@ -6,14 +6,12 @@ import "time"
 func (o *Options) serves() bool { return o.app != nil && o.app.Serve != nil }
 
 // callsFamily has the moments that only matter to the code that calls raft. Every search with App.Serve has it.
-func callsFamily() family {
-	return family{name: "calls", actions: []action{
-		{name: "call a new leader", weight: 20, do: (*trial).callNewLeader},
-		{name: "call a replaced leader", weight: 20, do: (*trial).callReplacedLeader},
-		{name: "call a follower", weight: 15, do: (*trial).callFollower},
-		{name: "elect the same leader again", weight: 15, do: (*trial).reelect},
-	}}
-}
+var callsFamily = Family{Name: "calls", actions: []action{
+	{weight: 20, do: (*trial).callNewLeader},      // call a new leader
+	{weight: 20, do: (*trial).callReplacedLeader}, // call a replaced leader
+	{weight: 15, do: (*trial).callFollower},       // call a follower
+	{weight: 15, do: (*trial).reelect},            // elect the same leader again
+}}
 
 // burst is enough requests for one of each kind on most keys.
 const burst = 5

@@ -6,17 +6,15 @@ import (
 	"raftscope/internal/grammar"
 )
 
-func snapshotsFamily() family {
-	return family{
-		name: "snapshots", doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
-		chores: []func(*trial){(*trial).snapshot},
-		actions: []action{
-			{name: "take snapshots", weight: 5, traps: onConflict, do: (*trial).snapshot, shape: shortLogs},
-			{name: "leave a node behind", weight: 4, stages: onInstall | onAbsence, do: (*trial).leaveBehind, shape: shortLogs},
-			{name: "disturb an install", weight: 2, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},
-			{name: "disturb a snapshot's files", weight: 4, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
-		},
-	}
+var snapshotsFamily = Family{
+	Name: "snapshots", Doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
+	chores: []func(*trial){(*trial).snapshot},
+	actions: []action{
+		{weight: 5, traps: onConflict, do: (*trial).snapshot, shape: shortLogs},                // take snapshots
+		{weight: 4, stages: onInstall | onAbsence, do: (*trial).leaveBehind, shape: shortLogs}, // leave a node behind
+		{weight: 2, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},           // disturb an install
+		{weight: 4, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},             // disturb a snapshot's files
+	},
 }
 
 // shortLog is the most entries that a trial writes to push others out of a log.

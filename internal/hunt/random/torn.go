@@ -1,12 +1,10 @@
 package random
 
-func tornFamily() family {
-	return family{
-		name: "torn", doc: "appends that store only the first entries of a batch",
-		actions: []action{
-			{name: "tear a batch", weight: 2, do: (*trial).tearBatch},
-		},
-	}
+var tornFamily = Family{
+	Name: "torn", Doc: "appends that store only the first entries of a batch",
+	actions: []action{
+		{weight: 2, do: (*trial).tearBatch}, // tear a batch
+	},
 }
 
 // tearBatch makes one of the next appends store only some entries. It sends enough writes at once to fill a batch.

@@ -7,18 +7,16 @@ import (
 	"raftscope/internal/grammar"
 )
 
-func transfersFamily() family {
-	return family{
-		name: "transfers", doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
-		chores: []func(*trial){(*trial).transfer},
-		actions: []action{
-			{name: "transfer", weight: 3, do: (*trial).transfer},
-			{name: "transfer to an unreachable node", weight: 3, do: (*trial).transferAway, shape: patientRPCs},
-			{name: "cut the leader off during a transfer", weight: 4, do: (*trial).transferCut, shape: someNonvoters},
-			{name: "force an election", weight: 3, do: (*trial).elect},
-			{name: "force elections on an isolated node", weight: 3, do: (*trial).electAlone, shape: noSpareVote},
-		},
-	}
+var transfersFamily = Family{
+	Name: "transfers", Doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
+	chores: []func(*trial){(*trial).transfer},
+	actions: []action{
+		{weight: 3, do: (*trial).transfer},
+		{weight: 3, do: (*trial).transferAway, shape: patientRPCs},  // transfer to an unreachable node
+		{weight: 4, do: (*trial).transferCut, shape: someNonvoters}, // cut the leader off during a transfer
+		{weight: 3, do: onVictim("elect %s")},                       // force an election
+		{weight: 3, do: (*trial).electAlone, shape: noSpareVote},    // force elections on an isolated node
+	},
 }
 
 // patientRPCs often sets the timeout that Consul and Nomad use. A request then outlasts a transfer.
@@ -58,8 +56,6 @@ func (t *trial) transferAway() {
 		t.until(election, "not leader %s", leader)
 	}
 }
-
-func (t *trial) elect() { t.on(t.victim(), "elect %s") }
 
 // electAlone leaves a node with the highest term and an old log.
 func (t *trial) electAlone() {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/engine"
@@ -51,7 +50,7 @@ var errDamaged = errors.New("a rule is broken")
 // script does not need it.
 const loopBreak = "break count install DONE >= 15 or count append-follower REJECTED >= 200 once"
 
-func newTrial(ctx context.Context, opt *Options, families []family, rnd *rand.Rand) *trial {
+func newTrial(ctx context.Context, opt *Options, families []Family, rnd *rand.Rand) *trial {
 	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actionsOf(families))}
 	if opt.app == nil && t.chance(2) {
 		t.chores = choresOf(families)
@@ -97,7 +96,7 @@ func (t *trial) result() Trial {
 	}
 	follows := t.opt.app != nil && slices.ContainsFunc(r.Found, func(d finding.Diagnosis) bool { return IsDamage(d.Class.Rule) })
 	if t.err != nil && !errors.Is(t.err, errDamaged) && !follows {
-		r.Found = append(r.Found, t.death())
+		r.Found = append(r.Found, scenario.Death(t.session, t.err))
 	}
 	if len(r.Found) > 0 || t.opt.Scenarios {
 		r.Scenario = t.scenario()
@@ -107,22 +106,7 @@ func (t *trial) result() Trial {
 
 // scenario returns the script as text. It expects its violations.
 func (t *trial) scenario() string {
-	var b strings.Builder
-	for _, cmd := range slices.Concat(t.script, scenario.Expectations(t.view())) {
-		b.WriteString(grammar.Typed(cmd) + "\n")
-	}
-	return b.String()
-}
-
-// death describes the end of the cluster's process, which leaves no trace in the events.
-func (t *trial) death() finding.Diagnosis {
-	broken := rules.Violation{Rule: finding.ProcessRule, Sentence: t.err.Error(), At: t.view().Now(), Seq: t.view().Seq()}
-	d := t.session.Death()
-	if d == nil {
-		return finding.Diagnosis{Class: finding.DeathClass(nil), Violation: broken}
-	}
-	broken.Sentence = d.Reason
-	return finding.Diagnosis{Class: finding.DeathClass(d.Blame), Violation: broken}
+	return grammar.TypedLines(slices.Concat(t.script, scenario.Expectations(t.view())))
 }
 
 // now returns the virtual time.

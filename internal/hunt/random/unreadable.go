@@ -2,14 +2,12 @@ package random
 
 import "time"
 
-func unreadableFamily() family {
-	return family{
-		name: "unreadable", doc: "log entries that a disk cannot read",
-		actions: []action{
-			{name: "spoil an entry", weight: 1, do: (*trial).spoilEntry},
-			{name: "spoil an entry that a follower needs", weight: 1, do: (*trial).spoilNeeded},
-		},
-	}
+var unreadableFamily = Family{
+	Name: "unreadable", Doc: "log entries that a disk cannot read",
+	actions: []action{
+		{weight: 1, do: (*trial).spoilEntry},  // spoil an entry
+		{weight: 1, do: (*trial).spoilNeeded}, // spoil an entry that a follower needs
+	},
 }
 
 // spoilEntry makes one of a node's last entries unreadable. Raft rarely reads older ones.

@@ -9,7 +9,7 @@ import (
 func TestEveryVerbOfAFaultIsInTheSearch(t *testing.T) {
 	needsSameSchedule(t)
 	seen := map[string]bool{}
-	for _, a := range actionsOf(families()) {
+	for _, a := range actionsOf(Families()) {
 		if a.do == nil {
 			continue
 		}

@@ -75,7 +75,7 @@ func printTrial(t *testing.T, seed uint64, r Trial, opt Options) {
 	families, _ := chosen(opt.Families) // Run has accepted them
 	var names []string
 	for _, a := range newTrial(t.Context(), &opt, families, rand.New(rand.NewPCG(seed, uint64(r.Number)))).actions {
-		names = append(names, a.name)
+		names = append(names, nameOf(a))
 	}
 	fmt.Printf("trial\t%d/%d\t%.3f\t%.1f\t%d\t%s\t%s\n", seed, r.Number, processorTime().Seconds(), r.Virtual.Seconds(), r.Events,
 		strings.Join(names, ";"), strings.Join(classes(r.Found), ";"))
@@ -99,4 +99,14 @@ func processorTime() (sum time.Duration) {
 		sum += time.Duration(u.Utime.Nano() + u.Stime.Nano())
 	}
 	return sum
+}
+
+// nameOf returns the family of an action, and its row there from 1.
+func nameOf(a *action) string {
+	for _, f := range Families() {
+		if i := slices.Index(actionsOf([]Family{f}), a); i >= 0 {
+			return fmt.Sprint(f.Name, "/", i+1)
+		}
+	}
+	return ""
 }

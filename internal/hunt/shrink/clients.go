@@ -42,7 +42,7 @@ func withWrites(o *outcome) script {
 			write := step{at: st.at, cmd: writes(node, count)}
 			switch {
 			case count == 0:
-			case st.cmd == nil || st.before.roles[n].leads:
+			case st.cmd == nil || st.before[n].leads:
 				write.before = st.before
 				before = append(before, write)
 			default:

@@ -62,7 +62,7 @@ func skipped(s script, i, j int) script {
 	var took time.Duration
 	for _, st := range s.steps[i:j] {
 		if took += st.took; st.undoes() || is[grammar.Client](st) || is[grammar.Forge](st) {
-			st.before = scene{} // what led to it is gone
+			st.before = nil // what led to it is gone
 			kept = append(kept, st)
 		}
 	}

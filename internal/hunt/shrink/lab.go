@@ -13,7 +13,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
@@ -128,12 +127,10 @@ func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
 	return all[i], true
 }
 
-// diagnoseDeath is diagnose for a process that has died.
-func (l *lab) diagnoseDeath(v replay.View, reason string, blame *source.Blame) (d finding.Diagnosis, ok bool) {
-	d.Class = finding.DeathClass(blame)
-	d.Violation = rules.Violation{Rule: finding.ProcessRule, Sentence: reason, At: v.Now(), Seq: v.Seq()}
+// wantsDeath reports whether a process that has died for a reason shows the class.
+func (l *lab) wantsDeath(reason string) bool {
 	wanted := l.class.Rule == "" || l.class.Rule == finding.ProcessRule
-	return d, wanted && (l.death == "" || l.death == manner(reason))
+	return wanted && (l.death == "" || l.death == manner(reason))
 }
 
 // manner returns why a process died, without the numbers of nodes, entries and addresses.

@@ -12,7 +12,7 @@ import (
 
 // isOutage reports whether no node runs.
 func (s scene) isOutage() bool {
-	return len(s.roles) > 0 && !slices.ContainsFunc(s.roles, func(r role) bool { return r.up })
+	return len(s) > 0 && !slices.ContainsFunc(s, func(r role) bool { return r.up })
 }
 
 // uptime returns the virtual time so far, without an app's outages.

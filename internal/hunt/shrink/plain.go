@@ -107,7 +107,7 @@ func conditionsForWait(o *outcome, i int) (all []script) {
 	before, after := t.At(st.from), t.At(st.to)
 	candidates := []cond.Cond{cond.Leader{}}
 	for n, node := range o.cluster.NodeNames() {
-		if st.before.roles[n].leads {
+		if st.before[n].leads {
 			candidates = append(candidates, cond.And{A: cond.Leader{}, B: cond.Not{C: cond.Leader{Node: node}}})
 		}
 		candidates = append(candidates, cond.NodeState{Node: node, Role: catalog.Crashed})

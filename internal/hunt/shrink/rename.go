@@ -10,10 +10,8 @@ import (
 // renamed returns a command with other names for its nodes. Names that are not in the map stay. If a
 // new name is empty, the node leaves all lists, and ok is false if the command cannot do without it.
 func renamed(cmd grammar.Command, names map[string]string) (_ grammar.Command, ok bool) {
-	v := reflect.New(reflect.TypeOf(cmd)).Elem()
-	v.Set(reflect.ValueOf(cmd))
-	ok = rename(v, names)
-	return v.Interface().(grammar.Command), ok
+	ok = rename(reflect.ValueOf(&cmd).Elem(), names)
+	return cmd, ok
 }
 
 // rename walks through a command or a condition. There are over 50 types of them, and all use the same

@@ -82,10 +82,9 @@ func (r *runner) run() *outcome {
 	if !r.found && (r.broken > 0 || !rules.Known(r.lab.class.Rule)) {
 		r.diagnosis, r.found = r.lab.diagnose(r.view())
 	}
-	if death := r.session.Death(); !r.found && death != nil {
-		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), death.Reason, death.Blame)
-	} else if !r.found && r.err != nil {
-		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), r.err.Error(), nil)
+	if !r.found && (r.session.Death() != nil || r.err != nil) {
+		r.diagnosis = scenario.Death(r.session, r.err)
+		r.found = r.lab.wantsDeath(r.diagnosis.Violation.Sentence)
 	}
 	if !r.found {
 		return nil
@@ -219,7 +218,7 @@ func hadEffect(st step) bool {
 		return false // the commands that they stop become advances
 	}
 	if c, ok := st.cmd.(grammar.Heal); ok {
-		return len(c.Left) > 0 || slices.ContainsFunc(st.before.roles, func(r role) bool { return slices.Contains(r.cut[:], true) })
+		return len(c.Left) > 0 || slices.ContainsFunc(st.before, func(r role) bool { return slices.Contains(r.cut[:], true) })
 	}
 	return !st.waits() || st.took > 0 || st.to > st.from+1
 }

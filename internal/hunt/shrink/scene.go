@@ -9,9 +9,7 @@ import (
 )
 
 // scene is the state of the cluster before a command.
-type scene struct {
-	roles []role // by node
-}
+type scene []role // by node
 
 // role is what makes a node the target of a command.
 type role struct {
@@ -35,7 +33,7 @@ func sceneOf(v replay.View, nodes []string, faults []grammar.Command) scene {
 			leaderTerm = max(leaderTerm, states[i].Term)
 		}
 	}
-	s := scene{roles: make([]role, len(nodes))}
+	s := make(scene, len(nodes))
 	for i, n := range states {
 		full, unreadable := v.BadDisk(nodes[i])
 		r := role{up: n.Up, frozen: n.Frozen, leads: n.Role == catalog.Leader, stale: n.LastTerm < lastTerm, suffrage: v.Suffrage(nodes[i])}
@@ -44,7 +42,7 @@ func sceneOf(v replay.View, nodes []string, faults []grammar.Command) scene {
 		for j, other := range nodes {
 			r.cut[j] = v.IsCut(nodes[i], other)
 		}
-		s.roles[i] = r
+		s[i] = r
 	}
 	return s
 }
@@ -57,21 +55,21 @@ func reachesMajority(v replay.View, node string) bool {
 
 // leader returns the position of the leader that reaches a majority, or -1.
 func (s scene) leader() int {
-	return slices.IndexFunc(s.roles, func(r role) bool { return r.inCharge })
+	return slices.IndexFunc(s, func(r role) bool { return r.inCharge })
 }
 
 // only returns the scene of some nodes, in the given order.
 func (s scene) only(nodes []int) (fewer scene) {
-	if s.roles == nil {
+	if s == nil {
 		return s
 	}
 	for _, i := range nodes {
-		r := s.roles[i]
+		r := s[i]
 		r.cut = [grammar.NodesMax]bool{}
 		for to, j := range nodes {
-			r.cut[to] = s.roles[i].cut[j]
+			r.cut[to] = s[i].cut[j]
 		}
-		fewer.roles = append(fewer.roles, r)
+		fewer = append(fewer, r)
 	}
 	return fewer
 }
@@ -89,7 +87,7 @@ func newCast(nodes int) cast {
 
 // fit swaps nodes as long as that makes the present scene more like the wanted one.
 func (c cast) fit(want, now scene) {
-	for better := len(want.roles) == len(c); better; {
+	for better := len(want) == len(c); better; {
 		better = false
 		for a := range c {
 			for b := range a {
@@ -112,8 +110,8 @@ func (c cast) distance(want, now scene) (sum int) {
 			sum += weight
 		}
 	}
-	for i, w := range want.roles {
-		n := now.roles[c[i]]
+	for i, w := range want {
+		n := now[c[i]]
 		add(w.up != n.up, 8)
 		add(w.frozen != n.frozen, 8)
 		add(w.suffrage != n.suffrage, 8)

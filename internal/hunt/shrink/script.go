@@ -2,7 +2,6 @@ package shrink
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/internal/grammar"
@@ -60,13 +59,7 @@ func (s script) file() *grammar.File {
 }
 
 // String returns one command per line.
-func (s script) String() string {
-	var b strings.Builder
-	for _, cmd := range s.commands() {
-		b.WriteString(grammar.Typed(cmd) + "\n")
-	}
-	return b.String()
-}
+func (s script) String() string { return grammar.TypedLines(s.commands()) }
 
 // replace puts other steps in the place of those from i up to j, which is excluded.
 func (s script) replace(i, j int, others ...step) script {

@@ -45,7 +45,6 @@ type Result struct {
 	Run           *replay.Timeline  // that run
 	Before, After int               // commands, see Count
 	Runs          int
-	Work          Work
 }
 
 // Shrink returns a short scenario that shows the same class of violation. The zero class means the
@@ -106,7 +105,7 @@ func (s *shrinker) result(ctx context.Context) (Result, error) {
 		if errors.Is(err, errUnlike) {
 			continue
 		}
-		return Result{Scenario: text, Diagnosis: o.diagnosis, Run: o.view.Timeline(), After: o.size(), Runs: s.runs, Work: s.spent}, err
+		return Result{Scenario: text, Diagnosis: o.diagnosis, Run: o.view.Timeline(), After: o.size(), Runs: s.runs}, err
 	}
 	return Result{}, fmt.Errorf("%w: %s did not show again in a second run", ErrNotBroken, s.class)
 }

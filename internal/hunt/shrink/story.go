@@ -23,18 +23,18 @@ const sentencesMax = 12
 
 // explanation returns the title for a class, and paragraphs about its cause.
 func explanation(class finding.Class) (title string, why []string) {
-	if class.NearMiss {
-		return "A run that breaks " + class.Rule, []string{"A disk error explains this."}
-	}
-	if class.InApp() {
-		return "A run that breaks " + class.Rule, []string{class.Blame()}
-	}
-	if class.New() {
+	ofRule := "A run that breaks " + class.Rule
+	switch {
+	case class.NearMiss:
+		return ofRule, []string{"A disk error explains this."}
+	case class.InApp():
+		return ofRule, []string{class.Blame()}
+	case class.New():
 		text := "No known bug explains this. " + finding.Advice(listing.Release())
 		if class.Place != "" {
 			text += " To look for the cause in raft, begin at " + class.Place + "."
 		}
-		return "A run that breaks " + class.Rule, []string{text}
+		return ofRule, []string{text}
 	}
 	for _, name := range class.Findings {
 		f, _ := finding.Named(name)

@@ -1,10 +1,10 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"iter"
-	"strings"
 
 	"raftscope/replay"
 	"raftscope/sm"
@@ -17,9 +17,6 @@ type Spot struct {
 	Move     bool
 	From, To sm.State // a state only has To
 }
-
-// Final reports whether a machine has finished when it gets here.
-func (s Spot) Final() bool { return s.Kind.States()[s.To].Flags&sm.Final != 0 }
 
 // Spots yields the state that an event of a simulated run enters, and then its move, if it has them.
 func Spots(t *replay.Timeline, e sm.Event) iter.Seq[Spot] {
@@ -41,80 +38,64 @@ func Spots(t *replay.Timeline, e sm.Event) iter.Seq[Spot] {
 // Reachable returns all states and moves that scenarios can reach, in the order of the catalog.
 func Reachable() (all []Spot) {
 	for _, k := range catalog.All() {
-		for s, spec := range k.States() {
-			if spec.Unreached == "" {
-				all = append(all, Spot{Kind: k, To: sm.State(s)})
-			}
-			for _, name := range spec.Next {
-				if to, _ := k.State(name); reasonFor(k, spec, name) == "" {
-					all = append(all, Spot{Kind: k, Move: true, From: sm.State(s), To: to})
-				}
+		for _, s := range spotsOf(k) {
+			if s.unreached == "" {
+				all = append(all, s.Spot)
 			}
 		}
 	}
 	return all
 }
 
-// Coverage counts how many times runs reached each state and each move of package catalog.
-type Coverage struct{ reached map[Spot]int }
+// listedSpot is a spot as the catalog describes it.
+type listedSpot struct {
+	Spot
+	label     string // a move's is indented
+	unreached string // why no scenario can reach it, or ""
+}
 
-// NewCoverage returns a coverage without any runs.
-func NewCoverage() *Coverage { return &Coverage{reached: map[Spot]int{}} }
+// spotsOf returns the states of a kind, each followed by its moves.
+func spotsOf(k *sm.Kind) (all []listedSpot) {
+	states := k.States()
+	for s, from := range states {
+		all = append(all, listedSpot{Spot{Kind: k, To: sm.State(s)}, from.Name, from.Unreached})
+		for _, name := range from.Next {
+			to, _ := k.State(name)
+			why := cmp.Or(from.UnreachedNext[name], states[to].Unreached, from.Unreached)
+			all = append(all, listedSpot{Spot{k, true, sm.State(s), to}, "  " + from.Name + " > " + name, why})
+		}
+	}
+	return all
+}
+
+// Coverage counts how many times runs reached each state and each move of package catalog.
+type Coverage map[Spot]int
 
 // Add counts the states and moves of a run.
-func (c *Coverage) Add(t *replay.Timeline) {
+func (c Coverage) Add(t *replay.Timeline) {
 	for i := range t.Events() {
 		for s := range Spots(t, t.Event(i)) {
-			c.reached[s]++
+			c[s]++
 		}
 	}
 }
 
 // Write prints all states and moves with their counts. It returns how many were never reached
 // without a reason in the catalog.
-func (c *Coverage) Write(w io.Writer) (missing int, err error) {
-	var b strings.Builder
+func (c Coverage) Write(w io.Writer) (missing int, err error) {
+	out := transcript{w: w}
 	for _, k := range catalog.All() {
-		fmt.Fprintf(&b, "%s\n", k.Name())
-		for s, spec := range k.States() {
-			from := sm.State(s)
-			n := c.reached[Spot{Kind: k, To: from}]
-			if n == 0 && spec.Unreached == "" {
+		out.printf("%s\n", k.Name())
+		for _, s := range spotsOf(k) {
+			count := "unreached: " + s.unreached
+			if n := c[s.Spot]; n > 0 {
+				count = fmt.Sprint(n)
+			} else if s.unreached == "" {
+				count = "MISSING"
 				missing++
 			}
-			fmt.Fprintf(&b, "  %-44s %7s\n", spec.Name, count(n, spec.Unreached))
-			for _, name := range spec.Next {
-				to, _ := k.State(name)
-				n, why := c.reached[Spot{Kind: k, Move: true, From: from, To: to}], reasonFor(k, spec, name)
-				if n == 0 && why == "" {
-					missing++
-				}
-				fmt.Fprintf(&b, "    %-42s %7s\n", spec.Name+" > "+name, count(n, why))
-			}
+			out.printf("  %-44s %7s\n", s.label, count)
 		}
 	}
-	_, err = io.WriteString(w, b.String())
-	return missing, err
-}
-
-// reasonFor returns why a move cannot be reached: its own reason, or that of one of its states.
-func reasonFor(k *sm.Kind, from sm.StateSpec, to string) string {
-	if why := from.UnreachedNext[to]; why != "" {
-		return why
-	}
-	s, _ := k.State(to)
-	if why := k.States()[s].Unreached; why != "" {
-		return why
-	}
-	return from.Unreached
-}
-
-func count(n int, why string) string {
-	switch {
-	case n > 0:
-		return fmt.Sprint(n)
-	case why != "":
-		return "unreached: " + why
-	}
-	return "MISSING"
+	return missing, out.err
 }

@@ -4,10 +4,13 @@ import (
 	"context"
 	"slices"
 
+	"raftscope/engine"
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/rules"
 )
 
 // Expectations returns a command for each rule that a run breaks. A scenario that ends with them expects its violations.
@@ -22,4 +25,15 @@ func Expectations(run replay.View) (all []grammar.Command) {
 		all = append(all, grammar.Expect{Cond: cond.NotLinearizable()})
 	}
 	return all
+}
+
+// Death describes the end of a cluster's process, which leaves no trace in the events. err is that of the last command. It may
+// only be nil if the session knows of a death.
+func Death(s *engine.Session, err error) finding.Diagnosis {
+	death, v := s.Death(), s.Timeline().View()
+	if death == nil {
+		death = &engine.Death{Reason: err.Error()}
+	}
+	broken := rules.Violation{Rule: finding.ProcessRule, Sentence: death.Reason, At: v.Now(), Seq: v.Seq()}
+	return finding.Diagnosis{Class: finding.DeathClass(death.Blame), Violation: broken}
 }

@@ -25,8 +25,9 @@ func FromFiles(c *evidence.Cluster, keep []string) (grammar.Cluster, []grammar.C
 		return cluster, nil, fmt.Errorf("there are files of %d servers, but at most %d can start. Open fewer of them", len(c.Servers), grammar.NodesMax)
 	}
 	servers := nodesFor(c)
-	var ids []string
+	var names, ids []string
 	for _, s := range servers {
+		names = append(names, s.Name)
 		if s.ID != "" {
 			ids = append(ids, s.ID)
 		}
@@ -39,7 +40,7 @@ func FromFiles(c *evidence.Cluster, keep []string) (grammar.Cluster, []grammar.C
 	if cluster.Voters+cluster.Nonvoters == len(servers) {
 		cluster.Voters = 0 // the default
 	}
-	if err := cluster.Name(namesOf(servers)); err != nil {
+	if err := cluster.Name(names); err != nil {
 		return cluster, nil, fmt.Errorf("name the nodes: expected %w", err)
 	}
 	chosen := c.Servers
@@ -86,13 +87,6 @@ func nodesFor(c *evidence.Cluster) []*evidence.Server {
 	all := slices.Concat(c.Servers, c.Absent[:min(len(c.Absent), grammar.NodesMax-len(c.Servers))])
 	slices.SortStableFunc(all, func(a, b *evidence.Server) int { return rank(a) - rank(b) })
 	return all
-}
-
-func namesOf(servers []*evidence.Server) (names []string) {
-	for _, s := range servers {
-		names = append(names, s.Name)
-	}
-	return names
 }
 
 // forgeFrom returns the command that gives a node its server's files. If there are none, or the error

@@ -80,7 +80,7 @@ func stateOf(s *engine.Session) string {
 // act runs commands and closes the session. It returns the run.
 func act(t *testing.T, s *engine.Session, lines []string) replay.View {
 	defer s.Close()
-	p := &player{t: t, r: &runner{ctx: context.Background(), session: s, file: &grammar.File{Name: "story"}, w: newTranscript(io.Discard)}}
+	p := &player{t: t, r: &runner{ctx: context.Background(), session: s, file: &grammar.File{Name: "story"}, w: &transcript{w: io.Discard}}}
 	for _, line := range lines {
 		if !strings.HasPrefix(line, "print ") {
 			p.do(line)

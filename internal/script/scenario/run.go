@@ -72,7 +72,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return Verdict{}, err
 	}
 	files := filesOf(f)
-	r := &runner{ctx: ctx, looker: engine.NewLooker(files), file: f, opt: opt, w: newTranscript(out)}
+	r := &runner{ctx: ctx, looker: engine.NewLooker(files), file: f, opt: opt, w: &transcript{w: out}}
 	defer r.looker.Close()
 	s, err := engine.Start(f.Cluster, engine.SessionOptions{
 		Pause: opt.Pause, Out: opt.Out, Base: files.Base, Reads: files.Reads, Whole: opt.Whole, Retired: r.retire,
@@ -89,9 +89,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	if err == nil && opt.Files != "" {
 		err = saveFiles(s, s.Timeline().View().Roster(), opt.Files)
 	}
-	if e := s.Close(); err == nil {
-		err = e
-	}
+	err = cmp.Or(err, s.Close())
 	v := r.verdict
 	v.Stopped, _ = errors.AsType[*PlaceError](err)
 	v.Broken, v.Violations, v.firstBroken = r.broken()
@@ -107,15 +105,14 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	if r.twoLeaders != "" {
 		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + r.twoLeaders)
 	}
+	if err == nil {
+		if opt.tally != nil {
+			return v, nil
+		}
+		r.w.unused(v.Status.Rules)
+		err = r.summarize(v.Status.At)
+	}
 	if err != nil {
-		r.w.stopped(err)
-		return v, err
-	}
-	if opt.tally != nil {
-		return v, nil
-	}
-	r.w.unused(v.Status.Rules)
-	if err := r.summarize(v.Status.At); err != nil {
 		r.w.stopped(err)
 		return v, err
 	}
@@ -248,7 +245,7 @@ func (r *runner) command(cmd grammar.Command) error {
 		}
 	}
 	if movesTime(cmd) {
-		r.w.at(r.session.Status().At)
+		r.w.event(r.session.Status().At, "now")
 	}
 	if c, ok := cmd.(grammar.Break); ok && err == nil {
 		r.isSet(c)
@@ -388,8 +385,6 @@ type transcript struct {
 	err     error
 }
 
-func newTranscript(w io.Writer) *transcript { return &transcript{w: w} }
-
 func (t *transcript) printf(format string, args ...any) {
 	if t.err == nil {
 		_, t.err = fmt.Fprintf(t.w, format, args...)
@@ -415,26 +410,21 @@ func (t *transcript) say(format string, args ...any) {
 
 func (t *transcript) event(at sm.Time, text string) { t.say("%s  %s", human.Seconds(at), text) }
 
-func (t *transcript) at(now sm.Time) { t.say("%s  now", human.Seconds(now)) }
-
-// history prints whether the client calls are linearizable.
-func (t *transcript) history(v history.Verdict) {
-	for _, line := range v.Lines() {
-		t.printf("= %s\n", human.Clean(line))
-	}
-}
-
 // stopped ends the transcript after an error.
 func (t *transcript) stopped(err error) {
 	if errors.Is(err, context.Canceled) {
 		t.printf("= interrupted\n")
 		return
 	}
-	t.printf("= stopped: %s\n", human.Clean(err.Error()))
+	t.summary("stopped: " + err.Error())
 }
 
-// summary writes a line above the verdict.
-func (t *transcript) summary(text string) { t.printf("= %s\n", human.Clean(text)) }
+// summary writes lines above the verdict.
+func (t *transcript) summary(lines ...string) {
+	for _, line := range lines {
+		t.printf("= %s\n", human.Clean(line))
+	}
+}
 
 // end ends the transcript with the verdict.
 func (t *transcript) end(v Verdict) {
@@ -459,11 +449,9 @@ func (r *runner) conclude(v Verdict) {
 		own = a.App
 	}
 	if own.Serve == nil { // otherwise a single server has checked the calls
-		r.w.history(v.History)
+		r.w.summary(v.History.Lines()...)
 	}
-	for _, line := range finding.Summary(v.Diagnoses) {
-		r.w.summary(line)
-	}
+	r.w.summary(finding.Summary(v.Diagnoses)...)
 	for _, d := range v.Diagnoses {
 		if advice := own.Suggest(d.Class.Option()); advice != "" {
 			r.w.summary(strings.TrimSuffix(advice, "."))

@@ -26,7 +26,7 @@ func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt O
 		passed = passed && t.OK()
 		runs = append(runs, scheduleRun{t.cluster.Schedule, t.Stopped, t.Missed, t.outcome().Broke})
 	}
-	w := newTranscript(out)
+	w := transcript{w: out}
 	w.printf("%d schedules of seed %d\n", n, f.Cluster.Seed)
 	for _, c := range checksOf(f, runs) {
 		w.say("%-11s %s", c.often(), c.text())

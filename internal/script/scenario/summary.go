@@ -52,9 +52,7 @@ func (r *runner) summarize(end sm.Time) error {
 	for _, f := range s.run.Findings.Where(isHardToSee).Told() {
 		r.w.summary(prefixes[f.Kind] + f.Line)
 	}
-	for _, text := range narrate.Shipments(v, "") {
-		r.w.summary(text)
-	}
+	r.w.summary(narrate.Shipments(v, "")...)
 	return nil
 }
 

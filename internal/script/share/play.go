@@ -93,13 +93,6 @@ type digester struct {
 	over         bool // the story has ended, so the user may make as many events as they like
 }
 
-func (d *digester) add(events []sm.Event) {
-	for i := range min(len(events), d.covers-d.seen) {
-		d.digest.Add(&events[i])
-	}
-	d.seen += len(events)
-}
-
 // Take implements sm.Sink. It ends a story that gives too many events.
 func (d *digester) Take(events []sm.Event) error {
 	for i := range events {
@@ -109,7 +102,11 @@ func (d *digester) Take(events []sm.Event) error {
 			d.bytes -= e.Num
 		}
 	}
-	if d.add(events); (d.seen > eventsMax || d.bytes > bytesMax) && !d.over {
+	for i := range min(len(events), d.covers-d.seen) {
+		d.digest.Add(&events[i])
+	}
+	d.seen += len(events)
+	if (d.seen > eventsMax || d.bytes > bytesMax) && !d.over {
 		return errTooLong
 	}
 	return nil
