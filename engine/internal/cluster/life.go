@@ -133,32 +133,30 @@ func (w *World) newLife(n *node) *life {
 	if w.cfg.Wall {
 		returns = l.awaitObservers
 	}
-	if !w.bare {
-		l.probe = probe.New(probe.Options{
-			Buffer:    w.tracker.Buffer(n.name, n.lives),
-			Node:      n.name,
-			Address:   w.net.Address(n.name),
-			Peers:     w.names,
-			Device:    l.device.mode(),
-			Describe:  w.app.describe,
-			ShowQuiet: !w.cfg.Quiet,
-			NoPreVote: w.cfg.Raft.PreVoteDisabled,
+	l.probe = probe.New(probe.Options{
+		Buffer:    w.tracker.Buffer(n.name, n.lives),
+		Node:      n.name,
+		Address:   w.net.Address(n.name),
+		Peers:     w.names,
+		Device:    l.device.mode(),
+		Describe:  w.app.describe,
+		ShowQuiet: !w.cfg.Quiet,
+		NoPreVote: w.cfg.Raft.PreVoteDisabled,
 
-			ReplacedTo: n.replacedTo(),
-			Untracked:  &n.untracked,
+		ReplacedTo: n.replacedTo(),
+		Untracked:  &n.untracked,
 
-			Clock:         w.clock.at,
-			CommitTimeout: w.cfg.Raft.CommitTimeout,
+		Clock:         w.clock.at,
+		CommitTimeout: w.cfg.Raft.CommitTimeout,
 
-			OnReturn:   returns,
-			OnLead:     func() { w.leads(n) },
-			OnSnapshot: l.covered.Store,
-			BeginApply: l.beginApply,
-			WouldPanic: l.wouldPanic,
-		})
-		n.showChanges(l.probe)
-		l.showRelease()
-	}
+		OnReturn:   returns,
+		OnLead:     func() { w.leads(n) },
+		OnSnapshot: l.covered.Store,
+		BeginApply: l.beginApply,
+		WouldPanic: l.wouldPanic,
+	})
+	n.showChanges(l.probe)
+	l.showRelease()
 	l.showDisk(w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0)
 	l.endpoint = w.net.Endpoint(n.name, l.probe, l.dead)
 	l.endpoint.Awake, l.endpoint.Labels = l.awake, l.labels
@@ -255,10 +253,8 @@ func (l *life) start() error {
 		return fmt.Errorf("start raft on %s: %w", l.node.name, err)
 	}
 	l.raft = r
-	if l.probe != nil {
-		l.probe.Attach(peek.Inside(r, l.world.atRest))
-		r.RegisterObserver(l.probe.Observer())
-	}
+	l.probe.Attach(peek.Inside(r, l.world.atRest))
+	r.RegisterObserver(l.probe.Observer())
 	r.RegisterObserver(l.shutdownObserver())
 	if l.yields.Load() {
 		r.RegisterObserver(l.candidateObserver())

@@ -107,13 +107,10 @@ func (r *recovery) run() error {
 	w, n := r.world, r.node
 	replacedTo := n.replacedTo()
 	n.lives++
-	var p *probe.Probe
-	if !w.bare {
-		p = probe.New(probe.Options{
-			Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Address: w.net.Address(n.name), Peers: w.names,
-			Device: instantDisk{w}, Describe: w.app.describe, Alone: true, ReplacedTo: replacedTo, Untracked: &n.untracked,
-		})
-	}
+	p := probe.New(probe.Options{
+		Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Address: w.net.Address(n.name), Peers: w.names,
+		Device: instantDisk{w}, Describe: w.app.describe, Alone: true, ReplacedTo: replacedTo, Untracked: &n.untracked,
+	})
 	term, err := nodedir.Term(r.log, nodedir.KeyTerm)
 	if err != nil {
 		return err
