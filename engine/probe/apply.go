@@ -15,7 +15,6 @@ type Apply struct {
 	machine *sm.Machine
 	entry   *sm.Machine // nil until StoreLogs gets the entry
 	data    []byte
-	barrier bool
 	log     *raft.Log // see Match
 }
 
@@ -44,6 +43,11 @@ func Unmatched(p *Probe, cause *sm.Machine, n int, label string, barrier bool) *
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	return p.newApply(cause, role, n, label)
+}
+
+// newApply creates the machine for the n-th client call.
+func (p *Probe) newApply(cause *sm.Machine, role string, n int, label string) *Apply {
 	return &Apply{probe: p, machine: p.opt.Buffer.BornOf(cause, role, catalog.Apply, catalog.ApplyQueued, ClientLane(n), "", label)}
 }
 
@@ -62,9 +66,9 @@ func (p *Probe) apply(cause *sm.Machine, n int, data []byte, label, role string)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	a := &Apply{probe: p, data: data, barrier: data == nil}
-	a.machine = p.opt.Buffer.BornOf(cause, role, catalog.Apply, catalog.ApplyQueued, ClientLane(n), "", label)
-	if a.barrier {
+	a := p.newApply(cause, role, n, label)
+	a.data = data
+	if data == nil {
 		p.barriers = append(p.barriers, a)
 	} else {
 		p.applies[&data[0]] = a
@@ -99,9 +103,8 @@ func (a *Apply) Answered(err error) {
 		return
 	}
 	p := a.probe
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	p.drop(a)
 	a.machine.After(a.entry)
 	if err != nil {
@@ -128,12 +131,7 @@ func (p *Probe) drop(a *Apply) {
 		delete(p.applies, &a.data[0])
 		return
 	}
-	for i, b := range p.barriers {
-		if b == a {
-			p.barriers = append(p.barriers[:i], p.barriers[i+1:]...)
-			return
-		}
-	}
+	p.barriers = without(p.barriers, a)
 }
 
 // Stored says whether the write's entry was stored, as far as a client can know it from err: "yes",

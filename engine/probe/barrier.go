@@ -1,6 +1,8 @@
 package probe
 
 import (
+	"slices"
+
 	"github.com/hashicorp/raft"
 
 	"raftscope/sm"
@@ -27,18 +29,10 @@ func (p *Probe) bornBarrier(d *deleting, lane sm.Lane) {
 
 // release records the end of a removal. p.mu is held.
 func (p *Probe) release(d *deleting) {
-	if d.barrier == nil {
-		return
-	}
 	if d.barrier.State() != catalog.DiskBarrierReleased {
 		d.barrier.Move(catalog.DiskBarrierReleased)
 	}
-	for i, b := range p.blockers {
-		if b == d.barrier {
-			p.blockers = append(p.blockers[:i], p.blockers[i+1:]...)
-			break
-		}
-	}
+	p.blockers = without(p.blockers, d.barrier)
 }
 
 // blocker returns the barrier that a new write must wait for, or nil. p.mu is held.
@@ -58,7 +52,7 @@ func (s *logStore) deferDelete(device BackgroundDevice, d *deleting, ended func(
 	// Raft's main goroutine continues in the meantime.
 	d.machine.SetLane(laneDisk)
 	d.barrier.SetLane(laneDisk)
-	device.Defer(d.op, d.began, timed(d.machine, func() error { return s.LogStore.DeleteRange(d.from, d.to) }), func(err error) {
+	device.Defer(d.op, mover(d.machine, d.running), timed(d.machine, func() error { return s.LogStore.DeleteRange(d.from, d.to) }), func(err error) {
 		s.unhide(d.from)
 		// Raft's main goroutine waits for the barrier, so its next events come after these.
 		d.machine.SetLane(laneMain)
@@ -81,24 +75,17 @@ func (s *logStore) hide(from uint64) {
 func (s *logStore) unhide(from uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for i, h := range s.hidden {
-		if h == from {
-			s.hidden = append(s.hidden[:i], s.hidden[i+1:]...)
-			return
-		}
-	}
+	s.hidden = without(s.hidden, from)
 }
 
 // end returns the first hidden index, or zero.
 func (s *logStore) end() (first uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, h := range s.hidden {
-		if first == 0 || h < first {
-			first = h
-		}
+	if len(s.hidden) == 0 {
+		return 0
 	}
-	return first
+	return slices.Min(s.hidden)
 }
 
 // FirstIndex implements raft.LogStore.

@@ -20,11 +20,7 @@ type logReader interface {
 // when the node becomes a follower. If they differed on a leader, check again when it next sends
 // entries. cause is what came before, or nil. p.mu is held.
 func (p *Probe) checkCachedLast(cause *sm.Machine) {
-	r := p.raft.Load()
-	if r == nil {
-		return
-	}
-	b, ok := (*r).(logReader)
+	b, ok := p.raft.(logReader)
 	if !ok {
 		return
 	}

@@ -62,11 +62,11 @@ func (p *Probe) report(m *sm.Machine, rule, fact string, has, derived any) {
 
 func (p *Probe) raftsMembers() (latest, committed config) {
 	l, c := p.inside.Members()
-	return config{l.Configuration, l.Index}, config{c.Configuration, c.Index}
+	return config(l), config(c)
 }
 
 func (c config) equals(d config) bool {
-	return c.index == d.index && slices.Equal(c.Servers, d.Servers)
+	return c.Index == d.Index && slices.Equal(c.Servers, d.Servers)
 }
 
 // confirmRollback records the rollback that a truncation calls for, if raft has made it. Call it at rest, or on raft's main

@@ -1,25 +1,23 @@
 package probe
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // config is a configuration with the index of its entry.
-type config struct {
-	raft.Configuration
-	index uint64
-}
+type config tap.Members
 
 // recorded returns the configuration as events have it.
 func (c config) recorded() catalog.Config {
-	return catalog.Config{Index: c.index, Members: ConfigText(c.Configuration)}
+	return catalog.Config{Index: c.Index, Members: ConfigText(c.Configuration)}
 }
 
 func (c config) text() string { return c.recorded().String() }
@@ -37,28 +35,22 @@ func (c config) addresses() string {
 
 // is reports whether two configurations are the same. The index alone is not enough: if an entry
 // was never stored, another one gets its index.
-func (c config) is(d config) bool { return c.index == d.index && c.text() == d.text() }
+func (c config) is(d config) bool { return c.Index == d.Index && c.text() == d.text() }
 
 // ConfigText lists the members of a configuration. The voters come first: "n1 n2 n3, n4 nonvoter".
 func ConfigText(c raft.Configuration) string {
-	var b strings.Builder
+	var voters, parts []string
 	for _, s := range c.Servers {
 		if s.Suffrage == raft.Voter {
-			if b.Len() > 0 {
-				b.WriteByte(' ')
-			}
-			b.WriteString(serverName(s))
+			voters = append(voters, serverName(s))
+		} else {
+			parts = append(parts, serverName(s)+" "+strings.ToLower(s.Suffrage.String()))
 		}
 	}
-	for _, s := range c.Servers {
-		if s.Suffrage != raft.Voter {
-			if b.Len() > 0 {
-				b.WriteString(", ")
-			}
-			b.WriteString(serverName(s) + " " + strings.ToLower(s.Suffrage.String()))
-		}
+	if len(voters) > 0 {
+		parts = slices.Insert(parts, 0, strings.Join(voters, " "))
 	}
-	return b.String()
+	return strings.Join(parts, ", ")
 }
 
 // serverName returns a server's ID. It is quoted if it does not look like one word.
@@ -70,39 +62,12 @@ func serverName(s raft.Server) string {
 	return id
 }
 
-// configOf decodes a configuration entry. It returns nil for other entries and for damaged ones, on
-// which raft's decoder panics (configuration.go, DecodeConfiguration).
-func configOf(log *raft.Log) (c *config) {
-	switch log.Type {
-	case raft.LogConfiguration:
-		return decodeConfig(log.Data, log.Index)
-	case raft.LogAddPeerDeprecated, raft.LogRemovePeerDeprecated:
-		return decodePeers(log.Data, log.Index)
-	}
-	return nil
-}
+// configOf decodes a configuration entry. It returns nil for other entries and for damaged ones.
+func configOf(log *raft.Log) *config { return (*config)(tap.MembersIn(log, nil)) }
 
-// decodePeers decodes a configuration from before version 3 of raft's protocol: a list of the
-// voters' addresses, which are also their IDs (configuration.go, decodePeers).
-func decodePeers(data []byte, index uint64) *config {
-	var peers [][]byte
-	if err := codec.NewDecoderBytes(data, &codec.MsgpackHandle{}).Decode(&peers); err != nil {
-		return nil
-	}
-	c := &config{index: index}
-	for _, p := range peers {
-		c.Servers = append(c.Servers, raft.Server{Suffrage: raft.Voter, ID: raft.ServerID(p), Address: raft.ServerAddress(p)})
-	}
-	return c
-}
-
-func decodeConfig(data []byte, index uint64) (c *config) {
-	defer func() {
-		if recover() != nil {
-			c = nil
-		}
-	}()
-	return &config{raft.DecodeConfiguration(data), index}
+// configSent returns the configuration of a snapshot, or nil if it is damaged.
+func configSent(req *raft.InstallSnapshotRequest) *config {
+	return configOf(&raft.Log{Type: raft.LogConfiguration, Data: req.Configuration, Index: req.ConfigurationIndex})
 }
 
 // adopt follows raft when a configuration entry enters the log. Raft uses the new configuration at
@@ -118,7 +83,7 @@ func (p *Probe) adopt(c *config) {
 // found adopts a configuration that is in the log at the start. It may be nil. p.mu is held.
 func (p *Probe) found(c *config) {
 	if c != nil && p.firstFound == 0 {
-		p.firstFound = c.index
+		p.firstFound = c.Index
 	}
 	p.adopt(c)
 }
@@ -140,7 +105,7 @@ func (p *Probe) storedConfig(e *entry, w *appending, err error) {
 func (p *Probe) rollBack(from uint64, by *sm.Machine) {
 	canConfirm := p.inside != nil && p.inside.Members != nil && !p.config.equals(p.configCommitted)
 	switch {
-	case from > p.config.index:
+	case from > p.config.Index:
 	case canConfirm:
 		p.truncation = by
 	default:
@@ -157,7 +122,7 @@ func (p *Probe) rolledBack(by *sm.Machine) {
 // commitConfig marks the newest configuration as committed once the commit index has reached it
 // (raft.go, leaderLoop and appendEntries). p.mu is held.
 func (p *Probe) commitConfig(commit uint64) {
-	if p.config.index <= commit && p.configCommitted.index != p.config.index {
+	if p.config.Index <= commit && p.configCommitted.Index != p.config.Index {
 		p.setConfigs(p.config, p.config)
 	}
 }
@@ -207,7 +172,7 @@ func (p *Probe) installed(r *Request, resp any) {
 	if !ok || answer == nil || !answer.Success || req.SnapshotVersion == 0 {
 		return
 	}
-	if c := decodeConfig(req.Configuration, req.ConfigurationIndex); c != nil && !r.ownMembers {
+	if c := configSent(req); c != nil && !r.ownMembers {
 		p.setConfigs(*c, *c)
 	}
 }
@@ -217,9 +182,8 @@ func (p *Probe) Look() {
 	if p == nil {
 		return
 	}
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	p.compare()
 }
 
@@ -231,5 +195,5 @@ func (p *Probe) Configuration() (raft.Configuration, uint64) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.config.Configuration, p.config.index
+	return p.config.Configuration, p.config.Index
 }

@@ -23,7 +23,7 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 		p.rollBack(d.from, d.machine) // raft does this at once, even if the truncation fails later
 		return nil
 	}
-	err := p.do(d.op, d.machine, d.began, func() error { return s.LogStore.DeleteRange(from, to) })
+	err := p.do(d.op, d.machine, d.running, func() error { return s.LogStore.DeleteRange(from, to) })
 	p.endDelete(d, err)
 	return err
 }
@@ -38,14 +38,13 @@ type deleting struct {
 	covered    uint64 // if not zero, the snapshot ends here, and the later entries are lost
 	done, fail sm.State
 	gone       sm.State // the new state of the entries
-	began      func(due sm.Time)
+	running    sm.State
 }
 
 func (p *Probe) beginDelete(from, to uint64, caller tap.Function) *deleting {
 	p.settle()
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	request := p.handledAppend()
 	if caller == "" { // not called by raft: guess from the indexes
 		switch {
@@ -68,19 +67,17 @@ func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleting {
 	d := &deleting{
 		op:      Op{Kind: catalog.Truncate.Name(), Main: true},
 		request: request, from: from, to: to,
-		done: catalog.TruncateDone, fail: catalog.TruncateFailed, gone: catalog.EntryTruncated,
+		running: catalog.TruncateDeleting, done: catalog.TruncateDone, fail: catalog.TruncateFailed, gone: catalog.EntryTruncated,
 	}
-	subject, label := span(from, to), entriesLabel(int(to-from+1))
+	var cause *sm.Machine
 	if request != nil {
 		request.move(catalog.AppendFollowerTruncating)
-		d.machine = p.opt.Buffer.BornOf(request.born(), catalog.TruncatesBy, catalog.Truncate, catalog.TruncateStart, laneMain, subject, label)
-	} else {
-		d.machine = p.opt.Buffer.Born(catalog.Truncate, catalog.TruncateStart, laneMain, subject, label)
+		cause = request.born()
 	}
+	d.machine = p.opt.Buffer.BornOf(cause, catalog.TruncatesBy, catalog.Truncate, catalog.TruncateStart, laneMain, span(from, to), entriesLabel(int(to-from+1)))
 	p.between(from, to, func(e *entry) { e.machine.LinkFrom(d.machine, catalog.Removes) })
 	p.bornBarrier(d, laneMain)
 	d.machine.Move(catalog.TruncateAwaitBarrier)
-	d.began = func(due sm.Time) { d.machine.MoveDue(catalog.TruncateDeleting, due) }
 	d.op.Unreported = p.unreportedDelete(d)
 	return d
 }
@@ -106,20 +103,18 @@ func (p *Probe) beginCompact(from, to uint64, install bool) *deleting {
 func (p *Probe) bornCompact(from, to uint64, cause *sm.Machine, lane sm.Lane) *deleting {
 	d := &deleting{
 		op: Op{Kind: catalog.Compact.Name(), Main: lane == laneMain}, from: from, to: to,
-		done: catalog.CompactDone, fail: catalog.CompactFailed, gone: catalog.EntryCompacted,
+		running: catalog.CompactDeleting, done: catalog.CompactDone, fail: catalog.CompactFailed, gone: catalog.EntryCompacted,
 	}
 	d.machine = p.opt.Buffer.BornOf(cause, catalog.CompactsBy, catalog.Compact, catalog.CompactStart, lane, span(from, to), entriesLabel(int(to-from+1)))
 	d.op.Passes = !d.op.Main // raft keeps trailing entries, so the log continues after the removed ones
 	p.bornBarrier(d, lane)
-	d.began = func(due sm.Time) { d.machine.MoveDue(catalog.CompactDeleting, due) }
 	d.op.Unreported = p.unreportedDelete(d)
 	return d
 }
 
 func (p *Probe) endDelete(d *deleting, err error) {
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	d.machine.Done(err, d.done, d.fail)
 	defer p.release(d)
 	if isDone(err) {

@@ -65,9 +65,8 @@ func (p *Probe) Stable() bool {
 	if p == nil {
 		return false
 	}
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	return p.node.State() == catalog.NodeLeader && p.config.is(p.configCommitted) && p.noop > 0 && p.commitIndex >= p.noop
 }
 

@@ -80,13 +80,13 @@ func showBytes(m *sm.Machine, bytes, modeled int64) {
 }
 
 // do runs an operation on the probe's device, and adds the real duration of call to the machine.
-func (p *Probe) do(op Op, m *sm.Machine, began func(due sm.Time), call func() error) error {
+func (p *Probe) do(op Op, m *sm.Machine, running sm.State, call func() error) error {
 	op.Machine = m
 	if p.opt.Device == nil {
-		began(0)
+		m.Move(running)
 		return timed(m, call)()
 	}
-	return p.opt.Device.Do(op, began, timed(m, call))
+	return p.opt.Device.Do(op, mover(m, running), timed(m, call))
 }
 
 // timed returns call with a measurement of its real duration.
@@ -97,4 +97,9 @@ func timed(m *sm.Machine, call func() error) func() error {
 		m.Attr(catalog.AttrReal, rawio.Now()-start)
 		return err
 	}
+}
+
+// mover returns what a Device calls when the operation of a machine begins.
+func mover(m *sm.Machine, running sm.State) func(due sm.Time) {
+	return func(due sm.Time) { m.MoveDue(running, due) }
 }

@@ -31,8 +31,7 @@ func wroteOf(err error, entries int) int {
 
 // isDone reports whether an operation was done, even if it returned an error.
 func isDone(err error) bool {
-	var done *DoneError
-	return err == nil || errors.As(err, &done)
+	return err == nil || errors.As(err, new(*DoneError))
 }
 
 // onDisk records which entries of a write are on the disk, even if raft got an error. p.mu is held.

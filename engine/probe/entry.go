@@ -1,6 +1,7 @@
 package probe
 
 import (
+	"bytes"
 	"strconv"
 
 	"github.com/hashicorp/raft"
@@ -119,7 +120,7 @@ func (p *Probe) load(log Log) {
 	e := p.bornEntry(&log, catalog.EntryStored, nil, "")
 	e.machine.Attr(catalog.AttrLoaded, 1)
 	p.keep(e)
-	if log.Index > p.config.index && !p.recovering { // otherwise a snapshot has a newer one
+	if log.Index > p.config.Index && !p.recovering { // otherwise a snapshot has a newer one
 		p.found(e.config)
 	}
 }
@@ -164,20 +165,19 @@ func (e *entry) commit() {
 	e.change.committed()
 }
 
-// extension begins the Log.Extensions of a write. With it, other nodes know which client call an
+// Extension returns the Log.Extensions of the write with this number. With it, other nodes know which client call an
 // entry comes from.
-const extension = tap.WritePrefix
-
-// Extension returns the Log.Extensions of the write with this number.
-func Extension(ordinal int) []byte { return []byte(extension + strconv.Itoa(ordinal)) }
+func Extension(ordinal int) []byte { return []byte(tap.WritePrefix + strconv.Itoa(ordinal)) }
 
 // ordinal returns the number in the result of Extension, or zero.
 func ordinal(ext []byte) int64 {
+	const digitsMax = 19
 	ext, _ = tap.CutSize(ext)
-	if len(ext) <= len(extension) || len(ext) > len(extension)+19 || string(ext[:len(extension)]) != extension {
+	digits, found := bytes.CutPrefix(ext, []byte(tap.WritePrefix))
+	if !found || len(digits) > digitsMax {
 		return 0
 	}
-	n, err := strconv.ParseInt(string(ext[len(extension):]), 10, 64)
+	n, err := strconv.ParseInt(string(digits), 10, 64)
 	if err != nil {
 		return 0
 	}

@@ -27,35 +27,26 @@ func (p *Probe) FSM(inner raft.FSM) raft.FSM {
 	f := &fsm{inner: inner, probe: p}
 	f.hasher, _ = inner.(Hasher)
 	f.annotator, _ = inner.(Annotator)
-	batching, isBatching := inner.(raft.BatchingFSM)
-	config, isConfig := inner.(raft.ConfigurationStore)
-	b, c := fsmBatch{f, batching}, fsmConfig{f, config}
+	f.batching, _ = inner.(raft.BatchingFSM)
+	f.configurations, _ = inner.(raft.ConfigurationStore)
 	switch {
-	case isBatching && isConfig:
-		return struct {
-			*fsm
-			fsmBatch
-			fsmConfig
-		}{f, b, c}
-	case isBatching:
-		return struct {
-			*fsm
-			fsmBatch
-		}{f, b}
-	case isConfig:
-		return struct {
-			*fsm
-			fsmConfig
-		}{f, c}
+	case f.batching != nil && f.configurations != nil:
+		return f
+	case f.batching != nil:
+		return struct{ raft.BatchingFSM }{f}
+	case f.configurations != nil:
+		return struct{ raft.ConfigurationStore }{f}
 	}
-	return f
+	return struct{ raft.FSM }{f}
 }
 
 type fsm struct {
-	inner     raft.FSM
-	probe     *Probe
-	hasher    Hasher
-	annotator Annotator
+	inner          raft.FSM
+	batching       raft.BatchingFSM        // inner, or nil
+	configurations raft.ConfigurationStore // inner, or nil
+	probe          *Probe
+	hasher         Hasher
+	annotator      Annotator
 }
 
 // Apply implements raft.FSM.
@@ -74,32 +65,22 @@ func (f *fsm) applied(log *raft.Log) {
 	f.probe.applied(log, hash, f.annotator)
 }
 
-type fsmBatch struct {
-	fsm   *fsm
-	inner raft.BatchingFSM
-}
-
 // ApplyBatch implements raft.BatchingFSM.
-func (b fsmBatch) ApplyBatch(logs []*raft.Log) []any {
-	b.fsm.probe.applying(logs...)
-	resps := b.inner.ApplyBatch(logs)
+func (f *fsm) ApplyBatch(logs []*raft.Log) []any {
+	f.probe.applying(logs...)
+	resps := f.batching.ApplyBatch(logs)
 	for _, log := range logs {
-		b.fsm.applied(log)
+		f.applied(log)
 	}
 	return resps
 }
 
-type fsmConfig struct {
-	fsm   *fsm
-	inner raft.ConfigurationStore
-}
-
 // StoreConfiguration implements raft.ConfigurationStore.
-func (c fsmConfig) StoreConfiguration(index uint64, configuration raft.Configuration) {
+func (f *fsm) StoreConfiguration(index uint64, configuration raft.Configuration) {
 	log := &raft.Log{Index: index, Type: raft.LogConfiguration}
-	c.fsm.probe.applying(log)
-	c.inner.StoreConfiguration(index, configuration)
-	c.fsm.applied(log)
+	f.probe.applying(log)
+	f.configurations.StoreConfiguration(index, configuration)
+	f.applied(log)
 }
 
 // applying records that raft's FSM goroutine passes entries to the state machine in one call.
@@ -131,9 +112,8 @@ func (p *Probe) applying(logs ...*raft.Log) {
 
 // reachFSM marks an entry that has reached the FSM goroutine as committed, and returns its machine.
 func (p *Probe) reachFSM(index uint64) (m *sm.Machine, tracked bool) {
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	p.commit(index) // raft can get here before Attach, when the probe cannot ask for the commit index yet
 	e := p.entries[index]
 	if e == nil {
@@ -150,9 +130,8 @@ func (p *Probe) applied(log *raft.Log, hash string, annotator Annotator) {
 	if p.skipsWork() {
 		return
 	}
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	e := p.entries[log.Index]
 	if e == nil {
 		return

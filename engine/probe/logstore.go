@@ -76,12 +76,19 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	}
 	p := s.probe
 	w := p.beginAppend(logs)
-	err := p.do(Op{Kind: catalog.Append.Name(), Bytes: w.bytes, Main: true, Dispatch: w.request == nil, Unreported: p.unreportedAppend(w),
-		Entries: len(logs), First: func(n int) error { return s.LogStore.StoreLogs(logs[:n]) }}, w.machine,
-		w.began,
-		func() error { return s.LogStore.StoreLogs(logs) })
+	op := s.appendOp(w, logs)
+	op.Main, op.Dispatch = true, w.request == nil
+	err := p.do(op, w.machine, catalog.AppendWriting, func() error { return s.LogStore.StoreLogs(logs) })
 	p.endAppend(w, err)
 	return err
+}
+
+func (s *logStore) appendOp(w *appending, logs []*raft.Log) Op {
+	return Op{
+		Kind: catalog.Append.Name(), Machine: w.machine, Bytes: w.bytes, Entries: len(logs),
+		First:      func(n int) error { return s.LogStore.StoreLogs(logs[:n]) },
+		Unreported: s.probe.unreportedAppend(w),
+	}
 }
 
 // appending is one StoreLogs call.
@@ -93,16 +100,13 @@ type appending struct {
 	bytes, modeled int
 }
 
-func (w *appending) began(due sm.Time) { w.machine.MoveDue(catalog.AppendWriting, due) }
-
 func (p *Probe) beginAppend(logs []*raft.Log) *appending {
 	p.mu.Lock()
 	p.confirmRollback() // before other goroutines run, so that it directly follows the truncation
 	p.mu.Unlock()
 	p.settle()
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	p.mayEndAt(logs[0].Index - 1)
 	w := &appending{request: p.handledAppend()}
 	for _, log := range logs {
@@ -162,9 +166,8 @@ func (p *Probe) bornAppend(w *appending) {
 }
 
 func (p *Probe) endAppend(w *appending, err error) {
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	w.machine.Done(err, catalog.AppendDone, catalog.AppendFailed)
 	if err != nil && w.request != nil {
 		w.request.storeErr = err

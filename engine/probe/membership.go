@@ -5,6 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -36,7 +37,7 @@ func (p *Probe) ChangeTo(m *sm.Machine, fits func(raft.Configuration) bool) *Cha
 // That need not be the oldest one. Raft can refuse a change and store the next one before the first
 // caller has seen its answer.
 func (p *Probe) claimChange(log *Log) *Change {
-	if typeName(log.Type) != catalog.TypeConfiguration || p.handling != nil {
+	if !tap.IsConfiguration(log.Type) || p.handling != nil {
 		return nil
 	}
 	i := slices.IndexFunc(p.changes, func(c *Change) bool { return log.Members == nil || c.fits(*log.Members) })
@@ -54,10 +55,9 @@ func (c *Change) Answered() {
 		return
 	}
 	p := c.probe
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
-	p.changes = slices.DeleteFunc(p.changes, func(o *Change) bool { return o == c })
+	p.changes = without(p.changes, c)
 	if c.entry != nil {
 		c.machine.After(c.entry.machine)
 	}
@@ -116,7 +116,7 @@ func (t *Transfer) Answered() {
 	p := t.probe
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.transfers = slices.DeleteFunc(p.transfers, func(o *Transfer) bool { return o == t })
+	p.transfers = without(p.transfers, t)
 	if p.transfer == t {
 		p.transfer = nil
 	}

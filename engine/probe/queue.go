@@ -27,9 +27,8 @@ func (p *Probe) Queue(inner raft.LogStore) *Queue {
 func (q *Queue) Append(logs []*raft.Log, ended func(error)) {
 	p, store := q.store.probe, q.store.LogStore
 	w := p.beginAppend(logs)
-	op := Op{Kind: catalog.Append.Name(), Machine: w.machine, Bytes: w.bytes, Entries: len(logs), First: func(n int) error { return store.StoreLogs(logs[:n]) }}
-	op.Unreported = p.unreportedAppend(w)
-	q.device.Defer(op, w.began, timed(w.machine, func() error { return store.StoreLogs(logs) }), func(err error) {
+	op := q.store.appendOp(w, logs)
+	q.device.Defer(op, mover(w.machine, catalog.AppendWriting), timed(w.machine, func() error { return store.StoreLogs(logs) }), func(err error) {
 		p.endAppend(w, err)
 		ended(err)
 	})
@@ -51,7 +50,7 @@ func (q *Queue) Compact(from, to uint64, ended func(error)) {
 	d := p.beginCompact(from, to, false)
 	p.mu.Unlock()
 	d.op.Machine = d.machine
-	q.device.Defer(d.op, d.began, timed(d.machine, func() error { return store.DeleteRange(from, to) }), func(err error) {
+	q.device.Defer(d.op, mover(d.machine, d.running), timed(d.machine, func() error { return store.DeleteRange(from, to) }), func(err error) {
 		p.endDelete(d, err)
 		ended(err)
 	})

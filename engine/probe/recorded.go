@@ -41,16 +41,15 @@ type Configuration struct {
 	Index uint64
 }
 
+var roles = map[raft.RaftState]sm.State{raft.Follower: catalog.NodeFollower, raft.Candidate: catalog.NodeCandidate, raft.Leader: catalog.NodeLeader}
+
 // NewRecorded returns the probe for an unbroken part of a server's recording. Only the last of the old entries gets a machine.
 func NewRecorded(opt Options, past Past) *Recorded {
 	opt.Untracked = &Untracked{Range: past.Log}
 	r := &Recorded{Probe: newProbe(opt)}
-	role := catalog.NodeFollower
-	switch past.Role {
-	case raft.Candidate:
-		role = catalog.NodeCandidate
-	case raft.Leader:
-		role = catalog.NodeLeader
+	role, known := roles[past.Role]
+	if !known {
+		role = catalog.NodeFollower
 	}
 	r.bornNode(role)
 	if past.Running {
@@ -60,7 +59,7 @@ func NewRecorded(opt Options, past Past) *Recorded {
 	if past.Leader != "" {
 		r.Follows(past.Leader)
 	}
-	r.setConfigs(config{past.Config.Configuration, past.Config.Index}, config{past.Committed.Configuration, past.Committed.Index})
+	r.setConfigs(config(past.Config), config(past.Committed))
 	r.loadLog(past)
 	r.Attach(&r.commit)
 	r.Commits(past.Commit)
@@ -125,7 +124,7 @@ func (r *Recorded) Proposes(term uint64) bool {
 
 // Proposal is Probe.Apply without the data. Put the result into Log.Apply.
 func (r *Recorded) Proposal(cause *sm.Machine, label string) *Apply {
-	return &Apply{probe: r.Probe, machine: r.opt.Buffer.BornOf(cause, catalog.Proposes, catalog.Apply, catalog.ApplyQueued, ClientLane(0), "", label)}
+	return r.newApply(cause, catalog.Proposes, 0, label)
 }
 
 // Commits records raft's commit index.
@@ -136,8 +135,7 @@ func (r *Recorded) Commits(index uint64) {
 
 // Becomes records raft's role.
 func (r *Recorded) Becomes(role raft.RaftState) {
-	same := map[raft.RaftState]sm.State{raft.Follower: catalog.NodeFollower, raft.Candidate: catalog.NodeCandidate, raft.Leader: catalog.NodeLeader}
-	if state, ok := same[role]; !ok || state != r.node.State() {
+	if state, ok := roles[role]; !ok || state != r.node.State() {
 		r.observe(role)
 	}
 }
@@ -149,7 +147,7 @@ func (r *Recorded) Follows(leader string) {
 
 // Finds records a configuration entry that raft reads while it starts.
 func (r *Recorded) Finds(c Configuration) {
-	if c.Index > r.config.index {
+	if c.Index > r.config.Index {
 		r.adopt(&config{c.Configuration, c.Index})
 	}
 }
@@ -161,7 +159,7 @@ func (r *Recorded) Stores(logs []Log) (end func(error)) {
 		r.addEntry(w, &logs[i])
 	}
 	r.bornAppend(w)
-	w.began(0)
+	w.machine.Move(catalog.AppendWriting)
 	return func(err error) { r.endAppend(w, err) }
 }
 
@@ -176,7 +174,7 @@ func (r *Recorded) Compacts(first, last uint64, install bool) (end func(error)) 
 }
 
 func (r *Recorded) deletes(d *deleting) (end func(error)) {
-	d.began(0)
+	d.machine.Move(d.running)
 	return func(err error) { r.endDelete(d, err) }
 }
 

@@ -43,10 +43,8 @@ const heartbeatPart = 10
 func (p *Probe) replicationBegins(peer string) {
 	r := &replication{peer: peer, term: p.term}
 	r.machine = p.opt.Buffer.Born(catalog.Replication, catalog.ReplicationSequential, p.outLane(peer), p.opt.Node+">"+peer, termLabel(p.term))
-	if raft := p.raft.Load(); raft != nil {
-		if c, ok := (*raft).(scheduler); ok {
-			r.machine.Attr(catalog.AttrHeartbeatEvery, int64(c.ReloadableConfig().HeartbeatTimeout/heartbeatPart))
-		}
+	if c, ok := p.raft.(scheduler); ok {
+		r.machine.Attr(catalog.AttrHeartbeatEvery, int64(c.ReloadableConfig().HeartbeatTimeout/heartbeatPart))
 	}
 	p.replications = append(p.replications, r)
 	p.beginProgress(r)
@@ -234,11 +232,7 @@ func (p *Probe) in(d time.Duration) sm.Time {
 // failureWait and maxFailureScale).
 func backoff(failures uint64) time.Duration {
 	const scaleMax = 12
-	wait := 10 * time.Millisecond
-	for range max(min(failures, scaleMax), 2) - 2 {
-		wait *= 2
-	}
-	return wait
+	return 10 * time.Millisecond << (max(min(failures, scaleMax), 2) - 2)
 }
 
 // replicationsStored records that the leader stored entries, which wakes all replications. p.mu is
@@ -332,7 +326,7 @@ func (p *Probe) replicationStopped(r *replication) {
 		r.machine.Move(catalog.ReplicationEnding)
 	}
 	r.machine.Move(catalog.ReplicationStopped)
-	p.replications = slices.DeleteFunc(p.replications, func(o *replication) bool { return o == r })
+	p.replications = without(p.replications, r)
 }
 
 // stopGrace is how long raft needs at most to send another request.

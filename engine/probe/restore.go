@@ -95,8 +95,7 @@ func (f *fsm) Restore(r io.ReadCloser) error {
 
 func (f *fsm) restore(w *restoring, r io.ReadCloser) error {
 	p := f.probe
-	err := p.do(Op{Kind: catalog.Restore.Name(), Bytes: w.bytes, Reads: true, Main: true}, w.machine,
-		func(due sm.Time) { w.machine.MoveDue(catalog.RestoreWriting, due) },
+	err := p.do(Op{Kind: catalog.Restore.Name(), Bytes: w.bytes, Reads: true, Main: true}, w.machine, catalog.RestoreWriting,
 		func() error { return f.inner.Restore(r) })
 	if err == nil && f.annotator != nil {
 		f.annotator.Annotate(w.machine, w.at.Index)
@@ -119,9 +118,8 @@ type restoring struct {
 
 func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 	p.settle()
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	w := &restoring{request: p.handledInstall()}
 	var name string
 	if meta != nil {

@@ -69,17 +69,11 @@ type scheduler interface{ ReloadableConfig() raft.ReloadableConfig }
 // only every SnapshotInterval, to decide whether it needs a snapshot (snapshot.go, shouldSnapshot).
 // If so, that snapshot comes before any that users have requested.
 func (p *Probe) checksSnapshot(last uint64) {
-	r := p.raft.Load()
-	if r == nil {
-		return // raft is starting
-	}
-	s, ok := (*r).(scheduler)
-	if !ok {
-		return
-	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.due = last-p.covered.Index >= s.ReloadableConfig().SnapshotThreshold
+	if s, ok := p.raft.(scheduler); ok { // not while raft is starting
+		p.due = last-p.covered.Index >= s.ReloadableConfig().SnapshotThreshold
+	}
 }
 
 // takes returns the machine of the snapshot that raft's snapshot goroutine is taking. at is its
@@ -109,7 +103,7 @@ func (p *Probe) BeginCapture(due sm.Time) (end func()) {
 	}
 	m, began := p.takes(""), p.opt.Runtime.Now()
 	m.Attr(catalog.AttrCaptureDue, int64(due))
-	return func() { m.Attr(catalog.AttrCaptured, int64(p.opt.Runtime.Now().Sub(began))) }
+	return func() { m.Attr(catalog.AttrCaptured, int64(p.since(began))) }
 }
 
 // tookSnapshot records the end of a snapshot, or why raft did not take it. This is only in raft's
@@ -141,9 +135,8 @@ func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64,
 // it comes from outside, and that raft's main goroutine writes it.
 func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configuration, caller tap.Function) (m *sm.Machine, install bool) {
 	p.settle()
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	buf, at := p.opt.Buffer, subject(term, index)
 	switch r := p.handledInstall(); {
 	case r != nil && caller != tap.TakeSnapshot:
@@ -162,17 +155,6 @@ func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configurati
 	m.Attr(catalog.AttrTerm, int64(term))
 	m.AttrText(catalog.AttrConfiguration, ConfigText(configuration))
 	return m, install
-}
-
-// encodedConfiguration is ConfigText for an encoded configuration. It returns "" if the data is
-// damaged, because raft's decoder panics.
-func encodedConfiguration(data []byte) (text string) {
-	defer func() {
-		if recover() != nil {
-			text = ""
-		}
-	}()
-	return ConfigText(raft.DecodeConfiguration(data))
 }
 
 // snapshotSink is a snapshot that is being written.
@@ -211,8 +193,7 @@ func (s *snapshotSink) Close() error {
 	p, m := s.probe, s.machine
 	size := snapshotSize(p.sized, int64(s.bytes))
 	showBytes(m, size, size-int64(s.bytes))
-	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: int(size), Main: s.install, Unreported: s.unreported}, m,
-		func(due sm.Time) { m.MoveDue(catalog.SnapshotWriting, due) }, s.SnapshotSink.Close)
+	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: int(size), Main: s.install, Unreported: s.unreported}, m, catalog.SnapshotWriting, s.SnapshotSink.Close)
 	p.endSnapshot(m, s.index, s.term, s.install, err)
 	if err != nil {
 		s.SnapshotSink.Cancel() // raft does not do this for a snapshot from the leader
@@ -221,9 +202,8 @@ func (s *snapshotSink) Close() error {
 }
 
 func (p *Probe) endSnapshot(m *sm.Machine, index, term uint64, install bool, err error) {
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	m.Done(err, catalog.SnapshotDone, catalog.SnapshotFailed)
 	if err != nil {
 		return

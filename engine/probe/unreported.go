@@ -17,9 +17,8 @@ func (p *Probe) unreportedAppend(w *appending) func() {
 
 func (p *Probe) unreportedDelete(d *deleting) func() {
 	return func() {
-		p.mu.Lock()
+		p.lockAndObserve()
 		defer p.mu.Unlock()
-		p.observeCommit()
 		last := p.entries[min(d.to, p.last)]
 		p.forgetDeleted(d)
 		if last != nil {

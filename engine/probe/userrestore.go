@@ -33,9 +33,8 @@ func (u *UserRestore) Answered() (stored string) {
 		return catalog.StoredUnknown
 	}
 	p := u.probe
-	p.mu.Lock()
+	p.lockAndObserve()
 	defer p.mu.Unlock()
-	p.observeCommit()
 	p.userRestore = nil
 	if !p.stopped.Load() {
 		p.awaitsRestore.Store(false)

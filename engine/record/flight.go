@@ -51,9 +51,14 @@ func (r *Recorder) trouble(why string) {
 func (r *Recorder) dumpOnTrouble(ctx context.Context) {
 	var last time.Time
 	for {
-		why, ok := r.nextTrouble()
-		if !ok {
-			return
+		var why string
+		select {
+		case why = <-r.troubles:
+		case <-r.closing.Done():
+			if len(r.troubles) == 0 {
+				return
+			}
+			why = <-r.troubles // programs often exit right after an error
 		}
 		r.markDump(why)
 		wait := max(aftermath, dumpEvery-time.Since(last))
@@ -71,21 +76,6 @@ func (r *Recorder) dumpOnTrouble(ctx context.Context) {
 		if last = time.Now(); r.closing.Err() != nil {
 			return
 		}
-	}
-}
-
-// nextTrouble waits for trouble or for Close. It prefers trouble, because programs often exit right after an error.
-func (r *Recorder) nextTrouble() (why string, ok bool) {
-	select {
-	case why = <-r.troubles:
-		return why, true
-	case <-r.closing.Done():
-	}
-	select {
-	case why = <-r.troubles:
-		return why, true
-	default:
-		return "", false
 	}
 }
 

@@ -10,44 +10,26 @@ import (
 
 // stateMachine records what raft gives to the application's state machine. Raft calls it on one goroutine at a time.
 type stateMachine struct {
-	inner   raft.FSM
-	life    *life
-	indexes []uint64 // of the Apply in progress
-}
-
-type batching struct {
-	fsm   *stateMachine
-	inner raft.BatchingFSM
-}
-
-type configurationStore struct {
-	fsm   *stateMachine
-	inner raft.ConfigurationStore
+	inner          raft.FSM
+	batching       raft.BatchingFSM        // inner, or nil
+	configurations raft.ConfigurationStore // inner, or nil
+	life           *life
+	indexes        []uint64 // of the Apply in progress
 }
 
 func (l *life) wrapFSM(inner raft.FSM) raft.FSM {
 	f := &stateMachine{inner: inner, life: l}
-	b, isBatching := inner.(raft.BatchingFSM)
-	c, storesConfigurations := inner.(raft.ConfigurationStore)
+	f.batching, _ = inner.(raft.BatchingFSM)
+	f.configurations, _ = inner.(raft.ConfigurationStore)
 	switch {
-	case isBatching && storesConfigurations:
-		return struct {
-			*stateMachine
-			batching
-			configurationStore
-		}{f, batching{f, b}, configurationStore{f, c}}
-	case isBatching:
-		return struct {
-			*stateMachine
-			batching
-		}{f, batching{f, b}}
-	case storesConfigurations:
-		return struct {
-			*stateMachine
-			configurationStore
-		}{f, configurationStore{f, c}}
+	case f.batching != nil && f.configurations != nil:
+		return f
+	case f.batching != nil:
+		return struct{ raft.BatchingFSM }{f}
+	case f.configurations != nil:
+		return struct{ raft.ConfigurationStore }{f}
 	}
-	return f
+	return struct{ raft.FSM }{f}
 }
 
 // Apply implements raft.FSM.
@@ -60,27 +42,25 @@ func (f *stateMachine) Apply(log *raft.Log) any {
 }
 
 // ApplyBatch implements raft.BatchingFSM.
-func (b batching) ApplyBatch(logs []*raft.Log) []any {
+func (f *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 	if len(logs) == 0 {
-		return b.inner.ApplyBatch(logs)
+		return f.batching.ApplyBatch(logs)
 	}
-	f := b.fsm
 	f.indexes = f.indexes[:0]
 	for _, log := range logs {
 		f.indexes = append(f.indexes, log.Index)
 	}
 	f.begin()
-	responses := b.inner.ApplyBatch(logs)
+	responses := f.batching.ApplyBatch(logs)
 	f.end()
 	return responses
 }
 
 // StoreConfiguration implements raft.ConfigurationStore.
-func (c configurationStore) StoreConfiguration(index uint64, configuration raft.Configuration) {
-	f := c.fsm
+func (f *stateMachine) StoreConfiguration(index uint64, configuration raft.Configuration) {
 	f.indexes = append(f.indexes[:0], index)
 	f.begin()
-	c.inner.StoreConfiguration(index, configuration)
+	f.configurations.StoreConfiguration(index, configuration)
 	f.end()
 }
 
@@ -113,7 +93,7 @@ func (f *stateMachine) end() {
 func (f *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
 	op := f.life.beginCapture()
 	s, err := f.inner.Snapshot()
-	f.life.endCapture(op, errorText(err))
+	f.life.finish(op, errorText(err))
 	if err != nil {
 		return s, err
 	}

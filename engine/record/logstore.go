@@ -58,7 +58,7 @@ func (s *logStore) GetLog(index uint64, log *raft.Log) error {
 	switch {
 	case err != nil && !errors.Is(err, raft.ErrLogNotFound):
 		l.storageFailed("read an entry", errorText(err))
-	case err == nil && l.scanning.Load() && isConfiguration(log):
+	case err == nil && l.scanning.Load() && tap.IsConfiguration(log.Type):
 		found := calls.Configuration{Index: index, Members: decodeMembers(log, l.trans)}
 		l.lock()
 		defer l.unlock()

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"os"
 	"runtime/debug"
 
@@ -65,12 +66,8 @@ func raftVersion() string {
 		return ""
 	}
 	for _, m := range info.Deps {
-		switch {
-		case m.Path != "github.com/hashicorp/raft":
-		case m.Replace != nil:
-			return m.Replace.Version
-		default:
-			return m.Version
+		if m.Path == "github.com/hashicorp/raft" {
+			return cmp.Or(m.Replace, m).Version
 		}
 	}
 	return ""

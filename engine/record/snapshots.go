@@ -193,7 +193,8 @@ func (l *life) beginCapture() calls.Op {
 	return c.Op
 }
 
-func (l *life) endCapture(op calls.Op, failure string) {
+// finish is done for a callback that records nothing else.
+func (l *life) finish(op calls.Op, failure string) {
 	l.lock()
 	defer l.unlock()
 	l.done(op, 0, failure)

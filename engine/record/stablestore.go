@@ -86,9 +86,7 @@ func (s *stableStore) begin(set calls.Set) calls.Op {
 
 func (s *stableStore) end(op calls.Op, err error) error {
 	l, failure := s.life, errorText(err)
-	l.lock()
-	l.done(op, 0, failure)
-	l.unlock()
+	l.finish(op, failure)
 	l.storageFailed("store its term or its vote", failure)
 	return err
 }

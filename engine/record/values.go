@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/internal/servers/calls"
 )
 
@@ -22,33 +22,18 @@ const (
 // entryOf returns an entry without its label, its proposal and its members.
 func entryOf(log *raft.Log) calls.Entry {
 	e := calls.Entry{Position: calls.Position{Term: log.Term, Index: log.Index}, Type: calls.EntryType(log.Type), Size: len(log.Data)}
-	if isConfiguration(log) {
+	if tap.IsConfiguration(log.Type) {
 		e.Type = calls.ConfigurationEntry
 	}
 	return e
 }
 
-// isConfiguration includes the two types that raft writes before version 3 of its protocol.
-func isConfiguration(log *raft.Log) bool {
-	return log.Type == raft.LogConfiguration || log.Type == raft.LogAddPeerDeprecated || log.Type == raft.LogRemovePeerDeprecated
-}
-
-// decodeMembers returns the members in a configuration entry, or nil if it is damaged. Raft's decoder panics then.
+// decodeMembers returns the members in a configuration entry, or nil if it is damaged.
 func decodeMembers(log *raft.Log, trans raft.Transport) []calls.Member {
-	defer func() { _ = recover() }()
-	if log.Type == raft.LogConfiguration {
-		return configurationOf(raft.DecodeConfiguration(log.Data), 0).Members
+	if m := tap.MembersIn(log, trans); m != nil {
+		return configurationOf(m.Configuration, 0).Members
 	}
-	var peers [][]byte // configuration.go, decodePeers
-	if codec.NewDecoderBytes(log.Data, &codec.MsgpackHandle{}).Decode(&peers) != nil {
-		return nil
-	}
-	var c raft.Configuration
-	for _, peer := range peers {
-		address := trans.DecodePeer(peer)
-		c.Servers = append(c.Servers, raft.Server{ID: raft.ServerID(address), Address: address})
-	}
-	return configurationOf(c, 0).Members
+	return nil
 }
 
 func configurationOf(c raft.Configuration, index uint64) calls.Configuration {

@@ -111,29 +111,29 @@ func (a *Arrivals) relay(rpc raft.RPC, r Request) bool {
 		case a.out <- rpc: // main is usually waiting, and this is cheaper than a select with three channels
 			return true
 		default:
-			return a.hand(rpc)
+			return hand(a, a.out, rpc, a.draining)
 		}
 	}
 	back := rpc.RespChan
 	rpc.RespChan = a.answers
-	if !a.hand(rpc) {
+	if !hand(a, a.out, rpc, a.draining) {
 		r.Answered(nil, raft.ErrTransportShutdown)
 		return false
 	}
 	r.Processing()
 	answer, ok := a.await(r)
-	return ok && a.answer(back, answer)
+	return ok && hand(a, back, answer, a.quit)
 }
 
-// hand waits until main takes a request. It returns false if the goroutine must end.
-func (a *Arrivals) hand(rpc raft.RPC) bool {
+// hand passes a request to main, or a response to the transport, and serves Settle meanwhile. It returns false if stop is closed first.
+func hand[T any](a *Arrivals, to chan<- T, value T, stop <-chan struct{}) bool {
 	for {
 		select {
-		case a.out <- rpc:
+		case to <- value:
 			return true
 		case <-a.query:
 			a.settled <- struct{}{}
-		case <-a.draining:
+		case <-stop:
 			return false
 		}
 	}
@@ -167,20 +167,6 @@ func (a *Arrivals) await(r Request) (answer raft.RPCResponse, ok bool) {
 		}
 		if ok || quit {
 			return answer, ok
-		}
-	}
-}
-
-// answer passes the response to the transport. It returns false if the goroutine must end.
-func (a *Arrivals) answer(back chan<- raft.RPCResponse, answer raft.RPCResponse) bool {
-	for {
-		select {
-		case back <- answer:
-			return true
-		case <-a.query:
-			a.settled <- struct{}{}
-		case <-a.quit:
-			return false
 		}
 	}
 }

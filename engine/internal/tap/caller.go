@@ -2,6 +2,7 @@ package tap
 
 import (
 	"runtime"
+	"slices"
 	"strings"
 )
 
@@ -41,10 +42,8 @@ func CalledBy(functions ...Function) Function {
 		f, more := frames.Next()
 		if name, is := strings.CutPrefix(f.Function, "github.com/hashicorp/raft."); is {
 			name = strings.TrimPrefix(name, "(*Raft).")
-			for _, want := range functions {
-				if Function(name) == want {
-					return want
-				}
+			if slices.Contains(functions, Function(name)) {
+				return Function(name)
 			}
 		}
 		if !more {

@@ -15,12 +15,6 @@ type Inside struct {
 	Progress func(peer string, term uint64) (Progress, bool)
 }
 
-// Members is a configuration, with the index of its entry.
-type Members struct {
-	raft.Configuration
-	Index uint64
-}
-
 // Progress is what a leader knows of a peer's log.
 type Progress struct {
 	Next  uint64 // without a pipeline's entries in flight
