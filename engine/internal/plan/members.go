@@ -38,16 +38,14 @@ func (p *planner) electable(node string) error {
 	return nil
 }
 
-func (p *planner) voters() []string {
-	return slices.DeleteFunc(slices.Clone(p.Nodes), func(n string) bool { return p.config.Of(n) != replay.Voter })
-}
+func (p *planner) voters() []string { return p.with(replay.Voter) }
 
-func (p *planner) nonvoters() []string {
-	return slices.DeleteFunc(slices.Clone(p.Nodes), func(n string) bool { return p.config.Of(n) != replay.Nonvoter })
+func (p *planner) with(s string) []string {
+	return slices.DeleteFunc(slices.Clone(p.Nodes), func(n string) bool { return p.config.Of(n) != s })
 }
 
 // members returns the voters, then the nonvoters.
-func (p *planner) members() []string { return append(p.voters(), p.nonvoters()...) }
+func (p *planner) members() []string { return append(p.voters(), p.with(replay.Nonvoter)...) }
 
 // majority is how many votes a leader needs.
 func (p *planner) majority() int { return majority.Of(len(p.voters())) }

@@ -21,17 +21,10 @@ type planner struct {
 
 // byPreference lists the members: the leader first, nonvoters last.
 func (p *planner) byPreference() []string {
-	leader := p.View.Leader()
-	names := p.members()
-	slices.SortStableFunc(names, func(a, b string) int {
-		switch {
-		case a == leader:
-			return -1
-		case b == leader:
-			return 1
-		}
-		return 0
-	})
+	leader, names := p.View.Leader(), p.members()
+	if i := slices.Index(names, leader); i > 0 {
+		return slices.Concat([]string{leader}, names[:i], names[i+1:])
+	}
 	return names
 }
 
@@ -60,7 +53,7 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 	if prepare := p.prepare(); len(prepare.Commands) > 0 {
 		return prepare, nil
 	}
-	return p.fresh(node, from)
+	return p.fresh(node, from), nil
 }
 
 // fillMax is how many entries a plan writes at most to reach an index.
@@ -93,13 +86,8 @@ func (p *planner) possible(node string, from uint64) error {
 }
 
 // rest returns the other nodes.
-func (p *planner) rest(but ...string) (rest []string) {
-	for _, name := range p.Nodes {
-		if !slices.Contains(but, name) {
-			rest = append(rest, name)
-		}
-	}
-	return rest
+func (p *planner) rest(but ...string) []string {
+	return slices.DeleteFunc(slices.Clone(p.Nodes), func(name string) bool { return slices.Contains(but, name) })
 }
 
 // newerLeader returns another node that leads in the node's term or a later one.

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -9,8 +8,8 @@ import (
 	"raftscope/replay/cond"
 )
 
-// fresh plans for a cluster with no cuts, a leader and, unless it is busy, equal logs.
-func (p *planner) fresh(node string, from uint64) (Plan, error) {
+// fresh plans for a cluster with no cuts, a leader and, unless it is busy, equal logs. from is zero, or beyond the node's log.
+func (p *planner) fresh(node string, from uint64) Plan {
 	leader, last := p.View.Leader(), p.View.Node(node).Last
 	if p.busy {
 		last = p.View.Node(leader).Last
@@ -18,12 +17,11 @@ func (p *planner) fresh(node string, from uint64) (Plan, error) {
 	if from == 0 {
 		from = last + 1
 	}
-	if from <= last {
-		return Plan{}, fmt.Errorf("entry %d is on all nodes and will be committed, so raft never truncates it", from)
-	}
 	var pl Plan
-	if fill := from - last - 1; fill > 0 {
-		pl.add(p.fill(fill), runUntil(cond.LogsEqual{}))
+	if gap := from - last - 1; gap > 0 { // committed entries give the lost one the right index
+		fill := writes(grammar.LeaderNode, keptValue, gap)
+		fill.Wait = true
+		pl.add(fill, runUntil(cond.LogsEqual{}))
 	}
 	switch others := p.others(node); {
 	case node == leader, len(others)-1 >= p.majority():
@@ -34,24 +32,18 @@ func (p *planner) fresh(node string, from uint64) (Plan, error) {
 	default:
 		p.electedAlone(&pl, node, leader, from)
 	}
-	return pl, nil
+	return pl
 }
 
 // key is the one that plans write to.
 const key = "demo"
 
-// fill writes n entries that are committed, so that the lost one gets the right index.
-func (p *planner) fill(n uint64) grammar.Command {
-	w := grammar.Write{Node: grammar.LeaderNode, Op: grammar.Set, Key: key, Args: []string{"1"}, Wait: true}
-	if n > 1 {
-		w.Times = int(n)
-	}
-	return w
-}
+// The values of the writes that a plan commits, and of those that it truncates.
+const keptValue, lostValue = "1", "2"
 
-// lost writes n entries that will be truncated.
-func lost(node string, n uint64) grammar.Write {
-	w := grammar.Write{Node: node, Op: grammar.Set, Key: key, Args: []string{"2"}}
+// writes returns n equal writes.
+func writes(node, value string, n uint64) grammar.Write {
+	w := grammar.Write{Node: node, Op: grammar.Set, Key: key, Args: []string{value}}
 	if n > 1 {
 		w.Times = int(n)
 	}
@@ -62,8 +54,8 @@ func lost(node string, n uint64) grammar.Write {
 func (pl *Plan) Distinguish() {
 	var all []grammar.Command
 	for _, c := range pl.Commands {
-		w, writes := c.(grammar.Write)
-		if !writes || w.Wait {
+		w, isWrite := c.(grammar.Write)
+		if !isWrite || w.Wait {
 			all = append(all, c)
 			continue
 		}
@@ -87,7 +79,7 @@ func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
 	others := slices.DeleteFunc(p.others(node), func(name string) bool { return name == leader })
 	pl.add(
 		grammar.Cut{Left: side, Right: p.rest(side...)},
-		lost(leader, p.entries),
+		writes(leader, lostValue, p.entries),
 		p.stored(node, from),
 		runUntil(someLeader(others)),
 		grammar.Heal{},
@@ -115,7 +107,7 @@ func (p *planner) electedAlone(pl *Plan, node, leader string, from uint64) {
 		pl.add(grammar.Clear{Rule: p.Rules + i + 1})
 	}
 	if p.entries > 1 {
-		pl.add(lost(node, p.entries-1))
+		pl.add(writes(node, lostValue, p.entries-1))
 	}
 	pl.add(
 		p.stored(node, from),
