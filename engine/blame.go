@@ -18,8 +18,8 @@ func (s *Session) deathOfApp(silent time.Duration) *Death {
 	d := &Death{Reason: crash.Reason, Stacks: cmp.Or(crash.Report, output), Blame: crash.Blame(silent)}
 	switch {
 	case d.Blame != nil:
-	case strings.HasPrefix(crash.LastLine(), "raftscope: "):
-		d.Reason = crash.LastLine()
+	case strings.HasPrefix(crash.LastLine, "raftscope: "):
+		d.Reason = crash.LastLine
 	case !s.greeted:
 		d.Reason = fmt.Sprintf("it runs this program again, but did not get to sim.Use or sim.Test for the app %s (%s)%s",
 			s.app.Name, cmp.Or(crash.Reason, s.exit.String()), crash.LastWords())

@@ -42,15 +42,10 @@ func (c Counterparts) learn(was, is []string) {
 
 // firstFree returns the first node of is that has taken the place of no node of was. There must be one.
 func (c Counterparts) firstFree(was, is []string) string {
-	taken := c.ofAll(was)
-	return is[slices.IndexFunc(is, func(node string) bool { return !slices.Contains(taken, node) })]
-}
-
-func (c Counterparts) ofAll(nodes []string) (all []string) {
-	for _, node := range nodes {
-		all = append(all, c.of(node))
+	isFree := func(node string) bool {
+		return !slices.ContainsFunc(was, func(old string) bool { return c.of(old) == node })
 	}
-	return all
+	return is[slices.IndexFunc(is, isFree)]
 }
 
 // pickAgain returns the line that the user would have picked from the menu at a moment of the new run.

@@ -93,7 +93,8 @@ func debuggee(wall bool) int {
 		return newWallServer(dir).run()
 	}
 	cluster.Bubble(func() {
-		d := &server{dir: dir, in: &lineReader{in: rawio.Stdin{}}, out: rawio.Write, pause: newPauses(), copier: newCopier()}
+		d := &server{dir: dir, in: &lineReader{in: rawio.Stdin{}}, out: rawio.Write, copier: newCopier()}
+		d.pause, _ = time.ParseDuration(os.Getenv(pauseEnv)) // the session has formatted it
 		os.Exit(d.run())
 	})
 	return 0
@@ -118,10 +119,10 @@ type server struct {
 	out    output
 	enc    *recorder.Encoder
 	world  *cluster.World
-	events []sm.Event // not written yet
-	wrote  int64      // the real time of the last write
-	told   int64      // the real time of the last status
-	pause  pauses
+	events []sm.Event    // not written yet
+	wrote  int64         // the real time of the last write
+	told   int64         // the real time of the last status
+	pause  time.Duration // see pauseEnv
 	began  int64
 	seed   uint64
 
@@ -278,9 +279,7 @@ func (s *server) command(line string) (err error) {
 		return err
 	}
 	if err != nil {
-		if err := s.report("failed", err); err != nil {
-			return err
-		}
+		return s.report("failed", err)
 	}
 	return nil
 }
@@ -339,7 +338,7 @@ const listenEvery = int64(time.Millisecond)
 
 // poll runs at every instant while a command runs.
 func (s *server) poll() error {
-	s.pause.maybe()
+	maybePause(s.pause)
 	if s.taken >= s.copyFrom {
 		if _, err := s.checkpoint(true); err != nil {
 			return err
@@ -356,16 +355,14 @@ func (s *server) poll() error {
 		return nil
 	}
 	s.listened = now
-	line, ok, err := s.in.ready()
-	switch {
-	case err != nil:
-		return err
-	case ok && line == "":
-		return ErrInterrupted
-	case ok:
-		return errBusy
+	if !s.in.pending() {
+		return nil
 	}
-	return nil
+	line, err := s.in.next() // it only blocks if part of a line has arrived
+	if err == nil && line == "" {
+		return ErrInterrupted
+	}
+	return cmp.Or(err, errBusy)
 }
 
 // report writes the events so far and a status.
@@ -433,4 +430,13 @@ func (s *server) stats() Stats {
 		Counts: s.world.Counts(), Real: time.Duration(rawio.Now() - s.began),
 		Goroutines: runtime.NumGoroutine(), Files: openFiles(), Heap: heap[0].Value.Uint64(),
 	}
+}
+
+// openFiles counts the process's open file descriptors. It returns zero on a system that does not list them.
+func openFiles() int {
+	entries, err := os.ReadDir("/proc/self/fd")
+	if err != nil {
+		return 0
+	}
+	return len(entries) - 1 // without the one that we use to list them
 }

@@ -125,19 +125,18 @@ func (d *Delve) reach(ctx context.Context) (s *Session, rest []Line, err error) 
 	if s, err = launch(d.journal.Cluster, d.opt, &repetition{journal: d.journal}); err != nil {
 		return nil, nil, err
 	}
-	stop := context.AfterFunc(ctx, s.Kill)
-	for rest = d.journal.Lines; len(rest) > 0 && !s.trapped && err == nil; rest = rest[1:] {
-		err = runLines(s, rest[:1], nil)
-	}
-	if !stop() {
-		err = ctx.Err()
-	} else if err == nil && !s.trapped {
-		err = s.again.diverged(sm.Event{})
-	}
-	if err != nil {
-		return nil, nil, errors.Join(err, s.Close())
-	}
-	return s, rest, nil
+	s, err = s.drive(ctx, func() error {
+		for rest = d.journal.Lines; !s.trapped; rest = rest[1:] {
+			if len(rest) == 0 {
+				return s.again.diverged(sm.Event{})
+			}
+			if err := runLines(s, rest[:1], nil); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return s, rest, err
 }
 
 // overtime is how long a cluster runs under Delve after its journal. A step from the last event needs time to pass.

@@ -65,11 +65,6 @@ type Line struct {
 // missing, or if the run did not come from commands that this version knows.
 func JournalOf(v replay.View) (*Journal, error) { return journalAfter(context.Background(), nil, v) }
 
-// extend returns the journal up to a later moment of the same run. It only reads the new commands.
-func (j *Journal) extend(ctx context.Context, v replay.View) (*Journal, error) {
-	return journalAfter(ctx, append([]Line{{Command: j.Cluster}}, j.Lines...), v)
-}
-
 func endOf(v replay.View) cluster.Moment { return cluster.Moment{At: v.Now(), Events: v.Events()} }
 
 // journalAfter is JournalOf for a run whose first lines are known, including that of the cluster.

@@ -106,13 +106,14 @@ func (l *Looker) Node(ctx context.Context, at replay.View, name string) (n sourc
 }
 
 func nodeAmong(running []source.Node, name string) (source.Node, error) {
-	if i := slices.IndexFunc(running, func(n source.Node) bool { return n.Name == name && len(n.Goroutines) > 0 }); i >= 0 {
+	switch i := slices.IndexFunc(running, func(n source.Node) bool { return n.Name == name }); {
+	case i < 0:
+		return source.Node{}, fmt.Errorf("%s %w, so it has no goroutines and no variables", human.Clean(name), source.ErrDown)
+	case len(running[i].Goroutines) == 0:
+		return source.Node{}, fmt.Errorf("raft on %s %w while its process starts or ends", human.Clean(name), source.ErrDown)
+	default:
 		return running[i], nil
 	}
-	if slices.ContainsFunc(running, func(n source.Node) bool { return n.Name == name }) {
-		return source.Node{}, fmt.Errorf("raft on %s %w while its process starts or ends", human.Clean(name), source.ErrDown)
-	}
-	return source.Node{}, fmt.Errorf("%s %w, so it has no goroutines and no variables", human.Clean(name), source.ErrDown)
 }
 
 func (l *Looker) nodes(ctx context.Context, at replay.View) ([]source.Node, error) {

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"math/rand/v2"
-	"os"
 	"time"
 
 	"raftscope/internal/base/rawio"
@@ -12,25 +11,13 @@ import (
 // --verify --pause` shows that real time has no effect on a run.
 const pauseEnv = "RAFTSCOPE_PAUSE"
 
-// pauses are random pauses in real time between instants. They are not seeded, because they must
-// differ from run to run.
-type pauses struct{ longest time.Duration }
-
-func newPauses() pauses {
-	d, err := time.ParseDuration(os.Getenv(pauseEnv))
-	if err != nil || d < 0 {
-		return pauses{}
-	}
-	return pauses{d}
-}
-
-// maybe pauses at one instant in a hundred. Short pauses are more likely: 1 to 10 µs is as likely
-// as 0.1 to 1 s.
-func (p pauses) maybe() {
-	if p.longest == 0 || rand.IntN(100) != 0 {
+// maybePause pauses in real time at one instant in a hundred. Short pauses are more likely: 1 to 10 µs is as likely
+// as 0.1 to 1 s. They are not seeded, because they must differ from run to run.
+func maybePause(longest time.Duration) {
+	if longest <= 0 || rand.IntN(100) != 0 {
 		return
 	}
-	d := p.longest
+	d := longest
 	for range rand.IntN(7) {
 		d /= 10
 	}

@@ -29,8 +29,9 @@ type lineReader struct {
 // next blocks until there is a complete line.
 func (r *lineReader) next() (string, error) {
 	for {
-		if line, ok := r.take(); ok {
-			return line, nil
+		if line, rest, ok := bytes.Cut(r.buf, []byte("\n")); ok {
+			r.buf = rest
+			return string(line), nil
 		}
 		if err := r.fill(); err != nil {
 			return "", err
@@ -38,30 +39,8 @@ func (r *lineReader) next() (string, error) {
 	}
 }
 
-// ready returns a line if there is one. It blocks only if part of a line has arrived.
-func (r *lineReader) ready() (line string, ok bool, err error) {
-	if line, ok := r.take(); ok {
-		return line, true, nil
-	}
-	if !r.in.Readable() {
-		return "", false, nil
-	}
-	line, err = r.next()
-	return line, err == nil, err
-}
-
 // pending reports whether some input has arrived, or its end.
 func (r *lineReader) pending() bool { return len(r.buf) > 0 || r.in.Readable() }
-
-func (r *lineReader) take() (string, bool) {
-	i := bytes.IndexByte(r.buf, '\n')
-	if i < 0 {
-		return "", false
-	}
-	line := string(r.buf[:i])
-	r.buf = append(r.buf[:0], r.buf[i+1:]...)
-	return line, true
-}
 
 func (r *lineReader) fill() error {
 	if len(r.buf) > lineMax {

@@ -53,7 +53,8 @@ func (sh *shadow) near(to cluster.Moment) bool {
 // advance continues to a later moment of the same run. If it fails, the shadow is closed.
 func (sh *shadow) advance(ctx context.Context, to replay.View) error {
 	s, begun := sh.session, len(sh.journal.Lines)
-	j, err := sh.journal.extend(ctx, to)
+	known := append([]Line{{Command: sh.journal.Cluster}}, sh.journal.Lines...)
+	j, err := journalAfter(ctx, known, to)
 	if err != nil {
 		return errors.Join(err, s.Close())
 	}

@@ -67,14 +67,7 @@ func (v *Variation) Run(ctx context.Context, opt SessionOptions) (*Session, erro
 		return nil, err
 	}
 	v.session.Store(s)
-	stop := context.AfterFunc(ctx, s.Kill)
-	if err = v.runLines(ctx, opt); !stop() {
-		err = ctx.Err()
-	}
-	if err != nil {
-		return nil, errors.Join(err, s.Close())
-	}
-	return s, nil
+	return s.drive(ctx, func() error { return v.runLines(ctx, opt) })
 }
 
 // Fits reports whether all commands fit, in place of Run. It keeps no session, and runs no further than it must.

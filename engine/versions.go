@@ -73,10 +73,8 @@ func addModules(v map[string]string, info *debug.BuildInfo) {
 		if dep.Path == own {
 			v["raftscope"] = cmp.Or(cmp.Or(dep.Replace, dep).Version, "(devel)")
 		}
-		for _, name := range shownModules {
-			if dep.Path == name {
-				v[name] = cmp.Or(dep.Replace, dep).Version
-			}
+		if slices.Contains(shownModules, dep.Path) {
+			v[dep.Path] = cmp.Or(dep.Replace, dep).Version
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"os/signal"
 	"syscall"
 
@@ -53,10 +52,7 @@ func (s *Session) Follow(ctx context.Context, reported func()) error {
 		case <-ctx.Done():
 			return nil
 		case r, ok := <-s.frames:
-			if !ok {
-				r.err = io.EOF
-			}
-			if r.err != nil {
+			if !ok || r.err != nil {
 				return s.died(r.err)
 			}
 			if _, err := s.take(r); err != nil {

@@ -89,17 +89,18 @@ func (t *Twin) follow(log *raft.Log) error {
 			return err
 		}
 	}
-	t.dismiss(func(f *follower) bool { return t.erratic || f.rule == RestoreReplaces && f.entries >= f.limit })
+	t.dismiss()
 	return nil
 }
 
-func (t *Twin) dismiss(done func(*follower) bool) {
+// dismiss discards the followers that can prove nothing more.
+func (t *Twin) dismiss() {
 	t.followers = slices.DeleteFunc(t.followers, func(f *follower) bool {
-		if !done(f) {
-			return false
+		done := t.erratic || f.rule == RestoreReplaces && f.entries >= f.limit
+		if done {
+			f.Discard()
 		}
-		f.Discard()
-		return true
+		return done
 	})
 }
 

@@ -36,8 +36,6 @@ type memorySource struct {
 	closed atomic.Bool
 }
 
-func newMemorySource(data []byte) *memorySource { return &memorySource{data: bytes.NewReader(data)} }
-
 func (s *memorySource) Read(p []byte) (int, error) {
 	if s.closed.Load() {
 		return 0, fs.ErrClosed

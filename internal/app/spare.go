@@ -1,6 +1,7 @@
 package app
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -56,7 +57,6 @@ type Spare struct {
 	FSM       raft.FSM
 	Name, Dir string
 
-	spares      *Spares
 	store       *SnapshotStore // nil without App.Snapshots
 	storeFiles  []string       // that App.Snapshots has created
 	term, index uint64         // of its last entry
@@ -67,7 +67,7 @@ type Spare struct {
 func (s *Spares) New(r Release) (_ *Spare, err error) {
 	s.made++
 	name := "n" + strconv.Itoa(1000+s.made) // New may parse it, like the name of a node
-	in := &Spare{Name: name, Dir: filepath.Join(s.dir, "twin-"+name), spares: s}
+	in := &Spare{Name: name, Dir: filepath.Join(s.dir, "twin-"+name)}
 	if err := os.MkdirAll(in.Dir, 0o700); err != nil {
 		return nil, err
 	}
@@ -125,7 +125,7 @@ func (s *Spare) Save() (data []byte, err error) {
 // open returns a reader for a snapshot, from the spare's own store if it has one.
 func (s *Spare) open(data []byte) (io.ReadCloser, error) {
 	if s.store == nil {
-		return newMemorySource(data), nil
+		return &memorySource{data: bytes.NewReader(data)}, nil
 	}
 	return s.store.Install(data, s.term, s.index)
 }

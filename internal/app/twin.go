@@ -25,9 +25,9 @@ const (
 
 // Violation is a test that failed at an entry.
 type Violation struct {
-	Rule        Rule
-	Term, Index uint64
-	Text        string // begins with the field, if there is one
+	Rule  Rule
+	Index uint64
+	Text  string // begins with the field, if there is one
 }
 
 func (v *Violation) Error() string { return v.Text }
@@ -91,12 +91,6 @@ func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
 	return t, nil
 }
 
-// Close closes the twin's state machines, and removes their files.
-func (t *Twin) Close() {
-	t.dismiss(func(*follower) bool { return true })
-	t.own.Discard()
-}
-
 // withNew runs a test on a new state machine.
 func (t *Twin) withNew(test func(*Spare) error) error {
 	in, err := t.spares.New(Current)
@@ -141,7 +135,7 @@ func (t *Twin) Apply(log *raft.Log) *Violation {
 	if bug := t.spares.storeBug; bug != nil { // the failed test is only its consequence
 		err = violation(OwnSnapshots, "%v", bug)
 	}
-	return &Violation{ruleOf(err, Panics), log.Term, log.Index, err.Error()}
+	return &Violation{ruleOf(err, Panics), log.Index, err.Error()}
 }
 
 // ruleOf returns the rule that an error of a test breaks.

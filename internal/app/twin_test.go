@@ -41,7 +41,6 @@ func feedInBubble(t *testing.T, a app.App, n uint64) (report string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer twin.Close()
 	r := rand.New(rand.NewPCG(1, 1))
 	for i := range n {
 		log := &raft.Log{Term: 2, Index: i + 1, Data: planted.Command(r)}

@@ -10,7 +10,7 @@ import (
 
 // setAddress gives a node the address of its next lives.
 func (w *World) setAddress(c grammar.Address) error {
-	if w.cfg.Raft.ProtocolVersion < 3 {
+	if w.cfg.ProtocolVersion < 3 {
 		return refuse("before ProtocolVersion 3, a node's address is also its ID, so it cannot change")
 	}
 	if _, err := w.stopped([]string{c.Node}, c); err != nil {

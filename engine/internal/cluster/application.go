@@ -10,7 +10,6 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/replica"
 	"raftscope/engine/internal/vtime"
-	"raftscope/engine/probe"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 )
@@ -37,7 +36,6 @@ type application interface {
 	adapt(call grammar.Command, random *vtime.Stream) (grammar.Command, error)
 	// refuses says why a command does not work, or returns nil.
 	refuses(grammar.Command) error
-	close()
 }
 
 // stateMachine is an application's state in one life. It takes no simulated time: timedFSM adds that.
@@ -53,8 +51,7 @@ type stateMachine interface {
 	StoreConfiguration(index uint64, c raft.Configuration)
 	Snapshot() (raft.FSMSnapshot, error)
 	Restore(io.ReadCloser) error
-	probe.Hasher
-	probe.Annotator
+	observed
 	// Kill precedes close after a crash. What is not on the disk at the first call is lost.
 	Kill()
 	close()
@@ -86,5 +83,5 @@ func applicationOf(c grammar.Cluster, w *World) (application, grammar.Cluster, e
 	}
 	own := withOwnMetrics(a.App)
 	w.service = newService(own, w, c.Wall)
-	return &userApp{app: own, world: w, group: replica.NewGroup(own, w.dir)}, c, nil
+	return &userApp{app: own, world: w, group: replica.NewGroup(own, w.opt.Dir)}, c, nil
 }

@@ -178,7 +178,9 @@ func (b *background) newRequest() *request {
 func (b *background) choose() grammar.Command {
 	k, m := 1+b.stream.IntN(b.cmd.Keys), b.cmd.Mix
 	key, value := fmt.Sprintf("k%d", k), fmt.Sprintf("c%d-%d", b.n, b.made)
-	set := grammar.Write{Node: b.cmd.Node, Op: grammar.Set, Key: key, Args: []string{value}}
+	write := func(op grammar.Op, key string, args ...string) grammar.Command {
+		return grammar.Write{Node: b.cmd.Node, Op: op, Key: key, Args: args}
+	}
 	pick := b.stream.IntN(m.Sum())
 	under := func(weight int) bool {
 		pick -= weight
@@ -186,20 +188,20 @@ func (b *background) choose() grammar.Command {
 	}
 	switch {
 	case under(m.Set):
-		return set
+		return write(grammar.Set, key, value)
 	case under(m.Del):
-		return grammar.Write{Node: b.cmd.Node, Op: grammar.Del, Key: key}
+		return write(grammar.Del, key)
 	case under(m.Incr):
-		return grammar.Write{Node: b.cmd.Node, Op: grammar.Incr, Key: fmt.Sprintf("i%d", k)}
+		return write(grammar.Incr, fmt.Sprintf("i%d", k))
 	case under(m.Add):
-		return grammar.Write{Node: b.cmd.Node, Op: grammar.AddTo, Key: fmt.Sprintf("i%d", k)}
+		return write(grammar.AddTo, fmt.Sprintf("i%d", k))
 	case under(m.CAS):
 		if old := b.known[key]; old.exists {
-			return grammar.Write{Node: b.cmd.Node, Op: grammar.CAS, Key: key, Args: []string{old.value, value}}
+			return write(grammar.CAS, key, old.value, value)
 		}
-		return set
+		return write(grammar.Set, key, value)
 	case under(m.Append):
-		return grammar.Write{Node: b.cmd.Node, Op: grammar.Append, Key: fmt.Sprintf("s%d", k), Args: []string{value + ","}}
+		return write(grammar.Append, fmt.Sprintf("s%d", k), value+",")
 	default:
 		return grammar.Read{Node: b.cmd.Node, Op: grammar.Get, Key: key, Stale: b.cmd.Stale}
 	}

@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"errors"
-
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/window"
@@ -32,11 +30,6 @@ func (a *watch) named() (all []cond.Ref) {
 
 // skipTo ignores the events so far.
 func (a *watch) skipTo(t *replay.Timeline) { a.seen = t.Events() }
-
-// begin resets the watch for the next command.
-func (a *watch) begin() { a.stop, a.goal = nil, nil }
-
-func (a *watch) end() { a.goal = nil }
 
 // check checks the events since the last call.
 func (a *watch) check(t *replay.Timeline, alive func()) {
@@ -104,10 +97,7 @@ func (w *World) doBreak(cmd grammar.Command) (err error) {
 			err = set.Delete(c.N)
 		}
 	}
-	if errors.Is(err, breaks.ErrNone) || errors.Is(err, breaks.ErrFull) || errors.Is(err, breaks.ErrLong) {
-		return refuse("%w", err)
-	}
-	return err
+	return refused(err)
 }
 
 // Stop returns why the last command stopped early, or nil.

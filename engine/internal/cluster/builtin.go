@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"fmt"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
@@ -11,6 +13,7 @@ import (
 	"raftscope/engine/internal/vtime"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
+	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -58,7 +61,20 @@ func (builtIn) borrowSnapshots(n *node) (raft.SnapshotStore, func(), error) {
 	return snaps, func() {}, nil
 }
 
-func (builtIn) describe(data []byte) string { return describe(data) }
+// describe returns the label of a command entry. A command of another application shows the text
+// in its beginning, and a hash that tells it from others.
+func (builtIn) describe(data []byte) string {
+	ws, err := kv.Decode(data)
+	if err == nil {
+		return ws.String()
+	}
+	const shown = 60 // characters
+	text := evidence.Printable(data, shown)
+	if text == "" || unicode.IsLetter(rune(text[0])) && text[0] < utf8.RuneSelf {
+		text = `"` + text + `"` // it must not look like one of our labels
+	}
+	return fmt.Sprintf("%s (%d B, %s)", text, len(data), kv.Sum(string(data))[:8])
+}
 
 func (builtIn) adapt(call grammar.Command, _ *vtime.Stream) (grammar.Command, error) {
 	return call, nil
@@ -67,8 +83,6 @@ func (builtIn) adapt(call grammar.Command, _ *vtime.Stream) (grammar.Command, er
 func (builtIn) refuses(cmd grammar.Command) error { return grammar.Cluster{}.Refuses(cmd) }
 
 func (builtIn) firstRelease() app.Release { return app.Current }
-
-func (builtIn) close() {}
 
 // boltLog is raft-boltdb as a nodeLog. Closing it writes nothing.
 type boltLog struct{ *raftboltdb.BoltStore }

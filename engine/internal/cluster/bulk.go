@@ -32,7 +32,7 @@ func (w *World) noteBulk(cmd grammar.Command) {
 			b.write = c
 		}
 	case grammar.Client:
-		b.writes = max(b.writes, c.Size*quantity.Size(w.cfg.Raft.MaxAppendEntries))
+		b.writes = max(b.writes, c.Size*quantity.Size(w.cfg.MaxAppendEntries))
 	case grammar.Bandwidth:
 		if c.Rate > 0 && (b.slowest == 0 || c.Rate < b.slowest) {
 			b.slowest = c.Rate

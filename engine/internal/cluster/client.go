@@ -84,6 +84,7 @@ type call struct {
 	life    *life
 	n       int // its number
 	machine *sm.Machine
+	failed  sm.State // of that machine, after an error
 	request *request
 	timeout time.Duration // until raft takes an entry; zero means none
 	size    quantity.Size // of a write; zero means the real one
@@ -95,13 +96,13 @@ type call struct {
 
 // newCall creates the machine of a request's next call. The machine belongs to the client, not to
 // the node's life, so it can still report that the node went down.
-func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeout time.Duration) *call {
+func (w *World) newCall(n *node, r *request, kind *sm.Kind, failed sm.State, label string, timeout time.Duration) *call {
 	w.buffer.Hold()
 	defer w.buffer.Release()
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.ordinal++
-	c := &call{life: n.up(), n: w.ordinal, request: r, timeout: timeout}
+	c := &call{life: n.up(), n: w.ordinal, failed: failed, request: r, timeout: timeout}
 	var before *sm.Machine
 	if r.call != nil {
 		before = r.call.machine
@@ -125,9 +126,9 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeou
 
 // write sends a client's write to a node. It runs in the background.
 func (w *World) write(n *node, r *request, cmd grammar.Write) {
-	c := w.newCall(n, r, catalog.Exec, w.writeLabel(cmd), cmd.Timeout)
+	c := w.newCall(n, r, catalog.Exec, catalog.ExecFailed, w.writeLabel(cmd), cmd.Timeout)
 	if c.size = cmd.Size; c.life == nil {
-		c.fail(catalog.ExecFailed, errNodeDown, catalog.StoredNever)
+		c.fail(errNodeDown, catalog.StoredNever)
 		return
 	}
 	// Drawn here, not on the new goroutine: goroutines that start at one instant would draw in
@@ -147,7 +148,7 @@ func (w *World) writeLabel(cmd grammar.Write) string {
 }
 
 // fail returns an error to the client.
-func (c *call) fail(state sm.State, err error, stored string) {
+func (c *call) fail(err error, stored string) {
 	w := c.request.world
 	w.buffer.Hold()
 	c.showPath()
@@ -162,10 +163,10 @@ func (c *call) fail(state sm.State, err error, stored string) {
 	if retry {
 		c.machine.Attr(catalog.AttrRetry, int64(c.request.attempt+1))
 	}
-	c.machine.Fail(state, 0, err.Error())
+	c.machine.Fail(c.failed, 0, err.Error())
 	w.buffer.Release()
 	if retry {
-		w.retries.add(c.request)
+		c.request.sendAgain()
 		return
 	}
 	c.request.finish(err)
@@ -193,7 +194,7 @@ func (c *call) succeed(state sm.State, show func()) {
 func (c *call) exec(cmd grammar.Write, takes time.Duration) {
 	l := c.life
 	if !l.sleep(takes) {
-		c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
+		c.fail(errConnection, catalog.StoredNever)
 		return
 	}
 	var ws kv.WriteSet
@@ -224,19 +225,19 @@ func (c *call) submit(data []byte, label string) (response any, ok bool) {
 	c.machine.Move(catalog.ExecProposed)
 	r, ok := l.running()
 	if !ok {
-		c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
+		c.fail(errConnection, catalog.StoredNever)
 		return nil, false
 	}
 	future := r.ApplyLog(raft.Log{Data: data, Extensions: tap.WithSize(probe.Extension(c.n), int64(c.size))}, c.timeout)
 	err, ok := l.await(future)
 	if !ok {
-		c.fail(catalog.ExecFailed, err, catalog.StoredUnknown)
+		c.fail(err, catalog.StoredUnknown)
 		return nil, false
 	}
 	a.Answered(err)
 	c.machine.After(a.Machine())
 	if err != nil {
-		c.fail(catalog.ExecFailed, err, a.Stored(err))
+		c.fail(err, a.Stored(err))
 		return nil, false
 	}
 	return future.Response(), true
@@ -269,7 +270,7 @@ func (c *call) propose(ws kv.WriteSet) {
 		return
 	}
 	if failed, isError := response.(error); isError {
-		c.fail(catalog.ExecFailed, failed, catalog.StoredYes)
+		c.fail(failed, catalog.StoredYes)
 		return
 	}
 	c.value, c.exists = ws.Value, ws.Op != kv.OpDel
@@ -309,7 +310,7 @@ func (l *life) hasApplied(index uint64) bool {
 // for no-ops and barriers, and for configurations only since protocol version 3 (raft.go,
 // prepareLog).
 func (l *life) reachesFSM(t raft.LogType) bool {
-	return t == raft.LogCommand || t == raft.LogConfiguration && l.world.cfg.Raft.ProtocolVersion > 2
+	return t == raft.LogCommand || t == raft.LogConfiguration && l.world.cfg.ProtocolVersion > 2
 }
 
 // running returns the life's raft once it has started. It returns false if the life has ended.

@@ -20,7 +20,7 @@ func (c *call) readModifyWrite(cmd grammar.Write) {
 		select {
 		case l.clients.serial <- struct{}{}:
 		case <-l.dead:
-			c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
+			c.fail(errConnection, catalog.StoredNever)
 			return
 		}
 	}
@@ -28,14 +28,14 @@ func (c *call) readModifyWrite(cmd grammar.Write) {
 	l.clients.modifying.lock(cmd.Key)
 	defer l.clients.modifying.unlock()
 	if err := c.awaitFSM(cmd.Key); err != nil {
-		c.fail(catalog.ExecFailed, err, catalog.StoredNever)
+		c.fail(err, catalog.StoredNever)
 		return
 	}
 	old, exists := l.store.Get(cmd.Key)
 	value, err := modify(cmd, old, exists)
 	if err != nil {
 		c.value, c.exists = old, exists
-		c.fail(catalog.ExecFailed, err, catalog.StoredNever)
+		c.fail(err, catalog.StoredNever)
 		return
 	}
 	c.propose(kv.WriteSet{Op: kv.OpSet, Key: cmd.Key, Value: value})

@@ -12,9 +12,9 @@ import (
 
 // read sends a client's read to a node. It runs in the background.
 func (w *World) read(n *node, r *request, cmd grammar.Read) {
-	c := w.newCall(n, r, catalog.Read, catalog.Request{Verb: catalog.VerbGet, Args: kv.Show(cmd.Key)}.String(), 0)
+	c := w.newCall(n, r, catalog.Read, catalog.ReadFailed, catalog.Request{Verb: catalog.VerbGet, Args: kv.Show(cmd.Key)}.String(), 0)
 	if c.life == nil {
-		c.fail(catalog.ReadFailed, errNodeDown, catalog.StoredNever)
+		c.fail(errNodeDown, catalog.StoredNever)
 		return
 	}
 	go c.get(cmd, n.exec.Draw(w.cfg.Exec))
@@ -26,14 +26,13 @@ func (w *World) read(n *node, r *request, cmd grammar.Read) {
 func (c *call) get(cmd grammar.Read, takes time.Duration) {
 	l := c.life
 	if !l.sleep(takes) {
-		c.fail(catalog.ReadFailed, errConnection, catalog.StoredNever)
+		c.fail(errConnection, catalog.StoredNever)
 		return
 	}
 	c.path = catalog.PathStale
 	if !cmd.Stale {
-		var err error
-		if c.path, err = c.confirm(); err != nil {
-			c.fail(catalog.ReadFailed, err, catalog.StoredNever)
+		if err := c.confirm(); err != nil {
+			c.fail(err, catalog.StoredNever)
 			return
 		}
 	}
@@ -54,30 +53,32 @@ func (c *call) showPath() {
 	}
 }
 
-// confirm makes sure that the node leads and that its state machine is current. It returns how it
+// confirm makes sure that the node leads and that its state machine is current. c.path says how it
 // did that, even if it failed.
-func (c *call) confirm() (path string, err error) {
+func (c *call) confirm() error {
 	l := c.life
+	c.path = catalog.PathVerify
 	c.machine.Move(catalog.ReadVerifying)
 	select {
 	case l.clients.verifying <- struct{}{}:
 		defer func() { <-l.clients.verifying }()
 	case <-l.dead:
-		return catalog.PathVerify, errConnection
+		return errConnection
 	}
 	r, ok := l.running()
 	if !ok {
-		return catalog.PathVerify, errConnection
+		return errConnection
 	}
 	index := r.CommitIndex()
-	if err, _ = l.await(r.VerifyLeader()); err != nil {
-		return catalog.PathVerify, err
+	if err, _ := l.await(r.VerifyLeader()); err != nil {
+		return err
 	}
 	if l.ownTerm(r, index) && l.hasApplied(index) {
-		return catalog.PathVerify, nil
+		return nil
 	}
 	c.machine.Move(catalog.ReadAwaitFSM)
-	return catalog.PathBarrier, c.barrier()
+	c.path = catalog.PathBarrier
+	return c.barrier()
 }
 
 // ownTerm reports whether the entry at index has the node's current term.

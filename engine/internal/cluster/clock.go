@@ -35,7 +35,7 @@ func (c *clock) Now() (sm.Time, int64) {
 	if c.tracer != nil {
 		return c.now(), c.tracer.Record()
 	}
-	return sm.Time(time.Since(c.start)), rawio.Now() - c.wallStart
+	return c.now(), rawio.Now() - c.wallStart
 }
 
 // now returns virtual time without waking the root.

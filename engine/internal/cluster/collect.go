@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"runtime"
-	"slices"
 	"time"
 )
 
@@ -34,13 +33,16 @@ func (w *World) collectIfDue(passed time.Duration, events int) {
 }
 
 func (w *World) anyUp() bool {
-	return slices.ContainsFunc(w.names, func(name string) bool { return w.nodes[name].up() != nil })
+	for range w.running {
+		return true
+	}
+	return false
 }
 
 // collect collects garbage, unless Go does that by itself.
 func (w *World) collect() {
 	w.garbage.Store(0)
-	if !w.gc {
+	if !w.opt.GC {
 		return
 	}
 	w.work, w.slack = 0, w.entriesKept()/entriesPerWork+min(w.past.events, eventsKeptMax)/eventsPerWork
@@ -54,11 +56,17 @@ func (w *World) collect() {
 // entriesKept estimates how many entries have machines: those after each node's snapshot.
 func (w *World) entriesKept() int {
 	var sum uint64
-	for _, name := range w.names {
-		if l := w.nodes[name].up(); l != nil && l.raft != nil {
+	for l := range w.running {
+		if l.raft != nil {
 			last := l.raft.LastIndex()
 			sum += last - min(last, max(l.covered.Load(), l.node.untracked.Last))
 		}
 	}
 	return int(min(sum, uint64(w.past.events))) // a restored backup can leave a gap
+}
+
+// addGarbage counts what the checks of an app have allocated.
+func (w *World) addGarbage(bytes int64) {
+	w.garbage.Add(bytes)
+	w.alive()
 }

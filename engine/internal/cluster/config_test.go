@@ -11,7 +11,7 @@ import (
 
 // The grammar may not import raft, so this test compares its defaults with raft's.
 func TestDefaultsAreRafts(t *testing.T) {
-	got, want := configOf(grammar.DefaultCluster()).Raft, *raft.DefaultConfig()
+	got, want := configOf(grammar.DefaultCluster()), *raft.DefaultConfig()
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v\nwant %+v", got, want)
 	}
@@ -36,7 +36,7 @@ func TestRangesAreRafts(t *testing.T) {
 			t.Errorf("%s: %v", line, err)
 			continue
 		}
-		c := configOf(cmds[0].(grammar.Cluster)).Raft
+		c := configOf(cmds[0].(grammar.Cluster))
 		c.LocalID = "n1"
 		if err := raft.ValidateConfig(&c); err != nil {
 			t.Errorf("%s: raft says %v", line, err)

@@ -85,7 +85,7 @@ func (d *disk) ReadsToSend() bool {
 // enter adds an operation to the queue and registers it with the faults.
 func (d *disk) enter(op probe.Op) (*place, *fault.Op) {
 	at := d.queue.enter(op)
-	o := d.faults.Begin(fault.What{Class: fault.Disk, Kind: op.Kind, Part: op.Part, Node: d.node, Reads: op.Reads, Entries: op.Entries}, d.stream)
+	o := d.faults.Begin(fault.What{Class: fault.Disk, Kind: op.Kind, Part: op.Part, Node: d.node, Reads: op.Reads, Entries: op.Entries})
 	if op.Machine != nil {
 		o.SetMachine(op.Machine, nil)
 	}
@@ -100,10 +100,7 @@ func (d *disk) carry(at *place, o *fault.Op, op probe.Op, began func(due sm.Time
 		showBarrier(op, catalog.DiskBarrierDraining)
 	}
 	for _, before := range at.blockers {
-		switch o.Queue(before.done, d.dead) {
-		case fault.Ended:
-			runtime.Goexit()
-		case fault.Failed:
+		if failsOrExits(o.Queue(before.done, d.dead)) {
 			return d.failed(o, op, call)
 		}
 	}
@@ -119,6 +116,14 @@ func (d *disk) carry(at *place, o *fault.Op, op probe.Op, began func(due sm.Time
 	return d.run(at, o, op, began, call)
 }
 
+// failsOrExits reports whether a wait has ended with a fault. If the life has ended, so does the goroutine.
+func failsOrExits(outcome fault.Outcome) bool {
+	if outcome == fault.Ended {
+		runtime.Goexit()
+	}
+	return outcome == fault.Failed
+}
+
 func showBarrier(op probe.Op, state sm.State) {
 	if op.Barrier != nil {
 		op.Barrier(state)
@@ -127,10 +132,7 @@ func showBarrier(op probe.Op, state sm.State) {
 
 // run runs an operation whose turn has come, unless a fault ends it.
 func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time), call func() error) error {
-	switch o.Pass(d.dead) {
-	case fault.Ended:
-		runtime.Goexit()
-	case fault.Failed:
+	if failsOrExits(o.Pass(d.dead)) {
 		return d.failed(o, op, call)
 	}
 	at.begin()
@@ -140,10 +142,7 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 	} else {
 		began(d.clock.at(time.Now().Add(took)))
 	}
-	switch o.Wait(took, d.dead) {
-	case fault.Ended:
-		runtime.Goexit()
-	case fault.Failed:
+	if failsOrExits(o.Wait(took, d.dead)) {
 		return d.failed(o, op, call)
 	}
 	return d.real(op, call)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"runtime"
 
 	"raftscope/engine/internal/fault"
@@ -30,11 +31,7 @@ func (d *disk) failed(o *fault.Op, op probe.Op, call func() error) error {
 		if how.After {
 			when = "after"
 		}
-		what := op.Kind
-		if op.Part != "" {
-			what = op.Part
-		}
-		d.crash(catalog.Crash{Cause: catalog.CrashInjected, Text: when + " this " + what}.String())
+		d.crash(catalog.Crash{Cause: catalog.CrashInjected, Text: when + " this " + cmp.Or(op.Part, op.Kind)}.String())
 		runtime.Goexit()
 	}
 	switch {

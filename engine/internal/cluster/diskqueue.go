@@ -8,6 +8,7 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/probe"
+	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
 
@@ -152,7 +153,7 @@ func (q *diskQueue) close(dead <-chan struct{}) {
 	q.mu.Unlock()
 	slices.Reverse(removals)
 	for _, p := range append(removals, writes...) {
-		p.op.Fail(errClosed)
+		p.op.Do(fault.Rule{Verb: grammar.Fail, Err: errClosed})
 		if !p.wait(dead) {
 			return
 		}

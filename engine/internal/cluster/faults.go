@@ -16,10 +16,10 @@ func (w *World) doFault(cmd grammar.Command) error {
 			_, err := w.faults.Add(ruleOf(c))
 			return refused(err)
 		}
-		return w.faultOne(c)
+		return w.withOperation(c.Machine, func(op *fault.Op) error { return op.Do(ruleOf(c)) })
 	case grammar.Release:
 		if !c.All {
-			return w.release(c.Machine)
+			return w.withOperation(c.Machine, (*fault.Op).Release)
 		}
 		if w.faults.ReleaseAll() == 0 {
 			return refuse("nothing is held. To thaw a frozen node, type: thaw NODE")
@@ -58,12 +58,8 @@ func refused(err error) error {
 func ruleOf(c grammar.Fault) fault.Rule {
 	return fault.Rule{
 		Verb: c.Verb, For: patternOf(c.Ops), Skip: c.Skip, Count: c.Count, Chance: c.Chance,
-		By: c.By, Err: errorNamed(c.With), How: howOf(c), Text: c.String(),
+		By: c.By, Err: errorNamed(c.With), How: fault.How{After: c.After, Wrote: c.Wrote, Crash: c.Verb == grammar.CrashAt}, Text: c.String(),
 	}
-}
-
-func howOf(c grammar.Fault) fault.How {
-	return fault.How{After: c.After, Wrote: c.Wrote, Crash: c.Verb == grammar.CrashAt}
 }
 
 func patternOf(o grammar.Ops) fault.Pattern {
@@ -95,33 +91,16 @@ func errorNamed(name string) error {
 	return nil
 }
 
-// operation returns the operation in flight that a machine shows.
-func (w *World) operation(ref cond.Ref) (*fault.Op, error) {
+// withOperation acts on the operation in flight that a machine shows.
+func (w *World) withOperation(ref cond.Ref, act func(*fault.Op) error) error {
 	m := w.Timeline().View().Find(ref).Machine
 	if m == nil {
-		return nil, refuse("there is no %s", ref)
+		return refuse("there is no %s", ref)
 	}
 	if op := w.faults.Find(m.ID()); op != nil {
-		return op, nil
+		return refused(act(op))
 	}
-	return nil, refuse("%s is %s, so no message, disk operation or apply of it is in flight", m.Name(), m.Now().StateName())
-}
-
-// faultOne injects a fault into one operation.
-func (w *World) faultOne(c grammar.Fault) error {
-	op, err := w.operation(c.Machine)
-	if err != nil {
-		return err
-	}
-	return refused(op.Do(ruleOf(c)))
-}
-
-func (w *World) release(ref cond.Ref) error {
-	op, err := w.operation(ref)
-	if err == nil {
-		err = refused(op.Release())
-	}
-	return err
+	return refuse("%s is %s, so no message, disk operation or apply of it is in flight", m.Name(), m.Now().StateName())
 }
 
 // frozenAttr is an attribute of a node's machine: 1 while the node is frozen.

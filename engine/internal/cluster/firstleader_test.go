@@ -40,7 +40,7 @@ func TestOthersGetTheirTimeouts(t *testing.T) {
 	}
 	inWorld(t, "cluster leader=n2", func(w *testWorld) {
 		w.do("run until leader", "transfer n3 wait", "run until leader n3", "advance 10ms")
-		if got := w.nodes["n3"].life.raft.ReloadableConfig().HeartbeatTimeout; got != w.cfg.Raft.HeartbeatTimeout {
+		if got := w.nodes["n3"].life.raft.ReloadableConfig().HeartbeatTimeout; got != w.cfg.HeartbeatTimeout {
 			w.t.Errorf("the next leader has a HeartbeatTimeout of %s", got)
 		}
 	})
@@ -81,7 +81,7 @@ func TestYieldingNodeShowsItsRealTimer(t *testing.T) {
 		}
 		w.do("run until leader", "advance 100ms")
 		left, n1 := timer(), w.nodes["n1"].life
-		if left <= 0 || left > 2*w.cfg.Raft.HeartbeatTimeout {
+		if left <= 0 || left > 2*w.cfg.HeartbeatTimeout {
 			w.t.Fatalf("after the election, n1 has a timer in %s", left)
 		}
 		if w.do(fmt.Sprint("advance ", left-time.Microsecond)); !n1.yields.Load() {

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -47,9 +48,9 @@ func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, 
 		}
 		all = append(all, f)
 	}
-	switch {
-	case ctx.cause() != nil:
-		err, *w.forger = ctx.cause(), before
+	switch cause := context.Cause(ctx.Context); {
+	case cause != nil:
+		err, *w.forger = cause, before
 	case errors.As(err, new(forge.Refused)):
 		err = refused(err)
 	case err != nil:

@@ -267,7 +267,7 @@ func TestForgeFromBadFiles(t *testing.T) {
 			if w.Now() != 0 {
 				t.Errorf("%s: it took until %v", path, w.Now())
 			}
-			if left, _ := os.ReadDir(w.dir); len(left) > 0 {
+			if left, _ := os.ReadDir(w.opt.Dir); len(left) > 0 {
 				t.Errorf("%s: %v is left behind", path, left)
 			}
 		})
@@ -357,7 +357,7 @@ func TestForgeFromIsInterrupted(t *testing.T) {
 			if repeats {
 				err = w.DoUntil(cmd, end)
 			} else {
-				w.poll = func() error {
+				w.opt.Poll = func() error {
 					if _, err := os.Stat(filepath.Join(w.nodes["n2"].dir+".forged", nodedir.Database)); err == nil {
 						return ErrInterrupted
 					}
@@ -369,7 +369,7 @@ func TestForgeFromIsInterrupted(t *testing.T) {
 			if left, _ := filepath.Glob("*/" + nodedir.Database); !errors.Is(err, ErrInterrupted) || left != nil {
 				t.Errorf("got %v and the files %q", err, left)
 			}
-			w.poll = nil
+			w.opt.Poll = nil
 			w.do(cmd.String())
 			digests = append(digests, w.Digest().String())
 		})

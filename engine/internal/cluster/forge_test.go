@@ -82,7 +82,7 @@ func TestForgeRefuses(t *testing.T) {
 		if got := w.stored("n3"); len(got) != len(before) {
 			t.Errorf("n3 had %d entries, and has %d", len(before), len(got))
 		}
-		if left, _ := filepath.Glob(filepath.Join(w.dir, "*.forged")); len(left) > 0 {
+		if left, _ := filepath.Glob(filepath.Join(w.opt.Dir, "*.forged")); len(left) > 0 {
 			t.Errorf("%v is left behind", left)
 		}
 		w.do("forge n3 vote=none", "start all", "run until logs equal")

@@ -129,7 +129,7 @@ func (w *testWorld) follower() string {
 // stored reads a node's log with raft-boltdb alone. The log must have no gap.
 func (w *testWorld) stored(node string) []raft.Log {
 	w.t.Helper()
-	logs := enginetest.StoredLogs(w.t, filepath.Join(w.dir, node, nodedir.Database))
+	logs := enginetest.StoredLogs(w.t, filepath.Join(w.opt.Dir, node, nodedir.Database))
 	for i := range logs[min(1, len(logs)):] {
 		if logs[i+1].Index != logs[i].Index+1 {
 			w.t.Fatalf("entry %d of %s is missing", logs[i].Index+1, node)

@@ -30,7 +30,7 @@ func (w *World) hostError(n *node, err error) error {
 
 // home returns the folder that has the world's folder.
 func (w *World) home() string {
-	dir, _ := filepath.Abs(w.dir) // if that fails, "." is all that we know
+	dir, _ := filepath.Abs(w.opt.Dir) // if that fails, "." is all that we know
 	return filepath.Dir(dir)
 }
 

@@ -8,8 +8,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
@@ -22,7 +20,6 @@ import (
 	"raftscope/engine/probe"
 	"raftscope/internal/app"
 	"raftscope/internal/base/files/nodedir"
-	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -72,6 +69,8 @@ func (n *node) up() *life {
 	}
 	return l
 }
+
+func (n *node) hasClosedFiles() bool { return n.up() == nil && isClosed(n.gone) }
 
 // replacedTo returns the last entry on the node's disk that a leader's snapshot has replaced.
 func (n *node) replacedTo() uint64 {
@@ -133,21 +132,16 @@ func (w *World) newLife(n *node) *life {
 	if w.cfg.Wall {
 		returns = l.awaitObservers
 	}
-	l.probe = probe.New(probe.Options{
-		Buffer:    w.tracker.Buffer(n.name, n.lives),
-		Node:      n.name,
+	l.probe = w.newProbe(n, probe.Options{
 		Address:   w.net.Address(n.name),
-		Peers:     w.names,
 		Device:    l.device.mode(),
-		Describe:  w.app.describe,
 		ShowQuiet: !w.cfg.Quiet,
-		NoPreVote: w.cfg.Raft.PreVoteDisabled,
+		NoPreVote: w.cfg.PreVoteDisabled,
 
 		ReplacedTo: n.replacedTo(),
-		Untracked:  &n.untracked,
 
 		Clock:         w.clock.at,
-		CommitTimeout: w.cfg.Raft.CommitTimeout,
+		CommitTimeout: w.cfg.CommitTimeout,
 
 		OnReturn:   returns,
 		OnLead:     func() { w.leads(n) },
@@ -163,6 +157,14 @@ func (w *World) newLife(n *node) *life {
 	return l
 }
 
+// newProbe returns the probe of a node's newest life. It adds the options that are the same for all lives.
+func (w *World) newProbe(n *node, opt probe.Options) *probe.Probe {
+	opt.Buffer = w.tracker.Buffer(n.name, n.lives)
+	opt.Node, opt.Peers = n.name, w.names
+	opt.Describe, opt.Untracked = w.app.describe, &n.untracked
+	return probe.New(opt)
+}
+
 func (l *life) disk() *disk {
 	w := l.world
 	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
@@ -174,21 +176,6 @@ func (l *life) disk() *disk {
 	return d
 }
 
-// describe returns the label of a command entry. A command of another application shows the text
-// in its beginning, and a hash that tells it from others.
-func describe(data []byte) string {
-	ws, err := kv.Decode(data)
-	if err == nil {
-		return ws.String()
-	}
-	const shown = 60 // characters
-	text := evidence.Printable(data, shown)
-	if text == "" || unicode.IsLetter(rune(text[0])) && text[0] < utf8.RuneSelf {
-		text = `"` + text + `"` // it must not look like one of our labels
-	}
-	return fmt.Sprintf("%s (%d B, %s)", text, len(data), kv.Sum(string(data))[:8])
-}
-
 // seed makes raft's next random choices depend only on the run's seed. Call it last before
 // returning into raft.
 func (l *life) seed() { l.world.chance.Seed(runtimeseed.Name(l.node.name)) }
@@ -198,7 +185,10 @@ func (l *life) seed() { l.world.chance.Seed(runtimeseed.Name(l.node.name)) }
 func (l *life) start() error {
 	defer close(l.ready)
 	l.labels.Set("")
-	if err := l.open(); err != nil {
+	if err := os.MkdirAll(l.node.dir, 0o700); err != nil {
+		return fmt.Errorf("make the folder of %s: %w", l.node.name, err)
+	}
+	if err := l.world.app.openLog(l); err != nil {
 		return err
 	}
 	cfg := l.world.raftConfig(l.node)
@@ -262,13 +252,6 @@ func (l *life) start() error {
 	}
 	l.server.start()
 	return nil
-}
-
-func (l *life) open() error {
-	if err := os.MkdirAll(l.node.dir, 0o700); err != nil {
-		return fmt.Errorf("make the folder of %s: %w", l.node.name, err)
-	}
-	return l.world.app.openLog(l)
 }
 
 func (l *life) isDead() bool { return isClosed(l.dead) }

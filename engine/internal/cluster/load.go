@@ -78,7 +78,7 @@ func (l *life) hasRead(log *raft.Log) {
 // collectFreely lets Go collect garbage by itself until end is called. That is only for work on the
 // root while all other goroutines of the cluster wait, so that their order does not change.
 func (w *World) collectFreely() (end func()) {
-	if !w.gc {
+	if !w.opt.GC {
 		return func() {}
 	}
 	w.collect()

@@ -33,6 +33,20 @@ func (w *World) newAdminRequest(n *node, kind *sm.Kind, failed sm.State, label s
 	return a
 }
 
+// send calls raft once the request has reached the node. With wait, it runs until the request is answered.
+func (a *adminRequest) send(wait bool, call func(*raft.Raft)) error {
+	w := a.life.world
+	takes := a.life.node.exec.Draw(w.cfg.Exec)
+	go func() {
+		if r, ok := a.life.runningAfter(takes); ok {
+			call(r)
+		} else {
+			a.fail(errConnection, catalog.StoredNever)
+		}
+	}()
+	return w.awaitAdmin(wait, a.machine, a.over.Load)
+}
+
 // fail answers the request with err.
 func (a *adminRequest) fail(err error, stored string) {
 	if err = a.life.tell(a.machine, err); errors.Is(err, errNoAnswer) {
@@ -72,8 +86,8 @@ func (w *World) change(cmd grammar.Change) error {
 		}
 	}
 	a := w.newAdminRequest(n, catalog.ConfigChange, catalog.ConfigChangeFailed, string(cmd.Verb)+" "+cmd.Node)
-	go a.change(cmd, w.address(cmd.Node), n.exec.Draw(w.cfg.Exec))
-	return w.awaitAdmin(cmd.Wait, a.machine, a.over.Load)
+	address := w.address(cmd.Node)
+	return a.send(cmd.Wait, func(r *raft.Raft) { a.change(r, cmd, address) })
 }
 
 // plainChange removes the word anyway unless the change needs it. So a change that earlier releases accepted keeps its digest.
@@ -114,29 +128,23 @@ func suffrage(c raft.Configuration, node string) string {
 
 // change passes the request to raft. Raft takes it when the last change is committed (raft.go,
 // configurationChangeChIfStable).
-func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, takes time.Duration) {
+func (a *adminRequest) change(r *raft.Raft, cmd grammar.Change, address raft.ServerAddress) {
 	l := a.life
-	r, ok := l.runningAfter(takes)
-	if !ok {
-		a.fail(errConnection, catalog.StoredNever)
-		return
-	}
 	l.clients.changes.take()
 	call := l.probe.ChangeTo(a.machine, func(c raft.Configuration) bool { return isCarriedOut(cmd, c) })
 	future := callRaft(r, cmd, address)
 	l.clients.changes.pass()
 	err, ok := l.await(future)
-	switch {
-	case !ok:
+	if !ok {
 		a.fail(err, catalog.StoredUnknown)
 		return
-	case err != nil:
-		call.Answered()
-		a.fail(err, call.Stored(err))
-	default:
-		call.Answered()
-		a.done(catalog.ConfigChangeDone, catalog.StoredYes)
 	}
+	call.Answered()
+	if err != nil {
+		a.fail(err, call.Stored(err))
+		return
+	}
+	a.done(catalog.ConfigChangeDone, catalog.StoredYes)
 }
 
 // isCarriedOut reports whether a configuration is as a change leaves it (configuration.go,
@@ -182,18 +190,12 @@ func (w *World) transfer(cmd grammar.Transfer) error {
 		return err
 	}
 	a := w.newAdminRequest(n, catalog.Transfer, catalog.TransferFailed, label)
-	go a.transfer(cmd, n.exec.Draw(w.cfg.Exec))
-	return w.awaitAdmin(cmd.Wait, a.machine, a.over.Load)
+	return a.send(cmd.Wait, func(r *raft.Raft) { a.transfer(r, cmd) })
 }
 
-func (a *adminRequest) transfer(cmd grammar.Transfer, takes time.Duration) {
+func (a *adminRequest) transfer(r *raft.Raft, cmd grammar.Transfer) {
 	const stored = catalog.StoredNever // a transfer writes no entry
 	l := a.life
-	r, ok := l.runningAfter(takes)
-	if !ok {
-		a.fail(errConnection, stored)
-		return
-	}
 	call := l.probe.Transfer(a.machine)
 	var future raft.Future
 	if cmd.Node == "" {
@@ -229,12 +231,9 @@ func (w *World) elect(cmd grammar.Elect) error {
 		return refuse("with leader=%[1]s, the first election is for %[1]s. To wait for it, type: run until leader", w.cfg.Leader)
 	}
 	from := w.nodes[w.leader()]
-	for _, name := range w.names {
-		if from != nil && from != n {
-			break
-		}
-		if from = w.nodes[name]; from.up() == nil {
-			from = nil
+	for l := range w.running {
+		if from == nil || from == n {
+			from = l.node
 		}
 	}
 	if from == nil || from == n {
@@ -265,7 +264,7 @@ func (c *timeoutNow) send(to string, takes time.Duration) {
 	if _, ok := l.runningAfter(takes); !ok {
 		return
 	}
-	header := raft.RPCHeader{ProtocolVersion: l.world.cfg.Raft.ProtocolVersion, ID: []byte(l.node.name), Addr: []byte(l.endpoint.LocalAddr())}
+	header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersion(l.world.cfg.ProtocolVersion), ID: []byte(l.node.name), Addr: []byte(l.endpoint.LocalAddr())}
 	c.err = l.endpoint.TimeoutNow(raft.ServerID(to), simnet.Direct, &raft.TimeoutNowRequest{RPCHeader: header}, &raft.TimeoutNowResponse{})
 }
 

@@ -142,14 +142,4 @@ func (p *past) pin() error {
 }
 
 // context returns one for reading old windows. It never ends, but gives a sign of life each time that it is asked.
-func (p *past) context() context.Context { return living{context.Background(), p.alive} }
-
-type living struct {
-	context.Context
-	alive func()
-}
-
-func (c living) Err() error {
-	c.alive()
-	return nil
-}
+func (p *past) context() context.Context { return polling{context.Background(), p.alive} }

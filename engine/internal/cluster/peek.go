@@ -17,11 +17,7 @@ func (w *World) Trace() *peek.Tracer {
 // Peek returns the inside of all running nodes. Call it between instants.
 func (w *World) Peek() []source.Node {
 	var lives []peek.Life
-	for _, name := range w.names {
-		l := w.nodes[name].up()
-		if l == nil {
-			continue
-		}
+	for l := range w.running {
 		life := peek.Life{Labels: l.labels, App: &w.methods, Paused: l.paused.Load() != nil}
 		if !w.cfg.Wall {
 			life.Raft = l.raft

@@ -107,10 +107,7 @@ func (r *recovery) run() error {
 	w, n := r.world, r.node
 	replacedTo := n.replacedTo()
 	n.lives++
-	p := probe.New(probe.Options{
-		Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Address: w.net.Address(n.name), Peers: w.names,
-		Device: instantDisk{w}, Describe: w.app.describe, Alone: true, ReplacedTo: replacedTo, Untracked: &n.untracked,
-	})
+	p := w.newProbe(n, probe.Options{Address: w.net.Address(n.name), Device: instantDisk{w}, Alone: true, ReplacedTo: replacedTo})
 	term, err := nodedir.Term(r.log, nodedir.KeyTerm)
 	if err != nil {
 		return err

@@ -49,8 +49,8 @@ func (n *node) checkLease(c raft.Config) error {
 // reload changes options that checkReload has accepted. Running nodes get them at once, and the others when they start.
 func (w *World) reload(c grammar.Reload) {
 	w.settings.Store(w.settings.Load().After(c))
-	for _, name := range w.names {
-		if l := w.nodes[name].up(); l != nil && c.Covers(name) {
+	for l := range w.running {
+		if c.Covers(l.node.name) {
 			go func() {
 				if _, ok := l.running(); ok {
 					l.reload(l.node.factor())

@@ -82,13 +82,6 @@ func isTemporary(err error) bool {
 	return true
 }
 
-// retries sends requests again after an error.
-type retries struct {
-	seed   uint64
-	send   func(*request) // makes the call
-	closed atomic.Bool
-}
-
 // backoff returns how long a client waits before an attempt. The wait doubles from attempt 2 to
 // attempt 6. Ten attempts take about seven seconds. In that time, a cluster with raft's default
 // timeouts elects a new leader.
@@ -98,14 +91,14 @@ func backoff(attempt int) vtime.Range {
 	return vtime.Range{Lo: lo * times, Hi: hi * times}
 }
 
-// add sends a request again after its backoff, unless the world is closed by then. Hundreds of
+// sendAgain sends the request to the leader after its backoff, unless the world is closed by then. Hundreds of
 // calls can fail at one instant, and their goroutines run in no fixed order. So each call has its
 // own random stream.
-func (rs *retries) add(r *request) {
-	stream := vtime.NewStream(rs.seed, "retry "+strconv.Itoa(r.call.n))
+func (r *request) sendAgain() {
+	stream := r.world.stream("retry " + strconv.Itoa(r.call.n))
 	time.AfterFunc(stream.Draw(backoff(r.attempt+1)), func() {
-		if !rs.closed.Load() {
-			rs.send(r)
+		if !r.world.closed.Load() {
+			r.send(r.world.clientNode(grammar.LeaderNode))
 		}
 	})
 }

@@ -139,17 +139,15 @@ func TestBackoff(t *testing.T) {
 // Close ends pending retries.
 func TestRetriesClose(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		made := 0
-		rs := &retries{send: func(*request) { made++ }}
-		for range 3 {
-			rs.add(&request{attempt: 1, call: &call{}})
-		}
+		w := &World{names: []string{"n1"}, nodes: map[string]*node{"n1": {}}}
+		r := &request{world: w, attempt: 1, call: &call{}}
+		r.sendAgain()
 		time.Sleep(10 * time.Millisecond)
-		rs.closed.Store(true)
-		rs.add(&request{attempt: 1, call: &call{}})
+		w.closed.Store(true)
+		r.sendAgain()
 		time.Sleep(time.Second)
-		if made != 0 {
-			t.Errorf("%d calls were made after the end", made)
+		if r.attempt != 1 {
+			t.Errorf("%d calls were made after the end", r.attempt-1)
 		}
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -40,8 +39,7 @@ func (w *World) restore(c grammar.Restore) error {
 	a := w.newAdminRequest(n, catalog.UserRestore, catalog.UserRestoreFailed, fmt.Sprintf("restore %s's snapshot up to entry %d", from.name, b.meta.Index))
 	a.machine.Attr(catalog.AttrBackup, int64(b.meta.Index))
 	w.buffer.Release()
-	go a.restore(b, n.exec.Draw(w.cfg.Exec))
-	return w.awaitAdmin(c.Wait, a.machine, a.over.Load)
+	return a.send(c.Wait, func(r *raft.Raft) { a.restore(r, b) })
 }
 
 // backup reads the node's newest snapshot.
@@ -71,14 +69,9 @@ func (n *node) backup(a application) (b backup, err error) {
 }
 
 // restore calls Raft.Restore, and answers the request.
-func (a *adminRequest) restore(b backup, takes time.Duration) {
+func (a *adminRequest) restore(r *raft.Raft, b backup) {
 	l := a.life
 	defer l.restoring.Store(false)
-	r, ok := l.runningAfter(takes)
-	if !ok {
-		a.fail(errConnection, catalog.StoredNever)
-		return
-	}
 	call := l.probe.UserRestore(a.machine, b.meta.Index)
 	answer := make(chan error, 1)
 	go func() { answer <- r.Restore(b.meta, bytes.NewReader(b.data), 0) }() // it never returns if raft ends meanwhile
@@ -88,7 +81,7 @@ func (a *adminRequest) restore(b backup, takes time.Duration) {
 	case <-l.dead:
 		err = raft.ErrRaftShutdown
 	}
-	err, ok = l.orLost(err)
+	err, ok := l.orLost(err)
 	switch stored := call.Answered(); {
 	case !ok:
 		a.fail(err, catalog.StoredUnknown)

@@ -10,8 +10,8 @@ import (
 // addNode creates a node that has not started yet.
 func (w *World) addNode(name string) *node {
 	n := &node{
-		name: name, dir: filepath.Join(w.dir, name), syncs: w.syncMode(), alive: w.alive, release: w.app.firstRelease(),
-		outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
+		name: name, dir: filepath.Join(w.opt.Dir, name), syncs: w.syncMode(), alive: w.alive, release: w.app.firstRelease(),
+		outside: !slices.Contains(slices.Concat(w.cfg.Members()), name),
 		disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name), wake: w.stream("wake " + name),
 	}
 	w.roster.Lock()
@@ -34,4 +34,13 @@ func (w *World) startNew(name string) error {
 	}
 	w.launch(w.addNode(name), 0)
 	return nil
+}
+
+// running yields the lives of the nodes that are up, in the order of the roster.
+func (w *World) running(yield func(*life) bool) {
+	for _, name := range w.names {
+		if l := w.nodes[name].up(); l != nil && !yield(l) {
+			return
+		}
+	}
 }

@@ -74,7 +74,7 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 		if w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
 			left := time.Duration(w.limit.At - w.Now())
 			if left <= 0 {
-				if err := w.atLimit(*w.limit); err != nil {
+				if err := w.opt.AtLimit(*w.limit); err != nil {
 					return err
 				}
 				continue
@@ -95,13 +95,10 @@ func (w *World) timedOut(after time.Duration) error {
 
 // check returns why the cluster cannot continue, or ErrInterrupted.
 func (w *World) check() error {
-	if w.err != nil {
+	if w.err != nil || w.opt.Poll == nil {
 		return w.err
 	}
-	if w.poll != nil {
-		return w.poll()
-	}
-	return nil
+	return w.opt.Poll()
 }
 
 func (w *World) runUntil(cmd grammar.RunUntil) error {

@@ -12,7 +12,6 @@ import (
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/app"
 	"raftscope/internal/app/oneserver"
-	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 
@@ -56,7 +55,7 @@ func (c *call) serve(request []byte) {
 	var fields app.State
 	if r.err == nil {
 		if fields, r.err = w.service.app.AnswerOf(r.answer); r.err != nil {
-			l.blameApp(catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: r.err.Error()})
+			l.blameApp(catalog.RuleHandlerReturns, r.err.Error())
 		}
 	}
 	if r.err != nil {
@@ -85,7 +84,7 @@ func (s *served) show(v oneserver.Verdict, verified *verification) {
 	case v.Wrong != nil:
 		s.showVerification(verified)
 		sentence := v.Wrong.Sentence(fmt.Sprintf("%q on %s", s.label, s.life.node.name))
-		s.machine.AttrText(catalog.AttrBroken, catalog.Broken{Rule: catalog.RuleOneServer, Sentence: human.Clean(sentence)}.String())
+		showBroken(s.machine, catalog.RuleOneServer, sentence)
 	case v.Unchecked != "":
 		s.machine.AttrText(catalog.AttrUnchecked, string(v.Unchecked))
 	default:

@@ -111,7 +111,7 @@ func (s *served) failWith(err error, began reign) {
 	suspect := owed && server.calmReign() == began
 	s.request.checks.Add(1)
 	defer s.request.checks.Add(-1)
-	s.fail(catalog.ExecFailed, err, s.stored(err))
+	s.fail(err, s.stored(err))
 	if !suspect || !s.record.Answerable() {
 		server.refusals.forget(request)
 		return
@@ -120,7 +120,7 @@ func (s *served) failWith(err error, began reign) {
 	if row := server.refusals.add(request, began); row.times >= refusalsMin && time.Since(row.since) >= app.Grace {
 		sentence := fmt.Sprintf("%q on %s has failed %d times in %s, now with %q, although there is no fault, %s leads in term %d, and a single server answers it",
 			s.label, s.life.node.name, row.times, time.Since(row.since).Round(time.Second), human.Clip(err.Error(), 100), began.leader.node.name, began.term)
-		s.machine.AttrText(catalog.AttrBroken, catalog.Broken{Rule: catalog.RuleServesAgain, Sentence: human.Clean(sentence)}.String())
+		showBroken(s.machine, catalog.RuleServesAgain, sentence)
 	}
 }
 

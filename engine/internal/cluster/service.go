@@ -33,10 +33,7 @@ func newService(a *app.App, w *World, blind bool) *service {
 		return nil
 	}
 	s := &service{app: a, traces: !blind && peek.SeesFutures(), owners: map[catalog.Position]*oneserver.Call{}}
-	s.history = oneserver.New(a, w.dir, func(bytes int64) {
-		w.garbage.Add(bytes)
-		w.alive()
-	})
+	s.history = oneserver.New(a, w.opt.Dir, w.addGarbage)
 	s.watchdog.world, s.watchdog.stopped = w, !s.traces
 	if s.traces {
 		peek.OnMethod(w.callsRaft)
@@ -69,13 +66,6 @@ func (s *service) applies(logs ...*raft.Log) {
 func (s *service) dataIsReplaced() {
 	if s != nil {
 		s.history.Stop(oneserver.Replaced)
-	}
-}
-
-func (s *service) close() {
-	if s != nil {
-		s.watchdog.stop()
-		s.history.Close()
 	}
 }
 
@@ -140,7 +130,7 @@ func (s *server) start() {
 			return
 		}
 		if s.handler == nil {
-			l.blameApp(catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: "App.Serve returns no handler"})
+			l.blameApp(catalog.RuleHandlerReturns, "App.Serve returns no handler")
 			return
 		}
 		l.world.methods.SetHandler(s.handler)
@@ -149,7 +139,7 @@ func (s *server) start() {
 }
 
 func (s *server) blamePanic(p *app.Panic) {
-	s.life.blameApp(catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: p.Error()})
+	s.life.blameApp(catalog.RuleHandlerReturns, p.Error())
 }
 
 // stop lets the user's goroutines end, before their state machine is closed.

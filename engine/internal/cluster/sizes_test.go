@@ -136,7 +136,7 @@ func TestWaitsThatNeedTooLong(t *testing.T) {
 		t.Run(c.wait, func(t *testing.T) {
 			inWorld(t, "cluster leader=n1 rpc-timeout=1m TrailingLogs=1 "+c.options, func(w *testWorld) {
 				w.do("run until leader", "write n1 set a 1 wait", c.before)
-				w.poll = func() error { // a failing test must not run for a day
+				w.opt.Poll = func() error { // a failing test must not run for a day
 					if time.Duration(w.Now()) > 2*time.Minute {
 						return ErrInterrupted
 					}
@@ -160,7 +160,7 @@ func TestWaitWarnsIfItMayEndSooner(t *testing.T) {
 		inWorld(t, "cluster leader=n1 disk-rate=1MB/s snapshot-size=10TB", func(w *testWorld) {
 			w.do("run until leader", "write n1 set a 1 wait", before)
 			var warned []time.Duration
-			w.poll = func() error {
+			w.opt.Poll = func() error {
 				now := time.Duration(w.Now())
 				if strings.Contains(w.TakeWarning(), "the sizes need at least") {
 					warned = append(warned, now)
@@ -184,7 +184,7 @@ func TestWaitEndsAfterADay(t *testing.T) {
 	inWorld(t, "cluster nodes=1 disk-rate=1MB/s snapshot-size=10TB "+timers, func(w *testWorld) {
 		w.do("run until leader timeout=1h", "hold disk n1")
 		began := w.Now()
-		w.poll = func() error { // it lets virtual time pass in larger steps than the world's own
+		w.opt.Poll = func() error { // it lets virtual time pass in larger steps than the world's own
 			<-time.After(30 * time.Second)
 			return nil
 		}

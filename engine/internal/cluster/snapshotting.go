@@ -45,7 +45,7 @@ const noSnapshotLoads = "failed to load any existing snapshots"
 
 // skipRestore shows the snapshot with which raft starts without restoring it.
 func (l *life) skipRestore(snaps raft.SnapshotStore) error {
-	if !l.world.cfg.Raft.NoSnapshotRestoreOnStart {
+	if !l.world.cfg.NoSnapshotRestoreOnStart {
 		return nil
 	}
 	all, err := snaps.List()

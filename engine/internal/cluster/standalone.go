@@ -2,9 +2,9 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"sync"
-	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
@@ -25,7 +25,6 @@ type standalone struct {
 	dead  chan struct{} // closed when it is closed or crashed
 	gone  chan struct{} // closed when the file is closed
 	once  sync.Once
-	over  atomic.Bool
 	disk  backgroundDisk
 	probe *probe.Probe
 	queue *probe.Queue
@@ -86,7 +85,7 @@ func (w *World) diskQueue(c grammar.DiskQueue) error {
 
 // standaloneDisk returns the node's standalone disk if it is open, otherwise nil.
 func (n *node) standaloneDisk() *standalone {
-	if n.standalone == nil || n.standalone.over.Load() {
+	if n.standalone == nil || isClosed(n.standalone.dead) {
 		return nil
 	}
 	return n.standalone
@@ -97,7 +96,7 @@ func (w *World) openDisk(n *node) (*standalone, error) {
 	if l := n.up(); l != nil && !l.stopping.Load() {
 		return nil, refuse("%s is running. Stop or crash it first", n.name)
 	}
-	if err := w.awaitStop(n, func() bool { return n.up() == nil && isClosed(n.gone) }); err != nil {
+	if err := w.awaitStop(n, n.hasClosedFiles); err != nil {
 		return nil, err
 	}
 	if !n.booted {
@@ -129,7 +128,7 @@ func (b *standalone) begin() error {
 	n.lives++
 	b.disk = backgroundDisk{&disk{clock: w.clock, faults: w.faults, node: n.name, stream: n.disk, time: w.cfg.Disk, dead: b.dead, crash: b.crash, seed: func() {}, host: w.fail}}
 	b.disk.queue.pipelined = true
-	b.probe = probe.New(probe.Options{Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Peers: w.names, Device: b.disk, Describe: w.app.describe, Alone: true, Untracked: &n.untracked})
+	b.probe = w.newProbe(n, probe.Options{Device: b.disk, Alone: true})
 	b.queue = b.probe.Queue(b.bolt)
 	n.standalone, n.gone = b, b.gone
 	if held, err := nodedir.Term(b.bolt, nodedir.KeyTerm); err == nil {
@@ -149,8 +148,8 @@ func (b *standalone) release() {
 func (b *standalone) next() (uint64, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for i := len(b.ops) - 1; i >= 0; i-- {
-		if op := b.ops[i]; !op.failed && op.end > 0 {
+	for _, op := range slices.Backward(b.ops) {
+		if !op.failed && op.end > 0 {
 			return op.end, nil
 		}
 	}
@@ -177,15 +176,10 @@ func (b *standalone) enter(end uint64) (ended func(error), err error) {
 func (b *standalone) leave(op *queuedOp, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for i := range b.ops {
-		if b.ops[i] != op {
-			continue
-		}
-		for _, behind := range b.ops[i+1:] {
-			behind.failed = behind.failed || err != nil && op.end > 0
-		}
-		b.ops = append(b.ops[:i], b.ops[i+1:]...)
-		return
+	i := slices.Index(b.ops, op)
+	b.ops = slices.Delete(b.ops, i, i+1)
+	for _, behind := range b.ops[i:] {
+		behind.failed = behind.failed || err != nil && op.end > 0
 	}
 }
 
@@ -272,7 +266,6 @@ func (b *standalone) crash(reason string) { b.end(catalog.NodeCrashed, reason) }
 func (b *standalone) end(state sm.State, reason string) {
 	b.once.Do(func() {
 		b.probe.Stop(state, reason)
-		b.over.Store(true)
 		close(b.dead)
 		b.bolt.Close()
 		close(b.gone)

@@ -40,7 +40,7 @@ type tailLog struct {
 //   - The wall clock and file-size=on measure them.
 //   - No seed follows a pipelined disk's removals, and what they draw depends on the pages of the file.
 func (w *World) withTail(n *node, file nodeLog) nodeLog {
-	if w.writeThrough || w.cfg.Wall || w.cfg.FileSize || w.cfg.Pipelined {
+	if w.opt.WriteThrough || w.cfg.Wall || w.cfg.FileSize || w.cfg.Pipelined {
 		return file
 	}
 	t := &tailLog{nodeLog: file, chance: w.chance}

@@ -164,7 +164,7 @@ func (t *tailLog) hasWaiting() bool {
 func (w *testWorld) underLoad() {
 	w.t.Helper()
 	waited := map[string]bool{}
-	w.poll = func() error {
+	w.opt.Poll = func() error {
 		for name, n := range w.nodes {
 			if t := n.tail.Load(); t != nil && t.hasWaiting() {
 				waited[name] = true
@@ -172,7 +172,7 @@ func (w *testWorld) underLoad() {
 		}
 		return nil
 	}
-	defer func() { w.poll = nil }()
+	defer func() { w.opt.Poll = nil }()
 	w.do("run until leader", "client rate=2000 set=1")
 	for len(waited) < len(w.nodes) {
 		if w.do("advance 100ms"); time.Duration(w.Now()) > time.Minute {
@@ -204,7 +204,7 @@ func TestFilesAreCurrentBetweenCommands(t *testing.T) {
 		}
 		instants := 0
 		w.do("restart n1 ; restart n3 ; run until leader ; advance 1s")
-		w.poll = func() error {
+		w.opt.Poll = func() error {
 			if instants++; instants == 500 {
 				return ErrInterrupted
 			}

@@ -18,23 +18,28 @@ func (l *life) fsm() raft.FSM {
 	s := &timedFSM{l.machine, l.machine, l}
 	switch batches, configurations := l.machine.Offers(); {
 	case batches && configurations:
-		return l.probe.FSM(struct {
-			*timedFSM
-			timedBatches
-			timedConfigurations
-		}{s, timedBatches{s}, timedConfigurations{s}})
+		return l.probe.FSM(s)
 	case batches:
 		return l.probe.FSM(struct {
-			*timedFSM
-			timedBatches
-		}{s, timedBatches{s}})
+			raft.BatchingFSM
+			observed
+		}{s, s})
 	case configurations:
 		return l.probe.FSM(struct {
-			*timedFSM
-			timedConfigurations
-		}{s, timedConfigurations{s}})
+			raft.ConfigurationStore
+			observed
+		}{s, s})
 	}
-	return l.probe.FSM(s)
+	return l.probe.FSM(struct {
+		raft.FSM
+		observed
+	}{s, s})
+}
+
+// observed is what the probe asks of a state machine.
+type observed interface {
+	probe.Hasher
+	probe.Annotator
 }
 
 // timedFSM is the state machine. Each call that applies entries takes simulated time, and faults
@@ -46,16 +51,14 @@ type timedFSM struct {
 }
 
 // Apply implements raft.FSM.
-func (s *timedFSM) Apply(log *raft.Log) any { return s.apply(log)[0] }
+func (s *timedFSM) Apply(log *raft.Log) any { return s.ApplyBatch([]*raft.Log{log})[0] }
 
 // Restore implements raft.FSM. It takes its time on the disk.
 func (s *timedFSM) Restore(r io.ReadCloser) error { return s.life.machine.Restore(r) }
 
-type timedConfigurations struct{ fsm *timedFSM }
-
 // StoreConfiguration implements raft.ConfigurationStore.
-func (s timedConfigurations) StoreConfiguration(index uint64, c raft.Configuration) {
-	l := s.fsm.life
+func (s *timedFSM) StoreConfiguration(index uint64, c raft.Configuration) {
+	l := s.life
 	defer l.seed()
 	defer l.server.failIfDead(index)
 	if outcome, _ := l.spendApply(); outcome != fault.Ended {
@@ -78,14 +81,9 @@ func (s *timedFSM) Snapshot() (raft.FSMSnapshot, error) {
 	return l.machine.Snapshot()
 }
 
-type timedBatches struct{ fsm *timedFSM }
-
 // ApplyBatch implements raft.BatchingFSM. A batch is like one transaction: it takes as long as one entry, and a
 // fault hits all of it.
-func (s timedBatches) ApplyBatch(logs []*raft.Log) []any { return s.fsm.apply(logs...) }
-
-// apply applies entries in one operation, and returns a response for each.
-func (s *timedFSM) apply(logs ...*raft.Log) []any {
+func (s *timedFSM) ApplyBatch(logs []*raft.Log) []any {
 	defer s.life.seed()
 	defer s.life.server.failIfDead(logs[len(logs)-1].Index)
 	outcome, err := s.life.spendApply()
@@ -104,7 +102,7 @@ type applying struct {
 // beginApply begins to apply entries. It returns when that will be done, or zero if it is held.
 func (l *life) beginApply(logs []*raft.Log, entries []*sm.Machine) (due sm.Time) {
 	commands := slices.ContainsFunc(logs, func(log *raft.Log) bool { return log.Type == raft.LogCommand })
-	op := l.world.faults.Begin(fault.What{Class: fault.FSM, Kind: "fsm", Node: l.node.name, Configuration: !commands}, l.node.apply)
+	op := l.world.faults.Begin(fault.What{Class: fault.FSM, Kind: "fsm", Node: l.node.name, Configuration: !commands})
 	took := l.node.apply.Draw(l.world.cfg.Apply) + op.Extra()
 	if len(entries) > 0 {
 		op.SetMachine(fault.Batch(entries), nil)
@@ -116,9 +114,8 @@ func (l *life) beginApply(logs []*raft.Log, entries []*sm.Machine) (due sm.Time)
 	return l.world.clock.at(time.Now().Add(took))
 }
 
-// spendApply waits until the call is over, and returns its outcome and injected error.
-// If the life ends, so does the goroutine, unless raft still
-// needs it. Then the outcome is fault.Ended.
+// spendApply waits until the call is over, and returns its outcome and injected error. If the life ends, so does the
+// goroutine, unless raft still needs it. Then the outcome is fault.Ended.
 func (l *life) spendApply() (fault.Outcome, error) {
 	switch {
 	case l.applying.op != nil:

@@ -17,7 +17,7 @@ func (w *World) raftConfig(n *node) raft.Config { return n.config(w.settings.Loa
 // config returns the node's configuration with scaled timeouts. Raft requires that the leader's lease
 // is not longer than the heartbeat timeout, so the lease can get shorter as well.
 func (n *node) config(s *grammar.Settings, scale float64) raft.Config {
-	c := configOf(*s.Of(n.name)).Raft
+	c := configOf(*s.Of(n.name))
 	if scale != 0 {
 		c.HeartbeatTimeout, c.ElectionTimeout = scaled(c.HeartbeatTimeout, scale), scaled(c.ElectionTimeout, scale)
 	}

@@ -87,7 +87,7 @@ func (w *World) plan(cmd grammar.Truncate) (plan.Plan, error) {
 	}
 	p, err := plan.Truncation(plan.Cluster{
 		View: v, Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
-		PreVote: !w.cfg.Raft.PreVoteDisabled, Rules: w.faults.Made(),
+		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	if cmd.Distinct {
 		p.Distinguish()

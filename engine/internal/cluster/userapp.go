@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -31,29 +32,31 @@ type userApp struct {
 }
 
 // host returns a node for package replica.
-func (u *userApp) host(n *node, crash func(catalog.Broken)) replica.Node {
-	return replica.Node{Name: n.name, Dir: n.dir, Release: n.release, Crash: crash, Garbage: func(bytes int64) {
-		u.world.garbage.Add(bytes)
-		u.world.alive()
-	}}
+func (u *userApp) host(n *node, crash func(rule, sentence string)) replica.Node {
+	return replica.Node{Name: n.name, Dir: n.dir, Release: n.release, Crash: crash, Garbage: u.world.addGarbage}
 }
 
 // stoppedHost is host for a node that cannot crash. The caller gets errors instead.
 func (u *userApp) stoppedHost(n *node) replica.Node {
 	u.world.seedApp(n)
-	return u.host(n, func(catalog.Broken) {})
+	return u.host(n, func(_, _ string) {})
 }
 
 // seedApp makes the next random choices of the user's code depend only on the run's seed, the node and the time.
 func (w *World) seedApp(n *node) { w.chance.Seed(runtimeseed.Name(n.name, "app")) }
 
+// showBroken records that the user's code has broken a rule.
+func showBroken(m *sm.Machine, rule, sentence string) {
+	m.AttrText(catalog.AttrBroken, catalog.Broken{Rule: rule, Sentence: human.Clean(sentence)}.String())
+}
+
 // blameApp crashes the node because the user's code has broken a rule.
-func (l *life) blameApp(b catalog.Broken) {
+func (l *life) blameApp(rule, sentence string) {
 	const sentenceMax = 600
 	if !l.isDead() {
-		b.Sentence = human.Clean(human.Clip(b.Sentence, sentenceMax))
-		l.probe.Machine().AttrText(catalog.AttrBroken, b.String())
-		l.crash(catalog.Crash{Cause: catalog.CrashApp, Text: b.Sentence}.String())
+		sentence = human.Clean(human.Clip(sentence, sentenceMax))
+		l.probe.Machine().AttrText(catalog.AttrBroken, catalog.Broken{Rule: rule, Sentence: sentence}.String())
+		l.crash(catalog.Crash{Cause: catalog.CrashApp, Text: sentence}.String())
 	}
 }
 
@@ -177,11 +180,6 @@ func (u *userApp) refuses(cmd grammar.Command) error {
 		return fmt.Errorf("this command edits raft.db, but %s has its own log store. Leave out App.Store to use it", u.app.Name)
 	}
 	return nil
-}
-
-func (u *userApp) close() {
-	u.world.service.close()
-	u.group.Close()
 }
 
 // userMachine is the stateMachine of a userApp. The life can end in any call of it.

@@ -87,14 +87,6 @@ func (d *watchdog) stir() {
 	}
 }
 
-func (d *watchdog) stop() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.stopped = true; d.timer != nil {
-		d.timer.Stop()
-	}
-}
-
 func (d *watchdog) look() {
 	d.world.alive()
 	d.mu.Lock()
@@ -140,9 +132,6 @@ func (d *watchdog) compare(workers []peek.Worker) (all []sighting) {
 
 // report records the first hang or leak, and says whether there is one.
 func (d *watchdog) report() bool {
-	broken := func(sentence string) catalog.Broken {
-		return catalog.Broken{Rule: catalog.RuleHandlerReturns, Sentence: human.Clean(sentence)}
-	}
 	survivor := survivorOf(d.of(nil)) // a server that has ended has no events, so another one reports it
 	for _, s := range d.servers {
 		if s.life.isDead() {
@@ -150,11 +139,11 @@ func (d *watchdog) report() bool {
 		}
 		own := d.of(s)
 		if sentence := hangOf(own); sentence != "" {
-			s.life.blameApp(broken(sentence))
+			s.life.blameApp(catalog.RuleHandlerReturns, human.Clean(sentence))
 			return true
 		}
 		if sentence := cmp.Or(pileOf(own), survivor); sentence != "" {
-			s.life.probe.Machine().AttrText(catalog.AttrBroken, broken(sentence).String())
+			showBroken(s.life.probe.Machine(), catalog.RuleHandlerReturns, sentence)
 			return true
 		}
 	}

@@ -2,26 +2,16 @@ package fault
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
+	"maps"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
 
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-)
-
-var (
-	// ErrNoRule: no rule has this number.
-	ErrNoRule  = errors.New("there is no rule")
-	ErrNotHeld = errors.New("it is not held")
-	// ErrUnfit: the fault does not work on this kind of operation. The error says why.
-	ErrUnfit = errors.New("this does not work on an operation of its kind")
-	// ErrFull: there are already RulesMax rules.
-	ErrFull = fmt.Errorf("there are already %d rules, the maximum: clear one first", RulesMax)
 )
 
 // Options of a board.
@@ -67,15 +57,15 @@ func (b *Board) Closed() <-chan struct{} { return b.closed }
 const RulesMax = 100
 
 // Add adds a rule for operations that begin from now on, and returns its number. Numbers are never
-// reused. Add fails with ErrFull.
+// reused.
 func (b *Board) Add(r Rule) (n int, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if len(b.rules) >= RulesMax {
-		return 0, ErrFull
+		return 0, fmt.Errorf("there are already %d rules, the maximum: clear one first", RulesMax)
 	}
 	b.made++
-	b.rules = append(b.rules, &rule{Rule: r, n: b.made, draws: newDraws()})
+	b.rules = append(b.rules, &rule{Rule: r, n: b.made, draws: map[string]*rand.Rand{}})
 	return b.made, nil
 }
 
@@ -86,13 +76,13 @@ func (b *Board) Made() int {
 	return b.made
 }
 
-// Clear removes a rule and releases what it holds. It fails with ErrNoRule.
+// Clear removes a rule and releases what it holds.
 func (b *Board) Clear(n int) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	i := slices.IndexFunc(b.rules, func(r *rule) bool { return r.n == n })
 	if i < 0 {
-		return fmt.Errorf("%w %d", ErrNoRule, n)
+		return fmt.Errorf("there is no rule %d", n)
 	}
 	r := b.rules[i]
 	b.rules = slices.Delete(b.rules, i, i+1)
@@ -226,12 +216,7 @@ func (b *Board) release(match func(reason catalog.Hold) bool) {
 
 // inOrder returns the operations in the order in which they began. b.mu is held.
 func (b *Board) inOrder() []*Op {
-	all := make([]*Op, 0, len(b.ops))
-	for _, o := range b.ops {
-		all = append(all, o)
-	}
-	slices.SortFunc(all, func(x, y *Op) int { return cmp.Compare(x.n, y.n) })
-	return all
+	return slices.SortedFunc(maps.Values(b.ops), func(x, y *Op) int { return cmp.Compare(x.n, y.n) })
 }
 
 // Find returns the operation in flight that a machine shows, or nil. Of a duplicated request, it
@@ -276,12 +261,11 @@ func (b *Board) Overtook(by *Op) {
 // other message at once.
 func isBeat(kind string) bool { return kind == catalog.Heartbeat.Name() }
 
-// Begin registers an operation and applies the rules to it. The operation's duration is drawn from
-// stream. The caller must call End when the operation is over.
-func (b *Board) Begin(w What, stream *vtime.Stream) *Op {
+// Begin registers an operation and applies the rules to it. The caller must call End when the operation is over.
+func (b *Board) Begin(w What) *Op {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	o := b.begin(w, stream)
+	o := b.begin(w)
 	for _, r := range b.rules {
 		if o.outcome == 0 && r.fires(w, b.opt.Seed) { // no further rule applies to a lost operation
 			o.apply(r)
@@ -296,17 +280,17 @@ func (b *Board) Begin(w What, stream *vtime.Stream) *Op {
 
 // BeginCopy is Begin for the second copy of a message. The rules have already been applied to the
 // first.
-func (b *Board) BeginCopy(w What, stream *vtime.Stream) *Op {
+func (b *Board) BeginCopy(w What) *Op {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	o := b.begin(w, stream)
+	o := b.begin(w)
 	o.copied = true
 	return o
 }
 
-func (b *Board) begin(w What, stream *vtime.Stream) *Op {
+func (b *Board) begin(w What) *Op {
 	b.newest++
-	o := &Op{board: b, n: b.newest, what: w, stream: stream}
+	o := &Op{board: b, n: b.newest, what: w}
 	b.ops[o.n] = o
 	if len(b.frozen) == 0 {
 		return o

@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -8,18 +9,6 @@ import (
 	"raftscope/engine/internal/vtime"
 	"raftscope/sm/catalog"
 )
-
-// Hold holds the operation until it is released.
-func (o *Op) Hold() error {
-	o.board.mu.Lock()
-	defer o.board.mu.Unlock()
-	byHand := catalog.Hold{Cause: catalog.HoldByHand}
-	if slices.Contains(o.reasons, byHand) {
-		return unfit("it is already held")
-	}
-	o.hold(byHand)
-	return nil
-}
 
 // hold adds a reason to hold the operation and shows it. b.mu is held.
 func (o *Op) hold(reason catalog.Hold) {
@@ -64,25 +53,9 @@ func (o *Op) Release() error {
 	o.board.mu.Lock()
 	defer o.board.mu.Unlock()
 	if !o.isHeld() {
-		return ErrNotHeld
+		return errors.New("it is not held")
 	}
 	o.release(func(catalog.Hold) bool { return true })
-	return nil
-}
-
-// Reorder holds the request until a later one overtakes it.
-func (o *Op) Reorder() error {
-	o.board.mu.Lock()
-	defer o.board.mu.Unlock()
-	if o.what.Class != Message || o.resend == nil {
-		return unfit("only requests can be reordered")
-	}
-	if slices.ContainsFunc(o.reasons, isOvertaking) {
-		return unfit("it is already waiting for a later request to overtake it")
-	}
-	o.limit = time.Now().Add(o.board.opt.Patience)
-	o.show(catalog.Fault{Verb: catalog.FaultReordered})
-	o.hold(catalog.Hold{Cause: catalog.HoldOvertaking})
 	return nil
 }
 
@@ -121,8 +94,7 @@ func (o *Op) showReasons() {
 
 // resume gives the operation a new time to end. b.mu is held.
 func (o *Op) resume(left time.Duration) {
-	d := o.stream.Draw(vtime.Range{Lo: left, Hi: left}) // drawn so that no two operations end at the same instant
-	o.due = time.Now().Add(d)
+	o.due = time.Now().Add(left)
 	o.set(catalog.AttrDue, int64(o.board.opt.Clock(o.due)))
 }
 
@@ -137,11 +109,22 @@ func (o *Op) between(r vtime.Range) time.Duration {
 	return (r.Lo + time.Duration(o.rng.Int64N(int64(r.Hi-r.Lo)+1))).Round(time.Microsecond)
 }
 
-// Delay makes the operation take longer, by a duration drawn from r.
-func (o *Op) Delay(r vtime.Range) error {
-	o.board.mu.Lock()
-	defer o.board.mu.Unlock()
-	by := o.between(r)
+// reorder holds the request until a later one overtakes it. b.mu is held.
+func (o *Op) reorder() error {
+	if o.resend == nil {
+		return errors.New("only requests can be reordered")
+	}
+	if slices.ContainsFunc(o.reasons, isOvertaking) {
+		return errors.New("it is already waiting for a later request to overtake it")
+	}
+	o.limit = time.Now().Add(o.board.opt.Patience)
+	o.show(catalog.Fault{Verb: catalog.FaultReordered})
+	o.hold(catalog.Hold{Cause: catalog.HoldOvertaking})
+	return nil
+}
+
+// delay makes the operation take longer. b.mu is held.
+func (o *Op) delay(by time.Duration) {
 	o.show(catalog.Fault{Verb: catalog.FaultDelayed, How: by.String()})
 	switch {
 	case !o.waiting:
@@ -152,60 +135,28 @@ func (o *Op) Delay(r vtime.Range) error {
 		o.resume(max(time.Until(o.due), 0) + by)
 		o.notify()
 	}
-	return nil
 }
 
-// Fail ends the operation with an error, now.
-func (o *Op) Fail(err error) error {
-	if o.what.Configuration {
-		return errNoResult
-	}
-	o.decide(Failed, err, How{}, catalog.Fault{Verb: catalog.FaultFailed, Error: err.Error()})
-	return nil
-}
+var errNoResult = errors.New("it is a configuration, and only the apply of a command has a result")
 
-const errNoResult = unfit("it is a configuration, and only the apply of a command has a result")
-
-// Corrupt ends an apply with a wrong result, now.
-func (o *Op) Corrupt() error {
+// fail ends the operation with an error. Nothing can be done of one that still waits in the disk's queue. b.mu is held.
+func (o *Op) fail(err error, how How) error {
 	switch {
-	case o.what.Class != FSM:
-		return unfit("only applies can be corrupted")
+	case how != How{} && o.what.Class != Disk:
+		return errors.New("after, before and wrote= only work on disk operations")
 	case o.what.Configuration:
 		return errNoResult
+	case o.queued && (how.After || how.Wrote > 0):
+		return errors.New("it has not begun, because the disk is still busy with an earlier operation")
 	}
-	o.decide(Corrupted, nil, How{}, catalog.Fault{Verb: catalog.FaultCorrupted})
+	o.decide(Failed, err, how, how.fault("", err))
 	return nil
 }
 
-// Drop loses the message, now.
-func (o *Op) Drop() error {
-	if o.what.Class != Message {
-		return unfit("only messages can be dropped. To make a disk operation fail, use fail")
-	}
-	o.decide(Dropped, nil, How{}, catalog.Fault{Verb: catalog.FaultDropped})
-	return nil
-}
-
+// decide ends the operation before its time has passed. b.mu is held.
 func (o *Op) decide(outcome Outcome, err error, how How, f catalog.Fault) {
-	o.board.mu.Lock()
-	defer o.board.mu.Unlock()
 	o.outcome, o.err, o.how, o.now = outcome, err, how, true
 	o.show(f)
 	o.endHold()
 	o.notify()
-}
-
-// Duplicate sends a copy of the request. It arrives after the original, by a duration drawn from r.
-func (o *Op) Duplicate(r vtime.Range) error {
-	o.board.mu.Lock()
-	resend, after := o.resend, o.between(r)
-	if resend == nil {
-		o.board.mu.Unlock()
-		return unfit("only requests can be duplicated")
-	}
-	o.show(catalog.Fault{Verb: catalog.FaultDuplicated})
-	o.board.mu.Unlock()
-	resend(after)
-	return nil
 }

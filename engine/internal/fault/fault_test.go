@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -108,7 +109,7 @@ func TestRules(t *testing.T) {
 			play(t, func(b *fault.Board, start time.Time) {
 				c.rule.Chance = 1
 				b.Add(c.rule)
-				o := b.Begin(c.what, vtime.NewStream(1, "x"))
+				o := b.Begin(c.what)
 				tell := &told{id: 1}
 				o.SetMachine(tell, nil)
 				if c.rule.Verb == grammar.Reorder {
@@ -145,7 +146,7 @@ func TestSkipCountChance(t *testing.T) {
 				b.Add(fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message}, Skip: c.skip, Count: c.count, Chance: c.chance})
 				var fired []int
 				for i := range 20 {
-					o := b.Begin(message, vtime.NewStream(1, "x"))
+					o := b.Begin(message)
 					if o.Affected() {
 						fired = append(fired, i)
 					}
@@ -170,9 +171,9 @@ func TestDrawsByLink(t *testing.T) {
 			b.Add(fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message}, Chance: 0.5})
 			for range 30 {
 				for range others {
-					b.Begin(fault.What{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n3"}, nil).End()
+					b.Begin(fault.What{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n3"}).End()
 				}
-				o := b.Begin(message, nil)
+				o := b.Begin(message)
 				fired = append(fired, o.Affected())
 				o.End()
 			}
@@ -193,19 +194,23 @@ func TestByHand(t *testing.T) {
 		want ended
 	}{
 		{"hold and release", write, func(b *fault.Board, o *fault.Op) error {
-			err := o.Hold()
+			err := o.Do(fault.Rule{Verb: grammar.Hold})
 			time.Sleep(20 * ms)
 			return errors.Join(err, o.Release())
 		}, ended{fault.Arrived, 30 * ms}},
 		{"hold, delay, release", write, func(b *fault.Board, o *fault.Op) error {
-			err := errors.Join(o.Hold(), o.Delay(exactly(3*ms)))
+			err := errors.Join(o.Do(fault.Rule{Verb: grammar.Hold}), o.Do(fault.Rule{Verb: grammar.Delay, By: exactly(3 * ms)}))
 			time.Sleep(20 * ms)
 			return errors.Join(err, o.Release())
 		}, ended{fault.Arrived, 33 * ms}},
-		{"delay", message, func(b *fault.Board, o *fault.Op) error { return o.Delay(exactly(7 * ms)) }, ended{fault.Arrived, 17 * ms}},
-		{"drop", message, func(b *fault.Board, o *fault.Op) error { return o.Drop() }, ended{fault.Dropped, 4 * ms}},
-		{"drop what is held", message, func(b *fault.Board, o *fault.Op) error { return errors.Join(o.Hold(), o.Drop()) }, ended{fault.Dropped, 4 * ms}},
-		{"fail", write, func(b *fault.Board, o *fault.Op) error { return o.Fail(errDisk) }, ended{fault.Failed, 4 * ms}},
+		{"delay", message, func(b *fault.Board, o *fault.Op) error {
+			return o.Do(fault.Rule{Verb: grammar.Delay, By: exactly(7 * ms)})
+		}, ended{fault.Arrived, 17 * ms}},
+		{"drop", message, func(b *fault.Board, o *fault.Op) error { return o.Do(fault.Rule{Verb: grammar.Drop}) }, ended{fault.Dropped, 4 * ms}},
+		{"drop what is held", message, func(b *fault.Board, o *fault.Op) error {
+			return errors.Join(o.Do(fault.Rule{Verb: grammar.Hold}), o.Do(fault.Rule{Verb: grammar.Drop}))
+		}, ended{fault.Dropped, 4 * ms}},
+		{"fail", write, func(b *fault.Board, o *fault.Op) error { return o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk}) }, ended{fault.Failed, 4 * ms}},
 		{"freeze and thaw", apply, func(b *fault.Board, o *fault.Op) error {
 			b.Freeze("n2")
 			time.Sleep(20 * ms)
@@ -223,19 +228,19 @@ func TestByHand(t *testing.T) {
 			return nil
 		}, ended{fault.Arrived, 30 * ms}},
 		{"reorder", message, func(b *fault.Board, o *fault.Op) error {
-			err := o.Reorder()
-			beat := b.Begin(fault.What{Class: fault.Message, Kind: "heartbeat", Node: "n1", Peer: "n2"}, nil)
+			err := o.Do(fault.Rule{Verb: grammar.Reorder})
+			beat := b.Begin(fault.What{Class: fault.Message, Kind: "heartbeat", Node: "n1", Peer: "n2"})
 			b.Overtook(beat) // a heartbeat does not overtake
 			time.Sleep(20 * ms)
-			later := b.Begin(message, nil)
+			later := b.Begin(message)
 			b.Overtook(later)
 			return err
 		}, ended{fault.Arrived, 30 * ms}},
-		{"reorder, never overtaken", message, func(b *fault.Board, o *fault.Op) error { return o.Reorder() }, ended{fault.Arrived, time.Second + 10*ms}},
+		{"reorder, never overtaken", message, func(b *fault.Board, o *fault.Op) error { return o.Do(fault.Rule{Verb: grammar.Reorder}) }, ended{fault.Arrived, time.Second + 10*ms}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			play(t, func(b *fault.Board, start time.Time) {
-				o := b.Begin(c.what, vtime.NewStream(1, "x"))
+				o := b.Begin(c.what)
 				o.SetMachine(&told{id: 3}, func(time.Duration) {})
 				got := carry(o, 10*ms, nil, start)
 				time.Sleep(4 * ms)
@@ -259,25 +264,25 @@ func TestByHand(t *testing.T) {
 // TestRefusals: a refused fault changes nothing.
 func TestRefusals(t *testing.T) {
 	play(t, func(b *fault.Board, _ time.Time) {
-		disk, fsm, back := b.Begin(write, nil), b.Begin(apply, nil), b.Begin(answer, nil)
+		disk, fsm, back := b.Begin(write), b.Begin(apply), b.Begin(answer)
 		for _, c := range []struct {
 			name string
 			err  error
-			want error
+			want string
 		}{
-			{"drop a disk operation", disk.Drop(), fault.ErrUnfit},
-			{"duplicate a disk operation", disk.Duplicate(exactly(ms)), fault.ErrUnfit},
-			{"duplicate an answer", back.Duplicate(exactly(ms)), fault.ErrUnfit},
-			{"reorder a disk operation", disk.Reorder(), fault.ErrUnfit},
-			{"drop an apply", fsm.Drop(), fault.ErrUnfit},
-			{"corrupt a disk operation", disk.Corrupt(), fault.ErrUnfit},
-			{"release what is not held", disk.Release(), fault.ErrNotHeld},
-			{"hold", disk.Hold(), nil},
-			{"hold twice", disk.Hold(), fault.ErrUnfit},
-			{"clear rule 0", b.Clear(0), fault.ErrNoRule},
-			{"clear rule 1", b.Clear(1), fault.ErrNoRule},
+			{"drop a disk operation", disk.Do(fault.Rule{Verb: grammar.Drop}), "only messages"},
+			{"duplicate a disk operation", disk.Do(fault.Rule{Verb: grammar.Duplicate, By: exactly(ms)}), "only requests"},
+			{"duplicate an answer", back.Do(fault.Rule{Verb: grammar.Duplicate, By: exactly(ms)}), "only requests"},
+			{"reorder a disk operation", disk.Do(fault.Rule{Verb: grammar.Reorder}), "only requests"},
+			{"drop an apply", fsm.Do(fault.Rule{Verb: grammar.Drop}), "only messages"},
+			{"corrupt a disk operation", disk.Do(fault.Rule{Verb: grammar.Corrupt}), "only applies"},
+			{"release what is not held", disk.Release(), "it is not held"},
+			{"hold", disk.Do(fault.Rule{Verb: grammar.Hold}), "<nil>"},
+			{"hold twice", disk.Do(fault.Rule{Verb: grammar.Hold}), "it is already held"},
+			{"clear rule 0", b.Clear(0), "there is no rule 0"},
+			{"clear rule 1", b.Clear(1), "there is no rule 1"},
 		} {
-			if !errors.Is(c.err, c.want) {
+			if !strings.HasPrefix(fmt.Sprint(c.err), c.want) {
 				t.Errorf("%s: %v, want %v", c.name, c.err, c.want)
 			}
 		}
@@ -289,9 +294,9 @@ func TestEnds(t *testing.T) {
 	play(t, func(b *fault.Board, start time.Time) {
 		dead := make(chan struct{})
 		b.Add(fault.Rule{Verb: grammar.Hold, For: fault.Pattern{Class: fault.Disk}, Chance: 1})
-		held := carry(b.Begin(write, vtime.NewStream(1, "x")), 10*ms, dead, start)
-		running := carry(b.Begin(apply, vtime.NewStream(1, "y")), 10*ms, dead, start)
-		lost := carry(b.Begin(message, vtime.NewStream(1, "z")), time.Hour, nil, start)
+		held := carry(b.Begin(write), 10*ms, dead, start)
+		running := carry(b.Begin(apply), 10*ms, dead, start)
+		lost := carry(b.Begin(message), time.Hour, nil, start)
 		time.Sleep(5 * ms)
 		close(dead)
 		for name, c := range map[string]<-chan ended{"held": held, "running": running} {
@@ -322,7 +327,7 @@ func TestLetGo(t *testing.T) {
 		{"all rules are cleared", &hold, nil, func(b *fault.Board) { b.ClearAll() }, true},
 		{"a rule that reorders is cleared", &reorder, nil, clear, true},
 		{"another rule is cleared", &hold, nil, func(b *fault.Board) { b.Clear(2) }, false},
-		{"it is held by hand too", &hold, func(_ *fault.Board, o *fault.Op) { o.Hold() }, clear, false},
+		{"it is held by hand too", &hold, func(_ *fault.Board, o *fault.Op) { o.Do(fault.Rule{Verb: grammar.Hold}) }, clear, false},
 		{"its sender's life is over", &hold, nil, func(b *fault.Board) { b.Abandon("n1") }, true},
 		{"its receiver's life is over", &hold, nil, func(b *fault.Board) { b.Abandon("n2") }, false},
 		{"its sender was frozen", nil, func(b *fault.Board, _ *fault.Op) { b.Freeze("n1") }, func(b *fault.Board) { b.Abandon("n1") }, true},
@@ -334,7 +339,7 @@ func TestLetGo(t *testing.T) {
 				if c.rule != nil {
 					b.Add(*c.rule)
 				}
-				o := b.Begin(message, vtime.NewStream(1, "x"))
+				o := b.Begin(message)
 				o.SetMachine(&told{id: 1}, func(time.Duration) {})
 				got := carry(o, 10*ms, nil, start)
 				synctest.Wait()
@@ -362,15 +367,15 @@ func TestLetGo(t *testing.T) {
 // An operation can fail while it waits in the queue.
 func TestQueue(t *testing.T) {
 	play(t, func(b *fault.Board, _ time.Time) {
-		o, turn := b.Begin(write, vtime.NewStream(1, "x")), make(chan struct{})
+		o, turn := b.Begin(write), make(chan struct{})
 		got := make(chan fault.Outcome, 2)
 		go func() { got <- o.Queue(turn, nil) }()
 		synctest.Wait()
-		o.Fail(errDisk)
+		o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk})
 		if fate := <-got; fate != fault.Failed || !errors.Is(o.Err(), errDisk) {
 			t.Errorf("it ends with %d, %v", fate, o.Err())
 		}
-		other := b.Begin(write, vtime.NewStream(1, "y"))
+		other := b.Begin(write)
 		go func() { got <- other.Queue(turn, nil) }()
 		synctest.Wait()
 		close(turn)
@@ -389,7 +394,7 @@ func TestRulesMax(t *testing.T) {
 				t.Fatalf("rule %d: %d, %v", i+1, n, err)
 			}
 		}
-		if _, err := b.Add(rule); !errors.Is(err, fault.ErrFull) {
+		if _, err := b.Add(rule); err == nil {
 			t.Errorf("one too many: %v", err)
 		}
 		b.Clear(3)
@@ -402,11 +407,11 @@ func TestRulesMax(t *testing.T) {
 // Each command draws a new duration.
 func TestDrawnByHand(t *testing.T) {
 	play(t, func(b *fault.Board, start time.Time) {
-		o := b.Begin(message, vtime.NewStream(1, "x"))
+		o := b.Begin(message)
 		tell := &told{id: 1}
 		o.SetMachine(tell, nil)
 		for range 2 {
-			o.Delay(vtime.Range{Lo: ms, Hi: time.Hour})
+			o.Do(fault.Rule{Verb: grammar.Delay, By: vtime.Range{Lo: ms, Hi: time.Hour}})
 		}
 		if len(tell.said) != 2 || tell.said[0] == tell.said[1] {
 			t.Errorf("two delays: %q", tell.said)

@@ -49,26 +49,6 @@ func (h How) fault(by string, err error) catalog.Fault {
 	return f
 }
 
-// FailHow ends a disk operation now, and decides how much of it is done. Nothing can be done of an
-// operation that still waits in the disk's queue.
-func (o *Op) FailHow(err error, how How) error {
-	switch {
-	case how == How{}:
-		return o.Fail(err)
-	case o.what.Class != Disk:
-		return unfit("after, before and wrote= only work on disk operations")
-	}
-	o.board.mu.Lock()
-	queued := o.queued
-	o.board.mu.Unlock()
-	if queued && (how.After || how.Wrote > 0) {
-		return unfit("it has not begun, because the disk is still busy with an earlier operation")
-	}
-	how = how.of(o.what.Entries)
-	o.decide(Failed, err, how, how.fault("", err))
-	return nil
-}
-
 // How returns how much of a Failed operation is done.
 func (o *Op) How() How {
 	o.board.mu.Lock()

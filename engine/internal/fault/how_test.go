@@ -1,19 +1,18 @@
 package fault_test
 
 import (
-	"errors"
 	"testing"
 	"time"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/internal/vtime"
+	"raftscope/internal/grammar"
 )
 
 // A user's command decides at once how much of an operation is done. It refuses operations that
 // have not begun, and messages.
 func TestFailHow(t *testing.T) {
 	play(t, func(b *fault.Board, start time.Time) {
-		o := b.Begin(write, vtime.NewStream(1, "x"))
+		o := b.Begin(write)
 		tell := &told{id: 1}
 		o.SetMachine(tell, nil)
 		turn := make(chan struct{})
@@ -24,13 +23,13 @@ func TestFailHow(t *testing.T) {
 		}()
 		time.Sleep(ms)
 		for _, how := range []fault.How{{After: true}, {Wrote: 2}, {After: true, Crash: true}} {
-			if err := o.FailHow(errDisk, how); !errors.Is(err, fault.ErrUnfit) {
+			if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: how}); err == nil {
 				t.Errorf("%+v of what waits in the queue: %v", how, err)
 			}
 		}
 		close(turn)
 		time.Sleep(ms)
-		if err := o.FailHow(errDisk, fault.How{Wrote: 2}); err != nil {
+		if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.How{Wrote: 2}}); err != nil {
 			t.Fatal(err)
 		}
 		if e := <-got; e.fate != fault.Failed || e.at != 2*ms {
@@ -39,8 +38,8 @@ func TestFailHow(t *testing.T) {
 		if o.How().Wrote != 2 || o.Err() != errDisk || tell.said[0] != "fault=failed, with 2 entries written: input/output error" {
 			t.Errorf("%+v, %v, told %q", o.How(), o.Err(), tell.said)
 		}
-		m := b.Begin(message, vtime.NewStream(1, "x"))
-		if err := m.FailHow(errDisk, fault.How{Crash: true}); !errors.Is(err, fault.ErrUnfit) {
+		m := b.Begin(message)
+		if err := m.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.How{Crash: true}}); err == nil {
 			t.Errorf("a crash at a message: %v", err)
 		}
 	})
@@ -49,8 +48,7 @@ func TestFailHow(t *testing.T) {
 // On a full disk, all writes fail until it is healed. Other nodes are not affected.
 func TestBadDisk(t *testing.T) {
 	play(t, func(b *fault.Board, start time.Time) {
-		stream := vtime.NewStream(1, "x")
-		fate := func() fault.Outcome { return (<-carry(b.Begin(write, stream), ms, nil, start)).fate }
+		fate := func() fault.Outcome { return (<-carry(b.Begin(write), ms, nil, start)).fate }
 		if b.SetFull("n2", true); !b.Full("n2") || b.Full("n1") {
 			t.Error("full is not kept")
 		}
@@ -79,10 +77,10 @@ func TestWroteMoreThanThereIs(t *testing.T) {
 		for entries, want := range map[int]string{1: "1 entry", 2: "2 entries", 9: "3 entries"} {
 			what := write
 			what.Entries = entries
-			o := b.Begin(what, vtime.NewStream(1, "x"))
+			o := b.Begin(what)
 			tell := &told{id: 1}
 			o.SetMachine(tell, nil)
-			if err := o.FailHow(errDisk, fault.How{Wrote: 3}); err != nil {
+			if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.How{Wrote: 3}}); err != nil {
 				t.Fatal(err)
 			}
 			if got := tell.said[0]; got != "fault=failed, with "+want+" written: input/output error" {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/engine/internal/vtime"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -59,18 +58,11 @@ const (
 func isFreeze(h catalog.Hold) bool     { return h.Cause == catalog.HoldFreeze }
 func isOvertaking(h catalog.Hold) bool { return h.Cause == catalog.HoldOvertaking }
 
-// unfit is an ErrUnfit with a reason.
-type unfit string
-
-func (e unfit) Error() string        { return string(e) }
-func (e unfit) Is(target error) bool { return target == ErrUnfit }
-
 // Op is one operation in flight. The board's lock guards it.
 type Op struct {
 	board   *Board
 	n       uint64
 	what    What
-	stream  *vtime.Stream
 	machine Machine
 	early   []string // faults from before the machine was set
 	wake    chan struct{}
@@ -99,8 +91,6 @@ type Op struct {
 	kept       func() // ends the machine of a request that outlives its sender; nil for other operations
 }
 
-func newDraws() map[string]*rand.Rand { return map[string]*rand.Rand{} }
-
 // Affected reports whether a rule or a freeze has changed the operation.
 func (o *Op) Affected() bool {
 	o.board.mu.Lock()
@@ -122,13 +112,13 @@ func (o *Op) HasDue() bool {
 }
 
 // SetMachine sets the machine that shows the operation. resend sends the request again after a
-// time. It is nil if the operation cannot be duplicated.
+// time, and must not block. It is nil if the operation cannot be duplicated.
 func (o *Op) SetMachine(t Machine, resend func(after time.Duration)) {
 	o.board.mu.Lock()
 	defer o.board.mu.Unlock()
 	o.machine, o.resend = t, resend
 	for _, text := range o.early {
-		o.setFault(text)
+		o.machine.AttrText(catalog.AttrFault, text)
 	}
 	o.early = nil
 	if o.isHeld() {
@@ -279,9 +269,6 @@ func (o *Op) waker() <-chan struct{} {
 }
 
 func (o *Op) notify() {
-	if o.wake == nil {
-		return
-	}
 	select {
 	case o.wake <- struct{}{}:
 	default:
@@ -340,13 +327,7 @@ func (o *Op) show(f catalog.Fault) {
 		o.early = append(o.early, text)
 		return
 	}
-	o.setFault(text)
-}
-
-func (o *Op) setFault(text string) {
-	if o.machine != nil {
-		o.machine.AttrText(catalog.AttrFault, text)
-	}
+	o.machine.AttrText(catalog.AttrFault, text)
 }
 
 func (o *Op) set(key string, v int64) {

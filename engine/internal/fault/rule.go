@@ -33,8 +33,6 @@ type rule struct {
 	draws   map[string]*rand.Rand // by lane
 }
 
-func (r *rule) name() string { return catalog.Hold{Cause: catalog.HoldByRule, Rule: r.n}.String() }
-
 // holds reports whether a reason to hold comes from this rule.
 func (r *rule) holds(reason catalog.Hold) bool { return reason.Rule == r.n }
 

@@ -6,6 +6,7 @@
 package forge
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -254,9 +255,7 @@ func (f *Files) writeVote(db *raftboltdb.BoltStore, cmd grammar.Forge) error {
 	term, vote := cmd.VoteTerm, cmd.Vote
 	switch {
 	case vote != "":
-		if term == 0 {
-			term = f.Term
-		}
+		term = cmp.Or(term, f.Term)
 		if term > f.Term {
 			return refuse("the vote is in term %d, but the term of %s is %d", term, f.node, f.Term)
 		}

@@ -34,7 +34,7 @@ func DieIfHung() {
 type Crash struct {
 	Reason   string // the first line of Go's report; empty if there is none
 	Report   string // from that line on
-	lastLine string // before the report
+	LastLine string // before the report
 }
 
 // reportStart matches the first line of a report. It can continue a line of the app's output. Indented ones are nested panics.
@@ -51,19 +51,16 @@ func ParseCrash(output string, exitStatus int) (c Crash) {
 		c.Reason, c.Report, output = output[from:to], output[from:], output[:from]
 	}
 	output = strings.TrimSpace(output)
-	c.lastLine = output[strings.LastIndexByte(output, '\n')+1:]
+	c.LastLine = output[strings.LastIndexByte(output, '\n')+1:]
 	return c
 }
 
-// LastLine returns the last line before the report.
-func (c Crash) LastLine() string { return c.lastLine }
-
-// LastWords returns a sentence about that line, to be appended to another one. It is empty without any output.
+// LastWords returns a sentence about the last line, to be appended to another one. It is empty without any output.
 func (c Crash) LastWords() string {
-	if c.lastLine == "" {
+	if c.LastLine == "" {
 		return ""
 	}
-	return ". Its last output: " + human.Clean(human.Clip(c.lastLine, 200))
+	return ". Its last output: " + human.Clean(human.Clip(c.LastLine, 200))
 }
 
 // Blame returns what the app has done to cause the crash, or nil if the stacks do not show that it is at fault. silent is how

@@ -128,7 +128,7 @@ func waitOf(g goroutine, c cases, paused bool) source.Wait {
 		w.On = resourceOf(w.Call)
 	case g.state == "running", g.state == "runnable", g.state == "syscall":
 		w.On = source.Processor
-	case strings.Contains(g.state, "Mutex"):
+	case g.waitsForLock():
 		w.On = source.Lock
 	case strings.Contains(g.state, "WaitGroup"):
 		w.On = source.Exit
@@ -151,7 +151,7 @@ func waitOfApp(g goroutine, c cases) source.Wait {
 	switch {
 	case g.state == "running", g.state == "runnable", g.state == "syscall":
 		w.On = source.Processor
-	case strings.Contains(g.state, "Mutex"):
+	case g.waitsForLock():
 		w.On = source.Lock
 	case g.state == "chan send":
 		w.On = source.Receiver

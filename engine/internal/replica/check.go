@@ -214,6 +214,6 @@ func (f *FSM) answerOf(answer any) (counts app.State, text string) {
 func (f *FSM) blameLostTime(differs string) {
 	if index := f.group.lostTime.Load(); index > 0 && !f.scratch {
 		sentence := changed("AppendedAt", index).Error() + ", and " + differs + " differs between nodes. Keep it if Apply reads it"
-		f.node.Crash(catalog.Broken{Rule: catalog.RuleLogStore, Sentence: sentence})
+		f.node.Crash(catalog.RuleLogStore, sentence)
 	}
 }

@@ -63,7 +63,7 @@ func (f *FSM) Open() error {
 	case f.inner == nil:
 		f.fail(name + " returns no state machine")
 	default:
-		f.begin(f.hasFiles)
+		f.begin()
 	}
 	return nil
 }
@@ -82,7 +82,7 @@ func (f *FSM) prepare() (err error) {
 }
 
 // begin reads the first state of a life.
-func (f *FSM) begin(hasFiles bool) {
+func (f *FSM) begin() {
 	if err := f.group.needTwin(f.inner); err != nil {
 		f.fail(err.Error())
 		return
@@ -93,7 +93,7 @@ func (f *FSM) begin(hasFiles bool) {
 	if err := f.group.twin.Comparable(f.inner, f.node.Release); err != nil {
 		f.giveUp(err.Error())
 	}
-	if hasFiles {
+	if f.hasFiles {
 		f.found = f.Given()
 	}
 	f.read(loadedChangesMax)
@@ -149,7 +149,7 @@ func (f *FSM) fail(sentence string) { f.breaks(catalog.RuleFSMReturns, sentence)
 
 func (f *FSM) breaks(rule, sentence string) {
 	f.err = errors.New(sentence)
-	f.node.Crash(catalog.Broken{Rule: rule, Sentence: sentence})
+	f.node.Crash(rule, sentence)
 }
 
 // Answer wraps what the user's Apply has returned: even an error means that the entry is applied.
@@ -235,7 +235,7 @@ func (f *FSM) Restore(r io.ReadCloser) (err error) {
 	switch {
 	case !f.call(name, nil, func() { err = f.restore(r, at) }), f.scratch:
 	case err != nil:
-		f.node.Crash(catalog.Broken{Rule: catalog.RuleSnapshotRestores, Sentence: name + " fails: " + err.Error()})
+		f.node.Crash(catalog.RuleSnapshotRestores, name+" fails: "+err.Error())
 	default:
 		f.checkRestored(at, starts)
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/app"
-	"raftscope/sm/catalog"
 )
 
 // Node is one life of a node. All fields are required.
@@ -19,7 +18,7 @@ type Node struct {
 	Name, Dir string
 	Release   app.Release
 	// Crash ends the life because of the user's code. After a panic, its frames are still on the stack.
-	Crash func(catalog.Broken)
+	Crash func(rule, sentence string)
 	// Garbage counts bytes that the comparisons have allocated.
 	Garbage func(bytes int64)
 }
@@ -53,15 +52,6 @@ func NewGroup(a *app.App, dir string) *Group {
 		app: a, dir: dir, making: make(turn, 1),
 		reported: map[string]bool{}, reached: map[string]uint64{}, ahead: map[uint64]uint64{}, ledgers: map[string]*ledger{},
 		snapshots: map[string]*app.SnapshotLedger{},
-	}
-}
-
-// Close closes the twin.
-func (g *Group) Close() {
-	g.making.take()
-	defer g.making.pass()
-	if g.twin != nil {
-		g.twin.Close()
 	}
 }
 

@@ -24,7 +24,7 @@ func (f *FSM) OpenSnapshots(running bool) (_ *app.SnapshotStore, err error) {
 	}
 	var onBug func(error)
 	if running {
-		onBug = func(err error) { f.node.Crash(catalog.Broken{Rule: string(app.OwnSnapshots), Sentence: err.Error()}) }
+		onBug = func(err error) { f.node.Crash(string(app.OwnSnapshots), err.Error()) }
 	}
 	f.snapshots, err = f.group.app.OpenSnapshots(f.dir.path, ledger, onBug)
 	return f.snapshots, err
@@ -129,6 +129,6 @@ func (s *ownSnapshot) Release() {
 func (s *ownSnapshot) guard(method string, code func()) error {
 	return app.Guard(method+" of the "+s.name, code, func(p *app.Panic) {
 		s.fsm.panicked.Store(true)
-		s.fsm.node.Crash(catalog.Broken{Rule: string(p.Rule()), Sentence: p.Error()})
+		s.fsm.node.Crash(string(p.Rule()), p.Error())
 	})
 }

@@ -62,7 +62,7 @@ func (s *Store) Open() (gaps map[uint64]uint64, err error) {
 		s.inner = inner
 		m, ok := inner.(raft.MonotonicLogStore)
 		s.monotonic = ok && m.IsMonotonic()
-		return after(s.checkBounds(), "the start of %s", s.node.Name)
+		return after(s.checkBounds(), "the start of "+s.node.Name)
 	})
 }
 
@@ -95,7 +95,7 @@ func (s *Store) try(name string, code func() error) error {
 }
 
 func (s *Store) crash() {
-	s.node.Crash(catalog.Broken{Rule: catalog.RuleLogStore, Sentence: s.err.Error()})
+	s.node.Crash(catalog.RuleLogStore, s.err.Error())
 }
 
 // fails names the call that has returned an error, if there is one.
@@ -107,11 +107,11 @@ func fails(call string, err error) error {
 }
 
 // after names what preceded an error, if there is one.
-func after(err error, format string, args ...any) error {
+func after(err error, what string) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("%w, after %s", err, fmt.Sprintf(format, args...))
+	return fmt.Errorf("%w, after %s", err, what)
 }
 
 // checkBounds checks both ends of the log. FirstIndex may be too low: raft only begins its compactions there.
@@ -237,7 +237,7 @@ func (s *Store) store(call string, logs []*raft.Log, code func([]*raft.Log) erro
 			s.want.put(entry)
 		}
 		s.cut = 0
-		return after(s.checkBounds(), "%s", call)
+		return after(s.checkBounds(), call)
 	})
 }
 
@@ -276,10 +276,10 @@ func (s *Store) DeleteRange(from, to uint64) error {
 		s.want.remove(from, to)
 		for _, index := range []uint64{max(from, 1) - 1, from, to, to + 1} { // both sides of each end
 			if _, err := s.get(max(index, 1), new(raft.Log)); err != nil {
-				return after(err, "%s", call)
+				return after(err, call)
 			}
 		}
-		return after(s.checkBounds(), "%s", call)
+		return after(s.checkBounds(), call)
 	})
 }
 

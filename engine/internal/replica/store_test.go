@@ -11,7 +11,6 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app"
-	"raftscope/sm/catalog"
 )
 
 // quirkyLog is raft's InmemStore with a quirk, which may be harmless.
@@ -79,7 +78,7 @@ func TestALogStoreOnlyOwesWhatRaftNeeds(t *testing.T) {
 				return &quirkyLog{InmemStore: raft.NewInmemStore(), quirk: quirk}, nil
 			}}
 			var got string
-			s := NewGroup(a, "").Store(Node{Name: "n1", Dir: t.TempDir(), Crash: func(b catalog.Broken) { got = b.Sentence }}, func() {})
+			s := NewGroup(a, "").Store(Node{Name: "n1", Dir: t.TempDir(), Crash: func(_, sentence string) { got = sentence }}, func() {})
 			s.Open()
 			defer s.Close()
 			extensions := probe.Extension(7)

@@ -12,7 +12,6 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/tap"
-	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
 	"raftscope/internal/base/quantity"
 	"raftscope/sm/catalog"
@@ -21,7 +20,6 @@ import (
 // message is one request in flight.
 type message struct {
 	request  any    // what the sender passed; the receiver only gets its encoded form
-	answer   any    // an empty request of the same type, into which the receiver decodes
 	snapshot []byte // only with an InstallSnapshot
 	encoded  []byte
 	beat     bool          // a heartbeat; raft may reuse request once it is encoded
@@ -57,9 +55,7 @@ func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
 	}
 	m.route = to
 	there := direction{e.name, to.node}
-	stream := e.net.stream(there)
-	m.op = e.net.opt.Faults.Begin(e.what(to, m, false), stream)
-	m.latency = stream.Draw(e.net.opt.Latency) + m.op.Extra()
+	m.op, m.latency = e.net.begin(there, e.what(to, m, false))
 	m.out = e.net.depart(there, on, size)
 	sending := probe.Sending{Bytes: int(size + m.streamed), Pipelined: on != nil, Shown: m.op.Affected()}
 	if to.astray {
@@ -86,6 +82,13 @@ func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
 	return nil
 }
 
+// begin registers a message with the faults, and draws its latency.
+func (n *Network) begin(d direction, what fault.What) (*fault.Op, time.Duration) {
+	stream := n.stream(d)
+	op := n.opt.Faults.Begin(what)
+	return op, stream.Draw(n.opt.Latency) + op.Extra()
+}
+
 // what describes a message for package fault.
 func (e *Endpoint) what(to route, m *message, answer bool) fault.What {
 	return fault.What{
@@ -98,7 +101,6 @@ func (e *Endpoint) what(to route, m *message, answer bool) fault.What {
 type reply struct {
 	encoded []byte
 	err     error
-	broken  bool // the connection broke, because the other node went down
 	said    bool // the error is the peer's response
 }
 
@@ -131,27 +133,29 @@ func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) e
 	case <-e.dead:
 		runtime.Goexit()
 	}
-	r, alive := e.read(r, back)
+	r, alive := e.read(r, back, resp)
 	if !alive {
 		runtime.Goexit()
-	}
-	if r.err == nil {
-		r.err = e.net.wire.decode(r.encoded, resp)
 	}
 	m.call.Done(resp, r.err)
 	return r.err
 }
 
-// read returns the reply that a sender sees. That is r, unless it timed out during a pause. Then a
+// read returns the reply that a sender sees, and decodes it into resp. That is r, unless it timed out during a pause. Then a
 // response that arrives before the sender continues still counts, as in Go's package net.
-func (e *Endpoint) read(r reply, back <-chan reply) (_ reply, alive bool) {
-	if !e.Awake() {
-		return r, true
+func (e *Endpoint) read(r reply, back <-chan reply, resp any) (_ reply, alive bool) {
+	if e.Awake() {
+		if errors.Is(r.err, ErrTimeout) && len(back) > 0 {
+			r = <-back
+		}
+		if isClosed(e.dead) {
+			return r, false
+		}
 	}
-	if errors.Is(r.err, ErrTimeout) && len(back) > 0 {
-		r = <-back
+	if r.err == nil {
+		r.err = e.net.wire.decode(r.encoded, resp)
 	}
-	return r, !isClosed(e.dead)
+	return r, true
 }
 
 // leave waits until a message is on the wire; false means that the node died.
@@ -191,12 +195,7 @@ func (e *Endpoint) roundTrip(to route, m *message, back chan<- reply) {
 	if m.out != nil {
 		m.drain()
 	}
-	switch carry(there, m.op, m.latency) {
-	case fault.Arrived:
-	case fault.Failed:
-		back <- reply{err: m.op.Err()}
-		return
-	default:
+	if !arrives(m.op, carry(there, m.op, m.latency), back) {
 		return
 	}
 	peer := e.net.at(to.node)
@@ -205,24 +204,26 @@ func (e *Endpoint) roundTrip(to route, m *message, back chan<- reply) {
 	}
 	r := e.net.deliver(there, m, peer)
 	op, latency := e.answered(to, m, r)
-	switch carry(home, op, latency) {
-	case fault.Arrived:
-	case fault.Failed:
-		r = reply{err: op.Err()}
-	default:
-		return
+	if arrives(op, carry(home, op, latency), back) {
+		back <- r
 	}
-	back <- r
+}
+
+// arrives reports whether an outcome lets a message arrive. If a fault has failed it, its sender gets the error.
+func arrives(op *fault.Op, outcome fault.Outcome, sender chan<- reply) bool {
+	if outcome == fault.Failed {
+		sender <- reply{err: op.Err()}
+	}
+	return outcome == fault.Arrived
 }
 
 // answered starts a response on its way back. It returns the response and its latency, and tells
 // the probe if raft answered.
 func (e *Endpoint) answered(from route, m *message, r reply) (*fault.Op, time.Duration) {
 	home := direction{from.node, e.name}
-	stream := e.net.stream(home)
-	op := e.net.opt.Faults.Begin(e.what(from, m, true), stream)
-	latency := stream.Draw(e.net.opt.Latency) + op.Extra() + e.net.Rate(home.from, home.to).Time(quantity.Size(len(r.encoded)))
-	if !r.broken {
+	op, latency := e.net.begin(home, e.what(from, m, true))
+	latency += e.net.Rate(home.from, home.to).Time(quantity.Size(len(r.encoded)))
+	if _, broken := r.err.(Disconnect); !broken {
 		due := e.net.due(home, latency)
 		if !op.HasDue() {
 			due = 0
@@ -264,13 +265,11 @@ func (n *Network) copy(d direction, m message, after time.Duration) {
 	case <-n.opt.Faults.Closed():
 		return
 	}
-	stream := n.stream(d)
-	op := n.opt.Faults.BeginCopy(m.op.What(), stream)
+	op := n.opt.Faults.BeginCopy(m.op.What())
 	op.SetMachine(m.call, nil)
-	if n.carry(d, op, stream.Draw(vtime.Range{Lo: after, Hi: after})) != fault.Arrived {
+	if n.carry(d, op, after) != fault.Arrived {
 		return
 	}
-	m.answer = reflect.New(reflect.TypeOf(m.answer).Elem()).Interface()
 	m.copied = true
 	m.connection, m.disconnect = context.Background(), func(error) {} // it has no sender
 	n.deliver(d, &m, n.at(d.to))
@@ -280,24 +279,25 @@ func (n *Network) copy(d direction, m message, after time.Duration) {
 // is over, or ends meanwhile, the node's system answers that the connection is gone.
 func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 	if now := n.at(d.to); e != nil && now != nil && now != e { // a pipeline outlives the node it leads to
-		return reply{err: Disconnect{Cause: catalog.PeerRestarted, Peer: d.to}, broken: true}
+		return reply{err: Disconnect{Cause: catalog.PeerRestarted, Peer: d.to}}
 	}
 	if !m.route.leadsTo(e) {
-		return reply{err: Disconnect{Cause: catalog.PeerUnknown, Peer: m.route.address}, broken: true}
+		return reply{err: Disconnect{Cause: catalog.PeerUnknown, Peer: m.route.address}}
 	}
 	if e == nil || isClosed(e.dead) {
-		return reply{err: Disconnect{Cause: catalog.PeerDown, Peer: d.to}, broken: true}
+		return reply{err: Disconnect{Cause: catalog.PeerDown, Peer: d.to}}
 	}
-	reset := reply{err: Disconnect{Cause: catalog.PeerWentDown, Peer: d.to}, broken: true}
+	reset := reply{err: Disconnect{Cause: catalog.PeerWentDown, Peer: d.to}}
 	if !m.copied {
 		m.call.Delivered()
 		n.opt.Faults.Overtook(m.op)
 	}
-	if err := n.wire.decode(m.encoded, m.answer); err != nil {
+	command := reflect.New(reflect.TypeOf(m.request).Elem()).Interface()
+	if err := n.wire.decode(m.encoded, command); err != nil {
 		return reply{err: err}
 	}
 	answers := make(chan raft.RPCResponse, 1)
-	rpc := raft.RPC{Command: m.answer, RespChan: answers}
+	rpc := raft.RPC{Command: command, RespChan: answers}
 	if m.snapshot != nil {
 		rpc.Reader = bytes.NewReader(m.snapshot)
 		if n.Rate(d.from, d.to) > 0 {
@@ -315,7 +315,7 @@ func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 			return reset
 		}
 		if a.Error == errKeepalive { // the receiver's system has forgotten the connection
-			return reply{err: Disconnect{Cause: catalog.PeerReset}, broken: true}
+			return reply{err: Disconnect{Cause: catalog.PeerReset}}
 		}
 		if a.Error != nil {
 			return reply{err: errors.New(a.Error.Error()), said: true}
@@ -327,15 +327,6 @@ func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 	}
 }
 
-// receive reports a message to the receiver's probe.
-func (e *Endpoint) receive(from string, m *message, fast bool) *probe.Request {
-	r := e.probe.Receive(from, m.call, m.answer, fast)
-	if m.copied {
-		r.Copy()
-	}
-	return r
-}
-
 // hand gives a request to raft: a heartbeat to its handler, anything else to its main
 // goroutine, when that takes it. False means that the node died.
 func (e *Endpoint) hand(from string, m *message, rpc raft.RPC) bool {
@@ -343,14 +334,19 @@ func (e *Endpoint) hand(from string, m *message, rpc raft.RPC) bool {
 	heartbeat := e.heartbeat
 	e.mu.Unlock()
 	defer e.seed(from)
-	if m.beat && heartbeat != nil {
+	fast := m.beat && heartbeat != nil
+	if fast {
 		e.Labels.Set(from)
-		request := e.receive(from, m, true)
+	}
+	request := e.probe.Receive(from, m.call, rpc.Command, fast)
+	if m.copied {
+		request.Copy()
+	}
+	if fast {
 		e.seed(from)
 		request.Heartbeat(rpc, heartbeat)
 		return true
 	}
-	request := e.receive(from, m, false)
 	if request != nil { // without a probe, nobody would remove it again
 		e.mu.Lock()
 		e.requests[rpc.Command] = request

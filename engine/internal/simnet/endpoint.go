@@ -86,12 +86,23 @@ func (e *Endpoint) request(rpc raft.RPC) *probe.Request {
 }
 
 // Open lets requests in.
-func (e *Endpoint) Open() { e.net.attach(e) }
+func (e *Endpoint) Open() {
+	n := e.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.endpoints[e.name], n.listening[e.address] = e, e
+}
 
 // Close implements raft.WithClose. Requests are refused from now on.
 func (e *Endpoint) Close() error {
-	e.net.detach(e)
-	e.stop()
+	defer e.stop()
+	n := e.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.endpoints[e.name] == e {
+		delete(n.endpoints, e.name)
+		delete(n.listening, e.address)
+	}
 	return nil
 }
 
@@ -127,17 +138,17 @@ func (e *Endpoint) SetHeartbeatHandler(cb func(raft.RPC)) {
 
 // AppendEntries implements raft.Transport.
 func (e *Endpoint) AppendEntries(id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	return e.call(e.route(id, to), &message{request: req, answer: new(raft.AppendEntriesRequest)}, resp, e.net.opt.Timeout)
+	return e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
 }
 
 // RequestVote implements raft.Transport.
 func (e *Endpoint) RequestVote(id raft.ServerID, to raft.ServerAddress, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse) error {
-	return e.call(e.route(id, to), &message{request: req, answer: new(raft.RequestVoteRequest)}, resp, e.net.opt.Timeout)
+	return e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
 }
 
 // RequestPreVote implements raft.WithPreVote.
 func (e *Endpoint) RequestPreVote(id raft.ServerID, to raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse) error {
-	return e.call(e.route(id, to), &message{request: req, answer: new(raft.RequestPreVoteRequest)}, resp, e.net.opt.Timeout)
+	return e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
 }
 
 // TimeoutNow implements raft.Transport. It returns even if the node dies, because
@@ -149,7 +160,7 @@ func (e *Endpoint) TimeoutNow(id raft.ServerID, to raft.ServerAddress, req *raft
 	go func() {
 		err := raft.ErrTransportShutdown
 		defer func() { ended <- err }()
-		err = e.call(e.route(id, to), &message{request: req, answer: new(raft.TimeoutNowRequest)}, resp, e.net.opt.Timeout)
+		err = e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
 	}()
 	return <-ended
 }
@@ -165,7 +176,7 @@ func (e *Endpoint) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, req 
 		return fmt.Errorf("read snapshot for %s: %w", to, err)
 	}
 	n, route := e.net, e.route(id, to)
-	m := &message{request: req, answer: new(raft.InstallSnapshotRequest), snapshot: body}
+	m := &message{request: req, snapshot: body}
 	m.connection, m.disconnect = context.WithCancelCause(context.Background())
 	defer n.whenLinked(direction{e.name, route.node}, func() { m.disconnect(io.EOF) })
 	m.streamed = cmp.Or(n.opt.SnapshotSize, quantity.Size(len(body)))

@@ -16,7 +16,7 @@ func (e *Endpoint) Exchange(to string, handle func() (alive bool)) error {
 	if !e.leave(e.route(raft.ServerID(to), Direct)) {
 		return raft.ErrTransportShutdown
 	}
-	back := make(chan error, 1)
+	back := make(chan reply, 1)
 	go func() {
 		what := fault.What{Class: fault.Message, Kind: "forward", Node: e.name, Peer: to, Hidden: true}
 		if !e.net.carryHidden(direction{e.name, to}, what, back) {
@@ -27,15 +27,15 @@ func (e *Endpoint) Exchange(to string, handle func() (alive bool)) error {
 			err = Disconnect{Cause: catalog.PeerDown, Peer: to}
 		}
 		if what.Answer = true; e.net.carryHidden(direction{to, e.name}, what, back) {
-			back <- err
+			back <- reply{err: err}
 		}
 	}()
 	deadline := time.NewTimer(e.net.opt.Timeout)
 	defer deadline.Stop()
 	defer e.Awake()
 	select {
-	case err := <-back:
-		return err
+	case r := <-back:
+		return r.err
 	case <-deadline.C:
 		return timedOut(e.net.opt.Timeout)
 	case <-e.dead:
@@ -44,13 +44,8 @@ func (e *Endpoint) Exchange(to string, handle func() (alive bool)) error {
 }
 
 // carryHidden reports whether a message without a machine arrives. If a rule fails it, failed gets the error.
-func (n *Network) carryHidden(d direction, what fault.What, failed chan<- error) bool {
-	stream := n.stream(d)
-	op := n.opt.Faults.Begin(what, stream)
+func (n *Network) carryHidden(d direction, what fault.What, failed chan<- reply) bool {
+	op, latency := n.begin(d, what)
 	defer op.EndCall()
-	outcome := n.carry(d, op, stream.Draw(n.opt.Latency)+op.Extra())
-	if outcome == fault.Failed {
-		failed <- op.Err()
-	}
-	return outcome == fault.Arrived
+	return arrives(op, n.carry(d, op, latency), failed)
 }

@@ -7,10 +7,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
+	"raftscope/sm"
 )
 
 const (
@@ -33,6 +35,9 @@ type host struct {
 func hosts(t *testing.T, opt simnet.Options, f func(t *testing.T, net *simnet.Network, h map[string]*host), names ...string) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
+		if opt.Faults == nil {
+			opt.Faults = fault.NewBoard(fault.Options{Seed: opt.Seed, Clock: func(time.Time) sm.Time { return 0 }, Patience: opt.Timeout})
+		}
 		net := simnet.New(opt)
 		all := map[string]*host{}
 		for _, name := range names {

@@ -28,7 +28,7 @@ type Options struct {
 	// Wall means that the network runs on the wall clock, where raft and the encoder take real time.
 	Wall bool
 
-	// Faults injects faults into messages. Nil means none.
+	// Faults injects faults into messages. It is required.
 	Faults *fault.Board
 
 	// Clock converts a time in the bubble to the time in events. Nil means that events do not say
@@ -62,9 +62,6 @@ type link struct {
 }
 
 func New(opt Options) *Network {
-	if opt.Faults == nil {
-		opt.Faults = fault.NewBoard(fault.Options{Seed: opt.Seed, Clock: func(time.Time) sm.Time { return 0 }, Patience: opt.Timeout})
-	}
 	return &Network{opt: opt, wire: newWire(), endpoints: map[string]*Endpoint{}, listening: map[string]*Endpoint{}, addresses: map[string]string{}, links: map[direction]*link{}}
 }
 
@@ -111,10 +108,8 @@ func (n *Network) whenLinked(d direction, do func()) {
 }
 
 // IsCut reports whether a direction is cut.
-func (n *Network) IsCut(from, to string) bool { return n.isCut(direction{from, to}) }
-
-func (n *Network) isCut(d direction) bool {
-	cut, _ := n.cuts(d)
+func (n *Network) IsCut(from, to string) bool {
+	cut, _ := n.cuts(direction{from, to})
 	return cut
 }
 
@@ -128,7 +123,7 @@ func (n *Network) cuts(d direction) (cut bool, times int) {
 
 // due returns when a message that leaves now arrives, or zero if it will be lost.
 func (n *Network) due(d direction, latency time.Duration) sm.Time {
-	if n.opt.Clock == nil || n.isCut(d) {
+	if n.opt.Clock == nil || n.IsCut(d.from, d.to) {
 		return 0
 	}
 	return n.opt.Clock(time.Now().Add(latency))
@@ -145,19 +140,4 @@ func (n *Network) at(node string) *Endpoint {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.endpoints[node]
-}
-
-func (n *Network) attach(e *Endpoint) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.endpoints[e.name], n.listening[e.address] = e, e
-}
-
-func (n *Network) detach(e *Endpoint) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.endpoints[e.name] == e {
-		delete(n.endpoints, e.name)
-		delete(n.listening, e.address)
-	}
 }

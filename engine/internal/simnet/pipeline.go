@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-
-	"raftscope/engine/internal/fault"
 )
 
 // pipeline is one ordered connection for AppendEntries. It works like raft's own (net_transport.go,
@@ -74,7 +72,7 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 		return nil, ErrClosed
 	}
 	f := &inFlight{
-		message: message{request: args, answer: new(raft.AppendEntriesRequest)},
+		message: message{request: args},
 		start:   time.Now(), args: args, resp: resp,
 		back: make(chan reply, 1), resolved: make(chan struct{}),
 	}
@@ -137,16 +135,11 @@ func (p *pipeline) connection() {
 
 // discard ends the operations of requests that never left. Those that outlive their sender are carried.
 func (p *pipeline) discard(carry func(*inFlight)) {
-	for {
-		select {
-		case f := <-p.outgoing:
-			if f.op.Kept() {
-				carry(f)
-			} else {
-				f.op.End()
-			}
-		default:
-			return
+	for len(p.outgoing) > 0 {
+		if f := <-p.outgoing; f.op.Kept() {
+			carry(f)
+		} else {
+			f.op.End()
 		}
 	}
 }
@@ -158,26 +151,19 @@ func (p *pipeline) carry(f *inFlight) bool {
 	if f.out != nil {
 		f.arrives = f.drain().Add(f.latency)
 	}
-	switch p.from.net.carry(there, f.op, max(time.Until(f.arrives), 0)) {
-	case fault.Arrived:
-	case fault.Failed:
-		f.back <- reply{err: f.op.Err()}
-		return false
-	default:
+	outcome := p.from.net.carry(there, f.op, max(time.Until(f.arrives), 0))
+	if !arrives(f.op, outcome, f.back) {
 		return false
 	}
 	r := p.from.net.deliver(there, &f.message, p.peer)
-	if p.from.net.isCut(home) {
+	if p.from.net.IsCut(home.from, home.to) {
 		return false
 	}
 	op, latency := p.from.answered(p.to, &f.message, r)
 	go func() {
 		defer f.op.EndCall()
-		switch p.from.net.carry(home, op, latency) {
-		case fault.Arrived:
+		if arrives(op, p.from.net.carry(home, op, latency), f.back) {
 			f.back <- r
-		case fault.Failed:
-			f.back <- reply{err: op.Err()}
 		}
 	}()
 	return true
@@ -230,12 +216,9 @@ func (p *pipeline) resolve(f *inFlight) bool {
 	case <-p.from.dead:
 		return false
 	}
-	r, alive := p.from.read(r, f.back)
+	r, alive := p.from.read(r, f.back, f.resp)
 	if !alive {
 		return false
-	}
-	if r.err == nil {
-		r.err = p.from.net.wire.decode(r.encoded, f.resp)
 	}
 	if r.err != nil && !r.said {
 		p.breakOff()

@@ -12,7 +12,7 @@
 package oneserver
 
 import (
-	"slices"
+	"sort"
 	"sync"
 
 	"github.com/hashicorp/raft"
@@ -81,13 +81,7 @@ func (h *History) Begin(r Request, index uint64) *Call {
 
 // position returns the position after an index. h.mu is held.
 func (h *History) position(index uint64) int {
-	at, _ := slices.BinarySearchFunc(h.log, index, func(log *raft.Log, index uint64) int {
-		if log.Index <= index {
-			return -1
-		}
-		return 1
-	})
-	return at
+	return sort.Search(len(h.log), func(i int) bool { return h.log[i].Index > index })
 }
 
 // Reaches notes that the call is forwarded to a node that has applied the entries up to index.
@@ -146,9 +140,8 @@ func (c *Call) Returns(answer app.State) (check func() Verdict) {
 		return func() Verdict { return Verdict{Unchecked: TooMany} }
 	}
 	h.answers++
-	q := h.inquiry(c)
+	q, wait, leave := h.getInLine(c)
 	q.answer = answer
-	wait, leave := h.getInLine()
 	return func() Verdict {
 		<-wait
 		defer leave()
@@ -168,8 +161,7 @@ func (c *Call) Answerable() bool {
 		h.mu.Unlock()
 		return false
 	}
-	q := h.inquiry(c)
-	wait, leave := h.getInLine()
+	q, wait, leave := h.getInLine(c)
 	h.mu.Unlock()
 	<-wait
 	defer leave()
@@ -177,35 +169,17 @@ func (c *Call) Answerable() bool {
 	return q.broken == nil && out.err == nil
 }
 
-// inquiry begins the check of a call that ends now. h.mu is held.
-func (h *History) inquiry(c *Call) *inquiry {
-	q := &inquiry{checker: &h.checker, Request: c.Request, facts: c.facts, log: h.log}
+// getInLine begins the check of a call that ends now. wait is closed when it is the caller's turn to use the checker. h.mu is held.
+func (h *History) getInLine(c *Call) (q *inquiry, wait <-chan struct{}, leave func()) {
+	q = &inquiry{checker: &h.checker, Request: c.Request, facts: c.facts, log: h.log}
 	q.ended = len(h.log)
-	return q
-}
-
-// getInLine returns a channel that is closed when it is the caller's turn to use the checker. h.mu is held.
-func (h *History) getInLine() (wait <-chan struct{}, leave func()) {
 	wait, done := h.line, make(chan struct{})
 	h.line = done
 	h.waiting++
-	return wait, func() {
+	return q, wait, func() {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		h.waiting--
 		close(done)
-	}
-}
-
-// Close waits for all checks, and closes the state machines.
-func (h *History) Close() {
-	h.Stop(TooLong)
-	h.mu.Lock()
-	wait, leave := h.getInLine()
-	h.mu.Unlock()
-	<-wait
-	defer leave()
-	for _, m := range h.checker.models {
-		m.close()
 	}
 }

@@ -23,7 +23,6 @@ import (
 func play(t *testing.T, name, steps string) (last string) {
 	a := service.Named(name)
 	h := oneserver.New(&a, t.TempDir(), func(int64) {})
-	defer h.Close()
 	calls, index := map[string]*oneserver.Call{}, uint64(2)
 	for step := range strings.SplitSeq(steps, "; ") {
 		who, rest, _ := strings.Cut(step, " ")

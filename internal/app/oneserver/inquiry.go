@@ -38,7 +38,7 @@ func newChecker(a *app.App, dir string, garbage func(int64)) checker {
 	c.versions = []*version{c.real}
 	spares := app.NewSpares(a, dir)
 	for r := range c.models {
-		c.models[r] = newModel(spares, app.Release(r), garbage)
+		c.models[r] = &model{spares: spares, release: app.Release(r), garbage: garbage, empty: new(image), images: map[string]*image{}}
 	}
 	return c
 }

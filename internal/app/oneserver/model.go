@@ -35,10 +35,6 @@ type model struct {
 	warmAt *image
 }
 
-func newModel(spares *app.Spares, r app.Release, garbage func(int64)) *model {
-	return &model{spares: spares, release: r, garbage: garbage, empty: new(image), images: map[string]*image{}}
-}
-
 // load returns a new state machine with a state.
 func (m *model) load(im *image) (*app.Spare, error) {
 	s, err := m.spares.New(m.release)
@@ -64,7 +60,10 @@ func (m *model) after(from *image, entry *raft.Log) (_ *image, err error) {
 		return nil, errFull
 	}
 	if m.warmAt != from {
-		m.close()
+		if m.warm != nil {
+			m.warm.Discard()
+		}
+		m.warmAt = nil
 		if m.warm, err = m.load(from); err != nil {
 			return nil, err
 		}
@@ -86,11 +85,4 @@ func (m *model) after(from *image, entry *raft.Log) (_ *image, err error) {
 		m.images[string(data)], m.bytes = m.warmAt, m.bytes+2*len(data)
 	}
 	return m.warmAt, nil
-}
-
-func (m *model) close() {
-	if m.warm != nil {
-		m.warm.Discard()
-	}
-	m.warm, m.warmAt = nil, nil
 }
