@@ -11,10 +11,7 @@ func (n *node) cachedChanged(w *Watcher, seq uint64) {
 		return
 	}
 	n.cachedDiffers, n.cachedSeq = true, seq
-	if !n.cachedQueued {
-		n.cachedQueued = true
-		w.cachedToCheck = append(w.cachedToCheck, n)
-	}
+	addNew(&w.cachedToCheck, n)
 }
 
 // checkCached compares the last entry in raft's memory with the last one in the store. It
@@ -23,7 +20,6 @@ func (n *node) checkCached(w *Watcher) bool {
 	if n.cachedDiffers && n.up && (n.logOps > 0 || n.loading) {
 		return false
 	}
-	n.cachedQueued = false
 	if !n.cachedDiffers || !n.up || !n.known {
 		return true
 	}

@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"slices"
+
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -12,14 +14,7 @@ func (n *node) usesConfig(w *Watcher, text string, seq uint64) {
 	c, _ := catalog.ParseConfig(text)
 	n.config = catalog.Label{Form: catalog.LabelConfiguration, Text: c.Members}.String()
 	n.configIndex, n.configSeq = c.Index, seq
-	n.queueConfig(w)
-}
-
-func (n *node) queueConfig(w *Watcher) {
-	if !n.configQueued {
-		n.configQueued = true
-		w.configsToCheck = append(w.configsToCheck, n)
-	}
+	addNew(&w.configsToCheck, n)
 }
 
 // configRemoved handles an entry that leaves the log. If it has the node's configuration, the
@@ -27,7 +22,7 @@ func (n *node) queueConfig(w *Watcher) {
 func (n *node) configRemoved(w *Watcher, x *entry, e *sm.Event) {
 	if n.configIndex == x.index && SameContents(x.label, n.config) {
 		n.configSeq = e.Seq
-		n.queueConfig(w)
+		addNew(&w.configsToCheck, n)
 	}
 }
 
@@ -37,7 +32,6 @@ func (n *node) checkConfig(w *Watcher) bool {
 	if n.up && (n.loading || n.logOps > 0) {
 		return false
 	}
-	n.configQueued = false
 	if !n.up || n.alone || n.configIndex <= n.snapshotIndex || n.configIndex == 1 && w.overrides[causeRecovery].seq > 0 { // a recovery puts it at index 1, even without entries
 		return true
 	}
@@ -58,7 +52,7 @@ func (n *node) checkConfig(w *Watcher) bool {
 // configFailed handles an entry that the node failed to store. The node may use its
 // configuration anyway.
 func (n *node) configFailed(w *Watcher, x *entry, e *sm.Event) {
-	if n.configQueued && n.configIndex == x.index && SameContents(x.label, n.config) {
+	if slices.Contains(w.configsToCheck, n) && n.configIndex == x.index && SameContents(x.label, n.config) {
 		n.phantomConfig(w).event(e.Seq, n).machine(x.id).report()
 		n.configIndex = 0 // report it once
 	}

@@ -36,10 +36,13 @@ func (x *entry) String() string { return catalog.Position{Term: x.term, Index: x
 
 // same reports whether two nodes have the same entry. Real servers may describe the same command in different words.
 func (x *entry) same(y *entry) bool {
-	if x.node.server && !x.config && !y.config {
-		return x.index == y.index && x.term == y.term && x.size == y.size
+	if x.index != y.index || x.term != y.term {
+		return false
 	}
-	return x.index == y.index && x.term == y.term && SameContents(x.label, y.label)
+	if x.node.server && !x.config && !y.config {
+		return x.size == y.size
+	}
+	return SameContents(x.label, y.label)
 }
 
 // bornEntry adds an entry that is about to be stored, or that a starting node found on disk.
@@ -236,9 +239,9 @@ func (w *Watcher) checkGap(x, last *entry) {
 	n.gapReported = true
 	f := w.found(DurableLog, "the log of %s has a hole: entry %d is stored, and entries %s are not, nor in a snapshot", n.name, x.index, indexRange(from, x.index-1))
 	if last != nil {
-		f.event(last.born, n).machine(last.id)
+		f.entry(last)
 	}
-	f.event(x.born, n).machine(x.id).report()
+	f.entry(x).report()
 }
 
 // indexRange names a range of indexes.

@@ -75,10 +75,9 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 	case unknown:
 		w.cannotDecide(rule, "whether a leader has an entry is not known: its log or its snapshot is not")
 	case no:
-		if slices.Contains(l.lackReported, rule) {
+		if !addNew(&l.lackReported, rule) {
 			return
 		}
-		l.lackReported = append(l.lackReported, rule)
 		f := w.found(rule, "%s leads term %d, but its log lacks entry %s, which was committed in term %d or before", n.name, l.term, m.of, m.term)
 		if rule == AcknowledgedWrite {
 			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, for which a client had been told ok", n.name, l.term, m.of)

@@ -109,14 +109,12 @@ func (l *log) after(index uint64) iter.Seq[*entry] {
 	}
 }
 
-// backward returns all entries, the last one first.
-func (l *log) backward() iter.Seq[*entry] {
-	return func(yield func(*entry) bool) {
-		for _, number := range slices.Backward(l.order) {
-			for _, key := range slices.Backward(slices.Collect(keysOf(l.entries.pages[number]))) {
-				if !yield(l.find(key)) {
-					return
-				}
+// backward yields all entries, the last one first.
+func (l *log) backward(yield func(*entry) bool) {
+	for _, number := range slices.Backward(l.order) {
+		for _, key := range slices.Backward(slices.Collect(keysOf(l.entries.pages[number]))) {
+			if !yield(l.find(key)) {
+				return
 			}
 		}
 	}

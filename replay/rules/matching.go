@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"slices"
 
 	"raftscope/sm"
 )
@@ -58,8 +57,8 @@ const mismatchesMax = 64
 // addMismatch remembers an index at which two logs differ although the terms are equal, there or
 // at the next entry. raft does not notice that.
 func (w *Watcher) addMismatch(index uint64) {
-	if len(w.mismatches) < mismatchesMax && !slices.Contains(w.mismatches, index) {
-		w.mismatches = append(w.mismatches, index)
+	if len(w.mismatches) < mismatchesMax {
+		addNew(&w.mismatches, index)
 	}
 }
 
@@ -87,8 +86,7 @@ func (w *Watcher) checkMatching(x *entry) {
 		case v.by.node == x.node:
 			where = fmt.Sprintf("%s in its lives %d and %d", x.node.name, v.by.life, x.life)
 		}
-		w.found(rule, "entry %s is not the same on %s: the %s differ", x, where, what).
-			event(v.by.born, v.by.node).event(x.born, x.node).machine(v.by.id, x.id).report()
+		w.found(rule, "entry %s is not the same on %s: the %s differ", x, where, what).entry(v.by).entry(x).report()
 	}
 	switch {
 	case !known || !same:
@@ -125,6 +123,6 @@ func (w *Watcher) checkPrevious(x, before *entry) {
 			format = "on %[2]s, entry %s used to follow entry %d/%d, but now follows entry %s"
 		}
 		w.found(LogMatching, format, v.prevBy.node.name, x.node.name, x, v.prev, x.index-1, before).
-			event(v.prevBy.born, v.prevBy.node).event(before.born, x.node).event(x.born, x.node).machine(v.prevBy.id, before.id, x.id).report()
+			entry(v.prevBy).entry(before).entry(x).report()
 	}
 }

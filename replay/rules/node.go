@@ -13,6 +13,8 @@ type node struct {
 	up    bool
 	alone bool // a disk without raft, for which most rules do not hold
 
+	volatile
+
 	server     bool   // a real one, see servers.go
 	bornLeader bool   // its recording has just begun, and it leads already
 	kept       *entry // a committed entry that it had stored in an earlier stretch
@@ -28,20 +30,11 @@ type node struct {
 	beforeKnown bool   // before matches the disk
 	maxIndex    uint64 // highest index that it ever stored
 
-	writing    *entry // the newest entry that was on its way to the disk
-	replaced   *entry // overwritten entry, until the new one is in the log
-	replacedBy uint64 // event that overwrote it
+	writing *entry // the newest entry that was on its way to the disk
 
-	term          uint64 // current term; 0 if unknown
-	leads         *leadership
 	snapshotIndex uint64 // last index that its snapshot is known to have
 	gapReported   bool   // a gap in the log was reported in this life
-	logOps        int    // operations in progress that change the log
 
-	// A state machine can be compared if it started from the first entry or a snapshot, and
-	// applies one entry at a time.
-	stateKnown   bool
-	applying     int
 	stateDiffers bool // a difference was reported in this life
 
 	difference   catalog.Differences // the fields in which an app's state differs
@@ -61,32 +54,45 @@ type node struct {
 	baked      log  // the entries that recoveries have moved into its snapshot
 
 	votes     []vote
-	halfVote  voteRecord // what it has written of its next vote
-	wholeLife bool       // no event of this life is missing
+	wholeLife bool // no event of this life is missing
 
-	config       string // label of the entry with its configuration
-	configIndex  uint64 // index of that entry; 0 if it has no configuration
-	configSeq    uint64
-	configQueued bool // it is in Watcher.configsToCheck
+	config      string // label of the entry with its configuration
+	configIndex uint64 // index of that entry; 0 if it has no configuration
+	configSeq   uint64
 
-	committedConfigs []entry // those that its next snapshot can have, oldest first
-	configsSince     uint64  // entries that were created before this event do not count for them
+	configsSince uint64 // entries that were created before this event are no committedConfigs
 
 	cachedIndex, cachedTerm uint64
-	cachedDiffers           bool // raft's last entry differs from the store's
 	cachedSeq               uint64
-	cachedQueued            bool // it is in Watcher.cachedToCheck
-	cachedReported          bool // the difference was reported
 	machine                 sm.ID
+}
+
+// volatile is what is no longer known about a node after it restarts, or after lost events.
+type volatile struct {
+	term     uint64 // current term; 0 if unknown
+	leads    *leadership
+	halfVote voteRecord // what it has written of its next vote
+
+	logOps     int    // operations in progress that change the log
+	replaced   *entry // overwritten entry, until the new one is in the log
+	replacedBy uint64 // event that overwrote it
+
+	// A state machine can be compared if it started from the first entry or a snapshot, and
+	// applies one entry at a time.
+	stateKnown bool
+	applying   int
+
+	committedConfigs []entry // those that its next snapshot can have, oldest first
+
+	cachedDiffers  bool // raft's last entry differs from the store's
+	cachedReported bool // the difference was reported
 }
 
 // forget drops everything that may have changed in lost events.
 func (n *node) forget() {
 	n.baked, n.writing, n.untried, n.wholeLife = log{}, nil, false, false
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
-	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.halfVote, n.replaced = 0, nil, 0, 0, false, voteRecord{}, nil
-	n.committedConfigs = nil
-	n.cachedDiffers, n.cachedQueued, n.cachedReported, n.configQueued = false, false, false, false
+	n.volatile = volatile{}
 }
 
 // nodeLife is the machine of one life of a node.
@@ -110,11 +116,8 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	w.loading++
 	n.life, n.up, n.machine, n.known = e.Life, true, e.Machine, false
 	n.alone, n.allForged, n.recovering, n.wholeLife = in == stateAlone, false, false, true
-	n.term, n.leads, n.gapReported, n.logOps, n.halfVote, n.replaced = 0, nil, false, 0, voteRecord{}, nil
-	n.stateKnown, n.applying, n.stateDiffers = false, 0, false
+	n.volatile, n.untracked, n.gapReported, n.stateDiffers = volatile{}, catalog.Range{}, false, false
 	n.diverge(w, nil)
-	n.cachedDiffers, n.cachedReported = false, false
-	n.untracked, n.committedConfigs = catalog.Range{}, nil
 	if w.joined {
 		n.bornOnServer(in)
 	}

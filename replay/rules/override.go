@@ -82,10 +82,9 @@ func (f *finding) blame() bool {
 	if newest == nil {
 		return true
 	}
-	if slices.Contains(newest.reported, f.v.Rule) {
+	if !addNew(&newest.reported, f.v.Rule) {
 		return false
 	}
-	newest.reported = append(newest.reported, f.v.Rule)
 	f.v.Overridden, f.v.App = true, false
 	f.v.Sentence += ". Raft cannot prevent that after " + newest.what
 	f.event(newest.seq, newest.node)

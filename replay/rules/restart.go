@@ -61,7 +61,7 @@ func (n *node) doneLoading(w *Watcher) {
 		what = "entries " + first.String() + " to " + last.String()
 	}
 	f := w.found(DurableLog, "%s had stored %s, and does not find that on its disk after a restart", n.name, what)
-	f.event(first.born, n).event(last.born, n).event(w.seq, n).machine(first.id, last.id)
+	f.entry(first).entry(last).event(w.seq, n)
 	if y := n.log.find(first.index); y != nil {
 		f.machine(y.id)
 	}

@@ -61,14 +61,14 @@ func (n *node) checkKept(w *Watcher, before *log) {
 	if y != nil {
 		f = w.found(DurableLog, "%s had stored entry %s, and now it has %s there", n.name, x, y)
 	}
-	f.event(x.born, n).event(w.seq, n).machine(x.id, n.machine).report()
+	f.entry(x).event(w.seq, n).machine(n.machine).report()
 	w.lostCopy(x, w.seq, "no longer has it")
 }
 
 // mustKeep returns the highest entry of an earlier log that raft cannot have truncated since, or nil. That is a committed entry,
 // or any entry if the server has not run in between.
 func (n *node) mustKeep(w *Watcher, before *log) *entry {
-	for x := range before.backward() {
+	for x := range before.backward {
 		switch {
 		case before.mayLack(x.index), x.state == stateReplaced:
 		case x.loaded && x.state == stateStored: // its write may have been in progress when the recording began

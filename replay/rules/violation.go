@@ -66,11 +66,9 @@ func (w *Watcher) found(rule, format string, args ...any) *finding {
 
 // event adds an event and its node. It ignores 0 and nil.
 func (f *finding) event(seq uint64, n *node) *finding {
-	if seq != 0 && !slices.Contains(f.v.Events, seq) {
-		f.v.Events = append(f.v.Events, seq)
-	}
-	if n != nil && n.name != "" && !slices.Contains(f.v.Nodes, n.name) {
-		f.v.Nodes = append(f.v.Nodes, n.name)
+	addNew(&f.v.Events, seq)
+	if n != nil {
+		addNew(&f.v.Nodes, n.name)
 	}
 	return f
 }
@@ -78,11 +76,22 @@ func (f *finding) event(seq uint64, n *node) *finding {
 // machine adds machines. It ignores 0.
 func (f *finding) machine(ids ...sm.ID) *finding {
 	for _, id := range ids {
-		if id != 0 && !slices.Contains(f.v.Machines, id) {
-			f.v.Machines = append(f.v.Machines, id)
-		}
+		addNew(&f.v.Machines, id)
 	}
 	return f
+}
+
+// entry adds the birth of an entry, its node and its machine.
+func (f *finding) entry(x *entry) *finding { return f.event(x.born, x.node).machine(x.id) }
+
+// addNew appends a value, unless it is zero or in the list already. It reports whether it has.
+func addNew[T comparable](list *[]T, v T) bool {
+	var zero T
+	if v == zero || slices.Contains(*list, v) {
+		return false
+	}
+	*list = append(*list, v)
+	return true
 }
 
 // report adds the violation at the current event.
