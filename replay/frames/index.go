@@ -11,35 +11,31 @@ import (
 // correct index is damage.
 func (f *File) openIndex() error {
 	at, s, ended := f.findEnd()
-	if ended {
-		if found, ok := f.readIndex(s, at); ok {
-			f.contents = contents{complete: true, summary: s, end: f.size}
-			wire.SetEnd(f, s.End)
-			if f.arrange(found); f.Damaged() == 0 {
-				return nil
-			}
-			f.keepHints()
+	if !ended {
+		return f.walk()
+	}
+	if found, ok := f.readIndex(s, at); ok {
+		f.contents = contents{complete: true, summary: s, end: f.size}
+		wire.SetEnd(f, s.End)
+		if f.arrange(found); f.Damaged() == 0 {
+			return nil
 		}
 	}
-	if err := f.walk(); err != nil {
-		return err
-	}
-	if ended && f.Damaged() == 0 {
-		f.wrongIndex(at)
-	}
-	return nil
+	return f.replaceIndex(at)
 }
 
-// keepHints keeps the offsets from an index that is wrong. Most of them may still be right.
-func (f *File) keepHints() {
+// replaceIndex lists the frames from their headers, because the index is wrong. Most of its offsets may still be right, so they
+// become hints. If there is no other damage, it reports the index at an offset.
+func (f *File) replaceIndex(offset int64) error {
 	for _, info := range slices.Concat(f.kinds, f.events) {
 		f.hints = append(f.hints, info.Offset)
 	}
 	slices.Sort(f.hints)
-}
-
-func (f *File) wrongIndex(offset int64) {
-	f.report.add(Damage{Offset: offset, What: "index is missing or differs from the frames", Expected: "what their headers say"})
+	err := f.walk()
+	if err == nil && f.Damaged() == 0 {
+		f.report.add(Damage{Offset: offset, What: "index is missing or differs from the frames", Expected: "what their headers say"})
+	}
+	return err
 }
 
 // findEnd returns the end frame, if the file ends with one.

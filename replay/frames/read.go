@@ -1,6 +1,7 @@
 package frames
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"sort"
@@ -125,13 +126,5 @@ func (f *File) changed(info frameInfo, how string) error {
 	if f.walked {
 		return f.damaged(info, &Damage{Offset: info.Offset, What: "frame changed while raftscope read it" + how, Expected: "the same frame"})
 	}
-	index := f.summary.Index
-	f.keepHints()
-	if err := f.walk(); err != nil {
-		return err
-	}
-	if f.Damaged() == 0 {
-		f.wrongIndex(index)
-	}
-	return errReindexed
+	return cmp.Or(f.replaceIndex(f.summary.Index), errReindexed)
 }

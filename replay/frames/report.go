@@ -1,8 +1,8 @@
 package frames
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 )
 
 // damageMax is how many damaged places a File lists. It only counts the rest.
@@ -21,7 +21,7 @@ func (r *report) add(d Damage) {
 		r.more++
 		return
 	}
-	at, _ := slices.BinarySearchFunc(r.list, d.Offset+1, func(x Damage, offset int64) int { return cmp.Compare(x.Offset, offset) })
+	at := sort.Search(len(r.list), func(i int) bool { return r.list[i].Offset > d.Offset })
 	r.list = slices.Insert(r.list, at, d)
 }
 
@@ -68,8 +68,6 @@ func (f *File) Damaged() int {
 
 // Lost returns the number of events that are known to be lost.
 func (f *File) Lost() uint64 {
-	if f.tail != nil {
-		return f.report.lost + f.tail.Lost
-	}
-	return f.report.lost
+	tail, _ := f.Tail()
+	return f.report.lost + tail.Lost
 }
