@@ -13,7 +13,7 @@ import (
 // App returns the name of the user's application that the cluster runs. It is empty for the built-in store and for real servers.
 func (t *Timeline) App() string {
 	if c := t.cluster.Load(); c != nil {
-		return c.app
+		return c.App
 	}
 	return ""
 }
@@ -65,7 +65,7 @@ func (t *Timeline) appAttribute(m *Machine, e *sm.Event, event uint32) {
 	if t.firstHashes == nil {
 		t.firstHashes = map[catalog.Position]string{}
 	}
-	at := catalog.Position{Term: m.key.Term, Index: m.key.Index}
+	at := m.key.Position
 	switch first, since := t.firstHashes[at], stepAt(&h.differs, event); {
 	case first == "" && since == 0:
 		t.firstHashes[at] = e.Text

@@ -46,7 +46,7 @@ func (m MachineView) neverLeaves(due sm.Time) bool {
 // long returns from which time on bytes can explain a stall: they take a second, or they make a request miss its deadline.
 func (w window) long() time.Duration {
 	t := w.now.timing()
-	return min(time.Duration(hungAfter), t.rpc-t.request())
+	return min(time.Duration(hungAfter), t.RPCTimeout-t.request())
 }
 
 // overlaps reports whether an operation was open at some time in the window.
@@ -115,7 +115,7 @@ func (w window) isSlowRequest(request MachineView) bool {
 	if p.Rate > 0 && p.Wire == 0 {
 		onWire = max(p.Time(), time.Duration(took))
 	}
-	return onWire+w.now.timing().diskRate.Time(p.Size) >= w.long()
+	return onWire+w.now.clusterLine().DiskRate.Time(p.Size) >= w.long()
 }
 
 // isRefusedAgain reports whether the last two answers to some requests reject the same one. More bytes will not help then.

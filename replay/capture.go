@@ -31,7 +31,7 @@ func (t *Timeline) noteCapture(e *sm.Event, m *Machine, event uint32) (slow bool
 // Captures returns the calls of FSM.Snapshot that overlap a time. They hold up its entries, because raft
 // applies none during that call (runFSM). A simulated run only has them with the option fsm-snapshot.
 func (v View) Captures(node string, from, to sm.Time) (calls Holds) {
-	n := v.t.roster.Load().find(node)
+	n := v.t.node(node)
 	if n == nil {
 		return nil
 	}

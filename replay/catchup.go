@@ -40,12 +40,11 @@ func (t *Timeline) noteCatchUp(m *Machine, event uint32) bool {
 		return false
 	}
 	has, commit := max(q.prev+q.entries, q.snapshot), w.Number(catalog.AttrCommit)
-	node, _ := lifeView{l, event}.machine()
+	node := lifeView{l, event}.machine()
 	first := !l.accepted && node.Known() && !node.Resumed()
 	restarted := first && commit > q.prev
 	l.accepted = true
-	last, _ := lastItem(&l.catchUps)
-	c := last.value
+	c := lastValue(&l.catchUps)
 	if c.First == nil || c.Done() {
 		if !restarted && q.snapshot == 0 && commit < has+farBehind {
 			return false

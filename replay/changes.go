@@ -107,8 +107,7 @@ func (v View) field(node string, f Field) (value string, event int) {
 	var n uint64
 	switch event = lastStep(&l.node.lives, l.n); f {
 	case FieldRole:
-		m, _ := l.machine()
-		c, _ := m.LastChange()
+		c, _ := l.machine().LastChange()
 		return strings.ToLower(l.role()), max(event, c.Event)
 	case FieldVote:
 		return v.vote(node)

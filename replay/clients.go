@@ -25,12 +25,11 @@ func (t *Timeline) noteClient(e *sm.Event, at uint32) {
 	if _, done := catalog.ParseClientDone(e.Text); !ok && !done {
 		return
 	}
-	now, _ := lastItem(&t.running)
+	change := -1
 	if ok && c.Starts {
-		set(&t.running, at, now.value+1)
-	} else {
-		set(&t.running, at, max(0, now.value-1))
+		change = 1
 	}
+	set(&t.running, at, max(0, lastValue(&t.running)+change))
 }
 
 // RunningClients returns how many clients in the background have neither stopped nor made all their calls.

@@ -10,15 +10,11 @@ import (
 
 // clusterLine is what the first command of a run, cluster, says about the nodes. It never changes.
 type clusterLine struct {
-	event    uint32
-	reserved bool     // only one node may campaign until it has won, see the option leader
-	nodes    []string // sorted
-	first    Members  // at the start
-	app      string   // see Timeline.App
-	wall     bool     // it runs on the wall clock
-
-	timing timing
-	timed  bool // timing is known
+	grammar.Cluster
+	event uint32
+	nodes []string // sorted
+	first Members  // at the start
+	timed bool     // its timeouts and latencies are known
 }
 
 // readClusterLine keeps what the first cluster command says. It ignores an impossible one.
@@ -33,9 +29,8 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 	voters, others := options.Members()
 	recorded.SetCluster(t, options)
 	t.cluster.Store(&clusterLine{
-		event: at, nodes: slices.Sorted(slices.Values(options.NodeNames())),
-		first:    Members{Index: 1, Voters: slices.Clip(voters), Others: slices.Clip(others)}, // entry 1 holds the first configuration
-		reserved: options.Leader != "", app: options.App, wall: options.Wall, timing: timingOf(options), timed: exact,
+		Cluster: *options, timed: exact, event: at, nodes: slices.Sorted(slices.Values(options.NodeNames())),
+		first: Members{Index: 1, Voters: slices.Clip(voters), Others: slices.Clip(others)}, // entry 1 holds the first configuration
 	})
 }
 
@@ -51,7 +46,7 @@ func (v View) clusterLine() *clusterLine {
 // and state machines are real. Only its network is simulated.
 func (t *Timeline) WallClock() bool {
 	c := t.cluster.Load()
-	return c != nil && c.wall
+	return c != nil && c.Wall
 }
 
 // ChoosesWallClock reports whether an event is the command that starts a cluster on the wall clock.
@@ -66,7 +61,7 @@ func ChoosesWallClock(e *sm.Event) bool {
 // isNode reports whether there is a node of that name, started or not.
 func (t *Timeline) isNode(name string) bool {
 	c := t.cluster.Load()
-	return t.roster.Load().find(name) != nil || c != nil && slices.Contains(c.nodes, name) || name != "" && t.Join().Server(name).Node == name
+	return t.node(name) != nil || c != nil && slices.Contains(c.nodes, name) || name != "" && t.Join().Server(name).Node == name
 }
 
 // Roster returns the names of all nodes, sorted: those of Nodes, and those that have not started

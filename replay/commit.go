@@ -4,7 +4,7 @@ import "raftscope/sm/catalog"
 
 // commit records that the node knows an index to be committed.
 func (l *life) commit(event uint32, index uint64) {
-	if peak, _ := lastItem(&l.commitPeaks); index > peak.value && !l.commitRecorded { // the FSM may still apply entries from before a fall
+	if index > lastValue(&l.commitPeaks) && !l.commitRecorded { // the FSM may still apply entries from before a fall
 		raise(&l.commits, event, index)
 	}
 }

@@ -52,9 +52,15 @@ func (v View) cuts() *cutSet {
 	for _, at := range v.sinceHeal(all) {
 		switch c := recorded.At(v.t, int(at)).Typed.(type) {
 		case grammar.Cut:
-			s.set(v.t.linksOf(c), true)
+			for _, l := range v.t.linksOf(c) {
+				if len(s.links) < cutLinksMax {
+					s.links[l] = true
+				}
+			}
 		case grammar.Heal:
-			s.set(v.t.linksOf(grammar.Cut(c)), false)
+			for _, l := range v.t.linksOf(grammar.Cut(c)) {
+				delete(s.links, l)
+			}
 		}
 	}
 	v.t.cuts.Store(s)
@@ -87,14 +93,4 @@ func (t *Timeline) linksOf(c grammar.Cut) (links []link) {
 		}
 	}
 	return links
-}
-
-func (s *cutSet) set(links []link, cut bool) {
-	for _, l := range links {
-		if !cut {
-			delete(s.links, l)
-		} else if len(s.links) < cutLinksMax {
-			s.links[l] = true
-		}
-	}
 }

@@ -37,7 +37,7 @@ func (u use) waitedUntil(at sm.Time) sm.Time {
 
 // DiskTime returns how long the raft of a real server waited for its disk between two times. It is 0 unless the run is joined.
 func (v View) DiskTime(node string, from, to sm.Time) sm.Time {
-	n := v.t.roster.Load().find(node)
+	n := v.t.node(node)
 	if n == nil || from >= to {
 		return 0
 	}
@@ -65,7 +65,7 @@ func (v View) ByKindOn(kind AnyKind, node string) []*Machine { return v.on(kind.
 
 // Pauses returns when the whole process of a node was paused, as far as that overlaps a time.
 func (v View) Pauses(node string, from, to sm.Time) (all Holds) {
-	n := v.t.roster.Load().find(node)
+	n := v.t.node(node)
 	if n == nil {
 		return nil
 	}
@@ -82,7 +82,7 @@ func (v View) Pauses(node string, from, to sm.Time) (all Holds) {
 			pause := Hold{at(steps[i].event), to}
 			if i+1 < len(steps) {
 				pause.To = at(steps[i+1].event)
-			} else if m, ok := (lifeView{lives[k].value, v.n}).machine(); ok && !m.Open() {
+			} else if m := (lifeView{lives[k].value, v.n}).machine(); m.Known() && !m.Open() {
 				pause.To = m.Since()
 			}
 			all = append(all, pause)

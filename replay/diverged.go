@@ -16,7 +16,7 @@ func (t *Timeline) noteDivergences() {
 // Diverged says why a running node's data is wrong through no fault of raft. ok is false if nothing
 // like that is known.
 func (v View) Diverged(node string) (d rules.Divergence, ok bool) {
-	n := v.t.roster.Load().find(node)
+	n := v.t.node(node)
 	if n == nil {
 		return d, false
 	}

@@ -266,7 +266,7 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 		return false
 	}
 	if len(r) > 0 && (c == nil || r[0].born > c.newest.born) {
-		from := v.t.roster.Load().find(catalog.ParseLabel(r[0].label).Text)
+		from := v.t.node(catalog.ParseLabel(r[0].label).Text)
 		if from == nil || installs == 0 {
 			return false
 		}
@@ -284,8 +284,8 @@ func (l lifeView) hasRead() bool {
 	if lastStep(&l.log.lasts, l.n) >= 0 || l.covered() > 0 {
 		return true
 	}
-	m, ok := l.machine()
-	if !ok {
+	m := l.machine()
+	if !m.Known() {
 		return false
 	}
 	_, forged := m.Attr(catalog.AttrForgedEntries)

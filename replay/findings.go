@@ -22,7 +22,7 @@ func (t *Timeline) found(f keyframe.Finding) {
 		t.markNotable(uint32(f.Event))
 	}
 	if d := f.Divergence; d != nil {
-		if n := t.roster.Load().find(d.Node); n != nil {
+		if n := t.node(d.Node); n != nil {
 			set(&n.diverged, uint32(f.Event), d)
 		}
 	}

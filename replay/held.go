@@ -200,8 +200,8 @@ func (m MachineView) CrashedAt() bool {
 	if f := m.Fault(); !m.Abandoned() || f.Verb != catalog.FaultCrashes && f.Verb != catalog.FaultCrashed {
 		return false
 	}
-	node, ok := lifeView{m.life, m.n}.machine()
-	return ok && catalog.ParseCrash(node.Text(catalog.AttrReason)).Cause == catalog.CrashInjected
+	node := lifeView{m.life, m.n}.machine()
+	return node.Known() && catalog.ParseCrash(node.Text(catalog.AttrReason)).Cause == catalog.CrashInjected
 }
 
 // DoneAnyway reports whether a disk operation was done completely, although it returned an error or its node crashed.

@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"math"
 	"slices"
 
 	"raftscope/sm"
@@ -49,11 +48,7 @@ func (t *Timeline) EndOfInstant(i int) int {
 // startOfInstant returns the position of the first event in the instant of the event at position
 // i.
 func (t *Timeline) startOfInstant(i int) int {
-	at := t.rows.latest(uint32(i))
-	if at == math.MinInt64 {
-		return 0
-	}
-	return t.AtTime(at - 1).Events()
+	return t.AtTime(t.rows.latest(uint32(i)) - 1).Events()
 }
 
 // NextVisible returns the cursor after the next instant with a visible event, or, if dir is

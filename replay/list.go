@@ -74,6 +74,12 @@ func stepAt[T any](steps *list[step[T]], n uint32) (v T) {
 	return v
 }
 
+// lastValue returns the value of the newest step, or the zero value.
+func lastValue[T any](steps *list[step[T]]) T {
+	s, _ := lastItem(steps)
+	return s.value
+}
+
 // stepsBefore returns the steps among the first n events.
 func stepsBefore[T any](all []step[T], n uint32) []step[T] {
 	return firstOf(all, n, func(s step[T]) uint32 { return s.event })

@@ -41,7 +41,7 @@ func (w window) stalls() (all []rules.Violation) {
 
 // noLeader checks rules.LeaderExists. Nobody has led in the window.
 func (w window) noLeader() (found rules.Violation, broken bool) {
-	isReserved := w.now.clusterLine().reserved && w.now.Count(catalog.Election, catalog.Won) == 0 // only one node may campaign so far
+	isReserved := w.now.clusterLine().Leader != "" && w.now.Count(catalog.Election, catalog.Won) == 0 // only one node may campaign so far
 	if isReserved || slices.ContainsFunc(w.healthy, w.isOccupied) {
 		return found, false
 	}

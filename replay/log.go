@@ -46,13 +46,14 @@ type log struct {
 
 	forgotten forgottenLog
 
-	now  []slot // the entries in the log at the newest event; for the writer
+	now  []cell // the entries in the log at the newest event, by index and then by birth; for the writer
 	late int    // how many cells were inserted between others; for the writer
 }
 
+// cell is an entry with its index. In log.cells, it is the first one that the index ever had.
 type cell struct {
 	index uint64
-	first *Machine
+	m     *Machine
 }
 
 // allCells returns the cells by index, including those of the newest event.
@@ -61,12 +62,6 @@ func (g *log) allCells() []cell {
 		return items(cells)
 	}
 	return nil
-}
-
-// slot is an entry in a log. Slots are in order of index, then of birth.
-type slot struct {
-	index uint64
-	m     *Machine
 }
 
 // lateIndexesMax limits how many cells may be inserted between others, because each one copies all
@@ -81,8 +76,7 @@ func (l *life) entryBorn(m *Machine, event uint32) {
 	if !r.gone() && l.log.place(m) {
 		m.key.gone.Store(never)
 		if len(l.log.now) == 0 && len(l.log.forgotten.now) == 0 && m.key.Index > 0 { // the entries before the first one were compacted
-			untracked, _ := lastItem(&l.untrackeds)
-			l.compact(event, cmp.Or(untracked.value.First, m.key.Index)-1)
+			l.compact(event, cmp.Or(lastValue(&l.untrackeds).First, m.key.Index)-1)
 		}
 		l.log.insert(m, event)
 	}
@@ -121,8 +115,7 @@ func (t *Timeline) removeReplaced(removal MachineView, event uint32) {
 	deleted, _ := catalog.ParseRange(removal.subject)
 	g := &removal.life.log
 	g.dropForgotten(deleted, event)
-	from, _ := slices.BinarySearchFunc(g.now, deleted.First, bySlot)
-	to, _ := slices.BinarySearchFunc(g.now, deleted.Last+1, bySlot)
+	from, to := cellAt(g.now, deleted.First), cellAt(g.now, deleted.Last+1)
 	for _, s := range slices.Clone(g.now[from:max(from, to)]) {
 		if (MachineView{s.m, removal.n}).role() == roleReplaced {
 			g.remove(s.m, event)
@@ -134,7 +127,7 @@ func (l *life) compact(event uint32, index uint64) { raise(&l.compacts, event, i
 
 // raise sets a value that only grows.
 func raise(steps *list[step[uint64]], event uint32, to uint64) {
-	if s, _ := lastItem(steps); s.value < to {
+	if lastValue(steps) < to {
 		set(steps, event, to)
 	}
 }
@@ -153,7 +146,7 @@ func (g *log) place(m *Machine) bool {
 	}
 	switch {
 	case i < n && cells[i].index == m.key.Index:
-		top := &cells[i].first.key.top
+		top := &cells[i].m.key.top
 		m.key.below = top.Load()
 		top.Store(m)
 		return true
@@ -176,17 +169,12 @@ func cellAt(cells []cell, index uint64) int {
 	return i
 }
 
-func bySlot(s slot, index uint64) int { return cmp.Compare(s.index, index) }
-
 func (g *log) insert(m *Machine, event uint32) {
 	at := len(g.now)
 	if at > 0 && g.now[at-1].index > m.key.Index {
-		at, _ = slices.BinarySearchFunc(g.now, m.key.Index, bySlot)
-		for at < len(g.now) && g.now[at].index == m.key.Index {
-			at++
-		}
+		at = cellAt(g.now, m.key.Index+1)
 	}
-	g.now = slices.Insert(g.now, at, slot{m.key.Index, m})
+	g.now = slices.Insert(g.now, at, cell{m.key.Index, m})
 	g.ends(event)
 }
 
@@ -195,7 +183,7 @@ func (g *log) remove(m *Machine, event uint32) {
 		return
 	}
 	m.key.gone.Store(event)
-	at, _ := slices.BinarySearchFunc(g.now, m.key.Index, bySlot)
+	at := cellAt(g.now, m.key.Index)
 	for g.now[at].m != m {
 		at++
 	}

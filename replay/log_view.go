@@ -69,7 +69,7 @@ func (m MachineView) AfterRestart() string {
 
 // top returns the newest entry at the index that was in the log after n events, or nil.
 func (c *cell) top(n uint32) *Machine {
-	m := c.first.key.top.Load()
+	m := c.m.key.top.Load()
 	for m != nil && !m.in(n) {
 		m = m.key.below
 	}
@@ -105,7 +105,7 @@ func (l lifeView) everAt(index uint64) iter.Seq[*Machine] {
 		if c == nil {
 			return
 		}
-		for m := c.first.key.top.Load(); m != nil; m = m.key.below {
+		for m := c.m.key.top.Load(); m != nil; m = m.key.below {
 			if m.born < l.n && !yield(m) {
 				return
 			}

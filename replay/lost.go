@@ -20,7 +20,7 @@ func (v View) Lost(m *Machine) (why string, lost bool) {
 		if before.id >= m.id {
 			break
 		}
-		if before.life == m.life && before.subject == m.subject && before.request().pipelined && v.breaks(before) {
+		if before.life == m.life && before.subject == m.subject && before.request().pipelined && before.breaks() {
 			return "pipeline broken by " + before.Name(), true
 		}
 	}
@@ -52,14 +52,14 @@ func (m MachineView) lostAlone() (why string, lost bool) {
 // breaks reports whether nothing arrives that was sent behind a message on the same
 // pipeline: it was lost itself, or its receiver has dealt with it, or is gone, and
 // no answer left.
-func (v View) breaks(m MachineView) bool {
+func (m MachineView) breaks() bool {
 	switch m.StateName() {
 	case catalog.Sent:
 		_, lost := m.lostAlone()
 		return lost
 	case catalog.Delivered:
 		f := m.effect(catalog.AppendFollower, "")
-		return f.Known() && !v.Of(f.Machine).Open()
+		return f.Known() && !f.Open()
 	}
 	return false
 }

@@ -83,12 +83,13 @@ const NodesMax = 128
 
 func byName(n *node, name string) int { return cmp.Compare(n.name, name) }
 
-func (r *roster) find(name string) *node {
-	i, ok := slices.BinarySearchFunc(r.nodes, name, byName)
-	if !ok {
-		return nil
+// node returns the node with a name, or nil.
+func (t *Timeline) node(name string) *node {
+	nodes := t.roster.Load().nodes
+	if i, ok := slices.BinarySearchFunc(nodes, name, byName); ok {
+		return nodes[i]
 	}
-	return r.nodes[i]
+	return nil
 }
 
 // with returns a copy of the roster with one more node.
@@ -110,19 +111,18 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 		return l
 	}
 	p := items(&t.places)[no]
-	r := t.roster.Load()
-	n := r.find(p.node)
+	n := t.node(p.node)
 	if n == nil {
 		n = &node{name: p.node, born: event, onlyReadLogs: &t.onlyReadLogs}
-		defer func() { t.roster.Store(r.with(n)) }()
+		defer t.roster.Store(t.roster.Load().with(n)) // readers only see it with its first life
 	}
 	l := &life{node: n, number: p.life, place: no}
 	t.lives[no] = l
-	if newest, ok := lastItem(&n.lives); !ok || newest.value.number < l.number {
-		if ok {
-			l.inherit(newest.value, event)
+	if old := lastValue(&n.lives); old == nil || old.number < l.number {
+		if old != nil {
+			l.inherit(old, event)
 		}
-		t.leaveLog(l, newest.value, event)
+		t.leaveLog(l, old, event)
 		set(&n.lives, event, l)
 	}
 	return l
@@ -133,9 +133,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 func (l *life) inherit(old *life, event uint32) {
 	l.foundTerm = lifeView{old, event}.term()
 	l.saved = old.saved
-	if s, ok := lastItem(&old.snapshots); ok {
-		l.save(s.value)
-	}
+	l.save(lastValue(&old.snapshots))
 	l.showSaved(event)
 }
 
@@ -174,8 +172,7 @@ func (t *Timeline) replaceLife(old *life, event uint32) *life {
 
 // hasRoom reports whether the timeline can have a machine on the named node, see NodesMax.
 func (t *Timeline) hasRoom(node string) bool {
-	r := t.roster.Load()
-	return len(r.nodes) < NodesMax || r.find(node) != nil
+	return len(t.roster.Load().nodes) < NodesMax || t.node(node) != nil
 }
 
 // attribute records an attribute that views ask for often.
@@ -198,7 +195,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		return
 	}
 	l, number := m.life, uint64(max(e.Num, 0))
-	if newest, _ := lastItem(&l.machines); newest.value != m {
+	if lastValue(&l.machines) != m {
 		return
 	}
 	switch e.Key {
@@ -298,7 +295,7 @@ func (v View) Node(name string) NodeState {
 
 // life returns the newest life of the named node, if there is one.
 func (v View) life(name string) lifeView {
-	if n := v.t.roster.Load().find(name); n != nil && n.born < v.n {
+	if n := v.t.node(name); n != nil && n.born < v.n {
 		return lifeView{stepAt(&n.lives, v.n), v.n}
 	}
 	return lifeView{}
@@ -313,12 +310,12 @@ func (v View) eachLife(yield func(lifeView) bool) {
 	}
 }
 
-// machine returns the node machine of this life, if it was born.
-func (l lifeView) machine() (m MachineView, ok bool) {
-	if l.life != nil {
-		m = MachineView{stepAt(&l.machines, l.n), l.n}
+// machine returns the node machine of this life, or the zero view.
+func (l lifeView) machine() MachineView {
+	if l.life == nil {
+		return MachineView{}
 	}
-	return m, m.Known()
+	return MachineView{stepAt(&l.machines, l.n), l.n}
 }
 
 // nodeName returns the name of the node, or "" for no life.
@@ -330,17 +327,14 @@ func (l lifeView) nodeName() string {
 }
 
 // up reports whether the node runs.
-func (l lifeView) up() bool {
-	m, ok := l.machine()
-	return ok && m.Open()
-}
+func (l lifeView) up() bool { return l.machine().isOpen() }
 
 // role returns the state of the node machine. If a damaged recording lacks the end of its
 // leadership, the leader that it follows now proves it.
 func (l lifeView) role() string {
-	m, ok := l.machine()
+	m := l.machine()
 	switch {
-	case !ok:
+	case !m.Known():
 		return ""
 	case m.StateName() == catalog.Leader && l.leader() != "" && l.leader() != l.node.name:
 		return catalog.Follower

@@ -1,16 +1,13 @@
 package replay
 
-import (
-	"cmp"
-	"slices"
-)
+import "slices"
 
 // openings knows which machines were open at any event. It lists when each one opened or closed,
 // and from time to time the whole set. A new set is written after at least twice as many changes
 // as it has machines, so the sets never take more memory than the changes.
 type openings struct {
 	steps list[opening]
-	marks list[openMark]
+	marks list[step[[]uint32]] // the set before a step. They count steps instead of events
 
 	which  int        // one of the sets below
 	open   []*Machine // at the newest event, in no order; for the writer
@@ -30,11 +27,6 @@ type opening struct {
 	event, id, open uint32
 }
 
-type openMark struct {
-	step int // the mark is the set before this step
-	ids  []uint32
-}
-
 const stepsPerMark = 64
 
 // turn notes that m opened or closed at an event.
@@ -44,7 +36,7 @@ func (o *openings) turn(event uint32, m *Machine, open bool) {
 		for i, m := range o.open {
 			ids[i] = m.id
 		}
-		push(&o.marks, openMark{n, ids})
+		set(&o.marks, uint32(n), ids)
 		o.marked = n
 	}
 	if open {
@@ -80,12 +72,8 @@ func (o *openings) set(n uint32) []uint32 {
 	if len(steps) == 0 || steps[len(steps)-1].open == 0 {
 		return nil
 	}
-	from, marked := 0, []uint32(nil)
-	marks := items(&o.marks)
-	k, _ := slices.BinarySearchFunc(marks, len(steps)+1, func(m openMark, n int) int { return cmp.Compare(m.step, n) })
-	if k > 0 {
-		from, marked = marks[k-1].step, marks[k-1].ids
-	}
+	end := uint32(len(steps)) + 1
+	from, marked := max(0, lastStep(&o.marks, end)), stepAt(&o.marks, end)
 	var ids []uint32
 	seen := make(map[uint32]bool, len(steps)-from)
 	for i := len(steps) - 1; i >= from; i-- { // only the newest step of each machine counts

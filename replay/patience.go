@@ -13,10 +13,8 @@ import (
 
 // timing has the options of a cluster that decide how long it may take to recover. A range counts with its upper end.
 type timing struct {
-	heartbeat, election, commit, rpc time.Duration // timeouts
-	net, disk, exec, apply           time.Duration // latencies
-	batch                            uint64        // MaxAppendEntries
-	diskRate                         quantity.Rate
+	*grammar.Cluster
+	net, disk time.Duration // latencies of a small request
 }
 
 const (
@@ -30,23 +28,14 @@ const (
 	durationMax = 24 * time.Hour
 )
 
-func timingOf(c *grammar.Cluster) timing {
-	return timing{
-		heartbeat: c.HeartbeatTimeout, election: c.ElectionTimeout, commit: c.CommitTimeout, rpc: c.RPCTimeout,
-		net: c.Net.Hi, disk: c.Disk.Hi, exec: c.Exec.Hi, apply: c.Apply.Hi, batch: uint64(c.MaxAppendEntries), diskRate: c.DiskRate,
-	}
-}
-
 // smallMessage is more than the size of a vote, a heartbeat or a request with one small entry. It counts twice, because a large
 // transfer can take half of its link.
 const smallMessage quantity.Size = 2 * 256
 
 // timing returns that of a simulated cluster, with the time that its current rates add to a small request.
 func (v View) timing() timing {
-	t := v.clusterLine().timing
-	t.net += v.slowestLink().Time(smallMessage)
-	t.disk += t.diskRate.Time(smallMessage)
-	return t
+	c := &v.clusterLine().Cluster
+	return timing{c, c.Net.Hi + v.slowestLink().Time(smallMessage), c.Disk.Hi + c.DiskRate.Time(smallMessage)}
 }
 
 // request returns the time for the slowest request. It travels both ways, and takes up to six disk operations: a new term, a
@@ -74,17 +63,17 @@ func (v View) Overdue() sm.Time {
 		return hungAfter
 	}
 	t := v.timing()
-	return max(hungAfter, sm.Time(t.exec+2*t.commit+t.request()+2*t.apply))
+	return max(hungAfter, sm.Time(t.Exec.Hi+2*t.CommitTimeout+t.request()+2*t.Apply.Hi))
 }
 
 // leastPatience is Patience without conflicting entries. It does not read the logs.
 func (v View) leastPatience() time.Duration {
 	c := v.clusterLine()
-	if c == nil || !c.timed || c.wall || v.Missing() > 0 {
+	if c == nil || !c.timed || c.Wall || v.Missing() > 0 {
 		return 0
 	}
 	t := v.timing()
-	if t.request() > t.rpc {
+	if t.request() > t.RPCTimeout {
 		return 0
 	}
 	heartbeat, fast, slow := v.timeouts(t)
@@ -95,8 +84,8 @@ func (v View) leastPatience() time.Duration {
 	}
 	rounds := max(2, math.Ceil(math.Log(badLuck)/math.Log(tie)))
 	elect := seconds(3*heartbeat + rounds*2*slow)
-	retry := t.rpc + backoffMax
-	work := t.exec + 2*t.commit + 2*t.request() + time.Duration(t.batch)*t.apply
+	retry := t.RPCTimeout + backoffMax
+	work := t.Exec.Hi + 2*t.CommitTimeout + 2*t.request() + time.Duration(t.MaxAppendEntries)*t.Apply.Hi
 	return min(max(elect, retry)+work, durationMax)
 }
 
@@ -108,14 +97,14 @@ func seconds(s float64) time.Duration {
 func (v View) timeouts(first timing) (heartbeat, fast, slow float64) {
 	fast = math.Inf(1)
 	for l := range v.eachLife {
-		m, ok := l.machine()
-		if !ok || !m.Open() {
+		m := l.machine()
+		if !m.isOpen() {
 			continue
 		}
 		factor := float64(catalog.ParseFactor(m.Text(catalog.AttrTimeouts)))
 		now, _ := recorded.Settings(v.t, v.Events(), m.Node())
 		armed := now
-		if e := v.Newest(catalog.Election, m.Node()); e.Known() && e.Open() { // a reload may leave its timer running
+		if e := v.Newest(catalog.Election, m.Node()); e.isOpen() { // a reload may leave its timer running
 			armed, _ = recorded.Settings(v.t, e.BornEvent(), m.Node())
 		}
 		heartbeat = max(heartbeat, factor*now.HeartbeatTimeout.Seconds())
@@ -123,7 +112,7 @@ func (v View) timeouts(first timing) (heartbeat, fast, slow float64) {
 		slow = max(slow, factor*max(now.ElectionTimeout, armed.ElectionTimeout).Seconds())
 	}
 	if slow == 0 {
-		return first.heartbeat.Seconds(), first.election.Seconds(), first.election.Seconds()
+		return first.HeartbeatTimeout.Seconds(), first.ElectionTimeout.Seconds(), first.ElectionTimeout.Seconds()
 	}
 	return heartbeat, fast, slow
 }

@@ -59,7 +59,7 @@ func (t *Timeline) replicationTo(m *Machine) *replication {
 	if p := m.life.sentTo(peer); p != nil {
 		return p
 	}
-	if peer == "" || t.roster.Load().find(peer) == nil && t.Join().Server(peer).Node == "" {
+	if peer == "" || t.node(peer) == nil && t.Join().Server(peer).Node == "" {
 		return nil
 	}
 	p := &replication{peer: peer}
@@ -74,18 +74,19 @@ func (t *Timeline) recordAnswer(m *Machine, state string, at uint32) {
 		return
 	}
 	q := MachineView{m, at + 1}.request()
-	last, _ := lastItem(&p.answers)
-	if q.term < last.value.term && q.term != (lifeView{m.life, at}).term() { // a late answer to an earlier leadership
+	last := lastValue(&p.answers)
+	if q.term < last.term && q.term != (lifeView{m.life, at}).term() { // a late answer to an earlier leadership
 		return
 	}
-	now := answer{q.term, 0, t.rows.at(at).at, at, last.value.matched}
-	if last.value.term == q.term {
-		now.match = last.value.match
+	now := answer{q.term, 0, t.rows.at(at).at, at, last.matched}
+	if last.term == q.term {
+		now.match = last.match
 	}
 	switch {
-	case state == catalog.Done && q.entries > 0:
+	case state != catalog.Done:
+	case q.entries > 0:
 		now.match, now.matched = max(now.match, q.prev+q.entries), at
-	case state == catalog.Done && q.snapshot > 0:
+	case q.snapshot > 0:
 		now.match, now.matched = max(now.match, q.snapshot), at
 	}
 	set(&p.answers, at, now)
@@ -230,7 +231,7 @@ func (m MachineView) next(q request, p Progress) (next uint64, ok bool) {
 // requests count. Raft begins after its own last entry when it becomes leader, or after the
 // configuration that adds the peer.
 func (v View) firstNext(l lifeView, peer string) (next uint64, since uint32) {
-	m, _ := l.machine()
+	m := l.machine()
 	leader, _ := m.group.kind.State(catalog.Leader)
 	event, _, ok := m.Entered(leader)
 	if !ok {

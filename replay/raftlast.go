@@ -12,7 +12,7 @@ func (v View) RaftEnd(node string) (term, index uint64) {
 	if !l.up() {
 		return 0, 0
 	}
-	if life, ok := l.machine(); ok && l.leads() { // its own write counts, whatever else its store holds
+	if life := l.machine(); l.leads() { // its own write counts, whatever else its store holds
 		for write := range v.Recent(catalog.Append, node, 2) {
 			if _, last, _ := write.Range(); write.StateName() == catalog.Done && write.Born() >= life.Since() && last >= l.snapshot().Index {
 				return l.term(), last

@@ -38,7 +38,7 @@ func (t *Timeline) RecoveryOf(life *Machine) (r Recovery, ok bool) {
 	// An entry that is committed implies those before it, and so does the node's old snapshot.
 	known, old := r.Last.Index, l.restoredFirst()
 	cells = cells[cellAt(cells, old+1):]
-	if i := sort.Search(len(cells), func(i int) bool { _, was := before.firstCommit(cells[i].first); return !was }); i < len(cells) {
+	if i := sort.Search(len(cells), func(i int) bool { _, was := before.firstCommit(cells[i].m); return !was }); i < len(cells) {
 		known, r.Commits = cells[i].index-1, catalog.Range{First: cells[i].index, Last: r.Last.Index}
 	}
 	if highest := before.highestCommit(); highest > known {

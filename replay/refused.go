@@ -21,10 +21,10 @@ func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
 	case t.carrying && recorded.At(t, int(at)).Refused: // the keyframe has said so
 		return
 	case t.carrying || line == nil || e.Seq != uint64(at)+1 || c.Class.Passive(): // without all events, the state is not known
-	case before.refuses(c.Typed), !line.wall && before.showsAtOnce(c.Typed):
+	case before.refuses(c.Typed), !line.Wall && before.showsAtOnce(c.Typed):
 		recorded.SetRefused(t, int(at), true)
-		if !line.wall { // the wall clock brings events anyway
-			t.unproven = &wholeEvent{at, *e}
+		if !line.Wall { // the wall clock brings events anyway
+			t.unproven = &step[sm.Event]{at, *e}
 		}
 		return
 	}
@@ -33,10 +33,10 @@ func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
 
 // proveCommand withdraws the refusal of the newest command, if the event after it shows that it ran or may have run.
 func (t *Timeline) proveCommand(next *sm.Event) {
-	if c := t.unproven; next.Type != sm.Command || next.Seq != c.event.Seq+1 {
+	if c := t.unproven; next.Type != sm.Command || next.Seq != c.value.Seq+1 {
 		t.unproven = nil
-		recorded.SetRefused(t, int(c.row), false)
-		t.noteCommand(&c.event, c.row)
+		recorded.SetRefused(t, int(c.event), false)
+		t.noteCommand(&c.value, c.event)
 	}
 }
 

@@ -8,22 +8,18 @@ import (
 
 const blockMachines = 256
 
-// newMachine returns room for a machine. Machines come from blocks, to save allocations.
-func (t *Timeline) newMachine() *Machine {
-	if len(t.slab) == 0 {
-		t.slab = make([]Machine, blockMachines)
+// fromBlock returns room for a machine or a key. They come from blocks, to save allocations.
+func fromBlock[T any](free *[]T) *T {
+	if len(*free) == 0 {
+		*free = make([]T, blockMachines)
 	}
-	m := &t.slab[0]
-	t.slab = t.slab[1:]
-	return m
+	room := &(*free)[0]
+	*free = (*free)[1:]
+	return room
 }
 
 func (t *Timeline) newKey(p catalog.Position) *key {
-	if len(t.keys) == 0 {
-		t.keys = make([]key, blockMachines)
-	}
-	k := &t.keys[0]
-	t.keys = t.keys[1:]
+	k := fromBlock(&t.keys)
 	k.Position = p
 	return k
 }

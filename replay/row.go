@@ -1,9 +1,7 @@
 package replay
 
 import (
-	"cmp"
 	"slices"
-	"sort"
 
 	"raftscope/sm"
 )
@@ -36,34 +34,21 @@ const (
 
 // rows holds the events in chunks, so growing never copies them.
 type rows struct {
-	chunks list[[]row]
-	whole  list[wholeEvent]
-	jumps  list[jump]
-	backs  list[step[sm.Time]] // events with a time before an earlier event's, with the latest time so far
-	loud   list[uint32]        // chunks with a visible event
-	length int                 // only for the writer
+	chunks  list[[]row]
+	whole   list[step[sm.Event]] // the events that do not fit into a row
+	missing list[step[uint64]]   // how many numbers of events were skipped so far
+	backs   list[step[sm.Time]]  // events with a time before an earlier event's, with the latest time so far
+	loud    list[uint32]         // chunks with a visible event
+	length  int                  // only for the writer
 
 	// In a window, the chunks begin with the one that has the position first. Before that, there are only the rows of a keyframe.
 	first     uint32
 	carried   []row
 	positions []uint32 // of carried
-	ahead     uint64   // by how much the number of the newest event exceeds its position; only for the writer
 }
 
 // noRow stands for an event that a window lacks.
 var noRow row
-
-// wholeEvent is an event that does not fit into a row.
-type wholeEvent struct {
-	row   uint32
-	event sm.Event
-}
-
-// jump says that event numbers continue at seq from this row on.
-type jump struct {
-	row uint32
-	seq uint64
-}
 
 func (r *rows) at(i uint32) *row {
 	if i < r.first {
@@ -83,9 +68,8 @@ func (r *rows) carriedAt(i uint32) *row {
 func (r *rows) add(w *row, seq uint64) uint32 {
 	i := uint32(r.length)
 	r.length++
-	if ahead := seq - uint64(i); ahead != r.ahead {
-		r.ahead = ahead
-		push(&r.jumps, jump{i, seq})
+	if missing := seq - uint64(i) - 1; missing != lastValue(&r.missing) {
+		set(&r.missing, i, missing)
 	}
 	if i < r.first {
 		r.carried, r.positions = append(r.carried, *w), append(r.positions, i)
@@ -104,14 +88,7 @@ func (r *rows) add(w *row, seq uint64) uint32 {
 }
 
 // seq returns the number of the event at position i.
-func (r *rows) seq(i uint32) uint64 {
-	jumps := items(&r.jumps)
-	k := sort.Search(len(jumps), func(k int) bool { return jumps[k].row > i })
-	if k == 0 { // before the first event that a keyframe carries
-		return uint64(i) + 1
-	}
-	return jumps[k-1].seq + uint64(i-jumps[k-1].row)
-}
+func (r *rows) seq(i uint32) uint64 { return uint64(i) + 1 + stepAt(&r.missing, i+1) }
 
 // latest returns the latest time up to row i. It is the row's own time unless the recording is
 // damaged, or a window lacks the row.
@@ -123,13 +100,7 @@ func (r *rows) latest(i uint32) sm.Time {
 		}
 		i = r.positions[k-1]
 	}
-	if backs := items(&r.backs); len(backs) > 0 {
-		k, ok := slices.BinarySearchFunc(backs, i, func(s step[sm.Time], i uint32) int { return cmp.Compare(s.event, i) })
-		if ok {
-			return backs[k].value
-		}
-	}
-	return r.at(i).at
+	return max(r.at(i).at, stepAt(&r.backs, i+1))
 }
 
 // usual returns e without the fields that its type does not use.
@@ -180,9 +151,7 @@ func (t *Timeline) pack(e *sm.Event, place uint16) row {
 func (t *Timeline) Event(i int) sm.Event {
 	w := t.rows.at(uint32(i))
 	if w.bits&rowWhole != 0 {
-		whole := items(&t.rows.whole)
-		k, _ := slices.BinarySearchFunc(whole, uint32(i), func(e wholeEvent, i uint32) int { return cmp.Compare(e.row, i) })
-		return whole[k].event
+		return stepAt(&t.rows.whole, uint32(i)+1)
 	}
 	if w == &noRow {
 		return sm.Event{Seq: t.rows.seq(uint32(i)), At: t.rows.latest(uint32(i))}
@@ -232,10 +201,7 @@ func (s *stringTable) add(v string) uint32 {
 }
 
 func (s *stringTable) intern(v string) uint32 {
-	if v == "" {
-		return 0
-	}
-	if len(v) > internMax {
+	if v == "" || len(v) > internMax {
 		return s.add(v)
 	}
 	n, ok := s.numbers[v]

@@ -18,9 +18,7 @@ const (
 // positions returns the positions of m's events in order.
 func (m *Machine) positions() []uint32 {
 	word := m.run.Load()
-	at := word >> runLengthBits
-	block := items(&m.group.kind.t.runs.blocks)[at>>runBlockBits]
-	return block[at&(1<<runBlockBits-1):][:word&runLengthMax]
+	return m.t().runs.slice(word>>runLengthBits, uint32(word&runLengthMax))
 }
 
 // addEvent adds an event to m's list. The first room of a list depends on how many events machines

@@ -85,7 +85,7 @@ func (v View) sawTold(m MachineView) string {
 }
 
 func (v View) sawRole(name string) string {
-	if m, ok := v.life(name).machine(); ok {
+	if m := v.life(name).machine(); m.Known() {
 		return name + " is " + m.StateName()
 	}
 	return name + " has not started"

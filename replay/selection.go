@@ -105,7 +105,7 @@ func (s *selector) index(from, to uint64) {
 				if c.index > to {
 					break
 				}
-				for m := c.first.key.top.Load(); m != nil; m = m.key.below {
+				for m := c.m.key.top.Load(); m != nil; m = m.key.below {
 					s.keep(m, 0)
 				}
 			}
@@ -241,8 +241,8 @@ func (s *selector) replication(l lifeView) {
 // stepDown keeps what a node did at the end of its newest leadership, which tells why it ended.
 func (s *selector) stepDown(l lifeView) {
 	const slack = sm.Time(2 * time.Millisecond) // on a real clock, the events of one step of raft differ in time
-	m, ok := l.machine()
-	if !ok {
+	m := l.machine()
+	if !m.Known() {
 		return
 	}
 	won, _, led := m.Entered(catalog.NodeLeader)
@@ -269,7 +269,7 @@ func (v View) samples() []View {
 	all := []View{v}
 	for l := range v.eachLife {
 		changes := []int{lastStep(&l.log.lasts, v.n), lastStep(&l.commits, v.n), lastStep(&l.applies, v.n)}
-		if m, ok := l.machine(); ok {
+		if m := l.machine(); m.Known() {
 			changes = append(changes, int(m.lastMove()))
 		}
 		for _, at := range changes {
@@ -302,8 +302,10 @@ func (v View) aroundInstalls() (all []View) {
 // state keeps what Node and RaftEnd need to be exact at a moment.
 func (s *selector) state(then View) {
 	for l := range then.eachLife {
-		steps := []int{lastStep(&l.log.lasts, l.n), lastStep(&l.applies, l.n), lastStep(&l.leaders, l.n), lastStep(&l.terms, l.n), lastStep(&l.app.changes, l.n)}
-		steps = append(steps, lastStep(&l.unread, l.n))
+		steps := []int{
+			lastStep(&l.log.lasts, l.n), lastStep(&l.applies, l.n), lastStep(&l.leaders, l.n),
+			lastStep(&l.terms, l.n), lastStep(&l.app.changes, l.n), lastStep(&l.unread, l.n),
+		}
 		for _, list := range l.indexSteps() {
 			steps = append(steps, lastStep(list, l.n))
 		}

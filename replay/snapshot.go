@@ -29,7 +29,7 @@ func (l *life) save(p catalog.Position) {
 
 // showSaved shows the newest snapshot on the disk, because the node's raft does not run.
 func (l *life) showSaved(event uint32) {
-	if shown, _ := lastItem(&l.snapshots); l.saved.Compare(shown.value) > 0 {
+	if l.saved.Compare(lastValue(&l.snapshots)) > 0 {
 		set(&l.snapshots, event, l.saved)
 	}
 }

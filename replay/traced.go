@@ -63,9 +63,9 @@ func (t *Timeline) enroll(m *Machine, event uint32) {
 		return
 	}
 	for _, name := range [...]string{from, to} {
-		names, _ := lastItem(&t.enrolled)
-		if i, has := slices.BinarySearch(names.value, name); !has && name != "" && len(names.value) < NodesMax {
-			set(&t.enrolled, event, slices.Clip(slices.Insert(slices.Clone(names.value), i, name)))
+		names := lastValue(&t.enrolled)
+		if i, has := slices.BinarySearch(names, name); !has && name != "" && len(names) < NodesMax {
+			set(&t.enrolled, event, slices.Clip(slices.Insert(slices.Clone(names), i, name)))
 		}
 	}
 }

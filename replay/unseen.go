@@ -20,8 +20,8 @@ func (t *Timeline) nextStretch(no uint16, event uint32) {
 
 // unseen reports whether the recording of this life has ended, although the server may have run on.
 func (l lifeView) unseen() bool {
-	m, ok := l.machine()
-	return ok && m.StateName() == catalog.Unseen
+	m := l.machine()
+	return m.Known() && m.StateName() == catalog.Unseen
 }
 
 // Unseen reports whether a node is a real server that is not recorded at this moment.
@@ -36,7 +36,7 @@ func (v View) Unseen(node string) bool {
 // LastRole returns the role that an unseen node had when its recording ended. It is "" for all other nodes.
 func (v View) LastRole(node string) (role string) {
 	if l := v.life(node); l.unseen() {
-		m, _ := l.machine()
+		m := l.machine()
 		role = m.Kind().StateName(m.StateBefore())
 	}
 	return role
@@ -174,8 +174,7 @@ func (t *Timeline) isSampling(e *sm.Event, m *Machine, event uint32) bool {
 }
 
 func (l lifeView) sampledOut() bool {
-	m, _ := l.machine()
-	return l.unseen() && m.Text(catalog.AttrReason) == catalog.SampledOut
+	return l.unseen() && l.machine().Text(catalog.AttrReason) == catalog.SampledOut
 }
 
 // PresumedLeader returns who leads if no recorded node does: the UnseenLeader, or a leader in a gap of sampling. Sampling never

@@ -13,21 +13,18 @@ type keyword struct {
 
 // keywords lists all keywords, in the order of errors and completions.
 var keywords = sync.OnceValue(func() []keyword {
-	compare := func(m Mark) func(*parser) (Cond, error) {
-		return func(p *parser) (Cond, error) { return p.index(m) }
-	}
 	return []keyword{
 		{"leader", "a majority knows the leader; or NODE is the leader", (*parser).leader},
 		{"answered", "all requests have an answer", just(Answered{})},
 		{"idle", "all answered, nothing in flight; the logs can still differ", just(Idle{})},
 		{"logs", "equal: all running nodes have the same log", equal(LogsEqual{})},
 		{"states", "equal: all running nodes have the same data", equal(StatesEqual{})},
-		{"commit", "NODE OP N: compares a node's commit index", compare(Commit)},
-		{"applied", "NODE OP N: compares the last entry applied", compare(Applied)},
-		{"last", "NODE OP N: compares the last entry of the log", compare(Last)},
-		{"term", "NODE OP N: compares a node's term", compare(Term)},
-		{"config", "NODE OP N: compares the index of a node's newest configuration", compare(Config)},
-		{"voters", "NODE OP N: compares the number of voters in that configuration", compare(Voters)},
+		{"commit", "NODE OP N: compares a node's commit index", index(Commit)},
+		{"applied", "NODE OP N: compares the last entry applied", index(Applied)},
+		{"last", "NODE OP N: compares the last entry of the log", index(Last)},
+		{"term", "NODE OP N: compares a node's term", index(Term)},
+		{"config", "NODE OP N: compares the index of a node's newest configuration", index(Config)},
+		{"voters", "NODE OP N: compares the number of voters in that configuration", index(Voters)},
 		{"state", "NODE ROLE: the role of a node", (*parser).nodeState},
 		{"changed", "NODE FIELD: this instant has changed a field of a node", (*parser).changed},
 		{"told", "OPERATION ok, error or nothing: what a client was told", (*parser).told},

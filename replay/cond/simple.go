@@ -43,16 +43,18 @@ func (p *parser) nodeState() (Cond, error) {
 }
 
 // index reads NODE|all OP NUMBER after a mark.
-func (p *parser) index(what Mark) (Cond, error) {
-	c := Index{What: what}
-	var err error
-	if p.Accept(AllNodes, "every node that is up") {
-		c.Node = AllNodes
-	} else if c.Node, err = p.scope.ReadNode(p.Cursor, "all or "); err != nil {
-		return nil, err
+func index(what Mark) func(*parser) (Cond, error) {
+	return func(p *parser) (Cond, error) {
+		c := Index{What: what}
+		var err error
+		if p.Accept(AllNodes, "every node that is up") {
+			c.Node = AllNodes
+		} else if c.Node, err = p.scope.ReadNode(p.Cursor, "all or "); err != nil {
+			return nil, err
+		}
+		c.Op, c.N, err = p.comparison()
+		return c, err
 	}
-	c.Op, c.N, err = p.comparison()
-	return c, err
 }
 
 // comparison reads OP NUMBER.

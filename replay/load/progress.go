@@ -43,8 +43,7 @@ func (l *Loader) show() {
 	if bad := l.Timeline().Damage(); bad.Events != p.Damage.leftOut {
 		p.Damage.leftOut, p.Damage.contradiction = bad.Events, bad.Reasons[0]
 	}
-	shown := *p
-	l.shown.Store(&shown)
+	l.shown.Store(new(*p))
 }
 
 // waits reports whether Run has read everything and waits for more.

@@ -222,17 +222,11 @@ func (c *Cursor) Split(operators ...string) *Cursor {
 			out.words = append(out.words, w)
 			continue
 		}
-		out.words = splitWord(out.words, w, operators)
-	}
-	return out
-}
-
-// splitWord appends the operators in a word, and the texts between them.
-func splitWord(out []Word, w Word, operators []string) []Word {
-	for rest, column := w.Text, w.Column; rest != ""; {
-		part := firstPart(rest, operators)
-		out = append(out, Word{Text: part, Column: column})
-		rest, column = rest[len(part):], column+utf8.RuneCountInString(part)
+		for rest, column := w.Text, w.Column; rest != ""; {
+			part := firstPart(rest, operators)
+			out.words = append(out.words, Word{Text: part, Column: column})
+			rest, column = rest[len(part):], column+utf8.RuneCountInString(part)
+		}
 	}
 	return out
 }
