@@ -24,7 +24,7 @@ const (
 type dumps struct {
 	count   int
 	partial bool // the newest one has lost older lines
-	threads recent[uint64, *coverage]
+	threads recent[uint64, coverage]
 }
 
 // coverage says up to when a file has the lines of a thread. A crash trace repeats what LIBDQLITE_TRACE has printed, and dqlite's
@@ -35,12 +35,7 @@ type coverage struct {
 }
 
 func (d *dumps) coverage(thread uint64) *coverage {
-	c := d.threads.get(thread)
-	if c == nil {
-		c = &coverage{dump: -1}
-		d.threads.set(thread, c)
-	}
-	return c
+	return d.threads.getOr(thread, coverage{dump: -1})
 }
 
 // printed notes a line of the tracer. Its copy in a crash trace is a little later, because dqlite reads the clock again.
@@ -79,7 +74,7 @@ func (p *parser) crashLine(text []byte, l *line) form {
 	*c = coverage{l.at, d.count}
 	l.dumped, l.afterGap, d.partial = true, d.partial, false
 	message := bytes.TrimPrefix(bytes.TrimSpace(s.rest), []byte("#011")) // syslog's tab
-	f := p.content(function, message, l)
+	f := l.content(function, message)
 	if f == bad && len(message) <= crashStringMax {
 		return other // the whole message was one string
 	}

@@ -51,12 +51,11 @@ type parser struct {
 	date [len("2006-01-02")]byte
 	day  int64 // its start, in nanoseconds since 1970
 
-	dumps   dumps
-	message scanner // a local one would be allocated for each step
+	dumps dumps
 }
 
 func newParser() parser {
-	return parser{dumps: dumps{threads: newRecent[uint64, *coverage](threadsMax)}}
+	return parser{dumps: dumps{threads: newRecent[uint64, coverage](threadsMax)}}
 }
 
 // parse parses a line without its end into l.
@@ -67,12 +66,12 @@ func (p *parser) parse(text []byte, l *line) {
 		l.form = p.crashLine(text, l)
 	} else if function, message, ok := p.prefix(rest, l); ok && !bytes.Contains(rest, []byte(tracer)) {
 		p.dumps.printed(l)
-		l.form = p.content(function, message, l)
+		l.form = l.content(function, message)
 	}
 }
 
 // content parses the message that a function of dqlite has printed.
-func (p *parser) content(function, message []byte, l *line) (f form) {
+func (l *line) content(function, message []byte) (f form) {
 	var ok bool
 	switch string(function) {
 	case "sm_obs":
@@ -82,7 +81,7 @@ func (p *parser) content(function, message []byte, l *line) (f form) {
 	case "sm_attr":
 		f, ok = attr, l.attr(message)
 	default:
-		return p.step(function, message, &l.step)
+		return l.step.parse(function, message)
 	}
 	if !ok || len(l.name) > nameMax || len(l.word) > nameMax {
 		return bad

@@ -122,11 +122,11 @@ type (
 // memory finds processes, threads and machines by what a trace calls them. The lines of a trace must come in the order of the
 // file: dqlite prints each before it continues, so a cause is always before its effects there.
 type memory struct {
-	processes recent[processKey, *process]
-	threads   recent[threadKey, *thread]
-	machines  recent[machineKey, *machine]
-	loops     recent[loopKey, *loop]
-	twins     recent[twinsKey, *twins]
+	processes recent[processKey, process]
+	threads   recent[threadKey, thread]
+	machines  recent[machineKey, machine]
+	loops     recent[loopKey, loop]
+	twins     recent[twinsKey, twins]
 	beats     map[uint64]*twins // by receiver: its newest request, if that is a heartbeat
 	texts     map[string]string // names, so that each is in memory only once
 	started   int               // number of processes
@@ -136,12 +136,12 @@ type memory struct {
 
 func newMemory() memory {
 	return memory{
-		processes: newRecent[processKey, *process](processesMax),
-		threads:   newRecent[threadKey, *thread](threadsMax),
-		machines:  newRecent[machineKey, *machine](machinesMax),
+		processes: newRecent[processKey, process](processesMax),
+		threads:   newRecent[threadKey, thread](threadsMax),
+		machines:  newRecent[machineKey, machine](machinesMax),
 		lasts:     make(map[int]*record),
-		loops:     newRecent[loopKey, *loop](threadsMax),
-		twins:     newRecent[twinsKey, *twins](twinsMax),
+		loops:     newRecent[loopKey, loop](threadsMax),
+		twins:     newRecent[twinsKey, twins](twinsMax),
 		beats:     make(map[uint64]*twins),
 		texts:     make(map[string]string),
 	}
@@ -149,7 +149,7 @@ func newMemory() memory {
 
 // record returns the record of a line from a trace, or nil if it is about a machine that the trace does not have.
 func (y *memory) record(trace int, l *line) (r *record) {
-	o := y.loop(trace, l.thread)
+	o := y.loops.getOr(loopKey{trace, l.thread}, loop{trace: trace, thread: l.thread})
 	switch l.form {
 	case raft:
 		r = &record{form: raft, at: l.at, step: new(l.step)}
@@ -193,7 +193,6 @@ func (y *memory) state(o *loop, l *line) *record {
 	if restarted := o.hasRestarted(r.m, l.key, name, r.word); r.m == nil || restarted {
 		r.born = true
 		r.m = y.newMachine(o.trace, l, name, restarted)
-		r.m.thread = y.thread(r.m.process, l.thread)
 		y.order(r.m, r.word)
 	}
 	r.m.thread.findExec(r)
@@ -252,6 +251,7 @@ func (y *memory) newMachine(trace int, l *line, name string, restarted bool) *ma
 		y.processes.set(k, p)
 	}
 	m := &machine{process: p, number: l.number, name: name}
+	m.thread = y.threads.getOr(threadKey{p.number, l.thread}, thread{id: l.thread, process: p})
 	y.machines.set(machineKey{p.number, l.number}, m)
 	return m
 }
@@ -262,26 +262,6 @@ func (y *memory) machine(trace int, k key) *machine {
 		return nil
 	}
 	return y.machines.get(machineKey{p.number, k.number})
-}
-
-func (y *memory) thread(p *process, id uint64) *thread {
-	k := threadKey{p.number, id}
-	t := y.threads.get(k)
-	if t == nil {
-		t = &thread{id: id, process: p}
-		y.threads.set(k, t)
-	}
-	return t
-}
-
-func (y *memory) loop(trace int, thread uint64) *loop {
-	k := loopKey{trace, thread}
-	o := y.loops.get(k)
-	if o == nil {
-		o = &loop{trace: trace, thread: thread}
-		y.loops.set(k, o)
-	}
-	return o
 }
 
 // text returns a name as a string that is safe to show.

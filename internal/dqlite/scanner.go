@@ -112,7 +112,7 @@ func (s *scanner) place() {
 // digits takes a number of n digits, at most 18.
 func (s *scanner) digits(n int) (sum int64) {
 	for _, c := range s.take(n) {
-		if c < '0' || c > '9' {
+		if !isDigit(c) {
 			s.bad = true
 		}
 		sum = 10*sum + int64(c-'0')

@@ -2,6 +2,7 @@ package dqlite
 
 import (
 	"slices"
+	"sort"
 	"time"
 )
 
@@ -61,12 +62,7 @@ func (w *window) add(r *record) {
 func insert(list []*record, r *record, isBefore func(*record) bool) []*record {
 	at := len(list)
 	if at > 0 && !isBefore(list[at-1]) {
-		at, _ = slices.BinarySearchFunc(list, true, func(x *record, _ bool) int {
-			if isBefore(x) {
-				return -1
-			}
-			return 1
-		})
+		at = sort.Search(at, func(i int) bool { return !isBefore(list[i]) })
 	}
 	return slices.Insert(list, at, r)
 }

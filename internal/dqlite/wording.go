@@ -70,39 +70,58 @@ var wordings = map[string][]wording{
 // received begins each line about a received message. The word is the sender's address.
 const received = "self:{self} from:{peer}@{word} "
 
-// fields read what is in braces in a wording.
-var fields = map[string]func(*scanner, *step){
-	"self":     func(s *scanner, to *step) { to.self = s.serverID() },
-	"peer":     func(s *scanner, to *step) { to.peer = s.serverID() },
-	"term":     func(s *scanner, to *step) { to.term = s.number() },
-	"index":    func(s *scanner, to *step) { to.index = s.number() },
-	"logTerm":  func(s *scanner, to *step) { to.logTerm = s.number() },
-	"count":    func(s *scanner, to *step) { to.count = s.number() },
-	"commit":   func(s *scanner, to *step) { to.commit = s.number() },
-	"last":     func(s *scanner, to *step) { to.last = s.number() },
-	"rejected": func(s *scanner, to *step) { to.rejected = s.number() },
-	"standing": func(s *scanner, to *step) { to.standing = s.number() },
-	"status":   func(s *scanner, to *step) { to.status = s.signed() },
-	"from":     func(s *scanner, to *step) { to.from = s.role() },
-	"to":       func(s *scanner, to *step) { to.to = s.role() },
-	"preVote":  func(s *scanner, to *step) { to.preVote = s.number() == 1 },
-	"granted":  func(s *scanner, to *step) { to.granted = s.number() == 1 },
-	"word":     func(s *scanner, _ *step) { s.word() },
-	"rest":     func(s *scanner, _ *step) { s.rest = nil },
+// field takes what is in braces in a wording.
+func (s *scanner) field(name string, to *step) {
+	switch name {
+	case "self":
+		to.self = s.serverID()
+	case "peer":
+		to.peer = s.serverID()
+	case "term":
+		to.term = s.number()
+	case "index":
+		to.index = s.number()
+	case "logTerm":
+		to.logTerm = s.number()
+	case "count":
+		to.count = s.number()
+	case "commit":
+		to.commit = s.number()
+	case "last":
+		to.last = s.number()
+	case "rejected":
+		to.rejected = s.number()
+	case "standing":
+		to.standing = s.number()
+	case "status":
+		to.status = s.signed()
+	case "from":
+		to.from = s.role()
+	case "to":
+		to.to = s.role()
+	case "preVote":
+		to.preVote = s.number() == 1
+	case "granted":
+		to.granted = s.number() == 1
+	case "word":
+		s.word()
+	case "rest":
+		s.rest = nil
+	}
 }
 
 // wording is one message: texts with a field between each two.
 type wording struct {
 	verb   verb
 	texts  []string
-	fields []func(*scanner, *step)
+	fields []string
 }
 
 func says(v verb, pattern string) wording {
 	w := wording{verb: v, texts: strings.Split(pattern, "{")}
 	for i, part := range w.texts[1:] {
 		name, text, _ := strings.Cut(part, "}")
-		w.fields, w.texts[i+1] = append(w.fields, fields[name]), text
+		w.fields, w.texts[i+1] = append(w.fields, name), text
 	}
 	return w
 }
@@ -117,18 +136,17 @@ func (w *wording) begins(message []byte) bool {
 	return string(message[:n]) == first[:n]
 }
 
-// step parses a message that is not about a machine. It is bad if it only begins like one of the wordings.
-func (p *parser) step(function, message []byte, to *step) form {
+// parse parses a message that is not about a machine. It is bad if it only begins like one of the wordings.
+func (to *step) parse(function, message []byte) form {
 	for _, w := range wordings[string(function)] {
 		if !w.begins(message) {
 			continue
 		}
-		s := &p.message
-		*s = scanner{rest: message}
+		s := scanner{rest: message}
 		s.text(w.texts[0])
-		for i, read := range w.fields {
+		for i, name := range w.fields {
 			s.rest = bytes.TrimPrefix(s.rest, []byte(" "))
-			read(s, to)
+			s.field(name, to)
 			s.text(w.texts[i+1])
 		}
 		if s.bad || len(s.rest) > 0 {

@@ -182,11 +182,11 @@ func (w *writer) name(t *thread) {
 		return
 	}
 	w.counts.Nodes++
-	name := "t" + strconv.FormatUint(t.id, 10)
+	letter := "t"
 	if t.id == t.process.id {
-		name = "p" + strconv.FormatUint(t.id, 10)
+		letter = "p"
 	}
-	t.node = w.unique(name)
+	t.node = w.unique(letter + strconv.FormatUint(t.id, 10))
 }
 
 func (w *writer) link(r *record) {
