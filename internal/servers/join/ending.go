@@ -40,12 +40,6 @@ func (c *contacts) begin(sent bool, at time.Duration) {
 	}
 }
 
-func (c *contacts) fail(at time.Duration) {
-	if c.failed == 0 {
-		c.failed = at
-	}
-}
-
 func (c *contacts) hear(at time.Duration) {
 	c.interrupt()
 	n := len(c.spans)

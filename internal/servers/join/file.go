@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
@@ -61,28 +62,7 @@ func (f *file) stat() (fs.FileInfo, error) {
 
 // fail returns err with the file's path.
 func (f *file) fail(err error) error {
-	if named, ok := errors.AsType[*fs.PathError](err); ok {
-		err = named.Err
-	}
-	return fmt.Errorf("open recording %s: %w", f.name, err)
-}
-
-func openRegular(path string) (*os.File, fs.FileInfo, error) {
-	info, err := os.Stat(path)
-	if err != nil {
-		return nil, nil, err
-	}
-	if !info.Mode().IsRegular() { // opening a pipe would block
-		return nil, nil, errors.New("not a regular file")
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, nil, err
-	}
-	if info, err = f.Stat(); err != nil {
-		return nil, nil, errors.Join(err, f.Close())
-	}
-	return f, info, nil
+	return fmt.Errorf("open recording %s: %w", f.name, safefile.Reason(err))
 }
 
 var errRun = errors.New("this is the recording of a run, expected that of a server. Open it alone")
@@ -119,7 +99,10 @@ func (r *reader) use(f *file) (*os.File, error) {
 		r.open = append(slices.Delete(r.open, i, i+1), f)
 		return f.open, nil
 	}
-	open, info, err := openRegular(f.find())
+	open, info, err := safefile.Open(f.find())
+	if err == safefile.ErrIrregular {
+		err = errors.New("not a regular file") // in the words of frames.OpenFile
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"time"
 
 	"raftscope/internal/servers/calls"
@@ -112,8 +113,7 @@ func (l *life) end() time.Duration   { return l.clock.at(l.last().until) }
 
 // near returns the index of the last batch that begins at or before a time of the life, or 0.
 func (l *life) near(own time.Duration) int {
-	i, _ := slices.BinarySearchFunc(l.batches, own+1, func(e entry, t time.Duration) int { return cmp.Compare(e.at, t) })
-	return max(i-1, 0)
+	return max(sort.Search(len(l.batches), func(i int) bool { return l.batches[i].at > own })-1, 0)
 }
 
 // wall returns the server's wall clock at a time of the life.

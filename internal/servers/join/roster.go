@@ -119,9 +119,6 @@ type peers struct {
 func (p *peers) find(id calls.ServerID) *server {
 	s := p.known[id]
 	if s == nil {
-		if p.known == nil {
-			p.known = map[calls.ServerID]*server{}
-		}
 		if s = p.roster.find(id, false); s != nil {
 			p.known[id] = s
 		}

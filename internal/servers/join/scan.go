@@ -39,6 +39,7 @@ func (r *Run) addFile(path string) error {
 		return nil
 	}
 	r.files = append(r.files, f)
+	r.total += 3 * f.info.Size()
 	return nil
 }
 

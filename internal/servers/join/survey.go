@@ -1,6 +1,7 @@
 package join
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -208,7 +209,7 @@ func (p *peer) answer(req *request, responded bool, limit int) {
 	case responded:
 		p.received.add(req.Request, req.exchange, limit)
 	case req.sent:
-		p.contacts.fail(req.to)
+		p.contacts.failed = cmp.Or(p.contacts.failed, req.to)
 	}
 }
 

@@ -1,6 +1,7 @@
 package retrace
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -54,6 +55,6 @@ func (r runtime) Goroutine() int64 { return int64(r.heartbeat) }
 
 func (r runtime) AfterFunc(d time.Duration, f func()) {
 	t := timer{r.now + sm.Time(d), f}
-	i, _ := slices.BinarySearchFunc(r.timers, t.due, func(t timer, due sm.Time) int { return int(min(max(t.due-due, -1), 1)) })
+	i, _ := slices.BinarySearchFunc(r.timers, t.due, func(t timer, due sm.Time) int { return cmp.Compare(t.due, due) })
 	r.timers = slices.Insert(r.timers, i, t)
 }

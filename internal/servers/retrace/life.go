@@ -63,20 +63,19 @@ func ending(e join.Ending) (state sm.State, reason string) {
 		return catalog.NodeStopped, ""
 	case join.Died:
 		return catalog.NodeCrashed, "the process ended without a shutdown, and its last moments are not recorded"
-	case join.Off:
-		return catalog.NodeUnseen, "the recorder was switched off"
-	case join.Closed:
-		return catalog.NodeUnseen, "the recorder was closed while raft was running"
-	case join.Sampled:
-		return catalog.NodeUnseen, catalog.SampledOut
-	case join.Dropped:
-		return catalog.NodeUnseen, "the recorder dropped what follows, because its disk was slow or failed"
-	case join.Missing:
-		return catalog.NodeUnseen, "what follows is damaged, or in another file"
-	case join.Long:
-		return catalog.NodeUnseen, "raftscope forgets the older entries of a long log to save memory, and continues at once"
 	}
-	return catalog.NodeUnseen, "its recording ends here"
+	return catalog.NodeUnseen, whyUnseen[e]
+}
+
+// whyUnseen has the reasons for the endings after which a server may have run on.
+var whyUnseen = map[join.Ending]string{
+	join.Unknown: "its recording ends here",
+	join.Off:     "the recorder was switched off",
+	join.Closed:  "the recorder was closed while raft was running",
+	join.Sampled: catalog.SampledOut,
+	join.Dropped: "the recorder dropped what follows, because its disk was slow or failed",
+	join.Missing: "what follows is damaged, or in another file",
+	join.Long:    "raftscope forgets the older entries of a long log to save memory, and continues at once",
 }
 
 // take repeats one call. The end of an operation is ignored if its beginning is not recorded.

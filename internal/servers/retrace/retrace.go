@@ -7,7 +7,6 @@ package retrace
 import (
 	"context"
 	"iter"
-	"slices"
 	"time"
 
 	"raftscope/internal/servers/calls"
@@ -119,9 +118,10 @@ func (r *run) lifeOf(s *join.Stretch) *life {
 		return nil
 	}
 	n := r.nodes[s.Node]
-	both := []*life{n.life, n.before}
-	if i := slices.IndexFunc(both, func(l *life) bool { return l != nil && l.stretch == s }); i >= 0 {
-		return both[i]
+	for _, l := range []*life{n.life, n.before} {
+		if l != nil && l.stretch == s {
+			return l
+		}
 	}
 	return nil
 }
