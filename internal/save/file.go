@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 
 	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/base/wire"
@@ -54,7 +53,7 @@ func (f *File) ReadJournals() error {
 		if total += len(part); total > journalBytesMax {
 			return errLongJournals
 		}
-		if i := slices.IndexFunc(all, func(b Branch) bool { return b.Number == int(branch) }); i >= 0 {
+		if i := f.Investigation.index(int(branch)); i >= 0 {
 			all[i].Journal = append(all[i].Journal, part...)
 		}
 		return nil

@@ -65,11 +65,8 @@ func (in Inventory) Brief() string { return in.text(3, 40) }
 
 func (in Inventory) text(notesMax, widthMax int) string {
 	var parts, quoted []string
-	switch {
-	case len(in.Branches) == 1:
-		parts = append(parts, fmt.Sprintf("branch %d", in.Branches[0]))
-	case len(in.Branches) > 1:
-		parts = append(parts, "branches "+human.JoinNumbers(in.Branches))
+	if n := len(in.Branches); n > 0 {
+		parts = append(parts, human.Pick(n, "branch ", "branches ")+human.JoinNumbers(in.Branches))
 	}
 	for _, note := range in.Notes[:min(len(in.Notes), notesMax)] {
 		quoted = append(quoted, `"`+human.Clip(human.Clean(note.Text), widthMax)+`"`)
@@ -77,11 +74,8 @@ func (in Inventory) text(notesMax, widthMax int) string {
 	if more := len(in.Notes) - len(quoted); more > 0 {
 		quoted = append(quoted, fmt.Sprintf("%d more", more))
 	}
-	switch {
-	case len(quoted) == 1:
-		parts = append(parts, "the note "+quoted[0])
-	case len(quoted) > 1:
-		parts = append(parts, "the notes "+human.JoinAnd(quoted))
+	if n := len(quoted); n > 0 {
+		parts = append(parts, human.Pick(n, "the note ", "the notes ")+human.JoinAnd(quoted))
 	}
 	if in.Unreadable {
 		parts = append(parts, "notes or branches that cannot be read")

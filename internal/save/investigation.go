@@ -108,8 +108,8 @@ func (v Investigation) branch(number int) Branch {
 
 // Only returns the investigation of one branch, which becomes the first one.
 func (v Investigation) Only(number int) Investigation {
-	b := v.branch(number)
-	b.Number, b.Parent, b.Fork, b.Undone, b.Journal = 1, 0, notes.Moment{}, false, nil
+	b := v.branch(number).inPlaceOf(Branch{Number: 1})
+	b.Journal = nil
 	return Investigation{Recorded: 1, Current: 1, View: v.View, Branches: []Branch{b}}
 }
 

@@ -34,15 +34,8 @@ type Options struct {
 // It fails with fs.ErrExist if there is a file and Options.Force is not set, with ctx's error, or
 // with an error of the system.
 func Write(ctx context.Context, path string, v replay.View, opt Options) error {
-	if err := write(ctx, path, v, opt); err != nil {
-		return fmt.Errorf("save %s: %w", path, err)
-	}
-	return nil
-}
-
-func write(ctx context.Context, path string, v replay.View, opt Options) error {
 	opt.atOnce = true
-	return atomicwrite.File(path, opt.Force, func(name string) error {
+	err := atomicwrite.File(path, opt.Force, func(name string) error {
 		rec, err := Begin(name, v.Timeline(), opt)
 		if err != nil {
 			return err
@@ -53,6 +46,10 @@ func write(ctx context.Context, path string, v replay.View, opt Options) error {
 		}
 		return opt.BeforeReplace()
 	})
+	if err != nil {
+		return fmt.Errorf("save %s: %w", path, err)
+	}
+	return nil
 }
 
 // Begin creates a new recording with the kinds of a run. A Writer adds the events. It ignores Options.Force.

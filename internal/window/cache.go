@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/wire"
 	"raftscope/recorder"
-	"raftscope/replay"
 	"raftscope/replay/frames"
 )
 
@@ -53,10 +52,6 @@ func Cache(path string, h recorder.Header, fill func(*recorder.File) error) erro
 		}
 		return errors.Join(fill(file), file.Close())
 	})
-}
-
-func cacheIndex(path string, h recorder.Header, end replay.View) error {
-	return Cache(path, h, func(file *recorder.File) error { return Attach(file, end) })
 }
 
 // Used keeps a file in the cache for longer, and removes those that are overdue. The file need not exist.

@@ -2,7 +2,6 @@ package window
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -39,7 +38,7 @@ func (r *recording) open() (*frames.File, error) {
 	return file, err
 }
 
-func (r *recording) each(_ context.Context, after uint64, do func([]sm.Event) error) error {
+func (r *recording) each(after uint64, do func([]sm.Event) error) error {
 	file, err := r.open()
 	if err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"raftscope/internal/window/divert"
+	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
@@ -117,7 +118,8 @@ func (r *Reader) Read(ctx context.Context) error {
 	}
 	// Damage inside a frame only shows when it is read. Such a recording is read again each time, so that each command reports it.
 	if end := r.Timeline().View(); end.Missing() == 0 && r.Timeline().Damage().Events == 0 && r.hasOnlyCut() {
-		cacheIndex(r.cache, r.Header(), end) // without a cache, the next command takes as long
+		// Without a cache, the next command takes as long.
+		Cache(r.cache, r.Header(), func(file *recorder.File) error { return Attach(file, end) })
 	}
 	return nil
 }

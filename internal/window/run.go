@@ -40,7 +40,7 @@ type state struct {
 // eventFile has the events of the windows on disk.
 type eventFile interface {
 	// each calls do with the events after a number, until do fails or they end.
-	each(ctx context.Context, after uint64, do func([]sm.Event) error) error
+	each(after uint64, do func([]sm.Event) error) error
 }
 
 // indexFile has their keyframes.
@@ -144,7 +144,7 @@ func (r *Run) each(ctx context.Context, after uint64, do func([]sm.Event) error)
 		after = events[len(events)-1].Seq
 		return do(events)
 	}
-	err := r.eachInOrder(ctx, &after, take)
+	err := r.eachInOrder(&after, take)
 	if errors.Is(err, errEnough) {
 		return nil
 	}
@@ -152,10 +152,10 @@ func (r *Run) each(ctx context.Context, after uint64, do func([]sm.Event) error)
 }
 
 // eachInOrder is each. take keeps after up to date.
-func (r *Run) eachInOrder(ctx context.Context, after *uint64, take func([]sm.Event) error) error {
+func (r *Run) eachInOrder(after *uint64, take func([]sm.Event) error) error {
 	s := r.now()
 	if end := s.stored().Seq; *after < end {
-		err := s.events.each(ctx, *after, func(events []sm.Event) error {
+		err := s.events.each(*after, func(events []sm.Event) error {
 			n := sort.Search(len(events), func(i int) bool { return events[i].Seq > end })
 			if err := take(events[:n]); err != nil || *after < end && n == len(events) {
 				return err

@@ -70,8 +70,7 @@ func (b *builder) overview(story []line, slowWrites incidents.List) *lanes {
 	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
 		return nil
 	}
-	scale, nodes := overview.Scale{Run: b.v, Width: columns}, b.v.Roster()
-	nodes = atMost(lanesMax, nodes)
+	scale, nodes := overview.Scale{Run: b.v, Width: columns}, atMost(lanesMax, b.v.Roster())
 	o := &lanes{Lanes: make([]lane, len(nodes)+1)}
 	for c, cell := range new(overview.Outline).Cells(scale) {
 		then := scale.At(c)

@@ -1,6 +1,7 @@
 package html
 
 import (
+	"bytes"
 	"context"
 	"html/template"
 	"io"
@@ -110,16 +111,9 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 
 // measure returns how many bytes a template gives.
 func (p *Page) measure(name string, data any) (int, error) {
-	var n byteCount
-	err := p.template.ExecuteTemplate(&n, name, data)
-	return int(n), err
-}
-
-type byteCount int
-
-func (n *byteCount) Write(b []byte) (int, error) {
-	*n += byteCount(len(b))
-	return len(b), nil
+	var out bytes.Buffer
+	err := p.template.ExecuteTemplate(&out, name, data)
+	return out.Len(), err
 }
 
 // Write writes the page. The same run gives the same bytes. It returns the error of w.

@@ -12,16 +12,12 @@ import (
 // object is a JSON object without its last brace. The names of its fields need no escapes.
 type object []byte
 
-// next returns the object with what comes before another field.
-func (o object) next() object {
-	if len(o) == 0 {
-		return append(o, '{')
-	}
-	return append(o, ',')
-}
-
 func (o object) field(name string) object {
-	return append(append(append(o.next(), '"'), name...), '"', ':')
+	before := byte(',')
+	if len(o) == 0 {
+		before = '{'
+	}
+	return append(append(append(o, before, '"'), name...), '"', ':')
 }
 
 func (o *object) raw(name string, value []byte) { *o = append(o.field(name), value...) }
@@ -73,12 +69,17 @@ func (o *object) machine(name string, m export.Ref) {
 func appendString(b []byte, s string) []byte {
 	for i := range len(s) {
 		if c := s[i]; c < ' ' || c > '~' || c == '"' || c == '\\' {
-			var quoted bytes.Buffer
-			enc := json.NewEncoder(&quoted)
-			enc.SetEscapeHTML(false)
-			enc.Encode(s) // a string cannot fail
-			return append(b, human.CleanJSON(bytes.TrimSpace(quoted.Bytes()))...)
+			return append(b, encode(s)...)
 		}
 	}
 	return append(append(append(b, '"'), s...), '"')
+}
+
+// encode returns a string, or a map of them, as JSON that cannot control a terminal.
+func encode(texts any) []byte {
+	var out bytes.Buffer
+	enc := json.NewEncoder(&out)
+	enc.SetEscapeHTML(false)
+	enc.Encode(texts) // strings cannot fail
+	return human.CleanJSON(bytes.TrimSpace(out.Bytes()))
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"io"
-	"maps"
-	"slices"
 	"strconv"
 	"time"
 
@@ -33,12 +31,8 @@ func (w *Writer) Begin(run export.Run) error {
 	o.uint("seed", h.Seed)
 	o.text("start", cmp.Or(h.Start, time.Unix(0, 0)).UTC().Format(time.RFC3339Nano))
 	o.text("payload", cmp.Or(h.Payload, payloadWhole))
-	var versions object
-	for _, name := range slices.Sorted(maps.Keys(h.Versions)) {
-		versions = appendString(append(appendString(versions.next(), name), ':'), h.Versions[name])
-	}
-	if len(versions) > 0 {
-		o.raw("versions", append(versions, '}'))
+	if len(h.Versions) > 0 {
+		o.raw("versions", encode(h.Versions))
 	}
 	err := w.finish()
 	for _, k := range run.Kinds {

@@ -2,6 +2,7 @@ package otlp
 
 import (
 	"encoding/binary"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -76,11 +77,7 @@ type link struct {
 
 // add adds an attribute. OTLP forbids two with the same key, so a second one counts as dropped.
 func (s *span) add(a attribute) {
-	taken := len(s.attributes) == attributesMax
-	for i := 0; i < len(s.attributes) && !taken; i++ {
-		taken = s.attributes[i].key == a.key
-	}
-	if taken {
+	if len(s.attributes) == attributesMax || slices.ContainsFunc(s.attributes, func(old attribute) bool { return old.key == a.key }) {
 		s.droppedAttributes++
 		return
 	}

@@ -48,12 +48,13 @@ func (w *Writer) watchNode(e export.Event) {
 			w.out.count(w.counter(g, commitName), 0)
 		}
 		g.node.life = max(g.node.life, e.Life)
-	case e.Type == sm.Attributed && !e.IsText && e.Key == catalog.AttrTerm:
+	case e.Type != sm.Attributed:
+	case !e.IsText && e.Key == catalog.AttrTerm:
 		g.node.term = e.Num
 		w.out.count(w.counter(g, stepNode+"term"), e.Num)
-	case e.Type == sm.Attributed && !e.IsText && e.Key == catalog.AttrCommit:
+	case !e.IsText && e.Key == catalog.AttrCommit:
 		w.commit(g, e.Num)
-	case e.Type == sm.Attributed && e.Key == catalog.AttrSnapshot:
+	case e.Key == catalog.AttrSnapshot:
 		if last, ok := catalog.ParsePosition(e.Text); ok {
 			w.commit(g, int64(min(last.Index, math.MaxInt64)))
 		}
