@@ -15,8 +15,9 @@ var lostRestore = Finding{
 	Place: "raft.go, restoreUserSnapshot",
 	Cause: "A leader stores and loads a backup before any other node has it (raft.go, restoreUserSnapshot). If the next leader " +
 		"lacks the backup, nothing undoes that. The old leader applies later entries to other data, or refuses them. It also " +
-		"votes as if its log ended with the backup, which can lose confirmed writes. The doc comment of Restore " +
-		"warns of this period, and says to use it only for disaster recovery.",
+		"votes as if its log ended with the backup, which can lose confirmed writes. If its store keeps the backup " +
+		"despite an error, the leader does not load it, but may send it to a follower. The doc comment of Restore " +
+		"warns that the leader gets ahead of its followers, and says to use it only for disaster recovery.",
 	explains: func(s *scene) bool {
 		return s.differsByBackup() || s.isStuckAtBackup() || s.votedByBackup() || s.endsWithBackup()
 	},
