@@ -27,7 +27,7 @@ func (m moment) movesBytes(node string) bool {
 	if !recorded.HasRates(m.Timeline()) || m.Node(node).Frozen {
 		return false
 	}
-	if op := facts.BlockerOf(m.View, node).Root; op.Known() && facts.FaultOn(op).Slows() {
+	if op := facts.BlockerOf(m.View, node).Root; isSlowed(op) {
 		return false
 	} else if m.isLarge(op) {
 		return true
@@ -36,7 +36,7 @@ func (m moment) movesBytes(node string) bool {
 		return false
 	}
 	if s, ok := facts.ShipmentTo(m.View, m.leader, node); ok {
-		return s.Rate > 0 && !facts.FaultOn(s.Step).Slows() && facts.ReadError(facts.StoppedAtRead(m.View, m.leader, node)) == ""
+		return s.Rate > 0 && !isSlowed(s.Step) && facts.ReadError(facts.StoppedAtRead(m.View, m.leader, node)) == ""
 	}
 	if failed := m.failures(node); failed.count >= again && m.isLarge(failed.last) && !m.isSearching(node) && catalog.IsTimeout(failed.last.Reason()) {
 		return false

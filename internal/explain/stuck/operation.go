@@ -2,10 +2,12 @@ package stuck
 
 import (
 	"cmp"
+	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -39,9 +41,25 @@ func (m moment) leaderDisk(node string) (Item, bool) {
 	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(root), m.causedBy(root)}, true
 }
 
-// ByUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none.
+// isSlowed reports whether a hold or a delay explains the time of an operation, which may be the zero view.
+// A delay must be a tenth of that time or more.
+func isSlowed(op replay.MachineView) bool {
+	if f := facts.FaultOn(op); f.Verb != catalog.FaultDelayed {
+		return f.Held()
+	}
+	began, ends := op.Born(), max(op.Born()+took(op), op.Due())
+	if op.Open() { // an entry or a replication is much older than its present work
+		began = op.Since()
+	}
+	delay, _ := time.ParseDuration(op.Fault().How)
+	return sm.Time(delay) >= (ends-began)/10
+}
+
+// ByUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none, or only a delay that
+// explains nothing.
 func ByUser(op replay.MachineView) string {
 	switch f := facts.FaultOn(op); {
+	case f.Slows() && !isSlowed(op):
 	case f.Slows(), f.Verb == catalog.FaultDropped:
 		return " (" + f.Verb + " by " + human.Clip(f.By.String(), reasonMax) + ")"
 	case f.By.Cause == catalog.HoldByRule:

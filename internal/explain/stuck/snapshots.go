@@ -150,5 +150,6 @@ func (m moment) snapshots(node string) []Item {
 
 // hangs reports whether a fault keeps an operation from ending. Without a fault, work on a snapshot may take as long as it needs.
 func (m moment) hangs(op replay.MachineView) bool {
-	return op.Known() && op.Open() && op.Born() <= m.then.Now() && facts.FaultOn(op).Slows()
+	waitsForBytes := m.isLarge(op) && !isSlowed(op)
+	return facts.Slowing(op).Slows() && op.Open() && op.Born() <= m.then.Now() && !waitsForBytes
 }

@@ -325,3 +325,19 @@ func TestJoined(t *testing.T) {
 		expect(t, stuck.Joined(stuck.At(end(t, sized("nodes=5")+faults+"; write n1 set a 1 x5; advance 3s"))), want)
 	}
 }
+
+func TestDelayMustExplainTheWait(t *testing.T) {
+	const large = "cluster seed=1 disk-rate=1MB/s snapshot-size=1GB\nrun until leader; write leader set x 1 wait; "
+	const hangs = "snapshot: n# has been taking a snapshot for 5 s"
+	for text, want := range map[string]string{
+		large + "delay disk leader by=1ms": "",
+		large + "delay disk leader by=10s": "",
+		large + "delay disk leader by=20m": hangs + " (delayed by rule 1)",
+		large + "hold snapshot leader":     hangs + " (held by rule 1)",
+
+		// An operation only shows its last fault.
+		n2Leads + "write n2 set x 1 wait; delay snapshot n2 by=1m; delay disk n2 by=1ms": hangs,
+	} {
+		expect(t, stuck.At(end(t, text+"; snapshot leader; advance 5s")), want)
+	}
+}
