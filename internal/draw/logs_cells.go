@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -71,9 +72,5 @@ func cellOf(e replay.MachineView) cell {
 
 // tip says which entry a cell stands for, and what it does.
 func (c *cell) tip() string {
-	tip := fmt.Sprintf("entry %d of term %s", c.Last, replay.TermText(c.term))
-	if c.text != "" {
-		tip += ": " + c.text
-	}
-	return tip
+	return fmt.Sprintf("entry %d of term %s", c.Last, replay.TermText(c.term)) + narrate.Colon(c.text)
 }

@@ -62,7 +62,7 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 		return 0
 	}
 	for _, c := range p.cells(l, n) {
-		b := scene.Box{X: l.x + p.left(c.First) + 1, Y: y, W: p.left(c.Last+1) - p.left(c.First) - 2, H: p.boxH}
+		b := scene.Rect(l.x+p.left(c.First)+1, y, p.left(c.Last+1)-p.left(c.First)-2, p.boxH)
 		p.box(b, n, &c)
 		if l.Conflicts(n, c.MachineView, c.Last) {
 			p.corner(b)
@@ -72,7 +72,7 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 	if last := n.Committed; last > 0 && last+1 >= p.from && (last <= p.to || last == p.last) {
 		p.marks.committed = true
 		x := l.x + p.left(last+1)
-		p.Line(scene.Ink, 3, scene.Pt(x, y-4), scene.Pt(x, y+p.boxH+4))
+		p.Upright(scene.Ink, 3, x, y-4, y+p.boxH+4)
 	}
 	return p.gone(panel, n, y+p.boxH+3)
 }
@@ -116,8 +116,8 @@ func (p *logsPicture) words(b scene.Box, c *cell) {
 
 // dashes draws a dashed edge around a box.
 func (p *logsPicture) dashes(b scene.Box, role scene.Role) {
-	x, y := b.X+b.W, b.Y+b.H
-	p.Dashed(role, 1, scene.Pt(b.X, b.Y), scene.Pt(x, b.Y), scene.Pt(x, y), scene.Pt(b.X, y), scene.Pt(b.X, b.Y))
+	corners := b.Corners()
+	p.Dashed(role, 1, append(corners, corners[0])...)
 }
 
 // corner marks a box whose entries conflict with the leader's.
@@ -141,7 +141,7 @@ func (p *logsPicture) gone(panel int, n *compare.Node, y float64) (height float6
 		if !was.isEntry() {
 			continue
 		}
-		b := scene.Box{X: l.x + p.left(index) + 1, Y: y, W: p.boxW - 2, H: 16}
+		b := scene.Rect(l.x+p.left(index)+1, y, p.boxW-2, 16)
 		was.Last = index
 		p.Fill(b, 2, scene.Gone, "removed "+was.tip())
 		text := was.text

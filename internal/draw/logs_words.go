@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,10 +27,8 @@ func (p *logsPicture) finding() narrate.Headline {
 	if len(p.panels) > 1 {
 		now.Text = last.says(now.Text)
 	}
-	if from, to := first.committed()+1, last.committed(); text == "" && from == to {
-		text = fmt.Sprintf("Entry %d is committed now", to)
-	} else if text == "" && from < to {
-		text = catalog.Range{First: from, Last: to}.After("Entries ") + " are committed now"
+	if from, to := first.committed()+1, last.committed(); text == "" && from <= to {
+		text = human.Capital(narrate.EntriesAre(from, to, "is", "are")) + " committed now"
 	}
 	if text == "" {
 		return narrate.Headline{Text: strings.TrimSuffix(now.Text, "."), More: now.More}
@@ -113,7 +112,7 @@ func (p *logsPicture) has(l *logsPanel, n *compare.Node) string {
 			i++
 			c.Last++
 		}
-		text := catalog.Range{First: c.First, Last: min(c.Last, n.Last())}.Entries()
+		text := narrate.Entries(c.First, min(c.Last, n.Last()))
 		switch {
 		case c.term > 0:
 			text += " of " + termText(c.term)
@@ -125,10 +124,7 @@ func (p *logsPicture) has(l *logsPanel, n *compare.Node) string {
 		}
 		parts = append(parts, text)
 	}
-	if len(parts) == 0 {
-		return "no entries"
-	}
-	return strings.Join(parts, ", ")
+	return cmp.Or(strings.Join(parts, ", "), "no entries")
 }
 
 // legend explains the marks that occur. It returns its lower end.
@@ -138,9 +134,9 @@ func (p *logsPicture) legend(y float64) float64 {
 		left = p.panels[0].x
 	}
 	l, marks := legend{p.Scene, left, left, y}, &p.marks
-	box := func(x, y float64) scene.Box { return scene.Box{X: x, Y: y - 12, W: 22, H: 16} }
+	box := func(x, y float64) scene.Box { return scene.Rect(x, y-12, 22, 16) }
 	l.add(marks.committed, 3, "committed up to here, as far as the node knows", func(x, y float64) {
-		p.Line(scene.Ink, 3, scene.Pt(x+1.5, y-13), scene.Pt(x+1.5, y+5))
+		p.Upright(scene.Ink, 3, x+1.5, y-13, y+5)
 	})
 	pale := "not known to be committed"
 	if marks.restarted {

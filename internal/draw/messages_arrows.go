@@ -48,7 +48,7 @@ func (p *messagesPicture) drawArrow(a *laneArrow) {
 	case sequence.Held:
 		p.Line(role, width, a.from, a.to)
 		for _, x := range []float64{-2.5, 2.5} { // a pause sign
-			p.Line(role, 2.5, scene.Pt(a.to.X+x, a.to.Y-6), scene.Pt(a.to.X+x, a.to.Y+6))
+			p.Upright(role, 2.5, a.to.X+x, a.to.Y-6, a.to.Y+6)
 		}
 	case sequence.Unseen:
 		p.Line(role, width, a.from, a.to)

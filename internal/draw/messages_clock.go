@@ -67,17 +67,17 @@ func (p *messagesPicture) isHigh() bool { return p.bottom-p.clock.top > highCloc
 // instants returns when something happens.
 func (p *messagesPicture) instants() []sm.Time {
 	var all []sm.Time
-	for i := range p.notes {
-		all = append(all, p.notes[i].At)
+	for _, n := range p.notes {
+		all = append(all, n.At)
 	}
-	for i := range p.faults {
-		all = append(all, p.faults[i].At)
+	for _, f := range p.faults {
+		all = append(all, f.At)
 	}
-	for i := range p.Work {
-		all = append(all, p.Work[i].From, p.Work[i].To)
+	for _, w := range p.Work {
+		all = append(all, w.From, w.To)
 	}
-	for i := range p.Messages {
-		all = append(all, p.Messages[i].Sent, p.Messages[i].Arrives)
+	for _, m := range p.Messages {
+		all = append(all, m.Sent, m.Arrives)
 	}
 	all = slices.DeleteFunc(all, func(at sm.Time) bool { return at < p.From || at > p.To })
 	if len(all) == 0 {

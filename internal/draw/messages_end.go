@@ -56,18 +56,18 @@ func (p *messagesPicture) legend(y float64) float64 {
 func (p *messagesPicture) explainLanes(l *legend) {
 	leads := func(r sequence.Role) bool { return r.Role == catalog.Leader && p.lane(r.Node) >= 0 }
 	l.add(slices.ContainsFunc(p.Roles, leads), 22, "leader", func(x, y float64) {
-		p.Fill(scene.Box{X: x, Y: y - 11, W: 22, H: 14}, 0, scene.Band, "")
+		p.Fill(scene.Rect(x, y-11, 22, 14), 0, scene.Band, "")
 		for _, x := range []float64{x, x + 22 - edgeWidth} {
-			p.Fill(scene.Box{X: x, Y: y - 11, W: edgeWidth, H: 14}, 0, scene.Soft, "")
+			p.Fill(scene.Rect(x, y-11, edgeWidth, 14), 0, scene.Soft, "")
 		}
 	})
 	for _, term := range p.terms() {
 		l.add(true, 22, termText(term), func(x, y float64) {
-			p.Fill(scene.Box{X: x, Y: y - 11, W: 22, H: 14}, 0, scene.Tint(term), "")
+			p.Fill(scene.Rect(x, y-11, 22, 14), 0, scene.Tint(term), "")
 		})
 	}
 	removes := func(w sequence.Work) bool { return w.Machine.Kind().Ordinary() == catalog.Truncate }
-	bar := func(x, y float64) scene.Box { return scene.Box{X: x, Y: y - 11, W: workWidth, H: 14} }
+	bar := func(x, y float64) scene.Box { return scene.Rect(x, y-11, workWidth, 14) }
 	l.add(slices.ContainsFunc(p.Work, func(w sequence.Work) bool { return !removes(w) }), workWidth, "disk at work", func(x, y float64) {
 		p.Fill(bar(x, y), 1, scene.Disk, "")
 	})
@@ -75,7 +75,7 @@ func (p *messagesPicture) explainLanes(l *legend) {
 		p.Outline(bar(x, y), 1, scene.Gone, scene.Bad, "")
 	})
 	l.add(len(p.clock.tears) > 0, 24, "nothing happened", func(x, y float64) {
-		p.Fill(scene.Box{X: x, Y: y - 12, W: 24, H: 16}, 0, scene.Rule, "")
+		p.Fill(scene.Rect(x, y-12, 24, 16), 0, scene.Rule, "")
 		p.tear(x, x+24, y-4, 4)
 	})
 }

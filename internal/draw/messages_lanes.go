@@ -53,15 +53,14 @@ func (p *messagesPicture) layLanes() {
 // drawLanes draws the lane of each node in the color of its term. Lanes cover the arrows between other nodes.
 func (p *messagesPicture) drawLanes() {
 	for lane, looks := range p.looks {
-		y := p.clock.top
-		for i := 1; i < len(looks); i++ {
-			end := p.clock.height(looks[i].At)
-			p.drawLane(lane, looks[i-1], y, end)
-			y = end
-		}
-		last := sequence.Role{} // of a node that has never started
-		if len(looks) > 0 {
-			last = looks[len(looks)-1]
+		y, last := p.clock.top, sequence.Role{} // of a node that has never started
+		for i, next := range looks {
+			if i > 0 {
+				end := p.clock.height(next.At)
+				p.drawLane(lane, last, y, end)
+				y = end
+			}
+			last = next
 		}
 		p.drawLane(lane, last, y, p.bottom)
 	}
@@ -74,17 +73,22 @@ func sameLook(a, b sequence.Role) bool {
 // drawLane draws a part of a lane: solid if the node is up, with strong edges if it leads, dashed if it is down.
 func (p *messagesPicture) drawLane(lane int, r sequence.Role, from, to float64) {
 	left, right := p.left(lane), p.left(lane)+laneWidth
+	box := scene.Rect(left, from, laneWidth, to-from)
 	if isDown(r) {
-		p.Fill(scene.Box{X: left, Y: from, W: laneWidth, H: to - from}, 0, scene.Paper, "")
+		p.Fill(box, 0, scene.Paper, "")
 		for _, x := range []float64{left + 0.5, right - 0.5} {
 			p.Dashed(scene.Edge, 1, scene.Pt(x, from), scene.Pt(x, to))
 		}
 		return
 	}
-	p.Fill(scene.Box{X: left, Y: from, W: laneWidth, H: to - from}, 0, laneColor(r), clean(p.nodes[lane]+": "+r.Role+" in "+termText(r.Term)))
+	color := scene.Band
+	if r.Term > 0 {
+		color = scene.Tint(r.Term)
+	}
+	p.Fill(box, 0, color, clean(p.nodes[lane]+": "+r.Role+" in "+termText(r.Term)))
 	if r.Role == catalog.Leader {
 		for _, x := range []float64{left - edgeWidth, right} {
-			p.Fill(scene.Box{X: x, Y: from, W: edgeWidth, H: to - from}, 0, scene.Strong(r.Term), "")
+			p.Fill(scene.Rect(x, from, edgeWidth, to-from), 0, scene.Strong(r.Term), "")
 		}
 	}
 }
@@ -99,7 +103,7 @@ func (p *messagesPicture) drawWork() {
 			to = p.clock.height(w.To)
 			tip += ", " + human.Duration(w.To-w.From)
 		}
-		b := scene.Box{X: p.left(p.lane(w.Node)) + 6, Y: from, W: workWidth, H: max(to-from-1.5, 2)}
+		b := scene.Rect(p.left(p.lane(w.Node))+6, from, workWidth, max(to-from-1.5, 2))
 		switch w.Machine.Kind().Ordinary() {
 		case catalog.Truncate:
 			p.Outline(b, 1, scene.Gone, scene.Bad, tip)

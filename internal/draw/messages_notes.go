@@ -62,8 +62,8 @@ func (p *messagesPicture) joinNotes() {
 		text string
 	}
 	times := make(map[same]int)
-	for i := range p.notes {
-		times[same{p.notes[i].At, p.notes[i].lane, p.notes[i].Text}]++
+	for _, n := range p.notes {
+		times[same{n.At, n.lane, n.Text}]++
 	}
 	kept := p.notes[:0]
 	for _, n := range p.notes {
@@ -91,8 +91,8 @@ func (p *messagesPicture) foldNotes() {
 		lane int
 	}
 	all, seen := make(map[moment]int), make(map[moment]int)
-	for i := range p.notes {
-		all[moment{p.notes[i].At, p.notes[i].lane}]++
+	for _, n := range p.notes {
+		all[moment{n.At, n.lane}]++
 	}
 	kept := p.notes[:0]
 	for _, n := range p.notes {
@@ -153,17 +153,6 @@ func (p *messagesPicture) drawSign(n *laneNote, at scene.Point) bool {
 // failed reports whether the request of a note failed.
 func (p *messagesPicture) failed(n *laneNote) bool {
 	return p.v.Of(n.Machine).StateName() == catalog.Failed
-}
-
-// laneColor returns the color behind a node in some role.
-func laneColor(r sequence.Role) scene.Role {
-	switch {
-	case isDown(r):
-		return scene.Paper
-	case r.Term == 0:
-		return scene.Band
-	}
-	return scene.Tint(r.Term)
 }
 
 func isDown(r sequence.Role) bool {

@@ -21,14 +21,13 @@ func (p *messagesPicture) describe() string {
 		text string
 	}
 	var all []sentence
-	for i := range p.faults {
-		all = append(all, sentence{p.faults[i].At, p.faults[i].Text})
+	for _, f := range p.faults {
+		all = append(all, sentence{f.At, f.Text})
 	}
-	for i := range p.notes {
-		all = append(all, sentence{p.notes[i].At, p.notes[i].sentence})
+	for _, n := range p.notes {
+		all = append(all, sentence{n.At, n.sentence})
 	}
-	for i := range p.Messages {
-		m := &p.Messages[i]
+	for _, m := range p.Messages {
 		text := fmt.Sprintf("%s sends %q to %s", clean(m.From), m.Text, clean(m.To))
 		if m.Answer {
 			text = fmt.Sprintf("%s answers %s %q", clean(m.From), clean(m.To), m.Text)

@@ -37,24 +37,21 @@ func head(s *scene.Scene, title narrate.Headline, why, note, file string) (y flo
 	}
 	const titleHeight = 27
 	y = margin + 20 - titleHeight
-	for _, line := range titleStyle.Wrap(s.Title, width) {
-		y += titleHeight
-		s.Text(margin, y, titleStyle.Cut(line, width), titleStyle)
+	paragraph := func(text string, style scene.Style, lineHeight float64) {
+		for _, line := range style.Wrap(text, width) {
+			y += lineHeight
+			s.Text(margin, y, style.Cut(line, width), style)
+		}
 	}
+	paragraph(s.Title, titleStyle, titleHeight)
 	if why != "" {
 		y += 3
-		for _, line := range whyStyle.Wrap(why, width) {
-			y += 20
-			s.Text(margin, y, whyStyle.Cut(line, width), whyStyle)
-		}
+		paragraph(why, whyStyle, 20)
 	}
 	if file != "" {
 		note = clean(filepath.Base(file)) + ". " + note
 	}
-	for _, line := range noteStyle.Wrap(note, width) {
-		y += 19
-		s.Text(margin, y, noteStyle.Cut(line, width), noteStyle)
-	}
+	paragraph(note, noteStyle, 19)
 	return y + 20
 }
 

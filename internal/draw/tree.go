@@ -148,14 +148,14 @@ func (t *treePicture) background() {
 		}
 		y, end := t.top+t.size.row*float64(from), t.top+t.size.row*float64(to)
 		if t.back(from) == scene.Band {
-			t.Fill(scene.Box{X: margin - 8, Y: y + 1, W: t.W - 2*margin + 16, H: end - y - 2}, 4, scene.Band, "")
+			t.Fill(scene.Rect(margin-8, y+1, t.W-2*margin+16, end-y-2), 4, scene.Band, "")
 		}
 		name := style.Cut(clean(t.rows[from].Node()), nodeMax)
 		if name == "" {
 			continue
 		}
 		t.Text(margin, t.middle(from)+t.size.text*0.36, name, style)
-		t.Line(scene.Ink, 2, scene.Pt(t.labels-13, y+4), scene.Pt(t.labels-13, end-4))
+		t.Upright(scene.Ink, 2, t.labels-13, y+4, end-4)
 	}
 }
 
@@ -165,7 +165,7 @@ func (t *treePicture) ticks() {
 	unit, bottom := human.UnitOf(t.length), t.middle(len(t.rows)-1)+t.size.row/2+6
 	for at := sm.Time(0); at <= t.length; at += step {
 		x := t.x(t.rows[0].Born() + at)
-		t.Line(scene.Rule, 1, scene.Pt(x, t.top-6), scene.Pt(x, bottom))
+		t.Upright(scene.Rule, 1, x, t.top-6, bottom)
 		t.Text(x, t.top-11, unit.Tick(at, step), softCenter)
 	}
 	t.Text(t.W-margin, t.top-11, "took", scene.Style{Size: 12, Role: scene.Soft, Align: scene.Right})
@@ -176,7 +176,7 @@ func (t *treePicture) causes() {
 	for i, r := range t.rows {
 		if r.Parent >= 0 && r.Born() >= t.rows[0].Born() && !t.isLate(r.MachineView) {
 			x := t.x(r.Born())
-			t.Line(scene.Edge, 1, scene.Pt(x, t.middle(r.Parent)), scene.Pt(x, t.middle(i)))
+			t.Upright(scene.Edge, 1, x, t.middle(r.Parent), t.middle(i))
 		}
 	}
 }

@@ -81,7 +81,7 @@ func (b *bar) took(took sm.Time, running bool) {
 func (b *bar) late(born sm.Time) {
 	text := "later, at " + human.Duration(born-b.rows[0].Born())
 	b.say(" " + text + ",")
-	style := scene.Style{Size: b.size.text - 2, Role: scene.Soft, Align: scene.Right, Halo: b.back(b.row)}
+	style := b.remarkStyle(scene.Right)
 	b.Text(b.right, b.y+style.Size*0.35, text, style)
 	b.free = b.right
 }
@@ -133,7 +133,7 @@ func (b *bar) piece(class latency.Class, name, means string, from, to sm.Time) {
 }
 
 func (b *bar) box(x, end float64) scene.Box {
-	return scene.Box{X: x, Y: b.y - b.size.bar/2, W: max(end-x-1, 1), H: b.size.bar}
+	return scene.Rect(x, b.y-b.size.bar/2, max(end-x-1, 1), b.size.bar)
 }
 
 func (b *bar) waiting(x, end float64, name, tip string) {
@@ -145,7 +145,7 @@ func (b *bar) waiting(x, end float64, name, tip string) {
 // openEdge dashes the left edge of a bar that begins before the axis.
 func (b *bar) openEdge() {
 	x, y, height := b.left-older, b.y-b.size.bar/2, b.size.bar
-	b.Fill(scene.Box{X: x - 1, Y: y - 1, W: 4, H: height + 2}, 0, b.back(b.row), "")
+	b.Fill(scene.Rect(x-1, y-1, 4, height+2), 0, b.back(b.row), "")
 	b.Dashed(scene.Edge, 1, scene.Pt(x+3, y), scene.Pt(x+3, y+height))
 }
 
@@ -185,7 +185,7 @@ func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
 	}
 	b.used[latency.Network] = b.used[latency.Network] || end-x > explained
 	b.Arrow(scene.Network, 2, left, right)
-	style := scene.Style{Size: b.size.text - 2, Role: scene.Soft, Align: scene.Center, Halo: b.back(b.row)}
+	style := b.remarkStyle(scene.Center)
 	if style.Width(took)+4*pad < end-x {
 		b.Text((x+end-pad)/2, b.y+style.Size*0.35, took, style)
 	}
@@ -216,7 +216,7 @@ func (b *bar) finish(motion replay.Motion) {
 	case motion != replay.NeverMoved || ending.IsBad(): // else its state says more than a mark
 		b.mark(!ending.IsBad())
 	}
-	style := scene.Style{Size: b.size.text - 2, Role: scene.Soft, Halo: b.back(b.row)}
+	style := b.remarkStyle(scene.Left)
 	if room := b.W - margin - tookWidth - b.free - besideBar; room > wordsMin {
 		b.Text(b.free+besideBar, b.y+style.Size*0.35, style.Cut(clean(text), room), style)
 	}
@@ -224,10 +224,15 @@ func (b *bar) finish(motion replay.Motion) {
 
 // mark draws a check mark or a cross after the bar, so that no line runs through it.
 func (b *bar) mark(good bool) {
-	b.Fill(scene.Box{X: b.free + 3, Y: b.y - 7, W: 14, H: 14}, 0, b.back(b.row), "")
+	b.Fill(scene.Rect(b.free+3, b.y-7, 14, 14), 0, b.back(b.row), "")
 	if at := scene.Pt(b.free+10, b.y); good {
 		b.Check(scene.Good, at, 4.8)
 	} else {
 		b.Cross(scene.Bad, at, 4.6)
 	}
+}
+
+// remarkStyle is that of the small words next to a bar, or on an arrow.
+func (b *bar) remarkStyle(align scene.Align) scene.Style {
+	return scene.Style{Size: b.size.text - 2, Role: scene.Soft, Align: align, Halo: b.back(b.row)}
 }

@@ -25,12 +25,12 @@ func (t *treePicture) waits(y float64) float64 {
 	}
 	for _, l := range labels {
 		base := y - 10 - lineHeight*float64(l.line)
-		t.Line(scene.Edge, 1, scene.Pt(l.middle, base+4), scene.Pt(l.middle, y-1))
+		t.Upright(scene.Edge, 1, l.middle, base+4, y-1)
 		t.Text(l.x, base, l.text, partStyle)
 	}
 	const height = 16
 	for _, p := range parts {
-		b := scene.Box{X: t.x(p.From), Y: y, W: t.x(p.From+p.Took) - t.x(p.From), H: height}
+		b := scene.Rect(t.x(p.From), y, t.x(p.From+p.Took)-t.x(p.From), height)
 		if b.W < shortest {
 			continue
 		}

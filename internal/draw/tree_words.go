@@ -30,7 +30,7 @@ func (t *treePicture) labelOf(i int) narrate.Label {
 	case r.Kind().Ordinary() == catalog.Entry:
 		_, first, _ := r.Position()
 		_, last, _ := r.last().Position()
-		return narrate.Label{What: catalog.Range{First: first, Last: last}.Entries()}
+		return narrate.Label{What: narrate.Entries(first, last)}
 	case catalog.IsMessage(r.Kind().Model()):
 		l.Detail += ", " + strconv.Itoa(1+len(r.more)) + " times"
 	default: // the first write of a vote has the term, the last one the candidate
@@ -124,7 +124,7 @@ func meaning(m replay.MachineView, state sm.State) string {
 // legend explains the marks that occur, and says what was left out. It returns its lower edge.
 func (t *treePicture) legend(y float64) float64 {
 	l := legend{t.Scene, margin, margin, y}
-	box := func(x, y float64) scene.Box { return scene.Box{X: x, Y: y - 10, W: 26, H: 12} }
+	box := func(x, y float64) scene.Box { return scene.Rect(x, y-10, 26, 12) }
 	l.add(t.used[latency.Disk], 26, "disk at work", func(x, y float64) { t.Fill(box(x, y), 2, scene.Disk, "") })
 	l.add(t.used[latency.Computing], 26, "executing, applying", func(x, y float64) { t.Fill(box(x, y), 2, scene.Compute, "") })
 	l.add(t.used[latency.Network], 26, "message in flight", func(x, y float64) {
@@ -164,8 +164,5 @@ func (s *steps) leftOut() string {
 	if s.deeper {
 		all = append(all, "deeper steps")
 	}
-	if len(all) == 0 {
-		return ""
-	}
-	return "Not shown: " + human.JoinAnd(all) + "."
+	return narrate.Around("Not shown: ", human.JoinAnd(all), ".")
 }

@@ -141,7 +141,7 @@ func (p *painter) fill(role Role, outlines ...[]Point) {
 func rounded(b Box, radius float64) []Point {
 	radius = min(radius, b.W/2, b.H/2)
 	if radius <= 0 {
-		return []Point{{b.X, b.Y}, {b.X + b.W, b.Y}, {b.X + b.W, b.Y + b.H}, {b.X, b.Y + b.H}}
+		return b.Corners()
 	}
 	const steps = 6 // in each corner
 	outline := make([]Point, 0, 4*(steps+1))

@@ -41,10 +41,10 @@ const (
 func Tint(term uint64) Role { return tints + Role((term+terms-1)%terms) }
 
 // Strong returns the color of a term for lines.
-func Strong(term uint64) Role { return lines + Role((term+terms-1)%terms) }
+func Strong(term uint64) Role { return Tint(term) - tints + lines }
 
 // Pale returns a weak Tint, for entries that are not committed.
-func Pale(term uint64) Role { return pales + Role((term+terms-1)%terms) }
+func Pale(term uint64) Role { return Tint(term) - tints + pales }
 
 // Theme is a set of colors.
 type Theme uint8

@@ -11,6 +11,14 @@ func Pt(x, y float64) Point { return Point{x, y} }
 // Box is an upright rectangle. X and Y are its top left corner.
 type Box struct{ X, Y, W, H float64 }
 
+// Rect returns the box with this top left corner, width and height.
+func Rect(x, y, w, h float64) Box { return Box{x, y, w, h} }
+
+// Corners returns the corners clockwise, from the top left one.
+func (b Box) Corners() []Point {
+	return []Point{{b.X, b.Y}, {b.X + b.W, b.Y}, {b.X + b.W, b.Y + b.H}, {b.X, b.Y + b.H}}
+}
+
 // Scene is a picture. It needs a size before it is written.
 type Scene struct {
 	W, H   float64
@@ -56,6 +64,11 @@ func (s *Scene) Outline(b Box, radius float64, fill, edge Role, tip string) {
 // Line draws a line through the points.
 func (s *Scene) Line(role Role, width float64, points ...Point) {
 	s.shapes = append(s.shapes, shape{form: formLine, points: points, edge: role, width: width})
+}
+
+// Upright draws a line from the top down.
+func (s *Scene) Upright(role Role, width, x, top, bottom float64) {
+	s.Line(role, width, Pt(x, top), Pt(x, bottom))
 }
 
 // Dashed draws a dashed line through the points.

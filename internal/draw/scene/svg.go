@@ -16,16 +16,16 @@ import (
 func (s *Scene) SVG(theme Theme) []byte {
 	w := svgWriter{theme: theme, dark: make(map[string]string)}
 	w.begin(s, `aria-labelledby="title desc"`)
-	w.text(`<title id="title">` + escape(s.Title) + `</title>` + "\n" + `<desc id="desc">` + escape(s.Desc) + "</desc>\n")
+	w.WriteString(`<title id="title">` + escape(s.Title) + `</title>` + "\n" + `<desc id="desc">` + escape(s.Desc) + "</desc>\n")
 	w.shapes(s)
 	if theme == Auto { // this also works inside an <img>
-		w.text("<style>@media (prefers-color-scheme:dark){")
+		w.WriteString("<style>@media (prefers-color-scheme:dark){")
 		for _, class := range slices.Sorted(maps.Keys(w.dark)) {
-			w.text("." + class + "{" + w.dark[class] + "}")
+			w.WriteString("." + class + "{" + w.dark[class] + "}")
 		}
-		w.text("}</style>\n")
+		w.WriteString("}</style>\n")
 	}
-	w.text("</svg>\n")
+	w.WriteString("</svg>\n")
 	return w.Bytes()
 }
 
@@ -34,9 +34,9 @@ func (s *Scene) SVG(theme Theme) []byte {
 func (s *Scene) Inline() []byte {
 	w := svgWriter{theme: Auto, dark: make(map[string]string)}
 	w.begin(s, `aria-label="`+escape(s.Title)+`"`)
-	w.text("<desc>" + escape(s.Desc) + "</desc>\n")
+	w.WriteString("<desc>" + escape(s.Desc) + "</desc>\n")
 	w.shapes(s)
-	w.text("</svg>")
+	w.WriteString("</svg>")
 	return w.Bytes()
 }
 
@@ -59,20 +59,18 @@ type svgWriter struct {
 	dark  map[string]string // the dark colors of the classes, for readers who prefer dark pages
 }
 
-func (w *svgWriter) text(s string) { w.WriteString(s) }
-
 // begin writes the opening tag. label is the attribute that names the picture.
 func (w *svgWriter) begin(s *Scene, label string) {
-	w.text(`<svg xmlns="http://www.w3.org/2000/svg"`)
+	w.WriteString(`<svg xmlns="http://www.w3.org/2000/svg"`)
 	w.numbers("width height", s.W, s.H)
-	w.text(` viewBox="0 0 ` + number(s.W) + " " + number(s.H) + `" role="img" ` + label + ` font-family="Liberation Sans, Arimo, Arial, Helvetica, sans-serif">` + "\n")
+	w.WriteString(` viewBox="0 0 ` + number(s.W) + " " + number(s.H) + `" role="img" ` + label + ` font-family="Liberation Sans, Arimo, Arial, Helvetica, sans-serif">` + "\n")
 }
 
 // shapes writes the paper, and all that is on it.
 func (w *svgWriter) shapes(s *Scene) {
-	w.text(`<rect width="100%" height="100%"`)
+	w.WriteString(`<rect width="100%" height="100%"`)
 	w.paint(Paper, None)
-	w.text("/>\n")
+	w.WriteString("/>\n")
 	for i := range s.shapes {
 		w.shape(&s.shapes[i])
 	}
@@ -81,39 +79,38 @@ func (w *svgWriter) shapes(s *Scene) {
 // numbers writes attributes with these names and values.
 func (w *svgWriter) numbers(names string, values ...float64) {
 	for i, name := range strings.Fields(names) {
-		w.text(" " + name + `="` + number(values[i]) + `"`)
+		w.WriteString(" " + name + `="` + number(values[i]) + `"`)
 	}
 }
 
 // paint writes the colors of a shape's inside and its edge.
 func (w *svgWriter) paint(fill, edge Role) {
 	if fill == None {
-		w.text(` fill="none"`)
+		w.WriteString(` fill="none"`)
 	}
-	classes := ""
-	for _, part := range [...]struct {
-		attribute string
-		role      Role
-	}{{"fill", fill}, {"stroke", edge}} {
-		if part.role == None {
-			continue
-		}
-		w.text(" " + part.attribute + `="` + w.theme.Hex(part.role) + `"`)
-		class := classOf(part.attribute, part.role)
-		classes += " " + class
-		if w.dark[class] == "" {
-			w.dark[class] = part.attribute + ":" + Dark.Hex(part.role)
-		}
-	}
+	classes := w.color("fill", fill) + w.color("stroke", edge)
 	if w.theme == Auto && classes != "" {
-		w.text(` class="` + classes[1:] + `"`)
+		w.WriteString(` class="` + classes[1:] + `"`)
 	}
+}
+
+// color writes one color of a shape, if it has that. It returns a space and the class.
+func (w *svgWriter) color(attribute string, role Role) string {
+	if role == None {
+		return ""
+	}
+	w.WriteString(" " + attribute + `="` + w.theme.Hex(role) + `"`)
+	class := classOf(attribute, role)
+	if w.dark[class] == "" {
+		w.dark[class] = attribute + ":" + Dark.Hex(role)
+	}
+	return " " + class
 }
 
 func (w *svgWriter) shape(x *shape) {
 	switch x.form {
 	case formBox:
-		w.text("<rect")
+		w.WriteString("<rect")
 		w.numbers("x y width height", x.box.X, x.box.Y, x.box.W, x.box.H)
 		if x.radius > 0 {
 			w.numbers("rx", x.radius)
@@ -121,63 +118,63 @@ func (w *svgWriter) shape(x *shape) {
 		w.paint(x.fill, x.edge)
 		if x.tip != "" {
 			if x.fill == None {
-				w.text(` pointer-events="all"`) // the reader can point at the box, though it is not drawn
+				w.WriteString(` pointer-events="all"`) // the reader can point at the box, though it is not drawn
 			}
-			w.text("><title>" + escape(x.tip) + "</title></rect>\n")
+			w.WriteString("><title>" + escape(x.tip) + "</title></rect>\n")
 			return
 		}
 	case formLine:
-		w.text("<polyline")
+		w.WriteString("<polyline")
 		w.points(x.points)
 		w.paint(None, x.edge)
 		w.numbers("stroke-width", x.width)
 		if x.dashed {
-			w.text(` stroke-dasharray="` + number(dashOn) + " " + number(dashOff) + `"`)
+			w.WriteString(` stroke-dasharray="` + number(dashOn) + " " + number(dashOff) + `"`)
 		}
 	case formPolygon:
-		w.text("<polygon")
+		w.WriteString("<polygon")
 		w.points(x.points)
 		w.paint(x.fill, None)
 	case formText:
 		w.label(&x.text)
 		return
 	}
-	w.text("/>\n")
+	w.WriteString("/>\n")
 }
 
 func (w *svgWriter) points(all []Point) {
-	w.text(` points="`)
+	w.WriteString(` points="`)
 	for i, p := range all {
 		if i > 0 {
-			w.text(" ")
+			w.WriteString(" ")
 		}
-		w.text(number(p.X) + "," + number(p.Y))
+		w.WriteString(number(p.X) + "," + number(p.Y))
 	}
-	w.text(`"`)
+	w.WriteString(`"`)
 }
 
 func (w *svgWriter) label(t *Text) {
-	w.text("<text")
+	w.WriteString("<text")
 	w.numbers("x y font-size textLength", t.At.X, t.At.Y, t.Size, t.Width(t.Text))
-	w.text(` lengthAdjust="spacingAndGlyphs"`)
+	w.WriteString(` lengthAdjust="spacingAndGlyphs"`)
 	w.paint(t.Role, t.Halo)
 	if t.Halo != None {
 		w.numbers("stroke-width", haloWidth)
-		w.text(` stroke-linejoin="round" paint-order="stroke"`)
+		w.WriteString(` stroke-linejoin="round" paint-order="stroke"`)
 	}
 	if t.Turn != 0 {
-		w.text(` transform="rotate(` + number(t.Turn*180/math.Pi) + " " + number(t.At.X) + " " + number(t.At.Y) + `)"`)
+		w.WriteString(` transform="rotate(` + number(t.Turn*180/math.Pi) + " " + number(t.At.X) + " " + number(t.At.Y) + `)"`)
 	}
 	if t.Bold {
-		w.text(` font-weight="bold"`)
+		w.WriteString(` font-weight="bold"`)
 	}
 	if t.Align != Left {
-		w.text(` text-anchor="` + [...]string{Center: "middle", Right: "end"}[t.Align] + `"`)
+		w.WriteString(` text-anchor="` + [...]string{Center: "middle", Right: "end"}[t.Align] + `"`)
 	}
 	if t.Struck {
-		w.text(` text-decoration="line-through"`)
+		w.WriteString(` text-decoration="line-through"`)
 	}
-	w.text(">" + escape(t.Text) + "</text>\n")
+	w.WriteString(">" + escape(t.Text) + "</text>\n")
 }
 
 // number returns a length with at most two decimals.

@@ -39,8 +39,7 @@ func NewText(x, y float64, text string, style Style) Text {
 		style.Role = Ink
 	}
 	t := Text{Style: style, At: Point{x, y}, Text: text}
-	b := t.box()
-	for i, p := range [...]Point{{b.X, b.Y}, {b.X + b.W, b.Y}, {b.X + b.W, b.Y + b.H}, {b.X, b.Y + b.H}} {
+	for i, p := range t.box().Corners() {
 		t.corners[i] = turn(p, t.At, t.Turn)
 	}
 	return t
