@@ -26,16 +26,13 @@ func (l *Logs) Headline() narrate.Headline {
 	if n := l.firstDifferent(); n != nil {
 		return l.differs(n)
 	}
-	if h, ok := l.diverged(); ok {
-		return h
-	}
-	if h, ok := l.changes(); ok {
+	if h := cmp.Or(l.diverged(), l.changes()); h.Text != "" {
 		return h
 	}
 	if n := l.shortest(); n != nil {
 		return l.lacks(n)
 	}
-	if h, ok := l.writing(); ok {
+	if h := l.writing(); h.Text != "" {
 		return h
 	}
 	return l.same()
@@ -110,15 +107,15 @@ func (l *Logs) leftOut() string {
 }
 
 // diverged says which member has another entry than the best log, although raft takes the logs for equal there.
-func (l *Logs) diverged() (h narrate.Headline, ok bool) {
+func (l *Logs) diverged() (h narrate.Headline) {
 	for n := range l.eachNode {
 		if n.Member != replay.Outside && n.Diverges > 0 {
 			h.Text = n.Name + " has diverged: its " + span{n.Diverges, n.Diverges}.String() + " differs from " + l.Best().Name + "'s."
 			h.More = "Raft does not notice that."
-			return h, true
+			return h
 		}
 	}
-	return h, false
+	return h
 }
 
 // span is a range of entries in a sentence.
@@ -189,22 +186,22 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 }
 
 // changes says which entries a node has just removed.
-func (l *Logs) changes() (h narrate.Headline, ok bool) {
+func (l *Logs) changes() (h narrate.Headline) {
 	for n := range l.eachNode {
 		if n.Truncated.First > 0 {
 			h.Text = n.Name + " removed its " + span(n.Truncated).String() + "."
 			if n.Span.Last >= n.Truncated.First && n.Span.Stored < n.Truncated.First {
 				h.More = "It is writing " + l.Best().Name + "'s " + span{n.Truncated.First, n.Span.Last}.String() + " instead."
 			}
-			return h, true
+			return h
 		}
 	}
-	return h, false
+	return h
 }
 
 // writing says which nodes are writing entries that all others have already, and whether a user holds
 // their disks.
-func (l *Logs) writing() (h narrate.Headline, ok bool) {
+func (l *Logs) writing() (h narrate.Headline) {
 	var names []string
 	they := span{First: l.Last}
 	for n := range l.eachNode {
@@ -214,7 +211,7 @@ func (l *Logs) writing() (h narrate.Headline, ok bool) {
 		}
 	}
 	if len(names) == 0 {
-		return h, false
+		return h
 	}
 	h.Text = human.JoinAnd(names) + human.Pick(len(names), " is writing ", " are writing ") + they.String() + " to disk."
 	for _, held := range l.View.Held() {
@@ -225,7 +222,7 @@ func (l *Logs) writing() (h narrate.Headline, ok bool) {
 			}
 		}
 	}
-	return h, true
+	return h
 }
 
 // lacks says which entries a node and those like it do not have, and why.

@@ -175,8 +175,7 @@ func (l *Logs) At(n *Node, index uint64) (is, was replay.MachineView) {
 // find returns the entry at an index, or nil.
 func find(entries []*replay.Machine, index uint64) *replay.Machine {
 	i, ok := slices.BinarySearchFunc(entries, index, func(m *replay.Machine, index uint64) int {
-		_, at, _ := m.Position()
-		return cmp.Compare(at, index)
+		return cmp.Compare(facts.IndexOf(m), index)
 	})
 	if !ok {
 		return nil

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
@@ -96,10 +97,7 @@ func (n *Node) stored() uint64 {
 // termAt returns the term of an entry, or 0 if the log does not have it.
 func (n *Node) termAt(index uint64) (term uint64) {
 	if term = max(n.Forged.At(index), n.Forgotten(index)); term == 0 {
-		var found [1]*replay.Machine
-		for _, e := range n.view.AppendLog(found[:0], n.Name, index, index) {
-			term, _, _ = e.Position()
-		}
+		term, _ = facts.TermAt(n.view, n.Name, index)
 	}
 	return term
 }

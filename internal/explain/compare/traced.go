@@ -16,7 +16,7 @@ func (l *Logs) traced() string {
 	if n := l.shortest(); n != nil {
 		return l.lacks(n).Text
 	}
-	if h, ok := l.writing(); ok {
+	if h := l.writing(); h.Text != "" {
 		return h.Text
 	}
 	var names []string

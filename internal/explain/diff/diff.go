@@ -1,7 +1,6 @@
 package diff
 
 import (
-	"cmp"
 	"context"
 
 	"raftscope/internal/base/human"
@@ -74,7 +73,10 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
 		tally := figures.NewSurvey()
 		tally.WantsBugs = true
-		add := func(p parts.Part) error { return cmp.Or(d.items[s].add(p), tally.Add(ctx, p)) }
+		add := func(p parts.Part) error {
+			d.items[s].add(p)
+			return tally.Add(ctx, p)
+		}
 		if err := parts.Scan(ctx, r.View, add); err != nil {
 			return nil, err
 		}

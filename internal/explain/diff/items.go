@@ -76,8 +76,8 @@ func newItems(since sm.Time, long bool) *items {
 	return all
 }
 
-// add adds the next part of the run. It never fails.
-func (all *items) add(p parts.Part) error {
+// add adds the next part of the run.
+func (all *items) add(p parts.Part) {
 	seen := map[identity]bool{}
 	for _, m := range p.Machines() {
 		switch model := m.Kind().Model(); {
@@ -105,7 +105,6 @@ func (all *items) add(p parts.Part) error {
 		slices.SortStableFunc(all.entries.items, byPosition)
 		slices.SortStableFunc(all.leaders.items, byPosition)
 	}
-	return nil
 }
 
 func (all *items) noteLabel(m *replay.Machine) {

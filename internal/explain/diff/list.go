@@ -16,16 +16,10 @@ const (
 
 // list adds a row for each pair that differs, and folds the others.
 func (d *Diff) list(t *table, compared pairing) {
-	all, same := compared.pairs, compared.earlier
-	for ; len(all) > 0 && all[0].likeness() == equal; all = all[1:] {
-		same.add(all[0].item().Type)
-	}
-	if same.total() > 0 {
-		t.note(same.text("is", "are") + " the same")
-	}
+	all := t.foldEqual(compared.pairs, compared.earlier)
 	for shown := 0; len(all) > 0; {
 		if n := leading(all, func(p pair) bool { return p.likeness() != different }); n > 0 {
-			d.fold(t, all[:n])
+			t.fold(all[:n])
 			all = all[n:]
 			continue
 		}
@@ -64,23 +58,24 @@ func leading(all []pair, test func(pair) bool) (n int) {
 }
 
 // fold adds a line for pairs that do not differ. For a single one, it adds the times if those do.
-func (d *Diff) fold(t *table, all []pair) {
-	if n := leading(all, func(p pair) bool { return p.likeness() == equal }); n > 0 {
-		t.note(counted(all[:n], "is", "are") + " the same")
-		all = all[n:]
-	}
-	if len(all) == 0 {
+func (t *table) fold(all []pair) {
+	if all = t.foldEqual(all, typeCounts{}); len(all) == 0 {
 		return
 	}
 	order := ""
 	if slices.ContainsFunc(all, func(p pair) bool { return p[1].Moved }) {
 		order = " but another order"
 	}
+	var counts typeCounts
+	for _, p := range all {
+		counts.add(p.item().Type)
+	}
+	text := counts.text("has", "have")
 	if all[0][0].Type == typeEntry {
-		t.note(counted(all, "has", "have") + " the same fate" + order)
+		t.note(text + " the same fate" + order)
 		return
 	}
-	text := counted(all, "has", "have") + " the same outcome" + order
+	text += " the same outcome" + order
 	if p := all[0]; len(all) == 1 && p[0].Ended {
 		if a, b := human.Duration(p[0].Took), human.Duration(p[1].Took); a != b {
 			text += ", in " + a + " and " + b
@@ -89,12 +84,15 @@ func (d *Diff) fold(t *table, all []pair) {
 	t.note(text)
 }
 
-func counted(all []pair, one, many string) string {
-	var counts typeCounts
-	for _, p := range all {
-		counts.add(p.item().Type)
+// foldEqual adds a line for the equal pairs at the start of a list, and for some that are only counted. It returns the rest.
+func (t *table) foldEqual(all []pair, same typeCounts) []pair {
+	for ; len(all) > 0 && all[0].likeness() == equal; all = all[1:] {
+		same.add(all[0].item().Type)
 	}
-	return counts.text(one, many)
+	if same.total() > 0 {
+		t.note(same.text("is", "are") + " the same")
+	}
+	return all
 }
 
 // text says how many items of each type there are, with a verb: "2 writes and 1 read are".

@@ -23,8 +23,8 @@ const (
 // pairs aligns the items of two runs by what they are about. Those without a partner are in order
 // of time.
 func pairs(a, b []Item, kept int) (all []pair) {
-	k := keyring{kept: kept, numbers: map[topic]int{}}
-	x, y := k.keys(a), k.keys(b)
+	numbers := map[topic]int{}
+	x, y := topicKeys(a, kept, numbers), topicKeys(b, kept, numbers)
 	matches := align(x, y)
 	inB, taken := partners(x, y, matches)
 	i, j := 0, 0
@@ -79,23 +79,18 @@ type topic struct {
 	term       uint64
 }
 
-// keyring numbers topics. It only looks at the first kept bytes of a label, and at its length.
-type keyring struct {
-	kept    int
-	numbers map[topic]int
-}
-
-func (k keyring) keys(all []Item) []int {
+// topicKeys numbers the topics of some items. It only looks at the first kept bytes of a label, and at its length.
+func topicKeys(all []Item, kept int, numbers map[topic]int) []int {
 	keys := make([]int, len(all))
 	for i, it := range all {
 		begin, length := uncut(it.Label)
-		t := topic{typ: it.Type, begin: begin[:min(k.kept, len(begin))], length: length}
+		t := topic{typ: it.Type, begin: begin[:min(kept, len(begin))], length: length}
 		if it.Type == typeLeader || it.Label == catalog.TypeNoOp {
 			t.term = it.Term
 		}
-		if keys[i] = k.numbers[t]; keys[i] == 0 {
-			keys[i] = len(k.numbers) + 1
-			k.numbers[t] = keys[i]
+		if keys[i] = numbers[t]; keys[i] == 0 {
+			keys[i] = len(numbers) + 1
+			numbers[t] = keys[i]
 		}
 	}
 	return keys

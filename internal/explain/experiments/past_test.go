@@ -94,7 +94,7 @@ func verdicts(c cluster, run replay.View, after sm.Time) map[string]sm.Time {
 		verdict := fmt.Sprintf("%v", values)
 		all[verdict] = max(all[verdict], took)
 	}
-	for _, x := range incidents.Of(end) {
+	for _, x := range new(incidents.Tracker).At(end) {
 		if x.To > start {
 			add(x.Took(), x.Kind, x.Node, x.Change.Old, x.Blame.Known())
 		}

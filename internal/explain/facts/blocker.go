@@ -28,9 +28,9 @@ func BlockerOf(v replay.View, node string) (b Blocker) {
 			b.Main = v.Of(m)
 		}
 	})
-	if b.Disk = b.Main; b.Main.Known() && !catalog.IsDisk(b.Main.Kind().Model()) {
+	if b.Disk = b.Main; b.Main.Known() && !IsDisk(b.Main) {
 		b.Disk = Effect(v, b.Main, func(step replay.MachineView, _ string) bool {
-			return catalog.IsDisk(step.Kind().Model()) && step.Open()
+			return IsDisk(step) && step.Open()
 		})
 	}
 	term := oldestMeta(v, node)

@@ -30,7 +30,7 @@ type Shipment struct {
 
 // ShipmentTo returns the snapshot that a follower is getting, if its bytes matter.
 func ShipmentTo(v replay.View, leader, follower string) (s Shipment, ok bool) {
-	options, _ := recorded.Cluster(v.Timeline())
+	options := OptionsOf(v)
 	bytesMatter := options.SnapshotSize > 0 || recorded.HasRates(v.Timeline())
 	if !bytesMatter || !v.Node(follower).Up {
 		return s, false
@@ -46,7 +46,7 @@ func shipmentStep(v replay.View, leader, follower string) (step replay.MachineVi
 			step = m
 		}
 	}
-	if !step.Known() || step.Kind().Model() != catalog.InstallRPC {
+	if !Is(step, catalog.InstallRPC) {
 		return step
 	}
 	install := EffectAs(v, step, catalog.ArrivesAs)
@@ -54,7 +54,7 @@ func shipmentStep(v replay.View, leader, follower string) (step replay.MachineVi
 		return replay.MachineView{}
 	}
 	hasBytes := func(op replay.MachineView, _ string) bool {
-		return catalog.IsDisk(op.Kind().Model()) && op.Number(catalog.AttrBytes) > 0
+		return IsDisk(op) && op.Number(catalog.AttrBytes) > 0
 	}
 	return cmp.Or(Effect(v, install, hasBytes), step)
 }
@@ -76,7 +76,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 	}
 	r := v.Of(all[len(all)-1])
 	// A pipeline has two deadlines, and raft gives it up after a failure.
-	if r.Kind().Model() != catalog.AppendRPC || r.Number(catalog.AttrPipelined) != 0 || r.Number(catalog.AttrTerm) != v.Node(leader).Term {
+	if !Is(r, catalog.AppendRPC) || r.Number(catalog.AttrPipelined) != 0 || r.Number(catalog.AttrTerm) != v.Node(leader).Term {
 		return b, false
 	}
 	if began := quantity.Rate(r.Number(catalog.AttrRate)); r.Open() && began > 0 {
@@ -84,7 +84,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 	} else if r.StateName() != catalog.Failed {
 		return b, false
 	}
-	options, _ := recorded.Settings(v.Timeline(), v.Events(), leader)
+	options, _ := SettingsOf(v, leader)
 	b = Oversized{
 		Request: r, Payload: payload.Payload{Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate},
 		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout, Limit: options.MaxAppendEntries,

@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -30,11 +29,9 @@ type CallError struct {
 
 // ErrorOf returns the cause of a failed attempt. Stores and applications have errors of their own, so it mostly goes by what happened.
 func ErrorOf(v replay.View, m replay.MachineView) CallError {
-	failed, _, _ := m.Entered(m.State())
-	_, end := around(v, failed)
+	_, end := around(v, LastMove(m))
 	node, then := m.Node(), v.Timeline().At(end)
-	life := then.Of(v.Timeline().At(m.BornEvent()).Newest(catalog.Node, node).Machine)
-	_, hasOptions := recorded.Cluster(v.Timeline())
+	life := then.Of(Before(v, m).Newest(catalog.Node, node).Machine)
 	down, _ := LastStepDown(then, node)
 	failure, kind := catalog.ParseFailure(m.Text(catalog.AttrTold)), m.Kind().Model()
 	switch {
@@ -47,8 +44,8 @@ func ErrorOf(v replay.View, m replay.MachineView) CallError {
 			down = StepDown{}
 		}
 		return CallError{Cause: NotLeader, StepDown: down}
-	case !RecordsOf(v.Timeline()).Raft, then.Unseen(node), !life.Known() && !hasOptions: // the node may run unrecorded
-	case !life.Known() || !life.Open() || then.Node(node).Stopping:
+	case !RecordsOf(v.Timeline()).Raft, then.Unseen(node), !life.Known() && !Simulated(v): // the node may run unrecorded
+	case !IsOpen(life) || then.Node(node).Stopping:
 		return CallError{Cause: NodeDown, By: life}
 	case down.Event > m.BornEvent():
 		return CallError{Cause: LostLeadership, StepDown: down}
@@ -84,9 +81,8 @@ func TimeoutStageOf(v replay.View, write replay.MachineView) TimeoutStage {
 		return 0
 	}
 	taken := Entered(v, apply.Machine, catalog.Appending)
-	_, hasOptions := recorded.Cluster(v.Timeline())
 	switch queued := min(taken, EndOf(v, apply.Machine), v.Now()) - apply.Born(); {
-	case queued > timeout && ApplyBuffer(v) > 0, queued > 2*timeout && !hasOptions: // a real server's timer can be late
+	case queued > timeout && ApplyBuffer(v) > 0, queued > 2*timeout && !Simulated(v): // a real server's timer can be late
 		return InBuffer
 	case taken < Forever:
 		return TakenInTime
@@ -98,7 +94,7 @@ func TimeoutStageOf(v replay.View, write replay.MachineView) TimeoutStage {
 
 // ApplyBuffer returns how many writes fit into the buffer of BatchApplyCh, or 0 if the run does not show one.
 func ApplyBuffer(v replay.View) int {
-	if c, _ := recorded.Cluster(v.Timeline()); c.BatchApplyCh {
+	if c := OptionsOf(v); c.BatchApplyCh {
 		return c.MaxAppendEntries
 	}
 	return 0

@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -25,13 +24,13 @@ const contactsBack = 64
 func lastContact(v replay.View, n replay.NodeState) (b Bounds) {
 	for _, kind := range []*sm.Kind{catalog.AppendFollower, catalog.Install, catalog.Vote} {
 		for m := range v.Recent(kind, n.Name, contactsBack) {
-			isPreVote := kind == catalog.Vote && catalog.ParseLabel(m.Label()).Form == catalog.LabelPreVote
+			isPreVote := kind == catalog.Vote && IsPreVote(m)
 			if m.Life() == n.Life && m.StateName() == catalog.Done && !isPreVote {
 				b = b.atLeast(m.Since())
 			}
 		}
 	}
-	switch c, _ := recorded.Cluster(v.Timeline()); {
+	switch c := OptionsOf(v); {
 	case !c.Quiet:
 	case n.Leader != "":
 		b = b.atLeast(sureHeartbeat(v, n))
@@ -46,7 +45,7 @@ func lastContact(v replay.View, n replay.NodeState) (b Bounds) {
 
 // LastChance returns the latest time at which a node can have got a message without events from a peer.
 func LastChance(v replay.View, node, peer string) sm.Time {
-	c, _ := recorded.Cluster(v.Timeline())
+	c := OptionsOf(v)
 	return min(v.Now(), lastSend(v, node, peer)+sm.Time(c.Net.Hi))
 }
 
@@ -78,10 +77,10 @@ func sureHeartbeat(v replay.View, n replay.NodeState) sm.Time {
 	if !RecordsOf(v.Timeline()).Repeatable || !getsHeartbeats(then, n.Leader, n.Name) || then.IsCut(n.Name, n.Leader) {
 		return 0
 	}
-	c, _ := recorded.Cluster(v.Timeline())
+	c := OptionsOf(v)
 	timeout, elected := TimeoutsOf(then, n.Leader).Heartbeat, then.Newest(catalog.Node, n.Leader).Since()
 	disturbed := max(lastCutOrHeal(then), v.Newest(catalog.Node, n.Name).Since())
-	if m := newestHeartbeat(v, n.Leader, n.Name); m.Known() && m.Fault().Verb != "" {
+	if m := NewestTo(v, catalog.Heartbeat, n.Leader, n.Name, contactsBack); m.Known() && m.Fault().Verb != "" {
 		if disturbed = max(disturbed, m.Since()); m.Open() {
 			return 0
 		}
@@ -98,19 +97,10 @@ func getsHeartbeats(v replay.View, leader, node string) bool {
 	if !HearsLeader(v, leader, node) || v.Node(node).Frozen {
 		return false
 	}
-	m := newestHeartbeat(v, leader, node)
-	if !m.Known() || !m.Open() || m.StateName() != catalog.Sent {
+	m := NewestTo(v, catalog.Heartbeat, leader, node, contactsBack)
+	if !IsOpen(m) || m.StateName() != catalog.Sent {
 		return true
 	}
 	_, lost := v.Lost(m.Machine)
 	return !lost && !m.IsHeld()
-}
-
-func newestHeartbeat(v replay.View, leader, node string) replay.MachineView {
-	for m := range v.Recent(catalog.Heartbeat, leader, contactsBack) {
-		if _, to, _ := m.Ends(); to == node {
-			return m
-		}
-	}
-	return replay.MachineView{}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -66,7 +65,7 @@ func behindRemovals(v replay.View, kinds []*sm.Kind, op *replay.Machine, from, t
 func waitsForRemoval(v replay.View, op, removal *replay.Machine) bool {
 	switch barrier := barrierOf(v, removal); op.Kind().Model() {
 	case catalog.Snapshot:
-		return sharesDisk(v)
+		return OptionsOf(v).SharedDisk
 	case catalog.Meta:
 		return !barrier.Known()
 	case catalog.Append:
@@ -94,11 +93,11 @@ const snapshotsBack = 8
 
 // snapshotsAhead returns the snapshots that may keep an operation from the disk after a time, in the order of their turns.
 func snapshotsAhead(v replay.View, op *replay.Machine, from sm.Time) (turns []*replay.Machine) {
-	if !sharesDisk(v) {
+	if !OptionsOf(v).SharedDisk {
 		return nil
 	}
 	all, queued := v.ByKindOn(catalog.Snapshot, op.Node()), At(v, op.Born())
-	n := sort.Search(len(all), func(i int) bool { return all[i].Born() > op.Born() })
+	n := bornBy(all, op.Born())
 	for _, m := range all[max(0, n-snapshotsBack):n] {
 		if m != op && EndOf(v, m) > from && queued.Of(m).Number(catalog.AttrIndex) > 0 {
 			turns = append(turns, m)
@@ -115,9 +114,4 @@ func turnOf(v replay.View, op *replay.Machine) sm.Time {
 		return min(began, holds[0].From)
 	}
 	return began
-}
-
-func sharesDisk(v replay.View) bool {
-	options, _ := recorded.Cluster(v.Timeline())
-	return options.SharedDisk
 }

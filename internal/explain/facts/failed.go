@@ -38,14 +38,6 @@ type FailedWrite struct {
 // FailedWrites has the writes of each Fate, in the order in which they ended. It never changes.
 type FailedWrites [fates][]FailedWrite
 
-// Len returns the number of writes.
-func (f *FailedWrites) Len() (n int) {
-	for _, writes := range f {
-		n += len(writes)
-	}
-	return n
-}
-
 // Fates returns the number of fates that occur.
 func (f *FailedWrites) Fates() (n int) {
 	for _, writes := range f {

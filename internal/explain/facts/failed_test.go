@@ -2,6 +2,7 @@ package facts_test
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	"raftscope/internal/explain/facts"
@@ -21,8 +22,8 @@ advance 10s`)
 			t.Fatalf("fate %d has %v, want %s", fate, end[fate], want)
 		}
 	}
-	if later := kept.Since(run.View(), end[facts.NeverStored][0].Event+1); later.Len() != 2 {
-		t.Errorf("%d writes failed after the first one, want 2", later.Len())
+	if later := kept.Since(run.View(), end[facts.NeverStored][0].Event+1); len(slices.Concat(later[:]...)) != 2 {
+		t.Errorf("%d writes failed after the first one, want 2", len(slices.Concat(later[:]...)))
 	}
 	undecided := 0
 	for n := end[facts.Lost][0].Event; n < run.Events(); n++ {

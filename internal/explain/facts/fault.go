@@ -60,7 +60,7 @@ func origin(by string) catalog.Hold {
 
 // FailedDisk returns the disk operation that failed while the receiver handled a request, or the zero view.
 func FailedDisk(v replay.View, handler replay.MachineView) replay.MachineView {
-	return Effect(v, handler, func(op replay.MachineView, _ string) bool { return catalog.IsDisk(op.Kind().Model()) && op.Failed() })
+	return Effect(v, handler, func(op replay.MachineView, _ string) bool { return IsDisk(op) && op.Failed() })
 }
 
 // FaultBehind returns the fault that made an operation fail. For a request, that can be a fault of the receiver's disk, also of

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -30,7 +29,7 @@ func GapBefore(v replay.View, leader string, next uint64) (g Gap, ok bool) {
 			_, last, _ := op.Range()
 			afterOwnSnapshot := BlockerOf(At(v, op.Born()), leader).Disk.Machine != op.Machine
 			g.Compacted = afterOwnSnapshot && last+1 >= max(next, g.First)
-			g.Setting = TrailingLogs(v.Timeline().At(op.BornEvent()), leader)
+			g.Setting = TrailingLogs(Before(v, op), leader)
 			break
 		}
 	}
@@ -48,7 +47,7 @@ func GapOf(v replay.View, install *replay.Machine) (leader string, g Gap) {
 // TrailingLogs returns the option of a node at a moment, as commands spell it. Real servers do not record the value, so they get
 // only the name.
 func TrailingLogs(v replay.View, node string) string {
-	if options, ok := recorded.Settings(v.Timeline(), v.Events(), node); ok {
+	if options, ok := SettingsOf(v, node); ok {
 		return "TrailingLogs=" + strconv.FormatUint(options.TrailingLogs, 10)
 	}
 	return "TrailingLogs"

@@ -74,3 +74,12 @@ func First(v replay.View, from int, holds func(replay.View) bool) replay.View {
 	t := v.Timeline()
 	return t.At(from + sort.Search(v.Events()-from, func(i int) bool { return holds(t.At(from + i)) }))
 }
+
+// TermAt returns the term of the entry that a node's log has at an index.
+func TermAt(v replay.View, node string, index uint64) (term uint64, ok bool) {
+	var room [1]*replay.Machine
+	for _, entry := range v.AppendLog(room[:0], node, index, index) {
+		term, _, ok = entry.Position()
+	}
+	return term, ok
+}

@@ -3,7 +3,6 @@ package facts
 import (
 	"cmp"
 	"slices"
-	"sort"
 
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -33,26 +32,18 @@ func LimitOf(v replay.View, leader string, from, to sm.Time) Limit {
 	if to < v.Now() {
 		v = v.Timeline().AtTime(to)
 	}
-	needs := v.Quorum(leader).Needs()
-	var peers []string
-	for _, voter := range v.Voters(leader) {
-		if voter == leader {
-			needs--
-		} else {
-			peers = append(peers, voter)
-		}
-	}
+	peers, needs := VotersOf(v, leader)
 	if needs < 1 || needs > len(peers) {
 		return Limit{}
 	}
-	slices.SortStableFunc(peers, func(a, b string) int { return cmp.Compare(v.Progress(leader, b).Match, v.Progress(leader, a).Match) })
-	return LimitTo(v, leader, peers[needs-1], from)
+	slices.SortStableFunc(peers, func(a, b Voter) int { return cmp.Compare(b.Match, a.Match) })
+	return LimitTo(v, leader, peers[needs-1].Node, from)
 }
 
 // LimitTo returns the Limit of the replication to one follower since a time.
 func LimitTo(v replay.View, leader, peer string, since sm.Time) (l Limit) {
 	all := v.Requests(leader, peer)
-	start := sort.Search(len(all), func(i int) bool { return all[i].Born() >= since })
+	start := bornBy(all, since-1)
 	var first, last replay.MachineView
 	var sampled, full, waited, size, depth int
 	for i := start; i < len(all); i += 1 + (len(all)-start)/limitSampleMax {
@@ -92,8 +83,7 @@ func LimitTo(v replay.View, leader, peer string, since sm.Time) (l Limit) {
 func DiskLimitOf(v replay.View, leader string, from, to sm.Time) Limit {
 	options, known := recorded.Cluster(v.Timeline())
 	all := v.ByKindOn(catalog.Append, leader)
-	all = all[:sort.Search(len(all), func(i int) bool { return all[i].Born() > to })]
-	all = all[sort.Search(len(all), func(i int) bool { return all[i].Born() >= from }):]
+	all = BornSince(all[:bornBy(all, to)], from)
 	sampled, full := 0, 0
 	for i := 0; i < len(all); i += 1 + len(all)/limitSampleMax {
 		sampled++
@@ -112,7 +102,7 @@ func DiskLimitOf(v replay.View, leader string, from, to sm.Time) Limit {
 func LeftEntries(v replay.View, request *replay.Machine) bool {
 	m := v.Of(request)
 	n := m.Number(catalog.AttrEntries)
-	return n > 0 && v.Timeline().At(m.BornEvent()).LogSpan(m.Node()).Stored > m.Number(catalog.AttrPrevIndex)+n
+	return n > 0 && Before(v, m).LogSpan(m.Node()).Stored > m.Number(catalog.AttrPrevIndex)+n
 }
 
 // InFlightMax is the largest value of MaxRPCsInFlight that makes a difference.

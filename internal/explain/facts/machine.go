@@ -1,8 +1,11 @@
 package facts
 
 import (
+	"sort"
+
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Is reports whether a machine exists, and is of a kind.
@@ -39,4 +42,55 @@ func CauseAs(v replay.View, op replay.MachineView, role string) replay.MachineVi
 		}
 	}
 	return replay.MachineView{}
+}
+
+// IsMessage reports whether a machine exists, and is a request as its sender sees it.
+func IsMessage(m replay.MachineView) bool { return m.Known() && catalog.IsMessage(m.Kind().Model()) }
+
+// IsDisk reports whether a machine exists, and is an operation of a disk.
+func IsDisk(m replay.MachineView) bool { return m.Known() && catalog.IsDisk(m.Kind().Model()) }
+
+// BornSince returns those of some machines, the oldest first, that were born at a time or later.
+func BornSince(all []*replay.Machine, at sm.Time) []*replay.Machine { return all[bornBy(all, at-1):] }
+
+// bornBy counts those that were born at a time or earlier.
+func bornBy(all []*replay.Machine, at sm.Time) int {
+	return sort.Search(len(all), func(i int) bool { return all[i].Born() > at })
+}
+
+// NewestTo returns a node's newest message or replication to a peer, among the newest ones of its kind. It may be the zero view.
+func NewestTo(v replay.View, kind *sm.Kind, node, peer string, back int) replay.MachineView {
+	for m := range v.Recent(kind, node, back) {
+		if _, to, _ := m.Ends(); to == peer {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// LastEvent returns the position of a machine's newest event.
+func LastEvent(m replay.MachineView) int {
+	events := m.Events()
+	return int(events[len(events)-1])
+}
+
+// SetAt returns the position of the event that has last set an attribute, or 0.
+func SetAt(m replay.MachineView, key string) int {
+	for _, a := range m.Attrs() {
+		if a.Key == key {
+			return a.Event
+		}
+	}
+	return 0
+}
+
+// IsPreVote reports whether a vote is only a pre-vote.
+func IsPreVote(m replay.MachineView) bool {
+	return catalog.ParseLabel(m.Label()).Form == catalog.LabelPreVote
+}
+
+// IndexOf returns the index of an entry.
+func IndexOf(entry *replay.Machine) uint64 {
+	_, index, _ := entry.Position()
+	return index
 }

@@ -55,7 +55,7 @@ func newMajority(v replay.View, leader string, index uint64, requests map[string
 	q := Majority{Leader: leader, Index: index, Voters: len(v.Voters(leader)), IsVoter: all.HasVote(), Needs: all.Needs(), Known: all.Needs() - needed}
 	for _, x := range others {
 		x.Request = requests[x.Node]
-		if r := x.Request; x.Absence == Unreachable && r.Known() && r.Open() && r.StateName() != catalog.Sent {
+		if r := x.Request; x.Absence == Unreachable && IsOpen(r) && r.StateName() != catalog.Sent {
 			x.Absence = Present // the request passed the link before that was cut
 		}
 		switch {
@@ -92,12 +92,8 @@ func stores(v replay.View, node string, term, index uint64) bool {
 	if v.LogSpan(node).Stored < index {
 		return false
 	}
-	log := v.LogBetween(node, index, index)
-	if len(log) == 0 {
-		return false
-	}
-	t, _, _ := log[0].Position()
-	return t == term
+	stored, has := TermAt(v, node, index)
+	return has && stored == term
 }
 
 // requestsBack limits the search for requests with an entry.

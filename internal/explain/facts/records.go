@@ -1,6 +1,10 @@
 package facts
 
-import "raftscope/replay"
+import (
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+)
 
 // Records says what the events of a run show. Ask it instead of asking where the run comes from.
 type Records struct {
@@ -20,8 +24,24 @@ func RecordsOf(t *replay.Timeline) Records {
 		return Records{Raft: true}
 	case !t.HasRoles(): // server logs
 		return Records{}
-	case t.WallClock():
-		return Records{Raft: true, CommitIndexes: true, Arrivals: true, Faults: true}
 	}
-	return Records{Raft: true, CommitIndexes: true, Arrivals: true, Faults: true, Repeatable: true}
+	return Records{Raft: true, CommitIndexes: true, Arrivals: true, Faults: true, Repeatable: !t.WallClock()}
+}
+
+// Simulated reports whether the network was simulated. Every message that will arrive then has an
+// arrival time.
+func Simulated(v replay.View) bool {
+	_, ok := recorded.Cluster(v.Timeline())
+	return ok
+}
+
+// OptionsOf returns the options with which a simulated cluster has started, see recorded.Cluster.
+func OptionsOf(v replay.View) *grammar.Cluster {
+	options, _ := recorded.Cluster(v.Timeline())
+	return options
+}
+
+// SettingsOf returns the options that a node has now, see recorded.Settings.
+func SettingsOf(v replay.View, node string) (_ *grammar.Cluster, ok bool) {
+	return recorded.Settings(v.Timeline(), v.Events(), node)
 }

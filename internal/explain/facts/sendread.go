@@ -9,7 +9,7 @@ import (
 
 // IsReading reports whether a machine is a replication that is reading the snapshot that it will send.
 func IsReading(m replay.MachineView) bool {
-	return m.Known() && m.Kind().Model() == catalog.Replication && m.Open() && m.Number(catalog.AttrReading) > 0
+	return Is(m, catalog.Replication) && m.Open() && m.Number(catalog.AttrReading) > 0
 }
 
 // StoppedAtRead returns a leader's replication to a peer, if its last try has not got past the read of a snapshot: that is still
@@ -19,7 +19,7 @@ func StoppedAtRead(v replay.View, leader, peer string) replay.MachineView {
 		if from, to, _ := m.Ends(); from != leader || to != peer {
 			continue
 		}
-		read, requests := setAt(m, catalog.AttrReading), v.Requests(leader, peer)
+		read, requests := SetAt(m, catalog.AttrReading), v.Requests(leader, peer)
 		if read > 0 && (len(requests) == 0 || requests[len(requests)-1].BornEvent() < read) {
 			return m
 		}
@@ -33,18 +33,8 @@ func ReadError(m replay.MachineView) string {
 	if !m.Known() {
 		return ""
 	}
-	if ofEarlierRead := IsReading(m) && setAt(m, catalog.AttrFault) < setAt(m, catalog.AttrReading); ofEarlierRead {
+	if ofEarlierRead := IsReading(m) && SetAt(m, catalog.AttrFault) < SetAt(m, catalog.AttrReading); ofEarlierRead {
 		return "" // a replication keeps its last fault
 	}
 	return m.Fault().Error
-}
-
-// setAt returns the position of the event that has last set an attribute, or 0.
-func setAt(m replay.MachineView, key string) int {
-	for _, a := range m.Attrs() {
-		if a.Key == key {
-			return a.Event
-		}
-	}
-	return 0
 }

@@ -23,13 +23,13 @@ const missedBack = 8192
 // MissedBy returns what a read has missed. It is zero for a read without a result, and for other machines.
 func MissedBy(v replay.View, read replay.MachineView) (m Missed) {
 	for write, entry := range missedWrites(v, read, &m.More) {
-		if m.Writes++; m.First == nil || entryIndex(entry) < entryIndex(m.First) {
+		if m.Writes++; m.First == nil || IndexOf(entry) < IndexOf(m.First) {
 			m.First = entry
 		}
-		if m.Last == nil || entryIndex(entry) > entryIndex(m.Last) {
+		if m.Last == nil || IndexOf(entry) > IndexOf(m.Last) {
 			m.Last, m.Newest = entry, write
 		}
-		if told, _, _ := write.Entered(write.State()); told < read.BornEvent() && !m.Earlier.Known() {
+		if LastMove(write) < read.BornEvent() && !m.Earlier.Known() {
 			m.Earlier = write
 		}
 	}
@@ -63,7 +63,7 @@ func missedWrites(v replay.View, read replay.MachineView, more *bool) iter.Seq2[
 			}
 			switch entry := EffectAs(then, EffectAs(then, write, catalog.Proposes), catalog.Becomes).Machine; {
 			case entry == nil:
-			case entryIndex(entry) > has:
+			case IndexOf(entry) > has:
 				if inRow = 0; catalog.ParseRequest(write.Label()).HasKey(get.Args) && !yield(write, entry) {
 					return
 				}
@@ -77,11 +77,6 @@ func missedWrites(v replay.View, read replay.MachineView, more *bool) iter.Seq2[
 	}
 }
 
-func entryIndex(entry *replay.Machine) uint64 {
-	_, index, _ := entry.Position()
-	return index
-}
-
 // dataIndex returns the last entry in a node's data. A state machine on disk has some before it applies anything.
 func dataIndex(v replay.View, node string) uint64 {
 	life := v.Newest(catalog.Node, node)
@@ -93,7 +88,7 @@ func dataIndex(v replay.View, node string) uint64 {
 
 // AppliedAfter returns when a node's data first had an entry, after an event. ok is false if it has not got that far.
 func AppliedAfter(v replay.View, node string, entry *replay.Machine, event int) (at sm.Time, ok bool) {
-	has := func(v replay.View) bool { return dataIndex(v, node) >= entryIndex(entry) }
+	has := func(v replay.View) bool { return dataIndex(v, node) >= IndexOf(entry) }
 	for _, life := range v.ByKindOn(catalog.Node, node) { // each life applies the log anew
 		end := v
 		if m := v.Of(life); !m.Open() {

@@ -141,11 +141,11 @@ func (s *StepDown) read(v replay.View, e *sm.Event) {
 			return
 		}
 		switch state := m.Kind().StateName(e.State); {
-		case state == catalog.Rejected && catalog.IsMessage(m.Kind().Model()):
+		case state == catalog.Rejected && IsMessage(m):
 			s.readAnswer(m)
 		case state == catalog.Processing:
 			s.readRequest(v, m)
-		case state == catalog.Failed && m.Kind().Model() == catalog.Append:
+		case state == catalog.Failed && Is(m, catalog.Append):
 			s.Cause, s.By, s.DoneAnyway = StoreError, m, m.DoneAnyway()
 		}
 	}
@@ -167,7 +167,7 @@ func (s *StepDown) readLog(line string) {
 
 func (s *StepDown) readAnswer(m replay.MachineView) {
 	asked := s.Term
-	if m.Kind().Model() == catalog.PreVoteRPC { // raft asks for, and compares with, the next term
+	if Is(m, catalog.PreVoteRPC) { // raft asks for, and compares with, the next term
 		asked++
 	}
 	if r := catalog.ParseRefusal(m.Text(catalog.AttrReason)); r.Term > asked {
@@ -178,13 +178,8 @@ func (s *StepDown) readAnswer(m replay.MachineView) {
 
 func (s *StepDown) readRequest(v replay.View, m replay.MachineView) {
 	kind, term := m.Kind().Model(), m.Number(catalog.AttrTerm)
-	var message replay.MachineView
-	for _, l := range m.Causes() {
-		if l.Role == catalog.ArrivesAs {
-			message = v.Of(l.Machine)
-		}
-	}
-	asksForVote := kind == catalog.Vote && term > s.Term && catalog.ParseLabel(m.Label()).Form != catalog.LabelPreVote
+	message := CauseAs(v, m, catalog.ArrivesAs)
+	asksForVote := kind == catalog.Vote && term > s.Term && !IsPreVote(m)
 	switch detour, astray := message.Detour(); {
 	case asksForVote && (m.Number(catalog.AttrTransfer) != 0 || message.Known() && message.Number(catalog.AttrTransfer) != 0):
 		s.Cause = HandedOver
@@ -206,7 +201,7 @@ func (s *StepDown) readEarlier(v replay.View, event int) {
 	const eventsBack, requestsBack = 256, 4
 	for i := event - 1; i >= max(0, event-eventsBack) && s.Cause == 0; i-- {
 		if e := v.Timeline().Event(i); e.Type == sm.Attributed && e.Node == s.Node && e.Key == catalog.AttrReason {
-			if m := v.Machine(e.Machine); m.Known() && catalog.IsMessage(m.Kind().Model()) {
+			if m := v.Machine(e.Machine); IsMessage(m) {
 				s.readAnswer(m)
 			}
 		}

@@ -15,7 +15,7 @@ type Timeouts struct{ Heartbeat, Election, Lease sm.Time }
 
 // TimeoutsOf returns the timeouts of a node, after the commands reload and timeouts. They are zero if the run does not record them.
 func TimeoutsOf(v replay.View, node string) Timeouts {
-	c, ok := recorded.Settings(v.Timeline(), v.Events(), node)
+	c, ok := SettingsOf(v, node)
 	life := v.Newest(catalog.Node, node)
 	if !ok || !life.Known() {
 		return Timeouts{}
@@ -34,7 +34,7 @@ func ShortenedLease(v replay.View, node string) (lease sm.Time, ok bool) {
 			factor = c.Factor
 		}
 	}
-	c, _ := recorded.Settings(v.Timeline(), v.Events(), node)
+	c, _ := SettingsOf(v, node)
 	lease = scaledBy(c.HeartbeatTimeout, factor)
 	return lease, lease < sm.Time(c.LeaderLeaseTimeout)
 }
@@ -54,7 +54,7 @@ func HeartbeatInterval(v replay.View, leader string) sm.Time {
 	if leader == "" || !r.Known() {
 		return 0
 	}
-	if now := TimeoutsOf(v, leader).Heartbeat; now != TimeoutsOf(v.Timeline().At(r.BornEvent()), leader).Heartbeat {
+	if now := TimeoutsOf(v, leader).Heartbeat; now != TimeoutsOf(Before(v, r), leader).Heartbeat {
 		return now / 10 // the attribute is from before a reload
 	}
 	return sm.Time(r.Number(catalog.AttrHeartbeatEvery))

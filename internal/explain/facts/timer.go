@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -30,14 +29,13 @@ type Reading struct {
 
 // CanTimeOut reports whether a timer can make a node campaign, and the run records its timeouts.
 func CanTimeOut(v replay.View, n replay.NodeState) bool {
-	_, ok := recorded.Cluster(v.Timeline())
 	waits := n.Up && !n.Paused && !n.Stopping && (n.Role == catalog.Follower || n.Role == catalog.Candidate)
-	return ok && waits && v.Quorum(n.Name).HasVote() && YieldsTo(v, n) == "" && !v.Restoring(n.Name).Known()
+	return Simulated(v) && waits && v.Quorum(n.Name).HasVote() && YieldsTo(v, n) == "" && !v.Restoring(n.Name).Known()
 }
 
 // YieldsTo returns the node that must win before a follower may campaign, because of the cluster's option leader. It is "" otherwise.
 func YieldsTo(v replay.View, n replay.NodeState) string {
-	c, _ := recorded.Cluster(v.Timeline())
+	c := OptionsOf(v)
 	if c.Leader == n.Name || n.Role != catalog.Follower || v.Newest(catalog.Replication, "").Known() {
 		return ""
 	}
@@ -83,7 +81,7 @@ func TimerOf(v replay.View, n replay.NodeState) Timer {
 // setupEnd returns when a node last wrote its term or vote, or restored a snapshot. The timer of a role starts after that.
 func setupEnd(v replay.View, node string) (at sm.Time) {
 	for _, kind := range []*sm.Kind{catalog.Meta, catalog.Restore} {
-		if m := v.Newest(kind, node); m.Known() && m.Open() {
+		if m := v.Newest(kind, node); IsOpen(m) {
 			at = max(at, v.Now(), m.Due())
 		} else if m.Known() {
 			at = max(at, m.Since())

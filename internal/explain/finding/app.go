@@ -129,13 +129,12 @@ func DeathClass(blame *source.Blame) Class {
 
 // placeInApp returns the part of the user's code that a violation is about.
 func (s *scene) placeInApp() string {
-	if s.breaks(catalog.RuleLogStore) {
+	switch s.Rule {
+	case catalog.RuleLogStore:
 		return inStore
-	}
-	if s.breaks(catalog.RuleSnapshotStore) {
+	case catalog.RuleSnapshotStore:
 		return inSnapshots
-	}
-	if s.breaks(catalog.RuleOneServer, catalog.RuleServesAgain, catalog.RuleHandlerReturns) {
+	case catalog.RuleOneServer, catalog.RuleServesAgain, catalog.RuleHandlerReturns:
 		return inServer
 	}
 	return inFSM

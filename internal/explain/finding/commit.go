@@ -38,8 +38,7 @@ func (s *scene) commitsByEmptyRequest() bool {
 		return false
 	}
 	sent := facts.CauseAs(s.View, request, catalog.ArrivesAs)
-	for _, next := range s.before(sent).LogBetween(sent.Node(), lastOf(request)+1, lastOf(request)+1) {
-		term, _, _ := next.Position()
+	if term, has := facts.TermAt(s.before(sent), sent.Node(), lastOf(request)+1); has {
 		return term >= request.Number(catalog.AttrTerm)
 	}
 	return lastOf(request) > 0 // a leader's log is never empty

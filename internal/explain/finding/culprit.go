@@ -33,15 +33,16 @@ func (e Exhibit) CulpritIn(s Step) (Culprit, error) {
 	if err != nil {
 		return Culprit{}, fmt.Errorf("the filter %q: %w", e.site.event, err)
 	}
+	function, _, _ := strings.Cut(e.site.says, " ")
 	for i := s.After.Events() - 1; i >= 0; i-- {
 		if filter.Event(t, i) {
 			return Culprit{
 				At: t.At(t.EndOfInstant(i)), Node: e.site.node, Event: i, Jobs: e.site.jobs, Peer: e.site.peer,
-				Function: e.site.function, Says: e.site.says, line: e.Source,
+				Function: function, Says: e.site.says, line: e.Source,
 			}, nil
 		}
 	}
-	return Culprit{}, fmt.Errorf("this run does not reach the fault in %s", e.site.function)
+	return Culprit{}, fmt.Errorf("this run does not reach the fault in %s", function)
 }
 
 // Trace is what the running program shows of a culprit.

@@ -51,7 +51,7 @@ func (s *scene) falls() (all []fall) {
 // wasStoring reports whether a node had begun to write a term before an event, and finished after it.
 func (s *scene) wasStoring(life *replay.Machine, term uint64, event int) bool {
 	return slices.ContainsFunc(s.termWrites(life, term), func(write replay.MachineView) bool {
-		return write.BornEvent() < event && event < lastEvent(write)
+		return write.BornEvent() < event && event < facts.LastEvent(write)
 	})
 }
 
@@ -96,7 +96,7 @@ func (s *scene) acceptedOld(f fall, entry replay.MachineView) bool {
 	term, index, _ := entry.Position()
 	for m := range newestFirst(s.View, catalog.AppendFollower, f.node) {
 		sent, carries := m.Number(catalog.AttrTerm), m.Number(catalog.AttrPrevIndex) < index && index <= lastOf(m)
-		if carries && term <= sent && sent < f.from && m.StateName() == catalog.Done && lastEvent(m) > f.event {
+		if carries && term <= sent && sent < f.from && m.StateName() == catalog.Done && facts.LastEvent(m) > f.event {
 			return true
 		}
 	}

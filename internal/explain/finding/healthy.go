@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -125,7 +126,7 @@ func isUnhindered(v replay.View, node string) bool {
 	if !n.Up || n.Stopping || n.Frozen || full || unreadable != "" || hasMoved || isCut {
 		return false
 	}
-	c, _ := recorded.Settings(v.Timeline(), v.Events(), node)
+	c, _ := facts.SettingsOf(v, node)
 	slowest := 5*(c.Net.Hi+c.Disk.Hi+c.Apply.Hi) + c.Capture.Hi + 2*c.CommitTimeout
 	isQuick := slowest < min(c.LeaderLeaseTimeout, c.HeartbeatTimeout, c.RPCTimeout) && c.Bandwidth == 0 && c.DiskRate == 0
 	isHasty := catalog.ParseFactor(v.Newest(catalog.Node, node).Text(catalog.AttrTimeouts)) < 1

@@ -26,10 +26,7 @@ func (s *scene) leaderHangs() bool {
 		return slices.ContainsFunc(s.Roster(), s.hangsInShutdown)
 	}
 	// The violation only names an operation of the disk if that hangs. A disk that is just slow stops no leader.
-	hangs := slices.ContainsFunc(s.Violation.Machines, func(id sm.ID) bool {
-		m := s.Machine(id)
-		return m.Known() && catalog.IsDisk(m.Kind().Model())
-	})
+	hangs := slices.ContainsFunc(s.Violation.Machines, func(id sm.ID) bool { return facts.IsDisk(s.Machine(id)) })
 	forBackup := func(kind *sm.Kind) bool {
 		m := s.Newest(kind, s.culprit)
 		return s.isOverdue(m) && isFor(m, catalog.WhyBackup)

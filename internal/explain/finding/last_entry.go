@@ -63,7 +63,7 @@ func (s *scene) refusesLater(because func(request replay.MachineView) bool) bool
 		if m.Life() < n.Life {
 			break
 		}
-		if m.Life() == n.Life && lastEvent(m) >= s.View.Events() && m.StateName() == catalog.Rejected && because(m) {
+		if m.Life() == n.Life && facts.LastEvent(m) >= s.View.Events() && m.StateName() == catalog.Rejected && because(m) {
 			return true
 		}
 	}
@@ -139,7 +139,7 @@ func (s *scene) remembers(n replay.NodeState, truncated uint64) bool {
 // hadSince reports whether a node has stored an entry at an index after it handled a request.
 func (s *scene) hadSince(node string, index uint64, request replay.MachineView) bool {
 	for entry := range newestFirst(s.View, catalog.Entry, node) {
-		if entry.BornEvent() < lastEvent(request) {
+		if entry.BornEvent() < facts.LastEvent(request) {
 			break
 		}
 		if indexOf(entry) == index && entry.StateName() != catalog.Failed {

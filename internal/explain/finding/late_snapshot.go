@@ -24,7 +24,7 @@ func (s *scene) wentBack() bool {
 		return false
 	}
 	restore := newestDone(s.View, catalog.Restore, node)
-	if !isFor(restore, catalog.WhyInstall) || restore.Life() != s.Node(node).Life {
+	if !isFor(restore, catalog.WhyInstall) || restore.Life() != s.culpritState.Life {
 		return false
 	}
 	index, newest := restore.Number(catalog.AttrIndex), s.before(restore).Node(node).Snapshot // a forged one has no machine
@@ -33,7 +33,7 @@ func (s *scene) wentBack() bool {
 			newest = max(newest, snapshot.Number(catalog.AttrIndex))
 		}
 	}
-	if s.breaks(rules.CachedLastEntry) && s.Node(node).RaftLast > newest {
+	if s.breaks(rules.CachedLastEntry) && s.culpritState.RaftLast > newest {
 		return false
 	}
 	// A compaction leaves a gap right after the old snapshot, and a restored backup leaves one later.

@@ -88,7 +88,7 @@ func (s *scene) lastAnswer(voter, candidate string) replay.MachineView {
 // backs reports whether a voter has lately granted a candidate's last request, and that was no pre-vote.
 func (s *scene) backs(voter, candidate string) bool {
 	vote := s.lastAnswer(voter, candidate)
-	return vote.Known() && s.isRecent(vote) && vote.StateName() == catalog.Done && catalog.ParseLabel(vote.Label()).Form != catalog.LabelPreVote
+	return vote.Known() && s.isRecent(vote) && vote.StateName() == catalog.Done && !facts.IsPreVote(vote)
 }
 
 // isUnknownToVoter reports whether a candidate lacks a majority because of voters that refuse it for not being a voter.

@@ -45,16 +45,11 @@ func (s *scene) place() string {
 	// The machine that changed last shows what raft was doing.
 	var last replay.MachineView
 	for _, id := range s.Violation.Machines {
-		if m := s.Machine(id); m.Known() && (!last.Known() || lastEvent(m) > lastEvent(last)) {
+		if m := s.Machine(id); m.Known() && (!last.Known() || facts.LastEvent(m) > facts.LastEvent(last)) {
 			last = m
 		}
 	}
 	return s.placeOf(last)
-}
-
-func lastEvent(m replay.MachineView) int {
-	events := m.Events()
-	return int(events[len(events)-1])
 }
 
 // placeOf returns the function of raft that a machine stands for, or "".

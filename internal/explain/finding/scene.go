@@ -65,7 +65,7 @@ func (s *scene) lacksEntry() bool {
 }
 
 // before returns the cluster just before a machine was born.
-func (s *scene) before(m replay.MachineView) replay.View { return s.Timeline().At(m.BornEvent()) }
+func (s *scene) before(m replay.MachineView) replay.View { return facts.Before(s.View, m) }
 
 // newestFirst yields the machines of a kind on a node, from all its lives.
 func newestFirst(v replay.View, kind *sm.Kind, node string) iter.Seq[replay.MachineView] {
@@ -116,7 +116,7 @@ func lost(v replay.View, entry replay.MachineView) bool {
 		if m.BornEvent() > firstAt {
 			break
 		}
-		if _, i, _ := m.Position(); i != index {
+		if facts.IndexOf(m) != index {
 			continue
 		}
 		if at, ok := entered(v.Of(m), catalog.Committed); ok && at < firstAt {
@@ -136,10 +136,7 @@ func crashOf(life replay.MachineView) catalog.Crash {
 	return catalog.ParseCrash(life.Text(catalog.AttrReason))
 }
 
-func indexOf(entry replay.MachineView) uint64 {
-	_, index, _ := entry.Position()
-	return index
-}
-
 // isFor reports whether a snapshot or a restore exists, and has a purpose such as catalog.WhyInstall.
 func isFor(m replay.MachineView, why string) bool { return m.Known() && m.Text(catalog.AttrWhy) == why }
+
+func indexOf(entry replay.MachineView) uint64 { return facts.IndexOf(entry.Machine) }

@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -103,7 +104,7 @@ func (s *scene) isCovered(refusal replay.MachineView) bool {
 // ignoresSnapshot reports whether a follower without entries after its snapshot has refused to continue from there. Raft does
 // compare with the snapshot in that case (state.go, getLastEntry).
 func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
-	n, cause := s.Timeline().At(lastEvent(refusal)).Node(refusal.Node()), rejection(refusal).Cause
+	n, cause := s.Timeline().At(facts.LastEvent(refusal)).Node(refusal.Node()), rejection(refusal).Cause
 	continuesSnapshot := refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot
 	if !continuesSnapshot {
 		return false

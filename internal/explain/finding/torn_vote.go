@@ -3,6 +3,7 @@ package finding
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -24,7 +25,7 @@ var tornVote = Finding{
 func (s *scene) electedByTornVote() bool {
 	leader := s.incompleteLeader()
 	return s.electedBy(leader, func(vote replay.MachineView) bool {
-		v := s.Timeline().At(lastEvent(vote))
+		v := s.Timeline().At(facts.LastEvent(vote))
 		return isTorn(v, vote) && !v.Quorum(leader.Node()).UpToDate(vote.Node())
 	})
 }

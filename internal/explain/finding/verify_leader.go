@@ -106,7 +106,7 @@ func (s *scene) waitOf(read replay.MachineView) verifyWait {
 // onlyForWakeUp reports whether the wait ends while the leader wakes up from a pause, and neither with an answer nor with a disk
 // write. Then the call has only waited for the main goroutine, and the answers before were a coincidence.
 func (w verifyWait) onlyForWakeUp(peers []string) bool {
-	options, _ := recorded.Cluster(w.end.Timeline())
+	options := facts.OptionsOf(w.end)
 	now, last := w.end.Now(), w
 	last.from = now
 	wakesUp := slices.ContainsFunc(w.end.Pauses(w.leader, now-sm.Time(options.Net.Hi), now), func(p replay.Hold) bool { return p.From <= w.from })

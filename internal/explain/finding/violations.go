@@ -42,14 +42,12 @@ func panics(v replay.View) (all []rules.Violation) {
 		return nil
 	}
 	for _, m := range v.ByKind(catalog.Node) {
-		if !crashOf(v.Of(m)).LacksEntry() {
+		life := v.Of(m)
+		if !crashOf(life).LacksEntry() {
 			continue
 		}
-		for _, a := range v.Of(m).Attrs() {
-			if a.Key == catalog.AttrReason {
-				all = append(all, violationBy(v.Of(m), PanicRule, m.Node()+" crashes: "+a.Text, v.Timeline().At(a.Event+1)))
-			}
-		}
+		then := v.Timeline().At(facts.SetAt(life, catalog.AttrReason) + 1)
+		all = append(all, violationBy(life, PanicRule, m.Node()+" crashes: "+life.Text(catalog.AttrReason), then))
 	}
 	return all
 }

@@ -3,6 +3,7 @@ package history
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/sm/catalog"
 )
 
@@ -18,8 +19,8 @@ func (h *setting) setBack(k *KeyVerdict, calls []*Call) string {
 			continue
 		}
 		end := open
-		if at, _, ok := r.Entered(r.State()); ok && !r.Open() {
-			end = at
+		if !r.Open() {
+			end = facts.LastMove(r)
 		}
 		if slices.ContainsFunc(calls, func(c *Call) bool {
 			return c.op != opGet && c.Effect != None && c.from < end && (c.index == 0 || c.index > r.Number(catalog.AttrBackup))

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -32,40 +33,39 @@ var effectNames = [...]string{Took: "took effect", MayTake: "may take effect", N
 
 // String returns the effect's name.
 func (e Effect) String() string {
-	if int(e) < len(effectNames) {
-		return effectNames[e]
-	}
-	return fmt.Sprintf("effect(%d)", uint8(e))
+	return effectNames[e]
 }
 
 // Call is one client's write or read.
 type Call struct {
-	Name     string // machine name: exec#57
-	ID       sm.ID
-	Ordinal  int    // number among all calls, from 1; 0 if unknown
-	Node     string // node that the client called
-	Client   string // number of the background client, if any
-	Command  string // as in labels: set x 1
-	Key      string // as in labels; empty if unknown
-	Start    sm.Time
-	End      sm.Time // time of the answer, if Answered
-	Answered bool
-	Told     string // ok or an error; empty before the answer
-	Result   string // value in the answer, as shown; empty if there is none
-	Stored   string // whether the answer means that the write was stored: never, unknown, yes or empty
-	Effect   Effect
+	Name    string // machine name: exec#57
+	ID      sm.ID
+	Ordinal int    // number among all calls, from 1; 0 if unknown
+	Node    string // node that the client called
+	Client  string // number of the background client, if any
+	Command string // as in labels: set x 1
+	Key     string // as in labels; empty if unknown
+	Start   sm.Time
+	ending
 
-	op       op
-	never    bool   // no answer will come
-	text     string // argument of set, cas or append
-	leaves   value  // value after a set or cas
-	expects  value  // value that a cas needs
-	by       int64  // number that an incr adds
+	change
 	saw      observation
 	from, to int    // event numbers of the start and the answer; to is open without an answer
 	index    uint64 // index of its log entry; 0 if it has none, or if it is not committed
-	fate     string // of its log entry; empty if it has none
 	problem  string // why the check cannot use the call
+}
+
+// ending is what can change while a call is pending.
+type ending struct {
+	End      sm.Time // time of the answer, if Answered
+	Told     string  // ok or an error; empty before the answer
+	Result   string  // value in the answer, as shown; empty if there is none
+	Stored   string  // whether the answer means that the write was stored: never, unknown, yes or empty
+	Answered bool
+	Effect   Effect
+
+	never bool   // no answer will come
+	fate  string // of its log entry; empty if it has none
 }
 
 // AnswerEvent returns the position of the answer's event, if Answered.
@@ -78,8 +78,7 @@ const open = math.MaxInt
 type op uint8
 
 const (
-	opUnknown op = iota
-	opGet
+	opGet op = 1 + iota
 	opSet
 	opDel
 	opIncr
@@ -160,8 +159,7 @@ func (c *Call) indexOf(o replay.Outcome) uint64 {
 	if o.Entry == nil || c.Effect == MayTake && o.Fate != replay.FateApplied && o.Fate != replay.FateCommitted {
 		return 0
 	}
-	_, index, _ := o.Entry.Position()
-	return index
+	return facts.IndexOf(o.Entry)
 }
 
 func callOf(m replay.MachineView, read bool) Call {

@@ -61,10 +61,6 @@ type KeyVerdict struct {
 	Diverged bool
 }
 
-func (v *Verdict) add(k KeyVerdict) {
-	v.Keys, v.Result = append(v.Keys, k), max(v.Result, k.Result)
-}
-
 // findCause adds to a key that is not linearizable what a user did to make it so. After a restore, the key is not checked.
 func (h *setting) findCause(k *KeyVerdict, calls []*Call) {
 	if by := h.setBack(k, calls); by != "" {

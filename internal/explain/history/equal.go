@@ -3,12 +3,13 @@ package history
 // Writes without an answer that do the same are interchangeable. So the search only tries orders
 // in which they take effect in the order of their starts.
 
-// change is what equal writes do.
+// change is what a call does. Equal writes have the same.
 type change struct {
-	op              op
-	text            string
-	expects, leaves value
-	by              int64
+	op      op
+	text    string // argument of set, cas or append
+	leaves  value  // value after a set or cas
+	expects value  // value that a cas needs
+	by      int64  // number that an incr adds
 }
 
 // groupEqual groups the equal writes without an answer. It returns the number of groups.
@@ -20,7 +21,7 @@ func groupEqual(all []operation) int {
 		if o.answered() {
 			continue
 		}
-		c := change{o.op, o.text, o.expects, o.leaves, o.by}
+		c := o.change
 		if groups[c] == 0 {
 			sizes = append(sizes, 0)
 			groups[c] = len(sizes)

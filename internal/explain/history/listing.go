@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"io"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -30,16 +29,10 @@ type Listing struct {
 	clients, others bool // a call comes from a background client, or did not simply take effect
 }
 
-// ending is what can change while a call is pending.
-type ending struct {
-	at                         sm.Time
-	told, result, stored, fate string
-	answered, never            bool
-	effect                     Effect
-}
-
-func (c *Call) ending() ending {
-	return ending{c.End, strings.Clone(c.Told), strings.Clone(c.Result), strings.Clone(c.Stored), c.fate, c.Answered, c.never, c.Effect}
+// keepEnding remembers how a call has ended after its first part.
+func (l *Listing) keepEnding(c Call) {
+	c.ownTexts()
+	l.endings[c.ID] = c.ending
 }
 
 // List checks the calls of a run. scan must give the same parts each time, from the start of the run. List fails like scan or
@@ -53,8 +46,7 @@ func List(ctx context.Context, scan func(func(parts.Part) error) error) (*Listin
 			return nil
 		}
 		return parts.Visit(ctx, p.View, earlier, func(v replay.View, m *replay.Machine) { // they may be lost by now
-			c := callIn(v, m)
-			l.endings[c.ID] = c.ending()
+			l.keepEnding(callIn(v, m))
 		})
 	})
 	if err != nil {
@@ -78,8 +70,7 @@ func (l *Listing) Each(do func(*Call) error) error {
 	return l.scan(func(p parts.Part) error {
 		for _, c := range callsSince(p.View, max(p.From, l.From)) {
 			if e, ok := l.endings[c.ID]; ok {
-				c.End, c.Told, c.Result, c.Stored, c.fate = e.at, e.told, e.result, e.stored, e.fate
-				c.Answered, c.never, c.Effect = e.answered, e.never, e.effect
+				c.ending = e
 			}
 			if err := do(&c); err != nil {
 				return err

@@ -95,7 +95,7 @@ func (c *Call) isPending(v replay.View) bool {
 // finish is add for a call that was pending.
 func (l *Long) finish(c Call) {
 	if l.listing != nil {
-		l.listing.endings[c.ID] = c.ending()
+		l.listing.keepEnding(c)
 	}
 	l.add(c)
 }
@@ -205,7 +205,8 @@ func (l *Long) check(c *checker) Verdict {
 			got = k.verdict(c, &l.setting)
 		}
 		got.Key, got.Calls = k.name, k.count
-		v.add(l.forged.limit(got, k.first))
+		got = l.forged.limit(got, k.first)
+		v.Keys, v.Result = append(v.Keys, got), max(v.Result, got.Result)
 	}
 	l.pending, l.keys, l.setting = nil, nil, setting{}
 	return v

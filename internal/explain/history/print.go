@@ -3,6 +3,7 @@ package history
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -106,14 +107,12 @@ func (v Verdict) summary() string {
 		return v.Result.words()
 	}
 	var parts []string
-	for r := NotLinearizable; ; r-- {
-		if counts[r] > 0 {
-			parts = append(parts, fmt.Sprintf("%s on %d", r.words(), counts[r]))
-		}
-		if r == Linearizable {
-			return strings.Join(parts, ", ")
+	for r, n := range slices.Backward(counts[:]) {
+		if n > 0 {
+			parts = append(parts, fmt.Sprintf("%s on %d", Result(r).words(), n))
 		}
 	}
+	return strings.Join(parts, ", ")
 }
 
 func (r Result) words() string {

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -108,13 +109,10 @@ func (c *Call) String() string { return c.Name + " (" + c.Node + ": " + c.Comman
 
 // answer says what the client was told.
 func (c *Call) answer() string {
-	switch {
-	case c.Result != "" && (c.op == opGet || c.op == opIncr || c.op == opAppend):
+	if c.Result != "" && (c.op == opGet || c.op == opIncr || c.op == opAppend) {
 		return c.Result
-	case c.Told != "":
-		return c.Told
 	}
-	return "nothing"
+	return cmp.Or(c.Told, "nothing")
 }
 
 // lostInRecovery names the first acknowledged write that a recovery has lost, or returns "".

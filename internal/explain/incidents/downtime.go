@@ -3,6 +3,7 @@ package incidents
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -98,7 +99,7 @@ func isBehind(v replay.View, d Downtime) bool {
 	// Entries count once their request is answered. That need not be the newest one, because heartbeats overtake it.
 	for _, request := range v.Unfinished(catalog.AppendFollower) {
 		if request.Node() == d.Node && request.Born() >= d.To {
-			last = min(last, v.Timeline().At(request.BornEvent()).Node(d.Node).Last)
+			last = min(last, facts.Before(v, request).Node(d.Node).Last)
 		}
 	}
 	return slices.ContainsFunc(back.Nodes(), func(other string) bool { return back.Node(other).Commit > last })

@@ -40,11 +40,11 @@ func TestKinds(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			v := scenariotest.Lines(t, "cluster"+c.scenario).View()
 			var kinds []string
-			for _, x := range incidents.Of(v) {
+			for _, x := range new(incidents.Tracker).At(v) {
 				kinds = append(kinds, string(x.Kind))
 			}
 			if got := strings.Join(kinds, " "); got != c.want {
-				t.Errorf("got %q, want %q: %q", got, c.want, linesOf(v, incidents.Of(v)))
+				t.Errorf("got %q, want %q: %q", got, c.want, linesOf(v, new(incidents.Tracker).At(v)))
 			}
 		})
 	}
@@ -56,7 +56,7 @@ func TestAnyOrder(t *testing.T) {
 	var moved incidents.Tracker
 	for _, ms := range []sm.Time{2000, 3300, 3400, 9000, 3350, 7000, 0, 5000, 4200, 9000} {
 		v := run.AtTime(ms * 1e6)
-		if got, want := linesOf(v, moved.At(v)), linesOf(v, incidents.Of(v)); !slices.Equal(got, want) || ms > 3000 && len(got) == 0 {
+		if got, want := linesOf(v, moved.At(v)), linesOf(v, new(incidents.Tracker).At(v)); !slices.Equal(got, want) || ms > 3000 && len(got) == 0 {
 			t.Errorf("at %d ms:\n got %q\nwant %q", ms, got, want)
 		}
 	}
@@ -74,7 +74,7 @@ func TestTriggerIsNoCause(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster"+leads+"delay meta all by=400ms for=8s; crash n1 for=500ms; advance 12s")
 	for at, want := range map[sm.Time]string{4e9: " since n1 crashed", 13e9: " after n1 crashed"} {
 		v := run.AtTime(at)
-		if got := summary.Of(v, incidents.Of(v).Last(incidents.Failover)).String(); !strings.Contains(got, want) {
+		if got := summary.Of(v, new(incidents.Tracker).At(v).Last(incidents.Failover)).String(); !strings.Contains(got, want) {
 			t.Errorf("%q lacks %q", got, want)
 		}
 	}

@@ -113,7 +113,7 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 		// On a slow cluster, a long wait is normal.
 		blocked := g.waited >= x.Took()/2 && g.waited >= v.Overdue()-stallMin
 		switch {
-		case x.Count < triesMin && !g.resumed && !(exec.Known() && exec.Open()): // a write or two failed, and their errors say that
+		case x.Count < triesMin && !g.resumed && !(facts.IsOpen(exec)): // a write or two failed, and their errors say that
 			continue
 		case blocked && !(changed && leadership[0].Change.CutOff):
 			x.Blame = k.waitOf(v, g)
@@ -133,18 +133,14 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 // bornBefore returns how many writes began before a time. Each attempt counts.
 func (k *Tracker) bornBefore(v replay.View, at sm.Time) int {
 	return k.past.writesBefore.at(&k.past, at, at, func() int {
-		return v.Count(catalog.Exec, "") - len(bornSince(v.ByKind(catalog.Exec), at))
+		return v.Count(catalog.Exec, "") - len(facts.BornSince(v.ByKind(catalog.Exec), at))
 	})
-}
-
-func bornSince(all []*replay.Machine, at sm.Time) []*replay.Machine {
-	return all[sort.Search(len(all), func(i int) bool { return all[i].Born() >= at }):]
 }
 
 // outlastedTimeout reports whether one of a stall's writes sat in the buffer of BatchApplyCh beyond its timeout. Only the first ones can:
 // the main goroutine has one batch, and the buffer holds another.
 func outlastedTimeout(v replay.View, from, to sm.Time) bool {
-	writes := bornSince(v.ByKind(catalog.Exec), from)
+	writes := facts.BornSince(v.ByKind(catalog.Exec), from)
 	return slices.ContainsFunc(writes[:min(len(writes), 3*facts.ApplyBuffer(v))], func(m *replay.Machine) bool {
 		return m.Born() < to && facts.TimeoutStageOf(v, v.Of(m)) == facts.InBuffer
 	})
@@ -153,7 +149,7 @@ func outlastedTimeout(v replay.View, from, to sm.Time) bool {
 // waitOf returns what the longest wait in a gap was for.
 func (k *Tracker) waitOf(v replay.View, g gap) latency.Blame {
 	exec := v.Machine(g.exec)
-	if exec.Known() && exec.Open() {
+	if facts.IsOpen(exec) {
 		return latency.CausesSince(v, exec.Machine, g.From)
 	}
 	blame, known := k.waits[g.exec]

@@ -33,9 +33,6 @@ type Tracker struct {
 	waits     map[sm.ID]latency.Blame
 }
 
-// Of returns the incidents up to a view.
-func Of(v replay.View) List { return new(Tracker).At(v) }
-
 // At returns the incidents up to a view.
 func (k *Tracker) At(v replay.View) List {
 	all := k.Since(v, 0, v.Overdue())
@@ -91,6 +88,5 @@ func (k *Tracker) read(v replay.View) {
 
 // viewAt returns an earlier moment of a view.
 func viewAt(v replay.View, at sm.Time) replay.View {
-	t := v.Timeline()
-	return t.At(min(t.AtTime(at).Events(), v.Events())).Later(at)
+	return facts.At(v, at).Later(at)
 }

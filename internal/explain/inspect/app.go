@@ -128,8 +128,9 @@ type comparison struct {
 func compareStates(v replay.View) comparison {
 	c := comparison{nodes: v.Nodes(), paths: map[string]bool{}}
 	for _, node := range c.nodes {
-		c.states = append(c.states, v.AppState(node))
-		for path := range c.states[len(c.states)-1].Fields {
+		s := v.AppState(node)
+		c.states = append(c.states, s)
+		for path := range s.Fields {
 			c.paths[path] = false
 		}
 	}

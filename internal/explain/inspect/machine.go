@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -182,10 +183,7 @@ func (in *inspector) effect(m replay.MachineView, role string) (first replay.Mac
 func (in *inspector) request() {
 	var entry Field
 	var changes Sheet
-	proposal := in.m
-	if m := in.effect(in.m, catalog.Proposes); m.Known() {
-		proposal = m
-	}
+	proposal := cmp.Or(in.effect(in.m, catalog.Proposes), in.m)
 	if m := in.effect(proposal, catalog.Becomes); m.Known() {
 		term, index, _ := m.Position()
 		entry = Field{"entry", Position{Term: term, Index: index}}

@@ -49,7 +49,7 @@ func (in *inspector) message() {
 
 // handling returns the receiver's side of a message, which can be missing.
 func (in *inspector) handling() replay.MachineView {
-	if !catalog.IsMessage(in.m.Kind().Model()) {
+	if !facts.IsMessage(in.m) {
 		return in.m
 	}
 	return in.effect(in.m, catalog.ArrivesAs) // later ones are duplicates

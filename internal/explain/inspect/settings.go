@@ -10,13 +10,12 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
 // PrintSettings prints the options that the nodes have at a moment. It fails if the run does not record them.
 func PrintSettings(w io.Writer, v replay.View) error {
-	if _, ok := recorded.Cluster(v.Timeline()); !ok {
+	if !facts.Simulated(v) {
 		return errors.New("only runs of the embedded cluster record their settings")
 	}
 	var tab human.Table
@@ -59,7 +58,7 @@ func settingText(v replay.View, o grammar.Option) string {
 
 // settingsOf returns the options of a node, with its timeouts as raft has them.
 func settingsOf(v replay.View, node string) grammar.Cluster {
-	options, _ := recorded.Settings(v.Timeline(), v.Events(), node)
+	options, _ := facts.SettingsOf(v, node)
 	c := *options
 	if t := facts.TimeoutsOf(v, node); t != (facts.Timeouts{}) {
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = time.Duration(t.Heartbeat), time.Duration(t.Election), time.Duration(t.Lease)

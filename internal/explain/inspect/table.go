@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"fmt"
 	"iter"
 	"slices"
 	"strings"
@@ -83,13 +84,9 @@ func (r Row) lines(nodes []string, nameW, cellW int) (lines []string) {
 	if utf8.RuneCountInString(name) > nameW {
 		lines, name = append(lines, name), ""
 	}
-	line := padded(name, nameW)
+	line := fmt.Sprintf("%-*s", nameW, name)
 	for _, cell := range r.Cells {
-		line += padded("", gutter) + padded(cell, cellW)
+		line += fmt.Sprintf("  %-*s", cellW, cell)
 	}
 	return append(lines, line)
-}
-
-func padded(text string, w int) string {
-	return text + strings.Repeat(" ", w-utf8.RuneCountInString(text))
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/strip"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -76,10 +77,8 @@ func faultOf(t *replay.Timeline, entry replay.MachineView, applied int) string {
 	}
 	then := t.At(applied).Of(entry.Machine)
 	before, _, _ := then.Entered(catalog.EntryApplied)
-	for _, a := range then.Attrs() {
-		if fault, ok := catalog.ParseFault(a.Text); ok && a.Key == catalog.AttrFault && a.Event > before {
-			return fault.Verb
-		}
+	if facts.SetAt(then, catalog.AttrFault) > before {
+		return then.Fault().Verb
 	}
 	return ""
 }

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -191,10 +192,7 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 	for i, name := range missing {
 		missing[i] = ClipLabel(name)
 	}
-	var entry *replay.Machine
-	if at := v.LogBetween(leader.Name, index, index); len(at) > 0 {
-		entry = at[0]
-	}
+	entry := cmp.Or(v.LogBetween(leader.Name, index, index)...)
 	if len(missing) > 3 || 1 < needed && needed < len(missing) {
 		return Activity{"waiting for " + strconv.Itoa(needed) + " of " + human.Plural(len(missing), "follower"), entry}
 	}

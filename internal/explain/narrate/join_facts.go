@@ -90,9 +90,7 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 	c := j.Calendar(end)
 	fmt.Fprintf(&b, "%s, %s to %s %s (%s)\n\n",
 		human.Plural(len(withRecording(j)), "server"), c.Full(0), c.Short(end), c.Zone(), human.Duration(end))
-	b.WriteString(human.Columns("", serverRows(j)))
-	b.WriteByte('\n')
-	b.WriteString(human.Columns("", clockRows(j, end)))
+	b.WriteString(human.Columns("", serverRows(j)) + "\n" + human.Columns("", clockRows(j, end)))
 	if slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return s.Unlinked > 0 }) {
 		b.WriteString("UNLINKED: requests that are missing in the recording of their sender\n")
 	}
@@ -104,8 +102,7 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 		for _, m := range j.Marks {
 			rows = append(rows, []string{c.Short(m.At), m.Node, m.Text})
 		}
-		b.WriteByte('\n')
-		b.WriteString(human.Columns("", rows))
+		b.WriteString("\n" + human.Columns("", rows))
 	}
 	return b.String()
 }

@@ -79,7 +79,7 @@ func PlainLabel(m replay.MachineView) Label {
 		}
 		return Label{strings.ToLower(m.StateName()), termOfLife(m)}
 	}
-	if catalog.IsMessage(m.Kind().Model()) {
+	if facts.IsMessage(m) {
 		return messageLabel(m)
 	}
 	if catalog.IsDerived(m.Kind().Model()) {
@@ -231,7 +231,7 @@ func AppendWords(m replay.MachineView) string {
 // VoteWords is what a node does with a request for its vote.
 func VoteWords(m replay.MachineView) string {
 	from, _ := Ends(m)
-	pre := IsPreVote(m)
+	pre := facts.IsPreVote(m)
 	switch state := m.StateName(); {
 	case state == catalog.Done && pre:
 		return "would vote for " + from
@@ -246,8 +246,6 @@ func VoteWords(m replay.MachineView) string {
 	}
 	return "considers " + from + "'s vote request"
 }
-
-func IsPreVote(m replay.MachineView) bool { return FormOf(m) == catalog.LabelPreVote }
 
 func installWords(m replay.MachineView) string {
 	if m.StateName() == catalog.Rejected {

@@ -182,7 +182,7 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 func attributeLine(v replay.View, e *sm.Event) string {
 	m, node := v.Machine(e.Machine), e.Node
 	value, operation := ClipReason(e.Text), m.Name()+" "+m.About()
-	if m.Kind().Model() == catalog.Replication {
+	if facts.Is(m, catalog.Replication) {
 		operation = m.Name() + ", " + OperationWords(v, m, false)
 	}
 	switch e.Key {

@@ -43,7 +43,7 @@ func BallotOf(v replay.View, election replay.MachineView, kind *sm.Kind) (b Ball
 		}
 	}
 	asked := len(b.Granted) + len(b.Denied) + len(b.Silent) + len(b.Open)
-	b.Voters = max(asked+1, VoterCount(v, election.Node())) // it may still have to ask some
+	b.Voters = max(asked+1, len(v.Voters(election.Node()))) // it may still have to ask some
 	return b
 }
 
@@ -97,13 +97,19 @@ func RequestKind(election replay.MachineView) *sm.Kind {
 	return catalog.PreVoteRPC
 }
 
+// MetaLabel parses the label of a write of the term or the vote. It calls a node that has its own vote "itself".
+func MetaLabel(m replay.MachineView) catalog.Label {
+	label := catalog.ParseLabel(m.Label())
+	if label.Text == m.Node() {
+		label.Text = "itself"
+	}
+	return label
+}
+
 // MetaWords names what a write of the term or the vote contains.
 func MetaWords(v replay.View, m replay.MachineView) string {
-	switch label := catalog.ParseLabel(m.Label()); label.Form {
+	switch label := MetaLabel(m); label.Form {
 	case catalog.LabelVoteFor:
-		if label.Text == m.Node() {
-			label.Text = "itself"
-		}
 		return "the candidate it votes for (" + ClipLabel(label.Text) + ")"
 	case catalog.LabelVoteTerm:
 		return "the term of its vote (" + itoa(label.Term) + ")"

@@ -33,8 +33,7 @@ func SlowApply(v replay.View, node string) replay.MachineView {
 
 // IndexOf returns the index of an entry as text.
 func IndexOf(entry replay.MachineView) string {
-	_, index, _ := entry.Position()
-	return itoa(index)
+	return itoa(facts.IndexOf(entry.Machine))
 }
 
 // applyText says how far a slow state machine is: "applying 3 of 11".
@@ -73,13 +72,11 @@ func MissedWords(m facts.Missed) string {
 	if m.Writes == 1 && !m.More {
 		return Called(m.Newest)
 	}
-	_, first, _ := m.First.Position()
-	_, last, _ := m.Last.Position()
 	count := human.Count(m.Writes, "write")
 	if m.More {
 		count = "at least " + count
 	}
-	return count + ", in " + Entries(first, last)
+	return count + ", in " + Entries(facts.IndexOf(m.First), facts.IndexOf(m.Last))
 }
 
 func FoundData(life replay.MachineView) string {
@@ -166,10 +163,7 @@ func Conflict(before, after replay.View, truncate, request replay.MachineView, l
 	if !ok || !request.Known() {
 		return "'s log conflicts with that of " + leader
 	}
-	own := uint64(0)
-	for _, m := range before.LogBetween(truncate.Node(), at, at) {
-		own, _, _ = m.Position()
-	}
+	own, _ := facts.TermAt(before, truncate.Node(), at)
 	theirs := uint64(0)
 	if call := facts.CauseAs(after, request, catalog.ArrivesAs); call.Known() {
 		theirs = sentTerm(call, at)

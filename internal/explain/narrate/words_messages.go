@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -35,6 +36,11 @@ func PreviousRequest(v replay.View, m replay.MachineView) replay.MachineView {
 		seen = seen || other.Machine == m.Machine
 	}
 	return replay.MachineView{}
+}
+
+// FollowsUnanswered reports whether the previous request on a pipeline has no answer yet. Requests arrive one by one, and so do their answers.
+func FollowsUnanswered(v replay.View, m replay.MachineView) bool {
+	return m.Number(catalog.AttrPipelined) != 0 && facts.IsOpen(PreviousRequest(v, m))
 }
 
 // BrokenConnection explains why a request failed, or returns "" if it merely timed out.

@@ -47,10 +47,10 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	near := cmp.Or(src.Near, v)
 	m = near.Machine(m.ID()).Machine
 	var b strings.Builder
-	h := headlines.Of(near, m)
+	h, why := headlines.Describe(near, m, nil)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
-	paragraph(&b, prose(h.More+" "+headlines.Explain(near, m))+answer(near, m)+src.Survey.picker.lost.besides(near, m))
+	paragraph(&b, prose(h.More+" "+why)+answer(near, m)+src.Survey.picker.lost.besides(near, m))
 	if _, first, _ := subjects(near, m); first < keyframe.First(near.Timeline()) {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}

@@ -166,9 +166,8 @@ func end(v replay.View, m *replay.Machine) int {
 	if !w.Known() || w.Open() {
 		return v.Events()
 	}
-	events := w.Events()
 	decided, _ := decided(v, m, v.Outcome(m))
-	return max(int(events[len(events)-1]), decided) + 1
+	return max(facts.LastEvent(w), decided) + 1
 }
 
 // concerns reports whether a page needs the events of a machine. The page can be about a write with an entry.
@@ -185,7 +184,7 @@ func concerns(other replay.MachineView, m, entry *replay.Machine) bool {
 		return replay.SameEntry(other.Machine, entry)
 	}
 	_, index, _ := entry.Position()
-	if before := other.Number(catalog.AttrPrevIndex); catalog.IsMessage(other.Kind().Model()) {
+	if before := other.Number(catalog.AttrPrevIndex); facts.IsMessage(other) {
 		return before < index && index <= before+other.Number(catalog.AttrEntries)
 	}
 	first, last, ok := other.Range()

@@ -2,11 +2,11 @@ package sequence
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -247,12 +247,9 @@ func (b *builder) work(m *replay.Machine, began sm.Time) {
 	} else if how, took := b.v.Of(m).Motion(); how != replay.Running {
 		w.To = m.Born() + took
 	}
-	end := w.To
-	if end == 0 {
-		end = math.MaxInt64
-	}
+	end := cmp.Or(w.To, facts.Forever)
 	b.v.Of(m).Holds().Split(began, end, func(from, to sm.Time, held bool) {
-		if w.From, w.To = from, to; to == math.MaxInt64 {
+		if w.From, w.To = from, to; to == facts.Forever {
 			w.To = 0
 		}
 		if !held {

@@ -91,12 +91,7 @@ func isSilent(v replay.View, leader, peer string) bool {
 
 // backsOff reports whether a leader is waiting after a request that got no answer.
 func backsOff(v replay.View, leader, peer string) bool {
-	for m := range v.Recent(catalog.Replication, leader, replay.NodesMax) {
-		if _, to, _ := m.Ends(); to == peer {
-			return m.StateName() == catalog.Backoff
-		}
-	}
-	return false
+	return facts.IsIn(facts.NewestTo(v, catalog.Replication, leader, peer, replay.NodesMax), catalog.Backoff)
 }
 
 // replicates says what a leader is sending to some of its peers and what they do with it, or else what it stores. It

@@ -41,7 +41,7 @@ func (b *builder) request(m *replay.Machine) {
 	w := b.v.Of(m)
 	msg := Message{From: from, To: to, Text: requestWords(w), Machine: m,
 		Sent: m.Born() - sm.Time(w.Number(catalog.AttrSentBefore))}
-	if msg.Arrives = enteredAt(w, catalog.Delivered); msg.Arrives == 0 {
+	if msg.Arrives = facts.Entered(b.v, m, catalog.Delivered); msg.Arrives == facts.Forever {
 		if h := handling(b.v, w); h.Known() { // the sender is gone, so its machine does not show it
 			msg.Arrives = h.Born()
 		} else {
@@ -148,7 +148,7 @@ func (b *builder) refused(e *sm.Event, handling *replay.Machine) {
 	if w.Number(catalog.AttrCopy) > 0 || w.Number(catalog.AttrEntries) == 0 {
 		return
 	}
-	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() && !r.Open() && enteredAt(r, catalog.Answered) == 0 {
+	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() && !r.Open() && facts.Entered(b.v, r.Machine, catalog.Answered) == facts.Forever {
 		b.note(e, handling, Does, "rejects "+requestWords(r))
 	}
 }
@@ -179,14 +179,4 @@ func handling(v replay.View, request replay.MachineView) replay.MachineView {
 	return facts.Effect(v, request, func(m replay.MachineView, role string) bool {
 		return role == catalog.ArrivesAs && m.Number(catalog.AttrCopy) == 0
 	})
-}
-
-// enteredAt returns when a machine entered a state, or 0.
-func enteredAt(w replay.MachineView, state string) sm.Time {
-	s, ok := w.Kind().State(state)
-	if !ok {
-		return 0
-	}
-	_, at, _ := w.Entered(s)
-	return at
 }

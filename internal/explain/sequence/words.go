@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -19,10 +21,8 @@ func roleWords(was, is string) string {
 		return "becomes leader"
 	case is == catalog.Candidate:
 		return "campaigns"
-	case is == catalog.Crashed:
-		return "crashes"
-	case is == catalog.Stopped:
-		return "shuts down"
+	case narrate.EndOf(is) != "":
+		return narrate.EndOf(is)
 	case is == catalog.Unseen:
 		return "is no longer recorded"
 	case was == catalog.Leader:
@@ -52,12 +52,9 @@ func diskWords(m *replay.Machine, done bool) string {
 // metaWords is diskWords for the term and the vote of a node. A vote takes three writes: the node's term, the term of
 // the vote, and whom it is for. The second one has no words while it runs.
 func metaWords(m *replay.Machine, done bool) string {
-	label := catalog.ParseLabel(m.Label())
+	label := narrate.MetaLabel(m.Now())
 	switch label.Form {
 	case catalog.LabelVoteFor:
-		if label.Text == m.Node() {
-			label.Text = "itself"
-		}
 		return tense(done, "votes for ", "voted for ") + human.Clip(label.Text, labelMax)
 	case catalog.LabelVoteTerm:
 		return tense(done, "", "stored term "+strconv.FormatUint(label.Term, 10))
@@ -75,8 +72,7 @@ func tense(done bool, present, past string) string {
 // about returns a text that ends in what a disk operation is about: "stores 4–6", "stores snapshot 14".
 func about(before string, m *replay.Machine) string {
 	if k := m.Kind().Ordinary(); k == catalog.Snapshot || k == catalog.Restore {
-		_, index, _ := m.Position()
-		return before + "snapshot " + strconv.FormatUint(index, 10)
+		return before + "snapshot " + strconv.FormatUint(facts.IndexOf(m), 10)
 	}
 	if r, ok := catalog.ParseRange(m.Subject()); ok {
 		return r.After(before)
@@ -100,7 +96,7 @@ func requestWords(w replay.MachineView) string {
 	case catalog.AppendRPC:
 		first := w.Number(catalog.AttrPrevIndex) + 1
 		if n := w.Number(catalog.AttrEntries); n > 0 {
-			return catalog.Range{First: first, Last: first + n - 1}.Entries()
+			return narrate.Entries(first, first+n-1)
 		}
 		if commit := w.Number(catalog.AttrCommit); commit > 0 {
 			return strconv.FormatUint(commit, 10) + " is committed"

@@ -11,34 +11,34 @@ import (
 )
 
 // hungApply reports a call of FSM.Apply that does not return.
-func (m moment) hungApply(node string) (Item, bool) {
+func (m moment) hungApply(node string) []Item {
 	n := m.Node(node)
 	entry := facts.Applying(m.View, n.Name)
-	if !entry.Known() || entry.Since() > m.then.Now() || n.Frozen {
-		return Item{}, false
+	if !entry.Known() || entry.Since() > m.due || n.Frozen {
+		return nil
 	}
 	_, index, _ := entry.Position()
 	lacks := int(max(n.Commit, m.Node(m.leader).Commit) - index + 1)
 	line := fmt.Sprintf("%s's state machine is %s behind: entry %d has been in FSM.Apply for %s%s",
 		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), ByUser(entry))
-	return Item{StateMachine, node, lacks, entry.Since(), line, m.causedBy(entry)}, true
+	return m.item(StateMachine, node, lacks, entry.Since(), line, entry)
 }
 
 // hungStart reports a node that a fault keeps in NewRaft, which restores its snapshot.
-func (m moment) hungStart(node string) (Item, bool) {
+func (m moment) hungStart(node string) []Item {
 	op := m.Restoring(node)
 	if !m.hangs(op) || m.Node(node).Frozen {
-		return Item{}, false
+		return nil
 	}
-	return Item{StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node + " has not finished starting: " + m.busyText(op), m.causedBy(op)}, true
+	return m.item(StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node+" has not finished starting: "+m.busyText(op), op)
 }
 
 // slowApply reports a state machine that falls ever further behind its node's commit index.
-func (m moment) slowApply(node string) (Item, bool) {
+func (m moment) slowApply(node string) []Item {
 	n := m.Node(node)
 	entry := facts.Applying(m.View, n.Name)
 	if then := m.then.Node(node); !entry.Known() || then.Life != n.Life || then.Commit <= n.Applied {
-		return Item{}, false
+		return nil
 	}
 	began := facts.First(m.View, entry.BornEvent(), func(v replay.View) bool { return v.Node(node).Commit > n.Applied })
 	// A full queue stops the node's commit index too, so the leader's is the measure.
@@ -47,9 +47,9 @@ func (m moment) slowApply(node string) (Item, bool) {
 	}
 	applied := behind(began.Node(node).Applied, n.Applied)
 	if applied == 0 || !m.fallsBehind(began, lacks) {
-		return Item{}, false
+		return nil
 	}
 	line := fmt.Sprintf("%s's state machine is %s behind, and falls further behind: an entry takes %s in FSM.Apply%s",
 		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), ByUser(entry))
-	return Item{StateMachine, node, int(lacks(m.View)), began.Now(), line, m.causedBy(entry)}, true
+	return m.item(StateMachine, node, int(lacks(m.View)), began.Now(), line, entry)
 }

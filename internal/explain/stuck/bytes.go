@@ -27,7 +27,7 @@ func (m moment) movesBytes(node string) bool {
 	if !recorded.HasRates(m.Timeline()) || m.Node(node).Frozen {
 		return false
 	}
-	if op := facts.BlockerOf(m.View, node).Root; isSlowed(op) {
+	if op := m.blocker(node); isSlowed(op) {
 		return false
 	} else if m.isLarge(op) {
 		return true
@@ -41,8 +41,7 @@ func (m moment) movesBytes(node string) bool {
 	if failed := m.failures(node); failed.count >= again && m.isLarge(failed.last) && !m.isSearching(node) && catalog.IsTimeout(failed.last.Reason()) {
 		return false
 	}
-	all := m.Requests(m.leader, node)
-	return slices.ContainsFunc(all[max(0, len(all)-facts.InFlightMax):], m.isMoving)
+	return slices.ContainsFunc(m.lastRequests(node, facts.InFlightMax), m.isMoving)
 }
 
 // isMoving reports whether a large request is leaving, or has just left.
@@ -53,11 +52,11 @@ func (m moment) isMoving(r *replay.Machine) bool {
 	}
 	p := facts.PayloadOf(m.View, request)
 	_, lost := m.Lost(r)
-	return p.Time() >= large && !lost && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.then.Now())
+	return p.Time() >= large && !lost && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.due)
 }
 
 func (m moment) hasJustEnded(op replay.MachineView) bool {
-	return op.StateName() == catalog.Done && op.Since() > m.then.Now() && m.isLarge(op)
+	return op.StateName() == catalog.Done && op.Since() > m.due && m.isLarge(op)
 }
 
 // hasJustMoved reports whether a large operation has just succeeded. What has waited for it is old, but needs no more than its usual time.

@@ -27,12 +27,12 @@ func (m moment) elections() []Item {
 			most, candidate = n, node
 		}
 	}
-	if most < again || began.Now() > m.then.Now() {
+	if most < again || began.Now() > m.due {
 		return nil
 	}
 	why, op := m.whyNoWinner(candidate)
 	line := fmt.Sprintf("%s in %s had no winner: %s", human.Count(total, "election"), m.since(began.Now()), why)
-	return []Item{{Elections, "", total, began.Now(), line, m.causedBy(op)}}
+	return m.item(Elections, "", total, began.Now(), line, op)
 }
 
 func inVain(v replay.View, node string) int {
@@ -95,7 +95,7 @@ func (m moment) whySilent(candidate, voter string) (string, replay.MachineView) 
 	if detour, wrong := m.Detour(candidate, voter); wrong {
 		return detour.String(), replay.MachineView{}
 	}
-	if op := facts.BlockerOf(m.View, voter).Root; op.Known() && op.Born() <= m.then.Now() {
+	if op := m.blocker(voter); op.Known() && op.Born() <= m.due {
 		return voter + " does not answer " + candidate + ": " + m.busyText(op), op
 	}
 	return "", replay.MachineView{}

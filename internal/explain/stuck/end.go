@@ -8,19 +8,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// End returns the moment to ask about for the last view of joined recordings. It returns other views as they are.
+// End returns the moment to ask about for the last view of joined recordings: that before they end. After it, nothing is open anymore.
+// It returns other views as they are.
 func End(v replay.View) replay.View {
-	if t := v.Timeline(); t.Joined() && v.Events() == t.Events() {
-		return lastRecorded(v)
+	if t := v.Timeline(); !t.Joined() || v.Events() != t.Events() {
+		return v
 	}
-	return v
-}
-
-// together is within what time the recordings of servers count as ending together.
-const together = sm.Time(time.Second)
-
-// lastRecorded returns the moment before the recordings of real servers end. After that, nothing is open anymore.
-func lastRecorded(v replay.View) replay.View {
 	last := v
 	for _, node := range v.Nodes() {
 		life := v.Newest(catalog.Node, node)
@@ -33,3 +26,6 @@ func lastRecorded(v replay.View) replay.View {
 	}
 	return last
 }
+
+// together is within what time the recordings of servers count as ending together.
+const together = sm.Time(time.Second)

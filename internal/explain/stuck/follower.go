@@ -31,19 +31,19 @@ func (m moment) follows(v replay.View, node string) bool {
 }
 
 // follower reports a member that lacks entries which its leader has had for long, and is not catching up.
-func (m moment) follower(node string) (Item, bool) {
+func (m moment) follower(node string) []Item {
 	if !m.follows(m.View, node) || !m.follows(m.then, node) {
-		return Item{}, false
+		return nil
 	}
 	has, moving := m.lag(m.View, node).Has, m.movesBytes(node)
 	if moving && (has >= facts.Stored(m.then, m.leader) || m.lag(m.then, node).Has >= has) {
-		return Item{}, false
+		return nil
 	}
 	if has >= facts.Stored(m.then, m.leader) {
 		return m.uninformed(node)
 	}
 	if m.Unseen(node) && m.failures(node).count == 0 && has == 0 { // it may have all, and the leader has not had to ask
-		return Item{}, false
+		return nil
 	}
 	began := facts.BehindSince(m.View, m.leader, node)
 	count := int(m.lag(m.View, node).Entries())
@@ -51,14 +51,14 @@ func (m moment) follower(node string) (Item, bool) {
 		began = m.stalledSince(node, has, began)
 		why, cause := m.whyStalled(node)
 		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-		return Item{Follower, node, count, began.Now(), line, cause}, true
+		return []Item{{Follower, node, count, began.Now(), line, cause}}
 	}
 	if !m.fallsBehind(began, func(v replay.View) uint64 { return m.lag(v, node).Entries() }) {
-		return Item{}, false
+		return nil
 	}
 	why, op := m.whySlow(node, began.Now())
 	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-	return Item{Lag, node, count, began.Now(), line, m.causedBy(op)}, true
+	return m.item(Lag, node, count, began.Now(), line, op)
 }
 
 // stalledSince returns when a follower last stored an entry, or else first lacked one. That can be before its leader's election.
@@ -76,11 +76,11 @@ func (m moment) stalledSince(node string, has uint64, underLeader replay.View) r
 }
 
 // uninformed reports a follower that has the entries, but does not learn that they are committed.
-func (m moment) uninformed(node string) (Item, bool) {
+func (m moment) uninformed(node string) []Item {
 	knows := func(v replay.View) uint64 { n := v.Node(node); return max(n.Commit, n.Snapshot) }
 	commit := knows(m.View)
 	if !m.records.CommitIndexes || commit >= m.then.Node(m.leader).Commit || commit > knows(m.then) {
-		return Item{}, false
+		return nil
 	}
 	began := facts.First(m.View, 0, func(v replay.View) bool {
 		return m.follows(v, node) && knows(v) >= commit && v.Node(m.leader).Commit > commit
@@ -88,7 +88,7 @@ func (m moment) uninformed(node string) (Item, bool) {
 	count := int(behind(commit, m.Node(m.leader).Commit))
 	why, cause := m.whyStalled(node)
 	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-	return Item{Follower, node, count, began.Now(), line, cause}, true
+	return []Item{{Follower, node, count, began.Now(), line, cause}}
 }
 
 // isSearching reports whether the leader is going back through a follower's log to find where the two match. That is progress.
@@ -99,7 +99,7 @@ func (m moment) isSearching(node string) bool {
 	beyondMatch := then.Next > m.lag(m.View, node).Has+1
 	failedDisk := facts.FailedDisk(m.View, facts.EffectAs(m.View, last, catalog.ArrivesAs))
 	goesBack := now.Next < then.Next && beyondMatch && !failedDisk.Known()
-	return goesBack && last.Known() && last.StateName() == catalog.Rejected && last.Since() > m.then.Now()
+	return goesBack && facts.IsIn(last, catalog.Rejected) && last.Since() > m.due
 }
 
 // streak is the requests to a follower that have failed in a row.
@@ -175,7 +175,7 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	if batch, ok := facts.OversizedFor(m.View, m.leader, node); ok {
 		return m.whyOversized(batch), Cause{Operation: batch.Request.Machine}
 	}
-	if op := facts.BlockerOf(m.View, node).Root; op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
+	if op := m.blocker(node); op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
 		return m.busyText(op), m.causedBy(op)
 	}
 	if read := facts.StoppedAtRead(m.View, m.leader, node); facts.IsReading(read) && facts.Slowing(read).Slows() {
@@ -213,8 +213,7 @@ func (m moment) whySlow(node string, began sm.Time) (string, replay.MachineView)
 	if entry := facts.BlockingApply(m.View, node); entry.Known() {
 		return "the queue of its state machine is full" + ByUser(entry), entry
 	}
-	requests := m.Requests(m.leader, node)
-	requests = requests[max(0, len(requests)-streakMax):]
+	requests := m.lastRequests(node, streakMax)
 	if failed, lost := m.failedSince(requests, began); lost > (m.Now()-began)/2 {
 		last := failed[len(failed)-1]
 		return human.Count(len(failed), "request") + human.Pick(len(failed), " to it has", " to it have") + " failed in that time" + ByUser(last), last
@@ -261,4 +260,10 @@ func (m moment) failedSince(requests []*replay.Machine, from sm.Time) (failed []
 func took(op replay.MachineView) sm.Time {
 	_, d := op.Motion()
 	return d
+}
+
+// lastRequests returns up to n of the leader's requests to a node, the newest last.
+func (m moment) lastRequests(node string, n int) []*replay.Machine {
+	all := m.Requests(m.leader, node)
+	return all[max(0, len(all)-n):]
 }

@@ -17,7 +17,7 @@ func (m moment) healed(op replay.MachineView) string {
 	if !op.Known() {
 		return ""
 	}
-	then, node := m.Timeline().At(op.BornEvent()), op.Node()
+	then, node := facts.Before(m.View, op), op.Node()
 	if _, peer, ok := op.Ends(); ok {
 		switch {
 		case !then.Node(peer).Up && m.Node(peer).Up && m.records.Faults:

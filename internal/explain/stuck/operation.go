@@ -11,11 +11,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// blocker returns the disk operation that a node's raft waits for in the end, or the zero view.
+func (m moment) blocker(node string) replay.MachineView { return facts.BlockerOf(m.View, node).Root }
+
 // busyText says for how long an operation has kept its node busy.
 func (m moment) busyText(op replay.MachineView) string {
 	// A snapshot that is first in the disk's queue, and still not being written, has not arrived whole.
-	isArriving := op.Kind().Model() == catalog.Snapshot && op.State() == catalog.SnapshotStart && !facts.FaultOn(op).Slows()
-	if install := facts.BlockerOf(m.View, op.Node()).Main; isArriving && m.records.Arrivals && install.Known() && install.Kind().Model() == catalog.Install {
+	isArriving := facts.Is(op, catalog.Snapshot) && op.State() == catalog.SnapshotStart && !facts.FaultOn(op).Slows()
+	if install := facts.BlockerOf(m.View, op.Node()).Main; isArriving && m.records.Arrivals && facts.Is(install, catalog.Install) {
 		sender, _, _ := install.Ends()
 		text := "it has been waiting for the bytes of " + sender + "'s snapshot for " + m.since(op.Born())
 		if m.IsCut(sender, op.Node()) {
@@ -24,21 +27,21 @@ func (m moment) busyText(op replay.MachineView) string {
 		return text
 	}
 	what := "its disk has been busy with " + op.Name()
-	if op.Kind().Model() == catalog.Restore {
+	if facts.Is(op, catalog.Restore) {
 		what = "it has been restoring a snapshot"
 	}
 	return what + " for " + m.since(op.Born()) + ByUser(op)
 }
 
 // leaderDisk reports a leader whose disk hangs.
-func (m moment) leaderDisk(node string) (Item, bool) {
+func (m moment) leaderDisk(node string) []Item {
 	op := m.Hung(node)
-	if !op.Known() || op.Born() > m.then.Now() || m.movesBytes(node) {
-		return Item{}, false
+	if !op.Known() || op.Born() > m.due || m.movesBytes(node) {
+		return nil
 	}
-	root := cmp.Or(facts.BlockerOf(m.View, node).Root, op)
+	root := cmp.Or(m.blocker(node), op)
 	first, last, _ := op.Range()
-	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(root), m.causedBy(root)}, true
+	return m.item(Disk, node, int(last-first+1), op.Born(), node+" leads, but can commit nothing: "+m.busyText(root), root)
 }
 
 // isSlowed reports whether a hold or a delay explains the time of an operation, which may be the zero view.

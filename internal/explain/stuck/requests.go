@@ -27,13 +27,13 @@ var requestKinds = []struct {
 func (m moment) requests(known []Item) (all []Item) {
 	for _, r := range requestKinds {
 		open := m.Unfinished(r.kind)
-		if len(open) == 0 || open[0].Born() > m.then.Now() {
+		if len(open) == 0 || open[0].Born() > m.due {
 			continue
 		}
 		for _, node := range m.Nodes() {
 			queue := slices.DeleteFunc(slices.Clone(open), func(request replay.MachineView) bool { return request.Node() != node })
 			told := slices.ContainsFunc(known, func(x Item) bool { return x.Node == node && (x.Kind == Shutdown || x.Kind == Writes || x.Kind == Disk) })
-			if told || len(queue) == 0 || queue[0].Born() > m.then.Now() {
+			if told || len(queue) == 0 || queue[0].Born() > m.due {
 				continue
 			}
 			n, oldest := len(queue), queue[0]

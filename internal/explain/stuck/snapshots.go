@@ -11,15 +11,15 @@ import (
 )
 
 // installs reports a follower to which the leader sends snapshot after snapshot, and no entries in between.
-func (m moment) installs(node string) (Item, bool) {
+func (m moment) installs(node string) []Item {
 	if !m.follows(m.View, node) {
-		return Item{}, false
+		return nil
 	}
 	term, life := m.Node(m.leader).Term, m.Newest(catalog.Node, node)
 	var first, last replay.MachineView
 	sent, ended := 0, 0
 	requests := m.Requests(m.leader, node)
-	for _, r := range slices.Backward(requests[max(0, len(requests)-streakMax):]) {
+	for _, r := range slices.Backward(m.lastRequests(node, streakMax)) {
 		request := m.Of(r)
 		isInstall := r.Kind().Model() == catalog.InstallRPC
 		if !isInstall && request.StateName() == catalog.Done || request.Number(catalog.AttrTerm) != term || life.Known() && r.Born() < life.Born() {
@@ -38,26 +38,26 @@ func (m moment) installs(node string) (Item, bool) {
 	install := facts.EffectAs(m.View, last, catalog.ArrivesAs)
 	// A snapshot that has got through after failures has ended the trouble.
 	if ended < again || m.hasObstacle(node) || !last.Failed() && !m.isUseless(last, node) {
-		return Item{}, false
+		return nil
 	}
 	times := human.Times(sent)
 	if len(requests) > streakMax && first.BornEvent() <= requests[len(requests)-streakMax+again].BornEvent() {
 		times = "at least " + times
 	}
-	var line string
+	line := m.leader + " has sent " + node + " a snapshot " + times
 	switch healed := m.healed(last); {
 	case !last.Failed():
-		line = fmt.Sprintf("%s has sent %s a snapshot %s, but %[2]s rejects the entries after it with %[4]s", m.leader, node, times, m.why(m.refusal(node)))
+		line += ", but " + node + " rejects the entries after it with " + m.why(m.refusal(node))
 	case healed != "":
-		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s%s%s", m.leader, node, times, m.why(last), healed, m.backoff(node))
+		line += ", and the last one failed with " + m.why(last) + healed + m.backoff(node)
 	case m.tooThin(last, node) != "":
-		line = fmt.Sprintf("%s has sent %s a snapshot %s: %s", m.leader, node, times, m.tooThin(last, node))
+		line += ": " + m.tooThin(last, node)
 	case install.Known() && install.Born() <= last.Since() && (install.Open() || install.Since() > last.Since()):
 		line = fmt.Sprintf("%s, %s gives up after %s (%s) and has sent it %s", m.installTime(node), m.leader, lasting(took(last)), m.timeoutName(), times) + m.sizeAdvice()
 	default:
-		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s", m.leader, node, times, m.why(last))
+		line += ", and the last one failed with " + m.why(last)
 	}
-	return Item{Install, node, sent, first.Born(), line, m.causedBy(last)}, true
+	return m.item(Install, node, sent, first.Born(), line, last)
 }
 
 // isUseless reports whether the follower had installed a snapshot before this one, and has refused what followed.
@@ -74,8 +74,7 @@ func (m moment) isUseless(request replay.MachineView, node string) bool {
 // refusal returns the last request that a follower has rejected, if it was one of the last few.
 func (m moment) refusal(node string) replay.MachineView {
 	const back = 8
-	requests := m.Requests(m.leader, node)
-	for _, r := range slices.Backward(requests[max(0, len(requests)-back):]) {
+	for _, r := range slices.Backward(m.lastRequests(node, back)) {
 		if request := m.Of(r); request.StateName() == catalog.Rejected {
 			return request
 		}
@@ -91,19 +90,18 @@ func (m moment) installTime(node string) string {
 		case !ok:
 		case !install.Open():
 			return fmt.Sprintf("%s needs %s to install a snapshot", node, lasting(install.Since()-began))
-		case began <= m.then.Now() && (m.CountOn(catalog.Install, node, catalog.Done) == 0 || m.isHeld(node)):
-			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), ByUser(facts.BlockerOf(m.View, node).Root))
+		case began <= m.due && (m.CountOn(catalog.Install, node, catalog.Done) == 0 || m.isHeld(node)):
+			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), ByUser(m.blocker(node)))
 		}
 	}
-	if op := facts.BlockerOf(m.View, node).Root; op.Known() {
+	if op := m.blocker(node); op.Known() {
 		return fmt.Sprintf("%s has not installed the snapshot, because %s", node, m.busyText(op))
 	}
 	return node + " has not installed the snapshot"
 }
 
 func (m moment) isHeld(node string) bool {
-	op := facts.BlockerOf(m.View, node).Root
-	return op.Known() && op.IsHeld()
+	return facts.FaultOn(m.blocker(node)).Held()
 }
 
 // timeoutName returns the setting that limits the time for a request.
@@ -117,14 +115,14 @@ func (m moment) timeoutName() string {
 // isOwnSnapshot reports whether an operation is a snapshot that a node takes in the background.
 func isOwnSnapshot(op replay.MachineView) bool {
 	why := op.Text(catalog.AttrWhy)
-	return op.Kind().Model() == catalog.Snapshot && why != catalog.WhyInstall && why != catalog.WhyBackup
+	return facts.Is(op, catalog.Snapshot) && why != catalog.WhyInstall && why != catalog.WhyBackup
 }
 
 // snapshots reports a node whose own snapshots fail again and again, or hang. Its log then grows without a limit.
 func (m moment) snapshots(node string) []Item {
 	n := m.Node(node)
 	if op := m.Newest(catalog.Compact, node); n.Up && !n.Frozen && m.hangs(op) {
-		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), ByUser(op)), m.causedBy(op)}}
+		return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), ByUser(op)), op)
 	}
 	var first, last replay.MachineView
 	count := 0
@@ -133,7 +131,7 @@ func (m moment) snapshots(node string) []Item {
 			break
 		}
 		if m.hangs(op) {
-			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), ByUser(op)), m.causedBy(op)}}
+			return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), ByUser(op)), op)
 		}
 		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
 			if count, first = count+1, op; !last.Known() {
@@ -145,11 +143,11 @@ func (m moment) snapshots(node string) []Item {
 		return nil
 	}
 	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(last))
-	return []Item{{Snapshot, node, count, first.Born(), line + m.healed(last), m.causedBy(last)}}
+	return m.item(Snapshot, node, count, first.Born(), line+m.healed(last), last)
 }
 
 // hangs reports whether a fault keeps an operation from ending. Without a fault, work on a snapshot may take as long as it needs.
 func (m moment) hangs(op replay.MachineView) bool {
 	waitsForBytes := m.isLarge(op) && !isSlowed(op)
-	return facts.Slowing(op).Slows() && op.Open() && op.Born() <= m.then.Now() && !waitsForBytes
+	return facts.Slowing(op).Slows() && op.Open() && op.Born() <= m.due && !waitsForBytes
 }

@@ -57,6 +57,11 @@ type Cause struct {
 	Earlier   []latency.Wait  // what else has cost the oldest of them much of its time
 }
 
+// item returns a list of one item, which an operation has caused.
+func (m moment) item(kind Kind, node string, count int, since sm.Time, line string, op replay.MachineView) []Item {
+	return []Item{{kind, node, count, since, line, m.causedBy(op)}}
+}
+
 // causedBy returns the Cause for an operation, which may be the zero view.
 func (m moment) causedBy(op replay.MachineView) Cause {
 	if op.Known() && op.Failed() {
@@ -79,7 +84,9 @@ func At(v replay.View) []Item {
 		return nil
 	}
 	m := moment{View: v, records: records, leader: leaderOf(v)}
-	m.then = m.ago(v.Overdue())
+	due := v.Now() - v.Overdue()
+	m.then = facts.At(v, due).Later(due)
+	m.due = m.then.Now()
 	all := slices.Concat(m.shutdowns(), m.elections(), m.writes())
 	m.writesAreStuck = slices.ContainsFunc(all, func(x Item) bool { return x.Kind == Writes })
 	for _, node := range v.Roster() {
@@ -106,7 +113,7 @@ func On(v replay.View, node string) (worst Item, ok bool) {
 			return x, true
 		}
 	}
-	return Item{}, false
+	return worst, false
 }
 
 // moment is a view with what all questions about it need.
@@ -114,6 +121,7 @@ type moment struct {
 	replay.View
 	records facts.Records
 	then    replay.View // what was not done by then is overdue
+	due     sm.Time     // the time of then
 	leader  string      // empty if no recorded node leads
 
 	writesAreStuck bool
@@ -129,18 +137,12 @@ func leaderOf(v replay.View) string {
 
 // progress returns why a node does not keep up, in at most one item.
 func (m moment) progress(node string) []Item {
-	for _, ask := range []func(string) (Item, bool){m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.slowApply, m.hungStart} {
-		if x, ok := ask(node); ok {
-			return []Item{x}
+	for _, ask := range []func(string) []Item{m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.slowApply, m.hungStart} {
+		if found := ask(node); found != nil {
+			return found
 		}
 	}
 	return nil
-}
-
-// ago returns the view some time earlier.
-func (m moment) ago(d sm.Time) replay.View {
-	t, at := m.Timeline(), m.Now()-d
-	return t.At(min(t.AtTime(at).Events(), m.Events())).Later(at)
 }
 
 // since returns the time from at until now, like "7.3 s".

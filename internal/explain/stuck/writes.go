@@ -61,7 +61,7 @@ const askedMax = 64
 // writes reports the writes without an answer, by what they wait for. A young write counts if an overdue one has its cause.
 func (m moment) writes() (all []Item) {
 	open := m.Unfinished(catalog.Exec)
-	if len(open) == 0 || open[0].Born() > m.then.Now() {
+	if len(open) == 0 || open[0].Born() > m.due {
 		return nil
 	}
 	for _, node := range m.Nodes() {
@@ -79,7 +79,7 @@ func (m moment) writes() (all []Item) {
 			wait := latency.Cause{Resource: latency.OnBandwidth, Node: peer}
 			groups = []group{{wait: wait, reason: Oversized(batch), operation: batch.Request.Machine, oldest: queue[0], count: len(queue)}}
 		}
-		groups = slices.DeleteFunc(groups, func(g group) bool { return g.oldest.Born() > m.then.Now() })
+		groups = slices.DeleteFunc(groups, func(g group) bool { return g.oldest.Born() > m.due })
 		// If some are stuck, those behind moving bytes are listed too, so that the counts add up.
 		if slices.ContainsFunc(groups, func(g group) bool { return !g.moving }) {
 			for _, g := range groups {

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -18,10 +19,10 @@ func stall(v replay.View, x incidents.Incident) Text {
 		t.More = "Some outlasted their timeout, which no longer counts in the buffer of BatchApplyCh=true."
 	}
 	if n := len(v.Unfinished(catalog.Exec)); x.Open && x.Blame.Known() && n > 0 {
-		t.More = join(human.Count(n, "write")+human.Pick(n, " is", " are")+" waiting.", t.More)
+		t.More = headlines.JoinSentences(human.Count(n, "write")+human.Pick(n, " is", " are")+" waiting.", t.More)
 	}
 	t.Sequel = Text{Line: t.Clause, When: t.When, More: t.More}.String()
-	t.More = join(slowVotes(x.Change), t.More)
+	t.More = headlines.JoinSentences(slowVotes(x.Change), t.More)
 	switch c := x.Change; {
 	case x.Blame.Known():
 		t.Line = t.Clause + " because of " + x.Blame.Name()
@@ -96,7 +97,7 @@ func unanswered(_ replay.View, x incidents.Incident) Text {
 func staleReads(v replay.View, x incidents.Incident) Text {
 	return Text{
 		Clause: human.Count(x.Count, "stale read") + " returned old data",
-		More:   join(about(v, x.Machines[0]), "Raft allows that, because the client asked for a stale read."),
+		More:   headlines.JoinSentences(about(v, x.Machines[0]), "Raft allows that, because the client asked for a stale read."),
 	}
 }
 

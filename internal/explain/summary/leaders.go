@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 )
 
@@ -62,7 +63,7 @@ func failover(v replay.View, x incidents.Incident) Text {
 			t.Clause = c.New + " took over after " + gap + " without a leader"
 		}
 	}
-	t.More = join(slowVotes(c), t.More)
+	t.More = headlines.JoinSentences(slowVotes(c), t.More)
 	return t
 }
 

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -117,5 +118,5 @@ func End(v replay.View) string {
 	if leader := lastLeader(v); leader != "" {
 		texts = append(texts, "The last leader was "+leader+".")
 	}
-	return join(texts...)
+	return headlines.JoinSentences(texts...)
 }

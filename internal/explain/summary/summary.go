@@ -25,11 +25,11 @@ type Text struct {
 
 // Of words an incident.
 func Of(v replay.View, x incidents.Incident) Text {
-	i := slices.IndexFunc(wordings, func(w wording) bool { return w.kind == x.Kind })
-	if i < 0 {
+	word := wordings[x.Kind]
+	if word == nil {
 		return Text{}
 	}
-	t := wordings[i].text(v, x)
+	t := word(v, x)
 	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More), human.Clean(t.Sequel)}
 }
 
@@ -38,37 +38,41 @@ func (t Text) String() string {
 	if t.When != "" {
 		t.Line += " (" + t.When + ")"
 	}
-	return strings.TrimSuffix(join(human.Sentence(t.Line), t.More), ".")
+	return strings.TrimSuffix(headlines.JoinSentences(human.Sentence(t.Line), t.More), ".")
 }
 
-type wording struct {
-	kind incidents.Kind
-	noun string // to count those that are not listed; empty if there are never many
-	text func(replay.View, incidents.Incident) Text
+var wordings = map[incidents.Kind]func(replay.View, incidents.Incident) Text{
+	incidents.Flapping:        flapping,
+	incidents.Stall:           stall,
+	incidents.Failover:        failover,
+	incidents.FullBatch:       fullBatch,
+	incidents.Retries:         retries,
+	incidents.TwoLeaders:      twoLeaders,
+	incidents.Down:            down,
+	incidents.Lag:             lag,
+	incidents.AppliedTwice:    appliedTwice,
+	incidents.LostWrites:      lostWrites,
+	incidents.FailedWrites:    failedWrites,
+	incidents.Unanswered:      unanswered,
+	incidents.StaleReads:      staleReads,
+	incidents.SlowWrites:      slowWrites,
+	incidents.Deadlock:        deadlock,
+	incidents.Installs:        installs,
+	incidents.FailedSnapshots: failedSnapshots,
+	incidents.FailedRequests:  failedRequests,
+	incidents.Requests:        requests,
+	incidents.Removals:        removals,
 }
 
-var wordings = []wording{
-	{incidents.Flapping, "time with changing leaders", flapping},
-	{incidents.Stall, "stall", stall},
-	{incidents.Failover, "leader change", failover},
-	{incidents.FullBatch, "time with full requests", fullBatch},
-	{incidents.Retries, "time with retries", retries},
-	{incidents.TwoLeaders, "", twoLeaders},
-	{incidents.Down, "downtime", down},
-	{incidents.Lag, "lag", lag},
-
-	{incidents.AppliedTwice, "", appliedTwice},
-	{incidents.LostWrites, "", lostWrites},
-	{incidents.FailedWrites, "", failedWrites},
-	{incidents.Unanswered, "", unanswered},
-	{incidents.StaleReads, "", staleReads},
-	{incidents.SlowWrites, "", slowWrites},
-	{incidents.Deadlock, "", deadlock},
-	{incidents.Installs, "", installs},
-	{incidents.FailedSnapshots, "", failedSnapshots},
-	{incidents.FailedRequests, "", failedRequests},
-	{incidents.Requests, "", requests},
-	{incidents.Removals, "", removals},
+// nouns count the incidents that are not listed. Of other kinds, there are never many.
+var nouns = map[incidents.Kind]string{
+	incidents.Flapping:  "time with changing leaders",
+	incidents.Stall:     "stall",
+	incidents.Failover:  "leader change",
+	incidents.FullBatch: "time with full requests",
+	incidents.Retries:   "time with retries",
+	incidents.Down:      "downtime",
+	incidents.Lag:       "lag",
 }
 
 // Clause sums up one or more incidents of the same kind for a headline.
@@ -144,17 +148,12 @@ func were(n int, noun string) string { return human.Count(n, noun) + human.Pick(
 // about returns what the cockpit says about a machine.
 func about(v replay.View, m *replay.Machine) string {
 	h, why := headlines.Describe(v, m, nil)
-	return join(h.Text, h.More, why)
-}
-
-// join joins the sentences that are not empty.
-func join(sentences ...string) string {
-	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+	return headlines.JoinSentences(h.Text, h.More, why)
 }
 
 // NotListed counts the incidents of a kind that a summary has no room for.
 func NotListed(kind incidents.Kind, n int) string {
-	what := wordings[slices.IndexFunc(wordings, func(w wording) bool { return w.kind == kind })].noun
+	what := nouns[kind]
 	noun, _, _ := strings.Cut(what, " with ")
 	return "not listed: " + human.Count(n, "more "+noun) + what[len(noun):] + ". slow --json has them all"
 }

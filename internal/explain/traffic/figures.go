@@ -167,7 +167,7 @@ func (w *Window) diskOf(v replay.View, node string) (busy, batch float64) {
 			counted, writes, entries = d.to, writes+d.writes, entries+d.entries
 		}
 	}
-	if op := v.Newest(catalog.Append, node); op.Known() && op.Open() {
+	if op := v.Newest(catalog.Append, node); facts.IsOpen(op) {
 		took += max(0, v.Now()-max(op.Born(), counted))
 	}
 	return min(1, float64(took)/float64(max(1, v.Now()-start))), float64(entries) / float64(max(1, writes))

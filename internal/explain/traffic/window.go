@@ -6,7 +6,6 @@
 package traffic
 
 import (
-	"sort"
 	"sync"
 
 	"raftscope/internal/explain/facts"
@@ -44,12 +43,8 @@ const (
 
 // Steady reports whether writes keep arriving. It is for real servers, whose clients are not recorded.
 func Steady(v replay.View) bool {
-	all := bornSince(v.ByKind(catalog.Exec), v.Now()-Span)
+	all := facts.BornSince(v.ByKind(catalog.Exec), v.Now()-Span)
 	return len(all) >= steadyMin && all[len(all)-1].Born()-all[0].Born() > burstMax
-}
-
-func bornSince(all []*replay.Machine, at sm.Time) []*replay.Machine {
-	return all[sort.Search(len(all), func(i int) bool { return all[i].Born() >= at }):]
 }
 
 // Window has the last Span of a run. While time advances, it reads each event once. After a move to another moment, it

@@ -52,9 +52,7 @@ func (w *Window) blame(v replay.View, writes []latency.Traced) latency.Blame {
 		return latency.Blame{}
 	}
 	if !slices.EqualFunc(writes, w.blamed, func(a, b latency.Traced) bool { return a.Exec == b.Exec }) {
-		newest := v.Of(writes[0].Exec)
-		ended, _, _ := newest.Entered(newest.State())
-		w.blamed, w.lastBlame = writes, latency.BlameOf(w.t.At(ended+1), writes)
+		w.blamed, w.lastBlame = writes, latency.BlameOf(facts.AtEnd(v, v.Of(writes[0].Exec)), writes)
 	}
 	return w.lastBlame
 }

@@ -1,6 +1,8 @@
 package forecast
 
 import (
+	"fmt"
+
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -35,7 +37,7 @@ func (c *coming) done(m replay.MachineView) result {
 	case catalog.Truncate, catalog.Compact:
 		return result{narrate.EntriesAre(first, last, "is", "are") + " removed from", node, true}
 	case catalog.Meta:
-		return c.stored(m)
+		return stored(m)
 	case catalog.Snapshot:
 		return result{what: m.Node() + "'s " + narrate.Covering(m) + " is on its disk"}
 	case catalog.Restore:
@@ -47,13 +49,11 @@ func (c *coming) done(m replay.MachineView) result {
 }
 
 // stored returns the result of a write of the term or the vote.
-func (c *coming) stored(m replay.MachineView) result {
-	switch label := catalog.ParseLabel(m.Label()); {
-	case label.Form == catalog.LabelVoteFor && label.Text == m.Node():
-		return result{what: m.Node() + "'s vote for itself is on its disk"}
-	case label.Form == catalog.LabelVoteFor:
+func stored(m replay.MachineView) result {
+	switch label := narrate.MetaLabel(m); label.Form {
+	case catalog.LabelVoteFor:
 		return result{what: m.Node() + "'s vote for " + narrate.ClipLabel(label.Text) + " is on its disk"}
-	case label.Form == catalog.LabelVoteTerm:
+	case catalog.LabelVoteTerm:
 		return result{what: "the term of " + m.Node() + "'s vote is on its disk"}
 	}
 	return result{narrate.ClipLabel(m.Label()) + " is on", []string{m.Node()}, true}
@@ -63,7 +63,7 @@ func (c *coming) stored(m replay.MachineView) result {
 // known. In a simulated network, others do not arrive.
 func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	_, to := narrate.Ends(m)
-	if m.StateName() == catalog.Delivered || !isDue && narrate.Simulated(c.v) || c.getsNoAnswer(m) || c.isBehind(m) {
+	if m.StateName() == catalog.Delivered || !isDue && facts.Simulated(c.v) || c.getsNoAnswer(m) || narrate.FollowsUnanswered(c.v, m) {
 		return result{}
 	}
 	if m.StateName() == catalog.Answered {
@@ -78,7 +78,7 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 			return result{narrate.EntriesAre(first, last, "reaches", "reach"), []string{to}, false}
 		}
 		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
-			return result{what: to + " hears that entries up to " + itoa(commit) + " are committed"}
+			return result{what: to + " hears that entries up to " + fmt.Sprint(commit) + " are committed"}
 		}
 	}
 	return result{narrate.MessageWords(m) + " reaches", []string{to}, false}
@@ -90,12 +90,9 @@ func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
 	if m.Number(catalog.AttrPipelined) == 0 || !life.Known() {
 		return false
 	}
-	for r := range c.v.Recent(catalog.Replication, m.Node(), replay.NodesMax) {
-		if r.Subject() == m.Subject() {
-			return r.StateName() == catalog.Pipelining && r.Since() < life.Born()
-		}
-	}
-	return false
+	_, peer := narrate.Ends(m)
+	r := facts.NewestTo(c.v, catalog.Replication, m.Node(), peer, replay.NodesMax)
+	return facts.IsIn(r, catalog.Pipelining) && r.Since() < life.Born()
 }
 
 // getsNoAnswer reports whether a message or its answer is lost, or the receiver is down.
@@ -111,18 +108,11 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 		return true
 	} else if m.StateName() == catalog.Answered {
 		from, to = to, from
-	} else if !receiver.Up && (receiver.Life > 0 || narrate.Simulated(c.v)) || c.isOnOldPipeline(m, to) {
+	} else if !receiver.Up && (receiver.Life > 0 || facts.Simulated(c.v)) || c.isOnOldPipeline(m, to) {
 		return true
 	}
 	_, lost := c.v.Lost(m.Machine)
 	return lost || c.v.IsCut(from, to)
-}
-
-// isBehind reports whether an earlier request on the pipeline has no answer yet. Requests arrive one
-// by one, and so do their answers.
-func (c *coming) isBehind(m replay.MachineView) bool {
-	before := narrate.PreviousRequest(c.v, m)
-	return m.Number(catalog.AttrPipelined) != 0 && facts.IsOpen(before)
 }
 
 // answer returns the result of an answer that arrives.

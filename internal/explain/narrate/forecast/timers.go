@@ -2,6 +2,7 @@ package forecast
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -78,7 +79,7 @@ func (c *coming) news(pending []replay.Pending) {
 		c.say(nil, name, " sends ", narrate.Entries(next, last), " to ", narrate.List(behind))
 	}
 	if len(untold) > 0 {
-		c.say(nil, name, " tells ", narrate.List(untold), " that entries up to ", itoa(leader.Commit), " are committed")
+		c.say(nil, name, " tells ", narrate.List(untold), " that entries up to ", fmt.Sprint(leader.Commit), " are committed")
 	}
 }
 

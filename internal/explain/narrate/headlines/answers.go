@@ -50,7 +50,7 @@ func readAnswered(v replay.View, m replay.MachineView, what, result string) find
 	switch stale := m.Text(catalog.AttrPath) == catalog.PathStale; {
 	case stale && missed.Writes > 0:
 		f.More = "This stale read missed " + narrate.MissedWords(missed) + "."
-		f.Why = joinSentences(missedValue(m, missed), whyMissed(facts.AtEnd(v, m), m.Node(), missed.First), appliedLater(v, m, missed.Last))
+		f.Why = JoinSentences(missedValue(m, missed), whyMissed(facts.AtEnd(v, m), m.Node(), missed.First), appliedLater(v, m, missed.Last))
 	case stale:
 		f.Why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
 	case missed.Earlier.Known():
@@ -96,7 +96,7 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 	}
 	// Usually, what kept the leader from committing the entry also explains the error.
 	if explained := o.Entry != nil && whyUncommitted(v, o.Entry) != "" && replay.Refusal(o.Told) == ""; !explained {
-		f.Why = joinSentences(f.Why, whyError(v, m, o.Told))
+		f.Why = JoinSentences(f.Why, whyError(v, m, o.Told))
 	}
 	if o.Fate == replay.FateApplied && facts.Is(m, catalog.Exec) && !facts.IsRetried(m) {
 		f.Why += " A client that tries again may apply its write twice."

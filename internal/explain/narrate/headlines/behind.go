@@ -75,11 +75,11 @@ func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 	case facts.IsIn(own, catalog.Stored):
 		text := node + " had " + index + " on its disk, but did not know that it was committed. " + whyUntold(v, node)
 		if _, backsOff := v.Paused(node); backsOff || v.CutOff(node) {
-			return joinSentences(text, whyBehind(v, node))
+			return JoinSentences(text, whyBehind(v, node))
 		}
 		return text
 	}
-	return joinSentences(node+" had not stored "+index+" yet.", whyBehind(v, node))
+	return JoinSentences(node+" had not stored "+index+" yet.", whyBehind(v, node))
 }
 
 // whyUntold says how a node whose commit index is behind learns the right one.

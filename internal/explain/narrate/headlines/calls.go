@@ -27,12 +27,12 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 		path = latency.Path(v, m.Machine)
 	}
 	o := v.Outcome(m.Machine)
-	f, lost := lostInRecovery(v, what, o)
-	if !lost {
-		f, lost = undoneByBackup(v, what, o)
-	}
-	switch {
-	case lost:
+	var f finding
+	switch recovery := v.LostInRecovery(o.Entry); {
+	case recovery != nil:
+		f = lostInRecovery(what, o, recovery.Node())
+	case o.Fate == replay.FateReplaced && v.UndoneByBackup(o.Entry):
+		f = found(what+" was undone by the restore of a backup", "The backup is older than its entry "+narrate.IndexOf(v.Of(o.Entry))+".")
 	case o.Never:
 		f = neverAnswered(v, m, what, o)
 	case facts.Is(m, catalog.UserRestore):
@@ -52,7 +52,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	default:
 		f = withBlocker(path, refused(v, m, what, o), o)
 	}
-	f.Why = joinSentences(narrate.Comparison(m), f.Why, timeoutWords(v, m))
+	f.Why = JoinSentences(narrate.Comparison(m), f.Why, timeoutWords(v, m))
 	f.Side, f.Value = "client", told(m, o)
 	return f
 }
@@ -187,8 +187,7 @@ func applyWaits(v replay.View, apply replay.MachineView, what, node string) find
 
 // entryWaits describes a request whose entry is in the leader's log, or on its way there.
 func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
-	_, at, _ := entry.Position()
-	node, index := entry.Node(), "entry "+itoa(at)
+	node, index := entry.Node(), "entry "+narrate.IndexOf(entry)
 	switch entry.StateName() {
 	case catalog.Created:
 		disk := narrate.NewestEffect(v, entry, catalog.Append, "")
@@ -213,13 +212,14 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 	group, _ := q.Deciding()
 	f.Absent = len(group) == 0
 	f.Located = !f.Absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
-	have := q.have(q.Stored)
-	if q.Stored < q.Needs && q.Unseen > 0 {
-		f.More = have + " stored it, as far as is recorded; " + strconv.Itoa(q.Needs) + " are needed."
-	} else if q.Stored < q.Needs {
-		f.More = have + " stored it; " + strconv.Itoa(q.Needs) + human.Pick(q.Needs, " is", " are") + " needed."
-	} else {
-		f.More = have + " stored it, but " + q.Leader + " does not know that yet."
+	f.More = q.have(q.Stored) + " stored it"
+	switch needs := strconv.Itoa(q.Needs); {
+	case q.Stored >= q.Needs:
+		f.More += ", but " + q.Leader + " does not know that yet."
+	case q.Unseen > 0:
+		f.More += ", as far as is recorded; " + needs + " are needed."
+	default:
+		f.More += "; " + needs + human.Pick(q.Needs, " is needed.", " are needed.")
 	}
 	return f
 }

@@ -35,8 +35,8 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 		return found(narrate.WentDown(m) + " during its election of " + term)
 	}
 	n := v.Node(node)
-	if event, _, ok := m.Entered(m.State()); ok && !m.Open() { // votes and voters that came later do not count
-		v = v.Timeline().At(min(v.Timeline().EndOfInstant(event), v.Events()))
+	if !m.Open() { // votes and voters that came later do not count
+		v = v.Timeline().At(min(v.Timeline().EndOfInstant(facts.LastMove(m)), v.Events()))
 		m = v.Of(m.Machine)
 	}
 	kind := narrate.RequestKind(m)
@@ -145,7 +145,7 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 	switch {
 	case m.Abandoned():
 		return found(narrate.WentDown(m) + " before it had answered " + from)
-	case m.Open() && narrate.IsPreVote(m):
+	case m.Open() && facts.IsPreVote(m):
 		return found(to + " is deciding whether it would vote for " + from + term)
 	case m.Open():
 		return found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")

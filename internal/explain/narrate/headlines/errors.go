@@ -23,13 +23,13 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 		if entry := v.Of(v.Outcome(m.Machine).Entry); e.StepDown.Cause == facts.StoreError && entry.Known() {
 			return node + " could not write entry " + narrate.IndexOf(entry) + " to its own disk" + stuck.ByUser(e.StepDown.By) + ", so it stepped down. Nothing keeps it from running for leader again."
 		}
-		return joinSentences(node+" stepped down before it answered"+becauseOf(e.StepDown)+".", leaderNow(v, m))
+		return JoinSentences(node+" stepped down before it answered"+becauseOf(e.StepDown)+".", leaderNow(v, m))
 	case facts.NodeDown:
-		return joinSentences(wasDown(e.By, m), leaderNow(v, m))
+		return JoinSentences(wasDown(e.By, m), leaderNow(v, m))
 	case facts.Transferring:
-		return joinSentences(node+" takes no requests while it hands over its leadership.", transferResult(v, e.By, m))
+		return JoinSentences(node+" takes no requests while it hands over its leadership.", transferResult(v, e.By, m))
 	case facts.QueueTimeout:
-		return joinSentences(itsTimeout(m)+" ended before raft took it, so the client can safely try again.", fullBuffer(v))
+		return JoinSentences(itsTimeout(m)+" ended before raft took it, so the client can safely try again.", fullBuffer(v))
 	case facts.Rejected:
 		what := "The application refused the command before it reached raft: "
 		if facts.IsServed(m) {
@@ -51,11 +51,11 @@ func notLeader(v replay.View, m replay.MachineView, down facts.StepDown) string 
 	}
 	switch leader := v.Leader(); {
 	case leader == "":
-		return joinSentences(text+", and only the leader accepts requests.", since, unelectableSince(v, m))
+		return JoinSentences(text+", and only the leader accepts requests.", since, unelectableSince(v, m))
 	case facts.AtEnd(v, m).Node(m.Node()).Leader == "":
 		text += ", and knew of none"
 	}
-	return joinSentences(text+".", since, leaderNow(v, m))
+	return JoinSentences(text+".", since, leaderNow(v, m))
 }
 
 // becauseOf returns ", because its lease expired", or "".
@@ -70,7 +70,7 @@ func leaderNow(v replay.View, m replay.MachineView) string {
 	} else if v.Timeline().Partial() {
 		return ""
 	}
-	return joinSentences("There is no leader now.", unelectableSince(v, m))
+	return JoinSentences("There is no leader now.", unelectableSince(v, m))
 }
 
 // wasDown says how the life of a node ended, before or during a call.

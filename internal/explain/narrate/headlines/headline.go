@@ -20,7 +20,7 @@ type finding struct {
 
 // found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
 func found(text string, why ...string) finding {
-	return finding{Headline: narrate.Headline{Text: human.Sentence(text)}, Why: joinSentences(why...)}
+	return finding{Headline: narrate.Headline{Text: human.Sentence(text)}, Why: JoinSentences(why...)}
 }
 
 // Of says the most important thing about a machine at this moment: what it is waiting for,

@@ -96,16 +96,13 @@ func lostWords(why, from string) string {
 
 // arrived describes a message by what its receiver does with it, or did.
 func arrived(v replay.View, m replay.MachineView, what, to string) finding {
-	if f := narrate.NewestEffect(v, m, catalog.AppendFollower, ""); f.Known() {
-		return appendFinding(v, f)
-	}
-	if f := narrate.NewestEffect(v, m, catalog.Vote, ""); f.Known() {
-		return voteFinding(v, f)
-	}
-	if f := narrate.NewestEffect(v, m, catalog.Install, ""); f.Known() {
-		return installFinding(v, f)
-	}
-	switch {
+	switch handling := facts.EffectAs(v, m, catalog.ArrivesAs); {
+	case facts.Is(handling, catalog.AppendFollower):
+		return appendFinding(v, handling)
+	case facts.Is(handling, catalog.Vote):
+		return voteFinding(v, handling)
+	case facts.Is(handling, catalog.Install):
+		return installFinding(v, handling)
 	case m.Open():
 		return found(to + " is handling " + what)
 	case narrate.NewestEffect(v, m, catalog.Election, catalog.Starts).Known():

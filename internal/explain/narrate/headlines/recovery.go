@@ -29,14 +29,6 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 	return found("Restoring the backup is waiting for a majority to install it", human.Sentence(narrate.SetBack(v, m)))
 }
 
-// undoneByBackup describes a write that the restore of a backup has taken back. ok is false for other writes.
-func undoneByBackup(v replay.View, what string, o replay.Outcome) (f finding, ok bool) {
-	if o.Fate != replay.FateReplaced || !v.UndoneByBackup(o.Entry) {
-		return f, false
-	}
-	return found(what+" was undone by the restore of a backup", "The backup is older than its entry "+narrate.IndexOf(v.Of(o.Entry))+"."), true
-}
-
 // withData adds to the finding of an entry or a node what follows from data on disk.
 func withData(v replay.View, f finding, m replay.MachineView) finding {
 	switch kind := m.Kind().Model(); {
@@ -70,16 +62,11 @@ func recoveryFinding(v replay.View, life replay.MachineView) finding {
 	return f
 }
 
-// lostInRecovery describes a committed write that no member has since a recovery. ok is false for other writes.
-func lostInRecovery(v replay.View, what string, o replay.Outcome) (f finding, ok bool) {
-	r := v.LostInRecovery(o.Entry)
-	if r == nil {
-		return f, false
-	}
-	_, index, _ := o.Entry.Position()
+// lostInRecovery describes a committed write that no member has since a recovery.
+func lostInRecovery(what string, o replay.Outcome, node string) finding {
 	text := what + " is lost"
 	if o.Told == catalog.ToldOK {
 		text += ", although the client was told ok"
 	}
-	return found(text, "Entry "+itoa(index)+" was committed. But since the recovery of "+r.Node()+", no member of the cluster has it."), true
+	return found(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+node+", no member of the cluster has it.")
 }

@@ -28,10 +28,8 @@ func whyRemoved(v replay.View, entry *replay.Machine, event int) string {
 	if then.LogSpan(leader).Last < at {
 		has = " without "
 	}
-	for _, other := range then.LogBetween(leader, at, at) {
-		if term, _, _ := other.Position(); term == then.Node(leader).Term {
-			has = " and stored another "
-		}
+	if term, ok := facts.TermAt(then, leader, at); ok && term == then.Node(leader).Term {
+		has = " and stored another "
 	}
 	return strings.TrimSpace(whyUncommitted(v, entry) + " " + leader + " became leader" + has + index + ". When " + node + " heard from " + leader + ", it removed its own." + alsoRemoved(v, entry))
 }

@@ -1,9 +1,7 @@
 package headlines
 
 import (
-	"slices"
 	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -21,10 +19,10 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 	attempts, took := human.Plural(len(c.Attempts), "attempt"), human.Duration(c.Took)
 	switch {
 	case m.Open():
-		f.Why = joinSentences(f.Why, "The client has made "+attempts+" in "+took+".", appliedBefore(c))
+		f.Why = JoinSentences(f.Why, "The client has made "+attempts+" in "+took+".", appliedBefore(c))
 		return f
 	case c.Pending:
-		f.More, f.Why = "The client is still trying, after "+attempts+" in "+took+".", joinSentences(f.More, f.Why, appliedBefore(c))
+		f.More, f.Why = "The client is still trying, after "+attempts+" in "+took+".", JoinSentences(f.More, f.Why, appliedBefore(c))
 		return f
 	}
 	last := v.Outcome(c.Last().Machine)
@@ -32,14 +30,14 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 	call.More, call.Side, call.Value = "The client waited "+took+", and made "+attempts+".", f.Side, told(c.Last(), last)
 	if m.StateName() == catalog.Done { // the reader needs to know why there was a retry
 		if last.IsGone() || facts.MissedBy(v, m).Writes > 0 { // unless the answer was wrong
-			f.Why = joinSentences(f.Why, call.More)
+			f.Why = JoinSentences(f.Why, call.More)
 			return f
 		}
 		m = c.Attempts[0]
 	}
 	number := max(1, m.Number(catalog.AttrAttempt))
 	f = attemptOutcome(v, m, "Attempt "+itoa(number)+" ("+m.Name()+")", nil)
-	call.Why = joinSentences(f.Text, f.More, f.Why)
+	call.Why = JoinSentences(f.Text, f.More, f.Why)
 	return call
 }
 
@@ -84,9 +82,4 @@ func callResult(v replay.View, c facts.Call) string {
 		return "got no answer to its retry " + retry + undecided
 	}
 	return "failed in all " + strconv.Itoa(len(c.Attempts)) + " attempts" + undecided
-}
-
-// joinSentences joins those that are not empty.
-func joinSentences(all ...string) string {
-	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
 }

@@ -26,18 +26,14 @@ func transferSucceeded(v replay.View, m replay.MachineView) finding {
 func transferFailed(v replay.View, m replay.MachineView, what, told string) finding {
 	x := facts.TransferOf(v, m)
 	f, limit := found(what+" failed"), ""
-	if hasWon(x) {
+	if facts.IsIn(x.Election, catalog.Won) {
 		f = found(what + " took effect, although the client got an error")
 	}
 	if catalog.ParseFailure(told) == catalog.FailTransferTimeout {
 		limit = m.Node() + " was still the leader after " + narrate.TimeoutSetting("ElectionTimeout", facts.TimeoutsOf(facts.AtEnd(v, m), m.Node()).Election) + "."
 	}
-	f.More, f.Why = transferDelay(v, m, x), joinSentences(limit, transferResult(v, m, m))
+	f.More, f.Why = transferDelay(v, m, x), JoinSentences(limit, transferResult(v, m, m))
 	return f
-}
-
-func hasWon(x facts.Transfer) bool {
-	return facts.IsIn(x.Election, catalog.Won)
 }
 
 // transferDelay names the step at which a transfer got stuck.
@@ -47,7 +43,7 @@ func transferDelay(v replay.View, m replay.MachineView, x facts.Transfer) string
 	case x.Target == "":
 		return "The next leader did not get all entries in time."
 	case !step.Known():
-		return joinSentences(x.Target+" did not get all entries in time.", whyBehind(v.Timeline().AtTime(m.Since()-1).Later(m.Since()-1), x.Target))
+		return JoinSentences(x.Target+" did not get all entries in time.", whyBehind(v.Timeline().AtTime(m.Since()-1).Later(m.Since()-1), x.Target))
 	}
 	if absent := whyAbsent(then, m.Node(), x.Target); absent != "" {
 		return absent
@@ -76,7 +72,7 @@ func transferDelay(v replay.View, m replay.MachineView, x facts.Transfer) string
 			busy = "It waited for " + s.Reason() + "."
 		}
 	}
-	return joinSentences(what+how+stuck.ByUser(step)+".", busy)
+	return JoinSentences(what+how+stuck.ByUser(step)+".", busy)
 }
 
 // transferResult says what became of a transfer after a call had failed. The transfer may be the zero view.
@@ -85,7 +81,7 @@ func transferResult(v replay.View, transfer, call replay.MachineView) string {
 		return ""
 	}
 	switch x := facts.TransferOf(v, transfer); {
-	case hasWon(x) && x.Election.Since() > call.Since():
+	case facts.IsIn(x.Election, catalog.Won) && x.Election.Since() > call.Since():
 		return x.Target + " won the election " + human.Duration(x.Election.Since()-call.Since()) + " after the error."
 	case facts.IsOpen(x.Election):
 		return x.Target + " is still campaigning, so the transfer may still take effect."

@@ -1,7 +1,9 @@
 package headlines
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -13,4 +15,9 @@ func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
 func timeOf(m replay.MachineView) string {
 	_, took := m.Motion()
 	return human.Duration(took)
+}
+
+// JoinSentences joins those that are not empty.
+func JoinSentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
 }

@@ -17,11 +17,11 @@ func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 	var sent []*change
 	s.cover(kind, "", "", func(c *change) {
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			s.say(rankVote, c.to, "'s ", vote, " reaches ", c.from, ballotProgress(s.after, c, kind))
 		case c.entered(catalog.Rejected):
 			s.say(rankVote, c.from, " learns that ", c.to, " denies it the ", vote, whyDenied(s.after, facts.EffectAs(s.after, c.m, catalog.ArrivesAs)), ballotProgress(s.after, c, kind))
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), meaningOfSilence(s.after, c))
 		case c.born:
 			sent = append(sent, c)
@@ -40,15 +40,8 @@ func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 }
 
 func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
-	var peers, lost []string
-	term := uint64(0)
-	for _, c := range requests {
-		term = c.num(catalog.AttrTerm)
-		peers = narrate.AddName(peers, c.to)
-		if willBeLost(s.after, c) {
-			lost = narrate.AddName(lost, c.to)
-		}
-	}
+	peers, lost := receivers(s.after, requests...)
+	term := requests[len(requests)-1].num(catalog.AttrTerm)
 	text := from + " asks " + narrate.List(peers) + " for a " + vote + " in term " + itoa(term)
 	if vote == "pre-vote" {
 		text = from + " asks " + narrate.List(peers) + " whether " + human.Pick(len(peers), "it", "they") + " would vote for " + from + " in term " + itoa(term) + " (pre-vote)"
@@ -56,20 +49,25 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && vote == "vote" {
 		text += " (its log ends with " + entryOf(of, index) + ")"
 	}
-	s.say(rankSent, text, cutOffWords(from, lost), s.withFault(requests[0], false))
+	s.say(rankSent, text, lost, s.withFault(requests[0], false))
+}
+
+// receivers returns the peers that new messages of one node are for, and says which of the messages will be lost.
+func receivers(v replay.View, sent ...*change) (peers []string, loss string) {
+	var lost []string
+	for _, c := range sent {
+		peers = narrate.AddName(peers, c.to)
+		if willBeLost(v, c) {
+			lost = narrate.AddName(lost, c.to)
+		}
+	}
+	return peers, narrate.Around(", which will be lost: the link from "+sent[0].node+" to ", narrate.List(lost), " is cut")
 }
 
 // willBeLost reports whether a new message meets a cut link. The simulated network gives such a
 // message no arrival time. A held or faulty message has none either, but is not lost yet.
 func willBeLost(v replay.View, c *change) bool {
 	return c.moves[0].due == 0 && v.IsCut(c.from, c.to) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
-}
-
-func cutOffWords(from string, lost []string) string {
-	if len(lost) == 0 {
-		return ""
-	}
-	return ", which will be lost: the link from " + from + " to " + narrate.List(lost) + " is cut"
 }
 
 // ballotProgress says how many votes the candidate has after this answer.

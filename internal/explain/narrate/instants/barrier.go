@@ -30,9 +30,9 @@ func (s *scene) releasedBarrier(removal replay.MachineView) string {
 // describeBarriers describes the barriers that no other clause covers.
 func (s *scene) describeBarriers() {
 	s.cover(catalog.DiskBarrier, "", "", func(c *change) {
-		removal := facts.CauseAs(s.after, c.m, catalog.Sets)
+		removal := s.cause(c, catalog.Sets)
 		what := "the removal of " + narrate.SpanWords(c.m)
-		passes := c.m.Number(catalog.AttrBlocks) == 0
+		passes := c.num(catalog.AttrBlocks) == 0
 		switch {
 		case facts.Is(removal, catalog.Compact) && s.changeOf(removal) != nil: // describeDisk covers it
 		case c.born && c.entered(catalog.Draining) && passes:

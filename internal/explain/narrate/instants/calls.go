@@ -43,15 +43,11 @@ func (c *change) isNewCall() bool {
 
 // callerWords begins a clause: "client 2 asks ". Only background clients have a number.
 func callerWords(v replay.View, calls []*change) string {
-	var numbers []int
-	for _, c := range calls {
-		if n := v.Client(c.m.Machine); !slices.Contains(numbers, n) {
-			numbers = append(numbers, n)
-		}
-	}
+	first := v.Client(calls[0].m.Machine)
+	isOfAnother := func(c *change) bool { return v.Client(c.m.Machine) != first }
 	switch {
-	case len(numbers) == 1 && numbers[0] > 0:
-		return "client " + strconv.Itoa(numbers[0]) + " asks "
+	case first > 0 && !slices.ContainsFunc(calls, isOfAnother):
+		return "client " + strconv.Itoa(first) + " asks "
 	case len(calls) == 1:
 		return "a client asks "
 	}

@@ -40,7 +40,6 @@ func (s *scene) describeWriteOK(c *change) {
 			why = ": entry " + itoa(index) + " is committed, and " + e.Node() + "'s state machine " + narrate.HasApplied(e, "it")
 		}
 	}
-	s.markApply(c, catalog.Proposes)
 	s.say(rankAnswer, "the client of ", narrate.Called(c.m), " is told ok", result, why)
 }
 
@@ -61,7 +60,6 @@ func (s *scene) readAnswer(c *change) string {
 		}
 		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"
 	case catalog.PathBarrier:
-		s.markApply(c, catalog.WaitsFor)
 		return text + ": " + c.node + " led when the read came, and now that its barrier is committed, it has applied every earlier entry"
 	case catalog.PathStale:
 		if missed := facts.MissedBy(s.after, c.m); missed.Writes > 0 {
@@ -79,7 +77,7 @@ func (s *scene) describeErrors(c *change) {
 	var open, safe, lost []uint64
 	again, never := 0, 0
 	for _, o := range s.changes {
-		failsHere := catalog.IsCall(o.kind) && o.node == c.node && o.entered(catalog.Failed)
+		failsHere := catalog.IsCall(o.kind) && o.node == c.node && o.failed
 		if o.described || !failsHere || o.toldError() != told {
 			continue
 		}
@@ -137,8 +135,7 @@ func retrying(again, clients int) string {
 
 // toldError is the error that the client gets.
 func (c *change) toldError() string {
-	m, _ := c.moveTo(catalog.Failed)
-	return narrate.ClipReason(cmp.Or(c.text(catalog.AttrTold), m.reason))
+	return narrate.ClipReason(cmp.Or(c.text(catalog.AttrTold), c.failure()))
 }
 
 // meaning explains a raft error in parentheses. It is empty if the error is clear by itself.
@@ -187,7 +184,6 @@ func (s *scene) describeClients() {
 		call := narrate.Called(c.m)
 		switch {
 		case c.entered(catalog.AwaitFSM):
-			s.markApply(c, catalog.WaitsFor)
 			s.say(rankClient, "the client's ", call, " reads before it writes, so it waits until ", c.node, "'s state machine has applied all of the log and no other write of its key is in flight")
 		case c.entered(catalog.Queued):
 			s.say(rankClient, "the client's ", call, " waits for the one before it: it must see what that writes")
@@ -199,14 +195,13 @@ func (s *scene) describeClients() {
 		call := narrate.Called(c.m)
 		switch {
 		case c.entered(catalog.AwaitFSM):
-			s.markApply(c, catalog.WaitsFor)
 			s.say(rankClient, c.node, " still leads, but may not have applied all that was committed: ", call, " waits for a barrier, an entry of its own")
 		case c.entered(catalog.Verifying):
 			checks := " asks the others whether"
 			if isOnlyNode(s.after, c.node) {
 				checks = " makes sure that"
 			}
-			s.say(rankClient, c.node, checks, " it still leads, before it answers ", narrate.Called(c.m))
+			s.say(rankClient, c.node, checks, " it still leads, before it answers ", call)
 		}
 	})
 }
@@ -244,7 +239,7 @@ func (s *scene) describeHandlers() {
 				s.say(rankClient, c.node, "'s handler forwards ", narrate.Called(c.m), " to ", to)
 			}
 		case c.kind == catalog.Apply && c.born:
-			if call := facts.CauseAs(s.after, c.m, catalog.WaitsFor); facts.IsServed(call) {
+			if call := s.cause(c, catalog.WaitsFor); facts.IsServed(call) {
 				c.described = true
 				s.say(rankClient, c.node, "'s handler calls Barrier for ", narrate.Called(call))
 			}
@@ -256,7 +251,7 @@ func (s *scene) describeHandlers() {
 // its barrier (catalog.WaitsFor).
 func (s *scene) markApply(c *change, role string) (found bool) {
 	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *change) {
-		if facts.CauseAs(s.after, a.m, role).Machine == c.m.Machine {
+		if s.cause(a, role).Machine == c.m.Machine {
 			a.described, found = true, true
 		}
 	})
@@ -270,7 +265,6 @@ func (s *scene) describeRest() {
 		if c.described || len(c.moves) == 0 && !c.abandoned {
 			continue
 		}
-		c.described = true
 		r := rankOther
 		if c.kind != nil { // known kinds have clauses for everything important
 			r = rankDetail

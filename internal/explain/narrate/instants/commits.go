@@ -18,7 +18,7 @@ func (s *scene) describeCommits() {
 	s.find(catalog.Entry, "", catalog.Committed, func(c *change) {
 		node := c.node
 		indexes := s.markEntries(node, catalog.Committed)
-		s.find(catalog.Apply, node, catalog.Committed, func(a *change) { a.described = !a.entered(catalog.Done) })
+		s.find(catalog.Apply, node, catalog.Committed, func(a *change) { a.described = !a.done })
 		if len(indexes) == 0 {
 			return
 		}
@@ -88,7 +88,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 
 // describeLeaderCommits says whose answers gave the leader a majority.
 func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies string) {
-	last, what, n := slices.Max(indexes), entryList(indexes), narrate.VoterCount(s.after, node)
+	last, what, n := slices.Max(indexes), entryList(indexes), len(s.after.Voters(node))
 	it, older := pronoun(slices.Min(indexes), slices.Max(indexes)), s.olderEntries(node, indexes)
 	acks := s.acks(node, last)
 	earlier := confirmed(s.before, node, last)
@@ -126,7 +126,7 @@ func (s *scene) acks(leader string, index uint64) (peers []string) {
 
 // quorumShare names a majority: " (n1 and n2, 2 of 3)". It is empty if there is none.
 func quorumShare(v replay.View, leader string, peers []string) string {
-	n, who := narrate.VoterCount(v, leader), countedVoters(v, leader, peers)
+	n, who := len(v.Voters(leader)), countedVoters(v, leader, peers)
 	if len(who) < majority.Of(n) {
 		return ""
 	}

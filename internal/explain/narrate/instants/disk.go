@@ -1,12 +1,14 @@
 package instants
 
 import (
+	"slices"
 	"strconv"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -14,9 +16,9 @@ import (
 func (s *scene) describeDisk() {
 	s.cover(catalog.Append, "", "", func(c *change) {
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			s.describeStored(c)
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.mark(catalog.Entry, c.node, catalog.Failed)
 			if c.m.DoneAnyway() {
 				s.mark(catalog.Entry, c.node, catalog.Stored)
@@ -34,17 +36,11 @@ func (s *scene) describeDisk() {
 		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
 		if lost := uncovered(s.after, c); lost != "" {
 			why = ", its whole log, since its store is monotonic. The snapshot does not cover " + lost
-			s.mark(catalog.Entry, c.node, catalog.Truncated)
 		}
 		switch {
-		case c.entered(catalog.Done):
-			s.mark(catalog.Entry, c.node, catalog.Compacted)
-			s.mark(catalog.Entry, c.node, catalog.Replaced)
+		case c.done:
 			s.say(rankDiskDone, c.node, " has dropped ", what, why)
-		case c.entered(catalog.Failed):
-			if c.m.DoneAnyway() {
-				s.mark(catalog.Entry, c.node, catalog.Compacted)
-			}
+		case c.failed:
 			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), s.harmOfKeeping(c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, " begins to drop ", what, why, s.heldOrQueued(c))
@@ -75,7 +71,7 @@ func (s *scene) describeStored(c *change) {
 	s.mark(catalog.Apply, c.node, catalog.Replicating)
 	first, last, _ := c.m.Range()
 	counts := ""
-	if n := narrate.VoterCount(s.after, c.node); s.leads(c.node) {
+	if n := len(s.after.Voters(c.node)); s.leads(c.node) {
 		switch own := s.after.Quorum(c.node).HasVote(); {
 		case own && n > 1:
 			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
@@ -94,7 +90,7 @@ func onDisk(append replay.MachineView) string {
 
 // nodesOrVoters is " nodes" if every node votes, else " voters".
 func nodesOrVoters(v replay.View, leader string) string {
-	if narrate.VoterCount(v, leader) == len(v.Nodes()) {
+	if len(v.Voters(leader)) == len(v.Nodes()) {
 		return " nodes"
 	}
 	return " voters"
@@ -214,10 +210,9 @@ func writesWords(c *change) string {
 
 // diskBegins says why a disk operation begins only now.
 func (s *scene) diskBegins(c *change) string {
-	for _, f := range s.faultsOn(c, false) {
-		if f.released {
-			return c.node + "'s disk is released and begins to "
-		}
+	releases := func(e sm.Event) bool { return e.Key == catalog.AttrHeld && e.Num == 0 }
+	if slices.ContainsFunc(c.attrs, releases) {
+		return c.node + "'s disk is released and begins to "
 	}
 	if hasOtherWork(s.t.At(c.m.BornEvent()), c) {
 		return c.node + "'s disk has finished its earlier work and begins to "

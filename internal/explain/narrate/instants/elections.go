@@ -49,7 +49,7 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 // asked names the leader that asked the node to start an election.
 func (s *scene) asked(node string) (because string) {
 	s.find(catalog.TimeoutNow, "", catalog.Delivered, func(c *change) {
-		if c.to == node && !c.entered(catalog.Done) {
+		if c.to == node && !c.done {
 			c.described = true
 			because = " because " + c.from + " asked it to (TimeoutNow)"
 		}
@@ -113,16 +113,9 @@ func (s *scene) describeElections() {
 // whyElection lists how the peers answered in an election that timed out.
 func whyElection(v replay.View, c *change) string {
 	b := narrate.BallotOf(v, c.m, narrate.RequestKind(c.m))
-	var parts []string
-	for _, p := range []struct {
-		names []string
-		what  string
-	}{{b.Granted, " agreed"}, {b.Denied, " denied it"}, {append(b.Silent, b.Open...), " did not answer"}} {
-		if len(p.names) > 0 {
-			parts = append(parts, narrate.List(p.names)+p.what)
-		}
-	}
-	return narrate.Around(" (", strings.Join(parts, ", "), ")")
+	who := func(names []string, did string) string { return narrate.Around(", ", narrate.List(names), did) }
+	all := who(b.Granted, " agreed") + who(b.Denied, " denied it") + who(append(b.Silent, b.Open...), " did not answer")
+	return narrate.Around(" (", strings.TrimPrefix(all, ", "), ")")
 }
 
 // whyLost names the peers that denied their vote, and the first one's reason.

@@ -1,6 +1,7 @@
 package instants
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/internal/explain/facts"
@@ -9,38 +10,37 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// fault is something that a user, a rule or a freeze did to an operation.
+// faults is what a user, a rule or a freeze did to an operation.
+type faults struct {
+	injected []fault
+	held     bool    // it is held from now on
+	released bool    // it was held until now
+	due      sm.Time // when it will end now, if that has changed
+	answer   bool    // all this concerns a message's answer
+}
+
 type fault struct {
 	catalog.Fault
-	text     string // quoted, if it is not a known fault
-	held     bool   // it is held from now on
-	released bool   // it was held until now
-	due      sm.Time
-	answer   bool // it concerns a message's answer
+	text string // quoted, if it is not a known fault
 }
 
 // faultsOn returns the faults on an operation, or on a message's answer.
-func (s *scene) faultsOn(c *change, answer bool) (all []fault) {
-	for i := range c.attrs {
-		e := &c.attrs[i]
-		f := fault{answer: catalog.IsMessage(c.kind) && s.isOnAnswer(c, i)}
-		switch {
+func (s *scene) faultsOn(c *change, answer bool) faults {
+	all := faults{answer: answer}
+	for i, e := range c.attrs {
+		switch onAnswer := catalog.IsMessage(c.kind) && s.isOnAnswer(c, i); {
+		case onAnswer != answer:
 		case e.Key == catalog.AttrFault && e.IsText && e.Text != "":
-			var ok bool
-			if f.Fault, ok = narrate.ParseFault(e.Text); !ok {
-				f.Fault, f.text = catalog.Fault{}, narrate.ClipReason(e.Text)
+			f := fault{text: narrate.ClipReason(e.Text)}
+			if known, ok := narrate.ParseFault(e.Text); ok {
+				f = fault{Fault: known}
 			}
+			all.injected = append(all.injected, f)
 		case e.IsText:
-			continue
 		case e.Key == catalog.AttrHeld:
-			f.held, f.released = e.Num != 0, e.Num == 0
+			all.held, all.released = e.Num != 0, e.Num == 0
 		case e.Key == catalog.AttrDue:
-			f.due = sm.Time(e.Num)
-		default:
-			continue
-		}
-		if f.answer == answer {
-			all = append(all, f)
+			all.due = cmp.Or(sm.Time(e.Num), all.due)
 		}
 	}
 	return all
@@ -78,18 +78,16 @@ func (s *scene) faultText(c *change, answer bool) string {
 	all := s.faultsOn(c, answer)
 	it := operationPronoun(c, answer)
 	var parts []string
-	held, why := false, false
-	for _, f := range all {
-		held = (held || f.held) && !f.released
+	why := false
+	for _, f := range all.injected {
 		why = why || f.Verb == catalog.FaultHeld || f.Verb == catalog.FaultReordered
 		if f.text != "" {
 			parts = append(parts, f.text)
-		}
-		if f.Verb != "" {
-			parts = append(parts, s.faultWords(c, f, it))
+		} else {
+			parts = append(parts, s.faultWords(c, f, answer, it))
 		}
 	}
-	if held {
+	if all.held {
 		if freeze := frozenWords(s.after, c, answer, it); freeze != "" {
 			parts = append(parts, freeze)
 		} else if !why {
@@ -113,16 +111,16 @@ func operationPronoun(c *change, answer bool) string {
 }
 
 // faultWords says what a fault does to a new or a running operation, and what follows. it names the operation.
-func (s *scene) faultWords(c *change, f fault, it string) string {
+func (s *scene) faultWords(c *change, f fault, answer bool, it string) string {
 	by := orUser(f.By)
 	switch f.Verb {
 	case catalog.FaultHeld:
-		return by + " holds " + it + s.heldUp(c, f.answer)
+		return by + " holds " + it + s.heldUp(c, answer)
 	case catalog.FaultDelayed:
-		return by + " delays " + it + " by " + f.How + onPipeline(c, f.answer, laterOnesWait) + s.after.HungLeader(c.m.Machine)
+		return by + " delays " + it + " by " + f.How + onPipeline(c, answer, laterOnesWait) + s.after.HungLeader(c.m.Machine)
 	case catalog.FaultDropped:
 		return by + " drops " + it + ": " + c.node + " will notice only after its RPC timeout" +
-			onPipeline(c, f.answer, ", and nothing that it sends later on this pipeline arrives either")
+			onPipeline(c, answer, ", and nothing that it sends later on this pipeline arrives either")
 	case catalog.FaultDuplicated:
 		return by + " duplicates " + it + ": the copy arrives on a separate connection"
 	case catalog.FaultReordered:
@@ -170,7 +168,7 @@ func (s *scene) heldUp(c *change, answer bool) string {
 
 // whoWaits is what a disk operation blocks.
 func (s *scene) whoWaits(c *change) string {
-	cause := facts.CauseAs(s.after, c.m, catalog.Persists)
+	cause := s.cause(c, catalog.Persists)
 	switch {
 	case s.isStandalone(c.node), facts.EffectAs(s.after, c.m, catalog.Sets).Known():
 		return "what follows it"

@@ -16,17 +16,18 @@ func (s *scene) describeAppendEntries() {
 		call := s.markRequest(c)
 		request := narrate.MessageWords(c.m)
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			s.describeAccepted(c, s.answerLost(c, call))
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.say(rankArrived, to, " does not answer ", request, because(c))
 		case c.entered(catalog.Appending):
 			s.describeStores(c)
 		case c.entered(catalog.Processing):
 			s.describeNewTerm(c)
-		case c.entered(catalog.Received) && isCopy(c.m):
-			s.say(rankArrived, "a second copy of ", request, " arrives at ", to, whyWaiting(s.after, to))
 		case c.entered(catalog.Received):
+			if isCopy(c.m) {
+				request = "a second copy of " + request
+			}
 			s.say(rankArrived, request, " arrives at ", to, whyWaiting(s.after, to))
 		}
 	})
@@ -122,12 +123,11 @@ func (s *scene) describeNewTerm(c *change) {
 	}
 	meta.described = true
 	s.markNoLeader(to)
-	if slices.Contains(s.stepped, to) {
-		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
-		return
+	who := to
+	if !slices.Contains(s.stepped, to) {
+		who += " hears from " + from + " as leader of term " + c.digits(catalog.AttrTerm) + ", newer than its own term " + itoa(s.before.Node(to).Term) + ": it"
 	}
-	s.say(rankArrived, to, " hears from ", from, " as leader of term ", c.digits(catalog.AttrTerm), ", newer than its own term ", itoa(s.before.Node(to).Term),
-		": it", writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
+	s.say(rankArrived, who, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 }
 
 // markNoLeader marks that a node has no leader for a moment, because it has just moved to a newer term.

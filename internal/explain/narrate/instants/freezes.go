@@ -42,7 +42,7 @@ func splitByFreeze(all []intervention, node string, held bool) (own, rest []inte
 		// A freeze stops the node's own operations, and its messages in both directions. It injects no other fault.
 		isItsMessage := catalog.IsMessage(iv.kind) && (iv.from == node || iv.to == node)
 		involvesNode := iv.node == node || isItsMessage
-		if sameEffect && involvesNode && len(iv.faults) == 0 {
+		if sameEffect && involvesNode && len(iv.injected) == 0 {
 			own = append(own, iv)
 		} else {
 			rest = append(rest, iv)

@@ -4,21 +4,17 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // intervention is what a user did to an operation that had already begun.
 type intervention struct {
 	*change
-	name     string // of the operation or its answer
-	answer   bool
-	held     bool
-	released bool
-	due      sm.Time // when it will end now, if that has changed
-	faults   []fault
+	faults
+	name string // of the operation or its answer
 }
 
 // describeInterventions describes what a user did to operations that had already begun. Faults on
@@ -29,7 +25,7 @@ func (s *scene) describeInterventions() {
 	var released []intervention
 	for _, iv := range all {
 		switch {
-		case len(iv.faults) > 0:
+		case len(iv.injected) > 0:
 			s.describeFaults(iv)
 		case iv.released:
 			released = append(released, iv)
@@ -54,22 +50,9 @@ func (s *scene) interventions() (found []intervention) {
 			if c.began(answer) {
 				continue
 			}
-			iv := intervention{change: c, answer: answer}
-			all := s.faultsOn(c, answer)
-			for _, f := range all {
-				switch {
-				case f.held, f.released:
-					iv.held, iv.released = f.held, f.released
-				case f.due != 0:
-					iv.due = f.due
-				case f.Verb != "" || f.text != "":
-					iv.faults = append(iv.faults, f)
-				}
-			}
-			if len(all) > 0 {
-				c.faultsDescribed = append(c.faultsDescribed, answer)
-			}
-			if iv.held || iv.released || len(iv.faults) > 0 {
+			iv := intervention{change: c, faults: s.faultsOn(c, answer)}
+			c.faultsDescribed = append(c.faultsDescribed, answer)
+			if iv.held || iv.released || len(iv.injected) > 0 {
 				iv.name = narrate.OperationWords(s.after, c.m, answer)
 				found = append(found, iv)
 			}
@@ -95,11 +78,11 @@ func (c *change) began(answer bool) bool {
 }
 
 func (s *scene) describeFaults(iv intervention) {
-	for _, f := range iv.faults {
-		text := s.faultWords(iv.change, f, iv.name)
+	for _, f := range iv.injected {
+		text := s.faultWords(iv.change, f, iv.answer, iv.name)
 		switch f.Verb {
 		case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed:
-			if iv.entered(catalog.Failed) || iv.abandoned {
+			if iv.failed || iv.abandoned {
 				continue // the clause on the failure or the crash covers it
 			}
 		case catalog.FaultDelayed:
@@ -130,11 +113,16 @@ func (s *scene) describeRelease(iv intervention) {
 	s.say(rankUser, text, dueIn(s.after, iv), givenUp([]intervention{iv}))
 }
 
+// dueIn is " (done in 3.141ms)", or "" if the time is not known.
 func dueIn(v replay.View, iv intervention) string {
-	if catalog.IsMessage(iv.kind) {
-		return timeUntil(v, "arrives", iv.due)
+	if iv.due <= v.Now() {
+		return ""
 	}
-	return timeUntil(v, "done", iv.due)
+	ends := " (done in "
+	if catalog.IsMessage(iv.kind) {
+		ends = " (arrives in "
+	}
+	return ends + human.Exact(iv.due-v.Now()) + ")"
 }
 
 // overtaken says why a reordered message continues.

@@ -21,7 +21,8 @@ func (s *scene) describeLives() {
 		}
 		if c.entered(catalog.Unseen) {
 			c.described = true
-			s.describeUnseen(c)
+			s.markAbandoned(c.node)
+			s.say(rankLife, narrate.UnseenWords(c.m))
 			return
 		}
 		if end := c.ends(); end != "" {
@@ -88,7 +89,8 @@ func (s *scene) describeEnd(c *change, how string) {
 		}
 	}
 	if s.t.Joined() && how == "crashes" {
-		s.describeDeath(c, was)
+		s.markAbandoned(c.node)
+		s.say(rankLife, c.node, ", ", was, ", ends without a shutdown. Its last moments are not recorded")
 		return
 	}
 	text := c.node + ", " + was + ", " + how
@@ -135,7 +137,7 @@ func (s *scene) holdsEnd(node string) (text string) {
 	var kept, answers, released []replay.MachineView
 	for _, h := range s.before.Held() {
 		switch m := s.before.Of(h.Machine); {
-		case m.Node() != node || !catalog.IsMessage(m.Kind().Model()) || m.Outlives():
+		case m.Node() != node || !facts.IsMessage(m) || m.Outlives():
 		case s.after.Of(h.Machine).Outlives():
 			kept = append(kept, m)
 		case s.before.FreezeExplains(m):
@@ -187,13 +189,12 @@ func (s *scene) loaded(node string, life uint32) string {
 
 func (s *scene) describeStart(c *change) {
 	text := narrate.StartsAgain(c.m)
-	found := ""
 	for _, o := range s.changes { // an earlier call of loaded has marked them
 		if o.kind == catalog.Entry && o.node == c.node && o.born && o.m.Life() == c.m.Life() {
 			o.described = false
 		}
 	}
-	if found = s.loaded(c.node, c.m.Life()); found != "" {
+	if found := s.loaded(c.node, c.m.Life()); found != "" {
 		which := "which of them are committed"
 		if strings.HasPrefix(found, "entry ") {
 			which = "whether that is committed"
@@ -233,7 +234,7 @@ func (s *scene) describeLoaded() {
 // firstTerm describes the write of the term that raft does at every start.
 func (s *scene) firstTerm(node string) (and string) {
 	s.find(catalog.Meta, node, "", func(c *change) {
-		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !facts.CauseAs(s.after, c.m, catalog.Persists).Known() {
+		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !s.cause(c, catalog.Persists).Known() {
 			c.described = true
 			and = ". It writes its " + c.m.Label() + " there again, as raft does at every start"
 		}
@@ -250,19 +251,18 @@ func (s *scene) crashAt(c *change) string {
 		if !o.m.CrashedAt() {
 			continue
 		}
-		if !o.m.DoneAnyway() {
-			return " right before its disk is done with " + diskDoing(s.after, o.m) + afterRestart(o, false)
+		when := " right before"
+		if o.m.DoneAnyway() {
+			when = " right after"
 		}
-		for _, state := range []string{catalog.Truncated, catalog.Compacted, catalog.Overwritten} {
-			s.mark(catalog.Entry, c.node, state)
-		}
-		return " right after its disk is done with " + diskDoing(s.after, o.m) + afterRestart(o, true)
+		return when + " its disk is done with " + diskDoing(s.after, o.m) + afterRestart(o)
 	}
 	return ""
 }
 
 // afterRestart says what a node will find of the disk operation at which it crashed.
-func afterRestart(op *change, done bool) string {
+func afterRestart(op *change) string {
+	done := op.m.DoneAnyway()
 	first, last, _ := op.m.Range()
 	switch removes := op.kind == catalog.Truncate || op.kind == catalog.Compact; {
 	case op.kind == catalog.Restore: // it only reads

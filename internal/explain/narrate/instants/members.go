@@ -51,9 +51,9 @@ func members(m *replay.Members) string {
 func (s *scene) describeConfigChange(c *change) {
 	what := narrate.ClipLabel(c.m.Label())
 	switch {
-	case c.entered(catalog.Done):
+	case c.done:
 		s.say(rankAnswer, c.node, " answers the request to ", what, ": ok")
-	case c.entered(catalog.Failed):
+	case c.failed:
 		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", narrate.ClipReason(c.text(catalog.AttrTold)), "\"", meaning(c.text(catalog.AttrTold)), storedWords(s.after, c))
 	case c.entered(catalog.Committed):
 		s.say(rankCommit, "the change to ", what, " is committed: it cannot be rolled back now")
@@ -86,9 +86,9 @@ func (s *scene) describeTransfer(c *change) {
 		to = "to the voter that has most of its log"
 	}
 	switch {
-	case c.entered(catalog.Done):
+	case c.done:
 		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: ok, it has stepped down")
-	case c.entered(catalog.Failed):
+	case c.failed:
 		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: \"", narrate.ClipReason(c.text(catalog.AttrTold)), "\"", s.whyNotTransferred(c))
 	case c.entered(catalog.Sent):
 		s.say(rankVote, "the node that ", c.node, " hands over to has its whole log")

@@ -37,10 +37,10 @@ func (s *scene) describeUnread() {
 
 func (s *scene) describeMessage(c *change) {
 	switch {
-	case c.entered(catalog.Done):
+	case c.done:
 		c.described = true
 		s.describeConfirmed(c)
-	case c.entered(catalog.Failed):
+	case c.failed:
 		s.describeFailed(c)
 	case c.born && c.entered(catalog.Answered): // quiet messages are recorded only once they matter
 		c.described = true
@@ -75,7 +75,7 @@ func (s *scene) describeConfirmed(c *change) {
 		return
 	}
 	text := to + " confirms to " + from + " that it has " + narrate.Entries(first, last) + byTerm(s.after, from, first, last, to) + " on its disk"
-	n, peers := narrate.VoterCount(s.after, from), confirmed(s.after, from, last)
+	n, peers := len(s.after.Voters(from)), confirmed(s.after, from, last)
 	switch commit := s.after.Node(from).Commit; {
 	case commit >= last:
 		text += " too; " + from + " has committed " + pronoun(first, last) + " already"
@@ -150,7 +150,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	}
 	switch was {
 	case "sent":
-		if narrate.Simulated(s.after) {
+		if facts.Simulated(s.after) {
 			return text + ": " + s.whyMissing(c, "the message", false)
 		}
 	case "delivered":
@@ -171,25 +171,23 @@ func (s *scene) unanswered(c *change, what string) string {
 // describeSent describes new messages. Those with the same content share a clause.
 func (s *scene) describeSent(c *change) {
 	from := c.node
-	var peers, lost []string
+	var sent []*change
 	again, alone := false, s.hasFault(c)
 	s.find(c.kind, from, catalog.Sent, func(o *change) {
 		if !o.born || o.m.Label() != c.m.Label() || len(o.moves) > 1 || o != c && (alone || s.hasFault(o)) {
 			return
 		}
 		o.described = true
-		peers = narrate.AddName(peers, o.to)
-		if willBeLost(s.after, o) {
-			lost = narrate.AddName(lost, o.to)
-		}
+		sent = append(sent, o)
 		again = again || earlierFailures(s.after, o)
 	})
 	c.described = true
-	if len(peers) == 0 {
+	if len(sent) == 0 {
 		return
 	}
+	peers, lost := receivers(s.after, sent...)
 	blocked := s.blockedOnPipeline(c)
-	cut := cutOffWords(from, lost) + blocked + s.withFault(c, false)
+	cut := lost + blocked + s.withFault(c, false)
 	first, last, ok := narrate.Carried(c.m)
 	switch {
 	case c.kind == catalog.Heartbeat:
@@ -201,7 +199,7 @@ func (s *scene) describeSent(c *change) {
 		switch {
 		case again:
 			how = " again"
-		case blocked == "" && hasUnanswered(s.after, c):
+		case blocked == "" && narrate.FollowsUnanswered(s.after, c.m):
 			how = " before the last answer is back"
 		}
 		prev := ""
@@ -236,7 +234,7 @@ func (s *scene) blockedOnPipeline(c *change) string {
 	if c.num(catalog.AttrPipelined) == 0 || !facts.IsOpen(before) || before.StateName() != catalog.Sent || before.Number(catalog.AttrPipelined) == 0 {
 		return ""
 	}
-	d, _ := narrate.ParseFault(before.Text(catalog.AttrFault))
+	d := before.Fault()
 	switch {
 	case d.Verb == catalog.FaultDropped || d.Verb == catalog.FaultFailed || d.Verb == catalog.FaultFails:
 		return ", on a pipeline that has lost the message before it: it will not arrive"
@@ -250,10 +248,8 @@ func (s *scene) blockedOnPipeline(c *change) string {
 func (s *scene) whyMissing(c *change, what string, answer bool) string {
 	before := s.before.Of(c.m.Machine)
 	var d catalog.Fault
-	for _, a := range before.Attrs() {
-		if a.Key == catalog.AttrFault && a.IsText && narrate.AnsweredBefore(before, a.Event) == answer {
-			d, _ = narrate.ParseFault(a.Text)
-		}
+	if narrate.AnsweredBefore(before, facts.SetAt(before, catalog.AttrFault)) == answer {
+		d, _ = narrate.ParseFault(before.Text(catalog.AttrFault))
 	}
 	by := d.By
 	switch {
@@ -291,10 +287,4 @@ func earlierFailures(v replay.View, c *change) bool {
 	first, last, ok := narrate.Carried(c.m)
 	a, b, before := narrate.Carried(m)
 	return ok && before && a <= last && first <= b
-}
-
-// hasUnanswered reports whether the previous request on the pipeline is still in flight.
-func hasUnanswered(v replay.View, c *change) bool {
-	m := narrate.PreviousRequest(v, c.m)
-	return facts.IsOpen(m) && c.num(catalog.AttrPipelined) != 0
 }

@@ -10,9 +10,9 @@ import (
 // describeMeta describes writes of the term and the vote.
 func (s *scene) describeMeta(c *change) {
 	what := narrate.MetaWords(s.after, c.m)
-	if !c.entered(catalog.Done) {
+	if !c.done {
 		switch {
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.say(rankDiskDone, c.node, cannot(c, "write", "written", what+" to its disk"), because(c), withoutVote(s.after, c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, writesWords(c), what, " to its disk", s.withFault(c, false))
@@ -22,7 +22,7 @@ func (s *scene) describeMeta(c *change) {
 		return
 	}
 	text := c.node + " has " + what + " on its disk"
-	cause := facts.CauseAs(s.after, c.m, catalog.Persists)
+	cause := s.cause(c, catalog.Persists)
 	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
 		next.described = true
 		why := ""

@@ -20,7 +20,7 @@ func (s *scene) describeDetours() {
 			m = facts.CauseAs(s.after, m, catalog.ArrivesAs)
 		}
 		d, ok := m.Detour()
-		if !ok || len(c.moves) == 0 || slices.Contains(said, d) || d.Reaches == "" && c.entered(catalog.Failed) { // its failure says it
+		if !ok || len(c.moves) == 0 || slices.Contains(said, d) || d.Reaches == "" && c.failed { // its failure says it
 			continue
 		}
 		said, s.important = append(said, d), true

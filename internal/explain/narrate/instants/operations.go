@@ -24,14 +24,14 @@ func tally(all []intervention) string {
 		}
 	}
 	var parts []string
-	for _, p := range []struct {
-		n         int
-		one, many string
-	}{{messages, " message", " messages"}, {disks, " disk operation", " disk operations"}, {applies, " apply", " applies"}} {
-		if p.n > 0 {
-			parts = append(parts, strconv.Itoa(p.n)+human.Pick(p.n, p.one, p.many))
+	count := func(n int, one, many string) {
+		if n > 0 {
+			parts = append(parts, strconv.Itoa(n)+human.Pick(n, one, many))
 		}
 	}
+	count(messages, " message", " messages")
+	count(disks, " disk operation", " disk operations")
+	count(applies, " apply", " applies")
 	return narrate.List(parts)
 }
 

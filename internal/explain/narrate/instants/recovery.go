@@ -9,9 +9,9 @@ import (
 func (s *scene) describeUserRestore(c *change) {
 	told := c.text(catalog.AttrTold)
 	switch {
-	case c.entered(catalog.Done):
+	case c.done:
 		s.say(rankAnswer, c.node, " answers the request to restore the backup: ok, a majority has it")
-	case c.entered(catalog.Failed):
+	case c.failed:
 		s.say(rankAnswer, c.node, " answers the request to restore the backup: \"", narrate.ClipReason(told), "\"", meaning(told))
 	case c.born:
 		s.say(rankClient, c.node, " is asked to ", narrate.ClipReason(c.m.Label()))

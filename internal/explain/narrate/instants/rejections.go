@@ -54,7 +54,7 @@ func (s *scene) refusal(c *change, call replay.MachineView) string {
 		if !compacted && !narrate.IsReplaced(s.after, to, r) {
 			return why + retriesFrom(s.after, c, call)
 		}
-		if log := s.after.LogSpan(from); compacted && cmp.Or(log.Untracked.First, log.First) > c.m.Number(catalog.AttrPrevIndex) {
+		if log := s.after.LogSpan(from); compacted && cmp.Or(log.Untracked.First, log.First) > c.num(catalog.AttrPrevIndex) {
 			return why + "; " + from + "'s log lacks it too, so " + from + " will send its snapshot"
 		}
 		return why + retriesFrom(s.after, c, call) + ". A snapshot up to entry " + itoa(s.after.Node(to).Last) + " or later ends this"
@@ -96,7 +96,6 @@ func isSenderWaiting(c *change, call replay.MachineView) bool {
 func (s *scene) whyNotStored(c *change, why string) string {
 	if t := s.failed(catalog.Truncate, c.node); t != nil {
 		if t.m.DoneAnyway() {
-			s.mark(catalog.Entry, c.node, catalog.Truncated)
 			return "it has truncated its " + narrate.SpanWords(t.m) + narrate.ButError + inBrackets(because(t))
 		}
 		return "its disk failed to truncate its " + narrate.SpanWords(t.m) + inBrackets(narrate.ColonReason(narrate.RejectionOf(c.m).Text)) + ", which must go before it can store " + c.from + "'s"
@@ -110,7 +109,7 @@ func (s *scene) whyNotStored(c *change, why string) string {
 // failed returns the first operation of a kind that failed on the node, or nil.
 func (s *scene) failed(kind *sm.Kind, node string) *change {
 	for _, c := range s.changes {
-		if c.kind == kind && c.node == node && c.entered(catalog.Failed) {
+		if c.kind == kind && c.node == node && c.failed {
 			return c
 		}
 	}
@@ -180,7 +179,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 	case !leadsIn(s.after, from, c.num(catalog.AttrTerm)):
 		s.say(rankRejection, learns,
 			", but it no longer leads, so it ignores that")
-	case refusal.Cause == catalog.RefuseLog && c.m.Number(catalog.AttrPipelined) == 0:
+	case refusal.Cause == catalog.RefuseLog && c.num(catalog.AttrPipelined) == 0:
 		last := refusal.Last
 		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && narrate.RejectionOf(r).Cause == catalog.RejectStoreFailed {
 			s.say(rankRejection, learns, ", but not that the ", narrate.StoreFailure(narrate.RejectionOf(r)), ": raft's answer holds only ", to,

@@ -60,20 +60,14 @@ const replicationsBack = 32
 
 // triesAgain says what a leader does after a request to a peer has failed.
 func triesAgain(v replay.View, leader, peer string) string {
-	for m := range v.Recent(catalog.Replication, leader, replicationsBack) {
-		if _, to := narrate.Ends(m); to != peer {
-			continue
-		}
-		switch {
-		case !narrate.IsRemoved(v, m):
-		case !m.Open():
-			return "; it gives up, since " + peer + " was removed"
-		case m.StateName() == catalog.Ending && narrate.NextTry(v, m) == 0:
-			return "; it may try once more, although " + peer + " was removed"
-		case m.StateName() == catalog.Ending:
-			return "; it will try again, although " + peer + " was removed"
-		}
-		break
+	switch m := facts.NewestTo(v, catalog.Replication, leader, peer, replicationsBack); {
+	case !m.Known(), !narrate.IsRemoved(v, m):
+	case !m.Open():
+		return "; it gives up, since " + peer + " was removed"
+	case m.StateName() == catalog.Ending && narrate.NextTry(v, m) == 0:
+		return "; it may try once more, although " + peer + " was removed"
+	case m.StateName() == catalog.Ending:
+		return "; it will try again, although " + peer + " was removed"
 	}
 	return "; it will try again"
 }

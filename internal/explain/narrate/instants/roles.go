@@ -16,18 +16,17 @@ func (s *scene) describeRoles() {
 		old := s.before.Node(c.node)
 		switch {
 		case c.entered(catalog.Leader):
-			c.described = true
 			s.describeLeader(c)
 		case c.entered(catalog.Candidate):
-			c.described = true
 			s.describeCandidate(c, old)
 		case c.entered(catalog.Follower) && old.Role == catalog.Leader:
-			c.described = true
 			s.say(rankRole, narrate.StepsDown(s.before, c.node), s.whyFollows(c.node))
 		case c.entered(catalog.Follower):
-			c.described = true
 			s.describeLostElection(c)
+		default:
+			return
 		}
+		c.described = true
 	})
 }
 
@@ -47,7 +46,6 @@ func (s *scene) whyFollows(node string) string {
 		s.stepped = append(s.stepped, node)
 	}
 	if c := s.changeOf(down.By); c != nil && down.Cause == facts.NewerAnswer {
-		c.described = true
 	}
 	if down.Cause == facts.LeaseExpired && len(down.Silent) > 0 {
 		s.describeSilence(node, down.Silent)

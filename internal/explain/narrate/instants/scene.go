@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -33,9 +32,11 @@ type change struct {
 	kind     *sm.Kind           // nil if package catalog does not know it
 	node     string
 	from, to string // of a message, of its handling, or of a replication
-	born     bool
-	moves    []move
-	attrs    []sm.Event
+
+	born, done, failed bool // in this instant
+
+	moves []move
+	attrs []sm.Event
 	// states holds the machine's state at each attribute in attrs. It is "" before the first move.
 	states []string
 	// faultsDescribed has false if a clause covers the faults on the operation, and true if one
@@ -86,9 +87,9 @@ func (c *change) add(e *sm.Event) {
 	switch e.Type {
 	case sm.Born, sm.Moved:
 		c.born = c.born || e.Type == sm.Born
-		c.moves = append(c.moves, move{c.m.Kind().StateName(e.State), e.Due, ""})
+		c.enter(move{c.m.Kind().StateName(e.State), e.Due, ""})
 	case sm.Failed:
-		c.moves = append(c.moves, move{c.m.Kind().StateName(e.State), 0, e.Text})
+		c.enter(move{c.m.Kind().StateName(e.State), 0, e.Text})
 	case sm.Attributed:
 		c.attrs = append(c.attrs, *e)
 		state := ""
@@ -99,6 +100,11 @@ func (c *change) add(e *sm.Event) {
 	case sm.Abandoned:
 		c.abandoned = true
 	}
+}
+
+func (c *change) enter(m move) {
+	c.moves = append(c.moves, m)
+	c.done, c.failed = c.done || m.state == catalog.Done, c.failed || m.state == catalog.Failed
 }
 
 // moveTo returns the last move to a state.
@@ -118,9 +124,9 @@ func (c *change) entered(state string) bool {
 
 // attr returns the last value that an attribute got in this instant.
 func (c *change) attr(key string) (e sm.Event, ok bool) {
-	for i := len(c.attrs) - 1; i >= 0; i-- {
-		if c.attrs[i].Key == key {
-			return c.attrs[i], true
+	for _, e := range slices.Backward(c.attrs) {
+		if e.Key == key {
+			return e, true
 		}
 	}
 	return sm.Event{}, false
@@ -188,15 +194,17 @@ func (s *scene) markEntries(node, state string) (indexes []uint64) {
 
 // changeOf returns the change of a machine, or nil.
 func (s *scene) changeOf(m replay.MachineView) *change {
-	if !m.Known() {
-		return nil
-	}
 	for _, c := range s.changes {
 		if c.m.Machine == m.Machine {
 			return c
 		}
 	}
 	return nil
+}
+
+// cause returns the machine that has caused that of a change in a role, or the zero view.
+func (s *scene) cause(c *change, role string) replay.MachineView {
+	return facts.CauseAs(s.after, c.m, role)
 }
 
 // leads reports whether a node is a leader after the instant.
@@ -218,21 +226,13 @@ func countedVoters(v replay.View, leader string, peers []string) (who []string) 
 	return who
 }
 
-// timeUntil is " (done in 3.141ms)", or "" if the time is not known.
-func timeUntil(v replay.View, word string, due sm.Time) string {
-	if due <= v.Now() {
-		return ""
-	}
-	return " (" + word + " in " + human.Exact(due-v.Now()) + ")"
-}
-
 // simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.
-func simulatedDisks(v replay.View) bool { return narrate.Simulated(v) && !v.Timeline().WallClock() }
+func simulatedDisks(v replay.View) bool { return facts.Simulated(v) && !v.Timeline().WallClock() }
 
 // markRequest returns the sender's side of a request that a node handles. It marks its change, unless it is done or failed.
 func (s *scene) markRequest(handling *change) replay.MachineView {
-	request := facts.CauseAs(s.after, handling.m, catalog.ArrivesAs)
-	if c := s.changeOf(request); c != nil && !c.entered(catalog.Done) && !c.entered(catalog.Failed) {
+	request := s.cause(handling, catalog.ArrivesAs)
+	if c := s.changeOf(request); c != nil && !c.done && !c.failed {
 		c.described = true
 	}
 	return request

@@ -53,18 +53,6 @@ func (s *scene) describeServerStart(c *change) {
 	s.say(rankLife, text)
 }
 
-// describeUnseen describes the end of a server's recording, or the beginning of a gap.
-func (s *scene) describeUnseen(c *change) {
-	s.markAbandoned(c.node)
-	s.say(rankLife, narrate.UnseenWords(c.m))
-}
-
-// describeDeath describes a real server that was killed, or has crashed. was is its role.
-func (s *scene) describeDeath(c *change, was string) {
-	s.markAbandoned(c.node)
-	s.say(rankLife, c.node, ", ", was, ", ends without a shutdown. Its last moments are not recorded")
-}
-
 func (s *scene) markAbandoned(node string) {
 	for _, o := range s.changes {
 		o.described = o.described || o.node == node && o.abandoned

@@ -1,6 +1,8 @@
 package instants
 
 import (
+	"cmp"
+
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -23,9 +25,9 @@ func (s *scene) describeSnapshots() {
 	s.cover(catalog.Snapshot, "", "", func(c *change) {
 		snapshot := narrate.Covering(c.m)
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			s.say(rankDiskDone, c.node, " has its ", snapshot, " on its disk")
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.describeNoSnapshot(c)
 		case c.born && !isWritten(c) && s.t.Joined():
 			s.say(rankDiskBegun, callsSnapshot(c.node))
@@ -42,9 +44,9 @@ func (s *scene) describeSnapshots() {
 	s.cover(catalog.Restore, "", "", func(c *change) {
 		snapshot := narrate.Covering(c.m)
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			s.say(rankApplied, c.node, " has restored its ", snapshot, s.replacedEntries(c), waitsForLeader(s.after, c))
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.say(rankDiskDone, c.node, cannot(c, "restore", "restored", "its "+snapshot), because(c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, " begins to restore its ", snapshot, s.heldOrQueued(c))
@@ -87,11 +89,7 @@ func senderOf(m replay.MachineView) string {
 
 func (s *scene) describeNoSnapshot(c *change) {
 	if !isWritten(c) {
-		m, _ := c.moveTo(catalog.Failed)
-		why, next := because(c), ""
-		if means := replay.Refusal(m.reason); means != "" {
-			why = ": " + means
-		}
+		why, next := cmp.Or(narrate.Colon(replay.Refusal(c.failure())), because(c)), ""
 		if c.text(catalog.AttrWhy) == catalog.WhyThreshold {
 			next = ". Raft tries again after SnapshotInterval"
 		}
@@ -126,12 +124,12 @@ func (s *scene) describeInstall(c *change) {
 		what = "a second copy of " + what
 	}
 	switch {
-	case c.entered(catalog.Done):
+	case c.done:
 		s.mark(catalog.Compact, to, catalog.Done)
 		s.say(rankCommit, to, " has installed ", what, ": its log continues after that", keptEntries(c), s.answerLost(c, call))
 	case c.entered(catalog.Rejected):
 		s.say(rankRejection, to, " refuses ", what, ": ", s.refusal(c, call), s.answerLost(c, call))
-	case c.entered(catalog.Failed):
+	case c.failed:
 		s.mark(catalog.Snapshot, to, catalog.Failed)
 		s.mark(catalog.Restore, to, catalog.Failed)
 		s.say(rankRejection, to, " answers ", from, " that it could not install ", what, because(c), s.answerLost(c, call))
@@ -166,7 +164,7 @@ func (s *scene) describeInstallRPCs() {
 	s.cover(catalog.InstallRPC, "", "", func(c *change) {
 		from, to := c.from, c.to
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			next := c.num(catalog.AttrLastIndex) + 1
 			then := ": it continues with entry " + itoa(next)
 			if lacks := narrate.LacksFor(s.after, from, next); lacks != "" {
@@ -175,10 +173,11 @@ func (s *scene) describeInstallRPCs() {
 			s.say(rankArrived, from, " hears that ", to, " has installed its ", narrate.Covering(c.m), then)
 		case c.entered(catalog.Rejected):
 			s.describeRejectionReceived(c)
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.describeNotInstalled(c)
 		case c.born:
-			s.say(rankSent, from, " sends its ", narrate.Covering(c.m), " to ", to, ": ", narrate.WhySnapshotSent(s.after, from, to), sentInVain(s.after, c), s.withFault(c, false))
+			_, lost := receivers(s.after, c)
+			s.say(rankSent, from, " sends its ", narrate.Covering(c.m), " to ", to, ": ", narrate.WhySnapshotSent(s.after, from, to), lost, s.withFault(c, false))
 		default:
 			s.describeUnderway(c)
 		}
@@ -186,27 +185,21 @@ func (s *scene) describeInstallRPCs() {
 	s.cover(catalog.TimeoutNow, "", "", func(c *change) {
 		from, to := c.from, c.to
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			place := ""
 			if s.before.Node(from).Role == catalog.Leader { // the elect command lets any node send it
 				place = " in its place"
 			}
 			s.say(rankArrived, from, " hears that ", to, " begins an election", place)
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.say(rankArrived, s.unanswered(c, "its request to begin an election"))
 		case c.born:
-			s.say(rankSent, from, " asks ", to, " to begin an election immediately (TimeoutNow)", sentInVain(s.after, c), s.withFault(c, false))
+			_, lost := receivers(s.after, c)
+			s.say(rankSent, from, " asks ", to, " to begin an election immediately (TimeoutNow)", lost, s.withFault(c, false))
 		default:
 			s.say(rankArrived, from, "'s TimeoutNow is at ", to, s.withFault(c, true))
 		}
 	})
-}
-
-func sentInVain(v replay.View, c *change) string {
-	if !willBeLost(v, c) {
-		return ""
-	}
-	return cutOffWords(c.node, []string{c.to})
 }
 
 func (s *scene) describeNotInstalled(c *change) {

@@ -2,7 +2,6 @@ package instants
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -14,33 +13,33 @@ func (s *scene) describeTruncations() {
 			s.describeStandaloneTruncation(c)
 			return
 		}
-		request := facts.CauseAs(s.after, c.m, catalog.TruncatesBy)
+		request := s.cause(c, catalog.TruncatesBy)
 		leader := "its leader"
 		if request.Known() {
 			leader, _ = narrate.Ends(request)
 		}
 		what := narrate.SpanWords(c.m)
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			s.say(rankTruncation, narrate.Truncated(c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
-			s.mark(catalog.Entry, c.node, catalog.Truncated)
-		case c.entered(catalog.Failed) && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
-		case c.entered(catalog.Failed):
+		case c.failed && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
+		case c.failed:
 			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", what+" from its log"), because(c))
 		case c.born:
 			s.cover(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
 				s.markRequest(f)
 			})
 			why := narrate.Conflict(s.before, s.after, c.m, request, leader)
-			if b := s.barrier(c.m); b != nil {
-				s.describeBackgroundTruncation(c, b, why, leader)
-				return
-			}
 			begins, then := ": it begins to truncate its ", ", and only then stores "
 			if !c.entered(catalog.Deleting) {
 				begins, then = ": it will truncate its ", ", and only then store "
 			}
-			s.say(rankTruncation, c.node, why, begins, what, then, leader, "'s", s.heldOrQueued(c))
+			then += leader + "'s"
+			if b := s.barrier(c.m); b != nil {
+				b.described = true
+				then = " in the background" + s.acceptsAtOnce(c.node, leader)
+			}
+			s.say(rankTruncation, c.node, why, begins, what, then, s.heldOrQueued(c))
 		case c.entered(catalog.Deleting):
 			s.say(rankTruncation, s.diskBegins(c), "truncate ", what)
 		}
@@ -56,21 +55,15 @@ func describeLoss(v replay.View, truncate replay.MachineView) string {
 	return ": " + names + human.Pick(many, " is lost, since no log has it anymore", " are lost, since no log has them anymore")
 }
 
-// describeBackgroundTruncation describes a truncation that raft does not wait for. Only the
-// write of the replacing entries waits, at a barrier.
-func (s *scene) describeBackgroundTruncation(c, b *change, why, leader string) {
-	b.described = true
-	how := ": it begins to truncate its "
-	if !c.entered(catalog.Deleting) {
-		how = ": it will truncate its "
+// acceptsAtOnce describes the write that follows a truncation in the background. It waits at a barrier.
+func (s *scene) acceptsAtOnce(node, leader string) string {
+	w := s.first(catalog.Append, node, catalog.Pending)
+	if w == nil || !w.born {
+		return ""
 	}
-	text := c.node + why + how + narrate.SpanWords(c.m) + " in the background"
-	if w := s.first(catalog.Append, c.node, catalog.Pending); w != nil && w.born {
-		w.described = true
-		s.mark(catalog.Entry, c.node, catalog.Created)
-		text += ", and accepts " + leader + "'s immediately: their write waits at a barrier until the truncation is done" + s.withFault(w, false)
-	}
-	s.say(rankTruncation, text, s.heldOrQueued(c))
+	w.described = true
+	s.mark(catalog.Entry, node, catalog.Created)
+	return ", and accepts " + leader + "'s immediately: their write waits at a barrier until the truncation is done" + s.withFault(w, false)
 }
 
 // describeStandaloneTruncation describes a truncation on a disk that is in use without raft.
@@ -81,13 +74,11 @@ func (s *scene) describeStandaloneTruncation(c *change) {
 		b.described = true
 	}
 	switch {
-	case c.entered(catalog.Done):
-		s.mark(catalog.Entry, c.node, catalog.Truncated)
+	case c.done:
 		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", s.releasedBarrier(c.m))
-	case c.entered(catalog.Failed) && c.m.DoneAnyway():
-		s.mark(catalog.Entry, c.node, catalog.Truncated)
+	case c.failed && c.m.DoneAnyway():
 		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", narrate.ButError, because(c), s.releasedBarrier(c.m))
-	case c.entered(catalog.Failed):
+	case c.failed:
 		s.say(rankTruncation, c.node, " does not truncate ", what, " from its log", because(c), s.releasedBarrier(c.m))
 	case c.born && c.entered(catalog.Deleting):
 		s.say(rankTruncation, c.node, " begins to truncate ", what, " from its log; new writes wait at a barrier", s.withFault(c, false))

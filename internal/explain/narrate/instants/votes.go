@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -15,17 +16,17 @@ func (s *scene) describeVotes() {
 		from, to := c.from, c.to
 		call := s.markRequest(c)
 		vote := "vote"
-		if narrate.IsPreVote(c.m) {
+		if facts.IsPreVote(c.m) {
 			vote = "pre-vote"
 		}
 		switch {
-		case c.entered(catalog.Done):
+		case c.done:
 			s.mark(catalog.Meta, to, catalog.Done)
 			s.say(rankVote, s.whyGranted(c, vote), s.answerLost(c, call))
 		case c.entered(catalog.Rejected):
 			s.mark(catalog.Meta, to, catalog.Done)
 			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", c.digits(catalog.AttrTerm), ": ", narrate.DenialOf(s.after, c.m), s.answerLost(c, call))
-		case c.entered(catalog.Failed):
+		case c.failed:
 			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", because(c))
 		case c.entered(catalog.Processing):
 			s.describeVoteWrite(c, vote)
@@ -41,11 +42,11 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	switch {
 	case isCopy(request.m):
 		return "; nobody waits for the answer to a second copy"
-	case call.Known() && call.Interrupted():
+	case !call.Known(), call.Interrupted():
 		return ""
-	case call.Known() && call.Abandoned():
+	case call.Abandoned():
 		return "; " + call.Node() + " has gone down since it sent this, so nobody waits for the answer"
-	case call.Known() && !call.Open() && (c == nil || len(c.moves) == 0):
+	case !call.Open() && (c == nil || len(c.moves) == 0):
 		from, _ := narrate.Ends(call)
 		return "; " + from + " has given up waiting for this answer"
 	case c == nil:
@@ -58,9 +59,8 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	if text := s.withFault(c, true); text != "" {
 		return text
 	}
-	from, to := narrate.Ends(call)
-	if m.due == 0 && s.after.IsCut(to, from) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
-		return " (the link back from " + to + " is cut: the answer will not arrive)"
+	if m.due == 0 && s.after.IsCut(c.to, c.from) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
+		return " (the link back from " + c.to + " is cut: the answer will not arrive)"
 	}
 	return ""
 }
@@ -130,14 +130,13 @@ func (s *scene) describeVoteWrite(c *change, vote string) {
 	meta.described = true
 	s.markNoLeader(to)
 	was, term := s.before.Node(to).Term, c.num(catalog.AttrTerm)
-	if meta.m.Subject() == catalog.KeyCurrentTerm && slices.Contains(s.stepped, to) {
-		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
-		return
-	}
-	if meta.m.Subject() == catalog.KeyCurrentTerm && term > was {
+	switch isTerm, fault := meta.m.Subject() == catalog.KeyCurrentTerm, s.withFault(meta, false); {
+	case isTerm && slices.Contains(s.stepped, to):
+		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", fault)
+	case isTerm && term > was:
 		s.say(rankArrived, to, " handles ", from, "'s ", vote, " request: term ", itoa(term), " is new to ", to,
-			", so it", writesWords(meta), "that term to its disk first", s.withFault(meta, false))
-		return
+			", so it", writesWords(meta), "that term to its disk first", fault)
+	default:
+		s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", narrate.MetaWords(s.after, meta.m), " to its disk", fault)
 	}
-	s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", narrate.MetaWords(s.after, meta.m), " to its disk", s.withFault(meta, false))
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -51,8 +52,7 @@ func entryListDoes(indexes []uint64, one, several string) string {
 func byTerm(v replay.View, leader string, first, last uint64, peers ...string) string {
 	for _, peer := range peers {
 		if theirs, own := v.SameTermDifference(leader, peer, first, last); own != nil {
-			_, index, _ := own.Position()
-			return " by index and term (but entry " + itoa(index) + " is " + narrate.ClipLabel(own.Label()) + " on " + peer +
+			return " by index and term (but entry " + itoa(facts.IndexOf(own)) + " is " + narrate.ClipLabel(own.Label()) + " on " + peer +
 				" and " + narrate.ClipLabel(theirs.Label()) + " on " + leader + ")"
 		}
 	}
