@@ -13,6 +13,7 @@ import (
 type Calendar struct {
 	start, end time.Time
 	noYear     bool // the logs have none
+	noDate     bool // they only have times of day
 	seconds    bool // they only have whole seconds
 	zoned      bool // UTC is known to be their zone
 }
@@ -28,6 +29,7 @@ func (t *Timeline) Calendar() (c Calendar) {
 	if story := t.View().Nth(catalog.LoggedStory, 1); story.Known() {
 		c.start, _ = time.Parse(time.RFC3339Nano, story.Text(catalog.AttrStart))
 		c.noYear, c.seconds = story.Number(catalog.AttrNoYear) > 0, story.Number(catalog.AttrSeconds) > 0
+		c.noDate = story.Number(catalog.AttrNoYear) > 1
 	}
 	c.end = c.time(t.Now())
 	return c
@@ -45,7 +47,11 @@ func (c Calendar) oneDay() bool {
 }
 
 // Full returns a time with its date: "2026-03-01 16:39:53.998", or "Mar 01 16:39:53" if the logs have no year and no fractions.
+// If they have no dates, it is Short.
 func (c Calendar) Full(at sm.Time) string {
+	if c.noDate {
+		return c.Short(at)
+	}
 	if c.noYear {
 		return c.time(at).Format("Jan 02 " + c.clock())
 	}
@@ -54,7 +60,7 @@ func (c Calendar) Full(at sm.Time) string {
 
 // Short returns a time for a column: "16:39:53.998". If the run has several days, the day comes first: "Mar 01 16:39:53.998".
 func (c Calendar) Short(at sm.Time) string {
-	if c.oneDay() {
+	if c.noDate || c.oneDay() {
 		return c.time(at).Format(c.clock())
 	}
 	return c.time(at).Format("Jan 02 " + c.clock())
@@ -62,7 +68,7 @@ func (c Calendar) Short(at sm.Time) string {
 
 // Rough is Short to the second, or to the minute if the run has several days.
 func (c Calendar) Rough(at sm.Time) string {
-	if c.oneDay() {
+	if c.noDate || c.oneDay() {
 		return c.time(at).Format(time.TimeOnly)
 	}
 	return c.time(at).Format("Jan 02 15:04")
