@@ -41,7 +41,8 @@ func (t *Tree) Move(to *replay.Timeline) {
 	t.grower, t.root, t.folds = grower{checked: map[*replay.Machine]bool{}}, pane.Same(t.root, to), folds
 	t.walk.Place, t.walk.All = t.place, t.asked
 	r := &t.roots
-	t.labels, *r = labels{}, roots{group: r.group, list: r.list, height: r.height, turned: r.turned, failed: failedList{scan: r.failed.scan}}
+	t.labels = labels{}
+	*r = roots{labels: labels{}, group: r.group, list: r.list, height: r.height, turned: r.turned, failed: failedList{scan: r.failed.scan}}
 }
 
 // Keys implements pane.Pane.

@@ -117,6 +117,19 @@ func TestFirstStart(t *testing.T) {
 	golden.Same(t, "testdata/first-start.txt", text)
 }
 
+// A long run replaces its timeline. The tree and the list of all subjects look the same afterwards.
+func TestMove(t *testing.T) {
+	tl := timelinetest.Recorded(t, "../testdata/truncation.rsc")
+	for _, subject := range []*replay.Machine{nil, tl.View().Exec(5).Machine} {
+		p, s := tree.New(), scene(tl.View(), subject)
+		before := draw(p, s, 100, 20)
+		p.Move(tl)
+		if after := draw(p, s, 100, 20); after != before {
+			t.Errorf("before:\n%s\nafter:\n%s", before, after)
+		}
+	}
+}
+
 // One row is marked, and it is the selected machine's. Whatever is folded, a selected machine has a row
 // once it is born.
 func TestCursor(t *testing.T) {
