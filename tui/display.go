@@ -70,7 +70,7 @@ func newPanes() panes {
 	t := tree.New()
 	return panes{
 		tree:    t,
-		regions: [regionsEnd]pane.Pane{regionCluster: cluster.New(), regionExplain: explain.New(), regionWords: &words.Pane{}},
+		regions: [regionsEnd]pane.Pane{regionCluster: &cluster.Pane{}, regionExplain: &explain.Explain{}, regionWords: &words.Pane{}},
 		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
 }
@@ -86,11 +86,11 @@ func (p *panes) of(r region, v view) pane.Pane {
 // withoutRoles replaces the views that need to know which node leads and what is in the logs. It returns false if that has been
 // done before.
 func (p *panes) withoutRoles() bool {
-	if _, done := p.views[viewLogs].(pane.Missing); done {
+	if _, done := p.views[viewLogs].(*pane.Missing); done {
 		return false
 	}
-	p.views[viewLogs] = pane.Missing("This recording does not say where the entries are in the logs. Press 5 to see all events.")
-	p.views[viewMessages] = pane.Missing("This recording does not contain the messages between the nodes. Press 5 to see all events.")
+	p.views[viewLogs] = &pane.Missing{Why: "This recording does not say where the entries are in the logs. Press 5 to see all events."}
+	p.views[viewMessages] = &pane.Missing{Why: "This recording does not contain the messages between the nodes. Press 5 to see all events."}
 	return true
 }
 

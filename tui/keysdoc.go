@@ -6,24 +6,16 @@ import (
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/code"
+	"raftscope/tui/internal/pane/messages"
 )
 
 // KeyMaps returns all key maps of the cockpit: first the global ones, then those of each
 // pane.
 func KeyMaps() []keys.Map {
-	maps := []keys.Map{timeKeys.doc(), actKeys.doc(), lookKeys.doc(), pane.Motion, rareKeys.doc()}
-	all := newPanes()
-	for _, p := range all.regions {
-		if p != nil && len(p.Keys().Bindings) > 0 {
-			maps = append(maps, *p.Keys())
-		}
+	return []keys.Map{
+		timeKeys.doc(), actKeys.doc(), lookKeys.doc(), pane.Motion, rareKeys.doc(),
+		messages.Keys, code.Keys, filesKeys.doc(), joinedKeys.doc(), wallKeys, bugKeys.doc(),
 	}
-	for _, p := range all.views {
-		if p != nil && len(p.Keys().Bindings) > 0 {
-			maps = append(maps, *p.Keys())
-		}
-	}
-	return append(maps, code.Keys, filesKeys.doc(), joinedKeys.doc(), wallKeys, bugKeys.doc())
 }
 
 // keysWidth is the width of KeysText in columns.

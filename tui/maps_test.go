@@ -65,6 +65,15 @@ func allPanes() map[paneAt]pane.Pane {
 	return out
 }
 
+func TestKeysOfPanesAreListed(t *testing.T) {
+	for at, p := range allPanes() {
+		listed := slices.ContainsFunc(KeyMaps(), func(m keys.Map) bool { return m.Name == p.Keys().Name })
+		if len(p.Keys().Bindings) > 0 && !listed {
+			t.Errorf("KeyMaps lacks the keys of the pane %v", at)
+		}
+	}
+}
+
 func TestPanesHideNoKeys(t *testing.T) {
 	for at, p := range allPanes() {
 		for _, b := range p.Keys().Bindings {

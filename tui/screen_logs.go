@@ -27,11 +27,11 @@ func (d *display) showDerived() {
 	d.logged = derivedPanes{&story.Story{}, &story.Servers{}}
 	p := &d.panes
 	p.regions[regionCluster], p.regions[regionWords], p.views[viewTree] = d.logged.servers, story.Band{Story: d.logged.story}, d.logged.story
-	p.views[viewMessages] = pane.Missing("Server logs do not show the messages, only some that failed. Press 1 to see those lines.")
-	p.views[viewTime] = pane.Missing("Server logs do not show writes, or how long they took. Press 1 to see what they show.")
-	p.views[viewSource] = pane.Missing("Server logs do not show raft's stacks or variables. Press 1 to see what they show.")
+	p.views[viewMessages] = &pane.Missing{Why: "Server logs do not show the messages, only some that failed. Press 1 to see those lines."}
+	p.views[viewTime] = &pane.Missing{Why: "Server logs do not show writes, or how long they took. Press 1 to see what they show."}
+	p.views[viewSource] = &pane.Missing{Why: "Server logs do not show raft's stacks or variables. Press 1 to see what they show."}
 	if d.files.view == nil {
-		p.views[viewLogs] = pane.Missing("Server logs do not name the entries. To see them, open the servers' data folders together with their logs.")
+		p.views[viewLogs] = &pane.Missing{Why: "Server logs do not name the entries. To see them, open the servers' data folders together with their logs."}
 	}
 	d.scene.Touch()
 }

@@ -65,7 +65,7 @@ func (d *List) Key(key, _ string) dialog.Result {
 		return dialog.Result{Action: pane.Quit{}}
 	}
 	if n, err := strconv.Atoi(key); err == nil && n >= 1 && n <= len(d.results) {
-		d.cursor.Set(n - 1)
+		d.cursor.At = n - 1
 	}
 	d.cursor.Do(pane.Motion.Verb(key), len(d.results), d.rows.H)
 	return dialog.Result{}
@@ -79,7 +79,7 @@ func (d *List) Click(x, y int) dialog.Result {
 	if !d.rows.Contains(x, y) {
 		return dialog.Result{}
 	}
-	d.cursor.Set(d.cursor.Top + y - d.rows.Y)
+	d.cursor.At = d.cursor.Top + y - d.rows.Y
 	return d.Key("enter", "")
 }
 

@@ -1,8 +1,8 @@
 package dialog
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -60,17 +60,5 @@ func BandTop(c grid.Canvas) int {
 // hidden says in the hairline of a band how many rows are hidden. The band shows rows from
 // top on, and all is the total number.
 func hidden(c grid.Canvas, band grid.Rect, top, shown, all int) {
-	below := all - top - shown
-	text := ""
-	switch {
-	case top > 0 && below > 0:
-		text = human.Thousands(top) + " above, " + human.Thousands(below) + " more"
-	case top > 0:
-		text = human.Thousands(top) + " above"
-	case below > 0:
-		text = human.Thousands(below) + " more"
-	default:
-		return
-	}
-	c.Right(band.X+band.W-1, band.Y-1, theme.Soft, " "+text+" ")
+	c.Right(band.X+band.W-1, band.Y-1, theme.Soft, pane.Hidden(top, all-top-shown))
 }

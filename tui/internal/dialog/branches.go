@@ -57,7 +57,7 @@ func NewBranches(all []Branch, parting func(number int) string) *Branches {
 		below:   1 + saysRows,
 		open:    func() Result { return d.Key("enter", "") },
 	}
-	d.cursor.Set(slices.IndexFunc(all, func(b Branch) bool { return b.Here }))
+	d.cursor.At = slices.IndexFunc(all, func(b Branch) bool { return b.Here })
 	d.Set(all)
 	return d
 }

@@ -52,7 +52,7 @@ func (d *Breaks) Set(all []breaks.Break) {
 	var rows [][]cell
 	for i, b := range all {
 		if b.N == marked {
-			d.cursor.Set(i)
+			d.cursor.At = i
 		}
 		style, state := theme.Ink, "on"
 		if b.Disabled {

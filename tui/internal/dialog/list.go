@@ -52,7 +52,7 @@ type cell struct {
 // set replaces the rows.
 func (l *list) set(rows [][]cell) {
 	l.rows, l.asked = rows, false
-	l.cursor.Set(max(0, min(l.cursor.At, len(rows)-1)))
+	l.cursor.At = max(0, min(l.cursor.At, len(rows)-1))
 }
 
 // press moves the cursor if the verb is a motion. It reports whether the previous key has asked for a second press.
@@ -69,7 +69,7 @@ func (l *list) Click(x, y int) Result {
 	case i == l.cursor.At:
 		return l.open()
 	default:
-		l.cursor.Set(i)
+		l.cursor.At = i
 		l.asked = false
 	}
 	return Result{}

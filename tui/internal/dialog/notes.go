@@ -43,7 +43,7 @@ func NewNotes(all []Note, at int) *Notes {
 		gap:     2,
 		open:    func() Result { return d.Key("enter", "") },
 	}
-	d.cursor.Set(at)
+	d.cursor.At = at
 	d.Set(all)
 	return d
 }

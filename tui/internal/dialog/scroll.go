@@ -1,8 +1,6 @@
 package dialog
 
 import (
-	"math"
-
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
@@ -25,20 +23,7 @@ type scroll struct {
 
 // move scrolls if the verb is one of scrollKeys.
 func (s *scroll) move(v keys.Verb) {
-	switch v {
-	case pane.Down:
-		s.top++
-	case pane.Up:
-		s.top--
-	case pane.PageDown:
-		s.top += max(1, s.shown-1)
-	case pane.PageUp:
-		s.top -= max(1, s.shown-1)
-	case pane.Top:
-		s.top = 0
-	case pane.Bottom:
-		s.top = math.MaxInt32
-	}
+	s.top = max(0, min(s.top+pane.Distance(v, s.shown-1), pane.Far))
 }
 
 // Wheel implements Dialog.

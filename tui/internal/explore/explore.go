@@ -189,5 +189,5 @@ func (m *model) selectAt(at int) {
 	if name := m.now.Found[at].Name; name != m.selected {
 		m.selected, m.part = name, 0
 	}
-	m.list.Set(at)
+	m.list.At = at
 }

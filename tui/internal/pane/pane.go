@@ -38,6 +38,21 @@ type View interface {
 	Headline(s *Scene) narrate.Headline
 }
 
+// Base counts the versions of a pane. It has no keys and nothing to select or scroll, so a pane embeds it, and replaces
+// the methods that it has a use for.
+type Base struct{ version uint64 }
+
+// Touch changes the Version.
+func (b *Base) Touch() { b.version++ }
+
+func (b *Base) Version() uint64             { return b.version }
+func (*Base) Keys() *keys.Map               { return &noKeys }
+func (*Base) Enter(*Scene) Action           { return nil }
+func (*Base) Click(int, int, *Scene) Action { return nil }
+func (*Base) Wheel(int, *Scene) Action      { return nil }
+
+var noKeys keys.Map
+
 // Verbs that every pane understands, as far as they make sense there.
 const (
 	Up       keys.Verb = "up"
@@ -50,9 +65,6 @@ const (
 	Unfold   keys.Verb = "unfold"
 	Open     keys.Verb = "open"
 )
-
-// NoKeys is for panes that only have the keys of Motion.
-var NoKeys keys.Map
 
 // Motion has the keys for them.
 var Motion = keys.Map{Name: "move", Bindings: []keys.Binding{

@@ -34,9 +34,6 @@ func (p *Pane) at(s *pane.Scene) cursor {
 	return cursor{}
 }
 
-// Keys implements pane.Pane.
-func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
-
 // Enter implements pane.Pane. The cursor returns to the node where it was, whatever is selected elsewhere.
 // So you always know which node the next key is about.
 func (p *Pane) Enter(s *pane.Scene) pane.Action {
@@ -56,15 +53,10 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	if underLoad(s) && (v == pane.Fold || v == pane.Unfold) {
 		return nil
 	}
+	if by := pane.Distance(v, pane.Far); by != 0 {
+		return p.pick(cursor{node: p.logs.Next(at.node, by)})
+	}
 	switch v {
-	case pane.Up:
-		return p.pick(cursor{node: p.logs.Next(at.node, -1)})
-	case pane.Down:
-		return p.pick(cursor{node: p.logs.Next(at.node, 1)})
-	case pane.Top, pane.PageUp:
-		return p.pick(cursor{node: p.logs.Next(at.node, -len(p.logs.Nodes))})
-	case pane.Bottom, pane.PageDown:
-		return p.pick(cursor{node: p.logs.Next(at.node, len(p.logs.Nodes))})
 	case pane.Fold:
 		return p.pick(p.entry(at, -1))
 	case pane.Unfold:
@@ -104,7 +96,7 @@ func (p *Pane) pick(at cursor) pane.Action {
 	}
 	if at != p.cursor {
 		p.cursor = at
-		p.version++
+		p.Touch()
 	}
 	return p.logs.Select(at.node, at.index)
 }
@@ -120,9 +112,6 @@ func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
 	}
 	return p.pick(at)
 }
-
-// Wheel implements pane.Pane. Nothing scrolls here.
-func (p *Pane) Wheel(int, *pane.Scene) pane.Action { return nil }
 
 // Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored" for an entry and "n1 leader, term
 // 2" for a node.

@@ -7,10 +7,10 @@ import (
 	"raftscope/tui/internal/pane/entries"
 )
 
-// Pane is the cluster region. It implements pane.Pane.
+// Pane is the cluster region. It implements pane.Pane. The zero value has its cursor on the first node.
 type Pane struct {
-	cursor  cursor
-	version uint64
+	pane.Base
+	cursor cursor
 
 	// Of the last drawing:
 	logs  entries.Logs
@@ -19,9 +19,6 @@ type Pane struct {
 	lay   layout
 	axis  timerAxis
 }
-
-// New returns the pane. The cursor is on the first node.
-func New() *Pane { return &Pane{} }
 
 // Move implements pane.Mover.
 func (p *Pane) Move(*replay.Timeline) { p.logs, p.nodes = entries.Logs{}, nil }
@@ -48,6 +45,3 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	p.drawHeader(c, &signs)
 }
-
-// Version implements pane.Pane.
-func (p *Pane) Version() uint64 { return p.version }

@@ -15,6 +15,7 @@ import (
 
 // Pane is the view. Its zero value is ready to use.
 type Pane struct {
+	pane.Base
 	answer  *peek.Answer // that the cursors are in
 	machine sm.ID        // the last one that was shown, to return to from the nodes
 
@@ -22,9 +23,8 @@ type Pane struct {
 	inStack        bool // the cursor is among the frames
 	scrolled       int  // lines of the source, from the frame's
 
-	layout  layout
-	tabs    []tab
-	version uint64
+	layout layout
+	tabs   []tab
 }
 
 // Keys says what the keys of pane.Motion do here.
@@ -35,12 +35,6 @@ var Keys = keys.Map{Name: "source", Bindings: []keys.Binding{
 	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "scroll the source down"},
 	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "scroll it up"},
 }}
-
-// Keys implements pane.Pane.
-func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
-
-// Version implements pane.Pane.
-func (p *Pane) Version() uint64 { return p.version }
 
 // follow moves the cursors into the scene's answer, and returns the chosen place, or nil. After a step, the cursor stays
 // on its goroutine, or goes to the latest line.
@@ -99,7 +93,7 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
-	p.version++
+	p.Touch()
 	switch at := p.follow(s); {
 	case v == pane.Fold:
 		return p.turn(s, -1)
@@ -108,10 +102,8 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case at == nil:
 	case v == pane.Open:
 		p.inStack = !p.inStack
-	case v == pane.PageUp:
-		p.scrolled -= max(1, p.layout.source.H-2)
-	case v == pane.PageDown:
-		p.scrolled += max(1, p.layout.source.H-2)
+	case v == pane.PageUp, v == pane.PageDown:
+		p.scrolled += pane.Distance(v, p.layout.source.H-2)
 	case p.inStack:
 		p.frames.Do(v, len(at.Stack), 0)
 		p.scrolled = 0
@@ -124,7 +116,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 
 // Click implements pane.Pane.
 func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
-	p.version++
+	p.Touch()
 	switch at, l := p.follow(s), &p.layout; {
 	case l.tabs.Contains(x, y):
 		return p.clickTab(s, x)
@@ -141,7 +133,7 @@ func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
 
 // Wheel implements pane.Pane. It scrolls the source.
 func (p *Pane) Wheel(lines int, _ *pane.Scene) pane.Action {
-	p.version++
+	p.Touch()
 	p.scrolled += lines
 	return nil
 }

@@ -108,7 +108,7 @@ func TestNoRoom(t *testing.T) {
 	s := sceneAt(t, timelinetest.Of(t, script(names, 2, 1, strings.Fields("a b c d e f g h i j k l m n o p q r s t")...).Events), "")
 	s.Selected = s.View.LogBetween("n8", 3, 3)[0].ID()
 	g := grid.New(80, 4)
-	cluster.New().Draw(g.All(), s, true)
+	new(cluster.Pane).Draw(g.All(), s, true)
 	golden.Same(t, "testdata/no-room.txt", g.Plain())
 }
 

@@ -67,7 +67,7 @@ func sceneAt(t testing.TB, tl *replay.Timeline, when string) *pane.Scene {
 // drawn returns the cluster region, and the logs view in h rows.
 func drawn(s *pane.Scene, w, h int) string {
 	above, below, view := grid.New(w, len(s.View.Roster())+1), grid.New(w, h), logs.New()
-	cluster.New().Draw(above.All(), s, true)
+	new(cluster.Pane).Draw(above.All(), s, true)
 	view.Draw(below.All(), s, true)
 	is := view.Headline(s)
 	return fmt.Sprintf("%s\n%s  %s\n%s\n", above.Plain(), is.Text, is.More, below.Plain())

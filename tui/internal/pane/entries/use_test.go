@@ -17,7 +17,7 @@ import (
 )
 
 func panes() map[string]pane.Pane {
-	return map[string]pane.Pane{"cluster": cluster.New(), "logs": logs.New()}
+	return map[string]pane.Pane{"cluster": new(cluster.Pane), "logs": logs.New()}
 }
 
 // TestKeys plays verbs as the cockpit does, and checks what is selected in the end.
@@ -89,7 +89,7 @@ func TestLostStart(t *testing.T) {
 	})
 	s := sceneAt(t, timelinetest.Of(t, events), "")
 	s.Node = "n2"
-	for name, p := range map[string]pane.Pane{"cluster": cluster.New(), "logs": logs.New(), "messages": &messages.Pane{}, "explain": explain.New()} {
+	for name, p := range map[string]pane.Pane{"cluster": new(cluster.Pane), "logs": logs.New(), "messages": &messages.Pane{}, "explain": new(explain.Explain)} {
 		g := grid.New(120, 20)
 		p.Draw(g.All(), s, true)
 		if text := g.Plain(); !strings.Contains(text, "not known") && !strings.Contains(text, "not in the recording") {

@@ -18,8 +18,8 @@ import (
 // Events is the view. It has a cursor, which follows the moment on the screen whenever that
 // changes.
 type Events struct {
+	pane.Base
 	list    list
-	version uint64
 	scene   uint64       // version of the last scene
 	moment  int          // its View.Events()
 	focused bool         // at the last drawing, or entered since
@@ -42,12 +42,6 @@ func (l *list) progress() progress {
 // New returns the view.
 func New() *Events { return &Events{moment: -1} }
 
-// Keys implements pane.Pane.
-func (p *Events) Keys() *keys.Map { return &pane.NoKeys }
-
-// Version implements pane.Pane.
-func (p *Events) Version() uint64 { return p.version }
-
 // Budgets for finding events that match the filter.
 const (
 	drawBudget = 200 * time.Microsecond
@@ -66,14 +60,15 @@ func (p *Events) Move(to *replay.Timeline) {
 	if at := max(keyframe.First(to), min(l.at, to.Events()-1)); at != l.at {
 		l.at, l.unsure, p.moment = at, true, math.MaxInt
 	}
-	p.version++
+	p.Touch()
 }
 
 // follow updates the list for a new scene.
 func (p *Events) follow(s *pane.Scene) {
 	t := s.Last.Timeline()
 	if t != p.list.t {
-		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, version: p.version + 1, scene: s.Version - 1, moment: -1}
+		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, scene: s.Version - 1, moment: -1}
+		p.Touch()
 	}
 	if p.scene != s.Version {
 		p.scene = s.Version
@@ -127,7 +122,7 @@ func (p *Events) Enter(s *pane.Scene) pane.Action {
 // selection selects the machine of the event under the cursor, or the node if it has none. If it takes
 // long to find the event, Work does it later.
 func (p *Events) selection(s *pane.Scene) pane.Action {
-	p.version++
+	p.Touch()
 	p.list.settle(find.Within(keyBudget, s.RealTime))
 	p.moved = p.list.unsure && p.list.t.Events() > 0 // otherwise there is nothing to find
 	if p.moved || !p.list.has() {
@@ -240,7 +235,7 @@ func (p *Events) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	if !p.Busy(s) {
 		return nil
 	}
-	p.version++
+	p.Touch()
 	defer func() { p.said = p.list.progress() }()
 	if p.search != nil {
 		return p.continueSearch(s, budget)
@@ -266,7 +261,7 @@ func (p *Events) Click(_, y int, s *pane.Scene) pane.Action {
 // Wheel implements pane.Pane. It moves the cursor only if it would leave the screen.
 func (p *Events) Wheel(lines int, s *pane.Scene) pane.Action {
 	p.follow(s)
-	p.version++
+	p.Touch()
 	l, until := &p.list, find.Within(keyBudget, s.RealTime)
 	toward, edge := pane.Down, l.at
 	if lines < 0 {

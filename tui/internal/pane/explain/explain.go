@@ -12,46 +12,29 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Explain is the pane. It has no rows to select, so the cursor scrolls it.
+// Explain is the pane. It has no rows to select, so the cursor scrolls it. The zero value is ready.
 type Explain struct {
-	of      sm.ID // what the text is about
-	node    string
-	top     int  // the first visible line
-	atEnd   bool // it stays there, because the place in the source is found later
-	height  int  // of the pane, when last drawn
-	version uint64
+	pane.Base
+	of     sm.ID // what the text is about
+	node   string
+	top    int  // the first visible line
+	atEnd  bool // it stays there, because the place in the source is found later
+	height int  // of the pane, when last drawn
 }
-
-// New returns the pane.
-func New() *Explain { return &Explain{} }
-
-// Keys implements pane.Pane.
-func (e *Explain) Keys() *keys.Map { return &pane.NoKeys }
-
-// Version implements pane.Pane.
-func (e *Explain) Version() uint64 { return e.version }
-
-// Enter implements pane.Pane. There is nothing to select.
-func (e *Explain) Enter(*pane.Scene) pane.Action { return nil }
-
-// Click implements pane.Pane. There is nothing to select.
-func (e *Explain) Click(int, int, *pane.Scene) pane.Action { return nil }
 
 // Wheel implements pane.Pane.
 func (e *Explain) Wheel(lines int, _ *pane.Scene) pane.Action {
 	e.top, e.atEnd = max(0, e.top+lines), lines >= linesMax
-	e.version++
+	e.Touch()
 	return nil
 }
 
 // Do implements pane.Pane.
 func (e *Explain) Do(v keys.Verb, s *pane.Scene) pane.Action {
-	page := max(1, e.height-1)
-	lines, ok := map[keys.Verb]int{pane.Up: -1, pane.Down: 1, pane.PageUp: -page, pane.PageDown: page, pane.Top: -linesMax, pane.Bottom: linesMax}[v]
-	if !ok {
-		return nil
+	if lines := pane.Distance(v, e.height-1); lines != 0 {
+		return e.Wheel(min(lines, linesMax), s)
 	}
-	return e.Wheel(lines, s)
+	return nil
 }
 
 // linesMax is the largest number of lines.
@@ -63,13 +46,11 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		e.of, e.node, e.top, e.atEnd = s.Selected, s.Node, 0, false
 	}
 	_, e.height = c.Size()
-	p := newPage(c, s, -e.top, focused)
-	p.write()
+	p := drawPage(c, s, -e.top, focused)
 	if end := max(0, p.y+e.top-e.height); e.top > end || e.atEnd && e.top < end { // its length has changed
 		e.top = end
 		c.Clear()
-		p = newPage(c, s, -e.top, focused)
-		p.write()
+		p = drawPage(c, s, -e.top, focused)
 	}
 	if more := p.y - e.height; more > 0 && e.height > 1 {
 		last := c.Sub(grid.Rect{Y: e.height - 1, W: p.w, H: 1})
@@ -92,11 +73,9 @@ const copyWidth = 78
 // Copy implements pane.Pane. It returns the whole text.
 func (e *Explain) Copy(s *pane.Scene) string {
 	g := grid.New(copyWidth, linesMax)
-	p := newPage(g.All(), s, 0, true)
-	p.write()
+	p := drawPage(g.All(), s, 0, true)
 	g.Resize(copyWidth, min(p.y, linesMax))
-	p = newPage(g.All(), s, 0, true)
-	p.write()
+	drawPage(g.All(), s, 0, true)
 	return g.Plain()
 }
 

@@ -61,7 +61,7 @@ func TestDrawings(t *testing.T) {
 			}
 			var b strings.Builder
 			for _, size := range [][2]int{{38, 15}, {61, 60}} {
-				fmt.Fprintf(&b, "%dx%d\n%s\n", size[0], size[1], draw(explain.New(), s, size[0], size[1]))
+				fmt.Fprintf(&b, "%dx%d\n%s\n", size[0], size[1], draw(new(explain.Explain), s, size[0], size[1]))
 			}
 			golden.Same(t, "testdata/"+c.name+".txt", b.String())
 		})
@@ -72,9 +72,9 @@ func TestGeneralParagraphsNeedTheFocus(t *testing.T) {
 	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
 	s, g := scene(v), grid.New(200, 60)
 	s.Selected = v.Exec(5).ID()
-	explain.New().Draw(g.All(), s, false)
+	new(explain.Explain).Draw(g.All(), s, false)
 	const general = "The client was told ok"
-	if focused := draw(explain.New(), s, 200, 60); strings.Contains(g.Plain(), general) || !strings.Contains(focused, general) {
+	if focused := draw(new(explain.Explain), s, 200, 60); strings.Contains(g.Plain(), general) || !strings.Contains(focused, general) {
 		t.Errorf("without the focus:\n%s\nwith it:\n%s", g.Plain(), focused)
 	}
 }
@@ -84,7 +84,7 @@ func TestScroll(t *testing.T) {
 	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
 	s := scene(v)
 	s.Selected = v.Exec(5).ID()
-	e := explain.New()
+	e := new(explain.Explain)
 	all := strings.Split(strings.TrimRight(e.Copy(s), "\n"), "\n")
 	top := draw(e, s, 78, 10)
 	e.Do(pane.Bottom, s)
@@ -118,7 +118,7 @@ func TestHostile(t *testing.T) {
 	tl := timelinetest.Of(t, sc.Events)
 	for _, id := range []sm.ID{root, root + 1, 1 << 40} {
 		for _, node := range []string{"", text} {
-			s, e := scene(tl.View()), explain.New()
+			s, e := scene(tl.View()), new(explain.Explain)
 			s.Selected, s.Node = id, node
 			for _, size := range [][2]int{{0, 0}, {1, 1}, {2, 5}, {7, 9}, {36, 20}, {60, 300}} {
 				e.Do(pane.PageDown, s)
@@ -132,7 +132,7 @@ func TestHostile(t *testing.T) {
 
 func BenchmarkDraw(b *testing.B) {
 	tl := timelinetest.Large(b, 10_000)
-	s, e, g := scene(tl.View()), explain.New(), grid.New(60, 40)
+	s, e, g := scene(tl.View()), new(explain.Explain), grid.New(60, 40)
 	write := tl.View().LastExec().ID()
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {

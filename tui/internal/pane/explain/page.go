@@ -20,9 +20,12 @@ type page struct {
 	general bool // it also has the paragraphs on how raft works
 }
 
-func newPage(c grid.Canvas, s *pane.Scene, y int, general bool) *page {
+// drawPage writes everything about the selection, from line y on.
+func drawPage(c grid.Canvas, s *pane.Scene, y int, general bool) page {
 	w, _ := c.Size()
-	return &page{c: c, s: s, v: s.View, w: w - 2, y: y, blank: true, general: general}
+	p := page{c: c, s: s, v: s.View, w: w - 2, y: y, blank: true, general: general}
+	p.write()
+	return p
 }
 
 // gap leaves a line blank, unless the previous one is.

@@ -62,13 +62,13 @@ func (p *View) openEntry(ref entryRef) {
 		words: []string{"raftscope does not decode entries. In the text, a dot stands for other bytes."},
 		lay: func() []section {
 			if got.err != nil {
-				return []section{p.facts(nil, append(all, fact{"problem", got.err.Error()})...)}
+				return []section{p.facts(append(all, fact{"problem", got.err.Error()})...)}
 			}
 			part := ""
 			if e.Size > contentsMax {
 				part = "the first " + human.Bytes(contentsMax)
 			}
-			return []section{p.facts(nil, all...), p.text(got), p.dump(title("bytes", part), got.data), p.dump(title("extensions", ""), got.extensions)}
+			return []section{p.facts(all...), p.text(got), p.dump(title("bytes", part), got.data), p.dump(title("extensions", ""), got.extensions)}
 		},
 	})
 }

@@ -90,7 +90,7 @@ func (p *View) readTexts(ctx context.Context) Job {
 			}
 			maps.Copy(t.known, got)
 			t.reading, t.around = false, around
-			p.version++
+			p.Touch()
 		}
 	}
 }

@@ -5,8 +5,6 @@ import (
 	"sort"
 
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/keys"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -126,13 +124,6 @@ func (l *list) draw(c grid.Canvas, focused bool) (above, below int) {
 		l.whole++
 	}
 	return l.top, l.count - l.top - l.whole
-}
-
-// do moves the cursor, if the verb is a motion.
-func (l *list) do(v keys.Verb) {
-	cursor := pane.List{At: l.at}
-	cursor.Do(v, l.count, l.whole)
-	l.at = cursor.At
 }
 
 // wheel scrolls. The cursor moves too, so that it stays on the screen.

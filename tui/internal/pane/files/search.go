@@ -56,7 +56,7 @@ func (p *View) Stop() bool {
 	}
 	*s = search{began: s.began, beganAt: s.beganAt}
 	p.news = news{}
-	p.version++
+	p.Touch()
 	return was
 }
 
@@ -134,7 +134,7 @@ func (p *View) toHit(skip, dir int) {
 		i = sort.SearchInts(rows, from+1) - 1
 	}
 	p.page().show(rows[(i+len(rows))%len(rows)])
-	p.version++
+	p.Touch()
 	p.news.text = p.Hits()
 }
 

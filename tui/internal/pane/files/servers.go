@@ -228,7 +228,7 @@ func (p *View) openServer(s *evidence.Server) {
 		shows:    func() []entryRef { return p.examples(s, kinds) },
 		headline: narrate.Headline{Text: s.Name + " " + About(s) + ".", More: p.cluster.Outlook(s)},
 		lay: func() []section {
-			return []section{p.facts(nil, all...), p.members(config), p.fills(s, kinds)}
+			return []section{p.facts(all...), p.members(config), p.fills(s, kinds)}
 		},
 	})
 }

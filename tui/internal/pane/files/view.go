@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/incident/evidence"
 	"raftscope/tui/internal/grid"
@@ -16,9 +15,9 @@ import (
 
 // View is the files view. It implements pane.View.
 type View struct {
+	pane.Base
 	cluster *evidence.Cluster
 	pages   []*page // the overview first, the one on the screen last
-	version uint64
 
 	w, h         int // of the last drawing
 	above, below int // items that it had no room for
@@ -67,7 +66,7 @@ func (p *View) push(next *page) {
 // relay lays the page out again.
 func (p *View) relay() {
 	p.page().set(p.page().lay())
-	p.version++
+	p.Touch()
 }
 
 // Back returns to the previous page. It reports false at the overview.
@@ -106,7 +105,7 @@ func (p *View) Closes() string {
 // Jump moves the cursor to the next part of the page, or to the previous one if by is -1.
 func (p *View) Jump(by int) {
 	p.page().jump(by)
-	p.version++
+	p.Touch()
 }
 
 // Opens says what enter does, like "read it". It is empty if it does nothing.
@@ -137,16 +136,7 @@ func (p *View) Draw(c grid.Canvas, _ *pane.Scene, focused bool) {
 // DrawWords draws the band at the bottom, whose first row is a hairline. It is about the selected item.
 func (p *View) DrawWords(c grid.Canvas) {
 	w, h := c.Size()
-	var hidden []string
-	if p.above > 0 {
-		hidden = append(hidden, human.Thousands(p.above)+" above")
-	}
-	if p.below > 0 {
-		hidden = append(hidden, human.Thousands(p.below)+" more")
-	}
-	if len(hidden) > 0 {
-		c.Right(w-2, 0, theme.Soft, " "+strings.Join(hidden, ", ")+" ")
-	}
+	c.Right(w-2, 0, theme.Soft, pane.Hidden(p.above, p.below))
 	all, y, style := p.selected().words, 1, theme.Ink
 	if len(all) == 0 {
 		all, style = p.page().words, theme.Soft
@@ -163,15 +153,9 @@ func (p *View) DrawWords(c grid.Canvas) {
 	}
 }
 
-// Keys implements pane.Pane. The cockpit has the keys of the files.
-func (p *View) Keys() *keys.Map { return &pane.NoKeys }
-
-// Enter implements pane.Pane.
-func (p *View) Enter(*pane.Scene) pane.Action { return nil }
-
 // Do implements pane.Pane.
 func (p *View) Do(v keys.Verb, _ *pane.Scene) pane.Action {
-	p.version++
+	p.Touch()
 	switch v {
 	case pane.Open:
 		if open := p.selected().open; open != nil {
@@ -184,7 +168,8 @@ func (p *View) Do(v keys.Verb, _ *pane.Scene) pane.Action {
 		p.sideways++
 		p.relay()
 	default:
-		p.page().do(v)
+		l := p.page()
+		l.move(l.at + pane.Distance(v, l.whole-1))
 	}
 	return nil
 }
@@ -193,7 +178,7 @@ func (p *View) Do(v keys.Verb, _ *pane.Scene) pane.Action {
 func (p *View) Click(_, y int, _ *pane.Scene) pane.Action {
 	if l := &p.page().list; y < len(l.rows) && l.rows[y] >= 0 {
 		l.move(l.rows[y])
-		p.version++
+		p.Touch()
 	}
 	return nil
 }
@@ -201,12 +186,9 @@ func (p *View) Click(_, y int, _ *pane.Scene) pane.Action {
 // Wheel implements pane.Pane.
 func (p *View) Wheel(lines int, _ *pane.Scene) pane.Action {
 	p.page().wheel(lines)
-	p.version++
+	p.Touch()
 	return nil
 }
-
-// Version implements pane.Pane.
-func (p *View) Version() uint64 { return p.version }
 
 // Copy implements pane.Pane.
 func (p *View) Copy(*pane.Scene) string {
@@ -246,7 +228,7 @@ func title(text, about string) []line {
 type fact struct{ label, text string }
 
 // facts returns a section with the facts that have a text.
-func (p *View) facts(head []line, all ...fact) section {
+func (p *View) facts(all ...fact) section {
 	x := 0
 	for _, f := range all {
 		x = max(x, margin+grid.Width(f.label)+gap)
@@ -258,7 +240,7 @@ func (p *View) facts(head []line, all ...fact) section {
 			items = append(items, item{lines: labeled(at(margin, theme.Soft, f.label), x, p.w, f.text), copy: text})
 		}
 	}
-	return fixed(head, items...)
+	return fixed(nil, items...)
 }
 
 // orNone returns a text, or "none" if it is empty.

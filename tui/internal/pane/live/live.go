@@ -19,6 +19,7 @@ import (
 // Pane draws the Traffic of a scene, which must not be nil. The lists follow the run, with the cursor on the newest write, until the
 // user moves the cursor. The zero value is ready.
 type Pane struct {
+	pane.Base
 	figures *traffic.Figures // that the rows are for
 	layout  layout           // of the last drawing
 
@@ -28,8 +29,7 @@ type Pane struct {
 	cursor  int
 	pinned  bool // the lists keep their writes
 
-	series  traffic.Series // of the last drawing
-	version uint64
+	series traffic.Series // of the last drawing
 }
 
 // row is a write in a list.
@@ -43,7 +43,7 @@ type row struct {
 // Follow lets the lists follow the run again.
 func (p *Pane) Follow() {
 	p.pinned, p.figures = false, nil
-	p.version++
+	p.Touch()
 }
 
 // Move implements pane.Mover. The lists stay frozen if the timeline has their writes.
@@ -133,21 +133,12 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	return h
 }
 
-// Keys implements pane.Pane.
-func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
-
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	p.update(s)
 	switch v {
-	case pane.Up:
-		p.move(p.cursor - 1)
-	case pane.Down:
-		p.move(p.cursor + 1)
-	case pane.Top, pane.PageUp:
-		p.move(0)
-	case pane.PageDown:
-		p.move(p.lines())
+	case pane.Up, pane.Down, pane.PageUp, pane.PageDown, pane.Top:
+		p.move(p.cursor + pane.Distance(v, pane.Far))
 	case pane.Bottom:
 		p.Follow()
 	case pane.Open:
@@ -164,7 +155,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 func (p *Pane) move(to int) {
 	if len(p.rows) > 0 && p.figures != nil {
 		p.cursor, p.pinned = max(0, min(to, p.lines()-1)), true
-		p.version++
+		p.Touch()
 	}
 }
 
@@ -194,9 +185,6 @@ func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
 	p.move(p.cursor + max(-1, min(lines, 1)))
 	return p.Enter(s)
 }
-
-// Version implements pane.Pane.
-func (p *Pane) Version() uint64 { return p.version }
 
 // Copy implements pane.Pane.
 func (p *Pane) Copy(*pane.Scene) string {

@@ -44,9 +44,6 @@ func (p *View) at(s *pane.Scene) cursor {
 	return at
 }
 
-// Keys implements pane.Pane.
-func (p *View) Keys() *keys.Map { return &pane.NoKeys }
-
 // Enter implements pane.Pane. It scrolls to what is selected.
 func (p *View) Enter(s *pane.Scene) pane.Action {
 	p.logs.Read(s)
@@ -57,19 +54,13 @@ func (p *View) Enter(s *pane.Scene) pane.Action {
 // Do implements pane.Pane.
 func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	p.logs.Read(s)
-	at, page := p.cursor, max(1, p.lay.rows-2)
+	at := p.cursor
 	if p.logs.Find(at.node) == nil {
 		at = p.at(s)
 	}
 	switch v {
-	case pane.Up:
-		at = p.entry(at, -1)
-	case pane.Down:
-		at = p.entry(at, 1)
-	case pane.PageUp:
-		at = p.entry(at, -page)
-	case pane.PageDown:
-		at = p.entry(at, page)
+	case pane.Up, pane.Down, pane.PageUp, pane.PageDown:
+		at = p.entry(at, pane.Distance(v, p.lay.rows-2))
 	case pane.Top:
 		at.index = max(1, p.logs.First)
 	case pane.Bottom:
@@ -110,7 +101,7 @@ func (p *View) pick(at cursor) pane.Action {
 		return nil
 	}
 	p.cursor = at
-	p.version++
+	p.Touch()
 	return p.logs.Select(at.node, at.index)
 }
 
@@ -140,9 +131,7 @@ func (p *View) Wheel(lines int, s *pane.Scene) pane.Action {
 
 // Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored".
 func (p *View) Copy(s *pane.Scene) string {
-	p.logs.Read(s)
-	at := p.at(s)
-	if e := s.View.Machine(p.logs.Select(at.node, at.index).Machine); e.Known() {
+	if e := s.View.Machine(p.logs.Select(p.Cell(s)).Machine); e.Known() {
 		return entries.Copy(e)
 	}
 	return ""

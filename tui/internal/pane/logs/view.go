@@ -12,10 +12,10 @@ import (
 
 // View is the logs view. It implements pane.View.
 type View struct {
-	cursor  cursor
-	moved   bool   // the user has chosen an entry, so it stays on the screen
-	top     uint64 // the first entry on the screen; 0: the newest ones are
-	version uint64
+	pane.Base
+	cursor cursor
+	moved  bool   // the user has chosen an entry, so it stays on the screen
+	top    uint64 // the first entry on the screen; 0: the newest ones are
 
 	unreadable bool // reading old entries has failed
 
@@ -76,6 +76,3 @@ func (p *View) Work(s *pane.Scene, _ time.Duration) pane.Action {
 	}
 	return p.pick(cursor{p.at(s).node, p.logs.Last})
 }
-
-// Version implements pane.Pane.
-func (p *View) Version() uint64 { return p.version }

@@ -13,22 +13,15 @@ import (
 
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
-	page := max(1, p.h-2)
 	switch v {
-	case pane.Up:
-		return p.move(s, -1)
-	case pane.Down:
-		return p.move(s, 1)
-	case pane.PageUp:
-		return p.move(s, -page)
-	case pane.PageDown:
-		return p.move(s, page)
+	case pane.Up, pane.Down, pane.PageUp, pane.PageDown:
+		return p.Wheel(pane.Distance(v, p.h-2), s)
 	case pane.Top:
 		p.moved, p.cursor = true, place{}
 		return p.to(s, p.layout(s), 0)
 	case pane.Bottom:
 		p.moved = false
-		p.version++
+		p.Touch()
 		return p.Enter(s)
 	case pane.Fold:
 		return p.sideways(s, -1)
@@ -39,25 +32,12 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 			return pane.Subject{Machine: m.ID()}
 		}
 	case verbGo:
-		if r := p.selected(p.layout(s)); r != nil {
+		if pic := p.layout(s); len(pic.rows) > 0 {
+			r := &pic.rows[p.row(pic)]
 			return pane.GoTo{Events: s.View.Timeline().AtTime(r.last).Events()}
 		}
 	}
 	return nil
-}
-
-// selected returns the row of the cursor, or nil if the picture is empty.
-func (p *Pane) selected(pic *picture) *row {
-	if len(pic.rows) == 0 {
-		return nil
-	}
-	return &pic.rows[p.row(pic)]
-}
-
-// move moves the cursor by a number of rows.
-func (p *Pane) move(s *pane.Scene, by int) pane.Action {
-	pic := p.layout(s)
-	return p.to(s, pic, p.row(pic)+by)
 }
 
 // to puts the cursor on a row. On the moment shown, it follows that again.
@@ -68,7 +48,7 @@ func (p *Pane) to(s *pane.Scene, pic *picture, i int) pane.Action {
 	i = max(0, min(i, len(pic.rows)-1))
 	r := &pic.rows[i]
 	p.moved, p.cursor = i != pic.now, place{r.id(), r.first}
-	p.version++
+	p.Touch()
 	return p.choose(s, pic, i)
 }
 
@@ -119,7 +99,7 @@ func (p *Pane) sideways(s *pane.Scene, by int) pane.Action {
 		return p.scroll(s, by)
 	}
 	p.chosen = all[max(0, to)].Machine.ID()
-	p.version++
+	p.Touch()
 	return p.choose(s, pic, row)
 }
 
@@ -127,7 +107,7 @@ func (p *Pane) sideways(s *pane.Scene, by int) pane.Action {
 func (p *Pane) scroll(s *pane.Scene, by int) pane.Action {
 	if all := len(s.View.Roster()); len(lanes(s, p.w, p.scrolled)) < all {
 		p.scrolled = (p.scrolled + by + all) % all
-		p.version++
+		p.Touch()
 	}
 	return nil
 }
@@ -150,8 +130,11 @@ func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
 	return p.to(s, pic, p.top(pic, p.row(pic))+y-1)
 }
 
-// Wheel implements pane.Pane.
-func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action { return p.move(s, lines) }
+// Wheel implements pane.Pane. It moves the cursor.
+func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
+	pic := p.layout(s)
+	return p.to(s, pic, p.row(pic)+lines)
+}
 
 // Copy implements pane.Pane. It returns what happens in the row of the cursor.
 func (p *Pane) Copy(s *pane.Scene) string {

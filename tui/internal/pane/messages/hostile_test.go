@@ -14,7 +14,7 @@ import (
 
 // TestHostile draws runs that make no sense in all sizes, while keys are pressed. Exactly one row is marked.
 func TestHostile(t *testing.T) {
-	verbs := slices.Concat(paneKeys.Bindings, pane.Motion.Bindings)
+	verbs := slices.Concat(Keys.Bindings, pane.Motion.Bindings)
 	for seed := range uint64(tier.Size(10)) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		tl := timelinetest.Hostile(t, r, 1+r.IntN(40))

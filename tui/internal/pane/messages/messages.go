@@ -19,11 +19,11 @@ import (
 
 // Pane is the messages view. Its cursor stays on the moment shown until the user moves it.
 type Pane struct {
+	pane.Base
 	moved    bool
 	cursor   place // if moved
 	chosen   sm.ID // the message that is selected whenever it leaves in the row of the cursor
 	scrolled int   // how many nodes were skipped with h and l, see lanes
-	version  uint64
 
 	w, h    int // of the last drawing
 	from    drawnFrom
@@ -48,15 +48,13 @@ type drawnFrom struct {
 
 const verbGo keys.Verb = "go here"
 
-var paneKeys = keys.Map{Name: "messages", Bindings: []keys.Binding{
+// Keys are the keys of the view, besides those of pane.Motion.
+var Keys = keys.Map{Name: "messages", Bindings: []keys.Binding{
 	{Verb: verbGo, Keys: []string{"o"}, Short: "go there", Help: "go to the moment under the cursor"},
 }}
 
 // Keys implements pane.Pane.
-func (p *Pane) Keys() *keys.Map { return &paneKeys }
-
-// Version implements pane.Pane.
-func (p *Pane) Version() uint64 { return p.version }
+func (p *Pane) Keys() *keys.Map { return &Keys }
 
 // Headline implements pane.View.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {

@@ -147,7 +147,7 @@ func TestCursor(t *testing.T) {
 		if got := p.Copy(s); got != step.want {
 			t.Errorf("%q at %d ms: %s, expected %s\n%s", step.do, step.at, got, step.want, drawn(p, s, 120, 24))
 		}
-		if selected, ok := a.(pane.Select); step.do != "" && (!ok || selected.Machine != p.selected(p.layout(s)).id()) {
+		if selected, ok := a.(pane.Select); step.do != "" && (!ok || selected.Machine != p.layout(s).rows[p.row(p.layout(s))].id()) {
 			t.Errorf("%q at %d ms returns %v", step.do, step.at, a)
 		}
 	}

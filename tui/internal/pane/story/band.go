@@ -41,7 +41,7 @@ func (b Band) Rows(s *pane.Scene) int {
 // Click implements pane.Pane. It selects a finding.
 func (b Band) Click(_, y int, s *pane.Scene) pane.Action {
 	if list := &b.findings.list; b.listing && s.Node == "" && list.Top+y < b.findings.rows() {
-		list.Set(list.Top + y)
+		list.At = list.Top + y
 		return b.chosen(s)
 	}
 	return b.Enter(s)

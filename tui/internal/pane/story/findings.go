@@ -32,8 +32,6 @@ type row struct {
 	raw  bool            // it has sources, or the server's own words
 }
 
-func (f *findings) read(run replay.View) { f.all = run.Findings() }
-
 func (f *findings) rows() int { return len(f.all) + 1 }
 
 // selected returns the finding under the cursor, or nil.

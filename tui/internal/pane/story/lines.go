@@ -7,7 +7,6 @@ import (
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
@@ -85,17 +84,9 @@ func (l *lines) scroll(now, h int) {
 	l.top, l.height = max(0, min(l.top, len(l.all)-h)), h
 }
 
-func (l *lines) do(v keys.Verb, s *pane.Scene) pane.Action {
-	cursor := pane.List{At: l.read(s)}
-	if !cursor.Do(v, len(l.all), l.height) || len(l.all) == 0 {
-		return nil
-	}
-	return goTo(s, l.all[cursor.At])
-}
-
 // move goes some lines down, or up.
 func (l *lines) move(s *pane.Scene, by int) pane.Action {
-	if now := l.read(s); len(l.all) > 0 {
+	if now := l.read(s); len(l.all) > 0 && by != 0 {
 		return goTo(s, l.all[max(0, min(now+by, len(l.all)-1))])
 	}
 	return nil

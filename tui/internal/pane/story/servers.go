@@ -18,6 +18,7 @@ import (
 
 // Servers is the pane in the place of the cluster. It implements pane.Pane. The zero value is ready.
 type Servers struct {
+	pane.Base
 	list   pane.List
 	strips strips
 	height int // rows for servers, when last drawn
@@ -178,14 +179,12 @@ func clockWords(server replay.MachineView) string {
 	return "+" + human.Duration(sm.Time(ahead.Num))
 }
 
-// Keys implements pane.Pane.
-func (p *Servers) Keys() *keys.Map { return &pane.NoKeys }
-
 // Do implements pane.Pane. Open shows only the lines of the server.
 func (p *Servers) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	if v == pane.Open && s.Node != "" {
 		return pane.Command{Line: "filter node:" + s.Node}
 	}
+	p.Touch()
 	p.list.Do(v, len(s.Last.ByKind(catalog.LoggedServer)), p.height)
 	return p.Enter(s)
 }
@@ -203,18 +202,17 @@ func (p *Servers) Click(x, y int, s *pane.Scene) pane.Action {
 	if at := x - p.lay.strip; at >= 0 && at < p.lay.stripW {
 		return pane.GoTo{Events: overview.Scale{Run: s.Last, Width: p.lay.stripW}.At(at).Events()}
 	}
-	p.list.Set(max(0, min(p.list.Top+y-1, len(s.Last.ByKind(catalog.LoggedServer))-1)))
+	p.Touch()
+	p.list.At = max(0, min(p.list.Top+y-1, len(s.Last.ByKind(catalog.LoggedServer))-1))
 	return p.Enter(s)
 }
 
 // Wheel implements pane.Pane.
 func (p *Servers) Wheel(lines int, s *pane.Scene) pane.Action {
+	p.Touch()
 	p.list.Wheel(lines, len(s.Last.ByKind(catalog.LoggedServer)), p.height)
 	return nil
 }
-
-// Version implements pane.Pane.
-func (p *Servers) Version() uint64 { return p.list.Version() }
 
 // Copy implements pane.Pane. It returns what is known about the files and the clocks.
 func (p *Servers) Copy(s *pane.Scene) string { return about(s.Last) }

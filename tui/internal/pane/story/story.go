@@ -17,25 +17,25 @@ import (
 
 // Story is view 1. It implements pane.View. The zero value shows the lines.
 type Story struct {
+	pane.Base
 	listing  bool // it shows the findings
 	moment   int  // the number of events at which it does
 	findings findings
 	lines    lines
-	version  uint64
 }
 
 // ShowFindings shows the findings again, until the moment changes. It returns the number of events at the selected one.
 func (p *Story) ShowFindings(s *pane.Scene) (events int) {
-	p.findings.read(s.Last)
+	p.findings.all = s.Last.Findings()
 	p.listing, p.moment = true, p.findings.moment(s.Last)
-	p.version++
+	p.Touch()
 	return p.moment
 }
 
 // ShowLines shows the lines around the moment.
 func (p *Story) ShowLines() {
 	p.listing = false
-	p.version++
+	p.Touch()
 }
 
 // Follow shows the lines if the user has gone to another moment than that of the finding.
@@ -74,21 +74,16 @@ func (p *Story) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 }
 
-// Keys implements pane.Pane.
-func (p *Story) Keys() *keys.Map { return &pane.NoKeys }
-
 // Do implements pane.Pane. The cursor takes the moment with it.
 func (p *Story) Do(v keys.Verb, s *pane.Scene) pane.Action {
-	p.version++
+	p.Touch()
 	switch {
 	case !p.listing:
-		return p.lines.do(v, s)
+		return p.lines.move(s, pane.Distance(v, p.lines.height-1))
 	case v == pane.Open, v == pane.Unfold:
 		p.ShowLines()
-	case v == pane.PageDown:
-		p.findings.top += max(1, p.findings.height-1)
-	case v == pane.PageUp:
-		p.findings.top -= max(1, p.findings.height-1)
+	case v == pane.PageDown, v == pane.PageUp:
+		p.findings.top += pane.Distance(v, p.findings.height-1)
 	case p.findings.list.Do(v, p.findings.rows(), 1):
 		return p.chosen(s)
 	}
@@ -123,12 +118,9 @@ func (p *Story) Wheel(lines int, s *pane.Scene) pane.Action {
 		return p.lines.move(s, lines)
 	}
 	p.findings.top += lines
-	p.version++
+	p.Touch()
 	return nil
 }
-
-// Version implements pane.Pane.
-func (p *Story) Version() uint64 { return p.version }
 
 // Copy implements pane.Pane. It returns the finding with its lines, or the line of the moment.
 func (p *Story) Copy(s *pane.Scene) string {

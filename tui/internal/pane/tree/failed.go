@@ -84,7 +84,7 @@ func (l *failedList) headline() (h narrate.Headline) {
 // ListFailed chooses the failed writes as the list that shows without a subject.
 func (t *Tree) ListFailed() {
 	t.roots.group = failedGroup
-	t.roots.turned++
+	t.Touch()
 }
 
 // fateWidth is the width of the column for the fate.

@@ -58,10 +58,7 @@ type roots struct {
 	failed failedList
 	window []*replay.Machine
 	labels labels
-	turned uint64 // how often the group has changed
 }
-
-func (r *roots) version() uint64 { return r.list.Version() + r.turned }
 
 // filteredMax is how many of the newest machines a filter checks.
 const filteredMax = 1000
@@ -180,14 +177,13 @@ func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
 // turn changes the group.
 func (r *roots) turn(by int, s *pane.Scene) pane.Action {
 	r.group = (r.group + by) % len(groups)
-	r.turned++
 	return r.enter(s)
 }
 
 func (r *roots) click(y int, s *pane.Scene) pane.Action {
 	r.sync(s)
 	if at := r.list.Top + y - r.head(); at >= r.list.Top && at < r.size() {
-		r.list.Set(at)
+		r.list.At = at
 	}
 	return r.selected()
 }

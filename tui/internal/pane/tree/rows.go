@@ -56,8 +56,8 @@ type grower struct {
 }
 
 // grow makes the rows for the scene's subject, with as much detail as fits into the height.
-func (g *grower) grow(s *pane.Scene, folds map[*replay.Machine]int, height int) {
-	g.v, g.filter, g.folds = s.View, s.Filter, folds
+func (g *grower) grow(s *pane.Scene, height int) {
+	g.v, g.filter = s.View, s.Filter
 	root := g.v.Machine(s.Subject)
 	if g.waits = s.Path(root).Waits; !g.filter.Empty() || g.isFolded(root.Machine) {
 		g.waits = nil

@@ -14,21 +14,20 @@ import (
 
 // Tree is the view of the scene's subject. Without a subject, it lists everything that can be one.
 type Tree struct {
+	pane.Base
 	grower
-	folds   map[*replay.Machine]int
-	root    *replay.Machine // that folds belong to
-	list    pane.List
-	onWait  bool      // the user has moved the cursor to a wait
-	size    grid.Rect // when last drawn
-	version uint64
-	labels  labels
-	roots   roots
+	root   *replay.Machine // that folds belong to
+	list   pane.List
+	onWait bool      // the user has moved the cursor to a wait
+	size   grid.Rect // when last drawn
+	labels labels
+	roots  roots
 }
 
 // New returns the view.
 func New() *Tree {
-	t := &Tree{grower: grower{checked: map[*replay.Machine]bool{}}, labels: labels{}, roots: roots{labels: labels{}}}
-	t.walk.Place, t.walk.All = t.place, t.asked
+	t := &Tree{}
+	t.Move(nil) // it makes the maps
 	return t
 }
 
@@ -38,18 +37,12 @@ func (t *Tree) Move(to *replay.Timeline) {
 	for m, shown := range t.folds {
 		folds[pane.Same(m, to)] = shown
 	}
-	t.grower, t.root, t.folds = grower{checked: map[*replay.Machine]bool{}}, pane.Same(t.root, to), folds
+	t.grower, t.root = grower{checked: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
 	t.walk.Place, t.walk.All = t.place, t.asked
 	r := &t.roots
 	t.labels = labels{}
-	*r = roots{labels: labels{}, group: r.group, list: r.list, height: r.height, turned: r.turned, failed: failedList{scan: r.failed.scan}}
+	*r = roots{labels: labels{}, group: r.group, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}}
 }
-
-// Keys implements pane.Pane.
-func (t *Tree) Keys() *keys.Map { return &pane.NoKeys }
-
-// Version implements pane.Pane.
-func (t *Tree) Version() uint64 { return t.version + t.list.Version() + t.roots.version() }
 
 // Headline implements pane.View.
 func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
@@ -77,7 +70,7 @@ func (t *Tree) sync(s *pane.Scene) {
 		t.root, t.folds, t.list.Top, t.onWait = root, map[*replay.Machine]int{}, 0, false
 	}
 	height := max(1, t.size.H-axisRows(t.size.H))
-	t.grow(s, t.folds, height)
+	t.grow(s, height)
 	selected := s.View.Timeline().Machine(s.Selected)
 	if selected == nil || len(t.rows) == 0 {
 		t.list.At = 0
@@ -88,7 +81,7 @@ func (t *Tree) sync(s *pane.Scene) {
 	}
 	at := t.findLine(selected)
 	if at < 0 && t.reveal(selected) {
-		t.grow(s, t.folds, height)
+		t.grow(s, height)
 		at = t.findLine(selected)
 	}
 	t.list.At = max(0, at)
@@ -113,6 +106,7 @@ func (t *Tree) selected() pane.Action {
 
 // Do implements pane.Pane.
 func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	t.Touch()
 	if s.Subject == 0 {
 		return t.roots.do(v, s)
 	}
@@ -131,22 +125,20 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		}
 		if hidden(r) > 0 {
 			t.folds[r.Machine] = r.Shown + childrenAdd
-			t.version++
 			return nil
 		}
 		if r.Shown > 0 {
-			t.list.Set(at + 1)
+			t.list.At = at + 1
 		}
 	case pane.Fold:
 		switch {
 		case isWait:
-			t.list.Set(0)
+			t.list.At = 0
 		case r.Shown > 0:
 			t.folds[r.Machine] = 0
-			t.version++
 			return nil
 		case r.Parent >= 0:
-			t.list.Set(t.lineOf(r.Parent))
+			t.list.At = t.lineOf(r.Parent)
 		default:
 			return cause(r)
 		}
@@ -168,6 +160,7 @@ func cause(root *row) pane.Action {
 
 // Click implements pane.Pane.
 func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
+	t.Touch()
 	if s.Subject == 0 {
 		return t.roots.click(y, s)
 	}
@@ -176,12 +169,13 @@ func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
 	if at < t.list.Top || at >= t.lines() {
 		return nil
 	}
-	t.list.Set(at)
+	t.list.At = at
 	return t.selected()
 }
 
 // Wheel implements pane.Pane.
 func (t *Tree) Wheel(lines int, s *pane.Scene) pane.Action {
+	t.Touch()
 	if s.Subject == 0 {
 		return t.roots.wheel(lines, s)
 	}

@@ -45,7 +45,7 @@ func TestOneThingHasOneNumber(t *testing.T) {
 			return
 		}
 		rows, headline := draw(p, s, 130, 60), p.Headline(s)
-		explain.New().Draw(g.All(), s, false)
+		new(explain.Explain).Draw(g.All(), s, false)
 		side := g.Plain()
 		has := func(text string, d sm.Time) bool {
 			return regexp.MustCompile(`(?m) ` + regexp.QuoteMeta(ms.Text(d)) + `( ms| [✓✗])?$`).MatchString(text)

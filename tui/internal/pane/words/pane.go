@@ -14,13 +14,13 @@ import (
 // Pane says in sentences what happened just now, what happens at this moment and what comes next. The
 // cursor is on the present until you move it. The zero value is ready.
 type Pane struct {
-	shown   shown
-	digest  digest
-	lines   []line
-	now     int // the line of the present; in a hurry, the newest one
-	cursor  int // relative to the present
-	top     int // the first visible row
-	version uint64
+	pane.Base
+	shown  shown
+	digest digest
+	lines  []line
+	now    int // the line of the present; in a hurry, the newest one
+	cursor int // relative to the present
+	top    int // the first visible row
 }
 
 // Move implements pane.Mover.
@@ -31,12 +31,6 @@ func (p *Pane) Move(to *replay.Timeline) {
 		p.lines[i].machine = pane.Same(p.lines[i].machine, to)
 	}
 }
-
-// Keys implements pane.Pane.
-func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
-
-// Version implements pane.Pane.
-func (p *Pane) Version() uint64 { return p.version }
 
 // selected returns the line under the cursor. It is nil before the first drawing.
 func (p *Pane) selected() *line {
@@ -57,23 +51,15 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
-	switch v {
-	case pane.Up:
-		return p.move(s, p.cursor-1)
-	case pane.Down:
-		return p.move(s, p.cursor+1)
-	case pane.Top, pane.PageUp:
-		return p.move(s, -p.now)
-	case pane.Bottom, pane.PageDown:
-		return p.move(s, len(p.lines))
-	case pane.Open:
-		switch on := p.selected(); {
-		case on == nil:
-		case p.cursor < 0, p.shown.hurried:
-			return pane.GoTo{Events: on.part.To}
-		case on.machine != nil:
-			return pane.Subject{Machine: on.machine.ID()}
-		}
+	if by := pane.Distance(v, pane.Far); by != 0 {
+		return p.Wheel(by, s)
+	}
+	switch on := p.selected(); {
+	case v != pane.Open || on == nil:
+	case p.cursor < 0, p.shown.hurried:
+		return pane.GoTo{Events: on.part.To}
+	case on.machine != nil:
+		return pane.Subject{Machine: on.machine.ID()}
 	}
 	return nil
 }
@@ -83,7 +69,7 @@ func (p *Pane) move(s *pane.Scene, to int) pane.Action {
 	to = max(-p.now, min(to, len(p.lines)-1-p.now))
 	if to != p.cursor {
 		p.cursor = to
-		p.version++
+		p.Touch()
 	}
 	return p.Enter(s)
 }
