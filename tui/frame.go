@@ -85,7 +85,7 @@ func (d *display) draw(st *status) {
 			c.Cut(0, y, d.size.W, theme.Ink, line)
 		}
 	case st.waits: // the rest stays as it is, because the scene is between two moments
-		header := c.Sub(grid.Rect{W: d.size.W, H: 1})
+		header := c.Rows(0, 1)
 		header.Clear()
 		d.drawHeader(header, st)
 	default:
@@ -141,7 +141,7 @@ func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 		}
 	}
 	if l.page.Empty() { // a dialog takes the place of the words, but not of a scenario's page
-		c.Sub(grid.Rect{Y: l.words.Y - 1, W: d.size.W, H: l.words.H + 1}).Clear()
+		c.Rows(l.words.Y-1, l.words.H+1).Clear()
 	}
 	top := d.size.H // the first covered row
 	for _, one := range d.dialogs {
@@ -155,7 +155,7 @@ func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 		top = min(top, d.liftPage(c, sheet))
 	}
 	if _, text := d.dialogs.top().(*dialog.Text); text && (st.bug.before || st.bug.after) && top >= l.page.Y { // it would end in mid-sentence
-		c.Sub(grid.Rect{Y: l.page.Y - 1, W: d.size.W, H: top - l.page.Y + 1}).Clear()
+		c.Rows(l.page.Y-1, top-l.page.Y+1).Clear()
 	}
 	if at := l.cluster; top > at.Y && top < at.Y+at.H { // a part of it would look like a smaller cluster
 		at.H = top - at.Y
@@ -220,7 +220,7 @@ func (d *display) liftPage(c grid.Canvas, sheet walk.Sheet) int {
 	end, all := dialog.BandTop(c), len(sheet.Rows)
 	const rowsMin = 3
 	if rows := min(all, end-top); all > 0 && rows >= min(all, rowsMin) && end < d.layout.page.Y+d.layout.page.H {
-		c.Sub(grid.Rect{Y: end - rows - 1, W: d.size.W, H: rows + 1}).Clear()
+		c.Rows(end-rows-1, rows+1).Clear()
 		c.Fill(0, end-rows-1, d.size.W, theme.Line, theme.Shaft)
 		sheet.DrawEnd(c, grid.Rect{Y: end - rows, W: d.size.W, H: rows})
 		return end - rows - 1

@@ -175,13 +175,13 @@ func (h *headline) draw(c grid.Canvas) {
 	}
 	c.Text(x+2, 0, theme.Ink, h.more)
 	for y, line := range h.below {
-		c.Cut(1, h.belowRow()+y, w-2, theme.Ink, line)
+		c.Line(1, h.belowRow()+y, theme.Ink, line)
 	}
 	if len(h.value) == 0 {
 		return
 	}
 	x = c.Text(w-1-h.sideWidth(), h.valueRow, theme.Soft, h.side) + 2
 	for y, line := range h.value {
-		c.Cut(x, h.valueRow+y, w-1-x, theme.Strong, line)
+		c.Line(x, h.valueRow+y, theme.Strong, line)
 	}
 }

@@ -97,7 +97,7 @@ const welcome = "Each lesson asks what you expect, and a real raft cluster shows
 // Draw implements dialog.Dialog.
 func (d *List) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	w, h := c.Size()
-	c.Sub(grid.Rect{W: w, H: h - 1}).Clear()
+	c.Rows(0, h-1).Clear()
 	total := d.total()
 	x = c.Cut(1, 0, w-4-len(total), theme.Strong, grid.Clean(d.course.Title))
 	c.Text(x+2, 0, theme.Soft, total)
@@ -114,14 +114,13 @@ func (d *List) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	d.cursor.Fit(len(d.results), d.rows.H)
 	d.drawLessons(c.Sub(d.rows), d.cursor.Top)
 	y = d.rows.Y + d.cursor.At - d.cursor.Top
-	c.Rune(0, y, theme.Ink, theme.Cursor)
-	c.Mark(0, y, w, grid.Selected)
+	pane.MarkChoice(c, 0, y, w)
 	y = d.rows.Y + d.rows.H
 	if more := len(d.results) - d.cursor.Top - d.rows.H; more > 0 {
 		c.Text(nameColumn, y, theme.Soft, fmt.Sprint(more, " more"))
 	}
 	for i, line := range below {
-		c.Cut(1, y+1+i, w-2, style, line)
+		c.Line(1, y+1+i, style, line)
 	}
 	return 0, 0, false
 }
@@ -158,7 +157,7 @@ func (d *List) drawLessons(c grid.Canvas, top int) {
 		}
 		c.Right(nameColumn-2, y, theme.Soft, strconv.Itoa(top+y+1))
 		c.Cut(nameColumn, y, names, theme.Strong, grid.Clean(l.Name))
-		c.Cut(x, y, w-x-1, theme.Ink, grid.Clean(l.Title))
+		c.Line(x, y, theme.Ink, grid.Clean(l.Title))
 		summary, at := r.Summary(l), x+titles+2
 		if at+results >= w {
 			parts := strings.Split(strings.ReplaceAll(summary, " of ", "/"), ", ")

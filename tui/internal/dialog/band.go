@@ -35,7 +35,7 @@ func band(c grid.Canvas, title, about string, h int) (grid.Canvas, grid.Rect) {
 	}
 	h = max(0, min(h, bandMax(sh)))
 	r := grid.Rect{X: 1, Y: bandAbove + 1 + bandMax(sh) - h, W: max(0, sw-2), H: h}
-	c.Sub(grid.Rect{Y: r.Y - 1, W: sw, H: sh - r.Y}).Clear()
+	c.Rows(r.Y-1, sh-r.Y).Clear()
 	c.Fill(0, r.Y-1, sw, theme.Line, theme.Shaft)
 	c.Rune(indent, r.Y-1, theme.Line, ' ')
 	x := c.Cut(indent+1, r.Y-1, room, theme.Strong, title)

@@ -104,8 +104,7 @@ func (l *list) draw(c grid.Canvas, title string, more func(i, y int)) {
 			more(i, y)
 		}
 		if i == l.cursor.At {
-			c.Rune(area.X, y, theme.Ink, theme.Cursor)
-			c.Mark(area.X, y, area.W, grid.Selected)
+			pane.MarkChoice(c, area.X, y, area.W)
 		}
 	}
 	hidden(c, area, l.cursor.Top, l.area.H, len(l.rows))

@@ -170,7 +170,7 @@ func (d *Menu) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	}
 	room := max(0, area.H-scopes-1-d.laid.foot)
 	d.drawn.items = grid.Rect{X: area.X, Y: area.Y + scopes, W: area.W, H: room}
-	d.drawItems(in.Sub(grid.Rect{Y: scopes, W: area.W, H: room}))
+	d.drawItems(in.Rows(scopes, room))
 	d.drawFoot(in.Sub(grid.Rect{X: indent, Y: area.H - d.laid.foot, W: area.W - indent, H: d.laid.foot}))
 	hidden(c, area, d.top, room, d.laid.rows)
 	return 0, 0, false
@@ -208,8 +208,7 @@ func (d *Menu) drawItems(c grid.Canvas) {
 		c.Text(cell.x+indent, y, style|grid.Strong, key)
 		c.Cut(cell.x+itemText, y, cell.w-itemText, style, it.Label)
 		if cell.item == d.at {
-			c.Rune(cell.x, y, theme.Ink, theme.Cursor)
-			c.Mark(cell.x, y, cell.w, grid.Selected)
+			pane.MarkChoice(c, cell.x, y, cell.w)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
@@ -35,11 +36,11 @@ func (p *Prompt) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	}
 	in, area := band(c, "command", notice, shown+rows)
 	p.drawn.list = grid.Rect{X: area.X, Y: area.Y, W: area.W, H: shown}
-	p.drawCandidates(in.Sub(grid.Rect{W: area.W, H: shown}))
+	p.drawCandidates(in.Rows(0, shown))
 	hidden(c, area, p.list.Top, shown, len(p.found.Candidates))
 
 	p.drawn.line = grid.Rect{X: area.X + indent, Y: area.Y + shown, W: width, H: len(line.Rows)}
-	in = in.Sub(grid.Rect{Y: shown, W: area.W, H: rows})
+	in = in.Rows(shown, rows)
 	in.Rune(0, 0, theme.Strong, ':')
 	for i, text := range line.Rows {
 		at := i
@@ -114,8 +115,7 @@ func (p *Prompt) drawCandidates(c grid.Canvas) {
 		c.Cut(indent, y, width, theme.Ink, grid.Clean(all[i].Text))
 		c.Cut(indent+width+2, y, w-indent-width-2, theme.Soft, grid.Clean(all[i].Doc))
 		if p.taken != nil && i == at {
-			c.Rune(0, y, theme.Ink, theme.Cursor)
-			c.Mark(0, y, indent+width+1, grid.Selected)
+			pane.MarkChoice(c, 0, y, indent+width+1)
 		}
 	}
 }

@@ -92,8 +92,7 @@ func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			if d.save.All {
 				text = "save each branch, as " + grid.Clean(d.save.File+", "+save.OfBranch(d.save.File, 2)) + d.words(" and so on, and quit")
 			}
-			in.Rune(0, i, theme.Ink, theme.Cursor) // for enter
-			in.Mark(0, i, area.W, grid.Selected)
+			pane.MarkChoice(in, 0, i, area.W) // for enter
 		}
 		in.Text(indent, i, theme.Strong, b.Keys[0])
 		in.Cut(indent+5, i, area.W-indent-5, theme.Ink, text)

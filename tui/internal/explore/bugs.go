@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/hunt/search"
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -39,9 +40,9 @@ func headline(p search.Progress) string {
 func (m *model) drawBugs(c grid.Canvas, gap int) {
 	w, h := c.Size()
 	found := m.now.Found
-	c.Cut(1, 0, w-2, theme.Strong, headline(m.now))
+	c.Line(1, 0, theme.Strong, headline(m.now))
 	if len(found) == 0 {
-		c.Cut(1, 1+gap, w-2, theme.Soft, "Each violation gets a row here, and a scenario in "+grid.CleanFor(m.now.Dir, w)+".")
+		c.Line(1, 1+gap, theme.Soft, "Each violation gets a row here, and a scenario in "+grid.CleanFor(m.now.Dir, w)+".")
 		return
 	}
 	top := 2 + gap
@@ -57,10 +58,9 @@ func (m *model) drawBugs(c grid.Canvas, gap int) {
 		t.drawRow(c, top+i, f)
 	}
 	y := top + m.list.At - m.list.Top
-	c.Rune(0, y, theme.Ink, theme.Cursor)
-	c.Mark(0, y, w, grid.Selected)
+	pane.MarkChoice(c, 0, y, w)
 	y = top + m.listRows + gap
-	m.drawSelected(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), found[m.list.At], gap)
+	m.drawSelected(c.Rows(y, h-y), found[m.list.At], gap)
 }
 
 // table has the columns of the list. Each field is the position of one, or 0 if there is no room for it.
@@ -166,11 +166,11 @@ func (m *model) drawSelected(c grid.Canvas, f search.Found, gap int) {
 
 	y := 1 + gap
 	for _, line := range grid.Wrap(grid.CleanFor(whatWentWrong(f), sentenceRows*w), w-2, sentenceRows) {
-		c.Cut(1, y, w-2, theme.Ink, line)
+		c.Line(1, y, theme.Ink, line)
 		y++
 	}
 	for _, line := range whatToType(f, w-2) {
-		c.Cut(1, y, w-2, theme.Soft, line)
+		c.Line(1, y, theme.Soft, line)
 		y++
 	}
 	y += gap

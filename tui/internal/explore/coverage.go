@@ -106,9 +106,8 @@ func (m heatMap) drawTall(c grid.Canvas) {
 	w, _ := c.Size()
 	c.Cut(0, 0, w, theme.Strong, "Coverage "+share(m.Progress))
 	c.Cut(0, 1, w, theme.Ink, growth(m.Progress))
-	m.drawBlock(c.Sub(grid.Rect{Y: 3, W: w, H: len(m.faults) + 1}), m.faults, max(1, (w-faultWidth-overhang)/max(1, len(m.kinds))))
-	c.Text(0, len(m.faults)+5, theme.Soft, legend)
-	drawShades(c, 0, len(m.faults)+6)
+	m.drawBlock(c.Rows(3, len(m.faults)+1), m.faults, max(1, (w-faultWidth-overhang)/max(1, len(m.kinds))))
+	drawLegend(c, len(m.faults)+5)
 }
 
 // drawWide draws the faults in two blocks, if these fit next to each other.
@@ -129,8 +128,7 @@ func (m heatMap) drawWide(c grid.Canvas) {
 	if hidden := len(m.faults) - shown; hidden > 0 {
 		c.Text(0, rows+3, theme.Soft, fmt.Sprint(hidden, " more on a larger screen"))
 	}
-	c.Text(0, rows+4, theme.Soft, legend)
-	drawShades(c, 0, rows+5)
+	drawLegend(c, rows+4)
 }
 
 func (m heatMap) drawBlock(c grid.Canvas, faults []string, cellWidth int) {
@@ -154,8 +152,11 @@ func (m heatMap) drawBlock(c grid.Canvas, faults []string, cellWidth int) {
 	}
 }
 
-func drawShades(c grid.Canvas, x, y int) {
+// drawLegend explains the shades, in two rows.
+func drawLegend(c grid.Canvas, y int) {
+	c.Text(0, y, theme.Soft, legend)
+	x := 0
 	for i, name := range [len(shades)]string{"none", "few", "half", "most", "all"} {
-		x = c.Text(c.Rune(x, y, theme.Soft, shades[i])+1, y, theme.Soft, name) + 2
+		x = c.Text(c.Rune(x, y+1, theme.Soft, shades[i])+1, y+1, theme.Soft, name) + 2
 	}
 }

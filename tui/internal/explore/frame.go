@@ -34,7 +34,7 @@ func (m *model) draw(c grid.Canvas) {
 		gap = 1
 	}
 	drawHeader(c, m.now)
-	drawTime(c.Sub(grid.Rect{Y: 1, W: w, H: 1}), m.now)
+	drawTime(c.Rows(1, 1), m.now)
 	body := grid.Rect{Y: 2 + gap, W: w, H: h - 3 - 2*gap}
 	heat := newHeatMap(m.now)
 	mapW, mapH := heat.size(w)
@@ -50,11 +50,11 @@ func (m *model) draw(c grid.Canvas) {
 		heat.drawWide(c.Sub(grid.Rect{X: 1, Y: body.Y + 1 - gap, W: w - 2, H: body.H - 1 + gap}))
 	default:
 		x := c.Text(1, 2, theme.Soft, "coverage ")
-		c.Cut(x, 2, w-x-1, theme.Ink, share(m.now)+", "+growth(m.now))
+		c.Line(x, 2, theme.Ink, share(m.now)+", "+growth(m.now))
 		body.Y, body.H = body.Y+2-gap, body.H-2+gap
 		m.drawBugs(c.Sub(body), gap)
 	}
-	m.drawKeys(c.Sub(grid.Rect{Y: h - 1, W: w, H: 1}), beside)
+	m.drawKeys(c.Rows(h-1, 1), beside)
 }
 
 // drawHeader says which search this is, and what its jobs do.
@@ -100,7 +100,7 @@ func drawTime(c grid.Canvas, p search.Progress) {
 		}
 	}
 	if p.Planned == 0 {
-		c.Cut(x, 0, w-x-1, theme.Soft, speed)
+		c.Line(x, 0, theme.Soft, speed)
 		return
 	}
 	end := c.Right(w-1, 0, theme.Soft, speed) - 2

@@ -28,7 +28,7 @@ func drawScenario(c grid.Canvas, scenario string, part int) (parts int) {
 		if rows := wrapLines(lines[:1], w); len(rows)+1 < h {
 			drawColumns(c, rows, 1)
 			h -= len(rows)
-			c, lines = c.Sub(grid.Rect{Y: len(rows), W: w, H: h}), lines[1:]
+			c, lines = c.Rows(len(rows), h), lines[1:]
 		}
 	}
 	if h < 1 {

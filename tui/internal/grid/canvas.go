@@ -1,6 +1,10 @@
 package grid
 
-import "strconv"
+import (
+	"slices"
+	"strconv"
+	"unicode/utf8"
+)
 
 // Rect is a rectangle of cells.
 type Rect struct{ X, Y, W, H int }
@@ -29,6 +33,9 @@ func (c Canvas) Sub(r Rect) Canvas {
 	x1, y1 := min(c.r.W, r.X+r.W), min(c.r.H, r.Y+r.H)
 	return Canvas{c.g, Rect{c.r.X + x0, c.r.Y + y0, max(0, x1-x0), max(0, y1-y0)}}
 }
+
+// Rows returns the h rows from y on.
+func (c Canvas) Rows(y, h int) Canvas { return c.Sub(Rect{Y: y, W: c.r.W, H: h}) }
 
 // Rune draws one character and returns the next column. A wide character that does not fit
 // becomes a blank.
@@ -64,6 +71,16 @@ func (c Canvas) At(x, y int) rune {
 	return r
 }
 
+// HasOnly reports whether each of w cells has one of some characters, as At returns them.
+func (c Canvas) HasOnly(x, y, w int, some ...rune) bool {
+	for i := range w {
+		if !slices.Contains(some, c.At(x+i, y)) {
+			return false
+		}
+	}
+	return true
+}
+
 // clearWide replaces the rest of a wide character with a blank, after half of it was
 // overwritten.
 func clearWide(line []cell, i int) {
@@ -93,7 +110,7 @@ func (c Canvas) Cut(x, y, w int, s Style, text string) int {
 	used := 0
 	for i, r := range text {
 		rw := RuneWidth(r)
-		if used+rw > w || used+rw == w && visible(text[i+runeLen(r):]) {
+		if used+rw > w || used+rw == w && !Fits(text[i+utf8.RuneLen(r):], 0) {
 			return c.Rune(x+used, y, s, Ellipsis)
 		}
 		c.Rune(x+used, y, s, r)
@@ -101,6 +118,9 @@ func (c Canvas) Cut(x, y, w int, s Style, text string) int {
 	}
 	return x + used
 }
+
+// Line is Cut for the rest of a row. The last column stays free.
+func (c Canvas) Line(x, y int, s Style, text string) int { return c.Cut(x, y, c.r.W-x-1, s, text) }
 
 // Right draws a clean text that ends before column x, and returns its first column.
 func (c Canvas) Right(x, y int, s Style, text string) int {

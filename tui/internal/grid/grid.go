@@ -3,7 +3,6 @@ package grid
 import (
 	"strings"
 	"unicode/utf8"
-	"unsafe"
 )
 
 // Style is an index into a Palette, combined with marks.
@@ -87,7 +86,7 @@ func (g *Grid) String(p *Palette) string {
 		}
 		g.buf = appendLine(g.buf, g.cells[y*g.w:(y+1)*g.w], p, g.ASCII)
 	}
-	return strings.Clone(unsafe.String(unsafe.SliceData(g.buf), len(g.buf)))
+	return string(g.buf)
 }
 
 func appendLine(b []byte, line []cell, p *Palette, ascii map[rune]byte) []byte {

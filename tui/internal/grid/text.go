@@ -49,17 +49,6 @@ func Width(text string) int {
 	return w
 }
 
-// visible reports whether a clean text takes any columns. Unlike Width, it stops at the
-// first visible character.
-func visible(text string) bool {
-	for _, r := range text {
-		if RuneWidth(r) > 0 {
-			return true
-		}
-	}
-	return false
-}
-
 // Clean returns text that is safe to draw. If it contains anything else, the result is
 // quoted, with escapes as in Go. These characters are escaped: control characters, changes
 // of the text direction, combining characters, characters that join into one picture, and
@@ -117,5 +106,3 @@ func drawable(r rune) bool {
 	return unicode.IsGraphic(r) && !unicode.Is(unicode.Mn, r) && !unicode.Is(unicode.Me, r) && !unicode.Is(unicode.Mc, r) &&
 		!unicode.Is(unicode.Regional_Indicator, r) && RuneWidth(r) > 0
 }
-
-func runeLen(r rune) int { return utf8.RuneLen(r) }

@@ -52,12 +52,11 @@ func DrawFates(c grid.Canvas, x, at, y int, rows []FateRow) {
 	if len(rows) == 0 {
 		return
 	}
-	w, _ := c.Size()
 	c.Text(1, y, theme.Soft, "failed")
 	c.Right(at-2, y, theme.Soft, "writes")
 	c.Text(at, y, theme.Soft, "for example")
 	for i, r := range rows {
 		c.Cut(x, y+1+i, c.Right(at-2, y+1+i, theme.Strong, r.count)-x-1, theme.Ink, r.fate)
-		c.Cut(at, y+1+i, w-at-1, theme.Ink, r.about)
+		c.Line(at, y+1+i, theme.Ink, r.about)
 	}
 }

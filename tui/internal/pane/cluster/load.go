@@ -102,8 +102,7 @@ func (p *Pane) drawLoad(c grid.Canvas, s *pane.Scene, focused bool) {
 		p.drawRole(c, y+1, n)
 		n.drawDoing(c, x+3, y+1, w-x-3, p.lay.role == 0)
 		if focused && n.Name == at.node {
-			c.Rune(0, y+1, theme.Strong, theme.Cursor)
-			c.Mark(0, y+1, w, grid.Selected)
+			pane.MarkRow(c, y+1)
 		}
 	}
 }

@@ -89,8 +89,7 @@ func markRow(c grid.Canvas, y int, focused bool) {
 		c.Mark(0, y, w, grid.Strong)
 		return
 	}
-	c.Rune(0, y, theme.Strong, theme.Cursor)
-	c.Mark(0, y, w, grid.Selected)
+	pane.MarkRow(c, y)
 }
 
 // drawPosition draws Frame.Position without allocating, and returns the next column.

@@ -19,7 +19,7 @@ func (p *Pane) drawSource(c grid.Canvas, s *pane.Scene, f source.Frame) {
 	if h > 1 {
 		p.drawHeading(c, s, f)
 		h--
-		c = c.Sub(grid.Rect{Y: 1, W: w, H: h})
+		c = c.Rows(1, h)
 	}
 	file := p.answer.Files[f.File]
 	if file.Err != nil {

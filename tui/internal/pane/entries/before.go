@@ -26,12 +26,12 @@ func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *compare.Node, to uint64
 	if IsDown(n.State) {
 		style = theme.Down
 	}
-	c.Fill(x, y, w-1, style, ' ')
 	drawWord(c, x, y, w-1, style, text)
 }
 
-// drawWord draws a word in a cell of w columns, with a blank before it if there is room.
+// drawWord fills a cell of w columns with a word, with a blank before it if there is room.
 func drawWord(c grid.Canvas, x, y, w int, s grid.Style, word string) {
+	c.Fill(x, y, w, s, ' ')
 	if grid.Width(word) < w {
 		x, w = x+1, w-1
 	}

@@ -59,11 +59,9 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	case removed.Known():
 		e, sign, signs.Removed = removed, theme.Removed, true
 	case n.Span.Untracked.Has(index):
-		c.Fill(0, 0, end, look(theme.Same, picked), ' ')
 		drawWord(c, 0, 0, end, look(theme.Same, picked), compare.Untracked)
 		return
 	case index <= n.Span.Covered():
-		c.Fill(0, 0, end, look(theme.Same, picked), ' ')
 		drawWord(c, 0, 0, end, look(theme.Same, picked), compare.Snapshot)
 		return
 	default:

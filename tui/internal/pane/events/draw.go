@@ -31,7 +31,7 @@ func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	above := sm.Event{At: -1}
 	for y, i := range l.rows {
 		e := l.t.Event(i)
-		row := c.Sub(grid.Rect{Y: headRows + y, W: w, H: 1})
+		row := c.Rows(headRows+y, 1)
 		if e.At != above.At {
 			row.Right(cols.node-2, 0, theme.Soft, cols.time(e.At))
 		}
@@ -47,8 +47,7 @@ func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 			row.Repaint(0, 0, w, theme.Soft) // still to come
 		}
 		if focused && i == l.at {
-			row.Rune(0, 0, theme.Strong, theme.Cursor)
-			row.Mark(0, 0, w, grid.Selected)
+			pane.MarkRow(row, 0)
 		}
 	}
 	if l.more {

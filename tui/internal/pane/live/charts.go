@@ -18,7 +18,7 @@ const charts = 3
 func (p *Pane) drawCharts(c grid.Canvas) {
 	f, l := p.figures, &p.layout
 	p.series = f.Series(l.points)
-	chart := func(i int) grid.Canvas { return c.Sub(grid.Rect{Y: i * l.chartH, W: l.w, H: l.chartH}) }
+	chart := func(i int) grid.Canvas { return c.Rows(i*l.chartH, l.chartH) }
 
 	p.drawFigure(chart(0), "writes/s", human.Thousands(f.Writes))
 	ok := func(x traffic.Point) float64 { return float64(x.OK) }
@@ -115,18 +115,8 @@ func (p *Pane) drawTimes(c grid.Canvas) {
 	}
 	for i, text := range [...]string{"−30 s", "−20 s", "−10 s", "now"} {
 		x := min(i*w/3, w-grid.Width(text))
-		if isBlank(c, x-1, x+grid.Width(text)+1) && (i%3 == 0 || w >= traffic.Slots/2) {
+		if c.HasOnly(x-1, 0, grid.Width(text)+2, ' ', 0) && (i%3 == 0 || w >= traffic.Slots/2) {
 			c.Text(x, 0, theme.Soft, text)
 		}
 	}
-}
-
-// isBlank reports whether the columns from..to-1 of the first row are empty.
-func isBlank(c grid.Canvas, from, to int) bool {
-	for x := from; x < to; x++ {
-		if c.At(x, 0) > ' ' {
-			return false
-		}
-	}
-	return true
 }

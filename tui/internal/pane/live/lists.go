@@ -32,8 +32,7 @@ func (p *Pane) drawLists(c grid.Canvas, focused bool) {
 	pane.DrawFates(c, labelAt+1, pictureAt, l.fatesY, p.fates)
 	if focused && len(p.rows) > 0 {
 		y := p.rowAt(p.cursor)
-		c.Rune(0, y, theme.Strong, theme.Cursor)
-		c.Mark(0, y, l.w, grid.Selected)
+		pane.MarkRow(c, y)
 	}
 }
 

@@ -191,13 +191,13 @@ func (d *drawing) drawLabel(l *line) {
 		x, step, dash = d.lanes[l.from].x-1-w, -1, w
 	}
 	for ; (l.track-x)*step > 0; x += step {
-		if d.c.At(x+dash, y) == theme.Shaft && d.allAre(theme.Shaft, x, y, w) {
+		if d.c.At(x+dash, y) == theme.Shaft && d.c.HasOnly(x, y, w, theme.Shaft) {
 			d.label(l, x, text)
 			return
 		}
 	}
 	// The words of the receiver can leave the line too short. Then it begins on the other side of its sender.
-	if x = d.lanes[l.from].x + 1; !l.right() && w+2 < d.pitch() && d.allAre(' ', x, y, w+2) {
+	if x = d.lanes[l.from].x + 1; !l.right() && w+2 < d.pitch() && d.c.HasOnly(x, y, w+2, ' ') {
 		d.put(x, l.sent, theme.Shaft)
 		d.label(l, x+1, text)
 	}
@@ -209,14 +209,4 @@ func (d *drawing) label(l *line, x int, text string) {
 		d.c.Rune(x-1, d.y(l.sent), theme.Strong, theme.Cursor)
 	}
 	d.c.Text(x, d.y(l.sent), d.style(l.sent, theme.Ink), text)
-}
-
-// allAre reports whether w cells have the same character.
-func (d *drawing) allAre(r rune, x, y, w int) bool {
-	for i := range w {
-		if d.c.At(x+i, y) != r {
-			return false
-		}
-	}
-	return true
 }

@@ -85,7 +85,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.drawNames(c, s, pic, focused)
 	cursor := p.row(pic)
 	d := drawing{picture: pic, s: s, w: p.w, h: p.h - 1, top: p.top(pic, cursor),
-		c: c.Sub(grid.Rect{Y: 1, W: p.w, H: p.h - 1})}
+		c: c.Rows(1, p.h-1)}
 	if focused && len(pic.leaving(cursor)) > 1 {
 		d.marked = p.message(pic, cursor)
 	}
@@ -94,8 +94,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		c.Right(timeWidth-1, 0, theme.Soft, "s")
 	}
 	if focused {
-		d.c.Rune(0, d.y(cursor), theme.Strong, theme.Cursor)
-		d.c.Mark(0, d.y(cursor), p.w, grid.Selected)
+		pane.MarkRow(d.c, d.y(cursor))
 	}
 }
 

@@ -87,10 +87,10 @@ func drawServer(c grid.Canvas, s *pane.Scene, server *replay.Machine) {
 // drawFacts draws the first row.
 func drawFacts(c grid.Canvas, x int, title string, facts []string) {
 	w, _ := c.Size()
-	x = c.Cut(x, 0, w-x-1, theme.Strong, title)
+	x = c.Line(x, 0, theme.Strong, title)
 	for _, text := range facts {
 		if text != "" {
-			x = c.Cut(x+2, 0, w-x-3, theme.Soft, grid.CleanFor(text, w))
+			x = c.Line(x+2, 0, theme.Soft, grid.CleanFor(text, w))
 		}
 	}
 }
@@ -102,6 +102,6 @@ func drawText(c grid.Canvas, x int, text string) {
 		return
 	}
 	for y, row := range grid.Wrap(grid.CleanFor(text, w*h), w-x-1, h-1) {
-		c.Cut(x, y+1, w-x-1, theme.Ink, row)
+		c.Line(x, y+1, theme.Ink, row)
 	}
 }

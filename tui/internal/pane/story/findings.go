@@ -147,13 +147,13 @@ func (f *findings) drawSelected(c grid.Canvas, s *pane.Scene) {
 		case y == h-1 && y > 0 && more > 1:
 			c.Text(3, y, theme.Soft, string(grid.Ellipsis)+" "+human.Thousands(more)+" more rows: pgdown")
 		case r.line == nil && r.raw:
-			c.Cut(3, y, w-4, theme.Soft, r.text)
+			c.Line(3, y, theme.Soft, r.text)
 		case r.line == nil:
-			c.Cut(1, y, w-2, theme.Ink, r.text)
+			c.Line(1, y, theme.Ink, r.text)
 		case r.raw:
 			_, text := line.Logged()
 			x := c.Text(cols.server, y, theme.Soft, source(line, sourceMax)) + 2
-			c.Cut(x, y, w-x-1, theme.Soft, grid.CleanFor(text, w))
+			c.Line(x, y, theme.Soft, grid.CleanFor(text, w))
 		default:
 			cols.draw(c, y, s, line, theme.Ink)
 			if r.line == now.Machine {
@@ -192,8 +192,7 @@ func (f *findings) drawList(c grid.Canvas, s *pane.Scene) {
 		}
 		c.Cut(numberW+4, y, end-numberW-4, style, grid.Clean(text))
 		if i == f.list.At {
-			c.Rune(0, y, theme.Strong, theme.Cursor)
-			c.Mark(0, y, w, grid.Selected)
+			pane.MarkRow(c, y)
 		}
 	}
 }

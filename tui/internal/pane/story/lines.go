@@ -69,8 +69,7 @@ func (l *lines) draw(c grid.Canvas, s *pane.Scene, finding *replay.Machine, focu
 		c.Rune(1, y, theme.Strong, theme.Now)
 	}
 	if focused {
-		c.Rune(0, y, theme.Strong, theme.Cursor)
-		c.Mark(0, y, w, grid.Selected)
+		pane.MarkRow(c, y)
 	}
 }
 

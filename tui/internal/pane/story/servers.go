@@ -103,8 +103,7 @@ func (p *Servers) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	for i, m := range shown {
 		p.drawRow(c, i+1, s, m)
 		if focused && p.list.Top+i == p.list.At {
-			c.Rune(0, i+1, theme.Strong, theme.Cursor)
-			c.Mark(0, i+1, w, grid.Selected)
+			pane.MarkRow(c, i+1)
 		}
 	}
 }

@@ -108,7 +108,7 @@ func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *pane.Aliase
 		name := grid.Clean(human.Clip(alias.Of(cell.Leader), len(cells))) + " "
 		w := grid.Width(name)
 		from := max(free, begin-w)
-		for from+w < end && hasSign(c, from, from+w) {
+		for from+w < end && !c.HasOnly(from, 0, w, theme.Led, theme.Waiting) {
 			from++
 		}
 		if from+w >= end {
@@ -121,16 +121,6 @@ func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *pane.Aliase
 		c.Text(from, 0, style, name)
 		free = from + w + 1
 	}
-}
-
-// hasSign reports whether the columns from..to-1 have anything but the line.
-func hasSign(c grid.Canvas, from, to int) bool {
-	for x := from; x < to; x++ {
-		if r := c.At(x, 0); r != theme.Led && r != theme.Waiting {
-			return true
-		}
-	}
-	return false
 }
 
 func drawMarks(c grid.Canvas, cells []overview.Cell) {

@@ -28,9 +28,9 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if p.addsUp() {
 		return
 	}
-	w, h := c.Size()
+	_, h := c.Size()
 	y := p.drawTroubles(c, s)
-	p.drawFigures(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), s, focused)
+	p.drawFigures(c.Rows(y, h-y), s, focused)
 	p.top += y
 }
 
@@ -53,7 +53,7 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	}
 	lines = lines[:min(len(lines), room)]
 	for y, line := range lines {
-		c.Cut(1, y, w-2, theme.Ink, grid.Clean(line))
+		c.Line(1, y, theme.Ink, grid.Clean(line))
 	}
 	if len(lines) > 0 && h-len(lines) > figuresMin {
 		return len(lines) + 1
@@ -112,8 +112,7 @@ func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
 func (p *Pane) drawFates(c grid.Canvas, focused bool) {
 	pane.DrawFates(c, 1, barAt, 0, p.fates)
 	if w, h := c.Size(); focused && p.above > 0 {
-		c.Rune(0, h-p.above, theme.Ink, theme.Cursor)
-		c.Mark(0, h-p.above, w, grid.Selected)
+		pane.MarkChoice(c, 0, h-p.above, w)
 	}
 }
 
@@ -215,8 +214,7 @@ func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) 
 		}
 		c.Right(end, y, theme.Ink, unit.Text(w.Took))
 		if focused && p.inRow(i) == p.list.At {
-			c.Rune(0, y, theme.Ink, theme.Cursor)
-			c.Mark(0, y, end+1, grid.Selected)
+			pane.MarkChoice(c, 0, y, end+1)
 		}
 	}
 }

@@ -107,8 +107,7 @@ func (t *Tree) drawRows(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 			c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(node), cols.label))
 		}
 		if focused && line == t.list.At {
-			c.Rune(0, y, theme.Strong, theme.Cursor)
-			c.Mark(0, y, w, grid.Selected)
+			pane.MarkRow(c, y)
 		}
 		y++
 	}

@@ -236,8 +236,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 			r.drawRow(c, s, cols, head+i, s.View.Of(r.window[i]))
 		}
 		if focused && r.list.Top+i == r.list.At {
-			c.Rune(0, head+i, theme.Strong, theme.Cursor)
-			c.Mark(0, head+i, w, grid.Selected)
+			pane.MarkRow(c, head+i)
 		}
 	}
 	switch leader := s.View.Leader(); {

@@ -51,13 +51,12 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 			cursor = y
 		}
 		for _, row := range l.rows {
-			c.Cut(textAt, y, w-textAt-1, style, row)
+			c.Line(textAt, y, style, row)
 			y++
 		}
 	}
 	if focused {
-		c.Rune(0, cursor, theme.Strong, theme.Cursor)
-		c.Mark(0, cursor, w, grid.Selected)
+		pane.MarkRow(c, cursor)
 	}
 }
 
