@@ -14,3 +14,19 @@ func Within(budget time.Duration, now func() time.Time) Deadline {
 }
 
 func (d Deadline) passed() bool { return d.now == nil || !d.now().Before(d.at) }
+
+// State is the result of a slice.
+type State uint8
+
+const (
+	// More: the time is up. Call again to continue.
+	More State = iota
+	// Found: there is a match.
+	Found
+	// None: there is no match.
+	None
+)
+
+// clockEvery is the number of events between two looks at the clock, which cost about as
+// much as a simple condition.
+const clockEvery = 8

@@ -61,7 +61,7 @@ func TestWords(t *testing.T) {
 	tl := timeline(t, 3000)
 	for text, kind := range map[string]string{"disk write": "append", "AppendEntries to n2": "append-rpc"} {
 		for _, f := range []string{text, "type:born " + text} {
-			i, state := find.Next(tl, filter(t, tl, f), -1, 1, never)
+			i, state := find.NewIndex(tl, filter(t, tl, f)).Next(-1, 1, never)
 			if state != find.Found || tl.Event(i).Kind != kind {
 				t.Errorf("%q finds %d, %d", f, i, state)
 			}
@@ -88,16 +88,10 @@ func TestNext(t *testing.T) {
 					if slices > tl.Events() {
 						t.Fatalf("%q from %d by %d: it does not get on", text, from, dir)
 					}
-					got, state = find.Next(tl, f, got, dir, passed)
-				}
-				if (state == find.Found) != (want >= 0) || state == find.Found && got != want {
-					t.Fatalf("%q from %d by %d: %d, %d, want %d", text, from, dir, got, state, want)
-				}
-				for state = find.More; state == find.More; {
 					got, state = x.Next(from, dir, passed)
 				}
 				if (state == find.Found) != (want >= 0) || state == find.Found && got != want {
-					t.Fatalf("the index of %q from %d by %d: %d, %d, want %d", text, from, dir, got, state, want)
+					t.Fatalf("%q from %d by %d: %d, %d, want %d", text, from, dir, got, state, want)
 				}
 			}
 		}
@@ -143,7 +137,7 @@ func TestIndex(t *testing.T) {
 func TestBudget(t *testing.T) {
 	tl := timeline(t, 5000)
 	f := filter(t, tl, "type:violation")
-	if i, state := find.Next(tl, f, -1, 1, passed); state != find.More || i > 16 {
+	if i, state := find.NewIndex(tl, f).Next(-1, 1, passed); state != find.More {
 		t.Errorf("a slice without time went up to %d, %d", i, state)
 	}
 	x := find.NewIndex(tl, f)
@@ -153,29 +147,6 @@ func TestBudget(t *testing.T) {
 	}
 	if _, looked := x.Count(); looked == 0 || looked > 32 {
 		t.Errorf("a slice of an index without time looked at %d events", looked)
-	}
-}
-
-func TestSearch(t *testing.T) {
-	tl := timeline(t, 2000)
-	f := filter(t, tl, "kind:exec type:born")
-	all := wanted(tl, filter(t, tl, "kind:exec type:born"))
-	s := find.NewSearch(tl, f, 0, 1)
-	before := 0
-	for s.Go(passed) == find.More {
-		if s.At <= before {
-			t.Fatalf("looked at %d after %d", s.At, before)
-		}
-		before = s.At
-	}
-	if s.State != find.Found || s.At != nearest(all, 0, 1) || s.Go(never) != find.Found {
-		t.Errorf("found %d, %d; want %d", s.At, s.State, nearest(all, 0, 1))
-	}
-	s = find.NewSearch(tl, filter(t, tl, "type:violation"), 1000, -1)
-	for s.Go(passed) == find.More {
-	}
-	if s.State != find.None {
-		t.Errorf("found %d, %d", s.At, s.State)
 	}
 }
 

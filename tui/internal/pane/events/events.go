@@ -20,12 +20,12 @@ import (
 type Events struct {
 	pane.Base
 	list    list
-	scene   uint64       // version of the last scene
-	moment  int          // its View.Events()
-	focused bool         // at the last drawing, or entered since
-	moved   bool         // the machine at the cursor is not selected yet
-	search  *find.Search // for the first or last event that matches; nil: none
-	said    progress     // at the last headline, or the last change of version
+	scene   uint64    // version of the last scene
+	moment  int       // its View.Events()
+	focused bool      // at the last drawing, or entered since
+	moved   bool      // the machine at the cursor is not selected yet
+	seeks   keys.Verb // Top or Bottom, while it looks for that match; else empty
+	said    progress  // at the last headline, or the last change of version
 }
 
 // progress is what the headline says about the list. Drawing the list can change it.
@@ -54,7 +54,7 @@ func (p *Events) Move(to *replay.Timeline) {
 	if l.t == nil {
 		return
 	}
-	if l.t, l.rows, p.search = to, l.rows[:0], nil; l.index != nil {
+	if l.t, l.rows, p.seeks = to, l.rows[:0], ""; l.index != nil {
 		l.index = find.NewIndex(to, l.index.Filter())
 	}
 	if at := max(keyframe.First(to), min(l.at, to.Events()-1)); at != l.at {
@@ -73,12 +73,12 @@ func (p *Events) follow(s *pane.Scene) {
 	if p.scene != s.Version {
 		p.scene = s.Version
 		if p.list.filter(s.Listed()) {
-			p.search = nil
+			p.seeks = ""
 		}
 	}
 	if n := s.View.Events(); n != p.moment {
 		p.moved = p.moment >= 0
-		p.moment, p.search = n, nil
+		p.moment, p.seeks = n, ""
 		if p.list.at != n-1 {
 			p.list.goTo(p.newest(s))
 		}
@@ -144,7 +144,7 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	l := &p.list
 	until := find.Within(keyBudget, s.RealTime)
 	l.settle(until)
-	p.search = nil
+	p.seeks = ""
 	if far := p.leave(v, l.at, s, until); far != nil {
 		return far
 	}
@@ -157,10 +157,9 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		l.page(-1, until)
 	case pane.PageDown:
 		l.page(1, until)
-	case pane.Top:
-		return p.seek(s, find.NewSearch(l.t, s.Listed(), -1, 1))
-	case pane.Bottom:
-		return p.seek(s, find.NewSearch(l.t, s.Listed(), l.t.Events(), -1))
+	case pane.Top, pane.Bottom:
+		p.seeks = v
+		return p.seek(s, keyBudget)
 	case pane.Open:
 		if l.has() {
 			return pane.GoTo{Events: l.at + 1}
@@ -204,30 +203,30 @@ func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until find.Deadline
 	return pane.GoTo{Events: from + dir + 1}
 }
 
-// seek moves the cursor to the result of a search. If that takes long, Work continues it.
-func (p *Events) seek(s *pane.Scene, search *find.Search) pane.Action {
-	p.search = search
-	return p.continueSearch(s, keyBudget)
-}
-
-func (p *Events) continueSearch(s *pane.Scene, budget time.Duration) pane.Action {
-	search := p.search
-	state := search.Go(find.Within(budget, s.RealTime))
-	if state == find.More {
+// seek moves the cursor to the first or the last event that matches. If that takes long, Work continues it.
+func (p *Events) seek(s *pane.Scene, budget time.Duration) pane.Action {
+	l := &p.list
+	at, dir, state := 0, 1, find.Found
+	if p.seeks == pane.Bottom {
+		at, dir = l.t.Events()-1, -1
+	}
+	if l.index != nil {
+		at, state = l.index.Next(at-dir, dir, find.Within(budget, s.RealTime))
+	}
+	if state != find.More {
+		p.seeks = ""
+	}
+	if state != find.Found {
 		return nil
 	}
-	p.search = nil
-	if state == find.None {
-		return nil
-	}
-	p.list.goTo(search.At)
+	l.goTo(at)
 	return p.selection(s)
 }
 
 // Busy implements pane.Worker.
 func (p *Events) Busy(s *pane.Scene) bool {
 	p.follow(s)
-	return p.search != nil || p.moved && p.focused || !p.list.complete() || p.said != p.list.progress()
+	return p.seeks != "" || p.moved && p.focused || !p.list.complete() || p.said != p.list.progress()
 }
 
 // Work implements pane.Worker.
@@ -237,8 +236,8 @@ func (p *Events) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	}
 	p.Touch()
 	defer func() { p.said = p.list.progress() }()
-	if p.search != nil {
-		return p.continueSearch(s, budget)
+	if p.seeks != "" {
+		return p.seek(s, budget)
 	}
 	p.list.work(find.Within(budget, s.RealTime))
 	if p.moved && p.focused && !p.list.unsure {
@@ -253,7 +252,7 @@ func (p *Events) Click(_, y int, s *pane.Scene) pane.Action {
 	if y -= headRows; y < 0 || y >= len(p.list.rows) {
 		return nil
 	}
-	p.search = nil
+	p.seeks = ""
 	p.list.goTo(p.list.rows[y])
 	return p.selection(s)
 }
