@@ -95,14 +95,14 @@ func TestKeysHaveNames(t *testing.T) {
 	for _, c := range dialogCockpits(t, sevenSource(t)) {
 		maps = append(maps, *c.dialog().Keys())
 	}
-	for _, m := range maps {
+	for i, m := range maps {
 		for _, b := range m.Bindings {
 			for _, k := range b.Keys {
 				if got := pressOf(k).String(); got != k {
 					t.Errorf("%s: %q of %q is pressed as %q", m.Name, k, b.Verb, got)
 				}
 			}
-			if b.Help == "" {
+			if isListed := i < len(KeyMaps()); isListed && b.Help == "" {
 				t.Errorf("%s: %q has no help", m.Name, b.Verb)
 			}
 		}

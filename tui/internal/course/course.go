@@ -32,10 +32,10 @@ const (
 )
 
 var listKeys = keys.Map{Name: "course", Bindings: []keys.Binding{
-	{Verb: pane.Open, Keys: []string{"enter", "space"}, Short: "open", Help: "open the lesson where you left it"},
-	{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose", Help: "choose a lesson"},
-	{Verb: verbAgain, Keys: []string{"r"}, Short: "open at page 1", Help: "open the lesson at its first page"},
-	{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "quit", Help: "quit"},
+	{Verb: pane.Open, Keys: []string{"enter", "space"}, Short: "open"},
+	{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose"},
+	{Verb: verbAgain, Keys: []string{"r"}, Short: "open at page 1"},
+	{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "quit"},
 }}
 
 // New returns the list. The cursor is on the first lesson from position at on that is not done. problem says why there

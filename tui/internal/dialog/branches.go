@@ -34,10 +34,10 @@ type Branches struct {
 
 // branchesKeys are the keys of Branches.
 var branchesKeys = keys.Map{Name: "branches", Bindings: slices.Concat([]keys.Binding{
-	{Verb: "go", Keys: []string{"enter"}, Short: "go there", Help: "go to the branch"},
-	{Verb: "compare", Keys: []string{"d"}, Short: "compare", Help: "compare the branch with the one you are on, or that one with its parent"},
-	{Verb: "drop", Keys: []string{"D"}, Short: "drop", Help: "drop the branch. Asks first if it is not saved"},
-	{Verb: "close", Keys: []string{"esc", "q", "|", "ctrl+c"}, Short: "close", Help: "close"},
+	{Verb: "go", Keys: []string{"enter"}, Short: "go there"},
+	{Verb: "compare", Keys: []string{"d"}, Short: "compare"},
+	{Verb: "drop", Keys: []string{"D"}, Short: "drop"},
+	{Verb: "close", Keys: []string{"esc", "q", "|", "ctrl+c"}, Short: "close"},
 }, listKeys)}
 
 const (

@@ -22,12 +22,12 @@ type Breaks struct {
 
 // breaksKeys are the keys of Breaks.
 var breaksKeys = keys.Map{Name: "breakpoints", Bindings: slices.Concat(listKeys, []keys.Binding{
-	{Verb: "switch", Keys: []string{"space"}, Short: "on or off", Help: "switch the breakpoint on or off"},
-	{Verb: "delete", Keys: []string{"d", "delete", "backspace"}, Short: "delete", Help: "delete the breakpoint"},
-	{Verb: "delete all", Keys: []string{"D"}, Help: "delete all breakpoints"},
-	{Verb: "add", Keys: []string{"a", "enter"}, Short: "add", Help: "add a breakpoint: opens the prompt"},
-	{Verb: "edit", Keys: []string{"e"}, Short: "add a similar one", Help: "add a breakpoint like this one: opens the prompt"},
-	{Verb: "close", Keys: []string{"esc", "q", "B", "ctrl+c"}, Short: "close", Help: "close"},
+	{Verb: "switch", Keys: []string{"space"}, Short: "on or off"},
+	{Verb: "delete", Keys: []string{"d", "delete", "backspace"}, Short: "delete"},
+	{Verb: "delete all", Keys: []string{"D"}},
+	{Verb: "add", Keys: []string{"a", "enter"}, Short: "add"},
+	{Verb: "edit", Keys: []string{"e"}, Short: "add a similar one"},
+	{Verb: "close", Keys: []string{"esc", "q", "B", "ctrl+c"}, Short: "close"},
 })}
 
 // NewBreaks returns the list.

@@ -105,7 +105,7 @@ func TestASCII(t *testing.T) {
 
 // The help explains every sign that the screen can show.
 func TestSignsAreExplained(t *testing.T) {
-	page := helpPage{blocks: signBlocks()}
+	page := helpPage{blocks: signs}
 	text := page.text()
 	for sign := range theme.ASCII {
 		if !strings.ContainsRune("–−µ’→", sign) && !strings.ContainsRune(text, sign) {

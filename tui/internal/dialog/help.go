@@ -46,12 +46,12 @@ type tabSpan struct{ y, from, to int }
 
 // helpKeys are the keys of Help.
 var helpKeys = keys.Map{Name: "help", Bindings: slices.Concat(scrollKeys, []keys.Binding{
-	{Verb: "next page", Keys: []string{"tab", "l", "right"}, Short: "next page", Help: "the next page"},
-	{Verb: "previous page", Keys: []string{"shift+tab", "h", "left"}, Help: "the previous page"},
-	{Verb: "filter", Keys: []string{"/"}, Short: "filter", Help: "show only lines that contain a text"},
-	{Verb: "scroll", Keys: []string{"up/down"}, Short: "scroll", Help: "scroll"},
-	{Verb: "copy", Keys: []string{"y"}, Help: "copy the page as text"},
-	{Verb: "close", Keys: []string{"esc", "q", "?", "f1", "ctrl+c"}, Short: "close", Help: "end the filter, then close"},
+	{Verb: "next page", Keys: []string{"tab", "l", "right"}, Short: "next page"},
+	{Verb: "previous page", Keys: []string{"shift+tab", "h", "left"}},
+	{Verb: "filter", Keys: []string{"/"}, Short: "filter"},
+	{Verb: "scroll", Keys: []string{"up/down"}, Short: "scroll"},
+	{Verb: "copy", Keys: []string{"y"}},
+	{Verb: "close", Keys: []string{"esc", "q", "?", "f1", "ctrl+c"}, Short: "close"},
 })}
 
 // NewHelp returns the help, open at a page: command.KeysTopic, CommandsPage or the name of
@@ -123,7 +123,7 @@ func (d *Help) typeKey(key, text string) {
 	case key == "backspace" && d.filter.Empty():
 		d.typing = false
 	default:
-		edit(&d.filter, key)
+		d.filter.Edit(key)
 	}
 	d.seek()
 }

@@ -19,7 +19,7 @@ func helpPages(about string, verbs []grammar.Verb, maps, first []keys.Map) []hel
 		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: pathPage, narrow: true, blocks: stages},
 		{name: machinesPage, narrow: true, blocks: kindBlocks(catalog.Specs())},
-		{name: marksPage, blocks: signBlocks()},
+		{name: marksPage, blocks: signs},
 		{name: CommandsPage, narrow: true, blocks: commandBlocks(verbs)},
 	}
 	if blocks := keyBlocks(first); len(blocks) > 0 {
@@ -106,20 +106,20 @@ func kindBlocks(kinds []sm.KindSpec) (all []helpBlock) {
 }
 
 // firstCommands are examples of what people need first. They fit on the first screen at 80x24.
-var firstCommands = helpBlock{head: "start with these", entries: []helpEntry{
-	{"write leader set x 1", theme.Strong, "send a write"},
-	{"crash leader", theme.Strong, "crash a node. The key x lists all faults"},
-	{"cut n1 | n2 n3", theme.Strong, "partition the network, until you type heal"},
-	{"delay disk n2 by=50ms", theme.Strong, "make a disk slow, until you type clear all"},
-	{"goto -100ms", theme.Strong, "go to another moment"},
-	{"break commit", theme.Strong, "set a breakpoint"},
-	{"continue", theme.Strong, "run to the next breakpoint"},
-	{"undo", theme.Strong, "go back to before your last write or fault"},
-	{"note n2 lags here", theme.Strong, "put a note on this moment"},
-	{"save run.rsc", theme.Strong, "save the run, with its branches and notes"},
-	{"with disk=10ms", theme.Strong, "repeat the run with other options, and compare"},
-	{"help write", theme.Strong, "explain a command"},
-}}
+var firstCommands = glossary("start with these", []definition{
+	{"write leader set x 1", "send a write"},
+	{"crash leader", "crash a node. The key x lists all faults"},
+	{"cut n1 | n2 n3", "partition the network, until you type heal"},
+	{"delay disk n2 by=50ms", "make a disk slow, until you type clear all"},
+	{"goto -100ms", "go to another moment"},
+	{"break commit", "set a breakpoint"},
+	{"continue", "run to the next breakpoint"},
+	{"undo", "go back to before your last write or fault"},
+	{"note n2 lags here", "put a note on this moment"},
+	{"save run.rsc", "save the run, with its branches and notes"},
+	{"with disk=10ms", "repeat the run with other options, and compare"},
+	{"help write", "explain a command"},
+})
 
 func commandBlocks(verbs []grammar.Verb) []helpBlock {
 	var usual []grammar.Verb

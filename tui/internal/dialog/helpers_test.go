@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -41,7 +42,7 @@ var someVerbs = []grammar.Verb{{Name: "goto", Usage: "goto TIME", Doc: "go to a 
 
 // promptOf returns a prompt for a run.
 func promptOf(t *replay.Timeline, text string, h *prompt.History) *Prompt {
-	return NewPrompt(text, PromptOptions{
+	return promptWith(text, PromptOptions{
 		Parser: command.ParserOf(t, someVerbs...), History: h,
 		Scope: func() complete.Scope {
 			return complete.Scope{Parser: command.ParserOf(t, someVerbs...), View: t.View()}
@@ -117,4 +118,13 @@ func mustBreak(t *testing.T, n int, text string) breaks.Break {
 // someMaps returns key maps of dialogs and panes.
 func someMaps() []keys.Map {
 	return []keys.Map{pane.Motion, promptKeys, textKeys}
+}
+
+// promptWith is NewPrompt for options that lack what a test is not about.
+func promptWith(text string, o PromptOptions) *Prompt {
+	o.History, o.Notice = cmp.Or(o.History, &prompt.History{}), func(string) string { return "" }
+	if o.Scope == nil {
+		o.Scope = func() complete.Scope { return complete.Scope{Parser: o.Parser} }
+	}
+	return NewPrompt(text, o)
 }

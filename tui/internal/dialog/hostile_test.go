@@ -26,9 +26,9 @@ func hostileDialogs(text string) []Dialog {
 	items := []Item{{Key: "x", Label: clean, Command: clean, Effect: clean}, {Key: "y", Label: "x", Command: clean, Refused: clean}}
 	m := NewMenu(Page{Title: clean, About: clean, Columns: []Column{{Name: clean, Items: items}, {Name: clean, Items: items, Row: true}}})
 	b := breaks.Break{N: 1 << 40, Cond: cond.Says{Text: text[:min(len(text), breaks.CondBytesMax)]}, Ignore: 1 << 40, Hits: 1 << 40}
-	p := NewPrompt(text, PromptOptions{})
+	p := promptWith(text, PromptOptions{})
 	p.Paste(text)
-	bad := NewPrompt("step "+text, PromptOptions{})
+	bad := promptWith("step "+text, PromptOptions{})
 	bad.Key("enter", "")
 	search := NewSearch("", func() string { return text })
 	search.Paste(text)
@@ -79,9 +79,9 @@ func TestHostile(t *testing.T) {
 }
 
 func BenchmarkDraw(b *testing.B) {
-	long := NewPrompt("note "+strings.Repeat("日 ", 15000), PromptOptions{})
+	long := promptWith("note "+strings.Repeat("日 ", 15000), PromptOptions{})
 	for name, d := range map[string]Dialog{
-		"prompt": NewPrompt("run until ", PromptOptions{}), "prompt of 60 KB": long, "help": NewHelp("", someVerbs, someMaps()),
+		"prompt": promptWith("run until ", PromptOptions{}), "prompt of 60 KB": long, "help": NewHelp("", someVerbs, someMaps()),
 		"menu": someMenu(), "text of 1 MB": NewText("t", strings.Repeat("x", 1<<20)+strings.Repeat("\nline", 100000)),
 	} {
 		b.Run(name, func(b *testing.B) {

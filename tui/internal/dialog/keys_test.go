@@ -53,8 +53,8 @@ func TestKeys(t *testing.T) {
 		{"quit: stay", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "esc", closes},
 		{"quit: another key", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
 
-		{"prompt: enter alone", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{true, pane.Command{Line: "write leader set x 1"}}},
-		{"prompt: the line was changed", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
+		{"prompt: enter alone", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{true, pane.Command{Line: "write leader set x 1"}}},
+		{"prompt: the line was changed", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
 		{"text: copy", NewText("t", "a\tb\r\nc\x1b[m"), "y", Result{Action: pane.Copy{Text: "a    b\n\"c\\x1b[m\""}}},
 		{"text: close", NewText("t", ""), "q", closes},
 
@@ -146,9 +146,9 @@ func TestClicks(t *testing.T) {
 }
 
 func TestKeyMaps(t *testing.T) {
-	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(debugger.SaveRequest{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", someVerbs, nil), NewPrompt("", PromptOptions{})} {
+	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(debugger.SaveRequest{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", someVerbs, nil), promptWith("", PromptOptions{})} {
 		for _, b := range d.Keys().Bindings {
-			if b.Help == "" || len(b.Keys) == 0 || b.Verb == "" {
+			if len(b.Keys) == 0 || b.Verb == "" {
 				t.Errorf("%s: %+v", d.Keys().Name, b)
 			}
 		}

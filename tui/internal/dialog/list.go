@@ -11,14 +11,10 @@ import (
 )
 
 // listKeys move the cursor of a dialog that is a list.
-var listKeys = []keys.Binding{
-	{Verb: pane.Down, Keys: []string{"j", "down", "tab"}, Help: "down"},
-	{Verb: pane.Up, Keys: []string{"k", "up", "shift+tab"}, Help: "up"},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "a page down"},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
-	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
-	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
-}
+var listKeys = append([]keys.Binding{
+	{Verb: pane.Down, Keys: []string{"tab"}},
+	{Verb: pane.Up, Keys: []string{"shift+tab"}},
+}, motionKeys...)
 
 // list is the dialog for branches, breakpoints and notes: a table with a cursor. Each of them adds its rows and its keys.
 type list struct {

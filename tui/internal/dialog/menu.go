@@ -55,16 +55,16 @@ type Menu struct {
 
 // menuKeys are the keys of Menu. Its items have their own.
 var menuKeys = keys.Map{Name: "menu", Bindings: []keys.Binding{
-	{Verb: "choose", Keys: []string{"letter"}, Short: "choose", Help: "do what the letter stands for. If · replaces the letter: say why it is impossible"},
-	{Verb: "do", Keys: []string{"enter"}, Short: "do the marked one", Help: "do the marked one"},
-	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close", Help: "close, or go back to the menu before"},
-	{Verb: "edit", Keys: []string{":"}, Short: "edit the command", Help: "edit the command in the prompt before you run it"},
-	{Verb: "scope", Keys: []string{"tab"}, Short: "this one, the next one, every one", Help: "change what the letters act on: this one, the next one, or every one"},
-	{Verb: "scope back", Keys: []string{"shift+tab"}, Help: "the same, backwards"},
-	{Verb: pane.Down, Keys: []string{"down"}, Help: "down"},
-	{Verb: pane.Up, Keys: []string{"up"}, Help: "up"},
-	{Verb: pane.Fold, Keys: []string{"left"}, Help: "to the left"},
-	{Verb: pane.Unfold, Keys: []string{"right"}, Help: "to the right"},
+	{Verb: "choose", Keys: []string{"letter"}, Short: "choose"},
+	{Verb: "do", Keys: []string{"enter"}, Short: "do the marked one"},
+	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close"},
+	{Verb: "edit", Keys: []string{":"}, Short: "edit the command"},
+	{Verb: "scope", Keys: []string{"tab"}, Short: "this one, the next one, every one"},
+	{Verb: "scope back", Keys: []string{"shift+tab"}},
+	{Verb: pane.Down, Keys: []string{"down"}},
+	{Verb: pane.Up, Keys: []string{"up"}},
+	{Verb: pane.Fold, Keys: []string{"left"}},
+	{Verb: pane.Unfold, Keys: []string{"right"}},
 }}
 
 // widthAtFirst is the width of a menu until it is drawn.
@@ -105,12 +105,7 @@ func (d *Menu) items() (all []Item) {
 
 // find returns the item with this key, or -1.
 func (d *Menu) find(key string) int {
-	for i, it := range d.items() {
-		if it.Key == key {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(d.items(), func(it Item) bool { return it.Key == key })
 }
 
 // Key implements Dialog.
@@ -215,7 +210,7 @@ var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
 
 // digitKeys are onePageKeys for a menu whose choices are all digits.
 var digitKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
-	{Verb: "choose", Keys: []string{"digit"}, Short: "choose", Help: "do what the digit stands for"},
+	{Verb: "choose", Keys: []string{"digit"}, Short: "choose"},
 }, onePageKeys.Bindings[1:])}
 
 // menuDrawn is where a menu was last drawn.

@@ -23,15 +23,15 @@ type Notes struct {
 }
 
 var notesKeys = keys.Map{Name: "notes", Bindings: slices.Concat(listKeys, []keys.Binding{
-	{Verb: "go", Keys: []string{"enter"}, Short: "go there", Help: "go to the note's moment"},
-	{Verb: "edit", Keys: []string{"e"}, Short: "edit", Help: "edit the note"},
-	{Verb: "delete", Keys: []string{"d", "delete"}, Short: "delete", Help: "delete the note, if you press it twice"},
-	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close", Help: "close"},
+	{Verb: "go", Keys: []string{"enter"}, Short: "go there"},
+	{Verb: "edit", Keys: []string{"e"}, Short: "edit"},
+	{Verb: "delete", Keys: []string{"d", "delete"}, Short: "delete"},
+	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close"},
 })}
 
 var editNoteKeys = keys.Map{Name: "edit the note", Bindings: []keys.Binding{
-	{Verb: "keep", Keys: []string{"enter", "ctrl+j"}, Short: "done", Help: "take the new text"},
-	{Verb: "cancel", Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "cancel", Help: "keep the old text"},
+	{Verb: "keep", Keys: []string{"enter", "ctrl+j"}, Short: "done"},
+	{Verb: "cancel", Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "cancel"},
 }}
 
 // NewNotes returns the list, with the cursor on a row.
@@ -90,7 +90,7 @@ func (d *Notes) edit(key, text string) Result {
 	case v == "keep", v == "cancel":
 		d.edited = nil
 	default:
-		edit(d.edited, key)
+		d.edited.Edit(key)
 	}
 	return Result{}
 }

@@ -14,13 +14,13 @@ import (
 	"raftscope/tui/internal/prompt"
 )
 
-// PromptOptions configure a prompt.
+// PromptOptions configure a prompt. All but Rest are required.
 type PromptOptions struct {
 	Parser  grammar.Parser        // checks lines before they are accepted
-	Scope   func() complete.Scope // what completion can offer; nil for only the words of the language
-	History *prompt.History       // may be nil
+	Scope   func() complete.Scope // what completion can offer
+	History *prompt.History
 
-	// Notice returns what follows the title, for the line so far. It may be nil.
+	// Notice returns what follows the title, for the line so far.
 	Notice func(line string) string
 
 	// Rest completes the line if the user presses enter without changing it.
@@ -69,15 +69,15 @@ const (
 // promptKeys are the keys of the prompt. right has two meanings: at the end of the line it
 // takes a candidate, elsewhere it moves the cursor.
 var promptKeys = keys.Map{Name: "prompt", Bindings: []keys.Binding{
-	{Verb: promptAccept, Keys: []string{"enter", "ctrl+j"}, Short: "run", Help: "run the line. If it has an error, you can fix it"},
-	{Verb: promptNext, Keys: []string{"tab"}, Short: "complete", Help: "insert the next word of the list, or the word that an error suggests"},
-	{Verb: promptPrevious, Keys: []string{"shift+tab"}, Help: "insert the previous word of the list"},
-	{Verb: promptUp, Keys: []string{"up"}, Short: "earlier lines", Help: "the previous line that starts like this one. After tab: the word above"},
-	{Verb: promptDown, Keys: []string{"down"}, Help: "back to newer lines, or the word below"},
-	{Verb: promptOlder, Keys: []string{"ctrl+p"}, Help: "the previous line that starts like this one"},
-	{Verb: promptNewer, Keys: []string{"ctrl+n"}, Help: "back to newer lines"},
-	{Verb: promptClose, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "close", Help: "close without doing anything"},
-	{Verb: promptTake, Keys: []string{"right"}, Help: "at the end of the line: insert the selected word of the list, or the first one"},
+	{Verb: promptAccept, Keys: []string{"enter", "ctrl+j"}, Short: "run"},
+	{Verb: promptNext, Keys: []string{"tab"}, Short: "complete"},
+	{Verb: promptPrevious, Keys: []string{"shift+tab"}},
+	{Verb: promptUp, Keys: []string{"up"}, Short: "earlier lines"},
+	{Verb: promptDown, Keys: []string{"down"}},
+	{Verb: promptOlder, Keys: []string{"ctrl+p"}},
+	{Verb: promptNewer, Keys: []string{"ctrl+n"}},
+	{Verb: promptClose, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "close"},
+	{Verb: promptTake, Keys: []string{"right"}},
 }}
 
 // NewPrompt returns a prompt that already contains a text.
@@ -126,7 +126,7 @@ func (p *Prompt) Key(key, text string) Result {
 				break
 			}
 		}
-		if (v != promptTake || !p.line.AtEnd() || !p.take()) && edit(&p.line, key) {
+		if (v != promptTake || !p.line.AtEnd() || !p.take()) && p.line.Edit(key) {
 			p.changed()
 		}
 	}
@@ -148,9 +148,6 @@ func tooLong(n int) string {
 
 // recall shows the next older or newer line of the history.
 func (p *Prompt) recall(older bool) {
-	if p.o.History == nil {
-		return
-	}
 	look := p.o.History.Next
 	if older {
 		look = p.o.History.Prev
@@ -173,11 +170,7 @@ func (p *Prompt) complete() {
 	if p.fresh {
 		return
 	}
-	scope := complete.Scope{Parser: p.o.Parser}
-	if p.o.Scope != nil {
-		scope = p.o.Scope()
-	}
-	p.found = complete.Complete(p.line.Text(), p.line.Cursor(), scope)
+	p.found = complete.Complete(p.line.Text(), p.line.Cursor(), p.o.Scope())
 	p.wrong = nil
 	if line := p.line.Text(); p.found.Err != nil && command.WithoutNumberSign(line) == line {
 		p.wrong = newProblem(p.line.Text(), p.found.Err)
@@ -278,9 +271,7 @@ func (p *Prompt) accept() Result {
 		return Result{Close: true}
 	}
 	text = strings.TrimSpace(text)
-	if p.o.History != nil {
-		p.o.History.Add(text)
-	}
+	p.o.History.Add(text)
 	return Result{Close: true, Action: pane.Command{Line: text}}
 }
 

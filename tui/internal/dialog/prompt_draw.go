@@ -30,11 +30,7 @@ func (p *Prompt) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	n := p.note(line, width)
 	rows := len(line.Rows) + len(n.lines)
 	shown := max(0, min(len(p.found.Candidates), candidatesShown, bandMax(sh)-rows))
-	notice := ""
-	if p.o.Notice != nil {
-		notice = p.o.Notice(p.line.Text())
-	}
-	in, area := band(c, "command", notice, shown+rows)
+	in, area := band(c, "command", p.o.Notice(p.line.Text()), shown+rows)
 	p.drawn.list = grid.Rect{X: area.X, Y: area.Y, W: area.W, H: shown}
 	p.drawCandidates(in.Rows(0, shown))
 	hidden(c, area, p.list.Top, shown, len(p.found.Candidates))

@@ -38,7 +38,7 @@ func TestPromptGolden(t *testing.T) {
 		}))
 	}
 	b.WriteString("= enter alone is enough\n")
-	b.WriteString(allSizes(func() Dialog { return NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}) }))
+	b.WriteString(allSizes(func() Dialog { return promptWith("write leader ", PromptOptions{Rest: "set x 1"}) }))
 	golden.Same(t, "testdata/prompt.golden", b.String())
 }
 
@@ -120,8 +120,8 @@ func TestPromptKeys(t *testing.T) {
 				got = "-"
 				if line, ok := r.Action.(pane.Command); ok {
 					got = "=" + line.Line
-					if lines := h.Lines(); lines[len(lines)-1] != line.Line {
-						t.Errorf("the history's newest line is %q", lines[len(lines)-1])
+					if last, _ := h.Prev(""); last != line.Line {
+						t.Errorf("the history's newest line is %q", last)
 					}
 				}
 			}
@@ -147,7 +147,7 @@ func TestPromptPaste(t *testing.T) {
 		{"step", strings.Repeat("x", 1<<20), "step", "not pasted: the line would have 1,048,580 bytes, expected at most 65,536"},
 		{"", "\xff\xfe", "", ""},
 	} {
-		p := NewPrompt(c.line, PromptOptions{})
+		p := promptWith(c.line, PromptOptions{})
 		if r := p.Paste(c.text); r != (Result{}) {
 			t.Errorf("%.40q: %v", c.text, r)
 		}
@@ -159,7 +159,7 @@ func TestPromptPaste(t *testing.T) {
 
 // A line that gets too long is refused, with a message.
 func TestPromptFull(t *testing.T) {
-	p := NewPrompt("note "+strings.Repeat("x", words.LineBytesMax-5), PromptOptions{})
+	p := promptWith("note "+strings.Repeat("x", words.LineBytesMax-5), PromptOptions{})
 	press(t, p, "y")
 	if n := len(p.line.Text()); n != words.LineBytesMax || p.says == "" {
 		t.Errorf("%d bytes, note %q", n, p.says)
@@ -191,11 +191,11 @@ func TestPromptClick(t *testing.T) {
 
 // The prompt only accepts lines that the parser accepts.
 func TestPromptOfNothing(t *testing.T) {
-	p := NewPrompt("", PromptOptions{})
+	p := promptWith("", PromptOptions{})
 	if r := press(t, p, "'step", "enter"); r.Action != (pane.Command{Line: "step"}) {
 		t.Errorf("%v", r)
 	}
-	p = NewPrompt("x", PromptOptions{Parser: command.ParserOf(replay.NewTimeline())})
+	p = promptWith("x", PromptOptions{Parser: command.ParserOf(replay.NewTimeline())})
 	if r := press(t, p, "up", "down", "tab", "ctrl+n", "enter"); r.Close {
 		t.Errorf("%v", r)
 	}

@@ -15,9 +15,10 @@ import (
 // Quit asks whether to save the run before quitting.
 type Quit struct {
 	keysOnly
+	Returns bool // to the files, instead of quitting
+
 	about string // why it asks
 	save  debugger.SaveRequest
-	back  bool      // it returns to the files instead of quitting
 	area  grid.Rect // of the choices when they were last drawn
 }
 
@@ -31,12 +32,6 @@ var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
 
 // NewQuit returns the question. c is what it suggests, and about says why.
 func NewQuit(c debugger.SaveRequest, about string) *Quit { return &Quit{about: about, save: c} }
-
-// Returning makes the question say that the files come next.
-func (d *Quit) Returning() *Quit {
-	d.back = true
-	return d
-}
 
 // Key implements Dialog.
 func (d *Quit) Key(key, _ string) Result {
@@ -63,19 +58,19 @@ func (d *Quit) Click(x, y int) Result {
 
 // Keys implements Dialog.
 func (d *Quit) Keys() *keys.Map {
-	if !d.back {
+	if !d.Returns {
 		return &quitKeys
 	}
 	m := keys.Map{Name: "return to the files", Bindings: slices.Clone(quitKeys.Bindings)}
 	for i, b := range m.Bindings {
-		m.Bindings[i].Short, m.Bindings[i].Help = d.words(b.Short), d.words(b.Help)
+		m.Bindings[i].Short = d.words(b.Short)
 	}
 	return &m
 }
 
 // words returns a text about quitting with what really happens.
 func (d *Quit) words(text string) string {
-	if d.back {
+	if d.Returns {
 		return strings.ReplaceAll(text, "quit", "return")
 	}
 	return text

@@ -5,18 +5,22 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// scrollKeys move through the lines of a dialog that has no cursor.
-var scrollKeys = []keys.Binding{
-	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
-	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down"},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
-	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
-	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+// motionKeys move through the lines of any dialog.
+var motionKeys = []keys.Binding{
+	{Verb: pane.Down, Keys: []string{"j", "down"}},
+	{Verb: pane.Up, Keys: []string{"k", "up"}},
+	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}},
+	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}},
+	{Verb: pane.Top, Keys: []string{"g", "home"}},
+	{Verb: pane.Bottom, Keys: []string{"G", "end"}},
 }
+
+// scrollKeys move through the lines of a dialog that has no cursor.
+var scrollKeys = append([]keys.Binding{{Verb: pane.PageDown, Keys: []string{"space"}}}, motionKeys...)
 
 // scroll is the visible part of such lines.
 type scroll struct {
+	keysOnly
 	top   int // it can be out of range until the next fit
 	shown int // lines that had room at the last fit
 }

@@ -25,8 +25,8 @@ const (
 )
 
 var searchKeys = keys.Map{Name: "search", Bindings: []keys.Binding{
-	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "stay here", Help: "stay at this hit. Then n and N go to the next and the previous one"},
-	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "back", Help: "end the search and go back to where you were"},
+	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "stay here"},
+	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "back"},
 }}
 
 // Key implements Dialog.
@@ -38,7 +38,7 @@ func (d *Search) Key(key, text string) Result {
 		return Result{Close: true}
 	case searchKeys.Verb(key) == searchBack:
 		return Result{Close: true, Action: pane.Search{}}
-	case edit(&d.line, key) && d.line.Text() != before:
+	case d.line.Edit(key) && d.line.Text() != before:
 		return Result{Action: pane.Search{Text: d.line.Text()}}
 	}
 	return Result{}

@@ -31,16 +31,16 @@ type Text struct {
 
 // textKeys are the keys of Text.
 var textKeys = keys.Map{Name: "text", Bindings: slices.Concat(scrollKeys, []keys.Binding{
-	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Help: "to the right"},
-	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "to the left"},
-	{Verb: "filter", Keys: []string{"/"}, Short: "filter", Help: "show only the first line and those that contain a text"},
-	{Verb: "copy", Keys: []string{"y"}, Short: "copy", Help: "copy the whole text"},
-	{Verb: "close", Keys: []string{"esc", "q", "enter", "ctrl+c"}, Short: "close", Help: "close"},
+	{Verb: pane.Unfold, Keys: []string{"l", "right"}},
+	{Verb: pane.Fold, Keys: []string{"h", "left"}},
+	{Verb: "filter", Keys: []string{"/"}, Short: "filter"},
+	{Verb: "copy", Keys: []string{"y"}, Short: "copy"},
+	{Verb: "close", Keys: []string{"esc", "q", "enter", "ctrl+c"}, Short: "close"},
 })}
 
 // longTextKeys are the keys of a Text that does not fit.
 var longTextKeys = keys.Map{Name: textKeys.Name, Bindings: slices.Concat(
-	[]keys.Binding{{Verb: "scroll", Keys: []string{"arrows"}, Short: "scroll", Help: "scroll"}}, textKeys.Bindings)}
+	[]keys.Binding{{Verb: "scroll", Keys: []string{"arrows"}, Short: "scroll"}}, textKeys.Bindings)}
 
 // NewText returns a dialog that shows a text.
 func NewText(title, text string) *Text {
@@ -102,8 +102,8 @@ func (d *Text) Paste(text string) Result {
 
 // filterKeys are the keys of a Text while the user types its filter.
 var filterKeys = keys.Map{Name: textKeys.Name, Bindings: []keys.Binding{
-	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "keep the filter", Help: "keep the filter"},
-	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "all lines", Help: "show all lines again"},
+	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "keep the filter"},
+	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "all lines"},
 }}
 
 // editFilter handles a key or a text for the filter. The first line always stays, because it names the columns.
@@ -116,7 +116,7 @@ func (d *Text) editFilter(key, text string) {
 	case text != "":
 		d.filter.Insert(text)
 	default:
-		edit(&d.filter, key)
+		d.filter.Edit(key)
 	}
 	want := strings.ToLower(d.filter.Text())
 	d.top, d.lines = 0, []string{d.all[0]}
@@ -126,9 +126,6 @@ func (d *Text) editFilter(key, text string) {
 		}
 	}
 }
-
-// Click implements Dialog.
-func (d *Text) Click(int, int) Result { return Result{} }
 
 // Keys implements Dialog.
 func (d *Text) Keys() *keys.Map {

@@ -64,12 +64,12 @@ const (
 // keyMap returns the keys of the screen. Those of pane.Motion work too.
 func keyMap() *keys.Map {
 	return &keys.Map{Name: "raftscope explore", Bindings: []keys.Binding{
-		{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "stop", Help: "stop the search, and print what it has found"},
-		{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose", Help: "choose a bug"},
-		{Verb: pane.PageDown, Keys: []string{"space"}, Short: "more", Help: "show more of a long scenario"},
-		{Verb: verbFollow, Keys: []string{"esc"}, Short: "follow shrinking", Help: "select the scenario that is shrinking again"},
-		{Verb: verbCoverage, Keys: []string{"c"}, Short: "coverage", Help: "on a small screen: show the coverage, or the bugs again"},
-		{Verb: verbSuspend, Keys: []string{"ctrl+z"}, Help: "suspend raftscope. Type fg to return"},
+		{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "stop"},
+		{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose"},
+		{Verb: pane.PageDown, Keys: []string{"space"}, Short: "more"},
+		{Verb: verbFollow, Keys: []string{"esc"}, Short: "follow shrinking"},
+		{Verb: verbCoverage, Keys: []string{"c"}, Short: "coverage"},
+		{Verb: verbSuspend, Keys: []string{"ctrl+z"}},
 	}}
 }
 

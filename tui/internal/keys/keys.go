@@ -15,7 +15,7 @@ type Binding struct {
 	Verb  Verb     // required
 	Keys  []string // names of Bubble Tea, like "j", "shift+tab", "space"
 	Short string   // for the footer; empty if not shown there
-	Help  string   // required; a short explanation
+	Help  string   // a short explanation; required if the help lists the map
 }
 
 // Map has the keys of the whole cockpit, a pane or a dialog.

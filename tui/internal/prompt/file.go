@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 
 	"raftscope/internal/base/files/userfile"
 )
@@ -41,11 +42,6 @@ func (h *History) Save() error {
 
 // readLines reads the lines of a file that are safe to show.
 func readLines(file string) (lines []string, err error) {
-	all, err := userfile.Tail(file, fileBytesMax)
-	for _, line := range all {
-		if keeps(line) {
-			lines = append(lines, line)
-		}
-	}
-	return fold(lines), err
+	lines, err = userfile.Tail(file, fileBytesMax)
+	return fold(slices.DeleteFunc(lines, func(line string) bool { return !keeps(line) })), err
 }

@@ -56,9 +56,6 @@ func fold(lines []string) []string {
 	return out
 }
 
-// Lines returns all lines, oldest first. The caller must not change them.
-func (h *History) Lines() []string { return h.lines }
-
 // Prev returns the next older line that starts like the typed text. now is the current text
 // of the prompt. If the user has changed it since the last call, it is the typed text, and
 // the search starts again at the newest line. Prev returns false if there is no such line.

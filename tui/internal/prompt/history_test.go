@@ -15,8 +15,8 @@ func TestPrevAndNext(t *testing.T) {
 	for _, l := range []string{"step", "write leader set x 1", " step 3 ", "write leader set y 2", "", "  ", "step"} {
 		h.Add(l)
 	}
-	if want := []string{"write leader set x 1", "step 3", "write leader set y 2", "step"}; !slices.Equal(h.Lines(), want) {
-		t.Fatalf("%q", h.Lines())
+	if want := []string{"write leader set x 1", "step 3", "write leader set y 2", "step"}; !slices.Equal(h.lines, want) {
+		t.Fatalf("%q", h.lines)
 	}
 	now := "wri"
 	for i, want := range []string{"<write leader set y 2", "<write leader set x 1", "-", ">write leader set y 2", ">wri", "none", "<write leader set y 2"} {
@@ -71,7 +71,7 @@ func TestBounds(t *testing.T) {
 	}
 	h.Add(strings.Repeat("x", rememberedBytesMax+1))
 	h.Add("a\x1b[2J")
-	if l := h.Lines(); len(l) != HistoryMax || l[0] != "step 50" || l[len(l)-1] != "step 549" {
+	if l := h.lines; len(l) != HistoryMax || l[0] != "step 50" || l[len(l)-1] != "step 549" {
 		t.Errorf("%d lines from %q to %q", len(l), l[0], l[len(l)-1])
 	}
 }
@@ -88,7 +88,7 @@ func TestFile(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := Open(file).Lines(); !slices.Equal(got, []string{"step 2", "write leader set x 1", "step 1"}) {
+	if got := Open(file).lines; !slices.Equal(got, []string{"step 2", "write leader set x 1", "step 1"}) {
 		t.Errorf("%q", got)
 	}
 	info, err := os.Stat(file)
@@ -111,7 +111,7 @@ func TestHostileFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	h := Open(file)
-	l := h.Lines()
+	l := h.lines
 	if len(l) != HistoryMax || !slices.Equal(l[len(l)-2:], []string{"good", "last one"}) {
 		t.Errorf("%d lines, %.80q", len(l), l[max(0, len(l)-3):])
 	}
@@ -138,7 +138,7 @@ func TestLinkedFile(t *testing.T) {
 	if err := h.Save(); err != nil {
 		t.Fatal(err)
 	}
-	if got := Open(real).Lines(); !slices.Equal(got, []string{"old", "new"}) {
+	if got := Open(real).lines; !slices.Equal(got, []string{"old", "new"}) {
 		t.Errorf("%q", got)
 	}
 	if info, err := os.Lstat(link); err != nil || info.Mode()&os.ModeSymlink == 0 {

@@ -102,12 +102,7 @@ func (l *Line) Set(text string) {
 // Insert inserts text at the cursor. If the line would become too long, it returns false
 // and changes nothing.
 func (l *Line) Insert(text string) bool {
-	before, text, after := join(l.cells[:l.cursor]), clean(text), join(l.cells[l.cursor:])
-	if len(before)+len(text)+len(after) > words.LineBytesMax {
-		return false
-	}
-	l.set(before+text, after)
-	return true
+	return l.Replace(l.Cursor(), l.Cursor(), text)
 }
 
 // Replace replaces a range of runes and puts the cursor after the new text. If the line
@@ -139,7 +134,7 @@ func (l *Line) set(before, after string) {
 	}
 }
 
-// remove removes a range of cells. If keep is set, Yank can insert them again.
+// remove removes a range of cells. If keep is set, ctrl+y can insert them again.
 func (l *Line) remove(from, to int, keep bool) {
 	if from >= to {
 		return
@@ -150,44 +145,40 @@ func (l *Line) remove(from, to int, keep bool) {
 	l.set(join(l.cells[:from]), join(l.cells[to:]))
 }
 
-// Backspace removes the character before the cursor.
-func (l *Line) Backspace() { l.remove(max(0, l.cursor-1), l.cursor, false) }
-
-// Delete removes the character after the cursor.
-func (l *Line) Delete() { l.remove(l.cursor, min(l.cursor+1, len(l.cells)), false) }
-
-// KillWord removes the word before the cursor (ctrl+w).
-func (l *Line) KillWord() { l.remove(l.wordLeft(), l.cursor, true) }
-
-// KillWordRight removes the word after the cursor (alt+d).
-func (l *Line) KillWordRight() { l.remove(l.cursor, l.wordRight(), true) }
-
-// KillToStart removes everything before the cursor (ctrl+u).
-func (l *Line) KillToStart() { l.remove(0, l.cursor, true) }
-
-// KillToEnd removes everything after the cursor (ctrl+k).
-func (l *Line) KillToEnd() { l.remove(l.cursor, len(l.cells), true) }
-
-// Yank inserts the text that a Kill method removed last (ctrl+y).
-func (l *Line) Yank() bool { return l.Insert(l.killed) }
-
-// Left goes a character to the left.
-func (l *Line) Left() { l.cursor = max(0, l.cursor-1) }
-
-// Right goes a character to the right.
-func (l *Line) Right() { l.cursor = min(len(l.cells), l.cursor+1) }
-
-// Home goes to the beginning.
-func (l *Line) Home() { l.cursor = 0 }
-
-// End goes to the end.
-func (l *Line) End() { l.cursor = len(l.cells) }
-
-// WordLeft goes to the beginning of the word.
-func (l *Line) WordLeft() { l.cursor = l.wordLeft() }
-
-// WordRight goes to the end of the word.
-func (l *Line) WordRight() { l.cursor = l.wordRight() }
+// Edit handles the usual keys of shells. It returns false for other keys.
+func (l *Line) Edit(key string) bool {
+	switch key {
+	case "left", "ctrl+b":
+		l.cursor = max(0, l.cursor-1)
+	case "right", "ctrl+f":
+		l.cursor = min(len(l.cells), l.cursor+1)
+	case "alt+b", "ctrl+left", "alt+left":
+		l.cursor = l.wordLeft()
+	case "alt+f", "ctrl+right", "alt+right":
+		l.cursor = l.wordRight()
+	case "home", "ctrl+a":
+		l.cursor = 0
+	case "end", "ctrl+e":
+		l.cursor = len(l.cells)
+	case "backspace", "ctrl+h":
+		l.remove(max(0, l.cursor-1), l.cursor, false)
+	case "delete", "ctrl+d":
+		l.remove(l.cursor, min(l.cursor+1, len(l.cells)), false)
+	case "ctrl+w", "alt+backspace":
+		l.remove(l.wordLeft(), l.cursor, true)
+	case "alt+d", "ctrl+delete":
+		l.remove(l.cursor, l.wordRight(), true)
+	case "ctrl+u":
+		l.remove(0, l.cursor, true)
+	case "ctrl+k":
+		l.remove(l.cursor, len(l.cells), true)
+	case "ctrl+y":
+		l.Insert(l.killed)
+	default:
+		return false
+	}
+	return true
+}
 
 // AtEnd reports whether the cursor is after the last character.
 func (l *Line) AtEnd() bool { return l.cursor == len(l.cells) }

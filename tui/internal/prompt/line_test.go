@@ -12,37 +12,9 @@ import (
 
 // edit applies keys. A letter inserts itself.
 func edit(l *Line, keys string) {
+	names := strings.NewReplacer("bs", "backspace", "del", "delete", "^", "ctrl+", "alt-", "alt+", "space", " ")
 	for _, k := range strings.Fields(keys) {
-		switch k {
-		case "left":
-			l.Left()
-		case "right":
-			l.Right()
-		case "home":
-			l.Home()
-		case "end":
-			l.End()
-		case "bs":
-			l.Backspace()
-		case "del":
-			l.Delete()
-		case "^w":
-			l.KillWord()
-		case "^u":
-			l.KillToStart()
-		case "^k":
-			l.KillToEnd()
-		case "^y":
-			l.Yank()
-		case "alt-b":
-			l.WordLeft()
-		case "alt-f":
-			l.WordRight()
-		case "alt-d":
-			l.KillWordRight()
-		case "space":
-			l.Insert(" ")
-		default:
+		if k = names.Replace(k); !l.Edit(k) {
 			l.Insert(k)
 		}
 	}
