@@ -121,10 +121,7 @@ func (b bugView) withKeys(others []hint) []hint {
 	if b.adviceShown() {
 		advice.does = "cause, details"
 	}
-	run := hintFor("space")
-	run.does = "continue"
-	fault := hintFor("6")
-	fault.does = "line at fault"
+	run, fault := hint{"space", "continue"}, hint{"6", "line at fault"}
 	switch {
 	case b.seeking:
 		return hints("q")

@@ -15,7 +15,7 @@ import (
 const seeAll = "raftscope diff --json lists all differences between two files. To write them, type: save run.rsc all"
 
 // compare shows what differs between the two runs that pair returns.
-func (m *Model) compare(pair func() (debugger.Comparison, error), then func() tea.Cmd) tea.Cmd {
+func (m *Model) compare(pair func() (debugger.Comparison, error), then sequel) tea.Cmd {
 	var title, text string
 	return m.perform(job{label: "diff"}, func() (debugger.Task, error) {
 		c, err := pair()
@@ -41,7 +41,7 @@ func (m *Model) compare(pair func() (debugger.Comparison, error), then func() te
 }
 
 // with repeats the current branch with other options of the cluster, as a new branch. Then it compares the two.
-func (m *Model) with(options string, then func() tea.Cmd) tea.Cmd {
+func (m *Model) with(options string, then sequel) tea.Cmd {
 	var pair debugger.Comparison
 	begin := func() (debugger.Task, error) { return m.dbg.With(options, &pair) }
 	return m.perform(job{label: "repeating the run", forks: true}, begin, func() tea.Cmd {

@@ -49,7 +49,7 @@ func (s *Source) debugger(ctx context.Context, q peek.Question, at *peek.Place) 
 }
 
 // suspendFor gives a debugger the terminal, and then returns to the screen.
-func (m *Model) suspendFor(d debugger.Delve, then func() tea.Cmd) tea.Cmd {
+func (m *Model) suspendFor(d debugger.Delve, then sequel) tea.Cmd {
 	return tea.Exec(&foreground{run: func(in io.Reader, out io.Writer) error { return d(m.ctx, in, out) }}, func(err error) tea.Msg {
 		return resumeMsg(func() tea.Cmd {
 			switch {

@@ -89,20 +89,16 @@ var finishPlan = hint{"f", "go straight to the truncation"}
 
 // likelyKeys returns the keys for the last row of a run.
 func (st *status) likelyKeys() []hint {
-	run := hintFor("space")
 	w := st.stage.Walk
 	switch {
 	case st.Wall && st.Present:
 		return likelyWallKeys()
 	case st.pace.playing() && w.IsPlan():
-		run.does = "skip ahead"
-		return []hint{run, finishPlan, bothWays}
+		return []hint{{"space", "skip ahead"}, finishPlan, bothWays}
 	case st.pace.playing():
-		run.does = "skip to the end"
-		return []hint{run, bothWays}
+		return []hint{{"space", "skip to the end"}, bothWays}
 	case st.pace.on:
-		run.does = "stop"
-		all := append(st.withNextLesson(nil), run)
+		all := append(st.withNextLesson(nil), hint{"space", "stop"})
 		switch {
 		case !st.pace.live:
 			all = append(all, bothWays, paceKeys)
@@ -117,8 +113,7 @@ func (st *status) likelyKeys() []hint {
 	case st.stage.Walk.IsLesson():
 		return st.lessonKeys()
 	case w != nil && st.Live && !(w.Over() && st.Moment.End):
-		run.does = "continue"
-		all := []hint{run}
+		all := []hint{{"space", "continue"}}
 		if w.IsPlan() {
 			all = append(all, finishPlan)
 		} else if w.Progress().Ran > 0 {
@@ -126,8 +121,7 @@ func (st *status) likelyKeys() []hint {
 		}
 		return append(append(all, bothWays), hints("s w x tab :")...)
 	case !st.Present:
-		run.does = "play"
-		all := append(make([]hint, 0, 16), bothWays, run)
+		all := append(make([]hint, 0, 16), bothWays, hint{"space", "play"})
 		if st.Cluster {
 			all = append(all, hintFor("end"))
 		}
@@ -140,7 +134,7 @@ func (st *status) likelyKeys() []hint {
 		}
 		return append(all, hintFor("tab"), hintFor("<"))
 	}
-	all := []hint{hintFor("s"), run, hintFor("w")}
+	all := []hint{hintFor("s"), hintFor("space"), hintFor("w")}
 	switch w := st.scene.View.Machine(st.scene.Subject); {
 	case w.Known() && w.Open():
 		all = slices.Insert(all, 1, hintFor("f"))

@@ -63,7 +63,7 @@ func (m *Model) here(act func() tea.Cmd) tea.Cmd {
 func goingBack(from *branch) job { return job{label: "going back", forks: true, from: from} }
 
 // undo starts a branch before the last n actions up to the moment on the screen.
-func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
+func (m *Model) undo(n int, then sequel) tea.Cmd {
 	return m.perform(goingBack(m.branch), func() (debugger.Task, error) { return m.dbg.Undo(n) }, func() tea.Cmd {
 		m.message.say(m.message.text + ". Press U to redo")
 		return then()
@@ -71,7 +71,7 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 }
 
 // redo repeats the next action that was undone.
-func (m *Model) redo(then func() tea.Cmd) tea.Cmd {
+func (m *Model) redo(then sequel) tea.Cmd {
 	return m.perform(goingBack(m.branches[m.Parent]), m.dbg.Redo, then)
 }
 

@@ -206,47 +206,45 @@ func (st *status) problems() (out []string) {
 func (d *display) drawViews(c grid.Canvas, from, spare int) (begin int, named bool) {
 	w, _ := c.Size()
 	all := command.Views()
+	if d.scene.Traffic != nil {
+		all[viewTree-1].Text = "live"
+	} else if d.derived() {
+		all[viewTree-1].Text = "story"
+	}
+	if d.files.view != nil {
+		all[viewLogs-1].Text = "files"
+	}
 	for _, try := range []struct {
 		gap   int
 		names bool // they need two blanks, or a number seems to belong to the name before it
 	}{{3, true}, {2, true}, {2, false}, {1, false}} {
 		texts, width := make([]string, len(all)), 1
 		for i, v := range all {
-			texts[i] = fmt.Sprint(v.Number)
-			if d.derived() && view(v.Number) == viewTree {
-				v.Name = "story"
+			texts[i] = fmt.Sprint(i + 1)
+			if both := d.derived() && d.files.view != nil; try.names || view(i+1) == d.view || both && view(i+1) <= viewLogs {
+				texts[i] += " " + v.Text
 			}
-			if d.scene.Traffic != nil && view(v.Number) == viewTree {
-				v.Name = "live"
-			}
-			if d.files.view != nil && view(v.Number) == viewLogs {
-				v.Name = "files"
-			}
-			if both := d.derived() && d.files.view != nil; try.names || view(v.Number) == d.view || both && view(v.Number) <= viewLogs {
-				texts[i] += " " + v.Name
-			}
-			all[i].Name = v.Name
 			width += len(texts[i]) + try.gap
 		}
 		for i, v := range all {
 			if len(texts[i]) > 1 {
 				continue
 			}
-			if try.gap == 1 || w-width-1-len(v.Name) <= max(from, spare) {
+			if try.gap == 1 || w-width-1-len(v.Text) <= max(from, spare) {
 				break
 			}
-			texts[i] += " " + v.Name
-			width += 1 + len(v.Name)
+			texts[i] += " " + v.Text
+			width += 1 + len(v.Text)
 		}
 		if x := w - width; x > from || try.gap == 1 {
-			for i, v := range all {
+			for i := range all {
 				style := theme.Soft
-				if view(v.Number) == d.view {
+				if view(i+1) == d.view {
 					style = theme.Strong | grid.Underline
 				} else if d.files.alone {
 					style = theme.Line
 				}
-				d.frame.views[v.Number] = x + try.gap
+				d.frame.views[i+1] = x + try.gap
 				x = c.Text(x+try.gap, 0, style, texts[i])
 			}
 			return w - width, try.names

@@ -35,12 +35,12 @@ type hits struct {
 	seeking bool        // for the next hit after the event at from or, if dir is negative, before it
 	from    int
 	dir     int
-	start   int            // where it began
-	events  int            // of the run
-	wrapped bool           // it has already continued at the other end of the run
-	stops   bool           // it must not
-	then    func() tea.Cmd // called at the hit; may be nil
-	said    string         // the message about this search
+	start   int    // where it began
+	events  int    // of the run
+	wrapped bool   // it has already continued at the other end of the run
+	stops   bool   // it must not
+	then    sequel // called at the hit; may be nil
+	said    string // the message about this search
 
 	began place
 }
@@ -97,7 +97,7 @@ func (m *Model) searchFor(text string) tea.Cmd {
 
 // find goes to the next event that matches a filter, or to the previous one. At the
 // end of the run, it continues at the other end. Then it calls then, which may be nil.
-func (m *Model) find(what pane.Find, then func() tea.Cmd) tea.Cmd {
+func (m *Model) find(what pane.Find, then sequel) tea.Cmd {
 	m.scene.Found = what.Filter
 	m.scene.Touch()
 	m.hits = m.hits.again(m.dbg.Window.Part, what)

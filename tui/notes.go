@@ -55,7 +55,7 @@ func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
 	return rows
 }
 
-func (m *Model) goToNote(note notes.Note, then func() tea.Cmd) tea.Cmd {
+func (m *Model) goToNote(note notes.Note, then sequel) tea.Cmd {
 	if m.dbg.BranchOf(note) != m.Branch {
 		return m.whenIdle(func() tea.Cmd {
 			m.switchTo(m.dbg.BranchOf(note))

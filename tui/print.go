@@ -64,7 +64,7 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 }
 
 // await does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.
-func (m *Model) await(work func(context.Context) error, then func() tea.Cmd) tea.Cmd {
+func (m *Model) await(work func(context.Context) error, then sequel) tea.Cmd {
 	leg := func(ctx context.Context) debugger.Trip { return debugger.Trip{Err: work(ctx)} }
 	return m.travel(debugger.Trip{Near: m.scene.View.Now(), Far: leg}, then)
 }

@@ -26,10 +26,10 @@ type job struct {
 	late  string                        // message if the command waits too long; empty: its error
 
 	task  debugger.Task
-	label string         // names the task
-	forks bool           // the task starts a branch
-	from  *branch        // whose pages and subjects that gets; may be nil
-	then  func() tea.Cmd // called after the task, unless it has failed or the user has interrupted it
+	label string  // names the task
+	forks bool    // the task starts a branch
+	from  *branch // whose pages and subjects that gets; may be nil
+	then  sequel  // called after the task, unless it has failed or the user has interrupted it
 
 	idle func() tea.Cmd // see whenIdle
 }

@@ -22,13 +22,13 @@ func TestSettings(t *testing.T) {
 	c.keys("K", "+")
 	c.saveSettings()
 	c = open(theme.Auto)
-	if c.scene().Theme.Name != theme.Light || !c.scene().Names {
-		t.Errorf("theme %s, names %v", c.scene().Theme.Name, c.scene().Names)
+	if themeOf(c) != theme.Light || !c.scene().Names {
+		t.Errorf("theme %s, names %v", themeOf(c), c.scene().Names)
 	}
 	c.keys("space").shows("running 4/s") // the right pace depends on the run
 	c.keys("space")
-	if c = open(theme.None); c.scene().Theme.Name != theme.None {
-		t.Errorf("the theme of the command line does not count, but %s", c.scene().Theme.Name)
+	if c = open(theme.None); themeOf(c) != theme.None {
+		t.Errorf("the theme of the command line does not count, but %s", themeOf(c))
 	}
 	if err := os.WriteFile(file, []byte("# mine\npace 2\nquit\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -53,11 +53,21 @@ func TestSettings(t *testing.T) {
 func TestThemeAuto(t *testing.T) {
 	c := newCockpit(t, sevenSource(t), 80, 24, withTheme(theme.Dark))
 	c.tell(tea.BackgroundColorMsg{Color: color.White})
-	if got := c.scene().Theme.Name; got != theme.Dark {
+	if got := themeOf(c); got != theme.Dark {
 		t.Errorf("the chosen theme became %s", got)
 	}
 	c.command("theme auto")
-	if got := c.scene().Theme.Name; got != theme.Light {
+	if got := themeOf(c); got != theme.Light {
 		t.Errorf("on a white background, theme auto is %s", got)
 	}
+}
+
+// themeOf returns the name of the theme whose colors the screen has.
+func themeOf(c *cockpit) string {
+	for _, name := range []string{theme.Dark, theme.Light, theme.None} {
+		if *theme.New(name) == *c.scene().Theme {
+			return name
+		}
+	}
+	return "unknown"
 }

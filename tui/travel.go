@@ -54,7 +54,7 @@ func (m *Model) take(t debugger.Trip) tea.Cmd {
 }
 
 // travel takes a trip that needs no cluster. If that succeeds, it calls then at its end.
-func (m *Model) travel(t debugger.Trip, then func() tea.Cmd) tea.Cmd {
+func (m *Model) travel(t debugger.Trip, then sequel) tea.Cmd {
 	if m.take(t); t.Err != nil {
 		return nil
 	}
@@ -87,7 +87,7 @@ const quietMax = sm.Time(30 * time.Second)
 
 // stepUntil steps the cluster until done reports true, and then calls then. If that takes too long, it calls late with the time
 // that has passed.
-func (m *Model) stepUntil(done func() bool, then func() tea.Cmd, late func(sm.Time)) tea.Cmd {
+func (m *Model) stepUntil(done func() bool, then sequel, late func(sm.Time)) tea.Cmd {
 	since := m.scene.End.Now()
 	m.queue.seeking = true
 	var step func() tea.Cmd

@@ -14,7 +14,7 @@ import (
 // A truncation runs page by page after X, and at once from the prompt. Both end on the same screen.
 
 // stageTruncation asks the cluster for a plan, and shows a page for each step. It calls then on the first one.
-func (m *Model) stageTruncation(goal grammar.Truncate, then func() tea.Cmd) tea.Cmd {
+func (m *Model) stageTruncation(goal grammar.Truncate, then sequel) tea.Cmd {
 	m.pace.on = false // the plan is for this moment
 	c, before := distinct(goal), m.Run.Events()
 	c.Plan = true

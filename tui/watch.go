@@ -131,9 +131,7 @@ func (d *display) withLiveKeys(all []hint, st *status) []hint {
 		all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "s" || b.key == "w" || b.key == "f" })
 		return slices.Insert(all, min(1, len(all)), hint{"enter", "open"})
 	case st.toLive && d.view == viewTree:
-		back := hintFor("backspace")
-		back.does = "live view"
-		return slices.Insert(all, 0, back)
+		return slices.Insert(all, 0, hint{"backspace", "live view"})
 	}
 	return all
 }

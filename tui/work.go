@@ -22,7 +22,7 @@ func (m *Model) whenIdle(f func() tea.Cmd) tea.Cmd {
 }
 
 // perform is whenIdle for the task that begin returns. j describes it.
-func (m *Model) perform(j job, begin func() (debugger.Task, error), then func() tea.Cmd) tea.Cmd {
+func (m *Model) perform(j job, begin func() (debugger.Task, error), then sequel) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		m.noteFocus()
 		task, err := begin()

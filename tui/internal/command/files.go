@@ -52,8 +52,8 @@ func ReadDrawing(r *grammar.Reader) (d Drawing) {
 	r.OfferFree(file, words.AnyText)
 	rest := func() bool {
 		for _, v := range Views() {
-			if d.View == "" && slices.Contains(draw.Views(), v.Name) && r.Word(v.Name, v.Doc) {
-				d.View = v.Name
+			if d.View == "" && slices.Contains(draw.Views(), v.Text) && r.Word(v.Text, v.Doc) {
+				d.View = v.Text
 			}
 		}
 		d.Force = r.Word(forceWord, "replace an existing file")

@@ -7,21 +7,15 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// View describes a view. Its number is also its key.
-type View struct {
-	Number    int
-	Name, Doc string
-}
-
-// Views lists the views.
-func Views() []View {
-	return []View{
-		{1, "tree", "the state machines of a request, an election or a truncation, and their time"},
-		{2, "logs", "the logs of all nodes, entry by entry"},
-		{3, "messages", "the messages between the nodes"},
-		{4, "time", "where the time of the writes went"},
-		{5, "events", "the list of all events"},
-		{6, "source", "raft's source, stacks and variables"},
+// Views lists the views in the order of their numbers, from 1.
+func Views() []words.Choice {
+	return []words.Choice{
+		{Text: "tree", Doc: "the state machines of a request, an election or a truncation, and their time"},
+		{Text: "logs", Doc: "the logs of all nodes, entry by entry"},
+		{Text: "messages", Doc: "the messages between the nodes"},
+		{Text: "time", Doc: "where the time of the writes went"},
+		{Text: "events", Doc: "the list of all events"},
+		{Text: "source", Doc: "raft's source, stacks and variables"},
 	}
 }
 
@@ -32,9 +26,6 @@ func ReadView(r *grammar.Reader) int {
 		r.Take()
 		return int(n)
 	}
-	var known []words.Choice
-	for _, v := range Views() {
-		known = append(known, words.Choice{Text: v.Name, Doc: v.Doc})
-	}
+	known := Views()
 	return 1 + slices.Index(words.Texts(known), r.Choose("the name or number of a view: ", known))
 }

@@ -19,10 +19,7 @@ func headline(p search.Progress) string {
 			fresh++
 		}
 	}
-	in := " in " + human.Thousands(p.Clusters) + " clusters."
-	if p.Clusters == 1 {
-		in = " in 1 cluster."
-	}
+	in := " in " + human.Count(p.Clusters, "cluster") + "."
 	switch known := len(p.Found) - fresh; {
 	case fresh > 0 && known > 0:
 		return human.Plural(fresh, "new violation") + " and " + human.Plural(known, "known bug") + in

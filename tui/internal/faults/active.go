@@ -85,12 +85,6 @@ func (b *builder) way(m replay.MachineView) (from, to string, ok bool) {
 	return from, to, ok && catalog.IsMessage(m.Kind().Model())
 }
 
-// isOnCutLink reports whether a message would be lost if it were released now.
-func (b *builder) isOnCutLink(m replay.MachineView) bool {
-	from, to, ok := b.way(m)
-	return ok && b.IsCut(from, to)
-}
-
 // outlivesSender reports whether a message could arrive now, although its sender is not running.
 func (b *builder) outlivesSender(m replay.MachineView) bool {
 	from, to, ok := b.way(m)
@@ -112,10 +106,10 @@ func (b *builder) releaseLabel(m replay.MachineView) string {
 
 // released says what happens to an operation when it is released.
 func (b *builder) released(m replay.MachineView) string {
-	if b.isOnCutLink(m) {
+	switch from, to, ok := b.way(m); {
+	case ok && b.IsCut(from, to):
 		return "It is lost, because its link is cut. To let it arrive, heal first."
-	}
-	if _, to, ok := b.way(m); ok && b.state(to).Up {
+	case ok && b.state(to).Up:
 		return "It continues to " + b.name(to) + " when the clock runs."
 	}
 	return "It continues."

@@ -34,16 +34,13 @@ func (b *builder) without(node string, also missing) string {
 	}
 	var why []string
 	for _, m := range [...]missing{cutOff, down, frozen} {
-		switch all := how[m]; {
+		all := how[m]
+		switch are := human.Pick(len(all), " is ", " are "); {
 		case len(all) == 0:
-		case m == also && len(all) == 1:
-			why = append([]string{"So is " + b.names(all)}, why...)
 		case m == also:
-			why = append([]string{"So are " + b.names(all)}, why...)
-		case len(all) == 1:
-			why = append(why, b.names(all)+" is "+string(m))
+			why = slices.Insert(why, 0, "So"+are+b.names(all))
 		default:
-			why = append(why, b.names(all)+" are "+string(m))
+			why = append(why, b.names(all)+are+string(m))
 		}
 	}
 	if len(why) == 0 {

@@ -53,7 +53,7 @@ func (b *builder) more(name string) dialog.Page {
 	terms := grammar.Forge{Nodes: []string{name}, Terms: []uint64{1, 1, 2}}
 	empty := grammar.Forge{Nodes: []string{name}, Empty: true}
 	moved := grammar.Address{Node: name, Address: "10.0.0.9"}
-	rule := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.FSM, Node: name}, By: slower, Chance: 1}
+	rule := slowed(grammar.FSM, name)
 	report := grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: name}, With: "EIO", After: true, Count: 1, Chance: 1}
 	failed := grammar.Fault{Verb: grammar.Fail, Ops: rule.Ops, With: "EIO", Count: 1, Chance: 1}
 	wrong := grammar.Fault{Verb: grammar.Corrupt, Ops: rule.Ops, Count: 1, Chance: 1}
@@ -77,7 +77,7 @@ func (b *builder) more(name string) dialog.Page {
 	}
 	allUp := !slices.ContainsFunc(b.Roster(), func(o string) bool { return !b.up(o) || b.Node(o).Stopping })
 	hold := grammar.Fault{Verb: grammar.Hold, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: cond.AllNodes}, Chance: 1}
-	slow := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.AnyDisk, Node: cond.AllNodes}, By: slower, Chance: 1}
+	slow := slowed(grammar.AnyDisk, cond.AllNodes)
 	return dialog.Page{Title: "more faults on " + n, Columns: []dialog.Column{
 		{Name: "node", Items: b.forApp(node)},
 		{Name: "all nodes", Items: []dialog.Item{

@@ -17,6 +17,11 @@ import (
 // slower is the default of every delay. It is longer than usual disk writes and messages.
 var slower = grammar.Range{Lo: 20 * time.Millisecond, Hi: 20 * time.Millisecond}
 
+// slowed returns the rule that delays a kind of operation on a node.
+func slowed(kind, node string) grammar.Fault {
+	return grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: kind, Node: node}, By: slower, Chance: 1}
+}
+
 // node returns the faults of a node. entry is the index of the entry that can be made unreadable, 0 for the
 // last one.
 func (b *builder) node(name string, entry uint64) dialog.Page {
@@ -103,7 +108,7 @@ func (b *builder) diskItems(name string, entry uint64) []dialog.Item {
 		item("h", "hold next disk write", write(grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
 		item("f", "fail next disk write", write(grammar.Fault{Verb: grammar.Fail, With: "EIO"}), n+" cannot store its next entries: its disk reports an error."),
 		item("a", "crash after disk write", write(grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are on disk, before it can tell anybody."),
-		edit("w", "slow disk", grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.AnyDisk, Node: name}, By: slower, Chance: 1}, "Every disk operation of "+n+" takes 20 ms longer."),
+		edit("w", "slow disk", slowed(grammar.AnyDisk, name), "Every disk operation of "+n+" takes 20 ms longer."),
 	}
 	if !is.Up { // the events do not say what is wrong with its disk
 		return all

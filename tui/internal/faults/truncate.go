@@ -43,7 +43,7 @@ func (b *builder) truncations(name string) dialog.Page {
 
 // truncation offers to make a node lose n entries.
 func (b *builder) truncation(name string, n int) dialog.Item {
-	c, entries := grammar.Truncate{Node: name, Entries: n}, human.Pick(n, "1 entry", strconv.Itoa(n)+" entries")
+	c, entries := grammar.Truncate{Node: name, Entries: n}, human.Plural(n, "entry")
 	effect := "Step by step, " + cmp.Or(b.name(name), "a node") + " gets " + entries + " that a majority never stores, and then removes " + human.Pick(n, "it.", "them.")
 	if b.RunningClients() > 0 {
 		effect += " Background clients add more."

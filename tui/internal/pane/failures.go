@@ -65,21 +65,36 @@ func (f Failures) With(ctx context.Context, p parts.Part) (Failures, error) {
 	return f, err
 }
 
-// Listed returns how many writes of a fate Newest has.
-func (f *Failures) Listed(fate int) int { return len(f.newest[fate]) }
-
-// Newest returns the write of a fate after which k others failed.
-func (f *Failures) Newest(fate, k int) Failure {
-	return f.newest[fate][len(f.newest[fate])-1-k]
+// Listed returns how many writes At has.
+func (f *Failures) Listed() (n int) {
+	for _, writes := range f.newest {
+		n += len(writes)
+	}
+	return n
 }
 
-// Find returns the k of Newest for a write, or -1.
-func (f *Failures) Find(fate int, id sm.ID) int {
-	i := slices.IndexFunc(f.newest[fate], func(w Failure) bool { return w.Machine == id })
-	if i < 0 {
-		return -1
+// At returns the write at a place, and the name of its fate. The order is by fate, and then the newest first.
+// Both are zero after the last place.
+func (f *Failures) At(k int) (Failure, string) {
+	for fate, writes := range f.newest {
+		if k < len(writes) {
+			return writes[len(writes)-1-k], latency.FateNames[fate]
+		}
+		k -= len(writes)
 	}
-	return f.Listed(fate) - 1 - i
+	return Failure{}, ""
+}
+
+// Find returns the place of a write, or -1.
+func (f *Failures) Find(id sm.ID) int {
+	end := 0
+	for _, writes := range f.newest {
+		end += len(writes)
+		if i := slices.IndexFunc(writes, func(w Failure) bool { return w.Machine == id }); i >= 0 {
+			return end - 1 - i
+		}
+	}
+	return -1
 }
 
 // Len returns the number of all failed writes.

@@ -23,7 +23,7 @@ func FateRows(all *Failures, n int, alias *Aliases) (rows []FateRow) {
 			continue
 		}
 		if len(rows) < n {
-			w := all.Newest(fate, 0)
+			w := all.newest[fate][len(all.newest[fate])-1]
 			about := grid.Clean(human.Clip(w.Label, commandMax)) + "  " + grid.CleanFor(alias.In(w.Told), errorMax)
 			rows = append(rows, FateRow{Newest: w.Visit, fate: latency.FateNames[fate], about: about})
 		} else {

@@ -29,19 +29,6 @@ const (
 	Replay
 )
 
-// String returns what the header says.
-func (m Mode) String() string {
-	switch m {
-	case Live:
-		return "LIVE"
-	case History:
-		return "HISTORY"
-	case Replay:
-		return "REPLAY"
-	}
-	return "?"
-}
-
 // Scene is what a frame shows: a moment, and what the user has chosen. The cockpit owns it.
 // Panes only read it. All panes of a frame get the same one, so they always agree.
 type Scene struct {

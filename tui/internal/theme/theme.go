@@ -53,7 +53,6 @@ func Box(term uint64) grid.Style { return Box1 + grid.Style((term+5)%6) }
 
 // Theme is a palette.
 type Theme struct {
-	Name    string
 	Palette grid.Palette
 }
 
@@ -70,15 +69,13 @@ func Names() []string { return []string{Auto, Dark, Light, None} }
 
 // New returns a theme by name. Auto counts as dark.
 func New(name string) *Theme {
-	t := &Theme{Name: name}
+	t := &Theme{}
 	looks, pick := &darkLooks, plain.Background(lipgloss.Color(darkPick))
 	switch name {
 	case Light:
 		looks, pick = &lightLooks, plain.Background(lipgloss.Color(lightPick))
 	case None:
 		looks, pick = &plainLooks, plain.Bold(true)
-	default:
-		t.Name = Dark
 	}
 	for s := range stylesEnd {
 		for marks := grid.Style(0); marks < 8; marks++ {

@@ -4,10 +4,8 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -15,7 +13,7 @@ import (
 
 // failedList lists the failed writes by fate, and then the newest first.
 type failedList struct {
-	writes  pane.Failures
+	pane.Failures
 	percent int // of the run that is read
 
 	scan pane.Scan[pane.Failures]
@@ -23,9 +21,9 @@ type failedList struct {
 
 func (l *failedList) read(v replay.View) {
 	if l.scan.Near(v) {
-		*l = failedList{scan: l.scan, writes: *l.scan.Result(), percent: 100}
+		l.Failures, l.percent = *l.scan.Result(), 100
 	} else {
-		*l = failedList{scan: l.scan}
+		l.Failures = pane.Failures{}
 		l.percent, _ = l.scan.Progress(v)
 	}
 }
@@ -38,46 +36,17 @@ func (t *Tree) Scan(s *pane.Scene) pane.Step {
 	return pane.Step{}
 }
 
-func (l *failedList) size() (n int) {
-	for fate := range l.writes.Counts {
-		n += l.writes.Listed(fate)
-	}
-	return n
-}
-
-func (l *failedList) find(id sm.ID) int {
-	start := 0
-	for fate := range l.writes.Counts {
-		if k := l.writes.Find(fate, id); k >= 0 {
-			return start + k
-		}
-		start += l.writes.Listed(fate)
-	}
-	return -1
-}
-
-// at returns the write at a place, and the name of its fate. Both are zero after the last place.
-func (l *failedList) at(k int) (pane.Failure, string) {
-	for fate, name := range latency.FateNames {
-		if k < l.writes.Listed(fate) {
-			return l.writes.Newest(fate, k), name
-		}
-		k -= l.writes.Listed(fate)
-	}
-	return pane.Failure{}, ""
-}
-
 func (l *failedList) headline() (h narrate.Headline) {
-	n := l.writes.Len()
+	n := l.Len()
 	switch {
 	case l.percent < 100:
 		return pane.AddingUp(l.percent, l.scan.Err())
 	case n == 0:
 		return narrate.Headline{Text: "No write has failed."}
-	case n > l.size():
+	case n > l.Listed():
 		h.More = "The list has the newest " + human.Thousands(pane.ListedMax) + " of each fate."
 	}
-	h.Text = human.Count(n, "write") + " failed: " + l.writes.Counts.String() + "."
+	h.Text = human.Count(n, "write") + " failed: " + l.Counts.String() + "."
 	return h
 }
 
@@ -99,7 +68,7 @@ func drawFailedHeader(c grid.Canvas, cols rootColumns, y int) {
 // drawFailed draws the write at a place of the list.
 func (r *roots) drawFailed(c grid.Canvas, s *pane.Scene, cols rootColumns, y, place int) {
 	w, _ := c.Size()
-	m, fate := r.failed.at(place)
+	m, fate := r.failed.At(place)
 	told := cols.began + 2 + fateWidth
 	c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(m.Node), cols.label))
 	end := c.Right(cols.began, y, theme.Soft, strconv.FormatFloat(float64(m.Born)/1e9, 'f', 3, 64))

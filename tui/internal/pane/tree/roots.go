@@ -68,7 +68,7 @@ func (r *roots) sync(s *pane.Scene) {
 	r.list.At = 0
 	if r.group == failedGroup {
 		r.failed.read(s.Summed())
-		r.list.At, r.fresh = max(0, r.failed.find(s.Selected)), false
+		r.list.At, r.fresh = max(0, r.failed.Find(s.Selected)), false
 	} else {
 		r.readKinds(s)
 		if m := s.Covered().Machine(s.Selected); m.Known() {
@@ -80,7 +80,7 @@ func (r *roots) sync(s *pane.Scene) {
 
 func (r *roots) size() int {
 	if r.group == failedGroup {
-		return r.failed.size()
+		return r.failed.Listed()
 	}
 	return r.kinds.size()
 }
@@ -138,7 +138,7 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 // selected selects the machine at the cursor.
 func (r *roots) selected() pane.Action {
 	if r.group == failedGroup {
-		if w, _ := r.failed.at(r.list.At); w.Machine != 0 {
+		if w, _ := r.failed.At(r.list.At); w.Machine != 0 {
 			return pane.Select{Machine: w.Machine}
 		}
 		return nil
@@ -163,7 +163,7 @@ func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
 		return r.turn(len(groups)-1, s)
 	case pane.Open:
 		if at, ok := r.selected().(pane.Select); ok && r.group == failedGroup {
-			w, _ := r.failed.at(r.list.At)
+			w, _ := r.failed.At(r.list.At)
 			return w.Visit
 		} else if ok {
 			return pane.Subject{Machine: at.Machine}
