@@ -50,7 +50,7 @@ func (d *display) headline(bug bugView) *headline {
 	if from.bug != "" {
 		is = narrate.Headline{Text: from.bug, More: is.Text}
 	}
-	shown := func(text string) string { return grid.Clean(d.scene.Alias.In(text)) }
+	shown := d.scene.Shown
 	if d.onFiles() { // they have no aliases
 		shown = grid.Clean
 	}
@@ -174,14 +174,10 @@ func (h *headline) draw(c grid.Canvas) {
 		x = c.Text(1, y, theme.Strong, line)
 	}
 	c.Text(x+2, 0, theme.Ink, h.more)
-	for y, line := range h.below {
-		c.Line(1, h.belowRow()+y, theme.Ink, line)
-	}
+	c.Lines(1, h.belowRow(), theme.Ink, h.below)
 	if len(h.value) == 0 {
 		return
 	}
 	x = c.Text(w-1-h.sideWidth(), h.valueRow, theme.Soft, h.side) + 2
-	for y, line := range h.value {
-		c.Line(x, h.valueRow+y, theme.Strong, line)
-	}
+	c.Lines(x, h.valueRow, theme.Strong, h.value)
 }

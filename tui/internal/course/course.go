@@ -119,9 +119,7 @@ func (d *List) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	if more := len(d.results) - d.cursor.Top - d.rows.H; more > 0 {
 		c.Text(nameColumn, y, theme.Soft, fmt.Sprint(more, " more"))
 	}
-	for i, line := range below {
-		c.Line(1, y+1+i, style, line)
-	}
+	c.Lines(1, y+1, style, below)
 	return 0, 0, false
 }
 

@@ -114,9 +114,8 @@ func (d *Branches) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			c.Text(x+1, y, theme.Soft, hereWords)
 		}
 	})
-	for i, line := range grid.Wrap(d.says(), min(d.area.W-indent, pane.ProseWidth+20), saysRows) {
-		c.Cut(d.area.X+indent, d.area.Y+d.area.H+1+i, d.area.W-indent, theme.Ink, line)
-	}
+	says := grid.Wrap(d.says(), min(d.area.W-indent, pane.ProseWidth+20), saysRows)
+	c.Lines(d.area.X+indent, d.area.Y+d.area.H+1, theme.Ink, says)
 	return 0, 0, false
 }
 

@@ -161,16 +161,8 @@ func (m *model) drawSelected(c grid.Canvas, f search.Found, gap int) {
 	}
 	c.Cut(2, 0, end-3, theme.Strong, " "+grid.CleanFor(f.Name, w)+" ")
 
-	y := 1 + gap
-	for _, line := range grid.Wrap(grid.CleanFor(whatWentWrong(f), sentenceRows*w), w-2, sentenceRows) {
-		c.Line(1, y, theme.Ink, line)
-		y++
-	}
-	for _, line := range whatToType(f, w-2) {
-		c.Line(1, y, theme.Soft, line)
-		y++
-	}
-	y += gap
+	y := c.Lines(1, 1+gap, theme.Ink, grid.Wrap(grid.CleanFor(whatWentWrong(f), sentenceRows*w), w-2, sentenceRows))
+	y = c.Lines(1, y, theme.Soft, whatToType(f, w-2)) + gap
 	m.parts = drawScenario(c.Sub(grid.Rect{X: 1, Y: y, W: w - 2, H: h - y}), f.Scenario, m.part)
 	m.part %= max(1, m.parts)
 }

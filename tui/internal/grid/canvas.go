@@ -122,6 +122,14 @@ func (c Canvas) Cut(x, y, w int, s Style, text string) int {
 // Line is Cut for the rest of a row. The last column stays free.
 func (c Canvas) Line(x, y int, s Style, text string) int { return c.Cut(x, y, c.r.W-x-1, s, text) }
 
+// Lines draws a Line in each row from y on, and returns the next row.
+func (c Canvas) Lines(x, y int, s Style, lines []string) int {
+	for i, line := range lines {
+		c.Line(x, y+i, s, line)
+	}
+	return y + len(lines)
+}
+
 // Right draws a clean text that ends before column x, and returns its first column.
 func (c Canvas) Right(x, y int, s Style, text string) int {
 	x -= Width(text)
@@ -129,10 +137,10 @@ func (c Canvas) Right(x, y int, s Style, text string) int {
 	return x
 }
 
-// Int draws a number and returns the next column.
-func (c Canvas) Int(x, y int, s Style, n int64) int {
+// Number draws a number and returns the next column.
+func (c Canvas) Number(x, y int, s Style, n uint64) int {
 	var b [20]byte
-	for _, d := range strconv.AppendInt(b[:0], n, 10) {
+	for _, d := range strconv.AppendUint(b[:0], n, 10) {
 		x = c.Rune(x, y, s, rune(d))
 	}
 	return x

@@ -106,3 +106,12 @@ func drawable(r rune) bool {
 	return unicode.IsGraphic(r) && !unicode.Is(unicode.Mn, r) && !unicode.Is(unicode.Me, r) && !unicode.Is(unicode.Mc, r) &&
 		!unicode.Is(unicode.Regional_Indicator, r) && RuneWidth(r) > 0
 }
+
+// Digits returns how many columns a number needs.
+func Digits[N int | uint64](n N) int {
+	d := 1
+	for ; n >= 10; n /= 10 {
+		d++
+	}
+	return d
+}

@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -67,13 +68,10 @@ func ending(name []rune) string {
 
 // Of returns what a node is called on the screen.
 func (a *Aliases) Of(node string) string {
-	if a == nil || a.short == nil {
+	if a == nil {
 		return node
 	}
-	if s, ok := a.short[node]; ok {
-		return s
-	}
-	return node
+	return cmp.Or(a.short[node], node)
 }
 
 // In returns a text in which nodes are called as on the screen.

@@ -63,7 +63,7 @@ func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
 		c.Text(lay.term, y, theme.Soft, word+"–")
 		return
 	}
-	entries.Number(c, c.Text(lay.term, y, theme.Term(term), word), y, theme.Term(term), term)
+	c.Number(c.Text(lay.term, y, theme.Term(term), word), y, theme.Term(term), term)
 }
 
 // drawHidden says before column end how many nodes have no row. It reports whether there are any.
@@ -85,7 +85,7 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
 		c.Text(lay.same+1, 0, theme.Soft, catalog.Range{First: 1, Last: lay.first - 1}.Text())
 	}
 	for i := lay.first; i > 0 && i <= min(lay.last, p.logs.Last); i++ {
-		entries.Number(c, lay.x(i)+1, 0, theme.Soft, i)
+		c.Number(lay.x(i)+1, 0, theme.Soft, i)
 	}
 	if lay.last < p.logs.Last && lay.last > 0 {
 		c.Rune(lay.x(lay.last+1), 0, theme.Soft, grid.Ellipsis)

@@ -1,9 +1,6 @@
 package cluster
 
-import (
-	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane/entries"
-)
+import "raftscope/tui/internal/grid"
 
 // layout says where the columns are. All numbers are columns of the canvas.
 type layout struct {
@@ -62,7 +59,7 @@ func (p *Pane) arrange(w int, at cursor, subject uint64, heartbeats bool) {
 		contents = 9
 	}
 	contents = l.ContentsW(l.Last, contentsFrom, contents, contentsMax)
-	lay.cellW = max(l.CellW(contents), entries.Digits(l.Last)+2)
+	lay.cellW = max(l.CellW(contents), grid.Digits(l.Last)+2)
 	room := w - lay.cells - min(doingWMin, w/3)
 	if heartbeats {
 		room = w - lay.cells - min(timersW, w*3/5)
@@ -86,7 +83,7 @@ func (p *Pane) window(lay *layout, room int, selected, subject uint64) {
 	}
 	least := p.replaced() + 1
 	if l.Last > n || least > 1 {
-		lay.sameW = max(len(" snapshot "), len(" up to  ")+entries.Digits(l.Last)) // followers are often further behind than the cells reach
+		lay.sameW = max(len(" snapshot "), len(" up to  ")+grid.Digits(l.Last)) // followers are often further behind than the cells reach
 		lay.cells += lay.sameW
 		n = uint64(max(1, (room-lay.sameW)/lay.cellW))
 	}

@@ -8,7 +8,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 	"raftscope/tui/internal/theme"
 )
 
@@ -34,7 +33,7 @@ var figures = [...]figure{
 
 func drawIndex(c grid.Canvas, end, y int, style grid.Style, n uint64) {
 	if n > 0 {
-		entries.Number(c, end-entries.Digits(n), y, style, n)
+		c.Number(end-grid.Digits(n), y, style, n)
 	}
 }
 
@@ -46,7 +45,7 @@ func drawBusy(c grid.Canvas, end, y int, n traffic.Node) {
 	x, busy, percent := end-len(" 100 %")-cells, int(math.Round(n.Busy*cells)), uint64(math.Round(n.Busy*100))
 	c.Fill(x, y, cells, theme.Line, theme.NextBar)
 	c.Fill(x, y, busy, theme.Disk, theme.DiskBar)
-	entries.Number(c, c.Right(end, y, theme.Soft, " %")-entries.Digits(percent), y, theme.Ink, percent)
+	c.Number(c.Right(end, y, theme.Soft, " %")-grid.Digits(percent), y, theme.Ink, percent)
 }
 
 func drawBatch(c grid.Canvas, end, y int, n traffic.Node) {

@@ -117,10 +117,10 @@ func (a *timerAxis) drawFigure(c grid.Canvas, x, y int, t *pane.Timer) {
 
 // drawSeconds draws a duration without its unit, rounded down to hundredths, or to seconds from ten on. It returns the next column.
 func drawSeconds(c grid.Canvas, x, y int, style grid.Style, d sm.Time) int {
-	if x = c.Int(x, y, style, int64(d/1e9)); d >= 10e9 {
+	if x = c.Number(x, y, style, uint64(d/1e9)); d >= 10e9 {
 		return x
 	}
-	return c.Int(c.Int(c.Rune(x, y, style, '.'), y, style, int64(d/1e8%10)), y, style, int64(d/1e7%10))
+	return c.Number(c.Number(c.Rune(x, y, style, '.'), y, style, uint64(d/1e8%10)), y, style, uint64(d/1e7%10))
 }
 
 // readTimer reads a node's timer, and how old its last contact is.

@@ -26,35 +26,33 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	drawVariables(c.Sub(l.variables), s, at)
 }
 
-func shown(s *pane.Scene, text string) string { return grid.Clean(s.Alias.In(text)) }
-
 // drawPlaces draws a row for each place: its node if they differ, its name, its line and its note.
 func (p *Pane) drawPlaces(c grid.Canvas, s *pane.Scene, focused bool) {
 	w, h := c.Size()
 	all := p.answer.Places
 	if len(all) > h && h > 2 {
 		h--
-		x := c.Int(c.Rune(1, h, theme.Soft, grid.Ellipsis)+1, h, theme.Soft, int64(len(all)-h))
+		x := c.Number(c.Rune(1, h, theme.Soft, grid.Ellipsis)+1, h, theme.Soft, uint64(len(all)-h))
 		c.Text(x, h, theme.Soft, " more")
 	}
 	p.places.Fit(len(all), h)
 	nodes, names, lines := 0, 0, 0
 	for _, at := range all {
 		if p.answer.Node == "" && p.answer.Diff == nil {
-			nodes = max(nodes, grid.Width(shown(s, at.Node))+1)
+			nodes = max(nodes, grid.Width(s.Shown(at.Node))+1)
 		}
-		names, lines = max(names, grid.Width(shown(s, at.Name))), max(lines, positionWidth(at.Stack[0]))
+		names, lines = max(names, grid.Width(s.Shown(at.Name))), max(lines, positionWidth(at.Stack[0]))
 	}
 	const noteMin = 9
 	names = min(names, max(noteMin, w-nodes-lines-noteMin-3))
 	for y, at := range all[p.places.Top:min(len(all), p.places.Top+h)] {
 		if nodes > 0 {
-			c.Text(1, y, theme.Ink, shown(s, at.Node))
+			c.Text(1, y, theme.Ink, s.Shown(at.Node))
 		}
-		c.Cut(1+nodes, y, names, theme.Ink, shown(s, at.Name))
+		c.Cut(1+nodes, y, names, theme.Ink, s.Shown(at.Name))
 		x := nodes + names + 2
 		drawPosition(c, x, y, theme.Soft, at.Stack[0])
-		c.Cut(x+lines+1, y, w-x-lines-1, theme.Ink, shown(s, at.Note))
+		c.Cut(x+lines+1, y, w-x-lines-1, theme.Ink, s.Shown(at.Note))
 	}
 	markRow(c, p.places.At-p.places.Top, focused)
 }
@@ -66,7 +64,7 @@ func (p *Pane) drawStack(c grid.Canvas, stack source.Stack, focused bool) {
 		return
 	}
 	if x := c.Text(1, 0, theme.Soft, "stack"); len(stack) >= h {
-		c.Text(c.Int(c.Text(x, 0, theme.Soft, ", "), 0, theme.Soft, int64(len(stack))), 0, theme.Soft, " frames")
+		c.Text(c.Number(c.Text(x, 0, theme.Soft, ", "), 0, theme.Soft, uint64(len(stack))), 0, theme.Soft, " frames")
 	}
 	p.frames.Fit(len(stack), h-1)
 	stack = stack[p.frames.Top:min(len(stack), p.frames.Top+h-1)]
@@ -94,14 +92,9 @@ func markRow(c grid.Canvas, y int, focused bool) {
 
 // drawPosition draws Frame.Position without allocating, and returns the next column.
 func drawPosition(c grid.Canvas, x, y int, style grid.Style, f source.Frame) int {
-	return c.Int(c.Rune(c.Text(x, y, style, grid.Clean(path.Base(f.File))), y, style, ':'), y, style, int64(f.Line))
+	return c.Number(c.Rune(c.Text(x, y, style, grid.Clean(path.Base(f.File))), y, style, ':'), y, style, uint64(f.Line))
 }
 
-func positionWidth(f source.Frame) int { return grid.Width(path.Base(f.File)) + 1 + digits(f.Line) }
-
-func digits(n int) int {
-	if n < 10 {
-		return 1
-	}
-	return 1 + digits(n/10)
+func positionWidth(f source.Frame) int {
+	return grid.Width(path.Base(f.File)) + 1 + grid.Digits(f.Line)
 }

@@ -32,10 +32,10 @@ func (p *Pane) drawSource(c grid.Canvas, s *pane.Scene, f source.Frame) {
 	top := max(0, min(centered+p.scrolled, len(file.Lines)-h))
 	p.scrolled = top - centered
 	lines := file.Lines[top:min(len(file.Lines), top+h)]
-	margin, shared := 3+digits(len(file.Lines)), sharedIndent(lines)
+	margin, shared := 3+grid.Digits(len(file.Lines)), sharedIndent(lines)
 	for y, line := range lines {
 		number := top + y + 1
-		c.Int(margin-1-digits(number), y, theme.Soft, int64(number))
+		c.Number(margin-1-grid.Digits(number), y, theme.Soft, uint64(number))
 		drawLine(c.Sub(grid.Rect{X: margin, Y: y, W: w - margin, H: 1}), line, shared)
 		if s.Diff.Has(f.File, number) {
 			c.Rune(1, y, theme.Spike|grid.Strong, theme.Changed)

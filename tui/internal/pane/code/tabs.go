@@ -33,12 +33,12 @@ func (p *Pane) listTabs(s *pane.Scene) int {
 	}
 	for _, t := range []peek.Topic{now, {Machine: p.machine}, {Machine: s.Subject}} {
 		if m := s.View.Machine(t.Machine); m.Known() && m.Kind().Model() != catalog.Node {
-			p.tabs = append(p.tabs, tab{Topic: t, text: human.Clip(shown(s, narrate.LabelOf(s.View, m.Machine).What), tabMax)})
+			p.tabs = append(p.tabs, tab{Topic: t, text: human.Clip(s.Shown(narrate.LabelOf(s.View, m.Machine).What), tabMax)})
 			break
 		}
 	}
 	for _, node := range s.View.Roster() {
-		p.tabs = append(p.tabs, tab{Topic: peek.Topic{Node: node}, text: shown(s, node)})
+		p.tabs = append(p.tabs, tab{Topic: peek.Topic{Node: node}, text: s.Shown(node)})
 	}
 	return slices.IndexFunc(p.tabs, func(t tab) bool { return t.Topic == now })
 }

@@ -19,13 +19,13 @@ func drawVariables(c grid.Canvas, s *pane.Scene, at *peek.Place) {
 	w, h := c.Size()
 	vars := s.Source.Variables[at.Node]
 	if vars.Err != nil {
-		c.Cut(0, 0, w, theme.Soft, shown(s, vars.Err.Error()))
+		c.Cut(0, 0, w, theme.Soft, s.Shown(vars.Err.Error()))
 	}
 	if len(vars.All) == 0 {
 		return
 	}
 	const hint = "… :print raft "
-	node := shown(s, at.Node)
+	node := s.Shown(at.Node)
 	start := flow{x: c.Text(c.Text(0, 0, theme.Strong, "raft on "), 0, theme.Strong, node) + 1, w: w, h: h}
 	if vars.When != "" {
 		start.x = c.Text(c.Text(start.x, 0, theme.Strong, "at "), 0, theme.Strong, vars.When) + 1

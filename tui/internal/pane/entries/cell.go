@@ -84,8 +84,8 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	if at := c.Rune(0, 0, style, sign); sign == theme.Removed {
 		c.Mark(at-1, 0, 1, look(theme.Bad, picked))
 	}
-	if at := c.Rune(1+l.TermW-Digits(term), 0, style, 't'); term > 0 {
-		Number(c, at, 0, style|bold, term)
+	if at := c.Rune(1+l.TermW-grid.Digits(term), 0, style, 't'); term > 0 {
+		c.Number(at, 0, style|bold, term)
 	} else {
 		c.Text(at, 0, style, replay.TermText(term))
 	}
@@ -117,14 +117,3 @@ func look(s grid.Style, picked bool) grid.Style {
 
 // Contents returns what an entry holds, see compare.Contents, for about w columns.
 func Contents(e *replay.Machine, w int) string { return grid.CleanFor(compare.Contents(e), w) }
-
-// Number draws a number and returns the next column.
-func Number(c grid.Canvas, x, y int, s grid.Style, n uint64) int {
-	x += Digits(n)
-	for at := x - 1; ; at-- {
-		c.Rune(at, y, s, rune('0'+n%10))
-		if n /= 10; n == 0 {
-			return x
-		}
-	}
-}

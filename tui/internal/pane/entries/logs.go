@@ -22,21 +22,12 @@ type Logs struct {
 
 // Read reads how far the logs reach. It keeps the memory of the last call.
 func (l *Logs) Read(s *pane.Scene) {
-	l.Logs.Read(s.View, func(node string) string { return grid.CleanFor(s.Alias.Of(node), pane.NameMax) })
+	l.Logs.Read(s.View, func(node string) string { return s.NodeName(node, pane.NameMax) })
 	for i := range l.Nodes {
 		l.Nodes[i].Role, l.Nodes[i].Fault = grid.Clean(l.Nodes[i].Role), grid.Clean(l.Nodes[i].Fault)
 	}
-	l.TermW = Digits(l.Term)
+	l.TermW = grid.Digits(l.Term)
 	if m := truncationOf(s); l.Recalls && m.Known() {
 		l.Recall(m)
 	}
-}
-
-// Digits returns how many columns a number needs.
-func Digits(n uint64) int {
-	d := 1
-	for ; n >= 10; n /= 10 {
-		d++
-	}
-	return d
 }

@@ -72,7 +72,7 @@ const (
 func columnsOf(s *pane.Scene) columns {
 	node, kind := len("node"), len("operation")
 	for _, name := range s.Last.Roster() {
-		node = max(node, min(nodeMax, grid.Width(grid.CleanFor(s.Alias.Of(name), nodeMax))))
+		node = max(node, min(nodeMax, grid.Width(s.NodeName(name, nodeMax))))
 	}
 	machines := len(strconv.Itoa(int(keyframe.Of(s.End.Timeline()).Point(s.End.Events()).Machine)))
 	for _, k := range s.Last.Timeline().Kinds() {
@@ -99,7 +99,7 @@ func (cols columns) drawHead(c grid.Canvas) {
 
 // drawNames draws the event's node and machine.
 func (cols columns) drawNames(c grid.Canvas, s *pane.Scene, e *sm.Event) {
-	c.Cut(cols.node, 0, nodeMax, theme.Strong, grid.CleanFor(s.Alias.Of(e.Node), nodeMax))
+	c.Cut(cols.node, 0, nodeMax, theme.Strong, s.NodeName(e.Node, nodeMax))
 	t, kind := s.Last.Timeline(), catalog.Entry.Name() // only entries still have events after a long run has forgotten them
 	if m := t.Machine(e.Machine); m != nil {
 		kind = m.Kind().Name()
@@ -107,7 +107,7 @@ func (cols columns) drawNames(c grid.Canvas, s *pane.Scene, e *sm.Event) {
 		return
 	}
 	x := c.Cut(cols.machine, 0, kindMax, theme.Ink, grid.CleanFor(kind, kindMax))
-	c.Int(c.Rune(x, 0, theme.Soft, '#'), 0, theme.Soft, int64(e.Machine))
+	c.Number(c.Rune(x, 0, theme.Soft, '#'), 0, theme.Soft, uint64(e.Machine))
 }
 
 // drawWhat draws what happened. Moves stand out from details.

@@ -55,7 +55,7 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if more := p.y - e.height; more > 0 && e.height > 1 {
 		last := c.Sub(grid.Rect{Y: e.height - 1, W: p.w, H: 1})
 		last.Clear()
-		x := last.Int(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, int64(more+1))
+		x := last.Number(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, uint64(more+1))
 		key := "i"
 		if focused {
 			key = "j"

@@ -84,4 +84,4 @@ func (p *page) text(style grid.Style, text string) {
 // textMax is the largest number of characters of one text.
 const textMax = 5000
 
-func (p *page) clean(text string) string { return grid.Clean(p.s.Alias.In(human.Clip(text, textMax))) }
+func (p *page) clean(text string) string { return p.s.Shown(human.Clip(text, textMax)) }

@@ -65,7 +65,7 @@ func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool
 			style = theme.Strong
 			c.Rune(0, y, style, theme.Cursor)
 		}
-		entries.Number(c, lay.cells-2-entries.Digits(index), y, style, index)
+		c.Number(lay.cells-2-grid.Digits(index), y, style, index)
 		for i := lay.first; i < lay.more; i++ {
 			n := &p.logs.Nodes[i]
 			p.logs.Draw(c, lay.x(i), y, lay.cellW, n, index, focused && index == at.index && n.Name == at.node, &signs)

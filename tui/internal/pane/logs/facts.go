@@ -9,7 +9,6 @@ import (
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 	"raftscope/tui/internal/theme"
 )
 
@@ -117,10 +116,7 @@ func (p *View) drawFacts(c grid.Canvas) {
 	w, _ := c.Size()
 	for _, f := range p.facts {
 		if f.label == "" {
-			for _, line := range grid.Wrap(grid.Clean(f.text), min(w-2, pane.ProseWidth), 0) {
-				c.Text(1, y, theme.Ink, line)
-				y++
-			}
+			y = c.Lines(1, y, theme.Ink, grid.Wrap(grid.Clean(f.text), min(w-2, pane.ProseWidth), 0))
 			continue
 		}
 		c.Text(1, y, theme.Soft, f.label)
@@ -129,7 +125,7 @@ func (p *View) drawFacts(c grid.Canvas) {
 		}
 		for i := lay.first; i < lay.more && f.number != nil; i++ {
 			if n := &p.logs.Nodes[i]; f.number(n) > 0 || f.zeros && n.State.Up {
-				entries.Number(c, lay.x(i)+1, y, theme.Ink, f.number(n))
+				c.Number(lay.x(i)+1, y, theme.Ink, f.number(n))
 			}
 		}
 		y++

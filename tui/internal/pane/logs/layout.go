@@ -33,7 +33,7 @@ const (
 
 // arrange computes the layout and loads the entries on the screen.
 func (p *View) arrange(w, h int, at *cursor) {
-	lay := layout{cells: max(labelW, entries.Digits(p.logs.Last)+5)}
+	lay := layout{cells: max(labelW, grid.Digits(p.logs.Last)+5)}
 	p.arrangeNodes(&lay, w, h, at.node)
 	p.addFaults(&lay)
 	p.arrangeRows(&lay, h, at)
@@ -50,7 +50,7 @@ func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 	if len(nodes) == 0 {
 		return
 	}
-	least := max(p.logs.CellW(0)-1, entries.Digits(p.logs.Last)+2)
+	least := max(p.logs.CellW(0)-1, grid.Digits(p.logs.Last)+2)
 	for i := range nodes {
 		least = max(least, grid.Width(nodes[i].Short)+3) // the sign of the leader
 	}

@@ -115,7 +115,7 @@ func (p *Pane) layout(s *pane.Scene) *picture {
 	}
 	seq := sequence.Of(s.View, first, last)
 	for i := range seq.Notes {
-		seq.Notes[i].Text = grid.Clean(s.Alias.In(seq.Notes[i].Text))
+		seq.Notes[i].Text = s.Shown(seq.Notes[i].Text)
 	}
 	if len(fit) > 1 && fit[1].x-fit[0].x < pitchMin {
 		abbreviate(seq)

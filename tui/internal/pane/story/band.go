@@ -101,7 +101,5 @@ func drawText(c grid.Canvas, x int, text string) {
 	if h < 2 {
 		return
 	}
-	for y, row := range grid.Wrap(grid.CleanFor(text, w*h), w-x-1, h-1) {
-		c.Line(x, y+1, theme.Ink, row)
-	}
+	c.Lines(x, 1, theme.Ink, grid.Wrap(grid.CleanFor(text, w*h), w-x-1, h-1))
 }

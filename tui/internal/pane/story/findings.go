@@ -99,7 +99,7 @@ func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
 		prose = m.Now().Text(catalog.AttrDetail)
 	}
 	for paragraph := range strings.Lines(prose) {
-		for _, text := range grid.Wrap(grid.Clean(s.Alias.In(human.Clip(strings.TrimSpace(paragraph), detailMax))), min(w-2, proseMax), 0) {
+		for _, text := range grid.Wrap(s.Shown(human.Clip(strings.TrimSpace(paragraph), detailMax)), min(w-2, proseMax), 0) {
 			page = append(page, row{text: text})
 		}
 	}

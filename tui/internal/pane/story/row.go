@@ -51,7 +51,7 @@ func hasLog(server *replay.Machine) bool { return server.AtBirth().Text(catalog.
 
 // name returns what the screen calls the server of a machine.
 func name(s *pane.Scene, m *replay.Machine) string {
-	return human.Clip(grid.CleanFor(s.Alias.Of(m.Node()), pane.NameMax+1), pane.NameMax)
+	return human.Clip(s.NodeName(m.Node(), pane.NameMax+1), pane.NameMax)
 }
 
 // draw draws the row of a line: when, who, and what it means.

@@ -156,7 +156,7 @@ func (p *Servers) drawRow(c grid.Canvas, y int, s *pane.Scene, m *replay.Machine
 		c.Cut(lay.clock, y, clockW-1, theme.Soft, clockWords(m.AtBirth()))
 	}
 	if lay.unreached > 0 {
-		c.Cut(lay.unreached, y, unreachedW-1, theme.Ink, grid.Clean(s.Alias.In(strings.Join(state.Unreached, ", "))))
+		c.Cut(lay.unreached, y, unreachedW-1, theme.Ink, s.Shown(strings.Join(state.Unreached, ", ")))
 	}
 }
 

@@ -38,7 +38,7 @@ const (
 func layOut(s *pane.Scene, w int) columns {
 	c := columns{label: 2, indent: 1}
 	for _, n := range s.View.Nodes() {
-		c.label = max(c.label, min(nameMax, grid.Width(grid.CleanFor(s.Alias.Of(n), nameMax))))
+		c.label = max(c.label, min(nameMax, grid.Width(s.NodeName(n, nameMax))))
 	}
 	c.label += 3
 	c.bar = w*45/100 + c.label - 5
@@ -104,7 +104,7 @@ func (t *Tree) drawRows(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 		}
 		if n != node {
 			node = n
-			c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(node), cols.label))
+			c.Cut(1, y, cols.label-2, theme.Strong, s.NodeName(node, cols.label))
 		}
 		if focused && line == t.list.At {
 			pane.MarkRow(c, y)
@@ -255,7 +255,7 @@ func (l labels) of(s *pane.Scene, m replay.MachineView) narrate.Label {
 	} else {
 		is.Label = narrate.LabelOf(s.View, m.Machine)
 	}
-	is.What, is.Detail = grid.Clean(s.Alias.In(is.What)), grid.Clean(s.Alias.In(is.Detail))
+	is.What, is.Detail = s.Shown(is.What), s.Shown(is.Detail)
 	if len(l) >= labelsMax {
 		clear(l)
 	}

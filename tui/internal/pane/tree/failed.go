@@ -70,7 +70,7 @@ func (r *roots) drawFailed(c grid.Canvas, s *pane.Scene, cols rootColumns, y, pl
 	w, _ := c.Size()
 	m, fate := r.failed.At(place)
 	told := cols.began + 2 + fateWidth
-	c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(m.Node), cols.label))
+	c.Cut(1, y, cols.label-2, theme.Strong, s.NodeName(m.Node, cols.label))
 	end := c.Right(cols.began, y, theme.Soft, strconv.FormatFloat(float64(m.Born)/1e9, 'f', 3, 64))
 	c.Cut(cols.label, y, end-cols.label-1, theme.Ink, grid.CleanFor(m.Label, w))
 	c.Text(cols.began+2, y, theme.Ink, fate)

@@ -241,11 +241,9 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	switch leader := s.View.Leader(); {
 	case r.fresh && leader != "" && s.Mode == pane.Live && !s.View.CutOff(leader):
-		drawOffers(c, head+shown+1, grid.CleanFor(s.Alias.Of(leader), nameMax), s.View.Timeline().App())
+		drawOffers(c, head+shown+1, s.NodeName(leader, nameMax), s.View.Timeline().App())
 	case r.fresh && shown == 0:
-		for y, line := range grid.Wrap(s.Alias.In(headlines.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0) {
-			c.Text(1, y, theme.Ink, line)
-		}
+		c.Lines(1, 0, theme.Ink, grid.Wrap(s.Alias.In(headlines.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0))
 	case shown == 0 && (r.group != failedGroup || r.failed.percent == 100):
 		c.Text(1, head, theme.Soft, "nothing yet")
 	}
@@ -287,7 +285,7 @@ func (r *roots) drawGroups(c grid.Canvas) {
 
 func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m replay.MachineView) {
 	w, _ := c.Size()
-	c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(m.Node()), cols.label))
+	c.Cut(1, y, cols.label-2, theme.Strong, s.NodeName(m.Node(), cols.label))
 	l := r.labels.of(s, m)
 	end := cols.began - 11
 	x := c.Cut(cols.label, y, end-cols.label, theme.Ink, l.What)

@@ -63,13 +63,13 @@ func (t *Tree) drawWait(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y i
 	}
 	from := cols.label + cols.indent
 	room := cols.bar - 1 - grid.Width(fault) - from
-	prefix, noun := bars.WaitsFor, grid.Clean(s.Alias.In(w.Noun()))
+	prefix, noun := bars.WaitsFor, s.Shown(w.Noun())
 	fits := func() bool { return grid.Fits(noun, room-len(prefix)) }
 	switch {
 	case s.Names && w.Operation() != nil:
 		noun = grid.Clean(w.Operation().Name())
 	case !fits():
-		noun = grid.Clean(s.Alias.In(w.ShortNoun()))
+		noun = s.Shown(w.ShortNoun())
 	default:
 		name = s.Alias.In(w.Name())
 	}

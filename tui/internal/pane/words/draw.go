@@ -50,10 +50,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		if i == p.now+p.cursor {
 			cursor = y
 		}
-		for _, row := range l.rows {
-			c.Line(textAt, y, style, row)
-			y++
-		}
+		y = c.Lines(textAt, y, style, l.rows)
 	}
 	if focused {
 		pane.MarkRow(c, cursor)
