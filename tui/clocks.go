@@ -50,13 +50,8 @@ func (d *display) showClocks() {
 	j := d.run().Join()
 	var b strings.Builder
 	for _, warning := range narrate.JoinWarnings(j) {
-		for i, line := range grid.Wrap(grid.Clean(warning), d.size.W-10, d.size.H) {
-			if i == 0 {
-				b.WriteString("! " + line + "\n")
-			} else {
-				b.WriteString("  " + line + "\n")
-			}
-		}
+		lines := grid.Wrap(grid.Clean(warning), d.size.W-10, d.size.H)
+		b.WriteString("! " + strings.Join(lines, "\n  ") + "\n")
 	}
 	b.WriteString("\n" + narrate.JoinSummary(j, d.scene.End.Now()))
 	d.dialogs.showText("Servers and clocks", strings.TrimSpace(b.String()))

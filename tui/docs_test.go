@@ -28,7 +28,7 @@ func TestDocsGenerated(t *testing.T) {
 
 func docsPart(marker string) string {
 	if marker == "keys" {
-		return "\n" + keyTables([]keys.Map{{Name: "main keys", Bindings: mainKeys}, mouseActions}) + "\n"
+		return "\n" + keyTables([]keys.Map{mainKeys, mouseActions}) + "\n"
 	}
 	var names []string
 	for _, v := range cockpitVerbs().syntax() {

@@ -7,20 +7,20 @@ import (
 )
 
 // mainKeys are the keys that are enough for the main job. Each explanation fits one row of 80 columns.
-var mainKeys = []keys.Binding{
-	{Keys: []string{"w"}, Help: "send a write"},
-	{Keys: []string{"s"}, Help: "step to the next change"},
-	{Keys: []string{"f"}, Help: "run until what is selected has finished"},
-	{Keys: []string{"["}, Help: "go back one step"},
-	{Keys: []string{"space"}, Help: "run, or stop"},
-	{Keys: []string{"e"}, Help: "go to the next event that matters, like an election"},
-	{Keys: []string{"L"}, Help: "start load, and watch the cluster in real time"},
-	{Keys: []string{"x"}, Help: "inject a fault: crash, partition, slow disk, lost message"},
-	{Keys: []string{"X"}, Help: "inject a truncation of the log"},
-	{Keys: []string{"enter"}, Help: "open the row that the arrows select. backspace goes back"},
-	{Keys: []string{"i"}, Help: "inspect what is selected, with all its fields"},
-	{Keys: []string{":"}, Help: "type any command, with completion. To quit, press q"},
-}
+var mainKeys = keyTable{"main keys", []key{
+	{keys: "w", help: "send a write"},
+	{keys: "s", help: "step to the next change"},
+	{keys: "f", help: "run until what is selected has finished"},
+	{keys: "[", help: "go back one step"},
+	{keys: "space", help: "run, or stop"},
+	{keys: "e", help: "go to the next event that matters, like an election"},
+	{keys: "L", help: "start load, and watch the cluster in real time"},
+	{keys: "x", help: "inject a fault: crash, partition, slow disk, lost message"},
+	{keys: "X", help: "inject a truncation of the log"},
+	{keys: "enter", help: "open the row that the arrows select. backspace goes back"},
+	{keys: "i", help: "inspect what is selected, with all its fields"},
+	{keys: ":", help: "type any command, with completion. To quit, press q"},
+}}.doc()
 
 // displaced has the main keys that make room for a mode's own keys, by the name of its map.
 var displaced = map[string][]string{
@@ -45,7 +45,7 @@ func firstKeys(maps []keys.Map) keys.Map {
 	if mode.Name != timeKeys.name {
 		first.Bindings = slices.Clone(mode.Bindings)
 	}
-	for _, b := range mainKeys {
+	for _, b := range mainKeys.Bindings {
 		key := b.Keys[0]
 		works := slices.ContainsFunc(maps, func(m keys.Map) bool { return m.Verb(key) != "" })
 		if works && first.Verb(key) == "" && !slices.Contains(displaced[mode.Name], key) {

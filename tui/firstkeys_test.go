@@ -12,11 +12,11 @@ import (
 )
 
 func TestFirstPageOfHelp(t *testing.T) {
-	if len(mainKeys) != 12 {
-		t.Errorf("%d main keys, expected 12", len(mainKeys))
+	if len(mainKeys.Bindings) != 12 {
+		t.Errorf("%d main keys, expected 12", len(mainKeys.Bindings))
 	}
 	c := settled(t).keys("?")
-	for _, b := range slices.Concat(mainKeys, mouseActions.Bindings) {
+	for _, b := range slices.Concat(mainKeys.Bindings, mouseActions.Bindings) {
 		c.shows(b.Help)
 	}
 	c.hides("suspend raftscope")

@@ -2,9 +2,11 @@ package tui
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
+	"raftscope/internal/script/lesson"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"
@@ -176,7 +178,7 @@ func (st *status) lessonKeys() (all []hint) {
 	case w.Hurrying() && st.busy:
 		return hints("q")
 	case st.stage.Answering():
-		all = append(hintsOf(walk.AnswerKeys(st.stage.Question())), hint{"tab", "look around"})
+		all = append(answerKeys(st.stage.Question()), hint{"tab", "look around"})
 	case st.stage.Question() != nil:
 		all = append(all, hint{"space", "back to the question"}, hintFor("tab"))
 	case st.stage.Task() != nil:
@@ -202,6 +204,21 @@ func (st *status) lessonKeys() (all []hint) {
 		all = append(all, turnPage)
 	}
 	return append(all, hints("q r w x")...)
+}
+
+// answerKeys returns the keys that answer a question.
+func answerKeys(q *lesson.Question) []hint {
+	digits := fmt.Sprint("1–", len(q.Choices))
+	if len(q.Choices) == 10 { // the last one has the key 0
+		digits = "0–9"
+	}
+	switch q.Form {
+	case lesson.Number:
+		return []hint{{"0–9", "type a number"}, {"enter", "answer"}}
+	case lesson.Order:
+		return []hint{{digits, "in order"}, {"backspace", "undo"}}
+	}
+	return []hint{{digits + " or enter", "answer"}}
 }
 
 // drawHints draws as many keys as fit before column end.
@@ -245,7 +262,7 @@ func hints(names string) []hint {
 	return all
 }
 
-// hintsOf returns the hints for the keys of a dialog or a page.
+// hintsOf returns the hints for the keys of a dialog.
 func hintsOf(bindings []keys.Binding) (all []hint) {
 	for _, b := range bindings {
 		all = append(all, hint{b.Keys[0], b.Short})

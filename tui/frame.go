@@ -49,6 +49,11 @@ type drawnFrom struct {
 	focused      bool
 }
 
+func (d *display) drawnFrom(p pane.Pane, at grid.Rect, focused bool) drawnFrom {
+	s := d.scene
+	return drawnFrom{s.View.Events(), s.Last.Events(), s.Version, p.Version(), d.view, at.W, at.H, focused}
+}
+
 // shape returns everything that the layout depends on.
 func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
@@ -172,10 +177,7 @@ func (d *display) drawPane(last *drawn, p pane.Pane, at grid.Rect, focused bool)
 	if at.Empty() {
 		return
 	}
-	from := drawnFrom{
-		events: d.scene.View.Events(), last: d.scene.Last.Events(), scene: d.scene.Version, pane: p.Version(),
-		view: d.view, w: at.W, h: at.H, focused: focused,
-	}
+	from := d.drawnFrom(p, at, focused)
 	if last.from != from {
 		last.grid.Resize(at.W, at.H)
 		p.Draw(last.grid.All(), d.scene, focused)

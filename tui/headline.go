@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/survey"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -27,10 +26,8 @@ type headline struct {
 
 // headlineFrom is everything that a headline depends on.
 type headlineFrom struct {
-	events, last, w, h int
-	scene, pane        uint64
-	view               view
-	bug                string
+	drawnFrom
+	bug string
 }
 
 // headlineRows is the largest number of rows of a headline.
@@ -42,7 +39,7 @@ const heightLongHeadline = 20
 // headline returns the headline of the current view.
 func (d *display) headline(bug bugView) *headline {
 	h := &d.frame.headline
-	from := headlineFrom{d.scene.View.Events(), d.scene.Last.Events(), d.size.W, d.size.H, d.scene.Version, d.panes.views[d.view].Version(), d.view, bug.headline(d.view)}
+	from := headlineFrom{d.drawnFrom(d.panes.views[d.view], d.size, false), bug.headline(d.view)}
 	if h.from == from {
 		return h
 	}
@@ -134,8 +131,8 @@ func (d *display) stuckBehindSubject() string {
 	if m := v.Machine(d.scene.Subject); !m.Known() || m.Open() || !catalog.IsCall(m.Kind().Model()) {
 		return ""
 	}
-	if known.timeline != v.Timeline() || known.events != v.Events() || known.now != v.Now() {
-		*known = worstStuck{timeline: v.Timeline(), events: v.Events(), now: v.Now()}
+	if known.at != v {
+		*known = worstStuck{at: v}
 		if wrong := survey.StateAt(v).Wrong(v).Of(survey.Stuck, survey.Overdue); len(wrong) > 0 {
 			known.line = "Stuck: " + wrong[0].Line + "."
 		} else if all := narrate.Shipments(v, ""); len(all) > 0 {
@@ -147,10 +144,8 @@ func (d *display) stuckBehindSubject() string {
 
 // worstStuck is the last result of stuckBehindSubject, and the moment that it is about.
 type worstStuck struct {
-	timeline *replay.Timeline
-	events   int
-	now      sm.Time
-	line     string
+	at   replay.View
+	line string
 }
 
 // height returns the number of rows that the headline needs.

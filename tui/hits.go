@@ -76,13 +76,12 @@ func (m *Model) searchFor(text string) tea.Cmd {
 	began := m.hits.began
 	m.Moment, m.subjects.chosen, m.subjects.roots = began.moment, began.chosen, began.roots
 	m.look()
+	m.hits = &hits{began: began}
 	if m.paging.waits(m.neededSubject()) {
-		m.hits = &hits{began: began}
 		return m.whenLoaded(func() tea.Cmd { return m.searchFor(text) })
 	}
 	m.scene.Choose(began.selected)
 	f, err := m.Run.ParseFilter(text)
-	m.hits = &hits{began: began}
 	var wrong *words.Error
 	if errors.As(err, &wrong) {
 		m.hits.problem = wrong.Message()

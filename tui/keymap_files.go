@@ -94,11 +94,10 @@ func startServers(m *Model) tea.Cmd {
 		return nil
 	}
 	m.display.files.starting = true
-	return guarded(func() tea.Msg {
+	return offload(func() func() {
 		err := start(keep)
-		return resumeMsg(func() tea.Cmd {
+		return func() {
 			m.display.files.starting, m.quits = false, !m.message.fail(err)
-			return nil
-		})
+		}
 	})
 }

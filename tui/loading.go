@@ -9,9 +9,6 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// loadedMsg says that reading the recording has ended.
-type loadedMsg struct{ err error }
-
 // smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording, so they do
 // the same however early they come.
 const smallRecording = 2 << 20
@@ -25,21 +22,25 @@ func (m *Model) load() tea.Cmd {
 		size := m.src.Loading().Size
 		m.awaitsFile = 0 < size && size <= smallRecording
 	}
-	return tea.Batch(guarded(func() tea.Msg { return loadedMsg{m.src.Load(m.ctx)} }), m.frames())
+	read := offload(func() func() {
+		err := m.src.Load(m.ctx)
+		return func() { m.onLoaded(err) }
+	})
+	return tea.Batch(read, m.frames())
 }
 
 // onLoaded records how reading ended.
-func (m *Model) onLoaded(msg loadedMsg) {
+func (m *Model) onLoaded(err error) {
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}
 	m.dbg.Reading = false
 	switch {
-	case msg.err != nil && m.ctx.Err() == nil && m.Run.Events() == 0 && m.src.QuitIfEmpty:
+	case err != nil && m.ctx.Err() == nil && m.Run.Events() == 0 && m.src.QuitIfEmpty:
 		m.quits = true
-	case msg.err != nil && m.ctx.Err() == nil:
-		m.loading.Err = msg.err
-		m.message.fail(fmt.Errorf("cannot read the rest of the recording: %w", msg.err))
+	case err != nil && m.ctx.Err() == nil:
+		m.loading.Err = err
+		m.message.fail(fmt.Errorf("cannot read the rest of the recording: %w", err))
 	case len(m.loading.Damage.Reasons()) > 0:
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}

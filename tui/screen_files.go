@@ -70,10 +70,7 @@ func (d *display) readFiles(ctx context.Context, g *message) tea.Cmd {
 	}
 	var all []tea.Cmd
 	for _, job := range d.files.view.Jobs(ctx) {
-		all = append(all, guarded(func() tea.Msg {
-			done := job()
-			return resumeMsg(func() tea.Cmd { done(); return nil })
-		}))
+		all = append(all, offload(job))
 	}
 	if !d.dialogs.searching() && d.onFiles() {
 		if text, err := d.files.view.News(); !g.fail(err) {

@@ -3,7 +3,6 @@ package tui
 import (
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/story"
 	"raftscope/tui/internal/theme"
@@ -45,12 +44,12 @@ func (d *display) followStory() {
 }
 
 // storyKeys explains the keys that mean something else in a derived run. In the help, they take the place of those for the cluster.
-var storyKeys = keys.Map{Name: "server logs", Bindings: []keys.Binding{
-	{Verb: "backspace", Keys: []string{"backspace"}, Help: "show the findings"},
-	{Verb: pane.Open, Keys: []string{"enter"}, Help: "show the lines around a finding, or only those of a server"},
-	{Verb: "tab", Keys: []string{"tab"}, Help: "select a server, to see its clock and its files"},
-	{Verb: ":", Keys: []string{":"}, Help: "type a command. :save FILE writes a recording, with the findings"},
-}}
+var storyKeys = keyTable{"server logs", []key{
+	{keys: "backspace", help: "show the findings"},
+	{keys: "enter", help: "show the lines around a finding, or only those of a server"},
+	{keys: "tab", help: "select a server, to see its clock and its files"},
+	{keys: ":", help: "type a command. :save FILE writes a recording, with the findings"},
+}}.doc()
 
 func (s logsScreen) likelyKeys(d *display, st *status) []hint {
 	findings, servers := hint{"backspace", "findings"}, hint{"tab", "servers"}

@@ -71,16 +71,15 @@ func (m *Model) askSource() tea.Cmd {
 	ctx, cancel := context.WithCancel(m.ctx)
 	*p = peeking{q, m.clock.Now(), cancel}
 	target := m.src.Target
-	return guarded(func() tea.Msg {
+	return offload(func() func() {
 		answer := peek.Ask(ctx, target, q)
-		return resumeMsg(func() tea.Cmd {
+		return func() {
 			if ctx.Err() == nil {
 				p.stop()
 				s.Source = answer
 				s.Touch()
 			}
-			return nil
-		})
+		}
 	})
 }
 

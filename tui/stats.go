@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"runtime"
+	"slices"
 	"time"
 )
 
@@ -78,11 +79,8 @@ func (s *stats) queued(n int) { s.waiting = max(s.waiting, n) }
 
 func (s *stats) write(w io.Writer, m *Model) {
 	n := min(s.count, viewsMax)
-	p50, p99 := quantiles(append([]time.Duration(nil), s.views[:n]...))
-	allocs := uint64(0)
-	if s.sampled > 0 {
-		allocs = s.allocs / s.sampled
-	}
+	p50, p99 := quantiles(slices.Clone(s.views[:n]))
+	allocs := s.allocs / max(1, s.sampled)
 	var mem runtime.MemStats
 	runtime.ReadMemStats(&mem)
 	t := m.Run

@@ -195,15 +195,6 @@ func (u *subjects) openLists(s *pane.Scene, from view, w *watch) {
 	u.trail[len(u.trail)-1].closesLists, u.roots, w.lists = !w.lists, true, true
 }
 
-// back returns the previous subject, and forgets it. ok is false if there is none.
-func (u *subjects) back() (to stop, ok bool) {
-	n := len(u.trail)
-	if n > 0 {
-		to, u.trail = u.trail[n-1], u.trail[:n-1]
-	}
-	return to, n > 0
-}
-
 // follow keeps the subject up to date.
 func (m *Model) follow() {
 	if m.dbg.Window.Lacks(m.neededSubject()) { // no other one may take its place meanwhile
@@ -279,14 +270,16 @@ func (m *Model) back() {
 		m.jump(m.display.showFindings(m.Run))
 		return
 	}
-	to, ok := m.subjects.back()
-	if !ok {
+	last := len(m.subjects.trail) - 1
+	if last < 0 {
 		m.watch.lists = m.display.showsLive()
 		m.display.view, m.subjects.roots = viewTree, true
 		m.follow()
 		m.display.enter(regionSubject)
 		return
 	}
+	to := m.subjects.trail[last]
+	m.subjects.trail = m.subjects.trail[:last]
 	m.watch.lists = m.watch.lists && !to.closesLists
 	if to.from != nil {
 		m.travelFor(*to.from, m.scene.Unmoved)

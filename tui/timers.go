@@ -70,17 +70,16 @@ func (r *timerReader) read(ctx context.Context, target source.Target, s *pane.Sc
 	}
 	at := s.View
 	r.asked, r.when, r.busy = at, r.clock.Now(), true
-	return guarded(func() tea.Msg {
+	return offload(func() func() {
 		all, err := peek.Timers(ctx, target, at)
-		return resumeMsg(func() tea.Cmd {
+		return func() {
 			if r.busy = false; err != nil {
 				r.failed = at.Timeline()
 			} else if at.Timeline() == r.run {
 				maps.Copy(s.Readings, all)
 				s.Touch()
 			}
-			return nil
-		})
+		}
 	})
 }
 

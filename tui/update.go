@@ -75,8 +75,6 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		}
 	case hitsMsg:
 		cmd = m.onHits(msg)
-	case loadedMsg:
-		m.onLoaded(msg)
 	case resumeMsg:
 		cmd = msg()
 	case panicMsg:

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"slices"
 	"time"
-
-	"raftscope/tui/internal/keys"
 )
 
 // This file has what is different if the cluster runs on the wall clock. It never stops, and its run
@@ -33,10 +31,10 @@ func (m *Model) followWallClock() {
 }
 
 // wallKeys explains the keys that mean something else on the wall clock.
-var wallKeys = keys.Map{Name: "wall clock", Bindings: []keys.Binding{
-	{Verb: "[", Keys: []string{"["}, Help: "look at the past. The cluster keeps running, and s, f, e and space only work there"},
-	{Verb: "end", Keys: []string{"end"}, Help: "return to the present, the only moment at which you can act"},
-}}
+var wallKeys = keyTable{"wall clock", []key{
+	{keys: "[", help: "look at the past. The cluster keeps running, and s, f, e and space only work there"},
+	{keys: "end", help: "return to the present, the only moment at which you can act"},
+}}.doc()
 
 // likelyWallKeys returns the keys for the last row, in the present.
 func likelyWallKeys() []hint {

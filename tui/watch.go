@@ -90,14 +90,13 @@ func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 		return nil
 	}
 	w.busy = true
-	return guarded(func() tea.Msg {
+	return offload(func() func() {
 		f := w.window.At(v)
-		return resumeMsg(func() tea.Cmd {
+		return func() {
 			if w.busy = false; s.Traffic == old { // else the clock has stopped, or the view has gone
 				w.showFigures(s, f)
 			}
-			return nil
-		})
+		}
 	})
 }
 

@@ -38,7 +38,7 @@ func keyBlocks(maps []keys.Map) (all []helpBlock) {
 		}
 		b := helpBlock{head: grid.Clean(m.Name)}
 		for _, k := range m.Bindings {
-			b.entries = append(b.entries, helpEntry{grid.Clean(k.Plain()), theme.Strong, grid.Clean(k.Help)})
+			b.entries = append(b.entries, helpEntry{grid.Clean(strings.Join(k.Keys, ", ")), theme.Strong, grid.Clean(k.Help)})
 		}
 		all = append(all, b)
 	}

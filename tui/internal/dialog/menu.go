@@ -70,7 +70,7 @@ var menuKeys = keys.Map{Name: "menu", Bindings: []keys.Binding{
 // widthAtFirst is the width of a menu until it is drawn.
 const widthAtFirst = 78
 
-// NewMenu returns a menu of one or more pages.
+// NewMenu returns a menu of one or more pages. Each must have a choice.
 func NewMenu(pages ...Page) *Menu {
 	d := &Menu{pages: pages}
 	d.show(0, pages[0].First)
@@ -79,11 +79,7 @@ func NewMenu(pages ...Page) *Menu {
 
 // turn shows the next page, or the previous one if by is -1. The cursor stays on the same action.
 func (d *Menu) turn(by int) {
-	key := ""
-	if len(d.items()) > 0 {
-		key = d.items()[d.at].Key
-	}
-	d.show((d.page+by+len(d.pages))%len(d.pages), key)
+	d.show((d.page+by+len(d.pages))%len(d.pages), d.items()[d.at].Key)
 }
 
 // show shows a page, and marks the choice with a key. If there is none, it marks the first possible one.
@@ -117,13 +113,12 @@ func (d *Menu) Key(key, _ string) Result {
 	if v == "" && d.openMenuWith(key) {
 		return Result{}
 	}
-	if v == "do" && len(d.items()) > 0 {
-		return d.press(d.at)
-	}
 	switch v {
+	case "do":
+		return d.press(d.at)
 	case "edit":
-		if len(d.items()) > 0 && d.items()[d.at].Command != "" {
-			return Result{Close: true, Action: pane.Prompt{Text: d.items()[d.at].Command}}
+		if command := d.items()[d.at].Command; command != "" {
+			return Result{Close: true, Action: pane.Prompt{Text: command}}
 		}
 	case "close":
 		if d.from == nil {

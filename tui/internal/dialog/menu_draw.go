@@ -216,11 +216,7 @@ func (d *Menu) drawItems(c grid.Canvas) {
 // drawFoot draws the command of the marked item, and what it does.
 func (d *Menu) drawFoot(c grid.Canvas) {
 	w, _ := c.Size()
-	items := d.items()
-	if len(items) == 0 {
-		return
-	}
-	it, style := &items[d.at], theme.Soft
+	it, style := &d.items()[d.at], theme.Soft
 	if it.Refused != "" {
 		style = theme.Ink
 	}

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/hunt/search"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -70,19 +71,12 @@ type group struct {
 	style grid.Style
 }
 
-// groupFrom returns the group that begins with a kind.
-func groupFrom(kind string) (g group, ok bool) {
-	switch catalog.ByName(kind) {
-	case catalog.Exec:
-		return group{"calls", theme.CPU}, true
-	case catalog.Entry:
-		return group{"storage", theme.Disk}, true
-	case catalog.AppendRPC:
-		return group{"messages", theme.Net}, true
-	case catalog.Replication:
-		return group{"roles", theme.Soft}, true
-	}
-	return g, false
+// groupFrom has the group that begins with a kind.
+var groupFrom = map[*sm.Kind]group{
+	catalog.Exec:        {"calls", theme.CPU},
+	catalog.Entry:       {"storage", theme.Disk},
+	catalog.AppendRPC:   {"messages", theme.Net},
+	catalog.Replication: {"roles", theme.Soft},
 }
 
 const (
@@ -138,7 +132,7 @@ func (m heatMap) drawBlock(c grid.Canvas, faults []string, cellWidth int) {
 	style := theme.Ink
 	for i, kind := range m.kinds {
 		x := faultWidth + i*cellWidth
-		if g, ok := groupFrom(kind); ok {
+		if g, ok := groupFrom[catalog.ByName(kind)]; ok {
 			style = g.style
 			c.Text(x, 0, theme.Soft, g.title)
 		}

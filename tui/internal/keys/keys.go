@@ -49,6 +49,3 @@ func (b Binding) Shown() string {
 	}
 	return strings.Join(out, " ")
 }
-
-// Plain returns the keys of a binding by name, for screens without arrows: "j, down".
-func (b Binding) Plain() string { return strings.Join(b.Keys, ", ") }

@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
@@ -144,20 +143,4 @@ func (s Stage) HowToAnswer() Say {
 		return "to answer, press the numbers of all steps, in the order in which they happen"
 	}
 	return "to answer, press the number of a choice"
-}
-
-// AnswerKeys returns the keys that answer a question, for the last row.
-func AnswerKeys(q *lesson.Question) []keys.Binding {
-	key := func(name, does string) keys.Binding { return keys.Binding{Keys: []string{name}, Short: does} }
-	digits := fmt.Sprint("1–", len(q.Choices))
-	if len(q.Choices) == len(choiceKeys) {
-		digits = "0–9"
-	}
-	switch q.Form {
-	case lesson.Number:
-		return []keys.Binding{key("0–9", "type a number"), key("enter", "answer")}
-	case lesson.Order:
-		return []keys.Binding{key(digits, "in order"), key("backspace", "undo")}
-	}
-	return []keys.Binding{key(digits+" or enter", "answer")}
 }

@@ -36,9 +36,9 @@ var Keys = keys.Map{Name: "source", Bindings: []keys.Binding{
 	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "scroll it up"},
 }}
 
-// follow moves the cursors into the scene's answer, and returns the chosen place, or nil. After a step, the cursor stays
+// Chosen moves the cursors into the scene's answer, and returns the chosen place, or nil. After a step, the cursor stays
 // on its goroutine, or goes to the latest line.
-func (p *Pane) follow(s *pane.Scene) *peek.Place {
+func (p *Pane) Chosen(s *pane.Scene) *peek.Place {
 	a, old, was := s.Source, p.answer, p.place()
 	if p.answer = a; a == old || a == nil {
 		return p.place()
@@ -71,7 +71,7 @@ func (p *Pane) place() *peek.Place {
 
 // Headline implements pane.View.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
-	switch at := p.follow(s); {
+	switch at := p.Chosen(s); {
 	case at != nil:
 		return narrate.Headline{Text: at.Sentence}
 	case s.Source != nil && s.Source.Machine != 0 && s.Mode == pane.Live && s.View.Timeline().WallClock():
@@ -84,7 +84,7 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 
 // Enter implements pane.Pane. If nothing is selected, it selects the node that the view shows instead.
 func (p *Pane) Enter(s *pane.Scene) pane.Action {
-	p.follow(s)
+	p.Chosen(s)
 	if node := s.Topic().Node; node != "" {
 		return pane.SelectNode(s.View, node)
 	}
@@ -94,7 +94,7 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	p.Touch()
-	switch at := p.follow(s); {
+	switch at := p.Chosen(s); {
 	case v == pane.Fold:
 		return p.turn(s, -1)
 	case v == pane.Unfold:
@@ -117,7 +117,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 // Click implements pane.Pane.
 func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
 	p.Touch()
-	switch at, l := p.follow(s), &p.layout; {
+	switch at, l := p.Chosen(s), &p.layout; {
 	case l.tabs.Contains(x, y):
 		return p.clickTab(s, x)
 	case at == nil:
@@ -140,7 +140,7 @@ func (p *Pane) Wheel(lines int, _ *pane.Scene) pane.Action {
 
 // Copy implements pane.Pane. It returns the headline and the stack.
 func (p *Pane) Copy(s *pane.Scene) string {
-	at := p.follow(s)
+	at := p.Chosen(s)
 	if at == nil {
 		return ""
 	}
@@ -150,6 +150,3 @@ func (p *Pane) Copy(s *pane.Scene) string {
 	}
 	return strings.Join(lines, "\n")
 }
-
-// Chosen returns the place under the cursor, or nil.
-func (p *Pane) Chosen(s *pane.Scene) *peek.Place { return p.follow(s) }

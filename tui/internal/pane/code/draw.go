@@ -12,7 +12,7 @@ import (
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.layout = arrange(c.Size())
-	at, l := p.follow(s), &p.layout
+	at, l := p.Chosen(s), &p.layout
 	p.drawTabs(c.Sub(l.tabs), s)
 	if at == nil {
 		if focused {

@@ -38,12 +38,10 @@ type place struct {
 
 // drawnFrom is everything that a picture depends on, besides its lanes.
 type drawnFrom struct {
-	timeline *replay.Timeline
-	events   int
-	now      sm.Time
-	moved    bool
-	cursor   place
-	h        int
+	view   replay.View
+	moved  bool
+	cursor place
+	h      int
 }
 
 const verbGo keys.Verb = "go here"
@@ -101,7 +99,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 // layout returns the picture for a scene. It only reads the events around the cursor.
 func (p *Pane) layout(s *pane.Scene) *picture {
 	fit := lanes(s, p.w, p.scrolled)
-	is := drawnFrom{s.View.Timeline(), s.View.Events(), s.View.Now(), p.moved, p.cursor, p.h}
+	is := drawnFrom{s.View, p.moved, p.cursor, p.h}
 	if p.picture != nil && p.from == is && slices.Equal(fit, p.picture.lanes) {
 		return p.picture
 	}
