@@ -88,7 +88,7 @@ func TestBranchesThatCannotRunSurviveSaving(t *testing.T) {
 		if err := s.Save(t.Context(), save.InvestigationOf(c.run), path, true); err != nil {
 			t.Fatal(err)
 		}
-		got, said := save.InventoryAt(filepath.Join(dir, c.wantIn)), s.work.takeRemarks()
+		got, said := save.InventoryAt(filepath.Join(dir, c.wantIn)), s.remarks
 		if got.String() != stored.Inventory().String() || len(said) != 1 {
 			t.Errorf("%s: %s has %q, and the cockpit says %q", name, c.wantIn, got, said)
 		}

@@ -28,9 +28,10 @@ type Saver struct {
 	payload recorder.Payload
 	work    work
 
-	busy  sync.Mutex // held while it works
-	says  []string   // how to open each file
-	owned []ownFile  // see own; only a task uses it
+	busy    sync.Mutex // held while it works
+	says    []string   // how to open each file
+	owned   []ownFile  // see own; only a task uses it
+	remarks []string   // about overwritten files; a task adds them, and its commit takes them
 }
 
 // Opened is the recording that a cockpit shows. It is zero if there is none.
@@ -175,7 +176,7 @@ func (s *Saver) payloadWarning(what string) string {
 
 // remark says what became of an overwritten file, both in the cockpit and after it.
 func (s *Saver) remark(text string) {
-	s.work.addRemark(text)
+	s.remarks = append(s.remarks, text)
 	s.saved(text + ".")
 }
 

@@ -66,9 +66,10 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 			d.markSaved(all)
 			text, incomplete := savedText(all, c, d.saver.Redacts())
 			if text != "" {
-				for _, remark := range d.saver.work.takeRemarks() {
+				for _, remark := range d.saver.remarks {
 					text = human.Sentence(text) + " " + remark
 				}
+				d.saver.remarks = nil
 			}
 			return text, cmp.Or(err, incomplete)
 		}

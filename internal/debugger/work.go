@@ -23,9 +23,8 @@ type work struct {
 	failing     bool  // the last autosave failed
 	unreported  error // why, until the cockpit has seen it
 
-	gone    removals
-	saves   map[string]save.Investigation // what the user has last saved to each path, without the runs
-	remarks []string                      // until the cockpit has seen them
+	gone  removals
+	saves map[string]save.Investigation // what the user has last saved to each path, without the runs
 }
 
 // removals are what the user has removed on purpose. Saving over a file does not bring them back.
@@ -75,20 +74,6 @@ func (w *work) keep(now save.Investigation) (err error) {
 	}
 	err, w.unreported = w.unreported, nil
 	return err
-}
-
-// takeRemarks says what became of the notes and branches in the files that were overwritten since the last call.
-func (w *work) takeRemarks() (all []string) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	all, w.remarks = w.remarks, nil
-	return all
-}
-
-func (w *work) addRemark(text string) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.remarks = append(w.remarks, text)
 }
 
 func (w *work) removals() removals {
