@@ -29,7 +29,7 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
 		return nil
 	case l.timeline.Contains(at.X, at.Y):
-		return m.act(m.display.panes.timeline.Click(at.X - l.timeline.X))
+		return m.act(m.display.panes.timeline.Click(at.X))
 	case l.header.Contains(at.X, at.Y):
 		for v := viewsEnd - 1; v >= viewTree; v-- {
 			if at.X >= m.display.frame.views[v] {
@@ -90,7 +90,7 @@ func (m *Model) onDrag(at tea.Mouse) tea.Cmd {
 		m.display.frame.stale = false
 		return nil
 	}
-	return m.act(m.display.panes.timeline.Click(at.X - m.display.layout.timeline.X))
+	return m.act(m.display.panes.timeline.Click(at.X))
 }
 
 // wheelLines is the number of lines per turn of the wheel.

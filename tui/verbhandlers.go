@@ -92,7 +92,7 @@ func selectMachine(m *Model, id sm.ID) {
 }
 
 func zoomCommand(m *Model, then sequel) tea.Cmd {
-	m.display.zoom = !m.display.zoom
+	zoomKey(m)
 	return then()
 }
 

@@ -61,17 +61,15 @@ const (
 	verbSuspend  keys.Verb = "suspend"
 )
 
-// keyMap returns the keys of the screen. Those of pane.Motion work too.
-func keyMap() *keys.Map {
-	return &keys.Map{Name: "raftscope explore", Bindings: []keys.Binding{
-		{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "stop"},
-		{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose"},
-		{Verb: pane.PageDown, Keys: []string{"space"}, Short: "more"},
-		{Verb: verbFollow, Keys: []string{"esc"}, Short: "follow shrinking"},
-		{Verb: verbCoverage, Keys: []string{"c"}, Short: "coverage"},
-		{Verb: verbSuspend, Keys: []string{"ctrl+z"}},
-	}}
-}
+// keyMap has the keys of the screen. Those of pane.Motion work too.
+var keyMap = keys.Map{Name: "raftscope explore", Bindings: []keys.Binding{
+	{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "stop"},
+	{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose"},
+	{Verb: pane.PageDown, Keys: []string{"space"}, Short: "more"},
+	{Verb: verbFollow, Keys: []string{"esc"}, Short: "follow shrinking"},
+	{Verb: verbCoverage, Keys: []string{"c"}, Short: "coverage"},
+	{Verb: verbSuspend, Keys: []string{"ctrl+z"}},
+}}
 
 // model is the screen as a Bubble Tea model.
 type model struct {
@@ -145,7 +143,7 @@ func (m *model) poll() tea.Cmd {
 }
 
 func (m *model) onKey(key string) tea.Cmd {
-	switch keyMap().Verb(key) {
+	switch keyMap.Verb(key) {
 	case verbQuit:
 		return tea.Quit
 	case verbSuspend:

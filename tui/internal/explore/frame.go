@@ -117,7 +117,7 @@ func drawBar(c grid.Canvas, x, y, w int, s grid.Style, share float64) {
 func (m *model) drawKeys(c grid.Canvas, beside bool) {
 	w, _ := c.Size()
 	x, bugs := 1, len(m.now.Found) > 0 && (beside || !m.coverage)
-	for _, b := range keyMap().Bindings {
+	for _, b := range keyMap.Bindings {
 		switch {
 		case b.Verb == pane.Down && !bugs, b.Verb == pane.PageDown && m.parts < 2, b.Verb == verbFollow && !(m.chosen && bugs),
 			b.Verb == verbCoverage && beside, b.Short == "":

@@ -16,7 +16,7 @@ type Missing struct {
 func (m Missing) Headline(*Scene) narrate.Headline { return narrate.Headline{Text: m.Why} }
 
 // Draw implements Pane.
-func (m Missing) Draw(c grid.Canvas, _ *Scene, _ bool) { c.Clear() }
+func (m Missing) Draw(grid.Canvas, *Scene, bool) {}
 
 // Do implements Pane.
 func (m Missing) Do(keys.Verb, *Scene) Action { return nil }

@@ -10,7 +10,7 @@ import (
 // words. It keeps its own scrolling and folding. What is selected is in the Scene, and panes
 // change it with an Action.
 type Pane interface {
-	// Draw draws the pane. The cockpit calls it only if the scene, the size or the
+	// Draw draws the pane on a blank canvas. The cockpit calls it only if the scene, the size or the
 	// Version has changed. If focused is set, the pane marks exactly one row with
 	// theme.Cursor and grid.Selected: the one that keys act on.
 	Draw(c grid.Canvas, s *Scene, focused bool)

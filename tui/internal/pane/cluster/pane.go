@@ -25,7 +25,6 @@ func (p *Pane) Move(*replay.Timeline) { p.logs, p.nodes = entries.Logs{}, nil }
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	c.Clear()
 	w, h := c.Size()
 	if w <= 0 || h <= 0 {
 		return

@@ -157,6 +157,7 @@ func BenchmarkDraw(b *testing.B) {
 					if v, ok := p.(pane.View); ok {
 						v.Headline(s)
 					}
+					g.Clear()
 					p.Draw(g.All(), s, true)
 				}
 			})

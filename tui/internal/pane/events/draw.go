@@ -18,7 +18,6 @@ const headRows = 1
 
 // Draw implements pane.Pane.
 func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	c.Clear()
 	p.follow(s)
 	p.focused = focused
 	w, h := c.Size()

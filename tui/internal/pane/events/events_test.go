@@ -263,6 +263,7 @@ func BenchmarkDraw(b *testing.B) {
 			for i := 0; b.Loop(); i++ {
 				s.View = tl.At(tl.Events()/2 + i*7919%(tl.Events()/2))
 				p.Headline(s)
+				g.Clear()
 				p.Draw(g.All(), s, true)
 			}
 		})

@@ -97,7 +97,7 @@ func (p *View) entries() []section {
 		}
 		e := b.entries[row-b.start]
 		ref := entryRef{b.reader, e.Index}
-		l, text := p.entryCells(c, b.of, b.version, e), p.texts.of(ref)
+		l, text := p.entryCells(c, b.of, b.version, e), p.texts.known[ref]
 		if sizeEnd > 0 {
 			l = append(l, right(sizeEnd, theme.Ink, human.Bytes(int64(e.Size))))
 		}
@@ -120,13 +120,13 @@ func (p *View) entries() []section {
 func (p *View) distinct(b *block, row, w int) string {
 	const around, sharedMin = 3, 16 // rows, bytes
 	at := row - b.start
-	text := p.texts.of(entryRef{b.reader, b.entries[at].Index})
+	text := p.texts.known[entryRef{b.reader, b.entries[at].Index}]
 	if grid.Fits(text, w) || evidence.Find([]byte(text), p.search.found) >= 0 {
 		return text
 	}
 	shared := len(text)
 	for _, e := range b.entries[max(0, at-around):min(len(b.entries), at+around+1)] {
-		other, n := p.texts.of(entryRef{b.reader, e.Index}), 0
+		other, n := p.texts.known[entryRef{b.reader, e.Index}], 0
 		for n < min(len(text), len(other)) && text[n] == other[n] {
 			n++
 		}

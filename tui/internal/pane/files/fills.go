@@ -62,7 +62,7 @@ func (p *View) fills(s *evidence.Server, n int) section {
 		if all[i].Bytes == 0 {
 			return item{lines: rows[i : i+1]}
 		}
-		text := p.texts.of(ref)
+		text := p.texts.known[ref]
 		return item{
 			lines: []line{slices.Concat(rows[i], p.marked(x, p.w-1-x, text))},
 			words: []string{fmt.Sprintf("The largest one is entry %d:", ref.index), text},

@@ -48,7 +48,7 @@ type entryRef struct {
 
 // texts has the beginnings of the entries around the cursor.
 type texts struct {
-	known   map[entryRef]string // clean
+	known   map[entryRef]string // clean; missing until they have been read
 	around  string              // they begin shortly before this text, if they have it
 	reading bool
 }
@@ -57,9 +57,6 @@ const (
 	textMax  = 1000 // characters of an entry, enough for the band at the bottom
 	textsMax = 10_000
 )
-
-// of returns the text of an entry. It is empty until it has been read.
-func (t *texts) of(ref entryRef) string { return t.known[ref] }
 
 // readTexts returns the job for the texts that are missing around the cursor, or nil.
 func (p *View) readTexts(ctx context.Context) Job {

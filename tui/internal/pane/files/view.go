@@ -124,7 +124,6 @@ func (p *View) Headline(*pane.Scene) narrate.Headline {
 
 // Draw implements pane.Pane.
 func (p *View) Draw(c grid.Canvas, _ *pane.Scene, focused bool) {
-	c.Clear()
 	w, h := c.Size()
 	if p.h = h; w != p.w {
 		p.w = w

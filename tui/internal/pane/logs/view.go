@@ -37,7 +37,6 @@ func (p *View) Move(*replay.Timeline) {
 
 // Draw implements pane.Pane.
 func (p *View) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	c.Clear()
 	w, h := c.Size()
 	if w <= 0 || h <= 0 {
 		return

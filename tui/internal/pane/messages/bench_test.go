@@ -22,6 +22,7 @@ func BenchmarkDraw(b *testing.B) {
 			for i := 0; b.Loop(); i++ {
 				s.View = t.At(t.Events() - i%64)
 				p.Headline(s)
+				g.Clear()
 				p.Draw(g.All(), s, true)
 			}
 		})

@@ -29,6 +29,7 @@ func TestHostile(t *testing.T) {
 			p.Copy(s)
 			p.Headline(s)
 			for _, focused := range []bool{true, false} {
+				g.Clear()
 				p.Draw(g.All(), s, focused)
 				marked := 0
 				for y := range h {

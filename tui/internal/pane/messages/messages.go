@@ -74,7 +74,6 @@ func (p *Pane) Move(*replay.Timeline) { p.from, p.picture = drawnFrom{}, nil }
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	c.Clear()
 	p.w, p.h = c.Size()
 	if p.w < timeWidth+1 || p.h < 2 {
 		return

@@ -24,7 +24,7 @@ func (d *drawing) drawTimes() {
 			d.c.Text(x+1, y, theme.Strong, "now")
 			before = ""
 			continue
-		case d.now >= 0 && i > d.now && i < d.past:
+		case i > d.now && i < d.past:
 			continue
 		}
 		sign, away := '+', d.rows[i].first-d.s.View.Now()

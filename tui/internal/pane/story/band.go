@@ -16,7 +16,6 @@ type Band struct{ *Story }
 
 // Draw implements pane.Pane.
 func (b Band) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
-	c.Clear()
 	server, line := s.Last.Newest(catalog.LoggedServer, s.Node), s.View.Newest(catalog.LoggedLine, "")
 	switch {
 	case s.Node != "" && server.Known():

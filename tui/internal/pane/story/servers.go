@@ -93,7 +93,6 @@ func (p *Servers) Span(s *pane.Scene, w int) (x, width int) {
 
 // Draw implements pane.Pane.
 func (p *Servers) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	c.Clear()
 	w, h := c.Size()
 	all, _ := ordered(s)
 	p.lay, p.height = p.arrange(s, w), max(1, h-1)

@@ -66,7 +66,6 @@ func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 
 // Draw implements pane.Pane.
 func (p *Story) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	c.Clear()
 	if p.listing {
 		p.findings.drawSelected(c, s)
 	} else {
