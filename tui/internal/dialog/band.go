@@ -60,5 +60,5 @@ func BandTop(c grid.Canvas) int {
 // hidden says in the hairline of a band how many rows are hidden. The band shows rows from
 // top on, and all is the total number.
 func hidden(c grid.Canvas, band grid.Rect, top, shown, all int) {
-	c.Right(band.X+band.W-1, band.Y-1, theme.Soft, pane.Hidden(top, all-top-shown))
+	pane.DrawHidden(c, band.X+band.W-1, band.Y-1, top, all-top-shown)
 }

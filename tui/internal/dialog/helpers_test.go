@@ -117,7 +117,29 @@ func mustBreak(t *testing.T, n int, text string) breaks.Break {
 
 // someMaps returns key maps of dialogs and panes.
 func someMaps() []keys.Map {
-	return []keys.Map{pane.Motion, promptKeys, textKeys}
+	return []keys.Map{pane.Motion, {Name: "prompt", Bindings: []keys.Binding{
+		{Keys: []string{"enter", "ctrl+j"}, Help: "run the line. If it has an error, you can fix it"},
+		{Keys: []string{"tab"}, Help: "insert the next word of the list, or the word that an error suggests"},
+		{Keys: []string{"shift+tab"}, Help: "insert the previous word of the list"},
+		{Keys: []string{"up"}, Help: "the previous line that starts like this one. After tab: the word above"},
+		{Keys: []string{"down"}, Help: "back to newer lines, or the word below"},
+		{Keys: []string{"ctrl+p"}, Help: "the previous line that starts like this one"},
+		{Keys: []string{"ctrl+n"}, Help: "back to newer lines"},
+		{Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Help: "close without doing anything"},
+		{Keys: []string{"right"}, Help: "at the end of the line: insert the selected word of the list, or the first one"},
+	}}, {Name: "text", Bindings: []keys.Binding{
+		{Keys: []string{"j", "down"}, Help: "down"},
+		{Keys: []string{"k", "up"}, Help: "up"},
+		{Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down"},
+		{Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
+		{Keys: []string{"g", "home"}, Help: "to the beginning"},
+		{Keys: []string{"G", "end"}, Help: "to the end"},
+		{Keys: []string{"l", "right"}, Help: "to the right"},
+		{Keys: []string{"h", "left"}, Help: "to the left"},
+		{Keys: []string{"/"}, Help: "show only the first line and those that contain a text"},
+		{Keys: []string{"y"}, Help: "copy the whole text"},
+		{Keys: []string{"esc", "q", "enter", "ctrl+c"}, Help: "close"},
+	}}}
 }
 
 // promptWith is NewPrompt for options that lack what a test is not about.

@@ -44,7 +44,8 @@ func TestKeys(t *testing.T) {
 		{"menu: another page", someMenu(), "tab h", Result{true, pane.Command{Line: "hold append n2"}}},
 		{"menu: another page keeps the mark", someMenu(), "tab enter", Result{true, pane.Command{Line: "cut n2 | n1 n3"}}},
 		{"menu: and back to the first", someMenu(), "tab tab m g", Result{true, pane.Command{Line: "snapshot n2"}}},
-		{"menu: close with q", someMenu(), "q", closes},
+		{"menu: nothing to choose", NewMenu(Page{}), "down enter :", Result{}},
+		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
 
 		{"quit: save", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
 		{"quit: another name", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
@@ -145,7 +146,7 @@ func TestClicks(t *testing.T) {
 }
 
 func TestKeyMaps(t *testing.T) {
-	for _, d := range []Dialog{someMenu(), NewQuit(debugger.SaveRequest{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", someVerbs, nil), promptWith("", PromptOptions{})} {
+	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(debugger.SaveRequest{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", someVerbs, nil), promptWith("", PromptOptions{})} {
 		for _, b := range d.Keys().Bindings {
 			if len(b.Keys) == 0 || b.Verb == "" {
 				t.Errorf("%s: %+v", d.Keys().Name, b)

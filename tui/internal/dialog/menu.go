@@ -70,7 +70,7 @@ var menuKeys = keys.Map{Name: "menu", Bindings: []keys.Binding{
 // widthAtFirst is the width of a menu until it is drawn.
 const widthAtFirst = 78
 
-// NewMenu returns a menu of one or more pages. Each must have a choice.
+// NewMenu returns a menu of one or more pages.
 func NewMenu(pages ...Page) *Menu {
 	d := &Menu{pages: pages}
 	d.show(0, pages[0].First)
@@ -79,7 +79,11 @@ func NewMenu(pages ...Page) *Menu {
 
 // turn shows the next page, or the previous one if by is -1. The cursor stays on the same action.
 func (d *Menu) turn(by int) {
-	d.show((d.page+by+len(d.pages))%len(d.pages), d.items()[d.at].Key)
+	key := ""
+	if len(d.items()) > 0 {
+		key = d.items()[d.at].Key
+	}
+	d.show((d.page+by+len(d.pages))%len(d.pages), key)
 }
 
 // show shows a page, and marks the choice with a key. If there is none, it marks the first possible one.
@@ -113,12 +117,13 @@ func (d *Menu) Key(key, _ string) Result {
 	if v == "" && d.openMenuWith(key) {
 		return Result{}
 	}
-	switch v {
-	case "do":
+	if v == "do" && len(d.items()) > 0 {
 		return d.press(d.at)
+	}
+	switch v {
 	case "edit":
-		if command := d.items()[d.at].Command; command != "" {
-			return Result{Close: true, Action: pane.Prompt{Text: command}}
+		if len(d.items()) > 0 && d.items()[d.at].Command != "" {
+			return Result{Close: true, Action: pane.Prompt{Text: d.items()[d.at].Command}}
 		}
 	case "close":
 		if d.from == nil {

@@ -216,7 +216,11 @@ func (d *Menu) drawItems(c grid.Canvas) {
 // drawFoot draws the command of the marked item, and what it does.
 func (d *Menu) drawFoot(c grid.Canvas) {
 	w, _ := c.Size()
-	it, style := &d.items()[d.at], theme.Soft
+	items := d.items()
+	if len(items) == 0 {
+		return
+	}
+	it, style := &items[d.at], theme.Soft
 	if it.Refused != "" {
 		style = theme.Ink
 	}

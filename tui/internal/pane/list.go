@@ -71,15 +71,16 @@ func MarkChoice(c grid.Canvas, x, y, w int) {
 	c.Mark(x, y, w, grid.Selected)
 }
 
-// Hidden returns the words on a hairline that say how many rows of a list have no room. It is empty if all have.
-func Hidden(above, below int) string {
+// DrawHidden says on a hairline, before column end, how many rows of a list have no room.
+func DrawHidden(c grid.Canvas, end, y, above, below int) {
+	var text string
 	switch {
 	case above > 0 && below > 0:
-		return " " + human.Thousands(above) + " above, " + human.Thousands(below) + " more "
+		text = " " + human.Thousands(above) + " above, " + human.Thousands(below) + " more "
 	case above > 0:
-		return " " + human.Thousands(above) + " above "
+		text = " " + human.Thousands(above) + " above "
 	case below > 0:
-		return " " + human.Thousands(below) + " more "
+		text = " " + human.Thousands(below) + " more "
 	}
-	return ""
+	c.Right(end, y, theme.Soft, text)
 }

@@ -135,7 +135,7 @@ func (p *View) Draw(c grid.Canvas, _ *pane.Scene, focused bool) {
 // DrawWords draws the band at the bottom, whose first row is a hairline. It is about the selected item.
 func (p *View) DrawWords(c grid.Canvas) {
 	w, h := c.Size()
-	c.Right(w-2, 0, theme.Soft, pane.Hidden(p.above, p.below))
+	pane.DrawHidden(c, w-2, 0, p.above, p.below)
 	all, y, style := p.selected().words, 1, theme.Ink
 	if len(all) == 0 {
 		all, style = p.page().words, theme.Soft
