@@ -22,11 +22,11 @@ var span = flag.Duration("span", time.Minute, "how long each cluster of a benchm
 // BenchmarkWorld measures a cluster of three that is idle, and one with ten writes per second.
 func BenchmarkWorld(b *testing.B) {
 	b.Run("idle", func(b *testing.B) {
-		measure(b, func(w *World, _ *node) { w.advance(*span) })
+		compare(b, func(w *World, _ *node) { w.advance(*span) })
 	})
 	b.Run("writes10", func(b *testing.B) {
 		const writes = 10
-		measure(b, func(w *World, leader *node) {
+		compare(b, func(w *World, leader *node) {
 			for i := range int(*span / time.Second * writes) {
 				w.request(leader, grammar.Write{Op: grammar.Set, Key: fmt.Sprintf("k%d", i%writes), Args: []string{"v"}}, false)
 				w.advance(time.Second / writes)
@@ -37,7 +37,7 @@ func BenchmarkWorld(b *testing.B) {
 
 // BenchmarkClients measures a cluster of three with 200 client calls per second.
 func BenchmarkClients(b *testing.B) {
-	measure(b, func(w *World, leader *node) {
+	compare(b, func(w *World, leader *node) {
 		c := grammar.DefaultClient()
 		c.Rate, c.Mix, c.Node = 200, grammar.Mix{Set: 80, Incr: 20}, leader.name
 		if err := w.startClient(c); err != nil {
@@ -47,20 +47,28 @@ func BenchmarkClients(b *testing.B) {
 	})
 }
 
-// measure runs a load on new clusters, and reports the median of how much faster than real time they run.
-func measure(b *testing.B, load func(w *World, leader *node)) {
-	var speeds []float64
-	for b.Loop() {
-		speeds = append(speeds, speed(b, grammar.DefaultCluster(), load))
+// compare runs a load on new clusters, with and without probes. It reports the medians of how much
+// faster than real time they run, and of the ratio. The two take turns, because a shared computer
+// changes its speed within seconds, and by more than the probes cost.
+func compare(b *testing.B, load func(w *World, leader *node)) {
+	var probed, bare, ratios []float64
+	for i := 0; b.Loop(); i++ {
+		speeds := map[bool]float64{}
+		for _, isBare := range []bool{i%2 == 0, i%2 != 0} {
+			speeds[isBare] = speed(b, grammar.DefaultCluster(), isBare, load)
+		}
+		probed, bare, ratios = append(probed, speeds[false]), append(bare, speeds[true]), append(ratios, speeds[false]/speeds[true])
 	}
-	slices.Sort(speeds)
-	b.ReportMetric(0, "ns/op") // it includes the election
-	b.ReportMetric(speeds[len(speeds)/2], "x-real")
+	median := func(all []float64) float64 { return slices.Sorted(slices.Values(all))[len(all)/2] }
+	b.ReportMetric(0, "ns/op") // it includes both clusters
+	b.ReportMetric(median(probed), "x-real")
+	b.ReportMetric(median(bare), "x-real-bare")
+	b.ReportMetric(median(ratios), "of-bare")
 }
 
 // speed returns how much faster than real time a cluster with a leader runs a load. The settings are
 // those of a debuggee.
-func speed(b *testing.B, c grammar.Cluster, load func(w *World, leader *node)) (factor float64) {
+func speed(b *testing.B, c grammar.Cluster, bare bool, load func(w *World, leader *node)) (factor float64) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	runtime.GC() // the garbage of the last cluster
@@ -70,7 +78,7 @@ func speed(b *testing.B, c grammar.Cluster, load func(w *World, leader *node)) (
 	}
 	defer datadir.Remove(dir)
 	Bubble(func() {
-		w := New(c, Options{Dir: dir, GC: true})
+		w := New(c, Options{Dir: dir, Bare: bare, GC: true})
 		defer w.Close()
 		w.advance(3 * time.Second)
 		leader := leading(w)

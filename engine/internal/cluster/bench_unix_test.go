@@ -61,7 +61,7 @@ func cpuTime() time.Duration {
 func costOfWrites(b *testing.B, name string, writes, rate int) (cost time.Duration) {
 	c := grammar.DefaultCluster()
 	c.App = name
-	speed(b, c, func(w *World, leader *node) {
+	speed(b, c, false, func(w *World, leader *node) {
 		began, random := cpuTime(), w.stream("benchmark")
 		for i := range writes {
 			write, err := w.app.adapt(grammar.Write{Op: grammar.Set, Key: fmt.Sprint("k", i%10), Args: []string{fmt.Sprint(i)}}, random)

@@ -111,7 +111,7 @@ func (w *World) recordForged(n *node, f *forge.Files) error {
 		verb = catalog.Copied
 	}
 	text := verb + n.name + ": " + f.Text
-	if n.lives == 0 {
+	if n.lives == 0 || w.opt.Bare {
 		w.buffer.Note(text)
 		return nil
 	}

@@ -132,25 +132,27 @@ func (w *World) newLife(n *node) *life {
 	if w.cfg.Wall {
 		returns = l.awaitObservers
 	}
-	l.probe = w.newProbe(n, probe.Options{
-		Address:   w.net.Address(n.name),
-		Device:    l.device.mode(),
-		ShowQuiet: !w.cfg.Quiet,
-		NoPreVote: w.cfg.PreVoteDisabled,
+	if !w.opt.Bare {
+		l.probe = w.newProbe(n, probe.Options{
+			Address:   w.net.Address(n.name),
+			Device:    l.device.mode(),
+			ShowQuiet: !w.cfg.Quiet,
+			NoPreVote: w.cfg.PreVoteDisabled,
 
-		ReplacedTo: n.replacedTo(),
+			ReplacedTo: n.replacedTo(),
 
-		Clock:         w.clock.at,
-		CommitTimeout: w.cfg.CommitTimeout,
+			Clock:         w.clock.at,
+			CommitTimeout: w.cfg.CommitTimeout,
 
-		OnReturn:   returns,
-		OnLead:     func() { w.leads(n) },
-		OnSnapshot: l.covered.Store,
-		BeginApply: l.beginApply,
-		WouldPanic: l.wouldPanic,
-	})
-	n.showChanges(l.probe)
-	l.showRelease()
+			OnReturn:   returns,
+			OnLead:     func() { w.leads(n) },
+			OnSnapshot: l.covered.Store,
+			BeginApply: l.beginApply,
+			WouldPanic: l.wouldPanic,
+		})
+		n.showChanges(l.probe)
+		l.showRelease()
+	}
 	l.showDisk(w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0)
 	l.endpoint = w.net.Endpoint(n.name, l.probe, l.dead)
 	l.endpoint.Awake, l.endpoint.Labels = l.awake, l.labels
@@ -243,8 +245,10 @@ func (l *life) start() error {
 		return fmt.Errorf("start raft on %s: %w", l.node.name, err)
 	}
 	l.raft = r
-	l.probe.Attach(peek.Inside(r, l.world.atRest))
-	r.RegisterObserver(l.probe.Observer())
+	if l.probe != nil {
+		l.probe.Attach(peek.Inside(r, l.world.atRest))
+		r.RegisterObserver(l.probe.Observer())
+	}
 	r.RegisterObserver(l.shutdownObserver())
 	if l.yields.Load() {
 		r.RegisterObserver(l.candidateObserver())

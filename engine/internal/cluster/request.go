@@ -148,7 +148,7 @@ func (w *World) await(all []*request, wait bool) error {
 	return stillOpen(err, all[next].newest())
 }
 
-// newest returns the machine of the newest call.
+// newest returns the machine of the newest call. It is unknown if the cluster is not observed.
 func (r *request) newest() replay.MachineView {
 	r.world.mu.Lock()
 	id := r.call.machine.ID()

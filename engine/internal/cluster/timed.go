@@ -114,11 +114,14 @@ func (l *life) beginApply(logs []*raft.Log, entries []*sm.Machine) (due sm.Time)
 	return l.world.clock.at(time.Now().Add(took))
 }
 
-// spendApply waits until the call is over, and returns its outcome and injected error. If the life ends, so does the
-// goroutine, unless raft still needs it. Then the outcome is fault.Ended.
+// spendApply waits until the call is over, and returns its outcome and injected error. Without a
+// probe, nobody has called beginApply. If the life ends, so does the goroutine, unless raft still
+// needs it. Then the outcome is fault.Ended.
 func (l *life) spendApply() (fault.Outcome, error) {
 	switch {
 	case l.applying.op != nil:
+	case l.probe == nil:
+		l.beginApply(nil, nil)
 	case l.isDead():
 		return fault.Ended, nil
 	default:
