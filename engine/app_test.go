@@ -21,9 +21,8 @@ import (
 
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/app"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/grammar"
+	"raftscope/internal/source"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
@@ -157,7 +156,7 @@ func withApp(t *testing.T) string {
 
 func expectLine(t *testing.T, f source.Frame, end string) {
 	t.Helper()
-	if file, err := listing.Of(f); err != nil || !strings.HasSuffix(file.Lines[f.Line-1].String(), end) {
+	if file, err := source.FileOf(f); err != nil || !strings.HasSuffix(file.Lines[f.Line-1].String(), end) {
 		t.Errorf("got %v and %v, expected the line that ends with %q", f, err, end)
 	}
 }

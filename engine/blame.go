@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // deathOfApp explains the end of a debuggee with an app. silent is zero unless it was stuck.

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"

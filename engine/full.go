@@ -8,7 +8,7 @@ import (
 	"strings"
 	"syscall"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // fullError makes an error an ErrFull, and keeps its text.

@@ -9,7 +9,7 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"

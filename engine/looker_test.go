@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"

@@ -8,7 +8,7 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // Lines that a debuggee gets from a Looker, besides commands.

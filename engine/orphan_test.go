@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // The test runs itself again, as the parent of an app that never returns.

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 )
 
 // pauseEnv makes a debuggee pause at random moments, for up to the given duration. With it, `run

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
+	"raftscope/internal/base/datadir"
 )
 
 // setup is what a debuggee learns at its start. Its copies keep it.

@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
 )
 

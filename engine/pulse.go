@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 	"raftscope/recorder"
 )
 

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/cluster"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/enginetest"

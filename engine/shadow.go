@@ -7,7 +7,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -5,7 +5,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // trail is a session's part in leaving checkpoints. The debuggee decides when one is due, but it

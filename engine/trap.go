@@ -8,8 +8,8 @@ import (
 
 	"raftscope/engine/internal/dlv"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
+	"raftscope/internal/base/datadir"
 	"raftscope/recorder"
 )
 

@@ -10,8 +10,7 @@ import (
 	"strings"
 
 	"raftscope/internal/app"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -28,7 +27,7 @@ const BuildKey = "build"
 const SystemKey = "system"
 
 // Versions returns the versions of raftscope, Go and shownModules by name, the system, and the program's hash.
-// A module that go.mod replaces has the version of its replacement, and a raft from a directory has listing.LocalCopy.
+// A module that go.mod replaces has the version of its replacement, and a raft from a directory has source.LocalCopy.
 // A user's program also has the version of its own module, and the name of its app.
 func Versions() map[string]string {
 	v := map[string]string{"go": runtime.Version(), SystemKey: runtime.GOOS + "/" + runtime.GOARCH}
@@ -41,7 +40,7 @@ func Versions() map[string]string {
 	if info, ok := debug.ReadBuildInfo(); ok {
 		addModules(v, info)
 	}
-	if raft := listing.Release(); raft == listing.LocalCopy {
+	if raft := source.RaftRelease(); raft == source.LocalCopy {
 		v[source.RaftModule] = raft
 	}
 	return v

@@ -7,7 +7,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 )
 
 // wallEnv is set for a debuggee whose cluster runs on the wall clock. It is an ordinary Go program: no

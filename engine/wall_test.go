@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/strip"
 	"raftscope/internal/strip/clip"
@@ -129,7 +129,7 @@ func create(path string, force bool) (*os.File, error) {
 }
 
 // WhyNotCreated returns the cause of an error from creating a file, without the file's name.
-func WhyNotCreated(path string, err error) error { return atomicwrite.WhyNotCreated(path, err) }
+func WhyNotCreated(path string, err error) error { return fsutil.WhyNotCreated(path, err) }
 
 func newFile(file output, opt FileOptions) (*File, error) {
 	f := &File{opt: opt, file: file}

@@ -14,12 +14,12 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/internal/save"
+	"raftscope/internal/source"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -73,7 +73,7 @@ func (f *failure) report(t *testing.T) string {
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return strings.TrimSpace(b.String()) // the sentence says what to do
 	}
-	why := "Nothing points at your code, and no known bug explains this. " + finding.Advice(listing.Release())
+	why := "Nothing points at your code, and no known bug explains this. " + finding.Advice(source.RaftRelease())
 	if f.Class.InApp() {
 		why = strings.TrimSpace(f.Class.Blame() + " " + f.app.Suggest(f.Class.Option()))
 	}

@@ -7,9 +7,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/source"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -67,7 +67,7 @@ func (m *Model) showBug() tea.Cmd {
 }
 
 // offerCulprit lets the source view show the line at fault at the two moments around the damage, and the changes to raft.
-func (d *display) offerCulprit(b bugView, changes *listing.Diff) {
+func (d *display) offerCulprit(b bugView, changes *source.Diff) {
 	if !b.before && !b.after {
 		b.culprit = nil
 	}

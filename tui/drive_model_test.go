@@ -8,11 +8,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/memory"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -214,7 +213,7 @@ func (c *cockpit) openPlan(lines ...string) {
 }
 
 func (c *cockpit) setTarget(target source.Target) { c.m.src.Target = target }
-func (c *cockpit) setDiff(diff *listing.Diff)     { c.m.src.Diff = diff }
+func (c *cockpit) setDiff(diff *source.Diff)      { c.m.src.Diff = diff }
 
 func (c *cockpit) setMemory(limit memory.Limit) {
 	c.m.memory.limit = limit

@@ -7,11 +7,10 @@ import (
 	"io"
 	"os"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -40,7 +39,7 @@ type Source struct {
 
 	Lesson *lesson.Lesson   // a scenario to run page by page, or nil
 	Bug    *finding.Exhibit // the cockpit runs the scenario up to its damage, and opens one step before; or nil
-	Diff   *listing.Diff    // how the run's raft differs from its release, or nil
+	Diff   *source.Diff     // how the run's raft differs from its release, or nil
 	Course Course           // zero unless the lesson belongs to one
 	Cover  dialog.Dialog    // is open from the start, and may fill the screen; or nil
 

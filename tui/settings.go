@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/userfile"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"

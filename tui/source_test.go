@@ -8,9 +8,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/tui/internal/peek"
 )
@@ -172,8 +171,8 @@ expect told exec@last ok
 func TestSourceOpensOnTheUsersChange(t *testing.T) {
 	t.Parallel()
 	c := seven(t, 80, 24).lookIntoRaft().keys("w", "enter", "s", "6")
-	edit := listing.Edit{Frame: c.scene().Source.Places[0].Stack[0], Lines: 1, Was: []listing.Line{{{Text: "  old()"}}}}
-	c.setDiff(&listing.Diff{Release: "v1.7.3", Edits: []listing.Edit{edit}})
+	edit := source.Edit{Frame: c.scene().Source.Places[0].Stack[0], Lines: 1, Was: []source.Line{{{Text: "  old()"}}}}
+	c.setDiff(&source.Diff{Release: "v1.7.3", Edits: []source.Edit{edit}})
 	c.keys("1", "s", "6")
 	for range 2 {
 		c.shows("[your change]", "Raft v1.7.3 has here: old()", "▶Δ", edit.Position(), "raft on n1")

@@ -7,8 +7,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"

@@ -1,7 +1,7 @@
 package probe
 
 import (
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

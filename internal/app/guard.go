@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // Panic is a panic in the user's code.

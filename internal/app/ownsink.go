@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 )
 
 // ownSink is a snapshot that is written to a SnapshotStore.

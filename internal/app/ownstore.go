@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // StoreError is an error or a panic of the user's snapshot store.

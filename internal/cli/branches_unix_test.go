@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/source"
 )
 
 // bugFlags are the flags of bug.
@@ -162,7 +162,7 @@ func (b bug) matches(query string) bool {
 // show opens the cockpit one step before the damage.
 func (b bug) show(ctx context.Context, p *cockpit) error {
 	own, err := b.scenario()
-	if err == nil && listing.Release() != listing.Pinned {
+	if err == nil && source.RaftRelease() != source.PinnedRelease {
 		own.File, _, err = b.stage(ctx, p.s.err)
 	}
 	if err != nil {
@@ -188,7 +188,7 @@ func listBugs(w io.Writer, width int, all []bug) error {
 		out.WriteString(hanging(width, column, "  "+b.Name, b.Title))
 	}
 	advise(&out, "\nThese are bugs in hashicorp/raft v1.7.3. To see one happen, type:\n  raftscope bug %s\n", all[0].Name)
-	if raft := listing.Release(); raft != listing.Pinned {
+	if raft := source.RaftRelease(); raft != source.PinnedRelease {
 		advise(&out, "To see which of them raft %s has, type:\n  raftscope bug --check\n", raft)
 	}
 	return emit(w, out.String())

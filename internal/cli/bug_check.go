@@ -11,11 +11,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
+	"raftscope/internal/source"
 )
 
 // scenario returns the bug with its scenario. A file of the same name in the working folder must not replace that.
@@ -74,12 +74,12 @@ func sightingsText(all []scenario.Sighting, planned int) (text string, asKnown b
 	}
 	if fresh > 0 {
 		b.WriteByte('\n')
-		writeWrapped(&b, "", "No known bug explains what is NEW. "+finding.Advice(listing.Release()))
+		writeWrapped(&b, "", "No known bug explains what is NEW. "+finding.Advice(source.RaftRelease()))
 	}
 	if seen < len(all) {
 		b.WriteString("\nA bug that is not seen may still exist: its scenario is only one way to reach it.\nTo try other ways, type: raftscope explore\n")
 	}
-	fmt.Fprintf(&b, "= raft %s: %d of %d still there", listing.Release(), seen, planned)
+	fmt.Fprintf(&b, "= raft %s: %d of %d still there", source.RaftRelease(), seen, planned)
 	if seen < len(all) {
 		fmt.Fprintf(&b, ", %d not seen", len(all)-seen)
 	}
@@ -109,7 +109,7 @@ func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, find
 	}
 	if !s.Seen {
 		return nil, step, fmt.Errorf("with raft %s, none of %d seeds runs the scenario up to its damage. To see if the bug shows in another way, type: raftscope bug --check %s",
-			listing.Release(), s.Tried, b.Name)
+			source.RaftRelease(), s.Tried, b.Name)
 	}
 	file, err := variant{seed: &s.Seed}.of(own.File)
 	return file, step, err
@@ -117,8 +117,8 @@ func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, find
 
 // blameOtherRaft says what a run means if raft is not the release that the scenarios were written for.
 func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict) {
-	raft := listing.Release()
-	if raft == listing.Pinned {
+	raft := source.RaftRelease()
+	if raft == source.PinnedRelease {
 		return
 	}
 	if finding.SuspectsCopy(raft, v.Diagnoses) {

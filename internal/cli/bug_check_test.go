@@ -5,12 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/script/scenario"
+	"raftscope/internal/source"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 )
@@ -70,9 +69,9 @@ func TestBugCheckTriesOtherSeeds(t *testing.T) {
 func TestAdviceForALocalRaft(t *testing.T) {
 	class := finding.Class{Rule: "log-matching"}
 	var out strings.Builder
-	sum := explore.Summary{Versions: map[string]string{source.RaftModule: listing.LocalCopy}, New: []explore.Bug{{Classes: []explore.Class{{Class: class}}}}}
+	sum := explore.Summary{Versions: map[string]string{source.RaftModule: source.LocalCopy}, New: []explore.Bug{{Classes: []explore.Class{{Class: class}}}}}
 	new(exploreFlags).print(&out, sum, false)
-	(&checkJSON{raft: listing.LocalCopy, diagnoses: []finding.Diagnosis{{Class: class}}}).write(&out)
+	(&checkJSON{raft: source.LocalCopy, diagnoses: []finding.Diagnosis{{Class: class}}}).write(&out)
 	text := strings.Join(strings.Fields(out.String()), " ")
 	if strings.Count(text, "on unchanged raft") != 2 || !strings.Contains(text, "raft (local copy)") || strings.Contains(text, "report it") {
 		t.Error(out.String())

@@ -8,9 +8,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/source"
 )
 
 // excerptLines is how many lines an excerpt has on each side of its own.
@@ -38,7 +37,7 @@ func (b bug) writeSource(ctx context.Context, s streams, withText bool) error {
 	}
 	parts := []string{
 		hanging(width, 0, "", b.Name+": "+culprit.Says),
-		fmt.Sprintf("%s is %s, in raft %s:\n%s", heading, trace.Line, listing.Release(), excerpt(trace.Line)),
+		fmt.Sprintf("%s is %s, in raft %s:\n%s", heading, trace.Line, source.RaftRelease(), excerpt(trace.Line)),
 		stacksText(culprit, trace),
 	}
 	if withText {
@@ -49,9 +48,9 @@ func (b bug) writeSource(ctx context.Context, s streams, withText bool) error {
 
 // excerpt returns the lines around a frame. Without the source, it returns a link and what to do.
 func excerpt(f source.Frame) (text string) {
-	file, err := listing.Of(f)
+	file, err := source.FileOf(f)
 	if err != nil {
-		return "  " + strings.TrimSpace(listing.Link(f)+"\n  "+err.Error()) + "\n"
+		return "  " + strings.TrimSpace(source.Link(f)+"\n  "+err.Error()) + "\n"
 	}
 	for n := max(1, f.Line-excerptLines); n <= min(len(file.Lines), f.Line+excerptLines); n++ {
 		mark := ""

@@ -9,10 +9,10 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/memory"
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/runend"
+	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/internal/window/keyframe"
 	"raftscope/replay"

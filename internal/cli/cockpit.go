@@ -15,14 +15,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/tui"
 )
@@ -186,7 +186,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	return p.showBranches(ctx, all, tui.Source{
 		Config: debugger.Config{Timeline: session.Timeline(), Process: l, Resumed: run.resumed, Saved: run.saved, Return: run.resumed == nil},
 		Notice: sentences(append(run.saved.Problems, run.notice, notice)...), FromFiles: run.fromFiles,
-		Name: run.name, Seed: run.cluster.Seed, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: listing.Changes(),
+		Name: run.name, Seed: run.cluster.Seed, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: source.RaftChanges(),
 	})
 }
 

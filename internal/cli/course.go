@@ -12,9 +12,9 @@ import (
 	"strconv"
 
 	"raftscope"
-	"raftscope/internal/base/files/plaintext"
-	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
+	"raftscope/internal/base/userfile"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/crash"
-	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
 	"raftscope/internal/strip/clip"
 	"raftscope/tui"

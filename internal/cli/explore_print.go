@@ -9,13 +9,12 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
+	"raftscope/internal/source"
 )
 
 // gapsMax is how many unfinished shards the summary lists.
@@ -86,7 +85,7 @@ func writeExplored(b *strings.Builder, sum explore.Summary) {
 		options += " --shard " + sum.Shard
 	}
 	fmt.Fprintf(b, "options   %s\n", options)
-	if raft := sum.Versions[source.RaftModule]; raft == listing.LocalCopy {
+	if raft := sum.Versions[source.RaftModule]; raft == source.LocalCopy {
 		fmt.Fprintf(b, "raft      %s\n", raft)
 	}
 	switch {

@@ -11,7 +11,7 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
@@ -70,7 +70,7 @@ func (j *exportJob) toPath(create func(name string) error) error {
 		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", human.Clean(j.output))
 	}
 	var unread error
-	err := atomicwrite.File(j.output, j.force, func(name string) error {
+	err := fsutil.WriteFile(j.output, j.force, func(name string) error {
 		err := create(name)
 		if err == nil {
 			debugger.WarnOfOverwrite(j.s.err, j.output, j.force)
@@ -99,7 +99,7 @@ func buffered(w io.Writer, fill func(io.Writer) error) error {
 
 // checkOutput refuses to overwrite a file that is being exported, even with --force.
 func (j *exportJob) checkOutput(path string) error {
-	if atomicwrite.Overwrites(path, slices.Concat(j.in.paths, j.in.servers, j.in.traces, []string{j.in.file})...) {
+	if fsutil.Overwrites(path, slices.Concat(j.in.paths, j.in.servers, j.in.traces, []string{j.in.file})...) {
 		return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
 	}
 	return nil
@@ -108,7 +108,7 @@ func (j *exportJob) checkOutput(path string) error {
 // outputError says why the file of --output could not be written.
 func outputError(path string, err error) error {
 	if errors.Is(err, fs.ErrExist) {
-		return atomicwrite.ExistsError("output", path)
+		return fsutil.ExistsError("output", path)
 	}
 	return fmt.Errorf("write %s: %w", human.Clean(path), err)
 }

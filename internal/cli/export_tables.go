@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/export/csv"
@@ -43,7 +43,7 @@ func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err
 		}
 	}
 	var unread error
-	err = atomicwrite.Folder(j.output, names, j.force, func(folder string) error {
+	err = fsutil.WriteFolder(j.output, names, j.force, func(folder string) error {
 		err := f.fill(ctx, j, folder, names)
 		if _, written := errors.AsType[*writeError](err); !written {
 			unread = err

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
@@ -88,7 +88,7 @@ func (p *logPictures) save(force bool) error {
 			return err
 		}
 		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: scene.Light}, force); errors.Is(err, fs.ErrExist) {
-			return atomicwrite.ExistsError("pictures", p.path(i))
+			return fsutil.ExistsError("pictures", p.path(i))
 		} else if err != nil {
 			return err
 		}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
@@ -136,7 +136,7 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 	}
 	r := clocks.NewReader(traces...)
 	debugger.WarnOfOverwrite(s.err, to, force)
-	err = atomicwrite.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
+	err = fsutil.WriteFile(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines) && all[0].Kind == input.Log:
 		return tracesJSON{}, s.files.Refusal("a trace of dqlite", all...)
@@ -167,7 +167,7 @@ func previewOf(r io.Reader) io.Reader {
 // findImported finds the files to import. It refuses the file that the recording would overwrite.
 func findImported(ctx context.Context, s streams, path string, want input.Kind, expected, to string) (input.Input, error) {
 	in, err := s.files.Text(ctx, path, want, expected)
-	if err == nil && atomicwrite.Overwrites(to, append(s.real(in.Files), path)...) {
+	if err == nil && fsutil.Overwrites(to, append(s.real(in.Files), path)...) {
 		err = fmt.Errorf("--output: %s is the %s, expected another file", to, map[input.Kind]string{input.Trace: "trace", input.NDJSON: "input"}[want])
 	}
 	return in, err

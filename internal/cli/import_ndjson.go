@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
@@ -37,7 +37,7 @@ func saveNDJSON(ctx context.Context, s streams, in input.Input, name, to string,
 	}
 	defer file.Close()
 	debugger.WarnOfOverwrite(s.err, to, force)
-	err = atomicwrite.File(to, force, func(part string) error {
+	err = fsutil.WriteFile(to, force, func(part string) error {
 		r, err := ndjson.NewReader(input.Cancelable(ctx, file))
 		if err == nil {
 			err = ndjson.Save(part, r)

@@ -12,12 +12,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/archive"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/retrace"
 	"raftscope/internal/window"
@@ -165,7 +165,7 @@ func (s streams) recordingOf(ctx context.Context, a input.Input) (string, error)
 
 // failedDownload explains a file of the kind input.FailedDownload.
 func failedDownload(path string) error {
-	text, _ := safefile.Read(path, input.ErrorTextMax)
+	text, _ := fsutil.ReadRegular(path, input.ErrorTextMax)
 	return fmt.Errorf("%s is %w, but the text %q. If a download saved this error, try again with curl -f", path, frames.ErrNotRecording, bytes.TrimSpace(text))
 }
 

@@ -15,11 +15,11 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"raftscope/internal/base/files/archive"
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/script/scenario"
 )

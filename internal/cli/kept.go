@@ -8,8 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"raftscope/internal/base/files/userfile"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
 )
 

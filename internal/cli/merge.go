@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
@@ -97,7 +97,7 @@ func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to
 		return nil, err
 	case in.servers == nil:
 		return nil, cmp.Or(checkRun(in.file), fmt.Errorf("%s is no recording of a server", in))
-	case input.IsServer(to) || atomicwrite.Overwrites(to, args...):
+	case input.IsServer(to) || fsutil.Overwrites(to, args...):
 		return nil, fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
 	}
 	return in, nil
@@ -107,7 +107,7 @@ func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to
 func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJSON, error) {
 	m := &merger{got: mergeJSON{File: to}}
 	var unread error
-	err := atomicwrite.File(to, force, func(name string) error {
+	err := fsutil.WriteFile(to, force, func(name string) error {
 		m.name = name
 		unread = src.Read(ctx, m)
 		if err := m.close(); err != nil {

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/store"
 	"raftscope/internal/window"
 	"raftscope/replay"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 )
@@ -41,7 +41,7 @@ func (f *drawFlags) write(s streams, picture *scene.Scene) error {
 	for _, path := range f.files {
 		text, err := draw.Save(path, picture, look, f.force)
 		if errors.Is(err, fs.ErrExist) {
-			return atomicwrite.ExistsError("output", path)
+			return fsutil.ExistsError("output", path)
 		}
 		if err != nil {
 			return err

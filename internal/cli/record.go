@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/recorder"
@@ -61,7 +61,7 @@ func (f *recordFlags) checkInputs(scenario *grammar.File) error {
 
 // checkReads fails if the recording would overwrite one of some files.
 func (f *recordFlags) checkReads(reads ...string) error {
-	if atomicwrite.Overwrites(f.Path, reads...) {
+	if fsutil.Overwrites(f.Path, reads...) {
 		return fmt.Errorf("--record: this run reads %s, expected another file", f.Path)
 	}
 	return nil

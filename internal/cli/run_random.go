@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
@@ -239,7 +239,7 @@ func (r *randomRun) checkRecordings() error {
 	for _, e := range entries {
 		rest, ours := strings.CutPrefix(e.Name(), strings.TrimSuffix(name, ext)+"-")
 		if ours && rest != ext && strings.TrimLeft(rest, "0123456789") == ext {
-			return atomicwrite.ExistsError("record", folder+e.Name())
+			return fsutil.ExistsError("record", folder+e.Name())
 		}
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/finding"
@@ -72,11 +72,11 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 	} else {
 		opt.Dir = filepath.Dir(f.output)
 		debugger.WarnOfOverwrite(s.err, f.output, f.force)
-		err = atomicwrite.File(f.output, f.force, func(name string) error {
+		err = fsutil.WriteFile(f.output, f.force, func(name string) error {
 			if err := work(); err != nil {
 				return err
 			}
-			if draft := atomicwrite.Draft(f.output); stopped != nil && draft != f.output {
+			if draft := fsutil.Draft(f.output); stopped != nil && draft != f.output {
 				if err := writeText(draft, false, result.Scenario); err != nil {
 					return err
 				}
@@ -87,7 +87,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 		})
 	}
 	if errors.Is(err, fs.ErrExist) {
-		return atomicwrite.ExistsError("output", f.output)
+		return fsutil.ExistsError("output", f.output)
 	}
 	if err != nil {
 		return err
@@ -98,7 +98,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 
 // writeText writes a file that appears when it is complete.
 func writeText(path string, force bool, text string) error {
-	if err := atomicwrite.Bytes(path, force, []byte(text), 0o666); err != nil {
+	if err := fsutil.WriteBytes(path, force, []byte(text), 0o666); err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
 	return nil

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/tui"

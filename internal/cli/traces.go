@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/cli/input"
 	"raftscope/replay/load"
 )
@@ -26,7 +26,7 @@ func checkTraces(all []input.Input, cut cutFlags) error {
 // distinctFiles drops further names of the same file. A trace that is read twice would double its nodes.
 func distinctFiles(paths []string) (distinct []string) {
 	for _, path := range paths {
-		if !slices.Contains(distinct, path) && !atomicwrite.Overwrites(path, distinct...) {
+		if !slices.Contains(distinct, path) && !fsutil.Overwrites(path, distinct...) {
 			distinct = append(distinct, path)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 func TestRunOnWallClock(t *testing.T) {

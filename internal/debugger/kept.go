@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/files/filelock"
+	"raftscope/internal/base/fsutil"
 )
 
 // Limits of the kept runs. Each open cockpit can take KeptBytesMax in addition.
@@ -58,7 +58,7 @@ func (k Kept) NewSlot() (*Slot, error) {
 		}
 		k = ""
 	}
-	filelock.Lock(lock.Fd()) // without locks, the run counts as the newest kept one
+	fsutil.Lock(lock.Fd()) // without locks, the run counts as the newest kept one
 	return &Slot{Path: strings.TrimSuffix(lock.Name(), lockEnd) + unsavedEnd, in: k, lock: lock}, nil
 }
 
@@ -70,7 +70,7 @@ func (s *Slot) release(exit Exit) {
 	case exit == Quit:
 		os.Rename(s.Path, stem(s.Path)+savedEnd)
 	}
-	filelock.Unlock(s.lock.Fd())
+	fsutil.Unlock(s.lock.Fd())
 	if s.lock.Close(); !exists(s.Path) {
 		os.Remove(s.lock.Name())
 	}
@@ -130,8 +130,8 @@ func isOpen(path string) bool {
 		return false
 	}
 	defer lock.Close()
-	defer filelock.Unlock(lock.Fd())
-	return errors.Is(filelock.Lock(lock.Fd()), filelock.ErrLocked)
+	defer fsutil.Unlock(lock.Fd())
+	return errors.Is(fsutil.Lock(lock.Fd()), fsutil.ErrLocked)
 }
 
 func exists(path string) bool {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"

@@ -9,10 +9,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/script/share"
+	"raftscope/internal/source"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -56,9 +55,9 @@ func otherBuild(theirs, ours map[string]string) string {
 	const raft = source.RaftModule
 	text := "another build of raftscope"
 	switch hash := theirs[engine.BuildKey]; {
-	case theirs[raft] == listing.LocalCopy && hash != ours[engine.BuildKey]:
+	case theirs[raft] == source.LocalCopy && hash != ours[engine.BuildKey]:
 		text += ", whose raft was a local copy"
-	case ours[raft] == listing.LocalCopy && hash != ours[engine.BuildKey]:
+	case ours[raft] == source.LocalCopy && hash != ours[engine.BuildKey]:
 		text += ", and raft is now a local copy"
 	case theirs["raftscope"] != ours["raftscope"]:
 		text = differs("raftscope")
@@ -84,11 +83,11 @@ func goRelease(v string) string {
 }
 
 // Changes returns how the run's raft differs from its release, or nil. Only the build that has made a run knows that.
-func (o Origin) Changes() *listing.Diff {
+func (o Origin) Changes() *source.Diff {
 	if otherBuild(o.Versions, engine.Versions()) != "" {
 		return nil
 	}
-	return listing.Changes()
+	return source.RaftChanges()
 }
 
 // Explain adds the likely reason to the error of a run that has diverged.

@@ -7,7 +7,7 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
@@ -64,7 +64,7 @@ func (s *Saver) setAside(path string) error {
 	if has.Empty() {
 		return nil
 	}
-	aside, err := atomicwrite.SetAside(path)
+	aside, err := fsutil.SetAside(path)
 	if err == nil {
 		s.remark(fmt.Sprintf("The old file is now %s, because it has %s", human.ShellWord(aside), has.Brief()))
 	}

@@ -13,7 +13,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/crash"
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
@@ -240,7 +240,7 @@ func (p *Pool) Close() error {
 // saveOverRecording saves once more if the user has saved over the file of --record. Since then, the recorder has written to a
 // file without a name.
 func (p *Pool) saveOverRecording(work save.Investigation) error {
-	if p.first == nil || len(work.Branches) == 0 || !atomicwrite.Overwrites(p.first.path, p.work.savedPaths()...) {
+	if p.first == nil || len(work.Branches) == 0 || !fsutil.Overwrites(p.first.path, p.work.savedPaths()...) {
 		return nil
 	}
 	return p.Save(context.Background(), work, p.first.path, true)

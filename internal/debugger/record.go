@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/recorded"
@@ -55,7 +55,7 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 	}
 	if !failed {
 		WarnOfOverwrite(w, r.target, true)
-		if err = atomicwrite.Replace(r.path, r.target); err == nil {
+		if err = fsutil.ReplaceWithDraft(r.path, r.target); err == nil {
 			return nil
 		}
 	}
@@ -68,14 +68,14 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
 	rec = &File{path: t.Path, target: t.Path, payload: t.Payload}
 	if t.Force {
-		rec.path = atomicwrite.Draft(t.Path)
+		rec.path = fsutil.Draft(t.Path)
 	}
 	rec.File, err = recorder.Create(rec.path, recorder.FileOptions{
 		Header:  recorder.Header{Seed: seed, Versions: engine.Versions()},
 		Payload: t.Payload, Force: t.Force && rec.path == t.Path, Failed: failed,
 	})
 	if errors.Is(err, fs.ErrExist) {
-		return nil, atomicwrite.ExistsError("record", rec.path)
+		return nil, fsutil.ExistsError("record", rec.path)
 	}
 	if err != nil {
 		return nil, err

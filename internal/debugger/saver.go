@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
@@ -47,7 +47,7 @@ type Opened struct {
 func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, force bool) error {
 	s.busy.Lock()
 	defer s.busy.Unlock()
-	if atomicwrite.Overwrites(path, s.Opened.Inputs...) {
+	if fsutil.Overwrites(path, s.Opened.Inputs...) {
 		return fmt.Errorf("save %s: raftscope never changes a server's recording or a trace. Save a copy under another name", path)
 	}
 	main := work.Main()
@@ -133,7 +133,7 @@ func (s *Saver) options(work save.Investigation) save.Options {
 func (p *Pool) Story(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()
-	err = atomicwrite.File(path, force, func(name string) error {
+	err = fsutil.WriteFile(path, force, func(name string) error {
 		j, err := p.journal(run)
 		if err != nil {
 			return err

@@ -5,7 +5,7 @@ import (
 	"bytes"
 	"io"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // lineMax is the largest length of a line in bytes. dqlite's have up to 1200.

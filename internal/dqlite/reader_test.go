@@ -12,7 +12,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/dqlite"
 	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"

@@ -3,7 +3,7 @@ package dqlite
 import (
 	"bytes"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // IsTrace reports whether a file that begins with start has a line from dqlite's tracer or its crash trace there. Other programs may

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
 	"raftscope/replay"
@@ -51,7 +51,7 @@ func Save(path string, s *scene.Scene, look Look, force bool) (warning string, e
 	} else {
 		warning = boxes(s.Missing())
 	}
-	err = atomicwrite.Bytes(path, force, picture.Bytes(), 0o666)
+	err = fsutil.WriteBytes(path, force, picture.Bytes(), 0o666)
 	if errors.Is(err, fs.ErrExist) {
 		if old, _ := os.ReadFile(path); bytes.Equal(old, picture.Bytes()) {
 			return warning, nil // the same command was run before

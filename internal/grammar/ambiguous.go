@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 	"raftscope/replay/cond/words"
 )
 

@@ -8,7 +8,7 @@ import (
 	"io/fs"
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )

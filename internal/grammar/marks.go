@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // Mark says what a comment on a line of its own is when a scenario is read as a lesson. When it runs, all of them are

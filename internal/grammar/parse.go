@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"

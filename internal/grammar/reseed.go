@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 	"raftscope/replay/cond/words"
 )
 

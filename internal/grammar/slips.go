@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/text/width"
 
-	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 )
 
 // slip is a common way to write something that the language writes differently. It only explains an error,

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/archive"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/store"
 )
@@ -86,7 +86,7 @@ func mapped(texts []string, change func(string) string) (all []string) {
 func checkNames(copies *archive.Copies, names Names) error {
 	for _, path := range names.paths() {
 		if _, err := os.Stat(copies.Real(path)); err != nil {
-			return fmt.Errorf("%s: %w", path, safefile.Reason(err))
+			return fmt.Errorf("%s: %w", path, fsutil.Reason(err))
 		}
 	}
 	return nil

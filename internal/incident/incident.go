@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/archive"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/store"
@@ -145,7 +145,7 @@ const peersMax = 1 << 20
 
 func readPeers(files *evidence.Files, copies *archive.Copies, paths []string) {
 	for _, path := range paths {
-		data, err := safefile.Read(copies.Real(path), peersMax)
+		data, err := fsutil.ReadRegular(copies.Real(path), peersMax)
 		var peers evidence.Peers
 		if err == nil {
 			peers, err = evidence.ParsePeers(path, data)

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/archive"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/magic"
 	"raftscope/internal/incident/serverlog"
@@ -17,7 +17,7 @@ import (
 
 // IsLog reports whether a regular file has lines of raft near its beginning.
 func IsLog(path string) bool {
-	data, err := safefile.Head(path, serverlog.RecognizeSize)
+	data, err := fsutil.ReadHead(path, serverlog.RecognizeSize)
 	return err == nil && serverlog.Recognize(data)
 }
 

@@ -20,8 +20,8 @@ type rule struct {
 }
 
 var rules = []rule{
-	{"github.com/hashicorp/", []string{"engine", "sim", "internal/kv", "internal/app", "internal/base/files/nodedir", "internal/servers/retrace", "internal/script/logfile", "internal/testing"}, "screens and readers of recordings work from events alone"},
-	{"go.etcd.io/bbolt", []string{"engine", "internal/base/files/nodedir", "internal/testing"}, "screens and readers of recordings do not open raft's files"},
+	{"github.com/hashicorp/", []string{"engine", "sim", "internal/kv", "internal/app", "internal/app/nodedir", "internal/servers/retrace", "internal/script/logfile", "internal/testing"}, "screens and readers of recordings work from events alone"},
+	{"go.etcd.io/bbolt", []string{"engine", "internal/app/nodedir", "internal/testing"}, "screens and readers of recordings do not open raft's files"},
 	{"charm.land/", []string{"tui", "internal/testing/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
 	{"github.com/spf13/cobra", []string{"internal/cli"}, "the command line belongs to cli"},
 	{"github.com/anishathalye/porcupine", []string{"internal/explain/history"}, "one package checks linearizability"},

@@ -34,12 +34,12 @@ var rooms = []room{
 	{[]string{"internal/window", "internal/save", "internal/explain/overview", "internal/explain/leaders"}, "runs of any length, their outlines, and saving them"},
 	{[]string{"internal/app"}, "a user's own state machine: read its state, and test its snapshots"},
 	{[]string{"replay/load", "internal/dqlite"}, "open recordings and traces"},
-	{[]string{"internal/base/source"}, "stacks, goroutines, variables, and the lines of raft's source"},
+	{[]string{"internal/source"}, "stacks, goroutines, variables, and the lines of raft's source"},
 	{[]string{"replay", "internal/grammar", "internal/payload", "internal/base/calls", "internal/window/keyframe", "internal/window/divert"}, "the timeline, its queries, raft's rules, and the language of commands"},
 	{[]string{"internal/base/human", "internal/base/nodename"}, "plurals, durations, tables, clean text"},
 	{[]string{"recorder", "internal/base/wire", "internal/strip"}, "the format of recordings, and what --payload leaves out"},
 	{[]string{"sm"}, "tracked state machines, and their kinds"},
-	{[]string{"internal/base", "internal/kv/pair"}, "files, memory, system calls, the size of a majority, the state hash"},
+	{[]string{"internal/base", "internal/base/statehash"}, "files, memory, system calls, the size of a majority, the state hash"},
 }
 
 // roomOf returns the position of a path's room, or -1.

@@ -11,9 +11,7 @@ import (
 	"runtime"
 	"slices"
 
-	"raftscope/internal/base/files/atomicwrite"
-	"raftscope/internal/base/files/filelock"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
 )
 
@@ -28,7 +26,7 @@ var (
 func (f *File) CanAnnotate() error {
 	switch info, err := os.Stat(f.Path); {
 	case err != nil:
-		return safefile.Reason(err)
+		return fsutil.Reason(err)
 	case info.Mode().Perm()&0o222 == 0:
 		return errReadOnly
 	case !f.ending.Complete: // after a rename, its writer would append to a file without a name
@@ -44,11 +42,11 @@ func (f *File) CanAnnotate() error {
 func (f *File) Annotate(ctx context.Context, ours Investigation) error {
 	path, err := filepath.EvalSymlinks(f.Path)
 	if err != nil {
-		return safefile.Reason(err)
+		return fsutil.Reason(err)
 	}
 	before, err := os.Stat(path)
 	if err != nil {
-		return safefile.Reason(err)
+		return fsutil.Reason(err)
 	}
 	now, err := Open(path)
 	if err != nil || !now.Header.Start.Equal(f.Header.Start) || f.ending.Complete && now.ending != f.ending {
@@ -88,14 +86,14 @@ func (v Investigation) merge(base, ours Investigation) Investigation {
 func replaceFrame(ctx context.Context, path string, expected os.FileInfo, frame []byte) error {
 	old, err := os.OpenFile(path, os.O_RDWR, 0) // a rename would ignore the file's permissions
 	if err != nil {
-		return safefile.Reason(err)
+		return fsutil.Reason(err)
 	}
 	defer old.Close()
-	locked := errors.Is(filelock.Lock(old.Fd()), filelock.ErrLocked)
+	locked := errors.Is(fsutil.Lock(old.Fd()), fsutil.ErrLocked)
 	if info, _ := os.Stat(path); locked || !os.SameFile(info, expected) {
 		return errBusy
 	}
-	return atomicwrite.File(path, true, func(name string) error {
+	return fsutil.WriteFile(path, true, func(name string) error {
 		if runtime.GOOS == "windows" { // it cannot replace an open file
 			defer old.Close()
 		}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/files/filelock"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/breaks"
@@ -105,7 +105,7 @@ func TestFailedAnnotateChangesNothing(t *testing.T) {
 				}
 				other, _ := os.Open(path)
 				defer other.Close()
-				filelock.Lock(other.Fd())
+				fsutil.Lock(other.Fd())
 			case "canceled":
 				cancel()
 			}

@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -62,7 +62,7 @@ func (f *File) ReadJournals() error {
 
 // each calls do with the frames of one kind among those at some offsets.
 func (f *File) each(kind wire.FrameKind, offsets []int64, do func(count uint32, payload []byte) error) error {
-	file, info, err := safefile.Open(f.Path)
+	file, info, err := fsutil.OpenRegular(f.Path)
 	if err != nil {
 		return err
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -35,7 +35,7 @@ type Options struct {
 // with an error of the system.
 func Write(ctx context.Context, path string, v replay.View, opt Options) error {
 	opt.atOnce = true
-	err := atomicwrite.File(path, opt.Force, func(name string) error {
+	err := fsutil.WriteFile(path, opt.Force, func(name string) error {
 		rec, err := Begin(name, v.Timeline(), opt)
 		if err != nil {
 			return err

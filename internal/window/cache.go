@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/files/atomicwrite"
-	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/userfile"
 	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
@@ -45,7 +45,7 @@ func Cache(path string, h recorder.Header, fill func(*recorder.File) error) erro
 		return err
 	}
 	prune()
-	return atomicwrite.File(path, true, func(name string) error {
+	return fsutil.WriteFile(path, true, func(name string) error {
 		file, err := recorder.Create(name, recorder.FileOptions{Header: h, Copy: true})
 		if err != nil {
 			return err

@@ -9,9 +9,8 @@ import (
 	"sort"
 	"sync"
 
-	"raftscope/internal/base/files/nameless"
-	"raftscope/internal/base/files/safefile"
-	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/userfile"
 )
 
 // ErrDisk means that the disk does not take the past of a long run.
@@ -64,10 +63,10 @@ func sizeOnDisk(file *os.File) int64 {
 // addPiece prefers the cache, because the folder for temporary files is often in memory.
 func (s *Spool) addPiece(from int64) error {
 	folder := userfile.Cache("")
-	file, err := nameless.Create(folder)
+	file, err := fsutil.CreateNameless(folder)
 	if err != nil {
 		var second error
-		if file, second = nameless.Create(os.TempDir()); second != nil {
+		if file, second = fsutil.CreateNameless(os.TempDir()); second != nil {
 			return diskError(cmp.Or(folder, os.TempDir()), err)
 		}
 		folder = os.TempDir()
@@ -77,7 +76,7 @@ func (s *Spool) addPiece(from int64) error {
 }
 
 func diskError(folder string, err error) error {
-	return fmt.Errorf("%w, in %s: %w. Make room there, or set XDG_CACHE_HOME to another folder", ErrDisk, folder, safefile.Reason(err))
+	return fmt.Errorf("%w, in %s: %w. Make room there, or set XDG_CACHE_HOME to another folder", ErrDisk, folder, fsutil.Reason(err))
 }
 
 // ReadAt implements io.ReaderAt.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/dqlite"
 	"raftscope/recorder"
 	"raftscope/sm"
@@ -23,7 +23,7 @@ const sniffed = 64 << 10
 
 // IsTrace reports whether the file at path is a trace of dqlite, and can be read.
 func IsTrace(path string) bool {
-	start, _ := safefile.Head(path, sniffed)
+	start, _ := fsutil.ReadHead(path, sniffed)
 	return dqlite.IsTrace(start)
 }
 

@@ -12,8 +12,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 )
 
 // TestBubble checks what the engine needs from testing/synctest. If a Go release changes that, this

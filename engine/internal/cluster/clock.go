@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 	"raftscope/sm"
 )
 

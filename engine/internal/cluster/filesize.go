@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"raftscope/engine/probe"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/sm/catalog"
 )
 

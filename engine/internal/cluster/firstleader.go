@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/vtime"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/engine/internal/forge"
 	"raftscope/engine/probe"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )

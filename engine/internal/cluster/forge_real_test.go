@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/forge"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"

@@ -13,7 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/replay"
 	"raftscope/sm"

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // hostFailed ends the run because this computer's own disk failed, for example because it is full.

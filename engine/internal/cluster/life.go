@@ -19,7 +19,7 @@ import (
 	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
 	"raftscope/internal/app"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/kv"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

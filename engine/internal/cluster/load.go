@@ -10,7 +10,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/probe"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 )
 
 // openLog opens the node's database.

@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // Trace takes the stack of each event from now on. Events then have no real time, so it is only for a throwaway process.

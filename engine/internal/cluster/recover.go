@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/probe"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -11,7 +11,7 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/sm/catalog"
 )
 

@@ -23,8 +23,7 @@ import (
 	"runtime"
 	"strconv"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
 )
 
 // attached is set by Delve, in stop.star.
@@ -123,7 +122,7 @@ func (t Target) writeScripts() (string, error) {
 	star, init := filepath.Join(t.Dir, "stop.star"), filepath.Join(t.Dir, "stop.dlv")
 	script := fmt.Sprintf("package, file, line, title = %q, %q, %d, %q\n%s", reflect.TypeOf(t).PkgPath(), t.Frame.File, t.Frame.Line, t.Title, stopScript)
 	commands := "source " + star + "\n"
-	if built, here := path.Dir(t.Frame.File), listing.Dir(t.Frame); here != "" && here != built { // as with -trimpath
+	if built, here := path.Dir(t.Frame.File), source.DirOf(t.Frame); here != "" && here != built { // as with -trimpath
 		commands = fmt.Sprintf("config substitute-path %q %q\n%s", built, here, commands)
 	}
 	return init, cmp.Or(os.WriteFile(star, []byte(script), 0o600), os.WriteFile(init, []byte(commands), 0o600))

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident/evidence"

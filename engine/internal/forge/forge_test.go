@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/forge"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 )

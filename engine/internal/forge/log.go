@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
 
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/sm/catalog"

@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/files/nodedir"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/app/nodedir"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/kv"
 )
 
@@ -55,7 +55,7 @@ const stateBytesMax = 64 << 20
 // ourState reads the contents of a snapshot. It returns nil if another application wrote them.
 // Their JSON can look like ours, but ours always has an applied index.
 func ourState(path string) *kv.Store {
-	file, _, err := safefile.Open(path)
+	file, _, err := fsutil.OpenRegular(path)
 	if err != nil {
 		return nil
 	}

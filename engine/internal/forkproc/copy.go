@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // Copy is a copy that was ordered, as the main process sees it. However the copy ends, its folder is

@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // deleted is what /proc adds to the path of a file that was removed.

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // folderMax is the largest folder that is copied, in bytes. The original waits meanwhile.

@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
+	"raftscope/internal/base/datadir"
 )
 
 // Supported reports whether this program can copy processes.

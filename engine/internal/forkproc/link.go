@@ -5,7 +5,7 @@ import (
 	"net"
 	"os"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // Link is the main process's end of the socket on which a process takes orders.

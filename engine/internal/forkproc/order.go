@@ -3,7 +3,7 @@ package forkproc
 import (
 	"os"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // Orders is a process's own end of its link. The zero value is ready.

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 )
 
 // linkFD is the descriptor on which a process takes orders.

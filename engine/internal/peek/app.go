@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // App knows where a user's handler, and the methods of their state machine and store are declared. The probe records its events

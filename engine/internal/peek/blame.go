@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // CallMax is how long a call of an app may take on the cluster's clock.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // Worker is a goroutine with code of the app on its stack.

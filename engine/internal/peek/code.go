@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // CodeOf returns the addresses of a function of this program, or an empty range. It is quick for the runtime, in which

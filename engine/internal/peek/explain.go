@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // frames is a complete stack, the innermost call first.

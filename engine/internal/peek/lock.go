@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // Advice about a lock. A mutex does not record its owner, so no stack shows who holds it.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/sm"
 )
 

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"raftscope/internal/app"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // goroutine is one part of a traceback.

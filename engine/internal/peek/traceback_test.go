@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // Each release of Go has its own way to print labels.

@@ -4,7 +4,7 @@ import (
 	"runtime"
 	"sync"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/sm"
 )
 

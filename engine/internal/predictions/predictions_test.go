@@ -14,7 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/store"
 	"raftscope/internal/testing/tier"

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	_ "unsafe" // for go:linkname
 
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 )
 
 // scheduler is the beginning of the runtime's schedt (runtime2.go). The linker drops that type, so its fields cannot be

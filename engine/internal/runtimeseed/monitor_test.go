@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	"raftscope/internal/base/rawio"
+	"raftscope/engine/internal/rawio"
 	"raftscope/internal/testing/tier"
 )
 

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/human"
 	"raftscope/internal/incident"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/store"
 	"raftscope/internal/script/share"

@@ -12,9 +12,9 @@ import (
 
 	"raftscope"
 	"raftscope/internal/app"
-	"raftscope/internal/base/files/plaintext"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/grammar"
 )
 
@@ -89,13 +89,13 @@ func parse(name string, r io.Reader) (*grammar.File, error) {
 
 // ReadText returns a regular file that has at most the size of a scenario, decoded.
 func ReadText(path string) (string, error) {
-	data, err := safefile.Read(path, grammar.FileBytesMax)
+	data, err := fsutil.ReadRegular(path, grammar.FileBytesMax)
 	return string(plaintext.Decode(data)), err
 }
 
 // ResemblesScenario tells a scenario with mistakes from other text, like an operator's notes.
 func ResemblesScenario(path string) bool {
-	begin, _ := safefile.Head(path, 64<<10)
+	begin, _ := fsutil.ReadHead(path, 64<<10)
 	return grammar.Resembles(string(plaintext.Decode(begin)))
 }
 

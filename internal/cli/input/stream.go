@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 )
 
 // Stdin means standard input on the command line.
@@ -48,7 +48,7 @@ func readError(arg string, err error) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("read %s: %w", NameOf(arg), safefile.Reason(err))
+	return fmt.Errorf("read %s: %w", NameOf(arg), fsutil.Reason(err))
 }
 
 // streamHead is how many bytes of a stream tell its kind.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"

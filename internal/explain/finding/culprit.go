@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
 	"raftscope/replay"
 )
 
@@ -93,7 +92,7 @@ func (c Culprit) parked(ctx context.Context, target source.Target) (found []sour
 // lineNear searches the source of this build for the faulty code. If that fails, it returns the frame.
 func (c Culprit) lineNear(frame source.Frame) (_ source.Frame, exact bool) {
 	at := source.Frame{Function: source.RaftModule + ".(*Raft)." + c.Function, File: path.Join(path.Dir(frame.File), c.line.File), Line: 1}
-	file, err := listing.Of(at)
+	file, err := source.FileOf(at)
 	if err != nil {
 		return frame, false
 	}

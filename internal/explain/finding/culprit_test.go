@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/source"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/script/scenario"
+	"raftscope/internal/source"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 )

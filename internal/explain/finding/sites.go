@@ -1,6 +1,6 @@
 package finding
 
-import "raftscope/internal/base/source"
+import "raftscope/internal/source"
 
 // site says how to find a Culprit in a finding's scenario.
 type site struct {

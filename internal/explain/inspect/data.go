@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/kv/pair"
+	"raftscope/internal/base/statehash"
 	"raftscope/internal/strip"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
@@ -86,7 +86,7 @@ func (d *Data) check(recorded string) {
 			d.Cut = true
 			return
 		}
-		hash ^= pair.Hash(unquote(p.Key), unquote(p.Value))
+		hash ^= statehash.OfPair(unquote(p.Key), unquote(p.Value))
 	}
 	if want, err := strconv.ParseUint(recorded, 16, 64); err != nil || hash != want {
 		*d = Data{Unknown: "not known: the recorded entries do not give the node's state hash"}

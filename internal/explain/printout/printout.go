@@ -12,12 +12,12 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"

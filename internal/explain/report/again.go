@@ -6,8 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
 	"raftscope/replay"
 )
 
@@ -25,7 +24,7 @@ func again(b *strings.Builder, m *replay.Machine, src Source) {
 	if version := src.Versions["raftscope"]; strings.HasPrefix(version, "v") {
 		with = " with raftscope " + prose(version)
 	}
-	if src.Versions[source.RaftModule] == listing.LocalCopy {
+	if src.Versions[source.RaftModule] == source.LocalCopy {
 		with += ", if raft has the same local changes"
 	}
 	if app := m.App(); app != "" {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
@@ -16,6 +15,7 @@ import (
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/source"
 	"raftscope/internal/window/keyframe"
 	"raftscope/internal/window/parts"
 	"raftscope/replay"

@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/export"
 	"raftscope/recorder"

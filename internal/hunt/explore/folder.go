@@ -10,9 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"raftscope/internal/base/files/atomicwrite"
-	"raftscope/internal/base/files/filelock"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/hunt/search"
 )
 
@@ -34,18 +32,18 @@ type folder struct {
 // if the folder has none. It refuses a folder with other contents.
 func openFolder(dir string) (*folder, *state, error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
-		return nil, nil, fmt.Errorf("create the folder %s: %w", dir, safefile.Reason(err))
+		return nil, nil, fmt.Errorf("create the folder %s: %w", dir, fsutil.Reason(err))
 	}
 	if err := cmp.Or(checkOurs(dir), refuseLinks(dir, lockFile, knownFolder, workFolder)); err != nil {
 		return nil, nil, err
 	}
 	file, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_RDWR|os.O_CREATE, 0o666)
 	if err != nil {
-		return nil, nil, fmt.Errorf("write to %s: %w", dir, safefile.Reason(err))
+		return nil, nil, fmt.Errorf("write to %s: %w", dir, fsutil.Reason(err))
 	}
-	if err := evenWithoutLocks(filelock.Lock(file.Fd())); err != nil {
+	if err := evenWithoutLocks(fsutil.Lock(file.Fd())); err != nil {
 		file.Close()
-		if errors.Is(err, filelock.ErrLocked) {
+		if errors.Is(err, fsutil.ErrLocked) {
 			return nil, nil, fmt.Errorf("%s is in use by another raftscope explore. Stop that one, or choose another folder with --out", dir)
 		}
 		return nil, nil, fmt.Errorf("lock %s: %w", dir, err)
@@ -67,12 +65,12 @@ func checkOurs(dir string) error {
 	if _, err := os.Lstat(filepath.Join(dir, stateFile)); err == nil {
 		return nil
 	}
-	names, _, err := safefile.Names(dir, 100)
+	names, _, err := fsutil.ReadNames(dir, 100)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", dir, err)
 	}
 	for _, name := range names {
-		if name != lockFile && name != "lost+found" && !atomicwrite.IsTemporary(name) {
+		if name != lockFile && name != "lost+found" && !fsutil.IsTemporary(name) {
 			return fmt.Errorf("%s has other files, like %s. With --out, choose an empty or new folder, or one from raftscope explore", dir, name)
 		}
 	}
@@ -92,7 +90,7 @@ func refuseLinks(dir string, names ...string) error {
 }
 
 func (f *folder) close() error {
-	return cmp.Or(evenWithoutLocks(filelock.Unlock(f.lock.Fd())), f.lock.Close())
+	return cmp.Or(evenWithoutLocks(fsutil.Unlock(f.lock.Fd())), f.lock.Close())
 }
 
 // setAside closes the folder, and gives it a new name like DIR-old1, which it returns.
@@ -125,10 +123,10 @@ func (f *folder) write(name, text string) error {
 	path := filepath.Join(f.dir, name)
 	err := os.MkdirAll(filepath.Dir(path), 0o777)
 	if err == nil {
-		err = atomicwrite.Bytes(path, true, []byte(text), 0o666)
+		err = fsutil.WriteBytes(path, true, []byte(text), 0o666)
 	}
 	if err != nil {
-		return fmt.Errorf("write %s: %w", path, safefile.Reason(err))
+		return fmt.Errorf("write %s: %w", path, fsutil.Reason(err))
 	}
 	return nil
 }
@@ -180,10 +178,10 @@ func (f *folder) sweep(st *state) {
 		}
 	}
 	for _, sub := range []string{"", knownFolder, workFolder} {
-		names, _, _ := safefile.Names(filepath.Join(f.dir, sub), 100_000)
+		names, _, _ := fsutil.ReadNames(filepath.Join(f.dir, sub), 100_000)
 		for _, name := range names {
 			path := filepath.Join(sub, name)
-			if atomicwrite.IsTemporary(name) || sub == workFolder && workName.MatchString(name) && !used[path] {
+			if fsutil.IsTemporary(name) || sub == workFolder && workName.MatchString(name) && !used[path] {
 				os.RemoveAll(filepath.Join(f.dir, path))
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
@@ -43,7 +43,7 @@ func readState(dir string) (*state, error) {
 		return nil, err
 	}
 	path := filepath.Join(dir, stateFile)
-	data, err := safefile.Read(path, stateBytesMax)
+	data, err := fsutil.ReadRegular(path, stateBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -149,7 +149,7 @@ func (st *state) readTexts(dir string) error {
 				return err
 			}
 			path := filepath.Join(dir, name)
-			data, err := safefile.Read(path, grammar.FileBytesMax)
+			data, err := fsutil.ReadRegular(path, grammar.FileBytesMax)
 			if err != nil {
 				return fmt.Errorf("read %s: %w", path, err)
 			}

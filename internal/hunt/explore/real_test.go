@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"

@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
 )
@@ -126,7 +126,7 @@ func digest(paths ...string) (string, error) {
 				if err != nil || !d.Type().IsRegular() {
 					return err
 				}
-				f, _, err := safefile.Open(path)
+				f, _, err := fsutil.OpenRegular(path)
 				if err != nil {
 					return err
 				}
@@ -136,7 +136,7 @@ func digest(paths ...string) (string, error) {
 			})
 		}
 		if err != nil {
-			return "", fmt.Errorf("read %s: %w", root, safefile.Reason(err))
+			return "", fmt.Errorf("read %s: %w", root, fsutil.Reason(err))
 		}
 	}
 	return hex.EncodeToString(h.Sum(nil)[:8]), nil

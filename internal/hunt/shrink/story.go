@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -30,7 +30,7 @@ func explanation(class finding.Class) (title string, why []string) {
 	case class.InApp():
 		return ofRule, []string{class.Blame()}
 	case class.New():
-		text := "No known bug explains this. " + finding.Advice(listing.Release())
+		text := "No known bug explains this. " + finding.Advice(source.RaftRelease())
 		if class.Place != "" {
 			text += " To look for the cause in raft, begin at " + class.Place + "."
 		}

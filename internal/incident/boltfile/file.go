@@ -10,8 +10,7 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/base/files/filelock"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 )
 
 // Errors that say what is wrong with a file. None names its path.
@@ -56,7 +55,7 @@ type File struct {
 
 // Open opens a database and reads its meta pages.
 func Open(path string) (*File, error) {
-	file, _, err := safefile.Open(path)
+	file, _, err := fsutil.OpenRegular(path)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +66,7 @@ func Open(path string) (*File, error) {
 	}
 	if err != nil {
 		file.Close()
-		return nil, safefile.Reason(err)
+		return nil, fsutil.Reason(err)
 	}
 	for _, s := range f.states {
 		s.size = f.info.Size()
@@ -83,7 +82,7 @@ func (f *File) Size() int64 { return f.info.Size() }
 
 // InUse reports whether a process has the database open for writing. Only Unix can tell, but Changed notices the writes everywhere.
 // A server that starts in this instant tries again after 50 ms (bbolt's flockRetryTimeout).
-func (f *File) InUse() bool { return filelock.IsLocked(f.file.Fd()) }
+func (f *File) InUse() bool { return fsutil.IsLocked(f.file.Fd()) }
 
 // States returns the states of the valid meta pages, newest first. There are one or two.
 func (f *File) States() []*State { return f.states }

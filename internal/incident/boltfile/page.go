@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 )
 
 // The layout of branches and leaves (bbolt's internal/common: page.go, inode.go, bucket.go).
@@ -102,7 +102,7 @@ func (w *walk) read(b []byte, id uint64, offset int64) error {
 		return nil
 	}
 	if _, err := w.r.ReadAt(b, int64(id)*w.pageSize+offset); err != nil {
-		return damaged("page %d cannot be read: %v", id, safefile.Reason(err))
+		return damaged("page %d cannot be read: %v", id, fsutil.Reason(err))
 	}
 	return nil
 }

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
+	"raftscope/internal/incident/archive"
 )
 
 // membersMax limits the members that get a name. A real cluster has far fewer.

@@ -13,7 +13,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // Peers is a peers.json: the members that a server gets when it recovers (peersjson.go in raft).

@@ -11,9 +11,9 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/base/files/plaintext"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/incident/serverlog/envelope"
 )
 
@@ -48,8 +48,8 @@ type file struct {
 
 func (r *reader) readFile(ctx context.Context, in Input) error {
 	path := human.Clean(in.Path)
-	src, info, err := safefile.Open(cmp.Or(in.From, in.Path))
-	if err == safefile.ErrIrregular {
+	src, info, err := fsutil.OpenRegular(cmp.Or(in.From, in.Path))
+	if err == fsutil.ErrIrregular {
 		return fmt.Errorf("%s is not a regular file, expected a log", path)
 	} else if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)

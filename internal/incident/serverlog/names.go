@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode"
 
-	"raftscope/internal/base/files/archive"
 	"raftscope/internal/base/nodename"
+	"raftscope/internal/incident/archive"
 )
 
 // vague matches the names of files and folders that say nothing about which server they belong to.

@@ -12,8 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/files/nameless"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 )
 
 // spill holds all entries, until it is known who wrote them and what the clocks say. Only long logs need its file.
@@ -138,7 +137,7 @@ func (e *entry) unpackAlarm(packed string) {
 // flush moves what was added to the file.
 func (s *spill) flush() (err error) {
 	if s.file == nil {
-		s.file, err = nameless.Create(os.TempDir())
+		s.file, err = fsutil.CreateNameless(os.TempDir())
 	}
 	if err == nil {
 		_, err = s.file.Write(s.pending)
@@ -157,7 +156,7 @@ func spillError(err error) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("long logs need a temporary file in %s: %w. Set TMPDIR to a folder with free space", os.TempDir(), safefile.Reason(err))
+	return fmt.Errorf("long logs need a temporary file in %s: %w. Set TMPDIR to a folder with free space", os.TempDir(), fsutil.Reason(err))
 }
 
 // batchReader reads the records of a batch.

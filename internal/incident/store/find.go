@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/incident/walfile"
 )
 
@@ -70,7 +70,7 @@ func find(s *survey, paths []string) (*finder, error) {
 	for _, path := range paths {
 		info, err := os.Stat(path)
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", path, safefile.Reason(err))
+			return nil, fmt.Errorf("%s: %w", path, fsutil.Reason(err))
 		}
 		switch path = filepath.Clean(path); {
 		case info.IsDir():

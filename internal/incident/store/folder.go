@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 )
 
 // namesMax limits the files and folders that one call of Find or Read looks at.
@@ -41,7 +41,7 @@ func (s *survey) folder(path string) *folder {
 	f := &folder{path: path}
 	s.folders[path] = f
 	var names []string
-	names, f.more, f.err = safefile.Names(path, min(namesMax/2, namesMax-s.names))
+	names, f.more, f.err = fsutil.ReadNames(path, min(namesMax/2, namesMax-s.names))
 	s.names += len(names)
 	for _, name := range names {
 		if inside := filepath.Join(path, name); isFolder(inside) {

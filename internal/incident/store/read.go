@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/incident/evidence"
 )
 
@@ -47,7 +47,7 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 		}
 	}
 	if l.nodeID != "" {
-		if id, err := safefile.Read(l.nodeID, nameMax); err == nil {
+		if id, err := fsutil.ReadRegular(l.nodeID, nameMax); err == nil {
 			c.ID = strings.TrimSpace(string(plaintext.Decode(id)))
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/incident/evidence"
 )
 
@@ -54,7 +54,7 @@ type snapshotServer struct {
 
 // readMeta reads the meta.json in a snapshot's folder.
 func readMeta(dir string) (*snapshotMeta, error) {
-	b, err := safefile.Read(filepath.Join(dir, metaName), metaSizeMax)
+	b, err := fsutil.ReadRegular(filepath.Join(dir, metaName), metaSizeMax)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +131,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 // checkState says why the state of a snapshot cannot be restored, or returns "". It only checks the
 // CRC if the file fits into the budget of bytes.
 func checkState(meta *snapshotMeta, budget *int64) string {
-	f, info, err := safefile.Open(filepath.Join(meta.dir, stateName))
+	f, info, err := fsutil.OpenRegular(filepath.Join(meta.dir, stateName))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return "its " + stateName + " is missing"
@@ -151,7 +151,7 @@ func checkState(meta *snapshotMeta, budget *int64) string {
 	*budget -= meta.Size
 	sum := crc64.New(crc64.MakeTable(crc64.ECMA))
 	if _, err := io.Copy(sum, io.LimitReader(f, meta.Size)); err != nil {
-		return fmt.Sprintf("its %s cannot be read: %v", stateName, safefile.Reason(err))
+		return fmt.Sprintf("its %s cannot be read: %v", stateName, fsutil.Reason(err))
 	}
 	if !bytes.Equal(sum.Sum(nil), meta.CRC) {
 		return "its " + stateName + " does not match its checksum"
@@ -164,7 +164,7 @@ func checkState(meta *snapshotMeta, budget *int64) string {
 // or only the changes since the snapshot before (its snapshot/store.go).
 func checkSQLite(dir string) (size int64, problem string) {
 	paths := []string{dir + ".db"}
-	names, _, _ := safefile.Names(dir, 1000) // without names, the database is missing
+	names, _, _ := fsutil.ReadNames(dir, 1000) // without names, the database is missing
 	for _, name := range names {
 		if ext := filepath.Ext(name); ext == ".db" || ext == ".wal" {
 			paths = append(paths, filepath.Join(dir, name))

@@ -14,9 +14,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/files/archive"
-	"raftscope/internal/base/files/plaintext"
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/plaintext"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/boltfile"
 	"raftscope/internal/incident/magic"
 	"raftscope/internal/incident/walfile"
@@ -69,7 +69,7 @@ func sniff(ctx context.Context, path string) (kind, string) {
 	case info.Size() == 0: // files in /proc have size 0 too, and reading them may never end
 		return kindUnrelated, "empty"
 	}
-	begin, err := safefile.Head(path, magic.Size)
+	begin, err := fsutil.ReadHead(path, magic.Size)
 	if err != nil {
 		return kindOther, unreadable(err)
 	}
@@ -116,7 +116,7 @@ func sniff(ctx context.Context, path string) (kind, string) {
 	return kindOther, "a binary file of an unknown format"
 }
 
-func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", safefile.Reason(err)) }
+func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", fsutil.Reason(err)) }
 
 const unpack = " (unpack it first)"
 
@@ -187,7 +187,7 @@ func isPeers(path string, begin []byte) bool {
 	if !bytes.HasPrefix(bytes.TrimSpace(plaintext.Decode(begin)), []byte("[")) {
 		return false
 	}
-	b, err := safefile.Read(path, peersSizeMax)
+	b, err := fsutil.ReadRegular(path, peersSizeMax)
 	if err != nil {
 		return false
 	}

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"sort"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/incident/boltfile"
 )
 
@@ -74,7 +74,7 @@ func Open(ctx context.Context, dir string) (*Log, error) {
 }
 
 func (l *Log) addSegment(ctx context.Context, s segment) error {
-	file, info, err := safefile.Open(filepath.Join(l.dir, s.name()))
+	file, info, err := fsutil.OpenRegular(filepath.Join(l.dir, s.name()))
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && s.sealed():
 		l.Holes = append(l.Holes, Hole{s.MinIndex, s.MaxIndex, s.name(), true})
@@ -111,7 +111,7 @@ func (l *Log) addSegment(ctx context.Context, s segment) error {
 // newerSegment returns the name of a segment whose ID has not been given out yet, or "". The library
 // writes the list before it creates a segment, so a crash cannot leave one.
 func newerSegment(dir string, nextID uint64) string {
-	names, _, _ := safefile.Names(dir, 100_000) // without names, there is nothing to report
+	names, _, _ := fsutil.ReadNames(dir, 100_000) // without names, there is nothing to report
 	for _, name := range names {
 		var s segment
 		if _, err := fmt.Sscanf(name, segmentName, &s.BaseIndex, &s.ID); err == nil && s.name() == name && s.ID >= nextID {
@@ -135,7 +135,7 @@ func (l *Log) Read(ctx context.Context, from uint64, each func(Entry) bool) erro
 }
 
 func (l *Log) readRun(ctx context.Context, r run, next uint64, each func(Entry) bool) (more bool, err error) {
-	file, _, err := safefile.Open(filepath.Join(l.dir, r.segment))
+	file, _, err := fsutil.OpenRegular(filepath.Join(l.dir, r.segment))
 	if err != nil {
 		return false, err
 	}

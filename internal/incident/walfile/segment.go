@@ -9,7 +9,7 @@ import (
 	"io"
 	"math"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 )
 
 const (
@@ -63,7 +63,7 @@ func (s segment) check(ctx context.Context, file io.ReaderAt, size int64) (surve
 			found.torn = !s.sealed() && !isZero(file, max(found.end, headerSize), size)
 			return found, nil
 		case err != nil:
-			return found, safefile.Reason(err)
+			return found, fsutil.Reason(err)
 		case kind != frameCommit:
 			b.crc = crc32.Update(b.crc, table, f.raw)
 			if kind == frameEntry {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/grammar/resolve"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/grammar"
 )
 

@@ -9,15 +9,15 @@ import (
 	"path/filepath"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/atomicwrite"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/script/logfile"
 )
 
 // saveFiles makes a folder with what an operator would collect: DIR/NODE and DIR/NODE.log for
 // each node that has started. The folder appears when it is complete.
 func saveFiles(s *engine.Session, nodes []string, dir string) error {
-	if err := atomicwrite.Folder(dir, nil, false, func(work string) error { return copyFiles(s, nodes, work) }); err != nil {
+	if err := fsutil.WriteFolder(dir, nil, false, func(work string) error { return copyFiles(s, nodes, work) }); err != nil {
 		return fmt.Errorf("make %s: %w", dir, err)
 	}
 	return nil

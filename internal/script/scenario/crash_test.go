@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/enginetest"

@@ -12,7 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/engine/probe"
-	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/app/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 	"raftscope/internal/testing/enginetest"

@@ -11,10 +11,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/source"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"

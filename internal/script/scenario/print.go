@@ -9,9 +9,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/printout"
 	"raftscope/internal/grammar"
+	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )

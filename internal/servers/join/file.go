@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
@@ -62,7 +62,7 @@ func (f *file) stat() (fs.FileInfo, error) {
 
 // fail returns err with the file's path.
 func (f *file) fail(err error) error {
-	return fmt.Errorf("open recording %s: %w", f.name, safefile.Reason(err))
+	return fmt.Errorf("open recording %s: %w", f.name, fsutil.Reason(err))
 }
 
 var errRun = errors.New("this is the recording of a run, expected that of a server. Open it alone")
@@ -99,8 +99,8 @@ func (r *reader) use(f *file) (*os.File, error) {
 		r.open = append(slices.Delete(r.open, i, i+1), f)
 		return f.open, nil
 	}
-	open, info, err := safefile.Open(f.find())
-	if err == safefile.ErrIrregular {
+	open, info, err := fsutil.OpenRegular(f.find())
+	if err == fsutil.ErrIrregular {
 		err = errors.New("not a regular file") // in the words of frames.OpenFile
 	}
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"os"
 	"syscall"
 
-	"raftscope/internal/base/files/filelock"
+	"raftscope/internal/base/fsutil"
 )
 
 // carefully are the flags for a path that may have become a link or a pipe since it was checked.
@@ -18,7 +18,7 @@ func openLocked(path string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if filelock.Lock(file.Fd()) == filelock.ErrLocked {
+	if fsutil.Lock(file.Fd()) == fsutil.ErrLocked {
 		file.Close()
 		return nil, ErrLocked
 	}

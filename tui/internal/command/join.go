@@ -3,7 +3,7 @@ package command
 import (
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 	"raftscope/replay/cond/words"
 )
 

@@ -1,6 +1,6 @@
 package command
 
-import "raftscope/internal/base/files/plaintext"
+import "raftscope/internal/base/plaintext"
 
 // Word is a word of a line, with its quotes. Positions are in runes, from 0.
 type Word struct {

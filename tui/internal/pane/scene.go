@@ -3,13 +3,13 @@ package pane
 import (
 	"time"
 
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/overview"
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/find"
@@ -50,7 +50,7 @@ type Scene struct {
 
 	Source  *peek.Answer     // nil unless the user looks into raft; it stays until the next one has arrived
 	Culprit *finding.Culprit // around the damage of a bug, else nil
-	Diff    *listing.Diff    // how raft differs from its release, or nil
+	Diff    *source.Diff     // how raft differs from its release, or nil
 	Blames  bool             // the source view shows the Suspect, if there is one, instead of the selection
 
 	Heartbeats bool                     // followers that hear their leader show their timers too

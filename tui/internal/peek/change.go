@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/replay"
 )
 

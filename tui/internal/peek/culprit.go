@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // culprit lists the line at fault, and then who is parked where, or the stack of the event that comes closest to it.

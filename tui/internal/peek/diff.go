@@ -8,8 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
 )
 
 // edits lists what the user has changed in raft, with the variables of the newest leader. No stack would show most of
@@ -28,7 +27,7 @@ func (a *asker) edits(ctx context.Context) {
 	}
 }
 
-func editSentence(e listing.Edit, release string) string {
+func editSentence(e source.Edit, release string) string {
 	if e.Unbuilt {
 		return path.Base(e.File) + " has changed since this program was built. Build it again."
 	}

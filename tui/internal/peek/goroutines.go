@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // goroutines lists those of a node. It starts on the first one that is in the middle of some work.

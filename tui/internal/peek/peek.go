@@ -10,9 +10,8 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -22,7 +21,7 @@ type Topic struct {
 	Node    string
 	Machine sm.ID
 	Culprit *finding.Culprit
-	Diff    *listing.Diff
+	Diff    *source.Diff
 }
 
 // Question is a topic at a moment. It is comparable.
@@ -81,7 +80,7 @@ type Variable struct {
 
 // File is a file of the source, or the reason why it cannot be shown.
 type File struct {
-	Lines []listing.Line
+	Lines []source.Line
 	Err   error
 }
 
@@ -150,10 +149,10 @@ func (a *asker) node(ctx context.Context, at replay.View, name string) (source.N
 }
 
 func (a *asker) readFiles() {
-	a.Release = listing.Release()
+	a.Release = source.RaftRelease()
 	for _, p := range a.Places {
 		for _, f := range p.Stack {
-			if file, err := listing.Of(f); err != nil {
+			if file, err := source.FileOf(f); err != nil {
 				a.Files[f.File] = File{Err: err}
 			} else {
 				a.Files[f.File] = File{Lines: file.Lines}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"raftscope/internal/base/source"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -9,10 +9,9 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -176,7 +175,7 @@ func passed(at replay.View, m move) Place {
 // atCommit moves the stack of a commit from the metric that witnesses it up to the line that sets the commit index. It
 // searches the source, because the distance differs between releases of raft.
 func atCommit(stack source.Stack) source.Stack {
-	file, err := listing.Of(stack[0])
+	file, err := source.FileOf(stack[0])
 	if err != nil || !stack[0].Nearby {
 		return stack
 	}

@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/userfile"
 )
 
 // fileBytesMax is how much of the history file is read, from its end.

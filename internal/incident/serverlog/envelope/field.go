@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // field is a value in a record. Of a path like kubernetes.pod.name, it has the last two parts.

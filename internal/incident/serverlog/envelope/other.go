@@ -6,7 +6,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // errorLevels are the ways in which the formats say that a line is an error.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // appendField adds a field to a record, unless that is full.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/plaintext"
 )
 
 // openText finds the message in a line, or the record that has it. l is what the records around the line say.

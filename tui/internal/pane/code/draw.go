@@ -3,7 +3,7 @@ package code
 import (
 	"path"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"

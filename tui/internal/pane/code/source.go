@@ -4,14 +4,13 @@ import (
 	"math"
 	"strings"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
-var syntax = [...]grid.Style{listing.Plain: theme.Ink, listing.Keyword: theme.Keyword, listing.Literal: theme.Literal, listing.Comment: theme.Soft}
+var syntax = [...]grid.Style{source.Plain: theme.Ink, source.Keyword: theme.Keyword, source.Literal: theme.Literal, source.Comment: theme.Soft}
 
 // drawSource draws a heading and the lines around a frame. Without the file, it says why, and where to read it.
 func (p *Pane) drawSource(c grid.Canvas, s *pane.Scene, f source.Frame) {
@@ -23,7 +22,7 @@ func (p *Pane) drawSource(c grid.Canvas, s *pane.Scene, f source.Frame) {
 	}
 	file := p.answer.Files[f.File]
 	if file.Err != nil {
-		for y, line := range append(grid.Wrap(grid.Clean(listing.Link(f)), w, 0), grid.Wrap(grid.Clean(file.Err.Error()), w, 0)...) {
+		for y, line := range append(grid.Wrap(grid.Clean(source.Link(f)), w, 0), grid.Wrap(grid.Clean(file.Err.Error()), w, 0)...) {
 			c.Text(0, y, theme.Ink, line)
 		}
 		return
@@ -65,7 +64,7 @@ func (p *Pane) drawHeading(c grid.Canvas, s *pane.Scene, f source.Frame) {
 }
 
 // drawLine draws a line without the indentation that all share. In a narrow column, it halves the rest.
-func drawLine(c grid.Canvas, line listing.Line, shared int) {
+func drawLine(c grid.Canvas, line source.Line, shared int) {
 	const narrow = 80
 	w, _ := c.Size()
 	own, _ := indent(line)
@@ -83,7 +82,7 @@ func drawLine(c grid.Canvas, line listing.Line, shared int) {
 	}
 }
 
-func sharedIndent(lines []listing.Line) int {
+func sharedIndent(lines []source.Line) int {
 	shared := math.MaxInt
 	for _, line := range lines {
 		if n, blank := indent(line); !blank {
@@ -93,7 +92,7 @@ func sharedIndent(lines []listing.Line) int {
 	return shared
 }
 
-func indent(line listing.Line) (n int, blank bool) {
+func indent(line source.Line) (n int, blank bool) {
 	for _, span := range line {
 		rest := strings.TrimLeft(span.Text, " ")
 		if n += len(span.Text) - len(rest); rest != "" {

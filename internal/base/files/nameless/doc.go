@@ -1,2 +1,0 @@
-// Package nameless creates temporary files that even a killed process does not leave behind.
-package nameless

@@ -1,0 +1,96 @@
+package fsutil
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// WriteFolder makes files that appear in the folder at path when they are all complete. create must write them into the temporary folder
+// that it gets. If it fails, nothing is left, and existing files stay as they were.
+//
+// A new folder appears at once. An existing one keeps its other files, and gets the new ones one by one. Meanwhile the last of names
+// is missing, so that file says that the others belong together.
+//
+// WriteFolder fails like [WriteFile], with fs.ErrExist if one of the files exists and force is not set. Without names, the folder must be new.
+func WriteFolder(path string, names []string, force bool, create func(folder string) error) error {
+	path = filepath.Clean(path)
+	exists, err := mayFill(path, names, force)
+	if err != nil {
+		return err
+	}
+	parent := filepath.Dir(path)
+	if exists { // it can be a mount point, or the only place where the user may write
+		parent = path
+	}
+	return withWorkFolder(parent, func(work string) error {
+		switch err := create(work); {
+		case err != nil:
+			return err
+		case exists:
+			return placeAll(work, path, names, force)
+		}
+		return place(work, path, true) // os.Rename never replaces anything with a folder
+	})
+}
+
+// mayFill returns an error if the path is no folder, or has a file that must not be replaced.
+func mayFill(path string, names []string, force bool) (exists bool, err error) {
+	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
+	if info, err := os.Stat(path); err != nil {
+		return false, reason(err, path)
+	} else if !info.IsDir() {
+		return false, errors.New("not a folder")
+	} else if len(names) == 0 {
+		return false, fs.ErrExist
+	}
+	for _, name := range names {
+		if err := mayWrite(filepath.Join(path, name), force); err != nil {
+			return false, fmt.Errorf("%s: %w", name, err)
+		}
+	}
+	return true, nil
+}
+
+// placeAll moves files into an existing folder. If that fails, it puts back those that it has replaced. They wait in a folder that no
+// sweep removes, so they also survive a kill.
+func placeAll(work, path string, names []string, force bool) (err error) {
+	replaced, err := os.MkdirTemp(path, "replaced-")
+	if err != nil {
+		return err
+	}
+	var undo []func()
+	defer func() {
+		if err == nil {
+			err = os.RemoveAll(replaced)
+			return
+		}
+		for _, step := range slices.Backward(undo) {
+			step() // the first error is the one to report
+		}
+		os.Remove(replaced) // only if it is empty
+	}()
+	for i := len(names) - 1; force && i >= 0; i-- {
+		old, aside := filepath.Join(path, names[i]), filepath.Join(replaced, names[i])
+		if err := mayWrite(old, force); err != nil { // a folder may have appeared there
+			return fmt.Errorf("%s: %w", names[i], err)
+		}
+		if err := os.Rename(old, aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		undo = append(undo, func() { os.Rename(aside, old) })
+	}
+	for _, name := range names {
+		to := filepath.Join(path, name)
+		if err := place(filepath.Join(work, name), to, force); err != nil {
+			return err
+		}
+		undo = append(undo, func() { os.Remove(to) })
+	}
+	return nil
+}
