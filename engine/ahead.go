@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/crash"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 )
 

@@ -18,9 +18,9 @@ import (
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/source"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -57,7 +57,7 @@ func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*D
 	if d.program, err = dlv.Find(); err != nil {
 		return nil, err
 	}
-	if all, err = parts.Load(ctx, all, event, event+1); err != nil {
+	if all, err = window.LoadBetween(ctx, all, event, event+1); err != nil {
 		return nil, err
 	}
 	run = all.Timeline()

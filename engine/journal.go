@@ -11,9 +11,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -154,7 +153,7 @@ func (j *Journal) Past() replay.View { return j.past }
 
 // FirstLeader returns the node that led first. It returns "" if none did in the first window, or if that cannot be read.
 func (j *Journal) FirstLeader(ctx context.Context) (leader string) {
-	first, err := parts.Load(ctx, j.past, 0, 1)
+	first, err := window.LoadBetween(ctx, j.past, 0, 1)
 	for n := 1; err == nil && leader == "" && n <= first.Events(); n++ {
 		leader = first.Timeline().At(n).NewestLeader()
 	}

@@ -10,11 +10,11 @@ import (
 	"time"
 	"weak"
 
+	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -9,10 +9,9 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/base/human"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 )
 
@@ -75,7 +74,7 @@ func (l *Looker) site(ctx context.Context, in replay.View, event int) (s site, e
 	if event < 0 || event >= in.Events() {
 		return s, fmt.Errorf("there is no event %d, expected 1 to %d", event+1, in.Events())
 	}
-	if in, err = parts.Load(ctx, in, event, event+1); err != nil {
+	if in, err = window.LoadBetween(ctx, in, event, event+1); err != nil {
 		return s, err
 	}
 	t := in.Timeline()

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -62,7 +61,7 @@ func needsCompat(ctx context.Context, v replay.View, c grammar.Cluster) (bool, e
 		if life := v.Of(node); !life.Open() {
 			moves := life.Moves()
 			end := moves[len(moves)-1].Event
-			after, err := parts.Load(ctx, v, end, end+eventsAfterLife)
+			after, err := window.LoadBetween(ctx, v, end, end+eventsAfterLife)
 			if err != nil {
 				return false, err
 			}

@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 )
 
@@ -24,14 +23,14 @@ type request struct {
 	ending     ending      // of its last command
 }
 
-// requestAt returns the request that begins with the first of some lines of a run. It fails like parts.Load.
+// requestAt returns the request that begins with the first of some lines of a run. It fails like window.LoadBetween.
 func requestAt(ctx context.Context, run replay.View, lines []Line, typed save.Typed) (request, error) {
 	n := 1
 	for n < len(lines) && lines[n].Start.Events < typed.To && needsEnding(lines[n]) {
 		n++
 	}
 	start := lines[0].Start
-	part, err := parts.Load(ctx, run, start.Events, start.Events+1)
+	part, err := window.LoadBetween(ctx, run, start.Events, start.Events+1)
 	if err != nil {
 		return request{}, err
 	}

@@ -6,14 +6,15 @@ import (
 
 	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/payload"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // This file keeps the time that bytes take from looking like a stall. A patience does not cover it, because sizes have no limit.
 
-func (m MachineView) payload() payload.Payload { return payload.Of(m.t(), int(m.n), m.model(), m) }
+func (m MachineView) payload() recorded.Payload {
+	return recorded.PayloadOf(m.t(), int(m.n), m.model(), m)
+}
 
 // slowestLink returns the lowest rate of all links, or zero if none has a limit.
 func (v View) slowestLink() (slowest quantity.Rate) {

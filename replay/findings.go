@@ -1,7 +1,7 @@
 package replay
 
 import (
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

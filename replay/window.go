@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -7,7 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/dialog"

@@ -6,8 +6,8 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

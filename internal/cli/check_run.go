@@ -11,10 +11,10 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/survey"
-	"raftscope/internal/grammar/runend"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/loader"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/replay/rules"
@@ -162,7 +162,7 @@ func (c *checker) finish(ended sm.Time) {
 		c.roller.EndInstant()
 		t := c.roller.Timeline()
 		if got.Complete && got.Lost == 0 {
-			runend.Set(t, ended)
+			loader.SetEnd(t, ended)
 		}
 		c.end, w = t.View(), keyframe.Of(t).Watcher()
 	} else if w.EndInstant(); c.end.Timeline() != nil {

@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/export/html"
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay/frames"
 )
 
@@ -84,7 +83,7 @@ func (j *exportJob) readPage(ctx context.Context) (*recording, error) {
 	if events := r.view.Events() - r.from; int64(events)*pageBytesPerEvent > memory.Tightest(0).Room() {
 		return nil, fmt.Errorf("this part of %s has %s. %s", j.in, human.Count(events, "event"), advice)
 	}
-	r.view, err = parts.Load(ctx, r.view, r.from, r.view.Events())
+	r.view, err = window.LoadBetween(ctx, r.view, r.from, r.view.Events())
 	r.timeline = r.view.Timeline()
 	return r, err
 }

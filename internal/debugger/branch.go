@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/diff"
-	"raftscope/internal/explain/overview"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

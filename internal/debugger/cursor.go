@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

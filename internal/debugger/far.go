@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

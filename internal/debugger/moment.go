@@ -3,8 +3,8 @@ package debugger
 import (
 	"sort"
 
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -6,8 +6,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/overview"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

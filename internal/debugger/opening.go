@@ -3,7 +3,7 @@ package debugger
 import (
 	"fmt"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/sm/catalog"
 )
 

@@ -3,8 +3,8 @@ package debugger
 import (
 	"context"
 
-	"raftscope/internal/explain/overview"
 	"raftscope/internal/window"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -43,7 +43,7 @@ type messagesPicture struct {
 // Messages draws what happened between the nodes from one time to another, with a lane per node. If to is 0, that is
 // the end of the run. If both times are 0, it draws the part in which something went wrong, or else everything since
 // the first election. A picture that would be too high ends earlier, and says so. Messages loads that time of a long run, and fails
-// like parts.Load.
+// like window.LoadBetween.
 func Messages(ctx context.Context, v replay.View, from, to sm.Time, opt Options) (*scene.Scene, error) {
 	if len(opt.Nodes) == 0 {
 		opt.Nodes = v.Roster()

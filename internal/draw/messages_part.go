@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,12 +32,12 @@ func loadPart(ctx context.Context, v replay.View, from, to sm.Time) (_ replay.Vi
 		to = v.Now()
 	}
 	from = min(from, to)
-	if err != nil || parts.Has(v, v.Timeline().AtTime(from-1).Events()) {
+	if err != nil || window.Has(v, v.Timeline().AtTime(from-1).Events()) {
 		return v, from, to, err
 	}
 	before, err := window.RunOf(v.Timeline()).AtTime(ctx, from-1)
 	if err == nil {
-		v, err = parts.Load(ctx, v, before.Events(), before.Events()+eventsLoaded)
+		v, err = window.LoadBetween(ctx, v, before.Events(), before.Events()+eventsLoaded)
 	}
 	return v, from, to, err
 }
@@ -102,7 +101,7 @@ func eachNotable(ctx context.Context, v replay.View, dir int, more func(*replay.
 		slices.Reverse(spans)
 	}
 	for _, s := range spans {
-		part, err := parts.Load(ctx, v, s.from, s.to)
+		part, err := window.LoadBetween(ctx, v, s.from, s.to)
 		if err != nil {
 			return err
 		}

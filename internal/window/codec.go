@@ -13,7 +13,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"

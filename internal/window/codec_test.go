@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm/catalog"

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"iter"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -23,4 +23,6 @@
 //   - [Events] and [Commands] give all events or commands up to a view.
 //
 // A short run is one whole timeline, and all functions work on it too.
+//
+// It also reads the run of a view part by part, and loads its past again.
 package window

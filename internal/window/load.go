@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

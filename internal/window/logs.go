@@ -4,7 +4,7 @@ import (
 	"context"
 	"math"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

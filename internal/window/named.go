@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"

@@ -7,7 +7,7 @@ import (
 	"sort"
 	"strconv"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

@@ -6,7 +6,7 @@ import (
 	"math"
 	"path/filepath"
 
-	"raftscope/internal/window/divert"
+	"raftscope/internal/loader"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -43,14 +43,14 @@ func NewReader(l *load.Loader, path string, opt Options) *Reader {
 	events := r.useIndex(path, opt)
 	if r.run != nil {
 		r.run.garbage = opt.Garbage
-		divert.Skip(l)
+		loader.Skip(l)
 		return r
 	}
 	r.roller = NewRoller(RollerOptions{Size: opt.Size, Forget: opt.Forget, Garbage: opt.Garbage})
 	if r.run = r.roller.run; events != nil {
 		r.roller.recorded, r.run.events = true, events
 	}
-	divert.To(l, storing{r.roller})
+	loader.Divert(l, storing{r.roller})
 	return r
 }
 

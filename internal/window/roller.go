@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/sm"
 )
 

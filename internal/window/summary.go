@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/explain/overview"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

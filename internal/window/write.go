@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/window/divert"
+	"raftscope/internal/loader"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -41,7 +41,7 @@ func From(src Source) *Loader {
 func newLoader(opt Options) *Loader {
 	l := &Loader{opt: opt, next: 1, progress: Progress{grew: time.Now()},
 		limits: limits{memory: MemoryMax, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
-	divert.To(l, whole{replay.NewTimeline()})
+	loader.Divert(l, whole{replay.NewTimeline()})
 	return l
 }
 
@@ -49,7 +49,7 @@ func newLoader(opt Options) *Loader {
 func (l *Loader) readSource(ctx context.Context) error {
 	err := l.source.Read(ctx, filler{ctx, l})
 	if err == nil || ctx.Err() == nil { // else Run may continue in the middle of an instant
-		divert.Of(l).EndInstant()
+		loader.TargetOf(l).EndInstant()
 	}
 	p := &l.progress
 	p.Following, p.Awaited = false, ""
@@ -66,7 +66,7 @@ type filler struct {
 }
 
 // AddKinds implements Sink.
-func (f filler) AddKinds(kinds []sm.KindSpec) error { return divert.Of(f).AddKinds(kinds) }
+func (f filler) AddKinds(kinds []sm.KindSpec) error { return loader.TargetOf(f).AddKinds(kinds) }
 
 // Take implements Sink.
 func (f filler) Take(events []sm.Event) error {
@@ -98,7 +98,7 @@ func (f filler) Reached(done, total int64) {
 
 // Waits implements Sink.
 func (f filler) Waits(awaited string) {
-	divert.Of(f).EndInstant()
+	loader.TargetOf(f).EndInstant()
 	f.progress.Following, f.progress.Awaited = f.next > 1, awaited // before the first event, most of the reading is still ahead
 	f.show()
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 )
 

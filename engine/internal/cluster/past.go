@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

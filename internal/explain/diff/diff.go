@@ -6,8 +6,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/figures"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -55,7 +55,7 @@ type side struct {
 }
 
 // Of compares two runs. The time that it takes grows in proportion to their length. It reads a long run again, and fails like
-// parts.Scan.
+// window.Scan.
 func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 	d = &Diff{runs: ready(a, b)}
 	if d.parting, err = part(ctx, d.runs, [2]int{}, isPassive); err != nil {
@@ -73,11 +73,11 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
 		tally := figures.NewSurvey()
 		tally.WantsBugs = true
-		add := func(p parts.Part) error {
+		add := func(p window.Part) error {
 			d.items[s].add(p)
 			return tally.Add(ctx, p)
 		}
-		if err := parts.Scan(ctx, r.View, add); err != nil {
+		if err := window.Scan(ctx, r.View, add); err != nil {
 			return nil, err
 		}
 		options, _ := recorded.Cluster(r.View.Timeline())
@@ -96,7 +96,7 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 
 func (d *Diff) sideOf(ctx context.Context, s int) (x side, err error) {
 	end, i := d.runs[s].View, d.effect.places[s].next
-	v, err := parts.Load(ctx, end, i, i+1)
+	v, err := window.LoadBetween(ctx, end, i, i+1)
 	if err != nil {
 		return x, err
 	}
@@ -105,7 +105,7 @@ func (d *Diff) sideOf(ctx context.Context, s int) (x side, err error) {
 		x.sentence, x.verbatim = firstSentence(v, i), v.Timeline().Describe(i, false)
 	}
 	if c, acts := d.parting.command(s); acts {
-		if v, err = parts.Load(ctx, end, c.Event, c.Event+1); err == nil {
+		if v, err = window.LoadBetween(ctx, end, c.Event, c.Event+1); err == nil {
 			x.command = new(v.Timeline().EventJSON(c.Event, false))
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -47,7 +47,7 @@ type items struct {
 	barriers                int // entries that are left out: they hold nothing, and there can be one for each call
 	kept                    int // how many bytes of each label the recording has kept, or whole
 
-	openCalls, openEntries parts.Backlog[openItem]
+	openCalls, openEntries window.Backlog[openItem]
 	indexes                map[uint64]catalog.Range // of the entries of earlier parts, by term
 	listed                 map[identity]int         // positions in entries
 	leading                map[sm.ID]int            // positions in leaders, by life
@@ -77,7 +77,7 @@ func newItems(since sm.Time, long bool) *items {
 }
 
 // add adds the next part of the run.
-func (all *items) add(p parts.Part) {
+func (all *items) add(p window.Part) {
 	seen := map[identity]bool{}
 	for _, m := range p.Machines() {
 		switch model := m.Kind().Model(); {
@@ -132,7 +132,7 @@ func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
 	all.openEntries.Add(m, openItem{Item: Item{Type: typeEntry, Label: withoutTag(id.label), At: m.Born(), Term: term, Index: index, Machine: m.Name()}, slot: slot})
 }
 
-func (all *items) settle(p parts.Part) {
+func (all *items) settle(p window.Part) {
 	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
 		o := p.Outcome(m.Machine)
 		it.isRetry = m.Number(catalog.AttrAttempt) > 1
@@ -184,7 +184,7 @@ func callOf(m replay.MachineView, o replay.Outcome) Item {
 }
 
 // addLeaders adds an item for each time that a node begins to lead in one of its lives, and ends the one before.
-func (all *items) addLeaders(p parts.Part, life *replay.Machine) {
+func (all *items) addLeaders(p window.Part, life *replay.Machine) {
 	for mv := range p.Of(life).EachMove {
 		if mv.Event < p.From {
 			continue

@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -26,7 +26,7 @@ func Writes(v replay.View) string {
 	if v.Timeline() == nil {
 		return "none"
 	}
-	recent, counts := parts.Only(v), resultCounts{}
+	recent, counts := window.OnlyPart(v), resultCounts{}
 	for _, kind := range v.Timeline().Kinds() {
 		if kind.Ordinary() != catalog.Exec {
 			continue

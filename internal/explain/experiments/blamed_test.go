@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/survey"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,7 +27,7 @@ type claim struct {
 // readClaims returns the cause of the slowest write, and those of all findings. One of these is the run's main cause.
 func (e *trial) readClaims() (all []claim) {
 	s := survey.Survey{Wants: latency.Wants{Figures: true, Top: 1}}
-	if err := s.Add(e.t.Context(), parts.Only(e.actual)); err != nil {
+	if err := s.Add(e.t.Context(), window.OnlyPart(e.actual)); err != nil {
 		e.t.Fatal(err)
 	}
 	e.incidents, e.phases = s.Incidents, s.Writes.Phases

@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
@@ -137,8 +137,8 @@ type reading struct {
 
 func readRun(t *testing.T, end replay.View) reading {
 	s := figures.NewSurvey()
-	s.Top, s.WantsCensus = 1, parts.Has(end, 0)
-	if err := parts.Scan(t.Context(), end, func(p parts.Part) error { return s.Add(t.Context(), p) }); err != nil {
+	s.Top, s.WantsCensus = 1, window.Has(end, 0)
+	if err := window.Scan(t.Context(), end, func(p window.Part) error { return s.Add(t.Context(), p) }); err != nil {
 		t.Fatal(err)
 	}
 	return reading{s, figures.From(end, s)}

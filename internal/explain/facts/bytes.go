@@ -7,17 +7,16 @@ import (
 
 	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/payload"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // PayloadOf returns the bytes of a machine, if they matter. m may be the zero view.
-func PayloadOf(v replay.View, m replay.MachineView) payload.Payload {
+func PayloadOf(v replay.View, m replay.MachineView) recorded.Payload {
 	if !m.Known() {
-		return payload.Payload{}
+		return recorded.Payload{}
 	}
-	return payload.Of(v.Timeline(), v.Events(), m.Kind().Model(), m)
+	return recorded.PayloadOf(v.Timeline(), v.Events(), m.Kind().Model(), m)
 }
 
 // Shipment is a snapshot on its way from a leader's disk into a follower's state machine.
@@ -25,7 +24,7 @@ type Shipment struct {
 	From, To string
 	// Step is the replication that reads it, the request that sends it, or the follower's write or restore.
 	Step replay.MachineView
-	payload.Payload
+	recorded.Payload
 }
 
 // ShipmentTo returns the snapshot that a follower is getting, if its bytes matter.
@@ -62,7 +61,7 @@ func shipmentStep(v replay.View, leader, follower string) (step replay.MachineVi
 // Oversized is a batch that needs longer on its link than its deadline allows. Raft sends the same entries again, or more.
 type Oversized struct {
 	Request replay.MachineView // the newest attempt
-	payload.Payload
+	recorded.Payload
 	Entries  int
 	Deadline time.Duration
 	Limit    int // MaxAppendEntries
@@ -86,7 +85,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 	}
 	options, _ := SettingsOf(v, leader)
 	b = Oversized{
-		Request: r, Payload: payload.Payload{Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate},
+		Request: r, Payload: recorded.Payload{Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate},
 		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout, Limit: options.MaxAppendEntries,
 	}
 	roundTrip := 2 * options.Net.Lo

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
@@ -54,7 +54,7 @@ func HasFailed(attempt replay.MachineView) bool {
 // Fates follows failed writes through the parts of a run, each with a value of the caller. The zero value is ready.
 // After Settle, a copy continues on its own.
 type Fates[T any] struct {
-	undecided parts.Backlog[fated[T]]
+	undecided window.Backlog[fated[T]]
 	applied   []fated[T] // a wipe can still lose them
 }
 
@@ -69,8 +69,8 @@ func (f *Fates[T]) Add(last *replay.Machine, value T) {
 	f.undecided.Add(last, fated[T]{value, last.Ref(), Undecided})
 }
 
-// Settle hands each write to take once: when its fate can no longer change, or after the last part. It fails like parts.Visit.
-func (f *Fates[T]) Settle(ctx context.Context, p parts.Part, take func(T, Fate)) error {
+// Settle hands each write to take once: when its fate can no longer change, or after the last part. It fails like window.VisitMachines.
+func (f *Fates[T]) Settle(ctx context.Context, p window.Part, take func(T, Fate)) error {
 	if p.Last {
 		if err := f.takeApplied(ctx, p.View, take); err != nil {
 			return err
@@ -98,7 +98,7 @@ func (f *Fates[T]) takeApplied(ctx context.Context, end replay.View, take func(T
 		writes, final[w.write] = append(writes, w.write), w.fate
 	}
 	if len(writes) > 0 && MayUnsettle(end) {
-		err = parts.Visit(ctx, end, writes, func(v replay.View, m *replay.Machine) { final[m.Ref()] = FateOf(v, m) })
+		err = window.VisitMachines(ctx, end, writes, func(v replay.View, m *replay.Machine) { final[m.Ref()] = FateOf(v, m) })
 	}
 	for _, w := range f.applied {
 		take(w.value, final[w.write])
@@ -205,7 +205,7 @@ func mergeByEvent(many, few []FailedWrite) []FailedWrite {
 }
 
 // FailedIn returns the last attempts of the writes that have failed in a part, in the order in which they ended.
-func FailedIn(p parts.Part) (all []*replay.Machine) {
+func FailedIn(p window.Part) (all []*replay.Machine) {
 	for _, exec := range FinishedWrites(p.View, p.From) {
 		if HasFailed(p.Of(exec)) {
 			all = append(all, exec)

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/rules"
@@ -21,15 +21,15 @@ func MayUnsettle(v replay.View) bool {
 }
 
 // EachFinal reads a run from a position up to a view, and calls do with the calls that pick returns for each part, in that
-// order. Each comes with a view that tells what has become of it in the end. EachFinal fails like parts.Scan.
-func EachFinal(ctx context.Context, end replay.View, from int, pick func(parts.Part) []*replay.Machine, do func(replay.View, *replay.Machine)) error {
-	return parts.ScanBetween(ctx, end, from, end.Events(), func(p parts.Part) error {
+// order. Each comes with a view that tells what has become of it in the end. EachFinal fails like window.Scan.
+func EachFinal(ctx context.Context, end replay.View, from int, pick func(window.Part) []*replay.Machine, do func(replay.View, *replay.Machine)) error {
+	return window.ScanBetween(ctx, end, from, end.Events(), func(p window.Part) error {
 		calls := pick(p)
 		later, err := decidedLater(ctx, p, end, calls)
 		if err != nil {
 			return err
 		}
-		err = parts.Visit(ctx, end, later, func(v replay.View, m *replay.Machine) {
+		err = window.VisitMachines(ctx, end, later, func(v replay.View, m *replay.Machine) {
 			for ; calls[0].ID() != m.ID(); calls = calls[1:] {
 				do(p.View, calls[0])
 			}
@@ -47,13 +47,13 @@ func EachFinal(ctx context.Context, end replay.View, from int, pick func(parts.P
 }
 
 // decidedLater returns those of some calls about which a part does not have the last word.
-func decidedLater(ctx context.Context, p parts.Part, end replay.View, calls []*replay.Machine) (later []cond.Ref, err error) {
+func decidedLater(ctx context.Context, p window.Part, end replay.View, calls []*replay.Machine) (later []cond.Ref, err error) {
 	if p.Last {
 		return nil, nil
 	}
 	undone := false
 	if MayUnsettle(end) {
-		err = parts.Visit(ctx, end, appliedEnds(p.View, calls), func(v replay.View, m *replay.Machine) {
+		err = window.VisitMachines(ctx, end, appliedEnds(p.View, calls), func(v replay.View, m *replay.Machine) {
 			undone = undone || v.Outcome(m).Fate != replay.FateApplied
 		})
 	}

@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 )
 
 func TestMain(m *testing.M) {
@@ -27,7 +26,7 @@ func of(t *testing.T, scenario string) figures.Run {
 	t.Helper()
 	v := scenariotest.Lines(t, scenario).View()
 	s := figures.NewSurvey()
-	err := parts.Scan(t.Context(), v, func(p parts.Part) error { return s.Add(t.Context(), p) })
+	err := window.Scan(t.Context(), v, func(p window.Part) error { return s.Add(t.Context(), p) })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,12 +36,12 @@ func of(t *testing.T, scenario string) figures.Run {
 func TestFailoverInOneAndManyParts(t *testing.T) {
 	run := scenariotest.Lines(t, load+"crash n1\nadvance 20s")
 	slow := latency.Survey{Wants: latency.Wants{Figures: true}}
-	if err := slow.Add(t.Context(), parts.Only(run.View())); err != nil {
+	if err := slow.Add(t.Context(), window.OnlyPart(run.View())); err != nil {
 		t.Fatal(err)
 	}
 	s, gap := slow.Summary, new(incidents.Tracker).LeaderChanges(run.View())[0].Gap()
 	all := figures.NewSurvey()
-	err := parts.Scan(t.Context(), run.View(), func(p parts.Part) error { return all.Add(t.Context(), p) })
+	err := window.Scan(t.Context(), run.View(), func(p window.Part) error { return all.Add(t.Context(), p) })
 	whole := figures.From(run.View(), all)
 	if err != nil || whole.OK != s.OK || whole.Failed != s.Failed+s.Unknown || whole.Failed == 0 || whole.P50 != s.Median || whole.P99 != s.P99 || whole.Leaderless != gap {
 		t.Errorf("got %+v, %v\nslow has %+v, and %d without a leader", whole, err, s, gap)

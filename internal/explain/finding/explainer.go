@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/history"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 )
@@ -52,14 +52,14 @@ func (e *Explainer) take(v replay.View, verdict history.Verdict) {
 			continue
 		}
 		e.last = broken
-		if !parts.Has(v, 0) && !covers(around, broken) {
+		if !window.Has(v, 0) && !covers(around, broken) {
 			e.leaveWindow()
 			if around = e.viewAround(v, broken); !covers(around, broken) {
 				continue
 			}
 		}
 		d, matters := e.diagnose(sceneOf(around, broken))
-		d.inWindow = !parts.Has(around, 0)
+		d.inWindow = !window.Has(around, 0)
 		if matters && broken.Seq >= e.From && !slices.ContainsFunc(e.all, func(o Diagnosis) bool { return o.Class.Equal(d.Class) }) {
 			e.all = append(e.all, d)
 		}
@@ -78,7 +78,7 @@ func positionOf(v replay.View, broken rules.Violation) int {
 
 // covers reports whether a view has a violation, and what led to it.
 func covers(v replay.View, broken rules.Violation) bool {
-	return broken.Seq <= v.Seq() && parts.Has(v, positionOf(v, broken))
+	return broken.Seq <= v.Seq() && window.Has(v, positionOf(v, broken))
 }
 
 // viewAround returns a view that covers a violation of v. It returns v if it cannot load one.
@@ -88,7 +88,7 @@ func (e *Explainer) viewAround(v replay.View, broken rules.Violation) replay.Vie
 	}
 	e.loads++
 	at := positionOf(v, broken)
-	around, _ := parts.Load(context.Background(), v, max(0, at-eventsAround), at+eventsAround)
+	around, _ := window.LoadBetween(context.Background(), v, max(0, at-eventsAround), at+eventsAround)
 	return around
 }
 

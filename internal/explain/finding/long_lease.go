@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -25,7 +25,7 @@ var longLease = Finding{
 // lease is the cluster's LeaderLeaseTimeout.
 func LongLease(v replay.View, lease time.Duration) (f Finding, happened bool) {
 	for election := range newestFirst(v, catalog.Election, "") {
-		if at, won := entered(election, catalog.Won); won && parts.Has(v, at) {
+		if at, won := entered(election, catalog.Won); won && window.Has(v, at) {
 			then := v.Timeline().At(at)
 			outlives := func(node string) bool {
 				answered, counted := hasLease(then, node, lease)

@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -24,7 +24,7 @@ func violations(v replay.View, verdict history.Verdict) []rules.Violation {
 		}
 	}
 	// The user's code may fail a request, and only a whole simulated run shows all faults.
-	if v.Timeline().App() == "" && v.Patience() > 0 && parts.Has(v, 0) {
+	if v.Timeline().App() == "" && v.Patience() > 0 && window.Has(v, 0) {
 		all = slices.Concat(all, unserved(v), unstored(v))
 	}
 	for _, key := range verdict.Keys {

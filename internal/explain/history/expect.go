@@ -9,7 +9,7 @@ import (
 )
 
 // Expect judges the condition of an expect command, and says what is the case. Unlike View.Holds,
-// it knows cond.NotLinearizable. For that, it reads a long run again, and fails like parts.Scan.
+// it knows cond.NotLinearizable. For that, it reads a long run again, and fails like window.Scan.
 func Expect(ctx context.Context, v replay.View, c cond.Cond) (holds bool, saw string, err error) {
 	if c != cond.NotLinearizable() {
 		return v.Holds(c), v.Saw(c), nil

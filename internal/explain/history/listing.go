@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -21,7 +21,7 @@ type Listing struct {
 	Verdict Verdict
 	From    int // the calls that start before this position are only checked
 
-	scan    func(func(parts.Part) error) error
+	scan    func(func(window.Part) error) error
 	endings map[sm.ID]ending // of the calls that changed after their first part
 	applied []cond.Ref       // the writes that took effect although their clients cannot know
 
@@ -36,16 +36,16 @@ func (l *Listing) keepEnding(c Call) {
 }
 
 // List checks the calls of a run. scan must give the same parts each time, from the start of the run. List fails like scan or
-// parts.Visit.
-func List(ctx context.Context, scan func(func(parts.Part) error) error) (*Listing, error) {
+// window.VisitMachines.
+func List(ctx context.Context, scan func(func(window.Part) error) error) (*Listing, error) {
 	l := &Listing{scan: scan, endings: map[sm.ID]ending{}}
 	calls := Long{listing: l}
-	err := scan(func(p parts.Part) error {
+	err := scan(func(p window.Part) error {
 		earlier := l.applied
 		if calls.Take(p); !p.Last || !facts.MayUnsettle(p.View) {
 			return nil
 		}
-		return parts.Visit(ctx, p.View, earlier, func(v replay.View, m *replay.Machine) { // they may be lost by now
+		return window.VisitMachines(ctx, p.View, earlier, func(v replay.View, m *replay.Machine) { // they may be lost by now
 			l.keepEnding(callIn(v, m))
 		})
 	})
@@ -67,7 +67,7 @@ func (l *Listing) note(c *Call) {
 
 // Each calls do with the calls in the order in which they started. It fails like List, or with do's error.
 func (l *Listing) Each(do func(*Call) error) error {
-	return l.scan(func(p parts.Part) error {
+	return l.scan(func(p window.Part) error {
 		for _, c := range callsSince(p.View, max(p.From, l.From)) {
 			if e, ok := l.endings[c.ID]; ok {
 				c.ending = e
@@ -104,10 +104,10 @@ func (l *Listing) Text(w io.Writer) error {
 	return out.Flush()
 }
 
-// PrintRun prints all calls up to a view and the verdict, as a table or as one line of JSON. It fails like parts.Scan, or with
+// PrintRun prints all calls up to a view and the verdict, as a table or as one line of JSON. It fails like window.Scan, or with
 // w's error.
 func PrintRun(ctx context.Context, w io.Writer, v replay.View, asJSON bool) error {
-	l, err := List(ctx, func(do func(parts.Part) error) error { return parts.Scan(ctx, v, do) })
+	l, err := List(ctx, func(do func(window.Part) error) error { return window.Scan(ctx, v, do) })
 	switch {
 	case err != nil:
 		return err

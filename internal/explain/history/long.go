@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
@@ -29,7 +29,7 @@ func CheckRun(ctx context.Context, v replay.View) Verdict {
 
 func checkRun(ctx context.Context, v replay.View) (Verdict, error) {
 	var l Long
-	if err := parts.Scan(ctx, v, func(p parts.Part) error { l.Take(p); return nil }); err != nil {
+	if err := window.Scan(ctx, v, func(p window.Part) error { l.Take(p); return nil }); err != nil {
 		return Verdict{}, err
 	}
 	return l.Check(), nil
@@ -47,7 +47,7 @@ type Long struct {
 }
 
 // Take takes the next part of the run.
-func (l *Long) Take(p parts.Part) {
+func (l *Long) Take(p window.Part) {
 	v, started := p.View, callsSince(p.View, p.From)
 	l.update(v, started)
 	l.makeRoom()

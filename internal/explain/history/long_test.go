@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 )
 
 func limit(t *testing.T, at *int, to int) {
@@ -75,7 +75,7 @@ func TestTooManyKeysAreNoAllClear(t *testing.T) {
 		s.do("get "+key, noValue)
 	}
 	var l Long
-	l.Take(parts.Only(s.view(t)))
+	l.Take(window.OnlyPart(s.view(t)))
 	v := l.Check()
 	if got := strings.Join(v.Lines(), "\n"); v.Result != NotChecked || !strings.Contains(got, "so 2 calls on other keys are not checked") || v.JSON().Reason == "" {
 		t.Errorf("%s: %s", v.Result, got)

@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,11 +19,11 @@ type Census struct {
 	Faults   int               // that were injected
 	Installs []*replay.Machine // of snapshots, that succeeded
 
-	v parts.Part
+	v window.Part
 }
 
 // TakeCensus needs all of a run in one part, and the figures of that part.
-func TakeCensus(v parts.Part, figures *latency.Summary) Census {
+func TakeCensus(v window.Part, figures *latency.Summary) Census {
 	c := Census{v: v}
 	c.Installs = c.inState(catalog.Install, catalog.Done)
 	staleReads := slices.DeleteFunc(c.All(catalog.Read), func(m *replay.Machine) bool { return !facts.IsStale(v.View, v.Of(m)) })

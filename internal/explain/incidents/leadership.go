@@ -5,7 +5,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/leaders"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -71,7 +71,7 @@ func (c LeaderChange) Gap() sm.Time {
 }
 
 // Tenures returns who led in a view, oldest first.
-func (k *Tracker) Tenures(v replay.View) []leaders.Tenure {
+func (k *Tracker) Tenures(v replay.View) []overview.Tenure {
 	k.read(v)
 	return k.leaders.Tenures(v)
 }

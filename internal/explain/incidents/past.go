@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/sm"
 )
 
@@ -58,7 +58,7 @@ func (k *Tracker) Clone() Tracker {
 }
 
 // Add reads the next part of a run. After the last one, ask about its view: the answers cover all parts.
-func (k *Tracker) Add(p parts.Part) {
+func (k *Tracker) Add(p window.Part) {
 	if k.checkpoints == nil {
 		k.begin(p.Timeline(), p.From)
 	} else {

@@ -5,8 +5,8 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/leaders"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -20,7 +20,7 @@ type Tracker struct {
 	past  past
 
 	noted   int // the event at which leaders and turns continue
-	leaders leaders.History
+	leaders overview.Leaders
 	turns   []turn
 
 	writes      writes

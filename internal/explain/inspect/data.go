@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"raftscope/internal/base/statehash"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/strip"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -33,7 +33,7 @@ type Pair struct{ Key, Value string }
 func (p Pair) String() string { return p.Key + " = " + p.Value }
 
 // DataOf derives a node's data from the entries that it has applied, and from those behind its snapshot. It reads a long run part
-// by part, and fails like parts.Scan.
+// by part, and fails like window.Scan.
 func DataOf(ctx context.Context, v replay.View, node string) (Data, error) {
 	h := lineage{left: math.MaxInt, past: &longPast{ctx: ctx, end: v}}
 	d := h.data(v, node)
@@ -42,8 +42,8 @@ func DataOf(ctx context.Context, v replay.View, node string) (Data, error) {
 
 // dataOf is DataOf, but looks at no more than limit machines, and loads nothing.
 func dataOf(v replay.View, node string, limit int) Data {
-	if !parts.Has(v, 0) { // older entries have gaps, and would give old values
-		limit = min(limit, len(parts.Only(v).Born(v.ByKindOn(catalog.Entry, node))))
+	if !window.Has(v, 0) { // older entries have gaps, and would give old values
+		limit = min(limit, len(window.OnlyPart(v).Born(v.ByKindOn(catalog.Entry, node))))
 	}
 	h := lineage{left: limit, writes: make([]write, 0, glimpseEntries)}
 	return h.data(v, node)
@@ -124,8 +124,8 @@ type longPast struct {
 
 // at returns the moment after a number of events. t is the timeline that has led there.
 func (h *lineage) at(t *replay.Timeline, events int) replay.View {
-	if h.past != nil && !parts.Has(t.View(), events) {
-		v, err := parts.Load(h.past.ctx, h.past.end, events, events)
+	if h.past != nil && !window.Has(t.View(), events) {
+		v, err := window.LoadBetween(h.past.ctx, h.past.end, events, events)
 		if t = v.Timeline(); err != nil {
 			h.past.err, h.unknown = err, err.Error()
 		}
@@ -139,7 +139,7 @@ func (h *lineage) applyStretches(to values) {
 		if h.past.err != nil {
 			return
 		}
-		h.past.err = parts.ScanBetween(h.past.ctx, h.past.end, s.from, s.to, func(p parts.Part) error {
+		h.past.err = window.ScanBetween(h.past.ctx, h.past.end, s.from, s.to, func(p window.Part) error {
 			part := lineage{left: math.MaxInt}
 			s.from = p.From
 			part.entries(p.View, s)

@@ -10,13 +10,13 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
 // PrintOutcomes prints all calls with their outcomes, or only the failed writes by fate. It reads a long run several times, and
-// fails like parts.Scan.
+// fails like window.Scan.
 func PrintOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed bool) error {
 	if onlyFailed {
 		return printFailed(ctx, w, end)
@@ -25,7 +25,7 @@ func PrintOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed
 	err := calls.PrintTable(w, "", func(add func(calls.Row)) error {
 		next := 1
 		answers = finding.Answers{} // the table may be read twice
-		inOrder := func(p parts.Part) (all []*replay.Machine) {
+		inOrder := func(p window.Part) (all []*replay.Machine) {
 			answers.Add(p.View, p.From)
 			for ; p.Exec(next).Known(); next++ {
 				all = append(all, p.Exec(next).Machine)

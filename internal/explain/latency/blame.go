@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/payload"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -12,10 +12,10 @@ import (
 
 // Blame is why some writes took as long as they did. Every view takes the cause of slow writes from it.
 type Blame struct {
-	Causes  []Cause          // together, they took most of the time; none if the Limit alone is to blame
-	Needs   int              // if there is one cause for each slow follower, and no other: how many of them a commit needs
-	Limit   facts.Limit      // the settings that cost the writes time
-	Payload *payload.Payload // the largest that these writes waited for, if the cause is a rate
+	Causes  []Cause           // together, they took most of the time; none if the Limit alone is to blame
+	Needs   int               // if there is one cause for each slow follower, and no other: how many of them a commit needs
+	Limit   facts.Limit       // the settings that cost the writes time
+	Payload *recorded.Payload // the largest that these writes waited for, if the cause is a rate
 
 	// Evident says that the cause stands out without faster writes to compare with: it is a fault, a setting, or nearly all the time.
 	Evident bool

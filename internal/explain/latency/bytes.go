@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/payload"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,18 +16,18 @@ import (
 func (r Resource) isRate() bool { return r == OnBandwidth || r == OnDiskRate }
 
 // payloadOf returns the bytes of an operation, if a rate makes them take time.
-func (t *tracer) payloadOf(op *replay.Machine) (p payload.Payload) {
+func (t *tracer) payloadOf(op *replay.Machine) (p recorded.Payload) {
 	if recorded.HasRates(t.v.Timeline()) {
 		p = facts.PayloadOf(t.v, t.v.Of(op))
 	}
 	if p.Rate == 0 {
-		return payload.Payload{}
+		return recorded.Payload{}
 	}
 	return p
 }
 
 // withPayload names some bytes in the stretches that add adds.
-func (t *tracer) withPayload(p payload.Payload, add func()) {
+func (t *tracer) withPayload(p recorded.Payload, add func()) {
 	if t.explains && p.Known() {
 		t.payload = new(p)
 	}
@@ -39,7 +38,7 @@ func (t *tracer) withPayload(p payload.Payload, add func()) {
 // onWire adds the part of a time in which the bytes of a request leave. It returns where that ends, and whether it was all.
 func (t *tracer) onWire(r request, own bool, from, to sm.Time, via []Blocker) (rest sm.Time, all bool) {
 	p := t.payloadOf(r.Machine)
-	if !p.Known() || p.Wire > 0 && p.Wire < payload.Noticeable {
+	if !p.Known() || p.Wire > 0 && p.Wire < recorded.NoticeablePayload {
 		return from, false
 	}
 	left := forever
@@ -82,7 +81,7 @@ func (t *tracer) behindWrite(u round, paced bool, from, to sm.Time) (rest sm.Tim
 func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cause, from, to sm.Time)) {
 	p, delay := t.payloadOf(op), Cause{OnDisk, op.Node()}
 	began := forever
-	if p.Time() >= payload.Noticeable {
+	if p.Time() >= recorded.NoticeablePayload {
 		began = facts.Entered(t.v, op, catalog.Writing)
 	}
 	if began == forever {
@@ -98,7 +97,7 @@ func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cau
 }
 
 // payloadFor returns the bytes that took longest for a resource, or nil.
-func payloadFor(r Resource, writes []Traced) (p *payload.Payload) {
+func payloadFor(r Resource, writes []Traced) (p *recorded.Payload) {
 	var longest time.Duration
 	for _, w := range writes {
 		for _, s := range w.Path {
@@ -111,7 +110,7 @@ func payloadFor(r Resource, writes []Traced) (p *payload.Payload) {
 }
 
 // inParentheses returns " (15 MB at 100Mbit)", or "" for nil.
-func inParentheses(p *payload.Payload) string {
+func inParentheses(p *recorded.Payload) string {
 	if p == nil {
 		return ""
 	}

@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/servertest"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,7 +20,7 @@ func summaryOf(v replay.View) latency.Summary { return surveyOf(v, 0).Writes }
 
 func surveyOf(v replay.View, top int) *survey.Survey {
 	s := &survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}}
-	s.Add(context.Background(), parts.Only(v)) // one part needs no loading
+	s.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
 	return s
 }
 

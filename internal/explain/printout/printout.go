@@ -19,7 +19,6 @@ import (
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -68,7 +67,7 @@ func (p Printer) Print(ctx context.Context, w io.Writer, c grammar.Print) error 
 	case grammar.PrintHistory:
 		return history.PrintRun(ctx, w, p.View, c.Options.JSON)
 	case grammar.PrintEvents, grammar.PrintLog:
-		return parts.Scan(ctx, p.View, func(part parts.Part) error { return Events(w, part.View, part.From, c) })
+		return window.Scan(ctx, p.View, func(part window.Part) error { return Events(w, part.View, part.From, c) })
 	}
 	var b bytes.Buffer
 	if err := p.state(ctx, &b, c); err != nil {

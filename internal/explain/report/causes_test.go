@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/testing/scenariotest"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -52,7 +52,7 @@ advance 2s`, 0, "the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v := scenariotest.Lines(t, c.scenario).View()
-			m, _ := Pick(parts.Only(v))
+			m, _ := Pick(window.OnlyPart(v))
 			if c.exec > 0 {
 				m = v.Exec(c.exec).Machine
 			}
@@ -92,7 +92,7 @@ func TestPageHidesNothing(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v := scenariotest.Lines(t, "cluster leader=n2\nrun until leader; run until idle; "+c.commands).View()
-			m, _ := Pick(parts.Only(v))
+			m, _ := Pick(window.OnlyPart(v))
 			if page := Page(v, m, Source{}); !strings.Contains(page, c.want) {
 				t.Errorf("want %q in\n%s", c.want, page)
 			}

@@ -15,9 +15,9 @@ import (
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/source"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -42,7 +42,7 @@ type Source struct {
 func Page(v replay.View, m *replay.Machine, src Source) string {
 	if src.Survey == nil {
 		src.Survey = new(Survey)
-		src.Survey.Add(context.Background(), parts.Only(v)) // one part needs no loading
+		src.Survey.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
 	}
 	near := cmp.Or(src.Near, v)
 	m = near.Machine(m.ID()).Machine

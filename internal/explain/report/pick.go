@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -19,7 +19,7 @@ import (
 // then those that failed although a node had stored them, then one that hangs, then all that failed, and then the slowest one. A write does not count
 // as failed if the client has tried again. If none failed, Pick prefers a removal of entries: copies of raft.db files can
 // have some that nobody wrote in this run. Without any of this, Pick returns nil.
-func Pick(v parts.Part) (m *replay.Machine, why string) {
+func Pick(v window.Part) (m *replay.Machine, why string) {
 	var p picker
 	p.add(v)
 	ref, why := p.pick(v.View)
@@ -32,7 +32,7 @@ type picker struct {
 	removal                         cond.Ref
 	lost                            lostWrites
 
-	open        parts.Backlog[attempt]
+	open        window.Backlog[attempt]
 	from, parts int // where the first part begins, and how many there were
 }
 
@@ -47,7 +47,7 @@ type attempt struct {
 	lost      string // its name in a list of lost writes; empty for others
 }
 
-func (k *picker) add(p parts.Part) {
+func (k *picker) add(p window.Part) {
 	if k.parts++; k.parts == 1 {
 		k.from = p.From
 	}
@@ -61,13 +61,13 @@ func (k *picker) add(p parts.Part) {
 	}
 }
 
-func writesOf(p parts.Part) []*replay.Machine {
+func writesOf(p window.Part) []*replay.Machine {
 	return slices.DeleteFunc(slices.Clone(p.Born(p.ByKind(catalog.Exec))), func(m *replay.Machine) bool {
 		return facts.ProposesNothing(p.View, p.Of(m))
 	})
 }
 
-// review reads the writes again after the last part, if those of earlier parts may be lost by now. It fails like parts.Scan.
+// review reads the writes again after the last part, if those of earlier parts may be lost by now. It fails like window.Scan.
 func (k *picker) review(ctx context.Context, end replay.View) error {
 	if k.parts == 1 || !facts.MayUnsettle(end) {
 		return nil

@@ -23,7 +23,7 @@ import (
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -56,7 +56,7 @@ func TestServers(t *testing.T) {
 		part("nodes", v.NodesText(&b))
 		part("logs", v.LogsText(&b, 120))
 		s := survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: 3}}
-		err := s.Add(t.Context(), parts.Only(v))
+		err := s.Add(t.Context(), window.OnlyPart(v))
 		b.WriteString(s.Text())
 		part("slow", err)
 		part("history", history.CheckRun(context.Background(), v).WriteLines(&b))

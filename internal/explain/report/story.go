@@ -9,9 +9,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -98,16 +97,16 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 const nearAfter = 1 << 16
 
 // Near returns a view up to v that has all that happened during the story of a machine. That is v, unless the run is long.
-// v must have the machine's tree. Near also returns v if the story is too long, and fails like parts.Load.
+// v must have the machine's tree. Near also returns v if the story is too long, and fails like window.LoadBetween.
 func Near(ctx context.Context, v replay.View, m *replay.Machine) (replay.View, error) {
-	if parts.Has(v, 0) {
+	if window.Has(v, 0) {
 		return v, nil
 	}
 	_, first, last := subjects(v, m)
 	if last-first > window.StoryMax {
 		return v, nil
 	}
-	return parts.Load(ctx, v, first, last+nearAfter)
+	return window.LoadBetween(ctx, v, first, last+nearAfter)
 }
 
 // subject is a machine that a story is about, with its entry if it has one.

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/survey"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
@@ -25,7 +25,7 @@ type Survey struct {
 }
 
 // Add adds the next part of a run. It fails like survey.Survey.Add.
-func (s *Survey) Add(ctx context.Context, p parts.Part) error {
+func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.picker.add(p)
 	s.run.WantsBugs = true
 	if err := s.run.Add(ctx, p); err != nil || !p.Last {

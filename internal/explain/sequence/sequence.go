@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

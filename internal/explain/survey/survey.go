@@ -18,7 +18,7 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -55,7 +55,7 @@ func (s Survey) Fork() Survey {
 }
 
 // Add adds the next part. It fails like latency.Survey.Add.
-func (s *Survey) Add(ctx context.Context, p parts.Part) error {
+func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.tracker.Add(p)
 	s.writes.Wants = s.Wants
 	if err := s.writes.Add(ctx, p); err != nil || !p.Last {

@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/scenariotest"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 )
 
 func TestMain(m *testing.M) {
@@ -24,7 +24,7 @@ const load = "client rate=40 set=1; advance 1s; "
 func surveyOf(t *testing.T, commands string) *survey.Survey {
 	t.Helper()
 	s := &survey.Survey{Wants: latency.Wants{Figures: true}}
-	err := s.Add(t.Context(), parts.Only(scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 200ms; "+commands).View()))
+	err := s.Add(t.Context(), window.OnlyPart(scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 200ms; "+commands).View()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

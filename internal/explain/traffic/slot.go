@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -11,8 +11,8 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -53,10 +53,10 @@ func Steady(v replay.View) bool {
 // The zero value is ready. Calls from several goroutines take turns.
 type Window struct {
 	mu sync.Mutex
-	window
+	slotWindow
 }
 
-type window struct {
+type slotWindow struct {
 	t     *replay.Timeline
 	ring  [spareSlots + Slots + 1]slot
 	all   []*slot // of the last view, the oldest first; only the last one is incomplete
@@ -83,14 +83,14 @@ func (w *Window) move(to *replay.Timeline) {
 	if w.t == to {
 		return
 	}
-	next := window{t: to, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
+	next := slotWindow{t: to, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
 	for i, s := range w.ring {
-		if s.done && s.start <= unloaded(to) && parts.SameRun(w.t, to) {
+		if s.done && s.start <= unloaded(to) && window.SameRun(w.t, to) {
 			s.move(to)
 			next.ring[i] = s
 		}
 	}
-	w.window = next
+	w.slotWindow = next
 }
 
 // unloaded returns the time up to which a timeline may lack events, or -1.

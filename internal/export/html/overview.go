@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/overview"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -81,7 +81,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	if p.template, p.content.assets, err = loadAssets(); err != nil {
 		return nil, err
 	}
-	b := &builder{v: v, t: v.Timeline(), from: max(src.From, parts.Only(v).From), refs: make(map[*replay.Machine]*ref)}
+	b := &builder{v: v, t: v.Timeline(), from: max(src.From, window.OnlyPart(v).From), refs: make(map[*replay.Machine]*ref)}
 	n, err := b.readRun(ctx)
 	if err != nil {
 		return nil, err

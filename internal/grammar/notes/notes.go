@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -28,7 +27,7 @@ type placed struct {
 }
 
 // place moves marks to the end of their instants, and sorts them. It leaves out those that are outside the
-// journal, or that do not hold. It fails like parts.Load.
+// journal, or that do not hold. It fails like window.LoadBetween.
 func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, err error) {
 	past := j.Past()
 	for i, m := range marks {
@@ -36,7 +35,7 @@ func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, 
 			continue
 		}
 		n := max(1, m.Events)
-		around, err := parts.Load(ctx, past, n-1, n+1)
+		around, err := window.LoadBetween(ctx, past, n-1, n+1)
 		if err != nil {
 			return nil, err
 		}

@@ -12,7 +12,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar/runend"
+	"raftscope/internal/loader"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
@@ -53,7 +53,7 @@ func record(t *testing.T, path string) (live, read *replay.Timeline) {
 		t.Errorf("digest %s (%v), the run's is %s", d, ok, v.Digest)
 	}
 	read = readBack(t, file)
-	runend.Set(read, wire.EndOf(file))
+	loader.SetEnd(read, wire.EndOf(file))
 	return v.Kept, read
 }
 

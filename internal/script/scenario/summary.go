@@ -11,9 +11,8 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/survey"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -61,7 +60,7 @@ var prefixes = map[incidents.Kind]string{survey.Stuck: "stuck: ", incidents.Slow
 // clientTally counts each call once it is settled.
 type clientTally struct {
 	calls.Tally
-	open parts.Backlog[calls.Call]
+	open window.Backlog[calls.Call]
 }
 
 // firstAttempts returns those of the calls that begin in a part.
@@ -70,7 +69,7 @@ func firstAttempts(p window.Part) []*replay.Machine {
 	return slices.DeleteFunc(all, func(m *replay.Machine) bool { return p.RetryOf(m).Known() })
 }
 
-// review counts the calls of a long run again at its end, if settled ones may be lost by now. It fails like parts.Scan.
+// review counts the calls of a long run again at its end, if settled ones may be lost by now. It fails like window.Scan.
 func (t *clientTally) review(ctx context.Context, end replay.View) error {
 	if keyframe.First(end.Timeline()) == 0 || !facts.MayUnsettle(end) {
 		return nil

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -47,7 +46,7 @@ func difference(ctx context.Context, a, b *replay.Timeline) string {
 		if i >= t.Events() {
 			return "the end"
 		}
-		around, err := parts.Load(ctx, t.View(), i, i+1)
+		around, err := window.LoadBetween(ctx, t.View(), i, i+1)
 		if err = cmp.Or(x.Err(), y.Err(), err); err != nil {
 			return human.OneLine(err)
 		}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
@@ -18,7 +18,7 @@ type Count struct {
 }
 
 // With returns the count after the next part. It fails with ctx's error.
-func (c Count) With(ctx context.Context, p parts.Part) (Count, error) {
+func (c Count) With(ctx context.Context, p window.Part) (Count, error) {
 	c.pieces = slices.Clone(c.pieces)
 	for t := p.Timeline(); c.Events < p.Events(); c.Events++ {
 		if c.Events%pieceEvents == 0 {

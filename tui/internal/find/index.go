@@ -3,7 +3,7 @@ package find
 import (
 	"slices"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 )
 

@@ -1,8 +1,8 @@
 package pane
 
 import (
-	"raftscope/internal/explain/overview"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

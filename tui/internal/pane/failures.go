@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window/parts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -49,7 +49,7 @@ func FailuresIn(v replay.View, all facts.FailedWrites) (f Failures) {
 }
 
 // With implements Sum.
-func (f Failures) With(ctx context.Context, p parts.Part) (Failures, error) {
+func (f Failures) With(ctx context.Context, p window.Part) (Failures, error) {
 	for _, m := range facts.FailedIn(p) {
 		f.fates.Add(m, failureOf(p.View, m))
 	}

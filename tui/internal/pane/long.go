@@ -2,7 +2,7 @@ package pane
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 )
 

@@ -7,9 +7,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
-	"raftscope/internal/window/keyframe"
-	"raftscope/internal/window/parts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -29,7 +28,7 @@ type Step struct {
 
 // Sum is what the parts of a run add up to. It never changes, and has no timeline.
 type Sum[T any] interface {
-	With(ctx context.Context, next parts.Part) (T, error)
+	With(ctx context.Context, next window.Part) (T, error)
 }
 
 // Scan adds up a run to a moment. It keeps a few sums on the way, so that another moment only needs the events since one of them.
@@ -139,12 +138,12 @@ func (m mark[T]) next(ctx context.Context, v replay.View) (_ mark[T], last bool,
 }
 
 // nextPart returns the part from a position toward a view. The last one is short, because each moment has its own.
-func nextPart(ctx context.Context, from int, v replay.View) (p parts.Part, err error) {
+func nextPart(ctx context.Context, from int, v replay.View) (p window.Part, err error) {
 	t, own := v.Timeline(), window.Own(v.Timeline())
 	run, to := window.RunOf(t), v.Events()
 	if own <= to { // else it is the tail of a recording, which cannot answer for its own end
 		if own <= from && to-from <= 2*run.Margin() {
-			return parts.Part{View: v, From: from, Last: true}, nil
+			return window.Part{View: v, From: from, Last: true}, nil
 		}
 		to = min(to, t.EndOfInstant(max(own, to-run.Margin())-1))
 	}
@@ -155,11 +154,11 @@ func nextPart(ctx context.Context, from int, v replay.View) (p parts.Part, err e
 	}
 	switch to = min(to, t.Events()); {
 	case own > v.Events() && to == v.Events():
-		return parts.Part{View: t.At(to).Later(v.Now()), From: from, Last: true}, nil
+		return window.Part{View: t.At(to).Later(v.Now()), From: from, Last: true}, nil
 	case to <= from:
 		return p, window.ErrStale
 	}
-	return parts.Part{View: t.At(to), From: from}, nil
+	return window.Part{View: t.At(to), From: from}, nil
 }
 
 // keep adds a mark. If there are too many, it drops the other one that leaves the smallest gap.

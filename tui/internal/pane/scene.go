@@ -5,11 +5,11 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/explain/overview"
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/source"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/find"

@@ -7,7 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

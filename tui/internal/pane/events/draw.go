@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/find"

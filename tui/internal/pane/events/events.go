@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/find"

@@ -5,7 +5,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/tui/internal/find"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/overview"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -1,7 +1,7 @@
 package story
 
 import (
-	"raftscope/internal/explain/overview"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

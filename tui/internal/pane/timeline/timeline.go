@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/overview"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"

@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/payload"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -201,7 +201,7 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 }
 
 // briefBytes returns some bytes without their rate. The progress of a snapshot is a percentage if there is no room for more.
-func briefBytes(p payload.Payload, room int) string {
+func briefBytes(p recorded.Payload, room int) string {
 	if p.Arrived > 0 && !grid.Fits(p.Amount(), room) {
 		return fmt.Sprintf("%d %%", 100*p.Arrived/p.Size)
 	}

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

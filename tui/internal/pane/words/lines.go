@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"

@@ -1,6 +1,4 @@
-// Package payload says how many bytes a machine of a simulated run carries, and how long they take. It only does so where they
-// matter: they have a modeled size, or a rate makes them take time.
-package payload
+package recorded
 
 import (
 	"cmp"
@@ -8,13 +6,12 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Noticeable is the shortest time for which bytes matter.
-const Noticeable = 100 * time.Microsecond
+// NoticeablePayload is the shortest time for which bytes matter.
+const NoticeablePayload = 100 * time.Microsecond
 
 // Payload is the bytes of an entry, a request or a disk operation. The zero value means that they do not matter.
 type Payload struct {
@@ -37,9 +34,9 @@ type Machine interface {
 	Open() bool
 }
 
-// Of returns the payload of a machine of a kind, in the view that has some events.
-func Of(t recorded.Timeline, events int, kind *sm.Kind, m Machine) (p Payload) {
-	options, simulated := recorded.Cluster(t)
+// PayloadOf returns the payload of a machine of a kind, in the view that has some events.
+func PayloadOf(t Timeline, events int, kind *sm.Kind, m Machine) (p Payload) {
+	options, simulated := Cluster(t)
 	if !simulated {
 		return p
 	}
@@ -56,13 +53,13 @@ func Of(t recorded.Timeline, events int, kind *sm.Kind, m Machine) (p Payload) {
 	case catalog.IsDisk(kind):
 		p.Rate, p.OnDisk = options.DiskRate, true
 	}
-	if p.Size == 0 || !modeled && max(p.Time(), p.Wire) < Noticeable {
+	if p.Size == 0 || !modeled && max(p.Time(), p.Wire) < NoticeablePayload {
 		return Payload{}
 	}
 	return p
 }
 
-func (p *Payload) readLink(t recorded.Timeline, events int, m Machine) {
+func (p *Payload) readLink(t Timeline, events int, m Machine) {
 	began, arrived := quantity.Rate(m.Number(catalog.AttrRate)), quantity.Size(m.Number(catalog.AttrArrived))
 	if began == 0 && arrived == 0 {
 		return
@@ -75,13 +72,13 @@ func (p *Payload) readLink(t recorded.Timeline, events int, m Machine) {
 		events = leftAt(t, m)
 	}
 	from, to, _ := m.Ends()
-	if p.Rate = cmp.Or(recorded.Bandwidth(t, events, from, to), began); p.Rate != began {
+	if p.Rate = cmp.Or(Bandwidth(t, events, from, to), began); p.Rate != began {
 		p.Began = began
 	}
 }
 
 // leftAt returns the position at which a request had left, or else that of its newest event.
-func leftAt(t recorded.Timeline, m Machine) (at int) {
+func leftAt(t Timeline, m Machine) (at int) {
 	for _, event := range m.Events() {
 		if at = int(event); t.Event(at).Key == catalog.AttrWire {
 			break

@@ -1,3 +1,5 @@
 // Package overview shows a whole run in one line, its [Outline]: who led when, and what failed. Reading a growing run
 // again only costs as much as what is new. A long run has no timeline with all events, so each of its windows leaves a [Digest].
+//
+// It also says who led when.
 package overview

@@ -1,6 +1,4 @@
-// Package runend tells the timeline of a recording when its run ended. What hangs makes no events, so that can be long
-// after the last one.
-package runend
+package loader
 
 import (
 	"slices"
@@ -11,8 +9,8 @@ import (
 	"raftscope/sm"
 )
 
-// Set ends a timeline that has all events of its run. stated is the end that the recording has, or 0.
-func Set(t *replay.Timeline, stated sm.Time) {
+// SetEnd ends a timeline that has all events of its run. stated is the end that the recording has, or 0.
+func SetEnd(t *replay.Timeline, stated sm.Time) {
 	if stated == 0 {
 		recorded.SetEnd(t, lastAdvance(t.View()))
 		return

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -108,7 +107,7 @@ func (r *digester) read(v replay.View) (took []sm.Time) {
 		x.Event, x.At, x.Instants = event, then.Now(), then.Instants()
 		r.kept = append(r.kept, x)
 	}
-	var turns leaders.History
+	var turns Leaders
 	for i := t.NextNotable(r.next-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
 		r.notable++
 		if turns = turns[:0]; turns.Note(t, i) {

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/overview"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

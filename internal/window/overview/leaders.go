@@ -1,5 +1,4 @@
-// Package leaders says who led when.
-package leaders
+package overview
 
 import (
 	"raftscope/replay"
@@ -24,11 +23,11 @@ type Turn struct {
 	state   string // that the node enters; empty if the event does not show the end of a role
 }
 
-// History has the turns of a run, oldest first. The zero value is ready to use.
-type History []Turn
+// Leaders has the turns of a run, oldest first. The zero value is ready to use.
+type Leaders []Turn
 
 // Note reads the next notable event of a run, and reports whether it is a turn.
-func (h *History) Note(t *replay.Timeline, i int) bool {
+func (h *Leaders) Note(t *replay.Timeline, i int) bool {
 	e := t.Event(i)
 	m := t.Machine(e.Machine)
 	if m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.LoggedServer {
@@ -68,7 +67,7 @@ type Tenure struct {
 }
 
 // Tenures returns the tenures in a view, oldest first.
-func (h History) Tenures(v replay.View) (all []Tenure) {
+func (h Leaders) Tenures(v replay.View) (all []Tenure) {
 	last, term := &Tenure{}, uint64(0)
 	for _, x := range h {
 		if x.event >= v.Events() {
@@ -87,7 +86,7 @@ func (h History) Tenures(v replay.View) (all []Tenure) {
 }
 
 // Overlap returns the longest time in a view in which several nodes acted as leader.
-func (h History) Overlap(v replay.View) (from, to sm.Time) {
+func (h Leaders) Overlap(v replay.View) (from, to sm.Time) {
 	since, several := sm.Time(0), false
 	extend := func(now sm.Time) {
 		if !several {

@@ -3,7 +3,7 @@ package overview
 import (
 	"testing"
 
-	"raftscope/internal/window/keyframe"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -1,13 +1,13 @@
-package leaders_test
+package overview_test
 
 import (
 	"slices"
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/leaders"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/internal/window/overview"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -32,15 +32,15 @@ func TestHistory(t *testing.T) {
 	again := move("n3", 5, "candidate", "leader")
 
 	run := timelinetest.Of(t, s.Events)
-	var h leaders.History
+	var h overview.Leaders
 	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
 		h.Note(run, i)
 	}
-	want := []leaders.Tenure{
-		{Leader: leaders.Leader{Node: "n1", Term: 2}, From: first, Elected: true},
-		{Leader: leaders.Leader{Node: "n2", Term: 3}, From: second, Elected: true, End: catalog.Crashed, To: crash},
-		{Leader: leaders.Leader{Node: "n3", Term: 4}, From: third, Elected: true, End: catalog.Follower, To: resigns},
-		{Leader: leaders.Leader{Node: "n3", Term: 5}, From: again, Elected: true},
+	want := []overview.Tenure{
+		{Leader: overview.Leader{Node: "n1", Term: 2}, From: first, Elected: true},
+		{Leader: overview.Leader{Node: "n2", Term: 3}, From: second, Elected: true, End: catalog.Crashed, To: crash},
+		{Leader: overview.Leader{Node: "n3", Term: 4}, From: third, Elected: true, End: catalog.Follower, To: resigns},
+		{Leader: overview.Leader{Node: "n3", Term: 5}, From: again, Elected: true},
 	}
 	if got := h.Tenures(run.View()); !slices.Equal(got, want) {
 		t.Errorf("got %+v\nwant %+v", got, want)

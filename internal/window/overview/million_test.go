@@ -3,8 +3,8 @@ package overview_test
 import (
 	"testing"
 
-	"raftscope/internal/explain/overview"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/internal/window/overview"
 )
 
 // BenchmarkMillion draws a whole run, each time in another width.

@@ -1,6 +1,4 @@
-// Package divert gives the events of a load.Loader to something other than one timeline. That is no method of the loader,
-// because its names are promised to other programs.
-package divert
+package loader
 
 import (
 	"raftscope/replay"
@@ -27,11 +25,11 @@ type Loader interface{ diversion() *Switch }
 
 func (s *Switch) diversion() *Switch { return s }
 
-// To sets the target of a loader that has not run yet.
-func To(l Loader, t Target) { l.diversion().target = t }
+// Divert sets the target of a loader that has not run yet.
+func Divert(l Loader, t Target) { l.diversion().target = t }
 
-// Of returns the target of a loader.
-func Of(l Loader) Target { return l.diversion().target }
+// TargetOf returns the target of a loader.
+func TargetOf(l Loader) Target { return l.diversion().target }
 
 // Skip makes a loader of a recording leave out all events. It still reports the damage that shows without reading them.
 func Skip(l Loader) { l.diversion().skips = true }

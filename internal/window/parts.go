@@ -1,0 +1,83 @@
+package window
+
+import (
+	"context"
+
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+)
+
+// OnlyPart returns all that a view has as the only part. That is the whole run, unless the run is long.
+func OnlyPart(v replay.View) Part {
+	return Part{View: v, From: min(keyframe.First(v.Timeline()), v.Events()), Last: true}
+}
+
+// SameRun reports whether two timelines are of one run.
+func SameRun(a, b *replay.Timeline) bool { return RunOf(a) == RunOf(b) }
+
+// Has reports whether a view answers as the whole run does from a position on.
+func Has(v replay.View, from int) bool { return max(from, 0) >= Own(v.Timeline()) }
+
+// LoadBetween returns a view that answers for all moments between two positions up to v. That is v if it does. Load and the next
+// functions fail with ctx's error, or if the disk does.
+func LoadBetween(ctx context.Context, v replay.View, from, to int) (replay.View, error) {
+	if Has(v, from) {
+		return v, nil
+	}
+	t, err := RunOf(v.Timeline()).Load(ctx, from, min(to, v.Events()))
+	if err != nil {
+		return v, err
+	}
+	if t.Events() < v.Events() {
+		return t.At(t.Events()), nil
+	}
+	return t.At(v.Events()).Later(v.Now()), nil
+}
+
+// Scan calls do with the whole run up to a view, part by part.
+func Scan(ctx context.Context, v replay.View, do func(Part) error) error {
+	return ScanBetween(ctx, v, 0, v.Events(), do)
+}
+
+// ScanBetween is Scan from one position to another.
+func ScanBetween(ctx context.Context, v replay.View, from, to int, do func(Part) error) error {
+	if to < v.Events() {
+		v = v.Timeline().At(to)
+	}
+	if Has(v, 0) {
+		return do(Part{View: v, From: min(max(from, OnlyPart(v).From), to), Last: true})
+	}
+	now := v.Now()
+	return RunOf(v.Timeline()).Scan(ctx, from, to, func(p Part) error {
+		if p.Last {
+			p.View = p.Later(now)
+		}
+		return do(p)
+	})
+}
+
+// visitedMax is how many machines VisitMachines loads at a time, with all that they have caused.
+const visitedMax = 1 << 12
+
+// VisitMachines calls do with some machines in turn, however old they are. Each comes with the moment of v in a timeline that has its tree.
+func VisitMachines(ctx context.Context, v replay.View, all []cond.Ref, do func(replay.View, *replay.Machine)) error {
+	for n := visitedMax; len(all) > 0; {
+		some := all[:min(n, len(all))]
+		with, whole, err := With(ctx, v, some...)
+		if err != nil {
+			return err
+		}
+		if !whole && n > 1 {
+			n /= 2
+			continue
+		}
+		for _, ref := range some {
+			if m := with.Find(ref); m.Known() {
+				do(with, m.Machine)
+			}
+		}
+		all = all[len(some):]
+	}
+	return nil
+}
