@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/testing/golden"
 )
 
@@ -54,7 +54,7 @@ type bug struct {
 
 // bugs returns the findings, and then the bugs in testdata, which only older releases have.
 func bugs() (all []bug) {
-	for _, f := range finding.All() {
+	for _, f := range knownbugs.All() {
 		all = append(all, bug{f.Name, "../testdata/scenarios/findings/" + f.Name + ".txt", false})
 	}
 	fixed, _ := filepath.Glob("testdata/*.txt")

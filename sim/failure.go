@@ -15,7 +15,7 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/internal/save"
@@ -37,7 +37,7 @@ const (
 
 // failure is a run that fails a test.
 type failure struct {
-	finding.Diagnosis
+	knownbugs.Diagnosis
 	app      *app.Registered
 	seed     uint64
 	scenario string
@@ -73,7 +73,7 @@ func (f *failure) report(t *testing.T) string {
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return strings.TrimSpace(b.String()) // the sentence says what to do
 	}
-	why := "Nothing points at your code, and no known bug explains this. " + finding.Advice(source.RaftRelease())
+	why := "Nothing points at your code, and no known bug explains this. " + knownbugs.Advice(source.RaftRelease())
 	if f.Class.InApp() {
 		why = strings.TrimSpace(f.Class.Blame() + " " + f.app.Suggest(f.Class.Option()))
 	}

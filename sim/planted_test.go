@@ -14,7 +14,7 @@ import (
 
 	"raftscope"
 	"raftscope/internal/app"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/planted"
@@ -78,7 +78,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 			if !slices.Contains(bug.Rules, f.Class.Rule) || !strings.Contains(f.Violation.Sentence, bug.Field) || !entry.MatchString(f.Violation.Sentence) {
 				t.Errorf("want one of %s, with an entry and %q", bug.Rules, bug.Field)
 			}
-			all := slices.DeleteFunc(finding.Diagnose(f.run.View()), func(d finding.Diagnosis) bool { return !d.Class.New() })
+			all := slices.DeleteFunc(knownbugs.Diagnose(f.run.View()), func(d knownbugs.Diagnosis) bool { return !d.Class.New() })
 			if len(all) != 1 || !all[0].Class.InApp() {
 				t.Errorf("got %v, want the app to be blamed once", all)
 			}
@@ -112,7 +112,7 @@ func TestRaftsBugsAreNotTheApps(t *testing.T) {
 			return `apply "add k0 ` + strconv.Itoa(n) + " r" + strconv.Itoa(n) + `"`
 		})
 		all := run(t, strings.Replace(script, "cluster", "cluster app="+name, 1)).Diagnoses
-		if !slices.Contains(finding.Names(all), bug) || slices.ContainsFunc(all, func(d finding.Diagnosis) bool { return d.Class.New() }) {
+		if !slices.Contains(knownbugs.Names(all), bug) || slices.ContainsFunc(all, func(d knownbugs.Diagnosis) bool { return d.Class.New() }) {
 			t.Errorf("got %v, want only %s", all, bug)
 		}
 	}

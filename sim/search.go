@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
 )
@@ -21,8 +21,8 @@ type search struct {
 
 	clusters int
 	virtual  time.Duration
-	known    []finding.Diagnosis // by raft's own bugs
-	calls    finding.Answers
+	known    []knownbugs.Diagnosis // by raft's own bugs
+	calls    knownbugs.Answers
 	failure  *failure
 }
 
@@ -69,7 +69,7 @@ func (s *search) take(seed uint64, t random.Trial) {
 // String says what was searched.
 func (s *search) String() string {
 	text := fmt.Sprintf("%s and %s of virtual time, with %s=%d", human.Plural(s.clusters, "cluster"), s.virtual.Round(time.Second), seedEnv, s.first)
-	if names := finding.Names(s.known); len(names) > 0 {
+	if names := knownbugs.Names(s.known); len(names) > 0 {
 		slices.Sort(names)
 		text += " (ignoring raft's known bugs: " + strings.Join(names, ", ") + ")"
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/planted"
@@ -157,7 +157,7 @@ func TestAdviceNamesNoOptionThatIsSet(t *testing.T) {
 	set := all.internal()
 	for _, rule := range append(rules.All(), rules.OfApps()...) {
 		for _, upgrade := range []bool{false, true} {
-			class := finding.Class{Rule: rule.Name, Place: "your state machine", Upgrade: upgrade}
+			class := knownbugs.Class{Rule: rule.Name, Place: "your state machine", Upgrade: upgrade}
 			if advice := class.Blame() + set.Suggest(class.Option()); strings.Contains(advice, "App.") {
 				t.Errorf("%s: %s", rule.Name, advice)
 			}

@@ -2,7 +2,7 @@ package tui
 
 import (
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/tui/internal/walk"
@@ -13,7 +13,7 @@ type branch struct {
 	*debugger.Branch
 	walks    []*walk.Walk
 	subjects subjects
-	clients  traffic.Clients
+	clients  health.Clients
 
 	breaksBefore []breaks.Break // while it runs pages again: those that the user had before
 

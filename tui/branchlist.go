@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/rundiff"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -21,7 +21,7 @@ func (m *Model) listBranches() {
 		if err != nil {
 			return "This is the only branch. To start another one, go back with [ and act there, or undo with u."
 		}
-		return m.scene.Alias.In(diff.Parting(c.Old, c.New, c.Shared))
+		return m.scene.Alias.In(rundiff.Parting(c.Old, c.New, c.Shared))
 	}
 	m.display.dialogs.open(dialog.NewBranches(m.branchRows(nil, 0), parting))
 }
@@ -32,7 +32,7 @@ func (m *Model) branchRows(below *debugger.Branch, depth int) (rows []dialog.Bra
 		rows = append(rows, dialog.Branch{
 			Number: b.Number, Depth: depth, Here: b == m.Branch,
 			Began: human.Rounded(b.Began, 3), Until: human.Rounded(b.End().Now(), 3),
-			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writes.of(b.End(), diff.Writes),
+			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writes.of(b.End(), rundiff.Writes),
 			Unsaved: slices.Contains(m.unsaved(), b) || b.NewMarks > 0 || len(b.Notes.Without(m.dbg.SavedNotes...)) > 0,
 		})
 		rows = append(rows, m.branchRows(b, depth+1)...)

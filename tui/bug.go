@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/source"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
@@ -21,8 +21,8 @@ import (
 type bugPlace struct {
 	branch *debugger.Branch // nil until the scenario has come that far
 	pages  int              // that have run by then
-	finding.Step
-	culprit *finding.Culprit // nil if the run does not reach it
+	knownbugs.Step
+	culprit *knownbugs.Culprit // nil if the run does not reach it
 }
 
 // seekBug runs the pages of a bug's scenario until one does the damage.
@@ -87,9 +87,9 @@ func (d *display) blame(on bool) {
 
 // bugView is how the moment on the screen relates to the damage of a bug. It is zero if there is no bug.
 type bugView struct {
-	*finding.Exhibit
+	*knownbugs.Exhibit
 	name          string
-	culprit       *finding.Culprit
+	culprit       *knownbugs.Culprit
 	source        bool      // the source view needs the room
 	size          grid.Rect // of the screen
 	seeking       bool      // the scenario is running toward the damage. A command of the user would change its way
@@ -161,7 +161,7 @@ func (b bugView) headline(v view) string {
 	if !b.after || v != viewLogs && v != viewMessages {
 		return ""
 	}
-	f, _ := finding.Named(b.name)
+	f, _ := knownbugs.Named(b.name)
 	return f.Title + "."
 }
 
@@ -172,13 +172,13 @@ func (b bugView) rows() [][]walk.Span {
 		return nil
 	}
 	e := b.Exhibit
-	width := min(b.size.W-2, finding.LabelWidth+pane.ProseWidth)
+	width := min(b.size.W-2, knownbugs.LabelWidth+pane.ProseWidth)
 	wide, high := b.room()
 	if wide {
 		width = min(width, (b.size.W-2-bugGap)/2)
 	}
-	rows := noteRows(width, theme.Strong, finding.Note{Label: "Look", Text: e.Look}, finding.Note{Label: "Press s", Text: e.Next})
-	done := noteRows(width, theme.Strong, finding.Note{Label: "Damage", Text: e.After})
+	rows := noteRows(width, theme.Strong, knownbugs.Note{Label: "Look", Text: e.Look}, knownbugs.Note{Label: "Press s", Text: e.Next})
+	done := noteRows(width, theme.Strong, knownbugs.Note{Label: "Damage", Text: e.After})
 	height := max(len(rows), len(done))
 	if b.after {
 		rows = done
@@ -195,9 +195,9 @@ func (b bugView) rows() [][]walk.Span {
 }
 
 // noteRows wraps notes to the right of their labels, which get a style.
-func noteRows(width int, label grid.Style, notes ...finding.Note) (rows [][]walk.Span) {
+func noteRows(width int, label grid.Style, notes ...knownbugs.Note) (rows [][]walk.Span) {
 	for _, n := range notes {
-		rows = append(rows, walk.Item(width, walk.Span{Text: fmt.Sprintf("%-*s", finding.LabelWidth, n.Label), Style: label}, walk.Span{Text: n.Text})...)
+		rows = append(rows, walk.Item(width, walk.Span{Text: fmt.Sprintf("%-*s", knownbugs.LabelWidth, n.Label), Style: label}, walk.Span{Text: n.Text})...)
 	}
 	return rows
 }
@@ -223,13 +223,13 @@ func plainRow(row []walk.Span) (text string) {
 // advice returns a dialog with what the screen does not say yet about the bug.
 func (b bugView) advice() dialog.Dialog {
 	e := b.Exhibit
-	f, _ := finding.Named(b.name)
-	title, notes := "more about ", append([]finding.Note{{Label: "Cause", Text: f.Cause}}, e.Details...)
+	f, _ := knownbugs.Named(b.name)
+	title, notes := "more about ", append([]knownbugs.Note{{Label: "Cause", Text: f.Cause}}, e.Details...)
 	if !b.adviceShown() {
 		title, notes = "what to do about ", slices.Concat(e.Advice(), e.Trial(), e.Details, notes[:1], e.Links())
 	}
 	var lines []string
-	for _, row := range noteRows(min(b.size.W-4, finding.LabelWidth+pane.ProseWidth), theme.Soft, notes...) {
+	for _, row := range noteRows(min(b.size.W-4, knownbugs.LabelWidth+pane.ProseWidth), theme.Soft, notes...) {
 		lines = append(lines, plainRow(row))
 	}
 	return dialog.NewText(title+b.name, strings.Join(lines, "\n"))

@@ -6,18 +6,18 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
-func exhibitOf(t *testing.T, name string) *finding.Exhibit {
+func exhibitOf(t *testing.T, name string) *knownbugs.Exhibit {
 	t.Helper()
-	f, _ := finding.Named(name)
+	f, _ := knownbugs.Named(name)
 	e, ok := f.Exhibit()
 	if !ok {
-		t.Fatalf("internal/explain/finding/gallery.go lacks %s", name)
+		t.Fatalf("internal/explain/knownbugs/gallery.go lacks %s", name)
 	}
 	return &e
 }
@@ -55,7 +55,7 @@ func healthy(v replay.View) string {
 
 // Every bug opens one step before its damage, and the repair that it suggests works. With -v, the test prints the screens.
 func TestEveryBug(t *testing.T) {
-	for i, f := range finding.All() {
+	for i, f := range knownbugs.All() {
 		t.Run(f.Name, func(t *testing.T) {
 			tier.Sample(t, i)
 			t.Parallel()

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/rundiff"
 )
 
 const seeAll = "raftscope diff --json lists all differences between two files. To write them, type: save run.rsc all"
@@ -28,7 +28,7 @@ func (m *Model) compare(pair func() (debugger.Comparison, error), then sequel) t
 				}
 				return nil
 			}
-			d, err := diff.Of(ctx, c.Old, c.New)
+			d, err := rundiff.Of(ctx, c.Old, c.New)
 			if err == nil {
 				text = d.Text(width, human.Advice(seeAll))
 			}

@@ -3,8 +3,8 @@ package tui
 import (
 	"strings"
 
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/survey"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -133,7 +133,7 @@ func (d *display) stuckBehindSubject() string {
 	}
 	if known.at != v {
 		*known = worstStuck{at: v}
-		if wrong := survey.StateAt(v).Wrong(v).Of(survey.Stuck, survey.Overdue); len(wrong) > 0 {
+		if wrong := health.StateAt(v).Wrong(v).Of(health.Stuck, health.Overdue); len(wrong) > 0 {
 			known.line = "Stuck: " + wrong[0].Line + "."
 		} else if all := narrate.Shipments(v, ""); len(all) > 0 {
 			known.line = all[0] + "."

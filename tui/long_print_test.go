@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/printout"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -17,7 +17,7 @@ func TestLongRunPrintsLikeAWholeOne(t *testing.T) {
 	long := slowCockpit(t).run()
 	printed := func(run *replay.Timeline, c grammar.Print) string {
 		var out strings.Builder
-		if err := (printout.Printer{View: run.View()}).Print(t.Context(), &out, c); err != nil {
+		if err := (inspect.Printer{View: run.View()}).Print(t.Context(), &out, c); err != nil {
 			t.Errorf("%s: %v", c, err)
 		}
 		return out.String()

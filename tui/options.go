@@ -8,7 +8,7 @@ import (
 	"os"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
@@ -37,11 +37,11 @@ type Source struct {
 	Name   string // of the recording or the scenario, for the header
 	Seed   uint64
 
-	Lesson *lesson.Lesson   // a scenario to run page by page, or nil
-	Bug    *finding.Exhibit // the cockpit runs the scenario up to its damage, and opens one step before; or nil
-	Diff   *source.Diff     // how the run's raft differs from its release, or nil
-	Course Course           // zero unless the lesson belongs to one
-	Cover  dialog.Dialog    // is open from the start, and may fill the screen; or nil
+	Lesson *lesson.Lesson     // a scenario to run page by page, or nil
+	Bug    *knownbugs.Exhibit // the cockpit runs the scenario up to its damage, and opens one step before; or nil
+	Diff   *source.Diff       // how the run's raft differs from its release, or nil
+	Course Course             // zero unless the lesson belongs to one
+	Cover  dialog.Dialog      // is open from the start, and may fill the screen; or nil
 
 	// Load reads a recording into Timeline, until its end or until ctx ends.
 	// Loading returns the progress, and may be called from any goroutine. Both are

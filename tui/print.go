@@ -10,7 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/printout"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
@@ -28,10 +28,10 @@ var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, 
 // print runs a print command for a moment in the background, and then calls then with its output.
 func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea.Cmd) tea.Cmd {
 	var out strings.Builder
-	p := printout.Printer{Target: m.src.Target, Breaks: m.dbg.Breakpoints.States(), Rules: m.Report.Rules}
+	p := inspect.Printer{Target: m.src.Target, Breaks: m.dbg.Breakpoints.States(), Rules: m.Report.Rules}
 	isPast := m.IsRecording() || v.Events() != m.Run.Events()
 	switch dead := m.Report.Dead; {
-	case printout.NeedsTarget(c) && p.Target == nil:
+	case inspect.NeedsTarget(c) && p.Target == nil:
 		m.message.fail(peek.ErrNoTarget)
 		return nil
 	case c.What == grammar.PrintRules && isPast:
@@ -43,7 +43,7 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 		if c.What == grammar.PrintEvents || c.What == grammar.PrintLog {
 			return printNewest(&out, v, c)
 		}
-		if p.View, _, err = window.With(ctx, v, printout.Machines(c)...); err != nil {
+		if p.View, _, err = window.With(ctx, v, inspect.PrintedMachines(c)...); err != nil {
 			return err
 		}
 		return p.Print(ctx, &out, c)
@@ -74,7 +74,7 @@ func printNewest(w io.Writer, v replay.View, c grammar.Print) error {
 	t, from, lines := v.Timeline(), v.Events(), 0
 	for from > keyframe.First(t) && lines < printMax {
 		from--
-		if printout.Lists(c, t.Event(from)) {
+		if inspect.PrintsEvent(c, t.Event(from)) {
 			lines++
 		}
 	}
@@ -83,5 +83,5 @@ func printNewest(w io.Writer, v replay.View, c grammar.Print) error {
 	} else if from > 0 {
 		fmt.Fprintf(w, "... only those %s. Press %d to see all events\n", pane.Loaded(v), viewEvents)
 	}
-	return printout.Events(w, v, from, c)
+	return inspect.PrintEvents(w, v, from, c)
 }

@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
@@ -31,7 +31,7 @@ type status struct {
 	toLive  bool   // backspace shows the live view
 	planned bool   // a plan has just ended, so space does nothing
 	pace    pace
-	load    traffic.Demand // of the clients in the background
+	load    health.Demand // of the clients in the background
 	loading load.Progress
 	memory  string // a warning, or empty
 

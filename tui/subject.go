@@ -2,7 +2,7 @@ package tui
 
 import (
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -202,7 +202,7 @@ func (m *Model) follow() {
 		return
 	}
 	page := m.walk() != nil && (m.walk().IsLesson() || !m.walk().Over()) // its text is about the tree
-	m.scene.Loaded = !page && (m.clients.Demand(m.scene.View).Exists() || m.Run.Joined() && traffic.Steady(m.scene.View))
+	m.scene.Loaded = !page && (m.clients.Demand(m.scene.View).Exists() || m.Run.Joined() && health.Steady(m.scene.View))
 	races := m.pace.on && !page && (m.pace.rate() == 0 || m.pace.rate() > readableRate)
 	if m.watch.follow(&m.display, m.queue.busy || m.timePasses(), races) {
 		return

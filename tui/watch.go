@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/live"
@@ -20,7 +20,7 @@ const readableRate = 8
 
 // watch is the state of the live view. That takes the place of the tree while requests keep arriving and nothing is picked.
 type watch struct {
-	window traffic.Window
+	window health.TrafficWindow
 	read   time.Time // when the figures were taken
 	due    bool      // newer ones are wanted
 	busy   bool      // a goroutine takes them
@@ -77,7 +77,7 @@ func (w *watch) follow(d *display, runs, races bool) bool {
 	return true
 }
 
-func (w *watch) showFigures(s *pane.Scene, f *traffic.Figures) {
+func (w *watch) showFigures(s *pane.Scene, f *health.Traffic) {
 	s.Traffic, w.read = f, s.RealTime()
 	s.Touch()
 }
@@ -102,7 +102,7 @@ func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 
 // playsLoad reports whether a run would show the live view, now or later in a recording.
 func (m *Model) playsLoad() bool {
-	return m.scene.Traffic != nil || m.IsRecording() && m.subjects.chosen == 0 && !m.subjects.roots && traffic.Steady(m.scene.Last)
+	return m.scene.Traffic != nil || m.IsRecording() && m.subjects.chosen == 0 && !m.subjects.roots && health.Steady(m.scene.Last)
 }
 
 // show returns to the live view, because new load has begun.

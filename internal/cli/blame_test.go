@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/tier"
 )
 
@@ -85,7 +85,7 @@ func viewsOf(t *testing.T, scenario string) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	findings := new(traffic.Window).At(r.view).Findings
+	findings := new(health.TrafficWindow).At(r.view).Findings
 	page := output("", "export", "a.rsc", "--to", "html", "-o", "-")
 	return map[string]string{
 		"cockpit": strings.Join(findings[:min(2, len(findings))], "\n"), // it has no room for more

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/source"
 )
@@ -95,13 +95,13 @@ func (f *bugFlags) run(c *cobra.Command, s streams, args []string) error {
 
 // bug is a finding in the gallery.
 type bug struct {
-	finding.Finding
-	finding.Exhibit
+	knownbugs.Finding
+	knownbugs.Exhibit
 }
 
 // bugs returns the gallery, with the worst harm first.
 func bugs() (all []bug) {
-	for _, f := range finding.All() {
+	for _, f := range knownbugs.All() {
 		if e, ok := f.Exhibit(); ok {
 			all = append(all, bug{f, e})
 		}
@@ -198,18 +198,18 @@ func listBugs(w io.Writer, width int, all []bug) error {
 func (b bug) text(width int) string {
 	return strings.Join([]string{
 		hanging(width, 0, "", b.Name+": "+b.Title),
-		notesText(width, finding.Note{Label: "Harm", Text: b.Harm.String()}, finding.Note{Label: "Cause", Text: b.Cause}),
+		notesText(width, knownbugs.Note{Label: "Harm", Text: b.Harm.String()}, knownbugs.Note{Label: "Cause", Text: b.Cause}),
 		notesText(width, append(b.Advice(), b.Details...)...),
-		notesText(width, finding.Note{Label: "Before", Text: b.Look}, finding.Note{Label: "Damage", Text: b.After},
-			finding.Note{Label: "See it", Text: human.Advice("raftscope run ") + b.Name}),
+		notesText(width, knownbugs.Note{Label: "Before", Text: b.Look}, knownbugs.Note{Label: "Damage", Text: b.After},
+			knownbugs.Note{Label: "See it", Text: human.Advice("raftscope run ") + b.Name}),
 		notesText(width, b.Links()...),
 	}, "\n")
 }
 
 // notesText returns notes as plain text, with their labels in a column.
-func notesText(width int, notes ...finding.Note) (text string) {
+func notesText(width int, notes ...knownbugs.Note) (text string) {
 	for _, n := range notes {
-		text += hanging(max(width, plainColumns), finding.LabelWidth, n.Label, strings.ReplaceAll(n.Text, "`", "")) // a link stays in one line
+		text += hanging(max(width, plainColumns), knownbugs.LabelWidth, n.Label, strings.ReplaceAll(n.Text, "`", "")) // a link stays in one line
 	}
 	return text
 }

@@ -12,7 +12,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/source"
@@ -74,7 +74,7 @@ func sightingsText(all []scenario.Sighting, planned int) (text string, asKnown b
 	}
 	if fresh > 0 {
 		b.WriteByte('\n')
-		writeWrapped(&b, "", "No known bug explains what is NEW. "+finding.Advice(source.RaftRelease()))
+		writeWrapped(&b, "", "No known bug explains what is NEW. "+knownbugs.Advice(source.RaftRelease()))
 	}
 	if seen < len(all) {
 		b.WriteString("\nA bug that is not seen may still exist: its scenario is only one way to reach it.\nTo try other ways, type: raftscope explore\n")
@@ -97,10 +97,10 @@ func repeatLine(bug string, seed uint64) string {
 }
 
 // stage returns the bug's scenario with a seed that shows its damage with this program's raft, and the step that does it.
-func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, finding.Step, error) {
+func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, knownbugs.Step, error) {
 	own, err := b.scenario()
 	if err != nil {
-		return nil, finding.Step{}, err
+		return nil, knownbugs.Step{}, err
 	}
 	done := sayIfSlow(progress, "looking for a seed that shows "+b.Name)
 	s, step, err := own.Stage(ctx, b.Exhibit)
@@ -121,10 +121,10 @@ func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict) {
 	if raft == source.PinnedRelease {
 		return
 	}
-	if finding.SuspectsCopy(raft, v.Diagnoses) {
-		say(w, "%s", finding.Advice(raft))
+	if knownbugs.SuspectsCopy(raft, v.Diagnoses) {
+		say(w, "%s", knownbugs.Advice(raft))
 	}
-	f, known := finding.Named(strings.TrimSuffix(filepath.Base(file.Name), input.ScenarioEnd))
+	f, known := knownbugs.Named(strings.TrimSuffix(filepath.Base(file.Name), input.ScenarioEnd))
 	if known && !(scenario.Bug{Finding: f}).ShownBy(v) {
 		advise(w, "raftscope: with raft %s, the bug may need another seed. To try them, type: raftscope bug --check %s\n", raft, f.Name)
 	}

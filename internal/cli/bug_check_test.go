@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/script/scenario"
@@ -47,7 +47,7 @@ func TestBugCheckTriesOtherSeeds(t *testing.T) {
 	named, _ := bugsNamed(bugs(), []string{"long-lease"})
 	moved, _ := named[0].scenario()
 	moved.File.Cluster.Seed = 7 // n1 wins, so the first command times out
-	gone := scenario.Bug{Finding: finding.All()[0]}
+	gone := scenario.Bug{Finding: knownbugs.All()[0]}
 	gone.File, _ = grammar.ParseFile("gone", strings.NewReader("cluster nodes=1 seed=5 start=off\n"))
 	var all []scenario.Sighting
 	for s, err := range scenario.Check(t.Context(), []scenario.Bug{moved, gone}, func() {}) {
@@ -56,7 +56,7 @@ func TestBugCheckTriesOtherSeeds(t *testing.T) {
 		}
 		all = append(all, s)
 	}
-	all[1].New = []scenario.Unexplained{{Class: finding.Class{Rule: "log-matching"}, Seed: 3}}
+	all[1].New = []scenario.Unexplained{{Class: knownbugs.Class{Rule: "log-matching"}, Seed: 3}}
 	text, asKnown := sightingsText(all, 2)
 	for _, want := range []string{"still there, with seed 2 ", "not seen in 100 seeds\n", "NEW  log-matching\n     raftscope run wrong-commit --seed 3\n", "1 of 2 still there, 1 not seen, 1 new violation\n"} {
 		if asKnown || !strings.Contains(text, want) || strings.Contains(text, "fixed") {
@@ -67,11 +67,11 @@ func TestBugCheckTriesOtherSeeds(t *testing.T) {
 
 // The advice depends on the raft that has made the results, and not on this program's.
 func TestAdviceForALocalRaft(t *testing.T) {
-	class := finding.Class{Rule: "log-matching"}
+	class := knownbugs.Class{Rule: "log-matching"}
 	var out strings.Builder
 	sum := explore.Summary{Versions: map[string]string{source.RaftModule: source.LocalCopy}, New: []explore.Bug{{Classes: []explore.Class{{Class: class}}}}}
 	new(exploreFlags).print(&out, sum, false)
-	(&checkJSON{raft: source.LocalCopy, diagnoses: []finding.Diagnosis{{Class: class}}}).write(&out)
+	(&checkJSON{raft: source.LocalCopy, diagnoses: []knownbugs.Diagnosis{{Class: class}}}).write(&out)
 	text := strings.Join(strings.Fields(out.String()), " ")
 	if strings.Count(text, "on unchanged raft") != 2 || !strings.Contains(text, "raft (local copy)") || strings.Contains(text, "report it") {
 		t.Error(out.String())

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/source"
 )
 
@@ -62,7 +62,7 @@ func excerpt(f source.Frame) (text string) {
 	return text
 }
 
-func stacksText(c finding.Culprit, t finding.Trace) string {
+func stacksText(c knownbugs.Culprit, t knownbugs.Trace) string {
 	var out strings.Builder
 	frames := func(indent string, stack source.Stack) {
 		for _, f := range stack {

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
@@ -40,8 +40,8 @@ type checkJSON struct {
 	Bugs       []string          `json:"bugs,omitempty"`     // the known bugs that explain violations
 	Checked    []string          `json:"checked,omitempty"`  // of a trace: the rules that it can decide
 
-	diagnoses []finding.Diagnosis
-	answers   finding.Answers
+	diagnoses []knownbugs.Diagnosis
+	answers   knownbugs.Answers
 	raft      string  // the version that has made the recording
 	overdue   int     // writes
 	rules     int     // how many apply to the run
@@ -171,9 +171,9 @@ func (c *checkJSON) write(w io.Writer) error {
 	for _, v := range c.Violations {
 		say(human.Instant(v.At) + "  " + human.Clean(v.String()))
 	}
-	say(finding.Summary(c.diagnoses)...)
-	if finding.SuspectsCopy(c.raft, c.diagnoses) {
-		say(finding.Advice(c.raft))
+	say(knownbugs.Summary(c.diagnoses)...)
+	if knownbugs.SuspectsCopy(c.raft, c.diagnoses) {
+		say(knownbugs.Advice(c.raft))
 	}
 	for _, line := range c.Diverged {
 		say(human.Clean(line))

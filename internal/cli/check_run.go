@@ -9,8 +9,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/memory"
-	"raftscope/internal/explain/finding"
-	"raftscope/internal/explain/survey"
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/loader"
 	"raftscope/internal/source"
@@ -59,7 +59,7 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 type checker struct {
 	unwatched
 	facts replay.JoinReader
-	bugs  finding.Explainer
+	bugs  knownbugs.Explainer
 	guard memory.Guard
 	got   checkJSON
 
@@ -181,10 +181,10 @@ func (c *checker) finish(ended sm.Time) {
 	noLiveness := c.unfollowed
 	if v := c.end; v.Timeline() != nil {
 		c.bugs.Take(v)
-		state := survey.StateAt(v)
+		state := health.StateAt(v)
 		got.Stuck, got.Diverged, got.overdue = state.Stuck, state.Diverged, state.Overdue
 		got.diagnoses = c.bugs.Diagnoses()
-		got.Bugs, noLiveness = finding.Names(got.diagnoses), whyNoPatience(v)
+		got.Bugs, noLiveness = knownbugs.Names(got.diagnoses), whyNoPatience(v)
 	}
 	if got.Derived {
 		for _, r := range rules.All() {

@@ -19,7 +19,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/source"
@@ -137,8 +137,8 @@ func sentences(all ...string) (text string) {
 // liveRun is a cluster to show in the cockpit.
 type liveRun struct {
 	cluster   grammar.Cluster
-	lesson    *lesson.Lesson   // the scenario to walk through, or nil
-	bug       *finding.Exhibit // see tui.Source
+	lesson    *lesson.Lesson     // the scenario to walk through, or nil
+	bug       *knownbugs.Exhibit // see tui.Source
 	course    tui.Course
 	name      string            // of the scenario
 	first     []grammar.Command // run before the cockpit opens

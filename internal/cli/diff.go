@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/cli/input"
-	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/rundiff"
 )
 
 // errRealDiff: two runs of real servers have no common beginning, and no command that makes them part.
@@ -27,15 +27,15 @@ func newDiff(s streams) *cobra.Command {
 			"  raftscope diff --json before.rsc after.rsc",
 		Args: arguments(2, 2, "two recordings, A and B"),
 		RunE: func(c *cobra.Command, args []string) error {
-			var runs [2]diff.Run
+			var runs [2]rundiff.Run
 			for i, path := range args {
 				r, err := s.readUnjoined(c.Context(), []string{path}, "", errRealDiff)
 				if err != nil {
 					return err
 				}
-				runs[i] = diff.Run{Name: shortPath(input.NameOf(path), input.NameOf(args[1-i])), View: r.view}
+				runs[i] = rundiff.Run{Name: shortPath(input.NameOf(path), input.NameOf(args[1-i])), View: r.view}
 			}
-			d, err := diff.Of(c.Context(), runs[0], runs[1])
+			d, err := rundiff.Of(c.Context(), runs[0], runs[1])
 			if err != nil {
 				return err
 			}

@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -82,11 +81,11 @@ func writeExplained(out *bufio.Writer, v window.Part) error {
 	for i := v.From; i < v.Events(); {
 		_, to := narrate.Bounds(t, i)
 		to = max(i+1, min(to, v.Events()))
-		for part := range instants.Parts(t, i, to) {
+		for part := range narrate.InstantParts(t, i, to) {
 			at := t.Stamp(t.Event(part.From).At)
 			if part.Command {
 				fmt.Fprintf(out, "%s  > %s\n", at, t.Event(part.From).Text)
-			} else if text := instants.Tell(t, part.From, part.To); text != "" {
+			} else if text := narrate.TellInstant(t, part.From, part.To); text != "" {
 				fmt.Fprintf(out, "%s  %s\n", at, text)
 			}
 		}

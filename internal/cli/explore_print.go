@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
@@ -40,7 +40,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		advise(&b, "     raftscope open %s\n\n", human.ShellWord(bug.File))
 	}
 	if slices.ContainsFunc(sum.New, func(bug explore.Bug) bool { return !bug.Classes[0].InApp() }) {
-		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+finding.Advice(sum.Versions[source.RaftModule]))
+		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+knownbugs.Advice(sum.Versions[source.RaftModule]))
 		b.WriteByte('\n')
 	}
 	if len(sum.Known) > 0 {

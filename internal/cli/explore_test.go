@@ -14,7 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/testing/golden"
@@ -119,7 +119,7 @@ func addNewBug(t *testing.T, dir string) {
 }
 
 func TestExplorePrints(t *testing.T) {
-	class := finding.Class{Rule: "log-matching", Place: "raft.go, appendEntries"}
+	class := knownbugs.Class{Rule: "log-matching", Place: "raft.go, appendEntries"}
 	p := search.Progress{Dir: "out", Seed: 5, Planned: 24 * time.Hour, Workers: make([]search.Task, 2), Speed: 200, Covered: 1500}
 	var b strings.Builder
 	log := newSearchLog(&b, p)
@@ -127,7 +127,7 @@ func TestExplorePrints(t *testing.T) {
 		p.Real, p.Virtual = time.Duration(second)*time.Second, time.Duration(second)*200*time.Second
 		switch second {
 		case 3:
-			p.Found = []search.Found{{Name: "new", New: true, Classes: []finding.Class{class}, Seed: 6, File: "out/new.txt", Stage: search.Running, Original: 40, Commands: 30}}
+			p.Found = []search.Found{{Name: "new", New: true, Classes: []knownbugs.Class{class}, Seed: 6, File: "out/new.txt", Stage: search.Running, Original: 40, Commands: 30}}
 		case 12:
 			p.Found[0].Stage, p.Found[0].Commands = search.Shrunk, 9
 			p.Found = append(p.Found, search.Found{Name: "torn-vote", Seed: 5, File: "out/known/torn-vote.txt", Stage: search.Waiting})

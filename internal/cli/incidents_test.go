@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 )
@@ -99,7 +99,7 @@ func summariesOf(t *testing.T, scenario string) map[string]string {
 	_, findings, _ := strings.Cut(string(page), `<ul class="findings">`)
 	findings, _, _ = strings.Cut(findings, "</ul>")
 	views["HTML"] = html.UnescapeString(findings)
-	views["live view"] = strings.Join(new(traffic.Window).At(timelinetest.Recorded(t, "story.rsc").View()).Findings, " ")
+	views["live view"] = strings.Join(new(health.TrafficWindow).At(timelinetest.Recorded(t, "story.rsc").View()).Findings, " ")
 	return views
 }
 

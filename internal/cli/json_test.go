@@ -7,13 +7,11 @@ import (
 	"testing"
 
 	"raftscope/internal/dqlite"
-	"raftscope/internal/explain/diff"
-	"raftscope/internal/explain/figures"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/export/ndjson"
 	"raftscope/internal/hunt/explore"
 	"raftscope/replay"
@@ -28,13 +26,13 @@ func TestJSONIsDocumented(t *testing.T) {
 	}
 	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
-		latency.JSON{}, latency.PartJSON{}, latency.Bar{}, latency.WriteJSON{}, latency.StretchJSON{}, incidents.LeaderChange{},
-		slowJSON{}, incidents.Incident{}, summary.JSON{},
-		tableJSON{}, figures.JSON{}, figures.RowJSON{}, figures.SpreadJSON{}, figures.RunJSON{}, figures.AdvantageJSON{}, figures.Outcome{},
-		figures.Cause{}, figures.CommonCause{},
-		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
+		latency.JSON{}, latency.PartJSON{}, latency.Bar{}, latency.WriteJSON{}, latency.StretchJSON{}, health.LeaderChange{},
+		slowJSON{}, health.Incident{}, health.IncidentJSON{},
+		tableJSON{}, health.TableJSON{}, health.RowJSON{}, health.SpreadJSON{}, health.RunJSON{}, health.AdvantageJSON{}, health.Outcome{},
+		health.Cause{}, health.CommonCause{},
+		rundiff.JSON{}, rundiff.RunJSON{}, rundiff.ListJSON{}, rundiff.PairJSON{}, rundiff.Item{},
 		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
-		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, finding.Class{},
+		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, knownbugs.Class{},
 		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
 		for i := range typ.NumField() {

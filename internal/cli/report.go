@@ -19,7 +19,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -109,7 +109,7 @@ func savePicture(v replay.View, root *replay.Machine, in *runFiles, force bool) 
 	options := draw.Options{File: in.String()}
 	picture := draw.Tree(v, root, options)
 	if moments := report.Moments(v, root); moments != nil {
-		options.Title = headlines.Of(v, root).Text
+		options.Title = narrate.HeadlineOf(v, root).Text
 		picture = draw.Logs(moments, options)
 	}
 	_, err = draw.Save(name, picture, draw.Look{Theme: scene.Light}, force)

@@ -19,7 +19,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
@@ -187,7 +187,7 @@ func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Tria
 		if err := r.recordCluster(ctx, t); err != nil {
 			return err
 		}
-		i := slices.IndexFunc(t.Found, func(d finding.Diagnosis) bool { return known || d.Class.New() })
+		i := slices.IndexFunc(t.Found, func(d knownbugs.Diagnosis) bool { return known || d.Class.New() })
 		if i < 0 {
 			r.excused += len(t.Found)
 			for _, d := range t.Found {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/testing/tier"
 )
@@ -71,9 +71,9 @@ func TestRunEmptyScenario(t *testing.T) {
 // TestRunRandomViolations: which violations count, where their scenarios go, and when the run stops.
 func TestRunRandomViolations(t *testing.T) {
 	trial := func(number int, findings ...string) random.Trial {
-		d := finding.Diagnosis{Class: finding.Class{Rule: "rule", Findings: findings}}
+		d := knownbugs.Diagnosis{Class: knownbugs.Class{Rule: "rule", Findings: findings}}
 		d.Violation.Rule = d.Class.Rule
-		return random.Trial{Number: number, Found: []finding.Diagnosis{d}, Scenario: "step\n"}
+		return random.Trial{Number: number, Found: []knownbugs.Diagnosis{d}, Scenario: "step\n"}
 	}
 	trials := []random.Trial{trial(1, "wrong-commit"), trial(2), trial(3)}
 	for _, c := range []struct {

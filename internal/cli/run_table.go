@@ -14,7 +14,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/explain/figures"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 )
@@ -56,7 +56,7 @@ type tableJSON struct {
 	Scenario string `json:"scenario"`
 	Seeds    int    `json:"seeds"`    // for each row
 	Complete bool   `json:"complete"` // each row has that many runs
-	figures.JSON
+	health.TableJSON
 }
 
 // tableRun runs a scenario with each variant and seed.
@@ -119,9 +119,9 @@ func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	erase := showStatus(s.err, func() string { return fmt.Sprintf("%d of %d runs", done.Load(), len(t.files)*t.seeds) })
 	runs, stopped := scenario.Measure(ctx, t.files, t.seeds, func() { done.Add(1) })
 	erase()
-	var table figures.Table
+	var table health.Table
 	for i, v := range t.variants {
-		row := figures.Row{Name: cmp.Or(v.options, "as written"), Runs: runs[i]}
+		row := health.Row{Name: cmp.Or(v.options, "as written"), Runs: runs[i]}
 		if worst, ok := row.Worst(); ok {
 			v.seed = &worst.Seed
 			row.Open = t.openCommand(v)
@@ -140,7 +140,7 @@ func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	return err
 }
 
-func (t *tableRun) text(table figures.Table, done, width int) string {
+func (t *tableRun) text(table health.Table, done, width int) string {
 	first, all := t.file.Cluster.Seed, len(t.files)*t.seeds
 	title := fmt.Sprintf("%s, seed %d.", t.file.Name, first)
 	if t.seeds > 1 {

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/shrink"
 )
@@ -59,7 +59,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 	var result shrink.Result
 	var stopped error
 	work := func() error {
-		if result, stopped = shrink.Shrink(ctx, file.WithApp(), finding.Class{}, opt); result.Scenario == "" {
+		if result, stopped = shrink.Shrink(ctx, file.WithApp(), knownbugs.Class{}, opt); result.Scenario == "" {
 			return stopped
 		}
 		return nil

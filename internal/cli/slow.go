@@ -6,11 +6,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/explain/summary"
-	"raftscope/internal/explain/survey"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -30,9 +28,9 @@ type slowJSON struct {
 	Violations []rules.Violation `json:"violations,omitempty"`
 	Diverged   []string          `json:"diverged,omitempty"`
 
-	Incidents     []summary.JSON           `json:"incidents,omitempty"`
-	LeaderChanges []incidents.LeaderChange `json:"leader_changes,omitempty"`
-	Downtimes     []incidents.Downtime     `json:"downtimes,omitempty"`
+	Incidents     []health.IncidentJSON `json:"incidents,omitempty"`
+	LeaderChanges []health.LeaderChange `json:"leader_changes,omitempty"`
+	Downtimes     []health.Downtime     `json:"downtimes,omitempty"`
 }
 
 func newSlow(s streams) *cobra.Command {
@@ -50,7 +48,7 @@ func newSlow(s streams) *cobra.Command {
 			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
 		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			run := survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}, WantsBugs: true}
+			run := health.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}, WantsBugs: true}
 			if !asJSON && !c.Flags().Changed("top") {
 				run.Top = slowestInText
 			}
@@ -90,9 +88,9 @@ func newSlow(s streams) *cobra.Command {
 	return c
 }
 
-func slowJSONOf(v replay.View, run *survey.Survey) slowJSON {
+func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 	j := slowJSON{JSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
-	j.Incidents = summary.ToJSON(v, run.Incidents.Where(func(x incidents.Incident) bool { return survey.IsListed(v, x) }))
+	j.Incidents = health.IncidentsJSON(v, run.Incidents.Where(func(x health.Incident) bool { return health.IsListed(v, x) }))
 	if !v.Timeline().Traced() {
 		j.LeaderChanges, j.Downtimes = run.LeaderChanges, run.Downtimes
 	}

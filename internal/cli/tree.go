@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -52,7 +52,7 @@ func newTree(s streams) *cobra.Command {
 				}
 			}
 			options.Story = !asJSON // programs rely on the rows of JSON
-			options.Waits = bars.TreeWaits(then, running)
+			options.Waits = latency.TreeWaits(then, running)
 			tree := v.Tree(root, options)
 			if up {
 				tree = v.UpTree(root, options)
@@ -64,7 +64,7 @@ func newTree(s streams) *cobra.Command {
 				return err
 			}
 			// A read causes nothing, so its rows cannot show what it has missed.
-			h, why := headlines.Describe(then, running, nil)
+			h, why := narrate.Describe(then, running, nil)
 			_, err = fmt.Fprintf(s.out, "\n%s\n%s\n", strings.TrimSpace(h.Text+" "+h.More), why)
 			return err
 		},

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
@@ -162,6 +162,6 @@ func (b *Branch) AtPresent() bool { return b.Live() && b.Moment.End }
 func (b *Branch) OnWallClock() bool { return b.process != nil && b.Run.WallClock() }
 
 // named returns the run for a comparison.
-func (b *Branch) named() diff.Run {
-	return diff.Run{Name: fmt.Sprintf("branch %d", b.Number), View: b.End()}
+func (b *Branch) named() rundiff.Run {
+	return rundiff.Run{Name: fmt.Sprintf("branch %d", b.Number), View: b.End()}
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/save"
 )
 
@@ -16,7 +16,7 @@ var ErrOneBranch = errors.New("there is only one branch")
 
 // Comparison is two runs to compare, the older one first. It can be used on any goroutine.
 type Comparison struct {
-	Old, New diff.Run
+	Old, New rundiff.Run
 	Shared   int      // events that they are known to have in common
 	Unfair   []string // paragraphs that say why the runs are different experiments. A client shows them in place of any figures
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -58,11 +58,11 @@ type logsPicture struct {
 
 // logsPanel has the logs at one moment.
 type logsPanel struct {
-	compare.Logs
+	logdiff.Logs
 	time   string                          // "3.330 s"
 	stateW float64                         // room for the states of the nodes, which are before their boxes
 	x      float64                         // of the first box
-	gone   map[*compare.Node]catalog.Range // what each node has no longer
+	gone   map[*logdiff.Node]catalog.Range // what each node has no longer
 }
 
 // read reads the logs at all moments.
@@ -82,7 +82,7 @@ func (p *logsPicture) read(moments []replay.View, names []string) {
 	}
 	for i := range p.panels {
 		l := &p.panels[i]
-		l.time, l.gone = seconds(moments[i].Now(), decimals), make(map[*compare.Node]catalog.Range)
+		l.time, l.gone = seconds(moments[i].Now(), decimals), make(map[*logdiff.Node]catalog.Range)
 		for k := range l.Nodes {
 			n := &l.Nodes[k]
 			if l.gone[n] = n.Truncated; i > 0 {
@@ -93,7 +93,7 @@ func (p *logsPicture) read(moments []replay.View, names []string) {
 }
 
 // nodes yields the nodes of the picture, at each moment.
-func (p *logsPicture) nodes(yield func(*logsPanel, *compare.Node) bool) {
+func (p *logsPicture) nodes(yield func(*logsPanel, *logdiff.Node) bool) {
 	for i := range p.panels {
 		for _, name := range p.names {
 			if n := p.panels[i].Find(name); n != nil && !yield(&p.panels[i], n) {

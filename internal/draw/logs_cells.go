@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -24,11 +24,11 @@ func (c *cell) isEntry() bool { return c.term > 0 || c.Known() }
 
 // cells returns the boxes of a node: one for what is before the window, one for each entry, one for all
 // entries in a row that only a snapshot has, and one for what is after the window.
-func (p *logsPicture) cells(l *logsPanel, n *compare.Node) (all []cell) {
+func (p *logsPicture) cells(l *logsPanel, n *logdiff.Node) (all []cell) {
 	first := p.from
 	if text, _ := n.Before(p.from - 1); p.from > 1 && text != "" {
 		first = 1
-		if text != compare.Snapshot || !cellAt(&l.Logs, n, p.from).snapshot {
+		if text != logdiff.Snapshot || !cellAt(&l.Logs, n, p.from).snapshot {
 			all = append(all, cell{Range: catalog.Range{First: 1, Last: p.from - 1}, text: text})
 			first = p.from
 		}
@@ -39,7 +39,7 @@ func (p *logsPicture) cells(l *logsPanel, n *compare.Node) (all []cell) {
 			continue
 		}
 		if c.Range = (catalog.Range{First: first, Last: index}); c.snapshot {
-			c.text = c.Range.Text() + " " + compare.Snapshot
+			c.text = c.Range.Text() + " " + logdiff.Snapshot
 		}
 		if c.isEntry() || c.snapshot {
 			all = append(all, c)
@@ -53,7 +53,7 @@ func (p *logsPicture) cells(l *logsPanel, n *compare.Node) (all []cell) {
 }
 
 // cellAt returns what a node has at a loaded index.
-func cellAt(l *compare.Logs, n *compare.Node, index uint64) cell {
+func cellAt(l *logdiff.Logs, n *logdiff.Node, index uint64) cell {
 	if e, _ := l.At(n, index); e.Known() && e.StateName() != catalog.Replaced {
 		return cellOf(e)
 	}
@@ -67,7 +67,7 @@ func cellOf(e replay.MachineView) cell {
 		return cell{}
 	}
 	term, _, _ := e.Position()
-	return cell{MachineView: e, term: term, text: clean(compare.Contents(e.Machine))}
+	return cell{MachineView: e, term: term, text: clean(logdiff.Contents(e.Machine))}
 }
 
 // tip says which entry a cell stands for, and what it does.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -34,7 +34,7 @@ func (p *logsPicture) header(l *logsPanel, y float64) {
 }
 
 // state returns what a node is, in lines. A low row has room for one.
-func (p *logsPicture) state(n *compare.Node) []string {
+func (p *logsPicture) state(n *logdiff.Node) []string {
 	lines := stateOf(n)
 	if len(p.names) > rowsMax {
 		return []string{strings.Join(lines, ", ")}
@@ -78,7 +78,7 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 }
 
 // box draws the box of a cell, without its words.
-func (p *logsPicture) box(b scene.Box, n *compare.Node, c *cell) {
+func (p *logsPicture) box(b scene.Box, n *logdiff.Node, c *cell) {
 	committed := n.Committed >= min(n.Last(), c.Last)
 	tip := c.tip()
 	switch {
@@ -128,7 +128,7 @@ func (p *logsPicture) corner(b scene.Box) {
 }
 
 // gone draws the entries that a node has no longer, struck out. It returns the height.
-func (p *logsPicture) gone(panel int, n *compare.Node, y float64) (height float64) {
+func (p *logsPicture) gone(panel int, n *logdiff.Node, y float64) (height float64) {
 	l := &p.panels[panel]
 	gone := l.gone[n]
 	for index := max(gone.First, p.from); index <= min(gone.Last, p.to) && gone.First > 0; index++ {

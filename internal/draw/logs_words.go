@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm/catalog"
 )
@@ -38,7 +38,7 @@ func (p *logsPicture) finding() narrate.Headline {
 
 // says adds the time to a sentence about the logs: "At 3.987 s, all logs are the same."
 func (l *logsPanel) says(text string) string {
-	isName := func(n compare.Node) bool { return strings.HasPrefix(text, n.Name) }
+	isName := func(n logdiff.Node) bool { return strings.HasPrefix(text, n.Name) }
 	if text != "" && !slices.ContainsFunc(l.Nodes, isName) {
 		text = strings.ToLower(text[:1]) + text[1:]
 	}
@@ -103,7 +103,7 @@ func (p *logsPicture) describe() string {
 }
 
 // has lists the entries of a node: "entry 1 of term 1, entries 2–6 of term 2".
-func (p *logsPicture) has(l *logsPanel, n *compare.Node) string {
+func (p *logsPicture) has(l *logsPanel, n *logdiff.Node) string {
 	var parts []string
 	cells := p.cells(l, n)
 	for i := 0; i < len(cells); i++ {

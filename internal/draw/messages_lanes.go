@@ -5,7 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
 	"raftscope/sm/catalog"
@@ -22,7 +22,7 @@ const (
 // repeat the names at the end.
 func (p *messagesPicture) drawNames() {
 	style := scene.Style{Size: 16, Bold: true, Align: scene.Center}
-	var logs compare.Logs
+	var logs logdiff.Logs
 	logs.Read(p.start, clean)
 	for lane, node := range p.nodes {
 		x := p.left(lane) + laneWidth/2

@@ -3,11 +3,9 @@ package draw
 import (
 	"strings"
 
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/explain/summary"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -55,12 +53,12 @@ func (p *messagesPicture) finding() narrate.Headline {
 	if best == nil {
 		return sequence.Headline(p.v)
 	}
-	h := headlines.Of(p.v, best)
-	switch flapping := new(incidents.Tracker).Leadership(p.v, 0).Last(incidents.Flapping); {
+	h := narrate.HeadlineOf(p.v, best)
+	switch flapping := new(health.Tracker).Leadership(p.v, 0).Last(health.Flapping); {
 	case flapping.Count > 0 && flapping.To >= p.From: // the single event would hide that it repeats
-		h.More = narrate.Sentence(p.v, summary.Of(p.v, flapping).Line)
+		h.More = narrate.Sentence(p.v, health.TextOf(p.v, flapping).Line)
 	case rank == rankCrash && elected != nil:
-		h.More = headlines.Of(p.v, elected).Text
+		h.More = narrate.HeadlineOf(p.v, elected).Text
 	case rank == rankTruncation && p.removesOlder(best):
 		h.Text, _, _ = strings.Cut(h.Text, ". ") // the rest says which writes are lost
 	}

@@ -5,9 +5,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -24,7 +23,7 @@ func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
 	case root.Born() > 0:
 		note += " Time 0 is " + seconds(root.Born(), 3) + " into the run."
 	}
-	h, why := headlines.Describe(v, root, t.path)
+	h, why := narrate.Describe(v, root, t.path)
 	y := head(t.Scene, opt.title(h), why, note, opt.File)
 	t.top = t.waits(y) + 34
 	t.background()
@@ -90,7 +89,7 @@ func (t *treePicture) measure() {
 	}
 	t.labels = margin + min(node, nodeMax) + 24
 	t.left = t.labels + min(label, labelMax) + 18
-	t.length = bars.Length(t.v, len(t.rows), func(i int) replay.MachineView { return t.rows[i].last() })
+	t.length = latency.AxisLength(t.v, len(t.rows), func(i int) replay.MachineView { return t.rows[i].last() })
 	t.right = t.W - margin - tookWidth - besideWidth
 	for i := range t.rows {
 		t.makeRoom(i)
@@ -116,7 +115,7 @@ func (t *treePicture) indent(i int) float64 {
 
 // life returns whether a machine has finished, and when.
 func (t *treePicture) life(m replay.MachineView) (replay.Motion, sm.Time) {
-	return bars.End(t.v, m, t.rows[0].Born())
+	return latency.BarEnd(t.v, m, t.rows[0].Born())
 }
 
 // x returns the place of a time. It can be outside of the axis.

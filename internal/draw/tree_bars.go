@@ -3,7 +3,6 @@ package draw
 import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -92,7 +91,7 @@ func (b *bar) machine(m replay.MachineView) {
 	if _, b.stop = b.life(m); b.isLate(m) {
 		return
 	}
-	bars.Spans(m, b.stop, nil, func(s bars.Span) {
+	latency.BarSpans(m, b.stop, nil, func(s latency.BarSpan) {
 		name, means := clean(s.Name), ""
 		if !s.Held {
 			means = meaning(m, s.State)
@@ -178,7 +177,7 @@ func (b *bar) inside(x, end float64, role scene.Role, text string) bool {
 func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
 	b.Fill(b.box(x, end), 0, scene.None, tip)
 	left, right := scene.Pt(x, b.y), scene.Pt(end, b.y)
-	if to == b.stop && bars.Unanswered(b.v, b.m) {
+	if to == b.stop && latency.Unanswered(b.v, b.m) {
 		b.unanswered = b.unanswered || end-x > explained
 		b.Dashed(scene.Bad, 1.6, left, right)
 		return
@@ -193,17 +192,17 @@ func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
 
 // finish draws how the machine ended, and says why it failed.
 func (b *bar) finish(motion replay.Motion) {
-	ending, why := bars.EndingOf(b.v, b.m)
-	later := ending != bars.Lost && (motion == replay.Running || b.x(b.stop) > b.right+1 && !b.isLate(b.rows[b.row].MachineView))
+	ending, why := latency.EndingOf(b.v, b.m)
+	later := ending != latency.BarLost && (motion == replay.Running || b.x(b.stop) > b.right+1 && !b.isLate(b.rows[b.row].MachineView))
 	text := b.note
 	switch {
 	case b.m.Kind().Model() == catalog.LoggedLine:
 		text = narrate.Source(b.m)
-	case ending == bars.Failed:
+	case ending == latency.BarFailed:
 		text = b.reasonOf(b.row)
 	case why != "":
 		text = why
-	case ending == bars.Removed && later:
+	case ending == latency.BarRemoved && later:
 		text = "removed later"
 	case motion == replay.NeverMoved:
 		text = b.m.StateName()
@@ -212,7 +211,7 @@ func (b *bar) finish(motion replay.Motion) {
 	case later:
 		b.continues = true
 		b.Arrow(scene.Edge, 1, scene.Pt(b.free+2, b.y), scene.Pt(b.free+11, b.y))
-	case ending == bars.Interrupted, ending == bars.Stored: // neither done nor failed
+	case ending == latency.BarInterrupted, ending == latency.BarStored: // neither done nor failed
 	case motion != replay.NeverMoved || ending.IsBad(): // else its state says more than a mark
 		b.mark(!ending.IsBad())
 	}

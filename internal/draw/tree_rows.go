@@ -3,7 +3,6 @@ package draw
 import (
 	"cmp"
 
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -20,7 +19,7 @@ const (
 type row struct {
 	replay.TreeRow                      // the first one
 	more           []replay.MachineView // the others
-	wait           *bars.Wait           // if set, the row is a wait of the root, and TreeRow has the root
+	wait           *latency.WaitRow     // if set, the row is a wait of the root, and TreeRow has the root
 }
 
 // Node returns the node that the row is about.

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 )
@@ -105,7 +104,7 @@ func (s *steps) addWaits() {
 		return
 	}
 	s.path = latency.Path(s.v, s.rows[0].Machine)
-	waits := bars.Waits(s.path)
+	waits := latency.WaitRows(s.path)
 	for i := range s.rows {
 		if s.rows[i].Parent > 0 {
 			s.rows[i].Parent += len(waits)

@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -55,7 +54,7 @@ func (t *treePicture) reasonOf(i int) string {
 	if !m.Failed() || t.rows[i].wait != nil {
 		return ""
 	}
-	text := clean(bars.FailureOf(t.v, m))
+	text := clean(latency.FailureOf(t.v, m))
 	if text == t.labelOf(i).Detail {
 		return "" // a refused vote request has its term as the reason
 	}
@@ -96,17 +95,17 @@ func (t *treePicture) begin(i int) {
 // end ends the sentence about a machine.
 func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Time) {
 	how := " done"
-	switch ending, _ := bars.EndingOf(t.v, m); {
+	switch ending, _ := latency.EndingOf(t.v, m); {
 	case motion == replay.NeverMoved && !ending.IsBad():
 		t.say(" " + clean(m.StateName()) + ".\n")
 		return
 	case motion == replay.Running:
 		how = " still running"
-	case ending == bars.Interrupted:
+	case ending == latency.BarInterrupted:
 		how = " no longer recorded"
-	case ending == bars.Failed:
+	case ending == latency.BarFailed:
 		how = " failed"
-	case ending == bars.Removed:
+	case ending == latency.BarRemoved:
 		how = " removed"
 	}
 	t.say(how + " after " + human.Duration(took) + ".\n")

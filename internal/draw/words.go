@@ -4,12 +4,12 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/sm"
 )
 
 // stateOf says what a node is, in up to three short texts: "leader", "term 3" and "cut off".
-func stateOf(n *compare.Node) []string {
+func stateOf(n *logdiff.Node) []string {
 	texts := []string{n.Role}
 	if n.State.Term > 0 {
 		texts = append(texts, termText(n.State.Term))

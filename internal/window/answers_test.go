@@ -12,9 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/bars"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
@@ -106,14 +105,14 @@ func ofMoment(v replay.View) map[string]any {
 	}
 	if last := v.Events() - 1; last >= 0 {
 		all["event"] = []any{t.Describe(last, true), asJSON(t.EventJSON(last, true)), t.IsNotable(last), asJSON(t.BrokenAt(last))}
-		for part := range instants.Parts(t, t.AtTime(t.At(last+1).Now()-1).Events(), last+1) {
-			all[fmt.Sprint("sentence ", part.From)] = instants.Tell(t, part.From, part.To)
+		for part := range narrate.InstantParts(t, t.AtTime(t.At(last+1).Now()-1).Events(), last+1) {
+			all[fmt.Sprint("sentence ", part.From)] = narrate.TellInstant(t, part.From, part.To)
 		}
 	}
 	if call := v.LastExec(); call.Known() && call.BornEvent() >= v.Events()-200 {
-		headline, why := headlines.Describe(v, call.Machine, nil)
+		headline, why := narrate.Describe(v, call.Machine, nil)
 		all["headline"] = []any{headline.Text, headline.More, why}
-		for i, wait := range bars.TreeWaits(v, call.Machine) {
+		for i, wait := range latency.TreeWaits(v, call.Machine) {
 			all[fmt.Sprint("wait ", i)] = wait.Text
 		}
 	}
@@ -244,7 +243,7 @@ func TestOldWritesAreAsInTheWholeRun(t *testing.T) {
 func ofWrite(end, during replay.View, ref cond.Ref) map[string]any {
 	all := ofMachine(end, ref)
 	delete(all, "outcome")
-	for i, wait := range bars.TreeWaits(during, during.Find(ref).Machine) {
+	for i, wait := range latency.TreeWaits(during, during.Find(ref).Machine) {
 		all[fmt.Sprint("wait ", i)] = []any{wait.From, wait.Took, wait.Cause, wait.Text}
 	}
 	return all

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -98,7 +97,7 @@ func TestAStartFindsAllOfALongLog(t *testing.T) {
 	run := scenariotest.Lines(t, "run until leader\nset a 1 x900 wait\nadvance 1s\ncrash n1\nrestart n1")
 	start := run.View().Newest(catalog.Node, "n1").BornEvent()
 	for _, from := range []int{start, run.Events() - 4096} {
-		if text := instants.Tell(run, from, run.Events()); !strings.Contains(text, "finds entries 1–902 ") {
+		if text := narrate.TellInstant(run, from, run.Events()); !strings.Contains(text, "finds entries 1–902 ") {
 			t.Errorf("from event %d: %s", from, text)
 		}
 	}

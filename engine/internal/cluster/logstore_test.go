@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -73,7 +73,7 @@ func TestLateWrite(t *testing.T) {
 				w.expect(`attr append-follower@n1 reason = "store failed: non-monotonic log entries: tried to append index 4 after 4"`)
 				w.do("advance 20s")
 				w.expect("violation follower-catches-up")
-				for _, d := range finding.Diagnose(w.Timeline().View()) {
+				for _, d := range knownbugs.Diagnose(w.Timeline().View()) {
 					if !slices.Equal(d.Class.Findings, []string{"stuck-follower"}) {
 						t.Errorf("got %v, want the bug stuck-follower", d.Class)
 					}

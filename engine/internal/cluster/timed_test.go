@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/replay/rules"
 )
 
@@ -28,7 +28,7 @@ func (w *testWorld) notLinearizable(says string) {
 	if v := history.CheckRun(context.Background(), w.Timeline().View()); v.OK() || !strings.Contains(v.Keys[0].Reason, says) {
 		w.t.Errorf("the history is %v: %s", v.Result, v.Keys[0].Reason)
 	}
-	if found := finding.Diagnose(w.Timeline().View()); len(found) > 0 {
+	if found := knownbugs.Diagnose(w.Timeline().View()); len(found) > 0 {
 		w.t.Errorf("raft is blamed: %v", found)
 	}
 }

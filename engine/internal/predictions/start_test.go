@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftscope/engine/internal/cluster"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/enginetest"
@@ -65,5 +65,5 @@ func (c *check) startFromFiles(rnd *rand.Rand) {
 
 // isKnown reports whether known bugs of raft explain all violations of a rule.
 func isKnown(v replay.View, rule string) bool {
-	return !slices.ContainsFunc(finding.Diagnose(v), func(d finding.Diagnosis) bool { return d.Class.Rule == rule && d.Class.New() })
+	return !slices.ContainsFunc(knownbugs.Diagnose(v), func(d knownbugs.Diagnosis) bool { return d.Class.Rule == rule && d.Class.New() })
 }

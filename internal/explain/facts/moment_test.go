@@ -6,8 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate/forecast"
-	"raftscope/internal/explain/narrate/instants"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -31,7 +30,7 @@ func TestAbsenceForetellsStepDown(t *testing.T) {
 		if got := facts.AbsenceOf(v, "n1", "n3"); got != want {
 			t.Errorf("%s: absence %d, want %d", fault, got, want)
 		}
-		foretold := slices.ContainsFunc(forecast.Coming(v, 20, nil), func(n forecast.Next) bool { return strings.HasPrefix(n.Text, "n1 steps down") })
+		foretold := slices.ContainsFunc(narrate.Coming(v, 20, nil), func(n narrate.Next) bool { return strings.HasPrefix(n.Text, "n1 steps down") })
 		leads := after(t, "", commands+"; advance 1s").Node("n1").Role == catalog.Leader
 		if reaches := v.Quorum("n1").Reaches("n3"); reaches != leads || foretold == leads {
 			t.Errorf("%s: reaches n3: %v, step-down foretold: %v, keeps leading: %v", fault, reaches, foretold, leads)
@@ -82,7 +81,7 @@ func TestSnapshotNamesTrailingLogs(t *testing.T) {
 		if _, gap := facts.GapOf(end, end.Newest(catalog.Install, "n3").Machine); gap.Compacted != (c.want != "") {
 			t.Errorf("%s: %+v", c.options, gap)
 		}
-		got := instants.Tell(run, sent, run.EndOfInstant(sent))
+		got := narrate.TellInstant(run, sent, run.EndOfInstant(sent))
 		if !strings.Contains(got, c.want) || strings.Contains(got, "TrailingLogs") != (c.want != "") {
 			t.Errorf("%s: %q", c.options, got)
 		}

@@ -1,5 +1,3 @@
-// Package inspect gives the fields of a machine or a node at one moment, and a node's data. The cockpit's inspector and
-// the command print both show them. Everything is derived from events, so looking never changes a run.
 package inspect
 
 import (

@@ -8,23 +8,23 @@ import (
 	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
-// PrintOutcomes prints all calls with their outcomes, or only the failed writes by fate. It reads a long run several times, and
+// printOutcomes prints all calls with their outcomes, or only the failed writes by fate. It reads a long run several times, and
 // fails like window.Scan.
-func PrintOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed bool) error {
+func printOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed bool) error {
 	if onlyFailed {
 		return printFailed(ctx, w, end)
 	}
-	var answers finding.Answers
+	var answers knownbugs.Answers
 	err := calls.PrintTable(w, "", func(add func(calls.Row)) error {
 		next := 1
-		answers = finding.Answers{} // the table may be read twice
+		answers = knownbugs.Answers{} // the table may be read twice
 		inOrder := func(p window.Part) (all []*replay.Machine) {
 			answers.Add(p.View, p.From)
 			for ; p.Exec(next).Known(); next++ {

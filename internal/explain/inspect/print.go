@@ -12,8 +12,8 @@ import (
 	"raftscope/replay/cond"
 )
 
-// PrintMachine prints the fields of a machine. It fails if there is no such machine.
-func PrintMachine(w io.Writer, v replay.View, name cond.Ref) error {
+// printMachine prints the fields of a machine. It fails if there is no such machine.
+func printMachine(w io.Writer, v replay.View, name cond.Ref) error {
 	m := v.Find(name)
 	if !m.Known() {
 		return fmt.Errorf("there is no %s at this moment", name)

@@ -13,8 +13,8 @@ import (
 	"raftscope/replay"
 )
 
-// PrintSettings prints the options that the nodes have at a moment. It fails if the run does not record them.
-func PrintSettings(w io.Writer, v replay.View) error {
+// printSettings prints the options that the nodes have at a moment. It fails if the run does not record them.
+func printSettings(w io.Writer, v replay.View) error {
 	if !facts.Simulated(v) {
 		return errors.New("only runs of the embedded cluster record their settings")
 	}

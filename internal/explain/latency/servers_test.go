@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -18,8 +18,8 @@ import (
 
 func summaryOf(v replay.View) latency.Summary { return surveyOf(v, 0).Writes }
 
-func surveyOf(v replay.View, top int) *survey.Survey {
-	s := &survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}}
+func surveyOf(v replay.View, top int) *health.Survey {
+	s := &health.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}}
 	s.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
 	return s
 }

@@ -6,10 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/servertest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -19,11 +18,11 @@ func record(t *testing.T, script func(*servertest.Cluster)) *replay.Timeline {
 	return servertest.Join(t, servertest.Record(t, servertest.Options{Tell: true}, script)...)
 }
 
-func changesOf(v replay.View) []incidents.LeaderChange {
-	return new(incidents.Tracker).LeaderChanges(v)
+func changesOf(v replay.View) []health.LeaderChange {
+	return new(health.Tracker).LeaderChanges(v)
 }
 
-func downtimesOf(v replay.View) []incidents.Downtime { return new(incidents.Tracker).Downtimes(v) }
+func downtimesOf(v replay.View) []health.Downtime { return new(health.Tracker).Downtimes(v) }
 
 // slowSays checks that the text of `slow` matches each pattern, or does not match it if it begins with "!".
 func slowSays(t *testing.T, v replay.View, patterns ...string) {
@@ -189,7 +188,7 @@ func TestSlowSnapshot(t *testing.T) {
 	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
 		if line := narrate.Notable(run, i); strings.Contains(line, "FSM.Snapshot") {
 			born := run.Machine(run.Event(i).Machine).BornEvent()
-			said = append(said, line, instants.Tell(run, i, run.EndOfInstant(i)), instants.Tell(run, born, run.EndOfInstant(born)))
+			said = append(said, line, narrate.TellInstant(run, i, run.EndOfInstant(i)), narrate.TellInstant(run, born, run.EndOfInstant(born)))
 		}
 	}
 	const want = "n1's FSM.Snapshot took 1.50 s"

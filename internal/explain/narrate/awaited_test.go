@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -107,7 +106,7 @@ func TestAwaited(t *testing.T) {
 		test.do(p)
 		v := timeline(t, p.Events).View()
 		var got []string
-		for _, m := range headlines.Awaited(v, v.Exec(1).Machine) {
+		for _, m := range narrate.Awaited(v, v.Exec(1).Machine) {
 			got = append(got, m.Name())
 		}
 		if got := strings.Join(got, " "); got != test.want {
@@ -160,8 +159,8 @@ func BenchmarkCrowded(b *testing.B) {
 		name string
 		ask  func()
 	}{
-		{"write", func() { headlines.Awaited(v, v.Exec(5000).Machine) }},
-		{"read", func() { headlines.Awaited(v, v.Exec(5001).Machine) }},
+		{"write", func() { narrate.Awaited(v, v.Exec(5000).Machine) }},
+		{"read", func() { narrate.Awaited(v, v.Exec(5001).Machine) }},
 		{"node", func() { narrate.Doing(v, "n1") }},
 	} {
 		b.Run(bench.name, func(b *testing.B) {

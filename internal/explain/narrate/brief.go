@@ -35,21 +35,21 @@ func Brief(v replay.View, i int) string {
 	}
 	switch {
 	case v.Timeline().Traced():
-		return TracedMove(facts.AfterInstant(v, i).Of(m.Machine))
+		return tracedMove(facts.AfterInstant(v, i).Of(m.Machine))
 	case kind == catalog.Node && state == catalog.Follower && e.Type == sm.Moved && e.From == catalog.NodeLeader:
 		down, _ := facts.StepDownAfter(v, m.Node(), i)
-		return briefNode(m, &e, state) + Colon(WhyStepsDown(down))
+		return briefNode(m, &e, state) + Colon(whyStepsDown(down))
 	case kind == catalog.Node:
 		return briefNode(m, &e, state)
 	case catalog.IsCall(kind):
 		return briefCall(m, &e, state)
 	case kind == catalog.Truncate && state == catalog.Done:
-		return m.Node() + " removes its " + SpanWords(m)
+		return m.Node() + " removes its " + spanWords(m)
 	case kind != catalog.Entry || then.Node(m.Node()).Role != catalog.Leader: // what a follower does decides nothing
 	case state == catalog.Stored:
-		return "entry " + IndexOf(m) + " is on " + m.Node() + "'s disk"
+		return "entry " + indexOf(m) + " is on " + m.Node() + "'s disk"
 	case state == catalog.Committed:
-		return m.Node() + " commits entry " + IndexOf(m)
+		return m.Node() + " commits entry " + indexOf(m)
 	}
 	return ""
 }
@@ -57,7 +57,7 @@ func Brief(v replay.View, i int) string {
 func briefNode(m replay.MachineView, e *sm.Event, state string) string {
 	switch {
 	case e.Type == sm.Born && m.Life() > 1:
-		return StartsAgain(m)
+		return startsAgain(m)
 	case e.Type == sm.Born:
 		return ""
 	case state == catalog.Leader:
@@ -76,9 +76,9 @@ func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 		return "the client retries on " + m.Node() + ", in attempt " + itoa(m.Number(catalog.AttrAttempt))
 	case e.Type == sm.Born:
 		if m.OnlySize() {
-			return m.Node() + " gets " + Called(m)
+			return m.Node() + " gets " + called(m)
 		}
-		return "a client asks " + m.Node() + " to " + Called(m)
+		return "a client asks " + m.Node() + " to " + called(m)
 	case state == catalog.Done:
 		return "the client is told ok"
 	case state == catalog.Failed:
@@ -94,7 +94,7 @@ func briefNetwork(command grammar.Command) string {
 		if len(c.Left) == 0 {
 			return "no link is cut anymore"
 		}
-		return ListDoes(c.Left, " is", " are") + " no longer cut off from " + List(c.Right)
+		return listDoes(c.Left, " is", " are") + " no longer cut off from " + List(c.Right)
 	case grammar.Bandwidth:
 		link := "the link between " + List(c.Left) + " and " + List(c.Right)
 		if c.OneWay {
@@ -108,7 +108,7 @@ func briefNetwork(command grammar.Command) string {
 		if c.OneWay {
 			return "messages from " + List(c.Left) + " no longer reach " + List(c.Right)
 		}
-		return ListDoes(c.Left, " is", " are") + " cut off from " + List(c.Right)
+		return listDoes(c.Left, " is", " are") + " cut off from " + List(c.Right)
 	}
 	return ""
 }
@@ -136,7 +136,7 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 	case e.Key != catalog.AttrFault:
 		return ""
 	}
-	f, _ := ParseFault(e.Text)
+	f, _ := parseFault(e.Text)
 	switch f.Verb {
 	case catalog.FaultDropped:
 		return what + " is lost"

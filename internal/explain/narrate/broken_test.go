@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,9 +18,9 @@ func TestAnAppsFieldKeepsItsCase(t *testing.T) {
 		{Seq: 3, Type: sm.Attributed, Machine: 1, Node: "n1", Life: 1, Key: catalog.AttrBroken, Text: broken.String(), IsText: true},
 	})
 	for clause, want := range map[string]string{
-		instants.Tell(run, 1, 3): "lastToken is 1",
-		narrate.Notable(run, 2):  "lastToken is 1",
-		"nobody leads":           "Nobody leads.",
+		narrate.TellInstant(run, 1, 3): "lastToken is 1",
+		narrate.Notable(run, 2):        "lastToken is 1",
+		"nobody leads":                 "Nobody leads.",
 	} {
 		if got := narrate.Sentence(run.At(1), clause); !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)

@@ -39,7 +39,7 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	entry := "entry " + itoa(index) + " of term " + replay.TermText(term)
 	switch move, isEntry := entryMoves[m.StateName()], facts.Is(m, catalog.Entry); {
 	case e.Type == sm.Abandoned && t.Traced():
-		text = TracedMove(m)
+		text = tracedMove(m)
 	case e.Machine != m.ID() && t.Partial():
 		text = m.Node() + "'s recording begins again, and does not show " + entry
 	case e.Machine != m.ID(): // a new life began

@@ -9,14 +9,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// DerivedLine describes the birth of a line, or a change of role.
-func DerivedLine(m replay.MachineView, e *sm.Event) string {
+// derivedLine describes the birth of a line, or a change of role.
+func derivedLine(m replay.MachineView, e *sm.Event) string {
 	switch m.Kind().Model() {
 	case catalog.LoggedLine:
 		return human.Clip(m.Label(), ClauseMax) + Around(", ", Repeats(m), "") + " (" + Source(m) + ")"
 	case catalog.LoggedServer:
 		if e.Type != sm.Born {
-			return ServerWords(m)
+			return serverWords(m)
 		}
 	}
 	return ""
@@ -53,8 +53,8 @@ func derivedLabel(m replay.MachineView) Label {
 	return Label{What: m.Label()}
 }
 
-// ServerWords says which role a server has.
-func ServerWords(m replay.MachineView) string {
+// serverWords says which role a server has.
+func serverWords(m replay.MachineView) string {
 	term := ""
 	if n := m.Number(catalog.AttrTerm); n > 0 {
 		term = "term " + itoa(n)

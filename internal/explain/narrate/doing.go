@@ -46,9 +46,9 @@ func doing(v replay.View, node string) Activity {
 	disk := facts.BlockerOf(v, node).Root
 	_, misplaced := v.DetourTo(node)
 	snapshot, _ := facts.ShipmentTo(v, n.Leader, node)
-	switch behind := CatchingUp(v, n); {
+	switch behind := catchingUp(v, n); {
 	case n.Stopping:
-		w, _ := ShutdownWaits(v, n)
+		w, _ := shutdownWaits(v, n)
 		return Activity{"shutting down", w.machine}
 	case behind != "":
 		return Activity{behind, disk.Machine}
@@ -66,27 +66,27 @@ func doing(v replay.View, node string) Activity {
 	case v.CutOff(node):
 		return Activity{FaultOn(v, n), nil}
 	}
-	if a := AwaitsOthers(v, n); a.Text != "" {
+	if a := awaitsOthers(v, n); a.Text != "" {
 		return a
 	}
 	if m := facts.Capturing(v, node); m.Known() {
 		return Activity{"in FSM.Snapshot", m.Machine}
 	}
-	if entry := SlowApply(v, node); entry.Known() {
+	if entry := slowApply(v, node); entry.Known() {
 		return Activity{applyText(entry, n.Commit), entry.Machine}
 	}
 	return Activity{}
 }
 
-// AwaitsOthers says which other nodes a node is waiting for.
-func AwaitsOthers(v replay.View, n replay.NodeState) Activity {
+// awaitsOthers says which other nodes a node is waiting for.
+func awaitsOthers(v replay.View, n replay.NodeState) Activity {
 	switch {
 	case facts.BlockingApply(v, n.Name).Known(): // it would not notice their messages
 		return Activity{}
 	case n.Role == catalog.Leader:
 		return awaitsFollowers(v, n)
 	}
-	if lacks, w := LeftBehind(v, n); lacks > 0 {
+	if lacks, w := leftBehind(v, n); lacks > 0 {
 		return Activity{itoa(lacks) + " behind, leader in backoff", w.Replication}
 	}
 	if w, ok := v.Waits(n.Name); ok && w.Stuck {
@@ -162,8 +162,8 @@ func diskText(m replay.MachineView) string {
 		object = "a snapshot"
 	case catalog.Meta:
 		object = "its vote"
-		if FormOf(m) == catalog.LabelTerm {
-			object = ClipLabel(m.Label())
+		if formOf(m) == catalog.LabelTerm {
+			object = clipLabel(m.Label())
 		}
 	}
 	if m.IsHeld() {
@@ -181,22 +181,22 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 		return Activity{}
 	}
 	q := facts.MajorityAt(v, leader.Name, index)
-	missing, needed := NodesOf(q.Open), q.Needs-q.Known
+	missing, needed := nodesOf(q.Open), q.Needs-q.Known
 	if needed <= 0 {
 		return Activity{} // the leader is about to count the answers
 	}
 	if len(missing) < needed {
-		missing = append(missing, NodesOf(q.Away)...)
+		missing = append(missing, nodesOf(q.Away)...)
 		slices.Sort(missing)
 	}
 	for i, name := range missing {
-		missing[i] = ClipLabel(name)
+		missing[i] = clipLabel(name)
 	}
 	entry := cmp.Or(v.LogBetween(leader.Name, index, index)...)
 	if len(missing) > 3 || 1 < needed && needed < len(missing) {
 		return Activity{"waiting for " + strconv.Itoa(needed) + " of " + human.Plural(len(missing), "follower"), entry}
 	}
-	return Activity{"waiting for " + AnyOf(missing, needed), entry}
+	return Activity{"waiting for " + anyOf(missing, needed), entry}
 }
 
 // nextCommit returns the index of the entry that the leader commits next, or 0 if it has committed
@@ -208,7 +208,7 @@ func nextCommit(v replay.View, leader replay.NodeState) uint64 {
 	}
 	next := leader.Commit + 1
 	if election := v.Newest(catalog.Election, leader.Name); election.Known() {
-		if noop := NewestEffect(v, election, catalog.Entry, catalog.Asserts); noop.Known() {
+		if noop := newestEffect(v, election, catalog.Entry, catalog.Asserts); noop.Known() {
 			_, first, _ := noop.Position()
 			next = max(next, first)
 		}

@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/sm"
@@ -116,7 +115,7 @@ func TestSlowDisk(t *testing.T) {
 	s.Move(disk, "pending", "writing")
 	s.AttrText(disk, catalog.AttrFault, "delayed by hand")
 	v := timeline(t, s.Events).View()
-	if got, want := headlines.Of(v, v.Newest(catalog.Append, "n1").Machine).Text, "n1 is writing entry 4 to disk, but you slow down its disk."; got != want {
+	if got, want := narrate.HeadlineOf(v, v.Newest(catalog.Append, "n1").Machine).Text, "n1 is writing entry 4 to disk, but you slow down its disk."; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -62,8 +62,8 @@ func written(m replay.MachineView) (n uint64) {
 	return n
 }
 
-// DqliteWords describes a machine from a trace of dqlite: how long it took, or what its state means.
-func DqliteWords(v replay.View, m replay.MachineView) string {
+// dqliteWords describes a machine from a trace of dqlite: how long it took, or what its state means.
+func dqliteWords(v replay.View, m replay.MachineView) string {
 	_, took := m.Motion()
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.DqliteAppend && m.Open() && removalBefore(v, m).Known():
@@ -73,7 +73,7 @@ func DqliteWords(v replay.View, m replay.MachineView) string {
 	case m.Open(), m.Kind().Is(m.State(), sm.Failure):
 	case catalog.IsDqliteExec(kind):
 		text := "The SQL statement took " + human.Duration(took)
-		text += Around("; ", LongestPart(latency.Parts(v, m.Machine), took), "")
+		text += Around("; ", longestPart(latency.Parts(v, m.Machine), took), "")
 		return text
 	case kind == catalog.DqliteAppendFollower:
 		return requestOfDqlite(m, took)
@@ -93,15 +93,15 @@ func DqliteWords(v replay.View, m replay.MachineView) string {
 	case kind == catalog.DqliteTrunc:
 		return m.Node() + " removed entries from disk in " + afterWaiting(m, took, " for earlier writes")
 	}
-	return StateDoc(m)
+	return stateDoc(m)
 }
 
 // dqliteLine says that an operation of dqlite has failed, or that a node has removed entries: "append#3 on p5990: the entries were
 // not written", "p5990 removed entries from disk in 2.1 ms: trunc#2".
 func dqliteLine(v replay.View, m replay.MachineView) string {
-	text := strings.TrimSuffix(DqliteWords(v, m), ".")
+	text := strings.TrimSuffix(dqliteWords(v, m), ".")
 	if m.Kind().Is(m.State(), sm.Failure) {
-		return m.Name() + " on " + m.Node() + Colon(Lower(text))
+		return m.Name() + " on " + m.Node() + Colon(lower(text))
 	}
 	return text + Colon(m.Name())
 }

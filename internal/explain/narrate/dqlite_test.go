@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/forecast"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/timelinetest"
@@ -22,7 +20,7 @@ func TestDqlite(t *testing.T) {
 	for i := range run.Events() {
 		v := run.At(i + 1)
 		for _, m := range v.Machines() {
-			label, h := narrate.LabelOf(v, m), headlines.Of(v, m)
+			label, h := narrate.LabelOf(v, m), narrate.HeadlineOf(v, m)
 			text := fmt.Sprintf("%-20s %-40s %s\n", m.Name(), strings.TrimSpace(label.What+" "+label.Detail), h.Text)
 			if said[m.Name()] != text {
 				said[m.Name()] = text
@@ -31,11 +29,11 @@ func TestDqlite(t *testing.T) {
 		}
 	}
 	end := run.View()
-	fmt.Fprintf(&b, "\n%s\n\n", headlines.Of(end, nil).Text)
+	fmt.Fprintf(&b, "\n%s\n\n", narrate.HeadlineOf(end, nil).Text)
 	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
 		fmt.Fprintln(&b, narrate.Notable(run, i))
 	}
-	if next := forecast.Coming(end, 5, nil); len(next) > 0 {
+	if next := narrate.Coming(end, 5, nil); len(next) > 0 {
 		t.Errorf("the trace says what comes next: %v", next)
 	}
 	golden.Same(t, "testdata/dqlite.txt", b.String())

@@ -10,7 +10,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
@@ -72,14 +71,14 @@ func (s *storyteller) tell(tl *replay.Timeline) {
 			}
 		}
 		for _, m := range all {
-			h := headlines.Of(v, m)
+			h := narrate.HeadlineOf(v, m)
 			if text := strings.TrimSpace(h.Text + "  " + h.More); s.isNew(m, text) {
 				fmt.Fprintf(&s.text, "%s  %s", human.Seconds(v.Now()), text)
 				if h.Side != "" {
 					fmt.Fprintf(&s.text, "  [%s: %s]", h.Side, h.Value)
 				}
 				s.text.WriteString("\n")
-				if why := headlines.Explain(v, m); why != "" {
+				if why := narrate.Explain(v, m); why != "" {
 					fmt.Fprintf(&s.text, "              %s\n", why)
 				}
 				if tree := tree(v, m); m != nil && s.isNew(m, tree) {
@@ -137,7 +136,7 @@ func BenchmarkHeadline(b *testing.B) {
 		b.Run(bench.name, func(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
-				headlines.Of(bench.v, bench.m)
+				narrate.HeadlineOf(bench.v, bench.m)
 			}
 		})
 	}

@@ -7,8 +7,6 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -126,9 +124,9 @@ func tell(t *testing.T, tl *replay.Timeline) {
 		if _, to = narrate.Bounds(tl, from); to <= from {
 			t.Fatalf("the instant of event %d ends at %d", from, to)
 		}
-		text := instants.Tell(tl, from, to)
+		text := narrate.TellInstant(tl, from, to)
 		isText(t, text)
-		if again := instants.Tell(tl, from, to); again != text {
+		if again := narrate.TellInstant(tl, from, to); again != text {
 			t.Fatalf("%q, and then %q", text, again)
 		}
 	}
@@ -156,11 +154,11 @@ func label(t *testing.T, tl *replay.Timeline) {
 	for part := range 3 {
 		v := tl.At(tl.Events() * (part + 1) / 3)
 		for _, m := range append(v.Machines(), nil) {
-			l, h := narrate.LabelOf(v, m), headlines.Of(v, m)
-			for _, text := range []string{l.What, l.Detail, h.Text, h.More, h.Side, h.Value, headlines.Explain(v, m)} {
+			l, h := narrate.LabelOf(v, m), narrate.HeadlineOf(v, m)
+			for _, text := range []string{l.What, l.Detail, h.Text, h.More, h.Side, h.Value, narrate.Explain(v, m)} {
 				isText(t, text)
 			}
-			headlines.Awaited(v, m)
+			narrate.Awaited(v, m)
 		}
 		for _, name := range v.Nodes() {
 			isText(t, narrate.Doing(v, name).Text)

@@ -4,9 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/sequence"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
@@ -92,9 +91,9 @@ func wordsOfAllViews(run *replay.Timeline) string {
 		said = append(said, narrate.Brief(v, i))
 	}
 	for _, m := range v.Machines() {
-		said = append(said, headlines.Explain(v, m))
+		said = append(said, narrate.Explain(v, m))
 	}
-	var logs compare.Logs
+	var logs logdiff.Logs
 	logs.Read(v, func(node string) string { return node })
 	for _, h := range []narrate.Headline{logs.Headline(), sequence.Headline(v)} {
 		said = append(said, h.Text+" "+h.More)
@@ -110,7 +109,7 @@ func TestRemovalWithoutARequestIsNoConflict(t *testing.T) {
 	s.link(s.born("n2", "compact", "start", "1..4", ""), entry, catalog.Removes)
 	s.move(entry, catalog.Truncated)
 	run := s.timeline()
-	if why := headlines.Explain(run.View(), run.Machine(entry)); why != "" {
+	if why := narrate.Explain(run.View(), run.Machine(entry)); why != "" {
 		t.Errorf("got %q", why)
 	}
 }

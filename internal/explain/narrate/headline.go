@@ -20,14 +20,14 @@ type Headline struct {
 func Violation(b rules.Violation) string {
 	text := human.Clean(human.Clip(b.Sentence, sentenceMax))
 	if b.App {
-		return strings.TrimSuffix(text, ".") + " (" + human.Clean(ClipLabel(b.Rule)) + ")."
+		return strings.TrimSuffix(text, ".") + " (" + human.Clean(clipLabel(b.Rule)) + ")."
 	}
 	return "A rule of raft is broken: " + human.Sentence(text)
 }
 
-// StateDoc is the first sentence about the machine's state in the run's own list of kinds.
-func StateDoc(m replay.MachineView) string {
-	return human.Sentence(FirstClause(StateMeaning(m, m.State())))
+// stateDoc is the first sentence about the machine's state in the run's own list of kinds.
+func stateDoc(m replay.MachineView) string {
+	return human.Sentence(firstClause(StateMeaning(m, m.State())))
 }
 
 const sentenceMax = 300 // characters of a text from elsewhere, within a sentence

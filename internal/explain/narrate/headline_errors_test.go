@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -50,7 +50,7 @@ func TestCausesOfAnswers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := scenariotest.Lines(t, "cluster leader=n2 seed=7 "+c.options+"\nrun until leader; advance 200ms\n"+c.commands).View()
-			h, why := headlines.Describe(v, v.Nth(c.kind, c.nth).Machine, nil)
+			h, why := narrate.Describe(v, v.Nth(c.kind, c.nth).Machine, nil)
 			got := h.Text + " " + h.More + " " + why
 			t.Log(got)
 			for part := range strings.SplitSeq(c.want, "|") {

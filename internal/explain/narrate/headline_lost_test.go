@@ -3,7 +3,7 @@ package narrate_test
 import (
 	"testing"
 
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
 )
 
@@ -29,7 +29,7 @@ run until commit n1 >= 4 or commit n2 >= 4
 			"n3 was cut off before it could commit entry 5, and its lease (LeaderLeaseTimeout=500ms) expired. On n3, entry 5 comes after the old entry 4. n3 removes both when it hears from the leader."},
 	} {
 		m := v.Exec(ordinal + 1).Machine
-		if got := [2]string{headlines.Of(v, m).Text, headlines.Explain(v, m)}; got != want {
+		if got := [2]string{narrate.HeadlineOf(v, m).Text, narrate.Explain(v, m)}; got != want {
 			t.Errorf("write %d:\n got %q\nwant %q", ordinal, got, want)
 		}
 	}
@@ -48,7 +48,7 @@ run until entry n4:2/4 stored
 run until commit n1 >= 4 and commit n2 >= 4
 `).View()
 	const want = "n5 was cut off before it could commit entry 4, and its lease (LeaderLeaseTimeout=500ms) expired. n4 and n5 still have the old entry 4. They remove it when they hear from the leader."
-	if got := headlines.Explain(v, v.Exec(2).Machine); got != want {
+	if got := narrate.Explain(v, v.Exec(2).Machine); got != want {
 		t.Errorf("got %q\nwant %q", got, want)
 	}
 }

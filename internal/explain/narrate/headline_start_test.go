@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/sm/catalog"
 )
@@ -23,12 +22,12 @@ restart n1
 advance 500ms
 `
 	v := scenariotest.Lines(t, start).View()
-	got := headlines.Of(v, v.Newest(catalog.Node, "n1").Machine)
+	got := narrate.HeadlineOf(v, v.Newest(catalog.Node, "n1").Machine)
 	if want := (narrate.Headline{Text: "n1 is starting.", More: "It is loading the snapshot up to entry 3, but you slow down its disk."}); got != want {
 		t.Errorf("\n got %q\nwant %q", got, want)
 	}
 	v = scenariotest.Lines(t, start+"run until leader n1\nadvance 1s\nsnapshot n1\nadvance 1s\n").View()
-	got = headlines.Of(v, v.Newest(catalog.Snapshot, "n1").Machine)
+	got = narrate.HeadlineOf(v, v.Newest(catalog.Snapshot, "n1").Machine)
 	if want := "n1 takes no snapshot: no entry has reached its state machine since the node started. No-ops never do."; got.Text != want {
 		t.Errorf("\n got %q\nwant %q", got.Text, want)
 	}

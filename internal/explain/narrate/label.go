@@ -60,9 +60,9 @@ func PlainLabel(m replay.MachineView) Label {
 	case catalog.Append, catalog.Truncate, catalog.Compact, catalog.DiskBarrier, catalog.Meta, catalog.Snapshot, catalog.Restore:
 		return diskLabel(m)
 	case catalog.AppendFollower:
-		return Label{What: AppendWords(m)}
+		return Label{What: appendWords(m)}
 	case catalog.Vote:
-		return Label{VoteWords(m), "term " + itoa(m.Number(catalog.AttrTerm))}
+		return Label{voteWords(m), "term " + itoa(m.Number(catalog.AttrTerm))}
 	case catalog.Install:
 		return Label{installWords(m), upTo(m)}
 	case catalog.Election:
@@ -143,7 +143,7 @@ func Contents(e *replay.Machine) string {
 }
 
 func diskLabel(m replay.MachineView) Label {
-	about := SpanWords(m)
+	about := spanWords(m)
 	switch m.Kind().Ordinary() {
 	case catalog.Append:
 		return Label{"disk write", about}
@@ -164,12 +164,12 @@ func diskLabel(m replay.MachineView) Label {
 	return Label{"loads a snapshot", upTo(m)}
 }
 
-// SpanWords is "entry 4" or "entries 4–6" for what a disk operation or a message is about.
-func SpanWords(m replay.MachineView) string {
+// spanWords is "entry 4" or "entries 4–6" for what a disk operation or a message is about.
+func spanWords(m replay.MachineView) string {
 	if first, last, ok := m.Range(); ok {
 		return Entries(first, last)
 	}
-	if first, last, ok := Carried(m); ok {
+	if first, last, ok := carried(m); ok {
 		return Entries(first, last)
 	}
 	return "entries"
@@ -188,8 +188,8 @@ func messageLabel(m replay.MachineView) Label {
 	term := "term " + itoa(m.Number(catalog.AttrTerm))
 	switch m.Kind().Model() {
 	case catalog.AppendRPC:
-		if _, _, ok := Carried(m); ok {
-			return Label{"AppendEntries to " + to, SpanWords(m)}
+		if _, _, ok := carried(m); ok {
+			return Label{"AppendEntries to " + to, spanWords(m)}
 		}
 		if _, known := m.Attr(catalog.AttrCommit); !known {
 			return Label{"AppendEntries to " + to, "no entries"}
@@ -207,13 +207,13 @@ func messageLabel(m replay.MachineView) Label {
 	return Label{What: "heartbeat to " + to}
 }
 
-// AppendWords is what a node does with an AppendEntries request.
-func AppendWords(m replay.MachineView) string {
-	_, _, brings := Carried(m)
+// appendWords is what a node does with an AppendEntries request.
+func appendWords(m replay.MachineView) string {
+	_, _, brings := carried(m)
 	state := m.StateName()
 	switch {
 	case state == catalog.Rejected && brings:
-		return "rejects " + SpanWords(m)
+		return "rejects " + spanWords(m)
 	case state == catalog.Rejected:
 		return "rejects the message"
 	case !brings && m.Label() == catalog.LabelHeartbeat:
@@ -221,15 +221,15 @@ func AppendWords(m replay.MachineView) string {
 	case !brings:
 		return "learns the commit index"
 	case state == catalog.Done && m.Number(catalog.AttrNewEntries) == 0:
-		return "already has " + SpanWords(m)
+		return "already has " + spanWords(m)
 	case state == catalog.Received, state == catalog.Processing:
-		return "receives " + SpanWords(m)
+		return "receives " + spanWords(m)
 	}
-	return "stores " + SpanWords(m)
+	return "stores " + spanWords(m)
 }
 
-// VoteWords is what a node does with a request for its vote.
-func VoteWords(m replay.MachineView) string {
+// voteWords is what a node does with a request for its vote.
+func voteWords(m replay.MachineView) string {
 	from, _ := Ends(m)
 	pre := facts.IsPreVote(m)
 	switch state := m.StateName(); {

@@ -22,15 +22,15 @@ func Line(t *replay.Timeline, i int) string {
 	m := v.Machine(e.Machine)
 	switch e.Type {
 	case sm.Violation:
-		return ViolationOf(m, &e)
+		return violationOf(m, &e)
 	case sm.Log:
 		if e.Key == replay.LevelPanic {
-			return DeathWords(&e)
+			return deathWords(&e)
 		}
 	case sm.Command:
 		switch c := recorded.At(t, i).Done().(type) {
 		case grammar.Heal:
-			return StillWaiting(v)
+			return stillWaiting(v)
 		case grammar.Reload:
 			return ShortenedLeases(t.At(i+1), c)
 		}
@@ -40,7 +40,7 @@ func Line(t *replay.Timeline, i int) string {
 		}
 		return "note: " + e.Text
 	case sm.Abandoned:
-		if m.Known() && IsCall(m.Kind().Model()) && v.Outcome(m.Machine).Never {
+		if m.Known() && isCall(m.Kind().Model()) && v.Outcome(m.Machine).Never {
 			return m.Name() + " " + m.Label() + ": will never get an answer"
 		}
 	case sm.Attributed:
@@ -52,7 +52,7 @@ func Line(t *replay.Timeline, i int) string {
 			return ""
 		}
 		if catalog.IsDerived(m.Kind().Model()) {
-			return DerivedLine(m, &e)
+			return derivedLine(m, &e)
 		}
 		if t.Traced() {
 			return tracedLine(t, i, e.Machine)
@@ -66,7 +66,7 @@ func Line(t *replay.Timeline, i int) string {
 func Notable(t *replay.Timeline, i int) string {
 	text := Line(t, i)
 	if m := t.At(i + 1).Machine(t.Event(i).Machine); text == "" && facts.Is(m, catalog.Install) && t.IsNotable(i) {
-		text = Installed(m) + ": " + m.Name()
+		text = installed(m) + ": " + m.Name()
 	}
 	for _, v := range t.BrokenAt(i) {
 		if v.App {
@@ -82,7 +82,7 @@ func Notable(t *replay.Timeline, i int) string {
 
 func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 	state := m.Kind().StateName(e.State)
-	if text := CaughtUp(v, m); text != "" && state == catalog.Done {
+	if text := caughtUp(v, m); text != "" && state == catalog.Done {
 		return text
 	}
 	switch m.Kind().Model() {
@@ -90,11 +90,11 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 		return nodeLine(before, v, m, e, state)
 	case catalog.Truncate:
 		if state == catalog.Done {
-			return Truncated(m) + ": " + m.Name()
+			return truncated(m) + ": " + m.Name()
 		}
 	case catalog.AppendFollower:
 		if state == catalog.Rejected {
-			why := WhyRejected(v, m)
+			why := whyRejected(v, m)
 			return m.Node() + " rejects " + m.Name() + Colon(why)
 		}
 	case catalog.Snapshot:
@@ -103,7 +103,7 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 		}
 	case catalog.Replication:
 		if state == catalog.Stuck {
-			return Deadlocked(m)
+			return deadlocked(m)
 		}
 	case catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		if state != catalog.Done && state != catalog.Failed && e.Type != sm.Born {
@@ -122,30 +122,30 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	node := m.Node()
 	switch {
 	case m.IsRecovery() && e.Type == sm.Born:
-		return RecoveryLine(v.Timeline(), m)
+		return recoveryLine(v.Timeline(), m)
 	case m.IsRecovery():
 		return ""
 	case e.Type == sm.Born && state == catalog.Alone:
-		return UsedAlone(node)
+		return usedAlone(node)
 	case e.Type == sm.Born && facts.AfterInstant(v, m.BornEvent()).Of(m.Machine).Resumed():
-		return Resumes(v, m)
+		return resumes(v, m)
 	case state == catalog.Unseen:
-		return UnseenWords(m)
+		return unseenWords(m)
 	case e.Type == sm.Born && m.Life() == 1:
 		return node + " starts" + atAddress(m)
 	case e.Type == sm.Born:
-		return StartsAgain(m)
+		return startsAgain(m)
 	case state == catalog.Stopped, state == catalog.Crashed:
-		return node + " " + EndOf(state) + ColonReason(m.Text(catalog.AttrReason))
+		return node + " " + EndOf(state) + colonReason(m.Text(catalog.AttrReason))
 	case state == catalog.Leader:
 		return Leads(v, node)
 	case state == catalog.Candidate:
-		return BecomesCandidate(v, node)
+		return becomesCandidate(v, node)
 	}
 	if down, _ := facts.StepDownAfter(v, node, before.Events()); down.Cause == facts.OwnRequest {
-		return StepsDown(before, node) + Colon(WhyStepsDown(down))
+		return stepsDown(before, node) + Colon(whyStepsDown(down))
 	}
-	return StepsDown(before, node)
+	return stepsDown(before, node)
 }
 
 // callLine describes a request of a client or an administrator, or its answer.
@@ -168,7 +168,7 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 		if path := m.Text(catalog.AttrPath); path != "" {
 			line += ", " + m.Text(catalog.AttrResult) + " (" + path + ")"
 		} else if result := m.Text(catalog.AttrResult); result != "" && facts.IsServed(m) {
-			line += ", " + ClipReason(result)
+			line += ", " + clipReason(result)
 		}
 		return line
 	case state == catalog.Failed:
@@ -181,7 +181,7 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 // v is the view right after the event.
 func attributeLine(v replay.View, e *sm.Event) string {
 	m, node := v.Machine(e.Machine), e.Node
-	value, operation := ClipReason(e.Text), m.Name()+" "+m.About()
+	value, operation := clipReason(e.Text), m.Name()+" "+m.About()
 	if facts.Is(m, catalog.Replication) {
 		operation = m.Name() + ", " + OperationWords(v, m, false)
 	}
@@ -209,24 +209,24 @@ func attributeLine(v replay.View, e *sm.Event) string {
 		}
 	case catalog.AttrCaptured:
 		if sm.Time(e.Num) >= replay.SlowCapture {
-			return Captured(m)
+			return captured(m)
 		}
 	case catalog.AttrData:
-		return FoundData(m)
+		return foundData(m)
 	case catalog.AttrSkipped:
-		return SkipsEntries(m)
+		return skipsEntries(m)
 	case catalog.AttrAgain:
 		if _, index, _ := m.Position(); index == uint64(e.Num) {
 			return node + " applies its log a second time, up to entry " + itoa(index)
 		}
 	case catalog.AttrStopping:
-		return BeginsShutdown(v, node)
+		return beginsShutdown(v, node)
 	case catalog.AttrFrozen:
-		return Freezes(node, e.Num != 0)
+		return freezes(node, e.Num != 0)
 	case catalog.AttrDiskFull:
-		return DiskFull(node, e.Num != 0)
+		return diskFull(node, e.Num != 0)
 	case catalog.AttrUnreadable:
-		return Unreadable(node, value)
+		return unreadable(node, value)
 	}
 	return ""
 }
@@ -254,7 +254,7 @@ func ShortenedLeases(v replay.View, c grammar.Reload) string {
 			continue
 		}
 		if lease, ok := facts.ShortenedLease(v, node); ok {
-			all = append(all, node+" also gets "+TimeoutSetting("LeaderLeaseTimeout", lease))
+			all = append(all, node+" also gets "+timeoutSetting("LeaderLeaseTimeout", lease))
 		}
 	}
 	if len(all) == 0 {
@@ -263,8 +263,8 @@ func ShortenedLeases(v replay.View, c grammar.Reload) string {
 	return human.JoinAnd(all) + ", because raft refuses a lease above HeartbeatTimeout"
 }
 
-// StillWaiting names the nodes that get no entries yet, although the network is healed.
-func StillWaiting(v replay.View) string {
+// stillWaiting names the nodes that get no entries yet, although the network is healed.
+func stillWaiting(v replay.View) string {
 	var waiting []string
 	for _, name := range v.Roster() {
 		w, ok := v.Waits(name)

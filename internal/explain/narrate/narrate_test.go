@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -200,17 +199,17 @@ func TestBounds(t *testing.T) {
 			t.Errorf("Bounds(%d) = %d, %d, want %v", i, from, to, want)
 		}
 	}
-	var parts []instants.Part
-	for p := range instants.Parts(tl, 3, 6) {
+	var parts []narrate.InstantPart
+	for p := range narrate.InstantParts(tl, 3, 6) {
 		parts = append(parts, p)
 	}
-	if len(parts) != 3 || parts[0] != (instants.Part{From: 3, To: 4}) || parts[1] != (instants.Part{From: 4, To: 5, Command: true}) || parts[2] != (instants.Part{From: 5, To: 6}) {
+	if len(parts) != 3 || parts[0] != (narrate.InstantPart{From: 3, To: 4}) || parts[1] != (narrate.InstantPart{From: 4, To: 5, Command: true}) || parts[2] != (narrate.InstantPart{From: 5, To: 6}) {
 		t.Errorf("the parts are %v", parts)
 	}
-	if got := instants.Tell(tl, -5, 99); got == "" {
+	if got := narrate.TellInstant(tl, -5, 99); got == "" {
 		t.Error("bounds outside of the timeline say nothing")
 	}
-	if got := instants.Tell(replay.NewTimeline(), 0, 1); got != "" {
+	if got := narrate.TellInstant(replay.NewTimeline(), 0, 1); got != "" {
 		t.Errorf("an empty timeline says %q", got)
 	}
 }

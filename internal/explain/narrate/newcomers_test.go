@@ -6,9 +6,6 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/forecast"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/sm/catalog"
 )
@@ -18,7 +15,7 @@ func TestEverydayFactsFitTheBand(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster\n"+settled+"advance 200ms ; write n2 set x 1 wait ; advance 200ms")
 	for from, to := 0, 0; to < run.Events(); {
 		from, to = narrate.Bounds(run, to)
-		fact, _, _ := strings.Cut(instants.Tell(run, from, to), ". ")
+		fact, _, _ := strings.Cut(narrate.TellInstant(run, from, to), ". ")
 		if fact, _, _ = strings.Cut(fact, "; "); utf8.RuneCountInString(fact) > 100 {
 			t.Errorf("too long: %s", fact)
 		}
@@ -39,7 +36,7 @@ func TestForcedElectionIsNoTransfer(t *testing.T) {
 func TestNobodyCanVote(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster nodes=4 voters=3 nonvoters=1\n"+settled+"crash n1 ; crash n2 ; crash n3 ; advance 30s")
 	wantSentence(t, run, "n4 is ready, in term 1, and waits for a leader: it is not a voter, so it starts no election")
-	if next := forecast.Coming(run.View(), 3, nil); len(next) != 1 || next[0].Text != "No election: no running node has a vote." {
+	if next := narrate.Coming(run.View(), 3, nil); len(next) != 1 || next[0].Text != "No election: no running node has a vote." {
 		t.Errorf("next comes %v", next)
 	}
 }
@@ -47,7 +44,7 @@ func TestNobodyCanVote(t *testing.T) {
 func TestWhatASnapshotKeeps(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster\n"+settled+"write n2 set x 1 wait ; snapshot n2 wait").View()
 	const want = "TrailingLogs=10240 says how many entries stay in the log. Only a follower that is further behind needs the snapshot."
-	if got := headlines.Explain(v, v.Newest(catalog.Snapshot, "n2").Machine); !strings.HasSuffix(got, want) {
+	if got := narrate.Explain(v, v.Newest(catalog.Snapshot, "n2").Machine); !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want it to end with %q", got, want)
 	}
 }

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -23,8 +21,8 @@ const settled = "run until leader n2\nrun until commit all = 2\n"
 func wantFinding(t *testing.T, v replay.View, kind *sm.Kind, node, want string) {
 	t.Helper()
 	m := v.Newest(kind, node).Machine
-	h := headlines.Of(v, m)
-	if got := strings.Join(strings.Fields(h.Text+" "+h.More+" "+headlines.Explain(v, m)), " "); got != want {
+	h := narrate.HeadlineOf(v, m)
+	if got := strings.Join(strings.Fields(h.Text+" "+h.More+" "+narrate.Explain(v, m)), " "); got != want {
 		t.Errorf("%s:\n got %q\nwant %q", kind.Name(), got, want)
 	}
 }
@@ -33,7 +31,7 @@ func wantFinding(t *testing.T, v replay.View, kind *sm.Kind, node, want string) 
 func wantSentence(t *testing.T, run *replay.Timeline, want string) {
 	t.Helper()
 	for from, to := 0, 0; to < run.Events(); {
-		if from, to = narrate.Bounds(run, to); strings.Contains(instants.Tell(run, from, to), want) {
+		if from, to = narrate.Bounds(run, to); strings.Contains(narrate.TellInstant(run, from, to), want) {
 			return
 		}
 	}

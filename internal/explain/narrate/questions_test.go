@@ -6,9 +6,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/forecast"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
@@ -22,16 +19,16 @@ func allWords(t *replay.Timeline, kinds []*sm.Kind) string {
 	var b strings.Builder
 	for i := 0; i < t.Events(); {
 		from, to := narrate.Bounds(t, i)
-		b.WriteString(instants.Tell(t, from, to) + "\n")
+		b.WriteString(narrate.TellInstant(t, from, to) + "\n")
 		v, subjects := t.At(to), []*replay.Machine{nil}
 		for _, kind := range kinds {
 			subjects = append(subjects, v.Newest(kind, "").Machine)
 		}
 		for _, m := range subjects {
-			h := headlines.Of(v, m)
-			b.WriteString(h.Text + " | " + h.More + " | " + headlines.Explain(v, m) + "\n")
+			h := narrate.HeadlineOf(v, m)
+			b.WriteString(h.Text + " | " + h.More + " | " + narrate.Explain(v, m) + "\n")
 		}
-		for _, next := range forecast.Coming(v, 3, nil) {
+		for _, next := range narrate.Coming(v, 3, nil) {
 			b.WriteString(next.Text + "\n")
 		}
 		i = to

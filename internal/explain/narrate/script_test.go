@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -150,5 +149,5 @@ func (s *script) timeline() *replay.Timeline {
 // lastSentence returns the sentence of the newest instant.
 func lastSentence(t *replay.Timeline) string {
 	from, to := narrate.Bounds(t, t.Events()-1)
-	return instants.Tell(t, from, to)
+	return narrate.TellInstant(t, from, to)
 }

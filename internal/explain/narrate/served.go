@@ -32,11 +32,11 @@ func StateMeaning(m replay.MachineView, state sm.State) string {
 
 // Answers says what a handler has returned: `answers "50"`.
 func Answers(call replay.MachineView) string {
-	return "answers " + cmp.Or(ClipLabel(call.Text(catalog.AttrResult)), "ok")
+	return "answers " + cmp.Or(clipLabel(call.Text(catalog.AttrResult)), "ok")
 }
 
-// Comparison says how a handler's answer compares with that of a single server. It is empty until that is known.
-func Comparison(call replay.MachineView) string {
+// comparison says how a handler's answer compares with that of a single server. It is empty until that is known.
+func comparison(call replay.MachineView) string {
 	if b, ok := catalog.ParseBroken(call.Text(catalog.AttrBroken)); ok {
 		return "This breaks the rule " + b.Rule + ": " + b.Sentence + "."
 	}

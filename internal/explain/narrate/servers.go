@@ -13,17 +13,17 @@ import (
 // NotRecorded is what Down returns for a real server that is not recorded at the moment.
 const NotRecorded = "not recorded"
 
-// WentDown says why a machine was abandoned: "n1 went down". A real server may have continued after its recording ended, even
+// wentDown says why a machine was abandoned: "n1 went down". A real server may have continued after its recording ended, even
 // if it was killed.
-func WentDown(m replay.MachineView) string {
+func wentDown(m replay.MachineView) string {
 	if m.Interrupted() {
 		return m.Node() + "'s recording ended"
 	}
 	return m.Node() + " went down"
 }
 
-// Resumes says that a server's recording begins or continues while it runs.
-func Resumes(v replay.View, m replay.MachineView) string {
+// resumes says that a server's recording begins or continues while it runs.
+func resumes(v replay.View, m replay.MachineView) string {
 	verb := " begins"
 	if facts.Before(v, m).Node(m.Node()).Life == m.Life() {
 		verb = " continues"
@@ -31,9 +31,9 @@ func Resumes(v replay.View, m replay.MachineView) string {
 	return m.Node() + "'s recording" + verb
 }
 
-// UnseenWords says why a server is no longer recorded.
-func UnseenWords(m replay.MachineView) string {
-	return m.Node() + " is no longer recorded" + ColonReason(m.Text(catalog.AttrReason))
+// unseenWords says why a server is no longer recorded.
+func unseenWords(m replay.MachineView) string {
+	return m.Node() + " is no longer recorded" + colonReason(m.Text(catalog.AttrReason))
 }
 
 // nameOfID returns the name of the node with an ID of raft. They only differ for real servers.
@@ -48,11 +48,11 @@ func nameOfID(t *replay.Timeline, id string) string {
 	return id
 }
 
-func RoleWords(role string) string {
+func roleWords(role string) string {
 	if role == catalog.Leader {
 		return "the leader"
 	}
-	return "a " + ClipLabel(role)
+	return "a " + clipLabel(role)
 }
 
 // whyUnseen says in a few words why a server is not recorded.
@@ -65,11 +65,11 @@ func whyUnseen(v replay.View, n replay.NodeState) string {
 	case n.Life == 0:
 		return "its recording begins later"
 	}
-	return "last seen as " + ClipLabel(v.LastRole(n.Name))
+	return "last seen as " + clipLabel(v.LastRole(n.Name))
 }
 
-// CaughtUp says that a server has caught up, if this request was the last one for that. Otherwise it returns "".
-func CaughtUp(v replay.View, request replay.MachineView) string {
+// caughtUp says that a server has caught up, if this request was the last one for that. Otherwise it returns "".
+func caughtUp(v replay.View, request replay.MachineView) string {
 	c, ok := v.CatchUp(request.Node())
 	if !ok || !c.Done() || c.Last != request.Machine {
 		return ""
@@ -85,14 +85,14 @@ func CaughtUp(v replay.View, request replay.MachineView) string {
 	return request.Node() + " has caught up" + when + ": it got " + Entries(c.From, c.Has) + " in " + human.Duration(c.Took()) + how
 }
 
-// Captured says how long FSM.Snapshot took for a snapshot.
-func Captured(snapshot replay.MachineView) string {
+// captured says how long FSM.Snapshot took for a snapshot.
+func captured(snapshot replay.MachineView) string {
 	took := sm.Time(snapshot.Number(catalog.AttrCaptured))
 	return snapshot.Node() + "'s FSM.Snapshot took " + human.Duration(took) + ", and no entry was applied there in that time"
 }
 
-// CatchingUp says how many entries a server still has to fetch, or returns "".
-func CatchingUp(v replay.View, n replay.NodeState) string {
+// catchingUp says how many entries a server still has to fetch, or returns "".
+func catchingUp(v replay.View, n replay.NodeState) string {
 	c, ok := v.CatchUp(n.Name)
 	commit := max(c.Commit, v.Node(v.NewestLeader()).Commit)
 	if !ok || c.Done() || commit <= c.Has || n.Role != catalog.Follower {
@@ -101,8 +101,8 @@ func CatchingUp(v replay.View, n replay.NodeState) string {
 	return "catching up, " + itoa(commit-c.Has) + " behind"
 }
 
-// LeftBehind returns how many committed entries a real follower lacks while its leader waits to retry. It is 0 for other nodes.
-func LeftBehind(v replay.View, n replay.NodeState) (lacks uint64, w replay.Wait) {
+// leftBehind returns how many committed entries a real follower lacks while its leader waits to retry. It is 0 for other nodes.
+func leftBehind(v replay.View, n replay.NodeState) (lacks uint64, w replay.Wait) {
 	if !v.Timeline().Joined() || n.Role != catalog.Follower {
 		return 0, w
 	}

@@ -9,8 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// StepsDown says what a new follower was. before is the view before the change.
-func StepsDown(before replay.View, node string) string {
+// stepsDown says what a new follower was. before is the view before the change.
+func stepsDown(before replay.View, node string) string {
 	switch n := before.Node(node); {
 	case n.Role == catalog.Leader:
 		return node + " steps down as leader of term " + itoa(n.Term)
@@ -23,9 +23,9 @@ func StepsDown(before replay.View, node string) string {
 }
 
 // WhySteppedDown returns the words after "n1 stepped down because". They are empty if the cause is not known, or the node went down.
-func WhySteppedDown(s facts.StepDown) string { return InPast(WhyStepsDown(s)) }
+func WhySteppedDown(s facts.StepDown) string { return inPast(whyStepsDown(s)) }
 
-func WhyStepsDown(s facts.StepDown) string {
+func whyStepsDown(s facts.StepDown) string {
 	newer := "term " + itoa(s.PeerTerm) + ", newer than its own term " + itoa(s.Term)
 	switch s.Cause {
 	case facts.NewerAnswer:
@@ -42,14 +42,14 @@ func WhyStepsDown(s facts.StepDown) string {
 		}
 		return s.Peer + " leads in " + newer
 	case facts.OwnRequest:
-		return "its request for " + s.Detour.To + " went to " + ClipLabel(s.Detour.Address) + ", so it got it itself"
+		return "its request for " + s.Detour.To + " went to " + clipLabel(s.Detour.Address) + ", so it got it itself"
 	case facts.StoreError:
 		if s.DoneAnyway {
 			return "its own disk reports an error"
 		}
 		return "it cannot store entries on its own disk"
 	case facts.LeaseExpired:
-		return "its lease (" + TimeoutSetting("LeaderLeaseTimeout", s.Lease) + ") has expired"
+		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + ") has expired"
 	case facts.VerifyRefused:
 		return "a node of a newer term refused the heartbeat of VerifyLeader"
 	case facts.RemovedItself:
@@ -58,8 +58,8 @@ func WhyStepsDown(s facts.StepDown) string {
 	return ""
 }
 
-// TimeoutSetting returns "ElectionTimeout=1s", or only the name if the value is not recorded.
-func TimeoutSetting(name string, value sm.Time) string {
+// timeoutSetting returns "ElectionTimeout=1s", or only the name if the value is not recorded.
+func timeoutSetting(name string, value sm.Time) string {
 	if value == 0 {
 		return name
 	}

@@ -3,7 +3,7 @@ package narrate_test
 import (
 	"testing"
 
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 )
 
@@ -29,7 +29,7 @@ func TestContents(t *testing.T) {
 		s := newScript(t)
 		s.node("n1", "leader", 2)
 		id := s.born("n1", "entry", "created", "2/5", label)
-		if got := compare.Contents(s.timeline().Machine(id)); got != want {
+		if got := logdiff.Contents(s.timeline().Machine(id)); got != want {
 			t.Errorf("%q holds %q, want %q", label, got, want)
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// TracedMove describes the last move of a machine. It returns "" if the doc of its state says all that is known.
-func TracedMove(m replay.MachineView) string {
+// tracedMove describes the last move of a machine. It returns "" if the doc of its state says all that is known.
+func tracedMove(m replay.MachineView) string {
 	switch kind, state := m.Kind().Ordinary(), m.OrdinaryState(); {
 	case m.Abandoned():
 		return "the trace does not show how " + m.Name() + " ends"
@@ -18,21 +18,21 @@ func TracedMove(m replay.MachineView) string {
 	case catalog.IsMessage(kind):
 		return tracedMessage(m)
 	case kind == catalog.Entry && state == catalog.Committed:
-		return m.Node() + " begins to apply the committed entry " + IndexOf(m)
+		return m.Node() + " begins to apply the committed entry " + indexOf(m)
 	case kind == catalog.Entry && state == catalog.Applied:
-		return m.Node() + " has applied entry " + IndexOf(m)
+		return m.Node() + " has applied entry " + indexOf(m)
 	case kind == catalog.Append && state == catalog.Done:
-		return m.Node() + " has " + SpanWords(m) + " on disk"
+		return m.Node() + " has " + spanWords(m) + " on disk"
 	case kind == catalog.AppendFollower && state == catalog.Rejected:
-		what, _ := SentBy(m)
-		return m.Node() + " rejects " + what + ColonReason(m.Reason())
+		what, _ := sentBy(m)
+		return m.Node() + " rejects " + what + colonReason(m.Reason())
 	}
 	return ""
 }
 
 func tracedMessage(m replay.MachineView) string {
 	from, to := Ends(m)
-	what, is := SentBy(m)
+	what, is := sentBy(m)
 	switch m.StateName() {
 	case catalog.Sent:
 		return what + " " + is + " on the way to " + to
@@ -54,24 +54,24 @@ func tracedRole(m replay.MachineView) string {
 	case born && m.Now().Resumed():
 		return node + " is already running when its trace begins"
 	case born && m.Life() > 1:
-		return StartsAgain(m)
+		return startsAgain(m)
 	case born:
 		return node + " starts"
 	case state == catalog.Unseen:
-		return UnseenWords(m)
+		return unseenWords(m)
 	case EndOf(state) != "":
 		return node + " " + EndOf(state)
 	case state == catalog.Leader:
-		return node + " leads" + TermOf(m)
+		return node + " leads" + termOf(m)
 	case m.StateBefore() == catalog.NodeLeader:
 		return node + " steps down"
 	default:
-		return node + " becomes " + RoleWords(state)
+		return node + " becomes " + roleWords(state)
 	}
 }
 
-// TermOf is " in term 3" for a node, or "" if no line has said it.
-func TermOf(node replay.MachineView) string {
+// termOf is " in term 3" for a node, or "" if no line has said it.
+func termOf(node replay.MachineView) string {
 	if term := node.Number(catalog.AttrTerm); term > 0 {
 		return " in term " + itoa(term)
 	}

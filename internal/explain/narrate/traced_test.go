@@ -11,8 +11,6 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
@@ -87,8 +85,8 @@ func TestTracedWords(t *testing.T) {
 		run := clusterTrace(t, without)
 		for i := range run.Events() {
 			v := run.At(run.EndOfInstant(i))
-			h, why := headlines.Describe(v, run.Machine(run.Event(i).Machine), nil)
-			said := []string{h.Text, h.More, why, instants.Tell(run, i, v.Events()), narrate.Notable(run, i), narrate.Brief(v, i), headlines.Explain(v, nil)}
+			h, why := narrate.Describe(v, run.Machine(run.Event(i).Machine), nil)
+			said := []string{h.Text, h.More, why, narrate.TellInstant(run, i, v.Events()), narrate.Notable(run, i), narrate.Brief(v, i), narrate.Explain(v, nil)}
 			for _, node := range v.Roster() {
 				said = append(said, narrate.Doing(v, node).Text)
 			}

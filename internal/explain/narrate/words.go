@@ -24,8 +24,8 @@ func Sentence(v replay.View, clause string) string {
 	return human.Sentence(human.Capital(clause))
 }
 
-// InPast turns what a node does into what it did, for the phrases of this package.
-func InPast(text string) string { return past.Replace(text) }
+// inPast turns what a node does into what it did, for the phrases of this package.
+func inPast(text string) string { return past.Replace(text) }
 
 var past = strings.NewReplacer(
 	" does not vote ", " did not vote ", " votes for ", " voted for ", " still follows ", " still followed ", " still knows ", " still knew ",
@@ -38,8 +38,8 @@ var past = strings.NewReplacer(
 	" answer shows ", " answer showed ", " disk reports ", " disk reported ", " cannot store ", " could not store ", " has expired", " expired", " has committed ", " had committed ",
 	" is down and refuses ", " was down and refused ", " needs entry ", " needed entry ", " begins at entry ", " began at entry ")
 
-// NewestEffect returns the newest effect of a kind, or the zero view. An empty role matches all.
-func NewestEffect(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {
+// newestEffect returns the newest effect of a kind, or the zero view. An empty role matches all.
+func newestEffect(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {
 	return facts.Effect(v, m, func(e replay.MachineView, is string) bool {
 		return e.Kind().Model() == kind && (role == "" || is == role)
 	})
@@ -51,17 +51,17 @@ const (
 	namesMax  = 5 // names in a list
 )
 
-// ClipLabel shortens a label or a name from a recording.
-func ClipLabel(text string) string { return human.Clip(text, LabelMax) }
+// clipLabel shortens a label or a name from a recording.
+func clipLabel(text string) string { return human.Clip(text, LabelMax) }
 
-// ClipReason shortens an error or a reason from a recording.
-func ClipReason(text string) string { return human.Clip(text, ReasonMax) }
+// clipReason shortens an error or a reason from a recording.
+func clipReason(text string) string { return human.Clip(text, ReasonMax) }
 
-// ColonReason is Colon for an error or a reason from a recording.
-func ColonReason(text string) string { return Colon(ClipReason(text)) }
+// colonReason is Colon for an error or a reason from a recording.
+func colonReason(text string) string { return Colon(clipReason(text)) }
 
-// OutOf is "2 of 3".
-func OutOf(some, all int) string { return strconv.Itoa(some) + " of " + strconv.Itoa(all) }
+// outOf is "2 of 3".
+func outOf(some, all int) string { return strconv.Itoa(some) + " of " + strconv.Itoa(all) }
 
 func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
 
@@ -73,13 +73,13 @@ func List(names []string) string {
 	return human.JoinAnd(names)
 }
 
-// ListDoes is List with the verb that agrees with it: "n1 is", "n1 and n2 are".
-func ListDoes(names []string, one, several string) string {
+// listDoes is List with the verb that agrees with it: "n1 is", "n1 and n2 are".
+func listDoes(names []string, one, several string) string {
 	return List(names) + human.Pick(len(names), one, several)
 }
 
-// AddName appends a name unless the list has it.
-func AddName(names []string, name string) []string {
+// addName appends a name unless the list has it.
+func addName(names []string, name string) []string {
 	if slices.Contains(names, name) {
 		return names
 	}
@@ -105,11 +105,11 @@ func EntriesOf(subject string) string {
 	return "entries"
 }
 
-// FormOf returns what a machine's label is.
-func FormOf(m replay.MachineView) catalog.LabelForm { return catalog.ParseLabel(m.Label()).Form }
+// formOf returns what a machine's label is.
+func formOf(m replay.MachineView) catalog.LabelForm { return catalog.ParseLabel(m.Label()).Form }
 
-// IsSet reports whether a client's call only sets a key, so that its result says nothing.
-func IsSet(m replay.MachineView) bool {
+// isSet reports whether a client's call only sets a key, so that its result says nothing.
+func isSet(m replay.MachineView) bool {
 	return m.App() == "" && catalog.ParseRequest(m.Label()).Verb == catalog.VerbSet
 }
 
@@ -118,25 +118,25 @@ func Named(m replay.MachineView) string {
 	if m.Label() == "" {
 		return m.Name()
 	}
-	return m.Name() + " (" + ClipLabel(m.Label()) + ")"
+	return m.Name() + " (" + clipLabel(m.Label()) + ")"
 }
 
-// Called names a client's request by its command: "set x 1".
-func Called(m replay.MachineView) string { return ClipLabel(RequestWords(m)) }
+// called names a client's request by its command: "set x 1".
+func called(m replay.MachineView) string { return clipLabel(RequestWords(m)) }
 
-// FirstClause returns the beginning of a doc up to its first punctuation mark.
-func FirstClause(doc string) string {
+// firstClause returns the beginning of a doc up to its first punctuation mark.
+func firstClause(doc string) string {
 	end := len(doc)
 	for _, stop := range []string{". ", ": ", "; ", " ("} {
 		if i := strings.Index(doc, stop); i > 0 {
 			end = min(end, i)
 		}
 	}
-	return ClipReason(strings.TrimSuffix(doc[:end], "."))
+	return clipReason(strings.TrimSuffix(doc[:end], "."))
 }
 
-// Lower makes the first letter lower case, unless the first word is an acronym or a name in code.
-func Lower(s string) string {
+// lower makes the first letter lower case, unless the first word is an acronym or a name in code.
+func lower(s string) string {
 	if len(s) < 2 || s[0] < 'A' || s[0] > 'Z' {
 		return s
 	}

@@ -9,25 +9,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// SetBack says what the leader has done with a backup.
-func SetBack(v replay.View, call replay.MachineView) string {
+// setBack says what the leader has done with a backup.
+func setBack(v replay.View, call replay.MachineView) string {
 	text := call.Node() + "'s data is back at entry " + itoa(call.Number(catalog.AttrBackup))
-	if r := NewestEffect(v, call, catalog.Restore, ""); r.Known() {
+	if r := newestEffect(v, call, catalog.Restore, ""); r.Known() {
 		text += ", and its log skips index " + itoa(r.Number(catalog.AttrIndex)) + ", so that every follower needs the snapshot"
 	}
 	return text
 }
 
-// Quoted puts the result of a read in quotes, unless it has them.
-func Quoted(result string) string {
+// quoted puts the result of a read in quotes, unless it has them.
+func quoted(result string) string {
 	if strings.HasPrefix(result, `"`) {
 		return result
 	}
 	return `"` + result + `"`
 }
 
-// IsCall reports whether a kind stands for requests of clients or users.
-func IsCall(kind *sm.Kind) bool {
+// isCall reports whether a kind stands for requests of clients or users.
+func isCall(kind *sm.Kind) bool {
 	switch kind {
 	case catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		return true
@@ -35,13 +35,13 @@ func IsCall(kind *sm.Kind) bool {
 	return false
 }
 
-// LongestPart names the parts that took most of the time of a write: "half of it was n1's disk".
-func LongestPart(parts []latency.Part, took sm.Time) string {
+// longestPart names the parts that took most of the time of a write: "half of it was n1's disk".
+func longestPart(parts []latency.Part, took sm.Time) string {
 	most, spent := latency.Most(parts)
-	return ShareWords(most, spent, took)
+	return shareWords(most, spent, took)
 }
 
-func ShareWords(most string, spent, took sm.Time) string {
+func shareWords(most string, spent, took sm.Time) string {
 	if took <= 0 || most == "" {
 		return ""
 	}

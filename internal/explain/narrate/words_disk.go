@@ -9,15 +9,15 @@ import (
 // ButError ends the clause on a disk operation that was done, but failed.
 const ButError = ", but gets an error"
 
-// DiskObject is what a disk writes, reads or removes.
-func DiskObject(v replay.View, m replay.MachineView) string {
+// diskObject is what a disk writes, reads or removes.
+func diskObject(v replay.View, m replay.MachineView) string {
 	if _, ok := catalog.ParseRange(m.Subject()); ok {
-		return SpanWords(m)
+		return spanWords(m)
 	}
 	if facts.Is(m, catalog.Meta) {
-		return MetaWords(v, m)
+		return metaWords(v, m)
 	}
-	return "its " + Covering(m)
+	return "its " + covering(m)
 }
 
 // action is what a disk operation does, in the forms that sentences need.
@@ -26,23 +26,23 @@ type action struct {
 	What                 string // "entries 4–6 to disk"
 }
 
-func ActionOf(m replay.MachineView) action {
+func actionOf(m replay.MachineView) action {
 	switch m.Kind().Model() {
 	case catalog.Append:
-		return action{"write", "writing", "wrote", "written", SpanWords(m) + " to disk"}
+		return action{"write", "writing", "wrote", "written", spanWords(m) + " to disk"}
 	case catalog.Truncate, catalog.Compact:
-		return action{"remove", "removing", "removed", "removed", "its " + SpanWords(m)}
+		return action{"remove", "removing", "removed", "removed", "its " + spanWords(m)}
 	case catalog.Meta:
 		return action{"write", "writing", "wrote", "written", savedWords(m) + " to disk"}
 	case catalog.Restore:
-		return action{"load", "loading", "loaded", "loaded", "the " + Covering(m)}
+		return action{"load", "loading", "loaded", "loaded", "the " + covering(m)}
 	}
-	return action{"save", "saving", "saved", "saved", "a " + Covering(m)}
+	return action{"save", "saving", "saved", "saved", "a " + covering(m)}
 }
 
 // savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
 func savedWords(m replay.MachineView) string {
-	label := ClipLabel(m.Label())
+	label := clipLabel(m.Label())
 	switch l := catalog.ParseLabel(m.Label()); {
 	case l.Form == catalog.LabelVoteFor && l.Text == m.Node():
 		return "its vote for itself"
@@ -52,11 +52,11 @@ func savedWords(m replay.MachineView) string {
 	return label
 }
 
-// Covering names a snapshot by its last entry.
-func Covering(m replay.MachineView) string { return "snapshot" + Around(" ", upTo(m), "") }
+// covering names a snapshot by its last entry.
+func covering(m replay.MachineView) string { return "snapshot" + Around(" ", upTo(m), "") }
 
-// LacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
-func LacksFor(v replay.View, leader string, next uint64) string {
+// lacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
+func lacksFor(v replay.View, leader string, next uint64) string {
 	gap, ok := facts.GapBefore(v, leader, next)
 	setting := ""
 	if gap.Compacted {
@@ -73,17 +73,17 @@ func LacksFor(v replay.View, leader string, next uint64) string {
 	return leader + " no longer has entry " + itoa(next-1) + setting + ", and AppendEntries needs its term"
 }
 
-// WhySnapshotSent says why a leader sends a snapshot and not entries.
-func WhySnapshotSent(v replay.View, leader, peer string) string {
+// whySnapshotSent says why a leader sends a snapshot and not entries.
+func whySnapshotSent(v replay.View, leader, peer string) string {
 	next := v.Progress(leader, peer).Next
-	switch lacks := LacksFor(v, leader, next); {
+	switch lacks := lacksFor(v, leader, next); {
 	case lacks != "" && v.Node(peer).Commit >= next:
 		return leader + " does not know that " + peer + " already has entry " + itoa(next) + ", and " + lacks
 	case lacks != "":
 		return peer + " needs entry " + itoa(next) + " next, but " + lacks
 	}
 	if r := v.Newest(catalog.UserRestore, leader); r.Known() {
-		if hole := NewestEffect(v, r, catalog.Snapshot, ""); hole.Known() && next <= hole.Number(catalog.AttrIndex)+1 {
+		if hole := newestEffect(v, r, catalog.Snapshot, ""); hole.Known() && next <= hole.Number(catalog.AttrIndex)+1 {
 			return leader + " has restored a backup, and left a hole in its log"
 		}
 	}

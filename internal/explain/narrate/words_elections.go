@@ -55,7 +55,7 @@ func (b Ballot) IsLost() bool { return b.Voters-len(b.Denied)-len(b.Silent) < ma
 
 // Share is "2 of 3".
 func (b Ballot) Share() string {
-	return OutOf(len(b.Granted)+1, b.Voters)
+	return outOf(len(b.Granted)+1, b.Voters)
 }
 
 // By names the nodes that voted for the candidate.
@@ -63,10 +63,10 @@ func (b Ballot) By() string {
 	if len(b.Granted) == 0 {
 		return "its own"
 	}
-	return "its own and " + Possessive(b.Granted)
+	return "its own and " + possessive(b.Granted)
 }
 
-func Possessive(names []string) string {
+func possessive(names []string) string {
 	var out []string
 	for _, n := range names {
 		out = append(out, n+"'s")
@@ -78,8 +78,8 @@ func Leads(v replay.View, node string) string {
 	return node + " leads in term " + itoa(v.Node(node).Term)
 }
 
-// BecomesCandidate includes the term that the node campaigns for.
-func BecomesCandidate(v replay.View, node string) string {
+// becomesCandidate includes the term that the node campaigns for.
+func becomesCandidate(v replay.View, node string) string {
 	text := node + " becomes candidate"
 	if e := v.Newest(catalog.Election, node); facts.IsOpen(e) {
 		text += " for " + e.Subject()
@@ -106,11 +106,11 @@ func MetaLabel(m replay.MachineView) catalog.Label {
 	return label
 }
 
-// MetaWords names what a write of the term or the vote contains.
-func MetaWords(v replay.View, m replay.MachineView) string {
+// metaWords names what a write of the term or the vote contains.
+func metaWords(v replay.View, m replay.MachineView) string {
 	switch label := MetaLabel(m); label.Form {
 	case catalog.LabelVoteFor:
-		return "the candidate it votes for (" + ClipLabel(label.Text) + ")"
+		return "the candidate it votes for (" + clipLabel(label.Text) + ")"
 	case catalog.LabelVoteTerm:
 		return "the term of its vote (" + itoa(label.Term) + ")"
 	case catalog.LabelTerm:
@@ -120,18 +120,18 @@ func MetaWords(v replay.View, m replay.MachineView) string {
 		}
 		return "its new term " + itoa(label.Term)
 	}
-	return ClipLabel(m.Label())
+	return clipLabel(m.Label())
 }
 
-// DiskVote returns the candidate that the voter's disk names. If the disk names one, raft decides
+// diskVote returns the candidate that the voter's disk names. If the disk names one, raft decides
 // without comparing logs.
-func DiskVote(vote replay.MachineView) (who string, ok bool) {
+func diskVote(vote replay.MachineView) (who string, ok bool) {
 	r := RejectionOf(vote)
 	who, ok = r.Text, r.Cause == catalog.RejectVoted && r.Text != "" // old recordings do not name it
 	if _, to := Ends(vote); who == to {
 		who = "itself"
 	}
-	return ClipLabel(who), ok
+	return clipLabel(who), ok
 }
 
 // Remembered returns the last entry in raft's cache. Raft votes by that, not by what is on disk.
@@ -142,12 +142,12 @@ func Remembered(n replay.NodeState) (index, term uint64) {
 	return n.Last, n.LastTerm
 }
 
-func DenialOf(v replay.View, vote replay.MachineView) string {
+func denialOf(v replay.View, vote replay.MachineView) string {
 	from, to := Ends(vote)
 	reason := vote.Text(catalog.AttrReason)
 	then := v.Timeline().AtTime(vote.Since()) // the sender learns of it later
 	last, lastTerm := Remembered(then.Node(to))
-	if who, ok := DiskVote(vote); ok {
+	if who, ok := diskVote(vote); ok {
 		return to + "'s disk says that it voted for " + who + " in that term"
 	}
 	switch r := catalog.ParseRejection(reason); {
@@ -158,7 +158,7 @@ func DenialOf(v replay.View, vote replay.MachineView) string {
 		case to:
 			return to + " is leader itself"
 		}
-		return to + " still follows " + ClipLabel(nameOfID(v.Timeline(), r.Text))
+		return to + " still follows " + clipLabel(nameOfID(v.Timeline(), r.Text))
 	case r.Cause == catalog.RejectLastTerm && lastTerm > vote.Number(catalog.AttrLastTerm):
 		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
 	case r.Cause == catalog.RejectLastIndex && last > vote.Number(catalog.AttrLastIndex):
@@ -166,8 +166,8 @@ func DenialOf(v replay.View, vote replay.MachineView) string {
 	case r.Cause == catalog.RejectOlderTerm:
 		return to + " is in term " + itoa(r.Term) + " already"
 	case r.Cause == catalog.RejectStoreFailed:
-		why := ColonReason(r.Text)
-		if write := NewestEffect(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
+		why := colonReason(r.Text)
+		if write := newestEffect(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
 			return to + " has written " + savedWords(write) + " to its disk" + ButError + why
 		}
 		return to + " must not vote, because it cannot write its vote to its disk" + why
@@ -178,5 +178,5 @@ func DenialOf(v replay.View, vote replay.MachineView) string {
 	case reason == "":
 		return "the events do not say why"
 	}
-	return ClipReason(reason)
+	return clipReason(reason)
 }

@@ -16,8 +16,8 @@ import (
 // applySlow is how long an apply must take before anybody wonders about it.
 const applySlow = sm.Time(10 * time.Millisecond)
 
-// SlowApply is facts.Applying for entries that take long or that a user holds.
-func SlowApply(v replay.View, node string) replay.MachineView {
+// slowApply is facts.Applying for entries that take long or that a user holds.
+func slowApply(v replay.View, node string) replay.MachineView {
 	m := facts.Applying(v, node)
 	switch {
 	case !m.Known():
@@ -31,35 +31,35 @@ func SlowApply(v replay.View, node string) replay.MachineView {
 	return replay.MachineView{}
 }
 
-// IndexOf returns the index of an entry as text.
-func IndexOf(entry replay.MachineView) string {
+// indexOf returns the index of an entry as text.
+func indexOf(entry replay.MachineView) string {
 	return itoa(facts.IndexOf(entry.Machine))
 }
 
 // applyText says how far a slow state machine is: "applying 3 of 11".
 func applyText(entry replay.MachineView, commit uint64) string {
 	if entry.IsHeld() {
-		return "apply " + IndexOf(entry) + " held"
+		return "apply " + indexOf(entry) + " held"
 	}
-	return "applying " + IndexOf(entry) + " of " + itoa(commit)
+	return "applying " + indexOf(entry) + " of " + itoa(commit)
 }
 
-// WhyWrong names the injected fault that has spoiled an entry's apply, or returns "".
-func WhyWrong(entry replay.MachineView) string {
+// whyWrong names the injected fault that has spoiled an entry's apply, or returns "".
+func whyWrong(entry replay.MachineView) string {
 	if !entry.Known() {
 		return ""
 	}
-	switch f, _ := ParseFault(entry.Text(catalog.AttrFault)); f.Verb {
+	switch f, _ := parseFault(entry.Text(catalog.AttrFault)); f.Verb {
 	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCorrupted:
 		return cmp.Or(f.By, "an injected fault")
 	}
 	return ""
 }
 
-// HasApplied says how the apply of an entry has ended. what names the entry, or its batch.
-func HasApplied(entry replay.MachineView, what string) string {
+// hasApplied says how the apply of an entry has ended. what names the entry, or its batch.
+func hasApplied(entry replay.MachineView, what string) string {
 	switch {
-	case WhyWrong(entry) == "":
+	case whyWrong(entry) == "":
 		return "has applied " + what
 	case entry.Fault().Verb == catalog.FaultCorrupted:
 		return "has applied " + what + " with a wrong result"
@@ -67,10 +67,10 @@ func HasApplied(entry replay.MachineView, what string) string {
 	return "has failed to apply " + what
 }
 
-// MissedWords names the write that a read missed, or counts several: "20 writes, in entries 3–22".
-func MissedWords(m facts.Missed) string {
+// missedWords names the write that a read missed, or counts several: "20 writes, in entries 3–22".
+func missedWords(m facts.Missed) string {
 	if m.Writes == 1 && !m.More {
-		return Called(m.Newest)
+		return called(m.Newest)
 	}
 	count := human.Count(m.Writes, "write")
 	if m.More {
@@ -79,24 +79,24 @@ func MissedWords(m facts.Missed) string {
 	return count + ", in " + Entries(facts.IndexOf(m.First), facts.IndexOf(m.Last))
 }
 
-func FoundData(life replay.MachineView) string {
+func foundData(life replay.MachineView) string {
 	return life.Node() + "'s state machine still has its data up to entry " + itoa(life.Number(catalog.AttrData))
 }
 
-func SkipsEntries(life replay.MachineView) string {
+func skipsEntries(life replay.MachineView) string {
 	return life.Node() + "'s data lacks " + EntriesOf(life.Text(catalog.AttrSkipped)) + ", but raft takes everything in its snapshot for applied"
 }
 
-// AppliedAgain describes an entry whose change was in the node's data already.
-func AppliedAgain(entry replay.MachineView) string {
-	had := entry.Node() + "'s data had entry " + IndexOf(entry)
+// appliedAgain describes an entry whose change was in the node's data already.
+func appliedAgain(entry replay.MachineView) string {
+	had := entry.Node() + "'s data had entry " + indexOf(entry)
 	if entry.App() == "" && catalog.ParseRequest(entry.Label()).Verb == catalog.VerbAdd {
 		return had + " already, so it is applied twice"
 	}
 	return had + " already, and gets it again"
 }
 
-func NodesOf(all []facts.Voter) []string {
+func nodesOf(all []facts.Voter) []string {
 	names := make([]string, len(all))
 	for i := range all {
 		names[i] = all[i].Node
@@ -104,13 +104,13 @@ func NodesOf(all []facts.Voter) []string {
 	return names
 }
 
-// AnyOf says which nodes are needed: "n2", "n2 or n3", "n2 and n3", "2 of n2, n3 and n4".
-func AnyOf(names []string, needed int) string {
+// anyOf says which nodes are needed: "n2", "n2 or n3", "n2 and n3", "2 of n2, n3 and n4".
+func anyOf(names []string, needed int) string {
 	switch last := len(names) - 1; {
 	case needed > last:
 		return List(names)
 	case last >= namesMax:
-		return OutOf(needed, len(names)) + " nodes"
+		return outOf(needed, len(names)) + " nodes"
 	case needed == 1:
 		return strings.Join(names[:last], ", ") + " or " + names[last]
 	}
@@ -135,7 +135,7 @@ func Absences(leader string, away []facts.Voter) (clauses []string) {
 
 // AbsentWords says which voters are absent for a reason: "n1 and n2 are down".
 func AbsentWords(why facts.Absence, leader string, who []string) string {
-	are := ListDoes(who, " is ", " are ")
+	are := listDoes(who, " is ", " are ")
 	switch why {
 	case facts.Down:
 		return are + "down"
@@ -153,12 +153,12 @@ func AbsentWords(why facts.Absence, leader string, who []string) string {
 	return leader + " no longer sends entries to " + List(who)
 }
 
-func Truncated(m replay.MachineView) string {
-	return m.Node() + " has truncated " + SpanWords(m) + " from its log"
+func truncated(m replay.MachineView) string {
+	return m.Node() + " has truncated " + spanWords(m) + " from its log"
 }
 
-// Conflict says why a follower truncates its log.
-func Conflict(before, after replay.View, truncate, request replay.MachineView, leader string) string {
+// conflict says why a follower truncates its log.
+func conflict(before, after replay.View, truncate, request replay.MachineView, leader string) string {
 	at, _, ok := truncate.Range()
 	if !ok || !request.Known() {
 		return "'s log conflicts with that of " + leader
@@ -187,9 +187,9 @@ func sentTerm(call replay.MachineView, at uint64) uint64 {
 	return 0
 }
 
-// LostWrites lists the client writes that no log has after a truncation, and returns how many it has found. It only looks
+// lostWrites lists the client writes that no log has after a truncation, and returns how many it has found. It only looks
 // at the first entries, because each one costs a search through all its copies.
-func LostWrites(v replay.View, truncate replay.MachineView) (text string, n int) {
+func lostWrites(v replay.View, truncate replay.MachineView) (text string, n int) {
 	const asked, named = 16, 3
 	var names []string
 	first, last, _ := truncate.Range()
@@ -201,7 +201,7 @@ func LostWrites(v replay.View, truncate replay.MachineView) (text string, n int)
 			continue
 		}
 		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
-			names, n = AddName(names, Called(w)), n+1
+			names, n = addName(names, called(w)), n+1
 		}
 	}
 	switch {

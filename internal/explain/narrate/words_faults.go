@@ -20,35 +20,35 @@ func blamesApp(v replay.View, clause string) bool {
 	})
 }
 
-// ViolationOf describes a state change that package catalog does not allow.
-func ViolationOf(m replay.MachineView, e *sm.Event) string {
+// violationOf describes a state change that package catalog does not allow.
+func violationOf(m replay.MachineView, e *sm.Event) string {
 	name := "the run"
 	if m.Known() {
 		name = m.Name()
 	}
-	return "a rule is broken by " + name + ": " + ClipReason(e.Text)
+	return "a rule is broken by " + name + ": " + clipReason(e.Text)
 }
 
-// DeathWords describes a panic of raft. It ends the whole process of the cluster.
-func DeathWords(e *sm.Event) string {
+// deathWords describes a panic of raft. It ends the whole process of the cluster.
+func deathWords(e *sm.Event) string {
 	what := "raft dies on " + e.Node
 	if e.Node == "" { // killed from outside, or not the fault of one node
 		what = "the cluster's process dies"
 	}
-	return what + ": " + ClipReason(e.Text)
+	return what + ": " + clipReason(e.Text)
 }
 
-// ParseFault parses the fault attribute of an operation. It returns false for lost messages too:
+// parseFault parses the fault attribute of an operation. It returns false for lost messages too:
 // their text is a sentence already.
-func ParseFault(text string) (f catalog.Fault, ok bool) {
+func parseFault(text string) (f catalog.Fault, ok bool) {
 	f, ok = catalog.ParseFault(text)
-	f.By, f.How, f.Error = Injected(f.By), ClipReason(f.How), ClipReason(f.Error)
+	f.By, f.How, f.Error = Injected(f.By), clipReason(f.How), clipReason(f.Error)
 	return f, ok && f.Verb != catalog.FaultLost
 }
 
 // Injected says what a rule is, because the faults menu does not show its number.
 func Injected(by string) string {
-	by = ClipLabel(by)
+	by = clipLabel(by)
 	if _, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule); isRule {
 		return "an injected fault (" + by + ")"
 	}
@@ -62,13 +62,13 @@ const (
 )
 
 // ByUser words the fault that slows an open operation down.
-func ByUser(m replay.MachineView) string { return FaultWords(facts.Slowing(m)) }
+func ByUser(m replay.MachineView) string { return faultWords(facts.Slowing(m)) }
 
-// FaultWords returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
-func FaultWords(f facts.Fault) string {
+// faultWords returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
+func faultWords(f facts.Fault) string {
 	switch {
 	case f.By.Cause == catalog.HoldFreeze:
-		return ", but " + ClipLabel(f.By.Node) + " is frozen"
+		return ", but " + clipLabel(f.By.Node) + " is frozen"
 	case f.Held():
 		return YouHold
 	case f.Slows():
@@ -77,7 +77,7 @@ func FaultWords(f facts.Fault) string {
 	return ""
 }
 
-func Freezes(node string, on bool) string {
+func freezes(node string, on bool) string {
 	if on {
 		return node + " is frozen"
 	}
@@ -89,11 +89,11 @@ func IsAnswerInFlight(m replay.MachineView) bool {
 	if m.Open() {
 		return m.StateName() == catalog.Answered
 	}
-	return AnsweredBefore(m, math.MaxInt)
+	return answeredBefore(m, math.MaxInt)
 }
 
-// AnsweredBefore reports whether the message was answered before the event.
-func AnsweredBefore(m replay.MachineView, event int) bool {
+// answeredBefore reports whether the message was answered before the event.
+func answeredBefore(m replay.MachineView, event int) bool {
 	for move := range m.EachMove {
 		if move.Event < event && m.Kind().StateName(move.State) == catalog.Answered {
 			return true
@@ -102,15 +102,15 @@ func AnsweredBefore(m replay.MachineView, event int) bool {
 	return false
 }
 
-func DiskFull(node string, full bool) string {
+func diskFull(node string, full bool) string {
 	if full {
 		return node + "'s disk is full"
 	}
 	return node + "'s disk has room again"
 }
 
-// Unreadable names the entries that the disk cannot read. "" means that it has recovered.
-func Unreadable(node, indexes string) string {
+// unreadable names the entries that the disk cannot read. "" means that it has recovered.
+func unreadable(node, indexes string) string {
 	if indexes == "" {
 		return node + "'s disk can read everything again"
 	}

@@ -10,9 +10,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func UsedAlone(node string) string { return node + "'s disk is in use without raft" }
+func usedAlone(node string) string { return node + "'s disk is in use without raft" }
 
-func StartsAgain(m replay.MachineView) string {
+func startsAgain(m replay.MachineView) string {
 	text := m.Node() + " starts again" + atAddress(m)
 	if m.Upgraded() {
 		text += ", upgraded"
@@ -31,15 +31,15 @@ func EndOf(state string) string {
 	return ""
 }
 
-// WhyNoStart says why raft did not start in a node's life, and which rule of raft is behind it
+// whyNoStart says why raft did not start in a node's life, and which rule of raft is behind it
 // (api.go, NewRaft). Both are empty if the life ended in another way.
-func WhyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
+func whyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
 	crash := catalog.ParseCrash(life.Text(catalog.AttrReason))
 	if crash.Cause == catalog.CrashNoStart {
 		rule = "NewRaft returns \"" + human.Clip(crash.Text, sentenceMax) + "\"."
 		if failed := failedRestore(v, life); failed.Known() {
 			why, _, _ := failed.Failure()
-			return "it cannot load any of its snapshots (" + ClipReason(why) + ")", rule
+			return "it cannot load any of its snapshots (" + clipReason(why) + ")", rule
 		}
 		if strings.Contains(crash.Text, "last log") {
 			return "it cannot read its last entry", rule
@@ -73,30 +73,30 @@ func failedRestore(v replay.View, life replay.MachineView) replay.MachineView {
 	return replay.MachineView{}
 }
 
-// RecoveryLine says what RecoverCluster did in a life of a node.
-func RecoveryLine(t *replay.Timeline, life replay.MachineView) string {
+// recoveryLine says what RecoverCluster did in a life of a node.
+func recoveryLine(t *replay.Timeline, life replay.MachineView) string {
 	r, ok := t.RecoveryOf(life.Machine)
 	if !ok {
 		return life.Node() + " is recovered"
 	}
-	text := life.Node() + " is recovered with " + RecoveredVoters(r) + ": " + RecoveredLog(r)
-	text += Around(". ", RecoveryCost(life.Node(), r), "")
+	text := life.Node() + " is recovered with " + recoveredVoters(r) + ": " + recoveredLog(r)
+	text += Around(". ", recoveryCost(life.Node(), r), "")
 	return text
 }
 
-func RecoveredVoters(r replay.Recovery) string {
-	return ListDoes(r.Members.Voters, " as the only voter", " as voters")
+func recoveredVoters(r replay.Recovery) string {
+	return listDoes(r.Members.Voters, " as the only voter", " as voters")
 }
 
-func RecoveredLog(r replay.Recovery) string {
+func recoveredLog(r replay.Recovery) string {
 	if r.Last.Index == 0 {
 		return "it has no entries, so its new snapshot only names the voters"
 	}
 	return "a snapshot up to entry " + itoa(r.Last.Index) + " replaces its whole log"
 }
 
-// RecoveryCost says what a recovery commits and what it lacks, without the last period. It is "" if that is nothing.
-func RecoveryCost(node string, r replay.Recovery) string {
+// recoveryCost says what a recovery commits and what it lacks, without the last period. It is "" if that is nothing.
+func recoveryCost(node string, r replay.Recovery) string {
 	var all []string
 	if c := r.Commits; c.First > 0 {
 		all = append(all, "That commits "+c.Entries()+", which raft was not known to have committed")
@@ -117,8 +117,8 @@ type shutdownWait struct {
 	machine *replay.Machine // nil if no event shows it
 }
 
-// ShutdownWaits returns what a stopping node waits for.
-func ShutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) {
+// shutdownWaits returns what a stopping node waits for.
+func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) {
 	m := facts.ShutdownWait(v, n)
 	if !m.Known() {
 		return w, false
@@ -130,12 +130,12 @@ func ShutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	case kind == catalog.Replication:
 		return shutdownWait{"its deadlocked replication to " + peer, "That never ends, and its heartbeats can keep " + peer + " from voting. Crash " + n.Name + ".", m.Machine}, true
 	case kind == catalog.Entry:
-		w.What = "its state machine to apply entry " + IndexOf(m)
+		w.What = "its state machine to apply entry " + indexOf(m)
 		w.Why = "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients."
 	case facts.Capturing(v, n.Name).Machine == m.Machine:
 		w.What, w.Why = "its FSM.Snapshot to return", "Raft does not interrupt the state machine."
 	case catalog.IsDisk(kind):
-		a := ActionOf(m)
+		a := actionOf(m)
 		w.What, w.Why = "its disk to "+a.Do+" "+strings.TrimSuffix(a.What, " to disk"), "Raft does not interrupt a disk operation."
 	default:
 		w.What, w.Why = peer+" to answer a request", "Raft closes its transport last, so the request must get its answer or time out."
@@ -143,13 +143,13 @@ func ShutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	return shutdownWait{w.What + ByUser(m), w.Why, m.Machine}, true
 }
 
-// BeginsShutdown describes the call of Raft.Shutdown.
-func BeginsShutdown(v replay.View, node string) string {
+// beginsShutdown describes the call of Raft.Shutdown.
+func beginsShutdown(v replay.View, node string) string {
 	text := node + " calls Shutdown, so its raft refuses new work"
 	if _, committed := v.Members(node); v.Node(node).Role == catalog.Leader && committed != nil && committed.Of(node) != replay.Voter && v.Suffrage(node) != replay.Voter {
 		text = node + " is no longer a voter, so its raft calls Shutdown and refuses new work"
 	}
-	if w, ok := ShutdownWaits(v, v.Node(node)); ok {
+	if w, ok := shutdownWaits(v, v.Node(node)); ok {
 		text += ". It waits for " + w.What
 	}
 	return text

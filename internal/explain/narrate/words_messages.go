@@ -10,23 +10,23 @@ import (
 
 // atAddress is " at the address 10.0.0.9" for a life in which a node's address is not its name.
 func atAddress(life replay.MachineView) string {
-	return Around(" at the address ", ClipLabel(life.Text(catalog.AttrAddress)), "")
+	return Around(" at the address ", clipLabel(life.Text(catalog.AttrAddress)), "")
 }
 
-// SentBy names what a message brings, with its verb: "n1's entries 4–6", "are".
-func SentBy(m replay.MachineView) (what, is string) {
-	first, last, ok := Carried(m)
+// sentBy names what a message brings, with its verb: "n1's entries 4–6", "are".
+func sentBy(m replay.MachineView) (what, is string) {
+	first, last, ok := carried(m)
 	if !ok {
-		return MessageWords(m), "is"
+		return messageWords(m), "is"
 	}
 	from, _ := Ends(m)
 	return from + "'s " + Entries(first, last), human.Pick(int(last-first+1), "is", "are")
 }
 
-func Installed(m replay.MachineView) string { return m.Node() + " installed " + MessageWords(m) }
+func installed(m replay.MachineView) string { return m.Node() + " installed " + messageWords(m) }
 
-// PreviousRequest returns the request before this one to the same peer.
-func PreviousRequest(v replay.View, m replay.MachineView) replay.MachineView {
+// previousRequest returns the request before this one to the same peer.
+func previousRequest(v replay.View, m replay.MachineView) replay.MachineView {
 	const back = 32
 	seen := false
 	for other := range v.Recent(m.Kind().Model(), m.Node(), back) {
@@ -38,13 +38,13 @@ func PreviousRequest(v replay.View, m replay.MachineView) replay.MachineView {
 	return replay.MachineView{}
 }
 
-// FollowsUnanswered reports whether the previous request on a pipeline has no answer yet. Requests arrive one by one, and so do their answers.
-func FollowsUnanswered(v replay.View, m replay.MachineView) bool {
-	return m.Number(catalog.AttrPipelined) != 0 && facts.IsOpen(PreviousRequest(v, m))
+// followsUnanswered reports whether the previous request on a pipeline has no answer yet. Requests arrive one by one, and so do their answers.
+func followsUnanswered(v replay.View, m replay.MachineView) bool {
+	return m.Number(catalog.AttrPipelined) != 0 && facts.IsOpen(previousRequest(v, m))
 }
 
-// BrokenConnection explains why a request failed, or returns "" if it merely timed out.
-func BrokenConnection(from, to, reason string) string {
+// brokenConnection explains why a request failed, or returns "" if it merely timed out.
+func brokenConnection(from, to, reason string) string {
 	switch d := catalog.ParseDisconnect(reason); d.Cause {
 	case catalog.PeerUnknown:
 		return replay.Detour{From: from, To: to, Address: d.Peer}.String()
@@ -66,8 +66,8 @@ func BrokenConnection(from, to, reason string) string {
 	return ""
 }
 
-// StoreFailure says why a store has not taken a request's entries.
-func StoreFailure(r catalog.Rejection) string {
+// storeFailure says why a store has not taken a request's entries.
+func storeFailure(r catalog.Rejection) string {
 	if catalog.ParseFailure(r.Text) == catalog.FailNonMonotonic {
 		return "store refused"
 	}
@@ -80,23 +80,23 @@ func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
 	kind := m.Kind().Model()
 	switch work, isDisk := catalog.DiskWorkOf(kind); {
 	case isDisk:
-		return m.Node() + "'s " + work.Noun + " " + DiskObject(v, m)
+		return m.Node() + "'s " + work.Noun + " " + diskObject(v, m)
 	case kind == catalog.Replication: // that is its only operation
 		return from + "'s read of its snapshot for " + to
 	case kind == catalog.Entry:
-		return m.Node() + "'s apply of entry " + IndexOf(m)
+		return m.Node() + "'s apply of entry " + indexOf(m)
 	case !catalog.IsMessage(kind):
 		return m.Name()
 	case answer:
-		return to + "'s answer to " + MessageWords(m)
+		return to + "'s answer to " + messageWords(m)
 	}
-	return MessageWords(m) + " to " + to
+	return messageWords(m) + " to " + to
 }
 
-// MessageWords names a request: "AppendEntries 7–9 from n1", "n1's heartbeat".
-func MessageWords(m replay.MachineView) string {
+// messageWords names a request: "AppendEntries 7–9 from n1", "n1's heartbeat".
+func messageWords(m replay.MachineView) string {
 	from, _ := Ends(m)
-	first, last, carries := Carried(m)
+	first, last, carries := carried(m)
 	_, counted := m.Attr(catalog.AttrEntries) // a trace may not say what a request has
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.VoteRPC:
@@ -104,7 +104,7 @@ func MessageWords(m replay.MachineView) string {
 	case kind == catalog.PreVoteRPC:
 		return from + "'s pre-vote request"
 	case kind == catalog.InstallRPC, kind == catalog.Install:
-		return from + "'s " + Covering(m)
+		return from + "'s " + covering(m)
 	case kind == catalog.TimeoutNow:
 		return from + "'s TimeoutNow (start an election)"
 	case kind == catalog.Heartbeat, m.Label() == catalog.LabelHeartbeat:
@@ -117,8 +117,8 @@ func MessageWords(m replay.MachineView) string {
 	return from + "'s AppendEntries"
 }
 
-// Carried returns the range of entries in a request.
-func Carried(m replay.MachineView) (first, last uint64, ok bool) {
+// carried returns the range of entries in a request.
+func carried(m replay.MachineView) (first, last uint64, ok bool) {
 	if l := catalog.ParseLabel(m.Label()); l.Form == catalog.LabelEntries && l.Entries.First <= l.Entries.Last {
 		return l.Entries.First, l.Entries.Last, true
 	}
@@ -134,13 +134,13 @@ func RejectionOf(m replay.MachineView) catalog.Rejection {
 	return catalog.ParseRejection(m.Text(catalog.AttrReason))
 }
 
-// IsReplaced reports whether the previous entry has another term, although a snapshot covers it.
-func IsReplaced(v replay.View, node string, r catalog.Rejection) bool {
+// isReplaced reports whether the previous entry has another term, although a snapshot covers it.
+func isReplaced(v replay.View, node string, r catalog.Rejection) bool {
 	return r.Cause == catalog.RejectPrevDiffers && r.Index <= v.Node(node).Snapshot
 }
 
-// WhyRejected explains a rejection.
-func WhyRejected(v replay.View, m replay.MachineView) string {
+// whyRejected explains a rejection.
+func whyRejected(v replay.View, m replay.MachineView) string {
 	from, to := Ends(m)
 	switch r := RejectionOf(m); r.Cause {
 	case catalog.RejectOlderTerm:
@@ -148,45 +148,45 @@ func WhyRejected(v replay.View, m replay.MachineView) string {
 	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
 		return to + " has entry " + itoa(r.Index) + " in its snapshot only, and raft looks for it in the log"
 	case catalog.RejectLogEnds:
-		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log " + EndsWith(r.Last)
+		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log " + endsWith(r.Last)
 	case catalog.RejectLogBegins:
 		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log begins with entry " + itoa(r.First)
 	case catalog.RejectPrevDiffers:
 		why := "its entry " + itoa(r.Index) + " is of term " + itoa(r.Term) + ", " + from + "'s of term " + itoa(r.Asked)
-		if IsReplaced(v, to, r) {
+		if isReplaced(v, to, r) {
 			return why + " like the snapshot that " + to + " has. Raft compares with the old entry, which is still in the log"
 		}
 		return why
 	case catalog.RejectMissing:
 		return "entry " + itoa(r.Index) + " is missing, although raft believes that it is stored"
 	case catalog.RejectStoreFailed:
-		return "its " + StoreFailure(r) + ColonReason(r.Text)
+		return "its " + storeFailure(r) + colonReason(r.Text)
 	}
-	return ClipReason(m.Text(catalog.AttrReason))
+	return clipReason(m.Text(catalog.AttrReason))
 }
 
-func EndsWith(last uint64) string {
+func endsWith(last uint64) string {
 	if last == 0 {
 		return "is empty"
 	}
 	return "ends with entry " + itoa(last)
 }
 
-// IsRemoved reports whether the node of a replication still leads, and has removed the peer.
-func IsRemoved(v replay.View, m replay.MachineView) bool {
+// isRemoved reports whether the node of a replication still leads, and has removed the peer.
+func isRemoved(v replay.View, m replay.MachineView) bool {
 	leader, peer := Ends(m)
 	members, _ := v.Members(leader)
 	return v.Node(leader).Role == catalog.Leader && members != nil && members.Of(peer) == replay.Outside
 }
 
-// NextTry returns how long a replication still waits before its next request, or 0 if none is due.
-func NextTry(v replay.View, m replay.MachineView) sm.Time {
+// nextTry returns how long a replication still waits before its next request, or 0 if none is due.
+func nextTry(v replay.View, m replay.MachineView) sm.Time {
 	p, _ := v.PendingOf(m.Machine)
 	return max(p.Due-v.Now(), 0)
 }
 
-// Deadlocked says what a deadlocked replication means, and what to do about it.
-func Deadlocked(m replay.MachineView) string {
+// deadlocked says what a deadlocked replication means, and what to do about it.
+func deadlocked(m replay.MachineView) string {
 	leader, peer := Ends(m)
 	return leader + " will send " + peer + " no more entries while it leads: a deadlock in hashicorp/raft (" + m.Name() +
 		"). Heartbeats continue, so " + peer + " does not start an election. Transfer the leadership, or kill and restart " + leader

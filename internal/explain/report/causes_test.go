@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -68,7 +68,7 @@ func TestTimedOutRowNamesItsCause(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster leader=n2\nrun until leader; run until idle; hold append n2; write n2 set a 1; advance 10ms; write n2 set b 1 timeout=1s; advance 2s").View()
 	write := v.Exec(2)
 	var b strings.Builder
-	if err := v.Tree(write.Machine, replay.Options{Waits: bars.TreeWaits(v, write.Machine)}).Text(&b, replay.Style{}); err != nil {
+	if err := v.Tree(write.Machine, replay.Options{Waits: latency.TreeWaits(v, write.Machine)}).Text(&b, replay.Style{}); err != nil {
 		t.Fatal(err)
 	}
 	const want = "timed out waiting for n2's disk"
@@ -76,7 +76,7 @@ func TestTimedOutRowNamesItsCause(t *testing.T) {
 		t.Errorf("want %q for the write and its apply:\n%s", want, b.String())
 	}
 	for _, m := range []replay.MachineView{write, v.Newest(catalog.Apply, "n2")} {
-		if _, why := bars.EndingOf(v, m); why != want {
+		if _, why := latency.EndingOf(v, m); why != want {
 			t.Errorf("%s ends with %q, want %q", m.Name(), why, want)
 		}
 	}

@@ -8,12 +8,11 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/survey"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/source"
@@ -47,7 +46,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	near := cmp.Or(src.Near, v)
 	m = near.Machine(m.ID()).Machine
 	var b strings.Builder
-	h, why := headlines.Describe(near, m, nil)
+	h, why := narrate.Describe(near, m, nil)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+why)+answer(near, m)+src.Survey.picker.lost.besides(near, m))
@@ -56,10 +55,10 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	}
 	run := &src.Survey.run
 	brokenRules(&b, run, src.Versions[source.RaftModule])
-	for _, f := range run.Findings.Of(survey.WrongData) {
+	for _, f := range run.Findings.Of(health.WrongData) {
 		paragraph(&b, prose(f.Text))
 	}
-	list(&b, "Stuck at "+human.Roughly(run.At), run.Findings.Of(survey.Stuck, survey.Overdue).Texts())
+	list(&b, "Stuck at "+human.Roughly(run.At), run.Findings.Of(health.Stuck, health.Overdue).Texts())
 	meanwhile(&b, near, m, run.Findings)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
@@ -201,7 +200,7 @@ func inferredLinks(v replay.View) string {
 const brokenMax = 3
 
 // brokenRules writes which of raft's rules the run breaks. raft is the version that has made it.
-func brokenRules(b *strings.Builder, run *survey.Survey, raft string) {
+func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 	all := run.Violations
 	if len(all) == 0 {
 		return
@@ -217,11 +216,11 @@ func brokenRules(b *strings.Builder, run *survey.Survey, raft string) {
 	if n := len(all) - brokenMax; n > 0 {
 		fmt.Fprintf(b, "- %d more\n", n)
 	}
-	for _, line := range finding.Summary(run.Bugs) {
+	for _, line := range knownbugs.Summary(run.Bugs) {
 		paragraph(b, prose(human.Sentence(line)))
 	}
-	if finding.SuspectsCopy(raft, run.Bugs) {
-		paragraph(b, finding.Advice(raft))
+	if knownbugs.SuspectsCopy(raft, run.Bugs) {
+		paragraph(b, knownbugs.Advice(raft))
 	}
 }
 
@@ -252,7 +251,7 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 // waits writes what blocked a write, unless the page has said that. It names each operation so that a reader can open it.
 func waits(b *strings.Builder, path []latency.Stretch) {
 	var items string
-	for _, w := range bars.Waits(path) {
+	for _, w := range latency.WaitRows(path) {
 		text, op := prose(w.Sentence()), w.Operation()
 		switch told := strings.Contains(b.String(), text); {
 		case told && op != nil:

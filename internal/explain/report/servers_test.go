@@ -10,15 +10,13 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/explain/survey"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
@@ -55,7 +53,7 @@ func TestServers(t *testing.T) {
 		part("notable events", nil)
 		part("nodes", v.NodesText(&b))
 		part("logs", v.LogsText(&b, 120))
-		s := survey.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: 3}}
+		s := health.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: 3}}
 		err := s.Add(t.Context(), window.OnlyPart(v))
 		b.WriteString(s.Text())
 		part("slow", err)
@@ -76,7 +74,7 @@ func TestNothingUntrueAboutServers(t *testing.T) {
 		`(server-[13]|server-2 and \S+) (is|are) down|has not started|shut down|steps down`
 	for numbers, more := range map[string]string{"123": "", "13": "|is down|crashed", "3": "|is down|crashed|took"} {
 		run, untrue := keptServers(t, numbers), regexp.MustCompile(always+more)
-		var logs compare.Logs
+		var logs logdiff.Logs
 		for from, to := 0, 0; from < run.Events(); from = to {
 			to = run.EndOfInstant(from)
 			if !tier.Has(from) {
@@ -85,8 +83,8 @@ func TestNothingUntrueAboutServers(t *testing.T) {
 			v := run.At(to)
 			logs.Read(v, func(name string) string { return name })
 			m := run.Machine(run.Event(to - 1).Machine)
-			said := fmt.Sprintln(instants.Tell(run, from, to), headlines.Of(v, nil), headlines.Of(v, m), headlines.Explain(v, m),
-				headlines.Of(v, v.LastExec().Machine), sequence.Headline(v), logs.Headline())
+			said := fmt.Sprintln(narrate.TellInstant(run, from, to), narrate.HeadlineOf(v, nil), narrate.HeadlineOf(v, m), narrate.Explain(v, m),
+				narrate.HeadlineOf(v, v.LastExec().Machine), sequence.Headline(v), logs.Headline())
 			if untrue.MatchString(said) {
 				t.Fatalf("files %s, event %d: %s", numbers, to, said)
 			}

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/survey"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -21,10 +21,10 @@ type Survey struct {
 	Why    string
 
 	picker picker
-	run    survey.Survey
+	run    health.Survey
 }
 
-// Add adds the next part of a run. It fails like survey.Survey.Add.
+// Add adds the next part of a run. It fails like health.Survey.Add.
 func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.picker.add(p)
 	s.run.WantsBugs = true
@@ -38,15 +38,15 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 }
 
 // meanwhile writes what happened in the run. A page about a write only has what happened during its story.
-func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, all survey.Findings) {
-	all = all.Where(func(f survey.Finding) bool { return !f.IsWrong() && !f.Quiet })
+func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, all health.Findings) {
+	all = all.Where(func(f health.Finding) bool { return !f.IsWrong() && !f.Quiet })
 	if m.Kind().Model() != catalog.Exec {
 		list(b, "In this run", all.Told().Texts())
 		return
 	}
 	_, _, last := subjects(v, m)
 	story := latency.Span{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()}
-	during := all.Where(func(f survey.Finding) bool { return f.Overlap(story) >= 0 })
+	during := all.Where(func(f health.Finding) bool { return f.Overlap(story) >= 0 })
 	list(b, "At that time", during.Told().Texts())
 	if len(during) < len(all) {
 		paragraph(b, "`raftscope slow` says what happened at other times of this run.")

@@ -4,7 +4,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -35,7 +34,7 @@ func Headline(v replay.View) narrate.Headline {
 	case len(asking) > 0:
 		h.Text = areAll(asking) + " asking the others for their votes."
 	case leader == "" && v.Timeline().Partial(), text == "" && v.Timeline().Traced():
-		h.Text = headlines.Of(v, nil).Text
+		h.Text = narrate.HeadlineOf(v, nil).Text
 	case leader == "":
 		h.Text = "There is no leader."
 	case text != "":

@@ -4,8 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/narrate/forecast"
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/sm/catalog"
@@ -31,11 +30,11 @@ advance 10ms`)
 	if len(held.Held()) != 1 || held.Held()[0].Machine.Now().StateName() != catalog.Failed {
 		t.Fatalf("%d messages are held", len(held.Held()))
 	}
-	h := headlines.Of(held, held.Held()[0].Machine)
+	h := narrate.HeadlineOf(held, held.Held()[0].Machine)
 	if want := "n1's entry 2 is still on the way to n2, which you hold."; h.Text != want {
 		t.Errorf("%q, want %q", h.Text, want)
 	}
-	if coming := forecast.Coming(held, 9, nil); !strings.HasPrefix(coming[len(coming)-1].Text, "An injected fault (rule 1) is holding AppendEntries 2") {
+	if coming := narrate.Coming(held, 9, nil); !strings.HasPrefix(coming[len(coming)-1].Text, "An injected fault (rule 1) is holding AppendEntries 2") {
 		t.Errorf("it is not among what comes next: %v", coming)
 	}
 	got := text(sequence.Of(tl.View(), released, tl.Events()))

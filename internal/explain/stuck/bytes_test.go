@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -75,7 +74,7 @@ func TestOversizedBatch(t *testing.T) {
 	v := end(t, sized("bandwidth=10Mbit rpc-timeout=2s MaxAppendEntries=4")+burst)
 	expect(t, stuck.At(v)[:2], "writes: # writes have had no answer for up to 25 s, and wait for "+why+
 		"\nfollower: n# is # entries behind, and has made no progress for # s: its next request can never meet its deadline")
-	if h := headlines.Of(v, v.Newest(catalog.Exec, "").Machine); !strings.Contains(h.Text, "6 MB take 4.8 s at 10Mbit") {
+	if h := narrate.HeadlineOf(v, v.Newest(catalog.Exec, "").Machine); !strings.Contains(h.Text, "6 MB take 4.8 s at 10Mbit") {
 		t.Errorf("the headline of a write is %q", h.Text)
 	}
 	for _, r := range v.Requests("n1", "n2") {
@@ -175,5 +174,5 @@ func TestViewsShowBytes(t *testing.T) {
 
 	v = end(t, sized("bandwidth=1Gbit snapshot-size=10GB TrailingLogs=2")+n3Late+"advance 35s")
 	contains(t, describe(v, v.Newest(catalog.InstallRPC, "n1")), "arrived 4 GB of 10 GB", "4 GB of 10 GB at 1Gbit")
-	contains(t, headlines.Of(v, nil).Text, "n3 is receiving n1's snapshot: 4 GB of 10 GB at 1Gbit")
+	contains(t, narrate.HeadlineOf(v, nil).Text, "n3 is receiving n1's snapshot: 4 GB of 10 GB at 1Gbit")
 }

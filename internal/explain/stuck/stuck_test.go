@@ -10,7 +10,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/scenariotest"
@@ -198,11 +198,11 @@ func TestSummariesBeginWithTheWorst(t *testing.T) {
 	v := end(t, n2Leads+installLoop)
 	const want = "n1 needs 3 s to install a snapshot"
 	for _, subject := range []*replay.Machine{nil, v.Newest(catalog.Node, "n1").Machine} {
-		if h := headlines.Of(v, subject); !strings.HasPrefix(h.Text, want) {
+		if h := narrate.HeadlineOf(v, subject); !strings.HasPrefix(h.Text, want) {
 			t.Errorf("headline: %q", h.Text)
 		}
 	}
-	if h := headlines.Of(v, v.Newest(catalog.Node, "n3").Machine); !strings.HasPrefix(h.Text, "n3 follows") {
+	if h := narrate.HeadlineOf(v, v.Newest(catalog.Node, "n3").Machine); !strings.HasPrefix(h.Text, "n3 follows") {
 		t.Errorf("headline of a healthy node: %q", h.Text)
 	}
 	if page := report.Page(v, v.LastExec().Machine, report.Source{}); !strings.Contains(page, "\n- "+want) {

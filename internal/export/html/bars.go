@@ -2,7 +2,6 @@ package html
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -20,7 +19,7 @@ const ticksMax = 8
 // axisOf returns the axis for the rows of a tree.
 func (b *builder) axisOf(rows []*row) axis {
 	a := axis{from: rows[0].m.Born()}
-	length := bars.Length(b.v, len(rows), func(i int) replay.MachineView { return rows[i].m })
+	length := latency.AxisLength(b.v, len(rows), func(i int) replay.MachineView { return rows[i].m })
 	step := human.Step((length + ticksMax - 1) / ticksMax)
 	for ; a.length < length; a.length += step {
 		a.Ticks = append(a.Ticks, human.UnitOf(length).Tick(a.length, step))
@@ -70,16 +69,16 @@ const (
 
 // piecesOf returns the bar of a machine, and its class if it reaches beyond the axis.
 func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond string) {
-	_, end := bars.End(b.v, m, a.from)
+	_, end := latency.BarEnd(b.v, m, a.from)
 	if m.Born()-a.from >= a.length {
 		return nil, beginsLater
 	}
-	bars.Spans(m, end, nil, func(s bars.Span) {
+	latency.BarSpans(m, end, nil, func(s latency.BarSpan) {
 		p := piece{a.at(s.From), a.at(s.To) - a.at(s.From), classes[s.Class], short(s.Name), human.Duration(s.To - s.From)}
 		if p.Width <= 0 || s.Class == latency.Waiting && p.Width < waitMin || len(all) == listMax {
 			return
 		}
-		if p.Width = max(p.Width, workMin); s.Class == latency.Network && s.To == end && bars.Unanswered(b.v, m) {
+		if p.Width = max(p.Width, workMin); s.Class == latency.Network && s.To == end && latency.Unanswered(b.v, m) {
 			p.Class = classLost
 		}
 		all = append(all, p)

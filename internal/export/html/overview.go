@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
@@ -66,7 +66,7 @@ type tick struct {
 func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
 
 // overview returns nil if the run has no time or no roles.
-func (b *builder) overview(story []line, slowWrites incidents.List) *lanes {
+func (b *builder) overview(story []line, slowWrites health.Incidents) *lanes {
 	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
 		return nil
 	}

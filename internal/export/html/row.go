@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -87,18 +87,18 @@ func (r *row) leaves(node string) bool {
 
 // ending says how a machine ended, and why if that is bad.
 func (b *builder) ending(m replay.MachineView) (mark, string) {
-	switch ending, why := bars.EndingOf(b.v, m); ending {
-	case bars.Lost:
+	switch ending, why := latency.EndingOf(b.v, m); ending {
+	case latency.BarLost:
 		return markBad, short(why)
-	case bars.Removed:
+	case latency.BarRemoved:
 		return markRemoved, strings.ToLower(short(m.StateName()))
-	case bars.Failed:
+	case latency.BarFailed:
 		return markBad, short(cmp.Or(m.Text(catalog.AttrTold), why))
-	case bars.Interrupted, bars.Stored: // neither done nor failed
+	case latency.BarInterrupted, latency.BarStored: // neither done nor failed
 		return markNone, short(why)
-	case bars.Held:
+	case latency.BarHeld:
 		return markFault, short(why)
-	case bars.Running:
+	case latency.BarRunning:
 		return markOpen, ""
 	}
 	if catalog.IsDerived(m.Kind().Model()) { // a log line neither succeeds nor fails

@@ -6,10 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
-	"raftscope/internal/explain/summary"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -75,7 +73,7 @@ func (b *builder) story(n *run) (s story) {
 	events, repeats := b.withoutRepeats(b.storyEvents(n))
 	slices.SortStableFunc(events, func(x, y weighed) int { return cmp.Compare(y.weight, x.weight) })
 	s.Missing = max(len(events)-storyMax, 0)
-	told := make(map[instants.Part]int) // the place of its line
+	told := make(map[narrate.InstantPart]int) // the place of its line
 	for _, w := range events[:len(events)-s.Missing] {
 		part := b.partOf(w.event)
 		if i, ok := told[part]; ok { // the sentence of a heavier event has it
@@ -90,13 +88,13 @@ func (b *builder) story(n *run) (s story) {
 		}
 	}
 	slices.SortFunc(s.Lines, func(x, y line) int { return cmp.Compare(x.Event, y.Event) })
-	for _, slow := range n.Of(incidents.SlowWrites) {
+	for _, slow := range n.Of(health.SlowWrites) {
 		w := slow.Machines[0]
 		event := b.t.AtTime(slow.From).Events() - 1
 		if !b.t.Joined() { // it is a single write, whose start may have a line already
 			event = facts.LastMove(b.v.Of(w))
 		}
-		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: b.worded(markWarning, summary.Of(b.v, slow)).Title, Ref: b.ref(w)})
+		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: b.worded(markWarning, health.TextOf(b.v, slow)).Title, Ref: b.ref(w)})
 	}
 	return s
 }
@@ -113,7 +111,7 @@ func (s *story) add(l line) {
 
 // storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
 func (b *builder) storyEvents(n *run) (all []weighed) {
-	for _, m := range slices.Concat(n.Last(incidents.StaleReads).Machines, n.Census.Installs) {
+	for _, m := range slices.Concat(n.Last(health.StaleReads).Machines, n.Census.Installs) {
 		all = append(all, weighed{facts.LastMove(b.v.Of(m)), weightTruncation, markWarning})
 	}
 	for i := b.t.NextNotable(-1, 1); i >= 0 && i < b.v.Events(); i = b.t.NextNotable(i, 1) {
@@ -170,24 +168,24 @@ func (b *builder) weigh(i int) (weight, mark) {
 }
 
 // partOf returns the events that share a sentence with one.
-func (b *builder) partOf(i int) instants.Part {
+func (b *builder) partOf(i int) narrate.InstantPart {
 	from, to := narrate.Bounds(b.t, i)
-	for p := range instants.Parts(b.t, from, to) {
+	for p := range narrate.InstantParts(b.t, from, to) {
 		if p.From <= i && i < p.To {
 			return p
 		}
 	}
-	return instants.Part{From: i, To: i + 1} // time goes back in this recording
+	return narrate.InstantPart{From: i, To: i + 1} // time goes back in this recording
 }
 
-func (b *builder) line(w weighed, part instants.Part) line {
+func (b *builder) line(w weighed, part narrate.InstantPart) line {
 	e := b.t.Event(w.event)
 	l := line{Event: w.event, At: b.moment(e.At), Mark: w.mark, Ref: b.subject(w), node: e.Node, weight: w.weight}
 	var text string
 	if e.Type == sm.Command {
 		l.Command, text = short(e.Text), narrate.Brief(b.v, w.event)
 	} else {
-		text = cmp.Or(instants.Tell(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
+		text = cmp.Or(narrate.TellInstant(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
 	}
 	if l.Ref != nil {
 		text = strings.Replace(text, " ("+l.Ref.Name+")", "", 1) // the link says it

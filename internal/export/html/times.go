@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/summary"
 	"raftscope/sm"
 )
 
@@ -36,7 +36,7 @@ func (b *builder) times(n *run) *times {
 	if s.OK == 0 {
 		return nil
 	}
-	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(), summary.WhyNeeded(b.v, n.List, s)), Parts: partsOf(latency.Totals(s.Path))}
+	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(), health.WhyNeeded(b.v, n.Incidents, s)), Parts: partsOf(latency.Totals(s.Path))}
 	t.Figures = []pair{{"what the clients know", n.Answers()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
@@ -58,7 +57,7 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 		r.Folded = r.Depth > 0 && (r.Beyond == beginsLater || len(t.rows) > rowsOpen && catalog.IsMessage(r.m.Kind().Model()))
 	}
 	t.Root.Says = "" // it is above the tree
-	for i, w := range bars.Waits(path) {
+	for i, w := range latency.WaitRows(path) {
 		t.Root.Children = slices.Insert(t.Root.Children, i, b.waitRow(t, &w))
 		t.Root.Below++
 		if next := t.Root.Children[i+1:]; len(next) > 0 && t.Root.Children[i].NewNode {
@@ -105,7 +104,7 @@ func (r *row) adopt(child *row) {
 }
 
 // waitRow returns the row of a wait of the root. Its details are those of the operation that blocked it.
-func (b *builder) waitRow(t *tree, w *bars.Wait) *row {
+func (b *builder) waitRow(t *tree, w *latency.WaitRow) *row {
 	r := b.row(b.v.Of(cmp.Or(w.Operation(), t.Root.m.Machine)), 1)
 	r.Node, r.What, r.Detail, r.Why = short(cmp.Or(w.Where(), r.Node)), clean(w.Label()), "", clean(w.Sentence())
 	r.NewNode, r.Took, r.Mark = r.Node != t.Root.Node, human.Duration(w.Took), markNone

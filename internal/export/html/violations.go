@@ -8,12 +8,10 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/summary"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -80,7 +78,7 @@ func spelledOut(text string) string {
 	return badMove.ReplaceAllString(text, "it went from $1 to $2")
 }
 
-// headlineOf is headlines.Of with violations spelled out.
+// headlineOf is narrate.HeadlineOf with violations spelled out.
 func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
 	h, _ := b.explained(m, nil)
 	return h
@@ -88,7 +86,7 @@ func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
 
 // explained is headlineOf with the explanation. path may be nil.
 func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
-	if h, why = headlines.Describe(b.v, m, path); strings.HasPrefix(h.Text, "A rule of raft is broken") {
+	if h, why = narrate.Describe(b.v, m, path); strings.HasPrefix(h.Text, "A rule of raft is broken") {
 		h.Text = spelledOut(h.Text)
 	}
 	return h, why
@@ -108,9 +106,9 @@ func (b *builder) violations(n *run) (all []finding) {
 		if len(r.involved) > 0 {
 			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the rule "+short(r.Rule)
 		}
-		switch lost := n.Last(incidents.LostWrites); {
+		switch lost := n.Last(health.LostWrites); {
 		case r.Rule == rules.AcknowledgedWrite && len(lost.Worst) > 0:
-			f.clause = summary.Of(b.v, lost).Clause
+			f.clause = health.TextOf(b.v, lost).Clause
 			f.pick, f.pickWhy = b.pick(lost, "")
 		case r.Rule == rules.Catalogue && f.pick != nil && badMove.MatchString(r.Sentence):
 			if text = strings.Replace(text, "it went", on(f.pick)+" went", 1); strings.Contains(r.Sentence, catalog.Applied+" > "+catalog.Truncated) {

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/hunt/shrink"
@@ -27,20 +27,20 @@ type bug struct {
 
 // sighting is a class with the first seed that showed it.
 type sighting struct {
-	finding.Class
+	knownbugs.Class
 	Seed uint64 `json:"seed"`
 }
 
 // specimen is a scenario that shows a bug.
 type specimen struct {
-	Seed     uint64        `json:"seed"`
-	Trial    int           `json:"trial"`
-	Class    finding.Class `json:"class"`
-	Sentence string        `json:"sentence"`
-	Stage    search.Stage  `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
-	Original int           `json:"original"` // commands before shrinking
-	Commands int           `json:"commands"`
-	Long     bool          `json:"long,omitempty"` // it is shrunk, but has over 1.5 times the commands that a person needs
+	Seed     uint64          `json:"seed"`
+	Trial    int             `json:"trial"`
+	Class    knownbugs.Class `json:"class"`
+	Sentence string          `json:"sentence"`
+	Stage    search.Stage    `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
+	Original int             `json:"original"` // commands before shrinking
+	Commands int             `json:"commands"`
+	Long     bool            `json:"long,omitempty"` // it is shrunk, but has over 1.5 times the commands that a person needs
 
 	text string // now
 }
@@ -58,7 +58,7 @@ var (
 )
 
 // namesOf returns the names of the bugs that a class belongs to.
-func namesOf(c finding.Class) []string {
+func namesOf(c knownbugs.Class) []string {
 	if !c.New() {
 		return c.Findings
 	}

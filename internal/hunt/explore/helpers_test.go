@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/replay/rules"
@@ -28,40 +28,40 @@ const (
 )
 
 var (
-	newClass   = finding.Class{Rule: "log-matching", Place: "raft.go, appendEntries"}
-	knownClass = finding.Class{Rule: "election-safety", Findings: []string{"torn-vote"}}
-	mixedClass = finding.Class{Rule: "durable-log", Findings: []string{"torn-vote", "wrong-commit"}}
-	deathClass = finding.Class{Rule: finding.ProcessRule}
+	newClass   = knownbugs.Class{Rule: "log-matching", Place: "raft.go, appendEntries"}
+	knownClass = knownbugs.Class{Rule: "election-safety", Findings: []string{"torn-vote"}}
+	mixedClass = knownbugs.Class{Rule: "durable-log", Findings: []string{"torn-vote", "wrong-commit"}}
+	deathClass = knownbugs.Class{Rule: knownbugs.ProcessRule}
 )
 
 // model returns tools whose results depend only on the seed, but which take a random time.
 func model() tools {
 	return tools{
 		seedLength: modelSeed,
-		run: trials(func(seed uint64, number int) (classes []finding.Class, commands int) {
+		run: trials(func(seed uint64, number int) (classes []knownbugs.Class, commands int) {
 			rnd := rand.New(rand.NewPCG(seed, uint64(number)))
-			for _, c := range []finding.Class{newClass, knownClass, mixedClass} {
+			for _, c := range []knownbugs.Class{newClass, knownClass, mixedClass} {
 				if rnd.IntN(8) == 0 {
 					classes = append(classes, c)
 				}
 			}
 			return classes, 10 + rnd.IntN(50)
 		}),
-		shrink: func(ctx context.Context, text string, class finding.Class, opt shrink.Options) (shrink.Result, error) {
+		shrink: func(ctx context.Context, text string, class knownbugs.Class, opt shrink.Options) (shrink.Result, error) {
 			n := strings.Count(text, "step\n")
 			opt.Progress(shrink.Step{Scenario: "# shorter\n" + scenarioOf(n-1), Commands: n - 1})
-			d := finding.Diagnosis{Class: class, Violation: rules.Violation{Sentence: "short"}}
+			d := knownbugs.Diagnosis{Class: class, Violation: rules.Violation{Sentence: "short"}}
 			if err := sleep(ctx, rand.N(time.Minute)); err != nil {
 				return shrink.Result{}, err
 			}
 			return shrink.Result{Scenario: "# short\n" + scenarioOf(n/2), Diagnosis: d, Before: n, After: n / 2}, nil
 		},
-		bundled: func(context.Context, finding.Class) (int, error) { return 8, nil },
+		bundled: func(context.Context, knownbugs.Class) (int, error) { return 8, nil },
 	}
 }
 
 // trials returns a model of random.Run, in which each trial shows what found says.
-func trials(found func(seed uint64, number int) (classes []finding.Class, commands int)) func(context.Context, uint64, time.Duration, random.Options, func(random.Trial)) error {
+func trials(found func(seed uint64, number int) (classes []knownbugs.Class, commands int)) func(context.Context, uint64, time.Duration, random.Options, func(random.Trial)) error {
 	return func(ctx context.Context, seed uint64, length time.Duration, _ random.Options, each func(random.Trial)) error {
 		for number := 1; length > 0; number++ {
 			if err := sleep(ctx, rand.N(4*time.Second)); err != nil {
@@ -70,7 +70,7 @@ func trials(found func(seed uint64, number int) (classes []finding.Class, comman
 			t := random.Trial{Number: number, Virtual: modelSeed / modelTrials, Events: int(seed) + number, Coverage: cell(int(seed)*modelTrials + number)}
 			classes, commands := found(seed, number)
 			for _, c := range classes {
-				t.Found = append(t.Found, finding.Diagnosis{Class: c, Violation: rules.Violation{Sentence: "long"}})
+				t.Found = append(t.Found, knownbugs.Diagnosis{Class: c, Violation: rules.Violation{Sentence: "long"}})
 				t.Scenario = scenarioOf(commands)
 			}
 			each(t)
@@ -80,7 +80,7 @@ func trials(found func(seed uint64, number int) (classes []finding.Class, comman
 	}
 }
 
-func unshrinkable(context.Context, string, finding.Class, shrink.Options) (shrink.Result, error) {
+func unshrinkable(context.Context, string, knownbugs.Class, shrink.Options) (shrink.Result, error) {
 	return shrink.Result{}, shrink.ErrNotBroken
 }
 

@@ -14,7 +14,7 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/search"
 )
@@ -118,7 +118,7 @@ func (st *state) isValid(p *part) bool {
 var validName = regexp.MustCompile(`^[a-z][\w-]{0,150}$`)
 
 func (b *bug) isValid() bool {
-	belongs := func(c finding.Class) bool {
+	belongs := func(c knownbugs.Class) bool {
 		return isClean(c.String()) && c.New() == b.isNew() && slices.Contains(namesOf(c), b.Name)
 	}
 	for _, s := range b.Classes {

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
@@ -39,8 +39,8 @@ type Search struct {
 type tools struct {
 	seedLength time.Duration
 	run        func(ctx context.Context, seed uint64, length time.Duration, opt random.Options, each func(random.Trial)) error
-	shrink     func(ctx context.Context, text string, class finding.Class, opt shrink.Options) (shrink.Result, error)
-	bundled    func(ctx context.Context, class finding.Class) (int, error)
+	shrink     func(ctx context.Context, text string, class knownbugs.Class, opt shrink.Options) (shrink.Result, error)
+	bundled    func(ctx context.Context, class knownbugs.Class) (int, error)
 }
 
 // Open starts a search in a folder, or continues the one that is there. The folder stays locked

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/hunt/shrink"
@@ -123,11 +123,11 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		opt, with := seeds(t, 2, 1), model()
 		opt.SkipKnown = true
-		with.run = trials(func(uint64, int) ([]finding.Class, int) { return []finding.Class{knownClass, newClass}, 20 })
+		with.run = trials(func(uint64, int) ([]knownbugs.Class, int) { return []knownbugs.Class{knownClass, newClass}, 20 })
 		var s *Search
 		var seen []string
 		inner := with.shrink
-		with.shrink = func(ctx context.Context, text string, class finding.Class, o shrink.Options) (shrink.Result, error) {
+		with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
 			result, err := inner(ctx, text, class, o)
 			p := s.Progress()
 			f := p.Found[0]
@@ -155,9 +155,9 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 func TestStopKeepsWhatIsShrunk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		opt, with := seeds(t, 1, 1), model()
-		with.run = trials(func(uint64, int) ([]finding.Class, int) { return []finding.Class{newClass}, 12 })
+		with.run = trials(func(uint64, int) ([]knownbugs.Class, int) { return []knownbugs.Class{newClass}, 12 })
 		slow := with
-		slow.shrink = func(ctx context.Context, _ string, _ finding.Class, _ shrink.Options) (shrink.Result, error) {
+		slow.shrink = func(ctx context.Context, _ string, _ knownbugs.Class, _ shrink.Options) (shrink.Result, error) {
 			<-ctx.Done()
 			return shrink.Result{Scenario: "# so far\n" + scenarioOf(8), After: 8}, ctx.Err()
 		}
@@ -175,12 +175,12 @@ func TestFileShowsTheDamage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		opt, with := seeds(t, 5, 1), model()
 		opt.SkipKnown = true
-		with.run = trials(func(seed uint64, _ int) ([]finding.Class, int) {
-			class := finding.Class{Rule: "cached-last-entry", Findings: []string{"leader-overwrites"}}
+		with.run = trials(func(seed uint64, _ int) ([]knownbugs.Class, int) {
+			class := knownbugs.Class{Rule: "cached-last-entry", Findings: []string{"leader-overwrites"}}
 			if seed == 11 {
 				class.Rule = "leader-append-only"
 			}
-			return []finding.Class{class}, int(seed)
+			return []knownbugs.Class{class}, int(seed)
 		})
 		text, _ := os.ReadFile(finish(t, opt, with).Known[0].File)
 		for _, want := range []string{"# The rule leader-append-only is broken: long.", "raftscope bug leader-overwrites", "raftscope shrink FILE"} {
@@ -205,16 +205,16 @@ func TestWhichKnownScenariosAreShrunk(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			opt, with := seeds(t, 4, 1), model()
-			with.run = trials(func(seed uint64, number int) ([]finding.Class, int) {
+			with.run = trials(func(seed uint64, number int) ([]knownbugs.Class, int) {
 				class := knownClass
 				if int(seed-7) < tt.mixed {
 					class = mixedClass
 				}
-				return []finding.Class{class}, tt.commands[seed-7] - number + 1
+				return []knownbugs.Class{class}, tt.commands[seed-7] - number + 1
 			})
 			var shrunk []int
 			inner := with.shrink
-			with.shrink = func(ctx context.Context, text string, class finding.Class, o shrink.Options) (shrink.Result, error) {
+			with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
 				if class.Equal(knownClass) {
 					shrunk = append(shrunk, strings.Count(text, "\n"))
 				}
@@ -231,8 +231,8 @@ func TestWhichKnownScenariosAreShrunk(t *testing.T) {
 func TestKnownDoesNotStarveTheSearch(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.run = trials(func(seed uint64, number int) ([]finding.Class, int) {
-			return []finding.Class{{Rule: "r", Findings: []string{fmt.Sprint("finding", seed, "-", number)}}}, 10
+		with.run = trials(func(seed uint64, number int) ([]knownbugs.Class, int) {
+			return []knownbugs.Class{{Rule: "r", Findings: []string{fmt.Sprint("finding", seed, "-", number)}}}, 10
 		})
 		// A seed takes 10 s, and leaves 150 s of shrinking.
 		if sum, _ := try(t, seeds(t, 0, 1), with, 5*time.Minute); sum.Seeds < 7 || sum.Seeds > 24 {
@@ -255,7 +255,7 @@ func TestScenarioThatDoesNotShowItAgain(t *testing.T) {
 func TestKilledShrinkingIsRepeated(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with, calls := model(), 0
-		with.shrink = func(ctx context.Context, text string, class finding.Class, o shrink.Options) (shrink.Result, error) {
+		with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
 			if calls++; calls%2 == 1 {
 				return shrink.Result{}, engine.ErrDied
 			}
@@ -270,7 +270,7 @@ func TestKilledShrinkingIsRepeated(t *testing.T) {
 func TestPanicIsAnError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.bundled = func(context.Context, finding.Class) (int, error) { panic("oops") }
+		with.bundled = func(context.Context, knownbugs.Class) (int, error) { panic("oops") }
 		_, err := try(t, seeds(t, 12, 3), with, time.Hour)
 		wantError(t, err, "bug in raftscope: panic: oops")
 	})
@@ -289,12 +289,12 @@ func TestDeathsAreRepeated(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			with, pass := model(), 0
-			with.run = trials(func(_ uint64, number int) ([]finding.Class, int) {
+			with.run = trials(func(_ uint64, number int) ([]knownbugs.Class, int) {
 				if number == 1 {
 					pass++
 				}
 				if tt.dies(pass, number) {
-					return []finding.Class{deathClass}, 4
+					return []knownbugs.Class{deathClass}, 4
 				}
 				return nil, 0
 			})
@@ -314,7 +314,7 @@ func TestTroubleOfTheHost(t *testing.T) {
 		running.run = func(context.Context, uint64, time.Duration, random.Options, func(random.Trial)) error {
 			return engine.ErrHost
 		}
-		shrinking.shrink = func(context.Context, string, finding.Class, shrink.Options) (shrink.Result, error) {
+		shrinking.shrink = func(context.Context, string, knownbugs.Class, shrink.Options) (shrink.Result, error) {
 			return shrink.Result{}, engine.ErrHost
 		}
 		for _, with := range []tools{running, shrinking} {
@@ -385,7 +385,7 @@ func TestDigest(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
-	for want, class := range map[string]finding.Class{
+	for want, class := range map[string]knownbugs.Class{
 		"new-log-matching-in-raft-appendEntries": newClass,
 		"new-process":                            deathClass,
 		"new-r-in-raft-Raft-run-":                {Rule: "r", Place: "../raft.go, (*Raft).run"},

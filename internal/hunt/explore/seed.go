@@ -9,7 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
 )
@@ -44,7 +44,7 @@ func (w *worker) explore(ctx context.Context, run *seedRun) error {
 	for {
 		pass, stop := context.WithCancelCause(ctx)
 		err := w.tools.run(pass, run.seed, w.state.SeedLength, w.random, func(t random.Trial) {
-			died := slices.ContainsFunc(t.Found, func(d finding.Diagnosis) bool { return d.Class.Rule == finding.ProcessRule && !d.Class.InApp() })
+			died := slices.ContainsFunc(t.Found, func(d knownbugs.Diagnosis) bool { return d.Class.Rule == knownbugs.ProcessRule && !d.Class.InApp() })
 			before := suspects[t.Number]
 			suspects[t.Number] = died
 			if before && !died {

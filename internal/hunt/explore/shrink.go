@@ -12,7 +12,7 @@ import (
 
 	"raftscope"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/hunt/shrink"
@@ -110,7 +110,7 @@ func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (r
 func isLost(err error) bool { return errors.Is(err, shrink.ErrNotBroken) || isDeath(err) }
 
 // bundledLength returns how many commands the scenario that ships with a class's finding needs, or 0 if that is unknown.
-func bundledLength(ctx context.Context, class finding.Class) (int, error) {
+func bundledLength(ctx context.Context, class knownbugs.Class) (int, error) {
 	name := class.Findings[0]
 	text, err := fs.ReadFile(raftscope.Scenarios, name+".txt")
 	if err != nil {
@@ -122,7 +122,7 @@ func bundledLength(ctx context.Context, class finding.Class) (int, error) {
 	}
 	n, err := shrink.Count(ctx, file, class)
 	if errors.Is(err, shrink.ErrNotBroken) { // it breaks other rules, so take its first violation
-		n, err = shrink.Count(ctx, file, finding.Class{})
+		n, err = shrink.Count(ctx, file, knownbugs.Class{})
 	}
 	if errors.Is(err, shrink.ErrNotBroken) { // another release of raft may not have the bug in this form
 		return 0, nil

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/search"
 )
 
@@ -53,7 +53,7 @@ type Bug struct {
 
 // Class is a class of violations, and how often it was seen.
 type Class struct {
-	finding.Class
+	knownbugs.Class
 	Count int    `json:"count"`
 	Seed  uint64 `json:"seed"`
 }

@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/mutant"
@@ -136,7 +136,7 @@ func untilNew(t *testing.T) string {
 			printTrial(t, seed, r, Options{})
 			before := changed
 			trials, changed = trials+1, tally()
-			switch i := slices.IndexFunc(r.Found, func(d finding.Diagnosis) bool { return d.Class.New() }); {
+			switch i := slices.IndexFunc(r.Found, func(d knownbugs.Diagnosis) bool { return d.Class.New() }); {
 			case processorTime() >= *budget:
 				stop()
 			case i >= 0:
@@ -186,7 +186,7 @@ func onlyWithMutant(t *testing.T, name string, trials []Trial) map[string]int {
 		}
 		first := r.Found[0]
 		v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{Whole: true})
-		if err != nil || !slices.Contains(classes(finding.Diagnose(v.Kept.View())), first.Class.String()) {
+		if err != nil || !slices.Contains(classes(knownbugs.Diagnose(v.Kept.View())), first.Class.String()) {
 			bugs[first.Class.Findings[0]]++
 			keep(t, name+"-"+first.Class.String(), "# "+first.Violation.String()+"\n"+r.Scenario)
 		}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/replay"
 )
 
@@ -20,8 +20,8 @@ type Trial struct {
 	Virtual  time.Duration // without long outages
 	Events   int
 	Coverage Coverage
-	Found    []finding.Diagnosis // the first violation of each class
-	Scenario string              // runs on its own and gives the same violations; see Options.Scenarios
+	Found    []knownbugs.Diagnosis // the first violation of each class
+	Scenario string                // runs on its own and gives the same violations; see Options.Scenarios
 
 	Run *replay.Timeline // only with Options.Runs
 }
@@ -62,7 +62,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 			return err
 		}
 		result.Number = number
-		unproven = unproven && !changesState(t.view()) && !slices.ContainsFunc(result.Found, func(d finding.Diagnosis) bool { return d.Class.InApp() })
+		unproven = unproven && !changesState(t.view()) && !slices.ContainsFunc(result.Found, func(d knownbugs.Diagnosis) bool { return d.Class.InApp() })
 		each(result)
 		length -= max(result.Virtual, time.Second) // a cluster may die at once
 	}

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/race"
@@ -111,13 +111,13 @@ func TestScriptRepeatsTrial(t *testing.T) {
 			t.Fatal(err)
 		}
 		again := replayed(t, tr.scenario())
-		if !slices.Equal(moves(again), moves(tr.view())) || !slices.Equal(classes(finding.Diagnose(again)), classes(r.Found)) {
+		if !slices.Equal(moves(again), moves(tr.view())) || !slices.Equal(classes(knownbugs.Diagnose(again)), classes(r.Found)) {
 			t.Errorf("seed %d gave another run:\n%s", seed, tr.scenario())
 		}
 	}
 }
 
-func classes(found []finding.Diagnosis) (all []string) {
+func classes(found []knownbugs.Diagnosis) (all []string) {
 	for _, d := range found {
 		all = append(all, d.Class.String())
 	}
@@ -157,7 +157,7 @@ func TestFindsConsequence(t *testing.T) {
 	if !slices.Equal(broken, []string{rules.CachedLastEntry, rules.FollowerCatchesUp}) {
 		t.Errorf("got %v from\n%s", broken, r.Scenario)
 	}
-	if again := finding.Diagnose(replayed(t, r.Scenario)); !slices.Equal(classes(again), classes(r.Found)) {
+	if again := knownbugs.Diagnose(replayed(t, r.Scenario)); !slices.Equal(classes(again), classes(r.Found)) {
 		t.Errorf("the scenario gives %v, the trial %v", classes(again), classes(r.Found))
 	}
 }
@@ -179,7 +179,7 @@ func TestLeavesLoopEarly(t *testing.T) {
 	if !tr.looping || r.Virtual > 10*time.Second || len(r.Found) != 1 || r.Found[0].Class.Rule != rules.FollowerCatchesUp {
 		t.Errorf("got %v after %s from\n%s", classes(r.Found), r.Virtual, tr.scenario())
 	}
-	if again := replayed(t, tr.scenario()); !slices.Equal(moves(again), moves(tr.view())) || !slices.Equal(classes(finding.Diagnose(again)), classes(r.Found)) {
+	if again := replayed(t, tr.scenario()); !slices.Equal(moves(again), moves(tr.view())) || !slices.Equal(classes(knownbugs.Diagnose(again)), classes(r.Found)) {
 		t.Errorf("the scenario gives another run:\n%s", tr.scenario())
 	}
 }
@@ -198,7 +198,7 @@ func TestNoFalseAlarms(t *testing.T) {
 
 func TestReportsDeadProcess(t *testing.T) {
 	tr, r := scripted(t, "", func(tr *trial) { tr.session.Kill() })
-	if !errors.Is(tr.err, engine.ErrDied) || len(r.Found) != 1 || r.Found[0].Class.Rule != finding.ProcessRule || r.Scenario == "" {
+	if !errors.Is(tr.err, engine.ErrDied) || len(r.Found) != 1 || r.Found[0].Class.Rule != knownbugs.ProcessRule || r.Scenario == "" {
 		t.Errorf("got %v after %v", r.Found, tr.err)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
@@ -90,11 +90,11 @@ func (t *trial) run() (Trial, error) {
 
 func (t *trial) result() Trial {
 	v := t.view()
-	r := Trial{Virtual: t.now() - t.down, Events: v.Events(), Coverage: coverageOf(v), Found: finding.Diagnose(v)}
+	r := Trial{Virtual: t.now() - t.down, Events: v.Events(), Coverage: coverageOf(v), Found: knownbugs.Diagnose(v)}
 	if t.opt.Runs {
 		r.Run = v.Timeline()
 	}
-	follows := t.opt.app != nil && slices.ContainsFunc(r.Found, func(d finding.Diagnosis) bool { return IsDamage(d.Class.Rule) })
+	follows := t.opt.app != nil && slices.ContainsFunc(r.Found, func(d knownbugs.Diagnosis) bool { return IsDamage(d.Class.Rule) })
 	if t.err != nil && !errors.Is(t.err, errDamaged) && !follows {
 		r.Found = append(r.Found, scenario.Death(t.session, t.err))
 	}

@@ -2,7 +2,7 @@
 //
 //	result, err := shrink.Shrink(ctx, text, diagnosis.Class, shrink.Options{})
 //
-// It edits the best scenario so far, runs the candidate, and keeps it if finding.Diagnose still
+// It edits the best scenario so far, runs the candidate, and keeps it if knownbugs.Diagnose still
 // reports the class. The same input always gives the same result.
 //
 // Raft's timeouts are random, so almost any edit changes who wins the next election. A candidate is

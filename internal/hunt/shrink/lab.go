@@ -13,8 +13,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
@@ -38,17 +38,17 @@ const (
 
 // lab runs scripts, and says whether they show the class.
 type lab struct {
-	base    string        // the folder in which relative paths begin
-	class   finding.Class // zero: any, until the first run has shown one
-	death   string        // for finding.ProcessRule: how the process must die, see manner
-	ofWrite bool          // a new violation must be about a lost write, not just a no-op, since the first one was
-	failure string        // of the first command that failed in the last run
-	excused bool          // a run has broken rules, but not through raft's fault
+	base    string          // the folder in which relative paths begin
+	class   knownbugs.Class // zero: any, until the first run has shown one
+	death   string          // for knownbugs.ProcessRule: how the process must die, see manner
+	ofWrite bool            // a new violation must be about a lost write, not just a no-op, since the first one was
+	failure string          // of the first command that failed in the last run
+	excused bool            // a run has broken rules, but not through raft's fault
 	runs    int
 	spent   Work
 }
 
-func newLab(file *grammar.File, class finding.Class) *lab {
+func newLab(file *grammar.File, class knownbugs.Class) *lab {
 	return &lab{base: filepath.Dir(file.Name), class: class}
 }
 
@@ -73,7 +73,7 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 		}
 		return nil, fmt.Errorf("%w: %s %s", ErrNotBroken, file.Name, why)
 	}
-	if l.class = o.diagnosis.Class; l.class.Rule == finding.ProcessRule {
+	if l.class = o.diagnosis.Class; l.class.Rule == knownbugs.ProcessRule {
 		l.death = manner(o.diagnosis.Violation.Sentence)
 	}
 	l.ofWrite = l.class.New() && losesWrite(o.view, o.diagnosis.Violation)
@@ -113,14 +113,14 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 }
 
 // diagnose returns the violation of the class in a run, if there is one.
-func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
+func (l *lab) diagnose(v replay.View) (d knownbugs.Diagnosis, ok bool) {
 	verdict := history.CheckRun(context.Background(), v)
-	all := finding.Explain(v, verdict)
+	all := knownbugs.Explain(v, verdict)
 	l.excused = len(all) == 0 && (v.CountBroken("") > 0 || !verdict.OK())
-	if l.class.Rule == "" && slices.ContainsFunc(all, func(d finding.Diagnosis) bool { return !d.Class.NearMiss }) {
-		all = slices.DeleteFunc(all, func(d finding.Diagnosis) bool { return d.Class.NearMiss }) // keep the damage
+	if l.class.Rule == "" && slices.ContainsFunc(all, func(d knownbugs.Diagnosis) bool { return !d.Class.NearMiss }) {
+		all = slices.DeleteFunc(all, func(d knownbugs.Diagnosis) bool { return d.Class.NearMiss }) // keep the damage
 	}
-	i := slices.IndexFunc(all, func(d finding.Diagnosis) bool { return l.class.Rule == "" || d.Class.Equal(l.class) })
+	i := slices.IndexFunc(all, func(d knownbugs.Diagnosis) bool { return l.class.Rule == "" || d.Class.Equal(l.class) })
 	if i < 0 || l.ofWrite && !losesWrite(v, all[i].Violation) {
 		return d, false
 	}
@@ -129,7 +129,7 @@ func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
 
 // wantsDeath reports whether a process that has died for a reason shows the class.
 func (l *lab) wantsDeath(reason string) bool {
-	wanted := l.class.Rule == "" || l.class.Rule == finding.ProcessRule
+	wanted := l.class.Rule == "" || l.class.Rule == knownbugs.ProcessRule
 	return wanted && (l.death == "" || l.death == manner(reason))
 }
 
@@ -152,7 +152,7 @@ func (l *lab) check(ctx context.Context, text, name string) error {
 	switch {
 	case v.Kept == nil || errors.Is(err, engine.ErrHost):
 		return err
-	case l.class.Rule == finding.ProcessRule && fatal(err):
+	case l.class.Rule == knownbugs.ProcessRule && fatal(err):
 		return nil
 	}
 	if _, ok := l.diagnose(v.Kept.View()); !ok || err != nil || !v.OK() {

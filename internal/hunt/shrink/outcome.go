@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -16,7 +16,7 @@ import (
 // outcome is a run that shows the class. Its script has the commands that really ran.
 type outcome struct {
 	script
-	diagnosis finding.Diagnosis
+	diagnosis knownbugs.Diagnosis
 	view      replay.View // at the end of the script
 	given     int         // commands of the candidate up to the violation, see Count
 	rewritten bool        // a command timed out, or waited longer than the candidate said
@@ -28,7 +28,7 @@ func (r *runner) outcome() *outcome {
 	t, v := r.session.Timeline(), r.diagnosis.Violation
 	events, until := shown(t, v)
 	early := t.At(t.EndOfInstant(events - 1)).Later(v.At)
-	if _, ok := r.lab.diagnose(early); ok && v.Rule != finding.ProcessRule {
+	if _, ok := r.lab.diagnose(early); ok && v.Rule != knownbugs.ProcessRule {
 		o.view = early
 	} else { // the cause only became clear later
 		events, until = t.Events(), nil
@@ -38,7 +38,7 @@ func (r *runner) outcome() *outcome {
 	o.cluster, o.end, o.events = r.plan.cluster, time.Duration(o.view.Now()), events
 	o.uptime = r.uptime()
 	o.steps = slices.DeleteFunc(slices.Clone(r.done), func(st step) bool { return st.from >= events })
-	if v.Rule == finding.ProcessRule {
+	if v.Rule == knownbugs.ProcessRule {
 		return o // nobody knows when the process died, so the last command stays as it is
 	}
 	for n := len(o.steps); n > 0 && o.steps[n-1].waits(); n-- {
@@ -64,7 +64,7 @@ func shown(t *replay.Timeline, v rules.Violation) (events int, until cond.Cond) 
 			return sort.Search(t.Events(), broken), violations(v.Rule, n)
 		}
 	}
-	if v.Rule == finding.PanicRule && len(v.Nodes) > 0 {
+	if v.Rule == knownbugs.PanicRule && len(v.Nodes) > 0 {
 		until = cond.NodeState{Node: v.Nodes[0], Role: catalog.Crashed}
 	}
 	return t.AtTime(v.At).Events(), until

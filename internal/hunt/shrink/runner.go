@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/script/scenario"
@@ -42,7 +42,7 @@ type runner struct {
 	broken    int    // violations that have been diagnosed
 	err       error  // why the cluster has ended
 
-	diagnosis finding.Diagnosis
+	diagnosis knownbugs.Diagnosis
 	found     bool
 }
 

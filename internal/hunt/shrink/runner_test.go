@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 )
@@ -13,7 +13,7 @@ import (
 func started(t *testing.T, text string) (*lab, *outcome) {
 	t.Helper()
 	file := parse(t, "scenario", text)
-	l := newLab(file, finding.Class{})
+	l := newLab(file, knownbugs.Class{})
 	o, err := l.first(t.Context(), file)
 	if err != nil {
 		t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -41,9 +41,9 @@ type Step struct {
 type Result struct {
 	// Scenario has comments and expects its violations. It has been run once more, to check it.
 	Scenario      string
-	Diagnosis     finding.Diagnosis // of that run
-	Run           *replay.Timeline  // that run
-	Before, After int               // commands, see Count
+	Diagnosis     knownbugs.Diagnosis // of that run
+	Run           *replay.Timeline    // that run
+	Before, After int                 // commands, see Count
 	Runs          int
 }
 
@@ -52,7 +52,7 @@ type Result struct {
 //
 // When ctx ends, Shrink returns the context's error together with the best result so far. That result
 // is empty if the first run had not finished.
-func Shrink(ctx context.Context, scenario string, class finding.Class, opt Options) (Result, error) {
+func Shrink(ctx context.Context, scenario string, class knownbugs.Class, opt Options) (Result, error) {
 	opt.Name = cmp.Or(opt.Name, "scenario")
 	file, err := grammar.ParseFile(opt.Name, strings.NewReader(scenario))
 	if err != nil {
@@ -78,7 +78,7 @@ func Shrink(ctx context.Context, scenario string, class finding.Class, opt Optio
 
 // Count runs a scenario and counts its commands up to the one during which the class shows. It
 // includes cluster, and leaves out print, expect and note. Class and errors are as for Shrink.
-func Count(ctx context.Context, file *grammar.File, class finding.Class) (int, error) {
+func Count(ctx context.Context, file *grammar.File, class knownbugs.Class) (int, error) {
 	first, err := newLab(file, class).first(ctx, file)
 	if err != nil {
 		return 0, err

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/golden"
@@ -54,7 +54,7 @@ func runsAlone(t *testing.T, name string, r Result) {
 func TestShrink(t *testing.T) {
 	tier.FullOnly(t)
 	var sizes []int
-	r, err := Shrink(t.Context(), read(t, "testdata/noisy.txt"), finding.Class{}, Options{
+	r, err := Shrink(t.Context(), read(t, "testdata/noisy.txt"), knownbugs.Class{}, Options{
 		Budget:   DefaultBudget / 12,
 		Progress: func(s Step) { sizes = append(sizes, s.Commands) },
 	})
@@ -79,8 +79,8 @@ func TestKeepsTheClass(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all := finding.Diagnose(v.Kept.View())
-	class := all[slices.IndexFunc(all, func(d finding.Diagnosis) bool { return d.Class.Rule == rules.ElectionSafety })].Class
+	all := knownbugs.Diagnose(v.Kept.View())
+	class := all[slices.IndexFunc(all, func(d knownbugs.Diagnosis) bool { return d.Class.Rule == rules.ElectionSafety })].Class
 	r, err := Shrink(t.Context(), text, class, Options{Budget: DefaultBudget / 100})
 	if err != nil || !r.Diagnosis.Class.Equal(class) || r.After >= r.Before {
 		t.Fatalf("got %s with %d of %d commands (%v), want %s", r.Diagnosis.Class, r.After, r.Before, err, class)
@@ -90,8 +90,8 @@ func TestKeepsTheClass(t *testing.T) {
 
 // A stale read breaks none of the rules, so only its own expectation lets the result end with status 0.
 func TestExpectsAStaleRead(t *testing.T) {
-	r, err := Shrink(t.Context(), read(t, findings+"late-answer.txt"), finding.Class{}, Options{Budget: DefaultBudget / 100})
-	if err != nil || r.Diagnosis.Class.Rule != finding.HistoryRule || !strings.HasSuffix(r.Scenario, "\nexpect violation linearizability\n") {
+	r, err := Shrink(t.Context(), read(t, findings+"late-answer.txt"), knownbugs.Class{}, Options{Budget: DefaultBudget / 100})
+	if err != nil || r.Diagnosis.Class.Rule != knownbugs.HistoryRule || !strings.HasSuffix(r.Scenario, "\nexpect violation linearizability\n") {
 		t.Fatalf("got %s (%v):\n%s", r.Diagnosis.Class, err, r.Scenario)
 	}
 	runsAlone(t, "result", r)
@@ -107,7 +107,7 @@ advance 2s
 hold disk n2
 write n2 set x 2
 run until violation write-commits timeout=1m
-`, finding.Class{}, Options{Budget: 1})
+`, knownbugs.Class{}, Options{Budget: 1})
 	text := strings.ReplaceAll(r.Scenario, "\n# ", " ")
 	for _, want := range []string{"n2 takes a snapshot.", "Raft takes snapshots on its own.", "disk hangs. Clients write to"} {
 		if !strings.Contains(text, want) || strings.Contains(text, "n1 takes a snapshot") {
@@ -120,7 +120,7 @@ func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var sizes []int
-	r, err := Shrink(ctx, read(t, findings+"stuck-follower.txt"), finding.Class{}, Options{Progress: func(s Step) {
+	r, err := Shrink(ctx, read(t, findings+"stuck-follower.txt"), knownbugs.Class{}, Options{Progress: func(s Step) {
 		if sizes = append(sizes, s.Commands); len(sizes) == 2 {
 			cancel()
 		}
@@ -132,16 +132,16 @@ func TestInterrupted(t *testing.T) {
 }
 
 func TestNothingToShrink(t *testing.T) {
-	other := finding.Class{Rule: rules.OneVote}
+	other := knownbugs.Class{Rule: rules.OneVote}
 	for _, c := range []struct {
 		text  string
-		class finding.Class
+		class knownbugs.Class
 		want  string
 	}{
-		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", finding.Class{},
+		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", knownbugs.Class{},
 			"nothing to shrink: scenario shows no bug in raft. To see what breaks its rules, run it"},
-		{"run until leader", finding.Class{}, "nothing to shrink: scenario breaks no rule"},
-		{"write leader set x 1", finding.Class{}, "nothing to shrink: scenario breaks no rule. Line 1 failed: " + grammar.NoLeader},
+		{"run until leader", knownbugs.Class{}, "nothing to shrink: scenario breaks no rule"},
+		{"write leader set x 1", knownbugs.Class{}, "nothing to shrink: scenario breaks no rule. Line 1 failed: " + grammar.NoLeader},
 		{read(t, findings+"stuck-follower.txt"), other, "nothing to shrink: scenario does not show one-vote"},
 	} {
 		if _, err := Shrink(t.Context(), c.text, c.class, Options{}); !errors.Is(err, ErrNotBroken) || err.Error() != c.want {
@@ -159,7 +159,7 @@ fail append all after count=1
 write leader set x 1 wait
 `
 	dir := t.TempDir()
-	r, err := Shrink(t.Context(), text, finding.Class{}, Options{Name: repo.Root + "/testdata/stores/long.txt", Dir: dir, Budget: 1})
+	r, err := Shrink(t.Context(), text, knownbugs.Class{}, Options{Name: repo.Root + "/testdata/stores/long.txt", Dir: dir, Budget: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -22,7 +22,7 @@ import (
 const sentencesMax = 12
 
 // explanation returns the title for a class, and paragraphs about its cause.
-func explanation(class finding.Class) (title string, why []string) {
+func explanation(class knownbugs.Class) (title string, why []string) {
 	ofRule := "A run that breaks " + class.Rule
 	switch {
 	case class.NearMiss:
@@ -30,14 +30,14 @@ func explanation(class finding.Class) (title string, why []string) {
 	case class.InApp():
 		return ofRule, []string{class.Blame()}
 	case class.New():
-		text := "No known bug explains this. " + finding.Advice(source.RaftRelease())
+		text := "No known bug explains this. " + knownbugs.Advice(source.RaftRelease())
 		if class.Place != "" {
 			text += " To look for the cause in raft, begin at " + class.Place + "."
 		}
 		return ofRule, []string{text}
 	}
 	for _, name := range class.Findings {
-		f, _ := finding.Named(name)
+		f, _ := knownbugs.Named(name)
 		title = cmp.Or(title, f.Title)
 		why = append(why, fmt.Sprintf("The known bug %s explains this. %s", name, strings.ReplaceAll(f.Cause, "`", "")), "To learn more, type: raftscope bug "+name)
 	}

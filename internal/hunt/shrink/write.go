@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 )
@@ -41,12 +41,12 @@ func write(o *outcome, base, dir string) (string, error) {
 }
 
 // Unshrunk returns the first comment for a scenario that is still as it was found. sentence is its violation's.
-func Unshrunk(class finding.Class, sentence string) string {
+func Unshrunk(class knownbugs.Class, sentence string) string {
 	return head(class, "The rule "+broken(class.Rule, sentence), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
 }
 
 // head returns the first comment: a title, the paragraphs that say what happens, and why it does.
-func head(class finding.Class, what ...string) string {
+func head(class knownbugs.Class, what ...string) string {
 	var b strings.Builder
 	title, why := explanation(class)
 	comment(&b, title)

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 )
 
@@ -17,7 +17,7 @@ const bugSeedMax = 100
 
 // Bug is a known bug with the scenario that shows it.
 type Bug struct {
-	finding.Finding
+	knownbugs.Finding
 	File *grammar.File
 }
 
@@ -32,7 +32,7 @@ type Sighting struct {
 
 // Unexplained is a class of violations that no known bug explains, and the first seed that has it.
 type Unexplained struct {
-	Class finding.Class
+	Class knownbugs.Class
 	Seed  uint64
 }
 
@@ -75,7 +75,7 @@ func (b Bug) search(ctx context.Context, own trial, ran func()) (Sighting, error
 }
 
 // Stage looks for a seed with which the scenario runs as it is written up to the exhibit's damage, and shows the bug.
-func (b Bug) Stage(ctx context.Context, e finding.Exhibit) (s Sighting, step finding.Step, err error) {
+func (b Bug) Stage(ctx context.Context, e knownbugs.Exhibit) (s Sighting, step knownbugs.Step, err error) {
 	s.Bug = b
 	opt := Options{Whole: true, failFast: true}
 	for t := range seedTrials(ctx, b.File, try(ctx, *b.File, b.File.Cluster, opt), bugSeedMax, opt) {
@@ -104,14 +104,14 @@ func (s *Sighting) add(t trial) error {
 		end = t.Stopped
 	}
 	if errors.Is(end, engine.ErrDied) || errors.Is(end, engine.ErrStuck) {
-		s.note(finding.Class{Rule: finding.ProcessRule})
+		s.note(knownbugs.Class{Rule: knownbugs.ProcessRule})
 		return nil
 	}
 	return t.err
 }
 
 // note keeps a class of the newest trial, unless a known bug or an earlier trial has it.
-func (s *Sighting) note(c finding.Class) {
+func (s *Sighting) note(c knownbugs.Class) {
 	if c.New() && !slices.ContainsFunc(s.New, func(u Unexplained) bool { return u.Class.Equal(c) }) {
 		s.New = append(s.New, Unexplained{c, s.Seed})
 	}
@@ -122,5 +122,5 @@ func (b Bug) ShownBy(v Verdict) bool {
 	if len(b.Rules) == 0 {
 		return v.Stopped == nil && v.Failed == 0
 	}
-	return slices.Contains(finding.Names(v.Diagnoses), b.Name)
+	return slices.Contains(knownbugs.Names(v.Diagnoses), b.Name)
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate/forecast"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/golden"
@@ -70,10 +70,10 @@ func queueTime(v replay.View, m *replay.Machine) sm.Time {
 // that were there before. The line surprise may come late once.
 func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 	var b strings.Builder
-	var next, before []forecast.Next
+	var next, before []narrate.Next
 	for at, ok := tl.NextVisible(0, 1); ok; {
 		v := tl.At(at)
-		next, before = forecast.Coming(v, 4, before[:0]), next
+		next, before = narrate.Coming(v, 4, before[:0]), next
 		fmt.Fprintln(&b, human.Seconds(v.Now()))
 		for _, n := range next {
 			if slices.Contains(before, n) {

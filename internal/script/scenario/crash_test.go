@@ -8,7 +8,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
@@ -147,8 +146,8 @@ func sameFiles(t *testing.T, s *engine.Session, node string) {
 func crashSentence(tl *replay.Timeline) string {
 	for from, to := 0, 0; from < tl.Events(); from = to {
 		_, to = narrate.Bounds(tl, from)
-		for part := range instants.Parts(tl, from, to) {
-			if text := instants.Tell(tl, part.From, part.To); strings.Contains(text, ", crashes") {
+		for part := range narrate.InstantParts(tl, from, to) {
+			if text := narrate.TellInstant(tl, part.From, part.To); strings.Contains(text, ", crashes") {
 				return text
 			}
 		}

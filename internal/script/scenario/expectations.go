@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -29,11 +29,11 @@ func Expectations(run replay.View) (all []grammar.Command) {
 
 // Death describes the end of a cluster's process, which leaves no trace in the events. err is that of the last command. It may
 // only be nil if the session knows of a death.
-func Death(s *engine.Session, err error) finding.Diagnosis {
+func Death(s *engine.Session, err error) knownbugs.Diagnosis {
 	death, v := s.Death(), s.Timeline().View()
 	if death == nil {
 		death = &engine.Death{Reason: err.Error()}
 	}
-	broken := rules.Violation{Rule: finding.ProcessRule, Sentence: death.Reason, At: v.Now(), Seq: v.Seq()}
-	return finding.Diagnosis{Class: finding.DeathClass(death.Blame), Violation: broken}
+	broken := rules.Violation{Rule: knownbugs.ProcessRule, Sentence: death.Reason, At: v.Now(), Seq: v.Seq()}
+	return knownbugs.Diagnosis{Class: knownbugs.DeathClass(death.Blame), Violation: broken}
 }

@@ -13,7 +13,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
@@ -88,8 +87,8 @@ func checkSentences(t *testing.T, tl *replay.Timeline) {
 		if _, to = narrate.Bounds(tl, from); to <= from {
 			t.Fatalf("the instant of event %d ends at %d", from, to)
 		}
-		for part := range instants.Parts(tl, from, to) {
-			text := instants.Tell(tl, part.From, part.To)
+		for part := range narrate.InstantParts(tl, from, to) {
+			text := narrate.TellInstant(tl, part.From, part.To)
 			at := human.Seconds(tl.Event(part.From).At)
 			switch {
 			case text == "" && visible(tl, part):
@@ -108,7 +107,7 @@ func checkSentences(t *testing.T, tl *replay.Timeline) {
 
 // breaksCatalogue reports whether a machine made a move that its kind does not have. The sentence
 // then uses the technical names.
-func breaksCatalogue(tl *replay.Timeline, part instants.Part) bool {
+func breaksCatalogue(tl *replay.Timeline, part narrate.InstantPart) bool {
 	for i := part.From; i < part.To; i++ {
 		if tl.Event(i).Type == sm.Violation {
 			return true
@@ -135,7 +134,7 @@ func TestExplainedPlan(t *testing.T) {
 	}
 }
 
-func visible(tl *replay.Timeline, part instants.Part) bool {
+func visible(tl *replay.Timeline, part narrate.InstantPart) bool {
 	for i := part.From; i < part.To && !part.Command; i++ {
 		switch tl.Event(i).Type {
 		case sm.Born, sm.Moved, sm.Failed, sm.Violation:
@@ -151,7 +150,7 @@ var (
 )
 
 // checkNext compares the entry at which a leader will retry with raft's own log.
-func checkNext(t *testing.T, tl *replay.Timeline, part instants.Part, text string) {
+func checkNext(t *testing.T, tl *replay.Timeline, part narrate.InstantPart, text string) {
 	t.Helper()
 	said := nextSaid.FindStringSubmatch(text)
 	for i := part.From; i < part.To && said != nil; i++ {
@@ -192,6 +191,6 @@ func BenchmarkExplain(b *testing.B) {
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
 		from, to := narrate.Bounds(v.Kept, starts[i%len(starts)])
-		instants.Tell(v.Kept, from, to)
+		narrate.TellInstant(v.Kept, from, to)
 	}
 }

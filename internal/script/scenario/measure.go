@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"raftscope/internal/explain/figures"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 )
@@ -14,15 +14,15 @@ import (
 //
 // A run that a command stops is a result. The error is ctx's, or says that this computer cannot continue. The runs that have
 // ended are then returned too.
-func Measure(ctx context.Context, files []*grammar.File, seeds int, done func()) (runs [][]figures.Run, err error) {
+func Measure(ctx context.Context, files []*grammar.File, seeds int, done func()) (runs [][]health.RunFigures, err error) {
 	type result struct {
 		file int
-		run  figures.Run
+		run  health.RunFigures
 		err  error
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	runs = make([][]figures.Run, len(files))
+	runs = make([][]health.RunFigures, len(files))
 	// The scenarios take turns, so that each has about as many runs after an interruption.
 	for r := range inParallel(ctx, len(files)*seeds, func(ctx context.Context, i int) result {
 		f := *files[i%len(files)]
@@ -43,17 +43,17 @@ func Measure(ctx context.Context, files []*grammar.File, seeds int, done func())
 	return runs, err
 }
 
-func measure(ctx context.Context, f *grammar.File) (figures.Run, error) {
-	tally := figures.NewSurvey()
+func measure(ctx context.Context, f *grammar.File) (health.RunFigures, error) {
+	tally := health.NewSurveyForFigures()
 	t := try(ctx, *f, f.Cluster, Options{tally: tally})
 	if t.err != nil {
-		return figures.Run{}, t.err
+		return health.RunFigures{}, t.err
 	}
 	end := t.Kept.View().Later(t.Status.At)
 	if err := tally.Add(ctx, window.Part{View: end, From: window.Own(t.Kept), Last: true}); err != nil {
-		return figures.Run{}, err
+		return health.RunFigures{}, err
 	}
-	r := figures.From(end, tally)
+	r := health.FiguresOf(end, tally)
 	r.Outcome = t.outcome()
 	r.Seed = f.Cluster.Seed
 	return r, nil

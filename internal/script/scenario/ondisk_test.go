@@ -4,8 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -74,13 +73,13 @@ func TestSentencesAboutAfter(t *testing.T) {
 		tl := passed(t, c.lines+" ; advance 6s")
 		var all strings.Builder
 		for from := 0; from < tl.Events(); from = tl.EndOfInstant(from) {
-			for part := range instants.Parts(tl, from, tl.EndOfInstant(from)) {
-				all.WriteString(instants.Tell(tl, part.From, part.To) + "\n")
+			for part := range narrate.InstantParts(tl, from, tl.EndOfInstant(from)) {
+				all.WriteString(narrate.TellInstant(tl, part.From, part.To) + "\n")
 			}
 		}
 		for i := range tl.Events() {
 			if e := tl.Event(i); e.Type == sm.Attributed && e.Key == "fault" {
-				all.WriteString(headlines.Of(tl.View(), tl.Machine(e.Machine)).Text + "\n")
+				all.WriteString(narrate.HeadlineOf(tl.View(), tl.Machine(e.Machine)).Text + "\n")
 			}
 		}
 		for _, want := range []string{c.sentence, c.headline} {

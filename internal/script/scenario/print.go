@@ -9,7 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/printout"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
@@ -19,21 +19,21 @@ import (
 // print runs a print command.
 func (r *runner) print(c grammar.Print) error {
 	s := r.session
-	v, whole, err := window.With(r.ctx, s.Timeline().View().Later(s.Now()), printout.Machines(c)...)
+	v, whole, err := window.With(r.ctx, s.Timeline().View().Later(s.Now()), inspect.PrintedMachines(c)...)
 	if err != nil {
 		return err
 	}
 	if !whole {
 		r.w.say("%s has caused more than %s operations, so the later ones are left out", c.Machine, human.Thousands(window.PinnedMax))
 	}
-	p := printout.Printer{View: v, Target: r.target(), Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules}
+	p := inspect.Printer{View: v, Target: r.target(), Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules}
 	c.Options = c.Options.WithDefaults(r.opt.Print)
 	out := &indenter{to: r.w}
 	defer out.end()
 	if err = p.Print(r.ctx, out, c); err == nil {
 		return nil
 	}
-	if errors.As(err, new(printout.Refusal)) {
+	if errors.As(err, new(inspect.Refusal)) {
 		err = &engine.CommandError{Class: "refused", Message: err.Error()}
 	}
 	return cmp.Or(r.ctx.Err(), err)

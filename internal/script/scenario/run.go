@@ -14,11 +14,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
-	"raftscope/internal/explain/survey"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/window"
@@ -46,7 +45,7 @@ type Options struct {
 	failFast bool // an expectation that fails ends the run, like an error
 
 	// tally gets all parts of the run but the last. The transcript then lacks the events and the summary.
-	tally *survey.Survey
+	tally *health.Survey
 
 	acts *acts // gets what each command stood for; may be nil
 }
@@ -100,7 +99,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	}
 	r.review(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
 	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
-	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
+	v.Diagnoses = knownbugs.Explain(s.Timeline().View(), v.History)
 	r.conclude(v)
 	if r.twoLeaders != "" {
 		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + r.twoLeaders)
@@ -157,7 +156,7 @@ func (r *runner) retire(p window.Part) error {
 // review adds the newest timeline to the checks at the end of the run.
 func (r *runner) review(p window.Part) {
 	r.history.Take(p)
-	if bug, happened := finding.LongLease(p.View, r.file.Cluster.LeaderLeaseTimeout); happened {
+	if bug, happened := knownbugs.LongLease(p.View, r.file.Cluster.LeaderLeaseTimeout); happened {
 		r.twoLeaders = bug.Name
 	}
 }
@@ -326,7 +325,7 @@ func (r *runner) collect(t *replay.Timeline) {
 func (r *runner) explain(t *replay.Timeline) {
 	for from := r.told; from < t.Events(); from = r.told {
 		_, r.told = narrate.Bounds(t, from)
-		for part := range instants.Parts(t, from, r.told) {
+		for part := range narrate.InstantParts(t, from, r.told) {
 			e := t.Event(part.From)
 			r.tellBroken(t.At(part.From).Later(e.At))
 			if !part.Command {
@@ -355,7 +354,7 @@ func (r *runner) explainPart(t *replay.Timeline, from, to int) {
 		}
 		from = i + 1
 	}
-	if text := instants.Tell(t, from, to); text != "" {
+	if text := narrate.TellInstant(t, from, to); text != "" {
 		r.w.event(t.Event(from).At, text)
 	}
 }
@@ -451,7 +450,7 @@ func (r *runner) conclude(v Verdict) {
 	if own.Serve == nil { // otherwise a single server has checked the calls
 		r.w.summary(v.History.Lines()...)
 	}
-	r.w.summary(finding.Summary(v.Diagnoses)...)
+	r.w.summary(knownbugs.Summary(v.Diagnoses)...)
 	for _, d := range v.Diagnoses {
 		if advice := own.Suggest(d.Class.Option()); advice != "" {
 			r.w.summary(strings.TrimSuffix(advice, "."))

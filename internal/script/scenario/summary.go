@@ -7,10 +7,9 @@ import (
 
 	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/finding"
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/survey"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -21,8 +20,8 @@ import (
 // totals has what the summary needs from each part of a run.
 type totals struct {
 	clients clientTally
-	answers finding.Answers
-	run     survey.Survey
+	answers knownbugs.Answers
+	run     health.Survey
 }
 
 func (s *totals) add(ctx context.Context, p window.Part) error {
@@ -32,7 +31,7 @@ func (s *totals) add(ctx context.Context, p window.Part) error {
 }
 
 // summarize prints each client's tally, the incidents that the lines of a transcript do not show, why writes were slow, and what is
-// stuck at the end. It fails like survey.Survey.Add.
+// stuck at the end. It fails like health.Survey.Add.
 func (r *runner) summarize(end sm.Time) error {
 	t, s := r.session.Timeline(), &r.totals
 	v := t.View().Later(end)
@@ -55,7 +54,7 @@ func (r *runner) summarize(end sm.Time) error {
 	return nil
 }
 
-var prefixes = map[incidents.Kind]string{survey.Stuck: "stuck: ", incidents.SlowWrites: "slow: "}
+var prefixes = map[health.Kind]string{health.Stuck: "stuck: ", health.SlowWrites: "slow: "}
 
 // clientTally counts each call once it is settled.
 type clientTally struct {
@@ -90,18 +89,18 @@ func (t *clientTally) add(p window.Part) {
 
 // isHardToSee reports whether a finding is spread over many lines, or has none. A crash, an election and a single slow write
 // have their own lines.
-func isHardToSee(f survey.Finding) bool {
+func isHardToSee(f health.Finding) bool {
 	const several, many = 3, 20
 	switch x := f.Incident; f.Kind {
-	case incidents.Failover:
+	case health.Failover:
 		return x.Change.Why.Cause == facts.LeaseExpired && x.Change.HadMajority
-	case survey.Violation, incidents.TwoLeaders, incidents.Down:
+	case health.Violation, health.TwoLeaders, health.Down:
 		return false
-	case incidents.Stall:
+	case health.Stall:
 		return x.Count >= several && !x.GaveUp || x.Count >= many
-	case incidents.Retries:
-		return x.Took() >= incidents.Noticeable || x.Count >= several
-	case incidents.Lag:
+	case health.Retries:
+		return x.Took() >= health.Noticeable || x.Count >= several
+	case health.Lag:
 		return x.Count >= many
 	}
 	return true

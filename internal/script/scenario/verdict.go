@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"raftscope/engine"
-	"raftscope/internal/explain/figures"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -27,7 +27,7 @@ type Verdict struct {
 	Status       engine.Status
 	Kept         *replay.Timeline // the run, or the end of a long one
 
-	Diagnoses []finding.Diagnosis // which bugs explain the violations
+	Diagnoses []knownbugs.Diagnosis // which bugs explain the violations
 
 	missedAfter int // events before the first expectation that failed
 
@@ -45,8 +45,8 @@ func (v Verdict) Failure() string {
 }
 
 // outcome returns the first failure of each kind, without the seed. Every way to run a scenario passes or fails by it.
-func (v Verdict) outcome() figures.Outcome {
-	o := figures.Outcome{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
+func (v Verdict) outcome() health.Outcome {
+	o := health.Outcome{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
 	if v.unexpectedAnomaly() {
 		o.Broke = cmp.Or(o.Broke, "the clients' answers are not linearizable")
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/hunt/search"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -121,7 +121,7 @@ func (t table) drawRow(c grid.Canvas, y int, f search.Found) {
 	}
 	if t.what > 0 {
 		what := f.Sentence
-		if known, ok := finding.Named(f.Name); ok && !f.New {
+		if known, ok := knownbugs.Named(f.Name); ok && !f.New {
 			what = known.Title
 		}
 		c.Cut(t.what, y, t.w-t.what-1, rest, grid.CleanFor(what, t.w))

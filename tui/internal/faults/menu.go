@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -49,7 +49,7 @@ func Operation(v replay.View, m replay.MachineView) replay.MachineView {
 			}
 		}
 	case catalog.IsCall(m.Kind().Model()):
-		for _, o := range headlines.Awaited(v, m.Machine) {
+		for _, o := range narrate.Awaited(v, m.Machine) {
 			if operationOf(v, o) != noOperation {
 				return o
 			}

@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -42,7 +41,7 @@ func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 		return ""
 	}
 	from, to := narrate.Bounds(t, i)
-	text := instants.Tell(t, from, to)
+	text := narrate.TellInstant(t, from, to)
 	if !hasWords(text, says.Text) {
 		return ""
 	}

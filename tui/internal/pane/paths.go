@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -16,7 +14,7 @@ import (
 // Path is the critical path of a write. It is empty for other machines.
 type Path struct {
 	Stretches []latency.Stretch
-	Waits     []bars.Wait
+	Waits     []latency.WaitRow
 	Totals    []latency.Total // the longest first
 
 	of pathOf
@@ -43,7 +41,7 @@ func (s *Scene) Path(m replay.MachineView) *Path {
 	}
 	if p.of != of {
 		p.of, p.Stretches = of, latency.Path(s.View, m.Machine)
-		p.Waits, p.Totals = bars.Waits(p.Stretches), latency.Totals(p.Stretches)
+		p.Waits, p.Totals = latency.WaitRows(p.Stretches), latency.Totals(p.Stretches)
 		slices.SortStableFunc(p.Totals, func(a, b latency.Total) int { return cmp.Compare(b.Took, a.Took) })
 	}
 	return p
@@ -57,7 +55,7 @@ func IsWrite(m replay.MachineView) bool {
 }
 
 // WaitFor returns the subject's wait that a machine causes, or nil.
-func (s *Scene) WaitFor(m *replay.Machine) *bars.Wait {
+func (s *Scene) WaitFor(m *replay.Machine) *latency.WaitRow {
 	waits := s.Path(s.View.Machine(s.Subject)).Waits
 	for i := range waits {
 		if m != nil && waits[i].Operation() == m {
@@ -67,7 +65,7 @@ func (s *Scene) WaitFor(m *replay.Machine) *bars.Wait {
 	return nil
 }
 
-// description is a result of headlines.Describe, and what it is about.
+// description is a result of narrate.Describe, and what it is about.
 type description struct {
 	of       pathOf
 	last     int // events of the run
@@ -75,15 +73,15 @@ type description struct {
 	why      string
 }
 
-// Describe is headlines.Describe. The headline and the explanation share the result for the subject.
+// Describe is narrate.Describe. The headline and the explanation share the result for the subject.
 func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 	if m == nil || m.ID() != s.Subject {
-		return headlines.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
+		return narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	d, of := &s.described, pathOf{m, s.View.Events(), s.View.Now()}
 	if d.of != of || d.last != s.Last.Events() {
 		d.of, d.last = of, s.Last.Events()
-		d.headline, d.why = headlines.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
+		d.headline, d.why = narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	return d.headline, d.why
 }

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/finding"
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/source"
@@ -44,14 +44,14 @@ type Scene struct {
 
 	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
 
-	Traffic *traffic.Figures // while view 1 is the live view, else nil; they can be a little older than View
-	Loaded  bool             // requests keep arriving
-	Hurried bool             // more happens than a person can read
+	Traffic *health.Traffic // while view 1 is the live view, else nil; they can be a little older than View
+	Loaded  bool            // requests keep arriving
+	Hurried bool            // more happens than a person can read
 
-	Source  *peek.Answer     // nil unless the user looks into raft; it stays until the next one has arrived
-	Culprit *finding.Culprit // around the damage of a bug, else nil
-	Diff    *source.Diff     // how raft differs from its release, or nil
-	Blames  bool             // the source view shows the Suspect, if there is one, instead of the selection
+	Source  *peek.Answer       // nil unless the user looks into raft; it stays until the next one has arrived
+	Culprit *knownbugs.Culprit // around the damage of a bug, else nil
+	Diff    *source.Diff       // how raft differs from its release, or nil
+	Blames  bool               // the source view shows the Suspect, if there is one, instead of the selection
 
 	Heartbeats bool                     // followers that hear their leader show their timers too
 	Readings   map[string]facts.Reading // of the timers, by node; see Timer

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -20,7 +20,7 @@ import (
 type Topic struct {
 	Node    string
 	Machine sm.ID
-	Culprit *finding.Culprit
+	Culprit *knownbugs.Culprit
 	Diff    *source.Diff
 }
 

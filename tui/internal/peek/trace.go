@@ -10,7 +10,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -168,7 +167,7 @@ func passed(at replay.View, m move) Place {
 		p.Older = true
 		where = fmt.Sprintf("%s was in %s %s ago.", p.Node, function(m.Stack), human.Duration(ago))
 	}
-	p.Sentence = where + " " + headlines.Of(at.Timeline().At(min(at.Events(), at.Timeline().EndOfInstant(m.Event))), m.of).Text
+	p.Sentence = where + " " + narrate.HeadlineOf(at.Timeline().At(min(at.Events(), at.Timeline().EndOfInstant(m.Event))), m.of).Text
 	return p
 }
 

@@ -10,8 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/narrate/headlines"
-	"raftscope/internal/explain/narrate/instants"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/testing/golden"
 	"raftscope/replay"
@@ -48,7 +47,7 @@ func transcript(run *replay.Timeline) string {
 			s := v.LoggedServer(name)
 			fmt.Fprintf(&b, " %-4s", strings.TrimSuffix(fmt.Sprintf("%c%d", "?fcLs"[s.Role], s.Term), "0")+strings.Repeat("!", len(s.Unreached)))
 		}
-		b.WriteString(instants.Tell(run, from, v.Events()) + "\n")
+		b.WriteString(narrate.TellInstant(run, from, v.Events()) + "\n")
 		from = v.Events()
 	}
 	return b.String()
@@ -96,7 +95,7 @@ func TestExcerpts(t *testing.T) {
 	b, v := &strings.Builder{}, run.View()
 	b.WriteString("zone " + run.Calendar().Zone() + "\n" + transcript(run))
 	for _, m := range slices.Concat(v.Findings(), v.ByKind(catalog.LoggedElection), v.ByKind(catalog.LoggedSilence)) {
-		b.WriteString("\n" + headlines.Of(v, m).Text)
+		b.WriteString("\n" + narrate.HeadlineOf(v, m).Text)
 		for _, l := range v.Of(m).Effects() {
 			b.WriteString(" " + l.Machine.Subject())
 		}
@@ -112,7 +111,7 @@ func TestTwoLeadersThatLog(t *testing.T) {
 	}
 	run := timeline(t, storyOf(t, "a", leads("a", "00.000"), "b", leads("b", "01.000")))
 	const want = "a and b may lead at the same time, or their clocks differ."
-	if got := headlines.Of(run.AtTime(5e9), nil).Text; got != want {
+	if got := narrate.HeadlineOf(run.AtTime(5e9), nil).Text; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"math"
 	"strconv"
 
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -19,14 +19,14 @@ type figure struct {
 	title string
 	w     int
 	room  int // the width that the rest of the row must have for it
-	draw  func(c grid.Canvas, end, y int, n traffic.Node)
+	draw  func(c grid.Canvas, end, y int, n health.NodeTraffic)
 }
 
 var figures = [...]figure{
-	{"stored", 7, 0, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Ink, n.Stored) }},
-	{"commit", 9, 80, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Soft, n.Commit) }},
-	{"applied", 9, 70, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Soft, n.Applied) }},
-	{"behind", 9, 0, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Ink, n.Behind) }},
+	{"stored", 7, 0, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Ink, n.Stored) }},
+	{"commit", 9, 80, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Soft, n.Commit) }},
+	{"applied", 9, 70, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Soft, n.Applied) }},
+	{"behind", 9, 0, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Ink, n.Behind) }},
 	{"disk busy", 15, 0, drawBusy},
 	{"entries/fsync", 16, 64, drawBatch},
 }
@@ -37,7 +37,7 @@ func drawIndex(c grid.Canvas, end, y int, style grid.Style, n uint64) {
 	}
 }
 
-func drawBusy(c grid.Canvas, end, y int, n traffic.Node) {
+func drawBusy(c grid.Canvas, end, y int, n health.NodeTraffic) {
 	if !n.Up {
 		return
 	}
@@ -48,7 +48,7 @@ func drawBusy(c grid.Canvas, end, y int, n traffic.Node) {
 	c.Number(c.Right(end, y, theme.Soft, " %")-grid.Digits(percent), y, theme.Ink, percent)
 }
 
-func drawBatch(c grid.Canvas, end, y int, n traffic.Node) {
+func drawBatch(c grid.Canvas, end, y int, n health.NodeTraffic) {
 	if n.Up && n.Batch > 0 {
 		c.Right(end, y, theme.Ink, strconv.FormatFloat(n.Batch, 'f', 1, 64))
 	}

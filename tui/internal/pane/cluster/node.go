@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,7 +14,7 @@ import (
 
 // node is a node with what its row says next to the log.
 type node struct {
-	*compare.Node
+	*logdiff.Node
 	doing string // empty: nothing
 	held  bool   // the user holds or delays what it is doing
 

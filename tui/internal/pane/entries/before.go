@@ -1,14 +1,14 @@
 package entries
 
 import (
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
 
 // DrawBefore draws one cell for all entries of a node up to an index. It says how they compare with
-// the best log, see compare.Node.Before.
-func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *compare.Node, to uint64) {
+// the best log, see logdiff.Node.Before.
+func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *logdiff.Node, to uint64) {
 	text, short := n.Before(to)
 	if text == "" {
 		return

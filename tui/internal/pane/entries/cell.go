@@ -1,7 +1,7 @@
 package entries
 
 import (
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -28,7 +28,7 @@ func (l *Logs) ContentsW(to, n uint64, least, most int) int {
 	for i := range l.Nodes {
 		l.recent = l.View.AppendLog(l.recent[:0], l.Nodes[i].Name, to-min(to, n)+1, to)
 		for _, e := range l.recent {
-			w = max(w, min(len(compare.Contents(e)), most))
+			w = max(w, min(len(logdiff.Contents(e)), most))
 		}
 		for index := to - min(to, n) + 1; index <= to && l.Old != nil; index++ {
 			w = max(w, min(len(l.old(&l.Nodes[i], index)), most))
@@ -41,13 +41,13 @@ func (l *Logs) ContentsW(to, n uint64, least, most int) int {
 }
 
 // old returns the contents of a forgotten entry, if they have been read.
-func (l *Logs) old(n *compare.Node, index uint64) string {
+func (l *Logs) old(n *logdiff.Node, index uint64) string {
 	return l.Old[catalog.Position{Term: n.Forgotten(index), Index: index}]
 }
 
 // Draw draws what a node has at a loaded index in w columns: "~t3 x=20", with ! at the end if the
 // entry conflicts with the leader's. If picked is set, the entry is selected.
-func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, picked bool, signs *Signs) {
+func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, picked bool, signs *Signs) {
 	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
 	e, removed := l.At(n, index)
 	sign, end, term := ' ', w-1, max(n.Forged.At(index), n.Forgotten(index))
@@ -59,10 +59,10 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	case removed.Known():
 		e, sign, signs.Removed = removed, theme.Removed, true
 	case n.Span.Untracked.Has(index):
-		drawWord(c, 0, 0, end, look(theme.Same, picked), compare.Untracked)
+		drawWord(c, 0, 0, end, look(theme.Same, picked), logdiff.Untracked)
 		return
 	case index <= n.Span.Covered():
-		drawWord(c, 0, 0, end, look(theme.Same, picked), compare.Snapshot)
+		drawWord(c, 0, 0, end, look(theme.Same, picked), logdiff.Snapshot)
 		return
 	default:
 		c.Fill(0, 0, end, look(theme.Ink, picked), ' ')
@@ -115,5 +115,5 @@ func look(s grid.Style, picked bool) grid.Style {
 	return s
 }
 
-// Contents returns what an entry holds, see compare.Contents, for about w columns.
-func Contents(e *replay.Machine, w int) string { return grid.CleanFor(compare.Contents(e), w) }
+// Contents returns what an entry holds, see logdiff.Contents, for about w columns.
+func Contents(e *replay.Machine, w int) string { return grid.CleanFor(logdiff.Contents(e), w) }

@@ -1,7 +1,7 @@
 package entries
 
 import (
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -10,7 +10,7 @@ import (
 
 // Logs are the logs of all nodes at the moment of a scene.
 type Logs struct {
-	compare.Logs
+	logdiff.Logs
 	TermW int // columns that the number of a term needs
 
 	Recalls bool // while a truncation is the subject, the entries that it removed stay

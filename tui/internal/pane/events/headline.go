@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -72,7 +71,7 @@ func (p *Events) sentence() string {
 	text := grid.Clean(human.Clip(e.Text, sentenceMax))
 	switch m := l.t.Machine(e.Machine); {
 	case m != nil && e.Type != sm.Log:
-		return headlines.Of(l.t.At(l.t.EndOfInstant(l.at)), m).Text
+		return narrate.HeadlineOf(l.t.At(l.t.EndOfInstant(l.at)), m).Text
 	case recorded.At(l.t, l.at).Refused:
 		return `The cluster refused the command "` + text + `".`
 	case e.Type == sm.Command:

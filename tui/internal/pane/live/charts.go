@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/traffic"
+	"raftscope/internal/explain/health"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -21,12 +21,12 @@ func (p *Pane) drawCharts(c grid.Canvas) {
 	chart := func(i int) grid.Canvas { return c.Rows(i*l.chartH, l.chartH) }
 
 	p.drawFigure(chart(0), "writes/s", human.Thousands(f.Writes))
-	ok := func(x traffic.Point) float64 { return float64(x.OK) }
+	ok := func(x health.Point) float64 { return float64(x.OK) }
 	if peak := p.drawChart(chart(0), ok, 0, math.Inf(1)); peak > 0 {
-		p.drawPeak(chart(0), human.Thousands(max(f.Writes, int(peak)*l.points/int(traffic.Span/1e9))))
+		p.drawPeak(chart(0), human.Thousands(max(f.Writes, int(peak)*l.points/int(health.TrafficSpan/1e9))))
 	}
-	p.drawLatency(chart(1), "p50", f.P50, func(x traffic.Point) float64 { return float64(x.P50) })
-	p.drawLatency(chart(2), "p99", f.P99, func(x traffic.Point) float64 { return float64(x.P99) })
+	p.drawLatency(chart(1), "p50", f.P50, func(x health.Point) float64 { return float64(x.P50) })
+	p.drawLatency(chart(2), "p99", f.P99, func(x health.Point) float64 { return float64(x.P99) })
 
 	p.drawCount(chart(0), "in flight", f.InFlight)
 	p.drawCount(chart(1), "failed", f.Failed)
@@ -38,7 +38,7 @@ func (p *Pane) drawCharts(c grid.Canvas) {
 	}
 }
 
-func (p *Pane) drawLatency(c grid.Canvas, name string, now sm.Time, value func(traffic.Point) float64) {
+func (p *Pane) drawLatency(c grid.Canvas, name string, now sm.Time, value func(health.Point) float64) {
 	figure := "–"
 	if now > 0 {
 		figure = human.Duration(now)
@@ -70,7 +70,7 @@ func (p *Pane) drawCount(c grid.Canvas, name string, n int) {
 
 // drawChart draws a column for each point, and returns the highest value. The scale begins at zero and reaches at least
 // to least, so that what is normal looks low. Values from high on stand out.
-func (p *Pane) drawChart(c grid.Canvas, value func(traffic.Point) float64, least, high float64) (peak float64) {
+func (p *Pane) drawChart(c grid.Canvas, value func(health.Point) float64, least, high float64) (peak float64) {
 	l := &p.layout
 	for _, x := range p.series.Points {
 		peak = max(peak, value(x))
@@ -107,15 +107,15 @@ func (p *Pane) drawTimes(c grid.Canvas) {
 	}
 	v := p.figures.View
 	for _, event := range slices.Backward(v.Faults()) {
-		since := v.Timeline().Event(int(event)).At - (p.series.End - traffic.Span)
+		since := v.Timeline().Event(int(event)).At - (p.series.End - health.TrafficSpan)
 		if since < 0 {
 			break
 		}
-		c.Rune(min(int(since/(traffic.Span/sm.Time(w))), w-1), 0, theme.Strong, theme.Fault)
+		c.Rune(min(int(since/(health.TrafficSpan/sm.Time(w))), w-1), 0, theme.Strong, theme.Fault)
 	}
 	for i, text := range [...]string{"−30 s", "−20 s", "−10 s", "now"} {
 		x := min(i*w/3, w-grid.Width(text))
-		if c.HasOnly(x-1, 0, grid.Width(text)+2, ' ', 0) && (i%3 == 0 || w >= traffic.Slots/2) {
+		if c.HasOnly(x-1, 0, grid.Width(text)+2, ' ', 0) && (i%3 == 0 || w >= health.TrafficSlots/2) {
 			c.Text(x, 0, theme.Soft, text)
 		}
 	}

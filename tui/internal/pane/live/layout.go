@@ -1,6 +1,6 @@
 package live
 
-import "raftscope/internal/explain/traffic"
+import "raftscope/internal/explain/health"
 
 // The charts and the lists share their first columns: a label, a figure, and then a picture.
 const (
@@ -27,7 +27,7 @@ type layout struct {
 }
 
 func arrange(w, h, fates int) layout {
-	l := layout{w: w, points: traffic.Slots, pointW: 1, chartH: 1, axis: h >= 9, barW: max(8, min((w-pictureAt)*2/5, 56))}
+	l := layout{w: w, points: health.TrafficSlots, pointW: 1, chartH: 1, axis: h >= 9, barW: max(8, min((w-pictureAt)*2/5, 56))}
 	const side, peak = 17, 14
 	room := w - pictureAt - side
 	for ; l.points > room && l.points%2 == 0; l.points /= 2 {
@@ -70,8 +70,8 @@ func arrange(w, h, fates int) layout {
 		l.newest, l.newestY = max(0, h-l.slowestY), l.slowestY-1
 		return l
 	}
-	l.newest = min(rows/2, traffic.NewestMax)
-	l.slowest = min(rows-l.newest, traffic.SlowestMax)
+	l.newest = min(rows/2, health.NewestMax)
+	l.slowest = min(rows-l.newest, health.SlowestMax)
 	l.newestY = l.slowestY + 1 + l.slowest + between
 	l.fatesY = min(l.fatesY, l.newestY+l.newest+2)
 	return l

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/traffic"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -20,8 +20,8 @@ import (
 // user moves the cursor. The zero value is ready.
 type Pane struct {
 	pane.Base
-	figures *traffic.Figures // that the rows are for
-	layout  layout           // of the last drawing
+	figures *health.Traffic // that the rows are for
+	layout  layout          // of the last drawing
 
 	rows    []row          // the slowest writes, then the newest
 	slowest int            // how many of the rows
@@ -29,12 +29,12 @@ type Pane struct {
 	cursor  int
 	pinned  bool // the lists keep their writes
 
-	series traffic.Series // of the last drawing
+	series health.Series // of the last drawing
 }
 
 // row is a write in a list.
 type row struct {
-	traffic.Write
+	health.Write
 	label, took string
 	why         string // its cause or its error; empty if there is nothing to say
 	sentence    string // a longer why
@@ -52,7 +52,7 @@ func (p *Pane) Move(to *replay.Timeline) {
 	for i := range rows {
 		m := pane.Same(rows[i].Machine, to)
 		if p.pinned = p.pinned && m != nil && !m.Now().Open(); p.pinned {
-			rows[i].Write = traffic.Explain(to.View(), m)
+			rows[i].Write = health.ExplainWrite(to.View(), m)
 		}
 	}
 	if !p.pinned {
@@ -76,7 +76,7 @@ func (p *Pane) update(s *pane.Scene) {
 	if p.pinned {
 		for i, r := range p.rows {
 			if r.Open() || f.View.Of(r.Machine).Open() {
-				p.rows[i] = p.rowOf(traffic.Explain(f.View, r.Machine), i < p.slowest, s)
+				p.rows[i] = p.rowOf(health.ExplainWrite(f.View, r.Machine), i < p.slowest, s)
 			}
 		}
 		return
@@ -110,7 +110,7 @@ func (p *Pane) fate() *pane.FateRow {
 // textMax is how many characters of a command or an error a row keeps.
 const textMax = 200
 
-func (p *Pane) rowOf(w traffic.Write, slowest bool, s *pane.Scene) row {
+func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 	shown := func(text string) string { return grid.CleanFor(s.Alias.In(text), textMax) }
 	r := row{Write: w, label: grid.CleanFor(cmp.Or(w.Command(), w.Name()), textMax), took: human.Duration(w.Took)}
 	switch {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -15,8 +15,8 @@ import (
 // fact is a row below the entries: a number or a word for each node, or a sentence.
 type fact struct {
 	label  string // empty: text is the whole row
-	number func(*compare.Node) uint64
-	word   func(*compare.Node) string
+	number func(*logdiff.Node) uint64
+	word   func(*logdiff.Node) string
 	text   string // what the row means
 	zeros  bool   // show 0 for nodes that are up
 }
@@ -34,25 +34,25 @@ func (p *View) readFacts(s *pane.Scene) {
 			p.peers[n.Name] = s.View.Progress(p.logs.Leader, n.Name)
 		}
 	}
-	if slices.ContainsFunc(p.logs.Nodes, func(n compare.Node) bool { return n.WrongFrom > 0 }) {
-		p.facts = append(p.facts, fact{label: "state", word: (*compare.Node).StateDiffers})
+	if slices.ContainsFunc(p.logs.Nodes, func(n logdiff.Node) bool { return n.WrongFrom > 0 }) {
+		p.facts = append(p.facts, fact{label: "state", word: (*logdiff.Node).StateDiffers})
 	}
 	p.addRoles(s)
 	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
-		number: func(n *compare.Node) uint64 { return n.State.Term }})
-	p.addFact(fact{label: "committed", zeros: true, number: func(n *compare.Node) uint64 { return n.Committed }})
+		number: func(n *logdiff.Node) uint64 { return n.State.Term }})
+	p.addFact(fact{label: "committed", zeros: true, number: func(n *logdiff.Node) uint64 { return n.Committed }})
 	applied := "to the state machine, except no-ops"
 	if s.View.Timeline().Traced() {
 		applied = "as far as the trace shows"
 	}
 	p.addFact(fact{label: "applied", text: applied, zeros: true,
-		number: func(n *compare.Node) uint64 { return n.State.Applied }})
+		number: func(n *logdiff.Node) uint64 { return n.State.Applied }})
 	p.addFact(fact{label: "next", text: "the next entry " + leader + " will send",
-		number: func(n *compare.Node) uint64 { return p.peers[n.Name].Next }})
+		number: func(n *logdiff.Node) uint64 { return p.peers[n.Name].Next }})
 	p.addFact(fact{label: "match", text: "the last entry confirmed to " + leader,
-		number: func(n *compare.Node) uint64 { return p.peers[n.Name].Match }})
+		number: func(n *logdiff.Node) uint64 { return p.peers[n.Name].Match }})
 	p.addFact(fact{label: "snapshot", text: "the last entry in the snapshot",
-		number: func(n *compare.Node) uint64 { return n.Span.Snapshot }})
+		number: func(n *logdiff.Node) uint64 { return n.Span.Snapshot }})
 	for _, l := range s.View.LogViews() {
 		for _, d := range l.Differences {
 			p.facts = append(p.facts, fact{text: d.Text})
@@ -77,7 +77,7 @@ func (p *View) addRoles(s *pane.Scene) {
 	if config.Pending() {
 		text = "the change of members is not committed yet"
 	}
-	word := func(n *compare.Node) string {
+	word := func(n *logdiff.Node) string {
 		switch {
 		case config.Was(n.Name) != "":
 			return n.Member
@@ -96,7 +96,7 @@ func (p *View) addRoles(s *pane.Scene) {
 
 // addFaults adds a first row for the faults that have no room next to the names of their nodes.
 func (p *View) addFaults(lay *layout) {
-	word := func(n *compare.Node) string {
+	word := func(n *logdiff.Node) string {
 		if lay.faultRoom(n) < grid.Width(n.Fault) {
 			return n.Fault
 		}
@@ -134,7 +134,7 @@ func (p *View) drawFacts(c grid.Canvas) {
 
 // drawWords draws a word below each node. If the columns are too narrow, it draws them next to each
 // other, "n1 and n2 not started, n5 crashed", and reports false.
-func (p *View) drawWords(c grid.Canvas, y int, word func(*compare.Node) string) (fit bool) {
+func (p *View) drawWords(c grid.Canvas, y int, word func(*logdiff.Node) string) (fit bool) {
 	lay := &p.lay
 	fit = true
 	var words []string

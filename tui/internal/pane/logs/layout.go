@@ -1,7 +1,7 @@
 package logs
 
 import (
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane/entries"
@@ -147,7 +147,7 @@ func (lay *layout) y(index uint64) int {
 func (lay *layout) x(node int) int { return lay.cells + (node-lay.first)*lay.cellW }
 
 // faultRoom returns the room for words after the name of a node, its role and the sign of a fault.
-func (lay *layout) faultRoom(n *compare.Node) int {
+func (lay *layout) faultRoom(n *logdiff.Node) int {
 	room := lay.cellW - grid.Width(n.Short) - 4
 	if n.State.Role == catalog.Leader {
 		room -= 2

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strings"
 
-	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/window"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -62,7 +62,7 @@ func contentsAround(ctx context.Context, run *window.Run, at catalog.Position) (
 		}
 		for _, e := range t.View().ByKind(catalog.Entry) {
 			if term, index, _ := e.Position(); index+oldAround >= at.Index && index <= at.Index+oldAround {
-				found[catalog.Position{Term: term, Index: index}] = strings.Clone(compare.Contents(e))
+				found[catalog.Position{Term: term, Index: index}] = strings.Clone(logdiff.Contents(e))
 			}
 		}
 	}

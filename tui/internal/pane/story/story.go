@@ -7,7 +7,6 @@ package story
 
 import (
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -55,9 +54,9 @@ func (p *Story) Finding() *replay.Machine { return p.findings.selected() }
 func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 	switch f, all := p.findings.selected(), len(p.findings.all); {
 	case !p.listing:
-		return headlines.Of(whole(s.View), nil)
+		return narrate.HeadlineOf(whole(s.View), nil)
 	case f != nil:
-		return headlines.Of(s.Last, f)
+		return narrate.HeadlineOf(s.Last, f)
 	case all == 0:
 		return narrate.Headline{Text: "These logs have no findings.", More: "Press enter to read their lines."}
 	}

@@ -5,7 +5,6 @@ import (
 	"unicode"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -97,7 +96,7 @@ func (b *bar) at(t sm.Time) string {
 // states draws the machine's states up to a time. Only the last one in a column is visible.
 func (b *bar) states(end sm.Time) {
 	visible := func(from, to sm.Time) bool { return b.a.column(to) > b.a.column(from) }
-	bars.Spans(b.m, end, visible, func(s bars.Span) { b.piece(s.From, s.To, s.Class, s.Name) })
+	latency.BarSpans(b.m, end, visible, func(s latency.BarSpan) { b.piece(s.From, s.To, s.Class, s.Name) })
 }
 
 // piece draws a part of the bar. Work is visible even if it is very short.
@@ -148,16 +147,16 @@ func (b *bar) end(at sm.Time) {
 
 // endMark returns the mark for how a machine ended, and what there is to say about it.
 func endMark(v replay.View, m replay.MachineView) (mark rune, style grid.Style, why string) {
-	switch ending, why := bars.EndingOf(v, m); ending {
-	case bars.Interrupted:
+	switch ending, why := latency.EndingOf(v, m); ending {
+	case latency.BarInterrupted:
 		return theme.Unknown, theme.Soft, ""
-	case bars.Failed:
+	case latency.BarFailed:
 		return theme.Failed, theme.Bad, why
-	case bars.Removed:
+	case latency.BarRemoved:
 		return theme.Removed, theme.Bad, answerOf(v, m)
-	case bars.Held:
+	case latency.BarHeld:
 		return theme.Fault, theme.Strong, catalog.AttrHeld
-	case bars.Stored:
+	case latency.BarStored:
 		return theme.Edge, theme.Line, why
 	}
 	return theme.Done, theme.Good, ""

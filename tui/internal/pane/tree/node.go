@@ -3,7 +3,6 @@ package tree
 import (
 	"slices"
 
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -93,7 +92,7 @@ func (g *grower) drawLane(c grid.Canvas, cols columns, a *axis, y int) {
 	for _, m := range slices.Backward(g.newest) {
 		op := g.v.Of(m)
 		_, took := g.v.Motion(op)
-		bars.Spans(op, op.Born()+took, nil, func(s bars.Span) {
+		latency.BarSpans(op, op.Born()+took, nil, func(s latency.BarSpan) {
 			from, to := max(s.From, until), min(s.To, a.to)
 			if s.Class != latency.Disk || from >= to {
 				return

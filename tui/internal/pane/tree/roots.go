@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -123,7 +122,7 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 		return r.failed.headline()
 	}
 	if r.group == 0 && s.Filter.Empty() {
-		return headlines.Of(s.View, nil)
+		return narrate.HeadlineOf(s.View, nil)
 	}
 	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.size())}
 	if keyframe.First(s.View.Timeline()) > 0 {
@@ -243,7 +242,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	case r.fresh && leader != "" && s.Mode == pane.Live && !s.View.CutOff(leader):
 		drawOffers(c, head+shown+1, s.NodeName(leader, nameMax), s.View.Timeline().App())
 	case r.fresh && shown == 0:
-		c.Lines(1, 0, theme.Ink, grid.Wrap(s.Alias.In(headlines.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0))
+		c.Lines(1, 0, theme.Ink, grid.Wrap(s.Alias.In(narrate.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0))
 	case shown == 0 && (r.group != failedGroup || r.failed.percent == 100):
 		c.Text(1, head, theme.Soft, "nothing yet")
 	}

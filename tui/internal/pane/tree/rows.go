@@ -3,7 +3,7 @@ package tree
 import (
 	"slices"
 
-	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -39,8 +39,8 @@ const (
 type grower struct {
 	walk    replay.TreeWalk
 	rows    []row
-	waits   []bars.Wait // of the root
-	moved   []int       // see leaveOut: where each row is now, or else its parent
+	waits   []latency.WaitRow // of the root
+	moved   []int             // see leaveOut: where each row is now, or else its parent
 	checked map[*replay.Machine]bool
 
 	v      replay.View

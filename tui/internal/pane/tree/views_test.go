@@ -12,7 +12,7 @@ import (
 
 	"raftscope/engine"
 	picture "raftscope/internal/draw"
-	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/export/html"
 	"raftscope/internal/testing/scenariotest"
@@ -41,7 +41,7 @@ func TestViewsAgree(t *testing.T) {
 			page := pageOf(t, v)
 			writes := v.ByKind(catalog.Exec)
 			for _, root := range slices.Concat(writes[:min(len(writes), 6)], v.ByKind(catalog.Truncate)) {
-				want := inText(t, v, root, bars.TreeWaits(v, root))
+				want := inText(t, v, root, latency.TreeWaits(v, root))
 				if got := onScreen(v, root); !slices.Equal(got, want) {
 					t.Errorf("the screen has\n%v, the text\n%v", got, want)
 				}
@@ -70,7 +70,7 @@ run until answered`).View()
 	const sentence = "waited 57.8 ms for n2's main goroutine, which was writing the later entry 4 to a slow disk (rule 1)"
 
 	var text, asJSON strings.Builder
-	printed := v.Tree(root, replay.Options{Waits: bars.TreeWaits(v, root)})
+	printed := v.Tree(root, replay.Options{Waits: latency.TreeWaits(v, root)})
 	if err := errors.Join(printed.Text(&text, replay.Style{}), printed.JSON(&asJSON, replay.Style{})); err != nil {
 		t.Fatal(err)
 	}
@@ -94,7 +94,7 @@ run until answered`).View()
 	if press(p, s, pane.Open); s.Subject != later.ID() {
 		t.Errorf("enter opens machine %d, want %s", s.Subject, later.Name())
 	}
-	if waits := bars.TreeWaits(v, v.Exec(2).Machine); len(waits) > 0 {
+	if waits := latency.TreeWaits(v, v.Exec(2).Machine); len(waits) > 0 {
 		t.Errorf("the write that has the slow disk to itself has the rows %v", waits)
 	}
 }

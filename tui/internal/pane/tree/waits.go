@@ -3,7 +3,6 @@ package tree
 import (
 	"strings"
 
-	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
@@ -16,7 +15,7 @@ import (
 func (g *grower) lines() int { return len(g.rows) + len(g.waits) }
 
 // waitAt returns the wait in a line, or nil.
-func (g *grower) waitAt(line int) *bars.Wait {
+func (g *grower) waitAt(line int) *latency.WaitRow {
 	if line < 1 || line > len(g.waits) {
 		return nil
 	}
@@ -56,14 +55,14 @@ func (g *grower) findLine(m *replay.Machine) int {
 }
 
 // drawWait draws a wait, except for its node. A long label is shortened, because the inspector has all of it.
-func (t *Tree) drawWait(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y int, w *bars.Wait) {
+func (t *Tree) drawWait(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y int, w *latency.WaitRow) {
 	fault, name := "", ""
 	if w.Faulted() {
 		fault = " " + string(theme.Fault)
 	}
 	from := cols.label + cols.indent
 	room := cols.bar - 1 - grid.Width(fault) - from
-	prefix, noun := bars.WaitsFor, s.Shown(w.Noun())
+	prefix, noun := latency.WaitsFor, s.Shown(w.Noun())
 	fits := func() bool { return grid.Fits(noun, room-len(prefix)) }
 	switch {
 	case s.Names && w.Operation() != nil:

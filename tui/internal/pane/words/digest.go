@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -69,7 +68,7 @@ func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
 	end, _ := slices.BinarySearch(d.events, v.Events())
 	for _, i := range slices.Backward(d.events[max(0, end-instantsBack):end]) {
 		e := t.Event(i)
-		l := line{part: instants.Part{From: i, To: t.EndOfInstant(i)}, at: e.At, machine: t.Machine(e.Machine)}
+		l := line{part: narrate.InstantPart{From: i, To: t.EndOfInstant(i)}, at: e.At, machine: t.Machine(e.Machine)}
 		switch known := slices.IndexFunc(old, func(o line) bool { return o.part.From == i }); {
 		case known >= 0:
 			l.text = old[known].text

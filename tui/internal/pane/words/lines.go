@@ -6,8 +6,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/narrate/forecast"
-	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
@@ -26,7 +24,7 @@ type line struct {
 	unfolded bool     // it has all its rows, although it is not the present
 	machine  *replay.Machine
 	at       sm.Time
-	part     instants.Part // what it describes, unless it comes next
+	part     narrate.InstantPart // what it describes, unless it comes next
 }
 
 const (
@@ -45,7 +43,7 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 	for to, tries := wholeInstant(v), 0; to > keyframe.First(t) && tries < instantsBack && len(lines) < n; tries++ {
 		from, _ := narrate.Bounds(t, to-1)
 		told := false // a command needs no line if its effects have one
-		for _, part := range slices.Backward(slices.Collect(instants.Parts(t, max(from, to-eventsBack), to))) {
+		for _, part := range slices.Backward(slices.Collect(narrate.InstantParts(t, max(from, to-eventsBack), to))) {
 			l := line{part: part, at: t.At(part.To).Now()}
 			known := slices.IndexFunc(old, func(l line) bool { return l.part == part })
 			switch {
@@ -56,7 +54,7 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 				l.text = command(t, part.From)
 			default:
 				l.machine = subject(t, part)
-				l.text = s.Alias.In(narrate.Sentence(v, instants.Tell(t, part.From, part.To)))
+				l.text = s.Alias.In(narrate.Sentence(v, narrate.TellInstant(t, part.From, part.To)))
 			}
 			if told = l.text != "" && !part.Command; l.text != "" {
 				lines = append(lines, l)
@@ -80,7 +78,7 @@ func wholeInstant(v replay.View) int {
 }
 
 // subject returns the first machine that changes.
-func subject(t *replay.Timeline, part instants.Part) *replay.Machine {
+func subject(t *replay.Timeline, part narrate.InstantPart) *replay.Machine {
 	for i := part.From; i < part.To; i++ {
 		switch e := t.Event(i); e.Type {
 		case sm.Born, sm.Moved, sm.Failed, sm.Attributed:
@@ -168,7 +166,7 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 	}
 	lines = append(lines, present)
 	after := v.Timeline().At(wholeInstant(v)).Later(v.Now()) // what the present says does not also come next
-	for _, n := range forecast.Coming(after, room-len(earlier), nil) {
+	for _, n := range narrate.Coming(after, room-len(earlier), nil) {
 		text := s.Alias.In(n.Text)
 		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
 		switch held := n.Machine != nil && after.Of(n.Machine).IsHeld(); {

@@ -1,0 +1,102 @@
+package health
+
+import (
+	"cmp"
+	"time"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/sm"
+)
+
+// RunFigures has the figures of one run. It has only values, so it outlives its timeline.
+type RunFigures struct {
+	OK         int // writes
+	Failed     int // writes that got an error, even if they were applied anyway
+	Unanswered int // writes that raft never answered, or that are overdue at the end
+
+	// Loaded is for how long clients wanted to write. See latency.Load.
+	Loaded sm.Time
+
+	// These are about the writes that succeeded. They are zero if none did.
+	P50, P99, Average sm.Time
+	Parts             []latency.Part // of an average write; they add up to Average
+	Rough             bool           // see latency.Summary
+
+	Leaderless   sm.Time // after the first election, or the whole run if nobody won that
+	LeadersKnown bool    // the recording shows when each leadership began and ended
+
+	Installs int // snapshots that followers have installed
+	Behind   int // entries that the slowest running follower lacks at the end; 0 if none of them is overdue
+
+	Cause Cause
+
+	Violation string // the first one, even if the scenario expects it
+	Diverged  string // about the first node with wrong data
+
+	// From only sets Broke. The caller that ran the scenario knows the rest, and which violations it expects.
+	Outcome
+}
+
+// Outcome says which run it was, and what went wrong with its scenario. Each text is one line, or empty.
+type Outcome struct {
+	Seed    uint64 `json:"seed"`
+	Digest  string `json:"digest,omitempty"`
+	Stopped string `json:"stopped,omitempty"` // why it ended early. Its figures then count for nothing
+	Broke   string `json:"broke,omitempty"`   // the first rule that it broke unexpectedly
+	Missed  string `json:"missed,omitempty"`  // the first expectation that failed
+}
+
+// Cause is what best explains the figures of a run.
+type Cause struct {
+	Stuck bool   `json:"stuck,omitempty"` // it has not ended when the run does
+	Kind  string `json:"kind"`            // a stuck.Kind, an Kind, or one of the kinds below
+	Text  string `json:"text"`            // sentences that are safe to print
+}
+
+// The kinds of causes that are no incidents.
+const (
+	usualWrites = "usual"     // nothing stands out, so the text says what a write spends its time on
+	noWrites    = "no-writes" // no write has finished
+)
+
+// Writes returns how many writes the figures count.
+func (r RunFigures) Writes() int { return r.OK + r.Failed + r.Unanswered }
+
+// Rate returns the successful writes per second. ok is false if there was no write.
+func (r RunFigures) Rate() (perSecond float64, ok bool) {
+	if r.Loaded <= 0 {
+		return 0, false
+	}
+	return float64(r.OK) / time.Duration(r.Loaded).Seconds(), true
+}
+
+// hasLoad is false for a few quick writes, which say nothing about a rate.
+func (r RunFigures) hasLoad() bool {
+	const fewWrites = 10
+	return r.Writes() >= fewWrites || r.Writes() > 0 && time.Duration(r.Loaded) >= time.Second
+}
+
+// Passed reports whether the run reached its end, broke no rule and met its expectations.
+func (o Outcome) Passed() bool { return o.Stopped == "" && o.Broke == "" && o.Missed == "" }
+
+// byHarm orders runs from the best to the worst.
+func byHarm(a, b RunFigures) int {
+	return cmp.Or(
+		byTruth(a.Broke != "", b.Broke != ""), byTruth(a.Stopped != "", b.Stopped != ""), byTruth(a.Cause.Stuck, b.Cause.Stuck),
+		byTruth(a.Missed != "", b.Missed != ""), cmp.Compare(a.Failed+a.Unanswered, b.Failed+b.Unanswered),
+		cmp.Compare(a.Leaderless, b.Leaderless), cmp.Compare(a.Behind, b.Behind), cmp.Compare(a.Installs, b.Installs), cmp.Compare(a.P99, b.P99))
+}
+
+// byTruth puts false before true.
+func byTruth(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return 1
+	}
+	return -1
+}
+
+// standsOut reports whether something has happened that needs a cause.
+func (c Cause) standsOut() bool { return c.Kind != usualWrites && c.Kind != noWrites }

@@ -1,0 +1,87 @@
+package health
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Table compares some settings, or some runs.
+type Table []Row
+
+// Row is one setting. Its runs differ only in their seeds.
+type Row struct {
+	Name string // users' text
+	Runs []RunFigures
+	Open string // the command that opens the worst run; may be empty
+}
+
+// Worst returns the run to look at first. ok is false if the row has none.
+func (r Row) Worst() (_ RunFigures, ok bool) {
+	if len(r.Runs) == 0 {
+		return RunFigures{}, false
+	}
+	return slices.MaxFunc(r.Runs, byHarm), true
+}
+
+// where returns the row with the runs that pass a test.
+func (r Row) where(keep func(RunFigures) bool) Row {
+	r.Runs = slices.DeleteFunc(slices.Clone(r.Runs), func(run RunFigures) bool { return !keep(run) })
+	return r
+}
+
+func stopped(r RunFigures) bool  { return r.Stopped != "" }
+func finished(r RunFigures) bool { return r.Stopped == "" }
+func broke(r RunFigures) bool    { return r.Broke != "" }
+func missed(r RunFigures) bool   { return r.Missed != "" }
+
+// explained leaves out a run that stopped before anything stood out.
+func explained(r RunFigures) bool {
+	return finished(r) || r.Cause.standsOut()
+}
+
+// CommonCause is the main cause of some runs of a row, in the words of the worst of them.
+type CommonCause struct {
+	Cause
+	Runs int    `json:"runs"`
+	Seed uint64 `json:"seed"` // of the run that the text is about
+}
+
+// causes returns each kind of thing that is stuck in a run, the most frequent first. If nothing is, it returns the most frequent cause.
+func (r Row) causes() (all []CommonCause) {
+	runs := r.where(func(run RunFigures) bool { return run.Cause.Stuck }).Runs
+	anyStuck := len(runs) > 0
+	if !anyStuck {
+		runs = r.where(explained).Runs
+	}
+	slices.SortStableFunc(runs, func(a, b RunFigures) int { return byHarm(b, a) })
+	for _, run := range runs {
+		i := slices.IndexFunc(all, func(c CommonCause) bool { return c.Kind == run.Cause.Kind })
+		if i < 0 {
+			i, all = len(all), append(all, CommonCause{Cause: run.Cause, Seed: run.Seed})
+		}
+		all[i].Runs++
+	}
+	slices.SortStableFunc(all, func(a, b CommonCause) int { return cmp.Compare(b.Runs, a.Runs) })
+	if !anyStuck {
+		return all[:min(len(all), 1)]
+	}
+	return all
+}
+
+// has reports whether any run passes a test.
+func (t Table) has(test func(RunFigures) bool) bool {
+	return slices.ContainsFunc(t, func(r Row) bool { return slices.ContainsFunc(r.Runs, test) })
+}
+
+// Passed reports whether all runs did.
+func (t Table) Passed() bool { return !t.has(func(r RunFigures) bool { return !r.Passed() }) }
+
+// shown returns the figures that say something.
+func (t Table) shown() []figure {
+	return slices.DeleteFunc(slices.Clone(columns), func(f figure) bool {
+		return !t.has(func(r RunFigures) bool {
+			_, known := f.of(r)
+			return known && finished(r) && (f.matters == nil || f.matters(r))
+		})
+	})
+}

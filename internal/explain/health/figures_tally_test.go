@@ -1,0 +1,70 @@
+package health_test
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
+)
+
+const lightLoad = "cluster leader=n1\nrun until leader\nclient rate=20 set=1\nadvance 1s\n"
+
+func of(t *testing.T, scenario string) health.RunFigures {
+	t.Helper()
+	v := scenariotest.Lines(t, scenario).View()
+	s := health.NewSurveyForFigures()
+	err := window.Scan(t.Context(), v, func(p window.Part) error { return s.Add(t.Context(), p) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return health.FiguresOf(v, s)
+}
+
+func TestFailoverInOneAndManyParts(t *testing.T) {
+	run := scenariotest.Lines(t, lightLoad+"crash n1\nadvance 20s")
+	slow := latency.Survey{Wants: latency.Wants{Figures: true}}
+	if err := slow.Add(t.Context(), window.OnlyPart(run.View())); err != nil {
+		t.Fatal(err)
+	}
+	s, gap := slow.Summary, new(health.Tracker).LeaderChanges(run.View())[0].Gap()
+	all := health.NewSurveyForFigures()
+	err := window.Scan(t.Context(), run.View(), func(p window.Part) error { return all.Add(t.Context(), p) })
+	whole := health.FiguresOf(run.View(), all)
+	if err != nil || whole.OK != s.OK || whole.Failed != s.Failed+s.Unknown || whole.Failed == 0 || whole.P50 != s.Median || whole.P99 != s.P99 || whole.Leaderless != gap {
+		t.Errorf("got %+v, %v\nslow has %+v, and %d without a leader", whole, err, s, gap)
+	}
+	if whole.Cause.Kind != string(health.Failover) || !strings.Contains(whole.Cause.Text, "n1 crashed") || whole.Behind != 0 {
+		t.Errorf("got %+v", whole)
+	}
+
+	tally := health.NewSurveyForFigures()
+	end := windowtest.Roll(t, run, 500, func(p window.Part) error { return tally.Add(t.Context(), p) }).Newest()
+	if err := tally.Add(t.Context(), window.Part{View: end.View(), From: window.Own(end), Last: true}); err != nil {
+		t.Fatal(err)
+	}
+	long := health.FiguresOf(end.View(), tally)
+	if long.P99 != whole.P99 || long.OK != whole.OK || long.Failed != whole.Failed || long.Loaded != whole.Loaded || long.Leaderless != gap || long.Cause != whole.Cause {
+		t.Errorf("in parts: %+v\nas a whole: %+v", long, whole)
+	}
+}
+
+func TestHangingWritesLowerTheRate(t *testing.T) {
+	healthy, hung := of(t, lightLoad), of(t, lightLoad+"hold fsm n1\nadvance 9s")
+	if rate, _ := healthy.Rate(); math.Abs(rate-20) > 8 || healthy.Unanswered != 0 || healthy.Cause.Stuck {
+		t.Errorf("healthy: %v a second, %+v", rate, healthy)
+	}
+	if rate, _ := hung.Rate(); rate > 3 || hung.Unanswered+hung.Failed < 100 || !hung.Cause.Stuck {
+		t.Errorf("hung: %v a second, %+v", rate, hung)
+	}
+}
+
+func TestRunWithoutAnyLeader(t *testing.T) {
+	if r := of(t, "crash n1 ; crash n2 ; advance 5s"); r.Leaderless < 4e9 || r.Writes() != 0 {
+		t.Errorf("got %+v", r)
+	}
+}

@@ -1,0 +1,234 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
+)
+
+// Text returns the grid, what is better in what, and the causes of each row. Only commands are longer than width.
+func (t Table) Text(width int) string {
+	paragraphs := []string{t.Grid(width)}
+	for _, sentences := range [][]string{t.Legend(), t.verdict()} {
+		if len(sentences) > 0 {
+			paragraphs = append(paragraphs, wrap("", width, sentences...))
+		}
+	}
+	for i, row := range t {
+		if details := row.details(width); details != "" {
+			paragraphs = append(paragraphs, t.heading(i, width)+details)
+		}
+	}
+	return strings.Join(slices.DeleteFunc(paragraphs, func(p string) bool { return p == "" }), "\n")
+}
+
+// Grid returns only the figures: the median of each row, and below it the range if its runs differ. If that is too wide, each name
+// gets a line of its own, and then the last columns move into a second grid.
+func (t Table) Grid(width int) string {
+	shown := t.shown()
+	if grid := t.grid(shown, func(i int, _ *human.Table) string { return t.label(i) }); fits(grid, width) {
+		return grid
+	}
+	headed := func(i int, grid *human.Table) string {
+		grid.AddLine(strings.TrimSuffix(t.heading(i, width), "\n"))
+		return ""
+	}
+	var grids []string
+	for len(grids) == 0 || len(shown) > 0 {
+		n := len(shown)
+		for n > 1 && !fits(t.grid(shown[:n], headed), width) {
+			n--
+		}
+		grids, shown = append(grids, t.grid(shown[:n], headed)), shown[n:]
+	}
+	return strings.Join(grids, "\n")
+}
+
+func fits(text string, width int) bool {
+	return !slices.ContainsFunc(strings.Split(text, "\n"), func(line string) bool { return utf8.RuneCountInString(line) > width })
+}
+
+// grid lays out some figures. begin returns the first cell of a row, and may add a line above it.
+func (t Table) grid(shown []figure, begin func(row int, grid *human.Table) string) string {
+	uneven := t.isUneven()
+	header := []string{"", ""}
+	if uneven {
+		header[1] = "runs"
+	}
+	for _, f := range shown {
+		header = append(header, f.header)
+	}
+	grid := human.Table{Right: slices.Repeat([]bool{true}, len(header))}
+	grid.Right[0] = false
+	grid.Add(header...)
+	for i, row := range t {
+		medians, ranges := []string{begin(i, &grid), ""}, []string{"", ""}
+		if uneven {
+			medians[1] = row.counted()
+		}
+		for _, f := range shown {
+			s, median := f.over(row.Runs), "-"
+			if s.runs > 0 {
+				median = f.text(s.median)
+			}
+			medians, ranges = append(medians, median), append(ranges, f.rangeText(s))
+		}
+		if grid.Add(medians...); strings.Join(ranges, "") != "" {
+			grid.Add(ranges...)
+		}
+	}
+	return grid.String()
+}
+
+// isUneven reports whether the reader must be told how many runs are behind each row.
+func (t Table) isUneven() bool {
+	return t.has(stopped) || slices.ContainsFunc(t, func(r Row) bool { return len(r.Runs) != len(t[0].Runs) })
+}
+
+// counted says how many runs are in the figures: "6", or "4 of 6".
+func (r Row) counted() string {
+	if n := len(r.where(finished).Runs); n < len(r.Runs) {
+		return fmt.Sprintf("%d of %d", n, len(r.Runs))
+	}
+	return strconv.Itoa(len(r.Runs))
+}
+
+// isNumbered reports whether sentences call the rows by numbers. A single run has no sentence that compares it.
+func (t Table) isNumbered() bool {
+	return len(t) > 1 && slices.ContainsFunc(t, func(r Row) bool { return len(r.Runs) > 1 })
+}
+
+func (t Table) number(i int) string {
+	if !t.isNumbered() {
+		return ""
+	}
+	return fmt.Sprintf("%*d  ", len(strconv.Itoa(len(t))), i+1)
+}
+
+func (t Table) label(i int) string { return t.number(i) + human.Clean(t[i].Name) }
+
+func (t Table) heading(i, width int) string {
+	return human.Hang(t.number(i), human.Clean(t[i].Name), width)
+}
+
+// Legend explains what the headers do not.
+func (t Table) Legend() (sentences []string) {
+	for _, f := range t.shown() {
+		if f.legend != "" {
+			sentences = append(sentences, f.header+": "+f.legend)
+		}
+	}
+	if t.has(func(r RunFigures) bool { return finished(r) && r.OK == 0 && r.Writes() > 0 }) {
+		sentences = append(sentences, "none: no write succeeded.")
+	}
+	if t.has(stopped) {
+		sentences = append(sentences, "runs: those that stopped early are not in the figures.")
+	}
+	if t.has(func(r RunFigures) bool { return r.Rough }) {
+		sentences = append(sentences, "p50 and p99: "+latency.Roughness+" in long runs.")
+	}
+	return sentences
+}
+
+// verdict says which rows are better in what.
+func (t Table) verdict() (sentences []string) {
+	if !t.isNumbered() {
+		return nil
+	}
+	separated := 0
+	for _, a := range t.advantages() {
+		var nouns []string
+		for _, f := range a.in {
+			nouns = append(nouns, f.noun)
+		}
+		separated += len(a.in)
+		sentences = append(sentences, fmt.Sprintf("%s %s better than %s in %s.",
+			human.Capital(rows(a.better)), human.Pick(len(a.better), "is", "are"), rows(a.worse), human.JoinAnd(nouns)))
+	}
+	var tainted, few []int
+	for i, row := range t {
+		if row.isTainted() {
+			tainted = append(tainted, i)
+		} else if !row.hasRange() {
+			few = append(few, i)
+		}
+	}
+	if len(tainted) > 0 {
+		sentences = append(sentences, human.Capital(rows(tainted))+" cannot count as better, because runs got stuck, stopped early or broke a rule.")
+	}
+	if len(few) > 0 {
+		sentences = append(sentences, fmt.Sprintf("%s cannot be compared with fewer than %d runs.", human.Capital(rows(few)), runsMin))
+	}
+	switch {
+	case len(tainted)+len(few) > 0:
+	case separated == 0:
+		sentences = append(sentences, "All ranges overlap, so no row is better.")
+	case separated < len(t.shown()):
+		sentences = append(sentences, "In the other figures, the ranges overlap.")
+	}
+	return sentences
+}
+
+// rows returns "row 1" or "rows 1 and 3".
+func rows(positions []int) string {
+	var numbers []string
+	for _, i := range positions {
+		numbers = append(numbers, strconv.Itoa(i+1))
+	}
+	return human.Pick(len(numbers), "row ", "rows ") + human.JoinAnd(numbers)
+}
+
+// details says what went wrong in a row and why, and how to see it.
+func (r Row) details(width int) string {
+	const margin = "   "
+	var sentences []string
+	for _, trouble := range []struct {
+		what string
+		of   func(RunFigures) string
+	}{
+		{"Broke a rule", func(r RunFigures) string { return cmp.Or(r.Broke, r.Violation) }},
+		{"Wrong data", func(r RunFigures) string { return r.Diverged }},
+		{"Stopped early", func(r RunFigures) string { return r.Stopped }},
+		{"Failed an expectation", func(r RunFigures) string { return r.Missed }},
+	} {
+		some := r.where(func(run RunFigures) bool { return trouble.of(run) != "" })
+		if worst, ok := some.Worst(); ok {
+			sentences = append(sentences, trouble.what+r.share(len(some.Runs), worst.Seed)+human.Sentence(trouble.of(worst)))
+		}
+	}
+	for _, c := range r.where(func(run RunFigures) bool { return run.Cause.standsOut() }).causes() {
+		what := "Main cause"
+		if c.Stuck {
+			what = "Stuck at the end"
+		}
+		sentences = append(sentences, what+r.share(c.Runs, c.Seed)+c.Text)
+	}
+	text := wrap(margin, width, sentences...)
+	if r.Open != "" {
+		text += margin + "To open the worst run, type:\n" + margin + r.Open + "\n" // on one line, so that it can be pasted
+	}
+	return text
+}
+
+// share says how many runs something is true for, and introduces the example.
+func (r Row) share(runs int, example uint64) string {
+	if len(r.Runs) == 1 {
+		return ": "
+	}
+	return fmt.Sprintf(" in %d of %d runs. Seed %d: ", runs, len(r.Runs), example)
+}
+
+// wrap begins each text on a new line.
+func wrap(margin string, width int, texts ...string) string {
+	var b strings.Builder
+	for _, text := range texts {
+		b.WriteString(human.Indent(margin, human.Clean(text), width))
+	}
+	return b.String()
+}

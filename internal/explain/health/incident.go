@@ -1,0 +1,108 @@
+package health
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Kind says what happened. The values are the words in JSON.
+type Kind string
+
+// The kinds that a Tracker finds, with what their Count counts.
+const (
+	Flapping   Kind = "flapping"      // leaders that stepped down in quick succession
+	Failover   Kind = "leader-change" // one leadership ended; the span is the time without a leader
+	TwoLeaders Kind = "two-leaders"   // the longest time in which several nodes acted as leader
+	Stall      Kind = "stall"         // writes that clients began while none succeeded
+	Retries    Kind = "retries"       // writes that were sent again
+	Lag        Kind = "lag"           // the most entries that a follower lacked, or those that it still lacks
+	Down       Kind = "down"          // a node crashed or shut down
+)
+
+// The kinds that only a Census finds. Their Count is the number of their Machines, unless it says otherwise.
+const (
+	AppliedTwice    Kind = "applied-twice" // Count writes; Machines are the applied attempts of the first
+	LostWrites      Kind = "lost-writes"   // Worst were acknowledged
+	FailedWrites    Kind = "failed-writes" // of Total, also lost ones; Worst were applied anyway
+	Unanswered      Kind = "unanswered"
+	StaleReads      Kind = "stale-reads" // they returned old data
+	SlowWrites      Kind = "slow-writes" // Machines has the slowest write
+	FullBatch       Kind = "full-batch"  // see fullBatches
+	Deadlock        Kind = "deadlock"    // of the replication to a follower
+	Installs        Kind = "installs"    // of Total, on the node with the most; Worst installed the same snapshot
+	FailedSnapshots Kind = "failed-snapshots"
+	FailedRequests  Kind = "failed-requests" // of Total, by administrators
+	Requests        Kind = "requests"        // that succeeded
+	Removals        Kind = "removals"        // of entries
+)
+
+// Incident is something that a summary of a run should mention.
+type Incident struct {
+	Kind Kind `json:"kind"`
+	latency.Span
+	Open  bool   `json:"open,omitempty"` // it is not over
+	Node  string `json:"node,omitempty"`
+	Count int    `json:"count,omitempty"`
+
+	Details `json:"-"`
+}
+
+// Details has what only some kinds have.
+type Details struct {
+	Machines []*replay.Machine // that show the incident, the oldest first
+	Worst    []*replay.Machine // some of them
+	Total    int
+
+	Change   LeaderChange  // of a Failover, a typical one of Flapping, or the one that caused a Stall
+	Alike    int           // Flapping: how many leaders stepped down for the same reason as in Change
+	GaveUp   bool          // Stall: it ends because the clients stopped trying
+	Repeated bool          // Stall: Change is a part of Flapping
+	Buffered bool          // Stall: writes outlasted their timeout in the buffer of BatchApplyCh
+	Blame    latency.Blame // FullBatch, Slow, and Stall unless Change is the cause
+	Calls    Calls         // Retries
+	Follower Follower      // Lag
+	Downtime Downtime      // Down
+	Slow     latency.Slow  // SlowWrites of real servers
+}
+
+// ifKnown returns a machine for Details.Machines, unless it belongs to an earlier part of a long run.
+func ifKnown(v replay.View, id sm.ID) []*replay.Machine {
+	if m := v.Machine(id); m.Known() {
+		return []*replay.Machine{m.Machine}
+	}
+	return nil
+}
+
+// Took returns how long an incident has lasted.
+func (x Incident) Took() sm.Time { return x.To - x.From }
+
+// Incidents has the incidents of each kind, the oldest first.
+type Incidents []Incident
+
+// Where returns the incidents that pass a test.
+func (l Incidents) Where(keep func(Incident) bool) (kept Incidents) {
+	for _, x := range l {
+		if keep(x) {
+			kept = append(kept, x)
+		}
+	}
+	return kept
+}
+
+// Of returns the incidents of some kinds.
+func (l Incidents) Of(kinds ...Kind) Incidents {
+	return l.Where(func(x Incident) bool { return slices.Contains(kinds, x.Kind) })
+}
+
+// Last returns the newest incident of a kind, or the zero value.
+func (l Incidents) Last(kind Kind) Incident {
+	for _, x := range slices.Backward(l) {
+		if x.Kind == kind {
+			return x
+		}
+	}
+	return Incident{}
+}

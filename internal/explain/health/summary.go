@@ -1,0 +1,157 @@
+package health
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Text is an incident in words.
+type Text struct {
+	Clause string // a few words for a headline
+	Line   string // what happened and why, without a capital or a period; TextOf defaults it to Clause
+	When   string // empty if Line or More says that
+	More   string // further sentences
+	Sequel string // replaces all of these after a sentence that has the node's crash; empty if it cannot
+}
+
+// TextOf words an incident.
+func TextOf(v replay.View, x Incident) Text {
+	word := wordings[x.Kind]
+	if word == nil {
+		return Text{}
+	}
+	t := word(v, x)
+	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More), human.Clean(t.Sequel)}
+}
+
+// String returns all of a text, without a capital or a final period.
+func (t Text) String() string {
+	if t.When != "" {
+		t.Line += " (" + t.When + ")"
+	}
+	return strings.TrimSuffix(narrate.JoinSentences(human.Sentence(t.Line), t.More), ".")
+}
+
+var wordings = map[Kind]func(replay.View, Incident) Text{
+	Flapping:        flappingText,
+	Stall:           stall,
+	Failover:        failover,
+	FullBatch:       fullBatch,
+	Retries:         retries,
+	TwoLeaders:      twoLeaders,
+	Down:            down,
+	Lag:             lag,
+	AppliedTwice:    appliedTwice,
+	LostWrites:      lostWrites,
+	FailedWrites:    failedWrites,
+	Unanswered:      unanswered,
+	StaleReads:      staleReads,
+	SlowWrites:      slowWrites,
+	Deadlock:        deadlock,
+	Installs:        installs,
+	FailedSnapshots: failedSnapshots,
+	FailedRequests:  failedRequests,
+	Requests:        requests,
+	Removals:        removals,
+}
+
+// nouns count the incidents that are not listed. Of other kinds, there are never many.
+var nouns = map[Kind]string{
+	Flapping:  "time with changing leaders",
+	Stall:     "stall",
+	Failover:  "leader change",
+	FullBatch: "time with full requests",
+	Retries:   "time with retries",
+	Down:      "downtime",
+	Lag:       "lag",
+}
+
+// Clause sums up one or more incidents of the same kind for a headline.
+func Clause(v replay.View, same Incidents) string {
+	x := Longest(same)
+	switch times := human.Times(len(same)); {
+	case len(same) == 1:
+	case x.Kind == Failover:
+		return "the leader changed " + times
+	case x.Kind == Stall:
+		return "writes stopped " + times + " for up to " + lasting(x.Took())
+	case x.Kind == Down:
+		if slices.ContainsFunc(same, func(other Incident) bool { return other.Node != x.Node }) {
+			x.Node = "nodes"
+		}
+		return human.Clean(x.Node) + " " + string(x.Downtime.Ending) + " " + times
+	case x.Kind == Retries, x.Kind == Flapping:
+		x.Count = 0
+		for _, other := range same {
+			x.Count += other.Count
+		}
+	}
+	return TextOf(v, x).Clause
+}
+
+// Longest returns the longest of one or more incidents.
+func Longest(all Incidents) Incident { return slices.MaxFunc(all, byLength) }
+
+func byLength(a, b Incident) int { return cmp.Compare(a.Took(), b.Took()) }
+
+// IncidentJSON is an incident with its words.
+type IncidentJSON struct {
+	Incident
+	Text string `json:"text"`
+}
+
+// IncidentsJSON words every incident.
+func IncidentsJSON(v replay.View, all Incidents) (list []IncidentJSON) {
+	for _, x := range all {
+		list = append(list, IncidentJSON{x, TextOf(v, x).String()})
+	}
+	return list
+}
+
+// moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
+func moment(v replay.View, at sm.Time) string {
+	if t := v.Timeline(); t.Derived() {
+		return t.Calendar().Short(at)
+	}
+	return human.Rounded(at, 3)
+}
+
+func when(v replay.View, x Incident) string {
+	if x.Open {
+		return "since " + moment(v, x.From)
+	}
+	return strings.TrimSuffix(moment(v, x.From), " s") + "–" + moment(v, x.To)
+}
+
+// tense picks the words for an incident that is over, or for one that is not.
+func tense(x Incident, past, present string) string {
+	if x.Open {
+		return present
+	}
+	return past
+}
+
+func lasting(d sm.Time) string { return human.Lasting(time.Duration(d)) }
+
+// were returns "1 write was" or "2 writes were".
+func were(n int, noun string) string { return human.Count(n, noun) + human.Pick(n, " was", " were") }
+
+// about returns what the cockpit says about a machine.
+func about(v replay.View, m *replay.Machine) string {
+	h, why := narrate.Describe(v, m, nil)
+	return narrate.JoinSentences(h.Text, h.More, why)
+}
+
+// notListed counts the incidents of a kind that a summary has no room for.
+func notListed(kind Kind, n int) string {
+	what := nouns[kind]
+	noun, _, _ := strings.Cut(what, " with ")
+	return "not listed: " + human.Count(n, "more "+noun) + what[len(noun):] + ". slow --json has them all"
+}

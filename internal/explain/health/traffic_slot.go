@@ -1,0 +1,195 @@
+package health
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// slot has the writes and the disk writes that ended in a part of the time.
+type slot struct {
+	start   sm.Time
+	next    int  // the event to continue at
+	done    bool // it has all of its time
+	unknown bool // its events are not loaded
+
+	took    []sm.Time         // of the writes that succeeded, sorted
+	first   finish            // of those
+	slowest ranking           // of all writes
+	newest  []*replay.Machine // of all writes, in the order in which they ended
+	failed  int
+	failure string // the error of the newest
+	disks   []diskUse
+}
+
+// finish is a write with its duration.
+type finish struct {
+	exec *replay.Machine
+	took sm.Time
+}
+
+// diskUse is the writes of entries to one disk.
+type diskUse struct {
+	node            string
+	from, to        sm.Time // the start of the first one, which can be in an earlier slot, and the end of the last one
+	idle            sm.Time // between them
+	writes, entries uint64
+}
+
+func (s *slot) reset(start sm.Time, event int) {
+	*s = slot{start: start, next: event, took: s.took[:0], slowest: s.slowest[:0], newest: s.newest[:0], disks: s.disks[:0]}
+}
+
+// move keeps the figures, and those writes that another timeline of the run has.
+func (s *slot) move(to *replay.Timeline) {
+	same := func(m *replay.Machine) *replay.Machine {
+		if m == nil || m.BornEvent() < keyframe.First(to) {
+			return nil
+		}
+		return to.Machine(m.ID())
+	}
+	s.first.exec = same(s.first.exec)
+	slowest, newest := s.slowest, s.newest
+	s.slowest, s.newest = nil, nil
+	for _, f := range slowest {
+		if f.exec = same(f.exec); f.exec != nil {
+			s.slowest = append(s.slowest, f)
+		}
+	}
+	for _, m := range newest {
+		if m = same(m); m != nil {
+			s.newest = append(s.newest, m)
+		}
+	}
+}
+
+// read reads up to the end of a view.
+func (s *slot) read(v replay.View) {
+	if s.next >= v.Events() {
+		return
+	}
+	for _, exec := range facts.FinishedWrites(v, s.next) {
+		s.addWrite(v, v.Of(exec))
+	}
+	for _, op := range v.Finished(catalog.Append, s.next) {
+		s.addDiskWrite(v.Of(op))
+	}
+	slices.Sort(s.took)
+	s.next = v.Events()
+}
+
+func (s *slot) addWrite(v replay.View, m replay.MachineView) {
+	if facts.IsRetried(m) { // its last attempt stands for the call
+		return
+	}
+	_, took := facts.Elapsed(v, m)
+	f := finish{m.Machine, min(took, endOfTime)}
+	if s.newest = append(s.newest, m.Machine); len(s.newest) > NewestMax {
+		s.newest = slices.Delete(s.newest, 0, 1)
+	}
+	switch {
+	case m.Interrupted(): // nobody knows how it ended
+		return
+	case m.Failed():
+		s.failed, s.failure = s.failed+1, cmp.Or(m.Reason(), "no answer")
+	default:
+		if len(s.took) == 0 {
+			s.first = f
+		}
+		s.took = append(s.took, f.took)
+	}
+	s.slowest.add(f)
+}
+
+func (s *slot) addDiskWrite(m replay.MachineView) {
+	d := s.disk(m.Node())
+	if d == nil {
+		s.disks = append(s.disks, diskUse{node: m.Node(), from: m.Born(), to: m.Born()})
+		d = &s.disks[len(s.disks)-1]
+	}
+	_, took := m.Motion()
+	d.idle += max(0, m.Born()-d.to)
+	d.to = max(d.to, m.Born()+took)
+	if first, last, ok := m.Range(); ok && last >= first {
+		d.writes, d.entries = d.writes+1, d.entries+last-first+1
+	}
+}
+
+// disk returns nil if no write to a node's disk ended in the slot.
+func (s *slot) disk(node string) *diskUse {
+	for i := range s.disks {
+		if s.disks[i].node == node {
+			return &s.disks[i]
+		}
+	}
+	return nil
+}
+
+// How many of the slowest and of the newest writes a TrafficWindow knows. The newest all change at once, so more would only be restless.
+const (
+	SlowestMax = 10
+	NewestMax  = 4
+)
+
+// ranking has the slowest writes, the slowest first.
+type ranking []finish
+
+// add reports whether a write is slow enough to get a place.
+func (r *ranking) add(f finish) bool {
+	all := *r
+	i := sort.Search(len(all), func(i int) bool { return all[i].took < f.took })
+	if i < SlowestMax {
+		*r = slices.Insert(all[:min(len(all), SlowestMax-1)], i, f)
+	}
+	return i < SlowestMax
+}
+
+// Point has the writes that ended in some time.
+type Point struct {
+	OK, Failed int
+	P50, P99   sm.Time // of those that succeeded
+	Unknown    bool    // that time is not loaded
+}
+
+func pointOf(slots []*slot) (p Point) {
+	for _, s := range slots {
+		p.OK, p.Failed = p.OK+len(s.took), p.Failed+s.failed
+		p.Unknown = p.Unknown || s.unknown
+	}
+	if p.OK > 0 {
+		p.P50, p.P99 = nth(slots, p.OK/2), nth(slots, p.OK*99/100)
+	}
+	return p
+}
+
+// nth returns the duration at a position, as if the slots had been merged.
+func nth(slots []*slot, n int) sm.Time {
+	if len(slots) == 1 {
+		return slots[0].took[n]
+	}
+	var low, high sm.Time
+	for _, s := range slots {
+		if len(s.took) > 0 {
+			high = max(high, s.took[len(s.took)-1])
+		}
+	}
+	for low < high {
+		middle, upTo := low+(high-low)/2, 0
+		for _, s := range slots {
+			i, _ := slices.BinarySearch(s.took, middle+1)
+			upTo += i
+		}
+		if upTo > n {
+			high = middle
+		} else {
+			low = middle + 1
+		}
+	}
+	return low
+}

@@ -1,0 +1,89 @@
+package health
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Write is a write with its critical path.
+type Write struct {
+	replay.MachineView
+	Took sm.Time           // so far, if it is open
+	Path []latency.Stretch // without causes, if it is open
+	Why  latency.Stretch   // the longest stretch of its main cause, or what it waits for now
+
+	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is open.
+	Brief, Full string
+}
+
+// ExplainWrite returns a write with its causes.
+func ExplainWrite(v replay.View, exec *replay.Machine) Write {
+	m := v.Of(exec)
+	if m.Open() {
+		return openWrite(v, m)
+	}
+	return endedWrite(v, m)
+}
+
+// explain is ExplainWrite, but it traces a write that has ended only once.
+func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
+	if v.Of(exec).Open() {
+		return ExplainWrite(v, exec)
+	}
+	x, ok := w.known[exec]
+	if !ok {
+		x, ok = w.stale[exec]
+	}
+	if !ok {
+		x = ExplainWrite(v, exec)
+	}
+	w.known[exec] = x
+	return x
+}
+
+// blame keeps its last answer, because the writes only change with a new slot. It ignores what happened after the newest of them,
+// which comes first, so the answer does not depend on when it was worked out.
+func (w *TrafficWindow) blame(v replay.View, writes []latency.Traced) latency.Blame {
+	if len(writes) == 0 {
+		return latency.Blame{}
+	}
+	if !slices.EqualFunc(writes, w.blamed, func(a, b latency.Traced) bool { return a.Exec == b.Exec }) {
+		w.blamed, w.lastBlame = writes, latency.BlameOf(facts.AtEnd(v, v.Of(writes[0].Exec)), writes)
+	}
+	return w.lastBlame
+}
+
+// openWrite has only stages. The write may have waited behind thousands of others, and its path would be traced again each time.
+func openWrite(v replay.View, m replay.MachineView) Write {
+	parts := latency.InOrder(v, m.Machine)
+	x := Write{MachineView: m, Path: make([]latency.Stretch, len(parts)), Why: latency.Pending(v, m.Machine)}
+	for i, p := range parts {
+		x.Path[i] = latency.Stretch{Part: p, Own: true}
+	}
+	_, x.Took = v.Motion(m)
+	x.Brief = x.Why.Name()
+	return x
+}
+
+func endedWrite(v replay.View, m replay.MachineView) Write {
+	x := Write{MachineView: m, Path: latency.CallPath(v, m.Machine), Took: facts.CallOf(v, m.Machine).Took}
+	main := latency.MainCause(x.Path)
+	if main.Took == 0 {
+		return x
+	}
+	x.Why = latency.Longest(slices.DeleteFunc(slices.Clone(x.Path), func(s latency.Stretch) bool { return s.Cause != main.Cause }))
+	if x.Why.Took >= main.Took/4*3 {
+		x.Brief, x.Full = x.Why.Name(), x.Why.Sentence()
+		return x
+	}
+	// It met the cause in several stages, so the time of one stage would mislead.
+	x.Brief, x.Full = main.Name(), main.Name()
+	if fault, ok := x.Why.Root().(latency.Fault); ok && !fault.Held {
+		x.Full += ", delayed by " + fault.Noun()
+	}
+	return x
+}

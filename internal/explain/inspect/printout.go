@@ -1,0 +1,192 @@
+package inspect
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/source"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+)
+
+// logsWidth is the width of printed logs.
+const logsWidth = 120
+
+// Printer has a moment, and what its events do not say. Printing changes nothing, so it can run in the background.
+type Printer struct {
+	View   replay.View   // required; it must have the PrintedMachines of a command
+	Target source.Target // required if a command NeedsTarget
+	Digest *sm.Digest    // of the events of View; nil: read them all
+	Breaks []breaks.State
+	Rules  []grammar.RuleState
+
+	// Uncounted means that Rules do not say how often they have matched. Only the present of a cluster knows that.
+	Uncounted bool
+}
+
+// Refusal is the error of a command that makes no sense at the moment.
+type Refusal struct{ error }
+
+// Unwrap returns the reason.
+func (r Refusal) Unwrap() error { return r.error }
+
+// NeedsTarget reports whether a command looks into raft.
+func NeedsTarget(c grammar.Print) bool {
+	return c.What == grammar.PrintGoroutines || c.What == grammar.PrintStack || c.What == grammar.PrintRaft
+}
+
+// PrintedMachines returns the machines that a command is about. Of a long run, the caller must load them first.
+func PrintedMachines(c grammar.Print) []cond.Ref {
+	switch c.What {
+	case grammar.PrintTree, grammar.PrintMachine, grammar.PrintStack:
+		return []cond.Ref{c.Machine}
+	}
+	return nil
+}
+
+// Print writes the output of a command. What grows with the run is written as it comes, and the rest only if it is complete.
+func (p Printer) Print(ctx context.Context, w io.Writer, c grammar.Print) error {
+	switch c.What {
+	case grammar.PrintOutcomes:
+		return printOutcomes(ctx, w, p.View, c.Options.Failed)
+	case grammar.PrintHistory:
+		return history.PrintRun(ctx, w, p.View, c.Options.JSON)
+	case grammar.PrintEvents, grammar.PrintLog:
+		return window.Scan(ctx, p.View, func(part window.Part) error { return PrintEvents(w, part.View, part.From, c) })
+	}
+	var b bytes.Buffer
+	if err := p.state(ctx, &b, c); err != nil {
+		return Refusal{err}
+	}
+	_, err := b.WriteTo(w)
+	return err
+}
+
+// state prints a part of the state at the moment.
+func (p Printer) state(ctx context.Context, w io.Writer, c grammar.Print) error {
+	switch v := p.View; c.What {
+	case grammar.PrintTree:
+		return p.tree(w, c.Machine, c.Options)
+	case grammar.PrintMachine:
+		return printMachine(w, v, c.Machine)
+	case grammar.PrintNode:
+		return PrintNode(w, v, c.Node)
+	case grammar.PrintData:
+		return PrintData(ctx, w, v, c.Node)
+	case grammar.PrintLogs:
+		if err := v.LogsText(w, logsWidth); err != nil || !c.Options.Views {
+			return err
+		}
+		return v.ViewsText(w)
+	case grammar.PrintSettings:
+		return printSettings(w, v)
+	case grammar.PrintNodes:
+		return v.NodesText(w)
+	case grammar.PrintDigest:
+		return p.digest(ctx, w)
+	case grammar.PrintHeld:
+		return v.HeldText(w)
+	case grammar.PrintGoroutines:
+		return source.PrintGoroutines(ctx, w, p.Target, v, c.Node)
+	case grammar.PrintStack:
+		return source.PrintStack(ctx, w, p.Target, v, c.Machine)
+	case grammar.PrintRaft:
+		return source.PrintVariables(ctx, w, p.Target, v, c.Node)
+	case grammar.PrintRules:
+		p.rules(w)
+	case grammar.PrintBreaks:
+		p.breaks(w)
+	default:
+		return fmt.Errorf("cannot print %q", c.What)
+	}
+	return nil
+}
+
+func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error {
+	root := p.View.Find(of)
+	if !root.Known() {
+		return fmt.Errorf("there is no %s", of)
+	}
+	tree := p.View.Tree(root.Machine, replay.Options{
+		Depth: opt.Depth, Kinds: opt.Kinds, Story: !opt.JSON, All: opt.All, Waits: latency.TreeWaits(p.View, root.Machine),
+	})
+	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
+	if opt.JSON {
+		return tree.JSON(w, style)
+	}
+	return tree.Text(w, style)
+}
+
+func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {
+	if p.Digest == nil {
+		p.Digest = new(sm.Digest)
+		err = window.Events(ctx, p.View, 0, func(events []sm.Event) error {
+			for i := range events {
+				p.Digest.Add(&events[i])
+			}
+			return nil
+		})
+	}
+	fmt.Fprintf(w, "digest %s after %d events\n", p.Digest, p.View.Events())
+	return err
+}
+
+func (p Printer) rules(w io.Writer) {
+	if len(p.Rules) == 0 {
+		fmt.Fprintln(w, "there are no rules")
+	}
+	for _, rule := range p.Rules {
+		text := rule.Text
+		if !p.Uncounted {
+			text += "; " + firedText(rule)
+		}
+		fmt.Fprintf(w, "rule %d: %s\n", rule.N, text)
+	}
+}
+
+func firedText(rule grammar.RuleState) string {
+	text := "never matched"
+	switch {
+	case rule.Fired == 1:
+		text = "matched once"
+	case rule.Fired > 1:
+		text = fmt.Sprintf("matched %d times", rule.Fired)
+	}
+	switch {
+	case rule.Cleared:
+		text += ", and is cleared"
+	case rule.Spent:
+		text += ", and no longer applies"
+	}
+	return text
+}
+
+func (p Printer) breaks(w io.Writer) {
+	if len(p.Breaks) == 0 {
+		fmt.Fprintln(w, "no breakpoints")
+	}
+	for _, b := range p.Breaks {
+		about := []string{"met " + human.Plural(b.Hits, "time")}
+		if b.Ignore > 0 {
+			about = append(about, "ignores the next "+human.Plural(b.Ignore, "hit"))
+		}
+		if b.Once {
+			about = append(about, "once")
+		}
+		if b.Disabled {
+			about = append(about, "disabled")
+		}
+		fmt.Fprintf(w, "breakpoint %d: %s (%s)\n", b.N, cmp.Or(b.Typed, b.Cond), strings.Join(about, ", "))
+	}
+}

@@ -1,0 +1,175 @@
+package knownbugs
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/source"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// Places in the user's code.
+const (
+	inCode      = "your code"
+	inFSM       = "your state machine"
+	inStore     = "your log store"
+	inServer    = "your code that calls raft"
+	inSnapshots = "your snapshot store"
+	atLock      = "your lock" // it stops virtual time, and the code may be correct
+)
+
+// InApp reports whether the violation shows in the user's code, and no known bug of raft explains it.
+func (c Class) InApp() bool {
+	return slices.Contains([]string{inCode, inFSM, inServer, inStore, inSnapshots, atLock}, c.Place)
+}
+
+// Symptoms of a wrong answer. Each is a part of its sentence, see oneserver.Wrong.
+const (
+	missesEntry  = "has read the state from before entry"
+	lacksWrite   = "its write is not applied"
+	repeatsWrite = "The request was applied"
+	followsWrite = "has repeated a request, or was made from an old state"
+	justDiffers  = "a single server"
+)
+
+// symptomOfAnswer returns "" for other violations.
+func (s *scene) symptomOfAnswer() string {
+	for _, symptom := range []string{missesEntry, lacksWrite, repeatsWrite, followsWrite, justDiffers} {
+		if !s.breaks(catalog.RuleOneServer) || !strings.Contains(s.Sentence, symptom) {
+			continue
+		}
+		hasWritten := func(call replay.MachineView) bool { return call.Text(catalog.AttrStored) == catalog.StoredYes }
+		if symptom == missesEntry && slices.ContainsFunc(s.involved(catalog.Exec), hasWritten) {
+			return followsWrite
+		}
+		return symptom
+	}
+	return ""
+}
+
+// remedy is the advice for a failure of an app.
+type remedy struct {
+	check  string
+	option string // a field of sim.App that may help
+}
+
+// remedies are by rule or symptom.
+var remedies = map[string]remedy{
+	rules.StateMachineSafety: {"Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?", "State"},
+	catalog.RuleSameAnswer:   {"Does the result depend on the clock, random numbers or the order of a map?", "Answer"},
+	catalog.RuleSnapshotRestores: {"Persist must write everything that Apply uses, and Restore must read all of it. " +
+		"Persist must return the sink's errors, and Release must clean up.", "State"},
+	catalog.RuleSnapshotFrozen:  {check: "Snapshot must copy the data, because raft calls Persist later."},
+	catalog.RuleRestoreReplaces: {check: "Restore must discard the old data first, including caches."},
+	catalog.RuleSnapshotStore:   {option: "Snapshots"},
+	catalog.RuleAppliedOnce:     {check: "Apply must recognize a retry."},
+	catalog.RuleServesAgain:     {check: "Has a leader loop ended, or missed a change of the leader? It must get ready in each term, and retry after an error."},
+	catalog.RuleHandlerReturns: {check: "A handler must return, without a panic or an endless wait. " +
+		"Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
+
+	missesEntry:  {"Does it read without VerifyLeader, or on a new leader before a Barrier?", "Stale"},
+	lacksWrite:   {check: "Does it answer before Apply has succeeded, or turn an error into an answer? After an error, the write may still be applied."},
+	repeatsWrite: {check: "An Apply that has failed may still take effect. Give the request an ID, so that the state machine recognizes a retry."},
+	followsWrite: {check: "Does it check the state before Apply, or repeat an Apply? Make such a check in the state machine."},
+	justDiffers:  {"The single server starts anew for each request. Does the answer depend on the node, or on the handler's own memory?", "Answer"},
+}
+
+func (c Class) remedy() remedy { return remedies[cmp.Or(c.symptom, c.Rule)] }
+
+// Blame says where to look for the cause of a class for which InApp holds.
+func (c Class) Blame() string {
+	where := "No known bug of raft explains this, so look at " + c.Place + " first. "
+	switch {
+	case c.Rule == catalog.RuleStateVisible:
+		return "The nodes' states were not compared."
+	case c.Place == atLock:
+		return "If the holder unlocks it later, this is no bug in your code, and none in raft. " +
+			"raftscope can only wait for a mutex in virtual time with Go 1.26 or 1.27, on amd64 or arm64."
+	case c.Rule == ProcessRule:
+		return "The run has ended in " + c.Place + ". The cause may be in another place."
+	case !rules.Known(c.Rule):
+		return "This raftscope is too old to explain the rule."
+	case c.Upgrade:
+		return "This follows your upgrade. Both releases must give each command the same effect, and read each other's snapshots. " +
+			"The new one must also read the old files."
+	case slices.Contains(withoutRaft, c.Rule):
+		where = "The cause is in " + c.Place + ", not in raft. "
+	}
+	return strings.TrimSpace(where + c.remedy().check)
+}
+
+// withoutRaft are the rules that are only tested on spare state machines, which no raft calls.
+var withoutRaft = []string{catalog.RuleSnapshotFrozen, catalog.RuleRestoreReplaces, catalog.RuleAppliedOnce}
+
+// Option returns the field of sim.App that may help, or "". Events do not show whether it is set: see app.App.Suggest.
+func (c Class) Option() string {
+	if !c.InApp() {
+		return ""
+	}
+	return c.remedy().option
+}
+
+// DeathClass returns the class for a cluster's process that has died or is stuck. blame is nil unless the user's code did it.
+func DeathClass(blame *source.Blame) Class {
+	switch {
+	case blame == nil:
+		return Class{Rule: ProcessRule}
+	case blame.Cause == source.CauseLock:
+		return Class{Rule: ProcessRule, Place: atLock, Hangs: true}
+	case blame.Cause == source.CauseHang, blame.Cause == source.CauseOutside: // any goroutine may keep this one waiting
+		return Class{Rule: ProcessRule, Place: inCode, Hangs: true}
+	case blame.Serves:
+		return Class{Rule: ProcessRule, Place: inServer}
+	}
+	return Class{Rule: ProcessRule, Place: inCode}
+}
+
+// placeInApp returns the part of the user's code that a violation is about.
+func (s *scene) placeInApp() string {
+	switch s.Rule {
+	case catalog.RuleLogStore:
+		return inStore
+	case catalog.RuleSnapshotStore:
+		return inSnapshots
+	case catalog.RuleOneServer, catalog.RuleServesAgain, catalog.RuleHandlerReturns:
+		return inServer
+	}
+	return inFSM
+}
+
+// followsUpgrade reports whether nodes differ or fail after one has been upgraded. The spare state machines only run one release.
+func (s *scene) followsUpgrade() bool {
+	nodeFails := s.breaks(catalog.RuleFSMReturns, catalog.RuleSnapshotRestores) && len(s.lives) > 0
+	return s.Violation.App && (nodeFails || s.breaks(rules.StateMachineSafety, catalog.RuleSameAnswer)) &&
+		slices.ContainsFunc(s.ByKind(catalog.Node), func(life *replay.Machine) bool { return s.Of(life).Upgraded() })
+}
+
+// causeInApp is causeOf for a violation by the user's code. That code is excused if raft has given it wrong entries or data.
+// The detectors of most findings only fit raft's own rules, so they are not asked.
+func (r *run) causeInApp(s *scene) cause {
+	switch {
+	case s.breaks(catalog.RuleStateVisible, catalog.RuleLogStore, catalog.RuleSnapshotStore):
+		return cause{}
+	case r.misled != nil:
+		return *r.misled
+	case s.Overridden, s.differentData() && s.byUser():
+		return cause{byUser: true}
+	case failedInstall.explains(s), s.breaks(catalog.RuleFSMReturns) && (data{s.View, s.culprit}).hasFailedInstall():
+		return cause{finding: &failedInstall}
+	case s.breaks(catalog.RuleOneServer) && lateAnswer.explains(s):
+		return cause{finding: &lateAnswer}
+	case s.breaks(catalog.RuleOneServer) && nonvoterRead.explains(s):
+		return cause{finding: &nonvoterRead}
+	case s.differsByBackup():
+		return cause{finding: &lostRestore}
+	}
+	return cause{}
+}
+
+// misleadsApp reports whether state machines may get different entries after the violation.
+func (s *scene) misleadsApp() bool {
+	return s.breaks(rules.ElectionSafety, rules.LeaderAppendOnly, rules.LogMatching, rules.LeaderCompleteness, rules.StateMachineSafety, rules.OneConfiguration)
+}

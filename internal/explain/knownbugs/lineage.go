@@ -1,0 +1,71 @@
+package knownbugs
+
+import (
+	"iter"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// data is a node's state machine at some moment.
+type data struct {
+	view replay.View
+	node string
+}
+
+// comparedData returns the two state machines that differ, each as it was when it reached the entry.
+// For other violations, it returns nothing.
+func (s *scene) comparedData() []data {
+	if !s.differentData() || len(s.Violation.Events) == 0 || s.culprit == "" {
+		return nil
+	}
+	nodes := s.nodes // only one, if it differs from its earlier life
+	return []data{{s.Timeline().AtSeq(s.Violation.Events[0]), nodes[0]}, {s.View, nodes[len(nodes)-1]}}
+}
+
+// stretch is a time in which one node applied entries to the same data.
+type stretch struct {
+	end      replay.View
+	since    replay.MachineView // the restore or the life with which it begins
+	snapshot replay.MachineView // what that restore loads, on the node that took it; zero if unknown
+}
+
+// lineage follows a node's data back through snapshots and restarts. It yields the newest stretch first.
+func lineage(v replay.View, node string) iter.Seq[stretch] {
+	return func(yield func(stretch) bool) {
+		for {
+			life := v.Newest(catalog.Node, node)
+			if !life.Known() {
+				return
+			}
+			s := stretch{end: v, since: life}
+			var from replay.MachineView
+			if restore := newestDone(v, catalog.Restore, node); restore.Known() && restore.Life() == life.Life() {
+				s.since, s.snapshot = restore, snapshotOf(facts.Before(v, restore), restore)
+				from = s.snapshot
+			} else if life.Number(catalog.AttrData) != 0 { // the data was on disk
+				from = life
+			}
+			if !yield(s) || !from.Known() {
+				return
+			}
+			v, node = facts.Before(v, from), from.Node()
+		}
+	}
+}
+
+// snapshotOf returns the snapshot that a restore loads, on the node that took it.
+func snapshotOf(v replay.View, restore replay.MachineView) replay.MachineView {
+	same := func(m replay.MachineView, key string) bool { return m.Number(key) == restore.Number(key) }
+	for m := range newestFirst(v, catalog.Snapshot, "") {
+		switch why := m.Text(catalog.AttrWhy); {
+		case why == catalog.WhyInstall || !same(m, catalog.AttrIndex):
+		case why == catalog.WhyBackup && same(m, catalog.AttrTerm): // no state machine wrote it, so it has no hash
+			return m
+		case m.Text(catalog.AttrHash) == restore.Text(catalog.AttrHash):
+			return m
+		}
+	}
+	return replay.MachineView{}
+}

@@ -1,0 +1,135 @@
+package knownbugs
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Places in raft that several findings and violations share.
+const (
+	inAppendEntries   = "raft.go, appendEntries"
+	inDispatchLogs    = "raft.go, dispatchLogs"
+	inInstallSnapshot = "raft.go, installSnapshot"
+	inProcessLogs     = "raft.go, processLogs"
+)
+
+// place returns where in raft an unexplained violation happened. It keeps new bugs apart that break
+// the same rule.
+func (s *scene) place() string {
+	switch {
+	case s.Violation.App:
+		return s.placeInApp()
+	case s.breaks(rules.FollowerCatchesUp):
+		return s.placeOfLag()
+	case s.breaks(rules.LeaderExists):
+		return "raft.go, runCandidate"
+	case s.breaks(rules.WriteCommits):
+		return "raft.go, leaderLoop"
+	case s.isDifference() && len(s.lives) > 0: // any function may have set the variable
+		return ""
+	case s.breaks(rules.CachedLastEntry, rules.StoredConfiguration) && len(s.involved(catalog.Snapshot)) == 0:
+		return s.placeOf(s.lastChange(s.culprit))
+	case s.breaks(HistoryRule) && len(s.Violation.Machines) > 0:
+		return s.placeOf(s.Machine(s.Violation.Machines[0]))
+	case s.breaks(rules.LeaderAppendOnly):
+		return inDispatchLogs
+	case s.lacksEntry() && len(s.lives) > 0:
+		if crashOf(s.lives[0]).Cause == catalog.PanicAtApply {
+			return inProcessLogs
+		}
+		return "api.go, NewRaft"
+	}
+	// The machine that changed last shows what raft was doing.
+	var last replay.MachineView
+	for _, id := range s.Violation.Machines {
+		if m := s.Machine(id); m.Known() && (!last.Known() || facts.LastEvent(m) > facts.LastEvent(last)) {
+			last = m
+		}
+	}
+	return s.placeOf(last)
+}
+
+// placeOf returns the function of raft that a machine stands for, or "".
+func (s *scene) placeOf(m replay.MachineView) string {
+	if !m.Known() {
+		return ""
+	}
+	switch m.Kind().Model() {
+	case catalog.Entry:
+		return s.placeOfEntry(m)
+	case catalog.Append:
+		if facts.CauseAs(s.View, m, catalog.StoresBy).Known() {
+			return inAppendEntries
+		}
+		return inDispatchLogs
+	case catalog.AppendFollower, catalog.Truncate:
+		return inAppendEntries
+	case catalog.Install:
+		return inInstallSnapshot
+	case catalog.Restore, catalog.Snapshot, catalog.Compact:
+		return s.placeOfSnapshot(m)
+	case catalog.Node, catalog.Election:
+		return "raft.go, runCandidate"
+	case catalog.Vote, catalog.Meta:
+		return "raft.go, requestVote"
+	case catalog.Read:
+		return "raft.go, verifyLeader"
+	case catalog.Exec, catalog.Apply, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
+		return "raft.go, leaderLoop"
+	case catalog.Replication, catalog.AppendRPC:
+		return "replication.go, replicate"
+	}
+	return ""
+}
+
+func (s *scene) placeOfEntry(m replay.MachineView) string {
+	switch state := m.StateName(); {
+	case state == catalog.Applying || state == catalog.Applied:
+		return "fsm.go, runFSM"
+	case state == catalog.Stored && m.Number(catalog.AttrLoaded) != 0:
+		return "api.go, NewRaft"
+	case s.Node(m.Node()).Role != catalog.Leader:
+		return inAppendEntries
+	case state == catalog.Committed:
+		return "raft.go, leaderLoop"
+	}
+	return inDispatchLogs
+}
+
+func (s *scene) placeOfSnapshot(m replay.MachineView) string {
+	switch why := m.Text(catalog.AttrWhy); {
+	case why == catalog.WhyInstall || facts.Is(facts.CauseAs(s.View, m, catalog.CompactsBy), catalog.Install):
+		return inInstallSnapshot
+	case why == catalog.WhyStart:
+		return "api.go, restoreSnapshot"
+	case why == catalog.WhyBackup:
+		return "raft.go, restoreUserSnapshot"
+	}
+	return "snapshot.go, takeSnapshot"
+}
+
+// lastChange returns the newest operation that changed a node's log or replaced its data.
+func (s *scene) lastChange(node string) (last replay.MachineView) {
+	for _, kind := range []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Compact, catalog.Restore} {
+		if m := s.Newest(kind, node); m.Known() && (!last.Known() || m.BornEvent() > last.BornEvent()) {
+			last = m
+		}
+	}
+	return last
+}
+
+// placeOfLag says where replication to a follower fails, and why the follower refuses.
+func (s *scene) placeOfLag() string {
+	for _, m := range s.refusals() {
+		return inAppendEntries + " (" + rejection(m).Summary() + ")"
+	}
+	for _, m := range s.involved(catalog.Replication) {
+		if m.StateName() == catalog.SendingSnapshot {
+			return "replication.go, sendLatestSnapshot"
+		}
+	}
+	return "replication.go, replicate"
+}

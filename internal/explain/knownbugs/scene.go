@@ -1,0 +1,142 @@
+package knownbugs
+
+import (
+	"iter"
+	"math"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// scene is a violation, and the cluster at that moment.
+type scene struct {
+	replay.View
+	rules.Violation
+	end replay.View // of the run, which shows what came of the violation
+
+	// What the violation names.
+	nodes          []string
+	culprit        string // the first node, or ""
+	leader         string // the second one, which leads a follower that does not catch up, or ""
+	entries, lives []replay.MachineView
+
+	culpritState replay.NodeState
+}
+
+// sceneOf returns the scene of a violation in a run.
+func sceneOf(v replay.View, broken rules.Violation) *scene {
+	return newScene(v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken, v)
+}
+
+func newScene(then replay.View, broken rules.Violation, end replay.View) *scene {
+	s := &scene{View: then, Violation: broken, end: end, nodes: broken.Nodes}
+	s.entries, s.lives = s.involved(catalog.Entry), s.involved(catalog.Node)
+	if len(s.nodes) > 0 {
+		s.culprit = s.nodes[0]
+	}
+	if len(s.nodes) > 1 {
+		s.leader = s.nodes[1]
+	}
+	s.culpritState = s.Node(s.culprit)
+	return s
+}
+
+// breaks reports whether the violation is of one of these rules.
+func (s *scene) breaks(names ...string) bool { return slices.Contains(names, s.Rule) }
+
+// involved returns the machines of one kind that the violation names.
+func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
+	for _, id := range s.Violation.Machines {
+		if m := s.Machine(id); facts.Is(m, kind) {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// lacksEntry reports whether the violation is that a node's log has a gap, or that raft ran into one.
+func (s *scene) lacksEntry() bool {
+	return s.breaks(PanicRule) || s.breaks(rules.DurableLog) && !strings.Contains(s.Sentence, "after a restart")
+}
+
+// before returns the cluster just before a machine was born.
+func (s *scene) before(m replay.MachineView) replay.View { return facts.Before(s.View, m) }
+
+// newestFirst yields the machines of a kind on a node, from all its lives.
+func newestFirst(v replay.View, kind *sm.Kind, node string) iter.Seq[replay.MachineView] {
+	return v.Recent(kind, node, math.MaxInt32)
+}
+
+// newestDone returns the newest machine of a kind on a node that has succeeded, or the zero view.
+func newestDone(v replay.View, kind *sm.Kind, node string) replay.MachineView {
+	for m := range newestFirst(v, kind, node) {
+		if m.StateName() == catalog.Done {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// isOnDisk reports whether a disk has done an operation, even if it then reported an error.
+func isOnDisk(op replay.MachineView) bool { return op.StateName() == catalog.Done || op.DoneAnyway() }
+
+// entered returns the position of the event that last brought a machine into a state.
+func entered(m replay.MachineView, state string) (event int, ok bool) {
+	if s, known := m.Kind().State(state); known {
+		event, _, ok = m.Entered(s)
+	}
+	return event, ok
+}
+
+// copyOn returns the newest copy of an entry on a node, or the zero view if the node has none now.
+func copyOn(v replay.View, node string, entry replay.MachineView) replay.MachineView {
+	term, index, _ := entry.Position()
+	if m := v.Entry(node, term, index); m.Known() && !m.Removed() && m.StateName() != catalog.Failed {
+		return m
+	}
+	return replay.MachineView{}
+}
+
+// inLog reports whether a node's log has an entry at an index.
+func inLog(v replay.View, node string, index uint64) bool {
+	return len(v.LogBetween(node, index, index)) > 0
+}
+
+// lost reports whether another entry was committed at the index of this one, before this one was.
+func lost(v replay.View, entry replay.MachineView) bool {
+	index := indexOf(entry)
+	var first *replay.Machine
+	firstAt := math.MaxInt
+	for _, m := range v.ByKind(catalog.Entry) {
+		if m.BornEvent() > firstAt {
+			break
+		}
+		if facts.IndexOf(m) != index {
+			continue
+		}
+		if at, ok := entered(v.Of(m), catalog.Committed); ok && at < firstAt {
+			first, firstAt = m, at
+		}
+	}
+	return first != nil && !replay.SameEntry(first, entry.Machine)
+}
+
+// rejection returns why a node rejected the request that m handles.
+func rejection(m replay.MachineView) catalog.Rejection {
+	return catalog.ParseRejection(m.Text(catalog.AttrReason))
+}
+
+// crashOf returns why a node's life ended.
+func crashOf(life replay.MachineView) catalog.Crash {
+	return catalog.ParseCrash(life.Text(catalog.AttrReason))
+}
+
+// isFor reports whether a snapshot or a restore exists, and has a purpose such as catalog.WhyInstall.
+func isFor(m replay.MachineView, why string) bool { return m.Known() && m.Text(catalog.AttrWhy) == why }
+
+func indexOf(entry replay.MachineView) uint64 { return facts.IndexOf(entry.Machine) }

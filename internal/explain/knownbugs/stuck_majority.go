@@ -1,0 +1,50 @@
+package knownbugs
+
+import (
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// stuckMajority returns the finding that stops a follower, if a leader commits nothing because of that. The followers that
+// findings stop must complete its majority. Otherwise it would commit nothing without them either.
+func (s *scene) stuckMajority() (first Finding, ok bool) {
+	leader := s.culprit
+	if !s.breaks(rules.WriteCommits) || leader == "" {
+		return first, false
+	}
+	lacking, explained := s.Quorum(leader).Needs(), 0
+	for _, node := range s.Voters(leader) {
+		switch {
+		case !s.Node(node).Up:
+		case node == leader || s.keepsUp(node, leader):
+			lacking--
+		default:
+			follower := newScene(s.View, rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{node, leader}}, s.end)
+			if f, stops := follower.finding(); stops {
+				if explained++; explained == 1 {
+					first = f
+				}
+			}
+		}
+	}
+	return first, lacking > 0 && explained >= lacking
+}
+
+// keepsUp reports whether a follower does its part for its leader's next commit.
+func (s *scene) keepsUp(follower, leader string) bool {
+	n, l := s.Node(follower), s.Node(leader)
+	inTerm := n.Term == l.Term && n.LastTerm == l.Term
+	counted := s.Progress(leader, follower).Match > l.Commit // the leader only waits for others
+	hasAll := n.Last == l.Last && !s.refuses(follower)       // the leader has nothing more to send
+	return inTerm && (counted || hasAll)
+}
+
+// refuses reports whether a node has refused the last request of its leader.
+func (s *scene) refuses(node string) bool {
+	for m := range newestFirst(s.View, catalog.AppendFollower, node) {
+		if !m.Open() {
+			return m.StateName() == catalog.Rejected
+		}
+	}
+	return false
+}

@@ -1,0 +1,136 @@
+package latency
+
+import (
+	"cmp"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// BarSpan is a time in which a machine was in one state, or in which a user held it.
+type BarSpan struct {
+	From, To sm.Time
+	State    sm.State
+	Held     bool
+	Name     string // of the state, or "held". It is not cleaned
+	Class    Class
+}
+
+// BarSpans calls do for each span of a machine up to end. If visible is set, a state that it rejects becomes
+// part of the next one: a machine can have a million states.
+func BarSpans(m replay.MachineView, end sm.Time, visible func(from, to sm.Time) bool, do func(BarSpan)) {
+	holds, state, since := m.Holds(), m.State(), m.Born()
+	emit := func(from, to sm.Time, held bool) {
+		s := BarSpan{from, to, state, held, catalog.AttrHeld, Waiting}
+		if !held {
+			s.Name = m.Kind().StateName(state)
+			s.Class = StateClass(m.Kind().Model(), s.Name)
+		}
+		do(s)
+	}
+	for mv := range m.EachMove {
+		if mv.Event != m.BornEvent() {
+			if mv.At >= end {
+				break // an applied entry can still be compacted
+			}
+			if visible == nil || visible(since, mv.At) {
+				holds.Split(since, mv.At, emit)
+				since = mv.At
+			}
+		}
+		state = mv.State
+	}
+	holds.Split(since, end, emit)
+}
+
+// BarEnd returns whether a machine has finished, and when, or else the present. A machine that was born before
+// the start of its tree is there because of its last move.
+func BarEnd(v replay.View, m replay.MachineView, start sm.Time) (replay.Motion, sm.Time) {
+	motion, took := v.Motion(m)
+	if motion != replay.Running && m.Born() < start {
+		return motion, m.Since()
+	}
+	return motion, m.Born() + took
+}
+
+// The shortest and the longest axis. Times in a damaged recording can be anything.
+const (
+	lengthMin = sm.Time(1e3)
+	lengthMax = sm.Time(1e18)
+)
+
+// AxisLength returns how much time the axis of a picture or a page shows: until the root has ended, and a little
+// longer if other machines end soon after. row returns the machine of a row, and the root for 0.
+func AxisLength(v replay.View, rows int, row func(int) replay.MachineView) sm.Time {
+	start := row(0).Born()
+	_, took := v.Motion(row(0))
+	length := took
+	for i := range rows {
+		if _, end := BarEnd(v, row(i), start); took == 0 || end-start < took/5*8 {
+			length = max(length, end-start)
+		}
+	}
+	return min(max(length, lengthMin), lengthMax)
+}
+
+// Ending is how a machine ended, or why it has not.
+type Ending uint8
+
+const (
+	BarDone        Ending = iota
+	BarFailed             // or its node went down
+	BarRemoved            // an entry that gave way to another one
+	BarInterrupted        // its recording ended, so nobody knows
+	BarLost               // a message whose sender still waits
+	BarHeld
+	BarRunning
+	BarStored // an entry that was on the disk when its node went down
+)
+
+// IsBad reports whether the machine did not or will not get its job done.
+func (e Ending) IsBad() bool { return e == BarFailed || e == BarRemoved || e == BarLost }
+
+// EndingOf returns how a machine ended, and the reason if there is one. The reason is not cleaned.
+func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
+	switch why, lost := v.Lost(m.Machine); {
+	case lost:
+		return BarLost, why
+	case m.Interrupted():
+		return BarInterrupted, m.Reason()
+	case m.IsHeld(): // its sender may have given up
+		return BarHeld, m.Fault().String()
+	case m.Abandoned() && facts.Is(m, catalog.Entry) && m.StateName() != catalog.Created:
+		return BarStored, cmp.Or(m.AfterRestart(), "on "+m.Node()+"'s disk")
+	case m.Failed():
+		return BarFailed, FailureOf(v, m)
+	case m.Removed():
+		return BarRemoved, ""
+	case m.Open():
+		return BarRunning, ""
+	}
+	return BarDone, ""
+}
+
+// FailureOf returns why a machine failed. For a write that raft did not take in time, and its call of Raft.Apply, it names what
+// kept raft busy.
+func FailureOf(v replay.View, m replay.MachineView) string {
+	if err, _, _ := m.Failure(); catalog.ParseFailure(err) == catalog.FailEnqueueTimeout {
+		write := m.Machine
+		if causes := m.Causes(); facts.Is(m, catalog.Apply) && len(causes) > 0 {
+			write = causes[0].Machine
+		}
+		if waits := Waits(v, write); len(waits) > 0 && waits[0].Resource != OnApplication {
+			return "timed out waiting for " + strings.TrimPrefix(waits[0].Name(), "waiting for ")
+		}
+	}
+	return m.Reason()
+}
+
+// Unanswered reports whether a message got no answer, or will get none.
+func Unanswered(v replay.View, m replay.MachineView) bool {
+	_, lost := v.Lost(m.Machine)
+	return lost || m.StateName() == catalog.Failed || m.Abandoned() && !v.Timeline().Traced()
+}

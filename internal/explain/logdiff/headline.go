@@ -1,0 +1,290 @@
+package logdiff
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// Headline says how the logs differ.
+func (l *Logs) Headline() narrate.Headline {
+	if l.View.Timeline().Traced() {
+		return narrate.Headline{Text: l.traced()}
+	}
+	if !slices.ContainsFunc(l.Nodes, func(n Node) bool { return !n.State.Unseen }) && len(l.Nodes) > 0 {
+		return narrate.Headline{Text: "No server is recorded at this moment.", More: "You see the logs as they were last recorded."}
+	}
+	if l.Last == 0 {
+		return narrate.Headline{Text: "No node has any entries yet."}
+	}
+	if n := l.firstDifferent(); n != nil {
+		return l.differs(n)
+	}
+	if h := cmp.Or(l.diverged(), l.changes()); h.Text != "" {
+		return h
+	}
+	if n := l.shortest(); n != nil {
+		return l.lacks(n)
+	}
+	if h := l.writing(); h.Text != "" {
+		return h
+	}
+	return l.same()
+}
+
+// same is the headline if the logs of all members end with the same entry.
+func (l *Logs) same() narrate.Headline {
+	h, best := narrate.Headline{Text: "All logs are the same."}, l.Best()
+	if b, ok := l.View.AppViolation(); ok {
+		return narrate.Headline{Text: narrate.Violation(b)}
+	}
+	for _, node := range l.View.Nodes() {
+		if d, ok := l.View.Diverged(node); ok {
+			return narrate.Headline{Text: "The logs end alike, but the data differs.", More: human.Sentence(d.String())}
+		}
+	}
+	var members, unseen []string
+	outsiders := false
+	for n := range l.eachNode {
+		if n.State.Unseen {
+			unseen = append(unseen, n.Name)
+		} else if n.Member != replay.Outside {
+			members = append(members, n.Name)
+		} else if n.Last() > 0 {
+			outsiders = true
+		}
+	}
+	switch {
+	case len(unseen) > 0 && len(members) == 1:
+		h.Text = "Only " + members[0] + " is recorded now."
+	case len(unseen) > 0:
+		h.Text = "All recorded logs are the same."
+	case outsiders && len(members) == 1:
+		h.Text = members[0] + " is the only member."
+	case len(members) > 1 && l.View.CountBroken(rules.StateMachineSafety) > 0: // snapshots can hide the difference
+		return narrate.Headline{Text: "The logs end alike, but the data may differ.", More: "The rule " + rules.StateMachineSafety + " was broken."}
+	case outsiders:
+		h.Text = "All members have the same log."
+	}
+	switch open, leftOut := (span{best.Committed + 1, best.Last()}), l.leftOut(); {
+	case leftOut != "":
+		h.More = leftOut
+	case l.leaderless():
+		h.More = "There is no leader."
+	case open.First <= open.Last:
+		h.More = human.Capital(open.String()) + open.say(" is", " are") + " not committed yet."
+	}
+	return h
+}
+
+// leftOut says which nodes with entries a recovery has left out. It returns "" if there are none.
+func (l *Logs) leftOut() string {
+	var names []string
+	other := true // all are known to have entries that the best log does not have
+	for n := range l.eachNode {
+		if n.LeftOut && n.Last() > 0 {
+			names = append(names, n.Name)
+			other = other && (n.Differs > 0 || n.Diverges > 0 || n.Last() > l.Best().Last())
+		}
+	}
+	is, has, own := " are no longer members", ", and have other entries.", ", and keep their own logs."
+	switch len(names) {
+	case 0:
+		return ""
+	case 1:
+		is, has, own = " is no longer a member", ", and has other entries.", ", and keeps its own log."
+	}
+	if other {
+		return human.JoinAnd(names) + is + has
+	}
+	return human.JoinAnd(names) + is + own
+}
+
+// diverged says which member has another entry than the best log, although raft takes the logs for equal there.
+func (l *Logs) diverged() (h narrate.Headline) {
+	for n := range l.eachNode {
+		if n.Member != replay.Outside && n.Diverges > 0 {
+			h.Text = n.Name + " has diverged: its " + span{n.Diverges, n.Diverges}.String() + " differs from " + l.Best().Name + "'s."
+			h.More = "Raft does not notice that."
+			return h
+		}
+	}
+	return h
+}
+
+// span is a range of entries in a sentence.
+type span catalog.Range
+
+// String returns "entries 4–6" or "entry 4".
+func (r span) String() string { return catalog.Range(r).Entries() }
+
+// say returns the word for one entry or for many.
+func (r span) say(one, many string) string {
+	if r.First == r.Last {
+		return one
+	}
+	return many
+}
+
+// firstDifferent returns the member whose log differs first from the best one, or nil.
+func (l *Logs) firstDifferent() (first *Node) {
+	for n := range l.eachNode {
+		if n.counts() && n.Differs > 0 && (first == nil || n.Differs < first.Differs) {
+			first = n
+		}
+	}
+	return first
+}
+
+// shortest returns the member whose log ends first, or nil if all end like the best one.
+func (l *Logs) shortest() (first *Node) {
+	for n := range l.eachNode {
+		if n.counts() && n.Last() < l.Best().Last() && (first == nil || n.Last() < first.Last()) {
+			first = n
+		}
+	}
+	return first
+}
+
+// differs says which entries of a node differ from those in the best log, and what will happen to
+// them.
+func (l *Logs) differs(n *Node) narrate.Headline {
+	best, they := l.Best().Name, span{n.Differs, n.Span.Last}
+	var names []string // of all nodes like it
+	reached := true
+	for other := range l.eachNode {
+		if other.counts() && they == (span{other.Differs, other.Span.Last}) {
+			names = append(names, other.Name)
+			reached = reached && facts.AbsenceOf(l.View, l.Leader, other.Name) == facts.Present
+		}
+	}
+	them, name := they.say("it", "them"), human.JoinAnd(names)
+	if l.Leader == "" || l.View.CutOff(l.Leader) {
+		h := narrate.Headline{
+			Text: name + "'s " + they.String() + they.say(" differs", " differ") + " from " + best + "'s.",
+			More: name + " cannot win an election, so the next leader will replace " + them + ".",
+		}
+		if l.anyCanWin(func(rival *Node) bool { return rival.Differs > 0 && rival.Differs <= n.Differs }) {
+			h.More = "The next election decides which entries survive."
+		}
+		return h
+	}
+	h := narrate.Headline{
+		Text: name + "'s " + they.String() + they.say(" conflicts", " conflict") + " with " + best + "'s.",
+		More: name + " will replace " + them + " with " + best + "'s.",
+	}
+	if !reached {
+		h.More = "If " + best + " reaches " + name + " while it leads, " + name + " will remove " + them + "."
+	}
+	return h
+}
+
+// changes says which entries a node has just removed.
+func (l *Logs) changes() (h narrate.Headline) {
+	for n := range l.eachNode {
+		if n.Truncated.First > 0 {
+			h.Text = n.Name + " removed its " + span(n.Truncated).String() + "."
+			if n.Span.Last >= n.Truncated.First && n.Span.Stored < n.Truncated.First {
+				h.More = "It is writing " + l.Best().Name + "'s " + span{n.Truncated.First, n.Span.Last}.String() + " instead."
+			}
+			return h
+		}
+	}
+	return h
+}
+
+// writing says which nodes are writing entries that all others have already, and whether a user holds
+// their disks.
+func (l *Logs) writing() (h narrate.Headline) {
+	var names []string
+	they := span{First: l.Last}
+	for n := range l.eachNode {
+		if n.Span.Last > n.Span.Stored && !n.State.Unseen {
+			names = append(names, n.Name)
+			they = span{min(they.First, max(n.Span.Stored+1, n.Span.First)), max(they.Last, min(n.Span.Last, indexMax))}
+		}
+	}
+	if len(names) == 0 {
+		return h
+	}
+	h.Text = human.JoinAnd(names) + human.Pick(len(names), " is writing ", " are writing ") + they.String() + " to disk."
+	for _, held := range l.View.Held() {
+		if node := held.Machine.Node(); catalog.IsDisk(held.Machine.Kind().Model()) && slices.Contains(names, node) {
+			h.More = "You hold " + node + "'s disk."
+			if l.View.Node(node).Frozen {
+				h.More = node + " is frozen."
+			}
+		}
+	}
+	return h
+}
+
+// lacks says which entries a node and those like it do not have, and why.
+func (l *Logs) lacks(n *Node) narrate.Headline {
+	they := span{n.Last() + 1, l.Best().Last()}
+	var names, reasons []string
+	var away []facts.Voter
+	for other := range l.eachNode {
+		if !other.counts() || other.Last() != n.Last() {
+			continue
+		}
+		names = append(names, other.Name)
+		if other.Role == narrate.NotKnown || l.Leader == "" {
+			continue
+		}
+		if absence := facts.AbsenceOf(l.View, l.Leader, other.Name); absence != facts.Present {
+			away = append(away, facts.Voter{Node: other.Name, Absence: absence})
+		} else if why := l.whyLacks(other); why != "" {
+			reasons = append(reasons, why)
+		}
+	}
+	reasons = append(narrate.Absences(l.Leader, away), reasons...)
+	h := narrate.Headline{Text: human.JoinAnd(names) + human.Pick(len(names), " lacks ", " lack ") + they.String() + "."}
+	switch {
+	case l.Leader == "" && !l.leaderless():
+		h.More = "The leader is not recorded."
+	case l.Leader == "" && l.anyCanWin(func(rival *Node) bool { return rival.Last() < they.Last }):
+		h.More = "The next election decides whether " + they.say("it survives.", "they survive.")
+	case l.Leader == "":
+		h.More = "The next leader must have " + they.say("it.", "them.")
+	case l.Best().Span.Stored < they.First: // raft sends entries once they are on the leader's disk
+		h.More = l.Best().Name + " is still writing " + they.say("it", "them") + " to disk."
+	case l.View.CutOff(l.Leader):
+		h.More = l.Best().Name + " is cut off."
+	case len(reasons) > 0:
+		h.More = human.JoinAnd(reasons) + "."
+	}
+	return h
+}
+
+// whyLacks returns why a node lacks entries although the leader reaches it, or "".
+func (l *Logs) whyLacks(n *Node) string {
+	first := cmp.Or(l.Best().Span.Untracked.First, l.Best().Span.First)
+	catchUp, catchesUp := l.View.CatchUp(n.Name)
+	switch {
+	case catchesUp && !catchUp.Done():
+		return n.Name + " is catching up"
+	case first > n.Last()+1:
+		return l.Best().Name + " will send " + n.Name + " a snapshot, because its own log begins with " + span{first, first}.String()
+	}
+	return ""
+}
+
+// leaderless reports whether nobody leads, not even a server that is not recorded.
+func (l *Logs) leaderless() bool { return l.Leader == "" && l.View.UnseenLeader() == "" }
+
+// anyCanWin reports whether one of some nodes may win an election, once all nodes run and reach each other.
+func (l *Logs) anyCanWin(some func(*Node) bool) bool {
+	for n := range l.eachNode {
+		if some(n) && l.View.Quorum(n.Name).CanWin(func(string) bool { return true }) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,198 @@
+package logdiff
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Logs are the logs of all nodes at a moment.
+type Logs struct {
+	View   replay.View // the moment
+	Nodes  []Node      // sorted by name
+	Leader string      // the newest one; empty: nobody leads
+	First  uint64      // the lowest index that is in a log; 0: all logs are empty
+	Last   uint64      // the highest index that is in a log or a snapshot; 0: none
+	Term   uint64      // the highest term of a node or an entry, at least 1
+
+	best int // the node that the others are compared with: see Best
+}
+
+// indexMax is the highest index that is shown, so that calculations with indexes cannot overflow.
+const indexMax = 1 << 62
+
+// Read reads how far the logs reach at a moment. It keeps the memory of the last call. Node.Short is what
+// short returns for a node's name.
+func (l *Logs) Read(v replay.View, short func(node string) string) {
+	names := v.Roster()
+	if more := len(names) - cap(l.Nodes); more > 0 {
+		l.Nodes = append(l.Nodes[:cap(l.Nodes)], make([]Node, more)...)
+	}
+	*l = Logs{View: v, Nodes: l.Nodes[:len(names)], Leader: v.NewestLeader(), Term: 1}
+	config := replay.Configuration{}
+	if !v.AllVote() {
+		config = v.Configuration()
+	}
+	for i, name := range names {
+		n := &l.Nodes[i]
+		*n = Node{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0]}
+		if forged := v.ForgedLog(name); n.State.Life == 0 || forged.Last() > 0 {
+			n.forge(forged)
+		}
+		n.Committed = min(max(n.State.Commit, n.Span.Covered()), indexMax)
+		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)
+		n.Role, n.Fault = n.role(v), n.fault(v)
+		if first := n.Span.First; first > 0 && (l.First == 0 || first < l.First) {
+			l.First = first
+		}
+		l.Last = max(l.Last, n.Last(), min(n.Truncated.Last, indexMax))
+		l.Term = max(l.Term, n.State.Term, n.State.LastTerm)
+		n.LeftOut = n.Member == replay.Outside && name != l.Leader && v.LeftOut(name)
+		if best := &l.Nodes[l.best]; name == l.Leader || best.Name != l.Leader && n.countsMore(best) {
+			l.best = i
+		}
+	}
+	l.First = min(l.First, l.Last)
+	for n := range l.eachNode {
+		if n.apart = l.isApart(n); !n.apart {
+			n.Differs = firstDifference(n, l.Best())
+		}
+		if at := v.Mismatch(n.Name, l.Best().Name); n.Differs == 0 || at < n.Differs {
+			n.Diverges = at
+		}
+		if n.Fault == "" && n.State.Up && len(names) <= linksMax {
+			n.Fault = l.cutLinks(n)
+		}
+	}
+}
+
+// Recall shows the entries that a node's newest truncation removed, even if its disk has new ones by now.
+func (l *Logs) Recall(truncation replay.MachineView) {
+	first, last, ok := truncation.Range()
+	if n := l.Find(truncation.Node()); n != nil && ok && first > 0 && truncation.StateName() == catalog.Done {
+		n.Truncated, l.Last = catalog.Range{First: first, Last: last}, max(l.Last, min(last, indexMax))
+	}
+}
+
+// linksMax is the largest number of nodes for which single cut links are shown.
+const linksMax = 32
+
+// cutLinks says which nodes a node cannot reach because of cut links. It leaves out nodes that are cut
+// off themselves.
+func (l *Logs) cutLinks(n *Node) string {
+	var both, oneWay []string
+	for other := range l.eachNode {
+		switch {
+		case !l.View.IsCut(n.Name, other.Name) || l.View.CutOff(other.Name):
+		case l.View.IsCut(other.Name, n.Name):
+			both = append(both, other.Short)
+		default:
+			oneWay = append(oneWay, other.Short)
+		}
+	}
+	switch {
+	case len(both) > 0:
+		return "cut off from " + human.JoinAnd(both)
+	case len(oneWay) > 0:
+		return "cannot reach " + human.JoinAnd(oneWay)
+	}
+	return ""
+}
+
+// firstDifference returns the first index at which two logs have entries of different terms, or 0.
+// It is a binary search: logs that agree on an entry agree on all entries before it (Log Matching in
+// the Raft paper).
+func firstDifference(a, b *Node) uint64 {
+	low, high := max(a.Span.First, b.Span.First), min(a.Span.Last, b.Span.Last, indexMax)+1
+	if a == b || low == 0 || low >= high {
+		return 0
+	}
+	if last := a.termAt(high - 1); last != 0 && last == b.termAt(high-1) {
+		return 0 // as nearly always
+	}
+	end := high
+	for low < high {
+		middle := low + (high-low)/2
+		if x, y := a.termAt(middle), b.termAt(middle); x != y && x != 0 && y != 0 {
+			high = middle
+		} else {
+			low = middle + 1
+		}
+	}
+	if low == end {
+		return 0
+	}
+	return low
+}
+
+// countsMore reports whether the cluster would rather continue with a node's log than with another's.
+func (n *Node) countsMore(other *Node) bool {
+	if n.LeftOut != other.LeftOut {
+		return other.LeftOut
+	}
+	return !n.view.Quorum(other.Name).UpToDate(n.Name)
+}
+
+// Best returns the node whose log counts: the leader, or else the most up-to-date one that no recovery
+// has left out.
+func (l *Logs) Best() *Node {
+	if len(l.Nodes) == 0 {
+		return nil
+	}
+	return &l.Nodes[l.best]
+}
+
+// Find returns the node with a name, or nil.
+func (l *Logs) Find(name string) *Node {
+	for n := range l.eachNode {
+		if n.Name == name {
+			return n
+		}
+	}
+	return nil
+}
+
+// Load reads a node's entries between two indexes, both included. Only these can be drawn.
+func (l *Logs) Load(n *Node, from, to uint64) {
+	n.here = l.View.AppendLog(n.here[:0], n.Name, from, to)
+	n.removed = n.removed[:0]
+	if r := n.Truncated; r.First > 0 && r.First <= to && r.Last >= from {
+		before := facts.Before(l.View, l.View.Newest(catalog.Truncate, n.Name))
+		n.removed = before.AppendLog(n.removed, n.Name, max(from, r.First), min(to, r.Last))
+	}
+}
+
+// At returns the entry that a node has at a loaded index, and the one that it removed there a
+// moment ago. They are the zero views if there are none.
+func (l *Logs) At(n *Node, index uint64) (is, was replay.MachineView) {
+	return l.View.Of(find(n.here, index)), l.View.Of(find(n.removed, index))
+}
+
+// find returns the entry at an index, or nil.
+func find(entries []*replay.Machine, index uint64) *replay.Machine {
+	i, ok := slices.BinarySearchFunc(entries, index, func(m *replay.Machine, index uint64) int {
+		return cmp.Compare(facts.IndexOf(m), index)
+	})
+	if !ok {
+		return nil
+	}
+	return entries[i]
+}
+
+// Conflicts reports whether the leader has another entry at an index: of another term, or with other
+// contents. e is the zero view if the node has never started.
+func (l *Logs) Conflicts(n *Node, e replay.MachineView, index uint64) bool {
+	return l.Leader != "" && (n.Differs > 0 && index >= n.Differs || e.Known() && l.View.Contradicts(e.Machine, l.Leader))
+}
+
+func (l *Logs) eachNode(yield func(*Node) bool) {
+	for i := range l.Nodes {
+		if !yield(&l.Nodes[i]) {
+			return
+		}
+	}
+}

@@ -1,0 +1,161 @@
+package logdiff
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Node is a node with its log.
+type Node struct {
+	Name      string
+	Short     string // its name for readers with little room
+	State     replay.NodeState
+	Role      string // what it is, in a word: "leader", "nonvoter", "crashed"
+	Fault     string // what the user did to it: "cut off"; empty: nothing
+	Span      replay.LogSpan
+	Member    string           // replay.Voter, Nonvoter or Outside
+	Committed uint64           // the last entry that is committed as far as the node knows
+	Differs   uint64           // the first entry that the best log has in another term; 0: none
+	Diverges  uint64           // an earlier entry that differs too, unnoticed by raft; 0: none is known
+	WrongFrom uint64           // the entry since which its app's state differs; 0: it does not
+	LeftOut   bool             // a recovery has left it out, and it is no member. Its log has a history of its own.
+	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
+	Forged    replay.ForgedLog // what its disk has before the first start
+
+	apart   bool // see Logs.isApart
+	view    replay.View
+	here    []*replay.Machine // loaded entries, by index
+	removed []*replay.Machine // loaded entries that are in Truncated
+}
+
+// IsUsual reports whether a node's role is one that needs no word if there is little room: a sign
+// shows the leader.
+func (n *Node) IsUsual() bool {
+	return n.Role == catalog.Leader || n.Role == catalog.Follower || n.Role == catalog.Candidate
+}
+
+// StateDiffers returns "differs since 7" if the state of the node's app does, or "".
+func (n *Node) StateDiffers() string {
+	if n.WrongFrom == 0 {
+		return ""
+	}
+	return "differs since " + strconv.FormatUint(n.WrongFrom, 10)
+}
+
+// counts reports whether the node is a member whose log is known.
+func (n *Node) counts() bool { return n.Member != replay.Outside && !n.State.Unseen && !n.apart }
+
+// Snapshot stands for entries that only a snapshot has.
+const Snapshot = "snapshot"
+
+// Untracked stands for old entries of a long log, which the events say nothing about.
+const Untracked = "older"
+
+// Before says how the entries up to an index compare with the best log, in a word and in a shorter one:
+// "1–45" if it has them all, "differs", "up to 45" if its disk has no more, "writing" if the rest is on the way there, or Snapshot.
+// A node that was left out has its "own log". It returns "" for an empty log.
+func (n *Node) Before(to uint64) (text, short string) {
+	last, stored := n.Last(), n.stored()
+	switch {
+	case last == 0:
+		return "", ""
+	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to, n.WrongFrom > 0 && n.WrongFrom <= to:
+		return "differs", "!"
+	case stored < to && (last >= to || stored == 0):
+		return "writing", "~"
+	case last < to:
+		return "up to " + strconv.FormatUint(stored, 10), "to " + strconv.FormatUint(stored, 10)
+	case n.Span.Covered() >= to && !n.keeps(to):
+		return Snapshot, "all"
+	case n.LeftOut, n.apart:
+		return "own log", "own"
+	}
+	return catalog.Range{First: 1, Last: to}.Text(), "same"
+}
+
+// keeps reports whether the log itself has an entry. Raft keeps TrailingLogs entries although a snapshot covers them.
+func (n *Node) keeps(index uint64) bool {
+	return n.Span.Untracked.Has(index) || n.termAt(index) > 0
+}
+
+// Last returns the last entry of the log or of the snapshot, 0 if there is none.
+func (n *Node) Last() uint64 {
+	return min(max(n.Span.Last, n.Span.Covered(), n.Span.Untracked.Last), indexMax)
+}
+
+// stored is Last without the entries that are being written.
+func (n *Node) stored() uint64 {
+	return min(max(n.Span.Stored, n.Span.Covered(), n.Span.Untracked.Last), n.Last())
+}
+
+// termAt returns the term of an entry, or 0 if the log does not have it.
+func (n *Node) termAt(index uint64) (term uint64) {
+	if term = max(n.Forged.At(index), n.Forgotten(index)); term == 0 {
+		term, _ = facts.TermAt(n.view, n.Name, index)
+	}
+	return term
+}
+
+// Forgotten returns the term of an applied entry that the timeline of a long run has no machine for. Otherwise it returns 0.
+func (n *Node) Forgotten(index uint64) (term uint64) {
+	return keyframe.Of(n.view.Timeline()).Forgotten(n.view.Events(), n.Name, index)
+}
+
+// forge shows the log of a node that has never started.
+func (n *Node) forge(f replay.ForgedLog) {
+	last := f.Last()
+	n.Forged, n.State.Term, n.State.Last, n.State.LastTerm = f, f.Term, last, f.At(last)
+	n.Span.First, n.Span.Last, n.Span.Stored = f.First, last, last
+	n.Span.Untracked = f.Untracked
+}
+
+func (n *Node) role(v replay.View) string {
+	switch is, down := n.State.Role, narrate.Down(v, n.State); {
+	case down != "":
+		return down
+	case n.Member == replay.Outside:
+		return "nonmember"
+	case n.Member == replay.Nonvoter && is == catalog.Follower:
+		return replay.Nonvoter
+	default:
+		return clean(is)
+	}
+}
+
+// fault returns which fault of the user keeps a node from working normally.
+func (n *Node) fault(v replay.View) string {
+	full, unreadable := v.BadDisk(n.Name)
+	switch fault := narrate.FaultOn(v, n.State); {
+	case !n.State.Up:
+		return ""
+	case fault != "":
+		return fault
+	case full:
+		return "disk full"
+	case unreadable != "":
+		return "cannot read " + clean(unreadable)
+	}
+	return ""
+}
+
+// truncated returns what a node removed from its log, until its disk has something new there.
+func (n *Node) truncated(v replay.View) catalog.Range {
+	m := v.Newest(catalog.Truncate, n.Name)
+	if !m.Known() || m.Life() != n.State.Life || m.StateName() != catalog.Done {
+		return catalog.Range{}
+	}
+	first, last, ok := m.Range()
+	if !ok || first == 0 || n.Span.Stored >= first {
+		return catalog.Range{}
+	}
+	return catalog.Range{First: first, Last: last}
+}
+
+// clean returns the beginning of a word that may come from an unknown version.
+func clean(word string) string { return human.Clean(human.Clip(word, 40)) }

@@ -1,2 +1,0 @@
-// Package forecast says what will happen next if nobody does anything.
-package forecast

@@ -1,0 +1,138 @@
+package narrate
+
+import (
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Next is something that will happen without anyone doing anything.
+type Next struct {
+	At      sm.Time         // when; 0 if that is not known, for example because a user holds it
+	Machine *replay.Machine // what will change; may be nil
+	Text    string          // the direct result: "Entries 4–6 are on n2's disk."
+}
+
+// Coming appends what comes next to dst, at most n: the soonest first, and at the end what is held.
+// Heartbeats and raft's timers are left out, unless nothing else is pending. For real servers, it predicts
+// nothing, and says what their recordings have next.
+func Coming(v replay.View, n int, dst []Next) []Next {
+	if n <= 0 {
+		return dst
+	}
+	if v.Timeline().Partial() {
+		return recordedNext(v, n, dst)
+	}
+	c := coming{v: v, out: dst, most: len(dst) + n}
+	pending := v.Pending()
+	for _, p := range pending {
+		if len(c.out) == c.most && p.Due != c.out[c.most-1].At {
+			break // under load, thousands of operations are pending
+		}
+		if r := c.result(p); r.what != "" {
+			c.add(p.Due, p.Machine, r)
+		}
+	}
+	held := v.Held() // also messages whose sender has given up
+	if len(c.out) == len(dst) {
+		c.waits(pending, len(held) > 0)
+	}
+	if len(held) > 0 {
+		c.held(held)
+	}
+	return c.out
+}
+
+// coming collects what comes next.
+type coming struct {
+	v    replay.View
+	out  []Next
+	most int
+	last result // the newest of out
+}
+
+// result says what happens, and where. Equal results on several nodes make one sentence.
+type result struct {
+	what   string
+	nodes  []string // may be empty
+	onDisk bool     // on the disks of the nodes
+}
+
+func (r result) text() string {
+	switch {
+	case r.onDisk:
+		return r.what + " " + possessive(r.nodes) + human.Pick(len(r.nodes), " disk", " disks")
+	case len(r.nodes) > 0:
+		return r.what + " " + List(r.nodes)
+	}
+	return r.what
+}
+
+func (c *coming) add(at sm.Time, m *replay.Machine, r result) {
+	newest := len(c.out) - 1
+	same := r.what == c.last.what && r.onDisk == c.last.onDisk && c.out[newest].At == at
+	switch {
+	case same:
+		for _, node := range r.nodes {
+			c.last.nodes = addName(c.last.nodes, node)
+		}
+	case len(c.out) == c.most:
+		c.last.what = "" // the next ones do not belong to the newest line
+		return
+	default:
+		c.last = r
+		c.out = append(c.out, Next{At: at, Machine: m})
+		newest++
+	}
+	c.out[newest].Text = Sentence(c.v, c.last.text())
+}
+
+// say adds a line without a known time.
+func (c *coming) say(m *replay.Machine, text ...string) {
+	c.add(0, m, result{what: strings.Join(text, "")})
+}
+
+// held says what a user, a rule or a freeze holds.
+func (c *coming) held(all []replay.Held) {
+	for _, name := range c.v.Nodes() {
+		if c.v.Node(name).Frozen {
+			c.say(nil, name, " is frozen until you thaw it")
+		}
+	}
+	for _, h := range all {
+		m := c.v.Of(h.Machine)
+		if c.v.FreezeExplains(m) {
+			continue
+		}
+		who := "you are"
+		if h.By != "" && h.By != "hand" {
+			who = Injected(h.By) + " is"
+		}
+		c.say(h.Machine, who, " holding ", OperationWords(c.v, m, m.StateName() == catalog.Answered))
+	}
+}
+
+// instantsAhead limits the search for instants with a sentence.
+const instantsAhead = 32
+
+// recordedNext appends the sentences of the next n instants.
+func recordedNext(v replay.View, n int, dst []Next) []Next {
+	t, from, most := v.Timeline(), v.Events(), len(dst)+n
+	if from > 0 {
+		from = t.EndOfInstant(from - 1)
+	}
+	for range instantsAhead {
+		if from == t.Events() || len(dst) == most {
+			break
+		}
+		to := t.EndOfInstant(from)
+		if text := TellInstant(t, from, to); text != "" {
+			dst = append(dst, Next{At: t.At(to).Now(), Text: Sentence(v, text)})
+		}
+		from = to
+	}
+	return dst
+}

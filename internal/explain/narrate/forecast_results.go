@@ -1,0 +1,139 @@
+package narrate
+
+import (
+	"fmt"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// result returns the direct result of a pending operation. It is empty for what is not worth a
+// line: heartbeats, timers, and messages that will not arrive.
+func (c *coming) result(p replay.Pending) result {
+	m := c.v.Of(p.Machine)
+	kind := m.Kind().Model()
+	switch fault := m.Fault(); {
+	case p.Held, p.Known() && p.Due < c.v.Now(), kind == catalog.Heartbeat, kind == catalog.Replication:
+		return result{}
+	case catalog.IsMessage(kind):
+		return c.arrival(m, p.Known())
+	case fault.Verb == catalog.FaultFails:
+		return result{what: OperationWords(c.v, m, false) + " fails"}
+	case fault.Verb == catalog.FaultCrashes:
+		return result{what: m.Node() + " crashes"}
+	}
+	return c.done(m)
+}
+
+// done returns the result of an operation of a disk or a state machine.
+func (c *coming) done(m replay.MachineView) result {
+	node := []string{m.Node()}
+	first, last, _ := m.Range()
+	switch kind := m.Kind().Model(); kind {
+	case catalog.Append:
+		return result{EntriesAre(first, last, "is", "are") + " on", node, true}
+	case catalog.Truncate, catalog.Compact:
+		return result{EntriesAre(first, last, "is", "are") + " removed from", node, true}
+	case catalog.Meta:
+		return stored(m)
+	case catalog.Snapshot:
+		return result{what: m.Node() + "'s " + covering(m) + " is on its disk"}
+	case catalog.Restore:
+		return result{what: m.Node() + " has restored its " + covering(m)}
+	case catalog.Entry:
+		return result{"entry " + indexOf(m) + " is applied on", node, false}
+	}
+	return result{what: Named(m) + " continues"}
+}
+
+// stored returns the result of a write of the term or the vote.
+func stored(m replay.MachineView) result {
+	switch label := MetaLabel(m); label.Form {
+	case catalog.LabelVoteFor:
+		return result{what: m.Node() + "'s vote for " + clipLabel(label.Text) + " is on its disk"}
+	case catalog.LabelVoteTerm:
+		return result{what: "the term of " + m.Node() + "'s vote is on its disk"}
+	}
+	return result{clipLabel(m.Label()) + " is on", []string{m.Node()}, true}
+}
+
+// arrival returns the result of a message or its answer. isDue means that its time of arrival is
+// known. In a simulated network, others do not arrive.
+func (c *coming) arrival(m replay.MachineView, isDue bool) result {
+	_, to := Ends(m)
+	if m.StateName() == catalog.Delivered || !isDue && facts.Simulated(c.v) || c.getsNoAnswer(m) || followsUnanswered(c.v, m) {
+		return result{}
+	}
+	if m.StateName() == catalog.Answered {
+		return c.answer(m)
+	}
+	if d, astray := m.Detour(); astray {
+		to = d.Reaches
+	}
+	if facts.Is(m, catalog.AppendRPC) {
+		first, last, ok := carried(m)
+		if ok {
+			return result{EntriesAre(first, last, "reaches", "reach"), []string{to}, false}
+		}
+		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
+			return result{what: to + " hears that entries up to " + fmt.Sprint(commit) + " are committed"}
+		}
+	}
+	return result{messageWords(m) + " reaches", []string{to}, false}
+}
+
+// isOnOldPipeline reports whether a request is on a connection to an earlier life of its receiver.
+func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
+	life := c.v.Newest(catalog.Node, to)
+	if m.Number(catalog.AttrPipelined) == 0 || !life.Known() {
+		return false
+	}
+	_, peer := Ends(m)
+	r := facts.NewestTo(c.v, catalog.Replication, m.Node(), peer, replay.NodesMax)
+	return facts.IsIn(r, catalog.Pipelining) && r.Since() < life.Born()
+}
+
+// getsNoAnswer reports whether a message or its answer is lost, or the receiver is down.
+func (c *coming) getsNoAnswer(m replay.MachineView) bool {
+	from, to := Ends(m)
+	if d, astray := m.Detour(); astray && d.Reaches == "" {
+		return true
+	} else if astray {
+		to = d.Reaches
+	}
+	receiver := c.v.Node(to)
+	if m.StateName() == catalog.Answered && m.Outlives() {
+		return true
+	} else if m.StateName() == catalog.Answered {
+		from, to = to, from
+	} else if !receiver.Up && (receiver.Life > 0 || facts.Simulated(c.v)) || c.isOnOldPipeline(m, to) {
+		return true
+	}
+	_, lost := c.v.Lost(m.Machine)
+	return lost || c.v.IsCut(from, to)
+}
+
+// answer returns the result of an answer that arrives.
+func (c *coming) answer(m replay.MachineView) result {
+	from, to := Ends(m)
+	state := ""
+	if handled := facts.EffectAs(c.v, m, catalog.ArrivesAs); handled.Known() {
+		state = handled.StateName()
+	}
+	first, last, ok := carried(m)
+	learns := from + " learns that " + to
+	switch kind := m.Kind().Model(); {
+	case kind == catalog.AppendRPC && ok && state == catalog.Done:
+		return result{what: learns + " has " + Entries(first, last)}
+	case kind == catalog.AppendRPC && ok && state == catalog.Rejected:
+		return result{what: learns + " rejected " + Entries(first, last)}
+	case kind == catalog.InstallRPC && state == catalog.Done:
+		return result{what: learns + " has installed its snapshot"}
+	case kind == catalog.VoteRPC && state == catalog.Done:
+		return result{to + "'s vote reaches", []string{from}, false}
+	case kind == catalog.VoteRPC && state == catalog.Rejected:
+		return result{what: learns + " does not vote for it"}
+	}
+	return result{to + "'s answer reaches", []string{from}, false}
+}

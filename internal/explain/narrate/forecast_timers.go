@@ -1,0 +1,190 @@
+package narrate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// waits says what raft is waiting for while no operation is pending that would be worth a line.
+func (c *coming) waits(pending []replay.Pending, held bool) {
+	if !c.v.Timeline().HasRoles() {
+		return
+	}
+	before := len(c.out)
+	c.executing()
+	c.news(pending)
+	if !held { // else they may wait for that
+		c.unknownDisks()
+	}
+	c.leases()
+	c.retries(pending)
+	c.elections()
+	if n := c.v.RunningClients(); n > 0 {
+		c.say(nil, human.Pick(n, "the client", "one of the clients"), " in the background sends its next request")
+	}
+	if len(c.out) == before && !held {
+		c.heartbeats()
+	}
+}
+
+// executing names the newest writes that a node executes. How long that takes is not known.
+func (c *coming) executing() {
+	const back = 8
+	for _, m := range slices.Backward(slices.Collect(c.v.Recent(catalog.Exec, "", back))) {
+		if m.Open() && m.StateName() == catalog.Start {
+			c.say(m.Machine, m.Node(), " has executed ", clipLabel(m.Label()))
+		}
+	}
+	if m := c.v.Newest(catalog.Read, ""); facts.IsOpen(m) && m.StateName() == catalog.Verifying {
+		c.say(m.Machine, "a majority confirms that ", m.Node(), " leads")
+	}
+}
+
+// news says what a leader will tell its followers: its newest entries, or what is committed. For the
+// latter, it waits one to two CommitTimeouts.
+func (c *coming) news(pending []replay.Pending) {
+	name := c.v.Leader()
+	leader := c.v.Node(name)
+	waits := map[string]bool{} // for an answer of the peer, or for the next try
+	for _, p := range pending {
+		if _, peer, ok := p.Machine.Ends(); ok && p.Node == name {
+			waits[peer] = true
+		}
+	}
+	last := leader.Last
+	if log := c.v.LogSpan(name); log.Stored < log.Last { // a leader only sends what is on its disk
+		last = log.Stored
+	}
+	var behind, untold []string
+	next := last + 1
+	for _, peer := range c.v.Nodes() {
+		p := c.v.Progress(name, peer)
+		switch n := c.v.Node(peer); {
+		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.v, name, peer), waits[peer], c.v.Suffrage(peer) == replay.Outside:
+		case p.Next <= last:
+			behind, next = append(behind, peer), min(next, p.Next)
+		case n.Commit < leader.Commit:
+			untold = append(untold, peer)
+		}
+	}
+	if len(behind) > 0 {
+		c.say(nil, name, " sends ", Entries(next, last), " to ", List(behind))
+	}
+	if len(untold) > 0 {
+		c.say(nil, name, " tells ", List(untold), " that entries up to ", fmt.Sprint(leader.Commit), " are committed")
+	}
+}
+
+// unknownDisks names disk operations that take an unknown time, as in recordings of real nodes.
+func (c *coming) unknownDisks() {
+	for _, node := range c.v.Nodes() {
+		for _, kind := range catalog.DiskKinds() {
+			if m := c.v.Newest(kind, node); facts.IsOpen(m) && m.Due() == 0 {
+				c.add(0, m.Machine, c.done(m))
+			}
+		}
+	}
+}
+
+// retries names the leader's requests that got lost, and when it sends the next ones. Nothing
+// shortens this wait, which is up to 10.24 s (replication.go, failureWait and maxFailureScale).
+func (c *coming) retries(pending []replay.Pending) {
+	for _, p := range pending {
+		m := c.v.Of(p.Machine)
+		leader, peer := Ends(m)
+		if !facts.Is(m, catalog.Replication) || p.Due < c.v.Now() {
+			continue
+		}
+		if m.StateName() == catalog.Ending && isRemoved(c.v, m) {
+			c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then, to tell it that it was removed"})
+		}
+		if m.StateName() != catalog.Backoff {
+			continue
+		}
+		grows := ""
+		if n := m.Number(catalog.AttrFailures); n >= backoffGrows && n < backoffEnds {
+			grows = ". Each failure doubles the wait"
+		}
+		c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then" + grows})
+	}
+	for _, p := range pending {
+		m := c.v.Of(p.Machine)
+		if kind := m.Kind().Model(); (kind == catalog.AppendRPC || kind == catalog.InstallRPC) && c.getsNoAnswer(m) {
+			leader, peer := Ends(m)
+			c.add(0, p.Machine, result{leader + " gets no answer from", []string{peer}, false})
+		}
+	}
+	for _, peer := range c.v.Nodes() {
+		if w, ok := c.v.Waits(peer); ok && w.Stuck {
+			c.say(w.Replication, w.Leader, " sends ", peer, " no more entries until it loses the leadership (a deadlock in hashicorp/raft)")
+		}
+	}
+}
+
+// Raft doubles its wait from the third failure in a row on, up to the twelfth (util.go, backoff).
+const (
+	backoffGrows = 2
+	backoffEnds  = 12
+)
+
+// elections names the nodes that start an election, unless they hear from a leader before.
+func (c *coming) elections() {
+	var silent []string
+	campaigns := false
+	for _, name := range c.v.Nodes() {
+		n := c.v.Node(name)
+		switch {
+		case !n.Up, n.Frozen, !c.v.Quorum(name).HasVote(), c.v.Restoring(name).Known():
+		case n.Role == catalog.Candidate:
+			campaigns = true
+			c.say(c.v.Newest(catalog.Election, name).Machine, name, " starts another election if it gets no majority")
+		case n.Role == catalog.Follower && !facts.HearsLeader(c.v, n.Leader, name) && !facts.HearsLeader(c.v, c.v.NewestLeader(), name):
+			silent = append(silent, name)
+		}
+	}
+	if len(silent) > 0 && !campaigns {
+		scaled := ""
+		if factor := c.v.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
+			scaled = ". Its timeouts are " + clipLabel(factor)
+		}
+		c.say(nil, strings.Replace(List(silent), " and ", " or ", 1), " starts an election, because it hears from no leader", scaled)
+	}
+}
+
+// leases names the leaders that cannot reach a majority.
+func (c *coming) leases() {
+	for _, name := range c.v.Nodes() {
+		if n, q := c.v.Node(name), c.v.Quorum(name); !n.Up || n.Frozen || n.Stopping || n.Role != catalog.Leader || q.Majority(q.Reaches) {
+			continue
+		}
+		// Only the main goroutine checks the lease.
+		if op := cmp.Or(facts.BlockerOf(c.v, name).Root, facts.BlockingApply(c.v, name)); !facts.FaultOn(op).Held() {
+			c.say(nil, name, " steps down, because it reaches no majority")
+		}
+	}
+}
+
+// heartbeats is the last resort: nothing but heartbeats will happen.
+func (c *coming) heartbeats() {
+	leader := c.v.Leader()
+	every := facts.HeartbeatInterval(c.v, leader)
+	switch {
+	case len(c.v.Nodes()) == 0:
+		c.say(nil, "nothing: no node has started")
+	case !slices.ContainsFunc(c.v.Nodes(), func(name string) bool { return c.v.Node(name).Up }):
+		c.say(nil, "nothing: all nodes are down")
+	case c.v.NewestLeader() == "" && !slices.ContainsFunc(c.v.Nodes(), func(name string) bool { return c.v.Node(name).Up && c.v.Quorum(name).HasVote() }):
+		c.say(nil, "no election: no running node has a vote")
+	case every == 0:
+		c.say(nil, "only heartbeats and timers")
+	default: // each wait is random, up to twice the interval
+		c.say(nil, "only heartbeats: ", leader, " sends the next one within ", human.Duration(2*every))
+	}
+}

@@ -1,0 +1,170 @@
+package narrate
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// succeeded says how long a request took, and what took the longest.
+func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) finding {
+	f := found(what + " took " + timeOf(m))
+	switch m.Kind().Model() {
+	case catalog.Read:
+		return readAnswered(v, m, what, o.Result)
+	case catalog.Transfer:
+		return transferSucceeded(v, m)
+	case catalog.ConfigChange:
+		if now := v.Cluster(); now != nil {
+			f.More = listDoes(now.Voters, " is the only voter now.", " are the voters now.")
+			if down := downOf(v, now.Voters); len(down) > 0 {
+				f.Why = stillCount(down) + ": a majority is " + strconv.Itoa(majority.Of(len(now.Voters))) + " of " + human.Plural(len(now.Voters), "voter") + "."
+			}
+		}
+	default:
+		return tookFinding(v, m, what, o, path)
+	}
+	return f
+}
+
+// returned says what a read got.
+func returned(result string) string {
+	if result == catalog.ResultNone {
+		return "found no value"
+	}
+	return "returned " + clipLabel(quoted(result))
+}
+
+func readAnswered(v replay.View, m replay.MachineView, what, result string) finding {
+	text := what + " " + returned(result) + " after " + timeOf(m)
+	f, missed := found(text), facts.MissedBy(v, m)
+	switch stale := m.Text(catalog.AttrPath) == catalog.PathStale; {
+	case stale && missed.Writes > 0:
+		f.More = "This stale read missed " + missedWords(missed) + "."
+		f.Why = JoinSentences(missedValue(m, missed), whyMissed(facts.AtEnd(v, m), m.Node(), missed.First), appliedLater(v, m, missed.Last))
+	case stale:
+		f.Why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
+	case missed.Earlier.Known():
+		f.Text = "A stale read: " + text + ", although " + called(missed.Earlier) + " was confirmed before."
+		f.Why = m.Node() + " answered as the leader, but had not applied that write."
+	}
+	return f
+}
+
+// notAwaited names the disks that a user has slowed down, and that a write did not wait for.
+func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, path []latency.Stretch) string {
+	if entry == nil {
+		return ""
+	}
+	then := facts.AtEnd(v, call)
+	var slow []string
+	for _, name := range then.Voters(call.Node()) {
+		awaited := slices.ContainsFunc(path, func(s latency.Stretch) bool { return s.Cause == latency.Cause{Resource: latency.OnDisk, Node: name} })
+		if name != call.Node() && !awaited && facts.Slowing(then.Newest(catalog.Append, name)).Slows() {
+			slow = append(slow, name)
+		}
+	}
+	if len(slow) == 0 {
+		return ""
+	}
+	return possessive(slow) + human.Pick(len(slow), " slow disk", " slow disks")
+}
+
+// refused describes a request whose client got an error. What happened to its entry is another
+// matter.
+func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
+	switch {
+	case o.Fate == "" && facts.ErrorOf(v, m).Cause == facts.TransferFailed:
+		return transferFailed(v, m, what, o.Told)
+	case o.Fate == "":
+		return found(what+" failed", whyError(v, m, o.Told))
+	case o.Fate == replay.FateNeverStored:
+		return found(what+" failed. Nothing was stored", whyError(v, m, o.Told))
+	}
+	f := fateFinding(v, what, o)
+	if o.Stored == catalog.StoredYes { // the error is the state machine's
+		return f
+	}
+	// Usually, what kept the leader from committing the entry also explains the error.
+	if explained := o.Entry != nil && whyUncommitted(v, o.Entry) != "" && replay.Refusal(o.Told) == ""; !explained {
+		f.Why = JoinSentences(f.Why, whyError(v, m, o.Told))
+	}
+	if o.Fate == replay.FateApplied && facts.Is(m, catalog.Exec) && !facts.IsRetried(m) {
+		f.Why += " A client that tries again may apply its write twice."
+	}
+	return f
+}
+
+// fateFinding says what happened to the entry of a write that was not answered with ok.
+func fateFinding(v replay.View, what string, o replay.Outcome) finding {
+	but := ", although the client got an error"
+	if !o.Answered {
+		but = ""
+	}
+	if o.Entry == nil {
+		return found(what + " failed")
+	}
+	term, at, _ := o.Entry.Position()
+	node, index, state := o.Entry.Node(), "entry "+itoa(at), ""
+	if e := v.Entry(node, term, at); e.Known() { // a restart makes a new machine for the entry
+		state = e.StateName()
+	}
+	cause := whyUncommitted(v, o.Entry)
+	switch o.Fate {
+	case replay.FateApplied:
+		if o.Stored == catalog.StoredYes {
+			if e := v.Of(o.Entry); whyWrong(e) != "" {
+				return found(what+" is committed, but "+node+" "+hasApplied(e, "it"), afterWrongApply(e))
+			}
+			return found(what + " was applied, and the state machine returned an error" + stuck.ByUser(v.Of(o.Entry)))
+		}
+		return found(what+" was applied"+but, cause, whyApplied(v, o))
+	case replay.FateCommitted:
+		return found(what+" is committed"+but, cause, "A majority has "+index+", so it cannot be lost.")
+	case replay.FateTruncated:
+		if event, ok := v.Decided(o); ok && state == catalog.Truncated {
+			return found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))
+		}
+	case replay.FateUnknown:
+		return found(what+" may have taken effect"+but, cause, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
+	case replay.FateLost:
+		return lostFinding(v, what, o.Entry)
+	case replay.FateUndecided:
+		f := found(what+" may still take effect"+but, "It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.", cause)
+		if state == catalog.Stored {
+			f.More = human.Capital(index) + " is on " + node + "'s disk."
+		}
+		return f
+	}
+	return found(what+" is lost. No log has its "+index+" anymore", cause)
+}
+
+// lostFinding says which committed entry conflicts with the one of a write, and which nodes still have the write's.
+func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
+	_, at, _ := entry.Position()
+	instead := at
+	if other := v.CommittedInstead(entry); other != nil {
+		_, instead, _ = other.Position()
+	}
+	f := found(what+" is lost. Another entry "+itoa(instead)+" is committed", whyUncommitted(v, entry))
+	nodes := nodesWith(v, entry, catalog.Stored)
+	n, old := len(nodes), "the old entry "+itoa(instead)
+	hear := human.Pick(n, " when it hears", " when they hear") + " from the leader."
+	switch {
+	case n == 0:
+	case instead == at:
+		f.Why += " " + listDoes(nodes, " still has ", " still have ") + old + human.Pick(n, ". It removes it", ". They remove it") + hear
+	default:
+		f.Why += " On " + List(nodes) + ", entry " + itoa(at) + " comes after " + old + ". " + listDoes(nodes, " removes both", " remove both") + hear
+	}
+	f.Why = strings.TrimSpace(f.Why)
+	return f
+}

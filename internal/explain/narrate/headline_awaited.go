@@ -1,0 +1,57 @@
+package narrate
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Awaited returns the operations that a client's call is waiting for, as its headline says. The one
+// that should end first comes first.
+func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
+	m := v.Of(call)
+	if !facts.IsOpen(m) {
+		return nil
+	}
+	var all []replay.MachineView
+	if s := lastOf(latency.Path(v, call)); isBlocked(s) {
+		if op := v.Of(s.Operation()); facts.IsOpen(op) {
+			return append(all, op)
+		}
+	}
+	apply := newestEffect(v, m, catalog.Apply, "")
+	entry := newestEffect(v, apply, catalog.Entry, "")
+	switch node := m.Node(); {
+	case m.StateName() == catalog.Verifying:
+		all = slices.Collect(v.Recent(catalog.Heartbeat, node, heartbeatsBack)) // most are not recorded
+	case !apply.Known(), facts.IsIn(entry, catalog.Committed), facts.IsIn(entry, catalog.Applying):
+		all = append(all, facts.Applying(v, node))
+	case !entry.Known():
+		all = append(all, facts.BlockerOf(v, node).Root, facts.BlockingApply(v, node))
+	case entry.StateName() == catalog.Created:
+		all = append(all, newestEffect(v, entry, catalog.Append, ""))
+	case entry.StateName() == catalog.Stored:
+		all = quorum{facts.MajorityOf(v, entry)}.operations(v)
+	}
+	return slices.DeleteFunc(all, func(m replay.MachineView) bool { return !facts.IsOpen(m) })
+}
+
+const heartbeatsBack = 64 // heartbeats among which Awaited looks for open ones
+
+// operations returns what a majority is waiting for.
+func (q quorum) operations(v replay.View) (all []replay.MachineView) {
+	if q.Known >= q.Needs {
+		return []replay.MachineView{facts.BlockerOf(v, q.Leader).Root, facts.BlockingApply(v, q.Leader)}
+	}
+	for _, x := range slices.Concat(q.Open, q.Away) {
+		if x.Stage == facts.Storing {
+			all = append(all, facts.BlockerOf(v, x.Node).Root)
+		} else {
+			all = append(all, facts.BlockingApply(v, x.Node), x.Request)
+		}
+	}
+	return all
+}

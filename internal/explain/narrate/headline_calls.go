@@ -1,0 +1,234 @@
+package narrate
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// callFinding describes what a client or a user asked for: a write, a read, a configuration change
+// or a transfer. path is the critical path of a write, or nil if the caller has none.
+func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
+	what := called(m)
+	if facts.Is(m, catalog.Transfer) {
+		what = "The leadership transfer"
+	}
+	return withRetries(v, attemptOutcome(v, m, what, path), m, what)
+}
+
+// attemptOutcome describes one attempt of a call.
+func attemptOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+	if path == nil {
+		path = latency.Path(v, m.Machine)
+	}
+	o := v.Outcome(m.Machine)
+	var f finding
+	switch recovery := v.LostInRecovery(o.Entry); {
+	case recovery != nil:
+		f = lostInRecovery(what, o, recovery.Node())
+	case o.Fate == replay.FateReplaced && v.UndoneByBackup(o.Entry):
+		f = found(what+" was undone by the restore of a backup", "The backup is older than its entry "+indexOf(v.Of(o.Entry))+".")
+	case o.Never:
+		f = neverAnswered(v, m, what, o)
+	case facts.Is(m, catalog.UserRestore):
+		f = userRestoreFinding(v, m)
+	case !o.Answered && m.Interrupted():
+		f = interruptedCall(m, what, o)
+	case !o.Answered && m.Abandoned():
+		f = withBlocker(path, found(what+" got no answer, because "+m.Node()+" went down"), o)
+	case facts.ProposesNothing(v, m):
+		f = handlerFinding(v, m, what, o)
+	case !o.Answered && o.IsGone():
+		f = fateFinding(v, what, o)
+	case !o.Answered:
+		f = callWaits(v, m, what, path)
+	case o.Told == catalog.ToldOK:
+		f = succeeded(v, m, what, o, path)
+	default:
+		f = withBlocker(path, refused(v, m, what, o), o)
+	}
+	f.Why = JoinSentences(comparison(m), f.Why, timeoutWords(v, m))
+	f.Side, f.Value = "client", told(m, o)
+	return f
+}
+
+// told is what the client knows.
+func told(m replay.MachineView, o replay.Outcome) string {
+	switch {
+	case !o.Answered && m.Interrupted():
+		return NotRecorded
+	case o.Never:
+		return "no answer, ever"
+	case !o.Answered:
+		return "no answer yet"
+	case o.Told != catalog.ToldOK:
+		return "error: " + clipReason(catalog.ShortError(o.Told))
+	case o.Result != "" && facts.Is(m, catalog.Exec) && !isSet(m):
+		return "ok, result " + clipLabel(o.Result)
+	}
+	return "ok"
+}
+
+// callWaits describes a request that has not been answered.
+func callWaits(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+	if node := v.Node(m.Node()); node.Frozen {
+		return found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
+	} else if node.Stopping {
+		f := found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get an answer.")
+		f.More = shutdownFinding(v, node).Text
+		return f
+	}
+	switch m.Kind().Model() {
+	case catalog.Read:
+		return readWaits(v, m, what)
+	case catalog.ConfigChange:
+		return changeWaits(v, m, what)
+	case catalog.Transfer:
+		return transferWaits(v, m, what)
+	}
+	return withWait(writeWaits(v, m, what), what, lastOf(path))
+}
+
+// writeWaits says how far a write has got, and what must happen next.
+func writeWaits(v replay.View, m replay.MachineView, what string) finding {
+	node := m.Node()
+	switch m.StateName() {
+	case catalog.Start:
+		if v.Node(node).Role != catalog.Leader {
+			return found(node+" is executing "+what, "Only a leader can store writes, and "+node+" is not the leader.")
+		}
+		return found(node+" is executing "+what, "Then it passes the result to raft, which replicates it.")
+	case catalog.Queued:
+		return found(what+" is waiting for earlier writes on "+node, "It reads before it writes, so it must see what they wrote.")
+	case catalog.AwaitFSM:
+		return awaitApplied(v, m, what)
+	}
+	apply := newestEffect(v, m, catalog.Apply, catalog.Proposes)
+	return applyWaits(v, apply, what, facts.Proposer(v, m.Machine))
+}
+
+// readWaits describes a read that has not been answered.
+func readWaits(v replay.View, m replay.MachineView, what string) finding {
+	node := m.Node()
+	switch m.StateName() {
+	case catalog.Start:
+		return found(node + " is handling " + what)
+	case catalog.AwaitFSM:
+		return awaitApplied(v, m, what)
+	}
+	q := quorum{facts.Confirmations(v, node)}
+	f := found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
+	switch needed := q.Needs - q.Known; {
+	case needed > len(q.Open):
+		f.Text = human.Sentence(what + " is waiting for a majority, but " + q.absent())
+	case needed > 0:
+		f.Text = human.Sentence(what + " is waiting for " + anyOf(nodesOf(q.Open), needed) + " to confirm that " + node + " is still the leader")
+	}
+	return f
+}
+
+// awaitApplied describes a request that must see all earlier writes. It may have a barrier, which is
+// an entry that is applied after all of them.
+func awaitApplied(v replay.View, m replay.MachineView, what string) finding {
+	if barrier := newestEffect(v, m, catalog.Apply, catalog.WaitsFor); facts.IsOpen(barrier) {
+		f := pathlessWaits(v, barrier, "The barrier of "+what)
+		f.Why = "Once " + m.Node() + " has applied the barrier, it has applied all earlier writes too. Then " + what + " sees them."
+		return f
+	}
+	return found(what+" is waiting until "+m.Node()+" has applied all earlier entries", "It must see all earlier writes.")
+}
+
+// changeWaits describes a configuration change that has not been answered.
+func changeWaits(v replay.View, m replay.MachineView, what string) finding {
+	latest, committed := v.Members(m.Node())
+	if latest != nil && committed != nil && latest.Index != committed.Index && !newestEffect(v, m, catalog.Entry, "").Known() {
+		return found(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
+	}
+	return pathlessWaits(v, m, what)
+}
+
+// applyFinding describes a request to raft like the call that made it.
+func applyFinding(v replay.View, m replay.MachineView) finding {
+	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
+		if call := facts.CauseAs(v, m, role); call.Known() && isCall(call.Kind().Model()) {
+			return callFinding(v, call, nil)
+		}
+	}
+	if !m.Open() {
+		return otherFinding(m)
+	}
+	return pathlessWaits(v, m, clipLabel(m.Label()))
+}
+
+// pathlessWaits is applyWaits with the blocker, for a request that has no path: a barrier or a configuration change.
+func pathlessWaits(v replay.View, m replay.MachineView, what string) finding {
+	f := applyWaits(v, m, what, m.Node())
+	if entry := newestEffect(v, m, catalog.Entry, ""); entry.Known() && !f.Located {
+		return withWait(f, what, latency.PendingEntry(v, entry))
+	}
+	return f
+}
+
+// applyWaits describes a request to raft that has not been answered.
+func applyWaits(v replay.View, apply replay.MachineView, what, node string) finding {
+	if !apply.Known() {
+		return found(what + " is waiting for " + node)
+	}
+	if entry := newestEffect(v, apply, catalog.Entry, ""); entry.Known() {
+		return entryWaits(v, entry, what)
+	}
+	return queueFinding(v, what+" is", node, apply.Since())
+}
+
+// entryWaits describes a request whose entry is in the leader's log, or on its way there.
+func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
+	node, index := entry.Node(), "entry "+indexOf(entry)
+	switch entry.StateName() {
+	case catalog.Created:
+		disk := newestEffect(v, entry, catalog.Append, "")
+		return found(what+" is waiting for "+node+"'s disk"+ByUser(disk), node+" first writes "+index+" to its own disk. Then it sends it to the other nodes.")
+	case catalog.Stored:
+		return quorumFinding(v, entry, what)
+	case catalog.Committed, catalog.Applying:
+		return committedFinding(v, entry, what)
+	case catalog.Applied, catalog.Compacted:
+		return found(what + " is applied. The answer is on its way")
+	}
+	return found(what + " is waiting for " + node)
+}
+
+// quorumFinding describes a request that waits for a majority.
+func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
+	q := quorum{facts.MajorityOf(v, entry)}
+	if q.Known >= q.Needs {
+		return commitFinding(v, q, what)
+	}
+	f := found(what+" "+q.waits(), q.next(v))
+	group, _ := q.Deciding()
+	f.Absent = len(group) == 0
+	f.Located = !f.Absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
+	f.More = q.have(q.Stored) + " stored it"
+	switch needs := strconv.Itoa(q.Needs); {
+	case q.Stored >= q.Needs:
+		f.More += ", but " + q.Leader + " does not know that yet."
+	case q.Unseen > 0:
+		f.More += ", as far as is recorded; " + needs + " are needed."
+	default:
+		f.More += "; " + needs + human.Pick(q.Needs, " is needed.", " are needed.")
+	}
+	return f
+}
+
+// commitFinding describes a request that a majority has stored, as the leader knows.
+func commitFinding(v replay.View, q quorum, what string) finding {
+	majority := outOf(q.Known, q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
+	why := majority + ". That is a majority."
+	if facts.BlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
+		why = majority + ", so it can be committed. But " + q.Leader + "'s raft does one thing at a time."
+	}
+	return found(q.Leader+" is about to commit "+what, why)
+}

@@ -1,0 +1,155 @@
+package narrate
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// This file puts the critical path of a write into its headline. The words for the causes are those of package latency.
+
+// A headline names a blocker if it cost blockedMin, and one part in blockedShare of the write.
+const (
+	blockedMin   = sm.Time(1e6)
+	blockedShare = 3
+)
+
+// blocker returns the longest reason of a path that is a wait, or has a fault or many bytes. ok is false if that does not matter.
+func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
+	var took, blocked sm.Time
+	for _, s := range path {
+		if took += s.Took; s.HasReason() {
+			blocked += s.Took
+		}
+	}
+	least := max(blockedMin, took/blockedShare)
+	if blocked < least {
+		return most, false
+	}
+	for _, r := range latency.Reasons(path, func(s latency.Stretch) bool { return s.HasReason() && s.Took > 0 }) {
+		if r.Took > most.Took {
+			most = r.Stretch
+		}
+	}
+	return most, most.Took >= least
+}
+
+// tookFinding says how long a write took, and why.
+func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
+	_, took := m.Motion()
+	how, late := "", latency.Blame{}
+	if slices.ContainsFunc(path, slowedByUser) {
+		late = latency.CausesOf(v, latency.Traced{Exec: m.Machine, Path: path})
+	}
+	if s, ok := blocker(path); ok {
+		how, f.Why = "it "+s.Sentence(), othersDown(v, s)
+		if f.Why == "" && len(late.Causes) > 1 {
+			f.Why = "It was slow " + late.Because() + "."
+		}
+	} else if late.Needs > 0 {
+		how = "that was " + late.Because()
+	} else if slow := notAwaited(v, m, o.Entry, path); slow != "" { // the user wants to know what the fault cost
+		how, f.Why = "it did not wait for "+slow, "The other nodes are a majority."
+	} else {
+		how = mostOf(v, path, took)
+	}
+	if m.Inferred() {
+		f.Why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
+	}
+	return found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
+}
+
+func slowedByUser(s latency.Stretch) bool {
+	_, ok := s.Root().(latency.Fault)
+	return ok
+}
+
+// mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".
+func mostOf(v replay.View, path []latency.Stretch, took sm.Time) string {
+	own, waited := make([]latency.Part, 0, len(path)), sm.Time(0)
+	for _, s := range path {
+		if s.Own {
+			own = append(own, s.Part)
+		} else {
+			waited += s.Took
+		}
+	}
+	if v.Timeline().Joined() || waited > took/blockedShare { // many short waits can have the same cause
+		most := latency.MainCause(path)
+		return shareWords(most.Name(), most.Took, took)
+	}
+	return longestPart(own, took)
+}
+
+// othersDown names the voters that could not store a write in place of a slow follower.
+func othersDown(v replay.View, s latency.Stretch) string {
+	if s.Stage != latency.FollowerDisk {
+		return ""
+	}
+	then := v.Timeline().AtTime(s.From)
+	down := downOf(then, then.Voters(s.Node))
+	if len(down) == 0 {
+		return ""
+	}
+	return listDoes(down, " was down", " were down") + ", so the majority needed " + s.Node + "."
+}
+
+// withBlocker adds to the finding of a write that did not succeed what it waited for until then. If the write was stored, its
+// fate matters more.
+func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
+	s, ok := blocker(path)
+	if !ok {
+		return f
+	}
+	switch sentence := human.Sentence("It " + s.Sentence()); {
+	case o.Entry == nil:
+		f.Text += " " + sentence
+	case f.More == "":
+		f.More = sentence
+	default:
+		f.Why = strings.TrimSpace(sentence + " " + f.Why)
+	}
+	return f
+}
+
+// lastOf returns the stretch that a write is in, or the zero Stretch.
+func lastOf(path []latency.Stretch) latency.Stretch {
+	if len(path) == 0 {
+		return latency.Stretch{}
+	}
+	return path[len(path)-1]
+}
+
+// isBlocked reports whether a stretch is a wait for something known.
+func isBlocked(s latency.Stretch) bool {
+	return !s.Own && !s.Unnamed() && (s.Took > 0 || s.Operation() != nil)
+}
+
+// withWait replaces the first sentence about a request that is blocked. The others say what must happen next.
+func withWait(f finding, what string, s latency.Stretch) finding {
+	switch {
+	case !isBlocked(s), f.Absent:
+	case s.Stage > latency.ToCommit:
+		f.Text = human.Sentence(what + " is committed, but is waiting for " + s.Reason())
+	default:
+		f.Text = human.Sentence(what + " is waiting for " + s.Reason())
+	}
+	return f
+}
+
+// queueFinding describes something that a node's raft has not begun to handle since some time, such as "set x 1 is".
+func queueFinding(v replay.View, whatIs, node string, since sm.Time) finding {
+	s, ok := latency.BehindMain(v, node, since)
+	if !ok {
+		return found(whatIs + " waiting for " + node)
+	}
+	why := node + "'s raft does one thing at a time."
+	if s.Cause.Resource == latency.OnFullQueue {
+		why = node + " has committed up to entry " + itoa(v.Node(node).Commit) + ". Its raft continues when the state machine takes the next batch."
+	}
+	return found(whatIs+" waiting for "+s.Reason(), why)
+}

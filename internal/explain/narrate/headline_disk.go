@@ -1,0 +1,144 @@
+package narrate
+
+import (
+	"cmp"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// diskFinding describes one operation of a disk.
+func diskFinding(v replay.View, m replay.MachineView) finding {
+	a, node := actionOf(m), m.Node()
+	did := node + " " + a.Did + " " + a.What
+	reason, _, _ := m.Failure()
+	switch state := m.StateName(); {
+	case m.Abandoned() && m.DoneAnyway():
+		return found(did + ", and went down right after that")
+	case m.DoneAnyway():
+		return found(did + ", but got an error" + colonReason(reason))
+	case m.Abandoned():
+		return found(wentDown(m) + " before it had " + a.Done + " " + a.What)
+	case state == catalog.Done:
+		return found(did + " in " + timeOf(m) + fileAfter(m))
+	case state == catalog.Failed:
+		return found(node + " could not " + a.Do + " " + a.What + colonReason(reason))
+	case state == catalog.Writing, state == catalog.Deleting:
+		return found(node + " is " + a.Doing + " " + a.What + butUser(m))
+	}
+	f := found(node + " is about to " + a.Do + " " + a.What + butUser(m))
+	if other := facts.BlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
+		f.Why = "Its disk is still busy " + working(other) + "."
+	}
+	return f
+}
+
+// fileAfter is a second sentence about the database after a disk operation, or "" if the run did not
+// measure it.
+func fileAfter(m replay.MachineView) string {
+	size, free := m.Number(catalog.AttrFileSize), m.Number(catalog.AttrFreePages)
+	if size == 0 {
+		return ""
+	}
+	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + human.Plural(free, "free page")
+}
+
+// working is what a disk does: "writing entries 4–6 to disk".
+func working(m replay.MachineView) string {
+	a := actionOf(m)
+	return a.Doing + " " + a.What
+}
+
+// butUser says what a user does to a disk operation, as the end of a sentence.
+func butUser(m replay.MachineView) string {
+	switch by := ByUser(m); by {
+	case YouHold:
+		return ", but you hold its disk"
+	case YouDelay:
+		return ", but you slow down its disk"
+	default:
+		return by
+	}
+}
+
+// truncateFinding describes a removal of entries that conflict with the leader's.
+func truncateFinding(v replay.View, m replay.MachineView) finding {
+	f := diskFinding(v, m)
+	request := facts.CauseAs(v, m, catalog.TruncatesBy)
+	if !request.Known() || m.Abandoned() {
+		return f
+	}
+	leader, _ := Ends(request)
+	first, _, _ := m.Range()
+	switch m.StateName() {
+	case catalog.Done:
+		f.Text = strings.TrimSpace(m.Node() + " removed its " + spanWords(m) + ". " + lossOf(v, m))
+		for _, entry := range facts.Before(v, m).LogBetween(m.Node(), first, first) {
+			f.Why = whyRemoved(v, entry, m.BornEvent())
+		}
+		if r, ok := catalog.ParseRollback(m.Text(catalog.AttrRollsBack)); ok {
+			f.Why += " This restored the configuration " + clipLabel(r.To.Members) + "."
+		}
+	case catalog.Failed:
+		f.Why = "So it rejected " + leader + "'s entries, and " + leader + " has to send them again."
+	default:
+		f.Why = m.Node() + conflict(v, v, m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
+	}
+	return f
+}
+
+// lossOf says which writes a truncation has cost: "set a 1 is lost."
+func lossOf(v replay.View, truncate replay.MachineView) string {
+	if names, many := lostWrites(v, truncate); names != "" {
+		return names + human.Pick(many, " is lost.", " are lost.")
+	}
+	first, last, _ := truncate.Range()
+	if e := newestEffect(v, truncate, catalog.Entry, catalog.Removes); first == last && e.Known() && e.Label() == catalog.TypeNoOp {
+		return "It was a no-op, so no write is lost."
+	}
+	return ""
+}
+
+// snapshotFinding describes a snapshot that a node takes or gets.
+func snapshotFinding(v replay.View, m replay.MachineView) finding {
+	reason, _, failed := m.Failure()
+	if failed && m.Number(catalog.AttrIndex) == 0 {
+		reason = cmp.Or(replay.Refusal(reason), reason)
+		return found(m.Node() + " takes no snapshot" + colonReason(reason))
+	}
+	if facts.Capturing(v, m.Node()).Machine == m.Machine {
+		return found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
+	}
+	f := diskFinding(v, m)
+	switch why := m.Text(catalog.AttrWhy); {
+	case failed || m.Abandoned():
+	case why == catalog.WhyBackup:
+		f.Why = "It holds a user's backup, under an index that no entry has."
+	case why == catalog.WhyRecovery:
+		f.Why = "RecoverCluster wrote it. It holds the whole log, and the new configuration."
+	case why == catalog.WhyInstall && m.Open():
+		f.Why = "It got the snapshot from the leader. Next, it loads it into its state machine."
+	case why == catalog.WhyInstall:
+		f.Why = "It got the snapshot from the leader."
+	case m.StateName() == catalog.Done:
+		f.Why = facts.TrailingLogs(facts.AtEnd(v, m), m.Node()) + " says how many entries stay in the log. Only a follower that is further behind needs the snapshot."
+	case why == catalog.WhyThreshold:
+		f.Why = "Its log has grown by SnapshotThreshold entries since the last snapshot."
+	}
+	return f
+}
+
+// barrierFinding describes a barrier in the queue of a disk.
+func barrierFinding(m replay.MachineView) finding {
+	node, what := m.Node(), spanWords(m)
+	switch {
+	case !m.Open():
+		return found(node + " no longer holds back disk writes")
+	case m.StateName() == catalog.Draining || m.Number(catalog.AttrBlocks) == 0:
+		return found(node + " finishes earlier disk writes before it removes its " + what)
+	}
+	return found("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
+}

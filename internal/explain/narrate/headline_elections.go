@@ -1,0 +1,173 @@
+package narrate
+
+import (
+	"cmp"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// electionFinding describes an attempt to become leader. If no election can succeed now, that matters
+// more than the details of this one.
+func electionFinding(v replay.View, m replay.MachineView) finding {
+	f := attemptFinding(v, m)
+	text := unelectable(v)
+	if v.Timeline().Joined() { // many recordings end with the shutdown of all servers
+		text = unelectableSince(v, m)
+	}
+	if text != "" && v.Newest(catalog.Election, m.Node()).Machine == m.Machine {
+		f.Why = whoCounts(v)
+		if !m.Open() {
+			f.More = text
+		}
+	}
+	return f
+}
+
+func attemptFinding(v replay.View, m replay.MachineView) finding {
+	node, term := m.Node(), m.Subject()
+	if m.Abandoned() {
+		return found(wentDown(m) + " during its election of " + term)
+	}
+	n := v.Node(node)
+	if !m.Open() { // votes and voters that came later do not count
+		v = v.Timeline().At(min(v.Timeline().EndOfInstant(facts.LastMove(m)), v.Events()))
+		m = v.Of(m.Machine)
+	}
+	kind := RequestKind(m)
+	b := BallotOf(v, m, kind)
+	switch {
+	case m.StateName() == catalog.Won:
+		f := found(node+" won the election of "+term+" in "+timeOf(m)+", with "+b.Share()+" votes",
+			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
+		if n.Role != catalog.Leader {
+			f.More = "It no longer leads."
+		}
+		return f
+	case m.StateName() == catalog.Lost && kind == catalog.PreVoteRPC:
+		return found(node+" gave up during its pre-vote", whyGivenUp(v, m))
+	case m.StateName() == catalog.Lost:
+		return found(node+" gave up its election of "+term, whyGivenUp(v, m))
+	case !m.Open() && kind == catalog.PreVoteRPC:
+		f := found(node+" found no majority that would vote for it", firstDenial(v, b.FirstNo))
+		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
+		return f
+	case !m.Open():
+		f := found(node+" did not win "+term+": it got "+b.Share()+" votes and needed "+b.Needs(), "It tries again in a new term.")
+		if f.More = rivalOf(v, m); f.More != "" {
+			f.Why += " Election timeouts are random, so two candidates rarely collide twice."
+		}
+		return f
+	}
+	f := campaign(v, m, kind, b)
+	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
+		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
+	}
+	return f
+}
+
+// campaign describes an election that has not ended.
+func campaign(v replay.View, m replay.MachineView, kind *sm.Kind, b Ballot) finding {
+	node, term := m.Node(), m.Subject()
+	f := finding{Why: firstDenial(v, b.FirstNo)}
+	switch {
+	case kind == catalog.PreVoteRPC:
+		f.Text = node + " is asking whether the others would vote for it."
+		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
+		f.Why = cmp.Or(f.Why, "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of "+term+".")
+		return f
+	case len(b.Granted)+len(b.Open)+len(b.Denied)+len(b.Silent) == 0:
+		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+	case b.IsLost():
+		f.Text = node + " cannot win " + term + " anymore."
+	default:
+		f.Text = node + " is asking for votes in " + term + "."
+	}
+	f.More = "It has " + human.Plural(len(b.Granted)+1, "vote") + " and needs " + b.Needs() + "."
+	f.Why = cmp.Or(f.Why, "Each node has one vote per term. It votes for the first candidate whose log is at least as up to date as its own.")
+	return f
+}
+
+// firstDenial says why the first node refused to vote for a candidate, or "".
+func firstDenial(v replay.View, vote replay.MachineView) string {
+	if !vote.Known() {
+		return ""
+	}
+	return inPast(vote.Node()+" "+voteWords(vote)) + ". " + whyNoVote(v, vote)
+}
+
+// whyNoVote says why a node refused to vote: "It still follows n3."
+func whyNoVote(v replay.View, vote replay.MachineView) string {
+	from, to := Ends(vote)
+	why := denialOf(v, vote)
+	if who, ok := diskVote(vote); ok {
+		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
+	}
+	if RejectionOf(vote).Cause == catalog.RejectNotMember {
+		why = to + " does not know " + from + " as a member"
+	}
+	if rest, ok := strings.CutPrefix(why, to+" "); ok {
+		why = "It " + rest
+	} else if rest, ok := strings.CutPrefix(why, to+"'s "); ok {
+		why = "Its " + rest
+	}
+	return Sentence(v, inPast(why))
+}
+
+// whyGivenUp says what a candidate learned when it gave up.
+func whyGivenUp(v replay.View, m replay.MachineView) string {
+	down, _ := facts.StepDownAfter(v, m.Node(), v.Timeline().EndOfInstant(m.BornEvent()))
+	return Sentence(v, WhySteppedDown(down))
+}
+
+// rivalsBack limits the search for other candidates.
+const rivalsBack = 16
+
+// rivalOf names another candidate of the same term with its votes.
+func rivalOf(v replay.View, m replay.MachineView) string {
+	for other := range v.Recent(catalog.Election, "", rivalsBack) {
+		if other.Node() != m.Node() && other.Subject() == m.Subject() && RequestKind(other) == catalog.VoteRPC {
+			return other.Node() + " got " + BallotOf(v, other, catalog.VoteRPC).Share() + "."
+		}
+	}
+	return ""
+}
+
+// voteFinding describes how a node handles a request for its vote.
+func voteFinding(v replay.View, m replay.MachineView) finding {
+	from, to := Ends(m)
+	term := " in term " + itoa(m.Number(catalog.AttrTerm))
+	switch {
+	case m.Abandoned():
+		return found(wentDown(m) + " before it had answered " + from)
+	case m.Open() && facts.IsPreVote(m):
+		return found(to + " is deciding whether it would vote for " + from + term)
+	case m.Open():
+		return found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")
+	}
+	f := found(inPast(to+" "+voteWords(m)) + term)
+	if m.StateName() == catalog.Rejected {
+		f.Why = whyNoVote(v, m)
+		f.More = f.Why // a narrow screen has no other room for it
+	}
+	return f
+}
+
+// transferWaits describes a leadership transfer that is still running.
+func transferWaits(v replay.View, m replay.MachineView, what string) finding {
+	node, to := m.Node(), "another node"
+	if call := newestEffect(v, m, catalog.TimeoutNow, catalog.Sends); call.Known() {
+		_, to = Ends(call)
+	}
+	switch m.StateName() {
+	case catalog.CatchingUp:
+		return found(node+" is sending the next leader the entries that it lacks", "Meanwhile, "+node+" refuses writes. They are not stored, so clients can safely try again.")
+	case catalog.Sent:
+		return found(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
+	}
+	return queueFinding(v, what+" is", node, m.Since())
+}

@@ -1,0 +1,81 @@
+package narrate
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// committedFinding describes a request whose entry waits for the state machine.
+func committedFinding(v replay.View, entry replay.MachineView, what string) finding {
+	node, safe := entry.Node(), "A majority has entry "+indexOf(entry)+", so it cannot be lost. "
+	if facts.Capturing(v, node).Known() {
+		return found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
+	}
+	first := facts.Applying(v, node)
+	if !first.Known() || first.Machine == entry.Machine {
+		return found(what+" is committed. "+node+" is applying it"+ByUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
+	}
+	f := found(what+" is committed, but "+node+" is still applying entry "+indexOf(first)+ByUser(first),
+		safe+node+" applies entries in order, and answers once it has applied this one.")
+	if first.Life() > 1 && first.Number(catalog.AttrLoaded) != 0 {
+		f.More = "It is replaying its log after a restart."
+	}
+	return f
+}
+
+// afterWrongApply says what follows if an injected fault has spoiled an entry's apply, or returns "".
+func afterWrongApply(entry replay.MachineView) string {
+	why := whyWrong(entry)
+	if why == "" {
+		return ""
+	}
+	return "That was " + why + " on " + entry.Node() + ". Raft ignores what an apply returns, so equal logs can lead to different data."
+}
+
+// entryFinding describes a log entry on one node.
+func entryFinding(v replay.View, m replay.MachineView) finding {
+	node, entry := m.Node(), "entry "+indexOf(m)
+	switch m.StateName() {
+	case catalog.Created:
+		if m.Abandoned() {
+			return found(wentDown(m) + " before it had stored " + entry)
+		}
+		return found(node + " is writing " + entry + " to disk" + butUser(newestEffect(v, m, catalog.Append, "")))
+	case catalog.Stored:
+		return uncommittedFinding(v, m, human.Capital(entry))
+	case catalog.Committed:
+		return found(human.Capital(entry)+" is committed", "It can no longer be lost.")
+	case catalog.Applying:
+		return found(node + " is applying " + entry)
+	case catalog.Applied:
+		return found(node+" "+hasApplied(m, entry), afterWrongApply(m))
+	case catalog.Truncated:
+		return found(node+" removed its "+entry, whyRemoved(v, m.Machine, facts.LastMove(m)))
+	case catalog.Compacted:
+		return found(node+" removed "+entry+" from its log", "Its snapshot has it.")
+	case catalog.Replaced:
+		return found("A snapshot replaced " + node + "'s " + entry)
+	case catalog.Overwritten:
+		return found("Another entry replaced " + node + "'s " + entry)
+	}
+	return found(node + " could not store " + entry)
+}
+
+// uncommittedFinding describes an entry that a node has stored and not committed. Other nodes may have decided its fate.
+func uncommittedFinding(v replay.View, m replay.MachineView, entry string) finding {
+	node := m.Node()
+	switch v.Fate(m.Machine) {
+	case replay.FateCommitted, replay.FateApplied:
+		if m.Open() {
+			return found(entry+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
+		}
+		return found(entry + " is committed, but " + wentDown(m) + " before it heard that")
+	case replay.FateUnknown:
+		return found(entry+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
+	case replay.FateLost:
+		return found(entry+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
+	}
+	return found(entry+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")
+}

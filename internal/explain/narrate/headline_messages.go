@@ -1,0 +1,237 @@
+package narrate
+
+import (
+	"cmp"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// messageFinding describes a message as its sender sees it.
+func messageFinding(v replay.View, m replay.MachineView) finding {
+	from, to := Ends(m)
+	what, is := sentBy(m)
+	why, lost := v.Lost(m.Machine)
+	switch state := m.StateName(); {
+	case m.Outlives():
+		return outlivingFinding(v, m)
+	case m.Abandoned():
+		return found(wentDown(m) + " before " + to + " had answered")
+	case lost && state == catalog.Answered:
+		return found(to+"'s answer will not reach "+from, lostWords(why, from))
+	case lost:
+		return found(what+" will not reach "+to, lostWords(why, from))
+	case state == catalog.Sent && v.Unseen(to):
+		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
+	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
+		return found(to+" has not read "+what+" yet", to+" is still "+working(facts.BlockerOf(v, to).Disk)+".")
+	case state == catalog.Sent:
+		return found(what + " " + is + " on the way to " + to + ByUser(m))
+	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
+		return arrived(v, m, what, to)
+	case state == catalog.Answered:
+		return found(to + "'s answer is on the way to " + from + ByUser(m))
+	case state == catalog.Failed:
+		return unansweredFinding(v, m)
+	}
+	return otherFinding(m)
+}
+
+// outlivingFinding describes a request that was held when its sender went down.
+func outlivingFinding(v replay.View, m replay.MachineView) finding {
+	from, to := Ends(m)
+	what, is := sentBy(m)
+	if len(m.Effects()) > 0 {
+		f := arrived(v, m, what, to)
+		f.Why = strings.TrimSpace(f.Why + " Nobody reads the answer, because " + from + " went down after it had sent the request.")
+		return f
+	}
+	_, late := v.Late(m.Machine)
+	if _, lost := v.Lost(m.Machine); lost || !m.Open() && !late {
+		return found(what + " did not reach " + to)
+	}
+	return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" went down meanwhile, but "+to+" will handle what arrives.")
+}
+
+// unansweredFinding describes a message whose sender has given up. The message can still arrive.
+func unansweredFinding(v replay.View, m replay.MachineView) finding {
+	from, to := Ends(m)
+	what, is := sentBy(m)
+	p, late := v.Late(m.Machine)
+	switch {
+	case late && p.What == catalog.Answered:
+		return found(to+"'s answer is still on the way to "+from+ByUser(m), from+" no longer waits for it.")
+	case late:
+		return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for an answer, but "+to+" will handle what arrives.")
+	}
+	f := found(from+" got no answer from "+to, "The message or its answer was lost, or "+to+" is down or slow. "+from+" cannot tell which.")
+	reason, _, _ := m.Failure()
+	if why := brokenConnection(from, to, reason); why != "" {
+		f.Why = Sentence(v, inPast(why))
+	} else if reason != "" && v.Timeline().Joined() {
+		f.Why = "Its transport says: " + human.Sentence(clipReason(reason))
+	}
+	if r := newestEffect(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {
+		what := appendFinding(v, r)
+		f.Why = strings.TrimSpace(what.Text + " " + what.Why)
+	}
+	return f
+}
+
+// lostWords says why a message is lost, and what its sender does.
+func lostWords(why, from string) string {
+	text := from + " does not know that yet. It waits for an answer until its timeout."
+	switch {
+	case strings.Contains(why, "cut link"):
+		return "The link is cut. " + text
+	case strings.HasPrefix(why, catalog.FaultDropped):
+		return "You dropped it. " + text
+	}
+	return text
+}
+
+// arrived describes a message by what its receiver does with it, or did.
+func arrived(v replay.View, m replay.MachineView, what, to string) finding {
+	switch handling := facts.EffectAs(v, m, catalog.ArrivesAs); {
+	case facts.Is(handling, catalog.AppendFollower):
+		return appendFinding(v, handling)
+	case facts.Is(handling, catalog.Vote):
+		return voteFinding(v, handling)
+	case facts.Is(handling, catalog.Install):
+		return installFinding(v, handling)
+	case m.Open():
+		return found(to + " is handling " + what)
+	case newestEffect(v, m, catalog.Election, catalog.Starts).Known():
+		return found(to + " has started an election, as " + m.Node() + " asked")
+	case m.StateName() == catalog.Rejected:
+		return found(to + " rejected " + what)
+	}
+	return found(to + " answered " + what)
+}
+
+// appendFinding describes how a node handles an AppendEntries request.
+func appendFinding(v replay.View, m replay.MachineView) finding {
+	_, to := Ends(m)
+	what, is := sentBy(m)
+	switch state := m.StateName(); {
+	case m.Abandoned():
+		return found(wentDown(m) + " before it had answered " + what)
+	case state == catalog.Received:
+		return queueFinding(v, what+" "+is, to, m.Since())
+	case state == catalog.Truncating, state == catalog.Appending:
+		if disk := facts.BlockerOf(v, to).Root; facts.Is(disk, catalog.Truncate) {
+			return truncateFinding(v, disk)
+		} else if disk.Known() {
+			return diskFinding(v, disk)
+		}
+	case state == catalog.Rejected:
+		return found(to+" rejected "+what, Sentence(v, inPast(whyRejected(v, m))))
+	case state == catalog.Done && m.Number(catalog.AttrNewEntries) > 0:
+		return storedFinding(v, m, to, what)
+	case state == catalog.Done:
+		return found(inPast(to + " " + appendWords(m)))
+	}
+	return found(to + " is handling " + what)
+}
+
+// storedFinding describes how a node stored new entries, and what it removed to make room for them.
+func storedFinding(v replay.View, m replay.MachineView, to, what string) finding {
+	in := " in " + timeOf(m)
+	removal := newestEffect(v, m, catalog.Truncate, "")
+	if !removal.Known() {
+		return found(to + " stored " + what + in)
+	}
+	f := found(to + " removed its " + spanWords(removal) + " and stored " + what + in)
+	f.Text = strings.TrimSpace(f.Text + " " + lossOf(v, removal))
+	return f
+}
+
+// installFinding describes how a node installs the leader's snapshot.
+func installFinding(v replay.View, m replay.MachineView) finding {
+	from, to := Ends(m)
+	switch state := m.StateName(); {
+	case m.Abandoned():
+		return found(wentDown(m) + " before it had installed " + from + "'s snapshot")
+	case state == catalog.Done:
+		return found(installed(m)+" in "+timeOf(m),
+			cmp.Or(outdated(facts.AtEnd(v, m), m), "It continues with the entries after the snapshot."))
+	case state == catalog.Rejected, state == catalog.Failed:
+		return found(to + " did not install " + from + "'s snapshot")
+	}
+	f := found(to+" is installing "+messageWords(m), outdated(v, m))
+	if request := facts.CauseAs(v, m, catalog.ArrivesAs); f.Why == "" && request.Known() {
+		f.Why = human.Sentence(inPast(whySnapshotSent(facts.Before(v, request), from, to)))
+	}
+	switch disk := facts.BlockerOf(v, to).Disk; {
+	case !disk.Known():
+	case facts.Is(disk, catalog.Snapshot):
+		f.More = "It is saving the snapshot to disk" + butUser(disk) + "."
+	case facts.Is(disk, catalog.Restore):
+		f.More = "It is loading the snapshot into its state machine" + butUser(disk) + "."
+	default:
+		f.More = "It is " + working(disk) + butUser(disk) + "."
+	}
+	return f
+}
+
+// outdated says that the leader's log does not continue after the snapshot that a node installs, or
+// returns "".
+func outdated(v replay.View, install replay.MachineView) string {
+	from, to := Ends(install)
+	next := install.Number(catalog.AttrLastIndex) + 1
+	lacks := lacksFor(v, from, next)
+	if lacks == "" || next == 1 || v.NewestLeader() != from {
+		return ""
+	}
+	return to + " needs another snapshot after this one: its next entry is " + itoa(next) + ", but " + lacks + ". With more TrailingLogs, " + from + " keeps more entries."
+}
+
+// replicationFinding describes how a leader sends entries to a peer.
+func replicationFinding(v replay.View, m replay.MachineView) finding {
+	from, to := Ends(m)
+	if m.Abandoned() {
+		return found(wentDown(m) + " while it replicated its log to " + to)
+	}
+	switch m.StateName() {
+	case catalog.Pipelining, catalog.Sequential:
+		next := v.Progress(from, to).Next
+		if next > v.Node(from).Last {
+			return found(from + " has sent " + to + " all its entries")
+		}
+		return found(from + " will send " + to + " entry " + itoa(next) + " next")
+	case catalog.Backoff:
+		f := found(from+" is waiting before it tries "+to+" again", "The wait doubles with each failure, up to 10 s. A healed network does not shorten it.")
+		if w, ok := v.Waits(to); ok && w.Due > v.Now() {
+			f.Text = from + " tries " + to + " again in " + human.Duration(w.Due-v.Now()) + "."
+		}
+		return f
+	case catalog.SendingSnapshot:
+		why := human.Sentence(whySnapshotSent(v, from, to))
+		if facts.IsReading(m) {
+			return found(from+" is reading its snapshot, to send it to "+to, why)
+		}
+		return found(from+" is sending "+to+" a snapshot", why)
+	case catalog.Stuck:
+		return found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
+	case catalog.Ending:
+		return endingFinding(v, m)
+	}
+	return found(from + " no longer sends entries to " + to)
+}
+
+// endingFinding describes a replication that raft has yet to end.
+func endingFinding(v replay.View, m replay.MachineView) finding {
+	from, to := Ends(m)
+	if !isRemoved(v, m) {
+		return found(from+" is ending its replication to "+to, "Raft first waits for its request or its backoff. It may send one more request of the old term.")
+	}
+	f := found(from+" has removed "+to+", but may try to reach it once more",
+		"Raft tries to tell a removed node, up to three times. Each try waits for the backoff, and heartbeats continue until the last one.")
+	if wait := nextTry(v, m); wait > 0 {
+		f.Text = from + " has removed " + to + ", but tries it again in " + human.Duration(wait) + "."
+	}
+	return f
+}

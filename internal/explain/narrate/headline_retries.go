@@ -1,0 +1,84 @@
+package narrate
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// withRetries turns the finding of one attempt into that of its call. An attempt that still waits keeps its headline.
+func withRetries(v replay.View, f finding, m replay.MachineView, what string) finding {
+	if !facts.IsRetried(m) && !v.RetryOf(m.Machine).Known() {
+		return f
+	}
+	c := facts.CallOf(v, m.Machine)
+	attempts, took := human.Plural(len(c.Attempts), "attempt"), human.Duration(c.Took)
+	switch {
+	case m.Open():
+		f.Why = JoinSentences(f.Why, "The client has made "+attempts+" in "+took+".", appliedBefore(c))
+		return f
+	case c.Pending:
+		f.More, f.Why = "The client is still trying, after "+attempts+" in "+took+".", JoinSentences(f.More, f.Why, appliedBefore(c))
+		return f
+	}
+	last := v.Outcome(c.Last().Machine)
+	call := found(what + " " + callResult(v, c))
+	call.More, call.Side, call.Value = "The client waited "+took+", and made "+attempts+".", f.Side, told(c.Last(), last)
+	if m.StateName() == catalog.Done { // the reader needs to know why there was a retry
+		if last.IsGone() || facts.MissedBy(v, m).Writes > 0 { // unless the answer was wrong
+			f.Why = JoinSentences(f.Why, call.More)
+			return f
+		}
+		m = c.Attempts[0]
+	}
+	number := max(1, m.Number(catalog.AttrAttempt))
+	f = attemptOutcome(v, m, "Attempt "+itoa(number)+" ("+m.Name()+")", nil)
+	call.Why = JoinSentences(f.Text, f.More, f.Why)
+	return call
+}
+
+func appliedBefore(c facts.Call) string {
+	if len(c.Applied) == 0 || c.Applied[0].Open() {
+		return ""
+	}
+	return "A retry that succeeds repeats " + c.Applied[0].Name() + ", which was applied."
+}
+
+// callResult says what all attempts of a finished call have done: "was applied once, by its retry exec#9".
+func callResult(v replay.View, c facts.Call) string {
+	var by []string
+	for _, m := range c.Applied {
+		if m.Machine == c.Attempts[0].Machine {
+			by = append(by, m.Name())
+		} else {
+			by = append(by, "its retry "+m.Name())
+		}
+	}
+	undecided := ""
+	for _, m := range c.Attempts {
+		if fate := v.Outcome(m.Machine).Fate; fate == replay.FateUndecided || fate == replay.FateCommitted {
+			undecided = ". " + m.Name() + " may still take effect"
+		}
+	}
+	last := v.Outcome(c.Last().Machine)
+	retry := c.Last().Name()
+	applied := "was applied " + human.Times(len(by)) + ", by " + List(by)
+	switch ok := c.Told == catalog.ToldOK; {
+	case len(by) > 0 && ok:
+		return applied + undecided
+	case len(by) > 0:
+		return applied + ", although no attempt succeeded" + undecided
+	case ok && last.IsGone():
+		return "is lost, although its retry " + retry + " succeeded"
+	case ok && c.Last().Kind().Model() == catalog.Read:
+		return returned(last.Result) + ", in its retry " + retry
+	case ok:
+		return "succeeded in its retry " + retry
+	case c.Told == "":
+		return "got no answer to its retry " + retry + undecided
+	}
+	return "failed in all " + strconv.Itoa(len(c.Attempts)) + " attempts" + undecided
+}

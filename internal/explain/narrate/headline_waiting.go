@@ -1,0 +1,103 @@
+package narrate
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+)
+
+// quorum words how far an entry has got on the way to a majority.
+type quorum struct{ facts.Majority }
+
+// waits says what a request is waiting for: "is waiting for n2's disk".
+func (q *quorum) waits() string {
+	group, needed := q.Deciding()
+	if len(group) == 0 {
+		return "is waiting for a majority, but " + q.absent()
+	}
+	names, by := nodesOf(group), faultWords(group[0].Fault)
+	whom := anyOf(names, needed)
+	switch group[0].Stage {
+	case facts.Answering:
+		return "is waiting for " + owned(names, needed, "answer") + by
+	case facts.Storing:
+		return "is waiting for " + owned(names, needed, "disk") + by
+	case facts.Handling:
+		return "is waiting for " + whom
+	case facts.Unsent:
+		return "is waiting for " + q.Leader + " to send it to " + whom
+	case facts.Resending:
+		return "is waiting for " + q.Leader + " to send it to " + whom + " again"
+	}
+	if by != "" {
+		return "is waiting for the message to " + whom + by
+	}
+	return "is on its way to " + List(names)
+}
+
+// have is "1 node has" or "2 nodes have".
+func (q *quorum) have(nodes int) string {
+	one := strings.TrimSuffix(q.nouns(), "s") + " has"
+	switch nodes {
+	case 0:
+		return "No" + one
+	case 1:
+		return "1" + one
+	}
+	return strconv.Itoa(nodes) + q.nouns() + " have"
+}
+
+// nouns is " nodes", or " voters" if the leader has the entry but no vote.
+func (q *quorum) nouns() string {
+	if q.IsVoter {
+		return " nodes"
+	}
+	return " voters"
+}
+
+// absent says why too few voters can answer: "n1 and n2 are down".
+func (q *quorum) absent() string {
+	hasOtherReason := func(x facts.Voter) bool { return x.Absence != facts.CutOff }
+	if len(q.Away) >= q.Voters-1 && !slices.ContainsFunc(q.Away, hasOtherReason) {
+		return q.Leader + " is cut off"
+	}
+	return human.JoinAnd(Absences(q.Leader, q.Away))
+}
+
+// next says what happens once enough voters have answered.
+func (q *quorum) next(v replay.View) string {
+	group, needed := q.Deciding()
+	index, majority := itoa(q.Index), outOf(q.Needs, q.Voters)+q.nouns()
+	switch {
+	case len(group) == 0:
+		return "Entry " + index + " is on " + q.Leader + "'s disk. It is committed once " + majority + " have it."
+	case q.Stored >= q.Needs:
+		return "When " + q.Leader + " hears that " + majority + " have stored entry " + index + ", it commits it and tells the client ok."
+	}
+	x := group[0]
+	if wait, ok := v.Waits(x.Node); ok && x.BacksOff && x.Stage >= facts.Unsent {
+		return q.Leader + " tries " + x.Node + " again in " + human.Duration(wait.Due-v.Now()) + ". The wait doubles with each failure, and a healed network does not shorten it."
+	}
+	who := anyOf(nodesOf(group), needed)
+	if more := q.Needs - q.Stored; more != needed { // others must store it as well, and are closer to that
+		who, needed = strconv.Itoa(more)+" more"+q.nouns(), more
+	}
+	return "Entry " + index + " is on " + q.Leader + "'s disk. Once " + who + human.Pick(needed, " stores", " store") + " it too, " + majority +
+		" have it. That is a majority, so " + q.Leader + " commits it and tells the client ok."
+}
+
+// owned is choice for something that each node has: "n2's disk", "n2's or n3's disk", "2 of 3 disks".
+func owned(names []string, needed int, thing string) string {
+	if 1 < needed && needed < len(names) {
+		return strconv.Itoa(needed) + " of " + human.Plural(len(names), thing)
+	}
+	all := make([]string, len(names))
+	for i := range names {
+		all[i] = names[i] + "'s"
+	}
+	return anyOf(all, needed) + " " + human.Pick(needed, thing, thing+"s")
+}

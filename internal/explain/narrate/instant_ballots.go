@@ -1,0 +1,112 @@
+package narrate
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// describeVoteRequests describes requests for votes as the candidate sees them. describeVotes
+// has covered those that the receiver handled.
+func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
+	var sent []*change
+	s.cover(kind, "", "", func(c *change) {
+		switch {
+		case c.done:
+			s.say(rankVote, c.to, "'s ", vote, " reaches ", c.from, ballotProgress(s.after, c, kind))
+		case c.entered(catalog.Rejected):
+			s.say(rankVote, c.from, " learns that ", c.to, " denies it the ", vote, whyDenied(s.after, facts.EffectAs(s.after, c.m, catalog.ArrivesAs)), ballotProgress(s.after, c, kind))
+		case c.failed:
+			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), meaningOfSilence(s.after, c))
+		case c.born:
+			sent = append(sent, c)
+		default:
+			s.describeUnderway(c)
+		}
+	})
+	for len(sent) > 0 {
+		node, others := sent[0].node, 1
+		for !s.hasFault(sent[0]) && others < len(sent) && sent[others].node == node && !s.hasFault(sent[others]) {
+			others++
+		}
+		s.describeVoteRequest(node, vote, sent[:others])
+		sent = sent[others:]
+	}
+}
+
+func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
+	peers, lost := receivers(s.after, requests...)
+	term := requests[len(requests)-1].num(catalog.AttrTerm)
+	text := from + " asks " + List(peers) + " for a " + vote + " in term " + itoa(term)
+	if vote == "pre-vote" {
+		text = from + " asks " + List(peers) + " whether " + human.Pick(len(peers), "it", "they") + " would vote for " + from + " in term " + itoa(term) + " (pre-vote)"
+	}
+	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && vote == "vote" {
+		text += " (its log ends with " + entryOf(of, index) + ")"
+	}
+	s.say(rankSent, text, lost, s.withFault(requests[0], false))
+}
+
+// receivers returns the peers that new messages of one node are for, and says which of the messages will be lost.
+func receivers(v replay.View, sent ...*change) (peers []string, loss string) {
+	var lost []string
+	for _, c := range sent {
+		peers = addName(peers, c.to)
+		if willBeLost(v, c) {
+			lost = addName(lost, c.to)
+		}
+	}
+	return peers, Around(", which will be lost: the link from "+sent[0].node+" to ", List(lost), " is cut")
+}
+
+// willBeLost reports whether a new message meets a cut link. The simulated network gives such a
+// message no arrival time. A held or faulty message has none either, but is not lost yet.
+func willBeLost(v replay.View, c *change) bool {
+	return c.moves[0].due == 0 && v.IsCut(c.from, c.to) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
+}
+
+// ballotProgress says how many votes the candidate has after this answer.
+func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
+	e := facts.CauseAs(v, c.m, catalog.Asks)
+	if !e.Known() {
+		return ""
+	}
+	voting := kind == catalog.VoteRPC
+	switch state := e.StateName(); {
+	case state == catalog.Won:
+		return "; it is already leader"
+	case !e.Open():
+		return "; too late, that election is over"
+	case !voting && state == catalog.Voting:
+		return "; it has a majority of pre-votes already"
+	}
+	b := BallotOf(v, e, kind)
+	if b.IsLost() {
+		return "; it can no longer get " + b.Needs() + " of " + strconv.Itoa(b.Voters) + " votes"
+	}
+	return "; it has " + b.Share() + " now and needs " + b.Needs()
+}
+
+// meaningOfSilence says what a missing answer means for the election.
+func meaningOfSilence(v replay.View, c *change) string {
+	switch e := facts.CauseAs(v, c.m, catalog.Asks); {
+	case !e.Known():
+		return ""
+	case !e.Open():
+		return "; it no longer matters: that election is over"
+	case c.kind == catalog.PreVoteRPC && e.StateName() == catalog.Voting:
+		return "; it has a majority of pre-votes already"
+	}
+	return "; that counts as a no"
+}
+
+func whyDenied(v replay.View, vote replay.MachineView) string {
+	if !vote.Known() {
+		return ""
+	}
+	return " (" + denialOf(v, vote) + ")"
+}

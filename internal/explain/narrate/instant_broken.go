@@ -1,0 +1,55 @@
+package narrate
+
+import (
+	"strconv"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// describeBrokenRules names the first broken rule and counts the others. Violations of the
+// catalog have events of their own, see describeRunEvents.
+func (s *scene) describeBrokenRules() {
+	more, first := 0, ""
+	for i := s.from; i < s.to; i++ {
+		for _, v := range s.t.BrokenAt(i) {
+			switch {
+			case v.Rule == rules.Catalogue && s.t.Event(i).Type == sm.Violation:
+			case first == "" && v.App:
+				first = strings.TrimSuffix(Violation(v), ".")
+			case first == "":
+				first = "the rule " + v.Rule + " is broken: " + clipReason(v.Sentence)
+			default:
+				more++
+			}
+		}
+	}
+	if more > 0 {
+		first += " (and " + strconv.Itoa(more) + " more)"
+	}
+	if first != "" {
+		s.say(rankViolation, first)
+	}
+}
+
+// describeRunEvents describes violations of the catalog, panics of raft, and notes.
+func (s *scene) describeRunEvents() {
+	for i := range s.events {
+		e := &s.events[i]
+		switch {
+		case e.Type == sm.Violation:
+			s.say(rankViolation, violationOf(s.after.Machine(e.Machine), e))
+		case e.Type == sm.Log && e.Key == replay.LevelPanic:
+			s.say(rankViolation, deathWords(e))
+		case e.Type == sm.Note:
+			if _, isPlan := catalog.ParsePlan(e.Text); isPlan {
+				continue
+			}
+			s.loaded(e.Node, e.Life) // the note on a forged log already lists its entries
+			s.say(rankUser, "note: ", clipReason(e.Text))
+		}
+	}
+}

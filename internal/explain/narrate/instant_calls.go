@@ -1,0 +1,75 @@
+package narrate
+
+import (
+	"slices"
+	"strconv"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeNewCalls describes new requests of clients. Those to the same node share a clause,
+// but each retry gets its own.
+func (s *scene) describeNewCalls() {
+	for _, c := range s.changes {
+		if !c.isNewCall() {
+			continue
+		}
+		if before := s.after.RetryOf(c.m.Machine); before.Known() {
+			c.described = true
+			attempt := ""
+			if n := c.num(catalog.AttrAttempt); n > 0 {
+				attempt = ", attempt " + itoa(n)
+			}
+			s.say(rankClient, "the client of ", before.Name(), " retries on ", c.node, ": ", clipLabel(c.m.Label()), " (", c.m.Name(), attempt, ")")
+			continue
+		}
+		var calls []*change
+		for _, o := range s.changes {
+			if o.isNewCall() && o.node == c.node && !s.after.RetryOf(o.m.Machine).Known() {
+				o.described = true
+				calls = append(calls, o)
+			}
+		}
+		s.say(rankClient, callerWords(s.after, calls), c.node, " to ", callNames(calls))
+	}
+}
+
+// isNewCall reports whether a client just made the call and it has not moved on yet.
+func (c *change) isNewCall() bool {
+	return !c.described && catalog.IsCall(c.kind) && c.born && len(c.moves) == 1
+}
+
+// callerWords begins a clause: "client 2 asks ". Only background clients have a number.
+func callerWords(v replay.View, calls []*change) string {
+	first := v.Client(calls[0].m.Machine)
+	isOfAnother := func(c *change) bool { return v.Client(c.m.Machine) != first }
+	switch {
+	case first > 0 && !slices.ContainsFunc(calls, isOfAnother):
+		return "client " + strconv.Itoa(first) + " asks "
+	case len(calls) == 1:
+		return "a client asks "
+	}
+	return strconv.Itoa(len(calls)) + " clients ask "
+}
+
+// callNames lists a few calls and counts many.
+func callNames(calls []*change) string {
+	const listed = 3
+	same := true
+	for _, c := range calls {
+		same = same && c.m.Label() == calls[0].m.Label()
+	}
+	first, last := calls[0].m, calls[len(calls)-1].m
+	switch {
+	case len(calls) > 1 && same:
+		return clipLabel(first.Label()) + " (" + first.Name() + " to " + last.Name() + ")"
+	case len(calls) > listed:
+		return "do " + strconv.Itoa(len(calls)) + " different things (" + first.Name() + " to " + last.Name() + ")"
+	}
+	var names []string
+	for _, c := range calls {
+		names = append(names, clipLabel(c.m.Label())+" ("+c.m.Name()+")")
+	}
+	return List(names)
+}

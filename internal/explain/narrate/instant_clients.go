@@ -1,0 +1,290 @@
+package narrate
+
+import (
+	"cmp"
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeAnswers describes what clients are told.
+func (s *scene) describeAnswers() {
+	s.cover(catalog.Exec, "", catalog.Done, s.describeWriteOK)
+	s.cover(catalog.Read, "", catalog.Done, func(c *change) { s.say(rankAnswer, s.readAnswer(c)) })
+	s.find(catalog.Exec, "", catalog.Failed, s.describeErrors)
+	s.find(catalog.Read, "", catalog.Failed, s.describeErrors)
+}
+
+func (s *scene) describeWriteOK(c *change) {
+	if facts.ProposesNothing(s.after, c.m) {
+		s.markApply(c, catalog.WaitsFor)
+		s.say(rankAnswer, c.node, "'s handler ", Answers(c.m), " to ", called(c.m))
+		return
+	}
+	o := s.after.Outcome(c.m.Machine)
+	result := ""
+	if r := c.text(catalog.AttrResult); r != "" && !isSet(c.m) {
+		result = ", result " + clipLabel(r)
+	}
+	why := ""
+	if o.Entry != nil {
+		e := s.after.Of(o.Entry)
+		if ec := s.changeOf(e); ec != nil {
+			ec.described = true
+		}
+		if _, index, ok := e.Position(); ok {
+			why = ": entry " + itoa(index) + " is committed, and " + e.Node() + "'s state machine " + hasApplied(e, "it")
+		}
+	}
+	s.say(rankAnswer, "the client of ", called(c.m), " is told ok", result, why)
+}
+
+// readAnswer gives the result of a read, and what the node checked before it answered.
+func (s *scene) readAnswer(c *change) string {
+	value := clipLabel(c.text(catalog.AttrResult))
+	text := called(c.m) + " returns " + quoted(value)
+	if value == catalog.ResultNone {
+		text = called(c.m) + " finds no value"
+	}
+	switch c.text(catalog.AttrPath) {
+	case catalog.PathVerify:
+		if isOnlyNode(s.after, c.node) {
+			return text + ": " + c.node + " is the only node, so it leads"
+		}
+		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
+			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + called(write)
+		}
+		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"
+	case catalog.PathBarrier:
+		return text + ": " + c.node + " led when the read came, and now that its barrier is committed, it has applied every earlier entry"
+	case catalog.PathStale:
+		if missed := facts.MissedBy(s.after, c.m); missed.Writes > 0 {
+			return text + " from " + c.node + "'s own data, which lacks " + missedWords(missed) + ": the client asked for a stale read"
+		}
+		return text + " from " + c.node + "'s own data, which may be old: the client asked for a stale read"
+	}
+	return text
+}
+
+// describeErrors describes all clients of c's node that get the same error as c.
+func (s *scene) describeErrors(c *change) {
+	told, stored := c.toldError(), c.text(catalog.AttrStored)
+	var names []string
+	var open, safe, lost []uint64
+	again, never := 0, 0
+	for _, o := range s.changes {
+		failsHere := catalog.IsCall(o.kind) && o.node == c.node && o.failed
+		if o.described || !failsHere || o.toldError() != told {
+			continue
+		}
+		// The sentence also says whether the calls were stored, so that must be true of each.
+		if storedDiffers := o.kind == c.kind && o.text(catalog.AttrStored) != stored; storedDiffers {
+			continue
+		}
+		if s.isRead(o) != s.isRead(c) && stored != catalog.StoredNever {
+			continue
+		}
+		o.described = true
+		names = append(names, called(o.m))
+		if o.num(catalog.AttrRetry) > 0 {
+			again++
+		}
+		fate := s.after.Outcome(o.m.Machine)
+		if fate.Fate == replay.FateNeverStored {
+			never++
+		}
+		if fate.Entry == nil {
+			continue
+		}
+		switch _, index, ok := fate.Entry.Position(); {
+		case !ok:
+		case fate.Fate == replay.FateApplied || fate.Fate == replay.FateCommitted:
+			safe = append(safe, index)
+		case fate.Fate == replay.FateUndecided:
+			open = append(open, index)
+		case fate.Fate == replay.FateLost:
+			lost = append(lost, index)
+		}
+	}
+	s.mark(catalog.Apply, c.node, catalog.Failed)
+	s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), listDoes(names, " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, open, safe, lost, never == len(names)),
+		retrying(again, len(names)))
+}
+
+// isRead reports whether a call has nothing to store.
+func (s *scene) isRead(c *change) bool {
+	return c.kind == catalog.Read || facts.ProposesNothing(s.after, c.m)
+}
+
+// retrying says how many of the clients will retry.
+func retrying(again, clients int) string {
+	switch {
+	case again == 0:
+		return ""
+	case clients == 1:
+		return "; it will retry"
+	case again == clients:
+		return "; they will retry"
+	}
+	return "; " + strconv.Itoa(again) + " of them will retry"
+}
+
+// toldError is the error that the client gets.
+func (c *change) toldError() string {
+	return clipReason(cmp.Or(c.text(catalog.AttrTold), c.failure()))
+}
+
+// meaning explains a raft error in parentheses. It is empty if the error is clear by itself.
+func meaning(err string) string {
+	return Around(" (", replay.Refusal(err), ")")
+}
+
+// consequence says what the error means for the write: whether it is stored, lost or open.
+func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64, never bool) string {
+	refused := meaning(c.toldError())
+	if n := s.after.Node(c.node); n.Role != catalog.Leader && n.Leader != "" && catalog.ParseFailure(c.toldError()) == catalog.FailNotLeader {
+		refused = " (" + clipLabel(n.Leader) + " is, as far as " + c.node + " knows)"
+	}
+	switch {
+	case s.isRead(c):
+		return refused
+	case stored == catalog.StoredNever:
+		return refused + ": nothing was stored"
+	case stored == catalog.StoredYes:
+		return ": the entry is in the log, but the command failed"
+	case len(open)+len(safe)+len(lost) > 0:
+		var fates []string
+		if len(safe) > 0 {
+			fates = append(fates, entryListDoes(safe, " is", " are")+" committed anyway")
+		}
+		if len(open) > 0 {
+			fates = append(fates, entryListDoes(open, " was", " were")+" not committed yet, and may still be lost")
+		}
+		if len(lost) > 0 {
+			fates = append(fates, entryListDoes(lost, " is", " are")+" lost, because a conflicting entry is committed")
+		}
+		return ": " + List(fates)
+	}
+	if never && (simulatedDisks(s.after) || s.failed(catalog.Append, c.node) != nil) { // after a crash, a real disk may still have it
+		return ": nothing was stored, but the client cannot know that"
+	}
+	return ": nobody can say yet whether anything was stored"
+}
+
+// describeClients describes new requests of clients and their progress.
+func (s *scene) describeClients() {
+	s.describeNewCalls()
+	s.cover(catalog.Exec, "", catalog.Proposed, s.describeProposal)
+	s.describeHandlers()
+	s.cover(catalog.Exec, "", "", func(c *change) {
+		call := called(c.m)
+		switch {
+		case c.entered(catalog.AwaitFSM):
+			s.say(rankClient, "the client's ", call, " reads before it writes, so it waits until ", c.node, "'s state machine has applied all of the log and no other write of its key is in flight")
+		case c.entered(catalog.Queued):
+			s.say(rankClient, "the client's ", call, " waits for the one before it: it must see what that writes")
+		case c.entered(catalog.Executed):
+			s.say(rankClient, c.node, " has executed ", call)
+		}
+	})
+	s.cover(catalog.Read, "", "", func(c *change) {
+		call := called(c.m)
+		switch {
+		case c.entered(catalog.AwaitFSM):
+			s.say(rankClient, c.node, " still leads, but may not have applied all that was committed: ", call, " waits for a barrier, an entry of its own")
+		case c.entered(catalog.Verifying):
+			checks := " asks the others whether"
+			if isOnlyNode(s.after, c.node) {
+				checks = " makes sure that"
+			}
+			s.say(rankClient, c.node, checks, " it still leads, before it answers ", call)
+		}
+	})
+}
+
+// describeProposal describes a write that reaches raft.
+func (s *scene) describeProposal(c *change) {
+	call, waits := called(c.m), ""
+	if s.markApply(c, catalog.Proposes) {
+		waits = Around(". It has to wait, because raft is still ", busyWith(s.after, c.node), "")
+	}
+	rank := rankClient
+	if a := s.after.Newest(catalog.Append, c.node); a.Known() && a.Born() == s.at && waits == "" {
+		rank = rankDetail // its effect is the news
+	}
+	switch {
+	case s.t.Joined():
+		if !c.m.Inferred() { // otherwise it only shows as its entry
+			s.say(rankClient, c.node, "'s application passes ", call, " to raft", waits)
+		}
+	case facts.IsServed(c.m):
+		s.say(rank, facts.Proposer(s.after, c.m.Machine), "'s handler calls Apply for ", call, waits)
+	default:
+		s.say(rank, c.node, " has executed ", call, " and proposes its write to raft", waits)
+	}
+}
+
+// describeHandlers describes what the handlers of an app do, besides Apply.
+func (s *scene) describeHandlers() {
+	for _, c := range s.changes {
+		switch {
+		case c.described || c.m.App() == "":
+		case c.kind == catalog.Exec:
+			if to := c.text(catalog.AttrForwarded); to != "" && to != s.before.Of(c.m.Machine).Text(catalog.AttrForwarded) {
+				c.described = true
+				s.say(rankClient, c.node, "'s handler forwards ", called(c.m), " to ", to)
+			}
+		case c.kind == catalog.Apply && c.born:
+			if call := s.cause(c, catalog.WaitsFor); facts.IsServed(call) {
+				c.described = true
+				s.say(rankClient, c.node, "'s handler calls Barrier for ", called(call))
+			}
+		}
+	}
+}
+
+// markApply marks the apply that belongs to a client's request: its write (catalog.Proposes) or
+// its barrier (catalog.WaitsFor).
+func (s *scene) markApply(c *change, role string) (found bool) {
+	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *change) {
+		if s.cause(a, role).Machine == c.m.Machine {
+			a.described, found = true, true
+		}
+	})
+	return found
+}
+
+// describeRest describes what no other clause covers. Known kinds are mentioned only if the
+// sentence would be empty otherwise. For unknown kinds, it quotes the doc of the new state.
+func (s *scene) describeRest() {
+	for _, c := range s.changes {
+		if c.described || len(c.moves) == 0 && !c.abandoned {
+			continue
+		}
+		r := rankOther
+		if c.kind != nil { // known kinds have clauses for everything important
+			r = rankDetail
+		}
+		s.say(r, genericMove(c))
+	}
+}
+
+func genericMove(c *change) string {
+	name := Named(c.m) + Around(" on ", c.node, "")
+	if len(c.moves) == 0 {
+		return name + " ends with its node"
+	}
+	last := c.moves[len(c.moves)-1]
+	if last.reason != "" {
+		return name + " fails: " + clipReason(last.reason)
+	}
+	for _, state := range c.m.Kind().States() {
+		if state.Name == last.state && state.Doc != "" {
+			return name + ": " + lower(firstClause(state.Doc))
+		}
+	}
+	return name + " is in the state " + strconv.Quote(clipLabel(last.state))
+}

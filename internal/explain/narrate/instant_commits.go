@@ -1,0 +1,256 @@
+package narrate
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// describeCommits describes new commits: why a leader commits, or how a follower learns of it.
+func (s *scene) describeCommits() {
+	s.find(catalog.Entry, "", catalog.Committed, func(c *change) {
+		node := c.node
+		indexes := s.markEntries(node, catalog.Committed)
+		s.find(catalog.Apply, node, catalog.Committed, func(a *change) { a.described = !a.done })
+		if len(indexes) == 0 {
+			return
+		}
+		indexes = s.withForgottenCommits(node, indexes)
+		applies := s.applies(node)
+		if s.leads(node) {
+			s.describeLeaderCommits(node, indexes, applies)
+		} else {
+			s.describeFollowerCommits(node, indexes, applies)
+		}
+	})
+}
+
+// withForgottenCommits adds the entries that a window of a long run has no machines for. They are older, and commits leave no gaps.
+func (s *scene) withForgottenCommits(node string, known []uint64) []uint64 {
+	count, last := len(known), slices.Max(known)
+	for i := s.from; i < s.to && keyframe.First(s.t) > 0; i++ {
+		if e := s.t.Event(i); e.Type == sm.Moved && e.Node == node && e.State == catalog.EntryCommitted && !s.after.Machine(e.Machine).Known() {
+			count++
+		}
+	}
+	if count == len(known) || uint64(count) > last {
+		return known
+	}
+	all := make([]uint64, count)
+	for i := range all {
+		all[i] = last - uint64(count-1-i)
+	}
+	return all
+}
+
+// applies says which entry the state machine begins to apply. Raft may have handed it more, which follow one by one.
+func (s *scene) applies(node string) string {
+	if batch := s.batch(node); batch != "" {
+		return " and starts applying " + batch
+	}
+	for _, c := range s.changes {
+		if c.kind != catalog.Entry || c.node != node || !c.entered(catalog.Applying) || c.entered(catalog.Applied) {
+			continue
+		}
+		c.described = true
+		if _, index, ok := c.m.Position(); ok {
+			return " and starts applying entry " + itoa(index)
+		}
+	}
+	return ""
+}
+
+func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies string) {
+	news := entryListDoes(indexes, " is committed", " are committed")
+	f := s.first(catalog.AppendFollower, node, catalog.Done)
+	if f == nil {
+		s.say(rankCommit, node, " knows that ", news, applies)
+		return
+	}
+	f.described = true
+	call := s.markRequest(f)
+	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
+		a.described = true
+		s.mark(catalog.Entry, node, catalog.Stored)
+		s.say(rankCommit, node, " has ", spanWords(a.m), " on its disk and answers ", f.from, "; the same message told it that ", news,
+			", so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
+		return
+	}
+	s.say(rankCommit, node, " learns from ", f.from, " that ", news, s.follows(node, f.from), applies, s.answerLost(f, call))
+}
+
+// describeLeaderCommits says whose answers gave the leader a majority.
+func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies string) {
+	last, what, n := slices.Max(indexes), entryList(indexes), len(s.after.Voters(node))
+	it, older := pronoun(slices.Min(indexes), slices.Max(indexes)), s.olderEntries(node, indexes)
+	acks := s.acks(node, last)
+	earlier := confirmed(s.before, node, last)
+	byTerm := byTerm(s.after, node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
+	own := s.first(catalog.Append, node, catalog.Done)
+	switch {
+	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= majority.Of(n): // the majority was there before
+		also := ""
+		if len(acks) > 0 {
+			also = ", and now " + listDoes(acks, " has ", " have ") + it + " too"
+		}
+		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
+	case len(acks) > 0:
+		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), human.Pick(len(acks), " answer completes", " answers complete"), " a majority",
+			quorumShare(s.after, node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
+	case own != nil && n == 1:
+		own.described = true
+		s.mark(catalog.Entry, node, catalog.Stored)
+		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, applies, older)
+	default:
+		s.say(rankCommit, node, " counts a majority for ", what, ": it commits ", it, applies, older)
+	}
+}
+
+// acks returns the peers whose answers have just confirmed the entry.
+func (s *scene) acks(leader string, index uint64) (peers []string) {
+	s.find(catalog.AppendRPC, leader, catalog.Done, func(c *change) {
+		if match(c.m) >= index {
+			c.described = true
+			peers = addName(peers, c.to)
+		}
+	})
+	return peers
+}
+
+// quorumShare names a majority: " (n1 and n2, 2 of 3)". It is empty if there is none.
+func quorumShare(v replay.View, leader string, peers []string) string {
+	n, who := len(v.Voters(leader)), countedVoters(v, leader, peers)
+	if len(who) < majority.Of(n) {
+		return ""
+	}
+	return " (" + List(who) + ", " + outOf(len(who), n) + ")"
+}
+
+// whyLate says that the leader commits late because its main goroutine was busy writing.
+func (s *scene) whyLate(node string) string {
+	const recent = 10_000 // ns. Events in a node are a microsecond apart.
+	for m := range s.after.Recent(catalog.Append, node, 2) {
+		if c := s.changeOf(m); c != nil && c.born {
+			continue
+		}
+		if m.Open() || m.Since() < s.at-recent {
+			break
+		}
+		return ", but " + node + "'s main goroutine was busy writing " + spanWords(m)
+	}
+	return ""
+}
+
+// afterCommit is a sentence on what the leader applies, and on whether the followers know of the commit. Only the next
+// message tells them.
+func (s *scene) afterCommit(node, applies string) string {
+	applies = strings.TrimPrefix(applies, " and")
+	switch told := isOnlyNode(s.after, node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil; {
+	case told && applies == "":
+		return ""
+	case told:
+		return ". " + node + applies
+	case applies != "":
+		applies += ", but"
+	}
+	return ". " + node + applies + " has not told the others yet"
+}
+
+// olderEntries names the entries of older terms. Raft commits them only together with one of the
+// leader's own term (Raft paper, section 5.4.2).
+func (s *scene) olderEntries(node string, indexes []uint64) string {
+	term := s.after.Node(node).Term
+	var old []uint64
+	for _, c := range s.changes {
+		if t, index, ok := c.m.Position(); c.kind == catalog.Entry && c.node == node && ok && t < term && slices.Contains(indexes, index) && !s.wasCommitted(c) {
+			old = append(old, index)
+		}
+	}
+	if len(old) == 0 || len(old) == len(indexes) {
+		return ""
+	}
+	return ". " + human.Capital(entryListDoes(old, " is", " are")) + " of an older term, and had to wait for an entry of term " + itoa(term)
+}
+
+// wasCommitted reports whether any node had committed an entry before this instant. Then the entry has not waited:
+// only the new leader did not know.
+func (s *scene) wasCommitted(entry *change) bool {
+	fate := s.before.Fate(entry.m.Machine)
+	return fate == replay.FateCommitted || fate == replay.FateApplied
+}
+
+// isOnlyNode reports whether the leader has no peers.
+func isOnlyNode(v replay.View, leader string) bool {
+	if m, _ := v.Members(leader); m != nil {
+		return len(m.Voters)+len(m.Others) == 1
+	}
+	return len(v.Nodes()) == 1
+}
+
+// match returns the last entry that both logs share once a request is accepted.
+func match(m replay.MachineView) uint64 {
+	return m.Number(catalog.AttrPrevIndex) + m.Number(catalog.AttrEntries)
+}
+
+// confirmed returns the peers that have confirmed the entry to the leader in its current term.
+func confirmed(v replay.View, leader string, index uint64) (peers []string) {
+	const back = 64
+	node := v.Node(leader)
+	for m := range v.Recent(catalog.AppendRPC, leader, back) {
+		if m.Life() != node.Life {
+			break
+		}
+		if _, to := Ends(m); m.StateName() == catalog.Done && match(m) >= index && m.Number(catalog.AttrTerm) == node.Term {
+			peers = addName(peers, to)
+		}
+	}
+	slices.Sort(peers)
+	return peers
+}
+
+func (s *scene) describeApplied() {
+	s.find(catalog.Entry, "", catalog.Applied, func(c *change) {
+		s.describeAppliedOn(c.node)
+	})
+	s.find(catalog.Entry, "", catalog.Applying, func(c *change) {
+		if batch := s.batch(c.node); batch != "" {
+			s.say(rankApplied, c.node, "'s state machine continues with ", batch)
+			return
+		}
+		c.described = true
+		s.say(rankApplied, c.node, "'s state machine continues with entry ", indexOf(c.m), content(c.m), s.withFault(c, false))
+	})
+}
+
+func (s *scene) describeAppliedOn(node string) {
+	var indexes []uint64
+	what, last := "", replay.MachineView{}
+	s.cover(catalog.Entry, node, catalog.Applied, func(c *change) {
+		if _, index, ok := c.m.Position(); ok {
+			indexes = append(indexes, index)
+			what, last = content(c.m), c.m
+		}
+	})
+	if len(indexes) != 1 {
+		what = ""
+	}
+	text := node + "'s state machine " + hasApplied(last, entryList(indexes)+what)
+	if why := whyWrong(last); why != "" {
+		s.important = true
+		text += ", because of " + why + ". Raft takes no notice"
+	}
+	text += Around(" and continues with ", s.batch(node), "")
+	s.cover(catalog.Entry, node, catalog.Applying, func(c *change) {
+		if _, index, ok := c.m.Position(); ok {
+			text += " and continues with entry " + itoa(index) + content(c.m) + s.withFault(c, false)
+		}
+	})
+	s.mark(catalog.Apply, node, catalog.Done)
+	s.say(rankApplied, text)
+}

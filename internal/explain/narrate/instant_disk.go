@@ -1,0 +1,220 @@
+package narrate
+
+import (
+	"slices"
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// describeDisk describes the disk operations that no earlier clause covers, such as a leader's own.
+func (s *scene) describeDisk() {
+	s.cover(catalog.Append, "", "", func(c *change) {
+		switch {
+		case c.done:
+			s.describeStored(c)
+		case c.failed:
+			s.mark(catalog.Entry, c.node, catalog.Failed)
+			if c.m.DoneAnyway() {
+				s.mark(catalog.Entry, c.node, catalog.Stored)
+			}
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanWords(c.m)+" to its disk"), because(c), kept(c.m))
+		case c.born:
+			s.describeDispatch(c)
+		case c.entered(catalog.Writing):
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", spanWords(c.m))
+		}
+	})
+	s.cover(catalog.Compact, "", "", func(c *change) {
+		what := spanWords(c.m)
+		first, last, _ := c.m.Range()
+		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
+		if lost := uncovered(s.after, c); lost != "" {
+			why = ", its whole log, since its store is monotonic. The snapshot does not cover " + lost
+		}
+		switch {
+		case c.done:
+			s.say(rankDiskDone, c.node, " has dropped ", what, why)
+		case c.failed:
+			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), s.harmOfKeeping(c))
+		case c.born:
+			s.say(rankDiskBegun, c.node, " begins to drop ", what, why, s.heldOrQueued(c))
+		default:
+			s.say(rankDiskBegun, s.diskBegins(c), "drop ", what, " from the front of the log")
+		}
+	})
+	s.cover(catalog.Meta, "", "", s.describeMeta)
+}
+
+// cannot says that a disk operation failed: " cannot write entry 4", or " has written entry 4, but gets an error".
+func cannot(c *change, do, done, what string) string {
+	if c.m.DoneAnyway() {
+		return " has " + done + " " + what + ButError
+	}
+	return " cannot " + do + " " + what
+}
+
+// diskDoing is what a disk does: "writing entries 4–6".
+func diskDoing(v replay.View, m replay.MachineView) string {
+	work, _ := catalog.DiskWorkOf(m.Kind().Model())
+	return work.Doing + " " + diskObject(v, m)
+}
+
+// describeStored describes a leader whose own disk has the entries.
+func (s *scene) describeStored(c *change) {
+	s.mark(catalog.Entry, c.node, catalog.Stored)
+	s.mark(catalog.Apply, c.node, catalog.Replicating)
+	first, last, _ := c.m.Range()
+	counts := ""
+	if n := len(s.after.Voters(c.node)); s.leads(c.node) {
+		switch own := s.after.Quorum(c.node).HasVote(); {
+		case own && n > 1:
+			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
+		case !own:
+			counts = ", which does not count: " + c.node + " is no longer a voter (" + outOf(majority.Of(n), n) + " others are needed to commit)"
+		}
+	}
+	s.say(rankDiskDone, onDisk(c.m), counts, s.sends(c))
+}
+
+// onDisk says that a write of entries is done: "entries 4–6 are on n1's disk".
+func onDisk(append replay.MachineView) string {
+	first, last, _ := append.Range()
+	return EntriesAre(first, last, "is", "are") + " on " + append.Node() + "'s disk"
+}
+
+// nodesOrVoters is " nodes" if every node votes, else " voters".
+func nodesOrVoters(v replay.View, leader string) string {
+	if len(v.Voters(leader)) == len(v.Nodes()) {
+		return " nodes"
+	}
+	return " voters"
+}
+
+// sends names the peers that get the stored entries in the same instant.
+func (s *scene) sends(c *change) string {
+	var peers []string
+	first, last, ok := c.m.Range()
+	s.find(catalog.AppendRPC, c.node, catalog.Sent, func(r *change) {
+		if a, b, carries := carried(r.m); ok && carries && a <= first && b >= last && !s.hasFault(r) {
+			r.described = true
+			peers = addName(peers, r.to)
+		}
+	})
+	if len(peers) == 0 {
+		return ""
+	}
+	return ", and " + c.node + " sends " + pronoun(first, last) + " to " + List(peers)
+}
+
+// describeDispatch describes a leader that appends requests to its log.
+func (s *scene) describeDispatch(c *change) {
+	what := spanWords(c.m)
+	due, begins := s.heldOrQueued(c), "will write "
+	if c.entered(catalog.Writing) {
+		begins = "starts writing "
+	}
+	var labels []string
+	term := uint64(0)
+	s.cover(catalog.Entry, c.node, catalog.Created, func(e *change) {
+		if t, _, ok := e.m.Position(); ok {
+			term = t
+		}
+		label := e.m.Label()
+		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Joined() {
+			label = write.Command()
+		}
+		if label = clipLabel(label); label != "" {
+			labels = append(labels, label)
+		}
+	})
+	s.find(catalog.Apply, c.node, catalog.Appending, func(a *change) { a.described = !a.entered(catalog.Replicating) })
+	switch leads := s.leads(c.node); {
+	case !leads || len(labels) == 0:
+		s.say(rankDiskBegun, c.node, " ", begins, what, " to disk", due)
+	case len(labels) == 1:
+		s.say(rankDiskBegun, c.node, " appends ", article(labels[0]), " to its log as ", what, " of term ", itoa(term), " and ", begins, "it to disk", due)
+	default:
+		const listed = 3
+		which := ""
+		if len(labels) <= listed {
+			which = " (" + List(labels) + ")"
+		}
+		s.say(rankDiskBegun, c.node, " appends ", strconv.Itoa(len(labels)), " requests", which, " to its log together as ", what, " of term ", itoa(term),
+			" and ", begins, "them to disk", due)
+	}
+}
+
+// article turns the label of an entry into a noun phrase.
+func article(label string) string {
+	switch label {
+	case catalog.TypeNoOp:
+		return "its no-op"
+	case catalog.TypeBarrier:
+		return "the barrier"
+	case catalog.TypeConfiguration:
+		return "the new configuration"
+	}
+	return label
+}
+
+// kept names the entries of a failed write that are on the disk anyway.
+func kept(append replay.MachineView) string {
+	n := append.Number(catalog.AttrWrote)
+	first, last, ok := append.Range()
+	if n == 0 || !ok {
+		return ""
+	}
+	if append.DoneAnyway() {
+		return "; raft does not know that " + EntriesAre(first, last, "is", "are") + " on the disk"
+	}
+	return "; but " + Entries(first, min(last, first+n-1)) + human.Pick(int(n), " is", " are") + " on the disk, which raft does not know"
+}
+
+// hasOtherWork reports whether the disk of an operation has another one. A snapshot can also wait for its bytes.
+func hasOtherWork(v replay.View, c *change) bool {
+	for _, kind := range catalog.DiskKinds() {
+		for _, m := range v.Unfinished(kind) {
+			if m.Node() == c.node && m.Machine != c.m.Machine {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// heldOrQueued says why a new disk operation does not begin: a fault, or earlier operations.
+func (s *scene) heldOrQueued(c *change) string {
+	if text := s.withFault(c, false); text != "" {
+		return text
+	}
+	begins := c.entered(catalog.Deleting) || c.entered(catalog.Writing)
+	if begins || !hasOtherWork(s.after, c) {
+		return ""
+	}
+	return "; this waits for earlier disk operations"
+}
+
+// writesWords is the verb for a new write, which may have to wait.
+func writesWords(c *change) string {
+	if !c.entered(catalog.Writing) {
+		return " will write "
+	}
+	return " writes "
+}
+
+// diskBegins says why a disk operation begins only now.
+func (s *scene) diskBegins(c *change) string {
+	releases := func(e sm.Event) bool { return e.Key == catalog.AttrHeld && e.Num == 0 }
+	if slices.ContainsFunc(c.attrs, releases) {
+		return c.node + "'s disk is released and begins to "
+	}
+	if hasOtherWork(s.t.At(c.m.BornEvent()), c) {
+		return c.node + "'s disk has finished its earlier work and begins to "
+	}
+	return c.node + "'s disk begins to "
+}

@@ -1,0 +1,147 @@
+package narrate
+
+import (
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+func (s *scene) describeLeader(c *change) {
+	e := s.first(catalog.Election, c.node, catalog.Won)
+	if e == nil {
+		s.say(rankRole, Leads(s.after, c.node))
+		return
+	}
+	e.described = true
+	s.mark(catalog.VoteRPC, c.node, catalog.Done)
+	s.mark(catalog.Meta, c.node, catalog.Done)
+	b := BallotOf(s.after, e.m, catalog.VoteRPC)
+	why := b.Share() + " votes, " + b.By()
+	if b.Voters == 1 {
+		why = "its own vote, which alone is a majority"
+	}
+	s.say(rankRole, Leads(s.after, c.node), ", with ", why,
+		". It first stores a no-op, because older entries only commit together with a new one")
+}
+
+func (s *scene) describeCandidate(c *change, old replay.NodeState) {
+	text := becomesCandidate(s.after, c.node)
+	// A leadership transfer skips the pre-vote, so only the timer leads to one.
+	timedOut := s.logged(c.node, "heartbeat timeout reached") || s.first(catalog.Election, c.node, catalog.PreVoting) != nil
+	if timedOut && old.Leader != "" {
+		text += ", since it has heard nothing from its leader " + old.Leader + " for its HeartbeatTimeout"
+	} else if timedOut {
+		text += ", since it has heard from no leader for its HeartbeatTimeout"
+	}
+	text += s.asked(c.node)
+	if e := s.first(catalog.Election, c.node, ""); e != nil && e.born {
+		e.described = true
+		text += ". " + firstStep(e, old.Term)
+		if e.entered(catalog.Voting) {
+			text += s.markTermWrite(c.node)
+		}
+	}
+	s.say(rankRole, text)
+}
+
+// asked names the leader that asked the node to start an election.
+func (s *scene) asked(node string) (because string) {
+	s.find(catalog.TimeoutNow, "", catalog.Delivered, func(c *change) {
+		if c.to == node && !c.done {
+			c.described = true
+			because = " because " + c.from + " asked it to (TimeoutNow)"
+		}
+	})
+	return because
+}
+
+// firstStep says what the candidate does first.
+func firstStep(e *change, term uint64) string {
+	switch {
+	case e.entered(catalog.PreVoting) && e.entered(catalog.Voting):
+		return "Its own vote is a majority, so it writes that term to its disk immediately"
+	case e.entered(catalog.Voting):
+		return "It writes that term to its disk, then asks the others for their votes"
+	}
+	return "It asks the others whether they would vote for it, and stays in term " + itoa(term) + " until a majority would"
+}
+
+// markTermWrite marks the write of a candidate's new term. It returns the fault on that write.
+func (s *scene) markTermWrite(node string) (fault string) {
+	s.find(catalog.Meta, node, "", func(c *change) {
+		if c.born && c.m.Subject() == catalog.KeyCurrentTerm {
+			c.described = true
+			fault = s.withFault(c, false)
+		}
+	})
+	return fault
+}
+
+// describeElections describes elections of nodes that stay candidates.
+func (s *scene) describeElections() {
+	s.cover(catalog.Election, "", catalog.TimedOut, func(c *change) {
+		text := c.node + "'s election for " + c.m.Subject() + " has found no majority in time" + whyElection(s.after, c)
+		s.find(catalog.Election, c.node, "", func(next *change) {
+			if next.born {
+				next.described = true
+				if text += "; it tries again"; next.m.Subject() != c.m.Subject() {
+					text += ", for " + next.m.Subject()
+				}
+				if !next.entered(catalog.PreVoting) {
+					text += s.markTermWrite(c.node)
+				}
+			}
+		})
+		s.say(rankRole, text)
+	})
+	s.cover(catalog.Election, "", catalog.Voting, func(c *change) {
+		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
+		b := BallotOf(s.after, c.m, catalog.PreVoteRPC)
+		s.say(rankRole, c.node, " would get ", b.Share(), " votes, ", b.By(), ", so it raises its term to ",
+			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
+	})
+	s.cover(catalog.Election, "", catalog.Lost, func(c *change) {
+		s.say(rankRole, c.node, " gives up its election for ", c.m.Subject())
+	})
+	s.describeVoteRequests(catalog.PreVoteRPC, "pre-vote")
+	s.describeVoteRequests(catalog.VoteRPC, "vote")
+	s.describeNewLeaders()
+}
+
+// whyElection lists how the peers answered in an election that timed out.
+func whyElection(v replay.View, c *change) string {
+	b := BallotOf(v, c.m, RequestKind(c.m))
+	who := func(names []string, did string) string { return Around(", ", List(names), did) }
+	all := who(b.Granted, " agreed") + who(b.Denied, " denied it") + who(append(b.Silent, b.Open...), " did not answer")
+	return Around(" (", strings.TrimPrefix(all, ", "), ")")
+}
+
+// whyLost names the peers that denied their vote, and the first one's reason.
+func whyLost(v replay.View, c *change) string {
+	b := BallotOf(v, c.m, RequestKind(c.m))
+	return Around(". Before that, ", List(b.Denied), " had refused to vote for it") + whyDenied(v, b.FirstNo)
+}
+
+// describeNewLeaders describes nodes that learn of a leader or lose theirs.
+func (s *scene) describeNewLeaders() {
+	s.find(catalog.Node, "", "", func(c *change) {
+		e, ok := c.attr(catalog.AttrLeader)
+		if !ok || len(c.moves) > 0 || e.Text == s.before.Node(c.node).Leader {
+			return
+		}
+		c.described = true
+		switch e.Text {
+		case "":
+			if !s.after.Quorum(c.node).HasVote() && !s.writesMeta(c.node) { // there is no newer term, so it was raft's timer
+				s.say(rankRole, c.node, " has heard nothing from its leader ", s.before.Node(c.node).Leader, " for its HeartbeatTimeout. It is not a voter, so it starts no election, and knows no leader until one reaches it")
+				return
+			}
+			s.say(rankVote, c.node, " no longer knows a leader")
+		case c.node:
+			s.say(rankVote, c.node, " knows itself as leader")
+		default:
+			s.say(rankVote, c.node, " hears from ", clipLabel(e.Text), " as leader of term ", itoa(s.after.Node(c.node).Term), " and follows it")
+		}
+	})
+}

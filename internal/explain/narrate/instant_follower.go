@@ -1,0 +1,139 @@
+package narrate
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeAppendEntries describes requests that followers receive, handle or accept.
+// describeCommits has covered those that brought a commit.
+func (s *scene) describeAppendEntries() {
+	s.cover(catalog.AppendFollower, "", "", func(c *change) {
+		to := c.to
+		call := s.markRequest(c)
+		request := messageWords(c.m)
+		switch {
+		case c.done:
+			s.describeAccepted(c, s.answerLost(c, call))
+		case c.failed:
+			s.say(rankArrived, to, " does not answer ", request, because(c))
+		case c.entered(catalog.Appending):
+			s.describeStores(c)
+		case c.entered(catalog.Processing):
+			s.describeNewTerm(c)
+		case c.entered(catalog.Received):
+			if isCopy(c.m) {
+				request = "a second copy of " + request
+			}
+			s.say(rankArrived, request, " arrives at ", to, whyWaiting(s.after, to))
+		}
+	})
+}
+
+func (s *scene) describeAccepted(c *change, back string) {
+	from, to := c.from, c.to
+	follows := s.follows(to, from)
+	a := s.first(catalog.Append, to, catalog.Done)
+	switch first, last, ok := carried(c.m); {
+	case a != nil:
+		a.described = true
+		s.say(rankDiskDone, onDisk(a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
+	case ok:
+		says := ", and says so to " + from
+		if isCopy(c.m) {
+			says = " and says yes again"
+		}
+		s.say(rankArrived, to, " has ", Entries(first, last), " already", byTerm(s.after, from, first, last, to), says, back)
+	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
+		s.say(rankArrived, to, " answers a second copy of ", messageWords(c.m), back)
+	case c.m.Label() == catalog.LabelHeartbeat:
+		s.mark(catalog.Meta, to, catalog.Done)
+		s.say(rankArrived, to, " answers ", from, "'s heartbeat: ", from, " is its leader", follows, back)
+	default:
+		s.mark(catalog.Meta, to, catalog.Done)
+		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to entry ", c.digits(catalog.AttrPrevIndex), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
+	}
+}
+
+// follows says that the node has a new leader.
+func (s *scene) follows(node, leader string) string {
+	c := s.first(catalog.Node, node, "")
+	if c == nil {
+		return ""
+	}
+	e, ok := c.attr(catalog.AttrLeader)
+	if !ok || e.Text != leader || e.Text == s.before.Node(node).Leader {
+		return ""
+	}
+	c.described = true
+	return ", and follows " + leader + " from now on"
+}
+
+// describeStores describes a follower that writes the entries of a request.
+func (s *scene) describeStores(c *change) {
+	from, to := c.from, c.to
+	a := s.first(catalog.Append, to, "")
+	if a == nil {
+		s.say(rankDiskBegun, to, " begins to store ", messageWords(c.m))
+		return
+	}
+	a.described = true
+	s.mark(catalog.Entry, to, catalog.Created)
+	what := spanWords(a.m)
+	begins := " will write "
+	if a.entered(catalog.Writing) {
+		begins = " starts writing "
+	}
+	follows := s.follows(to, from)
+	if c.entered(catalog.Processing) {
+		s.say(rankDiskBegun, to, matchWords(s.after, c, from), partlyWords(s.after, c, what, begins), follows, s.withFault(a, false))
+		return
+	}
+	s.say(rankDiskBegun, to, begins, what, " from ", from, " to disk", follows, s.withFault(a, false))
+}
+
+// matchWords says that the logs are equal up to the new entries.
+func matchWords(v replay.View, c *change, from string) string {
+	prev := c.num(catalog.AttrPrevIndex)
+	if prev == 0 {
+		return " takes " + messageWords(c.m) + ", which begins with the first entry"
+	}
+	return "'s log matches " + from + "'s up to entry " + itoa(prev) + byTerm(v, from, 1, prev, c.node)
+}
+
+// partlyWords says which entries of a request the follower lacks, and so writes.
+func partlyWords(v replay.View, c *change, what, begins string) string {
+	if fresh, all := c.num(catalog.AttrNewEntries), c.num(catalog.AttrEntries); fresh > 0 && fresh < all {
+		first, _, _ := carried(c.m)
+		return " and has " + Entries(first, first+all-fresh-1) + " too" + byTerm(v, c.from, first, first+all-fresh-1, c.to) + ", so it writes only " + what + " to disk"
+	}
+	return ", so " + c.node + begins + what + " to disk"
+}
+
+// describeNewTerm describes a request with a newer term. The follower writes the term first.
+func (s *scene) describeNewTerm(c *change) {
+	from, to := c.from, c.to
+	meta := s.first(catalog.Meta, to, "")
+	if meta == nil || !meta.born {
+		s.say(rankArrived, to, " handles ", messageWords(c.m))
+		return
+	}
+	meta.described = true
+	s.markNoLeader(to)
+	who := to
+	if !slices.Contains(s.stepped, to) {
+		who += " hears from " + from + " as leader of term " + c.digits(catalog.AttrTerm) + ", newer than its own term " + itoa(s.before.Node(to).Term) + ": it"
+	}
+	s.say(rankArrived, who, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
+}
+
+// markNoLeader marks that a node has no leader for a moment, because it has just moved to a newer term.
+func (s *scene) markNoLeader(node string) {
+	if c := s.first(catalog.Node, node, ""); c != nil && len(c.moves) == 0 {
+		if e, ok := c.attr(catalog.AttrLeader); ok && e.Text == "" {
+			c.described = true
+		}
+	}
+}

@@ -1,0 +1,277 @@
+package narrate
+
+import (
+	"cmp"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeLives describes nodes that start, stop or crash.
+func (s *scene) describeLives() {
+	var first []string
+	s.find(catalog.Node, "", "", func(c *change) {
+		if c.born && c.m.Resumed() {
+			c.described = true
+			s.describeResume(c)
+		}
+		if c.entered(catalog.Unseen) {
+			c.described = true
+			s.markAbandoned(c.node)
+			s.say(rankLife, unseenWords(c.m))
+			return
+		}
+		if end := c.ends(); end != "" {
+			s.describeEnd(c, end)
+			return
+		}
+		if !c.born || c.described {
+			return
+		}
+		c.described = true
+		if c.entered(catalog.Alone) {
+			holds := cmp.Or(s.loaded(c.node, c.m.Life()), "no entries")
+			s.say(rankLife, usedAlone(c.node), "; it holds ", holds)
+			return
+		}
+		if s.t.Joined() {
+			s.describeServerStart(c)
+			return
+		}
+		if c.m.Life() <= 1 && s.loaded(c.node, c.m.Life()) == "" {
+			first = append(first, c.node)
+			return
+		}
+		s.describeStart(c)
+	})
+	if len(first) > 0 {
+		s.say(rankLife, listDoes(first, " starts as follower", " start as followers"))
+	}
+	s.describeLoaded()
+}
+
+// ends says how the node's life ended, or "" if it goes on.
+func (c *change) ends() string {
+	for _, m := range c.moves {
+		if end := EndOf(m.state); end != "" {
+			return end
+		}
+	}
+	return ""
+}
+
+func (s *scene) describeEnd(c *change, how string) {
+	c.described = true
+	if cause, rule := whyNoStart(s.after, c.m); cause != "" {
+		s.mark(catalog.Restore, c.node, catalog.Failed)
+		s.mark(catalog.Meta, c.node, catalog.Done)
+		s.say(rankLife, c.node, " cannot start: ", cause, ". ", strings.TrimSuffix(rule, "."))
+		return
+	}
+	was := "a " + s.before.Node(c.node).Role
+	switch was {
+	case "a leader":
+		was = "the leader"
+		if term := s.before.Node(c.node).Term; term > 0 {
+			was += " of term " + itoa(term)
+		}
+	case "a ":
+		was = "just started"
+	case "a " + catalog.Alone:
+		was = "whose disk was in use without raft"
+		if how != "crashes" {
+			s.say(rankLife, c.node, "'s disk is closed")
+			return
+		}
+	}
+	if s.t.Joined() && how == "crashes" {
+		s.markAbandoned(c.node)
+		s.say(rankLife, c.node, ", ", was, ", ends without a shutdown. Its last moments are not recorded")
+		return
+	}
+	text := c.node + ", " + was + ", " + how
+	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == catalog.KeyCurrentTerm && how == "crashes" {
+		m.described = true
+		text += ": it" + cannot(m, "write", "written", metaWords(s.after, m.m)+" to its disk") + inBrackets(because(m)) +
+			", so raft panics: a node that forgets its term could vote twice in it"
+	} else if at := s.crashAt(c); at != "" {
+		text += at
+	} else if why := c.text(catalog.AttrReason); why != "" {
+		text += ", because " + clipReason(why)
+	}
+	var writing, lost []string
+	for _, o := range s.changes {
+		if !o.abandoned || o.node != c.node || o.m.Life() != c.m.Life() {
+			continue
+		}
+		o.described = true
+		switch {
+		case o.kind == catalog.Append, o.kind == catalog.Truncate:
+			writing = append(writing, diskDoing(s.after, o.m))
+		case o.kind == catalog.Election:
+			lost = append(lost, "its election")
+		}
+	}
+	if s.crashAt(c) != "" {
+		writing, lost = nil, nil
+	}
+	if len(writing) > 0 {
+		text += " while " + List(writing)
+		if simulatedDisks(s.after) { // a simulated disk does the whole operation at its end
+			text += ": nothing of that reached its disk"
+		} else {
+			text += ": its next start will show whether that reached the disk"
+		}
+	} else if len(lost) > 0 && s.failed(catalog.Meta, c.node) == nil {
+		text += ", and " + List(lost) + " ends with it"
+	}
+	s.say(rankLife, text, s.holdsEnd(c.node))
+}
+
+// holdsEnd says what becomes of the held messages of a life that has ended.
+func (s *scene) holdsEnd(node string) (text string) {
+	var kept, answers, released []replay.MachineView
+	for _, h := range s.before.Held() {
+		switch m := s.before.Of(h.Machine); {
+		case m.Node() != node || !facts.IsMessage(m) || m.Outlives():
+		case s.after.Of(h.Machine).Outlives():
+			kept = append(kept, m)
+		case s.before.FreezeExplains(m):
+		case IsAnswerInFlight(m):
+			answers = append(answers, m)
+		default:
+			released = append(released, m)
+		}
+	}
+	name := func(all []replay.MachineView, what string) string {
+		if len(all) == 1 {
+			return OperationWords(s.after, all[0], IsAnswerInFlight(all[0]))
+		}
+		return itoa(uint64(len(all))) + " " + what
+	}
+	if len(kept) > 0 {
+		text += ". " + strings.TrimSuffix(Sentence(s.after, name(kept, "of its messages")), ".") + human.Pick(len(kept), " stays held until it is released", " stay held until they are released")
+	}
+	if len(answers) > 0 {
+		text += ". Nobody is left to read " + name(answers, "held answers")
+	}
+	if len(released) > 0 {
+		text += ". That releases " + name(released, "held messages") + ", which may still arrive"
+	}
+	return text
+}
+
+// loaded names the entries that a node found on its disk when it started.
+func (s *scene) loaded(node string, life uint32) string {
+	var indexes []uint64
+	s.find(catalog.Entry, node, catalog.Stored, func(c *change) {
+		if c.born && c.m.Life() == life {
+			c.described = true
+			if _, index, ok := c.m.Position(); ok {
+				indexes = append(indexes, index)
+			}
+		}
+	})
+	if len(indexes) == 0 {
+		return ""
+	}
+	span := s.after.LogSpan(node)
+	seesOnlySome := s.to-s.from >= eventsMax || span.Untracked.Last > 0
+	if seesOnlySome && span.Life == life && span.First < span.Stored {
+		return "entries " + catalog.Range{First: cmp.Or(span.Untracked.First, span.First), Last: span.Stored}.Text()
+	}
+	return entryList(indexes)
+}
+
+func (s *scene) describeStart(c *change) {
+	text := startsAgain(c.m)
+	for _, o := range s.changes { // an earlier call of loaded has marked them
+		if o.kind == catalog.Entry && o.node == c.node && o.born && o.m.Life() == c.m.Life() {
+			o.described = false
+		}
+	}
+	if found := s.loaded(c.node, c.m.Life()); found != "" {
+		which := "which of them are committed"
+		if strings.HasPrefix(found, "entry ") {
+			which = "whether that is committed"
+		}
+		text += ", as follower, and finds " + found + " on its disk; it must learn again " + which
+	} else {
+		text += ", as follower: all it still knows is what is on its disk"
+	}
+	s.firstTerm(c.node)
+	if at, ok := c.attr(catalog.AttrSnapshot); ok { // otherwise, its restore has a clause of its own
+		text += ". It does not restore its snapshot (" + clipLabel(at.Text) + ") because of NoSnapshotRestoreOnStart"
+		if c.num(catalog.AttrData) == 0 && c.text(catalog.AttrSkipped) == "" {
+			text += ", so a state machine in memory lacks its data"
+		}
+	}
+	s.say(rankLife, text)
+}
+
+// describeLoaded describes what nodes find on their disks after their start.
+func (s *scene) describeLoaded() {
+	s.find(catalog.Entry, "", catalog.Stored, func(c *change) {
+		if !c.born {
+			return
+		}
+		label := ""
+		if isConfiguration(c.m) {
+			label = ", " + clipLabel(configuration(c.m.Label())) + ","
+		}
+		found := s.loaded(c.node, c.m.Life())
+		if found != "entry 1" {
+			label = ""
+		}
+		s.say(rankLife, c.node, " finds ", found, label, " on its disk", s.firstTerm(c.node))
+	})
+}
+
+// firstTerm describes the write of the term that raft does at every start.
+func (s *scene) firstTerm(node string) (and string) {
+	s.find(catalog.Meta, node, "", func(c *change) {
+		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !s.cause(c, catalog.Persists).Known() {
+			c.described = true
+			and = ". It writes its " + c.m.Label() + " there again, as raft does at every start"
+		}
+	})
+	return and
+}
+
+// crashAt says at which disk operation a user made the node crash, or "".
+func (s *scene) crashAt(c *change) string {
+	for _, o := range s.changes {
+		if !o.abandoned || o.node != c.node || o.m.Life() != c.m.Life() || !catalog.IsDisk(o.kind) {
+			continue
+		}
+		if !o.m.CrashedAt() {
+			continue
+		}
+		when := " right before"
+		if o.m.DoneAnyway() {
+			when = " right after"
+		}
+		return when + " its disk is done with " + diskDoing(s.after, o.m) + afterRestart(o)
+	}
+	return ""
+}
+
+// afterRestart says what a node will find of the disk operation at which it crashed.
+func afterRestart(op *change) string {
+	done := op.m.DoneAnyway()
+	first, last, _ := op.m.Range()
+	switch removes := op.kind == catalog.Truncate || op.kind == catalog.Compact; {
+	case op.kind == catalog.Restore: // it only reads
+		return ""
+	case removes && done:
+		return ": its log no longer has " + pronoun(first, last)
+	case removes:
+		return ": its log still has " + pronoun(first, last)
+	case done:
+		return ": that will be there when it starts again, although it never reported it"
+	}
+	return ": nothing of that will be there when it starts again"
+}

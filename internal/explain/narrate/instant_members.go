@@ -1,0 +1,113 @@
+package narrate
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeMembers describes membership changes and leadership transfers.
+func (s *scene) describeMembers() {
+	for _, c := range s.changes {
+		switch {
+		case c.described || len(c.moves) == 0:
+		case c.kind == catalog.ConfigChange:
+			c.described = true
+			s.describeConfigChange(c)
+		case c.kind == catalog.Transfer:
+			c.described = true
+			s.describeTransfer(c)
+		case c.kind == catalog.UserRestore:
+			c.described = true
+			s.describeUserRestore(c)
+		}
+	}
+	s.find(catalog.Node, "", "", func(c *change) {
+		newest, _ := s.after.Members(c.node)
+		before, _ := s.before.Members(c.node)
+		ok := c.got(catalog.AttrConfig)
+		if !ok || newest == nil || before == nil || c.born || s.after.Node(c.node).Life != s.before.Node(c.node).Life || before.Index == newest.Index {
+			return
+		}
+		rollsBack := func(o *change) bool { return o.node == c.node && o.got(catalog.AttrRollsBack) }
+		if newest.Index < before.Index && (s.t.Traced() || slices.ContainsFunc(s.changes, rollsBack)) {
+			s.say(rankTruncation, c.node, " goes back from configuration ", itoa(before.Index), " to ", members(newest), ": what was truncated no longer counts")
+			return
+		}
+		s.say(rankDiskDone, c.node, " uses configuration ", members(newest), " from now on, committed or not")
+	})
+}
+
+// members names a configuration and its members.
+func members(m *replay.Members) string {
+	if m.Index == 0 {
+		return "none, and knows nobody"
+	}
+	return clipReason(m.String())
+}
+
+func (s *scene) describeConfigChange(c *change) {
+	what := clipLabel(c.m.Label())
+	switch {
+	case c.done:
+		s.say(rankAnswer, c.node, " answers the request to ", what, ": ok")
+	case c.failed:
+		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", clipReason(c.text(catalog.AttrTold)), "\"", meaning(c.text(catalog.AttrTold)), storedWords(s.after, c))
+	case c.entered(catalog.Committed):
+		s.say(rankCommit, "the change to ", what, " is committed: it cannot be rolled back now")
+	case c.born: // other clauses cover the steps in between
+		s.say(rankClient, c.node, " is asked to ", what)
+	}
+}
+
+// storedWords says what became of a change that failed.
+func storedWords(v replay.View, c *change) string {
+	if c.text(catalog.AttrStored) == catalog.StoredNever {
+		return ": nothing was stored"
+	}
+	switch v.Outcome(c.m.Machine).Fate {
+	case replay.FateUndecided:
+		return ": it may still take effect"
+	case replay.FateCommitted, replay.FateApplied:
+		return ": it is committed anyway"
+	case replay.FateUnknown:
+		return ": it may have taken effect"
+	case replay.FateLost:
+		return ": it is lost, because a conflicting entry is committed"
+	}
+	return ": no log holds it"
+}
+
+func (s *scene) describeTransfer(c *change) {
+	to := clipLabel(c.m.Label())
+	if to == catalog.LabelAnyPeer {
+		to = "to the voter that has most of its log"
+	}
+	switch {
+	case c.done:
+		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: ok, it has stepped down")
+	case c.failed:
+		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: \"", clipReason(c.text(catalog.AttrTold)), "\"", s.whyNotTransferred(c))
+	case c.entered(catalog.Sent):
+		s.say(rankVote, "the node that ", c.node, " hands over to has its whole log")
+	case c.entered(catalog.CatchingUp):
+		s.say(rankRole, c.node, " begins to hand over its leadership ", to, ", and takes no writes meanwhile")
+	case c.born:
+		s.say(rankClient, c.node, " is asked to hand over its leadership ", to)
+	}
+}
+
+// whyNotTransferred explains a failed transfer. Raft reports the same error whether the other node
+// lacked entries or won no election (raft.go, leaderLoop).
+func (s *scene) whyNotTransferred(c *change) string {
+	told := c.text(catalog.AttrTold)
+	before := s.before.Of(c.m.Machine)
+	switch {
+	case catalog.ParseFailure(told) != catalog.FailTransferTimeout || !before.Known():
+		return meaning(told)
+	case before.StateName() == catalog.Sent:
+		return " (the other node was sent TimeoutNow, but did not take over within ElectionTimeout)"
+	}
+	return " (the other node did not have the whole log within ElectionTimeout)"
+}

@@ -1,0 +1,289 @@
+package narrate
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeMessages describes AppendEntries and heartbeats as their sender sees them.
+func (s *scene) describeMessages() {
+	s.describeUnread()
+	s.find(catalog.AppendRPC, "", "", s.describeMessage)
+	s.find(catalog.Heartbeat, "", "", s.describeMessage)
+}
+
+// describeUnread describes the end of requests that have outlived their sender.
+func (s *scene) describeUnread() {
+	for _, c := range s.changes {
+		if !c.abandoned || c.described || !c.m.Outlives() {
+			continue
+		}
+		c.described = true
+		if c.m.StateName() == catalog.Answered {
+			s.say(rankArrived, "nobody reads ", c.to, "'s answer: ", c.from, " went down after it had sent the request")
+		} else {
+			s.say(rankArrived, OperationWords(s.after, c.m, false), " is gone, and ", c.to, " has not answered it")
+		}
+	}
+}
+
+func (s *scene) describeMessage(c *change) {
+	switch {
+	case c.done:
+		c.described = true
+		s.describeConfirmed(c)
+	case c.failed:
+		s.describeFailed(c)
+	case c.born && c.entered(catalog.Answered): // quiet messages are recorded only once they matter
+		c.described = true
+		s.say(rankArrived, c.to, " answers ", messageWords(c.m), s.withFault(c, true))
+	case c.born:
+		s.describeSent(c)
+	default:
+		s.describeUnderway(c)
+	}
+}
+
+// describeUnderway describes a request that has reached its receiver, or whose answer is in flight.
+func (s *scene) describeUnderway(c *change) {
+	c.described = true
+	if c.entered(catalog.Delivered) {
+		s.say(rankArrived, messageWords(c.m), " has reached ", c.to)
+		return
+	}
+	s.say(rankArrived, OperationWords(s.after, c.m, true), " is in flight", s.withFault(c, true))
+}
+
+// describeConfirmed describes an accepted request that does not lead to a commit.
+func (s *scene) describeConfirmed(c *change) {
+	from, to := c.from, c.to
+	if c.kind == catalog.Heartbeat {
+		s.say(rankArrived, from, " gets ", to, "'s answer to its heartbeat: ", to, " still follows it")
+		return
+	}
+	first, last, ok := carried(c.m)
+	if !ok {
+		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", c.digits(catalog.AttrPrevIndex), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
+		return
+	}
+	text := to + " confirms to " + from + " that it has " + Entries(first, last) + byTerm(s.after, from, first, last, to) + " on its disk"
+	n, peers := len(s.after.Voters(from)), confirmed(s.after, from, last)
+	switch commit := s.after.Node(from).Commit; {
+	case commit >= last:
+		text += " too; " + from + " has committed " + pronoun(first, last) + " already"
+	case s.leads(from) && !slices.Contains(s.after.Voters(from), to):
+		text += ", which does not count: it has no vote"
+	case s.leads(from):
+		have := len(countedVoters(s.after, from, peers))
+		if have < majority.Of(n) {
+			text += ": " + outOf(have, n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
+		} else {
+			text += ", which makes a majority, " + outOf(have, n)
+			if busy := busyWith(s.after, from); busy != "" {
+				text += "; " + from + " will commit when its main goroutine is no longer " + busy
+			}
+		}
+	}
+	s.say(rankArrived, text)
+}
+
+func (c *change) failure() string { return c.moves[len(c.moves)-1].reason }
+
+// describeFailed describes messages without an answer. All requests on a pipeline fail together,
+// because of the first.
+func (s *scene) describeFailed(c *change) {
+	from := c.from
+	if c.kind == catalog.Heartbeat {
+		c.described = true
+		s.say(rankArrived, s.unanswered(c, "a heartbeat"))
+		return
+	}
+	all := []*change{}
+	s.find(c.kind, c.node, catalog.Failed, func(o *change) {
+		if o.m.Subject() != c.m.Subject() {
+			return
+		}
+		o.described = true
+		if catalog.ParseFailure(o.failure()) != catalog.FailPipelineClosed && catalog.ParseFailure(c.failure()) == catalog.FailPipelineClosed {
+			c = o
+		}
+		all = append(all, o)
+	})
+	var with []string
+	for _, o := range all {
+		if o != c {
+			with = addName(with, payload(o.m))
+		}
+	}
+	text := s.unanswered(c, payload(c.m))
+	if len(with) > 0 {
+		text += "; this ends the pipeline, which also carried " + List(with)
+	}
+	if s.leads(from) {
+		text += triesAgain(s.after, from, c.to)
+	}
+	s.say(rankArrived, text)
+}
+
+// unanswered says how far a message got before its sender gave up.
+func (s *scene) unanswered(c *change, what string) string {
+	from, to := c.from, c.to
+	reason := clipReason(c.failure())
+	text := from + " gets no answer from " + to + " to " + what
+	was := ""
+	if m := s.before.Of(c.m.Machine); m.Known() {
+		was = m.StateName()
+	}
+	if why := brokenConnection(from, to, reason); why != "" {
+		return text + ": " + why
+	}
+	if reason != "" {
+		text += " (" + reason + ")"
+	}
+	switch was {
+	case "sent":
+		if facts.Simulated(s.after) {
+			return text + ": " + s.whyMissing(c, "the message", false)
+		}
+	case "delivered":
+		switch r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); {
+		case r.Known() && r.Abandoned():
+			return text + ": " + wentDown(r) + " before it answered"
+		case r.Known() && !r.Open():
+			return text + ": " + to + " did answer, but the answer did not arrive"
+		}
+		text += ": " + to + " has the message, but has not answered it"
+		text += Around(" and is ", busyWith(s.after, to), "")
+	case "answered":
+		return text + ": " + to + " did answer, but " + s.whyMissing(c, "the answer", true)
+	}
+	return text
+}
+
+// describeSent describes new messages. Those with the same content share a clause.
+func (s *scene) describeSent(c *change) {
+	from := c.node
+	var sent []*change
+	again, alone := false, s.hasFault(c)
+	s.find(c.kind, from, catalog.Sent, func(o *change) {
+		if !o.born || o.m.Label() != c.m.Label() || len(o.moves) > 1 || o != c && (alone || s.hasFault(o)) {
+			return
+		}
+		o.described = true
+		sent = append(sent, o)
+		again = again || earlierFailures(s.after, o)
+	})
+	c.described = true
+	if len(sent) == 0 {
+		return
+	}
+	peers, lost := receivers(s.after, sent...)
+	blocked := s.blockedOnPipeline(c)
+	cut := lost + blocked + s.withFault(c, false)
+	first, last, ok := carried(c.m)
+	switch {
+	case c.kind == catalog.Heartbeat:
+		s.say(rankSent, from, ", leader of term ", c.digits(catalog.AttrTerm), ", sends ", List(peers), " a heartbeat", cut)
+	case !ok:
+		s.describeEmptyAppend(c, peers, cut)
+	default:
+		how := ""
+		switch {
+		case again:
+			how = " again"
+		case blocked == "" && followsUnanswered(s.after, c.m):
+			how = " before the last answer is back"
+		}
+		prev := ""
+		if p := c.num(catalog.AttrPrevIndex); p > 0 {
+			prev = " (after " + entryOf(c.num(catalog.AttrPrevTerm), p) + ")"
+		}
+		s.say(rankSent, from, " sends ", Entries(first, last), prev, " to ", List(peers), how, cut)
+	}
+}
+
+func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
+	commit := c.num(catalog.AttrCommit)
+	news := false
+	for _, p := range peers {
+		news = news || s.before.Node(p).Commit < commit
+	}
+	before := previousRequest(s.after, c.m)
+	switch {
+	case commit == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm):
+		s.say(rankSent, c.node, ", as leader of term ", c.digits(catalog.AttrTerm), ", asks ", List(peers), " without sending entries whether ",
+			human.Pick(len(peers), "it has", "they have"), " entry ", c.digits(catalog.AttrPrevIndex), " of term ", c.digits(catalog.AttrPrevTerm), " too", cut)
+	case news:
+		s.say(rankSent, c.node, " tells ", List(peers), " that it has committed up to entry ", itoa(commit), cut)
+	default:
+		s.say(rankSent, c.node, " tells ", List(peers), " again, without entries, that it has committed up to entry ", itoa(commit), cut)
+	}
+}
+
+// blockedOnPipeline says that a message cannot arrive, because an earlier one on its pipeline does not.
+func (s *scene) blockedOnPipeline(c *change) string {
+	before := previousRequest(s.after, c.m)
+	if c.num(catalog.AttrPipelined) == 0 || !facts.IsOpen(before) || before.StateName() != catalog.Sent || before.Number(catalog.AttrPipelined) == 0 {
+		return ""
+	}
+	d := before.Fault()
+	switch {
+	case d.Verb == catalog.FaultDropped || d.Verb == catalog.FaultFailed || d.Verb == catalog.FaultFails:
+		return ", on a pipeline that has lost the message before it: it will not arrive"
+	case before.IsHeld() && !s.hasFault(c):
+		return ", on a pipeline where the message before it is held: it waits too"
+	}
+	return ""
+}
+
+// whyMissing says why a message or its answer did not arrive.
+func (s *scene) whyMissing(c *change, what string, answer bool) string {
+	before := s.before.Of(c.m.Machine)
+	var d catalog.Fault
+	if answeredBefore(before, facts.SetAt(before, catalog.AttrFault)) == answer {
+		d, _ = parseFault(before.Text(catalog.AttrFault))
+	}
+	by := d.By
+	switch {
+	case before.IsHeld():
+		if freeze := frozenWords(s.after, c, answer, what); freeze != "" {
+			return freeze
+		}
+		if by == "" {
+			return what + " is held"
+		}
+		return by + " still holds " + what
+	case d.Verb == catalog.FaultDropped:
+		return orUser(by) + " dropped " + what
+	case d.Verb == catalog.FaultFailed || d.Verb == catalog.FaultFails:
+		return orUser(by) + " broke the connection that carries " + what
+	case before.Due() > s.at, d.Verb == catalog.FaultDelayed:
+		return what + " is still in flight"
+	case answer:
+		return what + " did not arrive"
+	}
+	return what + " never arrived"
+}
+
+// orUser is the rule that did something, or "the user".
+func orUser(by string) string {
+	return cmp.Or(by, "the user")
+}
+
+// earlierFailures reports whether the previous request had some of the same entries and failed.
+func earlierFailures(v replay.View, c *change) bool {
+	m := previousRequest(v, c.m)
+	if !facts.IsIn(m, catalog.Failed) {
+		return false
+	}
+	first, last, ok := carried(c.m)
+	a, b, before := carried(m)
+	return ok && before && a <= last && first <= b
+}

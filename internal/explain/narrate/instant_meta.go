@@ -1,0 +1,61 @@
+package narrate
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeMeta describes writes of the term and the vote.
+func (s *scene) describeMeta(c *change) {
+	what := metaWords(s.after, c.m)
+	if !c.done {
+		switch {
+		case c.failed:
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", what+" to its disk"), because(c), withoutVote(s.after, c))
+		case c.born:
+			s.say(rankDiskBegun, c.node, writesWords(c), what, " to its disk", s.withFault(c, false))
+		default:
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", what)
+		}
+		return
+	}
+	text := c.node + " has " + what + " on its disk"
+	cause := s.cause(c, catalog.Persists)
+	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
+		next.described = true
+		why := ""
+		if facts.Is(cause, catalog.Vote) {
+			from, _ := Ends(cause)
+			why = ". Its answer to " + from + " must wait"
+		}
+		s.say(rankDiskDone, text, " and", writesWords(next), metaWords(s.after, next.m), s.withFault(next, false), why)
+		return
+	}
+	isOwnVote := facts.Is(cause, catalog.Election) && formOf(c.m) == catalog.LabelVoteFor
+	switch {
+	case !cause.Known() && formOf(c.m) == catalog.LabelTerm && !s.before.HasStarted(c.node) && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
+		if !s.after.Node(c.node).Up {
+			return // the start failed: it cannot read its disk
+		}
+		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", awaitsLeader(s.after, c.node))
+	case isOwnVote && !cause.Open():
+		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
+	case isOwnVote:
+		b := BallotOf(s.after, cause, catalog.VoteRPC)
+		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", b.Share(), " votes and needs ", b.Needs())
+	default:
+		s.say(rankDiskDone, text)
+	}
+}
+
+// withoutVote says what a candidate does if it cannot write its own vote.
+func withoutVote(v replay.View, c *change) string {
+	if cause := facts.CauseAs(v, c.m, catalog.Persists); !facts.Is(cause, catalog.Election) || c.m.Subject() == catalog.KeyCurrentTerm {
+		return ""
+	}
+	if c.m.DoneAnyway() {
+		return "; so raft gives up this election: " + c.node + " tries again after its election timeout"
+	}
+	return "; raft ignores all answers until its own vote is on disk: " + c.node + " tries again after its election timeout"
+}

@@ -1,0 +1,11 @@
+// Package rundiff compares two runs side by side.
+//
+// It begins with what went wrong in each, and what made writes slower. Then it finds the moment at which they part, and compares
+// what clients were told, the entries and the leaders.
+// It never aligns messages or disk operations: one retry, or another leader, shifts them all.
+//
+//	d, err := diff.Of(ctx, diff.Run{Name: "a.rsc", View: a}, diff.Run{Name: "b.rsc", View: b})
+//	if err == nil && !d.Same() {
+//		fmt.Print(d.Text(80, "To list all differences, add --json."))
+//	}
+package rundiff

@@ -1,0 +1,203 @@
+package rundiff
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// The types of items.
+const (
+	typeWrite  = "write"
+	typeRead   = "read"
+	typeEntry  = "entry"
+	typeLeader = "leader"
+)
+
+// Item is a client's call, an entry or a leader in one of the runs.
+type Item struct {
+	Type    string  `json:"type"`            // write, read, entry or leader
+	Machine string  `json:"machine"`         // of an entry: its first copy
+	Label   string  `json:"label,omitempty"` // what a client asked, or what an entry holds
+	Node    string  `json:"node,omitempty"`
+	At      sm.Time `json:"at"`              // when it began
+	Ended   bool    `json:"ended,omitempty"` // the call has ended, or the node no longer leads
+	Took    sm.Time `json:"took,omitempty"`  // if it has ended
+	Told    string  `json:"told,omitempty"`
+	Result  string  `json:"result,omitempty"`
+	Fate    string  `json:"fate,omitempty"`
+	Term    uint64  `json:"term,omitempty"`
+	Index   uint64  `json:"index,omitempty"`
+	Moved   bool    `json:"moved,omitempty"` // only in the second run: it has another place in the order
+
+	reached []string // of an entry: the nodes that have ever stored it
+}
+
+// items is what a diff compares of one run.
+type items struct {
+	calls, entries, leaders listing
+	writes                  resultCounts
+	reads                   int
+	barriers                int // entries that are left out: they hold nothing, and there can be one for each call
+	kept                    int // how many bytes of each label the recording has kept, or whole
+
+	openCalls, openEntries window.Backlog[openItem]
+	indexes                map[uint64]catalog.Range // of the entries of earlier parts, by term
+	listed                 map[identity]int         // positions in entries
+	leading                map[sm.ID]int            // positions in leaders, by life
+}
+
+type identity struct {
+	term, index uint64
+	label       string
+}
+
+// openItem is an item that may still change.
+type openItem struct {
+	Item
+	slot    int    // see listing.reserve
+	result  string // of a write
+	isRetry bool   // an earlier attempt has counted the call
+}
+
+// newItems only lists the calls and the entries since a time. For a long run, it also limits their number.
+func newItems(since sm.Time, long bool) *items {
+	all := &items{kept: whole, writes: resultCounts{}, indexes: map[uint64]catalog.Range{}, listed: map[identity]int{}, leading: map[sm.ID]int{}}
+	all.calls.since, all.entries.since = since, since
+	if long {
+		all.calls.room, all.entries.room = listedMax, listedMax
+	}
+	return all
+}
+
+// add adds the next part of the run.
+func (all *items) add(p window.Part) {
+	seen := map[identity]bool{}
+	for _, m := range p.Machines() {
+		switch model := m.Kind().Model(); {
+		case model == catalog.Node:
+			all.addLeaders(p, m)
+		case m.BornEvent() < p.From:
+		case catalog.IsCall(catalog.Ordinary(model)):
+			all.openCalls.Add(m, openItem{slot: all.calls.reserve(m.Born())})
+			all.noteLabel(m)
+		case model == catalog.Entry:
+			all.addEntry(m, seen)
+		}
+	}
+	for id := range seen {
+		had, ok := all.indexes[id.term]
+		if !ok {
+			had.First = id.index
+		}
+		all.indexes[id.term] = catalog.Range{First: min(had.First, id.index), Last: max(had.Last, id.index)}
+	}
+	all.settle(p)
+	all.noteReached(p.View)
+	if p.Last {
+		byPosition := func(a, b Item) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) }
+		slices.SortStableFunc(all.entries.items, byPosition)
+		slices.SortStableFunc(all.leaders.items, byPosition)
+	}
+}
+
+func (all *items) noteLabel(m *replay.Machine) {
+	if begin, length := uncut(m.Label()); len(begin) < length {
+		all.kept = min(all.kept, len(begin))
+	}
+}
+
+// addEntry adds an entry if this is its first copy. seen has those of this part.
+func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
+	term, index, ok := m.Position()
+	id := identity{term, index, m.Label()}
+	if earlier, had := all.indexes[term]; !ok || seen[id] || had && earlier.Has(index) {
+		return
+	}
+	all.noteLabel(m)
+	if seen[id] = true; m.Label() == catalog.TypeBarrier {
+		all.barriers++
+		return
+	}
+	slot := all.entries.reserve(m.Born())
+	if id.label = strings.Clone(id.label); slot >= 0 {
+		all.listed[id] = slot
+	}
+	all.openEntries.Add(m, openItem{Item: Item{Type: typeEntry, Label: withoutTag(id.label), At: m.Born(), Term: term, Index: index, Machine: m.Name()}, slot: slot})
+}
+
+func (all *items) settle(p window.Part) {
+	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
+		o := p.Outcome(m.Machine)
+		it.isRetry = m.Number(catalog.AttrAttempt) > 1
+		if it.Item = callOf(m, o); m.Kind().Ordinary() == catalog.Exec {
+			it.result = resultOfAttempt(m, o)
+		}
+		return o.Answered && facts.IsFinal(o.Fate)
+	}, func(it openItem) {
+		if all.writes[it.result]++; it.Type == typeRead && !it.isRetry {
+			all.reads++
+		}
+		all.calls.put(it.slot, it.Item)
+	})
+	all.openEntries.Settle(p, func(m replay.MachineView, it *openItem) bool {
+		it.Fate = p.Fate(m.Machine)
+		return facts.IsFinal(it.Fate)
+	}, func(it openItem) { all.entries.put(it.slot, it.Item) })
+}
+
+// noteReached notes the nodes that have stored a copy of each listed entry.
+func (all *items) noteReached(v replay.View) {
+	for _, m := range v.ByKind(catalog.Entry) {
+		term, index, _ := m.Position()
+		slot, listed := all.listed[identity{term, index, m.Label()}]
+		if !listed {
+			continue
+		}
+		nodes := &all.entries.items[slot].reached
+		_, _, stored := v.Of(m).Entered(catalog.EntryStored)
+		if i, had := slices.BinarySearch(*nodes, m.Node()); stored && !had {
+			*nodes = slices.Insert(*nodes, i, m.Node())
+		}
+	}
+}
+
+// callOf copies the texts. Otherwise each one would keep all of its frame's texts in memory.
+func callOf(m replay.MachineView, o replay.Outcome) Item {
+	it := Item{
+		Type: typeWrite, Label: strings.Clone(m.Label()), Node: m.Node(), At: m.Born(), Ended: o.Answered,
+		Told: strings.Clone(o.Told), Result: strings.Clone(o.Result), Fate: o.Fate, Machine: m.Name(),
+	}
+	if o.Fate == "" {
+		it.Type = typeRead
+	}
+	if o.Answered {
+		_, it.Took = m.Motion()
+	}
+	return it
+}
+
+// addLeaders adds an item for each time that a node begins to lead in one of its lives, and ends the one before.
+func (all *items) addLeaders(p window.Part, life *replay.Machine) {
+	for mv := range p.Of(life).EachMove {
+		if mv.Event < p.From {
+			continue
+		}
+		if slot, led := all.leading[life.ID()]; led {
+			it := &all.leaders.items[slot]
+			it.Ended, it.Took = true, mv.At-it.At
+			delete(all.leading, life.ID())
+		}
+		if life.Kind().StateName(mv.State) == catalog.Leader {
+			slot, term := all.leaders.reserve(mv.At), p.Timeline().At(mv.Event+1).Node(life.Node()).Term
+			all.leaders.put(slot, Item{Type: typeLeader, Node: life.Node(), At: mv.At, Term: term, Machine: life.Name()})
+			all.leading[life.ID()] = slot
+		}
+	}
+}

@@ -1,0 +1,197 @@
+package rundiff
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// summary is what a diff keeps of a run's survey, besides its figures.
+type summary struct {
+	wrong  []string       // violations, known bugs, wrong data and what is stuck
+	cause  string         // of slow or failed writes, if there are any
+	failed string         // about the most frequent error, if there is one
+	waits  []latency.Wait // of an average write
+}
+
+func summaryOf(s *health.Survey) summary {
+	x := summary{wrong: s.Findings.Told().Where(isWrong).Texts(), waits: s.Writes.Waits}
+	x.failed = cmp.Or(s.Findings.Of(health.FailedWrites).Texts()...)
+	x.cause = s.Cause().Text
+	return x
+}
+
+// isWrong also holds for a node that has panicked, and is still down. No command in the diff shows that.
+func isWrong(f health.Finding) bool {
+	return f.IsWrong() || f.Incident.Open && catalog.ParseCrash(f.Incident.Downtime.Reason).IsPanic()
+}
+
+// optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
+func optionsOf(runs [2]Run) (own [2][]string) {
+	a, knownA := recorded.Cluster(runs[0].View.Timeline())
+	b, knownB := recorded.Cluster(runs[1].View.Timeline())
+	if !knownA || !knownB {
+		return own
+	}
+	return [2][]string{a.Changes(*b), b.Changes(*a)}
+}
+
+// hasWrites reports whether there are figures to compare.
+func (d *Diff) hasWrites() bool { return d.figures[0].Writes()+d.figures[1].Writes() > 0 }
+
+// table has a row for each run.
+func (d *Diff) table() (t health.Table) {
+	for s, r := range d.runs {
+		t = append(t, health.Row{Name: r.Name, Runs: []health.RunFigures{d.figures[s]}})
+	}
+	return t
+}
+
+// Growth is the part of an average write that takes the most extra time in the slower run.
+type Growth struct {
+	Slower string  `json:"slower"` // a or b
+	Part   string  `json:"part"`
+	From   sm.Time `json:"from"` // in the other run
+	To     sm.Time `json:"to"`
+}
+
+// manyWrites is from how many writes on a run is about load, and not about what became of each.
+const manyWrites = 30
+
+func (d *Diff) isAboutLoad() bool {
+	return max(d.figures[0].Writes(), d.figures[1].Writes()) >= manyWrites
+}
+
+// slower returns the run whose writes take longer. ok is false if chance can explain that: with another seed, the average of many
+// writes moves by up to a tenth, and that of a few by half.
+func slower(runs [2]health.RunFigures) (s int, ok bool) {
+	if runs[1].Average > runs[0].Average {
+		s = 1
+	}
+	slow, fast := runs[s].Average, runs[1-s].Average
+	switch fewest := min(runs[0].OK, runs[1].OK); {
+	case fewest == 0:
+		return s, false
+	case fewest < manyWrites:
+		return s, slow > 2*fast
+	}
+	return s, slow > fast+fast/4
+}
+
+// growth returns nil if neither run is clearly slower.
+func (d *Diff) growth() (most *Growth) {
+	s, ok := slower(d.figures)
+	if !ok {
+		return nil
+	}
+	before := map[latency.Stage]sm.Time{}
+	for _, p := range d.figures[1-s].Parts {
+		before[p.Stage] += p.Took
+	}
+	for _, p := range d.figures[s].Parts {
+		if most == nil || p.Took-before[p.Stage] > most.To-most.From {
+			most = &Growth{Slower: "ab"[s : s+1], Part: p.Stage.String(), From: before[p.Stage], To: p.Took}
+		}
+	}
+	return most
+}
+
+// grownWait returns what an average write waits for longer than before, and by how much. Another run can have another leader, so it
+// compares resources. It only names a node that has nearly all of the growth.
+func grownWait(before, after []latency.Wait) (most latency.Wait) {
+	byCause, byResource := map[latency.Cause]sm.Time{}, map[latency.Resource]sm.Time{}
+	for _, w := range before {
+		byCause[w.Cause] -= w.Took
+		byResource[w.Resource] -= w.Took
+	}
+	for _, w := range after {
+		byCause[w.Cause] += w.Took
+		byResource[w.Resource] += w.Took
+	}
+	for _, w := range after {
+		if grown := byResource[w.Resource]; grown > most.Took {
+			most = latency.Wait{Cause: latency.Cause{Resource: w.Resource}, Took: grown}
+		}
+	}
+	for _, w := range after {
+		if w.Resource == most.Resource && byCause[w.Cause] >= most.Took/4*3 {
+			return latency.Wait{Cause: w.Cause, Took: min(byCause[w.Cause], most.Took)}
+		}
+	}
+	return most
+}
+
+// growthSentence is empty if a run has no write that succeeded.
+func (d *Diff) growthSentence() string {
+	a, b := human.Duration(d.figures[0].Average), human.Duration(d.figures[1].Average)
+	s, clearly := slower(d.figures)
+	switch {
+	case d.figures[0].OK == 0 || d.figures[1].OK == 0:
+		return ""
+	case a == b:
+		return fmt.Sprintf("On average, a successful write takes %s in both runs.", a)
+	case !clearly:
+		return fmt.Sprintf("On average, a successful write takes %s and %s. With one run each, that can be chance.", a, b)
+	}
+	extra := human.Duration(d.figures[s].Average - d.figures[1-s].Average)
+	text := fmt.Sprintf("In %s, a successful write takes %s longer on average.", d.runs[s].Name, extra)
+	before, after := d.summaries[1-s].waits, d.summaries[s].waits
+	if len(before) == 0 || len(after) == 0 { // a trace shows no causes
+		return text
+	}
+	most := grownWait(before, after)
+	return fmt.Sprintf("%s What grew most is %s, by %s.", text, human.Clean(most.Name()), human.Duration(most.Took))
+}
+
+// troubles says what went wrong in only one of the runs, and then what did in both.
+func (d *Diff) troubles(width int) (text string) {
+	var own [2][]string
+	for s, x := range d.summaries {
+		own[s] = slices.Clone(x.wrong)
+		writes := x.failed // a few slow writes have their own rows
+		if d.isAboutLoad() {
+			writes = x.cause
+		}
+		if writes != "" && !d.Same() && !slices.Contains(x.wrong, writes) {
+			own[s] = append(own[s], writes)
+		}
+	}
+	both := slices.DeleteFunc(slices.Clone(own[0]), func(line string) bool { return !slices.Contains(own[1], line) })
+	section := func(where string, lines []string) {
+		if len(lines) > 0 {
+			text += human.Indent("", "In "+where+":", width)
+		}
+		for _, line := range lines {
+			text += human.Hang("- ", line, width)
+		}
+	}
+	for s, r := range d.runs {
+		section(r.Name, slices.DeleteFunc(own[s], func(line string) bool { return slices.Contains(both, line) }))
+	}
+	section("both runs", both)
+	return text
+}
+
+// overview returns the paragraphs on how the writes fared.
+func (d *Diff) overview(width int) (paragraphs []string) {
+	if !d.hasWrites() {
+		return nil
+	}
+	if sentence := d.growthSentence(); sentence != "" {
+		paragraphs = append(paragraphs, human.Indent("", sentence, width))
+	}
+	grid := d.table().Grid(width)
+	if d.isAboutLoad() { // else it would push the first difference off the screen
+		for _, line := range d.table().Legend() {
+			grid += human.Indent("", line, width)
+		}
+	}
+	return append(paragraphs, grid)
+}

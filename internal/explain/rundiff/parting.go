@@ -1,0 +1,126 @@
+package rundiff
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/strip"
+	"raftscope/internal/window"
+	"raftscope/sm"
+)
+
+// parting is the place where two runs stop being the same.
+type parting struct {
+	runs    [2]Run
+	places  [2]place // at each run's first event that differs, or at its end
+	gap     [2]bool  // events are missing right before that
+	shared  bool     // some events before it are the same
+	passive bool     // the runs differ before it, but only in events that were skipped
+}
+
+// part compares the runs from these positions on, without the events that skip reports. It fails like window.Events.
+func part(ctx context.Context, runs [2]Run, from [2]int, skip func(*sm.Event) bool) (parting, error) {
+	p := parting{runs: runs, shared: from[0] > 0}
+	readers := [2]*reader{newReader(ctx, runs[0].View, from[0]), newReader(ctx, runs[1].View, from[1])}
+	a, b := readers[0], readers[1]
+	defer a.stop()
+	defer b.stop()
+	var skipped [2][]sm.Event
+	for {
+		missing := [2]uint64{a.missing, b.missing}
+		for s, r := range readers {
+			for skipped[s] = skipped[s][:0]; !r.ended && skip(&r.event); r.advance() {
+				skipped[s] = append(skipped[s], r.event)
+			}
+		}
+		p.passive = p.passive || !slices.EqualFunc(skipped[0], skipped[1], sameEvent)
+		if a.ended || b.ended || !sameEvent(a.event, b.event) {
+			for s, r := range readers {
+				p.places[s], p.gap[s] = r.place, !r.ended && r.missingWith(r.next+1) > missing[s]
+			}
+			return p, cmp.Or(a.err, b.err)
+		}
+		a.advance()
+		b.advance()
+		p.shared = true
+	}
+}
+
+// sameEvent is sm.SameEvent without the numbers of the events, which every skipped command shifts.
+func sameEvent(a, b sm.Event) bool {
+	a.Seq, a.Wall = b.Seq, b.Wall
+	if a == b { // faster than two digests
+		return true
+	}
+	if a.Text != b.Text && (sameText(a.Text, b.Text) || a.Type == sm.Command && sameCommand(a.Text, b.Text)) {
+		a.Text = b.Text
+	}
+	return sm.SameEvent(a, b) || strip.Alike(a, b)
+}
+
+// sameCommand reports whether two commands do the same. The word wait only lets time pass.
+func sameCommand(a, b string) bool {
+	if withoutWait(a) == withoutWait(b) {
+		return true
+	}
+	callA, payloadA := grammar.RecordedCall(a)
+	callB, payloadB := grammar.RecordedCall(b)
+	return callA != nil && callB != nil && callA.String() == callB.String() && sameText(payloadA, payloadB)
+}
+
+func withoutWait(text string) string {
+	if c := grammar.WithoutWait(grammar.Recorded(text)); c != nil {
+		return c.String()
+	}
+	return text
+}
+
+// isPassive reports whether an event is a note, or a command that does nothing to the cluster.
+func isPassive(e *sm.Event) bool {
+	return e.Type == sm.Note || e.Type == sm.Command && grammar.ClassOf(e.Text).Passive()
+}
+
+// isRemark reports whether an event is a note or a command, and not something that the cluster did.
+func isRemark(e *sm.Event) bool { return e.Type == sm.Command || e.Type == sm.Note }
+
+// ended reports whether run s has no more events.
+func (p *parting) ended(s int) bool { return p.places[s].ended }
+
+func (p *parting) same() bool { return p.ended(0) && p.ended(1) }
+
+// at returns the time up to which both runs are the same.
+func (p *parting) at() sm.Time {
+	var at [2]sm.Time
+	for s, r := range p.runs {
+		switch {
+		case p.ended(s):
+			at[s] = r.View.Now()
+		case p.gap[s]:
+			at[s] = p.places[s].now
+		default:
+			at[s] = p.places[s].event.At
+		}
+	}
+	return min(at[0], at[1])
+}
+
+// command returns the first command that acts in run s after the parting.
+func (p *parting) command(s int) (c window.Command, ok bool) {
+	for _, c := range window.Commands(p.runs[s].View, p.places[s].next) {
+		if !grammar.ClassOf(c.Text).Passive() {
+			return c, true
+		}
+	}
+	return c, false
+}
+
+// acts reports whether run s runs a command right at the parting.
+func (p *parting) acts(s int) bool {
+	if p.ended(s) || p.gap[s] {
+		return false
+	}
+	e := p.places[s].event
+	return e.Type == sm.Command && e.At == p.at()
+}

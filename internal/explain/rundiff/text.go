@@ -1,0 +1,143 @@
+package rundiff
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Text returns the diff as lines of at most width characters, without colors. It is at least 40
+// characters wide. It shows the first differences and counts the others, so even huge runs give only
+// a few pages. If it leaves some out, it ends with the sentence seeAll.
+func (d *Diff) Text(width int, seeAll string) string {
+	width = max(width, widthMin)
+	troubles, details := d.troubles(width), d.details(width, seeAll)
+	if d.Same() {
+		return details + troubles
+	}
+	paragraphs := slices.Concat([]string{troubles}, d.overview(width), []string{details})
+	return strings.TrimPrefix(strings.Join(paragraphs, "\n"), "\n")
+}
+
+// details says where the runs part, and lists what differs from there on.
+func (d *Diff) details(width int, seeAll string) string {
+	var t table
+	t.say(d.parting.sentence())
+	if !d.Same() && d.effect.same() {
+		t.say("Only the commands differ. The cluster does the same in both.")
+	}
+	for _, caveat := range d.caveats() {
+		t.say(caveat)
+	}
+	if d.effect.same() || d.runs[0].View.Events() == 0 || d.runs[1].View.Events() == 0 {
+		return t.text(width)
+	}
+	t.say("")
+	t.add("", func(s int) string { return d.runs[s].Name })
+	t.rule()
+	t.add("length", func(s int) string {
+		v := d.runs[s].View
+		return human.Plural(v.Events(), "event") + ", " + seconds(v.Now())
+	})
+	if e := &d.effect; d.parting.shared && !e.ended(0) && !e.ended(1) && !e.gap[0] && !e.gap[1] {
+		t.add("first difference", d.firstDifference)
+	}
+	t.say("")
+	t.add("writes", func(s int) string { return d.items[s].writes.String() })
+	if d.items[0].reads+d.items[1].reads > 0 {
+		t.add("reads", func(s int) string { return count(d.items[s].reads) })
+	}
+	d.listUnlessLoad(&t, d.calls)
+	if d.haveRoles() {
+		t.say("")
+		t.add("entries", d.countEntries)
+		d.listUnlessLoad(&t, d.entries)
+		t.say("")
+		t.add("leaders", func(s int) string { return count(d.items[s].leaders.count) })
+		d.list(&t, d.leaders)
+	}
+	if t.shortened {
+		t.say("")
+		t.say(seeAll)
+	}
+	return t.text(width)
+}
+
+// listUnlessLoad leaves single writes and entries to the JSON if there are many.
+func (d *Diff) listUnlessLoad(t *table, compared pairing) {
+	if !d.isAboutLoad() {
+		d.list(t, compared)
+	} else if slices.ContainsFunc(compared.pairs, func(p pair) bool { return p.likeness() == different }) {
+		t.shortened = true
+	}
+}
+
+// caveats says what the diff could not compare.
+func (d *Diff) caveats() (all []string) {
+	for s, r := range d.runs {
+		if n := r.View.Missing(); n > 0 {
+			all = append(all, fmt.Sprintf("Only the intact part of %s is compared. It lacks %s.", r.Name, human.Plural(n, "event")))
+		}
+		switch kept := d.items[s].kept; kept {
+		case whole:
+		case 0:
+			all = append(all, fmt.Sprintf("Keys and values are left out of %s, so only their lengths are compared.", r.Name))
+		default:
+			all = append(all, fmt.Sprintf("Keys and values are shortened in %s, so only their lengths and beginnings are compared.", r.Name))
+		}
+	}
+	all = slices.Concat(all, d.calls.caveats("calls"), d.entries.caveats("entries"))
+	if !d.haveRoles() && !d.Same() {
+		all = append(all, "Entries and leaders are not compared, because a trace has no logs and terms.")
+	}
+	return all
+}
+
+// firstDifference says what happens at the first event of run s that differs and is no command.
+func (d *Diff) firstDifference(s int) string {
+	e, what := d.effect.places[s].event, d.sides[s].sentence
+	if what == "" || what == d.sides[1-s].sentence { // the difference is too small for a sentence
+		what = human.Clip(d.sides[s].verbatim, 2*textMax)
+	}
+	return fmt.Sprintf("at %s (event %d)\n%s", seconds(e.At), e.Seq, human.Clean(what))
+}
+
+// firstSentence is about that event, and the rest of its instant up to the next command.
+func firstSentence(v replay.View, i int) string {
+	t, end := v.Timeline(), i+1
+	for end < v.Events() && t.Event(end).At == t.Event(i).At && t.Event(end).Type != sm.Command {
+		end++
+	}
+	return human.Clip(narrate.TellInstant(t, i, end), 2*textMax)
+}
+
+func (d *Diff) countEntries(s int) string {
+	text := count(d.items[s].entries.count)
+	if n := d.items[s].barriers; n > 0 {
+		text += ", not counting " + human.Plural(n, "barrier")
+	}
+	return text
+}
+
+func count(n int) string {
+	if n == 0 {
+		return "none"
+	}
+	return strconv.Itoa(n)
+}
+
+// about returns what the items of a pair have in common.
+func (p pair) about() string {
+	it := p.item()
+	if it.Type == typeLeader {
+		return fmt.Sprintf("term %d", it.Term)
+	}
+	return cmp.Or(short(it.Label), it.Type)
+}

@@ -1,0 +1,167 @@
+package experiments
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/stuck"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
+	"raftscope/replay"
+)
+
+// TestClaims shares one run of each cluster between the experiments on figures, health, windows and the past.
+func TestClaims(t *testing.T) {
+	eachCluster(t, func(t *testing.T, c cluster) {
+		c.length += time.Second // so that the last fault can get stuck
+		end := c.run(t)
+		checkClaims(t, end)
+		t.Run("past", func(t *testing.T) { checkPast(t, c, end) })
+	})
+}
+
+// TestClaimsInRareRuns has what the generator does not draw.
+func TestClaimsInRareRuns(t *testing.T) {
+	const (
+		load = "\nrun until leader; client rate=10 set=1; advance 1s; "
+		thin = "bandwidth=100Mbit rpc-timeout=10s"
+	)
+	for name, text := range map[string]string{
+		"behind a large write": thin + load + "write n1 set big x size=100MB; advance 4s",
+		"after a large write":  thin + "\nrun until leader; write n1 set big x size=50MB wait" + load + "hold append n1; advance 3s",
+		"lag outlasts leader":  load + "fail append n3; advance 2s; transfer n2 wait; advance 3s",
+		"backlog drains":       load + "delay fsm n2 by=400ms; advance 3s; client stop; advance 1500ms",
+		"broken rule":          "\nrun until leader; hold append n1; write n1 set a 1; advance 15s; clear all; advance 31s" + load + "advance 1s",
+		"never caught up": "TrailingLogs=5" + load + "stop n3; advance 1s; snapshot n1 wait; snapshot n2 wait; restart n3; fail restore n3; " +
+			"advance 2s; stop n1; advance 6s",
+		"slow votes": load + "delay meta all by=400ms for=5s; crash n1 for=500ms; advance 8s",
+		"stall begins in a backoff": "\nrun until leader; client rate=10 set=1 retry=on; advance 1s; crash n1; advance 1s; run until leader; " +
+			"write n2 set a 1; write n3 set a 1; advance 20ms; hold append all; advance 2s",
+	} {
+		t.Run(name, func(t *testing.T) { checkClaims(t, runScenario(t, "cluster leader=n1 "+text)) })
+	}
+}
+
+func checkClaims(t *testing.T, end replay.View) {
+	whole := readRun(t, end)
+	t.Run("figures", func(t *testing.T) {
+		var tracker health.Tracker
+		for v, n := range moments(t, end) {
+			checkIncidents(t, n, v.Nodes(), tracker.At(v))
+			checkStuck(t, n, stuck.At(v))
+		}
+		checkTotals(t, naiveAt(end), whole)
+	})
+	t.Run("health", func(t *testing.T) { checkHealth(t, end, whole) })
+	t.Run("windows", func(t *testing.T) {
+		long := windowtest.Roll(t, end.Timeline(), end.Events()/(5+end.Events()%8), nil)
+		last, err := long.End(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, want := readRun(t, last.Later(end.Now())).values(), whole.values()
+		if !slices.Equal(got, want) {
+			t.Errorf("in windows: %q\nas a whole: %q", missing(got, want), missing(want, got))
+		}
+	})
+}
+
+// missing returns the values of a that b lacks.
+func missing(a, b []string) []string {
+	return slices.DeleteFunc(slices.Clone(a), func(x string) bool { return slices.Contains(b, x) })
+}
+
+// moments yields views of a run up to its end, and stops at the first failure.
+func moments(t *testing.T, end replay.View) iter.Seq2[replay.View, *naive] {
+	const step = 370e6 // out of step with the product's samples
+	return func(yield func(replay.View, *naive) bool) {
+		n := newNaive()
+		for at := end.Now() % step; at <= end.Now(); at += step {
+			v := end.Timeline().AtTime(at).Later(at)
+			n.advance(v)
+			if !yield(v, n) || t.Failed() {
+				t.Log("at", at)
+				return
+			}
+		}
+	}
+}
+
+func naiveAt(v replay.View) *naive {
+	n := newNaive()
+	n.advance(v)
+	return n
+}
+
+func checkHealth(t *testing.T, end replay.View, whole reading) {
+	var live health.TrafficWindow
+	var tracker health.Tracker
+	for v, n := range moments(t, end) {
+		if f := live.At(v); f.Calm && isUnhealthy(v, n) {
+			t.Errorf("%d writes are overdue, but the cockpit says %q", n.waiting(overdue), f.Findings)
+		}
+		checkSpared(t, n, v, tracker.At(v))
+	}
+	if isUnhealthy(end, naiveAt(end)) && whole.isCalm() {
+		t.Errorf("the summary has no trouble: %s", whole.figures.Cause.Text)
+	}
+}
+
+func isUnhealthy(v replay.View, n *naive) bool {
+	return n.waiting(overdue) > 0 || len(v.BrokenRules()) > 0
+}
+
+// checkSpared tests the claim that writes do not wait for a follower that lags. They do if it is a voter that lacks an overdue entry.
+func checkSpared(t *testing.T, n *naive, v replay.View, all health.Incidents) {
+	leader, commit := n.leader(n.now), n.commitIndex(n.now)
+	lacksMajority := leader.from < n.now-overdue && n.stored(leader.node, n.now-overdue) > commit
+	for _, x := range all.Of(health.Lag) {
+		if x.Follower.Spared && lacksMajority && v.Suffrage(x.Node) == replay.Voter {
+			t.Errorf("entry %d is overdue, but writes are said not to wait for %s", commit+1, x.Node)
+		}
+	}
+}
+
+// reading is what the summaries of a run select from.
+type reading struct {
+	*health.Survey
+	figures health.RunFigures
+}
+
+func readRun(t *testing.T, end replay.View) reading {
+	s := health.NewSurveyForFigures()
+	s.Top, s.WantsCensus = 1, window.Has(end, 0)
+	if err := window.Scan(t.Context(), end, func(p window.Part) error { return s.Add(t.Context(), p) }); err != nil {
+		t.Fatal(err)
+	}
+	return reading{s, health.FiguresOf(end, s)}
+}
+
+// isCalm reports whether any summary would only say how long a write usually takes.
+func (r reading) isCalm() bool {
+	usual := r.figures.Cause.Kind == "usual" && r.figures.Broke == ""
+	return usual || r.AllClear() || !slices.ContainsFunc(r.Findings.Told(), health.Finding.Matters)
+}
+
+// values returns the figures and verdicts, in a form that can be compared between timelines.
+func (r reading) values() (all []string) {
+	add := func(values ...any) { all = append(all, fmt.Sprintf("%v", values)) }
+	f := r.figures
+	add("writes", f.OK, f.Failed, f.Unanswered, r.Slowest[0].Took)
+	add("run", f.Leaderless, f.Behind, f.Installs, f.Cause.Kind)
+	for _, x := range r.Incidents {
+		add(x.Kind, x.Node, x.Span, x.Open, x.Count, x.Blame.Causes, x.Change.Old, x.Change.Why.Cause, x.Calls,
+			x.Follower.Needed, x.Follower.Disk, x.Follower.Backoff, x.Change.VoteWrite)
+	}
+	for _, x := range r.Stuck {
+		add("stuck", x.Kind, x.Node, x.Count, x.Since, x.Cause.Absence, x.Cause.Fault)
+	}
+	for _, p := range r.Writes.Phases {
+		add("phase", p.Span, p.Longest, p.Blame.Causes)
+	}
+	return all
+}
