@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
-	"raftscope/internal/servers/retrace"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -267,7 +266,7 @@ func wantNoViolation(t *testing.T, paths ...string) (all []recording) {
 	defer run.Close()
 	j := judge{rules.NewWatcher()}
 	j.AddKinds(catalog.JoinedSpecs())
-	must(t, retrace.Events(context.Background(), run, j))
+	must(t, join.Retrace(context.Background(), run, j))
 	j.EndInstant()
 	if all := j.Violations(); len(all) > 0 {
 		t.Errorf("%d violations, the first is %v", len(all), all[0])

@@ -16,7 +16,6 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/export"
 	"raftscope/internal/export/otlp"
-	"raftscope/internal/export/otlp/collector"
 	"raftscope/sm"
 )
 
@@ -52,11 +51,11 @@ func (j *exportJob) writeSpans(ctx context.Context) (next string, err error) {
 }
 
 func (j *exportJob) sendSpans(ctx context.Context) (next string, err error) {
-	headers, err := collector.HeadersFrom(os.Getenv)
+	headers, err := otlp.HeadersFrom(os.Getenv)
 	if err != nil {
 		return "", err
 	}
-	to, err := collector.New(j.output, headers)
+	to, err := otlp.NewClient(j.output, headers)
 	if err != nil {
 		return "", fmt.Errorf("--output: %w", err)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	copied "raftscope/internal/export/recording"
+	"raftscope/internal/export"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/servers/join"
@@ -43,7 +43,7 @@ func (j *exportJob) copyRun(ctx context.Context, path string) error {
 	if err != nil {
 		return err
 	}
-	to := &copied.Writer{Path: path, Work: work}
+	to := &export.RecordingWriter{Path: path, Work: work}
 	defer to.Close()
 	return j.stream(ctx, to)
 }

@@ -15,14 +15,13 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
 )
 
 var (
 	parquetTables = tableFormat{".parquet", parquet.New}
-	csvTables     = tableFormat{".csv", csv.New}
+	csvTables     = tableFormat{".csv", table.NewCSV}
 )
 
 // tableFormat is a format that has a file for each table.

@@ -19,7 +19,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/incident/archive"
 	"raftscope/internal/servers/join"
-	"raftscope/internal/servers/retrace"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -215,7 +214,7 @@ func (in *runFiles) source(follow bool, terminal io.Writer) load.Source {
 	if in.cut.given() {
 		opt.Cut = in.cut.times
 	}
-	return shownSource{retrace.Files{Paths: in.servers, Options: opt}, terminal}
+	return shownSource{join.Recordings{Paths: in.servers, Options: opt}, terminal}
 }
 
 // loader opens the input. It shows the progress of a long join on a terminal, which may be nil.

@@ -10,4 +10,8 @@
 //	err = x.End(export.Ending{Complete: true})
 //
 // Soon after a machine has finished, it keeps only 8 bytes of it, and later moves those to a temporary file. So a run can have any length.
+//
+// It also encodes messages of Protocol Buffers field by field, without generated code.
+//
+// It also exports a run in raftscope's own format.
 package export

@@ -18,7 +18,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
-	"raftscope/internal/servers/retrace"
+	"raftscope/internal/servers/join"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
@@ -99,7 +99,7 @@ func TestSaysWhatMatters(t *testing.T) {
 	servers := func(n string) func(testing.TB) *replay.Timeline {
 		return func(t testing.TB) *replay.Timeline {
 			run := sink{replay.NewTimeline()}
-			files := retrace.Files{Paths: []string{repo.Root + "/testdata/recordings/servers/consul-server-" + n + ".rsc"}}
+			files := join.Recordings{Paths: []string{repo.Root + "/testdata/recordings/servers/consul-server-" + n + ".rsc"}}
 			if err := files.Read(t.Context(), run); err != nil {
 				t.Fatal(err)
 			}

@@ -11,4 +11,8 @@
 //
 // A [Writer] encodes batches of spans, and passes each one to a function. That can append them to a file, or send them with package
 // collector. docs/export.md lists the attributes.
+//
+// It also sends spans to an OpenTelemetry collector, as OTLP/HTTP with protobuf and gzip.
+//
+// It only connects to the address that it is given. It follows no redirects, and uses no proxy.
 package otlp

@@ -1,13 +1,13 @@
 package otlp
 
-import "raftscope/internal/export/protobuf"
+import "raftscope/internal/export"
 
 // protoEncoding is the binary encoding. The field numbers are those in trace.proto, resource.proto and common.proto of
 // opentelemetry-proto. A batch is both a TracesData and an ExportTraceServiceRequest, and so are several batches in a row.
 type protoEncoding struct{}
 
 func (protoEncoding) appendBatch(b []byte, groups []*group) []byte {
-	m := protobuf.Message(b)
+	m := export.ProtoMessage(b)
 	for _, g := range groups {
 		m.Nested(1, func() { // resource_spans
 			m.Nested(1, func() { addKeyValues(&m, 1, g.resource) }) // resource
@@ -21,7 +21,7 @@ func (protoEncoding) appendBatch(b []byte, groups []*group) []byte {
 }
 
 func (protoEncoding) appendSpan(b []byte, s *span) []byte {
-	m := protobuf.Message(b)
+	m := export.ProtoMessage(b)
 	m.Nested(2, func() {
 		m.Bytes(1, s.trace[:])
 		m.Bytes(2, s.id[:])
@@ -62,7 +62,7 @@ func (protoEncoding) appendSpan(b []byte, s *span) []byte {
 	return m
 }
 
-func addKeyValues(m *protobuf.Message, field protobuf.Field, attributes []attribute) {
+func addKeyValues(m *export.ProtoMessage, field export.ProtoField, attributes []attribute) {
 	for _, a := range attributes {
 		m.Nested(field, func() {
 			m.Text(1, a.key)

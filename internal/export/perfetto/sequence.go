@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"raftscope/internal/export"
-	"raftscope/internal/export/protobuf"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -26,8 +25,8 @@ type sequence struct {
 	err error
 	now sm.Time // of the next packet; never negative
 
-	packet   protobuf.Message
-	interned protobuf.Message // the strings that this packet uses first
+	packet   export.ProtoMessage
+	interned export.ProtoMessage // the strings that this packet uses first
 
 	categories, names, argNames table
 	tracks                      uuid // the last one
@@ -55,7 +54,7 @@ func text(key, value string) export.Attribute {
 // table has interned strings, and the fields that are needed to use them.
 type table struct {
 	ids                    map[string]uint64
-	define, byID, inPacket protobuf.Field
+	define, byID, inPacket export.ProtoField
 }
 
 func newSequence(to io.Writer) sequence {
@@ -89,7 +88,7 @@ func (s *sequence) start(date time.Time) {
 }
 
 // describe makes a new track, with the fields that fill adds to the packet.
-func (s *sequence) describe(fill func(p *protobuf.Message)) uuid {
+func (s *sequence) describe(fill func(p *export.ProtoMessage)) uuid {
 	s.tracks++
 	s.write(func() {
 		s.packet.Nested(packetTrack, func() {

@@ -5,7 +5,7 @@ import (
 	"sort"
 	"strings"
 
-	"raftscope/internal/export/protobuf"
+	"raftscope/internal/export"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -87,7 +87,7 @@ func (w *Writer) group(name string) *group {
 	}
 	name = strings.Clone(name)
 	g := &group{named: map[string]uuid{}, kinds: map[*sm.Kind]*track{}, node: node{name: name}}
-	g.id = w.out.describe(func(p *protobuf.Message) {
+	g.id = w.out.describe(func(p *export.ProtoMessage) {
 		if name == "" {
 			p.Text(trackName, "cluster")
 			return
@@ -111,7 +111,7 @@ func (w *Writer) named(g *group, name string) uuid {
 
 func (w *Writer) counter(g *group, name string) uuid {
 	if g.named[name] == 0 {
-		g.named[name] = w.out.describe(func(p *protobuf.Message) {
+		g.named[name] = w.out.describe(func(p *export.ProtoMessage) {
 			p.Uint(trackParent, uint64(g.id))
 			p.Text(trackName, name)
 			p.Nested(trackCounter, func() {})
@@ -121,7 +121,7 @@ func (w *Writer) counter(g *group, name string) uuid {
 }
 
 func (w *Writer) child(parent uuid, name, doc string) uuid {
-	return w.out.describe(func(p *protobuf.Message) {
+	return w.out.describe(func(p *export.ProtoMessage) {
 		p.Uint(trackParent, uint64(parent))
 		p.Text(trackName, name)
 		if doc != "" {

@@ -1,6 +1,3 @@
-// Package table turns a run into tables, for people who query it with SQL.
-//
-// It defines the columns and computes the rows. An [Encoder] writes one table in one format. docs/export.md describes the tables.
 package table
 
 import (

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"raftscope/internal/export"
-	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
 	"raftscope/internal/testing/exporttest"
@@ -152,7 +151,7 @@ func FuzzWriter(f *testing.F) {
 	exporttest.Seed(f)
 	f.Fuzz(func(t *testing.T, data []byte) {
 		events := exporttest.Events(data)
-		for _, encoder := range []func(io.Writer, table.Table) table.Encoder{csv.New, parquet.New} {
+		for _, encoder := range []func(io.Writer, table.Table) table.Encoder{table.NewCSV, parquet.New} {
 			exporttest.Export(t, events, table.New(func(t table.Table) table.Encoder { return encoder(io.Discard, t) }))
 		}
 		w, tables := keep()

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
 	"raftscope/replay"
@@ -160,7 +159,7 @@ func TestParquetCorners(t *testing.T) {
 func TestHostileTextsInCSV(t *testing.T) {
 	texts := []string{"=1+1", "'=1", "''", `"a",b`, " @x;-1; +2;'", `a;"=1`, "#x", `\`}
 	var out bytes.Buffer
-	e := csv.New(&out, table.Table{Columns: []table.Column{{Name: "n", Type: table.Int}, {Name: "s"}}})
+	e := table.NewCSV(&out, table.Table{Columns: []table.Column{{Name: "n", Type: table.Int}, {Name: "s"}}})
 	var err error
 	for _, text := range texts {
 		err = cmp.Or(err, e.Row([]table.Value{{}, {Valid: true, Text: text}}))

@@ -3,7 +3,7 @@ package servertest
 import (
 	"testing"
 
-	"raftscope/internal/servers/retrace"
+	"raftscope/internal/servers/join"
 	"raftscope/replay"
 	"raftscope/replay/load"
 )
@@ -11,7 +11,7 @@ import (
 // Join joins the recordings of servers into one run.
 func Join(t testing.TB, paths ...string) *replay.Timeline {
 	t.Helper()
-	l := load.From(retrace.Files{Paths: paths})
+	l := load.From(join.Recordings{Paths: paths})
 	if err := l.Run(t.Context()); err != nil {
 		t.Fatal(err)
 	}

@@ -1,10 +1,4 @@
-// Package csv writes a table as CSV, following RFC 4180.
-//
-// The first line has the names of the columns. NULL is an empty field. Times follow RFC 3339.
-//
-// A spreadsheet runs a field that begins with =, +, - or @ as a formula, even in quotes. So such a text gets an apostrophe in front.
-// In many countries a spreadsheet splits lines at semicolons, so the same happens after each semicolon.
-package csv
+package table
 
 import (
 	"io"
@@ -12,19 +6,17 @@ import (
 	"strings"
 	"time"
 	"unicode"
-
-	"raftscope/internal/export/table"
 )
 
 // encoder does not use encoding/csv, which needs a string for each number.
 type encoder struct {
 	w       io.Writer
-	columns []table.Column
+	columns []Column
 	line    []byte // not yet written
 }
 
-// New returns an encoder that writes each row with one call of w. It fails with the errors of w.
-func New(w io.Writer, t table.Table) table.Encoder {
+// NewCSV returns an encoder that writes each row with one call of w. It fails with the errors of w.
+func NewCSV(w io.Writer, t Table) Encoder {
 	var names []string
 	for _, c := range t.Columns {
 		names = append(names, c.Name)
@@ -32,7 +24,7 @@ func New(w io.Writer, t table.Table) table.Encoder {
 	return &encoder{w, t.Columns, []byte(strings.Join(names, ",") + "\r\n")}
 }
 
-func (e *encoder) Row(row []table.Value) error {
+func (e *encoder) Row(row []Value) error {
 	for i, v := range row {
 		if i > 0 {
 			e.line = append(e.line, ',')
@@ -53,13 +45,13 @@ func (e *encoder) flush() error {
 	return err
 }
 
-func appendValue(b []byte, t table.Type, v table.Value) []byte {
+func appendValue(b []byte, t Type, v Value) []byte {
 	switch t {
-	case table.Int:
+	case Int:
 		return strconv.AppendInt(b, v.Num, 10)
-	case table.Bool:
+	case Bool:
 		return strconv.AppendBool(b, v.Num != 0)
-	case table.Time:
+	case Time:
 		return time.UnixMicro(v.Num).UTC().AppendFormat(b, "2006-01-02T15:04:05.000000Z")
 	}
 	s := defuse(v.Text)

@@ -1,4 +1,4 @@
-package retrace
+package join
 
 import (
 	"cmp"
@@ -6,16 +6,15 @@ import (
 	"time"
 
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/join"
 	"raftscope/sm"
 )
 
-// clock is the time of the current step. It is the tracker's clock, and the runtime of the probes.
-type clock struct {
+// retraceClock is the time of the current step. It is the tracker's clock, and the runtime of the probes.
+type retraceClock struct {
 	now     sm.Time
-	stretch *join.Stretch // of the last step
-	at      sm.Time       // of the last step, according to the source
-	timers  []timer       // the first one is due first
+	stretch *Stretch // of the last step
+	at      sm.Time  // of the last step, according to the source
+	timers  []timer  // the first one is due first
 
 	heartbeat calls.Op // that the current call is for, or zero; it stands for the goroutine
 }
@@ -27,7 +26,7 @@ type timer struct {
 
 // advance moves the clock to a step, and reports whether that begins a new instant. Two servers never share an instant: the
 // tracker would order them by name, and so an answer could come before its request.
-func (c *clock) advance(step join.Step) bool {
+func (c *retraceClock) advance(step Step) bool {
 	if step.Stretch == c.stretch && step.At == c.at {
 		return false
 	}
@@ -45,10 +44,10 @@ func (c *clock) advance(step join.Step) bool {
 }
 
 // Now implements sm.Clock.
-func (c *clock) Now() (sm.Time, int64) { return c.now, int64(c.now) }
+func (c *retraceClock) Now() (sm.Time, int64) { return c.now, int64(c.now) }
 
 // runtime implements probe.Runtime.
-type runtime struct{ *clock }
+type runtime struct{ *retraceClock }
 
 func (r runtime) Now() time.Time   { return time.Unix(0, int64(r.now)) }
 func (r runtime) Goroutine() int64 { return int64(r.heartbeat) }

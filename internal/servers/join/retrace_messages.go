@@ -1,4 +1,4 @@
-package retrace
+package join
 
 import (
 	"time"
@@ -7,7 +7,6 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/join"
 	"raftscope/sm"
 )
 
@@ -24,8 +23,8 @@ const carriedMax = 1 << 20
 
 // admit reports whether there is room for another message, and counts its entries if so.
 func (m *messages) admit(op calls.Op, r calls.Request) (entries int, ok bool) {
-	entries = min(r.Entries, entriesMax)
-	if len(m.sent)+len(m.received) >= openMax || m.carried+entries > carriedMax || m.sent[op] != nil || m.received[op] != nil {
+	entries = min(r.Entries, retracedEntriesMax)
+	if len(m.sent)+len(m.received) >= openCallsMax || m.carried+entries > carriedMax || m.sent[op] != nil || m.received[op] != nil {
 		return 0, false
 	}
 	m.carried += entries
@@ -61,14 +60,14 @@ type received struct {
 	taken   bool
 }
 
-func (l *life) send(c calls.Send) {
+func (l *retracedLife) send(c calls.Send) {
 	if entries, ok := l.messages.admit(c.Op, c.Request); ok {
 		call := l.probe.Send(l.run.name(c.To), l.request(c.Request), 0, c.Pipelined)
 		l.messages.sent[c.Op] = &sent{call: call, rpc: c.Request.RPC, at: l.run.clock.now, entries: entries}
 	}
 }
 
-func (l *life) receive(c calls.Receive, from join.Sender) {
+func (l *retracedLife) receive(c calls.Receive, from Sender) {
 	entries, ok := l.messages.admit(c.Op, c.Request)
 	if !ok {
 		return
@@ -98,7 +97,7 @@ func (r *received) process() {
 	}
 }
 
-func (l *life) answer(c calls.Answer) {
+func (l *retracedLife) answer(c calls.Answer) {
 	if r := l.messages.received[c.Op]; r != nil {
 		delete(l.messages.received, c.Op)
 		l.messages.carried -= r.entries
@@ -122,7 +121,7 @@ func (r *received) answer(c calls.Answer) {
 }
 
 // endSent ends a request. Heartbeats and empty requests only get a machine if they fail or are slow.
-func (l *life) endSent(s *sent, c calls.Answer) {
+func (l *retracedLife) endSent(s *sent, c calls.Answer) {
 	s.ended = true
 	err := errorOf(c.Err)
 	slow := time.Duration(l.run.clock.now-s.at) > l.stretch.Head.Server.HeartbeatTimeout/10 // the next heartbeat is due
@@ -146,11 +145,11 @@ func (l *life) endSent(s *sent, c calls.Answer) {
 	}
 }
 
-// entriesMax is the largest MaxAppendEntries that raft accepts (config.go, ValidateConfig).
-const entriesMax = 1024
+// retracedEntriesMax is the largest MaxAppendEntries that raft accepts (config.go, ValidateConfig).
+const retracedEntriesMax = 1024
 
 // request returns a request as raft had it, as far as the probe looks at it.
-func (l *life) request(q calls.Request) any {
+func (l *retracedLife) request(q calls.Request) any {
 	at := q.Position
 	switch q.RPC {
 	case calls.RequestVote:
@@ -162,7 +161,7 @@ func (l *life) request(q calls.Request) any {
 	case calls.TimeoutNow:
 		return &raft.TimeoutNowRequest{}
 	}
-	logs := make([]raft.Log, min(q.Entries, entriesMax))
+	logs := make([]raft.Log, min(q.Entries, retracedEntriesMax))
 	req := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte{0}}, // a heartbeat has some address
 		Term: q.Term, PrevLogEntry: at.Index, PrevLogTerm: at.Term, LeaderCommitIndex: q.Commit, Entries: make([]*raft.Log, len(logs))}
 	for i := range logs {

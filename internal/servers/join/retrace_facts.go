@@ -1,4 +1,4 @@
-package retrace
+package join
 
 import (
 	"math"
@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/servers/join"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -26,7 +25,7 @@ type facts struct {
 
 type serverFacts struct {
 	machine *sm.Machine
-	said    join.Server
+	said    Server
 }
 
 // newFacts records the first events of a run.
@@ -59,7 +58,7 @@ func (f *facts) update(now sm.Time) {
 	}
 }
 
-func (f *serverFacts) update(s join.Server) {
+func (f *serverFacts) update(s Server) {
 	m, was := f.machine, f.said
 	f.said = s
 	if len(s.Files) > 0 && m.State() == catalog.ServerMentioned {

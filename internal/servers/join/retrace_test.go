@@ -1,4 +1,4 @@
-package retrace_test
+package join_test
 
 import (
 	"context"
@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
-	"raftscope/internal/servers/retrace"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/servertest"
 	"raftscope/replay"
@@ -88,7 +87,7 @@ func (s *script) run(t *testing.T) *replay.Timeline {
 	if err := run.AddKinds(catalog.JoinedSpecs()); err != nil {
 		t.Fatal(err)
 	}
-	if err := retrace.Events(t.Context(), s, appender{run}); err != nil {
+	if err := join.Retrace(t.Context(), s, appender{run}); err != nil {
 		t.Fatal(err)
 	}
 	return run
@@ -233,6 +232,6 @@ func FuzzEvents(f *testing.F) {
 		s.end(both[0], join.Died)
 		run := replay.NewTimeline()
 		run.AddKinds(catalog.JoinedSpecs())
-		retrace.Events(t.Context(), s, appender{run})
+		join.Retrace(t.Context(), s, appender{run})
 	})
 }

@@ -1,4 +1,4 @@
-package retrace_test
+package join_test
 
 import (
 	"errors"
@@ -13,7 +13,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/retrace"
+	"raftscope/internal/servers/join"
 	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
@@ -133,7 +133,7 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 				t.Fatal(info, err)
 			}
 			var m meter
-			err := retrace.Files{Paths: []string{path}}.Read(t.Context(), &m)
+			err := join.Recordings{Paths: []string{path}}.Read(t.Context(), &m)
 			if (err == nil) != (test.want == "") || err != nil && !(errors.Is(err, frames.ErrTooLarge) && strings.Contains(err.Error(), test.want)) {
 				t.Errorf("error %v, expected %q", err, test.want)
 			}

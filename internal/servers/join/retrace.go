@@ -1,8 +1,4 @@
-// Package retrace turns the recordings of real servers into the events of a run.
-//
-// A server only records raft's calls. This package repeats them for a probe, as if raft ran here. So a real cluster has the same
-// machines and links as a simulated one, from the same code.
-package retrace
+package join
 
 import (
 	"context"
@@ -10,17 +6,16 @@ import (
 	"time"
 
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/join"
 	"raftscope/sm"
 )
 
-// Source is the joined recordings. The methods are those of join.Run.
+// Source is the joined recordings. The methods are those of Run.
 type Source interface {
 	Start() time.Time
-	Servers() []join.Server
+	Servers() []Server
 	Warnings() []string
 	Node(calls.ServerID) string
-	Steps(context.Context) iter.Seq2[join.Step, error]
+	Steps(context.Context) iter.Seq2[Step, error]
 }
 
 const (
@@ -32,9 +27,9 @@ const (
 	instantMax = 8 * flushSteps
 )
 
-// Events passes the events of a run to sink. Their kinds are catalog.JoinedSpecs. It fails with the error of the source or the sink,
+// Retrace passes the events of a run to sink. Their kinds are catalog.JoinedSpecs. It fails with the error of the source or the sink,
 // or with frames.ErrTooLarge.
-func Events(ctx context.Context, source Source, sink sm.Sink) error {
+func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 	r := &run{source: source, nodes: map[string]*node{}}
 	r.tracker = sm.NewTracker(sm.Options{Clock: &r.clock, Sink: sink})
 	for _, s := range source.Servers() {
@@ -71,11 +66,11 @@ func Events(ctx context.Context, source Source, sink sm.Sink) error {
 	return err
 }
 
-// run is the state of Events.
+// run is the state of Retrace.
 type run struct {
 	source  Source
 	tracker *sm.Tracker
-	clock   clock
+	clock   retraceClock
 	names   []string
 	nodes   map[string]*node
 	writes  int64 // so far, on all servers
@@ -85,25 +80,25 @@ type run struct {
 // node is a server.
 type node struct {
 	lives  uint32
-	life   *life // nil between two stretches
-	before *life // the last one that has ended; its requests can still arrive
+	life   *retracedLife // nil between two stretches
+	before *retracedLife // the last one that has ended; its requests can still arrive
 }
 
 // take repeats a step, and returns its effort. It fails like life.spend.
-func (r *run) take(step join.Step) (effort int, err error) {
+func (r *run) take(step Step) (effort int, err error) {
 	n := r.nodes[step.Stretch.Node]
 	if n == nil {
 		n = &node{}
 		r.nodes[step.Stretch.Node] = n
 	}
 	switch {
-	case step.Phase == join.Begins:
+	case step.Phase == Begins:
 		if n.before == nil || n.before.stretch.Head.Life != step.Stretch.Head.Life {
 			n.lives++
 		}
 		n.life = r.begin(step.Stretch, n.lives)
 	case n.life == nil:
-	case step.Phase == join.Ends:
+	case step.Phase == Ends:
 		n.life.end()
 		n.life, n.before = nil, n.life
 	default:
@@ -113,12 +108,12 @@ func (r *run) take(step join.Step) (effort int, err error) {
 }
 
 // lifeOf returns the life of a stretch, or nil if that ended long ago.
-func (r *run) lifeOf(s *join.Stretch) *life {
+func (r *run) lifeOf(s *Stretch) *retracedLife {
 	if s == nil || r.nodes[s.Node] == nil {
 		return nil
 	}
 	n := r.nodes[s.Node]
-	for _, l := range []*life{n.life, n.before} {
+	for _, l := range []*retracedLife{n.life, n.before} {
 		if l != nil && l.stretch == s {
 			return l
 		}

@@ -1,4 +1,4 @@
-package retrace
+package join
 
 import (
 	"errors"
@@ -7,19 +7,18 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/join"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// openMax is how many operations, messages or writes of a life can be in progress. More are left out. Raft has far fewer, but a
+// openCallsMax is how many operations, messages or writes of a life can be in progress. More are left out. Raft has far fewer, but a
 // file can claim anything.
-const openMax = 1 << 16
+const openCallsMax = 1 << 16
 
-// life follows one stretch of a server's recording. Each stretch has a node machine of its own.
-type life struct {
+// retracedLife follows one stretch of a server's recording. Each stretch has a node machine of its own.
+type retracedLife struct {
 	run     *run
-	stretch *join.Stretch
+	stretch *Stretch
 	buffer  *sm.Buffer
 	probe   *probe.Recorded
 
@@ -30,8 +29,8 @@ type life struct {
 	backup   *backup // nil unless the application is restoring one
 }
 
-func (r *run) begin(s *join.Stretch, number uint32) *life {
-	l := &life{run: r, stretch: s, buffer: r.tracker.Buffer(s.Node, number), open: map[calls.Op]func(calls.Done){},
+func (r *run) begin(s *Stretch, number uint32) *retracedLife {
+	l := &retracedLife{run: r, stretch: s, buffer: r.tracker.Buffer(s.Node, number), open: map[calls.Op]func(calls.Done){},
 		messages: newMessages(), clients: newClients(r.tracker.Buffer(s.Node, 0))}
 	server, state := &s.Head.Server, &s.Head.State
 	past := probe.Past{
@@ -51,35 +50,35 @@ func (r *run) begin(s *join.Stretch, number uint32) *life {
 }
 
 // end ends the life. What is still in progress is abandoned, because nobody knows how it ended.
-func (l *life) end() {
+func (l *retracedLife) end() {
 	l.probe.Stop(ending(l.stretch.Ending))
 	l.clients.buffer.AbandonAll()
-	*l = life{stretch: l.stretch, messages: l.messages}
+	*l = retracedLife{stretch: l.stretch, messages: l.messages}
 }
 
-func ending(e join.Ending) (state sm.State, reason string) {
+func ending(e Ending) (state sm.State, reason string) {
 	switch e {
-	case join.ShutDown:
+	case ShutDown:
 		return catalog.NodeStopped, ""
-	case join.Died:
+	case Died:
 		return catalog.NodeCrashed, "the process ended without a shutdown, and its last moments are not recorded"
 	}
 	return catalog.NodeUnseen, whyUnseen[e]
 }
 
 // whyUnseen has the reasons for the endings after which a server may have run on.
-var whyUnseen = map[join.Ending]string{
-	join.Unknown: "its recording ends here",
-	join.Off:     "the recorder was switched off",
-	join.Closed:  "the recorder was closed while raft was running",
-	join.Sampled: catalog.SampledOut,
-	join.Dropped: "the recorder dropped what follows, because its disk was slow or failed",
-	join.Missing: "what follows is damaged, or in another file",
-	join.Long:    "raftscope forgets the older entries of a long log to save memory, and continues at once",
+var whyUnseen = map[Ending]string{
+	Unknown: "its recording ends here",
+	Off:     "the recorder was switched off",
+	Closed:  "the recorder was closed while raft was running",
+	Sampled: catalog.SampledOut,
+	Dropped: "the recorder dropped what follows, because its disk was slow or failed",
+	Missing: "what follows is damaged, or in another file",
+	Long:    "raftscope forgets the older entries of a long log to save memory, and continues at once",
 }
 
 // take repeats one call. The end of an operation is ignored if its beginning is not recorded.
-func (l *life) take(step join.Step) {
+func (l *retracedLife) take(step Step) {
 	switch c := step.Call.(type) {
 	case calls.Store:
 		l.store(c)
@@ -127,25 +126,25 @@ func (l *life) take(step join.Step) {
 	}
 }
 
-func (l *life) become(role raft.RaftState) {
+func (l *retracedLife) become(role raft.RaftState) {
 	l.probe.Becomes(role)
 	if role != raft.Leader {
 		l.failInFlight(raft.ErrLeadershipLost) // raft.go, runLeader
 		l.endBackup(raft.ErrLeadershipLost)
 	}
 	if role == raft.Shutdown { // the stretch lasts as long as clients still get answers
-		l.probe.Stop(ending(join.ShutDown))
+		l.probe.Stop(ending(ShutDown))
 	}
 }
 
 // await keeps the function that ends an operation.
-func (l *life) await(op calls.Op, end func(calls.Done)) {
-	if len(l.open) < openMax {
+func (l *retracedLife) await(op calls.Op, end func(calls.Done)) {
+	if len(l.open) < openCallsMax {
 		l.open[op] = end
 	}
 }
 
-func (l *life) done(c calls.Done) {
+func (l *retracedLife) done(c calls.Done) {
 	if end := l.open[c.Op]; end != nil {
 		delete(l.open, c.Op)
 		end(c)

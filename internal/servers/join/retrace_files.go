@@ -1,27 +1,26 @@
-package retrace
+package join
 
 import (
 	"context"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/servers/join"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Files are the recordings of some servers, as a load.Source.
-type Files struct {
+// Recordings are the recordings of some servers, as a load.Source.
+type Recordings struct {
 	Paths   []string
-	Options join.Options // its Progress and Waits are not used
+	Options Options // its Progress and Waits are not used
 }
 
-// surveySpeed is about how much faster join.Open reads a byte than Events. Without it, the progress would jump to two thirds.
+// surveySpeed is about how much faster Open reads a byte than Retrace. Without it, the progress would jump to two thirds.
 const surveySpeed = 16
 
-// Read implements load.Source. It fails with the error of join.Open or Events.
-func (f Files) Read(ctx context.Context, to load.Sink) error {
+// Read implements load.Source. It fails with the error of Open or Retrace.
+func (f Recordings) Read(ctx context.Context, to load.Sink) error {
 	var surveyed int64 // how many bytes Open has read
 	limited := &limited{Sink: to}
 	opening := true
@@ -35,7 +34,7 @@ func (f Files) Read(ctx context.Context, to load.Sink) error {
 		}
 	}
 	f.Options.Waits = to.Waits // Events has passed on all events by then
-	run, err := join.Open(ctx, f.Paths, f.Options)
+	run, err := Open(ctx, f.Paths, f.Options)
 	opening = false
 	if err != nil {
 		return err
@@ -44,7 +43,7 @@ func (f Files) Read(ctx context.Context, to load.Sink) error {
 	if err := to.AddKinds(catalog.JoinedSpecs()); err != nil {
 		return err
 	}
-	return Events(ctx, run, limited)
+	return Retrace(ctx, run, limited)
 }
 
 // denser is how many times more a byte may stand for than in the recording of a run. That allows 48 kB of memory. The densest

@@ -1,4 +1,4 @@
-package retrace_test
+package join_test
 
 import (
 	"flag"

@@ -1,11 +1,11 @@
-package retrace_test
+package join_test
 
 import (
 	"errors"
 	"testing"
 
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/retrace"
+	"raftscope/internal/servers/join"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )
@@ -32,7 +32,7 @@ func TestLargeBatchesReachTheSinkInSmallPortions(t *testing.T) {
 		s.call(b, calls.Store{Op: op, Entries: commands(10+1000*uint64(op), 1000)}, calls.Done{Op: op})
 	}
 	var got portions
-	if err := retrace.Events(t.Context(), s, &got); err != nil || got.largest > got.total/4 {
+	if err := join.Retrace(t.Context(), s, &got); err != nil || got.largest > got.total/4 {
 		t.Errorf("%+v, error %v", got, err)
 	}
 }
@@ -44,7 +44,7 @@ func TestEndlessRepetitionIsRefused(t *testing.T) {
 	for range 2000 {
 		s.call(a, calls.Delete{Op: 2, First: 10, Last: 10, Cause: calls.Taken}, calls.Done{Op: 2})
 	}
-	if err := retrace.Events(t.Context(), s, &portions{}); !errors.Is(err, frames.ErrTooLarge) {
+	if err := join.Retrace(t.Context(), s, &portions{}); !errors.Is(err, frames.ErrTooLarge) {
 		t.Errorf("error %v", err)
 	}
 }
@@ -58,7 +58,7 @@ func TestSnapshotsNextToALongLogAreAccepted(t *testing.T) {
 		s.call(b, calls.Receive{Op: 2, From: "a-id", Request: calls.Request{RPC: calls.InstallSnapshot, Term: 2, Position: at}}, calls.Take{Op: 2},
 			calls.Snapshot{Op: 3, Position: at}, calls.Done{Op: 3}, calls.Restore{Op: 4, Position: at}, calls.Done{Op: 4}, calls.Answer{Op: 2})
 	}
-	if err := retrace.Events(t.Context(), s, &portions{}); err != nil {
+	if err := join.Retrace(t.Context(), s, &portions{}); err != nil {
 		t.Error(err)
 	}
 }
@@ -70,7 +70,7 @@ func TestEndlessRestoresAreRefused(t *testing.T) {
 	for range 2000 {
 		s.call(b, calls.Restore{Op: 2, Position: calls.Position{Term: 2, Index: 5000}}, calls.Done{Op: 2})
 	}
-	if err := retrace.Events(t.Context(), s, &portions{}); !errors.Is(err, frames.ErrTooLarge) {
+	if err := join.Retrace(t.Context(), s, &portions{}); !errors.Is(err, frames.ErrTooLarge) {
 		t.Errorf("error %v", err)
 	}
 }
@@ -83,7 +83,7 @@ func TestUnansweredRequestsHoldFewEntries(t *testing.T) {
 			s.call(b, calls.Receive{Op: op, From: "a-id", Request: calls.Request{Term: 2, Entries: 1024}})
 		}
 		var got portions
-		if err := retrace.Events(t.Context(), s, &got); err != nil {
+		if err := join.Retrace(t.Context(), s, &got); err != nil {
 			t.Fatal(err)
 		}
 		return got.total

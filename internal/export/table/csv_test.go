@@ -1,17 +1,16 @@
-package csv_test
+package table_test
 
 import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/export/csv"
 	"raftscope/internal/export/table"
 )
 
 func encode(t *testing.T, columns []table.Column, rows ...[]table.Value) string {
 	t.Helper()
 	var out strings.Builder
-	e := csv.New(&out, table.Table{Columns: columns})
+	e := table.NewCSV(&out, table.Table{Columns: columns})
 	for _, row := range rows {
 		if err := e.Row(row); err != nil {
 			t.Fatal(err)

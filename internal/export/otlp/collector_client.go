@@ -1,7 +1,4 @@
-// Package collector sends spans to an OpenTelemetry collector, as OTLP/HTTP with protobuf and gzip.
-//
-// It only connects to the address that it is given. It follows no redirects, and uses no proxy.
-package collector
+package otlp
 
 import (
 	"bytes"
@@ -16,7 +13,6 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/export/otlp"
 )
 
 const (
@@ -41,8 +37,8 @@ type Client struct {
 	receipt   Receipt
 }
 
-// New returns a client for an http or https address. It adds /v1/traces if that has no path. It does not connect yet.
-func New(address string, headers http.Header) (*Client, error) {
+// NewClient returns a client for an http or https address. It adds /v1/traces if that has no path. It does not connect yet.
+func NewClient(address string, headers http.Header) (*Client, error) {
 	u, err := parseAddress(address)
 	if err != nil {
 		return nil, err
@@ -71,7 +67,7 @@ func (c *Client) Close() { c.transport.CloseIdleConnections() }
 
 // Send delivers a batch in protobuf, and retries as OTLP specifies. It returns within 70 s. If the collector only rejects some spans,
 // that is no error, see [Client.Receipt].
-func (c *Client) Send(ctx context.Context, batch otlp.Batch) error {
+func (c *Client) Send(ctx context.Context, batch Batch) error {
 	var body bytes.Buffer // a new one, because the transport may still read the previous one
 	c.zip.Reset(&body)
 	c.zip.Write(batch.Body) // Close returns its error

@@ -1,4 +1,4 @@
-package retrace
+package join
 
 import (
 	"github.com/hashicorp/raft"
@@ -9,9 +9,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func (l *life) store(c calls.Store) {
+func (l *retracedLife) store(c calls.Store) {
 	logs := make([]probe.Log, len(c.Entries))
-	var writes []*write
+	var writes []*clientWrite
 	for i, e := range c.Entries {
 		logs[i] = l.run.log(e)
 		if w := l.writeOf(e); w != nil {
@@ -31,7 +31,7 @@ func (l *life) store(c calls.Store) {
 	})
 }
 
-func (l *life) delete(c calls.Delete) {
+func (l *retracedLife) delete(c calls.Delete) {
 	switch {
 	case c.First > c.Last || c.Last == 0:
 	case c.Cause == calls.Conflict:
@@ -41,7 +41,7 @@ func (l *life) delete(c calls.Delete) {
 	}
 }
 
-func (l *life) set(c calls.Set) {
+func (l *retracedLife) set(c calls.Set) {
 	l.run.clock.heartbeat = c.Heartbeat
 	if c.Size == 0 {
 		l.awaitError(c.Op, l.probe.SetsNumber(c.Key, c.Number))
@@ -51,11 +51,11 @@ func (l *life) set(c calls.Set) {
 	l.run.clock.heartbeat = 0
 }
 
-func (l *life) awaitError(op calls.Op, end func(error)) {
+func (l *retracedLife) awaitError(op calls.Op, end func(error)) {
 	l.await(op, func(d calls.Done) { end(errorOf(d.Err)) })
 }
 
-func (l *life) apply(c calls.Apply) {
+func (l *retracedLife) apply(c calls.Apply) {
 	end := l.probe.Applies(c.Indexes)
 	l.applied = func() {
 		end()
@@ -65,7 +65,7 @@ func (l *life) apply(c calls.Apply) {
 	}
 }
 
-func (l *life) endApply() {
+func (l *retracedLife) endApply() {
 	if l.applied != nil {
 		l.applied()
 		l.applied = nil
@@ -84,12 +84,12 @@ func snapshotCause(c calls.Cause) probe.SnapshotCause {
 	return probe.Asked
 }
 
-func (l *life) capture(c calls.Capture) {
+func (l *retracedLife) capture(c calls.Capture) {
 	end := l.probe.Captures(snapshotCause(c.Cause))
 	l.await(c.Op, func(calls.Done) { end() })
 }
 
-func (l *life) snapshot(c calls.Snapshot) {
+func (l *retracedLife) snapshot(c calls.Snapshot) {
 	cause := snapshotCause(c.Cause)
 	if cause == probe.Backup {
 		l.beginBackup(c.Position.Index)
@@ -104,7 +104,7 @@ func (l *life) snapshot(c calls.Snapshot) {
 	})
 }
 
-func (l *life) restore(c calls.Restore) {
+func (l *retracedLife) restore(c calls.Restore) {
 	var meta *raft.SnapshotMeta
 	if c.Position.Index > 0 {
 		meta = &raft.SnapshotMeta{Index: c.Position.Index, Term: c.Position.Term, Size: c.Size, Configuration: l.run.configuration(c.Configuration).Configuration}
@@ -119,7 +119,7 @@ type backup struct {
 	index   uint64 // of the snapshot
 }
 
-func (l *life) beginBackup(index uint64) {
+func (l *retracedLife) beginBackup(index uint64) {
 	l.endBackup(raft.ErrAbortedByRestore)
 	l.failInFlight(raft.ErrAbortedByRestore)
 	m := l.clients.buffer.Born(catalog.UserRestore, catalog.UserRestoreStart, probe.ClientLane(0), "", "restore a backup")
@@ -128,13 +128,13 @@ func (l *life) beginBackup(index uint64) {
 }
 
 // backupCommitted ends the call once the no-op after its snapshot is committed (api.go, Restore).
-func (l *life) backupCommitted(commit uint64) {
+func (l *retracedLife) backupCommitted(commit uint64) {
 	if b := l.backup; b != nil && commit > b.index && b.machine.State() == catalog.UserRestoreRestored {
 		l.endBackup(nil)
 	}
 }
 
-func (l *life) endBackup(err error) {
+func (l *retracedLife) endBackup(err error) {
 	if b := l.backup; b != nil {
 		l.backup = nil
 		stored := b.call.Answered()

@@ -1,4 +1,4 @@
-package retrace
+package join
 
 import (
 	"slices"
@@ -53,7 +53,7 @@ func label(described string, size int) string {
 }
 
 // line logs a line again. Its arguments get back the types that the probe looks for.
-func (l *life) line(c calls.Line) {
+func (l *retracedLife) line(c calls.Line) {
 	var args []any
 	for _, a := range c.Args {
 		var value any = a.Value

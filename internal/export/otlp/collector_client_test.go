@@ -1,4 +1,4 @@
-package collector
+package otlp
 
 import (
 	"bufio"
@@ -14,8 +14,6 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"raftscope/internal/export/otlp"
 )
 
 // reply is what a server does after it has read a request. The connection closes afterwards.
@@ -42,7 +40,7 @@ func endless(head, text string, pause time.Duration) reply {
 // connect returns a client whose connections end in memory, so that they work in virtual time. The last reply repeats. It also
 // returns the number of requests.
 func connect(t *testing.T, address string, replies ...reply) (*Client, *atomic.Int64) {
-	c, err := New(address, http.Header{"Authorization": {"Bearer s3cret"}})
+	c, err := NewClient(address, http.Header{"Authorization": {"Bearer s3cret"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +69,7 @@ func connect(t *testing.T, address string, replies ...reply) (*Client, *atomic.I
 	return c, &requests
 }
 
-var batch = otlp.Batch{Body: []byte("spans"), Spans: 10}
+var batch = Batch{Body: []byte("spans"), Spans: 10}
 
 func TestSend(t *testing.T) {
 	const (
@@ -157,7 +155,7 @@ func TestAddress(t *testing.T) {
 		"http://user:hunter2@a:port":           "",
 		"http://":                              "",
 	} {
-		c, err := New(address, nil)
+		c, err := NewClient(address, nil)
 		switch {
 		case err != nil && (want != "" || strings.Contains(err.Error(), "hunter2")):
 			t.Errorf("%s: %v", address, err)

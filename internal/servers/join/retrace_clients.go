@@ -1,4 +1,4 @@
-package retrace
+package join
 
 import (
 	"maps"
@@ -19,16 +19,16 @@ import (
 // clients is the unanswered writes of a life.
 type clients struct {
 	buffer   *sm.Buffer
-	proposed map[calls.Op]*write // reported, and without an entry so far
-	inFlight map[uint64]*write   // by the index of the entry
+	proposed map[calls.Op]*clientWrite // reported, and without an entry so far
+	inFlight map[uint64]*clientWrite   // by the index of the entry
 }
 
 func newClients(b *sm.Buffer) clients {
-	return clients{b, map[calls.Op]*write{}, map[uint64]*write{}}
+	return clients{b, map[calls.Op]*clientWrite{}, map[uint64]*clientWrite{}}
 }
 
-// write is one call of Raft.Apply.
-type write struct {
+// clientWrite is one call of Raft.Apply.
+type clientWrite struct {
 	number int64 // among the writes of the run, from 1
 	exec   *sm.Machine
 	apply  *probe.Apply
@@ -36,9 +36,9 @@ type write struct {
 	index  uint64   // of its entry; zero before it has one
 }
 
-func (l *life) newWrite(label string, op calls.Op) *write {
+func (l *retracedLife) newWrite(label string, op calls.Op) *clientWrite {
 	l.run.writes++
-	w := &write{number: l.run.writes, op: op}
+	w := &clientWrite{number: l.run.writes, op: op}
 	w.exec = l.clients.buffer.Born(catalog.Exec, catalog.ExecStart, probe.ClientLane(0), strconv.FormatInt(w.number, 10), label)
 	if op == 0 {
 		w.exec.Attr(catalog.AttrInferred, 1)
@@ -49,8 +49,8 @@ func (l *life) newWrite(label string, op calls.Op) *write {
 	return w
 }
 
-func (l *life) propose(c calls.Propose) {
-	if c.Op == 0 || len(l.open) >= openMax {
+func (l *retracedLife) propose(c calls.Propose) {
+	if c.Op == 0 || len(l.open) >= openCallsMax {
 		return
 	}
 	w := l.newWrite(label(c.Label, c.Size), c.Op)
@@ -64,10 +64,10 @@ func (l *life) propose(c calls.Propose) {
 }
 
 // writeOf returns the write that an entry comes from, or nil if that was not on this server.
-func (l *life) writeOf(e calls.Entry) *write {
+func (l *retracedLife) writeOf(e calls.Entry) *clientWrite {
 	w := l.clients.proposed[e.Proposal]
 	delete(l.clients.proposed, e.Proposal)
-	if w == nil && e.Type == calls.CommandEntry && l.probe.Proposes(e.Term) && len(l.clients.inFlight) < openMax {
+	if w == nil && e.Type == calls.CommandEntry && l.probe.Proposes(e.Term) && len(l.clients.inFlight) < openCallsMax {
 		w = l.newWrite(label(e.Label, e.Size), 0)
 	}
 	if w != nil {
@@ -90,7 +90,7 @@ func (r *run) numberOf(at calls.Position) int64 {
 }
 
 // stored follows the end of a leader's StoreLogs (raft.go, dispatchLogs).
-func (l *life) stored(w *write, err error) {
+func (l *retracedLife) stored(w *clientWrite, err error) {
 	if err != nil {
 		l.answerWrite(w, err)
 	} else if _, leads := l.probe.Leads(); !leads { // a heartbeat has deposed it in the meantime
@@ -99,14 +99,14 @@ func (l *life) stored(w *write, err error) {
 }
 
 // succeed answers the write of an entry that was applied (fsm.go, runFSM).
-func (l *life) succeed(index uint64) {
+func (l *retracedLife) succeed(index uint64) {
 	if w := l.clients.inFlight[index]; w != nil && w.apply.Machine().State() == catalog.ApplyCommitted {
 		l.answerWrite(w, nil)
 	}
 }
 
 // failInFlight answers the writes whose entries are stored, but not committed.
-func (l *life) failInFlight(err error) {
+func (l *retracedLife) failInFlight(err error) {
 	for _, index := range slices.Sorted(maps.Keys(l.clients.inFlight)) {
 		if w := l.clients.inFlight[index]; w.apply.Machine().State() == catalog.ApplyReplicating {
 			l.answerWrite(w, err)
@@ -114,7 +114,7 @@ func (l *life) failInFlight(err error) {
 	}
 }
 
-func (l *life) answerWrite(w *write, err error) {
+func (l *retracedLife) answerWrite(w *clientWrite, err error) {
 	if w.exec.State() != catalog.ExecProposed {
 		return
 	}

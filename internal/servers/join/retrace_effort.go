@@ -1,10 +1,9 @@
-package retrace
+package join
 
 import (
 	"fmt"
 
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/join"
 	"raftscope/replay/frames"
 )
 
@@ -20,16 +19,16 @@ const (
 const trackedMax = 1 << 20
 
 // effort returns about how many entries the probe looks at for a call, apart from those that it counts itself.
-func (l *life) effort(call calls.Call) int {
+func (l *retracedLife) effort(call calls.Call) int {
 	switch c := call.(type) {
 	case calls.Store:
 		return len(c.Entries)
 	case calls.Apply:
 		return len(c.Indexes)
 	case calls.Send:
-		return min(c.Request.Entries, entriesMax)
+		return min(c.Request.Entries, retracedEntriesMax)
 	case calls.Receive:
-		return min(c.Request.Entries, entriesMax)
+		return min(c.Request.Entries, retracedEntriesMax)
 	case calls.Delete:
 		return l.probe.Tracked()
 	case calls.Become:
@@ -45,7 +44,7 @@ func stores(call calls.Call) int {
 }
 
 // spend makes the call of a step, and returns its effort. It fails if the run needs more than raft can cause.
-func (l *life) spend(step join.Step) (effort int, err error) {
+func (l *retracedLife) spend(step Step) (effort int, err error) {
 	n, node := stores(step.Call), l.stretch.Node
 	if n > calls.EntriesMax {
 		return 0, fmt.Errorf("%w: %s stores %d entries at once, expected at most %d", frames.ErrTooLarge, node, n, calls.EntriesMax)

@@ -1,18 +1,16 @@
-// Package recording exports a run in raftscope's own format.
-package recording
+package export
 
 import (
 	"cmp"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/export"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/sm"
 )
 
-// Writer is the export.Writer of the format. Call Close, even after an error.
-type Writer struct {
+// RecordingWriter is the Writer of the format. Call Close, even after an error.
+type RecordingWriter struct {
 	Path string             // of a new file
 	Work save.Investigation // may be zero
 
@@ -23,8 +21,8 @@ type Writer struct {
 	one    [1]sm.Event
 }
 
-// Begin implements export.Writer.
-func (w *Writer) Begin(run export.Run) (err error) {
+// Begin implements Writer.
+func (w *RecordingWriter) Begin(run Run) (err error) {
 	if w.file, err = recorder.Create(w.Path, recorder.FileOptions{Header: run.Header, Copy: true}); err != nil {
 		return err
 	}
@@ -36,17 +34,17 @@ func (w *Writer) Begin(run export.Run) (err error) {
 	return w.file.WriteKinds(kinds)
 }
 
-// Event implements export.Writer.
-func (w *Writer) Event(e export.Event) error {
+// Event implements Writer.
+func (w *RecordingWriter) Event(e Event) error {
 	w.events, w.last, w.one[0] = w.events+1, e.Seq, *e.Event
 	return w.out.Take(w.one[:])
 }
 
-// Machine implements export.Writer. The events say everything.
-func (w *Writer) Machine(*export.Machine) error { return nil }
+// Machine implements Writer. The events say everything.
+func (w *RecordingWriter) Machine(*Machine) error { return nil }
 
-// End implements export.Writer.
-func (w *Writer) End(e export.Ending) (err error) {
+// End implements Writer.
+func (w *RecordingWriter) End(e Ending) (err error) {
 	if len(w.Work.Branches) > 0 {
 		err = w.Work.Attach(w.file)
 	}
@@ -55,7 +53,7 @@ func (w *Writer) End(e export.Ending) (err error) {
 }
 
 // Close closes the file, unless End has.
-func (w *Writer) Close() {
+func (w *RecordingWriter) Close() {
 	if w.file != nil {
 		w.file.CloseAs(recorder.Ending{})
 	}
