@@ -72,9 +72,9 @@ files() {
 }
 
 search() {
-  go test -vet=off ./internal/hunt/random -run '^TestMutants$' -v -timeout 0 -mutants 2
-  go test -vet=off ./internal/hunt/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
-  go test -vet=off ./internal/hunt/random -run '^TestYield$' -v -timeout 0 -first 5000 -seeds 32
+  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2
+  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
+  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 5000 -seeds 32
 }
 
 exports() {

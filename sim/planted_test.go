@@ -16,7 +16,7 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/tier"
 )

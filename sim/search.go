@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
-	"raftscope/internal/hunt/random"
 )
 
 // search runs random clusters with an app until one fails.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/planted/service"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
-	"raftscope/internal/hunt/random"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/tier"
 )

@@ -14,7 +14,7 @@ import (
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/planted/service"
 	"raftscope/internal/testing/tier"

@@ -14,7 +14,7 @@ import (
 
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
-	"raftscope/internal/script/logfile"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
@@ -30,7 +30,7 @@ heal; advance 12s
 crash vault-1; advance 3s
 restart vault-1; advance 4s
 transfer wait; advance 1s`)
-	paths, err := logfile.Save(t.Context(), t.TempDir(), run.View(), logfile.Options{
+	paths, err := scenario.SaveLogs(t.Context(), t.TempDir(), run.View(), scenario.LogOptions{
 		Start: time.Date(2026, 3, 1, 16, 39, 50, 0, time.FixedZone("", 2*3600)), Ahead: map[string]time.Duration{"vault-2": 1200 * time.Millisecond},
 	})
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"

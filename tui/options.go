@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/load"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/tui/internal/pane"
 )
 

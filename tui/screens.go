@@ -3,8 +3,8 @@ package tui
 import (
 	"context"
 
-	hunt "raftscope/internal/hunt/search"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/explore/random"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/tui/internal/course"
 	"raftscope/tui/internal/explore"
 	"raftscope/tui/internal/theme"
@@ -27,6 +27,6 @@ func NewCourseList(c *lesson.Course, p lesson.Progress, problem error, at int) *
 
 // WatchSearch shows a search for bugs until the user quits, done is closed or ctx ends. It uses the
 // theme and the terminal of the options.
-func WatchSearch(ctx context.Context, progress func() hunt.Progress, done <-chan struct{}, o Options) error {
+func WatchSearch(ctx context.Context, progress func() random.Progress, done <-chan struct{}, o Options) error {
 	return explore.Run(ctx, progress, done, explore.Options{Theme: o.Theme, ASCII: o.ASCII, In: o.In, Out: o.Out})
 }

@@ -7,7 +7,7 @@ import (
 
 	"raftscope"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/tui/internal/peek"

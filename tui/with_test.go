@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 )
 
 func TestWithRepeatsAndCompares(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 )
 
 func TestFirstScreenExplainsNoOpsOnce(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/source"
 )
 

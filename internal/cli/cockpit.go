@@ -21,7 +21,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/tui"

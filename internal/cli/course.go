@@ -17,7 +17,7 @@ import (
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 )
 
 // noLesson is the position in a course that stands for its list of lessons.

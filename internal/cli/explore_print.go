@@ -10,10 +10,9 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/explore"
+	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
-	"raftscope/internal/hunt/explore"
-	"raftscope/internal/hunt/random"
-	"raftscope/internal/hunt/search"
 	"raftscope/internal/source"
 )
 
@@ -48,9 +47,9 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		table.Add("KNOWN BUG", "CLUSTERS", "FIRST SEED", "COMMANDS")
 		for _, bug := range sum.Known {
 			commands := fmt.Sprint(bug.Commands)
-			if bug.Stage != search.Shrunk && bug.Commands < bug.Original {
+			if bug.Stage != random.Shrunk && bug.Commands < bug.Original {
 				commands += ", partly shrunk"
-			} else if bug.Stage != search.Shrunk {
+			} else if bug.Stage != random.Shrunk {
 				commands += ", not shrunk"
 			}
 			table.Add(bug.Name, fmt.Sprint(bug.Count), fmt.Sprint(bug.Seed), commands)
@@ -117,11 +116,11 @@ func foundWords(fresh, known int) string {
 	return words + ", " + human.Plural(known, "known bug")
 }
 
-func stageWords(stage search.Stage, original, commands int) string {
+func stageWords(stage random.Stage, original, commands int) string {
 	switch stage {
-	case search.Shrunk:
+	case random.Shrunk:
 		return fmt.Sprintf("shrunk from %d to %s", original, human.Plural(commands, "command"))
-	case search.Failed:
+	case random.Failed:
 		return human.Plural(commands, "command") + ", which did not show it a second time"
 	}
 	if commands < original {

@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/hunt/explore"
-	"raftscope/internal/hunt/search"
+	"raftscope/internal/explore"
+	"raftscope/internal/explore/random"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 )
@@ -120,26 +120,26 @@ func addNewBug(t *testing.T, dir string) {
 
 func TestExplorePrints(t *testing.T) {
 	class := knownbugs.Class{Rule: "log-matching", Place: "raft.go, appendEntries"}
-	p := search.Progress{Dir: "out", Seed: 5, Planned: 24 * time.Hour, Workers: make([]search.Task, 2), Speed: 200, Covered: 1500}
+	p := random.Progress{Dir: "out", Seed: 5, Planned: 24 * time.Hour, Workers: make([]random.Task, 2), Speed: 200, Covered: 1500}
 	var b strings.Builder
 	log := newSearchLog(&b, p)
 	for second := range 45 {
 		p.Real, p.Virtual = time.Duration(second)*time.Second, time.Duration(second)*200*time.Second
 		switch second {
 		case 3:
-			p.Found = []search.Found{{Name: "new", New: true, Classes: []knownbugs.Class{class}, Seed: 6, File: "out/new.txt", Stage: search.Running, Original: 40, Commands: 30}}
+			p.Found = []random.Found{{Name: "new", New: true, Classes: []knownbugs.Class{class}, Seed: 6, File: "out/new.txt", Stage: random.Running, Original: 40, Commands: 30}}
 		case 12:
-			p.Found[0].Stage, p.Found[0].Commands = search.Shrunk, 9
-			p.Found = append(p.Found, search.Found{Name: "torn-vote", Seed: 5, File: "out/known/torn-vote.txt", Stage: search.Waiting})
+			p.Found[0].Stage, p.Found[0].Commands = random.Shrunk, 9
+			p.Found = append(p.Found, random.Found{Name: "torn-vote", Seed: 5, File: "out/known/torn-vote.txt", Stage: random.Waiting})
 		}
 		log.update(p)
 	}
 	sum := explore.Summary{Dir: "out", Spec: explore.Spec{Seed: 5, Faults: []string{"disk", "net"}, From: []string{"/my data"}},
 		Virtual: 20*time.Hour + 200*time.Second, Seeds: 40, Clusters: 5000, Events: 1e7, Covered: 1500, Coverable: 6000,
 		Missing: []explore.Gap{{Shard: "2/3", Seed: 31, Seeds: 8}}}
-	for _, stage := range []search.Stage{search.Shrunk, search.Waiting, search.Failed} {
+	for _, stage := range []random.Stage{random.Shrunk, random.Waiting, random.Failed} {
 		bug := explore.Bug{Name: "torn-vote", Count: 12, Seed: 6, Classes: []explore.Class{{Class: class}}, File: "out/file.txt", Sentence: "n1 and n2 differ", Stage: stage, Original: 40, Commands: 9}
-		if stage == search.Failed {
+		if stage == random.Failed {
 			bug.Commands = bug.Original
 		}
 		sum.New, sum.Known = append(sum.New, bug), append(sum.Known, bug)

@@ -18,8 +18,8 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 )
 

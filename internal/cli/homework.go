@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 )
 

@@ -23,7 +23,7 @@ import (
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/sm/catalog"
 	"raftscope/tui"
 )

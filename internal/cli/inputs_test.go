@@ -21,7 +21,7 @@ import (
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/serverlog"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 )
 
 const (

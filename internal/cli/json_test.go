@@ -12,8 +12,8 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/rundiff"
+	"raftscope/internal/explore"
 	"raftscope/internal/export/ndjson"
-	"raftscope/internal/hunt/explore"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 )

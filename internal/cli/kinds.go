@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/sm/catalog"
 )
 

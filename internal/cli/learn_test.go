@@ -13,7 +13,7 @@ import (
 	"raftscope"
 	"raftscope/engine"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/script/logfile"
+	"raftscope/internal/scenario"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
@@ -38,7 +38,7 @@ func newLogs(s streams) *cobra.Command {
 // addServerLogs adds the flags that write what raft logged on each node, instead of printing the entries.
 func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 	var dir string
-	var opt logfile.Options
+	var opt scenario.LogOptions
 	flags, printEntries := c.Flags(), c.RunE
 	flags.StringVar(&dir, "server-logs", "", "write the lines that raft logged into `DIR`/NODE.log")
 	flags.StringVar(&opt.Level, "level", "", "the lowest `LEVEL` for --server-logs, like info")
@@ -61,7 +61,7 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 			return err
 		}
 		opt.From = r.from
-		paths, err := logfile.Save(c.Context(), dir, r.view, opt)
+		paths, err := scenario.SaveLogs(c.Context(), dir, r.view, opt)
 		for _, path := range paths {
 			fmt.Fprintln(s.out, human.Clean(path))
 		}

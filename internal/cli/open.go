@@ -14,8 +14,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
-	"raftscope/internal/script/share"
+	"raftscope/internal/scenario"
+	"raftscope/internal/scenario/lesson"
 )
 
 func newOpen(s streams) *cobra.Command {
@@ -36,7 +36,7 @@ func newOpen(s streams) *cobra.Command {
 			"logs show. It writes nothing there. Without a terminal, it prints the result.\n" +
 			"A recording, the recordings of your servers or a trace of dqlite open as with\n" +
 			"raftscope replay. Anything can be in a zip, tar or gzip file. - is standard input.\n\n" +
-			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
+			"LINE begins with " + scenario.SharePrefix + " and comes from raftscope share. It opens the sender's\n" +
 			"run, live, at the moment that was shared.",
 		Example: "  raftscope open election\n" +
 			"  raftscope open incident/\n" +

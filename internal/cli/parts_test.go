@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/hunt/random"
+	"raftscope/internal/explore/random"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"

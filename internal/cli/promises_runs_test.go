@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/script/share"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 )
@@ -60,7 +60,7 @@ func TestPromiseRunsRepeat(t *testing.T) {
 func TestPromiseShareLine(t *testing.T) {
 	needsReleasedRuns(t)
 	for _, release := range []string{thirdRelease, fourthRelease} {
-		story, err := share.Parse(strings.Fields(releasedText(t, release, "share-line.txt"))[2])
+		story, err := scenario.ParseShareLine(strings.Fields(releasedText(t, release, "share-line.txt"))[2])
 		if err != nil {
 			t.Fatalf("%s: %v", release, err)
 		}

@@ -23,7 +23,7 @@ import (
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )

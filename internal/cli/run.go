@@ -17,7 +17,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 )
 
 // verifyMax is the largest number of runs for --verify and --schedules.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/hunt/random"
+	"raftscope/internal/explore/random"
 	"raftscope/internal/testing/tier"
 )
 

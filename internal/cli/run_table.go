@@ -16,7 +16,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 )
 
 const (

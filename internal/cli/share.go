@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
-	"raftscope/internal/script/share"
+	"raftscope/internal/scenario"
 	"raftscope/recorder"
 )
 
@@ -58,7 +58,7 @@ const commandsShown = 40
 
 // shared returns the run of a shared line.
 func shared(line string, w io.Writer) (liveRun, error) {
-	story, err := share.Parse(line)
+	story, err := scenario.ParseShareLine(line)
 	if err != nil {
 		return liveRun{}, err
 	}
@@ -75,7 +75,7 @@ func shared(line string, w io.Writer) (liveRun, error) {
 const notSendersRun = "this is not what the sender saw: "
 
 // play is story.Play. It first prints the commands to w, because they come from somebody else and may take long.
-func play(ctx context.Context, story *share.Story, opt engine.SessionOptions, w io.Writer) (*engine.Session, error) {
+func play(ctx context.Context, story *scenario.Shared, opt engine.SessionOptions, w io.Writer) (*engine.Session, error) {
 	all := append([]string{story.Cluster.String()}, story.Commands()...)
 	fmt.Fprintln(w, "The line runs these commands:")
 	for _, text := range all[:min(len(all), commandsShown)] {
@@ -90,7 +90,7 @@ func play(ctx context.Context, story *share.Story, opt engine.SessionOptions, w 
 
 // recordLine runs a shared line, and saves it as a recording. Only a terminal gets its commands.
 func recordLine(ctx context.Context, line, to string, w io.Writer) error {
-	story, err := share.Parse(line)
+	story, err := scenario.ParseShareLine(line)
 	if err != nil {
 		return err
 	}

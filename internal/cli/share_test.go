@@ -9,7 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/debugger"
-	"raftscope/internal/script/share"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
 )
 
@@ -27,7 +27,7 @@ func TestShare(t *testing.T) {
 	if status != statusOK || errs != "" || !ok || strings.Count(out, "\n") != 1 {
 		t.Fatalf("status %d, output %q, errors %q", status, out, errs)
 	}
-	story, err := share.Parse(line)
+	story, err := scenario.ParseShareLine(line)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/explore/shrink"
 	"raftscope/internal/grammar"
-	"raftscope/internal/hunt/shrink"
 )
 
 // shrinkFlags are the flags of shrink.

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 )
 
 // The flags that change a scenario's cluster.

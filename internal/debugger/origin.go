@@ -10,7 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/script/share"
+	"raftscope/internal/scenario"
 	"raftscope/internal/source"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -104,7 +104,7 @@ func (o Origin) Share(ctx context.Context, at replay.View, noted ...notes.Note) 
 	if err != nil {
 		return "", err
 	}
-	line, err := share.Line(ctx, j, engine.SessionOptions{}, noted...)
+	line, err := scenario.ShareLine(ctx, j, engine.SessionOptions{}, noted...)
 	if why := o.Excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
 		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
 	}

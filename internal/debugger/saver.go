@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"

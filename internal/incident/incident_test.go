@@ -15,7 +15,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 )

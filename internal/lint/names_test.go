@@ -99,7 +99,7 @@ var (
 var notOfEvents = []string{
 	"internal/incident/serverlog/find_network.go", // the errors in servers' logs
 	"internal/incident/serverlog/message.go",
-	"internal/hunt/shrink/lab.go",    // why a process died
+	"internal/explore/shrink/lab.go", // why a process died
 	"tui/internal/pane/logs/told.go", // the pane's own words
 }
 

@@ -8,7 +8,7 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/incident/evidence"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/replay"
 	"raftscope/replay/rules"

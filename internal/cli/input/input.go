@@ -11,13 +11,13 @@ import (
 
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/dqlite"
+	"raftscope/internal/explore"
 	"raftscope/internal/export/ndjson"
 	"raftscope/internal/grammar"
-	"raftscope/internal/hunt/explore"
 	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/magic"
 	"raftscope/internal/incident/serverlog"
-	"raftscope/internal/script/share"
+	"raftscope/internal/scenario"
 )
 
 // Kind is what a path is.
@@ -59,7 +59,7 @@ func Of(path string) Kind {
 	switch info, err := os.Stat(path); {
 	case err != nil && shipped(path) != nil:
 		return Shipped
-	case err != nil && share.IsLine(path):
+	case err != nil && scenario.IsShareLine(path):
 		return ShareLine
 	case err != nil:
 		return Missing

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/hunt/explore"
-	"raftscope/internal/hunt/random"
-	"raftscope/internal/script/share"
+	"raftscope/internal/explore"
+	"raftscope/internal/explore/random"
+	"raftscope/internal/scenario"
 )
 
 // inSamples changes to a folder that has a path of each kind.
@@ -51,7 +51,7 @@ func inSamples(t *testing.T) {
 
 func TestKinds(t *testing.T) {
 	inSamples(t)
-	line := share.Prefix + "abc"
+	line := scenario.SharePrefix + "abc"
 	for want, paths := range map[Kind][]string{
 		Other:           {"typo", "empty.rsc", "long.rsc", "host", os.DevNull},
 		Archive:         {"a.zip"},
@@ -88,7 +88,7 @@ func TestResolve(t *testing.T) {
 	}{
 		{"story", nil, Scenario, "story"},
 		{"found", nil, ExploreFolder, "found"},
-		{share.Prefix + "abc def", nil, ShareLine, share.Prefix + "abcdef"},
+		{scenario.SharePrefix + "abc def", nil, ShareLine, scenario.SharePrefix + "abcdef"},
 		{"recorded", nil, ServerRecording, "recorded/n1"},
 		{"recorded", []Kind{Log}, Log, "recorded/n1.log"},
 		{"both", nil, Database, "both/raft.db"},

@@ -15,7 +15,7 @@ import (
 	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/store"
-	"raftscope/internal/script/share"
+	"raftscope/internal/scenario"
 )
 
 // Resolver finds the files that the arguments of one command stand for. It searches folders, and makes temporary copies of archives,
@@ -62,7 +62,7 @@ func NameOf(arg string) string {
 }
 
 // IsLine reports whether an argument is a shared line, and not the name of a file.
-func IsLine(arg string) bool { return share.IsLine(arg) && !exists(arg) }
+func IsLine(arg string) bool { return scenario.IsShareLine(arg) && !exists(arg) }
 
 func exists(path string) bool {
 	_, err := os.Lstat(path)

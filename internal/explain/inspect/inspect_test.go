@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"

@@ -9,7 +9,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/source"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"

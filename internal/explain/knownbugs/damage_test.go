@@ -12,7 +12,7 @@ import (
 	"raftscope"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 )

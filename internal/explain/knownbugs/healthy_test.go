@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 )
 
 // Raft as released breaks HealthyRule in none of these runs. To see a flaw, a case judges its result as that of another request.

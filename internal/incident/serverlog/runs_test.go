@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/script/logfile"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
@@ -23,9 +23,9 @@ func TestMain(m *testing.M) {
 }
 
 // storyOf writes the logs of a run and reads them.
-func storyOf(t *testing.T, run *replay.Timeline, opt logfile.Options) *Story {
+func storyOf(t *testing.T, run *replay.Timeline, opt scenario.LogOptions) *Story {
 	t.Helper()
-	paths, err := logfile.Save(t.Context(), t.TempDir(), run.View(), opt)
+	paths, err := scenario.SaveLogs(t.Context(), t.TempDir(), run.View(), opt)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,14 +67,14 @@ func TestScenarios(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			run := scenariotest.Run(t, name)
-			s := storyOf(t, run, logfile.Options{Level: "INFO"})
+			s := storyOf(t, run, scenario.LogOptions{Level: "INFO"})
 			if got := s.Findings[0].Topic; got != first {
 				t.Errorf("the first finding is %s, expected %s", got, first)
 			}
 			checkStory(t, s)
-			checkStory(t, storyOf(t, run, logfile.Options{Level: "WARN"}))
+			checkStory(t, storyOf(t, run, scenario.LogOptions{Level: "WARN"}))
 			golden.Same(t, "testdata/runs/"+name+".golden", textOf(t, s))
-			if got, want := topics(storyOf(t, run, logfile.Options{Level: "INFO", JSON: true})), topics(s); !reflect.DeepEqual(got, want) {
+			if got, want := topics(storyOf(t, run, scenario.LogOptions{Level: "INFO", JSON: true})), topics(s); !reflect.DeepEqual(got, want) {
 				t.Errorf("JSON gives %q, text gives %q", got, want)
 			}
 		})
@@ -96,7 +96,7 @@ func TestClocks(t *testing.T) {
 		"skewed":     {"n2": 41300 * time.Millisecond, "n3": -7 * time.Second},
 		"time zones": {"n3": -8 * time.Hour},
 	} {
-		s := storyOf(t, run, logfile.Options{Ahead: ahead})
+		s := storyOf(t, run, scenario.LogOptions{Ahead: ahead})
 		for _, v := range s.Servers {
 			c := v.Clock
 			if want := ahead[v.Name] - ahead[c.Reference]; !c.Decided() || (c.Offset-want).Abs() > 5*time.Millisecond {
@@ -108,7 +108,7 @@ func TestClocks(t *testing.T) {
 
 // TestQuietClocks: a healthy cluster logs nothing that ties its clocks together.
 func TestQuietClocks(t *testing.T) {
-	s := storyOf(t, scenariotest.Run(t, "replicated-write"), logfile.Options{Level: "INFO", Ahead: map[string]time.Duration{"n1": 3 * time.Hour}})
+	s := storyOf(t, scenariotest.Run(t, "replicated-write"), scenario.LogOptions{Level: "INFO", Ahead: map[string]time.Duration{"n1": 3 * time.Hour}})
 	for _, v := range s.Servers {
 		if v.Clock != (Clock{}) {
 			t.Errorf("%s has %+v, expected an undecided clock", v.Name, v.Clock)

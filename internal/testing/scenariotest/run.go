@@ -9,7 +9,7 @@ import (
 
 	"raftscope"
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/scenario"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 )

@@ -14,20 +14,20 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/hunt/search"
+	"raftscope/internal/explore/random"
 	"raftscope/internal/testing/golden"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
 
 // recorded returns a moment of a real search, while it shrinks a scenario.
-func recorded(t testing.TB) *search.Progress {
+func recorded(t testing.TB) *random.Progress {
 	t.Helper()
 	data, err := os.ReadFile("testdata/progress.json")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := new(search.Progress)
+	p := new(random.Progress)
 	if err := json.Unmarshal(data, p); err != nil {
 		t.Fatal(err)
 	}
@@ -35,8 +35,8 @@ func recorded(t testing.TB) *search.Progress {
 }
 
 // watch returns the screen of a search. A test can change *p, and poll again.
-func watch(p *search.Progress, opt Options, w, h int) *model {
-	m := newModel(func() search.Progress { return *p }, opt)
+func watch(p *random.Progress, opt Options, w, h int) *model {
+	m := newModel(func() random.Progress { return *p }, opt)
 	m.Init()
 	m.Update(tea.WindowSizeMsg{Width: w, Height: h})
 	return m
@@ -57,10 +57,10 @@ func (m *model) text() string {
 
 func TestScreens(t *testing.T) {
 	p := recorded(t)
-	begun := &search.Progress{Dir: p.Dir, Seed: p.Seed, Coverable: p.Coverable, Workers: []search.Task{search.Exploring}}
+	begun := &random.Progress{Dir: p.Dir, Seed: p.Seed, Coverable: p.Coverable, Workers: []random.Task{random.Exploring}}
 	fresh := recorded(t) // as if nobody knew the first bug, and the search had been stopped while it shrank
 	f := &fresh.Found[0]
-	f.Name, f.File, f.New, f.Stage, f.Classes[0].Findings = "new-example", "found/new-example.txt", true, search.Waiting, nil
+	f.Name, f.File, f.New, f.Stage, f.Classes[0].Findings = "new-example", "found/new-example.txt", true, random.Waiting, nil
 	for name, m := range map[string]*model{
 		"new":      watch(fresh, Options{}, 80, 24).press("up"),
 		"80x24":    watch(p, Options{}, 80, 24),
@@ -76,7 +76,7 @@ func TestScreens(t *testing.T) {
 }
 
 func TestSelection(t *testing.T) {
-	p := &search.Progress{Found: []search.Found{{Name: "b"}, {Name: "c"}, {Name: "d", Stage: search.Running}}}
+	p := &random.Progress{Found: []random.Found{{Name: "b"}, {Name: "c"}, {Name: "d", Stage: random.Running}}}
 	m := watch(p, Options{}, 80, 24)
 	expect := func(name, why string) {
 		t.Helper()
@@ -85,14 +85,14 @@ func TestSelection(t *testing.T) {
 		}
 	}
 	expect("d", "it shrinks")
-	p.Found[0].Stage = search.Running
+	p.Found[0].Stage = random.Running
 	expect("d", "it still shrinks")
-	p.Found[0].Stage, p.Found[2].Stage = search.Shrunk, search.Shrunk
+	p.Found[0].Stage, p.Found[2].Stage = random.Shrunk, random.Shrunk
 	expect("d", "you want to read the result")
-	p.Found = slices.Insert(p.Found, 0, search.Found{Name: "n", New: true})
+	p.Found = slices.Insert(p.Found, 0, random.Found{Name: "n", New: true})
 	expect("n", "it is new")
 	m.press("down", "down")
-	p.Found = slices.Insert(p.Found, 0, search.Found{Name: "m", New: true, Stage: search.Running})
+	p.Found = slices.Insert(p.Found, 0, random.Found{Name: "m", New: true, Stage: random.Running})
 	expect("c", "you chose it")
 	m.press("esc")
 	expect("m", "you follow again")
@@ -103,7 +103,7 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 	for i := range 100 {
 		fmt.Fprintf(&scenario, "# not this\nadvance %dms\n", i)
 	}
-	m := watch(&search.Progress{Found: []search.Found{{Name: "long", Scenario: scenario.String()}}}, Options{}, 80, 24)
+	m := watch(&random.Progress{Found: []random.Found{{Name: "long", Scenario: scenario.String()}}}, Options{}, 80, 24)
 	first := m.text()
 	all := first
 	for range m.parts - 1 {
@@ -121,9 +121,9 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 
 func TestAColumnIsAsWideAsItsTitle(t *testing.T) {
 	titles := regexp.MustCompile(`(?m)^ +name( \(1–6 of 19\))?  +clusters  +commands(  +scenario)?(  +what goes wrong)? *$`)
-	for _, found := range [][]search.Found{{{Name: "x"}}, slices.Repeat([]search.Found{{Name: "torn-vote", File: "a.txt"}}, 19)} {
+	for _, found := range [][]random.Found{{{Name: "x"}}, slices.Repeat([]random.Found{{Name: "torn-vote", File: "a.txt"}}, 19)} {
 		for w := widthMin; w < 100; w++ {
-			if text := watch(&search.Progress{Found: found}, Options{}, w, 24).text(); !titles.MatchString(text) {
+			if text := watch(&random.Progress{Found: found}, Options{}, w, 24).text(); !titles.MatchString(text) {
 				t.Fatalf("in %d columns:\n%s", w, text)
 			}
 		}
@@ -131,8 +131,8 @@ func TestAColumnIsAsWideAsItsTitle(t *testing.T) {
 }
 
 func TestGrowth(t *testing.T) {
-	points := []search.Point{{Virtual: time.Minute, Covered: 100}, {Virtual: 30 * time.Minute, Covered: 150}, {Virtual: 40 * time.Minute, Covered: 150}}
-	for want, p := range map[string]search.Progress{
+	points := []random.Point{{Virtual: time.Minute, Covered: 100}, {Virtual: 30 * time.Minute, Covered: 150}, {Virtual: 40 * time.Minute, Covered: 150}}
+	for want, p := range map[string]random.Progress{
 		"still growing":                    {Virtual: 32 * time.Minute, Covered: 150, Growth: points[:2]},
 		"no growth for 1 h 30 min virtual": {Virtual: 2 * time.Hour, Covered: 150, Growth: points},
 	} {
@@ -147,7 +147,7 @@ func TestHostileTextsAtAllSizes(t *testing.T) {
 	bad := "\x1b[2J\u202e\a\xff世界" + strings.Repeat("x", 1000)
 	p := recorded(t)
 	p.Dir, p.Shard, p.Coverage[0].Fault, p.Coverage[1].Covered = bad, bad, bad, 1<<40
-	p.Found = slices.Insert(p.Found, 0, search.Found{Name: bad, New: true, Sentence: bad, File: bad, Scenario: bad + "\n" + bad, Stage: search.Running, Original: 1, Commands: 9})
+	p.Found = slices.Insert(p.Found, 0, random.Found{Name: bad, New: true, Sentence: bad, File: bad, Scenario: bad + "\n" + bad, Stage: random.Running, Original: 1, Commands: 9})
 	for _, w := range []int{0, 1, 59, 60, 79, 118, 119, 190, 400} {
 		for _, h := range []int{0, 1, 15, 16, 17, 29, 30, 33, 100} {
 			m := watch(p, Options{Theme: theme.None, ASCII: w%2 == 0}, w, h)
@@ -171,7 +171,7 @@ func TestRunEnds(t *testing.T) {
 		} else {
 			go io.WriteString(keyboard, typed)
 		}
-		if err := Run(t.Context(), func() search.Progress { return search.Progress{} }, done, Options{In: in, Out: io.Discard}); err != nil {
+		if err := Run(t.Context(), func() random.Progress { return random.Progress{} }, done, Options{In: in, Out: io.Discard}); err != nil {
 			t.Errorf("after %q: %v", typed, err)
 		}
 		keyboard.Close()

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/hunt/search"
+	"raftscope/internal/explore/random"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -58,14 +58,14 @@ func (m *model) draw(c grid.Canvas) {
 }
 
 // drawHeader says which search this is, and what its jobs do.
-func drawHeader(c grid.Canvas, p search.Progress) {
+func drawHeader(c grid.Canvas, p random.Progress) {
 	w, _ := c.Size()
 	var exploring, shrinking int
 	for _, job := range p.Workers {
 		switch job {
-		case search.Exploring:
+		case random.Exploring:
 			exploring++
-		case search.Shrinking:
+		case random.Shrinking:
 			shrinking++
 		}
 	}
@@ -85,7 +85,7 @@ func drawHeader(c grid.Canvas, p search.Progress) {
 }
 
 // drawTime shows how much virtual time is explored, and how fast that goes.
-func drawTime(c grid.Canvas, p search.Progress) {
+func drawTime(c grid.Canvas, p random.Progress) {
 	w, _ := c.Size()
 	x := c.Text(1, 0, theme.Strong, human.Span(p.Virtual))
 	if p.Planned > 0 {

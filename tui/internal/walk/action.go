@@ -2,7 +2,7 @@ package walk
 
 import (
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/sm"
 	"raftscope/tui/internal/peek"
 )

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"

@@ -10,7 +10,7 @@ import (
 	"sort"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/sm"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/script/lesson"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 )
 

@@ -16,7 +16,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
-	"raftscope/internal/script/logfile"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -97,9 +97,9 @@ func randomRun(t *testing.T, seed uint64) replay.View {
 }
 
 // readLogs writes the logs of a run, and reads them.
-func readLogs(t *testing.T, run replay.View, opt logfile.Options) *serverlog.Story {
+func readLogs(t *testing.T, run replay.View, opt scenario.LogOptions) *serverlog.Story {
 	opt.Start = began
-	paths, err := logfile.Save(t.Context(), t.TempDir(), run, opt)
+	paths, err := scenario.SaveLogs(t.Context(), t.TempDir(), run, opt)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -198,7 +198,7 @@ func TestLogsTellTheTruth(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	forms := []logfile.Options{{Level: "INFO"}, {Level: "INFO", JSON: true}, {Level: "DEBUG"}, {Level: "DEBUG", JSON: true}}
+	forms := []scenario.LogOptions{{Level: "INFO"}, {Level: "INFO", JSON: true}, {Level: "DEBUG"}, {Level: "DEBUG", JSON: true}}
 	roles, clocks := make([]roleTally, len(forms)), map[string]*clockTally{"INFO": {}, "DEBUG": {}}
 	missing := []serverlog.Kind{serverlog.SteppedDown, serverlog.Transferring, serverlog.Reconfigured, serverlog.RefusedVote,
 		serverlog.ElectionTimeout, serverlog.SnapshotTaken, serverlog.InstalledSnapshot}

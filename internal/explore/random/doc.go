@@ -1,0 +1,22 @@
+// Package random tries clusters with random options, clients and faults, and reports what breaks.
+//
+// A seed stands for a fixed amount of virtual time, which Run spends on many short trials. Each
+// trial has its own cluster in its own process. It injects a few faults, heals them, and waits until
+// the nodes agree again. Package finding then says what broke, and why.
+//
+// A trial only uses commands of the scenario language, and writes them as a person would. So its
+// commands are a scenario that is easy to shrink.
+//
+// Each trial uses only a few of all actions. This is swarm testing (Groce and others, ISSTA 2012):
+// a fault that often triggers a known bug is missing in most trials, so it cannot hide other bugs.
+// Some actions stage rare work, and others set traps for it: see occasion. Chores mix an operator's
+// requests into any trial: see Family.
+// Trials do not learn from each other, so any split of the seeds gives the same result. TestMutants
+// measures how soon they find a bug.
+//
+// To add a fault, add an action to a family. Each family has a file, and Families lists them.
+//
+// It also describes how far a search for bugs has come, as plain data.
+//
+// Package internal/explore runs the search. The screen and the lines for a log show these types.
+package random

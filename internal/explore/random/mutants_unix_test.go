@@ -1,0 +1,195 @@
+//go:build unix
+
+package random
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/grammar"
+	"raftscope/internal/scenario"
+	"raftscope/internal/testing/mutant"
+)
+
+var (
+	mutants = flag.String("mutants", "", "measure the search on these mutants of raft: names, or numbers of sets, with commas between them")
+	budget  = flag.Duration("budget", time.Minute, "the CPU time of each search for a mutant")
+	inChild = flag.Bool("until-new", false, "search from the seed -first until something is new")
+)
+
+const (
+	setSize      = 40
+	seedsApart   = 200 // more than one search takes
+	memoryMaxKiB = 3 << 20
+)
+
+// TestMutants is the measure of the search. It builds this test with a changed copy of raft, and prints the CPU seconds until
+// the first violation that no known bug explains:
+//
+//	go test ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2,old-term
+func TestMutants(t *testing.T) {
+	if *inChild {
+		fmt.Println(untilNew(t))
+		return
+	}
+	if *mutants == "" {
+		t.Skip("needs -mutants")
+	}
+	names, labels, dir := mutantsNamed(t, *mutants), survivors(t), t.TempDir()
+	modfile, err := mutant.Module(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	program := filepath.Join(dir, "search")
+	if out, err := exec.Command("go", "test", "-c", "-vet=off", modfile, "-o", program).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	for _, name := range names {
+		for i := range uint64(max(1, *yieldSeeds)) {
+			fmt.Printf("%-30s %-8s %s\n", name, labels[name], searchFor(program, name, *yieldFirst+i*seedsApart))
+		}
+	}
+}
+
+// mutantsNamed replaces the number of each set with its mutants.
+func mutantsNamed(t *testing.T, list string) (names []string) {
+	all, err := mutant.Mechanical()
+	if err != nil {
+		t.Fatal(err)
+	}
+	sets := slices.Collect(slices.Chunk(all, setSize))
+	for _, c := range mutant.Classic() {
+		all = append(all, c.Name)
+	}
+	for word := range strings.SplitSeq(list, ",") {
+		if n, _ := strconv.Atoi(word); n >= 1 && n <= len(sets) {
+			names = append(names, sets[n-1]...)
+		} else if slices.Contains(all, word) {
+			names = append(names, word)
+		} else {
+			t.Fatalf("%q is neither a mutant nor a set from 1 to %d", word, len(sets))
+		}
+	}
+	return names
+}
+
+// survivors returns the label of each mutant that has survived a search.
+func survivors(t *testing.T) map[string]string {
+	text, err := os.ReadFile("testdata/survivors.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	labels := map[string]string{}
+	for line := range strings.Lines(string(text)) {
+		if words := strings.Fields(line); len(words) > 2 && words[0] != "#" {
+			labels[words[0]] = words[1]
+		}
+	}
+	return labels
+}
+
+// The labels are only true while the sets stay the same.
+func TestSurvivorsAreInTheSets(t *testing.T) {
+	drawn := mutantsNamed(t, "1,2")
+	for name, label := range survivors(t) {
+		if !slices.Contains(drawn, name) || label != "harmless" && label != "harmful" {
+			t.Errorf("got %s %s, expected a mutant of the first two sets that is harmless or harmful", name, label)
+		}
+	}
+}
+
+// searchFor runs untilNew in a process of its own. A mutant may spin or fill the memory, so that process and its clusters get limits.
+// A cluster that reaches the limit of CPU time has used up the budget, so its death does not count.
+func searchFor(program, name string, seed uint64) string {
+	limited := fmt.Sprintf(`ulimit -t %.0f; ulimit -d %d; exec "$@"`, budget.Seconds()+1, memoryMaxKiB)
+	search := exec.Command("sh", "-c", limited, "sh", program, "-test.run=^TestMutants$", "-until-new",
+		fmt.Sprint("-first=", seed), fmt.Sprint("-budget=", *budget), "-keep="+*yieldKeep)
+	search.Env = append(os.Environ(), mutant.Env+"="+name)
+	out, err := search.CombinedOutput()
+	if err != nil {
+		return fmt.Sprintf("survives, because the search fails: %v\n%s", err, out)
+	}
+	result, _, _ := strings.Cut(string(out), "\n")
+	return result
+}
+
+// untilNew returns one line about a search.
+func untilNew(t *testing.T) string {
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	name, tally := os.Getenv(mutant.Env), newTally(t)
+	result, trials, changed := "survives", 0, 0
+	var known []Trial // with known bugs, and a changed condition
+	for seed := *yieldFirst; ctx.Err() == nil; seed++ {
+		err := Run(ctx, seed, SeedLength, Options{}, func(r Trial) {
+			printTrial(t, seed, r, Options{})
+			before := changed
+			trials, changed = trials+1, tally()
+			switch i := slices.IndexFunc(r.Found, func(d knownbugs.Diagnosis) bool { return d.Class.New() }); {
+			case processorTime() >= *budget:
+				stop()
+			case i >= 0:
+				result = r.Found[i].Class.String()
+				keep(t, fmt.Sprintf("%s-%d-%s", name, *yieldFirst, result), "# "+r.Found[i].Violation.String()+"\n"+r.Scenario)
+				stop()
+			case len(r.Found) > 0 && changed > before:
+				known = append(known, r)
+			}
+		})
+		if err != nil && ctx.Err() == nil {
+			t.Fatal(err)
+		}
+	}
+	line := fmt.Sprintf("seed %d %5.1f s %4d trials %4d changed  %s", *yieldFirst, processorTime().Seconds(), trials, changed, result)
+	if bugs := onlyWithMutant(t, name, known); len(bugs) > 0 {
+		line += fmt.Sprint("; only with the mutant: ", bugs)
+	}
+	return line
+}
+
+// newTally returns a function that counts the trials in which a mechanical mutant has changed its condition's value.
+func newTally(t *testing.T) func() int {
+	path := filepath.Join(t.TempDir(), "tally")
+	if err := os.WriteFile(path, nil, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv(mutant.TallyEnv, path)
+	return func() int {
+		info, err := os.Stat(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return int(info.Size())
+	}
+}
+
+// onlyWithMutant repeats trials on unchanged raft, and counts the known bugs that are gone then. Such a bug may have taken
+// the mutant's blame. Or the mutant has only changed the timing, so read the scenario.
+func onlyWithMutant(t *testing.T, name string, trials []Trial) map[string]int {
+	t.Setenv(mutant.Env, "")
+	bugs := map[string]int{}
+	for _, r := range trials {
+		file, err := grammar.ParseFile(name, strings.NewReader(r.Scenario))
+		if err != nil {
+			t.Fatal(err)
+		}
+		first := r.Found[0]
+		v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{Whole: true})
+		if err != nil || !slices.Contains(classes(knownbugs.Diagnose(v.Kept.View())), first.Class.String()) {
+			bugs[first.Class.Findings[0]]++
+			keep(t, name+"-"+first.Class.String(), "# "+first.Violation.String()+"\n"+r.Scenario)
+		}
+	}
+	return bugs
+}

@@ -1,0 +1,172 @@
+package random
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/grammar"
+	"raftscope/internal/scenario"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+)
+
+// trial is the life of one cluster. Only one goroutine may use it.
+type trial struct {
+	ctx     context.Context
+	opt     *Options
+	rnd     *rand.Rand
+	actions []*action      // the few that this trial uses
+	chores  []func(*trial) // none in half of the trials, and with an app
+	cluster grammar.Cluster
+	nodes   []string
+	session *engine.Session
+
+	script   []grammar.Command // repeats the trial so far
+	undo     []func()          // see later
+	upgraded []string          // nodes that run App.New instead of App.Old
+	target   string            // the last victim
+	aimed    bool              // the next victim must be target
+	looping  bool              // see loopBreak
+	lingers  bool              // it looks for leaks at its end
+	drawn    string            // the app's last command
+	writes   int               // so far, without those of background clients
+	down     time.Duration     // spent in long outages, or in linger
+	err      error             // why the trial has ended: errDamaged, or an error of the session
+}
+
+// errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.
+var errDamaged = errors.New("a rule is broken")
+
+// loopBreak stops a command when a node installs snapshots or refuses entries in a loop. That makes thousands of
+// events per virtual second, so the trial then heals at once. A breakpoint does not change the run, and the
+// script does not need it.
+const loopBreak = "break count install DONE >= 15 or count append-follower REJECTED >= 200 once"
+
+func newTrial(ctx context.Context, opt *Options, families []Family, rnd *rand.Rand) *trial {
+	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actionsOf(families))}
+	if opt.app == nil && t.chance(2) {
+		t.chores = choresOf(families)
+	}
+	t.cluster = clusterOf(rnd, opt, t.actions)
+	t.cluster.Start = t.starter() == nil && len(opt.first) == 0
+	t.nodes = t.cluster.NodeNames()
+	return t
+}
+
+// starter returns the action that starts the nodes, or nil if they start by themselves.
+func (t *trial) starter() *action {
+	if i := slices.IndexFunc(t.actions, func(a *action) bool { return a.start != nil }); i >= 0 {
+		return t.actions[i]
+	}
+	return nil
+}
+
+// run plays the trial. It fails if ctx ends, or if this computer cannot run the cluster.
+func (t *trial) run() (Trial, error) {
+	session, err := engine.Start(t.cluster, engine.SessionOptions{Reads: t.opt.From, Whole: true})
+	if err != nil {
+		return Trial{}, err
+	}
+	t.session, t.script = session, []grammar.Command{t.cluster}
+	t.err = session.Do(grammar.Recorded(loopBreak))
+	t.play()
+	closed := session.Close()
+	switch {
+	case t.ctx.Err() != nil:
+		return Trial{}, t.ctx.Err()
+	case errors.Is(t.err, engine.ErrHost), errors.Is(t.err, errCommand):
+		return Trial{}, t.err
+	}
+	return t.result(), closed
+}
+
+func (t *trial) result() Trial {
+	v := t.view()
+	r := Trial{Virtual: t.now() - t.down, Events: v.Events(), Coverage: coverageOf(v), Found: knownbugs.Diagnose(v)}
+	if t.opt.Runs {
+		r.Run = v.Timeline()
+	}
+	follows := t.opt.app != nil && slices.ContainsFunc(r.Found, func(d knownbugs.Diagnosis) bool { return IsDamage(d.Class.Rule) })
+	if t.err != nil && !errors.Is(t.err, errDamaged) && !follows {
+		r.Found = append(r.Found, scenario.Death(t.session, t.err))
+	}
+	if len(r.Found) > 0 || t.opt.Scenarios {
+		r.Scenario = t.scenario()
+	}
+	return r
+}
+
+// scenario returns the script as text. It expects its violations.
+func (t *trial) scenario() string {
+	return grammar.TypedLines(slices.Concat(t.script, scenario.Expectations(t.view())))
+}
+
+// now returns the virtual time.
+func (t *trial) now() time.Duration { return time.Duration(t.session.Status().At) }
+
+func (t *trial) view() replay.View { return t.session.Timeline().View() }
+
+// do runs a command, and reports whether it succeeded. A command may be refused or time out: the
+// script then gets only the effect that it had. After the trial has ended, do does nothing.
+func (t *trial) do(format string, args ...any) bool {
+	if t.err != nil {
+		return false
+	}
+	line := fmt.Sprintf(format, args...)
+	cmd := grammar.Recorded(line)
+	if cmd == nil {
+		panic(fmt.Sprintf("random: %q is no command", line))
+	}
+	began := t.now()
+	var err error
+	if grammar.Waits(cmd) {
+		err = t.session.DoContext(t.ctx, cmd)
+	} else {
+		err = t.session.DoUntil(cmd, engine.Moment{At: sm.Time(began + answer)})
+	}
+	if stop := t.session.Stop(); err == nil && stop != nil && stop.Break != 0 {
+		t.looping, err = true, engine.ErrInterrupted
+	}
+	_, failed := errors.AsType[*engine.CommandError](err)
+	if t.ctx.Err() != nil || !failed && !errors.Is(err, engine.ErrInterrupted) {
+		t.script, t.err = append(t.script, cmd), cmp.Or(t.ctx.Err(), err)
+	} else if took := t.now() - began; took > 0 {
+		t.script = append(t.script, scenario.Unfinished(cmd, took)...)
+	}
+	if t.err == nil && slices.ContainsFunc(t.view().BrokenRules(), isDamage) {
+		t.err = errDamaged
+	}
+	return err == nil
+}
+
+// on runs a command about a node, which is the first argument of the format. It does nothing if
+// the node is "".
+func (t *trial) on(node, format string, args ...any) bool {
+	return node != "" && t.do(format, append([]any{node}, args...)...)
+}
+
+// until waits for a condition, and reports whether it holds. If it holds already, the script gets
+// no command.
+func (t *trial) until(timeout time.Duration, format string, args ...any) bool {
+	line := fmt.Sprintf("run until %s timeout=%s", fmt.Sprintf(format, args...), grammar.FormatDuration(timeout))
+	if run, ok := grammar.Recorded(line).(grammar.RunUntil); ok && t.view().Holds(run.Cond) {
+		return t.err == nil
+	}
+	return t.do("%s", line)
+}
+
+// IsDamage reports whether breaking a rule ends a trial. Two rules only show that raft's memory and its
+// disk disagree. What follows from that is the interesting part.
+func IsDamage(rule string) bool {
+	return rule != rules.CachedLastEntry && rule != rules.StoredConfiguration
+}
+
+func isDamage(v rules.Violation) bool { return IsDamage(v.Rule) }

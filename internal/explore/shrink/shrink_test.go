@@ -1,0 +1,177 @@
+package shrink
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/grammar"
+	"raftscope/internal/scenario"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
+	"raftscope/replay/rules"
+)
+
+var findings = repo.Root + "/testdata/scenarios/findings/"
+
+func read(t *testing.T, path string) string {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+func parse(t *testing.T, name, text string) *grammar.File {
+	t.Helper()
+	file, err := grammar.ParseFile(name, strings.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+// runsAlone fails the test unless "raftscope run" would exit with status 0, and the run shows the result's class.
+func runsAlone(t *testing.T, name string, r Result) {
+	t.Helper()
+	file := parse(t, name, r.Scenario)
+	if v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{}); err != nil || !v.OK() || v.Broken == 0 && v.History.OK() {
+		t.Errorf("the result does not run on its own: %v, %+v\n%s", err, v, r.Scenario)
+	}
+	if n, err := Count(t.Context(), file, r.Diagnosis.Class); n != r.After || err != nil {
+		t.Errorf("the result has %d commands (%v), but says %d", n, err, r.After)
+	}
+}
+
+func TestShrink(t *testing.T) {
+	tier.FullOnly(t)
+	var sizes []int
+	r, err := Shrink(t.Context(), read(t, "testdata/noisy.txt"), knownbugs.Class{}, Options{
+		Budget:   DefaultBudget / 12,
+		Progress: func(s Step) { sizes = append(sizes, s.Commands) },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	golden.Same(t, "testdata/noisy.golden", r.Scenario)
+	runsAlone(t, "result", r)
+	if slices.Reverse(sizes); !slices.IsSorted(sizes) || sizes[0] != r.After || r.Before != 34 {
+		t.Errorf("from %d to %d commands, but progress was %v, newest first", r.Before, r.After, sizes)
+	}
+	bundled, err := Count(t.Context(), parse(t, "bundled", read(t, findings+"wrong-commit.txt")), r.Diagnosis.Class)
+	if err != nil || bundled != 16 || r.After > bundled {
+		t.Errorf("%d commands, and %d in the bundled scenario (%v)", r.After, bundled, err)
+	}
+}
+
+// The scenario breaks stored-configuration long before election-safety.
+func TestKeepsTheClass(t *testing.T) {
+	text := read(t, findings+"phantom-configuration.txt")
+	v, err := scenario.Run(t.Context(), parse(t, "split", text), io.Discard, scenario.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := knownbugs.Diagnose(v.Kept.View())
+	class := all[slices.IndexFunc(all, func(d knownbugs.Diagnosis) bool { return d.Class.Rule == rules.ElectionSafety })].Class
+	r, err := Shrink(t.Context(), text, class, Options{Budget: DefaultBudget / 100})
+	if err != nil || !r.Diagnosis.Class.Equal(class) || r.After >= r.Before {
+		t.Fatalf("got %s with %d of %d commands (%v), want %s", r.Diagnosis.Class, r.After, r.Before, err, class)
+	}
+	runsAlone(t, "result", r)
+}
+
+// A stale read breaks none of the rules, so only its own expectation lets the result end with status 0.
+func TestExpectsAStaleRead(t *testing.T) {
+	r, err := Shrink(t.Context(), read(t, findings+"late-answer.txt"), knownbugs.Class{}, Options{Budget: DefaultBudget / 100})
+	if err != nil || r.Diagnosis.Class.Rule != knownbugs.HistoryRule || !strings.HasSuffix(r.Scenario, "\nexpect violation linearizability\n") {
+		t.Fatalf("got %s (%v):\n%s", r.Diagnosis.Class, err, r.Scenario)
+	}
+	runsAlone(t, "result", r)
+}
+
+func TestCommentsFollowTheCommands(t *testing.T) {
+	r, err := Shrink(t.Context(), `cluster SnapshotInterval=500ms SnapshotThreshold=2
+run until leader
+write n2 set y 1 wait
+snapshot n2 wait
+write n2 set x 1 x5 wait
+advance 2s
+hold disk n2
+write n2 set x 2
+run until violation write-commits timeout=1m
+`, knownbugs.Class{}, Options{Budget: 1})
+	text := strings.ReplaceAll(r.Scenario, "\n# ", " ")
+	for _, want := range []string{"n2 takes a snapshot.", "Raft takes snapshots on its own.", "disk hangs. Clients write to"} {
+		if !strings.Contains(text, want) || strings.Contains(text, "n1 takes a snapshot") {
+			t.Errorf("got %v, want %q in\n%s", err, want, r.Scenario)
+		}
+	}
+}
+
+func TestInterrupted(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var sizes []int
+	r, err := Shrink(ctx, read(t, findings+"stuck-follower.txt"), knownbugs.Class{}, Options{Progress: func(s Step) {
+		if sizes = append(sizes, s.Commands); len(sizes) == 2 {
+			cancel()
+		}
+	}})
+	if !errors.Is(err, context.Canceled) || len(sizes) != 2 || r.After != sizes[1] {
+		t.Fatalf("got %d commands and %v after the versions %v, want the second one", r.After, err, sizes)
+	}
+	runsAlone(t, "result", r)
+}
+
+func TestNothingToShrink(t *testing.T) {
+	other := knownbugs.Class{Rule: rules.OneVote}
+	for _, c := range []struct {
+		text  string
+		class knownbugs.Class
+		want  string
+	}{
+		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", knownbugs.Class{},
+			"nothing to shrink: scenario shows no bug in raft. To see what breaks its rules, run it"},
+		{"run until leader", knownbugs.Class{}, "nothing to shrink: scenario breaks no rule"},
+		{"write leader set x 1", knownbugs.Class{}, "nothing to shrink: scenario breaks no rule. Line 1 failed: " + grammar.NoLeader},
+		{read(t, findings+"stuck-follower.txt"), other, "nothing to shrink: scenario does not show one-vote"},
+	} {
+		if _, err := Shrink(t.Context(), c.text, c.class, Options{}); !errors.Is(err, ErrNotBroken) || err.Error() != c.want {
+			t.Errorf("got %v, want %s", err, c.want)
+		}
+	}
+}
+
+func TestRelativePaths(t *testing.T) {
+	const text = `cluster start=off
+forge n1 n2 n3 from=alpha.db
+start all
+run until leader
+fail append all after count=1
+write leader set x 1 wait
+`
+	dir := t.TempDir()
+	r, err := Shrink(t.Context(), text, knownbugs.Class{}, Options{Name: repo.Root + "/testdata/stores/long.txt", Dir: dir, Budget: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if paths := grammar.FilesRead(parse(t, "result", r.Scenario).Commands()); len(paths) != 1 || filepath.IsAbs(paths[0]) {
+		t.Errorf("the result reads %q, want one relative path", paths)
+	}
+	runsAlone(t, filepath.Join(dir, "short.txt"), r)
+}
+
+func TestMannerOfDeath(t *testing.T) {
+	a, b := manner("panic: entry 12 not found on n2"), manner("panic: entry 3 not found on n1")
+	if other := manner("fatal error: out of memory"); a != b || a == other {
+		t.Errorf("got %q, %q and %q, want only the first two to be equal", a, b, other)
+	}
+}
