@@ -9,8 +9,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/prompt"
 )
 
 // listBranches opens the list of branches.
@@ -52,7 +52,7 @@ func branchName(d *debugger.Debugger, width int) string {
 }
 
 // branchCommand goes to the end of a branch, or drops it.
-func branchCommand(m *Model, c command.Branch, then sequel) tea.Cmd {
+func branchCommand(m *Model, c prompt.Branch, then sequel) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		b, err := m.dbg.Branch(c.Number)
 		if m.message.fail(err) {

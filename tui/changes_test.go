@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
-	"raftscope/tui/internal/complete"
+	"raftscope/tui/internal/prompt"
 )
 
 // lostWrites returns a cluster in which n1 has truncated its entries 4 and 5, and then restarted.
@@ -131,8 +131,8 @@ func TestRunBackToTheLastEvent(t *testing.T) {
 
 func TestRunBackCompletes(t *testing.T) {
 	for text, want := range map[string]string{"run ": "back", "run back ": "until", "run back until lea": "leader", "changed n1 ": "vote"} {
-		got := complete.Complete(text, len(text), complete.Scope{Parser: promptParser()})
-		if !slices.ContainsFunc(got.Candidates, func(c complete.Candidate) bool { return c.Text == want }) ||
+		got := prompt.Complete(text, len(text), prompt.Scope{Parser: promptParser()})
+		if !slices.ContainsFunc(got.Candidates, func(c prompt.Candidate) bool { return c.Text == want }) ||
 			strings.HasPrefix(text, "run back") != strings.HasPrefix(got.Usage, "run back") {
 			t.Errorf("%q: %+v, expected %s", text, got, want)
 		}

@@ -10,8 +10,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/debugger"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/code"
-	"raftscope/tui/internal/peek"
 )
 
 // debugCommand opens Delve at the line that the source view shows, or would show.
@@ -19,7 +19,7 @@ func debugCommand(m *Model, then sequel) tea.Cmd {
 	var delve debugger.Delve
 	return m.perform(job{label: "debug"}, func() (debugger.Task, error) {
 		q := m.changed.question(&m.display)
-		var chosen *peek.Place
+		var chosen *pane.Place
 		if p, ok := m.display.panes.views[m.display.view].(*code.Pane); ok && m.scene.SourceIsCurrent() {
 			chosen = p.Chosen(&m.scene)
 		}
@@ -31,12 +31,12 @@ func debugCommand(m *Model, then sequel) tea.Cmd {
 }
 
 // debugger returns the debugger for a place. If that is nil, it takes the first one that the question would show.
-func (s *Source) debugger(ctx context.Context, q peek.Question, at *peek.Place) (debugger.Delve, error) {
+func (s *Source) debugger(ctx context.Context, q pane.Question, at *pane.Place) (debugger.Delve, error) {
 	if s.Debug == nil {
-		return nil, peek.ErrNoTarget
+		return nil, pane.ErrNoTarget
 	}
 	if at == nil {
-		a := peek.Ask(ctx, s.Target, q)
+		a := pane.Peek(ctx, s.Target, q)
 		if a.Err != nil {
 			return nil, a.Err
 		}

@@ -6,9 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
-	"raftscope/tui/internal/command"
-	"raftscope/tui/internal/complete"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/prompt"
 )
 
 // dialogs are the open dialogs, the uppermost one last.
@@ -69,19 +68,19 @@ func (m *Model) promptOr(text, rest string) {
 
 // parser returns the parser for lines that the user types.
 func (m *Model) parser() grammar.Parser {
-	p := command.ParserOf(m.Run, m.display.files.verbs().syntax()...)
+	p := prompt.ParserOf(m.Run, m.display.files.verbs().syntax()...)
 	p.Roles, p.Only = true, m.display.files.alone
 	return p
 }
 
 // completion returns what the prompt can complete at this moment.
-func (m *Model) completion() complete.Scope {
-	s := complete.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected, Hides: hiddenVerbs(m)}
+func (m *Model) completion() prompt.Scope {
+	s := prompt.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected, Hides: hiddenVerbs(m)}
 	for _, b := range m.scene.Breaks {
-		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Label()})
+		s.Breaks = append(s.Breaks, prompt.Number{N: b.N, Doc: b.Label()})
 	}
 	for _, r := range m.activeRules(m.scene.View) {
-		s.Rules = append(s.Rules, complete.Number{N: r.N, Doc: r.Text})
+		s.Rules = append(s.Rules, prompt.Number{N: r.N, Doc: r.Text})
 	}
 	return s
 }

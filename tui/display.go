@@ -8,10 +8,9 @@ import (
 	"raftscope/tui/internal/pane/cluster"
 	"raftscope/tui/internal/pane/code"
 	"raftscope/tui/internal/pane/events"
-	"raftscope/tui/internal/pane/explain"
+	"raftscope/tui/internal/pane/inspector"
 	"raftscope/tui/internal/pane/logs"
 	"raftscope/tui/internal/pane/messages"
-	"raftscope/tui/internal/pane/timeline"
 	"raftscope/tui/internal/pane/times"
 	"raftscope/tui/internal/pane/tree"
 	"raftscope/tui/internal/pane/words"
@@ -60,7 +59,7 @@ type looked struct{ before, at pane.Select }
 
 // panes are the parts of the screen.
 type panes struct {
-	timeline timeline.Timeline
+	timeline pane.Timeline
 	tree     *tree.Tree            // also while the live view has its place
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
 	views    [viewsEnd]pane.View
@@ -70,7 +69,7 @@ func newPanes() panes {
 	t := tree.New()
 	return panes{
 		tree:    t,
-		regions: [regionsEnd]pane.Pane{regionCluster: &cluster.Pane{}, regionExplain: &explain.Explain{}, regionWords: &words.Pane{}},
+		regions: [regionsEnd]pane.Pane{regionCluster: &cluster.Pane{}, regionExplain: &inspector.Explain{}, regionWords: &words.Pane{}},
 		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
 }

@@ -16,12 +16,12 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane/messages"
+	"raftscope/tui/internal/prompt"
 )
 
 // drawCommand draws what a view shows, and writes it to a file in the background.
-func drawCommand(m *Model, c command.Drawing, then sequel) tea.Cmd {
+func drawCommand(m *Model, c prompt.Drawing, then sequel) tea.Cmd {
 	c.View = cmp.Or(c.View, m.display.view.drawn())
 	picture, name, err := m.display.picture(c.View, cmp.Or(m.Report.Recording, m.src.Name), m.Seed(m.src.Seed))
 	if m.message.fail(err) {
@@ -50,7 +50,7 @@ func drawCommand(m *Model, c command.Drawing, then sequel) tea.Cmd {
 }
 
 // drawnText says what came of drawing a picture.
-func drawnText(c command.Drawing, warning string, err error) (string, error) {
+func drawnText(c prompt.Drawing, warning string, err error) (string, error) {
 	if errors.Is(err, fs.ErrExist) {
 		return "", debugger.Exists(c.File, fmt.Sprintf("draw %s %s force", words.Quote(c.File), c.View))
 	}

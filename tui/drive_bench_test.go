@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
 
@@ -133,7 +133,7 @@ func (a *answered) Write(b []byte) (int, error) {
 
 // running shows a cluster with a busy client in a real program. press sends a key and returns the time until its
 // screen. end quits.
-func running(tb testing.TB, client string, speed command.Pace) (src Source, press func(key string) time.Duration, end func()) {
+func running(tb testing.TB, client string, speed prompt.Pace) (src Source, press func(key string) time.Duration, end func()) {
 	tb.Helper()
 	src = lookingIntoRaft(tb, liveSource(tb, "cluster seed=7", "run until leader", client))
 	a := &answered{Model: New(tb.Context(), src, Options{Theme: "dark"}), shown: make(chan time.Time, 1)}

@@ -11,10 +11,9 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/replay/load"
 	"raftscope/sm"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/timeline"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
 
@@ -90,7 +89,7 @@ func (st *status) time() string {
 	neverPauses := st.Wall || st.loading.Following // real time drives the run
 	watchesLoad := st.scene.Traffic != nil && st.scene.Mode != pane.History
 	if fast || watchesLoad && neverPauses { // more digits would be a blur
-		return timeline.End(st.scene.View)
+		return pane.TimelineEnd(st.scene.View)
 	}
 	return seconds(st.scene.View.Now())
 }
@@ -119,7 +118,7 @@ func (st *status) headerParts() []headerPart {
 		parts = append(parts, headerPart{st.branch, theme.Ink})
 	}
 	if st.scene.Mode == pane.History && !st.pace.on {
-		parts = append(parts, headerPart{endReturns + timeline.End(st.scene.End), theme.Soft})
+		parts = append(parts, headerPart{endReturns + pane.TimelineEnd(st.scene.End), theme.Soft})
 	}
 	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
@@ -205,7 +204,7 @@ func (st *status) problems() (out []string) {
 // as many of the first ones as fit after column spare.
 func (d *display) drawViews(c grid.Canvas, from, spare int) (begin int, named bool) {
 	w, _ := c.Size()
-	all := command.Views()
+	all := prompt.Views()
 	if d.scene.Traffic != nil {
 		all[viewTree-1].Text = "live"
 	} else if d.derived() {

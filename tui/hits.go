@@ -16,23 +16,22 @@ import (
 	"raftscope/replay/cond/words"
 	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/find"
 	"raftscope/tui/internal/pane"
 )
 
 // hits are the events that match what the user searches for. They are found in slices, so that
 // keys never wait long.
 type hits struct {
-	index   *find.Index // nil: no search
-	problem string      // why the text cannot be searched for
-	at      int         // position of the hit on the screen, or -1
-	what    string      // what happened there
+	index   *pane.MatchIndex // nil: no search
+	problem string           // why the text cannot be searched for
+	at      int              // position of the hit on the screen, or -1
+	what    string           // what happened there
 
 	all *pane.Matches // in a long run, else nil
-	hit find.Hit      // the one at at, for all
+	hit pane.Hit      // the one at at, for all
 
-	scouted *find.Index // of another part of a long run, while it is seeking there
-	seeking bool        // for the next hit after the event at from or, if dir is negative, before it
+	scouted *pane.MatchIndex // of another part of a long run, while it is seeking there
+	seeking bool             // for the next hit after the event at from or, if dir is negative, before it
 	from    int
 	dir     int
 	start   int    // where it began
@@ -129,10 +128,10 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 		return nil
 	}
 	if msg.part != nil {
-		h.scouted = find.NewIndex(msg.part, h.index.Filter())
+		h.scouted = pane.NewMatchIndex(msg.part, h.index.Filter())
 	}
 	next := func() tea.Msg { return hitsMsg{of: h} }
-	found, until := false, find.Within(sliceTime, m.clock.Now)
+	found, until := false, pane.Within(sliceTime, m.clock.Now)
 	if h.seeking {
 		var beyond bool
 		if found, beyond = h.seek(m.Run.Events(), until); beyond {
@@ -174,14 +173,14 @@ func (h *hits) next(v replay.View, f replay.Filter, dir int) pane.Find {
 func (h *hits) again(t *replay.Timeline, what pane.Find) *hits {
 	index := h.index
 	if !index.Is(t, what.Filter) {
-		index = find.NewIndex(t, what.Filter)
+		index = pane.NewMatchIndex(t, what.Filter)
 	}
 	return &hits{index: index, at: -1, seeking: true, from: what.From, start: what.From, dir: what.Dir, stops: what.Stops, began: h.began}
 }
 
 // seek looks for the next hit in a run with some events, for a slice of time. It reports whether it has found it, or needs the
 // timeline beyond h.from.
-func (h *hits) seek(events int, until find.Deadline) (found, beyond bool) {
+func (h *hits) seek(events int, until pane.Deadline) (found, beyond bool) {
 	index := cmp.Or(h.scouted, h.index)
 	t := index.Timeline()
 	first, end := max(0, window.Own(t)-1), t.Events() // the moment after an event counts
@@ -190,13 +189,13 @@ func (h *hits) seek(events int, until find.Deadline) (found, beyond bool) {
 	}
 	i, state := index.Next(h.from, h.dir, until)
 	switch {
-	case state == find.More:
+	case state == pane.SearchMore:
 		return false, false
-	case state == find.Found && i >= first:
+	case state == pane.SearchFound && i >= first:
 		h.index, h.scouted = index, nil
-		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(t, index.Filter(), i), whatMax)
+		h.seeking, h.at, h.what = false, i, human.Clip(pane.SearchWords(t, index.Filter(), i), whatMax)
 		if h.all != nil {
-			h.hit = find.HitAt(t, index.Filter(), i)
+			h.hit = pane.HitAt(t, index.Filter(), i)
 		}
 		return true, false
 	}
@@ -295,7 +294,7 @@ func (h *hits) move(to *replay.Timeline) {
 		if h.seeking && h.scouted == nil {
 			h.scouted = h.index
 		}
-		h.index = find.NewIndex(to, h.index.Filter())
+		h.index = pane.NewMatchIndex(to, h.index.Filter())
 	}
 }
 

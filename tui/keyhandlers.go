@@ -10,7 +10,6 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/faults"
 	"raftscope/tui/internal/pane"
 )
 
@@ -63,7 +62,7 @@ func loadKey(m *Model) *dialog.Menu {
 
 func faultsKey(m *Model) *dialog.Menu {
 	m.display.selectCursor()
-	return faults.Menu(&m.scene, m.activeRules(m.scene.View))
+	return dialog.FaultMenu(&m.scene, m.activeRules(m.scene.View))
 }
 
 func stepKey(m *Model) tea.Cmd {
@@ -158,7 +157,7 @@ func holdKey(m *Model) tea.Cmd {
 		m.message.say("no operation is selected")
 		return nil
 	}
-	if o := faults.Operation(m.scene.View, w); o.Known() {
+	if o := dialog.OperationMenu(m.scene.View, w); o.Known() {
 		w = o
 	} else if !w.IsHeld() {
 		m.message.say("no message or disk write of this is in flight, so there is nothing to hold")

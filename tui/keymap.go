@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/faults"
 )
 
 // The keys of a run. They work in every pane that has no use for them.
@@ -66,7 +65,7 @@ func init() {
 			help: "start, change or stop a steady load of writes, and run in real time"},
 		{keys: "x", short: "faults", is: acts | onRequest, do: offers(faultsKey),
 			help: "cause a fault on the selected node, message, disk write or request"},
-		{keys: "X", short: "truncate", is: acts, notOnWall: grammar.NotOnWallClock(grammar.Truncate{}), do: offers(func(m *Model) *dialog.Menu { return faults.Truncation(&m.scene) }),
+		{keys: "X", short: "truncate", is: acts, notOnWall: grammar.NotOnWallClock(grammar.Truncate{}), do: offers(func(m *Model) *dialog.Menu { return dialog.TruncationMenu(&m.scene) }),
 			help: "make the selected node truncate some entries, step by step"},
 		{keys: "b", is: usesCluster | onSelected | onRequest, notOnWall: errWallBreak, do: just(func(m *Model) { m.prompt(breakLike(m.scene.Machine())) }),
 			help: "set a breakpoint on operations like the selected one"},

@@ -8,10 +8,10 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
 )
 
 // lineOrChoice runs a line, once the user has chosen a meaning for each of its commands that has two.
@@ -40,8 +40,8 @@ func (m *Model) lineOrChoice(a pane.Command) tea.Cmd {
 
 // meaningsMenu offers both meanings of the command at a column of a line.
 func meaningsMenu(line string, column int, usual string, other resolve.Meaning) *dialog.Menu {
-	runes, spans := []rune(line), command.Split(line)
-	span := spans[max(0, slices.IndexFunc(spans, func(s command.Span) bool { return column <= s.To }))]
+	runes, spans := []rune(line), prompt.SplitLine(line)
+	span := spans[max(0, slices.IndexFunc(spans, func(s prompt.CommandSpan) bool { return column <= s.To }))]
 	item := func(key, label, line, effect string) dialog.Item {
 		action := pane.Command{Line: line, Chosen: column}
 		return dialog.Item{Key: key, Label: grid.Clean(label), Command: grid.Clean(line), Effect: effect, Action: action}

@@ -10,16 +10,16 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
 
 const noNotes = "there are no notes. Press M to put one on this moment"
 
 // notesCommand lists the notes, or goes to one, or changes it.
-func notesCommand(m *Model, c command.Notes, then sequel) tea.Cmd {
+func notesCommand(m *Model, c prompt.Notes, then sequel) tea.Cmd {
 	all := m.dbg.Notes()
 	list, listed := m.display.dialogs.top().(*dialog.Notes)
 	switch {

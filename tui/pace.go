@@ -15,24 +15,24 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/walk"
 )
 
 // ladder has the speeds that + and - go through: steps per second, factors of real time, and full speed.
-var ladder = []command.Pace{
+var ladder = []prompt.Pace{
 	{PerSecond: 1}, {PerSecond: 2}, {PerSecond: 4}, {PerSecond: 8}, {PerSecond: 16}, {PerSecond: 32}, {PerSecond: 64},
 	{Factor: 0.01}, {Factor: 0.1}, {Factor: 0.5}, {Factor: 1}, {Factor: 2}, {Factor: 10}, {Factor: 100}, fullSpeed,
 }
 
 var (
-	firstSpeed = command.Pace{PerSecond: 4} // a person can follow it
-	realTime   = command.Pace{Factor: 1}
-	fullSpeed  = command.Pace{}
+	firstSpeed = prompt.Pace{PerSecond: 4} // a person can follow it
+	realTime   = prompt.Pace{Factor: 1}
+	fullSpeed  = prompt.Pace{}
 )
 
 // compareSpeeds orders speeds like the ladder.
-func compareSpeeds(a, b command.Pace) int {
+func compareSpeeds(a, b prompt.Pace) int {
 	return cmp.Or(
 		cmp.Compare(cmp.Or(a.PerSecond, math.MaxInt), cmp.Or(b.PerSecond, math.MaxInt)),
 		cmp.Compare(cmp.Or(a.Factor, math.Inf(1)), cmp.Or(b.Factor, math.Inf(1))),
@@ -43,7 +43,7 @@ func compareSpeeds(a, b command.Pace) int {
 type pace struct {
 	on        bool
 	live      bool // the cluster is running, else the cursor moves through the past
-	speed     command.Pace
+	speed     prompt.Pace
 	chosen    bool       // the user has set the speed
 	gen       int        // number of the run; ticks of older runs are ignored
 	slices    timeSlices // unless the speed is in steps
@@ -73,9 +73,9 @@ func (p *pace) String() string {
 	case p.speed == fullSpeed:
 		return "max"
 	case reached > 0 && reached < keepsUp*factor:
-		return roughFactor(reached) + " instead of " + command.FormatFactor(factor)
+		return roughFactor(reached) + " instead of " + prompt.FormatFactor(factor)
 	case factor > 0:
-		return command.FormatFactor(factor)
+		return prompt.FormatFactor(factor)
 	case p.page.events > 1:
 		return "fast"
 	}
@@ -88,7 +88,7 @@ const keepsUp = 0.9
 // roughFactor formats a measured factor with two digits.
 func roughFactor(f float64) string {
 	f, _ = strconv.ParseFloat(strconv.FormatFloat(f, 'e', 1, 64), 64)
-	return command.FormatFactor(f)
+	return prompt.FormatFactor(f)
 }
 
 // rate returns the number of steps per second, or 0 if the speed is not in steps.
@@ -100,7 +100,7 @@ func (p *pace) rate() int {
 }
 
 // set sets the speed of the current run and of later ones.
-func (p *pace) set(to command.Pace) {
+func (p *pace) set(to prompt.Pace) {
 	p.speed, p.least, p.slices = to, 0, timeSlices{}
 	p.chosen = true
 }
@@ -123,7 +123,7 @@ func (p *pace) about() string {
 	case p.speed == realTime:
 		return "1x, real time"
 	case p.speed.Factor > 0:
-		return command.FormatFactor(p.speed.Factor) + " of real time"
+		return prompt.FormatFactor(p.speed.Factor) + " of real time"
 	}
 	return human.Count(p.speed.PerSecond, "visible instant") + " per second"
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftscope/sm"
-	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/prompt"
 )
 
 // A command during a run at full speed runs between two advances.
@@ -163,12 +163,12 @@ func TestRecordingPlaysAtAFactor(t *testing.T) {
 // and slices stay short.
 func TestTrueFactor(t *testing.T) {
 	for _, c := range []struct {
-		speed         command.Pace
+		speed         prompt.Pace
 		machine, want float64 // factors
 		header        string
 	}{
-		{realTime, 1.8, 1, "1x"}, {command.Pace{Factor: 0.01}, 700, 0.01, "0.01x"}, {command.Pace{Factor: 100}, 700, 100, "100x"},
-		{command.Pace{Factor: 100}, 1.9, 1.8, "1.8x instead of 100x"}, {realTime, 0.52, 0.49, "0.49x instead of 1x"}, {fullSpeed, 1.9, 1.8, "max, 1.8x"},
+		{realTime, 1.8, 1, "1x"}, {prompt.Pace{Factor: 0.01}, 700, 0.01, "0.01x"}, {prompt.Pace{Factor: 100}, 700, 100, "100x"},
+		{prompt.Pace{Factor: 100}, 1.9, 1.8, "1.8x instead of 100x"}, {realTime, 0.52, 0.49, "0.49x instead of 1x"}, {fullSpeed, 1.9, 1.8, "max, 1.8x"},
 	} {
 		const late, span = time.Millisecond, 20 * time.Second
 		p, virtual, start := pace{speed: c.speed}, time.Duration(0), time.Unix(0, 0)

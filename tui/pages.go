@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/peek"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
 )
 
@@ -109,7 +109,7 @@ func (m *Model) showPage(a walk.Action) {
 			m.message.say(string(a))
 		}
 	case walk.Show:
-		if a.Source != (peek.Topic{}) {
+		if a.Source != (pane.Topic{}) {
 			m.display.showSource(a.Source)
 			return
 		}

@@ -16,7 +16,6 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/peek"
 )
 
 // printMax is the largest number of printed events.
@@ -32,7 +31,7 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 	isPast := m.IsRecording() || v.Events() != m.Run.Events()
 	switch dead := m.Report.Dead; {
 	case inspect.NeedsTarget(c) && p.Target == nil:
-		m.message.fail(peek.ErrNoTarget)
+		m.message.fail(pane.ErrNoTarget)
 		return nil
 	case c.What == grammar.PrintRules && isPast:
 		p.Rules, p.Uncounted = m.RulesAt(v), true

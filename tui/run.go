@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/tui/internal/screen"
+	"raftscope/tui/internal/pane"
 )
 
 // ErrPanic: the cockpit has crashed. The terminal is restored.
@@ -26,7 +26,7 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	m := New(ctx, src, opt)
 	opt = m.opt // with defaults
 	m.stats.on = opt.Stats != nil
-	_, err = screen.New(ctx, m, opt.Env, tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond)).Run()
+	_, err = pane.NewProgram(ctx, m, opt.Env, tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond)).Run()
 	if errors.Is(err, tea.ErrProgramPanic) {
 		m.keep() // Update may have added notes or branches before it panicked
 	}

@@ -5,7 +5,7 @@ import (
 
 	"raftscope/internal/explore/random"
 	"raftscope/internal/scenario/lesson"
-	"raftscope/tui/internal/course"
+	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/explore"
 	"raftscope/tui/internal/theme"
 )
@@ -17,12 +17,12 @@ const AutoTheme = theme.Auto
 func Themes() []string { return theme.Names() }
 
 // CourseList lists the lessons of a course. Use it as a Source's Cover, or print it.
-type CourseList = course.List
+type CourseList = dialog.Course
 
 // NewCourseList returns the list, with the cursor on the first lesson from position at on that is not
 // done. problem says why there is no progress, or is nil.
 func NewCourseList(c *lesson.Course, p lesson.Progress, problem error, at int) *CourseList {
-	return course.New(c, p, problem, at)
+	return dialog.NewCourse(c, p, problem, at)
 }
 
 // WatchSearch shows a search for bugs until the user quits, done is closed or ctx ends. It uses the

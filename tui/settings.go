@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
-	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
 
@@ -46,13 +46,13 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 		}
 		for _, c := range all {
 			switch c := callOf(c).with.(type) {
-			case command.Theme:
+			case prompt.Theme:
 				if d.theme == theme.Auto {
 					d.chooseTheme(string(c))
 				}
-			case command.Pace:
+			case prompt.Pace:
 				p.set(c)
-			case command.Names:
+			case prompt.Names:
 				d.scene.Names = bool(c)
 			default:
 				wrong(i, "expected theme, pace or labels, but found "+firstWord(line))

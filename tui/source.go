@@ -8,7 +8,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/peek"
 )
 
 // peekEvery is the shortest real time between two questions about the source while the clock runs.
@@ -16,13 +15,13 @@ const peekEvery = 250 * time.Millisecond
 
 // peeking is the newest question about the source.
 type peeking struct {
-	asked  peek.Question
+	asked  pane.Question
 	when   time.Time
 	cancel context.CancelFunc // nil once it is answered
 }
 
 // due reports whether a question must be asked now. A running clock would outdate each one before its answer, so it waits for that.
-func (p *peeking) due(q peek.Question, runs bool, now time.Time) bool {
+func (p *peeking) due(q pane.Question, runs bool, now time.Time) bool {
 	if q.Topic != p.asked.Topic || q.Change != p.asked.Change || q.At.Timeline() != p.asked.At.Timeline() {
 		return true
 	}
@@ -41,10 +40,10 @@ func (p *peeking) stop() {
 func (d *display) showsSource() bool { return d.view == viewSource || d.focus == regionExplain }
 
 // question returns what the source view is about.
-func (c *lastChange) question(d *display) peek.Question {
-	q := peek.Question{Topic: d.scene.Topic(), At: d.scene.View}
+func (c *lastChange) question(d *display) pane.Question {
+	q := pane.Question{Topic: d.scene.Topic(), At: d.scene.View}
 	if c.of.field != "" && c.holds(d) {
-		q.Change = peek.Change{Node: c.of.node, Field: c.of.field, Event: c.Event}
+		q.Change = pane.Change{Node: c.of.node, Field: c.of.field, Event: c.Event}
 	}
 	return q
 }
@@ -54,7 +53,7 @@ func (m *Model) askSource() tea.Cmd {
 	p, s := &m.peeking, &m.scene
 	if !m.display.showsSource() {
 		p.stop()
-		if p.asked = (peek.Question{}); s.Source != nil {
+		if p.asked = (pane.Question{}); s.Source != nil {
 			s.Source = nil
 			s.Touch()
 		}
@@ -72,7 +71,7 @@ func (m *Model) askSource() tea.Cmd {
 	*p = peeking{q, m.clock.Now(), cancel}
 	target := m.src.Target
 	return offload(func() func() {
-		answer := peek.Ask(ctx, target, q)
+		answer := pane.Peek(ctx, target, q)
 		return func() {
 			if ctx.Err() == nil {
 				p.stop()
@@ -84,7 +83,7 @@ func (m *Model) askSource() tea.Cmd {
 }
 
 // showSource shows the source view for a node or a machine.
-func (d *display) showSource(t peek.Topic) {
+func (d *display) showSource(t pane.Topic) {
 	d.show(viewSource)
 	if d.blame(false); t.Node != "" {
 		d.scene.Choose(pane.SelectNode(d.scene.View, t.Node))

@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
-	"raftscope/tui/internal/peek"
+	"raftscope/tui/internal/pane"
 )
 
 // pointsAt checks that the marked line of the source has a name in it.
@@ -121,8 +121,8 @@ func TestSourceIsOnlyAskedWhileShown(t *testing.T) {
 		t.Error("the target was asked again")
 	}
 	c.setTarget(nil)
-	c.keys("6").says(peek.ErrNoTarget.Error()[1:])
-	c.keys("1", ":", "goroutines", "enter").says(peek.ErrNoTarget.Error())
+	c.keys("6").says(pane.ErrNoTarget.Error()[1:])
+	c.keys("1", ":", "goroutines", "enter").says(pane.ErrNoTarget.Error())
 }
 
 func TestLateAnswerIsDropped(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/peek"
 )
 
 const (
@@ -71,7 +70,7 @@ func (r *timerReader) read(ctx context.Context, target source.Target, s *pane.Sc
 	at := s.View
 	r.asked, r.when, r.busy = at, r.clock.Now(), true
 	return offload(func() func() {
-		all, err := peek.Timers(ctx, target, at)
+		all, err := pane.PeekTimers(ctx, target, at)
 		return func() {
 			if r.busy = false; err != nil {
 				r.failed = at.Timeline()

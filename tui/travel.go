@@ -14,8 +14,8 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
 )
 
 // cursor returns where the user is.
@@ -139,10 +139,10 @@ func (m *Model) goToEvent(i int) {
 }
 
 // gotoCommand moves the cursor to a place.
-func gotoCommand(m *Model, p command.Place, then sequel) tea.Cmd {
+func gotoCommand(m *Model, p prompt.Place, then sequel) tea.Cmd {
 	t, c := m.dbg.Window.Part, m.cursor()
 	switch p.Form {
-	case command.AtTime:
+	case prompt.AtTime:
 		if m.take(c.ToTime(p.Time)); p.Time > m.scene.End.Now() {
 			m.message.say(c.Edge(true))
 			if wait := time.Duration(p.Time - c.End.Now()); c.Live && !c.Wall {
@@ -150,7 +150,7 @@ func gotoCommand(m *Model, p command.Place, then sequel) tea.Cmd {
 				m.message.say(fmt.Sprintf("that is in the future. To run the cluster, type: %s", grammar.Advance{Duration: wait}))
 			}
 		}
-	case command.AtDayTime:
+	case prompt.AtDayTime:
 		day := c.ToDayTime(p.Day)
 		if m.take(day); !day.Moves {
 			return nil
@@ -158,9 +158,9 @@ func gotoCommand(m *Model, p command.Place, then sequel) tea.Cmd {
 		if m.display.derived() {
 			m.display.logged.story.ShowLines()
 		}
-	case command.ByTime:
+	case prompt.ByTime:
 		m.take(c.ToTime(max(0, m.scene.View.Now()+p.Time)))
-	case command.AtEvent:
+	case prompt.AtEvent:
 		v, whole := t.AtSeq(p.Seq), m.Whole()
 		switch {
 		case p.Seq <= m.Run.LastSeq() && !c.HasSeq(p.Seq):
@@ -174,9 +174,9 @@ func gotoCommand(m *Model, p command.Place, then sequel) tea.Cmd {
 			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, m.Run.LastSeq()))
 			return nil
 		}
-	case command.AtHome:
+	case prompt.AtHome:
 		m.moveTo(debugger.Moment{})
-	case command.AtEnd:
+	case prompt.AtEnd:
 		m.moveTo(debugger.Moment{End: true})
 	}
 	return then()

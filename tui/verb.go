@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/prompt"
 )
 
 // verb is a row of the table of commands: all that the parser, completion, the help and the cockpit know about it.
@@ -90,7 +90,7 @@ func (v *verb) read(r *grammar.Reader) grammar.Command {
 	if v.alias != nil {
 		return v.alias(r)
 	}
-	c := call{Pos: r.At, verb: v, text: command.Text(v.name, *r.Cursor)}
+	c := call{Pos: r.At, verb: v, text: prompt.CommandText(v.name, *r.Cursor)}
 	if v.do.read != nil {
 		c.with = v.do.read(r)
 	}

@@ -15,22 +15,22 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
 )
 
 func readField(r *grammar.Reader) target {
 	return target{node: r.Node(), field: replay.Field(r.Field())}
 }
 
-func readTopic(r *grammar.Reader) string { return command.ReadTopic(r, cockpitVerbs().syntax()) }
+func readTopic(r *grammar.Reader) string { return prompt.ReadTopic(r, cockpitVerbs().syntax()) }
 
 func readList(r *grammar.Reader) grammar.Command {
 	return call{r.At, lookVerbs.named("view"), "view source", int(viewSource)}
 }
 
 func readBacktrace(r *grammar.Reader) grammar.Command {
-	if command.Ends(r) {
+	if prompt.LacksArgument(r) {
 		return readList(r)
 	}
 	return grammar.Print{Pos: r.At, What: grammar.PrintStack, Machine: r.Machine()}
@@ -96,13 +96,13 @@ func zoomCommand(m *Model, then sequel) tea.Cmd {
 	return then()
 }
 
-func paceCommand(m *Model, speed command.Pace) {
+func paceCommand(m *Model, speed prompt.Pace) {
 	m.pace.set(speed)
 	m.settings.forgetPace()
 	m.message.say("pace: " + m.pace.about())
 }
 
-func themeCommand(m *Model, name command.Theme) {
+func themeCommand(m *Model, name prompt.Theme) {
 	m.display.chooseTheme(string(name))
 	m.settings.keep("theme " + string(name))
 }

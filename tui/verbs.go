@@ -7,8 +7,8 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/walk"
 )
 
@@ -27,19 +27,19 @@ func cockpitVerbs() verbTable { return slices.Concat(timeVerbs, lookVerbs, other
 func init() {
 	timeVerbs = verbTable{
 		{name: "goto", args: "TIME | +TIME | -TIME | event N | home | end", is: moves,
-			do:   takes(command.ReadPlace, gotoCommand),
+			do:   takes(prompt.ReadPlace, gotoCommand),
 			help: "go to a moment of the run"},
 		{name: "find", args: "CONDITION | TEXT", label: cond.TextLabel, is: moves,
-			do:   takes(command.ReadSearch, findCommand),
+			do:   takes(prompt.ReadSearch, findCommand),
 			help: "go to the next operation or event that matches a condition or a text"},
 		{name: grammar.RunBackVerb, args: "until CONDITION", is: moves | usesCluster,
-			do:   takes(command.ReadUntil, runBackCommand),
+			do:   takes(prompt.ReadUntil, runBackCommand),
 			help: "go back to when a condition last became true"},
 		{name: "changed", args: "NODE role | term | vote | leader | last | commit | applied | snapshot", is: moves | usesCluster,
 			do:   takes(readField, changedCommand),
 			help: "go back to the last change of a node's field. The key < goes to the change before that"},
 		{name: "filter", args: "[CONDITION | TEXT]", label: cond.TextLabel,
-			do:   sets(command.ReadFilter, (*Model).setFilter),
+			do:   sets(prompt.ReadFilter, (*Model).setFilter),
 			help: "show only operations and events that match a condition or a text. Without one, show all"},
 		{name: "undo", args: "[N]", is: moves | usesCluster, notOnWall: errWallUndo,
 			do:   takes(grammar.ReadUndo, undoCommand),
@@ -51,16 +51,16 @@ func init() {
 			do:   bare(branchesCommand),
 			help: "list the branches"},
 		{name: "branch", args: "N [drop]", is: moves | usesCluster, notOnWall: errWallUndo,
-			do:   takes(command.ReadBranch, branchCommand),
+			do:   takes(prompt.ReadBranch, branchCommand),
 			help: "go to a branch, or drop it"},
 		{name: "diff", args: "[N]", is: inBackground | usesCluster, notOnWall: errWallUndo,
-			do:   takes(command.ReadDiff, diffCommand),
+			do:   takes(prompt.ReadDiff, diffCommand),
 			help: "compare this branch with its parent, or with branch N"},
 		{name: grammar.WithVerb, args: "NAME=VALUE ...", is: moves | usesCluster, notOnWall: errWallOnce,
 			do:   takes((*grammar.Reader).ClusterOptions, (*Model).with),
 			help: "repeat this run with other options of the cluster, as a new branch, and compare the two"},
 		{name: "notes", args: "[N [delete | edit TEXT]]", is: moves,
-			do:   takes(command.ReadNotes, notesCommand),
+			do:   takes(prompt.ReadNotes, notesCommand),
 			help: "list the notes, or go to one, delete it or edit it"},
 	}
 }
@@ -68,7 +68,7 @@ func init() {
 func init() {
 	lookVerbs = verbTable{
 		{name: "view", args: "N | tree | logs | messages | time | events | source",
-			do:   sets(command.ReadView, func(m *Model, number int) { m.show(view(number)) }),
+			do:   sets(prompt.ReadView, func(m *Model, number int) { m.show(view(number)) }),
 			help: "show another view"},
 		{name: "list",
 			alias: readList,
@@ -77,7 +77,7 @@ func init() {
 			alias: readBacktrace,
 			help:  "show the stack of what is selected, or print an operation's"},
 		{name: "goroutines", args: "[NODE]", is: usesCluster,
-			alias: command.ReadGoroutines,
+			alias: prompt.ReadGoroutines,
 			help:  "print the goroutines of a node, or of the leader"},
 		{name: "root", args: "OPERATION",
 			do:   onMachine((*Model).openSubject),
@@ -89,13 +89,13 @@ func init() {
 			do:   bare(zoomCommand),
 			help: "show only the subject, or everything again"},
 		{name: "pace", args: "N | FACTORx | max",
-			do:   sets(command.ReadPace, paceCommand),
+			do:   sets(prompt.ReadPace, paceCommand),
 			help: "run at N steps per second, or at a factor of real time, like 1x or 0.01x"},
 		{name: "theme", args: "auto | dark | light | none", is: needsNoRun,
-			do:   sets(command.ReadTheme, themeCommand),
+			do:   sets(prompt.ReadTheme, themeCommand),
 			help: "change the colors"},
 		{name: "labels", args: "words | names",
-			do:   sets(command.ReadLabels, func(m *Model, names command.Names) { m.showNames(bool(names)) }),
+			do:   sets(prompt.ReadLabels, func(m *Model, names prompt.Names) { m.showNames(bool(names)) }),
 			help: "how the tree names operations: in words, or like append#94"},
 	}
 }
@@ -103,10 +103,10 @@ func init() {
 func init() {
 	otherVerbs = verbTable{
 		{name: "draw", args: "[FILE] [tree | messages | logs] [force]", is: inBackground,
-			do:   takes(command.ReadDrawing, drawCommand),
+			do:   takes(prompt.ReadDrawing, drawCommand),
 			help: "draw the current view, or another one, as SVG or PNG. In views without a picture, draw the tree. force replaces an existing file"},
 		{name: "save", args: "FILE [all] [force]", is: inBackground,
-			do:   takes(command.ReadSave, saveCommand),
+			do:   takes(prompt.ReadSave, saveCommand),
 			help: "save the run with its branches, notes and breakpoints, or this branch as a scenario if FILE ends in .txt. all gives each branch its own file. force replaces an existing file"},
 		{name: "share", is: inBackground | usesCluster, notOnWall: errWallOnce,
 			do:   bare(shareCommand),
@@ -145,6 +145,6 @@ var bookmarkVerb = &verb{do: answers(bookmarkCommand)}
 // recoverVerb is the command recover for the files of some servers. It replaces that of the language.
 func recoverVerb(servers []words.Choice) *verb {
 	return &verb{name: "recover", args: "[SERVER...]", is: needsNoRun,
-		do:   sets(func(r *grammar.Reader) []string { return command.ReadServers(r, servers) }, recoverCommand),
+		do:   sets(func(r *grammar.Reader) []string { return prompt.ReadServers(r, servers) }, recoverCommand),
 		help: "show what a recovery from a lost quorum does if you keep these servers"}
 }

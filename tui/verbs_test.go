@@ -15,8 +15,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/tui/internal/command"
-	"raftscope/tui/internal/complete"
+	"raftscope/tui/internal/prompt"
 )
 
 func promptParser() grammar.Parser {
@@ -43,22 +42,22 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		"quit": nil, "again": nil, "solution": nil, "redo": nil, "branches": nil, "share": nil, "debug": nil, "zoom": nil,
 		"save run.rsc": debugger.SaveRequest{File: "run.rsc"}, `save "a b;c" force`: debugger.SaveRequest{File: "a b;c", Force: true},
 		`save "force"`: debugger.SaveRequest{File: "force"}, `save "all" all force`: debugger.SaveRequest{File: "all", All: true, Force: true},
-		"draw": command.Drawing{}, "draw a.svg": command.Drawing{File: "a.svg"}, "draw force": command.Drawing{Force: true},
-		`draw "a b.png" logs force`: command.Drawing{File: "a b.png", View: "logs", Force: true},
-		"goto home":                 command.Place{Form: command.AtHome},
+		"draw": prompt.Drawing{}, "draw a.svg": prompt.Drawing{File: "a.svg"}, "draw force": prompt.Drawing{Force: true},
+		`draw "a b.png" logs force`: prompt.Drawing{File: "a b.png", View: "logs", Force: true},
+		"goto home":                 prompt.Place{Form: prompt.AtHome},
 		"find " + search:            mustFilter(t, search), "filter " + filter: mustFilter(t, filter), "filter": replay.Filter{},
 		"view tree": 1, "view logs": 2, "view events": 5, "view 5": 5,
 		"root exec#12": exec, "root entry n2:2/5": entry, "select entry n2:2/5": entry,
 		"undo": grammar.Undo{Pos: first, N: 1}, "undo 3": grammar.Undo{Pos: first, N: 3},
-		"branch 2": command.Branch{Number: 2}, "branch 2 drop": command.Branch{Number: 2, Drop: true},
+		"branch 2": prompt.Branch{Number: 2}, "branch 2 drop": prompt.Branch{Number: 2, Drop: true},
 		"diff": 0, "diff 3": 3, "with net=1ms..2ms inflight=3": "net=1ms..2ms inflight=3",
-		"notes": command.Notes{}, "notes 2": command.Notes{Number: 2}, "notes 2 delete": command.Notes{Number: 2, Delete: true},
-		`notes 2 edit "n1's “vote”; # \"b\""`: command.Notes{Number: 2, Text: `n1's “vote”; # "b"`},
+		"notes": prompt.Notes{}, "notes 2": prompt.Notes{Number: 2}, "notes 2 delete": prompt.Notes{Number: 2, Delete: true},
+		`notes 2 edit "n1's “vote”; # \"b\""`: prompt.Notes{Number: 2, Text: `n1's “vote”; # "b"`},
 		"run back until leader n1":            cond.Leader{Node: "n1"}, "changed n2 term": target{node: "n2", field: replay.FieldTerm},
-		"theme dark": command.Theme("dark"), "labels words": command.Names(false), "labels names": command.Names(true),
-		"pace max": command.Pace{}, "pace 4": command.Pace{PerSecond: 4}, "pace 1x": command.Pace{Factor: 1},
-		"pace 0.0001x": command.Pace{Factor: command.FactorMin}, "pace 2.5x": command.Pace{Factor: 2.5},
-		"help": "", "help KEYS": command.KeysTopic, "help keys": command.KeysTopic, "help write": "write", "help filter": "filter",
+		"theme dark": prompt.Theme("dark"), "labels words": prompt.Names(false), "labels names": prompt.Names(true),
+		"pace max": prompt.Pace{}, "pace 4": prompt.Pace{PerSecond: 4}, "pace 1x": prompt.Pace{Factor: 1},
+		"pace 0.0001x": prompt.Pace{Factor: prompt.FactorMin}, "pace 2.5x": prompt.Pace{Factor: 2.5},
+		"help": "", "help KEYS": prompt.KeysTopic, "help keys": prompt.KeysTopic, "help write": "write", "help filter": "filter",
 	} {
 		tried[firstWord(line)] = true
 		tried[strings.Split(line, " until ")[0]] = true // run back has two words
@@ -83,23 +82,23 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 }
 
 func TestPlacesOfGoto(t *testing.T) {
-	for want, texts := range map[command.Place][]string{
-		{Form: command.AtTime, Time: 1_318_000_000}: {"1.318s", "1318ms", "1.318", "#1.318s"},
-		{Form: command.AtTime}:                      {"0s"},
-		{Form: command.AtEvent, Seq: 412}:           {"412", " event 412 ", "#412", " # 412 "},
-		{Form: command.ByTime, Time: -3_200_000}:    {"-3.2ms", "−3.2ms"},
-		{Form: command.ByTime, Time: 5}:             {"+5ns"},
-		{Form: command.ByTime}:                      {"+0s"},
-		{Form: command.AtEnd}:                       {"end", "end # 5"},
+	for want, texts := range map[prompt.Place][]string{
+		{Form: prompt.AtTime, Time: 1_318_000_000}: {"1.318s", "1318ms", "1.318", "#1.318s"},
+		{Form: prompt.AtTime}:                      {"0s"},
+		{Form: prompt.AtEvent, Seq: 412}:           {"412", " event 412 ", "#412", " # 412 "},
+		{Form: prompt.ByTime, Time: -3_200_000}:    {"-3.2ms", "−3.2ms"},
+		{Form: prompt.ByTime, Time: 5}:             {"+5ns"},
+		{Form: prompt.ByTime}:                      {"+0s"},
+		{Form: prompt.AtEnd}:                       {"end", "end # 5"},
 	} {
 		for _, text := range texts {
-			if got, _ := argumentsOf(t, command.WithoutNumberSign("goto "+text)); got != want {
+			if got, _ := argumentsOf(t, prompt.WithoutNumberSign("goto "+text)); got != want {
 				t.Errorf("%q: %+v, want %+v", text, got, want)
 			}
 		}
 	}
 	for text, column := range map[string]int{"": 5, "#": 5, "#x": 7, "5s ; 6s": 11, "5s 6s": 9, "x\x00": 7} {
-		_, err := promptParser().Line(1, command.WithoutNumberSign("goto "+text))
+		_, err := promptParser().Line(1, prompt.WithoutNumberSign("goto "+text))
 		if e, ok := errors.AsType[*words.Error](err); !ok || e.Column != column {
 			t.Errorf("%q: %v, want column %d", text, err, column)
 		}
@@ -238,8 +237,8 @@ func FuzzLine(f *testing.F) {
 }
 
 // completed returns the completions at the end of a line, and the texts of the candidates.
-func completed(line string) (r complete.Result, texts []string) {
-	r = complete.Complete(line, len(line), complete.Scope{Parser: threeNodes()})
+func completed(line string) (r prompt.Completions, texts []string) {
+	r = prompt.Complete(line, len(line), prompt.Scope{Parser: threeNodes()})
 	for _, c := range r.Candidates {
 		texts = append(texts, c.Text)
 	}

@@ -7,8 +7,8 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/golden"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
 
@@ -53,7 +53,7 @@ func TestGoldens(t *testing.T) {
 		"text":      func() Dialog { return NewText("raft has crashed", stack+strings.Repeat("\tat another place\n", 40)) },
 		"breaks":    func() Dialog { return NewBreaks(someBreaks(t)) },
 		"breaks-no": func() Dialog { return NewBreaks(nil) },
-		"help-keys": func() Dialog { return NewHelp(command.KeysTopic, someVerbs, someMaps()) },
+		"help-keys": func() Dialog { return NewHelp(prompt.KeysTopic, someVerbs, someMaps()) },
 		"help-word": func() Dialog { return NewHelp("hold", someVerbs, someMaps()) },
 		"help-way":  func() Dialog { d := NewHelp("", someVerbs, someMaps()); press(t, d, "tab", "tab"); return d },
 		"help-raft": func() Dialog { return NewHelp(WordsPage, someVerbs, someMaps()) },
@@ -87,7 +87,7 @@ func TestHelpOfRealServersHasTheirClient(t *testing.T) {
 func TestASCII(t *testing.T) {
 	var b strings.Builder
 	for _, d := range []Dialog{
-		promptOf(recorded(t, "truncation"), "run until ", nil), someMenu(), NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved."), NewText("a text", stack),
+		promptOf(loadRecording(t, "truncation"), "run until ", nil), someMenu(), NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved."), NewText("a text", stack),
 		NewBreaks(someBreaks(t)), NewHelp("", someVerbs, someMaps()),
 	} {
 		d.Draw(newScreen(80, 24))

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -54,12 +53,12 @@ var helpKeys = keys.Map{Name: "help", Bindings: slices.Concat(scrollKeys, []keys
 	{Verb: "close", Keys: []string{"esc", "q", "?", "f1", "ctrl+c"}, Short: "close"},
 })}
 
-// NewHelp returns the help, open at a page: command.KeysTopic, CommandsPage or the name of
+// NewHelp returns the help, open at a page: prompt.KeysTopic, CommandsPage or the name of
 // a command. If about is empty, it opens the first page. verbs are the cockpit's commands, and maps its keys.
 // If there are first maps, they get a short page before all keys.
 func NewHelp(about string, verbs []grammar.Verb, maps []keys.Map, first ...keys.Map) *Help {
 	d := &Help{pages: helpPages(about, verbs, maps, first)}
-	if about == command.KeysTopic {
+	if about == prompt.KeysTopic {
 		about = keysPage
 	}
 	d.page = max(0, slices.IndexFunc(d.pages, func(p helpPage) bool { return p.name == about }))

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
 
@@ -18,7 +18,7 @@ func NewFilesHelp(about string, maps []keys.Map, verbs []grammar.Verb) *Help {
 		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: CommandsPage, narrow: true, blocks: []helpBlock{verbBlock("", "", verbs)}},
 	}}
-	if about != "" && about != WordsPage && about != command.KeysTopic {
+	if about != "" && about != WordsPage && about != prompt.KeysTopic {
 		about = CommandsPage
 	}
 	d.page = max(0, slices.IndexFunc(d.pages, func(p helpPage) bool { return p.name == about }))

@@ -11,8 +11,6 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/load"
-	"raftscope/tui/internal/command"
-	"raftscope/tui/internal/complete"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -20,8 +18,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// recorded reads a real run; testdata of package pane says how it was made.
-func recorded(tb testing.TB, name string) *replay.Timeline {
+// loadRecording reads a real run; testdata of package pane says how it was made.
+func loadRecording(tb testing.TB, name string) *replay.Timeline {
 	tb.Helper()
 	l, err := load.Open("../pane/testdata/"+name+".rsc", load.Options{})
 	if err != nil {
@@ -36,16 +34,16 @@ func recorded(tb testing.TB, name string) *replay.Timeline {
 
 // someVerbs stand for the cockpit's commands.
 var someVerbs = []grammar.Verb{{Name: "goto", Usage: "goto TIME", Doc: "go to a moment of the run", Read: func(r *grammar.Reader) grammar.Command {
-	command.ReadPlace(r)
+	prompt.ReadPlace(r)
 	return grammar.Step{Pos: r.At}
 }}}
 
 // promptOf returns a prompt for a run.
 func promptOf(t *replay.Timeline, text string, h *prompt.History) *Prompt {
 	return promptWith(text, PromptOptions{
-		Parser: command.ParserOf(t, someVerbs...), History: h,
-		Scope: func() complete.Scope {
-			return complete.Scope{Parser: command.ParserOf(t, someVerbs...), View: t.View()}
+		Parser: prompt.ParserOf(t, someVerbs...), History: h,
+		Scope: func() prompt.Scope {
+			return prompt.Scope{Parser: prompt.ParserOf(t, someVerbs...), View: t.View()}
 		},
 	})
 }
@@ -146,7 +144,7 @@ func someMaps() []keys.Map {
 func promptWith(text string, o PromptOptions) *Prompt {
 	o.History, o.Notice = cmp.Or(o.History, &prompt.History{}), func(string) string { return "" }
 	if o.Scope == nil {
-		o.Scope = func() complete.Scope { return complete.Scope{Parser: o.Parser} }
+		o.Scope = func() prompt.Scope { return prompt.Scope{Parser: o.Parser} }
 	}
 	return NewPrompt(text, o)
 }

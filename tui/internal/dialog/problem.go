@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/replay/cond/words"
-	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/prompt"
 )
 
 // problem is an error in a line, and the position of the wrong word: the characters
@@ -24,7 +24,7 @@ func newProblem(line string, err error) *problem {
 	}
 	from := max(0, min(e.Column-1, utf8.RuneCountInString(line)))
 	b := &problem{e.Message(), from, from, e.Suggestion()}
-	for _, s := range command.Split(line) {
+	for _, s := range prompt.SplitLine(line) {
 		for _, word := range s.Words {
 			if from < word.From || from >= word.To {
 				continue

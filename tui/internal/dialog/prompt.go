@@ -7,8 +7,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
-	"raftscope/tui/internal/command"
-	"raftscope/tui/internal/complete"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
@@ -16,8 +14,8 @@ import (
 
 // PromptOptions configure a prompt. All but Rest are required.
 type PromptOptions struct {
-	Parser  grammar.Parser        // checks lines before they are accepted
-	Scope   func() complete.Scope // what completion can offer
+	Parser  grammar.Parser      // checks lines before they are accepted
+	Scope   func() prompt.Scope // what completion can offer
 	History *prompt.History
 
 	// Notice returns what follows the title, for the line so far.
@@ -35,7 +33,7 @@ type Prompt struct {
 	failed *problem // why the line was not accepted, until it changes
 	says   string   // message about pasted text, until the next key
 
-	found complete.Result
+	found prompt.Completions
 	wrong *problem  // the error in found
 	fresh bool      // found and wrong are up to date
 	list  pane.List // the candidates
@@ -170,9 +168,9 @@ func (p *Prompt) complete() {
 	if p.fresh {
 		return
 	}
-	p.found = complete.Complete(p.line.Text(), p.line.Cursor(), p.o.Scope())
+	p.found = prompt.Complete(p.line.Text(), p.line.Cursor(), p.o.Scope())
 	p.wrong = nil
-	if line := p.line.Text(); p.found.Err != nil && command.WithoutNumberSign(line) == line {
+	if line := p.line.Text(); p.found.Err != nil && prompt.WithoutNumberSign(line) == line {
 		p.wrong = newProblem(p.line.Text(), p.found.Err)
 	}
 	p.fresh = true
@@ -260,7 +258,7 @@ func (p *Prompt) take() bool {
 // accept closes the prompt and runs its line. If the line has an error, the prompt stays
 // open.
 func (p *Prompt) accept() Result {
-	text := command.WithoutNumberSign(p.line.Text() + p.o.Rest)
+	text := prompt.WithoutNumberSign(p.line.Text() + p.o.Rest)
 	all, err := p.o.Parser.Line(1, text)
 	if err != nil {
 		p.failed = newProblem(p.line.Text(), err)
@@ -285,7 +283,7 @@ func (p *Prompt) Paste(text string) Result {
 	text = strings.Trim(strings.ReplaceAll(text, "\r\n", "\n"), "\r\n")
 	text = strings.ReplaceAll(text, "\r", "\n") // terminals send these
 	if strings.Contains(text, "\n") && !p.inText() {
-		joined, err := command.Join(text)
+		joined, err := prompt.JoinLines(text)
 		if err != nil {
 			p.says = "not pasted: " + err.Error()
 			return Result{}
@@ -300,7 +298,7 @@ func (p *Prompt) Paste(text string) Result {
 // open quote.
 func (p *Prompt) inText() bool {
 	before := string([]rune(p.line.Text())[:p.line.Cursor()])
-	spans := command.Split(before)
+	spans := prompt.SplitLine(before)
 	all := spans[len(spans)-1].Words
 	if len(all) == 0 {
 		return false

@@ -7,14 +7,13 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
-	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 )
 
 func TestPromptGolden(t *testing.T) {
-	tl := recorded(t, "hold-follower")
+	tl := loadRecording(t, "hold-follower")
 	var b strings.Builder
 	for _, c := range []struct {
 		name string
@@ -44,7 +43,7 @@ func TestPromptGolden(t *testing.T) {
 
 // The wrong word is underlined.
 func TestPromptUnderlines(t *testing.T) {
-	p := promptOf(recorded(t, "truncation"), "step ; frobnicate n2", nil)
+	p := promptOf(loadRecording(t, "truncation"), "step ; frobnicate n2", nil)
 	press(t, p, "enter")
 	g := grid.New(80, 24)
 	_, row, _ := p.Draw(g.All())
@@ -63,7 +62,7 @@ func TestPromptUnderlines(t *testing.T) {
 }
 
 func TestPromptKeys(t *testing.T) {
-	tl := recorded(t, "truncation")
+	tl := loadRecording(t, "truncation")
 	var h prompt.History
 	h.Add("write leader set x 1")
 	h.Add("run until idle")
@@ -167,7 +166,7 @@ func TestPromptFull(t *testing.T) {
 }
 
 func TestPromptClick(t *testing.T) {
-	p := promptOf(recorded(t, "truncation"), "run until ", nil)
+	p := promptOf(loadRecording(t, "truncation"), "run until ", nil)
 	p.Draw(grid.New(80, 24).All())
 	p.Click(5, p.drawn.list.Y+1)
 	if got := p.line.Text(); got != "run until answered " {
@@ -179,7 +178,7 @@ func TestPromptClick(t *testing.T) {
 	if got := p.line.Text(); got != "runx until answered " {
 		t.Errorf("typed after a click it is %q", got)
 	}
-	p = promptOf(recorded(t, "truncation"), "", nil)
+	p = promptOf(loadRecording(t, "truncation"), "", nil)
 	p.Draw(grid.New(80, 24).All())
 	p.Wheel(3)
 	p.Draw(grid.New(80, 24).All())
@@ -195,7 +194,7 @@ func TestPromptOfNothing(t *testing.T) {
 	if r := press(t, p, "'step", "enter"); r.Action != (pane.Command{Line: "step"}) {
 		t.Errorf("%v", r)
 	}
-	p = promptWith("x", PromptOptions{Parser: command.ParserOf(replay.NewTimeline())})
+	p = promptWith("x", PromptOptions{Parser: prompt.ParserOf(replay.NewTimeline())})
 	if r := press(t, p, "up", "down", "tab", "ctrl+n", "enter"); r.Close {
 		t.Errorf("%v", r)
 	}

@@ -20,7 +20,6 @@ import (
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/screen"
 	"raftscope/tui/internal/theme"
 )
 
@@ -47,7 +46,7 @@ func Run(ctx context.Context, progress func() random.Progress, done <-chan struc
 			cancel()
 		}
 	}()
-	p := screen.New(ctx, newModel(progress, opt), os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFPS(20))
+	p := pane.NewProgram(ctx, newModel(progress, opt), os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFPS(20))
 	if _, err := p.Run(); err != nil && !(errors.Is(err, tea.ErrProgramKilled) && ctx.Err() != nil) {
 		return fmt.Errorf("show the search: %w", err)
 	}

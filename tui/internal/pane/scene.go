@@ -12,8 +12,6 @@ import (
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/internal/find"
-	"raftscope/tui/internal/peek"
 	"raftscope/tui/internal/theme"
 )
 
@@ -48,7 +46,7 @@ type Scene struct {
 	Loaded  bool            // requests keep arriving
 	Hurried bool            // more happens than a person can read
 
-	Source  *peek.Answer       // nil unless the user looks into raft; it stays until the next one has arrived
+	Source  *Answer            // nil unless the user looks into raft; it stays until the next one has arrived
 	Culprit *knownbugs.Culprit // around the damage of a bug, else nil
 	Diff    *source.Diff       // how raft differs from its release, or nil
 	Blames  bool               // the source view shows the Suspect, if there is one, instead of the selection
@@ -85,7 +83,7 @@ func (s *Scene) Machine() replay.MachineView { return s.View.Machine(s.Selected)
 
 // Matches is what is counted of the matches of a filter.
 type Matches struct {
-	find.Count
+	MatchCount
 	Done bool
 }
 

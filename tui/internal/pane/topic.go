@@ -3,37 +3,36 @@ package pane
 import (
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/peek"
 )
 
 // Topic returns what the source is shown for: a culprit, the selection, or else the subject, the leader or the first node.
-func (s *Scene) Topic() peek.Topic {
+func (s *Scene) Topic() Topic {
 	if t, ok := s.Suspect(); ok && s.Blames {
 		return t
 	}
 	if s.Node != "" {
-		return peek.Topic{Node: s.Node}
+		return Topic{Node: s.Node}
 	}
 	for _, id := range []sm.ID{s.Selected, s.Subject} {
 		if m := s.View.Machine(id); m.Known() && m.Kind().Model() == catalog.Node {
-			return peek.Topic{Node: m.Node()}
+			return Topic{Node: m.Node()}
 		} else if m.Known() {
-			return peek.Topic{Machine: id}
+			return Topic{Machine: id}
 		}
 	}
 	node := s.View.NewestLeader()
 	if all := s.View.Roster(); node == "" && len(all) > 0 {
 		node = all[0]
 	}
-	return peek.Topic{Node: node}
+	return Topic{Node: node}
 }
 
 // Suspect returns the code to look at first: the fault of a known bug, or else what the user has changed in raft.
-func (s *Scene) Suspect() (t peek.Topic, ok bool) {
+func (s *Scene) Suspect() (t Topic, ok bool) {
 	if s.Culprit != nil {
-		return peek.Topic{Culprit: s.Culprit}, true
+		return Topic{Culprit: s.Culprit}, true
 	}
-	return peek.Topic{Diff: s.Diff}, s.Diff != nil
+	return Topic{Diff: s.Diff}, s.Diff != nil
 }
 
 // SourceIsCurrent reports whether Source is about this moment and this selection. The wall clock's present

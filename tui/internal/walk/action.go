@@ -4,7 +4,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/sm"
-	"raftscope/tui/internal/peek"
+	"raftscope/tui/internal/pane"
 )
 
 // Action is something that the cockpit must do for a walk: an error to show, an Errand, or one of the types below.
@@ -47,7 +47,7 @@ type (
 type Show struct {
 	Logs   bool
 	Nodes  bool       // and nothing else
-	Source peek.Topic // if it is not zero, the source view shows it
+	Source pane.Topic // if it is not zero, the source view shows it
 }
 
 // Errand says why a walk runs pages without waiting for the user. It comes back as an action when they have run.

@@ -13,7 +13,7 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/peek"
+	"raftscope/tui/internal/pane"
 )
 
 // ErrChanged replaces the error of a page that the learner has caused.
@@ -176,14 +176,14 @@ func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 	switch at := last.Find(c.Machine); {
 	case c.What == grammar.PrintStack && at.Known():
-		p.show = Show{Source: peek.Topic{Machine: at.ID()}}
+		p.show = Show{Source: pane.Topic{Machine: at.ID()}}
 		return p.show
 	case c.What == grammar.PrintGoroutines || c.What == grammar.PrintRaft:
 		node, err := last.ResolveNode(c.Node)
 		if err != nil {
 			return w.Explain(err)
 		}
-		p.show = Show{Source: peek.Topic{Node: node}}
+		p.show = Show{Source: pane.Topic{Node: node}}
 		return p.show
 	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory || c.What == grammar.PrintSettings || c.What == grammar.PrintMachine || c.Node != "":
 		w.print = &c

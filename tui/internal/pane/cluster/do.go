@@ -7,7 +7,6 @@ import (
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 )
 
 // cursor is a node, or an entry in its log.
@@ -122,7 +121,7 @@ func (p *Pane) Copy(s *pane.Scene) string {
 		return grid.Clean(n.Name) + " " + n.Role + ", term " + strconv.FormatUint(n.State.Term, 10)
 	}
 	if e := s.Machine(); e.Known() {
-		return entries.Copy(e)
+		return pane.EntryText(e)
 	}
 	return ""
 }

@@ -5,13 +5,13 @@ import (
 
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane/entries"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
 // drawRow draws the row of a node. If here is set, the cursor is on the node, or on the entry at
 // index if that is not 0.
-func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, signs *entries.Signs) {
+func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, signs *pane.EntrySigns) {
 	lay, l := &p.lay, &p.logs
 	p.drawRole(c, y, n)
 	if lay.sameW > 0 {
@@ -25,7 +25,7 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 	}
 	x := n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
 	p.axis.draw(c, x, y, lay.doing+lay.doingW, n)
-	if entries.IsDown(n.State) && !here {
+	if pane.IsDown(n.State) && !here {
 		c.Repaint(lay.term, y, lay.same-lay.term, theme.Down)
 	}
 	if !here {
@@ -48,7 +48,7 @@ func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
 	c.Text(1, y, name, n.Short)
 	if n.State.Role == catalog.Leader {
 		c.Rune(lay.star, y, theme.Strong, theme.Leader)
-	} else if entries.IsDown(n.State) {
+	} else if pane.IsDown(n.State) {
 		c.Rune(lay.star, y, theme.Bad, theme.Failed)
 	}
 	if lay.role > 0 {
@@ -76,7 +76,7 @@ func (p *Pane) drawHidden(c grid.Canvas, end int) bool {
 }
 
 // drawHeader draws the indexes, the signs that are on the screen, and how many nodes are not.
-func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
+func (p *Pane) drawHeader(c grid.Canvas, signs *pane.EntrySigns) {
 	lay := &p.lay
 	if !p.drawHidden(c, lay.same) && lay.last > 0 {
 		c.Right(lay.same-1, 0, theme.Soft, "entry")

@@ -4,7 +4,6 @@ import (
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 )
 
 // Pane is the cluster region. It implements pane.Pane. The zero value has its cursor on the first node.
@@ -13,7 +12,7 @@ type Pane struct {
 	cursor cursor
 
 	// Of the last drawing:
-	logs  entries.Logs
+	logs  pane.Logs
 	nodes []node
 	shown []int // nodes with a row
 	lay   layout
@@ -21,7 +20,7 @@ type Pane struct {
 }
 
 // Move implements pane.Mover.
-func (p *Pane) Move(*replay.Timeline) { p.logs, p.nodes = entries.Logs{}, nil }
+func (p *Pane) Move(*replay.Timeline) { p.logs, p.nodes = pane.Logs{}, nil }
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
@@ -36,9 +35,9 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.read(s)
 	at := p.at(s)
 	p.choose(h-1, at.node)
-	p.arrange(w, at, entries.OfSubject(s), s.Heartbeats)
+	p.arrange(w, at, pane.IndexOfSubject(s), s.Heartbeats)
 	p.axis = newTimerAxis(s, p.nodes, p.lay.doingW)
-	var signs entries.Signs
+	var signs pane.EntrySigns
 	for y, i := range p.shown {
 		p.drawRow(c, y+1, &p.nodes[i], focused && p.nodes[i].Name == at.node, at.index, &signs)
 	}

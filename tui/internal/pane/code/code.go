@@ -1,5 +1,5 @@
 // Package code is the view "source": goroutines or the lines that a machine has passed, the stack of one of them,
-// the source around one of its frames, and raft's variables. It only draws the scene's peek.Answer.
+// the source around one of its frames, and raft's variables. It only draws the scene's pane.Answer.
 package code
 
 import (
@@ -10,13 +10,12 @@ import (
 	"raftscope/sm"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/peek"
 )
 
 // Pane is the view. Its zero value is ready to use.
 type Pane struct {
 	pane.Base
-	answer  *peek.Answer // that the cursors are in
+	answer  *pane.Answer // that the cursors are in
 	machine sm.ID        // the last one that was shown, to return to from the nodes
 
 	places, frames pane.List
@@ -38,7 +37,7 @@ var Keys = keys.Map{Name: "source", Bindings: []keys.Binding{
 
 // Chosen moves the cursors into the scene's answer, and returns the chosen place, or nil. After a step, the cursor stays
 // on its goroutine, or goes to the latest line.
-func (p *Pane) Chosen(s *pane.Scene) *peek.Place {
+func (p *Pane) Chosen(s *pane.Scene) *pane.Place {
 	a, old, was := s.Source, p.answer, p.place()
 	if p.answer = a; a == old || a == nil {
 		return p.place()
@@ -51,7 +50,7 @@ func (p *Pane) Chosen(s *pane.Scene) *peek.Place {
 		p.places, p.inStack = pane.List{At: a.Start}, false
 	case a.Diff != nil: // its places never change
 	case a.Parked:
-		p.places.At = max(0, slices.IndexFunc(a.Places, func(g peek.Place) bool { return g.Name == was.Name }))
+		p.places.At = max(0, slices.IndexFunc(a.Places, func(g pane.Place) bool { return g.Name == was.Name }))
 	default:
 		p.places.At = a.Latest
 	}
@@ -62,7 +61,7 @@ func (p *Pane) Chosen(s *pane.Scene) *peek.Place {
 	return is
 }
 
-func (p *Pane) place() *peek.Place {
+func (p *Pane) place() *pane.Place {
 	if p.answer == nil || len(p.answer.Places) == 0 {
 		return nil
 	}

@@ -8,13 +8,12 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/peek"
 	"raftscope/tui/internal/theme"
 )
 
 // tab is a topic in the first row: the scene's suspect, a machine, and then each node.
 type tab struct {
-	peek.Topic
+	pane.Topic
 	text string
 	end  int // the column after it
 }
@@ -31,14 +30,14 @@ func (p *Pane) listTabs(s *pane.Scene) int {
 	} else if ok {
 		p.tabs = append(p.tabs, tab{Topic: t, text: "your change"})
 	}
-	for _, t := range []peek.Topic{now, {Machine: p.machine}, {Machine: s.Subject}} {
+	for _, t := range []pane.Topic{now, {Machine: p.machine}, {Machine: s.Subject}} {
 		if m := s.View.Machine(t.Machine); m.Known() && m.Kind().Model() != catalog.Node {
 			p.tabs = append(p.tabs, tab{Topic: t, text: human.Clip(s.Shown(narrate.LabelOf(s.View, m.Machine).What), tabMax)})
 			break
 		}
 	}
 	for _, node := range s.View.Roster() {
-		p.tabs = append(p.tabs, tab{Topic: peek.Topic{Node: node}, text: s.Shown(node)})
+		p.tabs = append(p.tabs, tab{Topic: pane.Topic{Node: node}, text: s.Shown(node)})
 	}
 	return slices.IndexFunc(p.tabs, func(t tab) bool { return t.Topic == now })
 }

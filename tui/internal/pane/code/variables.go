@@ -3,7 +3,6 @@ package code
 import (
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/peek"
 	"raftscope/tui/internal/theme"
 )
 
@@ -15,7 +14,7 @@ const columnMin = 19
 
 // drawVariables draws a node's variables in columns. Without room for all, it leaves out the last ones that
 // have not changed.
-func drawVariables(c grid.Canvas, s *pane.Scene, at *peek.Place) {
+func drawVariables(c grid.Canvas, s *pane.Scene, at *pane.Place) {
 	w, h := c.Size()
 	vars := s.Source.Variables[at.Node]
 	if vars.Err != nil {
@@ -63,7 +62,7 @@ type flow struct {
 }
 
 // place returns where a variable begins, with the column for its mark. That is below the area if it does not fit.
-func (f *flow) place(v peek.Variable) (x, y int) {
+func (f *flow) place(v pane.Variable) (x, y int) {
 	width := 2 + grid.Width(v.Name) + grid.Width(v.Value)
 	column := f.w / max(1, f.w/columnMin)
 	f.x = (f.x + column - 1) / column * column
@@ -79,7 +78,7 @@ func (f *flow) place(v peek.Variable) (x, y int) {
 }
 
 // fits reports whether there is room for some of the first variables, and for all that have changed.
-func (f flow) fits(all []peek.Variable, first int) bool {
+func (f flow) fits(all []pane.Variable, first int) bool {
 	for i, v := range all {
 		if i < first || v.Changed {
 			if _, y := f.place(v); y >= f.h {

@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/find"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -22,7 +21,7 @@ func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.focused = focused
 	w, h := c.Size()
 	l := &p.list
-	until := find.Within(drawBudget, s.RealTime)
+	until := pane.Within(drawBudget, s.RealTime)
 	l.fill(h-headRows, until)
 	now := l.rowBefore(s.View.Events(), until)
 	cols := columnsOf(s)

@@ -9,7 +9,6 @@ import (
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/internal/find"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -55,7 +54,7 @@ func (p *Events) Move(to *replay.Timeline) {
 		return
 	}
 	if l.t, l.rows, p.seeks = to, l.rows[:0], ""; l.index != nil {
-		l.index = find.NewIndex(to, l.index.Filter())
+		l.index = pane.NewMatchIndex(to, l.index.Filter())
 	}
 	if at := max(keyframe.First(to), min(l.at, to.Events()-1)); at != l.at {
 		l.at, l.unsure, p.moment = at, true, math.MaxInt
@@ -123,7 +122,7 @@ func (p *Events) Enter(s *pane.Scene) pane.Action {
 // long to find the event, Work does it later.
 func (p *Events) selection(s *pane.Scene) pane.Action {
 	p.Touch()
-	p.list.settle(find.Within(keyBudget, s.RealTime))
+	p.list.settle(pane.Within(keyBudget, s.RealTime))
 	p.moved = p.list.unsure && p.list.t.Events() > 0 // otherwise there is nothing to find
 	if p.moved || !p.list.has() {
 		return nil
@@ -142,7 +141,7 @@ func (p *Events) selection(s *pane.Scene) pane.Action {
 func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	p.follow(s)
 	l := &p.list
-	until := find.Within(keyBudget, s.RealTime)
+	until := pane.Within(keyBudget, s.RealTime)
 	l.settle(until)
 	p.seeks = ""
 	if far := p.leave(v, l.at, s, until); far != nil {
@@ -173,7 +172,7 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 
 // leave returns the action for a verb that leads from an event out of the loaded part of a long run, or nil. The moment then follows
 // the cursor.
-func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until find.Deadline) pane.Action {
+func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until pane.Deadline) pane.Action {
 	l, dir := &p.list, 1
 	if !l.has() { // no loaded event matches
 		from = s.View.Events() - 1
@@ -194,7 +193,7 @@ func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until find.Deadline
 	}
 	if v == pane.Top || v == pane.Bottom {
 		dir = -dir
-	} else if _, state := l.next(from, dir, until); state != find.None {
+	} else if _, state := l.next(from, dir, until); state != pane.SearchNone {
 		return nil
 	}
 	if f := s.Listed(); !f.Empty() {
@@ -206,17 +205,17 @@ func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until find.Deadline
 // seek moves the cursor to the first or the last event that matches. If that takes long, Work continues it.
 func (p *Events) seek(s *pane.Scene, budget time.Duration) pane.Action {
 	l := &p.list
-	at, dir, state := 0, 1, find.Found
+	at, dir, state := 0, 1, pane.SearchFound
 	if p.seeks == pane.Bottom {
 		at, dir = l.t.Events()-1, -1
 	}
 	if l.index != nil {
-		at, state = l.index.Next(at-dir, dir, find.Within(budget, s.RealTime))
+		at, state = l.index.Next(at-dir, dir, pane.Within(budget, s.RealTime))
 	}
-	if state != find.More {
+	if state != pane.SearchMore {
 		p.seeks = ""
 	}
-	if state != find.Found {
+	if state != pane.SearchFound {
 		return nil
 	}
 	l.goTo(at)
@@ -239,7 +238,7 @@ func (p *Events) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	if p.seeks != "" {
 		return p.seek(s, budget)
 	}
-	p.list.work(find.Within(budget, s.RealTime))
+	p.list.work(pane.Within(budget, s.RealTime))
 	if p.moved && p.focused && !p.list.unsure {
 		return p.selection(s)
 	}
@@ -261,7 +260,7 @@ func (p *Events) Click(_, y int, s *pane.Scene) pane.Action {
 func (p *Events) Wheel(lines int, s *pane.Scene) pane.Action {
 	p.follow(s)
 	p.Touch()
-	l, until := &p.list, find.Within(keyBudget, s.RealTime)
+	l, until := &p.list, pane.Within(keyBudget, s.RealTime)
 	toward, edge := pane.Down, l.at
 	if lines < 0 {
 		toward = pane.Up

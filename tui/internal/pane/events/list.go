@@ -7,16 +7,16 @@ import (
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
-	"raftscope/tui/internal/find"
+	"raftscope/tui/internal/pane"
 )
 
 // list is a window into the events that match a filter.
 type list struct {
 	t      *replay.Timeline
-	index  *find.Index // nil: there is no filter
-	at     int         // position of the event under the cursor
-	row    int         // its preferred row in the window
-	unsure bool        // the event at the cursor may not match
+	index  *pane.MatchIndex // nil: there is no filter
+	at     int              // position of the event under the cursor
+	row    int              // its preferred row in the window
+	unsure bool             // the event at the cursor may not match
 
 	height int
 	rows   []int // positions of the visible events
@@ -36,7 +36,7 @@ func (l *list) filter(f replay.Filter) (changed bool) {
 	}
 	l.index = nil
 	if !f.Empty() {
-		l.index = find.NewIndex(l.t, f)
+		l.index = pane.NewMatchIndex(l.t, f)
 	}
 	l.unsure = true
 	l.at = max(keyframe.First(l.t), l.at)
@@ -58,16 +58,16 @@ func (l *list) goTo(i int) {
 }
 
 // next returns the nearest event after position i that matches or, if dir is negative, before it.
-func (l *list) next(i, dir int, until find.Deadline) (int, find.State) {
+func (l *list) next(i, dir int, until pane.Deadline) (int, pane.SearchState) {
 	if l.index != nil {
 		return l.index.Next(i, dir, until)
 	}
 	for i += dir; i >= keyframe.First(l.t) && i < l.t.Events(); i += dir {
 		if !l.repeats(i) {
-			return i, find.Found
+			return i, pane.SearchFound
 		}
 	}
-	return 0, find.None
+	return 0, pane.SearchNone
 }
 
 // repeats reports whether an event is the same step as the one before. While the clock runs, the cockpit sends several
@@ -82,15 +82,15 @@ func (l *list) repeats(i int) bool {
 
 // settle moves the cursor to an event that matches: the one that it is on, the nearest one before
 // it, or the nearest one after it.
-func (l *list) settle(until find.Deadline) {
+func (l *list) settle(until pane.Deadline) {
 	if !l.unsure || l.t.Events() == 0 {
 		return
 	}
 	for _, dir := range []int{-1, 1} {
 		switch i, state := l.next(max(keyframe.First(l.t), l.at)-dir, dir, until); state {
-		case find.More:
+		case pane.SearchMore:
 			return
-		case find.Found:
+		case pane.SearchFound:
 			l.at, l.unsure = i, false
 			return
 		}
@@ -99,7 +99,7 @@ func (l *list) settle(until find.Deadline) {
 }
 
 // fill finds the visible events.
-func (l *list) fill(height int, until find.Deadline) {
+func (l *list) fill(height int, until pane.Deadline) {
 	if l.height == 0 {
 		l.row = height - 1 - height/4
 	}
@@ -118,10 +118,10 @@ func (l *list) fill(height int, until find.Deadline) {
 
 // rowBefore returns the row of the last event among the first ones of the run, or -1 if it is not
 // visible.
-func (l *list) rowBefore(events int, until find.Deadline) int {
+func (l *list) rowBefore(events int, until pane.Deadline) int {
 	row, _ := slices.BinarySearch(l.rows, events)
 	if row == len(l.rows) && row > 0 {
-		if i, state := l.next(l.rows[row-1], 1, until); state != find.None && i < events {
+		if i, state := l.next(l.rows[row-1], 1, until); state != pane.SearchNone && i < events {
 			return -1
 		}
 	}
@@ -129,15 +129,15 @@ func (l *list) rowBefore(events int, until find.Deadline) int {
 }
 
 // extend adds up to n events at one end of the window. It reports whether the time was up.
-func (l *list) extend(dir, n int, until find.Deadline) (more bool) {
+func (l *list) extend(dir, n int, until pane.Deadline) (more bool) {
 	if dir < 0 {
 		slices.Reverse(l.rows)
 		defer func() { slices.Reverse(l.rows) }()
 	}
 	for ; n > 0; n-- {
 		i, state := l.next(l.rows[len(l.rows)-1], dir, until)
-		if state != find.Found {
-			return state == find.More
+		if state != pane.SearchFound {
+			return state == pane.SearchMore
 		}
 		l.rows = append(l.rows, i)
 	}
@@ -146,9 +146,9 @@ func (l *list) extend(dir, n int, until find.Deadline) (more bool) {
 
 // move moves the cursor to the next event, or to the previous one. It returns false if there is
 // none.
-func (l *list) move(dir int, until find.Deadline) bool {
+func (l *list) move(dir int, until pane.Deadline) bool {
 	i, state := l.next(l.at, dir, until)
-	if state != find.Found {
+	if state != pane.SearchFound {
 		return false
 	}
 	l.at = i
@@ -157,7 +157,7 @@ func (l *list) move(dir int, until find.Deadline) bool {
 }
 
 // page moves the cursor by almost a window. It stays in its row.
-func (l *list) page(dir int, until find.Deadline) {
+func (l *list) page(dir int, until pane.Deadline) {
 	row := l.row
 	for n := max(1, l.height-1); n > 0 && l.move(dir, until); n-- {
 	}
@@ -166,7 +166,7 @@ func (l *list) page(dir int, until find.Deadline) {
 
 // scroll moves the window. The cursor only moves if it would leave the window, and scroll reports
 // whether it did.
-func (l *list) scroll(lines int, until find.Deadline) (moved bool) {
+func (l *list) scroll(lines int, until pane.Deadline) (moved bool) {
 	dir := 1
 	if lines < 0 {
 		dir, lines = -1, -lines
@@ -185,7 +185,7 @@ func (l *list) scroll(lines int, until find.Deadline) (moved bool) {
 }
 
 // work checks more events for matches.
-func (l *list) work(until find.Deadline) {
+func (l *list) work(until pane.Deadline) {
 	l.settle(until)
 	if l.index != nil && !l.index.Work(until) {
 		l.settle(until) // this is the last slice, and the index now answers at once

@@ -4,7 +4,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 )
 
 // cursor is a place in a log. There may be no entry.
@@ -132,7 +131,7 @@ func (p *View) Wheel(lines int, s *pane.Scene) pane.Action {
 // Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored".
 func (p *View) Copy(s *pane.Scene) string {
 	if e := s.View.Machine(p.logs.Select(p.Cell(s)).Machine); e.Known() {
-		return entries.Copy(e)
+		return pane.EntryText(e)
 	}
 	return ""
 }

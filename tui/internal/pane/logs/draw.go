@@ -6,7 +6,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 	"raftscope/tui/internal/theme"
 )
 
@@ -57,7 +56,7 @@ func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool
 		}
 		p.explain(c, y, "committed down to here")
 	}
-	var signs entries.Signs
+	var signs pane.EntrySigns
 	anyTold := false
 	for index := lay.from; index <= lay.to; index++ {
 		y, style := lay.y(index), theme.Soft

@@ -4,7 +4,7 @@ import (
 	"raftscope/internal/explain/logdiff"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane/entries"
+	"raftscope/tui/internal/pane"
 )
 
 // layout says where everything is. Rows and columns are those of the canvas.
@@ -65,7 +65,7 @@ func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 	}
 	contents = p.logs.ContentsW(last, uint64(h), contents, contentsLong)
 	lay.cellW = min(max(p.logs.CellW(contents), least), (room-wordsMin)/len(nodes))
-	if lay.cellW < max(p.logs.CellW(entries.ContentsMin), least) {
+	if lay.cellW < max(p.logs.CellW(pane.ContentsMin), least) {
 		lay.cellW = max(least, min((room-toldMax)/len(nodes), len("crashed")+1)) // the contents are in the text
 	}
 	shown := max(1, min(len(nodes), room/lay.cellW))

@@ -7,7 +7,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 	"raftscope/tui/internal/theme"
 )
 
@@ -33,13 +32,13 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 	if !all[1].Known() {
 		width = w - x
 	}
-	short := p.lay.cellW < p.logs.CellW(entries.ContentsMin) // the cells have no contents
+	short := p.lay.cellW < p.logs.CellW(pane.ContentsMin) // the cells have no contents
 	for i, e := range all {
 		if !e.Known() || w-x < toldLeast {
 			break
 		}
-		at, end, told := x, min(w, x+width-2), entries.Told(s.View, e)
-		contents := entries.Contents(e.Machine, width)
+		at, end, told := x, min(w, x+width-2), pane.ToldOfEntry(s.View, e)
+		contents := pane.EntryContents(e.Machine, width)
 		if told == "" && (contents == "" || !short) { // there is nothing to add to its cell
 			continue
 		}

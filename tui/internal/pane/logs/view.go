@@ -7,7 +7,6 @@ import (
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 )
 
 // View is the logs view. It implements pane.View.
@@ -21,18 +20,18 @@ type View struct {
 
 	// Of the last drawing:
 	focused bool
-	logs    entries.Logs
+	logs    pane.Logs
 	facts   []fact
 	peers   map[string]replay.Progress // what the leader knows of the others
 	lay     layout
 }
 
 // New returns the view. It shows the newest entries until the user moves.
-func New() *View { return &View{logs: entries.Logs{Recalls: true}} }
+func New() *View { return &View{logs: pane.Logs{Recalls: true}} }
 
 // Move implements pane.Mover.
 func (p *View) Move(*replay.Timeline) {
-	p.logs, p.facts, p.peers = entries.Logs{Recalls: true, Old: p.logs.Old}, nil, nil
+	p.logs, p.facts, p.peers = pane.Logs{Recalls: true, Old: p.logs.Old}, nil, nil
 }
 
 // Draw implements pane.Pane.

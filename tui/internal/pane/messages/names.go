@@ -7,7 +7,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 	"raftscope/tui/internal/theme"
 )
 
@@ -37,7 +36,7 @@ func drawName(c grid.Canvas, s *pane.Scene, node string) int {
 	x := c.Cut(0, 0, w, theme.Strong, grid.Clean(s.Alias.Of(node)))
 	if n.Role == catalog.Leader {
 		x = c.Rune(x+1, 0, theme.Strong, theme.Leader)
-	} else if entries.IsDown(n) {
+	} else if pane.IsDown(n) {
 		c.Repaint(0, 0, x, theme.Down)
 		x = c.Rune(x+1, 0, theme.Bad, theme.Failed)
 	}

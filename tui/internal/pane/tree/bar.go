@@ -11,7 +11,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/entries"
 	"raftscope/tui/internal/theme"
 )
 
@@ -167,7 +166,7 @@ func answerOf(v replay.View, entry replay.MachineView) string {
 	if told := v.Outcome(v.Writer(entry.Machine).Machine).Told; told != "" {
 		return "told " + catalog.ShortError(told)
 	}
-	return entries.Told(v, entry)
+	return pane.ToldOfEntry(v, entry)
 }
 
 // shortReason returns the part of a text about a machine's end that matters most.

@@ -11,7 +11,7 @@ import (
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane/explain"
+	"raftscope/tui/internal/pane/inspector"
 	"raftscope/tui/internal/pane/tree"
 )
 
@@ -45,7 +45,7 @@ func TestOneThingHasOneNumber(t *testing.T) {
 			return
 		}
 		rows, headline := draw(p, s, 130, 60), p.Headline(s)
-		new(explain.Explain).Draw(g.All(), s, false)
+		new(inspector.Explain).Draw(g.All(), s, false)
 		side := g.Plain()
 		has := func(text string, d sm.Time) bool {
 			return regexp.MustCompile(`(?m) ` + regexp.QuoteMeta(ms.Text(d)) + `( ms| [✓✗])?$`).MatchString(text)

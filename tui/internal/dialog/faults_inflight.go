@@ -1,0 +1,175 @@
+package dialog
+
+import (
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+)
+
+// operation returns the faults of an operation in flight, of the next one like it, and of all
+// like it. selected is the machine under the cursor: the operation itself, or one that waits for
+// it.
+func (b *builder) operation(m, selected replay.MachineView) []Page {
+	title, about := b.called(m)
+	if catalog.IsCall(selected.Kind().Model()) {
+		about = grid.Clean(human.Clip(selected.Label(), 40)) + " is waiting for it"
+	}
+	if catalog.IsMessage(selected.Kind().Model()) && selected.ID() != m.ID() {
+		about = "the message has arrived, and is waiting for this"
+	}
+	var entry uint64
+	if _, index, ok := selected.Position(); ok && selected.Node() == m.Node() {
+		entry = index
+	}
+	node := Item{Key: "N", Label: "crash or partition " + b.name(m.Node()) + "…", Effect: "Lists all faults on " + b.name(m.Node()) + ".", Menu: NewMenu(b.node(m.Node(), entry))}
+	page := func(scope string, items []Item) Page {
+		return b.withActive(Page{
+			Title: "faults on " + title, About: about, Scope: scope, First: "h",
+			Columns: []Column{{Items: append(items, node)}},
+		})
+	}
+	pages := []Page{page("this one", b.onThis(m))}
+	if ops, scope, ok := b.like(m); ok {
+		pages = append(pages, page("the next one", b.onFuture(ops, 1)), page("every one "+scope, b.onFuture(ops, 0)))
+	}
+	return pages
+}
+
+// called returns what an operation is called, and its name with what it is about.
+func (b *builder) called(m replay.MachineView) (title, about string) {
+	about = grid.Clean(m.Name())
+	from, to := b.ends(m)
+	switch operationOf(b.View, m) {
+	case diskOperation:
+		work, _ := catalog.DiskWorkOf(m.Kind().Model())
+		return from + "'s disk " + strings.TrimSuffix(work.Noun, " of"), about
+	case apply:
+		return from + "'s state machine, applying", about
+	case answer:
+		return to + "'s answer to " + from, about
+	}
+	return from + "'s request to " + to, about
+}
+
+// ends returns the sender and the receiver of a message, or the node of another operation.
+func (b *builder) ends(m replay.MachineView) (from, to string) {
+	if from, to, ok := m.Ends(); ok {
+		return b.name(from), b.name(to)
+	}
+	return b.name(m.Node()), b.name(m.Node())
+}
+
+// like returns the part of a rule that selects future operations like this one, and says where they
+// happen. ok is false if rules cannot select them.
+func (b *builder) like(m replay.MachineView) (ops grammar.Ops, where string, ok bool) {
+	ops = grammar.Ops{Kind: m.Kind().Name(), Node: m.Node()}
+	where = "on " + b.name(m.Node())
+	switch op := operationOf(b.View, m); op {
+	case apply:
+		ops.Kind = grammar.FSM
+	case request, requestCopy, answer:
+		from, to, ok := m.Ends()
+		if !ok || from != m.Node() || to == "" {
+			return ops, "", false
+		}
+		ops.Node, ops.From, ops.To, ops.Answers = "", from, to, op == answer
+		where = "from " + b.name(from) + " to " + b.name(to)
+		if ops.Answers {
+			where = "from " + b.name(to) + " to " + b.name(from)
+		}
+	}
+	return ops, where, grammar.Hold.Meets(ops.Kind)
+}
+
+// onThis returns the faults of one operation.
+func (b *builder) onThis(m replay.MachineView) []Item {
+	op, kind := operationOf(b.View, m), m.Kind().Name()
+	if op == apply {
+		kind = grammar.FSM
+	}
+	from, to := b.ends(m)
+	all := faultsOn(kind, "It", from, to, func(f grammar.Fault) grammar.Fault { f.Machine = m.Ref(); return f })
+	for i := range all {
+		switch it := &all[i]; it.Key {
+		case "l", "b":
+			if !m.Open() {
+				it.Effect = "It never arrives. " + from + " has already given up waiting for an answer."
+			}
+		case "h":
+			if m.IsHeld() {
+				*it = item("h", "release", grammar.Release{Machine: m.Ref()}, b.released(m))
+			}
+		case "t":
+			*it = refuse(*it, op == requestCopy, "It was lost, and only its copy is in flight.")
+			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be delivered twice.")
+		case "v":
+			*it = refuse(*it, op == requestCopy, "It was lost, and only its copy is in flight.")
+			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be overtaken.")
+			_, waits := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldOvertaking)
+			*it = refuse(*it, waits, "It is already waiting for a later request to overtake it.")
+		case "f", "x":
+			*it = refuse(*it, op == apply && m.Text(catalog.AttrType) == catalog.TypeConfiguration, "It is a configuration, and only the apply of a command has a result.")
+		case "a", "j":
+			*it = refuse(*it, m.StateName() == catalog.Pending, "It has not begun, because the disk is still busy with an earlier operation.")
+		}
+	}
+	return b.forApp(all)
+}
+
+// onFuture returns the faults of future operations: of the next one, or of all if count is 0.
+func (b *builder) onFuture(ops grammar.Ops, count uint64) (all []Item) {
+	it, from, to := "The next one", b.name(ops.From), b.name(ops.To)
+	if count == 0 {
+		it = "Each one"
+	}
+	if ops.Node != "" {
+		from = b.name(ops.Node)
+	}
+	for _, item := range faultsOn(ops.Kind, it, from, to, func(f grammar.Fault) grammar.Fault {
+		f.Ops, f.Count, f.Chance = ops, count, 1
+		return f
+	}) {
+		if !ops.Answers || item.Key != "t" && item.Key != "v" { // only requests can be resent
+			all = append(all, item)
+		}
+	}
+	return b.forApp(all)
+}
+
+// faultsOn returns the faults that apply to a kind of operation. it is the subject of the
+// sentences, and on adds to a command what it acts on.
+func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (all []Item) {
+	add := func(key, label string, f grammar.Fault, effect string) {
+		if f.Verb.Meets(kind) {
+			all = append(all, item(key, label, on(f), effect))
+		}
+	}
+	meanwhile := ". Everything else continues."
+	switch kind {
+	case catalog.Append.Name(), catalog.Truncate.Name(): // raft's main goroutine waits for them
+		meanwhile = ", and so does raft on " + from + "."
+	case catalog.Meta.Name(): // usually it waits for these too
+		meanwhile = "."
+	}
+	add("h", "hold", grammar.Fault{Verb: grammar.Hold}, it+" waits until you release it"+meanwhile)
+	add("l", "lose", grammar.Fault{Verb: grammar.Drop}, it+" never arrives. "+from+" only notices after its RPC timeout.")
+	all = append(all, editItem("d", "delay", on(grammar.Fault{Verb: grammar.Delay, By: slower}), it+" takes 20 ms longer."))
+	add("t", "deliver twice", grammar.Fault{Verb: grammar.Duplicate}, it+" reaches "+to+" twice.")
+	add("v", "let the next one overtake it", grammar.Fault{Verb: grammar.Reorder}, it+" waits until a later one has overtaken it.")
+	switch {
+	case kind == grammar.FSM:
+		add("f", "fail", grammar.Fault{Verb: grammar.Fail, With: "EIO"}, it+" returns an error and changes nothing. Raft on "+from+" continues.")
+		add("x", "give it a wrong result", grammar.Fault{Verb: grammar.Corrupt}, it+" stores a wrong value on "+from+". Raft does not notice.")
+	case grammar.CrashAt.Meets(kind):
+		add("f", "fail", grammar.Fault{Verb: grammar.Fail, With: "EIO"}, it+" is not done, and raft on "+from+" gets an I/O error.")
+		add("a", "crash after it", grammar.Fault{Verb: grammar.CrashAt, After: true}, it+" is done. Then "+from+" crashes, before it can tell anybody.")
+		add("j", "do it, but report an error", grammar.Fault{Verb: grammar.Fail, With: "EIO", After: true}, it+" is done, but raft on "+from+" gets an I/O error.")
+	default:
+		add("b", "break its connection", grammar.Fault{Verb: grammar.Fail, With: "ECONNRESET"}, from+` gets the error "connection reset by peer".`)
+	}
+	return all
+}

@@ -1,0 +1,94 @@
+package dialog
+
+import (
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+)
+
+// without says whether a majority is left once a node no longer takes part. If not, it says
+// who else is missing: "So is n3, so no majority is left." also is how the node is missing:
+// cut off, down or frozen.
+func (b *builder) without(node string, also missing) string {
+	_, members := b.leader()
+	voters := members.Voters
+	if len(voters) == 0 {
+		voters = b.Nodes()
+	}
+	others := slices.DeleteFunc(slices.Clone(voters), func(n string) bool { return n == node })
+	if len(others) == len(voters) {
+		return b.name(node) + " has no vote, so the others do not need it."
+	}
+	if left := b.largestGroup(others); len(left) >= majority.Of(len(voters)) {
+		if b.NewestLeader() == node {
+			return b.names(left) + " can elect a new leader."
+		}
+		return b.names(left) + " still have a majority."
+	}
+	how := map[missing][]string{}
+	for _, n := range others {
+		if why := b.missing(n); why != "" {
+			how[why] = append(how[why], n)
+		}
+	}
+	var why []string
+	for _, m := range [...]missing{cutOff, down, frozen} {
+		all := how[m]
+		switch are := human.Pick(len(all), " is ", " are "); {
+		case len(all) == 0:
+		case m == also:
+			why = slices.Insert(why, 0, "So"+are+b.names(all))
+		default:
+			why = append(why, b.names(all)+are+string(m))
+		}
+	}
+	if len(why) == 0 {
+		return "No majority is left."
+	}
+	return human.JoinAnd(why) + ", so no majority is left."
+}
+
+// missing is why a node does not take part.
+type missing string
+
+const (
+	cutOff missing = "cut off"
+	down   missing = "not running"
+	frozen missing = "frozen"
+)
+
+// missing returns why a node does not take part, or "" if it does.
+func (b *builder) missing(name string) missing {
+	switch {
+	case !b.up(name):
+		return down
+	case b.Node(name).Frozen:
+		return frozen
+	case b.isolated(name):
+		return cutOff
+	}
+	return ""
+}
+
+// isolated reports whether no messages pass between a node and any other.
+func (b *builder) isolated(node string) bool {
+	others := b.others(node)
+	return len(others) > 0 && !slices.ContainsFunc(others, func(n string) bool { return !b.IsCut(n, node) || !b.IsCut(node, n) })
+}
+
+// others returns all nodes but one.
+func (b *builder) others(node string) []string {
+	return slices.DeleteFunc(slices.Clone(b.Roster()), func(n string) bool { return n == node })
+}
+
+// largestGroup returns the most nodes that one of them can work with, itself included.
+func (b *builder) largestGroup(nodes []string) (best []string) {
+	for _, a := range nodes {
+		group := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !b.Quorum(a).Reaches(n) })
+		if len(group) > len(best) {
+			best = group
+		}
+	}
+	return best
+}

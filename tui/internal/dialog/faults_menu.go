@@ -1,0 +1,123 @@
+package dialog
+
+import (
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+// FaultMenu returns the menu for what the cursor is on: a node, an operation in flight, an entry,
+// or a client's call. For a call, it is about what the call is waiting for.
+func FaultMenu(s *pane.Scene, rules []grammar.RuleState) *Menu {
+	b := &builder{View: s.View, alias: s.Alias, rules: slices.DeleteFunc(slices.Clone(rules), func(r grammar.RuleState) bool { return r.Spent })}
+	name, entry := s.Node, uint64(0)
+	if m := s.Machine(); name == "" && m.Known() {
+		if o := OperationMenu(s.View, m); o.Known() {
+			return NewMenu(b.operation(o, m)...)
+		}
+		name = m.Node()
+		_, entry, _ = m.Position()
+	}
+	if name == "" {
+		name = s.View.Leader()
+	}
+	if nodes := s.View.Roster(); name == "" && len(nodes) > 0 {
+		name = nodes[0]
+	}
+	return NewMenu(b.node(name, entry))
+}
+
+// OperationMenu returns the operation in flight that a machine stands for: the machine itself, or
+// else the first one that it is waiting for. It is the zero view if there is none.
+func OperationMenu(v replay.View, m replay.MachineView) replay.MachineView {
+	switch {
+	case operationOf(v, m) != noOperation:
+		return m
+	case !m.Known() || !m.Open() || m.Kind().Model() == catalog.Node:
+		return replay.MachineView{}
+	case m.Kind().Model() == catalog.Apply: // it waits for the same as its call
+		for _, l := range m.Causes() {
+			if call := v.Of(l.Machine); call.Known() && catalog.IsCall(call.Kind().Model()) {
+				return OperationMenu(v, call)
+			}
+		}
+	case catalog.IsCall(m.Kind().Model()):
+		for _, o := range narrate.Awaited(v, m.Machine) {
+			if operationOf(v, o) != noOperation {
+				return o
+			}
+		}
+		return replay.MachineView{}
+	}
+	left := effectsMax
+	return caused(v, m, &left)
+}
+
+// effectsMax is how many effects caused looks at.
+const effectsMax = 64
+
+// caused returns the newest operation in flight that a machine has caused, directly or not. It
+// looks at no more than left effects.
+func caused(v replay.View, m replay.MachineView, left *int) replay.MachineView {
+	for l := range m.EffectsBack {
+		if *left--; *left < 0 {
+			break
+		}
+		e := v.Of(l.Machine)
+		if operationOf(v, e) != noOperation {
+			return e
+		}
+		if e.Known() && e.Open() {
+			if o := caused(v, e, left); o.Known() {
+				return o
+			}
+		}
+	}
+	return replay.MachineView{}
+}
+
+// builder makes the items of one moment.
+type builder struct {
+	replay.View
+	alias *pane.Aliases
+	rules []grammar.RuleState
+}
+
+// name returns what a node is called on the screen.
+func (b *builder) name(node string) string { return grid.Clean(b.alias.Of(node)) }
+
+func (b *builder) names(nodes []string) string {
+	all := make([]string, len(nodes))
+	for i, n := range nodes {
+		all[i] = b.name(n)
+	}
+	return human.JoinAnd(all)
+}
+
+// item returns a choice that runs a command.
+func item(key, label string, c grammar.Command, effect string) Item {
+	line := c.String()
+	return Item{Key: key, Label: label, Command: line, Effect: effect, Action: pane.Command{Line: line, Picked: true}}
+}
+
+// editItem returns a choice that opens the prompt, because the command has a value that people
+// want to choose.
+func editItem(key, label string, c grammar.Command, effect string) Item {
+	it := item(key, label+"…", c, effect)
+	it.Action = pane.Prompt{Text: it.Command}
+	return it
+}
+
+// refuse returns the item, as impossible if holds is set.
+func refuse(it Item, holds bool, why string) Item {
+	if holds && it.Refused == "" {
+		it.Refused = why
+	}
+	return it
+}

@@ -1,0 +1,34 @@
+package dialog
+
+import (
+	"testing"
+
+	"raftscope/internal/grammar"
+)
+
+func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
+	s := startCluster(t, "cluster")
+	carryOut(t, s, "run until leader ; run until idle ; write leader set x 1 ; run until kind:append-rpc state:sent")
+	b, seen := &builder{View: s.Timeline().View()}, map[string]bool{}
+	for _, it := range append(everything(b.View, nil), b.nodeItems("n1")...) { // everything leaves out the plans
+		seen[grammar.VerbIn(it.Command).Name] = true
+	}
+	for _, v := range grammar.Verbs() {
+		switch excused := v.NotInMenu != ""; {
+		case v.Class != grammar.FaultClass:
+		case !seen[v.Name] && !excused:
+			t.Errorf("no menu offers %s. Add it to builder.more in tui/internal/dialog/faults_more.go, or say why not: NotInMenu in its row", v.Name)
+		case seen[v.Name] && excused:
+			t.Errorf("a menu offers %s. Delete NotInMenu from its row", v.Name)
+		}
+	}
+}
+
+func TestMenuEndsAThinLink(t *testing.T) {
+	s := startCluster(t, "cluster")
+	carryOut(t, s, "run until leader ; bandwidth n1 > n2 1Mbit")
+	columns := (&builder{View: s.Timeline().View()}).node("n1", 0).Columns
+	if got := columns[len(columns)-1].Items[0].Command; got != "bandwidth n1 > n2 none" {
+		t.Errorf("the first active fault ends with %q", got)
+	}
+}

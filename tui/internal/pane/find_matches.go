@@ -1,0 +1,126 @@
+package pane
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+)
+
+// matches reports whether the filter selects the event at position i. On top of
+// replay.Filter.Event, it finds machines by the words of the screen: "disk write" finds the birth of
+// append#94. Plain words also find the sentences of the screen. Unlike there, a text only matches at the
+// beginning of a word.
+func matches(t *replay.Timeline, f replay.Filter, i int) bool {
+	return f.Cond == nil || holds(t, f.Cond, i) || sentence(t, f, i) != ""
+}
+
+// SearchWords returns the words by which a filter finds the event at position i.
+func SearchWords(t *replay.Timeline, f replay.Filter, i int) string {
+	if says, ok := f.Cond.(cond.Says); ok && !isDescribed(t, i, says) && isCalled(t, i, says.Text) {
+		m := t.Machine(t.Event(i).Machine)
+		l := narrate.LabelOf(t.At(t.EndOfInstant(i)), m)
+		return strings.TrimSpace(m.Node() + " " + l.What + " " + l.Detail)
+	}
+	return cmp.Or(sentence(t, f, i), t.Describe(i, false))
+}
+
+// sentence returns the sentence about the instant that ends with the event at position i, if that is the only place
+// where the instant has the words of a filter. Otherwise it returns "".
+func sentence(t *replay.Timeline, f replay.Filter, i int) string {
+	says, ok := f.Cond.(cond.Says)
+	if !ok || i+1 < t.Events() && t.Event(i+1).At == t.Event(i).At {
+		return ""
+	}
+	from, to := narrate.Bounds(t, i)
+	text := narrate.TellInstant(t, from, to)
+	if !hasWords(text, says.Text) {
+		return ""
+	}
+	for k := from; k < to; k++ {
+		if holds(t, says, k) {
+			return ""
+		}
+	}
+	return text
+}
+
+func holds(t *replay.Timeline, c cond.Cond, i int) bool {
+	switch c := c.(type) {
+	case cond.And:
+		return holds(t, c.A, i) && holds(t, c.B, i)
+	case cond.Or:
+		return holds(t, c.A, i) || holds(t, c.B, i)
+	case cond.Not:
+		return !holds(t, c.C, i)
+	case cond.Says:
+		return isDescribed(t, i, c) || isCalled(t, i, c.Text)
+	}
+	return t.At(i + 1).Holds(c)
+}
+
+// isDescribed reports whether the description of an event has a text. A run command only counts if it
+// begins with the text: at "run until leader", there is no leader to see.
+func isDescribed(t *replay.Timeline, i int, says cond.Says) bool {
+	if !t.At(i + 1).Holds(says) {
+		return false
+	}
+	e, line := t.Event(i), t.Describe(i, false)
+	_, awaits := recorded.At(t, i).Typed.(grammar.RunUntil)
+	switch {
+	case awaits && hasWords(e.Text, says.Text):
+		return strings.HasPrefix(plain(e.Text), plain(says.Text))
+	case e.Type == sm.Log && !strings.Contains(says.Text, "="):
+		line = emptyFields.ReplaceAllString(line, "")
+	}
+	return hasWords(line, says.Text)
+}
+
+// emptyFields end some lines of raft's log. "leader-address= leader-id=" is not about a leader.
+var emptyFields = regexp.MustCompile(`( [a-z-]+=)+$`)
+
+// hasWords reports whether a text has the typed one at the beginning of a word: x=1 is not in index=1. A
+// capital begins a word too, as in AppendEntries.
+func hasWords(text, typed string) bool {
+	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	typed = plain(typed)
+	rest, before := plain(text), ' '
+	for _, r := range text {
+		begins := !inWord(before) || !inWord(r) || unicode.IsUpper(r) && !unicode.IsUpper(before)
+		if begins && strings.HasPrefix(rest, typed) {
+			return true
+		}
+		_, size := utf8.DecodeRuneInString(rest)
+		rest, before = rest[size:], r
+	}
+	return false
+}
+
+// isCalled reports whether a machine's label contains the text from this event on.
+func isCalled(t *replay.Timeline, i int, text string) bool {
+	e := t.Event(i)
+	m := t.Machine(e.Machine)
+	called := func(events int) bool {
+		l := narrate.LabelOf(t.At(events), m)
+		return hasWords(l.What+" "+l.Detail, text)
+	}
+	switch {
+	case m == nil:
+	case e.Type == sm.Born:
+		return called(t.EndOfInstant(i)) // its fields are set by then
+	case e.Type == sm.Moved:
+		return called(i+1) && !called(i)
+	}
+	return false
+}
+
+// plain returns a text as people type it: 4-6 instead of 4–6, and in lower case.
+func plain(text string) string { return strings.ToLower(strings.ReplaceAll(text, "–", "-")) }

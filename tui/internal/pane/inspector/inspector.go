@@ -1,0 +1,114 @@
+// Package inspector is the inspector: the fields of the selected machine or node, then its states.
+// With the focus, it also says what they mean.
+package inspector
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/inspect"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// Explain is the pane. It has no rows to select, so the cursor scrolls it. The zero value is ready.
+type Explain struct {
+	pane.Base
+	of     sm.ID // what the text is about
+	node   string
+	top    int  // the first visible line
+	atEnd  bool // it stays there, because the place in the source is found later
+	height int  // of the pane, when last drawn
+}
+
+// Wheel implements pane.Pane.
+func (e *Explain) Wheel(lines int, _ *pane.Scene) pane.Action {
+	e.top, e.atEnd = max(0, e.top+lines), lines >= linesMax
+	e.Touch()
+	return nil
+}
+
+// Do implements pane.Pane.
+func (e *Explain) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	if lines := pane.Distance(v, e.height-1); lines != 0 {
+		return e.Wheel(min(lines, linesMax), s)
+	}
+	return nil
+}
+
+// linesMax is the largest number of lines.
+const linesMax = 2000
+
+// Draw implements pane.Pane.
+func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	if e.of != s.Selected || e.node != s.Node {
+		e.of, e.node, e.top, e.atEnd = s.Selected, s.Node, 0, false
+	}
+	_, e.height = c.Size()
+	p := drawPage(c, s, -e.top, focused)
+	if end := max(0, p.y+e.top-e.height); e.top > end || e.atEnd && e.top < end { // its length has changed
+		e.top = end
+		c.Clear()
+		p = drawPage(c, s, -e.top, focused)
+	}
+	if more := p.y - e.height; more > 0 && e.height > 1 {
+		last := c.Sub(grid.Rect{Y: e.height - 1, W: p.w, H: 1})
+		last.Clear()
+		x := last.Number(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, uint64(more+1))
+		key := "i"
+		if focused {
+			key = "j"
+		}
+		last.Text(last.Text(x, 0, theme.Soft, " more lines, press "), 0, theme.Strong, key)
+	}
+	if focused {
+		c.Mark(0, 0, p.w, grid.Selected)
+	}
+}
+
+// copyWidth is the width of copied text, with the free columns.
+const copyWidth = 78
+
+// Copy implements pane.Pane. It returns the whole text.
+func (e *Explain) Copy(s *pane.Scene) string {
+	g := grid.New(copyWidth, linesMax)
+	p := drawPage(g.All(), s, 0, true)
+	g.Resize(copyWidth, min(p.y, linesMax))
+	drawPage(g.All(), s, 0, true)
+	return g.Plain()
+}
+
+// write writes everything about the selection.
+func (p *page) write() {
+	if p.s.Node != "" && p.s.Traffic != nil && p.s.Hurried { // the same moment as the node's row
+		p.v = p.s.Traffic.View
+	}
+	m := p.v.Machine(p.s.Selected)
+	switch later := p.v.Timeline().Machine(p.s.Selected); {
+	case p.s.Node != "" && !m.Known():
+		p.text(theme.Strong, p.s.Node)
+		p.gap()
+		p.fields(inspect.Node(p.v, p.s.Node))
+	case p.s.Node != "":
+		p.title(inspect.NodeTitle(p.v, p.s.Node), m)
+		p.fields(inspect.Node(p.v, p.s.Node))
+		p.doing(p.s.Node)
+		p.source()
+	case m.Known():
+		p.title(inspect.Title(p.v, m), m)
+		p.fields(inspect.Machine(p.v, m))
+		p.source()
+		p.blockers(m)
+		p.parts(m)
+	case later != nil:
+		p.pair(theme.Strong, "not yet", theme.Soft, later.Name())
+		p.gap()
+		p.text(theme.Ink, "This begins at "+human.Duration(later.Born())+".")
+	}
+	if m.Known() {
+		p.why(m)
+		p.states(m)
+		p.links(m)
+	}
+}

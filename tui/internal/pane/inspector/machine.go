@@ -1,0 +1,265 @@
+package inspector
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/inspect"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// listMax is the largest number of states or links in a list.
+const listMax = 30
+
+// title writes what something is, and its name to type.
+func (p *page) title(text string, m replay.MachineView) {
+	p.pair(theme.Strong, text, theme.Soft, m.Name())
+}
+
+// fields writes each line of a sheet. A line that is too long continues below, between two fields if possible.
+func (p *page) fields(sheet inspect.Sheet) {
+	const between = 2
+	for _, line := range sheet {
+		if t, ok := line[0].Value.(inspect.Table); ok {
+			p.table(t)
+			continue
+		}
+		x := 0
+		for _, f := range line {
+			name, value := p.clean(f.Name), ""
+			if f.Value != nil {
+				value = p.clean(f.Value.String())
+			}
+			if x > 0 && x+grid.Width(name)+1+grid.Width(value) > p.w {
+				p.line()
+				x = between
+			}
+			x = p.field(x, name, value) + between
+		}
+		p.line()
+	}
+}
+
+// table writes the fields of all nodes side by side.
+func (p *page) table(t inspect.Table) {
+	for line, differs := range t.Lines(p.w) {
+		style := theme.Ink
+		if differs {
+			style = theme.Strong
+		}
+		if line = grid.Clean(line); !grid.Fits(line, p.w) {
+			p.text(style, line)
+			continue
+		}
+		p.c.Text(0, p.y, style, line)
+		p.line()
+	}
+}
+
+// field writes a field at a column, and returns where it ends. A long value is wrapped next to its name.
+func (p *page) field(x int, name, value string) int {
+	if value == "" {
+		return p.c.Text(x, p.y, theme.Ink, name)
+	}
+	if name != "" {
+		x = p.c.Text(x, p.y, theme.Soft, name) + 1
+	}
+	if x+grid.Width(value) <= p.w {
+		return p.c.Text(x, p.y, theme.Ink, value)
+	}
+	if x > p.w/2 {
+		p.line()
+		x = 0
+	}
+	for i, line := range grid.Wrap(value, p.w-x, 0) {
+		if i > 0 {
+			p.line()
+		}
+		p.c.Text(x, p.y, theme.Ink, line)
+	}
+	return p.w
+}
+
+// doing writes what a node is busy with.
+func (p *page) doing(node string) {
+	if is := narrate.Doing(p.v, node).Text; is != "" && p.v.Node(node).Up {
+		p.field(0, "doing", p.clean(is))
+		p.line()
+	}
+}
+
+// why writes what matters about a machine, why, and what its state means. The headline already has the first for the subject.
+// It leaves out what the meaning says too.
+func (p *page) why(m replay.MachineView) {
+	p.gap()
+	meaning := narrate.StateMeaning(m, m.State())
+	add := func(text string) {
+		if !strings.HasPrefix(meaning, strings.TrimSuffix(text, ".")) {
+			p.text(theme.Ink, text)
+		}
+	}
+	h, why := p.s.Describe(m.Machine)
+	if m.ID() != p.s.Subject {
+		add(strings.TrimSpace(h.Text + " " + h.More))
+	}
+	if !p.general {
+		return
+	}
+	add(why)
+	if _, late := p.v.Late(m.Machine); !late { // it would say that the message may be lost
+		p.gap()
+		p.text(theme.Soft, meaning)
+	}
+}
+
+// unitOf returns the unit that the tree has too: milliseconds below 10 s.
+func unitOf(took sm.Time) human.Unit {
+	if took < 10e9 {
+		return human.UnitOf(1e6)
+	}
+	return human.UnitOf(took)
+}
+
+// states lists when the machine entered each state.
+func (p *page) states(m replay.MachineView) {
+	_, took := p.v.Motion(m)
+	unit := unitOf(took)
+	p.heading("states", "from ("+unit.Name+")")
+	moves := make([]replay.Move, 0, listMax)
+	for mv := range m.EachMove {
+		if len(moves) == listMax {
+			moves = slices.Delete(moves, 1, 2) // keep the first and the last ones
+		}
+		moves = append(moves, mv)
+	}
+	for _, mv := range moves {
+		p.pair(theme.Ink, m.Kind().StateName(mv.State), theme.Soft, unit.Text(mv.At-m.Born()))
+		if mv.Reason != "" {
+			p.text(theme.Soft, mv.Reason)
+			p.text(theme.Soft, replay.Refusal(mv.Reason))
+		}
+	}
+	began := human.Micros(m.Born()) + " s"
+	if p.v.Timeline().Derived() {
+		began = m.Calendar().Short(m.Born())
+	}
+	p.pair(theme.Soft, "began at", theme.Soft, began)
+}
+
+// links lists what caused a machine, what has removed it from the log, and what it caused.
+func (p *page) links(m replay.MachineView) {
+	var removers []replay.Link
+	causes := slices.DeleteFunc(m.Causes(), func(l replay.Link) bool {
+		removes := l.Role == catalog.Removes || l.Role == catalog.Replaces
+		if removes {
+			removers = append(removers, l)
+		}
+		return removes
+	})
+	p.list("caused by", causes)
+	p.list("removed by", removers)
+	if m.Kind().Model() == catalog.Truncate {
+		p.list("affects", m.Effects())
+	} else {
+		p.list("caused", m.Effects())
+	}
+}
+
+func (p *page) list(heading string, all []replay.Link) {
+	if len(all) == 0 {
+		return
+	}
+	p.heading(heading, "")
+	if more := len(all) - listMax; more > 0 {
+		p.text(theme.Soft, human.Thousands(more)+" earlier ones")
+		all = all[more:]
+	}
+	for _, l := range all {
+		if w := p.v.Of(l.Machine); w.Known() {
+			p.pair(theme.Ink, narrate.LabelOf(p.v, l.Machine).What, theme.Soft, w.Name())
+			if l.Inferred {
+				p.text(theme.Soft, narrate.InferredNote)
+			}
+		}
+	}
+}
+
+// parts shows where the time of a write went, the longest part first.
+func (p *page) parts(m replay.MachineView) {
+	parts := p.s.Path(m).Totals
+	if len(parts) == 0 {
+		return
+	}
+	_, all := p.v.Motion(m)
+	unit, names := unitOf(all), 0
+	texts, total := make([]string, len(parts)), unit.Text(all)
+	for i, x := range parts { // with the digits that the tree has, even if they then do not add up
+		if text := unit.Text(x.Took); strings.Trim(text, "0.") != "" {
+			texts[i] = text
+		}
+	}
+	end := min(p.w, pairWidth)
+	fits := func(name string) bool { return grid.Width(name)+7 <= end }
+	for i, x := range parts {
+		if name := p.clean(x.Name); texts[i] != "" && fits(name) {
+			names = max(names, grid.Width(name)+2)
+		}
+	}
+	p.gap()
+	for i, x := range parts {
+		if texts[i] == "" {
+			continue // it would be zero
+		}
+		if name := p.clean(x.Name); fits(name) {
+			p.c.Text(0, p.y, theme.Ink, name)
+		} else { // it has a line of its own
+			p.text(theme.Ink, x.Name)
+		}
+		if room := end - names - 7; room > 1 { // in one cell, all bars would be equal
+			pane.DrawBar(p.c, names, p.y, int(sm.Time(room)*x.Took/max(1, parts[0].Took)), x.Class)
+		}
+		p.c.Right(end, p.y, theme.Ink, texts[i])
+		p.line()
+	}
+	word := "total"
+	if m.Open() {
+		word = "so far"
+	}
+	p.pair(theme.Soft, word, theme.Strong, total+" "+unit.Name)
+}
+
+// blockers writes the whole chain of each wait of a write that matters. For the operation that blocks the subject, it writes
+// that wait.
+func (p *page) blockers(m replay.MachineView) {
+	if w := p.s.WaitFor(m.Machine); w != nil {
+		p.gap()
+		p.text(theme.Ink, inspect.Title(p.v, p.v.Machine(p.s.Subject))+" "+w.Sentence()+".")
+	}
+	for _, w := range p.s.Path(m).Waits {
+		p.gap()
+		p.text(theme.Ink, "It "+w.Sentence()+".")
+	}
+}
+
+// source writes the line of each goroutine of a node, or the line at which the source view opens for a machine.
+func (p *page) source() {
+	switch a := p.s.Source; {
+	case !p.s.SourceIsCurrent() || a.Err != nil || a.Culprit != nil || a.Diff != nil:
+	case a.Parked:
+		p.heading("goroutines", "")
+		for _, g := range a.Places {
+			p.pair(theme.Ink, g.Name, theme.Soft, g.Stack[0].Position())
+		}
+	default:
+		at := a.Places[a.Start]
+		p.field(0, "source", p.clean(at.Stack[0].String()+" on "+at.Node))
+		p.line()
+	}
+}

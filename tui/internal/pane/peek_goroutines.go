@@ -1,0 +1,60 @@
+package pane
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/source"
+)
+
+// goroutines lists those of a node. It starts on the first one that is in the middle of some work.
+func (a *asker) goroutines(ctx context.Context) error {
+	a.lookBack(ctx, a.Node)
+	n, err := a.node(ctx, a.At, a.Node)
+	if err != nil {
+		return err
+	}
+	if len(n.Goroutines) == 0 {
+		return fmt.Errorf("%s has no goroutine in raft", a.Node)
+	}
+	for _, g := range n.Goroutines {
+		a.Places = append(a.Places, parked(a.Node, g))
+	}
+	a.Parked = true
+	a.Start = max(0, slices.IndexFunc(n.Goroutines, func(g source.Goroutine) bool {
+		return g.Wait.On != source.Work && g.Job != source.JobCaller && g.Job != source.JobMetrics
+	}))
+	return nil
+}
+
+func parked(node string, g source.Goroutine) Place {
+	p := Place{Node: node, Name: g.Name(), Note: g.Wait.Words, Stack: g.Stack}
+	if g.Count > 1 {
+		p.Name += fmt.Sprintf(" (%d)", g.Count)
+	}
+	who := fmt.Sprintf("%s's %s goroutine", node, g.Job)
+	if g.Peer != "" {
+		who += " for " + g.Peer
+	}
+	p.Sentence = fmt.Sprintf("%s is in %s, and %s.", who, function(g.Stack), waits(g))
+	return p
+}
+
+// function names the innermost function for a sentence. A closure counts as the function around it.
+func function(s source.Stack) string {
+	name, _, _ := strings.Cut(s[0].Name(), ".func")
+	return name
+}
+
+// waits says what a goroutine does, beginning with a verb.
+func waits(g source.Goroutine) string {
+	switch w := g.Wait; {
+	case w.On == source.Work && g.Job != source.JobPipeline, w.On == source.Processor:
+		return "is " + w.Words
+	case w.On == source.Disk, w.On == source.FSM, w.On == source.Network:
+		return "waits for the " + w.Words
+	}
+	return "waits for " + g.Wait.Words
+}

@@ -1,0 +1,172 @@
+package pane
+
+import (
+	"cmp"
+	"strconv"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window/overview"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// Timeline shows who led when, what failed, and what the user did. The zero value is ready.
+type Timeline struct {
+	run   *replay.Timeline
+	short *overview.Outline // of run
+	long  *overview.Outline // takes the place of both; may be nil
+	left  int               // the first column of the line
+	scale overview.Scale    // of the last drawing, which is what clicks are about
+}
+
+// start is the label at the left end.
+const start = " 0 s "
+
+// Draw draws the row.
+func (p *Timeline) Draw(c grid.Canvas, s *Scene) {
+	w, _ := c.Size()
+	end := TimelineEnd(s.End)
+	p.draw(c, s, len(start), w-len(start)-len(end)-2, start, end)
+}
+
+// DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
+func (p *Timeline) DrawDated(c grid.Canvas, s *Scene, x, width int) {
+	calendar := s.End.Timeline().Calendar()
+	start := calendar.Rough(0) + " "
+	p.draw(c, s, x, width, start, calendar.Rough(s.End.Now()))
+	if note := "not to scale"; len(note)+len(start)+2 <= x { // with times of day, people expect an even axis
+		c.Text(1, 0, theme.Soft, note)
+	}
+}
+
+func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end string) {
+	c.Clear()
+	if t := s.End.Timeline(); s.Outline != nil {
+		p.run, p.short = nil, nil
+	} else if p.run != t {
+		p.run, p.short = t, new(overview.Outline)
+	}
+	p.long, p.left, p.scale = s.Outline, left, overview.Scale{Run: s.End, Width: width}
+	if p.scale.Width <= 0 {
+		return
+	}
+	c.Right(left, 0, theme.Soft, start)
+	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
+	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
+	cells, now := cmp.Or(p.long, p.short).Cells(p.scale), p.scale.Column(s.View)
+	drawLine(line, cells)
+	drawMarks(line, cells)
+	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
+	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
+		line.Rune(max(0, p.column(s.Fork)-1), 0, theme.Strong, theme.Fork)
+	}
+	for _, n := range s.Notes {
+		if n.Seq <= s.End.Seq() { // else it is not loaded yet
+			line.Rune(p.column(n.In(s.End)), 0, theme.Strong, theme.Note)
+		}
+	}
+	line.Rune(now, 0, theme.Strong, theme.Now)
+	drawNames(line, cells, now, s.Alias)
+}
+
+// column returns the column of a view, whose timeline may lack the events around it.
+func (p *Timeline) column(v replay.View) int {
+	if p.long != nil && v.Events() < keyframe.First(v.Timeline()) {
+		return p.long.Column(p.scale, v.Now())
+	}
+	return p.scale.Column(v)
+}
+
+// drawLine draws who led, as colors.
+func drawLine(c grid.Canvas, cells []overview.Cell) {
+	for x, cell := range cells {
+		if cell.Leader == "" {
+			c.Rune(x, 0, theme.Line, theme.Waiting)
+		} else {
+			c.Rune(x, 0, theme.Term(cell.Term), theme.Led)
+		}
+	}
+}
+
+// drawNames names each leader just before its leadership begins. Without room there, the name moves
+// right, as long as a part of that leadership follows it.
+func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
+	free := 0 // the first column after the last name and the line that follows it
+	for begin, end := 0, 0; begin < len(cells); begin = end {
+		cell := cells[begin]
+		for end < len(cells) && cells[end].Leader == cell.Leader && cells[end].Term == cell.Term {
+			end++
+		}
+		if cell.Leader == "" {
+			continue
+		}
+		name := grid.Clean(human.Clip(alias.Of(cell.Leader), len(cells))) + " "
+		w := grid.Width(name)
+		from := max(free, begin-w)
+		for from+w < end && !c.HasOnly(from, 0, w, theme.Led, theme.Waiting) {
+			from++
+		}
+		if from+w >= end {
+			continue
+		}
+		style := theme.Term(cell.Term) | grid.Strong
+		if from > now {
+			style = theme.Soft
+		}
+		c.Text(from, 0, style, name)
+		free = from + w + 1
+	}
+}
+
+func drawMarks(c grid.Canvas, cells []overview.Cell) {
+	for x, cell := range cells {
+		switch cell.Mark {
+		case overview.MarkFault:
+			c.Rune(x, 0, theme.Strong, theme.Fault)
+		case overview.MarkSlow:
+			c.Rune(x, 0, theme.Spike, theme.Slow)
+		case overview.MarkTruncation:
+			c.Rune(x, 0, theme.Bad, theme.Removed)
+		case overview.MarkFailure:
+			c.Rune(x, 0, theme.Bad, theme.Failed)
+		}
+	}
+}
+
+// Click goes to the moment at a column. A column of a long run can be minutes wide, so there it goes to what the column is marked for.
+func (p *Timeline) Click(x int) Action {
+	switch x -= p.left; {
+	case p.scale.Width <= 0:
+		return nil
+	case p.long == nil:
+		return GoTo{Events: p.scale.At(x).Events()}
+	}
+	switch incident, marked := p.long.Marked(x); {
+	case marked:
+		return GoToIncident{Incident: incident}
+	case x <= 0:
+		return GoTo{}
+	case x >= p.scale.Width-1:
+		return GoTo{Events: p.scale.Run.Events()}
+	}
+	return GoToTime{At: p.long.Time(p.scale, x)}
+}
+
+// TimelineEnd returns the time at the right end of the line, with three digits: 510 ms, 3.32 s, 12.4 s.
+func TimelineEnd(last replay.View) string {
+	d := time.Duration(max(0, last.Now()))
+	if d > 0 && d < time.Second {
+		return strconv.FormatInt(d.Milliseconds(), 10) + " ms"
+	}
+	decimals := 0
+	for _, limit := range []time.Duration{100 * time.Second, 10 * time.Second} {
+		if d < limit && d > 0 {
+			decimals++
+		}
+	}
+	return human.Rounded(sm.Time(d), decimals)
+}

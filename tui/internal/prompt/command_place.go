@@ -1,0 +1,94 @@
+package prompt
+
+import (
+	"strings"
+	"time"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+	"raftscope/sm"
+)
+
+// Form is the form of a Place.
+type Form uint8
+
+// The forms, each with an example.
+const (
+	AtTime    Form = 1 + iota // 1.318s, 1318ms, or 1.318 as in columns
+	AtEvent                   // event 412, or 412
+	ByTime                    // +5ms, -3.2ms
+	AtHome                    // home: before the first event
+	AtEnd                     // end: the newest event
+	AtDayTime                 // 16:39:53.998, or 2026-03-01T16:39: only on real servers
+)
+
+// Place is a moment of a run.
+type Place struct {
+	Form Form
+	Time sm.Time        // AtTime: since the start of the run; ByTime: distance from here, perhaps negative
+	Seq  uint64         // AtEvent: the event's number, from 1
+	Day  replay.DayTime // AtDayTime
+}
+
+// placeExpected is the expected text in errors.
+const placeExpected = "a time like 1.318s, a distance like -5ms, the number of an event, home or end"
+
+// WithoutNumberSign rewrites goto #412, which names an event as the screen does. For a parser, # starts a comment.
+func WithoutNumberSign(line string) string {
+	verb, rest, _ := strings.Cut(line, "#")
+	if strings.TrimSpace(verb) != "goto" || rest == "" {
+		return line
+	}
+	number := words.Word{Text: strings.TrimSpace(rest)}
+	if _, ok := words.ParseUint(number, 1, eventMax); ok {
+		return "goto event " + number.Text
+	}
+	return verb + " " + rest
+}
+
+// eventMax is more events than any run has.
+const eventMax = 1<<63 - 1
+
+// ReadPlace reads a place.
+func ReadPlace(r *grammar.Reader) Place {
+	w := r.Peek()
+	switch {
+	case r.Accept("event", "N: the event with this number"):
+		return Place{Form: AtEvent, Seq: r.Uint("the number of an event", 1, eventMax)}
+	case r.Accept("home", "before the first event"):
+		return Place{Form: AtHome}
+	case r.Accept("end", "the newest event"):
+		return Place{Form: AtEnd}
+	}
+	if n, ok := words.ParseUint(w, 1, eventMax); ok {
+		r.Take()
+		return Place{Form: AtEvent, Seq: n}
+	}
+	if day, ok := replay.ParseDayTime(w.Text); ok && !w.Quoted {
+		r.Take()
+		return Place{Form: AtDayTime, Day: day}
+	}
+	p, ok := parseTime(w.Text)
+	if !ok || w.Quoted {
+		r.OfferFree(w, words.Times+"+-−")
+		r.Err = r.Unknown(w, placeExpected, []string{"home", "end", "event"})
+	}
+	r.Take()
+	return p
+}
+
+// parseTime parses a time, or a distance that begins with a sign.
+func parseTime(text string) (Place, bool) {
+	text = strings.Replace(text, "−", "-", 1) // the header shows this minus
+	p := Place{Form: AtTime}
+	if strings.HasPrefix(text, "+") || strings.HasPrefix(text, "-") {
+		p.Form = ByTime
+	}
+	if strings.Contains(text, ".") && strings.Trim(text, "+-0123456789.") == "" {
+		text += "s" // columns omit the unit
+	}
+	d, err := time.ParseDuration(text)
+	p.Time = sm.Time(d)
+	return p, err == nil
+}

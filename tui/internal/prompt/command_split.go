@@ -1,0 +1,111 @@
+package prompt
+
+import "raftscope/internal/base/plaintext"
+
+// Word is a word of a line, with its quotes. Positions are in runes, from 0.
+type Word struct {
+	From, To int
+	Text     string
+	Quoted   bool // it contains a double quote
+	Open     bool // the quote is not closed, so the word is the rest of the line
+	Rest     bool // the text of a note, which is the rest of the line
+}
+
+// CommandSpan is the text between two separators, including blanks.
+type CommandSpan struct {
+	From, To int
+	Words    []Word
+	Comment  int // position of the comment at the end, or -1
+}
+
+// noteVerb is the only command that takes the rest of its line as text.
+const noteVerb = "note"
+
+// SplitLine splits a line like the grammar, but also accepts an unfinished line. It returns at least
+// one span.
+func SplitLine(line string) []CommandSpan {
+	s := splitter{r: []rune(line)}
+	all := []CommandSpan{s.span()}
+	for s.at < len(s.r) { // at a separator
+		s.at++
+		all = append(all, s.span())
+	}
+	return all
+}
+
+type splitter struct {
+	r  []rune
+	at int
+}
+
+// span reads up to the next separator, or to the end.
+func (s *splitter) span() CommandSpan {
+	out := CommandSpan{From: s.at, Comment: -1}
+	for {
+		blank := s.blanks() || len(out.Words) == 0
+		switch {
+		case s.at < len(s.r) && len(out.Words) == 1 && out.Words[0].Text == noteVerb:
+			out.Words = append(out.Words, s.rest()) // it may begin with a ; or #
+		case s.at == len(s.r), s.r[s.at] == ';':
+			out.To = s.at
+			return out
+		case blank && s.r[s.at] == '#':
+			out.Comment, out.To = s.at, s.at
+			s.at = len(s.r)
+			return out
+		default:
+			out.Words = append(out.Words, s.word())
+		}
+	}
+}
+
+// blanks skips blanks, and reports whether there were any.
+func (s *splitter) blanks() bool {
+	from := s.at
+	for s.at < len(s.r) && isBlank(s.r[s.at]) {
+		s.at++
+	}
+	return s.at > from
+}
+
+func isBlank(r rune) bool { return plaintext.Plain(r) == ' ' || r == '\t' }
+
+func (s *splitter) word() Word {
+	w := Word{From: s.at}
+	for s.at < len(s.r) && !isBlank(s.r[s.at]) && s.r[s.at] != ';' {
+		s.at++
+		if s.r[s.at-1] != '"' {
+			continue
+		}
+		w.Quoted, w.Open = true, !s.closing()
+		break
+	}
+	w.To = s.at
+	w.Text = string(s.r[w.From:w.To])
+	return w
+}
+
+// closing skips the text up to the closing quote, and reports whether there is one.
+func (s *splitter) closing() bool {
+	for s.at < len(s.r) {
+		s.at++
+		switch s.r[s.at-1] {
+		case '"':
+			return true
+		case '\\':
+			s.at = min(s.at+1, len(s.r))
+		}
+	}
+	return false
+}
+
+// rest reads the rest of the line, without blanks at its end.
+func (s *splitter) rest() Word {
+	w := Word{From: s.at, To: len(s.r), Rest: true}
+	for isBlank(s.r[w.To-1]) {
+		w.To--
+	}
+	w.Text = string(s.r[w.From:w.To])
+	s.at = len(s.r)
+	return w
+}
