@@ -14,7 +14,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftscope/engine/internal/dlv"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
@@ -29,8 +28,8 @@ import (
 // Only then does Delve attach, so it cannot change what leads there. A checkpoint will not do: it lacks threads
 // that Go's runtime lists.
 type Delve struct {
-	program dlv.Program
-	target  dlv.Target
+	program delveProgram
+	target  delveTarget
 	journal *Journal // continues after the event, so that the user can too
 	opt     SessionOptions
 }
@@ -54,7 +53,7 @@ func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*D
 	}
 	point, _ := json.Marshal(site.point) // it only has numbers
 	d := &Delve{journal: j, opt: SessionOptions{Base: l.opt.Base, Reads: j.Files(), trap: string(point)}}
-	if d.program, err = dlv.Find(); err != nil {
+	if d.program, err = findDelve(); err != nil {
 		return nil, err
 	}
 	if all, err = window.LoadBetween(ctx, all, event, event+1); err != nil {

@@ -12,4 +12,8 @@
 // copy of the process, and repeats only the last part.
 //
 // The cluster itself is in package cluster.
+//
+// It also runs the user's Delve on a cluster's process.
+//
+// That process calls [awaitDelve] on the goroutine that is to be debugged. Another one then calls [delveProgram.Attach].
 package engine

@@ -6,7 +6,6 @@ import (
 	"os"
 	"time"
 
-	"raftscope/engine/internal/dlv"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/rawio"
 	"raftscope/internal/base/datadir"
@@ -40,7 +39,7 @@ func (s *server) armTrap() bool {
 	s.world.Trace().Reached = func(p peek.Point) {
 		if p == *s.trap {
 			s.out(frame.Bytes())
-			dlv.Await(s.doze)
+			awaitDelve(s.doze)
 		}
 	}
 	return true

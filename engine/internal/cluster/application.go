@@ -9,7 +9,6 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/replica"
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 )
@@ -33,7 +32,7 @@ type application interface {
 	// describe returns the label of a command entry.
 	describe(data []byte) string
 	// adapt returns what to send instead of a call that the cluster has made up for the built-in store.
-	adapt(call grammar.Command, random *vtime.Stream) (grammar.Command, error)
+	adapt(call grammar.Command, random *fault.Stream) (grammar.Command, error)
 	// refuses says why a command does not work, or returns nil.
 	refuses(grammar.Command) error
 }

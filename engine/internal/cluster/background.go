@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/engine/internal/vtime"
+	"raftscope/engine/internal/fault"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -17,7 +17,7 @@ type background struct {
 	world  *World
 	n      int // its number
 	cmd    grammar.Client
-	stream *vtime.Stream
+	stream *fault.Stream
 
 	mu    sync.Mutex
 	timer *time.Timer // nil if it has callers

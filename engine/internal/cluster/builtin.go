@@ -10,7 +10,6 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident/evidence"
@@ -76,7 +75,7 @@ func (builtIn) describe(data []byte) string {
 	return fmt.Sprintf("%s (%d B, %s)", text, len(data), kv.Sum(string(data))[:8])
 }
 
-func (builtIn) adapt(call grammar.Command, _ *vtime.Stream) (grammar.Command, error) {
+func (builtIn) adapt(call grammar.Command, _ *fault.Stream) (grammar.Command, error) {
 	return call, nil
 }
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/engine/internal/vtime"
+	"raftscope/engine/internal/fault"
 )
 
 // caller is one of the callers of a client with concurrency. It sends its next call after its answer. The client's lock guards it.
@@ -12,14 +12,14 @@ type caller struct {
 	client *background
 	// stream has the pause after its newest call. Many callers can be answered at one instant, in no fixed order. So each call has
 	// its own stream, and it does not matter which caller makes which call.
-	stream *vtime.Stream
+	stream *fault.Stream
 
 	awaited *request    // nil between two calls
 	timeout *time.Timer // of that request; nil without one
 }
 
 // turnaround is the time from an answer to the next call. It gives each call an instant of its own.
-var turnaround = vtime.Range{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
+var turnaround = fault.Range{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
 
 // errorPause is that time after an error. A node that is down fails a call at once, so the clock would hardly advance without it.
 var errorPause = backoff(2)
@@ -33,7 +33,7 @@ func (b *background) startCallers() {
 }
 
 // pause plans the next call. The client's lock is held.
-func (c *caller) pause(length vtime.Range) {
+func (c *caller) pause(length fault.Range) {
 	d := c.stream.Draw(length)
 	if c.client.world.cfg.Wall && length == turnaround {
 		d = 0 // a real timer would add up to a millisecond

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
 	"raftscope/internal/base/quantity"
 	"raftscope/sm"
@@ -45,8 +44,8 @@ type disk struct {
 	clock  *clock
 	faults *fault.Board
 	node   string
-	stream *vtime.Stream
-	time   vtime.Range
+	stream *fault.Stream
+	time   fault.Range
 	dead   <-chan struct{}
 	crash  func(reason string) // ends the node's life
 	seed   func()              // called last before returning into raft

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
 	"raftscope/internal/kv"
 	"raftscope/replay"
@@ -22,8 +21,8 @@ import (
 func testDisk(dead chan struct{}) *disk {
 	const took = 2 * time.Millisecond
 	return &disk{
-		clock: newClock(), faults: fault.NewBoard(fault.Options{}), seed: func() {}, host: func(error) {}, stream: vtime.NewStream(1, "disk"),
-		time: vtime.Range{Lo: took, Hi: took}, dead: dead,
+		clock: newClock(), faults: fault.NewBoard(fault.Options{}), seed: func() {}, host: func(error) {}, stream: fault.NewStream(1, "disk"),
+		time: fault.Range{Lo: took, Hi: took}, dead: dead,
 	}
 }
 

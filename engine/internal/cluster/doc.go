@@ -6,4 +6,11 @@
 //
 // A World must be created and used inside a [Bubble]. With clock=wall, it runs outside of one, on
 // real timers and real disks. Then time always passes, and only the network is simulated.
+//
+// It also finds the commands that make a node truncate its log.
+//
+// Raft truncates entries that were never committed and conflict with the log of a new
+// leader. So a plan cuts nodes off, lets one of them store an entry that the others do not
+// get, and has the others elect a leader. Which nodes can do that depends on who leads, who
+// votes, and whose logs differ. The package only looks at the cluster. It changes nothing.
 package cluster

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/internal/vtime"
+	"raftscope/engine/internal/fault"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -43,7 +43,7 @@ func (l *life) yield() {
 	case <-l.world.elected:
 	}
 	timeout := l.world.raftConfig(l.node).HeartbeatTimeout
-	left := l.world.stream("yield " + l.node.name).Draw(vtime.Range{Lo: timeout, Hi: 2 * timeout})
+	left := l.world.stream("yield " + l.node.name).Draw(fault.Range{Lo: timeout, Hi: 2 * timeout})
 	l.yieldEnds.Store(new(time.Now().Add(left)))
 	if l.sleep(left) {
 		l.seed()

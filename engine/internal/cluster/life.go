@@ -12,11 +12,11 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/forge"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/simnet"
-	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
 	"raftscope/internal/app"
 	"raftscope/internal/app/nodedir"
@@ -31,10 +31,10 @@ type node struct {
 	dir   string
 	syncs nodedir.Mode
 	alive func() // see Options.Alive
-	disk  *vtime.Stream
-	exec  *vtime.Stream
-	apply *vtime.Stream
-	wake  *vtime.Stream
+	disk  *fault.Stream
+	exec  *fault.Stream
+	apply *fault.Stream
+	wake  *fault.Stream
 
 	fileSize atomic.Int64            // as last measured, with file-size=on
 	tail     atomic.Pointer[tailLog] // of the raft.db that a life opened last; may be nil

@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"raftscope/engine/internal/vtime"
+	"raftscope/engine/internal/fault"
 	"raftscope/sm/catalog"
 )
 
@@ -34,7 +34,7 @@ func (l *life) resume() {
 func (l *life) awake() (waited bool) {
 	for resumed := l.paused.Load(); resumed != nil && !l.isDead(); resumed = l.paused.Load() {
 		waited = true
-		late := l.node.wake.Draw(vtime.Range{Hi: l.world.cfg.Net.Hi})
+		late := l.node.wake.Draw(fault.Range{Hi: l.world.cfg.Net.Hi})
 		select {
 		case <-*resumed:
 			l.wait(late)

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftscope/engine/internal/vtime"
+	"raftscope/engine/internal/fault"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 	"raftscope/replay"
@@ -85,10 +85,10 @@ func isTemporary(err error) bool {
 // backoff returns how long a client waits before an attempt. The wait doubles from attempt 2 to
 // attempt 6. Ten attempts take about seven seconds. In that time, a cluster with raft's default
 // timeouts elects a new leader.
-func backoff(attempt int) vtime.Range {
+func backoff(attempt int) fault.Range {
 	const lo, hi = 50 * time.Millisecond, 100 * time.Millisecond
 	times := time.Duration(1) << min(attempt-2, 4)
-	return vtime.Range{Lo: lo * times, Hi: hi * times}
+	return fault.Range{Lo: lo * times, Hi: hi * times}
 }
 
 // sendAgain sends the request to the leader after its backoff, unless the world is closed by then. Hundreds of

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/internal/plan"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/sm/catalog"
@@ -51,7 +50,7 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 // would reset the reason of the stop.
 func (w *World) leave(rest []grammar.Command) error {
 	stop := w.watch.stop
-	left := plan.Plan{Commands: rest}.Note()
+	left := plan{Commands: rest}.Note()
 	left.Stopped = true
 	err := w.Do(grammar.Note{Text: left.String()})
 	w.watch.stop = stop
@@ -77,15 +76,15 @@ func (w *World) nameOf(op *fault.Op) string {
 	return "something"
 }
 
-func (w *World) plan(cmd grammar.Truncate) (plan.Plan, error) {
+func (w *World) plan(cmd grammar.Truncate) (plan, error) {
 	if err := w.clear(); err != nil {
-		return plan.Plan{}, err
+		return plan{}, err
 	}
 	v, err := window.WithLogs(w.past.context(), w.Timeline().View())
 	if err != nil {
-		return plan.Plan{}, err
+		return plan{}, err
 	}
-	p, err := plan.Truncation(plan.Cluster{
+	p, err := planTruncation(plannedCluster{
 		View: v, Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
 		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)

@@ -13,7 +13,6 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/replica"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
@@ -152,7 +151,7 @@ func (u *userApp) describe(data []byte) string {
 	return label
 }
 
-func (u *userApp) adapt(call grammar.Command, random *vtime.Stream) (grammar.Command, error) {
+func (u *userApp) adapt(call grammar.Command, random *fault.Stream) (grammar.Command, error) {
 	data, err := u.draw(uint64(random.IntN(math.MaxInt32)), uint64(random.IntN(math.MaxInt32)))
 	if err != nil {
 		return nil, err

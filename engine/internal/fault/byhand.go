@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/engine/internal/vtime"
 	"raftscope/sm/catalog"
 )
 
@@ -99,7 +98,7 @@ func (o *Op) resume(left time.Duration) {
 }
 
 // between draws from a range. b.mu is held.
-func (o *Op) between(r vtime.Range) time.Duration {
+func (o *Op) between(r Range) time.Duration {
 	if r.Hi <= r.Lo {
 		return r.Lo
 	}

@@ -10,4 +10,9 @@
 // on one link do not depend on what happens elsewhere. Counts (skip=, count=) go over all links, in
 // the order of virtual time.
 // On the wall clock, that order differs from run to run.
+//
+// It also draws the random durations of a run. Each link, disk, state machine and client has
+// its own random stream, so none of them changes what another one draws.
+//
+// It has no clock. Inside the engine's bubble, package time itself is virtual.
 package fault

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,7 +26,7 @@ var (
 	apply    = fault.What{Class: fault.FSM, Kind: "fsm", Node: "n2"}
 )
 
-func exactly(d time.Duration) vtime.Range { return vtime.Range{Lo: d, Hi: d} }
+func exactly(d time.Duration) fault.Range { return fault.Range{Lo: d, Hi: d} }
 
 // told is a machine that records its attributes.
 type told struct {
@@ -89,7 +88,7 @@ func TestRules(t *testing.T) {
 		{"not answers", fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message}}, answer, ended{fault.Arrived, 10 * ms}, nil},
 		{"drop", fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message}}, message, ended{fault.Dropped, 0}, []string{"fault=dropped by rule 1"}},
 		{"drop answers", fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message, Answers: true}}, answer, ended{fault.Dropped, 0}, []string{"fault=dropped by rule 1"}},
-		{"delay", fault.Rule{Verb: grammar.Delay, For: fault.Pattern{Class: fault.Disk, Node: "n2"}, By: vtime.Range{Lo: 5 * ms, Hi: 5 * ms}}, write,
+		{"delay", fault.Rule{Verb: grammar.Delay, For: fault.Pattern{Class: fault.Disk, Node: "n2"}, By: fault.Range{Lo: 5 * ms, Hi: 5 * ms}}, write,
 			ended{fault.Arrived, 15 * ms}, []string{"fault=delayed by rule 1, 5ms"}},
 		{"fail", fault.Rule{Verb: grammar.Fail, For: fault.Pattern{Class: fault.Disk}, Err: errDisk}, write, ended{fault.Failed, 10 * ms},
 			[]string{"fault=fails by rule 1: input/output error"}},
@@ -411,7 +410,7 @@ func TestDrawnByHand(t *testing.T) {
 		tell := &told{id: 1}
 		o.SetMachine(tell, nil)
 		for range 2 {
-			o.Do(fault.Rule{Verb: grammar.Delay, By: vtime.Range{Lo: ms, Hi: time.Hour}})
+			o.Do(fault.Rule{Verb: grammar.Delay, By: fault.Range{Lo: ms, Hi: time.Hour}})
 		}
 		if len(tell.said) != 2 || tell.said[0] == tell.said[1] {
 			t.Errorf("two delays: %q", tell.said)

@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -15,13 +14,13 @@ import (
 type Rule struct {
 	Verb   grammar.FaultVerb
 	For    Pattern
-	Skip   uint64      // matching operations to leave alone first
-	Count  uint64      // maximum number of operations; zero means no limit
-	Chance float64     // probability for each matching operation, above 0 and at most 1
-	By     vtime.Range // Delay: by how much. Duplicate: when the copy arrives, counted from the original
-	Err    error       // for Fail
-	How    How         // Fail, Crash: how much of the operation is done
-	Text   string      // the command that made the rule
+	Skip   uint64  // matching operations to leave alone first
+	Count  uint64  // maximum number of operations; zero means no limit
+	Chance float64 // probability for each matching operation, above 0 and at most 1
+	By     Range   // Delay: by how much. Duplicate: when the copy arrives, counted from the original
+	Err    error   // for Fail
+	How    How     // Fail, Crash: how much of the operation is done
+	Text   string  // the command that made the rule
 }
 
 // rule is a rule on a board. The board's lock guards it.

@@ -20,8 +20,8 @@ const (
 	soon  = 20 * time.Millisecond
 )
 
-// cluster is a set of nodes whose addresses are their IDs.
-type cluster struct {
+// plainCluster is a set of nodes whose addresses are their IDs.
+type plainCluster struct {
 	*network
 	t *testing.T
 }
@@ -30,15 +30,15 @@ type cluster struct {
 type node struct {
 	*raft.Raft
 	id        raft.ServerID
-	store     *store
+	store     *plainStore
 	transport *transport
 	fsm       *list
 }
 
-func newCluster(t *testing.T) *cluster { return &cluster{&network{}, t} }
+func newCluster(t *testing.T) *plainCluster { return &plainCluster{&network{}, t} }
 
 // bootstrap starts voters. The first one leads.
-func (c *cluster) bootstrap(ids ...raft.ServerID) (nodes []*node) {
+func (c *plainCluster) bootstrap(ids ...raft.ServerID) (nodes []*node) {
 	var members raft.Configuration
 	for _, id := range ids {
 		members.Servers = append(members.Servers, raft.Server{ID: id, Address: raft.ServerAddress(id)})
@@ -53,14 +53,14 @@ func (c *cluster) bootstrap(ids ...raft.ServerID) (nodes []*node) {
 }
 
 // add starts an empty node.
-func (c *cluster) add(id raft.ServerID) *node {
-	n := &node{id: id, store: &store{InmemStore: raft.NewInmemStore()}}
+func (c *plainCluster) add(id raft.ServerID) *node {
+	n := &node{id: id, store: &plainStore{InmemStore: raft.NewInmemStore()}}
 	c.start(n, never)
 	c.t.Cleanup(func() { c.stop(n) })
 	return n
 }
 
-func (c *cluster) start(n *node, timeout time.Duration) {
+func (c *plainCluster) start(n *node, timeout time.Duration) {
 	config := raft.DefaultConfig()
 	config.LocalID, config.LogOutput = n.id, io.Discard
 	if !*defaults {
@@ -75,25 +75,25 @@ func (c *cluster) start(n *node, timeout time.Duration) {
 	c.must(err)
 }
 
-func (c *cluster) stop(nodes ...*node) {
+func (c *plainCluster) stop(nodes ...*node) {
 	for _, n := range nodes {
 		c.must(n.Shutdown().Error())
 	}
 }
 
 // elect makes a node campaign now, and waits until it leads.
-func (c *cluster) elect(n *node) {
+func (c *plainCluster) elect(n *node) {
 	c.campaign(n)
 	c.await(string(n.id)+" to lead", n.leads)
 }
 
-func (c *cluster) campaign(n *node) {
+func (c *plainCluster) campaign(n *node) {
 	request := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}
 	c.must(n.transport.NetworkTransport.TimeoutNow(n.id, raft.ServerAddress(n.id), request, &raft.TimeoutNowResponse{}))
 }
 
 // write commits a value, and waits until the leader and these followers have applied it.
-func (c *cluster) write(leader *node, value string, followers ...*node) {
+func (c *plainCluster) write(leader *node, value string, followers ...*node) {
 	c.t.Helper()
 	c.must(leader.Apply([]byte(value), 0).Error())
 	for _, n := range followers {
@@ -101,7 +101,7 @@ func (c *cluster) write(leader *node, value string, followers ...*node) {
 	}
 }
 
-func (c *cluster) await(what string, holds func() bool) {
+func (c *plainCluster) await(what string, holds func() bool) {
 	c.t.Helper()
 	for deadline := time.Now().Add(tier.Patience()); !holds(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
@@ -111,7 +111,7 @@ func (c *cluster) await(what string, holds func() bool) {
 }
 
 // result waits for a future, but not forever.
-func (c *cluster) result(what string, f raft.Future) error {
+func (c *plainCluster) result(what string, f raft.Future) error {
 	c.t.Helper()
 	done := make(chan error, 1)
 	go func() { done <- f.Error() }()
@@ -119,14 +119,14 @@ func (c *cluster) result(what string, f raft.Future) error {
 	return <-done
 }
 
-func (c *cluster) must(err error) {
+func (c *plainCluster) must(err error) {
 	c.t.Helper()
 	if err != nil {
 		c.t.Fatal(err)
 	}
 }
 
-func (c *cluster) expectValues(n *node, want ...string) {
+func (c *plainCluster) expectValues(n *node, want ...string) {
 	c.t.Helper()
 	if got := n.fsm.read(); !slices.Equal(got, want) {
 		c.t.Errorf("%s has applied %q, expected %q", n.id, got, want)

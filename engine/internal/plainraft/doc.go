@@ -16,4 +16,7 @@
 //
 // Raft's timeouts are an hour long, so that only the test decides what happens next. The flag
 // -defaults uses raft's default timeouts instead. Then the tests need an idle machine.
+//
+// It also has only tests. They hold what package evidence predicts from the files of
+// random incidents against what hashicorp/raft then does with copies of these files.
 package plainraft

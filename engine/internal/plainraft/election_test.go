@@ -106,7 +106,7 @@ type preVotes struct {
 type tally struct{ granted, refused int }
 
 // countPreVotes heals the network, and counts from now on.
-func (c *cluster) countPreVotes() *preVotes {
+func (c *plainCluster) countPreVotes() *preVotes {
 	v := &preVotes{tallies: map[raft.ServerID]tally{}}
 	c.deliver(func(m message) bool {
 		if answer, ok := m.answer.(*raft.RequestPreVoteResponse); ok {

@@ -20,7 +20,7 @@ func TestBorrowedTerm(t *testing.T) {
 }
 
 // borrowTerm reports whether the old leader took the write.
-func borrowTerm(c *cluster) bool {
+func borrowTerm(c *plainCluster) bool {
 	nodes := c.bootstrap("n1", "n2", "n3")
 	n1, n2, n3 := nodes[0], nodes[1], nodes[2]
 	c.write(n1, "old", n2, n3)

@@ -64,7 +64,7 @@ func TestNonvoterRead(t *testing.T) {
 }
 
 // handOver transfers the leadership. A partition begins as soon as the old leader has sent TimeoutNow.
-func (c *cluster) handOver(from, to *node, partition filter) {
+func (c *plainCluster) handOver(from, to *node, partition filter) {
 	c.deliver(func(m message) bool {
 		if _, ok := m.request.(*raft.TimeoutNowRequest); ok {
 			c.deliver(partition)

@@ -9,12 +9,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/simnet"
-	"raftscope/engine/internal/vtime"
 )
 
-var varying = simnet.Options{Seed: 7, Chance: new(runtimeseed.Source), Latency: vtime.Range{Lo: ms, Hi: 3 * ms}, Timeout: 100 * ms, InFlight: 4}
+var varying = simnet.Options{Seed: 7, Chance: new(runtimeseed.Source), Latency: fault.Range{Lo: ms, Hi: 3 * ms}, Timeout: 100 * ms, InFlight: 4}
 
 // travel measures n votes: how long each request took, and how long the whole call. between runs
 // before each.

@@ -6,19 +6,18 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/engine/internal/vtime"
 	"raftscope/internal/base/quantity"
 	"raftscope/sm"
 )
 
 // sendTime is how long a sender takes to encode a message and put it on the wire.
-var sendTime = vtime.Range{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
+var sendTime = fault.Range{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
 
 // Options of a network.
 type Options struct {
 	Seed     uint64
 	Chance   *runtimeseed.Source // reseeds raft after each call; required
-	Latency  vtime.Range         // of a message, one way
+	Latency  fault.Range         // of a message, one way
 	Timeout  time.Duration       // how long a call waits for its response
 	InFlight int                 // AppendEntries in flight on a pipeline; below 2 there are no pipelines
 
@@ -52,7 +51,7 @@ type Network struct {
 type direction struct{ from, to string }
 
 type link struct {
-	stream *vtime.Stream
+	stream *fault.Stream
 	cut    bool
 	cuts   int // how many times it was cut
 	capacity
@@ -69,7 +68,7 @@ func New(opt Options) *Network {
 func (n *Network) link(d direction) *link {
 	l := n.links[d]
 	if l == nil {
-		l = &link{stream: vtime.NewStream(n.opt.Seed, "net "+d.from+">"+d.to), capacity: capacity{rate: n.opt.Bandwidth}}
+		l = &link{stream: fault.NewStream(n.opt.Seed, "net "+d.from+">"+d.to), capacity: capacity{rate: n.opt.Bandwidth}}
 		n.links[d] = l
 	}
 	return l
@@ -129,7 +128,7 @@ func (n *Network) due(d direction, latency time.Duration) sm.Time {
 	return n.opt.Clock(time.Now().Add(latency))
 }
 
-func (n *Network) stream(d direction) *vtime.Stream {
+func (n *Network) stream(d direction) *fault.Stream {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.link(d).stream

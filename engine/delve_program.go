@@ -1,7 +1,4 @@
-// Package dlv runs the user's Delve on a cluster's process.
-//
-// That process calls [Await] on the goroutine that is to be debugged. Another one then calls [Program.Attach].
-package dlv
+package engine
 
 import (
 	"bytes"
@@ -29,19 +26,19 @@ import (
 // attached is set by Delve, in stop.star.
 var attached bool
 
-// Await calls wait until Delve has attached, and then stops at a breakpoint.
-func Await(wait func()) {
+// awaitDelve calls wait until Delve has attached, and then stops at a breakpoint.
+func awaitDelve(wait func()) {
 	for !attached {
 		wait()
 	}
 	runtime.Breakpoint()
 }
 
-// Program is the path of dlv.
-type Program string
+// delveProgram is the path of dlv.
+type delveProgram string
 
-// Find returns the Delve on the PATH. It also fails if Delve could not debug this executable.
-func Find() (Program, error) {
+// findDelve returns the Delve on the PATH. It also fails if Delve could not debug this executable.
+func findDelve() (delveProgram, error) {
 	dlv, err := exec.LookPath("dlv")
 	if err != nil {
 		return "", errors.New("dlv is not on the PATH. To install Delve, type: go install github.com/go-delve/delve/cmd/dlv@latest")
@@ -49,7 +46,7 @@ func Find() (Program, error) {
 	if self, err := os.Executable(); err == nil && stripped(self) {
 		return "", errors.New("this raftscope has no debug information for Delve, as after go run. To build one, type: go build ./cmd/raftscope")
 	}
-	return Program(dlv), nil
+	return delveProgram(dlv), nil
 }
 
 // stripped reports whether an executable is known to lack DWARF.
@@ -69,8 +66,8 @@ func stripped(path string) bool {
 	return false
 }
 
-// Target is a process that has called Await.
-type Target struct {
+// delveTarget is a process that has called awaitDelve.
+type delveTarget struct {
 	Pid   int
 	Dir   string       // gets Delve's scripts; the caller removes it
 	Frame source.Frame // becomes the current frame
@@ -84,7 +81,7 @@ const unanswered = 2
 var crashReport = regexp.MustCompile(`(?m)^(panic: |fatal error: |goroutine \d+ .*\]:$)`)
 
 // Attach runs Delve until the user quits it, or ctx ends.
-func (p Program) Attach(ctx context.Context, t Target, in io.Reader, out io.Writer) error {
+func (p delveProgram) Attach(ctx context.Context, t delveTarget, in io.Reader, out io.Writer) error {
 	commands, err := t.writeScripts()
 	if err != nil {
 		return fmt.Errorf("write the commands for dlv: %w", err)
@@ -118,7 +115,7 @@ func isDevice(w io.Writer) bool {
 var stopScript string
 
 // writeScripts returns the file for --init.
-func (t Target) writeScripts() (string, error) {
+func (t delveTarget) writeScripts() (string, error) {
 	star, init := filepath.Join(t.Dir, "stop.star"), filepath.Join(t.Dir, "stop.dlv")
 	script := fmt.Sprintf("package, file, line, title = %q, %q, %d, %q\n%s", reflect.TypeOf(t).PkgPath(), t.Frame.File, t.Frame.Line, t.Title, stopScript)
 	commands := "source " + star + "\n"

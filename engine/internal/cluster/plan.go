@@ -1,10 +1,4 @@
-// Package plan finds the commands that make a node truncate its log.
-//
-// Raft truncates entries that were never committed and conflict with the log of a new
-// leader. So a plan cuts nodes off, lets one of them store an entry that the others do not
-// get, and has the others elect a leader. Which nodes can do that depends on who leads, who
-// votes, and whose logs differ. The package only looks at the cluster. It changes nothing.
-package plan
+package cluster
 
 import (
 	"raftscope/internal/grammar"
@@ -12,15 +6,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Plan is a list of commands.
-type Plan struct {
+// plan is a list of commands.
+type plan struct {
 	Commands []grammar.Command
 	// Incomplete: the commands only prepare the cluster. Plan again once they have run.
 	Incomplete bool
 }
 
 // Note returns the plan in the form that a note records.
-func (p Plan) Note() catalog.Plan {
+func (p plan) Note() catalog.Plan {
 	note := catalog.Plan{Depends: p.Incomplete}
 	for _, cmd := range p.Commands {
 		note.Lines = append(note.Lines, cmd.String())
@@ -28,19 +22,19 @@ func (p Plan) Note() catalog.Plan {
 	return note
 }
 
-func (p *Plan) add(cmds ...grammar.Command) { p.Commands = append(p.Commands, cmds...) }
+func (p *plan) add(cmds ...grammar.Command) { p.Commands = append(p.Commands, cmds...) }
 
 // shorter reports whether p takes fewer commands than other. A complete plan is always
 // shorter, because nobody knows how many commands an incomplete one still needs.
-func (p Plan) shorter(other Plan) bool {
+func (p plan) shorter(other plan) bool {
 	if p.Incomplete != other.Incomplete {
 		return !p.Incomplete
 	}
 	return len(p.Commands) < len(other.Commands)
 }
 
-// Cluster is the state of a cluster for which a plan is made.
-type Cluster struct {
+// plannedCluster is the state of a cluster for which a plan is made.
+type plannedCluster struct {
 	View     replay.View
 	Nodes    []string // all of them, members or not
 	IsCut    func(from, to string) bool
@@ -49,15 +43,15 @@ type Cluster struct {
 	Rules    int // fault rules made so far: the next one gets the next number
 }
 
-// Truncation plans how to carry out a command. The error says why there is no plan.
-func Truncation(c Cluster, cmd grammar.Truncate) (Plan, error) {
+// planTruncation plans how to carry out a command. The error says why there is no plan.
+func planTruncation(c plannedCluster, cmd grammar.Truncate) (plan, error) {
 	node, from := cmd.Node, cmd.From
-	p := planner{Cluster: c, config: c.View.Configuration(), entries: uint64(max(1, cmd.Entries))}
+	p := planner{plannedCluster: c, config: c.View.Configuration(), entries: uint64(max(1, cmd.Entries))}
 	p.busy = cmd.Entries > 0 && c.View.RunningClients() > 0 // without a number, scenarios keep their plans and digests
 	if node != "" {
 		return p.forNode(node, from)
 	}
-	var best Plan
+	var best plan
 	var first error
 	for _, name := range p.byPreference() {
 		pl, err := p.forNode(name, from)
@@ -69,7 +63,7 @@ func Truncation(c Cluster, cmd grammar.Truncate) (Plan, error) {
 		}
 	}
 	if best.Commands == nil {
-		return Plan{}, first
+		return plan{}, first
 	}
 	return best, nil
 }

@@ -1,4 +1,4 @@
-package plan
+package cluster
 
 import (
 	"slices"
@@ -9,7 +9,7 @@ import (
 )
 
 // fresh plans for a cluster with no cuts, a leader and, unless it is busy, equal logs. from is zero, or beyond the node's log.
-func (p *planner) fresh(node string, from uint64) Plan {
+func (p *planner) fresh(node string, from uint64) plan {
 	leader, last := p.View.Leader(), p.View.Node(node).Last
 	if p.busy {
 		last = p.View.Node(leader).Last
@@ -17,7 +17,7 @@ func (p *planner) fresh(node string, from uint64) Plan {
 	if from == 0 {
 		from = last + 1
 	}
-	var pl Plan
+	var pl plan
 	if gap := from - last - 1; gap > 0 { // committed entries give the lost one the right index
 		fill := writes(grammar.LeaderNode, keptValue, gap)
 		fill.Wait = true
@@ -51,7 +51,7 @@ func writes(node, value string, n uint64) grammar.Write {
 }
 
 // Distinguish replaces the equal writes that the plan loses with ones that have values of their own.
-func (pl *Plan) Distinguish() {
+func (pl *plan) Distinguish() {
 	var all []grammar.Command
 	for _, c := range pl.Commands {
 		w, isWrite := c.(grammar.Write)
@@ -74,7 +74,7 @@ func (p *planner) stored(node string, from uint64) grammar.RunUntil {
 
 // withLeader plans for a node that leads, or for a follower when the others are a majority without the leader. The plan cuts off
 // the leader together with the node, and writes to it before its lease ends. So only these store the write.
-func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
+func (p *planner) withLeader(pl *plan, node, leader string, from uint64) {
 	side := slices.Compact([]string{leader, node})
 	others := slices.DeleteFunc(p.others(node), func(name string) bool { return name == leader })
 	pl.add(
@@ -90,7 +90,7 @@ func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
 // electedAlone plans for a follower that must lead first. The plan cuts off the leader and
 // drops the vote requests of all others. It cuts off the node as soon as it is elected, so the
 // first entry of its term is the first one that is lost.
-func (p *planner) electedAlone(pl *Plan, node, leader string, from uint64) {
+func (p *planner) electedAlone(pl *plan, node, leader string, from uint64) {
 	pl.add(grammar.Cut{Left: []string{leader}, Right: p.rest(leader)})
 	kind, rules := "prevote-rpc", 0
 	if !p.PreVote {

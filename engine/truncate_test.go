@@ -1,4 +1,4 @@
-package plan_test
+package engine_test
 
 import (
 	"errors"

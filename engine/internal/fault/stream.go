@@ -1,4 +1,4 @@
-package vtime
+package fault
 
 import (
 	"hash/fnv"

@@ -1,4 +1,4 @@
-package plan
+package cluster
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ import (
 
 // planner makes one plan.
 type planner struct {
-	Cluster
+	plannedCluster
 	config  replay.Configuration // the one that the leader uses
 	entries uint64               // the fewest to truncate
 	busy    bool                 // background clients keep writing, so the logs may never be equal
@@ -29,9 +29,9 @@ func (p *planner) byPreference() []string {
 }
 
 // forNode plans for one node. Zero means the first possible index.
-func (p *planner) forNode(node string, from uint64) (Plan, error) {
+func (p *planner) forNode(node string, from uint64) (plan, error) {
 	if err := p.possible(node, from); err != nil {
-		return Plan{}, err
+		return plan{}, err
 	}
 	if leader := p.newerLeader(node); leader != "" {
 		if split, differ := p.View.Divergence(node, leader); differ && split.Terms[0] != 0 && split.Terms[1] != 0 {
@@ -42,13 +42,13 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 		return p.isolatedSuffix(node, from, own)
 	}
 	if p.busy && from != 0 {
-		return Plan{}, fmt.Errorf("background clients decide what is at index %d. Leave out from=, or type: client stop", from)
+		return plan{}, fmt.Errorf("background clients decide what is at index %d. Leave out from=, or type: client stop", from)
 	}
 	if last := p.View.Node(node).Last; from != 0 && from <= last {
-		return Plan{}, fmt.Errorf("entry %d of %s may still be committed, so it cannot be truncated", from, node)
+		return plan{}, fmt.Errorf("entry %d of %s may still be committed, so it cannot be truncated", from, node)
 	}
 	if up := len(p.others(node)) - 1; p.config.Of(node) == replay.Nonvoter && up < p.majority() {
-		return Plan{}, fmt.Errorf("%s has no vote, so only a new leader can truncate its log, but too few other voters are running to elect one: %d of the required %d", node, up, p.majority())
+		return plan{}, fmt.Errorf("%s has no vote, so only a new leader can truncate its log, but too few other voters are running to elect one: %d of the required %d", node, up, p.majority())
 	}
 	if prepare := p.prepare(); len(prepare.Commands) > 0 {
 		return prepare, nil
@@ -169,11 +169,11 @@ func someLeader(names []string) (c cond.Cond) {
 
 // conflicting plans for a log that already conflicts with the leader's. The two nodes only
 // need a connection.
-func (p *planner) conflicting(node, leader string, from uint64, split replay.Divergence) (Plan, error) {
+func (p *planner) conflicting(node, leader string, from uint64, split replay.Divergence) (plan, error) {
 	if from != 0 && from != split.Index {
-		return Plan{}, fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated. Use from=%[3]d", node, leader, split.Index)
+		return plan{}, fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated. Use from=%[3]d", node, leader, split.Index)
 	}
-	var pl Plan
+	var pl plan
 	if !p.healthy(p.members()) {
 		pl.add(grammar.Heal{})
 	}
@@ -191,11 +191,11 @@ func (p *planner) enough(node string, from uint64) error {
 
 // isolatedSuffix plans for a node that is cut off and has entries that nobody else has. The
 // others only need to elect a leader. Its first entry replaces them.
-func (p *planner) isolatedSuffix(node string, from, own uint64) (Plan, error) {
+func (p *planner) isolatedSuffix(node string, from, own uint64) (plan, error) {
 	if from != 0 && from != own {
-		return Plan{}, fmt.Errorf("%s is cut off, and only it has the entries from %d on, so all of them are truncated. Use from=%[2]d", node, own)
+		return plan{}, fmt.Errorf("%s is cut off, and only it has the entries from %d on, so all of them are truncated. Use from=%[2]d", node, own)
 	}
-	var pl Plan
+	var pl plan
 	others := p.others(node)
 	if !p.healthy(others) {
 		pl.add(grammar.Heal{}, grammar.Cut{Left: []string{node}, Right: p.rest(node)})
@@ -206,7 +206,7 @@ func (p *planner) isolatedSuffix(node string, from, own uint64) (Plan, error) {
 
 // prepare brings the cluster into the state that fresh needs: no cuts, a leader, equal logs,
 // and a committed configuration.
-func (p *planner) prepare() (pl Plan) {
+func (p *planner) prepare() (pl plan) {
 	if !p.healthy(p.members()) {
 		pl.add(grammar.Heal{})
 	}

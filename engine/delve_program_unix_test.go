@@ -1,6 +1,6 @@
 //go:build unix
 
-package dlv
+package engine
 
 import (
 	"fmt"
@@ -14,10 +14,10 @@ import (
 // endEnv makes the test's program stand in for Delve, and says how it ends.
 const endEnv = "RAFTSCOPE_TEST_DELVE"
 
-func TestMain(m *testing.M) {
+func init() {
 	end := os.Getenv(endEnv)
 	if end == "" {
-		os.Exit(m.Run())
+		return
 	}
 	syscall.Setrlimit(syscall.RLIMIT_CORE, new(syscall.Rlimit))
 	fmt.Print("(dlv) \"panic: only a variable\"\n(dlv) ")
@@ -39,7 +39,7 @@ func TestCrashOfDelveFails(t *testing.T) {
 	for end, fails := range map[string]bool{"unanswered": false, "panic": true, "fatal": true} {
 		t.Setenv(endEnv, end)
 		for _, out := range []io.Writer{device, io.Discard} {
-			if err := Program(os.Args[0]).Attach(t.Context(), Target{Dir: t.TempDir()}, nil, out); (err != nil) != fails {
+			if err := delveProgram(os.Args[0]).Attach(t.Context(), delveTarget{Dir: t.TempDir()}, nil, out); (err != nil) != fails {
 				t.Errorf("%s, with output to %T: got %v", end, out, err)
 			}
 		}
