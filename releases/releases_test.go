@@ -17,7 +17,7 @@ import (
 
 var build = flag.String("build", "", "build these releases, with commas between them, or all, and run the findings on them")
 
-const page = "../docs/bugs.md"
+const page = "../docs/reference/scenarios.md"
 
 var (
 	tableBlock = regexp.MustCompile(`(?s)(<!-- releases: .*? -->\n)(.*?)(<!-- end of releases -->)`)

@@ -33,7 +33,7 @@ func (v View) slowestLink() (slowest quantity.Rate) {
 }
 
 // neverLeaves reports whether the sender of a request gives up before its kernel has taken all of it, so that it does not arrive when it
-// is due. The kernel takes what the link carries in 100 ms, or 64 KiB (docs/simulation.md).
+// is due. The kernel takes what the link carries in 100 ms, or 64 KiB (docs/reference/simulation.md).
 func (m MachineView) neverLeaves(due sm.Time) bool {
 	if !recorded.HasRates(m.t()) || m.model() != catalog.AppendRPC {
 		return false

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures docs/figures.md and bench/reality/results.md in one run. Keep the machine quiet for two hours.
+# Measures docs/reference/figures.md and bench/reality/results.md in one run. Keep the machine quiet for two hours.
 # It needs the git history, GNU time, and 3 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -12,5 +12,5 @@
 //
 // Subpackages: grid has the cells of the screen, theme their colors and signs, keys the key
 // maps, pane what the regions show, dialog what opens at the bottom, and walk the pages of lessons.
-// docs/screens.md describes the design of the screen, and the parts of Model.
+// docs/dev/architecture.md describes the design of the screen, and the parts of Model.
 package tui

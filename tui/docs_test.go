@@ -11,7 +11,7 @@ import (
 
 // TestDocsGenerated fails if the keys or the prompt's commands in the docs are out of date.
 func TestDocsGenerated(t *testing.T) {
-	const page = "../docs/keys.md"
+	const page = "../docs/reference/commands.md"
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

@@ -18,7 +18,7 @@
 //
 //	raftscope replay n1*.rsc n2*.rsc n3*.rsc
 //
-// docs/servers.md is the guide to reading them.
+// docs/how-to/servers.md is the guide to reading them.
 //
 // # What is recorded
 //

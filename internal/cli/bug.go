@@ -35,7 +35,7 @@ func newBug(s streams) *cobra.Command {
 			"log lines and issue numbers. Without a terminal, the command prints the text.\n\n" +
 			"--check is for a changed raft. It runs a bug's scenario with up to 100 seeds, until\n" +
 			"one shows the bug. The exit status is 1 if a bug is not seen, or if a rule breaks\n" +
-			"that no known bug explains. docs/break-raft.md says how to change raft.",
+			"that no known bug explains. docs/how-to/explore.md says how to change raft.",
 		Example: "  raftscope bug\n" +
 			"  raftscope bug torn-vote\n" +
 			"  raftscope bug \"Installed remote snapshot\"\n" +

@@ -106,7 +106,7 @@ func generate(marker, args string) (string, error) {
 		b.WriteString("| topic | scenarios |\n|---|---|\n")
 		for _, topic := range raftscope.Topics {
 			if slices.ContainsFunc(bugs(), func(b bug) bool { return b.Name == topic.Scenarios[0] }) {
-				continue // docs/bugs.md lists these
+				continue // docs/reference/scenarios.md lists these
 			}
 			var links []string
 			for _, name := range topic.Scenarios {
@@ -270,7 +270,7 @@ func checkPictures(t *testing.T, page string) {
 
 // TestDocsGuide runs the scenarios that the guides show.
 func TestDocsGuide(t *testing.T) {
-	scenarios := regexp.MustCompile("(?ms)^```raftscope\n(.*?)^```$").FindAllStringSubmatch(readDoc(t, "../../docs/guide.md")+readDoc(t, "../../docs/teaching.md"), -1)
+	scenarios := regexp.MustCompile("(?ms)^```raftscope\n(.*?)^```$").FindAllStringSubmatch(readDoc(t, "../../docs/guide.md")+readDoc(t, "../../docs/how-to/teaching.md"), -1)
 	if len(scenarios) == 0 {
 		t.Error("the guide shows no scenario")
 	}

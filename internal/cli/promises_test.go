@@ -1,6 +1,6 @@
 package cli
 
-// The tests TestPromise... keep the promises of docs/stability.md, with files that the releases made.
+// The tests TestPromise... keep the promises of docs/reference/compatibility.md, with files that the releases made.
 
 import (
 	"compress/gzip"

@@ -46,7 +46,7 @@ func newRun(s streams) *cobra.Command {
 		Long: "Run a scenario and print what happens: each line with its effects.\n\n" +
 			"SCENARIO is a file, the name of a scenario that ships with raftscope, or - for\n" +
 			"standard input. Press ? in the cockpit for a list of its commands. The source\n" +
-			"code and the release archive have the reference, docs/grammar.md.\n\n" +
+			"code and the release archive have the reference, docs/reference/language.md.\n\n" +
 			"With --seeds or --with, it prints a table instead: the rate, the latency, failed\n" +
 			"writes and the time without a leader. Each --with is a row. Its options replace\n" +
 			"those of the cluster command. With --seed, you get one run of a row.",

@@ -135,7 +135,7 @@ func TestDocsWhatIf(t *testing.T) {
 	if race.Enabled || !golden.Reference() {
 		t.Skip("select picks differently with the race detector, and in other releases of Go")
 	}
-	page, err := os.ReadFile("../../docs/what-if.md")
+	page, err := os.ReadFile("../../docs/how-to/compare-settings.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,6 @@
 //
 //	commands, err := grammar.ParseLine(1, "write leader set x 1 ; run until answered")
 //
-// Package cond has the conditions and the names of machines. docs/grammar.md explains the
+// Package cond has the conditions and the names of machines. docs/reference/language.md explains the
 // language to its users.
 package grammar

@@ -16,7 +16,7 @@ import (
 
 // Each exported name of an offered package is a promise. The golden file makes a new one show in the diff.
 func TestOfferedNames(t *testing.T) {
-	page, err := os.ReadFile("docs/packages.md")
+	page, err := os.ReadFile("docs/reference/compatibility.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -88,7 +88,7 @@ func TestFewPackagesCanBeImported(t *testing.T) {
 }
 
 func TestDocsRooms(t *testing.T) {
-	const page = "docs/architecture.md"
+	const page = "docs/dev/architecture.md"
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

@@ -13,9 +13,9 @@ import (
 
 var ruleTable = regexp.MustCompile("(?s)(<!-- rules: written by go test ./replay/rules -run Doc -update -->\n)(.*?)(<!-- end of rules -->\n)")
 
-// TestDocHasTheRules compares the table in docs/rules.md with the code.
+// TestDocHasTheRules compares the table in docs/reference/invariants.md with the code.
 func TestDocHasTheRules(t *testing.T) {
-	const path = "../../docs/rules.md"
+	const path = "../../docs/reference/invariants.md"
 	data, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)

@@ -61,7 +61,7 @@ func behindRemovals(v replay.View, kinds []*sm.Kind, op *replay.Machine, from, t
 	})
 }
 
-// waitsForRemoval has the rules of the disk's queue, see docs/simulation.md.
+// waitsForRemoval has the rules of the disk's queue, see docs/reference/simulation.md.
 func waitsForRemoval(v replay.View, op, removal *replay.Machine) bool {
 	switch barrier := barrierOf(v, removal); op.Kind().Model() {
 	case catalog.Snapshot:

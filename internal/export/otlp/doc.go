@@ -10,7 +10,7 @@
 //	commands, notes, violations spans in one more trace, whose root is called run
 //
 // A [Writer] encodes batches of spans, and passes each one to a function. That can append them to a file, or send them with package
-// collector. docs/export.md lists the attributes.
+// collector. docs/how-to/export.md lists the attributes.
 //
 // It also sends spans to an OpenTelemetry collector, as OTLP/HTTP with protobuf and gzip.
 //

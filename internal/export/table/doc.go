@@ -1,6 +1,6 @@
 // Package table turns a run into tables, for people who query it with SQL.
 //
-// It defines the columns and computes the rows. An [Encoder] writes one table in one format. docs/export.md describes the tables.
+// It defines the columns and computes the rows. An [Encoder] writes one table in one format. docs/how-to/export.md describes the tables.
 //
 // It also writes a table as CSV, following RFC 4180.
 //

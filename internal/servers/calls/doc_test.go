@@ -15,15 +15,15 @@ import (
 	"raftscope/internal/testing/repo"
 )
 
-// TestFormatDoc compares the tags and the example in docs/format.md with the code.
+// TestFormatDoc compares the tags and the example in docs/reference/format.md with the code.
 func TestFormatDoc(t *testing.T) {
-	doc, err := os.ReadFile(repo.Root + "/docs/format.md")
+	doc, err := os.ReadFile(repo.Root + "/docs/reference/format.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := func(text string) {
 		if !strings.Contains(string(doc), text) {
-			t.Errorf("docs/format.md lacks\n%s", text)
+			t.Errorf("docs/reference/format.md lacks\n%s", text)
 		}
 	}
 

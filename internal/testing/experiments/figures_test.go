@@ -13,7 +13,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// sampleEvery is how often lag is measured, according to docs/rules.md.
+// sampleEvery is how often lag is measured, according to docs/reference/invariants.md.
 const sampleEvery = second / 2
 
 func equal[T comparable](t *testing.T, what string, got, want T) {

@@ -26,7 +26,7 @@ func Scenarios(t testing.TB) (paths []string) {
 	return paths
 }
 
-// Lines returns the lines of all scenarios, and of the examples in docs/grammar.md.
+// Lines returns the lines of all scenarios, and of the examples in docs/reference/language.md.
 func Lines(t testing.TB) (lines []string) {
 	t.Helper()
 	read := func(path string) string {
@@ -39,7 +39,7 @@ func Lines(t testing.TB) (lines []string) {
 	for _, path := range Scenarios(t) {
 		lines = append(lines, strings.Split(read(path), "\n")...)
 	}
-	for _, block := range strings.Split(read(filepath.Join(root, "docs/grammar.md")), "```raftscope\n")[1:] {
+	for _, block := range strings.Split(read(filepath.Join(root, "docs/reference/language.md")), "```raftscope\n")[1:] {
 		example, _, _ := strings.Cut(block, "```")
 		lines = append(lines, strings.Split(example, "\n")...)
 	}

@@ -16,7 +16,7 @@ import (
 
 const root = "../../.."
 
-var long = flag.Bool("long", false, "build raftscope as docs/break-raft.md says, and do its exercises")
+var long = flag.Bool("long", false, "build raftscope as docs/how-to/explore.md says, and do its exercises")
 
 var (
 	shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
@@ -34,7 +34,7 @@ func read(t *testing.T, path ...string) []byte {
 
 // manual returns the page's blocks of shell commands, and its exercises: function, position, search and rule.
 func manual(t *testing.T) (blocks []string, exercises [][]string) {
-	page := string(read(t, root, "docs/break-raft.md"))
+	page := string(read(t, root, "docs/how-to/explore.md"))
 	for _, m := range shellBlock.FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, m[1])
 	}

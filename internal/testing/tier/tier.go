@@ -1,5 +1,5 @@
 // Package tier selects how much the tests try. By default, long sweeps run a fixed sample of their cases. With
-// RAFTSCOPE_TESTS=full, everything runs. See docs/testing.md.
+// RAFTSCOPE_TESTS=full, everything runs. See docs/dev/testing.md.
 package tier
 
 import (

@@ -135,7 +135,7 @@ func commandBlocks(verbs []grammar.Verb) []helpBlock {
 		firstCommands,
 		verbBlock("commands for the cockpit", "Scenarios cannot contain them.", verbs),
 		verbBlock("commands for the cluster",
-			"They also work in scenarios, see docs/grammar.md. To write several on one line, put ; between them.", usual),
+			"They also work in scenarios, see docs/reference/language.md. To write several on one line, put ; between them.", usual),
 		placeholders,
 		{head: "rarely needed", stacked: true, entries: []helpEntry{
 			{strings.Join(rare, ", "), theme.Strong, "Each has its own page. For example, type: help forge"},
