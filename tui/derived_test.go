@@ -73,6 +73,7 @@ func TestDerivedScreens(t *testing.T) {
 
 func TestDerivedKeys(t *testing.T) {
 	story := splitLogs(t)
+	story.Server("vault-2").Clock = serverlog.Clock{Reference: "vault-0", Offset: 1200 * time.Millisecond, Error: time.Second} // its terms do not tell
 	c := derivedCockpit(t, story)
 	first := c.screen()
 	c.keys("j")

@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// leads is the log of a healthy leader.
+// leads is the log of a healthy leader without peers.
 const leads = `2025-03-09T10:00:01.100Z [INFO]  raft: entering candidate state: node="Node at 192.0.2.1:7 [Candidate]" term=4
-2025-03-09T10:00:01.120Z [INFO]  raft: election won: term=4 tally=2
+2025-03-09T10:00:01.120Z [INFO]  raft: election won: term=4 tally=1
 2025-03-09T10:00:01.121Z [INFO]  raft: entering leader state: leader="Node at 192.0.2.1:7 [Leader]"
 `
 
@@ -34,7 +34,7 @@ func TestAlarms(t *testing.T) {
 		{"panic: failed to restore snapshot: bad magic", "a panicked: bad magic.", ""},
 		{"panic: x\n\ngoroutine 1 [running]:\nruntime.main()\n\ngoroutine 2 [select]:\ngithub.com/hashicorp/raft.(*Raft).run(0x1)", "a panicked: x.", ""},
 		{"panic: full\npanic: full\npanic: full", "a panicked 3 times: full.", ""},
-		{"fatal error: runtime: out of memory", "a died: out of memory.", "No later line shows that it runs again."},
+		{"fatal error: runtime: out of memory", "a died: out of memory.", "Its log does not show that raft runs again."},
 		{"runtime: out of memory: cannot allocate 8-byte block\nfatal error: out of memory", "a died: out of memory.", ""},
 		{"fatal error: concurrent map writes" + stack, "a died: concurrent map writes.", "It was in store.(*fsm).Apply."},
 		{"SIGBUS: bus error", "a died: SIGBUS: bus error.", ""},
@@ -72,7 +72,7 @@ func TestAlarms(t *testing.T) {
 
 		{at5 + `[ERROR] agent: sync failed: error="No cluster leader"`, "The application on a logged an error once: sync failed: No cluster leader.", "knew no leader"},
 		{`time=2025-03-09T10:00:05Z level=error msg="Raft apply failed" err="timed out enqueuing operation"`,
-			"The application on a logged an error once: Raft apply failed: timed out enqueuing operation.", "too busy"},
+			"The application on a logged an error once: Raft apply failed: timed out enqueuing operation.", "in time"},
 		{at5 + "[ERROR] main: metrics failed to start: port in use", "The application on a logged an error once: metrics failed to start: port in use.", ""},
 		{at5 + "[ERROR] dns: cannot start: port in use", "The application on a logged an error once: cannot start: port in use.", ""},
 		{at5 + "[ERROR] rpc: panic: nil map", "The application on a logged an error once: panic: nil map.", ""},
@@ -128,7 +128,7 @@ func TestDeathInSyslog(t *testing.T) {
 	s := storyIn(t, log+"Mar 09 12:00:01 box systemd[1]: backup.service: Failed with result 'exit-code'.\n")
 	checkFirst(t, s, "Another program failed on the host of box: backup.", "may be unrelated")
 	s = storyIn(t, log+"Mar 09 12:00:07 box kernel: Out of memory: Killed process 81 (consul)\n"+"Mar 09 12:00:09 box consul[82]: "+strings.NewReplacer("00:00.", "00:09.", "10.1.0.1", "192.0.2.1").Replace(follows))
-	checkFirst(t, s, "box died: out of memory.", "It was the leader. It runs again at 10:00:09.000.")
+	checkFirst(t, s, "box died: out of memory.", "Its last known role is leader. It logs again at 10:00:09.000.")
 	if e := s.Findings[0].Events[0]; s.timeText(e.At) != "10:00:07.000" || e.Role != Stopped {
 		t.Errorf("got %+v", e)
 	}
@@ -185,7 +185,7 @@ func TestCrashLoopInARestore(t *testing.T) {
 		return "[INFO]  raft: snapshot restore progress: percent-complete=\"40.00%\"\nfatal error: out of memory"
 	})))
 	checkFirst(t, s, "a died 60 times: out of memory.", "")
-	if got := s.Findings[1].Headline; got != "a had been restoring a snapshot for 10 s, and was at 40 %." {
+	if got := s.Findings[1].Headline; got != "a began to restore a snapshot, and reached 40 %." {
 		t.Errorf("got %q", got)
 	}
 }
@@ -199,5 +199,25 @@ func TestDeathWithOddSpaces(t *testing.T) {
 				t.Errorf("%q with %q: got %s", line, space, got)
 			}
 		}
+	}
+}
+
+// systemd says "killed" for every signal, and Kubernetes says many times that it waits after one death.
+func TestDeathsClaimNoMore(t *testing.T) {
+	for log, never := range map[string]string{
+		systemd + "db.service: Main process exited, code=killed, status=11/SEGV\n": "SIGKILL",
+		strings.Repeat(at5+"Back-off restarting failed container\n", 3):            "died 3 times",
+	} {
+		if text := textOf(t, storyIn(t, leads+log)); !strings.Contains(text, " died") || strings.Contains(text, never) {
+			t.Errorf("expected a death without %q, got\n%s", never, text)
+		}
+	}
+}
+
+// Every election leaves an application without a leader for a moment.
+func TestBriefLackOfALeader(t *testing.T) {
+	s := storyIn(t, "2025-03-09T10:00:00.000Z [ERROR] db: failed to sync: error=\"No cluster leader\"\n"+leads)
+	if f := s.Findings[0]; f.Topic != TopicAppErrors || f.Severity != Notice {
+		t.Errorf("got\n%s", textOf(t, s))
 	}
 }

@@ -64,7 +64,7 @@ func TestEveryWarningOfRaft(t *testing.T) {
 	if len(all) < 80 {
 		t.Fatalf("found only %d messages", len(all))
 	}
-	troubled := leads + strings.Repeat(at5+"[INFO]  raft: compacting logs: from=1 to=2\n", maxPaste) + "panic: nil map\n"
+	troubled := leads + strings.Repeat(at5+"[INFO]  raft: compacting logs: from=1 to=2\n", 20) + "panic: nil map\n"
 	for _, w := range all {
 		text := strings.TrimSuffix(w.message+":"+w.values, ":")
 		var rec record
@@ -101,40 +101,38 @@ func TestAllClearNeedsEvidence(t *testing.T) {
 	for _, c := range []struct{ log, headline, detail string }{
 		{follows, "These lines do not show whether the cluster works.", ""},
 		{paste(follower+"h2:1", "INFO initial configuration: index=0 servers=[]"), "These lines do not show whether the cluster works.", ""},
-		{leads + at5 + "[ERROR] http: request failed\n", "Raft logs no failure, but other lines are errors.", "line 4 of a.log: “request failed”"},
-		{leads + `{"level":"error","msg":"no route"}`, "Raft logs no failure, but other lines are errors.", "“no route”"},
+		{leads + at5 + "[ERROR] http: request failed\n", "Raft logs no error, but other lines are errors.", "line 4 of a.log: “request failed”"},
+		{leads + `{"level":"error","msg":"no route"}`, "Raft logs no error, but other lines are errors.", "“no route”"},
 		{leads + at5 + "[WARN]  db: large raft entry\n", "The application on a logged a warning once: large raft entry.", ""},
-		{leads + "panic: nil map\nError starting agent: locked\n", "a panicked: nil map.", "It was the leader."},
-		{slow, "A snapshot has been arriving at a for 90 s, and is at 18 %.", "needs another 7 min"},
+		{leads + "panic: nil map\nError starting agent: locked\n", "a panicked: nil map.", "Its last known role is leader."},
+		{slow, "A snapshot began to arrive at a, and reached 18 %.", "from 2 % to 18 % in 80 s"},
 		{paste(arrives+"NaN%", "INFO copied to local snapshot: bytes=0"), "a began to restore a snapshot.", ""},
 		{paste("INFO starting restore from snapshot: id=2-9-1", `INFO snapshot restore progress: percent-complete="40.00%"`),
-			"a has been restoring a snapshot for 1 s, and is at 40 %.", ""},
+			"a began to restore a snapshot, and reached 40 %.", ""},
 		{paste("INFO installing snapshot on: peer=b id=2-9-1"), "a began to send a snapshot to b, and no line shows that it is installed.", ""},
 		{paste(follower+"h2:1", "INFO starting snapshot up to: index=9"), "a began to take a snapshot, and no line shows its end.", ""},
 		{leads + at5 + "[DEBUG] raft: starting leadership transfer\n", "a began to transfer its leadership, and no line shows that it steps down.", ""},
-		{strings.Replace(leads, "tally=2", "tally=1", 1) + "2025-03-09T10:00:01.122Z [INFO]  raft: added peer, starting replication: peer=b\n",
+		{leads + "2025-03-09T10:00:01.122Z [INFO]  raft: added peer, starting replication: peer=b\n",
 			"a won with its own vote alone, although it has 1 peer.", "only voter"},
 		{paste("ERROR peer has newer term, stopping replication: peer=\"{Voter b h2:1}\"", "WARN heartbeat timeout reached, starting election: last-leader="),
 			"a had been the leader, but b answered with a newer term.", "ends a leadership"},
 		{paste("WARN failed to contact: server-id=c time=1s", "ERROR peer has newer term, stopping replication: peer=\"{Voter b h2:1}\"", "WARN Election timeout reached, restarting election"),
-			"a stepped down because b answered with a newer term.", ""},
+			"a had been the leader, but b answered with a newer term.", ""},
 	} {
 		checkFirst(t, storyIn(t, c.log), c.headline, c.detail)
 	}
 	for _, log := range []string{
-		leads, strings.Replace(leads, "tally=2", "tally=1", 1), paste(follower + "h2:1"),
+		paste(follower + "h2:1"),
 		paste(arrives+`"100.00%"`, "INFO copied to local snapshot: bytes=9", "INFO Installed remote snapshot"),
 		paste("INFO starting snapshot up to: index=9", "INFO snapshot complete up to: index=9"),
 	} {
-		if s := storyIn(t, log); s.Findings[0].Topic != TopicHealthy {
-			t.Errorf("expected an all-clear, got\n%s", textOf(t, s))
-		}
+		checkFirst(t, storyIn(t, log), "These lines do not show whether the cluster works.", "")
 	}
 }
 
 func TestOpenElectionNextToAProblem(t *testing.T) {
 	s := storyIn(t, paste(`ERROR failed to persist vote: error="disk full"`, "WARN heartbeat timeout reached, starting election: last-leader="))
-	if got := s.Findings[1].Headline; got != "The last election is open: a campaigned, and no later line shows a winner." {
+	if got := s.Findings[1].Headline; got != "a campaigned, and no later line of raft shows a winner." {
 		t.Errorf("got %q", got)
 	}
 }
@@ -168,15 +166,12 @@ func TestNumbersWithAPoint(t *testing.T) {
 
 // exclusions are pairs of sentences that one summary cannot have. $1 in the second stands for the group of the first.
 var exclusions = [][2]string{
-	{`show nothing wrong|healthy cluster logs too`, `(?m)^! |logged an error|crashed|failed .* to send|got no (answer|quorum)|no line shows (a winner|its end|that)|not read`},
-	{`show nothing wrong`, `do not show whether|other lines are errors`},
-	{`No line shows two leaders`, `Both .* won term|Both lead|both have acted|had won .* earlier|still logs as the leader`},
-	{`No server logs as the leader`, `stepped down|had been the leader|was the leader|led, and got|won term|won with`},
-	{`The only leader in these lines is ([\w.-]*\w)`, `(?:names|the leader|next leader in these lines is|By [\d:.]+,) (?:OTHER)(?: as its| leads|[,.]| \()`},
-	{`There is no log of ([\w.-]*\w),`, `(?m)^[!-] $1 (campaigned|died|panicked|logged|restarted)`},
-	{`(?m)^! ([\w.-]*\w) (?:died|panicked)`, `$1 restarted.* (It may be crashing|Raft logs nothing when it stops)`},
-	{`(?m)^! ([\w.-]*\w) (?:died|panicked).* No later line shows that it runs`, `to $1\b.* They are in contact again`},
-	{`The log of ([\w.-]*\w) ends while it is the leader`, `(?m)^! $1 (died|panicked)[^\n]* No later line`},
+	{`and the last leader in`, `(?m)^! |logged an error|failed .* to send|had not answered|shows (a winner|its end|that it)|not read`},
+	{`and the last leader in`, `do not show whether|other lines are errors`},
+	{`No server wins an election in raft's lines\.`, `stepped down|had been the leader|was the leader|led, and logged|won term|won with`},
+	{`The only leader in raft's lines is ([\w.-]*\w)`, `(?:names|the leader|next leader in raft's lines is|At [\d:.]+,) (?:OTHER)(?: as its| logs as|[,.]| \()`},
+	{`No log is known to be from ([\w.-]*\w)`, `(?m)^[!-] $1 (campaigned|died|panicked|logged|restarted)`},
+	{`(?m)^! ([\w.-]*\w) (?:died|panicked)`, `$1 restarted.* (Raft does not log why|Raft logs nothing when it stops)`},
 }
 
 var firstExclusions = func() (all []*regexp.Regexp) {

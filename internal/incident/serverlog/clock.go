@@ -9,13 +9,15 @@ import (
 )
 
 // Clocks are aligned by causes and effects. If a line of a causes a line of b, then b's clock is
-// at most as far ahead of a's as the two times are apart. Terms give such pairs that are certain but
-// often far apart (terms.go). Requests and answers give close ones, but must be matched (echo.go).
+// at most as far ahead of a's as the two times are apart. Terms give such pairs that are certain, but
+// often far apart (terms.go). Lines that only look like a request and its answer prove nothing, so most clocks stay undecided.
 
 const (
 	unbounded = time.Duration(math.MaxInt64 / 4)
 	// maxError is the largest error with which an offset counts as decided. It allows for whole seconds.
 	maxError = 2500 * time.Millisecond
+	// maxDelay is the longest time between lines about the same step of raft.
+	maxDelay = 100 * time.Millisecond
 	// zoneStep is what all time zones are multiples of.
 	zoneStep = 15 * time.Minute
 )
@@ -67,7 +69,7 @@ func (v *server) resolution() time.Duration {
 func (r *reader) align(all []*server) {
 	clusters := make([][]*server, len(all))
 	for _, v := range all {
-		if v.HasLog() && v.timed() {
+		if v.untimed = !v.timed(); v.HasLog() && !v.untimed {
 			clusters[v.Cluster] = append(clusters[v.Cluster], v)
 		}
 	}
@@ -80,11 +82,7 @@ func (r *reader) align(all []*server) {
 			r.note("No fixed offsets between the clocks put all causes before their effects. A clock may have jumped. The times are left as they are.")
 			continue
 		}
-		best := echoBounds(logs, certain).closed()
-		if best == nil { // a match was wrong
-			best = certain
-		}
-		setClocks(logs, best)
+		setClocks(logs, certain)
 		r.noteClocks(logs)
 	}
 }
@@ -119,7 +117,7 @@ func setClocks(logs []*server, m bounds) {
 			v.Clock.Offset, set = chooseOffset(lo, hi, decided), append(set, b)
 			if decided {
 				logs[reference].Clock.Reference, v.Clock.Reference = logs[reference].Name, logs[reference].Name
-				v.Clock.Error = max(m[reference][b]-v.Clock.Offset, m[b][reference]+v.Clock.Offset, maxDelay)
+				v.Clock.Error = max(m[reference][b]-v.Clock.Offset, m[b][reference]+v.Clock.Offset)
 			}
 		}
 	}
@@ -128,8 +126,10 @@ func setClocks(logs []*server, m bounds) {
 // chooseOffset prefers no offset, and then that of a time zone, because most clocks are synchronized.
 func chooseOffset(lo, hi time.Duration, decided bool) time.Duration {
 	nearest := min(max(0, lo), hi)
-	switch zone := nearest.Round(zoneStep); {
-	case zone >= lo && zone <= hi:
+	switch zone, hours := nearest.Round(zoneStep), nearest.Round(time.Hour); {
+	case hours >= lo && hours <= hi && hi-lo < time.Hour:
+		return hours
+	case zone >= lo && zone <= hi && (zone-nearest).Abs() < time.Minute:
 		return zone
 	case decided:
 		return lo + (hi-lo)/2
@@ -144,10 +144,10 @@ func (r *reader) noteClocks(logs []*server) {
 		case c.Offset == 0 && !c.Decided():
 			undecided = append(undecided, v.Name)
 		case c.Offset == 0:
-		case (c.Offset-c.Offset.Round(zoneStep)).Abs() < time.Minute && c.Offset.Abs() > zoneStep:
-			r.note("The times of %s are %s. It may log in another time zone. They are corrected.", v.Name, offsetText(c.Offset))
+		case c.Offset%zoneStep == 0:
+			r.note("The times of %s are taken as %s, or effects would come before their causes. It may log in another time zone.", v.Name, offsetText(c.Offset))
 		case c.Decided():
-			r.note("The clock of %s is %s. Its times are corrected.", v.Name, offsetText(c.Offset))
+			r.note("The clock of %s is %s, give or take %s. Its times are corrected.", v.Name, offsetText(c.Offset), human.Lasting(c.Error))
 		default:
 			r.note("The clock of %s is at least %s, or effects would come before their causes. Its times are shifted by that much.",
 				v.Name, offsetText(c.Offset))
@@ -163,7 +163,10 @@ func (r *reader) noteClocks(logs []*server) {
 
 // noteApart notes where no log continues what the earlier ones began.
 func (r *reader) noteApart(all []Server) {
-	logs := slices.DeleteFunc(slices.Clone(all), func(v Server) bool { return !v.HasLog() })
+	logs := slices.DeleteFunc(slices.Clone(all), func(v Server) bool { return !v.HasLog() || v.untimed })
+	if len(logs) == 0 {
+		return
+	}
 	slices.SortStableFunc(logs, func(a, b Server) int { return a.First.Compare(b.First) })
 	latest := logs[0]
 	for _, v := range logs[1:] {

@@ -68,30 +68,35 @@ func (d *directory) byName(v *server, name string) ref {
 	return d.only(v, func(p ref) bool { return p.id == name || shortHost(p.address) == name })
 }
 
-// byLabel finds the ID that is a part of a server's own address. NATS Streaming has CLUSTER.ID.CLUSTER.
-func (d *directory) byLabel(v *server, _ string) ref {
-	return d.only(v, func(p ref) bool {
-		return slices.ContainsFunc(v.addresses, func(address string) bool {
-			before, after, _ := strings.Cut(address, "."+p.id+".")
-			return before == after
-		})
-	})
-}
-
-// byLeadership uses that a leader that refuses a vote names itself as the leader.
+// byLeadership uses that a leader that refuses a vote names itself as the leader. A log without INFO can lack
+// its step-down, so some line must also name that leader at a time when the server is known to lead.
 func (d *directory) byLeadership(v *server, _ string) ref {
-	leads := false
+	if v.addresses != nil || !v.timed() {
+		return ref{}
+	}
+	var led *record
 	for _, rec := range v.records {
-		if needs, leaves := roleRule(&rec.Event); needs != "" || leaves != "" {
-			leads = leaves == Leader
-		} else if rec.afterDrop {
-			leads = false
+		if role := kinds[rec.Kind].leaves; role == Leader {
+			led = rec
+		} else if role != "" || rec.afterDrop {
+			led = nil
 		}
-		if leads && rec.Reason == HasLeader && v.addresses == nil && !d.hasLog(rec.leader.address) {
-			return rec.leader
+		if led == nil || rec.Reason != HasLeader {
+			continue
 		}
+		if self := rec.leader; d.namesLeader(self, led.Until) && !d.hasLog(self.address) && d.free(v)(cmp.Or(self.id, self.address)) {
+			return self
+		}
+		break
 	}
 	return ref{}
+}
+
+// namesLeader reports whether any line names a leader at about some time.
+func (d *directory) namesLeader(leader ref, at time.Time) bool {
+	return slices.ContainsFunc(d.servers, func(v *server) bool {
+		return slices.ContainsFunc(v.records, func(rec *record) bool { return rec.leader == leader && rec.At.Sub(at).Abs() <= maxError })
+	})
 }
 
 func (d *directory) hasLog(address string) bool {
@@ -114,31 +119,8 @@ func (d *directory) byConnection(v *server, _ string) ref {
 	return ref{}
 }
 
-// byMismatch finds a follower by an index that it lacks. The leader logs the rejection at the same time, with
-// the follower's ID and the next index to try (replication.go, replicateTo).
-func (d *directory) byMismatch(v *server, _ string) ref {
-	lacks := map[uint64]time.Time{}
-	for _, rec := range v.records {
-		if rec.Kind == LogMismatch && rec.Last < rec.Index {
-			lacks[rec.Last+1] = rec.At
-		}
-	}
-	ids := map[string]bool{}
-	for _, leader := range d.servers {
-		for _, rec := range leader.records {
-			if at, ok := lacks[rec.Index]; ok && rec.Kind == AppendRejected && rec.At.Sub(at).Abs() < maxDelay {
-				ids[rec.peer.id] = true
-			}
-		}
-	}
-	return d.only(v, func(p ref) bool { return ids[p.id] && v.addresses == nil })
-}
-
 // byElimination finds the only member of the cluster that a server can be.
 func (d *directory) byElimination(v *server, _ string) ref {
-	if !v.ranRaft() { // it may be no member at all
-		return ref{}
-	}
 	// A server that campaigns is in its own configuration.
 	var members []Member
 	for _, rec := range v.records {
@@ -151,27 +133,5 @@ func (d *directory) byElimination(v *server, _ string) ref {
 			})
 		}
 	}
-	// Otherwise another log must list all members, as a configuration or a new leader does. And no other
-	// log may be waiting for the last ID.
-	listed := false
-	for _, other := range d.servers {
-		if other == v || !other.ranRaft() {
-			continue
-		}
-		if other.ids == nil && other.addresses == nil && !v.led() {
-			return ref{}
-		}
-		listed = listed || other.led() || slices.ContainsFunc(other.records, func(rec *record) bool { return rec.Members != nil })
-	}
-	differs := map[string]bool{} // if both its address and that of an ID are known, they did not match
-	for _, p := range d.pairs {
-		differs[p.id] = differs[p.id] || p.address != "" && (v.addresses != nil || d.hasLog(p.address))
-	}
-	listed = listed || v.led()
-	return d.only(v, func(p ref) bool { return listed && !differs[p.id] })
-}
-
-// led reports whether a server's log has the start of a leadership, where it names all other members.
-func (v *server) led() bool {
-	return slices.ContainsFunc(v.records, func(rec *record) bool { return rec.Kind == BecameLeader })
+	return ref{}
 }

@@ -3,6 +3,7 @@
 // Read works in steps:
 //
 //  1. It finds raft's lines, whatever wraps them (package envelope), and gives each a Kind (wording.go).
+//     One table says what each Kind means (kinds.go).
 //     Of the other lines, it keeps deaths, failed starts and errors about raft (alarm.go, blame.go).
 //  2. It folds repeats (fold.go), and saves the records (spill.go). A sample stays in memory (sample.go).
 //  3. From the sample, it decides which server wrote a line, and which server a line mentions (hosts.go, group.go, who.go).

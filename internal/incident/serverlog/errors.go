@@ -73,12 +73,11 @@ func withErrors(failed events) string {
 // fullErrors quotes the errors of some lines, unless a text has them in full. A screen cuts the lines themselves.
 func fullErrors(lines events, text string) string {
 	groups := lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch && e.Reason != Exited }).commonest(gistOf)
-	isNamed := func(same events) bool { return strings.Contains(text, gistOf(same[0])) }
 	var full, others []string
 	for _, same := range groups {
 		switch quote := "“" + same[0].Err + "”"; {
 		case strings.Contains(text, same[0].Err):
-		case isNamed(same) || !slices.ContainsFunc(groups, isNamed):
+		case strings.Contains(text, gistOf(same[0])):
 			full = append(full, quote)
 		default:
 			others = append(others, quote)
@@ -90,7 +89,7 @@ func fullErrors(lines events, text string) string {
 		}
 		return human.Pick(len(quotes), one, many) + list(quotes) + "."
 	}
-	return sentences(say(full, "The full error is ", "The full errors are "), say(others, "Another error is ", "Other errors are "))
+	return sentences(say(full, "The full error is ", "The full errors are "), say(others, "One line has the error ", "Some lines have the errors "))
 }
 
 // requestsIn names the requests that failed: "AppendEntries and heartbeats".
@@ -103,6 +102,8 @@ var requestNames = map[Reason]string{Heartbeat: "heartbeats", Append: "AppendEnt
 // peersIn lists the peers of some lines. A line that is cut off can lack its peer.
 func peersIn(lines events) string { return cmp.Or(list(lines.names(peerOf)), "another server") }
 
+func writersIn(lines events) string { return list(lines.names(writerOf)) }
+
 // diagnosis says what the most frequent error of some requests means. It is empty if the error has many possible causes.
 func diagnosis(failed events) string {
 	common := failed.commonError()
@@ -111,23 +112,21 @@ func diagnosis(failed events) string {
 	}
 	cause := gistOf(common)
 	failed = failed.where(func(e *Event) bool { return gistOf(e) == cause })
-	callers, peers, n := list(failed.names(writerOf)), peersIn(failed), max(1, len(failed.names(peerOf)))
-	has := func(words ...string) bool {
-		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(common.Err, w) })
-	}
+	callers, peers, n := writersIn(failed), peersIn(failed), max(1, len(failed.names(peerOf)))
+	has := func(words ...string) bool { return hasAny(common.Err, words) }
 	switch {
 	case has("remote error") && has("certificate"): // an alert from the other side
 		return fmt.Sprintf("%s %s the certificate of %s.", peers, human.Pick(n, "refuses", "refuse"), callers)
 	case has("x509: "):
 		return fmt.Sprintf("%s cannot verify the certificate of %s.", callers, peers)
 	case has("tls: "):
-		return "The certificates or the TLS settings may be wrong."
+		return "The other side may not be ready, or the certificates or the TLS settings may be wrong."
 	case has("no such host"):
 		return fmt.Sprintf(human.Pick(n, "The name of %s does not resolve.", "The names of %s do not resolve."), peers)
 	case has("connection refused", "actively refused"):
-		return fmt.Sprintf("%s may be down, or listen on another address.", peers)
+		return fmt.Sprintf("Nothing listened at the address of %s, or a firewall refused the connection.", peers)
 	case has("no route to host", "network is unreachable"):
-		return fmt.Sprintf("%s may be down, be cut off, or have a new address.", peers)
+		return fmt.Sprintf("The address of %s could not be reached, and may be out of date.", peers)
 	}
 	return ""
 }

@@ -35,6 +35,8 @@ type Event struct {
 	gist   string // of Err; see gistOf
 	kept   bool   // a finder needs it as it is
 	bounds bool   // a series begins or ends here, so no count may reach past it
+	told   bool   // a finding covers it
+	traits trait
 	marks  mark
 	order  int // among all events, also those that were thinned out
 }

@@ -140,7 +140,7 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 		f.cut++
 	case rafts && (rec.torn || l.Torn):
 		f.skip(UnreadForm, 1, rec.Line)
-		if _, leaves := roleRule(&rec.Event); rec.Kind == Started || leaves == "" && rec.peer == (ref{}) {
+		if rec.Kind == Started || kinds[rec.Kind].leaves == "" && rec.peer == (ref{}) {
 			return
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 )
 
 // Topic is the kind of a finding, for scripts.
@@ -63,10 +64,12 @@ var importance = []Topic{
 // maxCited is how many lines a finding shows.
 const maxCited = 8
 
-// scene is the part of a story that is about one cluster.
+// scene is the part of a story that is about one cluster, and whose lines have a known order.
 //
 // Its rules state as a fact only what a line says. They say "may" about a cause, and look for lines that
-// rule it out first.
+// rule it out first. The lines can be any excerpt, so a line that is missing proves nothing.
+//
+// A rule only counts warnings that are untold, and then covers them. What remains is counted by leftovers.
 type scene struct {
 	*Story
 	where    string // how sentences refer to it
@@ -79,37 +82,30 @@ type scene struct {
 	reigns   []*reign
 	findings []Finding
 
-	explained map[*Event]bool // lines that an earlier finding covers
-	history   *history
-	past      *past
+	history *history
+	past    *past
 }
 
 // find returns the findings, most important first.
 func find(s *Story, h *history) (all []Finding) {
 	scenes := scenesOf(s, h)
-	for i, c := range scenes {
-		if c.where = "in these lines"; len(scenes) > 1 {
-			c.where = fmt.Sprintf("in the lines of cluster %d", i+1)
+	for _, c := range scenes {
+		if c.where = "in raft's lines"; len(scenes) > 1 {
+			c.where = "in raft's lines of " + writersIn(slices.Concat(c.events, c.aside))
 		}
-		c.reigns = c.findReigns()
-		c.addWinners()
-		for _, rule := range []func(){c.loopback, c.sameAddress, c.sameTerm, c.lostLeaders, c.elections, c.scatteredElections, c.partitions, c.membership} {
-			rule()
+		c.applyRules()
+		if len(scenes) == 1 {
+			c.allClear()
 		}
-		for _, v := range c.servers {
-			for _, rule := range []func(*Server){c.failures, c.outsider, c.unreachable, c.silentLeader, c.snapshots, c.truncation, c.restarts} {
-				rule(v)
-			}
+		c.leaders()
+		if last := h.settling == h.settled; last { // counts survive the thinning
+			c.leftovers()
 		}
-		c.recoveries()
-		c.rest()
-		c.openElection()
-		c.summary()
 		c.settleReigns()
 		all = append(all, c.findings...)
 	}
-	if len(scenes) > 1 {
-		all = append(slices.DeleteFunc(all, func(f Finding) bool { return f.Topic == TopicHealthy || f.Topic == TopicUndecided }), mixed(scenes))
+	if clusters := slices.CompactFunc(scenes, func(a, b *scene) bool { return a.servers[0] == b.servers[0] }); len(clusters) > 1 {
+		all = append(all, mixed(clusters))
 	}
 	if unread := unreadIn(s.Files); unread != nil {
 		all = append(all, s.unreadFinding(unread))
@@ -124,24 +120,59 @@ func find(s *Story, h *history) (all []Finding) {
 	return all
 }
 
-func scenesOf(s *Story, h *history) (scenes []*scene) {
-	servers := map[string]*Server{}
-	for i := range s.Servers {
-		v := &s.Servers[i]
-		for n := len(scenes); n <= v.Cluster; n++ {
-			h.pasts[n] = cmp.Or(h.pasts[n], &past{spells: map[string]*pastSpells{}})
-			scenes = append(scenes, &scene{
-				Story: s, history: h, past: h.pasts[n], by: map[string]events{}, about: map[string]events{},
-				missed: map[string]events{}, explained: map[*Event]bool{},
-			})
+// applyRules runs the rules. Those that explain lines come before those that only count them.
+func (c *scene) applyRules() {
+	each := func(rules ...func(*Server)) {
+		for _, rule := range rules {
+			for _, v := range c.servers {
+				rule(v)
+			}
 		}
-		servers[v.Name], scenes[v.Cluster].servers = v, append(scenes[v.Cluster].servers, v)
+	}
+	c.reigns = c.findReigns()
+	c.addWinners()
+	c.loopback()
+	c.sameAddress()
+	c.sameTerm()
+	c.lostLeaders()
+	c.partitions()
+	c.membership()
+	c.recoveries()
+	each(c.failures, c.outsider, c.campaignsAlone, c.unreachable, c.silentLeader, c.snapshots, c.truncation, c.restarts)
+	each(c.failedRequests, c.otherErrors, c.loneVoter, c.callsItself, c.slowPeers, c.mismatches, c.unfinished, c.appErrors, c.neighbors)
+	c.refusals()
+	c.elections()
+}
+
+// scenesOf returns the scenes by cluster. A file without times has its own, because nothing orders its lines among those of others.
+func scenesOf(s *Story, h *history) (scenes []*scene) {
+	clusters := make([][]*Server, len(s.Servers))
+	for i, v := range s.Servers {
+		clusters[v.Cluster] = append(clusters[v.Cluster], &s.Servers[i])
+	}
+	sceneOf := map[string]*scene{}
+	for _, servers := range clusters {
+		byFile := map[string]*scene{}
+		for _, v := range servers {
+			if !v.HasLog() {
+				continue
+			}
+			file := sayIf(v.untimed, v.Files[0])
+			if n := len(scenes); byFile[file] == nil {
+				h.pasts[n] = cmp.Or(h.pasts[n], &past{spells: map[string]*pastSpells{}})
+				byFile[file] = &scene{
+					Story: s, servers: servers, history: h, past: h.pasts[n],
+					by: map[string]events{}, about: map[string]events{}, missed: map[string]events{},
+				}
+				scenes = append(scenes, byFile[file])
+			}
+			sceneOf[v.Name] = byFile[file]
+		}
 	}
 	for _, e := range h.lines {
-		v := servers[e.Server]
-		v.doubtRole(e)
-		e.kept, e.bounds = false, false
-		c := scenes[v.Cluster]
+		s.Server(e.Server).doubtRole(e)
+		e.kept, e.bounds, e.told = false, false, false
+		c := sceneOf[e.Server]
 		if e.Kind == AppError || e.Kind == NeighborFailed {
 			c.aside = append(c.aside, e)
 			continue
@@ -158,12 +189,23 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 }
 
 // report adds a finding. The first of its lines is the moment to look at.
-func (c *scene) report(severity Severity, topic Topic, headline, detail string, lines ...*Event) {
+func (c *scene) report(severity Severity, topic Topic, headline, detail string, lines ...*Event) *Finding {
 	c.findings = append(c.findings, newFinding(severity, topic, headline, detail, lines))
+	return &c.findings[len(c.findings)-1]
+}
+
+// cover records that a finding counts or shows some lines, unless another one does.
+func (f *Finding) cover(lines ...events) {
+	for _, e := range slices.Concat(lines...) {
+		if !e.told && e.is(complaint) {
+			f.Covers[e.Server] += e.Count
+		}
+		e.told = true
+	}
 }
 
 func newFinding(severity Severity, topic Topic, headline, detail string, lines events) Finding {
-	f := Finding{Topic: topic, Severity: severity, Headline: headline, Detail: detail}
+	f := Finding{Topic: topic, Severity: severity, Headline: headline, Detail: detail, Covers: map[string]int{}}
 	var cited events
 	for _, e := range lines {
 		if e != nil && len(cited) < maxCited {
@@ -204,7 +246,24 @@ func mixed(scenes []*scene) Finding {
 		sentences(append(groups, "If they should be one cluster, they may have been bootstrapped separately. Otherwise, open them one by one.")...), lines)
 }
 
-// sameClock reports whether the times of two servers can be compared to within a second or two.
-func (c *scene) sameClock(a, b string) bool {
-	return a == b || c.Server(a).Clock.Decided() && c.Server(b).Clock.Decided()
+// lasted returns the time from the first of some lines to the last one. It returns 0 if raftscope has made up a part of that time,
+// because the lines have none or a clock was shifted.
+func (c *scene) lasted(lines events) time.Duration {
+	for _, name := range lines.names(writerOf) {
+		if v := c.Server(name); v.untimed || v.Clock.Offset != c.Server(lines[0].Server).Clock.Offset {
+			return 0
+		}
+	}
+	return lines.duration()
+}
+
+// often counts some lines: "3 times in 2 s".
+func (c *scene) often(lines events) string { return howOften(lines.lines(), c.lasted(lines)) }
+
+// when returns the time of a line, or else its number.
+func (c *scene) when(e *Event) string {
+	if c.Server(e.Server).untimed {
+		return fmt.Sprint("line ", e.Line.Number)
+	}
+	return c.timeText(e.At)
 }

@@ -67,8 +67,6 @@ func (c *scene) deaths(v *Server) {
 		for _, e := range d.lines {
 			if c.recall(e, causesDeath, e == d.cause()) {
 				causes, deathOf[e] = append(causes, e), d
-			} else {
-				c.explained[e] = true
 			}
 		}
 	}
@@ -87,16 +85,20 @@ func (c *scene) deaths(v *Server) {
 		case e.Kind == StartFailed:
 			topic, verb = TopicFailedStart, "failed to start"
 		}
-		if same.lines() > 1 {
-			verb += " " + human.Times(same.lines())
+		var counted events
+		if same.lines() > 1 && !isBackOff(e) {
+			verb, counted = verb+" "+human.Times(same.lines()), same
 		}
 		if e.Kind == Panicked && e.Crash.Function != "" {
 			verb += " in " + e.Crash.Function
 		}
 		c.report(Problem, topic, v.Name+" "+verb+withCause(e), sentences(meaningOfDeath(e), c.circumstances(deathOf[e]), c.aftermath(same.last())),
-			slices.Concat(events{e, same.last()}, deathOf[e].lines)...)
+			slices.Concat(events{e, same.last()}, deathOf[e].lines)...).cover(counted)
 	}
 }
+
+// isBackOff reports whether Kubernetes waits to restart a container. It says that many times for one death.
+func isBackOff(e *Event) bool { return hasAny(e.Err, []string{"CrashLoop", "Back-off"}) }
 
 // withCause is withError without the words that the start of the sentence has.
 func withCause(e *Event) string {
@@ -113,13 +115,13 @@ func meaningOfDeath(e *Event) string {
 		return "Its log lacks an entry that it needs. The data directory may be damaged or incomplete."
 	case strings.Contains(why, "any existing snapshots"):
 		return "It has snapshots, but can restore none of them. Raft logs the reason for each."
-	case hasAny(why, []string{"crashloop", "back-off"}):
+	case isBackOff(e):
 		return "It ends again and again, so Kubernetes delays its restarts. kubectl logs --previous may say why."
 	case strings.HasPrefix(why, "failed to save current term"):
 		return "Raft ends the process if it cannot store its term."
 	case strings.Contains(why, "invalid database"):
 		return "A Bolt file, such as raft.db, may be damaged."
-	case e.Reason == Exited && hasAny(why, []string{"137", "kill"}):
+	case e.Reason == Exited && (why == "killed" || hasAny(why, []string{"137", "/kill", "sigkill"})):
 		return "That is SIGKILL, which the kernel also sends if memory runs out."
 	case e.Reason == Exited:
 		return "The process itself may have logged why."
@@ -138,7 +140,7 @@ func (c *scene) circumstances(d death) string {
 		all = append(all, fmt.Sprintf("Raft's %s had called that code.", e.Crash.Caller))
 	}
 	if d.led && e.Kind != StartFailed {
-		all = append(all, "It was the leader.")
+		all = append(all, "Its last known role is leader.")
 	}
 	if program := e.Crash.Program; program != "" && !hasAny(strings.ToLower(program), raftPrograms) {
 		all = append(all, fmt.Sprintf("The line is about %s, which is taken to be the server's program.", program))
@@ -154,13 +156,10 @@ func (c *scene) circumstances(d death) string {
 
 // aftermath says whether a server runs again after a death.
 func (c *scene) aftermath(death *Event) string {
-	if next := c.by[death.Server].after(death).firstWhere(func(e *Event) bool { return !atStart(e.Kind) }); next != nil {
-		return fmt.Sprintf("It runs again at %s.", c.timeText(next.At))
+	if next := c.by[death.Server].after(death).firstWhere(func(e *Event) bool { return !e.is(early) }); next != nil {
+		return fmt.Sprintf("It logs again at %s.", c.when(next))
 	}
-	if slices.ContainsFunc(c.about[death.Server].after(death), answered) { // its log may lack the restart, or the time of its death
-		return ""
-	}
-	return "No later line shows that it runs again."
+	return "Its log does not show that raft runs again."
 }
 
 // appErrors quotes the application's own errors about raft.
@@ -173,7 +172,7 @@ func (c *scene) appErrors(v *Server) {
 		meaning, leaderless := meaningOfAppError(e)
 		leader := c.events.after(same.last()).firstWhere(showsLeader)
 		if leaderless && leader != nil && leader.At.After(same.end()) {
-			meaning = sentences(meaning, c.leadsBy(leader))
+			meaning = sentences(meaning, c.leadsAt(leader))
 			if same.duration() <= maxSplitVote {
 				severity = Notice
 			}
@@ -182,8 +181,8 @@ func (c *scene) appErrors(v *Server) {
 		if e.Crash != nil { // the kernel or a supervisor
 			writer = "The host of"
 		}
-		c.report(severity, TopicAppErrors, fmt.Sprintf("%s %s logged %s %s: %s", writer, v.Name, what, howOften(same.lines(), same.duration()), quoteOf(e)),
-			meaning, e, same.last())
+		c.report(severity, TopicAppErrors, fmt.Sprintf("%s %s logged %s %s: %s", writer, v.Name, what, c.often(same), quoteOf(e)),
+			meaning, e, same.last()).cover(same)
 	}
 }
 
@@ -191,13 +190,13 @@ func (c *scene) appErrors(v *Server) {
 func meaningOfAppError(e *Event) (meaning string, leaderless bool) {
 	switch text := strings.ToLower(e.Line.Text); {
 	case hasAny(text, []string{"no cluster leader", "no leader", "no known leader", "leader not found"}):
-		return "It knew no leader at that time.", true
-	case strings.Contains(text, "leadership lost"):
-		return "It lost the leadership during a write. That write may still have been committed.", false
+		return "It, or the server that it asked, knew no leader at that time.", true
+	case strings.Contains(text, "leadership lost while"):
+		return "A leader lost its leadership during a write. That write may still have been committed.", false
 	case hasAny(text, []string{"not the leader", "not leader"}):
 		return "A request reached a server that did not lead.", true
 	case strings.Contains(text, "timed out enqueuing"):
-		return "Raft's main loop was too busy to take a request. The disk or the state machine may be slow.", false
+		return "Raft did not take a request in time. The disk or the state machine may be slow.", false
 	}
 	return "", false
 }

@@ -1,7 +1,6 @@
 package serverlog
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,134 +8,100 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// summary counts the warnings that no finding shows, lists the leaders, and says so if nothing is wrong.
-func (c *scene) summary() {
-	quiet := c.nothingOpen()
-	c.leftovers(quiet)
-	var absent []string
-	for _, v := range c.servers {
-		if !v.HasLog() {
-			absent = append(absent, v.Name)
-		}
-	}
-	unseen := ""
-	if absent != nil {
-		unseen = fmt.Sprintf("There is no log of %s, so raftscope cannot know what %s did.", list(absent), human.Pick(len(absent), "it", "they"))
-	}
-	c.leaders(unseen)
-	if quiet {
-		c.allClear()
-	}
-}
-
 func (c *scene) hasProblem() bool {
 	return slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem })
 }
 
-func (c *scene) hasFinding(topics ...Topic) bool {
-	return slices.ContainsFunc(c.findings, func(f Finding) bool { return slices.Contains(topics, f.Topic) })
-}
+// routineTopics are those of the notices that a healthy cluster has too.
+var routineTopics = []Topic{TopicLostLeader, TopicRecovery, TopicRestart, TopicTruncation, TopicSnapshot, TopicMembership}
 
-// cites reports whether a finding on a topic shows a line.
-func (c *scene) cites(e *Event, topic Topic) bool {
-	return slices.ContainsFunc(c.findings, func(f Finding) bool {
-		return f.Topic == topic && slices.ContainsFunc(f.Events, func(cited Event) bool { return cited.order == e.order })
-	})
-}
-
-// nothingOpen reports whether every line was read, none is an error, and a healthy cluster has all the findings too.
-func (c *scene) nothingOpen() bool {
-	open := func(f Finding) bool {
-		handedOver := f.Topic == TopicLostLeader && !slices.ContainsFunc(f.Events, func(e Event) bool { return e.Kind == Started })
-		return f.Severity == Problem || !handedOver && !slices.Contains([]Topic{TopicRecovery, TopicRestart, TopicTruncation, TopicSnapshot, TopicMembership}, f.Topic)
-	}
-	return unreadIn(c.Files) == nil && !slices.ContainsFunc(c.events, isError) && !slices.ContainsFunc(c.findings, open)
-}
-
-// allClear says that nothing is wrong, if the lines prove that the cluster works. The lack of errors does not.
+// allClear describes lines that show no trouble. The lack of errors does not prove that a cluster works.
 func (c *scene) allClear() {
+	open := func(f Finding) bool { return f.Severity == Problem || !slices.Contains(routineTopics, f.Topic) }
+	if unreadIn(c.Files) != nil || slices.ContainsFunc(c.findings, open) || slices.ContainsFunc(c.events, isError) {
+		return
+	}
 	for _, f := range c.Files {
 		if e := f.firstError; e != nil {
-			c.report(Notice, TopicUndecided, "Raft logs no failure, but other lines are errors.",
-				fmt.Sprintf("The first one does not mention raft. It is line %d of %s: “%s”.", e.Number, c.shortPath(f.Path), human.Clip(e.Text, maxExample)))
+			c.report(Notice, TopicUndecided, "Raft logs no error, but other lines are errors.",
+				fmt.Sprintf("The first one is line %d of %s: “%s”.", e.Number, c.shortPath(f.Path), human.Clip(e.Text, maxExample)))
 			return
 		}
 	}
-	if !c.endsWithLeader() {
+	proof := c.proofOfWork()
+	if proof == nil {
 		c.report(Notice, TopicUndecided, "These lines do not show whether the cluster works.",
-			"None is an error, but none shows a leader at their end. A follower logs nothing when it finds one, so add the logs of the other servers.")
+			"Raft logs no error, but they do not end with a leader that gets answers. Later lines, or those of other servers, may show one.")
 		return
 	}
-	gaps := ""
-	if slices.ContainsFunc(c.servers, func(v *Server) bool {
-		return slices.ContainsFunc(v.Gaps, func(g Gap) bool { return g.Why != GapRestart })
-	}) {
-		gaps = "The logs have gaps, which may hide a problem."
+	why := "It won with its own vote, and needs no other server."
+	if proof.Kind == Pipelining {
+		why = c.answerAt(proof)
 	}
-	c.report(Notice, TopicHealthy, "These lines show nothing wrong.",
-		sentences("Raft does not log slow writes, and a server that is killed logs nothing.", gaps))
+	c.report(Notice, TopicHealthy, fmt.Sprintf("Raft logs no error, and the last leader in its lines is %s.", c.reigns[len(c.reigns)-1]),
+		why+" The lines cannot show slow writes, or that a server was killed after its last line.", proof)
 }
 
-// endsWithLeader reports whether the last leader still leads, or a server has heard from a leader since it last lost one.
-func (c *scene) endsWithLeader() bool {
-	if n := len(c.reigns); n > 0 && c.reigns[n-1].end == nil {
-		return true
+// proofOfWork returns the line in which a follower accepts the entries of the last leader, or in which that leader needs no follower.
+// It returns nil if any later line casts doubt on that.
+func (c *scene) proofOfWork() *Event {
+	if len(c.reigns) == 0 {
+		return nil
 	}
+	r := c.reigns[len(c.reigns)-1]
 	for _, e := range slices.Backward(c.events) {
+		own := e.Server == r.leader
 		switch {
-		case e.Kind == Started, e.Kind == SteppedDown, e.Kind == HeartbeatTimeout, e.Kind == BecameFollower && e.Leader == "":
-			return false
-		case endsElections(e), e.Kind == SnapshotTaken: // only new entries lead to a snapshot
-			return true
+		case r.end != nil, e.is(complaint | newRound | voting), e.Kind == Started:
+			return nil
+		case own && e.Kind == Pipelining && e.Peer != r.leader, own && e.Kind == Won && e.Tally == 1:
+			return e
+		case own && !e.is(upkeep) && e.Kind != BecameLeader, !own && showsLeader(e) && leaderIn(e) != r.leader:
+			return nil
 		}
 	}
-	return false
+	return nil
 }
 
-// subjectOf returns what warnings have in common if a finding about one explains the others.
+// subjectOf returns what lines have in common if one can be quoted for all.
 func subjectOf(e *Event) string {
-	switch e.Kind {
-	case Other, AppError, DiskFailed, SnapshotFailed:
-		return withoutDigits(attemptOf(e) + gistOf(e))
-	case RefusedVote:
-		return string(e.Reason)
+	if e.Err == "" && e.Kind != Other && !isAlarm(e.Kind) {
+		return string(e.Kind) + string(e.Reason)
 	}
-	return string(e.Kind) + withoutDigits(gistOf(e))
+	return withoutDigits(attemptOf(e) + gistOf(e))
 }
 
-// maxLeftovers is how many different messages are quoted.
-const maxLeftovers = 20
+// maxLeftovers is how many different messages of a server are quoted.
+const maxLeftovers = 12
 
-// leftovers quotes and counts the warnings and errors that no finding shows. They are routine if no rule has found anything open.
-func (c *scene) leftovers(routine bool) {
-	told := map[string]bool{}
-	for _, f := range c.findings {
+// leftovers counts the warnings and errors that no finding counts or shows, by server and message.
+func (c *scene) leftovers() {
+	for i, f := range c.findings {
 		for _, e := range f.Events {
-			told[subjectOf(&e)] = true
+			c.findings[i].cover(c.history.lines.from(e.order)[:1])
 		}
 	}
-	campaigns, lastLeader := c.hasFinding(TopicNoLeader, TopicCampaigns) || c.openRounds() != nil, c.events.lastWhere(endsElections)
-	lines := slices.Concat(c.events, c.aside.of(AppError)).where(func(e *Event) bool {
-		startsElection := e.Kind == HeartbeatTimeout && (campaigns || lastLeader != nil && e.order < lastLeader.order) || e.Kind == ElectionTimeout && campaigns
-		return (e.Line.Level == "WARN" || isError(e) || isAlarm(e.Kind)) && !startsElection && !c.explained[e] && !told[subjectOf(e)]
-	})
+	lines := slices.Concat(c.events, c.aside).having(complaint).untold()
 	if lines == nil {
 		return
 	}
-	groups := lines.groups(subjectOf)
-	slices.SortStableFunc(groups, func(a, b events) int { return cmp.Compare(b.lines(), a.lines()) })
-	var quotes []string
-	var firsts events
-	for _, same := range groups[:min(len(groups), maxLeftovers)] {
-		quotes, firsts = append(quotes, fmt.Sprintf("“%s” %s", strings.TrimSuffix(messageOf(same[0]), "."), human.Times(same.lines()))), append(firsts, same[0])
+	var detail []string
+	var examples events
+	for _, own := range lines.groups(writerOf) {
+		var quotes []string
+		rest := own.lines()
+		for _, same := range own.largest(maxLeftovers, subjectOf) {
+			quotes = append(quotes, fmt.Sprintf("%s like “%s”", human.Thousands(same.lines()), strings.TrimSuffix(messageOf(same[0]), ".")))
+			rest, examples = rest-same.lines(), append(examples, same[0])
+		}
+		if rest > 0 {
+			quotes = append(quotes, human.Count(rest, "other")+", which --json lists")
+		}
+		detail = append(detail, fmt.Sprintf("%s has %s.", own[0].Server, human.JoinAnd(quotes)))
 	}
-	if more := len(groups) - maxLeftovers; more > 0 {
-		quotes = append(quotes, human.Count(more, "other message")+", which --json lists")
-	}
+	slices.Sort(detail)
+	slices.SortFunc(examples, inOrder)
 	n := lines.lines()
-	headline := human.Thousands(n) + human.Pick(n, " more line is a warning or an error.", " more lines are warnings or errors.")
-	if routine {
-		headline = "Raft logged " + human.Count(n, "warning") + " that a healthy cluster logs too."
-	}
-	c.report(Notice, TopicLeftovers, headline, human.Pick(n, "It says ", "They say ")+human.JoinAnd(quotes)+".", firsts...)
+	c.report(Notice, TopicLeftovers, human.Thousands(n)+human.Pick(n, " more line is a warning or an error.", " more lines are warnings or errors."),
+		sentences(detail...), examples.firstOfEach(subjectOf)...).cover(lines)
 }

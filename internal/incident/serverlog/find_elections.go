@@ -9,177 +9,186 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// minRounds is how many campaigns in a row are a problem. A split vote explains two.
-const minRounds = 3
+const (
+	// minRounds is how many campaigns in a row are a problem. A split vote explains two.
+	minRounds = 3
+	// maxSplitVote is how long a split vote can delay an election. Consul's election timeout is up to 10 s.
+	maxSplitVote = 20 * time.Second
+)
 
-// campaignsOf returns a server's longest series of campaigns: the lines that start them.
-func (c *scene) campaignsOf(name string) events {
-	// A server had a leader since its last campaign if it names one, also when it times out.
-	settled := func(e *Event) bool {
-		return e.Kind == BecameLeader || e.Kind == InstalledSnapshot || e.Kind == Truncated || e.Leader != ""
+// showsLeader reports whether a line names a leader, or is written by one.
+func showsLeader(e *Event) bool { return leaderIn(e) != "" }
+
+// endsElections reports whether a line shows that there has been a leader, even if it names none.
+func endsElections(e *Event) bool {
+	return e.is(following) || e.marks&underLeader != 0 || showsLeader(e)
+}
+
+// roundsIn counts campaigns, and those of the server with the most. Each has a timeout and a candidacy, but a log may have only one level.
+func roundsIn(lines events) (all, most int) {
+	for _, own := range lines.having(newRound).groups(writerOf) {
+		candidacies := own.of(BecameCandidate).lines()
+		n := max(candidacies, own.lines()-candidacies-min(candidacies, 1)) // a leader can turn up right after the last timeout
+		all, most = all+n, max(most, n)
 	}
-	lines := c.by[name].where(func(e *Event) bool { return e.Kind == BecameCandidate || settled(e) })
-	// A follower that has found a leader logs nothing. So a long pause ends a series, unless the terms rose in it.
-	return c.heaviest(lines, spellRule{name: "campaigns of " + name, pause: time.Minute - 1, ends: settled, joins: c.keptCampaigning})
+	return all, most
 }
 
-// keptCampaigning reports whether a server is a candidate on both sides of lines that its log lacks, with far more terms between
-// them than leaders would use up.
-func (c *scene) keptCampaigning(a, b *Event) bool {
-	return b.Term > a.Term+100 && c.Server(a.Server).gapIn(a.At, b.At)
+// stuckRounds counts campaigns that a split vote cannot explain, or returns 0.
+func stuckRounds(lines events) int {
+	if lines.lines() < minRounds {
+		return 0
+	}
+	all, most := roundsIn(lines)
+	if most >= minRounds || all >= minRounds && lines.duration() > maxSplitVote {
+		return all
+	}
+	return 0
 }
 
-// showsLeader reports whether a line shows that some server leads at its time.
-func showsLeader(e *Event) bool {
-	return e.Role == Leader || e.Kind == SteppedDown || e.Reason == HasLeader || e.Kind == BecameFollower && e.Leader != ""
+// termsIn returns the first and the last term that some lines campaign for, or zeros.
+func termsIn(lines events) (first, last uint64) {
+	for _, e := range lines {
+		if e.Term > 0 && e.is(newRound|winning) {
+			first, last = cmp.Or(first, e.Term), e.Term
+		}
+	}
+	return first, last
 }
 
-// elections reports servers that campaign again and again, with or without a leader elsewhere.
+// campaigned returns the beginning of a headline: "a and b campaigned 9 times in 12 s".
+func (c *scene) campaigned(lines events) string {
+	n, _ := roundsIn(lines)
+	often := howOften(n, c.lasted(lines))
+	if first, last := termsIn(lines); last >= first+uint64(n) { // the lines lack some
+		often = fmt.Sprintf("at least %s, from term %d to term %d", often, first, last)
+	}
+	return writersIn(lines) + " campaigned " + often
+}
+
+// campaignsAlone reports a server that campaigns again and again while others have a leader.
+func (c *scene) campaignsAlone(v *Server) {
+	if !v.HasLog() {
+		return
+	}
+	lines := c.events.where(func(e *Event) bool { return e.is(winning) || e.is(newRound|following|leading) && e.Server == v.Name })
+	ends := func(e *Event) bool { return e.is(following | leading) }
+	rounds := c.heaviest(lines, spellRule{name: "campaigns of " + v.Name, pause: unbounded, ends: ends, weight: stuckRounds})
+	if rounds == nil {
+		return
+	}
+	from, to := rounds[0].At, rounds.end()
+	// At first, the others can still believe in a leader that is gone. So the signs must reach into the last third.
+	signs := c.events.where(func(e *Event) bool {
+		return showsLeader(e) && leaderIn(e) != v.Name && e.Kind != HeartbeatTimeout
+	}).during(from, to)
+	if signs == nil || to.Sub(signs.end()) > to.Sub(from)/3 {
+		return
+	}
+	refusals := c.about[v.Name].because(HasLeader).during(from, to.Add(time.Second))
+	refused := sayIf(refusals != nil, fmt.Sprintf("%s refused it %s because of that.", writersIn(refusals), human.Times(refusals.lines())))
+	failures, examples := c.failedVotes(rounds)
+	c.report(Problem, TopicCampaigns,
+		fmt.Sprintf("%s, although lines of that time show %s as the leader.", c.campaigned(rounds), list(signs.names(leaderIn))),
+		sentences(refused, failures), append(events{rounds[0], rounds.last(), refusals.first(), signs.last()}, examples...)...,
+	).cover(rounds, refusals)
+}
+
+// elections reports the campaigns between two signs of a leader, and those after the last one.
 func (c *scene) elections() {
-	var leaderless []events
-	for _, v := range c.servers {
-		rounds := c.campaignsOf(v.Name)
-		if rounds.lines() < minRounds {
-			continue
+	var led time.Time // the repeats of a leader's line can reach past later lines
+	lines := c.events.where(func(e *Event) bool {
+		if showsLeader(e) && !e.Thinned {
+			led = later(led, e.Until)
+		} else if e.is(newRound | voting) {
+			c.recall(e, underLeader, e.At.Before(led))
 		}
-		for _, e := range c.by[v.Name].of(HeartbeatTimeout, BecameCandidate).during(rounds[0].At.Add(-time.Second), rounds.end()) {
-			c.explained[e] = true
-		}
-		// During the first campaign, the others can still believe in a leader that is gone.
-		if signs := c.events.during(rounds[min(1, len(rounds)-1)].At, rounds.end()).where(func(e *Event) bool {
-			return e.Server != v.Name && showsLeader(e)
-		}); signs != nil {
-			c.campaignsAlone(v.Name, rounds, signs)
-			continue
-		}
-		i := slices.IndexFunc(leaderless, func(other events) bool { return other.during(rounds[0].At, rounds.end()) != nil })
-		if i < 0 {
-			i, leaderless = len(leaderless), append(leaderless, nil)
-		}
-		leaderless[i] = append(leaderless[i], rounds...)
-		slices.SortFunc(leaderless[i], inOrder)
+		return e.is(newRound|voting) || endsElections(e)
+	})
+	open := lines
+	if sign := lines.lastWhere(endsElections); sign != nil {
+		bound(sign)
+		open = lines.after(sign)
 	}
-	for _, rounds := range leaderless {
+	// If clocks differ, a loser can seem to begin after the winner has won.
+	_, term := termsIn(open)
+	lost := term > 0 && slices.ContainsFunc(c.reigns, func(r *reign) bool { return r.term == term })
+	if len(open) > 0 && (!lost || stuckRounds(open) > 0) {
+		c.noLeader(open)
+	}
+	spells, _ := c.spells(lines, spellRule{name: "no leader", pause: flapPause, ends: endsElections, weight: stuckRounds, spare: 2})
+	for _, rounds := range spells {
 		c.noLeader(rounds)
 	}
 }
 
-func (c *scene) campaignsAlone(name string, rounds, signs events) {
-	from, to := rounds[0].At, rounds.end().Add(time.Second)
-	refusals := c.about[name].of(RefusedVote).during(from, to)
-	if refusals.because(NotMember) != nil {
-		return // that is the finding
-	}
-	leaders := signs.names(func(e *Event) string { return cmp.Or(e.Leader, e.Server) })
-	while := fmt.Sprintf("while others followed %s", list(leaders))
-	if own := signs.where(func(e *Event) bool { return e.Role == Leader }).names(writerOf); own != nil {
-		while = fmt.Sprintf("while %s led", list(own))
-	}
-	headline := fmt.Sprintf("%s campaigned %s in %s %s.", name, human.Times(rounds.lines()), human.Lasting(rounds.duration()), while)
-	if first, last := rounds[0].Term, rounds.last().Term; first > 0 && last > first {
-		headline = fmt.Sprintf("%s kept campaigning for %s, from term %d to term %d, %s.", name, human.Lasting(rounds.duration()), first, last, while)
-	}
-
-	refusals = refusals.because(HasLeader)
-	byLeader := refusals.where(func(e *Event) bool { return e.Server == e.Leader })
-	failed := c.by[name].of(RequestFailed).because(Vote).during(from, to)
-	unanswered := c.about[name].of(RequestFailed, NoContact).during(from, to).where(func(e *Event) bool { return e.Reason != Vote })
-	var detail []string
-	if refusers := refusals.names(writerOf); refusers != nil {
-		detail = append(detail, fmt.Sprintf("%s got requests from it, and refused them because there is a leader.", list(refusers)))
-	}
-	detail = append(detail, failedVotes(failed))
-	switch {
-	case unanswered.commonError() != nil:
-		detail = append(detail, "The leader's requests to it failed"+withErrors(unanswered))
-	case unanswered != nil:
-		detail = append(detail, "The leader got no answers from it, and these lines cannot tell why.")
-	default:
-		detail = append(detail, "These lines cannot tell why it did not follow the leader.")
-	}
-	for _, e := range slices.Concat(unanswered, failed) {
-		c.explained[e] = true
-	}
-	if byLeader != nil && !slices.Contains(failed.names(peerOf), byLeader[0].Server) && unanswered.end().Sub(byLeader[0].At) > maxError {
-		detail = append(detail, fmt.Sprintf("The network may work in only one direction, from %s to the leader.", name))
-	}
-	c.report(Problem, TopicCampaigns, headline, sentences(detail...),
-		rounds[0], rounds.last(), cmp.Or(byLeader.first(), refusals.first(), failed.commonError(), signs[0]),
-		cmp.Or(unanswered.commonError(), unanswered.first()))
-}
-
+// noLeader reports campaigns with no sign of a leader between them. A few are only a problem if nothing else is.
 func (c *scene) noLeader(rounds events) {
+	if rounds.partlyTold() {
+		return
+	}
+	severity, topic := Problem, TopicNoLeader
+	if stuckRounds(rounds) == 0 && c.hasProblem() {
+		severity, topic = Notice, TopicUnfinished
+	}
+	headline, cited := c.campaigned(rounds)+", and no line of raft shows a leader in that time.", events{rounds[0], rounds.last()}
+	if n, _ := roundsIn(rounds); n < minRounds {
+		headline, cited = writersIn(rounds)+" campaigned, and no later line of raft shows a winner.", append(cited, rounds.having(complaint)...)
+	}
+	outcome := "Raft only logs a win on the winner, and only as INFO."
+	if after := c.events.after(rounds.last()).firstWhere(showsLeader); after != nil {
+		outcome, cited = c.leadsAt(after), append(cited, after)
+	}
+	overflow := sayIf(slices.ContainsFunc(rounds, wrapped),
+		"A campaign for term 0 means that the 64-bit term has wrapped around. Servers in any other term refuse it.")
+	failures, examples := c.failedVotes(rounds)
+	c.report(severity, topic, headline, sentences(overflow, failures, outcome), append(cited, examples...)...).cover(rounds)
+}
+
+// wrapped reports whether a candidate asks for term 0. It asks for its term plus one (raft.go, runCandidate).
+func wrapped(e *Event) bool {
+	return e.Kind == BecameCandidate && e.Term == 0 && hasAny(e.Line.Text+" ", []string{" term=0 ", " in term 0 "})
+}
+
+// failedVotes says toward whom the requests of some campaigns failed, and why. The findings about those peers count the lines.
+func (c *scene) failedVotes(rounds events) (text string, examples events) {
 	candidates := rounds.names(writerOf)
-	from, to := rounds[0].At, rounds.end()
-	lines := c.events.during(from.Add(-time.Second), to.Add(time.Second))
-	if lines.of(RefusedVote).because(NotMember).where(func(e *Event) bool { return len(candidates) == 1 && e.Peer == candidates[0] }) != nil {
-		return // that is the finding
+	failed := c.events.where(func(e *Event) bool { return e.Reason == Vote && slices.Contains(candidates, e.Server) })
+	for _, same := range failed.during(rounds[0].At, rounds.end().Add(time.Second)).commonest(gistOf) {
+		text = sentences(text, "Vote requests to "+peersIn(same)+" failed"+withError(same[0]), diagnosis(same))
+		examples = append(examples, same[0])
 	}
-	failed := lines.of(RequestFailed).because(Vote)
-	behind := lines.of(RefusedVote).where(func(e *Event) bool { return e.Reason == OlderTerm || e.Reason == ShorterLog })
-	after := c.events.after(rounds.last()).firstWhere(showsLeader)
-
-	headline := fmt.Sprintf("%s campaigned %s, and no line shows a leader in that time.", list(candidates), howOften(rounds.lines(), to.Sub(from)))
-	if rounds.lines() < minRounds {
-		headline = fmt.Sprintf("%s campaigned %s, and no line shows a winner.", list(candidates), human.Times(rounds.lines()))
-	}
-	var detail []string
-	if slices.ContainsFunc(rounds, wrapped) {
-		detail = append(detail, "A campaign for term 0 means that the 64-bit term has wrapped around. Servers in any other term refuse it.")
-	}
-	if failed != nil {
-		detail = append(detail, "There may be no quorum.", failedVotes(failed))
-	}
-	if behind != nil {
-		detail = append(detail, fmt.Sprintf("Votes for %s were refused because the voter's log is newer.", peersIn(behind)))
-	}
-	switch {
-	case after != nil:
-		detail = append(detail, c.leadsBy(after))
-	case rounds.lines() < minRounds:
-		detail = append(detail, "Later lines, or those of another server, may show one.")
-	default:
-		detail = append(detail, "No later line shows a leader either.")
-	}
-	c.report(Problem, TopicNoLeader, headline, sentences(detail...),
-		append(events{rounds[0], rounds.last(), failed.commonError(), behind.first(), after}, failed.firstOfEach(peerOf)...)...)
+	return text, examples
 }
 
-// failedVotes says toward whom requests for votes failed, with each error.
-func failedVotes(failed events) string {
-	var all []string
-	for _, same := range failed.commonest(gistOf) {
-		all = append(all, fmt.Sprintf("Vote requests to %s failed %s%s", peersIn(same), human.Times(same.lines()), withError(same[0])), diagnosis(same))
+// leadsAt describes a line that shows a leader. A follower can be wrong about that, so it does not say who leads.
+func (c *scene) leadsAt(e *Event) string {
+	if leaderIn(e) == e.Server {
+		return fmt.Sprintf("At %s, %s logs as the leader%s.", c.when(e), e.Server, sayIf(!provesReign(e), ", or as a former one"))
 	}
-	return sentences(all...)
+	return fmt.Sprintf("At %s, %s names %s as its %sleader.", c.when(e), e.Server, e.Leader, sayIf(e.Kind == HeartbeatTimeout, "last "))
 }
 
-// silentLeader reports heartbeat timeouts that no other finding explains.
+// silentLeader reports heartbeat timeouts that are not near the end of a leadership, which has a finding of its own.
 func (c *scene) silentLeader(v *Server) {
 	var changes []time.Time
 	for _, r := range c.reigns {
-		if r.leader == v.Name && (r.end != nil || r.next != nil) {
-			changes = append(changes, cmp.Or(r.end, r.next.won()).At)
-			if r.next != nil {
-				changes = append(changes, r.next.start().At)
+		for _, e := range []*Event{r.end, r.next.won()} {
+			if e != nil && r.leader == v.Name {
+				changes = append(changes, e.At)
 			}
 		}
 	}
 	slices.SortFunc(changes, time.Time.Compare)
 	timeouts := c.missed[v.Name].where(func(e *Event) bool {
 		i, _ := slices.BinarySearchFunc(changes, e.At.Add(-time.Minute), time.Time.Compare)
-		return !c.recall(e, nearChange, i < len(changes) && changes[i].Sub(e.At) <= time.Minute) && !c.explained[e]
+		return !c.recall(e, nearChange, i < len(changes) && changes[i].Sub(e.At) <= time.Minute)
 	})
 	if timeouts == nil {
 		return
 	}
-	detail := ""
-	if !v.HasLog() {
-		detail = fmt.Sprintf("The log of %s may say why.", v.Name)
-	}
-	if n := timeouts.lines(); n > 1 {
-		detail = sentences(fmt.Sprintf("There are %s.", human.Count(n, "heartbeat timeout")), detail)
-	}
-	c.report(Problem, TopicSilentLeader, fmt.Sprintf("%s stopped hearing from the leader %s, and started an election.",
-		list(timeouts.names(writerOf)), v.Name), detail, timeouts[0], timeouts.last())
+	detail := sentences(sayIf(timeouts.lines() > 1, "That happened at least "+human.Times(timeouts.lines())+"."),
+		sayIf(!v.HasLog(), "The log of "+v.Name+" may say why."))
+	c.report(Problem, TopicSilentLeader, fmt.Sprintf("%s stopped hearing from the leader %s, and started an election.", writersIn(timeouts), v.Name),
+		detail, timeouts[0], timeouts.last()).cover(timeouts)
 }

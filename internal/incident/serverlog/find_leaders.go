@@ -23,13 +23,9 @@ func (c *scene) sameTerm() {
 	winners := map[uint64]*reign{}
 	for _, r := range c.reigns {
 		if other := winners[r.term]; other != nil && r.term > 0 && other.leader != r.leader {
-			both := ""
-			if until := slices.MinFunc(events{other.lastSeen(), r.lastSeen()}, inOrder); until.At.After(r.start().At) {
-				both = fmt.Sprintf("Both lead from %s to %s.", c.timeText(r.start().At), c.timeText(until.At))
-			}
 			c.report(Problem, TopicSameTerm, fmt.Sprintf("Both %s and %s won term %d.", other.leader, r.leader, r.term),
-				sentences("That cannot happen within one cluster. They may have had different configurations, as after a separate bootstrap "+
-					"or recovery, or a voter may have lost its data.", both), r.start(), other.start())
+				"That cannot happen within one cluster. They may have had different configurations, as after a separate bootstrap "+
+					"or recovery, or a voter may have lost its data.", r.start(), other.start())
 			return
 		}
 		winners[r.term] = r
@@ -78,9 +74,7 @@ func (c *scene) lostLeaders() {
 			c.lostLease(r)
 		case endNewerTerm:
 			c.newerTerm(r)
-		case endMissing:
-			c.missingStepDown(r)
-		case endUnseen, endStopped:
+		case endMissing, endUnseen, endStopped:
 			c.vanished(r)
 		case endDisk:
 			c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because it could not store entries.", r.leader),
@@ -115,30 +109,26 @@ func (r *reign) String() string {
 
 // successor says who led next.
 func (c *scene) successor(r *reign) string {
-	next := r.next
-	if next == nil {
-		named := append(events{r.end}, c.events.after(r.end)...).where(func(e *Event) bool { return e.Leader != "" && e.Leader != r.leader })
-		if named != nil {
-			return fmt.Sprintf("Later, %s names %s as its leader.", named[0].Server, named[0].Leader)
+	won := r.next.won()
+	if r.overtaken() {
+		earlier := c.lasted(events{won, r.end})
+		if earlier == 0 {
+			return fmt.Sprintf("The next leader in raft's lines is %s.", r.next)
 		}
-		if i := slices.IndexFunc(c.reigns, func(other *reign) bool {
-			return other.leader != r.leader && other.lastSeen().At.Sub(r.end.At) > maxError
-		}); i >= 0 {
-			return fmt.Sprintf("%s still logs as the leader after that.", c.reigns[i])
-		}
-		if newer := c.by[r.leader].after(r.end).of(PeerNewerTerm); newer != nil && r.how == endLease {
-			return fmt.Sprintf("No line shows who leads after that. %s later answers an old request with a newer term.", newer[0].Peer)
-		}
-		return "No line shows who leads after that."
+		// No usual lease lets a running leader stay silent for that long.
+		silent := earlier > 5*time.Second && r.lines.during(won.At, r.end.At.Add(-time.Second)) == nil
+		return fmt.Sprintf("By their clocks, %s had won %s earlier.", r.next, human.Lasting(earlier)) +
+			sayIf(silent, " "+r.leader+" may have been paused, or its lines may be incomplete.")
 	}
-	after := next.start().At.Sub(r.end.At)
-	switch {
-	case next.start().Kind != BecameLeader || after < 0 && !c.sameClock(r.leader, next.leader):
-		return fmt.Sprintf("The next leader in these lines is %s.", next)
-	case after < 0:
-		return fmt.Sprintf("%s had won %s earlier.", next, human.Lasting(-after))
+	sign := c.events.from(r.end.order).firstWhere(func(e *Event) bool { return e == won || showsLeader(e) && leaderIn(e) != r.leader })
+	switch keep(sign); {
+	case sign == nil:
+		return "No later line of raft shows another leader."
+	case won == nil || won.order < sign.order || leaderIn(sign) != won.Server:
+		return c.leadsAt(sign)
 	}
-	return fmt.Sprintf("The next leader in these lines is %s, %s later.", next, human.Lasting(after))
+	after := c.lasted(events{r.end, won})
+	return fmt.Sprintf("The next leader in raft's lines is %s%s.", r.next, sayIf(won.is(winning) && after > 0, ", "+human.Lasting(after)+" later"))
 }
 
 func (c *scene) lostLease(r *reign) {
@@ -151,12 +141,12 @@ func (c *scene) lostLease(r *reign) {
 		if failed && !slices.Contains(seen, e.Peer) {
 			failing = append(failing, e)
 		}
-		if failed || answered(e) {
+		if failed || e.is(answered) {
 			seen = addNew(seen, e.Peer)
 		}
 	}
 	why := "too few servers answered it"
-	if peers := silent.names(peerOf); peers != nil {
+	if peers := silent.names(peerOf); peers != nil && shortest(silent) > 0 {
 		why = fmt.Sprintf("%s had not answered for %s", list(peers), human.Lasting(shortest(silent)))
 		if longestSilence(silent) > shortest(silent)*5/4 {
 			why += " or more"
@@ -166,7 +156,7 @@ func (c *scene) lostLease(r *reign) {
 		why += fmt.Sprintf(", and requests to %s had failed", list(peers))
 	}
 	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its quorum and stepped down: %s.", r.leader, why),
-		sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won(), failing.first()}, silent...)...)
+		sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won(), failing.first()}, silent...)...).cover(silent)
 }
 
 func shortest(silent events) time.Duration {
@@ -178,49 +168,30 @@ func shortLease(silent events) string {
 	if silent == nil || shortest(silent) == 0 || shortest(silent) > defaultLease/2 {
 		return ""
 	}
-	return fmt.Sprintf("LeaderLeaseTimeout is less than %s, and raft's default is %s.", human.Lasting(shortest(silent)), human.Lasting(defaultLease))
+	return fmt.Sprintf("LeaderLeaseTimeout is at most %s, and raft's default is %s.", human.Lasting(shortest(silent)), human.Lasting(defaultLease))
 }
 
 // overtaken reports whether the next leader won before this one stepped down.
 func (r *reign) overtaken() bool {
-	return r.next != nil && r.next.leader != r.leader && r.next.start().Kind == BecameLeader && r.next.start().order < r.end.order
-}
-
-// paused says so if a leader was replaced and did not notice for longer than any usual lease.
-func (c *scene) paused(r *reign) string {
-	won := r.next.start().At
-	if r.end.At.Sub(won) < 5*time.Second || r.lines.during(won, r.end.At.Add(-time.Second)) != nil {
-		return ""
-	}
-	if !c.sameClock(r.leader, r.next.leader) {
-		return fmt.Sprintf("By their clocks, that was %s earlier, and %s logged nothing in between. Its process may have been paused.",
-			human.Lasting(r.end.At.Sub(won)), r.leader)
-	}
-	return fmt.Sprintf("%s logged nothing in between, so its process may have been paused.", r.leader)
+	return r.next != nil && r.next.leader != r.leader && r.next.start().is(winning) && r.next.start().order < r.end.order
 }
 
 func (c *scene) newerTerm(r *reign) {
 	peer := cmp.Or(r.cause.Peer, "a peer")
-	if r.overtaken() {
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s was replaced, and stepped down when %s answered with a newer term.", r.leader, peer),
-			sentences(c.successor(r), c.paused(r)), r.cause, r.next.won(), r.end)
-		return
-	}
-	if r.start() == r.end { // it may have stepped down before that line
+	if r.end == r.cause { // it may have stepped down before that line
 		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s had been the leader, but %s answered with a newer term.", r.leader, peer),
 			sentences("Such an answer ends a leadership.", c.successor(r)), r.cause, r.end, r.next.won())
 		return
 	}
 	added := r.lines.of(Reconfigured).during(r.end.At.Add(-repeatWindow), r.end.At).
 		lastWhere(func(e *Event) bool { return e.Peer == peer && e.Reason != Removed })
-	campaign := c.by[peer].of(BecameCandidate).during(r.end.At.Add(-time.Minute), r.end.At.Add(time.Minute))
+	campaign := c.by[peer].of(BecameCandidate).during(r.end.At.Add(-time.Minute), r.end.At)
 	why := ""
 	switch {
 	case added != nil:
 		why = fmt.Sprintf("%s had just added it to the configuration. %s may have raised its term in elections of its own while it was not a member.",
 			r.leader, peer)
-	case campaign.during(time.Time{}, r.end.At) != nil:
-		campaign = campaign.during(time.Time{}, r.end.At)
+	case campaign != nil:
 		why = fmt.Sprintf("%s had been campaigning, which may have raised its term.", peer)
 	}
 	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because %s answered with a newer term.", r.leader, peer),
@@ -228,23 +199,20 @@ func (c *scene) newerTerm(r *reign) {
 }
 
 func (c *scene) steppedDown(r *reign) {
+	why := ", and raft's lines of that moment do not say why."
 	switch {
-	case r.overtaken() && r.end.At.Sub(r.next.start().At) > time.Second:
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s was replaced, and stepped down when it heard of it.", r.leader),
-			sentences(c.successor(r), c.paused(r)), r.end, r.next.won())
 	case c.transferred(r):
 		c.report(Notice, TopicLostLeader, fmt.Sprintf("%s may have transferred the leadership to %s.", r.leader, r.next.leader),
-			fmt.Sprintf("%s campaigned without a heartbeat timeout, as it does in a transfer.", r.next.leader), r.end, r.next.won())
-	case r.cause != nil:
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because a candidate asked for its vote in a newer term.", r.leader),
-			c.successor(r), r.cause, r.end, r.next.won())
+			fmt.Sprintf("No heartbeat timeout precedes the campaign of %s, as in a transfer.", r.next.leader), r.end, r.next.won())
+		return
+	case r.end.Kind == SteppedDown:
+		why = " because a check of its leadership failed."
+	case r.cause != nil && r.proven:
+		why = " because a candidate asked for its vote in a newer term."
 	case r.end.Leader != "" && r.end.Leader != r.leader:
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because it heard from the leader %s.", r.leader, r.end.Leader),
-			"", r.end, r.next.won())
-	default:
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down, and its lines do not say why.", r.leader),
-			sentences("It may have got a request from a newer leader, or from a candidate.", c.successor(r)), r.end, r.next.won())
+		why = ", and followed " + r.end.Leader + "."
 	}
+	c.report(Problem, TopicLostLeader, r.leader+" stepped down"+why, c.successor(r), r.cause, r.end, r.next.won())
 }
 
 // transferred reports whether the next leader went from follower to candidate without a timeout (raft.go, timeoutNow).
@@ -253,46 +221,31 @@ func (c *scene) transferred(r *reign) bool {
 		return false
 	}
 	won := r.next.start()
-	lines := c.by[won.Server]
-	i, _ := slices.BinarySearchFunc(lines, won, inOrder)
-	before := lines[max(i-50, 0):i].of(BecameCandidate, HeartbeatTimeout, ElectionTimeout, BecameFollower).during(won.At.Add(-repeatWindow), won.At)
-	n := len(before)
-	return c.recall(r.end, endsByTransfer, n > 0 && before[n-1].Kind == BecameCandidate && (n == 1 || before[n-2].Kind == BecameFollower))
-}
-
-func (c *scene) missingStepDown(r *reign) {
-	next := r.next
-	if next.start().order > r.end.order {
-		return
-	}
-	c.report(Problem, TopicTwoLeaders,
-		fmt.Sprintf("%s and %s may both have acted as leader, but these lines cannot tell.", r.leader, next.leader),
-		fmt.Sprintf("%s leads from %s. The log of %s lacks its step-down, which was at some time between %s and %s. "+
-			"Even then, only the leader of the newer term could commit.",
-			next, c.timeText(next.start().At), r.leader, c.timeText(r.lines.last().At), c.timeText(r.end.At)),
-		next.start(), r.start(), r.end)
+	lines := c.by[won.Server].before(won.order)
+	rounds := lines[max(len(lines)-50, 0):].having(newRound).during(r.end.At.Add(-time.Second), won.At)
+	// Its request is what makes the old leader step down.
+	atOnce := len(rounds) == 1 && rounds[0].Kind == BecameCandidate && rounds[0].At.Sub(r.end.At) <= maxDelay
+	return c.recall(r.end, endsByTransfer, atOnce)
 }
 
 // vanished reports a leader that was replaced, and whose log does not have its step-down.
 func (c *scene) vanished(r *reign) {
-	next := r.next
-	timeout := c.events.of(HeartbeatTimeout).during(r.start().At, next.start().At).lastWhere(func(e *Event) bool { return e.Leader == r.leader })
-	switch outlived := r.lines.end().Sub(next.start().At); {
-	case r.how == endStopped:
+	next, last := r.next.start(), r.lastProof()
+	timeout := c.missed[r.leader].during(r.start().At, next.At).last()
+	switch {
+	case last.At.Sub(next.At) > maxError:
+		c.report(Problem, TopicTwoLeaders, fmt.Sprintf("%s logs as the leader both before and after %s does.", r.leader, r.next),
+			"The lines may lack an election, the clocks may differ, or the two may have different configurations.", next, r.start(), last)
+	case r.how == endStopped && r.proven:
 		severity := Notice
 		if timeout != nil {
 			severity = Problem
 		}
 		c.report(severity, TopicLostLeader, fmt.Sprintf("%s stopped or crashed while it was the leader.", r.leader),
-			fmt.Sprintf("The next leader in these lines is %s.", next), cmp.Or(timeout, next.start()), r.lines.last(), next.start(), r.end)
-	case outlived > maxError:
-		c.report(Problem, TopicTwoLeaders, fmt.Sprintf("%s and %s may both have acted as leader for %s.", r.leader, next.leader, human.Lasting(outlived)),
-			fmt.Sprintf("%s still logs as the leader after %s has begun to. Their clocks may differ, or they may have different configurations.",
-				r.leader, next), next.start(), r.lines.last())
+			fmt.Sprintf("Its lines have no step-down, and %s leads later.", r.next), cmp.Or(timeout, next), last, next, r.end)
 	default:
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("The log of %s ends while it is the leader, and %s leads later.", r.leader, next),
-			fmt.Sprintf("%s may have stopped, crashed or been paused, or its log may be incomplete.", r.leader),
-			cmp.Or(timeout, next.start()), r.lines.last(), next.start())
+		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s led before %s, and raft's lines do not say how that ended.", r.leader, r.next),
+			"They may be incomplete. Raft also logs nothing if a leader stops or crashes.", cmp.Or(timeout, next), last, next, r.end)
 	}
 }
 
@@ -300,41 +253,39 @@ func (c *scene) vanished(r *reign) {
 func (c *scene) flapping() {
 	for _, r := range c.reigns {
 		if r.end != nil {
-			c.recall(r.end, endsByLoss, r.lost() && !c.transferred(r))
+			c.recall(r.end, endsByLoss, r.proven && r.lost() && !c.transferred(r))
 		}
 	}
 	spell := c.heaviest(c.events.where(func(e *Event) bool { return e.marks&endsByLoss != 0 }), spellRule{name: "losses", pause: flapPause})
 	if spell.lines() < 2 {
 		return
 	}
-	from, to := spell[0].At, spell.end()
+	first := spell[0]
 	for _, r := range c.reigns {
 		if r.how == endMissing && r.end == spell[0] { // it can have ended right after its last line
-			from = r.lines.last().At
+			first = r.lines.last()
 		}
 	}
-	campaigns := c.events.of(BecameCandidate).during(from, to.Add(repeatWindow)).where(func(e *Event) bool { return e.Term > 0 })
-	terms := ""
-	if campaigns != nil && campaigns.last().Term >= campaigns[0].Term+4 {
-		terms = fmt.Sprintf("Campaigns go from term %d to term %d.", campaigns[0].Term, campaigns.last().Term)
-	} else if spell.lines() < 3 {
+	lines := c.events.during(first.At, spell.end())
+	oldest, newest := termsIn(c.events.having(newRound|winning).during(first.At, spell.end().Add(repeatWindow)))
+	manyTerms := newest >= oldest+4
+	if spell.lines() < 3 && !manyTerms {
 		return
 	}
-	silent := c.events.of(NoContact).during(from, to)
-	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s in %s.", human.Times(spell.lines()), human.Lasting(to.Sub(from)))
-	if shortLease(silent) != "" {
-		headline = headline[:len(headline)-1] + ", and the timeouts may be too short."
-	}
-	leases := ""
-	if n := spell.because(NoQuorum).lines(); n > 0 {
-		leases = fmt.Sprintf("A leader's lease expired %s. Slow disks, busy CPUs or the network may have delayed the answers.", human.Times(n))
-	}
-	c.report(Problem, TopicFlapping, headline, sentences(terms, shortLease(silent), leases),
-		spell[0], spell[len(spell)/2], spell.last(), silent.first(), campaigns.first(), campaigns.last())
+	silent, leases, wins := lines.of(NoContact), spell.because(NoQuorum).lines(), lines.having(winning).of(Won).lines()
+	short := shortLease(silent)
+	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s%s.",
+		howOften(spell.lines(), c.lasted(events{first, spell.last()})), sayIf(short != "", ", and the timeouts may be too short"))
+	c.report(Problem, TopicFlapping, headline, sentences(
+		sayIf(wins > 1, "At least "+human.Count(wins, "election")+" were won in that time."),
+		sayIf(manyTerms, fmt.Sprintf("Campaigns go from term %d to term %d.", oldest, newest)),
+		short,
+		sayIf(leases > 0, "A leader's lease expired "+human.Times(leases)+". Slow disks, busy CPUs or the network may have delayed the answers."),
+	), spell[0], first, spell.last(), silent.first()).cover(spell.because(NoQuorum))
 }
 
-// leaders lists who led. unseen says whose logs are missing.
-func (c *scene) leaders(unseen string) {
+// leaders lists who led, and whose logs are missing.
+func (c *scene) leaders() {
 	var names []string
 	var lines events
 	termless := map[string]bool{}
@@ -349,24 +300,24 @@ func (c *scene) leaders(unseen string) {
 		lines = append(lines, r.start())
 	}
 	count := c.past.winners.count + len(termless)
-	others := slices.DeleteFunc(c.events.names(leaderOf), func(name string) bool {
+	others := slices.DeleteFunc(c.events.names(formerLeader), func(name string) bool {
 		return c.anyReign(func(r *reign) bool { return r.leader == name })
 	})
-	if len(others) > 0 {
-		unseen = sentences(fmt.Sprintf("Some lines name %s as leader.", list(others)), unseen)
-	}
-	if names == nil {
-		headline := "No server logs as the leader %s."
-		if c.events.where(func(e *Event) bool { return e.Kind == PeerNewerTerm || e.Kind == Won && !e.PreVote }) != nil {
-			headline = "No leadership begins %s."
-		} else if c.events.where(func(e *Event) bool { return !isAlarm(e.Kind) }) == nil {
-			headline = "Raft itself logs nothing %s."
+	var absent []string
+	for _, v := range c.servers {
+		if !v.HasLog() {
+			absent = append(absent, v.Name)
 		}
-		c.report(Notice, TopicLeaders, fmt.Sprintf(headline, c.where), unseen)
-		return
 	}
-	if !c.leadersOverlap() && !c.hasFinding(TopicSameTerm, TopicTwoLeaders) {
-		unseen = sentences("No line shows two leaders at the same time.", unseen)
+	unseen := sentences(sayIf(len(others) > 0, "Some lines show that "+list(others)+" led at some time."),
+		sayIf(absent != nil, "No log is known to be from "+list(absent)+"."))
+	if names == nil {
+		headline := "No server wins an election " + c.where + "."
+		if !slices.ContainsFunc(c.events, func(e *Event) bool { return !isAlarm(e.Kind) }) {
+			headline = "No line of " + writersIn(slices.Concat(c.events, c.aside)) + " is from raft itself."
+		}
+		c.report(Notice, TopicLeaders, headline, unseen)
+		return
 	}
 	headline := fmt.Sprintf(human.Pick(count, "The only leader %s is %s.", "The leaders %s are %s."), c.where, listOf(names, count))
 	if len(others) > 0 {
@@ -375,15 +326,10 @@ func (c *scene) leaders(unseen string) {
 	c.report(Notice, TopicLeaders, headline, unseen, lines[:min(len(lines), 5)]...)
 }
 
-// leadersOverlap reports whether a leadership begins before an earlier one is known to have ended.
-func (c *scene) leadersOverlap() bool {
-	for i, r := range c.reigns[:len(c.reigns)-1] {
-		next := c.reigns[i+1].start()
-		unseen := r.end == nil || r.how == endStopped
-		if unseen && r.lines.end().After(next.At) || !unseen && next.order < r.end.order {
-			keep(r.start(), next)
-			return true
-		}
+// formerLeader returns the server that must have led at some time before a line, or nothing.
+func formerLeader(e *Event) string {
+	if e.is(replicating) || e.Kind == PipelineEnded {
+		return e.Server
 	}
-	return false
+	return e.Leader
 }

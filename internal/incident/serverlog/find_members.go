@@ -14,23 +14,23 @@ func (c *scene) outsider(v *Server) {
 	// Its own lines, or a leader's, show if it took part later.
 	joined := func(after *Event) *Event {
 		return c.events.after(after).firstWhere(func(e *Event) bool {
-			return e.Peer == v.Name && answered(e) || e.Server == v.Name && (hearsOthers(e) || e.Kind == BecameCandidate || e.Kind == SnapshotTaken)
+			return e.Peer == v.Name && e.is(answered) || e.Server == v.Name && (e.is(following|leading|newRound) || e.Kind == SnapshotTaken)
 		})
 	}
 	if refusals := c.about[v.Name].of(RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
 		refusers, what := refusals.names(writerOf), "in"
-		if refusals.because(NotMember) == nil {
+		if refusals.because(NotVoter) != nil {
 			what = "a voter in"
 		}
 		removal := c.about[v.Name].of(Reconfigured).during(time.Time{}, refusals[0].At).last()
 		why := "It may have been removed without learning of it, or belong to another cluster."
 		if removal != nil && (removal.Reason == Removed || removal.Reason == Demote) {
-			why = fmt.Sprintf("%s took its vote away at %s, and it may not have learned of that.", removal.Server, c.timeText(removal.At))
+			why = fmt.Sprintf("%s proposed to take its vote away at %s, and it may not have learned of that.", removal.Server, c.when(removal))
 		} else if removal != nil {
 			why = "The configuration of those that refuse may be out of date."
 		}
-		c.report(Problem, TopicNotMember, fmt.Sprintf("%s asked for votes, but is not %s the configuration of %s.", v.Name, what, list(refusers)),
-			sentences(fmt.Sprintf("It was refused %s.", human.Times(refusals.lines())), why), refusals[0], removal, refusals.last())
+		c.report(Problem, TopicNotMember, fmt.Sprintf("%s asked for votes, but was not %s the configuration of %s.", v.Name, what, list(refusers)),
+			sentences(fmt.Sprintf("It was refused %s.", human.Times(refusals.lines())), why), refusals[0], removal, refusals.last()).cover(refusals)
 		return
 	}
 	last := c.by[v.Name].of(CannotCampaign).last()
@@ -39,11 +39,11 @@ func (c *scene) outsider(v *Server) {
 	case last.Reason == NoPeers && len(c.reigns) > 0 && v.ID == "":
 		// It may have joined under the name that the leader has for it.
 	case last.Reason == NoPeers:
-		c.report(Problem, TopicNotMember, fmt.Sprintf("%s has no configuration, and no later line shows that it joins a cluster.", v.Name),
+		c.report(Problem, TopicNotMember, fmt.Sprintf("%s had no configuration, and no later line of raft shows that it joins a cluster.", v.Name),
 			"It waits until it is bootstrapped, or until a leader adds it.", last)
 	default:
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s heard from no leader, and did not campaign because it is not a voter in its own configuration.", v.Name),
-			"It may have been removed or demoted, or its ID may have changed.", last, c.by[v.Name].of(Started).during(time.Time{}, last.At).last())
+			"It may be waiting for a promotion, it may have been removed or demoted, or its ID may have changed.", last, c.by[v.Name].of(Started).during(time.Time{}, last.At).last())
 	}
 }
 
@@ -65,7 +65,7 @@ func (c *scene) loneVoter(v *Server) {
 	}
 	if peers := added.names(peerOf); peers != nil {
 		c.report(Problem, TopicLoneVoter, fmt.Sprintf("%s won with its own vote alone, although it has %s.", v.Name, human.Count(len(peers), "peer")),
-			fmt.Sprintf("So it is the only voter, which may be a mistake. It commits without %s, and nobody can take over if it fails.", list(peers)),
+			fmt.Sprintf("So it was the only voter, which may be a mistake. It commits without %s, and nobody can take over if it fails.", list(peers)),
 			append(events{won}, added...)...)
 	}
 }
@@ -121,7 +121,7 @@ func (c *scene) recoveries() {
 		c.report(Notice, TopicRecovery, fmt.Sprintf("%s %s recovered from peers.json.", list(names), human.Pick(len(names), "was", "were")),
 			sentences(members, effect), append(said, starts.last())...)
 	} else if guessed != nil {
-		c.report(Notice, TopicRecovery, fmt.Sprintf("%s may have been recovered from peers.json.", list(guessed.names(writerOf))),
+		c.report(Notice, TopicRecovery, fmt.Sprintf("%s may have been recovered from peers.json.", writersIn(guessed)),
 			sentences("A different configuration is at index 1 after a restart.", effect), guessed...)
 	}
 }
@@ -141,12 +141,12 @@ func sameMembers(a, b []Member) bool {
 // restarts reports a server that started again, and one that came back empty.
 func (c *scene) restarts(v *Server) {
 	var starts events
-	var hadData *Event
+	var hadData, restored *Event
 	ran, lost := false, false
 	for _, e := range c.by[v.Name] {
 		if e.Kind == Started && ran {
 			starts = append(starts, e)
-			if e.Index == 0 && hadData != nil && !lost {
+			if e.Index == 0 && strings.Contains(e.Line.Text, "[]") && hadData != nil && !lost {
 				c.report(Problem, TopicLostData, fmt.Sprintf("%s restarted without a configuration, so it may have lost its data.", v.Name),
 					"If it keeps its ID, it can vote twice in a term, and it lacks entries that it had acknowledged.", e, hadData)
 				lost = true
@@ -155,20 +155,21 @@ func (c *scene) restarts(v *Server) {
 		if e.Kind == Started && e.Index > 0 || e.Kind == BecameCandidate || e.Kind == SnapshotTaken {
 			hadData = e
 		}
-		ran = ran || !atStart(e.Kind)
-	}
-	guess := func(text string) string { // a death says more
-		if c.by[v.Name].of(Panicked, Died, StartFailed) != nil {
-			return ""
+		if e.Kind == Restored && ran {
+			restored = e
 		}
-		return text
+		ran = ran || !e.is(early)
 	}
+	if starts == nil && restored != nil { // raft only restores its own snapshot when it starts
+		c.report(Notice, TopicRestart, v.Name+" began to restart raft, and restored its snapshot.", "", restored)
+	}
+	unexplained := starts != nil && c.by[v.Name].of(Panicked, Died, StartFailed) == nil // a death says more
 	switch loop := c.heaviest(starts, spellRule{name: "starts of " + v.Name, pause: 5 * time.Minute}); {
 	case loop.lines() >= 3:
-		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s in %s.", v.Name, human.Times(loop.lines()), human.Lasting(loop.duration())),
-			guess("It may be crashing. Look at the other lines of its log before each start."), loop[0], loop.last())
+		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s.", v.Name, c.often(loop)),
+			sayIf(unexplained, "Raft does not log why. Look at the other lines of its log before each start."), loop[0], loop.last())
 	case starts != nil:
 		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted raft %s.", v.Name, human.Times(starts.lines())),
-			guess("Raft logs nothing when it stops. The process may have restarted, or only raft within it, as when Vault is unsealed."), starts[0], starts.last())
+			sayIf(unexplained, "Raft logs nothing when it stops. The process may have restarted, or only raft within it, as when Vault is unsealed."), starts[0], starts.last())
 	}
 }

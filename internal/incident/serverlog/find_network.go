@@ -13,32 +13,24 @@ import (
 
 // isLoopback reports whether an address leads every caller to its own host.
 func isLoopback(address string) bool {
-	ip := net.ParseIP(hostOf(address))
-	return hostOf(address) == "localhost" || ip.IsLoopback() || ip.IsUnspecified()
+	return slices.ContainsFunc([]string{"127.", "localhost:", "[::1]", "0.0.0.0", "[::]"}, func(start string) bool {
+		return strings.HasPrefix(address, start)
+	})
 }
 
 // loopback finds a member with a loopback address in a cluster that is not on one host.
 func (c *scene) loopback() {
-	loopbacks := map[string]bool{}
-	looped := func(address string) bool {
-		is, known := loopbacks[address]
-		if !known {
-			is = isLoopback(address)
-			loopbacks[address] = is
-		}
-		return is
-	}
 	suspects := c.events.where(func(e *Event) bool {
-		return e.Address != "" && looped(e.Address) || slices.ContainsFunc(e.Members, func(m Member) bool { return looped(m.Address) })
+		return e.Address != "" && isLoopback(e.Address) || slices.ContainsFunc(e.Members, func(m Member) bool { return isLoopback(m.Address) })
 	})
 	for _, v := range c.servers {
 		address := ""
 		mentions := suspects.where(func(e *Event) bool {
 			own := addressIn(e, v.Name)
-			if own == "" || !looped(own) || e.Server == v.Name && e.Members == nil {
+			if own == "" || !isLoopback(own) || e.Server == v.Name && e.Members == nil {
 				return false
 			}
-			remote := func(address string) bool { return hostOf(address) != address && !looped(address) }
+			remote := func(address string) bool { return hostOf(address) != address && !isLoopback(address) }
 			if !remote(c.Server(e.Server).Address) && !slices.ContainsFunc(e.Members, func(m Member) bool { return remote(m.Address) }) {
 				return false
 			}
@@ -53,33 +45,20 @@ func (c *scene) loopback() {
 		if mentions == nil || works {
 			continue
 		}
-		var ask, answer *Event
-		for _, e := range mentions.of(AskedForVote) {
-			next := c.by[e.Server].after(e)
-			if answer = next[:min(20, len(next))].of(AskedInNewerTerm).during(e.At, e.At.Add(maxDelay)).first(); answer != nil {
-				ask = e
-				break
-			}
-		}
-		seen := ""
-		if answer != nil {
-			seen = fmt.Sprintf("%s gets such a request right after it sent one.", answer.Server)
-		}
 		c.report(Problem, TopicLoopback,
 			fmt.Sprintf("The configuration has %s at %s, so the other servers may be calling themselves.", v.Name, address),
-			sentences("On any other host, that address leads back to the caller. A candidate then counts its own answer as a second vote. "+
-				"As the leader, it gets its own heartbeat and steps down.", seen),
-			mentions[0], ask, answer)
+			"On any other host, that address leads back to the caller. "+selfCall, mentions[0])
 	}
 }
 
-// callsItself reports a candidate that gets its own request for a vote, although no line shows a wrong address.
+const selfCall = "A candidate that calls itself counts its own answer as a second vote. As the leader, it gets its own heartbeat and steps down."
+
+// callsItself reports a server that gets its own request for a vote, or that replicates to its own address.
 func (c *scene) callsItself(v *Server) {
-	own := c.by[v.Name].of(DuplicateVote).where(func(e *Event) bool { return e.Peer == v.Name })
-	if own != nil && !c.hasFinding(TopicLoopback, TopicSameAddress) {
-		c.report(Problem, TopicLoopback, fmt.Sprintf("%s was asked for its vote by its own address %s, so it may be calling itself.", v.Name, human.Times(own.lines())),
-			"The address of a peer may lead back to it. It then counts its own answer as a second vote. As the leader, it gets its own heartbeat and steps down.",
-			own[0], own.last())
+	own := c.by[v.Name].where(func(e *Event) bool { return e.Peer == v.Name }).of(DuplicateVote, AddedPeer)
+	if own != nil {
+		c.report(Problem, TopicLoopback, v.Name+" names its own address as a peer's, so it may be calling itself.",
+			selfCall, own[0], own.last())
 	}
 }
 
@@ -98,12 +77,12 @@ func (c *scene) sameAddress() {
 			continue
 		}
 		own := c.events.of(BecameFollower, BecameCandidate, BecameLeader).where(func(e *Event) bool { return c.Server(e.Server).Address == v.Address }).firstOfEach(writerOf)
-		who, detail := list(own.names(writerOf)), ""
+		who, detail := writersIn(own), ""
 		if len(own) < 2 {
 			if refusal == nil {
 				continue
 			}
-			who, detail = "Two servers", fmt.Sprintf("%s does, and so does a candidate that asks for its vote.", v.Name)
+			who, detail = "Two servers may", fmt.Sprintf("%s refuses a candidate with its own address, unless its log mixes the lines of several servers.", v.Name)
 		}
 		c.report(Problem, TopicSameAddress, fmt.Sprintf("%s call themselves %s.", who, v.Address),
 			sentences(detail, "Raft remembers its vote and its leader by that address, so it cannot tell them apart. Each server must advertise its own."),
@@ -123,23 +102,9 @@ func addressIn(e *Event, name string) string {
 	return ""
 }
 
-// answered reports whether a line shows that its peer answered.
-func answered(e *Event) bool {
-	return e.Kind == Pipelining || e.Kind == GotVote || e.Kind == AppendRejected || e.Kind == PeerNewerTerm
-}
-
-// hearsOthers reports whether a line shows that its server got a message.
-func hearsOthers(e *Event) bool {
-	switch e.Kind {
-	case RefusedVote, AskedInNewerTerm, SawNewerTerm, LogMismatch, Truncated, InstalledSnapshot, Pipelining:
-		return true
-	}
-	return e.Kind == Won && e.Tally > 1 || e.Kind == BecameFollower && e.Leader != ""
-}
-
-// fails reports whether a line shows that its peer did not answer.
-func fails(e *Event) bool {
-	return e.Kind == NoContact || e.Kind == RequestFailed && e.Reason != Snapshot
+// lostInNetwork reports whether a request failed as it does in a partition. Any other error shows that something has answered.
+func lostInNetwork(e *Event) bool {
+	return e.is(unanswered) && e.Peer != "" && hasAny(gistOf(e), []string{"timeout", "timed out", "deadline", "no route", "unreachable"})
 }
 
 // partitions reports servers whose requests to several peers fail while requests to them fail too.
@@ -150,10 +115,8 @@ func (c *scene) partitions() {
 	}
 	var cuts []cut
 	for _, v := range c.servers {
-		lost := func(e *Event) bool { return fails(e) && e.Peer != "" && !strings.Contains(e.Err, "connection refused") }
-		ends := func(e *Event) bool { return e.Kind == Started || hearsOthers(e) }
-		incoming := c.about[v.Name].where(lost)
-		spells, _ := c.spells(c.by[v.Name].where(func(e *Event) bool { return lost(e) || ends(e) }), spellRule{
+		ends := func(e *Event) bool { return e.Kind == Started || e.is(hearing|following|winning) }
+		spells, _ := c.spells(c.by[v.Name].where(func(e *Event) bool { return ends(e) || lostInNetwork(e) }), spellRule{
 			name: "requests of " + v.Name, pause: 2 * repeatWindow, ends: ends, spare: 3, weight: func(out events) int {
 				if !slices.ContainsFunc(out, func(e *Event) bool { return e.Peer != out[0].Peer }) {
 					return 0
@@ -161,9 +124,11 @@ func (c *scene) partitions() {
 				return out.lines()
 			},
 		})
-		for _, out := range spells[:min(len(spells), maxSpells)] {
+		for _, out := range spells {
 			peers := out.names(peerOf)
-			in := incoming.during(out[0].At, out.end().Add(maxError)).where(func(e *Event) bool { return slices.Contains(peers, e.Server) })
+			in := c.about[v.Name].during(out[0].At, out.end().Add(maxError)).where(func(e *Event) bool {
+				return lostInNetwork(e) && slices.Contains(peers, e.Server)
+			})
 			if in != nil {
 				cuts = append(cuts, cut{v.Name, out, in})
 			}
@@ -171,88 +136,102 @@ func (c *scene) partitions() {
 	}
 	// The server that misses the most peers is the one on the other side.
 	slices.SortStableFunc(cuts, func(a, b cut) int { return cmp.Compare(len(b.out.names(peerOf)), len(a.out.names(peerOf))) })
-	covered, reported := map[*Event]bool{}, map[string]bool{}
+	reported := map[string]bool{}
 	for _, cut := range cuts {
-		all := slices.Concat(cut.out, cut.in)
-		if len(cut.out.where(func(e *Event) bool { return !covered[e] }).names(peerOf)) < 2 {
-			continue
-		}
-		for _, e := range all {
-			covered[e], c.explained[e] = true, true
-		}
-		if reported[cut.name] {
+		if reported[cut.name] || len(cut.out.untold().names(peerOf)) < 2 {
 			continue
 		}
 		reported[cut.name] = true
+		all := slices.Concat(cut.out, cut.in).untold()
 		slices.SortFunc(all, inOrder)
-		detail := fmt.Sprintf("Requests in both directions got no answer, over %s", human.Lasting(all.duration()))
 		back := c.contactAfter(cut.name, cut.out)
-		c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", cut.name, list(cut.out.names(peerOf))),
-			sentences(detail+withErrors(all), c.outcome(back)), all[0], cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back)
+		c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", cut.name, peersIn(cut.out)),
+			sentences("Requests from it and to it failed at least "+c.often(all)+withErrors(all), c.answerAt(back)),
+			all[0], cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back).cover(all)
 	}
 }
 
-// maxSpells is how many times of trouble are looked at for each server.
-const maxSpells = 16
-
-// contactAfter returns the first line after some failures that shows a server in contact with another one.
+// contactAfter returns the first line after some failures in which a server gives or gets an answer.
 func (c *scene) contactAfter(name string, failures events) *Event {
 	end := failures.end()
 	return c.events.after(failures.last()).firstWhere(func(e *Event) bool {
-		return answered(e) && e.Peer == name && e.Server != name || e.Server == name && hearsOthers(e) && !e.At.Before(end)
+		gives, gets := e.is(answered) && e.Peer == name, e.Kind == Pipelining && e.Server == name
+		return (gives || gets) && !e.At.Before(end)
 	})
 }
 
-func (c *scene) outcome(back *Event) string {
-	if back == nil {
-		return "No later line shows that it is back."
+// answerAt describes such a line, or returns nothing for nil. Raft logs few answers, so their lack means little.
+func (c *scene) answerAt(e *Event) string {
+	if e == nil {
+		return ""
 	}
-	return fmt.Sprintf("It is in contact again at %s.", c.timeText(back.At))
+	return fmt.Sprintf("%s gets an answer from %s at %s.", e.Server, e.value("peer"), c.when(e))
 }
 
-// unreachable reports the longest time in which requests to a server failed.
+// unreachable reports the longest time in which requests to a server failed. It leaves out the callers that were in a partition.
 func (c *scene) unreachable(v *Server) {
-	ends := func(e *Event) bool { return answered(e) || e.Kind == Started }
-	lines := slices.Concat(c.about[v.Name], c.by[v.Name].of(Started)).where(func(e *Event) bool { return ends(e) || fails(e) })
+	lines := append(c.about[v.Name].having(answered|unanswered), c.by[v.Name].of(Started)...)
 	slices.SortFunc(lines, inOrder)
-	spells, times := c.spells(lines, spellRule{name: "requests to " + v.Name, pause: 2 * repeatWindow, ends: ends, unexplained: true, weight: func(spell events) int {
-		if spell.lines() < 3 || spell.of(RequestFailed).lines() < 5 && max(spell.duration(), longestSilence(spell)) < time.Second {
-			return 0
+	spells, times := c.spells(lines, spellRule{
+		name: "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
+		weight: func(spell events) int {
+			n := spell.lines()
+			if n < 3 || n < 5 && max(spell.duration(), longestSilence(spell)) < time.Second {
+				return 0
+			}
+			return n
+		},
+	})
+	var spell events
+	for _, all := range spells {
+		cutOff := all.where(func(e *Event) bool { return e.told && e.Kind == RequestFailed }).names(writerOf)
+		if rest := all.where(func(e *Event) bool { return !slices.Contains(cutOff, e.Server) }); rest.lines() > spell.lines() {
+			spell = rest
 		}
-		return spell.lines()
-	}})
-	if spells == nil {
+	}
+	if spell.lines() < 3 {
 		return
 	}
-	spell := spells[0]
-	from, to, callers := spell[0].At, spell.end(), spell.names(writerOf)
-	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, human.Lasting(longestSilence(spell)))
-	err, tried := spell.commonError(), ""
-	if err != nil {
-		headline = fmt.Sprintf("Requests from %s to %s failed %s%s", list(callers), v.Name, howOften(spell.of(RequestFailed).lines(), to.Sub(from)), withErrors(spell))
-		tried = fmt.Sprintf("They were %s.", requestsIn(spell))
-	}
-	back := c.contactAfter(v.Name, spell)
-	severity, outcome := Problem, c.outcome(back)
-	if removal := c.about[v.Name].of(Reconfigured).because(Removed).during(from, to.Add(repeatWindow)).first(); removal != nil && back == nil {
-		outcome = fmt.Sprintf("%s removes it at %s.", removal.Server, c.timeText(removal.At))
-	}
-	// It runs if it logs, or if its requests arrive.
-	running := slices.Concat(c.by[v.Name].where(func(e *Event) bool { return !endsProcess(e.Kind) }), c.about[v.Name].of(RefusedVote)).during(from.Add(to.Sub(from)/4), to) != nil
-	why := c.whyUnreachable(v, spell, running)
-	restart := c.by[v.Name].of(Started).during(from, to.Add(repeatWindow)).first()
-	if restart == nil || back != nil && back.order < restart.order || running && restart.At.After(to) {
-		restart = nil
+	counted := spell.of(RequestFailed)
+	var headline, detail string
+	if counted != nil {
+		headline = fmt.Sprintf("Requests from %s to %s failed %s%s", writersIn(counted), v.Name, c.often(counted), withErrors(counted))
+		detail = sentences("They were "+requestsIn(counted)+".", diagnosis(counted))
+	} else if counted = spell; spell.partlyTold() { // it has cost a leader its lease
+		return
 	} else {
-		why = fmt.Sprintf("%s starts at %s, so it may have been down until then.", v.Name, c.timeText(restart.At))
-		if back != nil && times == 1 {
-			severity = Notice
-		}
+		headline = noAnswer(spell)
 	}
-	if times > 1 {
-		outcome += fmt.Sprintf(" This is the worst of %d such times.", times)
+	severity, back := Problem, c.contactAfter(v.Name, spell)
+	own, what := c.meanwhile(v, spell)
+	if own != nil && own.Kind == Started && back != nil && times == 1 {
+		severity = Notice
 	}
-	c.report(severity, TopicUnreachable, headline, sentences(tried, why, outcome), spell[0], err, spell.last(), restart, back)
+	c.report(severity, TopicUnreachable, headline,
+		sentences(detail, what, c.answerAt(back), sayIf(times > 1, "This is one of "+human.Thousands(times)+" such times.")),
+		counted[0], counted.commonError(), counted.last(), own, back).cover(counted)
+}
+
+// meanwhile finds and describes a line about what a server did while requests to it failed, or soon after.
+func (c *scene) meanwhile(v *Server, failures events) (*Event, string) {
+	from, to := failures[0].At, failures.end()
+	if e := c.by[v.Name].of(Started).during(from, to.Add(repeatWindow)).first(); e != nil {
+		return e, fmt.Sprintf("%s starts at %s.", v.Name, c.when(e))
+	}
+	if e := c.about[v.Name].because(Removed).during(from, to.Add(repeatWindow)).first(); e != nil {
+		return e, fmt.Sprintf("%s proposes to remove it at %s.", e.Server, c.when(e))
+	}
+	if e := c.by[v.Name].during(from, to).lastWhere(func(e *Event) bool { return !e.is(early) }); e != nil {
+		return e, fmt.Sprintf("%s still logs at %s.", v.Name, c.when(e))
+	}
+	return nil, ""
+}
+
+// noAnswer returns the headline for some lines of the kind NoContact.
+func noAnswer(silent events) string {
+	longest := longestSilence(silent)
+	return fmt.Sprintf("%s led, and logged %s that %s had not answered%s.", writersIn(silent), human.Times(silent.lines()), peersIn(silent),
+		sayIf(longest > 0, human.Pick(silent.lines(), " for ", " for up to ")+human.Lasting(longest)))
 }
 
 func longestSilence(lines events) (d time.Duration) {
@@ -260,27 +239,4 @@ func longestSilence(lines events) (d time.Duration) {
 		d = max(d, e.Silence)
 	}
 	return d
-}
-
-// whyUnreachable guesses why requests to a server failed.
-func (c *scene) whyUnreachable(v *Server, spell events, running bool) string {
-	from, callers := spell[0].At, spell.names(writerOf)
-	err := ""
-	if e := spell.commonError(); e != nil {
-		err = e.Err
-	}
-	trouble := c.by[callers[0]].of(RequestFailed, NoContact)
-	before := append(trouble.during(from.Add(-repeatWindow), from.Add(-time.Second)).names(peerOf), v.Name)
-	alsoFailing := trouble.during(from, from.Add(time.Second)).where(func(e *Event) bool { return !slices.Contains(before, e.Peer) }).names(peerOf)
-	switch known := diagnosis(spell); {
-	case strings.Contains(err, "connection refused") && running:
-		return fmt.Sprintf("%s runs during that time, so the address may be wrong, or a firewall may be in the way.", v.Name)
-	case known != "":
-		return known
-	case len(callers) == 1 && alsoFailing != nil:
-		return fmt.Sprintf("%s loses contact with %s at the same time, so the cause may be on its own side.", callers[0], list(alsoFailing))
-	case running:
-		return fmt.Sprintf("%s runs during that time, so it may be slow, or the network may be at fault.", v.Name)
-	}
-	return "It may be down, paused or cut off."
 }

@@ -17,11 +17,11 @@ func (c *scene) failures(v *Server) {
 	if failed := lines.of(DiskFailed); failed != nil {
 		err := cmp.Or(failed.commonError(), failed[0])
 		c.report(Problem, TopicDisk, fmt.Sprintf("The storage of %s failed %s%s", v.Name, human.Times(failed.lines()), withErrors(failed)),
-			"Raft says “"+attemptOf(err)+"”.", failed[0], err, failed.last())
+			"One of these lines says “"+attemptOf(err)+"”.", failed[0], err, failed.last()).cover(failed)
 	}
 	for _, failed := range lines.of(SnapshotFailed).groups(snapshotVerb) {
 		c.report(Problem, TopicSnapshotError, fmt.Sprintf("%s failed %s to %s a snapshot%s", v.Name, human.Times(failed.lines()), snapshotVerb(failed[0]), withErrors(failed)),
-			"", failed[0], failed.commonError(), failed.last())
+			"", failed[0], failed.commonError(), failed.last()).cover(failed)
 	}
 }
 
@@ -49,16 +49,16 @@ func (c *scene) snapshots(v *Server) {
 		return
 	}
 	sent, failed, installed := spell.of(SendingSnapshot), spell.of(RequestFailed), spell.of(InstalledSnapshot)
-	down := c.about[v.Name].because(Heartbeat).during(spell[0].At, spell.end()) != nil
 	switch arrived := max(installed.lines(), sent.lines()-failed.lines()); {
 	case arrived >= 2:
-		c.report(Problem, TopicSnapshotLoop, fmt.Sprintf("%s was sent %s in a row in %s.", v.Name, human.Count(arrived, "snapshot"), human.Lasting(spell.duration())),
+		c.report(Problem, TopicSnapshotLoop, fmt.Sprintf("%s was sent a snapshot at least %s, and no line shows that it caught up in between.",
+			v.Name, howOften(arrived, c.lasted(spell))),
 			"While it installs one, the leader may delete the entries that follow it. A larger TrailingLogs would keep them.",
 			spell[0], sent.last(), installed.first(), installed.last())
-	case failed.lines() >= 3 && !down:
-		headline := fmt.Sprintf("Sending a snapshot to %s failed %s in %s", v.Name, human.Times(failed.lines()), human.Lasting(spell.duration()))
+	case failed.lines() >= 3:
+		headline := fmt.Sprintf("Sending a snapshot to %s failed %s", v.Name, c.often(failed))
 		c.report(Problem, TopicSnapshotLoop, headline+withErrors(failed), "The leader no longer has the entries that it needs, so it cannot catch up without one.",
-			failed[0], failed.commonError(), failed.last())
+			failed[0], failed.commonError(), failed.last()).cover(failed)
 	case lines.of(InstalledSnapshot) != nil:
 		installed = lines.of(InstalledSnapshot)
 		c.report(Notice, TopicSnapshot, fmt.Sprintf("%s installed %s from a leader.", v.Name, human.Count(installed.lines(), "snapshot")),
@@ -74,12 +74,8 @@ func (c *scene) truncation(v *Server) {
 	}
 	headline := fmt.Sprintf("%s began to delete the end of its log %s, because it conflicted with the leader's.", v.Name, human.Times(cuts.lines()))
 	failed := c.by[v.Name].of(DiskFailed).during(cuts[0].At, cuts.end().Add(time.Second)).first()
-	if e := cuts[0]; cuts.lines() == 1 && failed == nil {
-		entries := fmt.Sprintf("its entries %d to %d", e.Index, e.Last)
-		if e.Index == e.Last {
-			entries = fmt.Sprintf("its entry %d", e.Index)
-		}
-		headline = fmt.Sprintf("%s deleted %s, where the leader's log differs.", v.Name, entries)
+	if cuts.lines() == 1 && failed == nil {
+		headline = v.Name + cuts[0].fill(" deleted its [$entries|last entries], where the leader's log differs.")
 	}
-	c.report(Notice, TopicTruncation, headline, "That is normal for entries that an earlier leader could not commit.", cuts[0], cmp.Or(failed, cuts.last()))
+	c.report(Notice, TopicTruncation, headline, "That is normal for entries that an earlier leader could not commit.", cuts[0], cmp.Or(failed, cuts.last())).cover(cuts)
 }

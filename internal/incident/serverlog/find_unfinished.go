@@ -9,9 +9,6 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// progressInterval is how often raft logs the progress of a snapshot (progress.go).
-const progressInterval = 10 * time.Second
-
 // unfinished reports what a server has begun, if no line shows its end.
 func (c *scene) unfinished(v *Server) {
 	c.unfinishedInstall(v)
@@ -65,38 +62,20 @@ func tellsProgress(e *Event) bool { return strings.Contains(e.Line.Text, " progr
 // slowSnapshot reports the lines about the progress of one snapshot, after which the process may have died.
 func (c *scene) slowSnapshot(steps events, died bool) {
 	first, last := steps[0], steps.last()
-	lasted := steps.duration()
-	if tellsProgress(first) && first.Percent < 100 {
-		lasted += progressInterval
-	}
-	has, is := "has been", "is"
-	if died {
-		has, is = "had been", "was"
-	}
-	headline := fmt.Sprintf("A snapshot %s arriving at %s for %s", has, last.Server, human.Lasting(lasted))
-	switch {
-	case lasted < time.Second && last.Kind == Restoring:
+	headline := "A snapshot began to arrive at " + last.Server
+	if last.Kind == Restoring {
 		headline = last.Server + " began to restore a snapshot"
-	case lasted < time.Second:
-		headline = "A snapshot began to arrive at " + last.Server
-	case last.Kind == Restoring:
-		headline = fmt.Sprintf("%s %s restoring a snapshot for %s", last.Server, has, human.Lasting(lasted))
 	}
-	if tellsProgress(last) {
-		headline += fmt.Sprintf(", and %s at %.3g %%", is, last.Percent)
-	}
-	severity, outlook := Notice, ""
+	severity, lasted := Notice, c.lasted(steps)
 	if lasted > repeatWindow || died {
 		severity = Problem
 	}
+	progress := sayIf(lasted >= time.Second && last.Percent > 0,
+		fmt.Sprintf("It went from %.3g %% to %.3g %% in %s.", first.Percent, last.Percent, human.Lasting(lasted)))
 	stalled := steps.where(func(e *Event) bool { return e.Percent == last.Percent })
-	switch keep(stalled[0]); {
-	case died:
-		outlook = "Then the process ended."
-	case stalled.duration() > repeatWindow:
-		outlook = fmt.Sprintf("It has made no progress for %s.", human.Lasting(stalled.duration()))
-	case last.Percent > 0 && last.Percent < 100:
-		outlook = fmt.Sprintf("At that rate, it needs another %s.", human.Lasting(time.Duration(float64(lasted)*(100/last.Percent-1))))
+	if keep(stalled[0]); last.Percent > 0 && c.lasted(stalled) > repeatWindow {
+		progress = fmt.Sprintf("It stayed there for %s.", human.Lasting(stalled.duration()))
 	}
-	c.report(severity, TopicUnfinished, headline+".", sentences("No line shows its end, and until then the server stores no new entries.", outlook), last, first)
+	c.report(severity, TopicUnfinished, headline+last.fill("[, and reached $percent %]."),
+		sentences(progress, sayIf(died, "Then the process ended."), "No line shows its end, and until then the server stores no new entries."), last, first)
 }

@@ -103,7 +103,7 @@ func (r *reader) add(s *stream, rec *record) {
 // fold counts a line as a repeat, and reports whether it is one.
 func (s *stream) fold(rec *record) bool {
 	first := s.open[rec.sameness]
-	if first == nil || rec.At.Sub(first.until) >= repeatWindow || first.at.Sub(rec.At) >= repeatWindow {
+	if first == nil || first.level != rec.Line.Level || rec.At.Sub(first.until) >= repeatWindow || first.at.Sub(rec.At) >= repeatWindow {
 		return false
 	}
 	sameSilence := (rec.Silence > first.silence) == (s.forward >= s.back) // it grows with the time

@@ -112,7 +112,7 @@ func TestThinningKeepsWhatMatters(t *testing.T) {
 	}
 	for i, want := range []string{
 		"The storage of a failed once: no space left on device.",
-		"a campaigned 10,000 times in 8.3 h, and no line shows a leader in that time.",
+		"a campaigned 10,000 times in 8.3 h, and no line of raft shows a leader in that time.",
 	} {
 		if got := s.Findings[i].Headline; got != want {
 			t.Errorf("got %q, expected %q", got, want)

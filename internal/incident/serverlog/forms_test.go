@@ -194,7 +194,7 @@ func TestExports(t *testing.T) {
 	for _, path := range paths {
 		want, servers := "s1 lost its quorum and stepped down: s2 and s3 had not answered for 500 ms.", 3
 		if strings.Contains(path, "short-levels") {
-			want, servers = "s1 campaigned 3 times", 1
+			want, servers = "s1 campaigned at least 3 times", 1
 		}
 		s, err := Read(t.Context(), []Input{{Path: path}}, Options{})
 		if err != nil {

@@ -237,7 +237,9 @@ func (a source) sameServer(b source) bool {
 	case a.part || b.part:
 		return false
 	}
-	return a.stem == b.stem && a.host == b.host || len(a.records) == len(b.records) && len(a.records) > 2 && shared(a, b) == len(a.records)
+	// Without times, two servers can well log the same few lines.
+	mayBeCopy := a.form != envelope.NoTime && len(a.records) == len(b.records) && len(a.records) > 2
+	return a.stem == b.stem && a.host == b.host || mayBeCopy && shared(a, b) == len(a.records)
 }
 
 // otherServer reports whether anything says that different servers wrote them.
@@ -370,7 +372,7 @@ func (v *server) ranRaft() bool {
 	return slices.ContainsFunc(v.streams, func(s *stream) bool { return s.process.seen })
 }
 
-// timed reports whether all the server's files have times.
+// timed reports whether the server's lines have times. Next to raft's lines, a file with only a panic needs none.
 func (v *server) timed() bool {
-	return !slices.ContainsFunc(v.streams, func(s *stream) bool { return s.form == envelope.NoTime })
+	return !slices.ContainsFunc(v.streams, func(s *stream) bool { return s.form == envelope.NoTime && s.process.seen == v.ranRaft() })
 }

@@ -20,7 +20,6 @@ type record struct {
 	paste              int32  // see envelope.Line
 	place              int    // among the records of its stream, from 1
 	life               int    // how many starts its stream has up to here
-	class              *class // in the sample
 	afterDrop          bool   // the sample lacks the lines before it
 	subject, sameness  uint64 // see fingerprint
 	torn               bool   // a value is cut off or garbled

@@ -36,12 +36,12 @@ func bound(lines ...*Event) {
 type mark uint8
 
 const (
-	beforeCandidacy mark = 1 << iota // a timeout that "entering candidate state" follows
-	nearChange                       // a timeout around a change of the leader
-	endsByTransfer                   // the end of a leadership that was transferred
-	endsByLoss                       // or lost
-	causesDeath                      // the line that says best why a process ended
-	changesMembers                   // a start with other members than the one before
+	underLeader    mark = 1 << iota // a campaign between the repeats of a leader's line
+	nearChange                      // a timeout around a change of the leader
+	endsByTransfer                  // the end of a leadership that was transferred
+	endsByLoss                      // or lost
+	causesDeath                     // the line that says best why a process ended
+	changesMembers                  // a start with other members than the one before
 )
 
 // recall returns is, unless a line has lost its neighbors. Then it returns what it was told before that.
@@ -56,14 +56,11 @@ func (c *scene) recall(e *Event, m mark, is bool) bool {
 
 // spellRule says how to cut events into stretches.
 type spellRule struct {
-	name   string                 // unique in a scene
-	pause  time.Duration          // a longer one ends a spell
-	ends   func(*Event) bool      // optional: such an event ends a spell, and belongs to none
-	joins  func(a, b *Event) bool // optional: the spell continues in spite of the pause between these
-	weight func(events) int       // optional: 0 if a spell does not count. The default is its lines.
-	spare  int                    // how many more than the heaviest spell are needed
-
-	unexplained bool // leave out the lines that a finding covers
+	name   string            // unique in a scene
+	pause  time.Duration     // a longer one ends a spell
+	ends   func(*Event) bool // optional: such an event ends a spell, and belongs to none
+	weight func(events) int  // optional: 0 if a spell does not count. The default is its lines.
+	spare  int               // how many more than the heaviest spell are needed
 }
 
 // pastSpells is what remains of the spells of one rule.
@@ -72,59 +69,46 @@ type pastSpells struct {
 	dropped int
 }
 
-// spells returns spells, the heaviest first, and how many there are. Of a long log, it only returns the heaviest and the newest.
+// spells returns the heaviest spell and the spare ones, and how many there are in all.
 // Call it in every run, or it misses those of that chapter.
 func (c *scene) spells(lines events, rule spellRule) (spells []events, count int) {
 	p := cmp.Or(c.past.spells[rule.name], &pastSpells{})
 	var all []weighed
 	var newest *Event // the start of the last spell that begins in settling lines: it may still grow
 	for _, spell := range rule.cut(lines, p.spans, c.history.settled) {
-		if all = append(all, c.weigh(spell, rule)); spell[0].order < c.history.settling {
+		w := weighed{spell, spell.lines()}
+		if rule.weight != nil {
+			w.weight = rule.weight(spell)
+		}
+		if all = append(all, w); spell[0].order < c.history.settling {
 			newest = spell[0]
 		}
 	}
-	all = slices.DeleteFunc(all, func(w weighed) bool { return w.weight == 0 && w.first != newest && !w.partial })
+	all = slices.DeleteFunc(all, func(w weighed) bool { return w.weight == 0 && w.lines[0] != newest })
 	slices.SortStableFunc(all, func(a, b weighed) int { return cmp.Compare(b.weight, a.weight) })
-	next, partial := &pastSpells{dropped: p.dropped}, 0
+	next := &pastSpells{dropped: p.dropped}
 	for _, w := range all {
 		if w.weight > 0 {
 			spells = append(spells, w.lines)
 		}
-		if w.partial { // it grows if a later finding takes the place of the one that explains it
-			partial++
-		}
 		switch {
-		case w.first.order >= c.history.settling:
-		case len(next.spans) == 0, w.first == newest, !c.history.crowded && (len(next.spans) <= rule.spare || w.partial && partial <= maxLosses):
-			bound(w.first, w.last)
-			next.spans = append(next.spans, [2]int{w.first.order, w.last.order})
+		case w.lines[0].order >= c.history.settling:
+		case len(next.spans) == 0, w.lines[0] == newest, !c.history.crowded && len(next.spans) <= rule.spare:
+			bound(w.lines[0], w.lines.last())
+			next.spans = append(next.spans, [2]int{w.lines[0].order, w.lines.last().order})
 		case w.weight > 0:
 			next.dropped++
 		}
 	}
 	slices.SortFunc(next.spans, func(a, b [2]int) int { return a[0] - b[0] })
 	c.past.spells[rule.name] = next
-	return spells, len(spells) + p.dropped
+	return spells[:min(len(spells), 1+rule.spare)], len(spells) + p.dropped
 }
 
 // weighed is a spell.
 type weighed struct {
-	first, last *Event
-	lines       events // that count
-	partial     bool   // there are others
-	weight      int
-}
-
-func (c *scene) weigh(spell events, rule spellRule) weighed {
-	w := weighed{first: spell[0], last: spell.last(), lines: spell}
-	if rule.unexplained {
-		w.lines = spell.where(func(e *Event) bool { return !c.explained[e] })
-		w.partial = len(w.lines) < len(spell)
-	}
-	if w.weight = w.lines.lines(); w.weight > 0 && rule.weight != nil {
-		w.weight = rule.weight(w.lines)
-	}
-	return w
+	lines  events
+	weight int
 }
 
 // heaviest returns the first result of spells, or nil.
@@ -146,8 +130,8 @@ func (rule spellRule) cut(lines events, spans [][2]int, settled int) (spells []e
 				spans, begins = spans[1:], true
 			}
 			outside = outside || len(spans) == 0 || e.order < spans[0][0]
-		} else if i > start && e.At.Sub(end) > rule.pause {
-			begins = rule.joins == nil || !rule.joins(lines[i-1], e)
+		} else {
+			begins = i > start && e.At.Sub(end) > rule.pause
 		}
 		if (outside || begins) && i > start {
 			spells, start = append(spells, lines[start:i:i]), i

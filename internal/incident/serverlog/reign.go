@@ -1,6 +1,7 @@
 package serverlog
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +14,7 @@ type reign struct {
 	lines  events // that it wrote as the leader
 	left   *Event // its first line in another role; nil if the log ends first
 	end    *Event // that line, or an earlier one that shows the end
+	proven bool   // one of its lines cannot have been written after its end
 	how    ending
 	cause  *Event // the line that says why it ended, if there is one
 	next   *reign // the next one in the cluster
@@ -35,7 +37,7 @@ const (
 
 // lost reports whether the server ran on and did not want to step down.
 func (r *reign) lost() bool {
-	return r.how == endMissing || r.how == endLease || r.how == endNewerTerm || r.how == endDisk || r.how == endSilently
+	return r.how != endUnseen && r.how != endStopped && r.how != endOnPurpose
 }
 
 func (r *reign) start() *Event { return r.lines[0] }
@@ -43,13 +45,11 @@ func (r *reign) start() *Event { return r.lines[0] }
 // open reports whether the server still has the role before the line with an order.
 func (r *reign) open(order int) bool { return r.left == nil || r.left.order >= order }
 
-// lastSeen returns the last line up to which the server is known to have led.
-func (r *reign) lastSeen() *Event {
-	if r.end == nil || r.how == endStopped || r.how == endMissing {
-		return r.lines.last()
-	}
-	return r.end
-}
+// provesReign reports whether a line cannot have been written long after a step-down.
+func provesReign(e *Event) bool { return e.is(leading) || e.Kind == Pipelining }
+
+// lastProof returns the last such line, or else the first line.
+func (r *reign) lastProof() *Event { return cmp.Or(r.lines.lastWhere(provesReign), r.start()) }
 
 // findReigns returns the leaderships by time. Of those that began in settled lines, only some remain: see settleReigns.
 func (c *scene) findReigns() []*reign {
@@ -69,7 +69,7 @@ func (c *scene) findReigns() []*reign {
 		}
 	}
 	for _, v := range c.servers {
-		all = append(append(all, c.newReigns(v, open[v.Name])...), bareStepDowns(c.by[v.Name], settled)...)
+		all = append(all, c.newReigns(v, open[v.Name])...)
 	}
 	for _, r := range all {
 		if r.open(settled) {
@@ -87,7 +87,7 @@ func (c *scene) findReigns() []*reign {
 			if r.next != nil || next.number > r.number+maxLogs {
 				break
 			}
-			if next.term == 0 || next.term > r.term {
+			if next.proven && (next.term == 0 || next.term > r.term) {
 				r.next = next
 			}
 		}
@@ -100,12 +100,7 @@ func (r *reign) endAtNewerTerm(own events) {
 	if r.how != endUnseen && r.how != endMissing && r.how != endStopped {
 		return
 	}
-	from := r.start()
-	if proof := r.lines.of(AddedPeer, NoContact, Reconfigured, Pipelining).last(); proof != nil {
-		from = proof
-	}
-	i, _ := slices.BinarySearchFunc(own, from, inOrder)
-	for _, e := range own[i:] {
+	for _, e := range own.from(r.lastProof().order) {
 		if e == r.end {
 			return
 		}
@@ -120,35 +115,28 @@ func (r *reign) endAtNewerTerm(own events) {
 func (c *scene) newReigns(v *Server, r *reign) (all []*reign) {
 	lines := c.by[v.Name].from(c.history.settled)
 	for i, e := range lines {
-		if r != nil && (e.Role != Leader && e.Role != "" || e.Kind == BecameLeader) {
-			r.finish(e, lines[i+1:])
-			r = nil
-		}
-		if e.Role != Leader {
+		if r != nil && e.Kind == BecameLeader && r.lastProof().Kind == Won {
+			r.lines = events{e} // both lines tell of one win
 			continue
 		}
-		if r == nil {
-			r = &reign{leader: v.Name}
-			if all = append(all, r); e.Kind == BecameLeader {
-				r.term = e.Term
+		if r != nil && (e.Role != Leader && e.Role != "" || e.is(winning)) {
+			r.proven = r.proven || e.Kind == SteppedDown
+			r.finish(e, lines[i+1:])
+			if r = nil; !e.is(winning) {
+				continue
 			}
 		}
-		r.lines = append(r.lines, e)
-	}
-	return all
-}
-
-// bareStepDowns returns the leaderships that only their last line shows, from an order on.
-func bareStepDowns(lines events, from int) (all []*reign) {
-	var role Role
-	for _, e := range lines {
-		if e.Kind == SteppedDown && role != Leader && e.order >= from {
-			r := &reign{leader: e.Server, lines: events{e}}
-			r.finish(e, nil)
-			all = append(all, r)
-		}
-		if e.Role != "" {
-			role = e.Role
+		switch {
+		case r != nil && e.Role == Leader:
+			r.lines, r.proven = append(r.lines, e), r.proven || provesReign(e)
+		case e.is(winning), e.Kind == SteppedDown, e.Role == Leader && e.is(leading|replicating):
+			r = &reign{leader: v.Name, lines: events{e}, proven: provesReign(e)}
+			if all = append(all, r); e.is(winning) {
+				r.term = e.Term
+			} else if e.Kind == SteppedDown { // only its last line shows it
+				r.finish(e, nil)
+				r = nil
+			}
 		}
 	}
 	return all
@@ -157,8 +145,6 @@ func bareStepDowns(lines events, from int) (all []*reign) {
 // finish records the line that ends a leadership, and finds out why.
 func (r *reign) finish(end *Event, next events) {
 	r.end, r.left = end, end
-	// The lines of different goroutines can change places.
-	recent := append(r.lines.during(end.At.Add(-time.Second), end.At), next[:min(len(next), 8)].during(end.At, end.At)...)
 	switch {
 	case end.Kind == Started || endsProcess(end.Kind):
 		r.how = endStopped
@@ -168,6 +154,15 @@ func (r *reign) finish(end *Event, next events) {
 		r.how, r.cause = endOnPurpose, end
 	case end.Kind != BecameFollower && end.Kind != SteppedDown:
 		r.how = endMissing
+	default:
+		// The lines of different goroutines can change places.
+		r.findCause(append(r.lines.during(end.At.Add(-time.Second), end.At), next[:min(len(next), 8)].during(end.At, end.At)...))
+	}
+}
+
+// findCause looks among the lines around a step-down for one that explains it.
+func (r *reign) findCause(recent events) {
+	switch {
 	case recent.of(Transferring) != nil:
 		r.how, r.cause = endOnPurpose, recent.of(Transferring).last()
 	case recent.of(PeerNewerTerm) != nil:

@@ -7,56 +7,13 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// roleRule returns the role that a server must have to write a line, and the role that it has after it.
-// Either is empty if the line does not tell.
-//
-// Only lines of raft's main goroutine count. The goroutines that replicate can log long after a step-down.
-func roleRule(r *Event) (needs, leaves Role) {
-	switch r.Kind {
-	case Started, BecameFollower:
-		return "", Follower
-	case CannotCampaign:
-		return Follower, Follower
-	case HeartbeatTimeout:
-		return Follower, Candidate
-	case BecameCandidate: // a follower can skip the timeout, if the leader transfers its leadership
-		return "", Candidate
-	case ElectionTimeout, VotedForSelf, AskedForVote, VotesNeeded, GotVote, DeniedVote, Won, Lost:
-		return Candidate, Candidate
-	case SawNewerTerm:
-		return Candidate, Follower
-	case BecameLeader:
-		return Candidate, Leader
-	case AddedPeer, RemovedPeer, Reconfigured, NoContact, Transferring, UserRestored:
-		return Leader, Leader
-	case SteppedDown:
-		if r.Reason == Shutdown {
-			return Leader, Stopped
-		}
-		return Leader, Follower
-	case Panicked, Died, StartFailed:
-		return "", Stopped
-	}
-	return "", ""
-}
-
-// likelyRole returns the role that a line suggests, for a server whose role is unknown.
-func likelyRole(r *record) Role {
-	switch {
-	case r.Reason == HasLeader && r.Leader == r.Server,
-		r.Kind == Pipelining, r.Kind == AppendRejected, r.Kind == SendingSnapshot, r.Kind == PeerNewerTerm, r.Kind == RequestFailed && r.Reason != Vote:
-		return Leader
-	case r.Reason == HasLeader, r.Kind == LogMismatch, r.Kind == Truncated, r.Kind == SnapshotArriving, r.Kind == InstalledSnapshot:
-		return Follower
-	}
-	return ""
-}
-
 // follower follows the role of a server from line to line, and finds the gaps.
 type follower struct {
 	*server
 	role     Role
 	campaign uint64    // the term of the current candidacy
+	asked    time.Time // when a line last showed that term; zero after a timeout
+	won      bool      // it has won, and has not logged its new role yet
 	previous time.Time // of the last line
 	proven   time.Time // when a line last showed the role
 	alive    time.Time // when the process last logged something that it does not log while it starts
@@ -76,9 +33,16 @@ func (v *server) followRoles() {
 	}
 }
 
-// follow sets the role in the next record.
+// follow sets the role and the traits in the next record.
 func (f *follower) follow(rec *record) {
-	needs, leaves := roleRule(&rec.Event)
+	s := senseOf(&rec.Event)
+	needs, leaves := s.needs, s.leaves
+	switch rec.traits = s.traits; {
+	case f.won && rec.Kind == BecameLeader:
+		needs = Leader
+	case !f.talkative && leaves == "" && rec.is(following): // such a log lacks "entering follower state"
+		needs, leaves = Follower, Follower
+	}
 	if rec.afterDrop && !f.previous.IsZero() {
 		f.addGap(f.previous, rec.At, GapThinned)
 		f.role, f.campaign = "", 0
@@ -94,41 +58,48 @@ func (f *follower) follow(rec *record) {
 		f.addGap(f.proven, rec.At, GapMissing)
 		f.campaign, f.missing = 0, f.missing+len(f.Gaps)-before
 	}
-	switch {
-	case rec.Kind == BecameCandidate, rec.Kind == Won && !rec.PreVote && rec.Term > 0:
-		f.campaign = rec.Term
-	case rec.Kind == Won && !rec.PreVote, rec.Kind == BecameLeader:
-		if !f.gapIn(rec.At, rec.At) {
-			rec.Term = f.campaign
-		}
-	case leaves != "" && leaves != Candidate:
-		f.campaign = 0
-	}
+	f.followTerm(rec, leaves)
 	if leaves != "" {
-		f.role = leaves
+		f.role, f.won = leaves, rec.is(winning) && leaves == Candidate
 		if rec.Kind != ElectionTimeout {
 			f.proven = rec.Until
 		}
-	} else if f.role == "" || f.role == Stopped && !atStart(rec.Kind) {
-		f.role, f.proven = likelyRole(rec), rec.At
+	} else if f.role == "" || f.role == Stopped && !rec.is(early) {
+		f.role, f.proven = "", rec.At
+		if rec.is(leading | replicating) {
+			f.role = Leader
+		} else if rec.is(following) {
+			f.role = Follower
+		}
 	}
-	rec.Role, f.previous = f.role, rec.At
-	if !atStart(rec.Kind) || endsProcess(rec.Kind) && !f.alive.IsZero() {
+	if rec.Role, f.previous = f.role, rec.At; f.won {
+		f.role = Leader
+	}
+	if !rec.is(early) || endsProcess(rec.Kind) && !f.alive.IsZero() {
 		f.alive = later(f.alive, rec.Until)
 	}
 	f.talkative = f.talkative || rec.Line.Level != "WARN" && rec.Line.Level != "ERROR"
 }
 
-// doubtRole removes the role from a line in a gap, unless the line itself shows it. Only later lines reveal a gap.
-func (s *Server) doubtRole(e *Event) {
-	if _, leaves := roleRule(e); leaves == "" && s.gapIn(e.At, e.At) {
-		e.Role = ""
+// followTerm gives a win the term of its campaign, unless an excerpt may lack other campaigns between them.
+func (f *follower) followTerm(rec *record, leaves Role) {
+	switch {
+	case rec.Kind == BecameCandidate, rec.is(winning) && rec.Term > 0:
+		f.campaign, f.asked = rec.Term, rec.At
+	case rec.is(winning) && rec.At.Sub(f.asked) < maxSplitVote:
+		rec.Term = f.campaign
+	case rec.Kind == ElectionTimeout:
+		f.asked = time.Time{}
+	case leaves != "" && leaves != Candidate:
+		f.campaign = 0
 	}
 }
 
-// atStart reports whether a process can log such a line before "initial configuration".
-func atStart(k Kind) bool {
-	return k == Other || isAlarm(k) || k == Restoring || k == Restored || k == Recovered || k == SnapshotFailed || k == DiskFailed
+// doubtRole removes the role from a line in a gap, unless the line itself shows it. Only later lines reveal a gap.
+func (s *Server) doubtRole(e *Event) {
+	if s.Gaps != nil && s.gapIn(e.At, e.At) && kinds[e.Kind].leaves == "" {
+		e.Role = ""
+	}
 }
 
 // addGap adds a gap, or extends the last one. Gaps do not overlap.

@@ -72,6 +72,7 @@ func TestScenarios(t *testing.T) {
 				t.Errorf("the first finding is %s, expected %s", got, first)
 			}
 			checkStory(t, s)
+			covered(t, s)
 			checkStory(t, storyOf(t, run, scenario.LogOptions{Level: "WARN"}))
 			golden.Same(t, "testdata/runs/"+name+".golden", textOf(t, s))
 			if got, want := topics(storyOf(t, run, scenario.LogOptions{Level: "INFO", JSON: true})), topics(s); !reflect.DeepEqual(got, want) {
@@ -99,7 +100,7 @@ func TestClocks(t *testing.T) {
 		s := storyOf(t, run, scenario.LogOptions{Ahead: ahead})
 		for _, v := range s.Servers {
 			c := v.Clock
-			if want := ahead[v.Name] - ahead[c.Reference]; !c.Decided() || (c.Offset-want).Abs() > 5*time.Millisecond {
+			if want := ahead[v.Name] - ahead[c.Reference]; !c.Decided() || (c.Offset-want).Abs() > c.Error {
 				t.Errorf("%s: %s has %+v, expected the offset %v", name, v.Name, c, want)
 			}
 		}

@@ -15,16 +15,13 @@ type sample struct {
 
 // class is the records of a stream that have the same kind, and name the same servers.
 type class struct {
-	stream      *stream
-	entries     []*entry
-	jumps       []*entry  // from its middle: see markJump
-	first, last time.Time // of the records that the sample lacks, as they were read
+	stream  *stream
+	entries []*entry
+	jumps   []*entry // from its middle: see markJump
 }
 
-// mayLack reports whether the sample lacks lines of a class around a time.
-func (c *class) mayLack(t time.Time, margin time.Duration) bool {
-	return !c.last.IsZero() && t.Add(margin).After(c.stream.date(c.first, 0)) && t.Add(-margin).Before(c.stream.date(c.last, 0))
-}
+// maxEnds is the first limit on sample.ends.
+const maxEnds = 2048
 
 // Limits on classes. Beyond them, only the kind and the writer count.
 const (
@@ -65,7 +62,7 @@ func (m *sample) add(c *class, e *entry, budget int) {
 		m.trim(c)
 	}
 	if m.ends == 0 && m.weight > budget {
-		m.ends = maxCauses
+		m.ends = maxEnds
 	}
 	for m.ends > 1 && m.weight > budget/2 {
 		m.ends = m.ends * 3 / 4
@@ -86,9 +83,6 @@ func (m *sample) trim(c *class) {
 		return
 	}
 	for _, e := range c.entries[from:to] {
-		if c.last = later(c.last, e.at); c.first.IsZero() || e.at.Before(c.first) {
-			c.first = e.at
-		}
 		if m.weight -= e.weight; e.atJump {
 			c.jumps = append(c.jumps, e)
 		}
@@ -122,7 +116,6 @@ func (m *sample) distribute(streams []*stream, words *messageCache) {
 		for _, e := range append(c.entries, c.jumps...) {
 			rec := *words.recordOf([]byte(e.text))
 			e.fill(&rec)
-			rec.class = c
 			c.stream.records = append(c.stream.records, &rec)
 		}
 		c.entries = nil

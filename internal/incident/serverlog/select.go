@@ -11,10 +11,15 @@ import (
 type events []*Event
 
 func (all events) where(test func(*Event) bool) (some events) {
-	for _, e := range all {
-		if test(e) {
-			some = append(some, e)
+	const few = 32 // if more pass, usually many do, and it is cheaper to grow only once
+	for i, e := range all {
+		if !test(e) {
+			continue
 		}
+		if len(some) == few {
+			some = slices.Grow(some, len(all)-i)
+		}
+		some = append(some, e)
 	}
 	return some
 }
@@ -38,6 +43,17 @@ func (all events) lastWhere(test func(*Event) bool) *Event {
 
 func (all events) of(kinds ...Kind) events {
 	return all.where(func(e *Event) bool { return slices.Contains(kinds, e.Kind) })
+}
+
+func (all events) having(some trait) events {
+	return all.where(func(e *Event) bool { return e.is(some) })
+}
+
+// untold returns the events that no finding covers yet.
+func (all events) untold() events { return all.where(func(e *Event) bool { return !e.told }) }
+
+func (all events) partlyTold() bool {
+	return slices.ContainsFunc(all, func(e *Event) bool { return e.told })
 }
 
 func (all events) because(reason Reason) events {
@@ -148,11 +164,13 @@ func (all events) groups(field func(*Event) string) (groups []events) {
 // maxGroups is how many different errors of one kind are told.
 const maxGroups = 3
 
-// commonest returns the groups with the most lines.
-func (all events) commonest(field func(*Event) string) []events {
+func (all events) commonest(field func(*Event) string) []events { return all.largest(maxGroups, field) }
+
+// largest returns the n groups with the most lines.
+func (all events) largest(n int, field func(*Event) string) []events {
 	groups := all.groups(field)
 	slices.SortStableFunc(groups, func(a, b events) int { return cmp.Compare(b.lines(), a.lines()) })
-	return groups[:min(len(groups), maxGroups)]
+	return groups[:min(len(groups), n)]
 }
 
 func (all events) firstOfEach(field func(*Event) string) (firsts events) {

@@ -45,6 +45,8 @@ type Server struct {
 	Last  time.Time `json:"last,omitzero"`
 	Clock Clock     `json:"clock,omitzero"`
 	Gaps  []Gap     `json:"gaps,omitempty"` // by time
+
+	untimed bool // its lines have no times, so theirs are made up
 }
 
 // HasLog reports whether the server wrote any of the lines.
@@ -58,7 +60,7 @@ type Clock struct {
 	// Offset is how far the clock is ahead. If it is undecided, it is a shift that puts
 	// no effect before its cause, and 0 if that is one.
 	Offset time.Duration `json:"offset_ns"`
-	// Error is how far Offset may be off, in either direction, if messages take less than 100 ms.
+	// Error is how far Offset may be off, in either direction.
 	Error time.Duration `json:"error_ns"`
 }
 
@@ -116,6 +118,9 @@ type Finding struct {
 	At       time.Time `json:"at,omitzero"`      // the moment to look at
 	Servers  []string  `json:"servers,omitempty"`
 	Events   []Event   `json:"events,omitempty"` // a few lines that show it, by time
+
+	// Covers says how many warnings and errors of each server it counts or shows. Exactly one finding covers each.
+	Covers map[string]int `json:"-"`
 }
 
 // Severity says how much a finding matters.

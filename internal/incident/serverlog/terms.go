@@ -64,6 +64,9 @@ func termBounds(logs []*server) bounds {
 			if !hasLog || a == b || began == nil || began.Term == 0 || began.Count > 1 || rec.Count > 1 || rec.Role != began.Role || v.gapIn(began.At, rec.At) {
 				continue
 			}
+			if rec.At.Sub(began.At) > maxError { // an excerpt can lack a whole election between them
+				continue
+			}
 			if rec.Kind == GotVote && !rec.PreVote && rec.Term == began.Term || rec.Kind == Pipelining && rec.Role == Leader {
 				t := terms[b]
 				if i := sort.Search(len(t), func(i int) bool { return t[i].term >= began.Term }); i > 0 {

@@ -46,9 +46,9 @@ func (r *reader) identify(logs []*server, known []Known) *directory {
 			}
 		}
 	}
-	// Each clue is tried for all servers before a weaker one is. Each elimination can make another one possible.
+	// Each clue is tried for all servers before a weaker one is.
 	for _, clue := range []func(*server, string) ref{
-		d.byAddress, d.byName, d.byLabel, d.byLeadership, d.byAddress, d.byConnection, d.byMismatch, d.byElimination, d.byElimination, d.byElimination,
+		d.byAddress, d.byName, d.byLeadership, d.byAddress, d.byConnection, d.byElimination,
 	} {
 		for i, v := range logs {
 			if v.ids == nil {

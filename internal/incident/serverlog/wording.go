@@ -134,12 +134,12 @@ var wordings = []wording{
 	means("Without pre-votes, a server that was cut off can unseat the leader when it returns.", "pre-vote is disabled because it is not supported by the Transport"),
 	means("That server runs an older raft. Elections still work.", "target does not support pre-vote RPC, treating as granted"),
 	means("The transport passed on a request that raft does not know. The servers may run different versions.", "got unexpected command", "expected heartbeat, got"),
-	means("The follower did not install the snapshot. Its log may say why.", "installSnapshot rejected to", "failed to install snapshot"),
+	means("The follower did not confirm the snapshot. Its log may say why.", "installSnapshot rejected to", "failed to install snapshot"),
 
 	means("The application does not know that server, so raft calls the address in its configuration.", "unable to get address for server, using fallback address"),
 	means("While that lasts, other servers cannot connect to it.", "failed to accept connection"),
-	means("A connection to its raft port broke, or the caller does not speak raft's protocol.", "failed to decode incoming command"),
-	means("The caller had closed the connection. It may have given up because the answer took too long.", "failed to flush response"),
+	means("A connection to its raft port ended. It may have broken, or the caller may not speak raft's protocol.", "failed to decode incoming command"),
+	means("It could not send an answer. The caller may have given up, or the connection may have broken.", "failed to flush response"),
 
 	means("A snapshot is being written, or a crash has left it unfinished. Raft ignores it, but it takes up space.", "found temporary snapshot"),
 	means("Raft ignores that snapshot. If it is the only one and the log was compacted, the server cannot restart.",

@@ -36,6 +36,14 @@ func sentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
 }
 
+// sayIf returns a text or nothing.
+func sayIf(say bool, text string) string {
+	if say {
+		return text
+	}
+	return ""
+}
+
 // withoutDigits returns what texts have in common if they only differ in numbers.
 func withoutDigits(text string) string {
 	rest := make([]byte, 0, 128)

@@ -79,11 +79,19 @@ const timeMax = 1 << 62
 // since returns a time of the story as a time of the run.
 func (b *builder) since(t time.Time) sm.Time { return sm.Time(max(0, min(t.Sub(b.start), timeMax))) }
 
+// gapWords says why a server's role is unknown.
+var gapWords = map[serverlog.GapCause]string{
+	logEnds:              "has no more lines from raft, so its role is unknown",
+	serverlog.GapRestart: "stops at some time before its next start, so its role is unknown",
+	serverlog.GapThinned: "has too many lines to show them all, so its role is not shown",
+	serverlog.GapMissing: "has lines missing here, so its role is unknown",
+}
+
 // step writes the instant of a line, or of the beginning of a gap.
 func (b *builder) step(s *server, st *step) {
 	if st.gap != nil {
 		s.blindUntil = st.gap.To
-		b.lose(s, st.At, gapWords(st.gap.Why))
+		b.lose(s, st.At, gapWords[st.gap.Why])
 		return
 	}
 	line := b.line(s, st)
@@ -98,7 +106,7 @@ func (b *builder) step(s *server, st *step) {
 func (b *builder) line(s *server, st *step) machine {
 	b.advance(b.since(st.At))
 	s.source = b.files[st.Line.File] + ":" + strconv.Itoa(st.Line.Number)
-	m := b.born(catalog.LoggedLine, s.Name, b.weight(s, st.Event), s.source, catalog.Line{Server: s.Name, Sentence: sentence(st.Event)}.String())
+	m := b.born(catalog.LoggedLine, s.Name, b.weight(s, st.Event), s.source, catalog.Line{Server: s.Name, Sentence: st.Sentence()}.String())
 	b.add(sm.Event{Type: sm.Log, Node: s.Name, Key: st.Line.Level, Text: st.Line.Text})
 	if st.Count > 1 {
 		b.number(m, catalog.AttrRepeats, int64(st.Count))
@@ -121,7 +129,7 @@ func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 		serverlog.PeerNewerTerm, serverlog.Reconfigured, serverlog.InstalledSnapshot, serverlog.UserRestored, serverlog.AppError:
 		return catalog.LineNotable
 	}
-	if isFailure(e) && b.silenceOf(s, e.Peer) == nil {
+	if e.IsFailure() && b.silenceOf(s, e.Peer) == nil {
 		return catalog.LineNotable
 	}
 	return catalog.LineRoutine

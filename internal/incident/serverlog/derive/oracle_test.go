@@ -165,13 +165,9 @@ func (n *roleTally) check(t *testing.T, name string) {
 // clockTally counts the servers whose clock is compared with another one.
 type clockTally struct {
 	right     int // the true offset is within the margin
-	near      int // it is outside, but by less than clockSlack
 	wrong     int
 	undecided int
 }
-
-// clockSlack is much less than raft's timeouts, so an error of this size does not change a story.
-const clockSlack = 50 * time.Millisecond
 
 func (n *clockTally) add(t *testing.T, story *serverlog.Story, ahead map[string]time.Duration) {
 	for _, s := range story.Servers {
@@ -184,8 +180,6 @@ func (n *clockTally) add(t *testing.T, story *serverlog.Story, ahead map[string]
 			n.undecided++
 		case off <= c.Error:
 			n.right++
-		case off <= c.Error+clockSlack:
-			n.near++
 		default:
 			n.wrong++
 			t.Logf("the clock of %s is %v ahead of %s, got %+v", s.Name, ahead[s.Name]-ahead[c.Reference], c.Reference, c)
@@ -227,8 +221,8 @@ func TestLogsTellTheTruth(t *testing.T) {
 	}
 	for level, n := range clocks {
 		t.Logf("%s: clocks %+v", level, *n)
-		if all := n.right + n.near + n.wrong + n.undecided; n.wrong > all/100 || level == "DEBUG" && n.right < all/2 {
-			t.Errorf("%s: expected at most 1%% of the clocks wrong, and at DEBUG at least half of them decided", level)
+		if n.wrong > 0 || n.right == 0 {
+			t.Errorf("%s: expected that terms decide some clocks, and none wrongly", level)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package derive
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
@@ -51,20 +52,11 @@ func stateOf(r serverlog.Role) sm.State {
 	return catalog.ServerUnknown
 }
 
-// provesLeader reports whether only a leader logs a line. Its replication to peers can outlive it, so those lines prove nothing.
-func provesLeader(e *serverlog.Event) bool {
-	switch e.Kind {
-	case serverlog.BecameLeader, serverlog.AddedPeer, serverlog.NoContact, serverlog.Reconfigured, serverlog.Transferring:
-		return e.Role == serverlog.Leader
-	}
-	return false
-}
-
 // followRole gives a server the role that it has after a line.
 func (b *builder) followRole(s *server, st *step, line machine) {
 	s.next = st.next
 	role := stateOf(st.Role)
-	s.doubted = s.doubted && role == catalog.ServerLeader && !provesLeader(st.Event)
+	s.doubted = s.doubted && role == catalog.ServerLeader && !st.ProvesLeader()
 	if s.doubted || st.At.Before(s.blindUntil) {
 		role = catalog.ServerUnknown
 	}
@@ -77,7 +69,7 @@ func (b *builder) followRole(s *server, st *step, line machine) {
 	case role != s.machine.state:
 		b.become(s, role, 0)
 	}
-	if role == catalog.ServerLeader && provesLeader(st.Event) {
+	if role == catalog.ServerLeader && st.ProvesLeader() {
 		b.doubtOthers(s, st.At)
 	}
 }
@@ -101,7 +93,7 @@ func (b *builder) doubtOthers(leader *server, now time.Time) {
 	for _, s := range b.order {
 		if s != leader && s.Cluster == leader.Cluster && s.machine.state == catalog.ServerLeader && s.next.Sub(now) > stepDownMax {
 			s.doubted = true
-			b.unknown(s, "logs nothing while "+leader.Name+" leads, so its role is unknown")
+			b.unknown(s, "logs no step-down when "+leader.Name+" leads, so its role is unknown")
 		}
 	}
 }
@@ -146,7 +138,11 @@ func (b *builder) followElection(s *server, e *serverlog.Event, role sm.State, l
 		}
 	}
 	if begins {
-		s.election = b.born(catalog.LoggedElection, s.Name, catalog.CampaignRunning, "", "election of "+s.Name+term(" for", e.Term))
+		label := "election of " + s.Name
+		if e.Term > 0 {
+			label += fmt.Sprint(" for term ", e.Term)
+		}
+		s.election = b.born(catalog.LoggedElection, s.Name, catalog.CampaignRunning, "", label)
 		b.link(s.election, line)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/incident/serverlog"
 	"raftscope/sm/catalog"
 )
 
@@ -16,26 +15,12 @@ type silence struct {
 	ending  bool      // no more failures follow
 }
 
-// isFailure reports whether a line says that a peer was not reached. A snapshot can also fail because of a disk.
-func isFailure(e *serverlog.Event) bool {
-	return e.Peer != "" && (e.Kind == serverlog.NoContact || e.Kind == serverlog.RequestFailed && e.Reason != serverlog.Snapshot)
-}
-
 // failsUntil returns how long a failure lasts: until its last repeat, unless the repeats are not one silence.
 func failsUntil(st *step) time.Time {
 	if st.Count > 1 && !st.interrupted && st.Until.Sub(st.At)/time.Duration(st.Count-1) <= retryMax {
 		return st.Until
 	}
 	return st.At
-}
-
-// isAnswer reports whether a line says that a peer has answered.
-func isAnswer(e *serverlog.Event) bool {
-	switch e.Kind {
-	case serverlog.Pipelining, serverlog.GotVote, serverlog.AppendRejected, serverlog.PeerNewerTerm:
-		return true
-	}
-	return false
 }
 
 // silenceOf returns the silence between a server and a peer, or nil.
@@ -54,7 +39,7 @@ const silencesMax = 256
 // followSilences begins, continues and ends silences at a line.
 func (b *builder) followSilences(s *server, st *step, line machine) {
 	b.endSilences(st.At)
-	if !isFailure(st.Event) {
+	if !st.IsFailure() {
 		return
 	}
 	q := b.silenceOf(s, st.Peer)

@@ -80,12 +80,12 @@ func linesOf(story *serverlog.Story) []step {
 func markInterrupted(steps []step) {
 	answers := map[[2]string][]*serverlog.Event{}
 	for _, st := range steps {
-		if link := [2]string{st.Server, st.Peer}; isAnswer(st.Event) {
+		if link := [2]string{st.Server, st.Peer}; st.IsAnswer() {
 			answers[link] = append(answers[link], st.Event)
 		}
 	}
 	for i, st := range steps {
-		steps[i].interrupted = st.Thinned && isFailure(st.Event) && slices.ContainsFunc(answers[[2]string{st.Server, st.Peer}], func(e *serverlog.Event) bool {
+		steps[i].interrupted = st.Thinned && st.IsFailure() && slices.ContainsFunc(answers[[2]string{st.Server, st.Peer}], func(e *serverlog.Event) bool {
 			return !e.Until.Before(st.At) && !e.At.After(st.Until)
 		})
 	}
@@ -102,10 +102,10 @@ func lookAhead(steps []step) {
 		st := &steps[i]
 		st.next, next[st.Server] = next[st.Server], st.At
 		switch link := [2]string{st.Server, st.Peer}; {
-		case isFailure(st.Event):
+		case st.IsFailure():
 			again, ok := failsAgain[link]
 			st.lastFailure, failsAgain[link] = !ok || again.Sub(failsUntil(st)) > retryMax, st.At
-		case isAnswer(st.Event):
+		case st.IsAnswer():
 			delete(failsAgain, link)
 		}
 	}
