@@ -18,8 +18,9 @@ import (
 
 // history is the events that the finders see.
 type history struct {
-	lines events // by time
-	pasts map[int]*past
+	lines  events // by time
+	pasts  map[int]*past
+	absent map[Kind]bool // see sample
 
 	// The finders have seen the lines before the order settled for the last time with all their neighbors.
 	// In this run, that becomes true for those before settling.
@@ -32,19 +33,22 @@ type history struct {
 	lacks   bool            // the first winner of such a term was thinned out before the second one came
 }
 
+// isLastRun reports whether the findings of this run count. The other runs only need their lines, not their sentences.
+func (h *history) isLastRun() bool { return h.settling == h.settled }
+
 // teller passes all events to the finders.
 type teller struct {
 	history
 	story  *Story // so far
 	logs   []*logReader
 	all    []*server
-	next   int   // the order of the next event
-	budget int   // bytes for the events
-	crowd  int   // bytes that may remain before it is crowded
-	words  int   // how many different errors of one server and kind are counted apart
-	room   int   // that are left for this chapter
-	rest   int64 // bytes of the events to come
-	pool   pool[Event]
+	next   int    // the order of the next event
+	budget int    // bytes for the events
+	crowd  int    // bytes that may remain before it is crowded
+	words  int    // how many different errors of one server and kind are counted apart
+	room   int    // that are left for this chapter
+	rest   int64  // bytes of the events to come
+	unused events // that were thinned out. To use them again saves most of the work of the garbage collector.
 
 	garbage func() // see Options.Garbage
 }
@@ -54,7 +58,7 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 	clashes := map[uint64]bool{}
 	for {
 		t := &teller{
-			history: history{pasts: map[int]*past{}, clashes: clashes}, story: s, all: d.servers,
+			history: history{pasts: map[int]*past{}, clashes: clashes, absent: r.sample.absent}, story: s, all: d.servers,
 			budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight, garbage: r.garbage,
 		}
 		for _, v := range d.servers {
@@ -76,9 +80,17 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 	}
 }
 
+// maxWaiting is how many of the newest lines wait for the next chapter.
+const maxWaiting = 256
+
 // add reports whether it is worth continuing.
-func (t *teller) add(e *Event) bool {
-	e = t.pool.copyOf(e)
+func (t *teller) add(next *Event) bool {
+	if len(t.unused) == 0 {
+		t.unused = append(t.unused, new(Event))
+	}
+	e := t.unused.last()
+	t.unused = t.unused[:len(t.unused)-1]
+	*e = *next
 	e.order = t.next
 	t.lines, t.next = append(t.lines, e), t.next+1
 	// Chapters that fit into the processor's cache are fastest. The last one is shown in full, so it is as long as possible.
@@ -86,7 +98,7 @@ func (t *teller) add(e *Event) bool {
 		return true
 	}
 	// The newest lines wait for those that follow them.
-	t.settling = t.next - (t.next-t.settled)/6
+	t.settling = t.next - min((t.next-t.settled)/6, maxWaiting)
 	t.find()
 	t.thin()
 	t.settled = t.settling
@@ -101,7 +113,7 @@ func (t *teller) add(e *Event) bool {
 	if left > 8*t.crowd { // what remains grows with the pairs of servers, times their errors
 		t.words /= 2
 	}
-	t.room = max(t.budget/8, min(2*left, 4*t.crowd), left/2) // if much remains, longer chapters keep the time linear
+	t.room = max(t.budget/8, min(4*left, 4*t.crowd), left/2) // if much remains, longer chapters keep the time linear
 	return !t.lacks
 }
 

@@ -383,7 +383,7 @@ func TestSpillKeepsEntries(t *testing.T) {
 		var got, want record
 		want.Line.Text = e.text
 		r.words.parse(e.text, &want)
-		gistOf(&want.Event)
+		wordsOf(&want.Event)
 		e.fill(&want)
 		if err := in.read(&got); err != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("got %+v and %v, expected %+v", got, err, want)

@@ -5,12 +5,21 @@ import "time"
 // Event is a line of raft's log or about a failure of its process, or several that say the same. Each Kind lists the fields that it sets.
 // A field is zero if the line does not have it, as in older versions of raft.
 type Event struct {
-	At     time.Time `json:"at"`
-	Until  time.Time `json:"until"` // of the last repeat; At if there is none
-	Count  int       `json:"count"` // lines, at least 1
-	Server string    `json:"server"`
-	Kind   Kind      `json:"kind"`
-	Role   Role      `json:"role,omitempty"` // of Server after this line, as far as its lines tell
+	At    time.Time `json:"at"`
+	Until time.Time `json:"until"` // of the last repeat; At if there is none
+	Count int       `json:"count"` // lines, at least 1
+
+	// The finders read these all the time, so they share their cache lines with the times and the kind.
+	order  int  // among all events, also those that were thinned out
+	kept   bool // a finder needs it as it is
+	bounds bool // a series begins or ends here, so no count may reach past it
+	told   bool // a finding covers it
+	traits trait
+	marks  mark
+
+	Server string `json:"server"`
+	Kind   Kind   `json:"kind"`
+	Role   Role   `json:"role,omitempty"` // of Server after this line, as far as its lines tell
 
 	Peer    string        `json:"peer,omitempty"`    // the name of the other server
 	Address string        `json:"address,omitempty"` // of Peer, as this line has it
@@ -32,13 +41,8 @@ type Event struct {
 	// Thinned is set if it counts similar lines of a long log, between which others were written. Its numbers are those of the first.
 	Thinned bool `json:"thinned,omitempty"`
 
-	gist   string // of Err; see gistOf
-	kept   bool   // a finder needs it as it is
-	bounds bool   // a series begins or ends here, so no count may reach past it
-	told   bool   // a finding covers it
-	traits trait
-	marks  mark
-	order  int // among all events, also those that were thinned out
+	gist  string // of Err; see gistOf
+	words string // see wordsOf
 }
 
 // Crash is what the lines tell about the end of a process, besides its error.

@@ -125,6 +125,9 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 		return
 	}
 	parsed := r.words.recordOf(l.Message[:min(len(l.Message), maxMessage)])
+	if isNew := parsed.subject == 0; isNew && human.Clean(parsed.Line.Text) != parsed.Line.Text {
+		parsed = r.words.recordOf([]byte(clipped(l.Message)))
+	}
 	if parsed.torn {
 		parsed = r.words.recordOf([]byte(plainQuotes.Replace(parsed.Line.Text)))
 	}

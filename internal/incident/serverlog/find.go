@@ -98,7 +98,7 @@ func find(s *Story, h *history) (all []Finding) {
 			c.allClear()
 		}
 		c.leaders()
-		if last := h.settling == h.settled; last { // counts survive the thinning
+		if h.isLastRun() { // counts survive the thinning
 			c.leftovers()
 		}
 		c.settleReigns()
@@ -169,15 +169,20 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 			sceneOf[v.Name] = byFile[file]
 		}
 	}
+	var v *Server
+	var c *scene
 	for _, e := range h.lines {
-		s.Server(e.Server).doubtRole(e)
+		if v == nil || v.Name != e.Server {
+			v, c = s.Server(e.Server), sceneOf[e.Server]
+		}
+		v.doubtRole(e)
 		e.kept, e.bounds, e.told = false, false, false
-		c := sceneOf[e.Server]
 		if e.Kind == AppError || e.Kind == NeighborFailed {
 			c.aside = append(c.aside, e)
 			continue
 		}
-		c.events, c.by[e.Server] = append(c.events, e), append(c.by[e.Server], e)
+		c.events = append(c.events, e)
+		c.by[e.Server] = append(c.by[e.Server], e)
 		if e.Kind == HeartbeatTimeout {
 			c.missed[e.Leader] = append(c.missed[e.Leader], e)
 		}
@@ -187,6 +192,23 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 	}
 	return scenes
 }
+
+// mayHave reports whether the logs have a line of one of some kinds. A long log lacks most kinds, which saves the search for them.
+func (c *scene) mayHave(kinds ...Kind) bool {
+	return slices.ContainsFunc(kinds, func(k Kind) bool { return !c.history.absent[k] })
+}
+
+// among is a faster events.of.
+func (c *scene) among(lines events, kinds ...Kind) events {
+	if !c.mayHave(kinds...) {
+		return nil
+	}
+	return lines.of(kinds...)
+}
+
+// own returns a server's lines of some kinds, and naming those that have it as their peer.
+func (c *scene) own(v *Server, kinds ...Kind) events    { return c.among(c.by[v.Name], kinds...) }
+func (c *scene) naming(v *Server, kinds ...Kind) events { return c.among(c.about[v.Name], kinds...) }
 
 // report adds a finding. The first of its lines is the moment to look at.
 func (c *scene) report(severity Severity, topic Topic, headline, detail string, lines ...*Event) *Finding {

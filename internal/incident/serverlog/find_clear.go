@@ -68,6 +68,9 @@ func subjectOf(e *Event) string {
 	if e.Err == "" && e.Kind != Other && !isAlarm(e.Kind) {
 		return string(e.Kind) + string(e.Reason)
 	}
+	if e.Err != "" && e.Kind != Other && !isAlarm(e.Kind) {
+		return withoutDigits(wordsOf(e))
+	}
 	return withoutDigits(attemptOf(e) + gistOf(e))
 }
 

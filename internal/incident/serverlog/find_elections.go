@@ -26,10 +26,16 @@ func endsElections(e *Event) bool {
 
 // roundsIn counts campaigns, and those of the server with the most. Each has a timeout and a candidacy, but a log may have only one level.
 func roundsIn(lines events) (all, most int) {
-	for _, own := range lines.having(newRound).groups(writerOf) {
-		candidacies := own.of(BecameCandidate).lines()
-		n := max(candidacies, own.lines()-candidacies-min(candidacies, 1)) // a leader can turn up right after the last timeout
-		all, most = all+n, max(most, n)
+	for _, own := range lines.groups(writerOf) {
+		candidacies, timeouts := 0, 0
+		for _, e := range own {
+			if e.Kind == BecameCandidate {
+				candidacies += e.Count
+			} else if e.is(newRound) {
+				timeouts += e.Count
+			}
+		}
+		all, most = all+max(candidacies, timeouts), max(most, candidacies, timeouts)
 	}
 	return all, most
 }
@@ -58,6 +64,9 @@ func termsIn(lines events) (first, last uint64) {
 
 // campaigned returns the beginning of a headline: "a and b campaigned 9 times in 12 s".
 func (c *scene) campaigned(lines events) string {
+	if !c.history.isLastRun() {
+		return ""
+	}
 	n, _ := roundsIn(lines)
 	often := howOften(n, c.lasted(lines))
 	if first, last := termsIn(lines); last >= first+uint64(n) { // the lines lack some
@@ -155,7 +164,9 @@ func (c *scene) failedVotes(rounds events) (text string, examples events) {
 	candidates := rounds.names(writerOf)
 	failed := c.events.where(func(e *Event) bool { return e.Reason == Vote && slices.Contains(candidates, e.Server) })
 	for _, same := range failed.during(rounds[0].At, rounds.end().Add(time.Second)).commonest(gistOf) {
-		text = sentences(text, "Vote requests to "+peersIn(same)+" failed"+withError(same[0]), diagnosis(same))
+		if c.history.isLastRun() {
+			text = sentences(text, "Vote requests to "+peersIn(same)+" failed"+withError(same[0]), diagnosis(same))
+		}
 		examples = append(examples, same[0])
 	}
 	return text, examples

@@ -17,12 +17,12 @@ func (c *scene) outsider(v *Server) {
 			return e.Peer == v.Name && e.is(answered) || e.Server == v.Name && (e.is(following|leading|newRound) || e.Kind == SnapshotTaken)
 		})
 	}
-	if refusals := c.about[v.Name].of(RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
+	if refusals := c.naming(v, RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
 		refusers, what := refusals.names(writerOf), "in"
 		if refusals.because(NotVoter) != nil {
 			what = "a voter in"
 		}
-		removal := c.about[v.Name].of(Reconfigured).during(time.Time{}, refusals[0].At).last()
+		removal := c.naming(v, Reconfigured).during(time.Time{}, refusals[0].At).last()
 		why := "It may have been removed without learning of it, or belong to another cluster."
 		if removal != nil && (removal.Reason == Removed || removal.Reason == Demote) {
 			why = fmt.Sprintf("%s proposed to take its vote away at %s, and it may not have learned of that.", removal.Server, c.when(removal))
@@ -33,7 +33,7 @@ func (c *scene) outsider(v *Server) {
 			sentences(fmt.Sprintf("It was refused %s.", human.Times(refusals.lines())), why), refusals[0], removal, refusals.last()).cover(refusals)
 		return
 	}
-	last := c.by[v.Name].of(CannotCampaign).last()
+	last := c.own(v, CannotCampaign).last()
 	switch {
 	case last == nil || joined(last) != nil:
 	case last.Reason == NoPeers && len(c.reigns) > 0 && v.ID == "":
@@ -43,12 +43,15 @@ func (c *scene) outsider(v *Server) {
 			"It waits until it is bootstrapped, or until a leader adds it.", last)
 	default:
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s heard from no leader, and did not campaign because it is not a voter in its own configuration.", v.Name),
-			"It may be waiting for a promotion, it may have been removed or demoted, or its ID may have changed.", last, c.by[v.Name].of(Started).during(time.Time{}, last.At).last())
+			"It may be waiting for a promotion, it may have been removed or demoted, or its ID may have changed.", last, c.own(v, Started).during(time.Time{}, last.At).last())
 	}
 }
 
 // loneVoter reports a server that wins with its own vote although it has peers, unless it gives one a vote later.
 func (c *scene) loneVoter(v *Server) {
+	if !c.mayHave(Won) {
+		return
+	}
 	lines := c.by[v.Name]
 	won := lines.lastWhere(func(e *Event) bool { return e.Kind == Won && !e.PreVote })
 	if won == nil || won.Tally != 1 || lines.after(won).because(AddVoter) != nil {
@@ -72,7 +75,7 @@ func (c *scene) loneVoter(v *Server) {
 
 // membership lists the changes of the configuration.
 func (c *scene) membership() {
-	changes := c.events.of(Reconfigured)
+	changes := c.among(c.events, Reconfigured)
 	var parts []string
 	for _, change := range []struct {
 		reason Reason
@@ -94,6 +97,9 @@ func (c *scene) membership() {
 // recoveries reports the servers that were recovered from peers.json. RecoverCluster logs nothing itself, but it
 // leaves the new configuration at index 1 (api.go).
 func (c *scene) recoveries() {
+	if !c.mayHave(Recovered, Started) {
+		return
+	}
 	var said, guessed, starts events
 	for _, v := range c.servers {
 		var previous, recovery *Event
@@ -140,6 +146,9 @@ func sameMembers(a, b []Member) bool {
 
 // restarts reports a server that started again, and one that came back empty.
 func (c *scene) restarts(v *Server) {
+	if !c.mayHave(Started, Restored) {
+		return
+	}
 	var starts events
 	var hadData, restored *Event
 	ran, lost := false, false
@@ -163,7 +172,7 @@ func (c *scene) restarts(v *Server) {
 	if starts == nil && restored != nil { // raft only restores its own snapshot when it starts
 		c.report(Notice, TopicRestart, v.Name+" began to restart raft, and restored its snapshot.", "", restored)
 	}
-	unexplained := starts != nil && c.by[v.Name].of(Panicked, Died, StartFailed) == nil // a death says more
+	unexplained := starts != nil && c.own(v, Panicked, Died, StartFailed) == nil // a death says more
 	switch loop := c.heaviest(starts, spellRule{name: "starts of " + v.Name, pause: 5 * time.Minute}); {
 	case loop.lines() >= 3:
 		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s.", v.Name, c.often(loop)),

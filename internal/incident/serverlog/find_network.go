@@ -55,7 +55,7 @@ const selfCall = "A candidate that calls itself counts its own answer as a secon
 
 // callsItself reports a server that gets its own request for a vote, or that replicates to its own address.
 func (c *scene) callsItself(v *Server) {
-	own := c.by[v.Name].where(func(e *Event) bool { return e.Peer == v.Name }).of(DuplicateVote, AddedPeer)
+	own := c.own(v, DuplicateVote, AddedPeer).where(func(e *Event) bool { return e.Peer == v.Name })
 	if own != nil {
 		c.report(Problem, TopicLoopback, v.Name+" names its own address as a peer's, so it may be calling itself.",
 			selfCall, own[0], own.last())
@@ -70,7 +70,7 @@ func (c *scene) sameAddress() {
 	for _, v := range c.servers {
 		wildcard := isWildcard(v.Address)
 		// A server that calls itself does not find its own log older.
-		refusal := c.by[v.Name].of(RefusedVote).firstWhere(func(e *Event) bool {
+		refusal := c.own(v, RefusedVote).firstWhere(func(e *Event) bool {
 			return e.Address != "" && e.Address == v.Address && (wildcard || e.Reason == ShorterLog || e.Reason == OlderTerm)
 		})
 		if refusal == nil && !wildcard {
@@ -170,7 +170,7 @@ func (c *scene) answerAt(e *Event) string {
 
 // unreachable reports the longest time in which requests to a server failed. It leaves out the callers that were in a partition.
 func (c *scene) unreachable(v *Server) {
-	lines := append(c.about[v.Name].having(answered|unanswered), c.by[v.Name].of(Started)...)
+	lines := append(c.about[v.Name].having(answered|unanswered), c.own(v, Started)...)
 	slices.SortFunc(lines, inOrder)
 	spells, times := c.spells(lines, spellRule{
 		name: "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
@@ -195,8 +195,10 @@ func (c *scene) unreachable(v *Server) {
 	counted := spell.of(RequestFailed)
 	var headline, detail string
 	if counted != nil {
-		headline = fmt.Sprintf("Requests from %s to %s failed %s%s", writersIn(counted), v.Name, c.often(counted), withErrors(counted))
-		detail = sentences("They were "+requestsIn(counted)+".", diagnosis(counted))
+		if c.history.isLastRun() {
+			headline = fmt.Sprintf("Requests from %s to %s failed %s%s", writersIn(counted), v.Name, c.often(counted), withErrors(counted))
+			detail = sentences("They were "+requestsIn(counted)+".", diagnosis(counted))
+		}
 	} else if counted = spell; spell.partlyTold() { // it has cost a leader its lease
 		return
 	} else {
@@ -215,10 +217,10 @@ func (c *scene) unreachable(v *Server) {
 // meanwhile finds and describes a line about what a server did while requests to it failed, or soon after.
 func (c *scene) meanwhile(v *Server, failures events) (*Event, string) {
 	from, to := failures[0].At, failures.end()
-	if e := c.by[v.Name].of(Started).during(from, to.Add(repeatWindow)).first(); e != nil {
+	if e := c.own(v, Started).during(from, to.Add(repeatWindow)).first(); e != nil {
 		return e, fmt.Sprintf("%s starts at %s.", v.Name, c.when(e))
 	}
-	if e := c.about[v.Name].because(Removed).during(from, to.Add(repeatWindow)).first(); e != nil {
+	if e := c.naming(v, Reconfigured).because(Removed).during(from, to.Add(repeatWindow)).first(); e != nil {
 		return e, fmt.Sprintf("%s proposes to remove it at %s.", e.Server, c.when(e))
 	}
 	if e := c.by[v.Name].during(from, to).lastWhere(func(e *Event) bool { return !e.is(early) }); e != nil {

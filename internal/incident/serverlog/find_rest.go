@@ -35,7 +35,7 @@ func (c *scene) reportContact(failures events, headline, detail string) {
 
 // failedRequests reports the failures that fit no pattern, as what they are.
 func (c *scene) failedRequests(v *Server) {
-	for _, same := range c.by[v.Name].of(RequestFailed).commonest(gistOf) {
+	for _, same := range c.own(v, RequestFailed).commonest(gistOf) {
 		failed, more := same.untold(), same.partlyTold()
 		if failed == nil || more && c.allBack(failed) != nil { // the edges of a time that has a finding
 			continue
@@ -46,8 +46,11 @@ func (c *scene) failedRequests(v *Server) {
 }
 
 func (c *scene) slowPeers(v *Server) {
-	failing := c.by[v.Name].of(RequestFailed).names(peerOf) // their errors say more
-	silent := c.by[v.Name].of(NoContact).where(func(e *Event) bool { return !slices.Contains(failing, e.Peer) })
+	if !c.mayHave(NoContact) {
+		return
+	}
+	failing := c.own(v, RequestFailed).names(peerOf) // their errors say more
+	silent := c.own(v, NoContact).where(func(e *Event) bool { return !slices.Contains(failing, e.Peer) })
 	if silent != nil && !silent.partlyTold() {
 		c.reportContact(silent, noAnswer(silent), "A leader steps down if too few voters answer it for that long.")
 	}
@@ -55,7 +58,7 @@ func (c *scene) slowPeers(v *Server) {
 
 // refusals reports the votes that were refused, unless a line shows that a winner followed.
 func (c *scene) refusals() {
-	for _, same := range c.events.of(RefusedVote).groups(func(e *Event) string { return string(e.Reason) }) {
+	for _, same := range c.among(c.events, RefusedVote).groups(func(e *Event) string { return string(e.Reason) }) {
 		refused := same.untold()
 		last := refused.last()
 		if last == nil || c.events.after(last).having(winning) != nil || c.allBack(refused) != nil {
@@ -77,9 +80,9 @@ func (c *scene) refusals() {
 
 // mismatches reports a follower that rejects entries, unless a line shows that it catches up.
 func (c *scene) mismatches(v *Server) {
-	rejected := c.by[v.Name].of(LogMismatch)
+	rejected := c.own(v, LogMismatch)
 	if rejected == nil {
-		rejected = c.about[v.Name].of(AppendRejected)
+		rejected = c.naming(v, AppendRejected)
 	}
 	last := rejected.last()
 	if last == nil || c.about[v.Name].after(last).of(Pipelining) != nil || c.by[v.Name].after(last).of(InstalledSnapshot, Truncated, SnapshotTaken, BecameLeader) != nil {
@@ -104,7 +107,7 @@ func isError(e *Event) bool {
 
 // otherErrors quotes the errors and warnings that have no Kind.
 func (c *scene) otherErrors(v *Server) {
-	lines := c.by[v.Name].of(Other)
+	lines := c.own(v, Other)
 	warnings := lines.where(func(e *Event) bool { return e.Line.Level == "WARN" })
 	for _, same := range append(lines.where(isError).commonest(subjectOf), warnings.commonest(subjectOf)...) {
 		e := same[0]

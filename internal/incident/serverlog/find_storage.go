@@ -12,6 +12,9 @@ import (
 
 // failures reports a server's deaths, and the errors of its disk and its snapshots.
 func (c *scene) failures(v *Server) {
+	if !c.mayHave(Panicked, Died, StartFailed, DiskFailed, SnapshotFailed) {
+		return
+	}
 	c.deaths(v)
 	lines := c.by[v.Name]
 	if failed := lines.of(DiskFailed); failed != nil {
@@ -37,7 +40,7 @@ func snapshotVerb(e *Event) string {
 
 // snapshots reports a follower that is sent snapshots.
 func (c *scene) snapshots(v *Server) {
-	lines := append(c.by[v.Name].of(InstalledSnapshot, Started), c.about[v.Name].where(func(e *Event) bool {
+	lines := append(c.own(v, InstalledSnapshot, Started), c.about[v.Name].where(func(e *Event) bool {
 		return e.Kind == SendingSnapshot || e.Kind == Pipelining || e.Reason == Snapshot
 	})...)
 	slices.SortFunc(lines, inOrder)
@@ -68,12 +71,12 @@ func (c *scene) snapshots(v *Server) {
 
 // truncation reports the entries that a follower deleted.
 func (c *scene) truncation(v *Server) {
-	cuts := c.by[v.Name].of(Truncated)
+	cuts := c.own(v, Truncated)
 	if cuts == nil {
 		return
 	}
 	headline := fmt.Sprintf("%s began to delete the end of its log %s, because it conflicted with the leader's.", v.Name, human.Times(cuts.lines()))
-	failed := c.by[v.Name].of(DiskFailed).during(cuts[0].At, cuts.end().Add(time.Second)).first()
+	failed := c.own(v, DiskFailed).during(cuts[0].At, cuts.end().Add(time.Second)).first()
 	if cuts.lines() == 1 && failed == nil {
 		headline = v.Name + cuts[0].fill(" deleted its [$entries|last entries], where the leader's log differs.")
 	}

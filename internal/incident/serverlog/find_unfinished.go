@@ -11,6 +11,9 @@ import (
 
 // unfinished reports what a server has begun, if no line shows its end.
 func (c *scene) unfinished(v *Server) {
+	if !c.mayHave(SnapshotStarted, Transferring, SendingSnapshot, SnapshotArriving, Restoring) {
+		return
+	}
 	c.unfinishedInstall(v)
 	lines := c.by[v.Name]
 	if e := lines.of(SnapshotStarted, SnapshotTaken, SnapshotFailed, Started).last(); e != nil && e.Kind == SnapshotStarted {
@@ -47,9 +50,9 @@ func (c *scene) unfinishedInstall(v *Server) {
 		c.slowSnapshot(steps, died)
 		return
 	}
-	sent := c.about[v.Name].of(SendingSnapshot).last()
+	sent := c.naming(v, SendingSnapshot).last()
 	if sent == nil || arrived(sent) || c.about[v.Name].after(sent).because(Snapshot) != nil ||
-		c.by[v.Name].of(InstalledSnapshot, SnapshotFailed).during(sent.At.Add(-maxError), c.events.end()) != nil {
+		c.own(v, InstalledSnapshot, SnapshotFailed).during(sent.At.Add(-maxError), c.events.end()) != nil {
 		return
 	}
 	c.report(Notice, TopicUnfinished, fmt.Sprintf("%s began to send a snapshot to %s, and no line shows that it is installed.", sent.Server, v.Name),

@@ -112,16 +112,24 @@ type messageCache struct {
 	dictionary
 	seed   maphash.Seed
 	recent [512]record
+	missed [512]uint64 // the hash of the last message that was not found in each place
+	once   record      // for a message that has not come before: most of these never come again
 }
 
-// recordOf returns what a message says. Copy the result before you change it.
+// recordOf returns what a message says, without cleaning it. The result is shared, and only valid until the next call.
 func (p *messageCache) recordOf(message []byte) *record {
-	r := &p.recent[maphash.Bytes(p.seed, message)%uint64(len(p.recent))]
-	if r.Kind == "" || r.Line.Text != string(message) {
-		*r = record{}
-		r.Line.Text = human.Clean(string(message))
-		p.parse(r.Line.Text, r)
+	hash := maphash.Bytes(p.seed, message)
+	i := hash % uint64(len(p.recent))
+	r := &p.recent[i]
+	if r.Line.Text == string(message) && r.Kind != "" {
+		return r
 	}
+	if p.missed[i] != hash {
+		p.missed[i], r = hash, &p.once
+	}
+	*r = record{}
+	r.Line.Text = string(message)
+	p.parse(r.Line.Text, r)
 	return r
 }
 

@@ -44,12 +44,16 @@ func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 
 func (r *reader) read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 	defer r.spill.close()
-	if r.progress.tell = opts.Progress; opts.Garbage != nil {
-		r.garbage = opts.Garbage
-	}
+	r.progress.tell = opts.Progress
 	for _, in := range inputs {
 		if info, err := os.Stat(cmp.Or(in.From, in.Path)); err == nil { // readFile has the error
 			r.progress.size += info.Size()
+		}
+	}
+	r.ballast = make([]byte, min(r.progress.size, maxBallast))
+	r.garbage = func() {
+		if r.ballast = nil; opts.Garbage != nil {
+			opts.Garbage()
 		}
 	}
 	for _, in := range inputs {
@@ -73,7 +77,7 @@ func Recognize(begin []byte) bool {
 	_, _ = scan(contextReader{ctx, bytes.NewReader(begin)}, 16*RecognizeSize, &envelope.Scanner{
 		Vocabulary: r.vocabulary,
 		Found: func(l envelope.Line) {
-			if rec := r.words.recordOf(l.Message); rec.Kind != Other && f.isRafts(&l, rec) {
+			if rec := r.words.recordOf([]byte(clipped(l.Message))); rec.Kind != Other && f.isRafts(&l, rec) {
 				found()
 			}
 		},
@@ -104,6 +108,8 @@ type reader struct {
 
 	progress progress
 	garbage  func()
+	// ballast is never used. Most logs need so little memory that Go would otherwise collect garbage every few thousand lines.
+	ballast []byte
 
 	spill   spill
 	failure error  // of the spill
@@ -115,8 +121,14 @@ type reader struct {
 	sample  sample
 }
 
+const maxBallast = 24 << 20
+
 func newReader() *reader {
 	r := &reader{words: messageCache{dictionary: newDictionary(), seed: maphash.MakeSeed()}, budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
+	r.sample.absent = map[Kind]bool{}
+	for kind := range kinds {
+		r.sample.absent[kind] = true
+	}
 	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
 	return r
 }

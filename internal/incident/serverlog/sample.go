@@ -9,8 +9,9 @@ import (
 // it has the first and the last ones of each class, so rare lines stay. No finding rests on it.
 type sample struct {
 	classes []*class
-	weight  int // bytes
-	ends    int // how many records stay at each end of a class; 0 while all do
+	absent  map[Kind]bool // no line has these kinds
+	weight  int           // bytes
+	ends    int           // how many records stay at each end of a class; 0 while all do
 }
 
 // class is the records of a stream that have the same kind, and name the same servers.
@@ -49,6 +50,7 @@ func (m *sample) classOf(s *stream, rec *record) *class {
 	}
 	if c == nil {
 		c = &class{stream: s}
+		delete(m.absent, rec.Kind)
 		s.classes[key], m.classes = c, append(m.classes, c)
 	}
 	return c
@@ -126,17 +128,4 @@ func (m *sample) distribute(streams []*stream, words *messageCache) {
 			s.records[i].afterDrop = s.records[i].place != s.records[i-1].place+s.direction
 		}
 	}
-}
-
-// pool has values that can be used again. That saves most of the work of the garbage collector.
-type pool[T any] []*T
-
-func (p *pool[T]) copyOf(value *T) (c *T) {
-	if n := len(*p); n > 0 {
-		c, *p = (*p)[n-1], (*p)[:n-1]
-	} else {
-		c = new(T)
-	}
-	*c = *value
-	return c
 }

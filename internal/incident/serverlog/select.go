@@ -11,15 +11,12 @@ import (
 type events []*Event
 
 func (all events) where(test func(*Event) bool) (some events) {
-	const few = 32 // if more pass, usually many do, and it is cheaper to grow only once
-	for i, e := range all {
-		if !test(e) {
-			continue
+	for _, e := range all {
+		if test(e) {
+			if some = append(some, e); len(some) == 256 { // from here on, append would grow it in small steps
+				some = append(make(events, 0, len(all)), some...)
+			}
 		}
-		if len(some) == few {
-			some = slices.Grow(some, len(all)-i)
-		}
-		some = append(some, e)
 	}
 	return some
 }
@@ -62,8 +59,9 @@ func (all events) because(reason Reason) events {
 
 // during returns the events in a time. One that is thinned must lie within it, or it would count lines that do not.
 func (all events) during(from, to time.Time) events {
-	return all.where(func(e *Event) bool {
-		if e.Until.Before(from) || e.At.After(to) {
+	begun := sort.Search(len(all), func(i int) bool { return all[i].At.After(to) })
+	return all[:begun].where(func(e *Event) bool {
+		if e.Until.Before(from) {
 			return false
 		}
 		return !e.Thinned || !e.At.Before(from) && !e.Until.After(to)
@@ -131,14 +129,25 @@ func leaderOf(e *Event) string { return e.Leader }
 
 // commonError returns the first event with the most frequent error, or nil if none has one.
 func (all events) commonError() (common *Event) {
-	counts, firsts := map[string]int{}, map[string]*Event{}
-	most := 0
+	type tally struct {
+		first *Event
+		lines int
+	}
+	tallies, most := map[string]*tally{}, 0
+	var t *tally
 	for _, e := range all {
-		if err := gistOf(e); err != "" {
-			firsts[err] = cmp.Or(firsts[err], e)
-			if counts[err] += e.Count; counts[err] > most {
-				common, most = firsts[err], counts[err]
+		err := gistOf(e)
+		if err == "" {
+			continue
+		}
+		if t == nil || t.first.gist != err {
+			if t = tallies[err]; t == nil {
+				t = &tally{first: e}
+				tallies[err] = t
 			}
+		}
+		if t.lines += e.Count; t.lines > most {
+			common, most = t.first, t.lines
 		}
 	}
 	return common
@@ -169,7 +178,11 @@ func (all events) commonest(field func(*Event) string) []events { return all.lar
 // largest returns the n groups with the most lines.
 func (all events) largest(n int, field func(*Event) string) []events {
 	groups := all.groups(field)
-	slices.SortStableFunc(groups, func(a, b events) int { return cmp.Compare(b.lines(), a.lines()) })
+	lines := map[*Event]int{} // by the first event
+	for _, group := range groups {
+		lines[group[0]] = group.lines()
+	}
+	slices.SortStableFunc(groups, func(a, b events) int { return lines[b[0]] - lines[a[0]] })
 	return groups[:min(len(groups), n)]
 }
 

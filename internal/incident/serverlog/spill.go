@@ -204,7 +204,7 @@ func (b *batchReader) read(rec *record) error {
 		e.unpackAlarm(string(*text))
 	} else {
 		parsed := b.words.recordOf(*text)
-		gistOf(&parsed.Event) // once for all its lines
+		wordsOf(&parsed.Event) // once for all its lines
 		*rec = *parsed
 	}
 	e.fill(rec)

@@ -58,6 +58,9 @@ func (r *reader) streamOf(f *file, l *envelope.Line, rec *record) *stream {
 // streamAt returns the stream of a host and an application. It adds it, or returns nil if there are too many.
 func (r *reader) streamAt(f *file, host []byte, app string) *stream {
 	host = host[:min(len(host), maxName)]
+	if s := f.latest; s != nil && s.host == string(host) && s.app == app {
+		return s
+	}
 	f.key = append(append(append(f.key[:0], host...), ' '), app...)
 	if s := f.streams[string(f.key)]; s != nil {
 		return s

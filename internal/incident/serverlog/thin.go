@@ -28,7 +28,6 @@ func (t *teller) thin() {
 		lines, rest = append(t.appendThinned(lines, rest[:n], words[:n], rest[n].At), rest[n]), rest[n+1:]
 		words = words[n+1:]
 	}
-	t.pool = append(t.pool, old.where(func(e *Event) bool { return e.Count == 0 })...)
 	t.lines = append(lines, t.lines[len(old):]...)
 	thinned := thinnedGaps(t.lines)
 	for _, v := range t.logs {
@@ -129,6 +128,8 @@ func (t *teller) appendThinned(to, lines events, words []wordsOfLine, end time.T
 	for _, e := range lines {
 		if e.Count > 0 {
 			to = append(to, e)
+		} else {
+			t.unused = append(t.unused, e)
 		}
 	}
 	return to
@@ -144,23 +145,24 @@ func (e *Event) count(other *Event, sameWords bool) {
 	switch {
 	case sameWords, e.Line.Text == differing, wordsOf(e) == wordsOf(other):
 	case withoutDigits(attemptOf(e)) != withoutDigits(attemptOf(other)):
-		e.Err, e.gist, e.Line.Text = "", "", differing
+		e.Err, e.gist, e.words, e.Line.Text = "", "", "", differing
 	case !strings.HasSuffix(e.Line.Text, differing):
-		e.Err, e.gist, e.Line.Text = "", "", attemptOf(e)+": "+differing
+		e.Err, e.gist, e.words, e.Line.Text = "", "", "", attemptOf(e)+": "+differing
 	}
 }
 
-// wordsOf returns what a line says beyond its kind.
+// wordsOf returns what a line says beyond its kind. It remembers its result.
 func wordsOf(e *Event) string {
 	switch {
+	case e.words != "":
 	case e.Crash != nil:
-		return e.Crash.Program + " " + withoutDigits(gistOf(e))
+		e.words = e.Crash.Program + " " + withoutDigits(gistOf(e))
 	case e.Kind == Other, e.Kind == AppError:
-		return withoutDigits(attemptOf(e) + ": " + gistOf(e))
-	case e.Err == "":
-		return ""
+		e.words = withoutDigits(attemptOf(e) + ": " + gistOf(e))
+	case e.Err != "":
+		e.words = attemptOf(e) + gistOf(e)
 	}
-	return attemptOf(e) + gistOf(e)
+	return e.words
 }
 
 // maxWords is teller.words while there is room.
@@ -180,6 +182,9 @@ func commonWords(lines events, most int) []wordsOfLine {
 		all[i].text = words[i]
 	}
 	rare := rareWords(lines, words, most)
+	if rare == nil {
+		return all
+	}
 	clear(words)
 	for _, i := range rare {
 		words[i] = withoutDigits(attemptOf(lines[i]))
@@ -198,7 +203,7 @@ func rareWords(lines events, words []string, most int) (rare []int) {
 	for i, e := range lines {
 		if words[i] != "" {
 			t := topic{e.Server, e.Kind, words[i]}
-			if counts[t] += e.Count; counts[t] == e.Count {
+			if counts[t] += e.Count; len(counts) > len(topics) {
 				topics = append(topics, t)
 			}
 		}
@@ -212,7 +217,7 @@ func rareWords(lines events, words []string, most int) (rare []int) {
 		}
 	}
 	for i, e := range lines {
-		if isRare[topic{e.Server, e.Kind, words[i]}] {
+		if len(isRare) > 0 && isRare[topic{e.Server, e.Kind, words[i]}] {
 			rare = append(rare, i)
 		}
 	}

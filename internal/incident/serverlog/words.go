@@ -52,6 +52,9 @@ func withoutDigits(text string) string {
 			rest = append(rest, c)
 		}
 	}
+	if len(rest) == len(text) {
+		return text
+	}
 	return string(rest)
 }
 

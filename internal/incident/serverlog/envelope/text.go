@@ -130,6 +130,9 @@ func hasAnyPrefix(text []byte, prefixes []string) bool {
 
 // withoutRemark cuts off what people and markup put after a message.
 func withoutRemark(message []byte) []byte {
+	if bytes.HasSuffix(message, []byte(`"`)) {
+		return bytes.TrimSpace(message)
+	}
 	for i := len(message) - 1; i > 0 && message[i] != '"'; i-- {
 		if message[i-1] == ' ' && !isLetter(message[i]) && hasAnyPrefix(message[i:], remarkStarts) {
 			message = message[:i]

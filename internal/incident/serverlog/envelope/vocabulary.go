@@ -101,7 +101,7 @@ func (l *Line) isSnapshotError(logger []byte) bool {
 
 // IsRafts reports whether a logger's name is one that raft, its transport or its snapshot store usually have.
 func IsRafts(logger []byte) bool {
-	logger = bytes.TrimSuffix(logger, []byte(".snapshot"))
-	last := logger[bytes.LastIndexByte(logger, '.')+1:]
-	return string(last) == "raft" || string(last) == "raft-net"
+	logger = bytes.TrimSuffix(bytes.TrimSuffix(logger, []byte(".snapshot")), []byte("-net"))
+	n := len(logger) - len("raft")
+	return n >= 0 && string(logger[n:]) == "raft" && (n == 0 || logger[n-1] == '.')
 }
