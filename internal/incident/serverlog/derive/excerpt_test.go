@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"raftscope/internal/incident/serverlog"
-	"raftscope/internal/script/logfile"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -46,7 +46,7 @@ func truthOf(t *testing.T, run replay.View) *truth {
 	all := &truth{run: run, logs: map[string][]logLine{}}
 	for _, node := range run.Roster() {
 		var b strings.Builder
-		if err := logfile.Write(t.Context(), &b, run, node, logfile.Options{Level: "DEBUG", Start: began}); err != nil {
+		if err := scenario.WriteLog(t.Context(), &b, run, node, scenario.LogOptions{Level: "DEBUG", Start: began}); err != nil {
 			t.Fatal(err)
 		}
 		for line := range strings.Lines(b.String()) {
