@@ -15,7 +15,7 @@ import (
 )
 
 // habitsFile has typed lines. Below each one, indented, is what it means or why it is refused.
-const habitsFile = "internal/command/testdata/habits.txt"
+const habitsFile = "internal/prompt/testdata/habits.txt"
 
 func habits(t testing.TB) (lines []string) {
 	text, err := os.ReadFile(habitsFile)
