@@ -1,4 +1,25 @@
 // Package raftscope holds the scenarios and lessons that ship with the program.
+//
+// # Add a scenario
+//
+//  1. Write testdata/scenarios/NAME.txt. Its first line is the question that it answers, in at most 88 characters.
+//  2. Try it with "raftscope run --schedules 50 FILE". Its expectations must always hold.
+//  3. Give it a topic: Topics in topics.go.
+//
+// Then write its transcript, and the list of scenarios in the manual:
+//
+//	go test ./internal/scenario -run 'TestScenarios/^NAME$' -update
+//	go test ./internal/cli -run Docs -update
+//
+// # Add a lesson
+//
+//  1. Write testdata/scenarios/lessons/NAME.txt. docs/how-to/teaching.md explains the marks.
+//  2. Add NAME to testdata/course.txt.
+//  3. Write its transcript, as for a scenario.
+//
+// Then read all its screens. The test fails if a page does not fit at 80x24:
+//
+//	go test ./tui -run TestEveryLesson/NAME -v
 package raftscope
 
 import (

@@ -8,12 +8,22 @@
 // goroutine runs at a time. The process can be paused while the user thinks. And if raft
 // panics, the session still has everything that happened before.
 //
-// [Resume] returns a session at an earlier moment of a run. With [Checkpoints], it starts from a
-// copy of the process, and repeats only the last part.
+// The cluster itself is in package engine/internal/cluster.
 //
-// The cluster itself is in package cluster.
+// The two ends of the pipe are session.go and debuggee.go. If the process dies or falls silent, blame.go finds the line at fault.
 //
-// It also runs the user's Delve on a cluster's process.
+// # Acting in the past
 //
-// That process calls [awaitDelve] on the goroutine that is to be debugged. Another one then calls [delveProgram.Attach].
+// [Resume] returns a session at an earlier moment. It repeats the commands so far in a new process, and compares every event.
+// [Ahead] starts that while the user is still looking.
+//
+// On linux/amd64, Resume starts from a checkpoint: a paused fork of the process, with a copy of its files. It must be a fork,
+// because raft's state is in goroutines. Package forkproc says why a fork works here. copier.go makes the [Checkpoints],
+// checkpoints.go thins them out with age, and shortcut.go finds those that fit a branch. If a copy hangs or gives other events,
+// Resume starts from the beginning. Three such failures turn checkpoints off.
+//
+// # Looking into raft
+//
+// Stacks and variables are not recorded. A [Looker] repeats the run in a throwaway process, where package peek reads them.
+// delve.go stops such a process inside an event, and delve_program.go attaches the user's Delve to it.
 package engine

@@ -1,4 +1,4 @@
-# Delve runs this Starlark script after it has attached. Target.writeScripts defines package, file, line and title.
+# Delve runs this Starlark script after it has attached. delveTarget.writeScripts defines package, file, line and title.
 
 def main():
     set_expr(None, '"%s".attached' % package, "true")

@@ -249,6 +249,14 @@ type lifeView struct {
 	n uint32
 }
 
+// To add a fact about a node:
+//  1. Derive it from events, and add it to NodeState. If raft has it too, compare both: TestDerivedState in
+//     internal/scenario/derived_test.go.
+//  2. Add it to NodeJSON in replay/node_json.go, and to docs/reference/json.md.
+//  3. Show it in the inspector, in internal/explain/inspect/node.go.
+//
+// The Perfetto export derives role, term and commit index on its own. .ci/readback compares them with NodeState.
+
 // NodeState is the state of a node in its newest life.
 type NodeState struct {
 	Name     string

@@ -12,5 +12,37 @@
 //
 // Subpackages: grid has the cells of the screen, theme their colors and signs, keys the key
 // maps, pane what the regions show, dialog what opens at the bottom, and walk the pages of lessons.
-// docs/dev/architecture.md describes the design of the screen, and the parts of Model.
+// tui/internal/pane/doc.go describes the design of the screen.
+//
+// # The parts of the model
+//
+// [Model] passes each message to a part, and carries out what that returns.
+//
+//   - Jobs, and the keys that wait for them: queue in queue.go.
+//   - The focus, the dialogs and the frame: display in display.go.
+//   - The regions that fit a size, from 60 by 16 on: arrange in layout.go.
+//   - The header and the last row: status in status.go.
+//   - Moving through a long run: paging in pager.go.
+//
+// Tests replace the clock of realtime.go, so read real time and start timers only through it.
+//
+// # Add a key
+//
+//  1. Add its row to keymap.go, with its help and its handler. The keys for data directories are in keymap_files.go.
+//  2. Say in the row when it works: traits in key.go. The help and the refusals follow from that.
+//
+// Then look for keys with two meanings or none, and update the manual:
+//
+//	go test ./tui -run Key
+//	go test ./tui -run Docs -update
+//
+// # Add a command to the cockpit
+//
+//  1. Add its row to verbs.go, with its usage, its help, its traits and the reader of its arguments. Completion follows from that.
+//  2. Write its handler in verbhandlers.go. If it succeeds, it calls the function then, which runs the rest of the line.
+//  3. Add a line to TestEveryCommandPrintsItself in verbs_test.go and to TestEveryCommandInEveryMode in maps_test.go.
+//
+// Then run these tests, and update the manual:
+//
+//	go test ./tui -run 'EveryCommand|Docs' -update
 package tui

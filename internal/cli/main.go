@@ -1,5 +1,3 @@
-// Package cli is the command line. It parses flags, opens files and sets the exit status. Packages
-// engine, replay and tui do the work.
 package cli
 
 import (

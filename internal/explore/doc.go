@@ -1,6 +1,6 @@
 // Package explore searches for bugs in raft on all processors, and keeps what it finds in a folder.
 //
-// Package random runs the clusters of one seed, package finding classifies their violations, and
+// Package random runs the clusters of one seed, package knownbugs classifies their violations, and
 // package shrink shortens the scenarios. This package hands out the seeds and adds up the results:
 //
 //	s, err := explore.Open(explore.Options{Dir: "results", Spec: explore.Spec{Seed: 1}, Length: time.Hour})
@@ -19,8 +19,8 @@
 // The folder looks like this:
 //
 //	explore.json         the state: options, finished seeds, counts and coverage
-//	new-NAME.txt         the best scenario of a class that no finding explains
-//	known/NAME.txt       the best scenario of a known finding
+//	new-NAME.txt         the best scenario of a class that no known bug explains
+//	known/NAME.txt       the best scenario of a known bug
 //	work/NAME-S-T.txt    the scenario of trial T of seed S, as it was found or as a stop left it
 //	work/NAME-S-T.short  the same after shrinking
 //

@@ -11,7 +11,12 @@
 //
 // Soon after a machine has finished, it keeps only 8 bytes of it, and later moves those to a temporary file. So a run can have any length.
 //
-// It also encodes messages of Protocol Buffers field by field, without generated code.
+// Two files serve the formats themselves. recording.go writes raftscope's own format, and protobuf.go encodes Protocol Buffers
+// without generated code.
 //
-// It also exports a run in raftscope's own format.
+// # Add an export format
+//
+//  1. Write a package below this one that implements [Writer].
+//  2. List it: exportFormats in internal/cli/export.go. The tests then give it bad input and a full disk.
+//  3. Read it back with an independent library, in internal/testing/readback. Run those tests with ".ci/long readback".
 package export

@@ -1,6 +1,6 @@
-// Package loader gives the events of a load.Loader to something other than one timeline. That is no method of the loader,
-// because its names are promised to other programs.
+// Package loader has the controls of a load.Loader that only raftscope uses. They are not in package load, because its names are
+// promised to other programs.
 //
-// It also tells the timeline of a recording when its run ended. What hangs makes no events, so that can be long
-// after the last one.
+//   - divert.go gives a loader's events to something other than one timeline, such as the windows of a long run.
+//   - end.go tells a timeline when its run ended. What hangs makes no events, so that can be long after the last one.
 package loader

@@ -55,7 +55,7 @@ func TestEveryVerbIsRecordedAndRepeats(t *testing.T) {
 			_, err = journal.Rerun(t.Context(), engine.SessionOptions{})
 		}
 		if err != nil {
-			t.Errorf("%v. See \"How runs are reproducible\" in docs/dev/architecture.md", err)
+			t.Errorf("%v. See \"If runs differ\" in engine/internal/cluster/doc.go", err)
 		}
 	})
 }

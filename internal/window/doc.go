@@ -24,5 +24,11 @@
 //
 // A short run is one whole timeline, and all functions work on it too.
 //
-// It also reads the run of a view part by part, and loads its past again.
+// Code that only has a view uses parts.go: [Scan] reads its run part by part, and [LoadBetween] loads some of its past again.
+//
+// replay/selection.go chooses the events of a keyframe. If a new question looks further back, add what it needs there. Then add the
+// question to TestWindowsAnswerAsTheWholeRun in answers_test.go.
+//
+// The invariants need every event, so a window that is loaded later takes its violations from the index. The command check tests
+// the safety invariants again, and takes only liveness from an index.
 package window

@@ -12,6 +12,12 @@ type keyword struct {
 }
 
 // keywords lists all keywords, in the order of errors and completions.
+//
+// To add a condition:
+//
+//  1. Add its type to this file, and its word to this list.
+//  2. Say when it holds: View.holds in replay/conditions.go.
+//  3. Say what was the case instead: View.Saw in replay/conditions.go.
 var keywords = sync.OnceValue(func() []keyword {
 	return []keyword{
 		{"leader", "a majority knows the leader; or NODE is the leader", (*parser).leader},

@@ -56,6 +56,16 @@ const snapshotsUnknown = "Entries before the start of a log are assumed to be in
 
 const onlySimulated = "Real servers, the wall clock, lost events, and options with which raft cannot work."
 
+// all lists the invariants of every run. To add a safety invariant of raft:
+//
+//  1. Describe it here.
+//  2. Check it where its events arrive, as Watcher.elected in replay/rules/leader.go does for elections. To report a violation,
+//     call w.found(...).report().
+//  3. Add two runs to replay/rules/violations_test.go: one that violates it, and one that almost does.
+//  4. Write their recordings and docs/reference/invariants.md with "go test ./replay/rules -update".
+//
+// For liveness, see window.stalls in replay/liveness_rules.go. The invariants of an app are described in replay/rules/app.go, and
+// tested with the bugs in internal/testing/planted.
 var all = []Rule{
 	{
 		Name:   ElectionSafety,

@@ -16,6 +16,13 @@ type DiskWork struct {
 
 const nothingWritten = "nothing of it is on the disk"
 
+// diskWork lists the kinds of disk operations. To add one:
+//
+//  1. Describe its states in sm/catalog/disk.go.
+//  2. Add it here. Then faults, conditions, completion and the screen know it.
+//  3. Add it to the list of kinds: all in sm/catalog/doc.go.
+//  4. Report it where raft makes the call, as logStore.StoreLogs in engine/probe/logstore.go does.
+//  5. Add a scenario that reaches every state, and optionally sentences in internal/explain/narrate.
 var diskWork = [...]DiskWork{
 	{Append, "write of", "writing", nothingWritten},
 	{Truncate, "truncation of", "truncating", "nothing is removed"},

@@ -7,10 +7,52 @@
 // A World must be created and used inside a [Bubble]. With clock=wall, it runs outside of one, on
 // real timers and real disks. Then time always passes, and only the network is simulated.
 //
-// It also finds the commands that make a node truncate its log.
+// # Files
 //
-// Raft truncates entries that were never committed and conflict with the log of a new
-// leader. So a plan cuts nodes off, lets one of them store an entry that the others do not
-// get, and has the others elect a leader. Which nodes can do that depends on who leads, who
-// votes, and whose logs differ. The package only looks at the cluster. It changes nothing.
+//   - world.go and run.go let time pass, and wall.go has what differs on the wall clock.
+//   - do.go leads to the code of each command. faults.go, effects.go and expiry.go begin and end faults.
+//   - life.go starts and ends a node, and disk*.go simulate its disk.
+//   - client*.go, request.go and background.go make the calls of clients.
+//   - application.go says what runs on top of raft: builtin.go or userapp.go. served.go passes calls to an app's handler.
+//   - plan*.go find the commands that make a node truncate its log, and truncate.go runs them. A plan cuts nodes off, lets one
+//     store an entry that the others do not get, and has the others elect a leader.
+//   - past.go has the cluster's own timeline. Breakpoints, run until and faults on named operations need it, because they must
+//     decide within an instant.
+//
+// # What keeps runs deterministic
+//
+//   - Time is virtual: [Bubble].
+//   - Each link, disk, state machine and client has its own random stream, from package fault.
+//   - Go's own random choices are seeded before control returns to raft: life.seed in life.go. Three of raft's timers draw without
+//     calling us, and continue the last seed: the snapshot check, a renewed heartbeat timeout, and a heartbeat after a backoff.
+//   - One goroutine runs at a time. The process has one processor, collect.go collects garbage at fixed points, and
+//     runtimeseed.HoldMonitor prevents preemption.
+//   - The controller, which reads commands and writes events, depends on real time. So runtimeseed.Source.SetAside keeps its
+//     random choices apart from raft's.
+//
+// Code in this process must never:
+//
+//   - sleep or block under a mutex, in a bbolt transaction, a logger or an observer. A goroutine that waits for a mutex stops
+//     virtual time. Only the process of a user's app lifts that, with runtimeseed.IdleMutexes.
+//   - call a blocking method of raft on the controller's goroutine.
+//   - block in a system call until another goroutine acts, or start runtime/trace. Both need Go's monitor thread.
+//   - put a path or an error of the system into an event.
+//   - lock its thread or wait for signals, which breaks checkpoints.
+//
+// # If runs differ
+//
+// After a change to this package, simnet or fault, compare 50 runs. Do so without the race detector, which makes scheduling random.
+//
+//	raftscope run --verify 50 stress
+//
+// If they differ, look for:
+//
+//   - goroutines that draw from the same stream at the same time
+//   - a loop over a map with more than 8 elements, whose order depends on the process's hash key
+//   - a call from raft into raftscope that does not end with seed
+//   - two timers that get the same seed at the same instant, and so fire in the same nanosecond
+//
+// Type assertions, maps and go statements draw from the runtime's generators too. So even an optimization that removes one can
+// change a digest. runtimeseed.Source.Observe tells whether code draws. A number from the wrong stream rarely changes a digest.
+// To find one, log every random number of two runs with a patched runtime (go build -overlay).
 package cluster

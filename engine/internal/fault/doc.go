@@ -11,8 +11,17 @@
 // the order of virtual time.
 // On the wall clock, that order differs from run to run.
 //
-// It also draws the random durations of a run. Each link, disk, state machine and client has
-// its own random stream, so none of them changes what another one draws.
+// stream.go has the random streams, from which all durations of a run come too. Each link, disk, state machine and client has
+// its own. rule.go matches operations, and verbs.go says what each fault does to one.
 //
-// It has no clock. Inside the engine's bubble, package time itself is virtual.
+// # Add a fault
+//
+// These steps are for a fault that acts on single operations, like delay. One that acts on a whole node, like crash, is only a
+// command. internal/grammar/doc.go has the steps for a command, and the tests to run for both.
+//
+//  1. Add its constant: FaultVerb in internal/grammar/fault.go.
+//  2. Add a row like that of delay: verbs in internal/grammar/verbs.go. The trait hits says which operations it applies to.
+//  3. Do it to new operations: Op.apply in verbs.go. [Op.Do] does it to one that is in flight.
+//  4. Add the word that recordings use for it: ParseFault in sm/catalog/faults.go.
+//  5. Explain it in a sentence: scene.faultWords in internal/explain/narrate/instant_faults.go.
 package fault

@@ -8,4 +8,9 @@
 // Ordinary runs only set the labels, and read a few fields through [Inside]. The rest runs in a throwaway process: see engine.Looker.
 //
 // Fields of raft and of Go's runtime are found by their names. What a release lacks is left out.
+//
+// Some of our own functions are found in stacks by name too. Write such a name as pkg.(*Type).method, or with its full import
+// path. Then a test in internal/lint fails when the function moves.
+//
+// To show another field of raft in the cockpit, add its path to the lists in variables.go.
 package peek

@@ -1,5 +1,8 @@
-// Package plainraft has only tests. They reproduce findings with hashicorp/raft alone, without any code
-// of raftscope. Most run on the wall clock, over its TCP transport. A test passes if the bug is there.
+// Package plainraft has only tests. They check what raftscope claims against hashicorp/raft without the simulator.
+//
+// # Known bugs
+//
+// These tests only use raft. Most run on the wall clock, over its TCP transport. A test passes if the bug is there.
 //
 // The tests only lose and delay messages, delay disk writes, restart nodes, and start elections.
 // Raft intends none of the results:
@@ -12,11 +15,14 @@
 //   - remembered-leader: TimeoutNow makes a node forget its leader on purpose.
 //   - unknown-candidate, stuck-removal: the checks are deliberate, but the outage is a side effect.
 //
-// To run them elsewhere, copy this folder into a module that requires hashicorp/raft.
+// To run them elsewhere, copy this directory without the predictions into a module that requires hashicorp/raft. Replace
+// tier.Patience there with a timeout.
 //
 // Raft's timeouts are an hour long, so that only the test decides what happens next. The flag
 // -defaults uses raft's default timeouts instead. Then the tests need an idle machine.
 //
-// It also has only tests. They hold what package evidence predicts from the files of
-// random incidents against what hashicorp/raft then does with copies of these files.
+// # Predictions
+//
+// Package evidence predicts from the files of an incident what raft will do. predictions_*.go make random incidents, start raft
+// on copies of their files, and compare.
 package plainraft

@@ -17,4 +17,16 @@
 // whose samples draw random numbers too.
 //
 // For code that blocks under a mutex, [IdleMutexes] and [SetMutexClock] bring mutexes into virtual time.
+//
+// # Support another release of Go
+//
+//  1. In the runtime's proc.go, check that sysmon still takes sched.sysmonlock before it preempts anything.
+//  2. Raise the build constraints that "git grep go1.28" finds, and the supported releases: toolchain in engine/support.go.
+//  3. Run the commands below. The first checks the scheduler's offsets, the generators, the stacks and all scenarios. The second
+//     checks the checkpoints and the other systems.
+//
+// VERSION is a name like go1.27.3:
+//
+//	.ci/toolchain VERSION
+//	GOTOOLCHAIN=VERSION .ci/long full random macos windows arm64
 package runtimeseed

@@ -3,4 +3,24 @@
 //
 // The package has no sentences, so it must not import package human. Each file answers one question. Texts in the values come from
 // the recording, and are not yet safe to print.
+//
+// Simulations, real servers, logs and traces record different things. Ask [RecordsOf] what a run has, not where it came from.
+//
+// # Add a cause
+//
+// A cause takes one derivation and one sentence. Every view then has it.
+//
+//   - For a step-down, change StepDownAfter in stepdown.go and whyStepsDown in internal/explain/narrate/stepdown.go.
+//   - For a client's error, change ErrorOf in callerror.go and whyError in internal/explain/narrate/headline_errors.go.
+//   - For a blocked main goroutine, change BlockerOf in blocker.go, and add a type: Blocker in internal/explain/latency/blocker.go.
+//   - For a limit to the rate, change LimitOf in limit.go and Blame.Because in internal/explain/latency/blame_text.go.
+//   - For an incident, see internal/explain/health/doc.go.
+//
+// Name a cause only with evidence. Otherwise, say what was observed, and give a trigger "after" instead of "because". If the cause
+// makes writes wait, let the experiments test it:
+//
+//  1. Draw its fault: generator.command in internal/testing/experiments/clusters_test.go.
+//  2. Say which resource points to it: kindsBehind in internal/testing/experiments/blamed_test.go.
+//  3. Run ".ci/long experiments".
+//  4. To check its words in every view, add a case to TestBlame in internal/cli/blame_test.go.
 package facts

@@ -16,7 +16,7 @@ import (
 // newsLasts is how long something that is over can be the first finding.
 const newsLasts = sm.Time(3 * time.Second)
 
-// finding is a sentence with its place in the order of package survey.
+// finding is a sentence with its place in the order of a Survey.
 type finding struct {
 	ranksAs Kind
 	text    string  // may be empty

@@ -1,5 +1,19 @@
 // Package knownbugs says which known bugs of hashicorp/raft explain what went wrong in a run.
 //
-// A finding is a bug that somebody has understood. It has a scenario in testdata/scenarios/findings,
-// and leaves traces in the events. Diagnose looks for these traces. What they do not explain is new.
+// A known bug, called a [Finding] in the code, has a scenario and leaves traces in the events. [Diagnose] looks for these traces.
+// What they do not explain is new.
+//
+// # Add a known bug
+//
+//  1. Add its scenario to testdata/scenarios/findings. The comment of the root package has the steps.
+//  2. Describe it in a file like torn_vote.go, and list it: All in finding.go.
+//  3. Write its detector in its file. Look for the mechanism in the events, not for the fault that triggers it.
+//  4. Add a near miss and a variation to internal/explain/knownbugs/testdata/damage.txtar.
+//  5. Write its entry in gallery.go, and its line at fault in sites.go.
+//
+// Then read its screens, update the manual, and try it on the other releases of raft:
+//
+//	go test ./tui -run TestEveryBug/NAME -v
+//	go test ./internal/cli -run Docs -update
+//	go test ./releases -build all -update
 package knownbugs

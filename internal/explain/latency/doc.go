@@ -16,6 +16,6 @@
 // A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
 // wait for a node's main goroutine, disk or state machine to its root.
 //
-// It also cuts the life of a machine into the spans of a bar, and says how it ended. The screen,
-// pictures and pages only differ in how they draw that.
+// bars.go cuts the life of a machine into the spans of a bar, and bars_waits.go picks the waits that get a row in a tree. The
+// screen, pictures and pages only differ in how they draw these.
 package latency

@@ -1,6 +1,6 @@
 // Package logdiff says how the logs of the nodes differ at a moment.
 //
-//	var l compare.Logs
+//	var l logdiff.Logs
 //	l.Read(t.View(), func(node string) string { return node })
 //	fmt.Println(l.Headline().Text) // n3's entries 4–6 conflict with n1's.
 //

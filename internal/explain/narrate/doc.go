@@ -1,22 +1,18 @@
 // Package narrate has the words for machines and events that screens, pictures and transcripts share.
 //
-//   - LabelOf says what a machine does, in two or three words.
-//   - Doing says what a node is doing.
-//   - Line and Brief say what a single event means.
+// Each group of files answers one question:
 //
-// Each package below it answers one question with these words: instants says what happened, headlines
-// says where a machine stands, and forecast says what comes next. They take causes from package facts.
+//   - What happened at an instant, and why? [TellInstant] says so, with instant*.go.
+//   - Where does a machine stand? [HeadlineOf] gives the most important thing, such as what a write waits for. [Explain] adds why,
+//     and what must happen next. Both use headline*.go.
+//   - What comes next if nobody does anything? [Coming] says so, with forecast_*.go.
 //
-// If the events do not show why something happened, the texts only say what happened. Recordings may
-// be damaged or come from another version, so unknown kinds, states and attributes are no errors.
-//
-// It also says what will happen next if nobody does anything.
-//
-// It also says where a machine stands at a moment. Of returns the most important thing, such as
-// what a write is waiting for. Explain adds why, and what must happen next. Awaited returns the operations.
-//
-// It also says what happened at an instant, and why:
+// words*.go have the phrases that these share. For less room, [LabelOf] names a machine in two or three words, [Doing] says what a
+// node is doing, and [Line] and [Brief] tell a single event.
 //
 //	from, to := narrate.Bounds(t, i)
-//	fmt.Println(instants.Tell(t, from, to))
+//	fmt.Println(narrate.TellInstant(t, from, to))
+//
+// Causes come from package facts. If the events do not show why something happened, the texts only say what happened. Recordings may
+// be damaged or come from another version, so unknown kinds, states and attributes are no errors.
 package narrate

@@ -1,7 +1,7 @@
 // Package report writes a page about a write, or about anything else that happened in a run, to paste
 // into an issue. Its reader need not know raftscope.
 //
-//	m, _ := report.Pick(parts.Only(v))
+//	m, _ := report.Pick(window.OnlyPart(v))
 //	page := report.Page(v, m, report.Source{File: "run.rsc", Picture: "run-exec12.png"})
 //
 // The page is Markdown as GitHub shows it. The words come from package narrate. Texts from a recording

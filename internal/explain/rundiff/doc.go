@@ -4,7 +4,7 @@
 // what clients were told, the entries and the leaders.
 // It never aligns messages or disk operations: one retry, or another leader, shifts them all.
 //
-//	d, err := diff.Of(ctx, diff.Run{Name: "a.rsc", View: a}, diff.Run{Name: "b.rsc", View: b})
+//	d, err := rundiff.Of(ctx, rundiff.Run{Name: "a.rsc", View: a}, rundiff.Run{Name: "b.rsc", View: b})
 //	if err == nil && !d.Same() {
 //		fmt.Print(d.Text(80, "To list all differences, add --json."))
 //	}

@@ -2,7 +2,7 @@
 //
 // A seed stands for a fixed amount of virtual time, which Run spends on many short trials. Each
 // trial has its own cluster in its own process. It injects a few faults, heals them, and waits until
-// the nodes agree again. Package finding then says what broke, and why.
+// the nodes agree again. Package knownbugs then says what broke, and why.
 //
 // A trial only uses commands of the scenario language, and writes them as a person would. So its
 // commands are a scenario that is easy to shrink.
@@ -16,7 +16,6 @@
 //
 // To add a fault, add an action to a family. Each family has a file, and Families lists them.
 //
-// It also describes how far a search for bugs has come, as plain data.
-//
-// Package internal/explore runs the search. The screen and the lines for a log show these types.
+// run.go spends a seed, trial.go runs one cluster, and settle.go heals it. progress.go has the plain data in which package explore
+// reports a whole search to the screen or a log.
 package random

@@ -3,7 +3,7 @@
 //	page, err := html.New(ctx, timeline.View(), html.Source{Name: "run.rsc"})
 //	err = page.Write(w)
 //
-// It only decides what is on the page, and where. The words and pictures come from the packages summary, narrate, report, latency and draw,
+// It only decides what is on the page, and where. The words and pictures come from the packages health, narrate, report, latency and draw,
 // so the page says the same as the cockpit.
 //
 // The page is complete without its script, which adds search and keys. It loads nothing, and its Content-Security-Policy allows

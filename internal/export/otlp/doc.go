@@ -9,10 +9,9 @@
 //	moves                       span events
 //	commands, notes, violations spans in one more trace, whose root is called run
 //
-// A [Writer] encodes batches of spans, and passes each one to a function. That can append them to a file, or send them with package
-// collector. docs/how-to/export.md lists the attributes.
+// A [Writer] encodes batches of spans, and passes each one to a function. That can append them to a file, or send them with a
+// [Client]. docs/how-to/export.md lists the attributes.
 //
-// It also sends spans to an OpenTelemetry collector, as OTLP/HTTP with protobuf and gzip.
-//
-// It only connects to the address that it is given. It follows no redirects, and uses no proxy.
+// json.go and protobuf.go have the two encodings. collector_*.go have the client, which speaks OTLP/HTTP with protobuf and gzip.
+// It only connects to the address that it is given, follows no redirects, and uses no proxy.
 package otlp

@@ -2,9 +2,11 @@
 //
 // It defines the columns and computes the rows. An [Encoder] writes one table in one format. docs/how-to/export.md describes the tables.
 //
-// It also writes a table as CSV, following RFC 4180.
+// events.go, machines.go and runs.go have the columns, and csv.go has the encoder for CSV.
 //
-// The first line has the names of the columns. NULL is an empty field. Times follow RFC 3339.
+// # CSV
+//
+// A file follows RFC 4180. The first line has the names of the columns. NULL is an empty field. Times follow RFC 3339.
 //
 // A spreadsheet runs a field that begins with =, +, - or @ as a formula, even in quotes. So such a text gets an apostrophe in front.
 // In many countries a spreadsheet splits lines at semicolons, so the same happens after each semicolon.

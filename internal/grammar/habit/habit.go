@@ -4,6 +4,13 @@
 //
 // A table of synonyms gives the verb, and a rule for each family of verbs puts the other words in their places. Words
 // are never corrected. One that no rule knows stays in the result, where package grammar refuses it.
+//
+// # Add a synonym
+//
+// Add it to the table: synonyms in synonyms.go. Then add a line that uses it to tui/internal/prompt/testdata/habits.txt, and let
+// the test write its meaning there:
+//
+//	go test ./tui -run Habits -update
 package habit
 
 import (

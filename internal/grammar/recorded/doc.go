@@ -8,6 +8,6 @@
 // These are no methods of replay.Timeline, because its names are promised to other programs and the types of
 // package grammar are not. Any goroutine may call the functions.
 //
-// It also says how many bytes a machine of a simulated run carries, and how long they take. It only does so where they
-// matter: they have a modeled size, or a rate makes them take time.
+// recorded.go has the commands. settings.go and bandwidth.go follow the options and rates that commands change. payload.go says
+// how many bytes a machine carries and how long they take, if they have a modeled size or a rate makes them take time.
 package recorded

@@ -12,4 +12,9 @@
 //  6. It looks for findings (find.go), a chapter at a time (chapters.go).
 //
 // It knows the wording of raft 1.0.0 to 1.7.3.
+//
+// # Add a form of log
+//
+// A wording of raft is a row in wording.go. What wraps a message belongs to the readers of package envelope. Add the new form to
+// those that forms_test.go tries.
 package serverlog

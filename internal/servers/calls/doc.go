@@ -2,7 +2,7 @@
 // and its logger, and when each returned.
 //
 // Package engine/record writes it inside a production server, where every microsecond counts. So it has only what happened, and no
-// state machines and no links. Packages internal/servers/join and internal/servers/join work these out when the recording is opened.
+// state machines and no links. Package join works these out when the recording is opened.
 //
 // A file is [Magic], followed by frames of package wire. Each frame holds one [Batch]. A batch needs no other one: it names its
 // server, and restates what the server knew. So a file can lose any of its frames, and files can be appended to each other.

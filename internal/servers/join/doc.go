@@ -33,8 +33,8 @@
 // Steps reads the files again, a second ahead of the step that it returns (merge.go). It links a Receive only if a single Send can be
 // its cause (match.go). If the clocks put a step before its cause, the step waits for it.
 //
-// It also turns the recordings of real servers into the events of a run.
+// # Events
 //
-// A server only records raft's calls. This package repeats them for a probe, as if raft ran here. So a real cluster has the same
-// machines and links as a simulated one, from the same code.
+// A server only records raft's calls. [Retrace] repeats the steps for a probe, as if raft ran here (retrace*.go). So a real cluster
+// has the same machines and links as a simulated one, from the same code.
 package join

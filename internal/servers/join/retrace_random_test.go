@@ -28,7 +28,7 @@ var (
 )
 
 // TestRandomRuns does everything to real raft, and compares the joined run with what the clients saw. Unless raft hits one of its
-// known bugs, a violation is a mistake of the recorder, the join or this package.
+// known bugs, a violation is a mistake of the recorder, the join or Retrace.
 func TestRandomRuns(t *testing.T) {
 	for seed := range *runs {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -1,6 +1,5 @@
 //go:build race
 
-// Package race tells tests whether the race detector is on.
 package race
 
 // Enabled says whether the race detector is on. It makes Go's scheduler pick goroutines

@@ -3,10 +3,9 @@
 //
 // A dialog changes nothing itself. It returns an Action, which the cockpit carries out.
 //
-// It also lists the lessons of a course, with the learner's progress.
-//
-// It also says which faults are possible at a moment, and what each would do. It fills
-// the menu that opens with x. It draws nothing.
-//
-// A letter always means the same action, in every menu.
+//   - dialog.go has the interface, and band.go the frame that dialogs share.
+//   - prompt*.go draw the prompt, and help*.go the help.
+//   - menu*.go draw a menu. faults_*.go fill the one of the key x with the faults that are possible at a moment, and say what each
+//     would do. A letter means the same action in every menu.
+//   - branches.go, breaks.go, notes.go and course.go list the branches, the breakpoints, the notes and the lessons.
 package dialog

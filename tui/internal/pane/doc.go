@@ -5,25 +5,45 @@
 // it is scrolled. A key or a click gives an [Action], which the cockpit carries out. A pane only
 // looks at what is visible, so it is fast in long runs too.
 //
-// It also reads and draws log entries. It only looks at those that are on the screen, so
-// it is as fast in a log of 100,000 entries as in a short one.
+// A long run replaces the timeline of the scene. So a pane that keeps machines or views must be a [Mover]. If it needs more than
+// is loaded, it is a [Scanner].
 //
-// It also searches the events of a run for matches of a filter. It works in short
-// slices, so that the screen never has to wait, even in a long run. The caller decides when
-// to continue. An [MatchIndex] finds the next match, and collects all of them.
+// # Files
 //
-//	x := find.NewIndex(t, filter)
-//	i, state := x.Next(from, 1, find.Within(10*time.Millisecond, clock.Now)) // again after SearchMore
+//   - pane.go, scene.go and action.go are the contract between the cockpit and a pane.
+//   - entries_*.go read and draw the log entries that are on the screen.
+//   - find_*.go search the events for a filter in short slices, so that the screen never waits: [MatchIndex].
+//   - peek*.go collect what the screen says about the source. [Peek] is slow, so the cockpit calls it in the background. Its
+//     [Answer] never changes, and drawing it needs no I/O.
+//   - timeline.go draws the whole run in the second row of the screen.
+//   - program.go starts Bubble Tea in the same way for every screen.
 //
-// It also asks a source.Target everything that the screen says about the source at one moment.
+// # Add a view
 //
-// [Peek] is slow, so the cockpit calls it in the background. An [Answer] never changes, and holds all of its
-// texts and files: drawing it needs no I/O. Package code draws it.
+//  1. Write a package below this one. Its type embeds [Base] and implements [View].
+//  2. Number it in tui/view.go, and create it: newPanes in tui/display.go.
+//  3. Name it: Views in tui/internal/prompt/command_views.go.
+//  4. Add its number as a key, in tui/keymap.go.
 //
-// It also starts Bubble Tea in the same way for every screen.
+// # Design of the screen
 //
-// It also draws the whole run in one line, the second row of the screen. It says who
-// led when, what failed, and where the moment on the screen is.
+//   - There is one subject, which the headline, the tree and the explanation are all about. It is the newest write, or what the
+//     last command causes. It stays until the user opens something else.
+//   - There is one cursor, and every key acts on its row. A step in time never moves it to another thing.
+//   - Pictures are above, words below, and keys in the last row. Hairlines separate the regions, and nothing has a box.
+//   - The sign ● marks the same moment in the timeline, in the tree and in the words.
+//   - What does not matter now is hidden, like idle nodes and heartbeats without an effect.
+//   - Nothing is shown without evidence. An entry in a server's files only looks committed if the files prove it.
 //
-//	0 s ····n3 ━━━━━◆━━━━✗····n1 ━━● 3.32 s
+// Package theme has the conventions for colors and signs. These are the ones for text:
+//
+//   - A headline states a result: "set x 1 is waiting for n2's disk", not "exec#32 executing".
+//   - Call a write by its command. Names like append#94 are for typing, so they go into the explanation.
+//   - Say what is happening now with -ing: "writing 4 to disk".
+//   - Wrap headlines, the present, pages, errors, questions and commands. You may cut contents and labels with "…", if the
+//     explanation has the full text.
+//   - Put columns next to each other, each with one unit. Durations have three digits: 8.26, 12.4, 510.
+//   - Text from a recording can contain anything. Pass it through grid.Clean.
+//
+// docs/dev/testing.md says how to check a screen.
 package pane

@@ -87,7 +87,7 @@ func (x *MatchIndex) Next(i, dir int, until Deadline) (pos int, state SearchStat
 	return x.first + pos, state
 }
 
-// after is NextMatch for position i and later ones. Like before, it counts from x.first.
+// after is Next for position i and later ones. Like before, it counts from x.first.
 func (x *MatchIndex) after(i int, until Deadline) (int, SearchState) {
 	for p := i / pieceEvents; p < len(x.pieces); p++ {
 		whole := x.look(p, until)
@@ -103,7 +103,7 @@ func (x *MatchIndex) after(i int, until Deadline) (int, SearchState) {
 	return 0, SearchNone
 }
 
-// before is NextMatch for positions before i.
+// before is Next for positions before i.
 func (x *MatchIndex) before(i int, until Deadline) (int, SearchState) {
 	for p := (i - 1) / pieceEvents; p >= 0 && i > 0; p-- {
 		if !x.look(p, until) {

@@ -1,17 +1,11 @@
-// Package prompt edits the line at a prompt and keeps the history of earlier lines, in a file.
-// It does not draw, and does not know what a line means.
+// Package prompt edits, parses and completes the line at the cockpit's prompt. It draws nothing.
 //
-// It also reads what you type at the cockpit's prompt: it splits and joins lines, and reads the arguments of the
-// cockpit's own commands.
+//   - line.go edits the line, and layout.go breaks it into rows.
+//   - history.go and file.go keep earlier lines.
+//   - command_*.go split a line into commands, and read the arguments of the cockpit's own commands.
+//   - complete*.go ask the grammar what it accepts at the cursor. They add names from the run, and put the best words first.
 //
-// It does not know which commands there are. Their table is in package tui, and the parser gets it as a parameter:
+// The table of the cockpit's commands is in package tui, and the parser gets it as a parameter:
 //
-//	all, err := command.ParserOf(timeline, verbs...).Line(1, "filter kind:append ; run until idle")
-//
-// It also completes what you type at the prompt.
-//
-// The parser of the grammar reads the line up to the cursor, and says what it accepts there. This
-// package adds the names from the run, such as machines and keys, and puts the best words first.
-//
-//	r := complete.Complete("run until le", 12, complete.Scope{Parser: command.ParserOf(t), View: t.View()})
+//	all, err := prompt.ParserOf(timeline, verbs...).Line(1, "filter kind:append ; run until idle")
 package prompt

@@ -57,7 +57,7 @@ func isTransfer(p page) bool {
 }
 
 // planWords says what a step of a plan does and why. It is empty if the step belongs to the
-// one before. n is the number of entries to remove. See package plan.
+// one before. n is the number of entries to remove. See engine/internal/cluster/plan.go.
 func planWords(c grammar.Command, n int) string {
 	switch c := c.(type) {
 	case grammar.Cut:

@@ -1,4 +1,4 @@
-// Package inspector is the inspector: the fields of the selected machine or node, then its states.
+// Package inspector shows the fields of the selected machine or node, then its states.
 // With the focus, it also says what they mean.
 package inspector
 
