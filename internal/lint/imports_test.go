@@ -1,18 +1,12 @@
 package lint
 
 import (
-	"go/parser"
-	"go/token"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 )
 
-// rule says which folders may import what, beyond the order of the rooms.
+// rule says which folders may import what, beyond the order of the layers.
 type rule struct {
 	imports string   // a path, or the beginning of one that ends at a slash
 	allowed []string // folders whose files may import it; their subfolders too
@@ -20,7 +14,7 @@ type rule struct {
 }
 
 var rules = []rule{
-	{"github.com/hashicorp/", []string{"engine", "sim", "internal/kv", "internal/app", "internal/app/nodedir", "internal/servers/join", "internal/scenario", "internal/testing"}, "screens and readers of recordings work from events alone"},
+	{"github.com/hashicorp/", []string{"engine", "sim", "internal/kv", "internal/app", "internal/servers/join", "internal/scenario", "internal/testing"}, "screens and readers of recordings work from events alone"},
 	{"go.etcd.io/bbolt", []string{"engine", "internal/app/nodedir", "internal/testing"}, "screens and readers of recordings do not open raft's files"},
 	{"charm.land/", []string{"tui", "internal/testing/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
 	{"github.com/spf13/cobra", []string{"internal/cli"}, "the command line belongs to cli"},
@@ -29,7 +23,7 @@ var rules = []rule{
 	{"github.com/parquet-go/", []string{"internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
 	{"raftscope/internal/export/parquet", []string{"internal/cli", "internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
 	{"golang.org/x/image", []string{"internal/draw"}, "pictures belong to draw"},
-	{"raftscope/internal/base/memory", []string{"internal/cli", "internal/hunt", "internal/script", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
+	{"raftscope/internal/base/memory", []string{"internal/cli", "internal/explore", "internal/scenario", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
 }
 
 func under(path, prefix string) bool {
@@ -53,32 +47,11 @@ func TestImports(t *testing.T) {
 func importsByFile(t *testing.T) map[string][]string {
 	t.Helper()
 	all := map[string][]string{}
-	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
-		if err != nil || path == "." {
-			return err
-		}
-		if d.IsDir() {
-			if _, err := os.Stat(filepath.Join(path, "go.mod")); err == nil || strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata" {
-				return fs.SkipDir
-			}
-		}
-		if !strings.HasSuffix(path, ".go") {
-			return nil
-		}
-		f, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ImportsOnly)
-		if err != nil {
-			return err
-		}
-		imports := []string{}
+	for file, f := range goFiles(t) {
+		all[file] = nil
 		for _, spec := range f.Imports {
-			imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
-			imports = append(imports, imported)
+			all[file] = append(all[file], literal(spec.Path))
 		}
-		all[filepath.ToSlash(path)] = imports
-		return nil
-	})
-	if err != nil || len(all) < 50 {
-		t.Fatalf("read %d files: %v", len(all), err)
 	}
 	return all
 }
@@ -90,8 +63,7 @@ func TestFactsHaveNoSentences(t *testing.T) {
 			continue
 		}
 		for _, imported := range imports {
-			isAbove := under(imported, "raftscope/internal/explain") && imported != "raftscope/internal/explain/leaders"
-			if isAbove || imported == "raftscope/internal/base/human" {
+			if under(imported, "raftscope/internal/explain") || imported == "raftscope/internal/base/human" {
 				t.Errorf("%s imports %s. Return a value, and word it in the package that shows it", file, imported)
 			}
 		}

@@ -2,8 +2,6 @@ package lint
 
 import (
 	"go/types"
-	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,19 +12,17 @@ import (
 	"raftscope/internal/testing/golden"
 )
 
+// offered are the packages that docs/reference/compatibility.md offers to other programs, and those whose types they expose.
+var offered = []string{
+	"engine/probe", "engine/record", "engine/store", "recorder", "replay", "replay/cond", "replay/cond/words",
+	"replay/evidence", "replay/frames", "replay/load", "replay/rules", "sim", "sim/cli", "sm", "sm/catalog",
+}
+
 // Each exported name of an offered package is a promise. The golden file makes a new one show in the diff.
 func TestOfferedNames(t *testing.T) {
-	page, err := os.ReadFile("docs/reference/compatibility.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	// The offered packages expose types of these.
-	folders := []string{"replay/cond/words", "replay/evidence", "replay/frames"}
-	for _, link := range regexp.MustCompile(`\]\(\.\./([a-z/]+)\)`).FindAllSubmatch(page, -1) {
-		folders = append(folders, string(link[1]))
-	}
-	for i := range folders {
-		folders[i] = "./" + folders[i]
+	var folders []string
+	for _, pkg := range offered {
+		folders = append(folders, "./"+pkg)
 	}
 	all, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedTypes}, folders...)
 	if err != nil || packages.PrintErrors(all) > 0 {
