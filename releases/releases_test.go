@@ -74,7 +74,7 @@ func TestTable(t *testing.T) {
 	}
 	cells := parseTable(block[2])
 	releases := all(t)
-	head, line := "| finding |", "|---|"
+	head, line := "| known bug |", "|---|"
 	for _, r := range releases {
 		head, line = head+" "+r.version+" |", line+"---|"
 		if r.wanted() {

@@ -58,7 +58,7 @@ func election(t *testing.T, transcript string) string {
 }
 
 func TestVersionHasTheRowsOfTheManual(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/reference/compatibility.md")
+	manual, err := os.ReadFile("../../docs/reference/limits.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,12 +21,12 @@ func TestDocHasTheRules(t *testing.T) {
 		t.Fatal(err)
 	}
 	var b strings.Builder
-	b.WriteString("| rule | what must hold |\n|---|---|\n")
+	b.WriteString("| invariant | what must hold |\n|---|---|\n")
 	for _, r := range rules.All() {
 		first, _, _ := strings.Cut(r.Doc, ". ") // check --rules prints the rest
 		fmt.Fprintf(&b, "| `%s` | %s. |\n", r.Name, strings.TrimSuffix(first, "."))
 	}
-	b.WriteString("\nWith [your own state machine](own-fsm.md), these apply too. A run reports only its first bug.\n\n| rule | what must hold |\n|---|---|\n")
+	b.WriteString("\nWith [your own state machine](../how-to/own-fsm.md), these apply too. A run reports only its first bug.\n\n| invariant | what must hold |\n|---|---|\n")
 	for _, r := range rules.OfApps() {
 		fmt.Fprintf(&b, "| `%s` | %s |\n", r.Name, r.Doc)
 	}
