@@ -85,7 +85,7 @@ func debuggee(wall bool) int {
 	prepareSignals(dir, wall)
 	// Raft logs file names. They must be the same in every run, so they are relative.
 	if err := os.Chdir(dir); err != nil {
-		fmt.Fprintln(os.Stderr, "raftscope: enter the folder for the nodes' files:", err)
+		fmt.Fprintln(os.Stderr, "raftscope: enter the directory for the nodes' files:", err)
 		datadir.Remove(dir)
 		return 2
 	}

@@ -11,14 +11,14 @@ import (
 func TestFullDiskIsLocated(t *testing.T) {
 	defer func(own *regexp.Regexp) { noSpace = own }(noSpace)
 	noSpace = noSpaceOn("linux", syscall.Errno.Error)
-	const advice = " (the nodes' files are in /dev/shm; set RAFTSCOPE_DATA to use another folder)"
+	const advice = " (the nodes' files are in /dev/shm; set RAFTSCOPE_DATA to use another directory)"
 	for _, c := range []struct {
 		class, text   string
 		advised, host bool
 	}{
 		{classHost, "open n1/raft.db: write n1/raft.db: no space left on device", true, true},
 		{classBroken, "bootstrap n1: failed to save current term: write n1/raft.db: no space left on device", true, true},
-		{classBroken, "make the folder of n3: mkdir n3: no space left on device", true, true},
+		{classBroken, "make the directory of n3: mkdir n3: no space left on device", true, true},
 		{"refused", "forge n1: write n1.new/raft.db: no space left on device", true, false},
 		{classHost, "write n1/raft.db: no space left on device (set RAFTSCOPE_DATA)", false, true},
 		{classBroken, "start raft on n1: failed to save current term: no space left on device", false, false}, // injected

@@ -25,7 +25,7 @@ type setup struct {
 func (opt SessionOptions) setup() (setup, error) {
 	base, err := filepath.Abs(opt.Base)
 	if err != nil {
-		return setup{}, fmt.Errorf("find the folder %s: %w", opt.Base, err)
+		return setup{}, fmt.Errorf("find the directory %s: %w", opt.Base, err)
 	}
 	return setup{base, opt.Pause}, nil
 }

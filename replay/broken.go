@@ -134,7 +134,7 @@ func (v View) sawBroken(rule string) string {
 		}
 	}
 	if rule == "" {
-		return "no rule is broken"
+		return "no invariant is broken"
 	}
 	return rule + " is not broken"
 }

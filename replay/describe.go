@@ -26,7 +26,7 @@ func (t *Timeline) appendDescription(b []byte, i int, real bool) []byte {
 	}
 	m := t.named(e.Machine)
 	if m == nil {
-		b = appendAll(b, e.Type.String(), " of machine ")
+		b = appendAll(b, e.Type.String(), " of operation ")
 		return strconv.AppendUint(b, uint64(e.Machine), 10)
 	}
 	if e.Node != "" {
@@ -59,7 +59,7 @@ func (t *Timeline) appendWhat(b []byte, m *Machine, e *sm.Event, real bool) []by
 		if c := t.named(e.Other); c != nil {
 			b = c.appendName(b)
 		} else {
-			b = strconv.AppendUint(append(b, "machine "...), uint64(e.Other), 10)
+			b = strconv.AppendUint(append(b, "operation "...), uint64(e.Other), 10)
 		}
 		return appendAll(b, " (", e.Key, ")")
 	case sm.Attributed:

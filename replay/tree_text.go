@@ -36,7 +36,7 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 		p.blocker = slices.MaxFunc(tr.waits, func(a, b TreeWait) int { return cmp.Compare(a.Took, b.Took) }).Cause
 	}
 	p.table = human.Table{Right: []bool{4: true, 5: true, 6: true}, Sparse: true}
-	p.table.Add("machine", "about", "node", "state", "start", "took", "real", "")
+	p.table.Add("operation", "about", "node", "state", "start", "took", "real", "")
 	p.branch(tr.root, "", "")
 	if tr.leftOut != nil {
 		p.table.AddLine("Not shown: " + human.JoinAnd(tr.leftOut) + ". --all shows them.")

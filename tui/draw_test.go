@@ -39,7 +39,7 @@ func TestDraw(t *testing.T) {
 		{"event 655", "draw b.svg logs", "is in b.svg", func(v replay.View) *scene.Scene { return draw.Logs([]replay.View{v}, opt) }},
 		{"end", "draw c.svg messages", "is in c.svg", func(v replay.View) *scene.Scene { return messagesOf(t, v, 0, 0, opt) }},
 		{"end", "draw b.svg logs", "b.svg already exists. To overwrite it, type: draw b.svg logs force", nil},
-		{"end", "draw no/a.png", "write no/a.png: the folder does not exist", nil},
+		{"end", "draw no/a.png", "write no/a.png: the directory does not exist", nil},
 	} {
 		c.command("goto " + step.at)
 		c.command(step.line)

@@ -30,7 +30,7 @@ func (d *display) showDerived() {
 	p.views[viewTime] = &pane.Missing{Why: "Server logs do not show writes, or how long they took. Press 1 to see what they show."}
 	p.views[viewSource] = &pane.Missing{Why: "Server logs do not show raft's stacks or variables. Press 1 to see what they show."}
 	if d.files.view == nil {
-		p.views[viewLogs] = &pane.Missing{Why: "Server logs do not name the entries. To see them, open the servers' data folders together with their logs."}
+		p.views[viewLogs] = &pane.Missing{Why: "Server logs do not name the entries. To see them, open the servers' data directories together with their logs."}
 	}
 	d.scene.Touch()
 }

@@ -116,7 +116,7 @@ func TestStats(t *testing.T) {
 	format := "views       %d, %dus p50, %dus p99, %dus at most, %d allocations\n" +
 		"keys        %d, %fms at most from key to view\n" +
 		"queue       at most %d events in a frame, at most %d waiting commands\n" +
-		"run         %d events, %d machines\n" +
+		"run         %d events, %d operations\n" +
 		"goroutines  %d here, %d in the cluster\n" +
 		"memory      %f MiB of heap here, %f MiB in the cluster\n"
 	if _, err := fmt.Sscanf(out, format, &views, &p50, &p99, &most, &allocs, &keys, &longest, &peak, &waiting, &events,

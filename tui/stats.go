@@ -88,7 +88,7 @@ func (s *stats) write(w io.Writer, m *Model) {
 		s.count, p50.Microseconds(), p99.Microseconds(), s.worst.Microseconds(), allocs)
 	fmt.Fprintf(w, "keys        %d, %.1fms at most from key to view\n", s.keys, float64(s.answer)/1e6)
 	fmt.Fprintf(w, "queue       at most %d events in a frame, at most %d waiting commands\n", s.peak, s.waiting)
-	fmt.Fprintf(w, "run         %d events, %d machines\n", t.Events(), len(t.View().Machines()))
+	fmt.Fprintf(w, "run         %d events, %d operations\n", t.Events(), len(t.View().Machines()))
 	fmt.Fprintf(w, "goroutines  %d here, %d in the cluster\n", runtime.NumGoroutine(), m.Report.Goroutines)
 	fmt.Fprintf(w, "memory      %.1f MiB of heap here, %.1f MiB in the cluster\n",
 		float64(mem.HeapAlloc)/(1<<20), float64(m.Report.Heap)/(1<<20))

@@ -36,7 +36,7 @@ func run(args []string) error {
 
 	var o options
 	flags := flag.NewFlagSet("kv serve", flag.ExitOnError)
-	flags.StringVar(&o.dir, "dir", ".", "the `folder` with cluster.json and the certificates")
+	flags.StringVar(&o.dir, "dir", ".", "the `directory` with cluster.json and the certificates")
 	flags.StringVar(&o.id, "id", "n1", "this server's `ID` in cluster.json")
 	flags.BoolVar(&o.details, "details", false, "also record keys, and how long writes wait in raft's queue")
 	launched := flags.Bool("launched", false, "stop when standard input ends")

@@ -93,7 +93,7 @@ func TestNoRoomForABranch(t *testing.T) {
 		}
 		tell(t, c, "advance 1ms")
 		t.Setenv(datadir.Env, dir)
-		if _, _, err := src.Pool.Branch(ctx, src.Timeline.At(5), 3); err == nil || !strings.Contains(err.Error(), "cannot go back: make a folder") {
+		if _, _, err := src.Pool.Branch(ctx, src.Timeline.At(5), 3); err == nil || !strings.Contains(err.Error(), "cannot go back: make a directory") {
 			t.Errorf("without room for its nodes: %v", err)
 		}
 		tell(t, src.Process, "advance 1ms")

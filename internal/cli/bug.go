@@ -33,9 +33,10 @@ func newBug(s streams) *cobra.Command {
 			"is live, so you can also go back and act differently.\n\n" +
 			"Without a NAME, the command lists the bugs. Other WORDS search their titles, symptoms,\n" +
 			"log lines and issue numbers. Without a terminal, the command prints the text.\n\n" +
-			"--check is for a changed raft. It runs a bug's scenario with up to 100 seeds, until\n" +
-			"one shows the bug. The exit status is 1 if a bug is not seen, or if a rule breaks\n" +
-			"that no known bug explains. docs/how-to/explore.md says how to change raft.",
+			"--check is for a changed raft. It runs a bug's scenario with up to 100 seeds,\n" +
+			"until one shows the bug. The exit status is 1 if a bug is not seen, or if an\n" +
+			"invariant breaks that no known bug explains. docs/how-to/explore.md says how to\n" +
+			"change raft.",
 		Example: "  raftscope bug\n" +
 			"  raftscope bug torn-vote\n" +
 			"  raftscope bug \"Installed remote snapshot\"\n" +

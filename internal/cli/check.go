@@ -54,14 +54,14 @@ func newCheck(s streams) *cobra.Command {
 	var asJSON, list bool
 	c := &cobra.Command{
 		Use:   "check [flags] FILE...",
-		Short: "Check recordings for violations of raft's rules",
-		Long: "Check recordings for violations of raft's rules, like two leaders in one term,\n" +
-			"a lost write, or a follower that never catches up. --rules lists them all.\n\n" +
+		Short: "Check recordings against raft's invariants",
+		Long: "Check recordings for violations of raft's invariants, like two leaders in one\n" +
+			"term, a lost write, or a follower that never catches up. --rules lists them all.\n\n" +
 			"If a recording is damaged or incomplete, the intact part is checked, and the\n" +
-			"last line says what is missing. The exit status is 1 if a rule is broken.\n\n" +
+			"last line says what is missing. The exit status is 1 if an invariant is broken.\n\n" +
 			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
-			"or their folder, are joined and checked as one run. With --from and --to, only\n" +
-			"the violations in that part count.",
+			"or their directory, are joined and checked as one run. With --from and --to,\n" +
+			"only the violations in that part count.",
 		Example: "  raftscope check run.rsc\n" +
 			"  raftscope check n1.rsc n2.rsc n3.rsc\n" +
 			"  raftscope check --rules",
@@ -85,7 +85,7 @@ func newCheck(s streams) *cobra.Command {
 	}
 	cut.add(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print a JSON object for each run")
-	c.Flags().BoolVar(&list, "rules", false, "list the rules, with their sources")
+	c.Flags().BoolVar(&list, "rules", false, "list the invariants, with their sources")
 	return c
 }
 
@@ -156,7 +156,7 @@ func (c *checkJSON) write(w io.Writer) error {
 	var b strings.Builder
 	name := human.Clean(c.File)
 	if c.Derived {
-		_, err := fmt.Fprintf(w, "%s: not decided: all %d rules need every event of a run, and this one is derived from server logs%s\n",
+		_, err := fmt.Fprintf(w, "%s: not decided: all %d invariants need every event of a run, and this one is derived from server logs%s\n",
 			name, len(c.Undecided), c.limits())
 		return err
 	}
@@ -185,10 +185,10 @@ func (c *checkJSON) write(w io.Writer) error {
 		say(text)
 	}
 	c.writeUndecided(&b, name)
-	verdict := "no rule is broken"
+	verdict := "no invariant is broken"
 	switch {
 	case c.Checked != nil:
-		verdict = "no checked rule is broken"
+		verdict = "no checked invariant is broken"
 	case len(c.Diverged) > 0:
 		verdict += ", but some data is wrong"
 	case len(c.Stuck) > 0:
@@ -202,7 +202,7 @@ func (c *checkJSON) write(w io.Writer) error {
 			verdict += fmt.Sprintf(", %d of them not shown", more)
 		}
 	}
-	fmt.Fprintf(&b, "%s: %s; %s, %s%s\n", name, verdict, human.Plural(c.Events, "event"), human.Plural(c.rules, "rule"), c.limits())
+	fmt.Fprintf(&b, "%s: %s; %s, %s%s\n", name, verdict, human.Plural(c.Events, "event"), human.Plural(c.rules, "invariant"), c.limits())
 	return emit(w, b.String())
 }
 

@@ -33,7 +33,7 @@ func TestCheckNamesTheRule(t *testing.T) {
 				!strings.Contains(lines[0], rule+": ") || !strings.Contains(lines[0], "(event") || !strings.Contains(lines[1], ": 1 violation; ") {
 				t.Errorf("status %d, stderr %q, stdout:\n%s", status, errs, out)
 			}
-			if status, out, errs = command(t, "check", near); status != statusOK || errs != "" || !strings.Contains(out, "no rule is broken") {
+			if status, out, errs = command(t, "check", near); status != statusOK || errs != "" || !strings.Contains(out, "no invariant is broken") {
 				t.Errorf("nearly broken: status %d, stderr %q, stdout:\n%s", status, errs, out)
 			}
 			status, out, _ = command(t, "check", "--json", near, broken)
@@ -126,7 +126,7 @@ func TestCheckLostEvents(t *testing.T) {
 			t.Fatal(err)
 		}
 		status, out, errs := command(t, "check", damaged)
-		if status != statusOK || !strings.Contains(out, "no rule is broken") || !strings.Contains(out, "rules; damaged") || errs == "" {
+		if status != statusOK || !strings.Contains(out, "no invariant is broken") || !strings.Contains(out, "invariants; damaged") || errs == "" {
 			t.Errorf("damaged at byte %d: status %d, stderr %q\n%s", at, status, errs, out)
 		}
 	}
@@ -144,8 +144,8 @@ func TestCheckCutRecording(t *testing.T) {
 		verdict, errs string
 		lost          bool
 	}{
-		{len(data), " rules\n", "", false},
-		{between, " rules; not closed, so the end may be missing\n", "", false},
+		{len(data), " invariants\n", "", false},
+		{between, " invariants; not closed, so the end may be missing\n", "", false},
 		{between + 100, " events lost; not closed, so the end may be missing\n", "frame is incomplete", true},
 	} {
 		path := filepath.Join(t.TempDir(), "cut.rsc")

@@ -166,7 +166,7 @@ const (
 func readProgress() (lesson.Progress, error) {
 	path := userfile.State(progressFile)
 	if path == "" {
-		return nil, errors.New("your progress is not saved, because you have no home folder. Set XDG_STATE_HOME to another folder")
+		return nil, errors.New("your progress is not saved, because you have no home directory. Set XDG_STATE_HOME to another directory")
 	}
 	lines, err := userfile.Read(path, progressBytesMax)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

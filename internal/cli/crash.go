@@ -35,7 +35,7 @@ func newCrashFiles() (c crashFiles, details *os.File, err error) {
 			return c, details, nil
 		}
 	}
-	return c, nil, errors.New("there is no folder for the files of a crash")
+	return c, nil, errors.New("there is no directory for the files of a crash")
 }
 
 // report returns the line that says what has happened, and where the run is.

@@ -53,7 +53,7 @@ func TestDrawErrors(t *testing.T) {
 		{"empty.rsc", "empty.rsc has no events: there is nothing to draw"},
 		{"run.rsc -o x.jpg", `--output: got "x.jpg", expected a file that ends in .svg or .png`},
 		{"run.rsc -o old.svg", "--output: old.svg already exists. To overwrite it, add --force"},
-		{"run.rsc -o no/x.svg", "write no/x.svg: the folder does not exist"},
+		{"run.rsc -o no/x.svg", "write no/x.svg: the directory does not exist"},
 		{"run.rsc -o x.svg --scale 3", "--scale needs --output FILE.png"},
 		{"run.rsc --force", "--force needs --output FILE"},
 		{"run.rsc --view log", `--view: unknown view "log". Did you mean "logs"?`},

@@ -55,7 +55,7 @@ func newExplore(s streams) *cobra.Command {
 			"  raftscope explore --merge shard-* --out all",
 		Args: func(c *cobra.Command, args []string) error {
 			if f.merge {
-				return arguments(1, -1, "the folders to merge")(c, args)
+				return arguments(1, -1, "the directories to merge")(c, args)
 			}
 			if err := misplaced(args); err != nil {
 				return misuse(err)
@@ -105,7 +105,7 @@ func (f *exploreFlags) add(c *cobra.Command) {
 	addNumber(flags, &f.jobs, "jobs", 1, explore.JobsMax, "run `N` clusters at once (default: one per processor, if they fit into memory)")
 	flags.BoolVar(&f.skipKnown, "skip-known", false, "do not shrink the scenarios of known bugs")
 	flags.StringVar(&f.shard, "shard", "", "explore only shard `I/N` of the seeds, with I from 0; needs DURATION and --seed")
-	flags.BoolVar(&f.merge, "merge", false, "combine the results in the folders")
+	flags.BoolVar(&f.merge, "merge", false, "combine the results in the directories")
 	flags.BoolVar(&f.json, "json", false, "print the results as JSON")
 	f.cluster.add(c)
 	f.look.add(c)
@@ -132,7 +132,7 @@ func misplaced(args []string) error {
 		case noFaults == nil:
 			return fmt.Errorf("got %q, expected a DURATION. Join faults with commas and no spaces, like --faults net,crash", arg)
 		case input.Of(arg).IsFolder():
-			return fmt.Errorf("got the folder %q, expected a DURATION. To combine folders, add --merge. To continue a search, use --out DIR", arg)
+			return fmt.Errorf("got the directory %q, expected a DURATION. To combine directories, add --merge. To continue a search, use --out DIR", arg)
 		}
 	}
 	return nil
@@ -145,7 +145,7 @@ func notResults(path string) error {
 			return fmt.Errorf("%s has the results of raftscope explore. Open one of its scenarios: raftscope open %s", path, human.ShellWord(filepath.Join(path, names[0])))
 		}
 	}
-	return fmt.Errorf("%s is a folder of raftscope explore, and has no scenario to open yet", path)
+	return fmt.Errorf("%s is a directory of raftscope explore, and has no scenario to open yet", path)
 }
 
 // familiesText lists the families of faults, one per line.
@@ -201,7 +201,7 @@ func (f *exploreFlags) options(flags *pflag.FlagSet, args []string) (opt explore
 	if !flags.Changed("out") {
 		opt.Dir = folder
 	} else if f.out == "" {
-		return opt, errors.New("--out: got an empty name, expected a folder")
+		return opt, errors.New("--out: got an empty name, expected a directory")
 	}
 	return opt, opt.Spec.Check()
 }
@@ -289,7 +289,7 @@ func (f *exploreFlags) mergeFolders(c *cobra.Command, s streams, dirs []string) 
 	case len(sum.New) > 0:
 		return errFailed
 	case len(sum.Missing) > 0:
-		return fmt.Errorf("the folders have only %d of %d seeds. The results so far are in %s", sum.Seeds, sum.SeedsPlanned, sum.Dir)
+		return fmt.Errorf("the directories have only %d of %d seeds. The results so far are in %s", sum.Seeds, sum.SeedsPlanned, sum.Dir)
 	}
 	return nil
 }

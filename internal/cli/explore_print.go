@@ -39,7 +39,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		advise(&b, "     raftscope open %s\n\n", human.ShellWord(bug.File))
 	}
 	if slices.ContainsFunc(sum.New, func(bug explore.Bug) bool { return !bug.Classes[0].InApp() }) {
-		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+knownbugs.Advice(sum.Versions[source.RaftModule]))
+		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the invariant is really broken. "+knownbugs.Advice(sum.Versions[source.RaftModule]))
 		b.WriteByte('\n')
 	}
 	if len(sum.Known) > 0 {

@@ -50,7 +50,7 @@ func exportFormats() []exportFormat {
 	return []exportFormat{
 		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", onlyEvents(exportPerfetto)},
 		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", onlyEvents(exportOTLP)},
-		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", onlyEvents(parquetTables.export)},
+		{"parquet", "a directory of tables, for DuckDB, ClickHouse or Spark", "tables", onlyEvents(parquetTables.export)},
 		{"csv", "the same tables, for a spreadsheet or a script", "tables", onlyEvents(csvTables.export)},
 		{ndjsonFormat, "a line of JSON per event, for jq. raftscope import reads it back", "run.ndjson", onlyEvents(exportNDJSON)},
 		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},

@@ -65,7 +65,7 @@ func (j *exportJob) toPath(create func(name string) error) error {
 	// With --force, a link like /dev/stdout would be replaced, even if it leads to a file.
 	switch info, err := os.Lstat(j.output); {
 	case input.Of(j.output).IsFolder():
-		return fmt.Errorf("--output: %s is a folder, expected a file", human.Clean(j.output))
+		return fmt.Errorf("--output: %s is a directory, expected a file", human.Clean(j.output))
 	case err == nil && !info.Mode().IsRegular():
 		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", human.Clean(j.output))
 	}

@@ -32,7 +32,7 @@ type tableFormat struct {
 
 func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err error) {
 	if j.output == input.Stdin || filepath.Ext(j.output) == f.extension && !input.Of(j.output).IsFolder() {
-		return "", fmt.Errorf("--output: each table is a file of its own, expected a folder instead of %s", human.Clean(j.output))
+		return "", fmt.Errorf("--output: each table is a file of its own, expected a directory instead of %s", human.Clean(j.output))
 	}
 	var names []string
 	for _, t := range table.All() {

@@ -31,9 +31,9 @@ func TestExportTables(t *testing.T) {
 		status int
 		says   string
 	}{
-		{"run.rsc --to csv -o -", 2, "expected a folder"},
+		{"run.rsc --to csv -o -", 2, "expected a directory"},
 		{"runs.csv --to csv -o . --force", 2, "runs.csv is the recording"},
-		{"run.rsc --to csv -o run.rsc --force", 2, "write run.rsc: not a folder"},
+		{"run.rsc --to csv -o run.rsc --force", 2, "write run.rsc: not a directory"},
 		{"run.rsc --to csv -o out", 0, "type: duckdb "},
 		{"run.rsc --to parquet -o out", 0, "machines.parquet"},
 		{"run.rsc --to csv -o out", 2, "out: machines.csv: file already exists. To overwrite the tables, add --force"},

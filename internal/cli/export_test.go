@@ -100,7 +100,7 @@ func TestExportFails(t *testing.T) {
 			{dir, out, "has no recordings"},
 			{good, good, good},
 			{good, os.DevNull, os.DevNull},
-			{good, filepath.Join(dir, "no", "out"), "the folder does not exist"},
+			{good, filepath.Join(dir, "no", "out"), "the directory does not exist"},
 			{good, filepath.Join(good, "out"), filepath.Join(good, "out")},
 		} {
 			status, says, errs := command(t, "export", c.file, "--to", f.name, "-o", c.out, "--force")
@@ -116,7 +116,7 @@ func TestExportFails(t *testing.T) {
 		reader, closed := io.Pipe()
 		reader.CloseWithError(syscall.EPIPE)
 		status := executeBare(t.Context(), []string{"export", in.path("trace"), "--to", f.name, "-o", "-"}, streams{out: closed, err: &errs})
-		if quiet := status == 128+int(syscall.SIGPIPE) && errs.Len() == 0; !quiet && !strings.Contains(errs.String(), "expected a folder") {
+		if quiet := status == 128+int(syscall.SIGPIPE) && errs.Len() == 0; !quiet && !strings.Contains(errs.String(), "expected a directory") {
 			t.Errorf("%s to a closed pipe: status %d, errors %q", f.name, status, &errs)
 		}
 		if _, err := recordedHeader(good); err != nil || len(filesIn(dir)) > 0 || len(filesIn(string(in))) != len(before) {
@@ -137,7 +137,7 @@ func TestExportUsage(t *testing.T) {
 		"missing --to FORMAT: expected one":                  {"--to", "5s"},
 		"missing -o OUT: where to write it, like -o run.ndj": {"--to", "ndjson"},
 		"--output: only --to otlp can send to an address":    {"--to", "parquet", "-o", "s3://key:secret@bucket/run"},
-		"--output: . is a folder, expected a file":           {"--to", "ndjson", "-o", ".", "--force"},
+		"--output: . is a directory, expected a file":        {"--to", "ndjson", "-o", ".", "--force"},
 	} {
 		if status, _, errs := command(t, append([]string{"export", keptRecording}, flags...)...); status != statusInput || !strings.Contains(errs, want) {
 			t.Errorf("%v: status %d, errors %q", flags, status, errs)

@@ -42,10 +42,10 @@ func newImport(s streams) *cobra.Command {
 			"files, but not of pipes. A node whose ID is unknown is named after its thread, like t7530.\n\n" +
 			"If the trace has problems, the command counts them:\n" +
 			"  damaged line   cut off, for example because dqlite was killed\n" +
-			"  unusable line  about a machine whose first line is missing\n" +
+			"  unusable line  about an operation whose first line is missing\n" +
 			"  late line      older than the lines before it, so its time was changed\n" +
 			"  gap            a place where lines are missing\n" +
-			"  violation      a machine did something that dqlite does not allow. To list them, type:\n" +
+			"  violation      a move that dqlite does not allow. To list them, type:\n" +
 			"                 raftscope events --filter type:violation FILE",
 		Example: "  LIBDQLITE_TRACE=1 ./integration-test --show-stderr cluster/restart 2> restart.trace\n" +
 			"  raftscope import dqlite restart.trace -o restart.rsc\n" +
@@ -181,7 +181,7 @@ func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 		where = fmt.Sprintf("of %d separate processes", c.Processes)
 	}
 	text := fmt.Sprintf("Imported %s %s, with %s and %d inferred, from %d of %s.\n",
-		human.Plural(c.Machines, "machine"), where, human.Plural(c.Links, "link"), c.InferredLinks,
+		human.Plural(c.Machines, "operation"), where, human.Plural(c.Links, "link"), c.InferredLinks,
 		about+c.RaftLines, human.Plural(about+c.OtherLines+c.BadLines, "line"))
 	text += messageCounts(c)
 	var problems []string

@@ -24,13 +24,13 @@ LIBDQLITE[007529] 2026-11-22T11:04:27.3644`
 func TestImport(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "x.rsc")
 	status, out, errs := call(context.Background(), dqliteTrace, "import", "dqlite", "-", "-o", path)
-	want := `Imported 3 machines on 1 node, with 1 link and 1 inferred, from 7 of 9 lines.
+	want := `Imported 3 operations on 1 node, with 1 link and 1 inferred, from 7 of 9 lines.
 It has 1 damaged line and 2 gaps. To see what that means, type: raftscope help import
 To look at it, type: raftscope replay ` + path + "\n"
 	if status != 0 || out != want || errs != "raftscope: warning: stdin has 1 damaged line, at line 9\n" {
 		t.Errorf("status %d, errors %q, output\n%s", status, errs, out)
 	}
-	want = `machine             node   state      start     took
+	want = `operation           node   state      start     took
 exec#2              t7530  DONE          +0  1.428ms
 │  START +0  POLLED +175µs  DONE +1.428ms
 └─ apply-request#3  t7530  COMPLETE  +204µs  1.206ms  (inferred link) (1 below)
@@ -61,7 +61,7 @@ func TestImportFails(t *testing.T) {
 	}{
 		{[]string{silent, "-o", to}, silent + ": there are no lines about state machines here. To make dqlite print them, set LIBDQLITE_TRACE=1. For dqlite's own tests, also add --show-stderr"},
 		{[]string{silent, "--force", "-o", old}, "there are no lines about state machines here"},
-		{[]string{t.TempDir(), "-o", to}, " is a folder, expected a trace of dqlite"},
+		{[]string{t.TempDir(), "-o", to}, " is a directory, expected a trace of dqlite"},
 		{[]string{trace, "-o", old}, old + " already exists. To overwrite it, add --force"},
 		{[]string{trace, "-o", trace, "--force"}, "--output: " + trace + " is the trace, expected another file"},
 		{[]string{trace, "-o", dir}, "write " + dir + ": not a regular file"},

@@ -105,7 +105,7 @@ func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlag
 	}
 	expected := ""
 	if len(all) > 1 || len(f.as) > 0 || all[0].Kind == input.Log && all[0].In != input.Other { // other inputs only open alone
-		expected = "data folders or server logs"
+		expected = "data directories or server logs"
 	}
 	return cleanly(c, s, func() error {
 		in, err := f.open(c, s, all, expected)
@@ -116,7 +116,7 @@ func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlag
 		case err != nil:
 			return err
 		case ok && in.Cluster == nil:
-			return errors.New("--entries: server logs have no entries, expected data folders")
+			return errors.New("--entries: server logs have no entries, expected data directories")
 		case ok:
 			return in.Cluster.WriteEntries(c.Context(), s.out, wanted)
 		case p != nil:

@@ -63,16 +63,16 @@ func TestAfterAnIncident(t *testing.T) {
 		{"recover incident/alpha", "If you keep alpha,"},
 		{"recover incident --keep gama", `raftscope: unknown server "gama". Did you mean "gamma"?`},
 		{"recover incident/alpha --keep beta", "raftscope: the files of beta are not here, expected alpha"},
-		{"recover incident/alpha.log", "raftscope: incident/alpha.log is a server's log, expected data folders"},
+		{"recover incident/alpha.log", "raftscope: incident/alpha.log is a server's log, expected data directories"},
 		{"recover --keep beta", "raftscope: missing argument: expected at least one DIR"},
 		{"open incident --entries 33", "33\tterm 3\tnot committed\tgamma\t"},
 		{"open incident --entries 9..2", `raftscope: --entries: got "9..2"`},
-		{"incident", "raftscope: incident is a folder with the data of servers, expected a command. To open it, type: raftscope open incident"},
+		{"incident", "raftscope: incident is a directory with the data of servers, expected a command. To open it, type: raftscope open incident"},
 		{"open incident --as beta", `raftscope: --as: got "beta", expected NAME=PATH`},
 		{"open incident --text --json", "raftscope: got --text and --json, expected one of them"},
 		{"open incident --record x.rsc", "raftscope: --record needs a scenario or a shared line"},
 		{"open election --text", "raftscope: --text, --json and --entries are for the files of servers."},
-		{"run --files incident outage", "raftscope: --files: incident exists, expected a new folder"},
+		{"run --files incident outage", "raftscope: --files: incident exists, expected a new directory"},
 	} {
 		status, out, errs := call(t.Context(), "", strings.Fields(c.line)...)
 		if !strings.Contains(out+errs, c.want) || (status == statusInput) != strings.HasPrefix(c.want, "raftscope:") {

@@ -127,7 +127,7 @@ func TestViewsTellViolations(t *testing.T) {
 		answers(t, "", line, "see raftscope bug torn-vote")
 	}
 	answers(t, "", "slow --json a.rsc", `"rule": "leader-completeness"`)
-	answers(t, "", "run --seeds 1 torn-vote", "Broke a rule: leader-completeness")
+	answers(t, "", "run --seeds 1 torn-vote", "Broke an invariant: leader-completeness")
 	if info := answers(t, "", "info a.rsc", "bad moves"); strings.Contains(info, "violations") {
 		t.Errorf("info does not check the rules, but says: %s", info)
 	}

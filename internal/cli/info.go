@@ -179,7 +179,7 @@ func (info *infoJSON) write(w io.Writer) error {
 	if info.Ended > info.Last {
 		row("ended", "at %s", human.Instant(info.Ended))
 	}
-	row("machines", "%d", info.Machines)
+	row("operations", "%d", info.Machines)
 	row("links", "%d", info.Links)
 	row("attributes", "%d", info.Attributes)
 	row("bad moves", "%d", info.Violations) // only check finds the violations of raft's rules

@@ -27,8 +27,8 @@ import (
 
 // filesHelp explains FILE... in the help of a command.
 const filesHelp = "FILE is a recording or a shared line. It can be in an archive, and - is standard\n" +
-	"input. If your own servers made the recordings, name them all, or their folder.\n" +
-	"raftscope joins them into one run."
+	"input. If your own servers made the recordings, name them all, or their\n" +
+	"directory. raftscope joins them into one run."
 
 // splitRoot separates the files of a command from its ROOT, which is empty if there is none. The last of several arguments is the
 // ROOT, unless it is an input, or ends in .rsc. "write 448", as other commands print it, means exec@448.
@@ -131,7 +131,7 @@ func (s streams) real(paths []string) (files []string) {
 // noRun says why the first input is no run. It returns nil if only the attempt to open it can tell.
 func (s streams) noRun(all []input.Input) error {
 	a := all[0]
-	switch err, what := s.files.Refusal(input.ARecording, all...), map[input.Kind]string{input.Folder: "folder", input.Archive: "archive"}[a.Kind]; {
+	switch err, what := s.files.Refusal(input.ARecording, all...), map[input.Kind]string{input.Folder: "directory", input.Archive: "archive"}[a.Kind]; {
 	case err != nil:
 		return err
 	case a.Kind == input.ExploreFolder:

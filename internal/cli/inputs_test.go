@@ -106,7 +106,7 @@ func TestTypedFiles(t *testing.T) {
 		{"learn", inUTF16("one-write\u00a0My title\r\n"), "My title"},
 		{"learn", "U\u0308\u3000b\n", "Odd name"},
 		{"learn --handout", inUTF16("#\u00a0U\u0308bung\rrun\u00a0until leader\r"), "Übung"},
-		{"import dqlite -o a.rsc", trace, "Imported 1 machine"},
+		{"import dqlite -o a.rsc", trace, "Imported 1 operation"},
 		{"events", inUTF16("  " + strings.ReplaceAll(trace, " ", "\u00a0")), "START"},
 		{"open --text", notes, "raftscope: a.txt is text without lines of raft"},
 		{"open", notes, "raftscope: a.txt is text without lines of raft"},

@@ -58,7 +58,7 @@ func newLearn(s streams) *cobra.Command {
 				warnUnused(c, "without the cockpit", lookFlags...)
 			}
 			if pictures == "" {
-				warnUnused(c, "without --pictures FOLDER", "force")
+				warnUnused(c, "without --pictures DIR", "force")
 			}
 			all, at, err := s.findCourse(c.Context(), args, func(r *reach) error { return allow(r) })
 			if err != nil {
@@ -88,7 +88,7 @@ func newLearn(s streams) *cobra.Command {
 	look.add(c)
 	c.Flags().BoolVar(&check, "check", false, "check homework: the arguments are a LESSON and RECORDINGs")
 	c.Flags().BoolVar(&handout, "handout", false, "print the LESSON as Markdown, with the answers at the end")
-	c.Flags().StringVar(&pictures, "pictures", "", "draw the handout's logs as SVG files into `FOLDER`, not as text")
+	c.Flags().StringVar(&pictures, "pictures", "", "draw the handout's logs as SVG files into `DIR`, not as text")
 	c.Flags().BoolVar(&force, "force", false, "overwrite the files of --pictures")
 	return c
 }

@@ -22,7 +22,7 @@ const manEnd = `.SH EXIT STATUS
 Success.
 .TP
 1
-An expectation failed, raft broke a rule, clients got answers that are not linearizable, or two runs differ. Or the cluster
+An expectation failed, raft broke an invariant, clients got answers that are not linearizable, or two runs differ. Or the cluster
 died or got stuck, or the recording had to stop.
 .TP
 2
@@ -36,13 +36,13 @@ NO_COLOR
 If it is not empty, no screen uses colors.
 .TP
 RAFTSCOPE_DATA
-The folder for the nodes' files. The default is /dev/shm, or else the system's temporary folder. With --clock=wall, it is TMPDIR, or else /var/tmp.
+The directory for the nodes' files. The default is /dev/shm, or else the system's temporary directory. With --clock=wall, it is TMPDIR, or else /var/tmp.
 .TP
 XDG_CONFIG_HOME
-The cockpit keeps your theme, pace and labels in raftscope/settings below this folder.
+The cockpit keeps your theme, pace and labels in raftscope/settings below this directory.
 .TP
 XDG_STATE_HOME
-The cockpit keeps the lines that you type in raftscope/history below this folder.
+The cockpit keeps the lines that you type in raftscope/history below this directory.
 `
 
 // writeMan writes the manual page, in roff. It consists of the help of all commands.

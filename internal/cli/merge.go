@@ -38,8 +38,9 @@ func newMerge(s streams) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "merge [flags] FILE... -o FILE",
 		Short: "Join the recordings of your servers into one recording",
-		Long: "Join the recordings of your servers into one recording, and print how exact their\n" +
-			"clocks are and what is missing. FILE is a server's recording, or a folder of them.\n\n" +
+		Long: "Join the recordings of your servers into one recording, and print how exact\n" +
+			"their clocks are and what is missing. FILE is a server's recording, or a\n" +
+			"directory of them.\n\n" +
 			"The other commands join these files too, and cache long ones. A merged\n" +
 			"recording is one file to send, and can have notes. To keep only the time that\n" +
 			"matters, add --from and --to.",

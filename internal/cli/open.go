@@ -31,11 +31,12 @@ func newOpen(s streams) *cobra.Command {
 			"SCENARIO is the name of a scenario that ships with raftscope, or a file. Each page\n" +
 			"says what will happen, and space makes it happen. Without an argument, the command\n" +
 			"lists the scenarios by topic.\n\n" +
-			"PATH is a file or a folder from your servers: a raft.db, a raft-wal folder, a data\n" +
-			"folder, a peers.json or a log. raftscope compares the servers, and tells what their\n" +
-			"logs show. It writes nothing there. Without a terminal, it prints the result.\n" +
-			"A recording, the recordings of your servers or a trace of dqlite open as with\n" +
-			"raftscope replay. Anything can be in a zip, tar or gzip file. - is standard input.\n\n" +
+			"PATH is a file or a directory from your servers: a raft.db, a raft-wal\n" +
+			"directory, a data directory, a peers.json or a log. raftscope compares the\n" +
+			"servers, and tells what their logs show. It writes nothing there. Without a\n" +
+			"terminal, it prints the result. A recording, the recordings of your servers or a\n" +
+			"trace of dqlite open as with raftscope replay. Anything can be in a zip, tar or\n" +
+			"gzip file. - is standard input.\n\n" +
 			"LINE begins with " + scenario.SharePrefix + " and comes from raftscope share. It opens the sender's\n" +
 			"run, live, at the moment that was shared.",
 		Example: "  raftscope open election\n" +

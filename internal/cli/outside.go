@@ -130,7 +130,7 @@ func withoutLinks(path string) string {
 // name prints the files that are outside, one per line.
 func (r *reach) name(w io.Writer) {
 	for _, path := range r.outside {
-		say(w, "%s reads %s, which is outside its folder", r.file, human.ShellWord(path))
+		say(w, "%s reads %s, which is outside its directory", r.file, human.ShellWord(path))
 	}
 }
 
@@ -188,5 +188,5 @@ func (u *unasked) refuse(at replay.View) error {
 	if len(u.reach.outside) == 0 {
 		return nil
 	}
-	return fmt.Errorf("it reads files outside its folder. To see and allow them, type: raftscope resume %s", human.ShellWord(u.reach.file))
+	return fmt.Errorf("it reads files outside its directory. To see and allow them, type: raftscope resume %s", human.ShellWord(u.reach.file))
 }

@@ -23,11 +23,11 @@ func newRecover(s streams) *cobra.Command {
 		Long: "Say what a recovery with a peers.json would do if you keep some servers: what\n" +
 			"survives, what is lost, what becomes committed, and which servers would be a better\n" +
 			"choice. The command only reads. It recovers nothing.\n\n" +
-			"DIR is the data folder of a server, or a folder with several. Add those of lost\n" +
-			"servers if you have them: they show what you would lose. Without --keep, the\n" +
-			"command keeps the servers of a peers.json in DIR, or else all. It refuses a wrong\n" +
-			"peers.json, and first names each file that it cannot use. DIR can also be an\n" +
-			"archive, or - for standard input.\n\n" +
+			"DIR is the data directory of a server, or a directory with several. Add those of\n" +
+			"lost servers if you have them: they show what you would lose. Without --keep,\n" +
+			"the command keeps the servers of a peers.json in DIR, or else all. It refuses a\n" +
+			"wrong peers.json, and first names each file that it cannot use. DIR can also be\n" +
+			"an archive, or - for standard input.\n\n" +
 			"In a terminal, press space to try the recovery on copies, in virtual time.",
 		Example: "  raftscope recover incident --keep consul-1 consul-3\n" +
 			"  raftscope recover incident --keep consul-3 --peers > peers.json",
@@ -55,7 +55,7 @@ func newRecover(s streams) *cobra.Command {
 // predictRecovery shows or prints the recovery that keeps some servers, or only its peers.json.
 func predictRecovery(c *cobra.Command, s streams, look cockpitFlags, files incidentFlags, paths, servers []string, peers bool) error {
 	return cleanly(c, s, func() error {
-		const expected = "data folders"
+		const expected = "data directories"
 		all, err := s.files.All(c.Context(), paths)
 		if err != nil {
 			return err

@@ -76,7 +76,7 @@ func TestRecoverHidesNothing(t *testing.T) {
 		{"all done", "! done/peers.info is the peers.json of an earlier recovery."},
 		{"all/alpha zip", "! zip/beta.zip is an archive that cannot be unpacked (it is cut off or damaged)."},
 		{"all cut.db", "! cut.db/raft.db is a binary file"},
-		{"all dot", "! dot/.beta is a hidden folder"},
+		{"all dot", "! dot/.beta is a hidden directory"},
 		{"all notes", "! notes/notes.txt is text without lines of raft."},
 		{"all notes/notes.txt", "! notes/notes.txt is text without lines of raft."},
 		{"all --as beta=all/picture.png", "! all/picture.png is a picture."},

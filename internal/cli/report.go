@@ -36,7 +36,7 @@ func newReport(s streams) *cobra.Command {
 		Short: "Print a page about a write, to paste into an issue",
 		Long: "Print a page about a write: what became of it and why, where the time went, what\n" +
 			"happened, and how to reproduce it. The page is Markdown. Its picture is a file in the\n" +
-			"current folder.\n\n" +
+			"current directory.\n\n" +
 			"ROOT is the write, or anything else. \"raftscope help tree\" explains it.\n" +
 			"Without ROOT, the page is about the newest write that was applied twice, failed\n" +
 			"or got lost. If there is none, it is about the newest entries that a node removed,\n" +

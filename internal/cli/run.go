@@ -80,7 +80,7 @@ func newRun(s streams) *cobra.Command {
 	addNumber(flags, &f.print.Depth, "depth", 0, grammar.DepthMax, "print only `N` levels of trees (default: all)")
 	flags.StringSliceVar(&f.print.Kinds, "kind", nil, "print only these `KINDS` in trees, like exec,append")
 	flags.BoolVar(&f.print.JSON, "json", false, "print trees, events and the table as JSON")
-	flags.StringVar(&f.files, "files", "", "put each node's data folder and log into a new `DIR`")
+	flags.StringVar(&f.files, "files", "", "put each node's data and log into a new `DIR`")
 	f.table.add(c)
 	f.record.add(flags)
 	random.add(c)
@@ -96,7 +96,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 		warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "all", "depth", "kind", "json")
 	}
 	if f.files == "" {
-		warnUnused(c, "without a folder", "files")
+		warnUnused(c, "without a directory", "files")
 	}
 	changed, err := oneVariant(c.Flags(), f.table.with, given.Seed)
 	if err != nil {
@@ -134,7 +134,7 @@ func (f *runFlags) check(given *pflag.FlagSet) error {
 		return err
 	}
 	if _, err := os.Lstat(f.files); err == nil {
-		return fmt.Errorf("--files: %s exists, expected a new folder", f.files)
+		return fmt.Errorf("--files: %s exists, expected a new directory", f.files)
 	}
 	var names []string
 	for _, k := range grammar.Kinds() {
@@ -229,7 +229,7 @@ func writeStats(w io.Writer, v scenario.Verdict, wall bool) {
 	if stats.Real > 0 {
 		speed = float64(virtual) / float64(stats.Real)
 	}
-	fmt.Fprintf(w, "instants    %d\nevents      %d\nmachines    %d\nviolations  %d\nquiet       %d messages, only counted\n",
+	fmt.Fprintf(w, "instants    %d\nevents      %d\noperations  %d\nviolations  %d\nquiet       %d messages, only counted\n",
 		stats.Instants, stats.Events, stats.Machines, stats.Violations, stats.Quiet)
 	if wall {
 		fmt.Fprintf(w, "time        %s on the wall clock\n", virtual.Round(time.Millisecond))

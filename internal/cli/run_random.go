@@ -93,7 +93,7 @@ func (f *randomFlags) options(flags *pflag.FlagSet) (opt explore.Options, err er
 		return opt, fmt.Errorf("--random: got %q, expected seconds of virtual time from 1, or a duration like 24h", f.length)
 	}
 	if out := cmp.Or(f.explore.out, "."); !input.Of(out).IsFolder() {
-		return opt, fmt.Errorf("--out: there is no folder %s", out)
+		return opt, fmt.Errorf("--out: there is no directory %s", out)
 	}
 	as := f.explore
 	families := strings.Split(as.faults, ",")
@@ -139,7 +139,7 @@ type randomRun struct {
 }
 
 // errFound ends a search at its first violation.
-var errFound = errors.New("a rule is broken")
+var errFound = errors.New("an invariant is broken")
 
 // search explores in a temporary folder, so that a run without violations leaves nothing behind.
 func (r *randomRun) search(ctx context.Context, stats bool) (err error) {

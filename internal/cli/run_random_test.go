@@ -49,7 +49,7 @@ func TestRunRandomRefuses(t *testing.T) {
 		"--random 5 --start=off":        "start cannot be set",
 		"--random 5 --epoch 1s":         `--epoch: got "1s"`,
 		"--random 5 --faults nett":      `Did you mean "net"?`,
-		"--random 5 --out no-such-name": "--out: there is no folder no-such-name",
+		"--random 5 --out no-such-name": "--out: there is no directory no-such-name",
 		"--keep-going truncation":       "--keep-going does not work with a scenario",
 		"--nodes 5 truncation":          "--nodes does not work with a scenario",
 	} {

@@ -186,7 +186,7 @@ func TestWithRunsAScenarioOnlyAfterNamingItsFiles(t *testing.T) {
 	call(t.Context(), "run until leader ; advance 1s", "run", "-", "--files", files)
 	text := "cluster leader=n1 start=off\nforge n3 from=" + filepath.Join(files, "n3") + "\nstart n1 ; start n2 ; run until leader ; crash n1"
 	_, _, errs := call(t.Context(), text, "run", "-", "--with", "leader=n2")
-	if _, after, _ := strings.Cut(errs, "outside its folder"); !strings.Contains(after, "was about the leader") {
+	if _, after, _ := strings.Cut(errs, "outside its directory"); !strings.Contains(after, "was about the leader") {
 		t.Errorf("got %q", errs)
 	}
 }

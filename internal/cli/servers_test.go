@@ -194,7 +194,7 @@ func TestServersBadInput(t *testing.T) {
 		"check n1.rsc all.rsc":                      "all.rsc is the recording of a whole run",
 		"open n1.rsc all.rsc":                       "all.rsc is the recording of a whole run",
 		"slow all.rsc runs/run.rsc":                 "all.rsc and runs/run.rsc are recordings of whole runs",
-		"slow empty":                                "the folder empty has no recordings",
+		"slow empty":                                "the directory empty has no recordings",
 		"slow n1.rsc runs":                          "runs is the recording of a whole run",
 		"slow all.rsc --from 5m":                    "--from: there is nothing after 5m, the run ends at",
 		"slow .failed/n4.rsc":                       `but the text "404 page not found"`,
@@ -219,7 +219,7 @@ func TestServersBadInput(t *testing.T) {
 		"merge . -o n1.rsc --force":                 "n1.rsc is the recording of a server",
 		"merge n1.rsc -o n2.rsc --force":            "n2.rsc is the recording of a server",
 		"merge n1.rsc notes.md -o notes.md --force": "notes.md: not a raftscope recording",
-		"merge . -o none/x.rsc":                     "write none/x.rsc: the folder does not exist",
+		"merge . -o none/x.rsc":                     "write none/x.rsc: the directory does not exist",
 		"merge . -o empty --force":                  "write empty: not a regular file",
 	} {
 		args := strings.Fields(line)

@@ -24,7 +24,8 @@ func newShare(s streams) *cobra.Command {
 		Long: "Print one line that opens the same run on another computer.\n\n" +
 			"Paste the line into a chat or an issue. It contains the commands of the run,\n" +
 			"with all keys, values and notes. The receiver's raftscope runs them again, and\n" +
-			"checks that they give the same events. That needs the same version.\n\n" +
+			"checks that they give the same events. Another version works too, if it\n" +
+			"gives those events.\n\n" +
 			"If the run is too long for a line, or reads files, send the recording instead.",
 		Example: "  raftscope share run.rsc              share the whole run\n" +
 			"  raftscope share run.rsc --at 412     share it up to event 412\n" +

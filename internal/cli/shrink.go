@@ -29,10 +29,10 @@ func newShrink(s streams) *cobra.Command {
 	var f shrinkFlags
 	c := &cobra.Command{
 		Use:   "shrink [flags] SCENARIO",
-		Short: "Make a scenario that breaks a rule as short as possible",
-		Long: "Make a scenario shorter and simpler, as long as the same rule breaks for the same\n" +
-			"cause. It keeps the first violation, and prints the result with comments that say\n" +
-			"what happens.\n\n" +
+		Short: "Shorten a scenario that breaks an invariant",
+		Long: "Make a scenario shorter and simpler, as long as the same invariant breaks for\n" +
+			"the same cause. It keeps the first violation, and prints the result with\n" +
+			"comments that say what happens.\n\n" +
 			"This takes up to a minute. Ctrl-C stops it and keeps the best version so far.",
 		Example: "  raftscope shrink long.txt -o short.txt\n" +
 			"  raftscope shrink wrong-commit",

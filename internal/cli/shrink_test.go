@@ -21,7 +21,7 @@ func TestShrink(t *testing.T) {
 		t.Errorf("an existing file: status %d, stderr %q", status, stderr)
 	}
 	status, _, stderr = call(t.Context(), "run until leader", "shrink", "-", "-o", path+"2")
-	if _, err := os.Stat(path + "2"); status != 2 || stderr != "raftscope: nothing to shrink: stdin breaks no rule\n" || err == nil {
+	if _, err := os.Stat(path + "2"); status != 2 || stderr != "raftscope: nothing to shrink: stdin breaks no invariant\n" || err == nil {
 		t.Errorf("no violation: status %d, stderr %q, error of the file: %v", status, stderr, err)
 	}
 }

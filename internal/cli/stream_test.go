@@ -78,7 +78,7 @@ func TestStreamsAreTheSameInTinyWindows(t *testing.T) {
 		{line: "check", has: "stuck at the end"},
 		{line: "check --json", has: `"follower-catches-up"`},
 		{line: "check --from 13s --to -9s", has: "1 violation;"},
-		{line: "check --to 8s", has: "no rule is broken;"},
+		{line: "check --to 8s", has: "no invariant is broken;"},
 		{line: "history --json --from 5s --at 20s", has: `"may take effect"`},
 		{line: "events", has: "COMPACTED"},
 		{line: "events --json --from 12s --to 13s", has: `"TRUNCATED"`},

@@ -23,7 +23,7 @@ func TestStuckInEverySummary(t *testing.T) {
 		{[]string{"run", "--record", recording, file}, "\n= stuck: " + line + "\n"},
 		{[]string{"slow", recording}, "^" + line + ".\nA successful write takes"},
 		{[]string{"slow", "--json", recording}, `"text": "` + line},
-		{[]string{"check", recording}, line + "\n" + recording + ": no rule is broken, but something is stuck;"},
+		{[]string{"check", recording}, line + "\n" + recording + ": no invariant is broken, but something is stuck;"},
 		{[]string{"check", "--json", recording}, `"kind": "writes"`},
 	} {
 		if status, out, errs := call(t.Context(), "", c.args...); status != 0 || !strings.Contains("^"+out, c.want) {

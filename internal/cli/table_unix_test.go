@@ -303,9 +303,9 @@ func TestCommonMixUps(t *testing.T) {
 		{"tree", "line.txt", "set x 1"},
 		{"logs", "s.log", "is a server's log, expected a recording. To open it, type: raftscope open"},
 		{"check", "incident.tgz", "is an archive with the data of servers, expected a recording. To open it, type: raftscope open"},
-		{"check", "incident", "is a folder with the data of servers, expected a recording. To open it, type: raftscope open"},
+		{"check", "incident", "is a directory with the data of servers, expected a recording. To open it, type: raftscope open"},
 		{"run", "incident.tgz", "is an archive with the data of servers, expected a scenario. To open it, type: raftscope open"},
-		{"recover", "run.rsc", "is a recording, expected data folders."},
+		{"recover", "run.rsc", "is a recording, expected data directories."},
 		{"recover", "cut.tar", "is cut off: it lacks its end"},
 		{"info --json", "servers.zip", `"it's servers.zip/b.tgz/b.rsc"`},
 	} {

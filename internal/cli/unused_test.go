@@ -12,7 +12,7 @@ func TestUnusedFlagsAreNamed(t *testing.T) {
 	command(t, "run", "--record", "a.rsc", "s.txt")
 	for args, want := range map[string]string{
 		"run s.txt --schedules 1 --explain":               "--explain has no effect with --schedules",
-		"run s.txt --files=":                              "--files has no effect without a folder",
+		"run s.txt --files=":                              "--files has no effect without a directory",
 		"shrink s.txt --force":                            "--force has no effect without --output",
 		"learn --force":                                   "--force has no effect without --pictures",
 		"learn --handout s.txt --ascii":                   "--ascii has no effect without the cockpit",

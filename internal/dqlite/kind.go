@@ -35,7 +35,7 @@ func (ks *kinds) find(name, state string) (*kind, sm.State, bool) {
 		if name == catalog.Node.Name() || name == catalog.AppendRPC.Name() {
 			return nil, 0, false
 		}
-		k = &kind{spec: sm.KindSpec{Name: name, Doc: "Inferred from a trace of dqlite: raftscope does not know this machine."}}
+		k = &kind{spec: sm.KindSpec{Name: name, Doc: "Inferred from a trace of dqlite: raftscope does not know this operation."}}
 	}
 	if k.index(state) < 0 {
 		k.learn(modelOf(name, state))

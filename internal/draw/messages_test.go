@@ -54,7 +54,7 @@ func TestMessagesTitleNamesABrokenRule(t *testing.T) {
 	v := scenariotest.Run(t, "findings/torn-vote").View()
 	at := v.BrokenRules()[0].At
 	const margin = sm.Time(time.Millisecond)
-	if got := messagesOf(t, v, at-margin, at+50*margin, draw.Options{}).Title; !strings.HasPrefix(got, "A rule of raft is broken") {
+	if got := messagesOf(t, v, at-margin, at+50*margin, draw.Options{}).Title; !strings.HasPrefix(got, "An invariant is broken") {
 		t.Errorf("the title is %q", got)
 	}
 }

@@ -32,7 +32,7 @@ type folder struct {
 // if the folder has none. It refuses a folder with other contents.
 func openFolder(dir string) (*folder, *state, error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
-		return nil, nil, fmt.Errorf("create the folder %s: %w", dir, fsutil.Reason(err))
+		return nil, nil, fmt.Errorf("create the directory %s: %w", dir, fsutil.Reason(err))
 	}
 	if err := cmp.Or(checkOurs(dir), refuseLinks(dir, lockFile, knownFolder, workFolder)); err != nil {
 		return nil, nil, err
@@ -44,7 +44,7 @@ func openFolder(dir string) (*folder, *state, error) {
 	if err := evenWithoutLocks(fsutil.Lock(file.Fd())); err != nil {
 		file.Close()
 		if errors.Is(err, fsutil.ErrLocked) {
-			return nil, nil, fmt.Errorf("%s is in use by another raftscope explore. Stop that one, or choose another folder with --out", dir)
+			return nil, nil, fmt.Errorf("%s is in use by another raftscope explore. Stop that one, or choose another directory with --out", dir)
 		}
 		return nil, nil, fmt.Errorf("lock %s: %w", dir, err)
 	}
@@ -71,7 +71,7 @@ func checkOurs(dir string) error {
 	}
 	for _, name := range names {
 		if name != lockFile && name != "lost+found" && !fsutil.IsTemporary(name) {
-			return fmt.Errorf("%s has other files, like %s. With --out, choose an empty or new folder, or one from raftscope explore", dir, name)
+			return fmt.Errorf("%s has other files, like %s. With --out, choose an empty or new directory, or one from raftscope explore", dir, name)
 		}
 	}
 	return nil
@@ -104,7 +104,7 @@ func (f *folder) setAside() (string, error) {
 			continue
 		}
 		if os.Rename(dir, name) != nil {
-			return "", fmt.Errorf("%s has the results of another build, and cannot be renamed. Choose another folder with --out", f.dir)
+			return "", fmt.Errorf("%s has the results of another build, and cannot be renamed. Choose another directory with --out", f.dir)
 		}
 		return name, nil
 	}

@@ -23,7 +23,7 @@ func Merge(out string, dirs ...string) (Summary, error) {
 		if st != nil {
 			err = st.readTexts(dir)
 		} else if err == nil {
-			err = fmt.Errorf("there is no %s, expected a folder from raftscope explore", filepath.Join(dir, stateFile))
+			err = fmt.Errorf("there is no %s, expected a directory from raftscope explore", filepath.Join(dir, stateFile))
 		}
 		if err == nil {
 			err = m.add(dir, st)
@@ -129,7 +129,7 @@ func (m *merger) add(dir string, st *state) error {
 // added. One split must have all seeds of the others.
 func (m *merger) finish() (*state, error) {
 	if m.state == nil {
-		return nil, errors.New("there are no folders to merge")
+		return nil, errors.New("there are no directories to merge")
 	}
 	counts := slices.Sorted(maps.Keys(m.splits))
 	for _, n := range counts {
@@ -141,7 +141,7 @@ func (m *merger) finish() (*state, error) {
 			return &st, nil
 		}
 	}
-	return nil, fmt.Errorf("the folders are from splits into %d and into %d shards, and neither has all seeds of the other. Merge only one split", counts[0], counts[1])
+	return nil, fmt.Errorf("the directories are from splits into %d and into %d shards, and neither has all seeds of the other. Merge only one split", counts[0], counts[1])
 }
 
 // contains reports whether the state has counted all seeds that the parts of another split have.

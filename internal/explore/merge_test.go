@@ -115,7 +115,7 @@ func TestMergeRefuses(t *testing.T) {
 		for want, dir := range map[string]string{
 			`it has a search with "--seed 8", not "--seed 7"`: finish(t, otherSeed, model()).Dir,
 			"it has a search with seeds of 1m, not 10m":       finish(t, short, model()).Dir,
-			"expected a folder from raftscope explore":        t.TempDir(),
+			"expected a directory from raftscope explore":     t.TempDir(),
 			"control character U+001B":                        damaged(func(path string) { write(t, "", path, "# \x1b[2J\n") }),
 			".short: ":                                        damaged(func(path string) { os.Remove(path) }),
 		} {

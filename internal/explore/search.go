@@ -109,7 +109,7 @@ func (s *Search) plan(id identity) error {
 		differs = fmt.Sprintf("%s, not %s", shardWords(st.shard()), shardWords(s.opt.Shard))
 	}
 	if differs != "" {
-		return fmt.Errorf("%s has a search with %s. Choose another folder with --out, or delete this one", s.opt.Dir, differs)
+		return fmt.Errorf("%s has a search with %s. Choose another directory with --out, or delete this one", s.opt.Dir, differs)
 	}
 	if seedLength > st.SeedLength { // the search was shorter than a seed, so its only seed runs again
 		st.SeedLength, st.Growth = seedLength, nil

@@ -182,7 +182,7 @@ func TestFileShowsTheDamage(t *testing.T) {
 			return []knownbugs.Class{class}, int(seed)
 		})
 		text, _ := os.ReadFile(finish(t, opt, with).Known[0].File)
-		for _, want := range []string{"# The rule leader-append-only is broken: long.", "raftscope bug leader-overwrites", "raftscope shrink FILE"} {
+		for _, want := range []string{"# The invariant leader-append-only is broken: long.", "raftscope bug leader-overwrites", "raftscope shrink FILE"} {
 			if !strings.Contains(string(text), want) {
 				t.Errorf("%q is not in\n%s", want, text)
 			}

@@ -76,7 +76,7 @@ func (e *Event) contradiction() string {
 	}
 	switch {
 	case !e.Of.Known():
-		return "unknown machine"
+		return "unknown operation"
 	case e.Type == sm.Attributed:
 	case e.Type != sm.Linked:
 		if int(max(e.From, e.State)) >= e.Of.Kind.Len() {
@@ -100,9 +100,9 @@ func (r *Register) add(e *sm.Event) (refused string) {
 	case int(e.State) >= r.kinds[kind].Len():
 		return "state out of range"
 	case e.Machine > math.MaxUint32:
-		return "machine number out of range"
+		return "operation number out of range"
 	case e.Machine <= r.lastID:
-		return "machine born out of order"
+		return "operation born out of order"
 	case !knownNode && len(r.nodes) > replay.NodesMax:
 		return "too many nodes"
 	case !knownNode:

@@ -64,11 +64,11 @@ func operations(verb FaultVerb) (all []words.Choice) {
 	to := verb.targets()
 	if to&requests != 0 {
 		all = append(all, words.Choice{Text: AnyMessage, Doc: "any request between two nodes"})
-		all = append(all, words.Choices("FROM>TO: a rule for these requests", MessageKinds())...)
+		all = append(all, words.Choices("FROM>TO: a fault rule for these requests", MessageKinds())...)
 	}
 	if to&disks != 0 {
 		all = append(all, words.Choice{Text: AnyDisk, Doc: "any disk operation"})
-		all = append(all, words.Choices("NODE: a rule for these disk operations", append(DiskKinds(), MetaKeys()...))...)
+		all = append(all, words.Choices("NODE: a fault rule for these disk operations", append(DiskKinds(), MetaKeys()...))...)
 	}
 	if to&applies != 0 {
 		all = append(all, words.Choice{Text: FSM, Doc: "applying entries"})
@@ -142,7 +142,9 @@ func (r *Reader) faultOptions(f *Fault) (all []option) {
 		option{name: skipPrefix, doc: "how many operations to skip first",
 			set: func(v words.Word) { f.Skip = r.number(v, "how many operations to skip first,", 1, CountMax) }},
 		option{name: countPrefix, doc: "how many operations to affect at most",
-			set: func(v words.Word) { f.Count = r.number(v, "how many operations the rule applies to,", 1, CountMax) }},
+			set: func(v words.Word) {
+				f.Count = r.number(v, "how many operations the fault rule applies to,", 1, CountMax)
+			}},
 		option{name: chancePrefix, doc: "probability, like 0.25", set: func(v words.Word) { f.Chance = r.chance(v) }})
 }
 
@@ -193,10 +195,10 @@ func (r *Reader) release() Command {
 // clear reads the number of a rule, or all.
 func (r *Reader) clear() Command {
 	r.OfferName(r.Peek(), words.Rule, "")
-	if r.Word(cond.AllNodes, "all rules") {
+	if r.Word(cond.AllNodes, "all fault rules") {
 		return Clear{Pos: r.At, All: true}
 	}
-	return Clear{Pos: r.At, Rule: int(r.Uint("the number of a rule", 1, CountMax))}
+	return Clear{Pos: r.At, Rule: int(r.Uint("the number of a fault rule", 1, CountMax))}
 }
 
 const fullyWord = "fully"

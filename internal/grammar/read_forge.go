@@ -39,10 +39,10 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 	return []option{
 		{name: termsPrefix, doc: "1,1,2: the terms of the entries, from index 1; 2x9 is nine entries of term 2",
 			set: func(v words.Word) { f.Terms = r.terms(v) }},
-		{name: fromPrefix, doc: "PATH: a copy of a real server's raft.db or data folder", unless: []string{termsPrefix}, set: func(v words.Word) {
+		{name: fromPrefix, doc: "PATH: a copy of a real server's raft.db or data directory", unless: []string{termsPrefix}, set: func(v words.Word) {
 			r.OfferFree(v, words.AnyText)
 			if f.From = v.Text; v.Text == "" {
-				r.Fail(v, "the path of a raft.db or a data folder")
+				r.Fail(v, "the path of a raft.db or a data directory")
 			}
 		}},
 		{name: emptyWord, doc: "no files, like a new node", set: func(words.Word) { f.Empty = true },

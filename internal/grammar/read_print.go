@@ -30,7 +30,7 @@ func Prints() []PrintChoice {
 		{PrintHistory, "what every client was told, and whether it is linearizable", []string{"--json"}},
 		{PrintLog, "the lines of raft's own log", []string{"--json", "--real"}},
 		{PrintHeld, "held operations, and what waits for them", nil},
-		{PrintRules, "the rules, and how often each matched", nil},
+		{PrintRules, "the fault rules, and their matches", nil},
 		{PrintBreaks, "the breakpoints, and how often each was hit", nil},
 		{PrintGoroutines, "NODE: where each goroutine is in raft, and what it waits for", nil},
 		{PrintStack, "OPERATION: raft's stack at its latest move", nil},

@@ -29,7 +29,7 @@ type Incident struct {
 }
 
 // ErrNothing says that the paths have neither a server's data nor its log.
-var ErrNothing = errors.New("expected a raft.db, a data folder, a server's log, a recording or a scenario")
+var ErrNothing = errors.New("expected a raft.db, a data directory, a server's log, a recording or a scenario")
 
 // Open reads files and folders, and those that are named. A file that cannot be used does not
 // stop it if there are others.
@@ -161,7 +161,7 @@ func readPeers(files *evidence.Files, copies *archive.Copies, paths []string) {
 // lonePeers describes files that can only be checked against data folders.
 func lonePeers(peers []evidence.Peers) (all []evidence.Unused) {
 	for _, p := range peers {
-		what := "a peers.json with " + human.Plural(len(p.Members), "server") + ", which can only be checked against their data folders"
+		what := "a peers.json with " + human.Plural(len(p.Members), "server") + ", which can only be checked against their data directories"
 		all = append(all, evidence.Unused{Path: p.Path, What: what})
 	}
 	return all

@@ -120,7 +120,7 @@ func TestRefused(t *testing.T) {
 		{"folder", folder, context.Background(), false, nil, "not a regular file"},
 		{"folder forced", folder, context.Background(), true, nil, "not a regular file"},
 		{"device forced", os.DevNull, context.Background(), true, nil, "not a regular file"},
-		{"no folder", filepath.Join(folder, "no", "run.rsc"), context.Background(), false, nil, "the folder does not exist"},
+		{"no folder", filepath.Join(folder, "no", "run.rsc"), context.Background(), false, nil, "the directory does not exist"},
 		{"folder is a file", filepath.Join(there, "run.rsc"), context.Background(), false, nil, "not a directory"},
 		{"no name", "", context.Background(), false, nil, "missing file name"},
 		{"long name", filepath.Join(folder, strings.Repeat("x", 300)), context.Background(), false, nil, "name too long"},
@@ -147,7 +147,7 @@ func TestFolderTakesNoFiles(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("it needs /proc")
 	}
-	const path, want = "/proc/x.rsc", "/proc/x.rsc: no file can be created in this folder"
+	const path, want = "/proc/x.rsc", "/proc/x.rsc: no file can be created in this directory"
 	_, direct := recorder.Create(path, recorder.FileOptions{})
 	for _, err := range []error{direct, save.Write(t.Context(), path, timeline(t, recordertest.Workload(10)).View(), save.Options{})} {
 		if err == nil || !strings.HasSuffix(err.Error(), want) || strings.Contains(err.Error(), ".raftscope") {

@@ -75,7 +75,7 @@ func TestExpectedViolations(t *testing.T) {
 		t.Errorf("early: %v, %+v\n%s", err, v.Violations, early)
 	}
 	explained, v, err := runText(t, before+"expect violation", Options{Explain: true})
-	if err != nil || !v.OK() || strings.Count(explained, "\n! ") != 6 || !strings.Contains(explained, "the rule state-machine-safety is broken: ") {
+	if err != nil || !v.OK() || strings.Count(explained, "\n! ") != 6 || !strings.Contains(explained, "the invariant state-machine-safety is broken: ") {
 		t.Errorf("explained: %v\n%s", err, explained)
 	}
 }
@@ -94,7 +94,7 @@ func TestBreakAtViolation(t *testing.T) {
 func TestUnknownRules(t *testing.T) {
 	for text, says := range map[string]string{
 		"expect violation one-vot":      `1:18: unknown word "one-vot". Did you mean "one-vote"?`,
-		"expect violations log >= 2":    `1:19: got "log", expected =, !=, <, <=, >, >=, a number or a rule: one of election-safety, `,
+		"expect violations log >= 2":    `1:19: got "log", expected =, !=, <, <=, >, >=, a number or an invariant: one of election-safety, `,
 		"expect violations -1":          "1:19: ",
 		`expect violation "one-vote"`:   "1:18: ",
 		"expect violations":             "1:18: ",

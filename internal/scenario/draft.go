@@ -207,7 +207,7 @@ func (d *draft) without(marks []placed, failed []grammar.Pos) ([]placed, error) 
 	for _, at := range failed {
 		index, ok := d.expects[at.Line]
 		if !ok {
-			return nil, errors.New("the scenario does not break the same rules as the run. Save it as a recording instead")
+			return nil, errors.New("the scenario does not break the same invariants as the run. Save it as a recording instead")
 		}
 		marks = slices.DeleteFunc(marks, func(m placed) bool { return m.index == index })
 	}

@@ -30,7 +30,7 @@ const draftsMax = 3
 func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.SessionOptions) (text string, left []Mark, err error) {
 	base, err := filepath.Abs(opt.Base)
 	if err != nil {
-		return "", nil, fmt.Errorf("find the folder %s: %w", opt.Base, err)
+		return "", nil, fmt.Errorf("find the directory %s: %w", opt.Base, err)
 	}
 	lines, err := j.Rerun(ctx, opt)
 	if err != nil {

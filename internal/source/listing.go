@@ -44,7 +44,7 @@ func open(f Frame) (*File, error) {
 	if !f.InRaft() {
 		text, err := read(f.File)
 		if err != nil {
-			return nil, fmt.Errorf("cannot read %s. Build the program on this machine, without -trimpath", human.Clean(f.File))
+			return nil, fmt.Errorf("cannot read %s. Build the program on this computer, without -trimpath", human.Clean(f.File))
 		}
 		if !fits(text, compiled()[f.File]) {
 			return nil, changed(f.File)

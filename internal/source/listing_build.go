@@ -96,7 +96,7 @@ func (b build) link(f Frame) string {
 // find returns the source that the program was built from. The compiler saw it in origin, which
 // is no real directory with -trimpath.
 func (b build) find(origin string) (tree, error) {
-	problem := "raft's source is not on this machine"
+	problem := "raft's source is not on this computer"
 	chosen := os.Getenv(sourceVariable)
 	for _, dir := range b.places(origin) {
 		t, err := readTree(dir)

@@ -104,7 +104,7 @@ func TestFindInACheckout(t *testing.T) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}
-	refused("not on this machine. Run go mod download " + trimmedDir)
+	refused("not on this computer. Run go mod download " + trimmedDir)
 	dir := t.TempDir()
 	t.Setenv(sourceVariable, dir)
 	refused("is not raft's source")

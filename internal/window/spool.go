@@ -76,7 +76,7 @@ func (s *Spool) addPiece(from int64) error {
 }
 
 func diskError(folder string, err error) error {
-	return fmt.Errorf("%w, in %s: %w. Make room there, or set XDG_CACHE_HOME to another folder", ErrDisk, folder, fsutil.Reason(err))
+	return fmt.Errorf("%w, in %s: %w. Make room there, or set XDG_CACHE_HOME to another directory", ErrDisk, folder, fsutil.Reason(err))
 }
 
 // ReadAt implements io.ReaderAt.

@@ -39,7 +39,7 @@ var keywords = sync.OnceValue(func() []keyword {
 		{"count", "KIND [NODE] [STATE] OP N: compares the number of operations", (*parser).count},
 		{"attr", "OPERATION KEY OP VALUE: compares an attribute", (*parser).attr},
 		{"order", "A STATE < B STATE: which came first", (*parser).order},
-		{"violation", "[RULE]: a rule was violated", (*parser).violation},
+		{"violation", "[RULE]: an invariant was violated", (*parser).violation},
 		{"violations", "[RULE] OP N: compares the number of violations", (*parser).violations},
 	}
 })

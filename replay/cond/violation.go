@@ -74,7 +74,7 @@ func (p *parser) rule(or string) (string, error) {
 	w := p.Peek()
 	if w.Quoted || !rules.Known(w.Text) {
 		p.offerRules(w)
-		return "", p.Unknown(w, or+"a rule: "+words.OneOf(rules.Names()), rules.Names())
+		return "", p.Unknown(w, or+"an invariant: "+words.OneOf(rules.Names()), rules.Names())
 	}
 	p.Take()
 	return w.Text, nil
@@ -86,7 +86,7 @@ func (p *parser) offerRules(w words.Word) {
 	}
 	for _, r := range rules.All() {
 		doc, _, _ := strings.Cut(r.Doc, ". ")
-		p.Offer(w, words.Choice{Text: r.Name, Doc: "a rule: " + strings.TrimSuffix(doc, ".")})
+		p.Offer(w, words.Choice{Text: r.Name, Doc: "an invariant: " + strings.TrimSuffix(doc, ".")})
 	}
 }
 

@@ -139,7 +139,7 @@ func TestNonsense(t *testing.T) {
 	}
 	same(t, l.Timeline(), events[:50])
 	d := l.Progress().Damage
-	want := "2 events contradict earlier ones and are left out: event 51 (move): unknown machine"
+	want := "2 events contradict earlier ones and are left out: event 51 (move): unknown operation"
 	if d.String() != "2 events left out" || len(d.Reasons()) != 1 || d.Reasons()[0] != want {
 		t.Errorf("%+v, %s, %q", d, d, d.Reasons())
 	}

@@ -98,7 +98,7 @@ var ofApps = []Rule{
 	},
 	{
 		Name:   catalog.RuleStateVisible,
-		Doc:    "The state is visible, and small enough to compare. Otherwise the other rules prove nothing.",
+		Doc:    "The state is visible, and small enough to compare. Otherwise the other invariants prove nothing.",
 		Source: "package sim: App.State",
 		Needs:  needsBroken,
 		Beyond: "State outside the process and its directory.",
@@ -186,7 +186,7 @@ func (w *Watcher) recorded(e *sm.Event) {
 		f.v.Sentence += w.releasesNow(n)
 	}
 	if !Known(b.Rule) {
-		f.v.Sentence += ". A newer raftscope knows this rule"
+		f.v.Sentence += ". A newer raftscope knows this invariant"
 	}
 	f.v.App = true
 	f.event(e.Seq, n).machine(e.Machine).report()

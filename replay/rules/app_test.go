@@ -11,7 +11,7 @@ import (
 func TestAnAppsBugIsReportedOnce(t *testing.T) {
 	frozen := catalog.Broken{Rule: catalog.RuleSnapshotFrozen, Sentence: "n is 4, but 5"}.String()
 	unseen := catalog.Broken{Rule: catalog.RuleStateVisible, Sentence: "it is on disk"}.String()
-	const newer = ". A newer raftscope knows this rule"
+	const newer = ". A newer raftscope knows this invariant"
 	const plain = "the state machines of n1 and n2 hold different contents after the same entry 1/1"
 	for _, c := range []struct {
 		key, text string

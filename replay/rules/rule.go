@@ -71,14 +71,14 @@ var all = []Rule{
 		Name:   ElectionSafety,
 		Doc:    "At most one leader is elected per term. Two leaders in one term could store different entries at the same index.",
 		Source: "raft paper, figure 3 and section 5.2",
-		Needs:  "moves of node machines to leader; their attribute term",
+		Needs:  "moves of nodes to leader; their attribute term",
 		Beyond: "Leaders whose term is unknown because events are lost.",
 	},
 	{
 		Name:   LeaderAppendOnly,
 		Doc:    "A leader never overwrites or deletes entries in its own log. Only entries that a snapshot covers may be removed.",
 		Source: "raft paper, figure 3 and section 5.3",
-		Needs:  "moves of entry machines to TRUNCATED or OVERWRITTEN while their node leads",
+		Needs:  "moves of entries to TRUNCATED or OVERWRITTEN while their node leads",
 		Beyond: "Lost events.",
 	},
 	{
@@ -86,7 +86,7 @@ var all = []Rule{
 		Doc: "If two logs have an entry with the same index and term, they are equal up to and including that entry. " +
 			"This is checked entry by entry: the contents must be equal, and so must the term of the entry before.",
 		Source: "raft paper, figure 3 and section 5.3",
-		Needs:  "the labels of entry machines, and the entry before each in its node's log",
+		Needs:  "the labels of entries, and the entry before each in its node's log",
 		Beyond: "Contents that a recording leaves out (--payload), and what comes before the first entry of a log.",
 	},
 	{
@@ -94,7 +94,7 @@ var all = []Rule{
 		Doc: "A committed entry is in the logs of the leaders of all later terms. " +
 			"This is checked when a leader is elected, and when a commit becomes known while a leader of a later term leads.",
 		Source: "raft paper, figure 3 and section 5.4",
-		Needs:  "commits of entry machines; moves of node machines to leader; their attribute term",
+		Needs:  "commits of entries; moves of nodes to leader; their attribute term",
 		Beyond: snapshotsUnknown,
 	},
 	{
@@ -102,7 +102,7 @@ var all = []Rule{
 		Doc: "No two nodes commit or apply different entries at the same index. " +
 			"After the same entry, all state machines have the same contents, unless you made an apply fail or corrupted it.",
 		Source: "raft paper, figure 3 and section 5.4.3",
-		Needs:  "commits and applies of entry machines; their attribute hash",
+		Needs:  "commits and applies of entries; their attribute hash",
 		Beyond: "Contents of a state machine that applies several entries at once, or that started from neither the first entry nor a snapshot. Data on disk is only compared once raft has caught up with it.",
 	},
 	{
@@ -110,7 +110,7 @@ var all = []Rule{
 		Doc: "A write that was acknowledged to its client is never lost. " +
 			"Every later leader has its entry, and a majority of the nodes keeps it on disk.",
 		Source: "raft paper, section 8; every client relies on it",
-		Needs:  "exec machines and their entries; moves of entry machines; moves of node machines to leader",
+		Needs:  "writes and their entries; moves of entries; moves of nodes to leader",
 		Beyond: snapshotsUnknown,
 	},
 	{
@@ -118,7 +118,7 @@ var all = []Rule{
 		Doc: "A node can read back every entry that it stored, also after a restart, and its log has no gap above its snapshot. " +
 			"Entries that were being written, removed or compacted when the node went down may be there or not.",
 		Source: "raft paper, section 5 (persistent state, figure 2); the contract of hashicorp/raft's LogStore",
-		Needs:  "the entries before a restart and those that the node loads after it; install and restore machines; the reason for a crash",
+		Needs:  "the entries before a restart and those that the node loads after it; installs and restores; the reason for a crash",
 		Beyond: "Gaps, while it is unknown what the node's snapshot covers. Nodes with forged files. " +
 			"Of a real server, only the end of the log is checked. After a kill or a gap in its recording, only committed entries count.",
 	},
@@ -127,14 +127,14 @@ var all = []Rule{
 		Doc: "When no write is in progress, raft's last entry in memory is the last entry in its store. " +
 			"Raft answers from memory. If the two differ, a node votes and refuses entries by a log that it does not have.",
 		Source: "hashicorp/raft, raft.go: appendEntries, \"leaving r.getLastLog() in the wrong state\"",
-		Needs:  "the attributes raft-last-index and raft-last-term of node machines, which are recorded when the two differ",
+		Needs:  "the attributes raft-last-index and raft-last-term of nodes, which are recorded when the two differ",
 		Beyond: "Recordings without these attributes. Two last entries that only differ in their term.",
 	},
 	{
 		Name:   OneConfiguration,
 		Doc:    "Configuration entries with the same index and term name the same servers on all nodes. Otherwise two majorities might not overlap.",
 		Source: "raft paper, section 6, and figure 3 (log matching)",
-		Needs:  "the labels of entry machines of type configuration",
+		Needs:  "the labels of entries of type configuration",
 		Beyond: "Contents that a recording leaves out (--payload).",
 	},
 	{
@@ -143,7 +143,7 @@ var all = []Rule{
 			"A leader whose configuration is in no log counts its majority among other servers than everybody else. The cluster may then split in two. " +
 			"A snapshot has the last configuration that it covers. Raft's own variables have the configurations that raftscope derives.",
 		Source: "raft paper, section 6 (\"a server always uses the latest configuration in its log\"); hashicorp/raft, raft.go: appendConfigurationEntry uses an entry even if its append failed",
-		Needs:  "the attributes config and broken of node machines; entry machines of type configuration; snapshot machines",
+		Needs:  "the attributes config and broken of nodes; entries of type configuration; snapshots",
 		Beyond: "Nodes whose log or snapshot is unknown. Recordings without these attributes. " +
 			"Snapshots of real servers, or after a violation, or whose configuration is older than the last restore or failed write.",
 	},
@@ -151,12 +151,12 @@ var all = []Rule{
 		Name:   OneVote,
 		Doc:    "A node votes for at most one candidate per term, even if it restarts in between. Its term and vote are on disk before it answers.",
 		Source: "raft paper, figure 2 (RequestVote) and section 5.2; hashicorp/raft, raft.go: persistVote",
-		Needs:  "vote machines that end in DONE; meta machines of a node's vote for itself",
+		Needs:  "votes that end in DONE; meta writes of a node's vote for itself",
 		Beyond: "Votes in lost events, and all but the last 64 votes of a node.",
 	},
 	{
 		Name: Catalogue,
-		Doc: "A machine makes only the moves that its kind lists, and ends only in a final state. See raftscope kinds. " +
+		Doc: "An operation makes only the moves that its kind lists, and ends only in a final state. See raftscope kinds. " +
 			"Raft's own variables have the commit, next and match indexes that raftscope derives.",
 		Source: "raftscope kinds",
 		Needs:  "events of type violation and the attribute broken, which the run itself records",

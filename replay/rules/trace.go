@@ -44,7 +44,7 @@ func beyondTraces(rule string) string {
 	case LogMatching, OneConfiguration:
 		return "a trace does not have the contents of entries"
 	case CachedLastEntry:
-		return "the rule is about another library"
+		return "the invariant is about another library"
 	case OneVote:
 		return "raftscope does not read votes from a trace"
 	case LeaderExists, WriteCommits, FollowerCatchesUp:

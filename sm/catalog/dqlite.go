@@ -96,7 +96,7 @@ var DqliteApply = sm.MustBuild(sm.KindSpec{
 // so that you see how long it takes until an entry is applied.
 var DqliteEntry = sm.MustBuild(sm.KindSpec{
 	Name: "entry",
-	Doc: "One log entry in the memory of one dqlite node. Each node has its own machine for it, and gets a new one when it restarts. " +
+	Doc: "One log entry in the memory of one dqlite node. Each node has its own operation for it, and gets a new one when it restarts. " +
 		"Its index and term follow from other lines of the trace, and may be unknown.",
 	States: []sm.StateSpec{
 		{
@@ -147,11 +147,11 @@ var DqliteTrunc = sm.MustBuild(sm.KindSpec{
 	States: []sm.StateSpec{
 		{Name: "START", Flags: sm.Initial, Next: []string{"BARRIER", "FAIL"}, Doc: "The removal waits until earlier writes are done and their segments are closed."},
 		{Name: "BARRIER", Next: []string{"WORK", "DONE", "FAIL"}, Doc: "Nothing else uses the log. The removal waits for a thread. If the node is stopping, it ends here and removes nothing."},
-		{Name: "WORK", Next: []string{"LISTED", "FAIL"}, Doc: "A thread lists the segments in the node's folder."},
+		{Name: "WORK", Next: []string{"LISTED", "FAIL"}, Doc: "A thread lists the segments in the node's directory."},
 		{Name: "LISTED", Next: []string{"TRUNCATED", "REMOVED", "SYNCED", "FAIL"}, Doc: "The thread has the list. If the first entry to remove is inside a segment, the thread writes the part before it to a new one."},
 		{Name: "TRUNCATED", Next: []string{"REMOVED", "SYNCED", "FAIL"}, Doc: "The entries before the removed ones are in a segment of their own. The thread deletes the old segments."},
 		{Name: "REMOVED", Next: []string{"REMOVED", "SYNCED", "FAIL"}, Doc: "One more segment is deleted. The state repeats for each."},
-		{Name: "SYNCED", Next: []string{"DONE", "FAIL"}, Doc: "The folder is synced, so the removal survives a crash."},
+		{Name: "SYNCED", Next: []string{"DONE", "FAIL"}, Doc: "The directory is synced, so the removal survives a crash."},
 		{Name: "DONE", Flags: sm.Final, Doc: "The removal is over, and later writes continue."},
 		{Name: "FAIL", Flags: sm.Final | sm.Failure, Doc: "The removal has failed."},
 	},

@@ -89,7 +89,7 @@ var Node = sm.MustBuild(sm.KindSpec{
 		},
 		NodeUnseen: {
 			Name: "UNSEEN", Flags: sm.Final, Unreached: onlyServers,
-			Doc: "The recording of a real server ends here, or has a gap. The server may have run on. The attribute reason says why. After a gap, the same life continues as a new machine with the attribute resumed.",
+			Doc: "The recording of a real server ends here, or has a gap. The server may have run on. The attribute reason says why. After a gap, the same life continues as a new operation with the attribute resumed.",
 		},
 	},
 })

@@ -29,7 +29,7 @@ func (w *World) doFault(cmd grammar.Command) error {
 			return refused(w.faults.Clear(c.Rule))
 		}
 		if w.faults.ClearAll() == 0 {
-			return refuse("there are no rules")
+			return refuse("there are no fault rules")
 		}
 	case grammar.Freeze:
 		return w.freeze(c)

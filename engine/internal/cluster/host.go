@@ -24,7 +24,7 @@ func (l *life) hostFailed(err error) {
 }
 
 func (w *World) hostError(n *node, err error) error {
-	return HostError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another folder)",
+	return HostError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another directory)",
 		n.name, err, w.home(), datadir.Env)}
 }
 

@@ -188,7 +188,7 @@ func (l *life) start() error {
 	defer close(l.ready)
 	l.labels.Set("")
 	if err := os.MkdirAll(l.node.dir, 0o700); err != nil {
-		return fmt.Errorf("make the folder of %s: %w", l.node.name, err)
+		return fmt.Errorf("make the directory of %s: %w", l.node.name, err)
 	}
 	if err := l.world.app.openLog(l); err != nil {
 		return err

@@ -57,7 +57,7 @@ type recovery struct {
 // withFiles opens the files of a node for one step of its recovery.
 func (w *World) withFiles(n *node, members raft.Configuration, step func(*recovery) error) (err error) {
 	if err := os.MkdirAll(n.dir, 0o700); err != nil {
-		return HostError{fmt.Errorf("make the folder of %s: %w", n.name, err)}
+		return HostError{fmt.Errorf("make the directory of %s: %w", n.name, err)}
 	}
 	r := &recovery{world: w, node: n, members: members}
 	var done func()

@@ -62,7 +62,7 @@ func (b *Board) Add(r Rule) (n int, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if len(b.rules) >= RulesMax {
-		return 0, fmt.Errorf("there are already %d rules, the maximum: clear one first", RulesMax)
+		return 0, fmt.Errorf("there are already %d fault rules, the maximum: clear one first", RulesMax)
 	}
 	b.made++
 	b.rules = append(b.rules, &rule{Rule: r, n: b.made, draws: map[string]*rand.Rand{}})

@@ -77,7 +77,7 @@ func (b *Builder) Build(ctx context.Context, n Node, cmd grammar.Forge) (*Files,
 	f := &Files{node: n.Name, syncs: n.Syncs, Dir: n.Dir + ".forged"}
 	os.RemoveAll(f.Dir) // an interrupted build may have left files
 	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
-		return nil, fmt.Errorf("make a folder for the forged files of %s: %w", n.Name, err)
+		return nil, fmt.Errorf("make a directory for the forged files of %s: %w", n.Name, err)
 	}
 	var err error
 	switch {

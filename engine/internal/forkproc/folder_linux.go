@@ -55,7 +55,7 @@ func checkRoom(dir string, size, room int64) error {
 		return err
 	}
 	if most := min(folderMax, int64(disk.Bavail)*disk.Bsize/room); size > most {
-		return fmt.Errorf("the folder has %d bytes, expected at most %d", size, most)
+		return fmt.Errorf("the directory has %d bytes, expected at most %d", size, most)
 	}
 	return nil
 }

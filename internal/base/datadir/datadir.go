@@ -77,11 +77,11 @@ func (n Name) Of(pid int) string {
 // Make creates and locks a folder for this process, at a path from Name.Of.
 func Make(dir string) error {
 	if err := os.Mkdir(dir, 0o700); err != nil {
-		return fmt.Errorf("make a folder: %w (%s)", err, Advice(dir))
+		return fmt.Errorf("make a directory: %w (%s)", err, Advice(dir))
 	}
 	if err := lock(dir); err != nil {
 		os.RemoveAll(dir)
-		return fmt.Errorf("lock a folder: %w (%s)", err, Advice(dir))
+		return fmt.Errorf("lock a directory: %w (%s)", err, Advice(dir))
 	}
 	return nil
 }
@@ -92,7 +92,7 @@ func Remove(dir string) error {
 		return nil
 	}
 	if err := remove(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("remove the folder for the nodes' files: %w", err)
+		return fmt.Errorf("remove the directory for the nodes' files: %w", err)
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ func NewNameOnDisk() Name {
 
 // Advice says where a folder from Make is, and how to choose another place.
 func Advice(dir string) string {
-	return fmt.Sprintf("the nodes' files are in %s; set %s to use another folder", filepath.Dir(dir), Env)
+	return fmt.Sprintf("the nodes' files are in %s; set %s to use another directory", filepath.Dir(dir), Env)
 }
 
 // Describe says where a folder is, for users who care what an fsync in it does.
@@ -30,7 +30,7 @@ func describe(dir, fileSystem string) string {
 	case "":
 		return fmt.Sprintf("the nodes' files are in %s. Set %s to choose another disk", dir, Env)
 	case "tmpfs", "ramfs":
-		return fmt.Sprintf("the nodes' files are in %s, which is memory (%s), so fsync does nothing. Set %s to a folder on a disk", dir, fileSystem, Env)
+		return fmt.Sprintf("the nodes' files are in %s, which is memory (%s), so fsync does nothing. Set %s to a directory on a disk", dir, fileSystem, Env)
 	}
 	return fmt.Sprintf("the nodes' files are in %s (%s). Set %s to choose another disk", dir, fileSystem, Env)
 }

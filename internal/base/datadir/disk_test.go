@@ -10,7 +10,7 @@ import (
 func TestDescribe(t *testing.T) {
 	for fileSystem, want := range map[string]string{
 		"ext4":  "the nodes' files are in /data (ext4). Set RAFTSCOPE_DATA to choose another disk",
-		"tmpfs": "the nodes' files are in /data, which is memory (tmpfs), so fsync does nothing. Set RAFTSCOPE_DATA to a folder on a disk",
+		"tmpfs": "the nodes' files are in /data, which is memory (tmpfs), so fsync does nothing. Set RAFTSCOPE_DATA to a directory on a disk",
 		"":      "the nodes' files are in /data. Set RAFTSCOPE_DATA to choose another disk",
 	} {
 		if got := describe("/data", fileSystem); got != want {

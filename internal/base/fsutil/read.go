@@ -63,7 +63,7 @@ func ReadHead(path string, n int64) ([]byte, error) {
 
 // ReadNames returns up to countMax names in a folder, sorted, and whether it has more.
 func ReadNames(path string, countMax int) (names []string, more bool, err error) {
-	f, _, err := open(path, fs.FileMode.IsDir, errors.New("it is not a folder"))
+	f, _, err := open(path, fs.FileMode.IsDir, errors.New("it is not a directory"))
 	if err != nil {
 		return nil, false, err
 	}

@@ -20,7 +20,7 @@ func TestLimits(t *testing.T) {
 		{fmt.Sprint(ReadNames(".", 2)), "[a b] false <nil>"},
 		{fmt.Sprint(ReadNames(".", 0)), "[] true <nil>"},
 		{fmt.Sprint(ReadNames("a", 2)), "[] false <nil>"},
-		{fmt.Sprint(ReadNames("b", 2)), "[] false it is not a folder"},
+		{fmt.Sprint(ReadNames("b", 2)), "[] false it is not a directory"},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s, expected %s", c[0], c[1])

@@ -68,9 +68,9 @@ func reason(err error, name string) error {
 func WhyNotCreated(path string, err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		if _, err := os.Stat(filepath.Dir(path)); err != nil {
-			return errors.New("the folder does not exist")
+			return errors.New("the directory does not exist")
 		}
-		return errors.New("no file can be created in this folder")
+		return errors.New("no file can be created in this directory")
 	}
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return e.Err

@@ -45,7 +45,7 @@ func mayFill(path string, names []string, force bool) (exists bool, err error) {
 	if info, err := os.Stat(path); err != nil {
 		return false, reason(err, path)
 	} else if !info.IsDir() {
-		return false, errors.New("not a folder")
+		return false, errors.New("not a directory")
 	} else if len(names) == 0 {
 		return false, fs.ErrExist
 	}

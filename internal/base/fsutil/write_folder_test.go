@@ -56,7 +56,7 @@ func TestFolder(t *testing.T) {
 		{name: "other files", before: "out/ out/c=mine", after: written + " out/c=mine"},
 		{name: "taken", before: "out/ out/b=old", after: "out/ out/b=old", err: "b: file already exists"},
 		{name: "forced", before: "out/ out/a=old out/b=old out/c=mine", force: true, after: written + " out/c=mine"},
-		{name: "a file", before: "out=mine", force: true, after: "out=mine", err: "not a folder"},
+		{name: "a file", before: "out=mine", force: true, after: "out=mine", err: "not a directory"},
 		{name: "a folder inside", before: "out/ out/b/", force: true, after: "out/ out/b/", err: "b: not a regular file"},
 		{name: "fails", fails: true, err: "full"},
 		{name: "fails when forced", before: "out/ out/b=old", force: true, fails: true, after: "out/ out/b=old", err: "full"},

@@ -15,7 +15,7 @@ const tempPrefix = ".raftscope-save-"
 func IsTemporary(name string) bool { return strings.HasPrefix(name, tempPrefix) }
 
 // errTaken means that another process has locked a work folder, or has removed it.
-var errTaken = errors.New("another process has taken the temporary folder")
+var errTaken = errors.New("another process has taken the temporary directory")
 
 // withWorkFolder calls do with a hidden folder in parent, and then removes it. The folder is locked meanwhile. So one without a lock
 // is from a killed process, and the next call removes it.

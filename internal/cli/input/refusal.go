@@ -42,10 +42,10 @@ var Runs = []Kind{ServerRecording, Recording, Trace, NDJSON, ShareLine}
 
 // what completes "NAME is ...".
 func (in Input) what() string {
-	noun, around := nouns[in.Kind], map[Kind]string{Folder: "a folder", Archive: "an archive"}[in.In]
+	noun, around := nouns[in.Kind], map[Kind]string{Folder: "a directory", Archive: "an archive"}[in.In]
 	switch {
 	case in.Kind == ExploreFolder:
-		return "a folder with the results of a search"
+		return "a directory with the results of a search"
 	case around == "":
 		return noun.one
 	case noun.one == "":

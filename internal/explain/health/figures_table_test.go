@@ -42,7 +42,7 @@ func TestTableText(t *testing.T) {
 		"no success":  {health.Table{row("a", 0, 0, 10), slow()}, "10.0 ms..none|none: no write", "better than"},
 		"stopped": {health.Table{with(row("a", 1, 10, 11, 12), stop), slow()},
 			"3 of 4|10.0..12.0|Stopped early in 1 of 4 runs. Seed 1: line 2|Row 1 cannot count as better", "better than"},
-		"broken":          {health.Table{with(row("a", 10, 11, 12), func(r *health.RunFigures) { r.Broke = "a rule" }), slow()}, "Broke a rule in 1 of 3", "better than"},
+		"broken":          {health.Table{with(row("a", 10, 11, 12), func(r *health.RunFigures) { r.Broke = "a rule" }), slow()}, "Broke an invariant in 1 of 3", "better than"},
 		"stuck and quick": {health.Table{with(row("a", 10, 11, 12), func(r *health.RunFigures) { r.Cause.Stuck = true }), slow()}, "Row 1 cannot count as better", "better than"},
 		"stuck once": {health.Table{with(slow(), func(r *health.RunFigures) {
 			r.Installs, r.Cause = 7, health.Cause{Stuck: true, Kind: "install", Text: "Again."}

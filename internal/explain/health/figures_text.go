@@ -160,7 +160,7 @@ func (t Table) verdict() (sentences []string) {
 		}
 	}
 	if len(tainted) > 0 {
-		sentences = append(sentences, human.Capital(rows(tainted))+" cannot count as better, because runs got stuck, stopped early or broke a rule.")
+		sentences = append(sentences, human.Capital(rows(tainted))+" cannot count as better, because runs got stuck, stopped early or broke an invariant.")
 	}
 	if len(few) > 0 {
 		sentences = append(sentences, fmt.Sprintf("%s cannot be compared with fewer than %d runs.", human.Capital(rows(few)), runsMin))
@@ -192,7 +192,7 @@ func (r Row) details(width int) string {
 		what string
 		of   func(RunFigures) string
 	}{
-		{"Broke a rule", func(r RunFigures) string { return cmp.Or(r.Broke, r.Violation) }},
+		{"Broke an invariant", func(r RunFigures) string { return cmp.Or(r.Broke, r.Violation) }},
 		{"Wrong data", func(r RunFigures) string { return r.Diverged }},
 		{"Stopped early", func(r RunFigures) string { return r.Stopped }},
 		{"Failed an expectation", func(r RunFigures) string { return r.Missed }},

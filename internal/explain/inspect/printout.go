@@ -144,7 +144,7 @@ func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {
 
 func (p Printer) rules(w io.Writer) {
 	if len(p.Rules) == 0 {
-		fmt.Fprintln(w, "there are no rules")
+		fmt.Fprintln(w, "there are no fault rules")
 	}
 	for _, rule := range p.Rules {
 		text := rule.Text

@@ -91,7 +91,7 @@ func (c Class) Blame() string {
 	case c.Rule == ProcessRule:
 		return "The run has ended in " + c.Place + ". The cause may be in another place."
 	case !rules.Known(c.Rule):
-		return "This raftscope is too old to explain the rule."
+		return "This raftscope is too old to explain the invariant."
 	case c.Upgrade:
 		return "This follows your upgrade. Both releases must give each command the same effect, and read each other's snapshots. " +
 			"The new one must also read the old files."

@@ -18,7 +18,7 @@ const (
 )
 
 var replaceNode = Note{"Replace", "Do not just wipe a voter: it would forget its vote and the entries that it has acknowledged. " +
-	"Call RemoveServer, stop the node, wipe its folder, start it, and call AddVoter."}
+	"Call RemoveServer, stop the node, wipe its directory, start it, and call AddVoter."}
 
 var exhibits = map[string]Exhibit{
 	wrongCommit.Name: {
@@ -98,7 +98,7 @@ var exhibits = map[string]Exhibit{
 		Next:    "n1 makes its log match n3's. Watch entry 5.",
 		After:   "n1 has removed the confirmed write y=1. n2 will remove the last copy when it restarts.",
 		Notice:  `A node logs "duplicate requestVote from" right after a crash during an election.`,
-		Repair:  "Raft cannot bring the write back. Copy the folder of a node that is still down, and read the entry there.",
+		Repair:  "Raft cannot bring the write back. Copy the directory of a node that is still down, and read the entry there.",
 		Avoid:   "Leave pre-votes on: they compare the logs first. Then only a leadership transfer, which skips them, can cause it.",
 		Source:  Source{"raft.go", 2131, "SetUint64(keyLastVoteTerm, term)"},
 		Reports: []int{661},

@@ -68,7 +68,7 @@ func (l *Logs) same() narrate.Headline {
 	case outsiders && len(members) == 1:
 		h.Text = members[0] + " is the only member."
 	case len(members) > 1 && l.View.CountBroken(rules.StateMachineSafety) > 0: // snapshots can hide the difference
-		return narrate.Headline{Text: "The logs end alike, but the data may differ.", More: "The rule " + rules.StateMachineSafety + " was broken."}
+		return narrate.Headline{Text: "The logs end alike, but the data may differ.", More: "The invariant " + rules.StateMachineSafety + " was broken."}
 	case outsiders:
 		h.Text = "All members have the same log."
 	}

@@ -22,7 +22,7 @@ func Violation(b rules.Violation) string {
 	if b.App {
 		return strings.TrimSuffix(text, ".") + " (" + human.Clean(clipLabel(b.Rule)) + ")."
 	}
-	return "A rule of raft is broken: " + human.Sentence(text)
+	return "An invariant is broken: " + human.Sentence(text)
 }
 
 // stateDoc is the first sentence about the machine's state in the run's own list of kinds.

@@ -53,7 +53,7 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 	f = withData(v, withPayload(v, f, w), w)
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
-			f.More = "This breaks the rule " + clipLabel(b.Rule) + "."
+			f.More = "This breaks the invariant " + clipLabel(b.Rule) + "."
 			return f
 		}
 		f.Text, f.More = Violation(b), ""

@@ -21,7 +21,7 @@ func (s *scene) describeBrokenRules() {
 			case first == "" && v.App:
 				first = strings.TrimSuffix(Violation(v), ".")
 			case first == "":
-				first = "the rule " + v.Rule + " is broken: " + clipReason(v.Sentence)
+				first = "the invariant " + v.Rule + " is broken: " + clipReason(v.Sentence)
 			default:
 				more++
 			}

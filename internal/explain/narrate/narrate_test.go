@@ -35,7 +35,7 @@ var instantCases = []instant{
 	{"the process is killed", "the cluster's process dies: signal: killed", func(s *script) {
 		s.add(sm.Event{Type: sm.Log, Key: "PANIC", Text: "signal: killed"})
 	}},
-	{"a violation", "a rule is broken by gadget#4: no such move", func(s *script) {
+	{"a violation", "an invariant is broken by gadget#4: no such move", func(s *script) {
 		id := s.born("n1", "gadget", "idle", "", "")
 		s.wait()
 		s.event(id, sm.Event{Type: sm.Violation, Text: "no such move"})

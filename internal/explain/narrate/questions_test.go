@@ -70,7 +70,7 @@ func TestAnswersToPublicQuestions(t *testing.T) {
 			`n1 cannot start: it cannot load any of its snapshots (input/output error). |  | NewRaft returns "failed to load any existing snapshots".`,
 			`n1 cannot start: it cannot read its last entry. NewRaft returns "failed to get last log at index 8`,
 			"n1 cannot start: it cannot read entry 7. |  | At a start, raft reads every entry after the snapshot",
-			"n1 cannot start: it cannot load its newest snapshot, and its log no longer has entry 4. | This breaks the rule durable-log. | Raft falls back",
+			"n1 cannot start: it cannot load its newest snapshot, and its log no longer has entry 4. | This breaks the invariant durable-log. | Raft falls back",
 		}},
 	} {
 		t.Run(c.scenario, func(t *testing.T) {

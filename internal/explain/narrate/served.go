@@ -38,7 +38,7 @@ func Answers(call replay.MachineView) string {
 // comparison says how a handler's answer compares with that of a single server. It is empty until that is known.
 func comparison(call replay.MachineView) string {
 	if b, ok := catalog.ParseBroken(call.Text(catalog.AttrBroken)); ok {
-		return "This breaks the rule " + b.Rule + ": " + b.Sentence + "."
+		return "This breaks the invariant " + b.Rule + ": " + b.Sentence + "."
 	}
 	if why := call.Text(catalog.AttrUnchecked); why != "" {
 		return "The answer is not checked, because " + why + "."

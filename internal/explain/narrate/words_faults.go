@@ -26,7 +26,7 @@ func violationOf(m replay.MachineView, e *sm.Event) string {
 	if m.Known() {
 		name = m.Name()
 	}
-	return "a rule is broken by " + name + ": " + clipReason(e.Text)
+	return "an invariant is broken by " + name + ": " + clipReason(e.Text)
 }
 
 // deathWords describes a panic of raft. It ends the whole process of the cluster.

@@ -205,9 +205,9 @@ func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 	if len(all) == 0 {
 		return
 	}
-	whose := "raft's rules"
+	whose := "raft's invariants"
 	if all[0].App {
-		whose = "the rules for an application"
+		whose = "the invariants for an application"
 	}
 	b.WriteString("\n**This run breaks " + whose + ":**\n\n")
 	for _, broken := range all[:min(len(all), brokenMax)] {

@@ -70,7 +70,7 @@ func TestAnswerComesFirstAndOnce(t *testing.T) {
 		"wrong data":   {run(t, start+write), run(t, start+"corrupt apply n2\n"+write), "In b.rsc: - n2's data", "diverged"},
 		"lost write":   {run(t, commits), run(t, truncates), "In b.rsc: - 1 write", "1 lost"},
 		"panic":        {run(t, start), run(t, start+"disk n2 full\nrestart n2\nadvance 1s"), "In b.rsc: - n2", "In b.rsc:"},
-		"known bug":    {tornVote, healthy, "In a.rsc: - A rule of raft is broken", "bug torn-vote"},
+		"known bug":    {tornVote, healthy, "In a.rsc: - An invariant is broken", "bug torn-vote"},
 		"same bug":     {tornVote, tornVote, "Both runs are the same. In both runs:", "bug torn-vote"},
 		"same outage":  {run(t, crash), run(t, crash+"advance 100ms"), "In both runs:", "n1 crashed"},
 		"unset option": {run(t, start), run(t, leads), "The runs differ", "and no option leader"},

@@ -27,7 +27,7 @@ func (o Options) withFiles(ctx context.Context) (Options, error) {
 		return o, err
 	}
 	if in.Cluster == nil {
-		return o, errors.New("got only server logs, expected data folders or a raft.db to start from")
+		return o, errors.New("got only server logs, expected data directories or a raft.db to start from")
 	}
 	real, first, err := scenario.FromFiles(in.Cluster, nil)
 	if err != nil {

@@ -43,7 +43,7 @@ type trial struct {
 }
 
 // errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.
-var errDamaged = errors.New("a rule is broken")
+var errDamaged = errors.New("an invariant is broken")
 
 // loopBreak stops a command when a node installs snapshots or refuses entries in a loop. That makes thousands of
 // events per virtual second, so the trial then heals at once. A breakpoint does not change the run, and the

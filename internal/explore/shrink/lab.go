@@ -62,11 +62,11 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 		return nil, err
 	}
 	if o == nil {
-		why := "breaks no rule"
+		why := "breaks no invariant"
 		if l.class.Rule != "" {
 			why = "does not show " + l.class.String()
 		} else if l.excused {
-			why = "shows no bug in raft. To see what breaks its rules, run it"
+			why = "shows no bug in raft. To see what breaks its invariants, run it"
 		}
 		if l.failure != "" {
 			why += ". " + human.Clean(l.failure)

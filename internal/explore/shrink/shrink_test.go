@@ -139,9 +139,9 @@ func TestNothingToShrink(t *testing.T) {
 		want  string
 	}{
 		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", knownbugs.Class{},
-			"nothing to shrink: scenario shows no bug in raft. To see what breaks its rules, run it"},
-		{"run until leader", knownbugs.Class{}, "nothing to shrink: scenario breaks no rule"},
-		{"write leader set x 1", knownbugs.Class{}, "nothing to shrink: scenario breaks no rule. Line 1 failed: " + grammar.NoLeader},
+			"nothing to shrink: scenario shows no bug in raft. To see what breaks its invariants, run it"},
+		{"run until leader", knownbugs.Class{}, "nothing to shrink: scenario breaks no invariant"},
+		{"write leader set x 1", knownbugs.Class{}, "nothing to shrink: scenario breaks no invariant. Line 1 failed: " + grammar.NoLeader},
 		{read(t, findings+"stuck-follower.txt"), other, "nothing to shrink: scenario does not show one-vote"},
 	} {
 		if _, err := Shrink(t.Context(), c.text, c.class, Options{}); !errors.Is(err, ErrNotBroken) || err.Error() != c.want {

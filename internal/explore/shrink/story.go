@@ -48,7 +48,7 @@ func explanation(class knownbugs.Class) (title string, why []string) {
 func story(o *outcome) string {
 	v := o.diagnosis.Violation
 	what := sentences(o.view, 0, o.view.Events(), outlineClause)
-	return strings.Join(append(what, fmt.Sprintf("After %s, the rule %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence))), " ")
+	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence))), " ")
 }
 
 // position matches the term and the index of an entry.

@@ -42,7 +42,7 @@ func write(o *outcome, base, dir string) (string, error) {
 
 // Unshrunk returns the first comment for a scenario that is still as it was found. sentence is its violation's.
 func Unshrunk(class knownbugs.Class, sentence string) string {
-	return head(class, "The rule "+broken(class.Rule, sentence), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
+	return head(class, "The invariant "+broken(class.Rule, sentence), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
 }
 
 // head returns the first comment: a title, the paragraphs that say what happens, and why it does.

@@ -106,7 +106,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			return run.Timeline
 		}
 	}
-	const safe = "no violation of raft's safety rules"
+	const safe = "no violation of raft's safety invariants"
 	for i, c := range []struct {
 		run      func(testing.TB) *replay.Timeline
 		headline string
@@ -121,7 +121,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			scenario("told-error-applied"), "The leader changed twice, 1 write was applied more than once, and 1 of 2 writes got an error.",
 			[]string{"This is a simulation", "1 write was applied despite the error."}, "and then lost",
 		},
-		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's rules.", []string{"The rule “election-safety”"}, safe},
+		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's invariants.", []string{"The invariant “election-safety”"}, safe},
 		{
 			recorded("testdata/recordings/history/stale-answer.rsc"), "The answers that the clients got are not linearizable.",
 			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
@@ -136,7 +136,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
 		{
-			scenario("findings/stuck-install"), "A healthy node never caught up. That breaks raft's rules.",
+			scenario("findings/stuck-install"), "A healthy node never caught up. That breaks raft's invariants.",
 			[]string{"n1 installed the same snapshot 11 times.", "more snapshots, until"}, "✓ raftscope",
 		},
 		{
@@ -144,11 +144,11 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"This stale read missed set x new.", "This is the first read that returned old data."}, "is told old",
 		},
 		{
-			scenario("findings/torn-vote"), "1 acknowledged write was lost. That breaks raft's rules.",
+			scenario("findings/torn-vote"), "1 acknowledged write was lost. That breaks raft's invariants.",
 			[]string{"its log lacks entry 5 (term 3)", "only 1 of 3 nodes may still have it: n2"}, "entry 3/5",
 		},
 		{
-			scenario("findings/wrong-commit"), "Nodes disagreed about committed data. That breaks raft's rules.",
+			scenario("findings/wrong-commit"), "Nodes disagreed about committed data. That breaks raft's invariants.",
 			[]string{"A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
 		},
 		{scenario("restart-replay"), "n1 crashed 3 times, but all 7 writes succeeded.", nil, "1 snapshot failed"},

@@ -86,7 +86,7 @@ func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
 
 // explained is headlineOf with the explanation. path may be nil.
 func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
-	if h, why = narrate.Describe(b.v, m, path); strings.HasPrefix(h.Text, "A rule of raft is broken") {
+	if h, why = narrate.Describe(b.v, m, path); strings.HasPrefix(h.Text, "An invariant is broken") {
 		h.Text = spelledOut(h.Text)
 	}
 	return h, why
@@ -100,11 +100,11 @@ func (b *builder) violations(n *run) (all []finding) {
 		if i := rankOf(r); i >= 0 {
 			f.clause = breaches[i].clause
 		} else if r.App {
-			f.clause = "the application broke the rule " + short(r.Rule)
+			f.clause = "the application broke the invariant " + short(r.Rule)
 		}
 		text := spelledOut(r.Sentence)
 		if len(r.involved) > 0 {
-			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the rule "+short(r.Rule)
+			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the invariant "+short(r.Rule)
 		}
 		switch lost := n.Last(health.LostWrites); {
 		case r.Rule == rules.AcknowledgedWrite && len(lost.Worst) > 0:
@@ -117,13 +117,13 @@ func (b *builder) violations(n *run) (all []finding) {
 		}
 		f.Texts = []string{"At " + b.moment(r.At) + ", " + clean(strings.TrimSuffix(text, ".")) + "."}
 		if times := b.v.CountBroken(r.Rule); times > 1 {
-			f.Texts = append(f.Texts, "The rule was broken "+human.Times(times)+".")
+			f.Texts = append(f.Texts, "The invariant was broken "+human.Times(times)+".")
 		}
 		if rule, ok := rules.Named(r.Rule); ok {
-			f.Note = "The rule “" + rule.Name + "”: " + rule.Doc
+			f.Note = "The invariant “" + rule.Name + "”: " + rule.Doc
 		}
 		if r.Rule == rules.Catalogue && badMove.MatchString(r.Sentence) {
-			f.Note = "The rule “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
+			f.Note = "The invariant “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
 		}
 		all = append(all, f)
 	}

@@ -86,7 +86,7 @@ func (r *Reader) readMachines(e *sm.Event) {
 	e.Other, _ = r.machine("cause", e.Type == sm.Linked, false)
 	switch name := l.text("kind"); {
 	case k != nil && name != "" && name != k.Name():
-		l.fail("kind: got %.40q, expected %s, as in the machine", name, k.Name())
+		l.fail("kind: got %.40q, expected %s, as in the operation", name, k.Name())
 	case !born:
 		e.Kind = l.text("own_kind")
 	case k != nil:
@@ -144,7 +144,7 @@ func (l *line) state(name string, required bool, k *sm.Kind) sm.State {
 		}
 	}
 	if k == nil {
-		l.fail("%s: got %.40q, expected a position like #0, because the kind of the machine is unknown", name, text)
+		l.fail("%s: got %.40q, expected a position like #0, because the kind of the operation is unknown", name, text)
 		return 0
 	}
 	s, ok := k.State(text)

@@ -107,7 +107,7 @@ func TestProblemsAreCounted(t *testing.T) {
 		`{"type":"closed","at":0,"seq":6,"machine":"job#2","to":"done"}` + "\n" + born + end))
 	must(t, err)
 	want := ndjson.Summary{Events: 4, Cleaned: ndjson.Problem{Count: 1, Line: 4}, Missing: ndjson.Problem{Count: 3, Line: 5},
-		Refused: ndjson.Problem{Count: 2, Line: 5, Why: "unknown machine"}}
+		Refused: ndjson.Problem{Count: 2, Line: 5, Why: "unknown operation"}}
 	if summary != want || got[1].Text != "a[2J b" {
 		t.Errorf("got %+v and %q", summary, got[1].Text)
 	}

@@ -73,7 +73,7 @@ func ruleList(rules []grammar.RuleState) string {
 		texts = append(texts, "rule "+strconv.Itoa(r.N)+" ("+r.Text+")")
 	}
 	if more := len(rules) - rulesNamed; more > 0 {
-		texts = append(texts, human.Count(more, "more rule"))
+		texts = append(texts, human.Count(more, "more fault rule"))
 	}
 	return strings.Join(texts, ", ")
 }

@@ -140,7 +140,7 @@ func (c *Copies) fill(ctx context.Context, to *os.File, from io.Reader) error {
 }
 
 func (c *Copies) writeError(err error) error {
-	return fmt.Errorf("copy it to %s: %w. Set %s to use another folder", filepath.Dir(c.dir), fsutil.Reason(err), datadir.Env)
+	return fmt.Errorf("copy it to %s: %w. Set %s to use another directory", filepath.Dir(c.dir), fsutil.Reason(err), datadir.Env)
 }
 
 // meter stops a copy at BytesMax, or when its context ends.

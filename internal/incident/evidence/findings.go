@@ -116,10 +116,10 @@ func (c *Cluster) findQuorum() {
 	switch absent := c.absentVoters(config); {
 	case c.onlySnapshots():
 		c.add(Quorum, fmt.Sprintf("There is no log, only a snapshot up to entry %d.", best(c.Servers).Last.Index),
-			"Its members are "+c.Members(config)+". To see more, open the whole data folder.")
+			"Its members are "+c.Members(config)+". To see more, open the whole data directory.")
 	case len(config.Members) == 0 && slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.SnapshotMissing }):
 		c.add(Membership, "The members are unknown, so the files prove little about what is committed.",
-			"Only the snapshots have the members. Copy the whole data folders to learn more.")
+			"Only the snapshots have the members. Copy the whole data directories to learn more.")
 	case len(config.Members) == 0:
 		c.add(Quorum, "The files have no configuration, so there can be no leader.", "A server without one waits until it is bootstrapped, or until a leader adds it.")
 	case slices.ContainsFunc(c.Servers, canWin):

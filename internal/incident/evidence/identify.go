@@ -33,7 +33,7 @@ func (c *Cluster) keepOneCluster() {
 		if len(s.configs) > 0 && !largest.has(s) {
 			c.setAside(s, "a server of another cluster")
 			c.add(Mixed, show(s.Store.Path)+" belongs to another cluster, so it is left out.",
-				"It has no member in common with "+show(largest[0].Store.Path)+". Either the folders are mixed up, or it has bootstrapped or recovered a cluster of its own.")
+				"It has no member in common with "+show(largest[0].Store.Path)+". Either the directories are mixed up, or it has bootstrapped or recovered a cluster of its own.")
 		}
 	}
 }
@@ -233,7 +233,7 @@ func (c *Cluster) dropCopies() {
 		if index := firstTwin(s, best(same)); index > 0 {
 			c.setAside(s, "a server of another cluster")
 			c.add(Mixed, show(s.Store.Path)+" has the same ID as "+kept+", but another history, so it is left out.",
-				fmt.Sprintf("Their entry %d differs, with the same term. Open the folders of one cluster at a time.", index))
+				fmt.Sprintf("Their entry %d differs, with the same term. Open the directories of one cluster at a time.", index))
 			continue
 		}
 		c.setAside(s, "the same server as "+kept)

@@ -225,7 +225,7 @@ func (c *Cluster) addressProblems(members []Member) (problems []peersProblem) {
 		if j := slices.IndexFunc(members[:i], func(other Member) bool { return other.Address == m.Address }); j >= 0 && m.Address != "" {
 			problems = append(problems, peersProblem{at + ", and so is " + c.NameOf(members[j].ID) + ". Raft refuses that.", fatal})
 		} else if isLocal(m.Address) && !oneMachine {
-			problems = append(problems, peersProblem{at + ". On another machine, that address leads to the sender itself.", unusual})
+			problems = append(problems, peersProblem{at + ". On another computer, that address leads to the sender itself.", unusual})
 		}
 	}
 	return problems

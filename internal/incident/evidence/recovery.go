@@ -263,7 +263,7 @@ func (r *Recovery) writePeers() {
 	if len(unknown) > 0 {
 		r.Incomplete = "the files do not have the ID and the address of " + list(unknown)
 		if r.Incomplete += ". To say who is who, add --as ID=PATH"; len(r.cluster.Configuration.Members) == 0 {
-			r.Incomplete = "the IDs and addresses are only in the snapshots. Copy the whole data folders"
+			r.Incomplete = "the IDs and addresses are only in the snapshots. Copy the whole data directories"
 		}
 		r.warnf("This peers.json is not complete: %s.", r.Incomplete)
 	}
@@ -271,7 +271,7 @@ func (r *Recovery) writePeers() {
 		r.warnf("In this peers.json, %s", problem.text)
 	}
 	if len(r.Peers) == 1 && isLocal(r.Peers[0].Address) && len(r.cluster.addressProblems(r.cluster.Configuration.Members)) > 0 {
-		r.warnf("Servers on other machines cannot reach %s at %s. Write its real address.", r.Keep[0].Name, show(r.Peers[0].Address))
+		r.warnf("Servers on other computers cannot reach %s at %s. Write its real address.", r.Keep[0].Name, show(r.Peers[0].Address))
 	}
 	if !slices.ContainsFunc(r.Peers, func(m Member) bool { return m.ID != m.Address || !strings.Contains(m.Address, ":") }) {
 		r.warnf(`The IDs are addresses, as before raft protocol 3. Today's Consul, Nomad, Vault and rqlite need the form above. Only with protocol 2, write a list of addresses: ["%s"]`, show(r.Peers[0].Address))
@@ -279,7 +279,7 @@ func (r *Recovery) writePeers() {
 }
 
 func (r *Recovery) warn() {
-	r.warnf("Stop all servers, and back up their data folders. A recovery cannot be undone.")
+	r.warnf("Stop all servers, and back up their data directories. A recovery cannot be undone.")
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives != r.Outcomes[1].Survives {
 		var newest Group
 		for _, o := range r.Outcomes[:len(r.Outcomes)-1] {

@@ -64,7 +64,7 @@ func (r *Recovery) FirstDoubts(n int) []string {
 }
 
 // peersPlace says where programs look for a peers.json.
-const peersPlace = "Consul, Nomad and Vault read it next to raft.db. rqlite reads raft/peers.json in its data folder."
+const peersPlace = "Consul, Nomad and Vault read it next to raft.db. rqlite reads raft/peers.json in its data directory."
 
 // enough names the kept servers that have to start, if they need no recovery.
 func (r *Recovery) enough() string {

@@ -156,7 +156,7 @@ func spillError(err error) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("long logs need a temporary file in %s: %w. Set TMPDIR to a folder with free space", os.TempDir(), fsutil.Reason(err))
+	return fmt.Errorf("long logs need a temporary file in %s: %w. Set TMPDIR to a directory with free space", os.TempDir(), fsutil.Reason(err))
 }
 
 // batchReader reads the records of a batch.

@@ -89,7 +89,7 @@ func find(s *survey, paths []string) (*finder, error) {
 	}
 	for _, dir := range f.hidden {
 		if f.isNew(dir) { // unless it is one of the paths
-			f.other(dir, "a hidden folder, which is only searched if you name it")
+			f.other(dir, "a hidden directory, which is only searched if you name it")
 		}
 	}
 	for _, file := range f.rest {
@@ -118,9 +118,9 @@ func (f *finder) search(dir string, depth int) {
 		f.other(dir, unreadable(folder.err))
 	case folder.more && !f.tooMany:
 		f.tooMany = true
-		f.other(dir, "the first folder that was not searched to its end, because there are too many files")
+		f.other(dir, "the first directory that was not searched to its end, because there are too many files")
 	case depth == 0 && !folder.more && len(folder.files)+len(folder.folders) == 0:
-		f.rest = append(f.rest, file{dir, kindUnrelated, "an empty folder"})
+		f.rest = append(f.rest, file{dir, kindUnrelated, "an empty directory"})
 	}
 	isWAL, isSnapshots := f.isWAL(dir), f.isSnapshots(dir)
 	isSingle := depth == 0 && hasMeta(dir)
@@ -149,7 +149,7 @@ func (f *finder) search(dir string, depth int) {
 			f.hidden = append(f.hidden, inside)
 		case isHidden(inside), isSnapshots && isSnapshot(inside):
 		case depth == depthMax:
-			f.other(inside, "a folder that was not searched, because it is too deep")
+			f.other(inside, "a directory that was not searched, because it is too deep")
 		default:
 			f.search(inside, depth+1)
 		}

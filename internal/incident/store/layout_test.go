@@ -269,7 +269,7 @@ func TestManyFiles(t *testing.T) {
 	s.names = namesMax - 10
 	f, err := find(s, []string{"."})
 	must(t, err)
-	want := Other{filepath.FromSlash("alloc/0/data"), "the first folder that was not searched to its end, because there are too many files", MayBeData}
+	want := Other{filepath.FromSlash("alloc/0/data"), "the first directory that was not searched to its end, because there are too many files", MayBeData}
 	if len(f.Stores) != 1 || len(f.Texts) != 3 || len(f.Others) != 1 || f.Others[0] != want {
 		t.Errorf("%+v", f.Found)
 	}

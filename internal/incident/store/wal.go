@@ -67,7 +67,7 @@ func (c *collector) noteWAL(log *walfile.Log) {
 		c.problem("The last segment, %s, is missing. If the server had written to it, its newest entries are missing too.", log.Missing)
 	}
 	if log.Newer != "" {
-		c.problem("The segment %s is newer than %s, so raft-wal ignores its entries. The folder was probably copied while the server was running.",
+		c.problem("The segment %s is newer than %s, so raft-wal ignores its entries. The directory was probably copied while the server was running.",
 			log.Newer, walfile.MetaName)
 	}
 }

@@ -41,7 +41,7 @@ func TestDemo(t *testing.T) {
 }
 
 func (d *demo) testCheck(t *testing.T) {
-	if out := d.ask(t, "check", d.dir); !strings.Contains(out, "no rule is broken") {
+	if out := d.ask(t, "check", d.dir); !strings.Contains(out, "no invariant is broken") {
 		t.Error(out)
 	}
 	var info struct{ Violations int } // moves that a machine's kind does not allow

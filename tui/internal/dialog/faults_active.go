@@ -55,7 +55,7 @@ func (b *builder) withActive(p Page) Page {
 		}
 	}
 	for _, r := range b.rules {
-		add(grid.Clean(human.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")
+		add(grid.Clean(human.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The fault rule ends, and what it holds continues.")
 	}
 	for _, f := range resolve.Faults(b.View, b.rules) {
 		if c, ok := f.End.(grammar.Bandwidth); ok {

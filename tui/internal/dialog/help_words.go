@@ -44,10 +44,11 @@ var raftWords = []helpBlock{
 		{"linearizable", "Clients see one copy of the data: a read returns every write that was confirmed before the read began."},
 	}),
 	glossary("raftscope's words", []definition{
-		{"operation", "A row of the tree: a request, an entry, a message or a disk write. It moves from state to state, so events and exports call it a machine."},
+		{"operation", "A row of the tree: a request, an entry, a message or a disk write. It moves from state to state. JSON and exports call it a machine."},
 		{"execute", "The leader turns a client's request into an entry. Its data does not change before the entry is applied."},
 		{"life", "The time from a start of a node until it stops or crashes."},
-		{"rule", "A fault that hits future operations, such as every write to a disk. Press x to see the rules."},
+		{"invariant", "What must always hold, such as at most one leader in a term."},
+		{"fault rule", "A fault that hits future operations, such as every write to a disk. Press x to see them all."},
 	}),
 }
 

@@ -27,7 +27,7 @@ func Run(ctx context.Context, args []string) error {
 		fmt.Fprint(flags.Output(), usage)
 		flags.PrintDefaults()
 	}
-	dir := flags.String("dir", "", "the `folder` for data and recordings (default: a new temporary one)")
+	dir := flags.String("dir", "", "the `directory` for data and recordings (default: a new temporary one)")
 	details := flags.Bool("details", false, "also record keys, and how long writes wait in raft's queue")
 	var s story
 	tell := len(args) > 0 && args[0] == "demo"

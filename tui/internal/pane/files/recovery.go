@@ -57,7 +57,7 @@ func (p *View) showRecovery(r recovery, h narrate.Headline) {
 		page.copy = r.result.PeersJSON
 		page.words = []string{
 			"This is a prediction: your files stay as they are.",
-			"To recover, put this peers.json into the folder called raft of each kept server. Then start them, and unseal them if they are Vault.",
+			"To recover, put this peers.json into the directory called raft of each kept server. Then start them, and unseal them if they are Vault.",
 		}
 	}
 	p.relay()
