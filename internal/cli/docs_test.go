@@ -3,8 +3,8 @@ package cli
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -19,14 +19,21 @@ import (
 	"raftscope/internal/testing/race"
 )
 
-// docs returns README.md, CONTRIBUTING.md and the pages in docs.
-func docs(t *testing.T) []string {
+// docs returns the pages below docs, those at the top of the repository, and the examples' READMEs.
+func docs(t *testing.T) (pages []string) {
 	t.Helper()
-	pages, err := filepath.Glob("../../docs/*.md")
-	if err != nil || len(pages) == 0 {
-		t.Fatal("no pages in docs:", err)
+	visit := func(path string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(path) == ".md" {
+			pages = append(pages, filepath.ToSlash(path))
+		}
+		return err
 	}
-	return append(pages, "../../README.md", "../../CONTRIBUTING.md")
+	for _, root := range []string{"docs", "examples", "README.md", "CONTRIBUTING.md", "CHANGELOG.md"} {
+		if err := filepath.WalkDir("../../"+root, visit); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return pages
 }
 
 func readDoc(t *testing.T, page string) string {
@@ -59,6 +66,9 @@ func TestDocsGenerated(t *testing.T) {
 		modules[m[1]] = m[2]
 	}
 	for _, page := range docs(t) {
+		if filepath.Base(page) == "CHANGELOG.md" {
+			continue // its versions are those of the past
+		}
 		text := golden.Parts(t, readDoc(t, page), generated, generate)
 		text = versioned.ReplaceAllStringFunc(text, func(code string) string {
 			m := versioned.FindStringSubmatch(code)
@@ -110,7 +120,7 @@ func generate(marker, args string) (string, error) {
 			}
 			var links []string
 			for _, name := range topic.Scenarios {
-				links = append(links, fmt.Sprintf("[%s](../testdata/scenarios/%[1]s.txt)", name))
+				links = append(links, fmt.Sprintf("[%s](../../testdata/scenarios/%[1]s.txt)", name))
 			}
 			fmt.Fprintf(&b, "| %s | %s |\n", topic.Title, strings.Join(links, ", "))
 		}
@@ -118,9 +128,9 @@ func generate(marker, args string) (string, error) {
 		all := bugs()
 		for i, bug := range all {
 			if i == 0 || bug.Harm != all[i-1].Harm {
-				fmt.Fprintf(&b, "\n## %s\n\n", bug.Harm)
+				fmt.Fprintf(&b, "\n### %s\n\n", bug.Harm)
 			}
-			fmt.Fprintf(&b, "- **[%s](../testdata/scenarios/findings/%[1]s.txt):** %s.", bug.Name, bug.Title)
+			fmt.Fprintf(&b, "- **[%s](../../testdata/scenarios/findings/%[1]s.txt):** %s.", bug.Name, bug.Title)
 			for _, link := range bug.Links() {
 				fmt.Fprintf(&b, " [%s](%s)", link.Label, link.Text)
 			}
@@ -163,10 +173,11 @@ func TestGuideKeys(t *testing.T) {
 	}
 }
 
-// TestDocsLinks checks that relative links lead to files and headings that exist.
+// TestDocsLinks checks that relative links and pictures lead to files and headings that exist.
 func TestDocsLinks(t *testing.T) {
-	link := regexp.MustCompile(`\]\(([^)#:]*)(#[^)]*)?\)`)
+	link := regexp.MustCompile(`(?:\]\(|src="|srcset=")([^)"#:]*)(#[^)"]*)?[)"]`)
 	heading := regexp.MustCompile(`(?m)^#+ (.*)$`)
+	code := regexp.MustCompile("(?ms)^```.*?^```$") // its comments look like headings
 	punctuation := regexp.MustCompile(`[^\w -]`)
 	for _, page := range docs(t) {
 		for _, m := range link.FindAllStringSubmatch(readDoc(t, page), -1) {
@@ -182,7 +193,7 @@ func TestDocsLinks(t *testing.T) {
 				continue
 			}
 			found := false
-			for _, h := range heading.FindAllStringSubmatch(readDoc(t, file), -1) {
+			for _, h := range heading.FindAllStringSubmatch(code.ReplaceAllString(readDoc(t, file), ""), -1) {
 				anchor := strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(h[1]), ""), " ", "-")
 				found = found || m[2] == "#"+anchor
 			}
@@ -233,21 +244,22 @@ func TestDocsPictures(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	for _, name := range []string{"recordings", "dqlite"} {
-		t.Run(name, func(t *testing.T) { checkPictures(t, "../../docs/"+name+".md") })
+	for _, name := range []string{"export", "dqlite"} {
+		t.Run(name, func(t *testing.T) { checkPictures(t, "../../docs/how-to/"+name+".md") })
 	}
 }
 
 func checkPictures(t *testing.T, page string) {
 	_, section, _ := strings.Cut(readDoc(t, page), "\n## Pictures\n")
-	shown := regexp.MustCompile(`\]\((pictures/(\S+))\)`).FindAllStringSubmatch(section, -1)
+	section, _, _ = strings.Cut(section, "\n## ")
+	shown := regexp.MustCompile(`\]\((\.\./pictures/(\S+))\)`).FindAllStringSubmatch(section, -1)
 	commands := commandsIn(section)
 	folder, err := filepath.Abs(filepath.Dir(page))
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(t.TempDir())
-	if err := os.CopyFS(".", os.DirFS(filepath.Join(folder, "../testdata/traces"))); err != nil {
+	if err := os.CopyFS(".", os.DirFS(filepath.Join(folder, "../../testdata/traces"))); err != nil {
 		t.Fatal(err)
 	}
 	for _, args := range commands {
@@ -268,15 +280,34 @@ func checkPictures(t *testing.T, page string) {
 	}
 }
 
-// TestDocsGuide runs the scenarios that the guides show.
-func TestDocsGuide(t *testing.T) {
-	scenarios := regexp.MustCompile("(?ms)^```raftscope\n(.*?)^```$").FindAllStringSubmatch(readDoc(t, "../../docs/guide.md")+readDoc(t, "../../docs/how-to/teaching.md"), -1)
-	if len(scenarios) == 0 {
-		t.Error("the guide shows no scenario")
+// savedScenarios returns the scenarios of the start and how-to pages by their file names. The sentence before each one
+// ends like "Save it as `first.txt`:". The reference only has fragments, which package grammar parses.
+func savedScenarios(t *testing.T) map[string]string {
+	t.Helper()
+	block := regexp.MustCompile("(?ms)(?:`(\\S+)`:\n\n)?^```raftscope\n(.*?)^```$")
+	all := map[string]string{}
+	for _, page := range docs(t) {
+		if dir := filepath.Base(filepath.Dir(page)); dir != "docs" && dir != "how-to" {
+			continue
+		}
+		for _, m := range block.FindAllStringSubmatch(readDoc(t, page), -1) {
+			if m[1] == "" || all[m[1]] != "" {
+				t.Fatalf("%s: this scenario needs a file name of its own:\n%s", page, m[2])
+			}
+			all[m[1]] = m[2]
+		}
 	}
-	for _, m := range scenarios {
-		if status, out, errs := call(context.Background(), m[1], "run", "-"); status != statusOK {
-			t.Errorf("status %d, %s\n%s", status, errs, out)
+	return all
+}
+
+func TestDocsScenarios(t *testing.T) {
+	scenarios := savedScenarios(t)
+	if len(scenarios) == 0 {
+		t.Error("the manual shows no scenario")
+	}
+	for name, text := range scenarios {
+		if status, out, errs := call(t.Context(), text, "run", "-"); status != statusOK {
+			t.Errorf("%s: status %d, %s\n%s", name, status, errs, out)
 		}
 	}
 }

@@ -114,7 +114,7 @@ func TestHelpFitsOneScreen(t *testing.T) {
 
 func TestHelpNamesPagesThatExist(t *testing.T) {
 	_, man, _ := command(t, "help", "--man")
-	pages := regexp.MustCompile(`docs/\w+\.md`).FindAllString(man, -1)
+	pages := regexp.MustCompile(`docs/[\w/-]+\.md`).FindAllString(man, -1)
 	if len(pages) == 0 {
 		t.Error("the help names no page")
 	}

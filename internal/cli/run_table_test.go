@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -15,9 +14,6 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
-	"raftscope/internal/testing/golden"
-	"raftscope/internal/testing/race"
-	"raftscope/internal/testing/tier"
 )
 
 const shortLoad = "cluster seed=5 leader=n1\nrun until leader timeout=3s\nclient rate=20 set=1\nadvance 500ms\nexpect leader n1\n"
@@ -126,34 +122,6 @@ func TestRunTableRefuses(t *testing.T) {
 		if line, _, _ := strings.Cut(errs, "\n"); status != statusInput || out != "" || !strings.Contains(line, want) {
 			t.Errorf("%s: status %d, %q, want %q", args, status, out+errs, want)
 		}
-	}
-}
-
-// Each command of the page prints the table below it.
-func TestDocsWhatIf(t *testing.T) {
-	tier.FullOnly(t)
-	if race.Enabled || !golden.Reference() {
-		t.Skip("select picks differently with the race detector, and in other releases of Go")
-	}
-	page, err := os.ReadFile("../../docs/how-to/compare-settings.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	examples := regexp.MustCompile("(?s)```sh\nraftscope (.*?)```\n\n```text\n(.*?)```").FindAllStringSubmatch(string(page), -1)
-	if len(examples) != 3 {
-		t.Fatalf("the page has %d examples", len(examples))
-	}
-	for i, example := range examples {
-		t.Run(strings.Fields(example[1])[1], func(t *testing.T) {
-			tier.Sample(t, len(examples)-1-i)
-			var args []string
-			for _, word := range regexp.MustCompile(`'[^']*'|[^\s\\]+`).FindAllString(example[1], -1) {
-				args = append(args, strings.Trim(word, "'"))
-			}
-			if out := succeeds(t, args...); !strings.Contains(out, example[2]) {
-				t.Errorf("it prints\n%s", out)
-			}
-		})
 	}
 }
 

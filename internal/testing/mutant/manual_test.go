@@ -32,9 +32,9 @@ func read(t *testing.T, path ...string) []byte {
 	return data
 }
 
-// manual returns the page's blocks of shell commands, and its exercises: function, position, search and rule.
+// manual returns the shell blocks of the section "Break raft", and its exercises: function, position, search and invariant.
 func manual(t *testing.T) (blocks []string, exercises [][]string) {
-	page := string(read(t, root, "docs/how-to/explore.md"))
+	_, page, _ := strings.Cut(string(read(t, root, "docs/how-to/explore.md")), "\n## Break raft\n")
 	for _, m := range shellBlock.FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, m[1])
 	}
