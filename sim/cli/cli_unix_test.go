@@ -35,6 +35,8 @@ func TestMain(m *testing.M) {
 	switch name {
 	case "":
 		os.Exit(m.Run())
+	case "counter":
+		counterMain()
 	case "hidden":
 		sim.Use(sim.App{New: planted.Unseen().New, Command: planted.Unseen().Command})
 	case "tally":
