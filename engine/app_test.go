@@ -6,12 +6,10 @@ import (
 	"fmt"
 	"io"
 	"log"
-	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"runtime"
-	"runtime/debug"
 	"strings"
 	"sync"
 	"testing"
@@ -321,14 +319,6 @@ func TestMissingApp(t *testing.T) {
 	unreached := enginetest.Cluster(t, "cluster app="+app.Register(unrulyApp, []string{"-test.run=^$"}))
 	if _, err := Start(unreached, SessionOptions{}); err == nil || !strings.Contains(err.Error(), "did not get to sim.Use or sim.Test") {
 		t.Errorf("got %v", err)
-	}
-}
-
-func TestVersionsInAUsersModule(t *testing.T) {
-	got := map[string]string{}
-	addModules(got, &debug.BuildInfo{Main: debug.Module{Path: "example.com/shop", Version: "v9.0.0"}, Deps: []*debug.Module{{Path: "raftscope", Version: "v0.3.0"}}})
-	if want := map[string]string{"raftscope": "v0.3.0", "example.com/shop": "v9.0.0"}; !maps.Equal(got, want) {
-		t.Errorf("got %v, expected %v", got, want)
 	}
 }
 

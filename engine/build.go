@@ -11,7 +11,7 @@ import (
 	"sync"
 )
 
-// Build returns a short hash of this program. It tells builds apart that have the same version, like "(devel)".
+// Build returns a short hash of this program. It tells builds apart that have the same version.
 func Build() (string, error) { return build() }
 
 var build = sync.OnceValues(func() (string, error) {

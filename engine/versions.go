@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path"
 	"reflect"
+	"regexp"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -15,6 +16,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// release is the newest number in CHANGELOG.md, written as its tag. It is in the source, because Go gives many builds no version.
+const release = "v0.5.0"
+
 // shownModules are the modules whose versions are in recordings and in `raftscope version`.
 var shownModules = []string{
 	source.RaftModule, "github.com/hashicorp/raft-boltdb/v2", "go.etcd.io/bbolt",
@@ -23,6 +27,9 @@ var shownModules = []string{
 // BuildKey is the name of the program's hash in Versions.
 const BuildKey = "build"
 
+// CommitKey is the name of raftscope's full commit in Versions. Only a build from a checkout has it.
+const CommitKey = "commit"
+
 // SystemKey is the name of the system in Versions. Its value is like linux/amd64.
 const SystemKey = "system"
 
@@ -30,7 +37,7 @@ const SystemKey = "system"
 // A module that go.mod replaces has the version of its replacement, and a raft from a directory has source.LocalCopy.
 // A user's program also has the version of its own module, and the name of its app.
 func Versions() map[string]string {
-	v := map[string]string{"go": runtime.Version(), SystemKey: runtime.GOOS + "/" + runtime.GOARCH}
+	v := map[string]string{"raftscope": release, "go": runtime.Version(), SystemKey: runtime.GOOS + "/" + runtime.GOARCH}
 	if hash, err := Build(); err == nil {
 		v[BuildKey] = hash
 	}
@@ -64,18 +71,37 @@ func Editable() bool {
 func addModules(v map[string]string, info *debug.BuildInfo) {
 	own := path.Dir(reflect.TypeFor[Session]().PkgPath())
 	if info.Main.Path == own {
-		v["raftscope"] = info.Main.Version
+		v["raftscope"] = ownVersion(info.Main.Version)
+		for _, s := range info.Settings {
+			// A copy inside another repository gets that repository's revision, but no version.
+			if s.Key == "vcs.revision" && strings.HasPrefix(info.Main.Version, "v") {
+				v[CommitKey] = s.Value
+			}
+		}
 	} else if info.Main.Path != "" {
 		v[info.Main.Path] = info.Main.Version
 	}
 	for _, dep := range info.Deps {
 		if dep.Path == own {
-			v["raftscope"] = cmp.Or(cmp.Or(dep.Replace, dep).Version, "(devel)")
+			v["raftscope"] = ownVersion(cmp.Or(dep.Replace, dep).Version)
 		}
 		if slices.Contains(shownModules, dep.Path) {
 			v[dep.Path] = cmp.Or(dep.Replace, dep).Version
 		}
 	}
+}
+
+// ownVersion returns the release, and after a plus what else Go's version of our module says: a commit or another tag,
+// and whether files were changed. An example is v0.5.0+0123456789ab.dirty.
+func ownVersion(module string) string {
+	if !strings.HasPrefix(module, "v") {
+		return release
+	}
+	if strings.TrimSuffix(module, "+dirty") == release {
+		return module
+	}
+	beforeCommit := regexp.MustCompile(`^.*[-.]\d{14}-`) // of a pseudo-version
+	return release + "+" + strings.ReplaceAll(beforeCommit.ReplaceAllString(module, ""), "+", ".")
 }
 
 // KindSpecs returns the kinds of all machines that the engine reports.

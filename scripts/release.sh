@@ -12,14 +12,14 @@ cd "$(dirname "$0")/.."
 dist=$PWD/dist
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-git clone --quiet . "$work/source" # a clean copy, from which Go takes the version
+git clone --quiet . "$work/source" # a clean copy, from which Go takes the commit and its tag
 cd "$work/source"
 
 export CGO_ENABLED=0 GOFLAGS=-trimpath GOWORK=off TZ=UTC
 build() { go build -o "$1" ./cmd/raftscope; } # not stripped: raftscope debug needs DWARF
 
 build "$work/raftscope"
-version=$("$work/raftscope" --version | sed -n '1s/^raftscope //p')
+version=$("$work/raftscope" --version | sed -n '1s/^raftscope //p') # like 0.5.0, or 0.5.0+COMMIT without that tag
 "$work/raftscope" help --man > "$work/raftscope.1"
 mkdir "$work/completions"
 "$work/raftscope" completion bash > "$work/completions/raftscope.bash"

@@ -76,7 +76,7 @@ func (s *settings) keep(line string) {
 	s.changed = true
 }
 
-// forgetPace removes a stored pace, because the user has chosen another one. Else the last one that eb760cf2 stored would stay forever.
+// forgetPace removes a stored pace, because the user has chosen another one. Else the last one that 0.4.0 stored would stay forever.
 func (s *settings) forgetPace() {
 	n := len(s.lines)
 	s.lines = slices.DeleteFunc(s.lines, func(line string) bool { return firstWord(line) == "pace" && !strings.Contains(line, ";") })

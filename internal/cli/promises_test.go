@@ -17,10 +17,10 @@ import (
 
 // The releases, by commit hash.
 const (
-	firstRelease  = "b9ca0549"
-	secondRelease = "b6274385"
-	thirdRelease  = "4fd448ac"
-	fourthRelease = "eb760cf2"
+	firstRelease  = "b9ca0549" // 0.1.0
+	secondRelease = "b6274385" // 0.2.0
+	thirdRelease  = "4fd448ac" // 0.3.0
+	fourthRelease = "eb760cf2" // 0.4.0
 )
 
 var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease}

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -31,7 +30,7 @@ func writeVersion(w io.Writer) error {
 func versions() string {
 	all := engine.Versions()
 	var b strings.Builder
-	fmt.Fprintf(&b, "raftscope %s\n", cmp.Or(all["raftscope"], "(unknown)"))
+	fmt.Fprintf(&b, "raftscope %s\n", strings.TrimPrefix(all["raftscope"], "v"))
 	delete(all, "raftscope")
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		fmt.Fprintf(&b, "  %s %s\n", name, all[name])

@@ -92,7 +92,8 @@ func identify(s Spec) (id identity, err error) {
 	if id.Files, err = digest(s.From...); err != nil {
 		return id, fmt.Errorf("--from: %w", err)
 	}
-	// The shards of a release may run on different systems.
+	// The shards of a release may run on different systems, and be built from a checkout or from a module.
+	delete(id.Versions, engine.CommitKey)
 	delete(id.Versions, engine.BuildKey)
 	delete(id.Versions, engine.SystemKey)
 	if engine.Editable() {

@@ -46,7 +46,7 @@ type Branch struct {
 
 	Notes   notes.List     `json:"notes,omitempty"`
 	Expects []notes.Note   `json:"expects,omitempty"` // their texts are conditions
-	Breaks  []breaks.State `json:"breaks,omitempty"`  // of the investigation. In files of eb760cf2, they differ from branch to branch
+	Breaks  []breaks.State `json:"breaks,omitempty"`  // of the investigation. In files of 0.4.0, they differ from branch to branch
 	Typed   []Typed        `json:"typed,omitempty"`
 	Misfits []Misfit       `json:"misfits,omitempty"`
 
