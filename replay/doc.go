@@ -1,14 +1,16 @@
 // Package replay answers questions about a run from its events alone.
 //
-// It knows the state of every machine, what caused it, what each node's log holds, and what
-// became of a write. It does not know where the events come from, so a live run and a recording
-// give the same answers. It counts and ignores events that contradict earlier ones.
+// Package [raftscope/replay/load] gives you a recording's [Timeline]. Take a [View] of one of its moments, and ask it:
 //
-//	t := replay.NewTimeline()
-//	err := t.AddKinds(kinds)
-//	err = t.Append(events) // as often as you like
-//	v := t.View()
-//	err = v.Tree(v.Exec(1).Machine, replay.Options{}).Text(os.Stdout, replay.Style{Moves: true})
+//   - [View.Node] returns a node's role, term and indexes.
+//   - [View.ByKind] lists operations, such as all writes.
+//   - [View.Outcome] says what a write's client was told, and what became of its entry.
+//   - [View.Tree] returns an operation with everything that it caused.
+//
+// The other names serve raftscope itself.
+//
+// The package does not know where the events come from, so a live run and a recording give the same answers.
+// It counts and ignores events that contradict earlier ones.
 //
 // You can ask about any moment. At, AtTime and AtSeq return a View, and a View of the past is
 // as fast as one of the present. One goroutine may append while others ask: a View never

@@ -1,6 +1,10 @@
-// Package probe records what a hashicorp/raft node does, from outside. It wraps the interfaces that
-// raft uses (LogStore, StableStore, Transport, FSM, SnapshotStore) and listens to raft's observer
-// and logger. It does not fork or patch raft.
+// Package probe reports what a hashicorp/raft node does as events, without forking or patching raft.
+//
+// To record your application, use [raftscope/engine/record] instead. To get the events in your own process, call [New],
+// and give raft the probe's wrappers, as the example does. Then call [Probe.Attach], and announce each write with [Probe.Apply].
+// The other names serve raftscope itself.
+//
+// The probe wraps raft's LogStore, StableStore, Transport, FSM and SnapshotStore, and listens to its observer and logger.
 //
 // A [Probe] belongs to one life of one node. It knows the entries in the log, the calls that wait
 // for them, and the request that raft's main goroutine is handling. So it can link a write to its
@@ -9,8 +13,7 @@
 //
 // Each wrapper has exactly the optional interfaces of what it wraps, because raft behaves differently
 // with or without them. The wrappers add no delay and no faults, unless you set a [Device]. Only
-// [Probe.Arrivals] and [Probe.Transport] start goroutines. To record your own application, use
-// package engine/record.
+// [Probe.Arrivals] and [Probe.Transport] start goroutines.
 //
 // # What is derived
 //

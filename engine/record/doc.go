@@ -1,5 +1,7 @@
 // Package record records a program that is built on hashicorp/raft. It is made to run in production.
 //
+// You need [Open], [Recorder.NewRaft] and [Recorder.Close]. The other names are optional, and the sections below explain them.
+//
 // Open a recorder, and let it start raft:
 //
 //	rec, err := record.Open("n1.rsc", record.Options{})

@@ -1,10 +1,10 @@
-// Package cond parses and prints conditions like "commit n2 >= 5", and names of machines.
+// Package cond parses and prints conditions like "commit n2 >= 5", and names of operations.
 //
-// "run until", "expect", breakpoints and filters use them. A condition is a plain value. If
+// [Parse] reads a condition, and [raftscope/replay.View.Holds] says whether it holds at a moment of a run.
+// The other names serve raftscope itself.
+//
+// "run until", "expect", breakpoints and filters use conditions. A condition is a plain value. If
 // its text is wrong, the error says where. It prints as text that parses to the same value.
-// Package replay decides whether a condition holds.
-//
-//	c, err := cond.Parse(1, "commit n2 >= 5 and not logs equal", cond.Scope{})
 //
 // The grammar, loosest first:
 //

@@ -1,7 +1,8 @@
-// Package load reads a recording into a timeline while you already look at it.
+// Package load reads a recording into a timeline.
 //
-// So the first events are on the screen while the rest is being read. It can also follow a
-// file that another process still writes. From does the same for a run that a Source works out.
+// Call [Open] and [Loader.Run], and ask your questions of [Loader.Timeline]. The other names serve raftscope itself.
+//
+// You can use the timeline while Run is still reading, and follow a file that another process still writes:
 //
 //	l, err := load.Open(path, load.Options{Follow: true})
 //	defer l.Close()

@@ -1,8 +1,12 @@
-// Package rules checks a run's events for broken promises of raft: the five properties of figure
-// 3 in the raft paper, and what clients, disks and votes depend on. It also names the
-// liveness rules, which package replay checks.
+// Package rules checks raft's invariants on the events of a run.
 //
-// Give a Watcher all events in order. The result only depends on them, so live runs, recordings
+// Call [NewWatcher], pass all events in order to [Watcher.Take], and read [Watcher.Violations].
+// The other names serve raftscope itself.
+//
+// The invariants are the five properties of figure 3 in the raft paper, and what clients, disks and votes depend on.
+// The package also names the liveness invariants, which package replay checks.
+//
+// A Watcher's result only depends on the events, so live runs, recordings
 // and the cockpit find the same violations. Its memory grows with the logs, by about 100 bytes for
 // each index of three nodes, and with the operations in flight. It does not grow with the length of the run.
 //

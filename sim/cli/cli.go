@@ -1,4 +1,6 @@
-// Package cli turns a program into raftscope, with your own state machine in its clusters:
+// Package cli turns a program into raftscope, with your own state machine in its clusters.
+//
+// [Main] is its only name. Call it after [raftscope/sim.Use]:
 //
 //	func main() {
 //		sim.Use(app)

@@ -1,5 +1,9 @@
-// Package catalog defines the kinds of state machines that raftscope tracks in a cluster of
-// hashicorp/raft nodes:
+// Package catalog defines the kinds of operations that raftscope tracks in a cluster of hashicorp/raft nodes.
+//
+// Use a kind to find operations in a run: [Exec] is a client's write, and [Entry] is an entry in one node's log.
+// [Specs] returns all kinds, for a new recording. Apart from the kinds and their states, the other names serve raftscope itself.
+//
+// These are the kinds:
 //
 //   - client requests: exec, read, apply
 //   - membership and leadership: config-change, transfer
