@@ -73,7 +73,7 @@ func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 	var next, before []narrate.Next
 	for at, ok := tl.NextVisible(0, 1); ok; {
 		v := tl.At(at)
-		next, before = narrate.Coming(v, 4, before[:0]), next
+		next, before = narrate.Coming(v, 4), next
 		fmt.Fprintln(&b, human.Seconds(v.Now()))
 		for _, n := range next {
 			if slices.Contains(before, n) {

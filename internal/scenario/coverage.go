@@ -6,6 +6,7 @@ import (
 	"io"
 	"iter"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -21,7 +22,7 @@ type Spot struct {
 // Spots yields the state that an event of a simulated run enters, and then its move, if it has them.
 func Spots(t *replay.Timeline, e sm.Event) iter.Seq[Spot] {
 	return func(yield func(Spot) bool) {
-		if e.Type != sm.Born && e.Type != sm.Moved && e.Type != sm.Failed {
+		if !facts.IsMove(e.Type) {
 			return
 		}
 		m := t.Machine(e.Machine)

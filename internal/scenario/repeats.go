@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -63,7 +63,7 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 	default:
 		s.shape = number.ReplaceAllString(l.text, "")
 		// Without load, the times of these rejections show how the backoff grows.
-		s.fault = narrate.RejectionOf(m.Now()).Cause == catalog.RejectStoreFailed && v.RunningClients() > 0
+		s.fault = facts.RejectionOf(m.Now()).Cause == catalog.RejectStoreFailed && v.RunningClients() > 0
 	}
 	return s
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"raftscope/engine"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 )
 
@@ -131,10 +132,7 @@ func (c *check) often() string {
 
 // text returns what was checked, and why it failed.
 func (c *check) text() string {
-	if c.why == "" {
-		return c.what
-	}
-	return c.what + " (" + c.why + ")"
+	return c.what + narrate.Around(" (", c.why, ")")
 }
 
 // explain says where a run in which the check holds and one in which it fails begin to

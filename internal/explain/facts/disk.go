@@ -97,7 +97,7 @@ func snapshotsAhead(v replay.View, op *replay.Machine, from sm.Time) (turns []*r
 		return nil
 	}
 	all, queued := v.ByKindOn(catalog.Snapshot, op.Node()), At(v, op.Born())
-	n := bornBy(all, op.Born())
+	n := BornBy(all, op.Born())
 	for _, m := range all[max(0, n-snapshotsBack):n] {
 		if m != op && EndOf(v, m) > from && queued.Of(m).Number(catalog.AttrIndex) > 0 {
 			turns = append(turns, m)

@@ -43,7 +43,7 @@ func LimitOf(v replay.View, leader string, from, to sm.Time) Limit {
 // LimitTo returns the Limit of the replication to one follower since a time.
 func LimitTo(v replay.View, leader, peer string, since sm.Time) (l Limit) {
 	all := v.Requests(leader, peer)
-	start := bornBy(all, since-1)
+	start := BornBy(all, since-1)
 	var first, last replay.MachineView
 	var sampled, full, waited, size, depth int
 	for i := start; i < len(all); i += 1 + (len(all)-start)/limitSampleMax {
@@ -83,7 +83,7 @@ func LimitTo(v replay.View, leader, peer string, since sm.Time) (l Limit) {
 func DiskLimitOf(v replay.View, leader string, from, to sm.Time) Limit {
 	options, known := recorded.Cluster(v.Timeline())
 	all := v.ByKindOn(catalog.Append, leader)
-	all = BornSince(all[:bornBy(all, to)], from)
+	all = BornSince(all[:BornBy(all, to)], from)
 	sampled, full := 0, 0
 	for i := 0; i < len(all); i += 1 + len(all)/limitSampleMax {
 		sampled++
@@ -101,8 +101,7 @@ func DiskLimitOf(v replay.View, leader string, from, to sm.Time) Limit {
 // LeftEntries reports whether the leader had more entries than fitted into a request.
 func LeftEntries(v replay.View, request *replay.Machine) bool {
 	m := v.Of(request)
-	n := m.Number(catalog.AttrEntries)
-	return n > 0 && Before(v, m).LogSpan(m.Node()).Stored > m.Number(catalog.AttrPrevIndex)+n
+	return m.Number(catalog.AttrEntries) > 0 && Before(v, m).LogSpan(m.Node()).Stored > LastIndexOf(m)
 }
 
 // InFlightMax is the largest value of MaxRPCsInFlight that makes a difference.

@@ -51,10 +51,10 @@ func IsMessage(m replay.MachineView) bool { return m.Known() && catalog.IsMessag
 func IsDisk(m replay.MachineView) bool { return m.Known() && catalog.IsDisk(m.Kind().Model()) }
 
 // BornSince returns those of some machines, the oldest first, that were born at a time or later.
-func BornSince(all []*replay.Machine, at sm.Time) []*replay.Machine { return all[bornBy(all, at-1):] }
+func BornSince(all []*replay.Machine, at sm.Time) []*replay.Machine { return all[BornBy(all, at-1):] }
 
-// bornBy counts those that were born at a time or earlier.
-func bornBy(all []*replay.Machine, at sm.Time) int {
+// BornBy counts those that were born at a time or earlier.
+func BornBy(all []*replay.Machine, at sm.Time) int {
 	return sort.Search(len(all), func(i int) bool { return all[i].Born() > at })
 }
 
@@ -94,3 +94,26 @@ func IndexOf(entry *replay.Machine) uint64 {
 	_, index, _ := entry.Position()
 	return index
 }
+
+// IsHandling reports whether m is what the receiver of a request does with it.
+func IsHandling(m replay.MachineView) bool {
+	return Is(m, catalog.AppendFollower) || Is(m, catalog.Vote) || Is(m, catalog.Install)
+}
+
+// LastIndexOf returns the index up to which the logs match if an AppendEntries succeeds.
+func LastIndexOf(request replay.MachineView) uint64 {
+	return request.Number(catalog.AttrPrevIndex) + request.Number(catalog.AttrEntries)
+}
+
+// IsPartOfInstall reports whether a disk operation belongs to the install of a leader's snapshot.
+func IsPartOfInstall(v replay.View, op replay.MachineView) bool {
+	return op.Text(catalog.AttrWhy) == catalog.WhyInstall || Is(CauseAs(v, op, catalog.CompactsBy), catalog.Install)
+}
+
+// RejectionOf returns why a node rejected the request that m handles.
+func RejectionOf(m replay.MachineView) catalog.Rejection {
+	return catalog.ParseRejection(m.Text(catalog.AttrReason))
+}
+
+// IsMove reports whether an event puts a machine into a state.
+func IsMove(t sm.EventType) bool { return t == sm.Born || t == sm.Moved || t == sm.Failed }

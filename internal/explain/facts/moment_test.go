@@ -30,7 +30,7 @@ func TestAbsenceForetellsStepDown(t *testing.T) {
 		if got := facts.AbsenceOf(v, "n1", "n3"); got != want {
 			t.Errorf("%s: absence %d, want %d", fault, got, want)
 		}
-		foretold := slices.ContainsFunc(narrate.Coming(v, 20, nil), func(n narrate.Next) bool { return strings.HasPrefix(n.Text, "n1 steps down") })
+		foretold := slices.ContainsFunc(narrate.Coming(v, 20), func(n narrate.Next) bool { return strings.HasPrefix(n.Text, "n1 steps down") })
 		leads := after(t, "", commands+"; advance 1s").Node("n1").Role == catalog.Leader
 		if reaches := v.Quorum("n1").Reaches("n3"); reaches != leads || foretold == leads {
 			t.Errorf("%s: reaches n3: %v, step-down foretold: %v, keeps leading: %v", fault, reaches, foretold, leads)

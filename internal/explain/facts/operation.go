@@ -60,7 +60,7 @@ func Entered(v replay.View, m *replay.Machine, states ...string) sm.Time {
 // must end in the order of their births, and the oldest one counts.
 func During(v replay.View, kind *sm.Kind, node string, from, to sm.Time, do func(m *replay.Machine, from, to sm.Time)) {
 	all := v.ByKindOn(kind, node)
-	i := bornBy(all, from)
+	i := BornBy(all, from)
 	if i > 0 && EndOf(v, all[i-1]) > from {
 		if i--; i > 0 && EndOf(v, all[i-1]) > from {
 			i = sort.Search(i, func(i int) bool { return EndOf(v, all[i]) > from })

@@ -25,7 +25,7 @@ func (r Row) Worst() (_ RunFigures, ok bool) {
 
 // where returns the row with the runs that pass a test.
 func (r Row) where(keep func(RunFigures) bool) Row {
-	r.Runs = slices.DeleteFunc(slices.Clone(r.Runs), func(run RunFigures) bool { return !keep(run) })
+	r.Runs = where(r.Runs, keep)
 	return r
 }
 
@@ -78,8 +78,8 @@ func (t Table) Passed() bool { return !t.has(func(r RunFigures) bool { return !r
 
 // shown returns the figures that say something.
 func (t Table) shown() []figure {
-	return slices.DeleteFunc(slices.Clone(columns), func(f figure) bool {
-		return !t.has(func(r RunFigures) bool {
+	return where(columns, func(f figure) bool {
+		return t.has(func(r RunFigures) bool {
 			_, known := f.of(r)
 			return known && finished(r) && (f.matters == nil || f.matters(r))
 		})

@@ -83,14 +83,7 @@ func (x Incident) Took() sm.Time { return x.To - x.From }
 type Incidents []Incident
 
 // Where returns the incidents that pass a test.
-func (l Incidents) Where(keep func(Incident) bool) (kept Incidents) {
-	for _, x := range l {
-		if keep(x) {
-			kept = append(kept, x)
-		}
-	}
-	return kept
-}
+func (l Incidents) Where(keep func(Incident) bool) Incidents { return where(l, keep) }
 
 // Of returns the incidents of some kinds.
 func (l Incidents) Of(kinds ...Kind) Incidents {
@@ -105,4 +98,14 @@ func (l Incidents) Last(kind Kind) Incident {
 		}
 	}
 	return Incident{}
+}
+
+// where returns the items that pass a test, in a new slice.
+func where[T any](all []T, keep func(T) bool) (kept []T) {
+	for _, x := range all {
+		if keep(x) {
+			kept = append(kept, x)
+		}
+	}
+	return kept
 }

@@ -2,7 +2,6 @@ package health
 
 import (
 	"slices"
-	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -37,7 +36,7 @@ func (s State) Wrong(v replay.View) (all Findings) {
 	}
 	if s.Overdue > 0 && !s.writesAreStuck() {
 		writes := human.Count(s.Overdue, "write") + human.Pick(s.Overdue, " has", " have")
-		all.add(v, Overdue, writes+" been waiting for "+human.Lasting(time.Duration(v.Overdue()))+" or more")
+		all.add(v, Overdue, writes+" been waiting for "+lasting(v.Overdue())+" or more")
 	}
 	return all
 }

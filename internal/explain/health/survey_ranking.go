@@ -100,14 +100,7 @@ func (s *Survey) behind(stall Finding) Finding {
 type Findings []Finding
 
 // Where returns the findings that pass a test.
-func (all Findings) Where(keep func(Finding) bool) (kept Findings) {
-	for _, f := range all {
-		if keep(f) {
-			kept = append(kept, f)
-		}
-	}
-	return kept
-}
+func (all Findings) Where(keep func(Finding) bool) Findings { return where(all, keep) }
 
 // Of returns the findings of some kinds.
 func (all Findings) Of(kinds ...Kind) Findings {

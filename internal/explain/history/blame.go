@@ -84,7 +84,7 @@ func (g *keyCheck) checkOnly(against []*Call, offending *Call) Result {
 // fewest drops each answer that the contradiction does not need. It reports false if the check
 // runs out of steps.
 func (g *keyCheck) fewest(against []*Call, offending *Call) ([]*Call, bool) {
-	slices.SortFunc(against, func(a, b *Call) int { return cmp.Compare(a.from, b.from) })
+	against = byStart(against)
 	if writes := onlyWrites(against); g.checkOnly(writes, offending) == NotLinearizable {
 		against = writes
 	}

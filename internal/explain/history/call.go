@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -97,11 +97,8 @@ var ops = map[string]struct {
 
 // callsSince returns the calls that started at an event or later, in order.
 func callsSince(v replay.View, event int) []Call {
-	since := func(kind *sm.Kind) []*replay.Machine {
-		all := v.ByKind(kind)
-		return all[sort.Search(len(all), func(i int) bool { return all[i].BornEvent() >= event }):]
-	}
-	machines := slices.Concat(since(catalog.Exec), since(catalog.Read))
+	p := window.Part{View: v, From: event}
+	machines := slices.Concat(p.Born(v.ByKind(catalog.Exec)), p.Born(v.ByKind(catalog.Read)))
 	calls := make([]Call, len(machines))
 	for i, m := range machines {
 		calls[i] = callIn(v, m)

@@ -23,10 +23,8 @@ func Title(v replay.View, m replay.MachineView) string {
 		return m.Label()
 	case strings.HasSuffix(l.Detail, "…"):
 		return l.What + " " + m.Label()
-	case l.Detail == "":
-		return l.What
 	}
-	return l.What + " " + l.Detail
+	return l.What + narrate.Around(" ", l.Detail, "")
 }
 
 func isCurrentLife(v replay.View, m replay.MachineView) bool {
@@ -40,7 +38,7 @@ func Machine(v replay.View, m replay.MachineView) Sheet {
 	}
 	in := newInspector(v, m)
 	switch kind := m.Kind().Model(); {
-	case catalog.IsMessage(kind), kind == catalog.AppendFollower, kind == catalog.Vote, kind == catalog.Install:
+	case catalog.IsMessage(kind), facts.IsHandling(m):
 		in.message()
 	case kind == catalog.Entry:
 		in.entry()

@@ -131,12 +131,7 @@ func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error 
 func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {
 	if p.Digest == nil {
 		p.Digest = new(sm.Digest)
-		err = window.Events(ctx, p.View, 0, func(events []sm.Event) error {
-			for i := range events {
-				p.Digest.Add(&events[i])
-			}
-			return nil
-		})
+		*p.Digest, err = window.Digest(ctx, p.View)
 	}
 	fmt.Fprintf(w, "digest %s after %d events\n", p.Digest, p.View.Events())
 	return err

@@ -38,10 +38,10 @@ func (s *scene) commitsByEmptyRequest() bool {
 		return false
 	}
 	sent := facts.CauseAs(s.View, request, catalog.ArrivesAs)
-	if term, has := facts.TermAt(s.before(sent), sent.Node(), lastOf(request)+1); has {
+	if term, has := facts.TermAt(s.before(sent), sent.Node(), facts.LastIndexOf(request)+1); has {
 		return term >= request.Number(catalog.AttrTerm)
 	}
-	return lastOf(request) > 0 // a leader's log is never empty
+	return facts.LastIndexOf(request) > 0 // a leader's log is never empty
 }
 
 // commitsTooFar returns the request that made a follower commit an entry of the violation, although
@@ -52,7 +52,7 @@ func (s *scene) commitsTooFar() replay.MachineView {
 	}
 	for _, entry := range s.entries {
 		request := s.committedBy(entry)
-		if !request.Known() || lastOf(request) >= indexOf(entry) || !s.mayAccept(request) {
+		if !request.Known() || facts.LastIndexOf(request) >= indexOf(entry) || !s.mayAccept(request) {
 			continue
 		}
 		sent := facts.CauseAs(s.View, request, catalog.ArrivesAs)
@@ -98,9 +98,4 @@ func (s *scene) committedBy(entry replay.MachineView) replay.MachineView {
 		break
 	}
 	return begins
-}
-
-// lastOf returns the index up to which a request proves that two logs match.
-func lastOf(request replay.MachineView) uint64 {
-	return request.Number(catalog.AttrPrevIndex) + request.Number(catalog.AttrEntries)
 }

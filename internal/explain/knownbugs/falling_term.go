@@ -95,7 +95,7 @@ func (s *scene) elected(voter, leader string, term uint64) bool {
 func (s *scene) acceptedOld(f fall, entry replay.MachineView) bool {
 	term, index, _ := entry.Position()
 	for m := range newestFirst(s.View, catalog.AppendFollower, f.node) {
-		sent, carries := m.Number(catalog.AttrTerm), m.Number(catalog.AttrPrevIndex) < index && index <= lastOf(m)
+		sent, carries := m.Number(catalog.AttrTerm), m.Number(catalog.AttrPrevIndex) < index && index <= facts.LastIndexOf(m)
 		if carries && term <= sent && sent < f.from && m.StateName() == catalog.Done && facts.LastEvent(m) > f.event {
 			return true
 		}

@@ -180,7 +180,7 @@ func (t turn) wrongEffect(request replay.MachineView) string {
 			return losesLeader
 		}
 	case grammar.Snapshot:
-		options, _ := recorded.Settings(t.after.Timeline(), t.before.Events(), request.Node())
+		options, _ := facts.SettingsOf(t.before, request.Node())
 		isOver := t.after.Now() > request.Since() && len(t.after.Unfinished(catalog.Compact)) == 0
 		if kept := uint64(len(t.after.Log(request.Node()))); isOver && kept > options.TrailingLogs && leads {
 			return fmt.Sprintf("leaves %d entries in the log, with TrailingLogs=%d", kept, options.TrailingLogs)

@@ -72,7 +72,7 @@ func (s *scene) refusesLater(because func(request replay.MachineView) bool) bool
 
 // lacksStored reports whether a request was refused because the store lacks an entry that raft remembers.
 func lacksStored(request replay.MachineView) bool {
-	return rejection(request).Cause == catalog.RejectMissing
+	return facts.RejectionOf(request).Cause == catalog.RejectMissing
 }
 
 // storeRefuses reports whether a request was refused because a working store did not take entries that it has already,
@@ -111,7 +111,7 @@ func (s *scene) missedTruncation() bool {
 		_, last, _ := truncate.Range()
 		request := facts.CauseAs(s.View, truncate, catalog.TruncatesBy)
 		removed := truncate.StateName() == catalog.Done || truncate.StateName() == catalog.Failed && truncate.DoneAnyway()
-		if !removed || !request.Known() || rejection(request).Cause != catalog.RejectStoreFailed {
+		if !removed || !request.Known() || facts.RejectionOf(request).Cause != catalog.RejectStoreFailed {
 			continue
 		}
 		if !s.lacksEntry() {
@@ -132,7 +132,7 @@ func (s *scene) remembers(n replay.NodeState, truncated uint64) bool {
 		return n.RaftLast == truncated
 	}
 	return s.storedDespiteError(s.Entry(n.Name, n.LastTerm, n.Last)) && slices.ContainsFunc(s.refusals(), func(m replay.MachineView) bool {
-		return m.Number(catalog.AttrPrevIndex) == truncated && rejection(m).Cause == catalog.RejectPrevDiffers
+		return m.Number(catalog.AttrPrevIndex) == truncated && facts.RejectionOf(m).Cause == catalog.RejectPrevDiffers
 	})
 }
 

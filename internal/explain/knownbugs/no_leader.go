@@ -112,7 +112,7 @@ func (s *scene) losesBy(candidate string, counts func(voter string, why catalog.
 	q := s.Quorum(candidate)
 	return q.HasVote() && !q.Majority(func(voter string) bool {
 		vote := s.lastAnswer(voter, candidate)
-		refuses := vote.Known() && counts(voter, rejection(vote))
+		refuses := vote.Known() && counts(voter, facts.RejectionOf(vote))
 		return s.supports(voter, candidate) && !refuses
 	})
 }

@@ -101,7 +101,7 @@ func (s *scene) placeOfEntry(m replay.MachineView) string {
 
 func (s *scene) placeOfSnapshot(m replay.MachineView) string {
 	switch why := m.Text(catalog.AttrWhy); {
-	case why == catalog.WhyInstall || facts.Is(facts.CauseAs(s.View, m, catalog.CompactsBy), catalog.Install):
+	case facts.IsPartOfInstall(s.View, m):
 		return inInstallSnapshot
 	case why == catalog.WhyStart:
 		return "api.go, restoreSnapshot"
@@ -124,7 +124,7 @@ func (s *scene) lastChange(node string) (last replay.MachineView) {
 // placeOfLag says where replication to a follower fails, and why the follower refuses.
 func (s *scene) placeOfLag() string {
 	for _, m := range s.refusals() {
-		return inAppendEntries + " (" + rejection(m).Summary() + ")"
+		return inAppendEntries + " (" + facts.RejectionOf(m).Summary() + ")"
 	}
 	for _, m := range s.involved(catalog.Replication) {
 		if m.StateName() == catalog.SendingSnapshot {

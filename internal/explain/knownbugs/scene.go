@@ -126,11 +126,6 @@ func lost(v replay.View, entry replay.MachineView) bool {
 	return first != nil && !replay.SameEntry(first, entry.Machine)
 }
 
-// rejection returns why a node rejected the request that m handles.
-func rejection(m replay.MachineView) catalog.Rejection {
-	return catalog.ParseRejection(m.Text(catalog.AttrReason))
-}
-
 // crashOf returns why a node's life ended.
 func crashOf(life replay.MachineView) catalog.Crash {
 	return catalog.ParseCrash(life.Text(catalog.AttrReason))

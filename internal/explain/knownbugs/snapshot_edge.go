@@ -84,7 +84,7 @@ func (s *scene) isRecent(m replay.MachineView) bool {
 func (s *scene) isCovered(refusal replay.MachineView) bool {
 	n := s.culpritState
 	covered := n.Snapshot
-	switch r := rejection(refusal); r.Cause {
+	switch r := facts.RejectionOf(refusal); r.Cause {
 	case catalog.RejectPrevDiffers:
 		return refusal.Number(catalog.AttrPrevIndex) <= covered
 	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
@@ -104,7 +104,7 @@ func (s *scene) isCovered(refusal replay.MachineView) bool {
 // ignoresSnapshot reports whether a follower without entries after its snapshot has refused to continue from there. Raft does
 // compare with the snapshot in that case (state.go, getLastEntry).
 func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
-	n, cause := s.Timeline().At(facts.LastEvent(refusal)).Node(refusal.Node()), rejection(refusal).Cause
+	n, cause := s.Timeline().At(facts.LastEvent(refusal)).Node(refusal.Node()), facts.RejectionOf(refusal).Cause
 	continuesSnapshot := refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot
 	if !continuesSnapshot {
 		return false

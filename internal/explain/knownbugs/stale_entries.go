@@ -3,6 +3,7 @@ package knownbugs
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -44,7 +45,7 @@ func (s *scene) sentStale(node string, entry replay.MachineView) bool {
 			if sent.BornEvent() < snapshot.BornEvent() {
 				break
 			}
-			if sent.Number(catalog.AttrPrevIndex) < covers && lastOf(sent) >= index && copyOn(s.before(sent), node, entry).Known() {
+			if sent.Number(catalog.AttrPrevIndex) < covers && facts.LastIndexOf(sent) >= index && copyOn(s.before(sent), node, entry).Known() {
 				return true
 			}
 		}

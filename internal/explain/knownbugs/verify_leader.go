@@ -139,7 +139,7 @@ func (w verifyWait) showsAnswer(peer string) bool {
 // requests have none, unless they meet a fault, a pause or a refusal. So such an answer has only taken the time of the network.
 func (w verifyWait) fitsQuietAnswer(peer string) bool {
 	t := w.end.Timeline()
-	options, _ := recorded.Cluster(t)
+	options := facts.OptionsOf(w.end)
 	latency := options.Net.Hi
 	if options.Wall || recorded.HasRates(t) {
 		latency = options.RPCTimeout

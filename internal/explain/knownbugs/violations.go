@@ -62,8 +62,7 @@ func unstored(v replay.View) []rules.Violation {
 			}
 			for _, cause := range op.Causes() {
 				request := v.Of(cause.Machine)
-				isOfPeer := facts.Is(request, catalog.Vote) || facts.Is(request, catalog.AppendFollower) || facts.Is(request, catalog.Install)
-				if isOfPeer && request.StateName() == catalog.Done {
+				if facts.IsHandling(request) && request.StateName() == catalog.Done {
 					sentence := fmt.Sprintf("%s accepts %s, although %s has failed", op.Node(), request.Name(), op.Name())
 					return []rules.Violation{violationBy(request, StoredRule, sentence, v.Timeline().At(facts.LastMove(request)+1))}
 				}

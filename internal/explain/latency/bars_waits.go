@@ -112,9 +112,3 @@ func (w *WaitRow) work() (op Operation, ok bool) {
 	}
 	return op, false
 }
-
-// Faulted reports whether a user's fault is at the root of the wait.
-func (w *WaitRow) Faulted() bool {
-	_, ok := w.Root().(Fault)
-	return ok
-}

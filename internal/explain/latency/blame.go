@@ -89,7 +89,7 @@ func sharesOf(writes []Traced) shares {
 				c.Node = anyFollower
 			}
 			s.ranked.add(c, x.Took)
-			if _, ok := x.Root().(Fault); ok {
+			if x.Faulted() {
 				s.faults += x.Took
 			}
 			if x.Stage == ToSend {

@@ -92,8 +92,8 @@ func ToJSON(s Summary, slowest []Listed) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts, s.joined), Median: s.Median, P99: s.P99,
 		Histogram: append([]Bar{}, s.Histogram...), Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
-		StateMachines: s.StateMachines, Failures: s.Failures}
-	if j.Pending = s.Pending; s.Rough {
+		StateMachines: s.StateMachines, Failures: s.Failures, Pending: s.Pending}
+	if s.Rough {
 		j.PercentileError = roughness
 	}
 	for i, p := range s.Phases {

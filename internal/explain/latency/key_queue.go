@@ -104,7 +104,7 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 		return
 	}
 	all := t.v.ByKindOn(catalog.Exec, c.Node)
-	all = all[:bornUntil(all, to)]
+	all = all[:facts.BornBy(all, to)]
 	own, _ := command(t.exec)
 	earlier := EarlierWrites{SameKey: true}
 	var longest *replay.Machine

@@ -77,7 +77,7 @@ func byStage(all []Part) []Part {
 // writes.
 func InOrder(v replay.View, exec *replay.Machine) (parts []Part) {
 	for _, p := range inOrder(v, exec) {
-		holdsOf(v, p).Split(p.From, p.From+p.Took, func(from, to sm.Time, held bool) {
+		holdsOf(v, p).Split(p.From, p.end(), func(from, to sm.Time, held bool) {
 			p.From, p.Took, p.Held = from, to-from, held
 			parts = append(parts, p)
 		})
@@ -141,7 +141,7 @@ func decidesAlone(v replay.View, p Part) bool {
 
 // appendFSM appends the time from the commit until the leader has applied an entry. Only its own call counts as Applying.
 func appendFSM(parts []Part, v replay.View, p Part) []Part {
-	end := p.From + p.Took
+	end := p.end()
 	called := end
 	call, _ := applyCall(v.Of(p.Machine))
 	if call.From > 0 {

@@ -45,8 +45,7 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 
 // isTailOf reports whether a stretch is only the usual delay that ends an operation, after its bytes have taken their time.
 func (s Stretch) isTailOf(bytes Stretch) bool {
-	_, byUser := s.Root().(Fault)
-	return bytes.Cause.Resource.isRate() && s.Operation() == bytes.Operation() && !byUser
+	return bytes.Cause.Resource.isRate() && s.Operation() == bytes.Operation() && !s.Faulted()
 }
 
 // CausesBesides returns a write's main causes other than its present one, the longest first. What a write waits for now need not
@@ -110,11 +109,8 @@ func PendingEntry(v replay.View, entry replay.MachineView) Stretch {
 
 // current returns the last stretch as an open one, or the zero Stretch.
 func (t *tracer) current() Stretch {
-	if len(t.path) == 0 {
-		return Stretch{}
-	}
-	s := t.path[len(t.path)-1]
-	s.Open = true
+	s := Last(t.path)
+	s.Open = len(t.path) > 0
 	return s
 }
 
@@ -144,8 +140,6 @@ func PendingPeer(v replay.View, leader, peer string) Stretch {
 	life, now := v.Newest(catalog.Node, leader), v.Now()
 	from := max(life.Since(), now-lately)
 	t := tracer{v: v, explains: true, exec: life.Machine, part: Part{Stage: Majority, From: from, Took: now - from}}
-	if t.sender(t.link(peer), false, from, now); len(t.path) == 0 {
-		return Stretch{}
-	}
-	return t.path[len(t.path)-1]
+	t.sender(t.link(peer), false, from, now)
+	return Last(t.path)
 }

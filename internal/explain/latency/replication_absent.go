@@ -5,7 +5,6 @@ import (
 	"sort"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -63,7 +62,7 @@ func (t *tracer) nextChange(l link, at sm.Time) sm.Time {
 	next := t.nextEvent(t.v.CutCommands(), at)
 	for _, node := range [...]string{l.leader, l.peer} {
 		lives := t.v.ByKindOn(catalog.Node, node)
-		i := bornUntil(lives, at)
+		i := facts.BornBy(lives, at)
 		if i < len(lives) {
 			next = min(next, lives[i].Born())
 		}
@@ -87,11 +86,6 @@ func (t *tracer) eventsUntil(events []uint32, at sm.Time) int {
 }
 
 func (t *tracer) timeOf(event uint32) sm.Time { return t.v.Timeline().At(int(event) + 1).Now() }
-
-// bornUntil returns how many of some machines were born at or before a time.
-func bornUntil(all []*replay.Machine, at sm.Time) int {
-	return sort.Search(len(all), func(i int) bool { return all[i].Born() > at })
-}
 
 // wasCut reports whether the link from one node to another was cut at some moment of a time.
 func (t *tracer) wasCut(sender, receiver string, from, to sm.Time) bool {

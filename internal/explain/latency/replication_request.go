@@ -288,7 +288,7 @@ func (t *tracer) receiverStaysBusy(r request) bool {
 // the peer reads a request after it has answered the one before (net_transport.go, handleConn).
 func (t *tracer) connection(r request, back, own bool, from, to sm.Time, via []Blocker) {
 	l := t.link(r.peer)
-	earlier := l.requests[:bornUntil(l.requests, r.Born()-1)]
+	earlier := l.requests[:facts.BornBy(l.requests, r.Born()-1)]
 	via = t.then(via, Connection{r.peer})
 	explain := func(t *tracer, from, to sm.Time) {
 		for empty := from == to; from < to || empty; empty = false {

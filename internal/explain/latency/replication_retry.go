@@ -30,7 +30,7 @@ func (t *tracer) diskFails(l link, at sm.Time) (fails bool, until sm.Time) {
 
 // keepFailing is diskFails for the operations of one kind. Its answer holds until some time at most.
 func (t *tracer) keepFailing(ops []*replay.Machine, at, until sm.Time) (bool, sm.Time) {
-	n := bornUntil(ops, at)
+	n := facts.BornBy(ops, at)
 	failsNext := n < len(ops) && t.v.Of(ops[n]).StateName() == catalog.Failed
 	if n < len(ops) {
 		until = min(until, ops[n].Born())
@@ -57,7 +57,7 @@ func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
 		return []Blocker{timer}
 	}
 	// The first failure ends a pipeline, and the requests behind it fail with it.
-	sent := u.requests[:bornUntil(u.requests, u.last.Born())]
+	sent := u.requests[:facts.BornBy(u.requests, u.last.Born())]
 	n := newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > u.last.Born() && t.v.Of(m).Failed() })
 	r := t.request(sent[len(sent)-max(n, 1)])
 	return []Blocker{timer, r.operation(0), t.failure(r)}

@@ -25,9 +25,8 @@ type link struct {
 func (t *tracer) link(peer string) link {
 	v, leader := t.v, t.proposer()
 	lives := v.ByKindOn(catalog.Node, leader)
-	if n := bornUntil(lives, t.part.From); n > 0 && !v.Of(lives[n-1]).Open() {
-		events := v.Of(lives[n-1]).Events()
-		v = v.Timeline().At(int(events[len(events)-1]) + 1)
+	if n := facts.BornBy(lives, t.part.From); n > 0 && !v.Of(lives[n-1]).Open() {
+		v = v.Timeline().At(facts.LastEvent(v.Of(lives[n-1])) + 1)
 	}
 	return link{leader, peer, v.Requests(leader, peer)}
 }
@@ -78,14 +77,14 @@ type round struct {
 
 func (t *tracer) roundAt(l link, at sm.Time) round {
 	u := round{link: l, next: forever}
-	n := bornUntil(l.requests, at)
+	n := facts.BornBy(l.requests, at)
 	if n < len(l.requests) {
 		u.next = l.requests[n].Born()
 	}
 	u.until = u.next
 	sent := l.requests[:n]
 	all := t.v.ByKindOn(catalog.Replication, l.leader)
-	for _, m := range slices.Backward(all[:bornUntil(all, at)]) {
+	for _, m := range slices.Backward(all[:facts.BornBy(all, at)]) {
 		if _, peer, _ := m.Ends(); peer == l.peer {
 			if u.machine = t.at(at).Of(m); u.machine.Known() {
 				u.state = u.machine.StateName()
@@ -221,15 +220,14 @@ func (t *tracer) inFlight() int {
 	if t.v.Timeline().Joined() {
 		return 0
 	}
-	options, _ := recorded.Cluster(t.v.Timeline())
-	return options.Inflight
+	return facts.OptionsOf(t.v).Inflight
 }
 
 // timer returns a timer with the value of its option. Real servers do not record that.
 func (t *tracer) timer(kind TimerKind, peer string) Timer {
 	timer := Timer{Kind: kind, Peer: peer}
 	if !t.v.Timeline().Joined() {
-		options, _ := recorded.Cluster(t.v.Timeline())
+		options := facts.OptionsOf(t.v)
 		timer.Set = [...]time.Duration{CommitTimer: options.CommitTimeout, RPCTimer: options.RPCTimeout}[kind]
 	}
 	return timer
@@ -303,7 +301,7 @@ func (t *tracer) woken(u round, at sm.Time) bool {
 		since = max(since, t.endOf(u.last))
 	}
 	writes := t.v.ByKindOn(catalog.Append, u.leader)
-	n := bornUntil(writes, at)
+	n := facts.BornBy(writes, at)
 	return slices.ContainsFunc(writes[max(0, n-2):n], func(m *replay.Machine) bool {
 		stored := t.endOf(m)
 		return since < stored && stored <= at+t.sendTime()
@@ -315,7 +313,7 @@ func (t *tracer) woken(u round, at sm.Time) bool {
 func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
 	timeout := t.timer(RPCTimer, l.peer)
 	sent := from - sm.Time(timeout.Set)
-	if n := bornUntil(l.requests, from); n > 0 && t.v.Of(l.requests[n-1]).StateName() == catalog.Done {
+	if n := facts.BornBy(l.requests, from); n > 0 && t.v.Of(l.requests[n-1]).StateName() == catalog.Done {
 		sent = max(sent, l.requests[n-1].Born()) // so no earlier one is lost
 	}
 	switch {
@@ -337,6 +335,5 @@ func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
 
 // roundTrip returns the longest time that the simulated network needs for a request and its answer.
 func (t *tracer) roundTrip() sm.Time {
-	options, _ := recorded.Cluster(t.v.Timeline())
-	return sm.Time(2 * options.Net.Hi)
+	return sm.Time(2 * facts.OptionsOf(t.v).Net.Hi)
 }

@@ -84,7 +84,7 @@ func TestComing(t *testing.T) {
 			s.wait()
 			c.play(s)
 			v := s.timeline().View()
-			next := narrate.Coming(v, 9, nil)
+			next := narrate.Coming(v, 9)
 			var got []string
 			for _, n := range next {
 				got = append(got, fmt.Sprint(max(0, n.At-v.Now())/1e6, " ", n.Text))
@@ -92,12 +92,12 @@ func TestComing(t *testing.T) {
 			if !slices.Equal(got, c.want) {
 				t.Errorf("\ngot  %q\nwant %q", got, c.want)
 			}
-			if first := narrate.Coming(v, 1, next); len(first) != len(next)+1 || first[len(next)] != next[0] {
+			if first := narrate.Coming(v, 1); len(first) != 1 || first[0] != next[0] {
 				t.Errorf("one line is %v", first[len(next):])
 			}
 		})
 	}
-	if got := narrate.Coming(replay.NewTimeline().View(), 1, nil); len(got) != 1 || got[0].Text != "Nothing: no node has started." {
+	if got := narrate.Coming(replay.NewTimeline().View(), 1); len(got) != 1 || got[0].Text != "Nothing: no node has started." {
 		t.Errorf("before the start: %v", got)
 	}
 }
@@ -110,7 +110,7 @@ func TestComingNonsense(t *testing.T) {
 		rnd.Read(b)
 		tl := fabricate(t, b)
 		for to := 0; to < tl.Events(); to += 7 {
-			for _, n := range narrate.Coming(tl.At(to), 99, nil) {
+			for _, n := range narrate.Coming(tl.At(to), 99) {
 				if n.Text == "" || strings.ContainsFunc(n.Text, unicode.IsControl) || !utf8.ValidString(n.Text) {
 					t.Fatalf("%q is no text", n.Text)
 				}

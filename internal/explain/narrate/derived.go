@@ -55,17 +55,13 @@ func derivedLabel(m replay.MachineView) Label {
 
 // serverWords says which role a server has.
 func serverWords(m replay.MachineView) string {
-	term := ""
-	if n := m.Number(catalog.AttrTerm); n > 0 {
-		term = "term " + itoa(n)
-	}
 	switch m.State() {
 	case catalog.ServerFollower:
 		return m.Node() + " is a follower"
 	case catalog.ServerCandidate:
-		return m.Node() + " is a candidate" + Around(" for ", term, "")
+		return m.Node() + " is a candidate" + termAfter(" for ", m)
 	case catalog.ServerLeader:
-		return m.Node() + " leads" + Around(" in ", term, "")
+		return m.Node() + " leads" + termAfter(" in ", m)
 	case catalog.ServerStopped:
 		return m.Node() + " has stopped"
 	}

@@ -16,17 +16,17 @@ type Next struct {
 	Text    string          // the direct result: "Entries 4–6 are on n2's disk."
 }
 
-// Coming appends what comes next to dst, at most n: the soonest first, and at the end what is held.
+// Coming returns what comes next, at most n: the soonest first, and at the end what is held.
 // Heartbeats and raft's timers are left out, unless nothing else is pending. For real servers, it predicts
 // nothing, and says what their recordings have next.
-func Coming(v replay.View, n int, dst []Next) []Next {
+func Coming(v replay.View, n int) []Next {
 	if n <= 0 {
-		return dst
+		return nil
 	}
 	if v.Timeline().Partial() {
-		return recordedNext(v, n, dst)
+		return recordedNext(v, n)
 	}
-	c := coming{v: v, out: dst, most: len(dst) + n}
+	c := coming{v: v, most: n}
 	pending := v.Pending()
 	for _, p := range pending {
 		if len(c.out) == c.most && p.Due != c.out[c.most-1].At {
@@ -37,7 +37,7 @@ func Coming(v replay.View, n int, dst []Next) []Next {
 		}
 	}
 	held := v.Held() // also messages whose sender has given up
-	if len(c.out) == len(dst) {
+	if len(c.out) == 0 {
 		c.waits(pending, len(held) > 0)
 	}
 	if len(held) > 0 {
@@ -118,21 +118,21 @@ func (c *coming) held(all []replay.Held) {
 // instantsAhead limits the search for instants with a sentence.
 const instantsAhead = 32
 
-// recordedNext appends the sentences of the next n instants.
-func recordedNext(v replay.View, n int, dst []Next) []Next {
-	t, from, most := v.Timeline(), v.Events(), len(dst)+n
+// recordedNext returns the sentences of the next n instants.
+func recordedNext(v replay.View, n int) (all []Next) {
+	t, from := v.Timeline(), v.Events()
 	if from > 0 {
 		from = t.EndOfInstant(from - 1)
 	}
 	for range instantsAhead {
-		if from == t.Events() || len(dst) == most {
+		if from == t.Events() || len(all) == n {
 			break
 		}
 		to := t.EndOfInstant(from)
 		if text := TellInstant(t, from, to); text != "" {
-			dst = append(dst, Next{At: t.At(to).Now(), Text: Sentence(v, text)})
+			all = append(all, Next{At: t.At(to).Now(), Text: Sentence(v, text)})
 		}
 		from = to
 	}
-	return dst
+	return all
 }

@@ -17,7 +17,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 		return nil
 	}
 	var all []replay.MachineView
-	if s := lastOf(latency.Path(v, call)); isBlocked(s) {
+	if s := latency.Last(latency.Path(v, call)); isBlocked(s) {
 		if op := v.Of(s.Operation()); facts.IsOpen(op) {
 			return append(all, op)
 		}

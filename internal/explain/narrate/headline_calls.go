@@ -90,7 +90,7 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 	case catalog.Transfer:
 		return transferWaits(v, m, what)
 	}
-	return withWait(writeWaits(v, m, what), what, lastOf(path))
+	return withWait(writeWaits(v, m, what), what, latency.Last(path))
 }
 
 // writeWaits says how far a write has got, and what must happen next.

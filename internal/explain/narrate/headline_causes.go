@@ -42,7 +42,7 @@ func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
 	_, took := m.Motion()
 	how, late := "", latency.Blame{}
-	if slices.ContainsFunc(path, slowedByUser) {
+	if slices.ContainsFunc(path, latency.Stretch.Faulted) {
 		late = latency.CausesOf(v, latency.Traced{Exec: m.Machine, Path: path})
 	}
 	if s, ok := blocker(path); ok {
@@ -61,11 +61,6 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 		f.Why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
 	}
 	return found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
-}
-
-func slowedByUser(s latency.Stretch) bool {
-	_, ok := s.Root().(latency.Fault)
-	return ok
 }
 
 // mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".
@@ -114,14 +109,6 @@ func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
 		f.Why = strings.TrimSpace(sentence + " " + f.Why)
 	}
 	return f
-}
-
-// lastOf returns the stretch that a write is in, or the zero Stretch.
-func lastOf(path []latency.Stretch) latency.Stretch {
-	if len(path) == 0 {
-		return latency.Stretch{}
-	}
-	return path[len(path)-1]
 }
 
 // isBlocked reports whether a stretch is a wait for something known.

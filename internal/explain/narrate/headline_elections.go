@@ -107,7 +107,7 @@ func whyNoVote(v replay.View, vote replay.MachineView) string {
 	if who, ok := diskVote(vote); ok {
 		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
 	}
-	if RejectionOf(vote).Cause == catalog.RejectNotMember {
+	if facts.RejectionOf(vote).Cause == catalog.RejectNotMember {
 		why = to + " does not know " + from + " as a member"
 	}
 	if rest, ok := strings.CutPrefix(why, to+" "); ok {

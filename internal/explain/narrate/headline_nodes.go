@@ -14,7 +14,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	state := m.StateName()
 	switch {
 	case v.Timeline().Traced() && m.Open():
-		return found(node + " is " + roleWords(state) + termOf(m))
+		return found(node + " is " + roleWords(state) + termAfter(" in ", m))
 	case m.IsRecovery():
 		return recoveryFinding(v, m)
 	case state == catalog.Unseen:

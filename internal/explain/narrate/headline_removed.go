@@ -37,10 +37,7 @@ func whyRemoved(v replay.View, entry *replay.Machine, event int) string {
 func alsoRemoved(v replay.View, entry *replay.Machine) string {
 	_, at, _ := entry.Position()
 	others := slices.DeleteFunc(nodesWith(v, entry, catalog.Truncated), func(name string) bool { return name == entry.Node() })
-	if len(others) == 0 {
-		return ""
-	}
-	return " " + List(others) + " had the same entry " + itoa(at) + ", and removed it too."
+	return Around(" ", List(others), " had the same entry "+itoa(at)+", and removed it too.")
 }
 
 // nodesWith returns the nodes whose newest copy of an entry is in a state.

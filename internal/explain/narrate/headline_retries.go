@@ -73,7 +73,7 @@ func callResult(v replay.View, c facts.Call) string {
 		return applied + ", although no attempt succeeded" + undecided
 	case ok && last.IsGone():
 		return "is lost, although its retry " + retry + " succeeded"
-	case ok && c.Last().Kind().Model() == catalog.Read:
+	case ok && facts.Is(c.Last(), catalog.Read):
 		return returned(last.Result) + ", in its retry " + retry
 	case ok:
 		return "succeeded in its retry " + retry

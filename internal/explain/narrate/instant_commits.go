@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -115,7 +116,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 // acks returns the peers whose answers have just confirmed the entry.
 func (s *scene) acks(leader string, index uint64) (peers []string) {
 	s.find(catalog.AppendRPC, leader, catalog.Done, func(c *change) {
-		if match(c.m) >= index {
+		if facts.LastIndexOf(c.m) >= index {
 			c.described = true
 			peers = addName(peers, c.to)
 		}
@@ -193,11 +194,6 @@ func isOnlyNode(v replay.View, leader string) bool {
 	return len(v.Nodes()) == 1
 }
 
-// match returns the last entry that both logs share once a request is accepted.
-func match(m replay.MachineView) uint64 {
-	return m.Number(catalog.AttrPrevIndex) + m.Number(catalog.AttrEntries)
-}
-
 // confirmed returns the peers that have confirmed the entry to the leader in its current term.
 func confirmed(v replay.View, leader string, index uint64) (peers []string) {
 	const back = 64
@@ -206,7 +202,7 @@ func confirmed(v replay.View, leader string, index uint64) (peers []string) {
 		if m.Life() != node.Life {
 			break
 		}
-		if _, to := Ends(m); m.StateName() == catalog.Done && match(m) >= index && m.Number(catalog.AttrTerm) == node.Term {
+		if _, to := Ends(m); m.StateName() == catalog.Done && facts.LastIndexOf(m) >= index && m.Number(catalog.AttrTerm) == node.Term {
 			peers = addName(peers, to)
 		}
 	}

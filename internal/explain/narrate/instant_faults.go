@@ -171,7 +171,7 @@ func (s *scene) whoWaits(c *change) string {
 	switch {
 	case s.isStandalone(c.node), facts.EffectAs(s.after, c.m, catalog.Sets).Known():
 		return "what follows it"
-	case isPartOfInstall(s.after, c.m), c.text(catalog.AttrWhy) == catalog.WhyBackup:
+	case facts.IsPartOfInstall(s.after, c.m), c.text(catalog.AttrWhy) == catalog.WhyBackup:
 	case c.kind == catalog.Compact, c.kind == catalog.Snapshot:
 		return "the taking of the snapshot"
 	case c.kind == catalog.Restore:

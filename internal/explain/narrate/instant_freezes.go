@@ -51,10 +51,7 @@ func splitByFreeze(all []intervention, node string, held bool) (own, rest []inte
 }
 
 func stopped(all []intervention) string {
-	if len(all) == 0 {
-		return ""
-	}
-	return " (" + tally(all) + human.Pick(len(all), " is", " are") + " stopped)"
+	return Around(" (", tally(all), human.Pick(len(all), " is stopped)", " are stopped)"))
 }
 
 // ifItLasts says what happens if the node stays frozen. The goroutine that reacts to raft's timers

@@ -103,8 +103,8 @@ func (s *scene) describeEnd(c *change, how string) {
 		text += ", because " + clipReason(why)
 	}
 	var writing, lost []string
-	for _, o := range s.changes {
-		if !o.abandoned || o.node != c.node || o.m.Life() != c.m.Life() {
+	for _, o := range s.ofLife(c) {
+		if !o.abandoned {
 			continue
 		}
 		o.described = true
@@ -188,8 +188,8 @@ func (s *scene) loaded(node string, life uint32) string {
 
 func (s *scene) describeStart(c *change) {
 	text := startsAgain(c.m)
-	for _, o := range s.changes { // an earlier call of loaded has marked them
-		if o.kind == catalog.Entry && o.node == c.node && o.born && o.m.Life() == c.m.Life() {
+	for _, o := range s.ofLife(c) { // an earlier call of loaded has marked them
+		if o.kind == catalog.Entry && o.born {
 			o.described = false
 		}
 	}
@@ -243,11 +243,8 @@ func (s *scene) firstTerm(node string) (and string) {
 
 // crashAt says at which disk operation a user made the node crash, or "".
 func (s *scene) crashAt(c *change) string {
-	for _, o := range s.changes {
-		if !o.abandoned || o.node != c.node || o.m.Life() != c.m.Life() || !catalog.IsDisk(o.kind) {
-			continue
-		}
-		if !o.m.CrashedAt() {
+	for _, o := range s.ofLife(c) {
+		if !o.abandoned || !catalog.IsDisk(o.kind) || !o.m.CrashedAt() {
 			continue
 		}
 		when := " right before"

@@ -10,18 +10,20 @@ import (
 // describeMembers describes membership changes and leadership transfers.
 func (s *scene) describeMembers() {
 	for _, c := range s.changes {
-		switch {
-		case c.described || len(c.moves) == 0:
-		case c.kind == catalog.ConfigChange:
-			c.described = true
-			s.describeConfigChange(c)
-		case c.kind == catalog.Transfer:
-			c.described = true
-			s.describeTransfer(c)
-		case c.kind == catalog.UserRestore:
-			c.described = true
-			s.describeUserRestore(c)
+		if c.described || len(c.moves) == 0 {
+			continue
 		}
+		switch c.kind {
+		case catalog.ConfigChange:
+			s.describeConfigChange(c)
+		case catalog.Transfer:
+			s.describeTransfer(c)
+		case catalog.UserRestore:
+			s.describeUserRestore(c)
+		default:
+			continue
+		}
+		c.described = true
 	}
 	s.find(catalog.Node, "", "", func(c *change) {
 		newest, _ := s.after.Members(c.node)

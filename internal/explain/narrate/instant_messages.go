@@ -86,9 +86,7 @@ func (s *scene) describeConfirmed(c *change) {
 			text += ": " + outOf(have, n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
 		} else {
 			text += ", which makes a majority, " + outOf(have, n)
-			if busy := busyWith(s.after, from); busy != "" {
-				text += "; " + from + " will commit when its main goroutine is no longer " + busy
-			}
+			text += Around("; "+from+" will commit when its main goroutine is no longer ", busyWith(s.after, from), "")
 		}
 	}
 	s.say(rankArrived, text)
@@ -144,9 +142,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	if why := brokenConnection(from, to, reason); why != "" {
 		return text + ": " + why
 	}
-	if reason != "" {
-		text += " (" + reason + ")"
-	}
+	text += Around(" (", reason, ")")
 	switch was {
 	case "sent":
 		if facts.Simulated(s.after) {

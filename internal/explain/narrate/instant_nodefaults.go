@@ -15,7 +15,7 @@ func (s *scene) describeDetours() {
 	var said []replay.Detour
 	for _, c := range s.changes {
 		m := c.m
-		if c.kind == catalog.AppendFollower || c.kind == catalog.Vote || c.kind == catalog.Install {
+		if facts.IsHandling(m) {
 			m = facts.CauseAs(s.after, m, catalog.ArrivesAs)
 		}
 		d, ok := m.Detour()

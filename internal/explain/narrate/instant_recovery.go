@@ -40,8 +40,8 @@ func (s *scene) describeRecoveries() {
 		if !c.m.IsRecovery() {
 			return
 		}
-		for _, o := range s.changes {
-			o.described = o.described || o.node == c.node && o.m.Life() == c.m.Life()
+		for _, o := range s.ofLife(c) {
+			o.described = true
 		}
 		s.say(rankLife, recoveryLine(s.t, c.m))
 	})

@@ -15,7 +15,7 @@ import (
 func uncovered(v replay.View, compact *change) string {
 	first, last, _ := compact.m.Range()
 	covered := v.Node(compact.node).Snapshot
-	if covered == 0 || last <= covered || !isPartOfInstall(v, compact.m) {
+	if covered == 0 || last <= covered || !facts.IsPartOfInstall(v, compact.m) {
 		return ""
 	}
 	return Entries(max(first, covered+1), last)
@@ -43,7 +43,7 @@ func (s *scene) describeRejections() {
 // refusal explains a rejection and says what the sender will do.
 func (s *scene) refusal(c *change, call replay.MachineView) string {
 	from, to := c.from, c.to
-	switch why, r := whyRejected(s.after, c.m), RejectionOf(c.m); r.Cause {
+	switch why, r := whyRejected(s.after, c.m), facts.RejectionOf(c.m); r.Cause {
 	case catalog.RejectOlderTerm:
 		return why + steppingDown(s.after, c, call)
 	case catalog.RejectCompacted: // the leader has no older entry to try
@@ -97,7 +97,7 @@ func (s *scene) whyNotStored(c *change, why string) string {
 		if t.m.DoneAnyway() {
 			return "it has truncated its " + spanWords(t.m) + ButError + inBrackets(because(t))
 		}
-		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(colonReason(RejectionOf(c.m).Text)) + ", which must go before it can store " + c.from + "'s"
+		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(colonReason(facts.RejectionOf(c.m).Text)) + ", which must go before it can store " + c.from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
 		why += kept(a.m)
@@ -180,8 +180,8 @@ func (s *scene) describeRejectionReceived(c *change) {
 			", but it no longer leads, so it ignores that")
 	case refusal.Cause == catalog.RefuseLog && c.num(catalog.AttrPipelined) == 0:
 		last := refusal.Last
-		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && RejectionOf(r).Cause == catalog.RejectStoreFailed {
-			s.say(rankRejection, learns, ", but not that the ", storeFailure(RejectionOf(r)), ": raft's answer holds only ", to,
+		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && facts.RejectionOf(r).Cause == catalog.RejectStoreFailed {
+			s.say(rankRejection, learns, ", but not that the ", storeFailure(facts.RejectionOf(r)), ": raft's answer holds only ", to,
 				"'s last index, ", itoa(last), ", so ", from, " will try from ", s.nextTry(c, last))
 			return
 		}

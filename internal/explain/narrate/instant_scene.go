@@ -236,3 +236,8 @@ func (s *scene) markRequest(handling *change) replay.MachineView {
 	}
 	return request
 }
+
+// ofLife returns the changes of the machines that belong to a life of a node.
+func (s *scene) ofLife(life *change) []*change {
+	return slices.DeleteFunc(slices.Clone(s.changes), func(c *change) bool { return c.node != life.node || c.m.Life() != life.m.Life() })
+}

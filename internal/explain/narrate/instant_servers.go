@@ -93,8 +93,8 @@ func (s *scene) describeTraced() {
 		text := ""
 		if len(c.moves) > 0 || c.abandoned {
 			text = tracedMove(c.m)
-		} else if c.got(catalog.AttrTerm) && c.kind == catalog.Node && termOf(c.m) != "" {
-			text = c.node + " is" + termOf(c.m)
+		} else if c.got(catalog.AttrTerm) && c.kind == catalog.Node && termAfter(" in ", c.m) != "" {
+			text = c.node + " is" + termAfter(" in ", c.m)
 		}
 		if c.described = text != ""; c.described {
 			s.say(rankOther, text)

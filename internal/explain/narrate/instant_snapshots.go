@@ -8,15 +8,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// isPartOfInstall reports whether m is a step of installing a leader's snapshot. Raft's main
-// goroutine waits for these.
-func isPartOfInstall(v replay.View, m replay.MachineView) bool {
-	if facts.Is(m, catalog.Compact) && facts.Is(facts.CauseAs(v, m, catalog.CompactsBy), catalog.Install) {
-		return true
-	}
-	return m.Text(catalog.AttrWhy) == catalog.WhyInstall
-}
-
 // describeSnapshots describes snapshots that are written, installed or restored.
 func (s *scene) describeSnapshots() {
 	s.describeCaptures()
@@ -57,7 +48,7 @@ func (s *scene) describeSnapshots() {
 
 // waitsForLeader says what a node does after it has restored its own snapshot.
 func waitsForLeader(v replay.View, c *change) string {
-	if isPartOfInstall(v, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup || !v.Node(c.node).Up {
+	if facts.IsPartOfInstall(v, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup || !v.Node(c.node).Up {
 		return ""
 	}
 	return "; it " + awaitsLeader(v, c.node)
@@ -96,7 +87,7 @@ func (s *scene) describeNoSnapshot(c *change) {
 		return
 	}
 	what := "; its log is not compacted"
-	if isPartOfInstall(s.after, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup {
+	if facts.IsPartOfInstall(s.after, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup {
 		what = ""
 	}
 	s.say(rankDiskDone, c.node, cannot(c, "write", "written", "its "+covering(c.m)+" to its disk"), because(c), what)
@@ -150,7 +141,7 @@ func keptEntries(c *change) string {
 
 func (s *scene) describeInstallBegins(c *change, what string) {
 	f := s.first(catalog.Snapshot, c.to, "")
-	if f == nil || !f.born || !isPartOfInstall(s.after, f.m) {
+	if f == nil || !f.born || !facts.IsPartOfInstall(s.after, f.m) {
 		s.describeNewTerm(c)
 		return
 	}

@@ -48,10 +48,7 @@ func (s *scene) describeTruncations() {
 // describeLoss names the client writes that no log has after the truncation.
 func describeLoss(v replay.View, truncate replay.MachineView) string {
 	names, many := lostWrites(v, truncate)
-	if names == "" {
-		return ""
-	}
-	return ": " + names + human.Pick(many, " is lost, since no log has it anymore", " are lost, since no log has them anymore")
+	return Around(": ", names, human.Pick(many, " is lost, since no log has it anymore", " are lost, since no log has them anymore"))
 }
 
 // acceptsAtOnce describes the write that follows a truncation in the background. It waits at a barrier.

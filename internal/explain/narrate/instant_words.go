@@ -34,10 +34,7 @@ func entryList(indexes []uint64) string {
 		runs = append(runs, catalog.Range{First: indexes[i], Last: indexes[k]}.Text())
 		i = k + 1
 	}
-	if len(indexes) == 1 {
-		return "entry " + runs[0]
-	}
-	return "entries " + List(runs)
+	return human.Pick(len(indexes), "entry ", "entries ") + List(runs)
 }
 
 // entryListDoes is entryList with the verb that agrees with it.

@@ -28,7 +28,7 @@ func allWords(t *replay.Timeline, kinds []*sm.Kind) string {
 			h := narrate.HeadlineOf(v, m)
 			b.WriteString(h.Text + " | " + h.More + " | " + narrate.Explain(v, m) + "\n")
 		}
-		for _, next := range narrate.Coming(v, 3, nil) {
+		for _, next := range narrate.Coming(v, 3) {
 			b.WriteString(next.Text + "\n")
 		}
 		i = to

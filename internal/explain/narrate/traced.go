@@ -62,7 +62,7 @@ func tracedRole(m replay.MachineView) string {
 	case EndOf(state) != "":
 		return node + " " + EndOf(state)
 	case state == catalog.Leader:
-		return node + " leads" + termOf(m)
+		return node + " leads" + termAfter(" in ", m)
 	case m.StateBefore() == catalog.NodeLeader:
 		return node + " steps down"
 	default:
@@ -70,18 +70,10 @@ func tracedRole(m replay.MachineView) string {
 	}
 }
 
-// termOf is " in term 3" for a node, or "" if no line has said it.
-func termOf(node replay.MachineView) string {
-	if term := node.Number(catalog.AttrTerm); term > 0 {
-		return " in term " + itoa(term)
-	}
-	return ""
-}
-
 // tracedLine is Line for a birth or a move.
 func tracedLine(t *replay.Timeline, i int, id sm.ID) string {
 	switch v := t.At(i + 1); {
-	case v.Machine(id).Kind().Model() == catalog.Node:
+	case facts.Is(v.Machine(id), catalog.Node):
 		return tracedRole(v.Machine(id))
 	case t.IsNotable(i):
 		v = t.At(t.EndOfInstant(i))

@@ -115,10 +115,7 @@ func isSet(m replay.MachineView) bool {
 
 // Named is "exec#30 (set x 1)".
 func Named(m replay.MachineView) string {
-	if m.Label() == "" {
-		return m.Name()
-	}
-	return m.Name() + " (" + clipLabel(m.Label()) + ")"
+	return m.Name() + Around(" (", clipLabel(m.Label()), ")")
 }
 
 // called names a client's request by its command: "set x 1".
@@ -157,3 +154,11 @@ func Around(before, text, after string) string {
 
 // Colon puts a colon before a text that is not empty.
 func Colon(text string) string { return Around(": ", text, "") }
+
+// termAfter returns a word with the term of a node, like " in term 3", or "" if the term is not known.
+func termAfter(word string, node replay.MachineView) string {
+	if term := node.Number(catalog.AttrTerm); term > 0 {
+		return word + "term " + itoa(term)
+	}
+	return ""
+}

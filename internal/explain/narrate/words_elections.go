@@ -126,7 +126,7 @@ func metaWords(v replay.View, m replay.MachineView) string {
 // diskVote returns the candidate that the voter's disk names. If the disk names one, raft decides
 // without comparing logs.
 func diskVote(vote replay.MachineView) (who string, ok bool) {
-	r := RejectionOf(vote)
+	r := facts.RejectionOf(vote)
 	who, ok = r.Text, r.Cause == catalog.RejectVoted && r.Text != "" // old recordings do not name it
 	if _, to := Ends(vote); who == to {
 		who = "itself"

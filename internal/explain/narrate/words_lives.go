@@ -79,9 +79,7 @@ func recoveryLine(t *replay.Timeline, life replay.MachineView) string {
 	if !ok {
 		return life.Node() + " is recovered"
 	}
-	text := life.Node() + " is recovered with " + recoveredVoters(r) + ": " + recoveredLog(r)
-	text += Around(". ", recoveryCost(life.Node(), r), "")
-	return text
+	return life.Node() + " is recovered with " + recoveredVoters(r) + ": " + recoveredLog(r) + Around(". ", recoveryCost(life.Node(), r), "")
 }
 
 func recoveredVoters(r replay.Recovery) string {

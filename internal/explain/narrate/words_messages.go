@@ -129,11 +129,6 @@ func carried(m replay.MachineView) (first, last uint64, ok bool) {
 	return 0, 0, false
 }
 
-// RejectionOf returns why a node rejected the request that m handles.
-func RejectionOf(m replay.MachineView) catalog.Rejection {
-	return catalog.ParseRejection(m.Text(catalog.AttrReason))
-}
-
 // isReplaced reports whether the previous entry has another term, although a snapshot covers it.
 func isReplaced(v replay.View, node string, r catalog.Rejection) bool {
 	return r.Cause == catalog.RejectPrevDiffers && r.Index <= v.Node(node).Snapshot
@@ -142,7 +137,7 @@ func isReplaced(v replay.View, node string, r catalog.Rejection) bool {
 // whyRejected explains a rejection.
 func whyRejected(v replay.View, m replay.MachineView) string {
 	from, to := Ends(m)
-	switch r := RejectionOf(m); r.Cause {
+	switch r := facts.RejectionOf(m); r.Cause {
 	case catalog.RejectOlderTerm:
 		return "it is of term " + itoa(r.Asked) + ", " + to + " is in term " + itoa(r.Term)
 	case catalog.RejectPrevCompacted, catalog.RejectCompacted:

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -80,9 +80,8 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 		if err := window.Scan(ctx, r.View, add); err != nil {
 			return nil, err
 		}
-		options, _ := recorded.Cluster(r.View.Timeline())
 		d.figures[s] = health.FiguresOf(r.View, tally)
-		d.figures[s].Seed = options.Seed
+		d.figures[s].Seed = facts.OptionsOf(r.View).Seed
 		d.summaries[s] = summaryOf(tally)
 	}
 	x, y := d.items[0], d.items[1]

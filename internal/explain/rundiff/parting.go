@@ -25,8 +25,8 @@ func part(ctx context.Context, runs [2]Run, from [2]int, skip func(*sm.Event) bo
 	p := parting{runs: runs, shared: from[0] > 0}
 	readers := [2]*reader{newReader(ctx, runs[0].View, from[0]), newReader(ctx, runs[1].View, from[1])}
 	a, b := readers[0], readers[1]
-	defer a.stop()
-	defer b.stop()
+	defer a.events.Close()
+	defer b.events.Close()
 	var skipped [2][]sm.Event
 	for {
 		missing := [2]uint64{a.missing, b.missing}
@@ -40,7 +40,7 @@ func part(ctx context.Context, runs [2]Run, from [2]int, skip func(*sm.Event) bo
 			for s, r := range readers {
 				p.places[s], p.gap[s] = r.place, !r.ended && r.missingWith(r.next+1) > missing[s]
 			}
-			return p, cmp.Or(a.err, b.err)
+			return p, cmp.Or(ctx.Err(), a.events.Err(), b.events.Err())
 		}
 		a.advance()
 		b.advance()

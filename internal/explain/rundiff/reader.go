@@ -2,8 +2,6 @@ package rundiff
 
 import (
 	"context"
-	"errors"
-	"iter"
 
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -22,26 +20,13 @@ type place struct {
 // reader reads the events of a run of any length, one at a time.
 type reader struct {
 	place
-	batch []sm.Event // after event
-	pull  func() ([]sm.Event, bool)
-	stop  func()
-	err   error // why it has ended early
+	events *window.Cursor
+	end    int
 }
 
-var errStopped = errors.New("the reader has stopped")
-
-// newReader returns a reader at a position. Call its stop.
+// newReader returns a reader at a position. The caller must close its events.
 func newReader(ctx context.Context, v replay.View, from int) *reader {
-	r := &reader{place: place{next: max(0, from-1)}}
-	first := r.next
-	r.pull, r.stop = iter.Pull(func(yield func([]sm.Event) bool) {
-		r.err = window.Events(ctx, v, first, func(events []sm.Event) error {
-			if !yield(events) {
-				return errStopped
-			}
-			return nil
-		})
-	})
+	r := &reader{place{next: max(0, from-1)}, window.NewCursor(ctx, v.Timeline()), v.Events()}
 	if r.read(); from > 0 {
 		r.advance()
 	}
@@ -58,11 +43,8 @@ func (r *reader) advance() {
 func (p *place) missingWith(n int) uint64 { return p.event.Seq - min(p.event.Seq, uint64(n)) }
 
 func (r *reader) read() {
-	for ok := true; len(r.batch) == 0; {
-		if r.batch, ok = r.pull(); !ok {
-			r.ended = true
-			return
-		}
+	if r.next < r.end {
+		r.event = r.events.Event(r.next)
 	}
-	r.event, r.batch = r.batch[0], r.batch[1:]
+	r.ended = r.next >= r.end || r.events.Err() != nil
 }

@@ -170,8 +170,7 @@ func (b *builder) copy(handling *replay.Machine) {
 		text = "rejects " + msg.Text
 	}
 	msg.Text += ", copy"
-	b.endCommits()
-	b.Notes = append(b.Notes, Note{At: handling.Born(), Node: handling.Node(), Text: text, Machine: handling})
+	b.note(&sm.Event{At: handling.Born(), Node: handling.Node()}, handling, Does, text)
 }
 
 // handling returns what a request became at its receiver, or the zero view.

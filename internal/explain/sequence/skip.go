@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -40,7 +41,7 @@ func Skip(t *replay.Timeline, event, n int) int {
 // matters reports whether an event begins or ends something that a Sequence has.
 func matters(t *replay.Timeline, i int) bool {
 	e := t.Event(i)
-	if e.Type != sm.Born && e.Type != sm.Moved && e.Type != sm.Failed {
+	if !facts.IsMove(e.Type) {
 		return false
 	}
 	m := t.Machine(e.Machine)

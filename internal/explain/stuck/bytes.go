@@ -74,7 +74,7 @@ func (m moment) hasJustMoved() bool {
 
 // waitsForBytes reports whether bytes that move explain the wait of a call.
 func (m moment) waitsForBytes(s latency.Stretch) bool {
-	if _, byUser := s.Root().(latency.Fault); byUser || m.leader == "" || !recorded.HasRates(m.Timeline()) {
+	if s.Faulted() || m.leader == "" || !recorded.HasRates(m.Timeline()) {
 		return false
 	}
 	if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // it waits for other writes
@@ -115,9 +115,8 @@ func (m moment) ofBytes(op replay.MachineView) string {
 // installBytes says what the bytes of a finished install have cost: " (10 GB: 80 s at 1Gbit, 60 s on disks)". It is empty if nothing.
 func (m moment) installBytes(request replay.MachineView) string {
 	p := facts.PayloadOf(m.View, request)
-	options, _ := recorded.Cluster(m.Timeline())
 	const passes = 2 // the follower writes it, and restores it
-	disks := time.Duration(request.Number(catalog.AttrRead)) + passes*options.DiskRate.Time(quantity.Size(request.Number(catalog.AttrSize)))
+	disks := time.Duration(request.Number(catalog.AttrRead)) + passes*facts.OptionsOf(m.View).DiskRate.Time(quantity.Size(request.Number(catalog.AttrSize)))
 	link, disk := human.Lasting(p.Wire)+" at "+p.Pace(), human.Lasting(disks)+" on disks"
 	switch {
 	case !p.Known() || p.Wire == 0 && disks == 0:

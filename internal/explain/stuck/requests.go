@@ -43,10 +43,11 @@ func (m moment) requests(known []Item) (all []Item) {
 			if m.waitsForBytes(s) {
 				continue
 			}
+			waitsFor := human.Pick(n, ", and waits for ", ". The oldest waits for ")
 			if batch, ok := facts.OversizedForMajority(m.View, node); ok && s.Cause.Resource == latency.OnBandwidth {
-				line += human.Pick(n, ", and waits for ", ". The oldest waits for ") + Oversized(batch)
+				line += waitsFor + Oversized(batch)
 			} else if len(s.Chain) > 0 && !s.Unnamed() {
-				line += human.Pick(n, ", and waits for ", ". The oldest waits for ") + s.RootReason()
+				line += waitsFor + s.RootReason()
 			}
 			all = append(all, Item{Requests, node, n, oldest.Born(), line, m.causedBy(m.Of(s.Operation()))})
 		}

@@ -38,8 +38,7 @@ func (m moment) awaitedText(op replay.MachineView) string {
 	case kind == catalog.Replication:
 		return "its deadlocked replication to " + peer + " (see raftscope bug stuck-replication)"
 	case kind == catalog.Entry:
-		_, index, _ := op.Position()
-		return fmt.Sprintf("its FSM.Apply of entry %d%s", index, ByUser(op))
+		return fmt.Sprintf("its FSM.Apply of entry %d%s", facts.IndexOf(op.Machine), ByUser(op))
 	case facts.Capturing(m.View, op.Node()).Machine == op.Machine:
 		return "its FSM.Snapshot"
 	case catalog.IsDisk(kind):

@@ -17,7 +17,7 @@ type group struct {
 	wait      latency.Cause
 	reason    string
 	operation *replay.Machine // that reason names; may be nil
-	ByUser    bool            // reason names a fault
+	byUser    bool            // reason names a fault
 	oldest    replay.MachineView
 	count     int
 	moving    bool // bytes that move explain the wait
@@ -108,8 +108,8 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], reason: s.RootReason(), operation: s.Operation(), moving: m.waitsForBytes(s)})
 		}
 		g := &all[i]
-		if _, ByUser := s.Root().(latency.Fault); ByUser && !g.ByUser { // in a batch, only one entry has the fault
-			g.reason, g.operation, g.ByUser, g.moving = s.RootReason(), s.Operation(), true, false
+		if s.Faulted() && !g.byUser { // in a batch, only one entry has the fault
+			g.reason, g.operation, g.byUser, g.moving = s.RootReason(), s.Operation(), true, false
 		}
 		if g.count += n; at.full != (latency.FullQueue{}) {
 			g.full, g.outside = at.full, g.outside+n
@@ -135,7 +135,7 @@ func (m moment) joinPassing(all []group) (joined []group) {
 	for _, g := range all {
 		switch {
 		case g.root == largest.root:
-		case g.count >= largest.count/4 || g.ByUser || !hasLeftIt(g):
+		case g.count >= largest.count/4 || g.byUser || !hasLeftIt(g):
 			joined = append(joined, g)
 		default:
 			backlog.count += g.count

@@ -35,10 +35,7 @@ func (b *builder) logs() *logs {
 	nodes := b.v.Roster()
 	for _, name := range atMost(lanesMax, nodes) {
 		n := b.v.Node(name)
-		role := cmp.Or(narrate.Down(b.v, n), short(n.Role))
-		if fault := narrate.FaultOn(b.v, n); fault != "" {
-			role += ", " + fault
-		}
+		role := cmp.Or(narrate.Down(b.v, n), short(n.Role)) + narrate.Around(", ", narrate.FaultOn(b.v, n), "")
 		l.Nodes = append(l.Nodes, nodeRow{short(name), role, n.Term, n.Last, n.Commit, n.Applied})
 	}
 	for i := range b.v.Events() {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -33,7 +34,7 @@ type series struct {
 func (b *builder) repetitionOf(w weighed) (repetition, bool) {
 	e := b.t.Event(w.event)
 	m := b.v.Machine(e.Machine)
-	if !m.Known() || !isMove(e) || w.weight == weightViolation {
+	if !m.Known() || !facts.IsMove(e.Type) || w.weight == weightViolation {
 		return repetition{}, false
 	}
 	switch kind := m.Kind().Model(); {

@@ -145,7 +145,7 @@ func (b *builder) weigh(i int) (weight, mark) {
 	switch {
 	case e.Type == sm.Violation || e.Type == sm.Log || len(b.t.BrokenAt(i)) > 0:
 		return weightViolation, markBad
-	case !m.Known() || !isMove(e):
+	case !m.Known() || !facts.IsMove(e.Type):
 		return weightOther, markNone
 	}
 	kind, failed := m.Kind().Model(), m.Kind().Is(e.State, sm.Failure)
@@ -211,5 +211,3 @@ func (b *builder) subject(w weighed) *ref {
 	}
 	return b.ref(m.Machine)
 }
-
-func isMove(e sm.Event) bool { return e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed }

@@ -46,8 +46,6 @@ type Writer struct {
 	moved    []*machine
 }
 
-var _ export.Writer = (*Writer)(nil)
-
 // New returns a Writer that makes many small writes to w.
 func New(w io.Writer) *Writer {
 	return &Writer{out: newSequence(w), groups: map[string]*group{}, open: map[sm.ID]*machine{}}

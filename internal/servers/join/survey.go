@@ -141,9 +141,7 @@ func (l *life) canHave(r *Run, b *calls.Batch) bool {
 // storedIn counts the entries that a batch stores. Each can become a write, which needs 4 kB in a timeline.
 func storedIn(b *calls.Batch) (n int) {
 	for _, record := range b.Records {
-		if c, ok := record.Call.(calls.Store); ok {
-			n += len(c.Entries)
-		}
+		n += stores(record.Call)
 	}
 	return n
 }

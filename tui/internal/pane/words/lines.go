@@ -166,7 +166,7 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 	}
 	lines = append(lines, present)
 	after := v.Timeline().At(wholeInstant(v)).Later(v.Now()) // what the present says does not also come next
-	for _, n := range narrate.Coming(after, room-len(earlier), nil) {
+	for _, n := range narrate.Coming(after, room-len(earlier)) {
 		text := s.Alias.In(n.Text)
 		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
 		switch held := n.Machine != nil && after.Of(n.Machine).IsHeld(); {
