@@ -45,6 +45,7 @@ func (s *scene) whyFollows(node string) string {
 		s.stepped = append(s.stepped, node)
 	}
 	if c := s.changeOf(down.By); c != nil && down.Cause == facts.NewerAnswer {
+		c.described = true
 	}
 	if down.Cause == facts.LeaseExpired && len(down.Silent) > 0 {
 		s.describeSilence(node, down.Silent)
