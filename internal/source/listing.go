@@ -80,3 +80,14 @@ func RaftRelease() string { return thisBuild().version }
 
 // Link returns the address of a frame's line on GitHub. It is "" outside of raft, and for a raft that is not published there.
 func Link(f Frame) string { return thisBuild().link(f) }
+
+// DirOf returns the directory in which another program can read the source of a frame in raft, or "".
+func DirOf(f Frame) string {
+	b, origin := thisBuild(), path.Dir(f.File)
+	for _, dir := range b.places(origin) {
+		if t, err := readTree(dir); err == nil && b.matches(t, origin) {
+			return dir
+		}
+	}
+	return ""
+}

@@ -2,8 +2,10 @@ package source
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -61,7 +63,7 @@ func PrintStack(ctx context.Context, w io.Writer, t Target, at replay.View, mach
 	if !m.Known() {
 		return fmt.Errorf("there is no %s at this moment", machine)
 	}
-	move, err := LatestMove(ctx, t, at, m)
+	move, err := latestMove(ctx, t, at, m)
 	if err != nil {
 		return err
 	}
@@ -80,4 +82,24 @@ func lookAt(ctx context.Context, t Target, at replay.View, node string) (Node, e
 		return Node{}, err
 	}
 	return t.Node(ctx, at, name)
+}
+
+// Move is a move of a machine, with the stack that caused it.
+type Move struct {
+	replay.Move
+	Stack Stack
+}
+
+// movesMax is how far latestMove looks back. Each move can cost a repetition of the run.
+const movesMax = 16
+
+// latestMove returns the machine's latest move that raft caused. Without one, it fails with ErrNoFrame.
+func latestMove(ctx context.Context, t Target, at replay.View, m replay.MachineView) (Move, error) {
+	moves := m.Moves()
+	for _, move := range slices.Backward(moves[max(0, len(moves)-movesMax):]) {
+		if stack, err := t.Stack(ctx, at, move.Event); !errors.Is(err, ErrNoFrame) {
+			return Move{move, stack}, err
+		}
+	}
+	return Move{}, fmt.Errorf("%w has moved %s so far", ErrNoFrame, m.Name())
 }

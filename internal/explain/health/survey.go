@@ -112,3 +112,13 @@ func StateAt(v replay.View) State {
 func (s State) AllClear() bool {
 	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue+s.abandoned == 0
 }
+
+// fullBatches returns the slow phases in which MaxAppendEntries was the limit. A view that words all phases does not need them.
+func fullBatches(phases latency.Phases) (all Incidents) {
+	for _, p := range phases {
+		if p.Blame.Limit.MaxAppendEntries > 0 {
+			all = append(all, Incident{Kind: FullBatch, Span: p.Span, Details: Details{Blame: p.Blame}})
+		}
+	}
+	return all
+}

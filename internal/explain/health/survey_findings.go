@@ -15,7 +15,7 @@ import (
 
 // add adds a finding. The result is valid until the next call.
 func (all *Findings) add(v replay.View, kind Kind, line string) *Finding {
-	*all = append(*all, Finding{Kind: kind, Line: human.Clean(line), Text: narrate.Sentence(v, line), rank: Rank(kind)})
+	*all = append(*all, Finding{Kind: kind, Line: human.Clean(line), Text: narrate.Sentence(v, line), rank: rankOf(kind)})
 	return &(*all)[len(*all)-1]
 }
 
@@ -71,7 +71,7 @@ func (s *Survey) find(v replay.View) {
 	for i, text := range s.Writes.Troubles() {
 		f := s.Findings.add(v, FailedWrites, text)
 		if neverAnswered := i == 0 && s.Writes.Never > 0; neverAnswered {
-			f.rank = Rank(Overdue)
+			f.rank = rankOf(Overdue)
 		}
 	}
 	slices.SortStableFunc(s.Findings, byRank)

@@ -30,8 +30,8 @@ var worstFirst = []Kind{
 	Lag, FailedSnapshots, Requests, Installs, Removals,
 }
 
-// Rank returns the place of a kind in every summary. The worst has the lowest.
-func Rank(kind Kind) int { return slices.Index(worstFirst, kind) }
+// rankOf returns the place of a kind in every summary. The worst has the lowest.
+func rankOf(kind Kind) int { return slices.Index(worstFirst, kind) }
 
 // Finding is one thing that a summary can say.
 type Finding struct {
@@ -53,14 +53,14 @@ type Finding struct {
 }
 
 // IsWrong reports whether a finding is about the State, and not about some time of the run.
-func (f Finding) IsWrong() bool { return f.rank <= Rank(Overdue) }
+func (f Finding) IsWrong() bool { return f.rank <= rankOf(Overdue) }
 
 // Matters reports whether a finding comes before the usual figures.
-func (f Finding) Matters() bool { return f.rank <= Rank(Stall) }
+func (f Finding) Matters() bool { return f.rank <= rankOf(Stall) }
 
 // delays notes that the writes during a finding typically had to wait for some time.
 func (f *Finding) delays(wait sm.Time) {
-	f.rank, f.harm = min(f.rank, Rank(Stall)), float64(max(f.To-f.From, wait))*float64(wait)
+	f.rank, f.harm = min(f.rank, rankOf(Stall)), float64(max(f.To-f.From, wait))*float64(wait)
 }
 
 func byRank(a, b Finding) int {

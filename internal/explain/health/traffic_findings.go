@@ -66,7 +66,7 @@ func (f *reading) ranked() (all []finding) {
 	if !isStuck {
 		add(Lag, f.lag())
 	}
-	slices.SortStableFunc(all, func(a, b finding) int { return Rank(a.ranksAs) - Rank(b.ranksAs) })
+	slices.SortStableFunc(all, func(a, b finding) int { return rankOf(a.ranksAs) - rankOf(b.ranksAs) })
 	if slow == "" { // a single write matters least
 		text, ended := f.slowestWrite()
 		all = append(all, finding{text: text, ended: ended})

@@ -115,7 +115,7 @@ func briefNetwork(command grammar.Command) string {
 
 // briefFault says what a user did to an operation of a disk, a message or a state machine.
 func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	if IsAnswerInFlight(m) {
 		from, to = to, from
 	}
@@ -166,7 +166,7 @@ func Absent(v replay.View, node string) string {
 	}
 	for _, why := range []facts.Absence{facts.Down, facts.Frozen, facts.Misplaced} {
 		if len(nodes[why]) > 0 {
-			parts = append(parts, AbsentWords(why, node, nodes[why]))
+			parts = append(parts, absentWords(why, node, nodes[why]))
 		}
 	}
 	return strings.Join(parts, ". ")

@@ -61,7 +61,7 @@ func stored(m replay.MachineView) result {
 // arrival returns the result of a message or its answer. isDue means that its time of arrival is
 // known. In a simulated network, others do not arrive.
 func (c *coming) arrival(m replay.MachineView, isDue bool) result {
-	_, to := Ends(m)
+	_, to := endsOf(m)
 	if m.StateName() == catalog.Delivered || !isDue && facts.Simulated(c.v) || c.getsNoAnswer(m) || followsUnanswered(c.v, m) {
 		return result{}
 	}
@@ -89,14 +89,14 @@ func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
 	if m.Number(catalog.AttrPipelined) == 0 || !life.Known() {
 		return false
 	}
-	_, peer := Ends(m)
+	_, peer := endsOf(m)
 	r := facts.NewestTo(c.v, catalog.Replication, m.Node(), peer, replay.NodesMax)
 	return facts.IsIn(r, catalog.Pipelining) && r.Since() < life.Born()
 }
 
 // getsNoAnswer reports whether a message or its answer is lost, or the receiver is down.
 func (c *coming) getsNoAnswer(m replay.MachineView) bool {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	if d, astray := m.Detour(); astray && d.Reaches == "" {
 		return true
 	} else if astray {
@@ -116,7 +116,7 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 
 // answer returns the result of an answer that arrives.
 func (c *coming) answer(m replay.MachineView) result {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	state := ""
 	if handled := facts.EffectAs(c.v, m, catalog.ArrivesAs); handled.Known() {
 		state = handled.StateName()

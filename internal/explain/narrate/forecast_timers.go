@@ -98,7 +98,7 @@ func (c *coming) unknownDisks() {
 func (c *coming) retries(pending []replay.Pending) {
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)
-		leader, peer := Ends(m)
+		leader, peer := endsOf(m)
 		if !facts.Is(m, catalog.Replication) || p.Due < c.v.Now() {
 			continue
 		}
@@ -117,7 +117,7 @@ func (c *coming) retries(pending []replay.Pending) {
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)
 		if kind := m.Kind().Model(); (kind == catalog.AppendRPC || kind == catalog.InstallRPC) && c.getsNoAnswer(m) {
-			leader, peer := Ends(m)
+			leader, peer := endsOf(m)
 			c.add(0, p.Machine, result{leader + " gets no answer from", []string{peer}, false})
 		}
 	}

@@ -4,8 +4,10 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
 // Headline is a finding about one machine, as sentences. All parts are safe to print to a terminal.
@@ -31,3 +33,117 @@ func stateDoc(m replay.MachineView) string {
 }
 
 const sentenceMax = 300 // characters of a text from elsewhere, within a sentence
+
+// finding is a headline with its explanation.
+type finding struct {
+	Headline
+	Why      string
+	Shutdown bool // it begins with a shutdown that hangs
+	Absent   bool // it names the voters without which there is no majority
+	Located  bool // it names the message or the disk that a majority waits for
+}
+
+// found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
+func found(text string, why ...string) finding {
+	return finding{Headline: Headline{Text: human.Sentence(text)}, Why: JoinSentences(why...)}
+}
+
+// HeadlineOf says the most important thing about a machine at this moment: what it is waiting for,
+// or how it ended. If m is nil or was not born yet, it says what the cluster as a whole does.
+func HeadlineOf(v replay.View, m *replay.Machine) Headline {
+	h, _ := Describe(v, m, nil)
+	return h
+}
+
+// Describe returns the results of HeadlineOf and Explain, at the cost of one. path is that of m, or nil if the caller has none.
+func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
+	f := findingOf(v, m, path)
+	return Headline{Text: human.Clean(f.Text), More: human.Clean(f.More), Side: human.Clean(f.Side), Value: human.Clean(f.Value)}, human.Clean(f.Why)
+}
+
+// Explain says why a machine is where it is and what must happen next, in one to three short
+// sentences. It is empty if there is nothing to add to the headline.
+func Explain(v replay.View, m *replay.Machine) string {
+	return human.Clean(findingOf(v, m, nil).Why)
+}
+
+func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {
+	w := v.Of(m)
+	f := withStuck(v, kindFinding(v, w, path), w)
+	if d, ok := detourOf(v, w); ok {
+		f = withDetour(f, d)
+	}
+	if !w.Known() {
+		return withShutdown(v, f)
+	}
+	f = withData(v, withPayload(v, f, w), w)
+	if b, ok := brokenBy(v, w); ok {
+		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
+			f.More = "This breaks the invariant " + clipLabel(b.Rule) + "."
+			return f
+		}
+		f.Text, f.More = Violation(b), ""
+		rule, _ := rules.Named(b.Rule)
+		f.Why = rule.Doc
+	}
+	return f
+}
+
+// brokenBy returns the newest violation that involves a machine, or the entry of a request.
+func brokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) {
+	if b, ok = v.BrokenBy(m.Machine); ok || !isCall(m.Kind().Model()) {
+		return b, ok
+	}
+	return v.BrokenBy(v.Outcome(m.Machine).Entry)
+}
+
+func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
+	if !m.Known() {
+		return clusterFinding(v)
+	}
+	if v.Timeline().Traced() && m.Abandoned() {
+		return found(human.Capital(tracedMove(m)))
+	}
+	switch m.Kind().Model() {
+	case catalog.Apply:
+		return applyFinding(v, m)
+	case catalog.Entry:
+		return entryFinding(v, m)
+	case catalog.Append, catalog.Compact, catalog.Meta, catalog.Restore:
+		return diskFinding(v, m)
+	case catalog.Truncate:
+		return truncateFinding(v, m)
+	case catalog.Snapshot:
+		return snapshotFinding(v, m)
+	case catalog.DiskBarrier:
+		return barrierFinding(m)
+	case catalog.AppendFollower:
+		return appendFinding(v, m)
+	case catalog.Vote:
+		return voteFinding(v, m)
+	case catalog.Install:
+		return installFinding(v, m)
+	case catalog.Replication:
+		return replicationFinding(v, m)
+	case catalog.Election:
+		return electionFinding(v, m)
+	case catalog.Node:
+		return nodeFinding(v, m)
+	}
+	switch kind := m.Kind().Model(); {
+	case isCall(kind):
+		return callFinding(v, m, path)
+	case catalog.IsMessage(kind):
+		return messageFinding(v, m)
+	case catalog.IsDqlite(kind):
+		return found(dqliteWords(v, m))
+	case catalog.IsDerived(kind):
+		return derivedFinding(m)
+	}
+	return otherFinding(m)
+}
+
+// otherFinding describes a machine by its label and its state.
+func otherFinding(m replay.MachineView) finding {
+	return found(PlainLabel(m).What+": "+m.StateName(), stateDoc(m))
+}

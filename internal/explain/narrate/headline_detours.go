@@ -40,7 +40,7 @@ func detourOf(v replay.View, m replay.MachineView) (replay.Detour, bool) {
 			}
 		}
 	case facts.Is(m, catalog.Replication) && m.Open():
-		return v.Detour(Ends(m))
+		return v.Detour(endsOf(m))
 	}
 	return m.Detour()
 }

@@ -55,9 +55,9 @@ func working(m replay.MachineView) string {
 // butUser says what a user does to a disk operation, as the end of a sentence.
 func butUser(m replay.MachineView) string {
 	switch by := ByUser(m); by {
-	case YouHold:
+	case youHold:
 		return ", but you hold its disk"
-	case YouDelay:
+	case youDelay:
 		return ", but you slow down its disk"
 	default:
 		return by
@@ -71,7 +71,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	if !request.Known() || m.Abandoned() {
 		return f
 	}
-	leader, _ := Ends(request)
+	leader, _ := endsOf(request)
 	first, _, _ := m.Range()
 	switch m.StateName() {
 	case catalog.Done:

@@ -102,7 +102,7 @@ func firstDenial(v replay.View, vote replay.MachineView) string {
 
 // whyNoVote says why a node refused to vote: "It still follows n3."
 func whyNoVote(v replay.View, vote replay.MachineView) string {
-	from, to := Ends(vote)
+	from, to := endsOf(vote)
 	why := denialOf(v, vote)
 	if who, ok := diskVote(vote); ok {
 		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
@@ -139,7 +139,7 @@ func rivalOf(v replay.View, m replay.MachineView) string {
 
 // voteFinding describes how a node handles a request for its vote.
 func voteFinding(v replay.View, m replay.MachineView) finding {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	term := " in term " + itoa(m.Number(catalog.AttrTerm))
 	switch {
 	case m.Abandoned():
@@ -161,7 +161,7 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 func transferWaits(v replay.View, m replay.MachineView, what string) finding {
 	node, to := m.Node(), "another node"
 	if call := newestEffect(v, m, catalog.TimeoutNow, catalog.Sends); call.Known() {
-		_, to = Ends(call)
+		_, to = endsOf(call)
 	}
 	switch m.StateName() {
 	case catalog.CatchingUp:

@@ -12,7 +12,7 @@ import (
 
 // messageFinding describes a message as its sender sees it.
 func messageFinding(v replay.View, m replay.MachineView) finding {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	what, is := sentBy(m)
 	why, lost := v.Lost(m.Machine)
 	switch state := m.StateName(); {
@@ -42,7 +42,7 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 
 // outlivingFinding describes a request that was held when its sender went down.
 func outlivingFinding(v replay.View, m replay.MachineView) finding {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	what, is := sentBy(m)
 	if len(m.Effects()) > 0 {
 		f := arrived(v, m, what, to)
@@ -58,7 +58,7 @@ func outlivingFinding(v replay.View, m replay.MachineView) finding {
 
 // unansweredFinding describes a message whose sender has given up. The message can still arrive.
 func unansweredFinding(v replay.View, m replay.MachineView) finding {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	what, is := sentBy(m)
 	p, late := v.Late(m.Machine)
 	switch {
@@ -114,7 +114,7 @@ func arrived(v replay.View, m replay.MachineView, what, to string) finding {
 
 // appendFinding describes how a node handles an AppendEntries request.
 func appendFinding(v replay.View, m replay.MachineView) finding {
-	_, to := Ends(m)
+	_, to := endsOf(m)
 	what, is := sentBy(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
@@ -151,7 +151,7 @@ func storedFinding(v replay.View, m replay.MachineView, to, what string) finding
 
 // installFinding describes how a node installs the leader's snapshot.
 func installFinding(v replay.View, m replay.MachineView) finding {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
 		return found(wentDown(m) + " before it had installed " + from + "'s snapshot")
@@ -180,7 +180,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 // outdated says that the leader's log does not continue after the snapshot that a node installs, or
 // returns "".
 func outdated(v replay.View, install replay.MachineView) string {
-	from, to := Ends(install)
+	from, to := endsOf(install)
 	next := install.Number(catalog.AttrLastIndex) + 1
 	lacks := lacksFor(v, from, next)
 	if lacks == "" || next == 1 || v.NewestLeader() != from {
@@ -191,7 +191,7 @@ func outdated(v replay.View, install replay.MachineView) string {
 
 // replicationFinding describes how a leader sends entries to a peer.
 func replicationFinding(v replay.View, m replay.MachineView) finding {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	if m.Abandoned() {
 		return found(wentDown(m) + " while it replicated its log to " + to)
 	}
@@ -224,7 +224,7 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 
 // endingFinding describes a replication that raft has yet to end.
 func endingFinding(v replay.View, m replay.MachineView) finding {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	if !isRemoved(v, m) {
 		return found(from+" is ending its replication to "+to, "Raft first waits for its request or its backoff. It may send one more request of the old term.")
 	}

@@ -1,9 +1,14 @@
 package narrate
 
 import (
+	"iter"
 	"math"
+	"slices"
+	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Bounds returns the half-open range of events that share an instant with event i. If i is out
@@ -23,7 +28,146 @@ func Bounds(t *replay.Timeline, i int) (from, to int) {
 }
 
 const (
-	LesserMax    = 220 // bytes of a sentence after which only important clauses are added
-	ImportantMax = 420 // bytes after which none are added
+	lesserMax    = 220 // bytes of a sentence after which only important clauses are added
+	importantMax = 420 // bytes after which none are added
 	ClauseMax    = 480 // bytes of a single clause
 )
+
+// eventsMax limits the events of one instant. A real run has a few hundred at most, but a
+// damaged recording can claim any number.
+const eventsMax = 4096
+
+// InstantPart is a range of events, from From up to but not including To.
+type InstantPart struct {
+	From, To int
+	Command  bool // it is a single command
+}
+
+// InstantParts splits the events of one instant at its commands. This separates what happened before a
+// command from what it caused.
+func InstantParts(t *replay.Timeline, from, to int) iter.Seq[InstantPart] {
+	return func(yield func(InstantPart) bool) {
+		for i := from; i < to; i++ {
+			if t.Event(i).Type != sm.Command {
+				continue
+			}
+			if i > from && !yield(InstantPart{from, i, false}) || !yield(InstantPart{i, i + 1, true}) {
+				return
+			}
+			from = i + 1
+		}
+		if from < to {
+			yield(InstantPart{from, to, false})
+		}
+	}
+}
+
+// TellInstant describes the events from (included) to (excluded) in one sentence. They should belong
+// to one instant. The most important thing comes first. The result is empty if nothing
+// notable happened, and it is safe to print to a terminal.
+func TellInstant(t *replay.Timeline, from, to int) string {
+	from, to = max(from, 0), min(to, t.Events())
+	if from >= to {
+		return ""
+	}
+	if t.Derived() {
+		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
+	}
+	s := newScene(t, from, min(to, from+eventsMax))
+	all := passes[:]
+	if t.Traced() {
+		all = tracedPasses
+	}
+	for _, describe := range all {
+		describe(s)
+	}
+	return human.Clean(s.sentence())
+}
+
+// passes run in order of importance. Each one skips the changes that earlier ones described.
+var passes = [...]func(*scene){
+	(*scene).describeBrokenRules,
+	(*scene).describeRunEvents,
+	(*scene).describeRecoveries,
+	(*scene).describeInterventions,
+	(*scene).describeDiskFaults,
+	(*scene).describeLives,
+	(*scene).describeShutdowns,
+	(*scene).describeRoles,
+	(*scene).describeCatchUps,
+	(*scene).describeTruncations,
+	(*scene).describeRejections,
+	(*scene).describeRaftLast,
+	(*scene).describeTimeouts,
+	(*scene).describeAnswers,
+	(*scene).describeCommits,
+	(*scene).describeApplied,
+	(*scene).describeVotes,
+	(*scene).describeAppendEntries,
+	(*scene).describeElections,
+	(*scene).describeSnapshots,
+	(*scene).describeDisk,
+	(*scene).describeBarriers,
+	(*scene).describeMessages,
+	(*scene).describeInstallRPCs,
+	(*scene).describeReplications,
+	(*scene).describeMembers,
+	(*scene).describeClients,
+	(*scene).describeOtherFaults,
+	(*scene).describeDetours,
+	(*scene).describeData,
+	(*scene).describeRest,
+}
+
+// rank orders the clauses of a sentence.
+type rank uint8
+
+const (
+	rankViolation rank = iota
+	rankLife
+	rankRole
+	rankTruncation
+	rankRejection
+	rankUser
+	rankAnswer
+	rankSilence // why a lease expired. The errors of clients come first, or a narrow screen cuts them off.
+	rankCommit
+	rankApplied
+	rankDiskDone
+	rankArrived
+	rankVote
+	rankOther
+	rankDiskBegun
+	rankSent
+	rankClient
+	rankFault  // a fault that no other clause mentions
+	rankDetail // used only if there is nothing else
+)
+
+type clause struct {
+	rank      rank
+	text      string
+	important bool // see importantMax
+}
+
+func (s *scene) say(r rank, parts ...string) {
+	s.clauses = append(s.clauses, clause{r, strings.Join(parts, ""), s.important})
+	s.important = false
+}
+
+// sentence joins the clauses that fit, the most important first.
+func (s *scene) sentence() string {
+	slices.SortStableFunc(s.clauses, func(a, b clause) int { return int(a.rank) - int(b.rank) })
+	var b strings.Builder
+	for _, c := range s.clauses {
+		switch n := b.Len() + 2 + len(c.text); {
+		case b.Len() == 0:
+		case c.rank == rankDetail, n > importantMax, n > lesserMax && c.rank > rankAnswer && !c.important:
+			continue
+		default:
+			b.WriteString("; ")
+		}
+		b.WriteString(human.Clip(c.text, ClauseMax))
+	}
+	return b.String()
+}

@@ -53,7 +53,7 @@ func (s *scene) describeDisk() {
 // cannot says that a disk operation failed: " cannot write entry 4", or " has written entry 4, but gets an error".
 func cannot(c *change, do, done, what string) string {
 	if c.m.DoneAnyway() {
-		return " has " + done + " " + what + ButError
+		return " has " + done + " " + what + butError
 	}
 	return " cannot " + do + " " + what
 }

@@ -26,7 +26,7 @@ func (s *scene) describeMeta(c *change) {
 		next.described = true
 		why := ""
 		if facts.Is(cause, catalog.Vote) {
-			from, _ := Ends(cause)
+			from, _ := endsOf(cause)
 			why = ". Its answer to " + from + " must wait"
 		}
 		s.say(rankDiskDone, text, " and", writesWords(next), metaWords(s.after, next.m), s.withFault(next, false), why)

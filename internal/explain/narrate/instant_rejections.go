@@ -95,7 +95,7 @@ func isSenderWaiting(c *change, call replay.MachineView) bool {
 func (s *scene) whyNotStored(c *change, why string) string {
 	if t := s.failed(catalog.Truncate, c.node); t != nil {
 		if t.m.DoneAnyway() {
-			return "it has truncated its " + spanWords(t.m) + ButError + inBrackets(because(t))
+			return "it has truncated its " + spanWords(t.m) + butError + inBrackets(because(t))
 		}
 		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(colonReason(facts.RejectionOf(c.m).Text)) + ", which must go before it can store " + c.from + "'s"
 	}

@@ -75,7 +75,7 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 func isFailedContact(v replay.View, leader, peer string, silence time.Duration) bool {
 	const back, near = 256, time.Millisecond
 	for m := range v.Recent(catalog.AppendRPC, leader, back) {
-		if _, to := Ends(m); to != peer || m.StateName() != catalog.Failed || m.Number(catalog.AttrPipelined) == 0 {
+		if _, to := endsOf(m); to != peer || m.StateName() != catalog.Failed || m.Number(catalog.AttrPipelined) == 0 {
 			continue
 		}
 		if ago := time.Duration(v.Now() - m.Since()); (ago - silence).Abs() < near {

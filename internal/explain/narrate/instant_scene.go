@@ -73,7 +73,7 @@ func newScene(t *replay.Timeline, from, to int) *scene {
 				continue
 			}
 			c = &change{m: m, kind: m.Kind().Model(), node: m.Node()}
-			c.from, c.to = Ends(m)
+			c.from, c.to = endsOf(m)
 			known[e.Machine] = c
 			s.changes = append(s.changes, c)
 		}

@@ -71,7 +71,7 @@ func whySnapshot(v replay.View, c *change) string {
 
 // senderOf is "n1's ", or "the " if the sender is not known.
 func senderOf(m replay.MachineView) string {
-	if from, _ := Ends(m); m.Known() && from != "" {
+	if from, _ := endsOf(m); m.Known() && from != "" {
 		return from + "'s "
 	}
 	return "the "

@@ -15,7 +15,7 @@ func (s *scene) describeTruncations() {
 		request := s.cause(c, catalog.TruncatesBy)
 		leader := "its leader"
 		if request.Known() {
-			leader, _ = Ends(request)
+			leader, _ = endsOf(request)
 		}
 		what := spanWords(c.m)
 		switch {
@@ -73,7 +73,7 @@ func (s *scene) describeStandaloneTruncation(c *change) {
 	case c.done:
 		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", s.releasedBarrier(c.m))
 	case c.failed && c.m.DoneAnyway():
-		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", ButError, because(c), s.releasedBarrier(c.m))
+		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", butError, because(c), s.releasedBarrier(c.m))
 	case c.failed:
 		s.say(rankTruncation, c.node, " does not truncate ", what, " from its log", because(c), s.releasedBarrier(c.m))
 	case c.born && c.entered(catalog.Deleting):

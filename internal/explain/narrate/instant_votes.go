@@ -46,7 +46,7 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	case call.Abandoned():
 		return "; " + call.Node() + " has gone down since it sent this, so nobody waits for the answer"
 	case !call.Open() && (c == nil || len(c.moves) == 0):
-		from, _ := Ends(call)
+		from, _ := endsOf(call)
 		return "; " + from + " has given up waiting for this answer"
 	case c == nil:
 		return ""

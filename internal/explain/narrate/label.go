@@ -47,9 +47,9 @@ func PlainLabel(m replay.MachineView) Label {
 	}
 	switch m.Kind().Ordinary() {
 	case catalog.Exec, catalog.Read, catalog.ConfigChange:
-		return Label{RequestWords(m), attempt(m)}
+		return Label{requestWords(m), attempt(m)}
 	case catalog.Transfer, catalog.UserRestore:
-		return Label{What: RequestWords(m)}
+		return Label{What: requestWords(m)}
 	case catalog.Apply:
 		if m.Label() == catalog.TypeBarrier {
 			return Label{What: "barrier"}
@@ -68,7 +68,7 @@ func PlainLabel(m replay.MachineView) Label {
 	case catalog.Election:
 		return Label{What: "election of " + m.Subject()}
 	case catalog.Replication:
-		_, to := Ends(m)
+		_, to := endsOf(m)
 		return Label{"replication to " + to, sendingWords(m)}
 	case catalog.Node:
 		if m.IsRecovery() {
@@ -96,8 +96,8 @@ func termOfLife(m replay.MachineView) string {
 	return "term " + itoa(m.Number(catalog.AttrTerm))
 }
 
-// RequestWords is what a client or a user asked for.
-func RequestWords(m replay.MachineView) string {
+// requestWords is what a client or a user asked for.
+func requestWords(m replay.MachineView) string {
 	switch label := m.Command(); {
 	case facts.Is(m, catalog.Transfer) && (label == "" || label == catalog.LabelAnyPeer):
 		return "leadership transfer"
@@ -184,7 +184,7 @@ func upTo(m replay.MachineView) string {
 }
 
 func messageLabel(m replay.MachineView) Label {
-	_, to := Ends(m)
+	_, to := endsOf(m)
 	term := "term " + itoa(m.Number(catalog.AttrTerm))
 	switch m.Kind().Model() {
 	case catalog.AppendRPC:
@@ -230,7 +230,7 @@ func appendWords(m replay.MachineView) string {
 
 // voteWords is what a node does with a request for its vote.
 func voteWords(m replay.MachineView) string {
-	from, _ := Ends(m)
+	from, _ := endsOf(m)
 	pre := facts.IsPreVote(m)
 	switch state := m.StateName(); {
 	case state == catalog.Done && pre:

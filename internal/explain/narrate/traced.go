@@ -31,7 +31,7 @@ func tracedMove(m replay.MachineView) string {
 }
 
 func tracedMessage(m replay.MachineView) string {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	what, is := sentBy(m)
 	switch m.StateName() {
 	case catalog.Sent:

@@ -30,7 +30,7 @@ func inPast(text string) string { return past.Replace(text) }
 var past = strings.NewReplacer(
 	" does not vote ", " did not vote ", " votes for ", " voted for ", " still follows ", " still followed ", " still knows ", " still knew ",
 	" is leader itself", " was the leader itself", " must not vote, because it cannot write ", " could not write ",
-	" has written ", " wrote ", ButError, ", but got an error",
+	" has written ", " wrote ", butError, ", but got an error",
 	" reaches entry ", " reached entry ", " ends with ", " ended with ", " is in term ", " was in term ", " is of term ", " was of term ",
 	" is empty", " was empty", " is missing", " was missing", " comes before", " came before", " has entry ", " had entry ", " looks for ", " looked for ",
 	" already has ", " already had ", " does not know ", " did not know ", " has already voted ", " had already voted ",
@@ -97,8 +97,8 @@ func EntriesAre(first, last uint64, is, are string) string {
 	return Entries(first, last) + " " + are
 }
 
-// EntriesOf names the entries in a machine's subject, such as "4..6".
-func EntriesOf(subject string) string {
+// entriesOf names the entries in a machine's subject, such as "4..6".
+func entriesOf(subject string) string {
 	if r, ok := catalog.ParseRange(subject); ok {
 		return r.Entries()
 	}
@@ -119,7 +119,7 @@ func Named(m replay.MachineView) string {
 }
 
 // called names a client's request by its command: "set x 1".
-func called(m replay.MachineView) string { return clipLabel(RequestWords(m)) }
+func called(m replay.MachineView) string { return clipLabel(requestWords(m)) }
 
 // firstClause returns the beginning of a doc up to its first punctuation mark.
 func firstClause(doc string) string {
@@ -161,4 +161,15 @@ func termAfter(word string, node replay.MachineView) string {
 		return word + "term " + itoa(term)
 	}
 	return ""
+}
+
+// timeOf says how long a machine took.
+func timeOf(m replay.MachineView) string {
+	_, took := m.Motion()
+	return human.Duration(took)
+}
+
+// JoinSentences joins those that are not empty.
+func JoinSentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
 }

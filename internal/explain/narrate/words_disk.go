@@ -6,8 +6,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// ButError ends the clause on a disk operation that was done, but failed.
-const ButError = ", but gets an error"
+// butError ends the clause on a disk operation that was done, but failed.
+const butError = ", but gets an error"
 
 // diskObject is what a disk writes, reads or removes.
 func diskObject(v replay.View, m replay.MachineView) string {

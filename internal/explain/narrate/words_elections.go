@@ -29,7 +29,7 @@ func BallotOf(v replay.View, election replay.MachineView, kind *sm.Kind) (b Ball
 		if !facts.Is(m, kind) {
 			continue
 		}
-		_, to := Ends(m)
+		_, to := endsOf(m)
 		switch m.StateName() {
 		case catalog.Done:
 			b.Granted = append(b.Granted, to)
@@ -128,7 +128,7 @@ func metaWords(v replay.View, m replay.MachineView) string {
 func diskVote(vote replay.MachineView) (who string, ok bool) {
 	r := facts.RejectionOf(vote)
 	who, ok = r.Text, r.Cause == catalog.RejectVoted && r.Text != "" // old recordings do not name it
-	if _, to := Ends(vote); who == to {
+	if _, to := endsOf(vote); who == to {
 		who = "itself"
 	}
 	return clipLabel(who), ok
@@ -143,7 +143,7 @@ func Remembered(n replay.NodeState) (index, term uint64) {
 }
 
 func denialOf(v replay.View, vote replay.MachineView) string {
-	from, to := Ends(vote)
+	from, to := endsOf(vote)
 	reason := vote.Text(catalog.AttrReason)
 	then := v.Timeline().AtTime(vote.Since()) // the sender learns of it later
 	last, lastTerm := Remembered(then.Node(to))
@@ -168,7 +168,7 @@ func denialOf(v replay.View, vote replay.MachineView) string {
 	case r.Cause == catalog.RejectStoreFailed:
 		why := colonReason(r.Text)
 		if write := newestEffect(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
-			return to + " has written " + savedWords(write) + " to its disk" + ButError + why
+			return to + " has written " + savedWords(write) + " to its disk" + butError + why
 		}
 		return to + " must not vote, because it cannot write its vote to its disk" + why
 	case r.Cause == catalog.RejectNotMember:

@@ -84,7 +84,7 @@ func foundData(life replay.MachineView) string {
 }
 
 func skipsEntries(life replay.MachineView) string {
-	return life.Node() + "'s data lacks " + EntriesOf(life.Text(catalog.AttrSkipped)) + ", but raft takes everything in its snapshot for applied"
+	return life.Node() + "'s data lacks " + entriesOf(life.Text(catalog.AttrSkipped)) + ", but raft takes everything in its snapshot for applied"
 }
 
 // appliedAgain describes an entry whose change was in the node's data already.
@@ -128,13 +128,13 @@ func Absences(leader string, away []facts.Voter) (clauses []string) {
 		nodes[x.Absence] = append(nodes[x.Absence], x.Node)
 	}
 	for _, why := range reasons {
-		clauses = append(clauses, AbsentWords(why, leader, nodes[why]))
+		clauses = append(clauses, absentWords(why, leader, nodes[why]))
 	}
 	return clauses
 }
 
-// AbsentWords says which voters are absent for a reason: "n1 and n2 are down".
-func AbsentWords(why facts.Absence, leader string, who []string) string {
+// absentWords says which voters are absent for a reason: "n1 and n2 are down".
+func absentWords(why facts.Absence, leader string, who []string) string {
 	are := listDoes(who, " is ", " are ")
 	switch why {
 	case facts.Down:

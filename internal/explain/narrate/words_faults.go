@@ -42,12 +42,12 @@ func deathWords(e *sm.Event) string {
 // their text is a sentence already.
 func parseFault(text string) (f catalog.Fault, ok bool) {
 	f, ok = catalog.ParseFault(text)
-	f.By, f.How, f.Error = Injected(f.By), clipReason(f.How), clipReason(f.Error)
+	f.By, f.How, f.Error = injected(f.By), clipReason(f.How), clipReason(f.Error)
 	return f, ok && f.Verb != catalog.FaultLost
 }
 
-// Injected says what a rule is, because the faults menu does not show its number.
-func Injected(by string) string {
+// injected says what a rule is, because the faults menu does not show its number.
+func injected(by string) string {
 	by = clipLabel(by)
 	if _, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule); isRule {
 		return "an injected fault (" + by + ")"
@@ -57,8 +57,8 @@ func Injected(by string) string {
 
 // What a user does to an operation, as the end of a sentence.
 const (
-	YouHold  = ", which you hold"
-	YouDelay = ", which you delay"
+	youHold  = ", which you hold"
+	youDelay = ", which you delay"
 )
 
 // ByUser words the fault that slows an open operation down.
@@ -70,9 +70,9 @@ func faultWords(f facts.Fault) string {
 	case f.By.Cause == catalog.HoldFreeze:
 		return ", but " + clipLabel(f.By.Node) + " is frozen"
 	case f.Held():
-		return YouHold
+		return youHold
 	case f.Slows():
-		return YouDelay
+		return youDelay
 	}
 	return ""
 }

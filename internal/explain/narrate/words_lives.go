@@ -121,7 +121,7 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	if !m.Known() {
 		return w, false
 	}
-	_, peer := Ends(m)
+	_, peer := endsOf(m)
 	switch kind := m.Kind().Model(); {
 	case facts.IsReading(m):
 		w.What, w.Why = "its disk to read the snapshot for "+peer, "Raft does not interrupt a disk operation."

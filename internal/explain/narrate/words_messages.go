@@ -19,7 +19,7 @@ func sentBy(m replay.MachineView) (what, is string) {
 	if !ok {
 		return messageWords(m), "is"
 	}
-	from, _ := Ends(m)
+	from, _ := endsOf(m)
 	return from + "'s " + Entries(first, last), human.Pick(int(last-first+1), "is", "are")
 }
 
@@ -76,7 +76,7 @@ func storeFailure(r catalog.Rejection) string {
 
 // OperationWords names an operation, or the answer to a message.
 func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	kind := m.Kind().Model()
 	switch work, isDisk := catalog.DiskWorkOf(kind); {
 	case isDisk:
@@ -95,7 +95,7 @@ func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
 
 // messageWords names a request: "AppendEntries 7–9 from n1", "n1's heartbeat".
 func messageWords(m replay.MachineView) string {
-	from, _ := Ends(m)
+	from, _ := endsOf(m)
 	first, last, carries := carried(m)
 	_, counted := m.Attr(catalog.AttrEntries) // a trace may not say what a request has
 	switch kind := m.Kind().Model(); {
@@ -136,7 +136,7 @@ func isReplaced(v replay.View, node string, r catalog.Rejection) bool {
 
 // whyRejected explains a rejection.
 func whyRejected(v replay.View, m replay.MachineView) string {
-	from, to := Ends(m)
+	from, to := endsOf(m)
 	switch r := facts.RejectionOf(m); r.Cause {
 	case catalog.RejectOlderTerm:
 		return "it is of term " + itoa(r.Asked) + ", " + to + " is in term " + itoa(r.Term)
@@ -169,7 +169,7 @@ func endsWith(last uint64) string {
 
 // isRemoved reports whether the node of a replication still leads, and has removed the peer.
 func isRemoved(v replay.View, m replay.MachineView) bool {
-	leader, peer := Ends(m)
+	leader, peer := endsOf(m)
 	members, _ := v.Members(leader)
 	return v.Node(leader).Role == catalog.Leader && members != nil && members.Of(peer) == replay.Outside
 }
@@ -182,7 +182,13 @@ func nextTry(v replay.View, m replay.MachineView) sm.Time {
 
 // deadlocked says what a deadlocked replication means, and what to do about it.
 func deadlocked(m replay.MachineView) string {
-	leader, peer := Ends(m)
+	leader, peer := endsOf(m)
 	return leader + " will send " + peer + " no more entries while it leads: a deadlock in hashicorp/raft (" + m.Name() +
 		"). Heartbeats continue, so " + peer + " does not start an election. Transfer the leadership, or kill and restart " + leader
+}
+
+// endsOf returns the sender and the receiver of a message.
+func endsOf(m replay.MachineView) (from, to string) {
+	from, to, _ = m.Ends()
+	return from, to
 }

@@ -109,7 +109,7 @@ func (c *coming) held(all []replay.Held) {
 		}
 		who := "you are"
 		if h.By != "" && h.By != "hand" {
-			who = Injected(h.By) + " is"
+			who = injected(h.By) + " is"
 		}
 		c.say(h.Machine, who, " holding ", OperationWords(c.v, m, m.StateName() == catalog.Answered))
 	}
