@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
@@ -52,20 +50,21 @@ func branchName(d *debugger.Debugger, width int) string {
 }
 
 // branchCommand goes to the end of a branch, or drops it.
-func branchCommand(m *Model, c prompt.Branch, then sequel) tea.Cmd {
-	return m.whenIdle(func() tea.Cmd {
+func branchCommand(m *Model, c prompt.Branch, then sequel) {
+	m.whenIdle(func() {
 		b, err := m.dbg.Branch(c.Number)
 		if m.message.fail(err) {
-			return nil
+			return
 		}
 		if !c.Drop {
 			b.Moment = debugger.Moment{End: true} // its past is mostly the one that the user has just seen
 			m.switchTo(b)
-			return then()
+			then()
+			return
 		}
 		dropped, err := m.dbg.Drop(b)
 		if m.message.fail(err) {
-			return nil
+			return
 		}
 		m.followBranch()
 		m.scene.Touch()
@@ -77,6 +76,6 @@ func branchCommand(m *Model, c prompt.Branch, then sequel) tea.Cmd {
 		} else {
 			m.message.say("dropped " + dropped.String())
 		}
-		return then()
+		then()
 	})
 }

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/source"
@@ -26,43 +24,44 @@ type bugPlace struct {
 }
 
 // seekBug runs the pages of a bug's scenario until one does the damage.
-func (m *Model) seekBug() tea.Cmd {
+func (m *Model) seekBug() {
 	w := m.walk()
 	if m.src.Bug == nil || w == nil {
-		return nil
+		return
 	}
 	if ran := w.Progress().Ran; ran > 0 {
 		switch step, ok, err := m.src.Bug.StepIn(m.scene.End); {
 		case m.message.fail(err):
-			return nil
+			return
 		case ok:
 			m.bug, m.SavedAt = bugPlace{branch: m.Branch, pages: ran, Step: step}, m.Run.Events()
 			if culprit, err := m.src.Bug.CulpritIn(step); !m.message.fail(err) {
 				m.bug.culprit = &culprit
 			}
-			return m.showBug()
+			m.showBug()
+			return
 		}
 	}
 	if w.Over() {
 		m.message.fail(fmt.Errorf("the scenario has ended without %s", m.src.Bug.Damage))
-		return nil
+		return
 	}
 	w.Hurry(walk.FindBug)
-	return m.play(w, walk.Next{})
+	m.play(w, walk.Next{})
 }
 
 // showBug goes to one step before the damage.
-func (m *Model) showBug() tea.Cmd {
+func (m *Model) showBug() {
 	if !slices.Contains(m.dbg.Branches, m.bug.branch) {
 		m.message.say("no branch has the damage")
-		return nil
+		return
 	}
-	return m.whenIdle(func() tea.Cmd {
+	m.whenIdle(func() {
 		m.switchTo(m.bug.branch)
 		m.moveTo(debugger.Moment{Events: m.bug.Before.Events()})
 		m.display.view, m.subjects.trail = viewTree, nil
 		m.look()
-		return m.line(m.src.Bug.Show)
+		m.line(m.src.Bug.Show)
 	})
 }
 

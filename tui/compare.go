@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
@@ -15,9 +13,9 @@ import (
 const seeAll = "raftscope diff --json lists all differences between two files. To write them, type: save run.rsc all"
 
 // compare shows what differs between the two runs that pair returns.
-func (m *Model) compare(pair func() (debugger.Comparison, error), then sequel) tea.Cmd {
+func (m *Model) compare(pair func() (debugger.Comparison, error), then sequel) {
 	var title, text string
-	return m.perform(job{label: "diff"}, func() (debugger.Task, error) {
+	m.perform(job{label: "diff"}, func() (debugger.Task, error) {
 		c, err := pair()
 		width := m.display.size.W - 4
 		title = fmt.Sprintf("diff of %s and %s", c.Old.Name, c.New.Name)
@@ -34,22 +32,22 @@ func (m *Model) compare(pair func() (debugger.Comparison, error), then sequel) t
 			}
 			return err
 		}), err
-	}, func() tea.Cmd {
+	}, func() {
 		m.display.dialogs.showText(title, strings.Trim(text, "\n"))
-		return then()
+		then()
 	})
 }
 
 // with repeats the current branch with other options of the cluster, as a new branch. Then it compares the two.
-func (m *Model) with(options string, then sequel) tea.Cmd {
+func (m *Model) with(options string, then sequel) {
 	var pair debugger.Comparison
 	begin := func() (debugger.Task, error) { return m.dbg.With(options, &pair) }
-	return m.perform(job{label: "repeating the run", forks: true}, begin, func() tea.Cmd {
+	m.perform(job{label: "repeating the run", forks: true}, begin, func() {
 		if m.subjects.opened = m.Run.Events(); m.Report.Dead != nil || m.Report.Full {
 			m.clusterEnded()
-			return nil
+			return
 		}
 		m.message.fail(m.Report.Err) // its recording has failed
-		return m.compare(func() (debugger.Comparison, error) { return pair, nil }, then)
+		m.compare(func() (debugger.Comparison, error) { return pair, nil }, then)
 	})
 }

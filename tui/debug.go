@@ -15,9 +15,9 @@ import (
 )
 
 // debugCommand opens Delve at the line that the source view shows, or would show.
-func debugCommand(m *Model, then sequel) tea.Cmd {
+func debugCommand(m *Model, then sequel) {
 	var delve debugger.Delve
-	return m.perform(job{label: "debug"}, func() (debugger.Task, error) {
+	m.perform(job{label: "debug"}, func() (debugger.Task, error) {
 		q := m.changed.question(&m.display)
 		var chosen *pane.Place
 		if p, ok := m.display.panes.views[m.display.view].(*code.Pane); ok && m.scene.SourceIsCurrent() {
@@ -27,7 +27,7 @@ func debugCommand(m *Model, then sequel) tea.Cmd {
 			delve, err = m.src.debugger(ctx, q, chosen)
 			return err
 		}), nil
-	}, func() tea.Cmd { return m.suspendFor(delve, then) })
+	}, func() { m.suspendFor(delve, then) })
 }
 
 // debugger returns the debugger for a place. If that is nil, it takes the first one that the question would show.
@@ -49,20 +49,19 @@ func (s *Source) debugger(ctx context.Context, q pane.Question, at *pane.Place) 
 }
 
 // suspendFor gives a debugger the terminal, and then returns to the screen.
-func (m *Model) suspendFor(d debugger.Delve, then sequel) tea.Cmd {
-	return tea.Exec(&foreground{run: func(in io.Reader, out io.Writer) error { return d(m.ctx, in, out) }}, func(err error) tea.Msg {
-		return resumeMsg(func() tea.Cmd {
+func (m *Model) suspendFor(d debugger.Delve, then sequel) {
+	m.spawn(tea.Exec(&foreground{run: func(in io.Reader, out io.Writer) error { return d(m.ctx, in, out) }}, func(err error) tea.Msg {
+		return resumeMsg(func() {
 			switch {
 			case errors.Is(err, context.Canceled):
 				m.message.say("interrupted")
 			case errors.As(err, new(*exec.ExitError)):
 				m.message.fail(fmt.Errorf("%w. Press ctrl+z to see its message", err))
 			case !m.message.fail(err):
-				return then()
+				then()
 			}
-			return nil
 		})
-	})
+	}))
 }
 
 // foreground implements tea.ExecCommand. It ignores standard error, which goes to a file while the cockpit is open.

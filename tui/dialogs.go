@@ -3,8 +3,6 @@ package tui
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/prompt"
@@ -86,7 +84,6 @@ func (m *Model) completion() prompt.Scope {
 }
 
 // help opens the help at a topic or a command.
-func (m *Model) help(about string) tea.Cmd {
+func (m *Model) help(about string) {
 	m.display.dialogs.open(m.display.screen().help(&m.display, new(m.status()), about))
-	return nil
 }

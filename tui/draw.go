@@ -21,32 +21,32 @@ import (
 )
 
 // drawCommand draws what a view shows, and writes it to a file in the background.
-func drawCommand(m *Model, c prompt.Drawing, then sequel) tea.Cmd {
+func drawCommand(m *Model, c prompt.Drawing, then sequel) {
 	c.View = cmp.Or(c.View, m.display.view.drawn())
 	picture, name, err := m.display.picture(c.View, cmp.Or(m.Report.Recording, m.src.Name), m.Seed(m.src.Seed))
 	if m.message.fail(err) {
-		return nil
+		return
 	}
 	if c.File == "" && !c.Force {
 		name = debugger.UnusedName(name, nil)
 	}
 	c.File = cmp.Or(c.File, name)
 	m.message.say("drawing " + c.File)
-	return guarded(func() tea.Msg {
+	m.spawn(guarded(func() tea.Msg {
 		var warning string
 		drawn, err := picture(m.ctx)
 		if err == nil {
 			warning, err = draw.Save(c.File, drawn, draw.Look{}, c.Force)
 		}
 		text, err := drawnText(c, warning, err)
-		return resumeMsg(func() tea.Cmd {
+		return resumeMsg(func() {
 			if m.message.fail(err) {
-				return nil
+				return
 			}
 			m.message.say(m.src.despitePayload(text))
-			return then()
+			then()
 		})
-	})
+	}))
 }
 
 // drawnText says what came of drawing a picture.

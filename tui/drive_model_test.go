@@ -54,9 +54,9 @@ func (c *cockpit) act(a pane.Action) { c.begin(c.actWithoutWork(a)) }
 
 // actWithoutWork is pressWithoutWork for an action.
 func (c *cockpit) actWithoutWork(a pane.Action) tea.Cmd {
-	return c.deliver(resumeMsg(func() tea.Cmd {
+	return c.deliver(resumeMsg(func() {
 		c.m.message.clear()
-		return c.m.act(a)
+		c.m.act(a)
 	}))
 }
 

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/habit"
@@ -40,22 +38,23 @@ func (m *Model) agrees(key string) bool {
 }
 
 // here calls act in a cluster that stands at the moment on the screen. In the past, that is a new branch.
-func (m *Model) here(act func() tea.Cmd) tea.Cmd {
+func (m *Model) here(act func()) {
 	if m.message.fail(m.dbg.CanAct()) {
-		return nil
+		return
 	}
 	if m.AtPresent() {
-		return act()
+		act()
+		return
 	}
 	from, at := m.branch, m.scene.View
-	return m.perform(goingBack(from), func() (debugger.Task, error) {
+	m.perform(goingBack(from), func() (debugger.Task, error) {
 		if m.branch != from {
 			return nil, errMoved
 		}
 		return m.dbg.Fork(at)
-	}, func() tea.Cmd {
+	}, func() {
 		m.message.say(fmt.Sprintf("you are on branch %d now. Press | to see all branches", m.Number))
-		return act()
+		act()
 	})
 }
 
@@ -63,16 +62,16 @@ func (m *Model) here(act func() tea.Cmd) tea.Cmd {
 func goingBack(from *branch) job { return job{label: "going back", forks: true, from: from} }
 
 // undo starts a branch before the last n actions up to the moment on the screen.
-func (m *Model) undo(n int, then sequel) tea.Cmd {
-	return m.perform(goingBack(m.branch), func() (debugger.Task, error) { return m.dbg.Undo(n) }, func() tea.Cmd {
+func (m *Model) undo(n int, then sequel) {
+	m.perform(goingBack(m.branch), func() (debugger.Task, error) { return m.dbg.Undo(n) }, func() {
 		m.message.say(m.message.text + ". Press U to redo")
-		return then()
+		then()
 	})
 }
 
 // redo repeats the next action that was undone.
-func (m *Model) redo(then sequel) tea.Cmd {
-	return m.perform(goingBack(m.branches[m.Parent]), m.dbg.Redo, then)
+func (m *Model) redo(then sequel) {
+	m.perform(goingBack(m.branches[m.Parent]), m.dbg.Redo, then)
 }
 
 // fitToMoment adapts commands to a moment before a node was added. The prompt knows the nodes of the whole run.

@@ -71,13 +71,14 @@ func (m *Model) openSearch() {
 
 // searchFor goes to the first hit of a text. It starts where the search began. Without a text, it
 // only goes back there.
-func (m *Model) searchFor(text string) tea.Cmd {
+func (m *Model) searchFor(text string) {
 	began := m.hits.began
 	m.Moment, m.subjects.chosen, m.subjects.roots = began.moment, began.chosen, began.roots
 	m.look()
 	m.hits = &hits{began: began}
 	if m.paging.waits(m.neededSubject()) {
-		return m.whenLoaded(func() tea.Cmd { return m.searchFor(text) })
+		m.whenLoaded(func() { m.searchFor(text) })
+		return
 	}
 	m.scene.Choose(began.selected)
 	f, err := m.Run.ParseFilter(text)
@@ -86,16 +87,16 @@ func (m *Model) searchFor(text string) tea.Cmd {
 		m.hits.problem = wrong.Message()
 	}
 	if !f.Empty() {
-		return m.find(m.hits.next(m.scene.View, f, 1), nil)
+		m.find(m.hits.next(m.scene.View, f, 1), nil)
+		return
 	}
 	m.scene.Found = began.found
 	m.scene.Touch()
-	return nil
 }
 
 // find goes to the next event that matches a filter, or to the previous one. At the
 // end of the run, it continues at the other end. Then it calls then, which may be nil.
-func (m *Model) find(what pane.Find, then sequel) tea.Cmd {
+func (m *Model) find(what pane.Find, then sequel) {
 	m.scene.Found = what.Filter
 	m.scene.Touch()
 	m.hits = m.hits.again(m.dbg.Window.Part, what)
@@ -104,28 +105,28 @@ func (m *Model) find(what pane.Find, then sequel) tea.Cmd {
 		m.scans.count(&m.scene)
 		m.showMatches()
 	}
-	return m.onHits(hitsMsg{of: m.hits})
+	m.onHits(hitsMsg{of: m.hits})
 }
 
 // next goes to the next hit of the search.
-func (m *Model) next(dir int) tea.Cmd {
+func (m *Model) next(dir int) {
 	if m.scene.Found.Empty() {
 		m.message.say("press / to search first")
-		return nil
+		return
 	}
-	return m.find(m.hits.next(m.scene.View, m.scene.Found, dir), nil)
+	m.find(m.hits.next(m.scene.View, m.scene.Found, dir), nil)
 }
 
 // onHits does a slice of the search. Once the hit is on the screen, it counts the others.
-func (m *Model) onHits(msg hitsMsg) tea.Cmd {
+func (m *Model) onHits(msg hitsMsg) {
 	h := msg.of
 	if h != m.hits {
-		return nil // there is a newer search
+		return // there is a newer search
 	}
 	if msg.err != nil {
 		m.hits = &hits{began: h.began}
 		m.message.fail(fmt.Errorf("the search has stopped: %w", msg.err))
-		return nil
+		return
 	}
 	if msg.part != nil {
 		h.scouted = pane.NewMatchIndex(msg.part, h.index.Filter())
@@ -135,7 +136,8 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 	if h.seeking {
 		var beyond bool
 		if found, beyond = h.seek(m.Run.Events(), until); beyond {
-			return m.scans.scout(m.ctx, m.Whole(), h)
+			m.spawn(m.scans.scout(m.ctx, m.Whole(), h))
+			return
 		}
 	} else if h.all != nil || !h.index.Work(until) {
 		next = nil
@@ -156,9 +158,11 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 	}
 	if found && h.then != nil {
 		m.look()
-		return tea.Batch(h.then(), next)
+		h.then()
+		m.spawn(next)
+		return
 	}
-	return next
+	m.spawn(next)
 }
 
 // next returns what to find for the next hit of a filter after a moment, or before it if dir is negative.

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/tui/internal/keys"
 )
@@ -22,7 +20,7 @@ type key struct {
 }
 
 // handler carries out a key.
-type handler func(*Model) tea.Cmd
+type handler func(*Model)
 
 // traits say when a key or a command works, and what must happen first.
 type traits uint16
@@ -86,7 +84,7 @@ func (t keyTable) doc() keys.Map {
 }
 
 // press carries out a key, or says why it does not work now.
-func (m *Model) press(k *key) tea.Cmd {
+func (m *Model) press(k *key) {
 	if !k.has(looks) {
 		m.message.clear()
 	}
@@ -99,11 +97,10 @@ func (m *Model) press(k *key) tea.Cmd {
 	case m.bugView().seeking && !k.has(looks|ends):
 	case m.message.fail(k.refusal(m.dbg)):
 	case k.has(onSelected) && debugger.IsOlder(s.Selected, s.View.Timeline()) && !s.Machine().Known():
-		return m.travel(m.cursor().WithSelected(m.subjects.chosen), func() tea.Cmd { return k.do(m) })
+		m.travel(m.cursor().WithSelected(m.subjects.chosen), func() { k.do(m) })
 	default:
-		return k.do(m)
+		k.do(m)
 	}
-	return nil
 }
 
 // refusal says why the key does not work at the moment, or returns nil.

@@ -4,8 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -13,47 +11,39 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// just is the handler for something that starts no work in the background.
-func just(do func(*Model)) handler {
-	return func(m *Model) tea.Cmd {
-		do(m)
-		return nil
-	}
-}
-
 // with is the handler for a method with one argument.
-func with[T any](do func(*Model, T) tea.Cmd, arg T) handler {
-	return func(m *Model) tea.Cmd { return do(m, arg) }
+func with[T any](do func(*Model, T), arg T) handler {
+	return func(m *Model) { do(m, arg) }
 }
 
 func goes(trip func(debugger.Cursor) debugger.Trip) handler {
-	return func(m *Model) tea.Cmd { return m.take(trip(m.cursor())) }
+	return func(m *Model) { m.take(trip(m.cursor())) }
 }
 
 func toward(dir int, trip func(debugger.Cursor, int) debugger.Trip) handler {
-	return func(m *Model) tea.Cmd { return m.take(trip(m.cursor(), dir)) }
+	return func(m *Model) { m.take(trip(m.cursor(), dir)) }
 }
 
-func prompts(text string) handler { return just(func(m *Model) { m.prompt(text) }) }
+func prompts(text string) handler { return func(m *Model) { m.prompt(text) } }
 
-func shows(v view) handler { return just(func(m *Model) { m.show(v) }) }
+func shows(v view) handler { return func(m *Model) { m.show(v) } }
 
 func focuses(by int) handler {
-	return just(func(m *Model) {
+	return func(m *Model) {
 		if !m.leaveQuestion() {
 			m.display.moveFocus(by, m.status())
 		}
-	})
+	}
 }
 
 // offers is the handler that opens a menu of commands.
 func offers(build func(*Model) *dialog.Menu) handler {
-	return just(func(m *Model) {
+	return func(m *Model) {
 		menu := build(m)
 		menu.Notice = m.dbg.ForkNotice()
 		m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
 		m.display.dialogs.open(menu)
-	})
+	}
 }
 
 func loadKey(m *Model) *dialog.Menu {
@@ -65,32 +55,35 @@ func faultsKey(m *Model) *dialog.Menu {
 	return dialog.FaultMenu(&m.scene, m.activeRules(m.scene.View))
 }
 
-func stepKey(m *Model) tea.Cmd {
+func stepKey(m *Model) {
 	if m.bugView().before && !m.AtPresent() { // the damage can be that nothing happens
-		return m.take(m.cursor().ToTime(m.bug.After.Now()))
+		m.take(m.cursor().ToTime(m.bug.After.Now()))
+		return
 	}
-	return m.take(m.cursor().Step())
+	m.take(m.cursor().Step())
 }
 
-func finishKey(m *Model) tea.Cmd {
+func finishKey(m *Model) {
 	if m.walk().IsPlan() {
-		return m.finishPlan()
+		m.finishPlan()
+		return
 	}
-	return m.take(m.cursor().Finish())
+	m.take(m.cursor().Finish())
 }
 
-func notableKey(m *Model) tea.Cmd {
+func notableKey(m *Model) {
 	if m.AtPresent() {
-		return m.whenIdle(m.runToNotable) // else what an earlier command does would stop it
+		m.whenIdle(m.runToNotable) // else what an earlier command does would stop it
+		return
 	}
-	return m.take(m.cursor().ToNotable(1))
+	m.take(m.cursor().ToNotable(1))
 }
 
-func undoKey(m *Model) tea.Cmd {
+func undoKey(m *Model) {
 	if !m.agrees("u") {
-		return nil
+		return
 	}
-	return m.undo(1, nothing)
+	m.undo(1, nothing)
 }
 
 func markKey(m *Model) {
@@ -104,11 +97,11 @@ func inspectKey(m *Model) {
 
 func zoomKey(m *Model) { m.display.zoom = !m.display.zoom }
 
-func interruptKey(m *Model) tea.Cmd {
+func interruptKey(m *Model) {
 	if m.interrupt() {
-		return nil
+		return
 	}
-	return m.quit()
+	m.quit()
 }
 
 // writeKey opens the prompt with a write that enter completes.
@@ -140,42 +133,43 @@ func closeKey(m *Model) {
 }
 
 // copyKey copies the selection to the terminal's clipboard (OSC 52).
-func copyKey(m *Model) tea.Cmd {
+func copyKey(m *Model) {
 	text := m.display.focused().Copy(&m.scene)
 	if text == "" {
 		m.message.say("there is nothing to copy here")
-		return nil
+		return
 	}
-	return m.act(pane.Copy{Text: text})
+	m.act(pane.Copy{Text: text})
 }
 
 // holdKey holds or releases the selected operation.
-func holdKey(m *Model) tea.Cmd {
+func holdKey(m *Model) {
 	m.display.selectCursor()
 	w := m.scene.Machine()
 	if !w.Known() {
 		m.message.say("no operation is selected")
-		return nil
+		return
 	}
 	if o := dialog.OperationMenu(m.scene.View, w); o.Known() {
 		w = o
 	} else if !w.IsHeld() {
 		m.message.say("no message or disk write of this is in flight, so there is nothing to hold")
-		return nil
+		return
 	}
 	if !m.agrees("H") {
-		return nil
+		return
 	}
 	verb := "hold "
 	if w.IsHeld() {
 		verb = "release "
 	}
-	return m.line(verb + w.Name())
+	m.line(verb + w.Name())
 }
 
-func laterKey(m *Model) tea.Cmd {
+func laterKey(m *Model) {
 	if a := m.stage().Skip(m.AtPresent()); a != nil {
-		return m.play(m.walk(), a)
+		m.play(m.walk(), a)
+		return
 	}
-	return m.turn(1)
+	m.turn(1)
 }

@@ -3,8 +3,6 @@ package tui
 import (
 	"errors"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -28,15 +26,15 @@ func init() {
 			help: "choose the servers to keep after a lost quorum, and see what survives"},
 		{keys: "space", do: startServers,
 			help: "start copies of the servers in virtual time. In a recovery: only those that you keep, after it"},
-		{keys: "/", do: just(searchFiles),
+		{keys: "/", do: searchFiles,
 			help: "search the contents of all entries"},
 		{keys: "y", do: copyKey,
 			help: "copy the selection as text. In a recovery: copy peers.json"},
-		{keys: "esc", do: just(func(m *Model) { m.display.zoom = m.display.files.view.Close() && m.display.zoom }),
+		{keys: "esc", do: func(m *Model) { m.display.zoom = m.display.files.view.Close() && m.display.zoom },
 			help: "end a search, or go back to the previous page"},
 		{keys: ":", do: prompts(""),
 			help: "type a command, like recover SERVER..."},
-		{keys: "z", do: just(zoomKey),
+		{keys: "z", do: zoomKey,
 			help: "hide the words at the bottom, or show them again"},
 		{keys: "n", do: onView(func(v *files.View) { v.Next(1) }),
 			help: "go to the next hit"},
@@ -46,33 +44,35 @@ func init() {
 			help: "go to the first row"},
 		{keys: "end", do: filesMotion(pane.Bottom),
 			help: "go to the last row"},
-		{keys: "ctrl+c", do: just(func(m *Model) { m.quits = !m.display.files.view.Stop() }),
+		{keys: "ctrl+c", do: func(m *Model) { m.quits = !m.display.files.view.Stop() },
 			help: "stop a search. If none is running, quit"},
 	}}
 }
 
-func (m *Model) onFilesKey(name string) tea.Cmd {
+func (m *Model) onFilesKey(name string) {
 	own, motion, ofRun := lookUp(name, filesKeys), pane.Motion.Verb(name), runKey(name)
 	isUnknown := own == nil && motion == "" && ofRun == nil
 	if aboutToEnd := m.display.files.starting && name != "ctrl+c"; aboutToEnd || isUnknown {
-		return nil
+		return
 	}
 	switch m.message.clear(); {
 	case own != nil:
-		return own.do(m)
+		own.do(m)
+		return
 	case motion != "":
-		return filesMotion(motion)(m)
+		filesMotion(motion)(m)
+		return
 	case ofRun.has(needsNoRun):
-		return ofRun.do(m)
+		ofRun.do(m)
+		return
 	}
 	m.message.say(m.display.files.noRun())
-	return nil
 }
 
-func onView(do func(*files.View)) handler { return just(func(m *Model) { do(m.display.files.view) }) }
+func onView(do func(*files.View)) handler { return func(m *Model) { do(m.display.files.view) } }
 
 func filesMotion(v keys.Verb) handler {
-	return func(m *Model) tea.Cmd { return m.act(m.display.files.view.Do(v, &m.scene)) }
+	return func(m *Model) { m.act(m.display.files.view.Do(v, &m.scene)) }
 }
 
 func searchFiles(m *Model) {
@@ -82,22 +82,22 @@ func searchFiles(m *Model) {
 }
 
 // startServers ends the cockpit for a cluster that runs from the files.
-func startServers(m *Model) tea.Cmd {
+func startServers(m *Model) {
 	start := m.src.Files.Start
 	keep, recovers := m.display.files.view.Kept()
 	switch {
 	case start == nil:
 		m.message.fail(errors.New("these servers cannot be started here"))
-		return nil
+		return
 	case recovers && len(keep) == 0:
 		m.message.fail(errors.New("no server is kept. Select one, and press enter"))
-		return nil
+		return
 	}
 	m.display.files.starting = true
-	return offload(func() func() {
+	m.spawn(offload(func() func() {
 		err := start(keep)
 		return func() {
 			m.display.files.starting, m.quits = false, !m.message.fail(err)
 		}
-	})
+	}))
 }

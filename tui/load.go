@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strconv"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
@@ -59,25 +57,26 @@ func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
 }
 
 // setLoad replaces the clients in the background with another one, and runs in real time. With nil, it only stops them.
-func (m *Model) setLoad(c *grammar.Client) tea.Cmd {
-	replace := func() tea.Cmd {
+func (m *Model) setLoad(c *grammar.Client) {
+	replace := func() {
 		var all []debugger.Request
 		if m.clients.Demand(m.Run.View()).Exists() { // only known now: the cluster ran while the menu was open
 			all = append(all, debugger.Request{Command: grammar.ClientStop{}})
 		}
 		if c == nil {
-			return m.carryOut(all, true, nothing)
+			m.carryOut(all, true, nothing)
+			return
 		}
-		return m.carryOut(append(all, debugger.Request{Command: *c}), true, m.runInRealTime)
+		m.carryOut(append(all, debugger.Request{Command: *c}), true, m.runInRealTime)
 	}
-	return m.here(func() tea.Cmd { return m.do(job{idle: replace}) })
+	m.here(func() { m.do(job{idle: replace}) })
 }
 
 // runInRealTime starts the clock.
-func (m *Model) runInRealTime() tea.Cmd {
+func (m *Model) runInRealTime() {
 	if m.OnWallClock() || m.queue.stopped {
-		return nil
+		return
 	}
 	m.pace.speed = realTime
-	return m.onPace(m.pace.start(true, hurry{}))
+	m.onPace(m.pace.start(true, hurry{}))
 }

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/base/human"
 )
 
@@ -14,19 +12,19 @@ import (
 const smallRecording = 2 << 20
 
 // load starts to read the recording.
-func (m *Model) load() tea.Cmd {
+func (m *Model) load() {
 	if m.src.Load == nil {
-		return nil
+		return
 	}
 	if m.src.Loading != nil && !m.src.Follow {
 		size := m.src.Loading().Size
 		m.awaitsFile = 0 < size && size <= smallRecording
 	}
-	read := offload(func() func() {
+	m.spawn(offload(func() func() {
 		err := m.src.Load(m.ctx)
 		return func() { m.onLoaded(err) }
-	})
-	return tea.Batch(read, m.frames())
+	}))
+	m.frames()
 }
 
 // onLoaded records how reading ended.

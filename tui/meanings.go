@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/tui/internal/dialog"
@@ -15,9 +13,10 @@ import (
 )
 
 // lineOrChoice runs a line, once the user has chosen a meaning for each of its commands that has two.
-func (m *Model) lineOrChoice(a pane.Command) tea.Cmd {
+func (m *Model) lineOrChoice(a pane.Command) {
 	if m.dbg.CanAct() != nil { // every second meaning acts
-		return m.enter(a.Line, a.Picked)
+		m.enter(a.Line, a.Picked)
+		return
 	}
 	all, _ := m.parser().Line(1, a.Line)
 	keyed := m.parser().Keyed(a.Line)
@@ -33,9 +32,9 @@ func (m *Model) lineOrChoice(a pane.Command) tea.Cmd {
 			}
 		}
 		m.display.dialogs.open(meaningsMenu(a.Line, c.Position().Column, resolve.Line(usual), other))
-		return nil
+		return
 	}
-	return m.enter(a.Line, a.Picked)
+	m.enter(a.Line, a.Picked)
 }
 
 // meaningsMenu offers both meanings of the command at a column of a line.

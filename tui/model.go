@@ -46,8 +46,9 @@ type Model struct {
 	stats    stats
 	memory   memoryUse
 	loading  load.Progress
-	ticking  bool  // a frame tick is pending
-	failure  error // a panic that ends the cockpit
+	spawned  tea.Cmd // see spawn
+	ticking  bool    // a frame tick is pending
+	failure  error   // a panic that ends the cockpit
 	quits    bool
 	opening  bool            // move to the first leader of a recording once it is loaded
 	placed   debugger.Moment // the moment of a recording that the cockpit chose, and not the user
@@ -111,11 +112,15 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
-	cmd := tea.Batch(m.load(), m.play(m.walk(), m.walk().Start()...), m.seekBug(), m.page(), tea.RequestBackgroundColor)
+	m.load()
+	m.play(m.walk(), m.walk().Start()...)
+	m.seekBug()
+	m.page()
+	m.spawn(tea.RequestBackgroundColor)
 	if m.OnWallClock() {
-		return tea.Batch(cmd, m.frames())
+		m.frames()
 	}
-	return cmd
+	return m.takeSpawned()
 }
 
 // look updates the scene from the debugger. Until the moment is loaded, the scene keeps the last one.

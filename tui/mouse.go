@@ -14,12 +14,13 @@ const doubleClick = 400 * time.Millisecond
 
 // onClick selects what is under the mouse. A double click opens it, and the right button
 // opens its faults.
-func (m *Model) onClick(at tea.Mouse) tea.Cmd {
+func (m *Model) onClick(at tea.Mouse) {
 	if m.display.tooSmall() || at.Button != tea.MouseLeft && at.Button != tea.MouseRight {
-		return nil
+		return
 	}
 	if top := m.display.dialogs.top(); top != nil {
-		return m.result(top.Click(at.X, at.Y))
+		m.result(top.Click(at.X, at.Y))
+		return
 	}
 	m.message.clear()
 	again := at == m.clicked.at && m.clock.Now().Sub(m.clicked.when) < doubleClick
@@ -27,9 +28,10 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	l := &m.display.layout
 	switch {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
-		return nil
+		return
 	case l.timeline.Contains(at.X, at.Y):
-		return m.act(m.display.panes.timeline.Click(at.X))
+		m.act(m.display.panes.timeline.Click(at.X))
+		return
 	case l.header.Contains(at.X, at.Y):
 		for v := viewsEnd - 1; v >= viewTree; v-- {
 			if at.X >= m.display.frame.views[v] {
@@ -37,45 +39,47 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 				break
 			}
 		}
-		return nil
+		return
 	case l.tree.Contains(at.X, at.Y):
-		return m.act(m.display.panes.views[viewTree].Click(at.X, at.Y-l.tree.Y, &m.scene))
+		m.act(m.display.panes.views[viewTree].Click(at.X, at.Y-l.tree.Y, &m.scene))
+		return
 	case l.page.Contains(at.X, at.Y):
 		st := m.status()
 		if choice, ok := m.display.sheet(&st).ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
-			return m.play(m.walk(), st.stage.Pick(choice))
+			m.play(m.walk(), st.stage.Pick(choice))
 		}
-		return nil
+		return
 	case l.keys.Contains(at.X, at.Y):
 		for _, k := range m.display.frame.keys {
 			if at.X >= k.from && at.X < k.to {
 				if line, isCommand := strings.CutPrefix(k.key, ":"); isCommand && line != "" {
-					return m.line(line)
+					m.line(line)
+					return
 				}
-				return m.onKey(k.key, "")
+				m.onKey(k.key, "")
+				return
 			}
 		}
-		return nil
+		return
 	}
 	r, ok := l.at(at.X, at.Y)
 	if !ok {
-		return nil
+		return
 	}
 	m.leaveQuestion()
 	if r == regionExplain && m.display.focus != r {
 		m.display.inspect()
-		return nil
+		return
 	}
 	m.display.focus = r
 	in := l.region(r)
-	cmd := m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
+	m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
 	switch {
 	case at.Button == tea.MouseRight && !m.display.onFiles():
-		return tea.Batch(cmd, m.press(runKey("x")))
+		m.press(runKey("x"))
 	case again:
-		return tea.Batch(cmd, m.act(m.display.focused().Do(pane.Open, &m.scene)))
+		m.act(m.display.focused().Do(pane.Open, &m.scene))
 	}
-	return cmd
 }
 
 // clicked is the last click.
@@ -85,46 +89,49 @@ type clicked struct {
 }
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
-func (m *Model) onDrag(at tea.Mouse) tea.Cmd {
+func (m *Model) onDrag(at tea.Mouse) {
 	if from := m.clicked.at; at.Button != tea.MouseLeft || m.display.dialogs.top() != nil || m.display.onFiles() || !m.display.layout.timeline.Contains(from.X, from.Y) {
 		m.display.frame.stale = false
-		return nil
+		return
 	}
-	return m.act(m.display.panes.timeline.Click(at.X))
+	m.act(m.display.panes.timeline.Click(at.X))
 }
 
 // wheelLines is the number of lines per turn of the wheel.
 const wheelLines = 3
 
-func (m *Model) onWheel(at tea.Mouse) tea.Cmd {
+func (m *Model) onWheel(at tea.Mouse) {
 	lines := wheelLines
 	switch at.Button {
 	case tea.MouseWheelUp:
 		lines = -wheelLines
 	case tea.MouseWheelDown:
 	default:
-		return nil
+		return
 	}
 	if top := m.display.dialogs.top(); top != nil {
-		return m.result(top.Wheel(lines))
+		m.result(top.Wheel(lines))
+		return
 	}
 	if m.display.onFiles() {
-		return m.act(m.display.files.view.Wheel(lines, &m.scene))
+		m.act(m.display.files.view.Wheel(lines, &m.scene))
+		return
 	}
 	l := &m.display.layout
 	if l.timeline.Contains(at.X, at.Y) {
 		if lines < 0 {
-			return m.press(runKey("["))
+			m.press(runKey("["))
+			return
 		}
-		return m.press(runKey("]"))
+		m.press(runKey("]"))
+		return
 	}
 	if m.display.tooSmall() {
-		return nil
+		return
 	}
 	if r, ok := l.at(at.X, at.Y); ok {
-		return m.act(m.display.panes.of(r, m.display.view).Wheel(lines, &m.scene))
+		m.act(m.display.panes.of(r, m.display.view).Wheel(lines, &m.scene))
 	}
-	return nil
 }
 
 // mouseEvery is the smallest time between two mouse events. Terminals may send hundreds per

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
@@ -19,7 +17,7 @@ import (
 const noNotes = "there are no notes. Press M to put one on this moment"
 
 // notesCommand lists the notes, or goes to one, or changes it.
-func notesCommand(m *Model, c prompt.Notes, then sequel) tea.Cmd {
+func notesCommand(m *Model, c prompt.Notes, then sequel) {
 	all := m.dbg.Notes()
 	list, listed := m.display.dialogs.top().(*dialog.Notes)
 	switch {
@@ -27,13 +25,14 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) tea.Cmd {
 		m.message.say(noNotes)
 	case c.Number > len(all):
 		m.message.fail(fmt.Errorf("there is no note %d, the last one is %d", c.Number, len(all)))
-		return nil
+		return
 	case c.Number == 0:
 		m.display.dialogs.open(dialog.NewNotes(noteRowsOf(m.dbg), max(0, len(all.Until(notes.MomentOf(m.scene.View)))-1)))
 	case !c.Delete && c.Text == "":
-		return m.goToNote(all[c.Number-1], then)
+		m.goToNote(all[c.Number-1], then)
+		return
 	case m.message.fail(m.dbg.EditNote(all[c.Number-1], c.Text)):
-		return nil
+		return
 	case listed:
 		list.Set(noteRowsOf(m.dbg))
 	case c.Delete:
@@ -41,7 +40,7 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) tea.Cmd {
 	default:
 		m.message.say("edited")
 	}
-	return then()
+	then()
 }
 
 func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
@@ -55,38 +54,41 @@ func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
 	return rows
 }
 
-func (m *Model) goToNote(note notes.Note, then sequel) tea.Cmd {
+func (m *Model) goToNote(note notes.Note, then sequel) {
 	if m.dbg.BranchOf(note) != m.Branch {
-		return m.whenIdle(func() tea.Cmd {
+		m.whenIdle(func() {
 			m.switchTo(m.dbg.BranchOf(note))
-			return m.goToNote(note, then)
+			m.goToNote(note, then)
 		})
+		return
 	}
 	if m.take(m.cursor().ToNote(note)); m.display.derived() {
 		m.display.logged.story.ShowLines()
 	}
-	return then()
+	then()
 }
 
 // nextNote goes to the next note of the current branch, or to the previous one if dir is -1.
-func (m *Model) nextNote(dir int) tea.Cmd {
+func (m *Model) nextNote(dir int) {
 	here, inOrder := notes.MomentOf(m.scene.View), slices.All(m.Notes)
 	if dir < 0 {
 		inOrder = slices.Backward(m.Notes)
 	}
 	for _, note := range inOrder {
 		if note.Compare(here) == dir && !isAt(note, m.scene.View) {
-			return m.goToNote(note, nothing)
+			m.goToNote(note, nothing)
+			return
 		}
 	}
 	switch len(m.dbg.Notes()) {
 	case 0:
 		m.message.say(noNotes)
-		return nil
+		return
 	case len(m.Notes):
-		return m.take(debugger.None(dir, "note"))
+		m.take(debugger.None(dir, "note"))
+		return
 	}
-	return m.take(debugger.None(dir, "note on this branch. :notes lists those of all branches"))
+	m.take(debugger.None(dir, "note on this branch. :notes lists those of all branches"))
 }
 
 // isAt reports whether a note is on the moment of a view. Its own event may be lost.

@@ -15,25 +15,30 @@ import (
 )
 
 // onKey passes a key to the uppermost dialog, else to the page, else to the focused pane, else to the tables of keys.
-func (m *Model) onKey(name, text string) tea.Cmd {
+func (m *Model) onKey(name, text string) {
 	d := &m.display
 	m.overshoot = m.overshoot && name == "space"
 	d.tabbing = d.tabbing && strings.HasSuffix(name, "tab")
 	if top := d.dialogs.top(); top != nil && name != "ctrl+z" {
 		m.message.clear()
-		return m.result(top.Key(name, text))
+		m.result(top.Key(name, text))
+		return
 	}
 	if d.onFiles() {
-		return m.onFilesKey(name)
+		m.onFilesKey(name)
+		return
 	}
 	if actions, ok := m.stage().Key(name); ok {
-		return m.play(m.walk(), actions...)
+		m.play(m.walk(), actions...)
+		return
 	}
 	if v := cmp.Or(d.focused().Keys().Verb(name), pane.Motion.Verb(name)); v != "" {
 		if d.pagesExplanation(v) {
-			return m.act(d.panes.regions[regionExplain].Do(v, &m.scene))
+			m.act(d.panes.regions[regionExplain].Do(v, &m.scene))
+			return
 		}
-		return m.act(d.focused().Do(v, &m.scene))
+		m.act(d.focused().Do(v, &m.scene))
+		return
 	}
 	k := runKey(name)
 	if m.Run.Joined() {
@@ -43,31 +48,31 @@ func (m *Model) onKey(name, text string) tea.Cmd {
 		k = cmp.Or(k, lookUp(name, bugKeys))
 	}
 	if k == nil {
-		return nil
+		return
 	}
-	return m.press(k)
+	m.press(k)
 }
 
 // result handles the result of a dialog.
-func (m *Model) result(r dialog.Result) tea.Cmd {
+func (m *Model) result(r dialog.Result) {
 	if r.Close {
 		m.display.dialogs = m.display.dialogs[:len(m.display.dialogs)-1]
 	}
-	return m.act(r.Action)
+	m.act(r.Action)
 }
 
 // onPaste passes pasted text to a dialog. Elsewhere it is ignored, because its characters
 // are not meant as keys.
-func (m *Model) onPaste(text string) tea.Cmd {
+func (m *Model) onPaste(text string) {
 	if top := m.display.dialogs.top(); top != nil {
-		return m.result(top.Paste(text))
+		m.result(top.Paste(text))
+		return
 	}
 	m.message.say("you can only paste into the prompt. Press : to open it")
-	return nil
 }
 
 // act carries out an action of a pane or a dialog.
-func (m *Model) act(a pane.Action) tea.Cmd {
+func (m *Model) act(a pane.Action) {
 	switch a := a.(type) {
 	case pane.Select:
 		m.scene.Choose(a)
@@ -96,17 +101,17 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.GoToIncident:
 		m.take(m.cursor().ToIncident(a.Incident))
 	case pane.Find:
-		return m.find(a, nil)
+		m.find(a, nil)
 	case pane.Command:
-		return m.lineOrChoice(a)
+		m.lineOrChoice(a)
 	case pane.Prompt:
 		m.prompt(a.Text)
 	case pane.Search:
 		if m.display.onFiles() {
 			m.display.files.view.Search(a.Text)
-			return nil
+			return
 		}
-		return m.searchFor(a.Text)
+		m.searchFor(a.Text)
 	case pane.Copy:
 		text := clip(a.Text)
 		if len(text) < len(a.Text) {
@@ -114,20 +119,19 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 		} else {
 			m.message.say(m.src.despitePayload("copied " + human.Count(strings.Count(strings.TrimSpace(text), "\n")+1, "line")))
 		}
-		return tea.SetClipboard(text)
+		m.spawn(tea.SetClipboard(text))
 	case pane.Quit:
 		if a.Save == "" {
 			m.quits = true
 			m.dbg.Discard()
-			return nil
+			return
 		}
-		return m.save(debugger.SaveRequest{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
+		m.save(debugger.SaveRequest{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
 	case pane.Load:
-		return m.setLoad(a.Client)
+		m.setLoad(a.Client)
 	case pane.Truncate:
-		return m.here(func() tea.Cmd { return m.stageTruncation(a.Goal, nothing) })
+		m.here(func() { m.stageTruncation(a.Goal, nothing) })
 	}
-	return nil
 }
 
 // show shows a view, unless that needs a run and there are only files.

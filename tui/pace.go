@@ -169,7 +169,7 @@ func (p *pace) forTask(now sm.Time, nodes int) {
 
 // goOn starts or stops a run. In a scenario, it continues to the next page: it runs the
 // commands, plays what happened, and skips to the end if it is pressed again.
-func (m *Model) goOn() tea.Cmd {
+func (m *Model) goOn() {
 	s, w, paused := m.stage(), m.walk(), !m.pace.on
 	readOn := func() bool { return m.display.readOn(m.status()) }
 	switch {
@@ -179,23 +179,22 @@ func (m *Model) goOn() tea.Cmd {
 	case s.Playing: // a plan ends before its last page has played
 		m.moveTo(debugger.Moment{End: true})
 	case m.Branch == m.bug.branch && paused && s.View.Events() < m.Run.Events(): // the rest of the page can have thousands of instants
-		return m.playFrom(s.View.Events(), false)
+		m.playFrom(s.View.Events(), false)
 	case w.IsLesson() && paused && readOn():
 	case w.IsLesson() && paused && s.Behind():
-		return m.turn(1)
+		m.turn(1)
 	case s.AtGoal() && !w.Over():
-		return m.play(w, walk.ToEnd{}, walk.Next{})
+		m.play(w, walk.ToEnd{}, walk.Next{})
 	case s.Answering():
-		return m.play(w, s.HowToAnswer())
+		m.play(w, s.HowToAnswer())
 	case s.Question() != nil:
 		w.LookAround(false)
 		m.display.zoom = false
 	case w == nil || w.Over() || s.Task() != nil || !paused || !m.AtPresent():
-		return m.runOrStop()
+		m.runOrStop()
 	case !readOn():
-		return m.play(w, walk.Next{})
+		m.play(w, walk.Next{})
 	}
-	return nil
 }
 
 // A page of a scenario plays in pageSeconds or less, in up to pageRate steps per second.
@@ -205,17 +204,17 @@ const (
 )
 
 // playFrom goes back to a moment and plays until the present.
-func (m *Model) playFrom(events int, recaps bool) tea.Cmd {
+func (m *Model) playFrom(events int, recaps bool) {
 	if events >= m.Run.Events() {
-		return nil
+		return
 	}
 	m.Moment = debugger.Moment{Events: events}
 	m.look()
-	return m.whenLoaded(func() tea.Cmd {
+	m.whenLoaded(func() {
 		first := m.pace.start(false, hurryFrom(m.dbg.Window.Part, events, m.Run.Events()))
 		m.pace.recaps = recaps
 		m.pace.countdown.least = (m.scene.End.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
-		return m.onPace(first)
+		m.onPace(first)
 	})
 }
 
@@ -233,21 +232,21 @@ func hurryFrom(t *replay.Timeline, events, end int) hurry {
 }
 
 // runOrStop starts or stops a run.
-func (m *Model) runOrStop() tea.Cmd {
+func (m *Model) runOrStop() {
 	if m.pace.on {
 		m.pace.on = false
-		return nil
+		return
 	}
 	if m.AtPresent() && m.queue.blocked() {
 		m.message.fail(m.queue.errBusy())
-		return nil
+		return
 	}
 	m.pace.suit(m.playsLoad())
 	first := m.pace.start(m.AtPresent(), hurry{})
 	if m.stage().Task() != nil && m.AtPresent() {
 		m.pace.forTask(m.scene.End.Now(), m.display.frame.nodes)
 	}
-	return m.onPace(first)
+	m.onPace(first)
 }
 
 // changePace changes the speed of the current run and of later ones.
@@ -259,46 +258,51 @@ func (m *Model) changePace(by int) {
 }
 
 // onPace advances by one visible instant, or by a slice of time.
-func (m *Model) onPace(msg paceMsg) tea.Cmd {
+func (m *Model) onPace(msg paceMsg) {
 	if !m.pace.on || msg.gen != m.pace.gen {
-		return nil
+		return
 	}
 	if m.AtPresent() != m.pace.live { // the user has moved to the past or back
 		m.pace.on = false
-		return nil
+		return
 	}
 	if m.paging.waiting() || !m.pace.live && m.cursor().AtBorder() && !m.dbg.Window.Failed {
-		return m.clock.After(frameEvery, msg)
+		m.spawn(m.clock.After(frameEvery, msg))
+		return
 	}
 	m.message.expire()
 	if m.pace.until > 0 && m.scene.End.Now() > m.pace.until {
 		m.pace.on = false
 		m.message.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
-		return nil
+		return
 	}
 	rate := m.pace.rate()
 	if rate == 0 {
-		return m.runSlice(msg)
+		m.runSlice(msg)
+		return
 	}
 	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
 	if m.AtPresent() {
 		if m.queue.busy || m.timers.busy { // the reading decides what comes next
-			return m.clock.After(min(wait, sliceEvery), msg)
+			m.spawn(m.clock.After(min(wait, sliceEvery), msg))
+			return
 		}
 		var cmd grammar.Command = grammar.Step{N: 1}
 		if slice := m.pace.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
 			cmd, wait = grammar.Advance{Duration: slice}, sliceEvery
 		}
-		return tea.Batch(m.command(cmd, job{pace: true}), m.clock.After(wait, msg))
+		m.command(cmd, job{pace: true})
+		m.spawn(m.clock.After(wait, msg))
+		return
 	}
 	to := m.cursor().AfterEvents(m.pace.page.events)
 	if slice := m.pace.countdown.inPast(&m.scene, rate); watches && slice > 0 {
 		to, wait = m.cursor().AfterTime(slice), sliceEvery
 	}
 	if !m.onward(to) {
-		return nil
+		return
 	}
-	return m.clock.After(wait, msg)
+	m.spawn(m.clock.After(wait, msg))
 }
 
 // fastEvents is the least number of events per frame at full speed in the past. Server logs have hours between them.
@@ -306,20 +310,23 @@ const fastEvents = 2000
 
 // runSlice lets a slice of virtual time pass, and sends next when the following one is due. The recording has
 // the length of each slice, so the run can be repeated exactly.
-func (m *Model) runSlice(next paceMsg) tea.Cmd {
+func (m *Model) runSlice(next paceMsg) {
 	if m.AtPresent() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
-		return m.clock.After(frameEvery, next)
+		m.spawn(m.clock.After(frameEvery, next))
+		return
 	}
 	factor, began := m.pace.speed.Factor, m.clock.Now()
 	slice := m.pace.slices.next(factor)
 	if m.AtPresent() {
-		return m.command(grammar.Advance{Duration: slice}, job{pace: true, after: func(debugger.Result) tea.Cmd {
+		m.command(grammar.Advance{Duration: slice}, job{pace: true, after: func(debugger.Result) {
 			wait := m.pace.slices.passed(slice, factor, began, m.clock.Now())
 			if factor == 0 {
-				return m.onPace(next)
+				m.onPace(next)
+				return
 			}
-			return m.clock.After(wait, next)
+			m.spawn(m.clock.After(wait, next))
 		}})
+		return
 	}
 	c := m.cursor()
 	to := c.AfterTime(slice)
@@ -327,13 +334,13 @@ func (m *Model) runSlice(next paceMsg) tea.Cmd {
 		to = far
 	}
 	if !m.onward(to) {
-		return nil
+		return
 	}
 	wait := m.pace.slices.passed(time.Duration(to.In(c.Part).Now()-c.At.Now()), factor, began, m.clock.Now())
 	if factor == 0 {
 		wait = frameEvery
 	}
-	return m.clock.After(wait, next)
+	m.spawn(m.clock.After(wait, next))
 }
 
 // drawnWithSlice reports whether a message is a tick that needs no frame, because the end of the next slice brings one.

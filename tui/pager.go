@@ -25,7 +25,7 @@ type paging struct {
 	job   *loadJob  // nil: none
 	since time.Time // when the user began to wait; zero if the user does not
 	legs  int       // how many jobs that has taken
-	next  []func() tea.Cmd
+	next  []func()
 }
 
 // loadJob is a load in the background.
@@ -114,21 +114,21 @@ func (m *Model) timePasses() bool {
 }
 
 // whenLoaded calls next as soon as the moment is on the screen. It does not if that fails.
-func (m *Model) whenLoaded(next func() tea.Cmd) tea.Cmd {
+func (m *Model) whenLoaded(next func()) {
 	if !m.paging.waits(m.neededSubject()) {
-		return next()
+		next()
+		return
 	}
 	m.paging.next = append(m.paging.next, next)
-	return nil
 }
 
 // page starts the load that is due. If the user has nothing more to wait for, it continues with what has waited.
-func (m *Model) page() (cmd tea.Cmd) {
+func (m *Model) page() {
 	p := &m.paging
 	for !p.waits(m.neededSubject()) && len(p.next) > 0 {
 		next := p.next[0]
 		p.since, p.next = time.Time{}, p.next[1:]
-		cmd = tea.Batch(cmd, next())
+		next()
 		m.look()
 	}
 	switch waits := p.waits(m.neededSubject()); {
@@ -136,16 +136,16 @@ func (m *Model) page() (cmd tea.Cmd) {
 		if p.legs++; !p.waiting() {
 			p.since, p.legs = m.clock.Now(), 1
 		}
-		return tea.Batch(cmd, p.start(m.ctx, false, m.subjects.wanted(), m.pace.on), m.frames())
+		m.spawn(p.start(m.ctx, false, m.subjects.wanted(), m.pace.on))
+		m.frames()
 	case waits:
 	case p.waiting():
 		p.stop()
 		p.since = time.Time{}
-		return tea.Batch(cmd, m.page())
+		m.page()
 	case p.job == nil && p.window.NearsBorder(m.pace.on):
-		return tea.Batch(cmd, p.start(m.ctx, true, m.subjects.wanted(), m.pace.on))
+		m.spawn(p.start(m.ctx, true, m.subjects.wanted(), m.pace.on))
 	}
-	return cmd
 }
 
 // onLeg takes the result of a load.

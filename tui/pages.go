@@ -3,8 +3,6 @@ package tui
 import (
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -21,52 +19,53 @@ func (m *Model) stage() walk.Stage {
 }
 
 // play carries out actions of a walk, in order.
-func (m *Model) play(w *walk.Walk, all ...walk.Action) (cmd tea.Cmd) {
+func (m *Model) play(w *walk.Walk, all ...walk.Action) {
 	for _, a := range all {
-		cmd = tea.Batch(cmd, m.runPage(w, a))
+		m.runPage(w, a)
 	}
-	return cmd
 }
 
 // runPage carries out the actions that keep a page running, and passes on the others.
-func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
+func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 	switch a := a.(type) {
 	case walk.Next:
 		if !m.queue.busy {
-			return m.play(w, w.Begin(m.Run.Events())...)
+			m.play(w, w.Begin(m.Run.Events())...)
+			return
 		}
 		if !w.Busy() { // else it is an eager second press
 			m.message.fail(m.queue.errBusy())
 		}
 	case walk.Continue:
-		return m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
+		m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
 	case walk.Run:
 		r := debugger.Request{Command: a.Cmd, Typed: a.Typed, Continues: a.Continues}
-		return m.carryOut([]debugger.Request{r}, true, func() tea.Cmd { return m.play(w, w.Ran(a)...) })
+		m.carryOut([]debugger.Request{r}, true, func() { m.play(w, w.Ran(a)...) })
 	case walk.GiveUp:
-		return m.command(a.Note, job{after: func(debugger.Result) tea.Cmd { return m.play(w, w.GaveUp(m.Run.Events())...) }})
+		m.command(a.Note, job{after: func(debugger.Result) { m.play(w, w.GaveUp(m.Run.Events())...) }})
 	case walk.Undo:
 		m.look()
-		return m.undo(a.Cmd.N, func() tea.Cmd {
+		m.undo(a.Cmd.N, func() {
 			m.dbg.ResetBreakpoints(m.Branch)
 			m.message.say(lostBreaks(m.scene.Breaks, m.dbg.Breakpoints.List()))
 			m.showBreaks()
-			return m.play(m.walk(), m.walk().Undone(a, w, m.Run.Events())...)
+			m.play(m.walk(), m.walk().Undone(a, w, m.Run.Events())...)
 		})
 	case walk.Finish:
-		return m.play(w, w.Finish(m.scene.End, m.subjects.chosen)...)
+		m.play(w, w.Finish(m.scene.End, m.subjects.chosen)...)
 	case walk.Rest:
-		return m.play(w, w.Rest(m.message.bad)...)
+		m.play(w, w.Rest(m.message.bad)...)
 	case walk.Print:
-		return m.print(a.Cmd, m.scene.End, func(text string) tea.Cmd { w.Printed(a, text); return nil })
+		m.print(a.Cmd, m.scene.End, func(text string) { w.Printed(a, text) })
 	case walk.Replan:
 		m.leaveWalk(w)
 		if w.Hurrying() {
-			return m.stageTruncation(a.Cmd, m.finishPlan)
+			m.stageTruncation(a.Cmd, m.finishPlan)
+			return
 		}
-		return m.stageTruncation(a.Cmd, nothing)
+		m.stageTruncation(a.Cmd, nothing)
 	case walk.Skip:
-		return m.solve(walk.Solve)
+		m.solve(walk.Solve)
 	case walk.Answer:
 		switch {
 		case m.queue.busy:
@@ -74,7 +73,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 		case !m.Live():
 			m.message.fail(debugger.ErrDead)
 		default:
-			return m.play(w, w.Answered(a)...)
+			m.play(w, w.Answered(a)...)
 		}
 	case walk.Errand:
 		lost := lostBreaks(m.breaksBefore, m.scene.Breaks)
@@ -84,16 +83,15 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 		case walk.Again:
 			m.message.say(strings.TrimSuffix("the cluster is back to how this page left it. "+lost, ". "))
 		case walk.Solve, walk.SolveStepwise:
-			return m.play(w, w.Solve(a)...)
+			m.play(w, w.Solve(a)...)
 		case walk.FindBug:
-			return m.seekBug()
+			m.seekBug()
 		}
 	case walk.Play:
-		return m.playFrom(a.Events, true)
+		m.playFrom(a.Events, true)
 	default:
 		m.showPage(a)
 	}
-	return nil
 }
 
 // showPage carries out the actions of a walk that change what the screen shows.
@@ -140,58 +138,59 @@ func (m *Model) showPage(a walk.Action) {
 }
 
 // checkGoal lets a lesson continue if the goal of its open task was met.
-func (m *Model) checkGoal() tea.Cmd {
+func (m *Model) checkGoal() {
 	if m.queue.blocked() {
-		return nil // the rest of the learner's line runs first
+		return // the rest of the learner's line runs first
 	}
 	w := m.walk()
 	met, ok := w.GoalMet(m.Run)
 	if !ok {
-		return nil
+		return
 	}
 	if m.halt(); m.queue.busy {
-		return nil // until the last step of the run has ended
+		return // until the last step of the run has ended
 	}
-	return m.play(w, w.Solved(m.Run, met)...)
+	m.play(w, w.Solved(m.Run, met)...)
 }
 
 // solve runs the author's solution of the newest task. If the learner has changed the cluster, it first starts the
 // task's page again.
-func (m *Model) solve(how walk.Errand) tea.Cmd {
+func (m *Model) solve(how walk.Errand) {
 	number, fresh, err := m.walk().Solution(m.scene.View.Events(), how)
 	switch {
 	case m.message.fail(err):
-		return nil
+		return
 	case !fresh || m.queue.busy:
-		return m.restart(number, how)
+		m.restart(number, how)
+		return
 	}
-	return m.play(m.walk(), how)
+	m.play(m.walk(), how)
 }
 
 // again starts the page on the screen again.
-func (m *Model) again() tea.Cmd {
+func (m *Model) again() {
 	number, ok := m.scenario().Again(m.scene.View.Events())
 	if !ok {
 		m.message.say("only a scenario or a lesson has pages to start again")
-		return nil
+		return
 	}
-	return m.restart(number, walk.Again)
+	m.restart(number, walk.Again)
 }
 
 // restart starts a branch without what the user did, and runs the pages up to and including one.
-func (m *Model) restart(number int, why walk.Errand) tea.Cmd {
+func (m *Model) restart(number int, why walk.Errand) {
 	if m.queue.blocked() {
 		m.message.fail(m.queue.errBusy())
-		return nil
+		return
 	}
 	m.halt()
 	r := m.scenario().Restart(number)
 	before := m.scene.Breaks
 	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.Run), number+1) }
-	return m.perform(goingBack(m.branch), begin, func() tea.Cmd {
+	m.perform(goingBack(m.branch), begin, func() {
 		m.display.view, m.display.dialogs, m.breaksBefore = viewTree, nil, before
 		m.display.pick(0)
-		return m.play(m.walk(), m.walk().Restarted(r, m.Run.Events(), why)...)
+		m.play(m.walk(), m.walk().Restarted(r, m.Run.Events(), why)...)
 	})
 }
 

@@ -25,14 +25,14 @@ const printMax = 2000
 var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, grammar.PrintHistory, grammar.PrintDigest}
 
 // print runs a print command for a moment in the background, and then calls then with its output.
-func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea.Cmd) tea.Cmd {
+func (m *Model) print(c grammar.Print, v replay.View, then func(text string)) {
 	var out strings.Builder
 	p := inspect.Printer{Target: m.src.Target, Breaks: m.dbg.Breakpoints.States(), Rules: m.Report.Rules}
 	isPast := m.IsRecording() || v.Events() != m.Run.Events()
 	switch dead := m.Report.Dead; {
 	case inspect.NeedsTarget(c) && p.Target == nil:
 		m.message.fail(pane.ErrNoTarget)
-		return nil
+		return
 	case c.What == grammar.PrintRules && isPast:
 		p.Rules, p.Uncounted = m.RulesAt(v), true
 	case c.What == grammar.PrintLog && !isPast && dead != nil: // no event contains its stack
@@ -47,25 +47,26 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 		}
 		return p.Print(ctx, &out, c)
 	}
-	done := func() tea.Cmd { return then(strings.TrimRight(out.String(), "\n")) }
+	done := func() { then(strings.TrimRight(out.String(), "\n")) }
 	if slices.Contains(printsOfWholeRun, c.What) && m.Whole().Long() {
-		return m.await(work, done)
+		m.await(work, done)
+		return
 	}
-	return guarded(func() tea.Msg {
+	m.spawn(guarded(func() tea.Msg {
 		err := work(m.ctx)
-		return resumeMsg(func() tea.Cmd {
+		return resumeMsg(func() {
 			if m.message.fail(err) {
-				return nil
+				return
 			}
-			return done()
+			done()
 		})
-	})
+	}))
 }
 
 // await does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.
-func (m *Model) await(work func(context.Context) error, then sequel) tea.Cmd {
+func (m *Model) await(work func(context.Context) error, then sequel) {
 	leg := func(ctx context.Context) debugger.Trip { return debugger.Trip{Err: work(ctx)} }
-	return m.travel(debugger.Trip{Near: m.scene.View.Now(), Far: leg}, then)
+	m.travel(debugger.Trip{Near: m.scene.View.Now(), Far: leg}, then)
 }
 
 // printNewest prints as many events as a dialog can hold. The events view shows all of them.

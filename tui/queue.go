@@ -20,10 +20,10 @@ const queueMax = 32
 // job is a command for the cluster, or other work that needs it to be paused. Exactly one of Command, task and idle is set.
 type job struct {
 	debugger.Request
-	after func(debugger.Result) tea.Cmd // called after success; may be nil
-	pace  bool                          // part of a run
-	quiet bool                          // a step that only lets time pass has succeeded too
-	late  string                        // message if the command waits too long; empty: its error
+	after func(debugger.Result) // called after success; may be nil
+	pace  bool                  // part of a run
+	quiet bool                  // a step that only lets time pass has succeeded too
+	late  string                // message if the command waits too long; empty: its error
 
 	task  debugger.Task
 	label string  // names the task
@@ -31,7 +31,7 @@ type job struct {
 	from  *branch // whose pages and subjects that gets; may be nil
 	then  sequel  // called after the task, unless it has failed or the user has interrupted it
 
-	idle func() tea.Cmd // see whenIdle
+	idle func() // see whenIdle
 }
 
 // name returns what the user waits for.

@@ -67,10 +67,7 @@ func guarded(do func() tea.Msg) tea.Cmd {
 
 // offload does work in the background. It then calls the result on the goroutine of the cockpit.
 func offload(work func() (done func())) tea.Cmd {
-	return guarded(func() tea.Msg {
-		done := work()
-		return resumeMsg(func() tea.Cmd { done(); return nil })
-	})
+	return guarded(func() tea.Msg { return resumeMsg(work()) })
 }
 
 // panicMsg reports a panic of a background goroutine.

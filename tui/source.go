@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/tui/internal/pane"
 )
 
@@ -49,7 +47,7 @@ func (c *lastChange) question(d *display) pane.Question {
 }
 
 // askSource keeps the scene's source up to date, in the background.
-func (m *Model) askSource() tea.Cmd {
+func (m *Model) askSource() {
 	p, s := &m.peeking, &m.scene
 	if !m.display.showsSource() {
 		p.stop()
@@ -57,11 +55,11 @@ func (m *Model) askSource() tea.Cmd {
 			s.Source = nil
 			s.Touch()
 		}
-		return nil
+		return
 	}
 	q, runs := m.changed.question(&m.display), m.timePasses()
 	if m.queue.busy && m.Moment.End && !runs || !p.due(q, runs, m.clock.Now()) {
-		return nil
+		return
 	}
 	if back := m.cursor().Hop(-1); back.Moves && m.dbg.Window.Covers(back.To) && !s.Hurried && !m.Run.WallClock() {
 		q.Before = back.To.In(s.View.Timeline())
@@ -70,7 +68,7 @@ func (m *Model) askSource() tea.Cmd {
 	ctx, cancel := context.WithCancel(m.ctx)
 	*p = peeking{q, m.clock.Now(), cancel}
 	target := m.src.Target
-	return offload(func() func() {
+	m.spawn(offload(func() func() {
 		answer := pane.Peek(ctx, target, q)
 		return func() {
 			if ctx.Err() == nil {
@@ -79,7 +77,7 @@ func (m *Model) askSource() tea.Cmd {
 				s.Touch()
 			}
 		}
-	})
+	}))
 }
 
 // showSource shows the source view for a node or a machine.

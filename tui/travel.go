@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
@@ -26,10 +24,10 @@ func (m *Model) cursor() debugger.Cursor {
 }
 
 // take carries out a trip.
-func (m *Model) take(t debugger.Trip) tea.Cmd {
+func (m *Model) take(t debugger.Trip) {
 	if t.Far != nil {
 		m.paging.trip, m.pace.on = t, false
-		return nil
+		return
 	}
 	if t.Moves {
 		m.moveTo(t.To)
@@ -48,17 +46,17 @@ func (m *Model) take(t debugger.Trip) tea.Cmd {
 	}
 	m.message.say(m.scene.Alias.In(t.Say))
 	if m.message.fail(t.Err) || t.Command == nil {
-		return nil
+		return
 	}
-	return m.command(t.Command, job{late: t.Late})
+	m.command(t.Command, job{late: t.Late})
 }
 
 // travel takes a trip that needs no cluster. If that succeeds, it calls then at its end.
-func (m *Model) travel(t debugger.Trip, then sequel) tea.Cmd {
+func (m *Model) travel(t debugger.Trip, then sequel) {
 	if m.take(t); t.Err != nil {
-		return nil
+		return
 	}
-	return m.whenLoaded(then)
+	m.whenLoaded(then)
 }
 
 // jump moves the cursor to the moment after a number of events, and stops a run.
@@ -75,11 +73,12 @@ func (m *Model) moveTo(to debugger.Moment) {
 }
 
 // turn goes to another request. In a scenario, it turns the pages.
-func (m *Model) turn(dir int) tea.Cmd {
+func (m *Model) turn(dir int) {
 	if w := m.walk(); w != nil && !w.IsPlan() {
-		return m.play(w, w.Turn(m.scene.View.Events(), dir)...)
+		m.play(w, w.Turn(m.scene.View.Events(), dir)...)
+		return
 	}
-	return m.take(m.cursor().ToWrite(dir))
+	m.take(m.cursor().ToWrite(dir))
 }
 
 // quietMax is the virtual time after which stepUntil gives up.
@@ -87,36 +86,37 @@ const quietMax = sm.Time(30 * time.Second)
 
 // stepUntil steps the cluster until done reports true, and then calls then. If that takes too long, it calls late with the time
 // that has passed.
-func (m *Model) stepUntil(done func() bool, then sequel, late func(sm.Time)) tea.Cmd {
+func (m *Model) stepUntil(done func() bool, then sequel, late func(sm.Time)) {
 	since := m.scene.End.Now()
 	m.queue.seeking = true
-	var step func() tea.Cmd
-	step = func() tea.Cmd {
-		return m.command(grammar.Step{N: 1}, job{quiet: true, after: func(r debugger.Result) tea.Cmd {
+	var step func()
+	step = func() {
+		m.command(grammar.Step{N: 1}, job{quiet: true, after: func(r debugger.Result) {
 			switch quiet := m.scene.End.Now() - since; {
 			case r.Hit != nil:
 			case done():
 				m.queue.seeking = false
-				return then()
+				then()
+				return
 			case m.queue.stopped:
 			case quiet < quietMax:
-				return step()
+				step()
+				return
 			default:
 				late(quiet)
 			}
 			m.queue.seeking = false
-			return nil
 		}})
 	}
-	return step()
+	step()
 }
 
 // runToNotable runs the cluster until something happens that matters.
-func (m *Model) runToNotable() tea.Cmd {
+func (m *Model) runToNotable() {
 	began, stop := m.Run.Events(), -1
-	return m.stepUntil(
+	m.stepUntil(
 		func() bool { stop = debugger.NextStop(m.Run, began-1, 1); return stop >= 0 },
-		func() tea.Cmd { m.display.pick(debugger.SubjectAt(m.Run, stop)); return nil },
+		func() { m.display.pick(debugger.SubjectAt(m.Run, stop)) },
 		func(quiet sm.Time) { m.message.say(quietText(m.Run.View(), quiet)) })
 }
 
@@ -139,7 +139,7 @@ func (m *Model) goToEvent(i int) {
 }
 
 // gotoCommand moves the cursor to a place.
-func gotoCommand(m *Model, p prompt.Place, then sequel) tea.Cmd {
+func gotoCommand(m *Model, p prompt.Place, then sequel) {
 	t, c := m.dbg.Window.Part, m.cursor()
 	switch p.Form {
 	case prompt.AtTime:
@@ -153,7 +153,7 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) tea.Cmd {
 	case prompt.AtDayTime:
 		day := c.ToDayTime(p.Day)
 		if m.take(day); !day.Moves {
-			return nil
+			return
 		}
 		if m.display.derived() {
 			m.display.logged.story.ShowLines()
@@ -172,12 +172,12 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) tea.Cmd {
 			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
 		default:
 			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, m.Run.LastSeq()))
-			return nil
+			return
 		}
 	case prompt.AtHome:
 		m.moveTo(debugger.Moment{})
 	case prompt.AtEnd:
 		m.moveTo(debugger.Moment{End: true})
 	}
-	return then()
+	then()
 }

@@ -3,8 +3,6 @@ package tui
 import (
 	"fmt"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
@@ -14,20 +12,20 @@ import (
 // A truncation runs page by page after X, and at once from the prompt. Both end on the same screen.
 
 // stageTruncation asks the cluster for a plan, and shows a page for each step. It calls then on the first one.
-func (m *Model) stageTruncation(goal grammar.Truncate, then sequel) tea.Cmd {
+func (m *Model) stageTruncation(goal grammar.Truncate, then sequel) {
 	m.pace.on = false // the plan is for this moment
 	c, before := distinct(goal), m.Run.Events()
 	c.Plan = true
-	return m.command(c, job{after: func(debugger.Result) tea.Cmd {
+	m.command(c, job{after: func(debugger.Result) {
 		t := m.Run
 		for i := t.Events() - 1; i >= before; i-- { // older plans are for other commands
 			if plan, ok := catalog.ParsePlan(t.Event(i).Text); ok {
 				m.walks = append(m.walks, walk.OfPlan(t, goal, plan))
-				return then()
+				then()
+				return
 			}
 		}
 		m.message.fail(fmt.Errorf("%s: the cluster has no plan for this", c))
-		return nil
 	}})
 }
 
@@ -39,13 +37,13 @@ func distinct(goal grammar.Truncate) grammar.Truncate {
 }
 
 // finishPlan runs the remaining pages of a plan without playing them.
-func (m *Model) finishPlan() tea.Cmd {
+func (m *Model) finishPlan() {
 	w := m.walk()
-	return m.play(w, w.RunToEnd()...)
+	m.play(w, w.RunToEnd()...)
 }
 
 // truncate runs a whole plan, shows what it has removed, and calls then.
-func (m *Model) truncate(goal grammar.Truncate, then func(debugger.Result) tea.Cmd) tea.Cmd {
+func (m *Model) truncate(goal grammar.Truncate, then func(debugger.Result)) {
 	scripted, before := m.walk().Busy(), m.Run.Events() // a page must do the same as a run of its scenario
 	if m.pace.on = false; !scripted && m.scene.End.RunningClients() > 0 {
 		goal.Entries = max(1, goal.Entries) // else the plan waits for equal logs
@@ -53,18 +51,19 @@ func (m *Model) truncate(goal grammar.Truncate, then func(debugger.Result) tea.C
 	if !scripted {
 		goal = distinct(goal)
 	}
-	return m.command(goal, job{after: func(r debugger.Result) tea.Cmd {
+	m.command(goal, job{after: func(r debugger.Result) {
 		removal := walk.RemovalOf(m.scene.End, goal, before)
 		m.showRemoval(removal)
-		var rest func(debugger.Result) tea.Cmd
-		rest = func(r debugger.Result) tea.Cmd {
+		var rest func(debugger.Result)
+		rest = func(r debugger.Result) {
 			c := removal.Rest(m.scene.End)
 			if c == nil || scripted || m.queue.stopped || r.Hit != nil {
-				return then(r)
+				then(r)
+				return
 			}
-			return m.command(c, job{after: rest})
+			m.command(c, job{after: rest})
 		}
-		return rest(r)
+		rest(r)
 	}})
 }
 

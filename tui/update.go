@@ -22,7 +22,7 @@ var repaint = tea.Sequence(tea.Raw("\x1b[r"), tea.ClearScreen)
 type frameMsg struct{}
 
 // resumeMsg is the result of work in the background that is no job. It continues on the goroutine of the cockpit.
-type resumeMsg func() tea.Cmd
+type resumeMsg func()
 
 // Update implements tea.Model. It passes each message to its handler.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
@@ -31,13 +31,12 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	stale := m.display.frame.stale // an earlier change is not drawn yet
 	m.display.frame.stale = true
-	var cmd tea.Cmd
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		size := grid.Rect{W: msg.Width, H: msg.Height}
 		// Before the first frame, and after the screen was suspended, it would move the shell's cursor to the top.
 		if m.display.size != (grid.Rect{}) && m.display.size != size {
-			cmd = repaint
+			m.spawn(repaint)
 		}
 		m.display.size = size
 	case tea.KeyPressMsg:
@@ -47,16 +46,16 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			m.giveUp()
 			m.message.say("interrupted")
 		} else {
-			cmd = m.onKey(msg.String(), msg.Text)
+			m.onKey(msg.String(), msg.Text)
 		}
 	case tea.PasteMsg:
-		cmd = m.onPaste(msg.Content)
+		m.onPaste(msg.Content)
 	case tea.MouseClickMsg:
-		cmd = m.onClick(msg.Mouse())
+		m.onClick(msg.Mouse())
 	case tea.MouseMotionMsg:
-		cmd = m.onDrag(msg.Mouse())
+		m.onDrag(msg.Mouse())
 	case tea.MouseWheelMsg:
-		cmd = m.onWheel(msg.Mouse())
+		m.onWheel(msg.Mouse())
 	case tea.BackgroundColorMsg:
 		m.display.onBackground(msg.IsDark())
 	case tea.ColorProfileMsg:
@@ -64,19 +63,19 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			m.display.chooseTheme(theme.None)
 		}
 	case frameMsg:
-		cmd = m.onFrame()
+		m.onFrame()
 	case paceMsg:
-		cmd = m.onPace(msg)
+		m.onPace(msg)
 	case taskMsg:
-		cmd = m.onTask(msg)
+		m.onTask(msg)
 	case legMsg:
 		if m.onLeg(msg); m.Whole().Long() {
-			cmd = collect
+			m.spawn(collect)
 		}
 	case hitsMsg:
-		cmd = m.onHits(msg)
+		m.onHits(msg)
 	case resumeMsg:
-		cmd = msg()
+		msg()
 	case panicMsg:
 		m.failure, m.quits = msg.err, true
 	default:
@@ -85,18 +84,22 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	m.restore()
 	m.look()
-	cmd = tea.Batch(cmd, m.page())
+	m.page()
 	if !m.queue.busy { // a plan may have hidden the task until now
-		cmd = tea.Batch(cmd, m.checkGoal())
+		m.checkGoal()
 	}
-	cmd = tea.Batch(cmd, m.display.readFiles(m.ctx, &m.message), m.resumeLive(), m.watch.takeFigures(&m.scene), m.askSource())
+	m.spawn(m.display.readFiles(m.ctx, &m.message))
+	m.resumeLive()
+	m.spawn(m.watch.takeFigures(&m.scene))
+	m.askSource()
 	if midCommand := m.queue.busy && m.Moment.End; !midCommand && m.display.showsTimers() {
-		cmd = tea.Batch(cmd, m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
+		m.spawn(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
-	cmd = tea.Batch(cmd, m.scan())
+	m.scan()
 	m.prepare()
 	m.keep()
 	if m.quits {
+		m.spawned = nil
 		return m, tea.Quit
 	}
 	if m.drawnWithSlice(msg) {
@@ -105,23 +108,23 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	_, isFrame := msg.(frameMsg)
 	mayNeedOldEntries := !isFrame && m.display.view == viewLogs && m.Whole().Long() // that only shows once the logs are drawn
 	if m.display.busyPane() != nil || mayNeedOldEntries {
-		cmd = tea.Batch(cmd, m.frames())
+		m.frames()
 	}
-	return m, tea.Batch(cmd, m.retype())
+	return m, tea.Batch(m.takeSpawned(), m.retype())
 }
 
 // frames requests ticks until nothing is running any more.
-func (m *Model) frames() tea.Cmd { return m.frameAfter(frameEvery) }
+func (m *Model) frames() { m.frameAfter(frameEvery) }
 
-func (m *Model) frameAfter(d time.Duration) tea.Cmd {
+func (m *Model) frameAfter(d time.Duration) {
 	if m.ticking {
-		return nil
+		return
 	}
 	m.ticking = true
-	return m.clock.After(d, frameMsg{})
+	m.spawn(m.clock.After(d, frameMsg{}))
 }
 
-func (m *Model) onFrame() tea.Cmd {
+func (m *Model) onFrame() {
 	m.ticking = false
 	m.stats.frame(m.Run.Events())
 	m.memory.check(m.clock.Now())
@@ -141,14 +144,13 @@ func (m *Model) onFrame() tea.Cmd {
 			m.message.expire()
 		}
 	}
-	cmd := m.paneWork()
+	m.paneWork()
 	switch wall := m.OnWallClock() && m.Live(); {
 	case m.running(), wall && grown:
-		return tea.Batch(cmd, m.frames())
+		m.frames()
 	case wall && m.display.busyPane() == nil:
-		return tea.Batch(cmd, m.frameAfter(idleFrameEvery))
+		m.frameAfter(idleFrameEvery)
 	}
-	return cmd
 }
 
 // running reports whether the timeline may grow, or a search continue, without a key.
@@ -157,13 +159,21 @@ func (m *Model) running() bool {
 }
 
 // paneWork lets a visible pane do a slice of its background work.
-func (m *Model) paneWork() tea.Cmd {
+func (m *Model) paneWork() {
 	if w := m.display.busyPane(); w != nil {
 		budget := sliceTime
 		if m.pace.on { // a key may have to wait for a frame of the run too
 			budget /= 2
 		}
-		return m.act(w.Work(&m.scene, budget))
+		m.act(w.Work(&m.scene, budget))
 	}
-	return nil
+}
+
+// spawn has Bubble Tea run a command, once the current message is handled. It may be nil.
+func (m *Model) spawn(cmd tea.Cmd) { m.spawned = tea.Batch(m.spawned, cmd) }
+
+// takeSpawned returns the commands since its last call.
+func (m *Model) takeSpawned() (all tea.Cmd) {
+	all, m.spawned = m.spawned, nil
+	return all
 }

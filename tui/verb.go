@@ -3,8 +3,6 @@ package tui
 import (
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -26,43 +24,43 @@ type verb struct {
 }
 
 // sequel runs the rest of a line. A handler calls it when its command has succeeded, which can be much later.
-type sequel = func() tea.Cmd
+type sequel = func()
 
 // action is the reader of a verb's arguments, and their handler. at is the moment that the command is about.
 type action struct {
 	read func(*grammar.Reader) any
-	run  func(m *Model, args any, at replay.View, then sequel) tea.Cmd
+	run  func(m *Model, args any, at replay.View, then sequel)
 }
 
 // takes is the action of a verb with arguments.
-func takes[T any](read func(*grammar.Reader) T, run func(*Model, T, sequel) tea.Cmd) action {
+func takes[T any](read func(*grammar.Reader) T, run func(*Model, T, sequel)) action {
 	return action{
 		read: func(r *grammar.Reader) any { return read(r) },
-		run:  func(m *Model, args any, _ replay.View, then sequel) tea.Cmd { return run(m, args.(T), then) },
+		run:  func(m *Model, args any, _ replay.View, then sequel) { run(m, args.(T), then) },
 	}
 }
 
 // sets is takes for a handler that ends at once, and cannot fail.
 func sets[T any](read func(*grammar.Reader) T, set func(*Model, T)) action {
-	return takes(read, func(m *Model, args T, then sequel) tea.Cmd {
+	return takes(read, func(m *Model, args T, then sequel) {
 		set(m, args)
-		return then()
+		then()
 	})
 }
 
 // bare is the action of a verb without arguments.
-func bare(run func(*Model, sequel) tea.Cmd) action {
-	return action{run: func(m *Model, _ any, _ replay.View, then sequel) tea.Cmd { return run(m, then) }}
+func bare(run func(*Model, sequel)) action {
+	return action{run: func(m *Model, _ any, _ replay.View, then sequel) { run(m, then) }}
 }
 
 // final is bare for a command that ends its line.
 func final(do handler) action {
-	return bare(func(m *Model, _ sequel) tea.Cmd { return do(m) })
+	return bare(func(m *Model, _ sequel) { do(m) })
 }
 
 // answers is the action for a command of the language that the cluster never gets.
-func answers[T grammar.Command](run func(*Model, T, replay.View, sequel) tea.Cmd) action {
-	return action{run: func(m *Model, c any, at replay.View, then sequel) tea.Cmd { return run(m, c.(T), at, then) }}
+func answers[T grammar.Command](run func(*Model, T, replay.View, sequel)) action {
+	return action{run: func(m *Model, c any, at replay.View, then sequel) { run(m, c.(T), at, then) }}
 }
 
 // call is a verb with its arguments. It implements grammar.Command.

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
@@ -36,53 +34,54 @@ func readBacktrace(r *grammar.Reader) grammar.Command {
 	return grammar.Print{Pos: r.At, What: grammar.PrintStack, Machine: r.Machine()}
 }
 
-func findCommand(m *Model, what replay.Filter, then sequel) tea.Cmd {
-	return m.find(m.hits.next(m.scene.View, what, 1), then)
+func findCommand(m *Model, what replay.Filter, then sequel) {
+	m.find(m.hits.next(m.scene.View, what, 1), then)
 }
 
-func runBackCommand(m *Model, until cond.Cond, then sequel) tea.Cmd {
-	return m.travel(m.cursor().Rewind(until), then)
+func runBackCommand(m *Model, until cond.Cond, then sequel) {
+	m.travel(m.cursor().Rewind(until), then)
 }
 
-func changedCommand(m *Model, field target, then sequel) tea.Cmd {
+func changedCommand(m *Model, field target, then sequel) {
 	if !m.goToChange(field) {
-		return nil
+		return
 	}
-	return m.whenLoaded(then)
+	m.whenLoaded(then)
 }
 
-func undoCommand(m *Model, c grammar.Command, then sequel) tea.Cmd {
-	return m.undo(c.(grammar.Undo).N, then)
+func undoCommand(m *Model, c grammar.Command, then sequel) {
+	m.undo(c.(grammar.Undo).N, then)
 }
 
-func branchesCommand(m *Model, then sequel) tea.Cmd {
+func branchesCommand(m *Model, then sequel) {
 	m.listBranches()
-	return then()
+	then()
 }
 
-func diffCommand(m *Model, number int, then sequel) tea.Cmd {
-	return m.compare(func() (debugger.Comparison, error) { return m.dbg.Compare(number) }, then)
+func diffCommand(m *Model, number int, then sequel) {
+	m.compare(func() (debugger.Comparison, error) { return m.dbg.Compare(number) }, then)
 }
 
 // onMachine is the action that shows a machine. If that is born later, it goes to when the machine had ended.
 func onMachine(show func(*Model, sm.ID)) action {
-	return takes((*grammar.Reader).Machine, func(m *Model, which cond.Ref, then sequel) tea.Cmd {
+	return takes((*grammar.Reader).Machine, func(m *Model, which cond.Ref, then sequel) {
 		w := m.scene.View.Find(which)
 		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.dbg.Window.Part)
 		if m.Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
 			m.take(m.cursor().ToMachine(which, func(id sm.ID) { show(m, id) }))
-			return then()
+			then()
+			return
 		}
 		if !w.Known() {
 			if w = m.Run.View().Find(which); !w.Known() {
 				m.message.fail(debugger.NoMachine(which))
-				return nil
+				return
 			}
 			m.jump(debugger.Ended(m.Run, w.Machine))
 			m.look()
 		}
 		show(m, w.ID())
-		return then()
+		then()
 	})
 }
 
@@ -91,9 +90,9 @@ func selectMachine(m *Model, id sm.ID) {
 	m.display.showSelected()
 }
 
-func zoomCommand(m *Model, then sequel) tea.Cmd {
+func zoomCommand(m *Model, then sequel) {
 	zoomKey(m)
-	return then()
+	then()
 }
 
 func paceCommand(m *Model, speed prompt.Pace) {
@@ -112,37 +111,36 @@ func recoverCommand(m *Model, keep []string) {
 	m.display.files.view.Recover(keep)
 }
 
-func saveCommand(m *Model, c debugger.SaveRequest, then sequel) tea.Cmd {
+func saveCommand(m *Model, c debugger.SaveRequest, then sequel) {
 	story := verb{is: usesCluster, notOnWall: errWallOnce} // a scenario must be able to repeat the run
 	if c.IsStory() && m.message.fail(story.refusal(m.Branch, true)) {
-		return nil
+		return
 	}
-	return m.save(c, then)
+	m.save(c, then)
 }
 
-func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ sequel) tea.Cmd {
+func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ sequel) {
 	m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.dbg.CanFork(m.End()) == nil)))
-	return nil
 }
 
-func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) tea.Cmd {
-	return m.print(c, at, func(text string) tea.Cmd {
+func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) {
+	m.print(c, at, func(text string) {
 		m.display.dialogs.showText(c.String(), text)
-		return then()
+		then()
 	})
 }
 
-func bookmarkCommand(m *Model, c grammar.Note, at replay.View, then sequel) tea.Cmd {
+func bookmarkCommand(m *Model, c grammar.Note, at replay.View, then sequel) {
 	note, err := m.dbg.AddNote(c.Text, at)
 	if m.message.fail(err) {
-		return nil
+		return
 	}
 	m.message.say("noted at " + note.Clock(m.Run) + ". ( and ) go from note to note, and :notes lists them")
-	return then()
+	then()
 }
 
 // expectCommand says whether a condition holds. If so, it becomes a mark.
-func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) tea.Cmd {
+func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) {
 	var holds bool
 	var saw string
 	check := func(ctx context.Context) error {
@@ -153,23 +151,24 @@ func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) tea.
 		return err
 	}
 	b := m.branch
-	answer := func() tea.Cmd {
+	answer := func() {
 		if !holds {
 			m.message.fail(fmt.Errorf("%s: no, %s", c, saw))
-			return nil
+			return
 		}
 		if !b.Run.WallClock() { // else no scenario can keep it
 			b.Expect(c.Cond, at)
 			saw += ". :save story.txt keeps this"
 		}
 		m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
-		return then()
+		then()
 	}
 	switch {
 	case m.Whole().Long(): // it may have to read all of the run
-		return m.await(check, answer)
+		m.await(check, answer)
+		return
 	case m.message.fail(check(m.ctx)):
-		return nil
+		return
 	}
-	return answer()
+	answer()
 }

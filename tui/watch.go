@@ -113,14 +113,14 @@ func (w *watch) show(d *display) {
 }
 
 // resumeLive starts the clock again when the user is back from a visit.
-func (m *Model) resumeLive() tea.Cmd {
+func (m *Model) resumeLive() {
 	if !m.watch.resumes || !m.display.showsLive() {
-		return nil
+		return
 	}
 	if m.watch.resumes = false; m.pace.on {
-		return nil
+		return
 	}
-	return m.runOrStop()
+	m.runOrStop()
 }
 
 // withLiveKeys adds the keys that lead out of the live view, or back to it.

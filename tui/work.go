@@ -3,8 +3,6 @@ package tui
 import (
 	"fmt"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
@@ -12,58 +10,60 @@ import (
 
 // whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow command,
 // which may run for hours.
-func (m *Model) whenIdle(f func() tea.Cmd) tea.Cmd {
+func (m *Model) whenIdle(f func()) {
 	m.pace.on = false
 	if m.queue.slow() {
 		m.message.fail(m.queue.errBusy())
-		return nil
+		return
 	}
-	return m.do(job{idle: f})
+	m.do(job{idle: f})
 }
 
 // perform is whenIdle for the task that begin returns. j describes it.
-func (m *Model) perform(j job, begin func() (debugger.Task, error), then sequel) tea.Cmd {
-	return m.whenIdle(func() tea.Cmd {
+func (m *Model) perform(j job, begin func() (debugger.Task, error), then sequel) {
+	m.whenIdle(func() {
 		m.noteFocus()
 		task, err := begin()
 		if m.message.fail(err) {
-			return nil
+			return
 		}
 		j.task, j.then = task, then
-		return m.do(j)
+		m.do(j)
 	})
 }
 
 // command is do for a command that the user has not typed.
-func (m *Model) command(c grammar.Command, j job) tea.Cmd {
+func (m *Model) command(c grammar.Command, j job) {
 	j.Command = c
-	return m.do(j)
+	m.do(j)
 }
 
 // do runs a job, after the waiting ones.
-func (m *Model) do(j job) tea.Cmd {
+func (m *Model) do(j job) {
 	task := j.task
 	switch {
 	case m.queue.busy:
 		m.message.fail(m.queue.add(j))
 		m.stats.queued(len(m.queue.waiting))
-		return nil
+		return
 	case j.idle != nil:
-		return j.idle()
+		j.idle()
+		return
 	case task == nil:
 		var err error
 		if task, err = m.dbg.Command(j.Request, &m.queue.result); m.message.fail(err) {
-			return nil
+			return
 		}
 	}
 	if !j.pace {
 		m.pace.slices = timeSlices{} // the command may make the cluster much busier
 	}
-	return tea.Batch(m.queue.start(m.ctx, j, task), m.frames())
+	m.spawn(m.queue.start(m.ctx, j, task))
+	m.frames()
 }
 
 // onTask finishes a job, and starts the next one.
-func (m *Model) onTask(commit taskMsg) tea.Cmd {
+func (m *Model) onTask(commit taskMsg) {
 	j := m.queue.job
 	m.queue.busy = false
 	m.message.jobEnded()
@@ -74,7 +74,8 @@ func (m *Model) onTask(commit taskMsg) tea.Cmd {
 	m.followBranch()
 	m.message.say(said)
 	if j.task == nil {
-		return m.onDone(j, m.queue.result)
+		m.onDone(j, m.queue.result)
+		return
 	}
 	stopped := m.queue.stopped
 	m.queue.stopped, m.queue.later = false, nil
@@ -87,13 +88,14 @@ func (m *Model) onTask(commit taskMsg) tea.Cmd {
 	if stopped || err != nil {
 		m.halt()
 		m.typed = nil
-		return nil
+		return
 	}
-	return tea.Batch(j.then(), m.nextJob())
+	j.then()
+	m.nextJob()
 }
 
 // onDone is onTask for a command.
-func (m *Model) onDone(j job, r debugger.Result) (cmd tea.Cmd) {
+func (m *Model) onDone(j job, r debugger.Result) {
 	m.showBreaks()
 	m.look()
 	if r.Err == nil {
@@ -107,17 +109,17 @@ func (m *Model) onDone(j job, r debugger.Result) (cmd tea.Cmd) {
 		}
 	}
 	if m.succeeded(j, r) && j.after != nil {
-		cmd = j.after(r)
+		j.after(r)
 	}
 	if !m.queue.busy {
 		m.walk().Idle()
 	}
 	m.queue.stopped = false
-	cmd = tea.Batch(cmd, m.checkGoal())
+	m.checkGoal()
 	for _, k := range m.queue.settle() {
-		cmd = tea.Batch(cmd, m.press(k))
+		m.press(k)
 	}
-	return tea.Batch(cmd, m.nextJob())
+	m.nextJob()
 }
 
 // succeeded says how a command has ended, and reports whether what follows it in its line or page may run.
@@ -158,12 +160,11 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 }
 
 // nextJob starts the first waiting job.
-func (m *Model) nextJob() (cmd tea.Cmd) {
+func (m *Model) nextJob() {
 	for j, ok := m.queue.next(); ok; j, ok = m.queue.next() {
 		m.look()
-		cmd = tea.Batch(cmd, m.do(j))
+		m.do(j)
 	}
-	return cmd
 }
 
 // finished makes the request that a command has started the subject, or what it will cause. A node
