@@ -18,7 +18,7 @@ import (
 // In the past, the debugger checks the recorded events itself. At the present, the cluster's process must do that, because it
 // has to stop within an instant. So the process gets copies just before its next command, much as gdb inserts breakpoints when
 // the program resumes. A copy has a number of its own, and is recognized by its value.
-type Breakpoints struct{ set breaks.Set }
+type Breakpoints struct{ breaks.Set }
 
 // Stop is the event at which a breakpoint or the condition of a command has stopped time.
 type Stop struct {
@@ -41,15 +41,6 @@ func (s Stop) String() string {
 	return human.JoinAnd(names) + ": " + s.Why
 }
 
-// List returns the breakpoints by number.
-func (k *Breakpoints) List() []breaks.Break { return k.set.List() }
-
-// States is List with the conditions as text.
-func (k *Breakpoints) States() []breaks.State { return k.set.States() }
-
-// Active reports whether any breakpoint is enabled.
-func (k *Breakpoints) Active() bool { return k.set.Active() }
-
 // verbAndOptions matches what surrounds the condition in a line like "break commit once".
 var verbAndOptions = regexp.MustCompile(`^\S+\s*|(\s+(once|ignore=\S+))+$`)
 
@@ -61,17 +52,17 @@ func (k *Breakpoints) Amend(r Request, at replay.View) (said string, err error) 
 		if !c.Watches() { // "watch n1 term" has no condition to quote
 			b.Typed = verbAndOptions.ReplaceAllString(r.Typed, "")
 		}
-		b.N, err = k.set.Add(b, at)
+		b.N, err = k.Add(b, at)
 		said = fmt.Sprintf("breakpoint %d: %s", b.N, b.Label())
 	case grammar.Enable:
-		err = k.set.Enable(c.N)
+		err = k.Enable(c.N)
 	case grammar.Disable:
-		err = k.set.Disable(c.N)
+		err = k.Disable(c.N)
 	case grammar.Delete:
 		if c.N == 0 {
-			k.set.Clear()
+			k.Clear()
 		} else {
-			err = k.set.Delete(c.N)
+			err = k.Delete(c.N)
 		}
 	}
 	if err != nil {
@@ -83,7 +74,7 @@ func (k *Breakpoints) Amend(r Request, at replay.View) (said string, err error) 
 // adopt adds the stored breakpoints that the list lacks. They keep their numbers if it is empty. The error names those that
 // it cannot take.
 func (k *Breakpoints) adopt(stored []breaks.State, run *replay.Timeline) (err error) {
-	had := k.set.States()
+	had := k.States()
 	for _, s := range stored {
 		if slices.ContainsFunc(had, func(b breaks.State) bool { return b.Cond == s.Cond }) {
 			continue
@@ -96,9 +87,9 @@ func (k *Breakpoints) adopt(stored []breaks.State, run *replay.Timeline) (err er
 		switch all := k.List(); {
 		case bad != nil:
 		case len(had) == 0 && s.N > 0 && !slices.ContainsFunc(all, func(b breaks.Break) bool { return b.N >= s.N }):
-			k.set.Replace(append(all, b))
+			k.Replace(append(all, b))
 		default:
-			_, bad = k.set.Add(b, run.View())
+			_, bad = k.Add(b, run.View())
 		}
 		if bad != nil {
 			err = errors.Join(err, fmt.Errorf("the breakpoint %q is missing: %w", human.Clip(s.Cond, 60), bad))
@@ -114,7 +105,7 @@ func isCopy(a, b breaks.State) bool {
 
 // originals returns the position in the list for each copy, or -1 if it has no original any more. No two share one.
 func (k *Breakpoints) originals(copies []breaks.State) (positions []int) {
-	free := k.set.States()
+	free := k.States()
 	for _, c := range copies {
 		i := slices.IndexFunc(free, func(b breaks.State) bool { return isCopy(b, c) })
 		if positions = append(positions, i); i >= 0 {
@@ -126,7 +117,7 @@ func (k *Breakpoints) originals(copies []breaks.State) (positions []int) {
 
 // mirroredIn reports whether the process of a branch has the same list, even with the same numbers.
 func (k *Breakpoints) mirroredIn(b *Branch) bool {
-	return slices.EqualFunc(k.set.States(), b.Report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
+	return slices.EqualFunc(k.States(), b.Report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
 }
 
 // insertions returns the commands that bring the copies in a branch's process up to date. A breakpoint on a node that the branch
@@ -167,7 +158,7 @@ func (k *Breakpoints) count(copies counted) map[int]breaks.Break {
 			b.Hits, b.Ignore = b.Hits+b.Ignore+1, 0
 		}
 	}
-	k.set.Replace(all)
+	k.Replace(all)
 	return originals
 }
 
@@ -179,7 +170,7 @@ func (k *Breakpoints) spend(stop *Stop) {
 	}
 	for _, b := range stop.Met {
 		if b.Once {
-			k.set.Delete(b.N) // the user may have been quicker
+			k.Delete(b.N) // the user may have been quicker
 		}
 	}
 }
@@ -192,7 +183,7 @@ type pass struct {
 }
 
 func (k *Breakpoints) pass() *pass {
-	p := &pass{originals: k.List(), before: k.set.States()}
+	p := &pass{originals: k.List(), before: k.States()}
 	p.copies.Replace(p.originals)
 	return p
 }

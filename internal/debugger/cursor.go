@@ -87,8 +87,7 @@ func (c Cursor) ToTime(at sm.Time) Trip {
 	if c.hasTime(at) {
 		return c.toLoadedTime(at)
 	}
-	whole := c.whole()
-	return c.via(func(ctx context.Context) (replay.View, error) { return whole.AtTime(ctx, at) }, func(c Cursor) Trip { return c.toLoadedTime(at) })
+	return c.via(LoadAt(c.whole().AtTime, at), func(c Cursor) Trip { return c.toLoadedTime(at) })
 }
 
 func (c Cursor) toLoadedTime(at sm.Time) Trip {
@@ -191,9 +190,13 @@ func (c Cursor) ToWrite(dir int) Trip {
 		}
 	}
 	w := t.NextWrite(from, dir)
-	switch far, ok := c.toFarWrite(w, dir); {
-	case ok:
-		return far
+	switch isLoaded := w != nil && w.BornEvent() >= keyframe.First(t); {
+	case !isLoaded && c.goesOn(c.border(dir, hasCalls), dir):
+		return c.beyond(dir, hasCalls, func(c Cursor) Trip {
+			c.Subject = 0
+			c.At = c.Part.At(c.At.Events() + max(0, -dir)) // a call is found after its first event
+			return c.ToWrite(dir)
+		})
 	case w == nil && t.Joined():
 		return c.noneYet(dir, "write")
 	case w == nil:
@@ -222,9 +225,7 @@ func (c Cursor) ToNote(note notes.Note) Trip {
 	case c.Reading && note.Seq > c.End.Seq():
 		return Trip{Say: c.Edge(true)}
 	case !c.HasSeq(note.Seq):
-		whole := c.whole()
-		load := func(ctx context.Context) (replay.View, error) { return whole.AtSeq(ctx, note.Seq) }
-		return c.via(load, func(c Cursor) Trip { return c.toLoadedNote(note) })
+		return c.via(LoadAt(c.whole().AtSeq, note.Seq), func(c Cursor) Trip { return c.toLoadedNote(note) })
 	}
 	return c.toLoadedNote(note)
 }

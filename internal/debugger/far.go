@@ -36,7 +36,7 @@ func (c Cursor) HasSeq(seq uint64) bool {
 }
 
 // via returns the trip that ask works out for a cursor at the view that load returns.
-func (c Cursor) via(load func(context.Context) (replay.View, error), ask func(Cursor) Trip) Trip {
+func (c Cursor) via(load Load, ask func(Cursor) Trip) Trip {
 	near := c.At.Now()
 	c.Part, c.At, c.Last = nil, replay.View{}, replay.View{} // the old part need not stay in memory
 	return Trip{Near: near, Far: func(ctx context.Context) Trip {
@@ -54,7 +54,7 @@ func (c Cursor) via(load func(context.Context) (replay.View, error), ask func(Cu
 }
 
 // Visit goes to the view that load returns. See [Trip] for then.
-func (c Cursor) Visit(load func(context.Context) (replay.View, error), then func()) Trip {
+func (c Cursor) Visit(load Load, then func()) Trip {
 	return c.via(load, func(c Cursor) Trip { return Trip{Moves: true, To: momentAt(c.At), Then: then} })
 }
 
@@ -90,7 +90,15 @@ func (c Cursor) beyond(dir int, want wanted, ask func(Cursor) Trip) Trip {
 	return c.via(LoadBeyond(c.whole(), c.border(dir, want), dir), ask)
 }
 
-func LoadBeyond(run *window.Run, border, dir int) func(context.Context) (replay.View, error) {
+// Load reads a moment of a long run from the disk.
+type Load func(context.Context) (replay.View, error)
+
+// LoadAt is the Load for a method of window.Run, like AtTime.
+func LoadAt[T any](at func(context.Context, T) (replay.View, error), where T) Load {
+	return func(ctx context.Context) (replay.View, error) { return at(ctx, where) }
+}
+
+func LoadBeyond(run *window.Run, border, dir int) Load {
 	return func(ctx context.Context) (replay.View, error) {
 		t, err := run.Beyond(ctx, border, dir)
 		if err != nil {
@@ -159,18 +167,6 @@ func (c Cursor) hopFarBack(skip bool) Trip {
 		return Trip{Say: c.Edge(false)}
 	}
 	return c.beyond(-1, nil, func(c Cursor) Trip { return c.hopFarBack(skip) })
-}
-
-// toFarWrite continues the search for the next write beyond the loaded events. ok is false if w, which may be nil, is the answer.
-func (c Cursor) toFarWrite(w *replay.Machine, dir int) (_ Trip, ok bool) {
-	if w != nil && w.BornEvent() >= keyframe.First(c.Part) || !c.goesOn(c.border(dir, hasCalls), dir) {
-		return Trip{}, false
-	}
-	return c.beyond(dir, hasCalls, func(c Cursor) Trip {
-		c.Subject = 0
-		c.At = c.Part.At(c.At.Events() + max(0, -dir)) // a call is found after its first event
-		return c.ToWrite(dir)
-	}), true
 }
 
 // ToMachine finds a machine anywhere in the run, and then calls show. If the machine is born later, it goes to when it had ended.

@@ -1,7 +1,6 @@
 package debugger
 
 import (
-	"context"
 	"fmt"
 
 	"raftscope/internal/base/human"
@@ -59,8 +58,8 @@ func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Trip {
 
 // ToIncident goes to the end of an incident's instant, and makes its machine the root of the tree.
 func (c Cursor) ToIncident(x overview.Incident) Trip {
-	if whole := c.whole(); !c.Has(x.Event + 1) {
-		return c.via(func(ctx context.Context) (replay.View, error) { return whole.At(ctx, x.Event+1) }, func(c Cursor) Trip { return c.ToIncident(x) })
+	if !c.Has(x.Event + 1) {
+		return c.via(LoadAt(c.whole().At, x.Event+1), func(c Cursor) Trip { return c.ToIncident(x) })
 	}
 	t := c.Jump(c.Part.EndOfInstant(x.Event))
 	if t.Pick = x.Write; t.Pick == 0 {

@@ -48,11 +48,12 @@ func (d *Debugger) EditNote(note notes.Note, text string) error {
 
 // BranchOf returns the first branch that has a note. It prefers the current one, also if the note is deleted.
 func (d *Debugger) BranchOf(note notes.Note) *Branch {
-	have := d.Those(func(b *Branch) bool { return slices.Contains(b.Notes, note) })
-	if len(have) == 0 || slices.Contains(have, d.Current) {
-		return d.Current
+	for _, b := range append([]*Branch{d.Current}, d.Branches...) {
+		if slices.Contains(b.Notes, note) {
+			return b
+		}
 	}
-	return have[0]
+	return d.Current
 }
 
 // NotesUnsaved reports whether the user has changed notes that no file will have.

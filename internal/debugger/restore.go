@@ -127,7 +127,7 @@ func (d *Debugger) Restore() (done bool, err error) {
 		err = errors.Join(err, d.Breakpoints.adopt(list, d.Current.Run))
 	}
 	if current, missing := d.Branch(saved.Current); saved.returns {
-		if d.View = saved.View; missing == nil && current != d.Current {
+		if d.View = saved.View; missing == nil {
 			d.Switch(current)
 		}
 	}

@@ -142,8 +142,10 @@ func (d *Debugger) markSaved(all []saving) {
 	var written notes.List
 	for _, s := range all {
 		for _, in := range s.work.Branches {
-			for _, b := range d.Those(func(b *Branch) bool { return b.Whole() == window.RunOf(in.Run.Timeline()) }) {
-				b.SavedAt = in.Run.Events()
+			for _, b := range d.Branches {
+				if b.Whole() == window.RunOf(in.Run.Timeline()) {
+					b.SavedAt = in.Run.Events()
+				}
 			}
 			written = written.With(in.Notes...)
 		}

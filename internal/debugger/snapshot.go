@@ -10,7 +10,7 @@ import (
 // Snapshot returns the investigation as a file stores it. It shares nothing that changes later.
 func (d *Debugger) Snapshot() save.Investigation {
 	now := save.Investigation{Recorded: d.Current.Number, Current: d.Current.Number, View: max(1, d.View)}
-	list := d.Breakpoints.set.States()
+	list := d.Breakpoints.States()
 	for _, b := range d.Branches {
 		s := b.snapshot()
 		s.Breaks = list // any branch can be saved alone
