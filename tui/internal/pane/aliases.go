@@ -87,11 +87,8 @@ func (a *Aliases) In(text string) string {
 		}
 		name := strings.TrimRight(text[:end], ".:-")
 		b.WriteString(a.Of(name))
-		next := end
-		if next < len(text) {
-			_, size := utf8.DecodeRuneInString(text[next:])
-			next += size
-		}
+		_, size := utf8.DecodeRuneInString(text[end:]) // 0 at the end
+		next := end + size
 		b.WriteString(text[len(name):next])
 		text = text[next:]
 	}

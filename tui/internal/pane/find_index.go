@@ -143,9 +143,6 @@ func (x *MatchIndex) grow() {
 	}
 }
 
-// size returns the number of events in a piece.
-func (x *MatchIndex) size(p int) int { return min(pieceEvents, x.events()-p*pieceEvents) }
-
 // look checks a piece that was requested.
 func (x *MatchIndex) look(p int, until Deadline) (whole bool) {
 	x.near = p
@@ -154,7 +151,7 @@ func (x *MatchIndex) look(p int, until Deadline) (whole bool) {
 
 // lookAt checks the rest of a piece. It returns false if the time was up before its end.
 func (x *MatchIndex) lookAt(p int, until Deadline) (whole bool) {
-	c, size := &x.pieces[p], x.size(p)
+	c, size := &x.pieces[p], min(pieceEvents, x.events()-p*pieceEvents)
 	first := int(c.looked)
 	for i := first; i < size; i++ {
 		if i > first && i%clockEvery == 0 && until.passed() { // check at least a few, to make progress

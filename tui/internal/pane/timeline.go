@@ -58,8 +58,10 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
 	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
 	cells, now := cmp.Or(p.long, p.short).Cells(p.scale), p.scale.Column(s.View)
-	drawLine(line, cells)
-	drawMarks(line, cells)
+	for x, cell := range cells {
+		style, sign := signOf(cell)
+		line.Rune(x, 0, style, sign)
+	}
 	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
 	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
 		line.Rune(max(0, p.column(s.Fork)-1), 0, theme.Strong, theme.Fork)
@@ -81,15 +83,22 @@ func (p *Timeline) column(v replay.View) int {
 	return p.scale.Column(v)
 }
 
-// drawLine draws who led, as colors.
-func drawLine(c grid.Canvas, cells []overview.Cell) {
-	for x, cell := range cells {
-		if cell.Leader == "" {
-			c.Rune(x, 0, theme.Line, theme.Waiting)
-		} else {
-			c.Rune(x, 0, theme.Term(cell.Term), theme.Led)
-		}
+// signOf returns the mark of a column or, without one, whether a node led there.
+func signOf(cell overview.Cell) (grid.Style, rune) {
+	switch cell.Mark {
+	case overview.MarkFault:
+		return theme.Strong, theme.Fault
+	case overview.MarkSlow:
+		return theme.Spike, theme.Slow
+	case overview.MarkTruncation:
+		return theme.Bad, theme.Removed
+	case overview.MarkFailure:
+		return theme.Bad, theme.Failed
 	}
+	if cell.Leader == "" {
+		return theme.Line, theme.Waiting
+	}
+	return theme.Term(cell.Term), theme.Led
 }
 
 // drawNames names each leader just before its leadership begins. Without room there, the name moves
@@ -119,21 +128,6 @@ func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
 		}
 		c.Text(from, 0, style, name)
 		free = from + w + 1
-	}
-}
-
-func drawMarks(c grid.Canvas, cells []overview.Cell) {
-	for x, cell := range cells {
-		switch cell.Mark {
-		case overview.MarkFault:
-			c.Rune(x, 0, theme.Strong, theme.Fault)
-		case overview.MarkSlow:
-			c.Rune(x, 0, theme.Spike, theme.Slow)
-		case overview.MarkTruncation:
-			c.Rune(x, 0, theme.Bad, theme.Removed)
-		case overview.MarkFailure:
-			c.Rune(x, 0, theme.Bad, theme.Failed)
-		}
 	}
 }
 

@@ -16,8 +16,7 @@ func JoinLines(text string) (string, error) {
 	var ends *words.Error // the error if anything follows
 	for i, line := range lines {
 		r := []rune(line)
-		spans := SplitLine(line)
-		last := spans[len(spans)-1]
+		last := LastCommand(line)
 		if last.Comment >= 0 {
 			r = r[:last.Comment]
 		}

@@ -109,3 +109,9 @@ func (s *splitter) rest() Word {
 	s.at = len(s.r)
 	return w
 }
+
+// LastCommand returns the command at the end of a line.
+func LastCommand(line string) CommandSpan {
+	all := SplitLine(line)
+	return all[len(all)-1]
+}

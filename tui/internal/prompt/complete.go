@@ -81,8 +81,7 @@ func Complete(text string, cursor int, s Scope) Completions {
 		r.Err = asError(err)
 		return r
 	}
-	spans := SplitLine(before)
-	span := spans[len(spans)-1]
+	span := LastCommand(before)
 	p := &wordPlace{s: s, line: line[:cursor], at: cursor}
 	p.readWords(span)
 	r.Usage, r.Standard = cmp.Or(usage(s.Parser, p.verb), usage(s.Parser, habit.Verb(p.verb))), s.standard(text)
@@ -91,7 +90,8 @@ func Complete(text string, cursor int, s Scope) Completions {
 		r.Hint, r.Free = "a comment", true
 	case p.quoted:
 		r.Free = true
-		r.Hint = p.hint(p.at, p.expected(p.at))
+		_, expected := s.Parser.Complete(string(line[:p.at]))
+		r.Hint = p.hint(p.at, asError(expected))
 		r.Err = p.wrong(closed(before))
 	default:
 		p.complete(&r)
@@ -272,7 +272,7 @@ func atEnd(line string, e *words.Error) bool {
 // completes the escape.
 func closed(line string) string {
 	for full, zeros := line, "0"; len(zeros) < 10; zeros += "0" {
-		if spans := SplitLine(full); isComplete(spans[len(spans)-1]) {
+		if isComplete(LastCommand(full)) {
 			return full
 		}
 		full = line + zeros + `"`
@@ -288,12 +288,6 @@ func isComplete(s CommandSpan) bool {
 	}
 	_, _, err = scanner.TakeLabel("text:").Next()
 	return err == nil
-}
-
-// expected returns the parser's error for an unknown word at a position in the line.
-func (p *wordPlace) expected(at int) *words.Error {
-	_, err := p.s.Parser.Complete(string(p.line[:at]))
-	return asError(err)
 }
 
 // hint returns what is expected at a position in the line. e is the parser's error for the word

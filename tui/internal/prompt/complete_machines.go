@@ -2,6 +2,7 @@ package prompt
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -27,11 +28,7 @@ const entry = "entry"
 func (p *wordPlace) all(offers []words.Offer) (out []words.Offer) {
 	var later []words.Offer // offered at the end
 	for _, o := range offers {
-		add := func(text, doc string) {
-			named := o
-			named.Text, named.Doc = text, doc
-			out = append(out, named)
-		}
+		add := func(text, doc string) { out = append(out, reworded(o, text, doc)) }
 		switch o.Name {
 		case 0:
 			if o.Doc == cond.NodeDoc && p.s.View.Timeline() != nil { // the hint says that already
@@ -43,15 +40,11 @@ func (p *wordPlace) all(offers []words.Offer) (out []words.Offer) {
 		case words.Machine, words.Held, words.Operation:
 			p.machines(o, add)
 			if o.Of != entry && (o.Name != words.Operation || operable(o.Of, grammar.FSM)) {
-				last := o
-				last.Text, last.Doc = entry, "NODE:TERM/INDEX: an entry of a log"
-				later = append(later, last)
+				later = append(later, reworded(o, entry, "NODE:TERM/INDEX: an entry of a log"))
 			}
 			for _, k := range p.s.Parser.Kinds {
 				if p.mayName(o, k.Name) {
-					last := o
-					last.Text, last.Doc = k.Name+"@last", "the newest "+k.Name
-					later = append(later, last)
+					later = append(later, reworded(o, k.Name+"@last", "the newest "+k.Name))
 				}
 			}
 		case words.Key:
@@ -88,7 +81,7 @@ func (p *wordPlace) machines(o words.Offer, add func(text, doc string)) {
 	if v.Timeline() == nil {
 		return
 	}
-	f := finder{v: v, offer: o, typed: string(p.line[o.Column-1:]), seen: map[*replay.Machine]bool{}}
+	f := finder{v: v, offer: o, typed: string(p.line[o.Column-1:])}
 	f.take(v.Machine(p.s.Selected))
 	if o.Name == words.Held {
 		for _, h := range v.Held() {
@@ -127,13 +120,12 @@ type finder struct {
 	v     replay.View
 	offer words.Offer
 	typed string
-	seen  map[*replay.Machine]bool
 	found []replay.MachineView
 }
 
 // newest returns the newest machines, newest first. If the typed text names a kind, it returns only
 // this kind.
-func (f *finder) newest() (out []replay.MachineView) {
+func (f *finder) newest() []replay.MachineView {
 	kind, _, named := strings.Cut(f.typed, "#")
 	if !named {
 		kind, _, named = strings.Cut(f.typed, "@")
@@ -142,21 +134,17 @@ func (f *finder) newest() (out []replay.MachineView) {
 	if named {
 		all = f.v.ByKind(replay.KindNamed(kind))
 	}
-	for i := len(all) - 1; i >= max(0, len(all)-lookedMax); i-- {
-		out = append(out, f.v.Of(all[i]))
-	}
-	return out
+	return newest(f.v, all, lookedMax)
 }
 
 // take adds a machine if it matches.
 func (f *finder) take(m replay.MachineView) {
-	if !m.Known() || f.seen[m.Machine] || len(f.found) == machinesMax || !f.meant(m) {
+	if !m.Known() || slices.Contains(f.found, m) || len(f.found) == machinesMax || !f.meant(m) {
 		return
 	}
 	if f.typed != "" && rankOf(nameOf(f.v, m), f.typed) == noMatch && rankOf(m.Kind().Name()+"@"+m.Node(), f.typed) == noMatch {
 		return
 	}
-	f.seen[m.Machine] = true
 	f.found = append(f.found, m)
 }
 
@@ -222,15 +210,9 @@ func (p *wordPlace) attributes(machine string, add func(text, doc string)) {
 	if v.Timeline() == nil {
 		return
 	}
-	var of []replay.MachineView
+	of := newest(v, v.Machines(), 100)
 	if r, err := cond.ParseRef(1, machine, cond.Scope{}); err == nil {
-		of = append(of, v.Find(r))
-	}
-	if of == nil {
-		all := v.Machines()
-		for i := len(all) - 1; i >= max(0, len(all)-100); i-- {
-			of = append(of, v.Of(all[i]))
-		}
+		of = []replay.MachineView{v.Find(r)}
 	}
 	seen := map[string]bool{}
 	for _, m := range of {
@@ -253,10 +235,8 @@ func (p *wordPlace) keys(add func(text, doc string)) {
 		return
 	}
 	seen := map[string]bool{}
-	all := v.ByKind(catalog.Exec)
-	for i := len(all) - 1; i >= max(0, len(all)-lookedMax) && len(seen) < keysMax; i-- {
-		m := v.Of(all[i])
-		if !m.Known() {
+	for _, m := range newest(v, v.ByKind(catalog.Exec), lookedMax) {
+		if !m.Known() || len(seen) == keysMax {
 			continue
 		}
 		key, _, _ := strings.Cut(catalog.ParseRequest(m.Label()).Args, " ")
@@ -266,4 +246,17 @@ func (p *wordPlace) keys(add func(text, doc string)) {
 		seen[key] = true
 		add(key, tidy("last "+m.Label()))
 	}
+}
+
+// newest returns the last n of some machines, the newest first.
+func newest(v replay.View, all []*replay.Machine, n int) (out []replay.MachineView) {
+	for _, m := range slices.Backward(all[max(0, len(all)-n):]) {
+		out = append(out, v.Of(m))
+	}
+	return out
+}
+
+func reworded(o words.Offer, text, doc string) words.Offer {
+	o.Text, o.Doc = text, doc
+	return o
 }

@@ -29,11 +29,10 @@ func (h *History) Save() error {
 		return nil
 	}
 	lines, err := readLines(h.file)
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return fmt.Errorf("history %s: %w", h.file, err)
+	if err == nil || errors.Is(err, os.ErrNotExist) {
+		err = userfile.Write(h.file, fold(append(lines, h.added...)))
 	}
-	lines = fold(append(lines, h.added...))
-	if err := userfile.Write(h.file, lines); err != nil {
+	if err != nil {
 		return fmt.Errorf("history %s: %w", h.file, err)
 	}
 	h.added = nil

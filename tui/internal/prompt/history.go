@@ -63,13 +63,7 @@ func (h *History) Prev(now string) (string, bool) {
 	if !h.inside || now != h.shown {
 		h.inside, h.typed, h.at, h.shown = true, now, len(h.lines), now
 	}
-	for i := h.at - 1; i >= 0; i-- {
-		if h.fits(i) {
-			h.at, h.shown = i, h.lines[i]
-			return h.shown, true
-		}
-	}
-	return "", false
+	return h.seek(-1)
 }
 
 // Next returns the next newer line, and finally the typed text. It returns false if Prev
@@ -78,18 +72,20 @@ func (h *History) Next(now string) (string, bool) {
 	if !h.inside || now != h.shown || h.at >= len(h.lines) {
 		return "", false
 	}
-	for i := h.at + 1; i < len(h.lines); i++ {
-		if h.fits(i) {
-			h.at, h.shown = i, h.lines[i]
-			return h.shown, true
-		}
+	if line, ok := h.seek(1); ok {
+		return line, true
 	}
 	h.inside, h.at = false, len(h.lines)
 	return h.typed, true
 }
 
-// fits reports whether to show a line: it starts like the typed text, and is not already
-// shown.
-func (h *History) fits(i int) bool {
-	return strings.HasPrefix(h.lines[i], h.typed) && h.lines[i] != h.shown
+// seek goes to the nearest other line in a direction that begins with the typed text.
+func (h *History) seek(dir int) (string, bool) {
+	for i := h.at + dir; 0 <= i && i < len(h.lines); i += dir {
+		if line := h.lines[i]; strings.HasPrefix(line, h.typed) && line != h.shown {
+			h.at, h.shown = i, line
+			return line, true
+		}
+	}
+	return "", false
 }
