@@ -69,8 +69,8 @@ func (b *branch) scenario() *walk.Walk {
 }
 
 func (b *branch) leaveWalk(w *walk.Walk) {
-	if n := len(b.walks); n > 0 && b.walks[n-1] == w {
-		b.walks = b.walks[:n-1]
+	if w != nil && w == b.walk() {
+		b.walks = b.walks[:len(b.walks)-1]
 	}
 }
 

@@ -32,7 +32,7 @@ func debugCommand(m *Model, then sequel) {
 
 // debugger returns the debugger for a place. If that is nil, it takes the first one that the question would show.
 func (s *Source) debugger(ctx context.Context, q pane.Question, at *pane.Place) (debugger.Delve, error) {
-	if s.Debug == nil {
+	if s.Pool == nil {
 		return nil, pane.ErrNoTarget
 	}
 	if at == nil {
@@ -45,12 +45,12 @@ func (s *Source) debugger(ctx context.Context, q pane.Question, at *pane.Place) 
 	if at.Event == 0 {
 		return nil, errors.New("debug: select an operation first, like a row of the tree. Delve stops at its latest move")
 	}
-	return s.Debug(ctx, q.At.Timeline(), at.Event)
+	return s.Pool.Debug(ctx, q.At.Timeline(), at.Event)
 }
 
 // suspendFor gives a debugger the terminal, and then returns to the screen.
 func (m *Model) suspendFor(d debugger.Delve, then sequel) {
-	m.spawn(tea.Exec(&foreground{run: func(in io.Reader, out io.Writer) error { return d(m.ctx, in, out) }}, func(err error) tea.Msg {
+	m.spawn(tea.Exec(&foreground{ctx: m.ctx, delve: d}, func(err error) tea.Msg {
 		return resumeMsg(func() {
 			switch {
 			case errors.Is(err, context.Canceled):
@@ -66,12 +66,13 @@ func (m *Model) suspendFor(d debugger.Delve, then sequel) {
 
 // foreground implements tea.ExecCommand. It ignores standard error, which goes to a file while the cockpit is open.
 type foreground struct {
-	run func(io.Reader, io.Writer) error
-	in  io.Reader
-	out io.Writer
+	ctx   context.Context
+	delve debugger.Delve
+	in    io.Reader
+	out   io.Writer
 }
 
-func (f *foreground) Run() error              { return f.run(f.in, f.out) }
+func (f *foreground) Run() error              { return f.delve(f.ctx, f.in, f.out) }
 func (f *foreground) SetStdin(in io.Reader)   { f.in = in }
 func (f *foreground) SetStdout(out io.Writer) { f.out = out }
 func (f *foreground) SetStderr(io.Writer)     {}

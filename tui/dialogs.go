@@ -85,5 +85,5 @@ func (m *Model) completion() prompt.Scope {
 
 // help opens the help at a topic or a command.
 func (m *Model) help(about string) {
-	m.display.dialogs.open(m.display.screen().help(&m.display, new(m.status()), about))
+	m.display.dialogs.open(m.display.screen().help(&m.display, m.status(), about))
 }

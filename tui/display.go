@@ -134,9 +134,9 @@ func (d *display) showsTimers() bool { return d.view.hasCluster() && d.view != v
 func (d *display) picked() { d.focus, d.looked = regionSubject, looked{} }
 
 // readOn shows the next rows of a page that is too long for the screen. It returns false if there are none.
-func (d *display) readOn(st status) bool {
-	sheet := d.sheet(&st)
-	return sheet.ReadOn(arrange(d.shape(&st, sheet)).page.H)
+func (d *display) readOn(st *status) bool {
+	sheet := d.sheet(st)
+	return sheet.ReadOn(arrange(d.shape(st, sheet)).page.H)
 }
 
 // show shows a view. The cursor moves to it. If the user has only looked at the last view, its cursor does not
@@ -154,8 +154,8 @@ func (d *display) show(v view) {
 
 // moveFocus moves the cursor to the next region from top to bottom, or to the previous one if by is -1. From the subject, a
 // series of tabs begins at the top, because people look for the nodes first.
-func (d *display) moveFocus(by int, st status) {
-	s := d.shape(&st, d.sheet(&st))
+func (d *display) moveFocus(by int, st *status) {
+	s := d.shape(st, d.sheet(st))
 	s.explain = false
 	l, to := arrange(s), d.focus
 	if d.focus == regionSubject {

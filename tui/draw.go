@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
@@ -32,33 +30,24 @@ func drawCommand(m *Model, c prompt.Drawing, then sequel) {
 	}
 	c.File = cmp.Or(c.File, name)
 	m.message.say("drawing " + c.File)
-	m.spawn(guarded(func() tea.Msg {
-		var warning string
-		drawn, err := picture(m.ctx)
+	var warning string
+	m.inBackground(func(ctx context.Context) error {
+		drawn, err := picture(ctx)
 		if err == nil {
 			warning, err = draw.Save(c.File, drawn, draw.Look{}, c.Force)
 		}
-		text, err := drawnText(c, warning, err)
-		return resumeMsg(func() {
-			if m.message.fail(err) {
-				return
-			}
-			m.message.say(m.src.despitePayload(text))
-			then()
-		})
-	}))
-}
-
-// drawnText says what came of drawing a picture.
-func drawnText(c prompt.Drawing, warning string, err error) (string, error) {
-	if errors.Is(err, fs.ErrExist) {
-		return "", debugger.Exists(c.File, fmt.Sprintf("draw %s %s force", words.Quote(c.File), c.View))
-	}
-	text := fmt.Sprintf("the picture of the %s is in %s", c.View, c.File)
-	if warning != "" {
-		text += ". But " + warning
-	}
-	return text, err
+		if errors.Is(err, fs.ErrExist) {
+			return debugger.Exists(c.File, fmt.Sprintf("draw %s %s force", words.Quote(c.File), c.View))
+		}
+		return err
+	}, func() {
+		text := fmt.Sprintf("the picture of the %s is in %s", c.View, c.File)
+		if warning != "" {
+			text += ". But " + warning
+		}
+		m.message.say(m.src.despitePayload(text))
+		then()
+	})
 }
 
 // drawn returns the name of the picture of a view. Views without a picture are about the selected

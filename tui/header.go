@@ -103,7 +103,10 @@ func seconds(at sm.Time) string { return human.Micros(max(0, at)) + " s" }
 func (st *status) headerParts() []headerPart {
 	parts := []headerPart{st.state()}
 	if st.Part.Derived() {
-		parts = st.derivedParts(parts[0])
+		if parts[0].text == atRest {
+			parts = nil
+		}
+		parts = slices.Insert(parts, 0, headerPart{" DERIVED FROM LOGS ", theme.Past})
 	} else if st.Part.Joined() {
 		parts = st.joinedParts(parts[0])
 	}

@@ -53,20 +53,12 @@ type place struct {
 	found    replay.Filter
 }
 
-// hitsMsg asks for the next slice of a search.
-type hitsMsg struct {
-	of   *hits
-	part *replay.Timeline // that a scout has loaded, or nil
-	err  error            // of the scout
-}
-
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
 	s := &m.scene
 	m.hits = &hits{began: place{m.Moment, m.subjects.chosen, m.subjects.roots, s.Selection(), s.Found}}
 	m.pace.on = false
-	about := func() string { return m.hits.about(m.src.Files != nil) }
-	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, about))
+	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, m.aboutHits))
 }
 
 // searchFor goes to the first hit of a text. It starts where the search began. Without a text, it
@@ -87,7 +79,7 @@ func (m *Model) searchFor(text string) {
 		m.hits.problem = wrong.Message()
 	}
 	if !f.Empty() {
-		m.find(m.hits.next(m.scene.View, f, 1), nil)
+		m.findNext(f, 1, nil)
 		return
 	}
 	m.scene.Found = began.found
@@ -105,7 +97,7 @@ func (m *Model) find(what pane.Find, then sequel) {
 		m.scans.count(&m.scene)
 		m.showMatches()
 	}
-	m.onHits(hitsMsg{of: m.hits})
+	m.onHits(m.hits)
 }
 
 // next goes to the next hit of the search.
@@ -114,29 +106,20 @@ func (m *Model) next(dir int) {
 		m.message.say("press / to search first")
 		return
 	}
-	m.find(m.hits.next(m.scene.View, m.scene.Found, dir), nil)
+	m.findNext(m.scene.Found, dir, nil)
 }
 
 // onHits does a slice of the search. Once the hit is on the screen, it counts the others.
-func (m *Model) onHits(msg hitsMsg) {
-	h := msg.of
+func (m *Model) onHits(h *hits) {
 	if h != m.hits {
 		return // there is a newer search
 	}
-	if msg.err != nil {
-		m.hits = &hits{began: h.began}
-		m.message.fail(fmt.Errorf("the search has stopped: %w", msg.err))
-		return
-	}
-	if msg.part != nil {
-		h.scouted = pane.NewMatchIndex(msg.part, h.index.Filter())
-	}
-	next := func() tea.Msg { return hitsMsg{of: h} }
+	next := func() tea.Msg { return resumeMsg(func() { m.onHits(h) }) }
 	found, until := false, pane.Within(sliceTime, m.clock.Now)
 	if h.seeking {
 		var beyond bool
 		if found, beyond = h.seek(m.Run.Events(), until); beyond {
-			m.spawn(m.scans.scout(m.ctx, m.Whole(), h))
+			m.scout(h)
 			return
 		}
 	} else if h.all != nil || !h.index.Work(until) {
@@ -154,23 +137,23 @@ func (m *Model) onHits(msg hitsMsg) {
 		}
 	}
 	if !m.display.dialogs.searching() {
-		h.tell(&m.message, m.src.Files != nil)
+		m.tellHits()
 	}
 	if found && h.then != nil {
 		m.look()
 		h.then()
-		m.spawn(next)
-		return
 	}
 	m.spawn(next)
 }
 
-// next returns what to find for the next hit of a filter after a moment, or before it if dir is negative.
-func (h *hits) next(v replay.View, f replay.Filter, dir int) pane.Find {
+// findNext is find from the moment on the screen.
+func (m *Model) findNext(f replay.Filter, dir int, then sequel) {
+	h, v := m.hits, m.scene.View
+	from := v.Events() - 1
 	if h.index != nil && h.at >= 0 && h.at < v.Timeline().Events() && v.Timeline().EndOfInstant(h.at) == v.Events() {
-		return pane.Find{Filter: f, From: h.at, Dir: dir} // there can be more hits in this instant
+		from = h.at
 	}
-	return pane.Find{Filter: f, From: v.Events() - 1, Dir: dir}
+	m.find(pane.Find{Filter: f, From: from, Dir: dir}, then)
 }
 
 // again returns a new search, which keeps what this one has found if the filter is the same.
@@ -219,17 +202,19 @@ func (h *hits) seek(events int, until pane.Deadline) (found, beyond bool) {
 	return false, false
 }
 
-// tell updates the message about the search. It never replaces another message, or one that a key has removed.
-func (h *hits) tell(g *message, files bool) {
+// tellHits updates the message about the search. It never replaces another message, or one that a key has removed.
+func (m *Model) tellHits() {
+	h, g := m.hits, &m.message
 	if h.said == "" || h.said == g.text {
-		g.say(h.aboutWrap() + h.about(files))
+		g.say(h.aboutWrap() + m.aboutHits())
 		h.said = g.text
 	}
 }
 
-// about says what the search has found. Without a hit, it points to the files of the servers, if these are open.
-func (h *hits) about(files bool) string {
-	if files && h.index != nil && !h.seeking && h.at < 0 && !h.stops {
+// aboutHits says what the search has found. Without a hit, it points to the files of the servers, if these are open.
+func (m *Model) aboutHits() string {
+	h := m.hits
+	if m.src.Files != nil && h.index != nil && !h.seeking && h.at < 0 && !h.stops {
 		return h.String() + " To search the entries in the files, press 2 first."
 	}
 	return h.String()
@@ -327,7 +312,7 @@ func (m *Model) showMatches() {
 	all := m.scans.show(&m.scene)
 	if h := m.hits; h.index != nil && h.index.Filter().String() == all.Filter.String() {
 		if h.all = all; h.said == m.message.text && !m.display.dialogs.searching() {
-			h.tell(&m.message, m.src.Files != nil)
+			m.tellHits()
 		}
 	}
 }

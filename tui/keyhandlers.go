@@ -24,9 +24,9 @@ func toward(dir int, trip func(debugger.Cursor, int) debugger.Trip) handler {
 	return func(m *Model) { m.take(trip(m.cursor(), dir)) }
 }
 
-func prompts(text string) handler { return func(m *Model) { m.prompt(text) } }
+func prompts(text string) handler { return with((*Model).prompt, text) }
 
-func shows(v view) handler { return func(m *Model) { m.show(v) } }
+func shows(v view) handler { return with((*Model).show, v) }
 
 func focuses(by int) handler {
 	return func(m *Model) {
@@ -80,10 +80,9 @@ func notableKey(m *Model) {
 }
 
 func undoKey(m *Model) {
-	if !m.agrees("u") {
-		return
+	if m.agrees("u") {
+		m.undo(1, nothing)
 	}
-	m.undo(1, nothing)
 }
 
 func markKey(m *Model) {
@@ -98,10 +97,9 @@ func inspectKey(m *Model) {
 func zoomKey(m *Model) { m.display.zoom = !m.display.zoom }
 
 func interruptKey(m *Model) {
-	if m.interrupt() {
-		return
+	if !m.interrupt() {
+		m.quit()
 	}
-	m.quit()
 }
 
 // writeKey opens the prompt with a write that enter completes.

@@ -28,9 +28,9 @@ func init() {
 			help: "run until what is selected has finished. After X: go straight to the truncation"},
 		{keys: "space", short: "run", is: moves | stopsClock, do: (*Model).goOn,
 			help: "run, or stop. In a scenario: continue to the next page"},
-		{keys: "+ =", is: setsPace, do: func(m *Model) { m.changePace(1) },
+		{keys: "+ =", is: setsPace, do: with((*Model).changePace, 1),
 			help: "run faster: more steps per second, then slow motion, real time (1x), faster, max"},
-		{keys: "-", is: setsPace, do: func(m *Model) { m.changePace(-1) },
+		{keys: "-", is: setsPace, do: with((*Model).changePace, -1),
 			help: "run slower"},
 		{keys: "[", short: "back", is: moves, do: toward(-1, debugger.Cursor.Hop),
 			help: "go back one step"},
@@ -50,9 +50,9 @@ func init() {
 			help: "go to the next note"},
 		{keys: "(", is: moves, do: with((*Model).nextNote, -1),
 			help: "go to the previous note"},
-		{keys: "home", is: moves, do: func(m *Model) { m.moveTo(debugger.Moment{}) },
+		{keys: "home", is: moves, do: with((*Model).moveTo, debugger.Moment{}),
 			help: "go to the beginning of the run"},
-		{keys: "end", short: "present", is: moves, do: func(m *Model) { m.moveTo(debugger.Moment{End: true}) },
+		{keys: "end", short: "present", is: moves, do: with((*Model).moveTo, debugger.Moment{End: true}),
 			help: "return to the present, or go to the end of the recording"},
 	}}
 }

@@ -58,15 +58,13 @@ func (m *Model) onFilesKey(name string) {
 	switch m.message.clear(); {
 	case own != nil:
 		own.do(m)
-		return
 	case motion != "":
 		filesMotion(motion)(m)
-		return
 	case ofRun.has(needsNoRun):
 		ofRun.do(m)
-		return
+	default:
+		m.message.say(m.display.files.noRun())
 	}
-	m.message.say(m.display.files.noRun())
 }
 
 func onView(do func(*files.View)) handler { return func(m *Model) { do(m.display.files.view) } }

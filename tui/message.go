@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"errors"
 	"strings"
 	"time"
 
@@ -45,7 +44,7 @@ func (g *message) sayWhileBusy(text string) {
 func (g *message) fail(err error) bool {
 	if err != nil {
 		g.say(err.Error())
-		g.bad, g.busy = true, errors.As(err, &busyError{})
+		g.bad, g.busy = true, false
 	}
 	return err != nil
 }

@@ -45,7 +45,7 @@ func (m *Model) onClick(at tea.Mouse) {
 		return
 	case l.page.Contains(at.X, at.Y):
 		st := m.status()
-		if choice, ok := m.display.sheet(&st).ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
+		if choice, ok := m.display.sheet(st).ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
 			m.play(m.walk(), st.stage.Pick(choice))
 		}
 		return
@@ -101,36 +101,22 @@ func (m *Model) onDrag(at tea.Mouse) {
 const wheelLines = 3
 
 func (m *Model) onWheel(at tea.Mouse) {
-	lines := wheelLines
-	switch at.Button {
-	case tea.MouseWheelUp:
-		lines = -wheelLines
-	case tea.MouseWheelDown:
-	default:
+	lines, hop := wheelLines, "]"
+	if at.Button == tea.MouseWheelUp {
+		lines, hop = -wheelLines, "["
+	} else if at.Button != tea.MouseWheelDown {
 		return
 	}
-	if top := m.display.dialogs.top(); top != nil {
-		m.result(top.Wheel(lines))
-		return
-	}
-	if m.display.onFiles() {
-		m.act(m.display.files.view.Wheel(lines, &m.scene))
-		return
-	}
-	l := &m.display.layout
-	if l.timeline.Contains(at.X, at.Y) {
-		if lines < 0 {
-			m.press(runKey("["))
-			return
-		}
-		m.press(runKey("]"))
-		return
-	}
-	if m.display.tooSmall() {
-		return
-	}
-	if r, ok := l.at(at.X, at.Y); ok {
-		m.act(m.display.panes.of(r, m.display.view).Wheel(lines, &m.scene))
+	d := &m.display
+	switch r, inRegion := d.layout.at(at.X, at.Y); {
+	case d.dialogs.top() != nil:
+		d.dialogs.top().Wheel(lines)
+	case d.onFiles():
+		m.act(d.files.view.Wheel(lines, &m.scene))
+	case d.layout.timeline.Contains(at.X, at.Y):
+		m.press(runKey(hop))
+	case inRegion && !d.tooSmall():
+		m.act(d.panes.of(r, d.view).Wheel(lines, &m.scene))
 	}
 }
 

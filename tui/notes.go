@@ -83,12 +83,11 @@ func (m *Model) nextNote(dir int) {
 	switch len(m.dbg.Notes()) {
 	case 0:
 		m.message.say(noNotes)
-		return
 	case len(m.Notes):
 		m.take(debugger.None(dir, "note"))
-		return
+	default:
+		m.take(debugger.None(dir, "note on this branch. :notes lists those of all branches"))
 	}
-	m.take(debugger.None(dir, "note on this branch. :notes lists those of all branches"))
 }
 
 // isAt reports whether a note is on the moment of a view. Its own event may be lost.

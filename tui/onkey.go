@@ -47,10 +47,9 @@ func (m *Model) onKey(name, text string) {
 	if m.src.Bug != nil {
 		k = cmp.Or(k, lookUp(name, bugKeys))
 	}
-	if k == nil {
-		return
+	if k != nil {
+		m.press(k)
 	}
-	m.press(k)
 }
 
 // result handles the result of a dialog.
@@ -114,11 +113,11 @@ func (m *Model) act(a pane.Action) {
 		m.searchFor(a.Text)
 	case pane.Copy:
 		text := clip(a.Text)
+		said := "copied " + human.Count(strings.Count(strings.TrimSpace(text), "\n")+1, "line")
 		if len(text) < len(a.Text) {
-			m.message.say(m.src.despitePayload(fmt.Sprintf("copied the first %s of %s bytes", human.Thousands(len(text)), human.Thousands(len(a.Text)))))
-		} else {
-			m.message.say(m.src.despitePayload("copied " + human.Count(strings.Count(strings.TrimSpace(text), "\n")+1, "line")))
+			said = fmt.Sprintf("copied the first %s of %s bytes", human.Thousands(len(text)), human.Thousands(len(a.Text)))
 		}
+		m.message.say(m.src.despitePayload(said))
 		m.spawn(tea.SetClipboard(text))
 	case pane.Quit:
 		if a.Save == "" {

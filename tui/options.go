@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
-	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
@@ -51,9 +50,6 @@ type Source struct {
 	OpenAt  *sm.Time // where a recording opens; nil: where there is something to see
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
 	QuitIfEmpty bool
-
-	// Debug returns the debugger for an event, which is a position in the run. It may be nil.
-	Debug func(ctx context.Context, run *replay.Timeline, event int) (debugger.Delve, error)
 }
 
 // hidesValues reports whether the screen has keys and values that the user wants to keep out of files.
@@ -84,7 +80,6 @@ type Options struct {
 
 	In  io.Reader // the terminal; nil: os.Stdin
 	Out io.Writer // nil: os.Stdout
-	Env []string  // nil: os.Environ()
 
 	// History is the file for the history of the prompt, or empty.
 	History string
@@ -104,9 +99,6 @@ func (o *Options) withDefaults() {
 	}
 	if o.Out == nil {
 		o.Out = os.Stdout
-	}
-	if o.Env == nil {
-		o.Env = os.Environ()
 	}
 }
 

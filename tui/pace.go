@@ -238,7 +238,7 @@ func (m *Model) runOrStop() {
 		return
 	}
 	if m.AtPresent() && m.queue.blocked() {
-		m.message.fail(m.queue.errBusy())
+		m.sayBusy()
 		return
 	}
 	m.pace.suit(m.playsLoad())
@@ -267,7 +267,7 @@ func (m *Model) onPace(msg paceMsg) {
 		return
 	}
 	if m.paging.waiting() || !m.pace.live && m.cursor().AtBorder() && !m.dbg.Window.Failed {
-		m.spawn(m.clock.After(frameEvery, msg))
+		m.sendAfter(frameEvery, msg)
 		return
 	}
 	m.message.expire()
@@ -284,7 +284,7 @@ func (m *Model) onPace(msg paceMsg) {
 	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
 	if m.AtPresent() {
 		if m.queue.busy || m.timers.busy { // the reading decides what comes next
-			m.spawn(m.clock.After(min(wait, sliceEvery), msg))
+			m.sendAfter(min(wait, sliceEvery), msg)
 			return
 		}
 		var cmd grammar.Command = grammar.Step{N: 1}
@@ -292,17 +292,16 @@ func (m *Model) onPace(msg paceMsg) {
 			cmd, wait = grammar.Advance{Duration: slice}, sliceEvery
 		}
 		m.command(cmd, job{pace: true})
-		m.spawn(m.clock.After(wait, msg))
+		m.sendAfter(wait, msg)
 		return
 	}
 	to := m.cursor().AfterEvents(m.pace.page.events)
 	if slice := m.pace.countdown.inPast(&m.scene, rate); watches && slice > 0 {
 		to, wait = m.cursor().AfterTime(slice), sliceEvery
 	}
-	if !m.onward(to) {
-		return
+	if m.onward(to) {
+		m.sendAfter(wait, msg)
 	}
-	m.spawn(m.clock.After(wait, msg))
 }
 
 // fastEvents is the least number of events per frame at full speed in the past. Server logs have hours between them.
@@ -312,7 +311,7 @@ const fastEvents = 2000
 // the length of each slice, so the run can be repeated exactly.
 func (m *Model) runSlice(next paceMsg) {
 	if m.AtPresent() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
-		m.spawn(m.clock.After(frameEvery, next))
+		m.sendAfter(frameEvery, next)
 		return
 	}
 	factor, began := m.pace.speed.Factor, m.clock.Now()
@@ -324,7 +323,7 @@ func (m *Model) runSlice(next paceMsg) {
 				m.onPace(next)
 				return
 			}
-			m.spawn(m.clock.After(wait, next))
+			m.sendAfter(wait, next)
 		}})
 		return
 	}
@@ -340,7 +339,7 @@ func (m *Model) runSlice(next paceMsg) {
 	if factor == 0 {
 		wait = frameEvery
 	}
-	m.spawn(m.clock.After(wait, next))
+	m.sendAfter(wait, next)
 }
 
 // drawnWithSlice reports whether a message is a tick that needs no frame, because the end of the next slice brings one.

@@ -74,25 +74,6 @@ func (p *paging) waits(subject sm.ID) bool {
 	return p.trip.Far != nil || !p.window.HasMoment() || p.window.Lacks(subject)
 }
 
-// legMsg is the result of a loadJob.
-type legMsg struct {
-	job  *loadJob
-	trip debugger.Trip
-}
-
-// start starts a job: the next leg of the trip, or else a load of the moment and the subject.
-func (p *paging) start(ctx context.Context, ahead bool, subject sm.ID, playing bool) tea.Cmd {
-	leg := p.trip.Far
-	if leg == nil {
-		leg = p.window.Around(subject, playing)
-	}
-	p.stop()
-	ctx, cancel := context.WithCancel(ctx)
-	job := &loadJob{cancel, ahead, p.trip.Far != nil}
-	p.job = job
-	return guarded(func() tea.Msg { return legMsg{job, leg(ctx)} })
-}
-
 // collect frees the parts that were dropped. Otherwise the heap would grow to twice the size of all of them.
 func collect() tea.Msg {
 	runtime.GC()
@@ -136,7 +117,7 @@ func (m *Model) page() {
 		if p.legs++; !p.waiting() {
 			p.since, p.legs = m.clock.Now(), 1
 		}
-		m.spawn(p.start(m.ctx, false, m.subjects.wanted(), m.pace.on))
+		m.startLeg(false)
 		m.frames()
 	case waits:
 	case p.waiting():
@@ -144,20 +125,20 @@ func (m *Model) page() {
 		p.since = time.Time{}
 		m.page()
 	case p.job == nil && p.window.NearsBorder(m.pace.on):
-		m.spawn(p.start(m.ctx, true, m.subjects.wanted(), m.pace.on))
+		m.startLeg(true)
 	}
 }
 
 // onLeg takes the result of a load.
-func (m *Model) onLeg(msg legMsg) {
-	p, t := &m.paging, msg.trip
-	if p.job != msg.job {
+func (m *Model) onLeg(job *loadJob, t debugger.Trip) {
+	p := &m.paging
+	if p.job != job {
 		return
 	}
-	if p.stop(); msg.job.far {
+	if p.stop(); job.far {
 		p.trip = debugger.Trip{}
 	}
-	if m.message.fail(p.window.Arrive(t, msg.job.ahead)) {
+	if m.message.fail(p.window.Arrive(t, job.ahead)) {
 		m.giveUp()
 		return
 	}
@@ -190,4 +171,25 @@ func (m *Model) followPart() {
 	if m.changed.run == old {
 		m.changed.run, m.changed.Of = t, nil
 	}
+}
+
+// startLeg runs the next leg of the trip or, without one, loads what is around the moment.
+func (m *Model) startLeg(ahead bool) {
+	p := &m.paging
+	leg := p.trip.Far
+	if leg == nil {
+		leg = p.window.Around(m.subjects.wanted(), m.pace.on)
+	}
+	p.stop()
+	ctx, cancel := context.WithCancel(m.ctx)
+	job := &loadJob{cancel, ahead, p.trip.Far != nil}
+	p.job = job
+	m.spawn(offload(func() func() {
+		trip := leg(ctx)
+		return func() {
+			if m.onLeg(job, trip); m.Whole().Long() {
+				m.spawn(collect)
+			}
+		}
+	}))
 }

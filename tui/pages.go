@@ -34,7 +34,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 			return
 		}
 		if !w.Busy() { // else it is an eager second press
-			m.message.fail(m.queue.errBusy())
+			m.sayBusy()
 		}
 	case walk.Continue:
 		m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
@@ -69,7 +69,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 	case walk.Answer:
 		switch {
 		case m.queue.busy:
-			m.message.fail(m.queue.errBusy())
+			m.sayBusy()
 		case !m.Live():
 			m.message.fail(debugger.ErrDead)
 		default:
@@ -159,12 +159,11 @@ func (m *Model) solve(how walk.Errand) {
 	number, fresh, err := m.walk().Solution(m.scene.View.Events(), how)
 	switch {
 	case m.message.fail(err):
-		return
 	case !fresh || m.queue.busy:
 		m.restart(number, how)
-		return
+	default:
+		m.play(m.walk(), how)
 	}
-	m.play(m.walk(), how)
 }
 
 // again starts the page on the screen again.
@@ -180,7 +179,7 @@ func (m *Model) again() {
 // restart starts a branch without what the user did, and runs the pages up to and including one.
 func (m *Model) restart(number int, why walk.Errand) {
 	if m.queue.blocked() {
-		m.message.fail(m.queue.errBusy())
+		m.sayBusy()
 		return
 	}
 	m.halt()

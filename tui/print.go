@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
@@ -52,15 +50,7 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string)) {
 		m.await(work, done)
 		return
 	}
-	m.spawn(guarded(func() tea.Msg {
-		err := work(m.ctx)
-		return resumeMsg(func() {
-			if m.message.fail(err) {
-				return
-			}
-			done()
-		})
-	}))
+	m.inBackground(work, done)
 }
 
 // await does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.

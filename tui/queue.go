@@ -82,22 +82,16 @@ func (q *queue) slow() bool {
 	return q.blocked() && q.commanding() && q.clock.Now().Sub(q.since) > waitMax
 }
 
-// busyError says that a command is still running.
-type busyError struct{ name string }
-
-func (e busyError) Error() string {
-	return fmt.Sprintf("%s is still running. Press esc to interrupt it", e.name)
+func (q *queue) errBusy() error {
+	return fmt.Errorf("%s is still running. Press esc to interrupt it", q.job.name())
 }
 
-func (q *queue) errBusy() error { return busyError{q.job.name()} }
-
-// add lets a job wait for the running one. It fails if too many are waiting.
-func (q *queue) add(j job) error {
-	if len(q.waiting) >= queueMax {
-		return q.errBusy()
+// add lets a job wait, unless too many do.
+func (q *queue) add(j job) (ok bool) {
+	if ok = len(q.waiting) < queueMax; ok {
+		q.waiting = append(q.waiting, j)
 	}
-	q.waiting = append(q.waiting, j)
-	return nil
+	return ok
 }
 
 // next removes the first waiting job. ok is false if there is none, or if it must still wait.
@@ -117,14 +111,6 @@ func (q *queue) start(ctx context.Context, j job, task debugger.Task) tea.Cmd {
 		defer cancel()
 		return taskMsg(task(ctx))
 	})
-}
-
-// interrupt cancels the running job.
-func (q *queue) interrupt() {
-	if q.busy {
-		q.cancel()
-		q.stopped = true
-	}
 }
 
 // settle returns the keys that have waited for the command, unless another one has followed it.

@@ -19,11 +19,11 @@ func queueWith(t *testing.T, j job) *queue {
 func TestQueueKeepsOrder(t *testing.T) {
 	q := queueWith(t, job{Request: debugger.Request{Command: grammar.Step{N: 99}}})
 	for n := range queueMax {
-		if err := q.add(job{Request: debugger.Request{Command: grammar.Step{N: n}}}); err != nil {
-			t.Fatal(err)
+		if !q.add(job{Request: debugger.Request{Command: grammar.Step{N: n}}}) {
+			t.Fatalf("job %d has no room", n)
 		}
 	}
-	if err := q.add(job{}); err == nil || !strings.HasPrefix(err.Error(), "step 99 is still running") {
+	if err := q.errBusy(); q.add(job{}) || !strings.HasPrefix(err.Error(), "step 99 is still running") {
 		t.Errorf("a full queue says: %v", err)
 	}
 	if _, ok := q.next(); ok {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"runtime/debug"
 
 	tea "charm.land/bubbletea/v2"
@@ -26,7 +27,7 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	m := New(ctx, src, opt)
 	opt = m.opt // with defaults
 	m.stats.on = opt.Stats != nil
-	_, err = pane.NewProgram(ctx, m, opt.Env, tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond)).Run()
+	_, err = pane.NewProgram(ctx, m, os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond)).Run()
 	if errors.Is(err, tea.ErrProgramPanic) {
 		m.keep() // Update may have added notes or branches before it panicked
 	}
@@ -72,3 +73,15 @@ func offload(work func() (done func())) tea.Cmd {
 
 // panicMsg reports a panic of a background goroutine.
 type panicMsg struct{ err error }
+
+// inBackground does work while the user goes on. It calls then if that succeeds, and else shows the error.
+func (m *Model) inBackground(work func(context.Context) error, then sequel) {
+	m.spawn(offload(func() func() {
+		err := work(m.ctx)
+		return func() {
+			if !m.message.fail(err) {
+				then()
+			}
+		}
+	}))
+}

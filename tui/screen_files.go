@@ -1,11 +1,8 @@
 package tui
 
 import (
-	"context"
 	"path/filepath"
 	"slices"
-
-	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/incident/evidence"
 	"raftscope/replay/cond/words"
@@ -64,20 +61,19 @@ func (f *openFiles) noRun() string {
 }
 
 // readFiles starts what the files view wants to read, and shows what it has to say.
-func (d *display) readFiles(ctx context.Context, g *message) tea.Cmd {
+func (m *Model) readFiles() {
+	d := &m.display
 	if d.files.view == nil {
-		return nil
+		return
 	}
-	var all []tea.Cmd
-	for _, job := range d.files.view.Jobs(ctx) {
-		all = append(all, offload(job))
+	for _, job := range d.files.view.Jobs(m.ctx) {
+		m.spawn(offload(job))
 	}
 	if !d.dialogs.searching() && d.onFiles() {
-		if text, err := d.files.view.News(); !g.fail(err) {
-			g.say(text)
+		if text, err := d.files.view.News(); !m.message.fail(err) {
+			m.message.say(text)
 		}
 	}
-	return tea.Batch(all...)
 }
 
 // verbs returns the commands of the cockpit that the prompt accepts.

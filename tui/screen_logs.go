@@ -1,11 +1,12 @@
 package tui
 
 import (
+	"strings"
+
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/story"
-	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
 )
 
@@ -69,29 +70,12 @@ func (s logsScreen) likelyKeys(d *display, st *status) []hint {
 }
 
 func (logsScreen) header(_ *display, st *status) (string, []headerPart) {
-	return st.derivedTime(), st.headerParts()
-}
-
-// derivedTime returns the time for the header.
-func (st *status) derivedTime() string {
-	c := st.Part.Calendar()
-	switch now := st.scene.View.Now(); {
-	case st.width < widthBeside:
-		return c.Short(now)
-	case c.Zone() != "":
-		return c.Full(now) + " " + c.Zone()
-	default:
-		return c.Full(now)
+	c, now := st.Part.Calendar(), st.scene.View.Now()
+	when := c.Short(now)
+	if st.width >= widthBeside {
+		when = strings.TrimSuffix(c.Full(now)+" "+c.Zone(), " ") // some logs have no zone
 	}
-}
-
-// derivedParts returns the first parts of the header, given the state of the run.
-func (st *status) derivedParts(state headerPart) []headerPart {
-	parts := []headerPart{{" DERIVED FROM LOGS ", theme.Past}}
-	if state.text != atRest {
-		parts = append(parts, state)
-	}
-	return parts
+	return when, st.headerParts()
 }
 
 // showFindings shows the list of the findings, and returns the moment of the selected one.

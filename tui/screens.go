@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"raftscope/internal/explore/random"
-	"raftscope/internal/scenario/lesson"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/explore"
 	"raftscope/tui/internal/theme"
@@ -21,9 +20,7 @@ type CourseList = dialog.Course
 
 // NewCourseList returns the list, with the cursor on the first lesson from position at on that is not
 // done. problem says why there is no progress, or is nil.
-func NewCourseList(c *lesson.Course, p lesson.Progress, problem error, at int) *CourseList {
-	return dialog.NewCourse(c, p, problem, at)
-}
+var NewCourseList = dialog.NewCourse
 
 // WatchSearch shows a search for bugs until the user quits, done is closed or ctx ends. It uses the
 // theme and the terminal of the options.

@@ -74,9 +74,6 @@ func (s *stats) frame(events int) {
 	s.events = events
 }
 
-// queued records the number of waiting commands.
-func (s *stats) queued(n int) { s.waiting = max(s.waiting, n) }
-
 func (s *stats) write(w io.Writer, m *Model) {
 	n := min(s.count, viewsMax)
 	p50, p99 := quantiles(slices.Clone(s.views[:n]))

@@ -43,8 +43,8 @@ type status struct {
 }
 
 // status takes the copy.
-func (m *Model) status() status {
-	st := status{
+func (m *Model) status() *status {
+	st := &status{
 		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.Seed(m.src.Seed),
 		canAct: m.dbg.CanAct() == nil, last: m.Report,
 		busy: m.queue.busy, doing: m.queue.doing(m.src.Pool), awaits: m.subjects.awaited.kind != nil,
@@ -66,8 +66,7 @@ func (m *Model) status() status {
 func (m *Model) View() tea.View {
 	if m.display.frame.stale || m.display.frame.text == "" {
 		end := m.stats.view()
-		st := m.status()
-		m.display.draw(&st)
+		m.display.draw(m.status())
 		end()
 		m.display.frame.stale = false
 	}

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -81,43 +80,29 @@ func (m *Model) turn(dir int) {
 	m.take(m.cursor().ToWrite(dir))
 }
 
-// quietMax is the virtual time after which stepUntil gives up.
+// quietMax is the virtual time after which runToNotable gives up.
 const quietMax = sm.Time(30 * time.Second)
-
-// stepUntil steps the cluster until done reports true, and then calls then. If that takes too long, it calls late with the time
-// that has passed.
-func (m *Model) stepUntil(done func() bool, then sequel, late func(sm.Time)) {
-	since := m.scene.End.Now()
-	m.queue.seeking = true
-	var step func()
-	step = func() {
-		m.command(grammar.Step{N: 1}, job{quiet: true, after: func(r debugger.Result) {
-			switch quiet := m.scene.End.Now() - since; {
-			case r.Hit != nil:
-			case done():
-				m.queue.seeking = false
-				then()
-				return
-			case m.queue.stopped:
-			case quiet < quietMax:
-				step()
-				return
-			default:
-				late(quiet)
-			}
-			m.queue.seeking = false
-		}})
-	}
-	step()
-}
 
 // runToNotable runs the cluster until something happens that matters.
 func (m *Model) runToNotable() {
-	began, stop := m.Run.Events(), -1
-	m.stepUntil(
-		func() bool { stop = debugger.NextStop(m.Run, began-1, 1); return stop >= 0 },
-		func() { m.display.pick(debugger.SubjectAt(m.Run, stop)) },
-		func(quiet sm.Time) { m.message.say(quietText(m.Run.View(), quiet)) })
+	began, since := m.Run.Events(), m.scene.End.Now()
+	m.queue.seeking = true
+	step := job{quiet: true}
+	step.after = func(r debugger.Result) {
+		switch stop, quiet := debugger.NextStop(m.Run, began-1, 1), m.scene.End.Now()-since; {
+		case r.Hit != nil:
+		case stop >= 0:
+			m.display.pick(debugger.SubjectAt(m.Run, stop))
+		case m.queue.stopped:
+		case quiet < quietMax:
+			m.command(grammar.Step{N: 1}, step)
+			return
+		default:
+			m.message.say(quietText(m.Run.View(), quiet))
+		}
+		m.queue.seeking = false
+	}
+	m.command(grammar.Step{N: 1}, step)
 }
 
 // quietText says that nothing has happened for a time, and that faults may be the reason.
@@ -161,10 +146,10 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) {
 	case prompt.ByTime:
 		m.take(c.ToTime(max(0, m.scene.View.Now()+p.Time)))
 	case prompt.AtEvent:
-		v, whole := t.AtSeq(p.Seq), m.Whole()
+		v := t.AtSeq(p.Seq)
 		switch {
 		case p.Seq <= m.Run.LastSeq() && !c.HasSeq(p.Seq):
-			m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) { return whole.AtSeq(ctx, p.Seq) }, func() { gotoCommand(m, p, nothing) }))
+			m.take(m.cursor().Visit(debugger.LoadAt(m.Whole().AtSeq, p.Seq), func() { gotoCommand(m, p, nothing) }))
 		case v.Seq() == p.Seq:
 			m.goToEvent(v.Events() - 1)
 		case p.Seq < m.Run.LastSeq():

@@ -68,12 +68,6 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.onPace(msg)
 	case taskMsg:
 		m.onTask(msg)
-	case legMsg:
-		if m.onLeg(msg); m.Whole().Long() {
-			m.spawn(collect)
-		}
-	case hitsMsg:
-		m.onHits(msg)
 	case resumeMsg:
 		msg()
 	case panicMsg:
@@ -88,7 +82,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if !m.queue.busy { // a plan may have hidden the task until now
 		m.checkGoal()
 	}
-	m.spawn(m.display.readFiles(m.ctx, &m.message))
+	m.readFiles()
 	m.resumeLive()
 	m.spawn(m.watch.takeFigures(&m.scene))
 	m.askSource()
@@ -121,7 +115,7 @@ func (m *Model) frameAfter(d time.Duration) {
 		return
 	}
 	m.ticking = true
-	m.spawn(m.clock.After(d, frameMsg{}))
+	m.sendAfter(d, frameMsg{})
 }
 
 func (m *Model) onFrame() {
@@ -177,3 +171,6 @@ func (m *Model) takeSpawned() (all tea.Cmd) {
 	all, m.spawned = m.spawned, nil
 	return all
 }
+
+// sendAfter has Update called with a message after some real time.
+func (m *Model) sendAfter(d time.Duration, msg tea.Msg) { m.spawn(m.clock.After(d, msg)) }

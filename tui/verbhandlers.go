@@ -35,7 +35,7 @@ func readBacktrace(r *grammar.Reader) grammar.Command {
 }
 
 func findCommand(m *Model, what replay.Filter, then sequel) {
-	m.find(m.hits.next(m.scene.View, what, 1), then)
+	m.findNext(what, 1, then)
 }
 
 func runBackCommand(m *Model, until cond.Cond, then sequel) {
@@ -43,10 +43,9 @@ func runBackCommand(m *Model, until cond.Cond, then sequel) {
 }
 
 func changedCommand(m *Model, field target, then sequel) {
-	if !m.goToChange(field) {
-		return
+	if m.goToChange(field) {
+		m.whenLoaded(then)
 	}
-	m.whenLoaded(then)
 }
 
 func undoCommand(m *Model, c grammar.Command, then sequel) {
@@ -163,12 +162,9 @@ func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) {
 		m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
 		then()
 	}
-	switch {
-	case m.Whole().Long(): // it may have to read all of the run
+	if m.Whole().Long() {
 		m.await(check, answer)
-		return
-	case m.message.fail(check(m.ctx)):
-		return
+	} else if !m.message.fail(check(m.ctx)) {
+		answer()
 	}
-	answer()
 }

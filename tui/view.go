@@ -4,13 +4,13 @@ package tui
 type view int
 
 const (
-	viewTree     view = 1
-	viewLogs     view = 2
-	viewMessages view = 3
-	viewTime     view = 4
-	viewEvents   view = 5
-	viewSource   view = 6
-	viewsEnd     view = 7
+	viewTree view = 1 + iota
+	viewLogs
+	viewMessages
+	viewTime
+	viewEvents
+	viewSource
+	viewsEnd
 )
 
 // hasCluster reports whether the cluster is above the view. The others show the nodes

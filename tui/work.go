@@ -13,7 +13,7 @@ import (
 func (m *Model) whenIdle(f func()) {
 	m.pace.on = false
 	if m.queue.slow() {
-		m.message.fail(m.queue.errBusy())
+		m.sayBusy()
 		return
 	}
 	m.do(job{idle: f})
@@ -43,8 +43,10 @@ func (m *Model) do(j job) {
 	task := j.task
 	switch {
 	case m.queue.busy:
-		m.message.fail(m.queue.add(j))
-		m.stats.queued(len(m.queue.waiting))
+		if !m.queue.add(j) {
+			m.sayBusy()
+		}
+		m.stats.waiting = max(m.stats.waiting, len(m.queue.waiting))
 		return
 	case j.idle != nil:
 		j.idle()
@@ -191,7 +193,10 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 // interrupt stops whatever is running. It returns false if nothing was.
 func (m *Model) interrupt() bool {
 	on := m.queue.busy || m.pace.on
-	m.queue.interrupt()
+	if m.queue.busy {
+		m.queue.cancel()
+		m.queue.stopped = true
+	}
 	m.halt()
 	return on
 }
@@ -223,4 +228,10 @@ func (m *Model) clusterEnded() {
 		next = fmt.Sprintf("Press q to save the run and quit, or type: %s", m.dbg.WithUnusedName(debugger.SaveRequest{File: m.src.fileName()}))
 	}
 	m.message.fail(fmt.Errorf("%s, because %w. %s", what, m.Report.Err, next))
+}
+
+// sayBusy says that the running job is in the way, until it ends.
+func (m *Model) sayBusy() {
+	m.message.fail(m.queue.errBusy())
+	m.message.busy = true
 }

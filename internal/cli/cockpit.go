@@ -38,7 +38,7 @@ func (f *cockpitFlags) add(c *cobra.Command) {
 	flags.StringVar(&f.theme, "theme", tui.AutoTheme, "color `THEME`: auto, dark, light or none")
 	flags.BoolVar(&f.ascii, "ascii", false, "use only ASCII characters")
 	flags.BoolVar(&f.stats, "stats", false, "print statistics of the cockpit to standard error at the end")
-	c.RegisterFlagCompletionFunc("theme", cobra.FixedCompletions(tui.Themes(), cobra.ShellCompDirectiveNoFileComp))
+	offerValues(c, "theme", tui.Themes())
 }
 
 func (f *cockpitFlags) check() error {
@@ -220,7 +220,7 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 
 // showBranches shows a source in which the user can start branches and save them.
 func (p *cockpit) showBranches(ctx context.Context, all *debugger.Pool, src tui.Source) error {
-	src.Pool, src.Saver, src.Target, src.Debug = all, &all.Saver, all, all.Debug
+	src.Pool, src.Saver, src.Target = all, &all.Saver, all
 	err := p.show(ctx, src)
 	if dead := all.Death(); dead != nil && err == nil {
 		err = fmt.Errorf("%w: %s", engine.ErrDied, dead.Reason) // the message in the cockpit is gone

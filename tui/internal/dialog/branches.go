@@ -33,12 +33,12 @@ type Branches struct {
 }
 
 // branchesKeys are the keys of Branches.
-var branchesKeys = keys.Map{Name: "branches", Bindings: slices.Concat([]keys.Binding{
-	{Verb: "go", Keys: []string{"enter"}, Short: "go there"},
-	{Verb: "compare", Keys: []string{"d"}, Short: "compare"},
-	{Verb: "drop", Keys: []string{"D"}, Short: "drop"},
-	{Verb: "close", Keys: []string{"esc", "q", "|", "ctrl+c"}, Short: "close"},
-}, listKeys)}
+var branchesKeys = keyMap("branches", listKeys,
+	bind("go", "go there", "enter"),
+	bind("compare", "compare", "d"),
+	bind("drop", "drop", "D"),
+	bind("close", "close", "esc", "q", "|", "ctrl+c"),
+)
 
 const (
 	saysRows  = 3 // for the sentence below the list

@@ -21,14 +21,14 @@ type Breaks struct {
 }
 
 // breaksKeys are the keys of Breaks.
-var breaksKeys = keys.Map{Name: "breakpoints", Bindings: slices.Concat(listKeys, []keys.Binding{
-	{Verb: "switch", Keys: []string{"space"}, Short: "on or off"},
-	{Verb: "delete", Keys: []string{"d", "delete", "backspace"}, Short: "delete"},
-	{Verb: "delete all", Keys: []string{"D"}},
-	{Verb: "add", Keys: []string{"a", "enter"}, Short: "add"},
-	{Verb: "edit", Keys: []string{"e"}, Short: "add a similar one"},
-	{Verb: "close", Keys: []string{"esc", "q", "B", "ctrl+c"}, Short: "close"},
-})}
+var breaksKeys = keyMap("breakpoints", listKeys,
+	bind("switch", "on or off", "space"),
+	bind("delete", "delete", "d", "delete", "backspace"),
+	bind("delete all", "", "D"),
+	bind("add", "add", "a", "enter"),
+	bind("edit", "add a similar one", "e"),
+	bind("close", "close", "esc", "q", "B", "ctrl+c"),
+)
 
 // NewBreaks returns the list.
 func NewBreaks(all []breaks.Break) *Breaks {

@@ -16,6 +16,7 @@ import (
 
 // Course is a dialog that fills the screen. It ends the cockpit when the learner has chosen a lesson, or quits.
 type Course struct {
+	keysOnly
 	course  *lesson.Course
 	results []lesson.Result
 	problem error
@@ -29,12 +30,12 @@ const (
 	verbQuit  keys.Verb = "quit"
 )
 
-var courseKeys = keys.Map{Name: "course", Bindings: []keys.Binding{
-	{Verb: pane.Open, Keys: []string{"enter", "space"}, Short: "open"},
-	{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose"},
-	{Verb: verbAgain, Keys: []string{"r"}, Short: "open at page 1"},
-	{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "quit"},
-}}
+var courseKeys = keyMap("course", nil,
+	bind(pane.Open, "open", "enter", "space"),
+	bind(pane.Down, "choose", "up down"),
+	bind(verbAgain, "open at page 1", "r"),
+	bind(verbQuit, "quit", "q", "ctrl+c"),
+)
 
 // NewCourse returns the list. The cursor is on the first lesson from position at on that is not done. problem says why there
 // is no progress, or is nil.
@@ -69,9 +70,6 @@ func (d *Course) Key(key, _ string) Result {
 	return Result{}
 }
 
-// Paste implements Dialog; nothing can be typed here.
-func (d *Course) Paste(string) Result { return Result{} }
-
 // Click implements Dialog.
 func (d *Course) Click(x, y int) Result {
 	if !d.rows.Contains(x, y) {
@@ -82,9 +80,8 @@ func (d *Course) Click(x, y int) Result {
 }
 
 // Wheel implements Dialog.
-func (d *Course) Wheel(lines int) Result {
+func (d *Course) Wheel(lines int) {
 	d.cursor.Wheel(lines, len(d.results), max(1, d.rows.H))
-	return Result{}
 }
 
 // Keys implements Dialog.

@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"slices"
+
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -16,7 +18,7 @@ type Dialog interface {
 	// Click handles a click at a position on the screen. Wheel scrolls, down if
 	// lines is positive.
 	Click(x, y int) Result
-	Wheel(lines int) Result
+	Wheel(lines int)
 	// Draw draws the dialog as a band at the bottom of the screen c. If cursor is
 	// true, the terminal's cursor belongs at x, y.
 	Draw(c grid.Canvas) (x, y int, cursor bool)
@@ -35,4 +37,24 @@ type keysOnly struct{}
 
 func (keysOnly) Paste(string) Result   { return Result{} }
 func (keysOnly) Click(int, int) Result { return Result{} }
-func (keysOnly) Wheel(int) Result      { return Result{} }
+func (keysOnly) Wheel(int)             {}
+
+// keyMap returns the keys that a dialog shares with others, followed by its own.
+func keyMap(name string, shared []keys.Binding, own ...keys.Binding) keys.Map {
+	return keys.Map{Name: name, Bindings: slices.Concat(shared, own)}
+}
+
+// bind gives a verb its keys. The footer shows the first one with the hint, unless that is empty.
+func bind(v keys.Verb, hint string, names ...string) keys.Binding {
+	return keys.Binding{Verb: v, Keys: names, Short: hint}
+}
+
+const (
+	lineKeep   keys.Verb = "keep"
+	lineCancel keys.Verb = "cancel"
+)
+
+// lineKeys returns the keys that end the editing of a line, with a hint for each way.
+func lineKeys(name, keep, cancel string) keys.Map {
+	return keyMap(name, nil, bind(lineKeep, keep, "enter", "ctrl+j"), bind(lineCancel, cancel, "esc", "ctrl+c", "ctrl+g"))
+}

@@ -26,7 +26,7 @@ func (b *builder) elect(name string, is grammar.Node) Item {
 	default:
 		effect = n + " asks the others for their votes. " + b.outcome(name)
 	}
-	it := able(item("e", "start an election", c, effect), is, c)
+	it := able(item("e", "start an election", c, effect), is)
 	return refuse(it, len(senders) == 0, "No other node is running that could tell "+n+" to do it.")
 }
 

@@ -103,7 +103,7 @@ func (b *builder) names(nodes []string) string {
 // item returns a choice that runs a command.
 func item(key, label string, c grammar.Command, effect string) Item {
 	line := c.String()
-	return Item{Key: key, Label: label, Command: line, Effect: effect, Action: pane.Command{Line: line, Picked: true}}
+	return Item{Key: key, Label: label, Command: line, does: c, Effect: effect, Action: pane.Command{Line: line, Picked: true}}
 }
 
 // editItem returns a choice that opens the prompt, because the command has a value that people

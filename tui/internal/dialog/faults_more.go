@@ -18,7 +18,7 @@ func (b *builder) members(name string) Page {
 	is, n := b.state(name), b.name(name)
 	leader, _ := b.leader()
 	of := func(key, label string, c grammar.Command, effect string) Item {
-		it := able(item(key, label, c, effect), is, c)
+		it := able(item(key, label, c, effect), is)
 		if leader == "" {
 			it.Refused = noLeaderForMembers
 		}
@@ -53,18 +53,18 @@ func (b *builder) more(name string) Page {
 	empty := grammar.Forge{Nodes: []string{name}, Empty: true}
 	moved := grammar.Address{Node: name, Address: "10.0.0.9"}
 	rule := slowed(grammar.FSM, name)
-	report := grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: name}, With: "EIO", After: true, Count: 1, Chance: 1}
-	failed := grammar.Fault{Verb: grammar.Fail, Ops: rule.Ops, With: "EIO", Count: 1, Chance: 1}
-	wrong := grammar.Fault{Verb: grammar.Corrupt, Ops: rule.Ops, Count: 1, Chance: 1}
+	report := once(catalog.Append.Name(), name, grammar.Fault{Verb: grammar.Fail, With: "EIO", After: true})
+	failed := once(grammar.FSM, name, grammar.Fault{Verb: grammar.Fail, With: "EIO"})
+	wrong := once(grammar.FSM, name, grammar.Fault{Verb: grammar.Corrupt})
 	node := []Item{
 		editItem("k", "scale its timeouts", grammar.Timeouts{Node: name, Factor: 2}, n+" waits twice as long before it starts an election."),
 		editItem("y", "slow state machine", rule, n+" needs 20 ms longer to apply an entry."),
 		item("e", "fail next apply", failed, "The data of "+n+" lacks the next command. Raft ignores the error, and continues."),
 		item("x", "corrupt next apply", wrong, n+" stores a wrong value for the next command. Raft does not notice."),
 		item("j", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
-		able(editItem("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
-		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
-		able(editItem("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is, moved),
+		able(editItem("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is),
+		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is),
+		able(editItem("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is),
 		b.recover(name),
 	}
 	if others := b.others(name); len(others) > 0 {
@@ -90,7 +90,7 @@ func (b *builder) more(name string) Page {
 // recover returns the recovery of a node as the only voter.
 func (b *builder) recover(name string) Item {
 	c, is, n := grammar.Recover{Nodes: []string{name}, Peers: []string{name}}, b.Node(name), b.name(name)
-	it := able(editItem("V", "recover it (peers.json)", c, n+" becomes the only voter, and its whole log counts as committed."), b.state(name), c)
+	it := able(editItem("V", "recover it (peers.json)", c, n+" becomes the only voter, and its whole log counts as committed."), b.state(name))
 	_, unreadable := b.BadDisk(name)
 	log := b.lastLoaded(name)
 	lacks := slices.ContainsFunc(strings.Split(unreadable, ", "), func(text string) bool {

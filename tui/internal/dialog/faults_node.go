@@ -58,7 +58,7 @@ func (b *builder) about(name string) string {
 func (b *builder) nodeItems(name string) []Item {
 	is, n := b.state(name), b.name(name)
 	of := func(key, label string, c grammar.Command, effect string) Item {
-		return able(item(key, label, c, effect), is, c)
+		return able(item(key, label, c, effect), is)
 	}
 	restart := of("r", "restart", grammar.Restart{Node: name}, n+" starts again, with what is on its disk.")
 	if b.Node(name).Life == 0 {
@@ -99,21 +99,18 @@ func (b *builder) networkItems(name string) []Item {
 
 func (b *builder) diskItems(name string, entry uint64) []Item {
 	is, n := b.state(name), b.name(name)
-	write := func(f grammar.Fault) grammar.Fault {
-		f.Ops, f.Count, f.Chance = grammar.Ops{Kind: catalog.Append.Name(), Node: name}, 1, 1
-		return f
-	}
+	write := catalog.Append.Name()
 	all := []Item{
-		item("h", "hold next disk write", write(grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
-		item("f", "fail next disk write", write(grammar.Fault{Verb: grammar.Fail, With: "EIO"}), n+" cannot store its next entries: its disk reports an error."),
-		item("a", "crash after disk write", write(grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are on disk, before it can tell anybody."),
+		item("h", "hold next disk write", once(write, name, grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
+		item("f", "fail next disk write", once(write, name, grammar.Fault{Verb: grammar.Fail, With: "EIO"}), n+" cannot store its next entries: its disk reports an error."),
+		item("a", "crash after disk write", once(write, name, grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are on disk, before it can tell anybody."),
 		editItem("w", "slow disk", slowed(grammar.AnyDisk, name), "Every disk operation of "+n+" takes 20 ms longer."),
 	}
 	if !is.Up { // the events do not say what is wrong with its disk
 		return all
 	}
 	full := grammar.Disk{Node: name, State: grammar.DiskFull}
-	return append(all, able(item("n", "disk full", full, "All writes to the disk of "+n+" fail."), is, full), b.unreadable(name, entry))
+	return append(all, able(item("n", "disk full", full, "All writes to the disk of "+n+" fail."), is), b.unreadable(name, entry))
 }
 
 // unreadable offers to make an entry unreadable: the given one, or the last one that is not.
@@ -134,4 +131,10 @@ func (b *builder) unreadable(name string, entry uint64) Item {
 	}
 	fromLastLife := b.LogBetween(name, entry, entry)[0].BornEvent() < b.Newest(catalog.Node, name).BornEvent()
 	return refuse(it, fromLastLife, n+" is starting, and has not read its log yet.")
+}
+
+// once makes a fault a rule for the next operation of a kind on a node.
+func once(kind, node string, f grammar.Fault) grammar.Fault {
+	f.Ops, f.Count, f.Chance = grammar.Ops{Kind: kind, Node: node}, 1, 1
+	return f
 }

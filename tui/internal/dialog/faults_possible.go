@@ -13,8 +13,8 @@ import (
 
 // able returns the item, as impossible if the engine would refuse its command because of the
 // node's state.
-func able(it Item, n grammar.Node, c grammar.Command) Item {
-	if err := n.Refuses(c); err != nil {
+func able(it Item, n grammar.Node) Item {
+	if err := n.Refuses(it.does); err != nil {
 		it.Refused = human.Sentence(grid.Clean(strings.ReplaceAll(err.Error(), "type: restart "+n.Name, "press r")))
 	}
 	return it

@@ -30,12 +30,10 @@ func (b *builder) truncations(name string) Page {
 	if name != "" {
 		p.Title = "truncate the log of " + b.name(name)
 	}
-	for _, few := range [][]int{{1, 2, 3}, {4, 5, 6}, {7, 8, 9}} {
-		var c Column
-		for _, n := range few {
-			c.Items = append(c.Items, b.truncation(name, n))
-		}
-		p.Columns = append(p.Columns, c)
+	p.Columns = make([]Column, 3)
+	for i := range 9 {
+		c := &p.Columns[i/3]
+		c.Items = append(c.Items, b.truncation(name, i+1))
 	}
 	return p
 }
@@ -50,7 +48,7 @@ func (b *builder) truncation(name string, n int) Item {
 	it := item(strconv.Itoa(n), entries, c, effect)
 	it.Action = pane.Truncate{Goal: c}
 	if name != "" {
-		it = able(it, b.state(name), c)
+		it = able(it, b.state(name))
 	}
 	if b.Timeline().WallClock() {
 		return refuse(it, true, "Its plan must stop the clock, and the wall clock cannot stop.")

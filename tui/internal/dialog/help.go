@@ -2,7 +2,6 @@ package dialog
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
@@ -24,7 +23,7 @@ type Help struct {
 
 	// From the last drawing, because they depend on the size.
 	laid helpLaid
-	tabs []tabSpan // where the names of the pages are
+	tabs []grid.Rect // where the names of the pages are
 }
 
 // helpLaid is a page after it was broken into lines.
@@ -41,17 +40,15 @@ type helpLaidFrom struct {
 	filter     string
 }
 
-type tabSpan struct{ y, from, to int }
-
 // helpKeys are the keys of Help.
-var helpKeys = keys.Map{Name: "help", Bindings: slices.Concat(scrollKeys, []keys.Binding{
-	{Verb: "next page", Keys: []string{"tab", "l", "right"}, Short: "next page"},
-	{Verb: "previous page", Keys: []string{"shift+tab", "h", "left"}},
-	{Verb: "filter", Keys: []string{"/"}, Short: "filter"},
-	{Verb: "scroll", Keys: []string{"up/down"}, Short: "scroll"},
-	{Verb: "copy", Keys: []string{"y"}},
-	{Verb: "close", Keys: []string{"esc", "q", "?", "f1", "ctrl+c"}, Short: "close"},
-})}
+var helpKeys = keyMap("help", scrollKeys,
+	bind("next page", "next page", "tab", "l", "right"),
+	bind("previous page", "", "shift+tab", "h", "left"),
+	bind("filter", "filter", "/"),
+	bind("scroll", "scroll", "up/down"),
+	bind("copy", "", "y"),
+	bind("close", "close", "esc", "q", "?", "f1", "ctrl+c"),
+)
 
 // NewHelp returns the help, open at a page: prompt.KeysTopic, CommandsPage or the name of
 // a command. If about is empty, it opens the first page. verbs are the cockpit's commands, and maps its keys.
@@ -61,7 +58,7 @@ func NewHelp(about string, verbs []grammar.Verb, maps []keys.Map, first ...keys.
 	if about == prompt.KeysTopic {
 		about = keysPage
 	}
-	d.page = max(0, slices.IndexFunc(d.pages, func(p helpPage) bool { return p.name == about }))
+	d.page = d.find(about)
 	return d
 }
 
@@ -74,11 +71,7 @@ func (d *Help) Nodes(short, long []string) {
 	for i := range short {
 		b.entries = append(b.entries, helpEntry{grid.Clean(short[i]), theme.Strong, grid.Clean(long[i])})
 	}
-	for i := range d.pages {
-		if p := &d.pages[i]; p.name == marksPage {
-			p.blocks = append([]helpBlock{b}, p.blocks...)
-		}
-	}
+	d.addSigns(b)
 }
 
 // Key implements Dialog.
@@ -117,9 +110,7 @@ func (d *Help) typeKey(key, text string) {
 	case key == "esc" || key == "ctrl+c":
 		d.filter.Set("")
 		d.typing = false
-	case key == "enter" || key == "down" || key == "tab":
-		d.typing = false
-	case key == "backspace" && d.filter.Empty():
+	case key == "enter", key == "down", key == "tab", key == "backspace" && d.filter.Empty():
 		d.typing = false
 	default:
 		d.filter.Edit(key)
@@ -129,10 +120,7 @@ func (d *Help) typeKey(key, text string) {
 
 // seek turns to the first page that matches the filter, unless this page does.
 func (d *Help) seek() {
-	words := strings.Fields(strings.ToLower(d.filter.Text()))
-	matches := func(p helpPage) bool {
-		return slices.ContainsFunc(p.blocks, func(b helpBlock) bool { return len(b.filtered(words).entries) > 0 })
-	}
+	matches := func(p helpPage) bool { return len(p.filtered(d.filter.Text())) > 0 }
 	if matches(d.pages[d.page]) {
 		return
 	}
@@ -152,9 +140,7 @@ const filterMax = 1000
 // Paste implements Dialog.
 func (d *Help) Paste(text string) Result {
 	if d.typing && len(text)+len(d.filter.Text()) < filterMax {
-		d.filter.Insert(text)
-		d.top = 0
-		d.seek()
+		d.typeKey("", text)
 	}
 	return Result{}
 }
@@ -162,7 +148,7 @@ func (d *Help) Paste(text string) Result {
 // Click implements Dialog. It opens the page whose name was clicked.
 func (d *Help) Click(x, y int) Result {
 	for i, s := range d.tabs {
-		if y == s.y && x >= s.from && x < s.to {
+		if s.Contains(x, y) {
 			d.turn(i)
 		}
 	}
@@ -213,7 +199,7 @@ func (d *Help) drawTabs(in grid.Canvas, area grid.Rect) {
 			in.Rune(x-1, 0, theme.Ink, theme.Cursor)
 		}
 		x = in.Cut(x, 0, area.W-x, style, p.name) + 3
-		d.tabs = append(d.tabs, tabSpan{area.Y, area.X + from, area.X + x - 2})
+		d.tabs = append(d.tabs, grid.Rect{X: area.X + from, Y: area.Y, W: x - 2 - from, H: 1})
 	}
 }
 
@@ -262,14 +248,9 @@ func (d *Help) lay(w, h int) {
 	if p.narrow {
 		most = 1
 	}
-	var kept []helpBlock
-	words := strings.Fields(strings.ToLower(from.filter))
-	for _, b := range p.blocks {
-		b = b.filtered(words)
-		if len(b.entries) > 0 {
-			d.laid.found += len(b.entries)
-			kept = append(kept, b)
-		}
+	kept := p.filtered(from.filter)
+	for _, b := range kept {
+		d.laid.found += len(b.entries)
 	}
 	for n := 1; n <= most; n++ {
 		var rows []helpRow
@@ -286,4 +267,15 @@ func (d *Help) lay(w, h int) {
 			break
 		}
 	}
+}
+
+// find returns the position of the page with a name, or else of the first one.
+func (d *Help) find(name string) int {
+	return max(0, slices.IndexFunc(d.pages, func(p helpPage) bool { return p.name == name }))
+}
+
+// addSigns puts a block at the top of the page of signs.
+func (d *Help) addSigns(b helpBlock) {
+	p := &d.pages[d.find(marksPage)]
+	p.blocks = append([]helpBlock{b}, p.blocks...)
 }

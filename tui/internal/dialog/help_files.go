@@ -1,8 +1,6 @@
 package dialog
 
 import (
-	"slices"
-
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/prompt"
@@ -21,7 +19,7 @@ func NewFilesHelp(about string, maps []keys.Map, verbs []grammar.Verb) *Help {
 	if about != "" && about != WordsPage && about != prompt.KeysTopic {
 		about = CommandsPage
 	}
-	d.page = max(0, slices.IndexFunc(d.pages, func(p helpPage) bool { return p.name == about }))
+	d.page = d.find(about)
 	return d
 }
 

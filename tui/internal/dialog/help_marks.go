@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"strings"
+
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -32,15 +34,15 @@ var signs = []helpBlock{
 		{string(theme.Led), theme.Term2, "who was the leader. In the logs: all entries above are committed"},
 	}},
 	{head: "elections", entries: []helpEntry{
-		{string([]rune{theme.TimerBar, theme.TimerBar, theme.TimerBar}), theme.Chart, "a node's timer. When it fires, the node checks its last contact"},
+		{bar(theme.TimerBar), theme.Chart, "a node's timer. When it fires, the node checks its last contact"},
 		{string(theme.TimerEnds[:6]), theme.Chart, "the end of that bar"},
 		{string(theme.Contact), theme.Good, "the age of that contact. From one timeout on, the check starts an election"},
-		{string([]rune{theme.Perhaps, theme.Perhaps, theme.Perhaps}), theme.Spike, "it campaigns in this range, unless it hears from a leader"},
+		{bar(theme.Perhaps), theme.Spike, "it campaigns in this range, unless it hears from a leader"},
 		{string([]rune{theme.Done, theme.Failed, theme.Waiting}), theme.Ink, "each voter's answer: yes, no or failed, none yet"},
 	}},
 	{head: "time", entries: []helpEntry{
-		{string([]rune{theme.DiskBar, theme.DiskBar, theme.DiskBar}), theme.Disk, "a disk at work"},
-		{string([]rune{theme.NextBar, theme.NextBar, theme.NextBar}), theme.Disk, "still to come"},
+		{bar(theme.DiskBar), theme.Disk, "a disk at work"},
+		{bar(theme.NextBar), theme.Disk, "still to come"},
 		{string([]rune{theme.CPUBar, theme.CPUBar}), theme.CPU, "computing: executing or applying"},
 		{string([]rune{theme.Shaft, theme.Shaft, theme.Head}), theme.Net, "a message in flight"},
 		{string([]rune{theme.Back, theme.Shaft, theme.Shaft}), theme.Net, "a message in flight, to the left"},
@@ -48,7 +50,7 @@ var signs = []helpBlock{
 		{string(theme.Fork), theme.Strong, "in the timeline: this branch began here"},
 		{string(theme.Note), theme.Strong, "a note. Press ( or ) to go there"},
 		{string(theme.Child), theme.Ink, "in the list of branches: it began in the branch above"},
-		{string([]rune{theme.Waiting, theme.Waiting, theme.Waiting}), theme.Soft, "waiting in this state. In the timeline: nobody leads"},
+		{bar(theme.Waiting), theme.Soft, "waiting in this state. In the timeline: nobody leads"},
 	}},
 	{head: "messages", entries: []helpEntry{
 		{string(theme.Lane), theme.Soft, "a follower. Also the moment on the screen, in the rows below it"},
@@ -73,3 +75,6 @@ var signs = []helpBlock{
 		{`"\x1b"`, theme.Ink, "special characters are shown as escapes, in quotes"},
 	}},
 }
+
+// bar is a sample of a sign that the screen repeats.
+func bar(sign rune) string { return strings.Repeat(string(sign), 3) }

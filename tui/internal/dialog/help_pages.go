@@ -25,8 +25,12 @@ func helpPages(about string, verbs []grammar.Verb, maps, first []keys.Map) []hel
 	if blocks := keyBlocks(first); len(blocks) > 0 {
 		pages = append([]helpPage{{name: "start", narrow: true, blocks: blocks}}, pages...)
 	}
-	if p, ok := commandPage(about, verbs); ok {
-		pages = append([]helpPage{p}, pages...)
+	forms := slices.DeleteFunc(slices.Concat(grammar.Verbs(), verbs), func(v grammar.Verb) bool {
+		first, _, _ := strings.Cut(v.Name, " ")
+		return first != about
+	})
+	if len(forms) > 0 { // it is about a command
+		pages = slices.Insert(pages, 0, helpPage{name: about, narrow: true, blocks: []helpBlock{verbBlock("", "", forms), placeholders}})
 	}
 	return pages
 }
@@ -151,21 +155,6 @@ func verbBlock(head, about string, verbs []grammar.Verb) helpBlock {
 	return b
 }
 
-// commandPage returns a page about one command, above all placeholders.
-func commandPage(verb string, verbs []grammar.Verb) (helpPage, bool) {
-	var forms []grammar.Verb
-	for _, v := range append(grammar.Verbs(), verbs...) {
-		if first, _, _ := strings.Cut(v.Name, " "); first == verb {
-			forms = append(forms, v)
-		}
-	}
-	if len(forms) == 0 {
-		return helpPage{}, false
-	}
-	blocks := []helpBlock{verbBlock("", "", forms), placeholders}
-	return helpPage{name: verb, narrow: true, blocks: blocks}, true
-}
-
 // placeholders explains the words in capitals in usages.
 var placeholders = helpBlock{head: "placeholders", entries: []helpEntry{
 	{"NODE", theme.Strong, "a node by its name: n1"},
@@ -189,16 +178,10 @@ var placeholders = helpBlock{head: "placeholders", entries: []helpEntry{
 
 // RealServers changes the help for a run that is joined from the recordings of real servers.
 func (d *Help) RealServers() {
-	for i := range d.pages {
-		switch p := &d.pages[i]; p.name {
-		case pathPage:
-			p.blocks = slices.Clone(stages)
-			p.blocks[0].entries = append([]helpEntry{{"client", theme.Ink, realClient}}, stages[0].entries[1:]...)
-		case machinesPage:
-			p.blocks = kindBlocks(catalog.JoinedSpecs())
-		case marksPage:
-			unknown := helpEntry{string(theme.Unknown), theme.Soft, "not recorded: whether a message arrived, or how an operation ended"}
-			p.blocks = append([]helpBlock{{head: "real servers", entries: []helpEntry{unknown}}}, p.blocks...)
-		}
-	}
+	path := slices.Clone(stages)
+	path[0].entries = append([]helpEntry{{"client", theme.Ink, realClient}}, stages[0].entries[1:]...)
+	d.pages[d.find(pathPage)].blocks = path
+	d.pages[d.find(machinesPage)].blocks = kindBlocks(catalog.JoinedSpecs())
+	unknown := helpEntry{string(theme.Unknown), theme.Soft, "not recorded: whether a message arrived, or how an operation ended"}
+	d.addSigns(helpBlock{head: "real servers", entries: []helpEntry{unknown}})
 }

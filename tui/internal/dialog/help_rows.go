@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/tui/internal/grid"
@@ -47,25 +48,20 @@ func (r *helpRow) draw(c grid.Canvas) {
 	c.Cut(r.at, 0, w-r.at, r.plain, r.text)
 }
 
-// filtered returns the block with only the entries that contain all words. The words are in
-// lower case. The heading counts as part of each entry.
-func (b helpBlock) filtered(words []string) helpBlock {
-	if len(words) == 0 {
-		return b
-	}
-	var kept []helpEntry
-next:
-	for _, e := range b.entries {
-		all := strings.ToLower(b.head + "\n" + e.word + "\n" + e.text)
-		for _, w := range words {
-			if !strings.Contains(all, w) {
-				continue next
-			}
+// filtered returns the blocks with only the entries that have all words of a filter. None is empty.
+// A heading counts as part of each entry.
+func (p helpPage) filtered(filter string) (kept []helpBlock) {
+	words := strings.Fields(strings.ToLower(filter))
+	for _, b := range p.blocks {
+		b.entries = slices.DeleteFunc(slices.Clone(b.entries), func(e helpEntry) bool {
+			all := strings.ToLower(b.head + "\n" + e.word + "\n" + e.text)
+			return slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) })
+		})
+		if len(b.entries) > 0 {
+			kept = append(kept, b)
 		}
-		kept = append(kept, e)
 	}
-	b.entries = kept
-	return b
+	return kept
 }
 
 // linesMax is the largest number of lines of an explanation.

@@ -123,8 +123,8 @@ func TestClicks(t *testing.T) {
 	}
 	h := NewHelp("", someVerbs, someMaps())
 	h.Draw(screen.All())
-	line := strings.Split(screen.Plain(), "\n")[h.tabs[0].y]
-	h.Click(len([]rune(line[:strings.Index(line, "signs")])), h.tabs[0].y)
+	line := strings.Split(screen.Plain(), "\n")[h.tabs[0].Y]
+	h.Click(len([]rune(line[:strings.Index(line, "signs")])), h.tabs[0].Y)
 	if got := h.pages[h.page].name; got != "signs" {
 		t.Errorf("a click on signs shows %s", got)
 	}

@@ -12,8 +12,8 @@ import (
 
 // listKeys move the cursor of a dialog that is a list.
 var listKeys = append([]keys.Binding{
-	{Verb: pane.Down, Keys: []string{"tab"}},
-	{Verb: pane.Up, Keys: []string{"shift+tab"}},
+	bind(pane.Down, "", "tab"),
+	bind(pane.Up, "", "shift+tab"),
 }, motionKeys...)
 
 // list is the dialog for branches, breakpoints and notes: a table with a cursor. Each of them adds its rows and its keys.
@@ -72,10 +72,9 @@ func (l *list) Click(x, y int) Result {
 }
 
 // Wheel implements Dialog.
-func (l *list) Wheel(lines int) Result {
+func (l *list) Wheel(lines int) {
 	l.cursor.Wheel(lines, len(l.rows), max(1, l.area.H))
 	l.asked = false
-	return Result{}
 }
 
 // draw draws the list as a band. If more is not nil, it can add to row i, which is at y on the screen.

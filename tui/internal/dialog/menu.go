@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/grammar"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -19,6 +20,8 @@ type Item struct {
 	Refused string      // why it is impossible now; empty if it is possible
 	Action  pane.Action // or
 	Menu    *Menu       // a menu that it opens
+
+	does grammar.Command // what Command says, if that is a single fault; else nil
 }
 
 // Column is a group of choices under a heading.
@@ -54,18 +57,18 @@ type Menu struct {
 }
 
 // menuKeys are the keys of Menu. Its items have their own.
-var menuKeys = keys.Map{Name: "menu", Bindings: []keys.Binding{
-	{Verb: "choose", Keys: []string{"letter"}, Short: "choose"},
-	{Verb: "do", Keys: []string{"enter"}, Short: "do the marked one"},
-	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close"},
-	{Verb: "edit", Keys: []string{":"}, Short: "edit the command"},
-	{Verb: "scope", Keys: []string{"tab"}, Short: "this one, the next one, every one"},
-	{Verb: "scope back", Keys: []string{"shift+tab"}},
-	{Verb: pane.Down, Keys: []string{"down"}},
-	{Verb: pane.Up, Keys: []string{"up"}},
-	{Verb: pane.Fold, Keys: []string{"left"}},
-	{Verb: pane.Unfold, Keys: []string{"right"}},
-}}
+var menuKeys = keyMap("menu", nil,
+	bind("choose", "choose", "letter"),
+	bind("do", "do the marked one", "enter"),
+	bind("close", "close", "esc", "q", "ctrl+c"),
+	bind("edit", "edit the command", ":"),
+	bind("scope", "this one, the next one, every one", "tab"),
+	bind("scope back", "", "shift+tab"),
+	bind(pane.Down, "", "down"),
+	bind(pane.Up, "", "up"),
+	bind(pane.Fold, "", "left"),
+	bind(pane.Unfold, "", "right"),
+)
 
 // widthAtFirst is the width of a menu until it is drawn.
 const widthAtFirst = 78
@@ -117,10 +120,11 @@ func (d *Menu) Key(key, _ string) Result {
 	if v == "" && d.openMenuWith(key) {
 		return Result{}
 	}
-	if v == "do" && len(d.items()) > 0 {
-		return d.press(d.at)
-	}
 	switch v {
+	case "do":
+		if len(d.items()) > 0 {
+			return d.press(d.at)
+		}
 	case "edit":
 		if len(d.items()) > 0 && d.items()[d.at].Command != "" {
 			return Result{Close: true, Action: pane.Prompt{Text: d.items()[d.at].Command}}
@@ -210,7 +214,7 @@ var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
 
 // digitKeys are onePageKeys for a menu whose choices are all digits.
 var digitKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
-	{Verb: "choose", Keys: []string{"digit"}, Short: "choose"},
+	bind("choose", "choose", "digit"),
 }, onePageKeys.Bindings[1:])}
 
 // menuDrawn is where a menu was last drawn.

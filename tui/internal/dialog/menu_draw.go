@@ -138,11 +138,7 @@ type footLine struct {
 // foot returns what a menu says about an item: its command and what that does, in one line if
 // there is room.
 func (it *Item) foot(w int) (lines []footLine) {
-	says := it.Effect
-	if it.Refused != "" {
-		says = it.Refused
-	}
-	command := it.Command
+	command, says := it.Command, cmp.Or(it.Refused, it.Effect)
 	if grid.Fits(says, w) && grid.Fits(command, w-footGap-grid.Width(says)) {
 		return []footLine{{command, says}}
 	}

@@ -1,7 +1,6 @@
 package dialog
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -22,17 +21,14 @@ type Notes struct {
 	edited *prompt.Line // the text of the marked note while it is edited, else nil
 }
 
-var notesKeys = keys.Map{Name: "notes", Bindings: slices.Concat(listKeys, []keys.Binding{
-	{Verb: "go", Keys: []string{"enter"}, Short: "go there"},
-	{Verb: "edit", Keys: []string{"e"}, Short: "edit"},
-	{Verb: "delete", Keys: []string{"d", "delete"}, Short: "delete"},
-	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close"},
-})}
+var notesKeys = keyMap("notes", listKeys,
+	bind("go", "go there", "enter"),
+	bind("edit", "edit", "e"),
+	bind("delete", "delete", "d", "delete"),
+	bind("close", "close", "esc", "q", "ctrl+c"),
+)
 
-var editNoteKeys = keys.Map{Name: "edit the note", Bindings: []keys.Binding{
-	{Verb: "keep", Keys: []string{"enter", "ctrl+j"}, Short: "done"},
-	{Verb: "cancel", Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "cancel"},
-}}
+var editNoteKeys = lineKeys("edit the note", "done", "cancel")
 
 // NewNotes returns the list, with the cursor on a row.
 func NewNotes(all []Note, at int) *Notes {
@@ -84,10 +80,10 @@ func (d *Notes) edit(key, text string) Result {
 	switch v, typed := editNoteKeys.Verb(key), strings.TrimSpace(d.edited.Text()); {
 	case text != "":
 		d.edited.Insert(text)
-	case v == "keep" && typed != "":
+	case v == lineKeep && typed != "":
 		d.edited = nil
 		return Result{Action: runs("notes %d edit %s", d.cursor.At+1, words.Quote(typed))}
-	case v == "keep", v == "cancel":
+	case v == lineKeep, v == lineCancel:
 		d.edited = nil
 	default:
 		d.edited.Edit(key)
@@ -112,11 +108,10 @@ func (d *Notes) Click(x, y int) Result {
 }
 
 // Wheel implements Dialog.
-func (d *Notes) Wheel(lines int) Result {
+func (d *Notes) Wheel(lines int) {
 	if d.edited == nil {
-		return d.list.Wheel(lines)
+		d.list.Wheel(lines)
 	}
-	return Result{}
 }
 
 // Keys implements Dialog.

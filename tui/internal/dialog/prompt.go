@@ -66,17 +66,17 @@ const (
 
 // promptKeys are the keys of the prompt. right has two meanings: at the end of the line it
 // takes a candidate, elsewhere it moves the cursor.
-var promptKeys = keys.Map{Name: "prompt", Bindings: []keys.Binding{
-	{Verb: promptAccept, Keys: []string{"enter", "ctrl+j"}, Short: "run"},
-	{Verb: promptNext, Keys: []string{"tab"}, Short: "complete"},
-	{Verb: promptPrevious, Keys: []string{"shift+tab"}},
-	{Verb: promptUp, Keys: []string{"up"}, Short: "earlier lines"},
-	{Verb: promptDown, Keys: []string{"down"}},
-	{Verb: promptOlder, Keys: []string{"ctrl+p"}},
-	{Verb: promptNewer, Keys: []string{"ctrl+n"}},
-	{Verb: promptClose, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "close"},
-	{Verb: promptTake, Keys: []string{"right"}},
-}}
+var promptKeys = keyMap("prompt", nil,
+	bind(promptAccept, "run", "enter", "ctrl+j"),
+	bind(promptNext, "complete", "tab"),
+	bind(promptPrevious, "", "shift+tab"),
+	bind(promptUp, "earlier lines", "up"),
+	bind(promptDown, "", "down"),
+	bind(promptOlder, "", "ctrl+p"),
+	bind(promptNewer, "", "ctrl+n"),
+	bind(promptClose, "close", "esc", "ctrl+c", "ctrl+g"),
+	bind(promptTake, "", "right"),
+)
 
 // NewPrompt returns a prompt that already contains a text.
 func NewPrompt(text string, o PromptOptions) *Prompt {
@@ -298,8 +298,7 @@ func (p *Prompt) Paste(text string) Result {
 // open quote.
 func (p *Prompt) inText() bool {
 	before := string([]rune(p.line.Text())[:p.line.Cursor()])
-	spans := prompt.SplitLine(before)
-	all := spans[len(spans)-1].Words
+	all := prompt.LastCommand(before).Words
 	if len(all) == 0 {
 		return false
 	}

@@ -88,11 +88,10 @@ func (p *Prompt) Click(x, y int) Result {
 }
 
 // Wheel implements Dialog. It scrolls the candidates.
-func (p *Prompt) Wheel(lines int) Result {
+func (p *Prompt) Wheel(lines int) {
 	if n, h := len(p.found.Candidates), p.drawn.list.H; h > 0 && p.taken == nil {
 		p.list.Wheel(lines, n, h)
 	}
-	return Result{}
 }
 
 // drawCandidates draws the possible next words and their meaning.

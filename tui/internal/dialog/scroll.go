@@ -7,16 +7,16 @@ import (
 
 // motionKeys move through the lines of any dialog.
 var motionKeys = []keys.Binding{
-	{Verb: pane.Down, Keys: []string{"j", "down"}},
-	{Verb: pane.Up, Keys: []string{"k", "up"}},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}},
-	{Verb: pane.Top, Keys: []string{"g", "home"}},
-	{Verb: pane.Bottom, Keys: []string{"G", "end"}},
+	bind(pane.Down, "", "j", "down"),
+	bind(pane.Up, "", "k", "up"),
+	bind(pane.PageDown, "", "pgdown", "ctrl+d"),
+	bind(pane.PageUp, "", "pgup", "ctrl+u"),
+	bind(pane.Top, "", "g", "home"),
+	bind(pane.Bottom, "", "G", "end"),
 }
 
 // scrollKeys move through the lines of a dialog that has no cursor.
-var scrollKeys = append([]keys.Binding{{Verb: pane.PageDown, Keys: []string{"space"}}}, motionKeys...)
+var scrollKeys = append([]keys.Binding{bind(pane.PageDown, "", "space")}, motionKeys...)
 
 // scroll is the visible part of such lines.
 type scroll struct {
@@ -31,9 +31,8 @@ func (s *scroll) move(v keys.Verb) {
 }
 
 // Wheel implements Dialog.
-func (s *scroll) Wheel(lines int) Result {
+func (s *scroll) Wheel(lines int) {
 	s.top += lines
-	return Result{}
 }
 
 // fit is called before drawing, with the number of lines and how many of them have room.

@@ -19,24 +19,16 @@ type Search struct {
 // NewSearch returns an empty search. hint says what you can type. result says what it has found so far, such as "3 of 12".
 func NewSearch(hint string, result func() string) *Search { return &Search{hint: hint, result: result} }
 
-const (
-	searchKeep keys.Verb = "keep"
-	searchBack keys.Verb = "back"
-)
-
-var searchKeys = keys.Map{Name: "search", Bindings: []keys.Binding{
-	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "stay here"},
-	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "back"},
-}}
+var searchKeys = lineKeys("search", "stay here", "back")
 
 // Key implements Dialog.
 func (d *Search) Key(key, text string) Result {
 	switch before := d.line.Text(); {
 	case text != "":
 		return d.Paste(text)
-	case searchKeys.Verb(key) == searchKeep:
+	case searchKeys.Verb(key) == lineKeep:
 		return Result{Close: true}
-	case searchKeys.Verb(key) == searchBack:
+	case searchKeys.Verb(key) == lineCancel:
 		return Result{Close: true, Action: pane.Search{}}
 	case d.line.Edit(key) && d.line.Text() != before:
 		return Result{Action: pane.Search{Text: d.line.Text()}}

@@ -30,17 +30,17 @@ type Text struct {
 }
 
 // textKeys are the keys of Text.
-var textKeys = keys.Map{Name: "text", Bindings: slices.Concat(scrollKeys, []keys.Binding{
-	{Verb: pane.Unfold, Keys: []string{"l", "right"}},
-	{Verb: pane.Fold, Keys: []string{"h", "left"}},
-	{Verb: "filter", Keys: []string{"/"}, Short: "filter"},
-	{Verb: "copy", Keys: []string{"y"}, Short: "copy"},
-	{Verb: "close", Keys: []string{"esc", "q", "enter", "ctrl+c"}, Short: "close"},
-})}
+var textKeys = keyMap("text", scrollKeys,
+	bind(pane.Unfold, "", "l", "right"),
+	bind(pane.Fold, "", "h", "left"),
+	bind("filter", "filter", "/"),
+	bind("copy", "copy", "y"),
+	bind("close", "close", "esc", "q", "enter", "ctrl+c"),
+)
 
 // longTextKeys are the keys of a Text that does not fit.
 var longTextKeys = keys.Map{Name: textKeys.Name, Bindings: slices.Concat(
-	[]keys.Binding{{Verb: "scroll", Keys: []string{"arrows"}, Short: "scroll"}}, textKeys.Bindings)}
+	[]keys.Binding{bind("scroll", "scroll", "arrows")}, textKeys.Bindings)}
 
 // NewText returns a dialog that shows a text.
 func NewText(title, text string) *Text {
@@ -101,17 +101,14 @@ func (d *Text) Paste(text string) Result {
 }
 
 // filterKeys are the keys of a Text while the user types its filter.
-var filterKeys = keys.Map{Name: textKeys.Name, Bindings: []keys.Binding{
-	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "keep the filter"},
-	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "all lines"},
-}}
+var filterKeys = lineKeys(textKeys.Name, "keep the filter", "all lines")
 
 // editFilter handles a key or a text for the filter. The first line always stays, because it names the columns.
 func (d *Text) editFilter(key, text string) {
 	switch verb := filterKeys.Verb(key); {
-	case verb == searchKeep:
+	case verb == lineKeep:
 		d.typing = false
-	case verb == searchBack:
+	case verb == lineCancel:
 		d.typing, d.filter = false, prompt.Line{}
 	case text != "":
 		d.filter.Insert(text)
