@@ -118,12 +118,7 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 			return err
 		}
 		broken = broken || got.Count > 0
-		if asJSON {
-			err = writeJSON(s.out, got)
-		} else {
-			err = got.write(s.out)
-		}
-		if err != nil {
+		if err := writeResult(s.out, got, asJSON); err != nil {
 			return err
 		}
 	}

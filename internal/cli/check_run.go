@@ -75,7 +75,7 @@ type checker struct {
 // useIndex sets c.end if the run has an index, or needs one to find the part that --from and --to keep.
 func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) error {
 	if in.cutsLater() {
-		r, err := in.readWith(ctx, "", window.Options{Verify: true}, warn)
+		r, err := in.readWith(ctx, "", verified, warn)
 		if err != nil {
 			return err
 		}
@@ -89,7 +89,7 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 	if in.servers != nil && in.joinedBefore() == "" || in.traces != nil {
 		return nil
 	}
-	l, err := in.reader(false, window.Options{Verify: true}, warn)
+	l, err := in.reader(false, verified, warn)
 	if err != nil {
 		return nil // the stream says what is wrong
 	}

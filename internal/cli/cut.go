@@ -20,8 +20,12 @@ import (
 type cutFlags struct{ from, to bound }
 
 func (f *cutFlags) add(c *cobra.Command) {
-	c.Flags().Func("from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers", f.from.Set)
+	f.addFrom(c)
 	c.Flags().Func("to", "end at this `TIME`", f.to.Set)
+}
+
+func (f *cutFlags) addFrom(c *cobra.Command) {
+	c.Flags().Func("from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers", f.from.Set)
 }
 
 func (f cutFlags) given() bool { return f.from.text != "" || f.to.text != "" }

@@ -53,7 +53,7 @@ func newDiff(s streams) *cobra.Command {
 			return completeRecording(c, args[min(1, len(args)):], word) // A and B alike
 		},
 	}
-	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	return c
 }
 

@@ -98,8 +98,8 @@ func (f *drawFlags) add(c *cobra.Command) {
 	flags.StringSliceVar(&f.options.Nodes, "nodes", nil, "draw the messages or logs of these `NODES`, in this order, like n2,n1,n3")
 	addNumber(flags, &f.options.Depth, "depth", 0, grammar.DepthMax, "draw only `N` levels of the tree below the root (default: all)")
 	flags.BoolVar(&f.options.Unfold, "unfold", false, "draw each step of a large tree, also if many are alike")
-	c.RegisterFlagCompletionFunc("view", cobra.FixedCompletions(draw.Views(), cobra.ShellCompDirectiveNoFileComp))
-	c.RegisterFlagCompletionFunc("theme", cobra.FixedCompletions(scene.Themes[:], cobra.ShellCompDirectiveNoFileComp))
+	offerValues(c, "view", draw.Views())
+	offerValues(c, "theme", scene.Themes[:])
 	c.MarkFlagFilename("output", "svg", "png")
 }
 

@@ -118,8 +118,8 @@ func (f *exploreFlags) add(c *cobra.Command) {
 	for _, family := range random.Families() {
 		families = append(families, family.Name)
 	}
-	c.RegisterFlagCompletionFunc("faults", cobra.FixedCompletions(families, cobra.ShellCompDirectiveNoFileComp))
-	c.RegisterFlagCompletionFunc("shard", cobra.NoFileCompletions)
+	offerValues(c, "faults", families)
+	offerValues(c, "shard", nil)
 	c.MarkFlagDirname("out")
 }
 

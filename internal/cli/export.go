@@ -129,12 +129,12 @@ func newExport(s streams) *cobra.Command {
 	}
 	flags := c.Flags()
 	flags.Var(&to, "to", "write this `FORMAT`. A second --to, with a time, ends the export there")
-	flags.Func("from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers", cut.from.Set)
+	cut.addFrom(c)
 	flags.StringVarP(&job.output, "output", "o", "", "write to `OUT`. With -, write to standard output")
 	addPayload(flags, &job.payload)
 	flags.BoolVar(&job.force, "force", false, "overwrite OUT")
 	flags.BoolVar(&job.endNow, "end-now", false, "with otlp, move all times so that the run ends now")
-	c.RegisterFlagCompletionFunc("to", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+	offerValues(c, "to", names)
 	return c
 }
 

@@ -3,7 +3,6 @@ package cli
 import (
 	"bufio"
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -15,7 +14,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
-	"raftscope/internal/export"
 )
 
 // writeError is an error of the output, not of the recording.
@@ -29,11 +27,6 @@ func writing(err error) error {
 		return nil
 	}
 	return &writeError{err}
-}
-
-// streamToFile exports into one file, with the writer that open returns.
-func (j *exportJob) streamToFile(ctx context.Context, open func(io.Writer) export.Writer) error {
-	return j.toFile(func(w io.Writer) error { return j.stream(ctx, open(w)) })
 }
 
 // toFile lets fill write the output, through a buffer. fill must return errors of w as a *writeError. If anything fails, it leaves

@@ -111,3 +111,10 @@ func notBoth(flags *pflag.FlagSet, name string, others ...string) error {
 	}
 	return nil
 }
+
+// offerValues makes the shell complete a flag with some words, and not with files.
+func offerValues(c *cobra.Command, flag string, values []string) {
+	c.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
+}
+
+func addJSON(c *cobra.Command, asJSON *bool) { c.Flags().BoolVar(asJSON, "json", false, "print JSON") }

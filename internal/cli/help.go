@@ -51,8 +51,7 @@ func newHelp(s streams) *cobra.Command {
 			case args[0] == clusterTopic:
 				var b strings.Builder
 				writeFlags(&b, root, clusterSection, columns(s.out))
-				_, err := fmt.Fprint(s.out, human.Advice(clusterHelp), b.String())
-				return err
+				return emit(s.out, human.Advice(clusterHelp)+b.String())
 			}
 			for _, sub := range root.Commands() {
 				if sub.Name() == args[0] {

@@ -20,10 +20,7 @@ func newHistory(s streams) *cobra.Command {
 		Example: "  raftscope history run.rsc",
 		Args:    someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := s.readParts(c.Context(), args, read)
-			if err == nil {
-				err = r.needCluster()
-			}
+			r, err := withCluster(s.readParts(c.Context(), args, read))
 			if err != nil {
 				return err
 			}
@@ -48,6 +45,6 @@ func newHistory(s streams) *cobra.Command {
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
-	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	return c
 }

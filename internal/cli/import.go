@@ -75,8 +75,7 @@ func newImport(s streams) *cobra.Command {
 					if asJSON {
 						return writeJSON(s.out, got)
 					}
-					_, err = advise(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), human.ShellWord(to))
-					return err
+					return advise(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), human.ShellWord(to))
 				}
 				got, err := importTraces(c.Context(), s, args[1:], to, force)
 				if err != nil {
@@ -107,19 +106,19 @@ type tracesJSON struct {
 }
 
 // importTraces writes a recording with the contents of dqlite's traces. If it fails, it leaves no file.
-func importTraces(ctx context.Context, s streams, paths []string, to string, force bool) (tracesJSON, error) {
+func importTraces(ctx context.Context, s streams, paths []string, to string, force bool) (got tracesJSON, err error) {
 	var traces, previews []io.Reader
 	var names []string
 	var all []input.Input
 	for _, path := range distinctFiles(paths) {
 		in, err := findImported(ctx, s, path, input.Trace, "a trace of dqlite", to)
 		if err != nil {
-			return tracesJSON{}, err
+			return got, err
 		}
 		for _, name := range in.Files {
 			file, err := s.files.Open(in, name)
 			if err != nil {
-				return tracesJSON{}, err
+				return got, err
 			}
 			defer file.Close()
 			preview := previewOf(file)
@@ -132,22 +131,22 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 	}
 	clocks, err := dqlite.CompareClocks(previews...)
 	if err != nil {
-		return tracesJSON{}, err
+		return got, err
 	}
 	r := clocks.NewReader(traces...)
 	debugger.WarnOfOverwrite(s.err, to, force)
 	err = fsutil.WriteFile(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines) && all[0].Kind == input.Log:
-		return tracesJSON{}, s.files.Refusal("a trace of dqlite", all...)
+		return got, s.files.Refusal("a trace of dqlite", all...)
 	case errors.Is(unread, dqlite.ErrNoMachines):
-		return tracesJSON{}, fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
+		return got, fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
 	case unread != nil:
-		return tracesJSON{}, unread // it already names the file
+		return got, unread // it already names the file
 	case err != nil:
-		return tracesJSON{}, outputError(to, err)
+		return got, outputError(to, err)
 	}
-	got := tracesJSON{r.Counts(), r.Warnings(names)}
+	got = tracesJSON{r.Counts(), r.Warnings(names)}
 	for _, text := range got.Warnings {
 		say(s.err, "warning: %s", text)
 	}
@@ -207,8 +206,7 @@ func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 	if c.OtherThreads > 0 {
 		text += fmt.Sprintf("A recording has at most %d nodes, so %s share the node %s.\n", replay.NodesMax, human.Plural(c.OtherThreads, "thread"), dqlite.OtherThreads)
 	}
-	_, err := advise(w, "%sTo look at it, type: raftscope replay %s\n", text, human.ShellWord(to))
-	return err
+	return advise(w, "%sTo look at it, type: raftscope replay %s\n", text, human.ShellWord(to))
 }
 
 // messageCounts says how many messages are linked, and why the others are not.

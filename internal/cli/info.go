@@ -71,15 +71,12 @@ func newInfo(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if !asJSON {
-				return info.write(s.out)
-			}
-			return writeJSON(s.out, info)
+			return writeResult(s.out, info, asJSON)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
 	cut.add(c)
-	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	return c
 }
 

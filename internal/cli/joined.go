@@ -60,8 +60,7 @@ func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writ
 
 // joinedBefore returns the intact recording in the cache that has the whole run of the servers, or "".
 func (in *runFiles) joinedBefore() string {
-	opt := window.Options{Verify: true}
-	if path := in.cachedJoin(false, opt); in.servers != nil && hasJoin(path, opt) {
+	if path := in.cachedJoin(false, verified); in.servers != nil && hasJoin(path, verified) {
 		return path
 	}
 	return ""

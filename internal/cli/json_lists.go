@@ -48,3 +48,11 @@ func writeJSONLists(w io.Writer, v any, depth int, field string, fill func(nth i
 	}
 	return out.Flush()
 }
+
+// writeResult prints what a command has found, as JSON or as text.
+func writeResult(w io.Writer, result interface{ write(io.Writer) error }, asJSON bool) error {
+	if asJSON {
+		return writeJSON(w, result)
+	}
+	return result.write(w)
+}

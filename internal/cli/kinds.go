@@ -39,7 +39,7 @@ func newKinds(s streams) *cobra.Command {
 			return writeKinds(s.out)
 		},
 	}
-	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	c.Flags().BoolVar(&coverage, "coverage", false, "run scenarios, and count the states and moves that they reach")
 	return c
 }

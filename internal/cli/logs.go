@@ -53,10 +53,7 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 			return printEntries(c, args)
 		}
 		opt.JSON, _ = flags.GetBool("json")
-		r, err := s.readParts(c.Context(), args, *read)
-		if err == nil {
-			err = r.needCluster()
-		}
+		r, err := withCluster(s.readParts(c.Context(), args, *read))
 		if err != nil {
 			return err
 		}
@@ -71,7 +68,7 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 
 func newNodes(s streams) *cobra.Command {
 	return newState(s, &readFlags{}, "nodes", "Print the role, term and indexes of each node", false,
-		func(v replay.View, w io.Writer) error { return v.NodesText(w) })
+		replay.View.NodesText)
 }
 
 // newState returns a command that prints the state of the nodes at a moment.
@@ -101,7 +98,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
-	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	return c
 }
 

@@ -62,17 +62,15 @@ func newMerge(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				if warnOfJoin(s.err, got.Join); asJSON {
-					return writeJSON(s.out, got)
-				}
-				return got.write(s.out)
+				warnOfJoin(s.err, got.Join)
+				return writeResult(s.out, got, asJSON)
 			})
 		},
 		ValidArgsFunction: completeRecordings,
 	}
 	addOutput(c, &to, &force, "recording", "rsc")
 	cut.add(c)
-	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	return c
 }
 

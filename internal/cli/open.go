@@ -61,7 +61,7 @@ func newOpen(s streams) *cobra.Command {
 	c.Flags().StringVar(&files.entries, "entries", "", "print these entries of the servers: `FIRST..LAST`, or all")
 	given.addSeed(c, "run a scenario with seed `N`")
 	c.Flags().StringArrayVar(&with, withFlag, nil, "run a scenario with these `OPTIONS` of the cluster")
-	c.RegisterFlagCompletionFunc(withFlag, cobra.NoFileCompletions)
+	offerValues(c, withFlag, nil)
 	look.add(c)
 	record.add(c.Flags())
 	return c

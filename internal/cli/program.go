@@ -49,8 +49,8 @@ func startedAs(path, pkg string) string {
 }
 
 // advise is fmt.Fprintf for a text that says what to type.
-func advise(w io.Writer, format string, args ...any) (int, error) {
-	return io.WriteString(w, human.Advice(fmt.Sprintf(format, args...)))
+func advise(w io.Writer, format string, args ...any) error {
+	return emit(w, human.Advice(fmt.Sprintf(format, args...)))
 }
 
 // withOwnApp gives a new cluster the program's app, unless --app has chosen.

@@ -76,10 +76,13 @@ func (in *runFiles) read(ctx context.Context, at string, warn io.Writer) (*recor
 func (r *recording) seekOrReopen(ctx context.Context, at string) (*recording, error) {
 	err := r.seek(ctx, at)
 	if errors.Is(err, window.ErrStale) {
-		return r.in.readWith(ctx, at, window.Options{Verify: true}, r.warn)
+		return r.in.readWith(ctx, at, verified, r.warn)
 	}
 	return r, err
 }
+
+// verified is for readers that must not meet a stale index.
+var verified = window.Options{Verify: true}
 
 func (in *runFiles) readWith(ctx context.Context, at string, opt window.Options, warn io.Writer) (*recording, error) {
 	r, err := in.index(ctx, opt, warn, (*window.Reader).Read)
@@ -135,11 +138,15 @@ func (r *recording) seek(ctx context.Context, at string) (err error) {
 
 // scan calls do with a run part by part, from --from up to the moment of seek. A short run has one part. scan returns the run at
 // the end of the last one.
-func (in *runFiles) scan(ctx context.Context, at string, warn io.Writer, do func(window.Part) error) (*recording, error) {
+func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(window.Part) error) (*recording, error) {
+	in, err := s.findInput(ctx, paths, f.cut)
+	if err != nil {
+		return nil, err
+	}
 	in.streams = true
-	opt := window.Options{Verify: true} // do cannot begin again
-	if at != "" || in.cutsLater() {
-		r, err := in.readWith(ctx, at, opt, warn)
+	opt := verified // do cannot begin again
+	if f.at != "" || in.cutsLater() {
+		r, err := in.readWith(ctx, f.at, opt, s.err)
 		if err != nil {
 			return nil, err
 		}
@@ -148,7 +155,7 @@ func (in *runFiles) scan(ctx context.Context, at string, warn io.Writer, do func
 		return r, r.run.Scan(ctx, r.from, end.Events(), r.ending(end.Now(), do))
 	}
 	var last window.Part
-	r, err := in.index(ctx, opt, warn, func(l *window.Reader, ctx context.Context) error {
+	r, err := in.index(ctx, opt, s.err, func(l *window.Reader, ctx context.Context) error {
 		return l.Scan(ctx, func(p window.Part) error {
 			if last = p; p.Last { // the warnings come first
 				return nil
@@ -160,7 +167,7 @@ func (in *runFiles) scan(ctx context.Context, at string, warn io.Writer, do func
 	if err != nil {
 		return nil, err
 	}
-	warnOfJoin(warn, last.Timeline().Join())
+	warnOfJoin(s.err, last.Timeline().Join())
 	return r, r.ending(last.Now(), do)(last)
 }
 
@@ -205,20 +212,9 @@ func (s streams) readUnjoined(ctx context.Context, paths []string, at string, wh
 func (s streams) readSimulated(ctx context.Context, paths []string, at string) (*recording, error) {
 	r, err := s.readUnjoined(ctx, paths, at, engine.ErrReal)
 	if err == nil && (r.timeline.Traced() || r.timeline.Derived()) {
-		return nil, r.needCluster()
+		return withCluster(r, nil)
 	}
 	return r, err
-}
-
-// needCluster fails with errNoRoles or errTraced, unless the run is a cluster of hashicorp/raft.
-func (r *recording) needCluster() error {
-	switch {
-	case !r.timeline.HasRoles():
-		return r.noRoles()
-	case r.timeline.Traced():
-		return r.in.unfit(errTraced)
-	}
-	return nil
 }
 
 // readParts is readRecording for a command that then prints as it reads on. It cannot begin again, so damage must show first.
@@ -227,7 +223,7 @@ func (s streams) readParts(ctx context.Context, paths []string, f readFlags) (*r
 	if err != nil {
 		return nil, err
 	}
-	return in.readWith(ctx, f.at, window.Options{Verify: true}, s.err)
+	return in.readWith(ctx, f.at, verified, s.err)
 }
 
 // leave frees the moment of r, which takes as much memory as a part of a scan. It returns the number of events up to that moment.
@@ -324,7 +320,7 @@ func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, er
 	v, whole, err := window.With(ctx, r.view, ref)
 	if errors.Is(err, window.ErrStale) {
 		var again *recording
-		if again, err = r.in.readWith(ctx, r.at, window.Options{Verify: true}, r.warn); err == nil {
+		if again, err = r.in.readWith(ctx, r.at, verified, r.warn); err == nil {
 			*r = *again
 			v, whole, err = window.With(ctx, r.view, ref)
 		}
@@ -352,4 +348,17 @@ func dqliteRoot(v replay.View) replay.MachineView {
 		}
 	}
 	return v.Newest(catalog.DqliteAppend, "")
+}
+
+// withCluster passes on the result of reading, unless the recording lacks roles, commands or answers.
+func withCluster(r *recording, err error) (*recording, error) {
+	switch {
+	case err != nil:
+		return nil, err
+	case !r.timeline.HasRoles():
+		return nil, r.noRoles()
+	case r.timeline.Traced():
+		return nil, r.in.unfit(errTraced)
+	}
+	return r, nil
 }

@@ -98,7 +98,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	}
 	l, end, err := in.openAtEnd(ctx, src.Follow, window.Options{})
 	if errors.Is(err, window.ErrStale) {
-		l, end, err = in.openAtEnd(ctx, src.Follow, window.Options{Verify: true})
+		l, end, err = in.openAtEnd(ctx, src.Follow, verified)
 	}
 	if err != nil {
 		return err

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/url"
 	"path/filepath"
@@ -46,16 +45,18 @@ func newReport(s streams) *cobra.Command {
 		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			in, err := s.findInput(c.Context(), paths, read.cut)
-			if err != nil {
-				return err
-			}
 			var survey report.Survey
-			r, err := in.scan(c.Context(), read.at, s.err, func(p window.Part) error { return survey.Add(c.Context(), p) })
+			r, err := s.scan(c.Context(), paths, read, func(p window.Part) error { return survey.Add(c.Context(), p) })
 			if err != nil {
 				return err
 			}
-			root, why, err := rootOfPage(c.Context(), r, name, &survey)
+			var root *replay.Machine
+			isPicked := name == "" && survey.Why != ""
+			if isPicked {
+				root, err = r.find(c.Context(), survey.Picked)
+			} else {
+				root, err = r.root(c.Context(), name)
+			}
 			if err != nil {
 				return err
 			}
@@ -77,11 +78,11 @@ func newReport(s streams) *cobra.Command {
 				File: strings.Join(r.in.names(), " ") + r.in.cut.words(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
 				Copies: copiedFiles(r.timeline), Commands: commands, Notes: r.notes(), Survey: &survey, Near: near,
 			}
-			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {
+			if err := emit(s.out, report.Page(r.view, root, src)); err != nil {
 				return err
 			}
-			if why != "" {
-				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), why)
+			if isPicked {
+				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), survey.Why)
 			}
 			_, err = fmt.Fprintf(s.err, "The picture is %s. Drop this file into the issue, in place of the line that begins with ![\n", human.Clean(picture))
 			return cmp.Or(context.Cause(ctx), err)
@@ -91,16 +92,6 @@ func newReport(s streams) *cobra.Command {
 	read.add(c)
 	c.Flags().BoolVar(&force, "force", false, "overwrite the picture")
 	return c
-}
-
-// rootOfPage returns the machine with a name. Without one, it returns the one that a survey has picked, and says why.
-func rootOfPage(ctx context.Context, r *recording, name string, s *report.Survey) (root *replay.Machine, why string, err error) {
-	if name != "" || s.Why == "" {
-		root, err = r.root(ctx, name)
-		return root, "", err
-	}
-	root, err = r.find(ctx, s.Picked)
-	return root, s.Why, err
 }
 
 // savePicture draws a machine and returns the name of the file.

@@ -33,7 +33,7 @@ type tableFlags struct {
 func (f *tableFlags) add(c *cobra.Command) {
 	addNumber(c.Flags(), &f.seeds, "seeds", 1, seedsMax, "run `N` seeds, and print a table of their figures")
 	c.Flags().StringArrayVar(&f.with, withFlag, nil, "add a row with these `OPTIONS` of the cluster to the table")
-	c.RegisterFlagCompletionFunc(withFlag, cobra.NoFileCompletions)
+	offerValues(c, withFlag, nil)
 }
 
 // asked reports whether run prints a table. With --seed, it prints one run of a row.

@@ -33,10 +33,7 @@ func newShare(s streams) *cobra.Command {
 		Args: arguments(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
-				r, err := s.readSimulated(c.Context(), args, at)
-				if err == nil {
-					err = r.needCluster()
-				}
+				r, err := withCluster(s.readSimulated(c.Context(), args, at))
 				if err != nil {
 					return err
 				}
@@ -44,8 +41,7 @@ func newShare(s streams) *cobra.Command {
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.in, err)
 				}
-				_, err = fmt.Fprintln(s.out, line)
-				return err
+				return emit(s.out, line+"\n")
 			})
 		},
 		ValidArgsFunction: completeRecording,

@@ -52,11 +52,7 @@ func newSlow(s streams) *cobra.Command {
 			if !asJSON && !c.Flags().Changed("top") {
 				run.Top = slowestInText
 			}
-			in, err := s.findInput(c.Context(), args, read.cut)
-			if err != nil {
-				return err
-			}
-			r, err := in.scan(c.Context(), read.at, s.err, func(p window.Part) error {
+			r, err := s.scan(c.Context(), args, read, func(p window.Part) error {
 				if p.Timeline().Derived() {
 					return nil
 				}
@@ -84,7 +80,7 @@ func newSlow(s streams) *cobra.Command {
 	}
 	read.add(c)
 	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes; without this flag, the text has only 3")
-	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	return c
 }
 

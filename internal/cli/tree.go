@@ -78,7 +78,7 @@ func newTree(s streams) *cobra.Command {
 	flags.BoolVar(&style.Real, "real", false, "print wall-clock durations too")
 	addNumber(flags, &options.Depth, "depth", 0, math.MaxInt, "print only `N` levels below the root (default: all)")
 	flags.StringSliceVar(&options.Kinds, "kind", nil, "print only these `KINDS` and the path to them, like exec,append")
-	flags.BoolVar(&asJSON, "json", false, "print JSON")
+	addJSON(c, &asJSON)
 	return c
 }
 
