@@ -148,7 +148,7 @@ func holdKey(m *Model) {
 		m.message.say("no operation is selected")
 		return
 	}
-	if o := dialog.OperationMenu(m.scene.View, w); o.Known() {
+	if o := dialog.FaultTarget(m.scene.View, w); o.Known() {
 		w = o
 	} else if !w.IsHeld() {
 		m.message.say("no message or disk write of this is in flight, so there is nothing to hold")

@@ -2,10 +2,12 @@ package dialog
 
 import (
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -18,7 +20,7 @@ func FaultMenu(s *pane.Scene, rules []grammar.RuleState) *Menu {
 	b := &builder{View: s.View, alias: s.Alias, rules: slices.DeleteFunc(slices.Clone(rules), func(r grammar.RuleState) bool { return r.Spent })}
 	name, entry := s.Node, uint64(0)
 	if m := s.Machine(); name == "" && m.Known() {
-		if o := OperationMenu(s.View, m); o.Known() {
+		if o := FaultTarget(s.View, m); o.Known() {
 			return NewMenu(b.operation(o, m)...)
 		}
 		name = m.Node()
@@ -33,9 +35,9 @@ func FaultMenu(s *pane.Scene, rules []grammar.RuleState) *Menu {
 	return NewMenu(b.node(name, entry))
 }
 
-// OperationMenu returns the operation in flight that a machine stands for: the machine itself, or
+// FaultTarget returns the operation in flight that a machine stands for: the machine itself, or
 // else the first one that it is waiting for. It is the zero view if there is none.
-func OperationMenu(v replay.View, m replay.MachineView) replay.MachineView {
+func FaultTarget(v replay.View, m replay.MachineView) replay.MachineView {
 	switch {
 	case operationOf(v, m) != noOperation:
 		return m
@@ -44,7 +46,7 @@ func OperationMenu(v replay.View, m replay.MachineView) replay.MachineView {
 	case m.Kind().Model() == catalog.Apply: // it waits for the same as its call
 		for _, l := range m.Causes() {
 			if call := v.Of(l.Machine); call.Known() && catalog.IsCall(call.Kind().Model()) {
-				return OperationMenu(v, call)
+				return FaultTarget(v, call)
 			}
 		}
 	case catalog.IsCall(m.Kind().Model()):
@@ -121,3 +123,26 @@ func refuse(it Item, holds bool, why string) Item {
 	}
 	return it
 }
+
+// able returns the item, as impossible if the engine would refuse its command because of the
+// node's state.
+func able(it Item, n grammar.Node) Item {
+	if err := n.Refuses(it.does); err != nil {
+		it.Refused = human.Sentence(grid.Clean(strings.ReplaceAll(err.Error(), "type: restart "+n.Name, "press r")))
+	}
+	return it
+}
+
+// forApp returns the items without those whose command a cluster with an app refuses.
+func (b *builder) forApp(all []Item) []Item {
+	cluster := grammar.Cluster{App: b.Timeline().App()}
+	return slices.DeleteFunc(all, func(it Item) bool {
+		return cluster.App != "" && cluster.Refuses(grammar.Recorded(it.Command)) != nil
+	})
+}
+
+func (b *builder) state(name string) grammar.Node { return resolve.Node(b.View, name) }
+
+func (b *builder) up(name string) bool { return resolve.IsUp(b.View, name) }
+
+func (b *builder) leader() (string, replay.Members) { return resolve.Leader(b.View) }

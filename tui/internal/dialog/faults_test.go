@@ -63,7 +63,7 @@ func everything(v replay.View, rules []grammar.RuleState) (all []Item) {
 		}
 	}
 	for _, p := range v.Pending() {
-		if m := OperationMenu(v, v.Of(p.Machine)); m.Known() {
+		if m := FaultTarget(v, v.Of(p.Machine)); m.Known() {
 			add(b.operation(m, m)...)
 		}
 	}

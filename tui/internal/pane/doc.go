@@ -11,7 +11,7 @@
 // # Files
 //
 //   - pane.go, scene.go and action.go are the contract between the cockpit and a pane.
-//   - entries_*.go read and draw the log entries that are on the screen.
+//   - entries*.go read and draw the log entries that are on the screen.
 //   - find_*.go search the events for a filter in short slices, so that the screen never waits: [MatchIndex].
 //   - peek*.go collect what the screen says about the source. [Peek] is slow, so the cockpit calls it in the background. Its
 //     [Answer] never changes, and drawing it needs no I/O.
@@ -22,7 +22,7 @@
 //
 //  1. Write a package below this one. Its type embeds [Base] and implements [View].
 //  2. Number it in tui/view.go, and create it: newPanes in tui/display.go.
-//  3. Name it: Views in tui/internal/prompt/command_views.go.
+//  3. Name it: Views in tui/internal/prompt/read_settings.go.
 //  4. Add its number as a key, in tui/keymap.go.
 //
 // # Design of the screen

@@ -1,7 +1,12 @@
 package pane
 
 import (
+	"time"
+
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 )
@@ -78,3 +83,64 @@ var Motion = keys.Map{Name: "move", Bindings: []keys.Binding{
 	{Verb: Bottom, Keys: []string{"G"}, Help: "go to the last row"},
 	{Verb: Open, Keys: []string{"enter"}, Short: "open", Help: "make the selected thing the subject"},
 }}
+
+// Cells is a pane that shows logs. Its cursor can be on an index that has no entry, which the
+// selection in the Scene cannot express.
+type Cells interface {
+	// Cell returns the node and the index that the cursor is on. The index is 0 on the node itself.
+	Cell(s *Scene) (node string, index uint64)
+}
+
+// Worker is a pane that does long work in small steps, such as a search through all events. While it
+// is busy and on the screen, the cockpit gives it some time in each frame.
+type Worker interface {
+	// Busy reports whether there is work to do.
+	Busy(s *Scene) bool
+	// Work continues the work for about as long as the budget. The cockpit carries out the action, as
+	// for Do.
+	Work(s *Scene, budget time.Duration) Action
+}
+
+// Mover is a pane that keeps machines or views. In a long run, these belong to a timeline that is replaced from time to time.
+type Mover interface {
+	// Move lets go of all earlier timelines, or they would stay in memory. It keeps what the user has chosen.
+	Move(to *replay.Timeline)
+}
+
+// Move is that of a Mover, for what the scene remembers.
+func (s *Scene) Move() {
+	s.paths, s.described = [2]Path{}, description{}
+	s.Touch()
+}
+
+// Same returns a machine, which may be nil, as another timeline of its run has it. It is nil if that has none.
+func Same(m *replay.Machine, in *replay.Timeline) *replay.Machine {
+	if m == nil {
+		return nil
+	}
+	return in.Machine(m.ID())
+}
+
+// Loaded returns which time of a long run a view has all events of, as in "from 10.2 s to 14.1 s".
+func Loaded(v replay.View) string {
+	t := v.Timeline()
+	return "from " + human.Rounded(t.At(keyframe.First(t)).Now(), 1) + " to " + human.Rounded(v.Now(), 1)
+}
+
+// Missing is a view that says why there is nothing to see. It implements View.
+type Missing struct {
+	Base
+	Why string
+}
+
+// Headline implements View.
+func (m Missing) Headline(*Scene) narrate.Headline { return narrate.Headline{Text: m.Why} }
+
+// Draw implements Pane.
+func (m Missing) Draw(grid.Canvas, *Scene, bool) {}
+
+// Do implements Pane.
+func (m Missing) Do(keys.Verb, *Scene) Action { return nil }
+
+// Copy implements Pane.
+func (m Missing) Copy(*Scene) string { return "" }

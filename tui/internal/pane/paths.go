@@ -9,6 +9,8 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
 )
 
 // Path is the critical path of a write. It is empty for other machines.
@@ -84,4 +86,18 @@ func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 		d.headline, d.why = narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	return d.headline, d.why
+}
+
+// BarStyles are the styles of bars, by class.
+var BarStyles = [...]grid.Style{latency.Waiting: theme.Soft, latency.Computing: theme.CPU, latency.Disk: theme.Disk, latency.Network: theme.Net}
+
+var barSigns = [...]rune{latency.Waiting: theme.Waiting, latency.Computing: theme.CPUBar, latency.Disk: theme.DiskBar, latency.Network: theme.Shaft}
+
+// DrawBar draws a bar of at least one cell. It looks like latency.Class.Bar.
+func DrawBar(c grid.Canvas, x, y, cells int, class latency.Class) {
+	cells = max(cells, 1)
+	c.Fill(x, y, cells, BarStyles[class], barSigns[class])
+	if class == latency.Network {
+		c.Rune(x+cells-1, y, theme.Net, theme.Head)
+	}
 }

@@ -12,6 +12,8 @@ import (
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
 
@@ -109,4 +111,90 @@ func (s *Scene) Covered() replay.View {
 		return s.Last
 	}
 	return s.View
+}
+
+// Touch marks the scene as changed, so that the panes are drawn again.
+func (s *Scene) Touch() { s.Version++ }
+
+// Selection returns what is selected.
+func (s *Scene) Selection() Select { return Select{Machine: s.Selected, Node: s.Node} }
+
+// Choose moves the selection. Only the cockpit calls it. A pane returns a Select.
+func (s *Scene) Choose(a Select) {
+	if a != s.Selection() {
+		s.Selected, s.Node = a.Machine, a.Node
+		s.Touch()
+	}
+}
+
+// ProseWidth is the largest width of a line of prose. Longer ones are hard to read.
+const ProseWidth = 76
+
+// Shown returns a text about the run as the screen shows it: clean, and with the aliases of the nodes.
+func (s *Scene) Shown(text string) string { return grid.Clean(s.Alias.In(text)) }
+
+// NodeName returns enough of a node's name on the screen for w columns.
+func (s *Scene) NodeName(node string, w int) string { return grid.CleanFor(s.Alias.Of(node), w) }
+
+// Topic returns what the source is shown for: a culprit, the selection, or else the subject, the leader or the first node.
+func (s *Scene) Topic() Topic {
+	if t, ok := s.Suspect(); ok && s.Blames {
+		return t
+	}
+	if s.Node != "" {
+		return Topic{Node: s.Node}
+	}
+	for _, id := range []sm.ID{s.Selected, s.Subject} {
+		if m := s.View.Machine(id); m.Known() && m.Kind().Model() == catalog.Node {
+			return Topic{Node: m.Node()}
+		} else if m.Known() {
+			return Topic{Machine: id}
+		}
+	}
+	node := s.View.NewestLeader()
+	if all := s.View.Roster(); node == "" && len(all) > 0 {
+		node = all[0]
+	}
+	return Topic{Node: node}
+}
+
+// Suspect returns the code to look at first: the fault of a known bug, or else what the user has changed in raft.
+func (s *Scene) Suspect() (t Topic, ok bool) {
+	if s.Culprit != nil {
+		return Topic{Culprit: s.Culprit}, true
+	}
+	return Topic{Diff: s.Diff}, s.Diff != nil
+}
+
+// SourceIsCurrent reports whether Source is about this moment and this selection. The wall clock's present
+// always moves on, so there the newest answer counts.
+func (s *Scene) SourceIsCurrent() bool {
+	return s.Source != nil && s.Source.Topic == s.Topic() && (s.Source.At == s.View || s.Mode == Live && s.View.Timeline().WallClock())
+}
+
+// Timer is a node's election timer on the screen.
+type Timer struct {
+	facts.Timer
+	Silent bool // no heartbeat will save it
+}
+
+// Timer returns the timer of a node, if the screen shows it.
+func (s *Scene) Timer(n replay.NodeState) (t Timer, ok bool) {
+	if !facts.CanTimeOut(s.View, n) {
+		return t, false
+	}
+	if t.Silent = facts.MissesHeartbeats(s.View, n); !t.Silent && !s.Heartbeats {
+		return t, false
+	}
+	t.Timer = facts.TimerOf(s.View, n).With(s.Readings[n.Name], s.View.Now())
+	return t, true
+}
+
+// Timers yields all timers on the screen.
+func (s *Scene) Timers(yield func(Timer) bool) {
+	for _, name := range s.View.Roster() {
+		if t, ok := s.Timer(s.View.Node(name)); ok && !yield(t) {
+			return
+		}
+	}
 }

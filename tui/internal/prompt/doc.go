@@ -1,8 +1,8 @@
 // Package prompt edits, parses and completes the line at the cockpit's prompt. It draws nothing.
 //
-//   - line.go edits the line, and layout.go breaks it into rows.
-//   - history.go and file.go keep earlier lines.
-//   - command_*.go split a line into commands, and read the arguments of the cockpit's own commands.
+//   - line.go edits the line, and line_layout.go breaks it into rows.
+//   - history.go keeps earlier lines.
+//   - split.go splits a line into commands, and read*.go read the arguments of the cockpit's own commands.
 //   - complete*.go ask the grammar what it accepts at the cursor. They add names from the run, and put the best words first.
 //
 // The table of the cockpit's commands is in package tui, and the parser gets it as a parameter:

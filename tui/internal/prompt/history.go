@@ -1,14 +1,18 @@
 package prompt
 
 import (
+	"errors"
+	"fmt"
+	"os"
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/userfile"
 	"raftscope/replay/cond/words"
 )
 
-// HistoryMax is the largest number of lines in a History.
-const HistoryMax = 500
+// historyMax is the largest number of lines in a History.
+const historyMax = 500
 
 // rememberedBytesMax is the largest size of a line in the history. Longer lines were
 // pasted, and would make the file too large.
@@ -42,11 +46,11 @@ func keeps(line string) bool {
 	return line != "" && len(line) <= rememberedBytesMax && words.CheckLine(1, line) == nil
 }
 
-// fold removes older duplicates, and keeps the last HistoryMax lines.
+// fold removes older duplicates, and keeps the last historyMax lines.
 func fold(lines []string) []string {
 	seen := map[string]bool{}
 	var out []string
-	for i := len(lines) - 1; i >= 0 && len(out) < HistoryMax; i-- {
+	for i := len(lines) - 1; i >= 0 && len(out) < historyMax; i-- {
 		if !seen[lines[i]] {
 			seen[lines[i]] = true
 			out = append(out, lines[i])
@@ -88,4 +92,40 @@ func (h *History) seek(dir int) (string, bool) {
 		}
 	}
 	return "", false
+}
+
+// fileBytesMax is how much of the history file is read, from its end.
+const fileBytesMax = historyMax * (rememberedBytesMax + 1)
+
+// Open reads the history from a file. If the file cannot be used, the history is empty, and
+// Save does nothing.
+func Open(file string) *History {
+	h := &History{}
+	lines, err := readLines(file)
+	if err == nil || errors.Is(err, os.ErrNotExist) {
+		h.file, h.lines = file, lines
+	}
+	return h
+}
+
+// Save adds the new lines to the file, after those that other processes have added.
+func (h *History) Save() error {
+	if h.file == "" || len(h.added) == 0 {
+		return nil
+	}
+	lines, err := readLines(h.file)
+	if err == nil || errors.Is(err, os.ErrNotExist) {
+		err = userfile.Write(h.file, fold(append(lines, h.added...)))
+	}
+	if err != nil {
+		return fmt.Errorf("history %s: %w", h.file, err)
+	}
+	h.added = nil
+	return nil
+}
+
+// readLines reads the lines of a file that are safe to show.
+func readLines(file string) (lines []string, err error) {
+	lines, err = userfile.Tail(file, fileBytesMax)
+	return fold(slices.DeleteFunc(lines, func(line string) bool { return !keeps(line) })), err
 }

@@ -66,12 +66,12 @@ func TestPrevAndNext(t *testing.T) {
 
 func TestBounds(t *testing.T) {
 	h := &History{}
-	for i := range HistoryMax + 50 {
+	for i := range historyMax + 50 {
 		h.Add(fmt.Sprint("step ", i))
 	}
 	h.Add(strings.Repeat("x", rememberedBytesMax+1))
 	h.Add("a\x1b[2J")
-	if l := h.lines; len(l) != HistoryMax || l[0] != "step 50" || l[len(l)-1] != "step 549" {
+	if l := h.lines; len(l) != historyMax || l[0] != "step 50" || l[len(l)-1] != "step 549" {
 		t.Errorf("%d lines from %q to %q", len(l), l[0], l[len(l)-1])
 	}
 }
@@ -112,7 +112,7 @@ func TestHostileFile(t *testing.T) {
 	}
 	h := Open(file)
 	l := h.lines
-	if len(l) != HistoryMax || !slices.Equal(l[len(l)-2:], []string{"good", "last one"}) {
+	if len(l) != historyMax || !slices.Equal(l[len(l)-2:], []string{"good", "last one"}) {
 		t.Errorf("%d lines, %.80q", len(l), l[max(0, len(l)-3):])
 	}
 	h.Add("new")
