@@ -3,6 +3,7 @@ package knownbugs
 import (
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -55,15 +56,24 @@ func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
 			busyUntil = max(busyUntil, cause.Since())
 		}
 	}
-	for compact := range newestFirst(s.View, catalog.Compact, restore.Node()) {
-		if compact.Born() == restore.Since() { // after a backup, the main goroutine empties a monotonic log
-			busyUntil = max(busyUntil, compact.Since())
-		}
-	}
+	busyUntil = s.endOfWrites(restore.Node(), busyUntil)
 	for own := range newestFirst(s.View, catalog.Snapshot, restore.Node()) {
 		if done, ok := entered(own, catalog.Done); ok && own.Number(catalog.AttrIndex) == index && done > restore.BornEvent() && own.Born() <= busyUntil {
 			return true
 		}
 	}
 	return false
+}
+
+// endOfWrites returns the end of the writes that a node makes from a moment on, without a pause. Raft's main goroutine
+// picks its next job at random, so a snapshot may have to wait for all of them.
+func (s *scene) endOfWrites(node string, from sm.Time) sm.Time {
+	for _, kind := range []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Compact, catalog.Meta} {
+		for write := range newestFirst(s.View, kind, node) {
+			if write.Born() == from && write.Since() > from {
+				return s.endOfWrites(node, write.Since())
+			}
+		}
+	}
+	return from
 }
