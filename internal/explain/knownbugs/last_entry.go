@@ -51,9 +51,25 @@ func (s *scene) isNearMiss() bool {
 
 // lastEntryUnknown reports whether a node's raft does not know of its last entry, because the store reported an error for it.
 func (s *scene) lastEntryUnknown() bool {
-	n := s.culpritState
-	last := s.LogBetween(n.Name, n.Last, n.Last) // not the newest machine: that can be a copy that the store has refused
-	return n.RaftLast != n.Last && len(last) > 0 && last[0].Life() == n.Life && s.storedDespiteError(s.Of(last[0]))
+	n, last := s.culpritState, s.lastStored(s.culprit)
+	return last.Known() && n.RaftLast != indexOf(last) && last.Life() == n.Life && s.storedDespiteError(last)
+}
+
+// lastStored returns the last entry on a node's disk, or the zero view if the node's snapshot ends later. A log also shows the
+// entries of an append in flight, which hide the stored ones at their indexes.
+func (s *scene) lastStored(node string) replay.MachineView {
+	for v := s.View; ; {
+		index := v.Node(node).Last
+		log := v.LogBetween(node, index, index)
+		if len(log) == 0 {
+			return replay.MachineView{}
+		}
+		last := s.Of(log[0])
+		if last.StateName() != catalog.Created {
+			return last
+		}
+		v = s.before(last)
+	}
 }
 
 // refusesLater reports whether a node refuses a request for some reason, after the violation and before it restarts.
