@@ -22,7 +22,7 @@ type replication struct {
 	refused  *sm.Machine // the first request on this pipeline that the peer refused
 	due      sm.Time     // the end of the backoff
 
-	goroutine int64         // that sends its requests; only known with a readingDevice
+	goroutine int64         // that sends its requests; zero before the first one
 	readFor   time.Duration // how long it has read the snapshot that it sends next
 
 	// Raft begins a backoff only when it has something to send, or after CommitTimeout.
@@ -61,6 +61,18 @@ func (p *Probe) replicationTo(peer string, term uint64) *replication {
 	return nil
 }
 
+// callingReplication returns the replication to a peer that runs on this goroutine, or else the newest one. Raft's log lines
+// name no term, and a pipeline that waits for an answer can last into the node's next leadership. p.mu is held.
+func (p *Probe) callingReplication(peer string) *replication {
+	newest := p.replicationTo(peer, 0)
+	for _, r := range p.replications {
+		if r.peer == peer && r.term < newest.term && r.goroutine == GoroutineID() {
+			return r
+		}
+	}
+	return newest
+}
+
 // replicationSends records a request. Heartbeats do not belong to a replication. p.mu is held.
 func (p *Probe) replicationSends(c *Call) {
 	if len(p.replications) == 0 || c.kind == catalog.Heartbeat {
@@ -84,7 +96,7 @@ func (p *Probe) replicationSends(c *Call) {
 		return // this leadership is over
 	}
 	c.replication = r
-	if r.begin(); r.goroutine == 0 && p.reading != nil {
+	if r.begin(); r.goroutine == 0 {
 		r.goroutine = GoroutineID()
 	}
 	c.number = r.sent
@@ -252,7 +264,7 @@ func (p *Probe) replicationsStored() {
 
 // replicationPipelines records the beginning or the end of a pipeline. p.mu is held.
 func (p *Probe) replicationPipelines(peer string, begins bool) {
-	r := p.replicationTo(peer, 0)
+	r := p.callingReplication(peer)
 	if r != nil && !begins {
 		r.progress.cutOff, r.progress.unsure = max(r.progress.cutOff, r.sent), true
 	}
