@@ -1,47 +1,35 @@
 #!/usr/bin/env bash
 # Measures docs/reference/figures.md and bench/reality/results.md in one run. Keep the machine quiet for two hours.
-# It needs the git history, GNU time, and 3 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
+# It needs GNU time, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 raftscope=$tmp/raftscope
-release=b6274385 # the baseline
 
 # measure PACKAGE BENCHMARKS [FLAG...]
 measure() { go test -vet=off "$1" -run '^$' -bench "$2" -benchmem "${@:3}" | grep -E '^(Benchmark|--- FAIL|    )'; }
-baseline() { (cd "$tmp/$release.src" && measure "$@") | sed "s/^/$release /"; }
-both() { baseline "$@"; measure "$@"; }
 
-# build COMMIT builds a release.
-build() {
-  git archive --prefix="$1.src/" "$1" | tar -x -C "$tmp"
-  GOGC=400 go -C "$tmp/$1.src" build -o "$tmp/$1" ./cmd/raftscope
-}
-
-# once PROGRAM ARG... times a command.
+# once ARG... times a command of raftscope.
 once() {
   rm -rf "$tmp"/out*
-  env time -o "$tmp/took" -f '%e s, %U s of CPU, %M KiB' "$tmp/$1" "${@:2}" &> /dev/null
+  env time -o "$tmp/took" -f '%e s, %U + %S s of CPU, %M KiB' "$raftscope" "$@" &> /dev/null
   echo "${*##*/}: $(cat "$tmp/took")"
 }
 
-# compare ARG... times a command of the baseline and of this build, three times in turns.
-compare() {
-  for program in {,,}{"$release",raftscope}; do
-    once "$program" "$@"
-  done
+thrice() {
+  for _ in 1 2 3; do once "$@"; done
 }
 
 events() {
   measure ./sm '^BenchmarkMove(On|Off)$' -count 3
-  both ./replay '^BenchmarkTimeline$' -count 3
+  measure ./replay '^BenchmarkTimeline$' -count 3
   printf 'run until leader\nclient rate=100\nadvance 25s\n' | "$raftscope" run --record "$tmp/long.rsc" - | tail -n 1
   (cd bench && measure . '^Benchmark(Move|OTelSpan)$' -count 3 && measure . 'Write|Read' -benchtime 1000000x -cpu 1 -count 3 -recording "$tmp/long.rsc")
 }
 
 screens() {
-  both ./tui '^Benchmark(View|Source)200x60$' -benchtime 100x
+  measure ./tui '^Benchmark(View|Source)200x60$' -benchtime 100x
   measure ./tui '^BenchmarkRealTime$' -benchtime 20s || true # if it misses its goal, it fails with the figures
 }
 
@@ -59,16 +47,14 @@ travel() {
 }
 
 files() {
-  baseline ./engine/store '^BenchmarkRead$' -benchtime 3x -entries 200000
   measure ./internal/incident/store '^BenchmarkRead$' -benchtime 3x -entries 200000
-  for mib in 256 1024; do
-    measure ./internal/incident/serverlog '^BenchmarkRead$' -benchtime 1x -log-mib "$mib" -log-dir "$tmp" > /dev/null
-    compare open --text "$tmp/one-percent.log"
-    compare open --text "$tmp/only-raft.log"
-    compare open --text "$tmp/seven-servers.log"
+  go test -vet=off ./internal/incident/serverlog -run '^$' -bench '^BenchmarkRead$' -log-mib 1024 -log-dir "$tmp" > /dev/null
+  for log in one-percent only-raft seven-servers; do
+    once open --text "$tmp/$log.log"
+    rm "$tmp/$log.log"
   done
   measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb 100 -traces "$tmp" > /dev/null
-  compare import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"
+  thrice import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"
 }
 
 search() {
@@ -78,47 +64,43 @@ search() {
 }
 
 exports() {
-  "$tmp/$release" run --record "$tmp/million.rsc" - <<END | tail -n 1
+  "$raftscope" run --record "$tmp/million.rsc" - <<END | tail -n 1
 cluster nodes=3 SnapshotInterval=10s
 run until leader
 client rate=300 ; client rate=300
 advance 2s ; crash n2 ; advance 3s ; start n2 ; advance 30s
 END
   wc -c < "$tmp/million.rsc"
-  compare slow "$tmp/million.rsc"
+  thrice slow "$tmp/million.rsc"
   for format in perfetto otlp parquet csv ndjson html; do
-    compare export "$tmp/million.rsc" --to "$format" -o "$tmp/out"
+    thrice export "$tmp/million.rsc" --to "$format" -o "$tmp/out"
     du -cb "$tmp"/out* | tail -n 1
   done
 }
 
 long() {
-  local release=4fd448ac # the last one that kept a whole run in memory
-  build "$release"
   export XDG_CACHE_HOME=$tmp/cache
   printf 'run until leader\nclient rate=2000 set=1\nadvance 90s\n' > "$tmp/10m.txt"
   sed s/90s/900s/ "$tmp/10m.txt" > "$tmp/100m.txt"
-  once "$release" run --record "$tmp/old.rsc" "$tmp/10m.txt"
-  once raftscope tree "$tmp/old.rsc" # builds the index
   for events in 10m 100m; do
-    once raftscope run --record "$tmp/$events.rsc" "$tmp/$events.txt"
+    once run --record "$tmp/$events.rsc" "$tmp/$events.txt"
   done
-  wc -c "$tmp"/{old,10m,100m}.rsc
+  wc -c "$tmp"/{10m,100m}.rsc
   for command in tree slow check; do
-    compare "$command" "$tmp/10m.rsc"
-    once raftscope "$command" "$tmp/100m.rsc"
+    once "$command" "$tmp/10m.rsc"
+    once "$command" "$tmp/100m.rsc"
   done
   # The later a follower restarts, the more entries stay open in the keyframes.
   local load='cluster leader=n1 ; run until leader ; client rate=1500 set=1' fault='crash n3 ; advance 2s ; start n3'
   echo "$load ; advance 20s ; $fault ; advance 78s" > "$tmp/early.txt"
   echo "$load ; advance 58s ; $fault ; advance 15s" > "$tmp/late.txt"
   for run in early late; do
-    once raftscope run --record "$tmp/$run.rsc" "$tmp/$run.txt"
-    once raftscope slow "$tmp/$run.rsc"
+    once run --record "$tmp/$run.rsc" "$tmp/$run.txt"
+    once slow "$tmp/$run.rsc"
   done
-  compare tree "$tmp/early.rsc" exec@34000
-  once raftscope tree "$tmp/early.rsc" exec@40000
-  once raftscope tree "$tmp/late.rsc" exec@93000
+  once tree "$tmp/early.rsc" exec@34000
+  once tree "$tmp/early.rsc" exec@40000
+  once tree "$tmp/late.rsc" exec@93000
 }
 
 whatif() {
@@ -130,11 +112,11 @@ whatif() {
     echo "$cluster snapshot-size=$size ; run until leader ; stop n3 ; write n1 set a 1 x100 wait ; snapshot n1 wait ; restart n3 ; advance 1m" > "$tmp/snapshot-$size.txt"
   done
   for scenario in "$tmp"/{entries,snapshot}-*.txt; do
-    once raftscope run "$scenario"
+    once run "$scenario"
   done
   for _ in 1 2 3; do
-    GOMAXPROCS=1 once raftscope run wide-network --seeds 20 --with '' --with inflight=2
-    once raftscope run wide-network --seeds 20 --with '' --with inflight=2
+    GOMAXPROCS=1 once run wide-network --seeds 20 --with '' --with inflight=2
+    once run wide-network --seeds 20 --with '' --with inflight=2
   done
 }
 
@@ -148,7 +130,6 @@ reality() {
 
 go version
 go build -o "$raftscope" ./cmd/raftscope
-build "$release"
 [ $# -gt 0 ] || set -- events screens cluster travel files search exports long whatif recording reality
 for section; do
   printf '\n== %s (%d s so far)\n' "$section" "$SECONDS"

@@ -146,7 +146,7 @@ func TestAllLinesDiffer(t *testing.T) {
 
 var (
 	logMiB = flag.Int("log-mib", 16, "the size of each log in BenchmarkRead")
-	logDir = flag.String("log-dir", "", "a directory in which BenchmarkRead saves its logs, to time other builds on them")
+	logDir = flag.String("log-dir", "", "a directory in which BenchmarkRead only saves its logs, to time whole commands on them")
 )
 
 func BenchmarkRead(b *testing.B) {
@@ -166,6 +166,7 @@ func BenchmarkRead(b *testing.B) {
 				if err := os.WriteFile(filepath.Join(*logDir, name+".log"), log, 0o666); err != nil {
 					b.Fatal(err)
 				}
+				b.Skip("saved")
 			}
 			b.SetBytes(int64(len(log)))
 			for b.Loop() {
