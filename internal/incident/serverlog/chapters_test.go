@@ -282,7 +282,7 @@ func TestCountsOfMixedErrors(t *testing.T) {
 	checkFirst(t, storyIn(t, paste(disk+`"bad sector 7"`, disk+`"bad sector 7"`, disk+`"bad sector 8"`)), "The storage of a failed 3 times: bad sector 7.", "")
 	checkFirst(t, storyIn(t, paste(request+"EOF", refused, refused, refused, refused)),
 		"Requests from a to b failed 5 times in 4 s, most often with this error: connection refused.",
-		"The full error is “dial tcp h2:1: connect: connection refused”. One line has the error “EOF”.")
+		"Some lines have the errors “dial tcp h2:1: connect: connection refused” and “EOF”.")
 }
 
 // If even a crowded story keeps too much, fewer errors are counted apart. The counts stay right.

@@ -171,11 +171,7 @@ func (r *reader) noteApart(all []Server) {
 	latest := logs[0]
 	for _, v := range logs[1:] {
 		if apart := v.First.Sub(latest.Last); apart > repeatWindow && !v.Clock.Decided() {
-			zones := ""
-			if apart > zoneStep && apart < 26*time.Hour {
-				zones = " They may be in different time zones."
-			}
-			r.note("The logs do not overlap: raft's lines of %s start %s after those of %s end.%s", v.Name, human.Lasting(apart), latest.Name, zones)
+			r.note("The logs do not overlap: raft's lines of %s start %s after those of %s end.", v.Name, human.Lasting(apart), latest.Name)
 		}
 		if v.Last.After(latest.Last) {
 			latest = v

@@ -73,23 +73,13 @@ func withErrors(failed events) string {
 // fullErrors quotes the errors of some lines, unless a text has them in full. A screen cuts the lines themselves.
 func fullErrors(lines events, text string) string {
 	groups := lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch && e.Reason != Exited }).commonest(gistOf)
-	var full, others []string
+	var quotes []string
 	for _, same := range groups {
-		switch quote := "“" + same[0].Err + "”"; {
-		case strings.Contains(text, same[0].Err):
-		case strings.Contains(text, gistOf(same[0])):
-			full = append(full, quote)
-		default:
-			others = append(others, quote)
+		if !strings.Contains(text, same[0].Err) {
+			quotes = append(quotes, "“"+same[0].Err+"”")
 		}
 	}
-	say := func(quotes []string, one, many string) string {
-		if quotes == nil {
-			return ""
-		}
-		return human.Pick(len(quotes), one, many) + list(quotes) + "."
-	}
-	return sentences(say(full, "The full error is ", "The full errors are "), say(others, "One line has the error ", "Some lines have the errors "))
+	return sayIf(quotes != nil, human.Pick(len(quotes), "One line has the error ", "Some lines have the errors ")+list(quotes)+".")
 }
 
 // requestsIn names the requests that failed: "AppendEntries and heartbeats".
@@ -134,7 +124,9 @@ func diagnosis(failed events) string {
 // attemptOf returns a message without its values: "failed to append to logs".
 func attemptOf(e *Event) string {
 	message, _, _ := strings.Cut(e.Line.Text, ": ")
-	message, _, _ = strings.Cut(message, " error=")
+	if toKey, _, ok := strings.Cut(message, "="); ok && strings.Contains(toKey, " ") {
+		message = toKey[:strings.LastIndexByte(toKey, ' ')]
+	}
 	return strings.TrimSpace(strings.Replace(message, "Failed", "failed", 1))
 }
 
@@ -148,9 +140,12 @@ func textOfLine(e *Event) string {
 
 func quoteOf(e *Event) string { return human.Clip(textOfLine(e), maxGist) }
 
+// likeThis qualifies one quotation for several lines, whose values can differ.
+func likeThis(same events) string { return sayIf(same.lines() > 1, " like this") }
+
 // messageOf is quoteOf without the values of a message that has a Kind.
 func messageOf(e *Event) string {
-	if e.Err == "" && e.Kind != Other && !isAlarm(e.Kind) {
+	if e.Err == "" && e.Kind != Other && !isAlarm(e.Kind) && strings.Contains(e.Line.Text, "=") {
 		return human.Clip(attemptOf(e), maxGist)
 	}
 	return quoteOf(e)

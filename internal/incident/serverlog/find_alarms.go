@@ -181,7 +181,7 @@ func (c *scene) appErrors(v *Server) {
 		if e.Crash != nil { // the kernel or a supervisor
 			writer = "The host of"
 		}
-		c.report(severity, TopicAppErrors, fmt.Sprintf("%s %s logged %s %s: %s", writer, v.Name, what, c.often(same), quoteOf(e)),
+		c.report(severity, TopicAppErrors, fmt.Sprintf("%s %s logged %s %s: %s", writer, v.Name, what+likeThis(same), c.often(same), quoteOf(e)),
 			meaning, e, same.last()).cover(same)
 	}
 }

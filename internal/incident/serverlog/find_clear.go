@@ -58,6 +58,8 @@ func (c *scene) proofOfWork() *Event {
 			return e
 		case own && !e.is(upkeep) && e.Kind != BecameLeader, !own && showsLeader(e) && leaderIn(e) != r.leader:
 			return nil
+		case !own && !e.is(upkeep|following) && e.At.Sub(r.start().At) > maxError: // it is no part of that election
+			return nil
 		}
 	}
 	return nil
@@ -67,9 +69,6 @@ func (c *scene) proofOfWork() *Event {
 func subjectOf(e *Event) string {
 	if e.Err == "" && e.Kind != Other && !isAlarm(e.Kind) {
 		return string(e.Kind) + string(e.Reason)
-	}
-	if e.Err != "" && e.Kind != Other && !isAlarm(e.Kind) {
-		return withoutDigits(wordsOf(e))
 	}
 	return withoutDigits(attemptOf(e) + gistOf(e))
 }

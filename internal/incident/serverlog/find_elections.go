@@ -71,6 +71,8 @@ func (c *scene) campaigned(lines events) string {
 	often := howOften(n, c.lasted(lines))
 	if first, last := termsIn(lines); last >= first+uint64(n) { // the lines lack some
 		often = fmt.Sprintf("at least %s, from term %d to term %d", often, first, last)
+	} else if lines[0].is(voting) { // they begin within one
+		often = "at least " + often
 	}
 	return writersIn(lines) + " campaigned " + often
 }
@@ -96,11 +98,13 @@ func (c *scene) campaignsAlone(v *Server) {
 	}
 	refusals := c.about[v.Name].because(HasLeader).during(from, to.Add(time.Second))
 	refused := sayIf(refusals != nil, fmt.Sprintf("%s refused it %s because of that.", writersIn(refusals), human.Times(refusals.lines())))
-	failures, examples := c.failedVotes(rounds)
-	c.report(Problem, TopicCampaigns,
-		fmt.Sprintf("%s, although lines of that time show %s as the leader.", c.campaigned(rounds), list(signs.names(leaderIn))),
-		sentences(refused, failures), append(events{rounds[0], rounds.last(), refusals.first(), signs.last()}, examples...)...,
-	).cover(rounds, refusals)
+	sign := signs.last()
+	although := "lines of that time show " + sign.Server + " as the leader"
+	if leaderIn(sign) != sign.Server { // a follower's belief can be of any age
+		although = sign.Server + " still named " + sign.Leader + " as its leader"
+	}
+	c.report(Problem, TopicCampaigns, c.campaigned(rounds)+", although "+although+".",
+		refused, rounds[0], rounds.last(), refusals.first(), sign).cover(rounds, refusals)
 }
 
 // elections reports the campaigns between two signs of a leader, and those after the last one.
@@ -150,26 +154,12 @@ func (c *scene) noLeader(rounds events) {
 	}
 	overflow := sayIf(slices.ContainsFunc(rounds, wrapped),
 		"A campaign for term 0 means that the 64-bit term has wrapped around. Servers in any other term refuse it.")
-	failures, examples := c.failedVotes(rounds)
-	c.report(severity, topic, headline, sentences(overflow, failures, outcome), append(cited, examples...)...).cover(rounds)
+	c.report(severity, topic, headline, sentences(overflow, outcome), cited...).cover(rounds)
 }
 
 // wrapped reports whether a candidate asks for term 0. It asks for its term plus one (raft.go, runCandidate).
 func wrapped(e *Event) bool {
 	return e.Kind == BecameCandidate && e.Term == 0 && hasAny(e.Line.Text+" ", []string{" term=0 ", " in term 0 "})
-}
-
-// failedVotes says toward whom the requests of some campaigns failed, and why. The findings about those peers count the lines.
-func (c *scene) failedVotes(rounds events) (text string, examples events) {
-	candidates := rounds.names(writerOf)
-	failed := c.events.where(func(e *Event) bool { return e.Reason == Vote && slices.Contains(candidates, e.Server) })
-	for _, same := range failed.during(rounds[0].At, rounds.end().Add(time.Second)).commonest(gistOf) {
-		if c.history.isLastRun() {
-			text = sentences(text, "Vote requests to "+peersIn(same)+" failed"+withError(same[0]), diagnosis(same))
-		}
-		examples = append(examples, same[0])
-	}
-	return text, examples
 }
 
 // leadsAt describes a line that shows a leader. A follower can be wrong about that, so it does not say who leads.

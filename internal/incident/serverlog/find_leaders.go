@@ -112,13 +112,10 @@ func (c *scene) successor(r *reign) string {
 	won := r.next.won()
 	if r.overtaken() {
 		earlier := c.lasted(events{won, r.end})
-		if earlier == 0 {
+		if earlier <= maxDelay { // a step-down is logged a little late
 			return fmt.Sprintf("The next leader in raft's lines is %s.", r.next)
 		}
-		// No usual lease lets a running leader stay silent for that long.
-		silent := earlier > 5*time.Second && r.lines.during(won.At, r.end.At.Add(-time.Second)) == nil
-		return fmt.Sprintf("By their clocks, %s had won %s earlier.", r.next, human.Lasting(earlier)) +
-			sayIf(silent, " "+r.leader+" may have been paused, or its lines may be incomplete.")
+		return fmt.Sprintf("By their clocks, %s had won %s earlier.", r.next, human.Lasting(earlier))
 	}
 	sign := c.events.from(r.end.order).firstWhere(func(e *Event) bool { return e == won || showsLeader(e) && leaderIn(e) != r.leader })
 	switch keep(sign); {
@@ -133,18 +130,6 @@ func (c *scene) successor(r *reign) string {
 
 func (c *scene) lostLease(r *reign) {
 	silent := r.silent()
-	// After three leases of silence, raft logs it only as DEBUG.
-	var failing events
-	seen := silent.names(peerOf)
-	for _, e := range slices.Backward(r.lines.during(r.end.At.Add(-repeatWindow/2), r.end.At)) {
-		failed := e.Kind == RequestFailed && e.Reason != Vote
-		if failed && !slices.Contains(seen, e.Peer) {
-			failing = append(failing, e)
-		}
-		if failed || e.is(answered) {
-			seen = addNew(seen, e.Peer)
-		}
-	}
 	why := "too few servers answered it"
 	if peers := silent.names(peerOf); peers != nil && shortest(silent) > 0 {
 		why = fmt.Sprintf("%s had not answered for %s", list(peers), human.Lasting(shortest(silent)))
@@ -152,11 +137,8 @@ func (c *scene) lostLease(r *reign) {
 			why += " or more"
 		}
 	}
-	if peers := failing.names(peerOf); peers != nil {
-		why += fmt.Sprintf(", and requests to %s had failed", list(peers))
-	}
 	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its quorum and stepped down: %s.", r.leader, why),
-		sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won(), failing.first()}, silent...)...).cover(silent)
+		sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won()}, silent...)...).cover(silent)
 }
 
 func shortest(silent events) time.Duration {
@@ -183,19 +165,8 @@ func (c *scene) newerTerm(r *reign) {
 			sentences("Such an answer ends a leadership.", c.successor(r)), r.cause, r.end, r.next.won())
 		return
 	}
-	added := r.lines.of(Reconfigured).during(r.end.At.Add(-repeatWindow), r.end.At).
-		lastWhere(func(e *Event) bool { return e.Peer == peer && e.Reason != Removed })
-	campaign := c.by[peer].of(BecameCandidate).during(r.end.At.Add(-time.Minute), r.end.At)
-	why := ""
-	switch {
-	case added != nil:
-		why = fmt.Sprintf("%s had just added it to the configuration. %s may have raised its term in elections of its own while it was not a member.",
-			r.leader, peer)
-	case campaign != nil:
-		why = fmt.Sprintf("%s had been campaigning, which may have raised its term.", peer)
-	}
 	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because %s answered with a newer term.", r.leader, peer),
-		sentences(why, c.successor(r)), r.cause, added, r.end, campaign.last(), r.next.won())
+		c.successor(r), r.cause, r.end, r.next.won())
 }
 
 func (c *scene) steppedDown(r *reign) {

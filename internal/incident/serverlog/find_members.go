@@ -22,15 +22,8 @@ func (c *scene) outsider(v *Server) {
 		if refusals.because(NotVoter) != nil {
 			what = "a voter in"
 		}
-		removal := c.naming(v, Reconfigured).during(time.Time{}, refusals[0].At).last()
-		why := "It may have been removed without learning of it, or belong to another cluster."
-		if removal != nil && (removal.Reason == Removed || removal.Reason == Demote) {
-			why = fmt.Sprintf("%s proposed to take its vote away at %s, and it may not have learned of that.", removal.Server, c.when(removal))
-		} else if removal != nil {
-			why = "The configuration of those that refuse may be out of date."
-		}
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s asked for votes, but was not %s the configuration of %s.", v.Name, what, list(refusers)),
-			sentences(fmt.Sprintf("It was refused %s.", human.Times(refusals.lines())), why), refusals[0], removal, refusals.last()).cover(refusals)
+			"It was refused "+human.Times(refusals.lines())+".", refusals[0], refusals.last()).cover(refusals)
 		return
 	}
 	last := c.own(v, CannotCampaign).last()
@@ -48,13 +41,14 @@ func (c *scene) outsider(v *Server) {
 }
 
 // loneVoter reports a server that wins with its own vote although it has peers, unless it gives one a vote later.
+// Before raft logged terms, every peer had a vote.
 func (c *scene) loneVoter(v *Server) {
 	if !c.mayHave(Won) {
 		return
 	}
 	lines := c.by[v.Name]
 	won := lines.lastWhere(func(e *Event) bool { return e.Kind == Won && !e.PreVote })
-	if won == nil || won.Tally != 1 || lines.after(won).because(AddVoter) != nil {
+	if won == nil || won.Tally != 1 || won.Term == 0 || lines.after(won).because(AddVoter) != nil {
 		return
 	}
 	var added events
@@ -94,54 +88,25 @@ func (c *scene) membership() {
 	}
 }
 
-// recoveries reports the servers that were recovered from peers.json. RecoverCluster logs nothing itself, but it
-// leaves the new configuration at index 1 (api.go).
+// recoveries reports the servers whose applications say that they were recovered. RecoverCluster logs nothing itself.
 func (c *scene) recoveries() {
-	if !c.mayHave(Recovered, Started) {
+	said := c.among(c.events, Recovered)
+	if said == nil {
 		return
 	}
-	var said, guessed, starts events
-	for _, v := range c.servers {
-		var previous, recovery *Event
-		for _, e := range c.by[v.Name] {
-			switch {
-			case e.Kind == Recovered:
-				said, recovery = append(said, e), e
-			case e.Kind == Started && recovery != nil:
-				starts, recovery = append(starts, e), nil
-			case e.Kind == Started && e.Index == 1 && e.Members != nil && previous != nil && c.recall(e, changesMembers, !sameMembers(previous.Members, e.Members)):
-				guessed = append(guessed, e, previous)
-			}
-			// A leader's proposal does not count: it can be rolled back.
-			if e.Kind == Started && e.Members != nil {
-				previous = e
-			}
+	var members []string
+	start := c.by[said.last().Server].after(said.last()).of(Started).first()
+	if start != nil {
+		for _, m := range start.Members {
+			members = append(members, m.Name)
 		}
+		slices.Sort(members)
 	}
-	const effect = "A recovery commits all entries in a server's log, also those that never were. Entries that only other servers had are lost."
-	if said != nil {
-		names, members := said.names(writerOf), ""
-		if start := starts.last(); start != nil && start.Members != nil {
-			members = fmt.Sprintf("The new configuration has %s.", list(memberNames(start.Members)))
-		}
-		c.report(Notice, TopicRecovery, fmt.Sprintf("%s %s recovered from peers.json.", list(names), human.Pick(len(names), "was", "were")),
-			sentences(members, effect), append(said, starts.last())...)
-	} else if guessed != nil {
-		c.report(Notice, TopicRecovery, fmt.Sprintf("%s may have been recovered from peers.json.", writersIn(guessed)),
-			sentences("A different configuration is at index 1 after a restart.", effect), guessed...)
-	}
-}
-
-func memberNames(members []Member) (names []string) {
-	for _, m := range members {
-		names = append(names, m.Name)
-	}
-	slices.Sort(names)
-	return names
-}
-
-func sameMembers(a, b []Member) bool {
-	return len(a) == len(b) && !slices.ContainsFunc(a, func(m Member) bool { return !slices.Contains(b, m) })
+	names := said.names(writerOf)
+	c.report(Notice, TopicRecovery, fmt.Sprintf("%s %s recovered from peers.json.", list(names), human.Pick(len(names), "was", "were")),
+		sentences(sayIf(members != nil, "The new configuration has "+list(members)+"."),
+			"A recovery commits all entries in a server's log, also those that never were. Entries that only other servers had are lost."),
+		append(said, start)...)
 }
 
 // restarts reports a server that started again, and one that came back empty.

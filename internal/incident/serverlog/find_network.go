@@ -220,9 +220,6 @@ func (c *scene) meanwhile(v *Server, failures events) (*Event, string) {
 	if e := c.own(v, Started).during(from, to.Add(repeatWindow)).first(); e != nil {
 		return e, fmt.Sprintf("%s starts at %s.", v.Name, c.when(e))
 	}
-	if e := c.naming(v, Reconfigured).because(Removed).during(from, to.Add(repeatWindow)).first(); e != nil {
-		return e, fmt.Sprintf("%s proposes to remove it at %s.", e.Server, c.when(e))
-	}
 	if e := c.by[v.Name].during(from, to).lastWhere(func(e *Event) bool { return !e.is(early) }); e != nil {
 		return e, fmt.Sprintf("%s still logs at %s.", v.Name, c.when(e))
 	}

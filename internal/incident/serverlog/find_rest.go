@@ -36,10 +36,12 @@ func (c *scene) reportContact(failures events, headline, detail string) {
 // failedRequests reports the failures that fit no pattern, as what they are.
 func (c *scene) failedRequests(v *Server) {
 	for _, same := range c.own(v, RequestFailed).commonest(gistOf) {
-		failed, more := same.untold(), same.partlyTold()
-		if failed == nil || more && c.allBack(failed) != nil { // the edges of a time that has a finding
+		failed := same.untold()
+		if failed == nil || same.partlyTold() && c.allBack(failed) != nil { // the edges of a time that has a finding
 			continue
 		}
+		peers := failed.names(peerOf)
+		more := slices.ContainsFunc(same, func(e *Event) bool { return e.told && slices.Contains(peers, e.Peer) })
 		c.reportContact(failed, fmt.Sprintf("%s failed %s%s to send %s to %s%s",
 			v.Name, human.Times(failed.lines()), sayIf(more, " more"), requestsIn(failed), peersIn(failed), withError(failed[0])), diagnosis(failed))
 	}
@@ -68,7 +70,6 @@ func (c *scene) refusals() {
 		switch last.Reason {
 		case HasLeader:
 			why = "of the leader " + cmp.Or(list(refused.names(leaderOf)), "that the voter knew")
-			detail = "The candidate may be cut off, slow or removed. Or it was the first to notice that the leader is gone."
 		case NotMember, NotVoter:
 			why = "the candidate had no vote in the voter's configuration"
 		}
@@ -121,7 +122,7 @@ func (c *scene) otherErrors(v *Server) {
 		if len(textOfLine(e)) > maxGist {
 			meaning = sentences(meaning, "The full line is “"+e.Line.Text+"”.")
 		}
-		c.report(severity, TopicErrors, fmt.Sprintf("%s logged %s %s: %s", v.Name, what, human.Times(same.lines()), quoteOf(e)), meaning, e, same.last()).cover(same)
+		c.report(severity, TopicErrors, fmt.Sprintf("%s logged %s %s: %s", v.Name, what+likeThis(same), human.Times(same.lines()), quoteOf(e)), meaning, e, same.last()).cover(same)
 	}
 }
 

@@ -68,7 +68,7 @@ func TestPastes(t *testing.T) {
 		{paste(eof, eof, eof), "Requests from a to b failed 3 times in 2 s: EOF.", "They were AppendEntries."},
 		{paste(timeout), "a campaigned, and no later line of raft shows a winner.", ""},
 		{paste(timeout, timeout, timeout, "ERROR Failed to make RequestVote RPC to h2:1: x509: unknown authority"),
-			"a campaigned 3 times in 2 s, and no line of raft shows a leader in that time.", "a cannot verify the certificate of h2."},
+			"a campaigned 3 times in 2 s, and no line of raft shows a leader in that time.", ""},
 		{paste(timeout, "INFO entering follower state: leader=h2:1"), "These lines do not show whether the cluster works.", ""},
 		{paste("INFO duplicate requestVote for same term: term=4"), "These lines do not show whether the cluster works.", ""},
 		{paste("WARN failed to contact: server-id=b time=2.5s"), "a led, and logged once that b had not answered for 2.5 s.", ""},

@@ -16,9 +16,13 @@ func (c *scene) unfinished(v *Server) {
 	}
 	c.unfinishedInstall(v)
 	lines := c.by[v.Name]
-	if e := lines.of(SnapshotStarted, SnapshotTaken, SnapshotFailed, Started).last(); e != nil && e.Kind == SnapshotStarted {
+	step := lines.lastWhere(func(e *Event) bool {
+		mayBeOfTheStore := e.Kind == Other && isError(e)
+		return mayBeOfTheStore || slices.Contains([]Kind{SnapshotStarted, SnapshotTaken, SnapshotFailed, DiskFailed, Started}, e.Kind)
+	})
+	if step != nil && step.Kind == SnapshotStarted {
 		c.report(Notice, TopicUnfinished, v.Name+" began to take a snapshot, and no line shows its end.",
-			"Until it ends, the log is not compacted.", e)
+			"Until it ends, the log is not compacted.", step)
 	}
 	if e := lines.of(Transferring).last(); e != nil && !slices.ContainsFunc(lines.after(e), func(e *Event) bool { return e.Role != Leader }) {
 		c.report(Notice, TopicUnfinished, v.Name+" began to transfer its leadership, and no line shows that it steps down.",

@@ -128,18 +128,20 @@ var uuid = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f]{4}-`)
 // ownName makes a name from a server's ID or address.
 func ownName(v *server, all []*server) string {
 	address := cmp.Or(v.Address, v.ID)
-	shared := slices.ContainsFunc(all, func(other *server) bool { return other != v && hostOf(other.Address) == hostOf(address) })
+	shares := func(part func(string) string) bool {
+		return slices.ContainsFunc(all, func(other *server) bool { return other != v && part(other.Address) == part(address) })
+	}
 	switch {
 	case v.ID != "" && hostOf(v.ID) == v.ID && !uuid.MatchString(v.ID):
 		return v.ID
-	case (v.Address != "" || hostOf(v.ID) != v.ID) && shortHost(address) != "" && !shared:
+	case (v.Address != "" || hostOf(v.ID) != v.ID) && shortHost(address) != "" && !shares(shortHost):
 		return shortHost(address)
 	case uuid.MatchString(v.ID):
 		short, _, _ := strings.Cut(v.ID, "-")
 		return short
 	case address == "":
 		return "server"
-	case shared:
+	case shares(hostOf):
 		return address
 	}
 	return hostOf(address)

@@ -41,7 +41,6 @@ const (
 	endsByTransfer                  // the end of a leadership that was transferred
 	endsByLoss                      // or lost
 	causesDeath                     // the line that says best why a process ended
-	changesMembers                  // a start with other members than the one before
 )
 
 // recall returns is, unless a line has lost its neighbors. Then it returns what it was told before that.

@@ -108,7 +108,8 @@ type reader struct {
 
 	progress progress
 	garbage  func()
-	// ballast is never used. Most logs need so little memory that Go would otherwise collect garbage every few thousand lines.
+	// ballast makes the heap look larger, which saves up to a sixth of the time: most logs keep so little alive that Go would collect
+	// every few thousand lines. Unlike GOGC, it ends with the reader, and does not multiply a large heap. garbage drops it.
 	ballast []byte
 
 	spill   spill

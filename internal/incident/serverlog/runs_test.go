@@ -115,7 +115,7 @@ func TestQuietClocks(t *testing.T) {
 			t.Errorf("%s has %+v, expected an undecided clock", v.Name, v.Clock)
 		}
 	}
-	if !slices.ContainsFunc(s.Notes, func(note string) bool { return strings.Contains(note, "different time zones") }) {
-		t.Errorf("no note mentions time zones: %q", s.Notes)
+	if !slices.ContainsFunc(s.Notes, func(note string) bool { return strings.Contains(note, "do not overlap") }) {
+		t.Errorf("no note says that the logs are apart: %q", s.Notes)
 	}
 }

@@ -128,29 +128,13 @@ func peerOf(e *Event) string   { return e.Peer }
 func leaderOf(e *Event) string { return e.Leader }
 
 // commonError returns the first event with the most frequent error, or nil if none has one.
-func (all events) commonError() (common *Event) {
-	type tally struct {
-		first *Event
-		lines int
-	}
-	tallies, most := map[string]*tally{}, 0
-	var t *tally
-	for _, e := range all {
-		err := gistOf(e)
-		if err == "" {
-			continue
-		}
-		if t == nil || t.first.gist != err {
-			if t = tallies[err]; t == nil {
-				t = &tally{first: e}
-				tallies[err] = t
-			}
-		}
-		if t.lines += e.Count; t.lines > most {
-			common, most = t.first, t.lines
+func (all events) commonError() *Event {
+	for _, same := range all.commonest(gistOf) {
+		if same[0].Err != "" {
+			return same[0]
 		}
 	}
-	return common
+	return nil
 }
 
 // groups sorts events by the value of a field. The groups are in the order of their first events.

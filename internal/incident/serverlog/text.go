@@ -29,7 +29,7 @@ func (s *Story) WriteText(w io.Writer, width int) error {
 		for _, e := range f.Events {
 			text := e.Line.Text
 			if e.Count > 1 {
-				text += fmt.Sprintf(" (%s, until %s)", human.Times(e.Count), s.timeText(e.Until))
+				text += fmt.Sprintf(" (and %s like it, until %s)", human.Thousands(e.Count-1), s.timeText(e.Until))
 			}
 			table.Add(s.timeText(e.At), e.Server, fmt.Sprintf("%s:%d", s.shortPath(e.Line.File), e.Line.Number), text)
 		}

@@ -144,7 +144,7 @@ var wordings = []wording{
 	means("A snapshot is being written, or a crash has left it unfinished. Raft ignores it, but it takes up space.", "found temporary snapshot"),
 	means("Raft ignores that snapshot. If it is the only one and the log was compacted, the server cannot restart.",
 		"failed to read metadata", "snapshot version not supported"),
-	means("The snapshot was not saved, so the log is not compacted.", "failed to make snapshot directly", "failed to write metadata",
+	means("Raft takes the snapshot as failed, and does not compact its log.", "failed to make snapshot directly", "failed to write metadata",
 		"failed to create state file", "failed to move snapshot into place", "failed to open snapshot parent directory", "failed syncing parent directory"),
 	means("The server cannot read its snapshots, so it can neither restore nor send one.", "failed to get snapshots", "failed to scan snapshot directory",
 		"failed to get meta data to open snapshot", "failed to open state file", "failed to read state file", "state file seek failed"),

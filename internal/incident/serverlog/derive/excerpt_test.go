@@ -217,6 +217,7 @@ var checks = map[string]check{
 	"led meanwhile": {says(`of that time show NAMES as the leader`), true, func(c claim) bool {
 		return c.each(1, func(name string) bool { return c.ever(c.at-lingering, c.to, leads(name)) })
 	}},
+	"belief": {says(`NAME still named NAME`), false, func(c claim) bool { return c.count(c.words[1], c.from, c.to, "leader-id="+c.words[2]) > 0 }},
 	"next leader": {says(`(?:next leader in raft's lines is|led before) NAME|NAME(?: \(term \d+\))? leads later`), true, func(c claim) bool {
 		return c.ever(c.at, c.end, leads(c.words[1]+c.words[2]))
 	}},
