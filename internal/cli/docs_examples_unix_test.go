@@ -39,7 +39,7 @@ type example struct {
 
 func examplesIn(page string) (all []example) {
 	block := regexp.MustCompile("(?ms)^```sh\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?")
-	callsRaftscope := regexp.MustCompile(`(^(\w+=\S+ )*|\| )raftscope( |$)`)
+	isExample := regexp.MustCompile(`(^(\w+=\S+ )*|\| )raftscope( |$)|^echo `) // echo writes a file for later lines
 	status := regexp.MustCompile(`# exit status (\d+)`)
 	tidy := strings.NewReplacer("\\\n", "", "go run ./cmd/raftscope", "raftscope")
 	for _, m := range block.FindAllStringSubmatch(page, -1) {
@@ -54,7 +54,7 @@ func examplesIn(page string) (all []example) {
 			if i == len(lines)-1 {
 				e.output = m[2]
 			}
-			if callsRaftscope.MatchString(e.line) {
+			if isExample.MatchString(e.line) {
 				all = append(all, e)
 			}
 		}
