@@ -96,7 +96,7 @@ var DqliteApply = sm.MustBuild(sm.KindSpec{
 // so that you see how long it takes until an entry is applied.
 var DqliteEntry = sm.MustBuild(sm.KindSpec{
 	Name: "entry",
-	Doc: "One log entry in the memory of one dqlite node. Each node has its own operation for it, and gets a new one when it restarts. " +
+	Doc: "One log entry in the memory of one dqlite node. Each node has its own machine for it, and gets a new one when it restarts. " +
 		"Its index and term follow from other lines of the trace, and may be unknown.",
 	States: []sm.StateSpec{
 		{

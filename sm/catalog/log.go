@@ -19,7 +19,7 @@ const (
 // Entry is one log entry on one node.
 var Entry = sm.MustBuild(sm.KindSpec{
 	Name: "entry",
-	Doc: "One log entry on one node. Each node has its own operation for the same term and index. After a truncation or a restart, the entry gets a new one. " +
+	Doc: "One log entry on one node. Each node has its own machine for the same term and index. After a truncation or a restart, the entry gets a new one. " +
 		"Requests become entries, messages carry them, the disk stores them, and truncations remove them.",
 	States: []sm.StateSpec{
 		EntryCreated: {

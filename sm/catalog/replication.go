@@ -17,7 +17,7 @@ const (
 var Replication = sm.MustBuild(sm.KindSpec{
 	Name: "replication",
 	Doc: "A leader's replication to one peer, from the moment the leader is elected or the peer is added (replicate in replication.go). " +
-		"Its messages are operations of their own. This one shows when the next message can leave.",
+		"Its messages are machines of their own. This one shows when the next message can leave.",
 	States: []sm.StateSpec{
 		ReplicationSequential: {
 			Name: "sequential", Flags: sm.Initial, Next: []string{"pipelining", "backoff", "snapshot", "ending"},

@@ -136,6 +136,7 @@ func (w *Writer) track(node string, kind *sm.Kind) *track {
 	if t == nil {
 		t = &track{group: g, name: stepOf(kind) + kind.Name()}
 		// Perfetto turns addresses in a description into links, so it only gets our own words.
+		// Recordings hold the docs of their kinds, so older ones lose the description of a kind whose doc is reworded.
 		if own := catalog.Of(kind.Spec()); own != nil && own.Doc() == kind.Doc() {
 			t.doc = own.Doc()
 		}
