@@ -151,7 +151,7 @@ func (m *Model) findNext(f replay.Filter, dir int, then sequel) {
 	h, v := m.hits, m.scene.View
 	from := v.Events() - 1
 	if h.index != nil && h.at >= 0 && h.at < v.Timeline().Events() && v.Timeline().EndOfInstant(h.at) == v.Events() {
-		from = h.at
+		from = h.at // there can be more hits in this instant
 	}
 	m.find(pane.Find{Filter: f, From: from, Dir: dir}, then)
 }

@@ -162,7 +162,7 @@ func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) {
 		m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
 		then()
 	}
-	if m.Whole().Long() {
+	if m.Whole().Long() { // it may have to read all of the run
 		m.await(check, answer)
 	} else if !m.message.fail(check(m.ctx)) {
 		answer()

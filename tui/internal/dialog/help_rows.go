@@ -53,10 +53,12 @@ func (r *helpRow) draw(c grid.Canvas) {
 func (p helpPage) filtered(filter string) (kept []helpBlock) {
 	words := strings.Fields(strings.ToLower(filter))
 	for _, b := range p.blocks {
-		b.entries = slices.DeleteFunc(slices.Clone(b.entries), func(e helpEntry) bool {
-			all := strings.ToLower(b.head + "\n" + e.word + "\n" + e.text)
-			return slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) })
-		})
+		if len(words) > 0 {
+			b.entries = slices.DeleteFunc(slices.Clone(b.entries), func(e helpEntry) bool {
+				all := strings.ToLower(b.head + "\n" + e.word + "\n" + e.text)
+				return slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) })
+			})
+		}
 		if len(b.entries) > 0 {
 			kept = append(kept, b)
 		}

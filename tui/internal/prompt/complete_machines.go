@@ -249,7 +249,8 @@ func (p *wordPlace) keys(add func(text, doc string)) {
 }
 
 // newest returns the last n of some machines, the newest first.
-func newest(v replay.View, all []*replay.Machine, n int) (out []replay.MachineView) {
+func newest(v replay.View, all []*replay.Machine, n int) []replay.MachineView {
+	out := make([]replay.MachineView, 0, min(n, len(all)))
 	for _, m := range slices.Backward(all[max(0, len(all)-n):]) {
 		out = append(out, v.Of(m))
 	}
