@@ -22,7 +22,7 @@ type replication struct {
 	refused  *sm.Machine // the first request on this pipeline that the peer refused
 	due      sm.Time     // the end of the backoff
 
-	goroutine int64         // that sends its requests; zero before the first one
+	goroutine int64         // that sends its requests; zero before the first one, and in a recording
 	readFor   time.Duration // how long it has read the snapshot that it sends next
 
 	// Raft begins a backoff only when it has something to send, or after CommitTimeout.
@@ -66,7 +66,8 @@ func (p *Probe) replicationTo(peer string, term uint64) *replication {
 func (p *Probe) callingReplication(peer string) *replication {
 	newest := p.replicationTo(peer, 0)
 	for _, r := range p.replications {
-		if r.peer == peer && r.term < newest.term && r.goroutine == GoroutineID() {
+		older := r.peer == peer && r.term < newest.term
+		if older && r.goroutine != 0 && r.goroutine == p.opt.Runtime.Goroutine() {
 			return r
 		}
 	}
@@ -97,7 +98,7 @@ func (p *Probe) replicationSends(c *Call) {
 	}
 	c.replication = r
 	if r.begin(); r.goroutine == 0 {
-		r.goroutine = GoroutineID()
+		r.goroutine = p.opt.Runtime.Goroutine()
 	}
 	c.number = r.sent
 	if c.pipelined {

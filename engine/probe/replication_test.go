@@ -156,3 +156,32 @@ func TestBackoff(t *testing.T) {
 		})
 	}
 }
+
+// retraced is the runtime of a recording, which does not know the goroutines of replications.
+type retraced struct{}
+
+func (retraced) Now() time.Time                  { return time.Time{} }
+func (retraced) AfterFunc(time.Duration, func()) {}
+func (retraced) Goroutine() int64                { return 0 }
+
+// One goroutine repeats all calls of a recording, so it says nothing about whose pipeline begins.
+func TestRecordedPipelineBelongsToNewestTerm(t *testing.T) {
+	p, h := newProbe(func(o *probe.Options) { o.Runtime = retraced{} })
+	log, peer := p.Logger(hclog.Info), raft.ServerID("n1")
+	leadAndSend := func(term uint64) *probe.Call {
+		if err := p.StableStore(newStore()).SetUint64([]byte("CurrentTerm"), term); err != nil {
+			t.Fatal(err)
+		}
+		p.Observe(raft.Candidate)
+		p.Observe(raft.Leader)
+		log.Info("added peer, starting replication", "peer", peer)
+		return p.Send("n1", &raft.AppendEntriesRequest{RPCHeader: header("n3"), Term: term, PrevLogEntry: 1}, 0, false)
+	}
+	leadAndSend(2) // without an answer, this replication outlasts its term
+	p.Observe(raft.Follower)
+	leadAndSend(3).Done(&raft.AppendEntriesResponse{Term: 3, Success: true}, nil)
+	log.Info("pipelining replication", "peer", peer)
+	if got := h.all(catalog.Replication)[1]; got.state() != "pipelining" {
+		t.Errorf("the replication of term 3 has no pipeline: %s", got.story())
+	}
+}

@@ -56,7 +56,7 @@ func (s *snapshotStore) readToSend(file io.Closer, size int64) error {
 
 // beginRead returns the replication that runs on the calling goroutine, or nil.
 func (s *snapshotStore) beginRead(size int64) *replication {
-	p, goroutine := s.probe, GoroutineID()
+	p, goroutine := s.probe, s.probe.opt.Runtime.Goroutine()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	i := slices.IndexFunc(p.replications, func(r *replication) bool { return r.goroutine == goroutine })
