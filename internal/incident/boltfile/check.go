@@ -1,7 +1,6 @@
 package boltfile
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math/bits"
@@ -32,10 +31,13 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 		name := string(b.key)
 		t := tree{walk: w}
 		t.item = func(it item) error {
-			if it.bucket {
-				return cmp.Or(v.Item(name, it.key, nil), w.nested(it))
+			if !it.bucket {
+				return v.Item(name, it.key, it.value)
 			}
-			return v.Item(name, it.key, it.value)
+			if err := v.Item(name, it.key, nil); err != nil {
+				return err
+			}
+			return w.nested(it)
 		}
 		t.hole = func(keys span, err error) bool {
 			skip := v.Hole != nil && v.Hole(name, keys.first, keys.limit, err)
