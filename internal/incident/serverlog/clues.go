@@ -118,20 +118,3 @@ func (d *directory) byConnection(v *server, _ string) ref {
 	}
 	return ref{}
 }
-
-// byElimination finds the only member of the cluster that a server can be.
-func (d *directory) byElimination(v *server, _ string) ref {
-	// A server that campaigns is in its own configuration.
-	var members []Member
-	for _, rec := range v.records {
-		if rec.Members != nil {
-			members = rec.Members
-		}
-		if members != nil && (rec.Kind == BecameCandidate || rec.Kind == Reconfigured && rec.Reason != Removed) {
-			return d.only(v, func(p ref) bool {
-				return slices.ContainsFunc(members, func(m Member) bool { return m.ID == p.id }) && !d.hasLog(p.address)
-			})
-		}
-	}
-	return ref{}
-}

@@ -167,7 +167,7 @@ func (c *scene) leadsAt(e *Event) string {
 	if leaderIn(e) == e.Server {
 		return fmt.Sprintf("At %s, %s logs as the leader%s.", c.when(e), e.Server, sayIf(!provesReign(e), ", or as a former one"))
 	}
-	return fmt.Sprintf("At %s, %s names %s as its %sleader.", c.when(e), e.Server, e.Leader, sayIf(e.Kind == HeartbeatTimeout, "last "))
+	return fmt.Sprintf("At %s, %s names %s as its last known leader.", c.when(e), e.Server, e.Leader)
 }
 
 // silentLeader reports heartbeat timeouts that are not near the end of a leadership, which has a finding of its own.

@@ -48,7 +48,7 @@ func (r *reader) identify(logs []*server, known []Known) *directory {
 	}
 	// Each clue is tried for all servers before a weaker one is.
 	for _, clue := range []func(*server, string) ref{
-		d.byAddress, d.byName, d.byLeadership, d.byAddress, d.byConnection, d.byElimination,
+		d.byAddress, d.byName, d.byLeadership, d.byAddress, d.byConnection,
 	} {
 		for i, v := range logs {
 			if v.ids == nil {

@@ -211,13 +211,13 @@ var checks = map[string]check{
 	"led": {says(`(?:only leader .* is|leaders .* are|show that|the leader) NAMES`), false, func(c claim) bool {
 		return c.each(1, func(name string) bool { return c.ever(0, c.end, leads(name)) })
 	}},
-	"logs as the leader": {says(`At TIME, (?:n\d names )?NAME (?:logs as the|as its) leader\.`), true, func(c claim) bool {
+	"logs as the leader": {says(`At TIME, NAME logs as the leader\.`), true, func(c claim) bool {
 		return c.ever(c.time(1)-lingering, c.time(1), leads(c.words[2]))
 	}},
 	"led meanwhile": {says(`of that time show NAMES as the leader`), true, func(c claim) bool {
 		return c.each(1, func(name string) bool { return c.ever(c.at-lingering, c.to, leads(name)) })
 	}},
-	"belief": {says(`NAME still named NAME`), false, func(c claim) bool { return c.count(c.words[1], c.from, c.to, "leader-id="+c.words[2]) > 0 }},
+	"belief": {says(`NAME (?:still named|names) NAME`), false, func(c claim) bool { return c.count(c.words[1], 0, c.end, "leader-id="+c.words[2]) > 0 }},
 	"next leader": {says(`(?:next leader in raft's lines is|led before) NAME|NAME(?: \(term \d+\))? leads later`), true, func(c claim) bool {
 		return c.ever(c.at, c.end, leads(c.words[1]+c.words[2]))
 	}},
