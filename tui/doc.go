@@ -30,6 +30,8 @@
 //
 //  1. Add its row to keymap.go, with its help and its handler. The keys for data directories are in keymap_files.go.
 //  2. Say in the row when it works: traits in key.go. The help and the refusals follow from that.
+//  3. Write its handler in keyhandlers.go. A key that jumps in time, like E, asks the debugger where to go. For an example, see
+//     Cursor.ToNotable in internal/debugger/notable.go.
 //
 // Then look for keys with two meanings or none, and update the manual:
 //

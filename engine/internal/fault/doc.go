@@ -21,7 +21,13 @@
 //
 //  1. Add its constant: FaultVerb in internal/grammar/fault.go.
 //  2. Add a row like that of delay: verbs in internal/grammar/verbs.go. The trait hits says which operations it applies to.
+//     If it has options of its own, read them: Reader.faultOptions in internal/grammar/read_fault.go.
 //  3. Do it to new operations: Op.apply in verbs.go. [Op.Do] does it to one that is in flight.
+//     An Op does not have the content of a message. To change that content, also edit engine/internal/simnet/deliver.go.
+//     There, a message only arrives if its outcome is [Arrived].
 //  4. Add the word that recordings use for it: ParseFault in sm/catalog/faults.go.
 //  5. Explain it in a sentence: scene.faultWords in internal/explain/narrate/instant_faults.go.
+//     Its short form is in internal/explain/narrate/brief.go.
+//
+// The verb corrupt already exists, but only for entries that a state machine applies.
 package fault

@@ -18,4 +18,12 @@
 //
 // bars.go cuts the life of a machine into the spans of a bar, and bars_waits.go picks the waits that get a row in a tree. The
 // screen, pictures and pages only differ in how they draw these.
+//
+// # Add a cause of a slow write
+//
+//  1. Add a [Resource] and its words: resourceWords in cause.go.
+//  2. Use it where the tracer follows that wait, as node_disk.go does with [OnPersist].
+//  3. If its sentence needs new words, add a type: Blocker in blocker.go.
+//  4. Add a case to path_test.go, and a row to the table of causes in docs/how-to/slow-writes.md.
+//  5. Let the experiments test it, as internal/explain/facts/doc.go describes.
 package latency
