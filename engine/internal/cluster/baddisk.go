@@ -12,12 +12,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
-)
-
-// Attributes of a node's machine.
-const (
-	diskFullAttr   = "disk-full"  // 1 if the disk is full
-	unreadableAttr = "unreadable" // the indexes of unreadable entries
+	"raftscope/sm/catalog"
 )
 
 // doDisk adds or heals disk faults. They stay when the node restarts.
@@ -69,14 +64,14 @@ func (w *World) hasDiskFault(c grammar.Disk) bool {
 func (l *life) showDisk(full, unreadable bool) {
 	m, faults, name := l.probe.Machine(), l.world.faults, l.node.name
 	if full {
-		m.Attr(diskFullAttr, asNumber(faults.Full(name)))
+		m.Attr(catalog.AttrDiskFull, asNumber(faults.Full(name)))
 	}
 	if unreadable {
 		var indexes []string
 		for _, index := range faults.Unreadable(name) {
 			indexes = append(indexes, strconv.FormatUint(index, 10))
 		}
-		m.AttrText(unreadableAttr, strings.Join(indexes, ", "))
+		m.AttrText(catalog.AttrUnreadable, strings.Join(indexes, ", "))
 	}
 }
 

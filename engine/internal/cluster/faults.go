@@ -6,6 +6,7 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
 )
 
 // doFault runs the commands that inject and remove faults.
@@ -103,9 +104,6 @@ func (w *World) withOperation(ref cond.Ref, act func(*fault.Op) error) error {
 	return refuse("%s is %s, so no message, disk operation or apply of it is in flight", m.Name(), m.Now().StateName())
 }
 
-// frozenAttr is an attribute of a node's machine: 1 while the node is frozen.
-const frozenAttr = "frozen"
-
 func (w *World) freeze(c grammar.Freeze) error {
 	n, err := w.able(c.Node, c)
 	if err != nil {
@@ -115,7 +113,7 @@ func (w *World) freeze(c grammar.Freeze) error {
 	if c.Fully {
 		n.life.pause()
 	}
-	n.life.probe.Machine().Attr(frozenAttr, 1)
+	n.life.probe.Machine().Attr(catalog.AttrFrozen, 1)
 	return nil
 }
 
@@ -126,6 +124,6 @@ func (w *World) thaw(name string) {
 	}
 	w.faults.Thaw(name)
 	if l := w.nodes[name].up(); l != nil {
-		l.probe.Machine().Attr(frozenAttr, 0)
+		l.probe.Machine().Attr(catalog.AttrFrozen, 0)
 	}
 }

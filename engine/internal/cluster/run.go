@@ -139,13 +139,10 @@ func (w *World) advance(d time.Duration) error {
 // happens for quietMax.
 func (w *World) step(n int) error {
 	for i := 0; i < n && w.watch.stop == nil; i++ {
-		first := true
+		looks := 0
 		err := w.until(quietMax, func() bool {
-			if first {
-				first = false
-				return false
-			}
-			return w.visible
+			looks++
+			return looks > 1 && w.visible
 		})
 		if errors.Is(err, ErrTimeout) {
 			return fmt.Errorf("%w: nothing visible happened for %s of virtual time", ErrTimeout, quietMax)

@@ -22,11 +22,8 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 		if err != nil {
 			return err
 		}
-		if err := w.Do(grammar.Note{Text: p.Note().String()}); err != nil {
+		if err := w.Do(grammar.Note{Text: p.Note().String()}); err != nil || cmd.Plan {
 			return err
-		}
-		if cmd.Plan {
-			return nil
 		}
 		for i, line := range p.Commands {
 			if err := w.Do(line); err != nil {

@@ -42,7 +42,8 @@ type Builder struct {
 // New returns a builder for a cluster with the given nodes and first members. Relative paths
 // of files to copy begin at base.
 func New(base string, nodes []string, members raft.Configuration) *Builder {
-	return &Builder{base: base, members: members, servers: newServers(nodes)}
+	s := &servers{nodes: nodes, byID: map[string]string{}, byAddr: map[string]string{}, taken: map[string]bool{}}
+	return &Builder{base: base, members: members, servers: s}
 }
 
 // Files are the new files of a node, in a folder of their own.

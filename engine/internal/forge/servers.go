@@ -25,10 +25,6 @@ type servers struct {
 	taken  map[string]bool   // names
 }
 
-func newServers(nodes []string) *servers {
-	return &servers{nodes: nodes, byID: map[string]string{}, byAddr: map[string]string{}, taken: map[string]bool{}}
-}
-
 func (s *servers) clone() *servers {
 	return &servers{s.nodes, maps.Clone(s.byID), maps.Clone(s.byAddr), maps.Clone(s.taken)}
 }

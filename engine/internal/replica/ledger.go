@@ -17,10 +17,6 @@ type ledger struct {
 	numbers   map[string]uint64
 }
 
-func newLedger() *ledger {
-	return &ledger{compacted: map[uint64]summary{}, values: map[string]string{}, numbers: map[string]uint64{}}
-}
-
 // summary stands for an entry.
 type summary struct {
 	index, term      uint64

@@ -43,7 +43,7 @@ func (g *Group) ledgerOf(node string, hasFiles bool) *ledger {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if !hasFiles || g.ledgers[node] == nil {
-		g.ledgers[node] = newLedger()
+		g.ledgers[node] = &ledger{compacted: map[uint64]summary{}, values: map[string]string{}, numbers: map[string]uint64{}}
 	}
 	return g.ledgers[node]
 }
