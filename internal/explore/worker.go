@@ -52,7 +52,7 @@ func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 		}
 		p := w.nextPart()
 		if p == nil || w.hasTimeForKnown() {
-			if job := w.takeKnown(p == nil && w.busy(random.Exploring) == 0); job != nil {
+			if job := w.takeKnown(p == nil && random.Exploring.Count(w.workers) == 0); job != nil {
 				return nil, job
 			}
 		}
@@ -62,7 +62,7 @@ func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 			w.workers[w.number] = random.Exploring
 			return run, nil
 		}
-		if w.busy(random.Idle) == len(w.workers) {
+		if random.Idle.Count(w.workers) == len(w.workers) {
 			break
 		}
 	}
@@ -84,17 +84,7 @@ func (s *Search) nextPart() (next *part) {
 // hasTimeForKnown reports whether a known finding may be shrunk although seeds wait. Those get at most
 // half of the workers, and about half of the time.
 func (s *Search) hasTimeForKnown() bool {
-	return s.shrinkingKnown <= s.exploring && s.busy(random.Shrinking) < max(1, len(s.workers)/2)
-}
-
-// busy returns the number of workers with a task.
-func (s *Search) busy(task random.Task) (n int) {
-	for _, w := range s.workers {
-		if w == task {
-			n++
-		}
-	}
-	return n
+	return s.shrinkingKnown <= s.exploring && random.Shrinking.Count(s.workers) < max(1, len(s.workers)/2)
 }
 
 // spend adds the real time since began to an account.

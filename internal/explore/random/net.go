@@ -63,9 +63,7 @@ func (t *trial) depose() {
 }
 
 func (t *trial) isolate() {
-	if node := t.victim(); node != "" {
-		t.cut([]string{node}, "|", without(t.nodes, node))
-	}
+	t.cutOff(t.victim())
 }
 
 // cutSome cuts between two groups, perhaps in one direction. Other nodes may still reach both.
@@ -114,4 +112,9 @@ func (t *trial) link() string {
 		return "all>all"
 	}
 	return t.one("all>"+node, "all>"+node, node+">all", "all>all")
+}
+
+// cutOff cuts a node off from all others. It does nothing without a node.
+func (t *trial) cutOff(node string) bool {
+	return node != "" && t.cut([]string{node}, "|", without(t.nodes, node))
 }

@@ -55,6 +55,16 @@ const (
 	Shrinking
 )
 
+// Count returns how many of the workers have this task.
+func (t Task) Count(workers []Task) (n int) {
+	for _, w := range workers {
+		if w == t {
+			n++
+		}
+	}
+	return n
+}
+
 // Found is one bug: a new class of violations, or a known finding with all classes that it explains.
 type Found struct {
 	Name    string            // unique; the finding's name if it is known

@@ -36,7 +36,7 @@ func (t *trial) callReplacedLeader() {
 	if old == "" || !t.on(next, "transfer %s") || !t.until(time.Second, "state %s candidate", next) {
 		return
 	}
-	if t.cut([]string{old}, "|", without(t.nodes, old)) && t.until(time.Second, "leader %s", next) {
+	if t.cutOff(old) && t.until(time.Second, "leader %s", next) {
 		t.do("advance 50ms")
 		t.apply(next, burst, true)
 		t.apply(old, burst, true)

@@ -60,7 +60,7 @@ func (t *trial) transferAway() {
 // electAlone leaves a node with the highest term and an old log.
 func (t *trial) electAlone() {
 	node := t.successor()
-	if node == "" || !t.cut([]string{node}, "|", without(t.nodes, node)) {
+	if !t.cutOff(node) {
 		return
 	}
 	t.target = node

@@ -57,7 +57,7 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 	if file.Cluster.Wall {
 		return nil, fmt.Errorf("%s has clock=wall, so its runs differ. Expected the virtual clock", file.Name)
 	}
-	o, err := l.run(ctx, scriptOf(file), strict)
+	o, err := l.run(ctx, scriptOf(file.Cluster, file.Commands()), strict)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +96,10 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 	}
 	defer session.Close()
 	defer context.AfterFunc(ctx, session.Kill)()
-	r := newRunner(l, session, s, m)
+	r := &runner{
+		lab: l, session: session, plan: s, mode: m, nodes: s.cluster.NodeNames(), cast: newCast(s.cluster.Nodes),
+		rules: map[int]int{}, clients: map[int]int{},
+	}
 	o := r.run()
 	l.runs, l.failure = l.runs+1, r.failure
 	l.spent += workPerRun + Work(session.Timeline().Events()) + workPerSecond*Work(s.cluster.Nodes)*Work(r.uptime()/time.Second)

@@ -46,13 +46,6 @@ type runner struct {
 	found     bool
 }
 
-func newRunner(l *lab, session *engine.Session, plan script, m mode) *runner {
-	return &runner{
-		lab: l, session: session, plan: plan, mode: m, nodes: plan.cluster.NodeNames(), cast: newCast(plan.cluster.Nodes),
-		rules: map[int]int{}, clients: map[int]int{},
-	}
-}
-
 func (r *runner) now() time.Duration { return time.Duration(r.session.Status().At) }
 
 func (r *runner) view() replay.View { return r.session.Timeline().View() }

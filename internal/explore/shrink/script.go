@@ -27,10 +27,10 @@ type step struct {
 	fired    bool // its rule has matched
 }
 
-// scriptOf returns the commands of a file that count.
-func scriptOf(f *grammar.File) script {
-	s := script{cluster: f.Cluster}
-	for _, cmd := range f.Commands() {
+// scriptOf returns the commands that count.
+func scriptOf(c grammar.Cluster, commands []grammar.Command) script {
+	s := script{cluster: c}
+	for _, cmd := range commands {
 		switch grammar.VerbOf(cmd).Class {
 		case grammar.SetupClass, grammar.QueryClass, grammar.NoteClass:
 		default:
@@ -53,10 +53,6 @@ func (s script) commands() []grammar.Command {
 }
 
 func (s script) size() int { return len(s.commands()) }
-
-func (s script) file() *grammar.File {
-	return &grammar.File{Cluster: s.cluster, Lines: []grammar.Line{{Commands: s.commands()}}}
-}
 
 // String returns one command per line.
 func (s script) String() string { return grammar.TypedLines(s.commands()) }

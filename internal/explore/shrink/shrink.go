@@ -90,8 +90,7 @@ func Count(ctx context.Context, file *grammar.File, class knownbugs.Class) (int,
 // that was left out had an effect after all.
 func (s *shrinker) result(ctx context.Context) (Result, error) {
 	for _, version := range slices.Backward(s.versions) {
-		file := version.file()
-		o, err := s.run(ctx, scriptOf(file), strict)
+		o, err := s.run(ctx, scriptOf(version.cluster, version.commands()), strict)
 		if err != nil {
 			return Result{}, err
 		}

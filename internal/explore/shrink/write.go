@@ -28,8 +28,7 @@ func write(o *outcome, base, dir string) (string, error) {
 			if p+1 < len(starts) {
 				to = o.steps[starts[p+1]].from
 			}
-			b.WriteString("\n")
-			comment(&b, strings.Join(sentences(o.view, o.steps[i-1].from, to, storyClause), " "))
+			b.WriteString("\n" + comment(strings.Join(sentences(o.view, o.steps[i-1].from, to, storyClause), " ")))
 		}
 		cmd, err := moved(cmd, base, dir)
 		if err != nil {
@@ -47,14 +46,12 @@ func Unshrunk(class knownbugs.Class, sentence string) string {
 
 // head returns the first comment: a title, the paragraphs that say what happens, and why it does.
 func head(class knownbugs.Class, what ...string) string {
-	var b strings.Builder
 	title, why := explanation(class)
-	comment(&b, title)
+	all := comment(title)
 	for _, text := range slices.Concat(what, why) {
-		b.WriteString("#\n")
-		comment(&b, text)
+		all += "#\n" + comment(text)
 	}
-	return b.String()
+	return all
 }
 
 // typed returns a command as you would type it: without the error of a fault, if that is the default.
@@ -68,10 +65,12 @@ func typed(cmd grammar.Command) string {
 	return grammar.Typed(cmd)
 }
 
-func comment(b *strings.Builder, text string) {
-	if text != "" {
-		b.WriteString(human.Indent("# ", human.Clean(text), len("# ")+commentWidth))
+// comment returns a text as the lines of a comment.
+func comment(text string) string {
+	if text == "" {
+		return ""
 	}
+	return human.Indent("# ", human.Clean(text), len("# ")+commentWidth)
 }
 
 // paragraphs returns the steps with which a new paragraph begins. The first paragraph starts the

@@ -124,7 +124,7 @@ func (t table) drawRow(c grid.Canvas, y int, f random.Found) {
 		if known, ok := knownbugs.Named(f.Name); ok && !f.New {
 			what = known.Title
 		}
-		c.Cut(t.what, y, t.w-t.what-1, rest, grid.CleanFor(what, t.w))
+		c.Line(t.what, y, rest, grid.CleanFor(what, t.w))
 	}
 }
 

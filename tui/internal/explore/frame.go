@@ -60,15 +60,7 @@ func (m *model) draw(c grid.Canvas) {
 // drawHeader says which search this is, and what its jobs do.
 func drawHeader(c grid.Canvas, p random.Progress) {
 	w, _ := c.Size()
-	var exploring, shrinking int
-	for _, job := range p.Workers {
-		switch job {
-		case random.Exploring:
-			exploring++
-		case random.Shrinking:
-			shrinking++
-		}
-	}
+	exploring, shrinking := random.Exploring.Count(p.Workers), random.Shrinking.Count(p.Workers)
 	jobs := human.Plural(exploring, "job") + " exploring"
 	if exploring == 0 && shrinking > 0 {
 		jobs = human.Plural(shrinking, "job") + " shrinking"
