@@ -115,9 +115,8 @@ func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
 // Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored" for an entry and "n1 leader, term
 // 2" for a node.
 func (p *Pane) Copy(s *pane.Scene) string {
-	p.logs.Read(s)
-	at := p.at(s)
-	if n := p.logs.Find(at.node); n != nil && at.index == 0 {
+	node, index := p.Cell(s)
+	if n := p.logs.Find(node); n != nil && index == 0 {
 		return grid.Clean(n.Name) + " " + n.Role + ", term " + strconv.FormatUint(n.State.Term, 10)
 	}
 	if e := s.Machine(); e.Known() {

@@ -148,14 +148,10 @@ func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return far
 	}
 	switch v {
-	case pane.Up:
-		l.move(-1, until)
-	case pane.Down:
-		l.move(1, until)
-	case pane.PageUp:
-		l.page(-1, until)
-	case pane.PageDown:
-		l.page(1, until)
+	case pane.Up, pane.Down:
+		l.move(pane.Distance(v, 1), until)
+	case pane.PageUp, pane.PageDown:
+		l.page(pane.Distance(v, 1), until)
 	case pane.Top, pane.Bottom:
 		p.seeks = v
 		return p.seek(s, keyBudget)
@@ -261,14 +257,12 @@ func (p *Events) Wheel(lines int, s *pane.Scene) pane.Action {
 	p.follow(s)
 	p.Touch()
 	l, until := &p.list, pane.Within(keyBudget, s.RealTime)
-	toward, edge := pane.Down, l.at
+	toward, row, edge := pane.Down, len(l.rows)-1, l.at
 	if lines < 0 {
-		toward = pane.Up
+		toward, row = pane.Up, 0
 	}
-	if n := len(l.rows); n > 0 && lines < 0 {
-		edge = l.rows[0]
-	} else if n > 0 {
-		edge = l.rows[n-1]
+	if len(l.rows) > 0 {
+		edge = l.rows[row]
 	}
 	if far := p.leave(toward, edge, s, until); far != nil {
 		return far

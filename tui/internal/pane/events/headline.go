@@ -50,11 +50,8 @@ func matches(l *list, inLongRun *pane.Matches) string {
 		return fmt.Sprintf("%s events %s %s so far.", human.Thousands(n), many, what)
 	case n == 0:
 		return fmt.Sprintf("No event %s %s.", one, what)
-	case n == 1:
-		return fmt.Sprintf("1 of %s events %s %s.", all, one, what)
-	default:
-		return fmt.Sprintf("%s of %s events %s %s.", human.Thousands(n), all, many, what)
 	}
+	return fmt.Sprintf("%s of %s events %s %s.", human.Thousands(n), all, human.Pick(n, one, many), what)
 }
 
 // filterMax is how much of a filter the headline shows.

@@ -22,7 +22,7 @@ const inSnapshot, inSnapshotShort = "snapshot", "snap"
 
 // columns arranges the servers after indexes of a width. A cell needs least columns, and wanted ones for all its
 // words. The text after the cells should get after columns.
-func (p *View) columns(indexW, least, wanted, after int) columns {
+func (p *View) columns(title string, indexW, least, wanted, after int) columns {
 	const around = 2 // a blank before the text, and one between cells
 	all := names(p.cluster.Servers)
 	c := columns{x: margin + indexW + gap}
@@ -41,6 +41,7 @@ func (p *View) columns(indexW, least, wanted, after int) columns {
 	shown := max(1, min(len(all), room/c.w))
 	p.sideways = min(p.sideways, len(all)-shown)
 	c.from, c.to = p.sideways, p.sideways+shown
+	c.head = c.index(title)
 	if p.page().wide = shown < len(all); p.page().wide {
 		c.head = line{at(margin, theme.Soft, strconv.Itoa(len(all)-shown)+" more")}
 	}

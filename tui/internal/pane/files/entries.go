@@ -71,11 +71,8 @@ func (p *View) entries() []section {
 	for _, s := range p.cluster.Servers {
 		termW, timed = max(termW, len(number(s.Last.Term))+1), timed || !s.LastAppended().IsZero()
 	}
-	c := p.columns(indexW, termW, len("term ")+termW-1, contentsMin)
+	c := p.columns("entry", indexW, termW, len("term ")+termW-1, contentsMin)
 	head, x := c.head, c.after()
-	if c.to-c.from == len(p.cluster.Servers) {
-		head = append(c.index("entry"), head...)
-	}
 	var sizeEnd, timeX int // 0: left out
 	if p.w-1-x >= sizeW+gap+contentsMin {
 		sizeEnd, x = x+sizeW-1, x+sizeW-1+gap

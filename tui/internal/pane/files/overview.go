@@ -19,9 +19,9 @@ const sharesShown = 5
 func (p *View) openOverview() {
 	c := p.cluster
 	first, others := c.Findings[0], c.Findings[1:]
-	troubles := len(others)
-	if i := slices.IndexFunc(others, func(f evidence.Finding) bool { return !f.Topic.IsTrouble() }); i >= 0 {
-		troubles = i
+	troubles := 0
+	for troubles < len(others) && others[troubles].Topic.IsTrouble() {
+		troubles++
 	}
 	newest := slices.MaxFunc(c.Servers, func(a, b *evidence.Server) int {
 		return cmp.Or(cmp.Compare(a.Last.Term, b.Last.Term), cmp.Compare(a.Last.Index, b.Last.Index))

@@ -31,11 +31,8 @@ func (p *View) ranges() (_ section, letters bool) {
 			committed = i
 		}
 	}
-	c := p.columns(max(indexW, len("entries")), least, wanted, fateMin+1)
+	c := p.columns("entries", max(indexW, len("entries")), least, wanted, fateMin+1)
 	head, wide := c.head, p.w-1-c.after() >= max(fateMin, column{cells: names(p.cluster.Servers)}.width())
-	if c.to-c.from == len(p.cluster.Servers) {
-		head = append(c.index("entries"), head...)
-	}
 	if wide {
 		head = append(head, at(c.after(), theme.Soft, "what can become of them"))
 	}

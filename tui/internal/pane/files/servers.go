@@ -253,7 +253,7 @@ func (p *View) members(config evidence.Configuration) section {
 		column{cells: each(all, func(m evidence.Member) string { return m.Address })},
 	)
 	return section{title("its configuration", "of entry "+strconv.FormatUint(config.Index, 10)), len(all), func(i int) item {
-		text := strings.Join([]string{"ID", grid.Clean(all[i].ID), "at", grid.Clean(all[i].Address)}, " ")
+		text := "ID " + grid.Clean(all[i].ID) + " at " + grid.Clean(all[i].Address)
 		return item{lines: rows[i : i+1], words: []string{text}, copy: func() string { return text }}
 	}}
 }

@@ -31,8 +31,7 @@ func (p *Pane) drawLists(c grid.Canvas, focused bool) {
 	p.drawRows(c, l.newestY+1, newest, usual)
 	pane.DrawFates(c, labelAt+1, pictureAt, l.fatesY, p.fates)
 	if focused && len(p.rows) > 0 {
-		y := p.rowAt(p.cursor)
-		pane.MarkRow(c, y)
+		pane.MarkRow(c, p.rowAt(p.cursor))
 	}
 }
 

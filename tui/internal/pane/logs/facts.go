@@ -60,10 +60,10 @@ func (p *View) readFacts(s *pane.Scene) {
 	}
 }
 
-// addFact adds a row with a number for each node, unless all are zero.
+// addFact adds a row with a number or a word for each node, unless no node has one.
 func (p *View) addFact(f fact) {
 	for i := range p.logs.Nodes {
-		if f.number(&p.logs.Nodes[i]) > 0 {
+		if n := &p.logs.Nodes[i]; f.word != nil && f.word(n) != "" || f.number != nil && f.number(n) > 0 {
 			p.facts = append(p.facts, f)
 			return
 		}
@@ -86,12 +86,7 @@ func (p *View) addRoles(s *pane.Scene) {
 		}
 		return n.Role
 	}
-	for i := range p.logs.Nodes {
-		if word(&p.logs.Nodes[i]) != "" {
-			p.facts = append(p.facts, fact{label: "role", word: word, text: text})
-			return
-		}
-	}
+	p.addFact(fact{label: "role", word: word, text: text})
 }
 
 // addFaults adds a first row for the faults that have no room next to the names of their nodes.

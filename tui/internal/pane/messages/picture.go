@@ -125,14 +125,14 @@ func (p *picture) marks() []mark {
 		}
 		p.lines = append(p.lines, l)
 	}
-	slices.SortStableFunc(all, func(a, b mark) int { return cmp.Or(cmp.Compare(a.at, b.at), order(a.rank)-order(b.rank)) })
+	slices.SortStableFunc(all, func(a, b mark) int { return cmp.Or(cmp.Compare(a.at, b.at), order[a.rank]-order[b.rank]) })
 	return all
 }
 
 // below is the row of what happens after the end of the picture.
 const below = 1 << 30
 
-func order(r rank) int { return [...]int{arrives: 0, happens: 1, leaves: 2}[r] }
+var order = [...]int{arrives: 0, happens: 1, leaves: 2}
 
 // lane returns the position of a node's lane, or -1.
 func (p *picture) lane(node string) int {

@@ -36,10 +36,7 @@ func (f *findings) rows() int { return len(f.all) + 1 }
 
 // selected returns the finding under the cursor, or nil.
 func (f *findings) selected() *replay.Machine {
-	if f.list.At < len(f.all) {
-		return f.all[f.list.At]
-	}
-	return nil
+	return itemAt(f.all, f.list.At)
 }
 
 // moment returns the number of events at the moment of the selected finding. Lines can have the same time, so its own last one counts.
@@ -161,14 +158,6 @@ func (f *findings) drawSelected(c grid.Canvas, s *pane.Scene) {
 			}
 		}
 	}
-}
-
-// lineAt returns the line in a row of the page, or nil.
-func (f *findings) lineAt(y int) *replay.Machine {
-	if i := f.top + y; i >= 0 && i < len(f.page) {
-		return f.page[i].line
-	}
-	return nil
 }
 
 // drawList draws a row for each finding.

@@ -90,11 +90,3 @@ func (l *lines) move(s *pane.Scene, by int) pane.Action {
 	}
 	return nil
 }
-
-// at returns the line in a row, or nil.
-func (l *lines) at(y int) *replay.Machine {
-	if i := l.top + y; i >= 0 && i < len(l.all) {
-		return l.all[i]
-	}
-	return nil
-}

@@ -6,6 +6,8 @@
 package story
 
 import (
+	"cmp"
+
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -105,9 +107,9 @@ func (p *Story) Enter(s *pane.Scene) pane.Action {
 // Click implements pane.Pane. It goes to a line.
 func (p *Story) Click(_, y int, s *pane.Scene) pane.Action {
 	if p.listing {
-		return goTo(s, p.findings.lineAt(y))
+		return goTo(s, itemAt(p.findings.page, p.findings.top+y).line)
 	}
-	return goTo(s, p.lines.at(y))
+	return goTo(s, itemAt(p.lines.all, p.lines.top+y))
 }
 
 // Wheel implements pane.Pane.
@@ -145,10 +147,7 @@ func quote(line replay.MachineView) string {
 		return ""
 	}
 	level, text := line.Logged()
-	if text == "" {
-		text = line.Label()
-	}
-	return line.Calendar().Full(line.Born()) + " " + line.Node() + " " + narrate.Source(line) + " " + level + " " + text + "\n"
+	return line.Calendar().Full(line.Born()) + " " + line.Node() + " " + narrate.Source(line) + " " + level + " " + cmp.Or(text, line.Label()) + "\n"
 }
 
 // goTo goes to the moment of a line, which may be nil.
@@ -165,4 +164,12 @@ func whole(v replay.View) replay.View {
 		return v
 	}
 	return v.Timeline().At(v.Timeline().EndOfInstant(v.Events() - 1))
+}
+
+// itemAt returns all[i], or the zero value if there is no such item.
+func itemAt[T any](all []T, i int) (item T) {
+	if i >= 0 && i < len(all) {
+		return all[i]
+	}
+	return item
 }

@@ -22,7 +22,7 @@ func (l merged) size() (n int) {
 // newer returns how many machines were born after a machine with that ID.
 func (l merged) newer(id sm.ID) (n int) {
 	for _, kind := range l {
-		n += len(kind) - sort.Search(len(kind), func(i int) bool { return kind[i].ID() > id })
+		n += len(kind) - upTo(kind, id)
 	}
 	return n
 }
@@ -30,8 +30,7 @@ func (l merged) newer(id sm.ID) (n int) {
 // find returns the place of a machine, or -1.
 func (l merged) find(m *replay.Machine) int {
 	for _, kind := range l {
-		i := sort.Search(len(kind), func(i int) bool { return kind[i].ID() >= m.ID() })
-		if i < len(kind) && kind[i] == m {
+		if i := upTo(kind, m.ID()) - 1; i >= 0 && kind[i] == m {
 			return l.newer(m.ID())
 		}
 	}
@@ -51,7 +50,7 @@ func (l merged) slice(dst []*replay.Machine, k, n int) []*replay.Machine {
 	for ; n > 0; n-- {
 		var next *replay.Machine
 		for _, kind := range l {
-			i := sort.Search(len(kind), func(i int) bool { return kind[i].ID() > from }) - 1
+			i := upTo(kind, from) - 1
 			if i >= 0 && (next == nil || kind[i].ID() > next.ID()) {
 				next = kind[i]
 			}
@@ -63,4 +62,9 @@ func (l merged) slice(dst []*replay.Machine, k, n int) []*replay.Machine {
 		from = next.ID() - 1
 	}
 	return dst
+}
+
+// upTo returns how many machines of a kind have at most this ID.
+func upTo(kind []*replay.Machine, id sm.ID) int {
+	return sort.Search(len(kind), func(i int) bool { return kind[i].ID() > id })
 }

@@ -94,10 +94,9 @@ func (r *roots) readKinds(s *pane.Scene) {
 	}
 	if kinds == nil {
 		r.kinds = append(r.kinds, s.View.Machines())
-	} else {
-		for _, k := range kinds {
-			r.kinds = append(r.kinds, s.View.ByKind(k))
-		}
+	}
+	for _, k := range kinds {
+		r.kinds = append(r.kinds, s.View.ByKind(k))
 	}
 	if !s.Filter.Empty() {
 		hits := slices.DeleteFunc(r.kinds.slice(nil, 0, filteredMax), func(m *replay.Machine) bool { return !s.Filter.Machine(s.View.Of(m)) })

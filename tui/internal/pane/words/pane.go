@@ -64,9 +64,9 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	return nil
 }
 
-// move puts the cursor on a line, counted from the present.
-func (p *Pane) move(s *pane.Scene, to int) pane.Action {
-	to = max(-p.now, min(to, len(p.lines)-1-p.now))
+// Wheel moves the cursor.
+func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
+	to := max(-p.now, min(p.cursor+lines, len(p.lines)-1-p.now))
 	if to != p.cursor {
 		p.cursor = to
 		p.Touch()
@@ -79,14 +79,11 @@ func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
 	y += p.top
 	for i := range p.lines {
 		if y -= len(p.lines[i].rows); y < 0 {
-			return p.move(s, i-p.now)
+			return p.Wheel(i-p.now-p.cursor, s)
 		}
 	}
 	return nil
 }
-
-// Wheel implements pane.Pane.
-func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action { return p.move(s, p.cursor+lines) }
 
 // Copy implements pane.Pane.
 func (p *Pane) Copy(*pane.Scene) string {
