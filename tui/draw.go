@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -64,7 +63,7 @@ func (v view) drawn() string {
 
 // picture returns a function that draws a view as it is now, and the usual name for the file. run is the
 // file of the run, or empty.
-func (d *display) picture(view, run string, seed uint64) (picture func(context.Context) (*scene.Scene, error), name string, err error) {
+func (d *display) picture(view, run string, seed uint64) (picture func(context.Context) (*draw.Scene, error), name string, err error) {
 	s, v := d.scene, d.scene.View
 	if v.Events() == 0 {
 		return nil, "", errors.New("nothing has happened yet: there is nothing to draw")
@@ -80,9 +79,9 @@ func (d *display) picture(view, run string, seed uint64) (picture func(context.C
 		if d.view == viewMessages {
 			from, to, opt.Nodes = d.panes.views[viewMessages].(*messages.Pane).Part(s)
 		}
-		return func(ctx context.Context) (*scene.Scene, error) { return draw.Messages(ctx, v, from, to, opt) }, draw.Name(run, nil, "-messages.svg"), nil
+		return func(ctx context.Context) (*draw.Scene, error) { return draw.Messages(ctx, v, from, to, opt) }, draw.Name(run, nil, "-messages.svg"), nil
 	case draw.LogsView:
-		return func(ctx context.Context) (*scene.Scene, error) {
+		return func(ctx context.Context) (*draw.Scene, error) {
 			v, err := window.WithLogs(ctx, v)
 			if err != nil {
 				return nil, err
@@ -108,7 +107,7 @@ func (d *display) picture(view, run string, seed uint64) (picture func(context.C
 	if justBegun(v, root) {
 		return nil, "", errors.New("this has just begun: there is nothing to draw yet")
 	}
-	return func(context.Context) (*scene.Scene, error) { return draw.Tree(v, root.Machine, opt), nil }, draw.Name(run, root.Machine, ".svg"), nil
+	return func(context.Context) (*draw.Scene, error) { return draw.Tree(v, root.Machine, opt), nil }, draw.Name(run, root.Machine, ".svg"), nil
 }
 
 func justBegun(v replay.View, m replay.MachineView) bool {

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -18,7 +17,7 @@ func TestDrawBegun(t *testing.T) {
 	c.command("draw a.svg")
 	c.shows("is in a.svg")
 	run := c.run()
-	want := draw.Tree(run.View(), run.View().LastExec().Machine, draw.Options{File: "truncation.rsc"}).SVG(scene.Auto)
+	want := draw.Tree(run.View(), run.View().LastExec().Machine, draw.Options{File: "truncation.rsc"}).SVG(draw.Auto)
 	if got, err := os.ReadFile("a.svg"); err != nil || string(got) != string(want) {
 		t.Errorf("%v, the picture has %d bytes, expected %d", err, len(got), len(want))
 	}
@@ -32,12 +31,12 @@ func TestDraw(t *testing.T) {
 	opt := draw.Options{File: "truncation.rsc"}
 	for _, step := range []struct {
 		at, line, shows string
-		picture         func(replay.View) *scene.Scene
+		picture         func(replay.View) *draw.Scene
 	}{
 		{"home", "draw a.svg", "there is nothing to draw", nil},
-		{"event 655", "draw a.svg", "is in a.svg", func(v replay.View) *scene.Scene { return draw.Tree(v, c.selected().Machine, opt) }},
-		{"event 655", "draw b.svg logs", "is in b.svg", func(v replay.View) *scene.Scene { return draw.Logs([]replay.View{v}, opt) }},
-		{"end", "draw c.svg messages", "is in c.svg", func(v replay.View) *scene.Scene { return messagesOf(t, v, 0, 0, opt) }},
+		{"event 655", "draw a.svg", "is in a.svg", func(v replay.View) *draw.Scene { return draw.Tree(v, c.selected().Machine, opt) }},
+		{"event 655", "draw b.svg logs", "is in b.svg", func(v replay.View) *draw.Scene { return draw.Logs([]replay.View{v}, opt) }},
+		{"end", "draw c.svg messages", "is in c.svg", func(v replay.View) *draw.Scene { return messagesOf(t, v, 0, 0, opt) }},
 		{"end", "draw b.svg logs", "b.svg already exists. To overwrite it, type: draw b.svg logs force", nil},
 		{"end", "draw no/a.png", "write no/a.png: the directory does not exist", nil},
 	} {
@@ -47,7 +46,7 @@ func TestDraw(t *testing.T) {
 		if step.picture == nil {
 			continue
 		}
-		want := step.picture(run.At(c.at().Events())).SVG(scene.Auto)
+		want := step.picture(run.At(c.at().Events())).SVG(draw.Auto)
 		if got, err := os.ReadFile(step.line[5:10]); err != nil || string(got) != string(want) {
 			t.Errorf("%s: %v, the picture has %d bytes, expected %d", step.line, err, len(got), len(want))
 		}
@@ -57,7 +56,7 @@ func TestDraw(t *testing.T) {
 	}
 }
 
-func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *scene.Scene {
+func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *draw.Scene {
 	t.Helper()
 	s, err := draw.Messages(t.Context(), v, from, to, opt)
 	if err != nil {

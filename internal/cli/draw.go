@@ -12,7 +12,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -89,7 +88,7 @@ func (f *drawFlags) add(c *cobra.Command) {
 	flags.StringVar(&f.view, "view", draw.TreeView, "draw this `VIEW`: tree, messages or logs")
 	flags.StringArrayVarP(&f.files, "output", "o", nil, "write the picture to this `FILE`, which ends in .svg or .png. Can be repeated")
 	flags.BoolVar(&f.force, "force", false, "overwrite the FILE of --output")
-	flags.StringVar(&f.theme, "theme", scene.Auto.String(), "color `THEME`: auto, light, dark or gray. With auto, a PNG is light, and an SVG follows its reader")
+	flags.StringVar(&f.theme, "theme", draw.Auto.String(), "color `THEME`: auto, light, dark or gray. With auto, a PNG is light, and an SVG follows its reader")
 	addNumber(flags, &f.scale, "scale", 1, scaleMax, "pixels of a PNG: `N` times those of the SVG")
 	flags.StringVar(&f.options.Title, "title", "", "write this `TEXT` above the picture")
 	flags.StringArrayVar(&f.at, "at", nil, "draw the tree or the logs as of this `EVENT|TIME`, like 412 or 1.5s. Repeat it to compare logs")
@@ -99,7 +98,7 @@ func (f *drawFlags) add(c *cobra.Command) {
 	addNumber(flags, &f.options.Depth, "depth", 0, grammar.DepthMax, "draw only `N` levels of the tree below the root (default: all)")
 	flags.BoolVar(&f.options.Unfold, "unfold", false, "draw each step of a large tree, also if many are alike")
 	offerValues(c, "view", draw.Views())
-	offerValues(c, "theme", scene.Themes[:])
+	offerValues(c, "theme", draw.Themes[:])
 	c.MarkFlagFilename("output", "svg", "png")
 }
 
@@ -108,8 +107,8 @@ func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 	if !slices.Contains(draw.Views(), f.view) {
 		return fmt.Errorf("--view: %w", human.Unknown("view", f.view, draw.Views()))
 	}
-	if !slices.Contains(scene.Themes[:], f.theme) {
-		return fmt.Errorf("--theme: %w", human.Unknown("theme", f.theme, scene.Themes[:]))
+	if !slices.Contains(draw.Themes[:], f.theme) {
+		return fmt.Errorf("--theme: %w", human.Unknown("theme", f.theme, draw.Themes[:]))
 	}
 	for _, only := range []struct {
 		name  string
@@ -138,7 +137,7 @@ func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 }
 
 // draw makes the picture.
-func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*scene.Scene, error) {
+func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*draw.Scene, error) {
 	if r.view.Events() == 0 {
 		return nil, fmt.Errorf("%s has no events: there is nothing to draw", human.Clean(f.options.File))
 	}

@@ -15,7 +15,6 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
@@ -71,7 +70,7 @@ func logsAsText(v replay.View) (string, error) {
 // logPictures are the files PREFIX-1.svg, PREFIX-2.svg and so on. They wait until the lesson has run, so that a failure leaves the old ones.
 type logPictures struct {
 	prefix string
-	scenes []*scene.Scene
+	scenes []*draw.Scene
 }
 
 func (p *logPictures) path(i int) string { return fmt.Sprintf("%s-%d.svg", p.prefix, i+1) }
@@ -87,7 +86,7 @@ func (p *logPictures) save(force bool) error {
 		if err := os.MkdirAll(filepath.Dir(p.prefix), 0o777); err != nil {
 			return err
 		}
-		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: scene.Light}, force); errors.Is(err, fs.ErrExist) {
+		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: draw.Light}, force); errors.Is(err, fs.ErrExist) {
 			return fsutil.ExistsError("pictures", p.path(i))
 		} else if err != nil {
 			return err

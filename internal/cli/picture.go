@@ -11,7 +11,6 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 )
 
 // checkNames refuses files that are no pictures, and --scale without a PNG.
@@ -31,8 +30,8 @@ func (f *drawFlags) checkNames(given *pflag.FlagSet) error {
 }
 
 // write writes the picture to all files, or else to standard output.
-func (f *drawFlags) write(s streams, picture *scene.Scene) error {
-	look := draw.Look{Theme: scene.Theme(slices.Index(scene.Themes[:], f.theme)), Scale: float64(f.scale)}
+func (f *drawFlags) write(s streams, picture *draw.Scene) error {
+	look := draw.Look{Theme: draw.Theme(slices.Index(draw.Themes[:], f.theme)), Scale: float64(f.scale)}
 	if f.files == nil {
 		_, err := s.out.Write(picture.SVG(look.Theme))
 		return err

@@ -17,7 +17,6 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
@@ -103,7 +102,7 @@ func savePicture(v replay.View, root *replay.Machine, in *runFiles, force bool) 
 		options.Title = narrate.HeadlineOf(v, root).Text
 		picture = draw.Logs(moments, options)
 	}
-	_, err = draw.Save(name, picture, draw.Look{Theme: scene.Light}, force)
+	_, err = draw.Save(name, picture, draw.Look{Theme: draw.Light}, force)
 	if errors.Is(err, fs.ErrExist) {
 		err = fmt.Errorf("%s already exists and is another picture. To overwrite it, add --force", name)
 	}

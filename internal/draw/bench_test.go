@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -15,27 +14,27 @@ import (
 func BenchmarkPictures(b *testing.B) {
 	v := scenariotest.Run(b, "truncation").View()
 	many := scenariotest.Run(b, "figure7").View() // seven nodes
-	tree := func(v replay.View, root replay.MachineView) func() *scene.Scene {
-		return func() *scene.Scene { return draw.Tree(v, root.Machine, draw.Options{Unfold: true}) }
+	tree := func(v replay.View, root replay.MachineView) func() *draw.Scene {
+		return func() *draw.Scene { return draw.Tree(v, root.Machine, draw.Options{Unfold: true}) }
 	}
 	for _, p := range []struct {
 		name string
-		draw func() *scene.Scene
+		draw func() *draw.Scene
 	}{
 		{"vote", tree(v, v.Newest(catalog.Vote, "n1"))},
 		{"write", tree(v, v.Exec(5))},
 		{"large election", tree(many, many.Newest(catalog.Election, "n1"))},
-		{"messages", func() *scene.Scene { return messagesOf(b, v, 0, 0, draw.Options{}) }},
-		{"logs", func() *scene.Scene { return draw.Logs([]replay.View{v}, draw.Options{}) }},
+		{"messages", func() *draw.Scene { return messagesOf(b, v, 0, 0, draw.Options{}) }},
+		{"logs", func() *draw.Scene { return draw.Logs([]replay.View{v}, draw.Options{}) }},
 	} {
 		b.Run(p.name+"/svg", func(b *testing.B) {
 			for b.Loop() {
-				p.draw().SVG(scene.Auto)
+				p.draw().SVG(draw.Auto)
 			}
 		})
 		b.Run(p.name+"/png", func(b *testing.B) {
 			for b.Loop() {
-				if err := p.draw().PNG(io.Discard, scene.Light, 2); err != nil {
+				if err := p.draw().PNG(io.Discard, draw.Light, 2); err != nil {
 					b.Fatal(err)
 				}
 			}

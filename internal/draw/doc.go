@@ -3,9 +3,22 @@
 //
 //	v := timeline.View()
 //	s := draw.Tree(v, v.LastExec().Machine, draw.Options{File: "run.rsc"})
-//	err := os.WriteFile("write.svg", s.SVG(scene.Auto), 0o644)
+//	err := os.WriteFile("write.svg", s.SVG(draw.Auto), 0o644)
 //
 // It only decides where things are and how they look. Other packages know what happened: latency for
 // [Tree], sequence for [Messages], and logdiff for [Logs]. The words are those of package narrate, so
-// the pictures say the same as the cockpit. Package scene writes them as SVG or PNG.
+// the pictures say the same as the cockpit.
+//
+// A [Scene] holds a picture as a list of shapes, and writes it as SVG or PNG. Its files begin with scene.
+//
+// Shapes have roles, not colors, so the same scene can be light, dark or gray. Lengths are in
+// pixels at 100%, from the top left corner.
+//
+//	s := &draw.Scene{W: 1200, H: 60}
+//	s.Fill(draw.Box{X: 20, Y: 20, W: 100, H: 16}, 2, draw.Disk, "writing 2.81 ms")
+//	s.Text(26, 32, "writing", draw.Style{Size: 12.5, Role: draw.OnDisk})
+//	err := s.PNG(w, draw.Light, 2)
+//
+// Both writers use the outlines and widths of Liberation Sans, which has the same widths as Arial
+// and Helvetica. So a text takes the same room in every reader, and no browser is necessary.
 package draw

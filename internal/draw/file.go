@@ -12,7 +12,6 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/replay"
 )
 
@@ -31,14 +30,14 @@ func Name(recording string, m *replay.Machine, ext string) string {
 
 // Look says how a picture looks in a file.
 type Look struct {
-	Theme scene.Theme
+	Theme Theme
 	Scale float64 // pixels per unit of a PNG; 0 means 2
 }
 
 // Save writes a picture to a file, as SVG or PNG. The extension says which. The file is complete, or
 // there is none. Save fails with fs.ErrExist if there is another file and force is not set. The warning
 // says what a PNG cannot show.
-func Save(path string, s *scene.Scene, look Look, force bool) (warning string, err error) {
+func Save(path string, s *Scene, look Look, force bool) (warning string, err error) {
 	png, err := IsPNG(path)
 	if err != nil {
 		return "", err

@@ -3,7 +3,6 @@ package draw
 import (
 	"slices"
 
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -12,9 +11,9 @@ import (
 
 // Logs draws the logs of all nodes at one or several moments, which are next to each other in order of
 // time. It strikes out the entries that a node had at the moment before and has no longer.
-func Logs(moments []replay.View, opt Options) *scene.Scene {
+func Logs(moments []replay.View, opt Options) *Scene {
 	moments = slices.SortedStableFunc(slices.Values(moments), func(a, b replay.View) int { return a.Events() - b.Events() })
-	p := logsPicture{Scene: new(scene.Scene), panels: make([]logsPanel, len(moments))}
+	p := logsPicture{Scene: new(Scene), panels: make([]logsPanel, len(moments))}
 	p.read(moments, opt.Nodes)
 	p.arrange()
 	title := opt.title(p.finding())
@@ -43,13 +42,13 @@ func Logs(moments []replay.View, opt Options) *scene.Scene {
 
 // logsPicture is a picture of logs while it is drawn.
 type logsPicture struct {
-	*scene.Scene
+	*Scene
 	panels []logsPanel
 	names  []string // the nodes, one per row
 
 	indexWindow
 	nameW     float64 // room for the names of the nodes
-	nameStyle scene.Style
+	nameStyle Style
 	boxH      float64
 	gap       float64 // between two rows
 	texts     bool    // the boxes say what the entries do

@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -56,13 +55,13 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 	}
 	if n.State.Role == catalog.Leader {
 		p.marks.leader = true
-		p.Star(scene.Ink, scene.Pt(l.x-15, y+p.boxH/2), 7)
+		p.Star(Ink, Pt(l.x-15, y+p.boxH/2), 7)
 	}
 	if p.last == 0 {
 		return 0
 	}
 	for _, c := range p.cells(l, n) {
-		b := scene.Rect(l.x+p.left(c.First)+1, y, p.left(c.Last+1)-p.left(c.First)-2, p.boxH)
+		b := rect(l.x+p.left(c.First)+1, y, p.left(c.Last+1)-p.left(c.First)-2, p.boxH)
 		p.box(b, n, &c)
 		if l.Conflicts(n, c.MachineView, c.Last) {
 			p.corner(b)
@@ -72,35 +71,35 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 	if last := n.Committed; last > 0 && last+1 >= p.from && (last <= p.to || last == p.last) {
 		p.marks.committed = true
 		x := l.x + p.left(last+1)
-		p.Upright(scene.Ink, 3, x, y-4, y+p.boxH+4)
+		p.Upright(Ink, 3, x, y-4, y+p.boxH+4)
 	}
 	return p.gone(panel, n, y+p.boxH+3)
 }
 
 // box draws the box of a cell, without its words.
-func (p *logsPicture) box(b scene.Box, n *logdiff.Node, c *cell) {
+func (p *logsPicture) box(b Box, n *logdiff.Node, c *cell) {
 	committed := n.Committed >= min(n.Last(), c.Last)
 	tip := c.tip()
 	switch {
 	case !c.isEntry() && committed:
-		p.Fill(b, 2, scene.Rule, c.text)
+		p.Fill(b, 2, Rule, c.text)
 	case !c.isEntry():
-		p.Outline(b, 2, scene.Band, scene.Edge, c.text)
+		p.Outline(b, 2, Band, Edge, c.text)
 	case committed:
-		p.Fill(b, 2, scene.Tint(c.term), tip)
+		p.Fill(b, 2, Tint(c.term), tip)
 	case c.Known() && c.OrdinaryState() == catalog.Created:
 		p.marks.writing = true
-		p.Fill(b, 2, scene.Pale(c.term), tip)
-		p.dashes(b, scene.Strong(c.term))
+		p.Fill(b, 2, Pale(c.term), tip)
+		p.dashes(b, Strong(c.term))
 	default:
 		p.marks.pale = true
 		p.marks.restarted = p.marks.restarted || n.State.Life > 1 && n.Committed == 0
-		p.Outline(b, 2, scene.Pale(c.term), scene.Strong(c.term), tip)
+		p.Outline(b, 2, Pale(c.term), Strong(c.term), tip)
 	}
 }
 
 // words writes the term of an entry and what it does, or a word about several.
-func (p *logsPicture) words(b scene.Box, c *cell) {
+func (p *logsPicture) words(b Box, c *cell) {
 	x, middle := b.X+b.W/2, b.Y+b.H/2
 	text, term := doesStyle.Cut(c.text, b.W-4), replay.TermText(c.term)
 	switch {
@@ -115,16 +114,16 @@ func (p *logsPicture) words(b scene.Box, c *cell) {
 }
 
 // dashes draws a dashed edge around a box.
-func (p *logsPicture) dashes(b scene.Box, role scene.Role) {
+func (p *logsPicture) dashes(b Box, role Role) {
 	corners := b.Corners()
 	p.Dashed(role, 1, append(corners, corners[0])...)
 }
 
 // corner marks a box whose entries conflict with the leader's.
-func (p *logsPicture) corner(b scene.Box) {
+func (p *logsPicture) corner(b Box) {
 	p.marks.conflict = true
 	x := b.X + b.W
-	p.Polygon(scene.Bad, scene.Pt(x-9, b.Y), scene.Pt(x, b.Y), scene.Pt(x, b.Y+9))
+	p.Polygon(Bad, Pt(x-9, b.Y), Pt(x, b.Y), Pt(x, b.Y+9))
 }
 
 // gone draws the entries that a node has no longer, struck out. It returns the height.
@@ -141,9 +140,9 @@ func (p *logsPicture) gone(panel int, n *logdiff.Node, y float64) (height float6
 		if !was.isEntry() {
 			continue
 		}
-		b := scene.Rect(l.x+p.left(index)+1, y, p.boxW-2, 16)
+		b := rect(l.x+p.left(index)+1, y, p.boxW-2, 16)
 		was.Last = index
-		p.Fill(b, 2, scene.Gone, "removed "+was.tip())
+		p.Fill(b, 2, Gone, "removed "+was.tip())
 		text := was.text
 		if !p.texts || text == "" || doesStyle.Width(text) > b.W-4 {
 			text = replay.TermText(was.term)

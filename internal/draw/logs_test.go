@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
@@ -43,7 +42,7 @@ func TestLogs(t *testing.T) {
 				moments = append(moments, run.AtTime(at))
 			}
 			s := draw.Logs(moments, draw.Options{File: test.scenario + ".rsc"})
-			golden.Same(t, "testdata/logs-"+test.scenario+".svg", string(s.SVG(scene.Auto)))
+			golden.Same(t, "testdata/logs-"+test.scenario+".svg", string(s.SVG(draw.Auto)))
 		})
 	}
 }

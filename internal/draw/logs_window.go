@@ -1,19 +1,15 @@
 package draw
 
-import (
-	"strconv"
-
-	"raftscope/internal/draw/scene"
-)
+import "strconv"
 
 // Styles in a picture of logs.
 var (
-	nodeStyle = scene.Style{Size: 15, Bold: true}
-	longStyle = scene.Style{Size: 12, Bold: true} // of the nodes if their names are long
-	termStyle = scene.Style{Size: 15, Bold: true, Align: scene.Center}
-	timeStyle = scene.Style{Size: 14, Bold: true}          // of the time above a panel
-	doesStyle = scene.Style{Size: 11, Align: scene.Center} // of what an entry does
-	goneStyle = scene.Style{Size: 11, Align: scene.Center, Role: scene.Bad, Struck: true}
+	nodeStyle = Style{Size: 15, Bold: true}
+	longStyle = Style{Size: 12, Bold: true} // of the nodes if their names are long
+	termStyle = Style{Size: 15, Bold: true, Align: Center}
+	timeStyle = Style{Size: 14, Bold: true}    // of the time above a panel
+	doesStyle = Style{Size: 11, Align: Center} // of what an entry does
+	goneStyle = Style{Size: 11, Align: Center, Role: Bad, Struck: true}
 )
 
 // Sizes in a picture of logs.

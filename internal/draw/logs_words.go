@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm/catalog"
@@ -134,25 +133,25 @@ func (p *logsPicture) legend(y float64) float64 {
 		left = p.panels[0].x
 	}
 	l, marks := legend{p.Scene, left, left, y}, &p.marks
-	box := func(x, y float64) scene.Box { return scene.Rect(x, y-12, 22, 16) }
+	box := func(x, y float64) Box { return rect(x, y-12, 22, 16) }
 	l.add(marks.committed, 3, "committed up to here, as far as the node knows", func(x, y float64) {
-		p.Upright(scene.Ink, 3, x+1.5, y-13, y+5)
+		p.Upright(Ink, 3, x+1.5, y-13, y+5)
 	})
 	pale := "not known to be committed"
 	if marks.restarted {
 		pale += ", for example after a restart"
 	}
 	l.add(marks.pale, 22, pale, func(x, y float64) {
-		p.Outline(box(x, y), 2, scene.Paper, scene.Edge, "")
+		p.Outline(box(x, y), 2, Paper, Edge, "")
 	})
-	l.add(marks.leader, 14, "leader", func(x, y float64) { p.Star(scene.Ink, scene.Pt(x+7, y-4), 7) })
+	l.add(marks.leader, 14, "leader", func(x, y float64) { p.Star(Ink, Pt(x+7, y-4), 7) })
 	l.add(marks.conflict, 22, "conflicts with the leader's entry", func(x, y float64) {
-		p.Outline(box(x, y), 2, scene.Paper, scene.Edge, "")
+		p.Outline(box(x, y), 2, Paper, Edge, "")
 		p.corner(box(x, y))
 	})
-	l.add(marks.writing, 22, "being written to disk", func(x, y float64) { p.dashes(box(x, y), scene.Edge) })
+	l.add(marks.writing, 22, "being written to disk", func(x, y float64) { p.dashes(box(x, y), Edge) })
 	l.add(marks.gone, 26, "removed", func(x, y float64) {
-		p.Fill(box(x, y), 2, scene.Gone, "")
+		p.Fill(box(x, y), 2, Gone, "")
 		p.Text(x+11, y, "x=1", goneStyle)
 	})
 	return l.y

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -24,7 +23,7 @@ const (
 
 // messagesPicture is a picture of messages while it is drawn.
 type messagesPicture struct {
-	*scene.Scene
+	*Scene
 	*sequence.Sequence
 	start  replay.View       // before the picture
 	v      replay.View       // at the end of the picture
@@ -44,7 +43,7 @@ type messagesPicture struct {
 // the end of the run. If both times are 0, it draws the part in which something went wrong, or else everything since
 // the first election. A picture that would be too high ends earlier, and says so. Messages loads that time of a long run, and fails
 // like window.LoadBetween.
-func Messages(ctx context.Context, v replay.View, from, to sm.Time, opt Options) (*scene.Scene, error) {
+func Messages(ctx context.Context, v replay.View, from, to sm.Time, opt Options) (*Scene, error) {
 	if len(opt.Nodes) == 0 {
 		opt.Nodes = v.Roster()
 	}
@@ -85,7 +84,7 @@ func newMessages(v replay.View, from, to sm.Time, opt Options) *messagesPicture 
 		p.gap = laneGapMany
 	}
 	n := float64(len(p.nodes))
-	p.Scene = &scene.Scene{W: max(messagesMin, 2*margin+clockWidth+n*laneWidth+(n-1)*p.gap)}
+	p.Scene = &Scene{W: max(messagesMin, 2*margin+clockWidth+n*laneWidth+(n-1)*p.gap)}
 	p.Sequence = sequence.Of(v, first, last)
 	p.From, p.To = from, to
 	p.keep()

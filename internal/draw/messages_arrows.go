@@ -4,14 +4,13 @@ import (
 	"math"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
 )
 
 // laneArrow is a message in the picture.
 type laneArrow struct {
 	*sequence.Message
-	from, to scene.Point
+	from, to Point
 	room     float64 // for its words, next to the sender
 	rest     bool    // it only shows how the message arrives, see split
 }
@@ -33,12 +32,12 @@ func (p *messagesPicture) drawArrows() {
 }
 
 func (p *messagesPicture) drawArrow(a *laneArrow) {
-	role, width := scene.Ink, 1.6
+	role, width := Ink, 1.6
 	if a.Answer {
-		role, width = scene.Soft, 1.1
+		role, width = Soft, 1.1
 	}
 	if a.Refused || a.Fate == sequence.Lost {
-		role = scene.Bad
+		role = Bad
 	}
 	switch a.Fate {
 	case sequence.Arrived:
@@ -52,7 +51,7 @@ func (p *messagesPicture) drawArrow(a *laneArrow) {
 		}
 	case sequence.Unseen:
 		p.Line(role, width, a.from, a.to)
-		p.Text(a.to.X+math.Copysign(6, a.to.X-a.from.X), a.to.Y+5, "?", scene.Style{Size: 14, Role: role, Align: scene.Center})
+		p.Text(a.to.X+math.Copysign(6, a.to.X-a.from.X), a.to.Y+5, "?", Style{Size: 14, Role: role, Align: Center})
 	case sequence.Lost:
 		p.Line(role, width, a.from, a.to)
 		p.Cross(role, a.to, 6)
@@ -68,7 +67,7 @@ const (
 // arrow returns the way of a message, from the lane of its sender to that of its receiver.
 func (p *messagesPicture) arrow(m *sequence.Message) laneArrow {
 	from, to := p.lane(m.From), p.lane(m.To)
-	a := laneArrow{Message: m, room: p.gap, from: scene.Point{X: p.left(from) + laneWidth}, to: scene.Point{X: p.left(to) - edgeWidth}}
+	a := laneArrow{Message: m, room: p.gap, from: Point{X: p.left(from) + laneWidth}, to: Point{X: p.left(to) - edgeWidth}}
 	if from > to {
 		a.from.X, a.to.X = p.left(from), p.left(to)+laneWidth+edgeWidth
 	}
@@ -99,7 +98,7 @@ func (a *laneArrow) split(gap float64) (sent, arrives laneArrow) {
 	leaves.Fate = sequence.Flying
 	enters.Text += ", after " + human.Duration(a.Arrives-a.Sent)
 	way := math.Copysign(gap, a.to.X-a.from.X)
-	sent = laneArrow{Message: &leaves, room: a.room, from: a.from, to: scene.Pt(a.from.X+way*unknownPart, a.from.Y+unknownDrop)}
-	arrives = laneArrow{Message: &enters, room: gap, from: scene.Pt(a.to.X-way*0.9, a.to.Y-unknownDrop/2), to: a.to, rest: true}
+	sent = laneArrow{Message: &leaves, room: a.room, from: a.from, to: Pt(a.from.X+way*unknownPart, a.from.Y+unknownDrop)}
+	arrives = laneArrow{Message: &enters, room: gap, from: Pt(a.to.X-way*0.9, a.to.Y-unknownDrop/2), to: a.to, rest: true}
 	return sent, arrives
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/draw/scene"
 	"raftscope/sm"
 )
 
@@ -136,10 +135,10 @@ func (p *messagesPicture) drawClock() {
 	const step = 5e6
 	c := &p.clock
 	x := margin + clockWidth - 16
-	tick := func(y float64, text string, style scene.Style, role scene.Role) float64 {
-		style.Align = scene.Right
+	tick := func(y float64, text string, style Style, role Role) float64 {
+		style.Align = Right
 		p.Text(x, y+4, text, style)
-		p.Line(role, 1, scene.Pt(x+5, y), scene.Pt(x+12, y))
+		p.Line(role, 1, Pt(x+5, y), Pt(x+12, y))
 		return y
 	}
 	tears := append([]int{0}, c.tears...)
@@ -148,10 +147,10 @@ func (p *messagesPicture) drawClock() {
 		if k+1 < len(tears) {
 			end = tears[k+1] - 1
 		}
-		last := tick(c.y[i], seconds(c.at[i], 3), boldStyle, scene.Ink)
+		last := tick(c.y[i], seconds(c.at[i], 3), boldStyle, Ink)
 		for n := sm.Time(1); n*step <= c.at[end]-c.at[i]; n++ { // a sum could overflow
 			if y := c.height(c.at[i] + n*step); y > last+18 {
-				last = tick(y, fmt.Sprintf("+%d\u00a0ms", n*step/1e6), scene.Style{Size: 11.5, Role: scene.Soft}, scene.Edge)
+				last = tick(y, fmt.Sprintf("+%d\u00a0ms", n*step/1e6), Style{Size: 11.5, Role: Soft}, Edge)
 			}
 		}
 	}
@@ -168,9 +167,9 @@ func (p *messagesPicture) drawTears() {
 
 // tear draws a white zigzag. Its teeth have a width.
 func (p *messagesPicture) tear(left, right, y, tooth float64) {
-	var points []scene.Point
+	var points []Point
 	for x := left; x <= right; x += tooth {
-		points = append(points, scene.Pt(x, y+tooth*0.6*(float64(len(points)%2)-0.5)))
+		points = append(points, Pt(x, y+tooth*0.6*(float64(len(points)%2)-0.5)))
 	}
-	p.Line(scene.Paper, tooth*0.75, points...)
+	p.Line(Paper, tooth*0.75, points...)
 }

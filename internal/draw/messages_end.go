@@ -3,7 +3,6 @@ package draw
 import (
 	"slices"
 
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,7 +18,7 @@ func (p *messagesPicture) drawEnd(until sm.Time) {
 	if until > p.To {
 		y += 24
 		text := "The picture ends at " + seconds(p.To, 3) + ". Draw another one for the time until " + seconds(until, 3) + "."
-		p.Text(margin, y, text, scene.Style{Size: noteStyle.Size, Bold: true})
+		p.Text(margin, y, text, Style{Size: noteStyle.Size, Bold: true})
 	}
 	p.H = y + margin - 8
 }
@@ -38,7 +37,7 @@ func (p *messagesPicture) legend(y float64) float64 {
 		{"fault", func(n laneNote) bool { return n.Sign == sequence.Fault }},
 	} {
 		i := slices.IndexFunc(p.notes, sign.is)
-		l.add(i >= 0, 8, sign.text, func(x, y float64) { p.drawSign(&p.notes[i], scene.Pt(x+4, y-4)) })
+		l.add(i >= 0, 8, sign.text, func(x, y float64) { p.drawSign(&p.notes[i], Pt(x+4, y-4)) })
 	}
 	for _, fate := range []struct {
 		sequence.Fate
@@ -46,7 +45,7 @@ func (p *messagesPicture) legend(y float64) float64 {
 	}{{sequence.Flying, "still on its way"}, {sequence.Held, "held"}, {sequence.Lost, "lost"}, {sequence.Unseen, "arrival not recorded"}} {
 		occurs := slices.ContainsFunc(p.arrows, func(a laneArrow) bool { return a.Fate == fate.Fate })
 		l.add(occurs, 28, fate.text, func(x, y float64) {
-			p.drawArrow(&laneArrow{Message: &sequence.Message{Fate: fate.Fate}, from: scene.Pt(x, y-4), to: scene.Pt(x+22, y-4)})
+			p.drawArrow(&laneArrow{Message: &sequence.Message{Fate: fate.Fate}, from: Pt(x, y-4), to: Pt(x+22, y-4)})
 		})
 	}
 	return l.y
@@ -56,26 +55,26 @@ func (p *messagesPicture) legend(y float64) float64 {
 func (p *messagesPicture) explainLanes(l *legend) {
 	leads := func(r sequence.Role) bool { return r.Role == catalog.Leader && p.lane(r.Node) >= 0 }
 	l.add(slices.ContainsFunc(p.Roles, leads), 22, "leader", func(x, y float64) {
-		p.Fill(scene.Rect(x, y-11, 22, 14), 0, scene.Band, "")
+		p.Fill(rect(x, y-11, 22, 14), 0, Band, "")
 		for _, x := range []float64{x, x + 22 - edgeWidth} {
-			p.Fill(scene.Rect(x, y-11, edgeWidth, 14), 0, scene.Soft, "")
+			p.Fill(rect(x, y-11, edgeWidth, 14), 0, Soft, "")
 		}
 	})
 	for _, term := range p.terms() {
 		l.add(true, 22, termText(term), func(x, y float64) {
-			p.Fill(scene.Rect(x, y-11, 22, 14), 0, scene.Tint(term), "")
+			p.Fill(rect(x, y-11, 22, 14), 0, Tint(term), "")
 		})
 	}
 	removes := func(w sequence.Work) bool { return w.Machine.Kind().Ordinary() == catalog.Truncate }
-	bar := func(x, y float64) scene.Box { return scene.Rect(x, y-11, workWidth, 14) }
+	bar := func(x, y float64) Box { return rect(x, y-11, workWidth, 14) }
 	l.add(slices.ContainsFunc(p.Work, func(w sequence.Work) bool { return !removes(w) }), workWidth, "disk at work", func(x, y float64) {
-		p.Fill(bar(x, y), 1, scene.Disk, "")
+		p.Fill(bar(x, y), 1, Disk, "")
 	})
 	l.add(slices.ContainsFunc(p.Work, removes), workWidth, "disk removes entries", func(x, y float64) {
-		p.Outline(bar(x, y), 1, scene.Gone, scene.Bad, "")
+		p.Outline(bar(x, y), 1, Gone, Bad, "")
 	})
 	l.add(len(p.clock.tears) > 0, 24, "nothing happened", func(x, y float64) {
-		p.Fill(scene.Rect(x, y-12, 24, 16), 0, scene.Rule, "")
+		p.Fill(rect(x, y-12, 24, 16), 0, Rule, "")
 		p.tear(x, x+24, y-4, 4)
 	})
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
 	"raftscope/sm"
 )
@@ -18,7 +17,7 @@ func (p *messagesPicture) drawLabels() {
 	taken := slices.Collect(p.Texts())
 	for i := range p.arrows {
 		if a := &p.arrows[i]; a.Fate == sequence.Lost || a.Fate == sequence.Held { // its end has a sign as large as a letter
-			taken = append(taken, scene.NewText(a.to.X, a.to.Y+5, "X", scene.Style{Size: 14, Align: scene.Center}))
+			taken = append(taken, newText(a.to.X, a.to.Y+5, "X", Style{Size: 14, Align: Center}))
 		}
 	}
 	for i := range p.arrows {
@@ -32,7 +31,7 @@ func (p *messagesPicture) drawLabels() {
 }
 
 // place finds the place for the words of a message that the fewest lines cross. It returns false if there is no room.
-func (p *messagesPicture) place(a *laneArrow, taken []scene.Text) (best scene.Text, ok bool) {
+func (p *messagesPicture) place(a *laneArrow, taken []Text) (best Text, ok bool) {
 	fewest := math.MaxInt
 	for _, l := range a.places() {
 		if touches(&l, taken, 1) {
@@ -47,7 +46,7 @@ func (p *messagesPicture) place(a *laneArrow, taken []scene.Text) (best scene.Te
 		}
 	}
 	if fewest > 0 {
-		best.Halo = scene.Paper
+		best.Halo = Paper
 	}
 	return best, fewest < math.MaxInt
 }
@@ -76,35 +75,35 @@ func (p *messagesPicture) isRepeated(i int) bool {
 func (a *laneArrow) slope() float64 { return math.Abs((a.to.Y - a.from.Y) / (a.to.X - a.from.X)) }
 
 // places returns where the words of a message could be, the best one first: above the arrow, then on it.
-func (a *laneArrow) places() (all []scene.Text) {
+func (a *laneArrow) places() (all []Text) {
 	room := min(a.room, math.Abs(a.to.X-a.from.X))
 	dx, dy := a.to.X-a.from.X, a.to.Y-a.from.Y
-	style := scene.Style{Size: 12, Align: scene.Center, Turn: math.Atan(dy / dx)}
+	style := Style{Size: 12, Align: Center, Turn: math.Atan(dy / dx)}
 	switch {
 	case a.Refused:
-		style.Role = scene.Bad
+		style.Role = Bad
 	case a.Answer:
-		style.Role = scene.Soft
+		style.Role = Soft
 	}
 	text := style.Cut(a.Text, room-12)
 	half := style.Width(text)/2 + 6
 	sin, cos := math.Sincos(style.Turn)
 	for _, off := range []float64{-5, 4} { // from the arrow to the baseline
 		if off > 0 {
-			style.Halo = scene.Paper
+			style.Halo = Paper
 		}
 		for _, part := range []float64{0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74} {
 			away := max(half, min(part*room, room-half)) / math.Abs(dx)
-			all = append(all, scene.NewText(a.from.X+dx*away-sin*off, a.from.Y+dy*away+cos*off, text, style))
+			all = append(all, newText(a.from.X+dx*away-sin*off, a.from.Y+dy*away+cos*off, text, style))
 		}
 	}
 	return all
 }
 
 // touches reports whether there are fewer than some spaces between a text and another one.
-func touches(t *scene.Text, taken []scene.Text, spaces int) bool {
+func touches(t *Text, taken []Text, spaces int) bool {
 	room := strings.Repeat(" ", spaces)
-	wide := scene.NewText(t.At.X, t.At.Y, room+t.Text+room, t.Style)
+	wide := newText(t.At.X, t.At.Y, room+t.Text+room, t.Style)
 	for i := range taken {
 		if wide.Touches(&taken[i]) {
 			return true
@@ -114,9 +113,9 @@ func touches(t *scene.Text, taken []scene.Text, spaces int) bool {
 }
 
 // linesThrough counts the lines that cross the words of a message, besides its own arrow.
-func (p *messagesPicture) linesThrough(words *scene.Text, own *laneArrow) (n int) {
+func (p *messagesPicture) linesThrough(words *Text, own *laneArrow) (n int) {
 	for i := range p.faults {
-		if y := p.faults[i].y; words.IsCrossed(scene.Pt(0, y), scene.Pt(p.W, y)) {
+		if y := p.faults[i].y; words.IsCrossed(Pt(0, y), Pt(p.W, y)) {
 			n++
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
@@ -21,7 +20,7 @@ const (
 // drawNames writes the names of the nodes above their lanes, with their roles at the beginning. High pictures
 // repeat the names at the end.
 func (p *messagesPicture) drawNames() {
-	style := scene.Style{Size: 16, Bold: true, Align: scene.Center}
+	style := Style{Size: 16, Bold: true, Align: Center}
 	var logs logdiff.Logs
 	logs.Read(p.start, clean)
 	for lane, node := range p.nodes {
@@ -73,22 +72,22 @@ func sameLook(a, b sequence.Role) bool {
 // drawLane draws a part of a lane: solid if the node is up, with strong edges if it leads, dashed if it is down.
 func (p *messagesPicture) drawLane(lane int, r sequence.Role, from, to float64) {
 	left, right := p.left(lane), p.left(lane)+laneWidth
-	box := scene.Rect(left, from, laneWidth, to-from)
+	box := rect(left, from, laneWidth, to-from)
 	if isDown(r) {
-		p.Fill(box, 0, scene.Paper, "")
+		p.Fill(box, 0, Paper, "")
 		for _, x := range []float64{left + 0.5, right - 0.5} {
-			p.Dashed(scene.Edge, 1, scene.Pt(x, from), scene.Pt(x, to))
+			p.Dashed(Edge, 1, Pt(x, from), Pt(x, to))
 		}
 		return
 	}
-	color := scene.Band
+	color := Band
 	if r.Term > 0 {
-		color = scene.Tint(r.Term)
+		color = Tint(r.Term)
 	}
 	p.Fill(box, 0, color, clean(p.nodes[lane]+": "+r.Role+" in "+termText(r.Term)))
 	if r.Role == catalog.Leader {
 		for _, x := range []float64{left - edgeWidth, right} {
-			p.Fill(scene.Rect(x, from, edgeWidth, to-from), 0, scene.Strong(r.Term), "")
+			p.Fill(rect(x, from, edgeWidth, to-from), 0, Strong(r.Term), "")
 		}
 	}
 }
@@ -103,22 +102,22 @@ func (p *messagesPicture) drawWork() {
 			to = p.clock.height(w.To)
 			tip += ", " + human.Duration(w.To-w.From)
 		}
-		b := scene.Rect(p.left(p.lane(w.Node))+6, from, workWidth, max(to-from-1.5, 2))
+		b := rect(p.left(p.lane(w.Node))+6, from, workWidth, max(to-from-1.5, 2))
 		switch w.Machine.Kind().Ordinary() {
 		case catalog.Truncate:
-			p.Outline(b, 1, scene.Gone, scene.Bad, tip)
+			p.Outline(b, 1, Gone, Bad, tip)
 			continue
 		case catalog.Meta: // a vote takes three writes, which look like one
 			b.H = to - from + 1
 		}
-		p.Fill(b, 1, scene.Disk, tip)
+		p.Fill(b, 1, Disk, tip)
 	}
 }
 
 // drawFaults draws a line across all lanes for each command that injected or ended a fault.
 func (p *messagesPicture) drawFaults() {
 	for _, f := range p.faults {
-		p.Dashed(f.role(), 1.4, scene.Pt(margin+clockWidth-4, f.y), scene.Pt(p.left(len(p.nodes)-1)+laneWidth+4, f.y))
+		p.Dashed(f.role(), 1.4, Pt(margin+clockWidth-4, f.y), Pt(p.left(len(p.nodes)-1)+laneWidth+4, f.y))
 	}
 }
 
@@ -126,7 +125,7 @@ func (p *messagesPicture) drawFaults() {
 func (p *messagesPicture) drawFaultWords() {
 	x := p.left(0) + laneWidth + p.gap/2
 	for _, f := range p.faults {
-		style := scene.Style{Size: boldStyle.Size, Bold: true, Role: f.role(), Align: scene.Center, Halo: scene.Paper}
+		style := Style{Size: boldStyle.Size, Bold: true, Role: f.role(), Align: Center, Halo: Paper}
 		y := f.y + 4 - float64(len(f.words)-1)*faultHeight/2
 		for _, line := range f.words {
 			p.Text(x, y, style.Cut(line, p.gap-20), style)
@@ -135,9 +134,9 @@ func (p *messagesPicture) drawFaultWords() {
 	}
 }
 
-func (f *faultLine) role() scene.Role {
+func (f *faultLine) role() Role {
 	if f.Ends {
-		return scene.Good
+		return Good
 	}
-	return scene.Bad
+	return Bad
 }

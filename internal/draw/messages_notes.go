@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -119,31 +118,31 @@ func (p *messagesPicture) drawNotes() {
 	for i := range p.notes {
 		n := &p.notes[i]
 		x, y := p.left(n.lane)+21, n.y+8 // below its moment, so that no border runs through the words
-		if p.drawSign(n, scene.Pt(x+4, y)) {
+		if p.drawSign(n, Pt(x+4, y)) {
 			x += 12
 		}
-		style := scene.Style{Size: 12, Bold: n.bold}
+		style := Style{Size: 12, Bold: n.bold}
 		p.Text(x, y+4.2, style.Cut(n.Text, p.left(n.lane)+laneWidth-3-x), style)
 	}
 }
 
 // drawSign draws the sign before the words of a note, if it has one.
-func (p *messagesPicture) drawSign(n *laneNote, at scene.Point) bool {
+func (p *messagesPicture) drawSign(n *laneNote, at Point) bool {
 	const r = 4 // half of its size
-	up, right, down, left := scene.Pt(at.X, at.Y-r), scene.Pt(at.X+r, at.Y), scene.Pt(at.X, at.Y+r), scene.Pt(at.X-r, at.Y)
+	up, right, down, left := Pt(at.X, at.Y-r), Pt(at.X+r, at.Y), Pt(at.X, at.Y+r), Pt(at.X-r, at.Y)
 	switch {
 	case n.Sign == sequence.Asks:
-		p.Polygon(scene.Client, scene.Pt(left.X, up.Y), right, scene.Pt(left.X, down.Y))
+		p.Polygon(Client, Pt(left.X, up.Y), right, Pt(left.X, down.Y))
 	case n.Sign == sequence.Answers:
-		role := scene.Client
+		role := Client
 		if p.failed(n) {
-			role = scene.Bad
+			role = Bad
 		}
-		p.Polygon(role, scene.Pt(right.X, up.Y), left, scene.Pt(right.X, down.Y))
+		p.Polygon(role, Pt(right.X, up.Y), left, Pt(right.X, down.Y))
 	case n.Sign == sequence.Fault:
-		p.Polygon(scene.Bad, up, right, down, left)
+		p.Polygon(Bad, up, right, down, left)
 	case n.Machine != nil && n.Machine.Kind().Ordinary() == catalog.Entry:
-		p.Check(scene.Good, at, r*1.1)
+		p.Check(Good, at, r*1.1)
 	default:
 		return false
 	}

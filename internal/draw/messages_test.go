@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/timelinetest"
@@ -26,7 +25,7 @@ func TestMessages(t *testing.T) {
 	}{{"truncation", nil}, {"figure7", []string{"n1", "n7"}}} {
 		t.Run(test.scenario, func(t *testing.T) {
 			s := messagesOf(t, scenariotest.Run(t, test.scenario).View(), 0, 0, draw.Options{File: test.scenario + ".rsc", Nodes: test.nodes})
-			golden.Same(t, "testdata/messages-"+test.scenario+".svg", string(s.SVG(scene.Light)))
+			golden.Same(t, "testdata/messages-"+test.scenario+".svg", string(s.SVG(draw.Light)))
 		})
 	}
 }
@@ -87,7 +86,7 @@ func TestMessagesHostile(t *testing.T) {
 	}
 }
 
-func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *scene.Scene {
+func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *draw.Scene {
 	t.Helper()
 	s, err := draw.Messages(t.Context(), v, from, to, opt)
 	if err != nil {

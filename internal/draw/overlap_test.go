@@ -11,7 +11,6 @@ import (
 	"raftscope"
 	"raftscope/engine"
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -94,11 +93,11 @@ func checkPictures(t *testing.T, run *replay.Timeline) {
 
 // check reports texts that overlap or leave the picture. The arguments of the command draw say how to
 // see it.
-func check(t *testing.T, s *scene.Scene, arguments string) {
+func check(t *testing.T, s *draw.Scene, arguments string) {
 	t.Helper()
 	const reach = 200 // no text is higher, even if it is turned
-	texts := slices.SortedFunc(s.Texts(), func(a, b scene.Text) int { return cmp.Compare(a.At.Y, b.At.Y) })
-	edge := []scene.Point{{}, scene.Pt(s.W, 0), scene.Pt(s.W, s.H), scene.Pt(0, s.H), {}}
+	texts := slices.SortedFunc(s.Texts(), func(a, b draw.Text) int { return cmp.Compare(a.At.Y, b.At.Y) })
+	edge := []draw.Point{{}, draw.Pt(s.W, 0), draw.Pt(s.W, s.H), draw.Pt(0, s.H), {}}
 	for i := range texts {
 		a := &texts[i]
 		for k := range edge[1:] {

@@ -4,7 +4,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/narrate"
 )
 
@@ -16,17 +15,17 @@ const (
 
 // The styles that all pictures share.
 var (
-	titleStyle = scene.Style{Size: 22, Bold: true}
-	whyStyle   = scene.Style{Size: 14}
-	noteStyle  = scene.Style{Size: 13, Role: scene.Soft} // of the lines below the title
-	boldStyle  = scene.Style{Size: 12, Bold: true}
-	softStyle  = scene.Style{Size: 12, Role: scene.Soft}
-	softCenter = scene.Style{Size: 12, Role: scene.Soft, Align: scene.Center}
+	titleStyle = Style{Size: 22, Bold: true}
+	whyStyle   = Style{Size: 14}
+	noteStyle  = Style{Size: 13, Role: Soft} // of the lines below the title
+	boldStyle  = Style{Size: 12, Bold: true}
+	softStyle  = Style{Size: 12, Role: Soft}
+	softCenter = Style{Size: 12, Role: Soft, Align: Center}
 )
 
 // head draws the title, why it is so, and a note on how to read the picture. The title includes its second sentence if
 // there is room. head returns where the picture can begin.
-func head(s *scene.Scene, title narrate.Headline, why, note, file string) (y float64) {
+func head(s *Scene, title narrate.Headline, why, note, file string) (y float64) {
 	width := s.W - 2*margin
 	s.Title = clean(title.Text)
 	if both := s.Title + " " + clean(title.More); title.More != "" && titleStyle.Width(both) <= width {
@@ -37,7 +36,7 @@ func head(s *scene.Scene, title narrate.Headline, why, note, file string) (y flo
 	}
 	const titleHeight = 27
 	y = margin + 20 - titleHeight
-	paragraph := func(text string, style scene.Style, lineHeight float64) {
+	paragraph := func(text string, style Style, lineHeight float64) {
 		for _, line := range style.Wrap(text, width) {
 			y += lineHeight
 			s.Text(margin, y, style.Cut(line, width), style)
@@ -57,7 +56,7 @@ func head(s *scene.Scene, title narrate.Headline, why, note, file string) (y flo
 
 // legend explains the marks of a picture, below it.
 type legend struct {
-	*scene.Scene
+	*Scene
 	left float64 // where each line begins
 	x, y float64 // of the next mark
 }

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -13,8 +12,8 @@ import (
 
 // Tree draws a machine and everything that it caused. Each machine has a row, which
 // shows what it did over time. Machines of other nodes have another background.
-func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
-	t := &treePicture{Scene: &scene.Scene{W: pageWidth}, steps: stepsOf(v, v.Of(root), opt)}
+func Tree(v replay.View, root *replay.Machine, opt Options) *Scene {
+	t := &treePicture{Scene: &Scene{W: pageWidth}, steps: stepsOf(v, v.Of(root), opt)}
 	t.measure()
 	note := "Each row is a step, below the one that caused it."
 	switch {
@@ -40,7 +39,7 @@ func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
 
 // treePicture is a picture of a tree while it is drawn.
 type treePicture struct {
-	*scene.Scene
+	*Scene
 	*steps
 	size        sizes
 	labels      float64                   // left edge of the labels
@@ -80,7 +79,7 @@ func (t *treePicture) measure() {
 		t.size = sizes{17, 10.5, 10.5}
 	}
 	node, label := 0.0, labelMin
-	plain, bold := scene.Style{Size: t.size.text}, scene.Style{Size: t.size.text, Bold: true}
+	plain, bold := Style{Size: t.size.text}, Style{Size: t.size.text, Bold: true}
 	for i := range t.rows {
 		r := &t.rows[i]
 		node = max(node, bold.Width(clean(r.Node())))
@@ -103,8 +102,8 @@ func (t *treePicture) makeRoom(i int) {
 		return
 	}
 	_, end := t.life(t.rows[i].last())
-	part := float64(end-t.rows[0].Born()) / float64(t.length)                     // of the axis, up to the words
-	words := min((scene.Style{Size: t.size.text - 2}).Width(reason)+1, reasonMax) // 1 more, because of rounding
+	part := float64(end-t.rows[0].Born()) / float64(t.length)               // of the axis, up to the words
+	words := min((Style{Size: t.size.text - 2}).Width(reason)+1, reasonMax) // 1 more, because of rounding
 	room := t.W - margin - tookWidth - besideBar - words - t.left
 	t.right = min(t.right, t.left+room/min(max(part, 0.1), 1))
 }
@@ -130,31 +129,31 @@ func (t *treePicture) isLate(m replay.MachineView) bool { return m.Born()-t.rows
 func (t *treePicture) middle(i int) float64 { return t.top + t.size.row*(float64(i)+0.5) }
 
 // back returns the color behind a row.
-func (t *treePicture) back(i int) scene.Role {
+func (t *treePicture) back(i int) Role {
 	if t.rows[i].Node() != t.rows[0].Node() {
-		return scene.Band
+		return Band
 	}
-	return scene.Paper
+	return Paper
 }
 
 // background draws a bracket along the rows of a node, and a band behind those of other nodes.
 func (t *treePicture) background() {
-	t.Line(scene.Rule, 1, scene.Pt(margin-8, t.top), scene.Pt(t.W-margin+8, t.top))
-	style := scene.Style{Size: t.size.text, Bold: true}
+	t.Line(Rule, 1, Pt(margin-8, t.top), Pt(t.W-margin+8, t.top))
+	style := Style{Size: t.size.text, Bold: true}
 	for from, to := 0, 0; from < len(t.rows); from = to {
 		for to < len(t.rows) && t.rows[to].Node() == t.rows[from].Node() {
 			to++
 		}
 		y, end := t.top+t.size.row*float64(from), t.top+t.size.row*float64(to)
-		if t.back(from) == scene.Band {
-			t.Fill(scene.Rect(margin-8, y+1, t.W-2*margin+16, end-y-2), 4, scene.Band, "")
+		if t.back(from) == Band {
+			t.Fill(rect(margin-8, y+1, t.W-2*margin+16, end-y-2), 4, Band, "")
 		}
 		name := style.Cut(clean(t.rows[from].Node()), nodeMax)
 		if name == "" {
 			continue
 		}
 		t.Text(margin, t.middle(from)+t.size.text*0.36, name, style)
-		t.Upright(scene.Ink, 2, t.labels-13, y+4, end-4)
+		t.Upright(Ink, 2, t.labels-13, y+4, end-4)
 	}
 }
 
@@ -164,10 +163,10 @@ func (t *treePicture) ticks() {
 	unit, bottom := human.UnitOf(t.length), t.middle(len(t.rows)-1)+t.size.row/2+6
 	for at := sm.Time(0); at <= t.length; at += step {
 		x := t.x(t.rows[0].Born() + at)
-		t.Upright(scene.Rule, 1, x, t.top-6, bottom)
+		t.Upright(Rule, 1, x, t.top-6, bottom)
 		t.Text(x, t.top-11, unit.Tick(at, step), softCenter)
 	}
-	t.Text(t.W-margin, t.top-11, "took", scene.Style{Size: 12, Role: scene.Soft, Align: scene.Right})
+	t.Text(t.W-margin, t.top-11, "took", Style{Size: 12, Role: Soft, Align: Right})
 }
 
 // causes draws a line from each row down to what it caused.
@@ -175,7 +174,7 @@ func (t *treePicture) causes() {
 	for i, r := range t.rows {
 		if r.Parent >= 0 && r.Born() >= t.rows[0].Born() && !t.isLate(r.MachineView) {
 			x := t.x(r.Born())
-			t.Upright(scene.Edge, 1, x, t.middle(r.Parent), t.middle(i))
+			t.Upright(Edge, 1, x, t.middle(r.Parent), t.middle(i))
 		}
 	}
 }

@@ -2,7 +2,6 @@ package draw
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -23,7 +22,7 @@ type bar struct {
 }
 
 // fills are the colors of what is busy.
-var fills = [...]scene.Role{latency.Waiting: scene.Paper, latency.Computing: scene.Compute, latency.Disk: scene.Disk, latency.Network: scene.Network}
+var fills = [...]Role{latency.Waiting: Paper, latency.Computing: Compute, latency.Disk: Disk, latency.Network: Network}
 
 // The sizes of bars.
 const (
@@ -73,14 +72,14 @@ func (b *bar) took(took sm.Time, running bool) {
 	if running {
 		text += "…"
 	}
-	b.Text(b.W-margin, b.y+b.size.text*0.36, text, scene.Style{Size: b.size.text - 1, Align: scene.Right})
+	b.Text(b.W-margin, b.y+b.size.text*0.36, text, Style{Size: b.size.text - 1, Align: Right})
 }
 
 // late says when a machine begins, in place of a bar that is beyond the axis.
 func (b *bar) late(born sm.Time) {
 	text := "later, at " + human.Duration(born-b.rows[0].Born())
 	b.say(" " + text + ",")
-	style := b.remarkStyle(scene.Right)
+	style := b.remarkStyle(Right)
 	b.Text(b.right, b.y+style.Size*0.35, text, style)
 	b.free = b.right
 }
@@ -131,27 +130,27 @@ func (b *bar) piece(class latency.Class, name, means string, from, to sm.Time) {
 	}
 }
 
-func (b *bar) box(x, end float64) scene.Box {
-	return scene.Rect(x, b.y-b.size.bar/2, max(end-x-1, 1), b.size.bar)
+func (b *bar) box(x, end float64) Box {
+	return rect(x, b.y-b.size.bar/2, max(end-x-1, 1), b.size.bar)
 }
 
 func (b *bar) waiting(x, end float64, name, tip string) {
 	b.used[latency.Waiting] = true
-	b.Outline(b.box(x, end), 2, scene.Paper, scene.Edge, tip)
-	b.inside(x, end, scene.OnWait, name)
+	b.Outline(b.box(x, end), 2, Paper, Edge, tip)
+	b.inside(x, end, OnWait, name)
 }
 
 // openEdge dashes the left edge of a bar that begins before the axis.
 func (b *bar) openEdge() {
 	x, y, height := b.left-older, b.y-b.size.bar/2, b.size.bar
-	b.Fill(scene.Rect(x-1, y-1, 4, height+2), 0, b.back(b.row), "")
-	b.Dashed(scene.Edge, 1, scene.Pt(x+3, y), scene.Pt(x+3, y+height))
+	b.Fill(rect(x-1, y-1, 4, height+2), 0, b.back(b.row), "")
+	b.Dashed(Edge, 1, Pt(x+3, y), Pt(x+3, y+height))
 }
 
 func (b *bar) work(x, end float64, class latency.Class, name, took, tip string) {
-	ink := scene.OnCompute
+	ink := OnCompute
 	if class == latency.Disk {
-		ink = scene.OnDisk
+		ink = OnDisk
 	}
 	b.used[class] = true
 	b.Fill(b.box(x, end), 2, fills[class], tip)
@@ -164,8 +163,8 @@ func (b *bar) work(x, end float64, class latency.Class, name, took, tip string) 
 }
 
 // inside writes a text into a part of the bar. It reports whether there is room.
-func (b *bar) inside(x, end float64, role scene.Role, text string) bool {
-	style := scene.Style{Size: b.size.text - 1.5, Role: role}
+func (b *bar) inside(x, end float64, role Role, text string) bool {
+	style := Style{Size: b.size.text - 1.5, Role: role}
 	if style.Width(text)+2*pad > end-x-1 {
 		return false
 	}
@@ -175,16 +174,16 @@ func (b *bar) inside(x, end float64, role scene.Role, text string) bool {
 
 // message draws an arrow for a message on its way. It is dashed if no answer arrived.
 func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
-	b.Fill(b.box(x, end), 0, scene.None, tip)
-	left, right := scene.Pt(x, b.y), scene.Pt(end, b.y)
+	b.Fill(b.box(x, end), 0, None, tip)
+	left, right := Pt(x, b.y), Pt(end, b.y)
 	if to == b.stop && latency.Unanswered(b.v, b.m) {
 		b.unanswered = b.unanswered || end-x > explained
-		b.Dashed(scene.Bad, 1.6, left, right)
+		b.Dashed(Bad, 1.6, left, right)
 		return
 	}
 	b.used[latency.Network] = b.used[latency.Network] || end-x > explained
-	b.Arrow(scene.Network, 2, left, right)
-	style := b.remarkStyle(scene.Center)
+	b.Arrow(Network, 2, left, right)
+	style := b.remarkStyle(Center)
 	if style.Width(took)+4*pad < end-x {
 		b.Text((x+end-pad)/2, b.y+style.Size*0.35, took, style)
 	}
@@ -210,12 +209,12 @@ func (b *bar) finish(motion replay.Motion) {
 	switch {
 	case later:
 		b.continues = true
-		b.Arrow(scene.Edge, 1, scene.Pt(b.free+2, b.y), scene.Pt(b.free+11, b.y))
+		b.Arrow(Edge, 1, Pt(b.free+2, b.y), Pt(b.free+11, b.y))
 	case ending == latency.BarInterrupted, ending == latency.BarStored: // neither done nor failed
 	case motion != replay.NeverMoved || ending.IsBad(): // else its state says more than a mark
 		b.mark(!ending.IsBad())
 	}
-	style := b.remarkStyle(scene.Left)
+	style := b.remarkStyle(Left)
 	if room := b.W - margin - tookWidth - b.free - besideBar; room > wordsMin {
 		b.Text(b.free+besideBar, b.y+style.Size*0.35, style.Cut(clean(text), room), style)
 	}
@@ -223,15 +222,15 @@ func (b *bar) finish(motion replay.Motion) {
 
 // mark draws a check mark or a cross after the bar, so that no line runs through it.
 func (b *bar) mark(good bool) {
-	b.Fill(scene.Rect(b.free+3, b.y-7, 14, 14), 0, b.back(b.row), "")
-	if at := scene.Pt(b.free+10, b.y); good {
-		b.Check(scene.Good, at, 4.8)
+	b.Fill(rect(b.free+3, b.y-7, 14, 14), 0, b.back(b.row), "")
+	if at := Pt(b.free+10, b.y); good {
+		b.Check(Good, at, 4.8)
 	} else {
-		b.Cross(scene.Bad, at, 4.6)
+		b.Cross(Bad, at, 4.6)
 	}
 }
 
 // remarkStyle is that of the small words next to a bar, or on an arrow.
-func (b *bar) remarkStyle(align scene.Align) scene.Style {
-	return scene.Style{Size: b.size.text - 2, Role: scene.Soft, Align: align, Halo: b.back(b.row)}
+func (b *bar) remarkStyle(align Align) Style {
+	return Style{Size: b.size.text - 2, Role: Soft, Align: align, Halo: b.back(b.row)}
 }

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
@@ -29,7 +28,7 @@ func TestTree(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := draw.Tree(v, c.root, draw.Options{File: "truncation.rsc"})
-			golden.Same(t, "testdata/tree-"+c.name+".svg", string(s.SVG(scene.Auto)))
+			golden.Same(t, "testdata/tree-"+c.name+".svg", string(s.SVG(draw.Auto)))
 		})
 	}
 }
@@ -55,7 +54,7 @@ func TestTreeIsBounded(t *testing.T) {
 	}
 	for _, unfold := range []bool{false, true} {
 		picture := draw.Tree(run.View(), run.Machine(root), draw.Options{Unfold: unfold})
-		svg := string(picture.SVG(scene.Light))
+		svg := string(picture.SVG(draw.Light))
 		if len(svg) > 200_000 || !strings.Contains(svg, "Not shown: steps after the first 120 rows.") {
 			t.Errorf("with %v, the picture has %d bytes and ends with %s", unfold, len(svg), svg[max(0, len(svg)-300):])
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 )
@@ -24,12 +23,12 @@ func (t *treePicture) waits(y float64) float64 {
 	}
 	for _, l := range labels {
 		base := y - 10 - lineHeight*float64(l.line)
-		t.Upright(scene.Edge, 1, l.middle, base+4, y-1)
+		t.Upright(Edge, 1, l.middle, base+4, y-1)
 		t.Text(l.x, base, l.text, partStyle)
 	}
 	const height = 16
 	for _, p := range parts {
-		b := scene.Rect(t.x(p.From), y, t.x(p.From+p.Took)-t.x(p.From), height)
+		b := rect(t.x(p.From), y, t.x(p.From+p.Took)-t.x(p.From), height)
 		if b.W < shortest {
 			continue
 		}
@@ -37,20 +36,20 @@ func (t *treePicture) waits(y float64) float64 {
 		tip := clean(p.Name()) + " " + human.Duration(p.Took)
 		switch class := p.Class(); class {
 		case latency.Waiting:
-			t.Outline(b, 0, scene.Paper, scene.Edge, tip)
+			t.Outline(b, 0, Paper, Edge, tip)
 		case latency.Network:
-			t.Fill(b, 0, scene.None, tip)
-			t.Arrow(scene.Network, 3, scene.Pt(b.X, y+height/2), scene.Pt(b.X+b.W, y+height/2))
+			t.Fill(b, 0, None, tip)
+			t.Arrow(Network, 3, Pt(b.X, y+height/2), Pt(b.X+b.W, y+height/2))
 		default:
 			t.Fill(b, 0, fills[class], tip)
 		}
 	}
-	t.Text(t.left-18, y+12.5, "what the client waited for", scene.Style{Size: partStyle.Size, Role: scene.Soft, Align: scene.Right})
+	t.Text(t.left-18, y+12.5, "what the client waited for", Style{Size: partStyle.Size, Role: Soft, Align: Right})
 	return y + height
 }
 
 // partStyle is the style of the texts above the parts, whose lines are lineHeight apart.
-var partStyle = scene.Style{Size: 12.5}
+var partStyle = Style{Size: 12.5}
 
 const lineHeight = 17.0
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -67,10 +66,10 @@ func (t *treePicture) reasonOf(i int) string {
 // label writes what a row is about. Entries that were removed are struck out.
 func (t *treePicture) label(i int) {
 	l := t.labelOf(i)
-	what, detail := scene.Style{Size: t.size.text, Bold: true}, scene.Style{Size: t.size.text, Role: scene.Soft}
+	what, detail := Style{Size: t.size.text, Bold: true}, Style{Size: t.size.text, Role: Soft}
 	if t.removed(i) {
-		what.Role, what.Struck = scene.Bad, true
-		detail.Role, detail.Struck = scene.Bad, true
+		what.Role, what.Struck = Bad, true
+		detail.Role, detail.Struck = Bad, true
 	}
 	x, y, end := t.labels+t.indent(i), t.middle(i)+t.size.text*0.36, t.left-18
 	x = t.Text(x, y, what.Cut(l.What, end-x), what) + 7
@@ -123,24 +122,24 @@ func meaning(m replay.MachineView, state sm.State) string {
 // legend explains the marks that occur, and says what was left out. It returns its lower edge.
 func (t *treePicture) legend(y float64) float64 {
 	l := legend{t.Scene, margin, margin, y}
-	box := func(x, y float64) scene.Box { return scene.Rect(x, y-10, 26, 12) }
-	l.add(t.used[latency.Disk], 26, "disk at work", func(x, y float64) { t.Fill(box(x, y), 2, scene.Disk, "") })
-	l.add(t.used[latency.Computing], 26, "executing, applying", func(x, y float64) { t.Fill(box(x, y), 2, scene.Compute, "") })
+	box := func(x, y float64) Box { return rect(x, y-10, 26, 12) }
+	l.add(t.used[latency.Disk], 26, "disk at work", func(x, y float64) { t.Fill(box(x, y), 2, Disk, "") })
+	l.add(t.used[latency.Computing], 26, "executing, applying", func(x, y float64) { t.Fill(box(x, y), 2, Compute, "") })
 	l.add(t.used[latency.Network], 26, "message in flight", func(x, y float64) {
-		t.Arrow(scene.Network, 2, scene.Pt(x, y-4), scene.Pt(x+26, y-4))
+		t.Arrow(Network, 2, Pt(x, y-4), Pt(x+26, y-4))
 	})
 	l.add(t.unanswered, 26, "no answer", func(x, y float64) {
-		t.Dashed(scene.Bad, 1.6, scene.Pt(x, y-4), scene.Pt(x+26, y-4))
+		t.Dashed(Bad, 1.6, Pt(x, y-4), Pt(x+26, y-4))
 	})
 	l.add(t.continues, 9, "continues", func(x, y float64) {
-		t.Arrow(scene.Edge, 1, scene.Pt(x, y-4), scene.Pt(x+9, y-4))
+		t.Arrow(Edge, 1, Pt(x, y-4), Pt(x+9, y-4))
 	})
 	waiting := "waiting"
 	if len(t.rows) > 1 {
 		waiting = "waiting for the steps below, or for others"
 	}
 	l.add(t.used[latency.Waiting], 26, waiting, func(x, y float64) {
-		t.Outline(box(x, y), 2, scene.Paper, scene.Edge, "")
+		t.Outline(box(x, y), 2, Paper, Edge, "")
 	})
 	if slices.ContainsFunc(t.rows, func(r row) bool { return r.InferredLink }) {
 		l.y += 22

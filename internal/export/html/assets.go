@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/draw/scene"
+	"raftscope/internal/draw"
 )
 
 var (
@@ -33,7 +33,7 @@ type assets struct {
 }
 
 func loadAssets() (*template.Template, assets, error) {
-	style := colors(scene.Light) + "\n@media screen and (prefers-color-scheme:dark){" + colors(scene.Dark) + scene.Dark.Rules() + "}\n" + unindent(pageCSS+treeCSS)
+	style := colors(draw.Light) + "\n@media screen and (prefers-color-scheme:dark){" + colors(draw.Dark) + draw.Dark.Rules() + "}\n" + unindent(pageCSS+treeCSS)
 	script := unindent(pageJS)
 	a := assets{Style: template.CSS(style), Script: template.JS(script)}
 	a.Policy = fmt.Sprintf("default-src 'none'; style-src %s; script-src %s; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'",
@@ -72,22 +72,22 @@ func termClass(term uint64) string {
 }
 
 // colors returns the colors of the pictures as variables for the style sheets.
-func colors(theme scene.Theme) string {
+func colors(theme draw.Theme) string {
 	var b strings.Builder
 	b.WriteString(":root{")
 	for _, c := range [...]struct {
 		name string
-		role scene.Role
+		role draw.Role
 	}{
-		{"paper", scene.Paper}, {"ink", scene.Ink}, {"soft", scene.Soft}, {"rule", scene.Rule}, {"band", scene.Band}, {"edge", scene.Edge},
-		{"disk", scene.Disk}, {"on-disk", scene.OnDisk}, {"compute", scene.Compute}, {"on-compute", scene.OnCompute}, {"network", scene.Network},
-		{"on-wait", scene.OnWait}, {"bad", scene.Bad}, {"good", scene.Good}, {"client", scene.Client}, {"gone", scene.Gone}, {"pick", scene.Pale(1)},
+		{"paper", draw.Paper}, {"ink", draw.Ink}, {"soft", draw.Soft}, {"rule", draw.Rule}, {"band", draw.Band}, {"edge", draw.Edge},
+		{"disk", draw.Disk}, {"on-disk", draw.OnDisk}, {"compute", draw.Compute}, {"on-compute", draw.OnCompute}, {"network", draw.Network},
+		{"on-wait", draw.OnWait}, {"bad", draw.Bad}, {"good", draw.Good}, {"client", draw.Client}, {"gone", draw.Gone}, {"pick", draw.Pale(1)},
 	} {
 		fmt.Fprintf(&b, "--%s:%s;", c.name, theme.Hex(c.role))
 	}
 	b.WriteString("}")
 	for term := uint64(1); term <= termColors; term++ {
-		fmt.Fprintf(&b, ".%s{--tint:%s;--strong:%s}", termClass(term), theme.Hex(scene.Tint(term)), theme.Hex(scene.Strong(term)))
+		fmt.Fprintf(&b, ".%s{--tint:%s;--strong:%s}", termClass(term), theme.Hex(draw.Tint(term)), theme.Hex(draw.Strong(term)))
 	}
 	return b.String()
 }

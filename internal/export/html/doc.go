@@ -9,5 +9,5 @@
 // The page is complete without its script, which adds search and keys. It loads nothing, and its Content-Security-Policy allows
 // only its own style sheet and script. So there are no style attributes: bars are SVG, with their places in percent.
 //
-// All text from a recording passes through clean, and is then escaped by html/template. Pictures are escaped by package scene.
+// All text from a recording passes through clean, and is then escaped by html/template. Pictures are escaped by package draw.
 package html

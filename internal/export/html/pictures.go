@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -19,8 +18,8 @@ const pictureMax = Budget / 16
 // picture is an SVG element. It is empty if there is no picture.
 type picture = template.HTML
 
-// inline is the only place where something from a recording becomes markup without html/template. Package scene has escaped it.
-func inline(s *scene.Scene) picture {
+// inline is the only place where something from a recording becomes markup without html/template. Package draw has escaped it.
+func inline(s *draw.Scene) picture {
 	if svg := s.Inline(); len(svg) <= pictureMax {
 		return picture(svg)
 	}

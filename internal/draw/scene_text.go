@@ -1,4 +1,4 @@
-package scene
+package draw
 
 import (
 	"math"
@@ -33,8 +33,8 @@ type Text struct {
 	corners [4]Point // of its box, in order
 }
 
-// NewText returns a text at a point, without drawing it.
-func NewText(x, y float64, text string, style Style) Text {
+// newText returns a text at a point, without drawing it.
+func newText(x, y float64, text string, style Style) Text {
 	if style.Role == None {
 		style.Role = Ink
 	}

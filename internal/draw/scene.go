@@ -1,4 +1,4 @@
-package scene
+package draw
 
 import "iter"
 
@@ -11,8 +11,8 @@ func Pt(x, y float64) Point { return Point{x, y} }
 // Box is an upright rectangle. X and Y are its top left corner.
 type Box struct{ X, Y, W, H float64 }
 
-// Rect returns the box with this top left corner, width and height.
-func Rect(x, y, w, h float64) Box { return Box{x, y, w, h} }
+// rect returns the box with this top left corner, width and height.
+func rect(x, y, w, h float64) Box { return Box{x, y, w, h} }
 
 // Corners returns the corners clockwise, from the top left one.
 func (b Box) Corners() []Point {
@@ -86,7 +86,7 @@ func (s *Scene) Text(x, y float64, text string, style Style) (end float64) {
 	if text == "" {
 		return x
 	}
-	t := NewText(x, y, text, style)
+	t := newText(x, y, text, style)
 	s.shapes = append(s.shapes, shape{form: formText, text: t})
 	b := t.box()
 	return b.X + b.W

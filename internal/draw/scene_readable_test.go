@@ -1,30 +1,22 @@
-package scene_test
+package draw_test
 
 import (
-	"os"
 	"testing"
 
-	"raftscope/engine"
 	"raftscope/internal/draw"
-	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-func TestMain(m *testing.M) {
-	engine.MaybeDebuggee()
-	os.Exit(m.Run())
-}
-
 // TestTextsAreReadable checks the colors of texts and of what is behind them, and that texts stay in
 // their boxes.
 func TestTextsAreReadable(t *testing.T) {
 	run := scenariotest.Run(t, "truncation")
 	v := run.View()
-	pictures := []*scene.Scene{
-		messagesOf(t, v, 0, 0, draw.Options{}),
+	pictures := []*draw.Scene{
+		sceneOfMessages(t, v, 0, 0, draw.Options{}),
 		draw.Logs([]replay.View{run.AtTime(v.Now() * 9 / 10), v}, draw.Options{}),
 	}
 	for _, kind := range []replay.AnyKind{catalog.Exec, catalog.AppendFollower, catalog.Election} {
@@ -33,7 +25,7 @@ func TestTextsAreReadable(t *testing.T) {
 		}
 	}
 	for _, s := range pictures {
-		for _, theme := range []scene.Theme{scene.Light, scene.Dark} {
+		for _, theme := range []draw.Theme{draw.Light, draw.Dark} {
 			for _, mistake := range s.Mistakes(theme) {
 				t.Errorf("%s: %s: %s", s.Title, theme, mistake)
 			}
@@ -41,7 +33,7 @@ func TestTextsAreReadable(t *testing.T) {
 	}
 }
 
-func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *scene.Scene {
+func sceneOfMessages(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options) *draw.Scene {
 	t.Helper()
 	s, err := draw.Messages(t.Context(), v, from, to, opt)
 	if err != nil {

@@ -1,4 +1,4 @@
-package scene
+package draw
 
 import (
 	"math"
@@ -56,7 +56,7 @@ func TestWidth(t *testing.T) {
 
 // TestTouches turns one text around its beginning, next to a level one.
 func TestTouches(t *testing.T) {
-	level := NewText(100, 100, "entries 4–6", Style{Size: 12})
+	level := newText(100, 100, "entries 4–6", Style{Size: 12})
 	for _, c := range []struct {
 		at      Point
 		degrees float64
@@ -75,7 +75,7 @@ func TestTouches(t *testing.T) {
 		{Point{300, 100}, 180, false}, // goes left, but not far enough
 		{Point{200, 100}, 180, true},
 	} {
-		turned := NewText(c.at.X, c.at.Y, "would you vote for me?", Style{Size: 12, Turn: c.degrees * math.Pi / 180})
+		turned := newText(c.at.X, c.at.Y, "would you vote for me?", Style{Size: 12, Turn: c.degrees * math.Pi / 180})
 		if level.Touches(&turned) != c.want || turned.Touches(&level) != c.want {
 			t.Errorf("a text at %v, turned by %v degrees: expected that they touch: %v", c.at, c.degrees, c.want)
 		}
