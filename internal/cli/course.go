@@ -12,6 +12,7 @@ import (
 	"strconv"
 
 	"raftscope"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/base/userfile"
@@ -97,7 +98,7 @@ func parseCourse(name, text string, allow func(*reach) error) (*lesson.Course, e
 	for _, entry := range lesson.CourseEntries(text) {
 		path, isFile := lessonPath(folder, entry)
 		if isFile {
-			r.add(absolute(path))
+			r.add(fsutil.Absolute(path))
 		}
 		isCourse = isCourse || isFile || slices.Contains(input.ScenarioNames(), entry) || slices.Contains(input.NamesIn(raftscope.Lessons), input.LessonName(entry))
 	}

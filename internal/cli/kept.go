@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
@@ -15,7 +16,9 @@ import (
 
 func keptRuns() debugger.Kept { return debugger.Kept(userfile.State("runs")) }
 
-func isKept(path string) bool { return debugger.Kept(filepath.Dir(absolute(path))) == keptRuns() }
+func isKept(path string) bool {
+	return debugger.Kept(filepath.Dir(fsutil.Absolute(path))) == keptRuns()
+}
 
 const keptTime = "Jan 2 15:04"
 

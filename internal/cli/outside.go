@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
@@ -36,7 +37,7 @@ type reach struct {
 const reachMax = 100_000
 
 func newReach(file string) *reach {
-	home := absolute(filepath.Dir(file))
+	home := fsutil.Absolute(filepath.Dir(file))
 	return &reach{file: file, home: home, realHome: withoutLinks(home), seen: map[string]bool{}}
 }
 
@@ -64,7 +65,7 @@ func (r *reach) addRecorded(ctx context.Context, run replay.View, first int) {
 // addStore adds the path of forge from=, and the files around it that belong to the same server.
 func (r *reach) addStore(ctx context.Context, base, path string) {
 	if !filepath.IsAbs(path) {
-		path = filepath.Join(absolute(base), path)
+		path = filepath.Join(fsutil.Absolute(base), path)
 	}
 	before := len(r.outside)
 	r.add(path)
@@ -106,13 +107,6 @@ func (r *reach) note(path string) {
 // isInside also looks at the name, because a path like /proc/self/cwd leads elsewhere in the cluster's process.
 func (r *reach) isInside(path string) bool {
 	return (archive.Within(path, r.home) || archive.Within(path, r.realHome)) && archive.Within(withoutLinks(path), r.realHome)
-}
-
-func absolute(path string) string {
-	if abs, err := filepath.Abs(path); err == nil {
-		return abs
-	}
-	return path
 }
 
 // withoutLinks returns where a path leads. If its end does not exist, that part stays as it is.

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"raftscope/internal/base/fsutil"
 )
 
 // Name says which server a file or a folder belongs to.
@@ -32,7 +34,7 @@ func ParseNames(words []string) (all Names, err error) {
 func (names Names) of(path string) (server string) {
 	closest := -1
 	for _, n := range names {
-		if length := len(absolute(n.Path)); within(path, n.Path) && length > closest {
+		if length := len(fsutil.Absolute(n.Path)); within(path, n.Path) && length > closest {
 			server, closest = n.Server, length
 		}
 	}
@@ -61,13 +63,6 @@ func withinAny(path string, folders []string) bool {
 
 // within reports whether a path is a folder, or something in it.
 func within(path, folder string) bool {
-	rest, err := filepath.Rel(absolute(folder), absolute(path))
+	rest, err := filepath.Rel(fsutil.Absolute(folder), fsutil.Absolute(path))
 	return err == nil && filepath.IsLocal(rest)
-}
-
-func absolute(path string) string {
-	if abs, err := filepath.Abs(path); err == nil {
-		return abs
-	}
-	return path
 }

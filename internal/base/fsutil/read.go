@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"syscall"
 )
@@ -82,4 +83,12 @@ func Reason(err error) error {
 		return at.Err
 	}
 	return err
+}
+
+// Absolute returns the absolute form of a path. Without a working directory, the path stays as it is.
+func Absolute(path string) string {
+	if abs, err := filepath.Abs(path); err == nil {
+		return abs
+	}
+	return path
 }

@@ -104,18 +104,11 @@ func isFolder(path string) bool {
 func parent(dir string) string { return filepath.Join(dir, "..") }
 
 // nameOf is filepath.Base, but also works for "." and "..".
-func nameOf(dir string) string {
-	if abs, err := filepath.Abs(dir); err == nil {
-		dir = abs
-	}
-	return filepath.Base(dir)
-}
+func nameOf(dir string) string { return filepath.Base(fsutil.Absolute(dir)) }
 
 // identity is the same for all paths that lead to a file or folder, except for hard links.
 func identity(path string) string {
-	if abs, err := filepath.Abs(path); err == nil {
-		path = abs
-	}
+	path = fsutil.Absolute(path)
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		return real
 	}

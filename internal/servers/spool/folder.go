@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/servers/calls"
 )
 
@@ -29,9 +30,7 @@ type folder struct {
 }
 
 func newFolder(path string, o Options) *folder {
-	if absolute, err := filepath.Abs(path); err == nil { // the program may change its directory later
-		path = absolute
-	}
+	path = fsutil.Absolute(path) // the program may change its directory later
 	return &folder{Options: o, path: path, dir: filepath.Dir(path), stem: strings.TrimSuffix(filepath.Base(path), extension)}
 }
 
