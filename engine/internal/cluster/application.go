@@ -81,6 +81,6 @@ func applicationOf(c grammar.Cluster, w *World) (application, grammar.Cluster, e
 		return builtIn{}, c, err
 	}
 	own := withOwnMetrics(a.App)
-	w.service = newService(own, w, c.Wall || w.opt.Bare)
+	w.service = newService(own, w, c.Wall)
 	return &userApp{app: own, world: w, group: replica.NewGroup(own, w.opt.Dir)}, c, nil
 }

@@ -13,8 +13,10 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/rawio"
+	"raftscope/engine/probe"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
+	"raftscope/sm"
 )
 
 var span = flag.Duration("span", time.Minute, "how long each cluster of a benchmark runs, in virtual time")
@@ -78,7 +80,11 @@ func speed(b *testing.B, c grammar.Cluster, bare bool, load func(w *World, leade
 	}
 	defer datadir.Remove(dir)
 	Bubble(func() {
-		w := New(c, Options{Dir: dir, Bare: bare, GC: true})
+		opt := Options{Dir: dir, GC: true}
+		if bare {
+			opt.bare = func(l *life) nodeLog { return bareStore{l.log, l.device} }
+		}
+		w := New(c, opt)
 		defer w.Close()
 		w.advance(3 * time.Second)
 		leader := leading(w)
@@ -100,4 +106,35 @@ func leading(w *World) *node {
 		}
 	}
 	return nil
+}
+
+// bareStore is a store with a simulated disk but without a probe. It is for measuring what the
+// probe costs.
+type bareStore struct {
+	nodeLog
+	disk *disk
+}
+
+func (b bareStore) do(call func() error) error {
+	return b.disk.Do(probe.Op{Main: true}, func(sm.Time) {}, call)
+}
+
+// StoreLogs implements raft.LogStore.
+func (b bareStore) StoreLogs(logs []*raft.Log) error {
+	return b.do(func() error { return b.nodeLog.StoreLogs(logs) })
+}
+
+// DeleteRange implements raft.LogStore.
+func (b bareStore) DeleteRange(from, to uint64) error {
+	return b.do(func() error { return b.nodeLog.DeleteRange(from, to) })
+}
+
+// Set implements raft.StableStore.
+func (b bareStore) Set(key, val []byte) error {
+	return b.do(func() error { return b.nodeLog.Set(key, val) })
+}
+
+// SetUint64 implements raft.StableStore.
+func (b bareStore) SetUint64(key []byte, val uint64) error {
+	return b.do(func() error { return b.nodeLog.SetUint64(key, val) })
 }

@@ -27,8 +27,8 @@ func (w *World) leads(n *node) {
 	}
 }
 
-// reserved reports whether the cluster still waits for its chosen leader. Without probes, it could not tell.
-func (w *World) reserved() bool { return w.cfg.Leader != "" && !w.opt.Bare && w.ledLast.Load() == nil }
+// reserved reports whether the cluster still waits for its chosen leader.
+func (w *World) reserved() bool { return w.cfg.Leader != "" && w.ledLast.Load() == nil }
 
 // reservedAgainst reports whether a node must not campaign yet.
 func (w *World) reservedAgainst(n *node) bool { return w.reserved() && n.name != w.cfg.Leader }

@@ -111,7 +111,7 @@ func (w *World) recordForged(n *node, f *forge.Files) error {
 		verb = catalog.Copied
 	}
 	text := verb + n.name + ": " + f.Text
-	if n.lives == 0 || w.opt.Bare {
+	if n.lives == 0 {
 		w.buffer.Note(text)
 		return nil
 	}

@@ -132,7 +132,7 @@ func (w *World) newLife(n *node) *life {
 	if w.cfg.Wall {
 		returns = l.awaitObservers
 	}
-	if !w.opt.Bare {
+	if w.opt.bare == nil {
 		l.probe = w.newProbe(n, probe.Options{
 			Address:   w.net.Address(n.name),
 			Device:    l.device.mode(),

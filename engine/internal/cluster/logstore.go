@@ -6,9 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/probe"
 	"raftscope/internal/app"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -17,7 +15,7 @@ import (
 func (l *life) stores() (logs raft.LogStore, stable raft.StableStore) {
 	logs, stable = badLog{l.log, l}, l.log
 	if l.probe == nil {
-		b := bareStore{l.log, l.device}
+		b := l.world.opt.bare(l)
 		logs, stable = b, b
 	}
 	if l.world.cfg.Monotonic || l.log.IsMonotonic() {
@@ -82,35 +80,4 @@ func (s monotonicLog) DeleteRange(from, to uint64) error {
 		return storeRefusal("only suffix or prefix ranges may be deleted from log")
 	}
 	return s.LogStore.DeleteRange(from, to)
-}
-
-// bareStore is a store with a simulated disk but without a probe. It is for measuring what the
-// probe costs.
-type bareStore struct {
-	nodeLog
-	disk *disk
-}
-
-func (b bareStore) do(call func() error) error {
-	return b.disk.Do(probe.Op{Main: true}, func(sm.Time) {}, call)
-}
-
-// StoreLogs implements raft.LogStore.
-func (b bareStore) StoreLogs(logs []*raft.Log) error {
-	return b.do(func() error { return b.nodeLog.StoreLogs(logs) })
-}
-
-// DeleteRange implements raft.LogStore.
-func (b bareStore) DeleteRange(from, to uint64) error {
-	return b.do(func() error { return b.nodeLog.DeleteRange(from, to) })
-}
-
-// Set implements raft.StableStore.
-func (b bareStore) Set(key, val []byte) error {
-	return b.do(func() error { return b.nodeLog.Set(key, val) })
-}
-
-// SetUint64 implements raft.StableStore.
-func (b bareStore) SetUint64(key []byte, val uint64) error {
-	return b.do(func() error { return b.nodeLog.SetUint64(key, val) })
 }

@@ -100,9 +100,6 @@ func (w *World) plainChange(c grammar.Change) grammar.Change {
 
 // refusesMember refuses a command that does not fit the leader's newest configuration.
 func (w *World) refusesMember(leader *node, name string, cmd grammar.Command) error {
-	if w.opt.Bare {
-		return refuse("this cluster is not observed, so its members are unknown")
-	}
 	c, _ := leader.life.probe.Configuration()
 	s := grammar.Node{Name: name, Leads: name == leader.name, Suffrage: suffrage(c, name), Members: probe.ConfigText(c), Moved: w.hasMoved(c, name)}
 	voters := 0

@@ -107,10 +107,7 @@ func (r *recovery) run() error {
 	w, n := r.world, r.node
 	replacedTo := n.replacedTo()
 	n.lives++
-	var p *probe.Probe
-	if !w.opt.Bare {
-		p = w.newProbe(n, probe.Options{Address: w.net.Address(n.name), Device: instantDisk{w}, Alone: true, ReplacedTo: replacedTo})
-	}
+	p := w.newProbe(n, probe.Options{Address: w.net.Address(n.name), Device: instantDisk{w}, Alone: true, ReplacedTo: replacedTo})
 	term, err := nodedir.Term(r.log, nodedir.KeyTerm)
 	if err != nil {
 		return err
