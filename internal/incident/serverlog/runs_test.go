@@ -1,6 +1,8 @@
 package serverlog
 
 import (
+	"encoding/json"
+	"fmt"
 	"os"
 	"reflect"
 	"slices"
@@ -102,6 +104,10 @@ func TestClocks(t *testing.T) {
 			c := v.Clock
 			if want := ahead[v.Name] - ahead[c.Reference]; !c.Decided() || (c.Offset-want).Abs() > c.Error {
 				t.Errorf("%s: %s has %+v, expected the offset %v", name, v.Name, c, want)
+			}
+			want := fmt.Sprintf(`"clock":{"reference":%q,"offset_ns":%d,"error_ns":%d}`, c.Reference, c.Offset, c.Error)
+			if got, err := json.Marshal(v); err != nil || !strings.Contains(string(got), want) {
+				t.Errorf("%s: the JSON lacks %s: %s, %v", name, want, got, err)
 			}
 		}
 	}
