@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/cli/input"
@@ -160,8 +161,7 @@ func parseEntries(text string) (r catalog.Range, ok bool) {
 // titleOf returns the name of some paths for the header.
 func titleOf(paths []string) string {
 	if len(paths) == 1 {
-		abs, _ := filepath.Abs(input.NameOf(paths[0])) // "." needs a name
-		return filepath.Base(abs)
+		return filepath.Base(fsutil.Absolute(input.NameOf(paths[0]))) // "." needs a name
 	}
 	return human.Plural(len(paths), "path")
 }

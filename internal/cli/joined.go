@@ -5,10 +5,10 @@ import (
 	"context"
 	"io"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"raftscope/engine"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -78,7 +78,7 @@ func (in *runFiles) cachedJoin(shortened bool, opt window.Options) string {
 	var total int64
 	facts := []any{engine.Versions(), in.cut.words(), in.ignored, shortened}
 	for _, path := range in.servers {
-		full, _ := filepath.Abs(path)
+		full := fsutil.Absolute(path)
 		info, err := os.Stat(path)
 		if err != nil || in.isCopy(path) { // no later command would have that copy
 			return ""

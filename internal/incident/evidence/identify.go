@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
 	"raftscope/internal/incident/archive"
@@ -188,8 +189,7 @@ func labelsOf(servers Group) map[*Server]string {
 
 // partsOf returns the parts of a path that can be the name of a server.
 func partsOf(path string) (parts []string) {
-	abs, _ := filepath.Abs(path) // it only fails without a working directory
-	for part := range strings.SplitSeq(filepath.ToSlash(cmp.Or(abs, path)), "/") {
+	for part := range strings.SplitSeq(filepath.ToSlash(fsutil.Absolute(path)), "/") {
 		part = archive.Stem(part)
 		for _, end := range []string{".db", ".raft", "-raft", "_raft"} {
 			part = strings.TrimSuffix(part, end)
