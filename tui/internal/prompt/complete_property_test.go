@@ -102,6 +102,9 @@ func walk(t *testing.T, line string, tried map[string]bool) {
 				if r.From > at || r.To != at {
 					t.Fatalf("%q: %d..%d", string(runes[:at]), r.From, r.To)
 				}
+				if at == w.From && strings.HasPrefix(string(runes[at:]), "for=") {
+					continue // it is only offered after its first letter
+				}
 				if at < w.To && !r.Free && (at == w.From || !strings.ContainsRune("()<>=!|,", runes[at])) && !reaches(r, string(runes[r.From:w.To]), at-r.From) {
 					t.Errorf("%q: none of %v begins %q", string(runes[:at]), texts(r), string(runes[r.From:w.To]))
 				}
