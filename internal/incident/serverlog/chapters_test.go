@@ -278,7 +278,7 @@ func TestCountsOfMixedErrors(t *testing.T) {
 		refused = request + `"dial tcp h2:1: connect: connection refused"`
 	)
 	checkFirst(t, storyIn(t, paste(disk+`"disk full"`, disk+`"disk full"`, disk+`"bad sector"`)),
-		"The storage of a failed 3 times, most often with this error: disk full.", "One line has the error “bad sector”.")
+		"The storage of a failed 3 times, most often with this error: disk full.", "An example of the error is “bad sector”.")
 	checkFirst(t, storyIn(t, paste(disk+`"bad sector 7"`, disk+`"bad sector 7"`, disk+`"bad sector 8"`)), "The storage of a failed 3 times: bad sector 7.", "")
 	checkFirst(t, storyIn(t, paste(request+"EOF", refused, refused, refused, refused)),
 		"Requests from a to b failed 5 times in 4 s, most often with this error: connection refused.",

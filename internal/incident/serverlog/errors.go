@@ -79,7 +79,7 @@ func fullErrors(lines events, text string) string {
 			quotes = append(quotes, "“"+same[0].Err+"”")
 		}
 	}
-	return sayIf(quotes != nil, human.Pick(len(quotes), "One line has the error ", "Some lines have the errors ")+list(quotes)+".")
+	return sayIf(quotes != nil, human.Pick(len(quotes), "An example of the error is ", "Some lines have the errors ")+list(quotes)+".")
 }
 
 // requestsIn names the requests that failed: "AppendEntries and heartbeats".

@@ -261,7 +261,7 @@ func (d *directory) complete(v *server) {
 
 func (r *reader) noteAnonymous(names []string) {
 	if slices.Sort(names); names != nil {
-		r.note("No line tells the ID or the address of %s. Where other servers mention %s, a second name appears.",
+		r.note("raftscope has found no ID or address for %s. Where other servers mention %s, a second name appears.",
 			list(names), human.Pick(len(names), "it", "one of them"))
 	}
 }
