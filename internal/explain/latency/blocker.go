@@ -126,10 +126,7 @@ func (f Fault) after(before Blocker, is string) string {
 
 // frozenIn returns the node whose freeze is the root of a chain.
 func frozenIn(chain []Blocker) (node string, ok bool) {
-	if len(chain) == 0 {
-		return "", false
-	}
-	f, _ := chain[len(chain)-1].(Fault)
+	f, _ := Last(chain).(Fault)
 	return f.By.Node, f.By.Cause == catalog.HoldFreeze
 }
 

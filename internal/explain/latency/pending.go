@@ -29,17 +29,14 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 	}
 	t := tracer{v: v, explains: true}
 	path := t.trace(exec, parts)
-	if len(path) == 0 {
-		return Stretch{}
-	}
-	s := path[len(path)-1]
+	s := Last(path)
 	if most := Longest(path); most.Took > s.Took && (s.Unnamed() || s.isTailOf(most)) {
 		s = most
 	}
 	if s.Own && s.Stage == FollowerDisk { // the others wait for the write, not for its request
 		s.Machine = cmp.Or(facts.EffectAs(v, v.Of(s.Machine), catalog.StoresBy).Machine, s.Machine)
 	}
-	s.Open = true
+	s.Open = len(path) > 0
 	return s
 }
 
