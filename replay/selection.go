@@ -34,6 +34,7 @@ const (
 	toCauses reach = 1 << iota
 	toEffects
 	toCopies
+	toAll = toCauses | toEffects | toCopies
 )
 
 // selection returns the positions of the events that a keyframe after v carries, ascending. Only the writer may call it.
@@ -41,6 +42,7 @@ func (v View) selection() []uint32 {
 	s := selector{v, map[*Machine]reach{}, map[uint32]bool{}}
 	s.event(v.n - 1)
 	s.operations()
+	s.queues()
 	s.commandsAndNotes()
 	for l := range v.eachLife {
 		s.log(l)
@@ -98,8 +100,7 @@ func (s *selector) event(at uint32) {
 // index keeps all entries that any node has ever had at some indexes.
 func (s *selector) index(from, to uint64) {
 	for _, n := range s.t.roster.Load().nodes {
-		lives := items(&n.lives)
-		for _, life := range tail(lives, rareKept) {
+		for _, life := range tail(items(&n.lives), rareKept) {
 			all := life.value.log.allCells()
 			for _, c := range all[cellAt(all, from):] {
 				if c.index > to {
@@ -124,7 +125,7 @@ func isBusy(k *Kind) bool {
 // operations keeps the machines that may still move, and the newest ones of each kind.
 func (s *selector) operations() {
 	for _, k := range items(&s.t.kindList) {
-		far := toCauses | toEffects | toCopies
+		far := toAll
 		if k.model == catalog.Node || k.model == catalog.Replication { // all that happens on a node is their effect
 			far = 0
 		}
@@ -141,10 +142,21 @@ func (s *selector) operations() {
 		}
 	}
 	for _, m := range s.t.held.open {
-		s.keep(m, toCauses|toEffects|toCopies)
+		s.keep(m, toAll)
 	}
 	for m := range s.t.awaited {
-		s.keep(m, toCauses|toEffects|toCopies)
+		s.keep(m, toAll)
+	}
+}
+
+// queues keeps the appends that an open write may have waited for, from the one that ran when it came. No link leads to them.
+func (s *selector) queues() {
+	for _, write := range s.Unfinished(catalog.Exec) {
+		all := s.ByKindOn(catalog.Append, write.Node())
+		next := len(born(all, write.born))
+		for _, m := range all[max(0, next-1):min(next+busyKept, len(all))] {
+			s.keep(m, 0)
+		}
 	}
 }
 
@@ -232,10 +244,9 @@ func (s *selector) replication(l lifeView) {
 		}
 		s.streak(requests, func(m MachineView) bool { return m.model() == catalog.AppendRPC && m.StateName() == catalog.Done })
 	}
-	if c := stepAt(&l.catchUps, l.n); c.First != nil {
-		s.keep(c.First, 0)
-		s.keep(c.Last, 0)
-	}
+	c := stepAt(&l.catchUps, l.n)
+	s.keep(c.First, 0)
+	s.keep(c.Last, 0)
 }
 
 // stepDown keeps what a node did at the end of its newest leadership, which tells why it ended.

@@ -276,6 +276,21 @@ func TestWindowsAnswerAsTheWholeRun(t *testing.T) {
 	checkAnswers(t, faultyRun(t), tiny, rand.New(rand.NewPCG(1, 0)))
 }
 
+func TestWindowsKnowWhatAStuckWriteHasQueuedBehind(t *testing.T) {
+	t.Parallel()
+	const start = "cluster leader=n1\nrun until leader\nadvance 1s\n"
+	for name, lines := range map[string]string{
+		"one old append": "delay append on n1 by 20s count=1\nhold fsm n1 skip=1\nwrite n1 set a 1\nclient rate=1 set=1\nadvance 55s",
+		"short appends":  "delay append on n1 by 400ms count=6\nhold fsm n1 skip=390\nwrite n1 set a 1 x391\nadvance 3s\nclient rate=20 set=1\nadvance 4s",
+	} {
+		whole := scenariotest.Lines(t, start+lines)
+		end := windowtest.Roll(t, whole, 400, nil).Newest().View()
+		if got, want := asJSON(stuck.At(end)), asJSON(stuck.At(whole.View())); got != want || !strings.Contains(got, "to n1's disk") {
+			t.Errorf("%s: both must blame n1's disk alike:\nwhole  %s\nwindow %s", name, want, got)
+		}
+	}
+}
+
 func TestWindowsAnswerAsTheWholeRunUnderRandomFaults(t *testing.T) {
 	tier.FullOnly(t)
 	t.Parallel()
