@@ -30,18 +30,16 @@ func WithWaits(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.V
 }
 
 func with(ctx context.Context, v replay.View, waits bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
-	t := v.Timeline()
-	first := keyframe.First(t)
-	refs = slices.DeleteFunc(slices.Clone(refs), func(ref cond.Ref) bool {
+	first := keyframe.First(v.Timeline())
+	mayLack := func(ref cond.Ref) bool { // all that a call causes is younger
 		m := v.Find(ref)
-		isNewCall := m.Known() && m.BornEvent() >= first && isCall(m.Kind().Name())
-		return first == 0 || isNewCall // all that a call causes is younger
-	})
-	if len(refs) == 0 {
+		return !m.Known() || m.BornEvent() < first || !isCall(m.Kind().Name())
+	}
+	if first == 0 || !slices.ContainsFunc(refs, mayLack) {
 		return v, true, nil
 	}
 	p := newPins(ctx, v)
-	for _, ref := range refs {
+	for _, ref := range refs { // also those that v has, because the new timeline can begin later
 		id, err := p.find(ref)
 		if err == nil && waits {
 			err = p.addMeanwhile(id)
