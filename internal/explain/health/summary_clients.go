@@ -20,23 +20,24 @@ func stall(v replay.View, x Incident) Text {
 	if n := len(v.Unfinished(catalog.Exec)); x.Open && x.Blame.Known() && n > 0 {
 		t.More = narrate.JoinSentences(human.Count(n, "write")+human.Pick(n, " is", " are")+" waiting.", t.More)
 	}
-	t.Sequel = Text{Line: t.Clause, When: t.When, More: t.More}.String()
 	t.More = narrate.JoinSentences(slowVotes(x.Change), t.More)
+	var why string
 	switch c := x.Change; {
 	case x.Blame.Known():
-		t.Line = t.Clause + " because of " + x.Blame.Name()
+		why = " because of " + x.Blame.Name()
 	case x.Repeated:
-		t.Line = t.Clause + " while " + tense(x, "leaders kept", "leaders keep") + " stepping down"
+		why = " while " + tense(x, "leaders kept", "leaders keep") + " stepping down"
 	case c.Old == "", x.Open: // the change of the leader is the news
 	case c.Ending == Crashed, c.Ending == ShutDown:
-		t.Line = t.Clause + " after " + c.Old + " " + string(c.Ending)
+		why = " after " + c.Old + " " + string(c.Ending)
 	case c.CutOff: // they may have stopped before it stepped down
-		t.Line = t.Clause + " when " + c.Old + " was cut off"
+		why = " when " + c.Old + " was cut off"
 	case c.Ending == SteppedDown:
-		t.Line = t.Clause + " when " + c.Old + " stepped down"
+		why = " when " + c.Old + " stepped down"
 	default:
-		t.Line = t.Clause + " when " + c.New + " took over from " + c.Old
+		why = " when " + c.New + " took over from " + c.Old
 	}
+	t.Line = t.Clause + why
 	return t
 }
 

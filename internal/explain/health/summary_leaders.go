@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -21,14 +22,14 @@ func flappingText(v replay.View, x Incident) Text {
 	default:
 		t.More = fmt.Sprintf("In %d of these, the leader did because %s.", x.Alike, why)
 	}
-	switch trip, lease := "A round trip takes "+lasting(c.RoundTrip), c.Why.Lease; {
+	switch trip, lease := " A round trip takes "+lasting(c.RoundTrip), c.Why.Lease; {
 	case c.RoundTrip == 0 || !c.HadMajority:
 	case lease == 0:
-		t.More += " " + trip + "."
+		t.More += trip + "."
 	case c.RoundTrip > lease:
-		t.More += " " + trip + ", which is longer than the lease."
+		t.More += trip + ", which is longer than the lease."
 	case c.RoundTrip > lease/2:
-		t.More += " " + trip + ", which is most of the lease."
+		t.More += trip + ", which is most of the lease."
 	}
 	return t
 }
@@ -55,12 +56,14 @@ func failover(v replay.View, x Incident) Text {
 	default:
 		gap := human.Duration(c.Gap())
 		t.Line, t.More = "there was no leader for "+gap+" after "+ended, "Then "+c.New+" won the election."
+		t.Sequel = "there was no leader for " + gap + ", until " + c.New + " won the election at " + to
 		if c.New == c.Old {
 			t.Clause = c.New + " was elected again"
 		} else if c.Gap() >= Noticeable {
 			t.Clause = c.New + " took over after " + gap + " without a leader"
 		}
 	}
+	t.Sequel = cmp.Or(t.Sequel, t.String()) // the stall has the slow votes
 	t.More = narrate.JoinSentences(slowVotes(c), t.More)
 	return t
 }

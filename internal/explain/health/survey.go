@@ -74,7 +74,9 @@ func (s *Survey) Detach() {
 		s.Stuck[i].Cause = stuck.Cause{}
 	}
 	for i := range s.Findings {
-		s.Findings[i].Incident.Details, s.Findings[i].Stuck.Cause = Details{}, stuck.Cause{}
+		f := &s.Findings[i]
+		f.Incident.Change.Why.By = replay.MachineView{}
+		f.Incident.Details, f.Stuck.Cause = Details{Change: f.Incident.Change}, stuck.Cause{} // Told needs the change
 	}
 }
 

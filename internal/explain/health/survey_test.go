@@ -1,6 +1,7 @@
 package health_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -85,6 +86,11 @@ func TestEndOfLeaderIsToldOnce(t *testing.T) {
 		}
 		if all := s.Incidents.Of(health.Stall, health.Failover, health.Down); len(all) < 3 {
 			t.Errorf("%s: only %d incidents are left", commands, len(all))
+		}
+		before := s.Findings.Told().Texts()
+		s.Detach()
+		if after := s.Findings.Told().Texts(); !slices.Equal(before, after) {
+			t.Errorf("%s: got %q after Detach, want %q", commands, after, before)
 		}
 	}
 }

@@ -50,7 +50,11 @@ func (all Findings) joinOutages() Findings {
 		if failover == nil || failover.Incident.Took() < stall.Incident.Took()/2 { // a brief one does not explain the stall
 			continue
 		}
-		all[i].Text, failover.Quiet = failover.Text+" "+stall.sequel, true
+		if stall.Incident.Open && !failover.Incident.Open { // neither the stall nor the sequel says how the leader ended
+			continue
+		}
+		all[i].Text += " " + failover.sequel
+		failover.Quiet = true
 		if down := all.beginsWith(c, Down); down != nil && down.sequel != "" {
 			all[i].Text += " " + down.sequel
 			down.Quiet = true

@@ -46,7 +46,8 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 		c.Sleep(15 * time.Second)
 	})
 	const crash = `n1 crashed at [\d.]+ s`
-	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s after `+crash+`\. Then n[23] won the election\.`,
+	const withStall = `^Writes stopped for .* after n1 crashed .* There was no leader for [\d.]+ m?s, until n[23] won the election at `
+	slowSays(t, run.View(), withStall+`|^There was no leader for [\d.]+ m?s after `+crash+`\. Then n[23] won the election\.`,
 		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `(n1|`+crash+`,) restarted at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
 	changes, downtimes := changesOf(run.View()), downtimesOf(run.View())
 	if len(changes) != 1 || len(downtimes) != 1 {
