@@ -62,7 +62,9 @@ func (t *trial) callFollower() {
 
 // reelect fails writes whose entries are committed later, under the node that may retry them.
 func (t *trial) reelect() {
-	if old, _ := t.strand(); old != "" && t.until(time.Second, "not leader %s", old) {
+	old, _ := t.strand()
+	t.apply(old, 2*burst, false) // most requests are reads, or do no harm twice
+	if old != "" && t.until(time.Second, "not leader %s", old) {
 		t.heal()
 		t.do("elect %s", old)
 		t.do("advance 500ms")
