@@ -24,8 +24,8 @@ import (
 )
 
 var (
-	excerptSeed = flag.Uint64("excerpt-seed", 1, "the first run of which excerpts are read")
-	excerptRuns = flag.Int("excerpt-runs", 16, "number of runs of which excerpts are read")
+	excerptSeed = flag.Uint64("excerpt-seed", 1, "the seed of the first run")
+	excerptRuns = flag.Int("excerpt-runs", 16, "how many runs to cut excerpts from")
 )
 
 const stampLayout = "2006-01-02T15:04:05.000Z"
