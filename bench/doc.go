@@ -1,6 +1,6 @@
 // Package bench compares raftscope with what else could have been used. It is
 // a module of its own, so that its dependencies stay out of raftscope's. The
-// command in the folder reality compares the embedded cluster with real raft. This
+// command in the directory reality compares the embedded cluster with real raft. This
 // package holds benchmarks and the tests that keep them honest:
 //
 //	cd bench && go test -bench . -benchmem

@@ -1,4 +1,4 @@
-// Command cost measures what recording costs a cluster, and prints a Markdown table. From the folder bench:
+// Command cost measures what recording costs a cluster, and prints a Markdown table. From the directory bench:
 //
 //	go run ./cost
 //
@@ -23,7 +23,7 @@ func main() {
 	flag.DurationVar(&o.total, "time", 210*time.Second, "how long all workloads run together")
 	flag.DurationVar(&o.slice, "slice", 50*time.Millisecond, "how long one cluster runs before the next")
 	flag.StringVar(&o.only, "run", "", "only workloads whose names match this `REGEXP`, like 'NoSync, 64'")
-	flag.StringVar(&o.dir, "dir", "", "the `FOLDER` for stores and recordings; it must be on a real disk (default: the temporary folder)")
+	flag.StringVar(&o.dir, "dir", "", "the `DIR` for stores and recordings; it must be on a real disk (default: the temporary directory)")
 	profile := flag.String("cpuprofile", "", "write a CPU profile to this `FILE`")
 	flag.Parse()
 	if err := profiled(*profile, func() error { return compare(os.Stdout, o) }); err != nil {

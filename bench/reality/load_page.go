@@ -21,7 +21,7 @@ Here the bytes are real in the real cluster, and modeled in the embedded one. A 
   includes the leader's backoff. "Never" means not within the 6 s that the workload waits.
 - A difference is that of the embedded cluster's median, as a share of the real one.
 
-` + "`%[6]s`" + ` writes this part, in the folder bench.
+` + "`%[6]s`" + ` writes this part, in the directory bench.
 The machine (%[7]s) stalled the real clusters for up to %[8]s.
 
 `

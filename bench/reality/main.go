@@ -1,5 +1,5 @@
 // Command reality compares raftscope's embedded cluster with real hashicorp/raft. It
-// runs the same workloads in both and prints results.md. From the folder bench:
+// runs the same workloads in both and prints results.md. From the directory bench:
 //
 //	go run ./reality > reality/results.md
 //

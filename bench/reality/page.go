@@ -32,7 +32,7 @@ Both had the same delays. [README.md](README.md) says how the two clusters are b
 - "Differs" means that the values of the two clusters do not overlap and are well apart. The most entries in one write and the
   slowest answer do not count, because a single stall of the machine decides them.
 
-` + "`%[4]s`" + ` writes this part, in the folder bench.
+` + "`%[4]s`" + ` writes this part, in the directory bench.
 The machine (%[5]s) stalled the real clusters for up to %[6]s.
 
 `

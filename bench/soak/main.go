@@ -1,5 +1,5 @@
 // Command soak checks that the recorder's memory stays flat. It runs three recorded servers under load, and prints the live heap,
-// the goroutines and the size of the files 30 times. It fails if any of them grows. From the folder bench:
+// the goroutines and the size of the files 30 times. It fails if any of them grows. From the directory bench:
 //
 //	go run ./soak -dir /mnt/scratch -break 'fsfreeze -f /mnt/scratch' -fix 'fsfreeze -u /mnt/scratch'
 //
@@ -39,10 +39,10 @@ type options struct {
 
 func main() {
 	var o options
-	flag.StringVar(&o.dir, "dir", "", "an empty `FOLDER` for the recordings (required)")
+	flag.StringVar(&o.dir, "dir", "", "an empty `DIR` for the recordings (required)")
 	flag.DurationVar(&o.duration, "duration", 30*time.Minute, "how long it runs")
 	flag.IntVar(&o.rate, "rate", 600, "writes per second")
-	flag.StringVar(&o.breakCommand, "break", "", "a shell `COMMAND` that makes the folder hang or fail")
+	flag.StringVar(&o.breakCommand, "break", "", "a shell `COMMAND` that makes the directory hang or fail")
 	flag.StringVar(&o.fixCommand, "fix", "", "a shell `COMMAND` that undoes -break")
 	flag.Parse()
 	if o.dir == "" || o.rate < 1 || o.duration < samples*time.Second {
