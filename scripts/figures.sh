@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures docs/reference/figures.md and bench/reality/results.md in one run. Keep the machine quiet for two hours.
+# Measures docs/reference/figures.md and bench/reality/results.md in one run. Keep the machine quiet for about an hour.
 # It needs GNU time, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -10,10 +10,10 @@ raftscope=$tmp/raftscope
 # measure PACKAGE BENCHMARKS [FLAG...]
 measure() { go test -vet=off "$1" -run '^$' -bench "$2" -benchmem "${@:3}" | grep -E '^(Benchmark|--- FAIL|    )'; }
 
-# once ARG... times a command of raftscope.
+# once ARG... times a command of raftscope. The memory is the peak of its largest process.
 once() {
   rm -rf "$tmp"/out*
-  env time -o "$tmp/took" -f '%e s, %U + %S s of CPU, %M KiB' "$raftscope" "$@" &> /dev/null
+  env time -q -o "$tmp/took" -f '%e s, %U + %S s of CPU, %M KiB, status %x' "$raftscope" "$@" &> /dev/null || true
   echo "${*##*/}: $(cat "$tmp/took")"
 }
 
@@ -58,9 +58,10 @@ files() {
 }
 
 search() {
-  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2
+  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2 -harmful
   go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
-  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 5000 -seeds 32
+  # These seeds only count while the detectors have not been improved with them.
+  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 24
 }
 
 exports() {
@@ -79,7 +80,7 @@ END
 }
 
 long() {
-  export XDG_CACHE_HOME=$tmp/cache
+  local -x XDG_CACHE_HOME=$tmp/cache
   printf 'run until leader\nclient rate=2000 set=1\nadvance 90s\n' > "$tmp/10m.txt"
   sed s/90s/900s/ "$tmp/10m.txt" > "$tmp/100m.txt"
   for events in 10m 100m; do
@@ -123,7 +124,7 @@ whatif() {
 recording() { go run -C bench ./cost -run bolt -time 6m; }
 
 reality() {
-  go run -C bench ./reality > "$tmp/results.md"
+  go run -C bench ./reality -runs 5 > "$tmp/results.md"
   cp "$tmp/results.md" bench/reality/results.md
   grep 'workloads give' bench/reality/results.md
 }

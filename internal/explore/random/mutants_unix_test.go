@@ -25,6 +25,7 @@ import (
 var (
 	mutants = flag.String("mutants", "", "measure the search on these mutants of raft: names, or numbers of sets, with commas between them")
 	budget  = flag.Duration("budget", time.Minute, "the CPU time of each search for a mutant")
+	harmful = flag.Bool("harmful", false, "skip the mutants that testdata/survivors.txt calls harmless")
 	inChild = flag.Bool("until-new", false, "search from the seed -first until something is new")
 )
 
@@ -47,6 +48,9 @@ func TestMutants(t *testing.T) {
 		t.Skip("needs -mutants")
 	}
 	names, labels, dir := mutantsNamed(t, *mutants), survivors(t), t.TempDir()
+	if *harmful {
+		names = slices.DeleteFunc(names, func(name string) bool { return labels[name] == "harmless" })
+	}
 	modfile, err := mutant.Module(dir)
 	if err != nil {
 		t.Fatal(err)

@@ -19,7 +19,7 @@ import (
 var (
 	yieldFirst    = flag.Uint64("first", 1, "the first of these seeds")
 	yieldFamilies = flag.String("families", AllFamilies, "the families for these seeds")
-	yieldKeep     = flag.String("keep", "", "write the shortest scenario of each class into this folder")
+	yieldKeep     = flag.String("keep", "", "write the shortest scenario of each class into this directory")
 	yieldTrials   = flag.Bool("trials", false, "print the actions, the cost and the classes of each trial")
 )
 
