@@ -3,6 +3,7 @@ package prompt
 import (
 	"flag"
 	"math/rand"
+	"slices"
 	"strings"
 	"testing"
 	"unicode"
@@ -52,6 +53,27 @@ func TestNoPrefixIsWrongAndEveryWordIsFound(t *testing.T) {
 			continue
 		}
 		walk(t, line, tried)
+	}
+}
+
+// A group of nodes is completed wherever it is valid, and nowhere else.
+func TestGroupsAreCompleted(t *testing.T) {
+	t.Parallel()
+	for _, before := range []string{"crash ", "stop ", "restart ", "freeze ", "snapshot ", "cut ", "cut n1 | ", "elect ", "transfer ", "print ", "step "} {
+		for _, group := range []string{"all", "followers", "majority", "minority"} {
+			_, err := parser.Line(1, before+group)
+			isWrong := err != nil && !asError(err).Unfinished && !atEnd(before+group, asError(err))
+			for n := 1; n < len(group); n++ {
+				typed := before + group[:n]
+				r := Complete(typed, len(typed), Scope{Parser: parser})
+				if err == nil && r.Err != nil {
+					t.Errorf("%q is wrong: %v", typed, r.Err)
+				}
+				if isWrong && slices.Contains(texts(r), group) {
+					t.Errorf("%q offers %s, but: %v", typed, group, err)
+				}
+			}
+		}
 	}
 }
 
