@@ -64,11 +64,10 @@ func (c Canvas) Rune(x, y int, s Style, r rune) int {
 
 // At returns the character of a cell: 0 in the second column of a wide one, and outside of the canvas.
 func (c Canvas) At(x, y int) rune {
-	if x < 0 || y < 0 || x >= c.r.W || y >= c.r.H {
-		return 0
+	if row := c.cells(x, y, 1); row != nil {
+		return row[0].r
 	}
-	r, _ := c.g.At(c.r.X+x, c.r.Y+y)
-	return r
+	return 0
 }
 
 // HasOnly reports whether each of w cells has one of some characters, as At returns them.
@@ -153,31 +152,40 @@ func (c Canvas) Fill(x, y, w int, s Style, r rune) {
 	}
 }
 
+// cells returns w cells of a row, as far as they are in the canvas.
+func (c Canvas) cells(x, y, w int) []cell {
+	r := c.Sub(Rect{x, y, w, 1}).r
+	if r.Empty() {
+		return nil
+	}
+	return c.g.cells[r.Y*c.g.w+r.X:][:r.W]
+}
+
 // Mark changes the style of w cells, or adds marks to it. It keeps the characters.
 func (c Canvas) Mark(x, y, w int, s Style) {
-	for i := max(0, x); i < min(c.r.W, x+w) && y >= 0 && y < c.r.H; i++ {
-		cell := &c.g.cells[(c.r.Y+y)*c.g.w+c.r.X+i]
+	row := c.cells(x, y, w)
+	for i := range row {
 		if s&^Marks != 0 {
-			cell.style = cell.style&Marks | s
-		} else {
-			cell.style |= s
+			row[i].style &= Marks
 		}
+		row[i].style |= s
 	}
 }
 
 // Repaint gives w cells a style, without marks. It keeps the characters.
 func (c Canvas) Repaint(x, y, w int, s Style) {
-	for i := max(0, x); i < min(c.r.W, x+w) && y >= 0 && y < c.r.H; i++ {
-		c.g.cells[(c.r.Y+y)*c.g.w+c.r.X+i].style = s
+	row := c.cells(x, y, w)
+	for i := range row {
+		row[i].style = s
 	}
 }
 
 // Clear makes all cells blank.
 func (c Canvas) Clear() {
 	for y := range c.r.H {
-		line := c.g.cells[(c.r.Y+y)*c.g.w+c.r.X:]
-		for x := range c.r.W {
-			line[x] = cell{r: ' '}
+		row := c.cells(0, y, c.r.W)
+		for x := range row {
+			row[x] = cell{r: ' '}
 		}
 	}
 }
