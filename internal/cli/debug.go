@@ -37,7 +37,7 @@ func newDebug(s streams) *cobra.Command {
 			}
 			return cleanly(c, s, func() error { return debugAt(c.Context(), s, args, at) })
 		},
-		ValidArgsFunction: completeScenario,
+		ValidArgsFunction: completeUpTo(1, completeScenario),
 	}
 	addAt(c, &at)
 	return c

@@ -49,9 +49,7 @@ func newDiff(s streams) *cobra.Command {
 			}
 			return err
 		},
-		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-			return completeRecording(c, args[min(1, len(args)):], word) // A and B alike
-		},
+		ValidArgsFunction: completeUpTo(2, completeRecordings),
 	}
 	addJSON(c, &asJSON)
 	return c

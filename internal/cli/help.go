@@ -61,12 +61,9 @@ func newHelp(s streams) *cobra.Command {
 			}
 			return &usageError{root.CommandPath(), human.Unknown("help topic", args[0], helpTopics(root))}
 		},
-		ValidArgsFunction: func(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-			if len(args) > 0 {
-				return nil, cobra.ShellCompDirectiveNoFileComp
-			}
+		ValidArgsFunction: completeUpTo(1, func(c *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
 			return helpTopics(c.Root()), cobra.ShellCompDirectiveNoFileComp
-		},
+		}),
 	}
 	c.Flags().BoolVar(&man, "man", false, "print the manual page, in roff")
 	return c

@@ -278,3 +278,13 @@ func warnOfJoin(w io.Writer, j *replay.Join) {
 func completeRecordings(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 	return []string{input.RecordingEnd[1:]}, cobra.ShellCompDirectiveFilterFileExt
 }
+
+// completeUpTo only completes the first n arguments.
+func completeUpTo(n int, complete cobra.CompletionFunc) cobra.CompletionFunc {
+	return func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+		if len(args) >= n {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		return complete(c, args, word)
+	}
+}

@@ -50,12 +50,7 @@ func newOpen(s streams) *cobra.Command {
 			}
 			return open(c, s, args, look, record, files, changed)
 		},
-		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-			if len(args) > 0 {
-				return nil, cobra.ShellCompDirectiveDefault // more paths
-			}
-			return completeScenario(c, args, word)
-		},
+		ValidArgsFunction: completeScenario,
 	}
 	files.add(c)
 	c.Flags().StringVar(&files.entries, "entries", "", "print these entries of the servers: `FIRST..LAST`, or all")
@@ -195,7 +190,7 @@ func listScenarios(w io.Writer, width int) error {
 // completeScenario completes the names of scenarios, or else of files.
 func completeScenario(_ *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
+		return nil, cobra.ShellCompDirectiveDefault // only the first argument can be a scenario
 	}
 	var found []string
 	for _, name := range input.ScenarioNames() {

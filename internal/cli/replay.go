@@ -211,11 +211,3 @@ func savedNotice(file *save.File, in *runFiles) string {
 	}
 	return sentences(all...)
 }
-
-// completeRecording completes the name of one recording.
-func completeRecording(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
-	return completeRecordings(c, args, word)
-}

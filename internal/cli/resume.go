@@ -25,7 +25,7 @@ func newResume(s streams) *cobra.Command {
 		Short: "Continue your last run or a recording, live, from any moment",
 		Long: "Continue a recording in the cockpit, with a live cluster. Its branches,\n" +
 			"breakpoints and notes come back, and so do the view and the moment.\n\n" +
-			fmt.Sprintf("Without FILE, continue the newest run. raftscope keeps the last %d unsaved runs,\n"+
+			fmt.Sprintf("Without FILE, continue the newest run. raftscope keeps up to %d unsaved runs,\n"+
 				"within %d MiB, even if the terminal closes or the program is killed.\n\n", debugger.KeptMax, debugger.KeptBytesMax>>20) +
 			"raftscope runs the recorded commands again, and checks that they give the same\n" +
 			"events. With --at, the recording is branch 1 and the live cluster is branch 2, so\n" +
@@ -70,7 +70,7 @@ func newResume(s streams) *cobra.Command {
 				return err
 			})
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeUpTo(1, completeRecordings),
 	}
 	addAt(c, &at)
 	look.add(c)

@@ -65,7 +65,7 @@ func newRun(s streams) *cobra.Command {
 			}
 			return f.runScenario(c, s, args[0], random.explore.cluster.cluster)
 		},
-		ValidArgsFunction: completeScenario,
+		ValidArgsFunction: completeUpTo(1, completeScenario),
 	}
 	flags := c.Flags()
 	flags.BoolVar(&f.explain, "explain", false, "say in sentences what happened and why")

@@ -44,7 +44,7 @@ func newShare(s streams) *cobra.Command {
 				return emit(s.out, line+"\n")
 			})
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeUpTo(1, completeRecordings),
 	}
 	addAt(c, &at)
 	return c

@@ -48,7 +48,7 @@ func newShrink(s streams) *cobra.Command {
 			reachOf(c.Context(), file).name(s.err)
 			return cleanly(c, s, func() error { return f.shrink(c.Context(), s, file) })
 		},
-		ValidArgsFunction: completeScenario,
+		ValidArgsFunction: completeUpTo(1, completeScenario),
 	}
 	addOutput(c, &f.output, &f.force, "result", "txt")
 	return c
