@@ -39,7 +39,11 @@ func trialsOf(t *testing.T, seed uint64, length time.Duration) (all []Trial) {
 func TestSameSeedSameTrials(t *testing.T) {
 	tier.FullOnly(t)
 	needsSameSchedule(t)
-	long, short := trialsOf(t, 1, 90*time.Second), trialsOf(t, 1, 45*time.Second)
+	short, beyond := trialsOf(t, 1, 45*time.Second), 45*time.Second
+	for _, r := range short {
+		beyond += r.Virtual // the last trial can run far past the length
+	}
+	long := trialsOf(t, 1, beyond)
 	if len(short) < 2 || len(long) <= len(short) || !reflect.DeepEqual(short, long[:len(short)]) {
 		t.Errorf("%d trials are not the first of %d", len(short), len(long))
 	}
