@@ -61,7 +61,7 @@ search() {
   go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2 -harmful
   go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
   # These seeds only count while the detectors have not been improved with them.
-  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 24
+  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 16
 }
 
 exports() {
@@ -121,7 +121,7 @@ whatif() {
   done
 }
 
-recording() { go run -C bench ./cost -run bolt -time 6m; }
+recording() { go run -C bench ./cost -run bolt -time 5m; }
 
 reality() {
   go run -C bench ./reality -runs 5 > "$tmp/results.md"
