@@ -2,31 +2,21 @@ package engine
 
 import (
 	"fmt"
-	"log"
 	"os"
 	"os/exec"
 
-	"raftscope/engine/internal/peek"
-	"raftscope/engine/internal/runtimeseed"
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
-// appEnv is the name of the app that a debuggee runs, or empty.
-const appEnv = "RAFTSCOPE_APP"
-
 // outputEnv names a file that gets what apps print. Otherwise, that only shows if their process dies.
 const outputEnv = "RAFTSCOPE_OUTPUT"
 
 // startDir is where this program began. An app's debuggee runs the user's code again from there.
 var startDir, _ = os.Getwd()
-
-// DebuggeeApp reports whether this process was started to run a cluster, and returns the name of that cluster's app.
-func DebuggeeApp() (name string, isDebuggee bool) {
-	return os.Getenv(appEnv), os.Getenv(debuggeeEnv) != ""
-}
 
 // appOf returns the app of a cluster, or nil for the built-in store. It fails if this program cannot run it.
 func appOf(c grammar.Cluster) (*app.Registered, error) {
@@ -52,7 +42,7 @@ func lacksApp(v replay.View) (err error) {
 func (s *Session) directToApp(cmd *exec.Cmd) {
 	cmd.Args, cmd.Dir = append(cmd.Args, s.app.ChildArgs...), startDir
 	cmd.WaitDelay = endAfter // a program that the app has started can keep standard output open
-	cmd.Env = append(cmd.Env, appEnv+"="+s.app.Name, "GORACE="+os.Getenv("GORACE")+" atexit_sleep_ms=0")
+	cmd.Env = append(cmd.Env, protocol.AppEnv+"="+s.app.Name, "GORACE="+os.Getenv("GORACE")+" atexit_sleep_ms=0")
 	// A debuggee exits in the middle of its test, so t.TempDir never cleans up. Checkpoints would need the files for longer.
 	if len(s.app.ChildArgs) > 0 && s.trail.link == nil {
 		s.tempDir, _ = os.MkdirTemp("", "sim-") // "" means the usual place
@@ -74,16 +64,8 @@ func (s *Session) showOutput() error {
 	return nil
 }
 
-// watchApp makes a debuggee say where its app exits or hangs.
-func watchApp() {
-	log.SetFlags(log.Lshortfile) // for log.Fatal where trapExit does not work
-	trapExit()
-	app.OnOverdue(peek.CallMax, peek.DieIfHung)
-}
-
-// admitMutexes lets an app block under a mutex, where the runtime allows that. The built-in store never does.
-func admitMutexes() {
-	if runtimeseed.IdleMutexes() {
-		runtimeseed.SetMutexClock(peek.CodeOf, false) // the main process reports its error: see mutexOrderErr
-	}
+// Draw returns a random command of the cluster's app, which may build on the answers so far. It does not change the run.
+func (s *Session) Draw(seed, stream uint64) ([]byte, error) {
+	err := s.doLine(protocol.DrawLine(seed, stream))
+	return s.drawn, err
 }

@@ -3,8 +3,10 @@ package engine
 import (
 	"os"
 	"os/exec"
+	"runtime"
 	"strings"
 	"testing"
+	"unsafe"
 
 	"golang.org/x/sys/unix"
 )
@@ -21,12 +23,7 @@ func TestAppWithoutPtrace(t *testing.T) {
 		return
 	}
 	line := withApp(t)
-	if !addFilter([]unix.SockFilter{
-		{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS},
-		{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: unix.SYS_PTRACE, Jf: 1},
-		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ERRNO | uint32(unix.EPERM)},
-		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ALLOW},
-	}) {
+	if err := forbidPtrace(); err != 0 {
 		t.Skip("this kernel has no seccomp")
 	}
 	do(t, start(t, "cluster", SessionOptions{}), "run until leader")
@@ -37,4 +34,21 @@ func TestAppWithoutPtrace(t *testing.T) {
 	if support, _ := KnownSupport(); !strings.Contains(support.Shortfall(), "allow ptrace") {
 		t.Errorf("with an app, got %q", support.Shortfall())
 	}
+}
+
+// forbidPtrace makes ptrace fail on all threads, as in a container.
+func forbidPtrace() unix.Errno {
+	filter := []unix.SockFilter{
+		{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS},
+		{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: unix.SYS_PTRACE, Jf: 1},
+		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ERRNO | uint32(unix.EPERM)},
+		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ALLOW},
+	}
+	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
+
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0)
+	_, _, errno := unix.RawSyscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
+	return errno
 }

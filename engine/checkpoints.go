@@ -9,14 +9,12 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/protocol"
 	"raftscope/sm"
 )
 
 const (
 	checkpointsMax = 16
-	// checkpointBytesMax bounds the memory and the folders of all checkpoints. It has room for all of them in a run of
-	// 100,000 events. Pages that they share count once for each, but a busy cluster soon writes to most of its pages.
-	checkpointBytesMax = 384 << 20
 	// failuresMax is how many checkpoints may fail before all are turned off.
 	failuresMax = 3
 )
@@ -97,7 +95,7 @@ func (cs *Checkpoints) list() []*checkpoint {
 func (cs *Checkpoints) add(c *checkpoint) bool {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	if cs.off || c.bytes > checkpointBytesMax {
+	if cs.off || c.bytes > protocol.CheckpointBytesMax {
 		return false
 	}
 	for _, old := range slices.Clone(cs.all) {
@@ -105,7 +103,7 @@ func (cs *Checkpoints) add(c *checkpoint) bool {
 			cs.drop(old, 0)
 		}
 	}
-	for len(cs.all) >= checkpointsMax || bytesOf(cs.all)+c.bytes > checkpointBytesMax {
+	for len(cs.all) >= checkpointsMax || bytesOf(cs.all)+c.bytes > protocol.CheckpointBytesMax {
 		cs.drop(leastUseful(cs.all, cs.clock), cs.Patience)
 	}
 	cs.clock++

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
@@ -253,13 +254,13 @@ func TestCheckpointMemoryIsBounded(t *testing.T) {
 	opt := withCheckpoints(t)
 	s := onCopy(t, quietRun(t, opt), opt)
 	for _, c := range opt.Checkpoints.list() {
-		c.bytes = checkpointBytesMax / 2
+		c.bytes = protocol.CheckpointBytesMax / 2
 	}
 	for last := s.trail.last; s.trail.last == last; {
 		do(t, s, "advance 10s")
 	}
-	if got := bytesOf(opt.Checkpoints.list()); got > checkpointBytesMax {
-		t.Errorf("the checkpoints have %d bytes, expected at most %d", got, checkpointBytesMax)
+	if got := bytesOf(opt.Checkpoints.list()); got > protocol.CheckpointBytesMax {
+		t.Errorf("the checkpoints have %d bytes, expected at most %d", got, protocol.CheckpointBytesMax)
 	}
 }
 

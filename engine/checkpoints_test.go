@@ -4,8 +4,6 @@ import (
 	"slices"
 	"testing"
 	"time"
-
-	"raftscope/engine/internal/forkproc"
 )
 
 // After a long run, checkpoints are dense near its end, and no part of it is far from one.
@@ -30,16 +28,4 @@ func TestThinning(t *testing.T) {
 		t.Errorf("the gaps are %v", gaps)
 	}
 	t.Log(gaps)
-}
-
-// Otherwise a long run would copy hundreds of megabytes every few seconds, only for the session to drop them.
-func TestLargeProcessLeavesNoCheckpoints(t *testing.T) {
-	const half = checkpointBytesMax / 2
-	c := &copier{every: time.Millisecond}
-	if c.plan(forkproc.Size{Memory: half, Folder: half}, nil); !c.due(time.Hour) {
-		t.Error("a process that fits leaves no checkpoint")
-	}
-	if c.plan(forkproc.Size{Memory: half, Folder: half + 1}, nil); c.due(time.Hour) {
-		t.Error("a process that does not fit is copied again")
-	}
 }

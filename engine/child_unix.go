@@ -5,11 +5,7 @@ package engine
 import (
 	"os"
 	"os/exec"
-	"os/signal"
-	"runtime"
 	"syscall"
-
-	"raftscope/engine/internal/runtimeseed"
 )
 
 // startChild starts a debuggee that ends with this process. It has its own process group, so that Ctrl-C in the terminal
@@ -31,23 +27,6 @@ func startChild(cmd *exec.Cmd, hasApp, _ bool) (untie func(), err error) {
 		pipe.Close()
 		dog.Wait()
 	}, nil
-}
-
-// init starts the two goroutines of os/signal, which each keep a thread forever. During initialization, neither can get
-// the main thread, which prepareSignals needs. It could if the user's setup started them.
-func init() {
-	if app, _ := DebuggeeApp(); app != "" {
-		signal.Notify(make(chan os.Signal, 1), syscall.SIGWINCH)
-		runtime.Gosched()
-	}
-}
-
-// prepareSignals moves a cluster to the main thread. That one gets the SIGQUIT of askForStacks, and Go cannot print the
-// stack of a goroutine that runs on another.
-func prepareSignals(_ string, wall bool) {
-	if !wall {
-		runtimeseed.MoveToMainThread()
-	}
 }
 
 // askForStacks makes a Go program print its stacks and exit. SIGCONT is for a program that was

@@ -91,6 +91,3 @@ func abortThread(p *os.Process, id uint32) {
 
 // continueStopped does nothing: this system has no signal that stops a process.
 func continueStopped(*os.Process) {}
-
-// prepareSignals does nothing: a debuggee gets none on Windows.
-func prepareSignals(string, bool) {}

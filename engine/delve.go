@@ -3,7 +3,6 @@ package engine
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
@@ -51,8 +51,7 @@ func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*D
 	} else if err != nil {
 		return nil, err
 	}
-	point, _ := json.Marshal(site.point) // it only has numbers
-	d := &Delve{journal: j, opt: SessionOptions{Base: l.opt.Base, Reads: j.Files(), trap: string(point)}}
+	d := &Delve{journal: j, opt: SessionOptions{Base: l.opt.Base, Reads: j.Files(), trap: protocol.FormatTrap(site.point)}}
 	if d.program, err = findDelve(); err != nil {
 		return nil, err
 	}
@@ -146,14 +145,14 @@ const overtime = 10 * time.Second
 func (s *Session) feed(lines []Line) {
 	end, extended := s.again.journal.end.At, false
 	for r := range s.frames {
-		var st Status
-		if json.Unmarshal(r.status, &st) != nil || st.Phase != "done" {
+		st, err := protocol.DecodeReport(r.status)
+		if err != nil || st.Phase != protocol.Done {
 			continue
 		}
 		// If a write fails, the frames end too.
 		switch left := overtime - time.Duration(st.At-end); {
 		case len(lines) > 0:
-			s.send(limitMark + formatLimit(lines[0].End) + " " + lines[0].Command.String())
+			s.send(protocol.Limited(lines[0].Command, lines[0].End))
 			lines = lines[1:]
 		case left > 0 && (!extended || st.Stop != nil):
 			s.send(grammar.Advance{Duration: left}.String())

@@ -15,24 +15,12 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"reflect"
 	"regexp"
-	"runtime"
 	"strconv"
 
+	"raftscope/engine/internal/debuggee"
 	"raftscope/internal/source"
 )
-
-// attached is set by Delve, in stop.star.
-var attached bool
-
-// awaitDelve calls wait until Delve has attached, and then stops at a breakpoint.
-func awaitDelve(wait func()) {
-	for !attached {
-		wait()
-	}
-	runtime.Breakpoint()
-}
 
 // delveProgram is the path of dlv.
 type delveProgram string
@@ -66,7 +54,7 @@ func stripped(path string) bool {
 	return false
 }
 
-// delveTarget is a process that has called awaitDelve.
+// delveTarget is a debuggee that waits for Delve.
 type delveTarget struct {
 	Pid   int
 	Dir   string       // gets Delve's scripts; the caller removes it
@@ -117,7 +105,7 @@ var stopScript string
 // writeScripts returns the file for --init.
 func (t delveTarget) writeScripts() (string, error) {
 	star, init := filepath.Join(t.Dir, "stop.star"), filepath.Join(t.Dir, "stop.dlv")
-	script := fmt.Sprintf("package, file, line, title = %q, %q, %d, %q\n%s", reflect.TypeOf(t).PkgPath(), t.Frame.File, t.Frame.Line, t.Title, stopScript)
+	script := fmt.Sprintf("package, file, line, title = %q, %q, %d, %q\n%s", debuggee.ImportPath(), t.Frame.File, t.Frame.Line, t.Title, stopScript)
 	commands := "source " + star + "\n"
 	if built, here := path.Dir(t.Frame.File), source.DirOf(t.Frame); here != "" && here != built { // as with -trimpath
 		commands = fmt.Sprintf("config substitute-path %q %q\n%s", built, here, commands)

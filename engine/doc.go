@@ -8,9 +8,10 @@
 // goroutine runs at a time. The process can be paused while the user thinks. And if raft
 // panics, the session still has everything that happened before.
 //
-// The cluster itself is in package engine/internal/cluster.
+// This package is the side of the main process. Package engine/internal/debuggee is the other side, and runs the cluster of
+// package engine/internal/cluster. Package engine/internal/protocol defines what goes through the pipe between them.
 //
-// The two ends of the pipe are session.go and debuggee.go. If the process dies or falls silent, blame.go finds the line at fault.
+// If the process dies or falls silent, blame.go finds the line at fault.
 //
 // # Acting in the past
 //
@@ -18,7 +19,7 @@
 // [Ahead] starts that while the user is still looking.
 //
 // On linux/amd64, Resume starts from a checkpoint: a paused fork of the process, with a copy of its files. It must be a fork,
-// because raft's state is in goroutines. Package forkproc says why a fork works here. copier.go makes the [Checkpoints],
+// because raft's state is in goroutines. Package forkproc says why a fork works here. trail.go orders the [Checkpoints],
 // checkpoints.go thins them out with age, and shortcut.go finds those that fit a branch. If a copy hangs or gives other events,
 // Resume starts from the beginning. Three such failures turn checkpoints off.
 //

@@ -4,6 +4,7 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/forge"
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident/evidence"
@@ -15,6 +16,10 @@ import (
 type (
 	// Moment is a point in a run at which a command can stop.
 	Moment = cluster.Moment
+	// Status is the state of a debuggee at its last report.
+	Status = protocol.Status
+	// Stats are the numbers for --stats.
+	Stats = protocol.Stats
 	// RuleState is a fault rule, and how often it has fired.
 	RuleState = grammar.RuleState
 )

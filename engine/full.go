@@ -8,6 +8,7 @@ import (
 	"strings"
 	"syscall"
 
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
 )
 
@@ -45,12 +46,12 @@ func noSpaceOn(system string, words func(syscall.Errno) string) *regexp.Regexp {
 
 // located adds to an error of this computer's disk where the nodes' files are.
 func located(st Status) Status {
-	host := st.Class == classHost || noSpace.MatchString(st.Error)
+	host := st.Class == protocol.ClassHost || noSpace.MatchString(st.Error)
 	if host && !strings.Contains(st.Error, datadir.Env) {
 		st.Error += " (" + datadir.Advice(st.Dir) + ")"
 	}
-	if host && st.Class == classBroken {
-		st.Class = classHost
+	if host && st.Class == protocol.ClassBroken {
+		st.Class = protocol.ClassHost
 	}
 	return st
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 
 	"raftscope/engine/internal/cluster"
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -28,7 +29,7 @@ type Journal struct {
 
 	past     replay.View // a shadow drops it, because it keeps a timeline in memory
 	end      cluster.Moment
-	course   *course // nil unless a shadow runs the journal
+	course   *protocol.Course // nil unless a shadow runs the journal
 	progress *progress
 }
 

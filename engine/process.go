@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/rawio"
 	"raftscope/internal/base/datadir"
 )
@@ -54,7 +55,7 @@ func (opt SessionOptions) bytesRead() (size int64) {
 
 // startProgram gives a new session a new process as its debuggee.
 func (s *Session) startProgram(wall bool) error {
-	if os.Getenv(debuggeeEnv) != "" { // each child would start another one, until the system has no processes left
+	if os.Getenv(protocol.DebuggeeEnv) != "" { // each child would start another one, until the system has no processes left
 		return errors.New("this process should be a debuggee: expected main or TestMain to call engine.MaybeDebuggee first")
 	}
 	self, err := os.Executable()
@@ -73,16 +74,16 @@ func (s *Session) startProgram(wall bool) error {
 			s.trail.link, cmd.ExtraFiles, every = link, []*os.File{far}, s.opt.Checkpoints.Every
 		}
 	}
-	cmd.Env = append(os.Environ(), debuggeeEnv+"=1", appEnv+"=", dirEnv+"="+string(dir), baseEnv+"="+s.setup.base,
-		pauseEnv+"="+s.setup.pause.String(), checkpointsEnv+"="+every.String(), trapEnv+"="+s.opt.trap, "GOTRACEBACK=all")
+	cmd.Env = append(os.Environ(), protocol.DebuggeeEnv+"=1", protocol.AppEnv+"=", protocol.DirEnv+"="+string(dir), protocol.BaseEnv+"="+s.setup.base,
+		protocol.PauseEnv+"="+s.setup.pause.String(), protocol.CheckpointsEnv+"="+every.String(), protocol.TrapEnv+"="+s.opt.trap, "GOTRACEBACK=all")
 	if wall {
-		cmd.Env = append(cmd.Env, wallEnv+"=1")
+		cmd.Env = append(cmd.Env, protocol.WallEnv+"=1")
 	} else {
 		// Reproducible runs need all of these: one goroutine at a time, no preemption, and garbage
 		// collection only when the debuggee asks for it. Raft seeds math/rand from the operating
 		// system (util.go). With randseednop=1, Go's default, that has no effect, and math/rand
 		// uses the runtime's generator.
-		cmd.Env = append(cmd.Env, wallEnv+"=", "GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1", "GOGC=off", "GOMEMLIMIT=off")
+		cmd.Env = append(cmd.Env, protocol.WallEnv+"=", "GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1", "GOGC=off", "GOMEMLIMIT=off")
 	}
 	if s.app != nil {
 		s.directToApp(cmd)

@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"testing"
 
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
 )
@@ -145,7 +146,7 @@ func TestStartsTogether(t *testing.T) {
 }
 
 func TestNoDebuggeeStartsAnother(t *testing.T) {
-	t.Setenv(debuggeeEnv, "1")
+	t.Setenv(protocol.DebuggeeEnv, "1")
 	if s, err := Start(grammar.DefaultCluster(), SessionOptions{}); err == nil {
 		s.Close()
 		t.Error("it started one")

@@ -3,7 +3,6 @@ package engine
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -11,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/internal/cluster"
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
@@ -353,13 +352,13 @@ func TestSessionBreakpoints(t *testing.T) {
 // An error of this computer's disk has its own class.
 func TestHostErrorReachesTheSession(t *testing.T) {
 	for _, c := range []struct {
-		err  error
-		host bool
-	}{{fmt.Errorf("start n1: %w", cluster.HostError{Err: errors.New("full")}), true}, {errors.New("raft does not start"), false}} {
-		err := commandError(Status{Class: class(c.err), Error: c.err.Error()})
-		if !errors.Is(err, ErrBroken) || errors.Is(err, ErrHost) != c.host || !strings.Contains(err.Error(), "cannot continue: "+c.err.Error()) ||
+		class, text string
+		host        bool
+	}{{protocol.ClassHost, "start n1: full", true}, {protocol.ClassBroken, "raft does not start", false}} {
+		err := commandError(Status{Class: c.class, Error: c.text})
+		if !errors.Is(err, ErrBroken) || errors.Is(err, ErrHost) != c.host || !strings.Contains(err.Error(), "cannot continue: "+c.text) ||
 			strings.Contains(err.Error(), "RAFTSCOPE_DATA") != c.host {
-			t.Errorf("%v came as %v", c.err, err)
+			t.Errorf("%v came as %v", c.text, err)
 		}
 	}
 }

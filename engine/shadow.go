@@ -7,6 +7,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -34,7 +35,7 @@ func newShadow(ctx context.Context, at replay.View, traceFrom int, opt SessionOp
 	if err != nil {
 		return nil, err
 	}
-	j.course = &course{Goal: j.end, TraceFrom: traceFrom}
+	j.course = &protocol.Course{Goal: j.end, TraceFrom: traceFrom}
 	s, err := j.reach(ctx, opt)
 	if err != nil {
 		return nil, err
@@ -58,7 +59,7 @@ func (sh *shadow) advance(ctx context.Context, to replay.View) error {
 	if err != nil {
 		return errors.Join(err, s.Close())
 	}
-	c := course{Goal: j.end}
+	c := protocol.Course{Goal: j.end}
 	if begun > 0 {
 		c.Limit = j.Lines[begun-1].End
 	}
@@ -77,19 +78,19 @@ func (sh *shadow) advance(ctx context.Context, to replay.View) error {
 	return err
 }
 
-// add keeps what a debuggee has reported. more may be nil.
-func (s *sight) add(more *sight) {
+// addSight keeps what a debuggee has reported. more may be nil.
+func (s *Session) addSight(more *protocol.Sight) {
 	if more != nil {
-		s.Trace.Stacks = append(s.Trace.Stacks, more.Trace.Stacks...)
-		s.Trace.Sites = append(s.Trace.Sites, more.Trace.Sites...)
-		s.Nodes = append(s.Nodes, more.Nodes...)
+		s.seen.Trace.Stacks = append(s.seen.Trace.Stacks, more.Trace.Stacks...)
+		s.seen.Trace.Sites = append(s.seen.Trace.Sites, more.Trace.Sites...)
+		s.seen.Nodes = append(s.seen.Nodes, more.Nodes...)
 	}
 }
 
 // peek returns the debuggee's running nodes.
 func (s *Session) peek() ([]source.Node, error) {
 	s.seen.Nodes = nil
-	err := s.doLine(peekLine)
+	err := s.doLine(protocol.Peek)
 	return s.seen.Nodes, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/window"
 	"raftscope/sm"
 )
@@ -51,7 +52,7 @@ func (j *Journal) tryFrom(ctx context.Context, from shortcut, opt SessionOptions
 	}
 	s.digest, s.skipped, s.trail.last = from.digest, from.at.Events, from.checkpoint
 	limit := j.Lines[from.line].End
-	note := formatLimit(limit)
+	note := protocol.FormatLimit(limit)
 	if j.course != nil {
 		j.course.Limit = limit
 		note = j.course.String()

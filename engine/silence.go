@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
 )
 
@@ -39,7 +40,7 @@ func appPatience() (patience, error) {
 		asleep = 500 * time.Millisecond // any lock can stop virtual time, so say that soon
 	}
 	if detectsRaces() {
-		return patience{asleep, stuckAfter, 4 << 30}, nil
+		return patience{asleep, protocol.StuckAfter, 4 << 30}, nil
 	}
 	return patience{asleep, 5 * time.Second, 1 << 30}, nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
 )
 
@@ -17,7 +18,7 @@ type trail struct {
 }
 
 // extendTrail is called for each status. report may be nil.
-func (s *Session) extendTrail(report *copyReport) {
+func (s *Session) extendTrail(report *protocol.Copy) {
 	t, cs := &s.trail, s.opt.Checkpoints
 	if report != nil && t.open != nil {
 		c := &checkpoint{

@@ -50,8 +50,8 @@ func TestFunctionsThatStacksAreSearchedFor(t *testing.T) {
 func TestOtherLookups(t *testing.T) {
 	declared := declarations(t)
 	for _, c := range []struct{ file, text, pkg, name string }{
-		{"engine/stop.star", `"%s".attached`, "engine", "attached"},
-		{"engine/delve_program.go", "reflect.TypeOf(t).PkgPath()", "engine", "delveTarget"},
+		{"engine/stop.star", `"%s".attached`, "engine/internal/debuggee", "attached"},
+		{"engine/internal/debuggee/trap.go", "reflect.TypeFor[server]().PkgPath()", "engine/internal/debuggee", "server"},
 		{"engine/versions.go", "reflect.TypeFor[Session]().PkgPath()", "engine", "Session"},
 		{"internal/source/app.go", `rootOf(EntryOf, "internal/source")`, "internal/source", "EntryOf"},
 		{".ci/overlays/sysctl.go.txt", ".kib(", "internal/base/memory", "computer.kib"},

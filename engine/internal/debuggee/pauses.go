@@ -1,4 +1,4 @@
-package engine
+package debuggee
 
 import (
 	"math/rand/v2"
@@ -6,10 +6,6 @@ import (
 
 	"raftscope/engine/internal/rawio"
 )
-
-// pauseEnv makes a debuggee pause at random moments, for up to the given duration. With it, `run
-// --verify --pause` shows that real time has no effect on a run.
-const pauseEnv = "RAFTSCOPE_PAUSE"
 
 // maybePause pauses in real time at one instant in a hundred. Short pauses are more likely: 1 to 10 µs is as likely
 // as 0.1 to 1 s. They are not seeded, because they must differ from run to run.

@@ -1,30 +1,18 @@
-package engine
+package debuggee
 
 import (
 	"bytes"
-	"encoding/json"
 	"os"
+	"reflect"
+	"runtime"
 	"time"
 
 	"raftscope/engine/internal/peek"
+	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/rawio"
 	"raftscope/internal/base/datadir"
 	"raftscope/recorder"
 )
-
-// trapEnv is the peek.Point at which a debuggee waits for Delve, as JSON, or empty.
-const trapEnv = "RAFTSCOPE_TRAP"
-
-// trappedStatus says that the debuggee waits for Delve. Like pulseStatus, it comes in the middle of an instant.
-const trappedStatus = "trapped"
-
-// trapPoint returns the point of trapEnv, or nil.
-func trapPoint() (p *peek.Point) {
-	if text := os.Getenv(trapEnv); text == "" || json.Unmarshal([]byte(text), &p) != nil {
-		return nil
-	}
-	return p
-}
 
 // armTrap sets the trap if it comes before the next flush, and reports that. All events so far must then be written,
 // so that the session compares them. The trap springs on one of raft's goroutines, and must not change the run. So its
@@ -35,7 +23,7 @@ func (s *server) armTrap() bool {
 	}
 	allowAttach()
 	var frame bytes.Buffer
-	recorder.NewEncoder(&frame).WriteStatus([]byte(trappedStatus)) // a Buffer never fails
+	recorder.NewEncoder(&frame).WriteStatus([]byte(protocol.Trapped)) // a Buffer never fails
 	s.world.Trace().Reached = func(p peek.Point) {
 		if p == *s.trap {
 			s.out(frame.Bytes())
@@ -52,4 +40,18 @@ func (s *server) doze() {
 		os.Exit(0)
 	}
 	rawio.Sleep(5 * time.Millisecond)
+}
+
+// attached is set by Delve, in engine/stop.star.
+var attached bool
+
+// ImportPath returns the path of this package, under which Delve finds the variable attached.
+func ImportPath() string { return reflect.TypeFor[server]().PkgPath() }
+
+// awaitDelve calls wait until Delve has attached, and then stops at a breakpoint.
+func awaitDelve(wait func()) {
+	for !attached {
+		wait()
+	}
+	runtime.Breakpoint()
 }

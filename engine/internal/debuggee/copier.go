@@ -1,15 +1,13 @@
-package engine
+package debuggee
 
 import (
 	"os"
 	"time"
 
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
 )
-
-// checkpointsEnv is Checkpoints.Every. With zero, the debuggee has no link and leaves no checkpoints.
-const checkpointsEnv = "RAFTSCOPE_CHECKPOINTS"
 
 // Work is an estimate of how long it takes to repeat a run. Unlike real time, it is the same in every
 // process that reaches a moment.
@@ -31,18 +29,9 @@ type copier struct {
 
 func newCopier() *copier {
 	c := new(copier)
-	c.every, _ = time.ParseDuration(os.Getenv(checkpointsEnv))
+	c.every, _ = time.ParseDuration(os.Getenv(protocol.CheckpointsEnv))
 	c.plan(forkproc.Size{}, nil)
 	return c
-}
-
-// copyReport tells a session that its debuggee has taken the order for a checkpoint.
-type copyReport struct {
-	Failed bool          `json:"failed,omitempty"`
-	Events int           `json:"events"`
-	Work   time.Duration `json:"work"`
-	Inside bool          `json:"inside,omitempty"` // the copy is in the middle of a command
-	Bytes  int64         `json:"bytes"`
 }
 
 // due reports whether it is time for a checkpoint. Each one costs 10 to 30 ms, because the original
@@ -54,7 +43,7 @@ func (c *copier) due(work time.Duration) bool {
 
 // plan sets the pause after a checkpoint. It begins short, because users expect more of a short run.
 // It is longer if the process is large, or could not be copied. A process that has outgrown
-// checkpointBytesMax leaves no more, because its heap and its files hardly ever shrink.
+// protocol.CheckpointBytesMax leaves no more, because its heap and its files hardly ever shrink.
 func (c *copier) plan(size forkproc.Size, failed error) {
 	const shortest, longest = 2, 8 // times every
 	const large = 64 << 20
@@ -64,7 +53,7 @@ func (c *copier) plan(size forkproc.Size, failed error) {
 		c.pause *= 2
 		return
 	}
-	if size.Memory+size.Folder > checkpointBytesMax {
+	if size.Memory+size.Folder > protocol.CheckpointBytesMax {
 		c.every = 0
 	}
 	pause := min(max(c.last, shortest*c.every), longest*c.every)
@@ -96,8 +85,8 @@ func (s *server) checkpoint(inside bool) (resumed bool, err error) {
 	if isCopy {
 		return true, s.park()
 	}
-	st := s.status("running", nil)
-	st.Copy = &copyReport{Failed: err != nil, Events: s.taken, Work: c.last, Inside: inside, Bytes: size.Memory + size.Folder}
+	st := s.status(protocol.Running, nil)
+	st.Copy = &protocol.Copy{Failed: err != nil, Events: s.taken, Work: c.last, Inside: inside, Bytes: size.Memory + size.Folder}
 	return false, s.send(st)
 }
 
@@ -112,7 +101,7 @@ func (s *server) park() error {
 		if isCopy, _, _ := s.fork(order); !isCopy { // the session notices if that failed
 			continue
 		}
-		if name, _ := DebuggeeApp(); name != "" {
+		if name, _ := App(); name != "" {
 			forkproc.DieWithParent()
 		}
 		if err := s.follow(order.Note); err != nil {
@@ -122,7 +111,7 @@ func (s *server) park() error {
 		if err := s.begin(); err != nil {
 			return err
 		}
-		return s.report("running", nil)
+		return s.report(protocol.Running, nil)
 	}
 }
 
@@ -132,7 +121,7 @@ func (s *server) follow(note string) error {
 	if ok, err := s.lookAt(note); ok {
 		return err
 	}
-	limit, err := parseLimit(note)
+	limit, err := protocol.ParseLimit(note)
 	s.world.MoveLimit(limit)
 	return err
 }

@@ -1,4 +1,4 @@
-package engine
+package debuggee
 
 import (
 	"runtime"
@@ -33,11 +33,10 @@ func trapExit() {
 }
 
 // addFilter adds a seccomp filter to all threads.
-func addFilter(filter []unix.SockFilter) (ok bool) {
+func addFilter(filter []unix.SockFilter) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0)
 	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
-	_, _, errno := unix.RawSyscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
-	return errno == 0
+	unix.RawSyscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
 }

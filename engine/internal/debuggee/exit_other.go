@@ -1,6 +1,6 @@
 //go:build !linux
 
-package engine
+package debuggee
 
 // trapExit does nothing: on this system, os.Exit leaves no stacks.
 func trapExit() {}
