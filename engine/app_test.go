@@ -144,8 +144,10 @@ func newUnruly(node, _ string) (raft.FSM, error) {
 var unrulyApp = app.App{New: newUnruly, Command: func(*rand.Rand) []byte { return []byte("nothing") }}
 
 // withApp returns the line of a cluster whose process runs the calling test again, up to here.
-func withApp(t *testing.T) string {
-	a := unrulyApp
+func withApp(t *testing.T) string { return withOwnApp(t, unrulyApp) }
+
+// withOwnApp is withApp for another app than the unruly one.
+func withOwnApp(t *testing.T, a app.App) string {
 	a.Name, _ = DebuggeeApp()
 	name := app.Register(a, []string{"-test.run=^" + strings.ReplaceAll(t.Name(), "/", "$/^") + "$"})
 	MaybeDebuggee()

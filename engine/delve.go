@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
@@ -99,10 +100,13 @@ func (d *Delve) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 	defer stop()
 	delves.Add(1)
 	defer delves.Add(-1)
-	s, rest, err := d.reach(untilCtrlC)
-	for try := 1; try < TriesMax && errors.Is(err, ErrDiverged); try++ {
+	var s *Session
+	var rest []Line
+	err := repeatWith(d.opt.refills, func(refills cluster.Refills) (err error) {
+		d.opt.refills = refills
 		s, rest, err = d.reach(untilCtrlC)
-	}
+		return err
+	})
 	if err != nil {
 		return err
 	}

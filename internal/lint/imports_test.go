@@ -43,6 +43,23 @@ func TestImports(t *testing.T) {
 	}
 }
 
+// Real time decides when this code runs in the cluster's process. These encoders have pools and caches that an app may share,
+// and filling them draws random numbers.
+func TestControllerSharesNoEncoder(t *testing.T) {
+	controller := []string{"engine/internal/debuggee", "engine/internal/forkproc", "engine/internal/protocol", "engine/internal/rawio"}
+	encoders := []string{"encoding/gob", "encoding/json", "encoding/xml"}
+	for file, imports := range importsByFile(t) {
+		if !slices.ContainsFunc(controller, func(dir string) bool { return under(file, dir) }) {
+			continue
+		}
+		for _, imported := range imports {
+			if slices.ContainsFunc(encoders, func(encoder string) bool { return under(imported, encoder) }) {
+				t.Errorf("%s imports %s, so real time could change a run. See engine/internal/protocol/codec.go", file, imported)
+			}
+		}
+	}
+}
+
 // importsByFile returns the imports of each Go file in this module.
 func importsByFile(t *testing.T) map[string][]string {
 	t.Helper()

@@ -15,7 +15,7 @@ import (
 )
 
 // Verify repeats a run of a scenario until there are n runs, and reports whether all are equal. It prints where each run
-// differs from the first, and then how many do not.
+// differs from the first, and then how many do not. Equal runs have the same events, and draw the same random numbers.
 func Verify(ctx context.Context, f *grammar.File, first Verdict, n int, out io.Writer, opt Options) (bool, error) {
 	equal := n
 	for run := 2; run <= n; run++ {
@@ -23,10 +23,15 @@ func Verify(ctx context.Context, f *grammar.File, first Verdict, n int, out io.W
 		if t.err != nil {
 			return false, fmt.Errorf("run %d of %d: %w", run, n, t.err)
 		}
-		if t.Digest != first.Digest || t.Stopped != nil {
+		switch {
+		case t.Digest != first.Digest || t.Stopped != nil:
 			equal--
 			where := difference(ctx, first.Kept, t.Kept)
 			fmt.Fprintf(out, "run %d differs from the first at %s%s\n", run, where, engine.WhyRunsDiffer(f.Cluster))
+		case t.Status.Draws != first.Status.Draws:
+			equal--
+			fmt.Fprintf(out, "run %d differs from the first in the random numbers that it draws, but not yet in its events%s\n",
+				run, engine.WhyRunsDiffer(f.Cluster))
 		}
 	}
 	_, err := fmt.Fprintf(out, "= %d of %d runs are equal, digest %s\n", equal, n, first.Digest)

@@ -38,6 +38,23 @@ func TestVerify(t *testing.T) {
 	}
 }
 
+func TestVerifyComparesDraws(t *testing.T) {
+	if race.Enabled {
+		t.Skip("runs are not equal under the race detector")
+	}
+	_, first, err := runText(t, verified, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	first.Status.Draws++
+
+	var out strings.Builder
+	equal, err := Verify(t.Context(), parseText(t, verified), first, 2, &out, Options{})
+	if err != nil || equal || !strings.Contains(out.String(), "run 2 differs from the first in the random numbers") {
+		t.Errorf("got %v, %v and %q", equal, err, &out)
+	}
+}
+
 // The first difference is found even if one run is longer.
 func TestDifference(t *testing.T) {
 	if race.Enabled {

@@ -27,8 +27,8 @@
 //     calling us, and continue the last seed: the snapshot check, a renewed heartbeat timeout, and a heartbeat after a backoff.
 //   - One goroutine runs at a time. The process has one processor, collect.go collects garbage at fixed points, and
 //     runtimeseed.HoldMonitor prevents preemption.
-//   - The controller, which reads commands and writes events, depends on real time. So runtimeseed.Source.SetAside keeps its
-//     random choices apart from raft's.
+//   - The controller, which reads commands and writes events, depends on real time. So controller.go keeps its random choices
+//     apart from the run's. It also stays away from pools and caches that draw when they fill up: see jsonpool.go.
 //
 // Code in this process must never:
 //
@@ -37,6 +37,7 @@
 //   - call a blocking method of raft on the controller's goroutine.
 //   - block in a system call until another goroutine acts, or start runtime/trace. Both need Go's monitor thread.
 //   - put a path or an error of the system into an event.
+//   - use encoding/json, or another library whose pools or caches hold maps, at a moment that real time decides.
 //   - lock its thread or wait for signals, which breaks checkpoints.
 //
 // # If runs differ
@@ -45,10 +46,11 @@
 //
 //	raftscope run --verify 50 stress
 //
-// If they differ, look for:
+// That compares the events and [World.Draws], so a stray draw shows even if it moves no timer. If they differ, look for:
 //
 //   - goroutines that draw from the same stream at the same time
 //   - a loop over a map with more than 8 elements, whose order depends on the process's hash key
+//   - a sync.Pool, a sync.Once or a cache that the controller shares with raft or an app
 //   - a call from raft into raftscope that does not end with seed
 //   - two timers that get the same seed at the same instant, and so fire in the same nanosecond
 //

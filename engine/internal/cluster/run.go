@@ -74,7 +74,7 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 		if w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
 			left := time.Duration(w.limit.At - w.Now())
 			if left <= 0 {
-				if err := w.opt.AtLimit(*w.limit); err != nil {
+				if err := w.atLimit(); err != nil {
 					return err
 				}
 				continue
@@ -98,7 +98,7 @@ func (w *World) check() error {
 	if w.err != nil || w.opt.Poll == nil {
 		return w.err
 	}
-	return w.opt.Poll()
+	return w.poll()
 }
 
 func (w *World) runUntil(cmd grammar.RunUntil) error {

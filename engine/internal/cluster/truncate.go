@@ -43,6 +43,15 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 	return fmt.Errorf("%w: the leader changed too often, so no plan worked", ErrTimeout)
 }
 
+// note records a note. Planning has read the timeline, which can collect garbage. A repetition only has the plan's note, so it
+// must read the timeline there. Otherwise it would collect at other instants, and find other pools empty.
+func (w *World) note(text string) {
+	if _, isPlan := catalog.ParsePlan(text); isPlan {
+		w.Timeline()
+	}
+	w.buffer.Note(text)
+}
+
 // leave records which commands remain of a plan that a breakpoint stopped. The note itself
 // would reset the reason of the stop.
 func (w *World) leave(rest []grammar.Command) error {

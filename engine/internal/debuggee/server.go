@@ -85,11 +85,16 @@ func (s *server) serve() error {
 	if err := s.begin(); err != nil {
 		return err
 	}
+	refills, err := protocol.ParseRefills(os.Getenv(protocol.RefillsEnv))
+	if err != nil {
+		return err
+	}
 	s.began = rawio.Now()
 	s.trap = protocol.ParseTrap(os.Getenv(protocol.TrapEnv))
 	s.world = cluster.New(c, cluster.Options{
 		Base: os.Getenv(protocol.BaseEnv), Out: s, Poll: s.poll, AtLimit: s.atLimit, Alive: s.pulse(), GC: !c.Wall, WriteThrough: s.trap != nil,
 	})
+	s.world.SetRefills(refills)
 	s.armTrap()
 	for {
 		if err := s.report(protocol.Done, nil); err != nil {
@@ -145,6 +150,8 @@ func (s *server) command(line string) (err error) {
 		if limit, err = protocol.ParseLimit(text); err != nil {
 			return err
 		}
+	} else {
+		s.world.SetRefills(nil) // the repetition is over, and a copy may have left it early
 	}
 	cmds, err := grammar.ParseRecorded(line)
 	for _, cmd := range cmds {

@@ -13,8 +13,9 @@
 package protocol
 
 import (
-	"encoding/json"
 	"fmt"
+	"strconv"
+	"strings"
 	"time"
 
 	"raftscope/engine/internal/cluster"
@@ -45,6 +46,8 @@ const (
 	CheckpointsEnv = "RAFTSCOPE_CHECKPOINTS"
 	// TrapEnv is where it waits for Delve, or empty. See FormatTrap.
 	TrapEnv = "RAFTSCOPE_TRAP"
+	// RefillsEnv has the cluster.Refills, until the first command without a limit. See FormatRefills.
+	RefillsEnv = "RAFTSCOPE_REFILLS"
 )
 
 // Limits on which both sides rely.
@@ -131,6 +134,21 @@ func ParseTrap(text string) *peek.Point {
 	return &p
 }
 
+// FormatRefills returns the value of RefillsEnv: numbers, with spaces between them.
+func FormatRefills(r cluster.Refills) string { return strings.Trim(fmt.Sprint(r), "[]") }
+
+// ParseRefills is the inverse of FormatRefills.
+func ParseRefills(text string) (r cluster.Refills, err error) {
+	for field := range strings.FieldsSeq(text) {
+		events, err := strconv.Atoi(field)
+		if err != nil {
+			return nil, fmt.Errorf("read %s: %w", RefillsEnv, err)
+		}
+		r = append(r, events)
+	}
+	return r, nil
+}
+
 // These payloads of a status frame can come in the middle of an instant. A Report only comes between two.
 const (
 	// Pulse only says that the debuggee is working.
@@ -149,18 +167,6 @@ type Report struct {
 	Memory  int64  // bytes, see memory.Own
 }
 
-// Encode returns the payload of a report's frame.
-func (r Report) Encode() []byte {
-	payload, _ := json.Marshal(r) // it has no type that can fail
-	return payload
-}
-
-// DecodeReport is the inverse of Report.Encode.
-func DecodeReport(payload []byte) (r Report, err error) {
-	err = json.Unmarshal(payload, &r)
-	return r, err
-}
-
 // Status is the state of a debuggee at its last report.
 type Status struct {
 	Phase  string // Running, Done, Failed or Idle
@@ -169,6 +175,7 @@ type Status struct {
 	Class  string // of the error, like ClassTimeout
 	At     sm.Time
 	Digest string
+	Draws  uint64 // see cluster.World.Draws
 	Stats  Stats
 
 	Rules  []grammar.RuleState // all fault rules

@@ -170,6 +170,13 @@ func (p places) state() (s state) {
 	return s
 }
 
+// position returns a hash of how far both generators have come. It leaves out the block, which is stale after a seed.
+func (p places) position() uint64 {
+	s := p.state()
+	c := &s.chacha8
+	return mix(s.cheaprand) ^ c.seed[0] ^ uint64(c.counter)<<32 ^ uint64(c.next)
+}
+
 //go:norace
 func (p places) setState(s state) {
 	if p.chacha8 != 0 {

@@ -15,6 +15,9 @@ type Source struct {
 	draws uint64 // decides maps and math/rand
 	aside state  // see SetAside
 
+	isAside bool   // between SetAside and PutBack
+	sum     uint64 // see Sum
+
 	ask, back chan struct{} // to and from the goroutine of PutBackDuring; nil until it is needed
 }
 
@@ -28,6 +31,7 @@ func New(seed, schedule uint64) *Source {
 		seedMathRand(draws)
 	}
 	s.Seed(0)
+	s.sum = 0 // what came before the first seed is no part of the run
 	return s
 }
 
@@ -66,10 +70,29 @@ func (s *Source) SeedAt(who Who, t time.Time) {
 	if s.at.chacha8 == 0 {
 		return
 	}
+	s.addToSum()
 	now := mix(uint64(t.UnixNano())) + uint64(who)
 	s.at.set(s.turns^now, s.draws^now)
 	s.at.skipFunctions()
 }
+
+// Sum returns a checksum of how far both generators had come before each seed. It changes with the number of draws, even if
+// nothing depends on them. What is drawn while the generators are set aside does not count.
+//
+//go:norace
+func (s *Source) Sum() uint64 { return s.sum }
+
+// addToSum runs on all goroutines of a run. They take turns, but the race detector does not know that.
+//
+//go:norace
+func (s *Source) addToSum() {
+	if !s.isAside {
+		s.sum = mix(s.sum ^ s.at.position())
+	}
+}
+
+//go:norace
+func (s *Source) markAside(is bool) { s.isAside = is }
 
 // Quiet prepares the calling thread so that thousands of operations leave the runtime's caches
 // alone. Otherwise, the first run of a program would draw more random numbers than the second. Call
@@ -82,12 +105,20 @@ func Quiet() {
 // SetAside saves the state of the generators until PutBack. What the calling goroutine draws in
 // between has no effect on the run.
 func (s *Source) SetAside() {
+	s.markAside(true)
 	s.aside = s.at.state()
+	s.at.setCheaprand(s.at.quiet)
+}
+
+// Rewind undoes all draws since SetAside. The generators stay set aside.
+func (s *Source) Rewind() {
+	s.at.setState(s.aside)
 	s.at.setCheaprand(s.at.quiet)
 }
 
 // PutBack restores what SetAside saved, even on another thread.
 func (s *Source) PutBack() {
+	s.markAside(false)
 	s.at.setState(s.aside)
 	s.at.firstTurn()
 	s.at.skipFunctions()
@@ -127,7 +158,8 @@ func (s *Source) Observe(f func()) Drawn {
 	return Drawn{Turns: after.cheaprand != before.cheaprand, Numbers: after.chacha8 != before.chacha8}
 }
 
-// Isolate calls f, which must not block. What it draws has no effect on the run. Unlike SetAside, it works on any goroutine.
+// Isolate calls f, which must not let another goroutine run. What it draws has no effect on the run. Unlike SetAside,
+// it works on any goroutine.
 func (s *Source) Isolate(f func()) {
 	defer s.at.setState(s.at.state())
 	s.at.setCheaprand(s.at.quiet)
