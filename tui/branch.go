@@ -8,9 +8,10 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-// branch is a branch of the debugger, with what only the screen knows about it.
+// branch is what only the screen knows about a branch of the debugger.
 type branch struct {
-	*debugger.Branch
+	of *debugger.Branch // required
+
 	walks    []*walk.Walk
 	subjects subjects
 	clients  health.Clients
@@ -26,16 +27,28 @@ type branches map[*debugger.Branch]*branch
 
 func (all branches) of(b *debugger.Branch) *branch {
 	if all[b] == nil {
-		all[b] = &branch{Branch: b}
+		all[b] = &branch{of: b}
 	}
 	return all[b]
 }
 
+// current returns the debugger's current branch. A task can switch to another one, so a callback must ask again.
+func (m *Model) current() *debugger.Branch { return m.dbg.Current() }
+
+// branch returns the screen's state for the current branch.
+func (m *Model) branch() *branch { return m.branches.of(m.current()) }
+
+func (m *Model) subjects() *subjects { return &m.branch().subjects }
+
+func (m *Model) walk() *walk.Walk { return m.branch().walk() }
+
+func (m *Model) scenario() *walk.Walk { return m.branch().scenario() }
+
 // inherit gives a new branch what the user had on the screen in the one that it comes from.
 func (b *branch) inherit(from *branch) {
-	b.subjects = subjects{roots: from.subjects.roots, opened: min(from.subjects.opened, b.Run.Events())}
+	b.subjects = subjects{roots: from.subjects.roots, opened: min(from.subjects.opened, b.of.Run().Events())}
 	if w := from.scenario(); w != nil {
-		b.walks = []*walk.Walk{w.Until(b.End())}
+		b.walks = []*walk.Walk{w.Until(b.of.End())}
 	}
 }
 
@@ -76,10 +89,10 @@ func (b *branch) leaveWalk(w *walk.Walk) {
 
 // activeRules returns the fault rules that are not cleared at the moment on the screen.
 func (b *branch) activeRules(shown replay.View) (out []debugger.Rule) {
-	if !b.AtPresent() {
-		return b.rules.of(shown, b.RulesAt)
+	if !b.of.AtPresent() {
+		return b.rules.of(shown, b.of.RulesAt)
 	}
-	for _, r := range b.Report.Rules {
+	for _, r := range b.of.Report().Rules {
 		if !r.Cleared {
 			out = append(out, r)
 		}

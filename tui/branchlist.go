@@ -28,10 +28,10 @@ func (m *Model) listBranches() {
 func (m *Model) branchRows(below *debugger.Branch, depth int) (rows []dialog.Branch) {
 	for _, b := range m.dbg.Children(below) {
 		rows = append(rows, dialog.Branch{
-			Number: b.Number, Depth: depth, Here: b == m.Branch,
-			Began: human.Rounded(b.Began, 3), Until: human.Rounded(b.End().Now(), 3),
+			Number: b.Number(), Depth: depth, Here: b == m.current(),
+			Began: human.Rounded(b.Began(), 3), Until: human.Rounded(b.End().Now(), 3),
 			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writes.of(b.End(), rundiff.Writes),
-			Unsaved: slices.Contains(m.unsaved(), b) || b.NewMarks > 0 || len(b.Notes.Without(m.dbg.SavedNotes...)) > 0,
+			Unsaved: slices.Contains(m.unsaved(), b) || b.NewMarks() > 0 || len(b.Notes().Without(m.dbg.SavedNotes()...)) > 0,
 		})
 		rows = append(rows, m.branchRows(b, depth+1)...)
 	}
@@ -40,13 +40,14 @@ func (m *Model) branchRows(below *debugger.Branch, depth int) (rows []dialog.Bra
 
 // branchName returns the current branch as the header of a screen shows it. It is empty if there is only one.
 func branchName(d *debugger.Debugger, width int) string {
-	switch n := len(d.Branches); {
+	all := d.Branches()
+	switch n := len(all); {
 	case n == 1:
 		return ""
-	case d.Branches[n-1].Number == n && width >= widthCount:
-		return fmt.Sprintf("branch %d of %d", d.Current.Number, n)
+	case all[n-1].Number() == n && width >= widthCount:
+		return fmt.Sprintf("branch %d of %d", d.Current().Number(), n)
 	}
-	return fmt.Sprintf("branch %d", d.Current.Number)
+	return fmt.Sprintf("branch %d", d.Current().Number())
 }
 
 // branchCommand goes to the end of a branch, or drops it.
@@ -57,8 +58,7 @@ func branchCommand(m *Model, c prompt.Branch, then sequel) {
 			return
 		}
 		if !c.Drop {
-			b.Moment = debugger.Moment{End: true} // its past is mostly the one that the user has just seen
-			m.switchTo(b)
+			m.switchToEnd(b) // its past is mostly the one that the user has just seen
 			then()
 			return
 		}
@@ -66,7 +66,7 @@ func branchCommand(m *Model, c prompt.Branch, then sequel) {
 		if m.message.fail(err) {
 			return
 		}
-		m.followBranch()
+		m.look()
 		m.scene.Touch()
 		if d, ok := m.display.dialogs.top().(*dialog.Branches); ok {
 			d.Set(m.branchRows(nil, 0))

@@ -16,7 +16,7 @@ import (
 
 // showBreaks updates everything that shows breakpoints.
 func (m *Model) showBreaks() {
-	m.scene.Breaks = m.dbg.Breakpoints.List()
+	m.scene.Breaks = m.dbg.Breakpoints()
 	m.scene.Touch()
 	if d, ok := m.display.dialogs.top().(*dialog.Breaks); ok {
 		d.Set(m.scene.Breaks)
@@ -25,7 +25,7 @@ func (m *Model) showBreaks() {
 
 // showStop shows why time has stopped at the moment on the screen. For a watch, it also shows what caused the change.
 func (m *Model) showStop(stop debugger.Stop) {
-	t, d := m.dbg.Window.Part, &m.display
+	t, d := m.dbg.Window().Part(), &m.display
 	switch loaded := keyframe.First(t) <= stop.Event && stop.Event < t.Events(); {
 	case !loaded:
 	case !stop.Selects:

@@ -34,7 +34,8 @@ func (m *Model) seekBug() {
 		case m.message.fail(err):
 			return
 		case ok:
-			m.bug, m.SavedAt = bugPlace{branch: m.Branch, pages: ran, Step: step}, m.Run.Events()
+			m.bug = bugPlace{branch: m.current(), pages: ran, Step: step}
+			m.current().MarkReproducible()
 			if culprit, err := m.src.Bug.CulpritIn(step); !m.message.fail(err) {
 				m.bug.culprit = &culprit
 			}
@@ -52,14 +53,14 @@ func (m *Model) seekBug() {
 
 // showBug goes to one step before the damage.
 func (m *Model) showBug() {
-	if !slices.Contains(m.dbg.Branches, m.bug.branch) {
+	if !slices.Contains(m.dbg.Branches(), m.bug.branch) {
 		m.message.say("no branch has the damage")
 		return
 	}
 	m.whenIdle(func() {
 		m.switchTo(m.bug.branch)
 		m.moveTo(debugger.Moment{Events: m.bug.Before.Events()})
-		m.display.view, m.subjects.trail = viewTree, nil
+		m.display.view, m.subjects().trail = viewTree, nil
 		m.look()
 		m.line(m.src.Bug.Show)
 	})
@@ -107,9 +108,9 @@ func (m *Model) bugView() bugView {
 		Exhibit: m.src.Bug, name: m.src.Name, culprit: p.culprit, source: m.display.view == viewSource, size: m.display.size,
 		seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.pace.on,
 	}
-	if b.found && m.Branch == p.branch && len(m.walks) == 1 {
+	if b.found && m.current() == p.branch && len(m.branch().walks) == 1 {
 		b.before = v.Events() == p.Before.Events() && v.Now() < p.After.Now()
-		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.Moment.End)
+		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.current().Moment().End)
 	}
 	return b
 }

@@ -118,11 +118,11 @@ func (m *Model) goToChangeIn(of target, v replay.View) bool {
 		m.take(debugger.None(-1, "change of "+m.scene.Alias.In(text)))
 		return false
 	case c.Event+1 < window.Own(t):
-		whole, before := m.Whole(), v.Events()
+		whole, before := m.current().Whole(), v.Events()
 		m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {
 			return debugger.WithMachine(ctx, of.machine)(whole.At(ctx, c.Event+1))
 		}, func() {
-			part := m.dbg.Window.Part
+			part := m.dbg.Window().Part()
 			m.goToChangeIn(of, part.At(min(before, part.EndOfInstant(c.Event))))
 		}))
 		return true
@@ -148,14 +148,14 @@ func (m *Model) goToChangeIn(of target, v replay.View) bool {
 		m.scene.Choose(node)
 	default:
 		if cause.Known() && m.display.focus == regionCluster { // the cursor stays on the node
-			m.subjects.pick(&m.scene, cause.ID())
+			m.subjects().pick(&m.scene, cause.ID())
 		}
 		m.scene.Choose(node)
 	}
-	if of.machine != 0 && m.display.view == viewTree && m.display.focus == regionSubject && !m.subjects.roots {
+	if of.machine != 0 && m.display.view == viewTree && m.display.focus == regionSubject && !m.subjects().roots {
 		m.display.showSelected()
 	}
-	m.changed = lastChange{c, m.dbg.Window.Part, events, of, m.display.target()}
+	m.changed = lastChange{c, m.dbg.Window().Part(), events, of, m.display.target()}
 	m.message.say(m.scene.Alias.In(text))
 	return true
 }

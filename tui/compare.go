@@ -43,11 +43,13 @@ func (m *Model) with(options string, then sequel) {
 	var pair debugger.Comparison
 	begin := func() (debugger.Task, error) { return m.dbg.With(options, &pair) }
 	m.perform(job{label: "repeating the run", forks: true}, begin, func() {
-		if m.subjects.opened = m.Run.Events(); m.Report.Dead != nil || m.Report.Full {
+		report := m.current().Report()
+		m.subjects().opened = m.current().Run().Events()
+		if report.Dead != nil || report.Full {
 			m.clusterEnded()
 			return
 		}
-		m.message.fail(m.Report.Err) // its recording has failed
+		m.message.fail(report.Err) // its recording has failed
 		m.compare(func() (debugger.Comparison, error) { return pair, nil }, then)
 	})
 }

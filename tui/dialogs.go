@@ -66,7 +66,7 @@ func (m *Model) promptOr(text, rest string) {
 
 // parser returns the parser for lines that the user types.
 func (m *Model) parser() grammar.Parser {
-	p := prompt.ParserOf(m.Run, m.display.files.verbs().syntax()...)
+	p := prompt.ParserOf(m.current().Run(), m.display.files.verbs().syntax()...)
 	p.Roles, p.Only = true, m.display.files.alone
 	return p
 }
@@ -77,7 +77,7 @@ func (m *Model) completion() prompt.Scope {
 	for _, b := range m.scene.Breaks {
 		s.Breaks = append(s.Breaks, prompt.Number{N: b.N, Doc: b.Label()})
 	}
-	for _, r := range m.activeRules(m.scene.View) {
+	for _, r := range m.branch().activeRules(m.scene.View) {
 		s.Rules = append(s.Rules, prompt.Number{N: r.N, Doc: r.Text})
 	}
 	return s

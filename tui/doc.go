@@ -6,6 +6,9 @@
 // The debugger owns the branches, the moment, the breakpoints and the notes. The cockpit keeps the selection, the layout,
 // the dialogs and the pace. All facts about the run come from its replay.Timeline.
 //
+// The cockpit asks the debugger for the current branch each time, and moves only through Debugger.Travel. Model.look updates the
+// scene after each message, and is the one place that notices a switch of branches. A handler only calls it to read the new scene.
+//
 // Events are not sent to the cockpit. While something is running, it takes a new View of
 // the Timeline for every frame, at most each 33 ms. Otherwise it sleeps. So a fast cluster
 // never floods it, and no event is lost.

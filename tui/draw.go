@@ -20,7 +20,7 @@ import (
 // drawCommand draws what a view shows, and writes it to a file in the background.
 func drawCommand(m *Model, c prompt.Drawing, then sequel) {
 	c.View = cmp.Or(c.View, m.display.view.drawn())
-	picture, name, err := m.display.picture(c.View, cmp.Or(m.Report.Recording, m.src.Name), m.Seed(m.src.Seed))
+	picture, name, err := m.display.picture(c.View, cmp.Or(m.current().Report().Recording, m.src.Name), m.current().Seed(m.src.Seed))
 	if m.message.fail(err) {
 		return
 	}

@@ -117,13 +117,15 @@ type position struct {
 	atEnd  bool // the cursor follows the end of the run
 }
 
-func (c *cockpit) position() position { return position{c.at().Events(), c.at().Now(), c.m.Moment.End} }
+func (c *cockpit) position() position {
+	return position{c.at().Events(), c.at().Now(), c.m.current().Moment().End}
+}
 
 // chosenSubject returns the subject that the user has picked, even if it does not exist at this moment.
-func (c *cockpit) chosenSubject() sm.ID { return c.m.subjects.chosen }
+func (c *cockpit) chosenSubject() sm.ID { return c.m.subjects().chosen }
 
 // awaited returns the kind of the machine that will become the subject, or nil.
-func (c *cockpit) awaited() *sm.Kind { return c.m.subjects.awaited.kind }
+func (c *cockpit) awaited() *sm.Kind { return c.m.subjects().awaited.kind }
 
 // actions returns the commands that have changed the cluster, oldest first.
 func (c *cockpit) actions() (all []string) {
@@ -138,8 +140,8 @@ func (c *cockpit) actions() (all []string) {
 // branchesFormATree checks that the list reaches every branch, including the current one.
 func (c *cockpit) branchesFormATree() {
 	c.t.Helper()
-	all, rows := c.m.dbg.Branches, c.m.branchRows(nil, 0)
-	if len(rows) != len(all) || !slices.Contains(all, c.m.Branch) {
+	all, rows := c.m.dbg.Branches(), c.m.branchRows(nil, 0)
+	if len(rows) != len(all) || !slices.Contains(all, c.m.current()) {
 		c.t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(all))
 	}
 }
@@ -167,7 +169,7 @@ func (c *cockpit) panicked() error { return c.m.failure }
 
 // death says why the cluster's process has died, or is empty.
 func (c *cockpit) death() string {
-	if d := c.m.Report.Dead; d != nil {
+	if d := c.m.current().Report().Dead; d != nil {
 		return d.Reason
 	}
 	return ""
@@ -209,7 +211,7 @@ func (c *cockpit) showText(title, text string) { c.m.display.dialogs.showText(ti
 
 // openPlan shows the plan of a truncation with other commands.
 func (c *cockpit) openPlan(lines ...string) {
-	c.m.walks = append(c.m.walks, walk.OfPlan(c.run(), grammar.Truncate{}, catalog.Plan{Lines: lines}))
+	c.m.branch().walks = append(c.m.branch().walks, walk.OfPlan(c.run(), grammar.Truncate{}, catalog.Plan{Lines: lines}))
 }
 
 func (c *cockpit) setTarget(target source.Target) { c.m.src.Target = target }

@@ -34,7 +34,8 @@ func (m *Model) lineNotice(line string) string {
 
 // agrees reports whether a key that has no dialog may act. In a recording, it takes a second press.
 func (m *Model) agrees(key string) bool {
-	return !m.IsRecording() || m.dbg.CanAct() != nil || m.message.insists("this is a recording. To continue live from here, press "+key+" again")
+	return !m.current().IsRecording() || m.dbg.CanAct() != nil ||
+		m.message.insists("this is a recording. To continue live from here, press "+key+" again")
 }
 
 // here calls act in a cluster that stands at the moment on the screen. In the past, that is a new branch.
@@ -42,18 +43,18 @@ func (m *Model) here(act func()) {
 	if m.message.fail(m.dbg.CanAct()) {
 		return
 	}
-	if m.AtPresent() {
+	if m.current().AtPresent() {
 		act()
 		return
 	}
-	from, at := m.branch, m.scene.View
+	from, at := m.branch(), m.scene.View
 	m.perform(goingBack(from), func() (debugger.Task, error) {
-		if m.branch != from {
+		if m.branch() != from {
 			return nil, errMoved
 		}
 		return m.dbg.Fork(at)
 	}, func() {
-		m.message.say(fmt.Sprintf("you are on branch %d now. Press | to see all branches", m.Number))
+		m.message.say(fmt.Sprintf("you are on branch %d now. Press | to see all branches", m.current().Number()))
 		act()
 	})
 }
@@ -63,7 +64,7 @@ func goingBack(from *branch) job { return job{label: "going back", forks: true, 
 
 // undo starts a branch before the last n actions up to the moment on the screen.
 func (m *Model) undo(n int, then sequel) {
-	m.perform(goingBack(m.branch), func() (debugger.Task, error) { return m.dbg.Undo(n) }, func() {
+	m.perform(goingBack(m.branch()), func() (debugger.Task, error) { return m.dbg.Undo(n) }, func() {
 		m.message.say(m.message.text + ". Press U to redo")
 		then()
 	})
@@ -71,7 +72,7 @@ func (m *Model) undo(n int, then sequel) {
 
 // redo repeats the next action that was undone.
 func (m *Model) redo(then sequel) {
-	m.perform(goingBack(m.branches[m.Parent]), m.dbg.Redo, then)
+	m.perform(goingBack(m.branches[m.current().Parent()]), m.dbg.Redo, then)
 }
 
 // fitToMoment adapts commands to a moment before a node was added. The prompt knows the nodes of the whole run.
@@ -88,49 +89,63 @@ func fitToMoment(all []debugger.Request, v, end replay.View) (err error) {
 func (m *Model) switchTo(b *debugger.Branch) {
 	m.noteFocus()
 	m.dbg.Switch(b)
-	m.followBranch()
+	m.look()
 }
 
-// followBranch shows the debugger's current branch. Call it after everything that can switch or drop one.
+// switchToEnd shows a branch at its end.
+func (m *Model) switchToEnd(b *debugger.Branch) {
+	m.noteFocus()
+	m.dbg.Switch(b)
+	m.dbg.Travel(debugger.TripTo(debugger.Moment{End: true}))
+	m.look()
+}
+
+// followBranch notices that the debugger has switched or dropped a branch, and resets what was about the old one. Only look calls it.
 func (m *Model) followBranch() {
-	from, to := m.branch, m.branches.of(m.dbg.Current)
-	maps.DeleteFunc(m.branches, func(b *debugger.Branch, _ *branch) bool { return !slices.Contains(m.dbg.Branches, b) })
+	from, to := m.shown, m.branch()
+	all := m.dbg.Branches()
+	maps.DeleteFunc(m.branches, func(b *debugger.Branch, _ *branch) bool { return !slices.Contains(all, b) })
 	if from == to {
 		return
 	}
+
+	m.shown = to // showFocus looks again
 	if w := from.walk(); w.IsLesson() && to.scenario() != nil {
 		to.scenario().TakeResult(w)
 	}
 	s := &m.scene
-	if !slices.Equal(from.End().Roster(), to.End().Roster()) {
+	if !slices.Equal(from.of.End().Roster(), to.of.End().Roster()) {
 		s.Alias = nil
 	}
 	*s = pane.Scene{
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
 		RealTime: s.RealTime,
 	}
-	m.branch, m.hits, m.changed = to, &hits{}, lastChange{}
+	m.hits, m.changed = &hits{}, lastChange{}
 	m.pace.on, m.opening, m.queue.later = false, false, nil
 	m.display.subjects, m.display.panes, m.display.looked = &to.subjects, newPanes(), looked{}
 	m.paging.reset()
 	m.watch.pane.Follow()
-	m.watch.move(to.Run)
+	m.watch.move(to.of.Run())
 	m.showFocus()
 	m.showBreaks()
 }
 
 // showFocus shows what the debugger remembers of the screen.
 func (m *Model) showFocus() {
-	m.subjects.chosen = m.Focus.Subject
-	if m.look(); m.Focus.Node != "" || m.scene.View.Machine(m.Focus.Selected).Known() {
-		m.scene.Choose(pane.Select{Machine: m.Focus.Selected, Node: m.Focus.Node})
+	focus := m.current().Focus()
+	m.subjects().chosen = focus.Subject
+	m.look()
+
+	if focus.Node != "" || m.scene.View.Machine(focus.Selected).Known() {
+		m.scene.Choose(pane.Select{Machine: focus.Selected, Node: focus.Node})
 	}
 }
 
 // prepare tells the pool where the user may act soon. It runs nothing for a user who only looks at a recording.
 func (m *Model) prepare() {
 	var at replay.View
-	if !m.AtPresent() && !m.pace.on && (!m.IsRecording() || m.display.dialogs.offered()) && m.dbg.CanAct() == nil {
+	if !m.current().AtPresent() && !m.pace.on && (!m.current().IsRecording() || m.display.dialogs.offered()) && m.dbg.CanAct() == nil {
 		at = m.scene.View
 	}
 	if m.src.Pool != nil && !m.queue.forking() {

@@ -56,7 +56,7 @@ type place struct {
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
 	s := &m.scene
-	m.hits = &hits{began: place{m.Moment, m.subjects.chosen, m.subjects.roots, s.Selection(), s.Found}}
+	m.hits = &hits{began: place{m.current().Moment(), m.subjects().chosen, m.subjects().roots, s.Selection(), s.Found}}
 	m.pace.on = false
 	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, m.aboutHits))
 }
@@ -65,7 +65,8 @@ func (m *Model) openSearch() {
 // only goes back there.
 func (m *Model) searchFor(text string) {
 	began := m.hits.began
-	m.Moment, m.subjects.chosen, m.subjects.roots = began.moment, began.chosen, began.roots
+	m.dbg.Travel(debugger.TripTo(began.moment))
+	m.subjects().chosen, m.subjects().roots = began.chosen, began.roots
 	m.look()
 	m.hits = &hits{began: began}
 	if m.paging.waits(m.neededSubject()) {
@@ -73,7 +74,7 @@ func (m *Model) searchFor(text string) {
 		return
 	}
 	m.scene.Choose(began.selected)
-	f, err := m.Run.ParseFilter(text)
+	f, err := m.current().Run().ParseFilter(text)
 	var wrong *words.Error
 	if errors.As(err, &wrong) {
 		m.hits.problem = wrong.Message()
@@ -91,8 +92,8 @@ func (m *Model) searchFor(text string) {
 func (m *Model) find(what pane.Find, then sequel) {
 	m.scene.Found = what.Filter
 	m.scene.Touch()
-	m.hits = m.hits.again(m.dbg.Window.Part, what)
-	if m.hits.then = then; m.Whole().Long() {
+	m.hits = m.hits.again(m.dbg.Window().Part(), what)
+	if m.hits.then = then; m.current().Whole().Long() {
 		m.hits.all = &pane.Matches{}
 		m.scans.count(&m.scene)
 		m.showMatches()
@@ -118,7 +119,7 @@ func (m *Model) onHits(h *hits) {
 	found, until := false, pane.Within(sliceTime, m.clock.Now)
 	if h.seeking {
 		var beyond bool
-		if found, beyond = h.seek(m.Run.Events(), until); beyond {
+		if found, beyond = h.seek(m.current().Run().Events(), until); beyond {
 			m.scout(h)
 			return
 		}
@@ -126,10 +127,10 @@ func (m *Model) onHits(h *hits) {
 		next = nil
 	}
 	if found {
-		m.dbg.Window.Show(h.index.Timeline())
+		m.dbg.Window().Show(h.index.Timeline())
 		m.goToEvent(h.at)
 		if m.display.view != viewEvents { // the others show what an event has caused at once
-			m.jump(m.dbg.Window.Part.EndOfInstant(h.at))
+			m.jump(m.dbg.Window().Part().EndOfInstant(h.at))
 			m.look()
 		}
 		if m.display.view == viewEvents || !m.display.showNewTerm(h.at) {

@@ -97,7 +97,7 @@ func (m *Model) press(k *key) {
 	case m.bugView().seeking && !k.has(looks|ends):
 	case m.message.fail(k.refusal(m.dbg)):
 	case k.has(onSelected) && debugger.IsOlder(s.Selected, s.View.Timeline()) && !s.Machine().Known():
-		m.travel(m.cursor().WithSelected(m.subjects.chosen), func() { k.do(m) })
+		m.travel(m.cursor().WithSelected(m.subjects().chosen), func() { k.do(m) })
 	default:
 		k.do(m)
 	}
@@ -105,11 +105,11 @@ func (m *Model) press(k *key) {
 
 // refusal says why the key does not work at the moment, or returns nil.
 func (k *key) refusal(d *debugger.Debugger) error {
-	b := d.Current
+	b := d.Current()
 	switch keepsRunning := b.OnWallClock() && b.AtPresent(); {
-	case b.Run.Derived() && k.has(usesCluster):
+	case b.Run().Derived() && k.has(usesCluster):
 		return debugger.ErrDerived
-	case b.Run.Derived() && k.has(seesWrites):
+	case b.Run().Derived() && k.has(seesWrites):
 		return errors.New("server logs do not show writes and reads. Press e for the next line that matters")
 	case b.OnWallClock() && k.notOnWall != nil:
 		return k.notOnWall

@@ -47,16 +47,16 @@ func offers(build func(*Model) *dialog.Menu) handler {
 }
 
 func loadKey(m *Model) *dialog.Menu {
-	return loadMenu(m.clients.Demand(m.scene.View).Exists(), m.display.frame.nodes, m.Run.App() != "")
+	return loadMenu(m.branch().clients.Demand(m.scene.View).Exists(), m.display.frame.nodes, m.current().Run().App() != "")
 }
 
 func faultsKey(m *Model) *dialog.Menu {
 	m.display.selectCursor()
-	return dialog.FaultMenu(&m.scene, m.activeRules(m.scene.View))
+	return dialog.FaultMenu(&m.scene, m.branch().activeRules(m.scene.View))
 }
 
 func stepKey(m *Model) {
-	if m.bugView().before && !m.AtPresent() { // the damage can be that nothing happens
+	if m.bugView().before && !m.current().AtPresent() { // the damage can be that nothing happens
 		m.take(m.cursor().ToTime(m.bug.After.Now()))
 		return
 	}
@@ -72,7 +72,7 @@ func finishKey(m *Model) {
 }
 
 func notableKey(m *Model) {
-	if m.AtPresent() {
+	if m.current().AtPresent() {
 		m.whenIdle(m.runToNotable) // else what an earlier command does would stop it
 		return
 	}
@@ -104,7 +104,7 @@ func interruptKey(m *Model) {
 
 // writeKey opens the prompt with a write that enter completes.
 func writeKey(m *Model) {
-	if m.Run.App() == "" {
+	if m.current().Run().App() == "" {
 		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
 		m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10))
 	} else if drawn, err := debugger.AppCommand(m.scene.View, m.src.Seed); !m.message.fail(err) {
@@ -120,13 +120,13 @@ func closeKey(m *Model) {
 	case !m.scene.Found.Empty() || !m.scene.Filter.Empty():
 		m.setFilter(replay.Filter{})
 	case m.walk().IsPlan():
-		m.leaveWalk(m.walk())
+		m.branch().leaveWalk(m.walk())
 	case m.display.focus == regionExplain:
 		m.display.inspect()
 	case m.display.zoom:
 		m.display.zoom = false
-	case !m.IsRecording() && !m.Moment.End:
-		m.Moment = debugger.Moment{End: true}
+	case !m.current().IsRecording() && !m.current().Moment().End:
+		m.dbg.Travel(debugger.TripTo(debugger.Moment{End: true}))
 	}
 }
 
@@ -165,7 +165,7 @@ func holdKey(m *Model) {
 }
 
 func laterKey(m *Model) {
-	if a := m.stage().Skip(m.AtPresent()); a != nil {
+	if a := m.stage().Skip(m.current().AtPresent()); a != nil {
 		m.play(m.walk(), a)
 		return
 	}

@@ -60,7 +60,7 @@ func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
 func (m *Model) setLoad(c *grammar.Client) {
 	replace := func() {
 		var all []debugger.Request
-		if m.clients.Demand(m.Run.View()).Exists() { // only known now: the cluster ran while the menu was open
+		if m.branch().clients.Demand(m.current().Run().View()).Exists() { // only known now: the cluster ran while the menu was open
 			all = append(all, debugger.Request{Command: grammar.ClientStop{}})
 		}
 		if c == nil {
@@ -74,7 +74,7 @@ func (m *Model) setLoad(c *grammar.Client) {
 
 // runInRealTime starts the clock.
 func (m *Model) runInRealTime() {
-	if m.OnWallClock() || m.queue.stopped {
+	if m.current().OnWallClock() || m.queue.stopped {
 		return
 	}
 	m.pace.speed = realTime

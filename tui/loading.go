@@ -32,9 +32,9 @@ func (m *Model) onLoaded(err error) {
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}
-	m.dbg.Reading = false
+	m.dbg.FinishReading()
 	switch {
-	case err != nil && m.ctx.Err() == nil && m.Run.Events() == 0 && m.src.QuitIfEmpty:
+	case err != nil && m.ctx.Err() == nil && m.current().Run().Events() == 0 && m.src.QuitIfEmpty:
 		m.quits = true
 	case err != nil && m.ctx.Err() == nil:
 		m.loading.Err = err
@@ -56,17 +56,19 @@ func damaged(reasons []string) error {
 
 // findOpening moves a new recording to where it opens, unless the user has already moved. Server logs open at their findings.
 func (m *Model) findOpening() {
+	b := m.current()
 	switch d := &m.display; {
-	case m.Run.Events() == 0:
+	case b.Run().Events() == 0:
 	case m.src.OpenAt != nil && !d.derived():
-		if at := *m.src.OpenAt; !m.dbg.Reading || m.Run.Now() > at {
+		if at := *m.src.OpenAt; !m.dbg.Reading() || b.Run().Now() > at {
 			m.opening = false
 			m.take(m.cursor().ToTime(at))
 		}
 	case !d.derived():
 		t, final := m.cursor().Opening()
 		if m.opening = !final; t.Moves {
-			m.Moment, m.placed = t.To, t.To
+			m.dbg.Travel(t)
+			m.placed = t.To
 		}
 		if t.Pick != 0 {
 			m.display.pick(t.Pick)
@@ -74,9 +76,9 @@ func (m *Model) findOpening() {
 		if !m.message.bad && m.src.Notice == "" {
 			m.message.say(t.Say)
 		}
-	case !m.dbg.Reading: // the most important finding can be the last one
+	case !m.dbg.Reading(): // the most important finding can be the last one
 		files := d.onFiles()
-		m.jump(d.showFindings(m.Run))
+		m.jump(d.showFindings(b.Run()))
 		if files { // they stay on the screen
 			d.view = viewLogs
 		}

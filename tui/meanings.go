@@ -63,6 +63,6 @@ func (m *Model) sayUnhealed(done grammar.Command) {
 	}
 	typedHeal := resolve.HealsAll(done) && !m.walk().Busy()
 	if outdated || typedHeal {
-		m.message.say(resolve.Unhealed(m.scene.End, m.Report.Rules))
+		m.message.say(resolve.Unhealed(m.scene.End, m.current().Report().Rules))
 	}
 }

@@ -23,8 +23,8 @@ type Model struct {
 	clock clock
 
 	dbg      *debugger.Debugger
-	*branch  // the debugger's current one: see followBranch
 	branches branches
+	shown    *branch // the one that the scene is about. After a switch, it is the old one until the next look
 
 	scene   pane.Scene
 	display display
@@ -78,9 +78,13 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	}
 	m.dbg, m.branches = debugger.New(src.Config), branches{}
 	m.src.Timeline, m.src.Resumed, m.src.Saved = nil, nil, debugger.Restoration{} // a long run replaces its timelines
-	m.branch, m.paging.window = m.branches.of(m.dbg.Current), &m.dbg.Window
-	m.dbg.Reading, m.loading.Complete = src.Load != nil, src.Load == nil
-	m.display = newDisplay(&m.scene, &m.subjects, opt)
+	m.shown = m.branch()
+	m.paging.window = m.dbg.Window()
+	m.loading.Complete = src.Load == nil
+	if src.Load != nil {
+		m.dbg.StartReading()
+	}
+	m.display = newDisplay(&m.scene, m.subjects(), opt)
 	m.entered = prompt.Open(opt.History)
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
@@ -88,20 +92,21 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.pace.speed = firstSpeed
 	m.message.fail(m.settings.read(opt.Settings, &m.display, &m.pace))
 	if src.Lesson != nil {
-		m.walks = append(m.walks, walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))
+		m.branch().walks = append(m.branch().walks, walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))
 	}
 	if src.Cover != nil {
 		m.display.dialogs.open(src.Cover)
 	}
-	if m.IsRecording() {
+	b := m.current()
+	if b.IsRecording() {
 		m.opening = !src.Follow || src.OpenAt != nil
 	} else {
-		m.subjects.opened = m.Run.Events()
+		m.subjects().opened = b.Run().Events()
 	}
 	m.look()
 	m.display.enter(regionSubject)
 	m.message.say(src.Notice)
-	if m.message.fail(m.Report.Err); m.Report.Dead != nil {
+	if m.message.fail(b.Report().Err); b.Report().Dead != nil {
 		m.clusterEnded()
 	}
 	m.restore()
@@ -117,32 +122,37 @@ func (m *Model) Init() tea.Cmd {
 	m.seekBug()
 	m.page()
 	m.spawn(tea.RequestBackgroundColor)
-	if m.OnWallClock() {
+	if m.current().OnWallClock() {
 		m.frames()
 	}
 	return m.takeSpawned()
 }
 
-// look updates the scene from the debugger. Until the moment is loaded, the scene keeps the last one.
+// look updates the scene from the debugger, also after a switch of branches. Until the moment is loaded, the scene keeps
+// the last one.
 func (m *Model) look() {
-	s, window := &m.scene, &m.dbg.Window
+	m.followBranch()
+
+	s, window := &m.scene, m.dbg.Window()
 	before, when, mode := s.View.Events(), s.View.Now(), s.Mode
-	if w := m.walk(); w.IsPlan() && w.Over() && m.Moment.End {
-		m.leaveWalk(w)
+	b := m.current()
+	if w := m.walk(); w.IsPlan() && w.Over() && b.Moment().End {
+		m.branch().leaveWalk(w)
 	}
 	loaded := window.Look()
-	m.display.fit(m.Run)
+	m.display.fit(b.Run())
 	if loaded && m.opening {
 		m.findOpening()
 		loaded = window.Look()
 	}
 	m.followPart()
-	s.View, s.Last, s.End, s.Outline = window.At, window.Last, window.End, window.Outline
-	s.Refused, s.Notes, s.Fork = m.Refusals, m.Notes, m.ForkPoint()
+	views := window.Views()
+	s.View, s.Last, s.End, s.Outline = views.At, views.Last, views.End, views.Outline
+	s.Refused, s.Notes, s.Fork = b.Refusals(), b.Notes(), b.ForkPoint()
 	switch {
-	case m.IsRecording():
+	case b.IsRecording():
 		s.Mode = pane.Replay
-	case m.Moment.End:
+	case b.Moment().End:
 		s.Mode = pane.Live
 	default:
 		s.Mode = pane.History
@@ -150,7 +160,7 @@ func (m *Model) look() {
 	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
 		s.Touch()
 	}
-	s.Unmoved = s.Mode == pane.Replay && m.Moment == m.placed
+	s.Unmoved = s.Mode == pane.Replay && b.Moment() == m.placed
 	if now := s.End.Now(); s.Mode != pane.Replay && now != m.display.frame.now {
 		m.display.frame.now = now
 		s.Touch()

@@ -45,9 +45,9 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) {
 
 func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
 	for _, note := range d.Notes() {
-		row := dialog.Note{Where: note.Clock(d.Current.Run), Text: note.Text}
-		if b := d.BranchOf(note); b != d.Current {
-			row.Where += fmt.Sprintf(" on branch %d", b.Number)
+		row := dialog.Note{Where: note.Clock(d.Current().Run()), Text: note.Text}
+		if b := d.BranchOf(note); b != d.Current() {
+			row.Where += fmt.Sprintf(" on branch %d", b.Number())
 		}
 		rows = append(rows, row)
 	}
@@ -55,7 +55,7 @@ func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
 }
 
 func (m *Model) goToNote(note notes.Note, then sequel) {
-	if m.dbg.BranchOf(note) != m.Branch {
+	if m.dbg.BranchOf(note) != m.current() {
 		m.whenIdle(func() {
 			m.switchTo(m.dbg.BranchOf(note))
 			m.goToNote(note, then)
@@ -70,9 +70,10 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 
 // nextNote goes to the next note of the current branch, or to the previous one if dir is -1.
 func (m *Model) nextNote(dir int) {
-	here, inOrder := notes.MomentOf(m.scene.View), slices.All(m.Notes)
+	noted := m.current().Notes()
+	here, inOrder := notes.MomentOf(m.scene.View), slices.All(noted)
 	if dir < 0 {
-		inOrder = slices.Backward(m.Notes)
+		inOrder = slices.Backward(noted)
 	}
 	for _, note := range inOrder {
 		if note.Compare(here) == dir && !isAt(note, m.scene.View) {
@@ -83,7 +84,7 @@ func (m *Model) nextNote(dir int) {
 	switch len(m.dbg.Notes()) {
 	case 0:
 		m.message.say(noNotes)
-	case len(m.Notes):
+	case len(noted):
 		m.take(debugger.None(dir, "note"))
 	default:
 		m.take(debugger.None(dir, "note on this branch. :notes lists those of all branches"))

@@ -41,7 +41,7 @@ func (m *Model) onKey(name, text string) {
 		return
 	}
 	k := runKey(name)
-	if m.Run.Joined() {
+	if m.current().Run().Joined() {
 		k = cmp.Or(k, lookUp(name, joinedKeys))
 	}
 	if m.src.Bug != nil {
@@ -84,11 +84,11 @@ func (m *Model) act(a pane.Action) {
 	case pane.Visit:
 		m.message.clear()
 		if m.display.showsLive() {
-			m.watch.resumes, m.subjects.chosen = m.pace.on, a.Machine // else the live view would follow to the write's moment
+			m.watch.resumes, m.subjects().chosen = m.pace.on, a.Machine // else the live view would follow to the write's moment
 		}
 		m.visit(a)
 	case pane.ListFailed:
-		m.subjects.openLists(&m.scene, m.display.view, &m.watch)
+		m.subjects().openLists(&m.scene, m.display.view, &m.watch)
 		m.display.view = viewTree
 		m.display.panes.tree.ListFailed()
 		m.follow()

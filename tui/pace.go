@@ -172,13 +172,14 @@ func (p *pace) forTask(now sm.Time, nodes int) {
 func (m *Model) goOn() {
 	s, w, paused := m.stage(), m.walk(), !m.pace.on
 	readOn := func() bool { return m.display.readOn(m.status()) }
+	b := m.current()
 	switch {
-	case m.overshoot && paused && m.AtPresent(): // the key was meant for another page of the plan
+	case m.overshoot && paused && b.AtPresent(): // the key was meant for another page of the plan
 		m.message.say("the truncation is done. To start the clock, press esc and then space")
-	case w != nil && w.Over() && m.Moment.End && paused && readOn():
+	case w != nil && w.Over() && b.Moment().End && paused && readOn():
 	case s.Playing: // a plan ends before its last page has played
 		m.moveTo(debugger.Moment{End: true})
-	case m.Branch == m.bug.branch && paused && s.View.Events() < m.Run.Events(): // the rest of the page can have thousands of instants
+	case b == m.bug.branch && paused && s.View.Events() < b.Run().Events(): // the rest of the page can have thousands of instants
 		m.playFrom(s.View.Events(), false)
 	case w.IsLesson() && paused && readOn():
 	case w.IsLesson() && paused && s.Behind():
@@ -190,7 +191,7 @@ func (m *Model) goOn() {
 	case s.Question() != nil:
 		w.LookAround(false)
 		m.display.zoom = false
-	case w == nil || w.Over() || s.Task() != nil || !paused || !m.AtPresent():
+	case w == nil || w.Over() || s.Task() != nil || !paused || !b.AtPresent():
 		m.runOrStop()
 	case !readOn():
 		m.play(w, walk.Next{})
@@ -205,13 +206,13 @@ const (
 
 // playFrom goes back to a moment and plays until the present.
 func (m *Model) playFrom(events int, recaps bool) {
-	if events >= m.Run.Events() {
+	if events >= m.current().Run().Events() {
 		return
 	}
-	m.Moment = debugger.Moment{Events: events}
+	m.dbg.Travel(debugger.TripTo(debugger.Moment{Events: events}))
 	m.look()
 	m.whenLoaded(func() {
-		first := m.pace.start(false, hurryFrom(m.dbg.Window.Part, events, m.Run.Events()))
+		first := m.pace.start(false, hurryFrom(m.dbg.Window().Part(), events, m.current().Run().Events()))
 		m.pace.recaps = recaps
 		m.pace.countdown.least = (m.scene.End.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
 		m.onPace(first)
@@ -237,13 +238,14 @@ func (m *Model) runOrStop() {
 		m.pace.on = false
 		return
 	}
-	if m.AtPresent() && m.queue.blocked() {
+	b := m.current()
+	if b.AtPresent() && m.queue.blocked() {
 		m.sayBusy()
 		return
 	}
 	m.pace.suit(m.playsLoad())
-	first := m.pace.start(m.AtPresent(), hurry{})
-	if m.stage().Task() != nil && m.AtPresent() {
+	first := m.pace.start(b.AtPresent(), hurry{})
+	if m.stage().Task() != nil && b.AtPresent() {
 		m.pace.forTask(m.scene.End.Now(), m.display.frame.nodes)
 	}
 	m.onPace(first)
@@ -262,11 +264,11 @@ func (m *Model) onPace(msg paceMsg) {
 	if !m.pace.on || msg.gen != m.pace.gen {
 		return
 	}
-	if m.AtPresent() != m.pace.live { // the user has moved to the past or back
+	if m.current().AtPresent() != m.pace.live { // the user has moved to the past or back
 		m.pace.on = false
 		return
 	}
-	if m.paging.waiting() || !m.pace.live && m.cursor().AtBorder() && !m.dbg.Window.Failed {
+	if m.paging.waiting() || !m.pace.live && m.cursor().AtBorder() && !m.dbg.Window().Failed() {
 		m.sendAfter(frameEvery, msg)
 		return
 	}
@@ -282,7 +284,7 @@ func (m *Model) onPace(msg paceMsg) {
 		return
 	}
 	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
-	if m.AtPresent() {
+	if m.current().AtPresent() {
 		if m.queue.busy || m.timers.busy { // the reading decides what comes next
 			m.sendAfter(min(wait, sliceEvery), msg)
 			return
@@ -310,13 +312,13 @@ const fastEvents = 2000
 // runSlice lets a slice of virtual time pass, and sends next when the following one is due. The recording has
 // the length of each slice, so the run can be repeated exactly.
 func (m *Model) runSlice(next paceMsg) {
-	if m.AtPresent() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
+	if m.current().AtPresent() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
 		m.sendAfter(frameEvery, next)
 		return
 	}
 	factor, began := m.pace.speed.Factor, m.clock.Now()
 	slice := m.pace.slices.next(factor)
-	if m.AtPresent() {
+	if m.current().AtPresent() {
 		m.command(grammar.Advance{Duration: slice}, job{pace: true, after: func(debugger.Result) {
 			wait := m.pace.slices.passed(slice, factor, began, m.clock.Now())
 			if factor == 0 {
@@ -353,12 +355,13 @@ func (m *Model) drawnWithSlice(msg tea.Msg) bool {
 
 // onward moves the cursor forward to a moment. It returns false if a breakpoint or the end has stopped it.
 func (m *Model) onward(to debugger.Moment) bool {
-	t, here := m.dbg.Window.Part, m.scene.View.Events()
+	t, here := m.dbg.Window().Part(), m.scene.View.Events()
 	if m.cursor().AtBorder() { // loading has failed, and the message says why
 		m.pace.on = false
 		return false
 	}
-	if here >= t.Events() && !m.Live() {
+	b := m.current()
+	if here >= t.Events() && !b.Live() {
 		m.pace.on = false
 		m.message.say(m.cursor().Edge(true))
 		return false
@@ -371,10 +374,10 @@ func (m *Model) onward(to debugger.Moment) bool {
 		m.take(trip)
 		return false
 	}
-	if m.dbg.Travel(trip); m.dbg.Breakpoints.Active() { // it may have ignored a hit
+	if m.dbg.Travel(trip); m.dbg.HasEnabledBreakpoint() { // it may have ignored a hit
 		m.showBreaks()
 	}
-	if m.Moment.End && !m.IsRecording() {
+	if b.Moment().End && !b.IsRecording() {
 		m.pace.on = false
 		return false
 	}

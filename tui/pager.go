@@ -82,16 +82,17 @@ func collect() tea.Msg {
 
 // neededSubject returns the subject whose tree must be loaded, or 0. At the end of a growing run, each new event would need another load.
 func (m *Model) neededSubject() sm.ID {
-	if m.Moment.End && (m.queue.busy || m.timePasses()) {
+	if m.current().Moment().End && (m.queue.busy || m.timePasses()) {
 		return 0
 	}
-	return m.subjects.wanted()
+	return m.subjects().wanted()
 }
 
 // timePasses reports whether the moment on the screen keeps changing without a key.
 func (m *Model) timePasses() bool {
-	growsByItself := m.OnWallClock() && m.Live() || m.dbg.Reading
-	return m.pace.on || m.Moment.End && growsByItself
+	b := m.current()
+	growsByItself := b.OnWallClock() && b.Live() || m.dbg.Reading()
+	return m.pace.on || b.Moment().End && growsByItself
 }
 
 // whenLoaded calls next as soon as the moment is on the screen. It does not if that fails.
@@ -154,14 +155,14 @@ func (m *Model) onLeg(job *loadJob, t debugger.Trip) {
 // giveUp returns to what is on the screen, and drops all that has waited for a load.
 func (m *Model) giveUp() {
 	m.paging.reset()
-	m.dbg.Window.GiveUp()
+	m.dbg.GiveUp()
 	m.typed, m.opening, m.pace.on = nil, false, false
 }
 
 // followPart makes all parts of the cockpit let go of a timeline that the window has replaced.
 func (m *Model) followPart() {
-	old, t := m.paging.part, m.dbg.Window.Part
-	if m.paging.part = t; t == old || !m.Whole().Long() {
+	old, t := m.paging.part, m.dbg.Window().Part()
+	if m.paging.part = t; t == old || !m.current().Whole().Long() {
 		return
 	}
 	m.display.move(t)
@@ -178,7 +179,7 @@ func (m *Model) startLeg(ahead bool) {
 	p := &m.paging
 	leg := p.trip.Far
 	if leg == nil {
-		leg = p.window.Around(m.subjects.wanted(), m.pace.on)
+		leg = p.window.Around(m.subjects().wanted(), m.pace.on)
 	}
 	p.stop()
 	ctx, cancel := context.WithCancel(m.ctx)
@@ -187,7 +188,7 @@ func (m *Model) startLeg(ahead bool) {
 	m.spawn(offload(func() func() {
 		trip := leg(ctx)
 		return func() {
-			if m.onLeg(job, trip); m.Whole().Long() {
+			if m.onLeg(job, trip); m.current().Whole().Long() {
 				m.spawn(collect)
 			}
 		}

@@ -14,7 +14,8 @@ import (
 // stage returns the current walk at the moment on the screen.
 func (m *Model) stage() walk.Stage {
 	return walk.Stage{
-		Walk: m.walk(), View: m.scene.View, Last: m.scene.End, End: m.Moment.End, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
+		Walk: m.walk(), View: m.scene.View, Last: m.scene.End, End: m.current().Moment().End,
+		Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
 	}
 }
 
@@ -30,7 +31,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 	switch a := a.(type) {
 	case walk.Next:
 		if !m.queue.busy {
-			m.play(w, w.Begin(m.Run.Events())...)
+			m.play(w, w.Begin(m.current().Run().Events())...)
 			return
 		}
 		if !w.Busy() { // else it is an eager second press
@@ -42,23 +43,23 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 		r := debugger.Request{Command: a.Cmd, Typed: a.Typed, Continues: a.Continues}
 		m.carryOut([]debugger.Request{r}, true, func() { m.play(w, w.Ran(a)...) })
 	case walk.GiveUp:
-		m.command(a.Note, job{after: func(debugger.Result) { m.play(w, w.GaveUp(m.Run.Events())...) }})
+		m.command(a.Note, job{after: func(debugger.Result) { m.play(w, w.GaveUp(m.current().Run().Events())...) }})
 	case walk.Undo:
 		m.look()
 		m.undo(a.Cmd.N, func() {
-			m.dbg.ResetBreakpoints(m.Branch)
-			m.message.say(lostBreaks(m.scene.Breaks, m.dbg.Breakpoints.List()))
+			m.dbg.ResetBreakpoints(m.current())
+			m.message.say(lostBreaks(m.scene.Breaks, m.dbg.Breakpoints()))
 			m.showBreaks()
-			m.play(m.walk(), m.walk().Undone(a, w, m.Run.Events())...)
+			m.play(m.walk(), m.walk().Undone(a, w, m.current().Run().Events())...)
 		})
 	case walk.Finish:
-		m.play(w, w.Finish(m.scene.End, m.subjects.chosen)...)
+		m.play(w, w.Finish(m.scene.End, m.subjects().chosen)...)
 	case walk.Rest:
 		m.play(w, w.Rest(m.message.bad)...)
 	case walk.Print:
 		m.print(a.Cmd, m.scene.End, func(text string) { w.Printed(a, text) })
 	case walk.Replan:
-		m.leaveWalk(w)
+		m.branch().leaveWalk(w)
 		if w.Hurrying() {
 			m.stageTruncation(a.Cmd, m.finishPlan)
 			return
@@ -70,14 +71,14 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 		switch {
 		case m.queue.busy:
 			m.sayBusy()
-		case !m.Live():
+		case !m.current().Live():
 			m.message.fail(debugger.ErrDead)
 		default:
 			m.play(w, w.Answered(a)...)
 		}
 	case walk.Errand:
-		lost := lostBreaks(m.breaksBefore, m.scene.Breaks)
-		m.breaksBefore = nil
+		lost := lostBreaks(m.branch().breaksBefore, m.scene.Breaks)
+		m.branch().breaksBefore = nil
 		m.message.say(lost)
 		switch a {
 		case walk.Again:
@@ -119,17 +120,20 @@ func (m *Model) showPage(a walk.Action) {
 			m.show(v)
 		}
 	case walk.Open:
-		m.subjects.awaited = awaited{}
+		m.subjects().awaited = awaited{}
 		m.openSubject(a.Machine)
 	case walk.Truncated:
 		m.showRemoval(a.Removal)
 		m.overshoot = true
 	case walk.Await:
-		m.subjects.awaited = awaited{catalog.Election, a.Events}
+		m.subjects().awaited = awaited{catalog.Election, a.Events}
 	case walk.ToEnd:
 		m.moveTo(debugger.Moment{End: true})
 	case walk.Revisit:
-		m.Moment, m.pace.on, m.subjects.chosen, m.subjects.roots = m.cursor().MomentAfter(a.Events), false, a.Subject, false
+		m.dbg.Travel(debugger.TripTo(m.cursor().MomentAfter(a.Events)))
+		m.pace.on = false
+		m.subjects().chosen = a.Subject
+		m.subjects().roots = false
 		m.look()
 	case walk.NextLesson: // the course opens it once the cockpit has ended
 		m.src.Course.Next()
@@ -143,14 +147,14 @@ func (m *Model) checkGoal() {
 		return // the rest of the learner's line runs first
 	}
 	w := m.walk()
-	met, ok := w.GoalMet(m.Run)
+	met, ok := w.GoalMet(m.current().Run())
 	if !ok {
 		return
 	}
 	if m.halt(); m.queue.busy {
 		return // until the last step of the run has ended
 	}
-	m.play(w, w.Solved(m.Run, met)...)
+	m.play(w, w.Solved(m.current().Run(), met)...)
 }
 
 // solve runs the author's solution of the newest task. If the learner has changed the cluster, it first starts the
@@ -185,11 +189,11 @@ func (m *Model) restart(number int, why walk.Errand) {
 	m.halt()
 	r := m.scenario().Restart(number)
 	before := m.scene.Breaks
-	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.Run), number+1) }
-	m.perform(goingBack(m.branch), begin, func() {
-		m.display.view, m.display.dialogs, m.breaksBefore = viewTree, nil, before
+	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.current().Run()), number+1) }
+	m.perform(goingBack(m.branch()), begin, func() {
+		m.display.view, m.display.dialogs, m.branch().breaksBefore = viewTree, nil, before
 		m.display.pick(0)
-		m.play(m.walk(), m.walk().Restarted(r, m.Run.Events(), why)...)
+		m.play(m.walk(), m.walk().Restarted(r, m.current().Run().Events(), why)...)
 	})
 }
 

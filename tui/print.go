@@ -25,14 +25,15 @@ var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, 
 // print runs a print command for a moment in the background, and then calls then with its output.
 func (m *Model) print(c grammar.Print, v replay.View, then func(text string)) {
 	var out strings.Builder
-	p := inspect.Printer{Target: m.src.Target, Breaks: m.dbg.Breakpoints.States(), Rules: m.Report.Rules}
-	isPast := m.IsRecording() || v.Events() != m.Run.Events()
-	switch dead := m.Report.Dead; {
+	b := m.current()
+	p := inspect.Printer{Target: m.src.Target, Breaks: m.dbg.BreakpointStates(), Rules: b.Report().Rules}
+	isPast := b.IsRecording() || v.Events() != b.Run().Events()
+	switch dead := b.Report().Dead; {
 	case inspect.NeedsTarget(c) && p.Target == nil:
 		m.message.fail(pane.ErrNoTarget)
 		return
 	case c.What == grammar.PrintRules && isPast:
-		p.Rules, p.Uncounted = m.RulesAt(v), true
+		p.Rules, p.Uncounted = b.RulesAt(v), true
 	case c.What == grammar.PrintLog && !isPast && dead != nil: // no event contains its stack
 		fmt.Fprintf(&out, "the cluster's process died: %s\n%s\nbefore that:\n", dead.Reason, dead.Stacks)
 	}
@@ -46,7 +47,7 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string)) {
 		return p.Print(ctx, &out, c)
 	}
 	done := func() { then(strings.TrimRight(out.String(), "\n")) }
-	if slices.Contains(printsOfWholeRun, c.What) && m.Whole().Long() {
+	if slices.Contains(printsOfWholeRun, c.What) && b.Whole().Long() {
 		m.await(work, done)
 		return
 	}

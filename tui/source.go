@@ -58,10 +58,10 @@ func (m *Model) askSource() {
 		return
 	}
 	q, runs := m.changed.question(&m.display), m.timePasses()
-	if m.queue.busy && m.Moment.End && !runs || !p.due(q, runs, m.clock.Now()) {
+	if m.queue.busy && m.current().Moment().End && !runs || !p.due(q, runs, m.clock.Now()) {
 		return
 	}
-	if back := m.cursor().Hop(-1); back.Moves && m.dbg.Window.Covers(back.To) && !s.Hurried && !m.Run.WallClock() {
+	if back := m.cursor().Hop(-1); back.Moves && m.dbg.Window().Covers(back.To) && !s.Hurried && !m.current().Run().WallClock() {
 		q.Before = back.To.In(s.View.Timeline())
 	}
 	p.stop()

@@ -80,13 +80,14 @@ func (s *stats) write(w io.Writer, m *Model) {
 	allocs := s.allocs / max(1, s.sampled)
 	var mem runtime.MemStats
 	runtime.ReadMemStats(&mem)
-	t := m.Run
+	b := m.current()
+	t := b.Run()
 	fmt.Fprintf(w, "views       %d, %dus p50, %dus p99, %dus at most, %d allocations\n",
 		s.count, p50.Microseconds(), p99.Microseconds(), s.worst.Microseconds(), allocs)
 	fmt.Fprintf(w, "keys        %d, %.1fms at most from key to view\n", s.keys, float64(s.answer)/1e6)
 	fmt.Fprintf(w, "queue       at most %d events in a frame, at most %d waiting commands\n", s.peak, s.waiting)
 	fmt.Fprintf(w, "run         %d events, %d operations\n", t.Events(), len(t.View().Machines()))
-	fmt.Fprintf(w, "goroutines  %d here, %d in the cluster\n", runtime.NumGoroutine(), m.Report.Goroutines)
+	fmt.Fprintf(w, "goroutines  %d here, %d in the cluster\n", runtime.NumGoroutine(), b.Report().Goroutines)
 	fmt.Fprintf(w, "memory      %.1f MiB of heap here, %.1f MiB in the cluster\n",
-		float64(mem.HeapAlloc)/(1<<20), float64(m.Report.Heap)/(1<<20))
+		float64(mem.HeapAlloc)/(1<<20), float64(b.Report().Heap)/(1<<20))
 }

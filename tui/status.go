@@ -44,11 +44,12 @@ type status struct {
 
 // status takes the copy.
 func (m *Model) status() *status {
+	b := m.current()
 	st := &status{
-		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.Seed(m.src.Seed),
-		canAct: m.dbg.CanAct() == nil, last: m.Report,
-		busy: m.queue.busy, doing: m.queue.doing(m.src.Pool), awaits: m.subjects.awaited.kind != nil,
-		pace: m.pace, load: m.clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(m.Report),
+		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: b.Seed(m.src.Seed),
+		canAct: m.dbg.CanAct() == nil, last: b.Report(),
+		busy: m.queue.busy, doing: m.queue.doing(m.src.Pool), awaits: m.subjects().awaited.kind != nil,
+		pace: m.pace, load: m.branch().clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(b.Report()),
 		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
 		toLive: m.watch.isNext(&m.display), planned: m.overshoot,
 	}
@@ -56,7 +57,7 @@ func (m *Model) status() *status {
 		st.doing = cmp.Or(m.paging.doing(), st.doing)
 	}
 	if st.message.text == "" {
-		st.message.text = human.Clip(notesAt(m.Notes, m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
+		st.message.text = human.Clip(notesAt(b.Notes(), m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
 	st.unsaved = m.walk().IsLesson() && len(m.unsaved()) > 0
 	return st

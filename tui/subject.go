@@ -197,20 +197,20 @@ func (u *subjects) openLists(s *pane.Scene, from view, w *watch) {
 
 // follow keeps the subject up to date.
 func (m *Model) follow() {
-	if m.dbg.Window.Lacks(m.neededSubject()) { // no other one may take its place meanwhile
-		showSubject(&m.scene, m.subjects.chosen)
+	if m.dbg.Window().Lacks(m.neededSubject()) { // no other one may take its place meanwhile
+		showSubject(&m.scene, m.subjects().chosen)
 		return
 	}
 	page := m.walk() != nil && (m.walk().IsLesson() || !m.walk().Over()) // its text is about the tree
-	m.scene.Loaded = !page && (m.clients.Demand(m.scene.View).Exists() || m.Run.Joined() && health.Steady(m.scene.View))
+	m.scene.Loaded = !page && (m.branch().clients.Demand(m.scene.View).Exists() || m.current().Run().Joined() && health.Steady(m.scene.View))
 	races := m.pace.on && !page && (m.pace.rate() == 0 || m.pace.rate() > readableRate)
 	if m.watch.follow(&m.display, m.queue.busy || m.timePasses(), races) {
 		return
 	}
-	if m.Moment.End && m.subjects.await(&m.scene) {
+	if m.current().Moment().End && m.subjects().await(&m.scene) {
 		m.display.picked()
 	}
-	m.subjects.follow(&m.scene, m.display.logged.story)
+	m.subjects().follow(&m.scene, m.display.logged.story)
 }
 
 // pick makes a machine the subject, and moves the cursor to it.
@@ -224,32 +224,32 @@ func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
 	if w := s.Last.Machine(id); m.display.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
 		m.display.view, m.display.focus = viewTree, regionSubject
-		m.jump(m.Run.EndOfInstant(w.BornEvent()))
+		m.jump(m.current().Run().EndOfInstant(w.BornEvent()))
 		m.display.logged.story.ShowLines()
 		return
 	}
 	if m.display.view == viewTree && s.Subject == id {
 		return
 	}
-	m.subjects.leave(s, m.display.view)
+	m.subjects().leave(s, m.display.view)
 	m.display.view = viewTree
 	m.display.pick(id)
 }
 
 // visit opens a machine at the moment at which it ended. If summaries covered the whole recording, they still do.
 func (m *Model) visit(a pane.Visit) {
-	id, from, whole := a.Machine, m.Moment, m.scene.Unmoved || m.Moment.End
-	m.subjects.leave(&m.scene, m.display.view)
+	id, from, whole := a.Machine, m.current().Moment(), m.scene.Unmoved || m.current().Moment().End
+	m.subjects().leave(&m.scene, m.display.view)
 	open := func() {
-		if t := m.dbg.Window.Part; t.Machine(id) != nil && !t.View().Machine(id).Open() {
-			m.subjects.trail[len(m.subjects.trail)-1].from = &from
+		if t := m.dbg.Window().Part(); t.Machine(id) != nil && !t.View().Machine(id).Open() {
+			m.subjects().trail[len(m.subjects().trail)-1].from = &from
 			m.travelFor(m.cursor().MomentAfter(debugger.Ended(t, t.Machine(id))), whole)
 		}
 		m.display.view = viewTree
 		m.display.pick(id)
 	}
 	if a.Event > 0 && !m.cursor().Has(a.Event+1) {
-		m.take(m.cursor().Visit(debugger.LoadBeyond(m.Whole(), a.Event, 1), open))
+		m.take(m.cursor().Visit(debugger.LoadBeyond(m.current().Whole(), a.Event, 1), open))
 	} else {
 		open()
 	}
@@ -267,26 +267,27 @@ func (m *Model) travelFor(to debugger.Moment, whole bool) {
 func (m *Model) back() {
 	m.message.clear() // it was about the subject
 	if m.display.derived() {
-		m.jump(m.display.showFindings(m.Run))
+		m.jump(m.display.showFindings(m.current().Run()))
 		return
 	}
-	last := len(m.subjects.trail) - 1
+	subjects := m.subjects()
+	last := len(subjects.trail) - 1
 	if last < 0 {
 		m.watch.lists = m.display.showsLive()
-		m.display.view, m.subjects.roots = viewTree, true
+		m.display.view, subjects.roots = viewTree, true
 		m.follow()
 		m.display.enter(regionSubject)
 		return
 	}
-	to := m.subjects.trail[last]
-	m.subjects.trail = m.subjects.trail[:last]
+	to := subjects.trail[last]
+	subjects.trail = subjects.trail[:last]
 	m.watch.lists = m.watch.lists && !to.closesLists
 	if to.from != nil {
 		m.travelFor(*to.from, m.scene.Unmoved)
 	}
 	m.display.view, m.display.focus = to.view, regionSubject
 	if to.subject == 0 {
-		m.subjects.roots = true
+		subjects.roots = true
 		m.follow()
 	} else {
 		m.display.pick(to.subject)

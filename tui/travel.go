@@ -29,8 +29,7 @@ func (m *Model) take(t debugger.Trip) {
 		return
 	}
 	if t.Moves {
-		m.moveTo(t.To)
-		m.dbg.Travel(t)
+		m.move(t)
 		if m.pace.on = false; len(m.scene.Breaks) > 0 {
 			m.showBreaks()
 		}
@@ -62,13 +61,16 @@ func (m *Model) travel(t debugger.Trip, then sequel) {
 func (m *Model) jump(events int) { m.take(m.cursor().Jump(events)) }
 
 // moveTo moves the cursor and stops a run.
-func (m *Model) moveTo(to debugger.Moment) {
+func (m *Model) moveTo(to debugger.Moment) { m.move(debugger.TripTo(to)) }
+
+// move is moveTo for a trip, which may count hits on its way.
+func (m *Model) move(t debugger.Trip) {
 	m.opening = false
 	m.walk().Moved()
-	if m.Moment != to {
+	if m.current().Moment() != t.To {
 		m.pace.on = false
-		m.Moment = to
 	}
+	m.dbg.Travel(t)
 }
 
 // turn goes to another request. In a scenario, it turns the pages.
@@ -85,20 +87,21 @@ const quietMax = sm.Time(30 * time.Second)
 
 // runToNotable runs the cluster until something happens that matters.
 func (m *Model) runToNotable() {
-	began, since := m.Run.Events(), m.scene.End.Now()
+	began, since := m.current().Run().Events(), m.scene.End.Now()
 	m.queue.seeking = true
 	step := job{quiet: true}
 	step.after = func(r debugger.Result) {
-		switch stop, quiet := debugger.NextStop(m.Run, began-1, 1), m.scene.End.Now()-since; {
+		run := m.current().Run()
+		switch stop, quiet := debugger.NextStop(run, began-1, 1), m.scene.End.Now()-since; {
 		case r.Hit != nil:
 		case stop >= 0:
-			m.display.pick(debugger.SubjectAt(m.Run, stop))
+			m.display.pick(debugger.SubjectAt(run, stop))
 		case m.queue.stopped:
 		case quiet < quietMax:
 			m.command(grammar.Step{N: 1}, step)
 			return
 		default:
-			m.message.say(quietText(m.Run.View(), quiet))
+			m.message.say(quietText(run.View(), quiet))
 		}
 		m.queue.seeking = false
 	}
@@ -118,14 +121,15 @@ func quietText(v replay.View, quiet sm.Time) string {
 func (m *Model) goToEvent(i int) {
 	m.jump(i + 1)
 	m.look()
-	if id := m.dbg.Window.Part.Event(i).Machine; id != 0 {
+	if id := m.dbg.Window().Part().Event(i).Machine; id != 0 {
 		m.scene.Choose(pane.Select{Machine: id})
 	}
 }
 
 // gotoCommand moves the cursor to a place.
 func gotoCommand(m *Model, p prompt.Place, then sequel) {
-	t, c := m.dbg.Window.Part, m.cursor()
+	t, c := m.dbg.Window().Part(), m.cursor()
+	b := m.current()
 	switch p.Form {
 	case prompt.AtTime:
 		if m.take(c.ToTime(p.Time)); p.Time > m.scene.End.Now() {
@@ -148,15 +152,15 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) {
 	case prompt.AtEvent:
 		v := t.AtSeq(p.Seq)
 		switch {
-		case p.Seq <= m.Run.LastSeq() && !c.HasSeq(p.Seq):
-			m.take(m.cursor().Visit(debugger.LoadAt(m.Whole().AtSeq, p.Seq), func() { gotoCommand(m, p, nothing) }))
+		case p.Seq <= b.Run().LastSeq() && !c.HasSeq(p.Seq):
+			m.take(m.cursor().Visit(debugger.LoadAt(b.Whole().AtSeq, p.Seq), func() { gotoCommand(m, p, nothing) }))
 		case v.Seq() == p.Seq:
 			m.goToEvent(v.Events() - 1)
-		case p.Seq < m.Run.LastSeq():
+		case p.Seq < b.Run().LastSeq():
 			m.jump(v.Events())
 			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
 		default:
-			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, m.Run.LastSeq()))
+			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, b.Run().LastSeq()))
 			return
 		}
 	case prompt.AtHome:

@@ -14,13 +14,13 @@ import (
 // stageTruncation asks the cluster for a plan, and shows a page for each step. It calls then on the first one.
 func (m *Model) stageTruncation(goal grammar.Truncate, then sequel) {
 	m.pace.on = false // the plan is for this moment
-	c, before := distinct(goal), m.Run.Events()
+	c, before := distinct(goal), m.current().Run().Events()
 	c.Plan = true
 	m.command(c, job{after: func(debugger.Result) {
-		t := m.Run
+		t := m.current().Run()
 		for i := t.Events() - 1; i >= before; i-- { // older plans are for other commands
 			if plan, ok := catalog.ParsePlan(t.Event(i).Text); ok {
-				m.walks = append(m.walks, walk.OfPlan(t, goal, plan))
+				m.branch().walks = append(m.branch().walks, walk.OfPlan(t, goal, plan))
 				then()
 				return
 			}
@@ -44,7 +44,7 @@ func (m *Model) finishPlan() {
 
 // truncate runs a whole plan, shows what it has removed, and calls then.
 func (m *Model) truncate(goal grammar.Truncate, then func(debugger.Result)) {
-	scripted, before := m.walk().Busy(), m.Run.Events() // a page must do the same as a run of its scenario
+	scripted, before := m.walk().Busy(), m.current().Run().Events() // a page must do the same as a run of its scenario
 	if m.pace.on = false; !scripted && m.scene.End.RunningClients() > 0 {
 		goal.Entries = max(1, goal.Entries) // else the plan waits for equal logs
 	}
@@ -69,7 +69,7 @@ func (m *Model) truncate(goal grammar.Truncate, then func(debugger.Result)) {
 
 // showRemoval makes a truncation the subject.
 func (m *Model) showRemoval(r walk.Removal) {
-	if r.Request != 0 && m.Moment.End {
+	if r.Request != 0 && m.current().Moment().End {
 		m.openSubject(r.Request)
 		m.display.pick(r.Request)
 		m.message.say(r.Remark)

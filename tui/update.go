@@ -86,7 +86,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	m.resumeLive()
 	m.spawn(m.watch.takeFigures(&m.scene))
 	m.askSource()
-	if midCommand := m.queue.busy && m.Moment.End; !midCommand && m.display.showsTimers() {
+	if midCommand := m.queue.busy && m.current().Moment().End; !midCommand && m.display.showsTimers() {
 		m.spawn(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
 	m.scan()
@@ -100,7 +100,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.display.frame.stale = stale
 	}
 	_, isFrame := msg.(frameMsg)
-	mayNeedOldEntries := !isFrame && m.display.view == viewLogs && m.Whole().Long() // that only shows once the logs are drawn
+	mayNeedOldEntries := !isFrame && m.display.view == viewLogs && m.current().Whole().Long() // that only shows once the logs are drawn
 	if m.display.busyPane() != nil || mayNeedOldEntries {
 		m.frames()
 	}
@@ -120,7 +120,8 @@ func (m *Model) frameAfter(d time.Duration) {
 
 func (m *Model) onFrame() {
 	m.ticking = false
-	m.stats.frame(m.Run.Events())
+	b := m.current()
+	m.stats.frame(b.Run().Events())
 	m.memory.check(m.clock.Now())
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
@@ -129,17 +130,17 @@ func (m *Model) onFrame() {
 		m.message.sayWhileBusy(warning)
 	}
 	m.followWallClock()
-	n := m.Run.Events()
+	n := b.Run().Events()
 	grown := n != m.display.frame.seen
 	if grown {
 		m.display.frame.seen = n
 		// A user who only watches presses no key, so the message ends by itself.
-		if m.src.Follow && m.Moment.End {
+		if m.src.Follow && b.Moment().End {
 			m.message.expire()
 		}
 	}
 	m.paneWork()
-	switch wall := m.OnWallClock() && m.Live(); {
+	switch wall := b.OnWallClock() && b.Live(); {
 	case m.running(), wall && grown:
 		m.frames()
 	case wall && m.display.busyPane() == nil:
@@ -149,7 +150,7 @@ func (m *Model) onFrame() {
 
 // running reports whether the timeline may grow, or a search continue, without a key.
 func (m *Model) running() bool {
-	return m.queue.busy || m.dbg.Reading || m.paging.waiting()
+	return m.queue.busy || m.dbg.Reading() || m.paging.waiting()
 }
 
 // paneWork lets a visible pane do a slice of its background work.

@@ -100,7 +100,7 @@ func (v *verb) has(some traits) bool { return v.is&some != 0 }
 // refusal says why the verb does not work in a branch, or returns nil. now means that it is for the present.
 func (v *verb) refusal(b *debugger.Branch, now bool) error {
 	switch {
-	case b.Run.Derived() && v.has(usesCluster):
+	case b.Run().Derived() && v.has(usesCluster):
 		return debugger.ErrDerived
 	case !b.OnWallClock(), v.has(stopsClock) && !now:
 		return nil
@@ -119,7 +119,7 @@ func hiddenVerbs(m *Model) func(name string) bool {
 	}
 	return func(name string) bool {
 		v := rows.named(name)
-		return v.has(lacking) || v.refusal(m.Branch, true) != nil
+		return v.has(lacking) || v.refusal(m.current(), true) != nil
 	}
 }
 

@@ -65,18 +65,18 @@ func diffCommand(m *Model, number int, then sequel) {
 func onMachine(show func(*Model, sm.ID)) action {
 	return takes((*grammar.Reader).Machine, func(m *Model, which cond.Ref, then sequel) {
 		w := m.scene.View.Find(which)
-		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.dbg.Window.Part)
-		if m.Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
+		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.dbg.Window().Part())
+		if m.current().Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
 			m.take(m.cursor().ToMachine(which, func(id sm.ID) { show(m, id) }))
 			then()
 			return
 		}
 		if !w.Known() {
-			if w = m.Run.View().Find(which); !w.Known() {
+			if w = m.current().Run().View().Find(which); !w.Known() {
 				m.message.fail(debugger.NoMachine(which))
 				return
 			}
-			m.jump(debugger.Ended(m.Run, w.Machine))
+			m.jump(debugger.Ended(m.current().Run(), w.Machine))
 			m.look()
 		}
 		show(m, w.ID())
@@ -112,14 +112,14 @@ func recoverCommand(m *Model, keep []string) {
 
 func saveCommand(m *Model, c debugger.SaveRequest, then sequel) {
 	story := verb{is: usesCluster, notOnWall: errWallOnce} // a scenario must be able to repeat the run
-	if c.IsStory() && m.message.fail(story.refusal(m.Branch, true)) {
+	if c.IsStory() && m.message.fail(story.refusal(m.current(), true)) {
 		return
 	}
 	m.save(c, then)
 }
 
 func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ sequel) {
-	m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.dbg.CanFork(m.End()) == nil)))
+	m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.dbg.CanFork(m.current().End()) == nil)))
 }
 
 func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) {
@@ -134,7 +134,7 @@ func bookmarkCommand(m *Model, c grammar.Note, at replay.View, then sequel) {
 	if m.message.fail(err) {
 		return
 	}
-	m.message.say("noted at " + note.Clock(m.Run) + ". ( and ) go from note to note, and :notes lists them")
+	m.message.say("noted at " + note.Clock(m.current().Run()) + ". ( and ) go from note to note, and :notes lists them")
 	then()
 }
 
@@ -149,20 +149,20 @@ func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) {
 		}
 		return err
 	}
-	b := m.branch
+	b := m.current()
 	answer := func() {
 		if !holds {
 			m.message.fail(fmt.Errorf("%s: no, %s", c, saw))
 			return
 		}
-		if !b.Run.WallClock() { // else no scenario can keep it
+		if !b.Run().WallClock() { // else no scenario can keep it
 			b.Expect(c.Cond, at)
 			saw += ". :save story.txt keeps this"
 		}
 		m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
 		then()
 	}
-	if m.Whole().Long() { // it may have to read all of the run
+	if m.current().Whole().Long() { // it may have to read all of the run
 		m.await(check, answer)
 	} else if !m.message.fail(check(m.ctx)) {
 		answer()

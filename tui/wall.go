@@ -22,10 +22,13 @@ var (
 
 // followWallClock takes what the cluster has reported since the last command.
 func (m *Model) followWallClock() {
-	if !m.OnWallClock() || !m.Live() || m.queue.busy || m.Report.Full {
+	b := m.current()
+	if !b.OnWallClock() || !b.Live() || m.queue.busy || b.Report().Full {
 		return
 	}
-	if m.Poll(); m.Report.Dead != nil || m.Report.Full {
+
+	b.Poll()
+	if report := b.Report(); report.Dead != nil || report.Full {
 		m.clusterEnded()
 	}
 }

@@ -102,7 +102,7 @@ func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 
 // playsLoad reports whether a run would show the live view, now or later in a recording.
 func (m *Model) playsLoad() bool {
-	return m.scene.Traffic != nil || m.IsRecording() && m.subjects.chosen == 0 && !m.subjects.roots && health.Steady(m.scene.Last)
+	return m.scene.Traffic != nil || m.current().IsRecording() && m.subjects().chosen == 0 && !m.subjects().roots && health.Steady(m.scene.Last)
 }
 
 // show returns to the live view, because new load has begun.

@@ -70,15 +70,17 @@ func (m *Model) onTask(commit taskMsg) {
 	m.queue.busy = false
 	m.message.jobEnded()
 	said, err := commit(m.queue.stopped)
-	if isNew := m.branches[m.dbg.Current] == nil; isNew && j.from != nil {
-		m.branches.of(m.dbg.Current).inherit(j.from)
+	if isNew := m.branches[m.current()] == nil; isNew && j.from != nil {
+		m.branch().inherit(j.from)
 	}
-	m.followBranch()
-	m.message.say(said)
 	if j.task == nil {
+		m.message.say(said)
 		m.onDone(j, m.queue.result)
 		return
 	}
+
+	m.look()
+	m.message.say(said)
 	stopped := m.queue.stopped
 	m.queue.stopped, m.queue.later = false, nil
 	switch {
@@ -148,7 +150,7 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 		m.message.fail(err)
 	case r.Hit != nil:
 		m.halt()
-		if m.message.say(r.Hit.String()); m.Moment.End { // do not move a user who is looking at the past
+		if m.message.say(r.Hit.String()); m.current().Moment().End { // do not move a user who is looking at the past
 			m.showStop(*r.Hit)
 		}
 		return true
@@ -172,20 +174,21 @@ func (m *Model) nextJob() {
 // finished makes the request that a command has started the subject, or what it will cause. A node
 // that could not start comes first.
 func (m *Model) finished(cmd grammar.Command, from int) {
-	if _, isLoad := cmd.(grammar.Client); isLoad && m.scene.Loaded && m.Moment.End {
+	b := m.current()
+	if _, isLoad := cmd.(grammar.Client); isLoad && m.scene.Loaded && b.Moment().End {
 		m.watch.show(&m.display)
 		m.follow()
 	}
-	if life := failedStart(m.Run, from); life != 0 && m.Moment.End {
+	if life := failedStart(b.Run(), from); life != 0 && b.Moment().End {
 		m.display.pick(life)
 		return
 	}
 	if kind := causes(cmd, m.scene.End); kind != nil {
-		m.subjects.awaited = awaited{kind, from}
+		m.subjects().awaited = awaited{kind, from}
 		m.follow()
 		return
 	}
-	if w := m.scene.View.LastExec(); isCall(cmd) && m.Moment.End && w.Known() {
+	if w := m.scene.View.LastExec(); isCall(cmd) && b.Moment().End && w.Known() {
 		m.display.pick(w.ID())
 	}
 }
@@ -211,23 +214,24 @@ func (m *Model) halt() {
 // which a key that the user is just typing could discard the run.
 func (m *Model) clusterEnded() {
 	m.halt()
-	if d := m.Report.Dead; d != nil {
+	report := m.current().Report()
+	if d := report.Dead; d != nil {
 		m.message.fail(fmt.Errorf("the cluster's process died: %s", d.Reason))
 		m.display.dialogs.showText("the cluster's process died: "+d.Reason, d.Stacks)
 		return
 	}
-	what, next := "paused", "The run is recorded in "+m.Report.Recording
-	if m.OnWallClock() {
+	what, next := "paused", "The run is recorded in "+report.Recording
+	if m.current().OnWallClock() {
 		what = "the cluster has ended"
 	}
-	if m.Report.DiskFull() { // it says what to do, and saving needs room too
-		m.message.fail(fmt.Errorf("%s: %w. Nothing is lost", what, m.Report.Err))
+	if report.DiskFull() { // it says what to do, and saving needs room too
+		m.message.fail(fmt.Errorf("%s: %w. Nothing is lost", what, report.Err))
 		return
 	}
-	if !m.Report.Recorded() {
+	if !report.Recorded() {
 		next = fmt.Sprintf("Press q to save the run and quit, or type: %s", m.dbg.WithUnusedName(debugger.SaveRequest{File: m.src.fileName()}))
 	}
-	m.message.fail(fmt.Errorf("%s, because %w. %s", what, m.Report.Err, next))
+	m.message.fail(fmt.Errorf("%s, because %w. %s", what, report.Err, next))
 }
 
 // sayBusy says that the running job is in the way, until it ends.

@@ -24,19 +24,19 @@ type action struct {
 }
 
 // commands returns the commands between two positions.
-func (b *Branch) commands(from, to int) []window.Command { return window.Commands(b.Run.At(to), from) }
+func (b *Branch) commands(from, to int) []window.Command { return window.Commands(b.run.At(to), from) }
 
 // action returns a command as an action. ok is false if it did not change the cluster.
 func (b *Branch) action(c window.Command) (a action, ok bool) {
-	a = action{recorded.Parse(b.Run, c.Text).Typed, b.Run.At(c.Event).Later(c.At)}
-	refused := recorded.At(b.Run, c.Event).Refused || slices.Contains(b.Refusals, c.Event)
+	a = action{recorded.Parse(b.run, c.Text).Typed, b.run.At(c.Event).Later(c.At)}
+	refused := recorded.At(b.run, c.Event).Refused || slices.Contains(b.refusals, c.Event)
 	return a, a.cmd != nil && grammar.Acts(a.cmd) && !refused
 }
 
 // mayBeRefused reports whether an action ran elsewhere, and has no events that prove that the cluster did it.
 func (b *Branch) mayBeRefused(a action) bool {
 	at := a.before.Events()
-	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.Run.Events() || len(b.commands(at+1, at+2)) > 0)
+	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.run.Events() || len(b.commands(at+1, at+2)) > 0)
 }
 
 // actions yields the actions among some commands, the oldest first. The commands of a plan are one action, unless
@@ -48,9 +48,9 @@ func (b *Branch) actions(commands []window.Command) iter.Seq[action] {
 		counted := false      // the plan was the last action
 		last := -1            // the position of the last action
 		for _, c := range commands {
-			if next, ok := recorded.Parse(b.Run, c.Text).Plan(); ok {
+			if next, ok := recorded.Parse(b.run, c.Text).Plan(); ok {
 				if !plan.Depends || len(plan.Lines) > 0 {
-					began, counted = action{grammar.Truncate{}, b.Run.At(c.Event).Later(c.At)}, false
+					began, counted = action{grammar.Truncate{}, b.run.At(c.Event).Later(c.At)}, false
 				}
 				plan = next
 				continue
@@ -79,7 +79,7 @@ func (b *Branch) actions(commands []window.Command) iter.Seq[action] {
 
 // actionsAfter returns the first n actions after a moment, or fewer.
 func (b *Branch) actionsAfter(events, n int) (all []action) {
-	for a := range b.actions(b.commands(events, b.Run.Events())) {
+	for a := range b.actions(b.commands(events, b.run.Events())) {
 		if all = append(all, a); len(all) == n {
 			break
 		}
@@ -105,34 +105,34 @@ func (b *Branch) RulesAt(v replay.View) (rules []Rule) {
 
 // BeganWith returns the first thing that makes a branch differ from its parent. name is that of the recording.
 func (b *Branch) BeganWith(name string) string {
-	own, all := b.actionsAfter(b.shared, 1), b.Run.View().Commands()
+	own, all := b.actionsAfter(b.shared, 1), b.run.View().Commands()
 	switch {
 	case b.IsRecording():
 		return "the recording " + name
-	case b.Parent == nil && len(all) > 0:
-		return b.Run.Event(int(all[0])).Text
-	case b.Parent != nil && b.shared == 0:
-		was, _ := recorded.Cluster(b.Parent.Run)
-		is, _ := recorded.Cluster(b.Run)
+	case b.parent == nil && len(all) > 0:
+		return b.run.Event(int(all[0])).Text
+	case b.parent != nil && b.shared == 0:
+		was, _ := recorded.Cluster(b.parent.run)
+		is, _ := recorded.Cluster(b.run)
 		return cmp.Or(strings.Join(is.Changes(*was), " "), is.String())
 	case b.again > 0: // its first commands are the same as those of its parent
 		return fmt.Sprintf("page %d again", b.again)
 	case len(own) > 0:
 		return b.label(own[0])
 	case b.undone:
-		return "undo " + b.Parent.label(b.Parent.actionsAfter(b.shared, 1)[0])
-	case b.Run.Events() > b.shared:
+		return "undo " + b.parent.label(b.parent.actionsAfter(b.shared, 1)[0])
+	case b.run.Events() > b.shared:
 		if own := b.ownCommands(); len(own) > 0 {
 			return own[0].Text
 		}
-		return b.Run.Event(b.shared).Text
+		return b.run.Event(b.shared).Text
 	}
 	return "nothing yet"
 }
 
 // OnlyWatched reports whether the user has only let time pass since the branch was saved or opened.
 func (b *Branch) OnlyWatched() bool {
-	return !slices.ContainsFunc(b.commands(b.SavedAt, b.Run.Events()), func(c window.Command) bool {
+	return !slices.ContainsFunc(b.commands(b.savedAt, b.run.Events()), func(c window.Command) bool {
 		_, acts := b.action(c)
 		return acts
 	})
@@ -140,8 +140,8 @@ func (b *Branch) OnlyWatched() bool {
 
 // ownCommands returns the commands since the branch began, without those that only insert breakpoints.
 func (b *Branch) ownCommands() []window.Command {
-	return slices.DeleteFunc(b.commands(b.shared, b.Run.Events()), func(c window.Command) bool {
-		return grammar.AboutBreakpoints(recorded.Parse(b.Run, c.Text).Typed)
+	return slices.DeleteFunc(b.commands(b.shared, b.run.Events()), func(c window.Command) bool {
+		return grammar.AboutBreakpoints(recorded.Parse(b.run, c.Text).Typed)
 	})
 }
 

@@ -16,30 +16,30 @@ import (
 	"raftscope/sm"
 )
 
-// Branch is one run, and where the user is in it. A client may set Moment, Focus and SavedAt, and only reads the other fields.
+// Branch is one run, and where the user is in it.
 type Branch struct {
-	Number int              // unique, and higher than that of Parent
-	Run    *replay.Timeline // has its end. Events are only ever added, and only by Command or by reading a recording
-	Report Report           // the newest one; zero for a recording
-	Moment Moment
-	Focus  save.Focus
+	number int              // unique, and higher than that of parent
+	run    *replay.Timeline // has its end. Events are only ever added, and only by Command or by reading a recording
+	report Report           // the newest one; zero for a recording
+	moment Moment           // only moveTo changes it
+	focus  save.Focus
 
-	Parent *Branch // nil for a root. Otherwise it is among Debugger.Branches
-	Began  sm.Time // when it left its parent
+	parent *Branch // nil for a root. Otherwise it is among Debugger.branches
+	began  sm.Time // when it left its parent
 
-	Notes    notes.List // all notes on its moments, including those that it has in common with others
-	Refusals []int      // the positions of the commands that the cluster has refused
-	SavedAt  int        // how many of its events need no saving
-	NewMarks int        // how many of the last marks are in no file
+	notes    notes.List // all notes on its moments, including those that it has in common with others
+	refusals []int      // the positions of the commands that the cluster has refused
+	savedAt  int        // how many of its events need no saving
+	newMarks int        // how many of the last marks are in no file
 
 	process Process // nil for a recording
-	shared  int     // its first events that are equal to those of Parent. Neither has fewer
-	undone  bool    // it began with an undo, so Parent has an action after the shared events
+	shared  int     // its first events that are equal to those of parent. Neither has fewer
+	undone  bool    // it began with an undo, so parent has an action after the shared events
 	again   int     // the page of a scenario that it starts again, from 1; 0: none
 	onTrial bool    // it was started for a command that has not run yet. If that is refused, it is taken back
 
 	misfits []save.Misfit // one for each With in its ancestry that made another experiment
-	unseen  stretch       // the events whose commands ran elsewhere, so that Refusals may lack some
+	unseen  stretch       // the events whose commands ran elsewhere, so that refusals may lack some
 	typed   []save.Typed  // in order, without overlaps
 	marks   []Mark        // what the user expects
 	outline overview.Outline
@@ -47,61 +47,100 @@ type Branch struct {
 
 // newBranch returns a root that stands at the end of a run. The process of a recording is nil.
 func newBranch(number int, run *replay.Timeline, p Process) *Branch {
-	b := &Branch{Number: number, Run: run, process: p, Moment: Moment{End: true}}
+	b := &Branch{number: number, run: run, process: p, moment: Moment{End: true}}
 	if p != nil {
-		b.Report = p.State()
+		b.report = p.State()
 	}
 	return b
 }
+
+// Number returns what the user calls the branch. It is unique, and higher than that of its parent.
+func (b *Branch) Number() int { return b.number }
+
+// Run returns the timeline that has its end. The caller must not add events, unless it is reading the recording.
+func (b *Branch) Run() *replay.Timeline { return b.run }
+
+// Report returns a copy of the cluster's newest report. It is zero for a recording.
+func (b *Branch) Report() Report { return b.report.clone() }
+
+// Moment returns where the user looks. To change that, call [Debugger.Travel].
+func (b *Branch) Moment() Moment { return b.moment }
+
+// Focus returns what the user had selected, from [Debugger.Remember] or from a restored file.
+func (b *Branch) Focus() save.Focus { return b.focus }
+
+// Parent returns the branch that it began in, or nil for a root.
+func (b *Branch) Parent() *Branch { return b.parent }
+
+// Began returns when it left its parent.
+func (b *Branch) Began() sm.Time { return b.began }
+
+// Notes returns a copy of the notes on its moments, including those that it has in common with other branches.
+func (b *Branch) Notes() notes.List { return slices.Clone(b.notes) }
+
+// Refusals returns the positions of the commands that the cluster has refused. The slice is the caller's.
+func (b *Branch) Refusals() []int { return slices.Clone(b.refusals) }
+
+// SavedAt returns how many of its events need no saving.
+func (b *Branch) SavedAt() int { return b.savedAt }
+
+// NewMarks returns how many of its last marks are in no file.
+func (b *Branch) NewMarks() int { return b.newMarks }
+
+// MarkReproducible says that the events so far need no saving, because the scenario gives them again.
+func (b *Branch) MarkReproducible() { b.savedAt = b.run.Events() }
+
+// moveTo is the only place that changes the moment. Unlike Debugger.Travel, it also works on a branch that is not the current one.
+func (b *Branch) moveTo(to Moment) { b.moment = to }
 
 // IsRecording reports whether the branch has no cluster.
 func (b *Branch) IsRecording() bool { return b.process == nil }
 
 // followRun takes the newest timeline of a long run, so that the old one can leave the memory.
-func (b *Branch) followRun() { b.Run = cmp.Or(b.Whole().Newest(), b.Run) }
+func (b *Branch) followRun() { b.run = cmp.Or(b.Whole().Newest(), b.run) }
 
 // Poll takes what a cluster on the wall clock has reported since its last command.
-func (b *Branch) Poll() { b.Report = b.process.State() }
+func (b *Branch) Poll() { b.report = b.process.State() }
 
 // ForkPoint returns the moment at which it left its parent. It is zero for a root.
 func (b *Branch) ForkPoint() replay.View {
-	if b.Parent == nil {
+	if b.parent == nil {
 		return replay.View{}
 	}
-	return b.Run.At(b.shared).Later(b.Began)
+	return b.run.At(b.shared).Later(b.began)
 }
 
 // Expect remembers that a condition holds at a moment. A saved scenario then expects it.
 func (b *Branch) Expect(c cond.Cond, at replay.View) {
 	b.marks = append(b.marks, Mark{Events: at.Events(), At: at.Now(), Cond: c})
-	b.NewMarks++
+	b.newMarks++
 }
 
 // Unsaved reports whether it has events of its own that the user has not saved.
-func (b *Branch) Unsaved() bool { return b.Run.Events() > b.SavedAt && !b.empty() }
+func (b *Branch) Unsaved() bool { return b.run.Events() > b.savedAt && !b.empty() }
 
 // sprout returns a child that begins at the end of a cluster's run, with everything that the user did in b up to there.
 func (b *Branch) sprout(number int, run *replay.Timeline, p Process) *Branch {
 	child, n := newBranch(number, run, p), run.Events()
-	child.Parent, child.shared, child.Began = b, n, child.End().Now()
-	child.SavedAt = min(b.SavedAt, n)
+	child.parent, child.shared, child.began = b, n, child.End().Now()
+	child.savedAt = min(b.savedAt, n)
 	child.unseen = stretch{min(b.unseen.from, n), min(b.unseen.to, n)}
-	child.Notes = b.Notes.Until(notes.MomentOf(child.End()))
-	child.Refusals = slices.DeleteFunc(slices.Clone(b.Refusals), func(at int) bool { return at >= n })
+	child.notes = b.notes.Until(notes.MomentOf(child.End()))
+	child.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
 	child.typed = slices.DeleteFunc(slices.Clone(b.typed), func(t save.Typed) bool { return t.To > n })
 	child.misfits = slices.DeleteFunc(slices.Clone(b.misfits), func(m save.Misfit) bool { return m.Event >= n })
-	child.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > child.Began })
-	child.focusOn(b.Focus)
+	child.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > child.began })
+	child.focusOn(b.focus)
 	return child
 }
 
 // focusOn sets the focus, without what the run has never had. The number of such a machine will be given to another one.
 func (b *Branch) focusOn(f save.Focus) {
-	if b.Focus = f; !hasHad(b.Run, f.Subject) {
-		b.Focus.Subject = 0
+	if b.focus = f; !hasHad(b.run, f.Subject) {
+		b.focus.Subject = 0
 	}
 	if !slices.Contains(b.End().Roster(), f.Node) {
-		b.Focus.Node = ""
+		b.focus.Node = ""
 	}
 }
 
@@ -110,12 +149,12 @@ type stretch struct{ from, to int }
 
 // End returns its newest moment.
 func (b *Branch) End() replay.View {
-	v := b.Run.View()
-	return v.Later(max(v.Now(), b.Report.At))
+	v := b.run.View()
+	return v.Later(max(v.Now(), b.report.At))
 }
 
 // Whole returns the run, with its past on disk.
-func (b *Branch) Whole() *window.Run { return window.RunOf(b.Run) }
+func (b *Branch) Whole() *window.Run { return window.RunOf(b.run) }
 
 // outlineUpTo returns the outline of a long run, or nil.
 func (b *Branch) outlineUpTo(end replay.View) *overview.Outline {
@@ -130,11 +169,11 @@ func (b *Branch) outlineUpTo(end replay.View) *overview.Outline {
 }
 
 // empty reports whether a branch is only a moment of its parent, so that nothing is lost without it.
-func (b *Branch) empty() bool { return b.Parent != nil && b.Run.Events() == b.shared }
+func (b *Branch) empty() bool { return b.parent != nil && b.run.Events() == b.shared }
 
 // Seed returns the seed of its cluster, or else the given one.
 func (b *Branch) Seed(otherwise uint64) uint64 {
-	if options, ok := recorded.Cluster(b.Run); ok {
+	if options, ok := recorded.Cluster(b.run); ok {
 		return options.Seed
 	}
 	return otherwise
@@ -142,8 +181,8 @@ func (b *Branch) Seed(otherwise uint64) uint64 {
 
 // sharedWith returns a number of events that two branches are known to have in common.
 func (b *Branch) sharedWith(other *Branch) int {
-	for up, n := b, b.Run.Events(); up != nil; up, n = up.Parent, min(n, up.shared) {
-		for down, k := other, other.Run.Events(); down != nil; down, k = down.Parent, min(k, down.shared) {
+	for up, n := b, b.run.Events(); up != nil; up, n = up.parent, min(n, up.shared) {
+		for down, k := other, other.run.Events(); down != nil; down, k = down.parent, min(k, down.shared) {
 			if up == down {
 				return min(n, k)
 			}
@@ -153,15 +192,15 @@ func (b *Branch) sharedWith(other *Branch) int {
 }
 
 // Live reports whether there is a running cluster.
-func (b *Branch) Live() bool { return b.process != nil && b.Report.Dead == nil }
+func (b *Branch) Live() bool { return b.process != nil && b.report.Dead == nil }
 
 // AtPresent reports whether time commands run the cluster. Otherwise they move the cursor.
-func (b *Branch) AtPresent() bool { return b.Live() && b.Moment.End }
+func (b *Branch) AtPresent() bool { return b.Live() && b.moment.End }
 
 // OnWallClock reports whether the cockpit controls a cluster on the wall clock.
-func (b *Branch) OnWallClock() bool { return b.process != nil && b.Run.WallClock() }
+func (b *Branch) OnWallClock() bool { return b.process != nil && b.run.WallClock() }
 
 // named returns the run for a comparison.
 func (b *Branch) named() rundiff.Run {
-	return rundiff.Run{Name: fmt.Sprintf("branch %d", b.Number), View: b.End()}
+	return rundiff.Run{Name: fmt.Sprintf("branch %d", b.number), View: b.End()}
 }

@@ -13,42 +13,42 @@ import (
 // Branch returns the branch with a number.
 func (d *Debugger) Branch(number int) (*Branch, error) {
 	var numbers []int
-	for _, b := range d.Branches {
-		if b.Number == number {
+	for _, b := range d.branches {
+		if b.number == number {
 			return b, nil
 		}
-		numbers = append(numbers, b.Number)
+		numbers = append(numbers, b.number)
 	}
 	return nil, fmt.Errorf("there is no branch %d, only %s", number, human.JoinNumbers(numbers))
 }
 
 // Those returns the branches for which want is true.
 func (d *Debugger) Those(want func(*Branch) bool) []*Branch {
-	return slices.DeleteFunc(slices.Clone(d.Branches), func(b *Branch) bool { return !want(b) })
+	return slices.DeleteFunc(slices.Clone(d.branches), func(b *Branch) bool { return !want(b) })
 }
 
 // Children returns the branches that began in one. Those of nil have no parent.
 func (d *Debugger) Children(of *Branch) []*Branch {
-	return d.Those(func(b *Branch) bool { return b.Parent == of })
+	return d.Those(func(b *Branch) bool { return b.parent == of })
 }
 
 // add adds a branch, and returns it.
 func (d *Debugger) add(b *Branch) *Branch {
-	d.Branches = append(d.Branches, b)
-	slices.SortStableFunc(d.Branches, func(a, b *Branch) int { return a.Number - b.Number })
+	d.branches = append(d.branches, b)
+	slices.SortStableFunc(d.branches, func(a, b *Branch) int { return a.number - b.number })
 	return b
 }
 
 // remove removes a branch that is not the current one, and stops its cluster. Its children become those of its parent.
 func (d *Debugger) remove(b *Branch) {
-	if !slices.Contains(d.Branches, b) { // an empty one is gone once the user has left it
+	if !slices.Contains(d.branches, b) { // an empty one is gone once the user has left it
 		return
 	}
 	for _, child := range d.Children(b) {
-		child.Parent, child.undone = b.Parent, child.undone && b.empty() // only then does the new parent have the undone action
-		child.shared, child.Began = min(child.shared, b.shared), min(child.Began, b.Began)
+		child.parent, child.undone = b.parent, child.undone && b.empty() // only then does the new parent have the undone action
+		child.shared, child.began = min(child.shared, b.shared), min(child.began, b.began)
 	}
-	d.Branches = d.Those(func(other *Branch) bool { return other != b })
+	d.branches = d.Those(func(other *Branch) bool { return other != b })
 	if b.process != nil {
 		d.pool.Drop(b.process)
 	}
@@ -56,47 +56,47 @@ func (d *Debugger) remove(b *Branch) {
 
 // nextNumber returns the number of the next branch. If the user leaves an empty one for it, it takes that place.
 func (d *Debugger) nextNumber() int {
-	if d.Current.empty() {
-		return d.Current.Number
+	if d.current.empty() {
+		return d.current.number
 	}
-	return d.Branches[len(d.Branches)-1].Number + 1
+	return d.branches[len(d.branches)-1].number + 1
 }
 
 // Switch makes a branch the current one, as the user left it. An empty branch ends when the user leaves it.
 func (d *Debugger) Switch(to *Branch) {
-	if d.Current == to {
+	if d.current == to {
 		return
 	}
-	if d.Current.empty() || d.Current.onTrial {
-		d.takeBack(d.Current)
+	if d.current.empty() || d.current.onTrial {
+		d.takeBack(d.current)
 	}
-	d.Current, d.Window = to, Window{branch: to}
-	d.Window.Look()
+	d.current, d.window = to, Window{branch: to}
+	d.window.Look()
 }
 
 // takeBack removes a branch in which nothing has happened. The user has not asked for that, so its parent gets its notes and marks.
 func (d *Debugger) takeBack(b *Branch) {
-	parent := b.Parent
-	parent.Notes = parent.Notes.With(b.Notes...)
-	parent.marks = append(parent.marks, b.marks[len(b.marks)-b.NewMarks:]...)
-	parent.NewMarks += b.NewMarks
+	parent := b.parent
+	parent.notes = parent.notes.With(b.notes...)
+	parent.marks = append(parent.marks, b.marks[len(b.marks)-b.newMarks:]...)
+	parent.newMarks += b.newMarks
 	d.remove(b)
 }
 
 // Drop removes a branch. It returns what is gone, which the client must show.
 func (d *Debugger) Drop(b *Branch) (save.Inventory, error) {
-	if len(d.Branches) == 1 {
+	if len(d.branches) == 1 {
 		return save.Inventory{}, errors.New("this is the only branch, so it cannot be dropped")
 	}
-	if b == d.Current {
+	if b == d.current {
 		d.Switch(d.relative())
 	}
 	d.remove(b)
-	return save.Inventory{Branches: []int{b.Number}, Notes: b.Notes.Without(d.Notes()...)}, nil
+	return save.Inventory{Branches: []int{b.number}, Notes: b.notes.Without(d.Notes()...)}, nil
 }
 
 // relative returns the parent of the current branch, or else the newest other one.
 func (d *Debugger) relative() *Branch {
-	others := d.Those(func(b *Branch) bool { return b != d.Current })
-	return cmp.Or(d.Current.Parent, others[len(others)-1])
+	others := d.Those(func(b *Branch) bool { return b != d.current })
+	return cmp.Or(d.current.parent, others[len(others)-1])
 }

@@ -44,8 +44,21 @@ func (s Stop) String() string {
 // verbAndOptions matches what surrounds the condition in a line like "break commit once".
 var verbAndOptions = regexp.MustCompile(`^\S+\s*|(\s+(once|ignore=\S+))+$`)
 
-// Amend carries out a command about breakpoints at any moment, and returns what to say.
-func (k *Breakpoints) Amend(r Request, at replay.View) (said string, err error) {
+// Breakpoints returns a copy of the list.
+func (d *Debugger) Breakpoints() []breaks.Break { return d.breakpoints.List() }
+
+// BreakpointStates returns a copy of the list, with its conditions as text.
+func (d *Debugger) BreakpointStates() []breaks.State { return d.breakpoints.States() }
+
+// HasEnabledBreakpoint reports whether a breakpoint can stop time.
+func (d *Debugger) HasEnabledBreakpoint() bool { return d.breakpoints.Active() }
+
+// AmendBreakpoints carries out a command about breakpoints at any moment, and returns what to say.
+func (d *Debugger) AmendBreakpoints(r Request, at replay.View) (said string, err error) {
+	return d.breakpoints.amend(r, at)
+}
+
+func (k *Breakpoints) amend(r Request, at replay.View) (said string, err error) {
 	switch c := r.Command.(type) {
 	case grammar.Break:
 		b := breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}
@@ -117,23 +130,23 @@ func (k *Breakpoints) originals(copies []breaks.State) (positions []int) {
 
 // mirroredIn reports whether the process of a branch has the same list, even with the same numbers.
 func (k *Breakpoints) mirroredIn(b *Branch) bool {
-	return slices.EqualFunc(k.States(), b.Report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
+	return slices.EqualFunc(k.States(), b.report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
 }
 
 // insertions returns the commands that bring the copies in a branch's process up to date. A breakpoint on a node that the branch
 // lacks is pending until that is added.
 func (k *Breakpoints) insertions(b *Branch) (commands []grammar.Command) {
-	inserted := k.originals(b.Report.Breaks)
+	inserted := k.originals(b.report.Breaks)
 	for i, original := range inserted {
 		if original < 0 {
-			commands = append(commands, grammar.Delete{N: b.Report.Breaks[i].N})
+			commands = append(commands, grammar.Delete{N: b.report.Breaks[i].N})
 		}
 	}
 	for i, one := range k.List() {
 		if one.Disabled || slices.Contains(inserted, i) {
 			continue
 		}
-		if _, err := cond.Parse(1, one.Cond.String(), b.Run.Scope()); err == nil {
+		if _, err := cond.Parse(1, one.Cond.String(), b.run.Scope()); err == nil {
 			commands = append(commands, grammar.Break{Cond: one.Cond, Once: one.Once, Ignore: one.Ignore})
 		}
 	}

@@ -48,15 +48,15 @@ type Result struct {
 // Command runs a standard command at the end of the current branch, whatever the moment is. Its commit fills in the result, and
 // does not fail.
 func (d *Debugger) Command(r Request, result *Result) (Task, error) {
-	b := d.Current
+	b := d.current
 	switch {
 	case b.IsRecording():
 		return nil, fmt.Errorf("%s: this is a recording, which cannot change", r.Command)
-	case b.Report.Dead != nil:
+	case b.report.Dead != nil:
 		return nil, ErrDead
 	}
 	commands, said, err := d.commandsFor(r)
-	p, whole, report := b.process, b.Whole(), b.Report
+	p, whole, report := b.process, b.Whole(), b.report
 	report.Err, report.Stop, report.Interrupted, report.Refused, report.TimedOut = nil, nil, false, false, false
 	return func(ctx context.Context) Commit {
 		from, copies := whole.Newest().Events(), report.Breaks
@@ -72,7 +72,7 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 			result.Err = d.withOtherVerb(r.Command, report.Err)
 			if !grammar.AboutBreakpoints(r.Command) {
 				result.Hit = d.countHits(b, copies)
-				d.Breakpoints.spend(result.Hit)
+				d.breakpoints.spend(result.Hit)
 			}
 			d.endTrial(b, from)
 			return said, nil
@@ -87,11 +87,11 @@ func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
 	}
 	switch c := c.(type) {
 	case grammar.Clear:
-		if slices.ContainsFunc(d.Breakpoints.List(), func(b breaks.Break) bool { return c.All || b.N == c.Rule }) {
+		if slices.ContainsFunc(d.breakpoints.List(), func(b breaks.Break) bool { return c.All || b.N == c.Rule }) {
 			return fmt.Errorf("%w. For breakpoints, type: %s", err, grammar.Delete{N: c.Rule})
 		}
 	case grammar.Delete:
-		if slices.ContainsFunc(d.Current.Report.Rules, func(r Rule) bool { return r.N == c.N && !r.Cleared }) {
+		if slices.ContainsFunc(d.current.report.Rules, func(r Rule) bool { return r.N == c.N && !r.Cleared }) {
 			return fmt.Errorf("%w. For fault rules, type: %s", err, grammar.Clear{Rule: c.N})
 		}
 	}
@@ -100,25 +100,25 @@ func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
 
 // commandsFor returns what the current process must run for a request. The request's own command is the last one.
 func (d *Debugger) commandsFor(r Request) (commands []grammar.Command, said string, err error) {
-	b, list := d.Current, &d.Breakpoints
+	b, list := d.current, &d.breakpoints
 	if !grammar.AboutBreakpoints(r.Command) {
 		return append(list.insertions(b), r.Command), "", nil
 	}
 	if list.mirroredIn(b) { // the pages of a scenario must give the same events as a run of its file
 		commands = append(commands, r.Command)
 	}
-	said, err = list.Amend(r, b.End())
+	said, err = list.amend(r, b.End())
 	return commands, said, err
 }
 
 // ran takes the report of a command whose events begin at a position.
 func (b *Branch) ran(r Request, report Report, from int) {
 	b.followRun()
-	b.Report = report
-	to := b.Run.Events()
+	b.report = report
+	to := b.run.Events()
 	// A command is recorded before it runs. If something happened after it, it was not refused, but failed later.
-	if report.Refused && to > from && b.Run.Event(to-1).Type == sm.Command {
-		b.Refusals = append(b.Refusals, to-1)
+	if report.Refused && to > from && b.run.Event(to-1).Type == sm.Command {
+		b.refusals = append(b.refusals, to-1)
 	}
 	switch last := len(b.typed) - 1; {
 	case r.Continues && last >= 0 && b.typed[last].Text == r.Typed:
@@ -131,14 +131,14 @@ func (b *Branch) ran(r Request, report Report, from int) {
 // countHits takes over the hits of a branch's last command, and returns where they have stopped it, or nil. before has the
 // breakpoints in the process at its start.
 func (d *Debugger) countHits(b *Branch, before []breaks.State) *Stop {
-	if b.Report.Dead != nil { // it has reported none
+	if b.report.Dead != nil { // it has reported none
 		return nil
 	}
-	originals, s := d.Breakpoints.count(counted{before, b.Report.Breaks}), b.Report.Stop
-	if s == nil || b.Report.Err != nil || b.Report.Interrupted {
+	originals, s := d.breakpoints.count(counted{before, b.report.Breaks}), b.report.Stop
+	if s == nil || b.report.Err != nil || b.report.Interrupted {
 		return nil
 	}
-	stop := &Stop{Event: b.Run.AtSeq(s.Seq).Events() - 1, Selects: true, Why: s.Why}
+	stop := &Stop{Event: b.run.AtSeq(s.Seq).Events() - 1, Selects: true, Why: s.Why}
 	for _, n := range append([]int{s.Break}, s.Also...) {
 		// If the command has reached its own goal first, only a breakpoint that is gone now is worth a word.
 		if met, ok := originals[n]; ok && (s.Break > 0 || met.Once) {
@@ -153,9 +153,9 @@ func (d *Debugger) countHits(b *Branch, before []breaks.State) *Stop {
 
 // endTrial takes a new branch back if its first command, at a position, was refused without any effect.
 func (d *Debugger) endTrial(b *Branch, position int) {
-	inVain := b.Report.Refused && !b.Report.TimedOut && b.Run.Events() <= position+1
+	inVain := b.report.Refused && !b.report.TimedOut && b.run.Events() <= position+1
 	if b.onTrial && inVain {
-		d.Switch(b.Parent)
+		d.Switch(b.parent)
 	}
 	b.onTrial = false
 }

@@ -23,17 +23,17 @@ type Comparison struct {
 
 // Compare pairs the current branch with another one. For its own number or zero, that is its nearest relative.
 func (d *Debugger) Compare(number int) (Comparison, error) {
-	b := d.Current
-	a, err := d.Branch(cmp.Or(number, b.Number))
+	b := d.current
+	a, err := d.Branch(cmp.Or(number, b.number))
 	switch {
 	case err != nil:
 		return Comparison{}, err
-	case len(d.Branches) == 1:
+	case len(d.branches) == 1:
 		return Comparison{}, ErrOneBranch
 	case a == b:
 		a = d.relative()
 	}
-	if a.Number > b.Number {
+	if a.number > b.number {
 		a, b = b, a
 	}
 	return Comparison{Old: a.named(), New: b.named(), Shared: a.sharedWith(b), Unfair: unfair(a, b)}, nil
@@ -55,9 +55,9 @@ func unfair(a, b *Branch) []string {
 }
 
 func (b *Branch) explain(m save.Misfit) []string {
-	why := fmt.Sprintf("There are no figures, because branch %d is a different experiment. %s", b.Number, human.Clean(m.Text))
-	for up := b.Parent; up != nil && m.Fair != ""; up = up.Parent {
-		if up.Number == m.Of {
+	why := fmt.Sprintf("There are no figures, because branch %d is a different experiment. %s", b.number, human.Clean(m.Text))
+	for up := b.parent; up != nil && m.Fair != ""; up = up.parent {
+		if up.number == m.Of {
 			return []string{why, fmt.Sprintf("For a fair comparison, type :branch %d ; with %s", m.Of, human.Clean(m.Fair))}
 		}
 	}

@@ -16,12 +16,12 @@ import (
 func (d *Debugger) Continue(until cond.Cond) Trip {
 	c := d.Cursor()
 	switch {
-	case until == nil && !d.Breakpoints.Active():
+	case until == nil && !d.breakpoints.Active():
 		return Trip{Err: errors.New("no breakpoint is enabled, so nothing would stop the run. Set one, like: break commit")}
 	case until != nil && c.At.Holds(until):
 		return Trip{}
 	}
-	pass := d.Breakpoints.pass()
+	pass := d.breakpoints.pass()
 	var hit *Stop
 	return c.search(c.At.Events(), search{
 		dir: 1,
@@ -52,7 +52,7 @@ func (d *Debugger) Continue(until cond.Cond) Trip {
 
 // Play goes forward to a moment that is loaded, or to the first breakpoint on the way.
 func (d *Debugger) Play(to Moment) Trip {
-	c, pass := d.Cursor(), d.Breakpoints.pass()
+	c, pass := d.Cursor(), d.breakpoints.pass()
 	hit := pass.check(c.Part, c.At.Events(), to.Events)
 	if hit != nil {
 		to = Moment{Events: hit.Event + 1}

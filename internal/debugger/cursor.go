@@ -51,6 +51,9 @@ type Trip struct {
 	counted counted          // the hits on the way
 }
 
+// TripTo returns the trip straight to a moment. It passes no breakpoint, and says nothing.
+func TripTo(to Moment) Trip { return Trip{Moves: true, To: to} }
+
 // Leg is a part of a trip that takes time, or needs events that are not loaded. Pass its result to [Window.Arrive].
 type Leg func(context.Context) Trip
 

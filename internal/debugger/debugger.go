@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"math"
+	"slices"
 
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
 	"raftscope/replay"
 )
 
@@ -28,13 +30,13 @@ type Config struct {
 
 // Debugger is an investigation. One goroutine owns it, and runs at most one [Task] at a time.
 type Debugger struct {
-	Branches    []*Branch // by number. There are 1 to save.BranchesMax
-	Current     *Branch   // one of Branches. No other one is empty
-	Window      Window    // of Current
-	Breakpoints Breakpoints
-	SavedNotes  notes.List // as the last file has them
-	View        int        // the client's, which is only stored
-	Reading     bool       // the client still reads the recording
+	branches    []*Branch // by number. There are 1 to save.BranchesMax
+	current     *Branch   // one of branches. No other one is empty
+	window      Window    // of current
+	breakpoints Breakpoints
+	savedNotes  notes.List // as the last file has them
+	view        int        // the client's, which is only stored
+	reading     bool       // the client still reads the recording
 
 	pool      *Pool
 	saver     *Saver
@@ -46,7 +48,7 @@ type Debugger struct {
 type Task func(context.Context) Commit
 
 // Commit takes over the result of a task, and returns what to tell the user. The owner of the Debugger must call it once, also if
-// it has canceled the task. Current may be another branch afterwards.
+// it has canceled the task. Another branch may be the current one afterwards.
 type Commit func(canceled bool) (said string, err error)
 
 // Failed is the Commit of a task that leaves nothing behind. err may be nil.
@@ -60,39 +62,73 @@ func New(c Config) *Debugger {
 	var b *Branch
 	if c.Resumed != nil {
 		recording := d.add(newBranch(1, c.Resumed, nil))
-		recording.SavedAt = c.Resumed.Events()
+		recording.savedAt = c.Resumed.Events()
 		b = d.add(recording.sprout(2, c.Timeline, c.Process))
 	} else {
 		b = d.add(newBranch(1, c.Timeline, c.Process))
 	}
-	if b.unseen.to = b.Run.Events(); b.IsRecording() {
-		b.unseen.to, b.Moment = math.MaxInt, Moment{End: c.Follow}
+	b.unseen.to = b.run.Events()
+	if b.IsRecording() {
+		b.unseen.to = math.MaxInt
+		b.moveTo(Moment{End: c.Follow})
 	}
-	if b.Report.Dead == nil { // else the run is the evidence of a crash
-		b.SavedAt = b.Run.Events()
+	if b.report.Dead == nil { // else the run is the evidence of a crash
+		b.savedAt = b.run.Events()
 	}
-	d.Current, d.Window = b, Window{branch: b}
+	d.current, d.window = b, Window{branch: b}
 	d.restoreBranches(c.Saved, c.Return)
 	return d
 }
 
+// Current returns the branch that the user is on.
+func (d *Debugger) Current() *Branch { return d.current }
+
+// Branches returns all branches, by number. The slice is the caller's.
+func (d *Debugger) Branches() []*Branch { return slices.Clone(d.branches) }
+
+// Window returns the loaded part of the current branch. The pointer stays valid after a switch.
+func (d *Debugger) Window() *Window { return &d.window }
+
+// SavedNotes returns a copy of the notes as the last file has them.
+func (d *Debugger) SavedNotes() notes.List { return slices.Clone(d.savedNotes) }
+
+// Remember stores what the client shows, for saved files and for a return to the current branch. Only the client knows what the
+// number of a view means.
+func (d *Debugger) Remember(view int, focus save.Focus) {
+	d.view = view
+	d.current.focus = focus
+}
+
+// View returns the client's view, from [Debugger.Remember] or from a restored file.
+func (d *Debugger) View() int { return d.view }
+
+// StartReading says that the client reads the recording, so more events will come. Call it before [Debugger.Restore].
+func (d *Debugger) StartReading() { d.reading = true }
+
+// FinishReading says that no more events of the recording will come.
+func (d *Debugger) FinishReading() { d.reading = false }
+
+// Reading reports whether the client still reads the recording.
+func (d *Debugger) Reading() bool { return d.reading }
+
 // Cursor returns where the user was at the last [Window.Look].
 func (d *Debugger) Cursor() Cursor {
-	b := d.Current
+	b := d.current
 	return Cursor{
-		Views: d.Window.Views, Moment: b.Moment, Part: cmp.Or(d.Window.Part, b.Run), Run: b.Run,
-		Cluster: !b.IsRecording(), Live: b.Live(), Present: b.AtPresent(), Wall: b.OnWallClock(), Reading: d.Reading,
+		Views: d.window.views, Moment: b.moment, Part: cmp.Or(d.window.part, b.run), Run: b.run,
+		Cluster: !b.IsRecording(), Live: b.Live(), Present: b.AtPresent(), Wall: b.OnWallClock(), Reading: d.reading,
 	}
 }
 
-// Travel takes a trip that moves. It changes the moment and counts hits, and nothing else.
+// Travel takes a trip that moves. It changes the moment and counts hits, and nothing else. A client has no other way to set
+// the moment.
 func (d *Debugger) Travel(t Trip) {
-	d.Current.Moment = t.To
-	d.Breakpoints.count(t.counted)
-	d.Breakpoints.spend(t.Stop)
+	d.current.moveTo(t.To)
+	d.breakpoints.count(t.counted)
+	d.breakpoints.spend(t.Stop)
 }
 
 // incomplete reports whether the current branch is a recording whose end is still to be read.
-func (d *Debugger) incomplete() bool { return d.Reading && !d.follow && d.Current.IsRecording() }
+func (d *Debugger) incomplete() bool { return d.reading && !d.follow && d.current.IsRecording() }
 
 var errLoading = errors.New("the recording is still loading. Try again when it is complete")

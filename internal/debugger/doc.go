@@ -17,6 +17,10 @@
 // turns a wish like Step, Finish or Rewind into a [Trip], and [Debugger.Travel] takes it. If the wish leads beyond the present, the
 // trip has a command for the cluster instead. Of a long run only a [Window] is loaded, so a trip can have legs that load more.
 //
+// A client reads the state through accessors, and changes it only through methods. It sets the moment only through
+// [Debugger.Travel]: [TripTo] makes the trip to a moment that it already knows. A Commit, [Debugger.Restore] and [Debugger.Drop] can
+// switch to another branch, so a client asks [Debugger.Current] each time.
+//
 // Acting happens at the present, through [Debugger.Command]. To act in the past, [Debugger.Fork] first runs the commands up to the
 // moment in a new process, from a checkpoint if there is one. That is a new branch, and the old future stays as its parent.
 // [Debugger.Undo] is a fork just before the last action. [Debugger.With] runs all commands again with other options.
@@ -34,7 +38,7 @@
 //
 //	task, err := d.Undo(1)     // fails at once if there is nothing to undo
 //	commit := task(ctx)        // on any goroutine
-//	said, err := commit(false) // on the owner's goroutine: d.Current is the new branch
+//	said, err := commit(false) // on the owner's goroutine: d.Current() is the new branch
 //
 // The [Pool] has the processes, and the [Saver] writes the files. Tasks use only these two.
 package debugger

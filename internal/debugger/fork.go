@@ -23,25 +23,25 @@ var (
 
 // CanAct says why the user cannot act at the moment, or returns nil.
 func (d *Debugger) CanAct() error {
-	switch b := d.Current; {
+	switch b := d.current; {
 	case b.AtPresent():
 		return nil
-	case b.Report.Dead != nil && b.Moment.End:
+	case b.report.Dead != nil && b.moment.End:
 		return ErrDead
 	}
-	return d.CanFork(d.Window.At)
+	return d.CanFork(d.window.views.At)
 }
 
 // CanFork says why no branch can begin at a moment of the current one, or returns nil.
 func (d *Debugger) CanFork(at replay.View) error {
-	switch b := d.Current; {
-	case b.Run.Derived():
+	switch b := d.current; {
+	case b.run.Derived():
 		return ErrDerived
 	case b.OnWallClock():
 		return ErrWallPast
 	case d.pool == nil:
 		return errors.New("this run cannot continue from an earlier moment")
-	case len(d.Branches) >= save.BranchesMax && !b.empty():
+	case len(d.branches) >= save.BranchesMax && !b.empty():
 		return ErrManyBranches
 	}
 	return d.pool.Check(at)
@@ -49,27 +49,27 @@ func (d *Debugger) CanFork(at replay.View) error {
 
 // ForkNotice says what happens if the user acts at the moment. It is empty if that adds no branch.
 func (d *Debugger) ForkNotice() string {
-	switch b := d.Current; {
+	switch b := d.current; {
 	case b.AtPresent() || d.CanAct() != nil || b.empty():
 		return ""
 	case b.IsRecording():
 		return fmt.Sprintf("acting continues live, as branch %d", d.nextNumber())
 	default:
-		return fmt.Sprintf("acting starts branch %d; branch %d stays", d.nextNumber(), b.Number)
+		return fmt.Sprintf("acting starts branch %d; branch %d stays", d.nextNumber(), b.number)
 	}
 }
 
 // Fork starts a branch at a moment of the current one, for a command that follows. If the cluster refuses that, the user is back
 // where it was typed.
 func (d *Debugger) Fork(at replay.View) (Task, error) {
-	from := d.Current
+	from := d.current
 	return d.fork(from, at, d.nextNumber(), "", func(b *Branch) { b.onTrial = !from.empty() }), d.CanFork(at)
 }
 
 // Restart starts a branch in which a page of a scenario runs again. A scenario names breakpoints by their numbers, and others
 // would stop its commands. So the list becomes that of the moment, and the client must name those that stay away.
 func (d *Debugger) Restart(at replay.View, page int) (Task, error) {
-	return d.fork(d.Current, at, d.nextNumber(), "", func(b *Branch) {
+	return d.fork(d.current, at, d.nextNumber(), "", func(b *Branch) {
 		b.again = page
 		d.ResetBreakpoints(b)
 	}), d.CanFork(at)
@@ -77,8 +77,8 @@ func (d *Debugger) Restart(at replay.View, page int) (Task, error) {
 
 // ResetBreakpoints makes the list what the commands of a branch have left.
 func (d *Debugger) ResetBreakpoints(b *Branch) {
-	d.Breakpoints = Breakpoints{}
-	d.Breakpoints.adopt(b.Report.Breaks, b.Run) // the cluster has accepted them
+	d.breakpoints = Breakpoints{}
+	d.breakpoints.adopt(b.report.Breaks, b.run) // the cluster has accepted them
 }
 
 // fork returns the task that starts a child at a moment of a branch. Its commit calls prepare, and then switches to the child.

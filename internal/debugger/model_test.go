@@ -35,8 +35,8 @@ func TestModel(t *testing.T) {
 			u := newUser(t, uint64(seed))
 			for range 60 {
 				move := pickOf(u, moves...)
-				u.t.Logf("%s, on branch %d at %+v", move.name, u.d.Current.Number, u.d.Current.Moment)
-				onlyLooks, before := move.looks == always || move.looks == inThePast && !u.d.Current.AtPresent(), u.runs()
+				u.t.Logf("%s, on branch %d at %+v", move.name, u.d.current.number, u.d.current.moment)
+				onlyLooks, before := move.looks == always || move.looks == inThePast && !u.d.current.AtPresent(), u.runs()
 				move.do(u)
 				u.settle()
 				if after := u.runs(); onlyLooks && after != before {
@@ -77,7 +77,7 @@ var moves = []move{
 	{"amend", inThePast, (*user).amendBreakpoint},
 	{"continue", inThePast, (*user).continueRun},
 	{"rewind, break, continue", always, func(u *user) {
-		if u.goAnywhere(); !u.d.Current.AtPresent() {
+		if u.goAnywhere(); !u.d.current.AtPresent() {
 			u.setBreakpoint()
 			u.continueRun()
 		}
@@ -92,7 +92,7 @@ var moves = []move{
 	{"undo", never, func(u *user) { u.try(u.d.Undo(1 + u.random.IntN(2))) }},
 	{"redo", never, func(u *user) { u.try(u.d.Redo()) }},
 	{"with", never, func(u *user) { u.try(u.d.With(pickOf(u, "disk=5ms", "HeartbeatTimeout=800ms"), new(Comparison))) }},
-	{"switch", never, func(u *user) { u.d.Switch(pickOf(u, u.d.Branches...)) }},
+	{"switch", never, func(u *user) { u.d.Switch(pickOf(u, u.d.branches...)) }},
 	{"drop", never, (*user).drop},
 	{"save and resume", always, (*user).saveAndResume},
 	{"kill and resume", always, (*user).killAndResume},
@@ -111,10 +111,10 @@ func (u *user) goAnywhere() {
 }
 
 func (u *user) setBreakpoint() {
-	newest := slices.Max(u.d.Current.End().Roster()) // other branches may lack it
+	newest := slices.Max(u.d.current.End().Roster()) // other branches may lack it
 	condition := pickOf(u, "commit", "election", "leader", "kind:append node:"+newest)
 	u.enter("break " + condition + pickOf(u, "", "", " once", " ignore=2"))
-	all := u.d.Breakpoints.List()
+	all := u.d.breakpoints.List()
 	if len(all) != len(u.breakpoints)+1 {
 		u.t.Fatalf("it has added none to %v", u.breakpoints)
 	}
@@ -122,7 +122,7 @@ func (u *user) setBreakpoint() {
 }
 
 func (u *user) amendBreakpoint() {
-	if all := u.d.Breakpoints.List(); len(all) > 0 {
+	if all := u.d.breakpoints.List(); len(all) > 0 {
 		verb, n := pickOf(u, "enable", "disable", "delete"), pickOf(u, all...).N
 		if u.enter(fmt.Sprint(verb, " ", n)); verb == "delete" {
 			delete(u.breakpoints, n)
@@ -132,18 +132,18 @@ func (u *user) amendBreakpoint() {
 
 // continueRun must stop at the first hit, both in the recorded events and in new ones.
 func (u *user) continueRun() {
-	b, list, from := u.d.Current, u.d.Breakpoints.List(), u.d.Window.At.Events()
+	b, list, from := u.d.current, u.d.breakpoints.List(), u.d.window.views.At.Events()
 	past := !b.AtPresent()
 	u.stop = nil
 	u.enter("run timeout=1s")
-	got, want := -1, firstHit(b.Run, from, list)
+	got, want := -1, firstHit(b.run, from, list)
 	if u.stop != nil {
 		got = u.stop.Event
 	}
 	if got != want {
 		u.t.Fatalf("from event %d, it stops at %d, want %d, with %+v", from, got, want, list)
 	}
-	if at := u.d.Window.At.Events(); past && want >= 0 && at != want+1 {
+	if at := u.d.window.views.At.Events(); past && want >= 0 && at != want+1 {
 		u.t.Fatalf("the moment has %d events, want %d", at, want+1)
 	}
 }
@@ -168,13 +168,13 @@ func firstHit(run *replay.Timeline, from int, list []breaks.Break) int {
 }
 
 func (u *user) note() {
-	note, err := u.d.AddNote(fmt.Sprint("note ", u.random.Uint32()), u.d.Window.At)
+	note, err := u.d.AddNote(fmt.Sprint("note ", u.random.Uint32()), u.d.window.views.At)
 	u.must(err)
 	u.notes[note] = true
 }
 
 func (u *user) drop() {
-	gone, _ := u.d.Drop(pickOf(u, u.d.Branches...)) // the only one stays
+	gone, _ := u.d.Drop(pickOf(u, u.d.branches...)) // the only one stays
 	for _, note := range gone.Notes {
 		delete(u.notes, note)
 	}
@@ -203,8 +203,8 @@ func (u *user) resumeSame(path string) {
 
 // runs describes all events of all branches.
 func (u *user) runs() (text string) {
-	for _, b := range u.d.Branches {
-		text += fmt.Sprintf("branch %d: %d events up to %d, digest %s\n", b.Number, b.Run.Events(), b.End().Now(), u.digest(b.End()))
+	for _, b := range u.d.branches {
+		text += fmt.Sprintf("branch %d: %d events up to %d, digest %s\n", b.number, b.run.Events(), b.End().Now(), u.digest(b.End()))
 	}
 	return text
 }
@@ -217,18 +217,18 @@ func (u *user) digest(v replay.View) sm.Digest {
 
 // investigation describes what the user can see of it. It does not use Snapshot, which could forget the same thing twice.
 func (u *user) investigation() string {
-	text := u.runs() + fmt.Sprintf("on branch %d\n", u.d.Current.Number)
-	for _, b := range u.d.Breakpoints.List() {
+	text := u.runs() + fmt.Sprintf("on branch %d\n", u.d.current.number)
+	for _, b := range u.d.breakpoints.List() {
 		text += fmt.Sprintf("%+v\n", b)
 	}
-	for _, b := range u.d.Branches {
+	for _, b := range u.d.branches {
 		at := notes.MomentOf(b.End())
-		if !b.Moment.End {
-			at = notes.MomentOf(b.Moment.In(b.Run))
+		if !b.moment.End {
+			at = notes.MomentOf(b.moment.In(b.run))
 		}
-		text += fmt.Sprintf("branch %d is at %v (end: %t), with the notes %v and the words %v\n", b.Number, at, b.Moment.End, b.Notes, b.typed)
-		if b.Parent != nil {
-			text += fmt.Sprintf("it left %d at %v (undone: %t)\n", b.Parent.Number, notes.MomentOf(b.ForkPoint()), b.undone)
+		text += fmt.Sprintf("branch %d is at %v (end: %t), with the notes %v and the words %v\n", b.number, at, b.moment.End, b.notes, b.typed)
+		if b.parent != nil {
+			text += fmt.Sprintf("it left %d at %v (undone: %t)\n", b.parent.number, notes.MomentOf(b.ForkPoint()), b.undone)
 		}
 	}
 	return text
@@ -237,22 +237,22 @@ func (u *user) investigation() string {
 // checkInvariants checks what the fields of Debugger and Branch promise.
 func (u *user) checkInvariants() {
 	d := u.d
-	if !slices.Contains(d.Branches, d.Current) {
+	if !slices.Contains(d.branches, d.current) {
 		u.t.Fatal("the current branch is not listed")
 	}
-	for i, b := range d.Branches {
-		switch parent := b.Parent; {
-		case i > 0 && b.Number <= d.Branches[i-1].Number:
-			u.t.Fatalf("branch %d is out of order", b.Number)
+	for i, b := range d.branches {
+		switch parent := b.parent; {
+		case i > 0 && b.number <= d.branches[i-1].number:
+			u.t.Fatalf("branch %d is out of order", b.number)
 		case parent == nil:
-		case !slices.Contains(d.Branches[:i], parent):
-			u.t.Fatalf("the parent of branch %d is not listed before it", b.Number)
-		case b.empty() && b != d.Current:
-			u.t.Fatalf("branch %d is empty", b.Number)
-		case u.digest(b.Run.At(b.shared)) != u.digest(parent.Run.At(b.shared)):
-			u.t.Fatalf("branch %d does not share %d events with its parent", b.Number, b.shared)
+		case !slices.Contains(d.branches[:i], parent):
+			u.t.Fatalf("the parent of branch %d is not listed before it", b.number)
+		case b.empty() && b != d.current:
+			u.t.Fatalf("branch %d is empty", b.number)
+		case u.digest(b.run.At(b.shared)) != u.digest(parent.run.At(b.shared)):
+			u.t.Fatalf("branch %d does not share %d events with its parent", b.number, b.shared)
 		case b.undone && len(parent.actionsAfter(b.shared, 1)) == 0:
-			u.t.Fatalf("branch %d has undone nothing", b.Number)
+			u.t.Fatalf("branch %d has undone nothing", b.number)
 		}
 	}
 }
@@ -263,7 +263,7 @@ func (u *user) checkKnowledge() {
 	for _, note := range u.d.Notes() {
 		noted[note] = true
 	}
-	for _, b := range u.d.Breakpoints.List() {
+	for _, b := range u.d.breakpoints.List() {
 		breakpoints[b.N] = b.Label()
 	}
 	if !maps.Equal(noted, u.notes) {

@@ -10,17 +10,17 @@ import (
 
 // Notes returns the notes of all branches. Their numbers are their positions, from 1.
 func (d *Debugger) Notes() (all notes.List) {
-	for _, b := range d.Branches {
-		all = append(all, b.Notes...)
+	for _, b := range d.branches {
+		all = append(all, b.notes...)
 	}
 	return all.With()
 }
 
 // spreadNotes gives the notes of a branch to the others that have their moments.
 func (d *Debugger) spreadNotes(from *Branch) {
-	for _, b := range d.Branches {
-		parting := notes.Moment{Seq: b.Run.At(b.sharedWith(from)).Seq(), At: b.End().Now()}
-		b.Notes = b.Notes.With(from.Notes.Until(notes.MomentOf(parting.In(b.End())))...)
+	for _, b := range d.branches {
+		parting := notes.Moment{Seq: b.run.At(b.sharedWith(from)).Seq(), At: b.End().Now()}
+		b.notes = b.notes.With(from.notes.Until(notes.MomentOf(parting.In(b.End())))...)
 	}
 }
 
@@ -30,8 +30,8 @@ func (d *Debugger) AddNote(text string, at replay.View) (notes.Note, error) {
 	if err := d.Notes().With(note).Check(); err != nil {
 		return note, err
 	}
-	d.Current.Notes = d.Current.Notes.With(note)
-	d.spreadNotes(d.Current)
+	d.current.notes = d.current.notes.With(note)
+	d.spreadNotes(d.current)
 	return note, nil
 }
 
@@ -40,28 +40,28 @@ func (d *Debugger) EditNote(note notes.Note, text string) error {
 	if err := d.Notes().Edited(note, text).Check(); err != nil {
 		return err
 	}
-	for _, b := range d.Branches {
-		b.Notes = b.Notes.Edited(note, text).Without(notes.Note{Moment: note.Moment})
+	for _, b := range d.branches {
+		b.notes = b.notes.Edited(note, text).Without(notes.Note{Moment: note.Moment})
 	}
 	return nil
 }
 
 // BranchOf returns the first branch that has a note. It prefers the current one, also if the note is deleted.
 func (d *Debugger) BranchOf(note notes.Note) *Branch {
-	for _, b := range append([]*Branch{d.Current}, d.Branches...) {
-		if slices.Contains(b.Notes, note) {
+	for _, b := range append([]*Branch{d.current}, d.branches...) {
+		if slices.Contains(b.notes, note) {
 			return b
 		}
 	}
-	return d.Current
+	return d.current
 }
 
 // NotesUnsaved reports whether the user has changed notes that no file will have.
 func (d *Debugger) NotesUnsaved() bool {
-	all, recorded := d.Notes(), d.Those(func(b *Branch) bool { return b.Report.Recorded() })
-	added := all.Without(d.SavedNotes...)
+	all, recorded := d.Notes(), d.Those(func(b *Branch) bool { return b.report.Recorded() })
+	added := all.Without(d.savedNotes...)
 	for _, b := range recorded { // its recording gets them when it is closed
-		added = added.Without(b.Notes...)
+		added = added.Without(b.notes...)
 	}
-	return d.saver != nil && (len(added) > 0 || len(recorded) == 0 && len(all) != len(d.SavedNotes))
+	return d.saver != nil && (len(added) > 0 || len(recorded) == 0 && len(all) != len(d.savedNotes))
 }

@@ -3,6 +3,7 @@ package debugger
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
@@ -47,6 +48,20 @@ type Report struct {
 	// Measurements of the cluster's process.
 	Goroutines int
 	Heap       uint64 // bytes
+}
+
+// clone returns a copy that a client may change.
+func (r Report) clone() Report {
+	r.Breaks = slices.Clone(r.Breaks)
+	r.Rules = slices.Clone(r.Rules)
+	if r.Stop != nil {
+		r.Stop = new(*r.Stop)
+		r.Stop.Also = slices.Clone(r.Stop.Also)
+	}
+	if r.Dead != nil {
+		r.Dead = new(*r.Dead)
+	}
+	return r
 }
 
 // Recorded reports whether the whole run is in a file.

@@ -19,10 +19,10 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 	if err != nil {
 		return nil, fmt.Errorf("with: %w", err)
 	}
-	from, old, number := d.Current, d.Current.named(), d.nextNumber()
+	from, old, number := d.current, d.current.named(), d.nextNumber()
 	typed, staysOpen := slices.Clone(from.typed), !from.empty()
 	if !staysOpen { // it gives its number to the new one
-		old.Name = from.Parent.named().Name
+		old.Name = from.parent.named().Name
 	}
 	return func(ctx context.Context) Commit {
 		b, err := d.pool.repeat(ctx, old.View, options, number, typed...)
@@ -30,10 +30,10 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 			return Failed(plainError(fmt.Errorf("cannot repeat the run: %w", err)))
 		}
 		if len(b.misfits) > 0 && staysOpen {
-			b.misfits[0].Of, b.misfits[0].Fair = from.Number, d.pool.fairOptions(ctx, old.View, options, typed)
+			b.misfits[0].Of, b.misfits[0].Fair = from.number, d.pool.fairOptions(ctx, old.View, options, typed)
 		}
 		return d.enter(b.process, "", func() *Branch {
-			b.Parent = from // they have no event in common
+			b.parent = from // they have no event in common
 			for _, inherited := range from.misfits {
 				b.misfits = append(b.misfits, save.Misfit{Text: inherited.Text})
 			}
@@ -48,10 +48,10 @@ func (d *Debugger) optionsWith(changes string) (grammar.Cluster, error) {
 	if d.incomplete() {
 		return grammar.Cluster{}, errLoading
 	}
-	if err := d.CanFork(d.Current.End()); err != nil {
+	if err := d.CanFork(d.current.End()); err != nil {
 		return grammar.Cluster{}, err
 	}
-	old, _ := recorded.Cluster(d.Current.Run)
+	old, _ := recorded.Cluster(d.current.run)
 	options, err := old.With(changes)
 	switch {
 	case err != nil:
@@ -86,7 +86,7 @@ func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster
 		c.(*cluster).report(v.Ended)
 	}
 	b := newBranch(number, s.Timeline(), c)
-	b.Refusals, b.typed = v.Refused, v.Typed
+	b.refusals, b.typed = v.Refused, v.Typed
 	if len(v.Misfits) > 0 { // the later ones mostly follow from the first
 		b.misfits = []save.Misfit{{Event: v.Misfits[0].At.Events, Text: v.Misfits[0].String()}}
 	}

@@ -76,8 +76,8 @@ type restoring struct {
 // restoreBranches builds the saved branches around the first one, which is the recorded one.
 func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 	d.restoring = &restoring{withoutRuns(saved.Investigation), returns && len(saved.Branches) > 0}
-	main := d.Branches[0]
-	main.Number = cmp.Or(saved.Recorded, main.Number)
+	main := d.branches[0]
+	main.number = cmp.Or(saved.Recorded, main.number)
 	for _, s := range saved.Branches {
 		b := main
 		if t := s.Run.Timeline(); s.Number != saved.Recorded {
@@ -85,17 +85,17 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 				continue
 			}
 			b = d.add(newBranch(s.Number, t, saved.processes[s.Number]))
-			b.Report.At, b.SavedAt, b.unseen.to = s.Run.Now(), t.Events(), t.Events()
+			b.report.At, b.savedAt, b.unseen.to = s.Run.Now(), t.Events(), t.Events()
 		}
 		if parent, err := d.Branch(s.Parent); err == nil {
 			fork := s.Fork.In(b.End())
-			b.Parent, b.shared, b.Began = parent, min(fork.Events(), parent.Run.Events()), fork.Now()
+			b.parent, b.shared, b.began = parent, min(fork.Events(), parent.run.Events()), fork.Now()
 			b.undone = s.Undone && len(parent.actionsAfter(b.shared, 1)) > 0
 		}
-		b.Notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
+		b.notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
 	}
 	d.spreadNotes(main)
-	d.SavedNotes = d.Notes()
+	d.savedNotes = d.Notes()
 }
 
 // Restore restores the breakpoints, marks and moments. It waits for the events of a recording, so call it whenever more are read.
@@ -105,15 +105,15 @@ func (d *Debugger) Restore() (done bool, err error) {
 	if saved == nil {
 		return false, nil
 	}
-	caughtUp := d.follow && d.Current.Run.LastSeq() >= saved.Main().End.Seq
-	if len(saved.Branches) > 0 && d.Reading && !caughtUp {
+	caughtUp := d.follow && d.current.run.LastSeq() >= saved.Main().End.Seq
+	if len(saved.Branches) > 0 && d.reading && !caughtUp {
 		return false, nil
 	}
 	d.restoring = nil
 	lists := [][]breaks.State{saved.Main().Breaks}
 	// Only a debugger stores a view and the list. If it had no cluster, its list lacks what the run's commands have set.
 	if listIsComplete := saved.View > 0 && !saved.Main().Recording; !listIsComplete {
-		lists = append(lists, d.Current.Report.Breaks)
+		lists = append(lists, d.current.report.Breaks)
 	}
 	for _, s := range saved.Branches {
 		if !slices.Equal(s.Breaks, lists[0]) {
@@ -124,10 +124,10 @@ func (d *Debugger) Restore() (done bool, err error) {
 		}
 	}
 	for _, list := range lists {
-		err = errors.Join(err, d.Breakpoints.adopt(list, d.Current.Run))
+		err = errors.Join(err, d.breakpoints.adopt(list, d.current.run))
 	}
 	if current, missing := d.Branch(saved.Current); saved.returns {
-		if d.View = saved.View; missing == nil {
+		if d.view = saved.View; missing == nil {
 			d.Switch(current)
 		}
 	}
@@ -138,16 +138,19 @@ func (d *Debugger) Restore() (done bool, err error) {
 func (b *Branch) restore(s save.Branch, returns bool) {
 	b.followRun()
 	for _, k := range s.Expects {
-		if c, err := cond.Parse(1, k.Text, b.Run.Scope()); err == nil {
+		if c, err := cond.Parse(1, k.Text, b.run.Scope()); err == nil {
 			at := k.In(b.End())
-			b.marks = slices.Insert(b.marks, len(b.marks)-b.NewMarks, Mark{Events: at.Events(), At: at.Now(), Cond: c})
+			b.marks = slices.Insert(b.marks, len(b.marks)-b.newMarks, Mark{Events: at.Events(), At: at.Now(), Cond: c})
 		}
 	}
 	if !returns {
 		return
 	}
 	b.focusOn(s.Focus)
-	if b.Moment = (Moment{End: true}); s.Cursor != nil {
-		b.Moment = momentAt(s.Cursor.In(b.End()))
+
+	to := Moment{End: true}
+	if s.Cursor != nil {
+		to = momentAt(s.Cursor.In(b.End()))
 	}
+	b.moveTo(to)
 }

@@ -79,17 +79,17 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 // filesFor returns the files that a request writes.
 func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 	work := d.Snapshot()
-	for _, b := range d.Branches {
+	for _, b := range d.branches {
 		s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, story: c.IsStory()}
 		if c.All || s.story || d.saver.Redacts() {
-			s.work, s.only = work.Only(b.Number), b.Number
+			s.work, s.only = work.Only(b.number), b.number
 		}
-		switch hasFile := b.IsRecording() && len(b.Notes) == 0 && !s.story; {
-		case c.All && hasFile && len(d.Branches) > 1:
+		switch hasFile := b.IsRecording() && len(b.notes) == 0 && !s.story; {
+		case c.All && hasFile && len(d.branches) > 1:
 		case c.All:
-			s.path = save.OfBranch(c.File, b.Number)
+			s.path = save.OfBranch(c.File, b.number)
 			fallthrough
-		case b == d.Current:
+		case b == d.current:
 			all = append(all, s)
 		}
 	}
@@ -121,7 +121,7 @@ func Exists(path, force string) error {
 // WithUnusedName changes the file of a request so that it replaces none.
 func (d *Debugger) WithUnusedName(c SaveRequest) SaveRequest {
 	c.File = UnusedName(c.File, func(name string) bool {
-		return c.All && slices.ContainsFunc(d.Branches, func(b *Branch) bool { return exists(save.OfBranch(name, b.Number)) })
+		return c.All && slices.ContainsFunc(d.branches, func(b *Branch) bool { return exists(save.OfBranch(name, b.number)) })
 	})
 	return c
 }
@@ -142,17 +142,17 @@ func (d *Debugger) markSaved(all []saving) {
 	var written notes.List
 	for _, s := range all {
 		for _, in := range s.work.Branches {
-			for _, b := range d.Branches {
+			for _, b := range d.branches {
 				if b.Whole() == window.RunOf(in.Run.Timeline()) {
-					b.SavedAt = in.Run.Events()
+					b.savedAt = in.Run.Events()
 				}
 			}
 			written = written.With(in.Notes...)
 		}
 		if s.story {
-			s.branch.NewMarks = min(s.branch.NewMarks, len(s.branch.marks)-len(s.marks))
+			s.branch.newMarks = min(s.branch.newMarks, len(s.branch.marks)-len(s.marks))
 		} else {
-			d.SavedNotes = written
+			d.savedNotes = written
 		}
 	}
 }

@@ -9,9 +9,9 @@ import (
 
 // Snapshot returns the investigation as a file stores it. It shares nothing that changes later.
 func (d *Debugger) Snapshot() save.Investigation {
-	now := save.Investigation{Recorded: d.Current.Number, Current: d.Current.Number, View: max(1, d.View)}
-	list := d.Breakpoints.States()
-	for _, b := range d.Branches {
+	now := save.Investigation{Recorded: d.current.number, Current: d.current.number, View: max(1, d.view)}
+	list := d.breakpoints.States()
+	for _, b := range d.branches {
 		s := b.snapshot()
 		s.Breaks = list // any branch can be saved alone
 		now.Branches = append(now.Branches, s)
@@ -24,16 +24,16 @@ const typedBytesMax = 16 << 10
 
 func (b *Branch) snapshot() save.Branch {
 	b.followRun()
-	s := save.Branch{Number: b.Number, Undone: b.undone, Recording: b.IsRecording(), Run: b.End(), Focus: b.Focus, Notes: b.Notes}
+	s := save.Branch{Number: b.number, Undone: b.undone, Recording: b.IsRecording(), Run: b.End(), Focus: b.focus, Notes: b.notes}
 	s.End = notes.MomentOf(s.Run)
-	if b.Parent != nil {
-		s.Parent, s.Fork = b.Parent.Number, notes.MomentOf(b.ForkPoint())
+	if b.parent != nil {
+		s.Parent, s.Fork = b.parent.number, notes.MomentOf(b.ForkPoint())
 	}
-	if !b.Moment.End {
-		s.Cursor = new(notes.MomentOf(b.Moment.In(b.Run)))
+	if !b.moment.End {
+		s.Cursor = new(notes.MomentOf(b.moment.In(b.run)))
 	}
 	for _, k := range b.marks {
-		s.Expects = append(s.Expects, notes.Note{Moment: notes.MomentOf(b.Run.At(k.Events).Later(k.At)), Text: k.Cond.String()})
+		s.Expects = append(s.Expects, notes.Note{Moment: notes.MomentOf(b.run.At(k.Events).Later(k.At)), Text: k.Cond.String()})
 	}
 	const overhead = 40 // of one in JSON
 	first := len(b.typed)

@@ -18,7 +18,7 @@ var ErrNoRedo = errors.New("there is nothing to redo")
 
 // Undo starts a branch before the last n actions up to the moment.
 func (d *Debugger) Undo(n int) (Task, error) {
-	from, at, number := d.Current, d.Window.At, d.nextNumber()
+	from, at, number := d.current, d.window.views.At, d.nextNumber()
 	seen := *from // the task's own copy
 	actions, err := seen.lastActions(at, n)
 	if err != nil {
@@ -29,7 +29,7 @@ func (d *Debugger) Undo(n int) (Task, error) {
 		if doubtful { // a refused command is no action, and only running it again tells
 			refused, err := d.pool.Refused(ctx, at)
 			if err == nil {
-				seen.Refusals, seen.unseen.from = slices.Concat(seen.Refusals, refused), at.Events()
+				seen.refusals, seen.unseen.from = slices.Concat(seen.refusals, refused), at.Events()
 				actions, err = seen.lastActions(at, n)
 			}
 			if err != nil {
@@ -42,7 +42,7 @@ func (d *Debugger) Undo(n int) (Task, error) {
 		}
 		commit := d.forkUndone(from, actions[n-1], number, said)(ctx)
 		return func(canceled bool) (string, error) {
-			from.Refusals, from.unseen = seen.Refusals, seen.unseen
+			from.refusals, from.unseen = seen.refusals, seen.unseen
 			return commit(canceled)
 		}
 	}, d.CanFork(actions[n-1].before)
@@ -63,7 +63,7 @@ func (b *Branch) lastActions(at replay.View, n int) ([]action, error) {
 
 // Redo repeats the next action that was undone, with everything that followed it up to the action after that.
 func (d *Debugger) Redo() (Task, error) {
-	b, parent := d.Current, d.Current.Parent
+	b, parent := d.current, d.current.parent
 	if !b.undone || len(b.actionsAfter(b.shared, 1)) > 0 {
 		return nil, ErrNoRedo
 	}
@@ -74,7 +74,7 @@ func (d *Debugger) Redo() (Task, error) {
 	}
 	return func(context.Context) Commit {
 		return func(bool) (string, error) {
-			parent.Moment = Moment{End: true}
+			parent.moveTo(Moment{End: true})
 			d.Switch(parent)
 			return said, nil
 		}

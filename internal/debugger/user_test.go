@@ -82,7 +82,7 @@ func (u *user) resume(path string) {
 
 // settle does what follows each change. The kept copy is written at once, and not on a timer.
 func (u *user) settle() {
-	u.d.Window.Look()
+	u.d.window.Look()
 	u.must(u.d.Keep())
 	work, _ := u.d.saver.work.newest()
 	u.must(u.kept.update(u.t.Context(), work))
@@ -112,7 +112,7 @@ func (u *user) try(task Task, refusal error) bool {
 func (u *user) take(t Trip) {
 	for t.Far != nil {
 		t = t.Far(u.t.Context())
-		u.must(u.d.Window.Arrive(t, false))
+		u.must(u.d.window.Arrive(t, false))
 	}
 	if t.Moves {
 		u.d.Travel(t)
@@ -137,10 +137,10 @@ func (u *user) see(stop *Stop) {
 func (u *user) enter(line string) {
 	u.t.Logf("> %s", line)
 	for typed := range strings.SplitSeq(line, " ; ") {
-		commands, err := grammar.Parser{Nodes: u.d.Current.End().Roster(), Kinds: grammar.Kinds(), Roles: true}.Line(1, typed)
+		commands, err := grammar.Parser{Nodes: u.d.current.End().Roster(), Kinds: grammar.Kinds(), Roles: true}.Line(1, typed)
 		u.must(err)
 		for i, c := range commands {
-			standard, _ := Request{Command: c, Typed: typed, Continues: i > 0}.Resolve(u.d.Window.At) // a role may have no node
+			standard, _ := Request{Command: c, Typed: typed, Continues: i > 0}.Resolve(u.d.window.views.At) // a role may have no node
 			for _, r := range standard {
 				if !u.request(r) {
 					return
@@ -152,14 +152,14 @@ func (u *user) enter(line string) {
 
 func (u *user) request(r Request) (ok bool) {
 	switch d := u.d; {
-	case d.Current.AtPresent():
+	case d.current.AtPresent():
 	case grammar.Waits(r.Command):
 		u.take(d.Replay(r.Command))
 		return true
 	case grammar.AboutBreakpoints(r.Command):
-		_, err := d.Breakpoints.Amend(r, d.Window.At)
+		_, err := d.AmendBreakpoints(r, d.window.views.At)
 		return err == nil
-	case !u.try(d.Fork(d.Window.At)):
+	case !u.try(d.Fork(d.window.views.At)):
 		return false
 	}
 	var result Result

@@ -20,35 +20,44 @@ type Views struct {
 // Window is the loaded part of the current branch. A short run is its only part. The moment may move anywhere, so the part can
 // lack it until a client has run the leg from Around.
 type Window struct {
-	Views                   // as of the last Look
-	Part   *replay.Timeline // nil until the first one is loaded
-	Failed bool             // loading has failed or was canceled. Nothing is loaded until the moment changes
+	views  Views            // as of the last Look
+	part   *replay.Timeline // nil until the first one is loaded
+	failed bool             // loading has failed or was canceled. Nothing is loaded until the moment changes
 
 	branch *Branch
-	pinned sm.ID  // an old subject whose tree Part has; may be 0
-	grew   bool   // Part has been the newest timeline, so it can be several times as large as others
-	shown  Moment // that of At
+	pinned sm.ID  // an old subject whose tree part has; may be 0
+	grew   bool   // part has been the newest timeline, so it can be several times as large as others
+	shown  Moment // that of views.At
 }
+
+// Views returns the views as of the last Look.
+func (w *Window) Views() Views { return w.views }
+
+// Part returns the timeline that is loaded. It is nil until the first one is.
+func (w *Window) Part() *replay.Timeline { return w.part }
+
+// Failed reports whether loading has failed or was canceled. Nothing is loaded until the moment changes.
+func (w *Window) Failed() bool { return w.failed }
 
 // Look updates the views, and reports whether the moment is loaded.
 func (w *Window) Look() (loaded bool) {
 	b, loaded := w.branch, w.HasMoment()
-	switch w.End = b.Run.View(); {
+	switch w.views.End = b.run.View(); {
 	case loaded:
-		w.Last, w.At, w.shown = w.Part.View(), b.Moment.In(w.Part), b.Moment
-	case w.At.Timeline() == nil: // there is nothing to show yet
-		w.Last, w.At = w.End, w.End
+		w.views.Last, w.views.At, w.shown = w.part.View(), b.moment.In(w.part), b.moment
+	case w.views.At.Timeline() == nil: // there is nothing to show yet
+		w.views.Last, w.views.At = w.views.End, w.views.End
 	}
 	if !b.IsRecording() {
-		now := max(b.Report.At, b.process.Now()) // the clock also advances without events
-		if w.End = w.End.Later(now); w.Last.Events() >= w.End.Events() {
-			w.Last = w.Last.Later(now)
+		now := max(b.report.At, b.process.Now()) // the clock also advances without events
+		if w.views.End = w.views.End.Later(now); w.views.Last.Events() >= w.views.End.Events() {
+			w.views.Last = w.views.Last.Later(now)
 		}
-		if b.Moment.End {
-			w.At = w.At.Later(now)
+		if b.moment.End {
+			w.views.At = w.views.At.Later(now)
 		}
 	}
-	w.Outline = b.outlineUpTo(w.End)
+	w.views.Outline = b.outlineUpTo(w.views.End)
 	return loaded
 }
 
@@ -56,57 +65,57 @@ func (w *Window) Look() (loaded bool) {
 func (w *Window) HasMoment() bool {
 	b := w.branch
 	b.followRun()
-	if w.Failed = w.Failed && b.Moment == w.shown; w.Part == b.Run && w.Failed {
+	if w.failed = w.failed && b.moment == w.shown; w.part == b.run && w.failed {
 		return true
 	}
-	has := w.Covers(b.Moment)
-	mustFollow := b.Moment.End && !b.IsRecording() && w.pinned == 0 // commands are about the newest timeline
-	if (!has || mustFollow) && covers(b.Run, b.Run, b.Moment) {
-		w.Show(b.Run)
+	has := w.Covers(b.moment)
+	mustFollow := b.moment.End && !b.IsRecording() && w.pinned == 0 // commands are about the newest timeline
+	if (!has || mustFollow) && covers(b.run, b.run, b.moment) {
+		w.Show(b.run)
 		return true
 	}
-	return has || w.Part == b.Run && window.Own(b.Run) == 0
+	return has || w.part == b.run && window.Own(b.run) == 0
 }
 
 // Covers reports whether the part answers for a moment.
-func (w *Window) Covers(at Moment) bool { return covers(w.Part, w.branch.Run, at) }
+func (w *Window) Covers(at Moment) bool { return covers(w.part, w.branch.run, at) }
 
 // Show makes a timeline of the run the part.
 func (w *Window) Show(t *replay.Timeline) {
-	if t != w.Part {
-		w.Part, w.pinned, w.grew = t, 0, t == w.branch.Whole().Newest()
+	if t != w.part {
+		w.part, w.pinned, w.grew = t, 0, t == w.branch.Whole().Newest()
 	}
 }
 
 // Lacks reports whether the tree of a machine needs a load.
 func (w *Window) Lacks(id sm.ID) bool {
-	return w.Part != nil && !w.Failed && id != w.pinned && lacks(w.Part, id)
+	return w.part != nil && !w.failed && id != w.pinned && lacks(w.part, id)
 }
 
 // NearsBorder reports whether it is time to load ahead. playing means that the moment keeps moving forward.
 func (w *Window) NearsBorder(playing bool) bool {
-	b, here := w.branch, w.At.Events()
-	if w.Failed || b.Moment.End && w.Part == b.Run || !b.Whole().Long() {
+	b, here := w.branch, w.views.At.Events()
+	if w.failed || b.moment.End && w.part == b.run || !b.Whole().Long() {
 		return false
 	}
 	margin := b.Whole().Margin()
-	if own := window.Own(w.Part); own > 0 && here-own < margin || w.grew && w.Part != b.Run {
+	if own := window.Own(w.part); own > 0 && here-own < margin || w.grew && w.part != b.run {
 		return true
 	}
 	if playing {
 		margin *= 4
 	}
-	isWorthIt := playing || b.Run.Events()-here >= margin // else each new event of a growing run would need a load
-	return w.Part.Events() < b.Run.Events() && w.Part.Events()-here <= margin && isWorthIt
+	isWorthIt := playing || b.run.Events()-here >= margin // else each new event of a growing run would need a load
+	return w.part.Events() < b.run.Events() && w.part.Events()-here <= margin && isWorthIt
 }
 
 // Around returns the leg that loads the moment, with the tree of a subject. That may be 0.
 func (w *Window) Around(subject sm.ID, playing bool) Leg {
 	b := w.branch
-	whole, here := b.Whole(), b.Moment.In(b.Run).Events()
+	whole, here := b.Whole(), b.moment.In(b.run).Events()
 	var has *replay.Timeline
 	if w.HasMoment() && w.Lacks(subject) {
-		has = w.Part
+		has = w.part
 	}
 	return func(ctx context.Context) Trip {
 		t, err := has, error(nil)
@@ -124,30 +133,32 @@ func (w *Window) Around(subject sm.ID, playing bool) Leg {
 }
 
 // Arrive takes what a leg has loaded. ahead means that nobody has waited for it, so the moment may be elsewhere by now.
-// After an error, call GiveUp. Otherwise take the trip.
+// After an error, call [Debugger.GiveUp]. Otherwise take the trip.
 func (w *Window) Arrive(t Trip, ahead bool) error {
 	switch b := w.branch; {
 	case t.Err != nil && !t.Moves:
 		return t.Err
 	case t.in == nil:
-	case t.Moves, covers(t.in, b.Run, b.Moment):
+	case t.Moves, covers(t.in, b.run, b.moment):
 		w.Show(t.in)
 		w.pinned = t.pinned
-	case !ahead && t.in.Events() < b.Moment.Events: // another load would give the same
+	case !ahead && t.in.Events() < b.moment.Events: // another load would give the same
 		return window.ErrStale
 	}
 	return nil
 }
 
-// GiveUp returns to the last moment that was loaded, or else goes to the end.
-func (w *Window) GiveUp() {
-	b := w.branch
+// GiveUp ends the wait for a load. It travels back to the last moment that was loaded, or else to the end.
+func (d *Debugger) GiveUp() {
+	w, b := &d.window, d.current
 	if !w.HasMoment() {
-		b.Moment = w.shown
+		d.Travel(TripTo(w.shown))
 	}
 	if !w.HasMoment() {
-		b.Moment = Moment{End: true}
-		w.Show(b.Run)
+		d.Travel(TripTo(Moment{End: true}))
+		w.Show(b.run)
 	}
-	w.shown, w.Failed = b.Moment, true
+
+	w.shown = b.moment
+	w.failed = true
 }

@@ -21,7 +21,7 @@ func experimenter(t *testing.T, seed uint64) (u *user, leader, follower string) 
 	}
 	u = newUser(t, seed)
 	u.enter("advance 100ms")
-	leader = u.d.Current.End().Leader()
+	leader = u.d.current.End().Leader()
 	return u, leader, map[string]string{"n1": "n2", "n2": "n3", "n3": "n1"}[leader]
 }
 
@@ -64,7 +64,7 @@ func TestWithAgreesWithAScenario(t *testing.T) {
 					t.Fatal(why)
 				}
 				scenario := fmt.Sprintf("cluster seed=%d %s\nrun until leader\nadvance 100ms\n%s", seed+1, options, script)
-				if got, want := actionsIn(u.d.Current.Run), actionsIn(scenariotest.Lines(t, scenario)); !slices.Equal(got, want) {
+				if got, want := actionsIn(u.d.current.run), actionsIn(scenariotest.Lines(t, scenario)); !slices.Equal(got, want) {
 					t.Errorf("with %s ran %q, want %q", options, got, want)
 				}
 			}
@@ -90,16 +90,16 @@ func TestAnotherExperimentHasNoFigures(t *testing.T) {
 			if !strings.Contains(why, `"`+names.Replace(misfit)+`"`) || !offered {
 				t.Fatalf("got %q", why)
 			}
-			u.try(u.d.Fork(u.d.Current.End()))
+			u.try(u.d.Fork(u.d.current.End()))
 			u.enter("advance 1ms")
 			u.repeatWith("inflight=3")
 			u.resume(u.kept.path)
-			for _, b := range u.d.Branches[1:] {
-				if unfair(u.d.Branches[0], b) == nil || unfair(u.d.Branches[1], b) != nil {
-					t.Errorf("branch %d must compare with branch 2, but not with branch 1: %v", b.Number, b.misfits)
+			for _, b := range u.d.branches[1:] {
+				if unfair(u.d.branches[0], b) == nil || unfair(u.d.branches[1], b) != nil {
+					t.Errorf("branch %d must compare with branch 2, but not with branch 1: %v", b.number, b.misfits)
 				}
 			}
-			u.d.Switch(u.d.Branches[0])
+			u.d.Switch(u.d.branches[0])
 			if why := u.repeatWith(fair); why != "" {
 				t.Errorf("with %s: %s", fair, why)
 			}
@@ -125,7 +125,7 @@ func TestAPickedNodeStandsForItsRole(t *testing.T) {
 	}
 	for _, first := range []string{follower, leader} {
 		why := u.repeatWith("leader=" + first)
-		if got := actionsIn(u.d.Current.Run); why != "" || !slices.Equal(got, []string{"crash " + first, "restart " + first}) {
+		if got := actionsIn(u.d.current.run); why != "" || !slices.Equal(got, []string{"crash " + first, "restart " + first}) {
 			t.Errorf("with the leader %s, it ran %q. %s", first, got, why)
 		}
 	}
@@ -135,12 +135,12 @@ func TestWithIgnoresWordsThatDidNotRun(t *testing.T) {
 	t.Parallel()
 	u, _, _ := experimenter(t, 7)
 	u.enter("kill leader")
-	first, ran := u.d.Current, u.d.Current.typed[0]
+	first, ran := u.d.current, u.d.current.typed[0]
 	for _, text := range []string{"kill leader ; forge n1 from=" + t.TempDir(), "kill all", "\x1b[2J", "# nothing"} {
 		u.d.Switch(first)
 		first.typed = []save.Typed{{From: ran.From, To: 1 << 30, Text: text}, {From: -1, To: -5, Text: text}}
 		u.repeatWith("inflight=3")
-		if got := actionsIn(u.d.Current.Run); !slices.Equal(got, actionsIn(first.Run)) {
+		if got := actionsIn(u.d.current.run); !slices.Equal(got, actionsIn(first.run)) {
 			t.Errorf("%q: ran %q", text, got)
 		}
 	}
