@@ -93,15 +93,28 @@ func Create(path string, opt FileOptions) (*File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create recording: %w", err)
 	}
-	f, err := newFile(file, opt)
+	release, _ := fsutil.Claim(file) // only a device can be taken, and several writers may share that
+	claimed := claimedFile{file, release}
+	f, err := newFile(claimed, opt)
 	if err != nil {
-		err = errors.Join(err, file.Close())
+		err = errors.Join(err, claimed.Close())
 		if info, e := os.Lstat(path); e == nil && info.Mode().IsRegular() {
 			err = errors.Join(err, os.Remove(path)) // it is empty
 		}
 		return nil, fmt.Errorf("create recording %s: %w", path, err)
 	}
 	return f, nil
+}
+
+// claimedFile is a file that raftscope refuses to replace until it is closed.
+type claimedFile struct {
+	*os.File
+	release func()
+}
+
+func (f claimedFile) Close() error {
+	f.release()
+	return f.File.Close()
 }
 
 // create opens a new file. It removes an existing one instead of emptying it, so

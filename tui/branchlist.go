@@ -2,7 +2,6 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
@@ -21,19 +20,21 @@ func (m *Model) listBranches() {
 		}
 		return m.scene.Alias.In(rundiff.Parting(c.Old, c.New, c.Shared))
 	}
-	m.display.dialogs.open(dialog.NewBranches(m.branchRows(nil, 0), parting))
+	m.whenChecked(func(saved debugger.Saved) {
+		m.display.dialogs.open(dialog.NewBranches(m.branchRows(saved, nil, 0), parting))
+	})
 }
 
 // branchRows returns the rows for the descendants of a branch, each before its own children.
-func (m *Model) branchRows(below *debugger.Branch, depth int) (rows []dialog.Branch) {
+func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth int) (rows []dialog.Branch) {
 	for _, b := range m.dbg.Children(below) {
 		rows = append(rows, dialog.Branch{
 			Number: b.Number(), Depth: depth, Here: b == m.current(),
 			Began: human.Rounded(b.Began(), 3), Until: human.Rounded(b.End().Now(), 3),
 			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writes.of(b.End(), rundiff.Writes),
-			Unsaved: slices.Contains(m.unsaved(), b) || b.NewMarks() > 0 || len(b.Notes().Without(m.dbg.SavedNotes()...)) > 0,
+			Unsaved: m.lacksRun(saved, b) || saved.LacksMarks(b) || saved.LacksNotes(b.Notes()),
 		})
-		rows = append(rows, m.branchRows(b, depth+1)...)
+		rows = append(rows, m.branchRows(saved, b, depth+1)...)
 	}
 	return rows
 }
@@ -53,6 +54,13 @@ func branchName(d *debugger.Debugger, width int) string {
 // branchCommand goes to the end of a branch, or drops it.
 func branchCommand(m *Model, c prompt.Branch, then sequel) {
 	m.whenIdle(func() {
+		if c.Drop {
+			if dropped, ok := m.dbg.DropMissing(c.Number); ok {
+				m.message.say("dropped " + dropped.String())
+				then()
+				return
+			}
+		}
 		b, err := m.dbg.Branch(c.Number)
 		if m.message.fail(err) {
 			return
@@ -69,7 +77,7 @@ func branchCommand(m *Model, c prompt.Branch, then sequel) {
 		m.look()
 		m.scene.Touch()
 		if d, ok := m.display.dialogs.top().(*dialog.Branches); ok {
-			d.Set(m.branchRows(nil, 0))
+			m.whenChecked(func(saved debugger.Saved) { d.Set(m.branchRows(saved, nil, 0)) })
 			if len(dropped.Notes) > 0 { // the list shows no notes, and would cover a message
 				m.display.dialogs.showText("dropped", human.Indent("", dropped.String(), max(m.display.size.W-4, 40)))
 			}

@@ -140,7 +140,7 @@ func (c *cockpit) actions() (all []string) {
 // branchesFormATree checks that the list reaches every branch, including the current one.
 func (c *cockpit) branchesFormATree() {
 	c.t.Helper()
-	all, rows := c.m.dbg.Branches(), c.m.branchRows(nil, 0)
+	all, rows := c.m.dbg.Branches(), c.m.branchRows(c.m.checked, nil, 0)
 	if len(rows) != len(all) || !slices.Contains(all, c.m.current()) {
 		c.t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(all))
 	}

@@ -142,10 +142,10 @@ func (m *Model) showFocus() {
 	}
 }
 
-// prepare tells the pool where the user may act soon. It runs nothing for a user who only looks at a recording.
+// prepare tells the pool where the user may act soon. It runs nothing for a user who only looks at what a file has.
 func (m *Model) prepare() {
 	var at replay.View
-	if !m.current().AtPresent() && !m.pace.on && (!m.current().IsRecording() || m.display.dialogs.offered()) && m.dbg.CanAct() == nil {
+	if !m.current().AtPresent() && !m.pace.on && (!m.current().OnlyRead() || m.display.dialogs.offered()) && m.dbg.CanAct() == nil {
 		at = m.scene.View
 	}
 	if m.src.Pool != nil && !m.queue.forking() {

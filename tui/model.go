@@ -53,9 +53,11 @@ type Model struct {
 	opening  bool            // move to the first leader of a recording once it is loaded
 	placed   debugger.Moment // the moment of a recording that the cockpit chose, and not the user
 
-	typed      []tea.Msg // see typeAhead
-	awaitsFile bool      // a small recording is being read
-	overshoot  bool      // the user has only pressed space since the last page of a plan
+	typed      []tea.Msg          // see typeAhead
+	checked    debugger.Saved     // the result of the last check
+	stopCheck  context.CancelFunc // nil unless files are being checked: see whenChecked
+	awaitsFile bool               // a small recording is being read
+	overshoot  bool               // the user has only pressed space since the last page of a plan
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.
@@ -181,6 +183,7 @@ func (m *Model) look() {
 	}
 	m.follow()
 	m.display.offerCulprit(m.bugView(), m.src.Diff)
+	m.timers.onlyRead = m.current().OnlyRead()
 	m.timers.follow(s, m.display.presents, m.pace.slowMotion())
 	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
 		m.display.enter(regionSubject) // its cursor stays on the moment shown

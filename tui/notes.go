@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
@@ -46,7 +47,10 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) {
 func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
 	for _, note := range d.Notes() {
 		row := dialog.Note{Where: note.Clock(d.Current().Run()), Text: note.Text}
-		if b := d.BranchOf(note); b != d.Current() {
+		switch b, missing := d.BranchOf(note), d.MissingBranchOf(note); {
+		case missing > 0:
+			row.Where += fmt.Sprintf(" on missing branch %d", missing)
+		case b != d.Current():
 			row.Where += fmt.Sprintf(" on branch %d", b.Number())
 		}
 		rows = append(rows, row)
@@ -55,6 +59,12 @@ func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
 }
 
 func (m *Model) goToNote(note notes.Note, then sequel) {
+	if missing := m.dbg.MissingBranchOf(note); missing > 0 {
+		title := fmt.Sprintf("the note at %s on branch %d, which is missing", note.Clock(m.current().Run()), missing)
+		m.display.dialogs.showText(title, human.Indent("", note.Text, max(m.display.size.W-4, 40)))
+		then()
+		return
+	}
 	if m.dbg.BranchOf(note) != m.current() {
 		m.whenIdle(func() {
 			m.switchTo(m.dbg.BranchOf(note))

@@ -59,7 +59,7 @@ func (m *Model) status() *status {
 	if st.message.text == "" {
 		st.message.text = human.Clip(notesAt(b.Notes(), m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
-	st.unsaved = m.walk().IsLesson() && len(m.unsaved()) > 0
+	st.unsaved = m.walk().IsLesson() && m.hasUnsavedTask()
 	return st
 }
 

@@ -32,6 +32,7 @@ type timerReader struct {
 	busy   bool
 
 	requested bool // by the user
+	onlyRead  bool // no cluster has run for the branch
 }
 
 // follow drops the readings of another branch, and says whether the scene shows heartbeats.
@@ -48,8 +49,8 @@ func (r *timerReader) follow(s *pane.Scene, presents, slowMotion bool) {
 
 // due reports whether a reading is cheap, and would say more than the screen does.
 func (r *timerReader) due(s *pane.Scene, runs bool) bool {
-	// A recording and a user's app only run again on request.
-	allowed := r.requested || s.Mode != pane.Replay && r.run.App() == ""
+	// A recording, a saved branch and a user's app only run again on request.
+	allowed := r.requested || !r.onlyRead && r.run.App() == ""
 	cheap := !s.Loaded && s.View.Events() <= timerEventsMax && facts.RecordsOf(r.run).Repeatable
 	if r.busy || r.asked == s.View || !allowed || !cheap {
 		return false

@@ -2,7 +2,8 @@ package tui
 
 import tea "charm.land/bubbletea/v2"
 
-// Keys are meant for the screen that the user expects. So they wait while a branch starts, a moment loads, or a small recording is read.
+// Keys are meant for the screen that the user expects. So they wait while a branch starts, a moment loads, a small recording is read,
+// or saved files are checked.
 
 // typedMax is how many keys may wait.
 const typedMax = 1000
@@ -10,12 +11,16 @@ const typedMax = 1000
 // typeAhead keeps input for the screen that is coming. It returns false if the message must not wait.
 func (m *Model) typeAhead(msg tea.Msg) bool {
 	forks := m.queue.forking()
-	if !forks && !m.paging.waiting() && !m.awaitsFile {
+	if !forks && !m.paging.waiting() && !m.awaitsFile && m.stopCheck == nil {
 		return false
 	}
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		k := msg.String()
+		if m.stopCheck != nil && (k == "esc" || k == "ctrl+c") { // what is not found by then counts as unsaved
+			m.stopCheck()
+			return true
+		}
 		if cancels := k == "esc" && (forks || m.paging.stops(msg)); cancels || k == "ctrl+c" || k == "ctrl+z" {
 			return false
 		}

@@ -21,6 +21,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
+	"raftscope/internal/save"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
@@ -151,6 +152,7 @@ type liveRun struct {
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
 	resumed *replay.Timeline // the recording that it continues from the middle, or nil
 	saved   debugger.Restoration
+	file    *save.File // that it continues, or nil
 }
 
 // base is the folder for relative paths in its commands.
@@ -166,12 +168,13 @@ func (r liveRun) base() string {
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}})
 	defer p.closeBranches(all, &err)
+	all.Opened.File = run.file
 	session, notice, err := run.begin(ctx, all.SessionOptions())
 	if err != nil {
 		return err
 	}
 	done := sayIfSlow(p.s.err, "running the commands of the other branches again")
-	run.saved.RunJournals(ctx, all) // first, so that they do not end the session's process
+	run.saved.Continue(ctx, all) // first, so that they do not end the session's process
 	done()
 	l, err := all.Adopt(session)
 	if err != nil {
@@ -180,12 +183,9 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	if err := cmp.Or(p.prepare(ctx, l, run.first), ctx.Err()); err != nil {
 		return err
 	}
-	if run.record.Force {
-		notice = sentences(notice, debugger.OverwriteWarning(run.record.Path))
-	}
 	return p.showBranches(ctx, all, tui.Source{
 		Config: debugger.Config{Timeline: session.Timeline(), Process: l, Resumed: run.resumed, Saved: run.saved, Return: run.resumed == nil},
-		Notice: sentences(append(run.saved.Problems, run.notice, notice)...), FromFiles: run.fromFiles,
+		Notice: sentences(append(run.saved.Problems(), run.notice, notice)...), FromFiles: run.fromFiles,
 		Name: run.name, Seed: run.cluster.Seed, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: source.RaftChanges(),
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
+	"raftscope/internal/save/kept"
 	"raftscope/internal/strip/clip"
 	"raftscope/tui"
 )
@@ -47,7 +48,7 @@ func (c crashFiles) report() string {
 		os.Remove(c.Details)
 	}
 	if c.Run != "" {
-		debugger.RestoreBackup(c.Run)
+		kept.RestoreBackup(c.Run)
 	}
 	if hint := keptHint(c.Run); hint != "" {
 		line += ". " + hint
@@ -83,7 +84,7 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 	if err != nil {
 		return show(func() {}) // that is better than no screen
 	}
-	stopAutosave := func(debugger.Exit) {}
+	stopAutosave := func(kept.Exit) {}
 	if run != nil {
 		files.Redacted = run.Redacts()
 		if slot, err := keptRuns().NewSlot(); err == nil { // else not even the details could be created
@@ -91,14 +92,14 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 		}
 	}
 	dismiss := startWatchdog(t, files, details)
-	var kept, once sync.Once
-	keep := func(exit debugger.Exit) { kept.Do(func() { stopAutosave(exit) }) }
-	defer crash.OnPanic(func() { keep(debugger.Crashed) })() // the watchdog does the rest
-	end := func(exit debugger.Exit) {
+	var keeping, once sync.Once
+	keep := func(exit kept.Exit) { keeping.Do(func() { stopAutosave(exit) }) }
+	defer crash.OnPanic(func() { keep(kept.Crashed) })() // the watchdog does the rest
+	end := func(exit kept.Exit) {
 		once.Do(func() {
 			keep(exit)
 			dismiss()
-			if details.Close(); exit != debugger.Crashed {
+			if details.Close(); exit != kept.Crashed {
 				os.Remove(files.Details)
 			}
 		})
@@ -110,18 +111,18 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 		}
 		switch {
 		case err == nil:
-			end(debugger.Quit)
+			end(kept.Quit)
 		case errors.Is(err, tui.ErrPanic):
 			fmt.Fprintln(details, err)
-			end(debugger.Crashed)
+			end(kept.Crashed)
 			err = errors.New(files.report())
 			files.redact()
 		default:
-			end(debugger.Interrupted)
+			end(kept.Interrupted)
 			if hint := keptHint(files.Run); hint != "" {
 				fmt.Fprintln(t.out, hint)
 			}
 		}
 	}()
-	return show(func() { end(debugger.Interrupted) })
+	return show(func() { end(kept.Interrupted) })
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -13,7 +14,6 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/debugger"
 )
 
 // writeError is an error of the output, not of the recording.
@@ -31,14 +31,14 @@ func writing(err error) error {
 
 // toFile lets fill write the output, through a buffer. fill must return errors of w as a *writeError. If anything fails, it leaves
 // no file.
-func (j *exportJob) toFile(fill func(w io.Writer) error) error {
+func (j *exportJob) toFile(ctx context.Context, fill func(w io.Writer) error) error {
 	if j.output == input.Stdin {
 		if isTerminal(j.s.out) {
 			return errors.New("--output: standard output is a terminal, expected a file or a pipe")
 		}
 		return buffered(j.s.out, fill)
 	}
-	return j.toPath(func(name string) error {
+	return j.toPath(ctx, func(name string) error {
 		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 		if err != nil {
 			return writing(err)
@@ -51,7 +51,7 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 }
 
 // toPath is toFile for an output that is a path. create makes the file under another name.
-func (j *exportJob) toPath(create func(name string) error) error {
+func (j *exportJob) toPath(ctx context.Context, create func(name string) error) error {
 	if err := j.checkOutput(j.output); err != nil {
 		return err
 	}
@@ -63,11 +63,8 @@ func (j *exportJob) toPath(create func(name string) error) error {
 		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", human.Clean(j.output))
 	}
 	var unread error
-	err := fsutil.WriteFile(j.output, j.force, func(name string) error {
+	err := writeOutput(ctx, j.s.err, j.output, j.force, func(name string) error {
 		err := create(name)
-		if err == nil {
-			debugger.WarnOfOverwrite(j.s.err, j.output, j.force)
-		}
 		if _, written := errors.AsType[*writeError](err); !written {
 			unread = err
 		}

@@ -18,7 +18,7 @@ import (
 // exportHTML writes a page for a browser. Unlike the other formats, it needs all that it shows in memory.
 func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	var page *html.Page
-	err = j.toFile(func(w io.Writer) error {
+	err = j.toFile(ctx, func(w io.Writer) error {
 		r, err := j.readStrippedPage(ctx)
 		if err != nil {
 			return err

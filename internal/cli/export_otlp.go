@@ -32,7 +32,7 @@ func exportOTLP(ctx context.Context, j *exportJob) (next string, err error) {
 func (j *exportJob) writeSpans(ctx context.Context) (next string, err error) {
 	isJSON := j.output == input.Stdin || slices.Contains([]string{".json", ".jsonl", ".ndjson"}, strings.ToLower(filepath.Ext(j.output)))
 	var run *runOutline
-	err = j.toFile(func(w io.Writer) (err error) {
+	err = j.toFile(ctx, func(w io.Writer) (err error) {
 		if run, err = j.outline(ctx); err != nil {
 			return err
 		}

@@ -8,6 +8,6 @@ import (
 )
 
 func exportPerfetto(ctx context.Context, j *exportJob) (next string, err error) {
-	err = j.toFile(func(w io.Writer) error { return j.stream(ctx, perfetto.New(w)) })
+	err = j.toFile(ctx, func(w io.Writer) error { return j.stream(ctx, perfetto.New(w)) })
 	return "Open it at https://ui.perfetto.dev", err
 }

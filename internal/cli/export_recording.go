@@ -25,14 +25,14 @@ func exportRecording(ctx context.Context, j *exportJob) (next string, err error)
 	case input.IsServer(j.output):
 		return "", fmt.Errorf("--output: %s is the recording of a server, expected another file", human.Clean(j.output))
 	case limited && len(j.in.servers) == 1 && !j.in.cut.given():
-		err = j.toFile(func(w io.Writer) error { return j.stripServer(ctx, w) })
+		err = j.toFile(ctx, func(w io.Writer) error { return j.stripServer(ctx, w) })
 		return "It is still a server's recording, so it joins with those of the others.", err
 	case j.output == input.Stdin:
-		err = j.toFile(func(w io.Writer) error {
+		err = j.toFile(ctx, func(w io.Writer) error {
 			return j.withCopy(ctx, func(path string) error { return copyFile(w, path) })
 		})
 	default:
-		err = j.toPath(func(name string) error { return j.copyRun(ctx, name) })
+		err = j.toPath(ctx, func(name string) error { return j.copyRun(ctx, name) })
 	}
 	return human.Advice("To look at it, type: raftscope replay ") + human.ShellWord(j.output), err
 }
@@ -43,20 +43,22 @@ func (j *exportJob) copyRun(ctx context.Context, path string) error {
 	if err != nil {
 		return err
 	}
-	to := &export.RecordingWriter{Path: path, Work: work}
+	to := &export.RecordingWriter{Path: path}
+	if len(work.Branches) > 0 {
+		to.Attach = func(w *save.Writer) error { return w.Attach(ctx, work) }
+	}
 	defer to.Close()
 	return j.stream(ctx, to)
 }
 
-// investigation returns what a copy gets besides its events. The other branches are commands, so they need all of the payload and
-// all of the run.
+// investigation returns what a copy gets besides its events. The other branches need all of the payload and all of the run.
 func (j *exportJob) investigation(ctx context.Context) (save.Investigation, error) {
 	file, work := j.in.saved(j.s.err)
+	if _, limited := limitOf(j.payload); file != nil && !limited && !j.in.cutsLater() {
+		return j.allBranches(file)
+	}
 	if len(work.Branches) == 0 {
 		return work, nil
-	}
-	if _, limited := limitOf(j.payload); !limited && !j.in.cutsLater() {
-		return work, file.ReadJournals()
 	}
 	sayOnlyRecorded(j.s.err, work)
 	work = work.Redacted()
@@ -69,6 +71,20 @@ func (j *exportJob) investigation(ctx context.Context) (save.Investigation, erro
 		main.Notes = notesUntil(j.s.err, main.Notes, main.End)
 	}
 	return work, nil
+}
+
+// allBranches returns all that is intact of a file's investigation, and names the branches that only keep their notes.
+func (j *exportJob) allBranches(file *save.File) (save.Investigation, error) {
+	if err := file.ReadBranches(); err != nil {
+		return save.Investigation{}, fmt.Errorf("%s: cannot read its branches: %w", j.in, err)
+	}
+
+	for _, b := range file.Investigation.Branches {
+		if !b.HasEvents() && b.Journal == nil {
+			say(j.s.err, "%s: branch %d has no intact events or commands, so the copy only has its notes", j.in, b.Number)
+		}
+	}
+	return file.Investigation, nil
 }
 
 // withCopy calls use with a temporary recording of the run.

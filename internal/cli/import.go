@@ -15,7 +15,6 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/debugger"
 	"raftscope/internal/dqlite"
 	"raftscope/replay"
 )
@@ -134,8 +133,7 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 		return got, err
 	}
 	r := clocks.NewReader(traces...)
-	debugger.WarnOfOverwrite(s.err, to, force)
-	err = fsutil.WriteFile(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
+	err = writeOutput(ctx, s.err, to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines) && all[0].Kind == input.Log:
 		return got, s.files.Refusal("a trace of dqlite", all...)

@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/debugger"
 	"raftscope/internal/export/ndjson"
 )
 
@@ -36,8 +34,7 @@ func saveNDJSON(ctx context.Context, s streams, in input.Input, name, to string,
 		return got, err
 	}
 	defer file.Close()
-	debugger.WarnOfOverwrite(s.err, to, force)
-	err = fsutil.WriteFile(to, force, func(part string) error {
+	err = writeOutput(ctx, s.err, to, force, func(part string) error {
 		r, err := ndjson.NewReader(input.Cancelable(ctx, file))
 		if err == nil {
 			err = ndjson.Save(part, r)

@@ -11,13 +11,13 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
-	"raftscope/internal/debugger"
+	"raftscope/internal/save/kept"
 )
 
-func keptRuns() debugger.Kept { return debugger.Kept(userfile.State("runs")) }
+func keptRuns() kept.Dir { return kept.Dir(userfile.State("runs")) }
 
 func isKept(path string) bool {
-	return debugger.Kept(filepath.Dir(fsutil.Absolute(path))) == keptRuns()
+	return kept.Dir(filepath.Dir(fsutil.Absolute(path))) == keptRuns()
 }
 
 const keptTime = "Jan 2 15:04"
@@ -43,7 +43,7 @@ func expiryWarnings() (notice, farewell string) {
 	for _, r := range runs[:min(len(runs), expiringShown)] {
 		r.Warned()
 		warning := fmt.Sprintf("Your run of %s will be deleted after %.0f hours, with %s",
-			r.Ended.Format(keptTime), debugger.Grace.Hours(), r.Has.Brief())
+			r.Ended.Format(keptTime), kept.Grace.Hours(), r.Has.Brief())
 		notice = sentences(warning, cmp.Or(notice, "when you quit, raftscope says how to save it"))
 		farewell += human.Advice(warning+". To open and save it, type: "+resumeLine(r.Path)) + "\n"
 	}

@@ -77,9 +77,9 @@ func TestCommandsNameTheWorkThatTheyLose(t *testing.T) {
 	work.Branches[0].Notes = notes.List{{Moment: notes.MomentOf(run), Text: "here"}}
 	work.Branches = append(work.Branches, save.Branch{Number: 2, Parent: 1, Notes: notes.List{{Text: "there"}}})
 
-	const overwrites = `--force overwrites work.rsc, which has branches 1, 2 and the notes "there" and "here"`
+	const overwrites = `the old file is now work.old.rsc, because it has `
 	says := map[string]string{
-		"run --record work.rsc --force -":                     overwrites,
+		"run --record work.rsc --force -":                     overwrites + `branch 1 and the notes "there" and "here"`,
 		"export plain.rsc --to recording -o work.rsc --force": overwrites,
 		"export plain.rsc --to perfetto -o work.rsc --force":  overwrites,
 		"import ndjson plain.ndjson -o work.rsc --force":      overwrites,
@@ -96,7 +96,9 @@ func TestCommandsNameTheWorkThatTheyLose(t *testing.T) {
 		}
 	}
 	for line, want := range says {
-		if err := save.Write(t.Context(), "work.rsc", run, save.Options{Investigation: work, Force: true}); err != nil {
+		os.Remove("work.rsc")
+		os.Remove("work.old.rsc")
+		if err := save.Write(t.Context(), "work.rsc", run, save.Options{Investigation: work}); err != nil {
 			t.Fatal(err)
 		}
 		if status, _, errs := call(t.Context(), "step", strings.Fields(line)...); status != statusOK || !strings.Contains(errs, want) {

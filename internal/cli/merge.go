@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/save"
 	"raftscope/recorder"
@@ -57,8 +56,7 @@ func newMerge(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				debugger.WarnOfOverwrite(s.err, to, force)
-				got, err := merge(c.Context(), in.source(false, s.err), to, force)
+				got, err := merge(c.Context(), in.source(false, s.err), to, force, s.err)
 				if err != nil {
 					return err
 				}
@@ -103,10 +101,10 @@ func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to
 }
 
 // merge writes a joined run as a recording. If it fails, it leaves no file.
-func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJSON, error) {
+func merge(ctx context.Context, src load.Source, to string, force bool, warn io.Writer) (*mergeJSON, error) {
 	m := &merger{got: mergeJSON{File: to}}
 	var unread error
-	err := fsutil.WriteFile(to, force, func(name string) error {
+	err := writeOutput(ctx, warn, to, force, func(name string) error {
 		m.name = name
 		unread = src.Read(ctx, m)
 		if err := m.close(); err != nil {

@@ -164,6 +164,7 @@ func (s streams) allow(ctx context.Context, term *terminal, all ...*reach) error
 type unasked struct {
 	recording *window.Run
 	end       func() replay.View // of the recording
+	others    []replay.View      // the ends of the file's other branches
 	mu        sync.Mutex
 	reach     *reach
 	events    int // whose commands reach has
@@ -171,11 +172,15 @@ type unasked struct {
 
 // refuse fails if running up to a moment needs the user's consent. The commands of later branches are the user's own.
 func (u *unasked) refuse(at replay.View) error {
-	if window.RunOf(at.Timeline()) != u.recording {
+	other := slices.IndexFunc(u.others, func(end replay.View) bool { return window.SameRun(end.Timeline(), at.Timeline()) })
+	if other < 0 && window.RunOf(at.Timeline()) != u.recording {
 		return nil
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
+	if other >= 0 {
+		u.reach.addRecorded(context.Background(), u.others[other], 0)
+	}
 	run := u.end()
 	u.reach.addRecorded(context.Background(), run, u.events)
 	u.events = run.Events()

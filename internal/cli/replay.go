@@ -127,16 +127,18 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	outside := &unasked{recording: l.Run(), end: end, reach: in.reach()}
 	all := debugger.NewPool(debugger.Options{Seed: l.Header().Seed, Origin: debugger.Origin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
-	file, saved := in.saved(io.Discard)
+	file, _ := in.saved(io.Discard)
 	all.Opened = debugger.Opened{
-		Run: l.Run(), File: file, Inputs: slices.Concat(in.servers, in.traces),
+		Run: l.Run(), File: file, Follow: src.Follow, Inputs: slices.Concat(in.servers, in.traces),
 		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l.Header(), end().Timeline()) },
 	}
-	if len(saved.Branches) > 0 {
-		src.Saved.Investigation = saved.Only(saved.Recorded) // the others would have to run
-	}
 	if file != nil {
-		if src.Notice = sentences(src.Notice, savedNotice(file, in)); file.CanAnnotate() == nil && !isKept(file.Path) && !in.isCopy(file.Path) {
+		if src.Saved, err = p.readSaved(ctx, file, l, src.Follow); err != nil {
+			return errors.Join(err, closeFile())
+		}
+		outside.others = src.Saved.Runs()
+		src.Notice = sentences(src.Notice, savedNotice(file, &src.Saved, in))
+		if file.CanAnnotate() == nil && !isKept(file.Path) && !in.isCopy(file.Path) {
 			src.File = file.Path
 		}
 	}
@@ -152,6 +154,26 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		err = in.explain(failed, l.Timeline())
 	}
 	return errors.Join(err, closeFile())
+}
+
+// readSaved returns the investigation of a recording. If that has other branches, it reads all of the recording first, because
+// they fork from its events.
+func (p *cockpit) readSaved(ctx context.Context, file *save.File, l *window.Reader, follow bool) (saved debugger.Restoration, err error) {
+	if follow && !file.Complete() { // reading it would never end
+		if v := file.Investigation; len(v.Branches) > 0 {
+			saved.Investigation = v.Only(v.Recorded)
+		}
+		return saved, nil
+	}
+
+	defer sayIfSlow(p.s.err, "reading the branches")()
+	if err := saved.Read(ctx, file); err != nil {
+		return saved, err
+	}
+	if len(saved.Runs()) > 0 {
+		l.Read(ctx) // the cockpit continues this, and shows its error
+	}
+	return saved, ctx.Err()
 }
 
 // openAtEnd returns a reader that has not run yet, and a function for the newest view of its run.
@@ -197,16 +219,24 @@ func copyHeader(h recorder.Header, run *replay.Timeline) recorder.Header {
 	return recorder.Header{Versions: map[string]string{"dqlite": "trace"}}
 }
 
-// savedNotice says what a recording has besides its events, or returns "".
-func savedNotice(file *save.File, in *runFiles) string {
-	var all []string
+// savedNotice says what a recording has besides its events, or returns "". shown is what the cockpit gets of that.
+func savedNotice(file *save.File, shown *debugger.Restoration, in *runFiles) string {
+	all := shown.Problems()
 	if file.Unreadable != nil {
 		all = append(all, human.OneLine(file.Unreadable))
 	}
-	if n := len(file.Investigation.Main().Notes); n > 0 {
+	if n := len(shown.Notes()); n > 0 {
 		all = append(all, "this recording has "+human.Count(n, "note")+". Press ) for the next one, or type :notes")
 	}
-	if lacks := file.Investigation.Beyond(file.Investigation.Main().Notes); !lacks.Empty() {
+	if n := len(shown.Runs()); n > 0 {
+		all = append(all, fmt.Sprintf("press | to see its %d branches", 1+n))
+	}
+
+	lacks := save.Inventory{Branches: shown.NotRun()}
+	if len(shown.Branches) < len(file.Investigation.Branches) {
+		lacks = file.Investigation.Beyond(shown.Notes())
+	}
+	if !lacks.Empty() {
 		all = append(all, fmt.Sprintf("this replay lacks %s. For all branches, type: raftscope resume %s", lacks.Brief(), input.Words(in.paths...)))
 	}
 	return sentences(all...)

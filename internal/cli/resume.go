@@ -12,7 +12,10 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
+	"raftscope/internal/save"
+	"raftscope/internal/save/kept"
 	"raftscope/tui"
 )
 
@@ -26,10 +29,12 @@ func newResume(s streams) *cobra.Command {
 		Long: "Continue a recording in the cockpit, with a live cluster. Its branches,\n" +
 			"breakpoints and notes come back, and so do the view and the moment.\n\n" +
 			fmt.Sprintf("Without FILE, continue the newest run. raftscope keeps up to %d unsaved runs,\n"+
-				"within %d MiB, even if the terminal closes or the program is killed.\n\n", debugger.KeptMax, debugger.KeptBytesMax>>20) +
+				"within %d MiB, even if the terminal closes or the program is killed.\n\n", kept.RunsMax, kept.BytesMax>>20) +
 			"raftscope runs the recorded commands again, and checks that they give the same\n" +
 			"events. With --at, the recording is branch 1 and the live cluster is branch 2, so\n" +
-			"you can compare them. The FILE does not change.",
+			"you can compare them. The FILE does not change.\n\n" +
+			"If the commands give other events, as they can with another release of Go, the\n" +
+			"recording opens with all its branches and notes, but without a cluster.",
 		Example: "  raftscope resume\n" +
 			"  raftscope resume run.rsc\n" +
 			"  raftscope resume run.rsc --at 1.5s --record other.rsc",
@@ -46,28 +51,7 @@ func newResume(s streams) *cobra.Command {
 				return misuse(err)
 			}
 			return cleanly(c, s, func() error {
-				r, err := s.readSimulated(c.Context(), args, at)
-				if err != nil {
-					return err
-				}
-				run, err := resumed(c.Context(), r, s.err)
-				p, noTerminal := s.newCockpit(look, "raftscope events "+r.in.words())
-				if noTerminal != nil {
-					return cmp.Or(err, noTerminal)
-				}
-				p.resumes = true
-				if err == nil {
-					err = s.allow(c.Context(), p.term, run.reach)
-				}
-				if run.record, run.notice = record, notice; err == nil {
-					err = p.showLive(c.Context(), run)
-				}
-				wantsItBack := isKept(args[0]) && at == "" && record.Path == "" && c.Context().Err() == nil
-				if why, ok := errors.AsType[notLive](err); ok && wantsItBack {
-					notice = "your run is back, but it cannot continue live: " + human.Clip(human.OneLine(why), 100)
-					return p.showRecording(c.Context(), r.in, tui.Source{Config: debugger.Config{Return: true}, Notice: notice})
-				}
-				return err
+				return s.resume(c.Context(), args, resumeFlags{look, record, at}, notice)
 			})
 		},
 		ValidArgsFunction: completeUpTo(1, completeRecordings),
@@ -76,6 +60,64 @@ func newResume(s streams) *cobra.Command {
 	look.add(c)
 	record.add(c.Flags())
 	return c
+}
+
+// resumeFlags are the flags of resume.
+type resumeFlags struct {
+	look   cockpitFlags
+	record recordFlags
+	at     string
+}
+
+// resume continues a recording in the cockpit. notice is the first message.
+func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, notice string) error {
+	var run liveRun
+	r, err := s.readSimulated(ctx, paths, f.at)
+	switch {
+	case err == nil:
+		run, err = resumed(ctx, r, s.err)
+	case isKept(paths[0]): // notes on a trace or on servers' files
+		err = notLive{err}
+	default:
+		return err
+	}
+
+	p, noTerminal := s.newCockpit(f.look, "raftscope events "+input.Words(paths...))
+	if noTerminal != nil {
+		return cmp.Or(err, noTerminal)
+	}
+	p.resumes = true
+
+	if err == nil {
+		err = s.allow(ctx, p.term, run.reach)
+	}
+	if err == nil {
+		run.record = f.record
+		run.notice = sentences(run.notice, notice)
+		err = p.showLive(ctx, run)
+	}
+
+	why, opens := errors.AsType[notLive](err)
+	wantsOnlyItsWork := f.at == "" && f.record.Path == "" && ctx.Err() == nil
+	// Other recordings never had a cluster that could continue, so resume is the wrong command for them.
+	hadCluster := errors.Is(err, engine.ErrDiverged) || r != nil && r.view.Missing() > 0
+	if !opens || !wantsOnlyItsWork || !hadCluster && !isKept(paths[0]) {
+		return err
+	}
+	return p.showInstead(ctx, paths, why)
+}
+
+// showInstead opens a recording that cannot continue live, as the user has left it.
+func (p *cockpit) showInstead(ctx context.Context, paths []string, why error) error {
+	in, err := p.s.findInput(ctx, paths, cutFlags{})
+	if err != nil {
+		return err
+	}
+
+	reason := human.OneLine(why)
+	say(p.s.err, "%s cannot continue live: %s", in, reason) // the cockpit may only have room for a part of it
+	notice := "your run is back, but it cannot continue live: " + human.Clip(reason, 200)
+	return p.showRecording(ctx, in, tui.Source{Config: debugger.Config{Return: true}, Notice: notice})
 }
 
 // notLive is why a recording that opens cannot continue live.
@@ -95,7 +137,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 	if err != nil {
 		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
 	}
-	run := liveRun{cluster: j.Cluster, name: r.in.title(), reach: r.in.reach()}
+	run := liveRun{cluster: j.Cluster, name: r.in.title(), reach: r.in.reach(), file: file, notice: r.damageNotice(file)}
 	end := r.timeline.View()
 	if j.Past().Events() < r.run.Last().Events {
 		if end, err = r.run.End(ctx); err != nil {
@@ -105,14 +147,16 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 	}
 	run.reach.addRecorded(ctx, end, 0)
 	switch {
-	case len(saved.Branches) == 0:
-	case at != "":
+	case file == nil:
+	case at == "":
+		if err := run.readBranches(ctx, warn); err != nil {
+			return liveRun{}, err
+		}
+	case len(saved.Branches) > 0:
 		run.saved.Investigation = saved.Only(saved.Recorded)
 		run.saved.Branches[0].Cursor = nil
-	default:
-		run.saved.Investigation = saved
-		for _, path := range run.saved.ReadJournals(file) {
-			run.reach.addStore(ctx, ".", path)
+		if lacks := saved.Beyond(saved.Main().Notes); !lacks.Empty() {
+			run.notice = sentences(run.notice, fmt.Sprintf("--at leaves out %s. For all branches, resume without it", lacks.Brief()))
 		}
 	}
 	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
@@ -126,6 +170,34 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		return s, notice, nil
 	}
 	return run, nil
+}
+
+// damageNotice says what is unreadable in a recording. Standard error has that too, but the cockpit covers it. file may be nil.
+func (r *recording) damageNotice(file *save.File) string {
+	var all []string
+	if file != nil && file.Unreadable != nil {
+		all = append(all, r.in.title()+": "+human.OneLine(file.Unreadable))
+	}
+	if reasons := r.progress.Damage.Reasons(); len(reasons) > 0 {
+		all = append(all, reasons[0])
+	}
+	return sentences(all...)
+}
+
+// readBranches reads the other branches of the run's file, and adds the files that they need to its reach.
+func (run *liveRun) readBranches(ctx context.Context, warn io.Writer) error {
+	defer sayIfSlow(warn, "reading the other branches")()
+	if err := run.saved.Read(ctx, run.file); err != nil {
+		return err
+	}
+
+	for _, end := range run.saved.Runs() {
+		run.reach.addRecorded(ctx, end, 0)
+	}
+	for _, path := range run.saved.JournalFiles() {
+		run.reach.addStore(ctx, ".", path)
+	}
+	return nil
 }
 
 // slowAfter is how long a user waits without a word.

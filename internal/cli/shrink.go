@@ -13,7 +13,6 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/shrink"
 	"raftscope/internal/grammar"
@@ -71,8 +70,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 		}
 	} else {
 		opt.Dir = filepath.Dir(f.output)
-		debugger.WarnOfOverwrite(s.err, f.output, f.force)
-		err = fsutil.WriteFile(f.output, f.force, func(name string) error {
+		err = writeOutput(context.WithoutCancel(ctx), s.err, f.output, f.force, func(name string) error {
 			if err := work(); err != nil {
 				return err
 			}

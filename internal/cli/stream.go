@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
@@ -75,10 +76,19 @@ func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, 
 	if digest, ok := file.Digest(); ok {
 		got.digest = digest
 	}
-	for _, d := range file.Damage() {
+	for _, d := range slices.Concat(file.Damage(), investigationDamage(path)) {
 		got.damage = append(got.damage, damageJSON{Offset: d.Offset, Lost: d.Lost, What: d.Error()})
 	}
 	return got, nil
+}
+
+// investigationDamage returns the damage in the notes and branches of a recording.
+func investigationDamage(path string) []frames.Damage {
+	file, err := save.Open(path)
+	if err != nil {
+		return nil
+	}
+	return file.Damage()
 }
 
 // streamSlack is how many times more content a stream may have than a file that is kept in memory. An honest run reaches that limit

@@ -107,7 +107,7 @@ func (b *Branch) RulesAt(v replay.View) (rules []Rule) {
 func (b *Branch) BeganWith(name string) string {
 	own, all := b.actionsAfter(b.shared, 1), b.run.View().Commands()
 	switch {
-	case b.IsRecording():
+	case b.IsRecording() && (b.stored.Cluster == nil || b.parent == nil):
 		return "the recording " + name
 	case b.parent == nil && len(all) > 0:
 		return b.run.Event(int(all[0])).Text
@@ -128,14 +128,6 @@ func (b *Branch) BeganWith(name string) string {
 		return b.run.Event(b.shared).Text
 	}
 	return "nothing yet"
-}
-
-// OnlyWatched reports whether the user has only let time pass since the branch was saved or opened.
-func (b *Branch) OnlyWatched() bool {
-	return !slices.ContainsFunc(b.commands(b.savedAt, b.run.Events()), func(c window.Command) bool {
-		_, acts := b.action(c)
-		return acts
-	})
 }
 
 // ownCommands returns the commands since the branch began, without those that only insert breakpoints.

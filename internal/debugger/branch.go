@@ -29,7 +29,7 @@ type Branch struct {
 
 	notes    notes.List // all notes on its moments, including those that it has in common with others
 	refusals []int      // the positions of the commands that the cluster has refused
-	savedAt  int        // how many of its events need no saving
+	given    int        // how many of its events need no saving, because the command line gives them again
 	newMarks int        // how many of the last marks are in no file
 
 	process Process // nil for a recording
@@ -42,6 +42,8 @@ type Branch struct {
 	unseen  stretch       // the events whose commands ran elsewhere, so that refusals may lack some
 	typed   []save.Typed  // in order, without overlaps
 	marks   []Mark        // what the user expects
+	stories []story       // the scenarios that it was saved as
+	stored  save.Branch   // see storedAs
 	outline overview.Outline
 }
 
@@ -81,14 +83,8 @@ func (b *Branch) Notes() notes.List { return slices.Clone(b.notes) }
 // Refusals returns the positions of the commands that the cluster has refused. The slice is the caller's.
 func (b *Branch) Refusals() []int { return slices.Clone(b.refusals) }
 
-// SavedAt returns how many of its events need no saving.
-func (b *Branch) SavedAt() int { return b.savedAt }
-
-// NewMarks returns how many of its last marks are in no file.
-func (b *Branch) NewMarks() int { return b.newMarks }
-
 // MarkReproducible says that the events so far need no saving, because the scenario gives them again.
-func (b *Branch) MarkReproducible() { b.savedAt = b.run.Events() }
+func (b *Branch) MarkReproducible() { b.given = b.run.Events() }
 
 // moveTo is the only place that changes the moment. Unlike Debugger.Travel, it also works on a branch that is not the current one.
 func (b *Branch) moveTo(to Moment) { b.moment = to }
@@ -116,14 +112,11 @@ func (b *Branch) Expect(c cond.Cond, at replay.View) {
 	b.newMarks++
 }
 
-// Unsaved reports whether it has events of its own that the user has not saved.
-func (b *Branch) Unsaved() bool { return b.run.Events() > b.savedAt && !b.empty() }
-
 // sprout returns a child that begins at the end of a cluster's run, with everything that the user did in b up to there.
 func (b *Branch) sprout(number int, run *replay.Timeline, p Process) *Branch {
 	child, n := newBranch(number, run, p), run.Events()
 	child.parent, child.shared, child.began = b, n, child.End().Now()
-	child.savedAt = min(b.savedAt, n)
+	child.given = min(b.given, n)
 	child.unseen = stretch{min(b.unseen.from, n), min(b.unseen.to, n)}
 	child.notes = b.notes.Until(notes.MomentOf(child.End()))
 	child.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })

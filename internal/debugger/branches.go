@@ -19,6 +19,9 @@ func (d *Debugger) Branch(number int) (*Branch, error) {
 		}
 		numbers = append(numbers, b.number)
 	}
+	if i := d.missingIndex(number); i >= 0 {
+		return nil, fmt.Errorf("branch %d is missing: %w", number, plainError(d.missing[i].why))
+	}
 	return nil, fmt.Errorf("there is no branch %d, only %s", number, human.JoinNumbers(numbers))
 }
 
@@ -49,6 +52,7 @@ func (d *Debugger) remove(b *Branch) {
 		child.shared, child.began = min(child.shared, b.shared), min(child.began, b.began)
 	}
 	d.branches = d.Those(func(other *Branch) bool { return other != b })
+	d.orphan(b.number)
 	if b.process != nil {
 		d.pool.Drop(b.process)
 	}
@@ -59,7 +63,12 @@ func (d *Debugger) nextNumber() int {
 	if d.current.empty() {
 		return d.current.number
 	}
-	return d.branches[len(d.branches)-1].number + 1
+
+	last := d.branches[len(d.branches)-1].number
+	for _, m := range d.missing {
+		last = max(last, m.Number)
+	}
+	return last + 1
 }
 
 // Switch makes a branch the current one, as the user left it. An empty branch ends when the user leaves it.

@@ -66,10 +66,10 @@ func TestBranchesPair(t *testing.T) {
 
 func TestBranchesUnsaved(t *testing.T) {
 	d, _, second, _ := family(t)
-	if got := d.Those((*Branch).Unsaved); !slices.Equal(got, []*Branch{second}) {
+	if got := d.Those(Saved{}.LacksEvents); !slices.Equal(got, []*Branch{second}) {
 		t.Errorf("%d branches are unsaved", len(got))
 	}
-	if second.savedAt = second.run.Events(); second.Unsaved() {
-		t.Error("saving does not count")
+	if second.MarkReproducible(); (Saved{}).LacksEvents(second) {
+		t.Error("what a scenario gives again needs saving")
 	}
 }

@@ -161,8 +161,11 @@ func (c *cluster) report(err error) Report {
 	}
 	r.Dead, r.Recording = c.dead, c.record.name()
 	why, isNew := c.record.broken()
-	if why != nil {
+	switch {
+	case why != nil:
 		r.Unrecorded = human.OneLine(why)
+	case c.record.isDisplaced():
+		r.Unrecorded = errDisplaced.Error()
 	}
 	if isNew && r.Err == nil {
 		r.Err = plainError(why)

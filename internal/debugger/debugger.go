@@ -34,7 +34,8 @@ type Debugger struct {
 	current     *Branch   // one of branches. No other one is empty
 	window      Window    // of current
 	breakpoints Breakpoints
-	savedNotes  notes.List // as the last file has them
+	missing     []missing  // by number
+	givenNotes  notes.List // that need no saving
 	view        int        // the client's, which is only stored
 	reading     bool       // the client still reads the recording
 
@@ -62,7 +63,6 @@ func New(c Config) *Debugger {
 	var b *Branch
 	if c.Resumed != nil {
 		recording := d.add(newBranch(1, c.Resumed, nil))
-		recording.savedAt = c.Resumed.Events()
 		b = d.add(recording.sprout(2, c.Timeline, c.Process))
 	} else {
 		b = d.add(newBranch(1, c.Timeline, c.Process))
@@ -72,8 +72,9 @@ func New(c Config) *Debugger {
 		b.unseen.to = math.MaxInt
 		b.moveTo(Moment{End: c.Follow})
 	}
-	if b.report.Dead == nil { // else the run is the evidence of a crash
-		b.savedAt = b.run.Events()
+	isFromFile := c.Saver != nil && c.Saver.Opened.File != nil
+	if b.report.Dead == nil && !isFromFile { // a dead one is the evidence of a crash
+		b.MarkReproducible()
 	}
 	d.current, d.window = b, Window{branch: b}
 	d.restoreBranches(c.Saved, c.Return)
@@ -88,9 +89,6 @@ func (d *Debugger) Branches() []*Branch { return slices.Clone(d.branches) }
 
 // Window returns the loaded part of the current branch. The pointer stays valid after a switch.
 func (d *Debugger) Window() *Window { return &d.window }
-
-// SavedNotes returns a copy of the notes as the last file has them.
-func (d *Debugger) SavedNotes() notes.List { return slices.Clone(d.savedNotes) }
 
 // Remember stores what the client shows, for saved files and for a return to the current branch. Only the client knows what the
 // number of a view means.

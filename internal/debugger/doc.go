@@ -28,8 +28,14 @@
 // [Breakpoints] belong to the investigation, and not to a branch or a moment. [Debugger.Continue] finds their next hit in the
 // recorded events, and at the present the process stops at them. A note belongs to a moment, and so to each branch that has it.
 //
-// A saved file has the events of one branch, and a [Journal] of commands for each of the others. A [Restoration] runs them again.
-// A note, a breakpoint or a branch with events of its own only disappears after it has been named to the user.
+// # Files
+//
+// A saved file has the events of every branch, and a [Restoration] reads them without a cluster. It only runs the [Journal] of a
+// branch whose events are damaged, or that an older release has saved. If that fails, the branch is missing, but keeps its notes.
+//
+// A note, a breakpoint or a branch with events of its own only disappears after it has been named to the user. Two rules give
+// that, and neither trusts what the debugger remembers: a [Check] reads the files to tell what is saved, and package replace
+// keeps an old file that has something that the new one lacks. Package kept has the copy that survives a closed terminal.
 //
 // # Goroutines
 //

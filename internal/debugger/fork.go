@@ -41,7 +41,7 @@ func (d *Debugger) CanFork(at replay.View) error {
 		return ErrWallPast
 	case d.pool == nil:
 		return errors.New("this run cannot continue from an earlier moment")
-	case len(d.branches) >= save.BranchesMax && !b.empty():
+	case len(d.branches)+len(d.missing) >= save.BranchesMax && !b.empty():
 		return ErrManyBranches
 	}
 	return d.pool.Check(at)

@@ -11,6 +11,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
+	"raftscope/internal/save/kept"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -49,11 +50,12 @@ func TestRestore(t *testing.T) {
 }
 
 func TestAutosaveReportsItsLimitOnce(t *testing.T) {
-	a := &autosave{path: filepath.Join(t.TempDir(), "run.rsc"), from: &Saver{}, bytesMax: 100}
+	s := &Saver{}
+	c := &kept.Copy{Path: filepath.Join(t.TempDir(), "run.rsc"), From: s, BytesMax: 100}
 	work := save.InvestigationOf(eventful(t))
 	for _, reported := range []bool{true, false} {
-		a.from.work.report(a.update(t.Context(), work))
-		if err := a.from.work.keep(work); (err != nil) != reported {
+		s.work.report(c.Update(t.Context(), work))
+		if err := s.work.failure(); (err != nil) != reported {
 			t.Errorf("got %v, want an error: %v", err, reported)
 		}
 	}

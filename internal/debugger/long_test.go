@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
+	"raftscope/internal/save/kept"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay/frames"
 )
@@ -15,17 +16,17 @@ func TestKeptLongRunHasAnIndex(t *testing.T) {
 	windowtest.Tiny(t, 1000)
 	l, do := startLive(t, "cluster")
 	s, saver := l.session.Load(), new(Saver)
-	saver.work.keep(save.InvestigationOf(s.Timeline().View()))
-	a := &autosave{path: filepath.Join(t.TempDir(), "run.rsc"), from: saver, bytesMax: KeptBytesMax}
+	saver.work.take(save.InvestigationOf(s.Timeline().View()))
+	a := &kept.Copy{Path: filepath.Join(t.TempDir(), "run.rsc"), From: saver, BytesMax: kept.BytesMax}
 	for _, line := range []string{"run until leader", "client rate=20 set=1", "advance 10s", "advance 5s"} {
 		do(line)
 		work, _ := saver.work.newest()
-		if err := a.update(t.Context(), work); err != nil {
+		if err := a.Update(t.Context(), work); err != nil {
 			t.Fatal(err)
 		}
 	}
-	a.close()
-	file, err := frames.OpenFile(a.path)
+	a.Close()
+	file, err := frames.OpenFile(a.Path)
 	if err != nil {
 		t.Fatal(err)
 	}

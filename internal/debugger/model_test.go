@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -187,15 +188,21 @@ func (u *user) saveAndResume() {
 		u.must(err)
 		u.try(task, nil)
 	}
+	if files, _ := os.ReadDir(filepath.Dir(path)); len(files) != 1 || !u.mayQuit() {
+		u.t.Fatalf("there are the files %v, and quitting needs a question: %t", files, !u.mayQuit())
+	}
 	u.resumeSame(path)
 }
 
 // killAndResume opens the kept copy as it is on disk. Nothing has closed it.
-func (u *user) killAndResume() { u.resumeSame(u.kept.path) }
+func (u *user) killAndResume() { u.resumeSame(u.kept.Path) }
 
 func (u *user) resumeSame(path string) {
 	before := u.investigation()
-	u.resume(path)
+	u.must(u.resume(path))
+	if started := len(u.d.pool.all); started != 1 {
+		u.t.Fatalf("it has started %d clusters, want only that of the recorded branch", started)
+	}
 	if after := u.investigation(); after != before {
 		u.t.Fatalf("it is another investigation:%s", golden.Difference(after, before))
 	}

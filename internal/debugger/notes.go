@@ -13,6 +13,9 @@ func (d *Debugger) Notes() (all notes.List) {
 	for _, b := range d.branches {
 		all = append(all, b.notes...)
 	}
+	for _, m := range d.missing {
+		all = append(all, m.Notes...)
+	}
 	return all.With()
 }
 
@@ -40,8 +43,15 @@ func (d *Debugger) EditNote(note notes.Note, text string) error {
 	if err := d.Notes().Edited(note, text).Check(); err != nil {
 		return err
 	}
+
+	edit := func(all notes.List) notes.List {
+		return all.Edited(note, text).Without(notes.Note{Moment: note.Moment})
+	}
 	for _, b := range d.branches {
-		b.notes = b.notes.Edited(note, text).Without(notes.Note{Moment: note.Moment})
+		b.notes = edit(b.notes)
+	}
+	for i, m := range d.missing {
+		d.missing[i].Notes = edit(m.Notes)
 	}
 	return nil
 }
@@ -54,14 +64,4 @@ func (d *Debugger) BranchOf(note notes.Note) *Branch {
 		}
 	}
 	return d.current
-}
-
-// NotesUnsaved reports whether the user has changed notes that no file will have.
-func (d *Debugger) NotesUnsaved() bool {
-	all, recorded := d.Notes(), d.Those(func(b *Branch) bool { return b.report.Recorded() })
-	added := all.Without(d.savedNotes...)
-	for _, b := range recorded { // its recording gets them when it is closed
-		added = added.Without(b.notes...)
-	}
-	return d.saver != nil && (len(added) > 0 || len(recorded) == 0 && len(all) != len(d.savedNotes))
 }

@@ -13,7 +13,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/crash"
-	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
@@ -178,7 +177,7 @@ func (p *Pool) journal(at replay.View) (*engine.Journal, error) {
 func (p *Pool) Drop(dropped Process) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if i := slices.IndexFunc(p.all, func(c *cluster) bool { return Process(c) == dropped }); i >= 0 {
+	if i := slices.Index(p.all, clusterIn(dropped)); i >= 0 {
 		p.stop(p.all[i], save.Investigation{})
 		p.all = slices.Delete(p.all, i, i+1)
 	}
@@ -191,18 +190,18 @@ func (p *Pool) stop(c *cluster, work save.Investigation) {
 		c.end()
 		run := c.session.Load().Run()
 		var attached save.Investigation
-		if i := slices.IndexFunc(work.Branches, func(b save.Branch) bool { return window.RunOf(b.Run.Timeline()) == run }); i >= 0 && c.record.name() != "" {
+		if i := slices.IndexFunc(work.Branches, func(b save.Branch) bool { return b.HasRun() && window.RunOf(b.Run.Timeline()) == run }); i >= 0 && c.record.name() != "" {
 			work.Recorded = work.Branches[i].Number
 			if c.record.branch > 0 { // only the file that the user has named brings back all branches
 				work = work.Only(work.Recorded)
 			}
-			attached = p.options(work).Investigation
+			attached = p.Options(work).Investigation
 		}
 		err := c.record.close(run.Newest().View(), attached)
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.broken = cmp.Or(p.broken, err)
-		if r := c.record; r != nil && r.file != nil && r.branch > 0 {
+		if r := c.record; r != nil && r.file != nil && r.branch > 0 && r.file.isInPlace() {
 			p.recorded = append(p.recorded, r)
 		}
 	}))
@@ -221,7 +220,6 @@ func (p *Pool) Death() *Death {
 // Close stops all clusters and closes their recordings. It returns why the first incomplete one ended early.
 func (p *Pool) Close() error {
 	work, _ := p.work.newest()
-	unsaved := p.saveOverRecording(work)
 	p.mu.Lock()
 	for _, c := range p.all {
 		p.stop(c, work)
@@ -234,16 +232,7 @@ func (p *Pool) Close() error {
 	p.ahead.Options.Checkpoints.Close()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return cmp.Or(p.broken, unsaved)
-}
-
-// saveOverRecording saves once more if the user has saved over the file of --record. Since then, the recorder has written to a
-// file without a name.
-func (p *Pool) saveOverRecording(work save.Investigation) error {
-	if p.first == nil || len(work.Branches) == 0 || !fsutil.Overwrites(p.first.path, p.work.savedPaths()...) {
-		return nil
-	}
-	return p.Save(context.Background(), work, p.first.path, true)
+	return p.broken
 }
 
 // ListBranches names the recordings of the later branches, after Close.

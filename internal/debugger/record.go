@@ -16,6 +16,8 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
+	"raftscope/internal/save/replace"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -35,6 +37,17 @@ type File struct {
 	target  string // where it belongs
 	payload recorder.Payload
 	writer  *save.Writer
+	created os.FileInfo // tells it from a file that takes its name
+}
+
+// isInPlace reports whether the path still leads to the recording, and nobody else has changed its size.
+func (r *File) isInPlace() bool {
+	before := r.Size() // the file can grow meanwhile
+	now, err := os.Stat(r.path)
+	if err != nil || !os.SameFile(now, r.created) {
+		return false
+	}
+	return !now.Mode().IsRegular() || before <= now.Size() && now.Size() <= r.Size()
 }
 
 // Take implements sm.Sink, and keeps the file readable however well it compresses. The run continues if the recording has stopped.
@@ -49,18 +62,24 @@ func (r *File) Take(events []sm.Event) error {
 func (r *File) Index(run replay.View) { save.Index(r.File, run, r.payload) }
 
 // Settle gives a closed recording its final name, unless the run has failed. Then it says where the recording is.
-func (r *File) Settle(w io.Writer, failed bool) (err error) {
+func (r *File) Settle(w io.Writer, failed bool) error {
 	if r == nil || r.path == r.target {
 		return nil
 	}
-	if !failed {
-		WarnOfOverwrite(w, r.target, true)
-		if err = fsutil.ReplaceWithDraft(r.path, r.target); err == nil {
-			return nil
-		}
+	target, draft := human.ShellWord(r.target), human.ShellWord(r.path)
+	if failed {
+		fmt.Fprintf(w, "raftscope: %s still has the old recording, because this run did not succeed. The new one is %s\n", target, draft)
+		return nil
 	}
-	fmt.Fprintf(w, "raftscope: %s still has the old recording, because this run did not succeed. The new one is %s\n", human.ShellWord(r.target), human.ShellWord(r.path))
-	return err
+
+	aside, err := replace.With(context.Background(), r.path, r.target, replace.Options{Force: true})
+	if err != nil {
+		return fmt.Errorf("cannot replace %s: %w. The new recording is %s", target, err, draft)
+	}
+	if aside.Path != "" {
+		fmt.Fprintln(w, "raftscope:", aside)
+	}
+	return nil
 }
 
 // Create starts a recording. If it stops early, failed is called once, and the run
@@ -68,6 +87,9 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
 	rec = &File{path: t.Path, target: t.Path, payload: t.Payload}
 	if t.Force {
+		if err := replace.Check(t.Path); err != nil {
+			return nil, fmt.Errorf("--record: cannot replace %s: %w", human.Clean(t.Path), err)
+		}
 		rec.path = fsutil.Draft(t.Path)
 	}
 	rec.File, err = recorder.Create(rec.path, recorder.FileOptions{
@@ -81,6 +103,7 @@ func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, e
 		return nil, err
 	}
 	rec.writer = save.NewWriter(rec.File)
+	rec.created, _ = os.Stat(rec.path) // if it is gone already, it is never in place
 	if err := rec.WriteKinds(engine.KindSpecsOn(wall)); err != nil {
 		return nil, errors.Join(err, rec.Close())
 	}
@@ -172,6 +195,22 @@ func (r *recording) broken() (why error, isNew bool) {
 	return r.err, isNew
 }
 
+// errDisplaced means that the recorder writes to a file that nobody will find.
+var errDisplaced = errors.New("the file was removed, replaced or cut")
+
+// isDisplaced reports whether a recording that has started is no longer in its place.
+func (r *recording) isDisplaced() bool { return r != nil && r.file != nil && !r.file.isInPlace() }
+
+// isIntact reports whether a recording that has started is in its place, without damage. It reads all of the file.
+func (r *recording) isIntact() bool {
+	if info := r.file.created; info != nil && !info.Mode().IsRegular() { // reading a pipe would take its contents
+		return true
+	}
+
+	_, intact := window.Fingerprint(r.file.path, true)
+	return intact && r.file.Err() == nil && r.file.isInPlace()
+}
+
 // close adds the ending of a run whose session is closed, and closes the recording. It returns the error that stopped it, if any.
 func (r *recording) close(run replay.View, work save.Investigation) (err error) {
 	if r == nil {
@@ -182,7 +221,7 @@ func (r *recording) close(run replay.View, work save.Investigation) (err error) 
 		r.file.Take(run.Ending()) // the file keeps its error
 		wire.SetEnd(r.file, run.Now())
 		if len(work.Branches) > 0 {
-			err = work.Attach(r.file.File)
+			err = r.file.writer.Attach(context.Background(), work)
 		}
 		err = cmp.Or(err, r.file.Close())
 	}

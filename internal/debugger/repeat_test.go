@@ -32,7 +32,7 @@ func TestRepeatIsRecordedAndRestored(t *testing.T) {
 	if got, _, err := p.Restore(t.Context(), j, 3); err != nil || got.Events() != end.Events() || len(got.Roster()) != 4 {
 		t.Errorf("restored %d of %d events: %v", got.Events(), end.Events(), err)
 	}
-	if seed := p.origin(save.Branch{Run: end}).Header.Seed; seed != 8 {
+	if seed := p.Origin(save.Branch{Run: end}).Header.Seed; seed != 8 {
 		t.Errorf("a saved file has the seed %d", seed)
 	}
 	if err := p.Close(); err != nil {

@@ -2,70 +2,13 @@ package debugger
 
 import (
 	"cmp"
-	"context"
 	"errors"
-	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/save"
 	"raftscope/replay/cond"
 )
-
-// Restoration is a saved investigation on its way into a Debugger. A branch that fails does not keep the others from opening.
-type Restoration struct {
-	save.Investigation
-	Problems []string // the client must show them
-
-	journals  map[int]*Journal // of the other branches, by number
-	processes map[int]Process  // of those that have run again, and are no recordings
-}
-
-// ReadJournals parses the commands of the other branches, and returns the files that they read. It runs nothing.
-func (r *Restoration) ReadJournals(file *save.File) (reads []string) {
-	if err := file.ReadJournals(); err != nil {
-		r.Problems = append(r.Problems, "cannot read the other branches: "+human.OneLine(err))
-	}
-	r.journals = map[int]*Journal{}
-	for _, b := range file.Investigation.Branches {
-		if b.Number == r.Recorded {
-			continue
-		}
-		j, err := ParseJournal(b.Journal)
-		if err != nil {
-			r.lose(b, err)
-			continue
-		}
-		r.journals[b.Number] = j
-		reads = append(reads, j.Files()...)
-	}
-	return reads
-}
-
-func (r *Restoration) lose(b save.Branch, err error) {
-	r.Problems = append(r.Problems, fmt.Sprintf("branch %d is missing: %s", b.Number, human.OneLine(err)))
-}
-
-// RunJournals starts a cluster for each of the other branches.
-func (r *Restoration) RunJournals(ctx context.Context, pool *Pool) {
-	r.processes = map[int]Process{}
-	for i, b := range r.Branches {
-		if r.journals[b.Number] == nil || ctx.Err() != nil {
-			continue
-		}
-		run, p, err := pool.Restore(ctx, r.journals[b.Number], b.Number)
-		if err != nil {
-			r.lose(b, err)
-			continue
-		}
-		if r.Branches[i].Run = run; b.Recording {
-			pool.Drop(p)
-		} else {
-			r.processes[b.Number] = p
-		}
-	}
-}
 
 // restoring is the part of a saved investigation that depends on the events.
 type restoring struct {
@@ -80,22 +23,47 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 	main.number = cmp.Or(saved.Recorded, main.number)
 	for _, s := range saved.Branches {
 		b := main
-		if t := s.Run.Timeline(); s.Number != saved.Recorded {
-			if t == nil { // its commands did not run again
-				continue
-			}
-			b = d.add(newBranch(s.Number, t, saved.processes[s.Number]))
-			b.report.At, b.savedAt, b.unseen.to = s.Run.Now(), t.Events(), t.Events()
+		other := saved.others[s.Number]
+		switch {
+		case s.Number == saved.Recorded:
+		case other == nil: // no file has it
+			continue
+		case !s.HasRun():
+			d.missing = append(d.missing, missing{s.WithoutEvents(), other.why})
+			continue
+		default:
+			b = d.add(newBranch(s.Number, s.Run.Timeline(), other.process))
+			b.report.At = s.Run.Now()
+			b.unseen.to = b.run.Events()
 		}
+
 		if parent, err := d.Branch(s.Parent); err == nil {
 			fork := s.Fork.In(b.End())
 			b.parent, b.shared, b.began = parent, min(fork.Events(), parent.run.Events()), fork.Now()
 			b.undone = s.Undone && len(parent.actionsAfter(b.shared, 1)) > 0
 		}
 		b.notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
+		b.stored = storedAs(s, d.missingIndex(s.Parent) >= 0)
 	}
 	d.spreadNotes(main)
-	d.savedNotes = d.Notes()
+
+	switch {
+	case d.saver == nil:
+	case d.saver.Opened.File == nil: // a shared line has them
+		d.givenNotes = d.Notes()
+	case saved.file != nil:
+		d.saver.opened(saved.file, d.Snapshot())
+	}
+}
+
+// storedAs returns what a cockpit cannot tell about a branch of a file, but the next file should have.
+func storedAs(s save.Branch, parentIsMissing bool) (kept save.Branch) {
+	kept.Cluster = s.Cluster
+	if parentIsMissing {
+		kept.Parent = s.Parent
+		kept.Fork = s.Fork
+	}
+	return kept
 }
 
 // Restore restores the breakpoints, marks and moments. It waits for the events of a recording, so call it whenever more are read.

@@ -2,9 +2,11 @@ package debugger
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 
@@ -14,6 +16,7 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
+	"raftscope/internal/save/replace"
 	"raftscope/internal/scenario"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -28,66 +31,167 @@ type Saver struct {
 	payload recorder.Payload
 	work    work
 
-	busy    sync.Mutex // held while it works
-	says    []string   // how to open each file
-	owned   []ownFile  // see own; only a task uses it
-	remarks []string   // about overwritten files; a task adds them, and its commit takes them
+	busy    sync.Mutex  // held while it works
+	says    []string    // how to open each file
+	known   []knownFile // only a task uses it, once the debugger is open
+	remarks []string    // about overwritten files; a task adds them, and its commit takes them
+
+	stored    []*window.Run      // the recordings that are read from the opened file
+	annotated save.Investigation // its branches, with the notes that it was opened or last saved with
 }
 
-// Opened is the recording that a cockpit shows. It is zero if there is none.
+// Opened is the recording that a cockpit shows or continues. It is zero if there is none.
 type Opened struct {
+	File   *save.File // nil for traces and the recordings of servers
+	Follow bool       // another process may append to it
+
+	// These are zero if a cluster continues the recording.
 	Run     *window.Run
-	File    *save.File             // nil for traces and the recordings of servers
-	Inputs  []string               // their files
+	Inputs  []string               // the files of traces and servers
 	Header  func() recorder.Header // for a copy
 	Loading func() load.Progress
+}
+
+// isUnchanged reports whether the file is as it was opened, or there is none.
+func (o Opened) isUnchanged() bool {
+	if o.File == nil {
+		return true
+	}
+
+	now, err := os.Stat(o.File.Path)
+	if err != nil {
+		return false
+	}
+	then := o.File.Stat()
+	isGrowing := o.Follow || !o.File.Complete()
+	return sameState(then, now) || isGrowing && os.SameFile(then, now) && now.Size() >= then.Size()
+}
+
+func sameState(then, now os.FileInfo) bool {
+	return os.SameFile(then, now) && then.ModTime().Equal(now.ModTime()) && then.Size() == now.Size()
 }
 
 // Save writes an investigation as a recording. If that is the opened one, it only changes the notes in it.
 func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, force bool) error {
 	s.busy.Lock()
 	defer s.busy.Unlock()
+
 	if fsutil.Overwrites(path, s.Opened.Inputs...) {
 		return fmt.Errorf("save %s: raftscope never changes a server's recording or a trace. Save a copy under another name", path)
 	}
-	main := work.Main()
-	if file := s.origin(main).Original; file != nil && len(work.Branches) == 1 && file.Is(path) {
-		if err := file.Annotate(ctx, s.allowed(work)); err != nil {
-			return fmt.Errorf("save %s: %w. Save a copy under another name", path, err)
-		}
+
+	var err error
+	inPlace := s.onlyAnnotates(work) && s.Opened.File.Is(path)
+	if inPlace {
+		err = s.annotate(ctx, work)
 	} else {
-		write := save.Write
-		if force {
-			write = s.overwrite
-		}
-		if err := write(ctx, path, main.Run, s.options(work)); err != nil {
-			return err
-		}
+		err = s.replace(ctx, path, force, func(draft string) error { return save.WriteDraft(ctx, draft, work.Main().Run, s.Options(work)) })
 	}
-	s.work.savedTo(path, work)
+
+	switch isRefused := errors.Is(err, replace.ErrBusy) || errors.Is(err, save.ErrReadOnly); {
+	case err != nil && (inPlace || isRefused):
+		return fmt.Errorf("save %s: %w. Save a copy under another name", path, err)
+	case err != nil:
+		return fmt.Errorf("save %s: %w", path, err)
+	}
+
+	s.work.savedTo(path)
 	s.saved(human.Advice("Saved. "+howToOpen(work, s.Redacts())) + human.ShellWord(path))
 	return nil
 }
 
-// ownFile has an earlier state of one branch, or of all if only is 0.
-type ownFile struct {
+// opened says that the cockpit has all that is in a file.
+func (s *Saver) opened(file *save.File, work save.Investigation) {
+	s.known = append(s.known, knownFile{FileInfo: file.Stat(), opened: true})
+	s.annotated = withoutRuns(work)
+	s.stored = nil
+	for _, b := range work.Branches {
+		if b.HasRun() && s.Opened.Run != nil {
+			s.stored = append(s.stored, window.RunOf(b.Run.Timeline()))
+		}
+	}
+}
+
+// onlyAnnotates reports whether an investigation has no other events than the opened recording, and has dropped none of them.
+func (s *Saver) onlyAnnotates(work save.Investigation) bool {
+	if s.Opened.File == nil || s.Opened.Run == nil {
+		return false
+	}
+	if len(work.Branches) == 1 && len(s.work.removals().Branches) == 0 {
+		return window.RunOf(work.Main().Run.Timeline()) == s.Opened.Run
+	}
+
+	return slices.EqualFunc(work.Branches, s.annotated.Branches, func(ours, stored save.Branch) bool {
+		return ours.Number == stored.Number && (!ours.HasRun() || s.isStored(ours))
+	})
+}
+
+// isStored reports whether a branch is a recording from the opened file.
+func (s *Saver) isStored(b save.Branch) bool {
+	return slices.Contains(s.stored, window.RunOf(b.Run.Timeline()))
+}
+
+// annotate stores the notes in the opened file.
+func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
+	file := s.Opened.File
+	path, err := filepath.EvalSymlinks(file.Path)
+	if err != nil {
+		return fsutil.Reason(err)
+	}
+
+	work = s.Allowed(work)
+	base := s.annotated
+	if len(base.Branches) == 0 {
+		base = file.Investigation
+	}
+	if len(work.Branches) == 1 {
+		base = base.Only(base.Recorded) // or the notes of the other branches would count as deleted
+	}
+
+	err = s.replace(ctx, path, true, func(draft string) error { return file.Annotate(ctx, draft, base, work) })
+	if err == nil {
+		s.annotated = withoutRuns(work)
+	}
+	return err
+}
+
+// replace is replace.File, and tells the user of a file that is set aside.
+func (s *Saver) replace(ctx context.Context, path string, force bool, write func(draft string) error) error {
+	opt := replace.Options{Force: force, Removed: s.work.removals()}
+	if !s.knows(path, func(f knownFile) bool { return f.only == 0 }) { // its branches may have other numbers
+		opt.Removed.Branches = nil
+	}
+
+	aside, err := replace.File(ctx, path, opt, write)
+	if aside.Path != "" {
+		s.work.savedTo(aside.Path)
+		s.remark(human.Capital(aside.String()))
+	}
+	return err
+}
+
+// knownFile is a file as the cockpit has opened or saved it. It has an earlier state of one branch, or of all if only is 0.
+type knownFile struct {
 	os.FileInfo
-	only int
+	only   int
+	opened bool
 }
 
 // own notes that a file was saved. As long as nobody else changes it, saving the same branches there again needs no force.
 func (s *Saver) own(path string, only int) {
 	if info, err := os.Stat(path); err == nil {
-		s.owned = append(s.owned, ownFile{info, only})
+		s.known = append(s.known, knownFile{FileInfo: info, only: only})
 	}
 }
 
 func (s *Saver) owns(path string, only int) bool {
+	return s.knows(path, func(f knownFile) bool { return !f.opened && f.only == only })
+}
+
+// knows reports whether the file at a path is a known one that fits, and nobody has changed it.
+func (s *Saver) knows(path string, fits func(knownFile) bool) bool {
 	now, err := os.Stat(path)
-	return err == nil && slices.ContainsFunc(s.owned, func(then ownFile) bool {
-		unchanged := os.SameFile(then.FileInfo, now) && then.ModTime().Equal(now.ModTime()) && then.Size() == now.Size()
-		return unchanged && then.only == only
-	})
+	return err == nil && slices.ContainsFunc(s.known, func(f knownFile) bool { return sameState(f.FileInfo, now) && fits(f) })
 }
 
 // Redacts reports whether its files lack some of what the clients wrote.
@@ -95,36 +199,39 @@ func (s *Saver) Redacts() bool {
 	return s.payload != recorder.Payload{} || s.Opened.File != nil && s.Opened.File.Header.Payload != ""
 }
 
-// allowed returns the part of an investigation that its files may have.
-func (s *Saver) allowed(work save.Investigation) save.Investigation {
+// Allowed implements kept.Source.
+func (s *Saver) Allowed(work save.Investigation) save.Investigation {
 	if s.Redacts() {
 		return work.Redacted()
 	}
 	return work
 }
 
-// origin returns the options for a file with the events of a branch.
-func (s *Saver) origin(b save.Branch) save.Options {
+// Origin implements kept.Source.
+func (s *Saver) Origin(b save.Branch) save.Options {
 	if s.Opened.Run != nil && window.RunOf(b.Run.Timeline()) == s.Opened.Run {
 		return save.Options{Header: s.Opened.Header(), Original: s.Opened.File, Partial: !s.Opened.Loading().Complete}
 	}
 	header := s.Header
+	if s.isStored(b) { // the same build has recorded it
+		header = s.Opened.Header()
+	}
 	if options, ok := recorded.Cluster(b.Run.Timeline()); ok { // branches can have different seeds
 		header.Seed = options.Seed
 	}
 	return save.Options{Header: header, Payload: s.payload}
 }
 
-// options returns the options for a file with an investigation. It reads all events of the other branches.
-func (s *Saver) options(work save.Investigation) save.Options {
-	work = s.allowed(work)
+// Options implements kept.Source. It reads all events of the other branches.
+func (s *Saver) Options(work save.Investigation) save.Options {
+	work = s.Allowed(work)
 	work.Branches = slices.Clone(work.Branches)
 	for i, b := range work.Branches {
-		if b.Number != work.Recorded {
+		if b.Number != work.Recorded && b.HasRun() {
 			work.Branches[i].Journal = journalText(b.Run)
 		}
 	}
-	opt := s.origin(work.Main())
+	opt := s.Origin(work.Main())
 	opt.Investigation = work
 	return opt
 }
@@ -133,7 +240,7 @@ func (s *Saver) options(work save.Investigation) save.Options {
 func (p *Pool) Story(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()
-	err = fsutil.WriteFile(path, force, func(name string) error {
+	err = p.replace(ctx, path, force, func(name string) error {
 		j, err := p.journal(run)
 		if err != nil {
 			return err
@@ -142,10 +249,7 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []Mark, path st
 		if text, left, err = scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base}); err != nil {
 			return p.opt.Origin.Explain(err)
 		}
-		if err := os.WriteFile(name, []byte(text), 0o666); err != nil || !force {
-			return err
-		}
-		return p.setAside(path)
+		return os.WriteFile(name, []byte(text), 0o666)
 	})
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)

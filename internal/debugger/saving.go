@@ -3,18 +3,19 @@ package debugger
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay/cond/words"
 )
 
@@ -55,6 +56,11 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 		return nil, fmt.Errorf("%s: %w", c, errLoading)
 	}
 	all := d.filesFor(c)
+	for _, s := range all {
+		if d.recordsInto(s.path) {
+			return nil, fmt.Errorf("save %s: this run is being recorded there, and the file gets your notes when you quit. Save a copy under another name", s.path)
+		}
+	}
 	return func(ctx context.Context) Commit {
 		var err error
 		for i := 0; i < len(all); i++ {
@@ -63,7 +69,7 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 			}
 		}
 		return func(bool) (string, error) {
-			d.markSaved(all)
+			rememberStories(all)
 			text, incomplete := savedText(all, c, d.saver.Redacts())
 			if text != "" {
 				for _, remark := range d.saver.remarks {
@@ -76,9 +82,15 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 	}, nil
 }
 
+// recordsInto reports whether a path leads to the recording of a branch.
+func (d *Debugger) recordsInto(path string) bool {
+	return slices.ContainsFunc(d.branches, func(b *Branch) bool { return b.report.Recorded() && fsutil.Overwrites(path, b.report.Recording) })
+}
+
 // filesFor returns the files that a request writes.
 func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 	work := d.Snapshot()
+	d.saver.work.take(work)
 	for _, b := range d.branches {
 		s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, story: c.IsStory()}
 		if c.All || s.story || d.saver.Redacts() {
@@ -101,6 +113,7 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 	force := c.Force || d.saver.owns(s.path, s.only)
 	if s.story {
 		s.left, err = d.pool.Story(ctx, s.work.Main().Run, s.marks, s.path, force)
+		s.sum = sumOf(s.path)
 	} else {
 		err = d.saver.Save(ctx, s.work, s.path, force)
 	}
@@ -132,30 +145,27 @@ type saving struct {
 	work   save.Investigation // its recorded branch is this one; later events are not in the file
 	marks  []Mark
 	path   string
-	only   int    // the number of the branch if the file gets no other, else 0
-	story  bool   // the file gets a scenario
-	left   []Mark // that the scenario lacks
+	only   int               // the number of the branch if the file gets no other, else 0
+	story  bool              // the file gets a scenario
+	left   []Mark            // that the scenario lacks
+	sum    [sha256.Size]byte // of the scenario
 }
 
-// markSaved remembers what is in some new files.
-func (d *Debugger) markSaved(all []saving) {
-	var written notes.List
+// rememberStories tells the branches of their new scenarios. A Check cannot find a run in a scenario, but it sees any change.
+func rememberStories(all []saving) {
 	for _, s := range all {
-		for _, in := range s.work.Branches {
-			for _, b := range d.branches {
-				if b.Whole() == window.RunOf(in.Run.Timeline()) {
-					b.savedAt = in.Run.Events()
-				}
-			}
-			written = written.With(in.Notes...)
+		if !s.story {
+			continue
 		}
-		if s.story {
-			s.branch.newMarks = min(s.branch.newMarks, len(s.branch.marks)-len(s.marks))
-		} else {
-			d.savedNotes = written
-		}
+
+		b := s.branch
+		b.newMarks = min(b.newMarks, len(b.marks)-len(s.marks))
+		b.stories = append(b.stories, story{path: s.path, sum: s.sum, events: s.work.Main().Run.Events(), marks: len(s.marks)})
 	}
 }
+
+// SavesInPlace reports whether saving the investigation into the opened file would only change its notes.
+func (d *Debugger) SavesInPlace() bool { return d.saver != nil && d.saver.onlyAnnotates(d.Snapshot()) }
 
 // howToOpen returns the advice that precedes the name of a saved file. redacted is Saver.Redacts.
 func howToOpen(work save.Investigation, redacted bool) string {
@@ -198,4 +208,9 @@ func UnusedName(name string, taken func(string) bool) string {
 		unused = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(name, ext), i, ext)
 	}
 	return unused
+}
+
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
 }

@@ -16,6 +16,12 @@ func (d *Debugger) Snapshot() save.Investigation {
 		s.Breaks = list // any branch can be saved alone
 		now.Branches = append(now.Branches, s)
 	}
+
+	for _, m := range d.missing {
+		m.Breaks = list
+		now.Branches = append(now.Branches, m.Branch)
+	}
+	slices.SortFunc(now.Branches, func(a, b save.Branch) int { return a.Number - b.Number })
 	return now
 }
 
@@ -26,6 +32,9 @@ func (b *Branch) snapshot() save.Branch {
 	b.followRun()
 	s := save.Branch{Number: b.number, Undone: b.undone, Recording: b.IsRecording(), Run: b.End(), Focus: b.focus, Notes: b.notes}
 	s.End = notes.MomentOf(s.Run)
+	s.Cluster = b.storedCluster()
+	s.Parent = b.stored.Parent
+	s.Fork = b.stored.Fork
 	if b.parent != nil {
 		s.Parent, s.Fork = b.parent.number, notes.MomentOf(b.ForkPoint())
 	}
@@ -44,13 +53,27 @@ func (b *Branch) snapshot() save.Branch {
 	return s
 }
 
+// storedCluster returns what the branch needs to open without a process, or nil if it cannot continue.
+func (b *Branch) storedCluster() *save.Cluster {
+	switch {
+	case b.IsRecording():
+		return b.stored.Cluster
+	case !b.Live():
+		return nil
+	}
+
+	rules := slices.DeleteFunc(slices.Clone(b.report.Rules), func(r Rule) bool { return r.Cleared })
+	return &save.Cluster{Rules: rules, Breaks: b.report.Breaks}
+}
+
 // Keep makes the investigation outlast the program: see [Saver.Autosave]. Call it at the start, and after each change. It returns
 // at once, and reports each failure to write once.
 func (d *Debugger) Keep() error {
 	if d.saver == nil || d.restoring != nil {
 		return nil
 	}
-	return d.saver.work.keep(d.Snapshot())
+	d.saver.work.take(d.Snapshot())
+	return d.saver.work.failure()
 }
 
 // Discard says that the user quits without saving.

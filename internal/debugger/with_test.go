@@ -59,7 +59,7 @@ func TestWithAgreesWithAScenario(t *testing.T) {
 			script := strings.Join(append(lines, fatal[int(seed)%len(fatal)], "advance 100ms"), " ; ")
 			u.enter(script)
 			for _, options := range []string{"disk=5ms leader=" + follower, "disk=5ms nodes=5 leader=" + leader} {
-				u.resume(u.kept.path)
+				u.must(u.resume(u.kept.Path))
 				if why := u.repeatWith(options); why != "" {
 					t.Fatal(why)
 				}
@@ -93,7 +93,7 @@ func TestAnotherExperimentHasNoFigures(t *testing.T) {
 			u.try(u.d.Fork(u.d.current.End()))
 			u.enter("advance 1ms")
 			u.repeatWith("inflight=3")
-			u.resume(u.kept.path)
+			u.must(u.resume(u.kept.Path))
 			for _, b := range u.d.branches[1:] {
 				if unfair(u.d.branches[0], b) == nil || unfair(u.d.branches[1], b) != nil {
 					t.Errorf("branch %d must compare with branch 2, but not with branch 1: %v", b.number, b.misfits)

@@ -2,7 +2,6 @@ package debugger
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -10,7 +9,6 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
-	"raftscope/replay"
 )
 
 // work passes the investigation from the Debugger to the goroutines that write it.
@@ -23,109 +21,80 @@ type work struct {
 	failing     bool  // the last autosave failed
 	unreported  error // why, until the cockpit has seen it
 
-	gone  removals
-	saves map[string]save.Investigation // what the user has last saved to each path, without the runs
+	removed save.Inventory // by the user. Saving over a file does not set it aside for these
+	paths   []string       // of the recordings that the user has saved, and of those that were set aside for them
 }
 
-// removals are what the user has removed on purpose. Saving over a file does not bring them back.
-type removals struct {
-	notes    notes.List
-	branches []history
-}
-
-// add adds what is missing after a change.
-func (r *removals) add(before, after save.Investigation) {
-	unchanged := func(a, b save.Branch) bool { return sameRun(a, b) && slices.Equal(a.Notes, b.Notes) }
-	if slices.EqualFunc(before.Branches, after.Branches, unchanged) {
-		return
-	}
-	r.notes = r.notes.With(before.Notes()...).Without(after.Notes()...)
+// removedBetween returns what is missing after a change.
+func removedBetween(before, after save.Investigation) save.Inventory {
+	removed := save.Inventory{Notes: before.Notes(), Conditions: before.Conditions()}
 	for _, b := range before.Branches {
-		if b.Empty() || slices.ContainsFunc(after.Branches, func(other save.Branch) bool { return sameRun(b, other) }) {
-			continue
-		}
-		if h, ok := historyOf(b); ok {
-			h.dropped = true
-			r.branches = append(r.branches, h)
+		if !slices.ContainsFunc(after.Branches, b.SameRun) {
+			removed.Branches = append(removed.Branches, b.Number)
 		}
 	}
+	return removed.Without(save.Inventory{Notes: after.Notes(), Conditions: after.Conditions()})
 }
 
-func sameRun(a, b save.Branch) bool {
-	return window.RunOf(a.Run.Timeline()) == window.RunOf(b.Run.Timeline())
+// mayHaveRemoved is a quick test for removedBetween, because the investigation is taken after every key.
+func mayHaveRemoved(before, after save.Investigation) bool {
+	return !sameWork(before, after, save.Branch.SameRun)
 }
 
 // withoutRuns returns a copy that keeps no timeline of a long run in memory.
 func withoutRuns(v save.Investigation) save.Investigation {
 	v.Branches = slices.Clone(v.Branches)
 	for i := range v.Branches {
-		v.Branches[i].Run = replay.View{}
+		v.Branches[i] = v.Branches[i].WithoutEvents()
 	}
 	return v
 }
 
-// keep takes the investigation when it opens, and after each change. It returns each failure to write it once.
-func (w *work) keep(now save.Investigation) (err error) {
+// take takes the investigation when it opens, and after each change.
+func (w *work) take(now save.Investigation) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.gone.add(w.now, now)
-	if w.now = now; len(w.opened.Branches) == 0 {
+
+	if mayHaveRemoved(w.now, now) {
+		w.removed = w.removed.With(removedBetween(w.now, now))
+	}
+	w.now = now
+	if len(w.opened.Branches) == 0 {
 		w.opened = withoutRuns(now)
 	}
-	err, w.unreported = w.unreported, nil
+}
+
+// failure returns each failure to write the investigation once.
+func (w *work) failure() error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+
+	err := w.unreported
+	w.unreported = nil
 	return err
 }
 
-func (w *work) removals() removals {
+func (w *work) removals() save.Inventory {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.gone
+	return w.removed
 }
 
-// savedTo remembers that the user has saved an investigation.
-func (w *work) savedTo(path string, saved save.Investigation) {
+// savedTo remembers where to look for saved work.
+func (w *work) savedTo(path string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.saves == nil {
-		w.saves = map[string]save.Investigation{}
-	}
-	w.saves[path] = withoutRuns(saved)
+	w.paths = append(slices.DeleteFunc(w.paths, func(other string) bool { return other == path }), path)
 }
 
-// savedPaths returns the recordings that the user has saved.
-func (w *work) savedPaths() []string {
+// files returns the paths from savedTo, the newest one last.
+func (w *work) files() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return slices.Collect(maps.Keys(w.saves))
+	return slices.Clone(w.paths)
 }
 
-// isSaved reports whether the user has saved an investigation as it is now.
-func (w *work) isSaved(now save.Investigation) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, saved := range w.saves {
-		if sameWork(saved, now) {
-			return true
-		}
-	}
-	return false
-}
-
-// unsaved returns the notes and branches that the cockpit has neither opened nor saved, and that are in none of some copies.
-func (w *work) unsaved(now save.Investigation, copies ...save.Investigation) save.Inventory {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	rest := now.Inventory()
-	for _, file := range slices.AppendSeq(append(copies, w.opened), maps.Values(w.saves)) {
-		rest.Notes = rest.Notes.Without(file.Notes()...)
-		for _, b := range now.Branches {
-			if slices.ContainsFunc(file.Branches, func(stored save.Branch) bool { return sameEvents(stored, b) }) {
-				rest.Branches = slices.DeleteFunc(rest.Branches, func(number int) bool { return number == b.Number })
-			}
-		}
-	}
-	return rest
-}
+func (w *work) hasSaved() bool { return len(w.files()) > 0 }
 
 // report takes the result of an autosave, and reports whether it has failed.
 func (w *work) report(err error) bool {
@@ -146,18 +115,21 @@ func (w *work) newest() (now save.Investigation, changed bool) {
 	now = w.now
 	now.Branches = slices.Clone(now.Branches)
 	for i, b := range now.Branches {
+		if !b.HasRun() {
+			continue
+		}
 		if run := cmp.Or(window.RunOf(b.Run.Timeline()).Newest(), b.Run.Timeline()).View(); run.Events() > b.Run.Events() {
 			now.Branches[i].Run, now.Branches[i].End = run, notes.MomentOf(run)
 		}
 	}
-	w.changed = w.changed || !sameWork(w.opened, now)
+	w.changed = w.changed || !sameWork(w.opened, now, sameEvents)
 	return now, w.changed
 }
 
-// sameWork reports whether the user has only looked around between two states of a cockpit.
-func sameWork(before, after save.Investigation) bool {
+// sameWork reports whether two states of a cockpit have the same notes, breakpoints and marks, in branches that count as the same.
+func sameWork(before, after save.Investigation, same func(a, b save.Branch) bool) bool {
 	return slices.EqualFunc(before.Branches, after.Branches, func(a, b save.Branch) bool {
-		return sameEvents(a, b) && slices.Equal(a.Notes, b.Notes) && slices.EqualFunc(a.Breaks, b.Breaks, isCopy) && len(a.Expects) == len(b.Expects)
+		return same(a, b) && slices.Equal(a.Notes, b.Notes) && slices.EqualFunc(a.Breaks, b.Breaks, isCopy) && len(a.Expects) == len(b.Expects)
 	})
 }
 

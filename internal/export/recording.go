@@ -11,8 +11,8 @@ import (
 
 // RecordingWriter is the Writer of the format. Call Close, even after an error.
 type RecordingWriter struct {
-	Path string             // of a new file
-	Work save.Investigation // may be zero
+	Path   string                   // of a new file
+	Attach func(*save.Writer) error // adds the notes and branches; may be nil
 
 	file   *recorder.File
 	out    *save.Writer
@@ -45,8 +45,8 @@ func (w *RecordingWriter) Machine(*Machine) error { return nil }
 
 // End implements Writer.
 func (w *RecordingWriter) End(e Ending) (err error) {
-	if len(w.Work.Branches) > 0 {
-		err = w.Work.Attach(w.file)
+	if w.Attach != nil {
+		err = w.Attach(w.out)
 	}
 	wire.SetEnd(w.file, e.At)
 	return cmp.Or(err, w.file.CloseAs(recorder.Ending{Complete: e.Complete, Digest: e.Digest, Lost: e.LostAtEnd(w.events, w.last)}))

@@ -7,8 +7,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"path/filepath"
-	"runtime"
 	"slices"
 
 	"raftscope/internal/base/fsutil"
@@ -16,10 +14,11 @@ import (
 )
 
 var (
-	errReadOnly = errors.New("the file is read-only")
+	// ErrReadOnly means that nobody may write to a file. A rename would ignore that.
+	ErrReadOnly = errors.New("the file is read-only")
+
 	errOpen     = errors.New("the recording is cut off, or still being written")
 	errReplaced = errors.New("the file has another run now")
-	errBusy     = errors.New("another cockpit is just saving this file")
 )
 
 // CanAnnotate says why Annotate cannot work, or returns nil.
@@ -28,7 +27,7 @@ func (f *File) CanAnnotate() error {
 	case err != nil:
 		return fsutil.Reason(err)
 	case info.Mode().Perm()&0o222 == 0:
-		return errReadOnly
+		return ErrReadOnly
 	case !f.ending.Complete: // after a rename, its writer would append to a file without a name
 		return errOpen
 	case f.damaged:
@@ -37,72 +36,68 @@ func (f *File) CanAnnotate() error {
 	return f.Unreadable
 }
 
-// Annotate stores the notes, breakpoints and position of an investigation's recorded branch in the file. The file keeps its mode
-// and all other frames, and the notes that others have saved meanwhile. If Annotate fails, the file is unchanged.
-func (f *File) Annotate(ctx context.Context, ours Investigation) error {
-	path, err := filepath.EvalSymlinks(f.Path)
-	if err != nil {
-		return fsutil.Reason(err)
-	}
-	before, err := os.Stat(path)
-	if err != nil {
-		return fsutil.Reason(err)
-	}
-	now, err := Open(path)
+// Annotate writes a draft of the file with other notes, breakpoints and positions: those of ours, whose branches must be the file's.
+// base is ours as it was opened or last saved. The draft has the file's mode, all of its other frames, and the notes that others
+// have saved meanwhile.
+func (f *File) Annotate(ctx context.Context, draft string, base, ours Investigation) error {
+	now, err := Open(f.Path)
 	if err != nil || !now.Header.Start.Equal(f.Header.Start) || f.ending.Complete && now.ending != f.ending {
 		return errReplaced
 	}
-	merged := now.Investigation.merge(f.Investigation, ours)
+
+	merged, ok := now.Investigation.merge(base, ours)
+	if !ok {
+		return errReplaced
+	}
 	frame, err := merged.Frame()
-	if err := cmp.Or(now.CanAnnotate(), merged.Main().Notes.Check(), err); err != nil {
+	if err := cmp.Or(now.CanAnnotate(), merged.Notes().Check(), err); err != nil {
 		return err
 	}
-	if err := replaceFrame(ctx, path, before, frame); err != nil {
-		return err
-	}
-	f.Investigation = ours
-	return nil
-}
 
-// merge applies the changes from base to ours.
-func (v Investigation) merge(base, ours Investigation) Investigation {
-	if len(v.Branches) == 0 {
-		return ours.Only(ours.Recorded)
-	}
-	main, old := ours.Main(), base.Main().Notes
-	added, deleted := main.Notes.Without(old...), old.Without(main.Notes...)
-	v.Current, v.View, v.Branches = v.Recorded, ours.View, slices.Clone(v.Branches)
-	for i, b := range v.Branches {
-		if b.Notes = b.Notes.Without(deleted...); b.Number == v.Recorded {
-			main.Notes = b.Notes.With(added...)
-			b = main.inPlaceOf(b)
-		}
-		v.Branches[i] = b
-	}
-	return v
-}
-
-// replaceFrame gives a recording another investigation frame, unless path has become another file.
-func replaceFrame(ctx context.Context, path string, expected os.FileInfo, frame []byte) error {
-	old, err := os.OpenFile(path, os.O_RDWR, 0) // a rename would ignore the file's permissions
+	old, err := os.OpenFile(f.Path, os.O_RDWR, 0) // a rename would ignore the file's permissions
 	if err != nil {
 		return fsutil.Reason(err)
 	}
 	defer old.Close()
-	locked := errors.Is(fsutil.Lock(old.Fd()), fsutil.ErrLocked)
-	if info, _ := os.Stat(path); locked || !os.SameFile(info, expected) {
-		return errBusy
+
+	out, err := os.OpenFile(draft, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
 	}
-	return fsutil.WriteFile(path, true, func(name string) error {
-		if runtime.GOOS == "windows" { // it cannot replace an open file
-			defer old.Close()
+	return cmp.Or(copyFrames(ctx, out, old, frame), out.Chmod(now.info.Mode().Perm()), out.Sync(), out.Close())
+}
+
+// merge adds the notes of ours, and removes those that only base has. ok is false if ours has a branch that v lacks.
+func (v Investigation) merge(base, ours Investigation) (_ Investigation, ok bool) {
+	if len(v.Branches) == 0 {
+		return ours.Only(ours.Recorded), len(ours.Branches) == 1
+	}
+
+	deleted := base.Notes().Without(ours.Notes()...)
+	v.Branches = slices.Clone(v.Branches)
+	for i := range v.Branches {
+		v.Branches[i].Notes = v.Branches[i].Notes.Without(deleted...)
+	}
+
+	for _, own := range ours.Branches {
+		i := v.index(own.Number)
+		if len(ours.Branches) == 1 { // a branch on its own has lost its number
+			i = v.index(v.Recorded)
 		}
-		out, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-		if err != nil {
-			return err
+		if i < 0 || v.Branches[i].Number != v.Recorded && v.Branches[i].End.Seq != own.End.Seq {
+			return v, false
 		}
-		return cmp.Or(copyFrames(ctx, out, old, frame), out.Chmod(expected.Mode().Perm()), out.Sync(), out.Close())
-	})
+
+		stored := v.Branches[i]
+		own.Notes = stored.Notes.With(own.Notes...)
+		v.Branches[i] = own.inPlaceOf(stored)
+		if own.Number == ours.Current {
+			v.Current = stored.Number
+		}
+	}
+
+	v.View = ours.View
+	return v, true
 }
 
 // copyFrames copies a complete recording frame by frame, with another investigation frame and a new index.

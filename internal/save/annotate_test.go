@@ -37,7 +37,7 @@ func annotated(t *testing.T, path string, more ...[]byte) string {
 	v := noted("obsolete")
 	v.Branches = append(v.Branches, Branch{Number: 2, Parent: 1, Journal: []byte("commands")})
 	unknown, _ := wire.NewFrame(200, 0, []byte("from the future"))
-	err = errors.Join(rec.Take([]sm.Event{{Seq: 1, Type: sm.Note, Text: "event"}}), v.Attach(rec))
+	err = errors.Join(rec.Take([]sm.Event{{Seq: 1, Type: sm.Note, Text: "event"}}), NewWriter(rec).Attach(t.Context(), v))
 	for _, frame := range append(more, unknown) {
 		err = errors.Join(err, wire.Attach(rec, frame))
 	}
@@ -56,6 +56,24 @@ func mustOpen(t *testing.T, path string) *File {
 	return f
 }
 
+// annotator is a cockpit that stores its notes in the file that it has opened.
+type annotator struct {
+	*File
+	base Investigation
+}
+
+func newAnnotator(t *testing.T, path string) *annotator {
+	f := mustOpen(t, path)
+	return &annotator{f, f.Investigation}
+}
+
+func (a *annotator) save(ctx context.Context, ours Investigation) error {
+	path, _ := filepath.EvalSymlinks(a.Path)
+	err := fsutil.WriteFile(path, true, func(draft string) error { return a.Annotate(ctx, draft, a.base, ours) })
+	a.base = ours
+	return err
+}
+
 func TestTwoCockpitsAnnotateOneFile(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("it needs modes and symbolic links")
@@ -64,16 +82,22 @@ func TestTwoCockpitsAnnotateOneFile(t *testing.T) {
 	if err := errors.Join(os.Chmod(path, 0o664), os.Symlink(path, link)); err != nil {
 		t.Fatal(err)
 	}
-	a, b := mustOpen(t, path), mustOpen(t, link)
+	a, b := newAnnotator(t, path), newAnnotator(t, link)
 	ctx := t.Context()
-	if err := errors.Join(a.Annotate(ctx, noted("a")), b.Annotate(ctx, noted("obsolete", "b")), a.Annotate(ctx, noted("edited"))); err != nil {
+	if err := errors.Join(a.save(ctx, noted("a")), b.save(ctx, noted("obsolete", "b"))); err != nil {
+		t.Fatal(err)
+	}
+	if got := mustOpen(t, path).Investigation.Notes(); len(got) != 3 {
+		t.Errorf("got the notes %v, want all that each cockpit has saved", got)
+	}
+	if err := errors.Join(b.save(ctx, noted("b")), a.save(ctx, noted("edited"))); err != nil {
 		t.Fatal(err)
 	}
 	f := mustOpen(t, path)
 	if got := f.Investigation.Main().Notes; len(got) != 2 || got[0].Text != "b" || got[1].Text != "edited" {
 		t.Errorf("got the notes %v, want b and edited", got)
 	}
-	if err := f.ReadJournals(); err != nil || string(f.Investigation.branch(2).Journal) != "commands" || f.damaged || f.ending != a.ending {
+	if err := f.ReadBranches(); err != nil || string(f.Investigation.Branch(2).Journal) != "commands" || f.damaged || f.ending != a.ending {
 		t.Errorf("the rest has changed: %+v, %v", f, err)
 	}
 	data, _ := os.ReadFile(path)
@@ -83,7 +107,7 @@ func TestTwoCockpitsAnnotateOneFile(t *testing.T) {
 }
 
 func TestFailedAnnotateChangesNothing(t *testing.T) {
-	for _, why := range []string{"read-only", "cut off", "damaged", "newer raftscope", "another run", "another cockpit", "canceled"} {
+	for _, why := range []string{"read-only", "cut off", "damaged", "newer raftscope", "another run", "canceled"} {
 		t.Run(why, func(t *testing.T) {
 			dir := t.TempDir()
 			path := annotated(t, filepath.Join(dir, "a.rsc"))
@@ -99,22 +123,15 @@ func TestFailedAnnotateChangesNothing(t *testing.T) {
 			case "newer raftscope":
 				frame, _ := wire.NewFrame(wire.FrameInvestigation, investigationVersion+1, nil)
 				annotated(t, path, frame)
-			case "another cockpit":
-				if runtime.GOOS == "windows" {
-					t.Skip("the lock keeps the test from reading")
-				}
-				other, _ := os.Open(path)
-				defer other.Close()
-				fsutil.Lock(other.Fd())
 			case "canceled":
 				cancel()
 			}
-			f := mustOpen(t, path)
+			f := newAnnotator(t, path)
 			if why == "another run" {
 				f.ending.Digest++
 			}
 			before, _ := os.ReadFile(path)
-			if err := f.Annotate(ctx, noted("new")); err == nil || !strings.Contains(err.Error(), why) {
+			if err := f.save(ctx, noted("new")); err == nil || !strings.Contains(err.Error(), why) {
 				t.Errorf("got the error %v", err)
 			}
 			after, _ := os.ReadFile(path)

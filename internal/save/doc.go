@@ -1,11 +1,15 @@
-// Package save writes a run into a recording after it has happened.
+// Package save writes a run into a recording after it has happened, and reads the [Investigation] that a recording can carry.
 //
-// The recording has the same events, kinds and digest as one that was written during the run.
-// If something fails, no file is left. An existing file is only overwritten if you say so.
-// A recording can also carry an [Investigation]. [Open] reads it, and [File.Annotate] changes it.
-// [Combine] joins two investigations of one run, and an [Inventory] names notes and branches for the user.
+// The recording has the same events, kinds and digest as one that was written during the run:
 //
 //	err := save.Write(ctx, "run.rsc", timeline.View(), save.Options{
 //		Header: recorder.Header{Seed: 7, Start: start, Versions: engine.Versions()},
 //	})
+//
+// A file is the recording of one branch. Each other branch is stored twice, in frames that readers of the run skip: as its events
+// from a fork on, and as a journal of commands. The events open without a cluster, whichever build reads them. The journal is for
+// releases up to 0.5.0, and restores a branch whose events are damaged.
+//
+// Whether something is saved is a question about contents. [File.Has] and [File.Lacks] answer it by comparing events and notes,
+// and an [Inventory] names the difference. This package never overwrites a file: package replace does that.
 package save

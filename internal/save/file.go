@@ -4,10 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
+	"slices"
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -17,77 +20,157 @@ import (
 type File struct {
 	Path          string
 	Header        recorder.Header
-	Investigation Investigation // without journals, until ReadJournals
-	Unreadable    error         // why the investigation is missing, or nil
+	Investigation Investigation // without journals and events, until ReadBranches
+	Unreadable    error         // why the investigation is missing or outdated, or nil
 
-	ending  recorder.Ending
-	last    uint64 // number of the last event
-	damaged bool
-	offsets []int64 // of the attached frames
+	info     fs.FileInfo
+	ending   recorder.Ending
+	last     uint64 // number of the last event
+	damaged  bool   // as far as that shows without reading the events
+	attached []wire.Located
 }
+
+var (
+	errDamaged           = errors.New("the recording is damaged")
+	errDamagedAttachment = errors.New("they are damaged")
+	errChanged           = errors.New("the file has changed")
+)
 
 // Open reads the investigation in a recording. It fails like frames.OpenFile.
 func Open(path string) (*File, error) {
+	info, _ := os.Stat(path) // OpenFile has the better error
 	rec, err := frames.OpenFile(path)
 	if err != nil {
 		return nil, err
 	}
 	defer rec.Close()
-	f := &File{Path: path, Header: rec.Header(), last: rec.Last(), damaged: rec.Damaged() > 0, offsets: wire.Attached(rec)}
+
+	f := &File{Path: path, Header: rec.Header(), info: info, last: rec.Last(), damaged: rec.Damaged() > 0, attached: wire.Attached(rec)}
 	f.ending.Digest, f.ending.Complete = rec.Digest()
-	newest := f.offsets[max(0, len(f.offsets)-1):] // it follows the journals
-	err = f.each(wire.FrameInvestigation, newest, func(version uint32, payload []byte) (err error) {
-		f.Investigation, err = parseInvestigation(version, payload)
-		return err
-	})
-	if err != nil {
+	if err := f.readInvestigation(); err != nil {
 		f.Unreadable = fmt.Errorf("cannot read its notes and branches: %w", err)
 	}
 	return f, nil
 }
 
-// ReadJournals adds the commands of the other branches to the investigation.
-func (f *File) ReadJournals() error {
-	all, total := f.Investigation.Branches, 0
-	return f.each(wire.FrameJournal, f.offsets, func(branch uint32, part []byte) error {
-		if total += len(part); total > journalBytesMax {
-			return errLongJournals
-		}
-		if i := f.Investigation.index(int(branch)); i >= 0 {
-			all[i].Journal = append(all[i].Journal, part...)
-		}
-		return nil
-	})
-}
+// supersededTried is how many earlier investigation frames may stand in for a damaged one. A kept run has thousands.
+const supersededTried = 8
 
-// each calls do with the frames of one kind among those at some offsets.
-func (f *File) each(kind wire.FrameKind, offsets []int64, do func(count uint32, payload []byte) error) error {
-	file, info, err := fsutil.OpenRegular(f.Path)
+// readInvestigation takes the newest investigation frame that is intact. It fails unless that is the last one.
+func (f *File) readInvestigation() error {
+	if len(f.attached) == 0 {
+		return nil
+	}
+
+	r, err := f.reader()
 	if err != nil {
 		return err
 	}
-	defer file.Close()
-	var unpacker wire.Unpacker
-	for _, at := range offsets {
-		h, frame, err := readFrame(io.NewSectionReader(file, at, info.Size()-at))
+	defer r.Close()
+
+	all := f.framesOf(wire.FrameInvestigation)
+	slices.Reverse(all)
+	for age, frame := range all[:min(len(all), 1+supersededTried)] {
+		payload, err := r.payload(frame)
 		if err != nil {
-			return errDamagedAttachment
-		}
-		if h.Kind != kind {
 			continue
 		}
-		payload, err := unpacker.Unpack(h, frame[wire.FrameHeaderLen:])
-		if err == nil {
-			err = do(h.Count, payload)
+
+		f.Investigation, err = parseInvestigation(frame.Count, payload)
+		if err == nil && age > 0 {
+			return errors.New("the newest ones are damaged")
 		}
-		if err != nil {
-			return err
-		}
+		return err
 	}
-	return nil
+	return errDamagedAttachment
 }
 
-var errDamaged = errors.New("the recording is damaged")
+// framesOf returns the attached frames of a kind.
+func (f *File) framesOf(kind wire.FrameKind) []wire.Located {
+	return slices.DeleteFunc(slices.Clone(f.attached), func(frame wire.Located) bool { return frame.Kind != kind })
+}
+
+// Damage returns the damaged frames of the investigation, which a reader of the events does not look at.
+func (f *File) Damage() (all []frames.Damage) {
+	r, err := f.reader()
+	if err != nil {
+		return nil
+	}
+	defer r.Close()
+
+	for _, frame := range f.attached {
+		if _, err := r.payload(frame); err != nil {
+			all = append(all, frames.Damage{Offset: frame.Offset, What: contentsOf(frame) + " cannot be read", Expected: "an intact frame"})
+		}
+	}
+	return all
+}
+
+func contentsOf(frame wire.Located) string {
+	switch frame.Kind {
+	case wire.FrameJournal:
+		return fmt.Sprintf("the commands of branch %d", frame.Count)
+	case wire.FrameBranch:
+		return fmt.Sprintf("events of branch %d", frame.Count)
+	}
+	return "the notes and the list of branches"
+}
+
+// Complete reports whether the recording was closed.
+func (f *File) Complete() bool { return f.ending.Complete }
+
+// Intact reports whether the file has no damage. It reads all of the file.
+func (f *File) Intact() bool {
+	_, intact := window.Fingerprint(f.Path, true)
+	return intact && !f.damaged
+}
+
+// Is reports whether a path leads to the file.
+func (f *File) Is(path string) bool {
+	ours, _ := os.Stat(f.Path)
+	other, _ := os.Stat(path)
+	return os.SameFile(ours, other) // false for nil
+}
+
+// Stat returns the state of the file when it was opened.
+func (f *File) Stat() fs.FileInfo { return f.info }
+
+// endingOf returns how a copy of its events up to a view ends. A copy of a part must not look complete.
+func (f *File) endingOf(v replay.View) recorder.Ending {
+	if v.Seq() != f.last || f.damaged {
+		return recorder.Ending{}
+	}
+	return f.ending
+}
+
+// attachedReader reads the attached frames of a file.
+type attachedReader struct {
+	*os.File
+	size     int64
+	unpacker wire.Unpacker
+}
+
+// reader opens the file again. It fails if the path leads to another one now, in which the offsets mean nothing.
+func (f *File) reader() (*attachedReader, error) {
+	file, info, err := fsutil.OpenRegular(f.Path)
+	if err != nil {
+		return nil, err
+	}
+	if !os.SameFile(info, f.info) {
+		file.Close()
+		return nil, errChanged
+	}
+	return &attachedReader{File: file, size: info.Size()}, nil
+}
+
+// payload returns the uncompressed contents of a frame, which are valid until the next call.
+func (r *attachedReader) payload(at wire.Located) ([]byte, error) {
+	h, frame, err := readFrame(io.NewSectionReader(r, at.Offset, r.size-at.Offset))
+	if err != nil || wire.EntryOf(h) != at.IndexEntry {
+		return nil, errDamaged
+	}
+	return r.unpacker.Unpack(h, frame[wire.FrameHeaderLen:])
+}
 
 // readFrame returns the next frame as it is stored, and checks its checksums.
 func readFrame(r io.Reader) (h wire.FrameHeader, frame []byte, err error) {
@@ -106,19 +189,4 @@ func readFrame(r io.Reader) (h wire.FrameHeader, frame []byte, err error) {
 		return h, nil, errDamaged
 	}
 	return h, frame, nil
-}
-
-// Is reports whether a path leads to the file.
-func (f *File) Is(path string) bool {
-	ours, _ := os.Stat(f.Path)
-	other, _ := os.Stat(path)
-	return os.SameFile(ours, other) // false for nil
-}
-
-// endingOf returns how a copy of its events up to a view ends. A copy of a part must not look complete.
-func (f *File) endingOf(v replay.View) recorder.Ending {
-	if v.Seq() != f.last || f.damaged {
-		return recorder.Ending{}
-	}
-	return f.ending
 }

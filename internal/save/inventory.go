@@ -2,6 +2,7 @@ package save
 
 import (
 	"fmt"
+	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/notes"
@@ -9,9 +10,11 @@ import (
 
 // Inventory lists notes and branches for a message. None may disappear before the user has been shown its inventory.
 type Inventory struct {
+	Run        bool // the events of a file that has no other branch
 	Branches   []int
 	Notes      notes.List
-	Unreadable bool // there are some that this release cannot list
+	Conditions []string // of breakpoints and marks
+	Unreadable bool     // there are some that this release cannot list
 }
 
 // Inventory returns all notes and branches. A single branch is just the run, so it does not count.
@@ -23,6 +26,21 @@ func (v Investigation) Inventory() Inventory {
 		}
 	}
 	return all
+}
+
+// Conditions returns those of all breakpoints and marks.
+func (v Investigation) Conditions() (all []string) {
+	for _, b := range v.Branches {
+		for _, breakpoint := range b.Breaks {
+			all = append(all, breakpoint.Cond)
+		}
+		for _, mark := range b.Expects {
+			all = append(all, mark.Text)
+		}
+	}
+
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // Beyond returns what an output lacks if it only has the recorded branch and some notes.
@@ -43,18 +61,29 @@ func (f *File) Inventory() Inventory {
 	return all
 }
 
-// InventoryAt returns the notes and branches in the file at a path. It is empty if that is no recording.
-func InventoryAt(path string) Inventory {
-	f, err := Open(path)
-	if err != nil {
-		return Inventory{}
-	}
-	return f.Inventory()
-}
-
 // Empty reports whether there is nothing to name.
 func (in Inventory) Empty() bool {
-	return len(in.Branches) == 0 && len(in.Notes) == 0 && !in.Unreadable
+	return !in.Run && len(in.Branches)+len(in.Notes)+len(in.Conditions) == 0 && !in.Unreadable
+}
+
+// Without returns the inventory without the branches, notes and conditions of another one.
+func (in Inventory) Without(other Inventory) Inventory {
+	in.Branches = without(in.Branches, other.Branches)
+	in.Notes = in.Notes.Without(other.Notes...)
+	in.Conditions = without(in.Conditions, other.Conditions)
+	return in
+}
+
+// With returns the union of two inventories.
+func (in Inventory) With(other Inventory) Inventory {
+	in.Branches = slices.Concat(in.Branches, without(other.Branches, in.Branches))
+	in.Notes = in.Notes.With(other.Notes...)
+	in.Conditions = slices.Concat(in.Conditions, without(other.Conditions, in.Conditions))
+	return in
+}
+
+func without[T comparable](all, some []T) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return slices.Contains(some, x) })
 }
 
 // String names everything, with the full text of each note: branch 2 and the note "n1 is slow".
@@ -65,6 +94,9 @@ func (in Inventory) Brief() string { return in.text(3, 40) }
 
 func (in Inventory) text(notesMax, widthMax int) string {
 	var parts, quoted []string
+	if in.Run {
+		parts = append(parts, "another run")
+	}
 	if n := len(in.Branches); n > 0 {
 		parts = append(parts, human.Pick(n, "branch ", "branches ")+human.JoinNumbers(in.Branches))
 	}
@@ -76,6 +108,9 @@ func (in Inventory) text(notesMax, widthMax int) string {
 	}
 	if n := len(quoted); n > 0 {
 		parts = append(parts, human.Pick(n, "the note ", "the notes ")+human.JoinAnd(quoted))
+	}
+	if n := len(in.Conditions); n > 0 {
+		parts = append(parts, human.Pick(n, "a breakpoint or mark", fmt.Sprintf("%d breakpoints or marks", n)))
 	}
 	if in.Unreadable {
 		parts = append(parts, "notes or branches that cannot be read")

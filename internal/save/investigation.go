@@ -6,10 +6,11 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
+	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
-	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -23,10 +24,10 @@ const (
 	journalBytesMax       = 256 << 20 // of all branches
 )
 
-// Investigation is what a user has in the cockpit: branches, notes, breakpoints, the view and the moment. A file has the events
-// of one branch, and a journal for each of the others. The zero value means that a file has only events.
+// Investigation is what a user has in the cockpit: branches, notes, breakpoints, the view and the moment. The zero
+// value means that a file has only events.
 type Investigation struct {
-	Recorded int      `json:"recorded"` // the branch whose events the file has
+	Recorded int      `json:"recorded"` // the branch that readers of the run see
 	Current  int      `json:"current"`  // the branch on the screen
 	View     int      `json:"view"`
 	Branches []Branch `json:"branches"` // by number
@@ -49,9 +50,26 @@ type Branch struct {
 	Breaks  []breaks.State `json:"breaks,omitempty"`  // of the investigation. In files of 0.4.0, they differ from branch to branch
 	Typed   []Typed        `json:"typed,omitempty"`
 	Misfits []Misfit       `json:"misfits,omitempty"`
+	Cluster *Cluster       `json:"cluster,omitempty"` // nil if it had no running one, and in files up to 0.5.0
 
-	Run     replay.View `json:"-"` // its newest moment; zero in a file that was just read
-	Journal []byte      `json:"-"` // its commands; nil for the recorded branch
+	Run     replay.View `json:"-"` // its newest moment; zero in a file that was just read, and for a branch that is missing
+	Journal []byte      `json:"-"` // its commands; nil for the recorded branch, and if they are unknown
+
+	stored  *stored // its events in a file, or nil
+	written uint64  // the number of its last event in that file, if that is after End
+}
+
+// Cluster is what the process of a branch has reported last. With it, the branch needs no process until the user acts.
+type Cluster struct {
+	Rules  []grammar.RuleState `json:"rules,omitempty"`
+	Breaks []breaks.State      `json:"breaks,omitempty"`
+}
+
+// clean makes the texts from a file safe to print.
+func (c *Cluster) clean() {
+	for i := range c.Rules {
+		c.Rules[i].Text = human.Clean(c.Rules[i].Text)
+	}
 }
 
 // Focus is what the user looks at in a branch.
@@ -83,8 +101,14 @@ func InvestigationOf(run replay.View) Investigation {
 	return Investigation{Recorded: 1, Current: 1, Branches: []Branch{{Number: 1, End: notes.MomentOf(run), Run: run}}}
 }
 
+// Clone returns a copy whose branches can be changed.
+func (v Investigation) Clone() Investigation {
+	v.Branches = slices.Clone(v.Branches)
+	return v
+}
+
 // Main returns the recorded branch, or the zero Branch.
-func (v Investigation) Main() Branch { return v.branch(v.Recorded) }
+func (v Investigation) Main() Branch { return v.Branch(v.Recorded) }
 
 // Notes returns the notes of all branches.
 func (v Investigation) Notes() (all notes.List) {
@@ -99,7 +123,8 @@ func (v Investigation) index(number int) int {
 	return slices.IndexFunc(v.Branches, func(b Branch) bool { return b.Number == number })
 }
 
-func (v Investigation) branch(number int) Branch {
+// Branch returns the branch with a number, or the zero Branch.
+func (v Investigation) Branch(number int) Branch {
 	if i := v.index(number); i >= 0 {
 		return v.Branches[i]
 	}
@@ -108,43 +133,39 @@ func (v Investigation) branch(number int) Branch {
 
 // Only returns the investigation of one branch, which becomes the first one.
 func (v Investigation) Only(number int) Investigation {
-	b := v.branch(number).inPlaceOf(Branch{Number: 1})
+	b := v.Branch(number).inPlaceOf(Branch{Number: 1})
 	b.Journal = nil
 	return Investigation{Recorded: 1, Current: 1, View: v.View, Branches: []Branch{b}}
 }
+
+// inPlaceOf returns the branch with the number and the origin of another one.
+func (b Branch) inPlaceOf(other Branch) Branch {
+	b.Number, b.Parent, b.Fork, b.Undone = other.Number, other.Parent, other.Fork, other.Undone
+	return b
+}
+
+// WithoutEvents returns the branch with nothing but its journal to give its events.
+func (b Branch) WithoutEvents() Branch {
+	b.Run = replay.View{}
+	b.stored = nil
+	return b
+}
+
+// Empty reports whether the branch is only a moment of its parent, as after an undo.
+func (b Branch) Empty() bool { return b.Parent != 0 && b.End.Seq == b.Fork.Seq }
 
 // Redacted returns what a recording with a limited payload may store. Commands and conditions can contain keys and values.
 func (v Investigation) Redacted() Investigation {
 	v = v.Only(v.Recorded)
 	b := &v.Branches[0]
 	b.Breaks, b.Expects, b.Typed, b.Misfits = nil, nil, nil, nil
+	b.Cluster = nil
 	return v
-}
-
-// Attach appends the investigation and its journals to a recording.
-func (v Investigation) Attach(rec *recorder.File) error {
-	total := 0
-	for _, b := range v.Branches {
-		if total += len(b.Journal); total > journalBytesMax {
-			return errLongJournals
-		}
-		for part := range slices.Chunk(b.Journal, wire.PayloadMax) {
-			frame, _ := wire.NewFrame(wire.FrameJournal, b.Number, part) // it fits
-			if err := wire.Attach(rec, frame); err != nil {
-				return err
-			}
-		}
-	}
-	frame, err := v.Frame()
-	if err != nil {
-		return err
-	}
-	return wire.Attach(rec, frame)
 }
 
 var errLongJournals = fmt.Errorf("the commands of the branches take more than %d MiB", journalBytesMax>>20)
 
-// Frame returns the frame with everything except the journals. It supersedes the earlier ones in a file.
+// Frame returns the frame with everything except the journals and the events. It supersedes the earlier ones in a file.
 func (v Investigation) Frame() ([]byte, error) {
 	payload, _ := json.Marshal(v) // only numbers and strings
 	if len(payload) > investigationBytesMax {
@@ -181,6 +202,9 @@ func parseInvestigation(version uint32, payload []byte) (Investigation, error) {
 		if b.Notes, err = notes.Clean(b.Notes); err != nil {
 			return Investigation{}, err
 		}
+		if b.Cluster != nil {
+			b.Cluster.clean()
+		}
 		v.Branches, last = append(v.Branches, b), b.Number
 	}
 	if v.Main().Number == 0 {
@@ -188,5 +212,3 @@ func parseInvestigation(version uint32, payload []byte) (Investigation, error) {
 	}
 	return v, nil
 }
-
-var errDamagedAttachment = errors.New("they are damaged")

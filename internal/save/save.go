@@ -18,41 +18,35 @@ import (
 type Options struct {
 	Header  recorder.Header  // a zero Start means now
 	Payload recorder.Payload // which part of the users' data to keep
-	Force   bool             // replace an existing file
 
 	Investigation Investigation // may be zero
 	Original      *File         // the recording that the events come from, or nil. The copy has its digest
 	Partial       bool          // the run has more events than were read, so the file must not look complete
 
-	BeforeReplace func() error // Write calls it when the new file is complete, but not yet in its place; may be nil
-
 	atOnce bool // nobody reads the file before it is complete, so its frames need not depend on the real time
 }
 
-// Write saves all events up to a view as a closed recording, which only its owner can read. The
-// file appears at path when it is complete. If Write fails, an existing file there stays as it was.
-// It fails with fs.ErrExist if there is a file and Options.Force is not set, with ctx's error, or
-// with an error of the system.
+// Write saves all events up to a view as a new recording, which only its owner can read. The file appears at path when it is
+// complete. It fails with fs.ErrExist if there is a file, with ctx's error, or with an error of the system.
 func Write(ctx context.Context, path string, v replay.View, opt Options) error {
-	opt.atOnce = true
-	err := fsutil.WriteFile(path, opt.Force, func(name string) error {
-		rec, err := Begin(name, v.Timeline(), opt)
-		if err != nil {
-			return err
-		}
-		err = errors.Join(fill(ctx, rec, v, opt.Investigation, opt.Payload), End(rec, v, opt))
-		if err != nil || opt.BeforeReplace == nil {
-			return err
-		}
-		return opt.BeforeReplace()
-	})
+	err := fsutil.WriteFile(path, false, func(draft string) error { return WriteDraft(ctx, draft, v, opt) })
 	if err != nil {
 		return fmt.Errorf("save %s: %w", path, err)
 	}
 	return nil
 }
 
-// Begin creates a new recording with the kinds of a run. A Writer adds the events. It ignores Options.Force.
+// WriteDraft is Write for a file that its caller moves into place. If it fails, it may leave a part of the file.
+func WriteDraft(ctx context.Context, draft string, v replay.View, opt Options) error {
+	opt.atOnce = true
+	rec, err := Begin(draft, v.Timeline(), opt)
+	if err != nil {
+		return err
+	}
+	return errors.Join(fill(ctx, rec, v, opt.Investigation, opt.Payload), End(rec, v, opt))
+}
+
+// Begin creates a new recording with the kinds of a run. A Writer adds the events.
 func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, error) {
 	if opt.Original == nil {
 		opt.Header.Payload = "" // only a recording's events can have been cut already
@@ -80,7 +74,7 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investiga
 	if len(work.Branches) == 0 {
 		return nil
 	}
-	return work.Attach(rec)
+	return w.Attach(ctx, work)
 }
 
 // Index adds the index of a long run to a recording that has all events up to a view. Readers build their own if that fails, or if

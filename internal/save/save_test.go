@@ -111,23 +111,20 @@ func TestRefused(t *testing.T) {
 	for _, test := range []struct {
 		name, path string
 		ctx        context.Context
-		force      bool
 		want       error
 		text       string
 	}{
-		{"there", there, context.Background(), false, fs.ErrExist, "file already exists"},
-		{"link", filepath.Join(folder, "link"), context.Background(), false, fs.ErrExist, "file already exists"},
-		{"folder", folder, context.Background(), false, nil, "not a regular file"},
-		{"folder forced", folder, context.Background(), true, nil, "not a regular file"},
-		{"device forced", os.DevNull, context.Background(), true, nil, "not a regular file"},
-		{"no folder", filepath.Join(folder, "no", "run.rsc"), context.Background(), false, nil, "the directory does not exist"},
-		{"folder is a file", filepath.Join(there, "run.rsc"), context.Background(), false, nil, "not a directory"},
-		{"no name", "", context.Background(), false, nil, "missing file name"},
-		{"long name", filepath.Join(folder, strings.Repeat("x", 300)), context.Background(), false, nil, "name too long"},
-		{"interrupted", filepath.Join(folder, "new"), ended, false, context.Canceled, "canceled"},
-		{"interrupted forced", there, ended, true, context.Canceled, "canceled"},
+		{"there", there, context.Background(), fs.ErrExist, "file already exists"},
+		{"link", filepath.Join(folder, "link"), context.Background(), fs.ErrExist, "file already exists"},
+		{"folder", folder, context.Background(), nil, "not a regular file"},
+		{"device", os.DevNull, context.Background(), nil, "not a regular file"},
+		{"no folder", filepath.Join(folder, "no", "run.rsc"), context.Background(), nil, "the directory does not exist"},
+		{"folder is a file", filepath.Join(there, "run.rsc"), context.Background(), nil, "not a directory"},
+		{"no name", "", context.Background(), nil, "missing file name"},
+		{"long name", filepath.Join(folder, strings.Repeat("x", 300)), context.Background(), nil, "name too long"},
+		{"interrupted", filepath.Join(folder, "new"), ended, context.Canceled, "canceled"},
 	} {
-		err := save.Write(test.ctx, test.path, tl.View(), save.Options{Force: test.force})
+		err := save.Write(test.ctx, test.path, tl.View(), save.Options{})
 		if err == nil || test.want != nil && !errors.Is(err, test.want) {
 			t.Errorf("%s: %v, expected %v", test.name, err, test.want)
 			continue
@@ -154,35 +151,6 @@ func TestFolderTakesNoFiles(t *testing.T) {
 			t.Errorf("got %v, expected %q", err, want)
 		}
 	}
-}
-
-// TestForce: with Options.Force, Write replaces a file. It replaces a link, but not the file behind it.
-func TestForce(t *testing.T) {
-	folder := t.TempDir()
-	there, link := filepath.Join(folder, "there"), filepath.Join(folder, "link")
-	if err := errors.Join(os.WriteFile(there, []byte("mine"), 0o644), os.Symlink("there", link)); err != nil {
-		t.Fatal(err)
-	}
-	events := recordertest.Workload(100)
-	tl := timeline(t, events)
-	if err := save.Write(context.Background(), link, tl.View(), save.Options{Force: true}); err != nil {
-		t.Fatal(err)
-	}
-	if b, err := os.ReadFile(there); string(b) != "mine" {
-		t.Errorf("%.10q, %v", b, err)
-	}
-	if err := save.Write(context.Background(), there, tl.View(), save.Options{Force: true}); err != nil {
-		t.Fatal(err)
-	}
-	for _, path := range []string{there, link} {
-		if _, _, got := read(t, path); len(got) != len(events) {
-			t.Errorf("%s: %d events", path, len(got))
-		}
-		if info, err := os.Lstat(path); err != nil || info.Mode() != 0o600 {
-			t.Errorf("%s: mode %v", path, info.Mode())
-		}
-	}
-	alone(t, folder, "link", "there")
 }
 
 // during is a context that calls check before each batch of events, and ends with its error.
@@ -256,7 +224,8 @@ func BenchmarkWrite(b *testing.B) {
 	path := filepath.Join(b.TempDir(), "run.rsc")
 	b.ReportAllocs()
 	for b.Loop() {
-		if err := save.Write(context.Background(), path, tl.View(), save.Options{Force: true}); err != nil {
+		os.Remove(path)
+		if err := save.Write(context.Background(), path, tl.View(), save.Options{}); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -22,16 +22,24 @@ const pendingBytes = 64 << 10
 func NewWriter(file *recorder.File) *Writer { return &Writer{file: file} }
 
 // Take implements sm.Sink. Unlike the file's, it fails when the recording has stopped.
-func (w *Writer) Take(events []sm.Event) error {
+func (w *Writer) Take(events []sm.Event) error { return w.write(w.file, events) }
+
+// framer turns events into frames of the file.
+type framer interface {
+	sm.Sink
+	Flush() error
+}
+
+func (w *Writer) write(to framer, events []sm.Event) error {
 	for part := range slices.Chunk(events, recorder.FrameEvents) {
 		w.room.Add(part)
 		w.file.SetPlain(w.room.Tight(w.file.Size()))
-		if err := w.file.Take(part); err != nil {
+		if err := to.Take(part); err != nil {
 			return err
 		}
 		// A frame stores each text once. If even plain frames are too small for their content, they must end sooner.
 		if w.room.Tight(w.file.Size() + pendingBytes) {
-			w.file.Flush() // the file keeps its error
+			to.Flush() // the next call returns its error
 		}
 	}
 	return w.file.Err()

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftscope/internal/strip/clip"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -49,6 +50,21 @@ func (s secret) tag(position, label string) string {
 
 // IsKeyed reports whether a state hash only compares with others of its recording.
 func IsKeyed(hash string) bool { return strings.HasPrefix(hash, keyedMark) }
+
+// WithoutKeyed removes the hash that only compares within a recording from a stripped event. Two stripped copies of one event
+// are equal after that.
+func WithoutKeyed(e sm.Event) sm.Event {
+	tagAt := len(e.Text) - len(tagMark) - tagLen
+	isTagged := e.Kind == catalog.Entry.Name() && tagAt >= 0 && strings.HasPrefix(e.Text[tagAt:], tagMark)
+
+	switch {
+	case isTagged:
+		e.Text = e.Text[:tagAt]
+	case e.Key == catalog.AttrHash && IsKeyed(e.Text):
+		e.Text = keyedMark
+	}
+	return e
+}
 
 // ParseClipped is catalog.ParseClipped, but also knows the label of an entry, like "[16 bytes] #3f9a01c2".
 func ParseClipped(text string) (c catalog.Clipped, ok bool) {

@@ -16,10 +16,11 @@ func Draft(path string) string {
 	return freeName(path, ".new")
 }
 
-// SetAside renames a file to run.old.rsc, or else run.old-2.rsc and so on, and returns that name.
+// SetAside gives a file the name run.old.rsc, or else run.old-2.rsc and so on, and returns that name. If the file system has
+// hard links, the file also keeps its old name, so that path is never empty before its replacement arrives.
 func SetAside(path string) (aside string, err error) {
 	aside = freeName(path, ".old")
-	return aside, os.Rename(path, aside)
+	return aside, moveNew(path, aside)
 }
 
 // freeName returns an unused name next to path, with a tag before its extension.
@@ -34,5 +35,12 @@ func freeName(path, tag string) string {
 	}
 }
 
-// ReplaceWithDraft moves a draft to the path that it was made for.
-func ReplaceWithDraft(draft, path string) error { return place(draft, path, true) }
+// Place moves a draft to the path that it was made for. Without force, it fails with fs.ErrExist if there is a file.
+func Place(draft, path string, force bool) error {
+	if err := place(draft, path, force); err != nil {
+		return err
+	}
+
+	os.Remove(draft) // a hard link has left it
+	return nil
+}

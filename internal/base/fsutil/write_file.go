@@ -14,16 +14,20 @@ import (
 // File passes to create. If create fails or the process is killed, an existing file stays as it was. File fails with fs.ErrExist if
 // there is a file and force is not set, with the error of create, or with an error of the system. The errors do not name the file.
 func WriteFile(path string, force bool, create func(name string) error) error {
-	if err := mayWrite(path, force); err != nil { // before the work, not after it
-		return err
-	}
-	return withWorkFolder(filepath.Dir(path), func(work string) error {
-		name := filepath.Join(work, "new")
+	return WithDraft(path, force, func(name string) error {
 		if err := create(name); err != nil {
 			return err
 		}
 		return place(name, path, force)
 	})
+}
+
+// WithDraft is WriteFile for a caller that calls Place itself. Whatever is left under the name is removed.
+func WithDraft(path string, force bool, use func(name string) error) error {
+	if err := mayWrite(path, force); err != nil { // before the work, not after it
+		return err
+	}
+	return withWorkFolder(filepath.Dir(path), func(work string) error { return use(filepath.Join(work, "new")) })
 }
 
 // WriteBytes is WriteFile for contents that are at hand.

@@ -7,9 +7,9 @@ import (
 // Attachments gives the packages save and window access to the frames of a recording that are not part of its run. recorder.File and
 // frames.File embed it, like RunEnd.
 type Attachments struct {
-	write   func(frame []byte) error
-	offsets []int64
-	windows []Located
+	write         func(frame []byte) error
+	investigation []Located
+	windows       []Located
 }
 
 // Attacher is a *recorder.File or a *frames.File.
@@ -32,8 +32,8 @@ type Located struct {
 // List tells the functions below of the next frame of a *frames.File.
 func List(r Attacher, frame Located) {
 	switch a := r.attachments(); frame.Kind {
-	case FrameInvestigation, FrameJournal:
-		a.offsets = append(a.offsets, frame.Offset)
+	case FrameInvestigation, FrameJournal, FrameBranch:
+		a.investigation = append(a.investigation, frame)
 	case FrameSummary, FrameKeyframe:
 		a.windows = append(a.windows, frame)
 	}
@@ -42,8 +42,8 @@ func List(r Attacher, frame Located) {
 // WindowFrames returns the summary frames and the keyframes of a *frames.File, in order.
 func WindowFrames(r Attacher) []Located { return r.attachments().windows }
 
-// Attached returns the offsets of the investigation frames and journal frames of a *frames.File, in order.
-func Attached(r Attacher) []int64 { return r.attachments().offsets }
+// Attached returns the investigation frames, journal frames and branch frames of a *frames.File, in order.
+func Attached(r Attacher) []Located { return r.attachments().investigation }
 
 // NewFrame returns an uncompressed frame without events. It fails with ErrTooLarge.
 func NewFrame(kind FrameKind, count int, payload []byte) ([]byte, error) {

@@ -52,6 +52,7 @@ const (
 	FrameJournal       FrameKind = 8  // the commands of another branch
 	FrameSummary       FrameKind = 9  // of a window of a long run, see package window
 	FrameKeyframe      FrameKind = 10 // the one after that window
+	FrameBranch        FrameKind = 11 // events of another branch, see BranchFrame
 )
 
 // Compression says how a payload is compressed.

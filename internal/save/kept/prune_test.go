@@ -1,10 +1,10 @@
-package debugger
+package kept
 
 import (
+	"context"
 	"errors"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -14,7 +14,7 @@ import (
 )
 
 // keepRun ends a cockpit by a hang-up, a minute after the last one. fill writes its copy.
-func keepRun(t *testing.T, k Kept, fill func(path string) error) string {
+func keepRun(t *testing.T, k Dir, fill func(path string) error) string {
 	t.Helper()
 	ended := time.Now()
 	if runs, _ := k.Runs(); len(runs) > 0 {
@@ -27,7 +27,7 @@ func keepRun(t *testing.T, k Kept, fill func(path string) error) string {
 	if err := errors.Join(fill(s.Path), os.Chtimes(s.Path, ended, ended)); err != nil {
 		t.Fatal(err)
 	}
-	s.release(Interrupted)
+	s.Release(Interrupted)
 	return s.Path
 }
 
@@ -42,7 +42,7 @@ func withBranches(all ...save.Branch) func(string) error {
 			return err
 		}
 		if len(all) > 0 {
-			err = save.Investigation{Recorded: 1, Branches: all}.Attach(file)
+			err = save.NewWriter(file).Attach(context.Background(), save.Investigation{Recorded: 1, Branches: all})
 		}
 		return errors.Join(err, file.Close())
 	}
@@ -53,10 +53,10 @@ func TestKeptWorkOnlyGoesAfterAWarning(t *testing.T) {
 		withBranches(save.Branch{Number: 1, Notes: notes.List{{Text: "keep me"}}}),
 		withBranches(save.Branch{Number: 1}, save.Branch{Number: 2}),
 	}
-	sizes := []int64{1, KeptBytesMax - 1, KeptBytesMax + 1}
-	k, rnd := Kept(t.TempDir()), rand.New(rand.NewPCG(1, 2))
+	sizes := []int64{1, BytesMax - 1, BytesMax + 1}
+	k, rnd := Dir(t.TempDir()), rand.New(rand.NewPCG(1, 2))
 	var paths []string
-	for range 2 * KeptMax {
+	for range 2 * RunsMax {
 		paths = append(paths, keepRun(t, k, withWork[rnd.IntN(len(withWork))]))
 		keepRun(t, k, ofSize(sizes[rnd.IntN(len(sizes))]))
 		for _, r := range k.Expiring() {
@@ -75,27 +75,20 @@ func TestKeptWorkOnlyGoesAfterAWarning(t *testing.T) {
 	}
 	unnamed := len(k.Expiring())
 	k.prune()
-	if runs, _ := k.Runs(); len(runs) != KeptMax+unnamed || unnamed > 1 {
-		t.Errorf("a day later, got %d runs and %d without a warning, want %d and at most one more", len(runs), unnamed, KeptMax)
+	if runs, _ := k.Runs(); len(runs) != RunsMax+unnamed || unnamed > 1 {
+		t.Errorf("a day later, got %d runs and %d without a warning, want %d and at most one more", len(runs), unnamed, RunsMax)
 	}
 }
 
 func TestFailedCopyDisplacesNothing(t *testing.T) {
-	for name, failed := range map[string]func(string) error{"oversized": ofSize(KeptBytesMax + 1), "interrupted": withBranches()} {
-		k := Kept(t.TempDir())
+	for name, failed := range map[string]func(string) error{"oversized": ofSize(BytesMax + 1), "interrupted": withBranches()} {
+		k := Dir(t.TempDir())
 		oldest := keepRun(t, k, ofSize(1))
-		for range KeptMax - 1 {
+		for range RunsMax - 1 {
 			keepRun(t, k, ofSize(1))
 		}
 		if keepRun(t, k, failed); !exists(oldest) {
 			t.Errorf("an %s copy has displaced a run", name)
 		}
-	}
-}
-
-func TestFailedFirstCopyLeavesNoFile(t *testing.T) {
-	a := &autosave{path: filepath.Join(t.TempDir(), "run.rsc"), from: &Saver{}, bytesMax: 100}
-	if err := a.update(t.Context(), save.InvestigationOf(eventful(t))); err == nil || exists(a.path) {
-		t.Errorf("got the error %v, and a file: %v", err, exists(a.path))
 	}
 }

@@ -1,4 +1,4 @@
-package debugger
+package kept
 
 import (
 	"errors"
@@ -11,10 +11,10 @@ import (
 	"raftscope/internal/base/fsutil"
 )
 
-// Limits of the kept runs. Each open cockpit can take KeptBytesMax in addition.
+// Limits of the kept runs. Each open cockpit can take BytesMax in addition.
 const (
-	KeptMax      = 5
-	KeptBytesMax = 512 << 20
+	RunsMax  = 5
+	BytesMax = 512 << 20
 )
 
 // The files of a slot differ in their ends.
@@ -33,21 +33,21 @@ const (
 	Quit        Exit = iota // the user chose to
 	Interrupted             // by a signal, a hang-up or an error
 	Crashed
-	discarded
+	Discarded
 )
 
-// Kept is the folder with the runs of the last cockpits. It is empty if the user has no home.
-type Kept string
+// Dir is the folder with the runs of the last cockpits. It is empty if the user has no home.
+type Dir string
 
 // Slot is the place of one cockpit's run.
 type Slot struct {
 	Path string
-	in   Kept // empty in the temporary folder
+	in   Dir // empty in the temporary folder
 	lock *os.File
 }
 
 // NewSlot reserves a place for a run. If the folder is unusable, that is in the temporary one.
-func (k Kept) NewSlot() (*Slot, error) {
+func (k Dir) NewSlot() (*Slot, error) {
 	name := time.Now().Format("20060102-150405") + "-*" + lockEnd
 	os.MkdirAll(string(k), 0o700) // CreateTemp notices a failure
 	k.prune()
@@ -62,10 +62,10 @@ func (k Kept) NewSlot() (*Slot, error) {
 	return &Slot{Path: strings.TrimSuffix(lock.Name(), lockEnd) + unsavedEnd, in: k, lock: lock}, nil
 }
 
-// release turns the run into a kept one, or removes it.
-func (s *Slot) release(exit Exit) {
+// Release turns the run into a kept one, or removes it.
+func (s *Slot) Release(exit Exit) {
 	switch {
-	case exit == discarded, exit == Quit && s.in == "":
+	case exit == Discarded, exit == Quit && s.in == "":
 		os.Remove(s.Path)
 	case exit == Quit:
 		os.Rename(s.Path, stem(s.Path)+savedEnd)
@@ -77,15 +77,15 @@ func (s *Slot) release(exit Exit) {
 	s.in.prune()
 }
 
-// KeptRun is the run of a cockpit that has ended.
-type KeptRun struct {
+// Run is the run of a cockpit that has ended.
+type Run struct {
 	Path  string
 	Ended time.Time
 	size  int64
 }
 
 // Runs returns the kept runs, the newest first, and the number of those whose cockpits are still open.
-func (k Kept) Runs() (runs []KeptRun, open int) {
+func (k Dir) Runs() (runs []Run, open int) {
 	for _, old := range k.files(unsavedEnd + previous) {
 		if !isOpen(old) {
 			RestoreBackup(strings.TrimSuffix(old, previous))
@@ -95,18 +95,18 @@ func (k Kept) Runs() (runs []KeptRun, open int) {
 		if isOpen(path) {
 			open++
 		} else if info, err := os.Stat(path); err == nil && info.Size() > 0 {
-			runs = append(runs, KeptRun{path, info.ModTime(), info.Size()})
+			runs = append(runs, Run{path, info.ModTime(), info.Size()})
 		}
 	}
-	slices.SortFunc(runs, func(a, b KeptRun) int { return b.Ended.Compare(a.Ended) })
+	slices.SortFunc(runs, func(a, b Run) int { return b.Ended.Compare(a.Ended) })
 	return runs, open
 }
 
 // Announce reports whether a run is unsaved and the user has not heard of it. It is true only once.
-func (r KeptRun) Announce() bool { return os.Remove(stem(r.Path)+lockEnd) == nil }
+func (r Run) Announce() bool { return os.Remove(stem(r.Path)+lockEnd) == nil }
 
 // files returns the files of all slots with one end. It leaves out those that the user has put there.
-func (k Kept) files(end string) (paths []string) {
+func (k Dir) files(end string) (paths []string) {
 	entries, _ := os.ReadDir(string(k))
 	for _, e := range entries {
 		if ours, _ := filepath.Match("[0-9]???????-??????-[0-9]*"+end, e.Name()); ours && e.Type().IsRegular() {

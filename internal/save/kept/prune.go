@@ -1,4 +1,4 @@
-package debugger
+package kept
 
 import (
 	"os"
@@ -14,12 +14,12 @@ const Grace = 24 * time.Hour
 
 // Surplus is a kept run beyond the limits.
 type Surplus struct {
-	KeptRun
+	Run
 	Has save.Inventory // what only this file may have
 }
 
 // Expiring returns the runs beyond the limits that stay until the user has heard of their notes and branches.
-func (k Kept) Expiring() []Surplus {
+func (k Dir) Expiring() []Surplus {
 	return slices.DeleteFunc(k.surplus(), func(r Surplus) bool { return r.Has.Empty() || exists(stem(r.Path)+warnedEnd) })
 }
 
@@ -27,7 +27,7 @@ func (k Kept) Expiring() []Surplus {
 func (r Surplus) Warned() { os.WriteFile(stem(r.Path)+warnedEnd, nil, 0o600) }
 
 // prune removes the runs beyond the limits that may go, and the files that belong to no run.
-func (k Kept) prune() {
+func (k Dir) prune() {
 	for _, r := range k.surplus() {
 		if r.Has.Empty() || isOlder(stem(r.Path)+warnedEnd, Grace) {
 			os.Remove(r.Path)
@@ -49,7 +49,7 @@ func isOlder(path string, age time.Duration) bool {
 // surplus returns the runs beyond the limits. The newest run gets room first, and then those with notes and those with branches,
 // so that a few quick tries do not displace an investigation. A saved run or a failed copy displaces nothing, and only stays
 // while it is the newest.
-func (k Kept) surplus() (beyond []Surplus) {
+func (k Dir) surplus() (beyond []Surplus) {
 	var newest, noted, branched, plain, saved []Surplus
 	runs, _ := k.Runs()
 	for i, run := range runs {
@@ -78,8 +78,8 @@ func (k Kept) surplus() (beyond []Surplus) {
 	}
 	count, size := 0, int64(0)
 	for _, r := range slices.Concat(newest, noted, branched, plain, saved) {
-		tooMany := count >= KeptMax && !r.isSaved()
-		if tooMany || size+r.size > KeptBytesMax {
+		tooMany := count >= RunsMax && !r.isSaved()
+		if tooMany || size+r.size > BytesMax {
 			beyond = append(beyond, r)
 		} else {
 			count, size = count+1, size+r.size
@@ -88,11 +88,11 @@ func (k Kept) surplus() (beyond []Surplus) {
 	return beyond
 }
 
-func (r KeptRun) isSaved() bool { return strings.HasSuffix(r.Path, savedEnd) }
+func (r Run) isSaved() bool { return strings.HasSuffix(r.Path, savedEnd) }
 
 // inspect returns the unsaved notes and branches of a run, and whether its copy has stopped before the end.
-func (r KeptRun) inspect() (has save.Inventory, failed bool) {
-	oversized := r.size >= KeptBytesMax
+func (r Run) inspect() (has save.Inventory, failed bool) {
+	oversized := r.size >= BytesMax
 	if r.isSaved() {
 		return has, oversized
 	}

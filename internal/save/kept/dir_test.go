@@ -1,4 +1,4 @@
-package debugger
+package kept
 
 import (
 	"errors"
@@ -14,7 +14,7 @@ import (
 )
 
 func TestKeptRuns(t *testing.T) {
-	k, clock := Kept(t.TempDir()), time.Now()
+	k, clock := Dir(t.TempDir()), time.Now()
 	begin := func(size int64) *Slot {
 		s, err := k.NewSlot()
 		if err != nil {
@@ -39,27 +39,27 @@ func TestKeptRuns(t *testing.T) {
 	}
 	own := filepath.Join(string(k), "mine.rsc")
 	os.WriteFile(own, []byte("x"), 0o600)
-	defer begin(99).release(discarded)
+	defer begin(99).Release(Discarded)
 	for size := range int64(7) {
-		begin(1 + size).release(Interrupted)
+		begin(1 + size).Release(Interrupted)
 	}
 	expect("after hang-ups", 7, 6, 5, 4, 3)
-	begin(8).release(Quit)
-	begin(9).release(Quit)
-	begin(10).release(discarded)
+	begin(8).Release(Quit)
+	begin(9).Release(Quit)
+	begin(10).Release(Discarded)
 	expect("after quitting", 9, 7, 6, 5, 4, 3)
 	if runs, _ := k.Runs(); runs[0].Announce() || !runs[1].Announce() || runs[1].Announce() {
 		t.Error("want one announcement, and only of an unsaved run")
 	}
-	begin(KeptBytesMax - 7).release(Interrupted)
-	if expect("after a large run", KeptBytesMax-7, 7); !exists(own) {
+	begin(BytesMax - 7).Release(Interrupted)
+	if expect("after a large run", BytesMax-7, 7); !exists(own) {
 		t.Error("the user's own file is gone")
 	}
 }
 
 func TestRunWithNotesOutlastsQuickTries(t *testing.T) {
-	k, first := Kept(t.TempDir()), ""
-	for i := range 2 * KeptMax {
+	k, first := Dir(t.TempDir()), ""
+	for i := range 2 * RunsMax {
 		s, err := k.NewSlot()
 		if err != nil {
 			t.Fatal(err)
@@ -73,12 +73,12 @@ func TestRunWithNotesOutlastsQuickTries(t *testing.T) {
 			t.Fatal(err)
 		}
 		ended := time.Now().Add(time.Duration(i) * time.Minute)
-		if err := errors.Join(work.Attach(file), file.Close(), os.Chtimes(s.Path, ended, ended)); err != nil {
+		if err := errors.Join(save.NewWriter(file).Attach(t.Context(), work), file.Close(), os.Chtimes(s.Path, ended, ended)); err != nil {
 			t.Fatal(err)
 		}
-		s.release(Interrupted)
+		s.Release(Interrupted)
 	}
-	if runs, _ := k.Runs(); len(runs) != KeptMax || !exists(first) {
-		t.Errorf("got %v, want %d runs with %s", runs, KeptMax, first)
+	if runs, _ := k.Runs(); len(runs) != RunsMax || !exists(first) {
+		t.Errorf("got %v, want %d runs with %s", runs, RunsMax, first)
 	}
 }

@@ -1,0 +1,90 @@
+package debugger
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/internal/save"
+	"raftscope/sm"
+)
+
+// dormant is the Process of a branch whose events come from a file. It starts a cluster for the first command.
+type dormant struct {
+	pool   *Pool
+	events *engine.Stored
+	number int
+	origin Origin // of the file
+	stored Report // as the branch's last process has left it
+
+	awake atomic.Pointer[cluster] // nil until it has started
+}
+
+func newDormant(pool *Pool, events *engine.Stored, b save.Branch, origin Origin) *dormant {
+	stored := Report{At: b.End.At, Rules: b.Cluster.Rules, Breaks: b.Cluster.Breaks}
+	return &dormant{pool: pool, events: events, number: b.Number, origin: origin, stored: stored}
+}
+
+// Do implements Process.
+func (d *dormant) Do(ctx context.Context, cmd grammar.Command) Report {
+	if err := d.wake(ctx); err != nil {
+		r := d.stored
+		r.Err = plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.Explain(err)))
+		r.Interrupted = ctx.Err() != nil
+		return r
+	}
+	return d.awake.Load().Do(ctx, cmd)
+}
+
+func (d *dormant) wake(ctx context.Context) error {
+	if d.awake.Load() != nil {
+		return nil
+	}
+
+	s, err := d.events.Continue(ctx, d.stored.At, d.pool.SessionOptions())
+	if err != nil {
+		return err
+	}
+	p, err := d.pool.add(s, d.pool.recording(d.number))
+	if err != nil {
+		return err
+	}
+
+	d.awake.Store(p.(*cluster))
+	return nil
+}
+
+// State implements Process.
+func (d *dormant) State() Report {
+	if c := d.awake.Load(); c != nil {
+		return c.State()
+	}
+	return d.stored
+}
+
+// Now implements Process.
+func (d *dormant) Now() sm.Time {
+	if c := d.awake.Load(); c != nil {
+		return c.Now()
+	}
+	return d.stored.At
+}
+
+// clusterIn returns the cluster of a process, or nil if it has none.
+func clusterIn(p Process) *cluster {
+	switch p := p.(type) {
+	case *cluster:
+		return p
+	case *dormant:
+		return p.awake.Load()
+	}
+	return nil
+}
+
+// OnlyRead reports whether its events come from a recording, and no cluster has run for it.
+func (b *Branch) OnlyRead() bool {
+	d, isDormant := b.process.(*dormant)
+	return b.IsRecording() || isDormant && d.awake.Load() == nil
+}

@@ -1,0 +1,251 @@
+package debugger
+
+import (
+	"context"
+	"crypto/sha256"
+	"os"
+	"slices"
+
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+)
+
+// Nothing remembers that work is saved, because a file can be replaced, cut or damaged at any time. The debugger only remembers
+// where to look, and a Check reads these files.
+
+// Check finds out what files have of an investigation. It can run on any goroutine.
+type Check struct {
+	saver    *Saver // nil: nothing can be saved
+	work     save.Investigation
+	branches []checked
+	given    notes.List
+}
+
+// checked is a branch at the start of a Check.
+type checked struct {
+	branch   *Branch // only for its identity, because its fields can change meanwhile
+	stored   save.Branch
+	stories  []story
+	recorded bool     // according to its last report
+	cluster  *cluster // may be nil
+}
+
+// Saved is the result of a Check. Its methods are for the goroutine that owns the Debugger.
+type Saved struct {
+	events   map[*Branch]int
+	recorded map[*Branch]bool // its events and notes are going into an intact recording
+	unmarked map[*Branch]bool // a scenario with its marks is gone
+	notes    notes.List       // that are in a file, or need none
+	outdated bool             // the newest file has notes that the user has removed
+}
+
+// CheckFiles returns the check for the investigation as it is now.
+func (d *Debugger) CheckFiles() Check {
+	c := Check{saver: d.saver, work: d.Snapshot(), given: d.givenNotes}
+	if d.saver != nil {
+		d.saver.work.take(c.work)
+	}
+
+	for _, b := range d.branches {
+		c.branches = append(c.branches, checked{
+			branch: b, stored: c.work.Branch(b.number), stories: b.stories,
+			recorded: b.report.Recorded(), cluster: clusterIn(b.process),
+		})
+	}
+	return c
+}
+
+// quickBytes is the size of files that are read in about a tenth of a second.
+const quickBytes = 2 << 20
+
+// IsQuick reports whether the check is too short to need the background.
+func (c Check) IsQuick() bool {
+	if c.saver == nil {
+		return true
+	}
+
+	paths := c.saver.work.files()
+	if opened := c.saver.Opened.File; opened != nil && len(c.wanted()) > 0 {
+		paths = append(paths, opened.Path)
+	}
+	for _, b := range c.branches {
+		if b.cluster != nil {
+			paths = append(paths, b.cluster.State().Recording)
+		}
+	}
+
+	var bytes int64
+	for _, path := range paths {
+		if info, err := os.Stat(path); err == nil {
+			bytes += info.Size()
+		}
+	}
+	return bytes <= quickBytes
+}
+
+// wanted returns the branches whose events must be looked for. A recording is in the files that it was read from, unless these
+// have changed.
+func (c Check) wanted() (all []save.Branch) {
+	isUnchanged := c.saver.Opened.isUnchanged()
+	for _, b := range c.branches {
+		if !b.stored.Recording || !isUnchanged {
+			all = append(all, b.stored)
+		}
+	}
+	return all
+}
+
+// Run reads the files. If ctx ends, what it has not found counts as unsaved.
+func (c Check) Run(ctx context.Context) Saved {
+	s := Saved{events: map[*Branch]int{}, recorded: map[*Branch]bool{}, unmarked: map[*Branch]bool{}, notes: c.given}
+	if c.saver == nil {
+		s.notes = c.work.Notes()
+		for _, b := range c.branches {
+			s.recorded[b.branch] = true
+		}
+		return s
+	}
+
+	wanted := c.wanted()
+	found := c.saver.search(ctx, wanted)
+	s.notes = s.notes.With(found.notes...)
+	s.outdated = len(found.newest.Without(c.saver.work.removals().Notes...)) < len(found.newest)
+
+	for _, b := range c.branches {
+		last, isWanted := found.last[b.stored.Number]
+		if !isWanted {
+			last = b.stored.End.Seq
+		}
+		events, hasMarks := b.inStories()
+		s.events[b.branch] = max(events, b.stored.Run.Timeline().AtSeq(last).Events())
+		s.unmarked[b.branch] = !hasMarks
+
+		if b.recorded && (b.cluster == nil || b.cluster.record.isIntact()) {
+			s.recorded[b.branch] = true
+			s.notes = s.notes.With(b.stored.Notes...) // the recording gets them when it is closed
+			s.outdated = false
+		}
+	}
+	return s
+}
+
+// story is a scenario that a branch was saved as.
+type story struct {
+	path          string
+	sum           [sha256.Size]byte
+	events, marks int // how many it has
+}
+
+// sumOf returns the checksum of a file. That of a missing one is zero.
+func sumOf(path string) (sum [sha256.Size]byte) {
+	if text, err := os.ReadFile(path); err == nil {
+		sum = sha256.Sum256(text)
+	}
+	return sum
+}
+
+// inStories returns how many events of a branch its scenarios still have, and whether they have all marks that they had.
+func (b checked) inStories() (events int, hasMarks bool) {
+	var marks, marksOnce int
+	for _, s := range b.stories {
+		marksOnce = max(marksOnce, s.marks)
+		if sumOf(s.path) == s.sum {
+			events = max(events, s.events)
+			marks = max(marks, s.marks)
+		}
+	}
+	return events, marks == marksOnce
+}
+
+// found is what the files of a cockpit have.
+type found struct {
+	last   map[int]uint64 // by the number of a wanted branch: see save.File.Has
+	notes  notes.List
+	newest notes.List // those of the file that was opened or saved last
+}
+
+// search looks for branches and notes in the opened file, the saved ones and some more. It skips what it cannot read.
+func (s *Saver) search(ctx context.Context, wanted []save.Branch, more ...string) found {
+	all := found{last: map[int]uint64{}}
+	for _, b := range wanted {
+		all.last[b.Number] = 0
+	}
+
+	paths := slices.Concat(more, s.work.files())
+	if s.Opened.File != nil {
+		paths = slices.Insert(paths, 0, s.Opened.File.Path)
+	}
+	for _, path := range paths {
+		file, err := save.Open(path)
+		if err != nil {
+			continue
+		}
+		all.newest = file.Investigation.Notes()
+		all.notes = all.notes.With(all.newest...)
+
+		keepsEnough := file.Header.Payload == "" || file.Header.Payload == s.payload.String()
+		if len(wanted) == 0 || !keepsEnough {
+			continue
+		}
+		has, _ := file.Has(ctx, wanted)
+		for i, last := range has {
+			all.last[wanted[i].Number] = max(all.last[wanted[i].Number], last)
+		}
+	}
+	return all
+}
+
+// unsaved returns the notes and branches that are in none of the cockpit's files, and in none of some more.
+func (s *Saver) unsaved(work save.Investigation, more ...string) save.Inventory {
+	rest := work.Inventory()
+	var wanted []save.Branch
+	for _, b := range work.Branches {
+		isOwnWork := b.HasRun() && !b.Recording && !b.Empty()
+		if isOwnWork && len(rest.Branches) > 0 {
+			wanted = append(wanted, b)
+		}
+	}
+
+	in := s.search(context.Background(), wanted, more...)
+	rest.Notes = rest.Notes.Without(in.notes...)
+	rest.Branches = slices.DeleteFunc(rest.Branches, func(number int) bool {
+		last, isWanted := in.last[number]
+		return !isWanted || last == work.Branch(number).End.Seq
+	})
+	return rest
+}
+
+// Events returns how many of a branch's first events need no saving.
+func (s Saved) Events(b *Branch) int {
+	own := max(b.given, s.events[b])
+	if b.parent == nil {
+		return own
+	}
+	return max(own, min(s.Events(b.parent), b.shared))
+}
+
+// Recorded reports whether all that happens in a branch goes into a file, or cannot be saved anyway.
+func (s Saved) Recorded(b *Branch) bool { return s.recorded[b] }
+
+// LacksEvents reports whether a branch has events of its own that are in no file.
+func (s Saved) LacksEvents(b *Branch) bool {
+	return !s.recorded[b] && !b.empty() && b.run.Events() > s.Events(b)
+}
+
+// LacksActions is LacksEvents, but letting time pass does not count.
+func (s Saved) LacksActions(b *Branch) bool {
+	return slices.ContainsFunc(b.commands(s.Events(b), b.run.Events()), func(c window.Command) bool {
+		_, acts := b.action(c)
+		return acts
+	})
+}
+
+// LacksMarks reports whether a branch has marks that are in no scenario.
+func (s Saved) LacksMarks(b *Branch) bool { return b.newMarks > 0 || s.unmarked[b] }
+
+// LacksNotes reports whether one of some notes is in no file.
+func (s Saved) LacksNotes(some notes.List) bool { return len(some.Without(s.notes...)) > 0 }
+
+// HasRemovedNotes reports whether the user has deleted or edited a note of the newest file.
+func (s Saved) HasRemovedNotes() bool { return s.outdated }

@@ -1,0 +1,153 @@
+package kept
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"slices"
+
+	"raftscope/internal/base/wire"
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+	"raftscope/recorder"
+	"raftscope/sm"
+)
+
+// Source says how the files of a cockpit are written.
+type Source interface {
+	// Allowed returns the part of an investigation that a file may have.
+	Allowed(save.Investigation) save.Investigation
+	// Origin returns the options for a file with the events of a branch.
+	Origin(save.Branch) save.Options
+	// Options is Origin for a file with the allowed part of an investigation.
+	Options(save.Investigation) save.Options
+}
+
+// Copy is an investigation on disk. It appends new events and a new investigation frame, and starts the file again when the
+// branches change.
+type Copy struct {
+	Path     string // required
+	From     Source // required
+	BytesMax int64  // required
+
+	has    save.Investigation // what the file has
+	frame  []byte             // the newest investigation frame in it
+	stale  int64              // bytes of the earlier ones, uncompressed
+	events int
+	file   *recorder.File
+	to     *save.Writer
+}
+
+// staleMax is how many bytes of superseded frames a copy may have, in addition to its own size.
+const staleMax = 16 << 20
+
+// Update brings the copy up to date, unless ctx ends first.
+func (c *Copy) Update(ctx context.Context, work save.Investigation) error {
+	if c.file == nil || c.file.Err() != nil || c.stale > staleMax+c.file.Size() || !sameBranches(c.has, work) {
+		return c.replace(ctx, work)
+	}
+	if err := c.catchUp(ctx, work); err != nil {
+		return err
+	}
+	frame, err := c.From.Allowed(work).Frame()
+	if err != nil || bytes.Equal(frame, c.frame) {
+		return err
+	}
+	c.frame, c.stale = frame, c.stale+int64(len(frame))
+	return cmp.Or(wire.Attach(c.file, frame), c.file.Err())
+}
+
+// Skip is for an Update that is left out. It lets go of the timelines that a long run has replaced since the last one.
+func (c *Copy) Skip(work save.Investigation) {
+	if sameBranches(c.has, work) {
+		c.has = work
+	}
+}
+
+// sameBranches reports whether two investigations have the same runs, except for new events in the recorded one.
+func sameBranches(a, b save.Investigation) bool {
+	return a.Recorded == b.Recorded && slices.EqualFunc(a.Branches, b.Branches, func(x, y save.Branch) bool {
+		mayGrow := x.Number == a.Recorded || x.Recording // a followed recording would start the file again and again
+		return x.Number == y.Number && x.SameRun(y) && (mayGrow || x.End == y.End)
+	})
+}
+
+// previous ends the name that the old copy has until the new one is complete.
+const previous = ".old"
+
+// replace starts the file again. The old copy moves aside and the new one never moves, because Windows cannot rename an open file.
+func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
+	c.Close()
+	opt := c.From.Options(work)
+	os.Rename(c.Path, c.Path+previous) // if the old copy stays, Begin fails
+	file, err := save.Begin(c.Path, work.Main().Run.Timeline(), opt)
+	if err == nil {
+		c.events, c.stale, c.frame, c.file, c.to = 0, 0, nil, file, save.NewWriter(file)
+		err = c.fill(ctx, work, opt.Investigation)
+	}
+	if err != nil {
+		c.Close()
+		if file != nil { // a part of the events, without the notes, would only take the room of other runs
+			os.Remove(c.Path)
+		}
+		RestoreBackup(c.Path)
+		return err
+	}
+	os.Remove(c.Path + previous)
+	return nil
+}
+
+// fill writes the events of the recorded branch into a new file, and then what is stored of the investigation.
+func (c *Copy) fill(ctx context.Context, work, stored save.Investigation) error {
+	if err := c.catchUp(ctx, work); err != nil {
+		return err
+	}
+	if err := cmp.Or(c.to.Attach(ctx, stored), c.file.Err()); err != nil {
+		return err
+	}
+	return c.checkSize()
+}
+
+func (c *Copy) checkSize() error {
+	if c.file.Size() >= c.BytesMax {
+		return fmt.Errorf("the run takes more than %d MiB", c.BytesMax>>20)
+	}
+	return nil
+}
+
+// RestoreBackup puts the last complete copy back at path, if a Copy was interrupted while it wrote another one.
+func RestoreBackup(path string) { os.Rename(path+previous, path) }
+
+// Close closes the file. A later Update starts it again.
+func (c *Copy) Close() {
+	switch main := c.has.Main(); {
+	case c.file == nil:
+	case main.Run.Events() == c.events:
+		opt := c.From.Origin(main)
+		save.Index(c.file, main.Run, opt.Payload)
+		save.End(c.file, main.Run, opt)
+	default:
+		c.file.CloseAs(recorder.Ending{}) // it must not look complete
+	}
+	c.file = nil
+}
+
+func (c *Copy) catchUp(ctx context.Context, work save.Investigation) error {
+	c.has = work
+	err := window.Events(ctx, work.Main().Run, c.events, func(events []sm.Event) error {
+		if err := c.checkSize(); err != nil {
+			return err
+		}
+		if err := c.to.Take(events); err != nil {
+			return err
+		}
+		c.events += len(events)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return cmp.Or(c.file.Flush(), c.file.Err())
+}

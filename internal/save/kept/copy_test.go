@@ -1,0 +1,111 @@
+package kept
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"raftscope/internal/save"
+	"raftscope/internal/testing/savetest"
+)
+
+// wholeFiles is the Source of a cockpit without --payload.
+type wholeFiles struct{}
+
+func (wholeFiles) Allowed(v save.Investigation) save.Investigation { return v }
+func (wholeFiles) Origin(save.Branch) save.Options                 { return save.Options{} }
+func (wholeFiles) Options(v save.Investigation) save.Options       { return save.Options{Investigation: v} }
+
+func newCopy(t *testing.T, dir string) *Copy {
+	c := &Copy{Path: filepath.Join(dir, "run.rsc"), From: wholeFiles{}, BytesMax: BytesMax}
+	t.Cleanup(c.Close)
+	return c
+}
+
+// has reports whether a file has all events of the run of a story.
+func has(t *testing.T, path, story string) bool {
+	t.Helper()
+	file, err := save.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	wanted := savetest.Investigation(t, 1, story).Branches
+	got, err := file.Has(t.Context(), wanted)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return got[0] == wanted[0].End.Seq
+}
+
+func TestCopyFollowsTheBranch(t *testing.T) {
+	c := newCopy(t, t.TempDir())
+	for _, letter := range []string{"a", "b"} {
+		run := savetest.Run(t, letter+"xy").Timeline()
+		for _, story := range []string{letter + "x", letter + "xy"} {
+			err := c.Update(t.Context(), save.InvestigationOf(run.At(savetest.Run(t, story).Events())))
+			if err != nil || !has(t, c.Path, story) {
+				t.Errorf("the copy lacks %q: %v", story, err)
+			}
+		}
+	}
+
+	if has(t, c.Path, "ax") {
+		t.Error("the copy mixes both branches")
+	}
+}
+
+func TestOpenCopyHasAllBranches(t *testing.T) {
+	c := newCopy(t, t.TempDir())
+	if err := c.Update(t.Context(), savetest.Investigation(t, 2, "ab", "ac")); err != nil {
+		t.Fatal(err)
+	}
+	if !has(t, c.Path, "ab") || !has(t, c.Path, "ac") {
+		t.Error("a kill would lose a branch")
+	}
+}
+
+// interruption is a context that calls a function while a branch is copied.
+type interruption struct {
+	context.Context
+	err func() error
+}
+
+func (i interruption) Err() error { return i.err() }
+
+func TestCopyWhileTheBranchChanges(t *testing.T) {
+	dir, crashed := t.TempDir(), t.TempDir()
+	c := newCopy(t, dir)
+	change := func(story string, meanwhile func() error) {
+		c.Update(interruption{t.Context(), meanwhile}, savetest.Investigation(t, 1, story))
+	}
+
+	change("a", func() error {
+		if _, err := os.Stat(c.Path); err != nil {
+			t.Errorf("the open copy lacks its final name, and Windows cannot rename it: %v", err)
+		}
+		return nil
+	})
+	change("b", func() error {
+		if err := os.CopyFS(crashed, os.DirFS(dir)); err != nil {
+			t.Error(err)
+		}
+		return context.Canceled
+	})
+
+	RestoreBackup(filepath.Join(crashed, "run.rsc"))
+	for after, dir := range map[string]string{"canceling": dir, "a crash": crashed} {
+		if files, _ := os.ReadDir(dir); len(files) != 1 || !has(t, filepath.Join(dir, "run.rsc"), "a") {
+			t.Errorf("after %s: got %v, want only the first branch", after, files)
+		}
+	}
+}
+
+func TestFailedFirstCopyLeavesNoFile(t *testing.T) {
+	c := newCopy(t, t.TempDir())
+	c.BytesMax = 100
+	if err := c.Update(t.Context(), savetest.Investigation(t, 1, "a")); err == nil || exists(c.Path) {
+		t.Errorf("got the error %v, and a file: %v", err, exists(c.Path))
+	}
+}
