@@ -148,6 +148,10 @@ func TestResume(t *testing.T) {
 // resumeShows returns where the cockpit opens, or the errors.
 func resumeShows(t *testing.T, args []string) (text string) {
 	status, errs := onTerminal(t, func(_ context.Context, src tui.Source, _ tui.Options) error {
+		if src.Process == nil {
+			text = "without a cluster. " + src.Notice + "\n"
+			return nil
+		}
 		text = human.Instant(src.Process.Now()) + ", " + human.Plural(src.Timeline.Events(), "event")
 		if src.Resumed != nil {
 			text += ", next to the recording"

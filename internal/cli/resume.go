@@ -99,12 +99,18 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 
 	why, opens := errors.AsType[notLive](err)
 	wantsOnlyItsWork := f.at == "" && f.record.Path == "" && ctx.Err() == nil
-	// Other recordings never had a cluster that could continue, so resume is the wrong command for them.
-	hadCluster := errors.Is(err, engine.ErrDiverged) || r != nil && r.view.Missing() > 0
-	if !opens || !wantsOnlyItsWork || !hadCluster && !isKept(paths[0]) {
+	// For any other file, replay is the better command, and shows as much.
+	hasWork := errors.Is(err, engine.ErrDiverged) || isKept(paths[0]) || r != nil && r.isDamagedInvestigation()
+	if !opens || !wantsOnlyItsWork || !hasWork {
 		return err
 	}
 	return p.showInstead(ctx, paths, why)
+}
+
+// isDamagedInvestigation reports whether a cockpit has saved the recording, and it has lost events since.
+func (r *recording) isDamagedInvestigation() bool {
+	_, saved := r.in.saved(io.Discard)
+	return r.view.Missing() > 0 && len(saved.Branches) > 0
 }
 
 // showInstead opens a recording that cannot continue live, as the user has left it.

@@ -23,11 +23,9 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 	main.number = cmp.Or(saved.Recorded, main.number)
 	for _, s := range saved.Branches {
 		b := main
-		other := saved.others[s.Number]
+		other := cmp.Or(saved.others[s.Number], &otherBranch{why: ErrNotRun})
 		switch {
 		case s.Number == saved.Recorded:
-		case other == nil: // no file has it
-			continue
 		case !s.HasRun():
 			d.missing = append(d.missing, missing{s.WithoutEvents(), other.why})
 			continue

@@ -35,8 +35,8 @@ func TestFormatDocNumbers(t *testing.T) {
 	want("number of versions (uvarint, at most %d)", versionsMax)
 	want("| %d | length | payload |", FrameHeaderLen)
 	want("payload as stored, at most %d |", PayloadMax)
-	want("kind: %d kinds, %d events, %d status, %d index, %d end, %d calls, %d investigation, %d journal, %d summary, %d keyframe |",
-		FrameKinds, FrameEvents, FrameStatus, FrameIndex, FrameEnd, FrameCalls, FrameInvestigation, FrameJournal, FrameSummary, FrameKeyframe)
+	want("kind: %d kinds, %d events, %d status, %d index, %d end, %d calls, %d investigation, %d journal, %d summary, %d keyframe, %d branch |",
+		FrameKinds, FrameEvents, FrameStatus, FrameIndex, FrameEnd, FrameCalls, FrameInvestigation, FrameJournal, FrameSummary, FrameKeyframe, FrameBranch)
 	want("compression: %d none, %d zstd |", CompressionNone, CompressionZstd)
 	want("at most %d per event", stringsPerEvent)
 	want("first event, 1 to 2^%d |", bits.TrailingZeros64(SeqMax))

@@ -5,9 +5,9 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
+	"unicode/utf8"
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
@@ -15,31 +15,26 @@ import (
 	"raftscope/internal/window"
 )
 
-// draft is the new file as a reader sees it.
-type draft struct {
-	isRecording bool
-	run         *save.File // nil unless it is the recording of a run
-}
-
 var errUnreadable = errors.New("the new file cannot be read back")
 
-// readBack fails if a draft is a recording whose frames have not reached the file intact.
-func readBack(path string) (draft, error) {
-	if !hasMagic(path) {
-		return draft{}, nil
+// readBack returns a draft as a reader sees it, or nil if it is not the recording of a run. It fails if its frames have not reached
+// the file intact.
+func readBack(draft string) (*save.File, error) {
+	if !hasMagic(draft) {
+		return nil, nil
 	}
-	if _, intact := window.Fingerprint(path, true); !intact {
-		return draft{}, errUnreadable
+	if _, intact := window.Fingerprint(draft, true); !intact {
+		return nil, errUnreadable
 	}
 
-	run, err := save.Open(path)
+	run, err := save.Open(draft)
 	switch {
 	case errors.Is(err, wire.ErrServer):
-		return draft{isRecording: true}, nil
+		return nil, nil
 	case err != nil, run.Unreadable != nil:
-		return draft{}, errUnreadable
+		return nil, errUnreadable
 	}
-	return draft{isRecording: true, run: run}, nil
+	return run, nil
 }
 
 func hasMagic(path string) bool {
@@ -60,17 +55,16 @@ func mayBeRecording(path string) bool {
 		return false
 	}
 
-	isNamedSo := strings.EqualFold(filepath.Ext(path), ".rsc")
-	return isNamedSo || bytes.HasPrefix(head, []byte(wire.Magic)) || bytes.Contains(head, []byte(wire.FrameMagic))
+	// Damage can leave nothing of a recording but its name. It never turns one into text.
+	isText := !bytes.Contains(head, []byte{0}) && utf8.Valid(head)
+	isWreck := strings.EqualFold(filepath.Ext(path), ".rsc") && !isText
+	return isWreck || bytes.HasPrefix(head, []byte(wire.Magic)) || bytes.Contains(head, []byte(wire.FrameMagic))
 }
 
-// whyKeep says why the file at a path must stay if the draft replaces it, or returns "". In doubt, the file stays.
-func (d draft) whyKeep(ctx context.Context, path string, removed save.Inventory) string {
+// whyKeep says why the file at a path must stay if a draft replaces it, or returns "". In doubt, the file stays.
+// draft is the result of readBack.
+func whyKeep(ctx context.Context, draft *save.File, path string, removed save.Inventory) string {
 	const unreadable = "this raftscope cannot read it"
-	if info, err := os.Stat(path); err == nil && info.Size() == 0 {
-		return ""
-	}
-
 	old, err := save.Open(path)
 	switch {
 	case errors.Is(err, wire.ErrServer):
@@ -81,13 +75,13 @@ func (d draft) whyKeep(ctx context.Context, path string, removed save.Inventory)
 		return "it is damaged" // a later release, or a person, may get more out of it
 	case !old.Complete():
 		return "it is not closed" // its writer may be a release that claims no files
-	case d.run == nil:
+	case draft == nil:
 		all := old.Inventory()
 		all.Run = len(all.Branches) == 0
 		return "it has " + all.Brief()
 	}
 
-	gone, err := d.run.Lacks(ctx, old)
+	gone, err := draft.Lacks(ctx, old)
 	if err != nil {
 		return unreadable
 	}
@@ -95,7 +89,7 @@ func (d draft) whyKeep(ctx context.Context, path string, removed save.Inventory)
 		return "it has " + gone.Brief()
 	}
 
-	if demotes, err := d.run.DemotesRunOf(ctx, old); demotes || err != nil {
+	if demotes, err := draft.DemotesRunOf(ctx, old); demotes || err != nil {
 		return "another build has recorded it"
 	}
 	return ""

@@ -71,7 +71,7 @@ func With(ctx context.Context, draft, path string, opt Options) (Aside, error) {
 	switch {
 	case err != nil, !opt.Force: // a file that has appeared meanwhile stays
 		return Aside{}, fsutil.Place(draft, path, false)
-	case !info.Mode().IsRegular(), !written.isRecording && !mayBeRecording(path): // a link is replaced, and not its target
+	case !info.Mode().IsRegular(), written == nil && !mayBeRecording(path): // a link is replaced, and not its target
 		return Aside{}, fsutil.Place(draft, path, true)
 	}
 
@@ -81,7 +81,10 @@ func With(ctx context.Context, draft, path string, opt Options) (Aside, error) {
 		return Aside{}, err
 	}
 
-	because := written.whyKeep(ctx, path, opt.Removed)
+	because := ""
+	if mayBeRecording(path) { // anything else is what Force is for
+		because = whyKeep(ctx, written, path, opt.Removed)
+	}
 	switch {
 	case ctx.Err() != nil:
 		return Aside{}, ctx.Err()
