@@ -28,7 +28,9 @@ func TestPromiseShortFormsKeepTheirMeaning(t *testing.T) {
 }
 
 func TestPromiseStrippedRunIsTheSame(t *testing.T) {
-	succeeds(t, "diff", released(fourthRelease, "recordings/options.rsc"), released(fourthRelease, "recordings/stripped.rsc"))
+	for _, release := range []string{fourthRelease, fifthRelease} {
+		succeeds(t, "diff", released(release, "recordings/options.rsc"), released(release, "recordings/stripped.rsc"))
+	}
 }
 
 // A recording with a release's keyframes must look like a new recording of the same scenario.

@@ -21,6 +21,7 @@ const (
 	secondRelease = "b6274385" // 0.2.0
 	thirdRelease  = "4fd448ac" // 0.3.0
 	fourthRelease = "eb760cf2" // 0.4.0
+	fifthRelease  = "40f5e4f1" // 0.5.0, with the Go names and the digests of 0.4.0
 )
 
 var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease}
@@ -132,6 +133,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 13, secondRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 7, thirdRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 5, fourthRelease, "*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 4, fifthRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool

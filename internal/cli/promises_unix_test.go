@@ -19,7 +19,9 @@ func TestPromiseCockpit(t *testing.T) {
 func TestPromiseInvestigation(t *testing.T) {
 	needsReleasedRuns(t)
 	t.Parallel()
-	if err := tuitest.Play("testdata/promises-investigation.txtar", stories(t)); err != nil {
-		t.Error(err)
+	for _, story := range []string{"testdata/promises-investigation.txtar", "testdata/promises-short-cut.txtar"} {
+		if err := tuitest.Play(story, stories(t)); err != nil {
+			t.Error(err)
+		}
 	}
 }
