@@ -1,13 +1,14 @@
 package replay
 
 import (
+	"raftscope/internal/grammar/recorded"
 	"raftscope/sm/catalog"
 )
 
 // Lost reports whether a message under way, or its answer, was lost already
 // though its sender does not know that yet: a user lost it, its link was cut when
 // it left, or it left on a pipeline that one before it has broken. why says which:
-// "dropped by rule 1".
+// "dropped by rule 1". A message that TCP will retransmit is not lost.
 func (v View) Lost(m *Machine) (why string, lost bool) {
 	w := v.Of(m)
 	if !w.isOpen() || !catalog.IsMessage(w.model()) || w.IsHeld() {
@@ -43,7 +44,11 @@ func (m MachineView) lostAlone() (why string, lost bool) {
 	if state == catalog.Answered {
 		from, to = to, from
 	}
-	if m.t().At(int(m.lastMove())+1).IsCut(from, to) {
+	isLost := m.t().At(int(m.lastMove())+1).IsCut(from, to)
+	if options, _ := recorded.Cluster(m.t()); options.Retransmits() {
+		isLost = m.Fault() == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
+	}
+	if isLost {
 		return "lost on a cut link", true
 	}
 	return "", false

@@ -98,7 +98,7 @@ func rerun(ctx context.Context, l *lesson.Lesson, run replay.View) error {
 	if err != nil {
 		return err
 	}
-	if grammar.EventText(j.Cluster) != grammar.EventText(l.File.Cluster) {
+	if !grammar.Records(grammar.EventText(j.Cluster), l.File.Cluster) {
 		return fmt.Errorf("the run begins with %q, expected %q", j.Cluster, l.File.Cluster)
 	}
 	allowed := grammar.FilesRead(l.File.Commands())

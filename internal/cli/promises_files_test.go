@@ -27,6 +27,20 @@ func TestPromiseShortFormsKeepTheirMeaning(t *testing.T) {
 	}
 }
 
+// In 0.5.0, the short cut of options.txt lost its messages.
+func TestPromiseOptionRestoresALossyCut(t *testing.T) {
+	needsReleasedRuns(t)
+	old := " digest " + recordedDigest(t, released(fifthRelease, "recordings/options.rsc")) + "\n"
+	scenario := releasedText(t, fifthRelease, "options.txt")
+
+	for options, isOld := range map[string]bool{"rpc-timeout=10s retransmit=off": true, "rpc-timeout=10s": false} {
+		status, out, errs := call(t.Context(), strings.Replace(scenario, "rpc-timeout=10s", options, 1), "run", "-")
+		if status != statusOK || strings.HasSuffix(out, old) != isOld {
+			t.Errorf("%s: status %d, and 0.5.0 had the%s%s%s", options, status, old, out, errs)
+		}
+	}
+}
+
 func TestPromiseStrippedRunIsTheSame(t *testing.T) {
 	for _, release := range []string{fourthRelease, fifthRelease} {
 		succeeds(t, "diff", released(release, "recordings/options.rsc"), released(release, "recordings/stripped.rsc"))

@@ -53,6 +53,7 @@ type Cluster struct {
 	Apply      Range
 	Capture    Range // fsm-snapshot
 	RPCTimeout time.Duration
+	Retransmit bool // it only counts with a long RPCTimeout: see Retransmits
 	Inflight   int
 	Quiet      bool
 	FileSize   bool
@@ -138,11 +139,13 @@ func (c Cluster) Members() (voters, nonvoters []string) {
 	return names[:n], names[n : n+c.Nonvoters]
 }
 
-// String returns the command as text, with the options that differ from their defaults.
+// String returns the command as text, with the options that differ from their defaults. See retransmitOption for an exception.
 func (c Cluster) String() string {
 	text := "cluster"
 	for _, o := range options() {
-		if v := o.get(&c); v != o.Default && (o.Name != nodesOption || c.Names == "") {
+		v := o.get(&c)
+		isNamed := v != o.Default || o.Name == retransmitOption && c.Retransmits()
+		if isNamed && (o.Name != nodesOption || c.Names == "") {
 			text += " " + o.Name + "=" + v
 		}
 	}

@@ -1,6 +1,9 @@
 package grammar
 
-import "reflect"
+import (
+	"reflect"
+	"strings"
+)
 
 // Waits reports whether a command only lets time pass.
 func Waits(c Command) bool { return VerbOf(c).Class == WaitClass }
@@ -56,8 +59,8 @@ func FilesRead(all []Command) (paths []string) {
 	return paths
 }
 
-// EventText returns a command as a run records it. An abrupt stop and a cluster with compat=on or snapshot-read=off
-// have the text that earlier releases gave them, so that their runs repeat exactly.
+// EventText returns a command as a run records it. An abrupt stop and a cluster with compat=on, snapshot-read=off or
+// retransmit=off have the text that earlier releases gave them, so that their runs repeat exactly.
 func EventText(c Command) string {
 	switch c := c.(type) {
 	case Stop:
@@ -65,7 +68,7 @@ func EventText(c Command) string {
 		return c.String()
 	case Cluster:
 		c.Compat, c.SendReads = false, true
-		return c.String()
+		return strings.Replace(c.String(), " "+retransmitOption+"=off", "", 1)
 	}
 	return c.String()
 }

@@ -24,6 +24,9 @@ func (r *Reader) cluster() Command {
 		c.App = *r.script.app
 	}
 	given := r.options(r.optionsOf(&c))
+	if _, ok := given[retransmitOption+"="]; !ok && r.script.recorded {
+		c = c.withoutRetransmission()
+	}
 	if conflict := c.conflict(); conflict.expected != "" {
 		// The error is about the later of the two words, or the only one.
 		w := given[conflict.low+"="]

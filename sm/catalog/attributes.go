@@ -89,6 +89,7 @@ const (
 	AttrHeld       = "held"       // flag: the operation is paused
 	AttrHeldBy     = "held-by"    // what holds it: "hand", "rule 2", "freeze n1"; joined by commas
 	AttrDue        = "due"        // when it continues, if that has changed
+	AttrRetransmit = "retransmit" // when TCP next sends a message that a cut has lost; 0 once it no longer waits for that
 	AttrFault      = "fault"      // a Fault
 	AttrFrozen     = "frozen"     // flag of a node: everything on it is held
 	AttrPaused     = "paused"     // flag of a frozen node: raft does not react to its timers either
@@ -104,7 +105,7 @@ const (
 // IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
 func IsTime(key string) bool {
 	switch key {
-	case AttrReal, AttrWire, AttrRead, AttrCaptured, AttrCaptureDue, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
+	case AttrReal, AttrWire, AttrRead, AttrCaptured, AttrCaptureDue, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrRetransmit, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
 		return true
 	}
 	return false

@@ -28,6 +28,9 @@ const (
 	SinceFull  = "since the disk is full"
 )
 
+// LinkIsCut is the Fault.Error of a message that a cut has lost.
+const LinkIsCut = "the link is cut"
+
 // Fault is a fault of an operation or a message, as recorded in AttrFault.
 type Fault struct {
 	Verb  string

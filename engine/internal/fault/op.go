@@ -87,6 +87,8 @@ type Op struct {
 	queued  bool                      // it waits in the disk's queue
 	resend  func(after time.Duration) // sends the request again; nil if it is not a request
 
+	retransmits bool // see AwaitRetransmission
+
 	connection any    // see SetConnection
 	kept       func() // ends the machine of a request that outlives its sender; nil for other operations
 }
@@ -210,6 +212,7 @@ func (o *Op) Wait(d time.Duration, dead <-chan struct{}) Outcome {
 	if o.later > 0 && !o.isHeld() {
 		o.resume(d)
 	}
+	o.later = 0 // a retransmitted message waits more than once
 	if slices.ContainsFunc(o.reasons, isOvertaking) {
 		o.limit = time.Now().Add(b.opt.Patience)
 	}

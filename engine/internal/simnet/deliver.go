@@ -28,6 +28,8 @@ type message struct {
 	copied   bool          // nobody waits for the response to a second copy
 	call     *probe.Call
 	route    route
+	deadline time.Time // of a call
+	dials    bool      // no connection is idle, and the link is cut
 
 	entries int        // in the request
 	out     *departure // nil if its bytes take no time
@@ -117,6 +119,8 @@ func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) e
 	}
 	deadline := time.NewTimer(timeout)
 	defer deadline.Stop()
+	m.deadline = time.Now().Add(timeout)
+	request := e.callFlight(m)
 	if err := e.write(m, limits{deadline: deadline.C}); err != nil {
 		if isClosed(e.dead) {
 			runtime.Goexit()
@@ -124,7 +128,7 @@ func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) e
 		return err
 	}
 	back := make(chan reply, 1)
-	go e.roundTrip(to, m, back)
+	go e.roundTrip(request, m, back)
 	var r reply
 	select {
 	case r = <-back:
@@ -137,8 +141,24 @@ func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) e
 	if !alive {
 		runtime.Goexit()
 	}
+	if gotResponse := r.err == nil || r.said; gotResponse && m.snapshot == nil { // raft closes a snapshot's connection
+		e.returnConnection(to.node)
+	}
 	m.call.Done(resp, r.err)
 	return r.err
+}
+
+// callFlight returns the flight of a call's request. During a cut, a call without an idle connection cannot connect. It then has
+// the plain timeout, even for a snapshot (net_transport.go, getConn).
+func (e *Endpoint) callFlight(m *message) *flight {
+	// A patient snapshot always connects. Otherwise TCP's backoff could keep it for minutes after the heal.
+	isConnected := e.takeConnection(m.route.node) && !m.patient
+	m.dials = !isConnected && e.net.opt.Retransmit && e.net.IsCut(e.name, m.route.node)
+
+	if m.dials {
+		return e.requestFlight(m, &retransmitTimer{first: rtoInitial}, time.Now().Add(e.net.opt.Timeout))
+	}
+	return e.requestFlight(m, e.net.establishedTimer(), m.deadline)
 }
 
 // read returns the reply that a sender sees, and decodes it into resp. That is r, unless it timed out during a pause. Then a
@@ -185,28 +205,49 @@ func isClosed(c <-chan struct{}) bool {
 }
 
 // roundTrip carries a message to the receiver and the response back, unless one is lost.
-func (e *Endpoint) roundTrip(to route, m *message, back chan<- reply) {
+func (e *Endpoint) roundTrip(request *flight, m *message, back chan<- reply) {
 	defer m.op.EndCall()
-	there, home := direction{e.name, to.node}, direction{to.node, e.name}
-	carry := e.net.carry
-	if m.patient {
-		carry = e.net.carryPatiently
+
+	outcome := e.net.carryCall(request, m)
+	if outcome == fault.Dropped && m.dials && m.snapshot != nil { // the sender's own deadline is later
+		time.AfterFunc(time.Until(request.deadline), func() { back <- reply{err: timedOut(e.net.opt.Timeout)} })
 	}
-	if m.out != nil {
-		m.drain()
-	}
-	if !arrives(m.op, carry(there, m.op, m.latency), back) {
+	if !arrives(m.op, outcome, back) {
 		return
 	}
-	peer := e.net.at(to.node)
+
+	peer := e.net.at(m.route.node)
 	if m.out != nil { // a new life does not get the rest of what the old one was reading
 		peer = m.out.peer
 	}
-	r := e.net.deliver(there, m, peer)
-	op, latency := e.answered(to, m, r)
-	if arrives(op, carry(home, op, latency), back) {
+	r := e.net.deliver(request.way, m, peer)
+
+	op, latency := e.answered(m.route, m, r)
+	response := request.response(op, latency, e.net.establishedTimer(), peer)
+	if arrives(op, response.carry(latency), back) {
 		back <- r
 	}
+}
+
+// carryCall takes the request of a call to its receiver.
+func (n *Network) carryCall(request *flight, m *message) fault.Outcome {
+	if m.dials || !m.patient {
+		if outcome := request.awaitLink(); outcome != fault.Arrived {
+			return outcome
+		}
+	}
+	request.deadline = m.deadline // it has connected
+	if m.out != nil {
+		m.drain(request.retransmitted)
+	}
+
+	if !m.patient {
+		return request.carry(m.latency)
+	}
+	if m.dials {
+		m.op.ArrivesIn(m.latency)
+	}
+	return n.carryPatiently(request.way, m.op, m.latency)
 }
 
 // arrives reports whether an outcome lets a message arrive. If a fault has failed it, its sender gets the error.
@@ -234,22 +275,29 @@ func (e *Endpoint) answered(from route, m *message, r reply) (*fault.Op, time.Du
 	return op, latency
 }
 
-// carry takes a message over a link. The message is lost (fault.Dropped) if the link was cut when
-// it left, or has been cut since. A message that was held waits out a cut, as TCP's data does: it is
-// only lost if the link is still cut.
-func (n *Network) carry(d direction, op *fault.Op, latency time.Duration) fault.Outcome {
+// carryOnce takes a message over a link. The message is lost (fault.Dropped) if the link was cut when
+// it left, or if it meets a cut on its way.
+func (n *Network) carryOnce(d direction, op *fault.Op, latency time.Duration) fault.Outcome {
 	defer op.End()
-	if cut, before := n.cuts(d); !cut {
-		outcome := op.Wait(latency, nil)
-		if cut, after := n.cuts(d); outcome != fault.Arrived || after == before || !cut && op.WasHeld() {
+	if !n.IsCut(d.from, d.to) {
+		if outcome, metCut := n.cross(d, op, latency); !metCut {
 			return outcome
 		}
 	}
-	op.Lost("the link is cut")
+	op.Lost(catalog.LinkIsCut)
 	return fault.Dropped
 }
 
-// carryPatiently is carry for a message that no cut loses.
+// cross waits while a message is on a link that was intact when it left, and reports whether a cut has lost it since.
+// A message that was held only meets a cut that is still there.
+func (n *Network) cross(d direction, op *fault.Op, latency time.Duration) (_ fault.Outcome, metCut bool) {
+	_, before := n.cuts(d)
+	outcome := op.Wait(latency, nil)
+	cut, after := n.cuts(d)
+	return outcome, outcome == fault.Arrived && after != before && (cut || !op.WasHeld())
+}
+
+// carryPatiently is carryOnce for a message that no cut loses.
 func (n *Network) carryPatiently(d direction, op *fault.Op, latency time.Duration) fault.Outcome {
 	defer op.End()
 	outcome := op.Wait(latency, nil)
@@ -267,7 +315,7 @@ func (n *Network) copy(d direction, m message, after time.Duration) {
 	}
 	op := n.opt.Faults.BeginCopy(m.op.What())
 	op.SetMachine(m.call, nil)
-	if n.carry(d, op, after) != fault.Arrived {
+	if n.carryOnce(d, op, after) != fault.Arrived {
 		return
 	}
 	m.copied = true

@@ -29,6 +29,8 @@ type departure struct {
 	began  time.Time
 	head   *transfer // what the sender must wait for; nil if the kernel takes it all
 	tail   *transfer
+
+	buffered quantity.Size // in tail
 }
 
 // depart begins to send some bytes on a pipeline, or on a new connection if that is nil. It returns nil if they take no time: the link
@@ -37,7 +39,8 @@ func (n *Network) depart(d direction, on *pipeline, bytes quantity.Size) *depart
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	l, peer := n.link(d), n.endpoints[d.to]
-	if l.rate == 0 || l.cut || peer == nil {
+	isLost := l.cut && !n.opt.Retransmit
+	if l.rate == 0 || isLost || peer == nil {
 		return nil
 	}
 	out := &departure{net: n, link: l, peer: peer, waiter: d.from, began: time.Now()}
@@ -50,7 +53,17 @@ func (n *Network) depart(d direction, on *pipeline, bytes quantity.Size) *depart
 		out.head = l.add(connection, bytes-buffered)
 	}
 	out.tail = l.add(connection, buffered)
+	out.buffered = buffered
 	return out
+}
+
+// again sends what the kernel has taken once more, for a retransmission.
+func (out *departure) again() {
+	out.net.mu.Lock()
+	defer out.net.mu.Unlock()
+
+	out.link.change(func() { out.link.remove(out.tail) })
+	out.tail = out.link.add(out.tail.connection, out.buffered)
 }
 
 // takes returns how long it will take until all has left, unless other requests follow. out may be nil.
@@ -132,7 +145,10 @@ func (e *Endpoint) write(m *message, until limits) error {
 }
 
 // drain waits until the last byte of a request has left, and returns when that was.
-func (m *message) drain() time.Time {
+func (m *message) drain(retransmitted bool) time.Time {
+	if retransmitted {
+		m.out.again()
+	}
 	m.out.await(m.out.tail, limits{})
 	m.out.net.mu.Lock()
 	sent := m.out.tail.sent

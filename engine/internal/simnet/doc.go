@@ -8,7 +8,7 @@
 // raft's heartbeat handler, as with raft's own NetworkTransport.
 //
 // Every call has its own connection, so calls can overtake each other. A pipeline is one ordered
-// connection, and a lost message breaks it.
+// connection, and a lost message breaks it. With Options.Retransmit, a cut only delays a message: see flight.
 //
 // A link can have a rate, which its connections share: see capacity. Modeled sizes only count there, and take no memory.
 //

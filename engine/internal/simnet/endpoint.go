@@ -181,7 +181,8 @@ func (e *Endpoint) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, req 
 	defer n.whenLinked(direction{e.name, route.node}, func() { m.disconnect(io.EOF) })
 	m.streamed = cmp.Or(n.opt.SnapshotSize, quantity.Size(len(body)))
 	deadline := n.SnapshotDeadline(cmp.Or(n.opt.SnapshotSize, quantity.Size(req.Size)))
-	if m.patient = n.opt.SnapshotSize > 0 || n.Rate(e.name, route.node) > 0; m.patient && n.IsCut(e.name, route.node) {
+	m.patient = n.opt.SnapshotSize > 0 || n.Rate(e.name, route.node) > 0
+	if m.patient && !n.opt.Retransmit && n.IsCut(e.name, route.node) {
 		m.patient, deadline = false, n.opt.Timeout // no connection comes about, and the dial has the plain timeout (net_transport.go, getConn)
 	}
 	return e.call(route, m, resp, deadline)

@@ -17,16 +17,20 @@ func (e *Endpoint) Exchange(to string, handle func() (alive bool)) error {
 		return raft.ErrTransportShutdown
 	}
 	back := make(chan reply, 1)
+	ends := time.Now().Add(e.net.opt.Timeout)
 	go func() {
 		what := fault.What{Class: fault.Message, Kind: "forward", Node: e.name, Peer: to, Hidden: true}
-		if !e.net.carryHidden(direction{e.name, to}, what, back) {
+		if !e.net.carryHidden(&flight{way: direction{e.name, to}, deadline: ends, crashed: e.dead}, what, back) {
 			return
 		}
 		var err error
+		response := &flight{way: direction{to, e.name}, deadline: ends}
 		if !handle() {
 			err = Disconnect{Cause: catalog.PeerDown, Peer: to}
+		} else if peer := e.net.at(to); peer != nil {
+			response.crashed = peer.dead
 		}
-		if what.Answer = true; e.net.carryHidden(direction{to, e.name}, what, back) {
+		if what.Answer = true; e.net.carryHidden(response, what, back) {
 			back <- reply{err: err}
 		}
 	}()
@@ -44,8 +48,10 @@ func (e *Endpoint) Exchange(to string, handle func() (alive bool)) error {
 }
 
 // carryHidden reports whether a message without a machine arrives. If a rule fails it, failed gets the error.
-func (n *Network) carryHidden(d direction, what fault.What, failed chan<- reply) bool {
-	op, latency := n.begin(d, what)
-	defer op.EndCall()
-	return arrives(op, n.carry(d, op, latency), failed)
+func (n *Network) carryHidden(f *flight, what fault.What, failed chan<- reply) bool {
+	f.net = n
+	f.timer = n.establishedTimer()
+	f.op, f.latency = n.begin(f.way, what)
+	defer f.op.EndCall()
+	return arrives(f.op, f.carry(f.latency), failed)
 }

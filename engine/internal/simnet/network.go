@@ -21,6 +21,9 @@ type Options struct {
 	Timeout  time.Duration       // how long a call waits for its response
 	InFlight int                 // AppendEntries in flight on a pipeline; below 2 there are no pipelines
 
+	// Retransmit lets a message wait out a cut, as TCP's data does: see flight. Otherwise the cut loses it.
+	Retransmit bool
+
 	Bandwidth    quantity.Rate // of each direction, until SetRate changes it
 	SnapshotSize quantity.Size // that each snapshot counts for; zero means its real size
 
@@ -55,6 +58,7 @@ type link struct {
 	cut    bool
 	cuts   int // how many times it was cut
 	capacity
+	pool pool
 
 	streams []*stream // that raft has not answered yet
 	onHeal  []func()  // called under the network's lock
@@ -74,7 +78,8 @@ func (n *Network) link(d direction) *link {
 	return l
 }
 
-// SetCut cuts or heals one direction. A cut loses the messages in flight. Bytes that wait for the bandwidth wait for the heal.
+// SetCut cuts or heals one direction. A cut loses the messages in flight, unless Options.Retransmit is set.
+// Bytes that wait for the bandwidth wait for the heal.
 func (n *Network) SetCut(from, to string, cut bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -120,7 +125,7 @@ func (n *Network) cuts(d direction) (cut bool, times int) {
 	return l.cut, l.cuts
 }
 
-// due returns when a message that leaves now arrives, or zero if it will be lost.
+// due returns when a message that leaves now arrives, or zero if its link is cut.
 func (n *Network) due(d direction, latency time.Duration) sm.Time {
 	if n.opt.Clock == nil || n.IsCut(d.from, d.to) {
 		return 0

@@ -24,6 +24,8 @@ type pipeline struct {
 	once     sync.Once
 	breaks   sync.Once
 	blocked  deadlock
+
+	requestTimer, responseTimer *retransmitTimer
 }
 
 // inFlight is one request on a pipeline. It implements raft.AppendFuture.
@@ -53,7 +55,10 @@ func (e *Endpoint) AppendEntriesPipeline(id raft.ServerID, address raft.ServerAd
 		done:    make(chan raft.AppendFuture, inFlightMax-2),
 		broken:  make(chan struct{}),
 		closed:  make(chan struct{}),
+
+		requestTimer: e.net.establishedTimer(), responseTimer: e.net.establishedTimer(),
 	}
+	e.takeConnection(to.node) // raft never returns it
 	p.blocked.wall = e.net.opt.Wall
 	p.blocked.report = func() { e.probe.ReplicationStuck(to.id) }
 	go p.connection()
@@ -147,22 +152,29 @@ func (p *pipeline) discard(carry func(*inFlight)) {
 // carry takes one request to the peer and starts the response on its way back. It returns false if
 // the connection broke.
 func (p *pipeline) carry(f *inFlight) bool {
-	there, home := direction{p.from.name, p.to.node}, direction{p.to.node, p.from.name}
+	n := p.from.net
+	request := p.from.requestFlight(&f.message, p.requestTimer, time.Now().Add(n.opt.Timeout))
+	if !arrives(f.op, request.awaitLink(), f.back) {
+		return false
+	}
 	if f.out != nil {
-		f.arrives = f.drain().Add(f.latency)
+		f.arrives = f.drain(request.retransmitted).Add(f.latency)
 	}
-	outcome := p.from.net.carry(there, f.op, max(time.Until(f.arrives), 0))
-	if !arrives(f.op, outcome, f.back) {
+	if !arrives(f.op, request.carry(max(time.Until(f.arrives), 0)), f.back) {
 		return false
 	}
-	r := p.from.net.deliver(there, &f.message, p.peer)
-	if p.from.net.IsCut(home.from, home.to) {
+
+	r := n.deliver(request.way, &f.message, p.peer)
+	if !n.opt.Retransmit && n.IsCut(p.to.node, p.from.name) {
 		return false
 	}
+
 	op, latency := p.from.answered(p.to, &f.message, r)
+	response := request.response(op, latency, p.responseTimer, p.peer)
+	response.deadline = time.Now().Add(n.opt.Timeout) // the sender's may not have begun: see resolve
 	go func() {
 		defer f.op.EndCall()
-		if arrives(op, p.from.net.carry(home, op, latency), f.back) {
+		if arrives(op, response.carry(latency), f.back) {
 			f.back <- r
 		}
 	}()

@@ -99,6 +99,8 @@ func fieldOf(name string, a replay.Attr) Field {
 	switch {
 	case a.IsText || a.Num < 0:
 		return textField(name, a.String())
+	case a.Key == catalog.AttrRetransmit && a.Num == 0: // it no longer waits
+		return Field{}
 	case catalog.IsTime(a.Key):
 		return Field{name, Window{sm.Time(a.Num), sm.Time(a.Num)}}
 	}

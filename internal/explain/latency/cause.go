@@ -15,35 +15,36 @@ type Resource uint8
 
 // The resources.
 const (
-	OnDisk          Resource = iota // a node's disk, for this write or for others that are ahead of it
-	OnApply                         // the call that applies this write on the leader
-	OnApplyQueue                    // the leader's state machine, while it has earlier work other than FSM.Snapshot
-	OnSnapshot                      // the leader's FSM.Snapshot, which runs on the same goroutine as FSM.Apply
-	OnRaft                          // the queue of a node's raft, while its disk is idle
-	OnHandling                      // a follower's raft, while it handles the message and its disk is idle
-	OnNetwork                       // between the leader and a follower
-	OnPeer                          // a follower that did not record the message, or the network to it
-	OnReplication                   // the leader builds a request for a follower
-	OnMajority                      // too few followers have answered
-	OnApplication                   // the code around raft
-	OnFullQueue                     // a state machine that is so far behind that it blocks raft's main goroutine
-	OnCompaction                    // the removal of old entries, which has the log store
-	OnRestore                       // a node installs a snapshot, or restores one
-	OnProcess                       // a node's process is paused, or has ended
-	OnKey                           // raftscope's own application lets a command that reads wait for earlier writes of its key
-	OnTurn                          // it also runs such commands one at a time
-	OnCommitTimeout                 // the leader has entries to send, and only this timer wakes it
-	OnBackoff                       // it pauses after a failure
-	OnRPCTimeout                    // it waits for the answer to a request that is lost
-	OnCut                           // the link to a follower is cut
-	OnDeadlock                      // the pipeline to a follower is stuck forever
-	OnPersist                       // the write of a snapshot, which has the disk
-	OnBatches                       // earlier requests to a follower are full, and no fault slows them down
-	OnElection                      // a client waits to retry while no node leads
-	OnRetry                         // it waits although one does
-	OnBandwidth                     // the bytes of a request leave at the rate of their link
-	OnDiskRate                      // a disk writes the bytes of entries at its rate
-	OnAddress                       // the leader has a wrong address for a follower
+	OnDisk           Resource = iota // a node's disk, for this write or for others that are ahead of it
+	OnApply                          // the call that applies this write on the leader
+	OnApplyQueue                     // the leader's state machine, while it has earlier work other than FSM.Snapshot
+	OnSnapshot                       // the leader's FSM.Snapshot, which runs on the same goroutine as FSM.Apply
+	OnRaft                           // the queue of a node's raft, while its disk is idle
+	OnHandling                       // a follower's raft, while it handles the message and its disk is idle
+	OnNetwork                        // between the leader and a follower
+	OnPeer                           // a follower that did not record the message, or the network to it
+	OnReplication                    // the leader builds a request for a follower
+	OnMajority                       // too few followers have answered
+	OnApplication                    // the code around raft
+	OnFullQueue                      // a state machine that is so far behind that it blocks raft's main goroutine
+	OnCompaction                     // the removal of old entries, which has the log store
+	OnRestore                        // a node installs a snapshot, or restores one
+	OnProcess                        // a node's process is paused, or has ended
+	OnKey                            // raftscope's own application lets a command that reads wait for earlier writes of its key
+	OnTurn                           // it also runs such commands one at a time
+	OnCommitTimeout                  // the leader has entries to send, and only this timer wakes it
+	OnBackoff                        // it pauses after a failure
+	OnRPCTimeout                     // it waits for the answer to a request that is lost
+	OnCut                            // the link to a follower is cut
+	OnDeadlock                       // the pipeline to a follower is stuck forever
+	OnPersist                        // the write of a snapshot, which has the disk
+	OnBatches                        // earlier requests to a follower are full, and no fault slows them down
+	OnElection                       // a client waits to retry while no node leads
+	OnRetry                          // it waits although one does
+	OnBandwidth                      // the bytes of a request leave at the rate of their link
+	OnDiskRate                       // a disk writes the bytes of entries at its rate
+	OnAddress                        // the leader has a wrong address for a follower
+	OnRetransmission                 // a cut has lost a request or its answer, and TCP has not sent it again yet
 	resources
 )
 
@@ -81,6 +82,8 @@ var resourceWords = [resources]struct {
 	OnBandwidth:     {"bandwidth", "the bandwidth to @", Network},
 	OnDiskRate:      {"disk rate", "@'s disk rate", Disk},
 	OnAddress:       {"cut link", "the wrong address for @", Waiting}, // programs rely on that name
+
+	OnRetransmission: {"TCP retransmission", "TCP's retransmission timer for @", Waiting},
 }
 
 // String returns the name of a resource in JSON.

@@ -127,14 +127,18 @@ type TimerKind uint8
 
 // The timers.
 const (
-	CommitTimer TimerKind = iota // wakes a replication that no new entry wakes, after one to two times its option
-	RPCTimer                     // ends the wait for an answer
+	CommitTimer     TimerKind = iota // wakes a replication that no new entry wakes, after one to two times its option
+	RPCTimer                         // ends the wait for an answer
+	RetransmitTimer                  // lets TCP send a lost message again
 )
 
 var timerOptions = [...]string{CommitTimer: "CommitTimeout", RPCTimer: "rpc-timeout"}
 
 // Noun implements Blocker.
 func (t Timer) Noun() string {
+	if t.Kind == RetransmitTimer {
+		return "TCP's retransmission"
+	}
 	option := timerOptions[t.Kind]
 	if t.Set > 0 {
 		option += "=" + t.Set.String()
@@ -146,8 +150,11 @@ func (t Timer) Noun() string {
 }
 
 func (t Timer) introduce(request string) string {
-	if t.Kind == RPCTimer {
+	switch t.Kind {
+	case RPCTimer:
 		return " of " + request
+	case RetransmitTimer:
+		return " for " + request
 	}
 	return ", after " + request
 }
@@ -251,7 +258,7 @@ func (f Setback) alike(other Blocker) bool {
 
 func (f Setback) merge(other Blocker) Blocker { return other }
 
-// Loss is why a request, or its answer, never arrives.
+// Loss is why a request, or its answer, did not arrive.
 type Loss struct {
 	Answer bool
 	By     catalog.Hold // who dropped it; zero if the link was cut

@@ -150,14 +150,28 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 			t.wait(Cause{OnRPCTimeout, r.peer}, from, to, t.then(nil, t.timer(RPCTimer, r.peer), r.operation(to-from), loss)...)
 			return
 		}
-		if r.Number(catalog.AttrPipelined) == 0 {
-			due = forever
-		} else if !back {
+		t.retransmissions(r, from, to, func(from, to sm.Time, waits bool) {
+			if waits {
+				t.awaitsRetransmission(r, back, from, to)
+			} else {
+				t.travels(r, back, own, from, to, via)
+			}
+		})
+	})
+}
+
+// travels is leg while a request or its answer is neither held nor lost.
+func (t *tracer) travels(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	due := forever
+	if r.Number(catalog.AttrPipelined) != 0 {
+		due = t.arrival(r, back, from)
+		if !back {
 			due = t.dueAfterWire(r, due)
 		}
-		facts.Overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
-		facts.Overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
-	})
+	}
+
+	facts.Overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
+	facts.Overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
 }
 
 // realLeg is leg between real servers. They only record when the receiver reads a request, if they record at all.
@@ -237,7 +251,7 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 	case left == forever && r.handler() != nil: // a pipeline sends no answer on a cut link
 		left = t.endOf(r.handler())
 	}
-	return l, t.wasCut(sender, receiver, min(left, at), min(max(left, due), t.v.Now()))
+	return l, t.cutLoses(sender, receiver, min(left, at), min(max(left, due), t.v.Now()))
 }
 
 // onNetwork adds a time in which a request or its answer is on its way, with the fault that delays or holds it.

@@ -319,7 +319,7 @@ func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
 	switch {
 	case !t.virtual():
 		t.wait(Cause{OnReplication, l.peer}, from, to, Unexplained{})
-	case t.wasCut(l.leader, l.peer, sent, from) || t.wasCut(l.peer, l.leader, sent, from):
+	case t.cutLoses(l.leader, l.peer, sent, from) || t.cutLoses(l.peer, l.leader, sent, from):
 		t.wait(Cause{OnRPCTimeout, l.peer}, from, to, timeout, EmptyRequest{}, Loss{})
 	default:
 		via = t.then(via, EmptyRequest{})

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -15,15 +16,20 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	from, to := endsOf(m)
 	what, is := sentBy(m)
 	why, lost := v.Lost(m.Machine)
+	next, retransmits := facts.NextRetransmission(m)
 	switch state := m.StateName(); {
 	case m.Outlives():
 		return outlivingFinding(v, m)
 	case m.Abandoned():
 		return found(wentDown(m) + " before " + to + " had answered")
 	case lost && state == catalog.Answered:
-		return found(to+"'s answer will not reach "+from, lostWords(why, from))
+		return found(to+"'s answer will not reach "+from, lostWords(v, why, from))
 	case lost:
-		return found(what+" will not reach "+to, lostWords(why, from))
+		return found(what+" will not reach "+to, lostWords(v, why, from))
+	case retransmits && state == catalog.Answered:
+		return found("A cut has lost "+to+"'s answer to "+from+ByUser(m), retransmissionWords(v, m, next))
+	case retransmits && state == catalog.Sent:
+		return found("A cut has lost "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
 	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
@@ -82,15 +88,25 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // lostWords says why a message is lost, and what its sender does.
-func lostWords(why, from string) string {
+func lostWords(v replay.View, why, from string) string {
 	text := from + " does not know that yet. It waits for an answer until its timeout."
 	switch {
+	case strings.Contains(why, "cut link") && facts.OptionsOf(v).Retransmits():
+		return "A cut has lost it, and TCP does not retransmit it in time. " + text
 	case strings.Contains(why, "cut link"):
 		return "The link is cut. " + text
 	case strings.HasPrefix(why, catalog.FaultDropped):
 		return "You dropped it. " + text
 	}
 	return text
+}
+
+// retransmissionWords says when TCP sends a lost message again. A hold or a delay postpones that.
+func retransmissionWords(v replay.View, m replay.MachineView, next sm.Time) string {
+	if m.IsHeld() {
+		return "TCP retransmits it after its release."
+	}
+	return "TCP retransmits it in " + human.Exact(max(next, m.Due())-v.Now()) + "."
 }
 
 // arrived describes a message by what its receiver does with it, or did.

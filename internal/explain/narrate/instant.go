@@ -89,6 +89,7 @@ var passes = [...]func(*scene){
 	(*scene).describeBrokenRules,
 	(*scene).describeRunEvents,
 	(*scene).describeRecoveries,
+	(*scene).describeRetransmissions,
 	(*scene).describeInterventions,
 	(*scene).describeDiskFaults,
 	(*scene).describeLives,

@@ -60,6 +60,9 @@ func receivers(v replay.View, sent ...*change) (peers []string, loss string) {
 			lost = addName(lost, c.to)
 		}
 	}
+	if facts.OptionsOf(v).Retransmits() {
+		return peers, Around(", but the link from "+sent[0].node+" to ", List(lost), " is cut, so TCP will have to retransmit")
+	}
 	return peers, Around(", which will be lost: the link from "+sent[0].node+" to ", List(lost), " is cut")
 }
 

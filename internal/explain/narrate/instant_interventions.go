@@ -46,7 +46,7 @@ func (s *scene) interventions() (found []intervention) {
 			continue
 		}
 		for _, answer := range []bool{false, true} {
-			if c.began(answer) {
+			if c.began(answer) || slices.Contains(c.faultsDescribed, answer) {
 				continue
 			}
 			iv := intervention{change: c, faults: s.faultsOn(c, answer)}

@@ -59,6 +59,9 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 		return text
 	}
 	if m.due == 0 && s.after.IsCut(c.to, c.from) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
+		if facts.OptionsOf(s.after).Retransmits() {
+			return " (the link back from " + c.to + " is cut, so TCP will have to retransmit the answer)"
+		}
 		return " (the link back from " + c.to + " is cut: the answer will not arrive)"
 	}
 	return ""

@@ -52,6 +52,7 @@ var otherValues = map[string]string{
 	"apply":         "5ms",
 	"fsm-snapshot":  "200ms",
 	"rpc-timeout":   "50ms",
+	"retransmit":    "off",
 	"inflight":      "1",
 	"quiet":         "off",
 	"file-size":     "on",

@@ -65,8 +65,7 @@ type homework struct {
 
 // records reports whether an event is a command of the lesson. Earlier releases did not tidy a lesson's notes and accents.
 func records(e sm.Event, c grammar.Command) bool {
-	text := grammar.EventText(c)
-	return e.Text == text || plaintext.TidyString(e.Text) == plaintext.TidyString(text)
+	return grammar.Records(e.Text, c) || plaintext.TidyString(e.Text) == plaintext.TidyString(grammar.EventText(c))
 }
 
 // next returns the position of the next command c, or of any command if c is nil. If there is none, it returns the end

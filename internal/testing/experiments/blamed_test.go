@@ -115,6 +115,8 @@ var kindsBehind = map[latency.Resource][]kind{
 	latency.OnProcess:    {crashed, frozen, paused, fullDisk}, // raft panics if it cannot store its term
 	latency.OnBatches:    {smallBatches},
 	latency.OnDeadlock:   {fullDisk, failingDisk},
+
+	latency.OnRetransmission: {cutLink},
 }
 
 // blamedBy returns the factors that a claim points to.

@@ -1,0 +1,39 @@
+package latency
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// retransmissions divides a time of a request's leg by whether it waits for TCP to send it again, after a cut has lost it.
+func (t *tracer) retransmissions(r request, from, to sm.Time, do func(from, to sm.Time, waits bool)) {
+	waits := false
+	if _, ok := r.Attr(catalog.AttrRetransmit); ok {
+		for _, event := range r.Events() {
+			e := t.v.Timeline().Event(int(event))
+			if e.Type != sm.Attributed || e.Key != catalog.AttrRetransmit || e.At >= to || waits == (e.Num != 0) {
+				continue
+			}
+
+			if e.At > from {
+				do(from, e.At, waits)
+				from = e.At
+			}
+			waits = !waits
+		}
+	}
+	do(from, to, waits)
+}
+
+// awaitsRetransmission adds a time in which a request, or its answer if back is set, waits for TCP's timer.
+func (t *tracer) awaitsRetransmission(r request, back bool, from, to sm.Time) {
+	chain := t.then(nil, Timer{Kind: RetransmitTimer, Peer: r.peer}, r.operation(to-from), Loss{Answer: back})
+	t.wait(Cause{OnRetransmission, r.peer}, from, to, chain...)
+}
+
+// cutLoses reports whether a cut in a time has lost the messages from one node to another without an event. If TCP retransmits,
+// each loss has one.
+func (t *tracer) cutLoses(sender, receiver string, from, to sm.Time) bool {
+	return !facts.OptionsOf(t.v).Retransmits() && t.wasCut(sender, receiver, from, to)
+}

@@ -1,0 +1,55 @@
+package narrate
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/sm/catalog"
+)
+
+// describeRetransmissions says what TCP does about messages that a cut has lost.
+func (s *scene) describeRetransmissions() {
+	if !facts.OptionsOf(s.after).Retransmits() {
+		return
+	}
+
+	for _, c := range s.changes {
+		hasEnded := c.failed || c.abandoned
+		if catalog.IsMessage(c.kind) && !hasEnded {
+			s.describeRetransmission(c)
+		}
+	}
+}
+
+func (s *scene) describeRetransmission(c *change) {
+	answer := IsAnswerInFlight(c.m)
+	isRecordedLate := c.got(catalog.AttrSentBefore) && !answer // a quiet message, which has only now met the cut
+	if c.began(answer) && !isRecordedLate {
+		return // the clause on the new message names the cut
+	}
+
+	name := OperationWords(s.after, c.m, answer)
+	next, waits := facts.NextRetransmission(c.m)
+	switch {
+	case isGivenUp(c):
+		s.say(rankOther, name, " is lost on a cut link, and TCP stops retransmitting it")
+	case c.got(catalog.AttrFault) || c.got(catalog.AttrHeld): // describeInterventions covers these
+		return
+	case !c.got(catalog.AttrRetransmit) && c.got(catalog.AttrDue): // a bandwidth has kept the retransmission
+		s.say(rankDetail, name, " has left ", c.node)
+	case !c.got(catalog.AttrRetransmit):
+		return
+	case waits:
+		s.say(rankOther, name, " is lost on a cut link, and TCP tries again in ", human.Exact(next-s.at))
+	default:
+		s.say(rankOther, "TCP retransmits ", name, " over the healed link")
+	}
+
+	c.described = true
+	c.faultsDescribed = append(c.faultsDescribed, answer)
+}
+
+// isGivenUp reports whether a cut has lost a message's last try in this instant.
+func isGivenUp(c *change) bool {
+	f, _ := catalog.ParseFault(c.text(catalog.AttrFault))
+	return f == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
+}
