@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
@@ -106,6 +107,8 @@ func (b *builder) releaseLabel(m replay.MachineView) string {
 // released says what happens to an operation when it is released.
 func (b *builder) released(m replay.MachineView) string {
 	switch from, to, ok := b.way(m); {
+	case ok && b.IsCut(from, to) && facts.OptionsOf(b.View).Retransmits():
+		return "Its link is cut, so TCP retransmits it until its deadline. To let it arrive at once, heal first."
 	case ok && b.IsCut(from, to):
 		return "It is lost, because its link is cut. To let it arrive, heal first."
 	case ok && b.state(to).Up:
