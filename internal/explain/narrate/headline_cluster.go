@@ -9,7 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// clusterFinding says who leads, and what was written last.
+// clusterFinding says who leads, and which call began last. That need not be the last write in the log:
+// calls can overtake each other.
 func clusterFinding(v replay.View) finding {
 	if v.Timeline().Derived() {
 		return loggedLeaders(v)
@@ -44,9 +45,9 @@ func clusterFinding(v replay.View) finding {
 		f.Text += " Nothing has been written yet."
 	case last.Open() || last.Interrupted() || !facts.Is(last, catalog.Exec):
 	case v.Outcome(last.Machine).Told == catalog.ToldOK:
-		f.More = "The last write was " + called(last) + "."
+		f.More = "The last call was " + called(last) + "."
 	default:
-		f.More = "The last write, " + called(last) + ", got an error."
+		f.More = "The last call, " + called(last) + ", got an error."
 	}
 	return f
 }
