@@ -1,8 +1,6 @@
 package tui
 
 import (
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/dialog"
@@ -124,7 +122,7 @@ func init() {
 			help: "quit. Asks first if the run is not saved"},
 		{keys: "ctrl+c", is: ends, do: interruptKey,
 			help: "stop what is running. If nothing is, quit"},
-		{keys: "ctrl+z", is: looks | needsNoRun, do: func(m *Model) { m.spawn(tea.Suspend) },
+		{keys: "ctrl+z", is: looks | needsNoRun, do: suspendKey,
 			help: "suspend raftscope. Type fg to return"},
 	}}
 }

@@ -83,6 +83,8 @@ type model struct {
 	parts    int  // how many it needed when it was last drawn
 	coverage bool // on a small screen, the coverage replaces the bugs
 
+	refusal error // why the last key did nothing; it replaces the list of keys
+
 	theme  *theme.Theme
 	auto   bool // the terminal's background decides the theme
 	screen grid.Grid
@@ -142,11 +144,15 @@ func (m *model) poll() tea.Cmd {
 }
 
 func (m *model) onKey(key string) tea.Cmd {
+	m.refusal = nil
+
 	switch keyMap.Verb(key) {
 	case verbQuit:
 		return tea.Quit
 	case verbSuspend:
-		return tea.Suspend
+		suspend, err := pane.Suspend()
+		m.refusal = err
+		return suspend
 	case pane.PageDown:
 		m.part = (m.part + 1) % max(1, m.parts)
 	case verbCoverage:

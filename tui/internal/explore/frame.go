@@ -108,6 +108,11 @@ func drawBar(c grid.Canvas, x, y, w int, s grid.Style, share float64) {
 // drawKeys draws the keys that do something now.
 func (m *model) drawKeys(c grid.Canvas, beside bool) {
 	w, _ := c.Size()
+	if m.refusal != nil {
+		c.Cut(1, 0, w-2, theme.Strong, m.refusal.Error())
+		return
+	}
+
 	x, bugs := 1, len(m.now.Found) > 0 && (beside || !m.coverage)
 	for _, b := range keyMap.Bindings {
 		switch {
