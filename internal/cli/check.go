@@ -40,6 +40,8 @@ type checkJSON struct {
 	Bugs       []string          `json:"bugs,omitempty"`     // the known bugs that explain violations
 	Checked    []string          `json:"checked,omitempty"`  // of a trace: the rules that it can decide
 
+	StuckUndecided bool `json:"stuck_undecided,omitempty"` // events are lost, so an empty Stuck says nothing
+
 	diagnoses []knownbugs.Diagnosis
 	answers   knownbugs.Answers
 	raft      string  // the version that has made the recording
@@ -175,6 +177,9 @@ func (c *checkJSON) write(w io.Writer) error {
 	}
 	for _, x := range stuck.Joined(c.Stuck) {
 		say("stuck at the end: " + x.Line)
+	}
+	if c.StuckUndecided {
+		say("not decided whether anything is stuck: answers may be among the lost events")
 	}
 	if text := c.answers.String(); text != "" {
 		say(text)

@@ -182,7 +182,12 @@ func (c *checker) finish(ended sm.Time) {
 	if v := c.end; v.Timeline() != nil {
 		c.bugs.Take(v)
 		state := health.StateAt(v)
-		got.Stuck, got.Diverged, got.overdue = state.Stuck, state.Diverged, state.Overdue
+		got.Diverged = state.Diverged
+		got.StuckUndecided = state.Undecided || c.lacksEnd()
+		if !got.StuckUndecided {
+			got.Stuck = state.Stuck
+			got.overdue = state.Overdue
+		}
 		got.diagnoses = c.bugs.Diagnoses()
 		got.Bugs, noLiveness = knownbugs.Names(got.diagnoses), whyNoPatience(v)
 	}
@@ -194,6 +199,9 @@ func (c *checker) finish(ended sm.Time) {
 		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.Liveness, Reason: noLiveness, Times: 1})
 	}
 }
+
+// lacksEnd reports whether the last events of the checked part may be lost. A view only knows of those before its own last one.
+func (c *checker) lacksEnd() bool { return c.got.Lost > 0 && c.last == 0 }
 
 // whyNoPatience says why the liveness rules cannot be decided at the end of a run. It returns "" if they can.
 func whyNoPatience(v replay.View) string {

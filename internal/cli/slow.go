@@ -25,6 +25,8 @@ type slowJSON struct {
 	latency.JSON
 	Stuck []stuck.Item `json:"stuck,omitempty"` // the worst first
 
+	StuckUndecided bool `json:"stuck_undecided,omitempty"` // events are lost, so an empty Stuck says nothing
+
 	Violations []rules.Violation `json:"violations,omitempty"`
 	Diverged   []string          `json:"diverged,omitempty"`
 
@@ -72,7 +74,11 @@ func newSlow(s streams) *cobra.Command {
 				text += "\n" + strings.Join(legend, "\n") + "\n"
 			}
 			if run.Writes.Pending > 0 { // they may be the slowest
-				text += "\nNot counted: " + human.Plural(run.Writes.Pending, "write") + " without an answer yet.\n"
+				lacks := "an answer yet"
+				if run.Undecided {
+					lacks = "an answer in the recording"
+				}
+				text += "\nNot counted: " + human.Plural(run.Writes.Pending, "write") + " without " + lacks + ".\n"
 			}
 			return emit(s.out, text)
 		},
@@ -86,6 +92,7 @@ func newSlow(s streams) *cobra.Command {
 
 func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 	j := slowJSON{JSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
+	j.StuckUndecided = run.Undecided
 	j.Incidents = health.IncidentsJSON(v, run.Incidents.Where(func(x health.Incident) bool { return health.IsListed(v, x) }))
 	if !v.Timeline().Traced() {
 		j.LeaderChanges, j.Downtimes = run.LeaderChanges, run.Downtimes

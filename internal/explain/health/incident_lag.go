@@ -66,7 +66,7 @@ func (k *Tracker) sampled(v replay.View, from sm.Time) (all []sample, at sm.Time
 
 func sampleOf(v replay.View) sample {
 	s := sample{at: v.Now(), leader: v.NewestLeader()}
-	if s.leader == "" {
+	if s.leader == "" || facts.MayLackAnswers(v) { // a follower may have stored its entries in the lost events
 		return s
 	}
 	commit := v.Node(s.leader).Commit

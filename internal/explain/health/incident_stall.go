@@ -66,7 +66,7 @@ func (w *writes) noteGap(exec *replay.Machine, end sm.Time, ok bool) {
 
 // noteWaiting adds the oldest open write that began before a time. On a leader that is replaced, it may never end.
 func (w *writes) noteWaiting(v replay.View, before sm.Time) {
-	if v.Now()-w.settled < stallMin {
+	if v.Now()-w.settled < stallMin || facts.MayLackAnswers(v) {
 		return
 	}
 	for _, m := range v.Unfinished(catalog.Exec) {

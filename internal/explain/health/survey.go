@@ -88,6 +88,8 @@ type State struct {
 	Stuck      []stuck.Item
 	Overdue    int // writes that have waited for longer than the cluster's latencies explain
 
+	Undecided bool // events are lost, so Stuck and Overdue are empty whatever has happened
+
 	abandoned int // see latency.Summary.Never; only a Survey with Figures counts them
 }
 
@@ -98,6 +100,11 @@ func StateAt(v replay.View) State {
 	if !facts.RecordsOf(v.Timeline()).Raft { // a trace may have lost the line of an answer
 		return s
 	}
+	if facts.MayLackAnswers(end) {
+		s.Undecided = true
+		return s
+	}
+
 	due := end.Now() - end.Overdue()
 	for _, write := range end.Unfinished(catalog.Exec) {
 		if write.Born() <= due && v.Of(write.Machine).StateName() != catalog.Done {
@@ -111,8 +118,11 @@ func StateAt(v replay.View) State {
 }
 
 // AllClear reports whether a view may claim health, in words or with a check mark.
-func (s State) AllClear() bool {
-	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue+s.abandoned == 0
+func (s State) AllClear() bool { return !s.IsWrong() && !s.Undecided }
+
+// IsWrong reports whether something is known to be wrong. After lost events, neither this nor AllClear may hold.
+func (s State) IsWrong() bool {
+	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue+s.abandoned > 0
 }
 
 // fullBatches returns the slow phases in which MaxAppendEntries was the limit. A view that words all phases does not need them.

@@ -34,6 +34,9 @@ func (s State) Wrong(v replay.View) (all Findings) {
 	for _, x := range stuck.Joined(s.Stuck) {
 		all.add(v, Stuck, x.Line).Stuck = x
 	}
+	if s.Undecided {
+		all.add(v, Undecided, "it is not decided whether anything is stuck, because answers may be among the lost events")
+	}
 	if s.Overdue > 0 && !s.writesAreStuck() {
 		writes := human.Count(s.Overdue, "write") + human.Pick(s.Overdue, " has", " have")
 		all.add(v, Overdue, writes+" been waiting for "+lasting(v.Overdue())+" or more")

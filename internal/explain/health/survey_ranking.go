@@ -15,13 +15,14 @@ const (
 	Bug       Kind = "bug" // which known bug explains a violation, if any
 	WrongData Kind = "wrong-data"
 	Stuck     Kind = "stuck"
+	Undecided Kind = "undecided" // see State.Undecided
 	Overdue   Kind = "overdue"
 )
 
 // worstFirst is the order of every summary.
 var worstFirst = []Kind{
 	// What is still wrong.
-	Violation, Bug, WrongData, Stuck, Overdue,
+	Violation, Bug, WrongData, Stuck, Undecided, Overdue,
 	// What has hurt clients. All that made writes wait ranks as a Stall.
 	Flapping, AppliedTwice, StaleReads, Deadlock, LostWrites,
 	Stall, FailedWrites, Unanswered, Retries,

@@ -3,6 +3,7 @@ package latency
 import (
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -10,7 +11,7 @@ import (
 // Load says when clients wanted to write.
 type Load struct {
 	Took    sm.Time // from the first write to the last answer, or to the end if one still waits, without the idle times
-	Overdue int     // writes that still wait, also between two attempts
+	Overdue int     // writes that still wait, also between two attempts; 0 after lost events
 
 	busy []Span // in which a write was waiting, in order
 }
@@ -32,7 +33,7 @@ func (l *attemptLog) load(end replay.View) (load Load) {
 		if w.retry {
 			continue
 		}
-		if w.pending && w.took >= overdue {
+		if w.pending && w.took >= overdue && !facts.MayLackAnswers(end) {
 			load.Overdue++
 		}
 		if last := len(load.busy) - 1; last >= 0 && (unseen || w.born <= load.busy[last].To) {

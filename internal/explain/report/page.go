@@ -58,6 +58,9 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	for _, f := range run.Findings.Of(health.WrongData) {
 		paragraph(&b, prose(f.Text))
 	}
+	for _, f := range run.Findings.Of(health.Undecided) {
+		paragraph(&b, prose(f.Text))
+	}
 	list(&b, "Stuck at "+human.Roughly(run.At), run.Findings.Of(health.Stuck, health.Overdue).Texts())
 	meanwhile(&b, near, m, run.Findings)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
@@ -227,6 +230,11 @@ func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 // times writes where the time of a write went. It leaves out parts below a hundredth.
 func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	call := facts.CallOf(v, m)
+	if call.Pending && facts.MayLackAnswers(v) {
+		paragraph(b, "The recording has no answer to it. That may be among the lost events, so it is not known how long it waited.")
+		return
+	}
+
 	total := call.Took
 	var rows []string
 	path := latency.CallPath(v, m)

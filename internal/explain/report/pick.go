@@ -80,6 +80,9 @@ func attemptOf(v replay.View, m replay.MachineView) attempt {
 	o := v.Outcome(m.Machine)
 	first, took := facts.Elapsed(v, m)
 	a := attempt{id: m.ID(), first: first.ID(), took: took, failed: facts.HasFailed(m), stored: o.Fate != replay.FateNeverStored}
+	if m.Open() && facts.MayLackAnswers(v) { // it may have been quick
+		a.took = 0
+	}
 	a.timedOut = a.failed && catalog.ParseFailure(o.Told) == catalog.FailEnqueueTimeout
 	if facts.IsLost(v, m.Machine, o) {
 		a.failed, a.lost = true, prose(narrate.LabelOf(v, m.Machine).What)+" ("+code(m.Name())+")"
@@ -118,7 +121,7 @@ func (k *picker) pick(v replay.View) (ref cond.Ref, why string) {
 	case k.stored.id != 0:
 		return write(k.stored.id), "the newest write that failed or got lost after a leader had accepted it"
 	// A write that timed out has waited for the same thing, and its page also says what that did to a client.
-	case !k.refused.timedOut && len(open) > 0 && stuck.End(v).Now()-open[0].Born() >= v.Overdue():
+	case !k.refused.timedOut && len(open) > 0 && isOverdue(v, open[0]):
 		return open[0].Ref(), "the oldest write without an answer"
 	case k.refused.id != 0:
 		return write(k.refused.id), "the newest write that failed"
@@ -128,6 +131,11 @@ func (k *picker) pick(v replay.View) (ref cond.Ref, why string) {
 		return write(k.slowest.first), "the slowest write"
 	}
 	return ref, ""
+}
+
+// isOverdue reports whether an open write is known to have waited too long.
+func isOverdue(v replay.View, write replay.MachineView) bool {
+	return !facts.MayLackAnswers(v) && stuck.End(v).Now()-write.Born() >= v.Overdue()
 }
 
 // removal returns the newest removal of entries with data, or nil.

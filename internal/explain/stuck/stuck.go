@@ -77,10 +77,10 @@ const again = 2
 const reasonMax = 120
 
 // At returns what is stuck, the worst first. Its cost grows with the number of nodes and of open writes, but hardly with the
-// length of the run.
+// length of the run. After lost events it returns nothing, which is no all-clear: see facts.MayLackAnswers.
 func At(v replay.View) []Item {
 	records := facts.RecordsOf(v.Timeline())
-	if !records.Raft {
+	if !records.Raft || facts.MayLackAnswers(v) {
 		return nil
 	}
 	m := moment{View: v, records: records, leader: leaderOf(v)}

@@ -1,0 +1,65 @@
+package health_test
+
+import (
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// without returns a run that has lost some events in a row.
+func without(t *testing.T, run *replay.Timeline, first, count int) replay.View {
+	t.Helper()
+	var kept []sm.Event
+	for i := range run.Events() {
+		if i < first || i >= first+count {
+			kept = append(kept, run.Event(i))
+		}
+	}
+
+	damaged := replay.NewTimeline()
+	if err := damaged.AddKinds(engine.KindSpecs()); err != nil {
+		t.Fatal(err)
+	}
+	if err := damaged.Append(kept); err != nil {
+		t.Fatal(err)
+	}
+	return damaged.View()
+}
+
+func TestLostEventsLeaveStuckUndecided(t *testing.T) {
+	const lostEvents = 150
+	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; client rate=40 set=1 calls=20; advance 5s; read n1 get a wait")
+	if intact := health.StateAt(run.View()); !intact.AllClear() {
+		t.Fatalf("the intact run has %+v", intact)
+	}
+
+	lostAnswers := 0
+	for first := lostEvents; first+lostEvents < run.Events(); first += lostEvents / 3 {
+		s := &health.Survey{Wants: latency.Wants{Figures: true, Calls: true}}
+		if err := s.Add(t.Context(), window.OnlyPart(without(t, run, first, lostEvents))); err != nil {
+			t.Fatal(err)
+		}
+		lostAnswers += s.Writes.Pending
+
+		if s.AllClear() || s.IsWrong() || len(s.Findings.Of(health.Undecided)) != 1 {
+			t.Errorf("from event %d: the state is %+v", first, s.State)
+		}
+		if claims := s.Findings.Of(health.Stuck, health.Overdue, health.Stall, health.Lag); len(claims) > 0 {
+			t.Errorf("from event %d: %q", first, claims.Texts())
+		}
+		for _, disk := range s.Writes.Disks {
+			if disk.Longest >= health.Noticeable {
+				t.Errorf("from event %d: a write to %s's disk took %v", first, disk.Node, disk.Longest)
+			}
+		}
+	}
+	if lostAnswers == 0 {
+		t.Error("no answer was among the lost events")
+	}
+}
