@@ -96,6 +96,9 @@ var otherCommands = map[string]string{
 	"snapshot-read": n1Leads + "crash n3\nwrite n1 set a 1 x10 wait\nsnapshot n1 wait\ndelay restore n1 by=1s\nrestart n3\nadvance 3s",
 }
 
+// neededOptions has what both runs need for an option to have an effect.
+var neededOptions = map[string]string{"retransmit": "rpc-timeout=10s retransmit=on"}
+
 func TestRunsThatDifferInOneOption(t *testing.T) {
 	const seeds = 2
 	for i, o := range grammar.Options() {
@@ -107,7 +110,7 @@ func TestRunsThatDifferInOneOption(t *testing.T) {
 		t.Run(o.Name, func(t *testing.T) {
 			tier.Sample(t, i)
 			for seed := range tier.Size(seeds) {
-				base := grammar.Recorded(fmt.Sprint("cluster SnapshotInterval=1s SnapshotThreshold=5 TrailingLogs=2 seed=", i+seed))
+				base := grammar.Recorded(fmt.Sprint("cluster SnapshotInterval=1s SnapshotThreshold=5 TrailingLogs=2 seed=", i+seed, " ", neededOptions[o.Name]))
 				other, err := base.(grammar.Cluster).With(o.Name + "=" + value)
 				if err != nil {
 					t.Fatal(err)
