@@ -224,7 +224,12 @@ func (e *Endpoint) roundTrip(request *flight, m *message, back chan<- reply) {
 
 	op, latency := e.answered(m.route, m, r)
 	response := request.response(op, latency, e.net.establishedTimer(), peer)
-	if arrives(op, response.carry(latency), back) {
+	if m.patient {
+		outcome = e.net.carryPatiently(response.way, op, latency)
+	} else {
+		outcome = response.carry(latency)
+	}
+	if arrives(op, outcome, back) {
 		back <- r
 	}
 }
