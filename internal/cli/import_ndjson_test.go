@@ -3,6 +3,7 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -35,7 +36,7 @@ func TestImportNDJSON(t *testing.T) {
 			t.Errorf("%v: status %d, output %.200q, errors %q", c.args, status, out, errs)
 		}
 	}
-	if left := filesIn(dir); len(left) != 2 {
-		t.Errorf("files are left: %v", left)
+	if left := filesIn(dir); !slices.Equal(left, []string{"run.ndjson", "run.old.rsc", "run.rsc"}) {
+		t.Errorf("got the files %v, want the first import next to the changed one", left)
 	}
 }
