@@ -39,7 +39,9 @@ func (r *Stored) Timeline() *replay.Timeline { return r.events.Timeline() }
 // CanContinue reports whether the run has all its events, and knows the kinds and states of the events that a cluster would add.
 func (r *Stored) CanContinue() bool {
 	sameState := func(a, b sm.StateSpec) bool { return a.Name == b.Name }
-	sameKind := func(a, b sm.KindSpec) bool { return a.Name == b.Name && slices.EqualFunc(a.States, b.States, sameState) }
+	sameKind := func(a, b sm.KindSpec) bool {
+		return a.Name == b.Name && slices.EqualFunc(a.States, b.States, sameState)
+	}
 	return slices.EqualFunc(r.kinds, KindSpecs(), sameKind) && Resumable(r.Timeline().View()) == nil
 }
 

@@ -234,7 +234,11 @@ func recordedHeader(path string) (recorder.Header, error) {
 // warn says what is missing from a recording.
 func (got streamed) warn(w io.Writer, in *runFiles) {
 	if n := len(got.damage); n > 0 {
-		advise(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, human.Plural(n, "place"), in.words())
+		effect := ""
+		if got.lost > 0 || !got.complete { // else only notes, branches or the index are
+			effect = ", so events are missing"
+		}
+		advise(w, "raftscope: %s: the recording is damaged in %s%s. For details, type: raftscope info %s\n", in, human.Plural(n, "place"), effect, in.words())
 	} else if !got.complete {
 		warnNotClosed(w, in)
 	}

@@ -48,7 +48,7 @@ const journalLinesMax = 4_000_000
 // ParseJournal reads the text of a journal. It runs nothing.
 func ParseJournal(text []byte) (j *Journal, err error) {
 	if len(text) == 0 {
-		return nil, errors.New("its commands are not in the file")
+		return nil, errors.New("the file has no intact commands for it")
 	}
 	if bytes.Count(text, []byte("\n")) > journalLinesMax {
 		return nil, fmt.Errorf("it has more than %d commands", journalLinesMax)
