@@ -87,7 +87,7 @@ func (c Check) IsQuick() bool {
 // wanted returns the branches whose events must be looked for. A recording is in the files that it was read from, unless these
 // have changed.
 func (c Check) wanted() (all []save.Branch) {
-	isUnchanged := c.saver.Opened.isUnchanged()
+	isUnchanged := c.saver.openedIsUnchanged()
 	for _, b := range c.branches {
 		if !b.stored.Recording || !isUnchanged {
 			all = append(all, b.stored)
@@ -173,8 +173,10 @@ func (s *Saver) search(ctx context.Context, wanted []save.Branch, more ...string
 	}
 
 	paths := slices.Concat(more, s.work.files())
-	if s.Opened.File != nil {
-		paths = slices.Insert(paths, 0, s.Opened.File.Path)
+	payload := "" // of the cockpit's events
+	if opened := s.Opened.File; opened != nil {
+		paths = slices.Insert(paths, 0, opened.Path)
+		payload = opened.Header.Payload
 	}
 	for _, path := range paths {
 		file, err := save.Open(path)
@@ -184,11 +186,11 @@ func (s *Saver) search(ctx context.Context, wanted []save.Branch, more ...string
 		all.newest = file.Investigation.Notes()
 		all.notes = all.notes.With(all.newest...)
 
-		keepsEnough := file.Header.Payload == "" || file.Header.Payload == s.payload.String()
+		keepsEnough := file.Header.Payload == payload || payload == "" && file.Header.Payload == s.payload.String()
 		if len(wanted) == 0 || !keepsEnough {
 			continue
 		}
-		has, _ := file.Has(ctx, wanted)
+		has, _ := file.Has(ctx, wanted, payload)
 		for i, last := range has {
 			all.last[wanted[i].Number] = max(all.last[wanted[i].Number], last)
 		}

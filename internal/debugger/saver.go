@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
@@ -38,6 +39,8 @@ type Saver struct {
 
 	stored    []*window.Run      // the recordings that are read from the opened file
 	annotated save.Investigation // its branches, with the notes that it was opened or last saved with
+
+	annotatedFile atomic.Pointer[os.FileInfo] // its state after that save, or nil
 }
 
 // Opened is the recording that a cockpit shows or continues. It is zero if there is none.
@@ -52,18 +55,23 @@ type Opened struct {
 	Loading func() load.Progress
 }
 
-// isUnchanged reports whether the file is as it was opened, or there is none.
-func (o Opened) isUnchanged() bool {
-	if o.File == nil {
+// openedIsUnchanged reports whether nobody else has changed the events of the opened file, or there is none.
+func (s *Saver) openedIsUnchanged() bool {
+	file := s.Opened.File
+	if file == nil {
 		return true
 	}
 
-	now, err := os.Stat(o.File.Path)
+	now, err := os.Stat(file.Path)
 	if err != nil {
 		return false
 	}
-	then := o.File.Stat()
-	isGrowing := o.Follow || !o.File.Complete()
+	then := file.Stat()
+	if annotated := s.annotatedFile.Load(); annotated != nil {
+		then = *annotated
+	}
+
+	isGrowing := s.Opened.Follow || !file.Complete()
 	return sameState(then, now) || isGrowing && os.SameFile(then, now) && now.Size() >= then.Size()
 }
 
@@ -148,11 +156,17 @@ func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
 		base = base.Only(base.Recorded) // or the notes of the other branches would count as deleted
 	}
 
+	wasUnchanged := s.openedIsUnchanged()
 	err = s.replace(ctx, path, true, func(draft string) error { return file.Annotate(ctx, draft, base, work) })
-	if err == nil {
-		s.annotated = withoutRuns(work)
+	if err != nil {
+		return err
 	}
-	return err
+
+	s.annotated = withoutRuns(work)
+	if info, err := os.Stat(path); err == nil && wasUnchanged { // so that a Check need not decode a long recording
+		s.annotatedFile.Store(&info)
+	}
+	return nil
 }
 
 // replace is replace.File, and tells the user of a file that is set aside.

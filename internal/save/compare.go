@@ -19,13 +19,14 @@ import (
 // file has a branch: some branch of the file must begin with them. This file compares their digests.
 
 // Has returns the number of the last event that the file has of each branch in a cockpit, or 0. A file only has the beginning
-// of a branch if one of its own branches ends there. The branches must have runs with their whole payload.
-func (f *File) Has(ctx context.Context, wanted []Branch) ([]uint64, error) {
+// of a branch if one of its own branches ends there. payload is that of their events, as in a header. It must be
+// empty or that of the file.
+func (f *File) Has(ctx context.Context, wanted []Branch, payload string) ([]uint64, error) {
 	ours, err := f.branches(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return common(ctx, side{wanted, ""}, side{ours, f.Header.Payload}, true)
+	return common(ctx, side{wanted, payload}, side{ours, f.Header.Payload}, true)
 }
 
 // Lacks returns what would be gone if the file replaced another one.

@@ -32,7 +32,7 @@ func has(t *testing.T, path, story string) bool {
 	}
 
 	wanted := savetest.Investigation(t, 1, story).Branches
-	got, err := file.Has(t.Context(), wanted)
+	got, err := file.Has(t.Context(), wanted, "")
 	if err != nil {
 		t.Fatal(err)
 	}
