@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -77,7 +78,11 @@ func TestExportOddInput(t *testing.T) {
 		if status, _, errs := command(t, "export", in.path("trace"), "--to", f.name, "-o", out); status != statusInput || !strings.Contains(errs, "add --force") {
 			t.Errorf("%s overwrites: status %d, errors %q", f.name, status, errs)
 		}
-		if left := filesIn(filepath.Dir(out)); len(left) != 1 {
+		want := []string{f.example}
+		if f.name == "recording" { // the unclosed copy and the damaged one stay. The whole trace has all of the cut one
+			want = []string{"copy.old-2.rsc", "copy.old.rsc", f.example}
+		}
+		if left := filesIn(filepath.Dir(out)); !slices.Equal(left, want) {
 			t.Errorf("%s leaves %v", f.name, left)
 		}
 	}

@@ -134,7 +134,8 @@ func TestServersCut(t *testing.T) {
 		"": 10, "--from -4s": 4, "--from 4s": 4, "--to 4s": 6, "--to -5s": 6, "--from 00:00:04 --to 00:05": 4,
 		"--from 23:59 --to 2000-01-01T00:00:04": 6, "--from 3s --to 6s": 0,
 	} {
-		succeed(t, "merge --force . -o part.rsc "+flags)
+		os.Remove("part.rsc")
+		succeed(t, "merge . -o part.rsc "+flags)
 		for _, line := range []string{"slow --json part.rsc", "slow --json . " + flags} {
 			if got := decode[struct{ OK int }](t, succeed(t, line)).OK; got != want {
 				t.Errorf("%s with %q: %d writes, expected %d", line, flags, got, want)
