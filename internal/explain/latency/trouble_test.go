@@ -54,7 +54,9 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 		t.Fatalf("got %+v and %+v", changes, downtimes)
 	}
 	slowSays(t, run.AtTime(changes[0].From-1), `!crashed|leader`)
-	slowSays(t, run.AtTime(changes[0].To-1), `^There has been no leader since `+crash+`\.( No write has succeeded .*)?$`, `!restarted`)
+	// Raft's random timeouts decide whether the three failed writes are a stall by then. If so, the stall comes first.
+	const openStall = `(No write has succeeded for [\d.]+ m?s \(since [\d.]+ s\)\. )?`
+	slowSays(t, run.AtTime(changes[0].To-1), `^`+openStall+`There has been no leader since `+crash+`\.$`, `!restarted`)
 	slowSays(t, run.AtTime(downtimes[0].CaughtUp-1), `and has not caught up\.$`)
 }
 
