@@ -13,10 +13,11 @@ const (
 	Selected  Style = 1 << (8 + iota) // selected by the user
 	Underline                         // an error
 	Strong                            // bold
+	Struck                            // removed from a log
 	marksEnd
 
 	// Marks combines all marks.
-	Marks = Selected | Underline | Strong
+	Marks = Selected | Underline | Strong | Struck
 )
 
 // StylesMax is the number of styles, including marks.

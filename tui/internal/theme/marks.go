@@ -8,7 +8,9 @@ const (
 	Conflict  = '!' // conflicts with the leader's entry
 	Removed   = '×' // removed from a log
 	Done      = '✓' // finished
-	Failed    = '✗' // failed, or lost on the way
+	Failed    = '✗' // failed: an error, a crash, or a message that was lost
+	Refused   = '⊘' // a node answered no
+	Resigned  = '↓' // a leader stepped down
 	Fault     = '◆' // the user did this: cut, held, frozen, slow
 	Slow      = '▲' // writes took much longer than usual
 	Now       = '●' // the moment on the screen
@@ -58,7 +60,7 @@ var TimerEnds = [...]rune{'▏', '▎', '▍', '▌', '▋', '▊', TimerBar}
 
 // ASCII has the signs for terminals and fonts that only know ASCII.
 var ASCII = map[rune]byte{
-	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Slow: 'A', Now: 'O', Cursor: '>', Changed: '^',
+	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Refused: '/', Resigned: '\\', Fault: '@', Slow: 'A', Now: 'O', Cursor: '>', Changed: '^',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',

@@ -78,7 +78,7 @@ func New(name string) *Theme {
 		looks, pick = &plainLooks, plain.Bold(true)
 	}
 	for s := range stylesEnd {
-		for marks := grid.Style(0); marks < 8; marks++ {
+		for marks := grid.Style(0); marks <= grid.Marks>>8; marks++ {
 			t.Palette[s|marks<<8] = begin(looks[s], marks<<8, pick)
 		}
 	}
@@ -95,6 +95,9 @@ func begin(s lipgloss.Style, marks grid.Style, pick lipgloss.Style) string {
 	}
 	if marks&grid.Underline != 0 {
 		s = s.Underline(true)
+	}
+	if marks&grid.Struck != 0 {
+		s = s.Strikethrough(true)
 	}
 	before, _, _ := strings.Cut(s.Render("x"), "x")
 	return before
