@@ -56,6 +56,9 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	return f
 }
 
+// Told says what the client of a call knows: "ok", "error: leadership lost", "no answer yet". It is not yet safe to print.
+func Told(v replay.View, call replay.MachineView) string { return told(call, v.Outcome(call.Machine)) }
+
 // told is what the client knows.
 func told(m replay.MachineView, o replay.Outcome) string {
 	switch {

@@ -1,0 +1,181 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Milestone is a point on the way of a write.
+type Milestone struct {
+	Reached bool
+	At      sm.Time // 0 if the events do not say when
+}
+
+// Progress says how far a write has got. After a change of the leader, the milestones can come in any order, and
+// an entry that a majority has stored can still be lost.
+type Progress struct {
+	replay.Outcome
+	Leader string // the node that took the write
+
+	Stored    Milestone // on the leader's disk
+	Sent      Milestone
+	Majority  Milestone // on the disks of a majority. The leader learns that later
+	Committed Milestone
+	Applied   Milestone // by the leader. If that has gone down or dropped its entry, by any node
+	Ended     Milestone // the client has its answer
+
+	Alone   bool            // the leader has nobody to send to
+	Voters  int             // at the Majority, or else now
+	Copies  int             // voters that have the entry on disk, at the same moment
+	Decider *replay.Machine // the disk write that made the majority, or nil
+}
+
+// ProgressOf returns the progress of a write or a configuration change. ok is false for other machines.
+func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
+	isWrite := Is(call, catalog.Exec) || Is(call, catalog.ConfigChange)
+	if !isWrite || !RecordsOf(v.Timeline()).Raft {
+		return p, false
+	}
+	p.Outcome = v.Outcome(call.Machine)
+	if p.Fate == "" { // a handler has not proposed anything, so it may be a read
+		return p, false
+	}
+
+	p.Leader = call.Node()
+	if p.Entry != nil {
+		p.Leader = p.Entry.Node() // a handler can forward a write
+	}
+	p.Voters = len(v.Voters(p.Leader))
+	p.Alone = len(v.Roster()) == 1
+	if p.Answered {
+		p.Ended = Milestone{true, call.Since()}
+	}
+
+	if entry := v.Of(p.Entry); entry.Known() {
+		p.followEntry(v, entry)
+	}
+	return p, true
+}
+
+// followEntry sets the milestones of the leader's entry.
+func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
+	p.Stored = entered(entry, catalog.Stored)
+	for l := range entry.EffectsBack {
+		if Is(v.Of(l.Machine), catalog.AppendRPC) {
+			p.Sent.Reached = true
+			break
+		}
+	}
+	p.findMajority(v, entry)
+
+	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
+		return
+	}
+	p.Majority.Reached = true // even if an unrecorded node or a change of members made it
+	p.Committed.Reached = true
+	if event, ok := v.Decided(p.Outcome); ok {
+		p.Committed.At = v.Timeline().At(event + 1).Now()
+	}
+
+	p.Applied = entered(entry, catalog.Applied)
+	leaderWillApply := entry.StateName() == catalog.Stored || entry.StateName() == catalog.Committed || entry.StateName() == catalog.Applying
+	if !leaderWillApply || !v.Node(p.Leader).Up || v.Node(p.Leader).Life != entry.Life() {
+		p.Applied.Reached = p.Applied.Reached || p.Fate == replay.FateApplied
+	}
+}
+
+// findMajority looks for the first disk write after which a majority of the leader's voters had an entry.
+func (p *Progress) findMajority(v replay.View, entry replay.MachineView) {
+	t := v.Timeline()
+	for _, s := range storingsOf(v, entry) {
+		before, after := t.At(s.event), t.At(s.event+1)
+		needs := after.Quorum(p.Leader).Needs()
+		copies, complete := copiesAmongVoters(after, p.Leader, entry)
+		if copies < needs {
+			continue
+		}
+
+		p.Majority.Reached = true
+		p.Voters = len(after.Voters(p.Leader))
+		p.Copies = copies
+		// An unrecorded voter may have stored it earlier, and a snapshot or a change of members may have made the majority.
+		if earlier, _ := copiesAmongVoters(before, p.Leader, entry); complete && earlier < needs {
+			p.Majority.At = after.Now()
+			p.Decider = diskWriteOf(v, s.copy)
+		}
+		return
+	}
+	p.Copies, _ = copiesAmongVoters(v, p.Leader, entry)
+}
+
+// storing is the moment at which a node had an entry on its disk.
+type storing struct {
+	copy  replay.MachineView
+	event int
+}
+
+// storingsOf returns when nodes have stored an entry, in order. A restart that finds it on the disk counts too.
+func storingsOf(v replay.View, entry replay.MachineView) (all []storing) {
+	term, index, _ := entry.Position()
+	older := func(c replay.MachineView) replay.MachineView { return v.Of(Before(v, c).Entry("", term, index).Machine) }
+	for c := v.Entry("", term, index); c.Known(); c = older(c) {
+		stored, _ := c.Kind().State(catalog.Stored)
+		if event, _, ok := c.Entered(stored); ok && replay.SameEntry(c.Machine, entry.Machine) {
+			all = append(all, storing{c, event})
+		}
+	}
+	slices.SortFunc(all, func(a, b storing) int { return cmp.Compare(a.event, b.event) })
+	return all
+}
+
+// copiesAmongVoters counts the voters of a leader that have an entry on disk. complete is false if one of the others is not recorded.
+func copiesAmongVoters(v replay.View, leader string, entry replay.MachineView) (copies int, complete bool) {
+	term, index, _ := entry.Position()
+	complete = true
+	for _, name := range v.Voters(leader) {
+		switch {
+		case stores(v, name, term, index):
+			copies++
+		case v.Unseen(name):
+			complete = false
+		}
+	}
+	return copies, complete
+}
+
+// diskWriteOf returns the disk write that has stored a node's copy of an entry, or nil.
+func diskWriteOf(v replay.View, entry replay.MachineView) *replay.Machine {
+	if own := newestAppend(v, entry); own != nil {
+		return own
+	}
+	for _, l := range entry.Causes() { // on a follower, the request has both the entries and their write
+		if request := v.Of(l.Machine); Is(request, catalog.AppendFollower) {
+			return newestAppend(v, request)
+		}
+	}
+	return nil
+}
+
+// newestAppend returns the newest disk write that a machine has caused, or nil.
+func newestAppend(v replay.View, m replay.MachineView) *replay.Machine {
+	for l := range m.EffectsBack {
+		if Is(v.Of(l.Machine), catalog.Append) {
+			return l.Machine
+		}
+	}
+	return nil
+}
+
+// entered returns whether a machine has been in a state, and when it last entered it.
+func entered(m replay.MachineView, state string) Milestone {
+	s, exists := m.Kind().State(state)
+	_, at, ok := m.Entered(s)
+	if !exists || !ok {
+		return Milestone{}
+	}
+	return Milestone{true, at}
+}

@@ -1,0 +1,84 @@
+package facts_test
+
+import (
+	"slices"
+	"strconv"
+	"testing"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// naiveMajority follows the disk writes that have succeeded, and returns the one after which most nodes have had a write's entry.
+// In these runs, all nodes vote, and none stores an entry again after it has removed it.
+func naiveMajority(v replay.View, entry *replay.Machine) (decider *replay.Machine, at sm.Time) {
+	term, index, _ := entry.Position()
+	var nodes []string
+	for _, disk := range v.Finished(catalog.Append, entry.BornEvent()) {
+		w := v.Of(disk)
+		first, last, _ := disk.Range()
+		stored, _ := facts.TermAt(facts.AfterInstant(v, facts.LastMove(w)), disk.Node(), index)
+		if w.StateName() != catalog.Done || index < first || index > last || stored != term || slices.Contains(nodes, disk.Node()) {
+			continue
+		}
+		nodes = append(nodes, disk.Node())
+		if 2*len(nodes) > len(v.Roster()) {
+			return disk, w.Since()
+		}
+	}
+	return nil, 0
+}
+
+// At every instant of a write, its progress agrees with the disks, the leader and the client.
+func TestProgress(t *testing.T) {
+	for seed := range 20 {
+		t.Run(strconv.Itoa(seed), func(t *testing.T) {
+			tier.Sample(t, seed)
+			tl := scenariotest.Lines(t, scenariotest.Troubled(uint64(seed)))
+			decided := 0
+			for _, write := range tl.View().ByKind(catalog.Exec) {
+				at := write.BornEvent()
+				for step := 0; step < 60 && at < tl.Events(); step++ {
+					at = tl.EndOfInstant(at)
+					checkProgress(t, tl.At(at), write)
+				}
+				if checkProgress(t, tl.View(), write).Decider != nil {
+					decided++
+				}
+			}
+			if decided == 0 {
+				t.Error("no write has reached a majority")
+			}
+		})
+	}
+}
+
+func checkProgress(t *testing.T, v replay.View, write *replay.Machine) facts.Progress {
+	t.Helper()
+	p, ok := facts.ProgressOf(v, v.Of(write))
+	if !ok || p.Ended.Reached == v.Of(write).Open() {
+		t.Fatalf("%s after %d events: %+v", write.Name(), v.Events(), p)
+	}
+	if p.Entry == nil {
+		return p
+	}
+
+	decider, at := naiveMajority(v, p.Entry)
+	if p.Decider != decider || p.Majority.At != at || p.Majority.Reached != (decider != nil) {
+		t.Fatalf("%s after %d events: expected the majority at %d by %v, got %+v", write.Name(), v.Events(), at, decider, p)
+	}
+	inOrder := [...]facts.Milestone{p.Stored, p.Majority, p.Committed, p.Applied}
+	for i, later := range inOrder[1:] {
+		if earlier := inOrder[i]; later.Reached && (!earlier.Reached || later.At > 0 && later.At < earlier.At) {
+			t.Fatalf("%s after %d events: milestone %d comes too early: %+v", write.Name(), v.Events(), i+1, p)
+		}
+	}
+	if p.Told == catalog.ToldOK && !p.Applied.Reached {
+		t.Fatalf("%s was told ok: %+v", write.Name(), p)
+	}
+	return p
+}

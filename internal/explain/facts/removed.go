@@ -1,0 +1,64 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Truncation returns the removal of entries that a machine is, or that a request has caused. It may be the zero view.
+func Truncation(v replay.View, m replay.MachineView) replay.MachineView {
+	if Is(m, catalog.Truncate) {
+		return m
+	}
+	if Is(m, catalog.AppendFollower) {
+		for l := range m.EffectsBack {
+			if effect := v.Of(l.Machine); Is(effect, catalog.Truncate) {
+				return effect
+			}
+		}
+	}
+	return replay.MachineView{}
+}
+
+// RemovedWrite is a client's write whose entry a node has removed.
+type RemovedWrite struct {
+	Write, Entry replay.MachineView
+}
+
+// RemovedWrites returns the writes whose entries a truncation has removed so far, by index. truncation may be the zero view.
+func RemovedWrites(v replay.View, truncation replay.MachineView) (all []RemovedWrite) {
+	if !truncation.Known() {
+		return nil
+	}
+	for l := range truncation.EffectsBack {
+		entry := v.Of(l.Machine)
+		if l.Role != catalog.Removes || !entry.Known() || !entry.Removed() {
+			continue
+		}
+		if write := v.Writer(entry.Machine); write.Known() {
+			all = append(all, RemovedWrite{write, entry})
+		}
+	}
+	slices.SortFunc(all, func(a, b RemovedWrite) int { return cmp.Compare(IndexOf(a.Entry.Machine), IndexOf(b.Entry.Machine)) })
+	return all
+}
+
+// Holders returns the nodes that have ever stored an entry, and those that have it now. Both are sorted.
+func Holders(v replay.View, entry replay.MachineView) (ever, now []string) {
+	for _, s := range storingsOf(v, entry) {
+		ever = append(ever, s.copy.Node())
+	}
+	slices.Sort(ever)
+	ever = slices.Compact(ever)
+
+	term, index, _ := entry.Position()
+	for _, name := range ever {
+		if stores(v, name, term, index) {
+			now = append(now, name)
+		}
+	}
+	return ever, now
+}
