@@ -21,7 +21,9 @@ const (
 	MarkFault      Mark = 1 + iota // a user injected a fault
 	MarkSlow                       // a write took much longer than usual; only in a long run
 	MarkTruncation                 // a node truncated its log
-	MarkFailure                    // a node crashed, a client got an error, or a rule was broken
+	MarkError                      // a client got an error
+	MarkStepDown                   // a leader stepped down, which fails the writes that it has in flight
+	MarkFailure                    // a node crashed, or a rule was broken
 	marksEnd
 )
 
@@ -42,9 +44,19 @@ func markOf(t *replay.Timeline, i int) Mark {
 		}
 	case kind.Model() == catalog.AppendFollower:
 		return 0 // rejections are part of how raft works
+	case stepsDown(kind, e):
+		return MarkStepDown
+	case catalog.IsCall(kind.Model()) && kind.Is(e.State, sm.Failure):
+		return MarkError
 	}
 	if m.Kind().Is(e.State, sm.Failure) {
 		return MarkFailure
 	}
 	return 0
+}
+
+// stepsDown reports whether an event ends a leadership, but not the node's life.
+func stepsDown(kind *replay.Kind, e sm.Event) bool {
+	wasLeader := kind.Model() == catalog.Node && e.Type == sm.Moved && kind.StateName(e.From) == catalog.Leader
+	return wasLeader && !kind.Is(e.State, sm.Final)
 }

@@ -42,6 +42,12 @@ var signs = []helpBlock{
 		{bar(theme.Perhaps), theme.Spike, "it campaigns in this range, unless it hears from a leader"},
 		{string([]rune{theme.Done, theme.Failed, theme.Waiting}), theme.Ink, "each voter's answer: yes, no or failed, none yet"},
 	}},
+	{head: "the tree", entries: []helpEntry{
+		{string([]rune{theme.Sibling, theme.Child}), theme.Soft, "caused by the row above. In the list of branches: it began in the branch above"},
+		{string(theme.MovedTo), theme.Strong, "the machine has just moved from one state to the other"},
+		{string(theme.NotYet), theme.Soft, "the write has not got this far"},
+		{string([]rune{theme.Joins, theme.Untaken}), theme.Soft, "in the diagram of states: moves that the machine has not made"},
+	}},
 	{head: "time", entries: []helpEntry{
 		{bar(theme.DiskBar), theme.Disk, "a disk at work"},
 		{bar(theme.NextBar), theme.Disk, "still to come"},
@@ -51,7 +57,6 @@ var signs = []helpBlock{
 		{string(theme.Levels[2:]), theme.Chart, "in the live view: a figure over the last 30 s"},
 		{string(theme.Fork), theme.Strong, "in the timeline: this branch began here"},
 		{string(theme.Note), theme.Strong, "a note. Press ( or ) to go there"},
-		{string(theme.Child), theme.Ink, "in the list of branches: it began in the branch above"},
 		{bar(theme.Waiting), theme.Soft, "waiting in this state. In the timeline: nobody leads"},
 	}},
 	{head: "messages", entries: []helpEntry{

@@ -92,7 +92,9 @@ func signOf(cell overview.Cell) (grid.Style, rune) {
 		return theme.Spike, theme.Slow
 	case overview.MarkTruncation:
 		return theme.Bad, theme.Removed
-	case overview.MarkFailure:
+	case overview.MarkStepDown:
+		return theme.Strong, theme.Resigned
+	case overview.MarkError, overview.MarkFailure:
 		return theme.Bad, theme.Failed
 	}
 	if cell.Leader == "" {

@@ -16,6 +16,8 @@ const (
 	Now       = '●' // the moment on the screen
 	Cursor    = '›' // keys act on this
 	Changed   = 'Δ' // the last step changed this variable
+	NotYet    = '○' // a write has not got this far
+	MovedTo   = '→' // between the state that a machine has just left and its new one
 	Unknown   = '?' // server logs or recordings do not show this
 
 	// Bars of time.
@@ -33,10 +35,16 @@ const (
 	Perhaps  = '░' // the node campaigns somewhere in here
 	Contact  = '♥' // the age of the last contact
 
-	Led   = '━' // somebody led; also the line of committed entries
-	Fork  = '┬' // this branch began here
-	Note  = '¶' // the user has put a note here
-	Child = '└' // a branch that began in the one above it
+	Led  = '━' // somebody led; also the line of committed entries
+	Fork = '┬' // this branch began here
+	Note = '¶' // the user has put a note here
+
+	// Guides of a tree of machines or of branches, and the moves between a machine's states.
+	Child   = '└' // the last row that hangs on the one above
+	Sibling = '├' // more of them follow
+	Guide   = '│'
+	Joins   = '┴' // a move joins others to the same state
+	Untaken = '▷' // the head of moves that the machine has not made
 
 	// Lanes and arrows of the messages view.
 	Lane          = '│' // a follower
@@ -58,13 +66,15 @@ var Levels = [...]rune{'▁', '▁', '▃', '▄', '▅', '▆', '▇', '█'}
 // TimerEnds are the last cell of a TimerBar, from one to seven eighths.
 var TimerEnds = [...]rune{'▏', '▎', '▍', '▌', '▋', '▊', TimerBar}
 
-// ASCII has the signs for terminals and fonts that only know ASCII.
+// ASCII has the signs for terminals and fonts that only know ASCII. Lines, bars and arrowheads share characters, because their
+// shape says what they are. Every other sign has a character of its own.
 var ASCII = map[rune]byte{
-	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Refused: '/', Resigned: '\\', Fault: '@', Slow: 'A', Now: 'O', Cursor: '>', Changed: '^',
+	Leader: '*', Committed: ']', Removed: 'x', Done: 'v', Failed: 'X', Refused: '/', Resigned: '\\', Fault: '@', Slow: 'A', Now: 'O', Cursor: '>', Changed: '^',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',
-	TimerBar: '#', Perhaps: '?', Contact: '&', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
+	Sibling: '+', Joins: '+', Untaken: ')', NotYet: 'o',
+	TimerBar: '=', Perhaps: ':', Contact: '&', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
 	'▃': '-', '▄': '=', '▅': '=', '▇': '#',
-	'…': '~', '→': '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
+	'…': '$', MovedTo: '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }
