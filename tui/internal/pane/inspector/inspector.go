@@ -1,10 +1,11 @@
-// Package inspector shows the fields of the selected machine or node, then its states.
+// Package inspector shows the fields of the selected machine or node, and draws its states.
 // With the focus, it also says what they mean.
 package inspector
 
 import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/inspect"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -53,7 +54,7 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		p = drawPage(c, s, -e.top, focused)
 	}
 	if more := p.y - e.height; more > 0 && e.height > 1 {
-		last := c.Sub(grid.Rect{Y: e.height - 1, W: p.w, H: 1})
+		last := c.Rows(e.height-1, 1)
 		last.Clear()
 		x := last.Number(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, uint64(more+1))
 		key := "i"
@@ -67,7 +68,7 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 }
 
-// copyWidth is the width of copied text, with the free columns.
+// copyWidth is the width of copied text, with the free columns. It has no room for a second column.
 const copyWidth = 78
 
 // Copy implements pane.Pane. It returns the whole text.
@@ -85,6 +86,9 @@ func (p *page) write() {
 		p.v = p.s.Traffic.View
 	}
 	m := p.v.Machine(p.s.Selected)
+	if m.Known() {
+		p.statesColumn(m)
+	}
 	switch later := p.v.Timeline().Machine(p.s.Selected); {
 	case p.s.Node != "" && !m.Known():
 		p.text(theme.Strong, p.s.Node)
@@ -99,6 +103,7 @@ func (p *page) write() {
 		p.title(inspect.Title(p.v, m), m)
 		p.fields(inspect.Machine(p.v, m))
 		p.source()
+		p.statesOnce(m)
 		p.blockers(m)
 		p.parts(m)
 	case later != nil:
@@ -108,7 +113,33 @@ func (p *page) write() {
 	}
 	if m.Known() {
 		p.why(m)
-		p.states(m)
+		if p.s.Node != "" {
+			p.statesOnce(m)
+		}
 		p.links(m)
 	}
+	p.y = max(p.y, p.statesEnd)
+}
+
+// statesOnce writes the states of a machine here, unless they have a column of their own.
+func (p *page) statesOnce(m replay.MachineView) {
+	if p.statesEnd == noColumn {
+		p.states(m)
+	}
+}
+
+// statesColumn draws the states of a machine in a column of their own, if the page has room for that. Then they are visible
+// without scrolling. The rest of the page gets the other columns.
+func (p *page) statesColumn(m replay.MachineView) {
+	const statesWidth, textMin, between = 34, 40, 3
+	if p.w < statesWidth+between+textMin {
+		return
+	}
+	_, h := p.c.Size()
+	column := *p
+	p.w = min(p.w-between-statesWidth, pane.ProseWidth)
+	column.w = statesWidth
+	column.c = p.c.Sub(grid.Rect{X: p.w + between, W: statesWidth, H: h})
+	column.states(m)
+	p.statesEnd = column.y
 }

@@ -127,11 +127,35 @@ func unitOf(took sm.Time) human.Unit {
 	return human.UnitOf(took)
 }
 
-// states lists when the machine entered each state.
+// states draws the machine's diagram. It lists the moves if the diagram cannot show all of them.
 func (p *page) states(m replay.MachineView) {
 	_, took := p.v.Motion(m)
 	unit := unitOf(took)
 	p.heading("states", "from ("+unit.Name+")")
+
+	d, fits := diagramOf(m, p.w)
+	if fits {
+		p.drawDiagram(&d, m.Born(), unit)
+	}
+	if fits && !d.isExact {
+		p.heading("moves", "at ("+unit.Name+")")
+	}
+	if fits && d.isExact {
+		reason, _, _ := m.Failure()
+		p.reason(reason)
+	} else {
+		p.moves(m, unit)
+	}
+
+	began := human.Micros(m.Born()) + " s"
+	if p.v.Timeline().Derived() {
+		began = m.Calendar().Short(m.Born())
+	}
+	p.pair(theme.Soft, "began at", theme.Soft, began)
+}
+
+// moves lists when a machine entered each state.
+func (p *page) moves(m replay.MachineView, unit human.Unit) {
 	moves := make([]replay.Move, 0, listMax)
 	for mv := range m.EachMove {
 		if len(moves) == listMax {
@@ -140,17 +164,17 @@ func (p *page) states(m replay.MachineView) {
 		moves = append(moves, mv)
 	}
 	for _, mv := range moves {
-		p.pair(theme.Ink, m.Kind().StateName(mv.State), theme.Soft, unit.Text(mv.At-m.Born()))
-		if mv.Reason != "" {
-			p.text(theme.Soft, mv.Reason)
-			p.text(theme.Soft, replay.Refusal(mv.Reason))
-		}
+		p.pair(theme.Ink, strings.ToLower(m.Kind().StateName(mv.State)), theme.Soft, unit.Text(mv.At-m.Born()))
+		p.reason(mv.Reason)
 	}
-	began := human.Micros(m.Born()) + " s"
-	if p.v.Timeline().Derived() {
-		began = m.Calendar().Short(m.Born())
+}
+
+// reason writes why a move was a failure, as recorded and in plain words. It may be empty.
+func (p *page) reason(text string) {
+	if text != "" {
+		p.text(theme.Soft, text)
+		p.text(theme.Soft, replay.Refusal(text))
 	}
-	p.pair(theme.Soft, "began at", theme.Soft, began)
 }
 
 // links lists what caused a machine, what has removed it from the log, and what it caused.

@@ -1,6 +1,8 @@
 package inspector
 
 import (
+	"math"
+
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
@@ -17,13 +19,18 @@ type page struct {
 	y     int // the next line. It is negative as long as lines are scrolled away
 	blank bool
 
+	statesEnd int // the line after the column of the states, or noColumn
+
 	general bool // it also has the paragraphs on how raft works
 }
+
+// noColumn lies above every line.
+const noColumn = math.MinInt
 
 // drawPage writes everything about the selection, from line y on.
 func drawPage(c grid.Canvas, s *pane.Scene, y int, general bool) page {
 	w, _ := c.Size()
-	p := page{c: c, s: s, v: s.View, w: w - 2, y: y, blank: true, general: general}
+	p := page{c: c, s: s, v: s.View, w: w - 2, y: y, blank: true, general: general, statesEnd: noColumn}
 	p.write()
 	return p
 }
