@@ -28,7 +28,7 @@ func TestTruncationShowsAnswers(t *testing.T) {
 		c := seven(t, size[0], size[1]).keys("X", "3", "f")
 		for _, view := range []string{"1", "2"} {
 			for _, value := range []string{"2", "3", "4"} {
-				c.keys(view).matches(`demo=` + value + `.* leadership lost`)
+				c.keys(view).matches(`demo[= ]` + value + `.* leadership lost`)
 			}
 		}
 	}

@@ -63,11 +63,15 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	}
 	if !d.tooSmall() {
 		s.headline = d.headline(st.bug).height()
-		if d.view == viewSource && s.w < widthBeside && s.h >= heightSmall { // it changes with the cursor, and the rows must stay
+		if d.view == viewSource && s.w < widthUsual && s.h >= heightSmall { // it changes with the cursor, and the rows must stay
 			s.headline = max(2, s.headline)
 		}
 		s.page, s.reading = len(sheet.Rows), st.stage.Reading()
 		s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
+		if view, ok := d.panes.views[d.view].(pane.Sized); ok {
+			s.good = view.GoodHeight(d.scene)
+			s.full = view.FullWidth(d.scene, s.viewHeight())
+		}
 	}
 	return s
 }

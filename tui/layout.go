@@ -11,8 +11,8 @@ const (
 	widthMin    = 60
 	heightMin   = 16
 	widthCount  = 94  // the header has room for the number of branches, next to the names of all views
-	widthBeside = 100 // the explanation is next to the view
-	widthHuge   = 190 // and the messages are next to both
+	widthUsual  = 100 // a view has room for all its words, unless it says otherwise
+	widthHuge   = 190 // the tree is next to the source
 	heightSmall = 20
 	heightTall  = dialog.HeightTall
 	heightHuge  = 45
@@ -49,6 +49,8 @@ type shape struct {
 	view     view
 	nodes    int
 	headline int  // rows that the headline needs
+	full     int  // columns that the view can use; see pane.Sized
+	good     int  // rows for which the words give way
 	page     int  // rows of the text of a scenario
 	band     int  // rows that the words need, if they know it
 	reading  bool // there are no words below it
@@ -90,6 +92,12 @@ func (s shape) wordsHeight() int {
 		return 5
 	}
 	return 12
+}
+
+// viewHeight returns the height of the view, which does not depend on what stands next to it.
+func (s shape) viewHeight() int {
+	s.explain = false
+	return arrange(s).subject.H
 }
 
 // arrange returns the layout of a shape that is not too small.
@@ -150,34 +158,66 @@ func arrange(s shape) layout {
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap
 	l.subject = rows(y, end-y)
+	l.takeFromWords(s.good - l.subject.H)
 	l.divideSubject(s)
 	return l
 }
 
-// divideSubject makes room for what stands next to the view.
+// takeFromWords gives the view some rows of the words. These keep enough for the present and what follows it.
+func (l *layout) takeFromWords(rows int) {
+	const wordsMin = 3
+	rows = min(rows, l.words.H-wordsMin)
+	if rows <= 0 || !l.page.Empty() {
+		return
+	}
+	l.subject.H += rows
+	l.rules[0] += rows
+	l.words.Y += rows
+	l.words.H -= rows
+}
+
+// Widths of what stands next to a view.
+const (
+	widthExplain  = 36
+	widthMessages = 60
+	widthBetween  = 2
+)
+
+// divideSubject makes room for what stands next to the view. A pane only appears when those to its left have all the room
+// that they need, and until then these do not grow beyond that. So no pane is narrower in a wider window.
 func (l *layout) divideSubject(s shape) {
-	const columns, between = 38, 2
-	y, end := l.subject.Y, s.w
+	beside := func(x, w int) grid.Rect { return grid.Rect{X: x + widthBetween, Y: l.subject.Y, W: w, H: l.subject.H} }
 	if !s.explain && !s.explains() {
 		if s.view == viewSource && s.w >= widthHuge && !s.zoom && !s.derived {
-			l.tree = grid.Rect{Y: y, W: s.w / 3, H: l.subject.H}
-			l.subject.X, l.subject.W = l.tree.W+between, s.w-l.tree.W-between
+			l.tree = grid.Rect{Y: l.subject.Y, W: s.w / 3, H: l.subject.H}
+			l.subject = beside(l.tree.W, s.w-l.tree.W-widthBetween)
 		}
 		return
 	}
-	if s.view == viewTree && end >= widthHuge && !s.noRoles {
-		end = max(121, end*6/10+1)
-		l.messages = grid.Rect{X: end + between - 1, Y: y, W: s.w - end - between, H: l.subject.H}
+
+	l.subject.W = min(s.w, max(s.full, widthUsual))
+	spare := s.w - l.subject.W - widthBetween - widthExplain
+	if spare < 0 {
+		if s.explain {
+			l.explain = grid.Rect{X: 1, Y: l.subject.Y, W: s.w - 1, H: l.subject.H}
+			l.subject.H = 0
+		}
+		return
 	}
-	switch {
-	case s.quiet:
-		l.subject.W = end
-	case s.w >= widthBeside:
-		w := max(columns, min(end*3/10, 60))
-		l.subject.W = end - w - between
-		l.explain = grid.Rect{X: end - w, Y: y, W: w, H: l.subject.H}
-	case s.explain:
-		l.explain, l.subject.H = grid.Rect{X: 1, Y: y, W: s.w - 1, H: l.subject.H}, 0
+
+	hasMessages := s.view == viewTree && !s.noRoles
+	if hasMessages {
+		spare -= widthBetween + widthMessages
+	}
+	share := max(0, spare) / 3
+	l.subject.W += share
+	l.explain = beside(l.subject.W, widthExplain+share)
+	if end := l.explain.X + l.explain.W; hasMessages && spare >= 0 {
+		l.messages = beside(end, widthMessages+share)
+	}
+	if s.quiet {
+		l.subject.W = l.explain.X + l.explain.W
+		l.explain = grid.Rect{}
 	}
 }
 

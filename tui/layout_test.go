@@ -62,10 +62,10 @@ func checkLayout(t *testing.T, s shape) {
 
 // While a lesson hides the explanation, the tree has its columns.
 func TestLessonUsesTheWidth(t *testing.T) {
-	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 120, 36).played()
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 138, 36).played()
 	c.hides("exec#")
-	if w := c.layout().subject.W; w != 120 {
-		t.Errorf("the tree has %d of 120 columns", w)
+	if w := c.layout().subject.W; w != 138 {
+		t.Errorf("the tree has %d of 138 columns", w)
 	}
 	c.keys("down").shows("apply#")
 }
@@ -74,4 +74,27 @@ func TestLessonUsesTheWidth(t *testing.T) {
 func TestHeadlineStaysInOneRow(t *testing.T) {
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 80, 24).played("space", "1")
 	c.shows("set x new may still take effect, although the client got an error.", "client  error: leadership lost")
+}
+
+// The explanation and the messages only take columns that the view cannot use, so no pane is narrower in a wider window.
+func TestWiderWindowNarrowsNoPane(t *testing.T) {
+	for _, view := range []view{viewTree, viewEvents} {
+		for _, full := range []int{0, 100, 117, 150} {
+			for _, quiet := range []bool{false, true} {
+				var narrow layout
+				for w := widthMin; w <= 300; w++ {
+					s := shape{w: w, h: 36, view: view, nodes: 3, headline: 1, full: full, quiet: quiet}
+					checkLayout(t, s)
+					wide := arrange(s)
+					if wide.subject.W < narrow.subject.W || wide.explain.W < narrow.explain.W || wide.messages.W < narrow.messages.W {
+						t.Fatalf("%+v: %+v after %+v", s, wide, narrow)
+					}
+					if wide.subject.W < min(w, full) {
+						t.Fatalf("%+v: the view is cut: %+v", s, wide)
+					}
+					narrow = wide
+				}
+			}
+		}
+	}
 }

@@ -72,7 +72,7 @@ func (s logsScreen) likelyKeys(d *display, st *status) []hint {
 func (logsScreen) header(_ *display, st *status) (string, []headerPart) {
 	c, now := st.Part.Calendar(), st.scene.View.Now()
 	when := c.Short(now)
-	if st.width >= widthBeside {
+	if st.width >= widthUsual {
 		when = strings.TrimSuffix(c.Full(now)+" "+c.Zone(), " ") // some logs have no zone
 	}
 	return when, st.headerParts()

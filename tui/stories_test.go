@@ -23,7 +23,7 @@ func TestStoryTruncate(t *testing.T) {
 		c.page()
 		c.wholeFrame()
 	}
-	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
+	c.tell(tea.WindowSizeMsg{Width: 140, Height: 36})
 	c.command("find kind:truncate type:born")
 	c.keys("N").shows("PAST")
 	w := c.selected()

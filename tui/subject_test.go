@@ -36,7 +36,7 @@ func TestNewestSubject(t *testing.T) {
 
 // The explanation is about the selected node as it is at the moment on the screen.
 func TestSelectedNodeRestarts(t *testing.T) {
-	c := seven(t, 120, 36)
+	c := seven(t, 140, 36)
 	c.command("crash n1")
 	c.keys("tab").shows("›n1", "n1 crashed.")
 	c.command("restart n1")
@@ -46,11 +46,11 @@ func TestSelectedNodeRestarts(t *testing.T) {
 // Looking at the other views does not change what is selected in the tree. Moving their cursor does.
 func TestSelectionInAllViews(t *testing.T) {
 	c := seven(t, 120, 36)
-	c.keys("w", "x 1", "enter", "f", "j", "j").shows("›        entry 3 x=1")
+	c.keys("w", "x 1", "enter", "f", "j", "j").shows("›      └ entry 3 x=1")
 	for _, view := range []string{"2", "3", "4", "5"} {
-		c.keys(view, "1").shows("›        entry 3 x=1")
+		c.keys(view, "1").shows("›      └ entry 3 x=1")
 	}
-	c.keys("2", "3", "5", "1").shows("›        entry 3 x=1")
+	c.keys("2", "3", "5", "1").shows("›      └ entry 3 x=1")
 	c.keys("2", "k", "1").shows("›n1  set x 1") // entry 2 is not in this tree
 }
 

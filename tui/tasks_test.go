@@ -68,7 +68,7 @@ func TestStoryNameTheCauseOfTheSlowestWrite(t *testing.T) {
 func TestStorySayWhatTheDiskDidInATruncation(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		c.keys("X", "3").throughPlan().shows("n1 removed its entries 3–5")
-		c.matches(`(?s)removes entries 3–5 +▆+✓.*entry 3 .*entry 4 .*entry 5 .*entry 3 no-op.*disk write +▆+✓`)
+		c.matches(`(?s)removes entries 3–5 [^\n]*▆+✓.*disk write [^\n]*▆+✓.* 3 \(t2\).* 4 \(t2\).* 5 \(t2\)`)
 	})
 }
 
@@ -83,7 +83,7 @@ func TestStoryReadARejectedMessage(t *testing.T) {
 // A new leader wins between the crash and the delivery.
 func TestStoryDeliverAMessageOfADeadLeader(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
-		c.keys("w", "enter", "s", "s", "s", "s", "j", "j", "j", "j").shows("›          AppendEntries to n3")
+		c.keys("w", "enter", "s", "s", "s", "s", "j", "j", "j", "j").shows("›        ├ AppendEntries to n3")
 		request := c.keys("H").selected().Name()
 		c.types("crash n1").says("stays held until it is released")
 		c.types("elect n2 ; run until leader n2 ; advance 100ms ; print held").shows(request)

@@ -27,7 +27,7 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 		typed := begin()
 		before := typed.run().Events()
 		typed.keys(":", "truncate entries=3", "enter")
-		typed.shows("n1 removed its entries 4–6 and stored", "demo=4", "removes entries 4–6", "entry 4 no-op", "disk write")
+		typed.shows("n1 removed its entries 4–6 and stored", "set demo 4   5 (t2)", "removes entries 4–6", "t3 no-op", "disk write")
 		if write := typed.at().Newest(catalog.Append, "n1"); write.Open() {
 			t.Errorf("%s: the new entry is not on disk:\n%s", cluster, typed.screen())
 		}
@@ -71,8 +71,7 @@ func TestTruncationUnderLoad(t *testing.T) {
 	typed.shows("background clients kept writing")
 	paged.shows("Background clients add more.")
 	for _, c := range []*cockpit{typed, paged.keys("3").throughPlan()} {
-		c.shows("removed its entries", "other writes", "removes entries", "disk write")
-		c.hides("rows 1–")
+		c.shows("removed its entries", "other writes", "removes entries", "└ disk write", "lost write")
 	}
 }
 

@@ -43,6 +43,15 @@ type View interface {
 	Headline(s *Scene) narrate.Headline
 }
 
+// Sized is a view that says how much room it can use. The explanation only takes the columns beyond that, so it never makes
+// the view show less.
+type Sized interface {
+	// FullWidth returns the width from which on a view of that height cuts or leaves out no words.
+	FullWidth(s *Scene, height int) int
+	// GoodHeight returns the height for which the words below the view give up rows, or 0.
+	GoodHeight(s *Scene) int
+}
+
 // Base counts the versions of a pane. It has no keys and nothing to select or scroll, so a pane embeds it, and replaces
 // the methods that it has a use for.
 type Base struct{ version uint64 }

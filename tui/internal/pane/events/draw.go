@@ -117,10 +117,19 @@ func (cols columns) drawWhat(c grid.Canvas, s *pane.Scene, e *sm.Event, i int) {
 	case sm.Attributed, sm.Linked, sm.Log:
 		style = theme.Soft
 	case sm.Born, sm.Moved, sm.Failed, sm.Violation:
-		if e.Type == sm.Violation || m != nil && m.Kind().Is(e.State, sm.Failure) {
+		switch {
+		case e.Type != sm.Violation && m != nil && m.Kind().OrdinaryState(e.State) == catalog.Rejected:
+			x = c.Rune(x, 0, theme.Spike, theme.Refused) + 1
+		case e.Type == sm.Violation, m != nil && m.Kind().Is(e.State, sm.Failure):
 			x = c.Rune(x, 0, theme.Bad, theme.Failed) + 1
 		}
 	}
 	w, _ := c.Size()
 	c.Cut(x, 0, w-x, style, grid.Clean(t.What(i, false, max(0, w-x)+2)))
 }
+
+// FullWidth implements pane.Sized. It has room for all but the longest lines of raft's log.
+func (*Events) FullWidth(*pane.Scene, int) int { return 120 }
+
+// GoodHeight implements pane.Sized.
+func (*Events) GoodHeight(*pane.Scene) int { return 0 }

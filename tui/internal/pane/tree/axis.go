@@ -22,10 +22,12 @@ func axisRows(height int) int {
 // axis maps time to columns. All bars of a tree share one.
 type axis struct {
 	from, to sm.Time
-	w        int // columns; one more is left for the mark at the end of a bar
-	now      int // the column of the moment on the screen, -1 if that is later than the axis
 	unit     human.Unit
 	one      sm.Time // of the unit
+
+	// See fit.
+	w   int // columns; one more is left for the mark at the end of a bar
+	now int // the column of the moment on the screen, -1 if that is later than the axis
 }
 
 // axisMin and axisMax are the shortest and the longest time that an axis covers. As long as the first
@@ -41,7 +43,7 @@ var tenths = []sm.Time{10, 20, 50, 12, 15, 25, 30, 40, 60, 80}
 
 // newAxis returns an axis for the life of the first row. It leaves room for what is still to come,
 // and for what happens soon after.
-func newAxis(v replay.View, rows []row, w int) axis {
+func newAxis(v replay.View, rows []row) axis {
 	root := rows[0]
 	motion, took := v.Motion(root.MachineView)
 	took = min(took, axisMax)
@@ -57,33 +59,11 @@ func newAxis(v replay.View, rows []row, w int) axis {
 			end = max(end, min(rows[i].Born()+took, most))
 		}
 	}
-	length := round(max(end-from, axisMin, withReasons(v, rows, end, w)), tenths)
+	length := round(max(end-from, axisMin), tenths)
 	if motion == replay.Running { // it grows at every step, and its bars should not move each time
 		length = round(max(end-from, axisRunning), tenths[:3])
 	}
-	return axisOf(v, from, length, w)
-}
-
-// withReasons returns the length of an axis that has room for the reason after each bar that failed until a time.
-// A reason may take two thirds of the columns.
-func withReasons(v replay.View, rows []row, until sm.Time, w int) (length sm.Time) {
-	from := rows[0].Born()
-	for i := range rows {
-		m := rows[i].MachineView
-		if !m.Failed() && !m.Removed() {
-			continue
-		}
-		_, took := v.Motion(m)
-		_, _, why := endMark(v, m)
-		left := w - 1 - grid.Width(shortReason(m, why))
-		if isAged(m, from) {
-			left += tookWidth
-		}
-		if end := m.Born() + took; why != "" && end <= until && left > w/3 {
-			length = max(length, sm.Time(min(float64(end-from)*float64(w-1)/float64(left), float64(axisMax))))
-		}
-	}
-	return length
+	return axisOf(from, length)
 }
 
 // isAged reports whether a machine is an entry that is older than the axis. Its age is no duration of the root's work.
@@ -91,17 +71,41 @@ func isAged(m replay.MachineView, from sm.Time) bool {
 	return m.Kind().Model() == catalog.Entry && m.Born() < from
 }
 
-// axisOf returns an axis of w columns for a time.
-func axisOf(v replay.View, from, length sm.Time, w int) axis {
-	a := axis{from: from, to: from + length, w: max(1, w-1), now: -1, one: 1e6}
+// axisOf returns an axis for a time.
+func axisOf(from, length sm.Time) axis {
+	a := axis{from: from, to: from + length, one: 1e6}
 	if length >= 10e9 {
 		a.one = 1e9
 	}
 	a.unit = human.UnitOf(a.one)
+	return a
+}
+
+// fit spreads the axis over w columns.
+func (a *axis) fit(v replay.View, w int) {
+	a.w = max(1, w-1)
+	a.now = -1
 	if v.Now() <= a.to {
 		a.now = a.column(v.Now())
 	}
-	return a
+}
+
+// has reports whether a time is on the axis.
+func (a *axis) has(at sm.Time) bool { return a.from <= at && at <= a.to }
+
+// shows reports whether some of a machine's time is on the axis.
+func (a *axis) shows(v replay.View, m replay.MachineView) bool {
+	_, took := v.Motion(m)
+	return m.Born() <= a.to && m.Born()+took >= a.from
+}
+
+// offset says where a machine is that the axis does not show: "at 510 ms".
+func (a *axis) offset(v replay.View, m replay.MachineView) string {
+	if m.Born() > a.to {
+		return "at " + human.Duration(m.Born()-a.from)
+	}
+	_, took := v.Motion(m)
+	return "at −" + human.Duration(a.from-m.Born()-took)
 }
 
 // round returns the shortest round time that is not shorter than d. So the bars do not move at every step.

@@ -101,8 +101,9 @@ func TestManyEffects(t *testing.T) {
 	}
 	tl := timelinetest.Of(t, sc.Events)
 	p, s := tree.New(), scene(tl.View(), tl.View().Machine(root).Machine)
+	const head = 3 // the progress, a blank row and the axis
 	for _, rows := range []int{25, 125, 225} {
-		if got := strings.Count(p.Copy(s), "\n") - 1; got != rows {
+		if got := strings.Count(p.Copy(s), "\n") - head; got != rows {
 			t.Errorf("%d rows, expected %d", got, rows)
 		}
 		press(p, s, pane.Unfold)

@@ -63,9 +63,9 @@ func (g *grower) addWork(height int) {
 const pause = sm.Time(50e6)
 
 // workAxis returns an axis for the work since the last pause. On a longer one, no disk write would be visible.
-func workAxis(v replay.View, rows []row, w int) axis {
+func workAxis(v replay.View, rows []row) axis {
 	if len(rows) == 1 {
-		return newAxis(v, rows, w)
+		return newAxis(v, rows)
 	}
 	from, to := rows[1].Born(), sm.Time(0)
 	for _, r := range rows[1:] {
@@ -78,7 +78,7 @@ func workAxis(v replay.View, rows []row, w int) axis {
 			to = max(to, min(p.Due, v.Now()+pause))
 		}
 	}
-	return axisOf(v, from, round(min(max(to-from, axisMin), axisMax), tenths), w)
+	return axisOf(from, round(min(max(to-from, axisMin), axisMax), tenths))
 }
 
 // laneMax is how many disk operations the lane shows.
@@ -86,7 +86,7 @@ const laneMax = 200
 
 // drawLane draws when the root's disk was at work, and for how long in all.
 func (g *grower) drawLane(c grid.Canvas, cols columns, a *axis, y int) {
-	c.Cut(cols.label, y, cols.bar-1-cols.label, theme.Ink, "its disk")
+	c.Cut(cols.label, y, cols.labelW, theme.Ink, "its disk")
 	busy, until := sm.Time(0), a.from
 	g.newest = g.ofLife(disks).slice(g.newest[:0], 0, laneMax)
 	for _, m := range slices.Backward(g.newest) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
@@ -210,7 +211,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if r.group != failedGroup {
 		r.window = r.kinds.slice(r.window[:0], r.list.Top, shown)
 	}
-	cols := rootColumns{label: layOut(s, w).label}
+	cols := rootColumns{label: nodeColumn(s)}
 	cols.began = min(w*42/100, 50) + 10
 	if r.group == failedGroup { // the error needs the room
 		cols.began = min(cols.began, cols.label+w/3)
@@ -298,10 +299,19 @@ func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m
 	}
 	x = cols.ended
 	text := m.StateName()
-	if mark, style, why := endMark(s.View, m); !m.Open() || m.IsHeld() {
-		x = c.Rune(x, y, style, mark) + 1
+	if !m.Open() || m.IsHeld() {
+		ending, why := latency.EndingOf(s.View, m)
+		ended := endSign(m, ending)
+		if ending == latency.BarHeld {
+			ended, why = sign{theme.Fault, theme.Strong}, catalog.AttrHeld
+		}
+		if ending == latency.BarRemoved {
+			why = pane.ToldOfEntry(s.View, m)
+		}
+		ended.draw(c, x, y)
+		x += signWidth
 		text = cmp.Or(m.Text(catalog.AttrTold), why, m.Reason())
-		if mark != theme.Done {
+		if ended.mark != theme.Done {
 			text = cmp.Or(text, strings.ToLower(m.StateName()))
 		}
 	}

@@ -3,6 +3,7 @@ package tree
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -31,7 +32,7 @@ type detail uint8
 
 const (
 	full    detail = iota
-	compact        // no copies of the entry on other nodes, and if necessary no rows that only pass work on
+	compact        // no entries that the screen shows elsewhere, and if necessary no rows that only pass work on
 	brief          // no copies, and only the message that completes the majority is open. While none can, those in flight are
 )
 
@@ -49,33 +50,59 @@ type grower struct {
 	detail detail
 	waited *replay.Machine // the message that the subject's client waits for, or waited for
 
-	added, removed int // if the root has truncated a log and room is short: how many of these entries get a row
+	progress    facts.Progress // of the root
+	hasProgress bool
+	lost        lostTable // if the root has truncated a log
+	tableGap    int       // blank lines above that table
 
 	lately merged            // memory for the tree of a node
 	newest []*replay.Machine // the same
 }
 
-// grow makes the rows for the scene's subject, with as much detail as fits into the height.
+// grow makes the rows for the scene's subject, with as much detail as fits into the height of the pane.
 func (g *grower) grow(s *pane.Scene, height int) {
 	g.v, g.filter = s.View, s.Filter
 	root := g.v.Machine(s.Subject)
 	if g.waits = s.Path(root).Waits; !g.filter.Empty() || g.isFolded(root.Machine) {
 		g.waits = nil
 	}
+	g.progress, g.hasProgress = facts.ProgressOf(g.v, root)
+	g.lost.writes = facts.RemovedWrites(g.v, facts.Truncation(g.v, root))
+	height = max(1, height-g.progressRows(height)-axisRows(height))
+
+	g.tableGap = 0
+	g.growInto(height, root, s.Selected)
+	if g.lines() < height {
+		g.tableGap = 1
+	}
+}
+
+// progressRows returns how many rows the progress takes in a pane of that height, with the blank one below it.
+func (g *grower) progressRows(height int) int {
+	switch {
+	case !g.hasProgress || height < 5:
+		return 0
+	case height <= writeRows:
+		return 1
+	}
+	return 2
+}
+
+// growInto makes the rows of the root, with as much detail as fits into a number of lines.
+func (g *grower) growInto(height int, root replay.MachineView, selected sm.ID) {
 	for _, g.detail = range [...]detail{full, compact, brief} {
 		clear(g.checked)
 		if g.waited = nil; g.detail == brief {
 			g.waited = waitedFor(g.v, root.Machine)
 		}
-		g.shareRows(root, height)
 		g.walk.Walk(root)
 		if g.rows = g.walk.Rows; g.showsNode() {
 			g.addWork(height)
 			return
 		}
-		for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+		for _, kind := range [...]*sm.Kind{catalog.Apply, catalog.AppendFollower} {
 			if g.detail == compact && g.lines() > height {
-				g.leaveOut(kind, s.Selected)
+				g.leaveOut(kind, selected)
 			}
 		}
 		if g.lines() <= height {
@@ -101,17 +128,6 @@ func (g *grower) leaveOut(kind *sm.Kind, selected sm.ID) {
 		r.Depth = parent.Depth + 1
 		g.moved, g.rows = append(g.moved, len(g.rows)), append(g.rows, r)
 	}
-}
-
-// shareRows divides a height between the entries that a request removes and those that it adds, so that the disk
-// operations stay on the screen.
-func (g *grower) shareRows(root replay.MachineView, height int) {
-	if g.added, g.removed = 0, 0; g.detail != brief || !root.Known() || root.Kind().Model() != catalog.AppendFollower {
-		return
-	}
-	room := height - 3 // the request, the delete and the write
-	g.added = max(1, min(int(root.Number(catalog.AttrNewEntries)), room/2))
-	g.removed = max(1, room-g.added)
 }
 
 // waitedFor returns the message that completes the majority for a write, or is closest to that. It
@@ -153,20 +169,22 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 		return replay.PlaceOmit
 	case !g.wanted(m.Machine, r.Depth):
 		return replay.PlaceSkip
-	case !asked && g.detail != full && r.Entry != nil && m.Kind().Ordinary() == catalog.Entry:
+	case !asked && g.detail != full && m.Kind().Ordinary() == catalog.Entry && g.showsEntriesElsewhere(r):
 		return replay.PlaceOmit
 	}
 	return replay.PlaceRow
+}
+
+// showsEntriesElsewhere reports whether the entries below a row can do without rows: they are copies of an entry above, or
+// a truncation removes or stores them, which the logs show.
+func (g *grower) showsEntriesElsewhere(r *row) bool {
+	return r.Entry != nil || facts.Truncation(g.v, r.MachineView).Known()
 }
 
 // limit returns how many effects of a row are shown unless the user decides.
 func (g *grower) limit(at int) int {
 	r := &g.walk.Rows[at]
 	switch {
-	case at == 0 && g.added > 0:
-		return g.added + 1 // the write comes after them
-	case g.removed > 0 && r.Kind().Ordinary() == catalog.Truncate:
-		return g.removed
 	case at == 0:
 	case at >= rowsMax,
 		g.detail == brief && catalog.IsMessage(r.Kind().Ordinary()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):

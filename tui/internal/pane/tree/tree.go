@@ -1,7 +1,8 @@
 // Package tree shows a request, or anything else, with everything it caused on all nodes.
 //
-// Each row is a machine, below the one that caused it. All bars have the same axis, so you see
-// what happened at the same time, and what waited for what.
+// Each row is a machine, below the one that caused it. Its words and its state are on the left (caption.go). On the right, all
+// bars share one axis that has nothing but time (bar.go), so you see what happened at once, and what waited for what.
+// A write has its progress above the tree (progress.go), and a truncation has the lost writes below it (lost.go).
 package tree
 
 import (
@@ -16,6 +17,7 @@ import (
 type Tree struct {
 	pane.Base
 	grower
+	sheet
 	root   *replay.Machine // that folds belong to
 	list   pane.List
 	onWait bool      // the user has moved the cursor to a wait
@@ -40,6 +42,7 @@ func (t *Tree) Move(to *replay.Timeline) {
 	t.grower, t.root = grower{checked: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
 	t.walk.Place, t.walk.All = t.place, t.asked
 	r := &t.roots
+	t.sheet = sheet{}
 	t.labels = labels{}
 	*r = roots{labels: labels{}, group: r.group, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}}
 }
@@ -53,12 +56,12 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 	return h
 }
 
-// head returns how many rows the axis and the lane of a disk take in a view of that height.
+// head returns how many rows the progress, the axis and the lane of a disk take in a view of that height.
 func (t *Tree) head(height int) int {
 	if t.showsNode() {
 		return 2 * axisRows(height)
 	}
-	return axisRows(height)
+	return t.progressRows(height) + axisRows(height)
 }
 
 // window returns the number of visible rows.
@@ -69,8 +72,8 @@ func (t *Tree) sync(s *pane.Scene) {
 	if root := s.View.Timeline().Machine(s.Subject); root != t.root {
 		t.root, t.folds, t.list.Top, t.onWait = root, map[*replay.Machine]int{}, 0, false
 	}
-	height := max(1, t.size.H-axisRows(t.size.H))
-	t.grow(s, height)
+	t.of = sheetOf{}
+	t.grow(s, t.size.H)
 	selected := s.View.Timeline().Machine(s.Selected)
 	if selected == nil || len(t.rows) == 0 {
 		t.list.At = 0
@@ -81,7 +84,7 @@ func (t *Tree) sync(s *pane.Scene) {
 	}
 	at := t.findLine(selected)
 	if at < 0 && t.reveal(selected) {
-		t.grow(s, height)
+		t.grow(s, t.size.H)
 		at = t.findLine(selected)
 	}
 	t.list.At = max(0, at)
@@ -100,6 +103,9 @@ func (t *Tree) selected() pane.Action {
 	if len(t.rows) == 0 {
 		return nil
 	}
+	if t.isHeading(t.list.At) {
+		t.list.At = t.firstLost()
+	}
 	t.onWait = t.waitAt(t.list.At) != nil
 	return pane.Select{Machine: t.machineAt(t.list.At).ID()}
 }
@@ -115,12 +121,12 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return nil
 	}
 	at := t.list.At
-	r, isWait := &t.rows[t.rowAt(at)], t.waitAt(at) != nil
+	r, isRow := &t.rows[t.rowAt(at)], t.isRow(at)
 	switch v {
 	case pane.Open:
 		return pane.Subject{Machine: t.machineAt(at).ID()}
 	case pane.Unfold:
-		if isWait {
+		if !isRow {
 			return nil
 		}
 		if hidden(r) > 0 {
@@ -132,7 +138,7 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		}
 	case pane.Fold:
 		switch {
-		case isWait:
+		case !isRow:
 			t.list.At = 0
 		case r.Shown > 0:
 			t.folds[r.Machine] = 0
@@ -144,6 +150,9 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		}
 	default:
 		t.list.Do(v, t.lines(), t.window())
+		if t.isHeading(t.list.At) && t.list.At < at {
+			t.list.At = t.treeLines() - 1
+		}
 	}
 	return t.selected()
 }
@@ -199,8 +208,8 @@ func (t *Tree) Copy(s *pane.Scene) string {
 	if s.Subject == 0 {
 		return t.roots.copy(s)
 	}
-	t.sync(s)
+	t.prepare(s)
 	g := grid.New(copyWidth, min(t.lines(), copyRows)+t.head(copyRows))
-	t.drawRows(g.All(), s, 0, false)
+	t.drawLines(g.All(), s, 0, false)
 	return g.Plain()
 }

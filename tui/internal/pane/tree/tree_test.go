@@ -199,3 +199,26 @@ func TestCutReason(t *testing.T) {
 		t.Errorf("expected the gist of the reason in\n%s", got)
 	}
 }
+
+// The cursor moves from the tree into the table of lost writes and back, and enter opens a write.
+func TestLostWrites(t *testing.T) {
+	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
+	p, s := tree.New(), scene(v, v.Nth(catalog.Truncate, 1).Machine)
+	for _, step := range []struct {
+		verb keys.Verb
+		want string
+	}{
+		{pane.Bottom, "›set b 2      6 (t2)   n3 only   error: leadership lost"},
+		{pane.Up, "›set c 3      5 (t2)   n3 only   error: leadership lost"},
+		{pane.Up, "›set a 1      4 (t2)   n3 only   error: leadership lost"},
+		{pane.Up, "›    └ entry 6 b=2"},
+		{pane.Down, "›set a 1"},
+		{pane.Open, "›n3  set a 1"},
+	} {
+		draw(p, s, 80, 14)
+		press(p, s, step.verb)
+		if got := draw(p, s, 80, 14); !strings.Contains(got, step.want) {
+			t.Fatalf("after %s, expected %q in\n%s", step.verb, step.want, got)
+		}
+	}
+}

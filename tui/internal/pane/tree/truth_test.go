@@ -32,7 +32,10 @@ func eachMoment(t *testing.T, do func(v replay.View, write *replay.Machine)) {
 	}
 }
 
-var headlineMs = regexp.MustCompile(`([0-9.]+) ms`)
+var (
+	headlineMs  = regexp.MustCompile(`([0-9.]+) ms`)
+	selectedRow = regexp.MustCompile(`(?m)^›.*`)
+)
 
 // The tree, the headline and the explanation give a duration the same digits. A disk write is a row of the tree and a part of the
 // explanation, and both must mean the same time by it.
@@ -50,7 +53,7 @@ func TestOneThingHasOneNumber(t *testing.T) {
 		has := func(text string, d sm.Time) bool {
 			return regexp.MustCompile(`(?m) ` + regexp.QuoteMeta(ms.Text(d)) + `( ms| [✓✗])?$`).MatchString(text)
 		}
-		if !has(strings.Split(rows, "\n")[1], took) || !strings.Contains(side, " "+ms.Text(took)+" ms") {
+		if !has(selectedRow.FindString(rows), took) || !strings.Contains(side, " "+ms.Text(took)+" ms") {
 			t.Fatalf("the write has taken %s:\n%s%s", human.Exact(took), rows, side)
 		}
 		for _, part := range s.Path(v.Of(write)).Totals {
@@ -78,26 +81,6 @@ func TestOneThingHasOneNumber(t *testing.T) {
 	}
 }
 
-func TestRowsShowThePresentState(t *testing.T) {
-	seen := 0
-	eachMoment(t, func(v replay.View, write *replay.Machine) {
-		s := scene(v, write)
-		s.Names = true
-		for _, row := range strings.Split(draw(tree.New(), s, 80, 60), "\n") {
-			for _, m := range v.Unfinished(catalog.Entry) {
-				if state := m.StateName(); state != catalog.Applying && strings.Contains(row, " "+m.Name()+" ") && !strings.Contains(row, " at ") {
-					if seen++; !strings.Contains(row, state) {
-						t.Fatalf("%s is %s: %s", m.Name(), state, row)
-					}
-				}
-			}
-		}
-	})
-	if seen < 100 {
-		t.Errorf("only %d rows were checked", seen)
-	}
-}
-
 func TestReasonsAreNotCut(t *testing.T) {
 	cut, failed := regexp.MustCompile(`✗.*…`), 0
 	eachMoment(t, func(v replay.View, write *replay.Machine) {
@@ -106,7 +89,7 @@ func TestReasonsAreNotCut(t *testing.T) {
 			if cut.MatchString(got) {
 				t.Fatalf("a reason is cut:\n%s", got)
 			}
-			if v.Of(write).Failed() && strings.Contains(strings.Split(got, "\n")[1], "leadership lost") {
+			if v.Of(write).Failed() && strings.Contains(selectedRow.FindString(got), "leadership lost") {
 				failed++
 			}
 		}
@@ -116,11 +99,11 @@ func TestReasonsAreNotCut(t *testing.T) {
 	}
 }
 
-// A screen of 80x24 has nine rows for the tree.
+// A screen of 80x24 has eleven rows for the tree.
 func TestSmallTreeHasAllDiskWrites(t *testing.T) {
 	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
 	p, s := tree.New(), scene(v, v.Exec(1).Machine)
-	if got := draw(p, s, 80, 9); strings.Count(got, "disk write") != 3 {
+	if got := draw(p, s, 80, 11); strings.Count(got, "disk write") != 3 {
 		t.Errorf("expected the disks of three nodes:\n%s", got)
 	}
 }

@@ -82,9 +82,9 @@ run until answered`).View()
 		{"JSON", asJSON.String(), `"machine": "` + later.Name()},
 		{"picture", picture.Tree(v, root, picture.Options{}).Desc, sentence},
 		{"page", pageOf(t, v), "waits for write of the later entry 4"},
-		{"screen", draw(p, s, 130, 20), "›      waits for write of the later entry 4 ◆"},
-		{"narrow screen", draw(p, s, 80, 20), "›      waits for write of entry 4 ◆ "},
-		{"narrowest screen", draw(p, s, 60, 20), "›     wait: write of "},
+		{"screen", draw(p, s, 130, 20), "›    ├ waits for write of the later entry 4 ◆"},
+		{"narrow screen", draw(p, s, 80, 20), "›    ├ waits for write of the later entry 4 ◆"},
+		{"narrowest screen", draw(p, s, 60, 20), "›    ├ waits for write of entry 4 ◆"},
 		{"headline", p.Headline(s).Text, sentence},
 	} {
 		if !strings.Contains(c.has, c.want) {

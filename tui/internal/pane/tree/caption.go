@@ -1,0 +1,322 @@
+package tree
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// caption has all words of a line of the tree. They stand to the left of the axis:
+//
+//	│ └ AppendEntries to n2 ◆ cut link [+1]   sent → failed
+//	    name                  remark   folded before state
+type caption struct {
+	depth  int
+	name   string
+	marks  string // that the user caused a fault here, and that the link is inferred
+	folded int    // rows that are folded below it
+
+	remark     remark
+	before     string // the state that the machine has just left
+	state      string
+	hasMoved   bool // at the moment on the screen. A birth counts too
+	ending     latency.Ending
+	isFound    bool // by a search
+	isDeciding bool // this disk write made the majority
+}
+
+// remark is what follows a name, in a long and in a brief form. Each can be empty.
+type remark struct {
+	long, brief string
+	matters     bool // the axis gives way to its brief form
+	mayBeCut    bool
+}
+
+// Limits of a caption, in columns.
+const (
+	depthShown = 12 // levels; deeper rows are not indented further
+	indent     = 2
+	nameWidth  = 48
+	longWidth  = 40
+	briefWidth = 24
+	cutMin     = 8 // a remark that is cut shorter says nothing
+)
+
+// majorityRemark follows the disk write that made the majority.
+const majorityRemark = string(theme.Back) + " majority"
+
+// captionOf returns the caption of a row. before is the view before the moment on the screen.
+func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
+	label := t.labels.of(s, r.MachineView)
+	c := caption{depth: r.Depth, name: label.What, folded: hidden(r), state: stateOf(r.MachineView)}
+	if r.Fault().Verb != "" || r.IsHeld() {
+		c.marks = " " + string(theme.Fault)
+	}
+	if r.InferredLink {
+		c.marks += narrate.InferredMark
+	}
+	c.isFound = !s.Found.Empty() && s.Found.Machine(r.MachineView)
+	c.isDeciding = r.Machine == t.progress.Decider
+
+	if r.Since() == t.v.Now() {
+		c.hasMoved = true
+		if was := before.Of(r.Machine); was.Known() {
+			c.before = stateOf(was)
+		}
+	}
+
+	var why string
+	c.ending, why = latency.EndingOf(t.v, r.MachineView)
+	switch {
+	case c.isDeciding:
+		c.remark = remark{long: majorityRemark, brief: majorityRemark, matters: true}
+	case why != "" && c.ending != latency.BarHeld:
+		c.remark = reasonRemark(s, r.MachineView, why)
+	case !t.axis.shows(t.v, r.MachineView):
+		when := t.axis.offset(t.v, r.MachineView)
+		c.remark = remark{long: strings.TrimPrefix(t.detailOf(s, r).long+", "+when, ", "), brief: when, matters: true}
+	default:
+		c.remark = t.detailOf(s, r)
+	}
+	return c
+}
+
+// stateOf names a machine's state. An operation that a user holds makes no progress in it.
+func stateOf(m replay.MachineView) string {
+	if m.IsHeld() && m.Open() {
+		return catalog.AttrHeld
+	}
+	return strings.ToLower(grid.CleanFor(m.StateName(), briefWidth))
+}
+
+// reasonRemark says why a machine has failed, or will.
+func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
+	long := s.Shown(human.Clip(why, copyWidth))
+	brief := long
+	if err, _, failed := m.Failure(); failed && replay.Refusal(err) != "" {
+		brief = s.Shown(human.Clip(err, copyWidth)) // an error is shorter than its explanation
+	}
+	return remark{long: long, brief: catalog.ShortReason(brief), matters: true, mayBeCut: true}
+}
+
+// detailOf says what a row is about, unless the row above has said so.
+func (t *Tree) detailOf(s *pane.Scene, r *row) remark {
+	detail := t.labels.of(s, r.MachineView).Detail
+	isRepeated := r.Parent >= 0 && strings.HasSuffix(t.labels.of(s, t.rows[r.Parent].MachineView).What, detail)
+	switch kind := r.Kind().Model(); {
+	case isRepeated && kind != catalog.Meta: // "entry 6", "disk write entry 6"
+		return remark{}
+	case kind == catalog.Entry:
+		return remark{long: detail, mayBeCut: true}
+	case s.Names || detail == "":
+		return remark{long: detail}
+	}
+
+	bytes := facts.PayloadOf(t.v, r.MachineView)
+	if bytes.Arrived > 0 {
+		return remark{long: detail, brief: fmt.Sprintf("%d %%", 100*bytes.Arrived/bytes.Size), matters: true}
+	}
+	return remark{long: detail, brief: bytes.Amount()}
+}
+
+// waitCaption returns the caption of a wait. Its remark completes its name.
+func waitCaption(s *pane.Scene, w *latency.WaitRow) caption {
+	c := caption{depth: 1, name: strings.TrimSpace(latency.WaitsFor)}
+	c.remark = remark{long: s.Shown(w.Noun()), brief: s.Shown(w.ShortNoun()), matters: true, mayBeCut: true}
+	if s.Names && w.Operation() != nil {
+		c.remark.long = grid.Clean(w.Operation().Name())
+		c.remark.brief = c.remark.long
+	}
+	if w.Faulted() {
+		c.remark.long += " " + string(theme.Fault)
+		c.remark.brief += " " + string(theme.Fault)
+	}
+	return c
+}
+
+// widths are the columns that captions take.
+type widths struct {
+	names int // with their marks and states
+	brief int // and with the brief remarks that matter
+	long  int // and with all long remarks
+}
+
+// add makes room for a caption. A state that it has just left gets none, or the axis would move at every step.
+func (w *widths) add(c *caption) {
+	names := c.indent() + min(grid.Width(c.name), nameWidth) + grid.Width(c.marks) + len(c.foldSign(true))
+	if c.state != "" {
+		names += 1 + max(stateWidth, grid.Width(c.state))
+	}
+	with := func(remark string, most int) int {
+		if remark == "" {
+			return names
+		}
+		return names + grid.Width(c.remarkLead()) + min(grid.Width(remark), most)
+	}
+
+	w.names = max(w.names, names)
+	w.brief = max(w.brief, names)
+	if c.remark.matters {
+		w.brief = max(w.brief, with(c.remark.brief, briefWidth))
+	}
+	w.long = max(w.long, w.brief, with(c.remark.long, longWidth))
+}
+
+func (c *caption) indent() int { return indent * min(c.depth, depthShown) }
+
+// foldSign returns the sign for the folded rows, or "".
+func (c *caption) foldSign(brackets bool) string {
+	switch {
+	case c.folded == 0:
+		return ""
+	case brackets:
+		return " [+" + strconv.Itoa(c.folded) + "]"
+	}
+	return " +" + strconv.Itoa(c.folded)
+}
+
+// move returns what stands before the state of a machine that has just moved: "writing → ".
+func (c *caption) move() string {
+	if !c.hasMoved || c.before == c.state {
+		return ""
+	}
+	return strings.TrimLeft(c.before+" "+string(theme.MovedTo)+" ", " ")
+}
+
+// draw draws a caption on a canvas of one row.
+func (c *caption) draw(in grid.Canvas) {
+	end, _ := in.Size()
+	nameStyle, stateStyle := theme.Ink, theme.Soft
+	if c.move() != "" {
+		nameStyle, stateStyle = theme.Strong, theme.Strong
+	}
+	state := grid.Width(c.state)
+	last := end - state - min(1, state) // the column after the other words
+
+	x := c.indent()
+	x = in.Cut(x, 0, last-x-grid.Width(c.marks), nameStyle, c.name)
+	if c.isFound {
+		in.Mark(c.indent(), 0, x-c.indent(), theme.Found|grid.Underline)
+	}
+	x = in.Text(x, 0, theme.Strong, c.marks)
+
+	is := c.fit(last-x, end-stateWidth-1-x)
+	x = c.drawRemark(in, x, is.remark, is.remarkWidth)
+	x = in.Text(x, 0, theme.Soft, is.fold)
+
+	// The state keeps its column, unless the words before it need the room.
+	x = min(max(x+1+grid.Width(is.move), end-stateWidth), end-state)
+	in.Right(x, 0, theme.Soft, is.move)
+	in.Text(x, 0, stateStyle, c.state)
+}
+
+// extras are the words between the name and the state that have room.
+type extras struct {
+	move, fold, remark string
+	remarkWidth        int
+}
+
+// fit chooses the extras for some room. Within the room that is spare, they do not move the state. Each extra only appears
+// once all before it have, so none gives way to another one in a wider pane.
+func (c *caption) fit(room, spare int) (is extras) {
+	if c.state == "" {
+		spare = room
+	}
+	take := func(text string) bool {
+		room -= grid.Width(text)
+		spare -= grid.Width(text)
+		return room >= 0
+	}
+	if !take(c.move()) {
+		return is
+	}
+	is.move = c.move()
+	if !take(c.foldSign(false)) {
+		return is
+	}
+	is.fold = c.foldSign(false)
+
+	take(c.remarkLead())
+	shortest := cmp.Or(c.remark.brief, c.remark.long)
+	switch {
+	case grid.Fits(c.remark.long, spare), c.remark.long == "":
+		is.remark = c.remark.long
+	case grid.Fits(shortest, room), c.remark.mayBeCut && room >= cutMin:
+		is.remark = shortest
+	}
+	is.remarkWidth = min(grid.Width(is.remark), room)
+
+	const brackets = len("[]")
+	if is.remark == c.remark.long && is.remarkWidth+brackets <= spare {
+		is.fold = c.foldSign(true)
+	}
+	return is
+}
+
+// remarkLead returns what stands before the remark. A sender does not know yet that its message is lost, so the axis has no
+// sign for that.
+func (c *caption) remarkLead() string {
+	switch {
+	case c.remark.long == "":
+		return ""
+	case c.ending == latency.BarLost:
+		return " " + string(theme.Failed) + " "
+	}
+	return " "
+}
+
+// drawRemark draws a form of the remark in w columns after column x, and returns the next column.
+func (c *caption) drawRemark(in grid.Canvas, x int, text string, w int) int {
+	if text == "" {
+		return x
+	}
+	style := theme.Soft
+	switch {
+	case c.isDeciding:
+		style = theme.Strong
+	case c.state == "": // the remark of a wait is a part of its name
+		style = theme.Ink
+	}
+	x = in.Text(x, 0, theme.Bad, c.remarkLead())
+	return in.Cut(x, 0, w, style, text)
+}
+
+// labels remembers the labels of machines. Between two frames, only a few change.
+type labels map[*replay.Machine]label
+
+type label struct {
+	narrate.Label
+	events int // of the machine
+	names  bool
+}
+
+const labelsMax = 1000
+
+func (l labels) of(s *pane.Scene, m replay.MachineView) narrate.Label {
+	is := label{events: len(m.Events()), names: s.Names}
+	if old := l[m.Machine]; old.events == is.events && old.names == is.names {
+		return old.Label
+	}
+	if is.names {
+		is.Label = narrate.Label{What: human.Clip(m.Name(), copyWidth), Detail: human.Clip(m.About(), copyWidth)}
+	} else {
+		is.Label = narrate.LabelOf(s.View, m.Machine)
+	}
+	is.What, is.Detail = s.Shown(is.What), s.Shown(is.Detail)
+	if len(l) >= labelsMax {
+		clear(l)
+	}
+	l[m.Machine] = is
+	return is.Label
+}

@@ -1,0 +1,65 @@
+package tree
+
+import (
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+// columns are the positions of the columns. Those of an ordinary write only depend on the width, so nothing moves when its
+// tree grows. No column gets narrower in a wider pane.
+type columns struct {
+	label, labelW int // the captions, with the states at their end
+	bar, barW     int // barW is 0 if there is no room for the axis
+	took          int // the column after the numbers. Then there is a sign if the axis has none
+}
+
+// Widths of the columns.
+const (
+	nameMax    = pane.NameMax
+	stateWidth = len("replicating")
+	tookWidth  = 7
+	signWidth  = 2
+
+	barMin   = 10 // without this room, there are only numbers
+	barUsual = 28 // only what matters may take room from it
+	barMax   = 72
+
+	// The captions of an ordinary write have these widths at 80 columns and from usualWidth on.
+	labelNarrow = 48
+	labelUsual  = 54
+	usualWidth  = 100
+)
+
+// nodeColumn returns the column after the cursor and the names of the nodes.
+func nodeColumn(s *pane.Scene) int {
+	widest := 2
+	for _, n := range s.View.Nodes() {
+		widest = max(widest, min(nameMax, grid.Width(s.NodeName(n, nameMax))))
+	}
+	return widest + 3
+}
+
+// fixedWidth returns the columns that neither the captions nor the axis can use.
+func fixedWidth(s *pane.Scene) int { return nodeColumn(s) + 1 + tookWidth + signWidth }
+
+// layOut divides a width between the captions and the axis.
+func layOut(s *pane.Scene, w int, need widths) columns {
+	c := columns{label: nodeColumn(s)}
+	room := w - fixedWidth(s)
+
+	usual := min(labelNarrow+(w-80)*(labelUsual-labelNarrow)/(usualWidth-80), labelUsual)
+	c.labelW = max(need.names, min(max(usual, need.brief), room-barMin), min(need.long, room-barUsual))
+	c.labelW = min(c.labelW, room)
+	c.bar = c.label + c.labelW + 1
+
+	if room-c.labelW >= barMin {
+		c.barW = min(room-c.labelW, barMax)
+	}
+	c.took = c.bar + c.barW + tookWidth
+	return c
+}
+
+// fullWidth returns the width from which on the captions no longer grow.
+func fullWidth(s *pane.Scene, need widths) int {
+	return max(usualWidth, fixedWidth(s)+max(labelUsual, need.long)+barUsual)
+}

@@ -1,0 +1,26 @@
+package tree
+
+import (
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/pane"
+)
+
+// Geometry says where the last drawing has its axis, and which machine each row of the screen shows.
+type Geometry struct {
+	X, W     int // the cells of the axis. The last one only has the time To
+	From, To sm.Time
+	AxisRow  int
+	Rows     map[int]replay.MachineView // by y
+}
+
+func (t *Tree) Geometry(s *pane.Scene) Geometry {
+	cols := layOut(s, t.size.W, t.need)
+	g := Geometry{X: cols.bar, W: cols.barW, From: t.axis.from, To: t.axis.to, AxisRow: t.progressRows(t.size.H), Rows: map[int]replay.MachineView{}}
+	for line := t.list.Top; line < min(t.treeLines(), t.list.Top+t.window()); line++ {
+		if t.isRow(line) {
+			g.Rows[t.head(t.size.H)+line-t.list.Top] = t.rows[t.rowAt(line)].MachineView
+		}
+	}
+	return g
+}

@@ -1,0 +1,275 @@
+package tree_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/tree"
+	"raftscope/tui/internal/theme"
+)
+
+// eachStep calls do for the writes, truncations, elections and nodes of seeded runs, at each of their first steps and at the end.
+func eachStep(t *testing.T, do func(t *testing.T, s *pane.Scene, step int)) {
+	const steps = 30
+	for seed := range 20 {
+		t.Run(strconv.Itoa(seed), func(t *testing.T) {
+			tier.Sample(t, seed)
+			tl := scenariotest.Lines(t, scenariotest.Troubled(uint64(seed)))
+			end := tl.View()
+			roots := slices.Concat(end.ByKind(catalog.Exec), end.ByKind(catalog.Election), end.ByKind(catalog.Node)[:1])
+			for _, removal := range end.ByKind(catalog.Truncate) {
+				roots = append(roots, removal, end.Of(removal).Causes()[0].Machine)
+			}
+
+			for _, root := range roots {
+				at := root.BornEvent()
+				for step := 0; step < steps && at < tl.Events(); step++ {
+					at = tl.EndOfInstant(at)
+					do(t, scene(tl.At(at), root), step)
+				}
+				if last, ok := tl.RestOf(root); ok {
+					do(t, scene(tl.At(last), root), steps)
+				}
+				do(t, scene(end, root), steps+1)
+			}
+		})
+	}
+}
+
+// drawing is a drawn tree.
+type drawing struct {
+	tree.Geometry
+	s     *pane.Scene
+	cells *grid.Grid
+}
+
+func drawingOf(s *pane.Scene, w, h int) drawing {
+	p, g := tree.New(), grid.New(w, h)
+	p.Draw(g.All(), s, false)
+	return drawing{p.Geometry(s), s, g}
+}
+
+// text returns the characters of a row from one column to another.
+func (d drawing) text(y, from, to int) string {
+	var b strings.Builder
+	for x := from; x < to; x++ {
+		if r, _ := d.cells.At(x, y); r != 0 {
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+// span returns the time of a cell of the axis. Rounding may move its ends by a nanosecond.
+func (d drawing) span(cell int) latency.Span {
+	at := func(cell int) sm.Time { return d.From + (d.To-d.From)*sm.Time(cell)/sm.Time(d.W-1) }
+	return latency.Span{From: at(cell) - 1, To: at(cell+1) + 1}
+}
+
+// work returns when a machine did a class of work, according to its moves or to its critical path.
+func work(v replay.View, m replay.MachineView, class latency.Class) (all []latency.Span) {
+	if pane.IsWrite(m) {
+		for _, s := range latency.Path(v, m.Machine) {
+			if s.Own && s.Class() == class {
+				all = append(all, latency.Span{From: s.From, To: s.From + s.Took})
+			}
+		}
+		return all
+	}
+	_, took := v.Motion(m)
+	moves := m.Moves()
+	for i, move := range moves {
+		s := latency.Span{From: move.At, To: m.Born() + took}
+		if i+1 < len(moves) {
+			s.To = min(s.To, moves[i+1].At)
+		}
+		if s.From < s.To && latency.StateClass(m.Kind().Model(), m.Kind().StateName(move.State)) == class {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+var classOfBar = map[rune]latency.Class{
+	theme.DiskBar: latency.Disk, theme.CPUBar: latency.Computing, theme.Shaft: latency.Network, theme.Head: latency.Network,
+}
+
+// checkRow returns what is wrong with the axis in a row, or "".
+func (d drawing) checkRow(y int, m replay.MachineView) string {
+	v := d.s.View
+	_, took := v.Motion(m)
+	end := m.Born() + took
+	works := map[latency.Class][]latency.Span{}
+	for _, class := range classOfBar {
+		works[class] = work(v, m, class)
+	}
+
+	hasEnd := false
+	for cell := range d.W {
+		r, _ := d.cells.At(d.X+cell, y)
+		span := d.span(cell)
+		touches := func(s latency.Span) bool { return s.From <= span.To && span.From <= s.To }
+		covers := func(s latency.Span) bool { return s.From <= span.From && span.To <= min(s.To, d.To) }
+		class, isWork := classOfBar[r]
+
+		var isTrue bool
+		switch r {
+		case ' ':
+			isTrue = !covers(latency.Span{From: m.Born(), To: end})
+		case theme.Waiting:
+			isTrue = touches(latency.Span{From: m.Born(), To: end})
+		case theme.Edge:
+			isTrue = touches(latency.Span{From: v.Now(), To: v.Now()})
+		case theme.NextBar:
+			isTrue = m.Open() && span.To > v.Now()
+		case theme.Done, theme.Failed, theme.Refused, theme.Removed, theme.Unknown:
+			isTrue = !m.Open() && touches(latency.Span{From: end, To: end})
+			hasEnd = true
+		default:
+			isTrue = isWork && slices.ContainsFunc(works[class], touches)
+		}
+		if !isTrue {
+			return fmt.Sprintf("%q in cell %d is not what happened then", r, cell)
+		}
+		for other, spans := range works {
+			if slices.ContainsFunc(spans, covers) && (!isWork || class != other) {
+				return fmt.Sprintf("%q in cell %d covers a bar", r, cell)
+			}
+		}
+	}
+
+	ending, _ := latency.EndingOf(v, m)
+	if endsHere := !m.Open() && len(m.Moves()) > 1 && d.From <= end && end <= d.To; endsHere && !hasEnd && ending != latency.BarStored {
+		return "its end has no sign"
+	}
+	return ""
+}
+
+var tick = regexp.MustCompile(`[0-9.]+|●`)
+
+// checkTicks returns what is wrong with the heading of the axis, or "".
+func (d drawing) checkTicks() string {
+	heading := d.text(d.AxisRow, d.X, d.X+d.W+2)
+	one := 1e6
+	if d.To-d.From >= 10e9 {
+		one = 1e9
+	}
+	for _, found := range tick.FindAllStringIndex(heading, -1) {
+		at := d.s.View.Now()
+		if number, err := strconv.ParseFloat(heading[found[0]:found[1]], 64); err == nil {
+			at = d.From + sm.Time(number*one+0.5)
+		}
+		if span := d.span(grid.Width(heading[:found[0]])); at < span.From || at > span.To {
+			return heading[found[0]:found[1]] + " stands at another time"
+		}
+	}
+	return ""
+}
+
+// sizes are what screens from 80x24 to 200x60 leave for the tree.
+var sizes = [...][2]int{{80, 7}, {80, 11}, {87, 12}, {100, 12}, {100, 17}, {113, 26}, {200, 40}}
+
+// Every mark on the axis stands at the time of its event, and nothing covers a bar.
+func TestAxisOnlyHasTime(t *testing.T) {
+	eachStep(t, func(t *testing.T, s *pane.Scene, step int) {
+		size := sizes[step%len(sizes)]
+		d := drawingOf(s, size[0], size[1])
+		if d.W == 0 {
+			t.Fatalf("there is no axis:\n%s", d.cells.Plain())
+		}
+		if wrong := d.checkTicks(); wrong != "" {
+			t.Fatalf("%s:\n%s", wrong, d.cells.Plain())
+		}
+		for y, m := range d.Rows {
+			if wrong := d.checkRow(y, m); wrong != "" {
+				t.Fatalf("row %d, %s: %s:\n%s", y, m.Name(), wrong, d.cells.Plain())
+			}
+		}
+	})
+}
+
+// A row has its whole name and its present state. Exactly the rows that have just moved also have the state before.
+func TestRowsHaveNamesAndStates(t *testing.T) {
+	eachStep(t, func(t *testing.T, s *pane.Scene, step int) {
+		size := sizes[step%len(sizes)]
+		d := drawingOf(s, size[0], size[1])
+		for y, m := range d.Rows {
+			want := strings.ToLower(m.StateName())
+			before := ""
+			for _, move := range m.Moves() {
+				if move.At < s.View.Now() {
+					before = strings.ToLower(m.Kind().StateName(move.State))
+				}
+			}
+			if before != want {
+				want = strings.TrimSpace(before + " → " + want)
+			}
+
+			words := strings.TrimSpace(d.text(y, 0, d.X))
+			name := narrate.LabelOf(s.View, m.Machine).What
+			if !strings.Contains(words, name) || !strings.HasSuffix(words, " "+want) || strings.Contains(words, "→") != strings.Contains(want, "→") {
+				t.Fatalf("row %d is not %q, %s:\n%s", y, name, want, d.cells.Plain())
+			}
+		}
+	})
+}
+
+// No row has fewer words in a wider pane, the axis is no shorter, and from the full width on the words stay the same.
+func TestWiderShowsNoLess(t *testing.T) {
+	eachStep(t, func(t *testing.T, s *pane.Scene, step int) {
+		if step%3 != 1 { // each takes dozens of drawings
+			return
+		}
+		h := sizes[step%len(sizes)][1]
+		full := tree.New().FullWidth(s, h)
+		var narrow drawing
+		for w := 80; w <= 200; w += 1 + step%5 + (w-80)/8 {
+			wide := drawingOf(s, w, h)
+			if w > 80 {
+				compareWidths(t, narrow, wide, full)
+			}
+			narrow = wide
+		}
+	})
+}
+
+func compareWidths(t *testing.T, narrow, wide drawing, full int) {
+	t.Helper()
+	w, h := narrow.cells.Size()
+	letters := func(d drawing, y int) int {
+		end, _ := d.cells.Size()
+		if _, isRow := d.Rows[y]; isRow || y == d.AxisRow {
+			end = d.X
+		}
+		return len(strings.Map(keepWords, d.text(y, 0, end)))
+	}
+	for y := range h {
+		less := letters(wide, y) < letters(narrow, y)
+		_, isRow := wide.Rows[y]
+		lateMore := isRow && w >= full && letters(wide, y) > letters(narrow, y)
+		if less || lateMore || wide.W < narrow.W {
+			t.Fatalf("row %d, with the full width %d:\n%s\n%s", y, full, narrow.cells.Plain(), wide.cells.Plain())
+		}
+	}
+}
+
+// keepWords is a mapping that drops everything but letters and digits.
+func keepWords(r rune) rune {
+	if r >= '0' && r <= '9' || r >= 'A' && r <= 'Z' || r >= 'a' && r <= 'z' {
+		return r
+	}
+	return -1
+}

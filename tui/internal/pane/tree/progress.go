@@ -1,0 +1,147 @@
+package tree
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// progressLine shows how far a write has got:
+//
+//	✓ n2's disk ── ✓ sent ── ✓ majority 2/3 at 7.51 ms ── ○ committed ── ○ applied ── ○ client told
+type progressLine []stop
+
+// stop is a place on that line.
+type stop struct {
+	sign        sign
+	name        string
+	count, when string
+	at          sm.Time // when it was reached; 0 if that is unknown
+}
+
+// How much a line says. Each level adds to the one before it.
+const (
+	withWhen = iota
+	withCount
+	withLinks
+)
+
+var (
+	reached = sign{theme.Done, theme.Good}
+	notYet  = sign{theme.NotYet, theme.Soft}
+	failed  = sign{theme.Failed, theme.Bad}
+	removed = sign{theme.Removed, theme.Bad}
+)
+
+// progressLineOf words the progress of a write that began at a time. It reuses the memory of a line.
+func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began sm.Time) progressLine {
+	line = line[:0]
+	add := func(name string, m facts.Milestone) *stop {
+		line = append(line, stop{sign: notYet, name: name, at: m.At})
+		added := &line[len(line)-1]
+		if m.Reached {
+			added.sign = reached
+		}
+		return added
+	}
+
+	if p.Fate == replay.FateNeverStored {
+		add("never stored", facts.Milestone{})
+	} else {
+		add(s.NodeName(p.Leader, nameMax)+"'s disk", p.Stored)
+		if !p.Alone {
+			add("sent", p.Sent)
+		}
+		majority := add("majority", p.Majority)
+		majority.count, majority.when = majorityWords(p, began)
+
+		if p.IsGone() {
+			add("lost", facts.Milestone{}).sign = removed
+		} else {
+			add("committed", p.Committed)
+			add("applied", p.Applied)
+		}
+	}
+
+	told := add("client told", p.Ended)
+	if p.Answered && p.Told != catalog.ToldOK {
+		told.sign = failed
+		told.name = "client error"
+	}
+	return line
+}
+
+// majorityWords says how many voters have the entry, and since when they are a majority. Each is empty if the events do not say.
+func majorityWords(p *facts.Progress, began sm.Time) (count, when string) {
+	if p.Majority.At > 0 {
+		when = " " + human.Duration(p.Majority.At-began)
+	}
+	isUnderWay := !p.Majority.Reached && !p.IsGone()
+	if when != "" || isUnderWay {
+		count = " " + strconv.Itoa(p.Copies) + "/" + strconv.Itoa(p.Voters)
+	}
+	return count, when
+}
+
+// link returns what stands between two stops.
+func link(level int) string {
+	if level >= withLinks {
+		return " " + string(theme.Shaft) + string(theme.Shaft) + " "
+	}
+	return "  "
+}
+
+// words returns what follows the name of a stop.
+func (s stop) words(level int) string {
+	switch {
+	case s.when == "":
+		return s.count
+	case level >= withCount:
+		return s.count + " at" + s.when
+	}
+	return s.when
+}
+
+// width returns the columns that the line takes, with its margin.
+func (line progressLine) width(level int) int {
+	w := 1 + grid.Width(link(level))*(len(line)-1)
+	for _, s := range line {
+		w += 2 + grid.Width(s.name) + grid.Width(s.words(level))
+	}
+	return w
+}
+
+// draw draws as much as fits into the first row. What was reached just now stands out.
+func (line progressLine) draw(c grid.Canvas, now sm.Time) {
+	w, _ := c.Size()
+	level := withLinks
+	for level > withWhen && line.width(level) > w {
+		level--
+	}
+	for len(line) > 1 && line.width(level) > w && line[1].sign == reached { // the next stop implies the first one
+		line = line[1:]
+	}
+
+	x := 1
+	for i, s := range line {
+		if i > 0 {
+			x = c.Text(x, 0, theme.Line, link(level))
+		}
+		style := theme.Ink
+		if s.sign == notYet {
+			style = theme.Soft
+		} else if s.at == now {
+			style = theme.Strong
+		}
+		x = s.sign.draw(c, x, 0)
+		x = c.Text(x+1, 0, style, s.name)
+		x = c.Text(x, 0, style, s.words(level))
+	}
+}

@@ -1,0 +1,94 @@
+package tree
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/pane"
+)
+
+// sheet is everything about a tree that does not depend on its width. The cockpit asks how wide the tree wants to be before
+// it draws it, so both share one.
+type sheet struct {
+	of sheetOf
+
+	axis       axis
+	captions   []caption // by line, without the table
+	guides     guides
+	need       widths
+	milestones progressLine
+}
+
+// sheetOf is what a sheet depends on.
+type sheetOf struct {
+	view              replay.View
+	scene, pane       uint64 // their versions
+	subject, selected sm.ID
+	names             bool
+	height            int
+}
+
+// prepare makes the rows and the sheet for a scene, unless it has them.
+func (t *Tree) prepare(s *pane.Scene) {
+	of := sheetOf{s.View, s.Version, t.Version(), s.Subject, s.Selected, s.Names, t.size.H}
+	if t.of == of {
+		return
+	}
+	t.sync(s)
+	t.of = of
+	t.need = widths{}
+	t.captions = t.captions[:0]
+	t.milestones = t.milestones[:0]
+	if len(t.rows) == 0 {
+		return
+	}
+
+	if t.showsNode() {
+		t.axis = workAxis(t.v, t.rows)
+	} else {
+		t.axis = newAxis(t.v, t.rows)
+	}
+	if t.hasProgress {
+		t.milestones = progressLineOf(t.milestones, s, &t.progress, t.rows[0].Born())
+	}
+	t.lost.word(s)
+
+	before := t.v.Timeline().AtTime(t.v.Now() - 1)
+	for line := range t.treeLines() {
+		if wait := t.waitAt(line); wait != nil {
+			t.captions = append(t.captions, waitCaption(s, wait))
+		} else {
+			t.captions = append(t.captions, t.captionOf(s, &t.rows[t.rowAt(line)], before))
+		}
+		t.need.add(&t.captions[line])
+	}
+	t.guides = t.guides.of(t.captions)
+}
+
+// FullWidth implements pane.Sized.
+func (t *Tree) FullWidth(s *pane.Scene, height int) int {
+	if s.Subject == 0 {
+		return usualWidth
+	}
+	t.size.H = height
+	t.prepare(s)
+	return max(fullWidth(s, t.need), t.milestones.width(withLinks), t.lost.width())
+}
+
+// Rows of the trees that people step through.
+const (
+	writeRows      = 12 // the progress, the axis, and a write's disks and messages on three nodes
+	truncationRows = 5  // the axis, the request, its two disk operations, and the heading of the lost writes
+)
+
+// GoodHeight implements pane.Sized.
+func (t *Tree) GoodHeight(s *pane.Scene) int {
+	root := s.View.Machine(s.Subject)
+	if pane.IsWrite(root) {
+		return writeRows
+	}
+	if lost := facts.RemovedWrites(s.View, facts.Truncation(s.View, root)); len(lost) > 0 {
+		return truncationRows + len(lost)
+	}
+	return 0
+}
