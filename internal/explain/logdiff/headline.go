@@ -171,7 +171,7 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 			More: name + " cannot win an election, so the next leader will replace " + them + ".",
 		}
 		if l.anyCanWin(func(rival *Node) bool { return rival.Differs > 0 && rival.Differs <= n.Differs }) {
-			h.More = "The next election decides which entries survive."
+			h.More = "It is still open which entries survive."
 		}
 		return h
 	}
@@ -250,7 +250,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	case l.Leader == "" && !l.leaderless():
 		h.More = "The leader is not recorded."
 	case l.Leader == "" && l.anyCanWin(func(rival *Node) bool { return rival.Last() < they.Last }):
-		h.More = "The next election decides whether " + they.say("it survives.", "they survive.")
+		h.More = "A node without " + they.say("it", span{they.Last, they.Last}.String()) + " can still win an election."
 	case l.Leader == "":
 		h.More = "The next leader must have " + they.say("it.", "them.")
 	case l.Best().Span.Stored < they.First: // raft sends entries once they are on the leader's disk

@@ -82,10 +82,15 @@ func (s *scene) describeConfirmed(c *change) {
 		text += ", which does not count: it has no vote"
 	case s.leads(from):
 		have := len(countedVoters(s.after, from, peers))
-		if have < majority.Of(n) {
-			text += ": " + outOf(have, n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
-		} else {
+		had := len(countedVoters(s.before, from, confirmed(s.before, from, last)))
+		if completes := had < have && have == majority.Of(n); completes {
 			text += ", which makes a majority, " + outOf(have, n)
+		} else {
+			text += ": " + outOf(have, n) + " have entry " + itoa(last)
+		}
+		if have < majority.Of(n) {
+			text += ", " + strconv.Itoa(majority.Of(n)) + " are needed"
+		} else {
 			text += Around("; "+from+" will commit when its main goroutine is no longer ", busyWith(s.after, from), "")
 		}
 	}

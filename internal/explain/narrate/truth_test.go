@@ -86,6 +86,18 @@ var truths = []instant{
 		s.wait()
 		s.move(rpc, "DONE")
 	}},
+	{"an answer after the majority", "n3 confirms to n1 that it has entry 7 on its disk: 3 of 3 have entry 7", func(s *script) {
+		both(s)
+		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
+		s.move(rpc, "answered", "DONE")
+		late := s.born("n1", "append-rpc", "sent", "n1>n3", "entries 7..7")
+		s.num(late, "term", 2)
+		s.num(late, "prev-index", 6)
+		s.num(late, "entries", 1)
+		s.move(late, "delivered", "answered")
+		s.wait()
+		s.move(late, "DONE")
+	}},
 	{"an answer without entries", "n1 hears from n2 that their logs are equal up to entry 7" + differ, func(s *script) {
 		both(s)
 		rpc, _ := call(s, "no entries", 7, 2, 0)

@@ -42,7 +42,7 @@ func Headline(v replay.View) narrate.Headline {
 	case len(retried) > 0:
 		h.Text = leader + " is waiting before it retries " + human.JoinAnd(retried) + "."
 	default:
-		h.Text, h.More = leader+" is the leader.", "It only sends heartbeats."
+		h.Text = leader + " is the leader."
 	}
 	switch held := heldWords(v); {
 	case held != "":

@@ -163,7 +163,7 @@ func (c *Cluster) findDivergence() {
 	if i < 0 {
 		return
 	}
-	r, more := c.Ranges[i], "The next election decides who is right."
+	r, more := c.Ranges[i], "It is still open which entries survive."
 	for _, s := range c.stretches(func(other Range, v Version) bool { return other.First >= r.First && c.isDoomed(v) }) {
 		if s.First == r.First {
 			more = fmt.Sprintf("%s will remove %s%s. %s", list(s.Servers), s.Entries(), s.count(), s.told())
