@@ -16,6 +16,8 @@ type branch struct {
 	subjects subjects
 	clients  health.Clients
 
+	beforePlan int // the number of events before the newest truncation that runs page by page
+
 	breaksBefore []breaks.Break // while it runs pages again: those that the user had before
 
 	writes perMoment[string]          // what became of them

@@ -129,7 +129,7 @@ func (m *Model) act(a pane.Action) {
 	case pane.Load:
 		m.setLoad(a.Client)
 	case pane.Truncate:
-		m.here(func() { m.stageTruncation(a.Goal, nothing) })
+		m.here(func() { m.beginPlan(a.Goal) })
 	}
 }
 

@@ -11,6 +11,33 @@ import (
 
 // A truncation runs page by page after X, and at once from the prompt. Both end on the same screen.
 
+// beginPlan shows the first page of a truncation.
+func (m *Model) beginPlan(goal grammar.Truncate) {
+	m.branch().beforePlan = m.current().Run().Events()
+	m.stageTruncation(goal, nothing)
+}
+
+// undoPlan is undo on a page of a truncation. That counts as an action even before it has changed the cluster.
+func (m *Model) undoPlan(n int, then sequel) {
+	b := m.branch()
+	if !b.of.ActedBetween(b.beforePlan, m.scene.View.Events()) { // a page plays from the moment before its commands
+		m.moveTo(debugger.Moment{End: true})
+		m.look()
+	}
+	if b.of.ActedBetween(b.beforePlan, b.of.Run().Events()) {
+		m.undoActions(n, then)
+		return
+	}
+
+	b.leaveWalk(b.walk())
+	if n > 1 {
+		m.undoActions(n-1, then)
+		return
+	}
+	m.message.say("canceled the truncation")
+	then()
+}
+
 // stageTruncation asks the cluster for a plan, and shows a page for each step. It calls then on the first one.
 func (m *Model) stageTruncation(goal grammar.Truncate, then sequel) {
 	m.pace.on = false // the plan is for this moment

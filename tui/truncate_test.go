@@ -152,3 +152,30 @@ func TestOneKeyToTheEndOfATransfer(t *testing.T) {
 		}
 	}
 }
+
+func TestUndoOnEveryPageOfATruncation(t *testing.T) {
+	t.Parallel()
+	for _, more := range [][]string{nil, {"[", "[", "["}} {
+		for pages := 0; ; pages++ {
+			c := plain(t).keys("w", "enter", "f", "X", "enter")
+			for range pages {
+				c.page()
+			}
+			last := c.walk() == nil || c.walk().Over()
+
+			c.keys(more...).keys("u").says("truncat")
+			if got := c.actions(); c.walk() != nil || len(got) != 1 || !strings.Contains(got[0], "set x 1") {
+				t.Errorf("after %d pages and %q, u leaves %q:\n%s", pages, more, got, c.screen())
+			}
+			if last || pages > 30 {
+				break
+			}
+		}
+	}
+}
+
+func TestUndoCountsATruncationThatHasNotBegun(t *testing.T) {
+	t.Parallel()
+	c := plain(t).types("set a 1 wait").types("set b 2 wait").keys("X", "enter")
+	c.types("undo 2").says("undid set b 2 wait.")
+}
