@@ -3,8 +3,10 @@ package replay
 import (
 	"strings"
 
+	"raftscope/internal/base/keysearch"
 	"raftscope/replay/cond"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // lineRoom is the longest line that can be searched without an allocation.
@@ -42,6 +44,9 @@ func (t *Timeline) eventFits(at uint32, c cond.Cond) bool {
 	case cond.HasAttr:
 		return m != nil && !m.onlyNamed() && MachineView{m, at + 1}.attrCompares(c.Key, c.Op, c.Value)
 	case cond.Says:
+		if w.typ == sm.Born && m != nil && m.writesKeyOf(c) {
+			return true
+		}
 		var room [lineRoom]byte
 		line := t.appendDescription(room[:0], int(at), false)
 		if w.typ == sm.Command && containsFold(line, c.String()) {
@@ -71,9 +76,15 @@ func (m MachineView) fits(c cond.Cond) bool {
 	case cond.HasAttr:
 		return m.attrCompares(c.Key, c.Op, c.Value)
 	case cond.Says:
-		return containsFold([]byte(m.searchText()), c.Text)
+		return m.writesKeyOf(c) || containsFold([]byte(m.searchText()), c.Text)
 	}
 	return false
+}
+
+// writesKeyOf reports whether c is key:KEY, and the machine is a client's write of exactly that key.
+func (m *Machine) writesKeyOf(c cond.Says) bool {
+	key, ok := keysearch.Key(c.Text)
+	return ok && m.Kind().Model() == catalog.Exec && keysearch.Written(catalog.ParseRequest(m.label).Args) == key
 }
 
 // anyEvent reports whether one of the machine's events fits. The links to its effects do not count.

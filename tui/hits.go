@@ -17,6 +17,7 @@ import (
 	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
 )
 
 // hits are the events that match what the user searches for. They are found in slices, so that
@@ -58,7 +59,7 @@ func (m *Model) openSearch() {
 	s := &m.scene
 	m.hits = &hits{began: place{m.current().Moment(), m.subjects().chosen, m.subjects().roots, s.Selection(), s.Found}}
 	m.pace.on = false
-	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, m.aboutHits))
+	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", a key, or a condition like node:n2`, m.aboutHits))
 }
 
 // searchFor goes to the first hit of a text. It starts where the search began. Without a text, it
@@ -80,11 +81,20 @@ func (m *Model) searchFor(text string) {
 		m.hits.problem = wrong.Message()
 	}
 	if !f.Empty() {
-		m.findNext(f, 1, nil)
+		m.search(prompt.SearchOf(f, text), nil)
 		return
 	}
 	m.scene.Found = began.found
 	m.scene.Touch()
+}
+
+// search goes to the next hit of what the user has typed. It calls then there, which may be nil.
+func (m *Model) search(s prompt.Search, then sequel) {
+	f := s.Filter
+	if !s.Literal {
+		f = pane.PreferKey(f, m.dbg.Window().Part(), m.current().Run())
+	}
+	m.findNext(f, 1, then)
 }
 
 // find goes to the next event that matches a filter, or to the previous one. At the
@@ -218,6 +228,9 @@ func (m *Model) aboutHits() string {
 	if m.src.Files != nil && h.index != nil && !h.seeking && h.at < 0 && !h.stops {
 		return h.String() + " To search the entries in the files, press 2 first."
 	}
+	if key, ok := pane.SearchedKey(m.scene.Found); ok && h.index != nil && h.at >= 0 {
+		return fmt.Sprintf("%s. For more than this key, search %q in quotes", h, key)
+	}
 	return h.String()
 }
 
@@ -289,6 +302,9 @@ func (h *hits) move(to *replay.Timeline) {
 }
 
 func nothingFound(f replay.Filter) string {
+	if key, ok := pane.SearchedKey(f); ok {
+		return fmt.Sprintf("No write has the key %q.", key)
+	}
 	if text, ok := f.Cond.(cond.Says); ok {
 		return fmt.Sprintf(`No write, message or event contains "%s".`, text.Text)
 	}

@@ -62,3 +62,23 @@ func TestSearchCounts(t *testing.T) {
 	c.settle()
 	c.matches(`1 of \d+ `)
 }
+
+func TestSearchPrefersKeys(t *testing.T) {
+	t.Parallel()
+	c := plain(t).types(`put answers 1 wait ; put answer 42 wait ; put term 1 wait ; put "a b" 2 wait ; put a 3 wait ; del answer wait`)
+	for typed, want := range map[string]string{
+		"answer":             `1 of 2  n2 set answer 42`,
+		"key:answer":         `1 of 2  n2 set answer 42`,
+		"term":               `1 of 1  n2 set term 1`,
+		"a":                  `1 of 1  n2 set a 3`,
+		"a b":                `1 of 1  n2 set "a b" 2`,
+		"node:n2 key:answer": `1 of 2 `,
+		"key:answe":          `No write has the key "answe"`,
+		`"answer"`:           `answered`,
+	} {
+		c.keys("home", "/", typed).shows(want)
+		c.keys("esc")
+	}
+	c.keys("home").types("find term").says("n2 set term 1")
+	c.keys("home").types("find text:term").hides("n2 set term 1")
+}

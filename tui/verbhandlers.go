@@ -34,8 +34,8 @@ func readBacktrace(r *grammar.Reader) grammar.Command {
 	return grammar.Print{Pos: r.At, What: grammar.PrintStack, Machine: r.Machine()}
 }
 
-func findCommand(m *Model, what replay.Filter, then sequel) {
-	m.findNext(what, 1, then)
+func runBackCommand(m *Model, until cond.Cond, then sequel) {
+	m.travel(m.cursor().Rewind(until), then)
 }
 
 func runBackCommand(m *Model, until cond.Cond, then sequel) {

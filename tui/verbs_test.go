@@ -45,7 +45,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		"draw": prompt.Drawing{}, "draw a.svg": prompt.Drawing{File: "a.svg"}, "draw force": prompt.Drawing{Force: true},
 		`draw "a b.png" logs force`: prompt.Drawing{File: "a b.png", View: "logs", Force: true},
 		"goto home":                 prompt.Place{Form: prompt.AtHome},
-		"find " + search:            mustFilter(t, search), "filter " + filter: mustFilter(t, filter), "filter": replay.Filter{},
+		"find " + search:            prompt.Search{Filter: mustFilter(t, search)}, "filter " + filter: mustFilter(t, filter), "filter": replay.Filter{},
 		"view tree": 1, "view logs": 2, "view events": 5, "view 5": 5,
 		"root exec#12": exec, "root entry n2:2/5": entry, "select entry n2:2/5": entry,
 		"undo": grammar.Undo{Pos: first, N: 1}, "undo 3": grammar.Undo{Pos: first, N: 3},

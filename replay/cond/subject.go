@@ -49,6 +49,7 @@ type HasAttr struct {
 }
 
 // Says holds if the event's description contains the text: text:"no space". Case does not matter.
+// The text key:KEY also holds when a client's write of exactly that key begins.
 type Says struct {
 	Text string // required
 }

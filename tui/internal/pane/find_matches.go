@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"raftscope/internal/base/keysearch"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -25,6 +26,11 @@ func matches(t *replay.Timeline, f replay.Filter, i int) bool {
 
 // SearchWords returns the words by which a filter finds the event at position i.
 func SearchWords(t *replay.Timeline, f replay.Filter, i int) string {
+	if key, ok := SearchedKey(f); ok {
+		if write := t.Machine(t.Event(i).Machine); write != nil && keyOf(write) == key {
+			return write.Node() + " " + write.Label()
+		}
+	}
 	if says, ok := f.Cond.(cond.Says); ok && !isDescribed(t, i, says) && isCalled(t, i, says.Text) {
 		m := t.Machine(t.Event(i).Machine)
 		l := narrate.LabelOf(t.At(t.EndOfInstant(i)), m)
@@ -72,6 +78,9 @@ func holds(t *replay.Timeline, c cond.Cond, i int) bool {
 func isDescribed(t *replay.Timeline, i int, says cond.Says) bool {
 	if !t.At(i + 1).Holds(says) {
 		return false
+	}
+	if _, isKey := keysearch.Key(says.Text); isKey {
+		return true
 	}
 	e, line := t.Event(i), t.Describe(i, false)
 	_, awaits := recorded.At(t, i).Typed.(grammar.RunUntil)

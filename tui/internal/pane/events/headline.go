@@ -41,7 +41,9 @@ func matches(l *list, inLongRun *pane.Matches) string {
 	all := human.Thousands(events)
 	f := l.index.Filter()
 	one, many, what := "matches", "match", f.String()
-	if text, ok := f.Cond.(cond.Says); ok {
+	if key, ok := pane.SearchedKey(f); ok {
+		one, many, what = "writes the key", "write the key", `"`+key+`"`
+	} else if text, ok := f.Cond.(cond.Says); ok {
 		one, many, what = "contains", "contain", `"`+text.Text+`"`
 	}
 	what = grid.Clean(human.Clip(what, filterMax))
