@@ -11,7 +11,6 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/code"
 )
 
 // debugCommand opens Delve at the line that the source view shows, or would show.
@@ -19,10 +18,7 @@ func debugCommand(m *Model, then sequel) {
 	var delve debugger.Delve
 	m.perform(job{label: "debug"}, func() (debugger.Task, error) {
 		q := m.changed.question(&m.display)
-		var chosen *pane.Place
-		if p, ok := m.display.panes.views[m.display.view].(*code.Pane); ok && m.scene.SourceIsCurrent() {
-			chosen = p.Chosen(&m.scene)
-		}
+		chosen := m.display.sourcePlace()
 		return reading(func(ctx context.Context) (err error) {
 			delve, err = m.src.debugger(ctx, q, chosen)
 			return err
@@ -56,7 +52,7 @@ func (m *Model) suspendFor(d debugger.Delve, then sequel) {
 			case errors.Is(err, context.Canceled):
 				m.message.say("interrupted")
 			case errors.As(err, new(*exec.ExitError)):
-				m.message.fail(fmt.Errorf("%w. Press ctrl+z to see its message", err))
+				m.message.fail(fmt.Errorf("%w. %s", err, toSeeTheShell()))
 			case !m.message.fail(err):
 				then()
 			}

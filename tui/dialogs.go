@@ -68,6 +68,7 @@ func (m *Model) promptOr(text, rest string) {
 func (m *Model) parser() grammar.Parser {
 	p := prompt.ParserOf(m.current().Run(), m.display.files.verbs().syntax()...)
 	p.Roles, p.Only = true, m.display.files.alone
+	p.Shown = m.display.sourceNode()
 	return p
 }
 

@@ -66,7 +66,7 @@ func TestErrorsOfThePromptHelp(t *testing.T) {
 	c.keys(":", "crash ").says("n1 leader n2 follower n3 follower")
 
 	c.keys("esc", "w", "enter", "s", "s", "s", "3", "x", "h")
-	c.keys(":", "release ", "enter").says("something that is held, like " + c.at().Held()[0].Machine.Name())
+	c.keys(":", "release app", "enter").says("something that is held, like " + c.at().Held()[0].Machine.Name())
 }
 
 func TestTabTakesTheSuggestion(t *testing.T) {

@@ -16,3 +16,13 @@ func TestHabitsAtThePrompt(t *testing.T) {
 		t.Errorf("the leader of that moment has not restarted: %+v", v.Node("n1"))
 	}
 }
+
+func TestReleaseNeedsNoName(t *testing.T) {
+	t.Parallel()
+	c := plain(t).types("hold append n1 count=1 ; set x 1 wait")
+	held := len(c.at().Held())
+	c.types("release").isFine()
+	if left := len(c.at().Held()); held != 1 || left != 0 {
+		t.Errorf("%d operations were held, and %d still are", held, left)
+	}
+}

@@ -54,6 +54,27 @@ var hintCases = []hintCase{
 	{line: "drop n1 n2"},
 	{line: "drop a heartbeat"},
 	{line: "del n2"},
+	{line: "w out.rsc"},
+	{line: "w"},
+	{before: "set x 1 wait", line: "write tree.svg"},
+	{line: "add n4 with snapshot"},
+	{line: "add a nonvoter that needs a snapshot"},
+	{line: "fsync n1 200ms"},
+	{line: "disk leader 1s"},
+	{line: "network n2 50 ms"},
+	{line: "break n1 term"},
+	{line: "tbreak commitIndex"},
+	{line: "watch n1.term == 3"},
+	{line: "crash the leader after the next write"},
+	{line: "kill n2 before its next fsync"},
+	{line: "partition leader after the next write"},
+	{before: "kill n1", line: "restart n1 after the next election"},
+	{line: "release n1"},
+	{line: "p t"},
+	{line: "etcdctl get foo --prefix"},
+	{line: "etcdctl member list -w table"},
+	{line: "etcdctl watch foo"},
+	{line: "etcdctl defrag"},
 	{line: "write 5"},
 	{line: "write 1"},
 	{line: "step down n1"},
@@ -136,7 +157,7 @@ func (h hintCase) provoke(t *testing.T) *cockpit {
 		t.Fatal(err)
 	}
 	c := h.cockpit(t)
-	if firstWord(h.line) == "print" {
+	if firstWord(h.line) == "print" || h.line == "thread" {
 		c.lookIntoRaft()
 	}
 	if h.before != "" {

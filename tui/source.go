@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/code"
 )
 
 // peekEvery is the shortest real time between two questions about the source while the clock runs.
@@ -36,6 +37,30 @@ func (p *peeking) stop() {
 
 // showsSource reports whether the user looks into raft. That costs a second cluster, so an inspector without the cursor does not count.
 func (d *display) showsSource() bool { return d.view == viewSource || d.focus == regionExplain }
+
+// sourcePlace returns the place that the source view shows. It is nil in other views, and while the view waits for its answer.
+func (d *display) sourcePlace() *pane.Place {
+	if p, ok := d.panes.views[d.view].(*code.Pane); ok && d.scene.SourceIsCurrent() {
+		return p.Chosen(d.scene)
+	}
+	return nil
+}
+
+// sourceNode returns the node whose variables the source view shows. It is empty in other views.
+func (d *display) sourceNode() string {
+	if d.view != viewSource {
+		return ""
+	}
+	if at := d.sourcePlace(); at != nil {
+		return at.Node
+	}
+
+	topic := d.scene.Topic()
+	if w := d.scene.View.Machine(topic.Machine); w.Known() {
+		return w.Node()
+	}
+	return topic.Node
+}
 
 // question returns what the source view is about.
 func (c *lastChange) question(d *display) pane.Question {
@@ -102,7 +127,7 @@ func (d *display) withSourceKeys(all []hint, st *status) []hint {
 	}
 	all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "6" })
 	own := []hint{{"h l", "nodes"}, {"pgup", "scroll"}, {"enter", "stack"}}
-	if d.scene.Topic().Machine != 0 && !st.Part.Dated() { // Delve repeats the run up to a move
+	if d.scene.Topic().Machine != 0 && !st.Part.Dated() && !st.Wall { // Delve repeats the run up to a move
 		own = slices.Insert(own, 2, hint{":debug", "locals"})
 	}
 	return slices.Insert(all, min(2, len(all)), own...)

@@ -89,11 +89,12 @@ func TestSourceOfNodes(t *testing.T) {
 	c.keys("g", "j", "s").shows("n1's fsm goroutine is in runFSM, and is idle.")
 	c.keys("i").shows("goroutines")
 	c.keys("i", ":", "crash n2", "enter", "l").shows("[n2]", "n2 is down")
-	for line, want := range map[string]string{"goroutines": "n1 has", "goroutines n3": "runFollower", "print raft n3": "raft on n3", "bt append@n1": "dispatchLogs"} {
+	for line, want := range map[string]string{"goroutines": "n2 is down, so it has no goroutines", "goroutines leader": "n1 has", "goroutines n3": "runFollower", "print raft n3": "raft on n3", "bt append@n1": "dispatchLogs"} {
 		c.keys(":", line, "enter").shows(want)
 		c.keys("esc")
 	}
 	c.keys("1", ":", "list", "enter").shows("[n2]")
+	c.keys("1", ":", "goroutines", "enter").shows("n1 has")
 }
 
 // elsewhere is a Target whose frames are in a file that does not exist.
@@ -185,4 +186,32 @@ func TestSourceOpensOnTheUsersChange(t *testing.T) {
 func TestNodesThatHaveNotStarted(t *testing.T) {
 	t.Parallel()
 	liveCockpit(t, "cluster start=off", 80, 24, "forge n1 terms=1,2", "start n2").shows("not started")
+}
+
+func TestPrintReadsTheNodeOfTheSourceView(t *testing.T) {
+	t.Parallel()
+	c := plain(t).lookIntoRaft().types("watch n1 term").types("kill leader").types("c").keys("6")
+	for line, want := range map[string]string{
+		"p r.currentTerm":           `raft on n1\s+currentTerm +3\s+other fields`,
+		"p r.state":                 `raft on n1\s+state +\w+\s+other fields`,
+		"p r.raftState.commitIndex": `raft on n1\s+commitIndex +2\s+other fields`,
+		"p r.configurations":        `raft on n1(\s+configurations\..*){4}\s+other fields`,
+		"p n3.lastLogIndex":         `raft on n3\s+lastLogIndex +2\s+other fields`,
+		"p r.noSuchField":           `raft on n1\s+noSuchField is not among`,
+		"goroutines":                `print goroutines n1`,
+	} {
+		c.types(line).matches(want)
+		c.keys("esc")
+	}
+	c.types("print raft leader").says("no leader")
+	c.keys("1").types("p r.currentTerm").says("no leader")
+}
+
+func TestFooterOfTheSourceNamesALineThatParses(t *testing.T) {
+	t.Parallel()
+	c := plain(t).lookIntoRaft().keys("w", "enter", "f", "6")
+	line := c.matches(`:debug \w+`)
+	if all, err := promptParser().Line(1, strings.TrimPrefix(line, ":")); err != nil || all[0].String() != "debug" {
+		t.Errorf("%q parses to %v, %v", line, all, err)
+	}
 }

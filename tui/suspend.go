@@ -11,3 +11,11 @@ func suspendKey(m *Model) {
 	}
 	m.spawn(suspend)
 }
+
+// toSeeTheShell says how to read what another program has left on the terminal.
+func toSeeTheShell() string {
+	if _, err := pane.Suspend(); err != nil {
+		return "You see its message after you quit"
+	}
+	return "Press ctrl+z to see its message"
+}

@@ -38,8 +38,8 @@ func runBackCommand(m *Model, until cond.Cond, then sequel) {
 	m.travel(m.cursor().Rewind(until), then)
 }
 
-func runBackCommand(m *Model, until cond.Cond, then sequel) {
-	m.travel(m.cursor().Rewind(until), then)
+func reverseContinueCommand(m *Model, then sequel) {
+	m.travel(m.dbg.ReverseContinue(), then)
 }
 
 func changedCommand(m *Model, field target, then sequel) {

@@ -39,7 +39,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 	const search, filter = `kind:append writing or "a;b # c"`, `node:n2 append#57 slow>5ms not leader n1 text:"a;b"`
 	tried := map[string]bool{}
 	for line, want := range map[string]any{
-		"quit": nil, "again": nil, "solution": nil, "redo": nil, "branches": nil, "share": nil, "debug": nil, "zoom": nil,
+		"quit": nil, "again": nil, "solution": nil, "redo": nil, "branches": nil, "share": nil, "debug": nil, "zoom": nil, "reverse-continue": nil,
 		"save run.rsc": debugger.SaveRequest{File: "run.rsc"}, `save "a b;c" force`: debugger.SaveRequest{File: "a b;c", Force: true},
 		`save "force"`: debugger.SaveRequest{File: "force"}, `save "all" all force`: debugger.SaveRequest{File: "all", All: true, Force: true},
 		"draw": prompt.Drawing{}, "draw a.svg": prompt.Drawing{File: "a.svg"}, "draw force": prompt.Drawing{Force: true},

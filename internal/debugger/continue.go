@@ -50,6 +50,41 @@ func (d *Debugger) Continue(until cond.Cond) Trip {
 	})
 }
 
+// ReverseContinue goes back to the previous hit of a breakpoint. Without one, it goes to the beginning, as gdb and Delve do.
+func (d *Debugger) ReverseContinue() Trip {
+	if !d.breakpoints.Active() {
+		return Trip{Moves: true, Say: "no breakpoint is enabled, so this is the beginning of the run"}
+	}
+
+	pass := d.breakpoints.pass()
+	var hit *Stop
+	return d.Cursor().search(d.lastEventBefore(), search{
+		dir: -1,
+		meets: func(t *replay.Timeline, i int) bool {
+			hit = pass.check(t, i, i+1)
+			return hit != nil
+		},
+		found: func(c Cursor, i int) Trip { return pass.trip(c.JumpBack(i+1).To, hit) },
+		none: func(Cursor) Trip {
+			t := pass.trip(Moment{}, nil)
+			t.Say = "no breakpoint was met earlier, so this is the beginning of the run"
+			return t
+		},
+	})
+}
+
+// lastEventBefore returns the position of the newest event before the one at which the user stands. It is negative if there is none.
+func (d *Debugger) lastEventBefore() int {
+	at, b := d.Cursor().At, d.current
+	if momentAt(at).Later > 0 {
+		return at.Events() - 1
+	}
+	if stop := b.report.Stop; stop != nil && stop.Break > 0 && b.moment.End { // the cluster only stops some events after a hit
+		return b.run.AtSeq(stop.Seq).Events() - 2
+	}
+	return at.Events() - 2
+}
+
 // Play goes forward to a moment that is loaded, or to the first breakpoint on the way.
 func (d *Debugger) Play(to Moment) Trip {
 	c, pass := d.Cursor(), d.breakpoints.pass()

@@ -246,6 +246,7 @@ type PrintOptions struct {
 	Failed bool     // PrintOutcomes: only failed writes, by fate
 	Depth  int      // levels below the root; 0 for all
 	Kinds  []string // only these kinds, and the machines above them in the tree; empty for all
+	Field  string   // PrintRaft: the field to show first
 	JSON   bool
 	Real   bool // include real durations, which differ between runs
 }

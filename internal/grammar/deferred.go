@@ -168,6 +168,7 @@ type casting struct {
 
 func (c *casting) IsNode(word string) bool { return slices.Contains(c.script.scope.Nodes, word) }
 func (c *casting) HasApp() bool            { return c.script.hasApp() }
+func (c *casting) Shown() string           { return c.script.shown }
 
 func (*casting) IsMessage(kind string) bool   { return kind == AnyMessage || isMessageKind(kind) }
 func (*casting) IsOperation(kind string) bool { return slices.Contains(operationKinds(), kind) }

@@ -60,8 +60,12 @@ func (s *script) toSet(settings []string, mayReload bool) string {
 	if changed.String() == running.String() && !mayReload {
 		settings = nil
 	}
-	inCockpit := slices.ContainsFunc(s.more, func(v Verb) bool { return v.Name == WithVerb })
-	return settingsHint(settings, mayReload, inCockpit && !running.Wall && !changed.Wall)
+	return settingsHint(settings, mayReload, s.hasMore(WithVerb) && !running.Wall && !changed.Wall)
+}
+
+// hasMore reports whether a verb is among the additional ones, which only the cockpit has.
+func (s *script) hasMore(verb string) bool {
+	return slices.ContainsFunc(s.more, func(v Verb) bool { return v.Name == verb })
 }
 
 // settingsHint names the way to some settings that keeps most of the run.

@@ -32,6 +32,9 @@ type Parser struct {
 	// Roles makes completion offer leader and follower wherever a node is expected.
 	Roles bool
 
+	// Shown is the node whose source the user looks at, or empty. A short form that looks into a node and names none means this one.
+	Shown string
+
 	// Recorded is for text from Command.String. It is taken literally: see Typed.
 	Recorded bool
 
@@ -91,7 +94,7 @@ func (p Parser) script() *script {
 	}
 	return &script{
 		scope: scope, more: p.More, only: p.Only, roles: p.Roles, app: p.App,
-		options: p.Options, recorded: p.Recorded, strict: p.Recorded,
+		options: p.Options, shown: p.Shown, recorded: p.Recorded, strict: p.Recorded,
 	}
 }
 
@@ -107,6 +110,7 @@ type script struct {
 
 	roles      bool    // see Parser.Roles
 	app        *string // see Parser.App
+	shown      string  // see Parser.Shown
 	completing bool
 
 	strict   bool      // only standard forms are accepted

@@ -131,7 +131,7 @@ func (c Print) String() string {
 	return "print " + subject + optional(o.Moves, "--moves") + optional(o.Views, "--views") +
 		optional(o.All, "--all") + optional(o.Failed, "failed") +
 		nonzero("--depth ", o.Depth) + nonempty("--kind ", strings.Join(o.Kinds, ",")) +
-		optional(o.JSON, "--json") + optional(o.Real, "--real")
+		nonempty("--field ", o.Field) + optional(o.JSON, "--json") + optional(o.Real, "--real")
 }
 
 // String returns the command as text.

@@ -200,6 +200,8 @@ func (m maker) print() Print {
 			p.Options.JSON = yes
 		case "--real":
 			p.Options.Real = yes
+		case "--field":
+			p.Options.Field = "replState[n2].nextIndex"
 		case "--depth":
 			p.Options.Depth = m.Intn(DepthMax + 1)
 		case "--kind":

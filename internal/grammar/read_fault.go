@@ -187,7 +187,7 @@ func (r *Reader) release() Command {
 		return Release{Pos: r.At, Machine: r.ref()}
 	}
 	if !r.Word(cond.AllNodes, "everything that is held but not frozen") {
-		r.Fail(r.Peek(), "all, or something that is held, like append#57")
+		r.Fail(r.Peek(), "all, or something that is held, like append#57. To list those, type: print held")
 	}
 	return Release{Pos: r.At, All: true}
 }

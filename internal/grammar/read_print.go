@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 
 	"raftscope/replay/cond"
@@ -34,7 +35,7 @@ func Prints() []PrintChoice {
 		{PrintBreaks, "the breakpoints, and how often each was hit", nil},
 		{PrintGoroutines, "NODE: where each goroutine is in raft, and what it waits for", nil},
 		{PrintStack, "OPERATION: raft's stack at its latest move", nil},
-		{PrintRaft, "NODE: raft's own fields", nil},
+		{PrintRaft, "NODE: raft's own fields", []string{"--field"}},
 	}
 }
 
@@ -64,6 +65,7 @@ func (r *Reader) print() Command {
 		r.suggest(w, LeaderNode, "the leader at that time")
 		r.Offer(w, words.Choices(cond.NodeDoc, slices.DeleteFunc(slices.Clone(r.script.scope.Nodes), isPrintWord))...)
 		c.What = What(r.Choose("a node, an operation or ", known))
+		r.explainVariable(w)
 	}
 	switch c.What {
 	case PrintTree, PrintMachine, PrintStack:
@@ -82,6 +84,25 @@ func (r *Reader) print() Command {
 	return c
 }
 
+// explainVariable replaces the error for an unknown word after print. In the cockpit, that is most likely a variable of the source.
+func (r *Reader) explainVariable(w words.Word) {
+	e, failed := r.Err.(*Error)
+	if failed && w.Text != "" && r.script.hasMore("debug") {
+		e.Expected = "a node, an operation, a field like r.commitIndex, or a subject like logs. For a local variable, type: debug"
+	}
+}
+
+var fieldPath = regexp.MustCompile(`^\w[\w.\[\]-]*$`)
+
+// raftField checks the form of a field's name. Only a running raft knows which fields there are.
+func (r *Reader) raftField(v words.Word) string {
+	r.OfferFree(v, words.AnyText)
+	if !fieldPath.MatchString(v.Text) {
+		r.Fail(v, "a field of raft, like commitIndex")
+	}
+	return v.Text
+}
+
 // printOptions reads the options with these names.
 func (r *Reader) printOptions(o *PrintOptions, names []string) {
 	flag := func(field *bool) func(words.Word) { return func(words.Word) { *field = true } }
@@ -95,6 +116,7 @@ func (r *Reader) printOptions(o *PrintOptions, names []string) {
 		"--depth": {doc: "N: how many levels below the root, 0 for all", next: true, set: func(v words.Word) {
 			o.Depth = cmp.Or(int(r.number(v, "a number of levels", 0, DepthMax)), DepthMax) // 0 is all, also under run --depth
 		}},
+		"--field": {doc: "NAME: show this field first", next: true, set: func(v words.Word) { o.Field = r.raftField(v) }},
 		"--kind": {doc: "A,B: only operations of these kinds", next: true, set: func(v words.Word) {
 			o.Kinds, r.Err = cond.ReadKinds(r.Cursor, v, r.script.scope)
 		}},

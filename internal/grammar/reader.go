@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -136,6 +137,9 @@ func (r *Reader) target() string {
 	}
 	return r.Node()
 }
+
+// DefaultNode returns the node that a command looks into if it names none: Parser.Shown, or else the leader.
+func (r *Reader) DefaultNode() string { return cmp.Or(r.script.shown, LeaderNode) }
 
 // nodeOrAll reads all or a node.
 func (r *Reader) nodeOrAll() string {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -37,8 +38,8 @@ func PrintGoroutines(ctx context.Context, w io.Writer, t Target, at replay.View,
 	return table.Print(w)
 }
 
-// PrintVariables prints raft's own fields on a node, or on "leader".
-func PrintVariables(ctx context.Context, w io.Writer, t Target, at replay.View, node string) error {
+// PrintVariables prints raft's own fields on a node, or on "leader". Those that the path first names come before the others. It may be empty.
+func PrintVariables(ctx context.Context, w io.Writer, t Target, at replay.View, node, first string) error {
 	n, err := lookAt(ctx, t, at, node)
 	if err != nil {
 		return err
@@ -51,10 +52,51 @@ func PrintVariables(ctx context.Context, w io.Writer, t Target, at replay.View, 
 	}
 	var table human.Table
 	table.AddLine("raft on " + human.Clean(n.Name))
-	for _, v := range n.Variables {
+	asked, others := splitVariables(n.Variables, first)
+	for _, v := range asked {
+		table.Add(human.Clean(v.Name), v.Value)
+	}
+	switch {
+	case len(asked) > 0:
+		table.AddLine("")
+		table.AddLine("other fields")
+	case first != "":
+		table.AddLine(first + " is not among the fields that raftscope reads on this node now. These are:")
+	}
+	for _, v := range others {
 		table.Add(human.Clean(v.Name), v.Value)
 	}
 	return table.Print(w)
+}
+
+// splitVariables separates the variables that a path names from the others. The path may be a part of a name, like nextIndex.
+// It may also have more at its beginning, because names leave out embedded structs like raftState.
+func splitVariables(all []Variable, path string) (asked, others []Variable) {
+	for path != "" {
+		if i := slices.IndexFunc(all, func(v Variable) bool { return v.Name == path }); i >= 0 {
+			return all[i : i+1], slices.Concat(all[:i], all[i+1:])
+		}
+
+		others = nil
+		for _, v := range all {
+			if v.isIn(path) {
+				asked = append(asked, v)
+			} else {
+				others = append(others, v)
+			}
+		}
+		if len(asked) > 0 {
+			return asked, others
+		}
+		_, path, _ = strings.Cut(path, ".")
+	}
+	return nil, all
+}
+
+// isIn reports whether a path is a run of whole parts of the variable's name.
+func (v Variable) isIn(path string) bool {
+	name := "." + v.Name + "."
+	return strings.Contains(name, "."+path+".") || strings.Contains(name, "."+path+"[")
 }
 
 // PrintStack prints the stack of a machine's latest move that raft caused.

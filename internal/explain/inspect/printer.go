@@ -103,7 +103,7 @@ func (p Printer) state(ctx context.Context, w io.Writer, c grammar.Print) error 
 	case grammar.PrintStack:
 		return source.PrintStack(ctx, w, p.Target, v, c.Machine)
 	case grammar.PrintRaft:
-		return source.PrintVariables(ctx, w, p.Target, v, c.Node)
+		return source.PrintVariables(ctx, w, p.Target, v, c.Node, c.Options.Field)
 	case grammar.PrintRules:
 		p.rules(w)
 	case grammar.PrintBreaks:

@@ -44,6 +44,17 @@ func travel(s sentence) Reading {
 	return means("goto", join(s.implied...), place)
 }
 
+// reverse reads how far to run back: to a breakpoint, for a duration, or until a condition holds.
+func reverse(s sentence) Reading {
+	switch all := tidy(s.typed); {
+	case at(all, 0) == "until":
+		return conditional(sentence{Cluster: s.Cluster, verb: "run back until", typed: all[1:]})
+	case isDuration(join(all...)):
+		return means("goto", "-"+all[0])
+	}
+	return means(s.verb, join(s.typed...))
+}
+
 // speed reads a factor of real time.
 func speed(s sentence) Reading {
 	if factor := strings.Trim(join(s.typed...), "x"); number.MatchString(factor) {
@@ -87,7 +98,7 @@ func conditional(s sentence) Reading {
 		return means(s.verb, event, "node:"+node, join(options...))
 	case s.verb == "break" && len(all) > 1 && strings.TrimRight(all[len(all)-1], "sd") == "change":
 		return watch(sentence{Cluster: s.Cluster, verb: "watch", typed: slices.Concat(all[:len(all)-1], options)})
-	case len(all) == 1 && inSource.MatchString(all[0]):
+	case len(all) == 1 && inSource.MatchString(all[0]) && fields[fold(all[0])] == "":
 		return Reading{Advice: useDelve}
 	}
 	return means(s.verb, s.condition(all), join(options...))
@@ -181,8 +192,8 @@ func watch(s sentence) (r Reading) {
 	return r
 }
 
-// raftField matches the name of a private field, like commitIndex.
-var raftField = regexp.MustCompile(`^(r\.\w|[a-z]+[A-Z])[\w.]*$`)
+// raftField matches the name of a private field, like commitIndex or replState[n2].nextIndex.
+var raftField = regexp.MustCompile(`^(r\.\w|[a-z]+[A-Z])[\w.\[\]-]*$`)
 
 // inspection reads what to look at. The verb may be missing.
 func inspection(s sentence) (r Reading) {
@@ -194,13 +205,15 @@ func inspection(s sentence) (r Reading) {
 		return means("print settings")
 	case command == "print settings" && s.verb == "" && (len(rest) > 1 || strings.Contains(word, "=")): // with a value
 		return reload(sentence{Cluster: s.Cluster, typed: slices.Concat(nodes, rest)})
+	case s.Shown() != "" && join(s.typed...) == "r.state": // the source has this field, and print nodes calls it role
+		command, rest = "print raft NODE", []string{"--field", "state"}
 	case found:
 	case len(nodes) > 0 && word == "":
 		command = "print node NODE"
 	case s.verb == "":
 		return r
 	case len(rest) == 1 && (raftField.MatchString(word) || slices.ContainsFunc(s.typed, raftField.MatchString)):
-		command, rest = "print raft NODE", nil
+		command, rest = "print raft NODE", []string{"--field", word}
 	case inSource.MatchString(word):
 		return Reading{Advice: useDelve}
 	}
@@ -209,6 +222,9 @@ func inspection(s sentence) (r Reading) {
 		return means("print", join(s.typed...))
 	case !strings.Contains(command, "NODE"): // it shows all nodes
 		return means(command, join(slices.DeleteFunc(nodes, func(n string) bool { return isRole(n) || s.IsNode(n) })...), join(rest...))
+	}
+	if len(nodes) == 0 && s.Shown() != "" {
+		nodes = []string{s.Shown()}
 	}
 	for _, node := range s.namesOrLeader(nodes...) {
 		r.add(strings.Replace(command, "NODE", node, 1), join(rest...))

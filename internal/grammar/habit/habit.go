@@ -5,6 +5,8 @@
 // A table of synonyms gives the verb, and a rule for each family of verbs puts the other words in their places. Words
 // are never corrected. One that no rule knows stays in the result, where package grammar refuses it.
 //
+// For a line that is refused, guesses.go names another one that may be meant.
+//
 // # Add a synonym
 //
 // Add it to the table: synonyms in synonyms.go. Then add a line that uses it to tui/internal/prompt/testdata/habits.txt, and let
@@ -26,6 +28,7 @@ type Cluster interface {
 	IsMessage(kind string) bool
 	IsOperation(kind string) bool // what a fault rule can select
 	HasApp() bool
+	Shown() string                                  // the node whose source the user looks at, or ""
 	ToSet(settings []string, mayReload bool) string // a sentence that says what to type for them, or "" if they are invalid
 
 	// The answers to these change during a run.
@@ -52,7 +55,7 @@ func isRole(word string) bool {
 // Reading is what a command means. It is zero if the command is not understood.
 type Reading struct {
 	Commands []string // still to be checked. They may have leader and follower in place of a name.
-	Advice   string   // what to do instead, if there are no commands
+	Advice   string   // what to do instead, if there are no commands, or if they are invalid
 	Example  string   // a valid command of this kind; may be empty
 }
 
@@ -75,11 +78,19 @@ type sentence struct {
 
 // Read rewords one command. Quoted words must still have their quotes.
 func Read(typed []string, c Cluster) Reading {
+	r := read(typed, c)
+	if r.Advice == "" {
+		r.Advice = guess(typed, c)
+	}
+	return r
+}
+
+func read(typed []string, c Cluster) Reading {
 	meaning, rest, found := synonyms.find(typed, c)
 	if _, after, ok := preambles.find(typed, c); ok && len(after) > 0 {
 		_, left, hasVerb := synonyms.find(after, c)
 		if !found || hasVerb && len(left) <= len(rest) { // "make leader slow" is not "make leader"
-			return Read(after, c)
+			return read(after, c)
 		}
 	}
 	if !found {
@@ -189,4 +200,6 @@ var rules = map[string]struct {
 	"watch":   {watch, "watch leader term"},
 	"print":   {inspection, "print data leader"},
 	"help":    {help, "help cut"},
+
+	"reverse-continue": {reverse, "run back until leader"},
 }

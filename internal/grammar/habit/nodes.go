@@ -11,7 +11,12 @@ import (
 func eachNode(s sentence) (r Reading) {
 	p := s.parts("for=")
 	ofCluster := (s.verb == "add" || s.verb == "remove") && len(p.sides) == 2 && join(p.sides[1]...) == All // "to the cluster"
-	if len(p.links) > 0 && !ofCluster || p.kind != "" || repeatsNode(p.sides[0]) {
+	if len(p.links) > 0 && !ofCluster || repeatsNode(p.sides[0]) {
+		return r
+	}
+	if p.kind != "" && s.verb == "add" { // the error must be about this word, and not about the node
+		p.rest = append(p.rest, p.kind)
+	} else if p.kind != "" {
 		return r
 	}
 	nodes, implied := s.names(p.sides[0]), join(except(s.implied, p.rest)...)

@@ -66,7 +66,7 @@ var synonyms = newTable([]row{
 	{"fail", "fail"},
 	{"fail disk", "disk fail|error|failure"},
 	{"corrupt", "corrupt"},
-	{"release all", "release everything"},
+	{"release all", "release everything, release|unhold., release it|them., unhold all"},
 	{"clear", "clear|delete|remove rule"},
 	{"clear all", "fast., clear|delete|remove rules|delays, clear|delete|remove all rules, delay|drop|slow|loss|latency off"},
 
@@ -78,7 +78,7 @@ var synonyms = newTable([]row{
 	{"transfer", `transfer|move-leader|transfer-leader|transfer-leadership|handover, transfer|move|change|switch leader|leadership, make leader,
 		promote to leader, failover to, hand over, failover|stepdown|step-down|resign., step down., step down leader., stepdown leader., leader step down., leader stepdown.`},
 	{"elect", "elect|election|campaign, start|call|new election, start|call an election, elect leader, elect as|new leader, elect a new leader"},
-	{"snapshot", "snapshot|snap|compact|bgsave, snapshot save, compact log|logs"},
+	{"snapshot", "snapshot|snap|compact|compaction|bgsave, snapshot save, compact log|logs"},
 	{"restore", "restore, snapshot restore, restore snapshot"},
 
 	{"run", "run|continue|cont|c|go|play, resume."},
@@ -89,7 +89,7 @@ var synonyms = newTable([]row{
 	{"finish exec@last", "finish|fin|stepout|so., step out."},
 	{"break", "break|b|br|bp|breakpoint|catch, set|add breakpoint, set|add a breakpoint, stop|pause on|when|at|if"},
 	{"break once", "tbreak|tb"},
-	{"watch", "watch|watchpoint"},
+	{"watch", "watch|watchpoint, watch -w|-l|-location"},
 	{"delete", "delete|del|d|rm, delete|clear|remove breakpoint|break|bp"},
 	{"delete all", "clearall, delete|clear|remove breakpoints|breaks., delete|clear|remove all breakpoints"},
 	{"enable", "enable breakpoint"},
@@ -103,27 +103,31 @@ var synonyms = newTable([]row{
 	{"print history", "check|verify., check|verify linearizability|linearizable|history|consistency"},
 
 	{"goto", "goto|jump|seek, go|jump|rewind|back to, go back to"},
-	{"goto home", "rewind|home., goto start|beginning., go|jump|rewind to start|beginning."},
+	{"goto home", "home., goto start|beginning., go|jump|rewind to start|beginning."},
 	{"goto end", "end., goto now|present., go to now|present."},
 	{"rewind", "rewind|back, go back"},
+	{"reverse-continue", "rc|reverse-continue, rewind|rw., rev|reverse continue|cont|c, run|continue back|backward|backwards."},
 	{"speed", "speed, set speed|pace"},
 	{"compare", "compare"},
 	{"bt", "backtrace|where|stack, info stack."},
 	{"list", "l."},
-	{"debug", "dlv|delve"},
+	{"debug", "dlv|delve, debug|dlv|delve locals|args|vars."},
 	{"find", "search|grep"},
 	{"note", "bookmark|annotate|comment|mark"},
 	{"undo", "u"},
 	{"save", "record, save as|to"},
 	{"draw", "screenshot"},
 	{"theme", "set theme"},
-	{"help", "help|h|?|man"},
+	{"help", "help|h|?|man, commands."},
 	{"quit", "q|exit|bye"},
 
-	{"!" + useDelve, "locals|args|vars|frame|regs|disassemble|whatis, up|down., info locals|args|frame|registers"},
+	{"!" + useDelve, `locals|args|vars|frame|regs|disassemble|whatis|ptype|call|return|funcs|types|examinemem|p/x|print/x, up|down.,
+		info locals|args|frame|registers|line|functions|types, bt|backtrace|where|stack full|-full`},
 	{"!to run or stop the clock, press space. To pause a node, type: freeze leader fully", "pause|halt."},
-	{"!to go back one step, press [. Or type: goto -10ms", "back., prev|rev|reverse-step|reverse-next|rs|rn, step back"},
-	{"!say how far, for example: run back until kind:node state:leader", "reverse-continue|rc"},
+	{"!to go back one step, press [. Or type: goto -10ms", "back., prev|rev|reverse-step|reverse-next|reverse-stepi|reverse-finish|rs|rn, step back, reverse step|next|finish"},
+	{"!in view 6, j and k select a goroutine. To list them, type: goroutines", "thread|goroutine|gr"},
+	{"!to turn a breakpoint on or off, use enable and disable. To see their numbers, type: print breaks", "toggle"},
+	{"!a breakpoint runs no commands. To list events without stopping, type: filter kind:election", "commands|trace|dprintf"},
 	{"!to make the leader step down, type: transfer. To choose the next one, type: transfer follower", "stepdown|step-down|resign|failover, step down"},
 	{"!a breakpoint cannot change. Set another one, for example: break term n1 > 2 ignore=3", "cond|condition|ignore"},
 	{"!press + or -, or type: pace 2x", "faster|slower, speed up, slow down., slow motion"},
@@ -138,12 +142,14 @@ var synonyms = newTable([]row{
 	{"!" + useOpen + "...", "open|replay"},
 	{"!notes are deleted by their number. Type: notes ... delete", "del|delete|remove|rm note"},
 	{"!type: save run.rsc ; quit", "wq"},
+	{"!to write a key, type: set x 1. To write the run to a file, type: save run.rsc", "w."},
 	{"!the course is another run. In a shell, type: raftscope learn", "learn|tutorial|lesson"},
 	{"!that needs a recording. To write one, type: save run.rsc. In a shell, type: raftscope export run.rsc --to html -o run.html", "export"},
 	{"!that needs a recording. To write one, type: save run.rsc. In a shell, type: raftscope report run.rsc", "report"},
 })
 
-// topics are what you can look at, with or without a verb. NODE stands for each node that is named, or else the leader.
+// topics are what you can look at, with or without a verb. NODE stands for each node that is named, or else the one
+// that the source view shows, or else the leader.
 var topics = newTable([]row{
 	{"print nodes", `nodes|members|peers|servers|voters|membership|cluster|list-peers|ps|ping|health|roles|replication|quorum|leads,
 		status|state|role|term|terms|commit|applied|all., endpoint|cluster status|health|state, commit index.`},
@@ -165,7 +171,7 @@ var topics = newTable([]row{
 	{"view messages", "messages|rpcs"},
 	{"view time", "time|latency|latencies"},
 	{"view source", "source|code"},
-	{"branches", "branches"},
+	{"branches", "branches|checkpoints"},
 	{"notes", "notes|bookmarks"},
 })
 

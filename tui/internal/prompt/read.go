@@ -105,7 +105,9 @@ func ReadServers(r *grammar.Reader, servers []words.Choice) (names []string) {
 // ReadGoroutines reads [NODE], and returns the command that prints its goroutines.
 func ReadGoroutines(r *grammar.Reader) grammar.Command {
 	c := grammar.Print{Pos: r.At, What: grammar.PrintGoroutines, Node: grammar.LeaderNode}
-	if !LacksArgument(r) && !r.Word(grammar.LeaderNode, "the leader at that time") {
+	if LacksArgument(r) {
+		c.Node = r.DefaultNode()
+	} else if !r.Word(grammar.LeaderNode, "the leader at that time") {
 		c.Node = r.Node()
 	}
 	return c
