@@ -18,3 +18,20 @@ func TestAddNodeInThePast(t *testing.T) {
 		t.Errorf("the branch has the nodes %v, and n4 is a %s", v.Nodes(), v.Suffrage("n4"))
 	}
 }
+
+func TestNewNodeAndSnapshots(t *testing.T) {
+	t.Parallel()
+	c := plain(t).types("set a 1 wait ; add n4 wait")
+	c.hides("TrailingLogs")
+	c.types("snapshot leader wait ; add n5").says("n5 needs no snapshot: with TrailingLogs=10240")
+
+	c.types("advance 1s").keys("x", "I").isFine()
+	c.types("run until install@n6 DONE ; print settings").matches(`TrailingLogs +10240\b`)
+}
+
+func TestHintForANodeWithASnapshotLeadsToOne(t *testing.T) {
+	t.Parallel()
+	c := plain(t)
+	c.command("add n4 with snapshot")
+	c.types(linesIn(c.message(), hintPattern)[0]).types("run until install").isFine()
+}

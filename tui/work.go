@@ -108,6 +108,7 @@ func (m *Model) onDone(j job, r debugger.Result) {
 			m.message.say(m.stage().Confirm(j.Command))
 		}
 		m.sayUnhealed(j.Command)
+		m.message.say(whyNoSnapshot(m.scene.End, j.Command))
 		if c, ok := j.Command.(grammar.Reload); ok {
 			m.message.say(narrate.ShortenedLeases(m.scene.End, c))
 		}

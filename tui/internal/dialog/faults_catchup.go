@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -14,14 +15,46 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// addNode offers one more voter, unless the cluster is full.
+// addNode offers one more voter, with and without a snapshot, unless the cluster is full.
 func (b *builder) addNode() []Item {
 	if len(b.Roster()) >= grammar.NodesMax {
 		return nil
 	}
 	name := grammar.NextNode(b.Roster())
-	it := item("N", "add a node", grammar.Change{Verb: grammar.AddVoter, Node: name, New: true}, name+" starts with an empty disk, gets the log, and votes.")
-	return []Item{refuse(it, b.NewestLeader() == "", noLeaderForMembers)}
+	add := grammar.Change{Verb: grammar.AddVoter, Node: name, New: true}
+	it := item("N", "add a node", add, name+" starts with an empty disk, gets the log, and votes.")
+	return []Item{refuse(it, b.NewestLeader() == "", noLeaderForMembers), b.addNodeWithSnapshot(add)}
+}
+
+// addNodeWithSnapshot offers to add a node after the leader has removed the beginning of its log.
+func (b *builder) addNodeWithSnapshot(add grammar.Change) Item {
+	it := Item{Key: "I", Label: "add one by snapshot"}
+	leader, members := b.leader()
+	if leader == "" {
+		return refuse(it, true, noLeaderForMembers)
+	}
+	if b.reachedVoters(leader, members.Voters, "") < majority.Of(len(members.Voters)) {
+		return refuse(it, true, "The leader cannot reach a majority.")
+	}
+
+	it.Effect = "Add a node that needs a snapshot: " + b.name(leader) + " first compacts its log, despite " + facts.TrailingLogs(b.View, leader) + "."
+	return installing(it, append(b.compact(leader), add, b.untilInstall(add.Node)))
+}
+
+// installing returns an item that runs commands, and then shows the snapshot that is being sent.
+func installing(it Item, commands []grammar.Command) Item {
+	var lines []string
+	for _, c := range commands {
+		lines = append(lines, c.String())
+	}
+	it.Command = strings.Join(lines, " ; ")
+	it.Action = pane.Command{Line: it.Command + " ; root " + catalog.InstallRPC.Name() + "@last", Picked: true}
+	return it
+}
+
+// reachedVoters counts the voters that the leader reaches, except one.
+func (b *builder) reachedVoters(leader string, voters []string, except string) int {
+	return len(slices.DeleteFunc(slices.Clone(voters), func(n string) bool { return n == except || !b.Quorum(leader).Reaches(n) }))
 }
 
 // needSnapshotKey is the key of needSnapshot.
@@ -38,20 +71,13 @@ func (b *builder) needSnapshot(name string) Item {
 	if it.Refused = b.whyNoSnapshot(name); it.Refused != "" {
 		return it
 	}
-	var lines []string
-	for _, c := range b.outrun(leader, name) {
-		lines = append(lines, c.String())
-	}
-	it.Command = strings.Join(lines, " ; ")
 	it.Effect = b.name(name) + " is down while " + b.name(leader) + " writes and compacts its log."
-	it.Action = pane.Command{Line: it.Command + " ; root " + catalog.InstallRPC.Name() + "@last", Picked: true}
-	return it
+	return installing(it, b.outrun(leader, name))
 }
 
 // whyNoSnapshot says why the commands of outrun cannot work, or returns "".
 func (b *builder) whyNoSnapshot(name string) string {
 	leader, members := b.leader()
-	others := slices.DeleteFunc(slices.Clone(members.Voters), func(n string) bool { return n == name || !b.Quorum(leader).Reaches(n) })
 	switch n := b.name(name); {
 	case leader == "":
 		return "Nobody leads, and only a leader sends snapshots."
@@ -61,22 +87,27 @@ func (b *builder) whyNoSnapshot(name string) string {
 		return n + " is not a member."
 	case b.IsCut(leader, name) || b.IsCut(name, leader):
 		return "The link between " + n + " and the leader is cut. Heal it first."
-	case len(others) < majority.Of(len(members.Voters)):
+	case b.reachedVoters(leader, members.Voters, name) < majority.Of(len(members.Voters)):
 		return "The leader cannot commit without " + n + "."
 	}
 	return ""
 }
 
 // outrun returns commands that compact the leader's log beyond that of a follower, and run until it sends its snapshot.
-// TrailingLogs is only short for that one compaction.
 func (b *builder) outrun(leader, name string) (all []grammar.Command) {
+	if b.Node(name).Up {
+		all = append(all, grammar.Crash{Node: name})
+	}
+	all = append(all, b.compact(leader)...)
+	return append(all, grammar.Restart{Node: name}, b.untilInstall(name))
+}
+
+// compact returns commands that write some entries, and remove all earlier ones from the leader's log. TrailingLogs is only
+// short for that one compaction.
+func (b *builder) compact(leader string) (all []grammar.Command) {
 	const kept, written = 2, 5
 	trailing := func(n uint64) grammar.Command {
 		return grammar.Reload{Node: leader, Values: map[string]string{"TrailingLogs": strconv.FormatUint(n, 10)}}
-	}
-	until := func(c cond.Cond) grammar.Command { return grammar.RunUntil{Cond: c, Timeout: grammar.DefaultTimeout} }
-	if b.Node(name).Up {
-		all = append(all, grammar.Crash{Node: name})
 	}
 	if b.Timeline().App() == "" {
 		all = append(all, grammar.Write{Node: leader, Op: grammar.AddTo, Key: "filler", Times: written, Wait: true})
@@ -86,6 +117,14 @@ func (b *builder) outrun(leader, name string) (all []grammar.Command) {
 		all = append(all, client, until(cond.Index{What: cond.Applied, Node: leader, Op: cond.GreaterEqual, N: b.Node(leader).Last + written}))
 	}
 	old, _ := recorded.Settings(b.Timeline(), b.Events(), leader)
-	arrives := cond.Count{Kind: catalog.Install.Name(), Node: name, Op: cond.Greater, N: uint64(len(b.ByKindOn(catalog.Install, name)))}
-	return append(all, trailing(kept), grammar.Snapshot{Node: leader, Wait: true}, trailing(old.TrailingLogs), grammar.Restart{Node: name}, until(arrives))
+	return append(all, trailing(kept), grammar.Snapshot{Node: leader, Wait: true}, trailing(old.TrailingLogs))
+}
+
+// untilInstall returns the command that runs until a node gets its next snapshot.
+func (b *builder) untilInstall(name string) grammar.Command {
+	return until(cond.Count{Kind: catalog.Install.Name(), Node: name, Op: cond.Greater, N: uint64(len(b.ByKindOn(catalog.Install, name)))})
+}
+
+func until(c cond.Cond) grammar.Command {
+	return grammar.RunUntil{Cond: c, Timeout: grammar.DefaultTimeout}
 }
