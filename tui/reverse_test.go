@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -43,6 +44,7 @@ func TestReverseContinueWithoutAHitGoesToTheBeginning(t *testing.T) {
 }
 
 func TestReverseContinueVisitsTheHitsOfContinue(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	whole := faultyRun(t)
 	for name, c := range map[string]*cockpit{"whole": newCockpit(t, runSource(whole), 140, 40), "long": longCockpit(t, whole)} {
