@@ -32,7 +32,7 @@ func clusterFinding(v replay.View) finding {
 		return found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
 	case v.CutOff(leader):
 		return found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
-	case v.Leader() == "" && facts.IsOpen(election) && RequestKind(election) == catalog.VoteRPC:
+	case v.Leader() == "" && facts.IsOpen(election) && facts.RoundOf(election) == catalog.VoteRPC:
 		return electionFinding(v, election)
 	case v.Leader() == "":
 		return found(leader + " is the leader, but not all nodes follow it yet")

@@ -2,12 +2,12 @@ package narrate
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -25,6 +25,12 @@ func electionFinding(v replay.View, m replay.MachineView) finding {
 			f.More = text
 		}
 	}
+	if !m.Open() {
+		return f
+	}
+	if s, ok := facts.StalemateOf(v); ok {
+		f.Text = NobodyCanWin(s)
+	}
 	return f
 }
 
@@ -34,36 +40,32 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 		return found(wentDown(m) + " during its election of " + term)
 	}
 	n := v.Node(node)
-	if !m.Open() { // votes and voters that came later do not count
-		v = v.Timeline().At(min(v.Timeline().EndOfInstant(facts.LastMove(m)), v.Events()))
-		m = v.Of(m.Machine)
-	}
-	kind := RequestKind(m)
-	b := BallotOf(v, m, kind)
+	b := facts.BallotOf(v, m)
+	v, m = b.At, b.Election
 	switch {
 	case m.StateName() == catalog.Won:
-		f := found(node+" won the election of "+term+" in "+timeOf(m)+", with "+b.Share()+" votes",
+		f := found(node+" won the election of "+term+" in "+timeOf(m)+", with "+voteShare(b)+" votes",
 			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
 		if n.Role != catalog.Leader {
 			f.More = "It no longer leads."
 		}
 		return f
-	case m.StateName() == catalog.Lost && kind == catalog.PreVoteRPC:
+	case m.StateName() == catalog.Lost && b.IsPreVote():
 		return found(node+" gave up during its pre-vote", whyGivenUp(v, m))
 	case m.StateName() == catalog.Lost:
 		return found(node+" gave up its election of "+term, whyGivenUp(v, m))
-	case !m.Open() && kind == catalog.PreVoteRPC:
-		f := found(node+" found no majority that would vote for it", firstDenial(v, b.FirstNo))
-		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
+	case !m.Open() && b.IsPreVote():
+		f := found(node+" found no majority that would vote for it", firstDenial(v, b.FirstNo()))
+		f.More = voteShare(b) + " said yes, and " + votesNeeded(b) + " are needed."
 		return f
 	case !m.Open():
-		f := found(node+" did not win "+term+": it got "+b.Share()+" votes and needed "+b.Needs(), "It tries again in a new term.")
+		f := found(node+" did not win "+term+": it got "+voteShare(b)+" votes and needed "+votesNeeded(b), "It tries again in a new term.")
 		if f.More = rivalOf(v, m); f.More != "" {
 			f.Why += " Election timeouts are random, so two candidates rarely collide twice."
 		}
 		return f
 	}
-	f := campaign(v, m, kind, b)
+	f := campaign(v, m, b)
 	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
 		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
 	}
@@ -71,23 +73,23 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // campaign describes an election that has not ended.
-func campaign(v replay.View, m replay.MachineView, kind *sm.Kind, b Ballot) finding {
+func campaign(v replay.View, m replay.MachineView, b facts.Ballot) finding {
 	node, term := m.Node(), m.Subject()
-	f := finding{Why: firstDenial(v, b.FirstNo)}
+	f := finding{Why: firstDenial(v, b.FirstNo())}
 	switch {
-	case kind == catalog.PreVoteRPC:
+	case b.IsPreVote():
 		f.Text = node + " is asking whether the others would vote for it."
-		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
+		f.More = voteShare(b) + " said yes, and " + votesNeeded(b) + " are needed."
 		f.Why = cmp.Or(f.Why, "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of "+term+".")
 		return f
-	case len(b.Granted)+len(b.Open)+len(b.Denied)+len(b.Silent) == 0:
+	case !slices.ContainsFunc(b.Votes, func(x facts.Vote) bool { return x.Request.Known() }):
 		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
 	case b.IsLost():
 		f.Text = node + " cannot win " + term + " anymore."
 	default:
 		f.Text = node + " is asking for votes in " + term + "."
 	}
-	f.More = "It has " + human.Plural(len(b.Granted)+1, "vote") + " and needs " + b.Needs() + "."
+	f.More = "It has " + human.Plural(b.Count(facts.Granted), "vote") + " and needs " + votesNeeded(b) + "."
 	f.Why = cmp.Or(f.Why, "Each node has one vote per term. It votes for the first candidate whose log is at least as up to date as its own.")
 	return f
 }
@@ -130,8 +132,8 @@ const rivalsBack = 16
 // rivalOf names another candidate of the same term with its votes.
 func rivalOf(v replay.View, m replay.MachineView) string {
 	for other := range v.Recent(catalog.Election, "", rivalsBack) {
-		if other.Node() != m.Node() && other.Subject() == m.Subject() && RequestKind(other) == catalog.VoteRPC {
-			return other.Node() + " got " + BallotOf(v, other, catalog.VoteRPC).Share() + "."
+		if other.Node() != m.Node() && other.Subject() == m.Subject() && facts.RoundOf(other) == catalog.VoteRPC {
+			return other.Node() + " got " + voteShare(facts.BallotOf(v, other)) + "."
 		}
 	}
 	return ""

@@ -87,11 +87,11 @@ func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
 	case !voting && state == catalog.Voting:
 		return "; it has a majority of pre-votes already"
 	}
-	b := BallotOf(v, e, kind)
+	b := facts.CountRound(v, e, kind)
 	if b.IsLost() {
-		return "; it can no longer get " + b.Needs() + " of " + strconv.Itoa(b.Voters) + " votes"
+		return "; it can no longer get " + votesNeeded(b) + " of " + strconv.Itoa(len(b.Votes)) + " votes"
 	}
-	return "; it has " + b.Share() + " now and needs " + b.Needs()
+	return "; it has " + voteShare(b) + " now and needs " + votesNeeded(b)
 }
 
 // meaningOfSilence says what a missing answer means for the election.

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -16,9 +17,9 @@ func (s *scene) describeLeader(c *change) {
 	e.described = true
 	s.mark(catalog.VoteRPC, c.node, catalog.Done)
 	s.mark(catalog.Meta, c.node, catalog.Done)
-	b := BallotOf(s.after, e.m, catalog.VoteRPC)
-	why := b.Share() + " votes, " + b.By()
-	if b.Voters == 1 {
+	b := facts.CountRound(s.after, e.m, catalog.VoteRPC)
+	why := voteShare(b) + " votes, " + grantedBy(b)
+	if len(b.Votes) == 1 {
 		why = "its own vote, which alone is a majority"
 	}
 	s.say(rankRole, Leads(s.after, c.node), ", with ", why,
@@ -97,8 +98,8 @@ func (s *scene) describeElections() {
 	})
 	s.cover(catalog.Election, "", catalog.Voting, func(c *change) {
 		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
-		b := BallotOf(s.after, c.m, catalog.PreVoteRPC)
-		s.say(rankRole, c.node, " would get ", b.Share(), " votes, ", b.By(), ", so it raises its term to ",
+		b := facts.CountRound(s.after, c.m, catalog.PreVoteRPC)
+		s.say(rankRole, c.node, " would get ", voteShare(b), " votes, ", grantedBy(b), ", so it raises its term to ",
 			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
 	})
 	s.cover(catalog.Election, "", catalog.Lost, func(c *change) {
@@ -111,16 +112,16 @@ func (s *scene) describeElections() {
 
 // whyElection lists how the peers answered in an election that timed out.
 func whyElection(v replay.View, c *change) string {
-	b := BallotOf(v, c.m, RequestKind(c.m))
+	b := facts.CountRound(v, c.m, facts.RoundOf(c.m))
 	who := func(names []string, did string) string { return Around(", ", List(names), did) }
-	all := who(b.Granted, " agreed") + who(b.Denied, " denied it") + who(append(b.Silent, b.Open...), " did not answer")
+	all := who(b.Peers(facts.Granted), " agreed") + who(b.Peers(facts.Denied), " denied it") + who(append(b.Peers(facts.Unanswered), b.Peers(facts.Awaited)...), " did not answer")
 	return Around(" (", strings.TrimPrefix(all, ", "), ")")
 }
 
 // whyLost names the peers that denied their vote, and the first one's reason.
 func whyLost(v replay.View, c *change) string {
-	b := BallotOf(v, c.m, RequestKind(c.m))
-	return Around(". Before that, ", List(b.Denied), " had refused to vote for it") + whyDenied(v, b.FirstNo)
+	b := facts.CountRound(v, c.m, facts.RoundOf(c.m))
+	return Around(". Before that, ", List(b.Peers(facts.Denied)), " had refused to vote for it") + whyDenied(v, b.FirstNo())
 }
 
 // describeNewLeaders describes nodes that learn of a leader or lose theirs.

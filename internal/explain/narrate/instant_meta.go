@@ -42,8 +42,8 @@ func (s *scene) describeMeta(c *change) {
 	case isOwnVote && !cause.Open():
 		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
 	case isOwnVote:
-		b := BallotOf(s.after, cause, catalog.VoteRPC)
-		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", b.Share(), " votes and needs ", b.Needs())
+		b := facts.CountRound(s.after, cause, catalog.VoteRPC)
+		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", voteShare(b), " votes and needs ", votesNeeded(b))
 	default:
 		s.say(rankDiskDone, text)
 	}

@@ -1,69 +1,29 @@
 package narrate
 
 import (
-	"cmp"
 	"strconv"
 
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Ballot is the count of an election so far.
-type Ballot struct {
-	Granted, Denied, Silent, Open []string // peers
-	Voters                        int
+// votesNeeded is the size of a majority.
+func votesNeeded(b facts.Ballot) string { return strconv.Itoa(b.Needs()) }
 
-	FirstNo replay.MachineView // how the first of Denied handled the request, as far as is recorded
-}
+// voteShare is "2 of 3".
+func voteShare(b facts.Ballot) string { return outOf(b.Count(facts.Granted), len(b.Votes)) }
 
-// BallotOf counts the answers to an election's requests of a kind: pre-votes or votes.
-func BallotOf(v replay.View, election replay.MachineView, kind *sm.Kind) (b Ballot) {
-	if !election.Known() {
-		return b
-	}
-	for _, l := range election.Effects() {
-		m := v.Of(l.Machine)
-		if !facts.Is(m, kind) {
-			continue
-		}
-		_, to := endsOf(m)
-		switch m.StateName() {
-		case catalog.Done:
-			b.Granted = append(b.Granted, to)
-		case catalog.Rejected:
-			b.Denied = append(b.Denied, to)
-			b.FirstNo = cmp.Or(b.FirstNo, facts.EffectAs(v, m, catalog.ArrivesAs))
-		case catalog.Failed:
-			b.Silent = append(b.Silent, to)
-		default:
-			b.Open = append(b.Open, to)
-		}
-	}
-	asked := len(b.Granted) + len(b.Denied) + len(b.Silent) + len(b.Open)
-	b.Voters = max(asked+1, len(v.Voters(election.Node()))) // it may still have to ask some
-	return b
-}
-
-// Needs is the size of a majority.
-func (b Ballot) Needs() string { return strconv.Itoa(majority.Of(b.Voters)) }
-
-// IsLost reports whether too few voters are left for a majority.
-func (b Ballot) IsLost() bool { return b.Voters-len(b.Denied)-len(b.Silent) < majority.Of(b.Voters) }
-
-// Share is "2 of 3".
-func (b Ballot) Share() string {
-	return outOf(len(b.Granted)+1, b.Voters)
-}
-
-// By names the nodes that voted for the candidate.
-func (b Ballot) By() string {
-	if len(b.Granted) == 0 {
+// grantedBy names the nodes that voted for the candidate.
+func grantedBy(b facts.Ballot) string {
+	peers := b.Peers(facts.Granted)
+	switch {
+	case len(peers) == 0:
 		return "its own"
+	case len(peers) == b.Count(facts.Granted):
+		return possessive(peers)
 	}
-	return "its own and " + possessive(b.Granted)
+	return "its own and " + possessive(peers)
 }
 
 func possessive(names []string) string {
@@ -85,16 +45,6 @@ func becomesCandidate(v replay.View, node string) string {
 		text += " for " + e.Subject()
 	}
 	return text
-}
-
-// RequestKind returns VoteRPC if the election got past its pre-votes, else PreVoteRPC.
-func RequestKind(election replay.MachineView) *sm.Kind {
-	for m := range election.EachMove {
-		if election.Kind().StateName(m.State) == catalog.Voting {
-			return catalog.VoteRPC
-		}
-	}
-	return catalog.PreVoteRPC
 }
 
 // MetaLabel parses the label of a write of the term or the vote. It calls a node that has its own vote "itself".
