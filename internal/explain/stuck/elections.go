@@ -10,6 +10,21 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// FailedElections returns the item of the kind Elections that At has, at less cost.
+func FailedElections(v replay.View) (x Item, ok bool) {
+	m, ok := momentOf(v)
+	if !ok {
+		return x, false
+	}
+	all := m.elections()
+	if len(all) == 0 {
+		return x, false
+	}
+	x = all[0]
+	x.Line = human.Clean(x.Line)
+	return x, true
+}
+
 // elections reports a cluster without a leader, in which a node has campaigned in vain again and again.
 func (m moment) elections() []Item {
 	if m.leader != "" || m.UnseenLeader() != "" {

@@ -79,14 +79,10 @@ const reasonMax = 120
 // At returns what is stuck, the worst first. Its cost grows with the number of nodes and of open writes, but hardly with the
 // length of the run. After lost events it returns nothing, which is no all-clear: see facts.MayLackAnswers.
 func At(v replay.View) []Item {
-	records := facts.RecordsOf(v.Timeline())
-	if !records.Raft || facts.MayLackAnswers(v) {
+	m, ok := momentOf(v)
+	if !ok {
 		return nil
 	}
-	m := moment{View: v, records: records, leader: leaderOf(v)}
-	due := v.Now() - v.Overdue()
-	m.then = facts.At(v, due).Later(due)
-	m.due = m.then.Now()
 	all := slices.Concat(m.shutdowns(), m.elections(), m.writes())
 	m.writesAreStuck = slices.ContainsFunc(all, func(x Item) bool { return x.Kind == Writes })
 	for _, node := range v.Roster() {
@@ -125,6 +121,19 @@ type moment struct {
 	leader  string      // empty if no recorded node leads
 
 	writesAreStuck bool
+}
+
+// momentOf returns the moment of a view. ok is false if its events cannot show what is stuck.
+func momentOf(v replay.View) (m moment, ok bool) {
+	records := facts.RecordsOf(v.Timeline())
+	if !records.Raft || facts.MayLackAnswers(v) {
+		return m, false
+	}
+	m = moment{View: v, records: records, leader: leaderOf(v)}
+	due := v.Now() - v.Overdue()
+	m.then = facts.At(v, due).Later(due)
+	m.due = m.then.Now()
+	return m, true
 }
 
 // leaderOf returns the node that leads, or "". One that is shutting down only keeps the name of its role.
