@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window/overview"
@@ -102,7 +103,8 @@ func isAdmin(m *replay.Machine) bool {
 }
 
 // SubjectAt returns the machine to show for the notable event at position i. If an administrator's request moves in the
-// same instant, it is that request: a leader that steps down, or a write that fails, is only its effect.
+// same instant, it is that request: a leader that steps down, or a write that fails, is only its effect. For a new leader, it is the
+// election that made it one.
 func SubjectAt(t *replay.Timeline, i int) sm.ID {
 	from, to := narrate.Bounds(t, i)
 	for k := t.NextNotable(from-1, 1); k >= 0 && k < to && len(t.BrokenAt(i)) == 0; k = t.NextNotable(k, 1) {
@@ -111,5 +113,21 @@ func SubjectAt(t *replay.Timeline, i int) sm.ID {
 			return m.ID()
 		}
 	}
+	if won := wonAt(t, i); won.Known() && len(t.BrokenAt(i)) == 0 {
+		return won.ID()
+	}
 	return t.Event(i).Machine
+}
+
+// wonAt returns the election of a node that becomes leader with the event at position i, or the zero view.
+func wonAt(t *replay.Timeline, i int) replay.MachineView {
+	e := t.Event(i)
+	life := t.Machine(e.Machine)
+	if life == nil || life.Kind().Model() != catalog.Node || e.Type != sm.Moved || life.Kind().StateName(e.State) != catalog.Leader {
+		return replay.MachineView{}
+	}
+	if election := t.At(t.EndOfInstant(i)).Newest(catalog.Election, life.Node()); facts.IsIn(election, catalog.Won) {
+		return election
+	}
+	return replay.MachineView{}
 }
