@@ -7,6 +7,7 @@ import (
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/cluster"
 	"raftscope/tui/internal/pane/code"
+	"raftscope/tui/internal/pane/election"
 	"raftscope/tui/internal/pane/events"
 	"raftscope/tui/internal/pane/inspector"
 	"raftscope/tui/internal/pane/logs"
@@ -61,6 +62,7 @@ type looked struct{ before, at pane.Select }
 type panes struct {
 	timeline pane.Timeline
 	tree     *tree.Tree            // also while the live view has its place
+	voters   *election.Pane        // takes the place of the tree for an election
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
 	views    [viewsEnd]pane.View
 }
@@ -69,6 +71,7 @@ func newPanes() panes {
 	t := tree.New()
 	return panes{
 		tree:    t,
+		voters:  election.New(t),
 		regions: [regionsEnd]pane.Pane{regionCluster: &cluster.Pane{}, regionExplain: &inspector.Explain{}, regionWords: &words.Pane{}},
 		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
@@ -114,6 +117,7 @@ func (d *display) move(to *replay.Timeline) {
 		}
 	}
 	move(d.panes.tree)
+	move(d.panes.voters)
 	for r := range regionsEnd {
 		move(d.panes.regions[r])
 	}
@@ -190,7 +194,14 @@ func (d *display) inspect() {
 		d.focus = d.left
 	case !d.onFiles() && !(d.derived() && d.view == viewTree):
 		d.selectCursor()
-		d.blame(false)
+		d.inspectSelection()
+	}
+}
+
+// inspectSelection moves the cursor into the explanation of what is selected.
+func (d *display) inspectSelection() {
+	d.blame(false)
+	if d.focus != regionExplain {
 		d.left, d.focus = d.focus, regionExplain
 	}
 }
@@ -204,10 +215,15 @@ func (d *display) enter(r region) {
 }
 
 // selectCursor selects what the cursor is on. Among the messages, the cursor follows the time while the selection
-// stays, so that f still finishes the write.
+// stays, so that f still finishes the write. Among the voters, the election stays selected until a key needs a node.
 func (d *display) selectCursor() {
 	if d.view == viewMessages && d.focus == regionSubject {
 		d.enter(regionSubject)
+	}
+	if d.showsVoters() && d.focus == regionSubject {
+		if a, ok := d.panes.voters.SelectNode(d.scene).(pane.Select); ok {
+			d.scene.Choose(a)
+		}
 	}
 }
 

@@ -256,7 +256,7 @@ func doesInDialog(c *cockpit, key string) bool {
 // lines has a line for every command.
 var lines = []string{
 	"goto 1ms", "goto +1ms", "goto -1ms", "goto event 10", "goto home", "goto end", "run back until leader", "reverse-continue", "changed n1 term", "watch n1 commit", "find kind:append", "filter kind:append", "filter",
-	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "pace 4", "pace max",
+	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "why", "why is it slow", "why no leader", "why did n1 win", "why did it fail", "pace 4", "pace max",
 	"theme auto", "theme light", "theme dark", "theme none", "draw %/a.svg", "save %/run.rsc", "help", "help run", "help KEYS", "again", "solution", "quit",
 	"undo", "undo 2", "redo", "branches", "branch 1", "branch 1 drop", "diff", "with inflight=4", "share", "list", "bt node#1", "goroutines", "debug",
 	"cluster nodes=3",

@@ -57,7 +57,7 @@ func TestFinishWithTheCursorOnANode(t *testing.T) {
 
 func TestQuietBecauseOfAFault(t *testing.T) {
 	c := settled(t)
-	c.command("cut n1 | n2 n3 ; cut n2 | n3 ; advance 5s")
+	c.command("cut n1 n2 | n3 ; advance 5s")
 	c.keys("e").says("To see the faults, press x")
 }
 

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -18,6 +19,8 @@ const trailMax = 100
 type subjects struct {
 	chosen  sm.ID // 0: the newest request
 	roots   bool  // show the list of all subjects
+	treeOf  sm.ID // the election whose tree the user has opened from the table of its voters
+	stall   stall
 	awaited awaited
 	trail   []stop // the way back
 	opened  int    // number of events when the cockpit opened the cluster
@@ -36,7 +39,9 @@ type stop struct {
 	view              view
 	subject, selected sm.ID
 	from              *debugger.Moment // where a visit began; nil if the clock stayed
-	closesLists       bool             // the way back clears watch.lists
+	treeOf            sm.ID
+	stalled           bool // the subject followed the elections of a stall
+	closesLists       bool // the way back clears watch.lists
 }
 
 // awaited is what a command will cause soon, such as an election. It becomes the subject.
@@ -174,6 +179,7 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 // pick makes a machine the subject and selects it.
 func (u *subjects) pick(s *pane.Scene, id sm.ID) {
 	u.chosen, u.roots, u.awaited = id, false, awaited{}
+	u.treeOf, u.stall.shown = 0, false
 	s.Choose(pane.Select{Machine: id})
 	if s.Subject != id {
 		s.Subject = id
@@ -186,7 +192,7 @@ func (u *subjects) leave(s *pane.Scene, v view) {
 	if len(u.trail) == trailMax {
 		u.trail = u.trail[1:]
 	}
-	u.trail = append(u.trail, stop{view: v, subject: s.Subject, selected: s.Selected})
+	u.trail = append(u.trail, stop{view: v, subject: s.Subject, selected: s.Selected, treeOf: u.treeOf, stalled: u.stall.shown})
 }
 
 // openLists leaves a view for the lists of all subjects, which then take the place of the live view.
@@ -207,6 +213,11 @@ func (m *Model) follow() {
 	if m.watch.follow(&m.display, m.queue.busy || m.timePasses(), races) {
 		return
 	}
+	defer m.display.placeVoters()
+	m.display.panes.voters.Offer(!page && facts.Simulated(m.scene.View) && m.dbg.CanAct() == nil)
+	if m.subjects().followStall(&m.scene, !page) {
+		return
+	}
 	if m.current().Moment().End && m.subjects().await(&m.scene) {
 		m.display.picked()
 	}
@@ -217,6 +228,7 @@ func (m *Model) follow() {
 func (d *display) pick(id sm.ID) {
 	d.subjects.pick(d.scene, id)
 	d.picked()
+	d.placeVoters()
 }
 
 // openSubject makes a machine the subject, shows the tree, and remembers the way back.
@@ -228,12 +240,17 @@ func (m *Model) openSubject(id sm.ID) {
 		m.display.logged.story.ShowLines()
 		return
 	}
-	if m.display.view == viewTree && s.Subject == id {
+	opensTree := m.display.showsVoters() && s.Subject == id
+	if m.display.view == viewTree && s.Subject == id && !opensTree {
 		return
 	}
 	m.subjects().leave(s, m.display.view)
 	m.display.view = viewTree
 	m.display.pick(id)
+	if opensTree {
+		m.subjects().treeOf = id
+		m.display.placeVoters()
+	}
 }
 
 // visit opens a machine at the moment at which it ended. If summaries covered the whole recording, they still do.
@@ -286,18 +303,29 @@ func (m *Model) back() {
 		m.travelFor(*to.from, m.scene.Unmoved)
 	}
 	m.display.view, m.display.focus = to.view, regionSubject
-	if to.subject == 0 {
+	if to.subject == 0 && !to.stalled {
 		subjects.roots = true
 		m.follow()
 	} else {
 		m.display.pick(to.subject)
+		subjects.treeOf, subjects.stall.shown = to.treeOf, to.stalled
 	}
 	m.scene.Choose(pane.Select{Machine: to.selected})
+	if w := m.scene.Machine(); w.Known() && m.display.showsVoters() {
+		m.scene.Choose(pane.SelectMachine(m.scene.View, w.Machine))
+	}
 }
 
 // showSelected makes the selected machine the subject if the tree does not contain it.
 func (d *display) showSelected() {
 	w := d.scene.Machine()
+	isBelowVoters := d.panes.views[viewTree] == pane.View(d.panes.voters) && w.Known() && w.ID() != d.scene.Subject
+	if isBelowVoters && w.Kind().Model() != catalog.Node && isBelow(w, d.scene.Subject) { // only the tree has a row for it
+		d.subjects.leave(d.scene, d.view)
+		d.pick(d.scene.Subject)
+		d.subjects.treeOf = d.scene.Subject
+		d.scene.Choose(pane.Select{Machine: w.ID()})
+	}
 	if !w.Known() || w.Kind().Model() == catalog.Node || isBelow(w, d.scene.Subject) || d.scene.WaitFor(w.Machine) != nil {
 		return
 	}

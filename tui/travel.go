@@ -7,7 +7,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/voters"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -88,6 +90,12 @@ const quietMax = sm.Time(30 * time.Second)
 // runToNotable runs the cluster until something happens that matters.
 func (m *Model) runToNotable() {
 	began, since := m.current().Run().Events(), m.scene.End.Now()
+	if _, ok := facts.StalemateOf(m.scene.End); ok && voters.IsStalled(m.scene.End) && !facts.AwaitsExpiry(m.scene.End) {
+		m.openVoters(0)
+		m.message.say("nobody can win until a fault ends. To run anyway, press space")
+		return
+	}
+	wasStalled := voters.IsStalled(m.scene.End)
 	m.queue.seeking = true
 	step := job{quiet: true}
 	step.after = func(r debugger.Result) {
@@ -97,9 +105,14 @@ func (m *Model) runToNotable() {
 		case stop >= 0:
 			m.display.pick(debugger.SubjectAt(run, stop))
 		case m.queue.stopped:
+		case !wasStalled && voters.IsStalled(run.View()):
+			m.openVoters(0)
 		case quiet < quietMax:
 			m.command(grammar.Step{N: 1}, step)
 			return
+		case voters.IsStalled(run.View()):
+			m.openVoters(0)
+			m.message.say("nobody has won an election for another " + human.Duration(quiet))
 		default:
 			m.message.say(quietText(run.View(), quiet))
 		}

@@ -12,7 +12,7 @@ import (
 func TestFirstScreenExplainsNoOpsOnce(t *testing.T) {
 	c := settled(t)
 	c.command("root election@1")
-	c.keys("i").hides("appends a no-op")
+	c.keys("enter", "i").hides("appends a no-op")
 	c.shows("A majority voted for")
 }
 

@@ -1,0 +1,151 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/voters"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
+)
+
+// whyCommand opens what answers a question.
+func whyCommand(m *Model, q prompt.Question) {
+	v := m.scene.View
+	node := nodeIn(q.Words, &m.scene)
+	hasElections := facts.RecordsOf(v.Timeline()).Raft
+
+	switch {
+	case m.display.derived():
+		m.back() // the findings are the explanation of server logs
+	case q.Topic == prompt.Slowness:
+		m.show(viewTime)
+	case q.Topic == prompt.Failure:
+		m.explainFailure(node)
+	case q.Topic != prompt.OnScreen && hasElections:
+		m.explainElection(q.Topic, node)
+	case node != "":
+		m.explain(pane.SelectNode(v, node))
+	case m.display.showsVoters():
+		m.display.focus = regionSubject
+		m.message.say("each voter's row has its reason. To see more about a voter, press i")
+	case voters.CanShow(v, v.Machine(m.scene.Subject)):
+		m.openVoters(m.scene.Subject)
+	case facts.IsLeaderless(v):
+		m.explainElection(prompt.Elections, "")
+	default:
+		m.explainSelection()
+	}
+}
+
+// nodeIn returns the first node that some words name, or "".
+func nodeIn(words []string, s *pane.Scene) string {
+	nodes := s.View.Roster()
+	for _, word := range words {
+		if i := slices.IndexFunc(nodes, func(node string) bool { return word == node || word == s.Alias.Of(node) }); i >= 0 {
+			return nodes[i]
+		}
+	}
+	return ""
+}
+
+// explain selects something, and moves the cursor into its explanation.
+func (m *Model) explain(a pane.Select) {
+	m.scene.Choose(a)
+	m.display.inspectSelection()
+}
+
+func (m *Model) explainSelection() {
+	m.display.selectCursor()
+	if m.scene.Selection() == (pane.Select{}) {
+		m.message.say("nothing is selected. Try: why slow, why leader or why failed")
+		return
+	}
+	m.display.inspectSelection()
+}
+
+// explainElection opens the election that a question means. node is empty if that names none.
+func (m *Model) explainElection(topic prompt.Topic, node string) {
+	v := m.scene.View
+	isAboutNow := node == "" && topic != prompt.WonElection && facts.IsLeaderless(v)
+	switch election := electionFor(v, topic, node); {
+	case isAboutNow:
+		m.openVoters(0)
+	case election.Known():
+		m.openVoters(election.ID())
+	case v.Timeline().Joined() || m.current().Whole().Long():
+		m.message.say("the events up to here show no such election. E goes back to earlier ones, and e to later ones")
+	default:
+		m.message.say("there has been no such election so far")
+	}
+}
+
+// electionFor returns the newest election of a node, or of any, that fits a topic. It may be the zero view.
+func electionFor(v replay.View, topic prompt.Topic, node string) replay.MachineView {
+	wantsWinner := topic == prompt.WonElection || topic != prompt.LostElection && v.NewestLeader() != "" && (node == "" || node == v.NewestLeader())
+	for election := range v.Recent(catalog.Election, node, searchedMax) {
+		isWon := election.StateName() == catalog.Won
+		if isWon == wantsWinner || topic != prompt.LostElection && !wantsWinner {
+			return election
+		}
+	}
+	return replay.MachineView{}
+}
+
+// searchedMax is among how many of the newest machines of a kind why looks.
+const searchedMax = 10_000
+
+// openVoters shows the table of an election, and remembers the way back. For 0, it shows the voters of a cluster without a leader.
+func (m *Model) openVoters(election sm.ID) {
+	d, u := &m.display, m.subjects()
+	if !d.showsVoters() || election != 0 && election != m.scene.Subject {
+		u.leave(&m.scene, d.view)
+	}
+	d.view = viewTree
+	d.pick(cmp.Or(election, idOf(voters.Campaign(m.scene.View))))
+	u.stall.shown = election == 0
+}
+
+// explainFailure explains what is selected if that has failed, or else the newest call that has. node is empty for that of any node.
+func (m *Model) explainFailure(node string) {
+	v := m.scene.View
+	if n := v.Node(node); node != "" && n.Life > 0 && !n.Up {
+		m.explain(pane.SelectNode(v, node))
+		return
+	}
+
+	selected, subject := m.scene.Machine(), v.Machine(m.scene.Subject)
+	switch failed := newestFailedCall(v, node); {
+	case node == "" && selected.Known() && selected.Failed():
+		m.display.inspectSelection()
+	case node == "" && subject.Known() && subject.Failed():
+		m.explain(pane.Select{Machine: subject.ID()})
+	case failed.Known():
+		m.openSubject(failed.ID())
+		m.explain(pane.Select{Machine: failed.ID()})
+	case facts.IsLeaderless(v):
+		m.explainElection(prompt.Elections, "")
+	default:
+		m.message.say("none of the recent calls has failed")
+	}
+}
+
+// newestFailedCall returns the call to a node, or to any, that began last among those that have failed. It may be the zero view.
+func newestFailedCall(v replay.View, node string) (newest replay.MachineView) {
+	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore} {
+		for call := range v.Recent(kind, node, searchedMax) {
+			if !call.Failed() {
+				continue
+			}
+			if !newest.Known() || call.BornEvent() > newest.BornEvent() {
+				newest = call
+			}
+			break
+		}
+	}
+	return newest
+}
