@@ -58,6 +58,7 @@ func (d *display) drawnFrom(p pane.Pane, at grid.Rect, focused bool) drawnFrom {
 func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
 	s.files, s.live, s.presents = d.onFiles(), d.showsLive(), d.presents && !d.onFiles() && !d.derived()
+	s.voters = d.showsVoters()
 	if s.derived = d.derived(); s.derived && !s.files {
 		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
 	}

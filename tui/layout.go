@@ -59,6 +59,7 @@ type shape struct {
 	zoom     bool // show only the subject
 	presents bool // the words only have the present
 	live     bool // the subject is the live view, which needs the room
+	voters   bool // the subject is the table of voters, which has the reasons itself
 	files    bool // the subject is the files of servers
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
 	derived  bool // it comes from server logs: the servers take the place of the cluster, and view 1 needs no explanation
@@ -66,7 +67,7 @@ type shape struct {
 
 // explains reports whether the view has an explanation without being asked.
 func (s shape) explains() bool {
-	return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live
+	return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live && !s.voters
 }
 
 // hasCluster reports whether the cluster is above the view, if a page leaves room for it.
@@ -84,7 +85,7 @@ func (s shape) wordsHeight() int {
 		return max(2, s.h/8)
 	case s.presents && s.h < heightTall:
 		return 2
-	case s.presents, s.h < heightSmall, s.h < heightTall && (s.view == viewSource || s.view == viewMessages && s.nodes > 3):
+	case s.presents, s.h < heightSmall, s.h < heightTall && (s.view == viewSource || (s.view == viewMessages || s.voters) && s.nodes > 3):
 		return 3
 	case s.files && s.h < heightTall:
 		return 4

@@ -27,7 +27,7 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 }
 
 func (runScreen) likelyKeys(d *display, st *status) []hint {
-	return d.withSourceKeys(d.withLiveKeys(st.bug.withKeys(st.likelyKeys()), st), st)
+	return d.withSourceKeys(d.withLiveKeys(st.bug.withKeys(d.withVoterKeys(st.likelyKeys(), st)), st), st)
 }
 
 func (runScreen) help(d *display, st *status, about string) *dialog.Help {
