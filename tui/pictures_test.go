@@ -28,7 +28,7 @@ type picture struct {
 }
 
 // pictureCols is the width of all pictures, so that their text has the same size.
-const pictureCols = 110
+const pictureCols = widthUsual
 
 var pictures = []picture{
 	{name: "lesson", title: "A lesson of raftscope asks what will happen to a write", rows: 33, part: allRows, lesson: "two-facts"},
@@ -91,14 +91,42 @@ func (p picture) draw(t *testing.T, src Source, name string) string {
 		c.page()
 	}
 	c.command(p.look)
-	terminal := tuitest.NewEmulator(pictureCols, p.rows, tuitest.Features{}, io.Discard)
-	io.WriteString(terminal, strings.ReplaceAll(c.frame().Content, "\n", "\r\n"))
-	from, to := p.part(c.layout())
-	svg, err := terminal.Screen().Part(from+1, to).SVG(p.title, name == theme.Light)
+	svg, err := p.screenOf(c).SVG(p.title, name == theme.Light)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return string(svg)
+}
+
+// screenOf returns the part of a cockpit's screen that the picture has.
+func (p picture) screenOf(c *cockpit) tuitest.Screen {
+	terminal := tuitest.NewEmulator(c.size.W, c.size.H, tuitest.Features{}, io.Discard)
+	io.WriteString(terminal, strings.ReplaceAll(c.frame().Content, "\n", "\r\n"))
+	from, to := p.part(c.layout())
+	return terminal.Screen().Part(from+1, to)
+}
+
+// TestSteppingDocs compares the first picture of the README with the steps of the first write. Its poster has the majority.
+func TestSteppingDocs(t *testing.T) {
+	p := picture{title: "raftscope steps a write through its tree of state machines", part: allRows}
+	for _, name := range []string{theme.Dark, theme.Light} {
+		c := liveCockpit(t, "cluster seed=1", widthUsual, 30, "run until leader", "run until commit all >= 2", "run until idle")
+		c.command("theme " + name)
+		var frames []tuitest.Screen
+		poster := 0
+		for c.keys("w", "enter"); c.subject().Open(); {
+			if !strings.Contains(c.screen(), "◀ majority") {
+				poster = len(frames)
+			}
+			frames = append(frames, p.screenOf(c.keys("s")))
+		}
+
+		svg, err := tuitest.Film(frames, poster, p.title, name == theme.Light)
+		if err != nil {
+			t.Fatal(err)
+		}
+		golden.Same(t, filepath.Join(picturesFolder, "write-"+name+".svg"), string(svg))
+	}
 }
 
 // TestPictures compares the pictures in the documents with what the cockpit shows.

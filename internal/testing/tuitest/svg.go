@@ -44,10 +44,59 @@ var boxLines = map[string]struct{ left, right, top, bottom int }{
 // So SVG fits each run of text, and each symbol, to the width of its cells. It draws lines
 // and blocks as shapes, so that they join.
 func (s Screen) SVG(title string, light bool) ([]byte, error) {
-	own := Style{FG: "#e6edf3", BG: "#0d1117"}
-	if light {
-		own = Style{FG: "#1f2328", BG: "#ffffff"}
+	b := s.beginSVG(title, light)
+	if err := s.drawSVG(b, light); err != nil {
+		return nil, err
 	}
+	b.WriteString("</svg>\n")
+	return b.Bytes(), nil
+}
+
+// filmStyle shows each frame for its share of the film. A viewer that does not animate shows the poster.
+const filmStyle = `<style>@media (prefers-reduced-motion: no-preference) {
+.frame { visibility: hidden; animation: show %[1]dms step-end infinite }
+@keyframes show { 0%% { visibility: visible } %.3[2]f%% { visibility: hidden } }
+}</style>
+`
+
+// Film is Screen.SVG for screens of one size that follow each other, and then begin again. Without animation, the picture
+// is the frame with the index poster.
+func Film(frames []Screen, poster int, title string, light bool) ([]byte, error) {
+	const frameMS = 1600
+	b := frames[0].beginSVG(title, light)
+	fmt.Fprintf(b, filmStyle, frameMS*len(frames), 100/float64(len(frames)))
+	for i, frame := range frames {
+		visibility := "hidden"
+		if i == poster {
+			visibility = "visible"
+		}
+		fmt.Fprintf(b, "<g class=\"frame\" visibility=%q style=\"animation-delay:%dms\">\n", visibility, i*frameMS)
+		if err := frame.drawSVG(b, light); err != nil {
+			return nil, err
+		}
+		b.WriteString("</g>\n")
+	}
+	b.WriteString("</svg>\n")
+	return b.Bytes(), nil
+}
+
+// pageColors returns the colors of plain text on a dark or a light page.
+func pageColors(light bool) Style {
+	if light {
+		return Style{FG: "#1f2328", BG: "#ffffff"}
+	}
+	return Style{FG: "#e6edf3", BG: "#0d1117"}
+}
+
+func (s Screen) beginSVG(title string, light bool) *bytes.Buffer {
+	var b bytes.Buffer
+	fmt.Fprintf(&b, svgHead, s.Cols*cellWidth+2*margin, s.Rows*cellHeight+2*margin, margin, escaped(title), pageColors(light).BG)
+	return &b
+}
+
+// drawSVG writes the elements of the cells.
+func (s Screen) drawSVG(b *bytes.Buffer, light bool) error {
+	own := pageColors(light)
 	fills, shapes, texts := map[string]string{}, map[string]string{}, map[string]string{} // by their look
 	for row := 1; row <= s.Rows; row++ {
 		for col := 1; col <= s.Cols; {
@@ -55,7 +104,7 @@ func (s Screen) SVG(title string, light bool) ([]byte, error) {
 			style := s.Cell(col, row).Style
 			fg, bg := cmp.Or(style.FG, own.FG), cmp.Or(style.BG, own.BG)
 			if fg[0] != '#' || bg[0] != '#' {
-				return nil, fmt.Errorf("column %d of row %d is %s, expected colors such as #1f2328", col, row, style)
+				return fmt.Errorf("column %d of row %d is %s, expected colors such as #1f2328", col, row, style)
 			}
 			if style.Attr&Reverse != 0 {
 				fg, bg = bg, fg
@@ -72,18 +121,15 @@ func (s Screen) SVG(title string, light bool) ([]byte, error) {
 			col += cols
 		}
 	}
-	var b bytes.Buffer
-	fmt.Fprintf(&b, svgHead, s.Cols*cellWidth+2*margin, s.Rows*cellHeight+2*margin, margin, escaped(title), own.BG)
 	write := func(format string, all map[string]string) {
 		for _, look := range slices.Sorted(maps.Keys(all)) {
-			fmt.Fprintf(&b, format, look, all[look])
+			fmt.Fprintf(b, format, look, all[look])
 		}
 	}
 	write("<path %s d=\"%s\"/>\n", fills)
 	write("<path %s d=\"%s\"/>\n", shapes)
 	write("<g %s>\n%s</g>\n", texts)
-	b.WriteString("</svg>\n")
-	return b.Bytes(), nil
+	return nil
 }
 
 // run returns the text that is drawn as one piece, from a cell to the right, and its width
@@ -113,7 +159,10 @@ func look(color string, attr Attr) string {
 	for _, a := range []struct {
 		attr Attr
 		svg  string
-	}{{Bold, ` font-weight="bold"`}, {Faint, ` opacity=".6"`}, {Italic, ` font-style="italic"`}, {Underline, ` text-decoration="underline"`}} {
+	}{
+		{Bold, ` font-weight="bold"`}, {Faint, ` opacity=".6"`}, {Italic, ` font-style="italic"`},
+		{Underline, ` text-decoration="underline"`}, {Strike, ` style="text-decoration:line-through"`},
+	} {
 		if attr&a.attr != 0 {
 			look += a.svg
 		}
