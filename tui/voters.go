@@ -89,7 +89,7 @@ func (d *display) withVoterKeys(all []hint, st *status) []hint {
 	if d.scene.Subject != 0 {
 		all = slices.Insert(all, min(1, len(all)), hint{"enter", "tree"})
 	}
-	if d.panes.voters.HasRemedies(d.scene) {
+	if d.subjects.stall.lasts && d.panes.voters.HasRemedies(d.scene) {
 		all = slices.Insert(all, 0, hint{"j k", "pick a fix"})
 	}
 	return all
