@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -39,13 +38,13 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	}
 	for i, name := range names {
 		n := &l.Nodes[i]
-		*n = Node{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0]}
+		*n = Node{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0], Faults: n.Faults[:0]}
 		if forged := v.ForgedLog(name); n.State.Life == 0 || forged.Last() > 0 {
 			n.forge(forged)
 		}
 		n.Committed = min(max(n.State.Commit, n.Span.Covered()), indexMax)
 		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)
-		n.Role, n.Fault = n.role(v), n.fault(v)
+		n.Role = n.role(v)
 		if first := n.Span.First; first > 0 && (l.First == 0 || first < l.First) {
 			l.First = first
 		}
@@ -64,43 +63,47 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		if at := v.Mismatch(n.Name, l.Best().Name); n.Differs == 0 || at < n.Differs {
 			n.Diverges = at
 		}
-		if n.Fault == "" && n.State.Up && len(names) <= linksMax {
-			n.Fault = l.cutLinks(n)
-		}
+		l.readFaults(n)
 	}
 }
 
-// Recall shows the entries that a node's newest truncation removed, even if its disk has new ones by now.
+// Recall shows the entries that a truncation removed, even if its disk has new ones by now.
 func (l *Logs) Recall(truncation replay.MachineView) {
 	first, last, ok := truncation.Range()
 	if n := l.Find(truncation.Node()); n != nil && ok && first > 0 && truncation.StateName() == catalog.Done {
 		n.Truncated, l.Last = catalog.Range{First: first, Last: last}, max(l.Last, min(last, indexMax))
+		n.Recalled = truncation.Machine
 	}
 }
 
-// linksMax is the largest number of nodes for which single cut links are shown.
-const linksMax = 32
+// FirstConflict returns the first index at which two nodes have different entries, or at which a node has just removed
+// one. It returns 0 if there is none.
+func (l *Logs) FirstConflict() (index uint64) {
+	for n := range l.eachNode {
+		index = lowest(index, n.Differs, n.Diverges, n.Truncated.First)
+	}
+	return index
+}
 
-// cutLinks says which nodes a node cannot reach because of cut links. It leaves out nodes that are cut
-// off themselves.
-func (l *Logs) cutLinks(n *Node) string {
-	var both, oneWay []string
-	for other := range l.eachNode {
-		switch {
-		case !l.View.IsCut(n.Name, other.Name) || l.View.CutOff(other.Name):
-		case l.View.IsCut(other.Name, n.Name):
-			both = append(both, other.Short)
-		default:
-			oneWay = append(oneWay, other.Short)
+// FirstUnequal is FirstConflict, but also counts the entries that a node lacks, unless its log is empty.
+func (l *Logs) FirstUnequal() uint64 {
+	index := l.FirstConflict()
+	for n := range l.eachNode {
+		if last := n.Last(); 0 < last && last < l.Last {
+			index = lowest(index, last+1)
 		}
 	}
-	switch {
-	case len(both) > 0:
-		return "cut off from " + human.JoinAnd(both)
-	case len(oneWay) > 0:
-		return "cannot reach " + human.JoinAnd(oneWay)
+	return index
+}
+
+// lowest returns the lowest index that is not 0, or else 0.
+func lowest(indexes ...uint64) (low uint64) {
+	for _, index := range indexes {
+		if index > 0 && (low == 0 || index < low) {
+			low = index
+		}
 	}
-	return ""
+	return low
 }
 
 // firstDifference returns the first index at which two logs have entries of different terms, or 0.
@@ -111,13 +114,13 @@ func firstDifference(a, b *Node) uint64 {
 	if a == b || low == 0 || low >= high {
 		return 0
 	}
-	if last := a.termAt(high - 1); last != 0 && last == b.termAt(high-1) {
+	if last := a.TermAt(high - 1); last != 0 && last == b.TermAt(high-1) {
 		return 0 // as nearly always
 	}
 	end := high
 	for low < high {
 		middle := low + (high-low)/2
-		if x, y := a.termAt(middle), b.termAt(middle); x != y && x != 0 && y != 0 {
+		if x, y := a.TermAt(middle), b.TermAt(middle); x != y && x != 0 && y != 0 {
 			high = middle
 		} else {
 			low = middle + 1
@@ -161,7 +164,8 @@ func (l *Logs) Load(n *Node, from, to uint64) {
 	n.here = l.View.AppendLog(n.here[:0], n.Name, from, to)
 	n.removed = n.removed[:0]
 	if r := n.Truncated; r.First > 0 && r.First <= to && r.Last >= from {
-		before := facts.Before(l.View, l.View.Newest(catalog.Truncate, n.Name))
+		truncation := cmp.Or(n.Recalled, l.View.Newest(catalog.Truncate, n.Name).Machine)
+		before := facts.Before(l.View, l.View.Of(truncation))
 		n.removed = before.AppendLog(n.removed, n.Name, max(from, r.First), min(to, r.Last))
 	}
 }

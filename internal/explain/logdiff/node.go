@@ -16,8 +16,9 @@ type Node struct {
 	Name      string
 	Short     string // its name for readers with little room
 	State     replay.NodeState
-	Role      string // what it is, in a word: "leader", "nonvoter", "crashed"
-	Fault     string // what the user did to it: "cut off"; empty: nothing
+	Role      string   // what it is, in a word: "leader", "nonvoter", "crashed"
+	Fault     string   // what the user did to it: "cut off"; empty: nothing
+	Faults    []string // all of that, also while it is down; Fault is the first one
 	Span      replay.LogSpan
 	Member    string           // replay.Voter, Nonvoter or Outside
 	Committed uint64           // the last entry that is committed as far as the node knows
@@ -26,6 +27,7 @@ type Node struct {
 	WrongFrom uint64           // the entry since which its app's state differs; 0: it does not
 	LeftOut   bool             // a recovery has left it out, and it is no member. Its log has a history of its own.
 	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
+	Recalled  *replay.Machine  // the truncation that removed it, if Logs.Recall has named one
 	Forged    replay.ForgedLog // what its disk has before the first start
 
 	apart   bool // see Logs.isApart
@@ -81,7 +83,7 @@ func (n *Node) Before(to uint64) (text, short string) {
 
 // keeps reports whether the log itself has an entry. Raft keeps TrailingLogs entries although a snapshot covers them.
 func (n *Node) keeps(index uint64) bool {
-	return n.Span.Untracked.Has(index) || n.termAt(index) > 0
+	return n.Span.Untracked.Has(index) || n.TermAt(index) > 0
 }
 
 // Last returns the last entry of the log or of the snapshot, 0 if there is none.
@@ -94,8 +96,8 @@ func (n *Node) stored() uint64 {
 	return min(max(n.Span.Stored, n.Span.Covered(), n.Span.Untracked.Last), n.Last())
 }
 
-// termAt returns the term of an entry, or 0 if the log does not have it.
-func (n *Node) termAt(index uint64) (term uint64) {
+// TermAt returns the term of an entry, or 0 if the log does not have it.
+func (n *Node) TermAt(index uint64) (term uint64) {
 	if term = max(n.Forged.At(index), n.Forgotten(index)); term == 0 {
 		term, _ = facts.TermAt(n.view, n.Name, index)
 	}
@@ -126,22 +128,6 @@ func (n *Node) role(v replay.View) string {
 	default:
 		return clean(is)
 	}
-}
-
-// fault returns which fault of the user keeps a node from working normally.
-func (n *Node) fault(v replay.View) string {
-	full, unreadable := v.BadDisk(n.Name)
-	switch fault := narrate.FaultOn(v, n.State); {
-	case !n.State.Up:
-		return ""
-	case fault != "":
-		return fault
-	case full:
-		return "disk full"
-	case unreadable != "":
-		return "cannot read " + clean(unreadable)
-	}
-	return ""
 }
 
 // truncated returns what a node removed from its log, until its disk has something new there.
