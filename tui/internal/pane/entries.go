@@ -1,7 +1,11 @@
 package pane
 
 import (
+	"slices"
+
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -16,40 +20,56 @@ type Logs struct {
 	TermW int // columns that the number of a term needs
 
 	Recalls bool // while a truncation is the subject, the entries that it removed stay
+	Apart   bool // they have a row of their own, see DrawRemoved
 
 	Old map[catalog.Position]string // the contents of entries that a long run has forgotten; may be nil
 
-	recent []*replay.Machine // see ContentsW
+	recent   []*replay.Machine // see ContentsW
+	injected injected.Tracker
 }
 
-// Read reads how far the logs reach. It keeps the memory of the last call.
+// Read reads how far the logs reach, and all active faults. It keeps the memory of the last call.
 func (l *Logs) Read(s *Scene) {
 	l.Logs.Read(s.View, func(node string) string { return s.NodeName(node, NameMax) })
+	l.readFaults(s)
 	for i := range l.Nodes {
-		l.Nodes[i].Role, l.Nodes[i].Fault = grid.Clean(l.Nodes[i].Role), grid.Clean(l.Nodes[i].Fault)
+		l.Nodes[i].Role = grid.Clean(l.Nodes[i].Role)
 	}
 	l.TermW = grid.Digits(l.Term)
-	if m := truncationOf(s); l.Recalls && m.Known() {
+	if m := TruncationOf(s); l.Recalls && m.Known() {
 		l.Recall(m)
 	}
 }
 
-// truncationOf returns the newest truncation on the subject's node, if the subject is or has caused it. Otherwise, it is the zero view.
-func truncationOf(s *Scene) (none replay.MachineView) {
-	subject := s.View.Machine(s.Subject)
-	if !subject.Known() {
-		return none
-	}
-	m := s.View.Newest(catalog.Truncate, subject.Node())
-	if m.Machine == subject.Machine {
-		return m
-	}
-	if subject.Kind().Model() == catalog.AppendFollower && m.Known() {
-		for _, l := range m.Causes() {
-			if l.Machine == subject.Machine {
-				return m
-			}
+// readFaults adds the rules and the limits to the Faults of the nodes, and cleans them all.
+func (l *Logs) readFaults(s *Scene) {
+	short := func(node string) string { return s.NodeName(node, NameMax) }
+	for _, f := range l.injected.Active(s.View) {
+		n, words := l.Find(f.Node), f.Words(short)
+		if n != nil && !slices.Contains(n.Faults, words) {
+			n.Faults = append(n.Faults, words)
 		}
+	}
+	for i := range l.Nodes {
+		n := &l.Nodes[i]
+		n.Fault = grid.Clean(n.Fault)
+		for k, words := range n.Faults {
+			n.Faults[k] = grid.Clean(words)
+		}
+	}
+}
+
+// TruncationOf returns the finished truncation that the subject is or has caused. Otherwise, it is the zero view.
+func TruncationOf(s *Scene) (none replay.MachineView) {
+	isTruncation := func(m replay.MachineView, _ string) bool {
+		return m.Kind().Model() == catalog.Truncate && m.StateName() == catalog.Done
+	}
+	switch subject := s.View.Machine(s.Subject); {
+	case !subject.Known():
+	case subject.Kind().Model() == catalog.AppendFollower:
+		return facts.Effect(s.View, subject, isTruncation)
+	case isTruncation(subject, ""):
+		return subject
 	}
 	return none
 }

@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -20,6 +21,9 @@ type EntrySigns struct {
 // cells, which can also hold theme.Committed.
 func (l *Logs) CellW(w int) int { return 2 + l.TermW + 1 + w + 1 }
 
+// removedMax limits how many removed entries ContentsW looks at.
+const removedMax = 16
+
 // ContentsW returns the width for the contents of the n entries up to an index, from least to most. It grows in steps, so
 // that the cells rarely move.
 func (l *Logs) ContentsW(to, n uint64, least, most int) int {
@@ -27,6 +31,10 @@ func (l *Logs) ContentsW(to, n uint64, least, most int) int {
 	w := 0
 	for i := range l.Nodes {
 		l.recent = l.View.AppendLog(l.recent[:0], l.Nodes[i].Name, to-min(to, n)+1, to)
+		if n := &l.Nodes[i]; n.Recalled != nil {
+			before := facts.Before(l.View, l.View.Of(n.Recalled))
+			l.recent = before.AppendLog(l.recent, n.Name, n.Truncated.First, min(n.Truncated.Last, n.Truncated.First+removedMax))
+		}
 		for _, e := range l.recent {
 			w = max(w, min(len(logdiff.Contents(e)), most))
 		}
@@ -56,7 +64,7 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	case e.Known() && e.OrdinaryState() == catalog.Created:
 		sign, signs.Writing = theme.Writing, true
 	case e.Known():
-	case removed.Known():
+	case removed.Known() && !(l.Apart && n.Recalled != nil):
 		e, sign, signs.Removed = removed, theme.Removed, true
 	case n.Span.Untracked.Has(index):
 		drawWord(c, 0, 0, end, look(theme.Same, picked), logdiff.Untracked)
@@ -99,6 +107,24 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	if conflict {
 		signs.Conflict = true
 		c.Rune(at, 0, look(theme.Bad, picked), theme.Conflict)
+	}
+}
+
+// DrawRemoved draws the entry that a node has removed at a loaded index in w columns, struck out: "×t2 x=1".
+func (l *Logs) DrawRemoved(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64) {
+	_, e := l.At(n, index)
+	if !e.Known() {
+		return
+	}
+	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
+	term, _, _ := e.Position()
+	style := theme.Term(term) | grid.Struck
+
+	c.Rune(0, 0, theme.Bad, theme.Removed)
+	at := c.Rune(1+l.TermW-grid.Digits(term), 0, style, 't')
+	at = c.Text(at, 0, style, replay.TermText(term))
+	if room := w - at - 2; room >= ContentsMin {
+		c.Cut(at, 0, room+1, style, " "+EntryContents(e.Machine, room))
 	}
 }
 

@@ -64,10 +64,17 @@ func sceneAt(t testing.TB, tl *replay.Timeline, when string) *pane.Scene {
 	return nil
 }
 
+// drawnCluster returns the cluster region, in as many rows as it asks for.
+func drawnCluster(s *pane.Scene, w int) *grid.Grid {
+	p := new(cluster.Pane)
+	g := grid.New(w, 1+len(s.View.Roster())+p.ExtraRows(s, w))
+	p.Draw(g.All(), s, true)
+	return g
+}
+
 // drawn returns the cluster region, and the logs view in h rows.
 func drawn(s *pane.Scene, w, h int) string {
-	above, below, view := grid.New(w, len(s.View.Roster())+1), grid.New(w, h), logs.New()
-	new(cluster.Pane).Draw(above.All(), s, true)
+	above, below, view := drawnCluster(s, w), grid.New(w, h), logs.New()
 	view.Draw(below.All(), s, true)
 	is := view.Headline(s)
 	return fmt.Sprintf("%s\n%s  %s\n%s\n", above.Plain(), is.Text, is.More, below.Plain())

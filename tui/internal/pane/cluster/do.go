@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"strconv"
 
 	"raftscope/sm/catalog"
@@ -102,10 +103,11 @@ func (p *Pane) pick(at cursor) pane.Action {
 
 // Click implements pane.Pane.
 func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
-	if y < 1 || y > len(p.shown) || p.shown[y-1] >= len(p.nodes) {
+	row := slices.IndexFunc(p.nodes, func(n node) bool { return n.y == y })
+	if y < 1 || row < 0 {
 		return nil
 	}
-	at := cursor{node: p.nodes[p.shown[y-1]].Name}
+	at := cursor{node: p.nodes[row].Name}
 	if lay := &p.lay; lay.first > 0 && x >= lay.cells && x < lay.x(lay.last+1) {
 		at.index = lay.first + uint64((x-lay.cells)/lay.cellW)
 	}

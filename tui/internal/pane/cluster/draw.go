@@ -24,7 +24,12 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 		c.Rune(lay.x(at+1)-1, y, theme.Strong, theme.Committed)
 	}
 	x := n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
-	p.axis.draw(c, x, y, lay.doing+lay.doingW, n)
+	if lay.timers {
+		p.axis.draw(c, x, y, lay.doing+lay.doingW, n)
+	}
+	if n.below {
+		p.drawRemoved(c, y+1, n)
+	}
 	if pane.IsDown(n.State) && !here {
 		c.Repaint(lay.term, y, lay.same-lay.term, theme.Down)
 	}
@@ -35,6 +40,19 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 	if index < max(1, lay.first) || index > lay.last { // no cell is selected
 		w, _ := c.Size()
 		c.Mark(0, y, w, grid.Selected)
+	}
+}
+
+// drawRemoved draws the row of the entries that a node has removed.
+func (p *Pane) drawRemoved(c grid.Canvas, y int, n *node) {
+	lay, r := &p.lay, n.Truncated
+	c.Text(min(lay.star+2, lay.same-len("removed ")), y, theme.Soft, "removed")
+	for i := max(lay.first, r.First); i <= min(lay.last, r.Last); i++ {
+		p.logs.DrawRemoved(c, lay.x(i), y, lay.cellW, n.Node, i)
+	}
+	if r.First < lay.first || r.Last > lay.last { // some have no cell
+		x := c.Rune(lay.doing, y, theme.Bad, theme.Removed)
+		c.Text(x+1, y, theme.Ink, r.Text())
 	}
 }
 

@@ -1,6 +1,9 @@
 package cluster
 
-import "raftscope/tui/internal/grid"
+import (
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
 
 // layout says where the columns are. All numbers are columns of the canvas.
 type layout struct {
@@ -13,6 +16,7 @@ type layout struct {
 	cellW  int
 	doing  int
 	doingW int
+	timers bool // they may stand after what a node is doing
 
 	first, last uint64 // entries with a cell of their own; 0: none
 }
@@ -30,7 +34,7 @@ const (
 )
 
 // arrangeRoles returns the layout up to the first cell.
-func (p *Pane) arrangeRoles(w int) layout {
+func (p *Pane) arrangeRoles(roles bool) layout {
 	l := &p.logs
 	nameW, roleW := 2, len("candidate")
 	for i := range p.nodes {
@@ -40,7 +44,7 @@ func (p *Pane) arrangeRoles(w int) layout {
 	lay := layout{star: nameW + 2}
 	lay.term = lay.star + 2
 	lay.cells = lay.term + 1 + l.TermW + 2
-	if w >= widthRoles {
+	if roles {
 		lay.role = lay.term
 		lay.term += roleW + 1
 		lay.cells = lay.term + len("term ") + l.TermW + 3
@@ -48,23 +52,33 @@ func (p *Pane) arrangeRoles(w int) layout {
 	return lay
 }
 
-// arrange computes the layout, and loads the entries that have a cell.
-func (p *Pane) arrange(w int, at cursor, subject uint64, heartbeats bool) {
-	l, lay := &p.logs, p.arrangeRoles(w)
-	contents := len("config")
-	if w >= widthRoles {
-		contents = 7
+// arrange computes the layout, and loads the entries that have a cell. selected is the index at the cursor, or 0.
+//
+// The entries at which the nodes differ come first. If the usual layout folds some of them, it gives up timers and texts,
+// then the roles, and then the contents of the cells. Only the faults keep their room.
+func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
+	l := &p.logs
+	least := p.replaced() + 1
+	unequal := l.FirstUnequal()
+	need := uint64(0)
+	if unequal > 0 {
+		unequal = max(unequal, least)
+		need = l.Last + 1 - min(unequal, l.Last+1)
 	}
-	if w >= widthLong {
-		contents = 9
+	onlyLags := l.FirstConflict() == 0
+	p.contentsW = l.ContentsW(l.Last, contentsFrom, pane.ContentsMin, contentsMax)
+
+	lay, n := p.usual(w, s.Heartbeats, least)
+	if n < need {
+		// A node that only lags far behind is no reason to squeeze: the cell before the others says where its log ends.
+		if tight, most := p.squeezed(w, need, least); most >= need || !onlyLags && most > n {
+			lay, n = tight, min(most, need)
+		}
 	}
-	contents = l.ContentsW(l.Last, contentsFrom, contents, contentsMax)
-	lay.cellW = max(l.CellW(contents), grid.Digits(l.Last)+2)
-	room := w - lay.cells - min(doingWMin, w/3)
-	if heartbeats {
-		room = w - lay.cells - min(timersW, w*3/5)
-	}
-	p.window(&lay, room, at.index, subject)
+	p.window(&lay, n, least, p.anchor(s, selected, unequal, least))
+
+	noneFolded := need == 0 || n > 0 && lay.first <= unequal && lay.last == l.Last
+	lay.timers = noneFolded || onlyLags && s.Heartbeats
 	lay.doing += 2
 	lay.doingW = w - lay.doing
 	for _, i := range p.shown {
@@ -73,32 +87,113 @@ func (p *Pane) arrange(w int, at cursor, subject uint64, heartbeats bool) {
 	p.lay = lay
 }
 
-// window chooses the entries that have a cell: the newest ones, or those around the selected one or the subject's.
-func (p *Pane) window(lay *layout, room int, selected, subject uint64) {
+// usual returns the layout with room for what the nodes are doing, and how many cells it has. That is never more than on a
+// wider screen, although the columns are wider there.
+func (p *Pane) usual(w int, heartbeats bool, least uint64) (lay layout, n uint64) {
+	lay, n = p.spacious(w, heartbeats, least)
+	for _, wider := range [...]int{widthRoles, widthLong} {
+		if w < wider && n > 1 {
+			_, most := p.spacious(wider, heartbeats, least)
+			n = min(n, max(1, most))
+		}
+	}
+	return lay, n
+}
+
+// spacious is usual, whatever a wider screen would show.
+func (p *Pane) spacious(w int, heartbeats bool, least uint64) (lay layout, n uint64) {
+	contents := len("config")
+	if w >= widthRoles {
+		contents = 7
+	}
+	if w >= widthLong {
+		contents = 9
+	}
+	lay = p.arrangeRoles(w >= widthRoles)
+	lay.cellW = p.cellW(contents)
+
+	after := min(doingWMin, w/3)
+	if heartbeats {
+		after = min(timersW, w*3/5)
+	}
+	end := w - max(after, p.reserved(w)+2)
+	if lay.cells+lay.cellW > end {
+		return lay, 0
+	}
+	return lay, max(1, p.fit(&lay, end, least))
+}
+
+// squeezed returns the most detailed layout with a number of cells, and how many it has room for. If there is none, it
+// returns the tightest one.
+func (p *Pane) squeezed(w int, need, least uint64) (lay layout, n uint64) {
+	onlyTerm := max(p.logs.CellW(0), grid.Digits(p.logs.Last)+2)
+	end := w - p.reserved(w) - 2
+	for _, cellW := range [...]int{p.cellW(len("config")), onlyTerm} {
+		for _, roles := range [...]bool{w >= widthRoles, false} {
+			lay = p.arrangeRoles(roles)
+			lay.cellW = cellW
+			n = p.fit(&lay, end, least)
+			if n >= need {
+				return lay, n
+			}
+		}
+	}
+	return lay, n
+}
+
+// cellW returns the width of a cell that has room for some columns of contents, or for those of the newest entries.
+func (p *Pane) cellW(contents int) int {
+	l := &p.logs
+	return max(l.CellW(max(contents, p.contentsW)), grid.Digits(l.Last)+2)
+}
+
+// sameW returns the width of the cell for all earlier entries. Followers are often further behind than the cells reach.
+func (p *Pane) sameW() int { return max(len(" snapshot "), len(" up to  ")+grid.Digits(p.logs.Last)) }
+
+// fit returns how many entries can have a cell before column end. least is the first one that needs one.
+func (p *Pane) fit(lay *layout, end int, least uint64) uint64 {
+	room := end - lay.cells
+	n := uint64(max(0, room/lay.cellW))
+	if n > 0 && (p.logs.Last > n || least > 1) {
+		n = uint64(max(0, (room-p.sameW())/lay.cellW))
+	}
+	return n
+}
+
+// anchor returns the index that needs a cell more than the newest ones do, or 0. unequal is the first one at which the
+// nodes differ, or 0.
+func (p *Pane) anchor(s *pane.Scene, selected, unequal, least uint64) uint64 {
+	if selected > 0 {
+		return selected
+	}
+	for i := range p.nodes {
+		if n := &p.nodes[i]; n.Recalled != nil {
+			return n.Truncated.First
+		}
+	}
+	// Under load, the newest entries always differ, and only the write that the user has picked stands still.
+	if subject := pane.IndexOfSubject(s); subject >= least && (subject >= unequal || s.Loaded) {
+		return subject
+	}
+	return 0
+}
+
+// window chooses the n entries that have a cell: the newest ones, or those from an anchor on.
+func (p *Pane) window(lay *layout, n, least, anchor uint64) {
 	l := &p.logs
 	lay.same, lay.doing = lay.cells, lay.cells
-	n := uint64(max(0, room/lay.cellW))
 	if l.Last == 0 || n == 0 {
 		return
 	}
-	least := p.replaced() + 1
-	if l.Last > n || least > 1 {
-		lay.sameW = max(len(" snapshot "), len(" up to  ")+grid.Digits(l.Last)) // followers are often further behind than the cells reach
-		lay.cells += lay.sameW
-		n = uint64(max(1, (room-lay.sameW)/lay.cellW))
-	}
 	lay.first, lay.last = max(least, l.Last-min(l.Last, n)+1), l.Last
-	if selected == 0 && subject >= least {
-		selected = subject
-	}
-	if selected > 0 && selected < lay.first {
-		lay.first, lay.last = selected, selected+n-1
-	}
-	if lay.first == 1 && lay.sameW > 0 { // the first entry is selected
-		lay.cells, lay.sameW = lay.same, 0
+	if anchor > 0 && anchor < lay.first {
+		lay.first, lay.last = anchor, anchor+n-1
 	}
 	used := int(lay.last - lay.first + 1)
-	if lay.sameW == 0 {
+	if lay.first > 1 {
+		lay.sameW = p.sameW()
+		lay.cells += lay.sameW
+	} else {
 		used = min(int(n), (used+cellsStep-1)/cellsStep*cellsStep)
 	}
 	lay.doing = lay.cells + used*lay.cellW

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"raftscope/internal/explain/health"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -54,37 +53,29 @@ func drawBatch(c grid.Canvas, end, y int, n health.NodeTraffic) {
 	}
 }
 
-// drawLoad draws how well each node keeps up, at the moment of the scene's figures.
-func (p *Pane) drawLoad(c grid.Canvas, s *pane.Scene, focused bool) {
-	w, h := c.Size()
+// readUnderLoad reads the nodes at the moment of the scene's figures.
+func (p *Pane) readUnderLoad(s *pane.Scene) {
 	then := *s
 	then.View = s.Traffic.View
+	p.logs.Recalls = false
 	p.logs.Read(&then)
-	p.nodes = p.nodes[:0]
 	for i := range p.logs.Nodes {
-		n := node{Node: &p.logs.Nodes[i]}
-		if op := then.View.Newest(catalog.Append, n.Name); n.Fault == "" && n.State.Up && op.Known() {
-			if op.IsHeld() {
-				n.Fault = "disk held"
-			} else if op.Fault().Verb == catalog.FaultDelayed {
-				n.Fault = "slow disk"
-			}
-		}
-		p.nodes = append(p.nodes, n)
+		p.nodes = append(p.nodes, node{Node: &p.logs.Nodes[i]})
 	}
-	at := p.at(s)
-	p.choose(h-1, at.node)
-	p.lay = p.arrangeRoles(w)
+}
+
+// spareW is what the figures always leave of a row, for its faults.
+const spareW = 11
+
+// drawLoad draws how well each node keeps up. The cursor is on the node at.
+func (p *Pane) drawLoad(c grid.Canvas, s *pane.Scene, focused bool, at string) {
+	w, _ := c.Size()
+	p.lay = p.arrangeRoles(w >= widthRoles)
 
 	x := p.lay.cells - 1
-	room, differs := w-x, 0
-	for i := range p.nodes {
-		if text := p.nodes[i].StateDiffers(); text != "" {
-			differs = max(differs, len("   ! ")+len(text))
-		}
-	}
+	room := w - x - max(0, p.reserved(w)-spareW)
 	for _, f := range figures {
-		if room-differs < f.room && f.room > 0 {
+		if room < f.room && f.room > 0 {
 			continue
 		}
 		x += f.w
@@ -100,8 +91,9 @@ func (p *Pane) drawLoad(c grid.Canvas, s *pane.Scene, focused bool) {
 		n := &p.nodes[i]
 		p.drawRole(c, y+1, n)
 		n.drawDoing(c, x+3, y+1, w-x-3, p.lay.role == 0)
-		if focused && n.Name == at.node {
+		if focused && n.Name == at {
 			pane.MarkRow(c, y+1)
 		}
 	}
+	p.drawNotes(c)
 }

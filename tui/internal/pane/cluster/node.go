@@ -3,8 +3,10 @@ package cluster
 import (
 	"slices"
 
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -16,7 +18,8 @@ import (
 type node struct {
 	*logdiff.Node
 	doing string // empty: nothing
-	held  bool   // the user holds or delays what it is doing
+	y     int    // its row; 0: none
+	below bool   // the next row has the entries that it has removed
 
 	upgraded bool
 
@@ -25,10 +28,15 @@ type node struct {
 	silence sm.Time    // since its last contact; negative: unknown
 }
 
-// read reads the nodes.
+// read reads the nodes. Under load, it only reads their states, at the moment of the scene's figures.
 func (p *Pane) read(s *pane.Scene) {
-	p.logs.Read(s)
 	p.nodes = p.nodes[:0]
+	if underLoad(s) {
+		p.readUnderLoad(s)
+		return
+	}
+	p.logs.Recalls, p.logs.Apart = true, true
+	p.logs.Read(s)
 	for i := range p.logs.Nodes {
 		n := node{Node: &p.logs.Nodes[i]}
 		n.upgraded = s.View.Newest(catalog.Node, n.Name).Upgraded()
@@ -42,7 +50,7 @@ func (p *Pane) read(s *pane.Scene) {
 	}
 }
 
-// read reads what a node is doing, without what Fault says.
+// read reads what a node is doing, without what its faults say.
 func (n *node) read(s *pane.Scene) {
 	v := s.View
 	n.tally = tallyOf(s, n.Name)
@@ -55,18 +63,50 @@ func (n *node) read(s *pane.Scene) {
 	if !m.Known() {
 		return
 	}
-	n.held = m.IsHeld()
-	if n.Fault == "" && catalog.IsDisk(m.Kind().Model()) && m.Fault().Verb == catalog.FaultDelayed {
-		if m.Kind().Model() == catalog.Restore { // there may be no room for both, and this matters more
-			n.held = true
-			return
-		}
-		n.Fault = "slow disk"
+	slowRestore := m.Kind().Model() == catalog.Restore && m.Fault().Verb == catalog.FaultDelayed
+	if m.IsHeld() || slowRestore {
+		n.blame(m)
 	}
 }
 
-// choose decides which nodes have a row if there is only room for some: the one at the cursor, the
-// leader, those with a fault, those that are doing something, and then the others.
+// blame makes what a node is doing its first fault, because the user holds or delays that operation.
+func (n *node) blame(op replay.MachineView) {
+	if op.IsHeld() && op.Kind().Model() == catalog.Append { // it would say the same with less detail
+		n.Faults = slices.DeleteFunc(n.Faults, func(words string) bool { return words == injected.DiskHeld })
+	}
+	n.Faults = slices.Insert(n.Faults, 0, n.doing)
+	n.doing = ""
+}
+
+// divideRows divides the rows below the header among the nodes, their removed entries and the notes about faults. A note
+// matters more than a node's row, but one node always has one.
+func (p *Pane) divideRows(w, rows int, at string) {
+	removed := 0
+	if rows > 1 && slices.ContainsFunc(p.nodes, func(n node) bool { return n.Recalled != nil }) {
+		removed = 1
+	}
+	for notes := 0; ; notes++ {
+		p.choose(rows-removed-notes, at)
+		p.notes = p.faultNotes(w, p.shown)
+		if len(p.notes) <= notes || rows-removed-notes <= 1 {
+			break
+		}
+	}
+
+	y := 1
+	for _, i := range p.shown {
+		n := &p.nodes[i]
+		n.y = y
+		n.below = n.Recalled != nil && removed > 0
+		y++
+		if n.below {
+			y++
+		}
+	}
+}
+
+// choose decides which nodes have a row if there is only room for some: the one at the cursor, the one whose truncation is
+// the subject, the leader, those with a fault, those that are doing something, and then the others.
 func (p *Pane) choose(rows int, at string) {
 	p.shown = p.shown[:0]
 	for i := range p.nodes {
@@ -79,30 +119,37 @@ func (p *Pane) choose(rows int, at string) {
 		switch n := &p.nodes[i]; {
 		case n.Name == at:
 			return 0
-		case n.Name == p.logs.Leader:
+		case n.Recalled != nil:
 			return 1
-		case n.Fault != "" || n.WrongFrom > 0:
+		case n.Name == p.logs.Leader:
 			return 2
-		case n.doing != "":
+		case len(n.Faults) > 0 || n.WrongFrom > 0:
 			return 3
+		case n.doing != "":
+			return 4
 		}
-		return 4
+		return 5
 	}
 	slices.SortStableFunc(p.shown, func(a, b int) int { return rank(a) - rank(b) })
 	p.shown = p.shown[:max(0, rows)]
 	slices.Sort(p.shown)
 }
 
+// cutMin is the fewest columns in which a text that is cut still says something.
+const cutMin = 12
+
 // drawDoing draws what the user did to a node and what it is doing. Only the first text may be cut. It returns the
 // column for what follows.
 func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
 	first, end := x, x+w
+	screenW, _ := c.Size()
+	reserved := n.reserved(screenW)
 	draw := func(sign rune, style grid.Style, text string, is grid.Style) {
 		need := grid.Width(text)
 		if sign != 0 {
 			need += 2
 		}
-		if text == "" || x > first && x+need > end {
+		if text == "" || x+need > end && (x > first || w < cutMin) {
 			return
 		}
 		if sign != 0 {
@@ -110,12 +157,13 @@ func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
 		}
 		x = c.Cut(x, y, end-x, is, text) + 2
 	}
-	if short && !n.IsUsual() {
+	roleFits := reserved == 0 || grid.Width(n.Role)+2+reserved <= w
+	if short && !n.IsUsual() && roleFits {
 		draw(0, 0, n.Role, theme.Ink)
 	}
 	draw(theme.Conflict, theme.Bad, n.StateDiffers(), theme.Strong)
-	draw(theme.Fault, theme.Ink, n.Fault, theme.Strong)
-	if r := n.Truncated; r.First > 0 {
+	x = n.drawFaults(c, x, y)
+	if r := n.Truncated; r.First > 0 && !n.below {
 		draw(theme.Removed, theme.Bad, "removed "+r.Text(), theme.Ink)
 	}
 	if after := n.tally.draw(c, x, y, end, n.Name); after > x {
@@ -123,11 +171,7 @@ func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
 			return x
 		}
 	}
-	if n.held {
-		draw(theme.Fault, theme.Ink, n.doing, theme.Strong)
-	} else {
-		draw(0, 0, n.doing, theme.Soft)
-	}
+	draw(0, 0, n.doing, theme.Soft)
 	if n.upgraded {
 		draw(0, 0, "upgraded", theme.Soft)
 	}

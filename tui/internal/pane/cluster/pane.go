@@ -14,13 +14,45 @@ type Pane struct {
 	// Of the last drawing:
 	logs  pane.Logs
 	nodes []node
-	shown []int // nodes with a row
+	shown []int    // nodes with a row
+	notes []string // rows below them, with the faults that have no room there
 	lay   layout
 	axis  timerAxis
+
+	contentsW int // that the newest entries need
+
+	measured measured
+}
+
+// measured is the last result of ExtraRows, and what it depends on.
+type measured struct {
+	view    replay.View
+	version uint64
+	w       int
+	rows    int
 }
 
 // Move implements pane.Mover.
-func (p *Pane) Move(*replay.Timeline) { p.logs, p.nodes = pane.Logs{}, nil }
+func (p *Pane) Move(*replay.Timeline) {
+	p.logs, p.nodes = pane.Logs{}, nil
+	p.measured = measured{}
+}
+
+// ExtraRows returns how many rows the pane needs in w columns, besides its header and a row for each node.
+func (p *Pane) ExtraRows(s *pane.Scene, w int) int {
+	rows := 0
+	if !underLoad(s) && pane.TruncationOf(s).Known() {
+		rows++
+	}
+	if len(s.View.Faults()) == 0 {
+		return rows
+	}
+	if m := p.measured; m.view != s.View || m.version != s.Version || m.w != w {
+		p.read(s)
+		p.measured = measured{s.View, s.Version, w, len(p.faultNotes(w, nil))}
+	}
+	return rows + p.measured.rows
+}
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
@@ -28,18 +60,21 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if w <= 0 || h <= 0 {
 		return
 	}
-	if underLoad(s) {
-		p.drawLoad(c, s, focused)
-		return
-	}
 	p.read(s)
 	at := p.at(s)
-	p.choose(h-1, at.node)
-	p.arrange(w, at, pane.IndexOfSubject(s), s.Heartbeats)
+	p.divideRows(w, h-1, at.node)
+	if underLoad(s) {
+		p.drawLoad(c, s, focused, at.node)
+		return
+	}
+	p.arrange(w, s, at.index)
 	p.axis = newTimerAxis(s, p.nodes, p.lay.doingW)
+
 	var signs pane.EntrySigns
-	for y, i := range p.shown {
-		p.drawRow(c, y+1, &p.nodes[i], focused && p.nodes[i].Name == at.node, at.index, &signs)
+	for _, i := range p.shown {
+		n := &p.nodes[i]
+		p.drawRow(c, n.y, n, focused && n.Name == at.node, at.index, &signs)
 	}
 	p.drawHeader(c, &signs)
+	p.drawNotes(c)
 }

@@ -87,7 +87,9 @@ func (p *View) arrangeRows(lay *layout, h int, at *cursor) {
 	}
 	lay.rows = h - 1 // the header
 	if facts > 0 {
-		facts = min(facts, h/2)
+		facts = min(facts, h/2, p.spareRows(h))
+	}
+	if facts > 0 {
 		lay.rows -= facts + 1
 	}
 	committed := uint64(0)
@@ -129,6 +131,22 @@ func (p *View) arrangeRows(lay *layout, h int, at *cursor) {
 	if facts == 0 {
 		lay.facts = h
 	}
+}
+
+// spareRows returns how many of h rows the facts may take without folding an entry at which the nodes differ. A node that
+// only lags far behind takes none from them, because the first row says where its log ends.
+func (p *View) spareRows(h int) int {
+	const others = 4 // the header, the earlier entries, the line of committed ones, and the blank row above the facts
+	l := &p.logs
+	first := l.FirstUnequal()
+	if first == 0 {
+		return h
+	}
+	need := int(min(l.Last-min(first, l.Last)+1, uint64(h)))
+	if fits := need+others-1 <= h; !fits && l.FirstConflict() == 0 {
+		return h
+	}
+	return max(0, h-need-others)
 }
 
 // y returns the row of an entry.
