@@ -1,0 +1,150 @@
+package figure
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/explain/logdiff"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// column is the logs at one moment.
+type column struct {
+	logs        pane.Logs
+	label       string
+	caption     string // what has happened since the column before
+	first, last uint64 // the entries that may have a box; first is 0 if there are none
+	rows        []row
+	followed    followed
+}
+
+// row is a node in a column.
+type row struct {
+	name, short string
+	sign        rune  // theme.Leader, theme.Failed or 0
+	boxes       []box // from the column's first entry on
+	committed   uint64
+	removed     catalog.Range // since the column before
+}
+
+// box is an entry of a log. The zero value is none.
+type box struct {
+	term     uint64
+	writing  bool
+	snapshot bool // only a snapshot has it
+}
+
+// How many entries a column has. That does not depend on the screen, so a wider one never shows fewer.
+const (
+	boxesMin  = 6  // of a longer log, the newest ones
+	boxesMax  = 40 // if the nodes differ in that many
+	boxesFar  = 12 // if they differ in more, since no screen has room for those
+	foldedMin = 5  // fewer entries take little more room than a word for them
+)
+
+// read reads the logs at the moment of a scene. before is the column to the left, or nil.
+func (c *column) read(s *pane.Scene, label string, before *column) {
+	l := &c.logs
+	l.Read(s)
+	c.label = grid.Clean(label)
+
+	c.rows = c.rows[:0]
+	for i := range l.Nodes {
+		n := &l.Nodes[i]
+		r := row{name: n.Name, short: n.Short, sign: signOf(n), committed: n.Committed}
+		if before != nil {
+			r.removed = l.Removed(&before.logs.Logs, n.Name)
+		}
+		c.rows = append(c.rows, r)
+	}
+	c.chooseEntries()
+	for i := range c.rows {
+		c.rows[i].boxes = c.boxesOf(&l.Nodes[i])
+	}
+
+	c.caption = c.captionSince(before)
+	c.followed = c.follow(before)
+}
+
+func signOf(n *logdiff.Node) rune {
+	switch {
+	case pane.IsDown(n.State):
+		return theme.Failed
+	case n.State.Role == catalog.Leader:
+		return theme.Leader
+	}
+	return 0
+}
+
+// chooseEntries chooses the newest entries, and all at which the nodes differ or have removed one.
+func (c *column) chooseEntries() {
+	c.first, c.last = 0, c.logs.Last
+	if c.last == 0 {
+		return
+	}
+	tail := func(n uint64) uint64 { return c.last - min(c.last, n) + 1 }
+
+	c.first = tail(boxesMin)
+	if unequal := c.logs.FirstUnequal(); unequal > 0 {
+		c.first = min(c.first, unequal)
+	}
+	for _, r := range c.rows {
+		if r.removed.First > 0 {
+			c.first = min(c.first, r.removed.First)
+		}
+	}
+
+	if c.first < tail(boxesMax) {
+		c.first = tail(boxesFar)
+	}
+	if c.first <= foldedMin {
+		c.first = 1
+	}
+}
+
+func (c *column) boxesOf(n *logdiff.Node) (all []box) {
+	for index := c.first; index > 0 && index <= min(c.last, n.Last()); index++ {
+		term := n.TermAt(index)
+		all = append(all, box{
+			term:     term,
+			writing:  term > 0 && index > max(n.Span.Stored, n.Span.Covered()),
+			snapshot: term == 0 && index <= n.Span.Covered(),
+		})
+	}
+	return all
+}
+
+// looksLike reports whether a column would show nothing that the one before it does not.
+func (c *column) looksLike(before *column) bool {
+	return c.first == before.first && slices.EqualFunc(c.rows, before.rows, func(a, b row) bool {
+		return a.name == b.name && a.sign == b.sign && a.committed == b.committed && slices.Equal(a.boxes, b.boxes)
+	})
+}
+
+// row returns the row of a node, or nil if the cluster did not have that yet.
+func (c *column) row(node string) *row {
+	if i := slices.IndexFunc(c.rows, func(r row) bool { return r.name == node }); i >= 0 {
+		return &c.rows[i]
+	}
+	return nil
+}
+
+// stateOf returns what stands after a node's log in the present column, in words and with signs alone.
+func stateOf(n *logdiff.Node) (words, signs string) {
+	var all []string
+	if n.State.Term > 0 {
+		all = append(all, "term "+strconv.FormatUint(n.State.Term, 10))
+	}
+	if n.Role != catalog.Follower {
+		all = append(all, n.Role)
+	}
+	if len(n.Faults) > 0 {
+		signs = string(theme.Fault)
+		all = append(all, signs+" "+strings.Join(n.Faults, ", "))
+	}
+	return strings.Join(all, "  "), signs
+}

@@ -1,0 +1,187 @@
+package figure
+
+import (
+	"strconv"
+
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// signs are the signs that were drawn, for the legend.
+type signs struct{ leader, down, committed, removed, writing, snapshot, fault bool }
+
+// inSnapshot stands for the term of an entry that only a snapshot has.
+const inSnapshot = 's'
+
+func (lay *layout) draw(c grid.Canvas) {
+	var used signs
+	for i, col := range lay.columns {
+		lay.drawTexts(c, col, i == len(lay.columns)-1)
+		for k, node := range lay.nodes {
+			if r := col.row(node.name); r != nil {
+				lay.drawRow(c, col, r, lay.y(k), &used)
+			}
+		}
+	}
+
+	present := &lay.columns[len(lay.columns)-1].logs
+	for k, node := range lay.nodes {
+		y := lay.y(k) + lay.height/2
+		c.Text(1, y, theme.Strong, node.short)
+		words, fault := stateOf(present.Find(node.name))
+		if !lay.words {
+			words = fault
+			used.fault = used.fault || fault != ""
+		}
+		c.Text(lay.state, y, theme.Soft, words)
+	}
+	if lay.hidden > 0 {
+		w, _ := c.Size()
+		c.Right(w-1, lay.indexes, theme.Soft, strconv.Itoa(lay.hidden)+" more")
+	}
+	lay.drawLegend(c, used)
+}
+
+// drawCursor marks the name of a node.
+func (lay *layout) drawCursor(c grid.Canvas, node string) {
+	for k, r := range lay.nodes {
+		if r.name == node {
+			y := lay.y(k) + lay.height/2
+			c.Rune(0, y, theme.Strong, theme.Cursor)
+			c.Mark(0, y, lay.left-1, grid.Selected)
+		}
+	}
+}
+
+// drawTexts draws what stands above and below the logs of a column.
+func (lay *layout) drawTexts(c grid.Canvas, col placed, present bool) {
+	style := theme.Soft
+	if present {
+		style = theme.Strong
+	}
+	c.Text(col.x, lay.labels, style, col.label)
+	c.Text(col.x, lay.captions, style, col.caption)
+
+	if col.from > 1 {
+		c.Cut(col.x+signW+1, lay.indexes, foldedW, theme.Soft, catalog.Range{First: 1, Last: col.from - 1}.Text())
+	}
+	for index := col.from; index > 0 && index <= col.last; index++ {
+		c.Number(col.x+lay.offset(col, index)+(lay.boxW()-grid.Digits(index)+1)/2, lay.indexes, theme.Soft, index)
+	}
+
+	if lay.summary < 0 {
+		return
+	}
+	for i, line := range col.followed.lines() {
+		c.Text(col.x, lay.summary+i, style, line)
+	}
+}
+
+// drawRow draws a node's log in a column, from row top on.
+func (lay *layout) drawRow(c grid.Canvas, col placed, r *row, top int, used *signs) {
+	y := top + lay.height/2
+	switch r.sign {
+	case theme.Leader:
+		used.leader = true
+		c.Rune(col.x, y, theme.Strong, r.sign)
+	case theme.Failed:
+		used.down = true
+		c.Rune(col.x, y, theme.Bad, r.sign)
+	}
+	if col.from == 0 {
+		return
+	}
+	if col.from > 1 {
+		col.logs.DrawBefore(c, col.x+signW, y, foldedW+1, col.logs.Find(r.name), col.from-1)
+	}
+
+	index := col.from
+	for _, b := range col.boxesFrom(*r) {
+		lay.drawBox(c, col.x+lay.offset(col, index), top, b, index <= r.committed)
+		used.writing = used.writing || b.writing
+		used.snapshot = used.snapshot || b.snapshot
+		index++
+	}
+	if at := r.committed; at > 0 && at+1 >= col.from && at <= col.last {
+		used.committed = true
+		for i := range lay.height {
+			c.Rune(col.x+lay.offset(col, at+1)-1, top+i, theme.Strong, theme.Committed)
+		}
+	}
+	if r.removed.First > 0 {
+		used.removed = true
+		x := c.Rune(col.x+lay.offset(col, index), y, theme.Bad, theme.Removed)
+		c.Text(x, y, theme.Ink, r.removed.Text())
+	}
+}
+
+// drawBox draws an entry. A committed one is filled with the color of its term.
+func (lay *layout) drawBox(c grid.Canvas, x, top int, b box, committed bool) {
+	frame, style := theme.Term(b.term), theme.Term(b.term)
+	switch {
+	case b.snapshot:
+		frame, style = theme.Soft, theme.Same
+	case b.term == 0:
+		return
+	case committed:
+		style = theme.Box(b.term)
+	}
+	w, y := lay.boxW(), top+lay.height/2
+
+	if lay.height == 1 {
+		drawBetween(c, x, y, w, style, style, '[', ' ', ']')
+	} else {
+		bottom := top + lay.height - 1
+		drawBetween(c, x, top, w, frame, frame, theme.DownLeft, theme.Shaft, theme.DownRight)
+		for side := top + 1; side < bottom; side++ {
+			drawBetween(c, x, side, w, frame, style, theme.Lane, ' ', theme.Lane)
+		}
+		drawBetween(c, x, bottom, w, frame, frame, theme.IntoRight, theme.Shaft, theme.IntoLeft)
+	}
+
+	at := x + (w-grid.Digits(b.term)+1)/2
+	if b.snapshot {
+		c.Rune(at, y, style, inSnapshot)
+		return
+	}
+	c.Number(at, y, style|grid.Strong, b.term)
+	if b.writing {
+		c.Rune(at-1, y, style, theme.Writing)
+	}
+}
+
+// drawBetween draws one row of a box of w columns.
+func drawBetween(c grid.Canvas, x, y, w int, ends, inside grid.Style, left, fill, right rune) {
+	c.Rune(x, y, ends, left)
+	c.Fill(x+1, y, w-2, inside, fill)
+	c.Rune(x+w-1, y, ends, right)
+}
+
+// drawLegend explains the boxes, and as many of the signs on the screen as fit.
+func (lay *layout) drawLegend(c grid.Canvas, used signs) {
+	if lay.columns[len(lay.columns)-1].last == 0 {
+		return
+	}
+	w, _ := c.Size()
+	x := c.Text(1, lay.legend, theme.Soft, "A box shows its entry's term.")
+	for _, l := range [...]struct {
+		is    bool
+		style grid.Style
+		sign  rune
+		text  string
+	}{
+		{used.removed, theme.Bad, theme.Removed, "removed entry"},
+		{used.committed, theme.Strong, theme.Committed, "committed"},
+		{used.snapshot, theme.Ink, inSnapshot, "in a snapshot"},
+		{used.writing, theme.Ink, theme.Writing, "being written"},
+		{used.leader, theme.Strong, theme.Leader, "leader"},
+		{used.down, theme.Bad, theme.Failed, "down"},
+		{used.fault, theme.Ink, theme.Fault, "fault"},
+	} {
+		if l.is && x+2+signW+len(l.text) < w {
+			x = c.Rune(x+2, lay.legend, l.style, l.sign)
+			x = c.Text(x+1, lay.legend, theme.Soft, l.text)
+		}
+	}
+}

@@ -1,0 +1,85 @@
+package figure
+
+import (
+	"fmt"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// followed is an entry on which the nodes disagreed, and how it stands in a column. The zero value is none.
+type followed struct {
+	catalog.Position
+	copies, nodes int    // that have stored it, and that could
+	fate          string // see replay.View.Fate; empty if no node that has started has had it
+	onLeader      bool   // a leader has it, and so decides whether it is committed
+}
+
+// follow returns the entry that the column before follows, until that is committed or gone. Then it picks the entry of the
+// best log at the first index at which the nodes differ.
+func (c *column) follow(before *column) followed {
+	if before != nil && before.followed.isOpen() {
+		return c.count(before.followed.Position)
+	}
+	index := c.logs.FirstUnequal()
+	if index == 0 {
+		return followed{}
+	}
+	term := c.logs.Best().TermAt(index)
+	if term == 0 {
+		return followed{}
+	}
+	return c.count(catalog.Position{Term: term, Index: index})
+}
+
+func (f followed) isOpen() bool { return f.copies > 0 && !f.isCommitted() }
+
+func (f followed) isCommitted() bool {
+	return f.fate == replay.FateCommitted || f.fate == replay.FateApplied
+}
+
+// count returns how an entry stands. It follows none that a snapshot hides, because that does not show what it has.
+func (c *column) count(entry catalog.Position) followed {
+	f, v := followed{Position: entry}, c.logs.View
+	for i := range c.logs.Nodes {
+		n := &c.logs.Nodes[i]
+		term := n.TermAt(entry.Index)
+		if term == 0 && entry.Index <= n.Span.Covered() {
+			return followed{}
+		}
+
+		has := term == entry.Term && entry.Index <= n.Span.Stored
+		if has {
+			f.copies++
+			f.onLeader = f.onLeader || n.Name == c.logs.Leader
+		}
+		if has || n.Member != replay.Outside {
+			f.nodes++
+		}
+		if e := v.Entry(n.Name, entry.Term, entry.Index); e.Known() && f.fate == "" {
+			f.fate = v.Fate(e.Machine)
+		}
+	}
+	return f
+}
+
+// summaryRows is the number of lines.
+const summaryRows = 3
+
+// lines returns what stands below the column: "entry 2 (t2)", "on 3 of 5", "not committed".
+func (f followed) lines() (all [summaryRows]string) {
+	if f.Index == 0 {
+		return all
+	}
+	all[0] = fmt.Sprintf("entry %d (t%d)", f.Index, f.Term)
+	all[1] = fmt.Sprintf("on %d of %d", f.copies, f.nodes)
+	switch {
+	case f.isCommitted():
+		all[2] = "committed"
+	case f.fate == replay.FateUndecided && f.onLeader: // without one, a forged log does not say
+		all[2] = "not committed"
+	case f.fate != replay.FateUndecided && f.fate != replay.FateUnknown:
+		all[2] = f.fate
+	}
+	return all
+}
