@@ -9,6 +9,7 @@ import (
 	"raftscope/tui/internal/pane/code"
 	"raftscope/tui/internal/pane/election"
 	"raftscope/tui/internal/pane/events"
+	"raftscope/tui/internal/pane/figure"
 	"raftscope/tui/internal/pane/inspector"
 	"raftscope/tui/internal/pane/logs"
 	"raftscope/tui/internal/pane/messages"
@@ -31,8 +32,10 @@ type display struct {
 	zoom     bool
 	looked   looked
 
-	presents bool // heartbeats take the place of most words
-	tabbing  bool // the last key has moved the cursor to another region
+	presents     bool // heartbeats take the place of most words, and the figure that of the logs view
+	printsLogs   bool // the page of a lesson has asked for the logs, so the figure shows them
+	beforeFigure view // to return to
+	tabbing      bool // the last key has moved the cursor to another region
 
 	panes   panes
 	logged  derivedPanes
@@ -47,7 +50,7 @@ type display struct {
 }
 
 func newDisplay(s *pane.Scene, u *subjects, opt Options) display {
-	d := display{scene: s, subjects: u, view: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
+	d := display{scene: s, subjects: u, view: viewTree, beforeFigure: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
 	if opt.ASCII {
 		d.frame.screen.ASCII = theme.ASCII
 	}
@@ -61,19 +64,25 @@ type looked struct{ before, at pane.Select }
 // panes are the parts of the screen.
 type panes struct {
 	timeline pane.Timeline
-	tree     *tree.Tree            // also while the live view has its place
+	cluster  *cluster.Pane
+	tree     *tree.Tree // also while the live view has its place
+	logs     *logs.View // also while the figure has its place
+	figure   *figure.View
 	voters   *election.Pane        // takes the place of the tree for an election
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
 	views    [viewsEnd]pane.View
 }
 
 func newPanes() panes {
-	t := tree.New()
+	t, c, l := tree.New(), &cluster.Pane{}, logs.New()
 	return panes{
+		logs:    l,
+		figure:  &figure.View{},
+		cluster: c,
 		tree:    t,
 		voters:  election.New(t),
-		regions: [regionsEnd]pane.Pane{regionCluster: &cluster.Pane{}, regionExplain: &inspector.Explain{}, regionWords: &words.Pane{}},
-		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
+		regions: [regionsEnd]pane.Pane{regionCluster: c, regionExplain: &inspector.Explain{}, regionWords: &words.Pane{}},
+		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: l, viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
 }
 
@@ -118,6 +127,8 @@ func (d *display) move(to *replay.Timeline) {
 	}
 	move(d.panes.tree)
 	move(d.panes.voters)
+	move(d.panes.logs)
+	move(d.panes.figure)
 	for r := range regionsEnd {
 		move(d.panes.regions[r])
 	}
@@ -151,6 +162,7 @@ func (d *display) show(v view) {
 	}
 	before := d.scene.Selection()
 	d.view, d.zoom = v, false
+	d.printsLogs = false
 	d.blame(v == viewSource)
 	d.enter(regionSubject)
 	d.looked = looked{before, d.scene.Selection()}

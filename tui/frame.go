@@ -62,12 +62,19 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	if s.derived = d.derived(); s.derived && !s.files {
 		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
 	}
+	if !s.derived && s.hasCluster() {
+		s.extra = d.panes.cluster.ExtraRows(d.scene, s.w)
+	}
 	if !d.tooSmall() {
 		s.headline = d.headline(st.bug).height()
 		if d.view == viewSource && s.w < widthUsual && s.h >= heightSmall { // it changes with the cursor, and the rows must stay
 			s.headline = max(2, s.headline)
 		}
 		s.page, s.reading = len(sheet.Rows), st.stage.Reading()
+		s.figure = d.presentsFigure()
+		if s.figure {
+			s.headline = 0
+		}
 		s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
 		if view, ok := d.panes.views[d.view].(pane.Sized); ok {
 			s.good = view.GoodHeight(d.scene)

@@ -3,6 +3,7 @@ package tui
 import (
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane/figure"
 )
 
 // Sizes of the screen at which the layout changes. Below widthMin and heightMin, nothing is
@@ -48,6 +49,7 @@ type shape struct {
 	w, h     int
 	view     view
 	nodes    int
+	extra    int  // rows of the cluster besides its header and its nodes
 	headline int  // rows that the headline needs
 	full     int  // columns that the view can use; see pane.Sized
 	good     int  // rows for which the words give way
@@ -58,6 +60,7 @@ type shape struct {
 	quiet    bool // no explanation, because the text of a lesson takes its place
 	zoom     bool // show only the subject
 	presents bool // the words only have the present
+	figure   bool // the subject is the figure, and the words are only those of the page
 	live     bool // the subject is the live view, which needs the room
 	voters   bool // the subject is the table of voters, which has the reasons itself
 	files    bool // the subject is the files of servers
@@ -101,22 +104,45 @@ func (s shape) viewHeight() int {
 	return arrange(s).subject.H
 }
 
-// arrange returns the layout of a shape that is not too small.
+// clusterRows returns the height that the cluster needs.
+func (s shape) clusterRows() int { return 1 + s.nodes + s.extra }
+
+// arrange returns the layout of a shape that is not too small. Blank rows give way to the rows of the cluster, and so do
+// the words below a page.
 func arrange(s shape) layout {
+	tall := s.h >= heightTall
+	l := arrangeWith(s, tall, tall && !s.reading && !s.figure)
+	if s.derived || !s.hasCluster() || !tall {
+		return l
+	}
+	if l.cluster.H < s.clusterRows() {
+		l = arrangeWith(s, false, !s.reading)
+	}
+	if l.cluster.H < s.clusterRows() {
+		l = arrangeWith(s, false, false)
+	}
+	return l
+}
+
+// arrangeWith returns a layout with or without blank rows between its parts, and words below a page.
+func arrangeWith(s shape, blanks, belowPage bool) layout {
 	var l layout
 	rows := func(y, h int) grid.Rect { return grid.Rect{Y: y, W: s.w, H: max(0, h)} }
 	l.header, l.timeline, l.keys = rows(0, 1), rows(1, 1), rows(s.h-1, 1)
 	gap := 0
-	if s.h >= heightTall {
+	if blanks {
 		gap = 1
 	}
 	subjectMin := 4
+	if s.figure {
+		subjectMin = min(figure.RowsMin(s.nodes), s.h/2)
+	}
 	others := 3 + 1 + gap + s.headline + gap + subjectMin // header, timeline and keys; the hairline above the words
 	cluster := s.hasCluster()
 	if cluster {
 		others += clusterMin + 2*gap + 1
 	}
-	if lacks := s.page + others - s.h; lacks > 0 { // the text of a page needs room first
+	if lacks := s.page + others - s.h; lacks > 0 && !s.figure { // the text of a page needs room first
 		less := min(lacks, subjectMin-1)
 		subjectMin, others, lacks = subjectMin-less, others-less, lacks-less
 		if rows := clusterMin + 2*gap + 1; cluster && lacks > 0 && lacks <= rows {
@@ -124,12 +150,15 @@ func arrange(s shape) layout {
 		}
 	}
 	words := s.wordsHeight()
+	if cluster && words > wordsMin { // so the subject keeps its rows
+		words = max(wordsMin, words-s.extra)
+	}
 	if s.band > 0 {
 		words = min(words, s.band+gap)
 	}
 	if s.page > 0 {
 		words = s.page + gap
-		if s.h >= heightTall && !s.reading {
+		if belowPage {
 			words += pageWords + gap
 		}
 	}
@@ -151,7 +180,7 @@ func arrange(s shape) layout {
 	y := 2 + gap
 	if cluster {
 		room := end - y - 3*gap - 1 - s.headline - subjectMin
-		l.cluster = rows(y, min(s.nodes+1, max(clusterMin, room)))
+		l.cluster = rows(y, min(s.clusterRows(), max(clusterMin, room)))
 		y += l.cluster.H + gap
 		l.rules = append(l.rules, y)
 		y += 1 + gap
@@ -236,6 +265,9 @@ func (l *layout) at(x, y int) (region, bool) {
 	}
 	return 0, false
 }
+
+// wordsMin is how many rows of words stay if the cluster needs more than usual.
+const wordsMin = 3
 
 // pageWords is how many rows of words there are below a page.
 const pageWords = 2

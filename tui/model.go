@@ -182,6 +182,7 @@ func (m *Model) look() {
 		m.display.followStory()
 	}
 	m.follow()
+	m.display.placeFigure(m.stage())
 	m.display.offerCulprit(m.bugView(), m.src.Diff)
 	m.timers.onlyRead = m.current().OnlyRead()
 	m.timers.follow(s, m.display.presents, m.pace.slowMotion())

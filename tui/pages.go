@@ -112,16 +112,18 @@ func (m *Model) showPage(a walk.Action) {
 			m.display.showSource(a.Source)
 			return
 		}
-		v := viewTree
-		if a.Logs {
-			v = viewLogs
-		}
-		if m.display.view != v {
-			m.show(v)
+		if a.Logs || m.display.presentsFigure() {
+			m.display.showFigure(m.stage(), a.Logs)
+		} else if m.display.view != viewTree {
+			m.show(viewTree)
 		}
 	case walk.Open:
+		presents := m.display.presentsFigure()
 		m.subjects().awaited = awaited{}
 		m.openSubject(a.Machine)
+		if presents { // the tree is there when the user asks for it
+			m.display.showFigure(m.stage(), false)
+		}
 	case walk.Truncated:
 		m.showRemoval(a.Removal)
 		m.overshoot = true
@@ -191,7 +193,10 @@ func (m *Model) restart(number int, why walk.Errand) {
 	before := m.scene.Breaks
 	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.current().Run()), number+1) }
 	m.perform(goingBack(m.branch()), begin, func() {
-		m.display.view, m.display.dialogs, m.branch().breaksBefore = viewTree, nil, before
+		if !m.display.presentsFigure() {
+			m.display.view = viewTree
+		}
+		m.display.dialogs, m.branch().breaksBefore = nil, before
 		m.display.pick(0)
 		m.play(m.walk(), m.walk().Restarted(r, m.current().Run().Events(), why)...)
 	})

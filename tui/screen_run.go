@@ -27,7 +27,9 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 }
 
 func (runScreen) likelyKeys(d *display, st *status) []hint {
-	return d.withSourceKeys(d.withLiveKeys(st.bug.withKeys(d.withVoterKeys(st.likelyKeys(), st)), st), st)
+	all := d.withVoterKeys(st.likelyKeys(), st)
+	all = d.withLiveKeys(st.bug.withKeys(all), st)
+	return d.withFigureKeys(d.withSourceKeys(all, st))
 }
 
 func (runScreen) help(d *display, st *status, about string) *dialog.Help {

@@ -26,8 +26,8 @@ step 3
 // not run again.
 func TestPageStaysAtWhatFailed(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory, "step 1")
-	c.shows("One.", "page 1 of 3", "space continue")
-	c.page().shows("One.")
+	c.shows("3 pages", "space continue")
+	c.page().shows("One.", "page 1 of 3")
 	g.fail["step 2"] = errors.New("refused for once")
 	c.page().shows("refused for once", "Two.", "page 2 of 3")
 	delete(g.fail, "step 2")
@@ -105,7 +105,7 @@ func TestPlanThatFails(t *testing.T) {
 	g.fail["step 4"] = errors.New("refused")
 	c.page().shows("refused", "step 4")
 	delete(g.fail, "step 4")
-	c.page().shows("One.")
+	c.page().shows("3 pages")
 }
 
 // TestStepDownFits checks that the screen has room for the effect on clients when a leader
@@ -117,20 +117,21 @@ func TestStepDownFits(t *testing.T) {
 	}
 }
 
-// A page that is too long for the screen is read in parts, before its commands run.
+// A page that is too long for the screen is read in parts, before the next one runs.
 func TestLongPage(t *testing.T) {
 	var text strings.Builder
 	text.WriteString("cluster seed=7\n")
 	for i := range 40 {
 		fmt.Fprintf(&text, "# Paragraph %d.\n#\n", i)
 	}
-	c, g := gatedCockpit(t, text.String()+"step 1\n")
-	c.shows("Paragraph 0.", "space shows the rest")
-	for i := 0; len(g.done) == 0 && i < 40; i++ {
+	c, g := gatedCockpit(t, text.String()+"step 1\n# The end.\nstep 2\n")
+	c.page().shows("Paragraph 0.", "space shows the rest")
+	for i := 0; strings.Contains(c.screen(), "space shows the rest") && i < 40; i++ {
 		c.page()
 	}
 	c.shows("Paragraph 39.")
 	wantDone(t, g, "step 1")
+	c.page().shows("The end.")
 }
 
 // If you press space again while a page is running, you see no error, neither then nor afterwards.

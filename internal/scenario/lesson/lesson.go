@@ -15,6 +15,7 @@ type Lesson struct {
 	Name      string // of the file, without its folder and .txt
 	Title     string // the question that the scenario begins with, or empty
 	Pages     []Page
+	Intro     int // how many paragraphs of the first page stand above the cluster line, and so are about the whole scenario
 	Questions []*Question
 	Tasks     []*Task
 }

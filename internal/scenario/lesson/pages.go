@@ -108,6 +108,9 @@ func (d *divider) ask(mark grammar.Mark, lines []string) {
 
 func (d *divider) command(c grammar.Command) {
 	if _, ok := c.(grammar.Cluster); ok {
+		if len(d.Pages) == 0 {
+			d.Intro = len(d.page.Text)
+		}
 		return
 	}
 	p := &d.page

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -62,12 +63,16 @@ func (s Sheet) DrawEnd(c grid.Canvas, at grid.Rect) { s.draw(c, at, s.Rows[len(s
 func (s Sheet) draw(c grid.Canvas, at grid.Rect, lines [][]Span) {
 	w := s.walk
 	where := fmt.Sprintf(" page %d of %d ", s.number+1, len(w.pages))
+	if w.onCover() {
+		where = " " + human.Plural(len(w.pages), "page") + " "
+	}
 	if w.more { // nobody knows yet how many steps the rest has
 		where = ""
 	}
 	end := at.W - grid.Width(where) - 5
 	x := c.Cut(2, at.Y-1, end-2, theme.Strong, " "+grid.Clean(w.name)+" ")
-	if (s.number > 0 || w.lesson) && w.title != "" && end-x > 10 {
+	textHasTitle := w.onCover() && w.introduction() > 0
+	if !textHasTitle && w.title != "" && end-x > 10 {
 		x = c.Cut(x, at.Y-1, end-x-1, theme.Ink, " "+grid.Clean(w.title))
 		c.Text(x, at.Y-1, theme.Ink, " ")
 	}

@@ -36,6 +36,12 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 	p := &w.pages[number]
 	played := number < w.at && !s.Playing
 	switch {
+	case w.onCover():
+		for _, paragraph := range p.Text[:w.introduction()] {
+			t.paragraph(theme.Ink, paragraph)
+		}
+		t.paragraph(theme.Soft, "Press `space` to run the first page.")
+		return
 	case p.Answers != nil && !played:
 		t.paragraph(theme.Strong, p.Answers.Text)
 		if p.said != nil {
@@ -51,6 +57,8 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 	switch {
 	case p.unfit && p.Explains():
 		text = []string{"Without your changes, the run would have been different."}
+	case w.hasCover() && number == 0:
+		text = text[w.introduction():]
 	case w.lesson && number == 0 && len(text) > 1 && text[0] == w.title: // the hairline has it
 		text = text[1:]
 	}

@@ -138,6 +138,16 @@ type Progress struct {
 // Progress returns how far the walk has come.
 func (w *Walk) Progress() Progress { return Progress{w.at, w.open, w.done} }
 
+// onCover reports whether a scenario waits for its first page to run. That page's text is about what its commands do, so
+// the screen has the introduction instead.
+func (w *Walk) onCover() bool { return w.hasCover() && w.at == 0 && w.done == 0 && !w.busy }
+
+// hasCover reports whether the walk waits for the user before its first page. A lesson does not.
+func (w *Walk) hasCover() bool { return !w.lesson && !w.plan }
+
+// introduction returns how many paragraphs of the first page the cover takes. The last one is always about the commands below it.
+func (w *Walk) introduction() int { return max(0, min(w.source.Intro, len(w.pages[0].Text)-1)) }
+
 // Busy reports whether the commands of a page are running. w may be nil.
 func (w *Walk) Busy() bool { return w != nil && w.busy }
 

@@ -1,0 +1,72 @@
+package tui
+
+import (
+	"slices"
+
+	"raftscope/tui/internal/walk"
+)
+
+// This file decides when the figure takes the place of the logs view.
+
+// presentKey starts or stops presenting. With pages, that shows their figure.
+func presentKey(m *Model) {
+	d := &m.display
+	d.presents = !d.presents
+	switch {
+	case !m.walk().HasFigure():
+	case d.presents:
+		d.beforeFigure = d.view
+		d.showFigure(m.stage(), d.printsLogs)
+	case d.hasFigure() && !d.printsLogs:
+		d.show(d.beforeFigure)
+	}
+}
+
+// showFigure shows the figure. printsLogs means that the page of a lesson has asked for the logs.
+func (d *display) showFigure(s walk.Stage, printsLogs bool) {
+	if !d.hasFigure() {
+		d.show(viewLogs)
+	}
+	d.printsLogs = printsLogs
+	d.placeFigure(s)
+}
+
+// hasFigure reports whether the figure is on the screen.
+func (d *display) hasFigure() bool {
+	return d.view == viewLogs && d.panes.views[viewLogs] == d.panes.figure
+}
+
+// presentsFigure reports whether the figure has the screen to itself and its page.
+func (d *display) presentsFigure() bool { return d.presents && d.hasFigure() }
+
+// placeFigure puts the figure in the place of the logs view, or takes it away.
+func (d *display) placeFigure(s walk.Stage) {
+	p := &d.panes
+	d.printsLogs = d.printsLogs && d.view == viewLogs
+	wanted := d.view == viewLogs && s.Walk.HasFigure() && (d.presents || d.printsLogs)
+	if wanted {
+		p.figure.Turn(s.Figure())
+	}
+
+	switch is := p.views[viewLogs]; {
+	case wanted && is == p.logs:
+		p.views[viewLogs] = p.figure
+	case !wanted && is == p.figure:
+		p.views[viewLogs] = p.logs
+	default:
+		return
+	}
+	d.scene.Touch()
+	if d.view == viewLogs && d.focus == regionSubject {
+		d.enter(regionSubject)
+		d.looked.at = d.scene.Selection() // the user has not chosen this
+	}
+}
+
+// withFigureKeys adds the keys that leave the figure, after the most likely ones.
+func (d *display) withFigureKeys(all []hint) []hint {
+	if !d.presentsFigure() {
+		return all
+	}
+	return slices.Insert(all, min(2, len(all)), hint{"1", "tree"}, hint{"P", "leave"})
+}
