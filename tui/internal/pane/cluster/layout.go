@@ -120,7 +120,14 @@ func (p *Pane) spacious(w int, heartbeats bool, least uint64) (lay layout, n uin
 	if lay.cells+lay.cellW > end {
 		return lay, 0
 	}
-	return lay, max(1, p.fit(&lay, end, least))
+	n = max(1, p.fit(&lay, end, least))
+
+	// Folding a single entry gains next to nothing.
+	foldsOne := least == 1 && n+1 == p.logs.Last
+	if foldsOne && lay.cells+int(n+1)*lay.cellW <= w-p.reserved(w)-2 {
+		n++
+	}
+	return lay, n
 }
 
 // squeezed returns the most detailed layout with a number of cells, and how many it has room for. If there is none, it
@@ -132,13 +139,23 @@ func (p *Pane) squeezed(w int, need, least uint64) (lay layout, n uint64) {
 		for _, roles := range [...]bool{w >= widthRoles, false} {
 			lay = p.arrangeRoles(roles)
 			lay.cellW = cellW
-			n = p.fit(&lay, end, least)
+			n = p.fit(&lay, end-p.rolesW(&lay), least)
 			if n >= need {
 				return lay, n
 			}
 		}
 	}
 	return lay, n
+}
+
+// rolesW returns the room after the cells for the roles that neither a column nor a sign shows.
+func (p *Pane) rolesW(lay *layout) (w int) {
+	for i := range p.nodes {
+		if n := &p.nodes[i]; lay.role == 0 && !n.IsUsual() && !pane.IsDown(n.State) {
+			w = max(w, grid.Width(n.Role)+2)
+		}
+	}
+	return w
 }
 
 // cellW returns the width of a cell that has room for some columns of contents, or for those of the newest entries.

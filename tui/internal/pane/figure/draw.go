@@ -56,7 +56,7 @@ func (lay *layout) drawCursor(c grid.Canvas, node string) {
 
 // drawTexts draws what stands above and below the logs of a column.
 func (lay *layout) drawTexts(c grid.Canvas, col placed, present bool) {
-	style := theme.Soft
+	style := theme.Ink
 	if present {
 		style = theme.Strong
 	}
