@@ -16,6 +16,7 @@ import (
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
@@ -75,6 +76,12 @@ func (c *cockpit) frame() tea.View { return c.m.View() }
 func (c *cockpit) screen() string {
 	c.frame()
 	return c.m.display.frame.screen.Plain()
+}
+
+// styleAt returns the style of a cell of the last frame.
+func (c *cockpit) styleAt(x, y int) grid.Style {
+	_, style := c.m.display.frame.screen.At(x, y)
+	return style
 }
 
 func (c *cockpit) layout() layout { return c.m.display.layout }
