@@ -41,7 +41,11 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 		m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
 	case walk.Run:
 		r := debugger.Request{Command: a.Cmd, Typed: a.Typed, Continues: a.Continues}
-		m.carryOut([]debugger.Request{r}, true, func() { m.play(w, w.Ran(a)...) })
+		keep := m.keepFigure()
+		m.carryOut([]debugger.Request{r}, true, func() {
+			keep()
+			m.play(w, w.Ran(a)...)
+		})
 	case walk.GiveUp:
 		m.command(a.Note, job{after: func(debugger.Result) { m.play(w, w.GaveUp(m.current().Run().Events())...) }})
 	case walk.Undo:
@@ -118,12 +122,10 @@ func (m *Model) showPage(a walk.Action) {
 			m.show(viewTree)
 		}
 	case walk.Open:
-		presents := m.display.presentsFigure()
+		keep := m.keepFigure()
 		m.subjects().awaited = awaited{}
 		m.openSubject(a.Machine)
-		if presents { // the tree is there when the user asks for it
-			m.display.showFigure(m.stage(), false)
-		}
+		keep()
 	case walk.Truncated:
 		m.showRemoval(a.Removal)
 		m.overshoot = true

@@ -31,6 +31,17 @@ func (d *display) showFigure(s walk.Stage, printsLogs bool) {
 	d.placeFigure(s)
 }
 
+// keepFigure returns a function that brings a presented figure back, if a page has opened a subject in the meantime.
+func (m *Model) keepFigure() func() {
+	presents, opened := m.display.presentsFigure(), len(m.subjects().trail)
+	return func() {
+		if trail := m.subjects().trail; presents && len(trail) > opened {
+			m.subjects().trail = trail[:opened] // the user has not left the figure, so there is nothing to go back to
+			m.display.showFigure(m.stage(), false)
+		}
+	}
+}
+
 // hasFigure reports whether the figure is on the screen.
 func (d *display) hasFigure() bool {
 	return d.view == viewLogs && d.panes.views[viewLogs] == d.panes.figure

@@ -110,3 +110,12 @@ func TestLessonKeepsNodesAsRows(t *testing.T) {
 	}
 	c.shows("n5 wins term 3")
 }
+
+// Two pages with long logs fit the smallest screen, and a page that opens a tree does not take the figure away.
+func TestPresentLongLogs(t *testing.T) {
+	t.Parallel()
+	c, _ := gatedCockpit(t, "cluster seed=7\n# One.\nrun until leader\nwrite leader set x 1 x120 wait\nrun until idle\n# Two.\ntruncate entries=2\n")
+	c.tell(tea.WindowSizeMsg{Width: 80, Height: 24})
+	c.keys("P").page().page()
+	c.matches(`(?s)page 1 +page 2.* 122 +123 +124 *\n.n1 [^\n]*×123–124`)
+}

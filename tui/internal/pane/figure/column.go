@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -28,7 +29,7 @@ type row struct {
 	sign        rune  // theme.Leader, theme.Failed or 0
 	boxes       []box // from the column's first entry on
 	committed   uint64
-	removed     catalog.Range // since the column before
+	removed     catalog.Range // since the column before, or else a moment ago
 }
 
 // box is an entry of a log. The zero value is none.
@@ -40,7 +41,7 @@ type box struct {
 
 // How many entries a column has. That does not depend on the screen, so a wider one never shows fewer.
 const (
-	boxesMin  = 6  // of a longer log, the newest ones
+	boxesMin  = 4  // of a longer log, the newest ones
 	boxesMax  = 40 // if the nodes differ in that many
 	boxesFar  = 12 // if they differ in more, since no screen has room for those
 	foldedMin = 5  // fewer entries take little more room than a word for them
@@ -55,9 +56,9 @@ func (c *column) read(s *pane.Scene, label string, before *column) {
 	c.rows = c.rows[:0]
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
-		r := row{name: n.Name, short: n.Short, sign: signOf(n), committed: n.Committed}
+		r := row{name: n.Name, short: n.Short, sign: signOf(n), committed: n.Committed, removed: n.Truncated}
 		if before != nil {
-			r.removed = l.Removed(&before.logs.Logs, n.Name)
+			r.removed = cmp.Or(l.Removed(&before.logs.Logs, n.Name), r.removed)
 		}
 		c.rows = append(c.rows, r)
 	}
