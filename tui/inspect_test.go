@@ -14,7 +14,7 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 	for _, size := range []struct {
 		w, h int
 		hint string
-	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 36, "i inspect"}, {140, 36, "more lines, press i"}} {
+	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 30, "i inspect"}, {140, 36, "more lines, press i"}} {
 		c := seven(t, size.w, size.h).lookIntoRaft()
 		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(size.hint)
 		selected := c.selected()

@@ -14,6 +14,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -69,6 +70,9 @@ func (c *cockpit) sameEverywhere(oldSubject bool) string {
 		clear(rows[l.cluster.Y:][:l.cluster.H])
 	}
 	if m := c.subject(); oldSubject && m.Known() && m.Kind().Model() == catalog.Node { // it counts the loaded effects
+		return ""
+	}
+	if oldSubject && facts.Is(c.subject(), catalog.Election) { // the voters' logs of that time are not loaded, so it shows the tree
 		return ""
 	}
 	if rows[l.timeline.Y] = ""; c.view() == viewTime {

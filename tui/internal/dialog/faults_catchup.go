@@ -26,9 +26,12 @@ func (b *builder) addNode() []Item {
 	return []Item{refuse(it, b.NewestLeader() == "", noLeaderForMembers), b.addNodeWithSnapshot(add)}
 }
 
+// addBySnapshotKey is the key of addNodeWithSnapshot.
+const addBySnapshotKey = "I"
+
 // addNodeWithSnapshot offers to add a node after the leader has removed the beginning of its log.
 func (b *builder) addNodeWithSnapshot(add grammar.Change) Item {
-	it := Item{Key: "I", Label: "add one by snapshot"}
+	it := Item{Key: addBySnapshotKey, Label: "add one by snapshot"}
 	leader, members := b.leader()
 	if leader == "" {
 		return refuse(it, true, noLeaderForMembers)

@@ -75,7 +75,8 @@ func everything(v replay.View, rules []grammar.RuleState) (all []Item) {
 		add(b.node(n, entry), b.members(n), b.more(n))
 	}
 	return slices.DeleteFunc(all, func(it Item) bool {
-		return it.Menu != nil || strings.HasPrefix(it.Command, "truncate") || it.Key == needSnapshotKey // other faults can stop a plan
+		isPlan := strings.HasPrefix(it.Command, "truncate") || it.Key == needSnapshotKey || it.Key == addBySnapshotKey
+		return it.Menu != nil || isPlan // other faults can stop a plan
 	})
 }
 

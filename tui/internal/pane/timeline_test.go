@@ -62,10 +62,10 @@ func TestClick(t *testing.T) {
 		t.Error("a click moves before anything is drawn")
 	}
 	p.Draw(g.All(), scene(tl.View(), tl.View()))
-	x := grid.Width(strings.Split(g.Plain(), string(theme.Failed))[0])
+	x := grid.Width(strings.Split(g.Plain(), string(theme.Resigned))[0])
 	v := tl.At(p.Click(x).(pane.GoTo).Events)
 	if told := v.Outcome(tl.View().Exec(2).Machine).Told; !strings.HasPrefix(told, "leadership lost") {
-		t.Errorf("after a click on the error, the client was told %q", told)
+		t.Errorf("after a click on the step-down, the client was told %q", told)
 	}
 	p.Draw(g.All(), scene(v, tl.View()))
 	if r, _ := g.At(x, 0); r != theme.Now {
