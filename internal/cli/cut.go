@@ -77,6 +77,7 @@ func (r *recording) part(ctx context.Context) (from int, to replay.View, err err
 		var before replay.View
 		before, err = r.run.AtTime(ctx, sm.Time(begin)-1)
 		from = before.Events()
+		r.since = sm.Time(begin)
 	}
 	if err == nil && sm.Time(end) < r.run.Last().At {
 		to, err = r.viewAtTime(ctx, end)

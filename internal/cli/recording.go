@@ -31,6 +31,7 @@ type recording struct {
 	progress load.Progress    // says what is missing
 	view     replay.View      // at the event or time asked for
 	from     int              // position of the first event that --from keeps
+	since    sm.Time          // the time of --from, or 0
 	at       string           // the value of --at
 	warn     io.Writer
 }
@@ -152,7 +153,11 @@ func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(
 		}
 		end := r.view
 		r.view, r.timeline = replay.View{}, nil // they would take as much memory as a part
-		return r, r.run.Scan(ctx, r.from, end.Events(), r.ending(end.Now(), do))
+		isCut := end.Now() < r.run.Last().At
+		return r, r.run.Scan(ctx, r.from, end.Events(), r.ending(end.Now(), func(p window.Part) error {
+			p.Since, p.Cut = r.since, isCut && p.Last
+			return do(p)
+		}))
 	}
 	var last window.Part
 	r, err := in.index(ctx, opt, s.err, func(l *window.Reader, ctx context.Context) error {

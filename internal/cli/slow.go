@@ -5,13 +5,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 )
 
 // slowestMax is the largest number of slow writes that raftscope lists.
@@ -23,7 +25,9 @@ const slowestInText = 3
 // slowJSON is the output of `slow --json`.
 type slowJSON struct {
 	latency.JSON
-	Stuck []stuck.Item `json:"stuck,omitempty"` // the worst first
+	periodsJSON
+	Phases []phaseJSON  `json:"phases,omitempty"`
+	Stuck  []stuck.Item `json:"stuck,omitempty"` // the worst first
 
 	StuckUndecided bool `json:"stuck_undecided,omitempty"` // events are lost, so an empty Stuck says nothing
 
@@ -35,22 +39,31 @@ type slowJSON struct {
 	Downtimes     []health.Downtime     `json:"downtimes,omitempty"`
 }
 
+type periodsJSON = periods.JSON
+
+// phaseJSON is a period with successful writes. Only a slow one has a text.
+type phaseJSON struct {
+	latency.Span
+	Median sm.Time `json:"median"`
+	Text   string  `json:"text,omitempty"`
+}
+
 func newSlow(s streams) *cobra.Command {
 	var read readFlags
-	var asJSON bool
+	var asJSON, all bool
 	top := 10
 	c := &cobra.Command{
 		Use:   "slow [flags] FILE...",
-		Short: "Print where the time of writes went, and the slowest ones",
-		Long: "Print where the time of writes went: what an average write waited for, how many\n" +
-			"writes took how long, and what blocked the slowest ones.\n\n" +
+		Short: "Print a run as a table of periods, and its slowest writes",
+		Long: "Print a run as a table of periods: how many writes succeeded and failed in each,\n" +
+			"and what they waited for. Faults and changes of the leader stand between the rows.\n\n" +
 			filesHelp,
 		Example: "  raftscope slow run.rsc\n" +
-			"  raftscope slow --top 50 run.rsc\n" +
+			"  raftscope slow --all --top 50 run.rsc\n" +
 			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
 		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			run := health.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}, WantsBugs: true}
+			run := health.Survey{Wants: latency.Wants{Calls: true, Top: top}, WantsBugs: true}
 			if !asJSON && !c.Flags().Changed("top") {
 				run.Top = slowestInText
 			}
@@ -70,15 +83,11 @@ func newSlow(s streams) *cobra.Command {
 				return writeJSON(s.out, slowJSONOf(r.view, &run))
 			}
 			text := run.Text()
-			if legend := latency.Legend(r.view, text); len(legend) > 0 {
-				text += "\n" + strings.Join(legend, "\n") + "\n"
+			if all {
+				text = run.FullText()
 			}
-			if run.Writes.Pending > 0 { // they may be the slowest
-				lacks := "an answer yet"
-				if run.Undecided {
-					lacks = "an answer in the recording"
-				}
-				text += "\nNot counted: " + human.Plural(run.Writes.Pending, "write") + " without " + lacks + ".\n"
+			if legend := latency.Legend(r.view, text); len(legend) > 0 {
+				text += strings.Join(legend, "\n") + "\n"
 			}
 			return emit(s.out, text)
 		},
@@ -86,6 +95,7 @@ func newSlow(s streams) *cobra.Command {
 	}
 	read.add(c)
 	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes; without this flag, the text has only 3")
+	c.Flags().BoolVar(&all, "all", false, "print all periods and events, the errors, an average write, each disk and a histogram")
 	addJSON(c, &asJSON)
 	return c
 }
@@ -93,7 +103,23 @@ func newSlow(s streams) *cobra.Command {
 func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 	j := slowJSON{JSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
 	j.StuckUndecided = run.Undecided
-	j.Incidents = health.IncidentsJSON(v, run.Incidents.Where(func(x health.Incident) bool { return health.IsListed(v, x) }))
+
+	table := run.Table(health.PeriodsMax)
+	j.periodsJSON = table.JSON()
+	for i := range table.Periods {
+		p := &table.Periods[i]
+		if p.OK == 0 {
+			continue
+		}
+		j.Phases = append(j.Phases, phaseJSON{Span: p.Span, Median: p.Median()})
+		if p.Slow {
+			j.Phases[len(j.Phases)-1].Text = table.Sentence(p)
+		}
+	}
+
+	if facts.RecordsOf(v.Timeline()).Raft { // a trace can mix several clusters
+		j.Incidents = health.IncidentsJSON(v, run.AllIncidents(&table))
+	}
 	if !v.Timeline().Traced() {
 		j.LeaderChanges, j.Downtimes = run.LeaderChanges, run.Downtimes
 	}

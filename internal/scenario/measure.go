@@ -44,7 +44,7 @@ func Measure(ctx context.Context, files []*grammar.File, seeds int, done func())
 }
 
 func measure(ctx context.Context, f *grammar.File) (health.RunFigures, error) {
-	tally := health.NewSurveyForFigures()
+	tally := new(health.Survey)
 	t := try(ctx, *f, f.Cluster, Options{tally: tally})
 	if t.err != nil {
 		return health.RunFigures{}, t.err

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -30,8 +31,8 @@ func (s *totals) add(ctx context.Context, p window.Part) error {
 	return s.run.Add(ctx, p)
 }
 
-// summarize prints each client's tally, the incidents that the lines of a transcript do not show, why writes were slow, and what is
-// stuck at the end. It fails like health.Survey.Add.
+// summarize prints each client's tally, the table of periods, and what is wrong at the end.
+// It fails like health.Survey.Add.
 func (r *runner) summarize(end sm.Time) error {
 	t, s := r.session.Timeline(), &r.totals
 	v := t.View().Later(end)
@@ -47,14 +48,31 @@ func (r *runner) summarize(end sm.Time) error {
 	if text := s.answers.String(); text != "" {
 		r.w.summary(text)
 	}
-	for _, f := range s.run.Findings.Where(isHardToSee).Told() {
-		r.w.summary(prefixes[f.Kind] + f.Line)
+	if table, between := s.run.Fitted(tableLines); isWorthTable(&s.run, &table) {
+		r.w.summary(strings.Split(strings.TrimSuffix(table.Text(between), "\n"), "\n")...)
+	}
+	for _, f := range s.run.Findings {
+		switch f.Kind {
+		case health.Violation: // it has its own line
+		case health.Stuck:
+			r.w.summary("stuck: " + f.Line)
+		default:
+			r.w.summary(f.Line)
+		}
 	}
 	r.w.summary(narrate.Shipments(v, "")...)
 	return nil
 }
 
-var prefixes = map[health.Kind]string{health.Stuck: "stuck: ", health.SlowWrites: "slow: "}
+// tableLines is how long the table of a transcript can be.
+const tableLines = 16
+
+// isWorthTable reports whether a run has more writes than a reader follows in its transcript.
+func isWorthTable(run *health.Survey, t *periods.Table) bool {
+	const several, many = 3, 20
+	writes := run.Writes.Finished() + run.Writes.Pending
+	return writes >= many || writes >= several && len(t.Worst()) > 0
+}
 
 // clientTally counts each call once it is settled.
 type clientTally struct {
@@ -85,23 +103,4 @@ func (t *clientTally) add(p window.Part) {
 		*c = keyframe.Of(p.Timeline()).Call(p.Events(), first.ID())
 		return p.Last || facts.IsSettled(p.View, first.Machine)
 	}, t.Add)
-}
-
-// isHardToSee reports whether a finding is spread over many lines, or has none. A crash, an election and a single slow write
-// have their own lines.
-func isHardToSee(f health.Finding) bool {
-	const several, many = 3, 20
-	switch x := f.Incident; f.Kind {
-	case health.Failover:
-		return x.Change.Why.Cause == facts.LeaseExpired && x.Change.HadMajority
-	case health.Violation, health.TwoLeaders, health.Down:
-		return false
-	case health.Stall:
-		return x.Count >= several && !x.GaveUp || x.Count >= many
-	case health.Retries:
-		return x.Took() >= health.Noticeable || x.Count >= several
-	case health.Lag:
-		return x.Count >= many
-	}
-	return true
 }

@@ -15,6 +15,10 @@ type Part struct {
 	replay.View     // after its last event
 	From        int // position of its first event
 	Last        bool
+
+	// A user can choose a span of time. Then the run does not simply begin with its first event, and end with its last.
+	Since sm.Time // where the span begins, or 0
+	Cut   bool    // the span ends with the view, but the run continues
 }
 
 // Born returns those of some machines that are born in the part. They must be in the order of their births.

@@ -121,7 +121,9 @@ type storing struct {
 // storingsOf returns when nodes have stored an entry, in order. A restart that finds it on the disk counts too.
 func storingsOf(v replay.View, entry replay.MachineView) (all []storing) {
 	term, index, _ := entry.Position()
-	older := func(c replay.MachineView) replay.MachineView { return v.Of(Before(v, c).Entry("", term, index).Machine) }
+	older := func(c replay.MachineView) replay.MachineView {
+		return v.Of(Before(v, c).Entry("", term, index).Machine)
+	}
 	for c := v.Entry("", term, index); c.Known(); c = older(c) {
 		stored, _ := c.Kind().State(catalog.Stored)
 		if event, _, ok := c.Entered(stored); ok && replay.SameEntry(c.Machine, entry.Machine) {

@@ -2,11 +2,13 @@ package health
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -19,7 +21,7 @@ type RunFigures struct {
 	Failed     int // writes that got an error, even if they were applied anyway
 	Unanswered int // writes that raft never answered, or that are overdue at the end
 
-	// Loaded is for how long clients wanted to write. See latency.Load.
+	// Loaded is for how long clients wanted to write.
 	Loaded sm.Time
 
 	// These are about the writes that succeeded. They are zero if none did.
@@ -60,6 +62,7 @@ type Cause struct {
 
 // The kinds of causes that are no incidents.
 const (
+	slowWrites  = "slow-writes"
 	usualWrites = "usual"     // nothing stands out, so the text says what a write spends its time on
 	noWrites    = "no-writes" // no write has finished
 )
@@ -106,18 +109,18 @@ func byTruth(a, b bool) int {
 // standsOut reports whether something has happened that needs a cause.
 func (c Cause) standsOut() bool { return c.Kind != usualWrites && c.Kind != noWrites }
 
-// NewSurveyForFigures returns a survey that has what FiguresOf needs.
-func NewSurveyForFigures() *Survey { return &Survey{Wants: latency.Wants{Figures: true}} }
-
 // FiguresOf selects the figures from a survey that has ended with a view.
 func FiguresOf(v replay.View, all *Survey) RunFigures {
-	s := &all.Writes
+	s, table := &all.Writes, all.Table(PeriodsMax)
 	r := RunFigures{
 		OK: s.OK, Failed: s.Failed + s.Unknown - s.Never, Unanswered: s.Never + all.Overdue,
-		Loaded: cmp.Or(s.Load.Took, s.Covers.To-s.Covers.From), // a trace has no Load
+		Loaded: table.Loaded(),
 		P50:    s.Median, P99: s.P99, Average: s.Took, Parts: s.Parts, Rough: s.Rough,
 		Installs: v.Count(catalog.Install, catalog.Done), Behind: behind(stuck.End(v)),
 		Cause: causeOf(all), Diverged: cmp.Or(all.Diverged...),
+	}
+	if v.Timeline().Joined() { // their clients are not recorded, so a time without writes can be an outage
+		r.Loaded = s.Covers.To - s.Covers.From
 	}
 	r.Leaderless, r.LeadersKnown = leaderless(v, all)
 	if len(all.Violations) > 0 {
@@ -153,21 +156,34 @@ func behind(v replay.View) (most int) {
 	return most
 }
 
-// causeOf gives the main cause of a survey the kind that it has in JSON.
-func causeOf(all *Survey) Cause {
-	f, s := all.Cause(), &all.Writes
-	onlySlow := s.Failed+s.Unknown == 0 && len(s.Phases.Sentences()) > 0
-	switch {
-	case f.Kind == Stuck:
-		return Cause{Stuck: true, Kind: string(f.Stuck.Kind), Text: f.Text}
-	case f.Kind == Overdue, f.Kind != "" && onlySlow:
-		return Cause{Kind: string(SlowWrites), Text: f.Text}
-	case f.Kind != "":
-		return Cause{Kind: string(f.Kind), Text: f.Text}
-	case s.Finished()+s.Pending == 0:
-		return Cause{Kind: noWrites, Text: "The run has no writes."}
-	case s.Finished() == 0:
-		return Cause{Kind: noWrites, Text: "No write has finished."}
+// causeRows is into how many periods causeOf divides a run. With more, the worst one would be a detail.
+const causeRows = 6
+
+// causeOf returns what is stuck at the end, or else the worst periods, with the kind that they have in JSON.
+func causeOf(s *Survey) Cause {
+	if all := s.Findings.Of(Stuck); len(all) > 0 {
+		return Cause{Stuck: true, Kind: string(all[0].Stuck.Kind), Text: all[0].Text}
 	}
-	return Cause{Kind: usualWrites, Text: human.Clean(s.Headline())}
+
+	t := s.Table(causeRows)
+	worst := t.Worst()
+	has := func(test func(*periods.Period) bool) bool { return slices.ContainsFunc(worst, test) }
+	c := Cause{Text: strings.Join(t.Headline(), " ")}
+	switch {
+	case has(func(p *periods.Period) bool { return p.Leaderless > p.Took()/2 }):
+		c.Kind = string(Failover)
+	case has(func(p *periods.Period) bool { return isStalled(p) && p.Took() >= stallMin }):
+		c.Kind = string(Stall)
+	case has(func(p *periods.Period) bool { return p.Slow }):
+		c.Kind = slowWrites
+	case len(worst) > 0:
+		c.Kind = string(FailedWrites)
+	case s.Writes.Finished()+s.Writes.Pending == 0:
+		return Cause{Kind: noWrites, Text: "The run has no writes."}
+	case s.Writes.Finished() == 0:
+		return Cause{Kind: noWrites, Text: "No write has finished."}
+	default:
+		c.Kind = usualWrites
+	}
+	return c
 }

@@ -16,10 +16,15 @@ const (
 	Flapping   Kind = "flapping"      // leaders that stepped down in quick succession
 	Failover   Kind = "leader-change" // one leadership ended; the span is the time without a leader
 	TwoLeaders Kind = "two-leaders"   // the longest time in which several nodes acted as leader
-	Stall      Kind = "stall"         // writes that clients began while none succeeded
-	Retries    Kind = "retries"       // writes that were sent again
-	Lag        Kind = "lag"           // the most entries that a follower lacked, or those that it still lacks
 	Down       Kind = "down"          // a node crashed or shut down
+)
+
+// The kinds that restate periods of the table.
+const (
+	Stall     Kind = "stall"      // attempts that failed or still wait, while no write succeeded
+	Retries   Kind = "retries"    // attempts after which the client tried again
+	Lag       Kind = "lag"        // the most entries that a follower lacked
+	FullBatch Kind = "full-batch" // writes waited behind full requests
 )
 
 // The kinds that only a Census finds. Their Count is the number of their Machines, unless it says otherwise.
@@ -29,13 +34,10 @@ const (
 	FailedWrites    Kind = "failed-writes" // of Total, also lost ones; Worst were applied anyway
 	Unanswered      Kind = "unanswered"
 	StaleReads      Kind = "stale-reads" // they returned old data
-	SlowWrites      Kind = "slow-writes" // Machines has the slowest write
-	FullBatch       Kind = "full-batch"  // see fullBatches
 	Deadlock        Kind = "deadlock"    // of the replication to a follower
 	Installs        Kind = "installs"    // of Total, on the node with the most; Worst installed the same snapshot
 	FailedSnapshots Kind = "failed-snapshots"
 	FailedRequests  Kind = "failed-requests" // of Total, by administrators
-	Requests        Kind = "requests"        // that succeeded
 	Removals        Kind = "removals"        // of entries
 )
 
@@ -56,24 +58,10 @@ type Details struct {
 	Worst    []*replay.Machine // some of them
 	Total    int
 
-	Change   LeaderChange  // of a Failover, a typical one of Flapping, or the one that caused a Stall
-	Alike    int           // Flapping: how many leaders stepped down for the same reason as in Change
-	GaveUp   bool          // Stall: it ends because the clients stopped trying
-	Repeated bool          // Stall: Change is a part of Flapping
-	Buffered bool          // Stall: writes outlasted their timeout in the buffer of BatchApplyCh
-	Blame    latency.Blame // FullBatch, Slow, and Stall unless Change is the cause
-	Calls    Calls         // Retries
-	Follower Follower      // Lag
-	Downtime Downtime      // Down
-	Slow     latency.Slow  // SlowWrites of real servers
-}
-
-// ifKnown returns a machine for Details.Machines, unless it belongs to an earlier part of a long run.
-func ifKnown(v replay.View, id sm.ID) []*replay.Machine {
-	if m := v.Machine(id); m.Known() {
-		return []*replay.Machine{m.Machine}
-	}
-	return nil
+	Change   LeaderChange // of a Failover, or a typical one of Flapping
+	Alike    int          // Flapping: how many leaders stepped down for the same reason as in Change
+	Downtime Downtime     // Down
+	Restated string       // the sentences about its periods, for the kinds that have some
 }
 
 // Took returns how long an incident has lasted.

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"math"
 	"slices"
 
 	"raftscope/internal/explain/facts"
@@ -22,14 +21,14 @@ type Census struct {
 	v window.Part
 }
 
-// takeCensus needs all of a run in one part, and the figures of that part.
-func takeCensus(v window.Part, figures *latency.Summary) Census {
+// takeCensus needs all of a run in one part.
+func takeCensus(v window.Part) Census {
 	c := Census{v: v}
 	c.Installs = c.inState(catalog.Install, catalog.Done)
 	staleReads := slices.DeleteFunc(c.All(catalog.Read), func(m *replay.Machine) bool { return !facts.IsStale(v.View, v.Of(m)) })
 	earlier, _ := slices.BinarySearch(v.Faults(), uint32(v.From))
 	c.Faults = len(v.Faults()) - earlier
-	c.addWrites(figures)
+	c.addWrites()
 	c.addInstalls()
 	c.addNotable()
 	c.add(StaleReads, Details{Machines: staleReads})
@@ -39,9 +38,6 @@ func takeCensus(v window.Part, figures *latency.Summary) Census {
 	for _, kind := range [...]*sm.Kind{catalog.UserRestore, catalog.ConfigChange, catalog.Transfer} {
 		failed := c.inState(kind, catalog.Failed)
 		c.add(FailedRequests, Details{Machines: failed, Total: len(c.All(kind))})
-		if len(failed) == 0 || kind == catalog.UserRestore { // a change can take effect despite its error, so the count would mislead
-			c.add(Requests, Details{Machines: c.inState(kind, catalog.Done)})
-		}
 	}
 	return c
 }
@@ -62,9 +58,8 @@ func (d *Details) add(m *replay.Machine, worst bool) {
 	}
 }
 
-func (c *Census) addWrites(figures *latency.Summary) {
-	var lost, failed, open, slowest Details
-	shortest, longest := sm.Time(math.MaxInt64), sm.Time(0)
+func (c *Census) addWrites() {
+	var lost, failed, open Details
 	for _, exec := range c.All(catalog.Exec) {
 		m, o := c.v.Of(exec), c.v.Outcome(exec)
 		switch {
@@ -76,11 +71,6 @@ func (c *Census) addWrites(figures *latency.Summary) {
 			failed.add(exec, facts.FateOf(c.v.View, exec) == facts.AppliedAnyway)
 		case m.Open(), m.Interrupted(), facts.IsRetried(m), o.Never:
 			open.add(exec, false)
-		default:
-			_, took := facts.Elapsed(c.v.View, m)
-			if shortest = min(shortest, took); took > longest {
-				slowest.Machines, longest = []*replay.Machine{exec}, took
-			}
 		}
 		if !facts.IsRetried(m) && facts.IsLost(c.v.View, exec, o) {
 			lost.add(exec, o.Told == catalog.ToldOK)
@@ -96,20 +86,7 @@ func (c *Census) addWrites(figures *latency.Summary) {
 	if len(twice) > 0 {
 		c.add(AppliedTwice, Details{Machines: twice[0]}).Count = len(twice)
 	}
-	switch joined := c.v.Timeline().Joined(); {
-	case joined && longest > 0 && figures.HasSlowTail():
-		slowest.Slow, slowest.Blame = figures.MostSlow()
-		c.add(SlowWrites, slowest).Span = slowest.Slow.Worst
-	case !joined && (longest >= stallMin || longest >= slowMin && longest/slowFactor >= shortest):
-		c.add(SlowWrites, slowest).From = facts.FirstAttempt(c.v.View, slowest.Machines[0]).Born()
-	}
 }
-
-// A simulated write is slow if it takes as long as a stall, or slowMin and slowFactor times as long as the fastest one.
-const (
-	slowMin    = 50e6
-	slowFactor = 8
-)
 
 func (c *Census) addInstalls() {
 	most := largestGroup(c.Installs, (*replay.Machine).Node)

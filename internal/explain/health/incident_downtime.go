@@ -110,19 +110,3 @@ func endsRun(v replay.View, ending Ending, at sm.Time) bool {
 	writes := v.ByKind(catalog.Exec)
 	return ending == ShutDown && (len(writes) == 0 || at >= writes[len(writes)-1].Born())
 }
-
-// AbsentDuring returns the node whose downtime made slow writes wait for another follower, or "". A slow follower costs nothing as
-// long as the others are a majority. behind is set if the node was back for a part of that time.
-func (l Incidents) AbsentDuring(slow latency.Slow) (node string, behind bool) {
-	for _, x := range l.Of(Down) {
-		d, until := x.Downtime, slow.Worst.To
-		if !d.Behind {
-			until = min(until, max(d.To, d.CaughtUp))
-		}
-		mostOfTheTime := 2*(until-max(d.From, slow.Worst.From)) > slow.Worst.To-slow.Worst.From
-		if slow.OnFollower() && d.Node != slow.Node && mostOfTheTime {
-			return d.Node, d.To < until
-		}
-	}
-	return "", false
-}

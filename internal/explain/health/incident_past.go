@@ -14,12 +14,9 @@ type past struct {
 	until   sm.Time // the newest part answers from this time on
 	closing bool    // that part is about to go, so its facts are kept
 
-	standings    memo[leadership, standing]
-	roundTrips   memo[leadership, sm.Time]
-	voteWrites   memo[leadership, sm.Time]
-	writesBefore memo[sm.Time, int]
-	buffered     memo[sm.Time, bool] // by the start of a stall
-	lagging      lagging
+	standings  memo[leadership, standing]
+	roundTrips memo[leadership, sm.Time]
+	voteWrites memo[leadership, sm.Time]
 }
 
 // overlap is for how long before its end a part's facts are derived again in the next one, which also has what followed.
@@ -47,29 +44,25 @@ func (m *memo[K, V]) at(p *past, at sm.Time, key K, derive func() V) V {
 func (k *Tracker) Clone() Tracker {
 	c := *k
 	c.leaders, c.turns = slices.Clone(k.leaders), slices.Clone(k.turns)
-	c.writes.gaps, c.writes.bursts = slices.Clone(k.writes.gaps), slices.Clone(k.writes.bursts)
-	c.stepDowns, c.waits = maps.Clone(k.stepDowns), maps.Clone(k.waits)
+	c.stepDowns = maps.Clone(k.stepDowns)
 	p := &c.past
 	p.standings, p.roundTrips = maps.Clone(p.standings), maps.Clone(p.roundTrips)
 	p.voteWrites = maps.Clone(p.voteWrites)
-	p.writesBefore, p.buffered = maps.Clone(p.writesBefore), maps.Clone(p.buffered)
-	p.lagging.over, p.lagging.streaks = slices.Clone(p.lagging.over), maps.Clone(p.lagging.streaks)
 	return c
 }
 
 // Add reads the next part of a run. After the last one, ask about its view: the answers cover all parts.
 func (k *Tracker) Add(p window.Part) {
-	if k.checkpoints == nil {
+	if k.stepDowns == nil {
 		k.begin(p.Timeline(), p.From)
 	} else {
-		k.turnTo(p.Timeline())
+		k.t = p.Timeline()
 	}
 	if p.Last {
 		return
 	}
 	k.past.closing = true
-	k.Since(p.View, 0, p.Overdue())
-	k.bornBefore(p.View, k.writes.settled) // the next stall can begin there
+	k.Leadership(p.View, 0)
 	k.t, k.past.closing, k.past.until = nil, false, p.Now()-overlap
 	maps.DeleteFunc(k.stepDowns, func(at sm.Time, _ facts.StepDown) bool { return at >= k.past.until })
 }

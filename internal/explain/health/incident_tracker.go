@@ -1,8 +1,6 @@
 package health
 
 import (
-	"slices"
-
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/keyframe"
@@ -11,7 +9,7 @@ import (
 	"raftscope/sm"
 )
 
-// Tracker finds the incidents of a run. It reads a growing run only once, and answers for any moment of it. In a long run, it only
+// Tracker finds who led a run, and who was down. It reads a growing run only once, and answers for any moment of it. In a long run, it only
 // covers the timeline that it is asked about, unless Add has given it the earlier parts.
 // The zero value is ready. It is not safe for concurrent use.
 type Tracker struct {
@@ -23,54 +21,27 @@ type Tracker struct {
 	leaders overview.Leaders
 	turns   []turn
 
-	writes      writes
-	checkpoints []writes // to go back in time
-
-	// These are derived when a question first needs them.
-	samples   map[sm.Time]sample
-	peaks     map[interval]uint64
-	stepDowns map[sm.Time]facts.StepDown
-	waits     map[sm.ID]latency.Blame
+	stepDowns map[sm.Time]facts.StepDown // derived when a question first needs them; nil before the first one
 }
 
-// At returns the incidents up to a view.
+// At returns the changes of the leader and the downtimes up to a view.
 func (k *Tracker) At(v replay.View) Incidents {
-	all := k.Since(v, 0, v.Overdue())
+	all := k.Leadership(v, 0)
+	for _, d := range k.Downtimes(v) {
+		all = append(all, Incident{Kind: Down, Span: d.Span, Open: !d.Back, Node: d.Node, Details: Details{Downtime: d}})
+	}
 	if from, to := k.leaders.Overlap(v); to-from >= Noticeable && to >= k.start && !k.t.Traced() { // a trace may have two tests, or lack a line
 		all = append(all, Incident{Kind: TwoLeaders, Span: latency.Span{From: from, To: to}, Open: to == v.Now()})
 	}
 	return all
 }
 
-// Since is At for a live view. It leaves out what was over before a time, and TwoLeaders.
-// A follower lags if it still lacks an entry lagMin after the leader committed it.
-func (k *Tracker) Since(v replay.View, from, lagMin sm.Time) Incidents {
-	all := k.Leadership(v, from)
-	from = max(from, k.start)
-	if facts.RecordsOf(k.t).Raft {
-		k.readWrites(v)
-		all = slices.Concat(all, k.stalls(v, from, all), k.writes.retries(v), k.lags(v, from, lagMin))
-	}
-	for _, d := range k.Downtimes(v) {
-		all = append(all, Incident{Kind: Down, Span: d.Span, Open: !d.Back, Node: d.Node, Details: Details{Downtime: d}})
-	}
-	return slices.DeleteFunc(all, func(x Incident) bool { return x.To < from })
-}
-
 // begin forgets everything, and begins at a position of a timeline. The events before it only say who leads and who is down.
 func (k *Tracker) begin(t *replay.Timeline, from int) {
-	*k = Tracker{stepDowns: map[sm.Time]facts.StepDown{}, waits: map[sm.ID]latency.Blame{}}
+	*k = Tracker{t: t, stepDowns: map[sm.Time]facts.StepDown{}}
 	if from > 0 {
 		k.start = t.At(from).Now()
 	}
-	k.writes.next, k.writes.settled = from, k.start
-	k.turnTo(t)
-}
-
-// turnTo continues with the next timeline of the same run.
-func (k *Tracker) turnTo(t *replay.Timeline) {
-	k.writes.count, k.peaks = 0, map[interval]uint64{}
-	k.t, k.checkpoints, k.samples = t, []writes{k.writes}, map[sm.Time]sample{}
 }
 
 // read reads the notable events of a view.

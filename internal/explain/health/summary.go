@@ -18,17 +18,16 @@ type Text struct {
 	Line   string // what happened and why, without a capital or a period; TextOf defaults it to Clause
 	When   string // empty if Line or More says that
 	More   string // further sentences
-	Sequel string // replaces all of these after a sentence that has the node's crash; empty if it cannot
 }
 
 // TextOf words an incident.
 func TextOf(v replay.View, x Incident) Text {
 	word := wordings[x.Kind]
 	if word == nil {
-		return Text{}
+		return Text{Line: x.Restated}
 	}
 	t := word(v, x)
-	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More), human.Clean(t.Sequel)}
+	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More)}
 }
 
 // String returns all of a text, without a capital or a final period.
@@ -41,36 +40,19 @@ func (t Text) String() string {
 
 var wordings = map[Kind]func(replay.View, Incident) Text{
 	Flapping:        flappingText,
-	Stall:           stall,
 	Failover:        failover,
-	FullBatch:       fullBatch,
-	Retries:         retries,
 	TwoLeaders:      twoLeaders,
 	Down:            down,
-	Lag:             lag,
 	AppliedTwice:    appliedTwice,
 	LostWrites:      lostWrites,
 	FailedWrites:    failedWrites,
 	Unanswered:      unanswered,
 	StaleReads:      staleReads,
-	SlowWrites:      slowWrites,
 	Deadlock:        deadlock,
 	Installs:        installs,
 	FailedSnapshots: failedSnapshots,
 	FailedRequests:  failedRequests,
-	Requests:        requests,
 	Removals:        removals,
-}
-
-// nouns count the incidents that are not listed. Of other kinds, there are never many.
-var nouns = map[Kind]string{
-	Flapping:  "time with changing leaders",
-	Stall:     "stall",
-	Failover:  "leader change",
-	FullBatch: "time with full requests",
-	Retries:   "time with retries",
-	Down:      "downtime",
-	Lag:       "lag",
 }
 
 // Clause sums up one or more incidents of the same kind for a headline.
@@ -80,14 +62,12 @@ func Clause(v replay.View, same Incidents) string {
 	case len(same) == 1:
 	case x.Kind == Failover:
 		return "the leader changed " + times
-	case x.Kind == Stall:
-		return "writes stopped " + times + " for up to " + lasting(x.Took())
 	case x.Kind == Down:
 		if slices.ContainsFunc(same, func(other Incident) bool { return other.Node != x.Node }) {
 			x.Node = "nodes"
 		}
 		return human.Clean(x.Node) + " " + string(x.Downtime.Ending) + " " + times
-	case x.Kind == Retries, x.Kind == Flapping:
+	case x.Kind == Flapping:
 		x.Count = 0
 		for _, other := range same {
 			x.Count += other.Count
@@ -147,11 +127,4 @@ func were(n int, noun string) string { return human.Count(n, noun) + human.Pick(
 func about(v replay.View, m *replay.Machine) string {
 	h, why := narrate.Describe(v, m, nil)
 	return narrate.JoinSentences(h.Text, h.More, why)
-}
-
-// notListed counts the incidents of a kind that a summary has no room for.
-func notListed(kind Kind, n int) string {
-	what := nouns[kind]
-	noun, _, _ := strings.Cut(what, " with ")
-	return "not listed: " + human.Count(n, "more "+noun) + what[len(noun):] + ". slow --json has them all"
 }

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -56,14 +55,12 @@ func failover(v replay.View, x Incident) Text {
 	default:
 		gap := human.Duration(c.Gap())
 		t.Line, t.More = "there was no leader for "+gap+" after "+ended, "Then "+c.New+" won the election."
-		t.Sequel = "there was no leader for " + gap + ", until " + c.New + " won the election at " + to
 		if c.New == c.Old {
 			t.Clause = c.New + " was elected again"
 		} else if c.Gap() >= Noticeable {
 			t.Clause = c.New + " took over after " + gap + " without a leader"
 		}
 	}
-	t.Sequel = cmp.Or(t.Sequel, t.String()) // the stall has the slow votes
 	t.More = narrate.JoinSentences(slowVotes(c), t.More)
 	return t
 }

@@ -42,10 +42,10 @@ func failedSnapshots(v replay.View, x Incident) Text {
 	return Text{Clause: human.Count(x.Count, "snapshot") + " failed", More: about(v, x.Machines[0])}
 }
 
-var requestWords = map[*sm.Kind]struct{ noun, failed, done, note string }{
-	catalog.UserRestore:  {"restore", "got an error", "a backup was restored", "That discards all writes that are not in the backup."},
-	catalog.ConfigChange: {"membership change", "got an error", "the membership changed", ""},
-	catalog.Transfer:     {"leadership transfer", "failed", "the leadership was transferred", ""},
+var requestWords = map[*sm.Kind]struct{ noun, failed string }{
+	catalog.UserRestore:  {"restore", "got an error"},
+	catalog.ConfigChange: {"membership change", "got an error"},
+	catalog.Transfer:     {"leadership transfer", "failed"},
 }
 
 func failedRequests(v replay.View, x Incident) Text {
@@ -55,11 +55,6 @@ func failedRequests(v replay.View, x Incident) Text {
 		t.Clause = human.Thousands(x.Count) + " of " + t.Clause
 	}
 	return t
-}
-
-func requests(_ replay.View, x Incident) Text {
-	words := requestWords[x.Machines[0].Kind().Model()]
-	return Text{Clause: words.done + " " + human.Times(x.Count), More: words.note}
 }
 
 func removals(v replay.View, x Incident) Text {

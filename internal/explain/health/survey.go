@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -15,68 +16,106 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Survey sums up a run. The zero value is ready, and leaves out all that is costly.
+// Survey sums up a run. The zero value is ready, and leaves out what is costly.
 type Survey struct {
 	latency.Wants
 	WantsBugs   bool
-	WantsCensus bool // it needs Figures, and the run in one part
+	WantsCensus bool // it needs the run in one part
 
-	// These are complete after the last part. They keep that part in memory.
+	// These are complete after the last part, and so is Table.
 	State
-	Writes    latency.Summary
-	Slowest   []latency.Listed
-	Incidents Incidents // without those of the Census
-	Census    Census
-	Bugs      []knownbugs.Diagnosis // of the violations
-	Findings  Findings
+	Findings Findings
+	Writes   latency.Summary
+	Slowest  []latency.Listed
+	Census   Census // it keeps the last part in memory
 
+	// Programs read these from JSON.
+	Incidents     Incidents // without those of the Census
 	HadLeader     bool
 	LeaderChanges []LeaderChange
 	Downtimes     []Downtime
 
 	tracker Tracker
 	writes  latency.Survey
+	log     periods.Log
+	sheet   periods.Sheet
+	span    latency.Span // of the table
+	end     sm.Time      // of the last part
 }
 
 // Fork returns a copy that continues on its own. Call it between two parts.
 func (s Survey) Fork() Survey {
-	s.writes, s.tracker = s.writes.Fork(), s.tracker.Clone()
+	sheet := s.sheet
+	s.writes, s.tracker, s.log = s.writes.Fork(), s.tracker.Clone(), s.log.Fork()
+	s.sheet = periods.Sheet{}
+	s.sheet.Merge(&sheet, &s.log)
 	return s
 }
 
 // Add adds the next part. It fails like latency.Survey.Add.
 func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.tracker.Add(p)
+	s.log.Read(p)
+	s.sheet.ReadOthers(p.View, p.From, &s.log)
 	s.writes.Wants = s.Wants
-	if err := s.writes.Add(ctx, p); err != nil || !p.Last {
+	if err := s.writes.Add(ctx, p, s.sheet.Observer(&s.log)); err != nil || !p.Last {
 		return err
 	}
-	s.State, s.Writes, s.Slowest = StateAt(p.View), s.writes.Summary, s.writes.Slowest
-	s.Overdue = max(s.Overdue, s.Writes.Load.Overdue)
-	s.abandoned = s.Writes.Never
-	s.Incidents = append(s.tracker.At(p.View), fullBatches(s.Writes.Phases)...)
-	s.HadLeader = len(s.tracker.Tenures(p.View)) > 0
-	s.LeaderChanges, s.Downtimes = s.tracker.LeaderChanges(p.View), s.tracker.Downtimes(p.View)
+
+	s.Writes, s.Slowest = s.writes.Summary, s.writes.Slowest
+	s.endTable(p)
+
+	s.State = StateAt(p.View)
+	s.Overdue = max(s.Overdue, s.Writes.Overdue)
+	s.abandoned = s.Writes.NeverAnswered()
 	if s.WantsBugs {
 		s.Bugs = knownbugs.ExplainRules(p.View)
 	}
+	s.Findings = s.Wrong(p.View)
+
+	s.Incidents = s.tracker.At(p.View)
+	s.HadLeader = len(s.tracker.Tenures(p.View)) > 0
+	s.LeaderChanges, s.Downtimes = s.tracker.LeaderChanges(p.View), s.tracker.Downtimes(p.View)
 	if s.WantsCensus {
-		s.Census = takeCensus(p, &s.Writes)
+		s.Census = takeCensus(p)
 	}
-	s.find(p.View)
 	return nil
 }
 
-// Detach lets go of the last part. It only keeps the State, the Bugs and the Findings, without their machines.
+// endTable decides which time the table covers. It leaves out the idle times at the ends of the run, unless the user has chosen these ends.
+func (s *Survey) endTable(p window.Part) {
+	s.end = p.Now()
+	s.span, _ = s.sheet.Active()
+	if s.log.Since > 0 {
+		s.span.From = s.log.Since
+	}
+	if p.Cut {
+		s.span.To = p.Now()
+	}
+	if !facts.MayLackAnswers(p.View) {
+		s.sheet.Open = s.Writes.Pending
+	}
+}
+
+// PeriodsMax is the largest number of periods that anybody wants to see.
+const PeriodsMax = 200
+
+// Table returns the run as at most some periods.
+func (s *Survey) Table(rows int) periods.Table { return s.sheet.Table(&s.log, s.span, s.end, rows) }
+
+// AllIncidents returns the Incidents, and those that restate periods of a table.
+func (s *Survey) AllIncidents(t *periods.Table) Incidents {
+	return slices.Concat(s.Incidents, incidentsIn(t, s.end))
+}
+
+// Detach lets go of the last part. It only keeps the table, the State and the Findings, without their machines.
 func (s *Survey) Detach() {
-	*s = Survey{State: s.State, Bugs: s.Bugs, Findings: s.Findings}
+	*s = Survey{State: s.State, Findings: s.Findings, log: s.log, sheet: s.sheet, span: s.span, end: s.end}
 	for i := range s.Stuck {
 		s.Stuck[i].Cause = stuck.Cause{}
 	}
 	for i := range s.Findings {
-		f := &s.Findings[i]
-		f.Incident.Change.Why.By = replay.MachineView{}
-		f.Incident.Details, f.Stuck.Cause = Details{Change: f.Incident.Change}, stuck.Cause{} // Told needs the change
+		s.Findings[i].Stuck.Cause = stuck.Cause{}
 	}
 }
 
@@ -90,7 +129,9 @@ type State struct {
 
 	Undecided bool // events are lost, so Stuck and Overdue are empty whatever has happened
 
-	abandoned int // see latency.Summary.Never; only a Survey with Figures counts them
+	// Only a Survey has these.
+	Bugs      []knownbugs.Diagnosis // of the violations
+	abandoned string                // see latency.Summary.NeverAnswered
 }
 
 // StateAt returns the state in a view.
@@ -122,15 +163,5 @@ func (s State) AllClear() bool { return !s.IsWrong() && !s.Undecided }
 
 // IsWrong reports whether something is known to be wrong. After lost events, neither this nor AllClear may hold.
 func (s State) IsWrong() bool {
-	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue+s.abandoned > 0
-}
-
-// fullBatches returns the slow phases in which MaxAppendEntries was the limit. A view that words all phases does not need them.
-func fullBatches(phases latency.Phases) (all Incidents) {
-	for _, p := range phases {
-		if p.Blame.Limit.MaxAppendEntries > 0 {
-			all = append(all, Incident{Kind: FullBatch, Span: p.Span, Details: Details{Blame: p.Blame}})
-		}
-	}
-	return all
+	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue > 0 || s.abandoned != ""
 }

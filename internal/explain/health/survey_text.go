@@ -1,105 +1,22 @@
 package health
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 )
 
-// listedMax is how many incidents of one kind a text has.
-const listedMax = 3
-
-// Told returns the findings for a text: each thing once, and only the worst incidents of each kind. The last ones count the others.
-func (all Findings) Told() Findings {
-	told := all.Where(isTold).joinOutages()
-	for _, kind := range worstFirst {
-		var same []*Finding
-		for i := range told {
-			if told[i].Incident.Kind == kind {
-				same = append(same, &told[i])
-			}
-		}
-		if len(same) <= listedMax {
-			continue
-		}
-		slices.SortStableFunc(same, func(a, b *Finding) int {
-			return cmp.Or(a.rank-b.rank, cmp.Compare(b.Incident.Took(), a.Incident.Took()))
-		})
-		for _, f := range same[listedMax:] {
-			f.Quiet = true
-		}
-		line := notListed(kind, len(same)-listedMax)
-		told = append(told, Finding{Kind: kind, Line: line, Text: human.Sentence(human.Capital(line)), rank: len(worstFirst)})
+// Headline restates the worst periods of a table of the survey. It has at least one sentence.
+func (s *Survey) Headline(t *periods.Table) []string {
+	if sentences := t.Headline(); len(sentences) > 0 {
+		return sentences
 	}
-	return told.Where(isTold)
-}
-
-func isTold(f Finding) bool { return !f.Quiet }
-
-// joinOutages tells the end of a leader once if that has stopped the writes. Its stall takes in the time without a leader,
-// and the node's return. It changes all.
-func (all Findings) joinOutages() Findings {
-	for i, stall := range all {
-		c := stall.Incident.Change
-		if stall.Kind != Stall || c.Ending == SteppedDown {
-			continue
-		}
-		failover := all.beginsWith(c, Failover)
-		if failover == nil || failover.Incident.Took() < stall.Incident.Took()/2 { // a brief one does not explain the stall
-			continue
-		}
-		if stall.Incident.Open && !failover.Incident.Open { // neither the stall nor the sequel says how the leader ended
-			continue
-		}
-		all[i].Text += " " + failover.sequel
-		failover.Quiet = true
-		if down := all.beginsWith(c, Down); down != nil && down.sequel != "" {
-			all[i].Text += " " + down.sequel
-			down.Quiet = true
-		}
+	if t.Zero != "" {
+		return []string{"No write has finished in these recordings so far. Only the leader records writes."}
 	}
-	return all.Where(isTold)
-}
-
-// beginsWith returns the told incident of a kind that begins with the end of a leadership, or nil.
-func (all Findings) beginsWith(c LeaderChange, kind Kind) *Finding {
-	for i := range all {
-		if f := &all[i]; f.Kind == kind && !f.Quiet && f.Incident.Node == c.Old && f.From == c.From {
-			return f
-		}
-	}
-	return nil
-}
-
-// Texts returns the Text of each finding.
-func (all Findings) Texts() (texts []string) {
-	for _, f := range all {
-		texts = append(texts, f.Text)
-	}
-	return texts
-}
-
-// Sentences words a survey with Figures. The answer has what matters and how long writes take, so it is never empty.
-func (s *Survey) Sentences() (answer, others []string) {
-	told := s.Findings.Told()
-	answer = told.Where(Finding.Matters).Texts()
-	if !slices.ContainsFunc(told, func(f Finding) bool { return f.isPhase }) {
-		overall := s.Writes
-		overall.Phases = nil
-		answer = append(answer, overall.Headline())
-	}
-	for _, f := range told {
-		switch {
-		case f.Matters():
-		case f.Kind == SlowWrites:
-			answer = append(answer, f.Text)
-		default:
-			others = append(others, f.Text)
-		}
-	}
-	return answer, others
+	return []string{"No write has finished yet."}
 }
 
 // Answers is latency.Summary.Answers, or "all ok" if that is so and all is clear.
@@ -110,14 +27,108 @@ func (s *Survey) Answers() string {
 	return s.Writes.Answers()
 }
 
-// Text returns the sentences and the tables of a survey with Figures.
+// Totals counts the writes, and says what became of the failed ones. It is empty if there are none.
+func (s *Survey) Totals() string {
+	n := s.Writes.Finished() + s.Writes.Pending
+	if n == 0 {
+		return ""
+	}
+	text := human.Plural(n, "write") + ": " + s.Answers()
+	if fates := s.Writes.Fates().String(); fates != "" {
+		text += ". Of the failed ones, " + fates + "."
+	}
+	return text
+}
+
+// Fitted returns a table with as many periods as fit into some lines, and how many lines of events it may have between two.
+func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
+	for rows := lines; ; rows = min(rows, len(t.Periods)) - 1 {
+		t = s.Table(rows)
+		// Events give way first, but not those that usually explain a border: a fault, and the change that it has caused.
+		for between = lines; between >= 2; between-- {
+			if len(t.Lines(between)) <= lines {
+				return t, between
+			}
+		}
+		if len(t.Periods) <= 2 {
+			return t, 2
+		}
+	}
+}
+
+// Lines of a text.
+const (
+	screenLines = 23 // a small terminal, without its prompt
+	tableLines  = 12 // without the header
+	tableMin    = 8
+)
+
+// Text returns a survey for one screen: what is wrong, the headline, the table, and the slowest writes. If there is room, it
+// adds the details that explain the worst period.
 func (s *Survey) Text() string {
-	lines, others := s.Sentences()
-	if n := s.Writes.Finished() + s.Writes.Pending; n > 0 {
-		lines = append(lines, human.Plural(n, "write")+": "+s.Answers())
+	rest := s.totalsText() + s.Writes.SlowestText(s.Slowest, 1)
+	t, between := s.Fitted(max(tableMin, tableLines-len(s.Findings)))
+	text := s.headText(&t, between) + rest
+
+	if details := s.explaining(&t); strings.Count(text+details, "\n") <= screenLines {
+		text += details
 	}
-	if len(others) > 0 {
-		lines = append(append(lines, ""), others...)
+	return text + s.notesText(&t)
+}
+
+// FullText is Text with all periods, events and details.
+func (s *Survey) FullText() string {
+	const reasons = 3
+	t, w := s.Table(PeriodsMax), &s.Writes
+	return s.headText(&t, len(t.Events)) + s.totalsText() + w.FailuresText() + w.BarsText() + w.DisksText() + w.StateMachinesText() +
+		w.HistogramText() + w.SlowestText(s.Slowest, reasons) + s.notesText(&t)
+}
+
+func (s *Survey) headText(t *periods.Table, between int) string {
+	text := strings.Join(append(s.Findings.Texts(), s.Headline(t)...), "\n") + "\n"
+	if table := t.Text(between); table != "" {
+		text += "\n" + table
 	}
-	return strings.Join(lines, "\n") + "\n" + s.Writes.Tables(s.Slowest)
+	return text
+}
+
+func (s *Survey) totalsText() string {
+	if totals := s.Totals(); totals != "" {
+		return totals + "\n"
+	}
+	return ""
+}
+
+func (s *Survey) notesText(t *periods.Table) string {
+	notes := append(t.Notes(), s.Writes.Limits()...)
+	if len(notes) == 0 {
+		return ""
+	}
+	return "\n" + strings.Join(notes, "\n") + "\n"
+}
+
+// explaining returns the details that say more about the worst period. They cover the whole run, so the bars and the
+// histogram only do if no period stands out.
+func (s *Survey) explaining(t *periods.Table) string {
+	const longTail = 4 // times the median
+	w, worst := &s.Writes, t.Worst()
+	for _, p := range worst {
+		if !p.Slow {
+			continue
+		}
+		switch r := p.Waits[0].Resource; r {
+		case latency.OnDisk, latency.OnDiskRate:
+			return w.DisksText()
+		case latency.OnApply, latency.OnApplyQueue, latency.OnFullQueue, latency.OnSnapshot:
+			return w.StateMachinesText()
+		}
+	}
+
+	switch {
+	case len(worst) > 0:
+		return ""
+	case w.P99/longTail > w.Median && len(w.Histogram) > 0:
+		return w.HistogramText()
+	}
+	return w.BarsText()
 }

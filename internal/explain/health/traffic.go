@@ -5,14 +5,15 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Traffic is the state of a cluster under load. The rates, P50 and P99 are those of the last two seconds. While writes
-// have stopped, Writes, P50 and P99 are 0. Figures never change, so any goroutine can read them.
+// Traffic is the state of a cluster under load. The rates, P50 and P99 are those of the last two seconds.
+// Figures never change, so any goroutine can read them.
 type Traffic struct {
 	View replay.View
 
@@ -31,9 +32,9 @@ type Traffic struct {
 	Slowest []Write // within the TrafficSpan, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
 
-	// Findings are sentences that are safe to print, the worst first. There is at least one.
-	Findings []string
-	Calm     bool // the first of them is no trouble
+	Wrong Findings         // see State.Wrong
+	Table periods.Table    // of the last Counted; its last period ends now
+	Parts []periods.Period // the same time, in its shortest periods
 
 	series []Series
 }
@@ -41,8 +42,7 @@ type Traffic struct {
 // reading works out Traffic, while it has the window to itself.
 type reading struct {
 	*Traffic
-	window    *TrafficWindow
-	incidents Incidents // within the TrafficSpan
+	window *TrafficWindow
 }
 
 // NodeTraffic is how well a node keeps up.
@@ -91,11 +91,8 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	if f.Failed > 0 {
 		f.ByFate = w.failures.Since(v, min(max(keyframe.First(w.t), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
 	}
-	f.incidents = w.tracker.Since(v, w.slots[0].start, 2*max(f.Usual, f.P50))
-	if f.incidents.Last(Stall).Open {
-		f.Writes, f.P50, f.P99 = 0, 0, 0
-	}
-
+	f.Wrong = StateAt(v).Wrong(v)
+	f.Table, f.Parts = w.periods(v)
 	leader := v.NewestLeader()
 	f.Nodes = make([]NodeTraffic, len(v.Roster()))
 	for i, name := range v.Roster() {
@@ -112,7 +109,6 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	for _, n := range [...]int{TrafficSlots, TrafficSlots / 2, TrafficSlots / 4} {
 		f.series = append(f.series, w.series(n))
 	}
-	f.Findings = f.findings()
 	return f.Traffic
 }
 

@@ -1,11 +1,12 @@
 package health
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -20,11 +21,10 @@ type slot struct {
 	unknown bool // its events are not loaded
 
 	took    []sm.Time         // of the writes that succeeded, sorted
-	first   finish            // of those
 	slowest ranking           // of all writes
 	newest  []*replay.Machine // of all writes, in the order in which they ended
 	failed  int
-	failure string // the error of the newest
+	sheet   periods.Sheet // of the writes that ended here, also with their time in earlier slots
 	disks   []diskUse
 }
 
@@ -54,7 +54,6 @@ func (s *slot) move(to *replay.Timeline) {
 		}
 		return to.Machine(m.ID())
 	}
-	s.first.exec = same(s.first.exec)
 	slowest, newest := s.slowest, s.newest
 	s.slowest, s.newest = nil, nil
 	for _, f := range slowest {
@@ -70,10 +69,12 @@ func (s *slot) move(to *replay.Timeline) {
 }
 
 // read reads up to the end of a view.
-func (s *slot) read(v replay.View) {
+func (s *slot) read(v replay.View, log *periods.Log) {
 	if s.next >= v.Events() {
 		return
 	}
+	latency.ObserveEnded(v, s.next, s.sheet.Observer(log))
+	s.sheet.ReadOthers(v, s.next, log)
 	for _, exec := range facts.FinishedWrites(v, s.next) {
 		s.addWrite(v, v.Of(exec))
 	}
@@ -97,11 +98,8 @@ func (s *slot) addWrite(v replay.View, m replay.MachineView) {
 	case m.Interrupted(): // nobody knows how it ended
 		return
 	case m.Failed():
-		s.failed, s.failure = s.failed+1, cmp.Or(m.Reason(), "no answer")
+		s.failed++
 	default:
-		if len(s.took) == 0 {
-			s.first = f
-		}
 		s.took = append(s.took, f.took)
 	}
 	s.slowest.add(f)

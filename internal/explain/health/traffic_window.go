@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -56,14 +57,11 @@ type slotWindow struct {
 	all   []*slot // of the last view, the oldest first; only the last one is incomplete
 	slots []*slot // without the spare ones
 
-	tracker  Tracker
+	log      periods.Log
 	failures facts.FailureTracker
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
 	known, stale map[*replay.Machine]Write
-
-	blamed    []latency.Traced // see blame
-	lastBlame latency.Blame
 }
 
 // Move lets go of the last timeline. If the next one is of the same run, the charts keep the time before its first event.
@@ -101,6 +99,7 @@ func (w *TrafficWindow) read(v replay.View) {
 	w.move(t)
 	w.known, w.stale = w.stale, w.known
 	clear(w.known)
+	w.log.Read(window.OnlyPart(v))
 
 	newest := int(min(max(0, v.Now()), endOfTime) / slotTime)
 	oldest := max(0, newest-TrafficSlots-spareSlots)
@@ -118,12 +117,30 @@ func (w *TrafficWindow) read(v replay.View) {
 			s.reset(start, max(from, keyframe.First(t)))
 			fallthrough
 		default:
-			s.read(t.At(to))
+			s.read(t.At(to), &w.log)
 			s.done = n < newest && start > unloaded(t)
 		}
 		w.all, from = append(w.all, s), to
 	}
 	w.slots = w.all[max(0, len(w.all)-TrafficSlots-1):]
+}
+
+// periods adds up the slots and the open writes.
+func (w *TrafficWindow) periods(v replay.View) (periods.Table, []periods.Period) {
+	var sheet periods.Sheet
+	span := latency.Span{From: w.slots[0].start, To: v.Now()}
+	for _, s := range w.slots {
+		sheet.Merge(&s.sheet, &w.log)
+		if s.unknown {
+			span.From = s.start + slotTime
+		}
+	}
+	sheet.Open = len(latency.ObserveOpen(v, sheet.Observer(&w.log)))
+
+	if active, ok := sheet.Active(); ok {
+		span.From = min(max(span.From, active.From), span.To)
+	}
+	return sheet.Table(&w.log, span, v.Now(), PeriodsMax), sheet.Parts(&w.log, span)
 }
 
 // recent returns the slots that count for the current figures.

@@ -45,18 +45,6 @@ func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
 	return x
 }
 
-// blame keeps its last answer, because the writes only change with a new slot. It ignores what happened after the newest of them,
-// which comes first, so the answer does not depend on when it was worked out.
-func (w *TrafficWindow) blame(v replay.View, writes []latency.Traced) latency.Blame {
-	if len(writes) == 0 {
-		return latency.Blame{}
-	}
-	if !slices.EqualFunc(writes, w.blamed, func(a, b latency.Traced) bool { return a.Exec == b.Exec }) {
-		w.blamed, w.lastBlame = writes, latency.BlameOf(facts.AtEnd(v, v.Of(writes[0].Exec)), writes)
-	}
-	return w.lastBlame
-}
-
 // openWrite has only stages. The write may have waited behind thousands of others, and its path would be traced again each time.
 func openWrite(v replay.View, m replay.MachineView) Write {
 	parts := latency.InOrder(v, m.Machine)

@@ -151,6 +151,13 @@ func (h Halted) Noun() string {
 	return [...]string{"the paused process of ", "the stopped node ", "the crashed node "}[h.How] + h.Node
 }
 
+func (h Halted) cause() Cause {
+	if h.How == HaltPaused {
+		return Cause{OnFreeze, h.Node}
+	}
+	return Cause{OnDown, h.Node}
+}
+
 func (h Halted) after(before Blocker, is string) string {
 	if g, ok := before.(MainGoroutine); ok && g.Node == h.Node && h.How == HaltPaused {
 		return ", which " + is + " paused with the whole process"

@@ -97,13 +97,11 @@ func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cau
 }
 
 // payloadFor returns the bytes that took longest for a resource, or nil.
-func payloadFor(r Resource, writes []Traced) (p *recorded.Payload) {
+func payloadFor(r Resource, path []Stretch) (p *recorded.Payload) {
 	var longest time.Duration
-	for _, w := range writes {
-		for _, s := range w.Path {
-			if s.Payload != nil && s.Cause.Resource == r && s.Payload.Time() > longest {
-				p, longest = s.Payload, s.Payload.Time()
-			}
+	for _, s := range path {
+		if s.Payload != nil && s.Cause.Resource == r && s.Payload.Time() > longest {
+			p, longest = s.Payload, s.Payload.Time()
 		}
 	}
 	return p

@@ -29,7 +29,8 @@ const (
 	OnFullQueue                      // a state machine that is so far behind that it blocks raft's main goroutine
 	OnCompaction                     // the removal of old entries, which has the log store
 	OnRestore                        // a node installs a snapshot, or restores one
-	OnProcess                        // a node's process is paused, or has ended
+	OnDown                           // a node has crashed, or shut down
+	OnFreeze                         // a node is frozen, or its whole process is paused
 	OnKey                            // raftscope's own application lets a command that reads wait for earlier writes of its key
 	OnTurn                           // it also runs such commands one at a time
 	OnCommitTimeout                  // the leader has entries to send, and only this timer wakes it
@@ -67,7 +68,8 @@ var resourceWords = [resources]struct {
 	OnFullQueue:     {"full FSM queue", "@'s full FSM queue", Waiting},
 	OnCompaction:    {"compaction", "@'s log compaction", Disk},
 	OnRestore:       {"restore", "@'s restore of a snapshot", Disk},
-	OnProcess:       {"process", "@'s halted process", Waiting},
+	OnDown:          {"process", "the offline node @", Waiting},
+	OnFreeze:        {"process", "the frozen node @", Waiting},
 	OnKey:           {"earlier writes on the key", "waiting for earlier writes on the key", Waiting},
 	OnTurn:          {"earlier writes that read", "waiting for earlier writes that read first", Waiting},
 	OnCommitTimeout: {"CommitTimeout", "CommitTimeout", Waiting},
@@ -98,6 +100,18 @@ type Cause struct {
 // Name returns a cause as a noun: "n1's disk", "the network to n2".
 func (c Cause) Name() string {
 	return strings.Replace(resourceWords[c.Resource].noun, "@", cmp.Or(c.Node, "a node"), 1)
+}
+
+// NameOnAny returns a resource of two or more nodes as a noun: "n1's or n3's disk", "the network to n1 or n3".
+func (r Resource) NameOnAny(nodes []string) string {
+	noun, names := resourceWords[r].noun, slices.Clone(nodes)
+	if strings.Contains(noun, "@'s") {
+		for i := range names[:len(names)-1] {
+			names[i] += "'s"
+		}
+	}
+	last := len(names) - 1
+	return strings.Replace(noun, "@", strings.Join(names[:last], ", ")+" or "+names[last], 1)
 }
 
 // Class says what is busy.

@@ -10,8 +10,7 @@
 //
 // Waits adds up a path by Cause, and Parts by Stage. A Survey adds up the finished writes of a run part by part, and only keeps values.
 //
-// phases.go splits a run where the latency changes, and BlameOf says why the writes of a time were slow. blame_text.go has the
-// one wording of that.
+// An [Observer] gets the exact times of all waits, which package periods adds up. [CulpritsOf] names the causes of one write.
 //
 // A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
 // wait for a node's main goroutine, disk or state machine to its root.

@@ -31,17 +31,9 @@ type JSON struct {
 	StateMachines []Calls   `json:"state_machines,omitempty"`
 	Failures      []Failure `json:"errors,omitempty"`
 
-	Pending int         `json:"pending,omitempty"`
-	Phases  []PhaseJSON `json:"phases,omitempty"`
+	Pending int `json:"pending,omitempty"`
 
 	PercentileError float64 `json:"percentile_error,omitempty"` // the share by which each median and p99 can be too high
-}
-
-// PhaseJSON is a Phase. Only a slow one has a text.
-type PhaseJSON struct {
-	Span
-	Median sm.Time `json:"median"`
-	Text   string  `json:"text,omitempty"`
 }
 
 // WaitJSON is how long a write waited for a cause.
@@ -91,15 +83,10 @@ type StretchJSON struct {
 func ToJSON(s Summary, slowest []Listed) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts, s.joined), Median: s.Median, P99: s.P99,
 		Histogram: append([]Bar{}, s.Histogram...), Slowest: []WriteJSON{},
-		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
+		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: WaitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures, Pending: s.Pending}
 	if s.Rough {
 		j.PercentileError = roughness
-	}
-	for i, p := range s.Phases {
-		if j.Phases = append(j.Phases, PhaseJSON{Span: p.Span, Median: p.Median}); p.Blame.Known() {
-			j.Phases[i].Text = s.Phases.Sentence(i)
-		}
 	}
 	for _, x := range s.Slow {
 		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})
@@ -155,7 +142,8 @@ func pathJSON(path []Stretch, waits []Wait) (all []StretchJSON) {
 	return all
 }
 
-func waitsJSON(waits []Wait) (all []WaitJSON) {
+// WaitsJSON returns waits as JSON.
+func WaitsJSON(waits []Wait) (all []WaitJSON) {
 	for _, w := range waits {
 		all = append(all, WaitJSON{w.Resource.String(), w.Node, w.Took})
 	}

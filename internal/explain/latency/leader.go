@@ -23,7 +23,7 @@ func (t *tracer) leader(p Part) {
 	default:
 		t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 			if paused {
-				t.wait(Cause{OnProcess, node}, from, to, Halted{node, HaltPaused})
+				t.wait(Cause{OnFreeze, node}, from, to, Halted{node, HaltPaused})
 			} else {
 				t.add(Cause{OnApplication, node}, true, from, to, nil)
 			}

@@ -14,6 +14,8 @@ type ledger struct {
 	Span
 	leader   string // of a link
 	accounts []account
+
+	neededUntil int // the last call whose pieces refer to it; see tracer.calls
 }
 
 type account struct {
@@ -39,7 +41,18 @@ func (t *tracer) ledgerFor(key ledgerKey) *ledger {
 
 // fromLedger adds one stretch for each resource that blocked a main goroutine in some time. It returns where they end.
 func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
-	l := t.ledgerFor(ledgerKey{node, forMain})
+	key := ledgerKey{node, forMain}
+	l := t.ledgers[key]
+	if l == nil || from < l.From {
+		// A live view reads few writes of a long timeline. Going twice as far back keeps the work linear.
+		const before = 100e6
+		start := from - before
+		if l != nil {
+			start -= l.To - from
+		}
+		l = &ledger{Span: Span{start, start}}
+		t.ledgers[key] = l
+	}
 	if l.To < to {
 		// Reading ahead saves searches. The view's last instant may not be complete, but that changes no time before it.
 		const ahead = 1e9
@@ -50,10 +63,13 @@ func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
 
 // addBooked adds one stretch for each account, and returns where they end.
 func (t *tracer) addBooked(l *ledger, from, to sm.Time) sm.Time {
+	l.neededUntil = max(l.neededUntil, t.calls)
+	t.log(from, to, source{ledger: l})
+
 	end := from
 	for _, a := range l.accounts {
 		took := total(a.bookings, to) - total(a.bookings, from)
-		t.add(a.cause, a.own, end, end+took, nil)
+		t.addStretch(a.cause, a.own, end, end+took, nil, nil)
 		end += took
 	}
 	return end
@@ -121,6 +137,10 @@ func (t *tracer) shared(key ledgerKey, from, to sm.Time, explain func(t *tracer,
 	}
 	l := t.ledgerFor(key)
 	if l.leader != t.proposer() || from < l.From || from > l.To {
+		if l.neededUntil >= t.calls {
+			l = new(ledger)
+			t.ledgers[key] = l
+		}
 		l.leader, l.Span, l.accounts = t.proposer(), Span{from, from}, l.accounts[:0]
 	}
 	if l.To < to {

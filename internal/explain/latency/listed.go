@@ -86,7 +86,7 @@ func (t *tracer) listed(w finish) (l Listed) {
 	}
 	l.json = WriteJSON{
 		Machine: l.Name, Label: strings.Clone(w.exec.Label()), Answer: w.answer.String(), Took: w.took,
-		Parts: partsJSON(callParts(t.v, w.exec), t.v.Timeline().Joined()), Waits: waitsJSON(l.Waits), Retries: len(call.Attempts) - 1,
+		Parts: partsJSON(callParts(t.v, w.exec), t.v.Timeline().Joined()), Waits: WaitsJSON(l.Waits), Retries: len(call.Attempts) - 1,
 	}
 	l.setPath(path)
 	return l

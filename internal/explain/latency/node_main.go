@@ -24,7 +24,9 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 		}
 	}
 	if t.ledgers != nil {
+		booked := len(t.pieces)
 		rest(t.fromLedger(node, from, to), to)
+		t.logGaps(booked)
 		return
 	}
 	t.mainWork(node, from, to, via, rest)
@@ -34,7 +36,7 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest func(from, to sm.Time)) {
 	t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 		if paused {
-			t.wait(Cause{OnProcess, node}, from, to, t.then(via, Halted{node, HaltPaused})...)
+			t.wait(Cause{OnFreeze, node}, from, to, t.then(via, Halted{node, HaltPaused})...)
 			return
 		}
 		facts.MainWork(t.v, node, from, to, func(m *replay.Machine, from, to sm.Time) {

@@ -45,14 +45,14 @@ func (s Stretch) isTailOf(bytes Stretch) bool {
 	return bytes.Cause.Resource.isRate() && s.Operation() == bytes.Operation() && !s.Faulted()
 }
 
-// CausesBesides returns a write's main causes other than its present one, the longest first. What a write waits for now need not
-// be what has made it old.
-func CausesBesides(v replay.View, exec *replay.Machine, present Cause) []Wait {
+// MainCauseBesides returns what has cost a write most time, other than its present cause. It is the zero Cause if no other one
+// matters. What a write waits for now need not be what has made it old.
+func MainCauseBesides(v replay.View, exec *replay.Machine, present Cause) Cause {
 	var all waits
 	for _, s := range Path(v, exec) {
 		all.add(s.RootCause(), s.Took)
 	}
-	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.Cause == present })
+	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.Cause == present }).longest().Cause
 }
 
 // PendingRequest is Pending for an open read, change of the members or restore of a backup. Only the chain of the stretch counts.

@@ -353,8 +353,10 @@ func (a Absent) after(before Blocker, is string) string {
 
 func (a Absent) cause() Cause {
 	switch a.Why {
-	case facts.Down, facts.Frozen:
-		return Cause{OnProcess, a.Node}
+	case facts.Down:
+		return Cause{OnDown, a.Node}
+	case facts.Frozen:
+		return Cause{OnFreeze, a.Node}
 	case facts.Misplaced:
 		return Cause{OnAddress, a.Node}
 	}

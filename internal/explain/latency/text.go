@@ -8,59 +8,62 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
 // barCells is the length of the longest bar.
 const barCells = 32
 
-// Tables returns the tables of a summary and of the slowest writes, each after an empty line.
-func (s *Summary) Tables(slowest []Listed) string {
+// BarsText returns the path of an average write as a table after an empty line, or "" if none has succeeded.
+func (s *Summary) BarsText() string {
 	var b strings.Builder
-	if len(s.Slow) > 0 {
-		s.slowText(&b)
-	}
 	if len(s.Parts) > 0 { // else all writes failed, or took no time
 		s.pathText(&b)
-		s.waitsText(&b)
-	}
-	s.callsText(&b)
-	if len(s.Histogram) > 0 {
-		s.histogramText(&b)
-	}
-	if len(slowest) > 0 {
-		slowestText(&b, slowest, human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
-		reasonsText(&b, slowest)
-	}
-	if limits := s.Limits(); len(limits) > 0 {
-		fmt.Fprintf(&b, "\n%s\n", strings.Join(limits, "\n"))
 	}
 	return b.String()
 }
 
-// pathText prints the path of an average write.
-func (s *Summary) pathText(b *strings.Builder) {
-	var bars []Total
-	for _, x := range s.Path {
-		bars = append(bars, Total{x.Name(), x.Class(), x.Took})
+// SlowestText returns a table of some writes after an empty line, and the reasons for up to some of them.
+func (s *Summary) SlowestText(slowest []Listed, reasons int) string {
+	var b strings.Builder
+	if len(slowest) > 0 {
+		slowestText(&b, slowest, human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
+		reasonsText(&b, slowest, reasons)
 	}
-	barsText(b, "on average, "+s.Period(), bars, s.Took)
+	return b.String()
 }
 
-// waitsText prints the same time by cause. For a simulated run, that only says more if the longest row of the path has another one.
-func (s *Summary) waitsText(b *strings.Builder) {
-	if len(s.Waits) == 0 {
-		return
+// Period says which time the figures cover: "1.0–25.0 s".
+func (s *Summary) Period() string {
+	if s.Covers.To-s.Covers.From < 500e6 {
+		return s.Covers.text()
 	}
-	most, row := s.Waits[0], slices.MaxFunc(s.Path, func(a, b Stretch) int { return cmp.Compare(a.Took, b.Took) }).Cause
-	if !s.joined && (!s.mostlyWaits() || row.Resource == most.Resource && cmp.Or(row.Node, most.Node) == most.Node) {
-		return
+	return strings.TrimSuffix(human.Rounded(s.Covers.From, 1), " s") + "–" + human.Rounded(s.Covers.To, 1)
+}
+
+// FailuresText returns a table of the errors after an empty line, or "" if there are none.
+func (s *Summary) FailuresText() string {
+	if len(s.Failures) == 0 {
+		return ""
 	}
-	var bars []Total
-	for _, w := range s.Waits {
-		bars = append(bars, Total{w.Name(), w.Class(), w.Took})
+	const errorMax = 80 // characters
+	t := newTable("lrl", "error", "writes", "")
+	for _, f := range s.Failures {
+		then := f.fates.String()
+		if f.Retried {
+			then = "retried"
+		} else if !f.Unknown {
+			then = replay.FateNeverStored
+		}
+		t.Add(human.Clean(human.Clip(cmp.Or(f.Error, "other errors"), errorMax)), human.Thousands(f.Writes), then)
 	}
-	barsText(b, "an average write waits for", bars, s.Took)
+	return t.String()
+}
+
+// pathText prints the path of an average write.
+func (s *Summary) pathText(b *strings.Builder) {
+	barsText(b, "an average write, "+s.Period(), Totals(s.Path), s.Took)
 }
 
 // major adds up the bars that are less than 1% of a total, if there are several.
@@ -97,7 +100,11 @@ func barsText(b *strings.Builder, title string, bars []Total, whole sm.Time) {
 	t.Print(b)
 }
 
-func (s *Summary) histogramText(b *strings.Builder) {
+// HistogramText returns a table of how many writes took how long after an empty line, or "" for a few writes.
+func (s *Summary) HistogramText() string {
+	if len(s.Histogram) == 0 {
+		return ""
+	}
 	unit := human.UnitOf(s.Median)
 	t, most := newTable("ll", unit.Name, "writes"), 0
 	for _, x := range s.Histogram {
@@ -107,8 +114,7 @@ func (s *Summary) histogramText(b *strings.Builder) {
 		bar := strings.Repeat("█", (barCells*x.Writes+most-1)/most)
 		t.Add(unit.Range(x.From, x.To), strings.TrimSpace(bar+" "+strconv.Itoa(x.Writes)))
 	}
-	t.Print(b)
-	fmt.Fprintf(b, "median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
+	return t.String() + fmt.Sprintf("median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
 }
 
 func slowestText(b *strings.Builder, slowest []Listed, unit human.Unit) {
@@ -124,16 +130,13 @@ func slowestText(b *strings.Builder, slowest []Listed, unit human.Unit) {
 }
 
 // reasonsText says why the slowest writes were slow. Of those with the same stage and cause, it only has the first.
-func reasonsText(b *strings.Builder, slowest []Listed) {
-	const most = 3
+func reasonsText(b *strings.Builder, slowest []Listed, most int) {
 	var told []stepKey
 	for _, w := range slowest {
 		if w.why == "" || len(told) == most || slices.Contains(told, w.mostKey) {
 			continue
 		}
-		if told = append(told, w.mostKey); len(told) == 1 {
-			b.WriteByte('\n')
-		}
+		told = append(told, w.mostKey)
 		fmt.Fprintf(b, "%s %s\n", w.json.Machine, w.why)
 	}
 }
@@ -147,19 +150,6 @@ func newTable(align string, header ...string) *human.Table {
 	t.AddLine("")
 	t.Add(header...)
 	return t
-}
-
-// slowText prints the causes of the slow writes.
-func (s *Summary) slowText(b *strings.Builder) {
-	t := newTable("lrr", "slower than "+Round(s.Limit), "writes", "average", "when")
-	for _, x := range s.Slow {
-		when := x.Worst.text()
-		if s.joined {
-			when += " (" + s.calendar.Rough(x.Worst.From) + " UTC)"
-		}
-		t.Add(x.Name(), strconv.Itoa(x.Writes), human.Duration(x.Average()), when+x.others())
-	}
-	t.Print(b)
 }
 
 // Round returns a Step with its unit: 20 ms.
@@ -184,40 +174,27 @@ func (s *Summary) Limits() (all []string) {
 	return all
 }
 
-// callsText prints a table for the disks and one for the state machines.
-func (s *Summary) callsText(b *strings.Builder) {
+// DisksText returns a table of each node's writes of entries after an empty line, or "". See Wants.Calls.
+func (s *Summary) DisksText() string {
 	var disks []Calls
 	for _, d := range s.Disks {
 		disks = append(disks, Calls{d.Node, "disk", d.Writes, d.Spread})
 	}
-	if s.joined || s.traced || s.standsOut(disks) {
-		callsTable(b, "each disk", "batches", disks)
-	}
-	if s.joined || s.standsOut(s.StateMachines) {
-		callsTable(b, "each state machine", "calls", s.StateMachines)
-	}
+	return callsTable("each disk, "+s.Period(), "batches", disks)
 }
 
-// standsOut reports whether a call took far longer than is usual on some node, and long enough to matter. Otherwise the table of a
-// simulated run only repeats the options of its cluster.
-func (s *Summary) standsOut(rows []Calls) bool {
-	const factor = 10
-	usual, longest := forever, sm.Time(0)
-	for _, r := range rows {
-		if longest = max(longest, r.Longest); r.Median > 0 {
-			usual = min(usual, r.Median)
-		}
-	}
-	return longest/factor > usual && longest > s.Took/factor
+// StateMachinesText is DisksText for the calls of the state machines.
+func (s *Summary) StateMachinesText() string {
+	return callsTable("each state machine, "+s.Period(), "calls", s.StateMachines)
 }
 
-func callsTable(b *strings.Builder, title, counted string, rows []Calls) {
+func callsTable(title, counted string, rows []Calls) string {
 	if len(rows) == 0 {
-		return
+		return ""
 	}
 	t := newTable("lrrrr", title, counted, "median", "p99", "longest")
 	for _, r := range rows {
 		t.Add(r.Node+"'s "+r.Method, strconv.Itoa(r.Calls), human.Duration(r.Median), human.Duration(r.P99), human.Duration(r.Longest))
 	}
-	t.Print(b)
+	return t.String()
 }

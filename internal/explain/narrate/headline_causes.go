@@ -41,9 +41,9 @@ func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 // tookFinding says how long a write took, and why.
 func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
 	_, took := m.Motion()
-	how, late := "", latency.Blame{}
+	how, late := "", latency.Culprits{}
 	if slices.ContainsFunc(path, latency.Stretch.Faulted) {
-		late = latency.CausesOf(v, latency.Traced{Exec: m.Machine, Path: path})
+		late = latency.CulpritsOf(v, m.Machine, path)
 	}
 	if s, ok := blocker(path); ok {
 		how, f.Why = "it "+s.Sentence(), othersDown(v, s)

@@ -62,7 +62,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 		paragraph(&b, prose(f.Text))
 	}
 	list(&b, "Stuck at "+human.Roughly(run.At), run.Findings.Of(health.Stuck, health.Overdue).Texts())
-	meanwhile(&b, near, m, run.Findings)
+	meanwhile(&b, near, m, run)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, near, m)

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -37,18 +38,28 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	return err
 }
 
-// meanwhile writes what happened in the run. A page about a write only has what happened during its story.
-func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, all health.Findings) {
-	all = all.Where(func(f health.Finding) bool { return !f.IsWrong() && !f.Quiet })
-	if m.Kind().Model() != catalog.Exec {
-		list(b, "In this run", all.Told().Texts())
-		return
+// tableLines is how long the table of a page can be.
+const tableLines = 16
+
+// meanwhile writes the periods of the run. A page about a write only has those of its story.
+func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, run *health.Survey) {
+	whole, between := run.Fitted(tableLines)
+	title, table := "In this run", whole
+	if m.Kind().Model() == catalog.Exec {
+		_, _, last := subjects(v, m)
+		title = "At that time"
+		table = whole.During(latency.Span{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()})
 	}
-	_, _, last := subjects(v, m)
-	story := latency.Span{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()}
-	during := all.Where(func(f health.Finding) bool { return f.Overlap(story) >= 0 })
-	list(b, "At that time", during.Told().Texts())
-	if len(during) < len(all) {
+
+	// The page itself tells of a few writes, and of the events around them.
+	const several = 3
+	all := periods.Join(table.Periods...)
+	if all.OK+all.Failed+all.Open >= several {
+		text := table.Text(between)
+		fence := strings.Repeat("`", max(3, 1+strings.Count(text, "`")))
+		fmt.Fprintf(b, "\n**%s:**\n\n%stext\n%s%[2]s\n", title, fence, text)
+	}
+	if len(table.Worst()) < len(whole.Worst()) {
 		paragraph(b, "`raftscope slow` says what happened at other times of this run.")
 	}
 }

@@ -71,8 +71,7 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 	}
 	for s, r := range d.runs {
 		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
-		tally := health.NewSurveyForFigures()
-		tally.WantsBugs = true
+		tally := &health.Survey{WantsBugs: true}
 		add := func(p window.Part) error {
 			d.items[s].add(p)
 			return tally.Add(ctx, p)
@@ -82,7 +81,7 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 		}
 		d.figures[s] = health.FiguresOf(r.View, tally)
 		d.figures[s].Seed = facts.OptionsOf(r.View).Seed
-		d.summaries[s] = summaryOf(tally)
+		d.summaries[s] = summaryOf(r.View, tally)
 	}
 	x, y := d.items[0], d.items[1]
 	kept := min(x.kept, y.kept)

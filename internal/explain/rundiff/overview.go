@@ -1,36 +1,40 @@
 package rundiff
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // summary is what a diff keeps of a run's survey, besides its figures.
 type summary struct {
-	wrong  []string       // violations, known bugs, wrong data and what is stuck
-	cause  string         // of slow or failed writes, if there are any
-	failed string         // about the most frequent error, if there is one
-	waits  []latency.Wait // of an average write
+	wrong []string       // violations, known bugs, wrong data and what is stuck
+	table string         // its periods, if one of them is slow or has failures
+	waits []latency.Wait // of an average write
 }
 
-func summaryOf(s *health.Survey) summary {
-	x := summary{wrong: s.Findings.Told().Where(isWrong).Texts(), waits: s.Writes.Waits}
-	x.failed = cmp.Or(s.Findings.Of(health.FailedWrites).Texts()...)
-	x.cause = s.Cause().Text
+// tableLines is how long the table of each run can be.
+const tableLines = 8
+
+func summaryOf(v replay.View, s *health.Survey) summary {
+	x := summary{wrong: s.Findings.Texts(), waits: s.Writes.Waits}
+	for _, down := range s.Incidents.Of(health.Down) {
+		if down.Open && catalog.ParseCrash(down.Downtime.Reason).IsPanic() { // no command in the diff shows that
+			x.wrong = append(x.wrong, narrate.Sentence(v, health.TextOf(v, down).String()))
+		}
+	}
+	if table, between := s.Fitted(tableLines); len(table.Worst()) > 0 {
+		x.table = table.Text(between)
+	}
 	return x
-}
-
-// isWrong also holds for a node that has panicked, and is still down. No command in the diff shows that.
-func isWrong(f health.Finding) bool {
-	return f.IsWrong() || f.Incident.Open && catalog.ParseCrash(f.Incident.Downtime.Reason).IsPanic()
 }
 
 // optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
@@ -155,13 +159,6 @@ func (d *Diff) troubles(width int) (text string) {
 	var own [2][]string
 	for s, x := range d.summaries {
 		own[s] = slices.Clone(x.wrong)
-		writes := x.failed // a few slow writes have their own rows
-		if d.isAboutLoad() {
-			writes = x.cause
-		}
-		if writes != "" && !d.Same() && !slices.Contains(x.wrong, writes) {
-			own[s] = append(own[s], writes)
-		}
 	}
 	both := slices.DeleteFunc(slices.Clone(own[0]), func(line string) bool { return !slices.Contains(own[1], line) })
 	section := func(where string, lines []string) {
@@ -193,5 +190,12 @@ func (d *Diff) overview(width int) (paragraphs []string) {
 			grid += human.Indent("", line, width)
 		}
 	}
-	return append(paragraphs, grid)
+	paragraphs = append(paragraphs, grid)
+
+	for s, x := range d.summaries {
+		if x.table != "" && d.isAboutLoad() && !d.Same() { // a few writes have their own rows
+			paragraphs = append(paragraphs, human.Indent("", d.runs[s].Name+":", width)+x.table)
+		}
+	}
+	return paragraphs
 }

@@ -54,7 +54,6 @@ type Cause struct {
 	Operation *replay.Machine // that hangs, is slow, or was the last to fail
 	Fault     facts.Fault     // behind Operation
 	Wait      latency.Cause   // what writes wait for now
-	Earlier   []latency.Wait  // what else has cost the oldest of them much of its time
 }
 
 // item returns a list of one item, which an operation has caused.

@@ -84,11 +84,8 @@ func (m moment) writes() (all []Item) {
 		if slices.ContainsFunc(groups, func(g group) bool { return !g.moving }) {
 			for _, g := range groups {
 				cause := m.causedBy(m.Of(g.operation))
-				cause.Wait, cause.Earlier = g.wait, latency.CausesBesides(m.View, g.oldest.Machine, g.wait)
-				if blocksOldest { // the same batch is on its way to the other followers
-					cause.Earlier = slices.DeleteFunc(cause.Earlier, func(w latency.Wait) bool { return w.Resource == latency.OnBandwidth })
-				}
-				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g, cause.Earlier), cause})
+				cause.Wait = g.wait
+				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), cause})
 			}
 		}
 	}
@@ -128,9 +125,8 @@ func (m moment) joinPassing(all []group) (joined []group) {
 	largest := slices.MaxFunc(all, func(a, b group) int { return a.count - b.count })
 	backlog := largest
 	behindBatches := largest.root.Resource == latency.OnBatches || largest.root.Resource == latency.OnCommitTimeout
-	isBacklog := func(w latency.Wait) bool { return w.Cause == largest.wait }
 	hasLeftIt := func(g group) bool {
-		return behindBatches || slices.IndexFunc(latency.CausesBesides(m.View, g.oldest.Machine, g.wait), isBacklog) == 0
+		return behindBatches || latency.MainCauseBesides(m.View, g.oldest.Machine, g.wait) == largest.wait
 	}
 	for _, g := range all {
 		switch {
@@ -147,18 +143,11 @@ func (m moment) joinPassing(all []group) (joined []group) {
 	return append(joined, backlog)
 }
 
-func (m moment) waitText(g group, earlier []latency.Wait) string {
+func (m moment) waitText(g group) string {
 	text := fmt.Sprintf(human.Pick(g.count, "%s has had no answer for %s, and waits for %s", "%s have had no answer for up to %s, and wait for %s"),
 		human.Count(g.count, "write"), m.since(g.oldest.Born()), g.reason)
 	if g.outside > 0 {
 		text += fmt.Sprintf(". %s %s behind %s", human.Thousands(g.outside), human.Pick(g.outside, "is", "are"), g.full.Noun())
-	}
-	var lost []string
-	for _, w := range earlier {
-		lost = append(lost, lasting(w.Took)+" to "+w.Name())
-	}
-	if len(lost) > 0 {
-		text += fmt.Sprintf(". Earlier, %s lost %s", human.Pick(g.count, "it", "the oldest"), human.JoinAnd(lost))
 	}
 	return text
 }

@@ -31,13 +31,7 @@ var looks = map[health.Kind]look{
 	health.TwoLeaders:      {markWarning, true, "", ""},
 	health.FailedRequests:  {markBad, true, "", "the first request of its kind that got an error"},
 	health.Failover:        {markLeader, true, "election of", ""},
-	health.FullBatch:       {markWarning, true, "", ""},
-	health.Stall:           {markWarning, false, "", ""},
-	health.Retries:         {markWarning, false, "", ""},
-	health.SlowWrites:      {markWarning, false, "", "the slowest write"},
-	health.Lag:             {markWarning, false, "", ""},
 	health.FailedSnapshots: {markBad, false, "snapshot on", ""},
-	health.Requests:        {markNone, true, "", "the first request of its kind"},
 	health.Removals:        {markRemoved, false, "removal on", ""},
 }
 
@@ -46,20 +40,15 @@ var impliedBy = map[health.Kind][]health.Kind{
 	health.FailedWrites: {health.LostWrites},
 	health.Removals:     {health.LostWrites},
 	health.Failover:     {health.TwoLeaders, health.Flapping},
-	health.Stall:        {health.LostWrites, health.FailedWrites},
-	health.SlowWrites:   {health.Stall, health.FullBatch},
 }
 
 // incidents returns one finding for each group of incidents that are alike, at the place of its worst.
 func (b *builder) incidents(n *run) (all []finding) {
-	left := n.Findings.Where(func(f health.Finding) bool { return f.Incident.Kind != "" && !f.Incident.Follower.Down })
+	left := slices.Clone(n.Incidents)
 	for len(left) > 0 {
 		worst := left[0]
-		isAlike := func(f health.Finding) bool {
-			if f.Kind == health.FailedRequests || f.Kind == health.Requests { // each is about another kind of request
-				return f.Line == worst.Line
-			}
-			return f.Kind == worst.Kind && f.Incident.Downtime.Ending == worst.Incident.Downtime.Ending
+		isAlike := func(x health.Incident) bool {
+			return x.Kind == worst.Kind && x.Downtime.Ending == worst.Downtime.Ending
 		}
 		all = append(all, b.findingOf(n, left.Where(isAlike)))
 		left = slices.DeleteFunc(left, isAlike)
@@ -67,11 +56,7 @@ func (b *builder) incidents(n *run) (all []finding) {
 	return all
 }
 
-func (b *builder) findingOf(n *run, group health.Findings) finding {
-	var same health.Incidents
-	for i, f := range group {
-		same, group[i].Quiet = append(same, f.Incident), false // the title counts them all
-	}
+func (b *builder) findingOf(n *run, same health.Incidents) finding {
 	x, l := health.Longest(same), looks[same[0].Kind]
 	if x.Downtime.Ending == health.ShutDown {
 		l.mark = markNone
@@ -79,13 +64,9 @@ func (b *builder) findingOf(n *run, group health.Findings) finding {
 	f := b.worded(l.mark, health.TextOf(b.v, x))
 	if len(same) > 1 {
 		f = b.worded(l.mark, health.Text{Clause: health.Clause(b.v, same)})
-		f.Texts = cleanAll(group.Told().Texts())
 	}
 	if f.isCause = l.isCause; len(n.Of(impliedBy[x.Kind]...)) > 0 || x.Downtime.Ending == health.ShutDown {
 		f.clause = ""
-	}
-	if x.Kind == health.FailedWrites {
-		f.Texts = append(f.Texts, cleanAll(n.Writes.Troubles())...)
 	}
 	name := b.label
 	if l.noun != "" {

@@ -97,15 +97,6 @@ func (b *builder) overview(story []line, slowWrites health.Incidents) *lanes {
 	if len(o.Lanes[len(nodes)].Marks) == 0 {
 		o.Lanes = o.Lanes[:len(nodes)]
 	}
-	for _, slow := range slowWrites {
-		caption := b.label(slow.Machines[0]) + ", " + human.Duration(slow.Took())
-		if slow.Slow.Writes > 0 {
-			caption = short(slow.Blame.Name())
-		}
-		from, to := b.column(scale, slow.From), b.column(scale, slow.To)
-		bar := span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: caption}}
-		o.Lanes = append(o.Lanes, lane{Spans: []span{bar}})
-	}
 	return o
 }
 

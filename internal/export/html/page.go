@@ -7,7 +7,6 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -93,7 +92,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	}
 	c.Findings = b.findings(n)
 	c.Headline, c.First, c.Story = b.headline(n, c.Findings), b.first(n), b.story(n)
-	c.Overview = b.overview(c.Story.Lines, n.Of(health.SlowWrites))
+	c.Overview = b.overview(c.Story.Lines, nil)
 	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
 
 	rest, err := p.measure("page.html", c)

@@ -88,14 +88,6 @@ func (b *builder) story(n *run) (s story) {
 		}
 	}
 	slices.SortFunc(s.Lines, func(x, y line) int { return cmp.Compare(x.Event, y.Event) })
-	for _, slow := range n.Of(health.SlowWrites) {
-		w := slow.Machines[0]
-		event := b.t.AtTime(slow.From).Events() - 1
-		if !b.t.Joined() { // it is a single write, whose start may have a line already
-			event = facts.LastMove(b.v.Of(w))
-		}
-		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: b.worded(markWarning, health.TextOf(b.v, slow)).Title, Ref: b.ref(w)})
-	}
 	return s
 }
 

@@ -1,11 +1,7 @@
 package html
 
 import (
-	"slices"
-	"strings"
-
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/sm"
 )
@@ -36,12 +32,12 @@ func (b *builder) times(n *run) *times {
 	if s.OK == 0 {
 		return nil
 	}
-	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(), health.WhyNeeded(b.v, n.Incidents, s)), Parts: partsOf(latency.Totals(s.Path))}
+	t := &times{Parts: partsOf(latency.Totals(s.Path))}
 	t.Figures = []pair{{"what the clients know", n.Answers()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
 	}
-	t.Notes = cleanAll(slices.Concat(s.OtherPhases(), s.Troubles(), s.Limits()))
+	t.Notes = cleanAll(s.Limits())
 	unit, most := human.UnitOf(s.Median), 0
 	for _, bar := range s.Histogram {
 		most = max(most, bar.Writes)
@@ -51,14 +47,6 @@ func (b *builder) times(n *run) *times {
 	}
 	t.Unit = unit.Name
 	return t
-}
-
-// typical says how long a write takes, and that this is an average. The sentence about real servers already does.
-func (b *builder) typical(s *latency.Summary) string {
-	if took := "takes " + human.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
-		return strings.Replace(s.Headline(), took, took+" on average", 1)
-	}
-	return s.Headline()
 }
 
 // partsOf returns the parts of a write's time. Each begins where the one before it ends. Parts below a hundredth are left out.

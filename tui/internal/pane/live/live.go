@@ -126,11 +126,7 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 
 // Headline implements pane.View.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
-	h := narrate.Headline{Text: s.Traffic.Findings[0]}
-	if len(s.Traffic.Findings) > 1 {
-		h.More = s.Traffic.Findings[1]
-	}
-	return h
+	return narrate.Headline{}
 }
 
 // Do implements pane.Pane.

@@ -181,7 +181,7 @@ func when(b latency.Bursts) string {
 	if b.Count > 1 {
 		return fmt.Sprintf("%s and %d more", human.Rounded(b.Worst.From, 1), b.Count-1)
 	}
-	return b.When()
+	return human.Rounded(b.Worst.From, 1)
 }
 
 // drawSlowest draws the list of the slowest writes, and its header above it. The numbers end before

@@ -1,0 +1,211 @@
+package latency
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"sort"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Observer learns when writes waited for what, and how they were answered.
+//
+// The stretches of a Path only have exact totals, because it joins reasons that alternate. These times are exact, so they may be
+// cut anywhere. They come in no order.
+type Observer interface {
+	// Waited says that some writes waited for a cause during all of a span. A negative number corrects another call.
+	Waited(c Cause, during Span, writes int)
+	Answered(a Answered)
+}
+
+// Answered is the answer to one attempt of a write.
+type Answered struct {
+	At      sm.Time
+	Took    sm.Time // since the first attempt
+	Error   string  // empty for ok
+	Retried bool    // the client tries again
+	Twice   bool    // more than one attempt has been applied by then
+}
+
+// ObserveEnded tells an observer of the writes that have ended in a view, from a position on. A Survey does that on its way.
+func ObserveEnded(v replay.View, from int, o Observer) {
+	t := newObservedTracer(v, o)
+	for _, exec := range facts.FinishedWrites(v, from) {
+		attempt := t.v.Of(exec)
+		if onlyRead(t.v, exec) {
+			continue
+		}
+		if !facts.IsRetried(attempt) {
+			t.call(facts.FirstAttempt(t.v, exec))
+			t.tellWaits(forever)
+		}
+		t.tellAnswer(attempt)
+	}
+	t.tellDeferred()
+}
+
+// ObserveOpen tells an observer what the writes without a final answer have waited for so far. It returns how long each has waited.
+// After lost events it tells nothing, because their answers may be among these.
+func ObserveOpen(v replay.View, o Observer) (waited []sm.Time) {
+	t := newObservedTracer(v, o)
+	for _, first := range openCalls(v) {
+		waited = append(waited, v.Now()-first.Born())
+		if !facts.MayLackAnswers(v) {
+			t.call(first)
+			t.tellWaits(v.Now())
+		}
+	}
+	t.tellDeferred()
+	return waited
+}
+
+// openCalls returns the first attempts of the writes that wait for an answer, or for their retry.
+func openCalls(v replay.View) (all []*replay.Machine) {
+	for _, m := range v.Unfinished(catalog.Exec) {
+		if !facts.ProposesNothing(v, m) {
+			all = append(all, facts.FirstAttempt(v, m.Machine))
+		}
+	}
+
+	const backoffMax = sm.Time(2e9)
+	for _, exec := range facts.FinishedWrites(v, facts.At(v, v.Now()-backoffMax).Events()) {
+		if facts.IsRetried(v.Of(exec)) && !v.RetriedAs(exec).Known() {
+			all = append(all, facts.FirstAttempt(v, exec))
+		}
+	}
+	return all
+}
+
+// onlyRead reports whether a machine is a statement of dqlite that wrote nothing.
+func onlyRead(v replay.View, exec *replay.Machine) bool {
+	return catalog.IsDqliteExec(exec.Kind().Model()) && v.Outcome(exec).Entry == nil
+}
+
+// newObservedTracer returns a tracer for many writes. It uses all that the timeline knows, also after the view. So what a write
+// waited for at some time does not depend on where a summary ends.
+func newObservedTracer(v replay.View, o Observer) *tracer {
+	known := v.Timeline().View()
+	if known.Now() < v.Now() {
+		known = known.Later(v.Now())
+	}
+	return &tracer{v: known, ledgers: map[ledgerKey]*ledger{}, observer: o, deferred: map[source][]Span{}}
+}
+
+// piece is a time in which a write waited.
+type piece struct {
+	Span
+	source
+}
+
+// source says what a write waited for at each moment of a piece.
+type source struct {
+	ledger *ledger // may be nil
+	cause  Cause   // whenever the ledger has no booking
+	isGap  bool    // with a ledger: there are such times
+}
+
+// tell tells an observer that some writes have waited during a piece.
+func (p piece) tell(o Observer, writes int) {
+	if p.ledger == nil || p.isGap {
+		o.Waited(p.cause, p.Span, writes)
+	}
+	if p.ledger == nil {
+		return
+	}
+	for _, a := range p.ledger.accounts {
+		first := sort.Search(len(a.bookings), func(i int) bool { return a.bookings[i].To > p.From })
+		for _, b := range a.bookings[first:] {
+			if b.From >= p.To {
+				break
+			}
+			booked := Span{max(b.From, p.From), min(b.To, p.To)}
+			o.Waited(a.cause, booked, writes)
+			if p.isGap {
+				o.Waited(p.cause, booked, -writes)
+			}
+		}
+	}
+}
+
+// log notes a piece of the write that is being traced.
+func (t *tracer) log(from, to sm.Time, s source) {
+	if t.observer != nil && from < to {
+		t.pieces = append(t.pieces, piece{Span{from, to}, s})
+	}
+}
+
+// logGaps takes what was logged after a ledger's piece for the cause of its gaps. Only the total of that is true, not its time.
+func (t *tracer) logGaps(booked int) {
+	if booked+1 < len(t.pieces) {
+		t.pieces[booked].cause = t.pieces[booked+1].cause
+		t.pieces[booked].isGap = true
+		t.pieces = t.pieces[:booked+1]
+	}
+}
+
+// tellWaits tells the observer what the last call has waited for until some time.
+//
+// A long piece of a ledger has many bookings, and many writes share it. So it waits for tellDeferred, which reads them once.
+func (t *tracer) tellWaits(until sm.Time) {
+	const long = sm.Time(50e6)
+	for _, p := range t.pieces {
+		p.To = min(p.To, until)
+		switch {
+		case p.From >= p.To:
+		case p.ledger != nil && p.To-p.From > long:
+			p.ledger.neededUntil = math.MaxInt
+			t.deferred[p.source] = append(t.deferred[p.source], p.Span)
+		default:
+			p.tell(t.observer, 1)
+		}
+	}
+}
+
+// tellDeferred tells the observer of each time in which the same number of deferred pieces overlap.
+func (t *tracer) tellDeferred() {
+	type step struct {
+		at     sm.Time
+		writes int
+	}
+	for source, spans := range t.deferred {
+		steps := make([]step, 0, 2*len(spans))
+		for _, s := range spans {
+			steps = append(steps, step{s.From, 1}, step{s.To, -1})
+		}
+		slices.SortFunc(steps, func(a, b step) int { return cmp.Compare(a.at, b.at) })
+
+		writes := 0
+		for i, s := range steps[:len(steps)-1] {
+			writes += s.writes
+			if next := steps[i+1].at; writes > 0 && s.at < next {
+				piece{Span{s.at, next}, source}.tell(t.observer, writes)
+			}
+		}
+	}
+	clear(t.deferred)
+}
+
+// tellAnswer tells the observer of an attempt that has finished, unless it has got no answer.
+func (t *tracer) tellAnswer(attempt replay.MachineView) {
+	told := attempt.Text(catalog.AttrTold)
+	if catalog.IsDqliteExec(attempt.Kind().Model()) {
+		told = t.v.Outcome(attempt.Machine).Told
+	}
+	if told == "" {
+		return
+	}
+
+	first, took := facts.Elapsed(t.v, attempt)
+	a := Answered{At: first.Born() + took, Took: took, Retried: facts.IsRetried(attempt)}
+	if told != catalog.ToldOK {
+		a.Error = told
+	}
+	if first != attempt.Machine && !a.Retried {
+		a.Twice = len(facts.CallOf(facts.AtEnd(t.v, attempt), first).Applied) > 1
+	}
+	t.observer.Answered(a)
+}

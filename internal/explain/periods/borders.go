@@ -1,0 +1,220 @@
+package periods
+
+import (
+	"math"
+	"slices"
+	"sort"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/sm"
+)
+
+// This file decides where the borders lie. It begins with the shortest periods, and joins the two neighbors that are most alike,
+// until all are unlike. First it only joins between events, so that a change which an event causes gets its border there.
+
+// shape is what the borders depend on.
+type shape struct {
+	first, end int // its parts
+	afterEvent bool
+
+	took              sm.Time
+	ok, errors, reads int
+	open              int
+	waits             []latency.Wait
+	waited            sm.Time
+	behind            int
+}
+
+func shapeOf(p *Period) shape {
+	s := shape{took: p.Took(), ok: p.OK, errors: p.Failed + p.Retried + p.FailedReads, reads: p.Reads, open: p.Open}
+	s.waits = p.Waits
+	s.waited = p.Waited()
+	for _, lag := range p.Behind {
+		s.behind = max(s.behind, lag.Entries)
+	}
+	return s
+}
+
+// with returns a shape with the one after it.
+func (s shape) with(next shape) shape {
+	s.end = next.end
+	s.open = next.open
+	s.took += next.took
+	s.ok += next.ok
+	s.errors += next.errors
+	s.reads += next.reads
+	s.waited += next.waited
+	s.behind = max(s.behind, next.behind)
+	s.waits = slices.Clone(s.waits)
+	for _, w := range next.waits {
+		s.waits = addWait(s.waits, w)
+	}
+	return s
+}
+
+// writes returns how many writes had a part in the waiting.
+func (s shape) writes() int { return max(1, s.ok+s.errors+s.open) }
+
+// perWrite returns for how long one of them waited on average.
+func (s shape) perWrite() sm.Time { return s.waited / sm.Time(s.writes()) }
+
+// share returns the part of the waiting that was for a resource.
+func (s shape) share(r latency.Resource) float64 {
+	var sum sm.Time
+	for _, w := range s.waits {
+		if w.Resource == r {
+			sum += w.Took
+		}
+	}
+	return float64(sum) / float64(max(1, s.waited))
+}
+
+// main returns the longest wait. Followers take turns at completing the majority, so only its resource is steady.
+func (s shape) main() (most latency.Wait) {
+	for _, w := range s.waits {
+		if w.Took > most.Took {
+			most = w
+		}
+	}
+	return most
+}
+
+// isSlow decides on Period.Slow.
+func (t *Table) isSlow(s shape) bool {
+	const (
+		factor     = 3
+		negligible = sm.Time(5e6)
+		noticeable = sm.Time(40e6)
+	)
+	return s.perWrite() >= min(max(factor*t.usual, negligible), noticeable)
+}
+
+// lags reports whether a follower lacked more than the entries that are on their way to it.
+func (s shape) lags() bool {
+	const few = 20
+	perRoundTrip := float64(s.ok) * 50e6 / float64(max(1, s.took))
+	return float64(s.behind) >= few+perRoundTrip
+}
+
+// unlike is the difference from which two neighbors are two rows. Chance alone hardly ever reaches it.
+const unlike = 20
+
+// divide returns the rows for some parts.
+func (t *Table) divide(parts []Period, rows int) []shape {
+	all := make([]shape, len(parts))
+	for i := range parts {
+		all[i] = shapeOf(&parts[i])
+		all[i].first, all[i].end = i, i+1
+		next := sort.Search(len(t.Events), func(k int) bool { return t.Events[k].At >= parts[i].From })
+		all[i].afterEvent = next < len(t.Events) && t.Events[next].At == parts[i].From
+	}
+
+	all = join(all, math.MaxInt, func(a, b shape) float64 {
+		if b.afterEvent {
+			return math.Inf(1)
+		}
+		return t.difference(a, b)
+	})
+	return join(all, max(1, rows), func(a, b shape) float64 {
+		if b.afterEvent { // here, less evidence is enough
+			return 2 * t.difference(a, b)
+		}
+		return t.difference(a, b)
+	})
+}
+
+// join joins the neighbors that differ least, until all are unlike, and no more than some are left.
+func join(all []shape, most int, difference func(a, b shape) float64) []shape {
+	rows := make([]*shape, len(all))
+	borders := make([]float64, len(all)) // the difference to the row before
+	measure := func(i int) {
+		if i > 0 && i < len(rows) {
+			borders[i] = difference(*rows[i-1], *rows[i])
+		}
+	}
+	for i := range all {
+		rows[i] = &all[i]
+		measure(i)
+	}
+
+	for len(rows) > 1 {
+		weakest := 1
+		for i := 2; i < len(borders); i++ {
+			if borders[i] < borders[weakest] {
+				weakest = i
+			}
+		}
+		if borders[weakest] >= unlike && len(rows) <= most {
+			break
+		}
+		*rows[weakest-1] = rows[weakest-1].with(*rows[weakest])
+		rows = slices.Delete(rows, weakest, weakest+1)
+		borders = slices.Delete(borders, weakest, weakest+1)
+		measure(weakest - 1)
+		measure(weakest)
+	}
+
+	for i, r := range rows {
+		all[i] = *r
+	}
+	return all[:len(rows)]
+}
+
+// difference says how unlike two neighbors are, in the figure in which they differ most.
+func (t *Table) difference(a, b shape) float64 {
+	rates := func(x, y, factor float64) float64 { return rateDifference(x, y, a.took, b.took, factor) }
+	load := max(rates(float64(a.ok), float64(b.ok), 1.6), rates(float64(a.reads), float64(b.reads), 1.6))
+	errors := 2 * rates(float64(a.errors), float64(b.errors), 3)
+	if onlyFail := a.ok+b.ok == 0 && a.errors > 0 && b.errors > 0; onlyFail { // an outage often begins with a burst of errors
+		errors = 0
+	}
+
+	// A backlog that grows or drains passes through all lengths. It stays one row as long as it has one cause.
+	aIsSlow, bIsSlow := t.isSlow(a), t.isSlow(b)
+	hasOneCause := b.share(a.main().Resource) > 0.25 || a.share(b.main().Resource) > 0.25
+	factor := 2.5
+	switch {
+	case !hasOneCause:
+	case a.ok+b.ok == 0 && a.waited > 0 && b.waited > 0:
+		factor = math.Inf(1)
+	case aIsSlow && bIsSlow && !b.afterEvent:
+		factor = 10
+	}
+	// Each write is one observation, however long it waits.
+	perWrite := float64(max(1, a.waited+b.waited)) / float64(max(1, a.ok+a.errors+b.ok+b.errors+b.open))
+	waiting := rates(float64(a.waited)/perWrite, float64(b.waited)/perWrite, factor)
+
+	// These are yes or no, so they count by how long both sides last.
+	const long = 200e6
+	var change float64
+	lasts := unlike * float64(min(a.took, b.took)) / long
+	hasOtherCause := !hasOneCause || b.afterEvent && a.main().Cause != b.main().Cause
+	hasCaughtUp := a.lags() && !b.lags() && b.ok > 0
+	hasFallenBehind := b.afterEvent && b.lags() && !a.lags() && a.ok > 0
+	if aIsSlow && bIsSlow && hasOtherCause || hasCaughtUp || hasFallenBehind {
+		change = lasts
+	}
+	return max(load, errors, waiting, change)
+}
+
+// rateDifference says how unlikely it is that two counts have the same rate: their Poisson deviance. With enough writes, any
+// difference is significant. So it stays below unlike unless one rate is some factor higher.
+func rateDifference(x, y float64, xTook, yTook sm.Time, factor float64) float64 {
+	if x+y <= 0 || xTook <= 0 || yTook <= 0 {
+		return 0
+	}
+	term := func(n float64, took sm.Time) float64 {
+		if n <= 0 {
+			return 0
+		}
+		return n * math.Log(n/float64(took))
+	}
+	deviance := 2 * (term(x, xTook) + term(y, yTook) - term(x+y, xTook+yTook))
+
+	xRate, yRate := x/float64(xTook), y/float64(yTook)
+	if max(xRate, yRate)/factor > min(xRate, yRate) {
+		return deviance
+	}
+	const limit = unlike / 4
+	return limit * deviance / (deviance + limit)
+}

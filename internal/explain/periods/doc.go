@@ -1,0 +1,29 @@
+// Package periods sums up a run as a table. Each row is a period, and observed events stand between the rows:
+//
+//	when (s)     ok  failed   median  in flight  writes waited for
+//	1.480–2.415  23       0  9.14 ms        0.2
+//	      2.415  ◆ hold append n1 count=1
+//	2.415–3.415   0       0        –       12.1  n1's disk 100 %
+//
+// Each write has a critical path, which says what it waited for at each moment. A row adds these up, so it cannot contradict them.
+//
+// # Rules
+//
+//  1. A cell only speaks of its row's time. Answers count where they were given, and waiting time is split at the borders.
+//  2. Events are observed. An answer is not an outcome: a transfer has happened if its target leads.
+//  3. Where the borders lie is a heuristic, see borders.go. A bad border makes a row less useful, but never false.
+//  4. The headline restates the worst rows, and has no fact of its own. Order in time is not a cause.
+//  5. Health and a follower's lag are figures. Only the waits say whether writes waited for a follower.
+//
+// # Data flow
+//
+//	var log periods.Log     // the events
+//	var sheet periods.Sheet // the sums, in short slices of time
+//	log.Read(part)
+//	err := writes.Add(ctx, part, sheet.Observer(&log)) // a latency.Survey
+//	sheet.ReadOthers(part.View, part.From, &log)
+//	table := sheet.Table(&log, span, now, rows)
+//
+// Both only keep values, and their memory is bounded. Sheets merge, so parts of a run can be summed apart.
+// All texts are safe to print.
+package periods

@@ -1,0 +1,308 @@
+package periods
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Kind says what an event is. The values are the words in JSON.
+type Kind string
+
+// The kinds of events, with what they have besides a Node.
+const (
+	Command    Kind = "command" // Text. The user has injected or ended a fault, changed the load, or asked for a change
+	Start      Kind = "start"
+	Stop       Kind = "stop"       // Led
+	Crash      Kind = "crash"      // Led, and a Text if raft has panicked
+	Unrecorded Kind = "unrecorded" // the recording of a real server ends
+	Leader     Kind = "leader"     // Term, and Won if its election is recorded
+	StepDown   Kind = "step-down"  // Why
+	Members    Kind = "members"    // Text
+	Install    Kind = "install"    // Index
+	Restore    Kind = "restore"    // Index, Writes and AtLeast
+	Truncation Kind = "truncation" // Index and Entries
+	Deadlock   Kind = "deadlock"   // Text is the follower
+	Violation  Kind = "violation"  // Text is the invariant
+)
+
+// Event is something that was observed. Its texts are as recorded.
+type Event struct {
+	At   sm.Time
+	Kind Kind
+	Node string
+
+	Text        string
+	Term, Index uint64
+	Entries     uint64
+	Led, Won    bool
+	Why         facts.StepDown // without its machine
+	Writes      int            // that were acknowledged, and are undone
+	AtLeast     bool           // a long run may have had more of them
+
+	isRoutine bool // it is a part of the cluster's first start
+}
+
+// Origin says what kind of run a table is about.
+type Origin struct {
+	HasCauses bool   // a trace of dqlite shows no causes
+	Zero      string // for real servers: the time of day at 0 s
+	Unlisted  int    // events beyond eventsMax, which have no borders either
+}
+
+// eventsMax bounds the memory of a Log.
+const eventsMax = 2048
+
+// Log has the observed events of a run. The zero value is ready.
+type Log struct {
+	Since  sm.Time // what happened before is left out
+	Events []Event // in order
+	Origin
+
+	next    int // the position at which it continues
+	isBegun bool
+	gaps    []latency.Span // without a leader, in order. The last one may last forever
+	leader  Event          // the newest
+	members string
+}
+
+// Fork returns a copy that continues on its own.
+func (l Log) Fork() Log {
+	l.Events = slices.Clone(l.Events)
+	l.gaps = slices.Clone(l.gaps)
+	return l
+}
+
+// Read reads a part of a run, as far as it has not.
+func (l *Log) Read(p window.Part) {
+	t := p.Timeline()
+	if !l.isBegun {
+		l.begin(p)
+	}
+	from := max(l.next, p.From)
+	l.next = max(l.next, p.Events())
+
+	var found []Event
+	commands := p.Commands()
+	first, _ := slices.BinarySearch(commands, uint32(from))
+	for _, i := range commands[first:] {
+		if isListed(recorded.At(t, int(i))) {
+			e := t.Event(int(i))
+			found = append(found, Event{At: e.At, Kind: Command, Text: e.Text})
+		}
+	}
+	for i := t.NextNotable(from-1, 1); i >= 0 && i < p.Events(); i = t.NextNotable(i, 1) {
+		found = l.appendNotable(found, t, i)
+	}
+
+	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Compare(a.At, b.At) })
+	for _, e := range found {
+		l.add(e)
+	}
+}
+
+func (l *Log) begin(p window.Part) {
+	t := p.Timeline()
+	before := t.At(p.From)
+	l.isBegun = true
+	l.HasCauses = facts.RecordsOf(t).Raft
+	if p.From > 0 {
+		l.Since = max(p.Since, before.Now())
+	}
+	if t.Joined() {
+		l.Zero = t.Calendar().Short(0)
+	}
+
+	l.members = membersOf(before)
+	l.leader = leaderOf(before)
+	l.noteLeaderless(before)
+}
+
+func (l *Log) add(e Event) {
+	isTooOld := len(l.Events) > 0 && e.At < l.Events[len(l.Events)-1].At // times in a damaged recording can go back
+	if len(l.Events) == eventsMax || isTooOld {
+		l.Unlisted++
+		return
+	}
+	e.Text = strings.Clone(e.Text)
+	l.Events = append(l.Events, e)
+}
+
+// isListed reports whether a command is an event. If it takes effect at once, what it does to the node is the event.
+func isListed(c recorded.Command) bool {
+	switch c.Done().(type) {
+	case nil, grammar.Crash, grammar.Restart, grammar.Start:
+		return false
+	case grammar.Client, grammar.ClientStop:
+		return true
+	}
+	return slices.Contains([]grammar.Class{grammar.FaultClass, grammar.RepairClass, grammar.AdminClass, grammar.EditClass}, c.Class)
+}
+
+// appendNotable appends the events that a notable event of the run shows.
+func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
+	raw, then := t.Event(i), t.At(t.EndOfInstant(i))
+	for _, b := range t.BrokenAt(i) {
+		all = append(all, Event{At: raw.At, Kind: Violation, Text: b.Rule})
+	}
+
+	if m := t.At(i + 1).Machine(raw.Machine); m.Known() && facts.IsMove(raw.Type) {
+		e := Event{At: raw.At, Node: m.Node()}
+		if e.describe(then, m, i); e.Kind != "" {
+			all = append(all, e)
+		}
+	}
+
+	if now := leaderOf(then); now.Node != "" && (now.Term > l.leader.Term || now.Won && now.At > l.leader.At) {
+		now.isRoutine = l.leader.Node == ""
+		l.leader = now
+		all = append(all, now)
+	}
+	if now := membersOf(then); now != "" && now != l.members {
+		if l.members != "" {
+			all = append(all, Event{At: raw.At, Kind: Members, Text: now})
+		}
+		l.members = now
+	}
+	l.noteLeaderless(then)
+	return all
+}
+
+// describe completes the event for the move of a machine at a position. It leaves the Kind empty if that is none.
+func (e *Event) describe(then replay.View, m replay.MachineView, event int) {
+	switch kind, state := m.Kind().Model(), m.StateName(); {
+	case kind == catalog.Node:
+		e.describeNode(then, m, event)
+	case kind == catalog.Install && state == catalog.Done:
+		e.Kind = Install
+		e.Index = m.Number(catalog.AttrLastIndex)
+	case kind == catalog.UserRestore && m.State() == catalog.UserRestoreRestored:
+		e.Kind = Restore
+		e.Index = then.Of(m.Machine).Number(catalog.AttrBackup)
+		e.Writes, e.AtLeast = undone(then, e.Index, m.Born())
+	case kind == catalog.Truncate && state == catalog.Done:
+		first, last, _ := m.Range()
+		e.Kind = Truncation
+		e.Index = first
+		e.Entries = last - first + 1
+	case kind == catalog.Replication && state == catalog.Stuck:
+		e.Kind = Deadlock
+		_, e.Text, _ = m.Ends()
+	}
+}
+
+func (e *Event) describeNode(then replay.View, life replay.MachineView, event int) {
+	isBirth := life.BornEvent() == event
+	e.Led = !isBirth && life.Kind().StateName(life.StateBefore()) == catalog.Leader
+	switch state := life.StateName(); {
+	case isBirth && !life.Resumed():
+		e.Kind = Start
+		e.isRoutine = then.Node(e.Node).Life <= 1 && then.NewestLeader() == ""
+	case isBirth:
+	case state == catalog.Crashed:
+		e.Kind = Crash
+		if reason := then.Of(life.Machine).Text(catalog.AttrReason); catalog.ParseCrash(reason).IsPanic() {
+			e.Text = reason
+		}
+	case state == catalog.Stopped:
+		e.Kind = Stop
+	case state == catalog.Unseen:
+		e.Kind = Unrecorded
+	case e.Led && state != catalog.Leader:
+		e.Kind = StepDown
+		e.Why, _ = facts.StepDownAfter(then, e.Node, event)
+		e.Why.By = replay.MachineView{} // it would keep its timeline in memory
+	}
+}
+
+// undone counts the acknowledged writes that a restore, which began at a time, has taken out of the data. backup is the last
+// entry that it keeps.
+func undone(v replay.View, backup uint64, began sm.Time) (writes int, atLeast bool) {
+	before := facts.At(v, began-1)
+	loaded := v.Timeline().At(keyframe.First(v.Timeline()))
+	for _, exec := range v.ByKind(catalog.Exec) {
+		o := v.Outcome(exec)
+		if o.Told == catalog.ToldOK && v.UndoneByBackup(o.Entry) && !before.UndoneByBackup(o.Entry) {
+			writes++
+		}
+	}
+	return writes, slices.ContainsFunc(loaded.Nodes(), func(node string) bool { return loaded.Node(node).Last > backup })
+}
+
+// leaderOf returns the event for the leader in the highest term. Its Node is empty if there is none.
+func leaderOf(v replay.View) Event {
+	e := Event{At: v.Now(), Kind: Leader}
+	if v.Timeline().Partial() {
+		e.Node, e.Term = v.PresumedLeader()
+	}
+	if n := v.Node(v.NewestLeader()); n.Name != "" && n.Term >= e.Term {
+		life := v.Newest(catalog.Node, n.Name)
+		e.Node, e.Term = n.Name, n.Term
+		e.Won = life.Since() == v.Now() && life.Born() != v.Now()
+	}
+	return e
+}
+
+// membersOf returns the configuration that the cluster uses, or "" if that is not known.
+func membersOf(v replay.View) string {
+	members := v.Cluster()
+	if members == nil || len(members.Voters) == 0 || v.NewestLeader() == "" {
+		return ""
+	}
+	text := strings.Join(slices.Sorted(slices.Values(members.Voters)), " ")
+	if len(members.Others) > 0 {
+		text += ", and without a vote " + strings.Join(slices.Sorted(slices.Values(members.Others)), " ")
+	}
+	return text
+}
+
+// noteLeaderless begins or ends a time without a leader. A server that is not recorded may lead.
+func (l *Log) noteLeaderless(v replay.View) {
+	is := l.HasCauses && v.NewestLeader() == "" && !slices.ContainsFunc(v.Roster(), v.Unseen) && len(v.Nodes()) > 0
+	last := len(l.gaps) - 1
+	was := last >= 0 && l.gaps[last].To == facts.Forever
+	switch {
+	case is && !was:
+		l.gaps = append(l.gaps, latency.Span{From: v.Now(), To: facts.Forever})
+	case was && !is:
+		l.gaps[last].To = v.Now()
+	}
+}
+
+// leaderless returns for how much of a span no node led.
+func (l *Log) leaderless(span latency.Span) (sum sm.Time) {
+	first := sort.Search(len(l.gaps), func(i int) bool { return l.gaps[i].To > span.From })
+	for _, gap := range l.gaps[first:] {
+		if gap.From >= span.To {
+			break
+		}
+		sum += max(0, gap.Overlap(span))
+	}
+	return sum
+}
+
+// after returns the time of the first event after a moment, or facts.Forever.
+func (l *Log) after(at sm.Time) sm.Time {
+	next := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At > at })
+	if next == len(l.Events) {
+		return facts.Forever
+	}
+	return l.Events[next].At
+}
+
+// listed returns the events for a table that begins at a time, up to another one. The cluster's first start only matters
+// if clients have met it.
+func (l *Log) listed(begins, until sm.Time) []Event {
+	return slices.DeleteFunc(slices.Clone(l.Events), func(e Event) bool { return e.At > until || e.isRoutine && e.At <= begins })
+}

@@ -1,0 +1,59 @@
+package periods
+
+import (
+	"raftscope/internal/explain/latency"
+	"raftscope/sm"
+)
+
+// JSON is a table as JSON. Fields never change their meaning, but there can be new ones.
+type JSON struct {
+	Periods []PeriodJSON `json:"periods"`
+	Events  []EventJSON  `json:"events,omitempty"`
+}
+
+// PeriodJSON is a Period.
+type PeriodJSON struct {
+	latency.Span
+	OK          int                `json:"ok"`
+	Failed      int                `json:"failed"`
+	Retried     int                `json:"retried,omitempty"`
+	Twice       int                `json:"applied_twice,omitempty"`
+	Errors      []ErrorCount       `json:"errors,omitempty"`
+	Reads       int                `json:"reads,omitempty"`
+	FailedReads int                `json:"failed_reads,omitempty"`
+	Median      sm.Time            `json:"median,omitempty"`
+	P99         sm.Time            `json:"p99,omitempty"`
+	InFlight    float64            `json:"in_flight"`
+	Waits       []latency.WaitJSON `json:"waits,omitempty"`
+	Leaderless  sm.Time            `json:"leaderless,omitempty"`
+	Behind      []Lag              `json:"behind,omitempty"`
+}
+
+// EventJSON is an Event.
+type EventJSON struct {
+	At   sm.Time `json:"at"`
+	Kind Kind    `json:"kind"`
+	Node string  `json:"node,omitempty"`
+	Text string  `json:"text"`
+}
+
+// JSON returns all periods, also the idle ones, and all events.
+func (t *Table) JSON() JSON {
+	j := JSON{Periods: []PeriodJSON{}}
+	for i := range t.Periods {
+		p := &t.Periods[i]
+		row := PeriodJSON{
+			Span: p.Span, OK: p.OK, Failed: p.Failed, Retried: p.Retried, Twice: p.Twice, Errors: p.Errors,
+			Reads: p.Reads, FailedReads: p.FailedReads,
+			Median: p.Median(), P99: p.P99(), InFlight: p.InFlight(), Leaderless: p.Leaderless, Behind: p.Behind,
+		}
+		if t.HasCauses {
+			row.Waits = latency.WaitsJSON(p.Waits)
+		}
+		j.Periods = append(j.Periods, row)
+	}
+	for _, e := range t.Events {
+		j.Events = append(j.Events, EventJSON{e.At, e.Kind, e.Node, e.String()})
+	}
+	return j
+}

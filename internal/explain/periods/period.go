@@ -1,0 +1,190 @@
+package periods
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/sm"
+)
+
+// Period is a row of the table: what happened from its From on, and before its To. The last row also has what happened at its To.
+type Period struct {
+	latency.Span
+	Counts
+	Waits      []latency.Wait // of all writes together, with or without an answer; the longest first
+	Open       int            // writes that still wait at its end
+	Leaderless sm.Time        // for how long no node led
+
+	// Slow says that writes waited much longer than is usual in the run, or than any healthy cluster needs. It is a heuristic, which
+	// only decides what a view points out.
+	Slow bool
+}
+
+// Counts are the figures of a period that need no critical paths.
+type Counts struct {
+	OK, Failed int          // the final answers to writes
+	Retried    int          // errors after which the client tried again
+	Twice      int          // writes with a final answer that had been applied more than once by then
+	Errors     []ErrorCount // of the Failed and the Retried, the most frequent first
+
+	Reads, FailedReads int // by their final answer
+
+	// Behind has the most entries that each follower lacked when its leader stored some. The furthest behind comes first.
+	Behind []Lag
+
+	took durations // of the OK
+}
+
+// ErrorCount is how many attempts got an error.
+type ErrorCount struct {
+	Error  string `json:"error"` // as recorded; empty for all beyond the first errorsMax different ones
+	Writes int    `json:"writes"`
+}
+
+// errorsMax is how many errors a period tells apart. A store can put anything into its errors.
+const errorsMax = 16
+
+// Lag is how many entries a follower lacked.
+type Lag struct {
+	Node    string `json:"node"`
+	Entries int    `json:"entries"`
+}
+
+// Took returns the length of the period.
+func (p *Period) Took() sm.Time { return p.To - p.From }
+
+// Waited returns for how long all writes together waited.
+func (p *Period) Waited() (sum sm.Time) {
+	for _, w := range p.Waits {
+		sum += w.Took
+	}
+	return sum
+}
+
+// InFlight returns the average number of writes without a final answer.
+func (p *Period) InFlight() float64 { return float64(p.Waited()) / float64(max(1, p.Took())) }
+
+// PerSecond returns the rate of a count.
+func (p *Period) PerSecond(n int) float64 { return float64(n) * 1e9 / float64(max(1, p.Took())) }
+
+// Median returns how long the successful writes took, cut to three digits. It is 0 without any.
+func (c *Counts) Median() sm.Time { return c.took.nth(c.OK / 2) }
+
+// P99 is Median for the 99th percentile.
+func (c *Counts) P99() sm.Time { return c.took.nth(c.OK * 99 / 100) }
+
+// Lags reports whether a follower lacked more than the entries that are usually on their way to it. Like Slow, it is a heuristic.
+func (p *Period) Lags() bool { return shapeOf(p).lags() }
+
+// IsIdle reports whether no client did anything.
+func (p *Period) IsIdle() bool {
+	return len(p.Waits) == 0 && p.OK+p.Failed+p.Retried+p.Reads+p.FailedReads == 0
+}
+
+// add adds the counts of another time.
+func (c *Counts) add(other *Counts) {
+	c.OK += other.OK
+	c.Failed += other.Failed
+	c.Retried += other.Retried
+	c.Twice += other.Twice
+	c.Reads += other.Reads
+	c.FailedReads += other.FailedReads
+	for _, e := range other.Errors {
+		c.addError(e)
+	}
+	for _, lag := range other.Behind {
+		c.addLag(lag)
+	}
+	for _, b := range other.took {
+		c.took.addBand(b)
+	}
+}
+
+func (c *Counts) addError(e ErrorCount) {
+	isSame := func(other ErrorCount) bool { return other.Error == e.Error }
+	if len(c.Errors) >= errorsMax && !slices.ContainsFunc(c.Errors, isSame) {
+		e.Error = ""
+	}
+	if i := slices.IndexFunc(c.Errors, isSame); i >= 0 {
+		c.Errors[i].Writes += e.Writes
+	} else {
+		c.Errors = append(c.Errors, e)
+	}
+}
+
+func (c *Counts) addLag(lag Lag) {
+	if i := slices.IndexFunc(c.Behind, func(other Lag) bool { return other.Node == lag.Node }); i >= 0 {
+		c.Behind[i].Entries = max(c.Behind[i].Entries, lag.Entries)
+	} else {
+		c.Behind = append(c.Behind, lag)
+	}
+}
+
+// addWait adds to the time of a cause.
+func addWait(all []latency.Wait, w latency.Wait) []latency.Wait {
+	if i := slices.IndexFunc(all, func(other latency.Wait) bool { return other.Cause == w.Cause }); i >= 0 {
+		all[i].Took += w.Took
+		return all
+	}
+	return append(all, w)
+}
+
+// Join returns the sum of some periods, which must follow each other. It is not Slow.
+func Join(all ...Period) Period {
+	if len(all) == 0 {
+		return Period{}
+	}
+	last := &all[len(all)-1]
+	sum := Period{Span: latency.Span{From: all[0].From, To: last.To}, Open: last.Open}
+	for i := range all {
+		sum.add(&all[i].Counts)
+		sum.Leaderless += all[i].Leaderless
+		for _, w := range all[i].Waits {
+			sum.Waits = addWait(sum.Waits, w)
+		}
+	}
+
+	slices.SortFunc(sum.Waits, func(a, b latency.Wait) int {
+		return cmp.Or(cmp.Compare(b.Took, a.Took), cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Node, b.Node))
+	})
+	slices.SortFunc(sum.Errors, func(a, b ErrorCount) int { return cmp.Or(b.Writes-a.Writes, cmp.Compare(a.Error, b.Error)) })
+	slices.SortFunc(sum.Behind, func(a, b Lag) int { return cmp.Or(b.Entries-a.Entries, cmp.Compare(a.Node, b.Node)) })
+	return sum
+}
+
+// durations counts durations by their first three digits, which is all that a view shows. The shortest come first.
+type durations []band
+
+type band struct {
+	took  sm.Time
+	count int
+}
+
+func (d *durations) add(took sm.Time) {
+	unit := sm.Time(1)
+	for took/unit >= 1000 {
+		unit *= 10
+	}
+	d.addBand(band{took / unit * unit, 1})
+}
+
+func (d *durations) addBand(b band) {
+	i, found := slices.BinarySearchFunc(*d, b.took, func(other band, took sm.Time) int { return cmp.Compare(other.took, took) })
+	if found {
+		(*d)[i].count += b.count
+	} else {
+		*d = slices.Insert(*d, i, b)
+	}
+}
+
+// nth returns the duration at a position, or 0 if there are fewer.
+func (d durations) nth(n int) sm.Time {
+	for _, b := range d {
+		if n < b.count {
+			return b.took
+		}
+		n -= b.count
+	}
+	return 0
+}

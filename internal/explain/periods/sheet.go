@@ -1,0 +1,244 @@
+package periods
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Sheet has the sums of a run in short slices of time. A slice begins at each event, and at each multiple of a step. Only
+// those in which something begins or ends exist, so a write that waits for a day costs no more than any other.
+// The zero value is ready.
+type Sheet struct {
+	Open int // writes without a final answer. Their waits end with the sheet, so its owner says how many they are
+
+	slices    []*slice // in order
+	doublings int      // of the step
+
+	active  latency.Span // from the first thing that a client did to the last
+	isInUse bool
+}
+
+// Step is the length of a slice, unless the run is long.
+const Step = sm.Time(100e6)
+
+// slicesMax bounds the memory of a sheet. Beyond it, the step doubles.
+const slicesMax = 2 * eventsMax
+
+// slice is a short time.
+type slice struct {
+	from sm.Time
+	Counts
+	edges []edge
+}
+
+// edge has the waits for one cause that begin or end in a slice. Up to a time in or after the slice, they add
+//
+//	writes * (time - slice.from) - late
+//
+// An end counts as the beginning of minus one wait.
+type edge struct {
+	cause  latency.Cause
+	writes int
+	late   sm.Time
+}
+
+func (s *slice) addEdge(e edge) {
+	for i := range s.edges {
+		if own := &s.edges[i]; own.cause == e.cause {
+			own.writes += e.writes
+			own.late += e.late
+			return
+		}
+	}
+	s.edges = append(s.edges, e)
+}
+
+// add adds a slice that begins within this one.
+func (s *slice) add(other *slice) {
+	s.Counts.add(&other.Counts)
+	for _, e := range other.edges {
+		e.late += sm.Time(e.writes) * (other.from - s.from)
+		s.addEdge(e)
+	}
+}
+
+// spanAt returns the time of the slice that has a moment.
+func (s *Sheet) spanAt(at sm.Time, log *Log) latency.Span {
+	step := Step << s.doublings
+	span := latency.Span{From: at / step * step}
+	span.To = span.From + step
+
+	next := sort.Search(len(log.Events), func(i int) bool { return log.Events[i].At > at })
+	if next > 0 {
+		span.From = max(span.From, log.Events[next-1].At)
+	}
+	if next < len(log.Events) {
+		span.To = min(span.To, log.Events[next].At)
+	}
+	return span
+}
+
+// sliceFrom returns the slice that begins at a time, and adds it if necessary.
+func (s *Sheet) sliceFrom(from sm.Time) *slice {
+	i := sort.Search(len(s.slices), func(i int) bool { return s.slices[i].from >= from })
+	if i == len(s.slices) || s.slices[i].from != from {
+		s.slices = slices.Insert(s.slices, i, &slice{from: from})
+	}
+	return s.slices[i]
+}
+
+// Merge adds another sheet of the same run, which stays as it is. Merge into the zero value to get a copy.
+func (s *Sheet) Merge(other *Sheet, log *Log) {
+	if other.doublings > s.doublings {
+		s.coarsen(other.doublings, log)
+	}
+	for _, x := range other.slices {
+		s.sliceFrom(s.spanAt(x.from, log).From).add(x)
+	}
+	if other.isInUse {
+		s.use(other.active)
+	}
+	s.bound(log)
+}
+
+// coarsen joins the slices for a longer step.
+func (s *Sheet) coarsen(doublings int, log *Log) {
+	fine := s.slices
+	s.slices, s.doublings = nil, doublings
+	for _, x := range fine {
+		s.sliceFrom(s.spanAt(x.from, log).From).add(x)
+	}
+}
+
+// bound keeps to slicesMax.
+func (s *Sheet) bound(log *Log) {
+	for len(s.slices) > slicesMax {
+		s.coarsen(s.doublings+1, log)
+	}
+}
+
+func (s *Sheet) use(span latency.Span) {
+	if !s.isInUse {
+		s.active, s.isInUse = span, true
+	}
+	s.active.From = min(s.active.From, span.From)
+	s.active.To = max(s.active.To, span.To)
+}
+
+// Active returns the time from the first thing that a client did to the last. ok is false if none has done anything.
+func (s *Sheet) Active() (_ latency.Span, ok bool) { return s.active, s.isInUse }
+
+// Observer returns what adds writes to the sheet. The log must have read all events up to the end of these writes.
+// What happened before the log's Since is left out.
+func (s *Sheet) Observer(log *Log) latency.Observer { return &pen{sheet: s, log: log} }
+
+// pen writes to a sheet. Most calls are about the same slice as the one before.
+type pen struct {
+	sheet *Sheet
+	log   *Log
+	last  *slice
+	span  latency.Span // of last
+}
+
+// timeMax keeps the times of a damaged recording from overflowing.
+const timeMax = sm.Time(1e18)
+
+// at returns the slice that has a time, and how far into it that is.
+func (p *pen) at(at sm.Time) (_ *slice, offset sm.Time) {
+	at = min(max(at, p.log.Since), timeMax)
+	if p.last == nil || at < p.span.From || at >= p.span.To {
+		p.sheet.bound(p.log)
+		p.span = p.sheet.spanAt(at, p.log)
+		p.last = p.sheet.sliceFrom(p.span.From)
+	}
+	p.sheet.use(latency.Span{From: at, To: at})
+	return p.last, at - p.span.From
+}
+
+// Waited implements latency.Observer.
+func (p *pen) Waited(c latency.Cause, during latency.Span, writes int) {
+	if during.To <= p.log.Since {
+		return
+	}
+	first, begins := p.at(during.From)
+	if during.To < p.span.To {
+		_, ends := p.at(during.To)
+		first.addEdge(edge{c, 0, sm.Time(writes) * (begins - ends)})
+		return
+	}
+
+	first.addEdge(edge{c, writes, sm.Time(writes) * begins})
+	last, ends := p.at(during.To)
+	last.addEdge(edge{c, -writes, -sm.Time(writes) * ends})
+}
+
+// Answered implements latency.Observer.
+func (p *pen) Answered(a latency.Answered) {
+	s, _ := p.at(a.At)
+	switch {
+	case a.Error == "":
+		s.OK++
+		s.took.add(a.Took)
+	case a.Retried:
+		s.Retried++
+	default:
+		s.Failed++
+	}
+	if a.Error != "" {
+		s.addError(ErrorCount{strings.Clone(a.Error), 1})
+	}
+	if a.Twice {
+		s.Twice++
+	}
+}
+
+// ReadOthers adds what is no write: the reads and the followers' lag, from a position to the end of a view.
+func (s *Sheet) ReadOthers(v replay.View, from int, log *Log) {
+	p := &pen{sheet: s, log: log}
+	for _, m := range v.Finished(catalog.Read, from) {
+		read := v.Of(m)
+		if told := read.Text(catalog.AttrTold); told == catalog.ToldOK {
+			in, _ := p.at(read.Since())
+			in.Reads++
+		} else if told != "" && !facts.IsRetried(read) {
+			in, _ := p.at(read.Since())
+			in.FailedReads++
+		}
+	}
+
+	if !facts.RecordsOf(v.Timeline()).Raft {
+		return
+	}
+	active, isInUse := s.active, s.isInUse
+	for event, disk := range v.Finished(catalog.Append, from) {
+		if then := v.Timeline().At(event + 1); then.Node(disk.Node()).Role == catalog.Leader {
+			p.addLags(facts.AfterInstant(v, event), disk.Node())
+		}
+	}
+	s.active, s.isInUse = active, isInUse // a leader also stores entries of its own
+}
+
+// addLags measures the followers of a leader that has just stored entries. Only then can they fall further behind.
+func (p *pen) addLags(v replay.View, leader string) {
+	if v.NewestLeader() != leader || facts.MayLackAnswers(v) { // a follower may have stored its entries in the lost events
+		return
+	}
+	for _, node := range v.Nodes() {
+		n := v.Node(node)
+		isUnknown := n.Unseen || n.Last == 0 && v.Timeline().Joined()
+		if node == leader || isUnknown || v.Suffrage(node) == replay.Outside {
+			continue
+		}
+		if entries := facts.LagOf(v, leader, node).Entries(); entries > 0 {
+			in, _ := p.at(v.Now())
+			in.addLag(Lag{node, int(entries)})
+		}
+	}
+}

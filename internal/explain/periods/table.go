@@ -1,0 +1,147 @@
+package periods
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/sm"
+)
+
+// Table is the summary of a run.
+type Table struct {
+	Periods []Period // in order, without gaps. A view leaves out the idle ones
+	Events  []Event  // in order, also those before the first period and after the last
+	Origin
+
+	usual sm.Time // see Sheet.Table
+}
+
+// Table divides a span into at most some periods. The span must not begin within a slice that has anything before it, and
+// the sheet must have nothing after it. So it can begin at the start of Active, at the log's Since, or at a multiple of Step.
+// The table has the events up to a time, which may be after the span.
+func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) Table {
+	t := Table{Origin: log.Origin, Events: log.listed(span.From, until)}
+	if !s.isInUse {
+		return t
+	}
+
+	parts := s.Parts(log, span)
+	parts[len(parts)-1].Open = s.Open
+	whole := Join(parts...)
+	t.usual = whole.took.nth(whole.OK / 10) // most writes may be slow, and the very fastest can be odd
+	for _, r := range t.divide(parts, periods) {
+		p := Join(parts[r.first:r.end]...)
+		p.Slow = t.isSlow(shapeOf(&p))
+		t.Periods = append(t.Periods, p)
+	}
+	return t
+}
+
+// Parts returns the shortest periods into which a span can be divided, in order. They end at each event, and at each multiple of
+// the step unless nothing changes there. Their lists are not sorted: use Join.
+func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
+	var waiting []edge // the writes that wait at the end of the last slice
+	rest := s.slices
+	for len(rest) > 0 && s.spanAt(rest[0].from, log).To <= span.From {
+		waiting = carried(waiting, rest[0].edges)
+		rest = rest[1:]
+	}
+
+	for from := span.From; ; {
+		p := Period{Span: latency.Span{From: from, To: min(span.To, log.after(from))}}
+		current := &slice{from: from}
+		if len(rest) > 0 && rest[0].from <= from {
+			current, rest = rest[0], rest[1:]
+			p.To = min(p.To, s.spanAt(from, log).To)
+		}
+		if len(rest) > 0 {
+			p.To = min(p.To, rest[0].from)
+		}
+
+		p.Counts = current.Counts
+		p.Waits = current.waitsUntil(p.To, waiting)
+		p.Leaderless = log.leaderless(p.Span)
+		waiting = carried(waiting, current.edges)
+		for _, e := range waiting {
+			p.Open += e.writes
+		}
+		all = append(all, p)
+
+		if from = p.To; from >= span.To {
+			break
+		}
+	}
+
+	if len(rest) > 0 && rest[0].from <= span.To { // it begins at the very end, so it only has answers
+		last := &all[len(all)-1]
+		last.Counts = Join(*last, Period{Counts: rest[0].Counts}).Counts
+	}
+	return all
+}
+
+// carried returns the writes that wait after a slice.
+func carried(waiting, edges []edge) []edge {
+	sum := slice{edges: waiting}
+	for _, e := range edges {
+		sum.addEdge(edge{cause: e.cause, writes: e.writes})
+	}
+	return slices.DeleteFunc(sum.edges, func(e edge) bool { return e.writes == 0 })
+}
+
+// waitsUntil returns the waiting time in a slice up to its end, or up to a time after its last edge.
+func (s *slice) waitsUntil(end sm.Time, waiting []edge) (all []latency.Wait) {
+	for _, edges := range [...][]edge{waiting, s.edges} {
+		for _, e := range edges {
+			all = addWait(all, latency.Wait{Cause: e.cause, Took: sm.Time(e.writes)*(end-s.from) - e.late})
+		}
+	}
+	return slices.DeleteFunc(all, func(w latency.Wait) bool { return w.Took <= 0 })
+}
+
+// Loaded returns for how long clients did something.
+func (t *Table) Loaded() (sum sm.Time) {
+	for i := range t.Periods {
+		if p := &t.Periods[i]; !p.IsIdle() {
+			sum += p.Took()
+		}
+	}
+	return sum
+}
+
+// During returns the periods and the events that overlap a span.
+func (t Table) During(span latency.Span) Table {
+	t.Periods = slices.DeleteFunc(slices.Clone(t.Periods), func(p Period) bool { return p.To <= span.From || p.From > span.To })
+	if len(t.Periods) > 0 {
+		span.From = min(span.From, t.Periods[0].From)
+	}
+	t.Events = slices.DeleteFunc(slices.Clone(t.Events), func(e Event) bool { return e.At < span.From || e.At > span.To })
+	return t
+}
+
+// Worst returns the period in which writes waited most, and the one in which most failed, in the order of time. They can be the same.
+// It returns none if no period is slow or has failures.
+func (t *Table) Worst() (worst []*Period) {
+	var slowest, failing *Period
+	for i := range t.Periods {
+		p := &t.Periods[i]
+		if p.Slow && (slowest == nil || t.harm(p) > t.harm(slowest)) {
+			slowest = p
+		}
+		if p.Failed > 0 && (failing == nil || p.Failed > failing.Failed) {
+			failing = p
+		}
+	}
+
+	for i := range t.Periods {
+		if p := &t.Periods[i]; p == slowest || p == failing {
+			worst = append(worst, p)
+		}
+	}
+	return worst
+}
+
+// harm is how long a period lasted, times how long a write waited in it. Clients that wait for each answer send few writes
+// while those are slow, so the sum of the waits would make light of that.
+func (t *Table) harm(p *Period) float64 {
+	return float64(p.Took()) * float64(shapeOf(p).perWrite()-t.usual)
+}

@@ -1,0 +1,274 @@
+package periods
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Share is a part of a period's waiting: one resource, on one node or on those that took turns.
+type Share struct {
+	Resource latency.Resource
+	Nodes    []string
+	Percent  int
+}
+
+// Name returns the share as a noun: "n1's disk", "the network to n1 or n3".
+func (s Share) Name() string {
+	if len(s.Nodes) == 1 {
+		return human.Clean(latency.Cause{Resource: s.Resource, Node: s.Nodes[0]}.Name())
+	}
+	return human.Clean(s.Resource.NameOnAny(s.Nodes))
+}
+
+// Shares returns the one or two things that writes waited for most. It has none if the waiting is spread over many.
+func (p *Period) Shares() (all []Share) {
+	const sharesMax, percentMin = 2, 15
+	total := float64(max(1, p.Waited()))
+	var sums []sm.Time
+	for _, w := range p.Waits {
+		i := slices.IndexFunc(all, func(s Share) bool { return s.Resource == w.Resource })
+		if i < 0 {
+			i = len(all)
+			all = append(all, Share{Resource: w.Resource})
+			sums = append(sums, 0)
+		}
+		// Next to a slow disk, the healthy ones have their usual time. Naming them would spread the blame.
+		if isRival := w.Took >= sums[i]/sm.Time(max(1, len(all[i].Nodes)))/4; isRival {
+			all[i].Nodes = append(all[i].Nodes, w.Node)
+			sums[i] += w.Took
+		}
+	}
+
+	for i := range all {
+		slices.Sort(all[i].Nodes)
+		all[i].Percent = int(math.Round(100 * float64(sums[i]) / total))
+	}
+	slices.SortStableFunc(all, func(a, b Share) int { return b.Percent - a.Percent })
+	all = slices.DeleteFunc(all, func(s Share) bool { return s.Percent < percentMin })
+	return all[:min(len(all), sharesMax)]
+}
+
+// Cells are the words of a period. Each is empty if there is nothing to say.
+type Cells struct {
+	When                  string // in seconds
+	OK, Failed, Retried   string
+	Reads                 string
+	Median, InFlight      string
+	Behind                string // the follower that lacked most entries, if that is more than usual
+	Waits, Leader, Errors string
+}
+
+// CellsOf words a period of the table. Only a slow one names its waits.
+func (t *Table) CellsOf(p *Period) Cells {
+	c := Cells{When: seconds(p.From) + "–" + seconds(p.To), OK: human.Thousands(p.OK), Failed: human.Thousands(p.Failed), Median: "–"}
+	c.InFlight = inFlight(p)
+	c.Retried = human.Thousands(p.Retried)
+	c.Reads = human.Thousands(p.Reads)
+	if p.FailedReads > 0 {
+		c.Reads += ", " + human.Thousands(p.FailedReads) + " failed"
+	}
+	if p.OK > 0 {
+		c.Median = human.Duration(p.Median())
+	}
+	if p.Lags() {
+		c.Behind = behindText(p.Behind)
+	}
+
+	if p.Slow && t.HasCauses {
+		c.Waits = sharesText(p, " ", " %", ", ")
+	}
+	switch {
+	case p.Leaderless == 0:
+	case p.Leaderless == p.Took():
+		c.Leader = "no leader"
+	default:
+		c.Leader = "no leader for " + human.Duration(p.Leaderless)
+	}
+	c.Errors = errorsText(p)
+	return c
+}
+
+// Remarks returns the last column: the waits, and what else went wrong.
+func (c Cells) Remarks() string {
+	all := []string{c.Waits, c.Leader, c.Errors}
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), "; ")
+}
+
+// behindText names the follower that lacked most entries, and the next one if it lacked nearly as many.
+func behindText(all []Lag) string {
+	text := all[0].Node + " " + human.Thousands(all[0].Entries)
+	if len(all) > 1 && all[1].Entries > all[0].Entries/2 {
+		text += ", " + all[1].Node + " " + human.Thousands(all[1].Entries)
+	}
+	return human.Clean(text)
+}
+
+func sharesText(p *Period, before, after, between string) string {
+	var all []string
+	for _, s := range p.Shares() {
+		all = append(all, strings.TrimPrefix(s.Name(), "waiting for ")+before+strconv.Itoa(s.Percent)+after)
+	}
+	return strings.Join(all, between)
+}
+
+// errorsText has the most frequent error, and the writes that were applied more than once.
+func errorsText(p *Period) string {
+	const errorMax = 40 // characters
+	var all []string
+	if len(p.Errors) > 0 && p.Errors[0].Error != "" {
+		most := p.Errors[0]
+		all = append(all, fmt.Sprintf("%s got %q", human.Thousands(most.Writes), human.Clip(catalog.ShortError(most.Error), errorMax)))
+	}
+	if p.Twice > 0 {
+		all = append(all, human.Thousands(p.Twice)+" applied twice or more")
+	}
+	return human.Clean(strings.Join(all, "; "))
+}
+
+func inFlight(p *Period) string {
+	if n := p.InFlight(); n < 99.95 {
+		return strconv.FormatFloat(n, 'f', 1, 64)
+	}
+	return human.Thousands(int(math.Round(p.InFlight())))
+}
+
+// seconds returns a time of the run without its unit.
+func seconds(at sm.Time) string { return strings.TrimSuffix(human.Rounded(at, 3), " s") }
+
+// Headline restates the worst periods, or else the busiest one. Only acknowledged writes that were undone are worse, so they come first.
+// It returns no sentence if no client has done anything.
+func (t *Table) Headline() (sentences []string) {
+	for _, e := range slices.Backward(t.Events) {
+		if e.Kind == Restore && e.Writes > 0 {
+			sentences = append(sentences, "At "+seconds(e.At)+" s, the restore of a backup undid "+e.undone()+".")
+			break
+		}
+	}
+	worst := t.Worst()
+	for _, p := range worst {
+		sentences = append(sentences, t.Sentence(p))
+	}
+	if len(worst) > 0 {
+		return sentences
+	}
+
+	var busiest *Period
+	for i := range t.Periods {
+		if p := &t.Periods[i]; !p.IsIdle() && (busiest == nil || p.OK > busiest.OK) {
+			busiest = p
+		}
+	}
+	if busiest == nil {
+		return sentences
+	}
+	return append(sentences, t.Sentence(busiest))
+}
+
+// Sentence restates a period: "From 2.415 to 3.415 s, no write succeeded. Writes waited for n1's disk (100 %)."
+func (t *Table) Sentence(p *Period) string {
+	return "From " + seconds(p.From) + " to " + seconds(p.To) + " s, " + t.Clauses(p)
+}
+
+// Clauses is Sentence without the time, for a view that says it in another way. It begins without a capital.
+func (t *Table) Clauses(p *Period) string {
+	text := answersClause(p)
+	switch {
+	case p.Leaderless == 0:
+	case p.Leaderless == p.Took():
+		text += " while there was no leader"
+	default:
+		text += ", and no node led for " + human.Duration(p.Leaderless)
+	}
+
+	// Writes that are refused at once only wait for the code that refuses them.
+	isRefusal := p.Failed+p.Retried > 0 && !p.Slow
+	if waits := sharesText(p, " (", " %)", " and "); waits != "" && t.HasCauses && !isRefusal {
+		text += ". Writes waited for " + waits
+	}
+	return text + "."
+}
+
+// answersClause says how many writes succeeded and how quickly, and how many failed.
+func answersClause(p *Period) string {
+	const many = 10
+	figures := " (median " + human.Duration(p.Median()) + ", " + inFlight(p) + " in flight)"
+	var ok string
+	switch rate := p.PerSecond(p.OK); {
+	case p.IsIdle():
+		return "no write was in flight"
+	case p.OK == 0 && p.Failed > 0:
+		return human.Count(p.Failed, "write") + " failed"
+	case p.OK == 0 && p.Waited() == 0 && p.Retried == 0:
+		return human.Count(p.Reads, "read") + " succeeded and " + human.Thousands(p.FailedReads) + " failed, without any write"
+	case p.OK == 0:
+		return "no write succeeded (" + inFlight(p) + " in flight)"
+	case p.OK == 1 && p.InFlight() <= 1:
+		ok = "1 write succeeded after " + human.Duration(p.Median())
+	case p.OK < many || rate < many || p.Took() < 1e9:
+		ok = human.Count(p.OK, "write") + " succeeded" + figures
+	default:
+		ok = human.Count(int(math.Round(rate)), "write") + " a second succeeded" + figures
+	}
+	if p.Failed > 0 {
+		ok += ", and " + human.Thousands(p.Failed) + " failed"
+	}
+	return ok
+}
+
+// String words an event, without a period.
+func (e Event) String() string { return human.Clean(e.words()) }
+
+func (e Event) words() string {
+	const textMax = 120 // characters
+	who, text := e.Node, human.Clip(e.Text, textMax)
+	if e.Led {
+		who = "the leader " + e.Node
+	}
+	switch e.Kind {
+	case Command:
+		return "◆ " + text
+	case Start:
+		return who + " starts"
+	case Stop:
+		return who + " shuts down"
+	case Crash:
+		return who + " crashes" + narrate.Around(": ", text, "")
+	case Unrecorded:
+		return e.Node + "'s recording ends"
+	case Leader:
+		if e.Won {
+			return fmt.Sprintf("%s wins term %d", who, e.Term)
+		}
+		return fmt.Sprintf("%s is seen to lead term %d", who, e.Term)
+	case StepDown:
+		return e.Node + " steps down" + narrate.Around(": ", narrate.WhySteppedDown(e.Why), "")
+	case Members:
+		return "the members are now " + text
+	case Install:
+		return fmt.Sprintf("%s has installed a snapshot up to entry %d", who, e.Index)
+	case Restore:
+		return fmt.Sprintf("%s restores a backup of entry %d, which undoes %s", who, e.Index, e.undone())
+	case Truncation:
+		return who + " has removed " + narrate.Entries(e.Index, e.Index+e.Entries-1)
+	case Deadlock:
+		return who + "'s replication to " + text + " deadlocks"
+	}
+	return "the invariant " + cmp.Or(text, "without a name") + " is broken"
+}
+
+func (e Event) undone() string {
+	if e.AtLeast {
+		return "at least " + human.Count(e.Writes, "acknowledged write")
+	}
+	return human.Count(e.Writes, "acknowledged write")
+}
