@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -17,7 +16,7 @@ const lightLoad = "cluster leader=n1\nrun until leader\nclient rate=20 set=1\nad
 func of(t *testing.T, scenario string) health.RunFigures {
 	t.Helper()
 	v := scenariotest.Lines(t, scenario).View()
-	s := health.NewSurveyForFigures()
+	s := new(health.Survey)
 	err := window.Scan(t.Context(), v, func(p window.Part) error { return s.Add(t.Context(), p) })
 	if err != nil {
 		t.Fatal(err)
@@ -27,22 +26,18 @@ func of(t *testing.T, scenario string) health.RunFigures {
 
 func TestFailoverInOneAndManyParts(t *testing.T) {
 	run := scenariotest.Lines(t, lightLoad+"crash n1\nadvance 20s")
-	slow := latency.Survey{Wants: latency.Wants{Figures: true}}
-	if err := slow.Add(t.Context(), window.OnlyPart(run.View())); err != nil {
-		t.Fatal(err)
-	}
-	s, gap := slow.Summary, new(health.Tracker).LeaderChanges(run.View())[0].Gap()
-	all := health.NewSurveyForFigures()
+	s, gap := surveyOfView(t, run.View()).Writes, new(health.Tracker).LeaderChanges(run.View())[0].Gap()
+	all := new(health.Survey)
 	err := window.Scan(t.Context(), run.View(), func(p window.Part) error { return all.Add(t.Context(), p) })
 	whole := health.FiguresOf(run.View(), all)
 	if err != nil || whole.OK != s.OK || whole.Failed != s.Failed+s.Unknown || whole.Failed == 0 || whole.P50 != s.Median || whole.P99 != s.P99 || whole.Leaderless != gap {
 		t.Errorf("got %+v, %v\nslow has %+v, and %d without a leader", whole, err, s, gap)
 	}
-	if whole.Cause.Kind != string(health.Failover) || !strings.Contains(whole.Cause.Text, "n1 crashed") || whole.Behind != 0 {
+	if whole.Cause.Kind != string(health.Failover) || !strings.Contains(whole.Cause.Text, "while there was no leader") || whole.Behind != 0 {
 		t.Errorf("got %+v", whole)
 	}
 
-	tally := health.NewSurveyForFigures()
+	tally := new(health.Survey)
 	end := windowtest.Roll(t, run, 500, func(p window.Part) error { return tally.Add(t.Context(), p) }).Newest()
 	if err := tally.Add(t.Context(), window.Part{View: end.View(), From: window.Own(end), Last: true}); err != nil {
 		t.Fatal(err)

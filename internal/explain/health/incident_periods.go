@@ -10,8 +10,11 @@ import (
 
 // Programs read these kinds of incidents from JSON. Each restates periods of the table, and no view has them besides it.
 
-// stallMin is the shortest stall.
-const stallMin sm.Time = 500e6
+// The shortest stall and lag.
+const (
+	stallMin sm.Time = 500e6
+	lagMin   sm.Time = 1e9
+)
 
 // incidentsIn returns the stalls, retries, lags and times with full batches of a table. end is the time of its view.
 func incidentsIn(t *periods.Table, end sm.Time) (all Incidents) {
@@ -30,7 +33,9 @@ func incidentsIn(t *periods.Table, end sm.Time) (all Incidents) {
 		add(Retries, "", p, p.Retried)
 	}
 	for _, p := range streaks(t, (*periods.Period).Lags) {
-		add(Lag, p.Behind[0].Node, p, p.Behind[0].Entries)
+		if p.Took() >= lagMin {
+			add(Lag, p.Behind[0].Node, p, p.Behind[0].Entries)
+		}
 	}
 	for _, p := range streaks(t, hasFullBatches) {
 		add(FullBatch, "", p, 0)
@@ -38,8 +43,10 @@ func incidentsIn(t *periods.Table, end sm.Time) (all Incidents) {
 	return all
 }
 
-// isStalled reports whether clients tried to write, and no write succeeded.
-func isStalled(p *periods.Period) bool { return p.OK == 0 && (p.Slow || p.Failed+p.Retried > 0) }
+// isStalled reports whether clients tried to write, and next to no write succeeded.
+func isStalled(p *periods.Period) bool {
+	return (p.OK == 0 || p.IsStall()) && (p.Slow || p.Failed+p.Retried > 0)
+}
 
 func hasFullBatches(p *periods.Period) bool {
 	return p.Slow && slices.ContainsFunc(p.Shares(), func(s periods.Share) bool { return s.Resource == latency.OnBatches })

@@ -25,31 +25,33 @@ const (
 
 func TestKinds(t *testing.T) {
 	for _, c := range []struct{ name, scenario, want string }{
-		{"clients wait for the first election", "\nclient rate=20 set=1; advance 3s", ""},
+		{"clients wait for the first election", "\nclient rate=20 set=1; advance 3s", "stall"},
 		{"idle clients", loaded + "client stop; advance 20s; write n1 set a 1 wait", ""},
-		{"wrong node", leads + "client rate=20 set=1 node=n2; advance 2s", ""},
+		{"wrong node", leads + "client rate=20 set=1 node=n2; advance 2s", "stall"},
 		{"slow disks", " disk=300ms rpc-timeout=5s HeartbeatTimeout=5s ElectionTimeout=5s LeaderLeaseTimeout=5s" + leads + "advance 3s; write n1 set a 1 wait; write n1 set a 2 wait", ""},
 		{"one burst", " MaxAppendEntries=2" + leads + "write n1 set a 1 x40 wait; advance 1s", ""},
 		{"final shutdown", leads + "write n1 set a 1 wait; advance 1s; stop n1; stop n2; stop n3; advance 1s", ""},
 		{"transfers", leads + "transfer n2 wait; advance 1s; transfer n3 wait; advance 1s; transfer n1 wait; advance 1s", "leader-change leader-change leader-change"},
-		{"failover without clients", leads + "crash n1; advance 5s; restart n1; advance 12s", "leader-change lag down"},
+		{"failover without clients", leads + "crash n1; advance 5s; restart n1; advance 12s", "leader-change down"},
 		{"follower cut off", loaded + "cut n3 | n1 n2; advance 3s", "lag"},
 		{"disk hangs", loaded + "hold append n1; advance 2s", "stall"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v := scenariotest.Lines(t, "cluster"+c.scenario).View()
+			s := surveyOfView(t, v)
+			table := s.Table(health.PeriodsMax)
 			var kinds []string
-			for _, x := range new(health.Tracker).At(v) {
+			for _, x := range s.AllIncidents(&table) {
 				kinds = append(kinds, string(x.Kind))
 			}
 			if got := strings.Join(kinds, " "); got != c.want {
-				t.Errorf("got %q, want %q: %q", got, c.want, linesOf(v, new(health.Tracker).At(v)))
+				t.Errorf("got %q, want %q:\n%s", got, c.want, s.FullText())
 			}
 		})
 	}
 }
 
-// The incidents depend only on the moment, and not on where a tracker has been before. The run has several checkpoints.
+// The incidents depend only on the moment, and not on where a tracker has been before.
 func TestAnyOrder(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster"+leads+"client rate=200 set=1 retry=on; advance 1s; crash n1; advance 4s; restart n1; delay append all by=700ms count=1; advance 2s")
 	var moved health.Tracker

@@ -41,7 +41,7 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 
 	lostAnswers := 0
 	for first := lostEvents; first+lostEvents < run.Events(); first += lostEvents / 3 {
-		s := &health.Survey{Wants: latency.Wants{Figures: true, Calls: true}}
+		s := &health.Survey{Wants: latency.Wants{Calls: true}}
 		if err := s.Add(t.Context(), window.OnlyPart(without(t, run, first, lostEvents))); err != nil {
 			t.Fatal(err)
 		}
@@ -50,8 +50,11 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 		if s.AllClear() || s.IsWrong() || len(s.Findings.Of(health.Undecided)) != 1 {
 			t.Errorf("from event %d: the state is %+v", first, s.State)
 		}
-		if claims := s.Findings.Of(health.Stuck, health.Overdue, health.Stall, health.Lag); len(claims) > 0 {
+		if claims := s.Findings.Of(health.Stuck, health.Overdue); len(claims) > 0 {
 			t.Errorf("from event %d: %q", first, claims.Texts())
+		}
+		if table := s.Table(health.PeriodsMax); len(s.AllIncidents(&table)) > 0 || len(table.Worst()) > 0 {
+			t.Errorf("from event %d, the table has trouble:\n%s", first, table.Text(9))
 		}
 		for _, disk := range s.Writes.Disks {
 			if disk.Longest >= health.Noticeable {

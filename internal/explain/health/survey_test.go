@@ -1,24 +1,34 @@
 package health_test
 
 import (
-	"slices"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/window"
+	"raftscope/replay"
 )
 
 const load = "client rate=40 set=1; advance 1s; "
 
 func surveyOf(t *testing.T, commands string) *health.Survey {
 	t.Helper()
-	s := &health.Survey{Wants: latency.Wants{Figures: true}}
-	err := s.Add(t.Context(), window.OnlyPart(scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 200ms; "+commands).View()))
-	if err != nil {
+	return surveyOfView(t, runOf(t, commands))
+}
+
+func runOf(t *testing.T, commands string) replay.View {
+	t.Helper()
+	return scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 200ms; "+commands).View()
+}
+
+func surveyOfView(t *testing.T, v replay.View) *health.Survey {
+	t.Helper()
+	s := new(health.Survey)
+	if err := s.Add(t.Context(), window.OnlyPart(v)); err != nil {
 		t.Fatal(err)
 	}
 	return s
@@ -26,30 +36,67 @@ func surveyOf(t *testing.T, commands string) *health.Survey {
 
 func TestCauseIsWhatWritesMet(t *testing.T) {
 	const outage = "crash n1; advance 5s; start n1; advance 6s; "
-	for commands, want := range map[string]health.Kind{
-		load: "",
-		"cut n1 for=1s; write n1 set a 1; advance 5s": health.Failover,
-		outage + load:                                           "",
-		"write n1 set a 1 wait; " + outage:                      "",
-		"write n1 set a 1 wait; " + outage + load:               "",
-		load + "crash n1; advance 5s":                           health.Failover,
-		outage + load + "delay disk leader by=30ms; advance 1s": health.SlowWrites,
-		load + "delay append n1 by=1500ms count=1; advance 3s":  health.Stall,
-		load + "hold append n1; advance 2s":                     health.Stuck,
-		outage + "write follower set a 1 wait":                  health.FailedWrites,
+	for commands, want := range map[string]string{
+		load:                               "usual",
+		outage + load:                      "usual",
+		"write n1 set a 1 wait; " + outage: "usual",
+		load + "crash n1; advance 5s":      "leader-change",
+		outage + load + "delay disk leader by=30ms; advance 1s": "slow-writes",
+		load + "delay append n1 by=1500ms count=1; advance 3s":  "stall",
+		load + "hold append n1; advance 2s":                     "writes",
+		outage + "write follower set a 1 wait":                  "failed-writes",
 	} {
-		if got := surveyOf(t, commands).Cause(); got.Kind != want {
-			t.Errorf("%s: got %q (%s), want %q", commands, got.Kind, got.Text, want)
+		v := runOf(t, commands)
+		if got := health.FiguresOf(v, surveyOfView(t, v)).Cause; got.Kind != want {
+			t.Errorf("%s: got %+v, want %q", commands, got, want)
 		}
 	}
 }
 
-func TestEachDelayIsToldOnce(t *testing.T) {
-	for _, fault := range []string{"delay append n1 by=1500ms count=1", "delay disk n1 by=40ms for=1s", "delay fsm n1 by=900ms count=1"} {
-		s := surveyOf(t, load+fault+"; advance 3s")
-		told := s.Findings.Told().Where(func(f health.Finding) bool { return f.Blame.Known() })
-		if len(told) != 1 || !strings.HasPrefix(s.Text(), told[0].Text) {
-			t.Errorf("%s:\n%s", fault, s.Text())
+// Each line of a case is a pattern that the text must match.
+func TestTable(t *testing.T) {
+	const anyTime = `[\d.]+`
+	for commands, lines := range map[string][]string{
+		// The stall has begun before the leader steps down. One write was past the disk by then.
+		load + "hold append n1 count=1; advance 1s; fail append@n1; advance 3s": {
+			`From 2\.615 to 3\.615 s, 1 write succeeded \(median .* in flight\)\. Writes waited for n1's disk \(100 %\)\.`,
+			`From 3\.615 to ` + anyTime + ` s, \d+ writes failed while there was no leader\.`,
+			` *3\.615  ◆ fail append@n1 with=EIO; n1 steps down: .*`,
+		},
+		// Writes only wait for the follower that lags while the other one is frozen.
+		load + "delay append n3 by=2s; advance 3s; freeze n2 for=700ms; advance 2s": {
+			` *2\.615–5\.615 +\d+ +0 +` + anyTime + ` ms +0\.\d +n3 \d+`,
+			`From 5\.615 to 6\.315 s, no write succeeded .* Writes waited for the frozen node n2 \(\d+ %\)\.`,
+		},
+		// Raft answers ok because the leader shuts down, but the target never leads.
+		"crash n3; write n1 set x 1 wait; transfer n3; advance 200ms; stop n1; advance 1s; restart n1; run until leader": {
+			` *` + anyTime + `  ◆ transfer n3`, ` *` + anyTime + `  n[12] wins term \d`,
+		},
+		"write n1 set a 1 wait; snapshot n1 wait; write n1 set b 1 x3 wait; restore from=n1 wait": {
+			`At ` + anyTime + ` s, the restore of a backup undid 3 acknowledged writes\.`,
+		},
+		load + "remove n3 wait; advance 100ms":    {` *` + anyTime + `  .*the members are now n1 n2`},
+		load + "client rate=50 get=1; advance 1s": {` *when \(s\) +ok +failed +reads +median +in flight`},
+	} {
+		text := surveyOf(t, commands).Text()
+		for _, line := range lines {
+			if !regexp.MustCompile(`(?m)^` + line + `$`).MatchString(text) {
+				t.Errorf("%s: no line matches %s in\n%s", commands, line, text)
+			}
+		}
+	}
+}
+
+// However much happens, the table fits into its lines, and its rows still have all writes.
+func TestFitted(t *testing.T) {
+	s := surveyOf(t, load+strings.Repeat("delay append n1 by=400ms count=1; advance 1s; cut n3 for=300ms; advance 500ms; ", 12))
+	for _, lines := range []int{12, 30} {
+		table, between := s.Fitted(lines)
+		if got := len(table.Lines(between)); got > lines || len(table.Periods) < lines/4 {
+			t.Errorf("%d lines and %d periods instead of %d lines:\n%s", got, len(table.Periods), lines, table.Text(between))
+		}
+		if all := periods.Join(table.Periods...); all.OK != s.Writes.OK {
+			t.Errorf("%d lines have %d of %d writes", lines, all.OK, s.Writes.OK)
 		}
 	}
 }
@@ -62,36 +109,19 @@ func TestLoadLeavesOutIdleTimes(t *testing.T) {
 		strings.Repeat("write n1 set a 1; advance 2s; ", 5): {8, 8.1},
 		"hold append n1; write n1 set a 1; advance 4s; ":    {4, 4.1},
 	} {
-		if got := time.Duration(surveyOf(t, commands+"advance 1ms").Writes.Load.Took).Seconds(); got < seconds[0] || got > seconds[1] {
+		table := surveyOf(t, commands+"advance 1ms").Table(health.PeriodsMax)
+		if got := time.Duration(table.Loaded()).Seconds(); got < seconds[0] || got > seconds[1] {
 			t.Errorf("%s: got %v s, want %v", commands, got, seconds)
 		}
 	}
 }
 
-func TestEndOfLeaderIsToldOnce(t *testing.T) {
-	for commands, want := range map[string][]string{
-		"crash n1; advance 5s":                       {"no leader for", "Writes stopped for"},
-		"crash n1; advance 5s; start n1; advance 1s": {"no leader for", "Writes stopped for", "n1 restarted at"},
-		"stop n1; advance 5s; start n1; advance 1s":  {"no leader for", "Writes stopped for", "n1 restarted at"},
-		"crash n2; crash n1; advance 3s":             {"no leader since", "No write has succeeded"},
-	} {
-		s := surveyOf(t, load+commands)
-		told := s.Findings.Told().Where(func(f health.Finding) bool {
-			return strings.Contains(f.Text, "n1 crashed") || strings.Contains(f.Text, "n1 shut down")
-		})
-		for _, part := range want {
-			if len(told) != 1 || !strings.Contains(told[0].Text, part) {
-				t.Errorf("%s: want one finding, with %q:\n%s", commands, part, s.Text())
-			}
-		}
-		if all := s.Incidents.Of(health.Stall, health.Failover, health.Down); len(all) < 3 {
-			t.Errorf("%s: only %d incidents are left", commands, len(all))
-		}
-		before := s.Findings.Told().Texts()
-		s.Detach()
-		if after := s.Findings.Told().Texts(); !slices.Equal(before, after) {
-			t.Errorf("%s: got %q after Detach, want %q", commands, after, before)
-		}
+func TestDetachKeepsTheTable(t *testing.T) {
+	s := surveyOf(t, load+"crash n1; advance 5s; start n1; advance 1s")
+	before := s.Table(health.PeriodsMax)
+	s.Detach()
+	if after := s.Table(health.PeriodsMax); after.Text(9) != before.Text(9) || len(after.Periods) < 3 {
+		t.Errorf("got\n%s\nafter Detach, want\n%s", after.Text(9), before.Text(9))
 	}
 }
 
@@ -103,10 +133,9 @@ func TestSlowVoteWritesAreNamed(t *testing.T) {
 		"delay meta n1 by=400ms; crash n1 for=500ms":                       0,
 		"drop vote-rpc n2>n3 for=5s; drop vote-rpc n3>n2 for=5s; crash n1": 0,
 	} {
-		s := surveyOf(t, load+commands+"; advance 8s")
-		stall := s.Findings.Of(health.Stall)[0].Line // a transcript only has this
-		if strings.Count(s.Text(), words) != want || strings.Count(stall, words) != want {
-			t.Errorf("%s: want %q %d times in each of:\n%s\n%s", commands, words, want, stall, s.Text())
+		v := runOf(t, load+commands+"; advance 8s")
+		if got := health.TextOf(v, surveyOfView(t, v).Incidents.Last(health.Failover)).String(); strings.Count(got, words) != want {
+			t.Errorf("%s: want %q %d times in %q", commands, words, want, got)
 		}
 	}
 }

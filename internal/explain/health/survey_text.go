@@ -50,7 +50,7 @@ func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
 				return t, between
 			}
 		}
-		if len(t.Periods) <= 2 {
+		if rows <= 2 || len(t.Periods) <= 2 {
 			return t, 2
 		}
 	}
@@ -58,7 +58,7 @@ func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
 
 // Lines of a text.
 const (
-	screenLines = 23 // a small terminal, without its prompt
+	screenLines = 24 // a small terminal
 	tableLines  = 12 // without the header
 	tableMin    = 8
 )
@@ -66,9 +66,9 @@ const (
 // Text returns a survey for one screen: what is wrong, the headline, the table, and the slowest writes. If there is room, it
 // adds the details that explain the worst period.
 func (s *Survey) Text() string {
-	rest := s.totalsText() + s.Writes.SlowestText(s.Slowest, 1)
 	t, between := s.Fitted(max(tableMin, tableLines-len(s.Findings)))
-	text := s.headText(&t, between) + rest
+	reasons := min(1, len(t.Worst())) // in a healthy run, the slowest write only had bad luck
+	text := s.headText(&t, between) + s.totalsText() + s.Writes.SlowestText(s.Slowest, reasons)
 
 	if details := s.explaining(&t); strings.Count(text+details, "\n") <= screenLines {
 		text += details

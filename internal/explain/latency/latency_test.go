@@ -13,38 +13,6 @@ import (
 	"raftscope/sm"
 )
 
-func TestHeadline(t *testing.T) {
-	part := func(s latency.Stage, node string, ms float64) latency.Part {
-		return latency.Part{Stage: s, Node: node, Took: sm.Time(ms * 1e6)}
-	}
-	for _, test := range []struct {
-		s    latency.Summary
-		want string
-	}{
-		{latency.Summary{}, "No write has finished yet."},
-		{latency.Summary{Failed: 2, Unknown: 1}, "No write has succeeded yet."},
-		{latency.Summary{OK: 1}, "A write takes 0 µs."},
-		{latency.Summary{OK: 1, Failed: 1, Unknown: 1}, "A successful write takes 0 µs."},
-		{latency.Summary{OK: 1, Parts: []latency.Part{part(latency.LeaderDisk, "n3", 2.5), part(latency.ToFollower, "", 2), part(latency.FollowerDisk, "", 2.1), part(latency.Reply, "", 2.4)}},
-			"A write takes 9.00 ms. Half of that is two disk writes, one after the other."},
-		{latency.Summary{OK: 1, Parts: []latency.Part{part(latency.LeaderDisk, "n3", 2), part(latency.ToFollower, "n2", 4), part(latency.FollowerDisk, "n2", 95), part(latency.Reply, "n2", 4)}},
-			"A write takes 105 ms. Most of that is n2's disk."},
-		{latency.Summary{OK: 1, Parts: []latency.Part{part(latency.FollowerDisk, "", 2000)}}, "A write takes 2.00 s. Almost all of that is the follower's disk."},
-		{latency.Summary{OK: 1, Parts: []latency.Part{part(latency.LeaderDisk, "n3", 0.1), part(latency.ToFollower, "n2", 0.2), part(latency.Reply, "n2", 0.2)}},
-			"A write takes 500 µs. Most of that is the network."},
-		{latency.Summary{OK: 1, Parts: []latency.Part{part(latency.Queue, "n3", 30), part(latency.LeaderDisk, "n3", 2)}}, "A write takes 32.0 ms. Most of that is waiting in a queue."},
-		{latency.Summary{OK: 1, Parts: []latency.Part{part(latency.Executing, "", 1), part(latency.Queue, "", 1.5), part(latency.LeaderDisk, "n3", 1), part(latency.FollowerDisk, "", 1), part(latency.ToSend, "", 1), part(latency.Applying, "", 1), part(latency.ToCommit, "", 1)}},
-			"A write takes 7.50 ms. 46% of that is disk writes and waiting in a queue."},
-	} {
-		for _, p := range test.s.Parts {
-			test.s.Took += p.Took
-		}
-		if got := test.s.Headline(); got != test.want {
-			t.Errorf("%s\nexpected\n%s", got, test.want)
-		}
-	}
-}
-
 // TestParts has the cases that do not occur in the simulated network.
 func TestParts(t *testing.T) {
 	c := recordertest.NewCluster()
@@ -102,7 +70,7 @@ func TestDamaged(t *testing.T) {
 		}
 		tl := timelinetest.Of(t, events)
 		for range 20 {
-			if surveyOf(tl.At(r.IntN(tl.Events()+1)), 5).Text() == "" {
+			if surveyOf(tl.At(r.IntN(tl.Events()+1)), 5).FullText() == "" {
 				t.Fatal("no text")
 			}
 		}

@@ -151,13 +151,13 @@ func sameAsSurvey(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 // TestSlowNamesCauses checks what slow prints for writes that wait for each other.
 func TestSlowNamesCauses(t *testing.T) {
 	for name, lines := range map[string][]string{
-		"commit-waits-for-disk": {`\AA write takes \d{3} ms\. Most of that is n1's disk\.$`, `^commit waits for n1's disk +▆+ +\d+$`, `!waiting to commit`},
+		"commit-waits-for-disk": {`Writes waited for n1's (or n3's )?disk \(\d\d %\)`, `^commit waits for n1's disk +▆+ +\d+$`, `!waiting to commit`},
 		"fsm-queue": {`^n2's FSM queue +·+ +2[78]\d$`, `^n2's FSM.Apply +▂+ +20$`,
 			`^exec#\d+ waited 5\d\d ms for n2's state machine, which was applying entries 4 to 32\. See entry#\d+\.$`},
-		"key-queue":    {`Almost all of that is waiting for earlier writes on the key\.$`, `^exec#\d+ waited \d+ ms for 99 earlier writes on the key\.$`},
+		"key-queue":    {`Writes waited for earlier writes on the key \(9\d %\)`, `^exec#\d+ waited \d+ ms for 99 earlier writes on the key\.$`},
 		"group-commit": {`^exec#\d+ waited \d\d\d ms for n\d's main goroutine, which was writing .*entries \d+ to \d+ in \d+ batches\.`},
-		"persist":      {`\AA write takes \d\d?\.\d+ ms\.`, `!snapshot`},
-		"single-voter": {`Almost all of that is n1's disk\.$`, `^commit waits for n1's disk`, `!majority`},
+		"persist":      {`\AFrom .* \(median \d\d?\.\d+ ms`, `!snapshot write`},
+		"single-voter": {`Writes waited for n1's disk \((9\d|100) %\)`, `^commit waits for n1's disk`, `!majority`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := leaderRun(t, name)
@@ -171,12 +171,21 @@ func TestSlowNamesCauses(t *testing.T) {
 	}
 }
 
-// TestSlowPrintsWhatIsNew: a table of a simulated run must add to the first one.
-func TestSlowPrintsWhatIsNew(t *testing.T) {
-	const start, load = "cluster leader=n2\nrun until leader; ", "client rate=1000 set=1 calls=100; advance 1s"
-	slowSays(t, scenariotest.Lines(t, start+load).View(), `^on average`, `!an average write waits for`, `!each disk`, `!each state machine`)
-	slowSays(t, scenariotest.Lines(t, start+"delay append n1 by=100ms; "+load).View(), `^each disk`, `!each state machine`)
-	slowSays(t, scenariotest.Lines(t, start+"delay fsm n1 by=5ms; "+load).View(), `!each disk`, `^each state machine`)
+// Without being asked, slow only adds the details that explain its worst period.
+func TestSlowExplainsTheWorstPeriod(t *testing.T) {
+	const start, load = "cluster leader=n2\nrun until leader; ", "client rate=100 set=1 calls=100; advance 1s"
+	for fault, want := range map[string]string{
+		"":                          "an average write",
+		"delay append n2 by=30ms; ": "each disk",
+		"delay fsm n2 by=30ms; ":    "each state machine",
+	} {
+		text := surveyOf(scenariotest.Lines(t, start+fault+load).View(), 3).Text()
+		for _, title := range []string{"an average write", "each disk", "each state machine"} {
+			if strings.Contains(text, "\n"+title) != (title == want) {
+				t.Errorf("%sexpected only %q:\n%s", fault, want, text)
+			}
+		}
+	}
 }
 
 func TestNeverAnswered(t *testing.T) {

@@ -38,7 +38,7 @@ func TestScenarios(t *testing.T) {
 			for range 50 {
 				sameFigures(t, tl.At(r.IntN(tl.Events()+1)))
 			}
-			golden.Same(t, "testdata/"+name+".txt", surveyOf(tl.View(), 8).Text())
+			golden.Same(t, "testdata/"+name+".txt", surveyOf(tl.View(), 8).FullText())
 		})
 	}
 }

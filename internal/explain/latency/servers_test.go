@@ -19,7 +19,7 @@ import (
 func summaryOf(v replay.View) latency.Summary { return surveyOf(v, 0).Writes }
 
 func surveyOf(v replay.View, top int) *health.Survey {
-	s := &health.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: top}}
+	s := &health.Survey{Wants: latency.Wants{Calls: true, Top: top}}
 	s.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
 	return s
 }
@@ -55,7 +55,7 @@ func TestNamesTheCause(t *testing.T) {
 			s := summaryOf(run.View())
 			if test.want == "" {
 				if len(s.Slow) > 0 {
-					t.Errorf("nothing is slow, but: %s", s.SlowHeadline())
+					t.Errorf("nothing is slow, but: %+v", s.Slow)
 				}
 				return
 			}
@@ -64,8 +64,12 @@ func TestNamesTheCause(t *testing.T) {
 			if len(s.Slow) != 1 || s.Slow[0].Name() != test.want || s.Slow[0].Writes < 40 || s.Slow[0].From < 1e9 {
 				t.Fatalf("got %+v, expected about 48 writes because of %s", s.Slow, test.want)
 			}
+			table := surveyOf(run.View(), 0).Table(health.PeriodsMax)
+			if worst := table.Worst(); len(worst) != 1 || worst[0].Waits[0].Name() != test.want || worst[0].From < 0.9e9 {
+				t.Errorf("expected that the worst period waits for %s:\n%s", test.want, table.Text(9))
+			}
 			if before := summaryOf(run.AtTime(s.Slow[0].From)); len(before.Slow) > 0 {
-				t.Errorf("before the fault: %s", before.SlowHeadline())
+				t.Errorf("before the fault: %+v", before.Slow)
 			}
 			limits := strings.Join(s.Limits(), " ")
 			if strings.Contains(limits, "Recorder.Apply") == test.tell || strings.Contains(limits, "n2 did not record") != (test.files == 1) {

@@ -24,10 +24,10 @@ func changesOf(v replay.View) []health.LeaderChange {
 
 func downtimesOf(v replay.View) []health.Downtime { return new(health.Tracker).Downtimes(v) }
 
-// slowSays checks that the text of `slow` matches each pattern, or does not match it if it begins with "!".
+// slowSays checks that the text of `slow --all` matches each pattern, or does not match it if it begins with "!".
 func slowSays(t *testing.T, v replay.View, patterns ...string) {
 	t.Helper()
-	text := surveyOf(v, 3).Text()
+	text := surveyOf(v, 3).FullText()
 	for _, p := range patterns {
 		if pattern, not := strings.CutPrefix(p, "!"); regexp.MustCompile("(?m)"+pattern).MatchString(text) == not {
 			t.Errorf("expected %s in:\n%s", p, text)
@@ -45,19 +45,17 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 		c.Servers[0].Start()
 		c.Sleep(15 * time.Second)
 	})
-	const crash = `n1 crashed at [\d.]+ s`
-	const withStall = `^Writes stopped for .* after n1 crashed .* There was no leader for [\d.]+ m?s, until n[23] won the election at `
-	slowSays(t, run.View(), withStall+`|^There was no leader for [\d.]+ m?s after `+crash+`\. Then n[23] won the election\.`,
-		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `(n1|`+crash+`,) restarted at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
+	slowSays(t, run.View(), `^ +[\d.]+  the leader n1 crashes$`, `no leader.*3 got "node is not the leader"$`, `^ +[\d.]+  n[23] wins term \d`,
+		`^ +[\d.]+  n1 starts$`, `^node is not the leader +3  never stored$`)
 	changes, downtimes := changesOf(run.View()), downtimesOf(run.View())
 	if len(changes) != 1 || len(downtimes) != 1 {
 		t.Fatalf("got %+v and %+v", changes, downtimes)
 	}
-	slowSays(t, run.AtTime(changes[0].From-1), `!crashed|leader`)
-	// Raft's random timeouts decide whether the three failed writes are a stall by then. If so, the stall comes first.
-	const openStall = `(No write has succeeded for [\d.]+ m?s \(since [\d.]+ s\)\. )?`
-	slowSays(t, run.AtTime(changes[0].To-1), `^`+openStall+`There has been no leader since `+crash+`\.$`, `!restarted`)
-	slowSays(t, run.AtTime(downtimes[0].CaughtUp-1), `and has not caught up\.$`)
+	slowSays(t, run.AtTime(changes[0].From-1), `!crashes|no leader`)
+	slowSays(t, run.AtTime(changes[0].To-1), `the leader n1 crashes$`, `!starts|n[23] wins`)
+	if before := downtimesOf(run.AtTime(downtimes[0].CaughtUp - 1)); !before[0].Behind {
+		t.Errorf("n1 is not behind before it has caught up: %+v", before)
+	}
 }
 
 // A server that gets all missing entries in one request has no CatchUp until it answers. If its disk is slow, a
@@ -88,9 +86,9 @@ func TestBehindUntilItsOnlyRequestIsAnswered(t *testing.T) {
 
 func TestOtherEndsOfALeader(t *testing.T) {
 	for want, end := range map[string]func(*servertest.Server){
-		"stepped down": func(s *servertest.Server) { s.Cut(true) },
-		"shut down":    (*servertest.Server).Stop,
-		"crashed":      (*servertest.Server).Kill, // and it never comes back
+		"n1 steps down":            func(s *servertest.Server) { s.Cut(true) },
+		"the leader n1 shuts down": (*servertest.Server).Stop,
+		"the leader n1 crashes":    (*servertest.Server).Kill, // and it never comes back
 	} {
 		t.Run(want, func(t *testing.T) {
 			run := record(t, func(c *servertest.Cluster) {
@@ -100,12 +98,7 @@ func TestOtherEndsOfALeader(t *testing.T) {
 				c.Sleep(20 * time.Second)
 				c.Write(1, 2)
 			})
-			// The others can elect a leader before one that is cut off steps down.
-			if changes := changesOf(run.View()); want == "stepped down" && len(changes) > 0 && changes[0].Ending == "" {
-				slowSays(t, run.View(), `won an election at [\d.]+ s\. Before that, n1 led\.`)
-			} else {
-				slowSays(t, run.View(), `There was no leader for .* after n1 `+want)
-			}
+			slowSays(t, run.View(), `^ +[\d.]+  `+want, `^ +[\d.]+  .*n[23] wins term`)
 		})
 	}
 }
@@ -117,7 +110,7 @@ func TestFinalShutdownIsNoTrouble(t *testing.T) {
 			s.Stop()
 		}
 	})
-	slowSays(t, run.View(), `!shut down|leader`)
+	slowSays(t, run.View(), `^2 writes: all ok$`, `!no leader`)
 }
 
 func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
@@ -131,11 +124,13 @@ func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
 		c.Sleep(time.Millisecond)
 		c.Servers[1].Stop()
 	})
-	slowSays(t, run.View(), `^n2 shut down at [\d.]+ s, restarted at [\d.]+ s, and has not caught up\.$`)
+	if down := downtimesOf(run.View()); len(down) != 1 || !down[0].Back || !down[0].Behind {
+		t.Errorf("got %+v", down)
+	}
 }
 
 func TestSaysWhyASlowFollowerMatters(t *testing.T) {
-	for slow, reason := range map[int]string{2: `^Commits had to wait for n3 while n2 was down\.$`, 0: `!Commits had to wait`} {
+	for slow, reason := range map[int]string{2: `Writes waited for n3's disk \(9\d %\)\.$`, 0: `Writes waited for n1's disk \(9\d %\)\.$`} {
 		run := record(t, func(c *servertest.Cluster) {
 			c.Write(16, 20)
 			c.Sleep(time.Second)
@@ -146,7 +141,7 @@ func TestSaysWhyASlowFollowerMatters(t *testing.T) {
 			c.Servers[1].Start()
 			c.Sleep(15 * time.Second)
 		})
-		slowSays(t, run.View(), `^n2 crashed at`, reason, `!no leader`)
+		slowSays(t, run.View(), `  n2 crashes$`, reason, `!no leader`)
 	}
 }
 
@@ -156,9 +151,7 @@ func TestQueueIsNotApply(t *testing.T) {
 		c.Leader().SlowApply(40 * time.Millisecond)
 		c.Write(16, 2)
 	})
-	slowSays(t, run.View(), `\AWrites took \d\.\d ms until .*, mostly because of n1's FSM\.Apply\.$`, `^n1's FSM queue +\d+ `,
-		`^The writes that the FSM queue slowed down spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
-		`^an average write waits for`)
+	slowSays(t, run.View(), `\A.* Writes waited for n1's FSM queue \(\d\d %\)`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`)
 	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
 		t.Errorf("the longest part of the last write is %s", most)
 	}
@@ -178,7 +171,7 @@ func TestSlowSnapshot(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	slowSays(t, run.View(), `\AWrites stopped for 1.5 s because of n1's FSM.Snapshot `, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
+	slowSays(t, run.View(), `\A.* Writes waited for n1's FSM.Snapshot \((99|100) %\)`, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
 	waitsAddUp(t, run.View(), summaryOf(run.View()))
 	took := map[string]sm.Time{}
 	for _, p := range latency.Parts(run.View(), run.View().LastExec().Machine) {
@@ -209,8 +202,8 @@ func TestBurstsStayApart(t *testing.T) {
 			c.Write(1, writes)
 		}
 	})
-	slowSays(t, run.View(), `^n1's disk +8 .* 2\d\.\d+–2\d\.\d+ s \(.* UTC\), and 2 more bursts$`)
-	if b := summaryOf(run.View()).Slow[0].Bursts; b.Worst.To-b.Worst.From > 1e9 || b.To-b.From < 20e9 {
+	slowSays(t, run.View(), `^0 s is .* UTC\.$`)
+	if b := summaryOf(run.View()).Slow[0].Bursts; b.Count != 3 || b.Worst.To-b.Worst.From > 1e9 || b.To-b.From < 20e9 {
 		t.Errorf("got %+v", b)
 	}
 }

@@ -55,6 +55,14 @@ func (s shape) with(next shape) shape {
 // writes returns how many writes had a part in the waiting.
 func (s shape) writes() int { return max(1, s.ok+s.errors+s.open) }
 
+func (s shape) isIdle() bool { return s.waited == 0 && s.ok+s.errors+s.reads == 0 }
+
+// isStall is Period.IsStall.
+func (s shape) isStall() bool {
+	const long = 300e6 // for the gap between two batches
+	return s.took >= long && 10*s.ok < s.errors+s.open
+}
+
 // perWrite returns for how long one of them waited on average.
 func (s shape) perWrite() sm.Time { return s.waited / sm.Time(s.writes()) }
 
@@ -164,6 +172,11 @@ func join(all []shape, most int, difference func(a, b shape) float64) []shape {
 func (t *Table) difference(a, b shape) float64 {
 	rates := func(x, y, factor float64) float64 { return rateDifference(x, y, a.took, b.took, factor) }
 	load := max(rates(float64(a.ok), float64(b.ok), 1.6), rates(float64(a.reads), float64(b.reads), 1.6))
+	// Raft answers in batches. Over the time of a few writes, the rate only says whether a batch fell into it.
+	isWithinBatches := min(a.took, b.took) < 4*min(a.perWrite(), b.perWrite())
+	if isWithinBatches && !a.isStall() && !b.isStall() {
+		load = capped(load, unlike/2)
+	}
 	errors := 2 * rates(float64(a.errors), float64(b.errors), 3)
 	if onlyFail := a.ok+b.ok == 0 && a.errors > 0 && b.errors > 0; onlyFail { // an outage often begins with a burst of errors
 		errors = 0
@@ -194,7 +207,19 @@ func (t *Table) difference(a, b shape) float64 {
 	if aIsSlow && bIsSlow && hasOtherCause || hasCaughtUp || hasFallenBehind {
 		change = lasts
 	}
+	if b.afterEvent {
+		change = max(change, t.standsOut(a, b), t.standsOut(b, a))
+	}
 	return max(load, errors, waiting, change)
+}
+
+// standsOut is the difference that a silence or a long wait makes next to an event. With few writes, no count would be significant.
+func (t *Table) standsOut(s, neighbor shape) float64 {
+	const long = 400e6
+	if s.isIdle() && !neighbor.isIdle() || t.isSlow(s) && !t.isSlow(neighbor) {
+		return unlike * float64(s.took) / long
+	}
+	return 0
 }
 
 // rateDifference says how unlikely it is that two counts have the same rate: their Poisson deviance. With enough writes, any
@@ -215,6 +240,8 @@ func rateDifference(x, y float64, xTook, yTook sm.Time, factor float64) float64 
 	if max(xRate, yRate)/factor > min(xRate, yRate) {
 		return deviance
 	}
-	const limit = unlike / 4
-	return limit * deviance / (deviance + limit)
+	return capped(deviance, unlike/4)
 }
+
+// capped keeps a difference below a limit. Larger ones stay larger, so that neighbors are still joined in the same order.
+func capped(difference, limit float64) float64 { return limit * difference / (difference + limit) }

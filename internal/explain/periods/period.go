@@ -77,6 +77,9 @@ func (c *Counts) P99() sm.Time { return c.took.nth(c.OK * 99 / 100) }
 // Lags reports whether a follower lacked more than the entries that are usually on their way to it. Like Slow, it is a heuristic.
 func (p *Period) Lags() bool { return shapeOf(p).lags() }
 
+// IsStall reports whether clients tried for a while, and next to none succeeded. A few writes are often past the place of a fault when it begins.
+func (p *Period) IsStall() bool { return shapeOf(p).isStall() }
+
 // IsIdle reports whether no client did anything.
 func (p *Period) IsIdle() bool {
 	return len(p.Waits) == 0 && p.OK+p.Failed+p.Retried+p.Reads+p.FailedReads == 0

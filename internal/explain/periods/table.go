@@ -16,7 +16,7 @@ type Table struct {
 	usual sm.Time // see Sheet.Table
 }
 
-// Table divides a span into at most some periods. The span must not begin within a slice that has anything before it, and
+// Table divides a span into at most some periods, and idle ones. The span must not begin within a slice that has anything before it, and
 // the sheet must have nothing after it. So it can begin at the start of Active, at the log's Since, or at a multiple of Step.
 // The table has the events up to a time, which may be after the span.
 func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) Table {
@@ -30,11 +30,31 @@ func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) T
 	whole := Join(parts...)
 	t.usual = whole.took.nth(whole.OK / 10) // most writes may be slow, and the very fastest can be odd
 	for _, r := range t.divide(parts, periods) {
-		p := Join(parts[r.first:r.end]...)
-		p.Slow = t.isSlow(shapeOf(&p))
-		t.Periods = append(t.Periods, p)
+		for _, row := range withoutSilence(parts[r.first:r.end]) {
+			p := Join(row...)
+			p.Slow = t.isSlow(shapeOf(&p))
+			t.Periods = append(t.Periods, p)
+		}
 	}
 	return t
+}
+
+// withoutSilence splits off the ends of a row in which nothing happened, if they are most of it. A few writes are too
+// few for a border, and would seem to last until the next event.
+func withoutSilence(row []Period) [][]Period {
+	isSilent := func(p *Period) bool { return p.IsIdle() && p.Leaderless == 0 }
+	first, end := 0, len(row)
+	for first < end && isSilent(&row[first]) {
+		first++
+	}
+	for first < end && isSilent(&row[end-1]) {
+		end--
+	}
+
+	if first == end || 2*(row[end-1].To-row[first].From) >= row[len(row)-1].To-row[0].From {
+		return [][]Period{row}
+	}
+	return slices.DeleteFunc([][]Period{row[:first], row[first:end], row[end:]}, func(r []Period) bool { return len(r) == 0 })
 }
 
 // Parts returns the shortest periods into which a span can be divided, in order. They end at each event, and at each multiple of

@@ -36,17 +36,17 @@ func (p *Period) Shares() (all []Share) {
 	total := float64(max(1, p.Waited()))
 	var sums []sm.Time
 	for _, w := range p.Waits {
-		i := slices.IndexFunc(all, func(s Share) bool { return s.Resource == w.Resource })
-		if i < 0 {
-			i = len(all)
+		// Next to a slow disk, the healthy ones have their usual time. One share for all would spread the blame.
+		i := 0
+		for i < len(all) && (all[i].Resource != w.Resource || w.Took < sums[i]/sm.Time(len(all[i].Nodes))/3) {
+			i++
+		}
+		if i == len(all) {
 			all = append(all, Share{Resource: w.Resource})
 			sums = append(sums, 0)
 		}
-		// Next to a slow disk, the healthy ones have their usual time. Naming them would spread the blame.
-		if isRival := w.Took >= sums[i]/sm.Time(max(1, len(all[i].Nodes)))/4; isRival {
-			all[i].Nodes = append(all[i].Nodes, w.Node)
-			sums[i] += w.Took
-		}
+		all[i].Nodes = append(all[i].Nodes, w.Node)
+		sums[i] += w.Took
 	}
 
 	for i := range all {
@@ -187,7 +187,7 @@ func (t *Table) Clauses(p *Period) string {
 	case p.Leaderless == p.Took():
 		text += " while there was no leader"
 	default:
-		text += ", and no node led for " + human.Duration(p.Leaderless)
+		text += ". In that time, no node led for " + human.Duration(p.Leaderless)
 	}
 
 	// Writes that are refused at once only wait for the code that refuses them.
