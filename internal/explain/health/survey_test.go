@@ -59,7 +59,7 @@ func TestTable(t *testing.T) {
 	for commands, lines := range map[string][]string{
 		// The stall has begun before the leader steps down. One write was past the disk by then.
 		load + "hold append n1 count=1; advance 1s; fail append@n1; advance 3s": {
-			`From 2\.615 to 3\.615 s, 1 write succeeded \(median .* in flight\)\. Writes waited for n1's disk \(100 %\)\.`,
+			`From 2\.615 to 3\.615 s, only 1 write succeeded \(.* in flight\)\. Writes waited for n1's disk \(100 %\)\.`,
 			`From 3\.615 to ` + anyTime + ` s, \d+ writes failed while there was no leader\.`,
 			` *3\.615  ◆ fail append@n1 with=EIO; n1 steps down: .*`,
 		},

@@ -44,14 +44,13 @@ func (s *Survey) Totals() string {
 func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
 	for rows := lines; ; rows = min(rows, len(t.Periods)) - 1 {
 		t = s.Table(rows)
-		// Events give way first, but not those that usually explain a border: a fault, and the change that it has caused.
-		for between = lines; between >= 2; between-- {
+		for between = lines; between >= 1; between-- { // events give way first
 			if len(t.Lines(between)) <= lines {
 				return t, between
 			}
 		}
 		if rows <= 2 || len(t.Periods) <= 2 {
-			return t, 2
+			return t, 1
 		}
 	}
 }
@@ -59,7 +58,7 @@ func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
 // Lines of a text.
 const (
 	screenLines = 24 // a small terminal
-	tableLines  = 12 // without the header
+	tableLines  = 13 // without the header
 	tableMin    = 8
 )
 
@@ -67,7 +66,10 @@ const (
 // adds the details that explain the worst period.
 func (s *Survey) Text() string {
 	t, between := s.Fitted(max(tableMin, tableLines-len(s.Findings)))
-	reasons := min(1, len(t.Worst())) // in a healthy run, the slowest write only had bad luck
+	reasons := 0 // if the slowest write only had bad luck
+	if len(s.Slowest) > 0 && t.IsSlow(s.Slowest[0].Took) {
+		reasons = 1
+	}
 	text := s.headText(&t, between) + s.totalsText() + s.Writes.SlowestText(s.Slowest, reasons)
 
 	if details := s.explaining(&t); strings.Count(text+details, "\n") <= screenLines {

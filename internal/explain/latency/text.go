@@ -28,7 +28,11 @@ func (s *Summary) BarsText() string {
 func (s *Summary) SlowestText(slowest []Listed, reasons int) string {
 	var b strings.Builder
 	if len(slowest) > 0 {
-		slowestText(&b, slowest, human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
+		title := "the slowest"
+		if s.Pending > 0 { // those may have waited much longer
+			title += " answered"
+		}
+		slowestText(&b, slowest, title, human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
 		reasonsText(&b, slowest, reasons)
 	}
 	return b.String()
@@ -117,8 +121,8 @@ func (s *Summary) HistogramText() string {
 	return t.String() + fmt.Sprintf("median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
 }
 
-func slowestText(b *strings.Builder, slowest []Listed, unit human.Unit) {
-	t := newTable("lrlr", "the slowest", unit.Name, "longest part", unit.Name)
+func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.Unit) {
+	t := newTable("lrlr", title, unit.Name, "longest part", unit.Name)
 	for _, x := range slowest {
 		name, took := "", ""
 		if x.mostTook > 0 {

@@ -17,7 +17,7 @@ type shape struct {
 	first, end int // its parts
 	afterEvent bool
 
-	took              sm.Time
+	took, leaderless  sm.Time
 	ok, errors, reads int
 	open              int
 	waits             []latency.Wait
@@ -27,6 +27,7 @@ type shape struct {
 
 func shapeOf(p *Period) shape {
 	s := shape{took: p.Took(), ok: p.OK, errors: p.Failed + p.Retried + p.FailedReads, reads: p.Reads, open: p.Open}
+	s.leaderless = p.Leaderless
 	s.waits = p.Waits
 	s.waited = p.Waited()
 	for _, lag := range p.Behind {
@@ -40,6 +41,7 @@ func (s shape) with(next shape) shape {
 	s.end = next.end
 	s.open = next.open
 	s.took += next.took
+	s.leaderless += next.leaderless
 	s.ok += next.ok
 	s.errors += next.errors
 	s.reads += next.reads
@@ -56,6 +58,9 @@ func (s shape) with(next shape) shape {
 func (s shape) writes() int { return max(1, s.ok+s.errors+s.open) }
 
 func (s shape) isIdle() bool { return s.waited == 0 && s.ok+s.errors+s.reads == 0 }
+
+// isSliver reports whether it is only the moment between two events that belong together.
+func (s shape) isSliver() bool { return s.took < 5e6 && s.ok+s.errors+s.reads == 0 }
 
 // isStall is Period.IsStall.
 func (s shape) isStall() bool {
@@ -88,13 +93,16 @@ func (s shape) main() (most latency.Wait) {
 }
 
 // isSlow decides on Period.Slow.
-func (t *Table) isSlow(s shape) bool {
+func (t *Table) isSlow(s shape) bool { return t.IsSlow(s.perWrite()) }
+
+// IsSlow reports whether a write that waits for some time is slow, in the sense of Period.Slow.
+func (t *Table) IsSlow(waited sm.Time) bool {
 	const (
 		factor     = 3
 		negligible = sm.Time(5e6)
 		noticeable = sm.Time(40e6)
 	)
-	return s.perWrite() >= min(max(factor*t.usual, negligible), noticeable)
+	return waited >= min(max(factor*t.usual, negligible), noticeable)
 }
 
 // lags reports whether a follower lacked more than the entries that are on their way to it.
@@ -170,6 +178,11 @@ func join(all []shape, most int, difference func(a, b shape) float64) []shape {
 
 // difference says how unlike two neighbors are, in the figure in which they differ most.
 func (t *Table) difference(a, b shape) float64 {
+	isRefusing := func(s shape) bool { return s.leaderless == s.took && !t.isSlow(s) }
+	if isRefusing(a) && isRefusing(b) { // only the clients decide how many writes fail
+		return 0
+	}
+
 	rates := func(x, y, factor float64) float64 { return rateDifference(x, y, a.took, b.took, factor) }
 	load := max(rates(float64(a.ok), float64(b.ok), 1.6), rates(float64(a.reads), float64(b.reads), 1.6))
 	// Raft answers in batches. Over the time of a few writes, the rate only says whether a batch fell into it.
@@ -209,6 +222,9 @@ func (t *Table) difference(a, b shape) float64 {
 	}
 	if b.afterEvent {
 		change = max(change, t.standsOut(a, b), t.standsOut(b, a))
+	}
+	if a.isSliver() || b.isSliver() {
+		return capped(max(load, errors, waiting, change), unlike/2)
 	}
 	return max(load, errors, waiting, change)
 }

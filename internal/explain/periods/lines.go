@@ -25,7 +25,7 @@ func (t *Table) Lines(between int) (all []Line) {
 		if n < 0 {
 			n = len(rest)
 		}
-		all = append(all, eventLines(rest[:n], between)...)
+		all = append(all, eventLines(rest[:n], between, end)...)
 		rest = rest[n:]
 	}
 
@@ -43,7 +43,8 @@ func (t *Table) Lines(between int) (all []Line) {
 var worstFirst = []Kind{Violation, Restore, Deadlock, Crash, Command, StepDown, Leader, Stop, Members, Install, Start, Truncation, Unrecorded}
 
 // eventLines puts events into at most some lines. Those of the same millisecond share one.
-func eventLines(events []Event, most int) (all []Line) {
+// Those at the border with the next period keep their place first, because they usually explain it.
+func eventLines(events []Event, most int, border sm.Time) (all []Line) {
 	const perLine = 3
 	for _, e := range events {
 		last := len(all) - 1
@@ -58,6 +59,9 @@ func eventLines(events []Event, most int) (all []Line) {
 	}
 
 	rank := func(l Line) int {
+		if seconds(l.At()) == seconds(border) && !l.has(Violation) && !l.has(Restore) {
+			return slices.Index(worstFirst, Deadlock)
+		}
 		worst := slices.MinFunc(l.Events, func(a, b Event) int { return slices.Index(worstFirst, a.Kind) - slices.Index(worstFirst, b.Kind) })
 		return slices.Index(worstFirst, worst.Kind)
 	}
@@ -74,6 +78,10 @@ func eventLines(events []Event, most int) (all []Line) {
 
 // At returns the time of a line of events.
 func (l Line) At() sm.Time { return l.Events[0].At }
+
+func (l Line) has(kind Kind) bool {
+	return slices.ContainsFunc(l.Events, func(e Event) bool { return e.Kind == kind })
+}
 
 // When returns that in seconds.
 func (l Line) When() string { return seconds(l.At()) }

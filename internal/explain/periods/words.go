@@ -58,6 +58,9 @@ func (p *Period) Shares() (all []Share) {
 	return all[:min(len(all), sharesMax)]
 }
 
+// briefest is the shortest time that a table shows. The events of one moment can be microseconds apart.
+const briefest sm.Time = 500e3
+
 // Cells are the words of a period. Each is empty if there is nothing to say.
 type Cells struct {
 	When                  string // in seconds
@@ -88,8 +91,8 @@ func (t *Table) CellsOf(p *Period) Cells {
 		c.Waits = sharesText(p, " ", " %", ", ")
 	}
 	switch {
-	case p.Leaderless == 0:
-	case p.Leaderless == p.Took():
+	case p.Leaderless < briefest:
+	case p.Leaderless > p.Took()-briefest:
 		c.Leader = "no leader"
 	default:
 		c.Leader = "no leader for " + human.Duration(p.Leaderless)
@@ -183,8 +186,8 @@ func (t *Table) Sentence(p *Period) string {
 func (t *Table) Clauses(p *Period) string {
 	text := answersClause(p)
 	switch {
-	case p.Leaderless == 0:
-	case p.Leaderless == p.Took():
+	case p.Leaderless < briefest:
+	case p.Leaderless > p.Took()-briefest:
 		text += " while there was no leader"
 	default:
 		text += ". In that time, no node led for " + human.Duration(p.Leaderless)
@@ -212,6 +215,8 @@ func answersClause(p *Period) string {
 		return human.Count(p.Reads, "read") + " succeeded and " + human.Thousands(p.FailedReads) + " failed, without any write"
 	case p.OK == 0:
 		return "no write succeeded (" + inFlight(p) + " in flight)"
+	case p.IsStall(): // the median of these few says nothing about the others
+		ok = "only " + human.Count(p.OK, "write") + " succeeded (" + inFlight(p) + " in flight)"
 	case p.OK == 1 && p.InFlight() <= 1:
 		ok = "1 write succeeded after " + human.Duration(p.Median())
 	case p.OK < many || rate < many || p.Took() < 1e9:
