@@ -160,6 +160,22 @@ func (t *Table) Worst() (worst []*Period) {
 	return worst
 }
 
+// Undoing returns the newest restore of a backup that undid acknowledged writes. No row shows that, because their clients were told ok.
+func (t *Table) Undoing() (_ Event, ok bool) {
+	for _, e := range slices.Backward(t.Events) {
+		if e.Kind == Restore && e.Writes > 0 {
+			return e, true
+		}
+	}
+	return Event{}, false
+}
+
+// HasTrouble reports whether the Headline is bad news.
+func (t *Table) HasTrouble() bool {
+	_, isUndone := t.Undoing()
+	return isUndone || len(t.Worst()) > 0
+}
+
 // harm is how long a period lasted, times how long a write waited in it. Clients that wait for each answer send few writes
 // while those are slow, so the sum of the waits would make light of that.
 func (t *Table) harm(p *Period) float64 {

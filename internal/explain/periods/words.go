@@ -151,11 +151,8 @@ func seconds(at sm.Time) string { return strings.TrimSuffix(human.Rounded(at, 3)
 // Headline restates the worst periods, or else the busiest one. Only acknowledged writes that were undone are worse, so they come first.
 // It returns no sentence if no client has done anything.
 func (t *Table) Headline() (sentences []string) {
-	for _, e := range slices.Backward(t.Events) {
-		if e.Kind == Restore && e.Writes > 0 {
-			sentences = append(sentences, "At "+seconds(e.At)+" s, the restore of a backup undid "+e.undone()+".")
-			break
-		}
+	if e, ok := t.Undoing(); ok {
+		sentences = append(sentences, "At "+seconds(e.At)+" s, the restore of a backup undid "+e.undone()+".")
 	}
 	worst := t.Worst()
 	for _, p := range worst {
