@@ -56,14 +56,14 @@ type Outcome struct {
 // Cause is what best explains the figures of a run.
 type Cause struct {
 	Stuck bool   `json:"stuck,omitempty"` // it has not ended when the run does
-	Kind  string `json:"kind"`            // a stuck.Kind, an Kind, or one of the kinds below
+	Kind  string `json:"kind"`            // a stuck.Kind, a Kind, or one of the kinds below
 	Text  string `json:"text"`            // sentences that are safe to print
 }
 
 // The kinds of causes that are no incidents.
 const (
 	slowWrites  = "slow-writes"
-	usualWrites = "usual"     // nothing stands out, so the text says what a write spends its time on
+	usualWrites = "usual"     // nothing stands out, so the text restates the busiest period
 	noWrites    = "no-writes" // no write has finished
 )
 
@@ -156,20 +156,20 @@ func behind(v replay.View) (most int) {
 	return most
 }
 
-// causeRows is into how many periods causeOf divides a run. With more, the worst one would be a detail.
-const causeRows = 6
-
-// causeOf returns what is stuck at the end, or else the worst periods, with the kind that they have in JSON.
+// causeOf returns what is stuck at the end, or else the headline that Survey.Text has, with its kind in JSON.
 func causeOf(s *Survey) Cause {
 	if all := s.Findings.Of(Stuck); len(all) > 0 {
 		return Cause{Stuck: true, Kind: string(all[0].Stuck.Kind), Text: all[0].Text}
 	}
 
-	t := s.Table(causeRows)
+	t, _ := s.Fitted(tableLines)
 	worst := t.Worst()
+	_, isUndone := t.Undoing()
 	has := func(test func(*periods.Period) bool) bool { return slices.ContainsFunc(worst, test) }
 	c := Cause{Text: strings.Join(t.Headline(), " ")}
 	switch {
+	case isUndone:
+		c.Kind = string(LostWrites)
 	case has(func(p *periods.Period) bool { return p.Leaderless > p.Took()/2 }):
 		c.Kind = string(Failover)
 	case has(func(p *periods.Period) bool { return isStalled(p) && p.Took() >= stallMin }):

@@ -3,6 +3,7 @@ package report
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftscope/internal/explain/facts"
@@ -56,12 +57,21 @@ func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, run *health
 	all := periods.Join(table.Periods...)
 	if all.OK+all.Failed+all.Open >= several {
 		text := table.Text(between)
-		fence := strings.Repeat("`", max(3, 1+strings.Count(text, "`")))
-		fmt.Fprintf(b, "\n**%s:**\n\n%stext\n%s%[2]s\n", title, fence, text)
+		fmt.Fprintf(b, "\n**%s:**\n\n%stext\n%s%[2]s\n", title, fenceFor(text, 3), text)
 	}
-	if len(table.Worst()) < len(whole.Worst()) {
+	if lacksTheWorst(&table, &whole) {
 		paragraph(b, "`raftscope slow` says what happened at other times of this run.")
 	}
+}
+
+// lacksTheWorst reports whether a part of a table leaves out something that the headline of the whole has.
+func lacksTheWorst(part, whole *periods.Table) bool {
+	if restore, ok := whole.Undoing(); ok && !slices.ContainsFunc(part.Events, func(e periods.Event) bool { return e.At == restore.At }) {
+		return true
+	}
+	return slices.ContainsFunc(whole.Worst(), func(worst *periods.Period) bool {
+		return !slices.ContainsFunc(part.Periods, func(p periods.Period) bool { return p.Span == worst.Span })
+	})
 }
 
 func list(b *strings.Builder, title string, lines []string) {

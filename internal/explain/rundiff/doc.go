@@ -1,7 +1,7 @@
 // Package rundiff compares two runs side by side.
 //
-// It begins with what went wrong in each, and what made writes slower. Then it finds the moment at which they part, and compares
-// what clients were told, the entries and the leaders.
+// It begins with what went wrong in each, what made writes slower, and the table of periods of each run with trouble.
+// Then it finds the moment at which they part, and compares what clients were told, the entries and the leaders.
 // It never aligns messages or disk operations: one retry, or another leader, shifts them all.
 //
 //	d, err := rundiff.Of(ctx, rundiff.Run{Name: "a.rsc", View: a}, rundiff.Run{Name: "b.rsc", View: b})

@@ -17,7 +17,7 @@ import (
 // summary is what a diff keeps of a run's survey, besides its figures.
 type summary struct {
 	wrong []string       // violations, known bugs, wrong data and what is stuck
-	table string         // its periods, if one of them is slow or has failures
+	table string         // its periods, if they show trouble
 	waits []latency.Wait // of an average write
 }
 
@@ -31,7 +31,7 @@ func summaryOf(v replay.View, s *health.Survey) summary {
 			x.wrong = append(x.wrong, narrate.Sentence(v, health.TextOf(v, down).String()))
 		}
 	}
-	if table, between := s.Fitted(tableLines); len(table.Worst()) > 0 {
+	if table, between := s.Fitted(tableLines); table.HasTrouble() {
 		x.table = table.Text(between)
 	}
 	return x
@@ -191,9 +191,20 @@ func (d *Diff) overview(width int) (paragraphs []string) {
 		}
 	}
 	paragraphs = append(paragraphs, grid)
+	return append(paragraphs, d.periods(width)...)
+}
+
+// periods returns the table of each run that had trouble.
+func (d *Diff) periods(width int) (paragraphs []string) {
+	if !d.isAboutLoad() { // a few writes have their own rows
+		return nil
+	}
+	if both := d.summaries[0].table; both != "" && both == d.summaries[1].table {
+		return []string{"Both runs:\n" + both}
+	}
 
 	for s, x := range d.summaries {
-		if x.table != "" && d.isAboutLoad() && !d.Same() { // a few writes have their own rows
+		if x.table != "" {
 			paragraphs = append(paragraphs, human.Indent("", d.runs[s].Name+":", width)+x.table)
 		}
 	}
