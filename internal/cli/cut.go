@@ -85,6 +85,9 @@ func (r *recording) part(ctx context.Context) (from int, to replay.View, err err
 	return from, to, err
 }
 
+// isCut reports whether the run continues after the moment that was asked for.
+func (r *recording) isCut() bool { return r.view.Now() < r.run.Last().At }
+
 // offsets is times for a whole run, since its start.
 func (f cutFlags) offsets(ctx context.Context, run *window.Run) (from, to time.Duration, err error) {
 	start, length := time.Unix(0, 0).UTC(), time.Duration(run.Last().At)

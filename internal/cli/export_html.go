@@ -83,9 +83,13 @@ func (j *exportJob) readPage(ctx context.Context) (*recording, error) {
 	if events := r.view.Events() - r.from; int64(events)*pageBytesPerEvent > memory.Tightest(0).Room() {
 		return nil, fmt.Errorf("this part of %s has %s. %s", j.in, human.Count(events, "event"), advice)
 	}
-	r.view, err = window.LoadBetween(ctx, r.view, r.from, r.view.Events())
+	loaded, err := window.LoadBetween(ctx, r.view, r.from, r.view.Events())
+	if err != nil {
+		return nil, err
+	}
+	r.view = loaded.Later(r.view.Now())
 	r.timeline = r.view.Timeline()
-	return r, err
+	return r, nil
 }
 
 func pageSource(r *recording) html.Source {
@@ -93,8 +97,11 @@ func pageSource(r *recording) html.Source {
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
 	}
-	if src.From = r.from; r.from > 0 {
-		src.Warnings = append(src.Warnings, "this is a part of a run. Its figures, incidents and trees leave out what had ended before "+
+	src.From = r.from
+	src.Since = r.since
+	src.Cut = r.isCut()
+	if r.from > 0 {
+		src.Warnings = append(src.Warnings, "this is a part of a run. Its table, figures and trees leave out what had ended before "+
 			human.Instant(r.timeline.Event(r.from).At))
 	}
 	return src

@@ -151,9 +151,8 @@ func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(
 		if err != nil {
 			return nil, err
 		}
-		end := r.view
+		end, isCut := r.view, r.isCut()
 		r.view, r.timeline = replay.View{}, nil // they would take as much memory as a part
-		isCut := end.Now() < r.run.Last().At
 		return r, r.run.Scan(ctx, r.from, end.Events(), r.ending(end.Now(), func(p window.Part) error {
 			p.Since, p.Cut = r.since, isCut && p.Last
 			return do(p)

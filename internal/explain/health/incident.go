@@ -34,14 +34,12 @@ const (
 	FailedWrites    Kind = "failed-writes" // of Total, also lost ones; Worst were applied anyway
 	Unanswered      Kind = "unanswered"
 	StaleReads      Kind = "stale-reads" // they returned old data
-	Deadlock        Kind = "deadlock"    // of the replication to a follower
 	Installs        Kind = "installs"    // of Total, on the node with the most; Worst installed the same snapshot
 	FailedSnapshots Kind = "failed-snapshots"
 	FailedRequests  Kind = "failed-requests" // of Total, by administrators
-	Removals        Kind = "removals"        // of entries
 )
 
-// Incident is something that a summary of a run should mention.
+// Incident is something that went wrong in a run, for JSON or for the links of a page.
 type Incident struct {
 	Kind Kind `json:"kind"`
 	latency.Span

@@ -11,11 +11,10 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Census has the incidents that depend on how a run ends, such as lost writes. It looks at every call, so it is not for live views.
+// Census has the incidents that depend on how a run ends, such as lost writes, with their machines. It looks at every call, so it is not for live views.
 type Census struct {
 	Incidents
 	Writes   int
-	Faults   int               // that were injected
 	Installs []*replay.Machine // of snapshots, that succeeded
 
 	v window.Part
@@ -26,11 +25,8 @@ func takeCensus(v window.Part) Census {
 	c := Census{v: v}
 	c.Installs = c.inState(catalog.Install, catalog.Done)
 	staleReads := slices.DeleteFunc(c.All(catalog.Read), func(m *replay.Machine) bool { return !facts.IsStale(v.View, v.Of(m)) })
-	earlier, _ := slices.BinarySearch(v.Faults(), uint32(v.From))
-	c.Faults = len(v.Faults()) - earlier
 	c.addWrites()
 	c.addInstalls()
-	c.addNotable()
 	c.add(StaleReads, Details{Machines: staleReads})
 	c.add(FailedSnapshots, Details{Machines: slices.DeleteFunc(c.inState(catalog.Snapshot, catalog.Failed), func(m *replay.Machine) bool {
 		return v.Of(m).Number(catalog.AttrIndex) == 0 // raft did not even try, mostly because there is nothing new
@@ -103,24 +99,6 @@ func largestGroup[K comparable](all []*replay.Machine, key func(*replay.Machine)
 		}
 	}
 	return most
-}
-
-// addNotable adds deadlocks and removals. Only those that had an effect are notable events.
-func (c *Census) addNotable() {
-	var deadlocks, removals Details
-	t := c.v.Timeline()
-	for i := t.NextNotable(c.v.From-1, 1); i >= 0 && i < c.v.Events(); i = t.NextNotable(i, 1) {
-		e := t.Event(i)
-		switch m := t.Machine(e.Machine); {
-		case m == nil || e.Type != sm.Moved && e.Type != sm.Failed:
-		case m.Kind().Model() == catalog.Replication:
-			deadlocks.add(m, false)
-		case m.Kind().Ordinary() == catalog.Truncate && !m.Kind().Is(e.State, sm.Failure):
-			removals.add(m, false)
-		}
-	}
-	c.add(Deadlock, deadlocks)
-	c.add(Removals, removals)
 }
 
 // All returns the machines of a kind, without those that had ended before the part.

@@ -1,8 +1,6 @@
 package health
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 	"time"
 
@@ -14,10 +12,9 @@ import (
 
 // Text is an incident in words.
 type Text struct {
-	Clause string // a few words for a headline
-	Line   string // what happened and why, without a capital or a period; TextOf defaults it to Clause
-	When   string // empty if Line or More says that
-	More   string // further sentences
+	Line string // what happened, without a capital or a period
+	When string // empty if Line or More says that
+	More string // further sentences
 }
 
 // TextOf words an incident.
@@ -27,7 +24,7 @@ func TextOf(v replay.View, x Incident) Text {
 		return Text{Line: x.Restated}
 	}
 	t := word(v, x)
-	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More)}
+	return Text{human.Clean(t.Line), t.When, human.Clean(t.More)}
 }
 
 // String returns all of a text, without a capital or a final period.
@@ -48,38 +45,10 @@ var wordings = map[Kind]func(replay.View, Incident) Text{
 	FailedWrites:    failedWrites,
 	Unanswered:      unanswered,
 	StaleReads:      staleReads,
-	Deadlock:        deadlock,
 	Installs:        installs,
 	FailedSnapshots: failedSnapshots,
 	FailedRequests:  failedRequests,
-	Removals:        removals,
 }
-
-// Clause sums up one or more incidents of the same kind for a headline.
-func Clause(v replay.View, same Incidents) string {
-	x := Longest(same)
-	switch times := human.Times(len(same)); {
-	case len(same) == 1:
-	case x.Kind == Failover:
-		return "the leader changed " + times
-	case x.Kind == Down:
-		if slices.ContainsFunc(same, func(other Incident) bool { return other.Node != x.Node }) {
-			x.Node = "nodes"
-		}
-		return human.Clean(x.Node) + " " + string(x.Downtime.Ending) + " " + times
-	case x.Kind == Flapping:
-		x.Count = 0
-		for _, other := range same {
-			x.Count += other.Count
-		}
-	}
-	return TextOf(v, x).Clause
-}
-
-// Longest returns the longest of one or more incidents.
-func Longest(all Incidents) Incident { return slices.MaxFunc(all, byLength) }
-
-func byLength(a, b Incident) int { return cmp.Compare(a.Took(), b.Took()) }
 
 // IncidentJSON is an incident with its words.
 type IncidentJSON struct {

@@ -7,20 +7,25 @@ import (
 )
 
 func appliedTwice(_ replay.View, x Incident) Text {
-	return Text{Clause: were(x.Count, "write") + " applied more than once", More: "The client tried again, but an earlier attempt was applied too."}
+	return Text{Line: were(x.Count, "write") + " applied more than once", More: "The client tried again, but an earlier attempt was applied too."}
 }
 
+// lostWrites always says whether the writes were acknowledged. "Lost" alone would suggest that raft broke a promise.
 func lostWrites(_ replay.View, x Incident) Text {
-	line := were(x.Count, "write") + " accepted by a leader, and then lost"
-	if n := len(x.Worst); n > 0 {
-		return Text{Clause: were(n, "acknowledged write") + " lost", Line: line, More: "The client was told ok for " + human.Count(n, "lost write") + "."}
+	acknowledged := len(x.Worst)
+	if acknowledged == 0 {
+		return Text{Line: were(x.Count, "unacknowledged write") + " lost", More: "A leader had accepted " + human.Pick(x.Count, "it", "them") + ", but no client was told ok."}
 	}
-	// "Lost" alone would suggest that raft broke a promise.
-	return Text{Clause: were(x.Count, "unacknowledged write") + " lost", Line: line, More: "No client was told ok for a lost write."}
+
+	t := Text{Line: were(acknowledged, "acknowledged write") + " lost"}
+	if others := x.Count - acknowledged; others > 0 {
+		t.More = were(others, "unacknowledged write") + " lost too."
+	}
+	return t
 }
 
 func failedWrites(v replay.View, x Incident) Text {
-	t := Text{Clause: human.Thousands(x.Count) + " of " + human.Count(x.Total, writeNoun(v)) + " got an error"}
+	t := Text{Line: human.Thousands(x.Count) + " of " + human.Count(x.Total, writeNoun(v)) + " got an error"}
 	if len(x.Worst) > 0 {
 		t.More = were(len(x.Worst), "write") + " applied despite the error."
 	}
@@ -33,7 +38,7 @@ func unanswered(_ replay.View, x Incident) Text {
 
 func staleReads(v replay.View, x Incident) Text {
 	return Text{
-		Clause: human.Count(x.Count, "stale read") + " returned old data",
-		More:   narrate.JoinSentences(about(v, x.Machines[0]), "Raft allows that, because the client asked for a stale read."),
+		Line: human.Count(x.Count, "stale read") + " returned old data",
+		More: narrate.JoinSentences(about(v, x.Machines[0]), "Raft allows that, because the client asked for a stale read."),
 	}
 }

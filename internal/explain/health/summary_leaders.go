@@ -10,7 +10,7 @@ import (
 )
 
 func flappingText(v replay.View, x Incident) Text {
-	t, c := Text{Clause: "leaders stepped down " + human.Times(x.Count), When: when(v, x)}, x.Change
+	t, c := Text{When: when(v, x)}, x.Change
 	t.Line = tense(x, "leaders kept", "leaders keep") + " stepping down, " + human.Times(x.Count) + " in " + lasting(x.Took())
 	switch why := narrate.WhySteppedDown(c.Why); {
 	case why == "":
@@ -34,7 +34,7 @@ func flappingText(v replay.View, x Incident) Text {
 }
 
 func failover(v replay.View, x Incident) Text {
-	c, t := x.Change, Text{Clause: "the leader changed once"}
+	c, t := x.Change, Text{}
 	ended, to := fmt.Sprintf("%s %s at %s", c.Old, c.Ending, moment(v, c.From)), moment(v, c.To)
 	if why := narrate.WhySteppedDown(c.Why); why != "" && c.CutOff {
 		ended += ": it was cut off, and " + why
@@ -43,9 +43,9 @@ func failover(v replay.View, x Incident) Text {
 	}
 	switch {
 	case x.Open && (slices.ContainsFunc(v.Roster(), v.Unseen) || v.NewestLeader() != ""): // it may be unrecorded, or an older one may still act as leader
-		t.Clause, t.Line, t.More = "the leader "+string(c.Ending), "the leader "+ended, "No recorded server has won an election since then."
+		t.Line, t.More = "the leader "+ended, "No recorded server has won an election since then."
 	case x.Open:
-		t.Clause, t.Line = "the run ended without a leader", "there has been no leader since "+ended
+		t.Line = "there has been no leader since " + ended
 	case c.Ending == "" && c.Elected:
 		t.Line, t.More = c.New+" won an election at "+to, "Before that, "+c.Old+" led."
 	case c.Ending == "":
@@ -55,11 +55,6 @@ func failover(v replay.View, x Incident) Text {
 	default:
 		gap := human.Duration(c.Gap())
 		t.Line, t.More = "there was no leader for "+gap+" after "+ended, "Then "+c.New+" won the election."
-		if c.New == c.Old {
-			t.Clause = c.New + " was elected again"
-		} else if c.Gap() >= Noticeable {
-			t.Clause = c.New + " took over after " + gap + " without a leader"
-		}
 	}
 	t.More = narrate.JoinSentences(slowVotes(c), t.More)
 	return t
@@ -75,7 +70,7 @@ func slowVotes(c LeaderChange) string {
 
 func twoLeaders(v replay.View, x Incident) Text {
 	return Text{
-		Clause: "two nodes acted as leader for " + human.Duration(x.Took()), When: when(v, x),
+		Line: "two nodes acted as leader for " + human.Duration(x.Took()), When: when(v, x),
 		More: "An old leader keeps its role until it learns of the newer term, or its lease expires.",
 	}
 }

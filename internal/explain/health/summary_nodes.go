@@ -11,8 +11,8 @@ const reasonMax = 200
 
 func down(v replay.View, x Incident) Text {
 	d := x.Downtime
-	t, back := Text{Clause: d.Node + " " + string(d.Ending)}, "restarted at "+moment(v, d.To)
-	switch t.Line = t.Clause + " at " + moment(v, d.From); {
+	t, back := Text{Line: d.Node + " " + string(d.Ending) + " at " + moment(v, d.From)}, "restarted at "+moment(v, d.To)
+	switch {
 	case d.Behind:
 		back += ", and has not caught up"
 		t.Line += ", " + back
@@ -21,9 +21,6 @@ func down(v replay.View, x Incident) Text {
 		t.Line += ", " + back
 	case d.Back:
 		t.Line += ", and " + back
-	}
-	if d.Back {
-		t.Clause += " and restarted"
 	}
 	if catalog.ParseCrash(d.Reason).IsPanic() {
 		t.More = "The reason: “" + human.Clip(d.Reason, reasonMax) + "”."

@@ -6,28 +6,19 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-func deadlock(v replay.View, x Incident) Text {
-	t := Text{Clause: "a deadlock stopped the replication to a follower"}
-	if event, at, ok := v.Of(x.Machines[0]).Entered(catalog.ReplicationStuck); ok {
-		t.When, t.More = "at "+moment(v, at), narrate.Sentence(v, narrate.Line(v.Timeline(), event))
-	}
-	return t
-}
-
 func installs(v replay.View, x Incident) Text {
 	all := x.Node + " installed " + human.Count(x.Count, "snapshot")
-	t := Text{Clause: all + " from the leader", More: "A leader sends a snapshot if its log no longer has the entries that a follower asks for."}
+	t := Text{Line: all + " from the leader", More: "A leader sends a snapshot if its log no longer has the entries that a follower asks for."}
 	if leader, gap := facts.GapOf(v, x.Worst[0]); gap.Compacted {
 		t.More = leader + " had compacted its log to " + gap.Setting + ", and " + x.Node + " was further behind."
 	}
 	if again, index := len(x.Worst), v.Of(x.Worst[0]).Number(catalog.AttrLastIndex); again > 1 && index > 0 {
-		t.Clause = x.Node + " installed the same snapshot " + human.Times(again)
+		t.Line = x.Node + " installed the same snapshot " + human.Times(again)
 		if t.More = fmt.Sprintf("That snapshot ends with entry %d. Once should be enough.", index); again < x.Count {
 			t.More += " In all, " + all + "."
 		}
@@ -39,7 +30,7 @@ func installs(v replay.View, x Incident) Text {
 }
 
 func failedSnapshots(v replay.View, x Incident) Text {
-	return Text{Clause: human.Count(x.Count, "snapshot") + " failed", More: about(v, x.Machines[0])}
+	return Text{Line: human.Count(x.Count, "snapshot") + " failed", More: about(v, x.Machines[0])}
 }
 
 var requestWords = map[*sm.Kind]struct{ noun, failed string }{
@@ -50,17 +41,9 @@ var requestWords = map[*sm.Kind]struct{ noun, failed string }{
 
 func failedRequests(v replay.View, x Incident) Text {
 	words := requestWords[x.Machines[0].Kind().Model()]
-	t := Text{Clause: human.Count(x.Total, words.noun) + " " + words.failed, More: strings.TrimPrefix(about(v, x.Machines[0]), "The "+words.noun+" failed. ")}
+	t := Text{Line: human.Count(x.Total, words.noun) + " " + words.failed, More: strings.TrimPrefix(about(v, x.Machines[0]), "The "+words.noun+" failed. ")}
 	if x.Count < x.Total {
-		t.Clause = human.Thousands(x.Count) + " of " + t.Clause
-	}
-	return t
-}
-
-func removals(v replay.View, x Incident) Text {
-	t := Text{Clause: "entries were removed from a log " + human.Times(x.Count)}
-	if x.Count == 1 {
-		t.Line = strings.TrimSuffix(narrate.HeadlineOf(v, x.Machines[0]).Text, ".")
+		t.Line = human.Thousands(x.Count) + " of " + t.Line
 	}
 	return t
 }

@@ -3,8 +3,8 @@
 //	page, err := html.New(ctx, timeline.View(), html.Source{Name: "run.rsc"})
 //	err = page.Write(w)
 //
-// It only decides what is on the page, and where. The words and pictures come from the packages health, narrate, report, latency and draw,
-// so the page says the same as the cockpit.
+// It only decides what is on the page, and where. The words and pictures come from the packages periods, health, narrate, report, latency and
+// draw, so the page says the same as the cockpit.
 //
 // The page is complete without its script, which adds search and keys. It loads nothing, and its Content-Security-Policy allows
 // only its own style sheet and script. So there are no style attributes: bars are SVG, with their places in percent.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/sm/catalog"
@@ -71,4 +72,16 @@ func (b *builder) facts(n *run, src Source) []pair {
 		all = append(all, pair{"clocks", clean(strings.TrimPrefix(narrate.ClockError(j), "clocks "))})
 	}
 	return append(all, pair{"payload", short(src.Header.Payload)})
+}
+
+// rulesMax is how many fault rules a page lists.
+const rulesMax = 40
+
+// rules lists the faults that sentences call by their numbers. It also has those before the part that the page shows, because they
+// can still have an effect.
+func (b *builder) rules() (all []pair) {
+	for i, event := range atMost(rulesMax, facts.Rules(b.v)) {
+		all = append(all, pair{"rule " + strconv.Itoa(i+1) + ":", short(b.t.Event(int(event)).Text)})
+	}
+	return all
 }

@@ -1,10 +1,8 @@
 package html
 
 import (
-	"cmp"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -12,81 +10,70 @@ import (
 
 // look says how a page shows the incidents of a kind.
 type look struct {
+	kind    health.Kind
 	mark    mark
-	isCause bool
+	urgency urgency
 	noun    string // for links to their machines; empty for the labels
 	pickWhy string // empty if no machine is worth a picture
 }
 
-var looks = map[health.Kind]look{
-	health.Flapping:        {markBad, true, "", ""},
-	health.AppliedTwice:    {markBad, false, "attempt on", "the first attempt of a write that was applied more than once"},
-	health.StaleReads:      {markWarning, false, "read on", "the first read that returned old data"},
-	health.Deadlock:        {markBad, true, "", ""},
-	health.Installs:        {markWarning, false, "install on", "a snapshot that a follower installed"},
-	health.LostWrites:      {markBad, false, "", "the newest write that was lost after a leader had accepted it"},
-	health.FailedWrites:    {markBad, false, "", "the newest write that got an error after a leader had accepted it"},
-	health.Unanswered:      {markOpen, false, "", ""},
-	health.Down:            {markBad, true, "", ""},
-	health.TwoLeaders:      {markWarning, true, "", ""},
-	health.FailedRequests:  {markBad, true, "", "the first request of its kind that got an error"},
-	health.Failover:        {markLeader, true, "election of", ""},
-	health.FailedSnapshots: {markBad, false, "snapshot on", ""},
-	health.Removals:        {markRemoved, false, "removal on", ""},
+// looks has the kinds of a census, the worst first.
+var looks = [...]look{
+	{health.AppliedTwice, markBad, beforeRows, "attempt on", "the first attempt of a write that was applied more than once"},
+	{health.StaleReads, markWarning, beforeRows, "read on", "the first read that returned old data"},
+	{health.LostWrites, markBad, ifCalm, "", "the newest write that was lost after a leader had accepted it"},
+	{health.FailedWrites, markBad, ifCalm, "", "the newest write that got an error after a leader had accepted it"},
+	{health.FailedRequests, markBad, ifCalm, "", "the first request of its kind that got an error"},
+	{health.Installs, markWarning, ifCalm, "install on", "a snapshot that a follower installed"},
+	{health.FailedSnapshots, markBad, ifCalm, "snapshot on", ""},
+	{health.Unanswered, markOpen, never, "", ""},
 }
 
-// impliedBy keeps a kind out of the headline if the run also has another one.
-var impliedBy = map[health.Kind][]health.Kind{
-	health.FailedWrites: {health.LostWrites},
-	health.Removals:     {health.LostWrites},
-	health.Failover:     {health.TwoLeaders, health.Flapping},
-}
-
-// incidents returns one finding for each group of incidents that are alike, at the place of its worst.
+// incidents returns the findings of the census, the worst first.
 func (b *builder) incidents(n *run) (all []finding) {
-	left := slices.Clone(n.Incidents)
-	for len(left) > 0 {
-		worst := left[0]
-		isAlike := func(x health.Incident) bool {
-			return x.Kind == worst.Kind && x.Downtime.Ending == worst.Downtime.Ending
+	for _, l := range looks {
+		for _, x := range n.Census.Of(l.kind) {
+			switch f := b.findingOf(x, l); {
+			case x.Kind == health.Installs && x.Count == 1: // it is an event of the table
+			case x.Kind == health.LostWrites && len(x.Worst) > 0:
+				f.urgency = urgencyOfAcknowledged(n, x)
+				all = slices.Insert(all, 0, f)
+			default:
+				all = append(all, f)
+			}
 		}
-		all = append(all, b.findingOf(n, left.Where(isAlike)))
-		left = slices.DeleteFunc(left, isAlike)
 	}
 	return all
 }
 
-func (b *builder) findingOf(n *run, same health.Incidents) finding {
-	x, l := health.Longest(same), looks[same[0].Kind]
-	if x.Downtime.Ending == health.ShutDown {
-		l.mark = markNone
+// urgencyOfAcknowledged puts lost writes that were acknowledged into the headline, unless that of the table has them all.
+func urgencyOfAcknowledged(n *run, lost health.Incident) urgency {
+	if restore, ok := n.table.Undoing(); ok && restore.Writes >= len(lost.Worst) {
+		return never
 	}
-	f := b.worded(l.mark, health.TextOf(b.v, x))
-	if len(same) > 1 {
-		f = b.worded(l.mark, health.Text{Clause: health.Clause(b.v, same)})
-	}
-	if f.isCause = l.isCause; len(n.Of(impliedBy[x.Kind]...)) > 0 || x.Downtime.Ending == health.ShutDown {
-		f.clause = ""
-	}
+	return beforeRows
+}
+
+func (b *builder) findingOf(x health.Incident, l look) finding {
 	name := b.label
 	if l.noun != "" {
 		name = b.placed(l.noun)
 	}
+
+	f := b.worded(l.mark, health.TextOf(b.v, x))
+	f.urgency = l.urgency
 	f.Links = b.examples(x.Machines, name)
 	f.pick, f.pickWhy = b.pick(x, l.pickWhy)
 	return f
 }
 
 func (b *builder) worded(m mark, t health.Text) finding {
-	title := health.Text{Line: cmp.Or(t.Line, t.Clause), When: t.When}.String()
-	return finding{Mark: m, Title: clean(spelledOut(narrate.Sentence(b.v, title))), Texts: []string{clean(spelledOut(t.More))}, clause: t.Clause}
+	return finding{Mark: m, Title: clean(spelledOut(narrate.Sentence(b.v, t.Line))), Texts: []string{clean(spelledOut(t.More))}}
 }
 
 // pick returns the machine that shows an incident best, or nil.
 func (b *builder) pick(x health.Incident, why string) (*replay.Machine, string) {
 	switch {
-	case x.Kind == health.Failover && len(x.Machines) > 0 && x.Change.Gap() >= health.Noticeable:
-		return x.Machines[0], "the election that ended " + human.Duration(x.Change.Gap()) + " without a leader"
 	case x.Kind == health.LostWrites && len(x.Worst) > 0:
 		return x.Worst[0], "the first write that was lost although its client was told ok"
 	case x.Kind == health.Installs:

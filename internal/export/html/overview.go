@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -37,7 +37,7 @@ type lane struct {
 	Marks []laneMark
 }
 
-// span is a time in which a node had the same role.
+// span is a time in which a node had the same role, or a slow period.
 type span struct {
 	X, Width percent
 	status
@@ -66,7 +66,7 @@ type tick struct {
 func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
 
 // overview returns nil if the run has no time or no roles.
-func (b *builder) overview(story []line, slowWrites health.Incidents) *lanes {
+func (b *builder) overview(story []line, t *periods.Table) *lanes {
 	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
 		return nil
 	}
@@ -97,7 +97,24 @@ func (b *builder) overview(story []line, slowWrites health.Incidents) *lanes {
 	if len(o.Lanes[len(nodes)].Marks) == 0 {
 		o.Lanes = o.Lanes[:len(nodes)]
 	}
+	if slow := b.slowSpans(scale, t); len(slow) > 0 {
+		o.Lanes = append(o.Lanes, lane{Node: "writes", Spans: slow})
+	}
 	return o
+}
+
+// slowSpans returns the slow periods of a table, each with what its writes waited for.
+func (b *builder) slowSpans(scale overview.Scale, t *periods.Table) (all []span) {
+	for i := range t.Periods {
+		p := &t.Periods[i]
+		if !p.Slow {
+			continue
+		}
+		from, to := b.column(scale, p.From), b.column(scale, p.To)
+		text := short(cmp.Or(t.CellsOf(p).Waits, "slow"))
+		all = append(all, span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: text}})
+	}
+	return all
 }
 
 func (b *builder) column(scale overview.Scale, at sm.Time) int {

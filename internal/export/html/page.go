@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Budget is about the largest size of a page, in bytes. In a mail, it grows by a third.
@@ -24,7 +25,11 @@ type Source struct {
 	Copies   []string // the raft.db files that the nodes started with: "n1 with alpha.db"
 	Warnings []string // what is missing from the recording
 	Notes    notes.List
-	From     int // the position of the first event to show
+
+	// The part to show, as in window.Part.
+	From  int
+	Since sm.Time
+	Cut   bool
 }
 
 // Page is a run as it is shown.
@@ -38,11 +43,13 @@ type content struct {
 	assets
 	Name, Files string
 	Headline    string
+	Subheads    []string // the rest of the headline
 	Origin      string
 	Warnings    []string
 	Facts       []pair
 	Versions    []pair
 	Overview    *lanes
+	Periods     *periodTable
 	Findings    []finding
 	Notes       []pair // by time
 	First       *first
@@ -51,6 +58,7 @@ type content struct {
 	Logs        *logs
 	Times       *times
 	Groups      []*group
+	Rules       []pair
 	LongNames   bool // of nodes
 	Kinds       []kindEntry
 	LeftOut     []string
@@ -81,7 +89,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 		return nil, err
 	}
 	b := &builder{v: v, t: v.Timeline(), from: max(src.From, window.OnlyPart(v).From), refs: make(map[*replay.Machine]*ref)}
-	n, err := b.readRun(ctx)
+	n, err := b.readRun(ctx, src)
 	if err != nil {
 		return nil, err
 	}
@@ -91,8 +99,12 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 		c.Notes = append(c.Notes, pair{b.moment(note.At), note.Text})
 	}
 	c.Findings = b.findings(n)
-	c.Headline, c.First, c.Story = b.headline(n, c.Findings), b.first(n), b.story(n)
-	c.Overview = b.overview(c.Story.Lines, nil)
+	headline := b.headline(n, c.Findings)
+	c.Headline, c.Subheads = headline[0], headline[1:]
+	c.Periods = periodTableOf(n)
+	c.Rules = b.rules()
+	c.First, c.Story = b.first(n), b.story(n)
+	c.Overview = b.overview(c.Story.Lines, &n.table)
 	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
 
 	rest, err := p.measure("page.html", c)

@@ -91,19 +91,9 @@ func (b *builder) story(n *run) (s story) {
 	return s
 }
 
-// add inserts a line, or adds its text to the line of the same event.
-func (s *story) add(l line) {
-	i, found := slices.BinarySearchFunc(s.Lines, l.Event, func(l line, event int) int { return cmp.Compare(l.Event, event) })
-	if found {
-		s.Lines[i].Text = sentences(s.Lines[i].Text, l.Text)
-	} else {
-		s.Lines = slices.Insert(s.Lines, i, l)
-	}
-}
-
 // storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
 func (b *builder) storyEvents(n *run) (all []weighed) {
-	for _, m := range slices.Concat(n.Last(health.StaleReads).Machines, n.Census.Installs) {
+	for _, m := range slices.Concat(n.Census.Last(health.StaleReads).Machines, n.Census.Installs) {
 		all = append(all, weighed{facts.LastMove(b.v.Of(m)), weightTruncation, markWarning})
 	}
 	for i := b.t.NextNotable(-1, 1); i >= 0 && i < b.v.Events(); i = b.t.NextNotable(i, 1) {

@@ -8,7 +8,6 @@ import (
 
 // times says where the time of the writes went.
 type times struct {
-	Headline  string
 	Notes     []string
 	Figures   []pair
 	Parts     []amount // of an average write

@@ -96,25 +96,27 @@ func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrat
 func (b *builder) violations(n *run) (all []finding) {
 	on := func(m *replay.Machine) string { return b.label(m) + " on " + short(m.Node()) }
 	for _, r := range slices.SortedStableFunc(slices.Values(n.broken), func(x, y brokenRule) int { return cmp.Compare(rankOf(x), rankOf(y)) }) {
-		f := finding{Mark: markBad, clause: "something went wrong", Links: b.examples(r.involved, on)}
+		f := finding{Mark: markBad, Links: b.examples(r.involved, on)}
+		clause := "something went wrong"
 		if i := rankOf(r); i >= 0 {
-			f.clause = breaches[i].clause
+			clause = breaches[i].clause
 		} else if r.App {
-			f.clause = "the application broke the invariant " + short(r.Rule)
+			clause = "the application broke the invariant " + short(r.Rule)
 		}
 		text := spelledOut(r.Sentence)
 		if len(r.involved) > 0 {
 			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the invariant "+short(r.Rule)
 		}
-		switch lost := n.Last(health.LostWrites); {
+		switch lost := n.Census.Last(health.LostWrites); {
 		case r.Rule == rules.AcknowledgedWrite && len(lost.Worst) > 0:
-			f.clause = health.TextOf(b.v, lost).Clause
+			clause = health.TextOf(b.v, lost).Line
 			f.pick, f.pickWhy = b.pick(lost, "")
 		case r.Rule == rules.Catalogue && f.pick != nil && badMove.MatchString(r.Sentence):
 			if text = strings.Replace(text, "it went", on(f.pick)+" went", 1); strings.Contains(r.Sentence, catalog.Applied+" > "+catalog.Truncated) {
-				f.clause = "a node removed an entry that it had already applied"
+				clause = "a node removed an entry that it had already applied"
 			}
 		}
+		f.Title = clean(narrate.Sentence(b.v, clause))
 		f.Texts = []string{"At " + b.moment(r.At) + ", " + clean(strings.TrimSuffix(text, ".")) + "."}
 		if times := b.v.CountBroken(r.Rule); times > 1 {
 			f.Texts = append(f.Texts, "The invariant was broken "+human.Times(times)+".")
