@@ -33,15 +33,16 @@ func failedSnapshots(v replay.View, x Incident) Text {
 	return Text{Line: human.Count(x.Count, "snapshot") + " failed", More: about(v, x.Machines[0])}
 }
 
-var requestWords = map[*sm.Kind]struct{ noun, failed string }{
-	catalog.UserRestore:  {"restore", "got an error"},
-	catalog.ConfigChange: {"membership change", "got an error"},
-	catalog.Transfer:     {"leadership transfer", "failed"},
+var requestNouns = map[*sm.Kind]string{
+	catalog.UserRestore:  "restore",
+	catalog.ConfigChange: "membership change",
+	catalog.Transfer:     "leadership transfer",
 }
 
+// failedRequests only counts answers. A request can take effect despite an error.
 func failedRequests(v replay.View, x Incident) Text {
-	words := requestWords[x.Machines[0].Kind().Model()]
-	t := Text{Line: human.Count(x.Total, words.noun) + " " + words.failed, More: strings.TrimPrefix(about(v, x.Machines[0]), "The "+words.noun+" failed. ")}
+	noun := requestNouns[x.Machines[0].Kind().Model()]
+	t := Text{Line: human.Count(x.Total, noun) + " got an error", More: strings.TrimPrefix(about(v, x.Machines[0]), "The "+noun+" failed. ")}
 	if x.Count < x.Total {
 		t.Line = human.Thousands(x.Count) + " of " + t.Line
 	}
