@@ -114,12 +114,15 @@ func TestSaysWhatMatters(t *testing.T) {
 		lacks    string
 	}{
 		{
-			recorded("tui/internal/pane/testdata/truncation.rsc"), "n1 took over after 735 ms without a leader, and 3 unacknowledged writes were lost.",
-			[]string{"3 writes were accepted by a leader, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", "length 3.829 s", safe}, "leaves out",
+			recorded("tui/internal/pane/testdata/truncation.rsc"), "From 1.475 to 2.577 s, 1 write succeeded (median 11.3 ms, 2.8 in flight). Writes waited for the cut link to n1 (99 %).",
+			[]string{
+				"From 2.577 to 2.600 s, 3 writes failed while there was no leader.", "3 unacknowledged writes were lost. A leader had accepted them, but no client was told ok.",
+				"1.564 ◆ cut n3 | n1 n2", "3.312 n1 wins term 3", "3.826 n3 has removed entries 4–6", "length 3.829 s", safe,
+			}, "leaves out",
 		},
 		{
-			scenario("told-error-applied"), "The leader changed twice, 1 write was applied more than once, and 1 of 2 writes got an error.",
-			[]string{"This is a simulation", "1 write was applied despite the error."}, "and then lost",
+			scenario("told-error-applied"), "1 write was applied more than once.",
+			[]string{"This is a simulation", "1 of 2 writes got an error. 1 write was applied despite the error."}, "acknowledged write was lost",
 		},
 		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's invariants.", []string{"The invariant “election-safety”"}, safe},
 		{
@@ -127,12 +130,12 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
 		},
 		{
-			scenario("restore-backup"), "A backup was restored once, 1 acknowledged write was lost, and n1 installed 1 snapshot from the leader.",
-			[]string{"That discards all writes"}, "leaves out",
+			scenario("restore-backup"), "At 1.156 s, the restore of a backup undid 1 acknowledged write.",
+			[]string{"1 acknowledged write was lost. 1 unacknowledged write was lost too.", "n1 has installed a snapshot up to entry 6"}, "installed 1 snapshot",
 		},
 		{
-			servers("1"), "consul-server-1's disk slowed down 16 writes, and 268 of 269 recorded writes succeeded.",
-			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "slowed down 16 writes (", "slow writes"}, "No server is recorded",
+			servers("1"), "From 0.300 to 0.500 s, 16 writes succeeded (median 57.5 ms, 3.9 in flight). Writes waited for consul-server-1's disk (97 %).",
+			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "269 writes: 268 ok, 1 not recorded", "0 s is 00:00:00", "slow writes"}, "No server is recorded",
 		},
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
 		{
@@ -140,8 +143,8 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"n1 installed the same snapshot 11 times.", "more snapshots, until"}, "✓ raftscope",
 		},
 		{
-			scenario("stale-read"), "Two nodes acted as leader for 488 ms, 1 leadership transfer failed, and 1 stale read returned old data.",
-			[]string{"This stale read missed set x new.", "This is the first read that returned old data."}, "is told old",
+			scenario("stale-read"), "1 stale read returned old data.",
+			[]string{"This stale read missed set x new.", "1 leadership transfer got an error.", "This is the first read that returned old data."}, "is told old",
 		},
 		{
 			scenario("findings/torn-vote"), "1 acknowledged write was lost. That breaks raft's invariants.",
@@ -151,14 +154,21 @@ func TestSaysWhatMatters(t *testing.T) {
 			scenario("findings/wrong-commit"), "Nodes disagreed about committed data. That breaks raft's invariants.",
 			[]string{"A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
 		},
-		{scenario("restart-replay"), "n1 crashed 3 times, but all 7 writes succeeded.", nil, "1 snapshot failed"},
 		{
-			scenario("hold-quorum"), "Writes stopped for 2 s, and n1 was behind for 1 s. Still, all 3 writes succeeded.",
-			[]string{"The median write takes", "The average is 777 ms"}, "777 ms.",
+			scenario("restart-replay"), "From 1.056 to 1.523 s, 7 writes succeeded (median 11.7 ms, 0.2 in flight).",
+			[]string{"1.368 n1 crashes; n1 starts", "7 writes: all ok"}, "1 snapshot failed",
 		},
 		{
-			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "The only write succeeded, despite 3 injected faults.",
+			scenario("hold-quorum"), "From 1.057 to 3.492 s, 3 writes succeeded (median 312 ms, 1.0 in flight). Writes waited for n2's disk (99 %).",
+			[]string{"rule 2: hold append n2 count=1"}, "✓ raftscope",
+		},
+		{
+			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "From 1.057 to 1.067 s, 1 write succeeded after 10.1 ms.",
 			[]string{"At the end: n1, n2 and n3 shut down cleanly. The last leader was n3."}, "At the end: No leader",
+		},
+		{
+			lines("cluster leader=n1\nrun until leader; crash n3; transfer n3; advance 200ms; stop n1; advance 1s; restart n1; advance 3s\n"),
+			"This run has 3 nodes, and no write is recorded.", []string{"◆ transfer n3", "the leader n1 shuts down"}, "was transferred",
 		},
 		{func(testing.TB) *replay.Timeline { return replay.NewTimeline() }, "This recording has no events.", nil, safe},
 	} {
@@ -166,7 +176,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			tier.Sample(t, i)
 			run := c.run(t)
 			p, page := written(t, run, Budget)
-			if p.content.Headline != c.headline {
+			if !strings.HasPrefix(p.content.Headline, c.headline) {
 				t.Errorf("the headline is %q", p.content.Headline)
 			}
 			seen := text(page)
@@ -216,7 +226,7 @@ func TestFailover(t *testing.T) {
 	if len(s.Folded()) > 0 || !slices.ContainsFunc(s.Lines, func(l line) bool { return strings.Contains(l.Repeats, "The same error goes to 39 more calls") }) {
 		t.Errorf("the story does not sum up the errors: %v", s.Lines)
 	}
-	if !strings.Contains(p.content.Headline, "without a leader") || !strings.HasPrefix(p.content.First.Why, "the election that ended") {
+	if !strings.Contains(p.content.Headline, "40 writes failed while there was no leader") || !strings.HasPrefix(p.content.First.Why, "the election that ended") {
 		t.Errorf("the headline is %q, and the first picture is %s", p.content.Headline, p.content.First.Why)
 	}
 	var ticks []string
@@ -355,29 +365,6 @@ func TestCount(t *testing.T) {
 	} {
 		if c[0] != c[1] {
 			t.Errorf("got %q, want %q", c[0], c[1])
-		}
-	}
-}
-
-func TestEarlierFaultsAreSetApart(t *testing.T) {
-	v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; cut n2; advance 20ms; cut n3; advance 20ms").View()
-	for from, want := range map[uint32]string{
-		0:                 "2 faults were injected.",
-		v.Faults()[1]:     "1 fault was injected. 1 fault was injected before this part of the run.",
-		v.Faults()[1] + 1: "2 faults were injected before this part of the run.",
-	} {
-		p, err := New(t.Context(), v, Source{From: int(from)})
-		if err != nil {
-			t.Fatal(err)
-		}
-		var titles []string
-		for _, f := range p.content.Findings {
-			if f.Mark == markFault {
-				titles = append(titles, f.Title)
-			}
-		}
-		if got := strings.Join(titles, " "); got != want {
-			t.Errorf("from event %d: got %q, want %q", from, got, want)
 		}
 	}
 }

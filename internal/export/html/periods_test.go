@@ -1,0 +1,84 @@
+package html
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/internal/explain/health"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/window"
+)
+
+const heldDisk = "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; delay fsm n3 by=1ms; hold append n1; advance 1s; clear all; advance 1s"
+
+var tableRow = regexp.MustCompile(`(?s)<tr[ >].*?</tr>`)
+
+// rowsOf returns the text of each row in a page's table of periods.
+func rowsOf(page string) (rows []string) {
+	_, table, _ := strings.Cut(page, `<table class="periods">`)
+	table, _, _ = strings.Cut(table, "</table>")
+	for _, row := range tableRow.FindAllString(table, -1) {
+		rows = append(rows, text(row))
+	}
+	return rows
+}
+
+func TestTableIsThatOfTheSurvey(t *testing.T) {
+	run := scenariotest.Lines(t, heldDisk)
+	var survey health.Survey
+	if err := survey.Add(t.Context(), window.OnlyPart(run.View())); err != nil {
+		t.Fatal(err)
+	}
+	table, between := survey.Fitted(tableLines)
+	var want []string
+	for line := range strings.Lines(table.Text(between)) {
+		want = append(want, strings.Join(strings.Fields(line), " "))
+	}
+
+	p, page := written(t, run, Budget/10)
+	if got := rowsOf(page); len(got) < 5 || !slices.Equal(got, want) {
+		t.Errorf("got the rows\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+	if got := append([]string{p.content.Headline}, p.content.Subheads...); !slices.Equal(got, table.Headline()) {
+		t.Errorf("the headline is %q, want %q", got, table.Headline())
+	}
+
+	lanes := p.content.Overview.Lanes
+	slow := lanes[len(lanes)-1].Spans[0]
+	if slow.Class != "slow" || !strings.HasPrefix(slow.Text, "n1's disk") || slow.X <= 0 || slow.X+slow.Width >= 100 {
+		t.Errorf("the overview marks %+v", slow)
+	}
+}
+
+// A fault from before the part is no event of its table, but the page still says what its rule is.
+func TestTableOfAPart(t *testing.T) {
+	run := scenariotest.Lines(t, heldDisk)
+	const from, to = 2_600_000_000, 3_200_000_000
+	src := Source{From: run.AtTime(from - 1).Events(), Since: from, Cut: true}
+	p, err := New(t.Context(), run.AtTime(to).Later(to), src)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	rows := p.content.Periods.Rows
+	if len(rows) != 1 || rows[0].When != "2.600–3.200" || rows[0].Class != "slow" {
+		t.Errorf("got the rows %+v", rows)
+	}
+	if want := (pair{"rule 2:", "hold append n1"}); !slices.Contains(p.content.Rules, want) {
+		t.Errorf("the rules %q lack %q", p.content.Rules, want)
+	}
+}
+
+func TestHeadlineHasLostWritesOnce(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; write n1 set a 1 wait; snapshot n1 wait; write n1 set b 1 x3 wait; restore from=n1 wait")
+	p, _ := written(t, run, Budget/10)
+	all := p.content.Headline + strings.Join(p.content.Subheads, " ")
+	if !strings.Contains(p.content.Headline, "undid 3 acknowledged writes") || strings.Count(all, "acknowledged") != 1 {
+		t.Errorf("the headline is %q", all)
+	}
+	if f := p.content.Findings[0]; f.Title != "3 acknowledged writes were lost." || len(f.Links) != 3 {
+		t.Errorf("the first finding is %q, with %d links", f.Title, len(f.Links))
+	}
+}
