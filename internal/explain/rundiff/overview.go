@@ -3,6 +3,8 @@ package rundiff
 import (
 	"fmt"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
@@ -16,7 +18,7 @@ import (
 
 // summary is what a diff keeps of a run's survey, besides its figures.
 type summary struct {
-	wrong []string       // violations, known bugs, wrong data and what is stuck
+	wrong []string       // violations, known bugs, wrong data, what is stuck, and the worst periods
 	table string         // its periods, if they show trouble
 	waits []latency.Wait // of an average write
 }
@@ -32,6 +34,7 @@ func summaryOf(v replay.View, s *health.Survey) summary {
 		}
 	}
 	if table, between := s.Fitted(tableLines); table.HasTrouble() {
+		x.wrong = append(x.wrong, table.Headline()...)
 		x.table = table.Text(between)
 	}
 	return x
@@ -194,17 +197,15 @@ func (d *Diff) overview(width int) (paragraphs []string) {
 	return append(paragraphs, d.periods(width)...)
 }
 
-// periods returns the table of each run that had trouble.
+// periods returns the table of each run that had trouble, if it fits. The troubles have its worst rows anyway.
 func (d *Diff) periods(width int) (paragraphs []string) {
 	if !d.isAboutLoad() { // a few writes have their own rows
 		return nil
 	}
-	if both := d.summaries[0].table; both != "" && both == d.summaries[1].table {
-		return []string{"Both runs:\n" + both}
-	}
 
+	isTooWide := func(line string) bool { return utf8.RuneCountInString(line) > width }
 	for s, x := range d.summaries {
-		if x.table != "" {
+		if x.table != "" && !slices.ContainsFunc(strings.Split(x.table, "\n"), isTooWide) {
 			paragraphs = append(paragraphs, human.Indent("", d.runs[s].Name+":", width)+x.table)
 		}
 	}

@@ -65,20 +65,34 @@ func TestAnswerComesFirstAndOnce(t *testing.T) {
 		begins, once string
 	}{
 		"healthy":      {healthy, run(t, load+"advance 700ms"), "On average", "write takes"},
-		"pause":        {healthy, run(t, load+"freeze n1 fully for=300ms\nadvance 1s"), "In b.rsc", "most is n1's halted process"},
+		"pause":        {healthy, run(t, load+"freeze n1 fully for=300ms\nadvance 1s"), "In b.rsc", "most is the frozen node n1"},
 		"all disks":    {healthy, run(t, load+"delay append all by=8ms\nadvance 1s"), "In b.rsc", "most is a node's disk"},
 		"wrong data":   {run(t, start+write), run(t, start+"corrupt apply n2\n"+write), "In b.rsc: - n2's data", "diverged"},
-		"lost write":   {run(t, commits), run(t, truncates), "In b.rsc: - 1 write", "1 lost"},
+		"lost write":   {run(t, commits), run(t, truncates), "In a.rsc: - From ", "1 lost"},
 		"panic":        {run(t, start), run(t, start+"disk n2 full\nrestart n2\nadvance 1s"), "In b.rsc: - n2", "In b.rsc:"},
 		"known bug":    {tornVote, healthy, "In a.rsc: - An invariant is broken", "bug torn-vote"},
 		"same bug":     {tornVote, tornVote, "Both runs are the same. In both runs:", "bug torn-vote"},
-		"same outage":  {run(t, crash), run(t, crash+"advance 100ms"), "In both runs:", "n1 crashed"},
+		"same outage":  {run(t, crash), run(t, crash+"advance 100ms"), "In both runs: - From ", "failed while there was no leader"},
 		"unset option": {run(t, start), run(t, leads), "The runs differ", "and no option leader"},
 	} {
 		full := of(tt.a, tt.b).Text(80, seeAll)
 		text := strings.Join(strings.Fields(full), " ")
 		if !strings.HasPrefix(text, tt.begins) || strings.Count(text, tt.once) != 1 {
 			t.Errorf("%s: want %q first, and %q once:\n%s", name, tt.begins, tt.once, full)
+		}
+	}
+}
+
+func TestTableOfPeriodsOnlyIfItFits(t *testing.T) {
+	const load = "cluster leader=n1\nrun until leader; client rate=20 set=1; advance 1s; "
+	d := of(run(t, load+"advance 1s"), run(t, load+"hold append n1; advance 800ms; clear all; advance 200ms"))
+	for width, tables := range map[int]int{120: 1, 50: 0} {
+		text := d.Text(width, seeAll)
+		if strings.Count(text, "when (s)") != tables || strings.Count(text, "b.rsc:\n   when (s)") != tables {
+			t.Errorf("at width %d, want %d tables for b.rsc:\n%s", width, tables, text)
+		}
+		if !strings.HasPrefix(text, "In b.rsc:\n- From ") || !strings.Contains(strings.Join(strings.Fields(text), " "), "Writes waited for n1's disk") {
+			t.Errorf("at width %d, the worst row is not first:\n%s", width, text)
 		}
 	}
 }
