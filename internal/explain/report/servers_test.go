@@ -53,9 +53,9 @@ func TestServers(t *testing.T) {
 		part("notable events", nil)
 		part("nodes", v.NodesText(&b))
 		part("logs", v.LogsText(&b, 120))
-		s := health.Survey{Wants: latency.Wants{Figures: true, Calls: true, Top: 3}}
+		s := health.Survey{Wants: latency.Wants{Calls: true, Top: 3}}
 		err := s.Add(t.Context(), window.OnlyPart(v))
-		b.WriteString(s.Text())
+		b.WriteString(s.FullText())
 		part("slow", err)
 		part("history", history.CheckRun(context.Background(), v).WriteLines(&b))
 		if w := v.SlowestWrite(); w.Known() {
