@@ -89,6 +89,9 @@ func newSlow(s streams) *cobra.Command {
 			if legend := latency.Legend(r.view, text); len(legend) > 0 {
 				text += strings.Join(legend, "\n") + "\n"
 			}
+			if run.Undecided && run.Writes.Pending > 0 {
+				text += "\n\"Pending\" only means without an answer in the recording. The table lacks the waits of these writes.\n"
+			}
 			return emit(s.out, text)
 		},
 		ValidArgsFunction: completeRecordings,
