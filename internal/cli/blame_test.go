@@ -3,13 +3,13 @@ package cli
 import (
 	"fmt"
 	"html"
-	"io"
 	"regexp"
 	"strings"
 	"testing"
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/timelinetest"
 )
 
 // suspect is a fault or a setting, with a pattern for the words that name it.
@@ -32,15 +32,16 @@ func slowLink(leader, node string, ms int) suspect {
 var blameCases = []struct {
 	name, options string
 	harmful       []suspect
+	waited        string // a pattern for what the writes wait for most. A commit only needs the two fastest followers
 	spare         string // a node that no commit waits for
 }{
-	{"the leader's disk", "", []suspect{slowDisk("n1", 50)}, "n2"},
-	{"the leader's FSM", "disk-mode=pipelined", []suspect{slowFSM("n1", 25)}, "n2"},
-	{"followers' disks", "inflight=8", []suspect{slowDisk("n2", 40), slowDisk("n3", 55), slowDisk("n5", 70)}, "n6"},
-	{"links", "inflight=1", []suspect{slowLink("n1", "n2", 70), slowLink("n1", "n4", 40), slowLink("n1", "n5", 55)}, "n6"},
-	{"disks and a link", "", []suspect{slowDisk("n2", 50), slowLink("n1", "n3", 60), slowDisk("n4", 40)}, "n6"},
-	{"a disk while others are down", "", []suspect{slowDisk("n2", 50), {command: "crash n4; crash n5"}}, "n6"},
-	{"full batches", "MaxAppendEntries=1 net=20ms..30ms", []suspect{{words: "MaxAppendEntries=1"}}, "n6"},
+	{"the leader's disk", "", []suspect{slowDisk("n1", 50)}, "n1's disk", "n2"},
+	{"the leader's FSM", "disk-mode=pipelined", []suspect{slowFSM("n1", 25)}, "n1's FSM queue", "n2"},
+	{"followers' disks", "inflight=8", []suspect{slowDisk("n2", 40), slowDisk("n3", 55), slowDisk("n5", 70)}, "n2's disk", "n6"},
+	{"links", "inflight=1", []suspect{slowLink("n1", "n2", 70), slowLink("n1", "n4", 40), slowLink("n1", "n5", 55)}, "the network to n4( or n5)?", "n6"},
+	{"disks and a link", "", []suspect{slowDisk("n2", 50), slowLink("n1", "n3", 60), slowDisk("n4", 40)}, "the network to n3", "n6"},
+	{"a disk while others are down", "", []suspect{slowDisk("n2", 50), {command: "crash n4; crash n5"}}, "n2's disk", "n6"},
+	{"full batches", "MaxAppendEntries=1 net=20ms..30ms", nil, "full batches to n[2-5][^%]*", "n6"},
 }
 
 // harmlessFaults cannot slow down a write that does not need the spare node.
@@ -54,8 +55,9 @@ func harmlessFaults(spare string) []suspect {
 
 var (
 	sentenceEnd = regexp.MustCompile(`\n|\. `)
-	givesCause  = regexp.MustCompile(`(?i)\b(writes?|took|it|exec#\d+)\b.*(because|wait(s|ed)? .*for|spent)|of (that is|it was)|slowed down`)
+	givesCause  = regexp.MustCompile(`(?i)\b(writes?|took|it|exec#\d+)\b.*(because|wait(s|ed)? .*for|spent)`)
 	deniesCause = regexp.MustCompile(`not wait for|it writes`) // the latter is about a node
+	waitsCell   = regexp.MustCompile(`(?m)(?:^|  )(\S+(?: \S+)* \d+ %)`)
 	blockTag    = regexp.MustCompile(`(?s)<(style|script).*?</(style|script)>|</(p|li|h\d|div|td|th|summary|text|title)>`)
 	anyTag      = regexp.MustCompile(`<[^>]*>`)
 )
@@ -70,6 +72,20 @@ func causesIn(text string) (causes string) {
 	return causes
 }
 
+// waitsIn returns what the rows of a table of periods say that writes waited for, one row a line.
+func waitsIn(text string) (waits string) {
+	for _, cell := range waitsCell.FindAllStringSubmatch(text, -1) {
+		waits += cell[1] + "\n"
+	}
+	return waits
+}
+
+// liveText returns what the live view knows at the end of a recording: what is wrong, and its table of periods.
+func liveText(t *testing.T, path string) string {
+	traffic := new(health.TrafficWindow).At(timelinetest.Recorded(t, path).View())
+	return strings.Join(traffic.Wrong.Texts(), "\n") + "\n" + traffic.Table.Text(len(traffic.Table.Events))
+}
+
 // viewsOf runs a scenario, and returns the text of each view.
 func viewsOf(t *testing.T, scenario string) map[string]string {
 	t.Chdir(t.TempDir())
@@ -81,14 +97,9 @@ func viewsOf(t *testing.T, scenario string) map[string]string {
 		return out
 	}
 	_, summary, _ := strings.Cut(output(scenario, "run", "--record", "a.rsc", "-"), "\n= ")
-	r, err := readRecording(t.Context(), []string{"a.rsc"}, readFlags{}, io.Discard)
-	if err != nil {
-		t.Fatal(err)
-	}
-	findings := new(health.TrafficWindow).At(r.view).Findings
 	page := output("", "export", "a.rsc", "--to", "html", "-o", "-")
 	return map[string]string{
-		"cockpit": strings.Join(findings[:min(2, len(findings))], "\n"), // it has no room for more
+		"cockpit": liveText(t, "a.rsc"),
 		"run":     summary,
 		"slow":    output("", "slow", "a.rsc"),
 		"report":  output("", "report", "a.rsc"),
@@ -96,7 +107,7 @@ func viewsOf(t *testing.T, scenario string) map[string]string {
 	}
 }
 
-// TestBlame checks that the words of every view name all that slows the writes down, and no fault that cannot matter.
+// TestBlame checks that the table of every view names what the writes wait for, and that no view blames a fault that cannot matter.
 // Package experiments checks the causes themselves, in random clusters.
 func TestBlame(t *testing.T) {
 	needsEqualRuns(t)
@@ -113,14 +124,12 @@ func TestBlame(t *testing.T) {
 				scenario += x.command + "\n"
 			}
 			for view, text := range viewsOf(t, scenario+"advance 2500ms\n") {
-				causes := causesIn(text)
-				if regexp.MustCompile(harmless.words).MatchString(causes) {
-					t.Errorf("%s blames %q:\n%s", view, harmless.command, causes)
+				waits := waitsIn(text)
+				if !regexp.MustCompile(`(?m)^` + c.waited + ` ([5-9]\d|100) %`).MatchString(waits) {
+					t.Errorf("%s does not give most of the time to %s:\n%s", view, c.waited, waits)
 				}
-				for _, x := range c.harmful {
-					if !regexp.MustCompile(x.words).MatchString(causes) {
-						t.Errorf("%s does not name %s:\n%s", view, x.words, causes)
-					}
+				if causes := waits + causesIn(text); strings.Contains(waits, c.spare) || regexp.MustCompile(harmless.words).MatchString(causes) {
+					t.Errorf("%s blames %q:\n%s", view, harmless.command, causes)
 				}
 			}
 		})
@@ -130,11 +139,9 @@ func TestBlame(t *testing.T) {
 func TestViewsNameTheLimitFirst(t *testing.T) {
 	tier.FullOnly(t)
 	needsEqualRuns(t)
-	views := viewsOf(t, "cluster MaxAppendEntries=1 net=20ms\nrun until leader; advance 1s; client rate=120 set=1; advance 3s\n")
-	for _, view := range []string{"cockpit", "slow", "report", "run"} {
-		causes := causesIn(views[view])
-		if first, _, _ := strings.Cut(causes, "\n"); !strings.Contains(first, "MaxAppendEntries=1") || strings.Contains(causes, "network") {
-			t.Errorf("%s:\n%s", view, causes)
+	for view, text := range viewsOf(t, "cluster MaxAppendEntries=1 net=20ms\nrun until leader; advance 1s; client rate=120 set=1; advance 3s\n") {
+		if waits := waitsIn(text); !strings.HasPrefix(waits, "full batches to ") {
+			t.Errorf("%s:\n%s", view, waits)
 		}
 	}
 }
@@ -144,7 +151,7 @@ func TestViewsSayWhichRule(t *testing.T) {
 	needsEqualRuns(t)
 	views := viewsOf(t, "cluster leader=n2\nrun until leader; crash n1; hold fsm n3; clear 1; delay disk n2 by=90ms; write n2 set a 1 wait\n")
 	for _, view := range []string{"slow", "report", "html"} {
-		if !regexp.MustCompile(`(?i)rule 2: delay disk n2 by=90ms|by=90ms” at [^,]* \(rule 2\)`).MatchString(views[view]) {
+		if !regexp.MustCompile(`(?i)rule 2: delay disk n2 by=90ms`).MatchString(views[view]) {
 			t.Errorf("%s:\n%s", view, views[view])
 		}
 	}

@@ -83,13 +83,9 @@ func (j *exportJob) readPage(ctx context.Context) (*recording, error) {
 	if events := r.view.Events() - r.from; int64(events)*pageBytesPerEvent > memory.Tightest(0).Room() {
 		return nil, fmt.Errorf("this part of %s has %s. %s", j.in, human.Count(events, "event"), advice)
 	}
-	loaded, err := window.LoadBetween(ctx, r.view, r.from, r.view.Events())
-	if err != nil {
-		return nil, err
-	}
-	r.view = loaded.Later(r.view.Now())
+	r.view, err = window.LoadBetween(ctx, r.view, r.from, r.view.Events())
 	r.timeline = r.view.Timeline()
-	return r, nil
+	return r, err
 }
 
 func pageSource(r *recording) html.Source {

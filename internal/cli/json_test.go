@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/explore"
 	"raftscope/internal/export/ndjson"
@@ -27,7 +28,8 @@ func TestJSONIsDocumented(t *testing.T) {
 	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
 		latency.JSON{}, latency.PartJSON{}, latency.Bar{}, latency.WriteJSON{}, latency.StretchJSON{}, health.LeaderChange{},
-		slowJSON{}, health.Incident{}, health.IncidentJSON{},
+		slowJSON{}, phaseJSON{}, periods.JSON{}, periods.PeriodJSON{}, periods.EventJSON{}, periods.ErrorCount{}, periods.Lag{},
+		health.Incident{}, health.IncidentJSON{},
 		tableJSON{}, health.TableJSON{}, health.RowJSON{}, health.SpreadJSON{}, health.RunJSON{}, health.AdvantageJSON{}, health.Outcome{},
 		health.Cause{}, health.CommonCause{},
 		rundiff.JSON{}, rundiff.RunJSON{}, rundiff.ListJSON{}, rundiff.PairJSON{}, rundiff.Item{},

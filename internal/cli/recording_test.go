@@ -45,7 +45,7 @@ func TestRecordingCommands(t *testing.T) {
 		{"logs --json", `"leader_knows": {`},
 		{"slow", "6 writes: 3 ok"},
 		{"slow --at 1s", "No write has finished yet.\n"},
-		{"slow --at 1.485s", "without an answer yet.\n"},
+		{"slow --at 1.485s", "1 write: 1 pending\n"},
 		{"slow --top 1 --json", `"slowest": [`},
 	} {
 		args := []string{}

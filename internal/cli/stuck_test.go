@@ -21,7 +21,7 @@ func TestStuckInEverySummary(t *testing.T) {
 		want string
 	}{
 		{[]string{"run", "--record", recording, file}, "\n= stuck: " + line + "\n"},
-		{[]string{"slow", recording}, "^" + line + ".\nA successful write takes"},
+		{[]string{"slow", recording}, "^" + line + ".\nFrom "},
 		{[]string{"slow", "--json", recording}, `"text": "` + line},
 		{[]string{"check", recording}, line + "\n" + recording + ": no invariant is broken, but something is stuck;"},
 		{[]string{"check", "--json", recording}, `"kind": "writes"`},

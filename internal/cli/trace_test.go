@@ -11,19 +11,22 @@ import (
 )
 
 // slowTrace leaves out the statement that failed before it wrote anything.
-const slowTrace = `A write takes 1.21 ms. Most of that is t7101's disk and waiting for a majority.
-1 write: all ok
+const slowTrace = `From 0.000 to 0.001 s, 1 write succeeded after 1.21 ms.
 
-on average, 0.000–0.001 s                                      ms
-executing                  ▂▂▂▂▂▂▂▂▂▂                        0.16
-queue                      ··                                0.05
-t7101's disk               ▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆  0.49
-waiting for a majority     ················                  0.26
-applying                   ▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂                  0.25
-total                                                        1.21
+   when (s)  ok  failed   median  in flight
+0.000–0.001   1       0  1.21 ms        1.0
+1 write: all ok
 
 the slowest    ms  longest part    ms
 write        1.21  t7101's disk  0.49  exec#1
+
+an average write, 0.000–0.001 s                                      ms
+executing                        ▂▂▂▂▂▂▂▂▂▂                        0.16
+queue                            ··                                0.05
+t7101's disk                     ▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆  0.49
+waiting for a majority           ················                  0.26
+applying                         ▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂                  0.25
+total                                                              1.21
 `
 
 // TestTraceCommands: commands open a trace of dqlite directly. Those that need more than it has say so.
