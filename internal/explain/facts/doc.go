@@ -14,8 +14,7 @@
 //   - For a step-down, change StepDownAfter in stepdown.go and whyStepsDown in internal/explain/narrate/stepdown.go.
 //   - For a client's error, change ErrorOf in callerror.go and whyError in internal/explain/narrate/headline_errors.go.
 //   - For a blocked main goroutine, change BlockerOf in blocker.go, and add a type: Blocker in internal/explain/latency/blocker.go.
-//   - For a limit to the rate, change LimitOf in limit.go and Blame.Because in internal/explain/latency/blame_text.go.
-//   - For an incident, see internal/explain/health/doc.go.
+//   - For a column or an event in the summary of a run, see internal/explain/periods/doc.go.
 //
 // Name a cause only with evidence. Otherwise, say what was observed, and give a trigger "after" instead of "because". If the cause
 // makes writes wait, let the experiments test it:
