@@ -211,7 +211,7 @@ func usePageWithoutScript(t *testing.T, c *chromium) {
 	c.open(t, path, "")
 	c.call(t, "Emulation.setScriptExecutionDisabled", params{"value": false}, nil) // for the test; the page's script is past
 	visible := `document.getElementById("` + pageID(entry) + `").checkVisibility()`
-	c.expect(t, `document.body.innerText.includes("3 writes were accepted by a leader, and then lost") && !document.getElementById("query").checkVisibility() && !`+visible)
+	c.expect(t, `document.body.innerText.includes("3 unacknowledged writes were lost") && !document.getElementById("query").checkVisibility() && !`+visible)
 	c.click(t, "#"+pageID(write)+" > summary")
 	c.expect(t, visible)
 	c.click(t, "#"+pageID(write)+" .fold > summary")
@@ -264,7 +264,7 @@ func openHostilePage(t *testing.T, c *chromium) {
 	c.eval(t, `document.querySelectorAll("details").forEach((e) => e.open = true)`, nil)
 	c.press(t, "/")
 	c.call(t, "Input.insertText", params{"text": "<img src=x"}, nil)
-	for _, place := range []string{".name", ".overview", ".findings", "#story", ".what", ".step dt", ".step ol", ".step .doc", ".kind b", ".printed", ".picture", "#about", "#results"} {
+	for _, place := range []string{".name", ".overview", ".periods", ".findings", "#story", ".what", ".step dt", ".step ol", ".step .doc", ".kind b", ".printed", ".picture", "#about", "#results"} {
 		c.expect(t, `Array.from(document.querySelectorAll("`+place+`")).some((e) => e.textContent.includes("<img src=x"))`)
 	}
 
