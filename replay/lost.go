@@ -49,7 +49,7 @@ func (m MachineView) lostAlone() (why string, lost bool) {
 		isLost = m.Fault() == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
 	}
 	if isLost {
-		return "lost on a cut link", true
+		return "dropped on a cut link", true
 	}
 	return "", false
 }

@@ -24,7 +24,7 @@ func TestLost(t *testing.T) {
 		{"delayed", "", false, true, func(h *history, rpc sm.ID) { h.AttrText(rpc, "fault", "delayed by 5ms") }},
 		{"held", "", false, false, func(h *history, rpc sm.ID) { h.Attr(rpc, "held", 1) }},
 		{"delivered", "", false, false, func(h *history, rpc sm.ID) { h.Move(rpc, "delivered") }},
-		{"answered on a cut link", "lost on a cut link", true, true, func(h *history, rpc sm.ID) {
+		{"answered on a cut link", "dropped on a cut link", true, true, func(h *history, rpc sm.ID) {
 			h.Move(rpc, "delivered")
 			h.Add(sm.Event{Type: sm.Command, Text: "cut n2 > n1"})
 			h.MoveDue(rpc, "answered", time.Millisecond)

@@ -38,7 +38,7 @@ func (d *Damage) Error() string {
 		s = fmt.Sprintf("recording ends too early, at byte %d: %s", d.Offset, d.What)
 	}
 	if d.Lost > 0 {
-		s += fmt.Sprintf(" (%d events lost)", d.Lost)
+		s += fmt.Sprintf(" (%d events missing)", d.Lost)
 	}
 	return s
 }

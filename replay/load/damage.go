@@ -58,7 +58,7 @@ func (d Damage) String() string {
 	case d.places > 1:
 		return fmt.Sprintf("damaged at %d places from byte %d on", d.places, d.offset)
 	case d.kindsLost:
-		return "kinds lost"
+		return "kinds missing"
 	}
 	return ""
 }
@@ -68,7 +68,7 @@ func (d Damage) String() string {
 func (d Damage) Reasons() []string {
 	var lines []string
 	if d.kindsLost {
-		lines = append(lines, "the kinds are lost, so those of this version are used")
+		lines = append(lines, "the kinds are missing, so those of this version are used")
 	}
 	lines = append(lines, d.reasons...)
 	if more := d.places - len(d.reasons); more > 0 {

@@ -97,7 +97,7 @@ func testTornTail(t *testing.T) {
 		t.Errorf("torn: %+v, reasons %q", p, p.Damage.Reasons())
 	}
 	p = until(t, l, "staleness", func(p load.Progress) bool { return p.Stale > 0 })
-	if d := p.Damage; p.Stale < 500*time.Millisecond || len(d.Reasons()) != 1 || !strings.Contains(d.Reasons()[0], "frame is incomplete (100 events lost)") {
+	if d := p.Damage; p.Stale < 500*time.Millisecond || len(d.Reasons()) != 1 || !strings.Contains(d.Reasons()[0], "frame is incomplete (100 events missing)") {
 		t.Errorf("stale: %+v, reasons %q", p, d.Reasons())
 	}
 	add(t, path, whole[starts[2]+100:starts[3]+10])
@@ -173,7 +173,7 @@ func TestFollowKindsLost(t *testing.T) {
 	path := write(t, append(whole[:starts[0]:starts[0]], whole[starts[1]:starts[3]]...))
 	l, end, stop := following(t, path, options{kinds: recordertest.Kinds()})
 	p := until(t, l, "the events", func(p load.Progress) bool { return l.Timeline().Events() == 200 && p.Following })
-	if p.Damage.String() != "kinds lost" {
+	if p.Damage.String() != "kinds missing" {
 		t.Errorf("%+v", p)
 	}
 	stop()

@@ -102,8 +102,8 @@ func TestDamage(t *testing.T) {
 		badge   string
 		reasons []string
 	}{
-		{"kinds", starts[0] + 70, events, fmt.Sprintf("damaged at byte %d", starts[0]+wire.FrameHeaderLen), []string{"the kinds are lost, so those of this version are used", "damaged at byte"}},
-		{"last frame", starts[3] + 70, without(events, 100, 2), "events 201–300 missing", []string{"(100 events lost)"}},
+		{"kinds", starts[0] + 70, events, fmt.Sprintf("damaged at byte %d", starts[0]+wire.FrameHeaderLen), []string{"the kinds are missing, so those of this version are used", "damaged at byte"}},
+		{"last frame", starts[3] + 70, without(events, 100, 2), "events 201–300 missing", []string{"(100 events missing)"}},
 	} {
 		bad := append([]byte(nil), whole...)
 		bad[test.at] ^= 8

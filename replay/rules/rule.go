@@ -54,7 +54,7 @@ func Names() []string {
 
 const snapshotsUnknown = "Entries before the start of a log are assumed to be in the node's snapshot."
 
-const onlySimulated = "Real servers, the wall clock, lost events, and options with which raft cannot work."
+const onlySimulated = "Real servers, the wall clock, missing events, and options with which raft cannot work."
 
 // all lists the invariants of every run. To add a safety invariant of raft:
 //
@@ -72,14 +72,14 @@ var all = []Rule{
 		Doc:    "At most one leader is elected per term. Two leaders in one term could store different entries at the same index.",
 		Source: "raft paper, figure 3 and section 5.2",
 		Needs:  "moves of nodes to leader; their attribute term",
-		Beyond: "Leaders whose term is unknown because events are lost.",
+		Beyond: "Leaders whose term is unknown because events are missing.",
 	},
 	{
 		Name:   LeaderAppendOnly,
 		Doc:    "A leader never overwrites or deletes entries in its own log. Only entries that a snapshot covers may be removed.",
 		Source: "raft paper, figure 3 and section 5.3",
 		Needs:  "moves of entries to TRUNCATED or OVERWRITTEN while their node leads",
-		Beyond: "Lost events.",
+		Beyond: "Missing events.",
 	},
 	{
 		Name: LogMatching,
@@ -152,7 +152,7 @@ var all = []Rule{
 		Doc:    "A node votes for at most one candidate per term, even if it restarts in between. Its term and vote are on disk before it answers.",
 		Source: "raft paper, figure 2 (RequestVote) and section 5.2; hashicorp/raft, raft.go: persistVote",
 		Needs:  "votes that end in DONE; meta writes of a node's vote for itself",
-		Beyond: "Votes in lost events, and all but the last 64 votes of a node.",
+		Beyond: "Votes in missing events, and all but the last 64 votes of a node.",
 	},
 	{
 		Name: Catalogue,

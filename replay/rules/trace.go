@@ -50,7 +50,7 @@ func beyondTraces(rule string) string {
 	case LeaderExists, WriteCommits, FollowerCatchesUp:
 		return "a trace does not show faults, so nothing counts as too slow"
 	}
-	return "a lost line would look like a violation"
+	return "a missing line would look like a violation"
 }
 
 // Traced reports whether the events come from a trace of dqlite. Then Rules only has those that a trace can decide.

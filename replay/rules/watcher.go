@@ -227,7 +227,7 @@ func (w *Watcher) eventsLost(next uint64) {
 	for _, n := range w.order {
 		n.forget()
 	}
-	w.cannotDecide(DurableLog, "events are lost: what is in the logs is not known until the nodes start again")
+	w.cannotDecide(DurableLog, "events are missing: what is in the logs is not known until the nodes start again")
 }
 
 // nodeOf returns the node with this name. It adds new ones.

@@ -76,7 +76,7 @@ func ShortReason(text string) string {
 	for _, rest := range [...]string{": ", ", ", " while ", " after ", " by ", " ("} {
 		text, _, _ = strings.Cut(text, rest)
 	}
-	return strings.TrimPrefix(strings.TrimPrefix(text, "lost on a "), "append ")
+	return strings.TrimPrefix(strings.TrimPrefix(text, "dropped on a "), "append ")
 }
 
 // IsTimeout reports whether a message's error says that its sender gave up waiting, like "rpc timeout" or TCP's "i/o timeout".

@@ -141,7 +141,7 @@ func (s *setting) update(v replay.View, calls []Call) {
 	case t.App() != "":
 		s.problem = "raftscope does not know what an app's commands mean"
 	case v.Seq() > uint64(v.Events()):
-		s.problem = fmt.Sprintf("%d of the run's events are lost", v.Seq()-uint64(v.Events()))
+		s.problem = fmt.Sprintf("%d of the run's events are missing", v.Seq()-uint64(v.Events()))
 	case t.Damage().Events > 0:
 		s.problem = fmt.Sprintf("%d of the recording's events make no sense", t.Damage().Events)
 	default:

@@ -150,7 +150,7 @@ func (t turn) flaw(request replay.MachineView) string {
 
 // wrongEffect is flaw for a request that has succeeded.
 func (t turn) wrongEffect(request replay.MachineView) string {
-	const losesLeader = "is followed by the loss of the leader"
+	const losesLeader = "is followed by the end of the leadership"
 	leader := t.before.Node(t.before.Leader())
 	now := t.after.Node(leader.Name)
 	leads := now.Role == catalog.Leader && now.Term == leader.Term && !now.Stopping

@@ -25,7 +25,7 @@ func TestHealthyRule(t *testing.T) {
 		{before: "write n1 set y 1 wait ; snapshot n1 wait", request: "restore from=n1"},
 
 		{request: "demote n2", as: "remove n2", want: "leaves n2 as nonvoter, expected outside"},
-		{request: "transfer n2", as: "read n1 get x", want: "is followed by the loss of the leader"},
+		{request: "transfer n2", as: "read n1 get x", want: "is followed by the end of the leadership"},
 		{request: "read n1 get x", as: "transfer", want: "succeeds without ending the leader's term"},
 		{request: "read n2 get x", as: "snapshot n2", want: "fails: node is not the leader"},
 		{options: "TrailingLogs=1", request: "read n1 get x", as: "snapshot n1", want: "leaves 3 entries in the log, with TrailingLogs=1"},

@@ -275,7 +275,7 @@ func (l Loss) Noun() string {
 func (l Loss) after(before Blocker, _ string) string {
 	how := "dropped by "
 	if l.By.Cause == 0 {
-		how = "lost on "
+		how = "dropped on "
 	}
 	if l.Answer {
 		how = "its answer " + how

@@ -32,7 +32,7 @@ var comings = []struct {
 	}, []string{"2 n1 tries to reach n3 again by then. Each failure doubles the wait."}},
 	{"a deadlock", func(s *script) {
 		s.move(s.born("n1", "replication", "sequential", "n1>n3", "term 2"), "pipelining", "stuck")
-	}, []string{"0 n1 sends n3 no more entries until it loses the leadership (a deadlock in hashicorp/raft)."}},
+	}, []string{"0 n1 sends n3 no more entries until it steps down (a deadlock in hashicorp/raft)."}},
 	{"the same on two nodes", func(s *script) {
 		for _, to := range []string{"n2", "n3"} {
 			s.due(s.born("n1", "append-rpc", "sent", "n1>"+to, "entries 4..6"), "sent")

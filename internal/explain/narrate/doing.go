@@ -36,7 +36,7 @@ func doing(v replay.View, node string) Activity {
 	case NotRecorded:
 		return Activity{whyUnseen(v, n), nil}
 	case NotKnown:
-		return Activity{down + ": its start is lost", nil}
+		return Activity{down + ": its start is missing", nil}
 	default:
 		return Activity{down, nil}
 	}

@@ -21,7 +21,7 @@ func TestDoingOfLostStart(t *testing.T) {
 	s.Born("node", "n1", 1, "", "n1", "")
 	s.Born("node", "n1", 2, "", "n1", "")
 	s.Born("exec", "n1", 2, "", "1", "set x 1")
-	for lost, want := range map[int]string{-1: "", 1: "not known: its start is lost"} {
+	for lost, want := range map[int]string{-1: "", 1: "not known: its start is missing"} {
 		events := slices.Clone(s.Events)
 		if lost >= 0 {
 			events = slices.Delete(events, lost, lost+1)

@@ -56,7 +56,7 @@ var sentFaults = []instant{
 	}},
 	{"dropped on a pipeline", sends + "; an injected fault (rule 2) drops it: n1 will notice only after its RPC timeout, and nothing that it sends later on this pipeline arrives either",
 		func(s *script) { fault(s, 1, "dropped by rule 2") }},
-	{"behind one that was dropped", sends + ", on a pipeline that has lost the message before it: it will not arrive", func(s *script) {
+	{"behind one that was dropped", sends + ", on a pipeline that has dropped the message before it: it will not arrive", func(s *script) {
 		fault(s, 1, "dropped by rule 2")
 		s.wait()
 		send(s, 1)

@@ -123,7 +123,7 @@ func (c *coming) retries(pending []replay.Pending) {
 	}
 	for _, peer := range c.v.Nodes() {
 		if w, ok := c.v.Waits(peer); ok && w.Stuck {
-			c.say(w.Replication, w.Leader, " sends ", peer, " no more entries until it loses the leadership (a deadlock in hashicorp/raft)")
+			c.say(w.Replication, w.Leader, " sends ", peer, " no more entries until it steps down (a deadlock in hashicorp/raft)")
 		}
 	}
 }

@@ -27,9 +27,9 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	case lost:
 		return found(what+" will not reach "+to, lostWords(v, why, from))
 	case retransmits && state == catalog.Answered:
-		return found("A cut has lost "+to+"'s answer to "+from+ByUser(m), retransmissionWords(v, m, next))
+		return found("A cut has dropped "+to+"'s answer to "+from+ByUser(m), retransmissionWords(v, m, next))
 	case retransmits && state == catalog.Sent:
-		return found("A cut has lost "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
+		return found("A cut has dropped "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
 	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
@@ -73,7 +73,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	case late:
 		return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for an answer, but "+to+" will handle what arrives.")
 	}
-	f := found(from+" got no answer from "+to, "The message or its answer was lost, or "+to+" is down or slow. "+from+" cannot tell which.")
+	f := found(from+" got no answer from "+to, "The message or its answer was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()
 	if why := brokenConnection(from, to, reason); why != "" {
 		f.Why = Sentence(v, inPast(why))
@@ -92,7 +92,7 @@ func lostWords(v replay.View, why, from string) string {
 	text := from + " does not know that yet. It waits for an answer until its timeout."
 	switch {
 	case strings.Contains(why, "cut link") && facts.OptionsOf(v).Retransmits():
-		return "A cut has lost it, and TCP does not retransmit it in time. " + text
+		return "A cut has dropped it, and TCP does not retransmit it in time. " + text
 	case strings.Contains(why, "cut link"):
 		return "The link is cut. " + text
 	case strings.HasPrefix(why, catalog.FaultDropped):

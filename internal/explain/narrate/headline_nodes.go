@@ -26,7 +26,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		if why := m.Text(catalog.AttrReason); why != "" {
 			return found(node+" crashed", human.Sentence(human.Capital(clipReason(why))))
 		}
-		return found(node+" crashed", "What is on its disk survives. Everything in its memory is lost.")
+		return found(node+" crashed", "What is on its disk survives. Everything in its memory is gone.")
 	case state == catalog.Stopped, m.Abandoned():
 		return found(node + " was shut down")
 	case state == catalog.Alone:

@@ -30,7 +30,7 @@ func derivedFinding(m replay.MachineView) finding {
 }
 
 var electionEnds = [...]string{
-	catalog.CampaignRunning: "is running", catalog.CampaignWon: "was won", catalog.CampaignLost: "was lost",
+	catalog.CampaignRunning: "is running", catalog.CampaignWon: "was won", catalog.CampaignLost: "was not won",
 	catalog.CampaignTimeout: "timed out", catalog.CampaignUnknown: "has no end in the log",
 }
 

@@ -13,7 +13,7 @@ import (
 func transferSucceeded(v replay.View, m replay.MachineView) finding {
 	f := found(m.Node() + " handed over its leadership in " + timeOf(m))
 	if down, _ := facts.StepDownAfter(v, m.Node(), m.BornEvent()); down.Cause != 0 && down.PeerTerm == 0 {
-		f = found(m.Node()+" lost its leadership during the transfer"+becauseOf(down), "Raft reports that as a success.")
+		f = found(m.Node()+" stepped down during the transfer"+becauseOf(down), "Raft reports that as a success.")
 	}
 	if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
 		f.More = leader + " is the leader now."

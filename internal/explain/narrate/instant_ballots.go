@@ -63,7 +63,7 @@ func receivers(v replay.View, sent ...*change) (peers []string, loss string) {
 	if facts.OptionsOf(v).Retransmits() {
 		return peers, Around(", but the link from "+sent[0].node+" to ", List(lost), " is cut, so TCP will have to retransmit")
 	}
-	return peers, Around(", which will be lost: the link from "+sent[0].node+" to ", List(lost), " is cut")
+	return peers, Around(", which will be dropped: the link from "+sent[0].node+" to ", List(lost), " is cut")
 }
 
 // willBeLost reports whether a new message meets a cut link. The simulated network gives such a

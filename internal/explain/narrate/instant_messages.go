@@ -237,7 +237,7 @@ func (s *scene) blockedOnPipeline(c *change) string {
 	d := before.Fault()
 	switch {
 	case d.Verb == catalog.FaultDropped || d.Verb == catalog.FaultFailed || d.Verb == catalog.FaultFails:
-		return ", on a pipeline that has lost the message before it: it will not arrive"
+		return ", on a pipeline that has dropped the message before it: it will not arrive"
 	case before.IsHeld() && !s.hasFault(c):
 		return ", on a pipeline where the message before it is held: it waits too"
 	}

@@ -31,7 +31,7 @@ func (s *scene) describeRetransmission(c *change) {
 	next, waits := facts.NextRetransmission(c.m)
 	switch {
 	case isGivenUp(c):
-		s.say(rankOther, name, " is lost on a cut link, and TCP stops retransmitting it")
+		s.say(rankOther, name, " is dropped on a cut link, and TCP stops retransmitting it")
 	case c.got(catalog.AttrFault) || c.got(catalog.AttrHeld): // describeInterventions covers these
 		return
 	case !c.got(catalog.AttrRetransmit) && c.got(catalog.AttrDue): // a bandwidth has kept the retransmission
@@ -39,7 +39,7 @@ func (s *scene) describeRetransmission(c *change) {
 	case !c.got(catalog.AttrRetransmit):
 		return
 	case waits:
-		s.say(rankOther, name, " is lost on a cut link, and TCP tries again in ", human.Exact(next-s.at))
+		s.say(rankOther, name, " is dropped on a cut link, and TCP tries again in ", human.Exact(next-s.at))
 	default:
 		s.say(rankOther, "TCP retransmits ", name, " over the healed link")
 	}

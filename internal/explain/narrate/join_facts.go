@@ -36,7 +36,7 @@ func ClockError(j *replay.Join) string {
 	return "clocks ±" + human.Duration(sm.Time(margin))
 }
 
-// JoinGaps says in a few words what is missing from a joined run, the worst first: "no file of n3", "12 lost", "3 unlinked".
+// JoinGaps says in a few words what is missing from a joined run, the worst first: "no file of n3", "12 missing", "3 unlinked".
 func JoinGaps(j *replay.Join) (gaps []string) {
 	var absent []string
 	var lost, unlinked uint64
@@ -52,7 +52,7 @@ func JoinGaps(j *replay.Join) (gaps []string) {
 		gaps = append(gaps, "no file of "+human.Plural(len(absent), "server"))
 	}
 	if lost > 0 {
-		gaps = append(gaps, fmt.Sprintf("%d lost", lost))
+		gaps = append(gaps, fmt.Sprintf("%d missing", lost))
 	}
 	if len(j.Warnings) > 0 {
 		gaps = append(gaps, human.Plural(len(j.Warnings), "warning"))
@@ -95,7 +95,7 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 		b.WriteString("UNLINKED: requests that are missing in the recording of their sender\n")
 	}
 	if slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return s.Lost > 0 }) {
-		b.WriteString("LOST: operations that were dropped, or are in damaged or missing files\n")
+		b.WriteString("MISSING: operations that were dropped, or are in damaged or missing files\n")
 	}
 	if len(j.Marks) > 0 {
 		rows := [][]string{{"MARKED AT", "SERVER", "WHY"}}
@@ -129,7 +129,7 @@ func serverRows(j *replay.Join) [][]string {
 
 // clockRows says how exact and how complete the recording of each server is.
 func clockRows(j *replay.Join, end sm.Time) [][]string {
-	rows := [][]string{{"SERVER", "CLOCK", "DRIFT", "ERROR", "RECEIVED", "UNLINKED", "LOST"}}
+	rows := [][]string{{"SERVER", "CLOCK", "DRIFT", "ERROR", "RECEIVED", "UNLINKED", "MISSING"}}
 	for _, s := range withRecording(j) {
 		clock, drift, margin := "its own", "-", "-"
 		if s.ClockOf == s.Node {

@@ -136,7 +136,7 @@ var instantCases = []instant{
 		s.move(2, "candidate")
 		s.born("n2", "election", "voting", "term 3", "")
 	}},
-	{"a message over a cut link", "n1 sends entry 7 (after entry 6 of term 2) to n2, which will be lost: the link from n1 to n2 is cut", func(s *script) {
+	{"a message over a cut link", "n1 sends entry 7 (after entry 6 of term 2) to n2, which will be dropped: the link from n1 to n2 is cut", func(s *script) {
 		s.add(sm.Event{Type: sm.Command, Text: "cut n1 | n2"})
 		id := s.born("n1", "append-rpc", "sent", "n1>n2", "entries 7..7")
 		s.num(id, "term", 2)

@@ -152,7 +152,7 @@ func cutWords(r facts.VoteReason, message, is string) string {
 	from, to := clipLabel(r.Node), clipLabel(r.Peer)
 	switch {
 	case !r.At.IsCut(r.Node, r.Peer):
-		return message + " was lost while the link from " + from + " to " + to + " was cut"
+		return message + " was dropped while the link from " + from + " to " + to + " was cut"
 	case r.At.IsCut(r.Peer, r.Node):
 		return "the link between " + from + " and " + to + is + "cut"
 	}

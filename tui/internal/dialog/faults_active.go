@@ -110,7 +110,7 @@ func (b *builder) released(m replay.MachineView) string {
 	case ok && b.IsCut(from, to) && facts.OptionsOf(b.View).Retransmits():
 		return "Its link is cut, so TCP retransmits it until its deadline. To let it arrive at once, heal first."
 	case ok && b.IsCut(from, to):
-		return "It is lost, because its link is cut. To let it arrive, heal first."
+		return "It is dropped, because its link is cut. To let it arrive, heal first."
 	case ok && b.state(to).Up:
 		return "It continues to " + b.name(to) + " when the clock runs."
 	}

@@ -9,9 +9,9 @@ import (
 
 func TestReleaseOnACutLinkSaysWhatFollows(t *testing.T) {
 	for options, want := range map[string]string{
-		"":                               "It is lost",
+		"":                               "It is dropped",
 		"rpc-timeout=10s":                "TCP retransmits it",
-		"rpc-timeout=10s retransmit=off": "It is lost",
+		"rpc-timeout=10s retransmit=off": "It is dropped",
 	} {
 		s := startCluster(t, "cluster leader=n1 "+options)
 		carryOut(t, s, "run until leader ; run until logs equal and idle ; hold append-rpc n1>n2 ; write n1 set x 1 ; advance 20ms ; cut n1 | n2")

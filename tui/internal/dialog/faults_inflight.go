@@ -104,10 +104,10 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 				*it = item("h", "release", grammar.Release{Machine: m.Ref()}, b.released(m))
 			}
 		case "t":
-			*it = refuse(*it, op == requestCopy, "It was lost, and only its copy is in flight.")
+			*it = refuse(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
 			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be delivered twice.")
 		case "v":
-			*it = refuse(*it, op == requestCopy, "It was lost, and only its copy is in flight.")
+			*it = refuse(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
 			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be overtaken.")
 			_, waits := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldOvertaking)
 			*it = refuse(*it, waits, "It is already waiting for a later request to overtake it.")

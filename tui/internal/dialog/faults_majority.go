@@ -130,7 +130,7 @@ func (b *builder) outcome(name string) string {
 	can := "cannot win"
 	switch wins := q.CanWin(q.Reaches); {
 	case wins && len(newer) > 0: // the others may get these entries before they vote
-		can = "can lose"
+		can = "can fail"
 	case wins && slices.ContainsFunc(b.Voters(name), mayHaveVoted):
 		return ""
 	case wins:

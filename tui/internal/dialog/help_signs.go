@@ -19,7 +19,7 @@ var signs = []helpBlock{
 		{string(theme.Cursor), theme.Ink, "the selected row. Keys act on it"},
 		{string(theme.Now), theme.Strong, "the moment on the screen"},
 		{string(theme.Done), theme.Good, "done"},
-		{string(theme.Failed), theme.Bad, "failed: an error, a crash, or a message that was lost"},
+		{string(theme.Failed), theme.Bad, "failed: an error, a crash, or a message that was dropped"},
 		{string(theme.Refused), theme.Spike, "a node answered no: it refused a vote or rejected entries"},
 		{string(theme.Resigned), theme.Ink, "a leader stepped down"},
 		{string(theme.Fault), theme.Strong, "you did this: cut, held, frozen, slow"},
