@@ -33,6 +33,15 @@ func (m moment) hungStart(node string) []Item {
 	return m.item(StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node+" has not finished starting: "+m.busyText(op), op)
 }
 
+// grows reports whether a backlog has grown by more than the chance of a moment.
+func grows(before, now uint64) bool { return now > before+before/10+1 }
+
+// fallsBehind reports whether a backlog has grown since it began, and still does.
+func (m moment) fallsBehind(began replay.View, backlog func(replay.View) uint64) bool {
+	now := backlog(m.View)
+	return grows(backlog(began), now) && now > backlog(m.then)
+}
+
 // slowApply reports a state machine that falls ever further behind its node's commit index.
 func (m moment) slowApply(node string) []Item {
 	n := m.Node(node)
@@ -49,7 +58,7 @@ func (m moment) slowApply(node string) []Item {
 	if applied == 0 || !m.fallsBehind(began, lacks) {
 		return nil
 	}
-	line := fmt.Sprintf("%s's state machine is %s behind, and falls further behind: an entry takes %s in FSM.Apply%s",
+	line := fmt.Sprintf("%s's state machine is %s behind: an entry takes %s in FSM.Apply%s",
 		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), ByUser(entry))
 	return m.item(StateMachine, node, int(lacks(m.View)), began.Now(), line, entry)
 }

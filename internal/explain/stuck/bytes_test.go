@@ -129,7 +129,7 @@ func TestLoopOfLargeSnapshots(t *testing.T) {
 func TestFullBatchesWaitForTheBandwidth(t *testing.T) {
 	v := end(t, sized("bandwidth=100Mbit rpc-timeout=10s MaxAppendEntries=4")+"client concurrency=12 set=1 size=15MB for=20s; advance 40s")
 	for _, write := range v.ByKind(catalog.Exec) {
-		for _, c := range latency.CausesOf(v, latency.Traced{Exec: write, Path: latency.Path(v, write)}).Causes {
+		for _, c := range latency.CulpritsOf(v, write, latency.Path(v, write)).Causes {
 			if c.Resource != latency.OnBandwidth {
 				t.Errorf("%s is blamed on %s", write.Name(), c.Resource)
 			}

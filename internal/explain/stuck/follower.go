@@ -15,22 +15,13 @@ import (
 // behind returns by how much an index is lower than a goal.
 func behind(index, goal uint64) uint64 { return goal - min(goal, index) }
 
-// grows reports whether a backlog has grown by more than the chance of a moment.
-func grows(before, now uint64) bool { return now > before+before/10+1 }
-
-// fallsBehind reports whether a backlog has grown since it began, and still does.
-func (m moment) fallsBehind(began replay.View, backlog func(replay.View) uint64) bool {
-	now := backlog(m.View)
-	return grows(backlog(began), now) && now > backlog(m.then)
-}
-
 func (m moment) lag(v replay.View, node string) facts.Lag { return facts.LagOf(v, m.leader, node) }
 
 func (m moment) follows(v replay.View, node string) bool {
 	return facts.Follows(v, m.View, m.leader, node)
 }
 
-// follower reports a member that lacks entries which its leader has had for long, and is not catching up.
+// follower reports a member that lacks entries which its leader has had for long, and stores none. One that is only slow is not stuck.
 func (m moment) follower(node string) []Item {
 	if !m.follows(m.View, node) || !m.follows(m.then, node) {
 		return nil
@@ -45,20 +36,15 @@ func (m moment) follower(node string) []Item {
 	if m.Unseen(node) && m.failures(node).count == 0 && has == 0 { // it may have all, and the leader has not had to ask
 		return nil
 	}
-	began := facts.BehindSince(m.View, m.leader, node)
-	count := int(m.lag(m.View, node).Entries())
-	if m.lag(m.then, node).Has >= has && !m.isSearching(node) {
-		began = m.stalledSince(node, has, began)
-		why, cause := m.whyStalled(node)
-		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-		return []Item{{Follower, node, count, began.Now(), line, cause}}
-	}
-	if !m.fallsBehind(began, func(v replay.View) uint64 { return m.lag(v, node).Entries() }) {
+	if isCatchingUp := m.lag(m.then, node).Has < has || m.isSearching(node); isCatchingUp {
 		return nil
 	}
-	why, op := m.whySlow(node, began.Now())
-	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-	return m.item(Lag, node, count, began.Now(), line, op)
+
+	began := m.stalledSince(node, has, facts.BehindSince(m.View, m.leader, node))
+	count := int(m.lag(m.View, node).Entries())
+	why, cause := m.whyStalled(node)
+	line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
+	return []Item{{Follower, node, count, began.Now(), line, cause}}
 }
 
 // stalledSince returns when a follower last stored an entry, or else first lacked one. That can be before its leader's election.
@@ -102,7 +88,7 @@ func (m moment) isSearching(node string) bool {
 	return goesBack && facts.IsIn(last, catalog.Rejected) && last.Since() > m.due
 }
 
-// streak is the requests to a follower that have failed in a row.
+// streak is the requests to a follower that have failed in a row. Each can have another error, so a line only has the last.
 type streak struct {
 	count int
 	last  replay.MachineView // that has a cause of its own
@@ -132,14 +118,6 @@ func isEcho(request replay.MachineView) bool {
 	reason, _, _ := request.Failure()
 	f := catalog.ParseFailure(reason)
 	return f == catalog.FailPipelineClosed || f == catalog.FailConnectionClosed
-}
-
-// requests returns the count in words.
-func (s streak) requests() string {
-	if s.count == streakMax {
-		return "at least " + human.Count(s.count, "request")
-	}
-	return human.Count(s.count, "request")
 }
 
 // obstacle returns what keeps every request from a follower, or "".
@@ -195,66 +173,11 @@ func (m moment) whyStalled(node string) (string, Cause) {
 		}
 		return m.leader + " has no request to it in flight, and the cause is unknown", Cause{}
 	}
-	why := fmt.Sprintf("%s from %s got no answer, with %s", failed.requests(), m.leader, m.why(failed.last))
+	why := m.leader + "'s last request failed with " + m.why(failed.last)
 	if failed.last.StateName() == catalog.Rejected {
-		why = fmt.Sprintf("it has rejected %s from %s, with %s", failed.requests(), m.leader, m.why(failed.last))
+		why = "it rejected " + m.leader + "'s last request with " + m.why(failed.last)
 	}
 	return why + m.ofBytes(failed.last) + m.healed(failed.last) + m.backoff(node), m.causedBy(failed.last)
-}
-
-// whySlow names the part of the last request to a follower that limits its pace. Requests from before its lag began do not count.
-func (m moment) whySlow(node string, began sm.Time) (string, replay.MachineView) {
-	if why, _ := m.obstacle(node); why != "" {
-		return why, replay.MachineView{}
-	}
-	if batch, ok := facts.OversizedFor(m.View, m.leader, node); ok {
-		return m.whyOversized(batch), batch.Request
-	}
-	if entry := facts.BlockingApply(m.View, node); entry.Known() {
-		return "the queue of its state machine is full" + ByUser(entry), entry
-	}
-	requests := m.lastRequests(node, streakMax)
-	if failed, lost := m.failedSince(requests, began); lost > (m.Now()-began)/2 {
-		last := failed[len(failed)-1]
-		return human.Count(len(failed), "request") + human.Pick(len(failed), " to it has", " to it have") + " failed in that time" + ByUser(last), last
-	}
-	for _, r := range slices.Backward(requests) {
-		request := m.Of(r)
-		entries := int(request.Number(catalog.AttrEntries))
-		if request.StateName() != catalog.Done || entries == 0 {
-			continue
-		}
-		full := ""
-		if facts.LeftEntries(m.View, r) {
-			full = fmt.Sprintf(", and MaxAppendEntries=%d allows no more", entries)
-		}
-		if isQuick := full == "" && took(request) < m.Overdue()/10; isQuick || request.Since() < began {
-			break
-		}
-		for write := range m.Recent(catalog.Append, node, 2) {
-			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
-			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
-				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), m.ofBytes(write)+ByUser(write)) + full, write
-			}
-		}
-		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), m.ofBytes(request)+ByUser(request)) + full, request
-	}
-	why, cause := m.whyStalled(node)
-	return why, m.Of(cause.Operation)
-}
-
-// failedSince returns the requests that were lost and have failed after a time, and how long they took together.
-func (m moment) failedSince(requests []*replay.Machine, from sm.Time) (failed []replay.MachineView, lost sm.Time) {
-	for _, r := range requests {
-		request := m.Of(r)
-		if !request.Failed() || request.Since() <= from {
-			continue
-		}
-		if arrived := facts.EffectAs(m.View, request, catalog.ArrivesAs).Known(); !arrived { // one that timed out behind a slow disk is no cause of its own
-			failed, lost = append(failed, request), lost+request.Since()-max(from, r.Born())
-		}
-	}
-	return failed, lost
 }
 
 func took(op replay.MachineView) sm.Time {

@@ -142,7 +142,7 @@ func (m moment) snapshots(node string) []Item {
 	if count < again {
 		return nil
 	}
-	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(last))
+	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, the last time with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(last))
 	return m.item(Snapshot, node, count, first.Born(), line+m.healed(last), last)
 }
 

@@ -31,12 +31,12 @@ const (
 	StateMachine Kind = "state-machine" // it applies nothing, or ever less of what is committed
 	Install      Kind = "install"       // a follower gets snapshot after snapshot
 	Follower     Kind = "follower"      // it stores nothing
-	Lag          Kind = "lag"           // a follower stores less than its leader
+	Lag          Kind = "lag"           // it never occurs: the lag of a follower that makes progress is a figure of package periods
 	Snapshot     Kind = "snapshot"      // a node cannot take one
 )
 
 // worstFirst puts what stops all clients before what only weakens the cluster. A shutdown can be the root of all the others.
-var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, Requests, StateMachine, Install, Follower, Lag, Snapshot}
+var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, Requests, StateMachine, Install, Follower, Snapshot}
 
 // Item is one thing that is stuck.
 type Item struct {

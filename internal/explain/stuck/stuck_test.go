@@ -65,6 +65,7 @@ func TestAt(t *testing.T) {
 		{"new election", "crash n2; advance 5s", ""},
 		{"healed", "hold append n1" + five + "; clear 1; advance 2s", ""},
 		{"follower that catches up", "crash n1; write n2 set a 1 x400 wait; delay append n1 by=300ms; restart n1; advance 1500ms", ""},
+		{"follower that is only slow", "delay append n1 by=700ms; client rate=150 set=1; advance 3500ms", ""},
 		{"state machine that catches up", "delay fsm n1 by=100ms; client rate=30 set=1 for=4s; advance 5500ms", ""},
 		{"snapshot that gets through", n1Late + "fail restore n1 count=3; restart n1; advance 5s", ""},
 
@@ -79,17 +80,17 @@ func TestAt(t *testing.T) {
 		{"cut", "cut n1 | n2 n3" + five, stalled + "it is cut off from n2"},
 		{"frozen", "freeze n1" + five, stalled + "it is frozen"},
 		{"hung disk", "hold append n1" + five, stalled + "its disk has been busy with append# for 3 s (held by rule 1)"},
-		{"failing disk", "fail append n1" + five, stalled + `it has rejected # requests from n2, with "store failed: input/output error" (rule 1)…`},
+		{"failing disk", "fail append n1" + five, stalled + `it rejected n2's last request with "store failed: input/output error" (rule 1)…`},
 		{"failing disk under a new leader", "client rate=20 set=1; advance 1s; fail append n1; advance 2s; transfer n3 wait; advance 3s",
-			`follower: n1 is # entries behind, and has made no progress for 5 s: it has rejected # requests from n3, with "store failed: …`},
-		{"lost requests", "drop append-rpc n2>n1" + five, stalled + `# requests from n2 got no answer, with "rpc timeout after 500ms" (dropped by rule 1)`},
+			`follower: n1 is # entries behind, and has made no progress for 5 s: it rejected n3's last request with "store failed: …`},
+		{"lost requests", "drop append-rpc n2>n1" + five, stalled + `n2's last request failed with "rpc timeout after 500ms" (dropped by rule 1)`},
+		{"refused requests, then another error", "crash n1; write n2 set a 1 x10 wait; advance 4s; snapshot n2 wait; fail restore n1; restart n1; advance 3s",
+			`follower: n1 is # entries behind, and has made no progress for # s: n2's last request failed with "failed to restore snapshot …" (rule 1)…`},
 		{"backoff", "crash n1; write n2 set a 1; advance 22s; restart n1; advance 2s", "follower: n1 is 1 entry behind, … n2 backs off for another # s"},
 		{"lost commit index", "write n2 set a 1 wait; advance 10ms; drop append-rpc n2>n1; advance 3s", "follower: n1's commit index is 1 entry behind, …"},
 		{"hung state machine", "hold fsm n1" + five, "state-machine: n1's state machine is 5 entries behind: entry 3 has been in FSM.Apply for # s (held by rule 1)"},
 		{"slow state machine", "delay fsm n1 by=100ms; client rate=30 set=1; advance 3s",
-			"state-machine: n1's state machine is # entries behind, and falls further behind: an entry takes # ms in FSM.Apply (delayed by rule 1)"},
-		{"slow disk", "delay append n1 by=700ms; client rate=150 set=1; advance 3500ms",
-			"lag: n1 is # entries and # s behind, and falls further behind: its disk takes # ms for # entries (delayed by rule 1), and MaxAppendEntries=64 allows no more"},
+			"state-machine: n1's state machine is # entries behind: an entry takes # ms in FSM.Apply (delayed by rule 1)"},
 
 		{"install that times out", installLoop, "install: n1 needs 3 s to install a snapshot, n2 gives up after 500 ms (rpc-timeout) and has sent it # times. " +
 			"Raft's deadline grows with the snapshot's size, so model a large one with snapshot-size="},
@@ -104,7 +105,7 @@ func TestAt(t *testing.T) {
 		{"install that failed", n1Late + "fail snapshot n1; restart n1; advance 8s; clear 1; advance 10ms",
 			`install: … the last one failed with "input/output error" (rule 1). Rule 1 has been cleared since. n2 backs off for another # s`},
 		{"install that timed out", installLoop + "; clear all; advance 10ms", `install: … the last one failed with "rpc timeout after 500ms". Rule 1 has been cleared since…`},
-		{"repaired disk", "disk n1 full" + five + "; disk n1 heal", stalled + `it has rejected …. Its disk has been repaired since…`},
+		{"repaired disk", "disk n1 full" + five + "; disk n1 heal", stalled + `it rejected …. Its disk has been repaired since…`},
 		{"healed cut", "cut n2 > n1; write n2 set a 1; advance 22s; heal; advance 600ms", "follower: …. The link was cut, and has been healed since. n2 backs off for another # s"},
 		{"unreadable entry", "crash n1; write n2 set a 1 x5 wait; disk n2 unreadable 4; restart n1; advance 3s", stalled + "it waits for n2's disk, which cannot read entry 4 (GetLog)"},
 		{"slow snapshot", "write n2 set a 1 wait; delay snapshot n2 by=1m; snapshot n2; advance 3s", "snapshot: n2 has been taking a snapshot for 3 s (delayed by rule 1)"},
@@ -124,7 +125,7 @@ func TestAt(t *testing.T) {
 		{"read on a new leader", "hold fsm n1; write n2 set a 1 wait; transfer n1 wait; run until leader n1; read n1 get a; advance 3s",
 			"requests: 1 read on n1 has had no answer for 3 s, and waits for n1's FSM.Apply of entry 3, held by rule 1\nstate-machine: …"},
 		{"own snapshots", "write n2 set a 1 wait; fail snapshot n2; snapshot n2; advance 1s; snapshot n2; advance 1s",
-			`snapshot: n2 has failed to take a snapshot twice in a row, with "input/output error" (rule 1)`},
+			`snapshot: n2 has failed to take a snapshot twice in a row, the last time with "input/output error" (rule 1)`},
 
 		{"no majority", "crash n1; crash n2; advance 8s", "elections: # elections in 8 s had no winner: only 1 of 3 voters is running"},
 		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner: no voter can reach a majority"},
@@ -218,7 +219,7 @@ func TestRealServers(t *testing.T) {
 	}{
 		{"healthy", func(*servertest.Cluster) {}, ""},
 		{"stopped", func(c *servertest.Cluster) { c.Servers[2].Stop() }, ""},
-		{"cut", func(c *servertest.Cluster) { c.Servers[2].Cut(true) }, "follower: n3 is 5 entries behind, and has made no progress for # s: …n1 …"},
+		{"cut", func(c *servertest.Cluster) { c.Servers[2].Cut(true) }, "follower: n3 is 5 entries behind, and has made no progress for # s: n1's last request failed with …"},
 		{"hung disk", func(c *servertest.Cluster) { c.Servers[2].SlowDisk(4 * time.Second) },
 			"follower: n3 is 5 entries behind, and has made no progress for # s: its disk has been busy with append# for # s"},
 		{"hung state machine", func(c *servertest.Cluster) { c.Servers[2].SlowApply(4 * time.Second) },
@@ -277,7 +278,7 @@ func TestCause(t *testing.T) {
 
 // Work in the background is only to blame if the follower's write is queued behind it.
 func TestBackgroundWork(t *testing.T) {
-	const dropped = "# requests from n2 got no answer, … (dropped by rule 2)"
+	const dropped = "n2's last request failed with … (dropped by rule 2)"
 	for _, c := range []struct{ option, held, fault, want string }{
 		{"disk-mode=pipelined", "compact", "drop append-rpc n2>n1", dropped},
 		{"disk-mode=sync", "compact", "drop append-rpc n2>n1", dropped},
