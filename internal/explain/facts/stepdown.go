@@ -22,7 +22,7 @@ const (
 	OwnRequest                              // a wrong address led the node's request back to itself
 	StoreError                              // the log store returned an error
 	LeaseExpired                            // no majority answered within Lease
-	VerifyRefused                           // a node refused the heartbeat of VerifyLeader
+	VerifyRefused                           // VerifyLeader met a newer term, but that answer is not recorded
 	RemovedItself                           // it committed a configuration in which it has no vote
 	NodeCrashed
 	NodeStopped
@@ -108,6 +108,8 @@ func stepDownAt(v replay.View, node string, event int, next string) (s StepDown,
 		s.Cause = NodeStopped
 	case s.Cause == LeaseExpired:
 		s.Lease = TimeoutsOf(then, node).Lease
+	case s.Cause == VerifyRefused: // raft's log names no peer, and can come before the answer in the same instant
+		s.findNewerAnswer(then, from-eventsBack, to)
 	case s.Cause == 0 && s.Led:
 		s.readEarlier(then, from)
 	}
@@ -196,16 +198,24 @@ func (s *StepDown) readRequest(v replay.View, m replay.MachineView) {
 	s.By, s.PeerTerm = message, term
 }
 
-// readEarlier looks for a cause before an event. A leader steps down later than it learns of a newer term if its main goroutine is busy.
-func (s *StepDown) readEarlier(v replay.View, event int) {
-	const eventsBack, requestsBack = 256, 4
-	for i := event - 1; i >= max(0, event-eventsBack) && s.Cause == 0; i-- {
+// eventsBack is how far before a step-down its cause is looked for.
+const eventsBack = 256
+
+// findNewerAnswer looks for the last answer with a newer term between two events.
+func (s *StepDown) findNewerAnswer(v replay.View, from, to int) {
+	for i := to - 1; i >= max(0, from) && s.Cause != NewerAnswer; i-- {
 		if e := v.Timeline().Event(i); e.Type == sm.Attributed && e.Node == s.Node && e.Key == catalog.AttrReason {
 			if m := v.Machine(e.Machine); IsMessage(m) {
 				s.readAnswer(m)
 			}
 		}
 	}
+}
+
+// readEarlier looks for a cause before an event. A leader steps down later than it learns of a newer term if its main goroutine is busy.
+func (s *StepDown) readEarlier(v replay.View, event int) {
+	const requestsBack = 4
+	s.findNewerAnswer(v, event-eventsBack, event)
 	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Vote} {
 		for m := range v.Recent(kind, s.Node, requestsBack) {
 			if s.Cause == 0 && m.Open() {

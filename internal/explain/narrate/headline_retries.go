@@ -5,7 +5,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -27,6 +29,10 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 	last := v.Outcome(c.Last().Machine)
 	call := found(what + " " + callResult(v, c))
 	call.More, call.Side, call.Value = "The client waited "+took+", and made "+attempts+".", f.Side, told(c.Last(), last)
+	if s, ok := slowedBy(v, c); ok {
+		call.Text = human.Sentence(what + " took " + took + "; it " + s.Sentence())
+		call.More = "It " + callResult(v, c) + ". The client made " + attempts + "."
+	}
 	if m.StateName() == catalog.Done { // the reader needs to know why there was a retry
 		if last.IsGone() || facts.MissedBy(v, m).Writes > 0 { // unless the answer was wrong
 			f.Why = JoinSentences(f.Why, call.More)
@@ -38,6 +44,18 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 	f = attemptOutcome(v, m, "Attempt "+itoa(number)+" ("+m.Name()+")", nil)
 	call.Why = JoinSentences(f.Text, f.More, f.Why)
 	return call
+}
+
+// slowCall is the time from which the wait of a retried write matters more than which attempt was applied.
+const slowCall = sm.Time(100e6)
+
+// slowedBy returns what a slow write waited for most in all its attempts. ok is false if its outcome matters more than its time.
+func slowedBy(v replay.View, c facts.Call) (_ latency.Stretch, ok bool) {
+	wentWell := c.Told == catalog.ToldOK && len(c.Applied) == 1
+	if !wentWell || c.Took < slowCall {
+		return latency.Stretch{}, false
+	}
+	return blocker(latency.CallPath(v, c.Last().Machine))
 }
 
 func appliedBefore(c facts.Call) string {

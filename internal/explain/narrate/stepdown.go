@@ -51,7 +51,7 @@ func whyStepsDown(s facts.StepDown) string {
 	case facts.LeaseExpired:
 		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + ") has expired"
 	case facts.VerifyRefused:
-		return "a node of a newer term refused the heartbeat of VerifyLeader"
+		return "a peer's answer shows a newer term during VerifyLeader"
 	case facts.RemovedItself:
 		return "it has committed a configuration in which it has no vote"
 	}

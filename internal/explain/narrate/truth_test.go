@@ -197,7 +197,7 @@ var truths = []instant{
 		}
 		s.move(1, "follower")
 	}},
-	{"a read that finds a newer term", "n1 steps down as leader of term 2: a node of a newer term refused the heartbeat of VerifyLeader", func(s *script) {
+	{"a read that finds a newer term", "n1 steps down as leader of term 2: a peer's answer shows a newer term during VerifyLeader", func(s *script) {
 		s.add(sm.Event{Type: sm.Log, Node: "n1", Key: "WARN", Text: "new leader elected, stepping down"})
 		s.move(1, "follower")
 	}},
