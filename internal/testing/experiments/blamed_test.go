@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -13,82 +14,87 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// claim says that some writes waited mostly because of something.
+// claim says that some writes waited because of something.
 type claim struct {
 	about        string
-	blame        latency.Blame
+	causes       []latency.Cause
+	percent      int // of the wait, for all causes together
 	writes       []clientWrite
 	since, until sm.Time // only the wait in this time counts
 	countsErrors bool    // an error ends the wait
-	namesOneNode bool    // it says what a write waits for now, and not which other followers it needs
+	namesOneNode bool    // it names the follower that completes the majority, and not which others a commit needs
 }
 
-// readClaims returns the cause of the slowest write, and those of all findings. One of these is the run's main cause.
+// span returns the time in which the writes of a claim wait.
+func (x claim) span() latency.Span {
+	s := latency.Span{From: max(x.since, x.writes[0].born)}
+	for _, w := range x.writes {
+		s.To = max(s.To, min(w.answered, x.until))
+	}
+	return s
+}
+
+// readClaims returns the causes of the slow periods, of the stuck writes, and of the slowest write.
 func (e *trial) readClaims() (all []claim) {
-	s := health.Survey{Wants: latency.Wants{Figures: true, Top: 1}}
+	s := health.Survey{Wants: latency.Wants{Top: 1}}
 	if err := s.Add(e.t.Context(), window.OnlyPart(e.actual)); err != nil {
 		e.t.Fatal(err)
 	}
-	e.incidents, e.phases = s.Incidents, s.Writes.Phases
-	for _, f := range s.Findings {
-		switch {
-		case f.Stuck.Kind == stuck.Writes:
-			all = append(all, e.stuckClaim(f.Stuck))
-		case f.Kind == health.Stall:
-			all = append(all, e.stallClaim(f.Incident))
-		case slices.ContainsFunc(s.Writes.Phases, func(p latency.Phase) bool { return p.Span == f.Span }):
-			all = append(all, e.phaseClaim(f))
-		case f.Kind == health.SlowWrites:
-			all = append(all, e.tailClaim(f.Blame, s.Writes.Limit))
+	e.incidents = s.Incidents
+
+	for _, p := range s.Table(health.PeriodsMax).Periods {
+		if p.Slow {
+			all = append(all, e.periodClaim(p))
+		}
+	}
+	for _, item := range s.Stuck {
+		if item.Kind == stuck.Writes {
+			all = append(all, e.stuckClaim(item))
 		}
 	}
 	for _, w := range s.Slowest {
 		all = append(all, e.slowestClaim(e.actual.Machine(w.ID).Machine))
 	}
-	return slices.DeleteFunc(all, func(x claim) bool {
-		return !x.blame.Known() || e.wait(claim{writes: x.writes, until: forever, countsErrors: true}) < noticeable
-	})
+	return slices.DeleteFunc(all, func(x claim) bool { return len(x.causes) == 0 || e.wait(x) < noticeable })
 }
 
-func (e *trial) phaseClaim(f health.Finding) claim {
-	return claim{about: "the phase", blame: f.Blame, writes: e.succeededIn(f.Span), until: forever}
+// periodClaim leaves out the shares that are as short as the parts of a healthy write. They are true, but no factor is behind them.
+func (e *trial) periodClaim(p periods.Period) claim {
+	x := claim{about: "the period", since: p.From - e.start, until: p.To - e.start, countsErrors: true, namesOneNode: true}
+	x.writes = e.writesWhere(func(w clientWrite) bool { return w.born < x.until && w.answered > x.since })
+
+	for _, share := range p.Shares() {
+		if e.wait(x)*sm.Time(share.Percent)/100 <= healthy {
+			continue
+		}
+		x.percent += share.Percent
+		for _, node := range share.Nodes {
+			x.causes = append(x.causes, latency.Cause{Resource: share.Resource, Node: node})
+		}
+	}
+	return x
 }
 
-func (e *trial) tailClaim(b latency.Blame, limit sm.Time) claim {
-	writes := e.writesWhere(func(w clientWrite) bool {
-		longest := latency.MainCause(latency.CallPath(e.actual, e.actual.Machine(w.first).Machine))
-		hasEnded := w.answered < sm.Time(e.length)
-		return hasEnded && w.answered-w.born > limit && slices.Contains(b.Causes, longest.Cause)
-	})
-	return claim{about: "the slow writes", blame: b, writes: writes, until: forever, countsErrors: true}
-}
-
-func (e *trial) stallClaim(x health.Incident) claim {
-	return claim{about: "the stall", blame: x.Blame, writes: e.writeOf(x.Machines[0]), since: x.From - e.start, until: x.To - e.start}
-}
-
+// stuckClaim is about the end of the oldest write's wait, because it only says what that write waits for now.
 func (e *trial) stuckClaim(item stuck.Item) claim {
+	const lately = second / 2
 	open := e.actual.Unfinished(catalog.Exec)
 	oldest := open[slices.IndexFunc(open, func(m replay.MachineView) bool { return m.Born() == item.Since })].Machine
-	b := latency.Blame{Causes: []latency.Cause{item.Cause.Wait}}
-	for _, earlier := range item.Cause.Earlier {
-		b.Causes = append(b.Causes, earlier.Cause)
-	}
-	return claim{about: "the stuck write", blame: b, writes: e.writeOf(oldest), since: item.Since - e.start, until: forever, namesOneNode: true}
+
+	x := claim{about: "the stuck write", causes: []latency.Cause{item.Cause.Wait}, percent: 100, writes: e.writeOf(oldest), namesOneNode: true}
+	x.since = sm.Time(e.length) - lately
+	x.until = forever
+	return x
 }
 
 func (e *trial) slowestClaim(exec *replay.Machine) claim {
 	last := facts.LastAttempt(e.actual, exec).Machine
-	blame := latency.CausesOf(e.actual, latency.Traced{Exec: last, Path: latency.CallPath(e.actual, exec)})
-	return claim{about: "the slowest write", blame: blame, writes: e.writeOf(exec), until: forever, countsErrors: true}
+	causes := latency.CulpritsOf(e.actual, last, latency.CallPath(e.actual, exec)).Causes
+	return claim{about: "the slowest write", causes: causes, percent: 100, writes: e.writeOf(exec), until: forever, countsErrors: true}
 }
 
 func (e *trial) writesWhere(keep func(clientWrite) bool) []clientWrite {
 	return slices.DeleteFunc(slices.Clone(e.writesWithout()), func(w clientWrite) bool { return !keep(w) })
-}
-
-func (e *trial) succeededIn(s latency.Span) []clientWrite {
-	return e.writesWhere(func(w clientWrite) bool { return w.ok && s.From <= e.start+w.born && e.start+w.born < s.To })
 }
 
 func (e *trial) writeOf(attempt *replay.Machine) []clientWrite {
@@ -112,7 +118,8 @@ var kindsBehind = map[latency.Resource][]kind{
 	latency.OnBandwidth:  {thinLink, bandwidth},
 	latency.OnCut:        {cutLink},
 	latency.OnRPCTimeout: {lossyLink, cutLink},
-	latency.OnProcess:    {crashed, frozen, paused, fullDisk}, // raft panics if it cannot store its term
+	latency.OnDown:       {crashed, fullDisk}, // raft panics if it cannot store its term
+	latency.OnFreeze:     {frozen, paused},
 	latency.OnBatches:    {smallBatches},
 	latency.OnDeadlock:   {fullDisk, failingDisk},
 
@@ -122,16 +129,13 @@ var kindsBehind = map[latency.Resource][]kind{
 // blamedBy returns the factors that a claim points to.
 func (e *trial) blamedBy(x claim) []factor {
 	return slices.DeleteFunc(e.suspects(), func(f factor) bool {
-		if f.kind == smallBatches && x.blame.Limit.MaxAppendEntries > 0 {
-			return false
-		}
-		return !slices.ContainsFunc(x.blame.Causes, func(c latency.Cause) bool { return e.pointsTo(c, f, x) })
+		return !slices.ContainsFunc(x.causes, func(c latency.Cause) bool { return e.pointsTo(c, f, x) })
 	})
 }
 
 // blamesBystander reports whether a claim has a cause that points to no factor. Otherwise, a list of everything would pass.
 func (e *trial) blamesBystander(x claim) bool {
-	return slices.ContainsFunc(x.blame.Causes, func(c latency.Cause) bool {
+	return slices.ContainsFunc(x.causes, func(c latency.Cause) bool {
 		return !slices.ContainsFunc(e.factors, func(f factor) bool { return e.pointsTo(c, f, x) })
 	})
 }

@@ -8,13 +8,14 @@ import (
 	"time"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
-// TestClaims shares one run of each cluster between the experiments on figures, health, windows and the past.
+// TestClaims shares one run of each cluster between the experiments on figures, periods, health, windows and the past.
 func TestClaims(t *testing.T) {
 	eachCluster(t, func(t *testing.T, c cluster) {
 		c.length += time.Second // so that the last fault can get stuck
@@ -38,6 +39,8 @@ func TestClaimsInRareRuns(t *testing.T) {
 		"broken rule":          "\nrun until leader; hold append n1; write n1 set a 1; advance 15s; clear all; advance 31s" + load + "advance 1s",
 		"never caught up": "TrailingLogs=5" + load + "stop n3; advance 1s; snapshot n1 wait; snapshot n2 wait; restart n3; fail restore n3; " +
 			"advance 2s; stop n1; advance 6s",
+		"reads":      load + "client rate=20 get=1; client rate=10 get=1 retry=on; advance 500ms; cut n1 | n2 n3; advance 4s",
+		"a pause":    load + "client stop; advance 130ms; transfer n2; advance 1s; set x 1 wait; advance 10ms; crash n3; transfer n1; advance 1s",
 		"slow votes": load + "delay meta all by=400ms for=5s; crash n1 for=500ms; advance 8s",
 		"stall begins in a backoff": "\nrun until leader; client rate=10 set=1 retry=on; advance 1s; crash n1; advance 1s; run until leader; " +
 			"write n2 set a 1; write n3 set a 1; advance 20ms; hold append all; advance 2s",
@@ -56,6 +59,7 @@ func checkClaims(t *testing.T, end replay.View) {
 		}
 		checkTotals(t, naiveAt(end), whole)
 	})
+	t.Run("periods", func(t *testing.T) { checkPeriods(t, end, whole) })
 	t.Run("health", func(t *testing.T) { checkHealth(t, end, whole) })
 	t.Run("windows", func(t *testing.T) {
 		long := windowtest.Roll(t, end.Timeline(), end.Events()/(5+end.Events()%8), nil)
@@ -99,12 +103,14 @@ func naiveAt(v replay.View) *naive {
 
 func checkHealth(t *testing.T, end replay.View, whole reading) {
 	var live health.TrafficWindow
-	var tracker health.Tracker
 	for v, n := range moments(t, end) {
-		if f := live.At(v); f.Calm && isUnhealthy(v, n) {
-			t.Errorf("%d writes are overdue, but the cockpit says %q", n.waiting(overdue), f.Findings)
+		f := live.At(v)
+		if isUnhealthy(v, n) && len(f.Wrong) == 0 && !latency.Last(f.Table.Periods).Slow {
+			t.Errorf("%d writes are overdue, but the cockpit points out nothing", n.waiting(overdue))
 		}
-		checkSpared(t, n, v, tracker.At(v))
+		for i, row := range f.Table.Periods {
+			checkAnswers(t, fmt.Sprint("live row ", row.Span), row, n, rowTime{row.Span, i == len(f.Table.Periods)-1})
+		}
 	}
 	if isUnhealthy(end, naiveAt(end)) && whole.isCalm() {
 		t.Errorf("the summary has no trouble: %s", whole.figures.Cause.Text)
@@ -115,17 +121,6 @@ func isUnhealthy(v replay.View, n *naive) bool {
 	return n.waiting(overdue) > 0 || len(v.BrokenRules()) > 0
 }
 
-// checkSpared tests the claim that writes do not wait for a follower that lags. They do if it is a voter that lacks an overdue entry.
-func checkSpared(t *testing.T, n *naive, v replay.View, all health.Incidents) {
-	leader, commit := n.leader(n.now), n.commitIndex(n.now)
-	lacksMajority := leader.from < n.now-overdue && n.stored(leader.node, n.now-overdue) > commit
-	for _, x := range all.Of(health.Lag) {
-		if x.Follower.Spared && lacksMajority && v.Suffrage(x.Node) == replay.Voter {
-			t.Errorf("entry %d is overdue, but writes are said not to wait for %s", commit+1, x.Node)
-		}
-	}
-}
-
 // reading is what the summaries of a run select from.
 type reading struct {
 	*health.Survey
@@ -133,7 +128,7 @@ type reading struct {
 }
 
 func readRun(t *testing.T, end replay.View) reading {
-	s := health.NewSurveyForFigures()
+	s := new(health.Survey)
 	s.Top, s.WantsCensus = 1, window.Has(end, 0)
 	if err := window.Scan(t.Context(), end, func(p window.Part) error { return s.Add(t.Context(), p) }); err != nil {
 		t.Fatal(err)
@@ -144,7 +139,7 @@ func readRun(t *testing.T, end replay.View) reading {
 // isCalm reports whether any summary would only say how long a write usually takes.
 func (r reading) isCalm() bool {
 	usual := r.figures.Cause.Kind == "usual" && r.figures.Broke == ""
-	return usual || r.AllClear() || !slices.ContainsFunc(r.Findings.Told(), health.Finding.Matters)
+	return usual || r.AllClear() || len(r.Findings) == 0
 }
 
 // values returns the figures and verdicts, in a form that can be compared between timelines.
@@ -154,14 +149,17 @@ func (r reading) values() (all []string) {
 	add("writes", f.OK, f.Failed, f.Unanswered, r.Slowest[0].Took)
 	add("run", f.Leaderless, f.Behind, f.Installs, f.Cause.Kind)
 	for _, x := range r.Incidents {
-		add(x.Kind, x.Node, x.Span, x.Open, x.Count, x.Blame.Causes, x.Change.Old, x.Change.Why.Cause, x.Calls,
-			x.Follower.Needed, x.Follower.Disk, x.Follower.Backoff, x.Change.VoteWrite)
+		add(x.Kind, x.Node, x.Span, x.Open, x.Count, x.Change.Old, x.Change.Why.Cause, x.Change.VoteWrite)
 	}
 	for _, x := range r.Stuck {
 		add("stuck", x.Kind, x.Node, x.Count, x.Since, x.Cause.Absence, x.Cause.Fault)
 	}
-	for _, p := range r.Writes.Phases {
-		add("phase", p.Span, p.Longest, p.Blame.Causes)
+	table := r.Table(health.PeriodsMax)
+	for _, p := range table.Periods {
+		add(cellsOf(p), p.Slow)
+	}
+	for _, e := range table.Events {
+		add(e.At, e)
 	}
 	return all
 }

@@ -13,9 +13,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// sampleEvery is how often lag is measured, according to docs/reference/invariants.md.
-const sampleEvery = second / 2
-
 func equal[T comparable](t *testing.T, what string, got, want T) {
 	t.Helper()
 	if got != want {
@@ -46,9 +43,6 @@ func checkTotals(t *testing.T, n *naive, r reading) {
 	equal(t, "waiting", r.Writes.Pending, n.waiting(0))
 	equal(t, "overdue", r.figures.Unanswered, n.waiting(overdue))
 	equal(t, "slowest", r.Slowest[0].Took, longest(func(call) bool { return true }))
-	for _, p := range r.Writes.Phases {
-		equal(t, "longest of a phase", p.Longest, longest(func(c call) bool { return c.ok && p.From <= c.born && c.born < p.To }))
-	}
 	var leaderless sm.Time
 	for _, s := range n.leaderless() {
 		leaderless += s.To - s.From
@@ -62,12 +56,6 @@ func checkIncidents(t *testing.T, n *naive, nodes []string, all health.Incidents
 			t.Errorf("no leader: got %v, want one of %v", x.Span, n.leaderless())
 		}
 	}
-	retried := 0
-	for _, x := range all.Of(health.Retries) {
-		retried += x.Count
-	}
-	equal(t, "retried", retried, count(n.byKind["exec"], func(r *record) bool { return r.retryOf == nil && r.numbers[catalog.AttrRetry] > 0 }))
-	checkStalls(t, n, all.Of(health.Stall))
 	for _, node := range nodes {
 		own := all.Where(func(x health.Incident) bool { return x.Node == node })
 		var down []latency.Span
@@ -75,69 +63,6 @@ func checkIncidents(t *testing.T, n *naive, nodes []string, all health.Incidents
 			down = append(down, x.Span)
 		}
 		equal(t, "downtimes of "+node, fmt.Sprint(down), fmt.Sprint(n.downtimes(node)))
-		checkLags(t, n, node, own.Of(health.Lag).Where(func(x health.Incident) bool { return !x.Follower.Down }))
-	}
-}
-
-func checkStalls(t *testing.T, n *naive, stalls health.Incidents) {
-	silences := slices.DeleteFunc(n.silences(), func(s latency.Span) bool { return s.To-s.From < second/2 })
-	for _, x := range stalls {
-		if !slices.Contains(silences, x.Span) {
-			t.Errorf("stall: got %v, want one of %v", x.Span, silences)
-		}
-		// The count begins with the write that waited longest, which can be older than the stall.
-		oldest := x.From
-		for _, r := range n.byKind["exec"] {
-			if r.ended > x.From {
-				oldest = min(oldest, r.born)
-			}
-		}
-		since := func(from sm.Time) int {
-			return count(n.byKind["exec"], func(r *record) bool { return from <= r.born && r.born < x.To })
-		}
-		within(t, "attempts in a stall", x.Count, since(x.From), since(oldest))
-	}
-	for _, s := range silences {
-		if s.To-s.From >= overdue && !slices.ContainsFunc(stalls, func(x health.Incident) bool { return x.To == s.To }) {
-			t.Errorf("no write succeeded in %v, but there is no stall", s)
-		}
-	}
-}
-
-func checkLags(t *testing.T, n *naive, node string, lags health.Incidents) {
-	lacksOverdue := func(at sm.Time) bool {
-		return n.ranThrough(node, at-overdue, at) && n.stored(node, at) < n.commitIndex(at-overdue)
-	}
-	for at := sm.Time(0); at < n.now; at += sampleEvery {
-		leader := n.leader(at)
-		couldHaveIt := leader.node != "" && leader.node != node && leader.from <= at-overdue
-		covers := func(x health.Incident) bool { return x.From <= at-overdue && at <= x.To }
-		if couldHaveIt && !slices.ContainsFunc(lags, covers) && lacksOverdue(at) {
-			t.Errorf("%s lags at %v, but no incident says so", node, at)
-		}
-	}
-	for _, x := range lags {
-		what := fmt.Sprint("lag of ", node, x.Span)
-		if n.lacks(node, x.From) <= 0 || !n.ranThrough(node, x.From, x.To-1) {
-			t.Errorf("%s: it lacked nothing at first, or was down", what)
-		}
-		if x.Open {
-			if n.leader(n.now).node != "" {
-				equal(t, what, x.Count, n.lacks(node, n.now))
-			}
-			continue
-		}
-		// A follower that is about a second behind can cross that line between two samples.
-		if n.ranThrough(node, x.From, x.To) && n.stored(node, x.To) < n.commitIndex(x.To-overdue-sampleEvery) {
-			t.Errorf("%s: it has not ended", what)
-		}
-		most := n.lacks(node, x.To-1)
-		for _, r := range n.byKind["append"] {
-			if x.From <= r.ended && r.ended < x.To && r.node == n.leader(r.ended).node {
-				most = max(most, n.lacks(node, r.ended))
-			}
-		}
-		equal(t, "peak of the "+what, x.Count, most)
 	}
 }
 
@@ -158,9 +83,6 @@ func checkStuck(t *testing.T, n *naive, items []stuck.Item) {
 				equal(t, x.Line, x.Count, n.lacks(x.Node, n.now))
 				checkNoProgress(t, n, x)
 			}
-		case stuck.Lag:
-			equal(t, x.Line, x.Count, n.lacks(x.Node, n.now))
-			within(t, "a second before "+x.Line, n.lacks(x.Node, then), 0, x.Count-1)
 		case stuck.StateMachine:
 			if n.leader(n.now).node != "" { // otherwise, no node may know the commit index
 				equal(t, x.Line, x.Count, n.unapplied(x.Node, n.now))

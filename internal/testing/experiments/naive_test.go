@@ -26,7 +26,7 @@ type naive struct {
 type record struct {
 	catalog.Position // of an entry
 	kind, node       string
-	state, why       string
+	state, why, told string
 	born, ended      sm.Time
 	entered          map[string]sm.Time
 	numbers          map[string]int64
@@ -36,6 +36,7 @@ type record struct {
 type tenure struct {
 	node     string
 	from, to sm.Time
+	stopping sm.Time // when Raft.Shutdown was called
 }
 
 type commit struct {
@@ -82,6 +83,12 @@ func (n *naive) advance(v replay.View) {
 			if e.Key == catalog.AttrWhy {
 				r.why = e.Text
 			}
+			if e.Key == catalog.AttrStopping {
+				n.noteStopping(r.node, e.At)
+			}
+			if e.Key == catalog.AttrTold {
+				r.told = e.Text
+			}
 		case sm.Linked:
 			if e.Key == catalog.RetriedAs {
 				r.retryOf = n.byID[e.Other]
@@ -105,7 +112,15 @@ func (n *naive) enter(r *record, state string, at sm.Time) {
 		}
 	}
 	if state == catalog.Leader {
-		n.tenures = append(n.tenures, tenure{r.node, at, never})
+		n.tenures = append(n.tenures, tenure{r.node, at, never, never})
+	}
+}
+
+func (n *naive) noteStopping(node string, at sm.Time) {
+	for i, x := range n.tenures {
+		if x.node == node && x.to == never {
+			n.tenures[i].stopping = at
+		}
 	}
 }
 
@@ -150,23 +165,6 @@ func count[T any](all []T, counts func(T) bool) (n int) {
 // waiting counts the calls that have had no answer for some time.
 func (n *naive) waiting(atLeast sm.Time) int {
 	return count(n.calls(), func(c call) bool { return c.ended == never && n.now-c.born >= atLeast })
-}
-
-// silences returns the times between two successful writes, each from when a client first waited in it.
-func (n *naive) silences() (all []latency.Span) {
-	calls, ends := n.calls(), []sm.Time{0, n.now}
-	for _, c := range calls {
-		if c.ok {
-			ends = append(ends, c.ended)
-		}
-	}
-	slices.Sort(ends)
-	for i, last := range ends[:len(ends)-1] {
-		if first := slices.IndexFunc(calls, func(c call) bool { return c.ended > last }); first >= 0 {
-			all = append(all, latency.Span{From: max(last, calls[first].born), To: ends[i+1]})
-		}
-	}
-	return all
 }
 
 // leaderless returns the times from the end of the newest leadership to the next one.

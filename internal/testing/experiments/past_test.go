@@ -13,8 +13,10 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// harmlessPasts returns commands whose effects are over when the client starts. They take whole seconds, so that lag is
-// sampled at the same points of both runs.
+// sampleEvery is how often the courses of two runs are compared.
+const sampleEvery = second / 2
+
+// harmlessPasts returns commands whose effects are over when the client starts.
 func harmlessPasts(c cluster) []string {
 	size := "20MB"
 	if slices.ContainsFunc(c.factors, func(f factor) bool { return f.kind == bandwidth || f.kind == diskRate }) {
@@ -96,7 +98,7 @@ func verdicts(c cluster, run replay.View, after sm.Time) map[string]sm.Time {
 	}
 	for _, x := range new(health.Tracker).At(end) {
 		if x.To > start {
-			add(x.Took(), x.Kind, x.Node, x.Change.Old, x.Blame.Known())
+			add(x.Took(), x.Kind, x.Node, x.Change.Old)
 		}
 	}
 	for _, x := range stuck.At(end) {

@@ -24,7 +24,6 @@ type trial struct {
 	actual    replay.View
 	start     sm.Time // of the client
 	incidents health.Incidents
-	phases    latency.Phases
 	claims    []claim
 	runs      map[string]outcome // by scenario
 }
@@ -144,6 +143,6 @@ func (e *trial) waitIn(c cluster, x claim) sm.Time {
 
 func (e *trial) describe(x claim) string {
 	blamed := e.blamedBy(x)
-	return fmt.Sprintf("%s from %s: %s is blamed for %s. Without %v, the wait is %s", x.about, time.Duration(x.writes[0].born),
-		x.blame.Name(), time.Duration(e.wait(x)), blamed, time.Duration(e.wait(x, blamed...)))
+	return fmt.Sprintf("%s from %s: %s is blamed for %d %% of %s. Without %v, the wait is %s", x.about, time.Duration(x.span().From),
+		latency.Culprits{Causes: x.causes}.Name(), x.percent, time.Duration(e.wait(x)), blamed, time.Duration(e.wait(x, blamed...)))
 }
