@@ -50,6 +50,9 @@ var (
 	processFaults = []kind{crashed, frozen, paused}
 )
 
+// ruleFaults are those whose command adds a numbered rule.
+var ruleFaults = []kind{slowDisk, heldDisk, failingDisk, slowVotes, slowFSM, heldFSM, slowLink, lossyLink}
+
 // factor is a fault or a limit: something that can make writes wait, and that an experiment can take away.
 type factor struct {
 	kind  kind
@@ -83,12 +86,13 @@ type cluster struct {
 
 // without returns the same cluster without some of its faults and limits.
 func (c cluster) without(gone ...factor) cluster {
+	hasLossyLink := slices.ContainsFunc(c.factors, func(f factor) bool { return f.kind == lossyLink })
 	var kept []factor
 	for _, f := range c.factors {
 		switch {
 		case !slices.Contains(gone, f):
 			kept = append(kept, f)
-		case f.kind == lossyLink: // a rule's number decides what it drops, so an idle rule keeps the numbers of the others
+		case hasLossyLink && slices.Contains(ruleFaults, f.kind): // a rule's number decides what it drops, so an idle rule keeps the numbers of the others
 			kept = append(kept, factor{node: f.node, text: f.text + " skip=1000000", from: f.from, lasts: f.lasts})
 		}
 	}
