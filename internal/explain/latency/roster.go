@@ -1,0 +1,129 @@
+package latency
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Roster has the writes that were answered or waited in some time. It outlives its timelines.
+type Roster struct {
+	Writes  int      // how many there are
+	Slowest []Member // all of them or only some, the slowest first
+}
+
+// Member is a write of a Roster. Its times are those of its whole call, also outside of the roster's time.
+type Member struct {
+	Brief
+	Began   sm.Time
+	Error   string // its final answer, unless that is ok
+	Pending bool   // it has no final answer yet, so it has no Event and no Answer
+}
+
+// errComplete ends the scan for a roster.
+var errComplete = errors.New("the roster is complete")
+
+// RosterOf returns the writes up to a view that began before the end of a span, and did not end before its start. It lists at most
+// top that failed, and as many others. It loads what the view lacks, and fails like window.Scan.
+func RosterOf(ctx context.Context, v replay.View, span Span, top int) (r Roster, err error) {
+	before := v.Timeline().AtTime(span.From - 1)
+	if !window.Has(v, before.Events()-1) {
+		if before, err = window.RunOf(v.Timeline()).AtTime(ctx, span.From-1); err != nil {
+			return r, err
+		}
+	}
+
+	from := min(before.Events(), v.Events())
+	if window.Has(v, from) {
+		r.add(window.Part{View: v, From: from, Last: true}, span, top)
+		return r, nil
+	}
+	err = window.ScanBetween(ctx, v, from, v.Events(), func(p window.Part) error {
+		r.add(p, span, top)
+		if p.Now() >= span.To && len(openBefore(p.View, span.To)) == 0 {
+			return errComplete
+		}
+		return nil
+	})
+	if errors.Is(err, errComplete) {
+		return r, nil
+	}
+	return r, err
+}
+
+// openBefore returns the openCalls that began before a time.
+func openBefore(v replay.View, end sm.Time) []*replay.Machine {
+	return slices.DeleteFunc(openCalls(v), func(first *replay.Machine) bool { return first.Born() >= end })
+}
+
+// add adds the writes that end in a part, and those that are open after the last one.
+func (r *Roster) add(p window.Part, span Span, top int) {
+	all := r.Slowest
+	for event, exec := range facts.FinishedWrites(p.View, p.From) {
+		last := p.Of(exec)
+		if onlyRead(p.View, exec) || facts.IsRetried(last) {
+			continue
+		}
+		first, took := facts.Elapsed(p.View, last)
+		if first.Born() >= span.To || first.Born()+took < span.From {
+			continue
+		}
+		m := Member{Brief: Brief{ID: first.ID(), Event: event, Answer: answer(p.View, exec), Took: took}, Began: first.Born()}
+		if m.Answer == Failed || m.Answer == Unknown {
+			m.Error = ErrorOf(last)
+		}
+		all = append(all, m)
+	}
+	if p.Last {
+		for _, first := range openBefore(p.View, span.To) {
+			all = append(all, Member{Brief: Brief{ID: first.ID(), Took: p.Now() - first.Born()}, Began: first.Born(), Pending: true})
+		}
+	}
+	r.Writes += len(all) - len(r.Slowest)
+	r.Slowest = slowestOf(all, top)
+
+	paths := &tracer{v: p.View, ledgers: map[ledgerKey]*ledger{}}
+	for i := range r.Slowest {
+		if m := &r.Slowest[i]; m.Name == "" {
+			m.complete(paths)
+		}
+	}
+}
+
+// slowestOf sorts writes, and keeps some that failed and as many others. Refused writes are quick, so one limit would drop them all.
+func slowestOf(all []Member, top int) (kept []Member) {
+	slices.SortFunc(all, func(a, b Member) int { return cmp.Or(cmp.Compare(b.Took, a.Took), cmp.Compare(a.ID, b.ID)) })
+	counts := map[bool]int{}
+	for _, m := range all {
+		failed := m.Error != ""
+		if counts[failed] < top {
+			counts[failed]++
+			kept = append(kept, m)
+		}
+	}
+	return kept
+}
+
+// complete adds the words and the path, which only the listed writes need.
+func (m *Member) complete(paths *tracer) {
+	first := paths.v.Timeline().Machine(m.ID)
+	path, _ := paths.call(first)
+	m.Name = first.Name()
+	m.Command = strings.Clone(first.Command())
+	m.Error = strings.Clone(catalog.ShortError(m.Error))
+	m.Waits = waitsOf(first, path)
+
+	m.Path = slices.Clone(path)
+	for i := range m.Path {
+		m.Path[i].Machine = nil
+		m.Path[i].Chain = nil
+	}
+}
