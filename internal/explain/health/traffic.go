@@ -1,10 +1,10 @@
 package health
 
 import (
-	"math"
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
@@ -12,40 +12,35 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Traffic is the state of a cluster under load. The rates, P50 and P99 are those of the last two seconds.
-// Figures never change, so any goroutine can read them.
+// Traffic is the state of a cluster under load. Figures never change, so any goroutine can read them.
 type Traffic struct {
-	View replay.View
+	View   replay.View
+	Unread bool // it only has the View, and stands in until At has the figures
 
 	// In a long run, the events of the TrafficSpan may not all be loaded. Then the figures only cover the last Counted of it, and the lists
 	// the last Listed.
 	Counted, Listed sm.Time
 
-	Writes, Reads int     // per second; they have succeeded
-	P50, P99      sm.Time // 0 if no write has
-	Usual         sm.Time // the best median within the TrafficSpan
-	InFlight      int     // writes
-	Failed        int     // writes, within the TrafficSpan
+	Usual  sm.Time // the best median within the TrafficSpan
+	Failed int     // writes, within the TrafficSpan
 
 	ByFate  facts.FailedWrites // those of Failed
 	Nodes   []NodeTraffic
 	Slowest []Write // within the TrafficSpan, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
 
-	Wrong Findings         // see State.Wrong
-	Table periods.Table    // of the last Counted; its last period ends now
-	Parts []periods.Period // the same time, in its shortest periods
+	Wrong     Findings // see State.Wrong
+	Shipments []string // see narrate.Shipments
+
+	Table   periods.Table    // of the last Counted; its last period ends now
+	Present periods.Period   // that period. While it is very young, it includes the one before
+	Parts   []periods.Period // the time of the table, in its shortest periods
+	Layers  []periods.Share  // of each Stack
 
 	series []Series
 }
 
-// reading works out Traffic, while it has the window to itself.
-type reading struct {
-	*Traffic
-	window *TrafficWindow
-}
-
-// NodeTraffic is how well a node keeps up.
+// NodeTraffic is how well a node keeps up. Busy and Batch are those of the last two seconds.
 type NodeTraffic struct {
 	replay.NodeState
 	Stored uint64  // the last of the leader's entries on its disk. Without a leader, the last of its own
@@ -59,17 +54,9 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.read(v)
-	open, now := v.Unfinished(catalog.Exec), pointOf(w.recent())
-	f := &reading{Traffic: &Traffic{View: v, P50: now.P50, P99: now.P99, Usual: now.P50, InFlight: len(open)}, window: w}
+	open := v.Unfinished(catalog.Exec)
+	f := &Traffic{View: v, Usual: pointOf(w.recent()).P50}
 	f.Counted, f.Listed = w.covered(v.Now())
-	f.Writes = f.perSecond(now.OK, v.ByKind(catalog.Exec))
-	reads := 0
-	for _, m := range v.Finished(catalog.Read, w.t.AtTime(w.recent()[0].start-1).Events()) {
-		if !v.Of(m).Failed() {
-			reads++
-		}
-	}
-	f.Reads = f.perSecond(reads, v.ByKind(catalog.Read))
 
 	const usualMin = 5 // writes; the median of fewer is chance
 	slowest := make(ranking, 0, SlowestMax)
@@ -92,7 +79,10 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 		f.ByFate = w.failures.Since(v, min(max(keyframe.First(w.t), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
 	}
 	f.Wrong = StateAt(v).Wrong(v)
+	f.Shipments = narrate.Shipments(v, "")
 	f.Table, f.Parts = w.periods(v)
+	f.Present = presentOf(&f.Table)
+	f.Layers = layersOf(&f.Table)
 	leader := v.NewestLeader()
 	f.Nodes = make([]NodeTraffic, len(v.Roster()))
 	for i, name := range v.Roster() {
@@ -107,9 +97,9 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 		}
 	}
 	for _, n := range [...]int{TrafficSlots, TrafficSlots / 2, TrafficSlots / 4} {
-		f.series = append(f.series, w.series(n))
+		f.series = append(f.series, w.series(f, n))
 	}
-	return f.Traffic
+	return f
 }
 
 // covered returns Traffic.Counted and Listed, in whole seconds.
@@ -142,15 +132,6 @@ func (w *TrafficWindow) newest(v replay.View, open []replay.MachineView) []Write
 	return all
 }
 
-// perSecond returns the rate of n recent requests. The time before the first of all requests does not count, but a second is the least.
-func (f *reading) perSecond(n int, all []*replay.Machine) int {
-	if n == 0 || len(all) == 0 {
-		return 0
-	}
-	d := f.View.Now() - max(f.window.recent()[0].start, all[0].Born())
-	return int(math.Round(float64(n) * 1e9 / float64(max(d, 1e9))))
-}
-
 func (w *TrafficWindow) diskOf(v replay.View, node string) (busy, batch float64) {
 	start := w.recent()[0].start
 	var took sm.Time
@@ -180,6 +161,7 @@ func (f *Traffic) Node(name string) NodeTraffic {
 type Series struct {
 	Points []Point
 	End    sm.Time // of the last one, shortly before now
+	Stacks []Stack // one for each point, and one more from the End until now
 }
 
 // Series returns the longest series with up to n points, or else the shortest. They have TrafficSlots, or a half or a quarter of it.
@@ -192,7 +174,7 @@ func (f *Traffic) Series(n int) (s Series) {
 	return s
 }
 
-func (w *TrafficWindow) series(n int) Series {
+func (w *TrafficWindow) series(f *Traffic, n int) Series {
 	each, to := TrafficSlots/n, len(w.all)-1
 	to -= int(w.all[to].start/slotTime) % each
 	s := Series{Points: make([]Point, n), End: w.all[0].start + sm.Time(to)*slotTime}
@@ -201,6 +183,7 @@ func (w *TrafficWindow) series(n int) Series {
 			s.Points[i] = pointOf(w.all[from : from+each])
 		}
 	}
+	s.Stacks = f.stacks(s.End-TrafficSpan, sm.Time(each)*slotTime, n+1)
 	return s
 }
 

@@ -2,13 +2,18 @@ package health_test
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -16,31 +21,111 @@ import (
 
 const withTraffic = "cluster seed=1 leader=n2\nrun until leader; client rate=30 set=1; advance 1500ms\n"
 
-func TestFindings(t *testing.T) {
+func TestSentenceOfThePresent(t *testing.T) {
+	const healthy = "# writes a second succeeded (median # ms, # in flight). Writes waited for …"
 	for _, c := range []struct{ name, text, want string }{ // # is a number, and … is any text
-		{"idle clients are no gap", "client stop; advance 2s; client rate=30 set=1; advance 1s", "The cluster keeps up…"},
-		{"only reads", "client stop; client rate=30 get=1; advance 3s", "The cluster serves # reads a second, and no writes."},
-		{"follower down", "crash n1; advance 1s", "n1 is # entries behind (crashed), but writes do not wait for it."},
-		{"leader cut off", "cut n2 | n1 n3; advance 4s", "…Writes stopped for # s when n2 was cut off. # writes failed in the last 30 s."},
-		{"disk pauses", "delay append n2 by=800ms count=1; advance 2s", "Writes stopped for # ms because of n2's disk."},
-		{"disk hangs", "hold append n2; advance 2s", "# writes have had no answer for up to # s, and wait for …"},
-		{"slow followers", "delay disk n1 by=40ms; delay disk n3 by=90ms; advance 3s", "Writes have slowed from # ms to # ms, mostly because of n1's disk and n3's disk. A commit needs one of these followers."},
-		{"old election", "crash n2 for=3s; advance 11s", "# writes a second take # ms each.\n…Writes stopped…"},
-		{"slow after an election", "crash n2 for=3s; advance 9s; delay disk all by=40ms; advance 2s", "Writes have slowed …Writes stopped…"},
-		{"wrong node", "client rate=10 set=1 node=n1 calls=3; advance 2s", "3 writes failed in the last 30 s. The last error: …leader…"},
+		{"after idle clients", "client stop; advance 2s; client rate=30 set=1; advance 1500ms", "1.5 s, " + healthy},
+		{"only reads", "client stop; advance 100ms; client rate=30 get=1; advance 3s", "# s, # reads succeeded and 0 failed, without any write."},
+		{"follower down", "crash n1; advance 1s", "# s, " + healthy},
+		{"leader just cut off", "cut n2; advance 450ms", "450 ms, no write succeeded (# in flight). Writes waited for the cut link to n# (# %)."},
+		{"no leader", "crash n2; advance 700ms", "700 ms, # writes failed while there was no leader."},
+		{"disk hangs", "hold append n2; advance 2s", "2 s, no write succeeded (# in flight). Writes waited for n2's disk (100 %)."},
+		{"stall is over", "drop append-rpc n2>all for=3s; advance 4800ms", "1.# s, " + healthy},
+		{"slow followers", "delay disk n1 by=40ms; delay disk n3 by=90ms; advance 3s", "3 s, …Writes waited for n1's…disk (# %)."},
+		{"the only follower is far", "delay message n2>n3 by=90ms; advance 2s; remove n2; advance 95ms", "# ms, no write succeeded (# in flight). Writes waited for the network to n3 (# %)."},
+		{"old election", "crash n2 for=3s; advance 11s", "# s, " + healthy},
+		{"wrong node", "client rate=10 set=1 node=n1; advance 2s", "2 s, # writes a second succeeded (…), and # failed."},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			all := new(health.TrafficWindow).At(scenariotest.Lines(t, withTraffic+c.text).View()).Findings
-			pattern := strings.NewReplacer("#", `[\d,.]+`, "…", "(?s:.*)").Replace(regexp.QuoteMeta(c.want))
-			if got := strings.Join(all, "\n"); !regexp.MustCompile("^" + pattern + "\n").MatchString(got + "\n") {
-				t.Errorf("got\n%s\nwant\n%s", got, c.want)
+			f := new(health.TrafficWindow).At(scenariotest.Lines(t, withTraffic+c.text).View())
+			pattern := strings.NewReplacer("#", `[\d,.]+`, "…", ".*").Replace(regexp.QuoteMeta("In the last " + c.want))
+			if !regexp.MustCompile("^" + pattern + "$").MatchString(f.Sentence()) {
+				t.Errorf("got  %s\nwant %s\n%s", f.Sentence(), c.want, f.Table.Text(3))
 			}
 		})
 	}
 }
 
+// eventful has a stall, a backlog, an outage and a slow disk.
+const eventful = withTraffic + "drop append-rpc n2>all for=1s; advance 2500ms; cut n2; advance 3s; heal; delay disk all by=30ms; advance 1s"
+
+// waitedIn returns for how long all writes waited during a span.
+func waitedIn(v replay.View, span latency.Span) (sum sm.Time) {
+	for _, exec := range v.ByKind(catalog.Exec) {
+		sum += max(0, span.Overlap(latency.Span{From: exec.Born(), To: exec.Born() + facts.CallOf(v, exec).Took}))
+	}
+	return sum
+}
+
+// checkPresent compares the Present with the writes of the whole run, and with the newest row.
+func checkPresent(t *testing.T, f *health.Traffic, whole replay.View) {
+	t.Helper()
+	now, newest := &f.Present, &f.Table.Periods[len(f.Table.Periods)-1]
+	ok := durations(whole, now.From)
+	if now.To != whole.Now() || now.OK != len(ok) || now.Waited() != waitedIn(whole, now.Span) {
+		t.Errorf("%v: %d ok and %v of waiting, want %d and %v", now.Span, now.OK, now.Waited(), len(ok), waitedIn(whole, now.Span))
+	}
+	isNews := newest.Slow || newest.Failed > 0 || newest.Took() >= 250e6 && !newest.IsIdle()
+	if isNews && f.Table.Clauses(now) != f.Table.Clauses(newest) {
+		t.Errorf("%v: the sentence is %q for\n%s", now.Span, f.Sentence(), f.Table.Text(3))
+	}
+	if !isNews && now.Took() < 250e6 && len(f.Table.Periods) > 1 && !now.Slow && now.Failed == 0 {
+		t.Errorf("%v: the sentence is only about a moment: %s", now.Span, f.Sentence())
+	}
+}
+
+func TestPresentIsTheNewestRow(t *testing.T) {
+	run := scenariotest.Lines(t, eventful)
+	var w health.TrafficWindow
+	for at := sm.Time(2e9); at < run.View().Now(); at += 70e6 {
+		v := run.AtTime(at)
+		checkPresent(t, w.At(v), v)
+	}
+}
+
+// While a long run plays, writes wait across the ends of its timelines.
+func TestPresentOfALongRun(t *testing.T) {
+	whole := scenariotest.Lines(t, eventful)
+	run := windowtest.Roll(t, whole, 1000, nil)
+	var w health.TrafficWindow
+	for at := sm.Time(2e9); at < whole.View().Now(); at += 200e6 {
+		v, err := run.At(t.Context(), whole.AtTime(at).Events())
+		if err != nil {
+			t.Fatal(err)
+		}
+		checkPresent(t, w.At(v), whole.At(v.Events()))
+	}
+}
+
+func TestStacksAddUpToTheWaits(t *testing.T) {
+	run := scenariotest.Lines(t, eventful+"; hold append all; advance 100ms; client stop; advance 3s")
+	for _, v := range []replay.View{run.AtTime(3600e6), run.AtTime(6e9), run.View()} {
+		f := new(health.TrafficWindow).At(v)
+		for _, points := range []int{health.TrafficSlots, health.TrafficSlots / 4} {
+			series, length := f.Series(points), health.TrafficSpan/sm.Time(points)
+			var first float64 // the time of the first layer
+			for i, stack := range series.Stacks {
+				from := series.End + sm.Time(i-points)*length
+				span := latency.Span{From: from, To: min(from+length, v.Now())}
+				took := float64(span.To - span.From)
+				if got, want := stack.Total()*took, float64(waitedIn(v, span)); math.Abs(got-want) > 1e3 {
+					t.Errorf("%v: the stack has %.0f ns of waiting, want %.0f", span, got, want)
+				}
+				first += stack[0] * took
+			}
+
+			all := periods.Join(f.Table.Periods...)
+			most := all.Shares()[0]
+			if percent := int(math.Round(100 * first / float64(all.Waited()))); percent != most.Percent || f.Layers[0].Name() != most.Name() {
+				t.Errorf("the first layer is %d %% for %s, want %+v", percent, f.Layers[0].Name(), most)
+			}
+		}
+	}
+}
+
 func describe(f *health.Traffic) string {
-	text := fmt.Sprint(f.Writes, f.P50, f.P99, f.Usual, f.InFlight, f.Failed, f.Nodes, f.Findings, f.Series(health.TrafficSlots/2))
+	text := fmt.Sprint(f.Sentence(), f.Usual, f.Failed, f.Nodes, f.Wrong.Texts(), f.Table.Text(3), f.Layers, f.Series(health.TrafficSlots/2).Points)
+	text += fmt.Sprintf("%.6f", f.Series(health.TrafficSlots/2).Stacks)
 	for _, w := range slices.Concat(f.Slowest, f.Newest) {
 		text += fmt.Sprint(w.Name(), w.Took, w.Brief, w.Full)
 	}
@@ -63,13 +148,16 @@ func TestTrafficInAnyOrder(t *testing.T) {
 			t.Errorf("at %d ms, earlier figures have changed", ms)
 		}
 		earlier, was = f, describe(f)
-		recent, slowest := durations(v, v.Now()/500e6*500e6-2e9), durations(v, v.Now()/500e6*500e6-health.TrafficSpan)
-		if n := len(recent); n > 0 && (f.P50 != recent[n/2] || f.P99 != recent[n*99/100] || f.Slowest[0].Took < slowest[len(slowest)-1]) {
-			t.Errorf("at %d ms: p50 %v and p99 %v of %v", ms, f.P50, f.P99, recent)
+		recent, all := durations(v, f.Present.From), durations(v, v.Now()/500e6*500e6-health.TrafficSpan)
+		if n := len(recent); n > 0 {
+			median := f.Present.Median() // it has three digits
+			if median > recent[n/2] || median < recent[n/2]/100*99 || f.Slowest[0].Took < all[len(all)-1] {
+				t.Errorf("at %d ms: the median is %v of %v", ms, median, recent)
+			}
 		}
 	}
-	if f := moved.At(run.View()); f.Failed > 0 || strings.Contains(f.Findings[0], "stopped") {
-		t.Errorf("the crash is more than 30 s ago, but %d have failed: %s", f.Failed, f.Findings)
+	if f := moved.At(run.View()); f.Failed > 0 || f.Present.Failed > 0 || f.Present.Leaderless > 0 {
+		t.Errorf("the crash is more than 30 s ago, but %d have failed: %s", f.Failed, f.Sentence())
 	}
 }
 

@@ -23,7 +23,7 @@ const (
 	// spareSlots are older than the TrafficSpan. Wide points of a Series begin there.
 	spareSlots = 3
 
-	// recentSlots is how many complete slots count for the current figures. Fewer would make them jitter.
+	// recentSlots is how many complete slots count for the figures of the disks. Fewer would make them jitter.
 	recentSlots = 4
 
 	// endOfTime keeps the times of a damaged recording from overflowing.
@@ -58,6 +58,7 @@ type slotWindow struct {
 	slots []*slot // without the spare ones
 
 	log      periods.Log
+	logged   struct{ from, to int } // the events that it has read
 	failures facts.FailureTracker
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
@@ -82,6 +83,16 @@ func (w *TrafficWindow) move(to *replay.Timeline) {
 			next.ring[i] = s
 		}
 	}
+
+	// A new log would not know the time before the timeline, so the waits of that time would be cut off.
+	first := keyframe.First(to)
+	logReachesIt := w.t != nil && window.SameRun(w.t, to) && w.logged.from <= first && first <= w.logged.to
+	if logReachesIt && w.log.Unlisted == 0 {
+		next.log = w.log
+		next.logged = w.logged
+	} else {
+		next.logged.from = first
+	}
 	w.slotWindow = next
 }
 
@@ -93,6 +104,37 @@ func unloaded(t *replay.Timeline) sm.Time {
 	return -1
 }
 
+// slotsAt returns the numbers of the slots that a window has at a moment.
+func slotsAt(v replay.View) (oldest, newest int) {
+	newest = int(min(max(0, v.Now()), endOfTime) / slotTime)
+	return max(0, newest-TrafficSlots-spareSlots), newest
+}
+
+// eventsBefore returns how many events of a view come before a slot.
+func eventsBefore(v replay.View, slot int) int {
+	return min(v.Timeline().AtTime(sm.Time(slot)*slotTime-1).Events(), v.Events())
+}
+
+// IsQuick reports whether At has so few writes to trace that a key may wait for it.
+func (w *TrafficWindow) IsQuick(v replay.View) bool {
+	const writesMax, eventsPerWrite = 200, 40
+	w.mu.Lock()
+	defer w.mu.Unlock()
+
+	unread := len(v.Unfinished(catalog.Exec)) * eventsPerWrite
+	oldest, newest := slotsAt(v)
+	for n := oldest; n <= newest; n++ {
+		from := max(eventsBefore(v, n), keyframe.First(v.Timeline()))
+		to := eventsBefore(v, n+1)
+		s := &w.ring[n%len(w.ring)]
+		if continues := w.t == v.Timeline() && s.start == sm.Time(n)*slotTime && s.next <= to; continues {
+			from = max(from, s.next)
+		}
+		unread += max(0, to-from)
+	}
+	return unread <= writesMax*eventsPerWrite
+}
+
 // read moves the window to a view.
 func (w *TrafficWindow) read(v replay.View) {
 	t := v.Timeline()
@@ -100,13 +142,12 @@ func (w *TrafficWindow) read(v replay.View) {
 	w.known, w.stale = w.stale, w.known
 	clear(w.known)
 	w.log.Read(window.OnlyPart(v))
+	w.logged.to = max(w.logged.to, v.Events())
 
-	newest := int(min(max(0, v.Now()), endOfTime) / slotTime)
-	oldest := max(0, newest-TrafficSlots-spareSlots)
-	eventsBefore := func(n int) int { return min(t.AtTime(sm.Time(n)*slotTime-1).Events(), v.Events()) }
+	oldest, newest := slotsAt(v)
 	w.all = w.all[:0]
-	for n, from := oldest, eventsBefore(oldest); n <= newest; n++ {
-		s, to := &w.ring[n%len(w.ring)], eventsBefore(n+1)
+	for n, from := oldest, eventsBefore(v, oldest); n <= newest; n++ {
+		s, to := &w.ring[n%len(w.ring)], eventsBefore(v, n+1)
 		switch start := sm.Time(n) * slotTime; {
 		case start <= unloaded(t) && n < newest:
 			if s.start != start || !s.done {
@@ -131,9 +172,12 @@ func (w *TrafficWindow) periods(v replay.View) (periods.Table, []periods.Period)
 	span := latency.Span{From: w.slots[0].start, To: v.Now()}
 	for _, s := range w.slots {
 		sheet.Merge(&s.sheet, &w.log)
-		if s.unknown {
+		if s.unknown || s.start < w.log.Since {
 			span.From = s.start + slotTime
 		}
+	}
+	if span.From > span.To { // the log begins in the newest slot
+		span.From = min(w.log.Since, span.To)
 	}
 	sheet.Open = len(latency.ObserveOpen(v, sheet.Observer(&w.log)))
 
@@ -143,7 +187,7 @@ func (w *TrafficWindow) periods(v replay.View) (periods.Table, []periods.Period)
 	return sheet.Table(&w.log, span, v.Now(), PeriodsMax), sheet.Parts(&w.log, span)
 }
 
-// recent returns the slots that count for the current figures.
+// recent returns the slots that count for the figures of the disks.
 func (w *TrafficWindow) recent() []*slot {
 	recent := w.slots[max(0, len(w.slots)-1-recentSlots):]
 	for recent[0].unknown { // the last one never is
