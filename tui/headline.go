@@ -73,9 +73,7 @@ func (d *display) headline(bug bugView) *headline {
 		h.valueRow = max(0, len(h.lines)-len(h.value))
 	}
 	if more := shown(is.More); d.showsLive() { // it changes by itself, and the rows below must stay where they are
-		if len(h.lines) == 1 {
-			h.below = []string{more}
-		}
+		h.below = liveRowsBelow(more, room, len(h.lines), d.size.H)
 	} else if len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
 		h.more = more
 	} else if more != "" && d.onFiles() { // no explanation has it
@@ -91,6 +89,16 @@ func (d *display) headline(bug bugView) *headline {
 		h.below = grid.Wrap(shown(narrate.Violation(b)), room, 2) // a later write would look like an all-clear
 	}
 	return h
+}
+
+// liveRowsBelow wraps what follows the first sentence of the live view, which has some rows. Both together have at least two.
+func liveRowsBelow(more string, w, above, screenH int) []string {
+	const least, most = 2, headlineRows + 1
+	rows := max(least, min(screenH/6, most)) - above
+	if more != "" && rows > 0 {
+		return grid.Wrap(more, w, rows)
+	}
+	return make([]string, max(0, least-above))
 }
 
 // wrapValue wraps a value so that "error:" is never alone on a row.
@@ -166,7 +174,11 @@ func (h *headline) draw(c grid.Canvas) {
 	w, _ := c.Size()
 	x := 0
 	for y, line := range h.lines {
-		x = c.Text(1, y, theme.Strong, line)
+		if isNextToValue := len(h.value) > 0 && y >= h.valueRow; isNextToValue {
+			x = c.Cut(1, y, w-3-h.sideWidth(), theme.Strong, line)
+		} else {
+			x = c.Cut(1, y, w-1, theme.Strong, line)
+		}
 	}
 	c.Text(x+2, 0, theme.Ink, h.more)
 	c.Lines(1, h.belowRow(), theme.Ink, h.below)

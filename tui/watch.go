@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/live"
@@ -21,9 +22,11 @@ const readableRate = 8
 // watch is the state of the live view. That takes the place of the tree while requests keep arriving and nothing is picked.
 type watch struct {
 	window health.TrafficWindow
-	read   time.Time // when the figures were taken
-	due    bool      // newer ones are wanted
-	busy   bool      // a goroutine takes them
+	read   time.Time        // when the figures were taken
+	due    bool             // newer ones are wanted
+	busy   bool             // a goroutine takes them
+	next   *replay.Timeline // to which the window moves after that; may be nil
+	moved  bool             // the pane still has writes of an earlier timeline
 	pane   live.Pane
 	tree   pane.View // while the live view has its place
 
@@ -31,10 +34,21 @@ type watch struct {
 	resumes bool // opening a write has stopped the clock
 }
 
-// move is that of a pane.Mover.
+// move is that of a pane.Mover. It does not wait for a busy window, and the pane keeps its writes as long as their figures are shown.
 func (w *watch) move(to *replay.Timeline) {
-	w.window.Move(to)
-	w.pane.Move(to)
+	if w.busy {
+		w.next = to
+	} else {
+		w.window.Move(to)
+	}
+	w.moved = true
+}
+
+func (w *watch) movePane(to *replay.Timeline) {
+	if w.moved {
+		w.pane.Move(to)
+		w.moved = false
+	}
 }
 
 // showsLive reports whether the live view is on the screen.
@@ -51,6 +65,7 @@ func (w *watch) follow(d *display, runs, races bool) bool {
 	}
 	views, was := &d.panes.views, s.Traffic
 	if !on {
+		w.movePane(s.View.Timeline())
 		if was != nil {
 			views[viewTree], s.Traffic = w.tree, nil
 			s.Touch()
@@ -64,10 +79,7 @@ func (w *watch) follow(d *display, runs, races bool) bool {
 	if s.Node != "" {
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
-	if was == nil || was.View.Timeline() != s.View.Timeline() || was.View != s.View && !runs {
-		w.showFigures(s, w.window.At(s.View))
-	}
-	w.due = s.Traffic.View != s.View && s.RealTime().Sub(w.read) >= figuresEvery
+	w.update(s, runs)
 	if was == nil {
 		w.tree, views[viewTree], s.Subject = views[viewTree], &w.pane, 0
 		if d.showsLive() && d.focus == regionSubject {
@@ -77,12 +89,35 @@ func (w *watch) follow(d *display, runs, races bool) bool {
 	return true
 }
 
+// update gives a scene the figures of its moment if that is quick. Otherwise it leaves them to takeFigures.
+func (w *watch) update(s *pane.Scene, runs bool) {
+	was := s.Traffic
+	isStale := was == nil || was.View.Timeline() != s.View.Timeline() || was.View != s.View && !runs
+	switch {
+	case !isStale:
+	case !w.busy && w.window.IsQuick(s.View):
+		w.showFigures(s, w.window.At(s.View))
+	case was == nil || !standsIn(was.View, s.View, runs):
+		w.showFigures(s, &health.Traffic{View: s.View, Unread: true})
+	}
+
+	hasRested := !runs || s.RealTime().Sub(w.read) >= figuresEvery
+	w.due = s.Traffic.Unread || s.Traffic.View != s.View && hasRested
+}
+
+// standsIn reports whether the figures of one moment may stay until those of another are ready. Otherwise each step would flicker.
+func standsIn(old, now replay.View, runs bool) bool {
+	passed := time.Duration(now.Now() - old.Now())
+	return window.SameRun(old.Timeline(), now.Timeline()) && (passed.Abs() <= figuresEvery || runs && passed > 0)
+}
+
 func (w *watch) showFigures(s *pane.Scene, f *health.Traffic) {
+	w.movePane(f.View.Timeline())
 	s.Traffic, w.read = f, s.RealTime()
 	s.Touch()
 }
 
-// takeFigures works out the next figures of a running clock in the background. With thousands of writes stuck, that takes
+// takeFigures works out the next figures in the background. After a jump, or with thousands of writes stuck, that takes
 // longer than a key may wait.
 func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 	v, old := s.View, s.Traffic
@@ -93,8 +128,14 @@ func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 	return offload(func() func() {
 		f := w.window.At(v)
 		return func() {
-			if w.busy = false; s.Traffic == old { // else the clock has stopped, or the view has gone
+			w.busy = false
+			if w.next != nil {
+				w.window.Move(w.next)
+				w.next = nil
+			}
+			if s.Traffic == old { // else the user has moved on, or the view has gone
 				w.showFigures(s, f)
+				w.moved = w.moved || v.Timeline() != s.View.Timeline()
 			}
 		}
 	})

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -24,11 +25,18 @@ func underLoad(t *testing.T, w, h int) *cockpit {
 	return c
 }
 
+// figuresAsWords returns what the headline must say about the figures next to the charts.
+func (c *cockpit) figuresAsWords() string {
+	c.t.Helper()
+	rate, median, inFlight := c.matches(`writes/s +(\d+)`), c.matches(`p50 +([\d.]+ ms)`), c.matches(`\n in flight +([\d.]+)`)
+	return rate + " writes a second succeeded (median " + median + ", " + inFlight + " in flight)."
+}
+
 func TestStoryWatchLoad(t *testing.T) {
 	c := underLoad(t, 80, 24)
-	c.shows("The cluster keeps up", "disk busy", "in flight", "◆ load of 40 writes a second", "enter open")
+	c.shows("In the last 2 s, ", "0 failed in 30 s", "disk busy", "in flight", "◆ load of 40 writes a second", "enter open")
 	c.hides("Nothing new.")
-	c.shows(c.matches(`writes/s +(\d+)`) + " writes a second take " + c.matches(`p50 +([\d.]+ ms)`) + " each.")
+	c.says(c.figuresAsWords())
 
 	newest := c.matches(`› +(set k\d+ c1-\d+)`)
 	c.command("advance 200ms")
@@ -58,10 +66,13 @@ func TestStoryWatchLoad(t *testing.T) {
 func TestStorySlowDisk(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.command("delay disk n3 by=60ms ; advance 3s")
-	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk, but writes do not wait for it`)
+	c.matches(`median \d\.\d+ ms`)
+	c.matches(`n3 +follower +term \d( +\d+){4} `) // the last number is how far it is behind
+	c.hides("n3's disk")
 	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
 	c.command("delay disk n1 by=30ms ; advance 3s")
-	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk\.`)
+	c.says("In the last 3 s, " + c.figuresAsWords() + " Writes waited for n1's disk (")
+	c.shows("█ n1's disk")
 	c.matches(`─ .*rule 2: delay disk n1 by=30ms ─`)
 }
 
@@ -70,7 +81,7 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 	tier.FullOnly(t)
 	c := underLoad(t, 120, 36)
 	c.command("client rate=160 set=1 ; delay disk n3 by=20ms ; advance 2500ms")
-	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk`)
+	c.matches(`n3 +follower +term \d( +\d+){4} `)
 	c.command("crash n2 ; advance 1s")
 	c.keys("g").matches(`› +set .*✓ +n3's disk, delayed by rule 1`)
 	c.keys("enter").shows("mostly because of n2's halted process and n3's disk")
@@ -90,21 +101,23 @@ func TestStoryCrashUnderLoad(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
-	c.shows("There has been no leader since n1 crashed at ", "No write has succeeded for 6")
+	c.matches(`In the last 700 ms, \d+ writes failed while there was no leader\.`)
 	c.matches(`writes/s +0 `)
 	c.command("advance 5s")
 	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
-	c.matches(`Writes stopped for \d\.\d s after n1 crashed. ` + c.matches(`failed +(\d+)`) + " writes failed")
+	c.says(c.figuresAsWords())
+	c.matches(`never stored +` + c.matches(`(\d+) failed in 30 s`))
+	c.hides("no leader")
 
 	c.command("goto -5.8s") // the past knows nothing of it
-	c.shows("The cluster keeps up")
+	c.shows("writes a second succeeded", "0 failed in 30 s")
 	c.hides("crash")
 }
 
 func TestStoryOpenSlowestWrite(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.command("delay append n1 by=80ms count=1 ; advance 3s")
-	took := c.matches(`The slowest write took ([\d.]+ ms), mostly because of n1's disk`)
+	took := c.matches(liveTitle + `.*\n +set k\d+ c1-\d+ +(\d\d\.\d ms)`)
 	write := c.keys("g").matches(`› +(set k\d+ c1-\d+) +` + took + ".*n1's disk")
 	present := c.at().Now()
 	c.keys("enter").shows("PAST", write+" took "+took, "n1's disk, delayed by rule 1", "backspace live view")
@@ -133,16 +146,36 @@ func TestFiguresAreCalm(t *testing.T) {
 	}
 	c.until(func() bool { return c.at() != figures() })
 	c.elapse(figuresEvery) // the next ones are now taken in the background
-	if c.press("space", "[", "["); figures() != c.at() {
+	c.press("space", "[", "[")
+	if c.settle(); figures() != c.at() {
 		t.Error("the figures of a paused run are old")
 	}
-	paused := c.scene().Traffic
-	if c.settle(); c.scene().Traffic != paused {
-		t.Error("figures from the background have replaced newer ones")
+	if c.press("["); figures() != c.at() {
+		t.Error("a step has left its figures to the background")
 	}
 }
 
-// Real servers do not record the requests that they refuse, so only the end of the leader explains the gap.
+// No key waits while many writes are traced, and meanwhile the screen has no figures of another time.
+func TestJumpTracesInTheBackground(t *testing.T) {
+	c := newCockpit(t, runSource(loadedRun(t, 200, "advance 3s")), 120, 36).keys("home")
+	work := c.pressWithoutWork("end")
+	c.shows("Adding up the writes.")
+	c.hides("writes/s", " %")
+	c.resume(work).says("In the last 3 s, " + c.figuresAsWords())
+}
+
+// What is stuck comes first, and the newest period still has room.
+func TestStuckComesBeforeThePresent(t *testing.T) {
+	c := underLoad(t, 80, 24)
+	c.command("hold append n1 ; advance 3s")
+	wrong := c.scene().Traffic.Wrong
+	if len(wrong) == 0 || !strings.HasPrefix(wrong[0].Text, strings.TrimSpace(c.line(c.layout().headline.Y))) {
+		t.Fatalf("%q is wrong:\n%s", wrong.Texts(), c.screen())
+	}
+	c.says(wrong[0].Text + " In the last 3 s, no write succeeded")
+}
+
+// Real servers do not record the requests that they refuse, so the gap is only a time without a leader.
 func TestWatchRealServers(t *testing.T) {
 	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
 		write := func() {
@@ -163,6 +196,8 @@ func TestWatchRealServers(t *testing.T) {
 	c.jump(c.run().AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
 	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	c.shows(liveTitle, "disk busy")
-	c.matches(`There was no leader for [\d.]+ m?s after \S+ shut down`)
-	c.hides("is no leader")
+	c.says(c.figuresAsWords())
+	c.hides("no leader")
+
+	c.keys("end", "4").shows("shuts down")
 }

@@ -63,6 +63,9 @@ const (
 // Levels are the heights of a cell in a chart, in eighths. CPUBar is not among them, because in ASCII it does not look low.
 var Levels = [...]rune{'▁', '▁', '▃', '▄', '▅', '▆', '▇', '█'}
 
+// Layers fill the cells of a stacked chart, from the bottom up. The last one is for the rest.
+var Layers = [...]rune{DiskLane, Perhaps, '▒', Waiting}
+
 // TimerEnds are the last cell of a TimerBar, from one to seven eighths.
 var TimerEnds = [...]rune{'▏', '▎', '▍', '▌', '▋', '▊', TimerBar}
 
@@ -75,6 +78,6 @@ var ASCII = map[rune]byte{
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',
 	Sibling: '+', Joins: '+', Untaken: ')', NotYet: 'o',
 	TimerBar: '=', Perhaps: ':', Contact: '&', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
-	'▃': '-', '▄': '=', '▅': '=', '▇': '#',
+	'▃': '-', '▄': '=', '▅': '=', '▇': '#', '▒': '%',
 	'…': '$', MovedTo: '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }

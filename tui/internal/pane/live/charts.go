@@ -3,69 +3,120 @@ package live
 import (
 	"math"
 	"slices"
+	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
-// charts is how many there are: the rate, p50 and p99.
-const charts = 3
+// labels are the words next to the charts. The figures are those of the headline's period, so the two always agree.
+type labels struct {
+	inFlight, writes, p50, p99 string
+	reads                      string    // empty without any
+	failed                     [2]string // with their own time: in full, and for a narrow screen
+	layers                     []string
+}
+
+func labelsOf(s *pane.Scene) labels {
+	f := s.Traffic
+	now := &f.Present
+	l := labels{inFlight: f.Table.CellsOf(now).InFlight, writes: human.Thousands(perSecond(now.PerSecond(now.OK))), p50: "–", p99: "–"}
+	if now.OK > 0 {
+		l.p50 = human.Duration(now.Median())
+		l.p99 = human.Duration(now.P99())
+	}
+	if now.Reads > 0 {
+		l.reads = human.Thousands(perSecond(now.PerSecond(now.Reads)))
+	}
+
+	failed, within := human.Thousands(f.Failed), " in "+human.Lasting(time.Duration(f.Counted))
+	l.failed = [2]string{failed + " failed" + within, failed + " " + string(theme.Failed) + within}
+	for _, layer := range f.Layers {
+		l.layers = append(l.layers, s.Shown(layer.Name()))
+	}
+	return l
+}
+
+// perSecond rounds a rate. It is only 0 if nothing has happened.
+func perSecond(rate float64) int { return int(max(math.Round(rate), min(1, math.Ceil(rate)))) }
 
 // drawCharts draws the charts above each other, so that they share the axis of time.
 func (p *Pane) drawCharts(c grid.Canvas) {
 	f, l := p.figures, &p.layout
 	p.series = f.Series(l.points)
-	chart := func(i int) grid.Canvas { return c.Rows(i*l.chartH, l.chartH) }
+	chart := func(i int) grid.Canvas { return c.Rows(l.stackH+i*l.chartH, l.chartH) }
 
-	p.drawFigure(chart(0), "writes/s", human.Thousands(f.Writes))
+	p.drawInFlight(c.Rows(0, l.stackH))
+	p.drawFailed(c.Rows(l.stackH-1, 1))
+
+	drawFigure(chart(0), "writes/s", p.labels.writes)
 	ok := func(x health.Point) float64 { return float64(x.OK) }
 	if peak := p.drawChart(chart(0), ok, 0, math.Inf(1)); peak > 0 {
-		p.drawPeak(chart(0), human.Thousands(max(f.Writes, int(peak)*l.points/int(health.TrafficSpan/1e9))))
+		charted := peak * float64(l.points) * 1e9 / float64(health.TrafficSpan)
+		p.drawPeak(chart(0), human.Thousands(perSecond(max(charted, f.Present.PerSecond(f.Present.OK)))))
 	}
-	p.drawLatency(chart(1), "p50", f.P50, func(x health.Point) float64 { return float64(x.P50) })
-	p.drawLatency(chart(2), "p99", f.P99, func(x health.Point) float64 { return float64(x.P99) })
+	if p.labels.reads != "" {
+		p.drawSide(chart(0), "reads/s", p.labels.reads)
+	}
 
-	p.drawCount(chart(0), "in flight", f.InFlight)
-	p.drawCount(chart(1), "failed", f.Failed)
-	if f.Reads > 0 {
-		p.drawCount(chart(2), "reads/s", f.Reads)
+	drawFigure(chart(1), "p50", p.labels.p50)
+	p.drawLatency(chart(1), f.Present.Median(), func(x health.Point) float64 { return float64(x.P50) })
+	if l.charts > 2 {
+		drawFigure(chart(2), "p99", p.labels.p99)
+		p.drawLatency(chart(2), f.Present.P99(), func(x health.Point) float64 { return float64(x.P99) })
+	} else {
+		p.drawSide(chart(1), "p99", p.labels.p99)
 	}
+
 	if l.axis {
-		p.drawTimes(c.Sub(grid.Rect{X: pictureAt, Y: charts * l.chartH, W: l.points * l.pointW, H: 1}))
+		p.drawTimes(c.Sub(grid.Rect{X: pictureAt, Y: l.stackH + l.charts*l.chartH, W: l.points * l.pointW, H: 1}))
 	}
 }
 
-func (p *Pane) drawLatency(c grid.Canvas, name string, now sm.Time, value func(health.Point) float64) {
-	figure := "–"
-	if now > 0 {
-		figure = human.Duration(now)
-	}
-	p.drawFigure(c, name, figure)
+func (p *Pane) drawLatency(c grid.Canvas, now sm.Time, value func(health.Point) float64) {
 	slow := float64(p.figures.Slow())
 	if peak := p.drawChart(c, value, slow, slow); peak > 0 {
 		p.drawPeak(c, human.Duration(max(now, sm.Time(peak)))) // the chart ends a little earlier
 	}
 }
 
-func (p *Pane) drawFigure(c grid.Canvas, name, figure string) {
-	c.Text(labelAt, p.layout.chartH-1, theme.Soft, name)
-	c.Right(figureEnd, p.layout.chartH-1, theme.Strong, figure)
+// lastRow returns the row of a chart that has its words.
+func lastRow(c grid.Canvas) int {
+	_, h := c.Size()
+	return h - 1
+}
+
+func drawFigure(c grid.Canvas, name, figure string) {
+	c.Text(labelAt, lastRow(c), theme.Soft, name)
+	c.Right(figureEnd, lastRow(c), theme.Strong, figure)
 }
 
 func (p *Pane) drawPeak(c grid.Canvas, figure string) {
 	if l := &p.layout; l.peakAt > 0 {
-		c.Text(c.Text(l.peakAt, l.chartH-1, theme.Soft, "peak "), l.chartH-1, theme.Soft, figure)
+		c.Text(c.Text(l.peakAt, lastRow(c), theme.Soft, "peak "), lastRow(c), theme.Soft, figure)
 	}
 }
 
-func (p *Pane) drawCount(c grid.Canvas, name string, n int) {
+func (p *Pane) drawSide(c grid.Canvas, name, figure string) {
 	const width = 15
-	l, figure := &p.layout, human.Thousands(n)
-	x := c.Text(l.sideAt, l.chartH-1, theme.Soft, name)
-	c.Text(max(x+1, min(l.sideAt+width, l.w)-len(figure)), l.chartH-1, theme.Strong, figure)
+	l := &p.layout
+	x := c.Text(l.sideAt, lastRow(c), theme.Soft, name)
+	c.Text(max(x+1, min(l.sideAt+width, l.w)-grid.Width(figure)), lastRow(c), theme.Strong, figure)
+}
+
+func (p *Pane) drawFailed(c grid.Canvas) {
+	text, style := p.labels.failed[0], theme.Soft
+	if !grid.Fits(text, p.layout.w-p.layout.sideAt) {
+		text = p.labels.failed[1]
+	}
+	if p.figures.Failed > 0 {
+		style = theme.Strong
+	}
+	c.Cut(p.layout.sideAt, 0, p.layout.w-p.layout.sideAt, style, text)
 }
 
 // drawChart draws a column for each point, and returns the highest value. The scale begins at zero and reaches at least

@@ -13,8 +13,9 @@ const (
 type layout struct {
 	w int
 
-	points, pointW int // of a chart, and the columns of each
-	chartH         int
+	points, pointW int  // of a chart, and the columns of each
+	stackH         int  // rows of the chart of the writes in flight
+	charts, chartH int  // how many others are below it, and the rows of each
 	axis           bool // there is a row for the times below the charts
 	peakAt         int  // 0: no room
 	sideAt         int
@@ -27,7 +28,7 @@ type layout struct {
 }
 
 func arrange(w, h, fates int) layout {
-	l := layout{w: w, points: health.TrafficSlots, pointW: 1, chartH: 1, axis: h >= 9, barW: max(8, min((w-pictureAt)*2/5, 56))}
+	l := layout{w: w, points: health.TrafficSlots, pointW: 1, stackH: 1, charts: 2, chartH: 1, axis: h >= 9, barW: max(8, min((w-pictureAt)*2/5, 56))}
 	const side, peak = 17, 14
 	room := w - pictureAt - side
 	for ; l.points > room && l.points%2 == 0; l.points /= 2 {
@@ -35,18 +36,22 @@ func arrange(w, h, fates int) layout {
 	l.pointW = max(1, min((room-peak)/l.points, 2))
 	l.sideAt = pictureAt + l.points*l.pointW + 2
 	if room-l.points*l.pointW >= peak {
-		l.peakAt, l.sideAt = l.sideAt-1, l.sideAt-1+peak
+		l.peakAt, l.sideAt = l.sideAt, l.sideAt-1+peak
 	}
 	l.whyAt = pictureAt + l.barW + 3
 
 	gap := 0
+	if h >= 9 {
+		l.stackH = max(health.LayersMax, min(h/4, 10))
+	}
 	if h >= 13 {
 		gap = 1
+		l.charts = 3
 	}
-	if h >= 16 {
-		l.chartH = max(2, min(h/7, 5))
+	if h >= 24 {
+		l.chartH = min(h/12, 3)
 	}
-	l.slowestY = charts * l.chartH
+	l.slowestY = l.stackH + l.charts*l.chartH
 	if l.axis {
 		l.slowestY++
 	}

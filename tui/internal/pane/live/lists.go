@@ -15,7 +15,7 @@ func (p *Pane) drawLists(c grid.Canvas, focused bool) {
 	l, slowest, newest := &p.layout, p.rows[:p.slowest], p.rows[p.slowest:]
 	step := human.Step(longest(slowest) / 10)
 	slow := (longest(slowest) + step - 1) / step * step
-	usual := human.Step(max(longest(newest), p.figures.P50*3/2)) // so that the usual spread does not change it
+	usual := human.Step(max(longest(newest), p.figures.Usual*3/2)) // so that the usual spread does not change it
 	if l.slowest > 0 {
 		first, second := "slowest of the last "+human.Lasting(time.Duration(p.figures.Listed)), "newest"
 		if p.pinned {

@@ -1,11 +1,12 @@
-// Package live shows a cluster under load: the rate and the latency of writes over time, and the slowest, the newest and the
-// failed writes.
+// Package live shows a cluster under load: what the writes in flight wait for, their rate and their latency over time, and the
+// slowest, the newest and the failed writes.
 package live
 
 import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
@@ -30,6 +31,7 @@ type Pane struct {
 	pinned  bool // the lists keep their writes
 
 	series health.Series // of the last drawing
+	labels labels        // of the figures
 }
 
 // row is a write in a list.
@@ -64,7 +66,7 @@ func (p *Pane) Move(to *replay.Timeline) {
 // update brings the rows up to date.
 func (p *Pane) update(s *pane.Scene) {
 	f := s.Traffic
-	if p.figures == f {
+	if p.figures == f || f.Unread {
 		return
 	}
 	gone := func(r row) bool { return !f.View.Of(r.Machine).Known() }
@@ -72,6 +74,7 @@ func (p *Pane) update(s *pane.Scene) {
 		p.pinned = false
 	}
 	p.figures = f
+	p.labels = labelsOf(s)
 	p.readFates(s)
 	if p.pinned {
 		for i, r := range p.rows {
@@ -124,13 +127,28 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 	return r
 }
 
-// Headline implements pane.View.
+// Headline implements pane.View. It is the newest period, after the worst thing that is wrong.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
-	return narrate.Headline{}
+	f := s.Traffic
+	if f.Unread {
+		return narrate.Headline{Text: "Adding up the writes."}
+	}
+
+	all := []string{f.Sentence()}
+	if len(f.Wrong) > 0 {
+		all = slices.Insert(all, 0, f.Wrong[0].Text)
+	}
+	for _, shipment := range f.Shipments {
+		all = append(all, shipment+".")
+	}
+	return narrate.Headline{Text: all[0], More: strings.Join(all[1:], " ")}
 }
 
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	if s.Traffic.Unread {
+		return nil
+	}
 	p.update(s)
 	switch v {
 	case pane.Up, pane.Down, pane.PageUp, pane.PageDown, pane.Top:
@@ -157,7 +175,7 @@ func (p *Pane) move(to int) {
 
 // Enter implements pane.Pane. A write that only passes under the cursor is not selected, so that keys for faults act on the leader.
 func (p *Pane) Enter(s *pane.Scene) pane.Action {
-	if p.update(s); !p.pinned {
+	if p.update(s); !p.pinned || s.Traffic.Unread {
 		return pane.Select{}
 	}
 	if r := p.fate(); r != nil {
@@ -183,8 +201,8 @@ func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
 }
 
 // Copy implements pane.Pane.
-func (p *Pane) Copy(*pane.Scene) string {
-	if len(p.rows) == 0 {
+func (p *Pane) Copy(s *pane.Scene) string {
+	if len(p.rows) == 0 || s.Traffic.Unread {
 		return ""
 	}
 	if r := p.fate(); r != nil {
@@ -196,6 +214,9 @@ func (p *Pane) Copy(*pane.Scene) string {
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	if s.Traffic.Unread {
+		return
+	}
 	w, h := c.Size()
 	if l := arrange(w, h, s.Traffic.ByFate.Fates()); l != p.layout {
 		if p.layout = l; !p.pinned || !p.trim() {
