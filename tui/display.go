@@ -69,20 +69,22 @@ type panes struct {
 	logs     *logs.View // also while the figure has its place
 	figure   *figure.View
 	voters   *election.Pane        // takes the place of the tree for an election
+	times    *times.Pane           // also if a message has its place
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
 	views    [viewsEnd]pane.View
 }
 
 func newPanes() panes {
-	t, c, l := tree.New(), &cluster.Pane{}, logs.New()
+	t, c, l, periods := tree.New(), &cluster.Pane{}, logs.New(), &times.Pane{}
 	return panes{
 		logs:    l,
 		figure:  &figure.View{},
 		cluster: c,
 		tree:    t,
 		voters:  election.New(t),
+		times:   periods,
 		regions: [regionsEnd]pane.Pane{regionCluster: c, regionExplain: &inspector.Explain{}, regionWords: &words.Pane{}},
-		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: l, viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
+		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: l, viewMessages: &messages.Pane{}, viewTime: periods, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
 }
 

@@ -1,8 +1,19 @@
 package tui
 
 import (
+	"strings"
 	"testing"
 )
+
+// downTo moves the cursor down until the screen has a text.
+func (c *cockpit) downTo(text string) *cockpit {
+	c.t.Helper()
+	for i := 0; i < 20 && !strings.Contains(c.screen(), text); i++ {
+		c.keys("j")
+	}
+	c.shows(text)
+	return c
+}
 
 func TestStoryFailedWrites(t *testing.T) {
 	t.Parallel()
@@ -14,9 +25,9 @@ func TestStoryFailedWrites(t *testing.T) {
 		c.keys("g", "enter").shows("was applied, although the client got an error", "lucky=1")
 		c.keys("backspace").shows("client was told", "never stored")
 		c.keys("backspace").shows("1 live", "› never stored")
-		c.keys("4").shows("applied anyway", "p99")
+		c.keys("4").shows("applied anyway", "no leader")
 		c.hides("may still be applied")
-		c.keys("g", "k", "enter").shows("client was told")
+		c.keys("g").downTo("›never stored").keys("enter").shows("client was told")
 		c.command("print outcomes failed")
 		c.keys("/", "LUCKY", "enter").shows("/LUCKY  1 line", "set lucky 1")
 	}

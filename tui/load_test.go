@@ -88,6 +88,14 @@ func TestLoadOnTheWallClock(t *testing.T) {
 	}
 }
 
+func TestWritesOfAPeriodOnTheWallClock(t *testing.T) {
+	c := liveCockpit(t, "cluster clock=wall HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=100ms", 120, 36, "run until leader", "write leader set x 1 wait").keys("4")
+	shows := func(text string) func() bool { return func() bool { return strings.Contains(c.screen(), text) } }
+	c.until(shows("enter list writes"))
+	c.keys("enter").until(shows("›set x 1"))
+	c.shows("1 write waited or was answered then.")
+}
+
 func TestLoadOfCallers(t *testing.T) {
 	c := seven(t, 120, 30)
 	c.command("client concurrency=8 set=1")

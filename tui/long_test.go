@@ -192,7 +192,15 @@ func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 	both("4") // all of the recording, from its beginning
 	same((*cockpit).sums)
 	both("end")
-	both("g")
+	both("g", "j", "enter") // the writes of a period
+	long.shows("waited or were answered then")
+	same((*cockpit).sums)
+	both("enter")
+	both("backspace")
+	same((*cockpit).sums)
+	both("backspace")
+	short.downTo("›set k")
+	long.downTo("›set k")
 	both("j")
 	same((*cockpit).sums)
 	if long.at().Timeline().Machine(long.scene().Selected) != nil {
@@ -201,7 +209,9 @@ func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 	both("enter")
 	both("backspace")
 	same((*cockpit).sums)
-	both("k", "k", "enter") // the failed writes
+	short.keys("g").downTo("›never stored")
+	long.keys("g").downTo("›never stored")
+	both("enter") // the failed writes
 	both("j")
 	long.shows("writes failed: ")
 	same((*cockpit).sums)
@@ -347,7 +357,7 @@ func TestLongLiveRunGoesBackAndActsThere(t *testing.T) {
 		t.Fatal("the run is short")
 	}
 	c.collectUntil("the first timeline", func() bool { return first.Value() == nil })
-	c.shows("no write has failed in the last 30 s")
+	c.shows("In the last 15 s, ", "0 failed in 30 s")
 	if c.keys("home", "}", "f").shows("PAST", "set first 1 took"); c.at().Timeline() == c.run() {
 		t.Error("the past is in the newest timeline")
 	}

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"slices"
+
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -29,7 +31,21 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 func (runScreen) likelyKeys(d *display, st *status) []hint {
 	all := d.withVoterKeys(st.likelyKeys(), st)
 	all = d.withLiveKeys(st.bug.withKeys(all), st)
-	return d.withFigureKeys(d.withSourceKeys(all, st))
+	all = d.withPeriodKeys(d.withSourceKeys(all, st), st)
+	return d.withFigureKeys(all)
+}
+
+// withPeriodKeys adds the key that lists the writes of a period, or those that lead on from there. A lesson needs the row for its own.
+func (d *display) withPeriodKeys(all []hint, st *status) []hint {
+	switch {
+	case d.view != viewTime || d.focus != regionSubject || st.stage.Walk.IsLesson():
+		return all
+	case d.panes.times.IsOpen():
+		return slices.Insert(all, 0, hint{"enter", "open"}, hint{"backspace", "periods"})
+	case d.panes.times.IsOnPeriod():
+		return slices.Insert(all, min(1, len(all)), hint{"enter", "list writes"})
+	}
+	return all
 }
 
 func (runScreen) help(d *display, st *status, about string) *dialog.Help {

@@ -287,6 +287,10 @@ func (m *Model) back() {
 		m.jump(m.display.showFindings(m.current().Run()))
 		return
 	}
+	if m.display.view == viewTime && m.display.panes.times.Back() {
+		m.display.enter(regionSubject)
+		return
+	}
 	subjects := m.subjects()
 	last := len(subjects.trail) - 1
 	if last < 0 {

@@ -74,7 +74,12 @@ func TestSlowWriteOfRecording(t *testing.T) {
 	run := s.Timeline()
 	c := newCockpit(t, runSource(run), 120, 36)
 	opened := c.at().Events()
-	c.keys("4").shows("3 writes in the recording", "›set b 2")
+	c.keys("4").shows("3 writes in the recording", "enter list writes")
+	c.keys("enter").shows("›set b 2", "backspace periods")
+	c.keys("enter").shows("set b 2 took ")
+	c.keys("backspace").shows("›set b 2", "backspace periods")
+	c.keys("backspace").shows("3 writes in the recording", "enter list writes")
+	c.keys("G", "k", "k").shows("›set b 2")
 	c.keys("enter").shows("set b 2 took ")
 	if ended, _ := run.RestOf(run.View().Exec(2).Machine); c.at().Events() != ended {
 		t.Errorf("the clock is after %d events, and the write ended after %d", c.at().Events(), ended)

@@ -37,22 +37,21 @@ func TestStoryStartLoadAndWatchIt(t *testing.T) {
 		c.shows("L load")
 		c.keys("L", "1").runFor(50 * time.Millisecond)
 		c.shows("running 1x", "load 20/s", "1 live")
-		c.keys("space").types("advance 2s").shows("The cluster keeps up", "writes a second take", "writes/s", "p50", "p99", "disk busy")
+		c.keys("space").types("advance 2s").shows("In the last 2", "writes a second succeeded", "writes/s", "p50", "p99", "disk busy")
 	})
 }
 
 func TestStorySayWhatASlowDiskChanged(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		c.withLoad().keys("tab", "x", "w", "enter").types("advance 2s")
-		c.says("Writes have slowed from")
-		c.says("because of n1's disk")
+		c.says("In the last 2 s, " + c.figuresAsWords() + " Writes waited for n1's disk (")
 	})
 }
 
 func TestStorySayHowLongWritesStopped(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		c.withLoad().keys("x", "c").types("advance 5s")
-		c.matches(`Writes stopped for \d\.\d s after n1 crashed`)
+		c.keys("4").matches(`(?s)the leader n1 crashes.*\n›\d\.\d+–\d\.\d+ +0 +\d+ .*no leader.* wins term 3`)
 	})
 }
 

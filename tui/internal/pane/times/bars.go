@@ -13,8 +13,31 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
+// barsMin is the least height at which bars explain anything.
+const barsMin = 4
+
+// drawBars draws what explains the row under the cursor, if there is room. Without a histogram, their title has the p99.
+func (p *Pane) drawBars(c grid.Canvas, s *pane.Scene, hasHistogram bool) {
+	w, h := c.Size()
+	if h < barsMin {
+		return
+	}
+	t := p.bars(s, w > moreEnd)
+	if p.showsAverage() && !hasHistogram && len(p.summary.Histogram) > 0 {
+		t.period += ", p99 " + human.Duration(p.summary.P99)
+		if p.summary.Rough {
+			t.period += " ±1%"
+		}
+	}
+	t.fold(h)
+	t.draw(c, min(numberEnd, w-1))
+}
+
+// showsAverage reports whether the bars are those of an average write.
+func (p *Pane) showsAverage() bool { return p.opened == nil && p.isEven() && p.summary.OK > 0 }
+
 // table has the parts of an average write and, next to them, those of one write: the selected one, or
-// else the subject. Without an average, it only has that write.
+// else the subject. Without an average, it only has that write, or the waits of the selected period.
 type table struct {
 	title  string // of the first column of numbers
 	more   string // of the second one; empty if there is none
@@ -49,14 +72,25 @@ const barCellsMin = 3
 // usualRows is room for the parts of two writes, so that a frame does not grow the table.
 const usualRows = 16
 
-// table reads the table. If wide is not set, there is only room for one column.
-func (p *Pane) table(s *pane.Scene, wide bool) table {
+// bars reads the table. If wide is not set, there is only room for one column.
+func (p *Pane) bars(s *pane.Scene, wide bool) table {
 	t := table{rows: make([]row, 0, usualRows)}
+	if period := p.period(); period != nil && !p.isEven() {
+		t.title = "sum of the waits"
+		t.period = ", " + p.table.CellsOf(period).When + " s"
+		t.mixed = true
+		t.addWaits(period.Waits, s.Alias, 0)
+		return t
+	}
+	if p.opened != nil && len(p.writes()) == 0 {
+		return t
+	}
+
 	joined := s.View.Timeline().Joined()
 	column := 0
-	if p.summary.OK > 0 {
+	if p.showsAverage() {
 		t.title, t.mixed = "on average", p.summary.OK > 1
-		t.period = p.period
+		t.period = ", " + p.summary.Period()
 		if joined {
 			t.addWaits(p.summary.Waits, s.Alias, column)
 		} else {
@@ -86,7 +120,7 @@ func (p *Pane) single(s *pane.Scene) (w latency.Brief, ok bool) {
 	v := s.Covered()
 	for _, id := range [...]sm.ID{s.Selected, s.Subject} {
 		if i := p.place(id); i >= 0 { // it may not be loaded
-			return p.slowest[i], true
+			return p.writes()[i].Brief, true
 		}
 		if m := v.Machine(id); pane.IsWrite(m) {
 			if w.Command, w.Name = m.Command(), m.Name(); v.Timeline().Joined() {
@@ -232,4 +266,12 @@ func (t *table) draw(c grid.Canvas, end int) int {
 	c.Right(end, y, theme.Strong, sum)
 	c.Right(moreEnd, y, theme.Strong, moreSum)
 	return y + 1
+}
+
+// total returns the sum of durations.
+func total(all []sm.Time) (sum sm.Time) {
+	for _, d := range all {
+		sum += d
+	}
+	return sum
 }

@@ -1,0 +1,98 @@
+package times
+
+import (
+	"context"
+	"fmt"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+	"raftscope/replay"
+	"raftscope/tui/internal/pane"
+)
+
+// rosterMax is how many failed writes of a period are listed, and how many others.
+const rosterMax = 500
+
+// roster is an opened period with its writes. It stays as it is while the run continues, although the table may get other borders.
+type roster struct {
+	latency.Roster
+	period   periods.Period
+	sentence string
+	isLast   bool // it also has what happened at its end
+	from     mark // where the cursor returns to
+
+	isRead bool
+	isNews bool // it is read, and the pane has yet to select a write
+	err    error
+}
+
+// open lists the writes of a period of the table.
+func (p *Pane) open(period *periods.Period) {
+	isLast := period == &p.table.Periods[len(p.table.Periods)-1]
+	p.opened = &roster{period: *period, sentence: p.table.Sentence(period), isLast: isLast, from: p.mark()}
+	p.cursor = 0
+	p.list = pane.List{}
+	p.moved = true
+}
+
+// IsOpen reports whether the pane lists the writes of a period.
+func (p *Pane) IsOpen() bool { return p.opened != nil }
+
+// Back returns from the writes of a period to the table. It reports false if the pane is there already.
+func (p *Pane) Back() bool {
+	if p.opened == nil {
+		return false
+	}
+	from := p.opened.from
+	p.opened = nil
+	p.list = pane.List{}
+	p.restore(from)
+	p.Touch()
+	return true
+}
+
+// step returns the step that finds the writes, in the run up to a view.
+func (r *roster) step(v replay.View) pane.Step {
+	span := r.period.Span
+	if r.isLast {
+		span.To++
+	}
+	return pane.Step{Of: r, Loads: true, Run: func(ctx context.Context) func() error {
+		found, err := latency.RosterOf(ctx, v, span, rosterMax)
+		return func() error {
+			r.Roster = found
+			r.err = err
+			r.isRead = true
+			r.isNews = true
+			return err
+		}
+	}}
+}
+
+// title says how many writes there are, and which of them are listed.
+func (r *roster) title() string {
+	switch {
+	case !r.isRead:
+		return "Looking for its writes."
+	case r.err != nil:
+		return "Some of its writes cannot be read."
+	case r.Writes == 0:
+		return "No write waited or was answered then."
+	case r.Writes == len(r.Slowest):
+		return human.Count(r.Writes, "write") + " waited or " + human.Pick(r.Writes, "was", "were") + " answered then."
+	}
+
+	failed := 0
+	for i := range r.Slowest {
+		if r.Slowest[i].Error != "" {
+			failed++
+		}
+	}
+	others := len(r.Slowest) - failed
+	of := "Of its " + human.Count(r.Writes, "write") + ", these are "
+	if failed == 0 || others == 0 {
+		return fmt.Sprintf("%sthe %d slowest.", of, len(r.Slowest))
+	}
+	return fmt.Sprintf("%sthe slowest %d that failed, and the slowest %d others.", of, failed, others)
+}
