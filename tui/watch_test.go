@@ -68,7 +68,7 @@ func TestStorySlowDisk(t *testing.T) {
 	c.command("delay disk n3 by=60ms ; advance 3s")
 	c.matches(`median \d\.\d+ ms`)
 	c.matches(`n3 +follower +term \d( +\d+){4} `) // the last number is how far it is behind
-	c.hides("n3's disk")
+	c.hides("Writes waited for")
 	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
 	c.command("delay disk n1 by=30ms ; advance 3s")
 	c.says("In the last 3 s, " + c.figuresAsWords() + " Writes waited for n1's disk (")
@@ -84,7 +84,7 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 	c.matches(`n3 +follower +term \d( +\d+){4} `)
 	c.command("crash n2 ; advance 1s")
 	c.keys("g").matches(`› +set .*✓ +n3's disk, delayed by rule 1`)
-	c.keys("enter").shows("mostly because of n2's halted process and n3's disk")
+	c.keys("enter").shows("mostly because of the offline node n2 and n3's disk")
 }
 
 // Until the user sets a pace, load plays in real time, and a single write in steps.

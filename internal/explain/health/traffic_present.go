@@ -33,9 +33,13 @@ func isTooYoung(p *periods.Period) bool {
 }
 
 // Sentence restates the Present: "In the last 450 ms, no write succeeded (9.1 in flight). Writes waited for n1's disk (99 %)."
+// As in the table, only a slow period names its waits.
 func (f *Traffic) Sentence() string {
 	if f.Present.Took() == 0 {
 		return "Waiting for the next write."
 	}
-	return "In the last " + lasting(f.Present.Took()) + ", " + f.Table.Clauses(&f.Present)
+
+	table := f.Table
+	table.HasCauses = table.HasCauses && f.Present.Slow
+	return "In the last " + lasting(f.Present.Took()) + ", " + table.Clauses(&f.Present)
 }

@@ -22,17 +22,16 @@ import (
 const withTraffic = "cluster seed=1 leader=n2\nrun until leader; client rate=30 set=1; advance 1500ms\n"
 
 func TestSentenceOfThePresent(t *testing.T) {
-	const healthy = "# writes a second succeeded (median # ms, # in flight). Writes waited for …"
+	const healthy = "# writes a second succeeded (median # ms, # in flight)."
 	for _, c := range []struct{ name, text, want string }{ // # is a number, and … is any text
 		{"after idle clients", "client stop; advance 2s; client rate=30 set=1; advance 1500ms", "1.5 s, " + healthy},
 		{"only reads", "client stop; advance 100ms; client rate=30 get=1; advance 3s", "# s, # reads succeeded and 0 failed, without any write."},
 		{"follower down", "crash n1; advance 1s", "# s, " + healthy},
-		{"leader just cut off", "cut n2; advance 450ms", "450 ms, no write succeeded (# in flight). Writes waited for the cut link to n# (# %)."},
+		{"leader just cut off", "cut n2; advance 300ms", "300 ms, no write succeeded (# in flight). Writes waited for the cut link to n# (# %)."},
 		{"no leader", "crash n2; advance 700ms", "700 ms, # writes failed while there was no leader."},
 		{"disk hangs", "hold append n2; advance 2s", "2 s, no write succeeded (# in flight). Writes waited for n2's disk (100 %)."},
 		{"stall is over", "drop append-rpc n2>all for=3s; advance 4800ms", "1.# s, " + healthy},
 		{"slow followers", "delay disk n1 by=40ms; delay disk n3 by=90ms; advance 3s", "3 s, …Writes waited for n1's…disk (# %)."},
-		{"the only follower is far", "delay message n2>n3 by=90ms; advance 2s; remove n2; advance 95ms", "# ms, no write succeeded (# in flight). Writes waited for the network to n3 (# %)."},
 		{"old election", "crash n2 for=3s; advance 11s", "# s, " + healthy},
 		{"wrong node", "client rate=10 set=1 node=n1; advance 2s", "2 s, # writes a second succeeded (…), and # failed."},
 	} {
@@ -43,6 +42,16 @@ func TestSentenceOfThePresent(t *testing.T) {
 				t.Errorf("got  %s\nwant %s\n%s", f.Sentence(), c.want, f.Table.Text(3))
 			}
 		})
+	}
+}
+
+// After the leader has removed itself, a commit needs the follower that is far away.
+func TestPresentRightAfterAChangeOfMembers(t *testing.T) {
+	run := scenariotest.Lines(t, `cluster leader=n1
+run until leader; client rate=30 set=100; advance 1s; delay message n1>n3 by=90ms; advance 2s; remove n1; advance 85ms`)
+	got := new(health.TrafficWindow).At(run.View()).Sentence()
+	if !strings.Contains(got, "no write succeeded") || !strings.Contains(got, "Writes waited for the network to n3") {
+		t.Errorf("got %s", got)
 	}
 }
 

@@ -108,15 +108,22 @@ func (p *Pane) drawSide(c grid.Canvas, name, figure string) {
 	c.Text(max(x+1, min(l.sideAt+width, l.w)-grid.Width(figure)), lastRow(c), theme.Strong, figure)
 }
 
+// drawFailed counts the failed writes next to the writes in flight. Their peak is short, so the count may use some of its room.
 func (p *Pane) drawFailed(c grid.Canvas) {
+	l := &p.layout
+	least := l.sideAt
+	if l.peakAt > 0 {
+		least = l.peakAt + len("peak 1,000 ")
+	}
 	text, style := p.labels.failed[0], theme.Soft
-	if !grid.Fits(text, p.layout.w-p.layout.sideAt) {
+	if !grid.Fits(text, l.w-least) {
 		text = p.labels.failed[1]
 	}
 	if p.figures.Failed > 0 {
 		style = theme.Strong
 	}
-	c.Cut(p.layout.sideAt, 0, p.layout.w-p.layout.sideAt, style, text)
+	x := max(least, min(l.sideAt, l.w-1-grid.Width(text)))
+	c.Cut(x, 0, l.w-x, style, text)
 }
 
 // drawChart draws a column for each point, and returns the highest value. The scale begins at zero and reaches at least

@@ -41,8 +41,11 @@ func arrange(w, h, fates int) layout {
 	l.whyAt = pictureAt + l.barW + 3
 
 	gap := 0
-	if h >= 9 {
+	switch {
+	case h >= 13, h >= 10 && fates <= 1:
 		l.stackH = max(health.LayersMax, min(h/4, 10))
+	case h >= 9: // the lists need the row
+		l.stackH = 2
 	}
 	if h >= 13 {
 		gap = 1
