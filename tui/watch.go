@@ -101,8 +101,10 @@ func (w *watch) update(s *pane.Scene, runs bool) {
 		w.showFigures(s, &health.Traffic{View: s.View, Unread: true})
 	}
 
+	// Each timeline is read at once, or the next one might replace it first, and leave a gap in the charts.
+	isUrgent := s.Traffic.Unread || s.Traffic.View.Timeline() != s.View.Timeline()
 	hasRested := !runs || s.RealTime().Sub(w.read) >= figuresEvery
-	w.due = s.Traffic.Unread || s.Traffic.View != s.View && hasRested
+	w.due = isUrgent || s.Traffic.View != s.View && hasRested
 }
 
 // standsIn reports whether the figures of one moment may stay until those of another are ready. Otherwise each step would flicker.

@@ -175,6 +175,12 @@ func TestStuckComesBeforeThePresent(t *testing.T) {
 	c.says(wrong[0].Text + " In the last 3 s, no write succeeded")
 }
 
+func TestSnapshotInTransitFollowsThePresent(t *testing.T) {
+	c := liveCockpit(t, "cluster leader=n1 bandwidth=1Gbit snapshot-size=10GB TrailingLogs=2", 120, 36, "run until leader")
+	c.command("crash n3; write n1 set a 1 x10 wait; snapshot n1 wait; advance 1s; restart n3; client rate=5 set=1; advance 12s")
+	c.matches(`in flight\)\.\s+n3 is receiving n1's snapshot: [\d.]+ [MG]B of 10 GB`)
+}
+
 // Real servers do not record the requests that they refuse, so the gap is only a time without a leader.
 func TestWatchRealServers(t *testing.T) {
 	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {

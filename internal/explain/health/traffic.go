@@ -32,10 +32,11 @@ type Traffic struct {
 	Wrong     Findings // see State.Wrong
 	Shipments []string // see narrate.Shipments
 
-	Table   periods.Table    // of the last Counted; its last period ends now
-	Present periods.Period   // that period. While it is very young, it includes the one before
-	Parts   []periods.Period // the time of the table, in its shortest periods
-	Layers  []periods.Share  // of each Stack
+	Table    periods.Table    // of at most the last Counted; its last period ends now
+	Present  periods.Period   // that period. While it is very young, it includes the one before
+	Sentence string           // restates it
+	Parts    []periods.Period // the time of the table, in its shortest periods
+	Layers   []periods.Share  // of each Stack
 
 	series []Series
 }
@@ -82,6 +83,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	f.Shipments = narrate.Shipments(v, "")
 	f.Table, f.Parts = w.periods(v)
 	f.Present = presentOf(&f.Table)
+	f.Sentence = f.sentence()
 	f.Layers = layersOf(&f.Table)
 	leader := v.NewestLeader()
 	f.Nodes = make([]NodeTraffic, len(v.Roster()))

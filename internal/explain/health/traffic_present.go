@@ -32,9 +32,9 @@ func isTooYoung(p *periods.Period) bool {
 	return p.Took() < settled && !hasTrouble
 }
 
-// Sentence restates the Present: "In the last 450 ms, no write succeeded (9.1 in flight). Writes waited for n1's disk (99 %)."
+// sentence restates the Present: "In the last 450 ms, no write succeeded (9.1 in flight). Writes waited for n1's disk (99 %)."
 // As in the table, only a slow period names its waits.
-func (f *Traffic) Sentence() string {
+func (f *Traffic) sentence() string {
 	if f.Present.Took() == 0 {
 		return "Waiting for the next write."
 	}

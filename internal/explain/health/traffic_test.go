@@ -38,8 +38,8 @@ func TestSentenceOfThePresent(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			f := new(health.TrafficWindow).At(scenariotest.Lines(t, withTraffic+c.text).View())
 			pattern := strings.NewReplacer("#", `[\d,.]+`, "…", ".*").Replace(regexp.QuoteMeta("In the last " + c.want))
-			if !regexp.MustCompile("^" + pattern + "$").MatchString(f.Sentence()) {
-				t.Errorf("got  %s\nwant %s\n%s", f.Sentence(), c.want, f.Table.Text(3))
+			if !regexp.MustCompile("^" + pattern + "$").MatchString(f.Sentence) {
+				t.Errorf("got  %s\nwant %s\n%s", f.Sentence, c.want, f.Table.Text(3))
 			}
 		})
 	}
@@ -49,7 +49,7 @@ func TestSentenceOfThePresent(t *testing.T) {
 func TestPresentRightAfterAChangeOfMembers(t *testing.T) {
 	run := scenariotest.Lines(t, `cluster leader=n1
 run until leader; client rate=30 set=100; advance 1s; delay message n1>n3 by=90ms; advance 2s; remove n1; advance 85ms`)
-	got := new(health.TrafficWindow).At(run.View()).Sentence()
+	got := new(health.TrafficWindow).At(run.View()).Sentence
 	if !strings.Contains(got, "no write succeeded") || !strings.Contains(got, "Writes waited for the network to n3") {
 		t.Errorf("got %s", got)
 	}
@@ -76,10 +76,10 @@ func checkPresent(t *testing.T, f *health.Traffic, whole replay.View) {
 	}
 	isNews := newest.Slow || newest.Failed > 0 || newest.Took() >= 250e6 && !newest.IsIdle()
 	if isNews && f.Table.Clauses(now) != f.Table.Clauses(newest) {
-		t.Errorf("%v: the sentence is %q for\n%s", now.Span, f.Sentence(), f.Table.Text(3))
+		t.Errorf("%v: the sentence is %q for\n%s", now.Span, f.Sentence, f.Table.Text(3))
 	}
 	if !isNews && now.Took() < 250e6 && len(f.Table.Periods) > 1 && !now.Slow && now.Failed == 0 {
-		t.Errorf("%v: the sentence is only about a moment: %s", now.Span, f.Sentence())
+		t.Errorf("%v: the sentence is only about a moment: %s", now.Span, f.Sentence)
 	}
 }
 
@@ -96,13 +96,22 @@ func TestPresentIsTheNewestRow(t *testing.T) {
 func TestPresentOfALongRun(t *testing.T) {
 	whole := scenariotest.Lines(t, eventful)
 	run := windowtest.Roll(t, whole, 1000, nil)
-	var w health.TrafficWindow
+	sumOf := func(f *health.Traffic) string {
+		all := periods.Join(f.Table.Periods...)
+		return fmt.Sprint(f.Sentence, all.Span, all.OK, all.Failed, all.Waited(), all.Leaderless)
+	}
+
+	var w, ofWhole health.TrafficWindow
 	for at := sm.Time(2e9); at < whole.View().Now(); at += 200e6 {
 		v, err := run.At(t.Context(), whole.AtTime(at).Events())
 		if err != nil {
 			t.Fatal(err)
 		}
-		checkPresent(t, w.At(v), whole.At(v.Events()))
+		f, same := w.At(v), whole.At(v.Events())
+		checkPresent(t, f, same)
+		if got, want := sumOf(f), sumOf(ofWhole.At(same)); got != want {
+			t.Errorf("at %v:\n got %s\nwant %s", at, got, want)
+		}
 	}
 }
 
@@ -133,7 +142,7 @@ func TestStacksAddUpToTheWaits(t *testing.T) {
 }
 
 func describe(f *health.Traffic) string {
-	text := fmt.Sprint(f.Sentence(), f.Usual, f.Failed, f.Nodes, f.Wrong.Texts(), f.Table.Text(3), f.Layers, f.Series(health.TrafficSlots/2).Points)
+	text := fmt.Sprint(f.Sentence, f.Usual, f.Failed, f.Nodes, f.Wrong.Texts(), f.Table.Text(3), f.Layers, f.Series(health.TrafficSlots/2).Points)
 	text += fmt.Sprintf("%.6f", f.Series(health.TrafficSlots/2).Stacks)
 	for _, w := range slices.Concat(f.Slowest, f.Newest) {
 		text += fmt.Sprint(w.Name(), w.Took, w.Brief, w.Full)
@@ -166,7 +175,7 @@ func TestTrafficInAnyOrder(t *testing.T) {
 		}
 	}
 	if f := moved.At(run.View()); f.Failed > 0 || f.Present.Failed > 0 || f.Present.Leaderless > 0 {
-		t.Errorf("the crash is more than 30 s ago, but %d have failed: %s", f.Failed, f.Sentence())
+		t.Errorf("the crash is more than 30 s ago, but %d have failed: %s", f.Failed, f.Sentence)
 	}
 }
 

@@ -134,7 +134,7 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 		return narrate.Headline{Text: "Adding up the writes."}
 	}
 
-	all := []string{f.Sentence()}
+	all := []string{f.Sentence}
 	if len(f.Wrong) > 0 {
 		all = slices.Insert(all, 0, f.Wrong[0].Text)
 	}
