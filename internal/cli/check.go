@@ -179,7 +179,7 @@ func (c *checkJSON) write(w io.Writer) error {
 		say("stuck at the end: " + x.Line)
 	}
 	if c.StuckUndecided {
-		say("not decided whether anything is stuck: answers may be among the lost events")
+		say("not decided whether anything is stuck: answers may be among the missing events")
 	}
 	if text := c.answers.String(); text != "" {
 		say(text)
@@ -258,7 +258,7 @@ func (c *checkJSON) limits() (text string) {
 	}
 	switch {
 	case c.Lost > 0:
-		text += "; damaged, at least " + human.Plural(c.Lost, "event") + " lost"
+		text += "; damaged, at least " + human.Plural(c.Lost, "event") + " missing"
 	case len(c.Damage) > 0:
 		text += "; damaged"
 	}

@@ -213,7 +213,7 @@ func whyNoPatience(v replay.View) string {
 	case len(v.Commands()) == 0 || v.Patience() > 0:
 		return ""
 	case v.Missing() > 0:
-		return "the lost events may have had faults"
+		return "the missing events may have had faults"
 	}
 	return "the timeouts are too short for the latencies of this cluster"
 }

@@ -146,7 +146,7 @@ func TestCheckCutRecording(t *testing.T) {
 	}{
 		{len(data), " invariants\n", "", false},
 		{between, " invariants; not closed, so the end may be missing\n", "", false},
-		{between + 100, " events lost; not closed, so the end may be missing\n", "frame is incomplete", true},
+		{between + 100, " events missing; not closed, so the end may be missing\n", "frame is incomplete", true},
 	} {
 		path := filepath.Join(t.TempDir(), "cut.rsc")
 		if err := os.WriteFile(path, data[:test.keep], 0o600); err != nil {

@@ -172,7 +172,7 @@ func TestLostKinds(t *testing.T) {
 		t.Errorf("info: status %d, %q", status, out)
 	}
 	status, out, errs := command(t, "logs", path)
-	if status != 0 || !strings.Contains(errs, "kinds are lost") || !strings.Contains(out, "[1]") {
+	if status != 0 || !strings.Contains(errs, "kinds are missing") || !strings.Contains(out, "[1]") {
 		t.Errorf("logs: status %d, errors %q, output\n%s", status, errs, out)
 	}
 }

@@ -42,7 +42,7 @@ func (p *messagesPicture) legend(y float64) float64 {
 	for _, fate := range []struct {
 		sequence.Fate
 		text string
-	}{{sequence.Flying, "still on its way"}, {sequence.Held, "held"}, {sequence.Lost, "lost"}, {sequence.Unseen, "arrival not recorded"}} {
+	}{{sequence.Flying, "still on its way"}, {sequence.Held, "held"}, {sequence.Lost, "dropped"}, {sequence.Unseen, "arrival not recorded"}} {
 		occurs := slices.ContainsFunc(p.arrows, func(a laneArrow) bool { return a.Fate == fate.Fate })
 		l.add(occurs, 28, fate.text, func(x, y float64) {
 			p.drawArrow(&laneArrow{Message: &sequence.Message{Fate: fate.Fate}, from: Pt(x, y-4), to: Pt(x+22, y-4)})

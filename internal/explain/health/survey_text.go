@@ -21,10 +21,17 @@ func (s *Survey) Headline(t *periods.Table) []string {
 
 // Answers is latency.Summary.Answers, or "all ok" if that is so and all is clear.
 func (s *Survey) Answers() string {
-	if w := &s.Writes; s.AllClear() && w.OK == w.Finished()+w.Pending {
+	if w := &s.Writes; s.AllClear() && w.OK == w.Finished()+w.Pending && !s.hasOddEffects() {
 		return "all ok"
 	}
 	return s.Writes.Answers()
+}
+
+// hasOddEffects reports whether a write that was told ok was applied twice, or undone.
+func (s *Survey) hasOddEffects() bool {
+	t := s.Table(1)
+	_, isUndone := t.Undoing()
+	return isUndone || periods.Join(t.Periods...).Twice > 0
 }
 
 // Totals counts the writes, and says what became of the failed ones. It is empty if there are none.
@@ -72,7 +79,8 @@ func (s *Survey) Text() string {
 	}
 	text := s.headText(&t, between) + s.totalsText() + s.Writes.SlowestText(s.Slowest, reasons)
 
-	if details := s.explaining(&t); strings.Count(text+details, "\n") <= screenLines {
+	legend := len(s.Findings) + reasons // the rules that those name follow the text
+	if details := s.explaining(&t); strings.Count(text+details, "\n")+legend <= screenLines {
 		text += details
 	}
 	return text + s.notesText(&t)

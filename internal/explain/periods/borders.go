@@ -19,7 +19,7 @@ type shape struct {
 
 	took, leaderless  sm.Time
 	ok, errors, reads int
-	open              int
+	retried, open     int // a retried write is still open
 	waits             []latency.Wait
 	waited            sm.Time
 	behind            int
@@ -28,6 +28,7 @@ type shape struct {
 func shapeOf(p *Period) shape {
 	s := shape{took: p.Took(), ok: p.OK, errors: p.Failed + p.Retried + p.FailedReads, reads: p.Reads, open: p.Open}
 	s.leaderless = p.Leaderless
+	s.retried = p.Retried
 	s.waits = p.Waits
 	s.waited = p.Waited()
 	for _, lag := range p.Behind {
@@ -44,6 +45,7 @@ func (s shape) with(next shape) shape {
 	s.leaderless += next.leaderless
 	s.ok += next.ok
 	s.errors += next.errors
+	s.retried += next.retried
 	s.reads += next.reads
 	s.waited += next.waited
 	s.behind = max(s.behind, next.behind)
@@ -55,7 +57,7 @@ func (s shape) with(next shape) shape {
 }
 
 // writes returns how many writes had a part in the waiting.
-func (s shape) writes() int { return max(1, s.ok+s.errors+s.open) }
+func (s shape) writes() int { return max(1, s.ok+s.errors-s.retried+s.open) }
 
 func (s shape) isIdle() bool { return s.waited == 0 && s.ok+s.errors+s.reads == 0 }
 

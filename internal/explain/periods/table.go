@@ -179,5 +179,6 @@ func (t *Table) HasTrouble() bool {
 // harm is how long a period lasted, times how long a write waited in it. Clients that wait for each answer send few writes
 // while those are slow, so the sum of the waits would make light of that.
 func (t *Table) harm(p *Period) float64 {
-	return float64(p.Took()) * float64(shapeOf(p).perWrite()-t.usual)
+	waited := shapeOf(p).perWrite()
+	return float64(p.Took()) * float64(max(waited-t.usual, waited/10)) // even the usual time can be slow
 }

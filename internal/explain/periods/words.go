@@ -92,6 +92,7 @@ func (t *Table) CellsOf(p *Period) Cells {
 	}
 	switch {
 	case p.Leaderless < briefest:
+	case p.Leaderless > p.Took()-briefest && c.Waits != "" && p.Waits[0].Resource == latency.OnElection: // the waits say it
 	case p.Leaderless > p.Took()-briefest:
 		c.Leader = "no leader"
 	default:

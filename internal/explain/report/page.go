@@ -255,7 +255,7 @@ func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	call := facts.CallOf(v, m)
 	if call.Pending && facts.MayLackAnswers(v) {
-		paragraph(b, "The recording has no answer to it. That may be among the lost events, so it is not known how long it waited.")
+		paragraph(b, "The recording has no answer to it. That may be among the missing events, so it is not known how long it waited.")
 		return
 	}
 

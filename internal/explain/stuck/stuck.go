@@ -31,7 +31,6 @@ const (
 	StateMachine Kind = "state-machine" // it applies nothing, or ever less of what is committed
 	Install      Kind = "install"       // a follower gets snapshot after snapshot
 	Follower     Kind = "follower"      // it stores nothing
-	Lag          Kind = "lag"           // it never occurs: the lag of a follower that makes progress is a figure of package periods
 	Snapshot     Kind = "snapshot"      // a node cannot take one
 )
 

@@ -156,7 +156,7 @@ func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (
 		meanwhile = "."
 	}
 	add("h", "hold", grammar.Fault{Verb: grammar.Hold}, it+" waits until you release it"+meanwhile)
-	add("l", "lose", grammar.Fault{Verb: grammar.Drop}, it+" never arrives. "+from+" only notices after its RPC timeout.")
+	add("l", "drop", grammar.Fault{Verb: grammar.Drop}, it+" never arrives. "+from+" only notices after its RPC timeout.")
 	all = append(all, editItem("d", "delay", on(grammar.Fault{Verb: grammar.Delay, By: slower}), it+" takes 20 ms longer."))
 	add("t", "deliver twice", grammar.Fault{Verb: grammar.Duplicate}, it+" reaches "+to+" twice.")
 	add("v", "let the next one overtake it", grammar.Fault{Verb: grammar.Reorder}, it+" waits until a later one has overtaken it.")
