@@ -276,7 +276,7 @@ func TestWindowsAnswerAsTheWholeRun(t *testing.T) {
 	checkAnswers(t, faultyRun(t), tiny, rand.New(rand.NewPCG(1, 0)))
 }
 
-func TestWindowsKnowWhatAStuckWriteHasQueuedBehind(t *testing.T) {
+func TestWindowsKnowWhatAnOldWriteWaitsFor(t *testing.T) {
 	t.Parallel()
 	const start = "cluster leader=n1\nrun until leader\nadvance 1s\n"
 	for name, lines := range map[string]string{
@@ -285,8 +285,8 @@ func TestWindowsKnowWhatAStuckWriteHasQueuedBehind(t *testing.T) {
 	} {
 		whole := scenariotest.Lines(t, start+lines)
 		end := windowtest.Roll(t, whole, 400, nil).Newest().View()
-		if got, want := asJSON(stuck.At(end)), asJSON(stuck.At(whole.View())); got != want || !strings.Contains(got, "to n1's disk") {
-			t.Errorf("%s: both must blame n1's disk alike:\nwhole  %s\nwindow %s", name, want, got)
+		if got, want := asJSON(stuck.At(end)), asJSON(stuck.At(whole.View())); got != want || !strings.Contains(got, "n1's FSM.Apply") {
+			t.Errorf("%s: both must blame n1's state machine alike:\nwhole  %s\nwindow %s", name, want, got)
 		}
 	}
 }

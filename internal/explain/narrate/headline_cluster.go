@@ -35,7 +35,7 @@ func clusterFinding(v replay.View) finding {
 	case v.Leader() == "" && facts.IsOpen(election) && facts.RoundOf(election) == catalog.VoteRPC:
 		return electionFinding(v, election)
 	case v.Leader() == "":
-		return found(leader + " is the leader, but not all nodes follow it yet")
+		return found(leader + " is the leader, but the cluster does not agree on that")
 	}
 	f := found(leader+" is the leader", human.Sentence(stillWaiting(v)))
 	switch last := v.LastExec(); {

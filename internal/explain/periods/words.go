@@ -215,7 +215,7 @@ func answersClause(p *Period) string {
 		return "no write succeeded (" + inFlight(p) + " in flight)"
 	case p.IsStall(): // the median of these few says nothing about the others
 		ok = "only " + human.Count(p.OK, "write") + " succeeded (" + inFlight(p) + " in flight)"
-	case p.OK == 1 && p.InFlight() <= 1:
+	case p.OK == 1 && p.InFlight() <= 1 && p.Open == 0:
 		ok = "1 write succeeded after " + human.Duration(p.Median())
 	case p.OK < many || rate < many || p.Took() < 1e9:
 		ok = human.Count(p.OK, "write") + " succeeded" + figures

@@ -46,7 +46,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	near := cmp.Or(src.Near, v)
 	m = near.Machine(m.ID()).Machine
 	var b strings.Builder
-	h, why := describe(near, m)
+	h, why := narrate.Describe(near, m, nil)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+why)+answer(near, m)+src.Survey.picker.lost.besides(near, m))
@@ -73,30 +73,6 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	listNotes(&b, v, src.Notes)
 	again(&b, m, src)
 	return b.String()
-}
-
-// describe is narrate.Describe. But if the retries of a write only made it slow, its headline says what it waited for most.
-func describe(v replay.View, m *replay.Machine) (h narrate.Headline, why string) {
-	h, why = narrate.Describe(v, m, nil)
-	call := facts.CallOf(v, m)
-	if !isOnlyDelayed(v, call) {
-		return h, why
-	}
-	waits := latency.WaitRows(latency.CallPath(v, m))
-	if len(waits) == 0 {
-		return h, why
-	}
-
-	longest := slices.MaxFunc(waits, func(a, b latency.WaitRow) int { return cmp.Compare(a.Took, b.Took) })
-	h.More = narrate.JoinSentences(h.Text, h.More)
-	h.Text = narrate.LabelOf(v, m).What + " took " + human.Duration(call.Took) + ": it " + longest.Sentence() + "."
-	return h, why
-}
-
-// isOnlyDelayed reports whether a call needed retries, and then had the effect of a single successful attempt.
-func isOnlyDelayed(v replay.View, c facts.Call) bool {
-	isAppliedOnce := c.Told == catalog.ToldOK && len(c.Applied) == 1 && !v.Outcome(c.Applied[0].Machine).IsGone()
-	return len(c.Attempts) > 1 && isAppliedOnce && len(v.BrokenRules()) == 0
 }
 
 // listNotes writes the user's notes. It escapes them word by word, because prose would cut a long one.

@@ -46,7 +46,7 @@ func (m moment) elections() []Item {
 		return nil
 	}
 	why, op := m.whyNoWinner(candidate)
-	line := fmt.Sprintf("%s in %s had no winner: %s", human.Count(total, "election"), m.since(began.Now()), why)
+	line := fmt.Sprintf("%s in %s had no winner. Now %s", human.Count(total, "election"), m.since(began.Now()), why)
 	return m.item(Elections, "", total, began.Now(), line, op)
 }
 

@@ -127,8 +127,8 @@ func TestAt(t *testing.T) {
 		{"own snapshots", "write n2 set a 1 wait; fail snapshot n2; snapshot n2; advance 1s; snapshot n2; advance 1s",
 			`snapshot: n2 has failed to take a snapshot twice in a row, the last time with "input/output error" (rule 1)`},
 
-		{"no majority", "crash n1; crash n2; advance 8s", "elections: # elections in 8 s had no winner: only 1 of 3 voters is running"},
-		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner: no voter can reach a majority"},
+		{"no majority", "crash n1; crash n2; advance 8s", "elections: # elections in 8 s had no winner. Now only 1 of 3 voters is running"},
+		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner. Now no voter can reach a majority"},
 		{"lost votes", "drop vote-rpc all>all; crash n2; advance 8s", "elections: … does not answer …(dropped by rule 1)"},
 	} {
 		t.Run(c.name, func(t *testing.T) { expect(t, stuck.At(end(t, n2Leads+c.text)), c.want) })
@@ -162,7 +162,7 @@ func TestShutdown(t *testing.T) {
 	)
 	for _, c := range []struct{ name, text, want string }{
 		{"request", request, "shutdown: n2 has been shutting down for 20 s: it waits for n1 to answer append-rpc# (held by rule 1), or for rpc-timeout. " +
-			"Its heartbeats continue, and keep n1 from electing another leader\nelections: # elections in 20 s had no winner: n1 refuses to vote for n3: …"},
+			"Its heartbeats continue, and keep n1 from electing another leader\nelections: # elections in 20 s had no winner. Now n1 refuses to vote for n3: …"},
 		{"disk", "hold append n2; write n2 set a 2; advance 10ms; stop n2; advance 5s",
 			"shutdown: n2 has been shutting down for 5 s: it waits for its disk to finish append# (held by rule 1). " +
 				"Its heartbeats continue, and keep n1 and n3 from electing another leader\nwrites: 1 write …"},
@@ -310,7 +310,7 @@ func TestWhyNoWinner(t *testing.T) {
 			last := end(t, c.text+"; advance 15s")
 			for v := range moments(last) {
 				if v.Now() > last.Now()-sm.Time(7*time.Second) && !t.Failed() {
-					expect(t, stuck.At(v), "elections: # elections in # s had no winner: "+c.want)
+					expect(t, stuck.At(v), "elections: # elections in # s had no winner. Now "+c.want)
 				}
 			}
 		})

@@ -114,9 +114,9 @@ func TestSaysWhatMatters(t *testing.T) {
 		lacks    string
 	}{
 		{
-			recorded("tui/internal/pane/testdata/truncation.rsc"), "From 1.475 to 2.577 s, 1 write succeeded (median 11.3 ms, 2.8 in flight). Writes waited for the cut link to n1 (99 %).",
+			recorded("tui/internal/pane/testdata/truncation.rsc"), "From 1.564 to 2.577 s, no write succeeded (3.0 in flight). Writes waited for the cut link to n1 (100 %).",
 			[]string{
-				"From 2.577 to 2.600 s, 3 writes failed while there was no leader.", "3 unacknowledged writes were lost. A leader had accepted them, but no client was told ok.",
+				"3 writes failed while there was no leader.", "3 unacknowledged writes were lost. A leader had accepted them, but no client was told ok.",
 				"1.564 ◆ cut n3 | n1 n2", "3.312 n1 wins term 3", "3.826 n3 has removed entries 4–6", "length 3.829 s", safe,
 			}, "leaves out",
 		},
@@ -159,7 +159,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"1.368 n1 crashes; n1 starts", "7 writes: all ok"}, "1 snapshot failed",
 		},
 		{
-			scenario("hold-quorum"), "From 1.057 to 3.492 s, 3 writes succeeded (median 312 ms, 1.0 in flight). Writes waited for n2's disk (99 %).",
+			scenario("hold-quorum"), "From 1.482 to 3.488 s, 1 write succeeded (median 312 ms, 1.0 in flight). Writes waited for n2's disk (100 %).",
 			[]string{"rule 2: hold append n2 count=1"}, "✓ raftscope",
 		},
 		{

@@ -91,8 +91,12 @@ func slowCells(s overview.Scale) []overview.Cell {
 		case t.Machine(e.Machine).Kind().Model() == catalog.Truncate:
 			mark = overview.MarkTruncation
 		case t.Machine(e.Machine).Kind().Model() == catalog.AppendFollower:
+		case t.Machine(e.Machine).Kind().Is(e.State, sm.Failure) && t.Machine(e.Machine).Kind().Model() == catalog.Exec:
+			mark = overview.MarkError
 		case t.Machine(e.Machine).Kind().Is(e.State, sm.Failure):
 			mark = overview.MarkFailure
+		case e.Type == sm.Moved && t.Machine(e.Machine).Kind().StateName(e.From) == catalog.Leader && !t.Machine(e.Machine).Kind().Is(e.State, sm.Final):
+			mark = overview.MarkStepDown
 		}
 		c := s.Column(t.At(i + 1))
 		cells[c].Mark = max(cells[c].Mark, mark)
@@ -122,7 +126,7 @@ func TestOverview(t *testing.T) {
 			}
 		}
 	}
-	if len(marks) != 4 || len(leaders) != 4 {
+	if len(marks) != 6 || len(leaders) != 4 {
 		t.Errorf("saw only the marks %v and the leaders %v", marks, leaders)
 	}
 }
