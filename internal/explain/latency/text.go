@@ -156,9 +156,6 @@ func newTable(align string, header ...string) *human.Table {
 	return t
 }
 
-// Round returns a Step with its unit: 20 ms.
-func Round(step sm.Time) string { return human.UnitOf(step).Tick(step, step) }
-
 // Limits says in sentences what the figures cannot show.
 func (s *Summary) Limits() (all []string) {
 	if s.Rough {

@@ -92,9 +92,11 @@ func (t *Table) CellsOf(p *Period) Cells {
 	}
 	switch {
 	case p.Leaderless < briefest:
-	case p.Leaderless > p.Took()-briefest && c.Waits != "" && p.Waits[0].Resource == latency.OnElection: // the waits say it
 	case p.Leaderless > p.Took()-briefest:
 		c.Leader = "no leader"
+		if shares := p.Shares(); len(shares) == 1 && shares[0].Resource == latency.OnElection { // that would say it twice
+			c.Waits = ""
+		}
 	default:
 		c.Leader = "no leader for " + human.Duration(p.Leaderless)
 	}
