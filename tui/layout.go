@@ -83,12 +83,13 @@ func (s shape) hasCluster() bool {
 
 // wordsHeight returns the usual number of rows for the words.
 func (s shape) wordsHeight() int {
+	needsRows := s.view == viewSource || (s.view == viewMessages || s.voters) && s.nodes > 3 // source lines, or something for each of many nodes
 	switch {
 	case s.live:
 		return max(2, s.h/8)
 	case s.presents && s.h < heightTall:
 		return 2
-	case s.presents, s.h < heightSmall, s.h < heightTall && (s.view == viewSource || (s.view == viewMessages || s.voters) && s.nodes > 3):
+	case s.presents, s.h < heightSmall, s.h < heightTall && needsRows:
 		return 3
 	case s.files && s.h < heightTall:
 		return 4

@@ -86,7 +86,9 @@ func (m *Model) explainElection(topic prompt.Topic, node string) {
 
 // electionFor returns the newest election of a node, or of any, that fits a topic. It may be the zero view.
 func electionFor(v replay.View, topic prompt.Topic, node string) replay.MachineView {
-	wantsWinner := topic == prompt.WonElection || topic != prompt.LostElection && v.NewestLeader() != "" && (node == "" || node == v.NewestLeader())
+	leader := v.NewestLeader()
+	isAboutLeader := leader != "" && (node == "" || node == leader) // then an open question means the election that it won
+	wantsWinner := topic == prompt.WonElection || topic != prompt.LostElection && isAboutLeader
 	for election := range v.Recent(catalog.Election, node, searchedMax) {
 		isWon := election.StateName() == catalog.Won
 		if isWon == wantsWinner || topic != prompt.LostElection && !wantsWinner {

@@ -43,7 +43,7 @@ func isIn(layer periods.Share, c latency.Cause) bool {
 	return layer.Resource == c.Resource && slices.Contains(layer.Nodes, c.Node)
 }
 
-// stacks divides the waits among some points of a length, of which the first begins at a time. The last one ends now.
+// stacks returns the waits at each point of the chart. The first point begins at from, each covers length, and the last one ends now.
 // A part only spans several points if no wait begins or ends in it, so its waits are spread evenly.
 func (f *Traffic) stacks(from, length sm.Time, points int) []Stack {
 	all := make([]Stack, points)

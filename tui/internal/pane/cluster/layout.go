@@ -188,7 +188,7 @@ func (p *Pane) anchor(s *pane.Scene, selected, unequal, least uint64) uint64 {
 			return n.Truncated.First
 		}
 	}
-	// Under load, the newest entries always differ, and only the write that the user has picked stands still.
+	// Under load, the newest entries always differ, so they would make the row scroll. The selected write does not move.
 	if subject := pane.IndexOfSubject(s); subject >= least && (subject >= unequal || s.Loaded) {
 		return subject
 	}
