@@ -26,6 +26,9 @@ type File struct {
 	Cluster Cluster // the default, without a position, if there is no cluster command
 	Lines   []Line
 
+	// LossyCuts means that the file's cuts lose messages that TCP would retransmit, without its having asked for that.
+	LossyCuts bool
+
 	text string // as it was read if it is UTF-8 and its lines end with LF, or else decoded
 }
 
@@ -156,6 +159,10 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		if tooLarge && text == "" {
 			return fileTooLarge(number + 1)
 		}
+	}
+
+	if !s.namesRetransmit {
+		f.chooseRetransmission()
 	}
 	return cmp.Or(checkBack(f.Lines), checkMarks(f.Lines))
 }

@@ -108,6 +108,8 @@ type script struct {
 	base    *Cluster // what a cluster command changes; nil: the default
 	options *Cluster // see Parser.Options
 
+	namesRetransmit bool // the cluster command has retransmitOption
+
 	roles      bool    // see Parser.Roles
 	app        *string // see Parser.App
 	shown      string  // see Parser.Shown

@@ -24,7 +24,8 @@ func (r *Reader) cluster() Command {
 		c.App = *r.script.app
 	}
 	given := r.options(r.optionsOf(&c))
-	if _, ok := given[retransmitOption+"="]; !ok && r.script.recorded {
+	_, r.script.namesRetransmit = given[retransmitOption+"="]
+	if !r.script.namesRetransmit && r.script.recorded {
 		c = c.withoutRetransmission()
 	}
 	if conflict := c.conflict(); conflict.expected != "" {

@@ -1,6 +1,9 @@
 package grammar
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // defaultRPCTimeout is the default of rpc-timeout. It is too short for most of TCP's retransmissions.
 const defaultRPCTimeout = 500 * time.Millisecond
@@ -18,6 +21,55 @@ func (c Cluster) withoutRetransmission() Cluster {
 		c.Retransmit = false
 	}
 	return c
+}
+
+// chooseRetransmission sets retransmitOption for a file that does not name it.
+//
+// A cut of a stated length asks what such an outage does, so it gets TCP's answer. A cut that lasts until something has happened
+// is a way to make a node miss messages. Scenarios rely on that, so it keeps the meaning that it had up to 0.5.0.
+func (f *File) chooseRetransmission() {
+	commands := f.Commands()
+	if !f.Cluster.Retransmits() || hasTimedCut(commands) {
+		return
+	}
+
+	f.Cluster.Retransmit = false
+	f.LossyCuts = slices.ContainsFunc(commands, isCut)
+}
+
+// hasTimedCut reports whether a cut has "for=", or an advance comes between a cut and a heal.
+func hasTimedCut(commands []Command) bool {
+	var cut, advanced bool
+	for _, c := range commands {
+		switch Plain(c).(type) {
+		case Cut:
+			if isTimed(c) {
+				return true
+			}
+			cut = true
+		case Advance:
+			advanced = cut
+		case Heal:
+			if advanced {
+				return true
+			}
+			cut = false
+		}
+	}
+	return false
+}
+
+func isCut(c Command) bool {
+	_, ok := Plain(c).(Cut)
+	return ok
+}
+
+func isTimed(c Command) bool {
+	if deferred, ok := c.(Deferred); ok {
+		c = deferred.example
+	}
+	_, ok := c.(Timed)
+	return ok
 }
 
 // Records reports whether the text of an event is that of a command, in this release or in an earlier one.

@@ -1,6 +1,9 @@
 package grammar
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestTextOfAClusterSaysIfItRetransmits(t *testing.T) {
 	for _, c := range []struct {
@@ -46,6 +49,34 @@ func TestRecordsAcceptsTheClusterOfAnEarlierRelease(t *testing.T) {
 		all, err := ParseLine(1, c.typed)
 		if err != nil || Records(c.recorded, all[0]) != c.want {
 			t.Errorf("%q for %q: want %t, %v", c.recorded, c.typed, c.want, err)
+		}
+	}
+}
+
+func TestScenarioRetransmitsIfACutHasALength(t *testing.T) {
+	const long = "cluster rpc-timeout=5s"
+	for _, c := range []struct {
+		cluster, commands  string
+		retransmits, lossy bool
+	}{
+		{long, "cut n1 | n2 ; advance 150ms ; heal", true, false},
+		{long, "cut n1 | n2 for=150ms", true, false},
+		{long, "isolate leader for=2s", true, false},
+		{long, "isolate leader ; write n1 set x 1 ; advance 2s ; heal", true, false},
+		{long, "cut n1 | n2 ; run until leader ; heal ; advance 1s ; heal", false, true},
+		{long, "advance 1s ; cut n1 | n2 ; heal", false, true},
+		{long, "cut n1 | n2 ; advance 1s", false, true},
+		{long, "advance 1s", false, false},
+		{long + " retransmit=on", "cut n1 | n2 ; run until leader ; heal", true, false},
+		{long + " retransmit=off", "cut n1 | n2 for=150ms", false, false},
+		{"cluster", "cut n1 | n2 ; run until leader ; heal", false, false},
+	} {
+		f, err := ParseFile("scenario", strings.NewReader(c.cluster+"\n"+c.commands))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if f.Cluster.Retransmits() != c.retransmits || f.LossyCuts != c.lossy {
+			t.Errorf("%s ; %s: got %s, and LossyCuts is %t", c.cluster, c.commands, f.Cluster, f.LossyCuts)
 		}
 	}
 }

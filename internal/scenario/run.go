@@ -207,6 +207,9 @@ func (r *runner) typed(cmd grammar.Command, reworded bool) error {
 func (r *runner) command(cmd grammar.Command) error {
 	switch c := cmd.(type) {
 	case grammar.Cluster:
+		if r.file.LossyCuts {
+			r.w.say("No cut has a stated length, so cuts lose messages. To let TCP retransmit them, add retransmit=on.")
+		}
 		r.narrate()
 		return nil
 	case grammar.Expect:
