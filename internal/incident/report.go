@@ -13,27 +13,26 @@ import (
 // unusedMax is how many unused files a report lists.
 const unusedMax = 20
 
-// WriteText prints what the files and the logs say, with sentences of at most width columns.
-func (in *Incident) WriteText(ctx context.Context, w io.Writer, width int) error {
+// WriteText prints one story: what happened, what was wrong, how the files ended, and what was read.
+func (in *Incident) WriteText(ctx context.Context, w io.Writer, opt serverlog.TextOptions) error {
 	var b strings.Builder
-	both := in.Cluster != nil && in.Story != nil
-	if both {
-		if f := in.Story.Findings[0]; f.Topic == serverlog.TopicUnread { // the logs come far below
-			b.WriteString(human.Hang("! ", f.Headline+" "+f.Detail, width) + "\n")
-		}
-		b.WriteString("FROM THE FILES\n\n")
+	width := opt.Width
+	if in.Story != nil {
+		b.WriteString(in.Story.Overview(opt) + in.Story.FindingsText(opt))
+	}
+	if in.Story != nil && in.Cluster != nil {
+		b.WriteString("IN THE DATA DIRECTORIES\n\n")
 	}
 	if in.Cluster != nil {
 		b.WriteString(in.Cluster.Report(ctx, width))
 	}
-	if both {
-		b.WriteString("\nFROM THE LOGS\n\n")
+	if in.Story != nil && in.Cluster != nil {
+		b.WriteString("\n")
 	}
 	if in.Story != nil {
-		if err := in.Story.WriteText(&b, width); err != nil {
-			return err
-		}
+		b.WriteString(in.Story.SourcesText(opt))
 	}
+
 	if len(in.Unused) > 0 {
 		b.WriteString("\nOther files\n")
 	}

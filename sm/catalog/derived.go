@@ -23,7 +23,7 @@ const (
 	AttrUntil   = "until"    // when the last of them was logged
 	AttrRank    = "rank"     // of a finding: 1 is the most important one
 	AttrMoment  = "moment"   // of a finding: the time to look at
-	AttrDetail  = "detail"   // of a finding: more sentences
+	AttrDetail  = "detail"   // of a finding: more sentences. Of the story: its first screen, with line breaks
 	ShownBy     = "shown by" // finding, election or silence; line
 )
 

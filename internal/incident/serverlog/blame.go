@@ -27,13 +27,22 @@ func (p *process) see(l *envelope.Line) {
 
 // readOther reads a line that is not raft's, and reports whether the next one matters.
 func (r *reader) readOther(f *file, l *envelope.Line) (next bool) {
-	if rec, ok := f.alarmIn(l); ok {
+	r.dateBanner(f, l)
+
+	rec, isAlarm := f.alarmIn(l)
+	switch {
+	case isAlarm:
+		r.admitBanner(f, l.Time)
 		r.admit(f, l, &rec)
-	} else if l.Level == "ERROR" && f.firstError == nil {
+	case l.Level == "ERROR" && f.firstError == nil:
 		line := rec.Line
 		f.firstError = &line
+	case l.Level == "" || l.Level == "INFO":
+		if parseLifecycle(l.Logger, &rec) {
+			r.readLifecycle(f, l, &rec)
+		}
 	}
-	return f.trace.crash != nil
+	return f.trace.crash != nil || f.banner != nil
 }
 
 // alarmIn parses a line that is not raft's, and follows the stack after a crash.

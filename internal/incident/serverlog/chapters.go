@@ -22,6 +22,8 @@ type history struct {
 	pasts  map[int]*past
 	absent map[Kind]bool // see sample
 
+	chronicles map[string]*chronicle // by server. They are only complete in the last run
+
 	// The finders have seen the lines before the order settled for the last time with all their neighbors.
 	// In this run, that becomes true for those before settling.
 	settled, settling int
@@ -61,16 +63,20 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 			history: history{pasts: map[int]*past{}, clashes: clashes, absent: r.sample.absent}, story: s, all: d.servers,
 			budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight, garbage: r.garbage,
 		}
+		t.chronicles = chroniclesOf(d.servers)
 		for _, v := range d.servers {
 			v.Gaps, v.First, v.Last = nil, time.Time{}, time.Time{}
-			if v.HasLog() {
-				t.logs = append(t.logs, &logReader{server: v, copies: newCopies(v), names: d.namer(v), roles: follower{server: v}})
+			if c := t.chronicles[v.Name]; c != nil {
+				t.logs = append(t.logs, &logReader{
+					server: v, copies: newCopies(v), names: d.namer(v), roles: follower{server: v}, chronicle: c, member: c.byName[v.Name],
+				})
 			}
 		}
 		if err := r.inOrder(ctx, t.logs, t.add); err != nil {
 			return nil, err
 		}
 		if !t.lacks {
+			s.Chronology = t.closeChronicles()
 			t.find()
 		}
 		if !t.lacks { // otherwise, the next attempt keeps both winners

@@ -87,10 +87,10 @@ func checkThinned(t *testing.T, files ...string) *Story {
 	return s
 }
 
-// problems returns the sentences about what was wrong, without the numbers that depend on what came before.
+// problems returns the sentences about what was wrong at some time, without the numbers that depend on what came before.
 func problems(s *Story) (all []string) {
 	for _, f := range s.Findings {
-		if f.Severity == Problem {
+		if f.Severity == Problem || f.wasProblem {
 			all = append(all, withoutDigits(f.Headline))
 			if f.Topic != TopicSameTerm && f.Topic != TopicCampaigns {
 				all[len(all)-1] = f.Headline

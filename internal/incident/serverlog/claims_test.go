@@ -27,6 +27,10 @@ var shorthand = map[string]string{
 	"lacks":     `WARN failed to get previous log: previous-index=9 last-index=7 error="log not found"`,
 	"snapshots": `INFO snapshot complete up to: index=9`,
 	"restores":  `INFO restored from snapshot: id=2-9-1`,
+	"launches":  `SAYS ==> Vault server started! Log data will stream in below:`,
+	"unseals":   `SAYS [INFO]  core: vault is unsealed`,
+	"stops":     `SAYS ==> Vault shutdown triggered`,
+	"seals":     `SAYS [INFO]  core: vault is sealed`,
 	"idles":     `WARN no known peers, aborting election`,
 }
 
@@ -45,7 +49,11 @@ func sketch(t *testing.T, lines string) *Story {
 			logs[server] += time.Date(2025, 3, 9, 10, 0, 0, 0, time.UTC).Add(at).Format("2006-01-02T15:04:05.000Z ")
 		}
 		level, message, _ := strings.Cut(text, " ")
-		logs[server] += fmt.Sprintf("[%s] raft: %s\n", level, message)
+		if level == "SAYS" { // the application, and not raft
+			logs[server] += message + "\n"
+		} else {
+			logs[server] += fmt.Sprintf("[%s] raft: %s\n", level, message)
+		}
 	}
 	var files []string
 	for _, server := range sortedKeys(logs) {
@@ -117,7 +125,9 @@ func TestClaims(t *testing.T) {
 		"no INFO":                {"0 a waits b 1s; 9 a lacks", "has only warnings and errors", ""},
 		"a transfer":             {works + "; 5 b campaigns 3; 5 a follows; 5.1 b leads", "may have transferred", ""},
 		"no warnings":            {works + "; 5 a follows; 7 b campaigns 3; 7 b leads", "do not say why", "transferred"},
-		"a pause":                {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 30 a follows b", "had won 25 s earlier.", ""},
+		"a pause":                {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 30 a follows b", "may have stalled while it led: it logged nothing, and only stepped down 25 s after b", "lost its quorum"},
+		"a short overlap":        {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 6 a follows b", "had won 1 s earlier.", "stalled"},
+		"a clock that is ahead":  {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 30 a waits b 500ms; 30 a quits", "lost its quorum", "stalled"},
 		"a failed check":         {works + "; 5 a WARN new leader elected, stepping down", "a check of its leadership", ""},
 		"a leader between":       {works + "; 5 a quits; 7 a follows c; 20 b leads", "a names c as its last known", "next leader"},
 		"two that log":           {works + "; 5 b leads; 20 a adds c", "both before and after b", ""},

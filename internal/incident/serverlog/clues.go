@@ -118,3 +118,20 @@ func (d *directory) byConnection(v *server, _ string) ref {
 	}
 	return ref{}
 }
+
+// adoptFormerIDs adds the other IDs that a server's only address has had while it logged. Consul and Nomad make up a new one for
+// an empty data directory.
+func (d *directory) adoptFormerIDs(v *server) {
+	if len(v.addresses) != 1 || isWildcard(v.addresses[0]) || v.ids == nil {
+		return
+	}
+
+	free := d.free(v)
+	first, last := span(v.records)
+	for _, p := range d.pairs {
+		isMeanwhile := p.by != nil && !p.at.Before(first) && !p.at.After(last)
+		if p.address == v.addresses[0] && isMeanwhile && free(p.id) && !slices.Contains(v.ids, p.id) {
+			v.ids = slices.Insert(v.ids, len(v.ids)-1, p.id)
+		}
+	}
+}

@@ -33,6 +33,9 @@ type alarm struct {
 func (e *entry) fill(rec *record) {
 	if a := e.alarm; a != nil {
 		*rec = record{Event: Event{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}}}
+		if a.kind == Advertised {
+			parseLifecycle(nil, rec)
+		}
 	}
 	rec.At, rec.Until, rec.Count, rec.Silence = e.at, e.until, e.count, e.silence
 	rec.Line.Number, rec.Line.Level = e.number, e.level

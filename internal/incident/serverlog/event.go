@@ -41,6 +41,7 @@ type Event struct {
 	// Thinned is set if it counts similar lines of a long log, between which others were written. Its numbers are those of the first.
 	Thinned bool `json:"thinned,omitempty"`
 
+	moves *move  // see showsMove
 	gist  string // of Err; see gistOf
 	words string // see wordsOf
 }
@@ -104,6 +105,17 @@ const (
 	StartFailed    Kind = "start-failed"    // Crash. Reason: Exited, if a supervisor says it
 	AppError       Kind = "app-error"       // the application complains about raft, or about its host. Crash, if the host does.
 	NeighborFailed Kind = "neighbor-failed" // any of these, but of another program on the host: Crash
+)
+
+// Lines in which the application tells of its own life. lifecycle.go has their wordings.
+const (
+	Launched     Kind = "launched"      // the process starts. Reason: AwaitsUnseal
+	Advertised   Kind = "advertised"    // it gives its address or its ID
+	ShuttingDown Kind = "shutting-down" // it was asked to stop, and raft still runs
+	ShutDown     Kind = "shut-down"     // raft stops in order
+	Sealing      Kind = "sealing"       // Vault begins to seal, also in a shutdown
+	Sealed       Kind = "sealed"        // raft has stopped for that
+	Unsealed     Kind = "unsealed"
 )
 
 // Lines about elections. PreVote is set on those about pre-votes.
@@ -181,4 +193,6 @@ const (
 	OutOfMemory Reason = "out-of-memory"
 	Fatal       Reason = "fatal"  // the process says why it ends
 	Exited      Reason = "exited" // a supervisor only says that it has ended
+
+	AwaitsUnseal Reason = "awaits-unseal" // raft only starts when the server is unsealed
 )

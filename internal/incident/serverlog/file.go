@@ -41,6 +41,7 @@ type file struct {
 
 	latest *stream // that has raft's latest line
 	trace  trace
+	banner []*sampled // see readLifecycle
 
 	cut     int  // of RaftLines, those longer than maxMessage
 	guessed bool // a date does not tell the month from the day
@@ -78,10 +79,11 @@ func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 			f.skip(UnreadForm, 1, Line{File: f.Path, Number: number, Text: clipped(text)})
 		},
 	})
+	r.admitBanner(f, envelope.Stamp{})
 	if r.decide(f); ctx.Err() != nil {
 		return cmp.Or(r.failure, ctx.Err())
 	}
-	f.Lines = max(counts.Lines, f.RaftLines+f.Failures) // one line of JSON can have them all
+	f.Lines = max(counts.Lines, f.RaftLines+f.Failures+f.Lifecycle) // one line of JSON can have them all
 	if err != nil {
 		f.skip(UnreadDamage, 0, Line{File: f.Path, Number: counts.Lines, Text: err.Error()})
 	}
@@ -124,6 +126,7 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 		r.readOther(f, l)
 		return
 	}
+	r.dateBanner(f, l)
 	parsed := r.words.recordOf(l.Message[:min(len(l.Message), maxMessage)])
 	if isNew := parsed.subject == 0; isNew && human.Clean(parsed.Line.Text) != parsed.Line.Text {
 		parsed = r.words.recordOf([]byte(clipped(l.Message)))
@@ -157,6 +160,8 @@ func (r *reader) admit(f *file, l *envelope.Line, rec *record) {
 		if f.sample = append(f.sample, newSampled(l, rec)); len(f.sample) == sampleSize {
 			r.decide(f)
 		}
+	case isLifecycle(rec.Kind):
+		r.keepLifecycle(f, l, rec)
 	case !isAlarm(rec.Kind) && f.isRafts(l, rec):
 		r.keep(f, l, rec)
 	case isAlarm(rec.Kind) || f.borrows(l, rec):
@@ -168,11 +173,11 @@ func (r *reader) admit(f *file, l *envelope.Line, rec *record) {
 func (r *reader) decide(f *file) {
 	sample := f.sample
 	f.sample = nil
-	rafts := slices.DeleteFunc(slices.Clone(sample), func(s *sampled) bool { return isAlarm(s.rec.Kind) || !f.isRafts(&s.line, &s.rec) })
+	rafts := slices.DeleteFunc(slices.Clone(sample), func(s *sampled) bool { return isForeign(s.rec.Kind) || !f.isRafts(&s.line, &s.rec) })
 	switch {
 	case len(rafts) > 0:
 		f.places = rankPlaces(rafts)
-	case slices.ContainsFunc(sample, func(s *sampled) bool { return isAlarm(s.rec.Kind) || f.borrows(&s.line, &s.rec) }):
+	case slices.ContainsFunc(sample, func(s *sampled) bool { return isForeign(s.rec.Kind) || f.borrows(&s.line, &s.rec) }):
 		f.places = rankPlaces(sample)
 	default:
 		return

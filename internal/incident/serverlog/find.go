@@ -50,13 +50,18 @@ const (
 	TopicSnapshot      Topic = "snapshot-installed"
 	TopicMembership    Topic = "membership"
 	TopicLeaders       Topic = "leaders"
+	TopicMoved         Topic = "moved-address"
+	TopicStall         Topic = "stalled-leader"
+	TopicStopped       Topic = "stopped"
+	TopicSealed        Topic = "sealed"
 )
 
 // importance orders the findings of one severity: causes come before what they lead to.
 var importance = []Topic{
 	TopicUnread, TopicClusters, TopicSameTerm, TopicLoopback, TopicSameAddress,
-	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicLoneVoter, TopicTwoLeaders, TopicFlapping, TopicNotMember,
-	TopicLostLeader, TopicPartition, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable,
+	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicMoved, TopicSealed,
+	TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicFlapping, TopicNotMember,
+	TopicLostLeader, TopicPartition, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
 	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicNeighbors,
 	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers,
 }
@@ -82,8 +87,9 @@ type scene struct {
 	reigns   []*reign
 	findings []Finding
 
-	history *history
-	past    *past
+	history   *history
+	past      *past
+	chronicle *chronicle
 }
 
 // find returns the findings, most important first.
@@ -94,12 +100,13 @@ func find(s *Story, h *history) (all []Finding) {
 			c.where = "in raft's lines of " + writersIn(slices.Concat(c.events, c.aside))
 		}
 		c.applyRules()
-		if len(scenes) == 1 {
-			c.allClear()
-		}
 		c.leaders()
 		if h.isLastRun() { // counts survive the thinning
 			c.leftovers()
+			c.settle()
+		}
+		if len(scenes) == 1 {
+			c.allClear()
 		}
 		c.settleReigns()
 		all = append(all, c.findings...)
@@ -138,6 +145,8 @@ func (c *scene) applyRules() {
 	c.partitions()
 	c.membership()
 	c.recoveries()
+	c.stoppedAtTheEnd()
+	each(c.lostData, c.moved)
 	each(c.failures, c.outsider, c.campaignsAlone, c.unreachable, c.silentLeader, c.snapshots, c.truncation, c.restarts)
 	each(c.failedRequests, c.otherErrors, c.loneVoter, c.callsItself, c.slowPeers, c.mismatches, c.unfinished, c.appErrors, c.neighbors)
 	c.refusals()
@@ -161,7 +170,7 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 			if n := len(scenes); byFile[file] == nil {
 				h.pasts[n] = cmp.Or(h.pasts[n], &past{spells: map[string]*pastSpells{}})
 				byFile[file] = &scene{
-					Story: s, servers: servers, history: h, past: h.pasts[n],
+					Story: s, servers: servers, history: h, past: h.pasts[n], chronicle: h.chronicles[v.Name],
 					by: map[string]events{}, about: map[string]events{}, missed: map[string]events{},
 				}
 				scenes = append(scenes, byFile[file])

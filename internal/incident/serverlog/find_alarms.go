@@ -48,7 +48,7 @@ func (c *scene) deathsOf(v *Server) (all []death) {
 	var before *Event
 	for _, e := range c.by[v.Name] {
 		switch n := len(all); {
-		case !endsProcess(e.Kind):
+		case !endsProcess(e.Kind), e.marks&afterStop != 0:
 		case n > 0 && endsProcess(before.Kind) && all[n-1].continues(e):
 			all[n-1].lines = append(all[n-1].lines, e)
 		default:

@@ -13,11 +13,13 @@ func (c *scene) hasProblem() bool {
 }
 
 // routineTopics are those of the notices that a healthy cluster has too.
-var routineTopics = []Topic{TopicLostLeader, TopicRecovery, TopicRestart, TopicTruncation, TopicSnapshot, TopicMembership}
+var routineTopics = []Topic{TopicLostLeader, TopicRecovery, TopicRestart, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers}
 
 // allClear describes lines that show no trouble. The lack of errors does not prove that a cluster works.
 func (c *scene) allClear() {
-	open := func(f Finding) bool { return f.Severity == Problem || !slices.Contains(routineTopics, f.Topic) }
+	open := func(f Finding) bool {
+		return f.Severity == Problem || f.wasProblem || !slices.Contains(routineTopics, f.Topic)
+	}
 	if unreadIn(c.Files) != nil || slices.ContainsFunc(c.findings, open) || slices.ContainsFunc(c.events, isError) {
 		return
 	}

@@ -69,6 +69,11 @@ func (c *scene) endsToTell() (told []*reign) {
 // lostLeaders reports how leaderships ended.
 func (c *scene) lostLeaders() {
 	for _, r := range c.endsToTell() {
+		if r.end != nil && r.end.marks&endsStall != 0 && r.overtaken() {
+			c.stalled(r)
+			continue
+		}
+
 		switch r.how {
 		case endLease:
 			c.lostLease(r)
@@ -83,6 +88,8 @@ func (c *scene) lostLeaders() {
 			headline := r.leader + " stepped down because it is no longer a voter."
 			if r.cause.Kind == Transferring {
 				headline = r.leader + " stepped down after it was asked to transfer the leadership."
+			} else if r.cause.marks&whileLeaving != 0 {
+				headline = r.leader + " gave up the leadership after it was asked to stop or to seal."
 			}
 			c.report(Notice, TopicLostLeader, headline, c.successor(r), r.cause, r.next.won())
 		case endSilently:
@@ -130,15 +137,30 @@ func (c *scene) successor(r *reign) string {
 
 func (c *scene) lostLease(r *reign) {
 	silent := r.silent()
+	earlier := r.longSilent(silent)
 	why := "too few servers answered it"
-	if peers := silent.names(peerOf); peers != nil && shortest(silent) > 0 {
-		why = fmt.Sprintf("%s had not answered for %s", list(peers), human.Lasting(shortest(silent)))
-		if longestSilence(silent) > shortest(silent)*5/4 {
+	if silent != nil && shortest(silent) > 0 {
+		why = fmt.Sprintf("%s had not answered for %s", peersIn(slices.Concat(silent, earlier)), human.Lasting(shortest(silent)))
+		if earlier != nil || longestSilence(silent) > shortest(silent)*5/4 {
 			why += " or more"
 		}
 	}
 	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its quorum and stepped down: %s.", r.leader, why),
-		sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won()}, silent...)...).cover(silent)
+		sentences(c.successor(r), shortLease(silent)), slices.Concat(events{r.end, r.next.won()}, silent, earlier)...).cover(silent)
+}
+
+// stalled reports a leader that was replaced while it did not run.
+func (c *scene) stalled(r *reign) {
+	won := r.next.start()
+	when := "after " + r.next.String() + " had won"
+	if late := c.lasted(events{won, r.end}); late > 0 {
+		when = human.Lasting(late) + " " + when
+	}
+
+	timeout := c.missed[r.leader].during(r.start().At, won.At).last()
+	c.report(Problem, TopicStall, fmt.Sprintf("%s may have stalled while it led: it logged nothing, and only stepped down %s.", r.leader, when),
+		"A leader that runs steps down within its lease. Its process or its machine may have been paused, or its disk may have hung.",
+		r.end, timeout, won)
 }
 
 func shortest(silent events) time.Duration {
@@ -284,7 +306,7 @@ func (c *scene) leaders() {
 		sayIf(absent != nil, "No log is known to be from "+list(absent)+"."))
 	if names == nil {
 		headline := "No server wins an election " + c.where + "."
-		if !slices.ContainsFunc(c.events, func(e *Event) bool { return !isAlarm(e.Kind) }) {
+		if !slices.ContainsFunc(c.events, func(e *Event) bool { return !isForeign(e.Kind) }) {
 			headline = "No line of " + writersIn(slices.Concat(c.events, c.aside)) + " is from raft itself."
 		}
 		c.report(Notice, TopicLeaders, headline, unseen)

@@ -109,25 +109,17 @@ func (c *scene) recoveries() {
 		append(said, start)...)
 }
 
-// restarts reports a server that started again, and one that came back empty.
+// restarts reports a server that started again.
 func (c *scene) restarts(v *Server) {
 	if !c.mayHave(Started, Restored) {
 		return
 	}
 	var starts events
-	var hadData, restored *Event
-	ran, lost := false, false
+	var restored *Event
+	ran := false
 	for _, e := range c.by[v.Name] {
 		if e.Kind == Started && ran {
 			starts = append(starts, e)
-			if e.Index == 0 && strings.Contains(e.Line.Text, "[]") && hadData != nil && !lost {
-				c.report(Problem, TopicLostData, fmt.Sprintf("%s restarted without a configuration, so it may have lost its data.", v.Name),
-					"If it keeps its ID, it can vote twice in a term, and it lacks entries that it had acknowledged.", e, hadData)
-				lost = true
-			}
-		}
-		if e.Kind == Started && e.Index > 0 || e.Kind == BecameCandidate || e.Kind == SnapshotTaken {
-			hadData = e
 		}
 		if e.Kind == Restored && ran {
 			restored = e
@@ -137,7 +129,7 @@ func (c *scene) restarts(v *Server) {
 	if starts == nil && restored != nil { // raft only restores its own snapshot when it starts
 		c.report(Notice, TopicRestart, v.Name+" began to restart raft, and restored its snapshot.", "", restored)
 	}
-	unexplained := starts != nil && c.own(v, Panicked, Died, StartFailed) == nil // a death says more
+	unexplained := starts != nil && c.own(v, Panicked, Died, StartFailed, ShuttingDown, ShutDown, Sealing) == nil // these say more
 	switch loop := c.heaviest(starts, spellRule{name: "starts of " + v.Name, pause: 5 * time.Minute}); {
 	case loop.lines() >= 3:
 		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s.", v.Name, c.often(loop)),

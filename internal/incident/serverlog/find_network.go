@@ -230,7 +230,7 @@ func (c *scene) meanwhile(v *Server, failures events) (*Event, string) {
 func noAnswer(silent events) string {
 	longest := longestSilence(silent)
 	return fmt.Sprintf("%s led, and logged %s that %s had not answered%s.", writersIn(silent), human.Times(silent.lines()), peersIn(silent),
-		sayIf(longest > 0, human.Pick(silent.lines(), " for ", " for up to ")+human.Lasting(longest)))
+		sayIf(longest > 0, " for "+human.Lasting(longest)+sayIf(silent.lines() > 1, " or more")))
 }
 
 func longestSilence(lines events) (d time.Duration) {

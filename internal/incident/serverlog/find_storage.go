@@ -59,14 +59,28 @@ func (c *scene) snapshots(v *Server) {
 			"While it installs one, the leader may delete the entries that follow it. A larger TrailingLogs would keep them.",
 			spell[0], sent.last(), installed.first(), installed.last())
 	case failed.lines() >= 3:
-		headline := fmt.Sprintf("Sending a snapshot to %s failed %s", v.Name, c.often(failed))
-		c.report(Problem, TopicSnapshotLoop, headline+withErrors(failed), "The leader no longer has the entries that it needs, so it cannot catch up without one.",
-			failed[0], failed.commonError(), failed.last()).cover(failed)
+		c.failedSnapshots(v, failed)
 	case lines.of(InstalledSnapshot) != nil:
 		installed = lines.of(InstalledSnapshot)
 		c.report(Notice, TopicSnapshot, fmt.Sprintf("%s installed %s from a leader.", v.Name, human.Count(installed.lines(), "snapshot")),
 			"A leader sends one if its log no longer has the entries that a follower needs.", installed[0], installed.last())
 	}
+}
+
+// failedSnapshots reports that a leader could not send a snapshot, and whether one arrived in the end.
+func (c *scene) failedSnapshots(v *Server, failed events) {
+	headline := fmt.Sprintf("Sending a snapshot to %s failed %s", v.Name, c.often(failed))
+	detail := "The leader no longer has the entries that it needs, so it cannot catch up without one."
+
+	installed := c.own(v, InstalledSnapshot).after(failed.last()).first()
+	caughtUp := c.naming(v, Pipelining).after(failed.last()).first()
+	if installed != nil {
+		detail = fmt.Sprintf("%s installed one at %s.", v.Name, c.when(installed))
+	} else if caughtUp != nil {
+		detail = c.answerAt(caughtUp)
+	}
+	c.report(Problem, TopicSnapshotLoop, headline+withErrors(failed), detail,
+		failed[0], failed.commonError(), failed.last(), cmp.Or(installed, caughtUp)).cover(failed)
 }
 
 // truncation reports the entries that a follower deleted.

@@ -109,6 +109,11 @@ func TestGist(t *testing.T) {
 func findIn(s *Story) []Finding {
 	h := &history{pasts: map[int]*past{}, clashes: map[uint64]bool{}}
 	h.lines = s.Events
+	var servers []*server
+	for _, v := range s.Servers {
+		servers = append(servers, &server{Server: v})
+	}
+	h.chronicles = chroniclesOf(servers)
 	return find(s, h)
 }
 

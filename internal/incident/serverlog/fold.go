@@ -18,7 +18,7 @@ func (r *record) fingerprint() {
 	hash := uint64(offset)
 	for _, part := range [...]string{
 		string(r.Kind), string(r.Reason), strconv.FormatBool(r.PreVote),
-		r.self.id, r.self.address, r.peer.id, r.peer.address, r.leader.id, r.leader.address,
+		r.self.id, r.self.address, r.peer.id, r.peer.address, r.leader.id, r.leader.address, r.advertised.address,
 	} {
 		for _, c := range []byte(part) {
 			hash = (hash ^ uint64(c)) * prime
@@ -73,7 +73,7 @@ func (r *reader) add(s *stream, rec *record) {
 			return
 		}
 		canRepeat = true
-	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining:
+	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining, Launched:
 		clear(s.open)
 	}
 	if rec.Kind == Started {
@@ -84,7 +84,7 @@ func (r *reader) add(s *stream, rec *record) {
 		at: rec.At, until: rec.At, silence: rec.Silence, text: rec.Line.Text, level: rec.Line.Level, number: rec.Line.Number,
 		count: 1, place: s.places.high, life: s.starts, weight: rec.weight() + recordExtra, paste: rec.paste, sameness: rec.sameness,
 	}
-	if isAlarm(rec.Kind) {
+	if isForeign(rec.Kind) {
 		kept.alarm = &alarm{rec.Kind, rec.Reason, rec.Err, rec.Crash}
 	}
 	s.unsaved = append(s.unsaved, kept)

@@ -23,6 +23,7 @@ type server struct {
 	ids       []string // oldest first
 	addresses []string
 	mentions  map[ref]*server // whom its lines refer to
+	hasInfo   bool            // a line has that level
 }
 
 // untangle returns the streams, with those split that have the lines of several servers but no hosts.
@@ -131,7 +132,7 @@ func (s *stream) byWriter() (parts []*stream) {
 	rest, start := *s, 0
 	rest.records = nil
 	for i := 1; i <= len(run); i++ {
-		if i < len(run) && (run[i].paste == run[i-1].paste || isAlarm(run[i].Kind)) {
+		if i < len(run) && (run[i].paste == run[i-1].paste || isForeign(run[i].Kind)) {
 			continue
 		}
 		paste := run[start:i:i]
@@ -185,7 +186,7 @@ func (r *reader) group(streams []*stream) (all []*server) {
 	for _, g := range groups {
 		all = append(all, merge(g))
 	}
-	return all
+	return withoutBystanders(all)
 }
 
 // sources describes the streams, and sorts them by time.
@@ -305,6 +306,8 @@ func merge(sources []source) *server {
 	c := newCopies(v)
 	v.records = slices.DeleteFunc(v.records, func(rec *record) bool { return c.repeats(from[rec], rec) })
 	v.ids, v.addresses = selves(v.records)
+	v.adoptAdvertised()
+	v.hasInfo = slices.ContainsFunc(v.records, func(rec *record) bool { return rec.Line.Level == "INFO" })
 	return v
 }
 

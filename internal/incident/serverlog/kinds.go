@@ -45,6 +45,14 @@ var kinds = map[Kind]sense{
 	AppError:       {"", "", early | complaint, "logs: $text"},
 	NeighborFailed: {"", "", early | complaint, "shares its host with $program, which fails: $text"},
 
+	Launched:     {"", Stopped, early, "starts its process"},
+	Advertised:   {"", "", early | upkeep, "announces itself: $text"},
+	ShuttingDown: {"", "", early, "is asked to stop"},
+	ShutDown:     {"", Stopped, early, "shuts down"},
+	Sealing:      {"", "", early, "begins to seal"},
+	Sealed:       {"", Stopped, early, "is sealed"},
+	Unsealed:     {"", "", early | upkeep, "is unsealed"},
+
 	HeartbeatTimeout: {Follower, Candidate, newRound | complaint, "hears [nothing from $leader|from no leader], and starts an election"},
 	CannotCampaign:   {Follower, Follower, complaint, "hears from no leader, and cannot campaign[: $reason]"},
 	ElectionTimeout:  {Candidate, Candidate, newRound | complaint, "gets no majority in time, and tries again"},

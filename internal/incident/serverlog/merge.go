@@ -14,6 +14,9 @@ type logReader struct {
 	copies copies
 	names  namer
 	roles  follower
+
+	chronicle *chronicle
+	member    *member // its server there
 }
 
 // cursor is a place in a batch.
@@ -111,6 +114,7 @@ func (v *logReader) event(rec *record) *Event {
 	v.names.name(rec)
 	rec.At, rec.Until = rec.At.Add(-v.Clock.Offset), rec.Until.Add(-v.Clock.Offset)
 	v.roles.follow(rec)
+	v.chronicle.read(v.member, rec)
 	if v.First.IsZero() {
 		v.First = rec.At
 	}

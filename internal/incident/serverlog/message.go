@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"hash/maphash"
 	"math"
+	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +18,7 @@ import (
 type record struct {
 	Event
 	self, peer, leader ref
+	advertised         ref    // unlike self, it can change before raft restarts
 	paste              int32  // see envelope.Line
 	place              int    // among the records of its stream, from 1
 	life               int    // how many starts its stream has up to here
@@ -147,6 +149,9 @@ func (d dictionary) parse(text string, r *record) {
 		if r.Kind == SnapshotFailed && isPostponed(r.Err) {
 			r.Kind = Other
 		}
+		if r.Kind == DiskFailed && r.Err == entryMissing { // the store works, and says that it lacks the entry
+			r.Kind = Other
+		}
 		return
 	}
 	r.Kind = Other
@@ -157,6 +162,9 @@ func (d dictionary) parse(text string, r *record) {
 	}
 	r.Err = errorIn(text)
 }
+
+// entryMissing is the text of raft.ErrLogNotFound.
+const entryMissing = "log not found"
 
 // errorIn returns the error among the values of a message, if it has one.
 func errorIn(text string) string {
@@ -239,10 +247,23 @@ func isTorn(key, raw, value string) bool {
 		return false
 	case key == "term" || key == "tally":
 		return strings.Trim(value, "0.") != "" && number(value) == 0
+	case slices.Contains(addressKeys, key) && isCutAddress(value):
+		return true
 	case raw[0] == '"':
 		return raw[len(raw)-1] != '"' || raw[1] == '"'
 	}
 	return (raw[0] == '\\' || raw[0] == '&' || raw[0] >= 0x80) && plainQuotes.Replace(raw)[0] == '"' || value == "Node" || value == "{Voter"
+}
+
+// addressKeys are those under which raft can log an address.
+var addressKeys = []string{"leader", "leader-address", "last-leader", "last-leader-addr", "from", "peer", "candidate", "address", "server-addr"}
+
+// isCutAddress reports whether a value is only the beginning of a host and a port, as at the end of a line that was wrapped.
+func isCutAddress(value string) bool {
+	endsInSeparator := strings.IndexByte(".:-[", value[len(value)-1]) >= 0
+	isPartOfIP := strings.Contains(value, ".") && strings.Trim(value, "0123456789.") == "" && net.ParseIP(value) == nil
+	isOpenIPv6 := value[0] == '[' && !strings.Contains(value, "]")
+	return endsInSeparator || isPartOfIP || isOpenIPv6
 }
 
 // cutValue cuts the first value from text. Older versions of hclog do not escape quotes within quotes,

@@ -33,7 +33,7 @@ func bound(lines ...*Event) {
 }
 
 // mark is a fact about a line that follows from its neighbors.
-type mark uint8
+type mark uint16
 
 const (
 	underLeader    mark = 1 << iota // a campaign between the repeats of a leader's line
@@ -41,6 +41,13 @@ const (
 	endsByTransfer                  // the end of a leadership that was transferred
 	endsByLoss                      // or lost
 	causesDeath                     // the line that says best why a process ended
+
+	// A chronicle sets these.
+	whileLeaving  // its server was asked to stop or to seal
+	afterStop     // a supervisor's line about the end of an orderly stop
+	showsLostData // its server lacks entries that it had
+	showsMove     // its server's address is not the one in its configuration
+	endsStall     // a leader steps down after it has not run for a while
 )
 
 // recall returns is, unless a line has lost its neighbors. Then it returns what it was told before that.

@@ -130,7 +130,8 @@ func newReader() *reader {
 	for kind := range kinds {
 		r.sample.absent[kind] = true
 	}
-	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, alarmWords()...)
+	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, append(alarmWords(), lifecycleOpenings()...)...)
+	r.vocabulary.Openings = lifecycleOpenings()
 	return r
 }
 
@@ -150,7 +151,7 @@ func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
 	for _, f := range r.files {
 		s.Files = append(s.Files, f.File)
 	}
-	if logs == nil {
+	if len(logs) == 0 {
 		return nil, &NoLinesError{s.Files}
 	}
 	d := r.identify(logs, opts.Known)

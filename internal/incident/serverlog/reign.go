@@ -146,7 +146,9 @@ func (c *scene) newReigns(v *Server, r *reign) (all []*reign) {
 func (r *reign) finish(end *Event, next events) {
 	r.end, r.left = end, end
 	switch {
-	case end.Kind == Started || endsProcess(end.Kind):
+	case end.marks&whileLeaving != 0 && end.Kind != Launched:
+		r.how, r.cause = endOnPurpose, end
+	case end.Kind == Started || end.Kind == Launched || endsProcess(end.Kind):
 		r.how = endStopped
 	case end.Kind == SteppedDown && end.Reason == NoQuorum:
 		r.how, r.cause = endLease, end
@@ -184,6 +186,21 @@ func (r *reign) silent() (lines events) {
 	for _, e := range slices.Backward(r.lines.of(NoContact).during(r.end.At.Add(-maxDelay), r.end.At)) {
 		if !slices.Contains(lines.names(peerOf), e.Peer) {
 			lines = append(lines, e)
+		}
+	}
+	return lines
+}
+
+// longSilent returns the last line about each other peer, if that is a failure. Raft only warns of a silence for three leases,
+// and then logs it as DEBUG (raft.go, checkLeaderLease).
+func (r *reign) longSilent(silent events) (lines events) {
+	recent := r.lines.having(answered|unanswered).during(r.end.At.Add(-repeatWindow), r.end.At)
+	for _, about := range recent.groups(peerOf) {
+		last := slices.MaxFunc(about, func(a, b *Event) int { return cmp.Or(a.Until.Compare(b.Until), inOrder(a, b)) })
+		hasAnswered := about.having(answered) != nil && about.having(answered).last().order > last.order
+		isOnlySlow := last.Kind == NoContact && (silent == nil || last.Silence < 2*shortest(silent))
+		if last.IsFailure() && !hasAnswered && !isOnlySlow && !slices.Contains(silent.names(peerOf), last.Peer) {
+			lines = append(lines, last)
 		}
 	}
 	return lines

@@ -45,7 +45,7 @@ func storyOf(t *testing.T, run *replay.Timeline, opt scenario.LogOptions) *Story
 func textOf(t testing.TB, s *Story) string {
 	t.Helper()
 	var b strings.Builder
-	if err := s.WriteText(&b, 120); err != nil {
+	if err := s.WriteText(&b, TextOptions{Width: 120, All: true}); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()

@@ -6,6 +6,9 @@ import "time"
 //
 // Its times are in UTC and aligned: each server's Clock.Offset is already subtracted.
 type Story struct {
+	// Chronology is nil if the lines have no times, or are of several clusters.
+	Chronology *Chronology `json:"chronology,omitempty"`
+
 	Findings []Finding `json:"findings"` // most important first
 	Servers  []Server  `json:"servers"`  // by name; also those that are only mentioned by others
 	Files    []File    `json:"files"`    // in the order of the inputs
@@ -45,6 +48,9 @@ type Server struct {
 	Last  time.Time `json:"last,omitzero"`
 	Clock Clock     `json:"clock,omitzero"`
 	Gaps  []Gap     `json:"gaps,omitempty"` // by time
+
+	OwnAddress string    `json:"own_address,omitempty"` // the last one that it gives itself, if callers can use it
+	LostData   time.Time `json:"lost_data,omitzero"`    // when a line shows that it has come back empty
 
 	untimed bool // its lines have no times, so theirs are made up
 }
@@ -90,7 +96,8 @@ type File struct {
 	Path      string `json:"path"`
 	Lines     int    `json:"lines"`
 	RaftLines int    `json:"raft_lines"`
-	Failures  int    `json:"failure_lines,omitempty"` // other lines that tell of a crash, a failed start or an error about raft
+	Failures  int    `json:"failure_lines,omitempty"`   // other lines that tell of a crash, a failed start or an error about raft
+	Lifecycle int    `json:"lifecycle_lines,omitempty"` // other lines that tell of a start, a stop, a seal or an address
 
 	Unread []Unread `json:"unread,omitempty"` // one for each cause
 
@@ -98,13 +105,16 @@ type File struct {
 }
 
 // Used reports whether any line of the file is part of the story.
-func (f *File) Used() bool { return f.RaftLines+f.Failures > 0 }
+func (f *File) Used() bool { return f.RaftLines+f.Failures+f.Lifecycle > 0 }
 
 // count adds to the number of lines of a record's sort.
 func (f *File) count(rec *record, lines int) {
-	if isAlarm(rec.Kind) {
+	switch {
+	case isAlarm(rec.Kind):
 		f.Failures += lines
-	} else {
+	case isLifecycle(rec.Kind):
+		f.Lifecycle += lines
+	default:
 		f.RaftLines += lines
 	}
 }
@@ -118,6 +128,11 @@ type Finding struct {
 	At       time.Time `json:"at,omitzero"`      // the moment to look at
 	Servers  []string  `json:"servers,omitempty"`
 	Events   []Event   `json:"events,omitempty"` // a few lines that show it, by time
+
+	// Settled is set if later lines show that the trouble has ended, and it did not overlap an outage. It is a Notice then.
+	Settled bool `json:"settled,omitempty"`
+
+	wasProblem bool // until it was settled
 
 	// Covers says how many warnings and errors of each server it counts or shows. Exactly one finding covers each.
 	Covers map[string]int `json:"-"`

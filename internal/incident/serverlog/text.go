@@ -5,47 +5,150 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"raftscope/internal/base/human"
 )
 
-// WriteText writes the findings with their lines, the servers and the notes. It wraps sentences at width
-// columns. Lines from the logs stay in one piece, so that you can search for them.
-func (s *Story) WriteText(w io.Writer, width int) error {
-	var b strings.Builder
-	width = max(width, 40)
-	for _, f := range s.Findings {
-		mark := "- "
-		if f.Severity == Problem {
-			mark = "! "
-		}
-		b.WriteString(human.Hang(mark, f.Headline, width))
-		if f.Detail != "" {
-			b.WriteString(human.Hang("  ", f.Detail, width))
-		}
-		table := human.Table{Margin: "    "}
-		for _, e := range f.Events {
-			text := e.Line.Text
-			if e.Count > 1 {
-				text += fmt.Sprintf(" (and %s like it, until %s)", human.Thousands(e.Count-1), s.timeText(e.Until))
-			}
-			table.Add(s.timeText(e.At), e.Server, fmt.Sprintf("%s:%d", s.shortPath(e.Line.File), e.Line.Number), text)
-		}
-		b.WriteString(table.String() + "\n")
-	}
-	b.WriteString(s.serversTable() + "\n")
-	b.WriteString(human.Hang("", s.summary(), width))
-	for _, note := range s.Notes {
-		b.WriteString(human.Hang("- ", note, width))
-	}
-	_, err := io.WriteString(w, b.String())
+// TextOptions say how a story is printed.
+type TextOptions struct {
+	Width int  // sentences are wrapped at this column. Lines from the logs stay in one piece, so that you can search for them
+	All   bool // print every change and every finding
+}
+
+// WriteText writes the overview, the findings, and what was read.
+func (s *Story) WriteText(w io.Writer, opt TextOptions) error {
+	_, err := io.WriteString(w, s.Overview(opt)+s.FindingsText(opt)+s.SourcesText(opt))
 	return err
 }
 
+// widthMin is the narrowest text.
+const widthMin = 40
+
+// Overview returns the first screen: the headline, the causes and the chronology. It is empty if the story has no chronology.
+func (s *Story) Overview(opt TextOptions) string {
+	if s.Chronology == nil {
+		return ""
+	}
+
+	width := max(opt.Width, widthMin)
+	text := human.Hang("", s.Headline(), width)
+	for _, cause := range s.Causes() {
+		text += human.Hang("! ", cause, width)
+	}
+	return text + "\n" + s.ChronologyText(width, opt.All) + "\n"
+}
+
+// causesMax is how many causes come before the chronology.
+const causesMax = 3
+
+// Causes returns the first problems that are no effect of another one, in a sentence each. Those of the files come right after a
+// warning about unread lines.
+func (s *Story) Causes() (all []string) {
+	var unread []string
+	for _, f := range s.Findings {
+		isCause := slices.Index(importance, f.Topic) < slices.Index(importance, TopicLostLeader)
+		switch {
+		case f.Topic == TopicUnread:
+			unread = append(unread, f.Headline)
+		case f.Severity == Problem && isCause && f.Topic != TopicSealed: // the headline says that
+			all = append(all, f.Headline)
+		}
+	}
+
+	all = slices.Concat(unread, s.Chronology.Files, all)
+	return all[:min(len(all), causesMax)]
+}
+
+// chronicled are the topics of the notices that a chronology shows better.
+var chronicled = []Topic{TopicLeaders, TopicLostLeader, TopicRestart, TopicMembership, TopicSnapshot, TopicStopped}
+
+// FindingsText returns the findings with their lines. Unless opt.All is set, one line counts those that need no attention.
+func (s *Story) FindingsText(opt TextOptions) string {
+	var b strings.Builder
+	width := max(opt.Width, widthMin)
+	hasProblem := slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Severity == Problem })
+
+	settled, others := 0, 0
+	for _, f := range s.Findings {
+		isRestated := f.Severity == Notice && s.Chronology != nil && slices.Contains(chronicled, f.Topic)
+		switch {
+		case opt.All:
+			s.writeFinding(&b, f, width)
+		case f.Settled:
+			settled += f.covered()
+		case isRestated, f.Topic == TopicLeftovers && hasProblem:
+			others += f.covered()
+		default:
+			s.writeFinding(&b, f, width)
+		}
+	}
+
+	if text := unlisted(settled, others); text != "" {
+		b.WriteString(human.Hang("- ", text, width) + "\n")
+	}
+	return b.String()
+}
+
+func (f *Finding) covered() (lines int) {
+	for _, n := range f.Covers {
+		lines += n
+	}
+	return lines
+}
+
+// unlisted counts the warnings and errors of the findings that are not printed.
+func unlisted(settled, others int) string {
+	lines := func(n int) string {
+		return human.Thousands(n) + human.Pick(n, " warning or error", " warnings and errors")
+	}
+	switch {
+	case settled > 0 && others > 0:
+		return fmt.Sprintf("Later lines settle %s, and there are %s more. --all lists them.", lines(settled), human.Thousands(others))
+	case settled > 0:
+		return "Later lines settle " + lines(settled) + ". --all lists them."
+	case others > 0:
+		return "There " + human.Pick(others, "is ", "are ") + lines(others) + " more. --all lists them."
+	}
+	return ""
+}
+
+func (s *Story) writeFinding(b *strings.Builder, f Finding, width int) {
+	mark := "- "
+	if f.Severity == Problem {
+		mark = "! "
+	}
+	b.WriteString(human.Hang(mark, f.Headline, width))
+	if f.Detail != "" {
+		b.WriteString(human.Hang("  ", f.Detail, width))
+	}
+
+	table := human.Table{Margin: "    "}
+	for _, e := range f.Events {
+		text := e.Line.Text
+		if e.Count > 1 {
+			text += fmt.Sprintf(" (and %s like it, until %s)", human.Thousands(e.Count-1), s.timeText(e.Until))
+		}
+		table.Add(s.timeText(e.At), e.Server, fmt.Sprintf("%s:%d", s.shortPath(e.Line.File), e.Line.Number), text)
+	}
+	b.WriteString(table.String() + "\n")
+}
+
+// SourcesText returns the servers, what was read, and the notes.
+func (s *Story) SourcesText(opt TextOptions) string {
+	width := max(opt.Width, widthMin)
+	text := s.serversTable() + "\n" + human.Hang("", s.summary(), width)
+	for _, note := range s.Notes {
+		text += human.Hang("- ", note, width)
+	}
+	return text
+}
+
 func (s *Story) serversTable() string {
-	var table human.Table
+	knowsClocks := slices.ContainsFunc(s.Servers, func(v Server) bool { return v.Clock != Clock{} })
+	table := human.Table{Sparse: true}
 	table.Add("server", "ID", "address", "lines of raft", "clock")
 	for _, v := range s.Servers {
 		id := cmp.Or(v.ID, "?")
@@ -56,7 +159,7 @@ func (s *Story) serversTable() string {
 		if v.HasLog() {
 			lines, clock = s.timeText(v.First)+" to "+s.timeText(v.Last), v.clockText()
 		}
-		table.Add(v.Name, id, cmp.Or(v.Address, "?"), lines, clock)
+		table.Add(v.Name, id, cmp.Or(v.Address, "?"), lines, sayIf(knowsClocks, clock))
 	}
 	return table.String()
 }
@@ -78,16 +181,23 @@ func (s *Server) clockText() string {
 
 // summary says what was read.
 func (s *Story) summary() string {
-	lines, rafts, failures := 0, 0, 0
+	var sum File
 	for _, f := range s.Files {
-		lines, rafts, failures = lines+f.Lines, rafts+f.RaftLines, failures+f.Failures
+		sum.Lines += f.Lines
+		sum.RaftLines += f.RaftLines
+		sum.Failures += f.Failures
+		sum.Lifecycle += f.Lifecycle
 	}
-	used := human.Count(rafts, "line") + " of raft"
-	if failures > 0 {
-		used += " and " + human.Count(failures, "line") + human.Pick(failures, " about a failure", " about failures")
+
+	used := []string{human.Count(sum.RaftLines, "line") + " of raft"}
+	if sum.Failures > 0 {
+		used = append(used, human.Count(sum.Failures, "line")+human.Pick(sum.Failures, " about a failure", " about failures"))
 	}
-	text := fmt.Sprintf("Derived from %s in %s.", used, human.Count(len(s.Files), "file"))
-	if other := lines - rafts - failures; other > 0 {
+	if sum.Lifecycle > 0 {
+		used = append(used, human.Count(sum.Lifecycle, "line")+" about starts and stops")
+	}
+	text := fmt.Sprintf("Derived from %s in %s.", human.JoinAnd(used), human.Count(len(s.Files), "file"))
+	if other := sum.Lines - sum.RaftLines - sum.Failures - sum.Lifecycle; other > 0 {
 		text += fmt.Sprintf(" %s %s skipped.", human.Count(other, "other line"), human.Pick(other, "is", "are"))
 	}
 	if s.NoYear {

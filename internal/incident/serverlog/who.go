@@ -56,6 +56,9 @@ func (r *reader) identify(logs []*server, known []Known) *directory {
 			}
 		}
 	}
+	for _, v := range logs {
+		d.adoptFormerIDs(v)
+	}
 	r.noteAnonymous(d.resolve(logs, wishes, known))
 	slices.SortStableFunc(d.servers, func(a, b *server) int { return strings.Compare(a.Name, b.Name) })
 	return d

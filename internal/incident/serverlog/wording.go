@@ -127,6 +127,7 @@ var wordings = []wording{
 		"Failed to compact logs: {error}", "Failed to list snapshots: {error}", "Failed to open snapshot {id}: {error}",
 		"Failed to create snapshot to install: {error}", "Failed to finalize snapshot: {error}", "CRC checksum failed ({sums})"),
 
+	means("A leader sent an entry that is not in this server's log, as after a compaction. The server rejected the request.", "failed to get log entry"),
 	means("If a follower needs that entry, a leader sends a snapshot instead. If the server needs it itself, raft panics.", "failed to get log"),
 	means("The follower could not use a configuration in the leader's entries, so it rejected them.", "failed to append entry"),
 	means("Raft was asked to apply entries that it had already applied, and ignored them.", "skipping application of old log"),

@@ -44,6 +44,9 @@ type builder struct {
 // serversMax is how many servers a run can have. The story itself takes the place of one.
 const serversMax = replay.NodesMax - 1
 
+// overviewWidth lets the overview fit into the narrowest cockpit.
+const overviewWidth = 78
+
 // begin writes the first instant: the story, its servers, and the findings without lines.
 func (b *builder) begin(story *serverlog.Story, steps []step) {
 	if len(steps) > 0 {
@@ -57,6 +60,7 @@ func (b *builder) begin(story *serverlog.Story, steps []step) {
 		b.flag(root, catalog.AttrNoYear, story.NoYear)
 	}
 	b.flag(root, catalog.AttrSeconds, !slices.ContainsFunc(steps, func(s step) bool { return s.At.Nanosecond() != 0 }))
+	b.text(root, catalog.AttrDetail, strings.TrimSpace(story.Overview(serverlog.TextOptions{Width: overviewWidth})))
 	for _, note := range story.Notes {
 		b.add(sm.Event{Type: sm.Note, Text: note})
 	}
@@ -126,7 +130,8 @@ func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 		}
 		return catalog.LineNotable
 	case serverlog.Started, serverlog.Recovered, serverlog.BecameLeader, serverlog.Transferring, serverlog.HeartbeatTimeout,
-		serverlog.PeerNewerTerm, serverlog.Reconfigured, serverlog.InstalledSnapshot, serverlog.UserRestored, serverlog.AppError:
+		serverlog.PeerNewerTerm, serverlog.Reconfigured, serverlog.InstalledSnapshot, serverlog.UserRestored, serverlog.AppError,
+		serverlog.Launched, serverlog.ShuttingDown, serverlog.ShutDown, serverlog.Sealed, serverlog.Unsealed:
 		return catalog.LineNotable
 	}
 	if e.IsFailure() && b.silenceOf(s, e.Peer) == nil {

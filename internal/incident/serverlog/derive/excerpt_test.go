@@ -34,7 +34,7 @@ const stampLayout = "2006-01-02T15:04:05.000Z"
 type truth struct {
 	run     replay.View
 	logs    map[string][]logLine
-	moments []replay.View // before and after each line, and every 50 ms
+	moments []replay.View // before and after each line, and at least every second
 }
 
 type logLine struct {
@@ -58,6 +58,10 @@ func truthOf(t *testing.T, run replay.View) *truth {
 			all.logs[node] = append(all.logs[node], logLine{at.Sub(began), text[1:strings.Index(text, "]")], text})
 		}
 	}
+	for at := sm.Time(0); at < run.Now(); at += sm.Time(time.Second) { // a healthy cluster has no events
+		all.moments = append(all.moments, run.Timeline().AtTime(at).Later(at))
+	}
+
 	var last sm.Time
 	for i := range run.Events() {
 		if e := run.Timeline().Event(i); e.Type == sm.Log || e.At-last > sm.Time(50*time.Millisecond) {
@@ -85,6 +89,13 @@ func (all *truth) count(servers string, from, to time.Duration, text string) (n 
 		}
 	}
 	return n
+}
+
+// mentions reports whether a server logs a failure to reach a peer in a time.
+func (all *truth) mentions(server string, from, to time.Duration, peer string) bool {
+	return slices.ContainsFunc(all.logs[server], func(l logLine) bool {
+		return l.at >= from && l.at <= to && strings.Contains(l.text, "failed to") && strings.Contains(l.text, peer)
+	})
 }
 
 var nodeName = regexp.MustCompile(`n\d`)
@@ -252,12 +263,11 @@ var checks = map[string]check{
 	"restarts": {says(`^NAME restarted (?:raft )?OFTEN`), false, func(c claim) bool {
 		return c.count(c.words[1], max(c.from, time.Second), c.to+rounding, "initial configuration") == c.number(2)
 	}},
-	"down": {says(`NAMES may (?:be down|have stopped)|(?:to|from) NAME (?:failed|for).* [Ii]t may (?:be|have been) down`), true, func(c claim) bool {
-		c.words[1] += c.words[2]
-		return c.each(1, func(name string) bool {
-			logs := slices.ContainsFunc(c.pasted[name], func(l logLine) bool { return l.at > c.at && l.at <= c.to })
-			return !logs || c.ever(c.from, c.to, func(v replay.View) bool { return !v.Node(name).Up })
-		})
+	"stalled": {says(`^NAME may have stalled`), true, func(c claim) bool {
+		return c.ever(c.from, c.to, func(v replay.View) bool { return leads(c.words[1])(v) && v.Count(catalog.Node, catalog.Leader) > 1 })
+	}},
+	"silent peers": {says(`^NAME lost its quorum and stepped down: NAMES had not answered`), false, func(c claim) bool {
+		return c.each(2, func(peer string) bool { return c.mentions(c.words[1], c.at-30*time.Second, c.at, peer) })
 	}},
 	"nothing listened": {says(`listened at the address of NAMES`), false, func(c claim) bool {
 		return c.each(1, func(name string) bool {
@@ -279,14 +289,18 @@ var checks = map[string]check{
 	"time": {says(`TIME|LONG (?:later|earlier)`), false, func(c claim) bool { return !c.untimed }},
 }
 
+// rareChecks need more excerpts than the quick tests have.
+var rareChecks = []string{"transfer", "two leaders", "stalled"}
+
 // impossible are the topics of what no random run does.
 var impossible = []serverlog.Topic{
 	serverlog.TopicUnread, serverlog.TopicClusters, serverlog.TopicSameTerm, serverlog.TopicLoopback, serverlog.TopicSameAddress,
 	serverlog.TopicPanic, serverlog.TopicDeath, serverlog.TopicLostData, serverlog.TopicRecovery,
+	serverlog.TopicMoved, serverlog.TopicSealed, serverlog.TopicStopped,
 }
 
 // judge calls verdict for each claim of a story.
-func (x *excerpt) judge(story *serverlog.Story, verdict func(sort string, holds bool, text string)) {
+func (x *excerpt) judge(story *serverlog.Story, verdict verdictFunc) {
 	for _, f := range story.Findings {
 		c, text := claim{excerpt: x, from: x.end}, f.Headline+" "+f.Detail
 		for _, e := range f.Events {
@@ -334,7 +348,7 @@ func (x *excerpt) allows(name string, c serverlog.Clock) bool {
 }
 
 // judgeCounts compares the warnings and errors that the findings cover with those of the excerpt.
-func (x *excerpt) judgeCounts(story *serverlog.Story, verdict func(sort string, holds bool, text string)) {
+func (x *excerpt) judgeCounts(story *serverlog.Story, verdict verdictFunc) {
 	for _, s := range story.Servers {
 		left := 0
 		for _, path := range s.Files {
@@ -376,11 +390,19 @@ func TestExcerptsTellTheTruth(t *testing.T) {
 			}
 			x.judge(story, verdict)
 			x.judgeCounts(story, verdict)
+			x.judgeChanges(story, verdict)
 			timeline(t, story)
 			if wrong[fmt.Sprint(seed, n)] {
-				story.WriteText(t.Output(), 200)
+				story.WriteText(t.Output(), serverlog.TextOptions{Width: 200, All: true})
 			}
 		}
 	}
 	t.Logf("%d of %d excerpts have a wrong claim. Claims: %v", len(wrong), read, judged)
+
+	// A sentence that is reworded must not turn its check off.
+	for sort := range checks {
+		if isRare := slices.Contains(rareChecks, sort); judged[sort] == 0 && (tier.Full() || !isRare) {
+			t.Errorf("the check %q matches no sentence", sort)
+		}
+	}
 }

@@ -93,6 +93,10 @@ func randomRun(t *testing.T, seed uint64) replay.View {
 		}
 		do("advance %dms", 200+rnd.IntN(6000))
 	}
+
+	if leader := s.Timeline().View().NewestLeader(); leader != "" && seed%2 == 0 {
+		do("freeze %s fully; advance %dms; thaw %[1]s; advance 2s", leader, 1500+rnd.IntN(4000))
+	}
 	return s.Timeline().View()
 }
 

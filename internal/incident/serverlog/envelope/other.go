@@ -55,7 +55,7 @@ func (s *Scanner) passOn(l Line, text []byte) {
 		s.miss(l.Number, text)
 		return
 	}
-	p := otherPrefix(l, plaintext.Tidy(uncolored(text)))
+	p := otherPrefix(l, plaintext.Tidy(uncolored(text)), s.Vocabulary.Openings)
 	message := bytes.TrimSpace(p.text[p.at:])
 	if p.leveled && p.follows('"') { // klog quotes the message, and its values follow
 		message = bytes.Replace(message, []byte(`"`), nil, 1)
@@ -89,7 +89,7 @@ var openings = []string{"failed ", "Failed ", "cannot ", "unable ", "could ", "E
 const maxUnknown = 3
 
 // otherPrefix reads the prefix of a message that is not in the vocabulary. It ends with its last sure part, such as a time or a logger.
-func otherPrefix(l Line, text []byte) (sure prefix) {
+func otherPrefix(l Line, text []byte, messages []string) (sure prefix) {
 	p := prefix{Line: l, text: text}
 	sure = p
 	for unknown, end := 0, min(len(text), maxPrefix); p.at < end && unknown <= maxUnknown; {
@@ -99,6 +99,8 @@ func otherPrefix(l Line, text []byte) (sure prefix) {
 		known := false
 		switch {
 		case beginsCrash(rest) && (unknown <= 1 || slices.ContainsFunc(text[sure.at:p.at], isDigit)):
+			return p
+		case n > 0 && hasAnyPrefix(rest, messages) && (unknown == 0 || !p.leveled):
 			return p
 		case opensMessage(rest):
 			return sure

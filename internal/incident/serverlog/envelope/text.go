@@ -74,16 +74,17 @@ func (s *Scanner) isMessage(p *prefix) bool {
 // finish takes the message without what follows it, and reports the line.
 func (s *Scanner) finish(p *prefix) {
 	message := bytes.TrimSpace(p.text[p.at:])
-	if p.quoted {
+	if p.quoted && !contains(message, `"`) && p.isInField() { // the line was wrapped, so its last value can be incomplete
+		p.Torn = true
+		message = message[:bytes.LastIndexByte(message, '=')+1]
+	} else if p.quoted {
 		message = unquoted(message)
 	}
 	if at := bytes.IndexByte(message, '{'); at > 0 && message[at-1] <= ' ' && hasPrefix(message[at:], `{"`) && isConstant(message[:at]) {
 		message = slices.Concat(bytes.TrimSpace(message[:at]), s.valuesOfJSON(&p.Line, message[at:])) // zap's console format
 	} else if at := bytes.IndexByte(message, '\t'); at > 0 && !contains(message[at:], "=") && s.Vocabulary.find(message[at:]) == nil {
 		for cell := range bytes.SplitSeq(message[at+1:], []byte("\t")) {
-			if wordLen(cell) == len(cell) && isName(cell) {
-				p.addName(Word, "", cell)
-			}
+			p.cell(bytes.TrimSpace(cell))
 		}
 		message = message[:at]
 	}
@@ -97,6 +98,25 @@ func (s *Scanner) finish(p *prefix) {
 	s.reported++
 	p.settleLevel()
 	s.Found(p.Line)
+}
+
+// isInField reports whether the open quote is that of key="value", and the message has values. People also forget to close a quote.
+func (p *prefix) isInField() bool {
+	quote := bytes.LastIndexByte(p.text[:p.at], '"')
+	return quote > 0 && p.text[quote-1] == '=' && contains(p.text[p.at:], "=")
+}
+
+// cell reads a column after the message. In "kv1(rack-a)" or "web (eu)", the first word or only all of it can tell servers apart.
+func (p *prefix) cell(text []byte) {
+	word := text[:wordLen(text)]
+	if !isName(word) {
+		return
+	}
+
+	p.addName(Word, "", word)
+	if len(word) < len(text) {
+		p.addName(Spare, "cell", text)
+	}
 }
 
 // isConstant reports whether a message has no values in it. Those of old versions of raft are sentences with values.

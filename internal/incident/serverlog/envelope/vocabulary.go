@@ -25,6 +25,9 @@ const (
 
 // Vocabulary recognizes raft's messages in any format. Lines without one are never parsed.
 type Vocabulary struct {
+	// Openings begin messages for Scanner.Other whose first words or values would pass for a prefix.
+	Openings []string
+
 	begins func(text []byte) bool
 	filter [1 << hashBits / 64]uint64 // a bit for the hash of each key of grams
 	grams  map[uint64][]gramOf

@@ -31,6 +31,9 @@ func (b Band) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
 
 // Rows returns how many rows the band can use.
 func (b Band) Rows(s *pane.Scene) int {
+	if b.listing && s.Node == "" && b.findings.onChronology() {
+		return min(b.findings.rows(), 3) // the table needs the room
+	}
 	if b.listing && s.Node == "" {
 		return max(2, b.findings.rows()) // a message takes rows too
 	}

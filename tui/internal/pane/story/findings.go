@@ -14,10 +14,11 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// findings is the list of the findings. One more row follows them, which is about the logs themselves.
+// findings is the list of the findings. The chronology comes before them, and a row about the logs themselves follows them.
 type findings struct {
-	all  []*replay.Machine
-	list pane.List
+	chronology chronology
+	all        []*replay.Machine
+	list       pane.List
 
 	// Of the selected one, as it was last drawn.
 	page        []row
@@ -30,18 +31,37 @@ type row struct {
 	text string
 	line *replay.Machine // nil for prose
 	raw  bool            // it has sources, or the server's own words
+	bad  bool            // it is a cause, or a time without a leader
 }
 
-func (f *findings) rows() int { return len(f.all) + 1 }
+func (f *findings) rows() int { return f.first() + len(f.all) + 1 }
+
+// first returns the row of the first finding.
+func (f *findings) first() int { return min(len(f.chronology.table), 1) }
+
+func (f *findings) onChronology() bool { return f.list.At < f.first() }
+
+// scroll moves the page by some rows.
+func (f *findings) scroll(rows int) {
+	if f.onChronology() {
+		f.chronology.back -= max(-f.height/2, min(rows, f.height/2)) // its header and sentences stay
+	} else {
+		f.top += rows
+	}
+}
 
 // selected returns the finding under the cursor, or nil.
 func (f *findings) selected() *replay.Machine {
-	return itemAt(f.all, f.list.At)
+	return itemAt(f.all, f.list.At-f.first())
 }
 
 // moment returns the number of events at the moment of the selected finding. Lines can have the same time, so its own last one counts.
-// Without a finding, it is the moment of the first leader, or else the end.
+// That of the chronology is the end. Without a finding, it is the moment of the first leader, or else the end.
 func (f *findings) moment(run replay.View) int {
+	if f.onChronology() {
+		return run.Events()
+	}
+
 	t, m := run.Timeline(), f.selected()
 	if m == nil {
 		for i := t.NextNotable(-1, 1); i >= 0; i = t.NextNotable(i, 1) {
@@ -89,6 +109,10 @@ const detailMax = 2000
 
 // layOut returns the rows of the selected finding: what it adds to its headline, and its lines.
 func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
+	if f.onChronology() {
+		return f.chronology.layOut(s, w, h)
+	}
+
 	m, prose := f.selected(), ""
 	if m == nil {
 		prose = about(s.Last)
@@ -145,6 +169,8 @@ func (f *findings) drawSelected(c grid.Canvas, s *pane.Scene) {
 			c.Text(3, y, theme.Soft, string(grid.Ellipsis)+" "+human.Thousands(more)+" more rows: pgdown")
 		case r.line == nil && r.raw:
 			c.Line(3, y, theme.Soft, r.text)
+		case r.bad:
+			c.Line(1, y, theme.Bad, r.text)
 		case r.line == nil:
 			c.Line(1, y, theme.Ink, r.text)
 		case r.raw:
@@ -166,8 +192,10 @@ func (f *findings) drawList(c grid.Canvas, s *pane.Scene) {
 	f.list.Fit(f.rows(), h)
 	numberW := len(human.Thousands(len(f.all))) + 1
 	for y := range min(h, f.rows()-f.list.Top) {
-		i, text, style := f.list.Top+y, "The files, the clocks, and what was skipped", theme.Soft
-		if i < len(f.all) {
+		i, text, style := f.list.Top+y-f.first(), "The files, the clocks, and what was skipped", theme.Soft
+		if i < 0 {
+			text, style = "What happened", theme.Ink
+		} else if i < len(f.all) {
 			m := f.all[i].Now()
 			text, style = s.Alias.In(human.Clip(m.Label(), 2*w)), theme.Ink
 			c.Right(numberW+1, y, theme.Soft, human.Thousands(i+1))
@@ -180,7 +208,7 @@ func (f *findings) drawList(c grid.Canvas, s *pane.Scene) {
 			end = c.Right(end, y, theme.Soft, human.Thousands(more)+" more") - 2
 		}
 		c.Cut(numberW+4, y, end-numberW-4, style, grid.Clean(text))
-		if i == f.list.At {
+		if f.list.Top+y == f.list.At {
 			pane.MarkRow(c, y)
 		}
 	}

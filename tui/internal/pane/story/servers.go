@@ -59,7 +59,7 @@ func (p *Servers) arrange(s *pane.Scene, w int) (lay layout) {
 	lay.term = lay.role + len("candidate") + 1
 	lay.strip = lay.term + len(termWord(w)) + len(strconv.FormatUint(p.strips.termMax(s.Last), 10)) + 2
 	right := len(calendar.Rough(0)) + 2
-	if _, logged := ordered(s); logged > 1 {
+	if knowsClocks(s) {
 		right = max(right, clockW)
 		lay.clock = 1
 	}
@@ -70,6 +70,14 @@ func (p *Servers) arrange(s *pane.Scene, w int) (lay layout) {
 	lay.stripW = max(0, w-lay.strip-right)
 	lay.clock *= lay.strip + lay.stripW + 1
 	return lay
+}
+
+// knowsClocks reports whether the lines say anything about the clock of a server.
+func knowsClocks(s *pane.Scene) bool {
+	return slices.ContainsFunc(s.Last.ByKind(catalog.LoggedServer), func(m *replay.Machine) bool {
+		_, isShifted := m.AtBirth().Attr(catalog.AttrAhead)
+		return isShifted || m.AtBirth().Text(catalog.AttrClockOf) != ""
+	})
 }
 
 func termWord(w int) string {

@@ -1,7 +1,7 @@
 // Package story shows a run that is derived from server logs. Its three panes take the places of the cluster, the tree and the words:
 //
 //   - Servers has a row for each server, with its role over the whole time.
-//   - Story shows a finding with its lines, or else the lines of all servers around the moment.
+//   - Story shows the chronology or a finding with its lines, or else the lines of all servers around the moment.
 //   - Band lists the findings, or else shows the line of the moment as the server wrote it.
 package story
 
@@ -27,6 +27,7 @@ type Story struct {
 
 // ShowFindings shows the findings again, until the moment changes. It returns the number of events at the selected one.
 func (p *Story) ShowFindings(s *pane.Scene) (events int) {
+	p.findings.chronology = chronologyOf(s.Last)
 	p.findings.all = s.Last.Findings()
 	p.listing, p.moment = true, p.findings.moment(s.Last)
 	p.Touch()
@@ -49,6 +50,9 @@ func (p *Story) Follow(s *pane.Scene) {
 // Listing reports whether the findings are on the screen.
 func (p *Story) Listing() bool { return p.listing }
 
+// HasChronology reports whether the findings begin with a chronology. It is known once they have been shown.
+func (p *Story) HasChronology() bool { return p.findings.first() > 0 }
+
 // Finding returns the finding that was selected last, or nil.
 func (p *Story) Finding() *replay.Machine { return p.findings.selected() }
 
@@ -57,6 +61,8 @@ func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 	switch f, all := p.findings.selected(), len(p.findings.all); {
 	case !p.listing:
 		return narrate.HeadlineOf(whole(s.View), nil)
+	case p.findings.onChronology():
+		return p.findings.chronology.headline()
 	case f != nil:
 		return narrate.HeadlineOf(s.Last, f)
 	case all == 0:
@@ -83,7 +89,7 @@ func (p *Story) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case v == pane.Open, v == pane.Unfold:
 		p.ShowLines()
 	case v == pane.PageDown, v == pane.PageUp:
-		p.findings.top += pane.Distance(v, p.findings.height-1)
+		p.findings.scroll(pane.Distance(v, p.findings.height-1))
 	case p.findings.list.Do(v, p.findings.rows(), 1):
 		return p.chosen(s)
 	}
@@ -117,7 +123,7 @@ func (p *Story) Wheel(lines int, s *pane.Scene) pane.Action {
 	if !p.listing {
 		return p.lines.move(s, lines)
 	}
-	p.findings.top += lines
+	p.findings.scroll(lines)
 	p.Touch()
 	return nil
 }
@@ -127,6 +133,10 @@ func (p *Story) Copy(s *pane.Scene) string {
 	if !p.listing {
 		return quote(s.View.Newest(catalog.LoggedLine, ""))
 	}
+	if p.findings.onChronology() {
+		return p.findings.chronology.text + "\n"
+	}
+
 	f := p.findings.selected()
 	if f == nil {
 		return about(s.Last)

@@ -1,0 +1,216 @@
+package serverlog
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"raftscope/internal/base/human"
+)
+
+// closeChronicles ends the chronicles after the last line. It returns the story's Chronology, or nil if it has none.
+func (t *teller) closeChronicles() *Chronology {
+	var all, timed []*chronicle
+	for _, v := range t.logs {
+		all = addNew(all, v.chronicle)
+		if !v.untimed {
+			timed = addNew(timed, v.chronicle)
+		}
+	}
+
+	for _, c := range all {
+		c.close()
+	}
+	if len(timed) != 1 || len(timed[0].moments) == 0 {
+		return nil
+	}
+	return timed[0].chronology()
+}
+
+// close draws the conclusions from the lines that have not come.
+func (c *chronicle) close() {
+	c.expire(c.end)
+	if v := c.vacancy; v != nil {
+		v.Ongoing = true
+		v.planned = c.endsInShutdown() && !v.From.Before(c.firstStop())
+		v.To = c.end
+		v.counts = !v.planned
+		c.tally.add(v)
+		if v.restarted != nil {
+			c.doubtLeader(v.restarted, &v.lastLine, v.From)
+		}
+	}
+
+	for _, m := range c.members {
+		if m.hasRestartedSinceFailure() {
+			c.eraseFailure(m)
+		}
+
+		last := m.last
+		last.Until = m.heard
+		switch {
+		case m.leads && c.end.Sub(m.heard) > repeatWindow:
+			c.doubtLeader(m, &last, c.end)
+		case m.life == lifeRunning:
+			c.fallSilent(m, m.usualPause(), c.end)
+		}
+	}
+}
+
+// usualPause returns how long a server can be quiet before that says anything. A candidate logs after each election timeout, and
+// those differ by a factor of up to two.
+func (m *member) usualPause() time.Duration {
+	if m.last.Role != Candidate {
+		return maxError
+	}
+	return min(max(2*m.round, maxError), maxSplitVote)
+}
+
+func (c *chronicle) chronology() *Chronology {
+	ch := &Chronology{Omitted: c.omitted, Outages: c.tally.outages, LongestElection: c.tally.election}
+	shown := c.members[:min(len(c.members), columnsMax)]
+	for _, m := range shown {
+		ch.Servers = append(ch.Servers, m.Name)
+	}
+	if c.lastLeader != nil {
+		ch.LastLeader = c.lastLeader.Name
+	}
+	if c.endsInShutdown() {
+		ch.Shutdown = c.firstStop()
+	}
+	if v := c.tally.worst; v != nil && v.first != nil {
+		ch.Worst = &Outage{From: v.From, To: v.To, Ongoing: v.Ongoing, cause: changeAt(v.first)}
+	}
+
+	for i, now := range c.moments {
+		p := periodAt(now, shown)
+		switch {
+		case !now.until.IsZero():
+			p.To = now.until
+		case i+1 < len(c.moments):
+			p.To = c.moments[i+1].at
+		default:
+			p.To = c.end
+		}
+
+		continues := ch.addPeriod(p)
+		isImplied := now.kind == ChangeSilence || now.kind == ChangeOther || now.kind == ChangeReachable
+		if !continues || !now.hidden && !isImplied {
+			ch.Events = append(ch.Events, changeAt(now))
+		}
+	}
+	return ch
+}
+
+// addPeriod reports whether a period only continues the last one.
+func (ch *Chronology) addPeriod(p Period) (continues bool) {
+	if n := len(ch.Rows); n > 0 {
+		last := &ch.Rows[n-1]
+		if last.To.Equal(p.From) && last.NoLeader == p.NoLeader && last.Outage == p.Outage && maps.Equal(last.Servers, p.Servers) {
+			last.To = p.To
+			return true
+		}
+	}
+	ch.Rows = append(ch.Rows, p)
+	return false
+}
+
+func periodAt(now *moment, shown []*member) Period {
+	p := Period{From: now.at, Servers: map[string]State{}, NoLeader: now.vacancy != nil, Outage: now.vacancy != nil && now.vacancy.counts}
+	if i := slices.Index(now.states[:], StateLeads); i >= 0 {
+		p.Leader = shown[i].Name
+	}
+
+	for i, m := range shown {
+		state := now.states[i]
+		if state == presumed && p.Leader != "" && now.called[i] {
+			state = StateUp
+		} else if state == presumed {
+			state = StateSilent
+		}
+		p.Servers[m.Name] = state
+	}
+	return p
+}
+
+func changeAt(now *moment) Change {
+	subject := now.line.Server
+	if now.subject != nil {
+		subject = now.subject.Name
+	}
+	return Change{At: now.at, Server: subject, Kind: now.kind, Text: textAt(now, subject), Line: now.line.Line, weight: weightOf(now)}
+}
+
+// textAt words a change. Most are what their line says.
+func textAt(now *moment, subject string) string {
+	e := &now.line
+	switch {
+	case now.kind == ChangeStart:
+		return subject + " starts" + sayIf(now.variant&startsSealed != 0, " sealed") + sayIf(now.variant&startsUnannounced != 0, ", and had logged no stop")
+	case now.kind == ChangeStop:
+		return subject + " is asked to stop"
+	case now.kind == ChangeSeal:
+		return subject + " is sealed"
+	case e.Kind == Started && now.kind != ChangeMove && now.kind != ChangeWipe:
+		return subject + " starts raft"
+	case now.kind == ChangeLeader && !e.is(winning):
+		return subject + " logs as the leader"
+	case now.kind == ChangeLeader && now.follows.length() >= time.Millisecond:
+		return subject + e.fill(" wins [term $term|an election]") + ", after " + human.Lasting(now.follows.Duration()) + " without a leader"
+	case now.kind == ChangeLeader:
+		return subject + e.fill(" wins [term $term|an election]")
+	case now.kind == ChangeStall:
+		return subject + " steps down only now, so it may have stalled"
+	case now.kind == ChangeStepDown && e.Kind != SteppedDown && e.Kind != PeerNewerTerm:
+		return subject + " no longer leads"
+	case now.kind == ChangeUnreachable && e.Err != "":
+		return fmt.Sprintf("%s fails to reach %s: %s", e.Server, subject, gistOf(e))
+	case now.kind == ChangeUnreachable:
+		return fmt.Sprintf("%s gets no answer from %s", e.Server, subject)
+	case now.variant&failuresEnd != 0:
+		return fmt.Sprintf("%s fails to reach %s for the last time", e.Server, subject)
+	case now.kind == ChangeReachable:
+		return fmt.Sprintf("%s answers %s", subject, e.Server)
+	case now.kind == ChangeSilence && now.subject == nil:
+		return "the last line that shows the lack of a leader"
+	case now.kind == ChangeSilence:
+		return subject + " falls silent"
+	case now.kind == ChangeWipe:
+		return subject + " is back without its data"
+	case now.kind == ChangeMove:
+		return fmt.Sprintf("%s calls itself %s, not %s", subject, e.moves.own, e.moves.listed)
+	case now.kind == ChangeDisk:
+		return subject + " " + textOfLine(e)[:len(textOfLine(e))-1]
+	case now.kind == ChangeMember:
+		return e.Server + e.fill(" proposes to [$reason|change] $peer")
+	}
+	return e.Server + " " + human.Clip(e.Sentence(), maxGist)
+}
+
+// The weights of changes. If a chronology has no room for all, the lightest go first.
+const (
+	weightRoutine = iota
+	weightLifecycle
+	weightTrouble
+	weightOutage
+	weightFault
+)
+
+func weightOf(now *moment) int {
+	inOutage := now.vacancy != nil && (now.vacancy.counts || !now.vacancy.planned)
+	switch {
+	case now.hidden:
+		return weightRoutine
+	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeStall}, now.kind):
+		return weightFault
+	case inOutage, now.follows != nil && now.follows.counts:
+		return weightOutage
+	case now.kind == ChangeUnreachable, now.kind == ChangeReachable, now.kind == ChangeSnapshot,
+		now.line.Reason == Removed, now.variant&startsUnannounced != 0:
+		return weightTrouble
+	case now.kind == ChangeMember, now.kind == ChangeOther:
+		return weightRoutine
+	}
+	return weightLifecycle
+}

@@ -1,0 +1,172 @@
+package serverlog
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// contact is what the lines of other servers show of a server.
+type contact struct {
+	called       bool      // the last leader replicates to it
+	lapsed       bool      // the failures have ended without an answer, and it has logged nothing since
+	failure      *failure  // nil unless requests to it fail
+	worked       time.Time // when a line last showed that it takes part in the cluster
+	removed      bool      // a leader has proposed to remove it from the configuration
+	acceptedFrom *member   // the current leader, once it has taken that one's entries
+}
+
+// failure is a time in which requests to a server fail.
+type failure struct {
+	caller *member
+	first  *moment
+
+	// isError is set once a request has failed. That ends a pipeline, so a leader will log the next answer. It does not after a
+	// mere delay.
+	isError bool
+
+	campaigns bool  // the server has done so meanwhile, and has not started again since
+	last      Event // only its end, its server and its line
+}
+
+// briefFailure is the longest failure that a chronology leaves out. Each start and each stop has one.
+const briefFailure = 2 * time.Second
+
+// followContact reads what a line of m says about its peer, which is nil if that is of another cluster.
+func (c *chronicle) followContact(m, peer *member, e *Event) {
+	switch {
+	case peer == nil:
+	case e.is(unanswered), e.Reason == Snapshot && strings.Contains(e.Err, "dial "):
+		c.fail(m, peer, e)
+	case e.is(answered):
+		c.answer(m, peer, e)
+	case e.Kind == AddedPeer && !peer.called:
+		peer.called = true
+		c.changed = true
+	case e.Kind == Reconfigured:
+		c.reconfigure(peer, e)
+	}
+}
+
+func (c *chronicle) reconfigure(peer *member, e *Event) {
+	peer.removed = e.Reason == Removed
+	if peer.removed {
+		peer.failure = nil
+		peer.called = false
+	}
+	c.note(ChangeMember, peer, e)
+}
+
+func (c *chronicle) fail(m, peer *member, e *Event) {
+	// A server that is cut off fails to reach all others. So while there is a leader, only its failures count.
+	isDeposed := !m.deposedAt.IsZero()
+	if c.leader != nil && !m.leads || isDeposed || m.life.isLeaving() || peer.removed {
+		return
+	}
+
+	f := peer.failure
+	if f == nil {
+		f = &failure{campaigns: peer.last.Role == Candidate && e.At.Sub(peer.heard) < maxError}
+		peer.failure = f
+		f.first = c.note(ChangeUnreachable, peer, e)
+		f.first.hidden = c.stateOf(peer) != StateUnreachable && !f.campaigns // its own log has said why
+	}
+	f.caller = m
+	f.isError = f.isError || e.Kind == RequestFailed
+	peer.called = peer.called || m.leads
+	if !e.Until.Before(f.last.Until) {
+		f.last.Until = e.Until
+		f.last.Server = e.Server
+		f.last.Line = e.Line
+	}
+}
+
+func (c *chronicle) answer(m, peer *member, e *Event) {
+	switch {
+	case e.Kind == Pipelining:
+		m.worked = e.At
+		peer.worked = e.At
+		peer.stored = max(peer.stored, firstEntries)
+		peer.acceptedFrom = m
+	case e.Kind == AppendRejected && peer.acceptedFrom == m && m.leads && e.Index > 0 && e.Index <= firstEntries && !peer.verbose:
+		c.noteWipe(peer, e) // a follower never removes the entries of its current leader
+	}
+
+	if m.leads && !peer.called {
+		peer.called = true
+		c.changed = true
+	}
+	if f := peer.failure; f != nil && f.caller != m && !m.leads {
+		return
+	}
+
+	c.forgive(peer, e.At)
+	if peer.failure != nil || peer.lapsed || peer.missed && m.leads {
+		peer.failure = nil
+		peer.lapsed = false
+		peer.missed = false
+		c.note(ChangeReachable, peer, e)
+	}
+}
+
+// forgive erases a server's failure if that was brief, or if no request has failed since it started.
+func (c *chronicle) forgive(m *member, now time.Time) {
+	f := m.failure
+	if f == nil {
+		return
+	}
+
+	from := f.first.at
+	if m.life == lifeRunning {
+		from = later(from, m.since)
+	}
+	isBrief := now.Sub(from) < briefFailure && !c.tally.overlaps(from, now)
+	if isBrief || m.hasRestartedSinceFailure() {
+		c.eraseFailure(m)
+	}
+}
+
+func (m *member) hasRestartedSinceFailure() bool {
+	return m.failure != nil && m.life == lifeRunning && !m.failure.last.Until.After(m.since)
+}
+
+// eraseFailure rewrites the moments as if requests to a server had not failed since it last started.
+func (c *chronicle) eraseFailure(m *member) {
+	first := m.failure.first
+	m.failure = nil
+
+	from := first.at
+	if m.life == lifeRunning && from.Before(m.since) {
+		from = m.since
+	} else {
+		first.hidden = true
+	}
+	c.rewriteFailure(c.since(from), m)
+	c.changed = true
+}
+
+// rewriteFailure gives a server the state that it has without its failure.
+func (c *chronicle) rewriteFailure(moments []*moment, m *member) {
+	rewrite(moments, m, StateCutOff, StateUp)
+	if m.missed || m.lapsed {
+		rewrite(moments, m, StateUnreachable, StateSilent)
+	} else {
+		rewrite(moments, m, StateUnreachable, presumed)
+	}
+}
+
+// expireFailure ends a failure at its last line. Raft would have tried again since.
+func (c *chronicle) expireFailure(m *member) {
+	f := m.failure
+	if !f.isError && f.last.Until.Sub(f.first.at) < briefFailure && c.leader == f.caller {
+		c.eraseFailure(m)
+		return
+	}
+
+	m.failure = nil
+	m.lapsed = f.isError && !m.heard.After(f.last.Until)
+	if end := c.noteEarlier(ChangeReachable, m, &f.last, f.last.Until); end != nil {
+		end.variant = failuresEnd
+		c.rewriteFailure(c.moments[slices.Index(c.moments, end):], m)
+	}
+}

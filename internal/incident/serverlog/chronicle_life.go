@@ -1,0 +1,304 @@
+package serverlog
+
+import (
+	"net"
+	"slices"
+	"strings"
+	"time"
+)
+
+// life is the stage of a server's process.
+type life uint8
+
+const (
+	lifeUnknown  life = iota
+	lifeLaunched      // raft has not started yet
+	lifeRunning
+	lifeStopping // raft still runs
+	lifeStopped
+	lifeSealing // raft still runs
+	lifeSealed
+	lifeDead
+)
+
+// isLeaving reports whether somebody has asked the server to stop or to seal.
+func (l life) isLeaving() bool { return l >= lifeStopping && l <= lifeSealed }
+
+// lifetime is what a server's own lines have shown so far.
+type lifetime struct {
+	life     life
+	since    time.Time // when raft started, or the server was asked to stop
+	leftAt   time.Time // when it was last asked to stop or to seal; zero if it has failed since
+	launches bool      // its log shows when the process starts, so "initial configuration" alone is no restart
+	inBanner bool      // Vault has begun to start, and has not been asked to stop since
+	unseal   *moment   // at which raft last started in a sealed server
+	diskAt   time.Time // of its last disk error
+
+	stored  uint64 // it is known to have had the entries up to here
+	address string // that it gives itself in this life
+	listed  string // its address in the configuration that it started with
+	moved   bool   // that these differ is noted
+}
+
+// followProcess reads what a line says about the process that wrote it.
+func (c *chronicle) followProcess(m *member, rec *record) {
+	e := &rec.Event
+	switch e.Kind {
+	case Launched:
+		c.launch(m, e)
+	case Started:
+		c.startRaft(m, e)
+	case ShuttingDown, ShutDown, Sealing, Sealed:
+		c.stop(m, e)
+	case Unsealed:
+		c.unseal(m, e)
+	case Panicked, Died, StartFailed:
+		c.die(m, e)
+	case SteppedDown:
+		if e.Reason == Shutdown {
+			c.setLife(m, lifeStopped, e)
+		}
+	case Recovered:
+		m.stored = 0
+		c.note(ChangeRecovery, m, e)
+	case DiskFailed:
+		if e.At.Sub(m.diskAt) > repeatWindow {
+			c.note(ChangeDisk, m, e)
+		}
+		m.diskAt = e.Until
+	case InstalledSnapshot:
+		c.note(ChangeSnapshot, m, e)
+	}
+
+	if m.life != lifeRunning && c.showsRaftRunning(m, e) {
+		c.setLife(m, lifeRunning, e)
+	}
+	if m.life.isLeaving() && !m.inBanner {
+		e.marks |= whileLeaving
+	}
+	c.followData(m, e)
+	c.followAddress(m, rec)
+}
+
+// showsRaftRunning reports whether a line contradicts that raft has stopped, or never ran. Its goroutines still log during a stop.
+func (c *chronicle) showsRaftRunning(m *member, e *Event) bool {
+	if m.life == lifeUnknown {
+		return !isForeign(e.Kind) || e.Kind == AppError && e.Crash == nil
+	}
+	if m.life.isLeaving() {
+		return e.is(newRound|winning) && e.At.Sub(m.since) > repeatWindow
+	}
+	return !e.is(early)
+}
+
+func (c *chronicle) setLife(m *member, now life, e *Event) {
+	if now.isLeaving() && !m.life.isLeaving() {
+		m.leftAt = e.At
+	}
+
+	m.life = now
+	m.since = e.At
+	m.inBanner = m.inBanner && now == lifeRunning
+	c.changed = true
+}
+
+func (c *chronicle) launch(m *member, e *Event) {
+	// Vault has several such lines. A collector's time for them can be later than that of raft's first line.
+	isSameStart := m.inBanner && (m.life != lifeRunning || e.At.Sub(m.since) < maxError)
+	if isSameStart {
+		return
+	}
+
+	variant := c.endLife(m, e)
+	m.launches = true
+	m.address = ""
+	c.setLife(m, lifeLaunched, e)
+	m.inBanner = e.Reason == AwaitsUnseal
+	if e.Reason == AwaitsUnseal && m.verbose { // else its log would not show an unseal
+		m.life = lifeSealed
+		variant |= startsSealed
+	}
+	c.note(ChangeStart, m, e).variant = variant
+}
+
+// endLife ends the process before a start.
+func (c *chronicle) endLife(m *member, start *Event) (v variant) {
+	if m.life == lifeRunning {
+		m.leftAt = time.Time{}
+		c.fallSilent(m, time.Second, start.At)
+		if m.launches && m.verbose {
+			v = startsUnannounced
+		}
+	}
+
+	c.endReign(m, start, false)
+	m.missed = false
+	if m.failure != nil {
+		m.failure.campaigns = false
+	}
+	return v
+}
+
+func (c *chronicle) startRaft(m *member, e *Event) {
+	m.moved = false
+	m.listed = addressIn(e, m.Name)
+
+	switch was := m.life; {
+	case was == lifeSealed || was == lifeSealing:
+		c.setLife(m, lifeRunning, e)
+		m.unseal = c.note(ChangeUnseal, m, e)
+	case was == lifeLaunched:
+		launched := m.since
+		c.setLife(m, lifeRunning, e)
+		if e.At.Sub(launched) < rowMin {
+			m.since = launched
+			rewrite(c.since(launched), m, StateStarting, c.stateOf(m))
+		}
+	case was == lifeRunning && m.launches && m.app() == "vault": // when it is initialized, Vault restarts raft
+		c.endReign(m, e, true)
+	default:
+		variant := c.endLife(m, e)
+		m.address = ""
+		c.setLife(m, lifeRunning, e)
+		c.note(ChangeStart, m, e).variant = variant
+	}
+}
+
+func (c *chronicle) unseal(m *member, e *Event) {
+	switch {
+	case m.life == lifeSealed || m.life == lifeUnknown:
+		c.setLife(m, lifeRunning, e)
+		c.note(ChangeUnseal, m, e)
+	case m.unseal != nil && e.At.Sub(m.unseal.at) < maxError:
+		m.unseal.line = *e
+	}
+	m.unseal = nil
+}
+
+func (c *chronicle) stop(m *member, e *Event) {
+	isShutdown := e.Kind == ShuttingDown || e.Kind == ShutDown
+	raftEnds := e.Kind == ShutDown || e.Kind == Sealed
+	wasStopping := m.life == lifeStopping || m.life == lifeStopped
+
+	c.forgive(m, e.At)
+	kind := ChangeKind("")
+	switch {
+	case isShutdown && !wasStopping:
+		kind = ChangeStop
+		c.setLife(m, lifeStopping, e)
+	case !isShutdown && !m.life.isLeaving():
+		kind = ChangeSeal
+		c.setLife(m, lifeSealing, e)
+	}
+
+	if raftEnds {
+		c.endReign(m, e, true)
+		m.life = lifeSealed
+		if isShutdown || wasStopping {
+			m.life = lifeStopped
+		}
+	}
+	if kind != "" {
+		c.note(kind, m, e)
+	}
+}
+
+func (c *chronicle) die(m *member, e *Event) {
+	// Consul and Nomad exit with status 1 after SIGTERM, and a supervisor logs that as a failure.
+	if m.life == lifeStopped && e.Reason == Exited && e.At.Sub(m.since) < deathWindow {
+		e.marks |= afterStop
+		return
+	}
+
+	wasDead := m.life == lifeDead && (e.Reason == Exited || e.At.Sub(m.since) < deathWindow)
+	if wasDead {
+		return
+	}
+	m.leftAt = time.Time{}
+	c.endReign(m, e, false)
+	c.setLife(m, lifeDead, e)
+	c.note(ChangeDeath, m, e)
+}
+
+// fallSilent takes back that a server ran after its last line, unless at most grace has passed since then.
+func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
+	if now.Sub(m.heard) <= grace {
+		return
+	}
+
+	if last := c.noteEarlier(ChangeSilence, m, &m.last, m.heard); last != nil {
+		after := c.moments[slices.Index(c.moments, last):]
+		rewrite(after, m, StateUp, presumed)
+		rewrite(after, m, StateCutOff, StateUnreachable)
+	}
+}
+
+// followData finds a server whose log ends before an entry that it is known to have stored.
+func (c *chronicle) followData(m *member, e *Event) {
+	lost := false
+	switch e.Kind {
+	case Started:
+		lost = e.Index == 0 && m.stored > 0 && strings.Contains(e.Line.Text, "[]")
+		m.stored = max(m.stored, min(e.Index, 1))
+	case LogMismatch:
+		namesItsEnd := e.Index > 0 && e.Err == entryMissing && strings.Contains(e.Line.Text, "last")
+		lost = namesItsEnd && e.Last < m.stored
+	case SnapshotTaken, Restored:
+		m.stored = max(m.stored, e.Index)
+	case BecameCandidate:
+		m.stored = max(m.stored, 1)
+	case Truncated:
+		m.stored = min(m.stored, max(e.Index, 1)-1)
+	}
+
+	if lost {
+		c.noteWipe(m, e)
+	}
+}
+
+// firstEntries is how many entries a follower has once a leader has sent it any: a configuration and a no-op.
+const firstEntries = 2
+
+func (c *chronicle) noteWipe(m *member, e *Event) {
+	m.stored = 0
+	m.acceptedFrom = nil
+	m.LostData = e.At
+	e.marks |= showsLostData
+	c.note(ChangeWipe, m, e)
+}
+
+// followAddress finds a server that calls itself by another address than its own configuration does.
+func (c *chronicle) followAddress(m *member, rec *record) {
+	if own := rec.self.address; own != "" {
+		m.address = own
+	} else if own := rec.advertised.address; own != "" {
+		m.address = own
+	} else if rec.Kind != Started {
+		return
+	}
+
+	if m.life == lifeRunning && !m.moved && differ(m.address, m.listed) {
+		m.moved = true
+		rec.marks |= showsMove
+		rec.moves = &move{own: m.address, listed: m.listed}
+		c.note(ChangeMove, m, &rec.Event)
+	}
+}
+
+// move is the two addresses of a server.
+type move struct{ own, listed string }
+
+// differ reports whether two addresses cannot lead to the same socket. A name and an IP address can.
+func differ(own, listed string) bool {
+	ownHost, ownPort, ownErr := net.SplitHostPort(own)
+	listedHost, listedPort, listedErr := net.SplitHostPort(listed)
+	if ownErr != nil || listedErr != nil || isWildcard(own) || isWildcard(listed) {
+		return false
+	}
+
+	ownIP, listedIP := net.ParseIP(ownHost), net.ParseIP(listedHost)
+	if ownIP == nil || listedIP == nil {
+		return ownHost == listedHost && ownPort != listedPort
+	}
+	return ownPort != listedPort || !ownIP.Equal(listedIP)
+}

@@ -1,0 +1,92 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/human"
+)
+
+// marked returns the lines that have a mark.
+func (all events) marked(m mark) events {
+	return all.where(func(e *Event) bool { return e.marks&m != 0 })
+}
+
+// lostData reports a server that came back without entries that it had stored.
+func (c *scene) lostData(v *Server) {
+	if v.LostData.IsZero() {
+		return
+	}
+
+	isAbout := func(e *Event) bool { return e.Kind == AppendRejected == (e.Server != v.Name) }
+	e := slices.Concat(c.by[v.Name], c.about[v.Name]).marked(showsLostData).firstWhere(isAbout)
+	if e == nil {
+		return
+	}
+
+	headline := v.Name + " restarted without a configuration, so it may have lost its data."
+	switch e.Kind {
+	case LogMismatch:
+		headline = v.Name + e.fill(" has lost its data: its raft log [ends at entry $last|is empty], but had more before.")
+	case AppendRejected:
+		headline = fmt.Sprintf("%s has lost its data: it no longer has the entries that it had accepted from %s.", v.Name, e.Server)
+	}
+	start := c.own(v, Started).before(e.order + 1).last()
+	c.report(Problem, TopicLostData, headline,
+		"If it keeps its ID, it can vote twice in a term, and it lacks entries that it had acknowledged.", e, start)
+}
+
+// moved reports a server whose address is not the one in the configuration that it started with.
+func (c *scene) moved(v *Server) {
+	if !c.mayHave(Started) {
+		return
+	}
+
+	if e := c.by[v.Name].marked(showsMove).last(); e != nil {
+		start := c.own(v, Started).before(e.order + 1).last()
+		c.report(Problem, TopicMoved, fmt.Sprintf("%s calls itself %s, and its configuration has %s.", v.Name, e.moves.own, e.moves.listed),
+			"Raft calls the address in the configuration, until a leader changes it or the application translates it.", e, start)
+	}
+}
+
+// stoppedAtTheEnd reports the servers whose logs end with a seal or an orderly stop.
+func (c *scene) stoppedAtTheEnd() {
+	if !c.mayHave(Launched, ShuttingDown, ShutDown, Sealing, Sealed) {
+		return
+	}
+
+	var sealed, stopped events
+	for _, v := range c.servers {
+		m := c.chronicle.byName[v.Name]
+		switch {
+		case m.removed:
+		case m.life == lifeSealing, m.life == lifeSealed:
+			sealed = appendLine(sealed, c.own(v, Launched, Sealing, Sealed).last())
+		case m.life == lifeStopping, m.life == lifeStopped:
+			stopped = appendLine(stopped, c.own(v, ShuttingDown, ShutDown).last())
+		}
+	}
+
+	if n := len(sealed); n > 0 {
+		restarted := sealed.of(Launched)
+		c.report(Problem, TopicSealed, fmt.Sprintf("%s %s sealed, and no later line shows an unseal.", writersIn(sealed), human.Pick(n, "is", "are")),
+			sentences(sayIf(restarted != nil, writersIn(restarted)+" started again, and a server starts sealed."), "A sealed server does not run raft."),
+			sealed...)
+	}
+	if n := len(stopped); n > 0 {
+		severity := Problem
+		if c.chronicle.endsInShutdown() {
+			severity = Notice
+		}
+		c.report(severity, TopicStopped, fmt.Sprintf("%s %s asked to stop, and no later line shows a start.", writersIn(stopped), human.Pick(n, "was", "were")),
+			"", stopped...)
+	}
+}
+
+// appendLine appends a line unless it is nil.
+func appendLine(all events, e *Event) events {
+	if e == nil {
+		return all
+	}
+	return append(all, e)
+}

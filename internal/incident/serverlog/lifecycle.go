@@ -1,0 +1,222 @@
+package serverlog
+
+import (
+	"cmp"
+	"net"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/incident/serverlog/envelope"
+)
+
+// lifecycleWording is a line in which a server says that it starts or stops, or who it is. Raft itself logs nothing when it stops.
+type lifecycleWording struct {
+	app     string // as appOf names it; empty if several say this
+	kind    Kind
+	reason  Reason
+	opening string
+	rest    *regexp.Regexp // what must follow. It can have the groups "address" and "id"
+	loggers []string       // if other programs use the same words
+}
+
+func (w lifecycleWording) from(loggers ...string) lifecycleWording {
+	w.loggers = loggers
+	return w
+}
+
+func announces(app string, kind Kind, reason Reason, opening, rest string) lifecycleWording {
+	return lifecycleWording{app: app, kind: kind, reason: reason, opening: opening, rest: regexp.MustCompile("^" + rest)}
+}
+
+// lifecycleWordings has the file that logs each line, in the source of its program. OpenBao's loggers are those of Vault.
+var lifecycleWordings = []lifecycleWording{
+	// Consul: command/agent/agent.go
+	announces("consul", Launched, "", "Starting Consul agent", ``),
+	announces("consul", Advertised, "", "Node ID: ", `'(?P<id>[0-9a-f-]{36})'`),
+	announces("consul", ShuttingDown, "", "Caught: signal=", `(?:terminated|interrupt)`),
+
+	// Nomad: command/agent/command.go. Its "Node Id" is the client's, and not the one that raft uses.
+	announces("nomad", Launched, "", "Starting Nomad agent", ``),
+	announces("nomad", Advertised, "", "Advertise Addrs: ", `.*RPC: (?P<address>[^;\s]+)`),
+
+	// Both: Consul's command before 1.7 and Nomad's command, then agent/consul/server.go and nomad/server.go
+	announces("", ShuttingDown, "", "Caught signal: ", ` ?(?:terminated|interrupt)`),
+	announces("", ShutDown, "", "shutting down server", `$`).from("agent.server", "consul", "nomad"),
+
+	// Vault and OpenBao: command/server.go. Only "proxy environment" has a time, and is in a log_file.
+	announces("vault", Launched, AwaitsUnseal, "Vault server configuration:", ``),
+	announces("vault", Launched, AwaitsUnseal, "OpenBao server configuration:", ``),
+	announces("vault", Launched, AwaitsUnseal, "Vault server started!", ``),
+	announces("vault", Launched, AwaitsUnseal, "OpenBao server started!", ``),
+	announces("vault", Launched, AwaitsUnseal, "proxy environment", `(?:$|: http_proxy=)`),
+	announces("vault", Advertised, "", "Cluster Address: ", `https://(?P<address>[^/\s]+)`),
+	announces("vault", ShuttingDown, "", "Vault shutdown triggered", ``),
+	announces("vault", ShuttingDown, "", "OpenBao shutdown triggered", ``),
+
+	// Vault and OpenBao: vault/core.go
+	announces("vault", Sealing, "", "marked as sealed", `$`).from("core"),
+	announces("vault", Sealed, "", "vault is sealed", `$`).from("core"),
+	announces("vault", Unsealed, "", "vault is unsealed", `$`).from("core"),
+
+	// rqlite: cmd/rqlited/main.go and signals.go, and store/store.go. It cannot be sealed.
+	announces("rqlite", Launched, "", "rqlited starting, version", ``),
+	announces("rqlite", Advertised, "", "opening store with node ID ", `(?P<id>[^,\s]+)(?:, listening on (?P<address>\S+))?`),
+	announces("rqlite", ShuttingDown, "", "received signal ", `\\?"(?:terminated|interrupt)`),
+	announces("rqlite", ShutDown, "", "rqlite server stopped", ``),
+}
+
+func isLifecycle(k Kind) bool {
+	switch k {
+	case Launched, Advertised, ShuttingDown, ShutDown, Sealing, Sealed, Unsealed:
+		return true
+	}
+	return false
+}
+
+// isForeign reports whether another part of the process or its host writes the lines of a kind, and not raft.
+func isForeign(k Kind) bool { return isAlarm(k) || isLifecycle(k) }
+
+func lifecycleOpenings() (all []string) {
+	for _, w := range lifecycleWordings {
+		all = append(all, w.opening)
+	}
+	return all
+}
+
+// lifecycleWordingOf returns the row of a message with the groups of its pattern, or nil.
+func lifecycleWordingOf(text string) (*lifecycleWording, []string) {
+	for i := range lifecycleWordings {
+		w := &lifecycleWordings[i]
+		rest, ok := strings.CutPrefix(text, w.opening)
+		if !ok {
+			continue
+		}
+		if groups := w.rest.FindStringSubmatch(rest); groups != nil {
+			return w, groups
+		}
+	}
+	return nil, nil
+}
+
+// parseLifecycle gives a Kind to a line that is not raft's. It reports whether the line is about the server's lifecycle.
+func parseLifecycle(logger []byte, r *record) bool {
+	w, groups := lifecycleWordingOf(r.Line.Text)
+	if w == nil || w.loggers != nil && !slices.Contains(w.loggers, string(logger)) {
+		return false
+	}
+
+	r.Kind = w.kind
+	r.Reason = w.reason
+	if i := w.rest.SubexpIndex("id"); i > 0 {
+		r.advertised.id = groups[i]
+	}
+	if i := w.rest.SubexpIndex("address"); i > 0 && hasPort(groups[i]) {
+		r.advertised.address = groups[i]
+	}
+	return true
+}
+
+func hasPort(address string) bool {
+	_, port, err := net.SplitHostPort(address)
+	return err == nil && port != ""
+}
+
+// bannerLinesMax is how many lines a banner can have. Vault's has about 20.
+const bannerLinesMax = 64
+
+// readLifecycle keeps a lifecycle line. A banner has no times, and belongs to the lines that follow it, because those before it
+// can be days older. So such a line waits for the next time.
+func (r *reader) readLifecycle(f *file, l *envelope.Line, rec *record) {
+	if l.Time.Form == envelope.NoTime {
+		f.banner = append(f.banner, newSampled(l, rec))
+	} else {
+		r.admit(f, l, rec)
+	}
+}
+
+// dateBanner keeps the lines that wait for a time, if a line has one or comes too late for them.
+func (r *reader) dateBanner(f *file, l *envelope.Line) {
+	if f.banner == nil {
+		return
+	}
+	if l.Time.Form != envelope.NoTime || l.Number-f.banner[0].rec.Line.Number > bannerLinesMax {
+		r.admitBanner(f, l.Time)
+	}
+}
+
+// admitBanner keeps the lines that wait for a time. Without one, they get that of the line before them.
+func (r *reader) admitBanner(f *file, at envelope.Stamp) {
+	for _, s := range f.banner {
+		s.line.Time = at
+		r.admit(f, &s.line, &s.rec)
+	}
+	f.banner = nil
+}
+
+// keepLifecycle adds a lifecycle line to the stream of its server. It drops that of another program on the host.
+func (r *reader) keepLifecycle(f *file, l *envelope.Line, rec *record) {
+	w, _ := lifecycleWordingOf(rec.Line.Text)
+	program := cmp.Or(string(l.Program), w.app)
+
+	near := r.streamsNear(f, l, rec)
+	i := slices.IndexFunc(near, func(s *stream) bool { return s.runs(program) })
+	if i < 0 {
+		return
+	}
+
+	f.count(rec, 1)
+	rec.At = near[i].timeOfOther(l.Time)
+	rec.fingerprint()
+	r.add(near[i], rec)
+}
+
+// withoutBystanders removes the logs that only have lifecycle lines, unless another log calls their address. So the log of a sealed
+// Vault counts, and that of a Nomad client does not.
+func withoutBystanders(logs []*server) []*server {
+	called := map[string]bool{}
+	for _, v := range logs {
+		for _, rec := range v.records {
+			rec.eachRef(func(to ref) { called[to.address] = true })
+		}
+	}
+
+	return slices.DeleteFunc(logs, func(v *server) bool {
+		takesPart := slices.ContainsFunc(v.records, func(rec *record) bool { return !isLifecycle(rec.Kind) })
+		isCalled := slices.ContainsFunc(v.addresses, func(address string) bool { return called[address] })
+		if takesPart || isCalled {
+			return false
+		}
+
+		for _, s := range v.streams {
+			for _, rec := range s.records {
+				s.file.count(rec, -1)
+			}
+		}
+		return true
+	})
+}
+
+// adoptAdvertised adds what a server says of itself outside of raft's lines, which lack the address in JSON.
+func (v *server) adoptAdvertised() {
+	var newest ref
+	for _, rec := range v.records {
+		v.adopt(rec.advertised)
+		newest.id = cmp.Or(rec.self.id, rec.advertised.id, newest.id)
+		newest.address = cmp.Or(rec.self.address, rec.advertised.address, newest.address)
+	}
+
+	v.ids = withLast(v.ids, newest.id)
+	v.addresses = withLast(v.addresses, newest.address)
+	if hasPort(newest.address) && !isWildcard(newest.address) {
+		v.OwnAddress = newest.address
+	}
+}
+
+// withLast moves an element to the end, if a slice has it.
+func withLast(all []string, last string) []string {
+	if i := slices.Index(all, last); i >= 0 {
+		return append(slices.Delete(all, i, i+1), last)
+	}
+	return all
+}

@@ -1,0 +1,105 @@
+package serverlog
+
+import (
+	"slices"
+	"time"
+)
+
+// lasting are the topics that no later line settles. They are about lost data, broken guarantees, or faults that can recur.
+var lasting = []Topic{
+	TopicSameTerm, TopicLoopback, TopicSameAddress, TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData,
+	TopicLoneVoter, TopicTwoLeaders, TopicSealed, TopicStopped, TopicRecovery, TopicNeighbors, TopicLeaders,
+}
+
+// settle turns the findings into notices whose trouble has ended, and did not overlap an outage.
+func (c *scene) settle() {
+	for i := range c.findings {
+		f := &c.findings[i]
+		if slices.Contains(lasting, f.Topic) || len(f.Events) == 0 || !c.chronicle.settles(f) {
+			continue
+		}
+
+		f.wasProblem = f.Severity == Problem
+		f.Severity = Notice
+		f.Settled = true
+	}
+}
+
+// settles reports whether the trouble in a finding's lines is over.
+func (c *chronicle) settles(f *Finding) bool {
+	var trouble events
+	for i := range f.Events {
+		if e := &f.Events[i]; e.is(complaint) || e.marks&showsMove != 0 {
+			trouble = append(trouble, e)
+		}
+	}
+	if trouble == nil { // the finding is about what its lines show together, like many restarts
+		if f.Severity == Notice {
+			return false
+		}
+		trouble = events{&f.Events[len(f.Events)-1]}
+	}
+
+	// Each orderly stop has errors, such as that the transport is closed.
+	trouble = trouble.where(func(e *Event) bool { return e.marks&whileLeaving == 0 })
+	if trouble == nil {
+		return true
+	}
+
+	if f.Severity == Problem && c.tally.overlaps(trouble[0].At, trouble.end()) {
+		return false
+	}
+	return !slices.ContainsFunc(trouble, func(e *Event) bool { return !c.isOver(e) })
+}
+
+// isOver reports whether the server that a line complains of has worked since, or was only stopped in order.
+func (c *chronicle) isOver(e *Event) bool {
+	subject := c.byName[e.Server]
+	if peer := c.byName[e.Peer]; peer != nil {
+		subject = peer
+	}
+
+	until := e.Until
+	if e.Kind == RefusedVote && !subject.campaignedAt.IsZero() { // a server that was paused answers late
+		until = subject.campaignedAt
+	}
+	hasWorkedSince := subject.worked.After(until)
+	if hasWorkedSince || e.marks&showsMove != 0 {
+		return hasWorkedSince
+	}
+	return subject.wasAwayInOrder(e) || c.endsInShutdown() && !e.At.Before(c.firstStop())
+}
+
+// wasAwayInOrder reports whether a line lies between the server's last orderly stop and the start of its raft.
+func (m *member) wasAwayInOrder(e *Event) bool {
+	if m.leftAt.IsZero() || e.At.Before(m.leftAt.Add(-briefFailure)) {
+		return false
+	}
+	isBack := m.life == lifeRunning && m.failure == nil
+	return m.life.isLeaving() || isBack && !e.Until.After(m.since.Add(briefFailure))
+}
+
+// endsInShutdown reports whether the logs end because all their servers were stopped, at about the same time.
+func (c *chronicle) endsInShutdown() bool {
+	stopped := 0
+	for _, m := range c.members {
+		switch {
+		case m.life == lifeStopping, m.life == lifeStopped:
+			stopped++
+		case m.HasLog() && !m.removed:
+			return false
+		}
+	}
+	return stopped > 0 && c.end.Sub(c.firstStop()) <= time.Duration(stopped)*repeatWindow
+}
+
+// firstStop returns when the first of the servers that are stopped now was asked to.
+func (c *chronicle) firstStop() time.Time {
+	first := c.end
+	for _, m := range c.members {
+		if m.life.isLeaving() && !m.removed && m.since.Before(first) {
+			first = m.since
+		}
+	}
+	return first
+}
