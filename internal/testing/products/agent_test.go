@@ -1,0 +1,90 @@
+//go:build linux
+
+package products
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Nomad and Consul both call their server an agent, and share much of its API.
+
+const nomadConfig = `
+name = %[1]q
+data_dir = %[2]q
+bind_addr = %[3]q
+disable_update_check = true
+advertise {
+  http = %[3]q
+  rpc = %[3]q
+  serf = %[3]q
+}
+server {
+  enabled = true
+  bootstrap_expect = %[4]d
+  server_join {
+    retry_join = ["%[5]s"]
+    retry_interval = "1s"
+  }
+}
+# Only a client fingerprints the cloud.
+client {
+  enabled = false
+}
+consul {
+  auto_advertise = false
+  server_auto_join = false
+  client_auto_join = false
+}
+`
+
+const consulConfig = `
+node_name = %[1]q
+data_dir = %[2]q
+bind_addr = %[3]q
+client_addr = %[3]q
+disable_update_check = true
+server = true
+bootstrap_expect = %[4]d
+retry_join = ["%[5]s"]
+retry_interval = "1s"
+`
+
+func configureNomad(s *server, peers []string) string  { return configureAgent(nomadConfig, s, peers) }
+func configureConsul(s *server, peers []string) string { return configureAgent(consulConfig, s, peers) }
+
+func configureAgent(format string, s *server, peers []string) string {
+	return fmt.Sprintf(format, s.name, s.dataDir(), s.host, len(peers)+1, strings.Join(peers, `", "`))
+}
+
+func agentRole(s *server) (role, error) {
+	var self struct {
+		Stats struct {
+			Raft struct {
+				State   string
+				Applied string `json:"applied_index"`
+			}
+		}
+	}
+	err := s.call("GET", "agent/self", nil, &self)
+
+	switch raft := self.Stats.Raft; {
+	case raft.State == "Leader":
+		return leader, err
+	case raft.State == "Follower" && raft.Applied != "0":
+		return follower, err
+	}
+	return leaderless, err
+}
+
+func agentVoters(s *server) (int, error) {
+	var configuration raftConfiguration
+	err := s.call("GET", "operator/raft/configuration", nil, &configuration)
+	return configuration.voters(), err
+}
+
+func writeToNomad(s *server, key string) error {
+	return s.call("PUT", "namespace/"+key, object{"Name": key}, nil)
+}
+
+func writeToConsul(s *server, key string) error { return s.call("PUT", "kv/"+key, "value", nil) }

@@ -1,0 +1,139 @@
+//go:build linux
+
+package products
+
+import (
+	"bytes"
+	"encoding/json"
+	"os/exec"
+	"slices"
+	"testing"
+	"time"
+)
+
+// A story is the part of raftscope's JSON that the truth can contradict.
+type story struct {
+	Findings   []struct{ Severity, Topic, Headline string }
+	Chronology struct {
+		Rows   []row
+		Events []event
+	}
+}
+
+type row struct {
+	From, To time.Time
+	Leader   string
+	Servers  map[string]string
+}
+
+type event struct {
+	At           time.Time
+	Server, Kind string
+}
+
+const (
+	// jitter is how far a line can be from the change that it reports.
+	jitter = time.Second
+	// detection is how long the others can take to miss a server: Vault and Consul wait up to 10 s for a heartbeat.
+	detection = 11 * time.Second
+	// delay is how long an action can take to show in the logs of a busy machine.
+	delay = 25 * time.Second
+)
+
+// eventKinds has the kinds of event that can report an action. A killed server logs nothing, so others have to miss it.
+var eventKinds = map[verb][]string{
+	started:  {"start"},
+	unsealed: {"unseal"},
+	stopped:  {"stop"},
+	killed:   {"died", "unreachable"},
+	frozen:   {"stalled"},
+	wiped:    {"wiped"},
+	moved:    {"moved"},
+}
+
+func open(t *testing.T, dir string) story {
+	var stderr bytes.Buffer
+	command := exec.Command(*raftscope, "open", "--json", dir)
+	command.Stderr = &stderr
+	output, err := command.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", command, err, &stderr)
+	}
+
+	var report struct{ Logs story }
+	if err := json.Unmarshal(output, &report); err != nil {
+		t.Fatalf("%s: %v", command, err)
+	}
+	return report.Logs
+}
+
+func compare(t *testing.T, s story, truth *truth, harmless bool) {
+	for _, f := range s.Findings {
+		if harmless && f.Severity == "problem" {
+			t.Errorf("nothing was wrong, but there is a problem (%s): %s", f.Topic, f.Headline)
+		}
+	}
+	if len(s.Chronology.Rows) == 0 {
+		t.Fatal("the story has no chronology")
+	}
+
+	for _, a := range truth.actions {
+		checkAction(t, s.Chronology.Events, a)
+	}
+	for _, r := range s.Chronology.Rows {
+		checkRow(t, r, truth)
+	}
+
+	// A chronology that never names a leader would contradict nothing.
+	for _, o := range truth.observations {
+		namesLeader := func(r row) bool { return r.Leader == o.leader }
+		if o.leader != "" && !slices.ContainsFunc(s.Chronology.Rows, namesLeader) {
+			t.Fatalf("%s led at %s, but no row says that it ever did", o.leader, stamp(o.to))
+		}
+	}
+}
+
+func checkAction(t *testing.T, events []event, a action) {
+	kinds := eventKinds[a.verb]
+	reportsIt := func(e event) bool {
+		isNear := e.At.After(a.at.Add(-jitter)) && e.At.Before(a.at.Add(delay))
+		return isNear && e.Server == a.server && slices.Contains(kinds, e.Kind)
+	}
+	if len(kinds) > 0 && !slices.ContainsFunc(events, reportsIt) {
+		t.Errorf("the test %s %s at %s, but there is no event %v near that time", a.verb, a.server, stamp(a.at), kinds)
+	}
+}
+
+// checkRow only reports the first observation that contradicts a row, because the later ones would repeat it.
+func checkRow(t *testing.T, r row, truth *truth) {
+	for _, o := range truth.observations {
+		if o.from.Before(r.From.Add(jitter)) || o.to.After(r.To.Add(-jitter)) {
+			continue
+		}
+		if fact := contradiction(r, o, truth); fact != "" {
+			t.Errorf("%s at %s, but the row from %s has leader %q, %v", fact, stamp(o.to), stamp(r.From), r.Leader, r.Servers)
+			return
+		}
+	}
+}
+
+// contradiction returns a fact that a row denies, or "".
+func contradiction(r row, o observation, truth *truth) string {
+	if o.leader != "" && r.Leader != "" && r.Leader != o.leader {
+		return o.leader + " led"
+	}
+	for server, state := range r.Servers {
+		if slices.Contains(o.answering, server) && (state == "stopped" || state == "sealed") {
+			return server + " answered"
+		}
+		last := truth.lastAction(server, o.from)
+		isDead := last.verb == killed && o.from.Sub(last.at) > detection
+		if isDead && (state == "leads" || state == "up") {
+			return server + " was dead"
+		}
+		if last.verb == leftSealed && o.from.Sub(last.at) > detection && state != "sealed" {
+			return server + " was sealed"
+		}
+	}
+	return ""
+}

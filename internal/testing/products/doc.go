@@ -1,0 +1,8 @@
+// Package products compares raftscope's story of an incident with what was done to real servers of Nomad, Vault and Consul.
+//
+// Each test starts three servers, causes an incident, and notes the truth: what it did, and who answered and led when. Then
+// it runs raftscope open on the logs and data directories. The tests only run on Linux, with the flag -products, and in a
+// network namespace that has nothing but loopback. The part products of .ci/long sets that up.
+//
+// To add a product, add a row to the table in products_test.go. To add an incident, add one in incidents_test.go.
+package products
