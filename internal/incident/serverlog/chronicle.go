@@ -17,6 +17,7 @@ type chronicle struct {
 	covered bool // each server has a log in which a win would show
 
 	moments []*moment // by time
+	unused  []*moment // that were dropped, to save the garbage collector's work
 	omitted int
 	end     time.Time // of the last line so far
 	changed bool      // the current line may have changed a state
@@ -46,9 +47,17 @@ type member struct {
 	campaignedAt time.Time
 	round        time.Duration // between its last two campaigns
 
-	last  Event     // its newest line; only the times, the kind, the role and the line
-	heard time.Time // when its lines end, with their repeats
-	pause Gap       // the last one between its lines
+	lastKind Kind
+	lastRole Role
+	last     citation // its newest line, at the end of all repeats so far
+	pause    Gap      // the last one between its lines
+}
+
+// citation is a line that may later turn out to begin a row. It is much smaller than its event.
+type citation struct {
+	at     time.Time
+	server string
+	line   Line
 }
 
 // moment is a change, with the states from there on.
@@ -138,8 +147,8 @@ func (c *chronicle) read(m *member, rec *record) {
 		return
 	}
 
-	if e.At.Sub(m.heard) > maxDelay {
-		m.pause = Gap{From: m.heard, To: e.At}
+	if e.At.Sub(m.last.at) > maxDelay {
+		m.pause = Gap{From: m.last.at, To: e.At}
 	}
 	if m.lapsed && !isAlarm(e.Kind) {
 		m.lapsed = false
@@ -154,12 +163,9 @@ func (c *chronicle) read(m *member, rec *record) {
 		c.noteState(m, e)
 	}
 
-	m.last.At = e.At
-	m.last.Until = e.Until
-	m.last.Kind = e.Kind
-	m.last.Role = e.Role
-	m.last.Line = e.Line
-	m.heard = later(m.heard, e.Until)
+	m.lastKind = e.Kind
+	m.lastRole = e.Role
+	m.last = citation{later(m.last.at, e.Until), m.Name, e.Line}
 }
 
 // stateOf returns the state of a server now.
@@ -205,13 +211,25 @@ func (c *chronicle) note(kind ChangeKind, subject *member, e *Event) *moment {
 		c.dropMoments()
 	}
 
-	now := &moment{at: e.At, kind: kind, subject: subject, line: *e, standing: c.standing(), vacancy: c.vacancy}
+	now := c.newMoment()
+	*now = moment{at: e.At, kind: kind, subject: subject, line: *e, standing: c.standing(), vacancy: c.vacancy}
 	if c.vacancy != nil && c.vacancy.first == nil {
 		c.vacancy.first = now
 	}
 	c.moments = append(c.moments, now)
 	c.changed = false
 	return now
+}
+
+func (c *chronicle) newMoment() *moment {
+	n := len(c.unused)
+	if n == 0 {
+		return new(moment)
+	}
+
+	m := c.unused[n-1]
+	c.unused = c.unused[:n-1]
+	return m
 }
 
 // noteState makes sure that the newest moment has the current states. One line can have several effects, and so can the lines
@@ -241,17 +259,22 @@ func (c *chronicle) since(at time.Time) []*moment {
 	return c.moments[i:]
 }
 
-// noteEarlier adds a moment for a line that has only now turned out to matter. It returns nil if that time is no longer known.
-func (c *chronicle) noteEarlier(kind ChangeKind, subject *member, e *Event, at time.Time) *moment {
-	i := len(c.moments) - len(c.since(at.Add(1)))
+// noteEarlier adds a moment for a line that has only now turned out to matter, and returns the moments from there on.
+// It returns nil if that time is no longer known.
+func (c *chronicle) noteEarlier(kind ChangeKind, subject *member, cited citation) []*moment {
+	i := len(c.moments) - len(c.since(cited.at.Add(1)))
 	if i == 0 || !c.moments[i-1].until.IsZero() {
 		return nil
 	}
 
 	before := c.moments[i-1]
-	earlier := &moment{at: at, kind: kind, subject: subject, line: *e, standing: before.standing, vacancy: before.vacancy}
+	earlier := c.newMoment()
+	*earlier = moment{
+		at: cited.at, kind: kind, subject: subject, line: Event{Server: cited.server, Line: cited.line},
+		standing: before.standing, vacancy: before.vacancy,
+	}
 	c.moments = slices.Insert(c.moments, i, earlier)
-	return earlier
+	return c.moments[i:]
 }
 
 // rewrite replaces a state of a server in some moments.
@@ -267,7 +290,7 @@ func rewrite(moments []*moment, m *member, old, now State) {
 func (c *chronicle) expire(now time.Time) {
 	c.nextExpiry = now.Add(time.Second)
 	for _, m := range c.members {
-		if m.failure != nil && now.Sub(m.failure.last.Until) > repeatWindow {
+		if m.failure != nil && now.Sub(m.failure.last.at) > repeatWindow {
 			c.expireFailure(m)
 		}
 	}
@@ -282,23 +305,37 @@ const (
 
 // dropMoments removes the older moments that matter least.
 func (c *chronicle) dropMoments() {
-	old := c.moments[:momentsMax/2]
-	ranked := slices.Clone(old)
-	slices.SortStableFunc(ranked, func(a, b *moment) int {
-		return cmp.Or(cmp.Compare(weightOf(b), weightOf(a)), cmp.Compare(b.vacancy.length(), a.vacancy.length()))
+	type ranked struct {
+		*moment
+		index, weight int
+		vacant        time.Duration
+	}
+	old := make([]ranked, momentsMax/2)
+	for i, m := range c.moments[:len(old)] {
+		old[i] = ranked{m, i, weightOf(m), m.vacancy.length()}
+	}
+	slices.SortFunc(old, func(a, b ranked) int {
+		return cmp.Or(b.weight-a.weight, cmp.Compare(b.vacant, a.vacant), a.index-b.index)
 	})
-	dropped := map[*moment]bool{}
-	for _, m := range ranked[momentsKept:] {
-		dropped[m] = true
-		if !m.hidden {
+
+	for _, r := range old[momentsKept:] {
+		if r.index > 0 && c.moments[r.index-1] != nil && c.moments[r.index-1].until.IsZero() {
+			c.moments[r.index-1].until = r.at
+		}
+		if !r.hidden {
 			c.omitted++
 		}
-	}
-
-	for i, m := range old[1:] {
-		if dropped[m] && old[i].until.IsZero() {
-			old[i].until = m.at
+		if !c.refersTo(r.moment) {
+			c.unused = append(c.unused, r.moment)
 		}
+		c.moments[r.index] = nil
 	}
-	c.moments = slices.DeleteFunc(c.moments, func(m *moment) bool { return dropped[m] })
+	c.moments = slices.DeleteFunc(c.moments, func(m *moment) bool { return m == nil })
+}
+
+// refersTo reports whether a moment is still needed after it is dropped.
+func (c *chronicle) refersTo(m *moment) bool {
+	beginsOutage := m.vacancy != nil && (m.vacancy == c.vacancy || m.vacancy == c.tally.worst)
+	beginsFailure := m.subject != nil && m.subject.failure != nil && m.subject.failure.first == m
+	return beginsOutage || beginsFailure || m.subject != nil && m.subject.unseal == m
 }

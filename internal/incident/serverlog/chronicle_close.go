@@ -38,7 +38,7 @@ func (c *chronicle) close() {
 		v.counts = !v.planned
 		c.tally.add(v)
 		if v.restarted != nil {
-			c.doubtLeader(v.restarted, &v.lastLine, v.From)
+			c.doubtLeader(v.restarted, v.lastLine, v.From)
 		}
 	}
 
@@ -47,11 +47,9 @@ func (c *chronicle) close() {
 			c.eraseFailure(m)
 		}
 
-		last := m.last
-		last.Until = m.heard
 		switch {
-		case m.leads && c.end.Sub(m.heard) > repeatWindow:
-			c.doubtLeader(m, &last, c.end)
+		case m.leads && c.end.Sub(m.last.at) > repeatWindow:
+			c.doubtLeader(m, m.last, c.end)
 		case m.life == lifeRunning:
 			c.fallSilent(m, m.usualPause(), c.end)
 		}
@@ -61,7 +59,7 @@ func (c *chronicle) close() {
 // usualPause returns how long a server can be quiet before that says anything. A candidate logs after each election timeout, and
 // those differ by a factor of up to two.
 func (m *member) usualPause() time.Duration {
-	if m.last.Role != Candidate {
+	if m.lastRole != Candidate {
 		return maxError
 	}
 	return min(max(2*m.round, maxError), maxSplitVote)

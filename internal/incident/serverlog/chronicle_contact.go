@@ -1,7 +1,6 @@
 package serverlog
 
 import (
-	"slices"
 	"strings"
 	"time"
 )
@@ -25,8 +24,8 @@ type failure struct {
 	// mere delay.
 	isError bool
 
-	campaigns bool  // the server has done so meanwhile, and has not started again since
-	last      Event // only its end, its server and its line
+	campaigns bool // the server has done so meanwhile, and has not started again since
+	last      citation
 }
 
 // briefFailure is the longest failure that a chronology leaves out. Each start and each stop has one.
@@ -66,7 +65,7 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 
 	f := peer.failure
 	if f == nil {
-		f = &failure{campaigns: peer.last.Role == Candidate && e.At.Sub(peer.heard) < maxError}
+		f = &failure{campaigns: peer.lastRole == Candidate && e.At.Sub(peer.last.at) < maxError}
 		peer.failure = f
 		f.first = c.note(ChangeUnreachable, peer, e)
 		f.first.hidden = c.stateOf(peer) != StateUnreachable && !f.campaigns // its own log has said why
@@ -74,10 +73,8 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 	f.caller = m
 	f.isError = f.isError || e.Kind == RequestFailed
 	peer.called = peer.called || m.leads
-	if !e.Until.Before(f.last.Until) {
-		f.last.Until = e.Until
-		f.last.Server = e.Server
-		f.last.Line = e.Line
+	if !e.Until.Before(f.last.at) {
+		f.last = citation{e.Until, e.Server, e.Line}
 	}
 }
 
@@ -127,7 +124,7 @@ func (c *chronicle) forgive(m *member, now time.Time) {
 }
 
 func (m *member) hasRestartedSinceFailure() bool {
-	return m.failure != nil && m.life == lifeRunning && !m.failure.last.Until.After(m.since)
+	return m.failure != nil && m.life == lifeRunning && !m.failure.last.at.After(m.since)
 }
 
 // eraseFailure rewrites the moments as if requests to a server had not failed since it last started.
@@ -158,15 +155,15 @@ func (c *chronicle) rewriteFailure(moments []*moment, m *member) {
 // expireFailure ends a failure at its last line. Raft would have tried again since.
 func (c *chronicle) expireFailure(m *member) {
 	f := m.failure
-	if !f.isError && f.last.Until.Sub(f.first.at) < briefFailure && c.leader == f.caller {
+	if !f.isError && f.last.at.Sub(f.first.at) < briefFailure && c.leader == f.caller {
 		c.eraseFailure(m)
 		return
 	}
 
 	m.failure = nil
-	m.lapsed = f.isError && !m.heard.After(f.last.Until)
-	if end := c.noteEarlier(ChangeReachable, m, &f.last, f.last.Until); end != nil {
-		end.variant = failuresEnd
-		c.rewriteFailure(c.moments[slices.Index(c.moments, end):], m)
+	m.lapsed = f.isError && !m.last.at.After(f.last.at)
+	if after := c.noteEarlier(ChangeReachable, m, f.last); after != nil {
+		after[0].variant = failuresEnd
+		c.rewriteFailure(after, m)
 	}
 }

@@ -26,12 +26,12 @@ type vacancy struct {
 	planned bool // it follows a start, a transfer or an orderly stop
 	counts  bool // it is an outage; only known once it has ended
 
-	doubted *member // a leader that may still be one, because only a follower has timed out
-	shown   Event   // the last line that shows it; only the time and the line
+	doubted *member  // a leader that may still be one, because only a follower has timed out
+	shown   citation // the last line that shows it
 
 	// A leader that starts again may have been down since its last line, unless a follower misses it only now.
 	restarted *member
-	lastLine  Event
+	lastLine  citation
 }
 
 // length is 0 for nil.
@@ -67,7 +67,7 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 
 func (c *chronicle) win(m *member, e *Event) {
 	m.worked = e.At
-	if m.last.Kind == Won && e.Kind == BecameLeader && m.term == e.Term && !m.ledUntil.IsZero() && e.At.Sub(m.ledUntil) < maxError {
+	if m.lastKind == Won && e.Kind == BecameLeader && m.term == e.Term && !m.ledUntil.IsZero() && e.At.Sub(m.ledUntil) < maxError {
 		return // both lines tell of one win
 	}
 
@@ -75,7 +75,7 @@ func (c *chronicle) win(m *member, e *Event) {
 		isRival := other.leads && e.Term > 0 && other.term == e.Term // of another cluster, so no new term ends it
 		if other != m && (other.leads || other.missed) && !isRival {
 			other.leads = false
-			other.missed = other.heard.Before(e.At)
+			other.missed = other.last.at.Before(e.At)
 			other.deposedAt = e.At
 		}
 	}
@@ -129,7 +129,7 @@ func (c *chronicle) crown(m *member, e *Event) {
 		other.called = false
 		if f := other.failure; f != nil && (f.caller != m || other == m) {
 			other.failure = nil
-			other.lapsed = other != m && other.heard.Before(f.first.at)
+			other.lapsed = other != m && other.last.at.Before(f.first.at)
 		}
 	}
 	c.note(ChangeLeader, m, e).follows = ended
@@ -191,7 +191,7 @@ func (m *member) hasStalled(stepDown *Event) bool {
 	}
 
 	late := stepDown.At.Sub(m.deposedAt)
-	if m.last.Kind == NoContact { // if it has missed its followers for a shorter time, its clock is ahead
+	if m.lastKind == NoContact { // if it has missed its followers for a shorter time, its clock is ahead
 		return m.silence > late && late > maxError
 	}
 	return stepDown.Reason == NoQuorum || late > maxError
@@ -215,7 +215,6 @@ func (c *chronicle) endReign(m *member, e *Event, planned bool) {
 	if isRestart := e.Kind == Launched || e.Kind == Started; isRestart && !c.vacancy.planned {
 		c.vacancy.restarted = m
 		c.vacancy.lastLine = m.last
-		c.vacancy.lastLine.Until = m.heard
 	}
 }
 
@@ -232,14 +231,12 @@ func (c *chronicle) vacate(e *Event, planned bool) {
 
 func (v *vacancy) confirm(e *Event) {
 	v.To = e.At
-	v.shown.At = e.At
-	v.shown.Server = e.Server
-	v.shown.Line = e.Line
+	v.shown = citation{e.At, e.Server, e.Line}
 }
 
 // campaign reads a timeout or a candidacy.
 func (c *chronicle) campaign(m *member, e *Event) {
-	if since := e.At.Sub(m.campaignedAt); since > maxDelay && m.last.Role == Candidate {
+	if since := e.At.Sub(m.campaignedAt); since > maxDelay && m.lastRole == Candidate {
 		m.round = since
 	}
 	m.campaignedAt = e.At
@@ -249,8 +246,8 @@ func (c *chronicle) campaign(m *member, e *Event) {
 		c.note(ChangeTimeout, m, e)
 	}
 
-	timedOut := m.last.Kind == HeartbeatTimeout || m.last.Kind == ElectionTimeout
-	isHandover := e.Kind == BecameCandidate && !timedOut && m.last.Kind != BecameCandidate && m.last.Kind != Lost && m.life == lifeRunning
+	timedOut := m.lastKind == HeartbeatTimeout || m.lastKind == ElectionTimeout
+	isHandover := e.Kind == BecameCandidate && !timedOut && m.lastKind != BecameCandidate && m.lastKind != Lost && m.life == lifeRunning
 	if isHandover {
 		c.handover = e.At
 	}
@@ -335,10 +332,8 @@ func (c *chronicle) expireVacancy(now time.Time) {
 	}
 
 	c.endVacancy(v.To)
-	if last := c.noteEarlier(ChangeSilence, nil, &v.shown, v.To); last != nil {
-		for _, then := range c.moments[slices.Index(c.moments, last):] {
-			then.vacancy = nil
-		}
+	for _, then := range c.noteEarlier(ChangeSilence, nil, v.shown) {
+		then.vacancy = nil
 	}
 }
 
@@ -355,20 +350,19 @@ func (c *chronicle) endVacancy(at time.Time) *vacancy {
 	c.vacancy = nil
 	c.changed = true
 	if v.restarted != nil {
-		c.doubtLeader(v.restarted, &v.lastLine, v.From)
+		c.doubtLeader(v.restarted, v.lastLine, v.From)
 	}
 	return v
 }
 
 // doubtLeader takes back that a server led from its last line until a time.
-func (c *chronicle) doubtLeader(m *member, last *Event, until time.Time) {
-	if until.Sub(last.Until) <= time.Second {
+func (c *chronicle) doubtLeader(m *member, last citation, until time.Time) {
+	if until.Sub(last.at) <= time.Second {
 		return
 	}
 
-	if from := c.noteEarlier(ChangeSilence, m, last, last.Until); from != nil {
-		rest := c.moments[slices.Index(c.moments, from):]
-		rewrite(rest[:len(rest)-len(c.since(until.Add(1)))], m, StateLeads, StateSilent)
+	if after := c.noteEarlier(ChangeSilence, m, last); after != nil {
+		rewrite(after[:len(after)-len(c.since(until.Add(1)))], m, StateLeads, StateSilent)
 	}
 }
 

@@ -2,7 +2,6 @@ package serverlog
 
 import (
 	"net"
-	"slices"
 	"strings"
 	"time"
 )
@@ -222,15 +221,13 @@ func (c *chronicle) die(m *member, e *Event) {
 
 // fallSilent takes back that a server ran after its last line, unless at most grace has passed since then.
 func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
-	if now.Sub(m.heard) <= grace {
+	if now.Sub(m.last.at) <= grace {
 		return
 	}
 
-	if last := c.noteEarlier(ChangeSilence, m, &m.last, m.heard); last != nil {
-		after := c.moments[slices.Index(c.moments, last):]
-		rewrite(after, m, StateUp, presumed)
-		rewrite(after, m, StateCutOff, StateUnreachable)
-	}
+	after := c.noteEarlier(ChangeSilence, m, m.last)
+	rewrite(after, m, StateUp, presumed)
+	rewrite(after, m, StateCutOff, StateUnreachable)
 }
 
 // followData finds a server whose log ends before an entry that it is known to have stored.

@@ -66,6 +66,12 @@ var lifecycleWordings = []lifecycleWording{
 	announces("rqlite", ShutDown, "", "rqlite server stopped", ``),
 }
 
+// lifecycleWords make a line worth parsing. Each opening has one. The search goes by their ends, so those are rare in other lines.
+var lifecycleWords = []string{
+	"starting", "node id", "caught", "advertise addrs", "shutting", "configuration:", "started!", "proxy env", "cluster address: ",
+	"shutdown trigg", "sealed", "received signal", "server stopp",
+}
+
 func isLifecycle(k Kind) bool {
 	switch k {
 	case Launched, Advertised, ShuttingDown, ShutDown, Sealing, Sealed, Unsealed:

@@ -95,6 +95,14 @@ func TestLifecycleLines(t *testing.T) {
 	}
 }
 
+func TestEachOpeningHasAWord(t *testing.T) {
+	for _, opening := range lifecycleOpenings() {
+		if !hasAny(strings.ToLower(opening), lifecycleWords) {
+			t.Errorf("no line that begins with %q is parsed", opening)
+		}
+	}
+}
+
 func TestLifecycleOfOtherPrograms(t *testing.T) {
 	const server = "Mar  9 10:00:01 db1 nomad[7]: 2025-03-09T10:00:01.000Z [INFO]  nomad.raft: initial configuration: index=0 servers=[]\n"
 	const neighbor = "Mar  9 10:00:05 db1 consul[8]: 2025-03-09T10:00:05.000Z [INFO]  agent: Caught: signal=terminated\n"

@@ -130,7 +130,7 @@ func newReader() *reader {
 	for kind := range kinds {
 		r.sample.absent[kind] = true
 	}
-	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, append(alarmWords(), lifecycleOpenings()...)...)
+	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins, append(alarmWords(), lifecycleWords...)...)
 	r.vocabulary.Openings = lifecycleOpenings()
 	return r
 }
