@@ -83,7 +83,14 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 func identities(story *serverlog.Story) (all []evidence.Identity) {
 	if story != nil {
 		for _, s := range story.Servers {
-			all = append(all, evidence.Identity{Name: s.Name, ID: s.ID, Address: s.Address})
+			k := evidence.Identity{Name: s.Name, ID: s.ID, Address: s.Address}
+			if s.HasLog() {
+				k.OwnAddress = s.Address
+			}
+			if !story.NoYear { // otherwise its times cannot be compared with those of entries
+				k.LastLine = s.Last
+			}
+			all = append(all, k)
 		}
 	}
 	return all

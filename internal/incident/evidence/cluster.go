@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"slices"
+	"time"
 
 	"raftscope/internal/base/nodename"
 	"raftscope/sm/catalog"
@@ -27,8 +28,14 @@ func (f *Files) LeaveOut(path, what string) {
 	f.Unused = append(f.Unused, Unused{Path: path, What: what})
 }
 
-// Identity says which ID and address belong to a name. ID and Address may be empty.
-type Identity struct{ Name, ID, Address string }
+// Identity is what is known about a server from its log, or from the logs of others. All but Name may be empty.
+type Identity struct {
+	Name, ID, Address string
+
+	OwnAddress string    // what the server called itself at its last start
+	LastLine   time.Time // when its log ends
+	LostData   time.Time // when it came back empty
+}
 
 // Unused is a file or a folder that plays no part.
 type Unused struct {
@@ -48,7 +55,13 @@ type Cluster struct {
 	Absent  Group // members whose files are not here
 
 	// Configuration is the latest one of the most up-to-date server. It has no members if the files have none.
+	// In a split, it is that of the side with the most voters.
 	Configuration Configuration
+
+	// Each of these is also a finding.
+	Sides []Side // of a split, the one with the newest entry first; nil unless several can elect a leader
+	Moved []Move
+	Wiped []Wipe
 
 	Ranges   []Range   // the logs from index 1 to the highest one
 	Findings []Finding // the most important one first; never empty
@@ -57,9 +70,10 @@ type Cluster struct {
 
 	unreadable []Unused
 	badPeers   []Unused
-	retired    Group // servers that only older configurations have
-	uneven     bool  // the files may be of different moments, so a server may have more than its files
-	incomplete bool  // Ranges ends early, because there are too many
+	histories  []Side // at least one, unless there are no servers
+	retired    Group  // servers that only older configurations have
+	uneven     bool   // the files may be of different moments, so a server may have more than its files
+	incomplete bool   // Ranges ends early, because there are too many
 }
 
 // Server is one server of the cluster.
@@ -85,6 +99,12 @@ type Server struct {
 	snapshot Snapshot // the one that raft would restore, or zero
 	log      []Entry  // Store.Entries without leftovers from before the snapshot
 	configs  []Configuration
+	history  int // in Cluster.histories
+
+	ownAddress    string // from its log, if that contradicts Address
+	formerAddress string // likewise, but Address is newer
+	rejoined      bool   // see hasRejoined
+	wiped         bool   // it is in Cluster.Wiped
 }
 
 // New compares the stores. There must be at least one. Stores that do not belong to the cluster
@@ -100,9 +120,14 @@ func New(f Files) *Cluster {
 	c.keepOneCluster()
 	c.lendConfigurations()
 	c.identify(f)
+	c.locate(f.Known)
+	c.noteWipes(f.Known)
 	c.compare()
 	for _, s := range c.Servers {
 		s.Election = c.election(s)
+		if s.Election.Chance != CannotWin {
+			s.Election.Lost = c.removedBy(s)
+		}
 	}
 	c.find()
 	return c

@@ -27,8 +27,12 @@ func (s Standing) MarshalText() ([]byte, error) { return []byte(s.String()), nil
 // proveCommitted sets Server.Committed. If an entry is committed, so are the entries of its term
 // before it, and everything before these in any log (Log Matching, section 5.3 of the Raft paper).
 func (c *Cluster) proveCommitted() {
-	upTo := map[uint64]uint64{} // by term
+	proofs := make([]map[uint64]uint64, len(c.histories)) // by term. Each history has its own leader of a term.
+	for i := range proofs {
+		proofs[i] = map[uint64]uint64{}
+	}
 	for _, s := range c.Servers {
+		upTo := proofs[s.history]
 		s.Committed = s.snapshot.Index
 		for _, snap := range s.Store.Snapshots {
 			upTo[snap.Term] = max(upTo[snap.Term], snap.Index)
@@ -40,6 +44,7 @@ func (c *Cluster) proveCommitted() {
 	for p := range c.pieces {
 		for i, cell := range p.cells {
 			if cell.in == InLog && cell.like == i && c.isSafe(p, i) {
+				upTo := proofs[c.Servers[i].history]
 				upTo[cell.term] = max(upTo[cell.term], p.Last)
 			}
 		}
@@ -48,6 +53,7 @@ func (c *Cluster) proveCommitted() {
 	for again, round := true, 0; again && round <= len(c.Servers); round++ {
 		again = false
 		for _, s := range c.Servers {
+			upTo := proofs[s.history]
 			proven := false
 			for _, e := range slices.Backward(s.log) {
 				switch known := e.Index <= upTo[e.Term]; {

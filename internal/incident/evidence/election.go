@@ -22,7 +22,7 @@ type Chance uint8
 // The chances.
 const (
 	CannotWin Chance = iota
-	MayWin           // it needs votes of servers whose files are not here
+	MayWin           // it needs votes of servers whose files are not here, or that have moved
 	CanWin
 )
 
@@ -48,14 +48,20 @@ func (c *Cluster) election(s *Server) Election {
 		return Election{Text: "no, it is a non-voter"}
 	}
 	e, older := Election{}, false
+	var moved Group // they would vote for it, but are not where it looks for them
 	for _, voter := range c.Servers {
 		if voter == s || !config.isVoter(voter.ID) || voter.Broken != "" {
 			continue
 		}
-		if s.Last.Compare(voter.Last) < 0 {
+		m, _ := config.member(voter.ID)
+		switch own := voter.Latest(); {
+		case s.Last.Compare(voter.Last) < 0:
 			older = true
-		} else if own := voter.Latest(); len(own.Members) == 0 || own.isVoter(s.ID) {
+		case len(own.Members) > 0 && !own.isVoter(s.ID):
+		case voter.isAt(m.Address):
 			e.Voters = append(e.Voters, voter)
+		default:
+			moved = append(moved, voter)
 		}
 	}
 	needed := config.Quorum() - 1
@@ -70,15 +76,14 @@ func (c *Cluster) election(s *Server) Election {
 		e.Chance, e.Text = CanWin, "yes, with some of "+strings.Join(names(e.Voters), ", ")
 	case len(e.Voters)+c.absentVoters(config) >= needed:
 		e.Chance, e.Text = MayWin, "only if others come back"
+	case len(e.Voters)+c.absentVoters(config)+len(moved) >= needed:
+		e.Chance, e.Text = MayWin, "only if it can reach "+either(moved)
 	case c.isRemoved(s):
 		e.Text = "no, it was removed"
 	case older:
 		e.Text = "no, its log is too old"
 	default:
 		e.Text = "no, it gets too few votes"
-	}
-	if e.Chance != CannotWin {
-		e.Lost = c.lackedBy(s)
 	}
 	return e
 }
@@ -92,7 +97,20 @@ func (c *Cluster) electionAmongAll(s *Server) Election {
 	case len(voters)+1 < majority.Of(len(c.Servers)):
 		return Election{Voters: voters, Text: "no, its log is too old"}
 	}
-	return Election{Chance: MayWin, Voters: voters, Text: "yes, if all voters are here", Lost: c.lackedBy(s)}
+	return Election{Chance: MayWin, Voters: voters, Text: "yes, if all voters are here"}
+}
+
+// stuckUnder returns the candidates whose entries a server can reject forever. Raft only looks for the entry
+// before a conflict in the log (raft.go, appendEntries), so it does not find one that ends the snapshot.
+func (c *Cluster) stuckUnder(s *Server) Group {
+	if len(s.log) == 0 || s.Snapshot().Index == 0 || s.log[0].Index != s.snapshot.Index+1 {
+		return nil
+	}
+	return c.rivals(Group{s}, c.Candidates()).where(func(leader *Server) bool {
+		e, ok := leader.Entry(s.log[0].Index)
+		putsNoopThere := leader.Last.Index == s.snapshot.Index
+		return ok && e.Term != s.log[0].Term || putsNoopThere
+	})
 }
 
 func canWin(s *Server) bool { return s.Election.Chance == CanWin }
@@ -122,9 +140,16 @@ func (c *Cluster) Fate(r Range) string {
 	return strings.Join(all, " ")
 }
 
+// rivals returns the servers that lack a version, and share a history with one that has it. A leader of another history removes nothing.
+func (c *Cluster) rivals(holders, among Group) Group {
+	return among.without(holders...).where(func(s *Server) bool {
+		return slices.ContainsFunc(holders, func(holder *Server) bool { return holder.history == s.history })
+	})
+}
+
 func (c *Cluster) fateOf(r Range, v Version) string {
 	holders := c.sorted(v.Servers)
-	keep, remove := c.Candidates().where(v.Has), c.Candidates().without(holders...)
+	keep, remove := c.Candidates().where(v.Has), c.rivals(holders, c.Candidates())
 	removes := list(holders) + verb(holders, " removes ", " remove ") + them(r.Range)
 	switch {
 	case v.Unmatched:
@@ -134,7 +159,7 @@ func (c *Cluster) fateOf(r Range, v Version) string {
 	case len(r.Versions) > 1 && len(remove) == 0:
 		return list(holders) + ": " + v.Standing.String() + "."
 	case v.Standing == Committed && !slices.ContainsFunc(remove, canWin):
-		behind := slices.DeleteFunc(c.Servers.without(holders...), func(s *Server) bool { return s.Broken != "" || c.isRemoved(s) })
+		behind := slices.DeleteFunc(c.rivals(holders, c.Servers), func(s *Server) bool { return s.Broken != "" || c.isRemoved(s) })
 		if len(behind) > 0 && len(r.Versions) == 1 {
 			return "Committed. " + list(behind) + verb(behind, " has", " have") + " to catch up."
 		}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,9 +18,34 @@ import (
 
 // WriteEntries prints the entries in a range that a log still has, one per line, with tabs between
 // index, term, standing, servers, time, size and text. Where logs conflict, each version is listed in turn.
-// It fails if no log has any of them.
+// Entries that a snapshot has replaced come first. It fails if no log has any of them.
 func (c *Cluster) WriteEntries(ctx context.Context, to io.Writer, wanted catalog.Range) error {
-	w, none := bufio.NewWriter(to), true
+	w := bufio.NewWriter(to)
+	none := true
+	write := func(s *Server, e Contents, standing Standing, holders Group) error {
+		none = false
+		_, err := fmt.Fprintf(w, "%d\tterm %d\t%s\t%s\t%s\t%s\t%s\n", e.Index, e.Term, standing,
+			strings.Join(names(holders), ","), e.timeText(), human.Bytes(int64(e.Size)), c.wholeText(s, e))
+		return err
+	}
+
+	for _, s := range c.Servers {
+		committed := s.leftoversCommitted()
+		err := s.read(ctx, within(s.leftovers(), wanted), func(e Contents) error {
+			switch holders := c.leftoverHolders(e.Entry); {
+			case len(holders) == 0 || holders[0] != s:
+				return nil
+			case e.Index <= committed:
+				return write(s, e, Committed, holders)
+			default:
+				return write(s, e, Undecided, holders)
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+
 	for _, r := range c.Ranges {
 		for _, v := range r.Versions {
 			holders := c.sorted(v.Servers)
@@ -28,40 +54,52 @@ func (c *Cluster) WriteEntries(ctx context.Context, to io.Writer, wanted catalog
 				continue
 			}
 			longest := holders.fullest(part)
-			entries := longest.Entries(part)
-			if len(entries) == 0 {
-				continue
-			}
-			none = false
-			var failed error
-			err := longest.Store.Log.Read(ctx, entries[0].Index, part.Last, func(e Contents) bool {
-				_, failed = fmt.Fprintf(w, "%d\tterm %d\t%s\t%s\t%s\t%s\t%s\n", e.Index, e.Term, v.Standing,
-					strings.Join(names(holders), ","), e.timeText(), human.Bytes(int64(e.Size)), c.wholeText(longest, e))
-				return failed == nil
-			})
-			if err = cmp.Or(failed, err); err != nil {
+			err := longest.read(ctx, longest.Entries(part), func(e Contents) error { return write(longest, e, v.Standing, holders) })
+			if err != nil {
 				return err
 			}
 		}
 	}
+
 	if none {
 		return c.noEntries()
 	}
 	return w.Flush()
 }
 
+// read calls each for the contents of consecutive entries of the log store, until it fails.
+func (s *Server) read(ctx context.Context, entries []Entry, each func(Contents) error) error {
+	if len(entries) == 0 {
+		return nil
+	}
+	var failed error
+	err := s.Store.Log.Read(ctx, entries[0].Index, entries[len(entries)-1].Index, func(e Contents) bool {
+		failed = each(e)
+		return failed == nil
+	})
+	return cmp.Or(failed, err)
+}
+
 // noEntries says which entries the logs have instead of those that are wanted.
 func (c *Cluster) noEntries() error {
-	all := catalog.Range{First: math.MaxUint64}
+	var spans []catalog.Range
 	for _, s := range c.Servers {
-		if n := len(s.log); n > 0 {
-			all = catalog.Range{First: min(all.First, s.log[0].Index), Last: max(all.Last, s.log[n-1].Index)}
+		spans = append(spans, spansOf(s.Store.Entries)...)
+	}
+	if len(spans) == 0 {
+		return errors.New("the raft logs have no entries")
+	}
+
+	slices.SortFunc(spans, func(a, b catalog.Range) int { return cmp.Compare(a.First, b.First) })
+	all := spans[:1]
+	for _, span := range spans[1:] {
+		if last := &all[len(all)-1]; span.First <= last.Last+1 {
+			last.Last = max(last.Last, span.Last)
+		} else {
+			all = append(all, span)
 		}
 	}
-	if all.Last == 0 {
-		return errors.New("the logs have no entries")
-	}
-	return fmt.Errorf("no log has these entries: the logs begin at entry %d and end at entry %d", all.First, all.Last)
+	return errors.New("no raft log has these entries: the files have " + spansText(all))
 }
 
 func (e Entry) timeText() string {

@@ -22,12 +22,14 @@ type Topic uint8
 
 // The topics.
 const (
-	Mixed      Topic = iota // the files are not those of one cluster at one moment
-	Split                   // raft's promises are broken
+	Split      Topic = iota // there are several clusters, or raft's promises are broken
+	Moved                   // a server is not at its configured address
+	Wiped                   // a server has no data, or has lost it
+	Mixed                   // the files are not those of one cluster at one moment
 	Damaged                 // files are damaged, or a server cannot start
 	Quorum                  // no leader can be elected
 	Addresses               // addresses or a peers.json cannot work
-	Diverged                // logs conflict
+	Diverged                // raft logs conflict
 	Tail                    // an election can remove entries
 	Membership              // servers have different configurations
 	Behind                  // a server lacks committed entries
@@ -40,7 +42,10 @@ func (t Topic) IsTrouble() bool { return t <= Addresses }
 
 // MarshalText implements encoding.TextMarshaler.
 func (t Topic) MarshalText() ([]byte, error) {
-	return []byte([...]string{"mixed", "split", "damaged", "quorum", "addresses", "diverged", "tail", "membership", "behind", "agreed", "remark"}[t]), nil
+	return []byte([...]string{
+		"split", "moved", "wiped", "mixed", "damaged", "quorum", "addresses",
+		"diverged", "tail", "membership", "behind", "agreed", "remark",
+	}[t]), nil
 }
 
 func (c *Cluster) add(t Topic, text, more string) { c.addAt(t, 0, text, more) }
@@ -51,6 +56,9 @@ func (c *Cluster) addAt(t Topic, index uint64, text, more string) {
 
 // find adds the findings.
 func (c *Cluster) find() {
+	c.findSides()
+	c.findMoves()
+	c.findWipes()
 	c.findDamage()
 	c.findSplit()
 	c.findQuorum()
@@ -69,7 +77,11 @@ func (c *Cluster) findDamage() {
 			c.add(Damaged, s.Name+" cannot start from these files: "+s.Broken+".", "")
 		}
 		if s.lacksLog() && !s.isEmpty() && !c.onlySnapshots() {
-			c.add(Damaged, "The log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
+			c.add(Damaged, "The raft log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
+		}
+		if leaders := c.stuckUnder(s); len(leaders) > 0 {
+			c.addAt(Damaged, s.log[0].Index, s.Name+" may never catch up if "+either(leaders)+" leads.",
+				"Their entries conflict right after its snapshot, and raft cannot repair that. Let it join again empty.")
 		}
 		for _, problem := range s.Store.Problems {
 			c.add(Damaged, s.Name+": "+cleanSentences(problem), "")
@@ -81,7 +93,7 @@ func (c *Cluster) findDamage() {
 		}
 	}
 	if c.incomplete {
-		c.add(Damaged, fmt.Sprintf("The logs differ in more than %d places, so they are only compared up to entry %d.", rangesMax, c.Ranges[rangesMax-1].Last), "")
+		c.add(Damaged, fmt.Sprintf("The raft logs differ in more than %d places, so they are only compared up to entry %d.", rangesMax, c.Ranges[rangesMax-1].Last), "")
 	}
 }
 
@@ -89,14 +101,23 @@ func (c *Cluster) findDamage() {
 func (c *Cluster) findSplit() {
 	if i := slices.IndexFunc(c.Ranges, func(r Range) bool { return r.Twins }); i >= 0 {
 		r := c.Ranges[i]
-		c.addAt(Split, r.First, c.sides(r)+" have different contents in "+r.Entries()+", with the same term.",
-			"Raft only compares terms, so it never repairs this. They may be of different clusters, or they were bootstrapped or recovered separately.")
+		more := "Raft only compares terms, so it never repairs this."
+		if !c.forked() {
+			more += " They may be of different clusters, or they were bootstrapped or recovered separately."
+		}
+		c.addAt(Split, r.First, c.sides(r)+" have different contents in "+r.Entries()+", with the same term.", more)
+		if c.forked() { // one conflict is enough to show what the sides mean
+			return
+		}
 	}
 	for _, r := range c.Ranges {
 		if committed := r.committed(); len(committed) > 1 && !r.Twins {
 			r.Versions = committed
-			c.addAt(Split, r.First, fmt.Sprintf("%s have committed different entries, at least from entry %d on.", c.sides(r), r.First),
-				"Their data differs. That happens after a recovery on only some of the servers, or after a disk has lost data.")
+			more := "Their data differs."
+			if !c.forked() {
+				more += " That happens after a recovery on only some of the servers, or after a disk has lost data."
+			}
+			c.addAt(Split, r.First, fmt.Sprintf("%s have committed different entries, at least from entry %d on.", c.sides(r), r.First), more)
 			return
 		}
 	}
@@ -115,7 +136,7 @@ func (c *Cluster) findQuorum() {
 	config := c.Configuration
 	switch absent := c.absentVoters(config); {
 	case c.onlySnapshots():
-		c.add(Quorum, fmt.Sprintf("There is no log, only a snapshot up to entry %d.", best(c.Servers).Last.Index),
+		c.add(Quorum, fmt.Sprintf("There is no raft log, only a snapshot up to entry %d.", best(c.Servers).Last.Index),
 			"Its members are "+c.Members(config)+". To see more, open the whole data directory.")
 	case len(config.Members) == 0 && slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.SnapshotMissing }):
 		c.add(Membership, "The members are unknown, so the files prove little about what is committed.",
@@ -123,6 +144,9 @@ func (c *Cluster) findQuorum() {
 	case len(config.Members) == 0:
 		c.add(Quorum, "The files have no configuration, so there can be no leader.", "A server without one waits until it is bootstrapped, or until a leader adds it.")
 	case slices.ContainsFunc(c.Servers, canWin):
+	case absent == 0 && len(c.Moved) > 0 && len(c.Candidates()) > 0:
+		c.add(Quorum, "Too few servers are at their configured addresses to be sure of a leader.",
+			"Give them their old addresses back, or recover the cluster with the new ones.")
 	case absent == 0:
 		c.add(Quorum, "No server can win an election, so the cluster needs a recovery.", "")
 	default:
@@ -160,7 +184,7 @@ func (c *Cluster) findDivergence() {
 	i := slices.IndexFunc(c.Ranges, func(r Range) bool {
 		return r.Conflict() && !r.Twins && len(r.committed()) < len(r.Versions)
 	})
-	if i < 0 {
+	if i < 0 || c.forked() { // no election decides between two histories
 		return
 	}
 	r, more := c.Ranges[i], "It is still open which entries survive."
@@ -236,13 +260,11 @@ func (c *Cluster) findTails() {
 func (c *Cluster) findMembership() {
 	for _, s := range c.Servers {
 		switch own := s.Latest(); {
-		case s.isEmpty():
-			c.add(Membership, s.Name+" is empty: it has no term, no entries and no snapshot.", "It is new, or its data was deleted.")
-		case len(own.Members) == 0 || len(c.Configuration.Members) == 0:
+		case s.hasNoData() || len(own.Members) == 0 || len(c.Configuration.Members) == 0:
 		case c.isRemoved(s):
 			c.add(Membership, s.Name+" is not a member of the cluster.", "It was removed, or it has a new ID: the latest configuration lacks "+show(s.ID)+".")
-		case !sameMembers(own.Members, c.Configuration.Members):
-			c.addAt(Membership, own.Index, s.Name+" has another configuration than "+best(c.Servers).Name+".", "It has "+c.Members(own)+".")
+		case !sameMembers(own.Members, c.configurationOf(s).Members):
+			c.addAt(Membership, own.Index, s.Name+" has another configuration than "+c.newestFor(s).Name+".", "It has "+c.Members(own)+".")
 		}
 	}
 }
@@ -264,31 +286,37 @@ func (c *Cluster) Members(config Configuration) string {
 }
 
 func (c *Cluster) findBehind() {
-	newest := best(c.Servers)
 	for _, s := range c.Servers {
-		if s.Last.Index >= newest.Committed || s.isEmpty() || c.isRemoved(s) || c.diverges(s) {
+		newest := c.newestFor(s)
+		if s.Last.Index >= newest.Committed || s.hasNoData() || c.isRemoved(s) || c.diverges(s) {
 			continue
 		}
-		more := "A leader can send them from its log."
-		if _, ok := newest.Entry(s.Last.Index); !ok && newest.snapshot.Index > s.Last.Index {
-			more = newest.Name + "'s log no longer has them all, so it would send a snapshot."
+		more := "A leader can send them from its raft log."
+		if _, ok := newest.Entry(s.Last.Index); s.hasMoved() {
+			more = "A leader can only send them if it can reach it."
+		} else if !ok && newest.snapshot.Index > s.Last.Index {
+			more = newest.Name + "'s raft log no longer has them all, so it would send a snapshot."
 		}
 		c.addAt(Behind, s.Last.Index+1, fmt.Sprintf("%s lacks %s.", s.Name, human.Plural(newest.Committed-s.Last.Index, "committed entry")), more)
 	}
-	if slices.ContainsFunc(c.Ranges, Range.Conflict) {
+	if c.forked() || slices.ContainsFunc(c.Ranges, Range.Conflict) {
 		return
 	}
+	newest := best(c.Servers)
 	switch end := newest.Last.Index; {
 	case end == 0:
 		c.add(Agreed, "There are no entries.", "")
 	case len(c.Servers) == 1:
-		c.add(Agreed, fmt.Sprintf("%s has entries up to %d.", newest.Name, end), "To compare logs, open the files of several servers together.")
+		c.add(Agreed, fmt.Sprintf("%s has entries up to %d.", newest.Name, end), "To compare raft logs, open the files of several servers together.")
 	case !slices.ContainsFunc(c.Ranges, func(r Range) bool { return !r.Alike() }):
-		c.add(Agreed, fmt.Sprintf("The logs of %s are alike, and end at entry %d.", list(c.Servers), end), "")
+		c.add(Agreed, fmt.Sprintf("The raft logs of %s are alike, and end at entry %d.", list(c.Servers), end), "")
 	default:
-		c.add(Agreed, "No two logs conflict, as far as they can be compared.", "")
+		c.add(Agreed, "No two raft logs conflict, as far as they can be compared.", "")
 	}
 }
+
+// newestFor returns the most up-to-date server that shares a history with s.
+func (c *Cluster) newestFor(s *Server) *Server { return best(c.histories[s.history].Servers) }
 
 // isRemoved reports whether a server is known to be no member.
 func (c *Cluster) isRemoved(s *Server) bool {
@@ -319,20 +347,20 @@ func (c *Cluster) findRemarks() {
 		c.addAt(Remark, 1, "Entry 1 differs, because each server wrote its first configuration itself.", "That has no effect, so it counts as alike.")
 	}
 	if some := c.Servers.where(func(s *Server) bool { return s.SnapshotMissing }); len(some) > 0 {
-		c.add(Remark, "There is no snapshot for "+list(some)+", and "+verb(some, "its log does", "their logs do")+" not begin at entry 1.",
+		c.add(Remark, "There is no snapshot for "+list(some)+", and "+verb(some, "its raft log does", "their raft logs do")+" not begin at entry 1.",
 			"If a server really has no snapshot, it cannot start.")
 	}
 	if assumed := c.assumed(); len(assumed) > 0 {
 		c.add(Remark, "Nothing says which "+verb(assumed, "member ", "members ")+list(assumed)+verb(assumed, " is.", " are."),
-			"A log does not have the ID of its server. To set it, add --as ID=PATH.")
+			"A raft log does not have the ID of its server. To set it, add --as ID=PATH.")
 	}
 	for _, s := range c.Servers {
 		if store := s.Store; store.Format == BoltDB && store.Free >= wasteMin && store.Free > store.Size/2 {
 			c.add(Remark, fmt.Sprintf("%s of %s's %s are free pages.", human.Bytes(store.Free), s.Name, human.Bytes(store.Size)),
-				"The log was once much longer, and bbolt never shrinks its file.")
+				"The raft log was once much longer, and bbolt never shrinks its file.")
 		}
 		if s.Store.Skipped > 0 {
-			c.add(Remark, fmt.Sprintf("%s's log is so long that only its last %d entries are compared.", s.Name, len(s.Store.Entries)), "")
+			c.add(Remark, fmt.Sprintf("%s's raft log is so long that only its last %d entries are compared.", s.Name, len(s.Store.Entries)), "")
 		}
 	}
 }

@@ -92,9 +92,6 @@ func (c *Cluster) setAside(s *Server, what string) {
 func (c *Cluster) identify(f Files) {
 	var members []Member
 	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), newestFirst) {
-		if len(c.Configuration.Members) == 0 {
-			c.Configuration = s.Latest()
-		}
 		members = addMembers(members, s.everMembers())
 	}
 	labels := labelsOf(c.Servers)
@@ -102,7 +99,11 @@ func (c *Cluster) identify(f Files) {
 		given := f.Names[s.Store.Path]
 		s.ID = cmp.Or(idOf(given, members, f.Known), s.Store.ID)
 		if s.Store.ID != "" && !hasID(members, s.ID) {
-			s.ID = cmp.Or(idOf(labels[s], members, f.Known), s.ID) // before raft protocol 3, the ID is the address
+			// Before raft protocol 3, the ID is the address. But a wiped server really has a new ID.
+			m, ok := Configuration{Members: members}.member(idOf(labels[s], members, f.Known))
+			if ok && (m.ID == m.Address || !s.hasNoData()) {
+				s.ID = m.ID
+			}
 		}
 	}
 	for _, s := range c.Servers {
@@ -112,7 +113,10 @@ func (c *Cluster) identify(f Files) {
 	}
 	c.matchSnapshots()
 	c.dropCopies()
+	c.separate()
+	c.chooseConfiguration()
 	c.assume()
+	c.chooseConfiguration() // again: with their IDs, more servers can win
 	for _, m := range members {
 		s := c.byID(m.ID)
 		if s == nil {
@@ -123,8 +127,13 @@ func (c *Cluster) identify(f Files) {
 				c.retired = append(c.retired, s)
 			}
 		}
-		_, s.Member = c.Configuration.member(m.ID)
-		s.Address, s.Voter = m.Address, c.Configuration.isVoter(m.ID)
+
+		config := c.configurationOf(s)
+		current, isMember := config.member(m.ID)
+		s.Member = isMember
+		s.Address = cmp.Or(current.Address, m.Address)
+		s.Voter = config.isVoter(m.ID)
+		s.rejoined = c.hasRejoined(s)
 	}
 	c.name(f, labelsOf(c.Servers)) // without the copies
 }
@@ -238,7 +247,7 @@ func (c *Cluster) dropCopies() {
 		}
 		c.setAside(s, "the same server as "+kept)
 		c.add(Mixed, show(s.Store.Path)+" is the same server as "+kept+", so it is left out.",
-			"Both have the ID "+show(s.ID)+", and its log is not newer. It is a copy, or a server was cloned with its ID.")
+			"Both have the ID "+show(s.ID)+", and its raft log is not newer. It is a copy, or a server was cloned with its ID.")
 	}
 }
 

@@ -12,6 +12,8 @@ type serverJSON struct {
 	Name      string         `json:"name"`
 	ID        string         `json:"id,omitempty"`
 	Address   string         `json:"address,omitempty"`
+	Own       string         `json:"own_address,omitempty"`
+	Wiped     bool           `json:"wiped,omitempty"`
 	Voter     bool           `json:"voter"`
 	Path      string         `json:"path"`
 	Format    Format         `json:"format,omitempty"`
@@ -22,6 +24,7 @@ type serverJSON struct {
 	VotedFor  string         `json:"voted_for,omitempty"`
 	LogFirst  uint64         `json:"log_first"`
 	LogLast   uint64         `json:"log_last"`
+	LogGaps   []spanJSON     `json:"log_gaps,omitempty"`
 	LastIndex uint64         `json:"last_index"`
 	LastTerm  uint64         `json:"last_term"`
 	Committed uint64         `json:"committed"`
@@ -32,6 +35,11 @@ type serverJSON struct {
 	CanWin    Chance         `json:"can_win"`
 	Lost      []Stretch      `json:"lost_if_it_wins,omitempty"`
 	Shares    []Share        `json:"shares,omitempty"`
+}
+
+type spanJSON struct {
+	First uint64 `json:"first"`
+	Last  uint64 `json:"last"`
 }
 
 type snapshotJSON struct {
@@ -56,11 +64,15 @@ func (c *Cluster) MarshalJSON() ([]byte, error) {
 		Findings []Finding     `json:"findings"`
 		Servers  []serverJSON  `json:"servers"`
 		Absent   []string      `json:"absent,omitempty"`
+		Sides    [][]string    `json:"sides,omitempty"`
 		Entries  []versionJSON `json:"entries,omitempty"`
 		Peers    []Peers       `json:"peers,omitempty"`
 	}{Findings: c.Findings, Peers: c.Peers}
 	for _, s := range c.Servers {
 		out.Servers = append(out.Servers, c.serverJSON(s))
+	}
+	for _, side := range c.Sides {
+		out.Sides = append(out.Sides, side.Names())
 	}
 	if c.assumed() == nil {
 		out.Absent = names(c.Absent)
@@ -80,7 +92,11 @@ func (c *Cluster) serverJSON(s *Server) serverJSON {
 		Term: store.Term, VoteTerm: store.Vote.Term, VotedFor: c.NameOf(store.Vote.Candidate),
 		LogFirst: s.Span().First, LogLast: s.Span().Last, LastIndex: s.Last.Index, LastTerm: s.Last.Term,
 		Committed: s.Committed, Appended: s.LastAppended(), Members: s.Latest().Members, Broken: s.Broken,
-		CanWin: s.Election.Chance, Lost: s.Election.Lost, Shares: s.Shares(),
+		CanWin: s.Election.Chance, Lost: s.Election.Lost, Shares: s.Shares(), Own: s.ownAddress, Wiped: s.wiped,
+	}
+	spans := s.Spans()
+	for i := 1; i < len(spans); i++ {
+		out.LogGaps = append(out.LogGaps, spanJSON{spans[i-1].Last + 1, spans[i].First - 1})
 	}
 	if !s.Assumed {
 		out.ID, out.Address = s.ID, s.Address
@@ -102,12 +118,13 @@ func (s Stretch) MarshalJSON() ([]byte, error) {
 // MarshalJSON implements json.Marshaler.
 func (r *Recovery) MarshalJSON() ([]byte, error) {
 	type outcome struct {
-		Leaders   []string  `json:"leaders"`
-		LastIndex uint64    `json:"last_index"`
-		LastTerm  uint64    `json:"last_term"`
-		Lost      []Stretch `json:"lost,omitempty"`
-		Dropped   []Stretch `json:"dropped,omitempty"`
-		Promoted  []Stretch `json:"newly_committed,omitempty"`
+		Leaders    []string  `json:"leaders"`
+		LastIndex  uint64    `json:"last_index"`
+		LastTerm   uint64    `json:"last_term"`
+		Lost       []Stretch `json:"lost,omitempty"`
+		Dropped    []Stretch `json:"dropped,omitempty"`
+		Promoted   []Stretch `json:"newly_committed,omitempty"`
+		Uncompared []Stretch `json:"not_compared,omitempty"`
 	}
 	out := struct {
 		Doubts   []string   `json:"doubts,omitempty"`
@@ -115,14 +132,16 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Keep     []string   `json:"keep"`
 		Outcomes []outcome  `json:"outcomes"`
 		Better   [][]string `json:"better,omitempty"`
+		Risk     string     `json:"risk,omitempty"`
+		Start    []string   `json:"start,omitempty"`
 		Needless bool       `json:"needless"`
 		Unseen   bool       `json:"absent_majority"`
 		Peers    []Member   `json:"peers"`
 		Warnings []string   `json:"warnings,omitempty"`
 	}{Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
-		Warnings: slices.Concat(r.Doubts, r.Warnings)}
+		Risk: r.Risk, Start: names(r.Start), Warnings: slices.Concat(r.Doubts, r.Advice(""), r.Warnings)}
 	for _, o := range r.Outcomes {
-		out.Outcomes = append(out.Outcomes, outcome{names(o.Leaders), o.Survives.Index, o.Survives.Term, o.Lost, o.Dropped, o.Promoted})
+		out.Outcomes = append(out.Outcomes, outcome{names(o.Leaders), o.Survives.Index, o.Survives.Term, o.Lost, o.Dropped, o.Promoted, o.Uncompared})
 	}
 	for _, choice := range r.Better {
 		out.Better = append(out.Better, names(choice.Keep))

@@ -10,9 +10,13 @@ import (
 // Copies of running servers often have none: a leader that was copied last looks like one that died
 // with uncommitted entries.
 func (c *Cluster) checkMoments() {
+	if c.forked() { // the signs below assume one history, and so does counting who has an entry
+		c.uneven = true
+		return
+	}
 	why := cmp.Or(c.committedByFew(), c.leaderBehind())
 	if why != "" {
-		c.add(Mixed, "The files were copied while the servers were running, or a disk has lost data.",
+		c.add(Mixed, "The files may have been copied while the servers were running, or a disk may have lost data.",
 			why+" So the servers may have had more entries than you see.")
 	}
 	c.uneven = why != "" || slices.ContainsFunc(c.Servers, func(s *Server) bool { return len(s.Store.Problems) > 0 })
@@ -23,7 +27,7 @@ func (c *Cluster) committedByFew() string {
 	for _, s := range c.Servers {
 		configs := s.deciding(s.Committed)
 		reached := func(config Configuration) bool {
-			behind := c.voters(config).where(func(other *Server) bool { return other.Last.Index < s.Committed })
+			behind := c.voters(config).where(func(other *Server) bool { return other.Last.Index < s.Committed && !other.wiped })
 			return config.Voters()-len(behind) >= config.Quorum()
 		}
 		// A recovery also commits entries, and its configuration has index 1.
@@ -45,7 +49,7 @@ func (c *Cluster) leaderBehind() string {
 				votes++
 			}
 		}
-		if leader.Assumed || leader.Store.Term != term || votes < leader.Latest().Quorum() || len(leader.configs) == 0 {
+		if leader.Assumed || leader.wiped || leader.Store.Term != term || votes < leader.Latest().Quorum() || len(leader.configs) == 0 {
 			continue
 		}
 		if ahead := best(c.Servers); leader.Latest().isVoter(ahead.ID) && ahead.Last.Term == term && ahead.Last.Index > leader.Last.Index {

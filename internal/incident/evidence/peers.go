@@ -151,7 +151,10 @@ func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
 			add(fatal, "the ID %s is not that of any server in these files. Raft accepts it, and counts a member that may not exist.", show(m.ID))
 		case s.Address != m.Address && strings.ContainsFunc(m.Address, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }):
 			add(fatal, "the address of %s is %s, with a space or an invisible character.", c.NameOf(m.ID), show(strconv.Quote(m.Address)))
-		case s.Address != "" && s.Address != m.Address:
+		case !s.isAt(m.Address):
+			add(doubtful, "%s is at %s, but it calls itself %s. The others cannot reach it, unless you move it back.",
+				s.Name, show(m.Address), show(s.ownAddress))
+		case s.Address != "" && s.Address != m.Address && s.ownAddress == "":
 			add(unusual, "%s is at %s, but it was at %s. Check that it has moved.", c.NameOf(m.ID), show(m.Address), show(s.Address))
 		}
 	}

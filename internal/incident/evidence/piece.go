@@ -94,5 +94,5 @@ func (c *Cluster) cellsAt(index uint64, next []int, cells []cell) (last uint64) 
 func sameBootstrap(a, b *Server) bool {
 	x, y := a.Store.Configurations, b.Store.Configurations
 	return len(x) > 0 && len(y) > 0 && x[0].Index == 1 && y[0].Index == 1 &&
-		(sameMembers(x[0].Members, y[0].Members) || len(x) > 1 && len(y) > 1 && x[1].Index == y[1].Index)
+		(a.rejoined || b.rejoined || sameMembers(x[0].Members, y[0].Members) || len(x) > 1 && len(y) > 1 && x[1].Index == y[1].Index)
 }

@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"math"
 	"slices"
 
 	"raftscope/sm/catalog"
@@ -64,7 +65,7 @@ func (r Range) Conflict() bool {
 }
 
 func (r Range) committed() []Version {
-	return slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed })
+	return slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed || v.Unmatched })
 }
 
 // Alike reports whether all servers have the same entries in the range.
@@ -116,7 +117,12 @@ func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 			r.Versions[r.Cells[i].Version].Standing = Committed
 		}
 	}
-	settled := len(r.committed()) > 0
+	settled := make([]bool, len(c.histories)) // a log of that history has a committed entry here
+	for i, cell := range p.cells {
+		if s := c.Servers[i]; cell.in == InLog && p.Last <= s.Committed {
+			settled[s.history] = true
+		}
+	}
 	for i, cell := range p.cells {
 		if cell.in == InSnapshot {
 			r.putSnapshot(i, c.Servers[i])
@@ -127,8 +133,9 @@ func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 			continue
 		}
 		v := &r.Versions[r.Cells[i].Version]
-		fits, covered := c.fitsSnapshots(p, cell.term)
-		if settled || !fits {
+		history := c.Servers[i].history
+		fits, covered := c.fitsSnapshots(p, cell.term, history)
+		if settled[history] || !fits {
 			doomed[i] = replaced
 		} else if doomed[i] == notDoomed && !c.uneven && c.neverOnMajority(p, i) {
 			doomed[i] = tooFew
@@ -137,6 +144,9 @@ func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 			v.Standing, v.Counted = Uncommitted, doomed[i] == tooFew
 		}
 		v.Unmatched = covered && v.Standing == Undecided
+	}
+	if c.forked() {
+		r.markUnmatched()
 	}
 	return r
 }
@@ -151,7 +161,8 @@ func (r *Range) put(i int, s *Server, in Place, version int) {
 // recovery, there can be two of these.
 func (r *Range) putSnapshot(i int, s *Server) {
 	version := slices.IndexFunc(r.Versions, func(v Version) bool {
-		return v.Standing == Committed && (v.LastTerm == 0 || s.snapshot.canHave(r.Last, v.LastTerm))
+		shared := slices.ContainsFunc(v.Servers, func(other *Server) bool { return r.Last <= sharedUpTo(s, other) })
+		return v.Standing == Committed && shared && (v.LastTerm == 0 || s.snapshot.canHave(r.Last, v.LastTerm))
 	})
 	if version < 0 {
 		version, r.Versions = len(r.Versions), append(r.Versions, Version{Standing: Committed})
@@ -162,16 +173,61 @@ func (r *Range) putSnapshot(i int, s *Server) {
 	r.put(i, s, InSnapshot, version)
 }
 
+// sharedUpTo returns up to which index the committed entries of two servers can be taken to be the same.
+// Two histories use the same terms for different entries. They only share what was there before the recovery.
+func sharedUpTo(a, b *Server) uint64 {
+	if a.history == b.history {
+		return math.MaxUint64
+	}
+	return max(a.recoveredFrom(b), b.recoveredFrom(a))
+}
+
+// recoveredFrom returns the last entry before the server's recovery, if another server has it too. Otherwise it returns 0.
+// A recovery leaves a snapshot with a configuration of index 1, and no entries. The next leader has a later term.
+func (s *Server) recoveredFrom(other *Server) uint64 {
+	if len(s.log) == 0 {
+		return 0
+	}
+	next := s.log[0]
+	for _, snap := range s.Store.Snapshots {
+		isRecovery := snap.Configuration.Index == 1 && snap.Index+1 == next.Index && snap.Term < next.Term
+		if e, ok := other.Entry(snap.Index); isRecovery && ok && e.Term == snap.Term {
+			return snap.Index
+		}
+	}
+	return 0
+}
+
+// markUnmatched marks the versions that a snapshot of another history may or may not have.
+func (r *Range) markUnmatched() {
+	for i := range r.Versions {
+		v := &r.Versions[i]
+		for _, covering := range r.Versions[i+1:] { // versions that only snapshots have come last
+			s := covering.Servers[0]
+			_, inLog := s.Entry(r.Last)
+			if !inLog && s.history != v.Servers[0].history && (v.LastTerm == 0 || s.mayCover(r.Last, v.LastTerm)) {
+				v.Unmatched = true
+			}
+		}
+	}
+}
+
+// mayCover reports whether an entry of a term can be in the server's snapshot, at an index before its log.
+func (s *Server) mayCover(index, term uint64) bool {
+	beforeItsTerm := len(s.log) > 0 && s.log[0].Type == Noop && term >= s.log[0].Term // a term begins with a no-op
+	return s.snapshot.canHave(index, term) && !beforeItsTerm
+}
+
 // canHave reports whether the snapshot can cover an entry of a term at an index.
 func (s Snapshot) canHave(index, term uint64) bool {
 	return term == s.Term || term < s.Term && (index < s.Index || s.guessed)
 }
 
-// fitsSnapshots reports whether all snapshots that cover a piece can have entries of a term there,
+// fitsSnapshots reports whether all snapshots of a history that cover a piece can have entries of a term there,
 // and whether there are any.
-func (c *Cluster) fitsSnapshots(p piece, term uint64) (fits, covered bool) {
+func (c *Cluster) fitsSnapshots(p piece, term uint64, history int) (fits, covered bool) {
 	for i, cell := range p.cells {
-		if cell.in == InSnapshot {
+		if cell.in == InSnapshot && c.Servers[i].history == history {
 			if !c.Servers[i].snapshot.canHave(p.Last, term) {
 				return false, true
 			}

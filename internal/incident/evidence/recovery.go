@@ -22,16 +22,22 @@ type Recovery struct {
 
 	Keep     Group
 	Outcomes []Outcome // one for each log that can win the election, the most up-to-date one first
-	Better   []Choice  // sets of servers that lose less, the best one first
+	Better   []Choice  // sets of servers that lose less or avoid the risk, the best one first
+	Risk     string    // why Peers should not be used, and what can happen; or empty
 
-	Needless bool     // the kept servers can elect a leader without a recovery
+	Start    Group    // the kept servers that can elect a leader as they are; nil if they cannot, or should not
+	Needless bool     // Start is enough: the cluster has not split
 	Unseen   bool     // servers whose logs are not here may be a majority, and so may have committed entries that are in no file here
 	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
 	Warnings []string // sentences
 
 	Incomplete string // why Peers has placeholders; or empty
 
+	// Command is the command line that has named the files. If the caller sets it, better choices come with their commands.
+	Command string
+
 	cluster *Cluster
+	unit    unit
 }
 
 // Outcome is the result of a recovery if one of some servers leads.
@@ -42,32 +48,54 @@ type Outcome struct {
 	Lost     []Stretch // gone, although clients may have been told ok
 	Dropped  []Stretch // gone, and never committed
 	Promoted []Stretch // survive, although they are Uncommitted or Undecided
-}
 
-// Choice is a set of servers to keep.
-type Choice struct {
-	Keep Group
-	Why  string // a sentence
+	Uncompared []Stretch // a snapshot hides if the leader has them
 }
 
 // Recover predicts a recovery. Servers are named by their name, ID or address. Without any, it keeps
-// those of a peers.json, or else all. It fails if a server is unknown, if that peers.json is wrong, or if raft would refuse.
+// those of a peers.json, or else all that have data.
+// It fails if a server is unknown, if that peers.json is wrong, or if raft would refuse.
 func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	if c.incomplete {
-		return nil, errors.New("the logs differ in too many places to predict a recovery: expected the files of one cluster")
+		return nil, errors.New("the raft logs differ in too many places to predict a recovery: expected the files of one cluster")
 	}
 	kept, err := c.chosen(keep)
 	if err != nil {
 		return nil, err
 	}
 	r := &Recovery{cluster: c, Keep: kept, Outcomes: c.outcomes(kept)}
-	r.Unseen = c.absentSuffice(c.Configuration)
-	r.Needless = canElect(kept)
+	r.Unseen = c.absentSuffice(c.Configuration) || c.absentSuffice(c.configurationOf(kept[0]))
+	r.Start = c.startable(kept)
+	r.Needless = len(r.Start) > 0 && len(c.Sides) == 0
 	r.doubt()
-	r.Better = c.better(r.Outcomes, r.Unseen || len(r.Doubts) > 0)
+
+	alternatives := c.alternatives()
+	r.unit = unitFor(slices.Concat(alternatives, r.Outcomes))
+	r.Risk = r.risk()
+	r.Better = r.better(alternatives)
+
 	r.writePeers()
 	r.warn()
 	return r, nil
+}
+
+// startable returns the kept servers that form one sound cluster if they start as they are, or nil.
+func (c *Cluster) startable(kept Group) Group {
+	ready := kept.where(func(s *Server) bool {
+		return s.Member && !s.hasMoved() && !s.hasNoData() && len(c.stuckUnder(s)) == 0 && c.histories[s.history].elects
+	})
+	if ready.spansHistories() || !canElect(ready) || c.haveDiverged(ready) {
+		return nil
+	}
+	return ready
+}
+
+// haveDiverged reports whether some servers have entries that raft takes for the same, or have committed different ones.
+func (c *Cluster) haveDiverged(servers Group) bool {
+	return slices.ContainsFunc(c.Ranges, func(r Range) bool {
+		theirs := slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return !slices.ContainsFunc(servers, v.Has) })
+		return r.Twins && len(theirs) > 1 || len(Range{Versions: theirs}.committed()) > 1
+	})
 }
 
 // canElect reports whether some servers can elect a leader as they are, without any other.
@@ -87,7 +115,7 @@ func (c *Cluster) chosen(keep []string) (kept Group, err error) {
 		return c.listed()
 	}
 	if len(keep) == 0 {
-		kept = c.recoverable()
+		kept = c.worthKeeping()
 		if len(kept) > 0 {
 			return kept, nil
 		}
@@ -108,8 +136,13 @@ func (c *Cluster) chosen(keep []string) (kept Group, err error) {
 	return c.sorted(kept), nil
 }
 
-func (c *Cluster) recoverable() Group {
-	return c.Servers.where(func(s *Server) bool { return s.refusal() == "" })
+// worthKeeping returns the servers that raft can recover. Those without data only count if there is no other.
+func (c *Cluster) worthKeeping() Group {
+	recoverable := c.Servers.where(func(s *Server) bool { return s.refusal() == "" })
+	if withData := recoverable.where(func(s *Server) bool { return !s.hasNoData() }); len(withData) > 0 {
+		return withData
+	}
+	return recoverable
 }
 
 // refusal says why a recovery fails on the server, or "".
@@ -121,7 +154,7 @@ func (s *Server) refusal() string {
 	case s.Broken != "":
 		return refuses + s.Broken
 	case s.recovered().Term < s.snapshot.Term: // raft sorts snapshots by term first (file_snapshot.go)
-		return fmt.Sprintf("%s would ignore a recovery: its log ends in term %d, but its snapshot is of term %d, so raft would start from that snapshot again",
+		return fmt.Sprintf("%s would ignore a recovery: its raft log ends in term %d, but its snapshot is of term %d, so raft would start from that snapshot again",
 			s.Name, s.Last.Term, s.snapshot.Term)
 	}
 	return ""
@@ -143,24 +176,30 @@ func (c *Cluster) outcomes(kept Group) (all []Outcome) {
 		if s.recovered().Compare(oldestWinner) < 0 {
 			break
 		}
-		if i := slices.IndexFunc(all, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) }); i >= 0 {
-			all[i].Leaders = append(all[i].Leaders, s)
-		} else {
-			all = append(all, c.outcome(s))
-		}
+		all = c.addOutcome(all, s)
 	}
+	return all
+}
+
+// addOutcome adds a server to the leaders of the outcome with the same log, or adds its own outcome.
+func (c *Cluster) addOutcome(all []Outcome, s *Server) []Outcome {
+	i := slices.IndexFunc(all, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) })
+	if i < 0 {
+		return append(all, c.outcome(s))
+	}
+	all[i].Leaders = append(all[i].Leaders, s)
 	return all
 }
 
 // sameLog reports whether two servers end at the same entry, and nothing shows a difference.
 func (c *Cluster) sameLog(a, b *Server) bool {
-	return a.recovered() == b.recovered() && !slices.ContainsFunc(c.Ranges, func(r Range) bool {
+	return a.history == b.history && a.recovered() == b.recovered() && !slices.ContainsFunc(c.Ranges, func(r Range) bool {
 		return r.Twins && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Has(a) != v.Has(b) })
 	})
 }
 
 func (c *Cluster) outcome(leader *Server) Outcome {
-	o := Outcome{Leaders: Group{leader}, Survives: leader.recovered()}
+	o := Outcome{Leaders: Group{leader}, Survives: leader.recovered(), Uncompared: c.uncomparedWith(leader)}
 	for _, s := range c.lackedBy(leader) {
 		if s.Standing == Uncommitted {
 			o.Dropped = append(o.Dropped, s)
@@ -172,49 +211,18 @@ func (c *Cluster) outcome(leader *Server) Outcome {
 	return o
 }
 
-// lost counts the entries that are gone although clients may have been told ok.
-func (o Outcome) lost() (n uint64) {
-	for _, s := range o.Lost {
-		n += s.Last - s.First + 1
-	}
-	return n
-}
-
-// worst returns the outcome that loses most.
-func worst(all []Outcome) Outcome {
-	return slices.MaxFunc(all, func(a, b Outcome) int { return cmp.Compare(a.lost(), b.lost()) })
-}
-
-// choicesMax is how many better choices are named.
-const choicesMax = 2
-
-// better returns the choices that lose less than the worst of some outcomes. A choice only has
-// servers with the same log, so that no election decides its result. Of equal choices, the one with
-// the newer log comes first: committing an entry too many harms less than losing one. partial says that the files may lack entries.
-func (c *Cluster) better(outcomes []Outcome, partial bool) (all []Choice) {
-	limit := worst(outcomes).lost()
-	var others []Outcome
-	for _, s := range c.recoverable() {
-		if i := slices.IndexFunc(others, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) }); i >= 0 {
-			others[i].Leaders = append(others[i].Leaders, s)
-		} else if o := c.outcome(s); o.lost() < limit || o.lost() == limit && len(outcomes) > 1 {
-			others = append(others, o)
-		}
-	}
-	slices.SortStableFunc(others, func(a, b Outcome) int {
-		return cmp.Or(cmp.Compare(a.lost(), b.lost()), b.Survives.Compare(a.Survives))
-	})
-	for _, o := range others[:min(len(others), choicesMax)] {
-		if o.lost() < limit || len(all) == 0 { // one way to avoid the election is enough
-			all = append(all, Choice{o.Leaders, o.summary(limit, partial)})
-		}
-	}
-	return all
-}
-
 // doubt sets Doubts and Unread. It repeats findings, for those who only ask for a recovery.
 func (r *Recovery) doubt() {
 	c := r.cluster
+	repeat := func(topics ...Topic) {
+		for _, f := range c.Findings {
+			if slices.Contains(topics, f.Topic) {
+				r.Doubts = append(r.Doubts, strings.TrimSpace(f.Text+" "+f.More))
+			}
+		}
+	}
+
+	repeat(Split, Moved, Wiped)
 	for _, u := range c.Unused {
 		switch {
 		case u.Partly:
@@ -224,11 +232,7 @@ func (r *Recovery) doubt() {
 		}
 	}
 	r.Unread = slices.Concat(r.Unread, c.unreadable, c.badPeers)
-	for _, f := range c.Findings {
-		if f.Topic == Mixed || f.Topic == Damaged {
-			r.Doubts = append(r.Doubts, strings.TrimSpace(f.Text+" "+f.More))
-		}
-	}
+	repeat(Mixed, Damaged)
 	for _, problem := range c.peersProblems() {
 		if problem.severity == unusual {
 			r.Warnings = append(r.Warnings, problem.text)
@@ -242,11 +246,14 @@ func (r *Recovery) doubt() {
 	}
 }
 
+// noAddress begins the placeholder for an address.
+const noAddress = "ADDRESS OF "
+
 // writePeers sets Peers, and warns of what the operator has to check in it.
 func (r *Recovery) writePeers() {
 	var unknown Group
 	for _, s := range r.Keep {
-		m := Member{ID: s.ID, Address: s.Address}
+		m := Member{ID: s.ID, Address: cmp.Or(s.ownAddress, s.Address)}
 		for _, p := range r.cluster.Peers { // the operator knows if a server has moved
 			if given, ok := (Configuration{Members: p.Members}).member(s.ID); ok && given.Address != "" {
 				m.Address = given.Address
@@ -256,9 +263,15 @@ func (r *Recovery) writePeers() {
 			m = Member{ID: "ID OF " + s.Name}
 		}
 		if m.Address == "" {
-			m.Address, unknown = "ADDRESS OF "+s.Name, append(unknown, s)
+			m.Address, unknown = noAddress+s.Name, append(unknown, s)
 		}
 		r.Peers = append(r.Peers, m)
+
+		if s.hasMoved() && m.Address == s.ownAddress {
+			r.warnf("This peers.json has %s at %s, as in its server log. Check that it is still there.", s.Name, show(m.Address))
+		} else if s.formerAddress != "" && m.Address == s.Address {
+			r.warnf("%s Check which one is right.", s.formerAddressText())
+		}
 	}
 	if len(unknown) > 0 {
 		r.Incomplete = "the files do not have the ID and the address of " + list(unknown)
@@ -267,7 +280,8 @@ func (r *Recovery) writePeers() {
 		}
 		r.warnf("This peers.json is not complete: %s.", r.Incomplete)
 	}
-	for _, problem := range r.cluster.addressProblems(r.Peers) {
+	addressed := slices.DeleteFunc(slices.Clone(r.Peers), func(m Member) bool { return strings.HasPrefix(m.Address, noAddress) })
+	for _, problem := range r.cluster.addressProblems(addressed) {
 		r.warnf("In this peers.json, %s", problem.text)
 	}
 	if len(r.Peers) == 1 && isLocal(r.Peers[0].Address) && len(r.cluster.addressProblems(r.cluster.Configuration.Members)) > 0 {
@@ -280,19 +294,16 @@ func (r *Recovery) writePeers() {
 
 func (r *Recovery) warn() {
 	r.warnf("Stop all servers, and back up their data directories. A recovery cannot be undone.")
-	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives != r.Outcomes[1].Survives {
-		var newest Group
-		for _, o := range r.Outcomes[:len(r.Outcomes)-1] {
-			newest = append(newest, o.Leaders...)
-		}
-		// Raft restores the snapshot with the highest term and index, and keeps only the first two (file_snapshot.go).
-		r.warnf("If %s loses the election after the recovery, it can get stuck, return to its old data, or panic. So keep only servers with the same log.", either(newest))
-	}
 	if len(r.Keep) < len(r.cluster.Servers) || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
-		r.warnf("Other servers must join again empty, so move their data away. With their old logs, they can form a second cluster, or keep entries that this one lacks.")
+		r.warnf("Other servers must join again empty, so move their data away. With their old raft logs, they can form a second cluster, or keep entries that this one lacks.")
 	}
-	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives == r.Outcomes[1].Survives {
-		r.warnf("%s and %s end at the same index and term with different contents. Raft will not notice, so their data stays different.", r.Outcomes[0].Leaders[0].Name, r.Outcomes[1].Leaders[0].Name)
+	// A leader with a low term steps down at once. Its no-op follows its snapshot, where raft cannot remove it: see stuckUnder.
+	canBeDeposed := func(leader *Server) bool {
+		return slices.ContainsFunc(r.Keep, func(s *Server) bool { return s.Store.Term > leader.Store.Term+1 })
+	}
+	if len(r.Keep) > 2 && slices.ContainsFunc(r.Outcomes[0].Leaders, canBeDeposed) {
+		r.warnf("The terms of these servers differ, so the first leader may not last. " +
+			"If it does not catch up then, let it join again empty.")
 	}
 	if promoted := r.Keep.where(func(s *Server) bool { return s.Member && !s.Voter }); len(promoted) > 0 {
 		r.warnf("%s %s.", list(promoted), verb(promoted, "was a non-voter, and becomes a voter", "were non-voters, and become voters"))

@@ -19,20 +19,26 @@ type Line struct {
 
 // Headline returns the result of the recovery in one sentence, and further sentences that may be empty.
 func (r *Recovery) Headline() (text, more string) {
-	most := worst(r.Outcomes)
-	text, loses := "If you keep "+list(r.Keep)+", ", "you lose "
-	if slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return o.lost() < most.lost() }) {
+	most := r.worst()
+	losesNothing := len(most.Lost) == 0
+	if allClear := r.Needless && losesNothing && !r.Unseen && len(r.Doubts) == 0; allClear {
+		return "You need no recovery if you can start " + r.enough() + ".", r.anyway()
+	}
+
+	text = "If you keep " + list(r.Keep) + ", "
+	loses := "you lose "
+	if slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return r.lost(o) < r.lost(most) }) {
 		loses = "you can lose "
 	}
 	switch {
-	case most.lost() > 0 && !slices.ContainsFunc(most.Lost, func(s Stretch) bool { return s.Standing == Committed }):
-		text += loses + most.lostText() + " that may or may not be committed."
-		if len(r.Better) == 0 {
+	case slices.ContainsFunc(most.Lost, func(s Stretch) bool { return s.Standing == Committed }):
+		text += loses + r.lostText(most) + " for which clients may have been told ok."
+	case !losesNothing:
+		text += loses + r.lostText(most) + " that may or may not be committed."
+		if len(r.Better) == 0 && !r.cluster.forked() {
 			more = "No other choice loses less."
 		}
-	case most.lost() > 0:
-		text += loses + most.lostText() + " for which clients may have been told ok."
-	case len(r.Doubts) > 0:
+	case r.doubtsData():
 		text += "raftscope cannot rule out a loss."
 		more = "It finds none in what it could use."
 	case r.Unseen:
@@ -40,19 +46,81 @@ func (r *Recovery) Headline() (text, more string) {
 	default:
 		text += "you lose nothing that was committed."
 	}
-	if r.Unseen && most.lost() == 0 {
-		more += " Servers whose logs are not here may have committed more."
+
+	if r.Unseen && losesNothing {
+		more += " Servers whose raft logs are not here may have committed more."
 	}
-	switch {
-	case r.Needless && most.lost() == 0 && !r.Unseen && len(r.Doubts) == 0:
-		text, more = "You need no recovery if you can start "+r.enough()+".", "If you recover "+verb(r.Keep, "it", "them")+" anyway, you lose nothing that was committed."
-	case r.Needless:
-		more += " You need no recovery if you can start " + verb(r.Keep, "it", "them") + "."
-	}
-	if len(r.Doubts) > 0 && most.lost() > 0 {
+	if r.doubtsData() && !losesNothing {
 		more += " The problems with the files can change that."
 	}
-	return text, strings.TrimSpace(more)
+	if r.Risk != "" {
+		more += " Do not recover these servers together."
+	}
+	return text, strings.TrimSpace(more + " " + r.withoutRecovery())
+}
+
+// doubtsData reports whether there is a doubt about the entries. A move raises none, nor does an empty server that is no member.
+func (r *Recovery) doubtsData() bool {
+	harmless := len(r.cluster.Moved)
+	for _, w := range r.cluster.Wiped {
+		if r.cluster.isRemoved(w.Server) {
+			harmless++
+		}
+	}
+	return len(r.Doubts) > harmless
+}
+
+// anyway says what a needless recovery does.
+func (r *Recovery) anyway() string {
+	if r.Risk != "" {
+		return "Do not recover them together: their raft logs differ."
+	}
+	return "If you recover " + verb(r.Keep, "it", "them") + " anyway, you lose nothing that was committed."
+}
+
+// withoutRecovery says what a plain start does, if the headline is no all-clear.
+func (r *Recovery) withoutRecovery() string {
+	c := r.cluster
+	can := list(r.Start) + " can elect a leader without a recovery"
+	switch {
+	case len(r.Start) == 0 && len(c.Sides) > 0 && r.Keep.spansHistories():
+		return "If you just start them, the cluster stays split."
+	case len(r.Start) == 0:
+		return ""
+	case len(c.Sides) > 0:
+		others := c.Servers.where(func(s *Server) bool { return s.history != r.Start[0].history })
+		return can + ", but the split only ends when you stop " + list(others) + " and move " + verb(others, "its", "their") + " data away."
+	case len(r.Doubts) > 0 && !r.doubtsData():
+		out := slices.Concat(c.Servers, c.Absent).where(func(s *Server) bool { return s.hasMoved() || s.wiped })
+		return can + ", but " + list(out) + " would not take part."
+	case len(r.Doubts) > 0:
+		return can + ", but that does not fix the problems that raftscope has found."
+	}
+	return "You need no recovery if you can start " + list(r.Start) + "."
+}
+
+// Advice returns what speaks against the peers.json, and the better choices. Their commands end with flags.
+func (r *Recovery) Advice(flags string) (all []string) {
+	if r.Risk != "" {
+		all = append(all, r.Risk)
+	}
+	if len(r.worst().Lost) > 0 {
+		loss, _ := r.Headline()
+		all = append(all, loss)
+	}
+
+	for _, choice := range r.Better {
+		text := "Better: keep only " + list(choice.Keep) + ". " + choice.Why
+		if r.Command != "" {
+			text += " Run: " + r.commandFor(choice) + flags
+		}
+		all = append(all, text)
+	}
+	return all
+}
+
+func (r *Recovery) commandFor(choice Choice) string {
+	return r.Command + " --keep " + strings.Join(names(choice.Keep), " ")
 }
 
 // FirstDoubts returns at most n sentences for Doubts. The last one may count the rest.
@@ -68,27 +136,13 @@ const peersPlace = "Consul, Nomad and Vault read it next to raft.db. rqlite read
 
 // enough names the kept servers that have to start, if they need no recovery.
 func (r *Recovery) enough() string {
-	if len(r.Keep) > r.cluster.Configuration.Quorum() && len(r.Keep) == r.cluster.Configuration.Voters() &&
-		!slices.ContainsFunc(r.Keep, func(s *Server) bool {
+	if len(r.Start) > r.cluster.Configuration.Quorum() && len(r.Start) == r.cluster.Configuration.Voters() &&
+		!slices.ContainsFunc(r.Start, func(s *Server) bool {
 			return !s.Voter || !sameMembers(s.Latest().Members, r.cluster.Configuration.Members)
 		}) {
-		return fmt.Sprintf("%d of these %d servers", r.cluster.Configuration.Quorum(), len(r.Keep))
+		return fmt.Sprintf("%d of these %d servers", r.cluster.Configuration.Quorum(), len(r.Start))
 	}
-	return list(r.Keep)
-}
-
-// lostText counts what is lost: the commands, unless only a snapshot has some of them.
-func (o Outcome) lostText() string {
-	commands := 0
-	for _, s := range o.Lost {
-		if commands += s.Commands; s.Partial {
-			return human.Plural(o.lost(), "entry")
-		}
-	}
-	if commands == 0 {
-		return human.Plural(o.lost(), "entry")
-	}
-	return human.Plural(commands, "command")
+	return list(r.Start)
 }
 
 // Title says when the outcome happens: "n1 leads" or "If n1 or n2 leads".
@@ -101,7 +155,7 @@ func (r *Recovery) Title(o Outcome) string {
 
 // Lines says what survives an outcome and what is lost.
 func (r *Recovery) Lines(o Outcome) []Line {
-	all := []Line{{Label: "survives", Text: fmt.Sprintf("Its whole log, up to entry %d of term %d.", o.Survives.Index, o.Survives.Term)}}
+	all := []Line{{Label: "survives", Text: fmt.Sprintf("Its whole raft log, up to entry %d of term %d.", o.Survives.Index, o.Survives.Term)}}
 	if o.Survives.Index == 0 {
 		all[0].Text = "Nothing: it has no entries."
 	}
@@ -111,6 +165,11 @@ func (r *Recovery) Lines(o Outcome) []Line {
 			was = pick(s.Range, "It", "They") + " may be committed, so clients may have been told ok."
 		}
 		all = append(all, Line{"lost", human.Capital(s.Text()) + ". " + was, true, s})
+	}
+	for _, s := range o.Uncompared {
+		text := human.Capital(s.Entries()) + " of " + list(s.Servers) +
+			". A snapshot hides whether the leader has them. Any that it lacks are lost."
+		all = append(all, Line{Label: "not compared", Text: text, About: s})
 	}
 	if r.Unseen {
 		all = append(all, Line{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true, Stretch{}})
@@ -127,24 +186,6 @@ func (r *Recovery) Lines(o Outcome) []Line {
 		all = append(all, Line{Label: "dropped", About: s, Text: human.Capital(s.Text()) + ". " + s.told()})
 	}
 	return all
-}
-
-// summary says why an outcome is better than one that loses some entries.
-func (o Outcome) summary(others uint64, partial bool) string {
-	text := "Then you lose no committed entry."
-	if partial {
-		text = "Then you lose no committed entry that raftscope could read."
-	}
-	switch lost := o.lost(); {
-	case lost == others:
-		text = "If you recover at all, that is safer: no election decides the result."
-	case lost > 0:
-		text = "Then you only lose " + o.lostText() + "."
-	}
-	if canElect(o.Leaders) {
-		text += verb(o.Leaders, " Just start it: it needs", " Just start them: they need") + " no recovery."
-	}
-	return text
 }
 
 // PeersJSON returns the peers.json for each of the kept servers. It is safe to print.

@@ -44,6 +44,11 @@ func TestReports(t *testing.T) {
 			store("a", three, "1 2x20", snapshot(50, 3), term(3)), store("b", three, "1 2x9 3x50"), store("c", three, "1 2x9 3x50"),
 		), nil},
 		{"recovered-alone", files(store("a", three, "1 2x5 3x5"), store("b", three, "1 2x8 4x2", snapshot(9, 2), from(10)), store("c", three, "1 2x5 3x5")), nil},
+		{"split", files(vaultSplit()...), []string{"", "b c", "a"}},
+		{"moved", evidence.Files{
+			Stores: []*evidence.Store{store("a", three, "1 2x9"), store("b", three, "1 2x5"), store("c", three, "1 2x9")},
+			Known:  []evidence.Identity{{Name: "b", ID: "b", OwnAddress: "10.0.0.2:8311"}},
+		}, []string{"", "b c"}},
 		{"twins", files(store("a", three, "1 2x5", contents(4, "other")), store("b", three, "1 2x5"), store("c", three, "1 2x5")), []string{"a b"}},
 		{"own-bootstrap", files(store("a", three, "1 2x5"), store("b", []evidence.Member{three[2], three[1], three[0]}, "1 2x5")), nil},
 		{"wiped", files(store("a", three, "1 2x9", snapshot(8, 2)), store("b", three, "1 2x3"), store("c", three, "")), []string{"c"}},
@@ -86,7 +91,7 @@ func TestReports(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			cluster := evidence.New(c.files)
-			got := cluster.Report(t.Context(), 100)
+			got := cluster.Report(t.Context(), 100, evidence.WithShares)
 			for _, keep := range c.keep {
 				got += "\n> recover " + keep + "\n"
 				if r, err := cluster.Recover(strings.Fields(keep)); err != nil {
@@ -149,7 +154,7 @@ func TestSearch(t *testing.T) {
 
 func TestEntriesThatNoLogHas(t *testing.T) {
 	err := cluster(store("a", three, "1 2x9", snapshot(5, 2), from(4))).WriteEntries(t.Context(), io.Discard, catalog.Range{First: 2, Last: 3})
-	if want := "no log has these entries: the logs begin at entry 4 and end at entry 10"; err == nil || err.Error() != want {
+	if want := "no raft log has these entries: the files have 4–10"; err == nil || err.Error() != want {
 		t.Errorf("got %v, expected %s", err, want)
 	}
 }
@@ -177,7 +182,7 @@ func FuzzCluster(f *testing.F) {
 			stores = append(stores, s)
 		}
 		c := cluster(stores...)
-		safe(t, c.Report(t.Context(), 80))
+		safe(t, c.Report(t.Context(), 80, evidence.WithShares))
 		if len(c.Findings) == 0 {
 			t.Error("there is no finding")
 		}

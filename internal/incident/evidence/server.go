@@ -112,10 +112,15 @@ func (s *Server) Entry(index uint64) (e Entry, ok bool) {
 }
 
 // Entries returns the entries of the log in a range. Do not change them.
-func (s *Server) Entries(r catalog.Range) []Entry {
-	from, _ := position(s.log, r.First)
-	to, _ := position(s.log, r.Last+1)
-	return s.log[from:to]
+func (s *Server) Entries(r catalog.Range) []Entry { return within(s.log, r) }
+
+func within(log []Entry, r catalog.Range) []Entry {
+	from, _ := position(log, r.First)
+	to, found := position(log, r.Last)
+	if found {
+		to++
+	}
+	return log[from:max(from, to)]
 }
 
 // Span returns the first and the last index in the log store, or zero.
@@ -173,7 +178,7 @@ func (s *Server) isEmpty() bool {
 }
 
 // mayHaveLost reports whether the server may have stored entries that its files no longer show.
-func (s *Server) mayHaveLost() bool { return s.isEmpty() || s.lacksLog() || s.Store.Damaged }
+func (s *Server) mayHaveLost() bool { return s.wiped || s.lacksLog() || s.Store.Damaged }
 
 // lacksLog reports whether the server's log was deleted, or was not copied.
 func (s *Server) lacksLog() bool { return s.Store.Format == "" }

@@ -63,9 +63,25 @@ func commands(r catalog.Range, servers Group) (n int, partial bool) {
 
 // lackedBy returns the entries that others have, and that are gone if a server leads.
 func (c *Cluster) lackedBy(s *Server) []Stretch {
+	return c.stretches(func(r Range, v Version) bool { return r.lacks(s, v) })
+}
+
+// removedBy returns the entries that other servers remove if one wins an election. Those of another history do not follow it.
+func (c *Cluster) removedBy(s *Server) []Stretch {
+	return slices.DeleteFunc(c.lackedBy(s), func(lost Stretch) bool { return len(c.rivals(lost.Servers, Group{s})) == 0 })
+}
+
+// uncomparedWith returns the entries that a server may or may not have. A snapshot of its own history has all committed ones.
+func (c *Cluster) uncomparedWith(s *Server) []Stretch {
 	return c.stretches(func(r Range, v Version) bool {
-		return !v.Has(s) && (!v.Unmatched || r.Last > s.snapshot.Index) && !r.hasUnmatched(s, v)
+		ofOtherHistory := len(c.rivals(v.Servers, Group{s})) == 0
+		return !v.Has(s) && !r.lacks(s, v) && (ofOtherHistory || r.hasUnmatched(s, v))
 	})
+}
+
+// lacks reports whether a server is known not to have a version.
+func (r Range) lacks(s *Server, v Version) bool {
+	return !v.Has(s) && (!v.Unmatched || r.Last > s.snapshot.Index) && !r.hasUnmatched(s, v)
 }
 
 // hasUnmatched reports whether a server's entries may be those of a snapshot's version.

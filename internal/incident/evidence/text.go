@@ -31,9 +31,26 @@ func (p *page) table(rows [][]string) { p.WriteString(human.Columns("  ", rows))
 // rowsMax limits the lists of a report. Its JSON has everything.
 const rowsMax = 20
 
+// ReportOption adds a part to the report of a cluster.
+type ReportOption uint8
+
+// WithShares always shows what fills the raft log. Without it, only a large log or a large entry does.
+const WithShares ReportOption = 1
+
+// Sizes in bytes from which it matters what fills a raft log.
+const (
+	largeLog   = 64 << 20
+	largeEntry = 512 << 10 // raft.SuggestedMaxDataSize
+)
+
+// isLarge reports whether the size of the server's log or of one of its entries can be a problem.
+func (s *Server) isLarge() bool {
+	return s.Store.Size-s.Store.Free >= largeLog || slices.ContainsFunc(s.Store.Entries, func(e Entry) bool { return e.Size >= largeEntry })
+}
+
 // Report returns everything about the cluster as plain text, with sentences of at most width columns.
 // It reads a few entries from the files.
-func (c *Cluster) Report(ctx context.Context, width int) string {
+func (c *Cluster) Report(ctx context.Context, width int, options ...ReportOption) string {
 	p := &page{width: width}
 	for _, f := range c.Findings {
 		mark := "- "
@@ -55,8 +72,13 @@ func (c *Cluster) Report(ctx context.Context, width int) string {
 			fmt.Fprintf(p, "  %d more\n", more)
 		}
 	}
-	if s := best(c.Servers); len(s.Store.Entries) > 0 {
-		p.section("What fills the log of " + s.Name + ", with the largest entry of each kind")
+	shown := c.Servers.where((*Server).isLarge)
+	if len(shown) == 0 && slices.Contains(options, WithShares) {
+		shown = c.Servers.where(func(s *Server) bool { return len(s.Store.Entries) > 0 })
+	}
+	if len(shown) > 0 {
+		s := best(shown)
+		p.section("What fills the raft log of " + s.Name + ", with the largest entry of each kind")
 		p.table(c.shareRows(ctx, s, width))
 	}
 	return p.String()
@@ -83,7 +105,7 @@ func (c *Cluster) serverRows() [][]string {
 	add("", func(s *Server) string { return s.Name })
 	add("term", func(s *Server) string { return fmt.Sprint(s.Store.Term) })
 	add("voted for", c.VoteText)
-	add("log", func(s *Server) string { return unlessZero(s.Span().Last, s.Span().Text()) })
+	add("raft log", (*Server).LogText)
 	add("last entry", func(s *Server) string { return entryText(s.Last.Index, s.Last.Term) })
 	add("snapshot to", func(s *Server) string { return entryText(s.Snapshot().Index, s.Snapshot().Term) })
 	add("last append, UTC", func(s *Server) string {
@@ -96,6 +118,7 @@ func (c *Cluster) serverRows() [][]string {
 	add("free", func(s *Server) string { return fmt.Sprintf("%d%%", s.Store.Free*100/max(s.Store.Size, 1)) })
 	add("ID", func(s *Server) string { return known(s, nodename.ShortID(s.ID)) })
 	add("address", func(s *Server) string { return known(s, s.Address) })
+	add("calls itself", func(s *Server) string { return show(s.ownAddress) })
 	add("can win", func(s *Server) string { return s.Election.Text })
 	add("format", func(s *Server) string { return string(s.Store.Format) })
 	return rows
@@ -194,9 +217,15 @@ func (r *Recovery) Report(width int) string {
 		p.section("Better")
 		for _, choice := range r.Better {
 			p.say("  ", "Keep only "+list(choice.Keep)+". "+choice.Why)
+			if r.Command != "" {
+				p.WriteString("    " + r.commandFor(choice) + "\n")
+			}
 		}
 	}
 	p.section("peers.json for " + list(r.Keep))
+	if r.Risk != "" {
+		p.say("! ", r.Risk)
+	}
 	p.WriteString(r.PeersJSON())
 	p.say("", peersPlace)
 	if len(r.Warnings) > 0 {

@@ -153,6 +153,9 @@ func (p *View) better(all []evidence.Choice) section {
 // peers returns a section with the peers.json.
 func (p *View) peers(r *evidence.Recovery) section {
 	var items []item
+	if r.Risk != "" {
+		items = append(items, item{lines: labeled(at(margin, theme.Bad, string(theme.Failed)), margin+2, p.w, r.Risk)})
+	}
 	for text := range strings.Lines(r.PeersJSON()) {
 		var lines []line
 		x := margin + 2

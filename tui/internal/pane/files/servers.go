@@ -102,10 +102,7 @@ func number(n uint64) string {
 }
 
 func logOf(s *evidence.Server) string {
-	if span := s.Span(); span.Last > 0 {
-		return span.Text()
-	}
-	return "empty"
+	return cmp.Or(s.LogText(), "empty")
 }
 
 func chance(s *evidence.Server) string {

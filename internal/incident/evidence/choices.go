@@ -1,0 +1,157 @@
+package evidence
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+)
+
+// Choice is a set of servers to keep.
+type Choice struct {
+	Keep Group
+	Why  string // a sentence
+}
+
+// unit is what the losses of a cluster's recoveries are counted in, both to compare them and in sentences.
+type unit string
+
+const (
+	inCommands unit = "command"
+	inEntries  unit = "entry"
+)
+
+// unitFor returns commands, unless a loss has none or is partly in a snapshot, where they cannot be counted.
+func unitFor(all []Outcome) unit {
+	for _, o := range all {
+		partial := slices.ContainsFunc(o.Lost, func(s Stretch) bool { return s.Partial })
+		if partial || len(o.Lost) > 0 && o.lost(inCommands) == 0 {
+			return inEntries
+		}
+	}
+	return inCommands
+}
+
+// lost counts what is gone although clients may have been told ok.
+func (o Outcome) lost(in unit) (n uint64) {
+	for _, s := range o.Lost {
+		if in == inCommands {
+			n += uint64(s.Commands)
+		} else {
+			n += s.Last - s.First + 1
+		}
+	}
+	return n
+}
+
+func (r *Recovery) lost(o Outcome) uint64 { return o.lost(r.unit) }
+
+func (r *Recovery) lostText(o Outcome) string { return human.Plural(r.lost(o), string(r.unit)) }
+
+// worst returns the outcome that loses most.
+func (r *Recovery) worst() Outcome {
+	return slices.MaxFunc(r.Outcomes, func(a, b Outcome) int { return cmp.Compare(r.lost(a), r.lost(b)) })
+}
+
+// alternatives returns the outcome for each set of servers with the same log. No election decides their result.
+func (c *Cluster) alternatives() (all []Outcome) {
+	for _, s := range c.worthKeeping() {
+		all = c.addOutcome(all, s)
+	}
+	return all
+}
+
+// choicesMax is how many better choices are named.
+const choicesMax = 2
+
+// better returns the alternatives that lose less, or that avoid the recovery's risk. Of equal ones, that with
+// the newer log comes first: committing an entry too many harms less than losing one.
+//
+// Counts do not say whose writes matter more. So a mix of histories gets the best choice of each, and
+// servers of one history get no choice of another.
+func (r *Recovery) better(alternatives []Outcome) (all []Choice) {
+	slices.SortStableFunc(alternatives, func(a, b Outcome) int {
+		return cmp.Or(cmp.Compare(r.lost(a), r.lost(b)), b.Survives.Compare(a.Survives))
+	})
+	if r.Keep.spansHistories() {
+		return r.bestOfEachHistory(alternatives)
+	}
+
+	limit := r.lost(r.worst())
+	for _, o := range alternatives {
+		avoidsRisk := r.Risk != "" && len(all) == 0 // one way to do that is enough
+		if o.Leaders[0].history == r.Keep[0].history && len(all) < choicesMax && (r.lost(o) < limit || avoidsRisk) {
+			all = append(all, Choice{o.Leaders, r.advantage(o, limit)})
+		}
+	}
+	return all
+}
+
+// bestOfEachHistory returns a choice for each history, that with the newest entry first.
+func (r *Recovery) bestOfEachHistory(alternatives []Outcome) (all []Choice) {
+	histories := slices.Clone(r.cluster.histories)
+	slices.SortStableFunc(histories, func(a, b Side) int { return b.LastAppended.Compare(a.LastAppended) })
+
+	for _, h := range histories {
+		if i := slices.IndexFunc(alternatives, func(o Outcome) bool { return h.Servers.has(o.Leaders[0]) }); i >= 0 {
+			all = append(all, Choice{alternatives[i].Leaders, r.sideAdvantage(alternatives[i])})
+		}
+	}
+	return all
+}
+
+// advantage says why an outcome is better than one that loses up to limit.
+func (r *Recovery) advantage(o Outcome, limit uint64) string {
+	text := "Then you lose no committed entry."
+	switch lost := r.lost(o); {
+	case lost >= limit:
+		text = "If you recover at all, that is safer: no election decides the result."
+	case lost > 0:
+		text = "Then you only lose " + r.lostText(o) + "."
+	case r.Unseen || len(r.Doubts) > 0:
+		text = "Then you lose no committed entry that raftscope could read."
+	}
+
+	if len(r.Doubts) == 0 && canElect(o.Leaders) {
+		text += verb(o.Leaders, " Just start it: it needs", " Just start them: they need") + " no recovery."
+	}
+	return text
+}
+
+// sideAdvantage says what speaks for and against the outcome of one history.
+func (r *Recovery) sideAdvantage(o Outcome) string {
+	text := "Then you lose no committed entry that raftscope could compare."
+	if len(o.Lost) > 0 {
+		text = "Then you lose " + r.lostText(o) + " of the other servers."
+	}
+	if r.cluster.newestSide().has(o.Leaders[0]) {
+		text = "That side has the newest entry. " + text
+	}
+	return text
+}
+
+// risk says what can happen if the kept servers should not be recovered together, or returns "".
+func (r *Recovery) risk() string {
+	const against = "Do not use this peers.json. "
+	const diverge = "silently keep other data than the leader, under the same indexes"
+
+	var longer Group // those that can lose the election to a log that is not newer
+	for _, o := range r.Outcomes[:len(r.Outcomes)-1] {
+		longer = append(longer, o.Leaders...)
+	}
+
+	switch {
+	case r.Keep.spansHistories():
+		return against + "It mixes servers with different histories, and raft does not merge them. " +
+			"A server that loses the election loses its own writes. It can also get stuck, return to its old data, panic, or " + diverge + "."
+	case len(r.Outcomes) == 1:
+		return ""
+	case r.Outcomes[0].Survives == r.Outcomes[1].Survives:
+		return against + longer[0].Name + " and " + r.Outcomes[1].Leaders[0].Name +
+			" end at the same index and term with different contents. Raft will not notice, so their data silently stays different."
+	}
+
+	// Raft restores the snapshot with the highest term and index, and keeps only the first two (file_snapshot.go).
+	return against + "If " + either(longer) + " loses the election after the recovery, it can " + diverge +
+		". It can also get stuck, return to its old data, or panic."
+}
