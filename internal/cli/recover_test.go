@@ -11,6 +11,43 @@ import (
 	"raftscope/internal/testing/tier"
 )
 
+func TestRecoverGivesTheBetterCommand(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
+	}
+	t.Chdir(t.TempDir())
+	if status, _, errs := call(t.Context(), "", "run", "--files", "my files", "outage"); status != statusOK {
+		t.Fatal(errs)
+	}
+
+	// gamma starts again at another address.
+	log, err := os.OpenFile("my files/gamma.log", os.O_APPEND|os.O_WRONLY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	const restart = `2000-01-01T00:01:00.000Z [INFO]  raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:alpha Address:alpha} {Suffrage:Voter ID:beta Address:beta} {Suffrage:Voter ID:gamma Address:gamma}]"
+2000-01-01T00:01:00.000Z [INFO]  raft: entering follower state: follower="Node at gamma:9 [Follower]" leader-address= leader-id=
+`
+	if _, err := log.WriteString(restart); err != nil {
+		t.Fatal(err)
+	}
+
+	status, out, errs := call(t.Context(), "", "recover", "my files", "--peers")
+	var peers []struct{ ID, Address string }
+	if err := json.Unmarshal([]byte(out), &peers); err != nil || status != statusOK || len(peers) != 3 || peers[2].Address != "gamma:9" {
+		t.Errorf("got status %d and %s, expected three servers with gamma at gamma:9", status, out)
+	}
+	if !strings.HasPrefix(errs, "raftscope: gamma calls itself gamma:9, and the configuration has gamma.") {
+		t.Errorf("the warnings do not begin with the move: %s", errs)
+	}
+	for _, want := range []string{"silently keep other data", "raftscope recover 'my files' --keep gamma --peers\n"} {
+		if !strings.Contains(errs, want) {
+			t.Errorf("the warnings lack %q: %s", want, errs)
+		}
+	}
+}
+
 func TestRecoverHidesNothing(t *testing.T) {
 	tier.FullOnly(t)
 	if race.Enabled {
