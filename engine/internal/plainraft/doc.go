@@ -25,4 +25,5 @@
 //
 // Package evidence predicts from the files of an incident what raft will do. predictions_*.go make random incidents, start raft
 // on copies of their files, and compare.
+// advice_*.go also move, wipe or split the servers, and do what the advice for a recovery says.
 package plainraft

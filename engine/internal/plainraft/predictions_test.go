@@ -267,11 +267,11 @@ func (c *check) recovery(keep []string) {
 func (c *check) followers(predicted *evidence.Recovery, leader *evidence.Server, r result) {
 	warns := func(s *evidence.Server, about string) bool {
 		c.seen[about]++
-		return slices.ContainsFunc(predicted.Warnings, func(w string) bool { return strings.Contains(w, s.Name) && strings.Contains(w, about) })
+		return strings.Contains(predicted.Risk, s.Name) && strings.Contains(predicted.Risk, about)
 	}
 	for _, s := range predicted.Keep {
 		switch state := r.states[s.Name]; {
-		case state == nil && !warns(s, "can get stuck"):
+		case state == nil && !warns(s, "get stuck"):
 			c.errorf("after a recovery of %v, %s does not catch up with %s", names(predicted.Keep), s.Name, leader.Name)
 		case state != nil && state.Hash() != r.states[leader.Name].Hash():
 			c.errorf("after a recovery of %v, %s has other data than the leader %s", names(predicted.Keep), s.Name, leader.Name)
