@@ -61,7 +61,7 @@ func derivedCockpit(t *testing.T, story *serverlog.Story) *cockpit {
 
 func TestDerivedScreens(t *testing.T) {
 	story := splitLogs(t)
-	for name, keys := range map[string][]string{"findings": nil, "lines": {"t", "16:39:54.5", "enter", "e"}} {
+	for name, keys := range map[string][]string{"chronology": nil, "findings": {"j"}, "lines": {"t", "16:39:54.5", "enter", "e"}} {
 		c := derivedCockpit(t, story).keys(keys...)
 		for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}, {200, 60}} {
 			c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
@@ -76,8 +76,9 @@ func TestDerivedKeys(t *testing.T) {
 	story.Server("vault-2").Clock = serverlog.Clock{Reference: "vault-0", Offset: 1200 * time.Millisecond, Error: time.Second} // its terms do not tell
 	c := derivedCockpit(t, story)
 	first := c.screen()
+	c.shows("What happened", "when (UTC+02:00)", "vault-1 wins term 3")
 	c.keys("j")
-	if got := c.selected().Label(); got != story.Findings[1].Headline || c.line(0) == strings.Split(first, "\n")[0] {
+	if got := c.selected().Label(); got != story.Findings[0].Headline || c.line(0) == strings.Split(first, "\n")[0] {
 		t.Errorf("the cursor is on %q, and the time has not moved:\n%s", got, c.screen())
 	}
 	c.keys("k", "enter").shows("backspace findings")

@@ -79,7 +79,7 @@ func (m *Model) findOpening() {
 	case !m.dbg.Reading(): // the most important finding can be the last one
 		files := d.onFiles()
 		m.jump(d.showFindings(b.Run()))
-		if files && (d.files.Keep != nil || !d.logged.story.HasChronology()) { // they stay on the screen
+		if files && (d.files.First || !d.logged.story.HasChronology()) { // they stay on the screen
 			d.view = viewLogs
 		}
 	}

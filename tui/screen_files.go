@@ -20,6 +20,7 @@ import (
 type Files struct {
 	Cluster *evidence.Cluster // required
 	Keep    []string          // open at the recovery that keeps these servers; nil: at the overview
+	First   bool              // open at the files, even if there are logs with a chronology
 
 	// Start prepares a cluster that runs from the files: the servers in keep after a recovery or, if keep is nil, all
 	// as they are. It is called in the background. If it succeeds, the cockpit ends. It may be nil.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/magic"
@@ -83,10 +84,7 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 func identities(story *serverlog.Story) (all []evidence.Identity) {
 	if story != nil {
 		for _, s := range story.Servers {
-			k := evidence.Identity{Name: s.Name, ID: s.ID, Address: s.Address}
-			if s.HasLog() {
-				k.OwnAddress = s.Address
-			}
+			k := evidence.Identity{Name: s.Name, ID: s.ID, Address: s.Address, OwnAddress: s.OwnAddress, LostData: s.LostData}
 			if !story.NoYear { // otherwise its times cannot be compared with those of entries
 				k.LastLine = s.Last
 			}
@@ -94,4 +92,24 @@ func identities(story *serverlog.Story) (all []evidence.Identity) {
 		}
 	}
 	return all
+}
+
+// sameInLogs has the topics of the files that the logs can show too.
+var sameInLogs = map[evidence.Topic]serverlog.Topic{evidence.Moved: serverlog.TopicMoved, evidence.Wiped: serverlog.TopicLostData}
+
+// addCauses puts what the files show on the first screen of the story, unless the logs say it already.
+func addCauses(story *serverlog.Story, c *evidence.Cluster) {
+	if story == nil || story.Chronology == nil {
+		return
+	}
+
+	for _, f := range c.Findings {
+		isCause := f.Topic <= evidence.Wiped || f.Topic == evidence.Damaged
+		isTold := slices.ContainsFunc(story.Findings, func(told serverlog.Finding) bool {
+			return told.Topic == sameInLogs[f.Topic] && told.Severity == serverlog.Problem
+		})
+		if isCause && !isTold {
+			story.Chronology.Files = append(story.Chronology.Files, human.Clean(f.Text))
+		}
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog"
 )
 
@@ -23,7 +24,9 @@ func (in *Incident) WriteText(ctx context.Context, w io.Writer, opt serverlog.Te
 	if in.Story != nil && in.Cluster != nil {
 		b.WriteString("IN THE DATA DIRECTORIES\n\n")
 	}
-	if in.Cluster != nil {
+	if in.Cluster != nil && opt.All {
+		b.WriteString(in.Cluster.Report(ctx, width, evidence.WithShares))
+	} else if in.Cluster != nil {
 		b.WriteString(in.Cluster.Report(ctx, width))
 	}
 	if in.Story != nil && in.Cluster != nil {

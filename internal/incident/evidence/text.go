@@ -43,8 +43,8 @@ const (
 	largeEntry = 512 << 10 // raft.SuggestedMaxDataSize
 )
 
-// isLarge reports whether the size of the server's log or of one of its entries can be a problem.
-func (s *Server) isLarge() bool {
+// IsLarge reports whether the size of the server's log or of one of its entries can be a problem.
+func (s *Server) IsLarge() bool {
 	return s.Store.Size-s.Store.Free >= largeLog || slices.ContainsFunc(s.Store.Entries, func(e Entry) bool { return e.Size >= largeEntry })
 }
 
@@ -72,7 +72,7 @@ func (c *Cluster) Report(ctx context.Context, width int, options ...ReportOption
 			fmt.Fprintf(p, "  %d more\n", more)
 		}
 	}
-	shown := c.Servers.where((*Server).isLarge)
+	shown := c.Servers.where((*Server).IsLarge)
 	if len(shown) == 0 && slices.Contains(options, WithShares) {
 		shown = c.Servers.where(func(s *Server) bool { return len(s.Store.Entries) > 0 })
 	}

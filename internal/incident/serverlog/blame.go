@@ -31,6 +31,8 @@ func (r *reader) readOther(f *file, l *envelope.Line) (next bool) {
 
 	rec, isAlarm := f.alarmIn(l)
 	switch {
+	case isAlarm && rec.Kind == StartFailed && f.banner != nil: // it ends the banner
+		r.readLifecycle(f, l, &rec)
 	case isAlarm:
 		r.admitBanner(f, l.Time)
 		r.admit(f, l, &rec)

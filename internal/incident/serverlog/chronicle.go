@@ -173,7 +173,7 @@ func (c *chronicle) stateOf(m *member) State {
 	switch {
 	case m.leads:
 		return StateLeads
-	case m.removed && !m.life.isLeaving():
+	case m.removed && m.life != lifeDead:
 		return StateRemoved
 	case m.life == lifeDead:
 		return StateDown
@@ -268,6 +268,10 @@ func (c *chronicle) noteEarlier(kind ChangeKind, subject *member, cited citation
 	}
 
 	before := c.moments[i-1]
+	if before.kind == kind && before.subject == subject && before.at.Equal(cited.at) {
+		return c.moments[i-1:]
+	}
+
 	earlier := c.newMoment()
 	*earlier = moment{
 		at: cited.at, kind: kind, subject: subject, line: Event{Server: cited.server, Line: cited.line},

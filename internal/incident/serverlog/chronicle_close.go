@@ -2,7 +2,6 @@ package serverlog
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -37,8 +36,8 @@ func (c *chronicle) close() {
 		v.To = c.end
 		v.counts = !v.planned
 		c.tally.add(v)
-		if v.restarted != nil {
-			c.doubtLeader(v.restarted, v.lastLine, v.From)
+		if v.suspected != nil {
+			c.doubtLeader(v.suspected, v.lastLine, v.From)
 		}
 	}
 
@@ -105,7 +104,7 @@ func (c *chronicle) chronology() *Chronology {
 func (ch *Chronology) addPeriod(p Period) (continues bool) {
 	if n := len(ch.Rows); n > 0 {
 		last := &ch.Rows[n-1]
-		if last.To.Equal(p.From) && last.NoLeader == p.NoLeader && last.Outage == p.Outage && maps.Equal(last.Servers, p.Servers) {
+		if last.To.Equal(p.From) && last.NoLeader == p.NoLeader && last.Outage == p.Outage && slices.Equal(last.States, p.States) {
 			last.To = p.To
 			return true
 		}
@@ -115,19 +114,19 @@ func (ch *Chronology) addPeriod(p Period) (continues bool) {
 }
 
 func periodAt(now *moment, shown []*member) Period {
-	p := Period{From: now.at, Servers: map[string]State{}, NoLeader: now.vacancy != nil, Outage: now.vacancy != nil && now.vacancy.counts}
+	p := Period{From: now.at, NoLeader: now.vacancy != nil, Outage: now.vacancy != nil && now.vacancy.counts}
 	if i := slices.Index(now.states[:], StateLeads); i >= 0 {
 		p.Leader = shown[i].Name
 	}
 
-	for i, m := range shown {
+	for i := range shown {
 		state := now.states[i]
 		if state == presumed && p.Leader != "" && now.called[i] {
 			state = StateUp
 		} else if state == presumed {
 			state = StateSilent
 		}
-		p.Servers[m.Name] = state
+		p.States = append(p.States, state)
 	}
 	return p
 }
@@ -146,8 +145,6 @@ func textAt(now *moment, subject string) string {
 	switch {
 	case now.kind == ChangeStart:
 		return subject + " starts" + sayIf(now.variant&startsSealed != 0, " sealed") + sayIf(now.variant&startsUnannounced != 0, ", and had logged no stop")
-	case now.kind == ChangeStop:
-		return subject + " is asked to stop"
 	case now.kind == ChangeSeal:
 		return subject + " is sealed"
 	case e.Kind == Started && now.kind != ChangeMove && now.kind != ChangeWipe:
@@ -158,6 +155,10 @@ func textAt(now *moment, subject string) string {
 		return subject + e.fill(" wins [term $term|an election]") + ", after " + human.Lasting(now.follows.Duration()) + " without a leader"
 	case now.kind == ChangeLeader:
 		return subject + e.fill(" wins [term $term|an election]")
+	case e.Kind == HeartbeatTimeout:
+		return subject + e.fill(" hears [nothing from $leader|from no leader], and campaigns")
+	case now.kind == ChangeStepDown && e.Reason == NoQuorum:
+		return subject + " loses its quorum, and steps down"
 	case now.kind == ChangeStall:
 		return subject + " steps down only now, so it may have stalled"
 	case now.kind == ChangeStepDown && e.Kind != SteppedDown && e.Kind != PeerNewerTerm:
@@ -202,6 +203,8 @@ func weightOf(now *moment) int {
 		return weightRoutine
 	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeStall}, now.kind):
 		return weightFault
+	case now.kind == ChangeTimeout && now.vacancy != nil && now.vacancy.first != now:
+		return weightLifecycle
 	case inOutage, now.follows != nil && now.follows.counts:
 		return weightOutage
 	case now.kind == ChangeUnreachable, now.kind == ChangeReachable, now.kind == ChangeSnapshot,

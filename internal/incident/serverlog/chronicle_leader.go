@@ -29,8 +29,8 @@ type vacancy struct {
 	doubted *member  // a leader that may still be one, because only a follower has timed out
 	shown   citation // the last line that shows it
 
-	// A leader that starts again may have been down since its last line, unless a follower misses it only now.
-	restarted *member
+	// The last leader may have been down since its last line, unless a follower misses it only now.
+	suspected *member
 	lastLine  citation
 }
 
@@ -213,9 +213,13 @@ func (c *chronicle) endReign(m *member, e *Event, planned bool) {
 	}
 	c.vacate(e, planned || m.life.isLeaving())
 	if isRestart := e.Kind == Launched || e.Kind == Started; isRestart && !c.vacancy.planned {
-		c.vacancy.restarted = m
-		c.vacancy.lastLine = m.last
+		c.vacancy.suspect(m)
 	}
+}
+
+func (v *vacancy) suspect(leader *member) {
+	v.suspected = leader
+	v.lastLine = leader.last
 }
 
 // vacate begins a vacancy, or makes one certain.
@@ -255,8 +259,8 @@ func (c *chronicle) campaign(m *member, e *Event) {
 	if v := c.vacancy; v != nil {
 		v.planned = v.planned || isHandover && e.At.Sub(v.From) <= maxDelay // the lines of two servers can change places
 		v.confirm(e)
-		if v.restarted != nil && e.Leader == v.restarted.Name {
-			v.restarted = nil
+		if v.suspected != nil && e.Leader == v.suspected.Name {
+			v.suspected = nil
 		}
 		return
 	}
@@ -281,6 +285,9 @@ func (c *chronicle) doubt(m *member, e *Event) {
 
 	c.vacate(e, leader.life.isLeaving())
 	c.vacancy.doubted = leader
+	if e.Leader == "" { // it has started since, and has never heard from it
+		c.vacancy.suspect(leader)
+	}
 	leader.leads = false
 	leader.missed = true
 	leader.timedOut = true
@@ -349,8 +356,8 @@ func (c *chronicle) endVacancy(at time.Time) *vacancy {
 	c.tally.add(v)
 	c.vacancy = nil
 	c.changed = true
-	if v.restarted != nil {
-		c.doubtLeader(v.restarted, v.lastLine, v.From)
+	if v.suspected != nil {
+		c.doubtLeader(v.suspected, v.lastLine, v.From)
 	}
 	return v
 }

@@ -170,11 +170,17 @@ func (c *chronicle) unseal(m *member, e *Event) {
 		c.note(ChangeUnseal, m, e)
 	case m.unseal != nil && e.At.Sub(m.unseal.at) < maxError:
 		m.unseal.line = *e
+	case m.unseal != nil: // raft starts first if the server is new
+		c.note(ChangeUnseal, m, e)
 	}
 	m.unseal = nil
 }
 
 func (c *chronicle) stop(m *member, e *Event) {
+	if e.Kind == ShutDown && (m.life == lifeLaunched || m.life == lifeDead) { // it cleans up after a failed start
+		return
+	}
+
 	isShutdown := e.Kind == ShuttingDown || e.Kind == ShutDown
 	raftEnds := e.Kind == ShutDown || e.Kind == Sealed
 	wasStopping := m.life == lifeStopping || m.life == lifeStopped
@@ -225,7 +231,12 @@ func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
 		return
 	}
 
-	after := c.noteEarlier(ChangeSilence, m, m.last)
+	var after []*moment
+	if m.worked.After(m.last.at) { // it has answered a leader since
+		after = c.moments[max(len(c.moments)-len(c.since(m.worked.Add(1)))-1, 0):]
+	} else {
+		after = c.noteEarlier(ChangeSilence, m, m.last)
+	}
 	rewrite(after, m, StateUp, presumed)
 	rewrite(after, m, StateCutOff, StateUnreachable)
 }

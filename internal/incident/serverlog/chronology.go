@@ -1,6 +1,9 @@
 package serverlog
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Chronology says who was up, who led, and when nobody did. It has the form of the table of periods:
 //
@@ -29,12 +32,16 @@ type Chronology struct {
 	Files []string `json:"-"`
 }
 
+func (ch *Chronology) stateIn(p *Period, server string) State {
+	return p.States[slices.Index(ch.Servers, server)]
+}
+
 // Period is a time in which no server changes its state.
 type Period struct {
-	From    time.Time        `json:"from"`
-	To      time.Time        `json:"to"`
-	Leader  string           `json:"leader"` // empty if nobody is known to lead
-	Servers map[string]State `json:"servers"`
+	From   time.Time `json:"from"`
+	To     time.Time `json:"to"`
+	Leader string    `json:"leader"` // empty if nobody is known to lead
+	States []State   `json:"states"` // of the Chronology's Servers
 
 	// NoLeader is set from the end of a leadership or the first campaign, until a line shows a leader.
 	NoLeader bool `json:"no_leader,omitempty"`

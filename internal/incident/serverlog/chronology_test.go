@@ -33,8 +33,8 @@ func statesAt(s *Story, second float64) string {
 	row := s.Chronology.Rows[slices.IndexFunc(s.Chronology.Rows, func(p Period) bool { return p.To.After(at) })]
 
 	var states []string
-	for _, name := range s.Chronology.Servers {
-		states = append(states, string(row.Servers[name]))
+	for _, state := range row.States {
+		states = append(states, string(state))
 	}
 	return strings.Join(states, ", ") + sayIf(row.Outage, ": outage")
 }
@@ -61,8 +61,8 @@ func TestIncidents(t *testing.T) {
 			`; 0.5 b SAYS [ERROR] core: failed to retry join raft cluster: err="waiting for unseal keys"; 5 a pipes b`, nil, nil, "no outage"},
 		"a rolling restart": {
 			restart("b", 10) + refused("a", "b", 10, 14) + "; 15 a pipes b" + restart("a", 20) + bWins + refused("b", "a", 22, 24) + "; 24 b pipes a",
-			map[float64]string{11: "leads, stopped, up", 13.2: "leads, sealed, up", 17: "leads, up, up", 21.5: "stopped, up, silent"},
-			nil, "The logs show no outage."},
+			map[float64]string{11: "leads, stopped, up", 13.2: "leads, sealed, up", 17: "leads, up, up", 21.5: "stopped, up, up"},
+			nil, "no leader for up to 1.8 s after a start or an orderly stop, and no other outage."},
 		"a follower is killed, and returns": {
 			refused("a", "b", 10, 20) + "; 20 b launches; 20.5 b starts; 20.5 b unseals; 24 a pipes b",
 			map[float64]string{5: "leads, up, up", 15: "leads, unreachable, up", 22: "leads, up, up"}, nil, "b starts sealed, and had logged no stop"},
@@ -73,7 +73,7 @@ func TestIncidents(t *testing.T) {
 		"all are stopped": {"; 10 b stops; 11 c stops" + refused("a", "c", 11, 13) + "; 12 a waits c 1s; 12 a quits; 13 a stops", nil,
 			nil, "The logs end with an orderly shutdown."},
 		"the leader is killed": {bWins + refused("b", "a", 22, 30),
-			map[float64]string{10: "leads, up, up", 21.5: "silent, up, silent: outage", 25: "unreachable, leads, up"},
+			map[float64]string{10: "leads, up, up", 21.5: "silent, up, up: outage", 25: "unreachable, leads, up"},
 			[]Topic{TopicLostLeader, TopicUnreachable}, "Then the logs show no leader for 1 s."},
 		"the leader is paused": {bWins + "; 23 b waits a 1s; 30 a quits; 30 a follows; 30.1 b pipes a",
 			map[float64]string{25: "unreachable, leads, up"}, []Topic{TopicStall}, "a may have stalled"},
@@ -92,6 +92,8 @@ func TestIncidents(t *testing.T) {
 			map[float64]string{20: "leads, unreachable, up"}, []Topic{TopicMoved, TopicUnreachable}, "b calls itself b:2, and its configuration has b:1."},
 		"all are killed": {"; 10 a snapshots; 900 a launches; 900 b launches; 901 b starts",
 			map[float64]string{5: "leads, up, up", 500: "silent, silent, silent"}, []Topic{TopicSealed}, "a falls silent"},
+		"all are killed, and a follower returns": {"; 40 b launches; 40 b starts; 45 b misses; 45 b campaigns 3; 45 b asks a refused",
+			map[float64]string{30: "silent, silent, silent"}, []Topic{TopicRequests}, "a falls silent"},
 		"a snapshot arrives in the end": {
 			strings.Repeat(`; 10 a ERROR failed to send snapshot to: peer="{Voter b b:1}" error="dial tcp: connection refused"`, 3) +
 				"; 20 b INFO Installed remote snapshot; 21 a pipes b", nil, nil, "b has installed a snapshot|b installed one at 10:00:20.000"},

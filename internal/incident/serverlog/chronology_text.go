@@ -1,6 +1,7 @@
 package serverlog
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,7 +22,11 @@ func (s *Story) Headline() string {
 func (s *Story) worstTime() string {
 	ch := s.Chronology
 	o := ch.Worst
-	if o == nil {
+	switch {
+	case o == nil && ch.LongestElection >= rowMin:
+		return sentences(fmt.Sprintf("The logs show no leader for up to %s after a start or an orderly stop, and no other outage.",
+			human.Lasting(ch.LongestElection)), s.longestAbsence())
+	case o == nil:
 		return sentences(sayIf(ch.LastLeader != "", "The logs show no outage."), s.longestAbsence())
 	}
 
@@ -42,34 +47,48 @@ func (s *Story) worstTime() string {
 	return sentences(text, sayIf(!o.Ongoing && ch.Outages == 1, s.longestAbsence()))
 }
 
-// longestAbsence describes the longest time in which one server was away, until it came back or was removed.
-func (s *Story) longestAbsence() string {
-	rows := s.Chronology.beforeShutdown()
-	text, longest := "", briefFailure
-	for _, name := range s.Chronology.Servers {
-		var from time.Time
-		var states []string
-		hasWorked := false
-		for _, p := range rows {
-			switch state := p.Servers[name]; {
-			case state.isAway() && hasWorked:
-				if states == nil {
-					from = p.From
-				}
-				if p.Duration() >= rowMin || states == nil {
-					states = addNew(states, string(state))
-				}
-			case state.works(), state == StateRemoved:
-				if away := p.From.Sub(from); states != nil && away > longest {
-					text = fmt.Sprintf("From %s, %s is %s for %s.", s.timeText(from), name, strings.Join(states, " or "), human.Lasting(away))
-					longest = away
-				}
-				hasWorked = true
-				states = nil
+// absence is a time in which a server was away, until it came back or was removed.
+type absence struct {
+	server string
+	from   time.Time
+	length time.Duration
+	states []string
+}
+
+func (ch *Chronology) absencesOf(server string) (all []absence) {
+	var open *absence
+	hasWorked := false
+	for _, p := range ch.beforeShutdown() {
+		switch state := ch.stateIn(&p, server); {
+		case state.isAway() && hasWorked && open == nil:
+			open = &absence{server: server, from: p.From, states: []string{string(state)}}
+		case state.isAway() && hasWorked && p.Duration() >= rowMin:
+			open.states = addNew(open.states, string(state))
+		case state.works(), state == StateRemoved:
+			if open != nil && p.From.Sub(open.from) >= briefFailure {
+				open.length = p.From.Sub(open.from)
+				all = append(all, *open)
 			}
+			hasWorked = true
+			open = nil
 		}
 	}
-	return text
+	return all
+}
+
+func (s *Story) longestAbsence() string {
+	var all []absence
+	for _, name := range s.Chronology.Servers {
+		all = append(all, s.Chronology.absencesOf(name)...)
+	}
+	if all == nil {
+		return ""
+	}
+
+	longest := slices.MaxFunc(all, func(a, b absence) int { return cmp.Compare(a.length, b.length) })
+	times := len(s.Chronology.absencesOf(longest.server))
+	return fmt.Sprintf("From %s, %s is %s for %s%s.", s.timeText(longest.from), longest.server, strings.Join(longest.states, " or "),
+		human.Lasting(longest.length), sayIf(times > 1, fmt.Sprintf(", which is one of %d such times", times)))
 }
 
 // beforeShutdown returns the rows without those of a final shutdown, unless there are no others.
@@ -89,7 +108,7 @@ func (s *Story) endState() string {
 
 	var clauses []string
 	for _, state := range []State{StateDown, StateStopped, StateSealed, StateStarting, StateUnreachable, StateCutOff, StateRemoved, StateSilent} {
-		names := slices.DeleteFunc(slices.Clone(ch.Servers), func(name string) bool { return last.Servers[name] != state })
+		names := slices.DeleteFunc(slices.Clone(ch.Servers), func(name string) bool { return ch.stateIn(&last, name) != state })
 		if len(names) > 0 {
 			clauses = append(clauses, list(names)+human.Pick(len(names), " is ", " are ")+string(state))
 		}
@@ -114,7 +133,8 @@ func (s *Story) endState() string {
 	return sentences(leader, sayIf(states != "", "At the end, "+states+"."))
 }
 
-// rowMin is the shortest period that gets a row in a short table. Shorter ones only lie between the lines of one change.
+// rowMin is the shortest period that gets a row in a short table, unless the logs only have a few seconds.
+// Shorter ones only lie between the lines of one change.
 const rowMin = time.Second
 
 // stretch is a row of the table, with the changes that lead to it.
@@ -234,7 +254,8 @@ func joined(changes []Change) (groups [][]Change) {
 // pluralOf returns what a change says of several servers, or nothing if it must stand alone.
 func pluralOf(c Change) string {
 	return map[string]string{
-		" starts": " start", " starts sealed": " start sealed", " is asked to stop": " are asked to stop", " is unsealed": " are unsealed",
+		" starts": " start", " starts sealed": " start sealed", " is asked to stop": " are asked to stop",
+		" is unsealed": " are unsealed", " shuts down": " shut down",
 	}[strings.TrimPrefix(c.Text, c.Server)]
 }
 
@@ -252,7 +273,8 @@ func (s *Story) ChronologyText(width int, all bool) string {
 
 	stretches := ch.stretches(maxDelay)
 	if !all {
-		stretches = shortened(ch.stretches(rowMin), room)
+		whole := ch.Rows[len(ch.Rows)-1].To.Sub(ch.Rows[0].From)
+		stretches = shortened(ch.stretches(min(rowMin, max(whole/room, maxDelay))), room)
 	}
 
 	left := ch.Omitted + len(ch.Events)
@@ -283,8 +305,8 @@ func (t *chronologyTable) addStretch(st stretch) {
 
 	if p := st.period; p != nil {
 		cells := []string{t.margin()[2:], sayIf(p.Duration() >= time.Millisecond, human.Lasting(p.Duration()))}
-		for _, name := range t.Chronology.Servers {
-			cells = append(cells, strings.Replace(string(p.Servers[name]), string(StateUnknown), "?", 1))
+		for _, state := range p.States {
+			cells = append(cells, strings.Replace(string(state), string(StateUnknown), "?", 1))
 		}
 		t.Add(append(cells, sayIf(p.NoLeader, "no leader"))...)
 	}

@@ -4,17 +4,20 @@
 //
 //  1. It finds raft's lines, whatever wraps them (package envelope), and gives each a Kind (wording.go).
 //     One table says what each Kind means (kinds.go).
-//     Of the other lines, it keeps deaths, failed starts and errors about raft (alarm.go, blame.go).
+//     Of the other lines, it keeps deaths, failed starts and errors about raft (alarm.go, blame.go), and those in
+//     which the application starts, stops or gives its address (lifecycle.go).
 //  2. It folds repeats (fold.go), and saves the records (spill.go). A sample stays in memory (sample.go).
 //  3. From the sample, it decides which server wrote a line, and which server a line mentions (hosts.go, group.go, who.go).
 //  4. From the sample, it aligns the clocks where the lines allow it (clock.go).
 //  5. It merges all records by time (merge.go), follows each server's role, and marks the gaps (roles.go).
-//  6. It looks for findings (find.go), a chapter at a time (chapters.go).
+//  6. It follows the state of each server through all lines, for the Chronology (chronicle.go).
+//  7. It looks for findings (find.go), a chapter at a time (chapters.go), and decides which of them are over (settle.go).
 //
 // It knows the wording of raft 1.0.0 to 1.7.3.
 //
 // # Add a form of log
 //
-// A wording of raft is a row in wording.go. What wraps a message belongs to the readers of package envelope. Add the new form to
+// A wording of raft is a row in wording.go, and one of an application's lifecycle is a row in lifecycle.go.
+// What wraps a message belongs to the readers of package envelope. Add the new form to
 // those that forms_test.go tries.
 package serverlog

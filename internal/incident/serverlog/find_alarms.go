@@ -47,6 +47,10 @@ func (d death) continues(e *Event) bool {
 func (c *scene) deathsOf(v *Server) (all []death) {
 	var before *Event
 	for _, e := range c.by[v.Name] {
+		if isLifecycle(e.Kind) && e.Kind != Launched { // a failed start logs a shutdown between its errors
+			continue
+		}
+
 		switch n := len(all); {
 		case !endsProcess(e.Kind), e.marks&afterStop != 0:
 		case n > 0 && endsProcess(before.Kind) && all[n-1].continues(e):

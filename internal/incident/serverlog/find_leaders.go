@@ -159,7 +159,7 @@ func (c *scene) stalled(r *reign) {
 
 	timeout := c.missed[r.leader].during(r.start().At, won.At).last()
 	c.report(Problem, TopicStall, fmt.Sprintf("%s may have stalled while it led: it logged nothing, and only stepped down %s.", r.leader, when),
-		"A leader that runs steps down within its lease. Its process or its machine may have been paused, or its disk may have hung.",
+		"A leader that runs steps down within its lease. Its process or its host may have been paused, or its disk may have hung.",
 		r.end, timeout, won)
 }
 

@@ -73,13 +73,12 @@ func (c *scene) stoppedAtTheEnd() {
 			sentences(sayIf(restarted != nil, writersIn(restarted)+" started again, and a server starts sealed."), "A sealed server does not run raft."),
 			sealed...)
 	}
-	if n := len(stopped); n > 0 {
+	if stopped != nil {
 		severity := Problem
 		if c.chronicle.endsInShutdown() {
 			severity = Notice
 		}
-		c.report(severity, TopicStopped, fmt.Sprintf("%s %s asked to stop, and no later line shows a start.", writersIn(stopped), human.Pick(n, "was", "were")),
-			"", stopped...)
+		c.report(severity, TopicStopped, writersIn(stopped)+" began to shut down, and no later line shows a start.", "", stopped...)
 	}
 }
 

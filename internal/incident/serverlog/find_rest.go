@@ -89,6 +89,10 @@ func (c *scene) mismatches(v *Server) {
 	if last == nil || c.about[v.Name].after(last).of(Pipelining) != nil || c.by[v.Name].after(last).of(InstalledSnapshot, Truncated, SnapshotTaken, BecameLeader) != nil {
 		return
 	}
+	if c.own(v, DiskFailed).during(rejected[0].At.Add(-maxError), rejected.end()) != nil { // that says more
+		return
+	}
+
 	leader, why := "a leader", last.fill("The last time, it cannot get entry $index from its log[, which ends at $last]")
 	if last.Kind == AppendRejected {
 		leader, why = writersIn(rejected), ""

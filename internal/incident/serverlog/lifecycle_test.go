@@ -165,3 +165,17 @@ func TestWrappedAddress(t *testing.T) {
 		}
 	}
 }
+
+// Nomad prints a failed start without a time, and then logs it again after a shutdown that nobody has asked for.
+func TestFailedStartIsNoStop(t *testing.T) {
+	const attempt = `==> Starting Nomad agent...
+==> Error starting agent: server setup failed: Failed to start Raft: invalid database
+    2025-03-09T10:0N:00.000Z [INFO]  nomad: shutting down server
+    2025-03-09T10:0N:00.000Z [ERROR] agent: error starting agent: error="server setup failed: Failed to start Raft: invalid database"
+`
+	s := storyIn(t, follows+strings.ReplaceAll(attempt, "0N", "01")+strings.ReplaceAll(attempt, "0N", "02"))
+	checkFirst(t, s, "a failed to start raft twice: invalid database.", "")
+	if s.Findings[1].Topic == TopicFailedStart || slices.ContainsFunc(s.Chronology.Events, func(c Change) bool { return c.Kind == ChangeStop }) {
+		t.Errorf("got\n%s", textOf(t, s))
+	}
+}

@@ -110,7 +110,7 @@ func unlisted(settled, others int) string {
 	case settled > 0:
 		return "Later lines settle " + lines(settled) + ". --all lists them."
 	case others > 0:
-		return "There " + human.Pick(others, "is ", "are ") + lines(others) + " more. --all lists them."
+		return "The logs also have " + lines(others) + ". --all lists them."
 	}
 	return ""
 }

@@ -15,15 +15,16 @@ import (
 type story struct {
 	Findings   []struct{ Severity, Topic, Headline string }
 	Chronology struct {
-		Rows   []row
-		Events []event
+		Servers []string
+		Rows    []row
+		Events  []event
 	}
 }
 
 type row struct {
 	From, To time.Time
 	Leader   string
-	Servers  map[string]string
+	States   []string // of the chronology's servers
 }
 
 type event struct {
@@ -81,7 +82,7 @@ func compare(t *testing.T, s story, truth *truth, harmless bool) {
 		checkAction(t, s.Chronology.Events, a)
 	}
 	for _, r := range s.Chronology.Rows {
-		checkRow(t, r, truth)
+		checkRow(t, s.Chronology.Servers, r, truth)
 	}
 
 	// A chronology that never names a leader would contradict nothing.
@@ -105,24 +106,25 @@ func checkAction(t *testing.T, events []event, a action) {
 }
 
 // checkRow only reports the first observation that contradicts a row, because the later ones would repeat it.
-func checkRow(t *testing.T, r row, truth *truth) {
+func checkRow(t *testing.T, servers []string, r row, truth *truth) {
 	for _, o := range truth.observations {
 		if o.from.Before(r.From.Add(jitter)) || o.to.After(r.To.Add(-jitter)) {
 			continue
 		}
-		if fact := contradiction(r, o, truth); fact != "" {
-			t.Errorf("%s at %s, but the row from %s has leader %q, %v", fact, stamp(o.to), stamp(r.From), r.Leader, r.Servers)
+		if fact := contradiction(servers, r, o, truth); fact != "" {
+			t.Errorf("%s at %s, but the row from %s has leader %q, %v", fact, stamp(o.to), stamp(r.From), r.Leader, r.States)
 			return
 		}
 	}
 }
 
 // contradiction returns a fact that a row denies, or "".
-func contradiction(r row, o observation, truth *truth) string {
+func contradiction(servers []string, r row, o observation, truth *truth) string {
 	if o.leader != "" && r.Leader != "" && r.Leader != o.leader {
 		return o.leader + " led"
 	}
-	for server, state := range r.Servers {
+	for i, state := range r.States {
+		server := servers[i]
 		if slices.Contains(o.answering, server) && (state == "stopped" || state == "sealed") {
 			return server + " answered"
 		}

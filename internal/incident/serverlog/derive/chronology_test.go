@@ -56,7 +56,8 @@ func (x *excerpt) judgeRows(ch *serverlog.Chronology, verdict verdictFunc) {
 		from, to := row.From.Sub(began), row.To.Sub(began)
 		for at := from; at < to; at += time.Second {
 			lately := func(test func(replay.View) bool) bool { return x.ever(at-lingering, at+rounding, test) }
-			for name, state := range row.Servers {
+			for i, state := range row.States {
+				name := ch.Servers[i]
 				text := fmt.Sprintf("%s is %s at %s", name, state, at)
 				switch state {
 				case serverlog.StateLeads:

@@ -60,7 +60,9 @@ func (b *builder) begin(story *serverlog.Story, steps []step) {
 		b.flag(root, catalog.AttrNoYear, story.NoYear)
 	}
 	b.flag(root, catalog.AttrSeconds, !slices.ContainsFunc(steps, func(s step) bool { return s.At.Nanosecond() != 0 }))
-	b.text(root, catalog.AttrDetail, strings.TrimSpace(story.Overview(serverlog.TextOptions{Width: overviewWidth})))
+	for line := range strings.Lines(story.Overview(serverlog.TextOptions{Width: overviewWidth})) {
+		b.text(root, catalog.AttrDetail, strings.TrimSuffix(line, "\n"))
+	}
 	for _, note := range story.Notes {
 		b.add(sm.Event{Type: sm.Note, Text: note})
 	}

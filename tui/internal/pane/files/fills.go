@@ -29,6 +29,14 @@ func (p *View) examples(s *evidence.Server, n int) (all []entryRef) {
 	return all
 }
 
+// fillsIfLarge is for the overview. A server's own page always has the section.
+func (p *View) fillsIfLarge(s *evidence.Server) section {
+	if s == nil || !s.IsLarge() {
+		return section{}
+	}
+	return p.fills(s, sharesShown)
+}
+
 // fills returns a section with the first n kinds of entries in a server's log.
 func (p *View) fills(s *evidence.Server, n int) section {
 	all, total := p.sharesOf(s), int64(0)

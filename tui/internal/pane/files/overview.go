@@ -34,7 +34,7 @@ func (p *View) openOverview() {
 			ranges, letters := p.ranges()
 			return []section{
 				p.findings(nil, others[:troubles]), p.servers(letters), ranges, p.findings(title("other findings", ""), others[troubles:]),
-				p.fills(newest, sharesShown), p.unused(),
+				p.fillsIfLarge(newest), p.unused(),
 			}
 		},
 	})

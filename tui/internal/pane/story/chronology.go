@@ -1,11 +1,13 @@
 package story
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -22,19 +24,23 @@ type chronology struct {
 }
 
 func chronologyOf(run replay.View) chronology {
-	o := chronology{text: run.Newest(catalog.LoggedStory, "").Text(catalog.AttrDetail)}
-	top, table, found := strings.Cut(o.text, "\n\n")
-	if !found {
+	var lines []string
+	for _, i := range run.Newest(catalog.LoggedStory, "").Events() {
+		if e := run.Timeline().Event(int(i)); e.Type == sm.Attributed && e.Key == catalog.AttrDetail {
+			lines = append(lines, e.Text)
+		}
+	}
+	header := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "when (") })
+	if header < 0 {
 		return chronology{}
 	}
 
 	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), " ") }
-	paragraphs := strings.Split(top, "\n! ")
-	o.summary = unwrapped(paragraphs[0])
+	paragraphs := strings.Split(strings.Join(lines[:header], "\n"), "\n! ")
+	o := chronology{text: strings.Join(lines, "\n"), summary: unwrapped(paragraphs[0]), table: lines[header:]}
 	for _, cause := range paragraphs[1:] {
 		o.causes = append(o.causes, unwrapped(cause))
 	}
-	o.table = strings.Split(table, "\n")
 	return o
 }
 
