@@ -10,7 +10,7 @@ import (
 // the lines that only their past explains, and knows which troubles have ended.
 //
 // Logs often tell late what has happened: that a server was killed only shows at its next start. So it can rewrite its moments.
-// chronicle_life.go follows the processes, chronicle_leader.go the leader, and chronicle_contact.go who answers whom.
+// The files chronicle_*.go follow the processes, their data, the leader, the times without one, and who answers whom.
 type chronicle struct {
 	members []*member // the first columnsMax have a column
 	byName  map[string]*member

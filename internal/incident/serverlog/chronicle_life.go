@@ -1,8 +1,6 @@
 package serverlog
 
 import (
-	"net"
-	"strings"
 	"time"
 )
 
@@ -84,7 +82,7 @@ func (c *chronicle) showsRaftRunning(m *member, e *Event) bool {
 	if m.life == lifeUnknown {
 		return !isForeign(e.Kind) || e.Kind == AppError && e.Crash == nil
 	}
-	if m.life.isLeaving() {
+	if m.life.isLeaving() && !m.inBanner {
 		return e.is(newRound|winning) && e.At.Sub(m.since) > repeatWindow
 	}
 	return !e.is(early)
@@ -239,74 +237,4 @@ func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
 	}
 	rewrite(after, m, StateUp, presumed)
 	rewrite(after, m, StateCutOff, StateUnreachable)
-}
-
-// followData finds a server whose log ends before an entry that it is known to have stored.
-func (c *chronicle) followData(m *member, e *Event) {
-	lost := false
-	switch e.Kind {
-	case Started:
-		lost = e.Index == 0 && m.stored > 0 && strings.Contains(e.Line.Text, "[]")
-		m.stored = max(m.stored, min(e.Index, 1))
-	case LogMismatch:
-		namesItsEnd := e.Index > 0 && e.Err == entryMissing && strings.Contains(e.Line.Text, "last")
-		lost = namesItsEnd && e.Last < m.stored
-	case SnapshotTaken, Restored:
-		m.stored = max(m.stored, e.Index)
-	case BecameCandidate:
-		m.stored = max(m.stored, 1)
-	case Truncated:
-		m.stored = min(m.stored, max(e.Index, 1)-1)
-	}
-
-	if lost {
-		c.noteWipe(m, e)
-	}
-}
-
-// firstEntries is how many entries a follower has once a leader has sent it any: a configuration and a no-op.
-const firstEntries = 2
-
-func (c *chronicle) noteWipe(m *member, e *Event) {
-	m.stored = 0
-	m.acceptedFrom = nil
-	m.LostData = e.At
-	e.marks |= showsLostData
-	c.note(ChangeWipe, m, e)
-}
-
-// followAddress finds a server that calls itself by another address than its own configuration does.
-func (c *chronicle) followAddress(m *member, rec *record) {
-	if own := rec.self.address; own != "" {
-		m.address = own
-	} else if own := rec.advertised.address; own != "" {
-		m.address = own
-	} else if rec.Kind != Started {
-		return
-	}
-
-	if m.life == lifeRunning && !m.moved && differ(m.address, m.listed) {
-		m.moved = true
-		rec.marks |= showsMove
-		rec.moves = &move{own: m.address, listed: m.listed}
-		c.note(ChangeMove, m, &rec.Event)
-	}
-}
-
-// move is the two addresses of a server.
-type move struct{ own, listed string }
-
-// differ reports whether two addresses cannot lead to the same socket. A name and an IP address can.
-func differ(own, listed string) bool {
-	ownHost, ownPort, ownErr := net.SplitHostPort(own)
-	listedHost, listedPort, listedErr := net.SplitHostPort(listed)
-	if ownErr != nil || listedErr != nil || isWildcard(own) || isWildcard(listed) {
-		return false
-	}
-
-	ownIP, listedIP := net.ParseIP(ownHost), net.ParseIP(listedHost)
-	if ownIP == nil || listedIP == nil {
-		return ownHost == listedHost && ownPort != listedPort
-	}
-	return ownPort != listedPort || !ownIP.Equal(listedIP)
 }

@@ -2,10 +2,13 @@ package serverlog
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 // formed is a sketch of three servers, of which a leads from 2 s on.
@@ -158,5 +161,31 @@ func TestChronologyOfALongLog(t *testing.T) {
 	}
 	if lines := strings.Count(s.Overview(TextOptions{Width: 80}), "\n"); lines > 34 {
 		t.Errorf("the overview has %d lines", lines)
+	}
+}
+
+// Whatever the order of the lines, the rows follow each other, and each begins at a line that it cites.
+func TestRowsOfRandomLines(t *testing.T) {
+	verbs := sortedKeys(shorthand)
+	for seed := range tier.Size(600) {
+		random := rand.New(rand.NewPCG(0, uint64(seed)))
+		lines, at := formed, 2.0
+		for range 1 + random.IntN(60) {
+			at += []float64{0, 0.05, 1, 5, 40}[random.IntN(5)]
+			order := random.Perm(3)
+			lines += fmt.Sprintf("; %.2f %c %s %c %c", at, 'a'+order[0], verbs[random.IntN(len(verbs))], 'a'+order[1], 'a'+order[2])
+		}
+
+		s, err := readFiles(t, Options{}, filesOfSketch(lines)...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.Overview(TextOptions{Width: 80})
+		for i, p := range s.Chronology.Rows {
+			isCited := slices.ContainsFunc(s.Chronology.Events, func(c Change) bool { return c.At.Equal(p.From) && c.Line.Number > 0 })
+			if !isCited || p.To.Before(p.From) || i > 0 && !p.From.Equal(s.Chronology.Rows[i-1].To) {
+				t.Fatalf("seed %d: row %d is %+v\n%s", seed, i, p, s.ChronologyText(100, true))
+			}
+		}
 	}
 }

@@ -37,6 +37,14 @@ var shorthand = map[string]string{
 // sketch reads lines like "1.5 a campaigns 3; 2 a INFO any message", with a file for each server. A line has no time if it begins with "-".
 func sketch(t *testing.T, lines string) *Story {
 	t.Helper()
+	s := readInChapters(t, generous, saved(t, filesOfSketch(lines)...))
+	checkStory(t, s)
+	covered(t, s)
+	return s
+}
+
+// filesOfSketch returns names and contents in turn.
+func filesOfSketch(lines string) (files []string) {
 	logs := map[string]string{}
 	for line := range strings.SplitSeq(lines, "; ") {
 		words := strings.Fields(line)
@@ -55,14 +63,10 @@ func sketch(t *testing.T, lines string) *Story {
 			logs[server] += fmt.Sprintf("[%s] raft: %s\n", level, message)
 		}
 	}
-	var files []string
 	for _, server := range sortedKeys(logs) {
 		files = append(files, server+".log", logs[server])
 	}
-	s := readInChapters(t, generous, saved(t, files...))
-	checkStory(t, s)
-	covered(t, s)
-	return s
+	return files
 }
 
 // TestClaims has inputs on both sides of the rules that decide what a story claims.

@@ -1,0 +1,95 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+)
+
+func changeAt(now *moment) Change {
+	subject := now.line.Server
+	if now.subject != nil {
+		subject = now.subject.Name
+	}
+	return Change{At: now.at, Server: subject, Kind: now.kind, Text: textAt(now, subject), Line: now.line.Line, weight: weightOf(now)}
+}
+
+// textAt words a change. Most are what their line says.
+func textAt(now *moment, subject string) string {
+	e := &now.line
+	switch {
+	case now.kind == ChangeStart:
+		return subject + " starts" + sayIf(now.variant&startsSealed != 0, " sealed") + sayIf(now.variant&startsUnannounced != 0, ", and had logged no stop")
+	case now.kind == ChangeSeal:
+		return subject + " is sealed"
+	case e.Kind == Started && now.kind != ChangeMove && now.kind != ChangeWipe:
+		return subject + " starts raft"
+	case now.kind == ChangeLeader && !e.is(winning):
+		return subject + " logs as the leader"
+	case now.kind == ChangeLeader && now.follows.length() >= time.Millisecond:
+		return subject + e.fill(" wins [term $term|an election]") + ", after " + human.Lasting(now.follows.Duration()) + " without a leader"
+	case now.kind == ChangeLeader:
+		return subject + e.fill(" wins [term $term|an election]")
+	case e.Kind == HeartbeatTimeout:
+		return subject + e.fill(" hears [nothing from $leader|from no leader], and campaigns")
+	case now.kind == ChangeStepDown && e.Reason == NoQuorum:
+		return subject + " loses its quorum, and steps down"
+	case now.kind == ChangeStall:
+		return subject + " steps down only now, so it may have stalled"
+	case now.kind == ChangeStepDown && e.Kind != SteppedDown && e.Kind != PeerNewerTerm:
+		return subject + " no longer leads"
+	case now.kind == ChangeUnreachable && e.Err != "":
+		return fmt.Sprintf("%s fails to reach %s: %s", e.Server, subject, gistOf(e))
+	case now.kind == ChangeUnreachable:
+		return fmt.Sprintf("%s gets no answer from %s", e.Server, subject)
+	case now.variant&failuresEnd != 0:
+		return fmt.Sprintf("%s fails to reach %s for the last time", e.Server, subject)
+	case now.kind == ChangeReachable:
+		return fmt.Sprintf("%s answers %s", subject, e.Server)
+	case now.kind == ChangeSilence && now.subject == nil:
+		return "the last line that shows the lack of a leader"
+	case now.kind == ChangeSilence:
+		return subject + " falls silent"
+	case now.kind == ChangeWipe:
+		return subject + " is back without its data"
+	case now.kind == ChangeMove:
+		return fmt.Sprintf("%s calls itself %s, not %s", subject, e.moves.own, e.moves.listed)
+	case now.kind == ChangeDisk:
+		return subject + " " + strings.TrimSuffix(quoteOf(e), ".")
+	case now.kind == ChangeMember:
+		return e.Server + e.fill(" proposes to [$reason|change] $peer")
+	}
+	return e.Server + " " + human.Clip(e.Sentence(), maxGist)
+}
+
+// The weights of changes. If a chronology has no room for all, the lightest go first.
+const (
+	weightRoutine = iota
+	weightLifecycle
+	weightTrouble
+	weightOutage
+	weightFault
+)
+
+func weightOf(now *moment) int {
+	inOutage := now.vacancy != nil && (now.vacancy.counts || !now.vacancy.planned)
+	switch {
+	case now.hidden:
+		return weightRoutine
+	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeStall}, now.kind):
+		return weightFault
+	case now.kind == ChangeTimeout && now.vacancy != nil && now.vacancy.first != now:
+		return weightLifecycle
+	case inOutage, now.follows != nil && now.follows.counts:
+		return weightOutage
+	case now.kind == ChangeUnreachable, now.kind == ChangeReachable, now.kind == ChangeSnapshot,
+		now.line.Reason == Removed, now.variant&startsUnannounced != 0:
+		return weightTrouble
+	case now.kind == ChangeMember, now.kind == ChangeOther:
+		return weightRoutine
+	}
+	return weightLifecycle
+}
