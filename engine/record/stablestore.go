@@ -57,7 +57,7 @@ func (s *stableStore) SetUint64(key []byte, value uint64) error {
 // lastWordsMax is how long a panic of raft may be delayed.
 const lastWordsMax = 100 * time.Millisecond
 
-// lastWords gives the file the time to get all records. Raft is about to panic (raft.go, setCurrentTerm), which ends the process.
+// lastWords gives the file the time to get all records. Raft has shut down, or is about to panic (raft.go, setCurrentTerm).
 func (l *life) lastWords() {
 	l.flush()
 	ctx, cancel := context.WithTimeout(context.Background(), lastWordsMax)
