@@ -96,13 +96,15 @@ func (s *lives) add(l *life) {
 		return
 	}
 	l.turn(s.on())
-	s.running.Store(new(append(slices.Clone(s.all()), l)))
+	running := append(slices.Clone(s.all()), l)
+	s.running.Store(&running)
 }
 
 func (s *lives) remove(l *life) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.running.Store(new(slices.DeleteFunc(slices.Clone(s.all()), func(x *life) bool { return x == l })))
+	running := slices.DeleteFunc(slices.Clone(s.all()), func(x *life) bool { return x == l })
+	s.running.Store(&running)
 }
 
 // close ends the recording of all lives. Afterwards, nothing uses the spool.

@@ -17,6 +17,13 @@ const (
 	lineNoSnapshot = "failed to take snapshot"      // snapshot.go, runSnapshots
 )
 
+// Raft before v1.5.0 only requires hclog v0.9.1, which lacks these two.
+const missingKey = "EXTRA_VALUE_AT_END" // hclog.MissingKey
+
+type leveled interface {
+	Log(level hclog.Level, msg string, args ...any)
+}
+
 // logger records raft's lines from INFO up, and passes all lines on. Each method calls the same method of the application's logger
 // directly, so that the caller is always one frame further up.
 type logger struct {
@@ -28,7 +35,7 @@ type logger struct {
 // Log implements hclog.Logger.
 func (g *logger) Log(level hclog.Level, msg string, args ...any) {
 	g.record(level, msg, args)
-	g.Logger.Log(level, msg, args...)
+	g.Logger.(leveled).Log(level, msg, args...)
 }
 
 // Debug implements hclog.Logger.
@@ -102,7 +109,7 @@ func argsOf(pairs []any) []calls.Arg {
 	var args []calls.Arg
 	for pair := range slices.Chunk(pairs[:min(len(pairs), 2*argsMax)], 2) {
 		arg := argOf(pair[len(pair)-1])
-		arg.Key = hclog.MissingKey
+		arg.Key = missingKey
 		if len(pair) == 2 {
 			arg.Key = fmt.Sprint(pair[0])
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/internal/servers/calls"
 )
 
@@ -51,11 +52,11 @@ func (r *Recorder) NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, 
 }
 
 func (r *Recorder) describeServer(conf *raft.Config, trans raft.Transport) calls.Server {
-	_, canPreVote := trans.(raft.WithPreVote)
+	_, canPreVote := trans.(tap.WithPreVote)
 	return calls.Server{
 		ID: calls.ServerID(conf.LocalID), Address: string(trans.LocalAddr()), Name: r.options.Name, Raft: raftVersion(),
 		HeartbeatTimeout: conf.HeartbeatTimeout, CommitTimeout: conf.CommitTimeout,
-		NoPreVote: conf.PreVoteDisabled || !canPreVote, NoRestore: conf.NoSnapshotRestoreOnStart,
+		NoPreVote: tap.PreVoteDisabled(conf) || !canPreVote, NoRestore: conf.NoSnapshotRestoreOnStart,
 	}
 }
 

@@ -53,7 +53,7 @@ func requestOf(command any) (r calls.Request, ok bool) {
 	case *raft.RequestVoteRequest:
 		return calls.Request{RPC: calls.RequestVote, Term: c.Term, Position: calls.Position{Term: c.LastLogTerm, Index: c.LastLogIndex},
 			Transfer: c.LeadershipTransfer}, true
-	case *raft.RequestPreVoteRequest:
+	case *tap.RequestPreVoteRequest:
 		return calls.Request{RPC: calls.RequestPreVote, Term: c.Term, Position: calls.Position{Term: c.LastLogTerm, Index: c.LastLogIndex}}, true
 	case *raft.InstallSnapshotRequest:
 		return calls.Request{RPC: calls.InstallSnapshot, Term: c.Term, Position: calls.Position{Term: c.LastLogTerm, Index: c.LastLogIndex},
@@ -75,7 +75,7 @@ func answerOf(response any, err error) calls.Answer {
 		r = calls.Response{Term: c.Term, Success: c.Success, LastIndex: c.LastLog, NoBackoff: c.NoRetryBackoff}
 	case *raft.RequestVoteResponse:
 		r = calls.Response{Term: c.Term, Success: c.Granted}
-	case *raft.RequestPreVoteResponse:
+	case *tap.RequestPreVoteResponse:
 		r = calls.Response{Term: c.Term, Success: c.Granted}
 	case *raft.InstallSnapshotResponse:
 		r = calls.Response{Term: c.Term, Success: c.Success}

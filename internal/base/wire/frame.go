@@ -15,6 +15,11 @@ const (
 	// eventsMax is the largest number of events in a frame. It limits the memory
 	// that a frame needs after decoding.
 	eventsMax = 1 << 16
+	// rowMin is the smallest size of a row in bytes: its head and its wall.
+	rowMin = 2
+	// IndexEntriesMax is the largest number of entries in an index frame. A longer
+	// index has several frames.
+	IndexEntriesMax = 1 << 16
 	// stringsPerEvent is how many strings one event can refer to.
 	stringsPerEvent = 4
 	// SeqMax is the largest sequence number. It is small enough that a reader can

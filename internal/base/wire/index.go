@@ -8,10 +8,6 @@ import (
 	"raftscope/sm"
 )
 
-// IndexEntriesMax is the largest number of entries in an index frame. A longer
-// index has several frames.
-const IndexEntriesMax = 1 << 16
-
 // FramesMax is the largest number of frames in a recording. It limits the memory
 // for the index, and allows three days at four frames per second.
 const FramesMax = 1 << 20

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/fsutil"
 	"raftscope/internal/servers/calls"
 )
 
@@ -30,7 +29,9 @@ type folder struct {
 }
 
 func newFolder(path string, o Options) *folder {
-	path = fsutil.Absolute(path) // the program may change its directory later
+	if absolute, err := filepath.Abs(path); err == nil {
+		path = absolute // the program may change its directory later
+	}
 	return &folder{Options: o, path: path, dir: filepath.Dir(path), stem: strings.TrimSuffix(filepath.Base(path), extension)}
 }
 
@@ -72,7 +73,8 @@ func (f *folder) takeLock() (err error) {
 		return err
 	}
 	if f.lock, err = newLock(f.hidden(".lock")); err != nil {
-		if at, ok := errors.AsType[*fs.PathError](err); ok && !errors.Is(err, ErrOtherFile) {
+		var at *fs.PathError
+		if errors.As(err, &at) && !errors.Is(err, ErrOtherFile) {
 			err = at.Err
 		}
 		return &fs.PathError{Op: "open", Path: f.path, Err: err}

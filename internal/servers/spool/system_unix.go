@@ -5,8 +5,6 @@ package spool
 import (
 	"os"
 	"syscall"
-
-	"raftscope/internal/base/fsutil"
 )
 
 // carefully are the flags for a path that may have become a link or a pipe since it was checked.
@@ -18,7 +16,8 @@ func openLocked(path string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if fsutil.Lock(file.Fd()) == fsutil.ErrLocked {
+	err = syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) // fsutil.Lock would add x/sys to a recorded program
+	if err == syscall.EWOULDBLOCK {
 		file.Close()
 		return nil, ErrLocked
 	}

@@ -53,7 +53,7 @@ func Lazy(pattern string) func() *regexp.Regexp {
 // SetOf returns the words of a text.
 func SetOf(words string) map[string]bool {
 	set := map[string]bool{}
-	for word := range strings.FieldsSeq(words) {
+	for _, word := range strings.Fields(words) {
 		set[word] = true
 	}
 	return set
