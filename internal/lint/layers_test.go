@@ -28,7 +28,7 @@ var layers = []layer{
 		"They decide which commands a cluster gets: a user's, a file's or random ones.",
 	},
 	{
-		"cluster", []string{"engine", "internal/app", "internal/kv", "internal/servers"},
+		"cluster", []string{"engine", "internal/app", "internal/kv", "internal/servers", "internal/gocmd"},
 		"It runs raft or records a real server, and turns raft's calls into events.",
 	},
 	{

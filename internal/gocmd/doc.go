@@ -1,0 +1,19 @@
+// Package gocmd is "raftscope go": it runs the go command so that each raft.NewRaft of the user's module records.
+//
+// It changes no file of that module, and needs no library that raft does not. Go's -overlay flag shows the compiler other files than the disk has:
+//
+//  1. args.go finds the packages and the flags in the command line, and list.go asks "go list" for their files.
+//  2. rewrite.go wraps each raft.NewRaft in a call of package hook, and tells that package when a test begins. plan.go picks the files.
+//  3. recorder.go fits package hook and the recorder to the build's libraries. A //go:build line in each file selects their version
+//     of the language, so the user's go line stays.
+//  4. unpack.go makes them a module in raftscope's cache. Its path is the same in each run, so Go's build cache works. modfile.go
+//     requires it in a copy of go.mod.
+//  5. run.go runs the command, and failures.go then prints where the recordings of failed tests are.
+//
+// The overlay does not reach three things: Go's module cache, vendor/modules.txt (see unpack.go), and the tool for coverage (see cover.go).
+//
+// # Change the recorder
+//
+// List a new file in Recorder, in the root package. Use nothing of Go that is newer than goOldest, and import no new library.
+// Use what is new in raft through engine/internal/tap/newer.go. The files in standin replace those that a user's module cannot build.
+package gocmd

@@ -1,0 +1,96 @@
+package hook
+
+import (
+	"io"
+	"path/filepath"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/record"
+)
+
+// closeDelay is how long a recorder stays open after raft was told to shut down. Raft's goroutines need that time to end. Checkers
+// for leaked goroutines wait longer: goleak for about 400 ms.
+const closeDelay = 100 * time.Millisecond
+
+// node is one raft, from its start to its shutdown.
+type node struct {
+	recorder *record.Recorder // nil until it is open
+	stopped  atomic.Bool
+}
+
+// openNode opens the file for a raft that the calling goroutine is about to start. If it is a restart, that is the old file.
+func openNode(id raft.ServerID, hasRun bool) (*node, error) {
+	mu.Lock()
+	c, err := currentScope().clusterFor(id, hasRun)
+	if err != nil {
+		mu.Unlock()
+		return nil, err
+	}
+
+	n := new(node)
+	earlier := c.nodes[id]
+	c.nodes[id] = n
+	path := filepath.Join(c.dir, fileName(id))
+	options := recorderOptions()
+	writeLedger()
+	mu.Unlock()
+
+	if earlier != nil {
+		earlier.recorder.Close() // it may still have the file
+	}
+	recorder, err := record.Open(path, options)
+	if err != nil {
+		warn("cannot record %q yet: %q", id, err)
+	}
+
+	mu.Lock()
+	defer mu.Unlock()
+	n.recorder = recorder
+	return n, nil
+}
+
+// recorderOptions keep the recorder out of a test's output. A server's errors can quote real users' data, so they are left out.
+func recorderOptions() record.Options {
+	if inTests() {
+		return record.Options{Logger: hclog.NewNullLogger()}
+	}
+	return record.Options{PayloadOff: true, Logger: hclog.New(&hclog.LoggerOptions{Name: "raftscope", Level: hclog.Warn})}
+}
+
+// stopWith stops the node when r shuts down.
+func (n *node) stopWith(r *raft.Raft) {
+	r.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
+		if state, ok := o.Data.(raft.RaftState); ok && state == raft.Shutdown {
+			n.stop()
+		}
+		return false
+	}))
+}
+
+func (n *node) stop() {
+	n.stopped.Store(true)
+	time.AfterFunc(closeDelay, func() { n.recorder.Close() })
+}
+
+// close ends the recording now. Many tests never stop their nodes, and readers should not advise them to call Close later.
+func (n *node) close() {
+	if !n.stopped.Load() {
+		n.recorder.Off()
+	}
+	n.recorder.Close()
+}
+
+// flush waits until the file has all records, the disk has failed, or the deadline has passed. The recording continues.
+func (n *node) flush(deadline time.Time) {
+	n.recorder.WriteTo(io.Discard) // this ends the current batch
+	for time.Now().Before(deadline) {
+		if stats := n.recorder.Stats(); stats.Backlog == 0 || stats.Err != nil {
+			return
+		}
+		time.Sleep(time.Millisecond)
+	}
+}

@@ -1,0 +1,133 @@
+package gocmd
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// recordPath is the package with which a program records itself.
+const recordPath = "raftscope/engine/record"
+
+// plan is the changes to the files of a build.
+type plan struct {
+	overlay *overlay
+	sources map[string]*source // by path
+
+	redirected  []string // the packages whose raft.NewRaft records
+	unreachable []string // those that have one in the module cache, where the go command accepts no overlay
+	fault       error    // of a file that stays as it is, for the compiler to refuse. The other packages can still be tested
+}
+
+// newPlan redirects raft.NewRaft in all packages that allow it, and prepares the tests and programs that import one of those.
+func newPlan(all packages, o *overlay, moduleCache string) *plan {
+	pl := &plan{overlay: o, sources: map[string]*source{}}
+	calls := map[string]bool{}   // by the path of a file
+	records := map[string]bool{} // by ImportPath: the package or one of its dependencies is redirected
+
+	for _, p := range all {
+		if p.Standard || isRaftOrRaftscope(p) {
+			continue
+		}
+
+		hasCall := pl.redirect(p, calls)
+		switch {
+		case hasCall && isBelow(moduleCache, p.Dir):
+			pl.unreachable = append(pl.unreachable, p.path())
+			hasCall = false
+		case hasCall:
+			pl.redirected = append(pl.redirected, p.path())
+		}
+		records[p.ImportPath] = hasCall || slices.ContainsFunc(p.Imports, func(path string) bool { return records[path] })
+	}
+
+	prepared := map[string]bool{}
+	for _, p := range all {
+		// An internal test can get a node from a helper that an external one has set up, so the whole program counts.
+		if records[p.ImportPath] || records[p.ForTest+".test"] {
+			pl.prepare(p, prepared)
+		}
+	}
+
+	maps.DeleteFunc(pl.sources, func(path string, s *source) bool { return len(s.insertions) == 0 || isBelow(moduleCache, path) })
+	return pl
+}
+
+// isRaftOrRaftscope reports whether a package must stay as it is. The recorder's own raft.NewRaft would record a node twice, and the
+// simulation's has probes.
+func isRaftOrRaftscope(p *pkg) bool {
+	return p.Module != nil && (p.Module.Path == raftPath || p.Module.Path == "raftscope")
+}
+
+// redirect reports whether a package has a raft.NewRaft. calls remembers that for each file, because tests list files again.
+func (pl *plan) redirect(p *pkg, calls map[string]bool) (found bool) {
+	if !p.imports(raftPath) {
+		return false
+	}
+
+	for _, path := range p.files() {
+		if _, done := calls[path]; !done {
+			s := pl.sourceWith(path, "NewRaft")
+			calls[path] = s != nil && s.redirect()
+		}
+		found = found || calls[path]
+	}
+	return found
+}
+
+// prepare changes the tests and function main of a package. done has the files that are changed already.
+func (pl *plan) prepare(p *pkg, done map[string]bool) {
+	if p.isGenerated() {
+		return
+	}
+
+	for _, path := range p.files() {
+		isTest := strings.HasSuffix(path, "_test.go")
+		if done[path] || !isTest && p.Name != "main" {
+			continue
+		}
+		done[path] = true
+
+		switch s := pl.sourceWith(path, "func"); {
+		case s == nil:
+		case isTest:
+			s.enterTests()
+		default:
+			s.flushInMain()
+		}
+	}
+}
+
+// sourceWith parses a file once. It returns nil if the file lacks a word, or has a fault.
+func (pl *plan) sourceWith(path, word string) *source {
+	if s := pl.sources[path]; s != nil {
+		return s
+	}
+
+	text, err := pl.overlay.read(path)
+	if err != nil {
+		pl.fault = &goError{err.Error()}
+	}
+	if !bytes.Contains(text, []byte(word)) {
+		return nil
+	}
+
+	s, err := parseSource(path, text)
+	if err != nil {
+		pl.fault = &goError{err.Error()}
+		return nil
+	}
+	pl.sources[path] = s
+	return s
+}
+
+// apply puts the changed files into the overlay.
+func (pl *plan) apply(hookPath string) error {
+	for path, s := range pl.sources {
+		if err := pl.overlay.put(path, s.rewritten(hookPath)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
