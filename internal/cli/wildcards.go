@@ -16,7 +16,7 @@ import (
 
 // takesFiles reports whether the arguments of a command can be files. Those of explore are folders with --merge.
 func takesFiles(c *cobra.Command) bool {
-	return c.HasParent() && (notFiles[c.Name()] == "" || c.Name() == "explore")
+	return c.HasParent() && !c.DisableFlagParsing && (notFiles[c.Name()] == "" || c.Name() == "explore")
 }
 
 // expandWildcards replaces each pattern for files with its matches on Windows, whose shells leave that to the program.
