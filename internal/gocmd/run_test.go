@@ -229,6 +229,10 @@ func TestPassesWithOldLoops(t *testing.T) {
 			if !strings.Contains(stderr, want) || want == "" && stderr != "" {
 				t.Errorf("it says %q, want %q", stderr, want)
 			}
+
+			s.plainGo("mod", "vendor")
+			_, stderr = s.run(2, "build")
+			s.wantText(stderr, "vendor")
 		})
 	}
 }

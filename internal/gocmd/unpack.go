@@ -90,9 +90,14 @@ func (b *build) addToMainModule(l libraries) (hookPath string, err error) {
 	if err != nil {
 		return "", err
 	}
+
 	dir := filepath.Dir(goMod)
 	if b.mod != "" {
 		dir = filepath.Dir(b.env.GOMOD)
+		l.zstd = l.zstd && b.isRequired(contents, zstdPath)
+		if !b.isRequired(contents, hclogPath) || !b.isRequired(contents, l.msgpack) {
+			return "", errors.New("cannot record with a vendor directory if go.mod does not list raft's dependencies. Add the flag -mod=mod")
+		}
 	}
 
 	root := path.Join(modfile.ModulePath(contents), recorderDir)
@@ -106,6 +111,16 @@ func (b *build) addToMainModule(l libraries) (hookPath string, err error) {
 		}
 	}
 	return path.Join(root, hookDir), nil
+}
+
+// isRequired reports whether the main module may import a package of the build. Before Go 1.17, go.mod leaves out indirect dependencies.
+func (b *build) isRequired(goMod []byte, importPath string) bool {
+	p := b.packages.find(importPath)
+	f, err := modfile.ParseLax("go.mod", goMod, nil)
+	if err != nil || p == nil || p.Module == nil {
+		return false
+	}
+	return slices.ContainsFunc(f.Require, func(r *modfile.Require) bool { return r.Mod.Path == p.Module.Path })
 }
 
 // unpack writes files to a directory of the cache that is named after their contents. It repairs what is missing or changed there.
