@@ -35,7 +35,7 @@ func TestWildcards(t *testing.T) {
 	root := newRoot(streams{})
 	for _, c := range root.Commands() {
 		line := c.Name() + " *.log"
-		if cases[line] = ""; !slices.Contains([]string{"bug", "completion", "help", "version"}, c.Name()) {
+		if cases[line] = ""; !slices.Contains([]string{"bug", "completion", "go", "help", "version"}, c.Name()) {
 			cases[line] = c.Name() + " a.log b.LOG"
 		}
 	}

@@ -133,6 +133,7 @@ func TestFaults(t *testing.T) {
 }
 
 func TestCoverage(t *testing.T) {
+	tier.FullOnly(t)
 	s := newShop(t)
 	profile := filepath.Join(t.TempDir(), "profile")
 	s.plainGo("test", "./node", "-run", "Passes", "-coverprofile", profile)
