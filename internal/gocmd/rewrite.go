@@ -148,9 +148,9 @@ func (s *source) refersTo(n ast.Node, names []string, member string) bool {
 }
 
 // isImported reports whether a name that the file imports is not shadowed here. No other file of the package may declare that name.
-// So the parser can tell, and go/types would only cost the time to load all dependencies.
+// So the parser can tell, and go/types would only cost the time to load all dependencies. The parser only errs on the keys
+// of composite literals, and neither a function nor a type can be one.
 func (s *source) isImported(name *ast.Ident) bool {
-	//lint:ignore SA1019 The parser only errs on the keys of composite literals, and neither a function nor a type can be one.
 	return slices.Contains(s.syntax.Unresolved, name)
 }
 
