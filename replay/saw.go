@@ -76,6 +76,8 @@ func (v View) sawTold(m MachineView) string {
 	switch {
 	case o.Never:
 		return fmt.Sprintf("the client of %s will never get an answer", m.Name())
+	case !o.Answered && m.Interrupted():
+		return fmt.Sprintf("the answer to the client of %s is not recorded", m.Name())
 	case !o.Answered:
 		return fmt.Sprintf("the client of %s was told nothing yet", m.Name())
 	case o.Told == "":

@@ -64,8 +64,9 @@ type ending struct {
 	Answered bool
 	Effect   Effect
 
-	never bool   // no answer will come
-	fate  string // of its log entry; empty if it has none
+	never      bool   // no answer will come
+	unrecorded bool   // the recording ends first, so the client may have got an answer
+	fate       string // of its log entry; empty if it has none
 }
 
 // AnswerEvent returns the position of the answer's event, if Answered.
@@ -163,6 +164,7 @@ func callOf(m replay.MachineView, read bool) Call {
 	c := Call{Name: m.Name(), ID: m.ID(), Node: m.Node(), Command: m.Label(), Start: m.Born(), from: m.BornEvent(), to: open}
 	c.Ordinal, _ = strconv.Atoi(m.Subject())
 	c.never = m.Abandoned() && !m.Interrupted()
+	c.unrecorded = m.Interrupted()
 	stale, hash := false, ""
 	for _, a := range m.Attrs() {
 		switch a.Key {

@@ -27,6 +27,9 @@ func (c *Call) cells() []string {
 	if c.never {
 		told = "nothing, ever"
 	}
+	if c.unrecorded {
+		told = "not recorded"
+	}
 	if c.Answered {
 		end, told = human.Instant(c.End), c.Told
 		if c.Told == catalog.ToldOK && c.Result != "" && c.op != opSet {
