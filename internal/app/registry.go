@@ -66,11 +66,16 @@ func Lookup(name string) (*Registered, error) {
 	if r := registry.apps[name]; r != nil {
 		return r, nil
 	}
-	others := ""
-	if len(registry.apps) > 0 {
-		others = ", only " + human.JoinAnd(slices.Sorted(maps.Keys(registry.apps)))
+
+	names := slices.Sorted(maps.Keys(registry.apps))
+	others, advice := "", "Use"
+	if len(names) > 0 {
+		others = ", only " + human.JoinAnd(names)
 	}
-	return nil, fmt.Errorf("this program does not have the app %q%s. Use the program that calls sim.Use with it", name, others)
+	if len(names) == 1 { // the default name changes when App moves to another package
+		advice = fmt.Sprintf("If that is the same app, set App.Name to %q, or write app=%s in the scenario's cluster line. Otherwise, use", name, names[0])
+	}
+	return nil, fmt.Errorf("this program does not have the app %q%s. %s the program that calls sim.Use with it", name, others, advice)
 }
 
 // SetDefault makes a registered app that of new clusters. The empty name is the built-in store.
