@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
@@ -26,6 +27,8 @@ type Options struct {
 	Dir string
 	// Budget limits the work. Zero means DefaultBudget.
 	Budget Work
+	// Deadline ends the runs that check the result. They continue after the context has ended. Zero means none.
+	Deadline time.Time
 	// Progress gets the scenario up to its violation, and then each better version. It may be nil.
 	Progress func(Step)
 }
@@ -51,7 +54,7 @@ type Result struct {
 // first violation. If the scenario does not show it, the error wraps ErrNotBroken.
 //
 // When ctx ends, Shrink returns the context's error together with the best result so far. That result
-// is empty if the first run had not finished.
+// is empty if the first run had not finished, or if the deadline has passed.
 func Shrink(ctx context.Context, scenario string, class knownbugs.Class, opt Options) (Result, error) {
 	opt.Name = cmp.Or(opt.Name, "scenario")
 	file, err := grammar.ParseFile(opt.Name, strings.NewReader(scenario))
@@ -68,7 +71,14 @@ func Shrink(ctx context.Context, scenario string, class knownbugs.Class, opt Opt
 	if s.err != nil && ctx.Err() == nil {
 		return Result{}, s.err
 	}
-	result, err := s.result(context.WithoutCancel(ctx))
+
+	checking := context.WithoutCancel(ctx)
+	if !opt.Deadline.IsZero() {
+		var cancel context.CancelFunc
+		checking, cancel = context.WithDeadline(checking, opt.Deadline)
+		defer cancel()
+	}
+	result, err := s.result(checking)
 	if err != nil {
 		return Result{}, err
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
@@ -173,5 +174,16 @@ func TestMannerOfDeath(t *testing.T) {
 	a, b := manner("panic: entry 12 not found on n2"), manner("panic: entry 3 not found on n1")
 	if other := manner("fatal error: out of memory"); a != b || a == other {
 		t.Errorf("got %q, %q and %q, want only the first two to be equal", a, b, other)
+	}
+}
+
+func TestDeadlineEndsTheLastRuns(t *testing.T) {
+	text := read(t, findings+"late-answer.txt")
+	for _, deadline := range []time.Time{{}, time.Now()} {
+		ctx, cancel := context.WithCancel(t.Context())
+		r, err := Shrink(ctx, text, knownbugs.Class{}, Options{Deadline: deadline, Progress: func(Step) { cancel() }})
+		if hasResult := r.Scenario != ""; err == nil || hasResult != deadline.IsZero() {
+			t.Errorf("with the deadline %s: got %v and\n%s", deadline, err, r.Scenario)
+		}
 	}
 }
