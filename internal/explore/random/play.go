@@ -29,6 +29,9 @@ func (t *trial) play() {
 	} else if t.chance(2) {
 		t.write()
 	}
+	if t.opt.serves() {
+		t.seekStaleReads()
+	}
 	for range pick(t.rnd, 1, 1, 1, 1, 1, 1, 1, 2) {
 		if t.chance(10) {
 			t.background()

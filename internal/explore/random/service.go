@@ -7,10 +7,11 @@ func (o *Options) serves() bool { return o.app != nil && o.app.Serve != nil }
 
 // callsFamily has the moments that only matter to the code that calls raft. Every search with App.Serve has it.
 var callsFamily = Family{Name: "calls", actions: []action{
-	{weight: 20, do: (*trial).callNewLeader},      // call a new leader
-	{weight: 20, do: (*trial).callReplacedLeader}, // call a replaced leader
-	{weight: 15, do: (*trial).callFollower},       // call a follower
-	{weight: 15, do: (*trial).reelect},            // elect the same leader again
+	{weight: 20, do: (*trial).callNewLeader},       // call a new leader
+	{weight: 20, do: (*trial).callReplacedLeader},  // call a replaced leader
+	{weight: 15, do: (*trial).callFollower},        // call a follower
+	{weight: 15, do: (*trial).callLaggingFollower}, // call a connected follower that lags
+	{weight: 15, do: (*trial).reelect},             // elect the same leader again
 }}
 
 // burst is enough requests for one of each kind on most keys.
@@ -57,6 +58,27 @@ func (t *trial) callFollower() {
 		t.heal()
 		t.until(answer, "answered")
 		t.write()
+	}
+}
+
+// lags are the parts of a connected follower that can be late, as a rule names them. The first is its state machine.
+var lags = []string{"fsm %s", "append %s", "append-rpc all>%s"}
+
+// seekStaleReads begins each trial. A stale read is the most common bug of a handler, and a short search has few trials.
+func (t *trial) seekStaleReads() {
+	t.callBehind(lags[0]) // only then is the state machine behind all that raft reports
+	t.callBehind(t.one(lags[1:]...))
+	t.callNewLeader()
+}
+
+func (t *trial) callLaggingFollower() { t.callBehind(t.one(lags...)) }
+
+// callBehind calls a follower that lags in one part. It can still forward requests, or ask the leader for an index.
+func (t *trial) callBehind(lag string) {
+	leader, follower := t.leader(), t.successor()
+	if leader != "" && t.on(follower, "delay "+lag+" by=300ms count=2") {
+		t.apply(leader, burst, true)
+		t.apply(follower, burst, true)
 	}
 }
 
