@@ -12,13 +12,14 @@ import (
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/app"
 	"raftscope/internal/app/oneserver"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 
 // served is a client's call that goes to a handler of App.Serve.
 type served struct {
 	*call
-	label  string
+	label  string // in quotes
 	record *oneserver.Call
 
 	forwarded, responses atomic.Int32 // requests to other nodes, and what has come back
@@ -41,7 +42,7 @@ type response struct {
 func (c *call) serve(request []byte) {
 	l, w := c.life, c.life.world
 	who, began := runtimeseed.Name("call", strconv.Itoa(c.n)), time.Now()
-	s := &served{call: c, label: w.app.describe(request)}
+	s := &served{call: c, label: quotedLabel(w.service.app, request)}
 	s.record = w.service.history.Begin(oneserver.Request{
 		Data: request, Release: l.release,
 		Seed: func() { w.chance.SeedAt(who, began) }, // calls at one instant must not draw the same ID
@@ -83,8 +84,12 @@ func (s *served) show(v oneserver.Verdict, verified *verification) {
 	switch {
 	case v.Wrong != nil:
 		s.showVerification(verified)
-		sentence := v.Wrong.Sentence(fmt.Sprintf("%q on %s", s.label, s.life.node.name))
+		sentence := v.Wrong.Sentence(s.label + " on " + s.life.node.name)
 		showBroken(s.machine, catalog.RuleOneServer, sentence)
+	case v.NoStart != nil:
+		showBroken(s.machine, v.NoStart.Rule, v.NoStart.Error())
+	case v.Cause != nil:
+		s.machine.AttrText(catalog.AttrUnchecked, fmt.Sprintf("%s: %q", v.Unchecked, human.Clip(v.Cause.Error(), 200)))
 	case v.Unchecked != "":
 		s.machine.AttrText(catalog.AttrUnchecked, string(v.Unchecked))
 	default:

@@ -118,7 +118,7 @@ func (s *served) failWith(err error, began reign) {
 	}
 	s.machine.AttrText(catalog.AttrUnchecked, app.Suspect)
 	if row := server.refusals.add(request, began); row.times >= refusalsMin && time.Since(row.since) >= app.Grace {
-		sentence := fmt.Sprintf("%q on %s has failed %d times in %s, now with %q, although there is no fault, %s leads in term %d, and a single server answers it",
+		sentence := fmt.Sprintf("%s on %s has failed %d times in %s, now with %q, although there is no fault, %s leads in term %d, and a single server answers it",
 			s.label, s.life.node.name, row.times, time.Since(row.since).Round(time.Second), human.Clip(err.Error(), 100), began.leader.node.name, began.term)
 		showBroken(s.machine, catalog.RuleServesAgain, sentence)
 	}

@@ -36,7 +36,7 @@ type checker struct {
 func newChecker(a *app.App, dir string, garbage func(int64)) checker {
 	c := checker{app: a, real: new(version), floors: []int{0}}
 	c.versions = []*version{c.real}
-	spares := app.NewSpares(a, dir)
+	spares := app.NewSpares(a, dir, app.OfSingleServers)
 	for r := range c.models {
 		c.models[r] = &model{spares: spares, release: app.Release(r), garbage: garbage, empty: new(image), images: map[string]*image{}}
 	}
@@ -181,12 +181,12 @@ func (q *inquiry) misfit() Verdict {
 	case errors.Is(q.broken, errCostly):
 		return Verdict{Unchecked: TooCostly}
 	case q.broken != nil:
-		return Verdict{Unchecked: NoModel}
+		return verdictAfter(q.broken)
 	case wrong == nil:
 		return Verdict{Unchecked: q.excuse}
 	case reproduced:
 	case wrong.WantErr != nil:
-		return Verdict{Unchecked: NoModel}
+		return verdictAfter(wrong.WantErr)
 	case q.excuse != "", late:
 		return Verdict{Unchecked: Varies}
 	}

@@ -2,11 +2,13 @@ package oneserver
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/app"
+	"raftscope/sm/catalog"
 )
 
 // imageBytesMax is the memory for the snapshots of a model.
@@ -39,10 +41,10 @@ type model struct {
 func (m *model) load(im *image) (*app.Spare, error) {
 	s, err := m.spares.New(m.release)
 	if err != nil {
-		return nil, err
+		return nil, &StartError{catalog.RuleFSMReturns, err}
 	}
 	if im.snapshot != nil {
-		err = s.Restore(im.snapshot)
+		err = restore(s, im.snapshot)
 	}
 	for i := 0; err == nil && i < len(im.tail); i++ {
 		_, err = s.Apply(im.tail[i])
@@ -52,6 +54,17 @@ func (m *model) load(im *image) (*app.Spare, error) {
 		return nil, err
 	}
 	return s, nil
+}
+
+func restore(s *app.Spare, snapshot []byte) error {
+	err := s.Restore(snapshot)
+	if p, panicked := errors.AsType[*app.Panic](err); panicked {
+		return &StartError{string(p.Rule()), p}
+	}
+	if err != nil {
+		return &StartError{catalog.RuleSnapshotRestores, fmt.Errorf("its Restore fails on a snapshot of %d bytes: %w", len(snapshot), err)}
+	}
+	return nil
 }
 
 // after returns the state that an entry leads to.

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/app"
+	"raftscope/sm/catalog"
 )
 
 // serverBytes is about what a raft allocates for one request.
@@ -127,7 +128,14 @@ func (s *server) run(request Request, first, term uint64) error {
 }
 
 func (s *server) handle(ctx context.Context, node app.Node, request Request) error {
-	handler := s.app.Serve(ctx, node)
+	var handler app.Handler
+	if p := app.Recover("App.Serve", func() { handler = s.app.Serve(ctx, node) }, nil); p != nil {
+		return &StartError{catalog.RuleHandlerReturns, p}
+	}
+	if handler == nil {
+		return &StartError{catalog.RuleHandlerReturns, errors.New("App.Serve returns no handler")}
+	}
+
 	time.Sleep(2 * time.Nanosecond) // it wins, and the app's leader loop gets ready
 	began := time.Now()
 	out, err := s.ask(handler, node.Raft, request)

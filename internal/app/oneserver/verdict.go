@@ -1,6 +1,7 @@
 package oneserver
 
 import (
+	"errors"
 	"fmt"
 
 	"raftscope/internal/app"
@@ -27,7 +28,28 @@ const (
 // Verdict is the result of a check. The zero value means that the answer is right.
 type Verdict struct {
 	Unchecked Reason
+	Cause     error // of NoModel
 	Wrong     *Wrong
+	NoStart   *StartError
+}
+
+// verdictAfter returns the verdict if a single server has failed.
+func verdictAfter(err error) Verdict {
+	if start, ok := errors.AsType[*StartError](err); ok {
+		return Verdict{NoStart: start}
+	}
+	return Verdict{Unchecked: NoModel, Cause: err}
+}
+
+// StartError means that a single server has failed before it got a request. That breaks a rule, or else a run
+// would pass without checks.
+type StartError struct {
+	Rule string
+	Err  error
+}
+
+func (e *StartError) Error() string {
+	return "the single server that checks the answers cannot start: " + human.Clip(e.Err.Error(), 400)
 }
 
 // Wrong is an answer that no single server gives.

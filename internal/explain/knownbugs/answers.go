@@ -17,7 +17,8 @@ import (
 // The zero value is ready.
 type Answers struct {
 	calls, answered, checked int
-	unchecked                map[string]int // by reason
+	unchecked                map[string]int    // by reason
+	firstError               map[string]string // by reason, in quotes
 	open                     map[sm.ID]bool
 }
 
@@ -38,6 +39,7 @@ func (a *Answers) Take(e *sm.Event) {
 	case catalog.AttrServed:
 		if a.open == nil {
 			a.open, a.unchecked = map[sm.ID]bool{}, map[string]int{}
+			a.firstError = map[string]string{}
 		}
 		a.calls++
 		a.open[e.Machine] = true
@@ -54,7 +56,9 @@ func (a *Answers) Take(e *sm.Event) {
 		}
 	case catalog.AttrUnchecked:
 		if a.calls > 0 {
-			a.unchecked[e.Text]++
+			why, quote, _ := strings.Cut(e.Text, ": ")
+			a.unchecked[why]++
+			a.firstError[why] = cmp.Or(a.firstError[why], quote)
 		}
 	}
 }
@@ -78,7 +82,11 @@ func (a *Answers) String() string {
 	byCount := func(x, y string) int { return cmp.Or(a.unchecked[y]-a.unchecked[x], strings.Compare(x, y)) }
 	for _, why := range slices.SortedFunc(maps.Keys(a.unchecked), byCount) {
 		pending -= a.unchecked[why]
-		parts = append(parts, human.Thousands(a.unchecked[why])+" because "+human.Clean(why))
+		part := human.Thousands(a.unchecked[why]) + " because " + why
+		if quote := a.firstError[why]; quote != "" {
+			part += ", first with " + quote
+		}
+		parts = append(parts, human.Clean(part))
 	}
 	if pending > 0 {
 		parts = append(parts, human.Thousands(pending)+" because the run has ended first")

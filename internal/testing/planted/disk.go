@@ -59,6 +59,8 @@ func (d disk) ledger() ledger {
 	return l
 }
 
+func (d disk) count(key string) int { return d.ledger().Counts[key] }
+
 func (d disk) Apply(log *raft.Log) any {
 	c, l := parse(log.Data), d.ledger()
 	if log.Index <= l.Index {

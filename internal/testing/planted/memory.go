@@ -128,6 +128,12 @@ func (m *memory) Snapshot() (raft.FSMSnapshot, error) {
 	return snapshot{d}, nil
 }
 
+func (m *memory) count(key string) int {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.data.Counts[key]
+}
+
 func (m *memory) Restore(r io.ReadCloser) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/hashicorp/raft"
+
 	"raftscope/internal/app"
 )
 
@@ -66,9 +68,9 @@ func Bugs() []Bug {
 	}
 }
 
-// Correct returns the apps "memory", "bbolt", "batching" and "store", which has its own log store.
+// Correct returns the apps "memory", "bbolt", "batching", "store", which has its own log store, and "file".
 func Correct() []app.App {
-	return []app.App{inMemory("memory"), onDisk("bbolt", openBolt), withBatches(), withStore("store")}
+	return []app.App{inMemory("memory"), onDisk("bbolt", openBolt), withBatches(), withStore("store"), onDisk("file", openFile)}
 }
 
 // Unseen returns a correct app on bbolt that lacks App.State.
@@ -91,6 +93,9 @@ func Named(name string) app.App {
 	}
 	panic("planted: no app " + name)
 }
+
+// Count returns a key's count in a state machine of the apps above.
+func Count(fsm raft.FSM, key string) int { return fsm.(interface{ count(string) int }).count(key) }
 
 // Command returns "OP KEY N REQUEST", such as "add k0 3 r17". In a typed command, the last words may be missing.
 func Command(r *rand.Rand) []byte {
