@@ -50,6 +50,24 @@ func (s *scene) symptomOfAnswer() string {
 	return ""
 }
 
+// leaking is the symptom of goroutines that outlive their call or their server.
+const leaking = "leaks goroutines"
+
+// leakSigns are parts of the sentences about that.
+var leakSigns = []string{"left a goroutine behind", "a goroutine still runs"}
+
+// Leaks reports whether the user's code leaves goroutines behind.
+func (c Class) Leaks() bool { return c.symptom == leaking }
+
+// symptom returns what chooses the advice, if the rule does not.
+func (s *scene) symptom() string {
+	isInSentence := func(sign string) bool { return strings.Contains(s.Sentence, sign) }
+	if s.breaks(catalog.RuleHandlerReturns) && slices.ContainsFunc(leakSigns, isInSentence) {
+		return leaking
+	}
+	return s.symptomOfAnswer()
+}
+
 // remedy is the advice for a failure of an app.
 type remedy struct {
 	check  string
@@ -61,7 +79,7 @@ var remedies = map[string]remedy{
 	rules.StateMachineSafety: {"Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?", "State"},
 	catalog.RuleSameAnswer:   {"Does the result depend on the clock, random numbers or the order of a map?", "Answer"},
 	catalog.RuleSnapshotRestores: {"Persist must write everything that Apply uses, and Restore must read all of it. " +
-		"Persist must return the sink's errors, and Release must clean up.", "State"},
+		"Persist must return the sink's errors, and Release must clean up.", "Ignore"},
 	catalog.RuleSnapshotFrozen:  {check: "Snapshot must copy the data, because raft calls Persist later."},
 	catalog.RuleRestoreReplaces: {check: "Restore must discard the old data first, including caches."},
 	catalog.RuleSnapshotStore:   {option: "Snapshots"},
@@ -70,6 +88,8 @@ var remedies = map[string]remedy{
 	catalog.RuleHandlerReturns: {check: "A handler must return, without a panic or an endless wait. " +
 		"Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
 
+	leaking: {check: "Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
+
 	missesEntry:  {"Does it read without VerifyLeader, or on a new leader before a Barrier?", "Stale"},
 	lacksWrite:   {check: "Does it answer before Apply has succeeded, or turn an error into an answer? After an error, the write may still be applied."},
 	repeatsWrite: {check: "An Apply that has failed may still take effect. Give the request an ID, so that the state machine recognizes a retry."},
@@ -77,7 +97,13 @@ var remedies = map[string]remedy{
 	justDiffers:  {"The single server starts anew for each request. Does the answer depend on the node, or on the handler's own memory?", "Answer"},
 }
 
-func (c Class) remedy() remedy { return remedies[cmp.Or(c.symptom, c.Rule)] }
+func (c Class) remedy() remedy {
+	if c.batches.differ() {
+		return remedy{check: "The entry came in different batches: " + c.batches.String() + ". ApplyBatch must give the same result " +
+			"however raft groups the entries. If it does, something else in it is not deterministic."}
+	}
+	return remedies[cmp.Or(c.symptom, c.Rule)]
+}
 
 // Blame says where to look for the cause of a class for which InApp holds.
 func (c Class) Blame() string {

@@ -38,7 +38,9 @@ type Class struct {
 	// Hangs says that the user's code has kept the cluster's process from continuing.
 	Hangs bool `json:"-"`
 
-	symptom string // of a wrong answer; it chooses the advice
+	// These only choose the advice.
+	symptom string
+	batches batches
 }
 
 // New reports whether nothing explains the class.

@@ -57,7 +57,8 @@ func (r *run) diagnose(s *scene) (d Diagnosis, matters bool) {
 		d.Class.Findings, d.Class.Place = []string{f.Name}, f.Place
 	} else if !c.nearMiss {
 		d.Class.Place, d.Class.Upgrade = s.place(), s.followsUpgrade()
-		d.Class.symptom = s.symptomOfAnswer()
+		d.Class.symptom = s.symptom()
+		d.Class.batches = s.batches()
 	}
 	return d, !c.byUser && !c.echo
 }
