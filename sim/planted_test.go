@@ -29,6 +29,7 @@ func public(a app.App) App {
 		out.Serve = func(ctx context.Context, n Node) Handler { return a.Serve(ctx, app.Node(n)) }
 	}
 	out.Snapshots = a.Snapshots
+	out.Ignore = a.Ignore
 	if a.Store != nil {
 		out.Store = func(dir string) (Store, error) { return a.Store(dir) }
 	}

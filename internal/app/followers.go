@@ -22,8 +22,9 @@ type follower struct {
 	*Spare
 	rule    Rule // which its last restore has tested
 	history []step
-	entries int // since that restore, including those that it has missed
-	limit   int // of the entries that it gets
+	seen    State // after its last step
+	entries int   // since that restore, including those that it has missed
+	limit   int   // of the entries that it gets
 }
 
 // step is a restore or an entry.
@@ -52,7 +53,7 @@ func (t *Twin) recruit(now *image) error {
 	if err != nil {
 		return err
 	}
-	recruit := &follower{Spare: spare, rule: SnapshotRestores, history: []step{{image: now}}, limit: follows}
+	recruit := &follower{Spare: spare, rule: SnapshotRestores, history: []step{{image: now}}, seen: now.state, limit: follows}
 	if t.recruits++; t.recruits == 1 {
 		recruit.limit = followsFirst
 	}
@@ -63,6 +64,7 @@ func (t *Twin) recruit(now *image) error {
 	for _, f := range t.followers {
 		if f.entries > f.limit {
 			f.rule, f.history, f.entries, f.limit = RestoreReplaces, append(f.history, step{image: now}), 0, follows
+			f.seen = now.state
 			if err := f.after(t.restore(f.Spare, now, RestoreReplaces)); err != nil {
 				return err
 			}
@@ -93,12 +95,12 @@ func (t *Twin) follow(log *raft.Log) error {
 	return nil
 }
 
-// dismiss discards the followers that can prove nothing more.
+// dismiss retires the followers that can prove nothing more.
 func (t *Twin) dismiss() {
 	t.followers = slices.DeleteFunc(t.followers, func(f *follower) bool {
 		done := t.erratic || f.rule == RestoreReplaces && f.entries >= f.limit
 		if done {
-			f.Discard()
+			t.retire(f)
 		}
 		return done
 	})
@@ -107,6 +109,7 @@ func (t *Twin) dismiss() {
 func (t *Twin) keepsUp(f *follower, log *raft.Log, want effect) error {
 	f.history = append(f.history, step{log: log})
 	got, err := t.perform(f.Spare, step{log: log})
+	f.seen = got.state
 	if err == nil && (t.erratic || got.equal(want)) {
 		return nil
 	}

@@ -30,6 +30,13 @@ type reader struct {
 	oldest int
 }
 
+// walkerOf returns a walker for an app's states. Package sim has refused a malformed App.Ignore.
+func walkerOf(a *App) *walker {
+	w := newWalker()
+	w.ignore, _ = parsePatterns(a.Ignore)
+	return w
+}
+
 // reading is a state, and what was left out of it.
 type reading struct {
 	State
@@ -74,6 +81,7 @@ func (r *reader) read(fsm raft.FSM) (reading, error) {
 }
 
 // learnLocal finds the fields that belong to a node, such as its name. They differ between two new state machines, or have their time of birth.
+// A time that App.State returns is compared, since it may be that of the last command.
 func (r *reader) learnLocal(one, other raft.FSM) {
 	a, errA := r.read(one)
 	b, errB := r.read(other)
@@ -86,6 +94,11 @@ func (r *reader) learnLocal(one, other raft.FSM) {
 			r.localKey = c.Path
 		}
 	}
+	r.walker.local = local
+	if r.app.State != nil {
+		return
+	}
+
 	now := time.Now()
 	today, seconds := now.UTC().Format(time.DateOnly), strconv.FormatInt(now.Unix(), 10)
 	for i := range a.Len() {
@@ -93,5 +106,4 @@ func (r *reader) learnLocal(one, other raft.FSM) {
 			local[a.path(i)] = true
 		}
 	}
-	r.walker.local = local
 }

@@ -214,6 +214,9 @@ func (t *Twin) checkRestored(fsm *Spare, im *image, rule Rule, err error) error 
 		return err
 	}
 	text := Contrast(im.state, "at the snapshot", got, afterRestore[rule])
+	if len(im.data) == 0 {
+		text += ". Persist has written a snapshot of 0 bytes"
+	}
 	if rule == SnapshotRestores && t.mayBeShape(fsm, im, got) {
 		return violation(Unseen, "%s. That may only be the shape of a tree. Return its elements from App.State", text)
 	}

@@ -59,7 +59,8 @@ type Twin struct {
 
 	slept     time.Duration // in ifQuick
 	followers []*follower
-	erratic   bool // equal histories have had different effects, so followers prove nothing. The nodes will differ too
+	retired   []*follower // they get no more entries, see Drift
+	erratic   bool        // equal histories have had different effects, so followers prove nothing. The nodes will differ too
 
 	commands, spent int
 	tests           int  // of commands
@@ -80,14 +81,20 @@ type Twin struct {
 // NewTwin returns a twin that keeps its files below dir. It fails if App.New does.
 // first is the new state machine of the first node. It shows which fields belong to a node.
 func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
-	t := &Twin{reader: reader{app: a, walker: newWalker()}, spares: NewSpares(a, dir, OfTwin)}
+	t := &Twin{reader: reader{app: a, walker: walkerOf(a)}, spares: NewSpares(a, dir, OfTwin)}
 	var err error
 	if t.own, err = t.spares.New(Current); err != nil {
 		return nil, err
 	}
-	if a.State == nil {
-		t.learnLocal(t.own.FSM, first)
+
+	// The first node then runs another release. What App.State shows of that difference must be compared.
+	if a.State != nil && a.Old != nil {
+		return t, t.withNew(func(other *Spare) error {
+			t.learnLocal(t.own.FSM, other.FSM)
+			return nil
+		})
 	}
+	t.learnLocal(t.own.FSM, first)
 	return t, nil
 }
 

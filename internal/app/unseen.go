@@ -12,16 +12,17 @@ func (t *Twin) checkVisible(before, after reading) error {
 	if after.unseen != "" {
 		return violation(Unseen, "%s has data that raftscope cannot see. Return the data from %s", after.unseen, t.app.StateFunc())
 	}
-	if t.app.State != nil {
-		return nil
-	}
 	if t.localKey != "" {
-		return violation(Unseen, "%s exists in one new state machine, but not in another. Leave it out with App.State", t.localKey)
+		return violation(Unseen, "%s exists in one new state machine, but not in another. Leave it out with %s", t.localKey, t.app.omitters())
 	}
 	for i, c := range after.aside {
 		if i >= len(before.aside) || c != before.aside[i] {
-			return violation(Unseen, "%s differs between new state machines, and commands change it. Start it equal, or leave it out with App.State", c.Path)
+			return violation(Unseen, "%s differs between new state machines, and commands change it. Start it equal, or leave it out with %s",
+				c.Path, t.app.omitters())
 		}
+	}
+	if t.app.State != nil {
+		return nil
 	}
 	if t.own.store != nil && t.snapshots > 0 {
 		return nil // any new file may belong to the store

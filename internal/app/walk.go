@@ -27,6 +27,7 @@ const (
 type walker struct {
 	layouts map[reflect.Type]*layout
 	local   map[string]bool    // paths to set aside
+	ignore  []*pattern         // paths to leave out
 	open    map[pointer]string // the paths of values that are being read. Other pointers to them become references
 
 	path         []byte
@@ -71,7 +72,7 @@ func Flatten(answer any) State {
 // read replaces the walker's fields with those of a value.
 func (w *walker) read(value any) {
 	clear(w.open)
-	*w = walker{layouts: w.layouts, local: w.local, open: w.open, path: w.path[:0], text: w.text[:0], fields: w.fields[:0]}
+	*w = walker{layouts: w.layouts, local: w.local, ignore: w.ignore, open: w.open, path: w.path[:0], text: w.text[:0], fields: w.fields[:0]}
 	w.walk(reflect.ValueOf(value))
 }
 
@@ -105,6 +106,9 @@ func (w *walker) layout(t reflect.Type) *layout {
 
 // add adds a field at the current path.
 func (w *walker) add(value []byte) {
+	if w.ignores() {
+		return
+	}
 	if w.local[string(w.path)] {
 		w.aside = append(w.aside, Change{Path: string(w.path), New: string(value)})
 		return
@@ -126,7 +130,8 @@ func (w *walker) walk(v reflect.Value) {
 	if len(w.path) > pathMax {
 		w.steps += stepsMax
 	}
-	if w.steps++; !v.IsValid() || w.full() {
+	w.steps++
+	if w.ignores() || !v.IsValid() || w.full() {
 		return
 	}
 	if isScalar(v.Kind()) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/app"
 	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
@@ -22,12 +23,14 @@ import (
 type totals struct {
 	clients clientTally
 	answers knownbugs.Answers
+	ignored Ignored
 	run     health.Survey
 }
 
 func (s *totals) add(ctx context.Context, p window.Part) error {
 	s.clients.add(p)
 	s.answers.Add(p.View, p.From)
+	s.ignored.Add(p.View, p.From)
 	return s.run.Add(ctx, p)
 }
 
@@ -47,6 +50,9 @@ func (r *runner) summarize(end sm.Time) error {
 	}
 	if text := s.answers.String(); text != "" {
 		r.w.summary(text)
+	}
+	if own, err := app.Lookup(t.App()); err == nil && own.Unmatched(s.ignored) != "" {
+		r.w.summary(own.Unmatched(s.ignored))
 	}
 	if table, between := s.run.Fitted(tableLines); isWorthTable(&s.run, &table) {
 		r.w.summary(strings.Split(strings.TrimSuffix(table.Text(between), "\n"), "\n")...)
