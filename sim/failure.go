@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/engine"
 	"raftscope/internal/app"
@@ -42,10 +43,27 @@ type failure struct {
 	seed     uint64
 	scenario string
 	run      *replay.Timeline
-	shrunk   string // what came of shrinking, as a clause
+	ignored  []string // the paths of App.Ignore that have matched so far
+	shrunk   string   // what came of shrinking, as a clause
 }
 
-// shrink replaces the run by a shorter one, if there is one that fails again.
+// headline names the broken rule and the violation.
+func (f *failure) headline() string {
+	return f.Class.Rule + ": " + human.Clean(f.Violation.Sentence)
+}
+
+// announce tells of the failure at once, in case the test is killed while it shrinks.
+func (f *failure) announce(t *testing.T) {
+	t.Helper()
+	text := fmt.Sprintf("found with %s=%d: %s", seedEnv, f.seed, f.headline())
+	if testing.Verbose() {
+		t.Log(text)
+		return
+	}
+	fmt.Fprintf(os.Stderr, "%s: %s\n", t.Name(), text) // without -v, the log only appears when the test ends
+}
+
+// shrink replaces the run by a shorter one, if there is one that fails again. It returns by the deadline of ctx.
 func (f *failure) shrink(ctx context.Context) {
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return // no command is to blame
@@ -54,22 +72,42 @@ func (f *failure) shrink(ctx context.Context) {
 		f.shrunk = "not shrunk, because a run that hangs takes seconds"
 		return
 	}
-	short, err := shrink.Shrink(ctx, f.scenario, f.Class, shrink.Options{Budget: shrinkBudget})
+	if f.Class.Leaks() {
+		f.shrunk = "not shrunk, because a leak only shows in a long run"
+		return
+	}
+
+	opt := shrink.Options{Budget: shrinkBudget}
+	if deadline, ok := ctx.Deadline(); ok { // the last quarter is for checking the result
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/4))
+		defer cancel()
+		opt.Deadline = deadline
+	}
+	short, err := shrink.Shrink(ctx, f.scenario, f.Class, opt)
 	if short.Scenario != "" {
 		f.Diagnosis, f.scenario, f.run = short.Diagnosis, short.Scenario, short.Run
 		f.shrunk = "shrunk to " + human.Plural(short.After, "command")
 		return
 	}
 	f.scenario = shrink.Unshrunk(f.Class, f.Violation.Sentence) + f.scenario
-	if f.shrunk = fmt.Sprintf("not shrunk (%v)", err); errors.Is(err, shrink.ErrNotBroken) {
+	switch {
+	case errors.Is(err, shrink.ErrNotBroken):
 		f.shrunk = "not shrunk, because it does not fail in every run"
+	case errors.Is(err, context.DeadlineExceeded):
+		f.shrunk = "not shrunk, because the test is about to time out"
+	default:
+		f.shrunk = fmt.Sprintf("not shrunk (%v)", err)
 	}
 }
 
 // report saves the run, and returns the message for the test.
 func (f *failure) report(t *testing.T) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s\n", f.Class.Rule, human.Clean(f.Violation.Sentence))
+	fmt.Fprintln(&b, f.headline())
+	if unmatched := f.app.Unmatched(f.ignored); unmatched != "" {
+		fmt.Fprintln(&b, unmatched)
+	}
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return strings.TrimSpace(b.String()) // the sentence says what to do
 	}
@@ -79,7 +117,7 @@ func (f *failure) report(t *testing.T) string {
 	}
 	fmt.Fprintf(&b, "%s\nFound with %s=%d, and %s:\n\n", human.Indent("", why, 100), seedEnv, f.seed, f.shrunk)
 	for _, line := range f.commands() {
-		fmt.Fprintf(&b, "    %s\n", human.Clip(line, columnsMax))
+		fmt.Fprintf(&b, "    %s%s\n", human.Clip(line, columnsMax), f.remark(line))
 	}
 	if scenario, recording, err := f.save(t); err != nil {
 		fmt.Fprintf(&b, "\nThe run is not saved: %v", err)
@@ -99,6 +137,29 @@ func (f *failure) commands() []string {
 	return lines
 }
 
+// remark returns a comment with what App.Describe says about a line's command, or "".
+func (f *failure) remark(line string) string {
+	write, ok := grammar.Recorded(line).(grammar.Write)
+	if !ok || write.Op != grammar.ApplyOp {
+		return ""
+	}
+
+	label := human.Clean(f.app.Label([]byte(write.Key)))
+	if label == "" {
+		return ""
+	}
+	return "  # " + human.Clip(label, columnsMax)
+}
+
+// described returns the scenario as it is saved: portable, and with remarks.
+func (f *failure) described() string {
+	lines := strings.Split(f.portable(f.scenario), "\n")
+	for i, line := range lines {
+		lines[i] += f.remark(line)
+	}
+	return strings.Join(lines, "\n")
+}
+
 // portable gives the app in a cluster line the name by which sim.Use knows it.
 func (f *failure) portable(text string) string {
 	const option = " " + grammar.AppOption + "="
@@ -116,7 +177,7 @@ func (f *failure) save(t *testing.T) (scenario, recording string, err error) {
 		return "", "", err
 	}
 	scenario, recording = filepath.Join(dir, f.Class.Rule+".txt"), filepath.Join(dir, f.Class.Rule+".rsc")
-	return scenario, recording, errors.Join(os.WriteFile(scenario, []byte(f.portable(f.scenario)), 0o666), f.record(recording))
+	return scenario, recording, errors.Join(os.WriteFile(scenario, []byte(f.described()), 0o666), f.record(recording))
 }
 
 // record saves the events that were seen. A new run might not fail.

@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
+	"raftscope/internal/scenario"
 )
 
 // search runs random clusters with an app until one fails.
@@ -23,6 +24,7 @@ type search struct {
 	virtual  time.Duration
 	known    []knownbugs.Diagnosis // by raft's own bugs
 	calls    knownbugs.Answers
+	ignored  scenario.Ignored
 	failure  *failure
 }
 
@@ -55,12 +57,15 @@ func (s *search) take(seed uint64, t random.Trial) {
 		s.calls.Add(t.Run.View(), 0)
 		s.calls.EndRun()
 	}
+	if len(s.app.Ignore) > 0 {
+		s.ignored.Add(t.Run.View(), 0)
+	}
 	damaged := false
 	for _, d := range t.Found {
 		if !d.Class.New() {
 			s.known, damaged = append(s.known, d), true
 		} else if d.Class.InApp() || !damaged {
-			s.failure = &failure{Diagnosis: d, app: s.app, seed: seed, scenario: t.Scenario, run: t.Run}
+			s.failure = &failure{Diagnosis: d, app: s.app, seed: seed, scenario: t.Scenario, run: t.Run, ignored: s.ignored}
 			return
 		}
 	}

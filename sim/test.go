@@ -18,7 +18,7 @@ const seedEnv = "RAFTSCOPE_SEED"
 //
 // At the first bug, it calls t.Fatal with the rule, the entry, the field and a shrunk scenario. It saves
 // the scenario and a recording in a new temporary directory, or in t.ArtifactDir with go test -artifacts.
-// It also fails if it cannot see the state, or can check no answer of a handler.
+// It also fails if it cannot see the state, can check no answer of a handler, or finds no field for a path of App.Ignore.
 // Known bugs of raft itself never fail the test.
 //
 // Every run tries the same clusters. To try others, set RAFTSCOPE_SEED to a number or to "random".
@@ -52,6 +52,7 @@ func test(t *testing.T, a App, length time.Duration) error {
 	s := &search{app: registered, first: seed}
 	switch err := s.run(ctx, length); {
 	case s.failure != nil:
+		s.failure.announce(t)
 		s.failure.shrink(ctx)
 		return errors.New(s.failure.report(t))
 	case errors.Is(err, context.DeadlineExceeded):
@@ -60,6 +61,8 @@ func test(t *testing.T, a App, length time.Duration) error {
 		return err
 	case s.calls.NoneChecked():
 		return fmt.Errorf("no answer of the handler was checked in %s", s)
+	case registered.Unmatched(s.ignored) != "":
+		return fmt.Errorf("%s. There was no bug in %s", registered.Unmatched(s.ignored), s)
 	}
 	t.Logf("no bug in %s", s)
 	return nil
