@@ -17,7 +17,7 @@ import (
 )
 
 // release is the newest number in CHANGELOG.md, written as its tag. It is in the source, because Go gives many builds no version.
-const release = "v0.5.0"
+const release = "v0.6.0"
 
 // shownModules are the modules whose versions are in recordings and in `raftscope version`.
 var shownModules = []string{
@@ -92,7 +92,7 @@ func addModules(v map[string]string, info *debug.BuildInfo) {
 }
 
 // ownVersion returns the release, and after a plus what else Go's version of our module says: a commit or another tag,
-// and whether files were changed. An example is v0.5.0+0123456789ab.dirty.
+// and whether files were changed. An example is v0.6.0+0123456789ab.dirty.
 func ownVersion(module string) string {
 	if !strings.HasPrefix(module, "v") {
 		return release
