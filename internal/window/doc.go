@@ -19,7 +19,7 @@
 //   - [Run.Load], [Run.At], [Run.AtTime] and [Run.End] give any moment.
 //   - [With] adds old machines to a moment, with their trees.
 //   - [Run.FindOld] gives only the tree of a write, without loading a moment first.
-//   - [Reader.Scan] gives the whole run part by part.
+//   - [Reader.Scan] gives the whole run part by part. With an index, another processor loads the next part meanwhile.
 //   - [Events] and [Commands] give all events or commands up to a view.
 //
 // A short run is one whole timeline, and all functions work on it too.

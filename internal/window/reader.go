@@ -22,6 +22,9 @@ type Options struct {
 	Forget bool // see RollerOptions. Only Scan makes sense then
 
 	Garbage func() // see RollerOptions
+
+	// Growth is told before a large timeline is loaded from an index, and whether that replaces another one. It may be nil.
+	Growth func(bytes int64, replaces bool)
 }
 
 // Reader reads a run of any length. It is a loader whose Timeline is replaced from time to time, and stays empty if there is an
@@ -43,6 +46,8 @@ func NewReader(l *load.Loader, path string, opt Options) *Reader {
 	events := r.useIndex(path, opt)
 	if r.run != nil {
 		r.run.garbage = opt.Garbage
+		r.run.growth = opt.Growth
+		r.run.loadsAhead = true
 		loader.Skip(l)
 		return r
 	}

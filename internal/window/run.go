@@ -21,8 +21,10 @@ var errEnough = errors.New("enough")
 
 // Run is a whole run. Most of it may be on disk. Any goroutine may use it, even while it grows. You need not close it.
 type Run struct {
-	garbage func() // see RollerOptions
-	size    size
+	garbage    func()                           // see RollerOptions
+	growth     func(bytes int64, replaces bool) // see Options
+	loadsAhead bool                             // see nextPart. A run that still grows has no memory to spare for that
+	size       size
 
 	mu sync.Mutex
 	state

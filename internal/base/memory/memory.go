@@ -90,15 +90,6 @@ func (g *Guard) Check(cluster int) error {
 	return g.err
 }
 
-// CollectSooner limits garbage to half of the live heap from now on. Otherwise the old timeline of a long run would stay until
-// the new one is as large. It does nothing if the user or the program has set GOGC.
-func CollectSooner() {
-	percent := []metrics.Sample{{Name: "/gc/gogc:percent"}}
-	if metrics.Read(percent); percent[0].Value.Uint64() == 100 && os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(50)
-	}
-}
-
 // Size formats a number of bytes.
 func Size(bytes int64) string {
 	if bytes < 1<<30 {
