@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"sync"
 
 	"raftscope/engine"
 	"raftscope/internal/base/memory"
@@ -27,7 +28,21 @@ import (
 // The safety rules always get every event. Liveness, what is stuck and known bugs also need timelines, which cost twice as much as
 // all the rest. If the run has an index, that has already paid for them. Otherwise the events go through one window after the other.
 func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
-	c := &checker{watcher: rules.NewWatcher()}
+	got, err := (&checker{watcher: rules.NewWatcher()}).check(ctx, in, warn)
+	if errors.Is(err, errNoEnd) {
+		return (&checker{watcher: rules.NewWatcher(), ignoresIndex: true}).check(ctx, in, warn)
+	}
+	return got, err
+}
+
+// errNoEnd says that the index of a run has turned out to be stale.
+var errNoEnd = errors.New("the end of the run cannot be loaded")
+
+func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer c.loading.Wait()
+	defer cancel()
+
 	if err := c.useIndex(ctx, in, warn); err != nil {
 		return nil, err
 	}
@@ -42,6 +57,12 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	if err != nil {
 		return nil, err
 	}
+
+	c.loading.Wait()
+	if c.isIndexed && c.end.Timeline() == nil {
+		return nil, cmp.Or(ctx.Err(), errNoEnd)
+	}
+
 	got := &c.got
 	got.File, got.Join, got.Damage, got.Lost, got.Complete = in.String(), c.facts.Join(), file.damage, file.lost, file.complete
 	got.raft = file.header.Versions[source.RaftModule]
@@ -66,13 +87,17 @@ type checker struct {
 	watcher *rules.Watcher
 	roller  *window.Roller
 
+	ignoresIndex bool
+	isIndexed    bool           // end comes from an index
+	loading      sync.WaitGroup // sets end, while the rules get the events
+
 	end         replay.View // of the part to check; zero without an index
 	first, last uint64      // the events of that part, or 0 for the ends of the run
 	earlier     int         // violations before that part
 	unfollowed  string      // why the run has no timelines
 }
 
-// useIndex sets c.end if the run has an index, or needs one to find the part that --from and --to keep.
+// useIndex begins to load c.end if the run has an index, or needs one to find the part that --from and --to keep.
 func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) error {
 	if in.cutsLater() {
 		r, err := in.readWith(ctx, "", verified, warn)
@@ -80,23 +105,28 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 			return err
 		}
 		before, err := r.run.At(ctx, r.from)
+		c.isIndexed = true
 		c.end, c.first, c.got.part = r.view, before.Seq()+1, in.cut.words()
 		if c.bugs.From = c.first; r.view.Events() < r.run.Last().Events {
 			c.last = max(1, r.view.Seq())
 		}
 		return err
 	}
-	if in.servers != nil && in.joinedBefore() == "" || in.traces != nil {
+	if c.ignoresIndex || in.servers != nil && in.joinedBefore() == "" || in.traces != nil {
 		return nil
 	}
 	l, err := in.reader(false, verified, warn)
 	if err != nil {
 		return nil // the stream says what is wrong
 	}
-	defer l.Close()
-	if l.Run().Newest() == nil {
-		c.end, _ = l.Run().End(ctx) // if the index is stale, do without it
-	}
+
+	c.isIndexed = l.Run().Newest() == nil
+	c.loading.Go(func() {
+		defer l.Close()
+		if c.isIndexed {
+			c.end, _ = l.Run().End(ctx) // see errNoEnd
+		}
+	})
 	return nil
 }
 
@@ -109,11 +139,12 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
 		c.got.Derived = true
 	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDqlite(catalog.Of(k)) }):
-		traced, c.end = true, replay.View{} // no rule for traces needs a timeline
+		c.loading.Wait()
+		traced, c.isIndexed, c.end = true, false, replay.View{} // no rule for traces needs a timeline
 	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
 		return errNoRoles
 	}
-	if !traced && c.end.Timeline() == nil {
+	if !traced && !c.isIndexed {
 		r := window.NewRoller(window.RollerOptions{
 			Forget: true, Garbage: memory.CollectSooner,
 			Retired: func(p window.Part) error { c.bugs.Take(p.View); return nil },

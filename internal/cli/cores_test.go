@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"errors"
+	"os"
+	"runtime"
+	"testing"
+
+	"raftscope/internal/base/wire"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/frames"
+)
+
+// onCores sets the number of processors for the rest of a test.
+func onCores(t *testing.T, n int) {
+	before := runtime.GOMAXPROCS(n)
+	t.Cleanup(func() { runtime.GOMAXPROCS(before) })
+}
+
+func TestOutputDoesNotDependOnCores(t *testing.T) {
+	needsEqualRuns(t)
+	path := windowtest.Save(t, scenariotest.Lines(t, borderScenarios[quickScenario]))
+	windowtest.Tiny(t, 1500)
+	printed(t, []string{"slow"}, path) // builds the index
+	lines := []string{"slow --json", "check --json", "export --to ndjson -o -"}
+
+	onCores(t, 1)
+	onOne := printed(t, lines, path)
+	onCores(t, 4)
+	onFour := printed(t, lines, path)
+
+	for i, line := range lines {
+		if onOne[i] != onFour[i] {
+			t.Errorf("%s differs", line)
+			sameLines(t, line, onOne[i], onFour[i])
+		}
+	}
+}
+
+func TestReadingAheadEndsAtTheFirstError(t *testing.T) {
+	onCores(t, 2)
+	file, err := frames.OpenFile(windowtest.Save(t, scenariotest.Lines(t, windowtest.Faults)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	if file.Frames() < 2 {
+		t.Fatalf("the recording has %d frames", file.Frames())
+	}
+
+	calls := 0
+	err = eachFrameAhead(t.Context(), file, func(frames.Frame) error {
+		calls++
+		return errEnough
+	})
+
+	if calls != 1 || !errors.Is(err, errEnough) {
+		t.Errorf("%d calls, and then %v", calls, err)
+	}
+}
+
+// check loads the end of a run while it tests the rules, so it learns late that it cannot.
+func TestCheckDoesWithoutAnIndexThatFailsLate(t *testing.T) {
+	needsEqualRuns(t)
+	windowtest.Tiny(t, 1500)
+	run := scenariotest.Lines(t, borderScenarios[quickScenario])
+	path := windowtest.Save(t, windowtest.Roll(t, run, 1500, nil).Newest())
+	want := printed(t, []string{"check --json"}, path)[0]
+
+	spoilKeyframes(t, path)
+
+	sameLines(t, "check", want, printed(t, []string{"check --json"}, path)[0])
+}
+
+// spoilKeyframes makes the keyframes of a recording unreadable, but keeps their checksums right.
+func spoilKeyframes(t *testing.T, path string) {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, err := frames.OpenFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+
+	for _, at := range wire.WindowFrames(file) {
+		if at.Kind != wire.FrameKeyframe {
+			continue
+		}
+		frame := data[at.Offset:][:at.Length]
+		head, err := wire.ParseFrameHeader(frame)
+		if err != nil {
+			t.Fatal(err)
+		}
+		clear(frame[wire.FrameHeaderLen:])
+		wire.Seal(frame, head)
+	}
+
+	if err := os.WriteFile(path, data, 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
