@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftscope/internal/app"
+	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -108,6 +109,11 @@ func (t *trial) command() ([]byte, error) {
 		return t.session.Draw(seed, stream) // the answers are in the cluster's process
 	}
 	return t.opt.app.Draw(rand.New(rand.NewPCG(seed, stream)))
+}
+
+// provesVisible reports whether a finished trial has shown that raftscope sees the app's state. A bug in the app also does.
+func (t *trial) provesVisible(result Trial) bool {
+	return changesState(t.view()) || slices.ContainsFunc(result.Found, func(d knownbugs.Diagnosis) bool { return d.Class.InApp() })
 }
 
 // changesState reports whether any command has changed an app's visible state.

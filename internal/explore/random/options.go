@@ -19,6 +19,10 @@ type Options struct {
 	Scenarios bool // every trial gets a Scenario, even if it found nothing
 	Runs      bool // every trial gets its Run
 
+	// Jobs returns how many trials may run at once, which can change during a seed. The app's functions must then be
+	// safe for concurrent use. With nil, the trials run one by one, on the caller's goroutine.
+	Jobs func() int
+
 	app   *app.Registered   // that Cluster names; nil for the built-in store
 	first []grammar.Command // start the nodes from these files; see withFiles
 }

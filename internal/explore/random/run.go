@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"time"
 
 	"raftscope/internal/explain/knownbugs"
@@ -32,6 +31,9 @@ type Trial struct {
 // The trials depend only on the seed and the options. A shorter length gives the first of them.
 // A violation is no error. Run fails if the options are invalid, ctx ends, or this computer cannot
 // run a cluster. With an app, it also fails if no command changes the state that raftscope sees.
+//
+// With Options.Jobs, each gets the same trials in the same order, on the caller's goroutine. If ctx ends, it also gets
+// those that have finished ahead of their turn, so no violation is lost. No cluster outlives Run.
 func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, each func(Trial)) error {
 	if length <= 0 || length > SeedLength {
 		return fmt.Errorf("got %s for one seed, expected at most %s", length, SeedLength)
@@ -47,24 +49,50 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 	if opt.serves() {
 		families = append(families, callsFamily)
 	}
+
+	trials := newPool(ctx, opt.Jobs, func(ctx context.Context, number int) played {
+		t := newTrial(ctx, &opt, families, rand.New(rand.NewPCG(seed, uint64(number))))
+		t.lingers = opt.serves() && number%lingerEvery == 1
+		result, err := t.run()
+		result.Number = number
+		return played{Trial: result, err: err, proves: err == nil && opt.app != nil && t.provesVisible(result)}
+	})
+	return trials.spend(length, &opt, each)
+}
+
+// spend takes trials in their order until they have used up length, and then closes the pool.
+func (p *pool) spend(length time.Duration, opt *Options, each func(Trial)) (err error) {
+	defer func() {
+		interrupted := err != nil && p.ctx.Err() != nil
+		p.close()
+		if interrupted {
+			for _, t := range p.complete() {
+				each(t)
+			}
+		}
+	}()
+
 	unproven := opt.app != nil // no trial has shown that the app's state is visible
 	for number := 1; length > 0 || unproven; number++ {
-		if err := ctx.Err(); err != nil {
+		if err := p.ctx.Err(); err != nil {
 			return err
 		}
 		if unproven && number > unchangedMax {
 			return fmt.Errorf("%w. Return your data from %s, and check that Apply accepts your commands", errUnchanged, opt.app.StateFunc())
 		}
-		t := newTrial(ctx, &opt, families, rand.New(rand.NewPCG(seed, uint64(number))))
-		t.lingers = opt.serves() && number%lingerEvery == 1
-		result, err := t.run()
-		if err != nil {
-			return err
+
+		result := p.take(number, length)
+		if result.err != nil {
+			return result.err
 		}
-		result.Number = number
-		unproven = unproven && !changesState(t.view()) && !slices.ContainsFunc(result.Found, func(d knownbugs.Diagnosis) bool { return d.Class.InApp() })
-		each(result)
-		length -= max(result.Virtual, time.Second) // a cluster may die at once
+		unproven = unproven && !result.proves
+		each(result.Trial)
+		length -= result.cost()
 	}
 	return nil
+}
+
+// cost returns how much of its seed's length a trial uses up.
+func (t Trial) cost() time.Duration {
+	return max(t.Virtual, time.Second) // a cluster may die at once
 }

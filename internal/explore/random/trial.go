@@ -75,6 +75,7 @@ func (t *trial) run() (Trial, error) {
 	if err != nil {
 		return Trial{}, err
 	}
+	defer context.AfterFunc(t.ctx, session.Kill)() // an app that hangs would delay a stop for seconds
 	t.session, t.script = session, []grammar.Command{t.cluster}
 	t.err = session.Do(grammar.Recorded(loopBreak))
 	t.play()
