@@ -47,7 +47,7 @@ func enter(t *testing.T, a App) (*app.Registered, error) {
 		return nil, err
 	}
 	args := slices.Concat([]string{"-test.run=" + onlyTest(t.Name())}, ownArgs(flag.CommandLine, os.Args[1:]), []string{call})
-	return app.Lookup(app.Register(a.internal(), args))
+	return app.Lookup(app.Register(a.serialized().internal(), args))
 }
 
 // onlyTest returns the pattern for -test.run that selects one test or subtest.

@@ -18,7 +18,8 @@ import (
 // search runs random clusters with an app until one fails.
 type search struct {
 	app   *app.Registered
-	first uint64 // seed
+	first uint64     // seed
+	jobs  func() int // see random.Options
 
 	clusters int
 	virtual  time.Duration
@@ -30,7 +31,7 @@ type search struct {
 
 // run searches for so much virtual time. A failure is no error.
 func (s *search) run(ctx context.Context, length time.Duration) error {
-	opt := random.Options{Cluster: grammar.DefaultCluster(), Given: []string{grammar.AppOption}, Runs: true}
+	opt := random.Options{Cluster: grammar.DefaultCluster(), Given: []string{grammar.AppOption}, Runs: true, Jobs: s.jobs}
 	opt.Cluster.App = s.app.Name
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -50,7 +51,12 @@ func (s *search) run(ctx context.Context, length time.Duration) error {
 	return nil
 }
 
+// take adds a trial. Those that finish after the first failure do not count.
 func (s *search) take(seed uint64, t random.Trial) {
+	if s.failure != nil {
+		return
+	}
+
 	s.clusters++
 	s.virtual += max(t.Virtual, time.Second)
 	if s.app.Serve != nil {

@@ -24,6 +24,9 @@ const seedEnv = "RAFTSCOPE_SEED"
 // Every run tries the same clusters. To try others, set RAFTSCOPE_SEED to a number or to "random".
 // With -race, runs do not repeat exactly, so the scenario may stay longer.
 //
+// It runs up to GOMAXPROCS clusters at once, and reports the same failure with any number of them.
+// If your code uses a fixed port or path, run go test -cpu 1.
+//
 // Each cluster's process runs the calling test again, up to this call. So the test must have the same
 // name each time, and make its calls of Test in the same order.
 func Test(t *testing.T, a App, length time.Duration) {
@@ -49,7 +52,9 @@ func test(t *testing.T, a App, length time.Duration) error {
 	}
 	ctx, cancel := beforeTimeout(t)
 	defer cancel()
-	s := &search{app: registered, first: seed}
+	searching.Add(1)
+	defer searching.Add(-1)
+	s := &search{app: registered, first: seed, jobs: jobsFor(registered)}
 	switch err := s.run(ctx, length); {
 	case s.failure != nil:
 		s.failure.announce(t)
