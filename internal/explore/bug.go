@@ -39,12 +39,12 @@ type specimen struct {
 	Stage    random.Stage    `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
 	Original int             `json:"original"` // commands before shrinking
 	Commands int             `json:"commands"`
-	Long     bool            `json:"long,omitempty"` // it is shrunk, but has over 1.5 times the commands that a person needs
+	Partly   bool            `json:"partly_shrunk,omitempty"` // its stage is Shrunk, but it only got knownBudget
 
 	text string // now
 }
 
-// specimensMax is how many scenarios of a bug may be shrunk until one is good.
+// specimensMax is how many scenarios of a bug may be tried until one shows it again.
 const specimensMax = 3
 
 // newPrefix begins the names of new bugs.
@@ -149,7 +149,7 @@ func (b *bug) with(offer *specimen) []*specimen {
 
 // tried returns the specimens up to the first good one, or up to the next one to shrink.
 func (b *bug) tried() []*specimen {
-	i := slices.IndexFunc(b.Specimens, func(sp *specimen) bool { return sp.Stage != random.Failed && !sp.Long })
+	i := slices.IndexFunc(b.Specimens, func(sp *specimen) bool { return sp.Stage != random.Failed })
 	if i < 0 {
 		return b.Specimens
 	}

@@ -20,7 +20,7 @@
 //
 //	explore.json         the state: options, finished seeds, counts and coverage
 //	new-NAME.txt         the best scenario of a class that no known bug explains
-//	known/NAME.txt       the best scenario of a known bug
+//	known/NAME.txt       the best scenario of a known bug, which is only partly shrunk
 //	work/NAME-S-T.txt    the scenario of trial T of seed S, as it was found or as a stop left it
 //	work/NAME-S-T.short  the same after shrinking
 //

@@ -56,7 +56,6 @@ func model() tools {
 			}
 			return shrink.Result{Scenario: "# short\n" + scenarioOf(n/2), Diagnosis: d, Before: n, After: n / 2}, nil
 		},
-		bundled: func(context.Context, knownbugs.Class) (int, error) { return 8, nil },
 	}
 }
 

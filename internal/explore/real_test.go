@@ -36,12 +36,3 @@ func TestRealClusters(t *testing.T) {
 		t.Errorf("%s\n%s", golden.Difference(set(merged), set(whole)), set(whole))
 	}
 }
-
-func TestBundledLength(t *testing.T) {
-	if race.Enabled {
-		t.Skip("the race detector makes runs differ")
-	}
-	if n, err := bundledLength(t.Context(), knownClass); n < 5 || n > 30 || err != nil {
-		t.Errorf("got %d commands, %v", n, err)
-	}
-}

@@ -39,7 +39,6 @@ type tools struct {
 	seedLength time.Duration
 	run        func(ctx context.Context, seed uint64, length time.Duration, opt random.Options, each func(random.Trial)) error
 	shrink     func(ctx context.Context, text string, class knownbugs.Class, opt shrink.Options) (shrink.Result, error)
-	bundled    func(ctx context.Context, class knownbugs.Class) (int, error)
 }
 
 // Open starts a search in a folder, or continues the one that is there. The folder stays locked
@@ -55,7 +54,7 @@ func Open(opt Options) (*Search, error) {
 	if err != nil {
 		return nil, err
 	}
-	return open(opt, id, tools{cmp.Or(opt.SeedLength, random.SeedLength), random.Run, shrink.Shrink, bundledLength})
+	return open(opt, id, tools{cmp.Or(opt.SeedLength, random.SeedLength), random.Run, shrink.Shrink})
 }
 
 func open(opt Options, id identity, t tools) (*Search, error) {

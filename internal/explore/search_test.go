@@ -197,9 +197,7 @@ func TestWhichKnownScenariosAreShrunk(t *testing.T) {
 		mixed    int   // so many seeds show only the mixed class
 		want     string
 	}{
-		{"the first is good", []int{28, 10, 10, 10}, 0, "[24] 12"},
-		{"the second is good", []int{50, 20, 10, 10}, 0, "[46 16] 8"},
-		{"none is good", []int{60, 50, 70, 10}, 0, "[56 46 66] 23"},
+		{"only the first seed's shortest", []int{50, 20, 10, 10}, 0, "[46] 23"},
 		{"alone is better than short", []int{10, 10, 28, 10}, 2, "[24] 12"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -225,6 +223,32 @@ func TestWhichKnownScenariosAreShrunk(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestOnlyNewBugsAreShrunkInFull(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		with := model()
+		inner := with.shrink
+		with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
+			if full := o.Budget == 0; full != class.New() {
+				t.Errorf("%s got the budget %d", class, o.Budget)
+			}
+			return inner(ctx, text, class, o)
+		}
+		merged := merge(t, finish(t, seeds(t, 12, 2), with).Dir) // so the mark must survive explore.json
+		if len(merged.New) == 0 || len(merged.Known) == 0 {
+			t.Fatalf("%+v", merged)
+		}
+
+		for _, b := range append(merged.New, merged.Known...) {
+			text, _ := os.ReadFile(b.File)
+			known := !b.Classes[0].New()
+			marked := strings.HasPrefix(string(text), "# short\n#\n# This scenario is only partly shrunk.")
+			if b.Stage != random.Shrunk || b.Partly != known || marked != known {
+				t.Errorf("%+v has the file\n%s", b, text)
+			}
+		}
+	})
 }
 
 func TestKnownDoesNotStarveTheSearch(t *testing.T) {
@@ -269,7 +293,7 @@ func TestKilledShrinkingIsRepeated(t *testing.T) {
 func TestPanicIsAnError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.bundled = func(context.Context, knownbugs.Class) (int, error) { panic("oops") }
+		with.shrink = func(context.Context, string, knownbugs.Class, shrink.Options) (shrink.Result, error) { panic("oops") }
 		_, err := try(t, seeds(t, 12, 3), with, time.Hour)
 		wantError(t, err, "bug in raftscope: panic: oops")
 	})

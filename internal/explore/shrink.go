@@ -1,22 +1,21 @@
 package explore
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 	"time"
 
-	"raftscope"
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/random"
 	"raftscope/internal/explore/shrink"
-	"raftscope/internal/grammar"
 )
+
+// knownBudget is the work for the scenario of a known bug: a handful of runs. raftscope already ships a short scenario
+// for it, and shrinking in full would take most of a short search.
+const knownBudget = shrink.DefaultBudget / 128
 
 // shrinkJob is a specimen that a worker has taken.
 type shrinkJob struct {
@@ -61,9 +60,9 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	if !b.isNew() {
 		defer w.spend(&w.shrinkingKnown, time.Now())
 	}
-	result, long, err := w.attempt(ctx, job, given)
+	result, err := w.attempt(ctx, job, given)
 	if isLost(err) && ctx.Err() == nil { // a busy computer may have killed a cluster
-		result, long, err = w.attempt(ctx, job, given)
+		result, err = w.attempt(ctx, job, given)
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -81,7 +80,11 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 		given.text, given.Commands = result.Scenario, result.After
 		given.Sentence = human.Clean(result.Diagnosis.Violation.Sentence)
 		if err == nil {
-			given.Stage, given.Long = random.Shrunk, long
+			given.Stage = random.Shrunk
+			given.Partly = !b.isNew()
+		}
+		if given.Partly {
+			given.text = shrink.MarkPartly(given.text)
 		}
 		if err := w.folder.write(b.workFile(&given, given.Stage), given.text); err != nil {
 			return err
@@ -91,41 +94,21 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	return cmp.Or(w.save(), ctx.Err())
 }
 
-// attempt shrinks a specimen once. long reports whether the shipped scenario is much shorter.
-func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (result shrink.Result, long bool, err error) {
-	result, err = w.tools.shrink(ctx, given.text, given.Class, shrink.Options{Name: job.bug.Name, Progress: func(step shrink.Step) {
+// attempt shrinks a specimen once: in full for a new bug, and briefly for a known one.
+func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (shrink.Result, error) {
+	opt := shrink.Options{Name: job.bug.Name}
+	if !job.bug.isNew() {
+		opt.Budget = knownBudget
+	}
+
+	opt.Progress = func(step shrink.Step) {
 		w.locked(func() {
 			job.result.text, job.result.Commands = step.Scenario, step.Commands
 			w.folder.publish(job.bug) // if that fails, the next save tries again and reports it
 		})
-	}})
-	if err != nil || given.Class.New() || given.mixed() {
-		return result, false, err
 	}
-	n, err := w.tools.bundled(ctx, given.Class)
-	return result, n > 0 && 2*result.After > 3*n, err
+	return w.tools.shrink(ctx, given.text, given.Class, opt)
 }
 
 // isLost reports whether an error means that a scenario did not get to its violation.
 func isLost(err error) bool { return errors.Is(err, shrink.ErrNotBroken) || isDeath(err) }
-
-// bundledLength returns how many commands the scenario that ships with a class's finding needs, or 0 if that is unknown.
-func bundledLength(ctx context.Context, class knownbugs.Class) (int, error) {
-	name := class.Findings[0]
-	text, err := fs.ReadFile(raftscope.Scenarios, name+".txt")
-	if err != nil {
-		return 0, nil
-	}
-	file, err := grammar.ParseFile(name, bytes.NewReader(text))
-	if err != nil {
-		return 0, err
-	}
-	n, err := shrink.Count(ctx, file, class)
-	if errors.Is(err, shrink.ErrNotBroken) { // it breaks other rules, so take its first violation
-		n, err = shrink.Count(ctx, file, knownbugs.Class{})
-	}
-	if errors.Is(err, shrink.ErrNotBroken) { // another release of raft may not have the bug in this form
-		return 0, nil
-	}
-	return n, err
-}

@@ -49,6 +49,7 @@ type Bug struct {
 	Stage    random.Stage `json:"stage"`
 	Original int          `json:"original"` // commands before shrinking
 	Commands int          `json:"commands"`
+	Partly   bool         `json:"partly_shrunk,omitempty"` // Stage is Shrunk, but the command shrink may remove more
 }
 
 // Class is a class of violations, and how often it was seen.
@@ -94,7 +95,7 @@ func (st *state) summary(dir string, skipKnown bool) Summary {
 func (b *bug) summary(dir string, t tally, skip bool) Bug {
 	best := b.best()
 	sum := Bug{Name: b.Name, Count: max(t.Counts[b.Name], 1), Seed: b.Classes[0].Seed, File: filepath.Join(dir, b.file()),
-		Sentence: best.Sentence, Stage: best.Stage, Original: best.Original, Commands: best.Commands}
+		Sentence: best.Sentence, Stage: best.Stage, Original: best.Original, Commands: best.Commands, Partly: best.Partly}
 	if sum.Stage == random.Waiting && skip {
 		sum.Stage = random.Skipped
 	}
@@ -131,7 +132,7 @@ func (s *Search) Progress() random.Progress {
 	for _, b := range st.Bugs {
 		sum := b.summary(s.opt.Dir, t, s.opt.SkipKnown && !b.isNew())
 		f := random.Found{Name: b.Name, New: b.isNew(), Count: sum.Count, Seed: sum.Seed, Sentence: sum.Sentence, File: sum.File,
-			Stage: sum.Stage, Original: sum.Original, Commands: sum.Commands, Scenario: b.best().text}
+			Stage: sum.Stage, Original: sum.Original, Commands: sum.Commands, Partly: sum.Partly, Scenario: b.best().text}
 		for _, c := range sum.Classes {
 			f.Classes = append(f.Classes, c.Class)
 		}

@@ -78,6 +78,7 @@ type Found struct {
 	Stage    Stage
 	Original int    // commands of the scenario before shrinking
 	Commands int    // commands now
+	Partly   bool   // Stage is Shrunk, but the command shrink may remove more
 	Scenario string // the text now
 }
 

@@ -18,7 +18,7 @@ type outcome struct {
 	script
 	diagnosis knownbugs.Diagnosis
 	view      replay.View // at the end of the script
-	given     int         // commands of the candidate up to the violation, see Count
+	given     int         // commands of the candidate up to the violation, see Result.After
 	rewritten bool        // a command timed out, or waited longer than the candidate said
 }
 

@@ -36,7 +36,7 @@ type Options struct {
 // Step is a version of the scenario on the way to the result.
 type Step struct {
 	Scenario string // like Result's, but it has not been run as a file
-	Commands int    // see Count
+	Commands int    // see Result.After
 	Runs     int    // so far
 }
 
@@ -46,7 +46,7 @@ type Result struct {
 	Scenario      string
 	Diagnosis     knownbugs.Diagnosis // of that run
 	Run           *replay.Timeline    // that run
-	Before, After int                 // commands, see Count
+	Before, After int                 // commands up to the violation, with cluster, and without print, expect and note
 	Runs          int
 }
 
@@ -84,16 +84,6 @@ func Shrink(ctx context.Context, scenario string, class knownbugs.Class, opt Opt
 	}
 	result.Before = first.given
 	return result, ctx.Err()
-}
-
-// Count runs a scenario and counts its commands up to the one during which the class shows. It
-// includes cluster, and leaves out print, expect and note. Class and errors are as for Shrink.
-func Count(ctx context.Context, file *grammar.File, class knownbugs.Class) (int, error) {
-	first, err := newLab(file, class).first(ctx, file)
-	if err != nil {
-		return 0, err
-	}
-	return first.given, nil
 }
 
 // result writes the newest version that also works as a file. That is the best one, unless a command

@@ -47,7 +47,7 @@ func runsAlone(t *testing.T, name string, r Result) {
 	if v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{}); err != nil || !v.OK() || v.Broken == 0 && v.History.OK() {
 		t.Errorf("the result does not run on its own: %v, %+v\n%s", err, v, r.Scenario)
 	}
-	if n, err := Count(t.Context(), file, r.Diagnosis.Class); n != r.After || err != nil {
+	if n, err := count(t.Context(), file, r.Diagnosis.Class); n != r.After || err != nil {
 		t.Errorf("the result has %d commands (%v), but says %d", n, err, r.After)
 	}
 }
@@ -67,7 +67,7 @@ func TestShrink(t *testing.T) {
 	if slices.Reverse(sizes); !slices.IsSorted(sizes) || sizes[0] != r.After || r.Before != 34 {
 		t.Errorf("from %d to %d commands, but progress was %v, newest first", r.Before, r.After, sizes)
 	}
-	bundled, err := Count(t.Context(), parse(t, "bundled", read(t, findings+"wrong-commit.txt")), r.Diagnosis.Class)
+	bundled, err := count(t.Context(), parse(t, "bundled", read(t, findings+"wrong-commit.txt")), r.Diagnosis.Class)
 	if err != nil || bundled != 16 || r.After > bundled {
 		t.Errorf("%d commands, and %d in the bundled scenario (%v)", r.After, bundled, err)
 	}
@@ -186,4 +186,13 @@ func TestDeadlineEndsTheLastRuns(t *testing.T) {
 			t.Errorf("with the deadline %s: got %v and\n%s", deadline, err, r.Scenario)
 		}
 	}
+}
+
+// count runs a scenario, and counts its commands as Result.After does.
+func count(ctx context.Context, file *grammar.File, class knownbugs.Class) (int, error) {
+	first, err := newLab(file, class).first(ctx, file)
+	if err != nil {
+		return 0, err
+	}
+	return first.given, nil
 }

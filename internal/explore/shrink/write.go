@@ -44,6 +44,20 @@ func Unshrunk(class knownbugs.Class, sentence string) string {
 	return head(class, "The invariant "+broken(class.Rule, sentence), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
 }
 
+// MarkPartly adds to the first comment of a result that a small budget has left it longer than necessary.
+func MarkPartly(scenario string) string {
+	end := 0
+	for line := range strings.Lines(scenario) {
+		if !strings.HasPrefix(line, "#") {
+			break
+		}
+		end += len(line)
+	}
+
+	note := comment("This scenario is only partly shrunk. To finish, type: raftscope shrink FILE")
+	return scenario[:end] + "#\n" + note + scenario[end:]
+}
+
 // head returns the first comment: a title, the paragraphs that say what happens, and why it does.
 func head(class knownbugs.Class, what ...string) string {
 	title, why := explanation(class)
