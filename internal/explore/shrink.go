@@ -84,7 +84,7 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 			given.Partly = !b.isNew()
 		}
 		if given.Partly {
-			given.text = shrink.MarkPartly(given.text)
+			given.text = shrink.MarkPartly(given.text, b.Name)
 		}
 		if err := w.folder.write(b.workFile(&given, given.Stage), given.text); err != nil {
 			return err

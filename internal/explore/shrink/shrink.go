@@ -25,6 +25,8 @@ type Options struct {
 	// Dir is the folder in which the result will be saved. Relative paths in the result begin there.
 	// Without it, they become absolute.
 	Dir string
+	// Bug names a known bug. If it is set, the violation by that bug replaces the class.
+	Bug string
 	// Budget limits the work. Zero means DefaultBudget.
 	Budget Work
 	// Deadline ends the runs that check the result. They continue after the context has ended. Zero means none.
@@ -61,6 +63,13 @@ func Shrink(ctx context.Context, scenario string, class knownbugs.Class, opt Opt
 	if err != nil {
 		return Result{}, err
 	}
+	if opt.Bug != "" {
+		class, err = classOfBug(ctx, file, opt.Bug)
+		if err != nil {
+			return Result{}, err
+		}
+	}
+
 	s := &shrinker{lab: newLab(file, class), ctx: ctx, dir: opt.Dir, progress: opt.Progress, tried: map[string]bool{}}
 	first, err := s.first(ctx, file)
 	if err != nil {

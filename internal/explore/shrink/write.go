@@ -44,8 +44,8 @@ func Unshrunk(class knownbugs.Class, sentence string) string {
 	return head(class, "The invariant "+broken(class.Rule, sentence), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
 }
 
-// MarkPartly adds to the first comment of a result that a small budget has left it longer than necessary.
-func MarkPartly(scenario string) string {
+// MarkPartly adds to the first comment of a known bug's result that a small budget has left it longer than necessary.
+func MarkPartly(scenario, bug string) string {
 	end := 0
 	for line := range strings.Lines(scenario) {
 		if !strings.HasPrefix(line, "#") {
@@ -54,7 +54,7 @@ func MarkPartly(scenario string) string {
 		end += len(line)
 	}
 
-	note := comment("This scenario is only partly shrunk. To finish, type: raftscope shrink FILE")
+	note := comment("This scenario is only partly shrunk. To finish, type:") + "#   raftscope shrink FILE --bug " + bug + "\n"
 	return scenario[:end] + "#\n" + note + scenario[end:]
 }
 

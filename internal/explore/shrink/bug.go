@@ -1,0 +1,36 @@
+package shrink
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/grammar"
+	"raftscope/internal/scenario"
+)
+
+// classOfBug runs a file, and returns the last class that a known bug explains. Earlier ones only lead up to the damage.
+// If the process dies without showing one, the death may be the bug. The zero class then leaves the choice to the first run.
+func classOfBug(ctx context.Context, file *grammar.File, bug string) (knownbugs.Class, error) {
+	v, err := scenario.Run(ctx, file, io.Discard, scenario.Options{Whole: true})
+	if ctx.Err() != nil {
+		return knownbugs.Class{}, ctx.Err()
+	}
+	if v.Kept == nil || errors.Is(err, engine.ErrHost) {
+		return knownbugs.Class{}, err
+	}
+
+	for _, d := range slices.Backward(knownbugs.Diagnose(v.Kept.View())) {
+		if slices.Contains(d.Class.Findings, bug) {
+			return d.Class, nil
+		}
+	}
+	if fatal(err) {
+		return knownbugs.Class{}, nil
+	}
+	return knownbugs.Class{}, fmt.Errorf("%w: %s does not show the known bug %s", ErrNotBroken, file.Name, bug)
+}
