@@ -8,8 +8,8 @@ import (
 	"raftscope/sm"
 )
 
-// framesAhead is how many decoded frames can wait for their turn.
-const framesAhead = 4
+// framesAhead is how many decoded frames can wait for their turn. More would not fit a processor's cache.
+const framesAhead = 2
 
 // eachFrameAhead calls do with all frames of events, while another processor decodes the next ones. If do fails, the file may know
 // of damage in frames that do has not got.
