@@ -114,7 +114,7 @@ func TestStateThatReadsTheClock(t *testing.T) {
 		maps.DeleteFunc(live, func(_ string, l *expiry) bool { return time.Now().After(l.At) })
 		return live
 	}
-	const many = `write n1 apply "a" x100 wait` + "\n" // after these, nodes no longer check their own states between entries
+	const many = `write n1 apply "a" x100 wait` + "\n"                      // after these, nodes no longer check their own states between entries
 	const restored = "snapshot n1 wait; restore from=n1 wait; advance 1s\n" // no entry leads to that state
 	for name, script := range map[string]string{"early": twoLeases + outage, "late": many + outage, "restored": many + restored + outage} {
 		t.Run(name, func(t *testing.T) {
