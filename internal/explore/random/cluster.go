@@ -47,6 +47,9 @@ func clusterOf(rnd *rand.Rand, opt *Options, actions []*action) grammar.Cluster 
 		c = opt.plainCluster()
 	}
 	c = opt.configured(c)
+	if c.Retransmits() && !slices.Contains(opt.Given, "retransmit") {
+		c.Retransmit = false // a trial cuts links to make nodes miss messages, and delays messages with other faults
+	}
 	c.Seed = 1 + rnd.Uint64N(9999)
 	if !slices.Contains(opt.Given, "schedule") {
 		c.Schedule = rnd.Uint64N(10)
