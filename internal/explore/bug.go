@@ -40,6 +40,7 @@ type specimen struct {
 	Original int             `json:"original"` // commands before shrinking
 	Commands int             `json:"commands"`
 	Partly   bool            `json:"partly_shrunk,omitempty"` // its stage is Shrunk, but it only got knownBudget
+	Long     bool            `json:"long,omitempty"`          // in folders of older releases: its result was long, so they tried the next specimen
 
 	text string // now
 }
@@ -149,7 +150,7 @@ func (b *bug) with(offer *specimen) []*specimen {
 
 // tried returns the specimens up to the first good one, or up to the next one to shrink.
 func (b *bug) tried() []*specimen {
-	i := slices.IndexFunc(b.Specimens, func(sp *specimen) bool { return sp.Stage != random.Failed })
+	i := slices.IndexFunc(b.Specimens, func(sp *specimen) bool { return sp.Stage != random.Failed && !sp.Long })
 	if i < 0 {
 		return b.Specimens
 	}

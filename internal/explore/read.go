@@ -127,7 +127,7 @@ func (b *bug) isValid() bool {
 		}
 	}
 	for _, sp := range b.Specimens {
-		if sp == nil || !belongs(sp.Class) || !isClean(sp.Sentence) || sp.Trial < 0 || sp.Original < 0 || sp.Commands < 0 || sp.Partly && sp.Stage != random.Shrunk ||
+		if sp == nil || !belongs(sp.Class) || !isClean(sp.Sentence) || sp.Trial < 0 || sp.Original < 0 || sp.Commands < 0 || (sp.Partly || sp.Long) && sp.Stage != random.Shrunk ||
 			!slices.Contains([]random.Stage{random.Waiting, random.Shrunk, random.Failed}, sp.Stage) {
 			return false
 		}
