@@ -35,19 +35,23 @@ type event struct {
 const (
 	// jitter is how far a line can be from the change that it reports.
 	jitter = time.Second
-	// detection is how long the others can take to miss a server: Vault and Consul wait up to 10 s for a heartbeat.
-	detection = 11 * time.Second
+	// heartbeatTimeout is the longest default: that of Vault and Consul.
+	heartbeatTimeout = 5 * time.Second
+	// detection is how long the others can take to miss a server. A follower can look just before the timeout has passed,
+	// and then waits for up to two more.
+	detection = 3*heartbeatTimeout + jitter
 	// delay is how long an action can take to show in the logs of a busy machine.
 	delay = 25 * time.Second
 )
 
 // eventKinds has the kinds of event that can report an action. A killed server logs nothing, so others have to miss it.
+// A frozen one only shows that it has stalled when it goes on.
 var eventKinds = map[verb][]string{
 	started:  {"start"},
 	unsealed: {"unseal"},
 	stopped:  {"stop"},
 	killed:   {"died", "unreachable"},
-	frozen:   {"stalled"},
+	resumed:  {"stalled"},
 	wiped:    {"wiped"},
 	moved:    {"moved"},
 }

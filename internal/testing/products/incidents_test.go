@@ -13,8 +13,8 @@ type incident struct {
 }
 
 const (
-	// outage is longer than the slowest default heartbeat timeout, which is up to 10 s in Vault and Consul.
-	outage = 12 * time.Second
+	// outage is long enough for the others to miss a server, and for a row that still shows it as up to be wrong.
+	outage = detection + 3*jitter
 	// aftermath gives the servers time to log how an incident ended.
 	aftermath = 4 * time.Second
 )
