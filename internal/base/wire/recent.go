@@ -1,7 +1,7 @@
 package wire
 
 // Recent is a small cache in front of a map of strings. Events repeat a few dozen strings, and to hash them whole costs more
-// than to store the event. The zero value is empty.
+// than to store the event. The zero value is empty. It has no methods, which every importer would compile again.
 type Recent[T any] [256]struct {
 	key   string
 	value T
@@ -13,14 +13,14 @@ func slotOf(key string) uint8 {
 	return uint8(n)*37 + key[0]*11 + key[n/2]*5 + key[n-1]
 }
 
-// Get returns the value of a key, which must not be empty.
-func (r *Recent[T]) Get(key string) (value T, ok bool) {
+// Recall returns the value of a key, which must not be empty.
+func Recall[T any](r *Recent[T], key string) (value T, ok bool) {
 	slot := &r[slotOf(key)]
 	return slot.value, slot.key == key
 }
 
-// Put stores the value of a key that is not empty, in place of another one.
-func (r *Recent[T]) Put(key string, value T) {
+// Remember stores the value of a key that is not empty, in place of another one.
+func Remember[T any](r *Recent[T], key string, value T) {
 	slot := &r[slotOf(key)]
 	slot.key = key
 	slot.value = value

@@ -13,13 +13,13 @@ func TestRecentNeverGivesTheValueOfAnotherKey(t *testing.T) {
 	for range 20_000 {
 		n := random.IntN(2000) // more keys than slots
 		key := strconv.Itoa(n)
-		if got, ok := recent.Get(key); ok && got != n {
+		if got, ok := Recall(&recent, key); ok && got != n {
 			t.Fatalf("%s has the value %d", key, got)
 		}
 
-		recent.Put(key, n)
-		if got, ok := recent.Get(key); !ok || got != n {
-			t.Fatalf("right after Put, %s gives %d, %v", key, got, ok)
+		Remember(&recent, key, n)
+		if got, ok := Recall(&recent, key); !ok || got != n {
+			t.Fatalf("right after Remember, %s gives %d, %v", key, got, ok)
 		}
 	}
 }
