@@ -101,8 +101,8 @@ func TestLeaderWaits(t *testing.T) {
 		{"other-keys", last, "waiting for earlier writes that read first, held",
 			"has waited # ms for an earlier write (commands that read first run one at a time): " +
 				"incr a, which is waiting for n2's write of entry 6, held by rule 1", catalog.Append},
-		{"paused", last, "n2's halted process", "waited 10# ms for the paused process of n2", nil},
-		{"frozen", last, "queue for n2's halted process, held", "has waited # ms" + main + "is writing entry 6, while n2 is frozen", catalog.Append},
+		{"paused", last, "the frozen node n2", "waited 10# ms for the paused process of n2", nil},
+		{"frozen", last, "queue for the frozen node n2, held", "has waited # ms" + main + "is writing entry 6, while n2 is frozen", catalog.Append},
 	} {
 		t.Run(test.scenario, func(t *testing.T) {
 			tier.Sample(t, i)

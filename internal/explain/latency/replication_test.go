@@ -56,7 +56,7 @@ func TestReplicationWaits(t *testing.T) {
 		{"retransmission, still waiting", "rpc-timeout=10s", onlyN1 + "cut n2 > n1 ; " + write + "advance 10ms ; heal ; advance 100ms",
 			"TCP's retransmission for the request with entry 4, dropped on a cut link"},
 		{"behind a retransmitted empty request", "rpc-timeout=10s", onlyN1 + "cut n2 > n1 ; advance 110ms ; heal ; " + write + answered,
-			"earlier requests on the connection to n1: TCP's retransmission for an update of the commit index, dropped on a cut link"},
+			"TCP's retransmission for an update of the commit index, dropped on a cut link"},
 		{"no retransmission before the timeout", "rpc-timeout=600ms HeartbeatTimeout=2s ElectionTimeout=2s LeaderLeaseTimeout=2s",
 			onlyN1 + "cut n2 > n1 ; " + write + "advance 220ms ; heal ; " + answered,
 			"the timeout (rpc-timeout=600ms) of the request with entry 4, dropped on a cut link"},
