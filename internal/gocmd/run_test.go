@@ -183,7 +183,7 @@ func TestVendor(t *testing.T) {
 	tier.FullOnly(t)
 	s := newShop(t)
 	s.plainGo("mod", "vendor")
-	s.wantText(s.wantRecords(), "skips go vet")
+	s.wantText(s.wantRecords("-vet=all"), "skips go vet") // GOFLAGS may turn it off
 
 	profile := filepath.Join(t.TempDir(), "profile")
 	s.wantRecords("-coverpkg=shop/...", "-coverprofile", profile)
