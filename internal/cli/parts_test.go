@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -226,8 +227,38 @@ func samePrints(t *testing.T, lines string, size int) (whole string) {
 	}
 	whole = transcript()
 	windowtest.Tiny(t, size)
-	sameLines(t, "run", whole, transcript())
+	sameLines(t, "run", whole, withExactCounts(whole, transcript()))
 	return whole
+}
+
+var undoneWrites = regexp.MustCompile(`(at least )?(\d+) acknowledged writes`)
+
+// withExactCounts replaces each lower bound for undone writes by the count of the whole run, if the bound is right.
+func withExactCounts(whole, inParts string) string {
+	exact := undoneWrites.FindStringSubmatch(whole)
+	if exact == nil {
+		return inParts
+	}
+	count, _ := strconv.Atoi(exact[2])
+
+	return undoneWrites.ReplaceAllStringFunc(inParts, func(said string) string {
+		words := undoneWrites.FindStringSubmatch(said)
+		bound, _ := strconv.Atoi(words[2])
+		if words[1] == "" || bound > count {
+			return said
+		}
+		return exact[0]
+	})
+}
+
+func TestOnlyARightBoundStandsForACount(t *testing.T) {
+	const whole = "undoes 240 acknowledged writes"
+	for said, fits := range map[string]bool{"at least 119": true, "at least 241": false, "119": false} {
+		got := withExactCounts(whole, "undoes "+said+" acknowledged writes")
+		if (got == whole) != fits {
+			t.Errorf("%s gives %q", said, got)
+		}
+	}
 }
 
 func TestPrintInParts(t *testing.T) {
@@ -284,7 +315,7 @@ func TestWritesThatAreLostMuchLater(t *testing.T) {
 				t.Errorf("the scenario does not show what it should:\n%s", before)
 			}
 			for i, out := range printed(t, lines, "run.rsc") {
-				sameLines(t, lines[i], whole[i], out)
+				sameLines(t, lines[i], whole[i], withExactCounts(whole[i], out))
 			}
 		})
 	}

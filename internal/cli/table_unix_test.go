@@ -47,6 +47,7 @@ var usages = map[string][]usage{
 	"explore":    {{line: "explore @"}, {line: "explore --merge @ --out out"}},
 	"export": {{line: "export @ --to ndjson -o -", reads: anyRun}, {line: "export @ --to html -o out", reads: anyRun},
 		{line: "export @ --to recording --payload off -o out", reads: anyRun}},
+	"go":      {}, // its arguments are the go command's
 	"help":    {{line: "help @"}},
 	"history": {{line: "history @", reads: simulated + " servers"}},
 	"import":  {{line: "import dqlite @ -o out", reads: "trace"}, {line: "import ndjson @ -o out", reads: "export"}},
