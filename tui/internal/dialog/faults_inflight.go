@@ -114,7 +114,7 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 		case "f", "x":
 			*it = refuse(*it, op == apply && m.Text(catalog.AttrType) == catalog.TypeConfiguration, "It is a configuration, and only the apply of a command has a result.")
 		case "a", "j":
-			*it = refuse(*it, m.StateName() == catalog.Pending, "It has not begun, because the disk is still busy with an earlier operation.")
+			*it = refuse(*it, isQueued(b.View, m), "It has not begun, because the disk is still busy with an earlier operation.")
 		}
 	}
 	return b.forApp(all)

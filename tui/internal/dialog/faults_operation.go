@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"slices"
+
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -46,6 +48,14 @@ func operationOf(v replay.View, m replay.MachineView) operation {
 		return answer
 	}
 	return noOperation
+}
+
+// isQueued reports whether a disk operation waits for an earlier one. A held one is pending too, even on a disk that is free.
+func isQueued(v replay.View, m replay.MachineView) bool {
+	isAhead := func(p replay.Pending) bool {
+		return p.Node == m.Node() && p.Machine.ID() < m.ID() && operationOf(v, v.Of(p.Machine)) == diskOperation
+	}
+	return m.StateName() == catalog.Pending && (!m.IsHeld() || slices.ContainsFunc(v.Pending(), isAhead))
 }
 
 // inFlight reports whether a message that its sender waits for is held or will arrive.
