@@ -33,9 +33,9 @@ func (d *demo) testCockpit(t *testing.T, r run) {
 	c.await(`n1 ✗ shut down`, `n2 ✗ shut down`, `n3 ✗ shut down`)
 	c.do("view tree")
 	c.do("root " + write.name)
-	c.await(`client +ok`, write.name)
+	c.await(`client +ok`, `›`+write.node+` +(write|set) `)
 	for _, follower := range copies[1:] {
-		c.await(`AppendEntries to `+follower.node, fmt.Sprintf(`(?m)^ %s +stores entry %d `, follower.node, follower.index()))
+		c.await(`AppendEntries to `+follower.node, fmt.Sprintf(`(?m)^ %s [ │└]+stores entry %d `, follower.node, follower.index()))
 	}
 
 	// The restarted server is behind, gets the entries that it has missed, and then has all.
