@@ -55,7 +55,7 @@ func TestCauses(t *testing.T) {
 		t.Error("expected that nine of ten causes are named")
 	}
 	t.Logf("%d wrong blames: %v", controls.total(), controls)
-	if controls[rejected]*10 < controls.total()*9 {
+	if controls[rejected] < controls.total()*9/10 {
 		t.Error("expected that nine of ten wrong blames are rejected")
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -105,8 +104,8 @@ func checkHealth(t *testing.T, end replay.View, whole reading) {
 	var live health.TrafficWindow
 	for v, n := range moments(t, end) {
 		f := live.At(v)
-		if isUnhealthy(v, n) && len(f.Wrong) == 0 && !latency.Last(f.Table.Periods).Slow {
-			t.Errorf("%d writes are overdue, but the cockpit points out nothing", n.waiting(overdue))
+		if isUnhealthy(v, n) && len(f.Wrong) == 0 && !f.Present.Slow {
+			t.Errorf("%d writes are overdue, but the cockpit only says: %s", n.waiting(overdue), f.Sentence)
 		}
 		for i, row := range f.Table.Periods {
 			checkAnswers(t, fmt.Sprint("live row ", row.Span), row, n, rowTime{row.Span, i == len(f.Table.Periods)-1})
