@@ -183,6 +183,7 @@ func (v View) progress(p *Progress, to *replication, term uint64, since uint32) 
 		p.Next = max(p.Next, p.Match+1)
 	}
 	sure := false // whether Next is final
+	onPipeline := true
 	all := born(items(&to.requests), v.n)
 	closed := 0
 	for i := len(all) - 1; i >= max(0, len(all)-requestsBack) && (closed < closedBack || !sure); i-- {
@@ -203,8 +204,25 @@ func (v View) progress(p *Progress, to *replication, term uint64, since uint32) 
 		if !sure {
 			p.Next, sure = m.next(q, *p)
 		}
+
+		// Raft reads no answer of a pipeline after one without success (pipelineDecode). It then repeats the entries
+		// without a pipeline, so all pipelined requests since are on the same one.
+		onPipeline = onPipeline && q.pipelined
+		if endsReading := onPipeline && q.entries > 0 && m.Failed(); endsReading {
+			p.Match = min(p.Match, max(q.prev, to.matchAtEndOf(m)))
+		}
 	}
 	slices.Reverse(p.Requests)
+}
+
+// matchAtEndOf returns the match index when a request ended.
+func (r *replication) matchAtEndOf(m MachineView) uint64 {
+	ended, _, _ := m.Entered(m.State())
+	then := stepAt(&r.answers, uint32(ended))
+	if then.term != m.request().term {
+		return 0
+	}
+	return then.match
 }
 
 // next returns the next index after a request. It returns false if an older request decides.

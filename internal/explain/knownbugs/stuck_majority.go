@@ -36,7 +36,8 @@ func (s *scene) keepsUp(follower, leader string) bool {
 	inTerm := n.Term == l.Term && n.LastTerm == l.Term
 	counted := s.Progress(leader, follower).Match > l.Commit // the leader only waits for others
 	hasAll := n.Last == l.Last && !s.refuses(follower)       // the leader has nothing more to send
-	return inTerm && (counted || hasAll)
+	wait, _ := s.Waits(follower)                             // if that is stuck, the leader never hears of it
+	return inTerm && (counted || hasAll && !wait.Stuck)
 }
 
 // refuses reports whether a node has refused the last request of its leader.

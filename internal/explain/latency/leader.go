@@ -10,8 +10,10 @@ func (t *tracer) leader(p Part) {
 	switch p.Stage {
 	case KeyQueue:
 		t.keyQueue(p)
-	case Queue, ToCommit:
+	case Queue:
 		t.main(node, from, to, OnRaft)
+	case ToCommit:
+		t.commit(from, to)
 	case LeaderDisk:
 		t.ownDisk(p.Machine, from, to)
 	case FSMQueue:

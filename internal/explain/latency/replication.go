@@ -110,6 +110,16 @@ func (t *tracer) majority(peer string, from, to sm.Time) {
 	}
 }
 
+// commit explains the time after the answer that should complete the majority. On a deadlocked pipeline, raft never reads it.
+func (t *tracer) commit(from, to sm.Time) {
+	isStuck := func(m replay.MachineView) bool { return m.Node() == t.proposer() && m.StateName() == catalog.Stuck }
+	if to-from > promptly && slices.ContainsFunc(t.at(to-1).Unfinished(catalog.Replication), isStuck) {
+		t.majority("", from, to)
+	} else {
+		t.main(t.proposer(), from, to, OnRaft)
+	}
+}
+
 // entry returns the write's entry on its leader, or nil. Outcome has it too, but works out its fate first.
 func (t *tracer) entry() *replay.Machine {
 	for apply := range t.v.Of(t.exec).EffectsBack {

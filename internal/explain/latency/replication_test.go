@@ -123,6 +123,25 @@ func TestReplicationWaits(t *testing.T) {
 	}
 }
 
+// The follower stores all three entries, and accepts the second request. Raft reads no answer after the first one.
+func TestUnreadAnswerWaitsForTheDeadlock(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster nodes=2 leader=n2 ; run until leader ; advance 200ms ; "+
+		"delay append n1 by=50ms count=1 ; fail append n1 wrote=1 count=1"+
+		strings.Repeat(" ; write n2 set x 1 ; advance 10ms", 3)+" ; advance 1s").View()
+	checkPaths(t, v, new(tally))
+
+	writes := v.Unfinished(catalog.Exec)
+	if len(writes) != 3 {
+		t.Fatalf("%d writes are pending, expected 3", len(writes))
+	}
+	for _, write := range writes {
+		path := latency.Path(v, write.Machine)
+		if got := path[len(path)-1].Reason(); !strings.Contains(got, "deadlocked") {
+			t.Errorf("%s waits for %s", write.Name(), got)
+		}
+	}
+}
+
 // TestReplicationWaitsOfServers: real servers show the same causes. What only an unrecorded follower could tell is not guessed.
 func TestReplicationWaitsOfServers(t *testing.T) {
 	burst := func(c *servertest.Cluster) {
