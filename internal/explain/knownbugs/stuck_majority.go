@@ -34,10 +34,15 @@ func (s *scene) stuckMajority() (first Finding, ok bool) {
 func (s *scene) keepsUp(follower, leader string) bool {
 	n, l := s.Node(follower), s.Node(leader)
 	inTerm := n.Term == l.Term && n.LastTerm == l.Term
-	counted := s.Progress(leader, follower).Match > l.Commit // the leader only waits for others
-	hasAll := n.Last == l.Last && !s.refuses(follower)       // the leader has nothing more to send
-	wait, _ := s.Waits(follower)                             // if that is stuck, the leader never hears of it
-	return inTerm && (counted || hasAll && !wait.Stuck)
+
+	// The leader only waits for others. An entry of an earlier term commits nothing.
+	match := s.Progress(leader, follower).Match
+	counted := match > l.Commit && s.Entry(leader, l.Term, match).Known()
+
+	// The leader has nothing more to send, and will hear that all has arrived.
+	wait, _ := s.Waits(follower)
+	hasAll := n.Last == l.Last && !s.refuses(follower) && !wait.Stuck
+	return inTerm && (counted || hasAll)
 }
 
 // refuses reports whether a node has refused the last request of its leader.
