@@ -126,7 +126,8 @@ var changesInJSON = regexp.MustCompile(`"text": "there (is|was) no leader.*`) //
 func TestSlowInParts(t *testing.T) {
 	eachRun(t, func(t *testing.T, run *replay.Timeline, size int) {
 		path := windowtest.Save(t, run)
-		lines := []string{"slow --json --top 60", "slow", fmt.Sprint("slow --json --at ", run.Events()*3/4), fmt.Sprint("slow --json --from ", time.Duration(run.Now()/4))}
+		cut := run.At(run.Events() * 3 / 4)
+		lines := []string{"slow --json --top 60", "slow", fmt.Sprint("slow --json --at ", cut.Events()), fmt.Sprint("slow --json --from ", time.Duration(run.Now()/4))}
 		whole := printed(t, lines, path)
 		windowtest.Tiny(t, size)
 		inParts := printed(t, lines, path) // the first one builds the index, and the others use it
@@ -135,11 +136,63 @@ func TestSlowInParts(t *testing.T) {
 				if strings.Contains(line, "--from") {
 					s = changesInJSON.ReplaceAllString(s, "")
 				}
+				if open := cut.Unfinished(catalog.Exec); strings.Contains(line, "--at") && len(open) > 0 {
+					s = withoutLastCauses(t, s, open[0].Born())
+				}
 				return s
 			}
 			sameLines(t, line, mask(whole[i]), mask(inParts[i]))
 		}
 	})
+}
+
+var causesInText = regexp.MustCompile(`Writes waited for .*`)
+
+// withoutLastCauses only leaves the sum of the waits, in the periods that end after a time. Only a whole run knows which follower
+// will complete the majority of an open write.
+func withoutLastCauses(t *testing.T, out string, since sm.Time) string {
+	type object = map[string]any
+	var all object
+	decoder := json.NewDecoder(strings.NewReader(out))
+	if err := decoder.Decode(&all); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, list := range []string{"periods", "phases", "incidents"} {
+		items, _ := all[list].([]any)
+		for _, item := range items {
+			period := item.(object)
+			if to, _ := period["to"].(float64); sm.Time(to) <= since {
+				continue
+			}
+			if text, ok := period["text"].(string); ok {
+				period["text"] = causesInText.ReplaceAllString(text, "")
+			}
+
+			var sum float64
+			waits, _ := period["waits"].([]any)
+			for _, wait := range waits {
+				sum += wait.(object)["took"].(float64)
+			}
+			period["waits"] = sum
+		}
+	}
+
+	text, err := json.MarshalIndent(all, "", " ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text) + out[decoder.InputOffset():]
+}
+
+func TestOnlyTheLastCausesMayDiffer(t *testing.T) {
+	const whole = `{"periods": [{"to": 10, "waits": [{"node": "n1", "took": 4}]}, {"to": 20, "ok": 1, "waits": [{"node": "n2", "took": 7}]}]}`
+	for change, isAllowed := range map[[2]string]bool{{"n2", "n3"}: true, {"n1", "n3"}: false, {"7", "8"}: false, {`"ok": 1`, `"ok": 2`}: false} {
+		changed := strings.Replace(whole, change[0], change[1], 1)
+		if isSame := withoutLastCauses(t, changed, 15) == withoutLastCauses(t, whole, 15); isSame != isAllowed {
+			t.Errorf("%s in place of %s is allowed: %t", change[1], change[0], isSame)
+		}
+	}
 }
 
 func TestReportInParts(t *testing.T) {
