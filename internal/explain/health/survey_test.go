@@ -2,10 +2,16 @@ package health_test
 
 import (
 	"regexp"
+	"runtime"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
+	"unsafe"
+	"weak"
 
+	"raftscope/engine"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
@@ -123,6 +129,51 @@ func TestDetachKeepsTheTable(t *testing.T) {
 	if after := s.Table(health.PeriodsMax); after.Text(9) != before.Text(9) || len(after.Periods) < 3 {
 		t.Errorf("got\n%s\nafter Detach, want\n%s", after.Text(9), before.Text(9))
 	}
+}
+
+// The texts of a recording's frame share one allocation. So a table that kept one name of each would grow with the run.
+func TestATableLetsGoOfFrames(t *testing.T) {
+	v := runOf(t, load+"delay append n3 by=200ms; advance 2s; cut n1 for=3s; advance 4s; crash n2 for=1s; advance 4s")
+	s, frames := surveyOfFrames(t, v)
+	s.Detach()
+	runtime.GC()
+
+	kept := 0
+	for _, frame := range frames {
+		if frame.Value() != nil {
+			kept++
+		}
+	}
+	const keptMax = 1 // for the name of the newest leader
+	if table := s.Table(health.PeriodsMax); kept > keptMax || len(table.Periods) < 4 {
+		t.Errorf("%d of %d frames are still in memory after\n%s", kept, len(frames), table.Text(9))
+	}
+}
+
+// surveyOfFrames surveys a copy of a run in which each event is a frame.
+func surveyOfFrames(t *testing.T, v replay.View) (_ *health.Survey, frames []weak.Pointer[byte]) {
+	t.Helper()
+	const untiny = "                " // Go packs smaller objects together
+	copied := replay.NewTimeline()
+	if err := copied.AddKinds(engine.KindSpecs()); err != nil {
+		t.Fatal(err)
+	}
+
+	for events := range v.BatchesFrom(0) {
+		events = slices.Clone(events)
+		for i := range events {
+			e := &events[i]
+			frame := e.Node + e.Key + e.Text + untiny + strconv.Itoa(i)
+			frames = append(frames, weak.Make(unsafe.StringData(frame)))
+			for _, text := range []*string{&e.Node, &e.Key, &e.Text} {
+				*text, frame = frame[:len(*text)], frame[len(*text):]
+			}
+		}
+		if err := copied.Append(events); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return surveyOfView(t, copied.View()), frames
 }
 
 func TestSlowVoteWritesAreNamed(t *testing.T) {

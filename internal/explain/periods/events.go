@@ -130,13 +130,40 @@ func (l *Log) begin(p window.Part) {
 }
 
 func (l *Log) add(e Event) {
+	if e.Kind == Violation && l.hasViolation(e.Text, e.At) {
+		return
+	}
 	isTooOld := len(l.Events) > 0 && e.At < l.Events[len(l.Events)-1].At // times in a damaged recording can go back
 	if len(l.Events) == eventsMax || isTooOld {
 		l.Unlisted++
 		return
 	}
-	e.Text = strings.Clone(e.Text)
+
+	e.detach()
 	l.Events = append(l.Events, e)
+}
+
+// detach makes all texts of an event detached.
+func (e *Event) detach() {
+	for _, text := range []*string{&e.Node, &e.Text, &e.Why.Node, &e.Why.Peer} {
+		*text = detached(*text)
+	}
+	for i, silent := range e.Why.Silent {
+		e.Why.Silent[i].Peer = detached(silent.Peer)
+	}
+}
+
+// hasViolation reports whether an invariant is listed for the newest instant. One step can break it for many entries or nodes.
+func (l *Log) hasViolation(rule string, at sm.Time) bool {
+	for _, e := range slices.Backward(l.Events) {
+		if e.At != at {
+			break
+		}
+		if e.Kind == Violation && e.Text == rule {
+			return true
+		}
+	}
+	return false
 }
 
 // isListed reports whether a command is an event. If it takes effect at once, what it does to the node is the event.

@@ -112,7 +112,7 @@ func (c *Counts) addError(e ErrorCount) {
 	if i := slices.IndexFunc(c.Errors, isSame); i >= 0 {
 		c.Errors[i].Writes += e.Writes
 	} else {
-		c.Errors = append(c.Errors, e)
+		c.Errors = append(c.Errors, ErrorCount{detached(e.Error), e.Writes})
 	}
 }
 
@@ -120,7 +120,7 @@ func (c *Counts) addLag(lag Lag) {
 	if i := slices.IndexFunc(c.Behind, func(other Lag) bool { return other.Node == lag.Node }); i >= 0 {
 		c.Behind[i].Entries = max(c.Behind[i].Entries, lag.Entries)
 	} else {
-		c.Behind = append(c.Behind, lag)
+		c.Behind = append(c.Behind, Lag{detached(lag.Node), lag.Entries})
 	}
 }
 

@@ -3,7 +3,7 @@ package periods
 import (
 	"slices"
 	"sort"
-	"strings"
+	"unique"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -57,8 +57,12 @@ func (s *slice) addEdge(e edge) {
 			return
 		}
 	}
+	e.cause.Node = detached(e.cause.Node)
 	s.edges = append(s.edges, e)
 }
+
+// detached returns a text of the run for keeping. The original keeps all texts of its frame in memory.
+func detached(text string) string { return unique.Make(text).Value() }
 
 // add adds a slice that begins within this one.
 func (s *slice) add(other *slice) {
@@ -192,7 +196,7 @@ func (p *pen) Answered(a latency.Answered) {
 		s.Failed++
 	}
 	if a.Error != "" {
-		s.addError(ErrorCount{strings.Clone(a.Error), 1})
+		s.addError(ErrorCount{a.Error, 1})
 	}
 	if a.Twice {
 		s.Twice++
